@@ -21,7 +21,7 @@ var mayHave = map[string][]string{
 	"engine/match":      {"context"},                                // for its search
 	"engine/logs":       {"time"},                                   // to read the times in a log
 	"engine/export":     {"context"},                                // because a template needs one
-	"engine/enginetest": {"context", "os"},                          // helps tests
+	"engine/enginetest": {"context", "math/rand/v2", "os"},          // helps tests
 }
 
 const goroutines = "goroutines"

@@ -3,7 +3,7 @@ package enginetest
 import (
 	"fmt"
 	"os"
-	"slices"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -35,66 +35,52 @@ func Found(r explore.Result) string {
 	return fmt.Sprintf("%d states, %d transitions, depth %d: %s", r.States, r.Transitions, r.Depth, strings.Join(answers, ", "))
 }
 
-// Verdicts compares the scenario's verdicts.txt with new searches, and returns the results of
-// the declared setups, in their order. It searches the small setups, and as many others as it
-// takes to have each version and setting once. -update searches all of them and writes the file.
+// Verdicts searches every declared setup whole and holds what it finds against the
+// scenario's verdicts.txt, which -update rewrites: the counts, the verdicts and the
+// schedules, and that they are read as they were found. It gives the results, in
+// the order of the setups.
 func Verdicts(t *testing.T, s *engine.Scenario) []explore.Result {
 	t.Helper()
 	const golden, most = "verdicts.txt", 2_000_000 // states that a row may have
-	known := verdicts.Read(s)
-	searched := covering(s, known)
-	found := map[engine.Setup]explore.Result{}
 	results := make([]explore.Result, len(s.Setups))
 	for i, n := range s.Setups {
 		u, _ := s.Named(n.Name)
-		r, ok := found[u] // two names may have one setup
-		if !ok && !searched[u] && !Update() {
-			r, ok = known[u]
-		}
-		if !ok {
-			r = explore.Search(t.Context(), u.Machine(), explore.Options{})
-			found[u] = r
-		}
-		if r.Ended != explore.Exhausted || r.States > most {
+		results[i] = explore.Search(t.Context(), u.Machine(), explore.Options{})
+		if r := results[i]; r.Ended != explore.Exhausted || r.States > most {
 			t.Fatalf("%s: %s after %d states", n.Name, r.Ended, r.States)
 		}
-		results[i] = r
-		if diff := cmp.Diff(known[u], r); diff != "" && !Update() {
-			t.Errorf("%s, setup %s: run go test . -run TestLargeMatrix -update if that is meant (- file, + search)\n%s", golden, n.Name, diff)
-		}
 	}
-	if !Update() {
-		return results
-	}
-	text, err := verdicts.Print(s, results)
+	got, err := verdicts.Print(s, results)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(golden, []byte(text), 0o644); err != nil {
-		t.Fatal(err)
+	if Update() {
+		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return results
+	}
+	if diff := cmp.Diff(blocks(s.Verdicts), blocks(got)); diff != "" {
+		t.Errorf("the searches find something else than %s (- was, + is): go test . -run TestLargeMatrix -update if that is meant\n%s", golden, diff)
+		return results
+	}
+	known := verdicts.Read(s)
+	for i, n := range s.Setups {
+		u, _ := s.Named(n.Name)
+		if diff := cmp.Diff(results[i], known[u]); diff != "" {
+			t.Errorf("%s, setup %s: found and read differ (- found, + read):\n%s", golden, n.Name, diff)
+		}
 	}
 	return results
 }
 
-// covering chooses setups that together have each choice of the declared ones: the small setups,
-// and of the others the smallest.
-func covering(s *engine.Scenario, known map[engine.Setup]explore.Result) map[engine.Setup]bool {
-	const small = 20_000 // states
-	var all []engine.Setup
-	for _, n := range s.Setups {
-		u, _ := s.Named(n.Name)
-		all = append(all, u)
-	}
-	slices.SortStableFunc(all, func(a, b engine.Setup) int { return known[a].States - known[b].States })
-	chosen, seen := map[engine.Setup]bool{}, map[engine.Assignment]bool{}
-	for _, u := range all {
-		chosen[u] = known[u].States <= small
-		for _, choice := range u.All() {
-			chosen[u] = chosen[u] || !seen[choice]
-			seen[choice] = true
-		}
-	}
-	return chosen
+// fingerprint follows the name of a setup in files of older releases.
+var fingerprint = regexp.MustCompile(`(?m)^(\S+) [0-9a-f]{16}$`)
+
+// blocks are the lines of a file of verdicts without its head and its fingerprints.
+func blocks(text string) []string {
+	_, text, _ = strings.Cut(text, "\n\n")
+	return strings.Split(fingerprint.ReplaceAllString(text, "$1"), "\n")
 }
 
 // Setups are those that the words give, each that the scenario declares, and

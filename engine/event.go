@@ -1,7 +1,5 @@
 package engine
 
-import "strings"
-
 // Event is the long name of one atomic thing that may happen: the action and
 // its arguments joined by colons, "flush:om2".
 type Event string
@@ -81,18 +79,25 @@ func Pairs(args []Arg) [][]Arg {
 	return pairs
 }
 
+// usualText is room for most names and labels of events. A buffer of a constant size needs
+// no allocation, and each machine names thousands of events.
+const usualText = 128
+
 func longName(action string, args []Arg) Event {
-	parts := []string{action}
+	name := append(make([]byte, 0, usualText), action...)
 	for _, a := range args {
-		parts = append(parts, a.Name)
+		name = append(append(name, ':'), a.Name...)
 	}
-	return Event(strings.Join(parts, ":"))
+	return Event(name)
 }
 
 func code(key string, args []Arg) string {
-	shorts := make([]string, len(args))
+	short := append(make([]byte, 0, usualText), key...)
 	for i, a := range args {
-		shorts[i] = a.Short
+		if i > 0 {
+			short = append(short, '-')
+		}
+		short = append(short, a.Short...)
 	}
-	return key + strings.Join(shorts, "-")
+	return string(short)
 }

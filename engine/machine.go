@@ -115,7 +115,6 @@ func Compile[S comparable](m Model[S]) Machine {
 	if m.Panels != nil {
 		m.View = viewOf(m.Panels)
 	}
-	c := &compiled[S]{model: m, byName: map[string]int{}}
 	for _, p := range m.Properties {
 		if p.Fails == nil {
 			panic(fmt.Sprintf("compile: the property %s has no function Fails", p.Name))
@@ -128,6 +127,7 @@ func Compile[S comparable](m Model[S]) Machine {
 	if events > mostEvents {
 		panic(fmt.Sprintf("compile: %d events, and there may be %d", events, mostEvents))
 	}
+	c := &compiled[S]{model: m, events: make([]EventInfo, 0, events), steps: make([]step[S], 0, events), byName: make(map[string]int, 2*events)}
 	for i := range m.Actions {
 		a := &m.Actions[i]
 		if a.Unless == nil || a.Do == nil {
@@ -167,7 +167,7 @@ func (c *compiled[S]) add(a *Action[S], args []Arg) {
 
 // fill puts the titles of the arguments into a label.
 func fill(label string, args []Arg) string {
-	out := make([]byte, 0, len(label)+8)
+	out := make([]byte, 0, usualText)
 	for i := 0; i < len(label); i++ {
 		if label[i] == '{' && i+2 < len(label) && label[i+2] == '}' {
 			arg := args[label[i+1]-'0']

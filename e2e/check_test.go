@@ -135,7 +135,7 @@ func (m slowMachine) Space(s engine.State, l engine.Limits) engine.Space {
 // without a script a page has what is known by then.
 func TestDangerBesideTheStep(t *testing.T) {
 	t.Parallel()
-	base := startViz(t)
+	base := startSearching(t)
 	off := newTab(t, scriptOff)
 	off.open(base + "/s/hdds-17458?k=14&p=report")
 	says(t, off, "#effects", "Nobody has searched from here yet: search all runs.")
@@ -168,7 +168,7 @@ func TestDangerBesideTheStep(t *testing.T) {
 // how far nothing breaks, once, and more the longer somebody stays; a step ends that.
 func TestLookAhead(t *testing.T) {
 	t.Parallel()
-	base := startViz(t)
+	base := startSearching(t)
 	tb := newTab(t, scriptOn)
 	openLive(tb, base+"/s/hdds-16832?v=a.add-always.b.put-first.crash.on")
 	first := awaitWithin(tb, 0)

@@ -35,7 +35,7 @@ func (tb *tab) choose(selector string, names ...string) {
 func TestOpenYourOwn(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := guarded(t), newTab(t, s)
+		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/")
 		tb.click(`.bar a[href$="/import"]`)
 		tb.choose("[type=file]", "commit-shipped.out", "Commit.tla")

@@ -12,7 +12,7 @@ import (
 func TestTheme(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
-	tb.before(`addEventListener("DOMContentLoaded", () => { window.early = document.documentElement.dataset.theme ?? "none" })`)
+	tb.before(`addEventListener("DOMContentLoaded", () => { window.firstTheme = document.documentElement.dataset.theme ?? "none" })`)
 	const scheme = `getComputedStyle(document.documentElement).colorScheme`
 	tb.allowConsole("404")
 	tb.dark(false)
@@ -29,7 +29,7 @@ func TestTheme(t *testing.T) {
 	}
 	for _, path := range []string{"/", "/s/hdds-17458", "/s/hdds-17458/about", "/s/hdds-17458/check", "/s/hdds-17458/walk/2", "/s/hdds-17458/walk", "/help", "/s/hdds-17458/why?k=15&p=report", "/nowhere"} {
 		tb.open(base + path)
-		want(t, path+": the colours before the page is there", eval[string](tb, `window.early`), "dark")
+		want(t, path+": the colours before the page is there", eval[string](tb, `window.firstTheme`), "dark")
 		want(t, path+": the colours", eval[string](tb, scheme), "dark")
 		want(t, path+": whether there is a switch", tb.exists(".theme"), true)
 	}

@@ -172,7 +172,7 @@ func (p *claimParser) paragraph() error {
 	text := strings.Join(p.text, " ")
 	p.text = nil
 	c := &p.claims[len(p.claims)-1]
-	why, isWhy := strings.CutPrefix(text, "why: ")
+	why, isWhy := strings.CutPrefix(strings.Join(strings.Fields(text), " "), "why: ")
 	switch {
 	case isWhy && c.Why != "":
 		return p.fail(p.line, `claim %s has a "why: " already`, c.ID)
@@ -246,8 +246,17 @@ func PrintClaims(claims []Claim) string {
 	return b.String()
 }
 
-// marked are commands or answers, a line for each.
+// isMark reports whether a word has a meaning at the start of a line.
+func isMark(word string) bool { return slices.Contains([]string{"#", "##", ">", "?", "!"}, word) }
+
+// marked returns commands or answers, a line for each. They share one line if one of them would
+// be read differently alone.
 func marked(mark, text string) string {
+	for part := range strings.SplitSeq(text, "; ") {
+		if part == "" || part != strings.TrimSpace(part) || isMark(strings.Fields(part)[0]) {
+			return mark + text + "\n"
+		}
+	}
 	return mark + strings.ReplaceAll(text, "; ", "\n"+mark) + "\n"
 }
 
@@ -255,14 +264,13 @@ func marked(mark, text string) string {
 // words allow that: a line does not begin with a mark.
 func wrapped(text string) string {
 	const most = 100
-	marks := []string{"#", "##", ">", "?", "!"}
 	var b strings.Builder
 	width := 0
 	for i, word := range strings.Fields(text) {
 		n := len([]rune(word))
 		switch {
 		case i == 0:
-		case width+1+n > most && !slices.Contains(marks, word):
+		case width+1+n > most && !isMark(word):
 			b.WriteString("\n")
 			width = 0
 		default:

@@ -110,6 +110,10 @@ func FuzzClaims(f *testing.F) {
 	for _, mark := range []string{"#", "##", ">", "?", "!"} { // where the line would be broken
 		f.Add(strings.Replace(claimText, "What no", strings.Repeat("a", 99)+" "+mark+" What no", 1))
 	}
+	for _, asked := range []string{"? show ; can\n0", "? show\na; ; b", "? show\na; # b"} { // no line for each part
+		f.Add("## 1 run\nIt is.\n\nSo.\n> run\n" + asked + "\n! setup")
+	}
+	f.Add("## 1 context\nwhy:\tso.\n\nSo.")
 	f.Fuzz(func(t *testing.T, text string) {
 		claims, err := engine.ParseClaims("claims.txt", text)
 		if err != nil {

@@ -125,8 +125,8 @@ func (l *linter) size(w *walk.Walk) {
 	}
 }
 
-// order reports chapters out of order: a summary ends the main part, and those for maintainers
-// follow.
+// order reports chapters out of order. A summary ends the main part. Chapters for maintainers
+// need one before them, since it tells other readers that they can stop.
 func (l *linter) order(w *walk.Walk) {
 	last := w.Main() - 1
 	for i, c := range w.Chapters {
@@ -134,7 +134,7 @@ func (l *linter) order(w *walk.Walk) {
 		switch {
 		case c.Maintainers && i <= last:
 			l.fault("{{chapter", "a chapter for maintainers comes after the summary: move %s to the end", quote(c.Title))
-		case i == last && !c.Summary:
+		case i == last && !c.Summary && last < len(w.Chapters)-1:
 			l.fault("{{chapter", "the main part ends with a summary: write {{chapter %s summary}} below this title, or add one", c.Name)
 		case i != last && c.Summary:
 			l.fault("{{chapter", "only the last chapter of the main part is a summary: remove the word, or move %s", quote(c.Title))

@@ -113,6 +113,7 @@ func TestWalkOrder(t *testing.T) {
 	}
 	for _, c := range []struct{ b, d, e, says string }{
 		{"", " summary", " maintainers", ""},
+		{"", "", "", ""},
 		{"", "", " maintainers", `the main part ends with a summary: write {{chapter d summary}}`},
 		{" summary", " summary", " maintainers", `walk.txt:13: only the last chapter of the main part is a summary`},
 		{" maintainers", " summary", "", `walk.txt:13: a chapter for maintainers comes after the summary: move "B"`},

@@ -35,17 +35,19 @@ func Found(r explore.Result) string {
 	return fmt.Sprintf("%d states, %d transitions, depth %d: %s", r.States, r.Transitions, r.Depth, strings.Join(answers, ", "))
 }
 
-// Verdicts searches every declared setup whole and holds what it finds against the
-// scenario's verdicts.txt, which -update rewrites: the counts, the verdicts and the
-// schedules, and that they are read as they were found. It gives the results, in
-// the order of the setups.
+// Verdicts searches every declared setup and returns the results, in the order of the setups.
+// Counts, verdicts and schedules must be those of verdicts.txt, which -update writes.
 func Verdicts(t *testing.T, s *engine.Scenario) []explore.Result {
 	t.Helper()
 	const golden, most = "verdicts.txt", 2_000_000 // states that a row may have
 	results := make([]explore.Result, len(s.Setups))
+	found := map[engine.Setup]explore.Result{} // two names may have one setup
 	for i, n := range s.Setups {
 		u, _ := s.Named(n.Name)
-		results[i] = explore.Search(t.Context(), u.Machine(), explore.Options{})
+		if _, ok := found[u]; !ok {
+			found[u] = explore.Search(t.Context(), u.Machine(), explore.Options{})
+		}
+		results[i] = found[u]
 		if r := results[i]; r.Ended != explore.Exhausted || r.States > most {
 			t.Fatalf("%s: %s after %d states", n.Name, r.Ended, r.States)
 		}

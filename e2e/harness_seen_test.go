@@ -78,9 +78,9 @@ func (tb *tab) settledPage() (page string) {
 //go:embed *_test.go
 var testFiles embed.FS
 
-// testSum is the checksum of all browser tests.
+// testSum is the checksum of axe and all browser tests.
 var testSum = sync.OnceValue(func() [sha256.Size]byte {
-	var all []byte
+	all := []byte(axeSource)
 	names, err := fs.Glob(testFiles, "*")
 	if err != nil {
 		panic(err) // the pattern is sound

@@ -1,7 +1,6 @@
 package e2e_test
 
 import (
-	"os"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -23,25 +22,17 @@ const unseen = `[...document.querySelectorAll("#chapter, .tale > .says > p, .tal
 	return e.textContent.trim().slice(0, 40) + ": " + Math.round(r.bottom - low) + " pixels too low";
 }).filter(Boolean).join("\n")`
 
-// look looks at what a tab shows of a chapter at each size, and reports for each
-// whether all is in sight.
-func look(t *testing.T, tb *tab, shot string) map[string]bool {
+// look checks at each size that all of a chapter is in sight.
+func look(t *testing.T, tb *tab, shot string) {
 	t.Helper()
-	fine := map[string]bool{}
 	for _, screen := range screens {
 		tb.size(screen.width, screen.height)
-		eval[bool](tb, `scrollTo(0, 0); true`)
-		if os.Getenv("VIZ_SHOTS") != "" {
-			tb.screenshot(shot + "-" + screen.name)
-		}
-		missed := eval[string](tb, unseen)
-		if missed != "" {
+		if missed := eval[string](tb, "scrollTo(0, 0); "+unseen); missed != "" {
 			t.Errorf("%s at %s:\n%s", tb.location(), screen.name, missed)
 		}
-		fine[screen.name] = missed == ""
+		tb.screenshot(shot + "-" + screen.name)
 	}
-	tb.size(1440, 900)
-	return fine
+	tb.size(screens[0].width, screens[0].height)
 }
 
 // hidden are the first cells that break a property, or else that changed, of tables that

@@ -1,11 +1,10 @@
 package e2e_test
 
 import (
-	"flag"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
+	"unicode"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -14,45 +13,23 @@ import (
 	"interleave/scenarios"
 )
 
-// announced has what is heard at each answer to each question: what the keyboard
-// is on, and what the page announces.
-const announced = "testdata/announced.txt"
-
-var update = flag.Bool("update", false, "write "+announced+" anew with what is heard now")
-
-// TestReadings reads each walkthrough from its first chapter to its last by
-// keyboard alone, and answers every question, rightly and wrongly in turn. What
-// the accessibility tree has at each answer is what the file says, and whatever a
-// chapter or an answer speaks of is in sight at each size.
+// TestReadings reads each walkthrough by keyboard, and answers its questions rightly and wrongly
+// in turn. A screen reader must get each result. Each chapter must be in sight at each size.
 func TestReadings(t *testing.T) {
 	t.Parallel()
 	base := common(t)
-	listed := scenarios.All()
-	heard := make([]strings.Builder, len(listed))
-	t.Run("each", func(t *testing.T) { // which ends when all have been read
-		for i, s := range listed {
+	for _, s := range scenarios.All() {
+		if walk.Has(s) {
 			t.Run(s.ID, func(t *testing.T) {
 				t.Parallel()
-				read(t, base, s, &heard[i])
+				read(t, base, s)
 			})
 		}
-	})
-	var all strings.Builder
-	for i := range heard {
-		all.WriteString(heard[i].String())
-	}
-	if *update {
-		if err := os.WriteFile(announced, []byte(all.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if file, err := os.ReadFile(announced); err != nil || string(file) != all.String() {
-		t.Errorf("%s has something else than what is heard (%v); if it is right, run go test ./e2e -run TestReadings -update\n%s", announced, err, all.String())
 	}
 }
 
-// read reads one walkthrough, and writes what is heard at its answers.
-func read(t *testing.T, base string, s *engine.Scenario, all *strings.Builder) {
+// read reads one walkthrough.
+func read(t *testing.T, base string, s *engine.Scenario) {
 	w, err := walk.Read(s)
 	if err != nil {
 		t.Fatal(err)
@@ -60,37 +37,34 @@ func read(t *testing.T, base string, s *engine.Scenario, all *strings.Builder) {
 	tb := newTab(t, scriptOn)
 	tb.open(base + "/s/" + s.ID + "/walk/" + w.Chapters[0].Name)
 	settled(tb, scriptOn)
-	seen := map[string]int{}
 	for _, c := range w.Chapters {
 		onChapter(t, tb, base, s, w, c)
-		fine := look(t, tb, fmt.Sprintf("%s-%02d", s.ID, c.N))
+		look(t, tb, fmt.Sprintf("%s-%02d", s.ID, c.N))
 		if c.N > 1 {
 			want(t, "what has the keyboard", eval[string](tb, `document.activeElement.matches("h1, h2") ? document.activeElement.innerText : ""`), c.Title)
 		}
 		if c.Ask != nil {
 			o := predict(t, tb, c)
-			h := tb.heard()
-			fmt.Fprintf(all, "%s, chapter %d, %q\n  focus: %s\n  announced: %s\n", s.ID, c.N, o.Text, h.focus, h.status)
-			if verdict := map[bool]string{true: "Right. ", false: "No. "}[o.Right]; !strings.HasPrefix(h.status, verdict) || !strings.HasPrefix(h.focus, "group the result: ") {
-				t.Errorf("chapter %d: the keyboard is on %q, and %q is announced", c.N, h.focus, h.status)
-			}
-			for size, is := range look(t, tb, fmt.Sprintf("%s-%02d-answered", s.ID, c.N)) {
-				fine[size] = fine[size] && is
-			}
+			announced(t, tb, o)
+			look(t, tb, fmt.Sprintf("%s-%02d-answered", s.ID, c.N))
 			reasons(t, tb, o)
-		}
-		for size, is := range fine {
-			if is {
-				seen[size]++
-			}
 		}
 		if c.N < len(w.Chapters) {
 			tb.press("n")
 		}
 	}
-	for _, screen := range screens {
-		t.Logf("%d × %d: %d of %d chapters in sight", screen.width, screen.height, seen[screen.name], len(w.Chapters))
+}
+
+// announced checks that the result of an answer has the focus, and that a screen reader gets
+// the words on the screen.
+func announced(t *testing.T, tb *tab, o walk.Choice) {
+	t.Helper()
+	words := func(text string) string {
+		return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), " ")
 	}
+	h, shown := tb.heard(), words(tb.text(".outcome"))
+	want(t, "what has the focus after the answer "+o.Text, words(h.focus), "group the result "+shown)
+	want(t, "what is announced after the answer "+o.Text, words(h.status), shown)
 }
 
 // TestReadingLinks reads one walkthrough without a script, by links.

@@ -69,9 +69,9 @@ var pastedForms = []struct{ text, want string }{
 	{"（LINK）", "STATE"},
 }
 
-// TestAnyLink opens each form as an address, in the paste box of the start page, and with
+// TestLargeAnyLink opens each form as an address, in the paste box of the start page, and with
 // viz step.
-func TestAnyLink(t *testing.T) {
+func TestLargeAnyLink(t *testing.T) {
 	data := t.TempDir()
 	t.Setenv("XDG_DATA_HOME", data)
 	kept, err := store.Open(filepath.Join(data, "interleave"), slog.New(slog.DiscardHandler))

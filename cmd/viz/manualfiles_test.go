@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-// TestManualFiles runs the commands of the manual that need a file or a server, with files of the
+// TestLargeManualFiles runs the commands of the manual that need a file or a server, with files of the
 // names that it uses.
-func TestManualFiles(t *testing.T) {
+func TestLargeManualFiles(t *testing.T) {
 	text := documents(t)["../../docs/using.md"]
 	server := start(t, "serve", "--addr", "127.0.0.1:0")
 	defer server.end()

@@ -102,8 +102,8 @@ func TestMatchDay(t *testing.T) {
 	}
 }
 
-// TestMatchVerdicts: text, JSON and exit code give the same answer, also when nothing fits after a search that was cut first.
-func TestMatchVerdicts(t *testing.T) {
+// TestLargeMatchVerdicts: text, JSON and exit code give the same answer, also when nothing fits after a search that was cut first.
+func TestLargeMatchVerdicts(t *testing.T) {
 	again := strings.NewReplacer("12:00:01", "12:00:05", "12:00:02", "12:00:06", "12:00:03", "12:00:07").Replace(refuses)
 	file := logFile(t, "om2.log", refuses+again)
 	text, json := viz("match", "hdds-17458", "--setup", "shipped", file), viz("match", "--json", "hdds-17458", "--setup", "shipped", file)

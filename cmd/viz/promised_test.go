@@ -70,9 +70,9 @@ func flagLine(cmd *cobra.Command, flag string) string {
 	return name
 }
 
-// TestPromisedCommands: a command line of an earlier release ends as it did, and its JSON has
+// TestLargePromisedCommands: a command line of an earlier release ends as it did, and its JSON has
 // the keys that it had.
-func TestPromisedCommands(t *testing.T) {
+func TestLargePromisedCommands(t *testing.T) {
 	ran := map[string]result{} // many lines are of both releases
 	eachRelease(t, func(t *testing.T) {
 		for _, line := range linesOf(t, "commands.jsonl") {

@@ -22,7 +22,7 @@ func runAt(t *testing.T, target string) (*stepview.Run, address.Address) {
 		t.Fatalf("%s: %v", target, err)
 	}
 	failed := func(f *engine.Failure) { t.Error(f) }
-	return stepview.NewRun(places.New("", all, failed), replays.New(), a, failed), a
+	return stepview.NewRun(places.New("", []*engine.Scenario{a.Scenario}, failed), replays.New(), a, failed), a
 }
 
 // TestSetupSaysWhatItChanges: a page of a setup says what comes of its schedule as

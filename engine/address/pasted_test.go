@@ -178,7 +178,7 @@ func TestOtherParts(t *testing.T) {
 
 // FuzzPaste: whatever is pasted gives a link with a path of ours, or none.
 func FuzzPaste(f *testing.F) {
-	for _, seed := range []string{"<http://h/s/hdds-17458?p=report>.", "viz step hdds-17458 'a b", "a%3Fb%2Fs%2F", "[x](y", "/l/", "\xff\xff%3F", "ȺȺ/s/hdds-17458%3fp=report%3F", "https://f/?u=http%3A%2F%2Fh%2Fs%2Fhdds-17458%3Fp%3Dreport"} {
+	for _, seed := range []string{"<http://h/s/hdds-17458?p=report>.", "viz step hdds-17458 'a b", "a%3Fb%2Fs%2F", "[x](y", "hdds-17458?(#", "/l/", "\xff\xff%3F", "ȺȺ/s/hdds-17458%3fp=report%3F", "https://f/?u=http%3A%2F%2Fh%2Fs%2Fhdds-17458%3Fp%3Dreport"} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
@@ -190,7 +190,8 @@ func FuzzPaste(f *testing.F) {
 			t.Fatalf("%q leads to %q", text, p.Path)
 		}
 		if link := address.With(p.Path, p.Query); p.Reads(all) && !p.Command {
-			if again, ok := address.Paste(all, link); !ok || address.With(again.Path, again.Query) != link {
+			// Without the #, a mark at the end of the link would be taken for that of a sentence.
+			if again, ok := address.Paste(all, link+"#"); !ok || address.With(again.Path, again.Query) != link {
 				t.Fatalf("%q leads to %q, and that to %q", text, link, address.With(again.Path, again.Query))
 			}
 		}

@@ -54,7 +54,7 @@ func (s *Store) Room(code string) (Room, error) {
 // PutRoom stores a room in the place of what it was read as, and a new one where its code
 // has nothing. It gives the room to go on
 // from. When it returns without an error the room is stored for good; ErrChanged: another
-// server has stored another one.
+// server has stored another one, or is trying to.
 func (s *Store) PutRoom(code string, r Room) (Room, error) {
 	body, err := json.Marshal(r)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 
 // What a store may answer to any call.
 var (
-	// ErrChanged: what was to be replaced is not there any more. Read it again.
+	// ErrChanged: another server has replaced the record, or is trying to. Read it again.
 	ErrChanged = errors.New("somebody else has changed it")
 	// ErrAway: the store cannot be asked now. What it was to store may be stored.
 	ErrAway = errors.New("the shared store cannot be reached")

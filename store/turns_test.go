@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -94,6 +95,16 @@ func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct
 	return nil
 }
 
+// withoutBlocked returns all turns but those that a rival with an unknown end may have blocked.
+// NATS refuses a turn while a rival is on its way, and a new leader may then drop the rival.
+func (h *contest) withoutBlocked() []porcupine.Operation {
+	return slices.DeleteFunc(slices.Clone(h.all), func(op porcupine.Operation) bool {
+		return op.Output == refused && slices.ContainsFunc(h.all, func(rival porcupine.Operation) bool {
+			return rival.Output == unknown && rival.Call <= op.Return && rival.Input.(turn).from == op.Input.(turn).from
+		})
+	})
+}
+
 // race has servers change a room side by side, while something happens, and checks what
 // came of it.
 func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *contest {
@@ -112,7 +123,7 @@ func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *cont
 		meanwhile()
 	}()
 	all.Wait()
-	if result := porcupine.CheckOperationsTimeout(register, h.all, time.Minute); result != porcupine.Ok {
+	if result := porcupine.CheckOperationsTimeout(register, h.withoutBlocked(), time.Minute); result != porcupine.Ok {
 		t.Errorf("%d turns are not as if they had come one after the other: %s", len(h.all), result)
 	}
 	if h.ended[stored] == 0 || h.ended[refused] == 0 {

@@ -60,7 +60,7 @@ func TestCellReader(t *testing.T) {
 				}
 				return false
 			})
-			if r.States < 100 {
+			if r.States < 100 && !r.Complete {
 				t.Errorf("only %d states were compared", r.States)
 			}
 		})

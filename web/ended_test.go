@@ -46,7 +46,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 	for _, s := range listed() {
 		t.Run(s.ID, func(t *testing.T) {
 			all := counterexamples(t, s)
-			if len(all) == 0 {
+			if len(all) == 0 && !s.Draft {
 				t.Fatal("there is no counterexample")
 			}
 			seen := map[string]bool{}

@@ -62,9 +62,13 @@ func (tb *tab) settledPage() (page string) {
 		same := time.Time{}
 		return until(ctx, func() (string, error) {
 			now, err := script[string](ctx, pageNow)
-			if err != nil || now != page || tb.watch.busy() {
+			if err != nil || now != page {
 				page, same = now, time.Now()
 				return "it changes", err
+			}
+			if tb.watch.busy() {
+				same = time.Now()
+				return "it waits for an answer", nil
 			}
 			if time.Since(same) < 100*time.Millisecond {
 				return "it has just changed", nil

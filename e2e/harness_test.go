@@ -54,6 +54,7 @@ func pages(t *testing.T) string {
 		w.Header().Set("Content-Type", "text/javascript")
 		fmt.Fprint(w, `console.error("said", 1); nowhere();`)
 	})
+	mux.HandleFunc("/never", func(http.ResponseWriter, *http.Request) { <-t.Context().Done() })
 	mux.HandleFunc("/missing/", http.NotFound)
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
@@ -170,6 +171,17 @@ func TestHarnessBack(t *testing.T) {
 	tb.open(base + "/next")
 	tb.back()
 	want(t, "whether the page is the same", eval[int](tb, "window.mine ?? 0"), 1)
+}
+
+// TestHarnessBusy: an open request keeps its own page busy, and not the next page.
+func TestHarnessBusy(t *testing.T) {
+	t.Parallel()
+	base, tb := pages(t), newTab(t, scriptOn)
+	tb.open(base + "/left")
+	eval[bool](tb, `(fetch("/never", {keepalive: true}).catch(() => {}), true)`)
+	tb.awaits("the request", tb.watch.busy)
+	tb.open(base + "/next")
+	tb.settledPage()
 }
 
 func TestHarnessSight(t *testing.T) {

@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -25,9 +26,9 @@ type watcher struct {
 	frame    cdp.FrameID // of the page itself, not of a frame in it
 	origins  map[string]bool
 	nav      navigation
-	changed  chan struct{}                // closed and made anew when nav changes
-	requests map[network.RequestID]string // addresses
-	pending  map[network.RequestID]bool   // requests without a whole answer
+	changed  chan struct{}                      // closed and made anew when nav changes
+	requests map[network.RequestID]string       // addresses
+	pending  map[network.RequestID]cdp.LoaderID // requests without a whole answer, and their documents
 	problems []string
 	foreign  []string
 	looks    []string // files to make if the test passes: see seen
@@ -48,7 +49,7 @@ func newWatcher() *watcher {
 	return &watcher{
 		origins:  map[string]bool{},
 		requests: map[network.RequestID]string{},
-		pending:  map[network.RequestID]bool{},
+		pending:  map[network.RequestID]cdp.LoaderID{},
 		nav:      navigation{loaded: true},
 		changed:  make(chan struct{}),
 	}
@@ -106,7 +107,7 @@ func (w *watcher) goes(event any) {
 func (w *watcher) reports(event any) {
 	switch e := event.(type) {
 	case *network.EventRequestWillBeSent:
-		w.requests[e.RequestID], w.pending[e.RequestID] = e.Request.URL, true
+		w.requests[e.RequestID], w.pending[e.RequestID] = e.Request.URL, e.LoaderID
 		w.request(e.Request.URL)
 	case *network.EventWebSocketCreated:
 		w.request(e.URL)
@@ -171,11 +172,12 @@ func origin(u *url.URL) string {
 	return strings.Replace(u.Scheme, "ws", "http", 1) + "://" + u.Host
 }
 
-// busy reports whether the page waits for an answer.
+// busy reports whether the page waits for an answer. Requests of a page that was left do not
+// count: the browser may never report their end.
 func (w *watcher) busy() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return len(w.pending) > 0
+	return slices.Contains(slices.Collect(maps.Values(w.pending)), w.nav.loader)
 }
 
 // at returns where the tab is, and a channel that closes when that changes.

@@ -21,10 +21,18 @@ func TestCalm(t *testing.T) {
 		}
 	}
 	tb.open(base + "/")
-	calm(25, 250)
+	var finished []string
 	for _, s := range scenarios.All() {
+		if s.Draft { // its words and its patch are still to come
+			eval[bool](tb, "(document.getElementById("+quote(s.ID)+").remove(), true)")
+		} else {
+			finished = append(finished, s.ID)
+		}
+	}
+	calm(25, 250)
+	for _, id := range finished {
 		tb.open(base + "/")
-		tb.click("#" + s.ID + " .signs")
+		tb.click("#" + id + " .signs")
 		says(t, tb, "h1", "The patch fixes it.")
 		calm(15, 150)
 	}

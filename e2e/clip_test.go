@@ -131,7 +131,10 @@ func TestEveryScenarioFits(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	for _, s := range scenarios.All() {
 		id := s.ID
-		paths := []string{"?p=report", "/walk/5"}
+		paths := []string{"?p=report"}
+		if !s.Draft {
+			paths = append(paths, "/walk/5")
+		}
 		if id == "hdds-16832" { // has the most columns, and the longest names
 			paths = append(paths, "?p=patched", "/check", "/about")
 		}

@@ -61,7 +61,7 @@ type Lab struct {
 	scenario  *engine.Scenario
 	notes     Notes
 	mutations []engine.Mutation
-	claims    []engine.Claim // those that a run shows
+	claims    []engine.Claim // those that a run of the unchanged model confirms
 	stories   []engine.Story
 	setups    []Setup          // in which they are searched, those of the notes first
 	before    []explore.Result // of the setups, when first asked for; one without states is too large
@@ -80,11 +80,11 @@ func New(s *engine.Scenario) (*Lab, error) {
 		return nil, err
 	}
 	l := &Lab{scenario: s, notes: notes}
-	if l.stories, err = s.Tell(); err != nil {
+	if l.stories, err = played(s); err != nil {
 		return nil, err
 	}
 	for _, c := range s.Claims {
-		if ledger.Of(c) == ledger.ByPreset {
+		if ledger.Of(c) == ledger.ByPreset && met(context.Background(), s, c) {
 			l.claims = append(l.claims, c)
 		}
 	}
@@ -122,6 +122,27 @@ func New(s *engine.Scenario) (*Lab, error) {
 	}
 	slices.SortStableFunc(l.mutations, func(x, y engine.Mutation) int { return strings.Compare(x.Action, y.Action) })
 	return l, nil
+}
+
+// played returns the stories that the unchanged model can play, with what it prints.
+// Their files may be outdated, as during go test -update. Then every mutant would differ.
+func played(s *engine.Scenario) ([]engine.Story, error) {
+	all, err := s.Tell()
+	if err != nil {
+		return nil, err
+	}
+	var stories []engine.Story
+	for _, story := range all {
+		scenes, err := play(s, story)
+		if err != nil {
+			continue // enginetest.Stories reports it
+		}
+		for i := range story.Blocks {
+			story.Blocks[i].Want = scenes[i].Output
+		}
+		stories = append(stories, story)
+	}
+	return stories, nil
 }
 
 // Mutations lists every mutation, action by action.

@@ -108,6 +108,31 @@ func TestPressesBeforeTheSocket(t *testing.T) {
 	tb.wait(`#view[data-step="1"]`)
 }
 
+// TestMenuBeforeTheSocket: no entry of a menu moves away under the pointer when the socket opens.
+// Presenting works without a socket.
+func TestMenuBeforeTheSocket(t *testing.T) {
+	t.Parallel()
+	g, tb := startGated(t), newTab(t, scriptOn)
+	tb.allowConsole("WebSocket")
+	tb.allowConsole("503")
+	g.open.Store(false)
+	close(g.gate)
+	tb.open(at(g.base, "k=0&p=report"))
+	tb.click(more)
+	const places = `[...document.querySelectorAll("#more .btn")].map((e) => e.offsetTop).join()`
+	before := eval[string](tb, places)
+	g.open.Store(true)
+	tb.wait("html[data-live]")
+	want(t, "where the entries are", eval[string](tb, places), before)
+
+	g.open.Store(false)
+	tb.reload()
+	tb.click(more)
+	tb.click("#present")
+	tb.press(kb.PageDown)
+	tb.wait(`html[data-present] #view[data-step="1"]`)
+}
+
 // TestNoAnswer: a press that nobody answers is said after two seconds, and then its page
 // is loaded. What is pressed while it loads counts, too.
 func TestNoAnswer(t *testing.T) {

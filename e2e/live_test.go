@@ -11,6 +11,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
@@ -324,10 +325,11 @@ func startKilled(t *testing.T, cmd *exec.Cmd) (base string) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+	defer time.AfterFunc(startTimeout, func() { out.Close() }).Stop()
 	line := make([]byte, 200)
 	n, err := out.Read(line)
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("%s printed no address: %v", cmd, err)
 	}
 	return strings.TrimSuffix(printedAddress.FindString(string(line[:n])), "/")
 }

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine"
+	"interleave/engine/sentences"
 )
 
 // digits is the length of a digest.
@@ -88,7 +89,7 @@ func unescaped(err error) string {
 func (a Address) whole(q splitted, err error) (Address, error) {
 	if fault, ok := errors.AsType[*Fault](err); ok && fault.Kind == Malformed && a.Scenario != nil && q.length < statedLength(q.values["m"]) {
 		cut := *fault
-		cut.Sentence = "The end of this link is missing: " + strings.ToLower(cut.Sentence[:1]) + cut.Sentence[1:]
+		cut.Sentence = "The end of this link is missing: " + sentences.Uncapitalize(cut.Sentence)
 		return a, &cut
 	}
 	if err != nil || !q.has["m"] {

@@ -2,14 +2,14 @@ package explore
 
 import (
 	"fmt"
-	"strconv"
 
 	"interleave/engine"
+	"interleave/engine/sentences"
 )
 
 // Summary is how much was searched, in words.
 func (r Result) Summary() string {
-	found := fmt.Sprintf("%s, %s, at most %s away", States(r.States), count(r.Transitions, "transition", "transitions"), count(r.Depth, "event", "events"))
+	found := fmt.Sprintf("%s, %s, at most %s away", States(r.States), sentences.Count(r.Transitions, "transition", "transitions"), sentences.Count(r.Depth, "event", "events"))
 	switch {
 	case r.Failure != nil:
 		return r.Failure.Error()
@@ -107,17 +107,10 @@ func (r Result) bound() string {
 }
 
 // States is a number of them in words.
-func States(n int) string { return count(n, "state", "states") }
+func States(n int) string { return sentences.Count(n, "state", "states") }
 
 // Steps is a number of them in words.
-func Steps(n int) string { return count(n, "step", "steps") }
-
-func count(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return Number(n) + " " + many
-}
+func Steps(n int) string { return sentences.Count(n, "step", "steps") }
 
 func after(n int) string {
 	if n == 0 {
@@ -127,10 +120,4 @@ func after(n int) string {
 }
 
 // Number prints a number with a comma before each three digits.
-func Number(n int) string {
-	digits := strconv.Itoa(n)
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits
-}
+func Number(n int) string { return sentences.Number(n) }

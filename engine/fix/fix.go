@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/sentences"
 )
 
 // Answer is yes, no, or nothing yet.
@@ -116,7 +117,7 @@ func (c *Case) Judge(found Found) Judgement {
 	for _, l := range c.limits {
 		switch l.stays(found) {
 		case Yes:
-			j.Open = append(j.Open, Open{Says: sentence(l.preset.Title), Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name})
+			j.Open = append(j.Open, Open{Says: sentences.Sentence(l.preset.Title), Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name})
 		case Unknown:
 			j.Unsure++
 		}
@@ -168,9 +169,4 @@ func kept(a explore.Answer) Answer {
 
 func not(a Answer) Answer {
 	return map[Answer]Answer{Yes: No, No: Yes}[a]
-}
-
-// sentence makes a preset's title one.
-func sentence(title string) string {
-	return strings.ToUpper(title[:1]) + strings.TrimSuffix(title[1:], ".") + "."
 }

@@ -2,9 +2,9 @@ package fix
 
 import (
 	"fmt"
-	"unicode"
 
 	"interleave/engine/explore"
+	"interleave/engine/sentences"
 )
 
 // Sign is a short statement with a mark.
@@ -44,18 +44,13 @@ func (j Judgement) Signs() []Sign {
 }
 
 // Stay says how many things the patch does not fix.
-func Stay(n int) string {
-	if n == 1 {
-		return "1 thing stays open"
-	}
-	return fmt.Sprintf("%d things stay open", n)
-}
+func Stay(n int) string { return sentences.Count(n, "thing stays open", "things stay open") }
 
 // Patch answers "does the patch fix it?" in two sentences.
 func (j Judgement) Patch() (answer Sign, because string) {
 	switch j.Fixed {
 	case Yes:
-		return Sign{"✓", Good, "The patch fixes it."}, fmt.Sprintf("All %s were checked: %s.", explore.States(j.States), inside(j.Title))
+		return Sign{"✓", Good, "The patch fixes it."}, fmt.Sprintf("All %s were checked: %s.", explore.States(j.States), sentences.Uncapitalize(j.Title))
 	case No:
 		return Sign{"✕", Bad, "The patch does not fix it."}, fmt.Sprintf("With the patch this rule still breaks: “%s”.", j.Title)
 	}
@@ -71,13 +66,4 @@ func (j Judgement) Shipped() (answer Sign, because string) {
 		return Sign{"", Neutral, "The bug does not appear."}, fmt.Sprintf("The shipped version always keeps this rule: “%s”.", j.Title)
 	}
 	return Sign{"", Neutral, "Nobody knows yet whether the bug is real."}, "No search of the shipped version has ended."
-}
-
-// inside is a title within a sentence. A name in capitals at its start stays as it is.
-func inside(title string) string {
-	letters := []rune(title)
-	if len(letters) > 1 && unicode.IsUpper(letters[1]) {
-		return title
-	}
-	return string(unicode.ToLower(letters[0])) + string(letters[1:])
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"interleave/engine/logs"
+	"interleave/engine/sentences"
 )
 
 // Sentence says how well a run fits, and what is known of others.
@@ -90,10 +91,5 @@ func (j Judged) Sentence() string {
 	return "“" + j.Title + "” is broken in " + map[Share]string{All: "every run that fits", Some: "some runs that fit, but not in all", None: "no run that fits"}[j.Broken]
 }
 
-// count is "1 line" or "2 lines".
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
-}
+// count returns n with a noun whose plural ends in s.
+func count(n int, noun string) string { return sentences.Count(n, noun, noun+"s") }

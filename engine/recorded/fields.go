@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine/sentences"
 	"interleave/engine/value"
 )
 
@@ -183,7 +184,7 @@ func (f Fields) sentence(guessed bool) string {
 	if f.Event != "" {
 		event = "events are in " + f.Event
 	}
-	text := strings.ToUpper(process[:1]) + process[1:] + ", and " + event + "."
+	text := sentences.Capitalize(process) + ", and " + event + "."
 	if guessed {
 		text += " That is a guess: choose others with --process and --event."
 	}

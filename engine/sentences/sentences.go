@@ -59,7 +59,7 @@ func begin(text string) string {
 	if len(word) < 2 || strings.ContainsFunc(word, func(r rune) bool { return !unicode.IsLetter(r) }) {
 		return text
 	}
-	return strings.ToUpper(text[:1]) + text[1:]
+	return Capitalize(text)
 }
 
 // Step is what happened in a step.
@@ -72,7 +72,7 @@ func Recorded(n, state int, event string) string {
 
 // InVersion is what is said of a version, with its name in front: "In patched, step 7 cannot happen."
 func InVersion(name, says string) string {
-	return "In " + name + ", " + strings.ToLower(says[:1]) + says[1:]
+	return "In " + name + ", " + Uncapitalize(says)
 }
 
 // NotThere says that a step cannot happen in another version.
@@ -119,10 +119,7 @@ func Elsewhere(label string, step int) string {
 
 // Missed says how many events of the run cannot happen.
 func Missed(n int) string {
-	if n == 1 {
-		return "1 event of this run cannot happen here."
-	}
-	return fmt.Sprintf("%d events of this run cannot happen here.", n)
+	return Count(n, "event of this run cannot happen here.", "events of this run cannot happen here.")
 }
 
 // MissedSteps says which steps do not happen in a run: where is "Here", or "With the patch".
@@ -141,24 +138,14 @@ func CannotHappen(who string, step int, reason string) string {
 
 // More is the label of values that are folded away.
 func More(n int, equal bool) string {
-	switch {
-	case n == 1 && equal:
-		return "1 more value is equal"
-	case n == 1:
-		return "1 more value"
-	case equal:
-		return fmt.Sprintf("%d more values are equal", n)
+	if equal {
+		return Count(n, "more value is equal", "more values are equal")
 	}
-	return fmt.Sprintf("%d more values", n)
+	return Count(n, "more value", "more values")
 }
 
 // Blocked is the label of the events that cannot happen.
-func Blocked(n int) string {
-	if n == 1 {
-		return "1 event cannot happen now"
-	}
-	return fmt.Sprintf("%d events cannot happen now", n)
-}
+func Blocked(n int) string { return Count(n, "event cannot happen now", "events cannot happen now") }
 
 // Nothing says that no event is left, and which rules stay broken for that.
 func Nothing(broken []string) string {
@@ -172,12 +159,7 @@ func Nothing(broken []string) string {
 }
 
 // Outside is the label of events that no component does by itself, such as a crash.
-func Outside(n int) string {
-	if n == 1 {
-		return "1 outside event"
-	}
-	return fmt.Sprintf("%d outside events", n)
-}
+func Outside(n int) string { return Count(n, "outside event", "outside events") }
 
 // Rules is the label of the rules: how many are broken, and how many are there.
 func Rules(broken, all int) string {
@@ -274,12 +256,7 @@ func Lost(steps []string) string {
 }
 
 // steps counts steps.
-func steps(n int) string {
-	if n == 1 {
-		return "1 step"
-	}
-	return fmt.Sprintf("%d steps", n)
-}
+func steps(n int) string { return Count(n, "step", "steps") }
 
 // What becomes of the steps ahead when a reader chooses another event.
 

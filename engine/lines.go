@@ -60,7 +60,7 @@ func (t Trace) Turned(n int) []Turned {
 		}
 		r := Turned{Sign: "✓", Property: v.Property}
 		switch {
-		case v.Outcome == was, n == 0 && v.Outcome != Broken:
+		case v.Outcome == was, v.Outcome == Unknown, n == 0 && v.Outcome != Broken:
 			continue
 		case v.Outcome == Broken:
 			r.Sign, r.Says, r.Unpromised = "✕", ": "+v.Reason, v.Unpromised

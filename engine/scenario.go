@@ -49,12 +49,16 @@ type Scenario struct {
 
 	// Run is what an address without events shows: the recorded run of a file.
 	Run Schedule
-	// Recorded says who has recorded the run, "TLC": other orders of events are not
-	// known. Empty: the scenario is a model.
+	// Origin says whether the scenario is a model, or which kind of file it was opened from.
+	Origin Origin
+	// Recorded names the tool that wrote a trace or a log, such as "TLC".
 	Recorded string
-	// Graph says who has written the state graph that the scenario is, "TLC": every order of
-	// events is known, and no rule is. Empty: it is none.
+	// Graph names the tool that wrote a state graph.
 	Graph string
+	// Finding is the verdict of the counterexample that came with a state graph, or nil.
+	Finding *Finding
+	// Truncated is true if the file of a state graph ends early.
+	Truncated bool
 	// Fleeting: links to it end with the server, since its file is too large to be kept.
 	Fleeting bool
 	Numbers  []int // of its states in the file, by step
@@ -85,7 +89,8 @@ type opened struct {
 // once what its pages ask for again and again. A scenario is used only after it.
 func (s Scenario) Ready() (*Scenario, error) {
 	s.ready = nil // that of the scenario which it was copied from
-	if err := s.lacks(); err != nil {
+	s.Origin = s.inferOrigin()
+	if err := s.validate(); err != nil {
 		return nil, err
 	}
 	r := &ready{byName: map[string]int{}, presets: map[string]opened{}}
@@ -136,9 +141,9 @@ func (s Scenario) Ready() (*Scenario, error) {
 	return made, nil
 }
 
-// lacks is an error about what no page can do without. A preset "report", an
-// essence, stories and claims are not of that: without them pages have less.
-func (s *Scenario) lacks() error {
+// validate returns an error if a field is missing that every page needs. A preset "report", an
+// essence, stories and claims are optional.
+func (s *Scenario) validate() error {
 	name := s.ID
 	if name == "" {
 		name = "a scenario without an ID"
@@ -247,7 +252,7 @@ func (s *Scenario) Rules() []Verdict {
 }
 
 // FromFile reports whether the scenario was opened from a file of another tool.
-func (s *Scenario) FromFile() bool { return s.Recorded != "" || s.Graph != "" }
+func (s *Scenario) FromFile() bool { return s.inferOrigin() != OriginModel }
 
 // Component is a part with its own place on the board.
 type Component struct {

@@ -2,37 +2,84 @@ package compare
 
 import "interleave/engine"
 
-// Patch is a setup, its settings kept, with the versions of the named setup patched;
-// where it has those, with those of shipped. label says which it is, in words; empty:
-// there is no other.
-func Patch(of engine.Setup) (other engine.Setup, label string) {
-	for _, o := range []struct{ name, label string }{{"patched", "With the patch"}, {"shipped", "As shipped"}} {
-		named, ok := of.Scenario().Named(o.name)
-		if !ok {
-			continue
-		}
-		if setup, err := of.With(Versions(named, of)...); err == nil && setup != of {
-			return setup, o.label
-		}
-	}
-	if of.Scenario().Graph != "" {
-		return next(of)
-	}
-	return engine.Setup{}, ""
+// Relation says how an alternative relates to the setup that it was derived from.
+type Relation int
+
+// The relations.
+const (
+	NoAlternative Relation = iota
+	Patched                // the versions of the setup "patched"
+	Shipped                // the versions of the setup "shipped"
+	Defaults               // the scenario's default setup
+	NextGraph              // the next of several state graphs
+)
+
+// Alternative is another setup in which to replay the same schedule. The zero value means that
+// there is none.
+type Alternative struct {
+	Setup    engine.Setup
+	Relation Relation
+	Label    string // begins a sentence about it: "With the patch"
 }
 
-// next is a setup with the version behind its own one: of state graphs nobody says which is the
-// patch.
-func next(of engine.Setup) (other engine.Setup, label string) {
+// Exists reports whether there is an alternative.
+func (a Alternative) Exists() bool { return a.Relation != NoAlternative }
+
+// Counterpart returns a setup with the patched versions, or with the shipped ones if it is
+// patched already. Its settings stay.
+func Counterpart(of engine.Setup) Alternative {
+	if setup, ok := withVersionsOf("patched", of); ok {
+		return Alternative{setup, Patched, "With the patch"}
+	}
+	if base := Baseline(of); base.Relation == Shipped {
+		return base
+	}
+	if of.Scenario().Origin == engine.OriginGraph {
+		return nextGraph(of)
+	}
+	return Alternative{}
+}
+
+// Baseline returns a setup with the shipped versions, or the default setup if it has those already.
+func Baseline(of engine.Setup) Alternative {
+	if setup, ok := withVersionsOf("shipped", of); ok {
+		return Alternative{setup, Shipped, "As shipped"}
+	}
+	if setup := of.Scenario().Default(); setup != of {
+		return Alternative{setup, Defaults, "With every setting at its default"}
+	}
+	return Alternative{}
+}
+
+// Patch returns the setup and the label of [Counterpart]. The label is empty if there is none.
+//
+// Deprecated: Use [Counterpart], which says by a type which setup it is.
+func Patch(of engine.Setup) (other engine.Setup, label string) {
+	a := Counterpart(of)
+	return a.Setup, a.Label
+}
+
+// withVersionsOf gives a setup the versions of a named one, and reports whether that changed it.
+func withVersionsOf(name string, of engine.Setup) (engine.Setup, bool) {
+	named, ok := of.Scenario().Named(name)
+	if !ok {
+		return of, false
+	}
+	setup, err := of.With(Versions(named, of)...)
+	return setup, err == nil && setup != of
+}
+
+// nextGraph cycles through the versions, because state graphs do not say which one is the patch.
+func nextGraph(of engine.Setup) Alternative {
 	all := Every(of)
 	for i, v := range all {
 		if setup, err := of.With(v.Set...); err == nil && setup == of && len(all) > 1 {
 			v = all[(i+1)%len(all)]
-			other, _ = of.With(v.Set...)
-			return other, "In " + v.Title
+			other, _ := of.With(v.Set...)
+			return Alternative{other, NextGraph, "In " + v.Title}
 		}
 	}
-	return engine.Setup{}, ""
+	return Alternative{}
 }
 
 // Versions are the versions of a named setup for the components of another one. One

@@ -70,7 +70,8 @@ func TestTwoGraphs(t *testing.T) {
 	if s.Title != "Invariant Agreement is violated in step 7." || len(s.Run) != 7 {
 		t.Fatalf("%s: %d events", s.Title, len(s.Run))
 	}
-	other, label := compare.Patch(s.Default())
+	next := compare.Counterpart(s.Default())
+	other, label := next.Setup, next.Label
 	if label != "In patched" {
 		t.Errorf("the other version is called %q", label)
 	}

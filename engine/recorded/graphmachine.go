@@ -136,7 +136,7 @@ func (s *stroll) properties() []engine.Property[position] {
 	all := []engine.Property[position]{end}
 	if s.finding != nil {
 		at := s.finding.at[s.in.key]
-		found := engine.Reachable("finding", s.finding.title, func(p *position) engine.Reason {
+		found := engine.Reachable(findingProperty, s.finding.title, func(p *position) engine.Reason {
 			if p.At >= 0 && int(p.At) == at {
 				return engine.Reason{}
 			}

@@ -6,6 +6,9 @@ import (
 	"interleave/engine"
 )
 
+// findingProperty names the property that is reached in the state of a finding.
+const findingProperty = "finding"
+
 // finding is the state in which a trace ends, as the checker speaks of it.
 type finding struct {
 	title string
@@ -110,7 +113,14 @@ func (a *atlas) find(t *Trace, last int) {
 		values[name] = home.Graph.Value(last, i)
 	}
 	for _, v := range a.versions {
-		f.at[v.key] = v.Graph.Find(values)
+		n := v.Graph.Find(values)
+		// An invariant depends on the values alone. A deadlock or an error also depends on the
+		// actions, which another version may have changed.
+		stuck := t.Finding.Kind == Deadlock && n >= 0 && !v.Graph.Leads(n) && !v.Graph.Cut
+		if v.key != home.key && t.Finding.Kind != Invariant && !stuck {
+			n = -1
+		}
+		f.at[v.key] = n
 	}
 	a.finding = f
 }

@@ -3,6 +3,7 @@ package recorded
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"sync"
 
 	"interleave/engine"
@@ -11,7 +12,7 @@ import (
 
 // scenario is the atlas as the pages know it.
 func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
-	s := engine.Scenario{ID: Prefix + id, Revision: 1, Issue: a.title, Area: "TLC", Graph: "TLC", Fleeting: a.fleeting}
+	s := engine.Scenario{ID: Prefix + id, Revision: 1, Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting}
 	if run != nil {
 		way, err := a.run(run)
 		if err != nil {
@@ -19,11 +20,16 @@ func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
 		}
 		run.ahead = len(way) - run.steps()
 		s.Run, s.Title = way, run.Sentence()
+		s.Finding = &engine.Finding{Rule: run.Rule(), Reason: strings.TrimSuffix(s.Title, ".")}
+		if a.finding != nil {
+			s.Finding.Property, s.Finding.Reason = findingProperty, strings.TrimSuffix(a.finding.title, ".")
+		}
 	}
 	first := a.versions[0]
 	s.Impact = fmt.Sprintf("TLC has written all states and events: %s.", states(first.Graph.Len()))
 	for _, v := range a.versions {
 		if v.Graph.Cut {
+			s.Truncated = true
 			s.LeavesOut = append(s.LeavesOut, fmt.Sprintf("%s ends early, so nobody knows what follows its last states.", cmp.Or(v.Name, "The file")))
 		}
 	}

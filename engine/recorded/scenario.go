@@ -125,10 +125,14 @@ func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error
 	s := engine.Scenario{
 		ID: Prefix + hash, Issue: title, Revision: 1, Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Further: t.More, Ends: t.Ends == Deadlocked,
 		Impact:   fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
+		Origin:   engine.OriginTrace,
 		Mechanic: t.Note,
 		Settings: t.settings(),
 		Build:    t.builder(texts),
 		Bounds:   func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
+	}
+	if t.Log {
+		s.Origin = engine.OriginLog
 	}
 	first := lanesOf(t, "")
 	_, s.Run = t.machine(first, first, nil, texts)

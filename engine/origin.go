@@ -1,0 +1,42 @@
+package engine
+
+// Origin says where the states and events of a scenario come from.
+type Origin int
+
+// The origins of a scenario.
+const (
+	OriginModel Origin = iota // rules written in Go
+	OriginTrace               // one run that a model checker has recorded and judged
+	OriginLog                 // one run that a program has logged, without a verdict
+	OriginGraph               // the states and transitions that a model checker has dumped
+)
+
+// HasRules reports whether scenarios of this origin have rules that judge every state.
+func (o Origin) HasRules() bool { return o == OriginModel || o == OriginTrace }
+
+// CanBranch reports whether scenarios of this origin know more than one order of events.
+func (o Origin) CanBranch() bool { return o == OriginModel || o == OriginGraph }
+
+// Finding is what a model checker reported about the counterexample that was opened with a state
+// graph. The counterexample is the scenario's Run, in the first version of the graph.
+type Finding struct {
+	Rule   string // the title of the rule, such as the name of an invariant
+	Reason string // the checker's verdict, without a full stop
+
+	// Property names the reachability property that is met in the violating state. It is empty if
+	// the verdict is about the whole run, as for liveness.
+	Property string
+}
+
+// inferOrigin returns the origin, also of a scenario that only sets Recorded or Graph.
+func (s *Scenario) inferOrigin() Origin {
+	switch {
+	case s.Origin != OriginModel:
+		return s.Origin
+	case s.Graph != "":
+		return OriginGraph
+	case s.Recorded != "":
+		return OriginTrace
+	}
+	return OriginModel
+}

@@ -1,0 +1,61 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+)
+
+// markFinding returns the trace with the checker's finding in each step, if there is a finding.
+func markFinding(setup engine.Setup, trace engine.Trace) engine.Trace {
+	if setup.Scenario().Finding == nil {
+		return trace
+	}
+	steps := make([]engine.Step, len(trace.Steps))
+	for n := range steps {
+		steps[n] = judgeStep(setup, trace, n)
+	}
+	return engine.Trace{Machine: trace.Machine, Steps: steps}
+}
+
+// judgeStep returns step n with the checker's finding about a state graph as a rule. The rule is
+// broken where the checker said so. Elsewhere it is unknown, because a graph cannot evaluate it.
+func judgeStep(setup engine.Setup, trace engine.Trace, n int) engine.Step {
+	step, finding := trace.Steps[n], setup.Scenario().Finding
+	if finding == nil {
+		return step
+	}
+	rule := engine.Verdict{Property: cmp.Or(finding.Property, "finding"), Title: finding.Rule, Kind: engine.KindAlways, Outcome: engine.Unknown}
+	if findingApplies(setup, trace, n) {
+		rule.Outcome, rule.Reason = engine.Broken, finding.Reason
+	}
+	isFinding := func(v engine.Verdict) bool { return v.Property == finding.Property }
+	step.Verdicts = append(slices.DeleteFunc(slices.Clone(step.Verdicts), isFinding), rule)
+	return step
+}
+
+// findingApplies reports whether the checker's finding is about step n of a trace.
+func findingApplies(setup engine.Setup, trace engine.Trace, n int) bool {
+	property := setup.Scenario().Finding.Property
+	if property == "" {
+		return n == trace.Len() && isCounterexample(setup, trace)
+	}
+	// The step's own verdict would stay "reached" after the run has left the state.
+	return slices.ContainsFunc(trace.Machine.Check(trace.Steps[n].State), func(v engine.Verdict) bool {
+		return v.Property == property && v.Outcome == engine.Reached
+	})
+}
+
+// isCounterexample reports whether a trace is the checker's own run, in the checker's own graph.
+func isCounterexample(setup engine.Setup, trace engine.Trace) bool {
+	s := setup.Scenario()
+	isChanged := func(sw engine.Switch) bool { return !setup.Is(sw.Key, sw.Choices[0].Key) }
+	if slices.ContainsFunc(s.Switches, isChanged) {
+		return false
+	}
+	events := trace.Machine.Events()
+	return slices.EqualFunc(trace.Steps[1:], s.Run, func(step engine.Step, e engine.Event) bool {
+		return events[step.Event].Event == e
+	})
+}

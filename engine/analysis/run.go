@@ -1,0 +1,72 @@
+// Package analysis replays an address and judges the run. Pages, the terminal, JSON and the
+// exports all take their verdict from here, so they cannot disagree.
+//
+// Its functions panic with an [engine.Failure] if the model does. See [engine.Contain].
+package analysis
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// Run is a schedule, replayed to its end and judged. Callers must not modify it.
+type Run struct {
+	Setup  engine.Setup
+	Trace  engine.Trace // includes the steps after the one that the address shows
+	Second *Run         // the other run of an address that compares two, or nil
+
+	raw      engine.Trace // as the machine alone judges it
+	headline string       // the property that the address's preset is about
+	replay   Replayer
+}
+
+// Replayer returns what [engine.Replay] returns for the machine of a setup. A server passes one
+// that has a cache. The steps that it returns are never modified.
+type Replayer func(engine.Setup, engine.Schedule) engine.Trace
+
+// Replay replays the whole schedule of an address, in both setups if it compares two.
+func Replay(a address.Address) *Run {
+	return ReplayWith(func(setup engine.Setup, schedule engine.Schedule) engine.Trace {
+		return engine.Replay(setup.Machine(), schedule)
+	}, a)
+}
+
+// ReplayWith is like [Replay], but gets its steps from replay.
+func ReplayWith(replay Replayer, a address.Address) *Run {
+	base := &Run{replay: replay}
+	for _, p := range a.Scenario.Presets {
+		if p.Name == a.Preset {
+			base.headline = p.Headline
+		}
+	}
+	r := base.judge(a.Setup, replay(a.Setup, a.Schedule))
+	if a.Compares() {
+		r.Second = base.judge(a.Second, replay(a.Second, a.Schedule))
+	}
+	return r
+}
+
+// Variant replays another setup or schedule for comparison with r. If r ends in a liveness
+// violation, the variant continues with fair events: a run that merely stops earlier must not
+// look like a fix.
+func (r *Run) Variant(setup engine.Setup, schedule engine.Schedule) *Run {
+	trace := r.replay(setup, schedule)
+	isLiveness := func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }
+	if slices.ContainsFunc(r.Violations(r.Trace.Len()), isLiveness) {
+		trace, _ = Continue(trace)
+	}
+	return r.judge(setup, trace)
+}
+
+// Peek returns the step to which an event would lead after step n, judged as the end of a run.
+func (r *Run) Peek(n int, event engine.Event) engine.Step {
+	prefix := engine.Trace{Machine: r.raw.Machine, Steps: r.raw.Steps[:n+1]}
+	return judgeStep(r.Setup, prefix.Further(engine.Schedule{event}).Ended(), n+1)
+}
+
+// judge returns a trace as a run with r's preset and replayer. No event will be added to the trace.
+func (r *Run) judge(setup engine.Setup, trace engine.Trace) *Run {
+	return &Run{Setup: setup, Trace: markFinding(setup, trace.Ended()), raw: trace, headline: r.headline, replay: r.replay}
+}

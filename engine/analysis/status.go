@@ -1,0 +1,95 @@
+package analysis
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+)
+
+// Status is the verdict on one whole run. It says nothing about other orders of events.
+type Status string
+
+// The statuses, spelled as in JSON.
+const (
+	Violated  Status = "violated"  // some step breaks a promised rule
+	Clean     Status = "clean"     // every step was checked, and none breaks a promised rule
+	Unchecked Status = "unchecked" // there are no rules to check the steps against
+)
+
+// Violation is a promised rule that is broken at a step. Step 0 is the initial state.
+type Violation struct {
+	engine.Verdict
+	Step int
+}
+
+// Status returns the verdict on the whole run, whichever step its address shows.
+func (r *Run) Status() Status {
+	if _, ok := r.FirstViolation(); ok {
+		return Violated
+	}
+	canBreak := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
+	if r.Setup.Scenario().Origin.HasRules() && slices.ContainsFunc(r.Trace.Steps[0].Verdicts, canBreak) {
+		return Clean
+	}
+	return Unchecked
+}
+
+// Summary returns the status followed by its reason: "violated at step 7: Agreement".
+func (r *Run) Summary() string {
+	if v, ok := r.FirstViolation(); ok {
+		return fmt.Sprintf("%s at step %d: %s", Violated, v.Step, v.Title)
+	}
+	status, reason := r.Status(), "this setup has no rule that a run could break"
+	switch origin := r.Setup.Scenario().Origin; {
+	case status == Clean:
+		reason = "this run breaks no promised rule"
+	case origin == engine.OriginLog:
+		reason = "a log has no rules"
+	case origin == engine.OriginGraph:
+		reason = "a state graph has no rules"
+	}
+	return fmt.Sprintf("%s: %s", status, reason)
+}
+
+// Violations returns the promised rules that are broken at a step.
+func (r *Run) Violations(step int) []engine.Verdict { return keepPromised(r.Trace.Broken(step)) }
+
+// NewViolations returns the promised rules that are broken at a step, but not at the one before.
+func (r *Run) NewViolations(step int) []engine.Verdict { return keepPromised(r.Trace.Breaks(step)) }
+
+func keepPromised(broken []engine.Verdict) []engine.Verdict {
+	return slices.DeleteFunc(broken, func(v engine.Verdict) bool { return !v.Defect() })
+}
+
+// ViolationAt returns the one violation to report for a step. It prefers a rule that this step
+// has broken, and then the rule that the preset is about.
+func (r *Run) ViolationAt(step int) (Violation, bool) {
+	broken := r.NewViolations(step)
+	if len(broken) == 0 {
+		broken = r.Violations(step)
+	}
+	if len(broken) == 0 {
+		return Violation{}, false
+	}
+	i := slices.IndexFunc(broken, func(v engine.Verdict) bool { return v.Property == r.headline })
+	return Violation{broken[max(0, i)], step}, true
+}
+
+// FirstViolation returns the earliest violation of the run.
+func (r *Run) FirstViolation() (Violation, bool) {
+	if step := compare.Breaks(r.Trace, ""); step >= 0 {
+		return r.ViolationAt(step)
+	}
+	return Violation{}, false
+}
+
+// MainViolation returns the earliest violation of the rule that the preset is about, or else the
+// earliest of any rule.
+func (r *Run) MainViolation() (Violation, bool) {
+	if step := compare.Breaks(r.Trace, r.headline); step >= 0 {
+		return r.ViolationAt(step)
+	}
+	return r.FirstViolation()
+}

@@ -3,27 +3,29 @@ package export
 import (
 	"strings"
 
+	"interleave/engine/analysis"
 	"interleave/engine/runjson"
 )
 
 // Head is what a file for programs says of its run: enough to replay it.
 type Head struct {
-	Revision int           `json:"revision" says:"of the model; it changes when an old link would show another state"`
-	Scenario string        `json:"scenario" says:"id of the report, hdds-17458"`
-	Setup    runjson.Picks `json:"setup" says:"an object: every switch and setting, and its choice"`
-	Second   runjson.Picks `json:"beside,omitempty" says:"setup of the second run, like setup; absent when there is one run"`
-	Schedule []string      `json:"schedule" says:"codes, from the start of the setup"`
-	Digest   string        `json:"digest" says:"of the state after the last step"`
-	Link     string        `json:"link" says:"of the step that was shown"`
-	Made     string        `json:"made" says:"when, in ISO 8601 with the offset of its zone"`
+	Revision int             `json:"revision" says:"of the model; it changes when an old link would show another state"`
+	Scenario string          `json:"scenario" says:"id of the report, hdds-17458"`
+	Setup    runjson.Picks   `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Second   runjson.Picks   `json:"beside,omitempty" says:"setup of the second run, like setup; absent when there is one run"`
+	Status   analysis.Status `json:"status" says:"of the run: violated, clean, or unchecked if there are no rules"`
+	Schedule []string        `json:"schedule" says:"codes, from the start of the setup"`
+	Digest   string          `json:"digest" says:"of the state after the last step"`
+	Link     string          `json:"link" says:"of the step that was shown"`
+	Made     string          `json:"made" says:"when, in ISO 8601 with the offset of its zone"`
 }
 
 func (r *run) head() Head {
 	h := Head{
 		Revision: r.at.Scenario.Revision, Scenario: r.at.Scenario.ID, Setup: r.at.Setup.All(),
-		Schedule: r.codes(), Digest: r.digest, Link: r.link, Made: r.made,
+		Status: r.Status(), Schedule: r.codes(), Digest: r.digest, Link: r.link, Made: r.made,
 	}
-	if r.other != nil {
+	if r.Second != nil {
 		h.Second = r.at.Second.All()
 	}
 	return h
@@ -38,7 +40,7 @@ type Document struct {
 }
 
 func (r *run) document() Document {
-	j := runjson.Of(r.at.At(r.trace.Len()).Alone(false), r.trace, "")
+	j := runjson.New(r.at.At(r.Trace.Len()).Alone(false), r.Run, "")
 	return Document{Head: r.head(), Title: r.title(), Steps: j.Steps, View: j.View}
 }
 

@@ -9,7 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/compare"
+	"interleave/engine/analysis"
 )
 
 // Source is what there is to write: the whole schedule of an address, and its step as the
@@ -81,11 +81,10 @@ func (f Format) Write(s Source) File {
 
 // run is a source, replayed.
 type run struct {
+	*analysis.Run
 	at     address.Address
-	trace  engine.Trace  // of the whole schedule
-	other  *engine.Trace // of the second run, where two are compared
-	digest string        // of the last state
-	link   string        // to the step that is shown
+	digest string // of the last state
+	link   string // to the step that is shown
 	base   string
 	made   string
 }
@@ -95,26 +94,23 @@ func replay(s Source) *run {
 	if alone := at.Look.Run; alone == "a" || alone == "b" {
 		at = at.Alone(alone == "b")
 	}
-	r := &run{at: at, base: s.Base, made: s.Made}
-	if at.Compares() {
-		pair := compare.Of(at.Setup, at.Second, at.Schedule)
-		r.trace, r.other = pair.A, &pair.B
-	} else {
-		r.trace = engine.Replay(at.Setup.Machine(), at.Schedule).Ended()
-	}
-	r.digest = r.trace.View(r.trace.Len()).Digest()
-	r.link = s.Base + at.Stamped(r.trace.View(at.Step).Digest()).String()
+	r := &run{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made}
+	r.digest = r.Trace.View(r.Trace.Len()).Digest()
+	r.link = s.Base + at.Stamped(at.DigestOf(r.Trace.View(at.Step))).String()
 	return r
 }
 
 // codes are the schedule, code by code.
 func (r *run) codes() []string {
 	codes := []string{}
-	for n := 1; n <= r.trace.Len(); n++ {
-		codes = append(codes, r.trace.Event(n).Code)
+	for n := 1; n <= r.Trace.Len(); n++ {
+		codes = append(codes, r.Trace.Event(n).Code)
 	}
 	return codes
 }
 
 // title is what the run is about.
 func (r *run) title() string { return r.at.Scenario.Issue + ": " + r.at.Scenario.Title }
+
+// statusLine returns the verdict on a run, as the formats without a list of facts state it.
+func statusLine(r *analysis.Run) string { return keyStatus + ": " + r.Summary() }

@@ -9,14 +9,14 @@ import (
 // say, setup and events, stands in #meta.
 func itf(r *run) string {
 	vars, types := []string{}, map[string]string{}
-	states := make([]map[string]any, r.trace.Len()+1)
+	states := make([]map[string]any, r.Trace.Len()+1)
 	for n := range states {
 		meta := map[string]any{"index": n}
 		if n > 0 {
-			meta["event"], meta["happened"] = r.trace.Event(n).Code, r.trace.Steps[n].Happened()
+			meta["event"], meta["happened"] = r.Trace.Event(n).Code, r.Trace.Steps[n].Happened()
 		}
 		states[n] = map[string]any{"#meta": meta}
-		for _, v := range r.trace.View(n).Values() {
+		for _, v := range r.Trace.View(n).Values() {
 			component, cell, _ := strings.Cut(v.Key, "/")
 			name := noName.ReplaceAllString(component, "_")
 			if types[name] == "" {

@@ -24,23 +24,26 @@ func mermaid(r *run) string {
 	for _, l := range lanes {
 		line("  participant %s as %s", participant(l), mermaidText(r.at.Scenario.TitleOf(l)))
 	}
-	for n := 1; n <= r.trace.Len(); n++ {
+	for n := 1; n <= r.Trace.Len(); n++ {
 		if b.Len() > mostMermaid {
-			line("  Note over %s: wrap: the %d steps from here on are left out, for Mermaid draws no longer diagram", participant(lanes[0]), r.trace.Len()-n+1)
+			line("  Note over %s: wrap: the %d steps from here on are left out, for Mermaid draws no longer diagram", participant(lanes[0]), r.Trace.Len()-n+1)
 			break
 		}
-		at := participant(r.trace.Event(n).Component)
-		line("  Note over %s: %d %s", at, n, mermaidText(r.trace.Words(n).Brief))
-		for _, m := range r.trace.Steps[n].Effects.Messages {
+		at := participant(r.Trace.Event(n).Component)
+		line("  Note over %s: %d %s", at, n, mermaidText(r.Trace.Words(n).Brief))
+		for _, m := range r.Trace.Steps[n].Effects.Messages {
 			line("  %s->>%s: %s", participant(m.From), participant(m.To), mermaidText(m.Text))
 		}
-		if all := wrong(remarks(r.trace, n)); len(all) > 0 {
+		if all := wrong(remarks(r.Trace, n)); len(all) > 0 {
 			line("  rect rgb(255, 225, 225)")
 			for _, w := range all {
 				line("    Note over %s,%s: wrap: %s", participant(lanes[0]), participant(lanes[len(lanes)-1]), mermaidText(w))
 			}
 			line("  end")
 		}
+	}
+	if len(lanes) > 0 {
+		line("  Note over %s,%s: wrap: %s", participant(lanes[0]), participant(lanes[len(lanes)-1]), mermaidText(statusLine(r.Run)))
 	}
 	return b.String()
 }
@@ -54,9 +57,9 @@ func wrong(all []string) []string {
 // first.
 func (r *run) lanes() []string {
 	var used []string
-	for n := 1; n <= r.trace.Len(); n++ {
-		used = append(used, r.trace.Event(n).Component)
-		for _, m := range r.trace.Steps[n].Effects.Messages {
+	for n := 1; n <= r.Trace.Len(); n++ {
+		used = append(used, r.Trace.Event(n).Component)
+		for _, m := range r.Trace.Steps[n].Effects.Messages {
 			used = append(used, m.From, m.To)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/static"
 )
 
@@ -92,12 +93,12 @@ var (
 )
 
 func html(r *run) string {
-	p := offline{sheet: r.sheet(), Style: static.Tokens() + offlineStyle, Script: offlineScript, At: r.at.Step, Len: r.trace.Len()}
+	p := offline{sheet: r.sheet(), Style: static.Tokens() + offlineStyle, Script: offlineScript, At: r.at.Step, Len: r.Trace.Len()}
 	p.Policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", sum(p.Style), sum(p.Script))
 	texts := texts{&p.Data, map[word]int{}}
-	p.add(texts, r.at.Scenario, r.at.Setup.Words(), r.trace)
-	if r.other != nil {
-		p.add(texts, r.at.Scenario, r.at.Second.Words(), *r.other)
+	p.add(texts, r.Run)
+	if r.Second != nil {
+		p.add(texts, r.Second)
 	}
 	var b strings.Builder
 	if err := offlinePage(p).Render(context.Background(), &b); err != nil {
@@ -139,11 +140,12 @@ func (t texts) all(lines []string) []int {
 }
 
 // add puts a run on the page. A model's view has the same cells at every step.
-func (p *offline) add(t texts, s *engine.Scenario, name string, trace engine.Trace) {
+func (p *offline) add(t texts, r *analysis.Run) {
+	s, trace := r.Setup.Scenario(), r.Trace
 	k, varies := track{}, map[int]bool{}
 	var now []int
 	for n := range trace.Steps {
-		m := mark{Says: t.number(word{Text: happening(trace, n)}), Wrong: t.all(broken(trace, n)), Log: t.all(heard(s, trace, n))}
+		m := mark{Says: t.number(word{Text: happening(trace, n)}), Wrong: t.all(violationLines(r, n)), Log: t.all(heard(s, trace, n))}
 		for i, w := range wordsOf(trace.View(n)) {
 			switch text := t.number(w); {
 			case n == 0:
@@ -159,7 +161,7 @@ func (p *offline) add(t texts, s *engine.Scenario, name string, trace engine.Tra
 		k.Steps = append(k.Steps, m)
 	}
 	p.Data.Runs = append(p.Data.Runs, k)
-	p.Lanes = append(p.Lanes, lane{name, broken(trace, p.At), happening(trace, p.At), parts(trace.View(p.At), varies)})
+	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), happening(trace, p.At), parts(trace.View(p.At), varies)})
 }
 
 // happening is a step in a sentence.
@@ -173,9 +175,9 @@ func happening(t engine.Trace, n int) string {
 	return t.Words(n).Sentence
 }
 
-func broken(t engine.Trace, n int) []string {
+func violationLines(r *analysis.Run, n int) []string {
 	var all []string
-	for _, v := range t.Broken(n) {
+	for _, v := range r.Violations(n) {
 		all = append(all, v.Title+": "+v.Reason)
 	}
 	return all

@@ -165,12 +165,16 @@ func (c claimed) hold(f *Found) {
 	trace := engine.Replay(f.At.Setup.Machine(), f.At.Schedule)
 	for n := 0; n <= trace.Len(); n++ {
 		what := ""
-		switch d := c.digests[n]; {
+		// The link of a comparison has a digest of both runs. Other digests are of the first run.
+		matches := func(a address.Address) bool {
+			return a.At(n).Made(f.Otherwise.Revision, c.digests[n]).Meant(trace.View(n))
+		}
+		switch {
 		case n > 0 && c.events[n-1].told && c.events[n-1].missed && trace.Steps[n].Happened():
 			what = "happens"
 		case n > 0 && c.events[n-1].told && !c.events[n-1].missed && !trace.Steps[n].Happened():
 			what = "missed"
-		case !f.At.Alone(false).At(n).Made(f.Otherwise.Revision, d).Meant(trace.View(n)):
+		case !matches(f.At.Alone(false)) && !matches(f.At):
 			what = map[bool]string{true: "start", false: "state"}[n == 0]
 		}
 		if what != "" {

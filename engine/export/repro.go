@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/anchor"
 	"interleave/engine/compare"
 )
@@ -18,19 +20,19 @@ func repro(r *run) string {
 	if err != nil {
 		panic(fmt.Errorf("anchors of %s: %w", r.at.Scenario.ID, err)) // a lint reads them
 	}
-	h, end := hooks(named), r.breaking()
+	h, end := hooks(named), r.assertionStep()
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\nA test on a MiniOzoneCluster, setup %s: %d events, one after the other.\n", r.title(), r.at.Setup.Words(), end)
-	if end < r.trace.Len() {
-		fmt.Fprintf(&b, "The %d events behind them are left out: the assertion is due here.\n", r.trace.Len()-end)
+	if end < r.Trace.Len() {
+		fmt.Fprintf(&b, "The %d events behind them are left out: the assertion is due here.\n", r.Trace.Len()-end)
 	}
-	fmt.Fprintf(&b, "link: %s\nmade: %s\n\nhold, on each component, until a step releases it:\n", r.link, r.made)
-	columns(&b, h.held(r.at.Scenario, r.trace, end))
+	fmt.Fprintf(&b, "%s\nlink: %s\nmade: %s\n\nhold, on each component, until a step releases it:\n", statusLine(r.Run), r.link, r.made)
+	columns(&b, h.held(r.at.Scenario, r.Trace, end))
 	b.WriteString("\n")
 	width := len(fmt.Sprint(end))
 	for n := 1; n <= end; n++ {
-		fmt.Fprintf(&b, "%*d  %s\n%*s%s\n", width, n, happening(r.trace, n), width+2, "", h.does(r.trace.Event(n), r.at.Scenario.TitleOf(r.trace.Event(n).Component), r.trace.Steps[n].Happened()))
-		for _, line := range h.shows(r.at.Scenario, r.trace, n) {
+		fmt.Fprintf(&b, "%*d  %s\n%*s%s\n", width, n, happening(r.Trace, n), width+2, "", h.does(r.Trace.Event(n), r.at.Scenario.TitleOf(r.Trace.Event(n).Component), r.Trace.Steps[n].Happened()))
+		for _, line := range h.shows(r.at.Scenario, r.Trace, n) {
 			fmt.Fprintf(&b, "%*sobserve %s\n", width+2, "", line)
 		}
 	}
@@ -38,34 +40,16 @@ func repro(r *run) string {
 	return b.String()
 }
 
-// breaking is the step at whose end the test asserts: the one that is shown, if there are
-// steps behind it and it breaks a property that is promised; or else the first that breaks
-// what the preset is about, or any; the last when none does.
-func (r *run) breaking() int {
-	headline := ""
-	for _, p := range r.at.Scenario.Presets {
-		if p.Name == r.at.Preset {
-			headline = p.Headline
-		}
+// assertionStep returns the step after which the test asserts. That is the step shown if it
+// breaks a rule and more steps follow, else the run's main violation, else its last step.
+func (r *run) assertionStep() int {
+	if r.at.Step < r.Trace.Len() && len(r.NewViolations(r.at.Step)) > 0 {
+		return r.at.Step
 	}
-	first, about := r.trace.Len(), -1
-	for n := r.trace.Len(); n > 0; n-- {
-		for _, v := range r.trace.Breaks(n) {
-			switch {
-			case !v.Defect():
-			case n == r.at.Step && n < r.trace.Len():
-				return n
-			case v.Property == headline:
-				about = n
-			default:
-				first = n
-			}
-		}
+	if v, ok := r.MainViolation(); ok {
+		return v.Step
 	}
-	if about > 0 {
-		return about
-	}
-	return first
+	return r.Trace.Len()
 }
 
 // hooks are the places of Ozone's source at which a test can get hold of an event.
@@ -157,34 +141,34 @@ func (h hooks) shows(s *engine.Scenario, t engine.Trace, n int) []string {
 // asserts is the end of the test: what fails after a step, by which values, and what the
 // same order comes to with the patch.
 func (r *run) asserts(end int) string {
+	switch r.Status() {
+	case analysis.Clean:
+		return "assert: nothing is broken after this order, and it must stay so\n"
+	case analysis.Unchecked:
+		return "assert: write your own assertion, since no rule has checked this order\n"
+	}
 	var b strings.Builder
-	for _, v := range r.trace.Breaks(end) {
-		if !v.Defect() {
-			continue
-		}
+	for _, v := range r.NewViolations(end) {
 		fmt.Fprintf(&b, "assert: %s\n  fails: %s\n", v.Title, v.Reason)
 		for _, key := range v.Cells {
-			if c, ok := r.trace.View(end).Cell(key); ok {
+			if c, ok := r.Trace.View(end).Cell(key); ok {
 				fmt.Fprintf(&b, "  %s = %s\n", key, c.Value)
 			}
 		}
 	}
-	if b.Len() == 0 {
-		return "assert: nothing is broken after this order, and it must stay so\n"
-	}
-	patched, label := compare.Patch(r.at.Setup)
-	if label != "With the patch" {
+	patched := compare.Counterpart(r.Setup)
+	if patched.Relation != compare.Patched {
 		return b.String()
 	}
-	other := engine.Replay(patched.Machine(), r.at.Schedule[:end]).Ended()
-	b.WriteString("\nwith the patch, setup " + patched.Words() + ":\n")
+	other := analysis.Replay(address.Of(r.at.Scenario, patched.Setup, r.at.Schedule[:end])).Trace
+	b.WriteString("\nwith the patch, setup " + patched.Setup.Words() + ":\n")
 	for n := 1; n <= end; n++ {
-		if reason := other.Steps[n].Reason; reason != "" && r.trace.Steps[n].Happened() {
+		if reason := other.Steps[n].Reason; reason != "" && r.Trace.Steps[n].Happened() {
 			fmt.Fprintf(&b, "  step %d does not happen, so the test must not wait for it: %s\n", n, reason)
 		}
 	}
-	for i, v := range other.Steps[end].Verdicts {
-		if r.trace.Steps[end].Verdicts[i].Defect() {
+	for _, v := range other.Steps[end].Verdicts {
+		if slices.ContainsFunc(r.Violations(end), func(broken engine.Verdict) bool { return broken.Property == v.Property }) {
 			fmt.Fprintf(&b, "  %s: %s\n", v.Title, strings.TrimSpace(string(v.Outcome)+" "+v.Reason))
 		}
 	}

@@ -43,20 +43,24 @@ const (
 	keyLink     = "link"
 )
 
+// keyStatus is never read again: an opened run is judged anew.
+const keyStatus = "status"
+
 func (r *run) sheet() sheet {
 	s := sheet{title: r.title(), facts: []fact{
 		{keyScenario, r.at.Scenario.ID},
 		{keyRevision, fmt.Sprint(r.at.Scenario.Revision)},
 		{keySetup, r.at.Setup.Words()},
+		{keyStatus, r.Summary()},
 	}}
-	if r.other != nil {
-		s.facts = append(s.facts, fact{keySecond, r.at.Second.Words()}, fact{"first difference", r.parting()})
+	if r.Second != nil {
+		s.facts = append(s.facts, fact{keySecond, r.at.Second.Words()}, fact{keyStatus + " " + keySecond, r.Second.Summary()}, fact{"first difference", r.parting()})
 	}
 	s.facts = append(s.facts, fact{keyLink, r.link}, fact{keyDigest, r.digest}, fact{"made", r.made})
-	for n := 1; n <= r.trace.Len(); n++ {
-		s.steps = append(s.steps, told{n, r.trace.Event(n).Code, r.trace.Words(n).Sentence, remarks(r.trace, n)})
+	for n := 1; n <= r.Trace.Len(); n++ {
+		s.steps = append(s.steps, told{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence, remarks(r.Trace, n)})
 	}
-	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.trace.Len()), differing(r.trace.View(r.at.Step))
+	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len()), differing(r.Trace.View(r.at.Step))
 	return s
 }
 
@@ -81,7 +85,7 @@ func remarks(t engine.Trace, n int) []string {
 
 // parting says where the second run first differs from the first.
 func (r *run) parting() string {
-	d, ok := compare.Pair{A: r.trace, B: *r.other}.First()
+	d, ok := compare.Pair{A: r.Trace, B: r.Second.Trace}.First()
 	if !ok {
 		return sentences.NoDifference
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 )
 
 // The first two lines of a log that ShiViz opens are the expressions by which it reads the
@@ -22,20 +23,27 @@ const (
 func shiviz(r *run) string {
 	var b strings.Builder
 	b.WriteString(shivizLine + "\n")
-	if r.other == nil {
+	if r.Second == nil {
 		b.WriteString("\n")
 	} else {
 		b.WriteString(shivizBreak + "\n=== " + r.at.Setup.Words() + " ===\n")
 	}
-	log(&b, r.at.Scenario, r.trace)
-	if r.other != nil {
+	writeExecution(&b, r.Run)
+	if r.Second != nil {
 		b.WriteString("=== " + r.at.Second.Words() + " ===\n")
-		log(&b, r.at.Scenario, *r.other)
+		writeExecution(&b, r.Second)
 	}
 	return b.String()
 }
 
-func log(b *strings.Builder, s *engine.Scenario, t engine.Trace) {
+// writeExecution writes the events of one run. The format has no comments, so the last event
+// carries the status.
+func writeExecution(b *strings.Builder, r *analysis.Run) {
+	s, t := r.Setup.Scenario(), r.Trace
+	status := " [" + statusLine(r) + "]"
+	if t.Len() == 0 {
+		b.WriteString(`start {"start":1} step 0 the start` + status + "\n")
+	}
 	c, needs := clocks{}, dependences(t)
 	after := make([]clock, t.Len()+1) // what the component of a step knew behind it
 	for n := 1; n <= t.Len(); n++ {
@@ -44,6 +52,9 @@ func log(b *strings.Builder, s *engine.Scenario, t engine.Trace) {
 			c.hear(at, after[needed])
 		}
 		lines := c.step(s, t, n)
+		if n == t.Len() {
+			lines[len(lines)-1].says += status
+		}
 		after[n] = maps.Clone(c[at])
 		for _, l := range lines {
 			now, _ := json.Marshal(l.clock) // strings and numbers

@@ -9,34 +9,37 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 )
 
 // Run is a run up to the step that an address shows. The tag "says" is the
 // description of a key on the help page.
 type Run struct {
-	Scenario string    `json:"scenario" says:"id of the report, hdds-17458"`
-	Setup    Picks     `json:"setup" says:"an object: every switch and setting, and its choice"`
-	Name     *string   `json:"name" says:"name of the setup; null when it has none"`
-	Steps    []Step    `json:"steps"` // without the start
-	View     View      `json:"view"`  // of the last step
-	Enabled  []Enabled `json:"enabled"`
-	Blocked  []Blocked `json:"blocked"`
-	Link     string    `json:"link" says:"path and query of the page"`
-	Digest   string    `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
-	Ahead    []string  `json:"ahead,omitempty" says:"codes behind the step that a link shows"`
-	Second   *Second   `json:"second,omitempty"` // the other run of a link that compares two
+	Scenario string          `json:"scenario" says:"id of the report, hdds-17458"`
+	Setup    Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name     *string         `json:"name" says:"name of the setup; null when it has none"`
+	Status   analysis.Status `json:"status" says:"of the whole run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
+	Steps    []Step          `json:"steps"` // without the start
+	View     View            `json:"view"`  // of the last step
+	Enabled  []Enabled       `json:"enabled"`
+	Blocked  []Blocked       `json:"blocked"`
+	Link     string          `json:"link" says:"path and query of the page"`
+	Digest   string          `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
+	Ahead    []string        `json:"ahead,omitempty" says:"codes behind the step that a link shows"`
+	Second   *Second         `json:"second,omitempty"` // the other run of a link that compares two
 }
 
 // Second is the other run of the same schedule, up to the same step.
 type Second struct {
-	Setup  Picks     `json:"setup" says:"an object: every switch and setting, and its choice"`
-	Name   *string   `json:"name" says:"of the other run's setup; null when it has none"`
-	Broken []Broken  `json:"broken"` // by the schedule up to the step shown
-	Parts  *Parting  `json:"parts"`  // the first difference up to there; null: there is none
-	Cells  []Differs `json:"cells"`  // that differ at the step shown
-	Link   string    `json:"link" says:"of the other run alone"`
-	Digest string    `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
+	Setup  Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name   *string         `json:"name" says:"of the other run's setup; null when it has none"`
+	Status analysis.Status `json:"status" says:"of the other run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
+	Broken []Broken        `json:"broken"` // by the schedule up to the step shown
+	Parts  *Parting        `json:"parts"`  // the first difference up to there; null: there is none
+	Cells  []Differs       `json:"cells"`  // that differ at the step shown
+	Link   string          `json:"link" says:"of the other run alone"`
+	Digest string          `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
 }
 
 // Broken is a property and the step that breaks it first.
@@ -101,17 +104,18 @@ type Blocked struct {
 	Reason string `json:"reason" says:"why it cannot happen"`
 }
 
-// Of is the run of an address, whose trace is that of its schedule up to its step. link
-// is the whole link of the state.
-func Of(at address.Address, trace engine.Trace, link string) Run {
+// New returns the JSON of a run up to the step that its address shows. link is the full URL of
+// that step.
+func New(at address.Address, run *analysis.Run, link string) Run {
+	trace := run.Trace
 	view := trace.View(at.Step)
 	j := Run{
-		Scenario: at.Scenario.ID, Setup: at.Setup.All(), Name: NameOf(at.Setup),
+		Scenario: at.Scenario.ID, Setup: at.Setup.All(), Name: NameOf(at.Setup), Status: run.Status(),
 		Steps: []Step{}, View: View{Some(view.Values())}, Enabled: []Enabled{}, Blocked: []Blocked{},
 		Link: link, Digest: view.Digest(), Ahead: Codes(at, at.Step),
 	}
 	if at.Compares() {
-		j.Second = SecondOf(at, trace, view)
+		j.Second = newSecond(at, run)
 	}
 	for n := 1; n <= at.Step; n++ {
 		j.Steps = append(j.Steps, stepOf(trace, n))
@@ -130,21 +134,17 @@ func enabled(c engine.Choice) Enabled {
 	return Enabled{c.Event.Event, c.Event.Code, c.Words.Sentence}
 }
 
-// SecondOf is the other run of an address that compares; trace and view are of the first.
-func SecondOf(at address.Address, trace engine.Trace, view engine.View) *Second {
-	other := engine.Replay(at.Second.Machine(), at.Schedule[:at.Step])
-	if at.Step == len(at.Schedule) {
-		other = other.Ended()
-	}
-	there := other.View(at.Step)
+// newSecond returns the JSON of the other run of an address that compares two.
+func newSecond(at address.Address, run *analysis.Run) *Second {
+	view, there := run.Trace.View(at.Step), run.Second.Trace.View(at.Step)
 	j := &Second{
-		Setup: at.Second.All(), Name: NameOf(at.Second), Broken: []Broken{}, Cells: []Differs{},
+		Setup: at.Second.All(), Name: NameOf(at.Second), Status: run.Second.Status(), Broken: []Broken{}, Cells: []Differs{},
 		Link: at.Alone(true).Stamped(there.Digest()).String(), Digest: there.Digest(),
 	}
 	said := map[string]bool{}
-	for n := range other.Steps {
-		for _, v := range other.Broken(n) {
-			if v.Defect() && !said[v.Property] {
+	for n := range at.Step + 1 {
+		for _, v := range run.Second.Violations(n) {
+			if !said[v.Property] {
 				said[v.Property] = true
 				j.Broken = append(j.Broken, Broken{v.Property, n, v.Reason})
 			}
@@ -155,7 +155,7 @@ func SecondOf(at address.Address, trace engine.Trace, view engine.View) *Second 
 		b, _ := there.Cell(key)
 		j.Cells = append(j.Cells, Differs{key, a.Value, b.Value})
 	}
-	if d, ok := (compare.Pair{A: trace, B: other}).First(); ok {
+	if d, ok := (compare.Pair{A: run.Trace, B: run.Second.Trace}).First(); ok && d.Step <= at.Step {
 		j.Parts = &Parting{Step: d.Step, Missed: d.Missed, Reason: d.Reason, Says: d.Says(at.Scenario, "In the second run")}
 		if d.Key != "" {
 			j.Parts.Cell = &Differs{d.Key, d.A.Value, d.B.Value}

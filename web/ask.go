@@ -40,7 +40,7 @@ func (s *site) ask(ctx context.Context, a address.Address, from string, form url
 		return a
 	}
 	a = a.Asking(b.Question.String(), a.AskFrom)
-	if a.Scenario.Recorded != "" {
+	if !a.Scenario.Origin.CanBranch() {
 		if n := b.Step(u.Trace(), 0); n >= 0 {
 			return a.At(n)
 		}

@@ -10,6 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/export"
+	"interleave/engine/sentences"
 )
 
 // export answers with a run as a file to be saved.
@@ -48,7 +49,7 @@ func (s *site) file(r *http.Request, format string) (f export.Format, file expor
 		return f, file, err
 	}
 	if f, err = export.Find(format); err != nil {
-		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentence(err.Error())}
+		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
 	}
 	return f, f.Write(export.Source{At: a.At(a.Step), Base: s.fullURL(r, s.Path("")), Made: time.Now().Format(time.RFC3339)}), nil
 }

@@ -214,8 +214,8 @@ func stepped(a address.Address, verb, value string) (to address.Address, ok bool
 // patch.
 func version(setup engine.Setup, key string) (engine.Setup, error) {
 	if key == "" {
-		if patched, label := compare.Patch(setup); label != "" {
-			return patched, nil
+		if other := compare.Counterpart(setup); other.Exists() {
+			return other.Setup, nil
 		}
 	}
 	for _, v := range compare.Every(setup) {

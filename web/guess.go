@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"net/http"
 
+	"interleave/engine/sentences"
 	"interleave/store"
-	"interleave/web/page"
 	"interleave/web/room"
 )
 
@@ -24,5 +24,5 @@ func (s *site) tooManyCodes(w http.ResponseWriter, r *http.Request) error {
 	wait := seconds(s.guesses.left(r))
 	w.Header().Set("Retry-After", fmt.Sprint(wait))
 	return &wrong{http.StatusTooManyRequests, "Too many wrong codes",
-		fmt.Sprintf("Compare your code with the one that you got. You can try again in %s.", page.Count(max(1, wait), "second", "seconds")), nil}
+		fmt.Sprintf("Compare your code with the one that you got. You can try again in %s.", sentences.Count(max(1, wait), "second", "seconds")), nil}
 }

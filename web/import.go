@@ -12,6 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
+	"interleave/engine/sentences"
 )
 
 // mostUpload is how much a visitor may send, in bytes: a file, and the form around it.
@@ -61,7 +62,7 @@ func (s *site) imported(w http.ResponseWriter, r *http.Request) {
 	in := r.FormValue("scenario")
 	found, err := export.Read(s.Scenarios, engine.Find(s.Scenarios, in), text)
 	if err != nil {
-		s.askForRun(w, r, http.StatusBadRequest, given{text: text, scenario: in, wrong: sentence(err.Error())})
+		s.askForRun(w, r, http.StatusBadRequest, given{text: text, scenario: in, wrong: sentences.Sentence(err.Error())})
 		return
 	}
 	http.Redirect(w, r, s.Path(address.With(found.Start().String(), found.Otherwise.Part())), http.StatusSeeOther)
@@ -126,7 +127,7 @@ func (s *site) openTrace(w http.ResponseWriter, r *http.Request, files []recorde
 	}
 	path, err := s.Open(files)
 	if err != nil {
-		refuse(refused(err), sentence(err.Error()))
+		refuse(refused(err), sentences.Sentence(err.Error()))
 		return
 	}
 	// Who has come from a link to another step of the same file goes on there.

@@ -14,6 +14,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/match"
+	"interleave/engine/sentences"
 	"interleave/web/matchview"
 )
 
@@ -68,7 +69,7 @@ func (s *site) matched(w http.ResponseWriter, r *http.Request, v *matchview.View
 	default:
 		status = http.StatusBadRequest
 	}
-	v.Wrong = sentence(err.Error())
+	v.Wrong = sentences.Sentence(err.Error())
 	return status
 }
 

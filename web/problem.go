@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"net/http"
 	"runtime/debug"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/sentences"
 	"interleave/web/page"
 )
 
@@ -80,12 +78,6 @@ func (s *site) startAgain(sc *engine.Scenario) []page.Way {
 	return []page.Way{{Label: "Start " + sc.Issue + " afresh", Href: s.Path("/s/" + sc.ID)}}
 }
 
-// sentence returns the text of an error as people read it.
-func sentence(text string) string {
-	first, size := utf8.DecodeRuneInString(text)
-	return string(unicode.ToUpper(first)) + strings.TrimSuffix(text[size:], ".") + "."
-}
-
 // problem is a page that says what is wrong and how to go on.
 func (s *site) problem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, ways ...page.Way) {
 	p := page.Problem{
@@ -145,7 +137,7 @@ func (s *site) recovers(next http.Handler) http.Handler {
 				ways = s.startAgain(sc)
 			}
 			s.failures.note(f)
-			s.problem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentence(f.Error())+" This is a mistake in the model. The log of the server says more.", ways...)
+			s.problem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentences.Sentence(f.Error())+" This is a mistake in the model. The log of the server says more.", ways...)
 		}()
 		next.ServeHTTP(w, r)
 	})

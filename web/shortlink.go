@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/sentences"
 	"interleave/store"
 	"interleave/web/page"
 )
@@ -52,7 +53,7 @@ func (s *site) linkInForm(w http.ResponseWriter, r *http.Request) (given pasted,
 	if wait := s.storing.wait(r); wait > 0 {
 		seconds := seconds(wait)
 		w.Header().Set("Retry-After", fmt.Sprint(seconds))
-		return given, back, &wrong{http.StatusTooManyRequests, "This was too much at once", fmt.Sprintf("Nothing was saved. Go back, and press the button again in %s.", page.Count(seconds, "second", "seconds")), nil}
+		return given, back, &wrong{http.StatusTooManyRequests, "This was too much at once", fmt.Sprintf("Nothing was saved. Go back, and press the button again in %s.", sentences.Count(seconds, "second", "seconds")), nil}
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxLinkForm)
 	err = r.ParseForm()

@@ -6,6 +6,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/runjson"
 	"interleave/web/page"
 	"interleave/web/searches"
@@ -47,11 +48,8 @@ func (s *site) steps() kind[address.Address] {
 		part: func(r *http.Request, a address.Address) templ.Component { return stepview.View(s.stepping(r, a)) },
 		json: func(r *http.Request, a address.Address) any {
 			at := a.At(a.Step)
-			trace := s.replays.Of(a.Setup, a.Schedule[:a.Step])
-			if a.Step == len(a.Schedule) {
-				trace = trace.Ended()
-			}
-			return runjson.Of(at, trace, s.fullURL(r, s.Href(at.Stamped(at.DigestOf(trace.View(a.Step))))))
+			run := analysis.ReplayWith(s.replays.Of, at)
+			return runjson.New(at, run, s.fullURL(r, s.Href(at.Stamped(at.DigestOf(run.Trace.View(a.Step))))))
 		},
 	}
 }

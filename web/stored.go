@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 
+	"interleave/engine/sentences"
 	"interleave/store"
 	"interleave/web/page"
 )
@@ -19,7 +20,7 @@ func (s *site) storeOff() string {
 
 // noStore is the answer to what needs the store when there is none.
 func (s *site) noStore(heading string) error {
-	return &wrong{http.StatusServiceUnavailable, heading, sentence(s.storeOff()), nil}
+	return &wrong{http.StatusServiceUnavailable, heading, sentences.Sentence(s.storeOff()), nil}
 }
 
 // storeFault is the answer to what failed in the store. The log has the cause, unless the
@@ -27,7 +28,7 @@ func (s *site) noStore(heading string) error {
 func (s *site) storeFault(w http.ResponseWriter, heading string, err error, ways ...page.Way) error {
 	const long = " Long links still work."
 	if invalid, ok := errors.AsType[store.Invalid](err); ok {
-		return &wrong{http.StatusBadRequest, "This short link cannot be made", sentence(invalid.Error()), ways}
+		return &wrong{http.StatusBadRequest, "This short link cannot be made", sentences.Sentence(invalid.Error()), ways}
 	}
 	if errors.Is(err, store.ErrAway) {
 		w.Header().Set("Retry-After", "5")
@@ -36,7 +37,7 @@ func (s *site) storeFault(w http.ResponseWriter, heading string, err error, ways
 	s.Log.Error("the store failed", "page", heading, "err", err)
 	switch {
 	case errors.Is(err, store.ErrFull):
-		return &wrong{http.StatusInsufficientStorage, heading, sentence(err.Error()), ways}
+		return &wrong{http.StatusInsufficientStorage, heading, sentences.Sentence(err.Error()), ways}
 	case errors.Is(err, store.ErrDiskFull):
 		return &wrong{http.StatusInsufficientStorage, heading, "The disk of this server is full." + long, ways}
 	case errors.Is(err, store.ErrReplaced):

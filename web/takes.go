@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
+	"interleave/engine/sentences"
 	"interleave/store"
 )
 
@@ -49,7 +50,7 @@ func (s *site) receive(w http.ResponseWriter, r *http.Request) (path string, err
 		return "", &wrong{status: http.StatusBadRequest, sentence: "The files did not arrive whole, or are too large."}
 	}
 	if path, err = s.Open(files); err != nil {
-		return "", &wrong{status: refused(err), sentence: sentence(err.Error())}
+		return "", &wrong{status: refused(err), sentence: sentences.Sentence(err.Error())}
 	}
 	return path, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/explore"
+	"interleave/engine/sentences"
 	"interleave/web/page"
 	"interleave/web/stepview"
 )
@@ -28,6 +29,10 @@ func (s *site) violated(r *http.Request) (violation, error) {
 	a, err := s.state(r, query.Encode())
 	if err != nil {
 		return violation{}, err
+	}
+	if !a.Scenario.Origin.HasRules() {
+		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+			Sentence: "This file has no rules, so other orders of its events cannot be judged."}
 	}
 	if a.Step > stepview.MostCut {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
@@ -77,7 +82,7 @@ func (s *site) notShorter(at address.Address, short explore.Shortened) error {
 		return &wrong{http.StatusOK, "No shorter run breaks this rule", fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step), ways}
 	case n > 0:
 		show := page.Way{Label: "Show the shorter run", Href: s.Href(at.Onto(short.Shortest, n))}
-		return &wrong{http.StatusOK, "Another run is shorter", fmt.Sprintf("It breaks the same rule after %s.", page.Count(n, "event", "events")), append([]page.Way{show}, ways...)}
+		return &wrong{http.StatusOK, "Another run is shorter", fmt.Sprintf("It breaks the same rule after %s.", sentences.Count(n, "event", "events")), append([]page.Way{show}, ways...)}
 	}
 	return &wrong{http.StatusOK, "This run needs all its events", "Nobody knows yet whether another run is shorter.", ways}
 }

@@ -5,7 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ledger"
-	"interleave/web/page"
+	"interleave/engine/sentences"
 )
 
 // labels are those of claims, in the order of the filter.
@@ -25,7 +25,7 @@ func (v View) counted() string {
 	if n == 0 {
 		return "The claims of this report are not in the model yet"
 	}
-	says := page.Count(n, "claim of the report", "claims of the report")
+	says := sentences.Count(n, "claim of the report", "claims of the report")
 	if !v.More {
 		says += ": " + ledger.Count(v.Rows).String()
 	}

@@ -14,7 +14,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ledger"
-	"interleave/web/page"
+	"interleave/engine/sentences"
 )
 
 // claims are those of the report. A link to one of them opens them all.
@@ -77,9 +77,9 @@ func (v View) claims() templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var4 string
-					templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(page.Capital(labelWords[l]))
+					templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(sentences.Capitalize(labelWords[l]))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/aboutview/claims.templ`, Line: 20, Col: 102}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/aboutview/claims.templ`, Line: 20, Col: 110}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 					if templ_7745c5c3_Err != nil {

@@ -36,6 +36,7 @@ var (
 
 // tones are the colours of a verdict: of the text, and behind it.
 var tones = map[string][2]color.RGBA{
+	"":     {ink, fill},
 	"bad":  {red, blush},
 	"warn": {{125, 81, 0, 255}, {255, 245, 223, 255}},
 	"ok":   {{10, 100, 71, 255}, {232, 246, 240, 255}},

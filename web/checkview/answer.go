@@ -8,7 +8,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/web/page"
+	"interleave/engine/sentences"
 	"interleave/web/places"
 	"interleave/web/searches"
 )
@@ -28,7 +28,7 @@ func (v View) answer() (answer fix.Sign, because string) {
 	case !own.Stage.Answered():
 		return pending(own)
 	case own.Result.Failure != nil:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model of this version fails."}, page.Capital(own.Result.Failure.Error()) + "."
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model of this version fails."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
 	case j.HasPatch && v.Setup == Patched(v.Setup.Scenario()) && j.Fixed != fix.Unknown:
 		return j.Patch()
 	case v.Setup == shipped && j.Bug != fix.Unknown:
@@ -44,7 +44,7 @@ func Open(j fix.Judgement) []fix.Open {
 	if j.Unsure == 0 {
 		return j.Open
 	}
-	return append(slices.Clip(j.Open), fix.Open{Says: page.Count(j.Unsure, "more case is", "more cases are") + " not checked yet."})
+	return append(slices.Clip(j.Open), fix.Open{Says: sentences.Count(j.Unsure, "more case is", "more cases are") + " not checked yet."})
 }
 
 // shown returns the address of a run that shows something open.
@@ -65,7 +65,7 @@ func pending(own searches.Snapshot) (answer fix.Sign, because string) {
 	case searches.Coming, searches.Running:
 		answer.Says, because = "This version is being checked.", "The answer comes when the search has ended."
 		if own.Progress.States > 0 {
-			because = page.Capital(own.Progress.Outlook()) + "."
+			because = sentences.Capitalize(own.Progress.Outlook()) + "."
 		}
 	}
 	return answer, because
@@ -78,7 +78,7 @@ func other(r explore.Result) (answer fix.Sign, because string) {
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
 	switch {
 	case failed > 0:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: page.Count(failed, "rule breaks", "rules break") + " in this version."}, fmt.Sprintf("The first one is “%s”.", r.Answers[first].Title)
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this version."}, fmt.Sprintf("The first one is “%s”.", r.Answers[first].Title)
 	case open > 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. No rule had failed by then.", states)
 	case first >= 0:

@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/sentences"
 	"interleave/web/page"
 	"interleave/web/searches"
 )
@@ -20,7 +21,7 @@ func (v View) cell(setup engine.Setup, title string) cell {
 	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Title == title })
 	switch {
 	case now.Stage == searches.Running:
-		return cell{mark: "▸", tone: "r", word: "being checked", more: page.Count(now.Progress.States, "state", "states")}
+		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
 	case !now.Stage.Answered():
 		return cell{mark: "·", tone: "q", word: "not checked yet"}
 	case i < 0 && r.Failure != nil:
@@ -42,7 +43,7 @@ func (c cell) short() cell {
 
 // result returns what a search has found about a rule.
 func (v View) result(setup engine.Setup, r explore.Result, a explore.Answer) cell {
-	all, steps := "in "+explore.Number(r.States)+" states", page.Count(len(a.Schedule), "step", "steps")
+	all, steps := "in "+explore.Number(r.States)+" states", sentences.Count(len(a.Schedule), "step", "steps")
 	c := map[engine.Outcome]cell{
 		engine.Holds:      {mark: "✓", tone: "o", word: "always", more: all},
 		engine.Broken:     {mark: "✕", tone: "x", word: "fails", more: "after " + steps},
@@ -83,9 +84,9 @@ func Found(r explore.Result) page.Found {
 	case r.Failure != nil:
 		return page.Found{Tone: "x", Mark: "✕", Says: "the model failed"}
 	case failed > 0:
-		return page.Found{Tone: "x", Mark: "✕", Says: page.Count(failed, "rule", "rules") + " can break" + states}
+		return page.Found{Tone: "x", Mark: "✕", Says: sentences.Count(failed, "rule", "rules") + " can break" + states}
 	case open > 0:
-		return page.Found{Tone: "q", Mark: "?", Says: page.Count(open, "rule has", "rules have") + " no answer yet" + states}
+		return page.Found{Tone: "q", Mark: "?", Says: sentences.Count(open, "rule has", "rules have") + " no answer yet" + states}
 	}
 	return page.Found{Tone: "o", Mark: "✓", Says: "never fails" + states}
 }

@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/walk"
 	"interleave/static"
@@ -54,13 +55,8 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 		a, group := address.Of(s, setup, events), 1
 		a.Preset = preset.Name
 		if f := engine.Contain(func() {
-			run := engine.Replay(setup.Machine(), events).Ended()
-			n := compare.Breaks(run, preset.Headline)
-			if n < 0 {
-				n = compare.Breaks(run, "")
-			}
-			if n >= 0 {
-				a, group = a.At(n), 0
+			if v, ok := analysis.Replay(a).MainViolation(); ok {
+				a, group = a.At(v.Step), 0
 			}
 		}); f != nil {
 			note(f.In(s.ID))
@@ -118,8 +114,8 @@ func (p *Places) Compared(s *engine.Scenario, name string) (a address.Address, o
 	if a, ok = p.Preset(s, name); !ok {
 		return a, false
 	}
-	other, label := compare.Patch(a.Setup)
-	return a.Beside(other), label != ""
+	other := compare.Counterpart(a.Setup)
+	return a.Beside(other.Setup), other.Exists()
 }
 
 // Runs are the presets of a scenario, by whether they run the versions that shipped, and whether

@@ -10,6 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
+	"interleave/engine/sentences"
 	"interleave/web/page"
 )
 
@@ -84,7 +85,7 @@ func (u *Run) query() *Query {
 		return a
 	}
 	a.Fields = slices.DeleteFunc(u.form().Fields(), func(f page.Field) bool { return f.Name == "q" || f.Name == "f" })
-	if u.a.Step > 0 && u.a.Scenario.Recorded == "" {
+	if u.a.Step > 0 && u.a.Scenario.Origin.CanBranch() {
 		a.From = u.a.Step
 	}
 	return a
@@ -108,7 +109,7 @@ func (u *Run) Ask(p *Page, look func(b *ask.Bound, start bool) Looked) {
 	if n >= 0 && n != u.a.Step {
 		a.Link = page.Way{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.a.At(n))}
 	}
-	if u.a.Scenario.Recorded != "" {
+	if !u.a.Scenario.Origin.CanBranch() {
 		a.Answer = ask.Recorded(n)
 		return
 	}
@@ -116,7 +117,7 @@ func (u *Run) Ask(p *Page, look func(b *ask.Bound, start bool) Looked) {
 	case known.Known:
 		u.answer(a, n, known.Result)
 	case n >= 0:
-		a.Answer = "Yes: " + strings.ToLower(ask.Recorded(n)[:1]) + ask.Recorded(n)[1:]
+		a.Answer = "Yes: " + sentences.Uncapitalize(ask.Recorded(n))
 	case known.Full:
 		a.Answer = "Too many searches wait. Ask again in a moment."
 	default:

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
 	"interleave/web/page"
@@ -21,7 +22,8 @@ type branch struct {
 // branch replays a run that leaves this one.
 func (u *Run) branch(b address.Branch) (row branch) {
 	ok := u.try(func() {
-		t := u.replays.Of(u.setup, u.a.Path(b)).Ended()
+		run := analysis.ReplayWith(u.replays.Of, address.Of(u.a.Scenario, u.setup, u.a.Path(b)))
+		t := run.Trace
 		const most = 3 // events that are named
 		var names []string
 		for n := b.Step + 1; n <= min(t.Len(), b.Step+most); n++ {
@@ -31,7 +33,7 @@ func (u *Run) branch(b address.Branch) (row branch) {
 		if len(b.Events) > most {
 			row.Begins += " …"
 		}
-		row.Tone, row.Says = firstBreak(t)
+		row.Tone, row.Says = describeStatus(run)
 	})
 	if !ok {
 		row.Says = sentences.Fails
@@ -125,15 +127,16 @@ func swapped(s engine.Schedule, n int) engine.Schedule {
 // edited says whether a changed schedule still breaks what this one does, and which
 // steps no longer happen that did before.
 func (u *Run) edited(before engine.Trace, events engine.Schedule) (tone, says string) {
-	t := u.finished(u.replays.Of(u.setup, events))
-	about, ok := u.about()
+	run := u.analysis.Variant(u.setup, events)
+	t := run.Trace
+	about, ok := u.analysis.MainViolation()
 	switch n := compare.Breaks(t, about.Property); {
 	case n >= 0 && ok:
 		tone, says = "x", sentences.StillBreaks(n, about.Title)
 	case n < 0 && ok:
 		tone, says = "o", sentences.Avoids(about.Title)
 	default:
-		tone, says = firstBreak(t)
+		tone, says = describeStatus(run)
 	}
 	var lost []string
 	for _, n := range compare.Lost(before, t) {
@@ -144,20 +147,6 @@ func (u *Run) edited(before engine.Trace, events engine.Schedule) (tone, says st
 		says += " " + sentences.Lost(cut(lost, most))
 	}
 	return tone, says
-}
-
-// about is the property that a schedule is judged by: the headline of the preset if the
-// schedule breaks it, or else what it breaks first.
-func (u *Run) about() (about engine.Verdict, ok bool) {
-	if rule := u.preset().Headline; rule != "" {
-		if n := compare.Breaks(u.trace, rule); n >= 0 {
-			return find(u.trace.Broken(n), rule), true
-		}
-	}
-	if n := u.firstBroken(); n >= 0 {
-		return u.broken(n)[0], true
-	}
-	return about, false
 }
 
 func find(all []engine.Verdict, property string) engine.Verdict {

@@ -113,11 +113,11 @@ func (p Page) closedValues() string {
 // closedRules says how many rules are broken; empty: there are none.
 func (p Page) closedRules() string {
 	switch all := p.trace.Steps[p.a.Step].Verdicts; {
-	case !p.hasRules():
+	case !p.a.Scenario.Origin.HasRules():
 		return ""
 	case p.other != nil:
 		return "Rules of both versions"
 	default:
-		return sentences.Rules(len(p.broken(p.a.Step)), len(all))
+		return sentences.Rules(len(p.analysis.Violations(p.a.Step)), len(all))
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/challenge"
-	"interleave/web/page"
+	"interleave/engine/sentences"
 )
 
 // Challenge is what there is to find on the page of a state, and how the player stands.
@@ -35,14 +35,14 @@ func (u *Run) foretells(c engine.Cell) bool { return u.a.Play.Name != "" && c.Ah
 func (p Page) standing() string {
 	c, hints := p.Challenge, ""
 	if n := p.a.Play.Hints; n > 0 {
-		hints = ", " + page.Count(n, "hint", "hints")
+		hints = ", " + sentences.Count(n, "hint", "hints")
 	}
-	events := page.Count(p.trace.Len(), "event", "events")
+	events := sentences.Count(p.trace.Len(), "event", "events")
 	switch {
 	case c.Mends() && c.Used == 0:
 		return fmt.Sprintf("As it begins%s: %s.", hints, c.Why)
 	case c.Mends():
-		return fmt.Sprintf("%s changed%s: %s.", page.Count(c.Used, "component is", "components are"), hints, c.Why)
+		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.Why)
 	case p.a.Play.None && !c.Solved:
 		return fmt.Sprintf("There is a run that does it. %s so far%s.", events, hints)
 	}
@@ -71,12 +71,12 @@ func (p Page) solved() string {
 	text, c := "Right: nobody can", p.Challenge
 	switch {
 	case c.Mends():
-		text = fmt.Sprintf("Solved with %s changed", page.Count(c.Used, "component", "components"))
+		text = fmt.Sprintf("Solved with %s changed", sentences.Count(c.Used, "component", "components"))
 	case c.Solution != "":
-		text = fmt.Sprintf("Solved in %s", page.Count(c.Used, "event", "events"))
+		text = fmt.Sprintf("Solved in %s", sentences.Count(c.Used, "event", "events"))
 	}
 	if hints := p.a.Play.Hints; hints > 0 {
-		text += fmt.Sprintf(" and %s", page.Count(hints, "hint", "hints"))
+		text += fmt.Sprintf(" and %s", sentences.Count(hints, "hint", "hints"))
 	}
 	return text + "."
 }
@@ -93,9 +93,9 @@ func (p Page) best() string {
 	case c.Mends() && c.Used == c.Best:
 		return "Fewer are not enough. Every version was tried on every component." + extra
 	case c.Mends():
-		return fmt.Sprintf("%s enough.", page.Count(c.Best, "component is", "components are")) + extra
+		return fmt.Sprintf("%s enough.", sentences.Count(c.Best, "component is", "components are")) + extra
 	case c.Used == c.Best:
 		return "No run is shorter. All were checked." + extra
 	}
-	return fmt.Sprintf("The shortest has %s.", page.Count(c.Best, "event", "events")) + extra
+	return fmt.Sprintf("The shortest has %s.", sentences.Count(c.Best, "event", "events")) + extra
 }

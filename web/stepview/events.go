@@ -82,7 +82,7 @@ func (u *Run) event(number int, c engine.Choice) Event {
 			e.Length = len(to.Schedule)
 		}
 	case ahead > 0:
-		e.Leaves = "takes " + page.Count(ahead, "step", "steps") + " back"
+		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
 	}
 	if f := engine.Contain(func() { u.foresee(&e) }); f != nil {
 		u.note(f.In(u.a.Scenario.ID))
@@ -94,8 +94,7 @@ func (u *Run) event(number int, c engine.Choice) Event {
 // foresee adds what an event would change and break. In a challenge it adds nothing.
 func (u *Run) foresee(e *Event) {
 	now := u.trace.Steps[u.a.Step]
-	t := engine.Trace{Machine: u.m, Steps: u.trace.Steps[:u.a.Step+1]}.Further(engine.Schedule{e.Event.Event}).Ended()
-	next := t.Steps[t.Len()]
+	next := u.analysis.Peek(u.a.Step, e.Event.Event)
 	then := u.m.View(next.State, now.Tallies)
 	if u.a.Play.Name != "" {
 		return
@@ -171,7 +170,7 @@ func (p Page) first() (e Event, ok bool) {
 // choice is the label of the way to the events, or to the versions of a challenge.
 func (p Page) choice() string {
 	_, hasEvent := p.first()
-	switch events := page.Count(len(p.Next), "event", "events"); {
+	switch events := sentences.Count(len(p.Next), "event", "events"); {
 	case p.Challenge != nil && p.Challenge.Mends():
 		return "Choose versions"
 	case len(p.Next) == 0:
@@ -254,7 +253,7 @@ func (p Page) inside() int {
 // recordedBy says who has recorded the run, where that is all that is known.
 func recordedBy(s *engine.Scenario) string {
 	if s.Further > 0 {
-		return fmt.Sprintf("Recorded by %s: %s in this file, and this is the first.", s.Recorded, page.Count(s.Further+1, "run is", "runs are"))
+		return fmt.Sprintf("Recorded by %s: %s in this file, and this is the first.", s.Recorded, sentences.Count(s.Further+1, "run is", "runs are"))
 	}
 	return strings.TrimSpace(fmt.Sprintf("Recorded by %s: other orders are not in this file. %s", s.Recorded, s.Mechanic))
 }

@@ -81,7 +81,7 @@ func possible(p Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if s := p.a.Scenario; s.Recorded != "" {
+		if s := p.a.Scenario; !s.Origin.CanBranch() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<p class=\"small dim\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -127,7 +127,7 @@ func possible(p Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if len(p.Next) > 0 && p.a.Scenario.Recorded == "" {
+		if len(p.Next) > 0 && p.a.Scenario.Origin.CanBranch() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<details class=\"fold\" id=\"effects\"><summary>Their effects</summary><p id=\"known\" class=\"small dim\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -182,7 +182,7 @@ func possible(p Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if len(p.cannot) > 0 && p.a.Scenario.Recorded == "" {
+		if len(p.cannot) > 0 && p.a.Scenario.Origin.CanBranch() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<details class=\"fold\" id=\"blocked\"><summary>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

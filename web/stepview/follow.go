@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/sentences"
 	"interleave/web/page"
 )
 
@@ -76,7 +77,7 @@ func (u *Run) followed() string {
 	if n == 0 {
 		return "no value has this name"
 	}
-	return page.Count(n, "value has it", "values have it")
+	return sentences.Count(n, "value has it", "values have it")
 }
 
 // unfollowed leads to the page that follows no name.
@@ -89,7 +90,7 @@ func (u *Run) unfollowed() page.Link {
 // nextBreak is the next step that breaks a rule; 0: none does.
 func (u *Run) nextBreak() int {
 	for n := u.a.Step + 1; n <= u.trace.Len(); n++ {
-		if len(u.breaks(n)) > 0 {
+		if len(u.analysis.NewViolations(n)) > 0 {
 			return n
 		}
 	}

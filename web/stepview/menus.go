@@ -54,8 +54,8 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 		}
 		all = append(all, item)
 	}
-	if setup, label := compare.Patch(u.setup); sw.Version && label == "With the patch" && u.a.Play.Name == "" {
-		all = append(all, menuItem{Label: "The patch on all", Link: u.link(u.a.With(u.second, setup), "u.patched"), Found: u.found(setup)})
+	if other := compare.Counterpart(u.setup); sw.Version && other.Relation == compare.Patched && u.a.Play.Name == "" {
+		all = append(all, menuItem{Label: "The patch on all", Link: u.link(u.a.With(u.second, other.Setup), "u.patched"), Found: u.found(other.Setup)})
 	}
 	return all
 }
@@ -115,7 +115,7 @@ func (u *Run) setupName() string {
 	if name := u.setup.Name(); name != "" {
 		return name
 	}
-	return page.Count(len(u.setup.Against(u.a.Scenario.Default())), "change", "changes")
+	return sentences.Count(len(u.setup.Against(u.a.Scenario.Default())), "change", "changes")
 }
 
 // absent says why only the default of a switch may be chosen; empty: all may.

@@ -43,7 +43,7 @@ func more(p Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if s.Recorded != "" {
+		if !s.Origin.CanBranch() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<button class=\"btn\" type=\"button\" popovertarget=\"setup\">Columns and hidden variables</button> ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -663,7 +663,7 @@ func (u *Run) settingsMenu() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if u.a.Scenario.Recorded != "" {
+		if !u.a.Scenario.Origin.CanBranch() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 46, "<h2>Columns and hidden variables</h2>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -4,11 +4,9 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 )
-
-// mostContinued is the largest number of events that are added to a run. The reports need 20.
-const mostContinued = 200
 
 // continuation is a run with fair events added: those that cannot be left out for ever, each in
 // its turn.
@@ -18,38 +16,9 @@ type continuation struct {
 	last  int          // from here on it only repeats itself, or is at rest; -1: it has not come so far
 }
 
-// continued adds fair events to a run, until it repeats itself or stops.
-func continued(t engine.Trace) continuation {
-	o := continuation{trace: t, from: t.Len(), last: -1}
-	events, state := t.Machine.Events(), t.Steps[t.Len()].State
-	var more engine.Schedule
-	rounds := map[engine.State]int{} // what had happened when a round began in a state
-	for len(more) <= mostContinued && o.last < 0 {
-		if before, again := rounds[state]; again {
-			o.last = o.from + before
-			break
-		}
-		rounds[state] = len(more)
-		for n, e := range events {
-			if !e.Fair {
-				continue
-			}
-			if next, _, reason := t.Machine.Step(state, n); reason == "" {
-				state, more = next, append(more, e.Event)
-			}
-		}
-	}
-	o.trace = t.Further(more)
-	return o
-}
-
-// finished judges another run beside this one. Where this run breaks a rule because it is over,
-// the other one goes on until it is over, too.
-func (u *Run) finished(other engine.Trace) engine.Trace {
-	if slices.ContainsFunc(u.broken(u.trace.Len()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
-		other = continued(other).trace
-	}
-	return other.Ended()
+func newContinuation(t engine.Trace) continuation {
+	continued, settled := analysis.Continue(t)
+	return continuation{trace: continued, from: t.Len(), last: settled}
 }
 
 // schedule is all of it.
@@ -83,8 +52,9 @@ func (o continuation) becomes(key string) string {
 // breaks names the first promised property that the added events break; empty: they break none.
 func (o continuation) breaks() string {
 	for n := o.from + 1; n <= o.trace.Len(); n++ {
-		if broken := promised(o.trace.Broken(n)); len(broken) > 0 {
-			return sentences.BreaksLater(n-o.from, broken[0].Title)
+		verdicts := o.trace.Steps[n].Verdicts
+		if i := slices.IndexFunc(verdicts, engine.Verdict.Defect); i >= 0 {
+			return sentences.BreaksLater(n-o.from, verdicts[i].Title)
 		}
 	}
 	return ""

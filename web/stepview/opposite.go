@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
 	"interleave/web/page"
@@ -24,13 +26,13 @@ type Opposite struct {
 // at which it differs, the cells that show the violation, and
 // whether that run breaks something too.
 func (u *Run) opposite(of engine.Verdict) *Opposite {
-	setup, label := compare.Patch(u.setup)
-	if label == "" || u.a.Step > MostCut || u.a.Scenario.Recorded != "" {
+	other := compare.Counterpart(u.setup)
+	if !other.Exists() || u.a.Step > MostCut || !u.a.Scenario.Origin.CanBranch() {
 		return nil
 	}
-	o := &Opposite{Label: label}
-	if !u.try(func() { u.compare(o, setup, of) }) {
-		return &Opposite{Label: label, Says: sentences.Fails}
+	o := &Opposite{Label: other.Label}
+	if !u.try(func() { u.compare(o, other.Setup, of) }) {
+		return &Opposite{Label: other.Label, Says: sentences.Fails}
 	}
 	return o
 }
@@ -39,20 +41,17 @@ func (u *Run) opposite(of engine.Verdict) *Opposite {
 // fails, the reader wants to know how the wait ends.
 func (u *Run) compare(o *Opposite, setup engine.Setup, of engine.Verdict) {
 	other := u.replays.Of(setup, u.a.Schedule[:u.a.Step])
-	ended := u.a.Step == u.trace.Len() // or else the schedule has more to come
-	if ended {
-		other = other.Ended()
-	}
+	broken := analysis.ReplayWith(u.replays.Of, address.Of(u.a.Scenario, setup, u.a.Schedule)).Violations(u.a.Step)
 	says, key := u.differences(setup, other, of.Cells)
-	on, outcome := continued(other), u.outcome(other, of, len(says) > 0)
-	if ended {
+	on, outcome := newContinuation(other), compareViolations(broken, of, len(says) > 0)
+	if u.a.Step == u.trace.Len() { // or else the schedule has more to come
 		on.trace = on.trace.Ended()
 	}
 	end, later := on.becomes(key), ""
 	if end != "" {
 		says = append(says, end)
 	}
-	if outcome == sentences.NoneBreaks {
+	if len(broken) == 0 {
 		later = on.breaks()
 	}
 	o.Says = strings.Join(append(says, cmp.Or(later, outcome)), " ")
@@ -103,9 +102,8 @@ func (u *Run) firstOtherCell(other engine.Trace, shows []string, but string) (sa
 	return "", ""
 }
 
-// outcome says whether another run of the schedule breaks something at its end.
-func (u *Run) outcome(other engine.Trace, of engine.Verdict, differs bool) string {
-	broken := promised(other.Broken(other.Len()))
+// compareViolations says whether the violations of another run include that of this one.
+func compareViolations(broken []engine.Verdict, of engine.Verdict, differs bool) string {
 	same := slices.ContainsFunc(broken, func(v engine.Verdict) bool { return v.Property == of.Property })
 	switch {
 	case same && differs:

@@ -57,7 +57,7 @@ func (u *Run) Page(link string, short page.ShortForm) Page {
 	}
 	p.Versions, p.Verdict = u.versions(), u.Verdict()
 	p.MainLabel, p.MainLink = u.mainButton(p.Versions)
-	if i := slices.IndexFunc(p.Versions, func(v Version) bool { return !v.Current }); i >= 0 && u.a.Scenario.Graph != "" && u.a.Step > 0 {
+	if i := slices.IndexFunc(p.Versions, func(v Version) bool { return !v.Current }); i >= 0 && u.a.Scenario.Origin == engine.OriginGraph && u.a.Step > 0 && p.Verdict.Step < 0 {
 		p.Verdict.More = p.Versions[i].Says
 	}
 	return p
@@ -79,7 +79,7 @@ func (u *Run) Heading() string {
 	switch v, ok := u.version(); {
 	case !s.FromFile():
 		return s.Title
-	case s.Graph != "" && u.other == nil && ok && len(s.Switches[0].Choices) > 1:
+	case s.Origin == engine.OriginGraph && u.other == nil && ok && len(s.Switches[0].Choices) > 1:
 		return s.Issue + ", " + v.Title
 	}
 	return s.Issue
@@ -156,13 +156,13 @@ func (u *Run) notices() []page.Notice {
 		const most = 10
 		where := "Here"
 		if u.other != nil {
-			where = page.Capital(r.versionWords())
+			where = sentences.Capitalize(r.versionWords())
 		}
 		if steps := missed(r.trace); len(steps) > 0 {
 			say("%s", sentences.MissedSteps(where, len(steps), cut(steps, most)))
 		}
 	}
-	if s.Graph != "" && s.Fleeting {
+	if s.Fleeting {
 		say("%s", sentences.Fleeting)
 	}
 	return all
@@ -195,7 +195,7 @@ func (p Page) announcement() string {
 	switch {
 	case p.Challenge != nil:
 		return page.Announced(v.Key, v.More)
-	case p.a.Scenario.Graph != "" && p.other == nil:
+	case p.a.Scenario.Origin == engine.OriginGraph && p.other == nil:
 		return page.Announced(p.stepWords(), p.changed(), v.Key)
 	case p.a.Step == 0:
 		return page.Announced(at, v.Key, v.More)
@@ -216,7 +216,7 @@ func (u *Run) changed() string {
 	if len(changes) == 0 {
 		return "Nothing that is shown changes."
 	}
-	text := page.Count(len(changes), "value changes", "values change")
+	text := sentences.Count(len(changes), "value changes", "values change")
 	for _, c := range changes {
 		if cell, ok := u.after.Cell(c.Key); ok && cell.Pinned {
 			text += fmt.Sprintf(", %s is %s", cell.Label, cell.Said())
@@ -267,9 +267,9 @@ func (u *Run) stepWords() string {
 	switch {
 	case n == 0:
 		return ""
-	case s.Recorded == "" || n >= len(s.Numbers):
+	case s.Origin.CanBranch() || n >= len(s.Numbers):
 		return sentences.Step(n, u.Sentence())
-	case s.Mechanic != "":
+	case s.Origin == engine.OriginLog:
 		return sentences.Logged(n, s.Numbers[n], u.Sentence())
 	}
 	return sentences.Recorded(n, s.Numbers[n], u.Sentence())

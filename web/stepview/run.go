@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/web/page"
 	"interleave/web/places"
@@ -31,7 +32,8 @@ type Run struct {
 	other         *Run            // the second run beside this one; nil: one is shown
 	apart         map[string]bool // cells that the two runs show differently
 	m             engine.Machine
-	trace         engine.Trace
+	analysis      *analysis.Run
+	trace         engine.Trace    // of analysis
 	before, after engine.View     // of the step that is shown, and of the one from which changes count
 	from          int             // the step from which changes count: the last one, or where the chapter before ended
 	focus         focus           // of the chapter that speaks of it
@@ -42,21 +44,21 @@ type Run struct {
 // NewRun replays an address, under both setups if it shows two runs. It calls note when the model
 // fails in a part of the page that says so and leaves the rest whole.
 func NewRun(p *places.Places, r *replays.Replays, a address.Address, note func(*engine.Failure)) *Run {
-	u := replay(p, r, a, a.Look.Run == "b", note)
+	u := newSingleRun(p, r, a, a.Look.Run == "b", note)
 	if a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" {
-		u.other = replay(p, r, a, true, note)
+		u.other = newSingleRun(p, r, a, true, note)
 	}
 	return u
 }
 
-func replay(p *places.Places, r *replays.Replays, a address.Address, second bool, note func(*engine.Failure)) *Run {
-	setup := a.Given(second)
-	t := r.Of(setup, a.Schedule).Ended()
-	u := &Run{places: p, replays: r, note: note, a: a, setup: setup, second: second, m: t.Machine, trace: t, after: t.View(a.Step), from: max(0, a.Step-1), red: map[string]bool{}}
+func newSingleRun(p *places.Places, r *replays.Replays, a address.Address, second bool, note func(*engine.Failure)) *Run {
+	run := analysis.ReplayWith(r.Of, a.Alone(second))
+	setup, t := run.Setup, run.Trace
+	u := &Run{places: p, replays: r, note: note, a: a, setup: setup, second: second, m: t.Machine, analysis: run, trace: t, after: t.View(a.Step), from: max(0, a.Step-1), red: map[string]bool{}}
 	u.found = func(engine.Setup) page.Found { return page.Found{} }
 	u.before = t.View(u.from)
 	u.last = r.Changed(setup, a.Schedule, a.Step)
-	for _, v := range u.broken(a.Step) {
+	for _, v := range u.analysis.Violations(a.Step) {
 		for _, key := range v.Cells {
 			u.red[key] = true
 		}
@@ -145,7 +147,7 @@ func (u *Run) try(do func()) (ok bool) {
 
 // long reports whether each control would repeat a long address. That of a recorded run is
 // short: it has the file and the step.
-func (u *Run) long() bool { return u.a.Scenario.Recorded == "" && len(u.a.Schedule) > mostLinks }
+func (u *Run) long() bool { return u.a.Scenario.Origin.CanBranch() && len(u.a.Schedule) > mostLinks }
 
 // link leads to another address, by a button of the form in a long run.
 func (u *Run) link(a address.Address, button string) page.Link {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
 	"interleave/web/page"
@@ -45,7 +46,7 @@ func (u *Run) outcomeWords() (tone, says string) {
 	switch n := u.firstBroken(); {
 	case n >= 0:
 		return "bad", fmt.Sprintf("breaks a rule at step %d", n)
-	case u.a.Scenario.Graph != "":
+	case u.analysis.Status() == analysis.Unchecked:
 		return "", ""
 	}
 	return "ok", "breaks no rule"
@@ -59,7 +60,7 @@ func (u *Run) difference() Verdict {
 	case u.setup == u.other.setup:
 		v.Key, v.More = sentences.OneVersion, sentences.GiveAnother
 	case ok:
-		v.Key = d.Says(u.a.Scenario, page.Capital(u.other.versionWords()))
+		v.Key = d.Says(u.a.Scenario, sentences.Capitalize(u.other.versionWords()))
 		if d.Step != u.a.Step {
 			v.More, v.Step, v.Shortcut = sentences.SeeAt(d.Step), d.Step, "d"
 		}
@@ -73,7 +74,7 @@ func (u *Run) difference() Verdict {
 func (u *Run) firstDifference() (compare.Difference, bool) {
 	var asked []string
 	for _, r := range u.Runs() {
-		if about, ok := r.about(); ok {
+		if about, ok := r.analysis.MainViolation(); ok {
 			asked = about.Cells
 			break
 		}
@@ -142,9 +143,9 @@ var looks = []struct{ run, label string }{{"", "both versions"}, {"a", "the firs
 // comparing leads to this run beside the same schedule with the patch, or as shipped. It leads
 // nowhere if there is no other version, or two runs are compared already.
 func (u *Run) comparing() page.Link {
-	setup, label := compare.Patch(u.setup)
-	if u.a.Compares() || label == "" || u.a.Scenario.Recorded != "" {
+	other := compare.Counterpart(u.setup)
+	if u.a.Compares() || !other.Exists() || !u.a.Scenario.Origin.CanBranch() {
 		return page.Link{}
 	}
-	return u.link(u.a.Beside(setup), "pair")
+	return u.link(u.a.Beside(other.Setup), "pair")
 }

@@ -31,7 +31,7 @@ func TestSecondRun(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			other, _ := compare.Patch(setup)
+			other := compare.Counterpart(setup).Setup
 			for _, k := range []int{0, len(events) / 2, len(events)} {
 				a := address.Of(s, setup, events).Beside(other).At(k)
 				v := stepview.NewRun(p, replays.New(), a, func(f *engine.Failure) { t.Error(f) }).Page("", page.ShortForm{})

@@ -92,7 +92,7 @@ func (u *Run) class(n int) string {
 	if !u.trace.Steps[n].Happened() {
 		classes = append(classes, "missed")
 	}
-	if len(u.breaks(n)) > 0 {
+	if len(u.analysis.NewViolations(n)) > 0 {
 		classes = append(classes, "brk")
 	}
 	return strings.Join(classes, " ")
@@ -108,7 +108,7 @@ func (u *Run) stepLabel(n int) string {
 		says += ", did not happen"
 	}
 	var rules []string
-	for _, v := range u.breaks(n) {
+	for _, v := range u.analysis.NewViolations(n) {
 		rules = append(rules, "“"+v.Title+"”")
 	}
 	if rules != nil {
@@ -141,11 +141,11 @@ func (u *Run) dots(component string) map[string]string {
 // dot is the kind of a step.
 func (u *Run) dot(n int) string {
 	switch {
-	case n == u.a.Step && len(u.breaks(n)) > 0:
+	case n == u.a.Step && len(u.analysis.NewViolations(n)) > 0:
 		return "now bad"
 	case n == u.a.Step:
 		return "now"
-	case len(u.breaks(n)) > 0:
+	case len(u.analysis.NewViolations(n)) > 0:
 		return "bad"
 	case !u.trace.Steps[n].Happened():
 		return "missed"

@@ -1032,9 +1032,9 @@ func (u *Run) table(lanes []string) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var47 string
-					templ_7745c5c3_Var47, templ_7745c5c3_Err = templ.JoinStringErrs(page.Count(forks[n], "branch leaves here", "branches leave here"))
+					templ_7745c5c3_Var47, templ_7745c5c3_Err = templ.JoinStringErrs(sentences.Count(forks[n], "branch leaves here", "branches leave here"))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/stepview/timeline.templ`, Line: 174, Col: 93}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/stepview/timeline.templ`, Line: 174, Col: 98}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var47))
 					if templ_7745c5c3_Err != nil {

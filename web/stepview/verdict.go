@@ -7,10 +7,13 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
-	"interleave/web/page"
 )
+
+// uncheckedRun is what the page says of a run whose status is [analysis.Unchecked].
+const uncheckedRun = "There are no rules to check."
 
 // Verdict is the headline.
 type Verdict struct {
@@ -30,16 +33,16 @@ func (u *Run) Verdict() Verdict {
 	switch {
 	case u.other != nil:
 		return u.difference()
-	case s.Graph != "":
-		return u.judged()
-	case s.Recorded != "" && len(u.trace.Steps[0].Verdicts) == 0: // a log, which nobody has judged
-		return Verdict{Key: s.Title, Step: -1}
+	case s.Origin == engine.OriginGraph:
+		return u.graphVerdict()
+	case u.analysis.Status() == analysis.Unchecked:
+		return Verdict{Key: s.Title, More: uncheckedRun, Step: -1}
 	}
 	v := Verdict{Tone: "ok", Mark: "✓", Key: sentences.NothingWrong, Step: -1}
-	why, broken := u.headline()
+	why, broken := u.analysis.ViolationAt(u.a.Step)
 	switch {
 	case broken:
-		v.Tone, v.Mark, v.Key, v.Patch = "bad", "✕", sentences.Headline(why.Reason, why.Title), u.opposite(why)
+		v.Tone, v.Mark, v.Key, v.Patch = "bad", "✕", sentences.Headline(why.Reason, why.Title), u.opposite(why.Verdict)
 		if first < u.a.Step {
 			v.More = sentences.FirstBroke(first)
 		}
@@ -62,7 +65,7 @@ func (u *Run) Verdict() Verdict {
 // with other versions.
 func (u *Run) harmless() (key, more string) {
 	key, more = sentences.BreaksNone, u.shipped()
-	if _, label := compare.Patch(u.setup); label == "As shipped" && more != "" {
+	if compare.Counterpart(u.setup).Relation == compare.Shipped && more != "" {
 		key = sentences.PatchHelps
 	}
 	p := u.preset()
@@ -83,39 +86,38 @@ func (u *Run) preset() engine.Preset {
 	return engine.Preset{}
 }
 
-// judged is the headline of a state graph: what the checker has found in the state that is shown,
-// or that nobody has judged it.
-func (u *Run) judged() Verdict {
-	s := u.a.Scenario
-	for _, v := range u.trace.Steps[u.a.Step].Verdicts {
-		if v.Property == "finding" && v.Outcome == engine.Reached {
-			return Verdict{Tone: "bad", Mark: "✕", Key: v.Title + ".", Step: -1}
-		}
+// graphVerdict returns the headline for a state graph. It never says that all is well, because
+// only the checker's finding is known.
+func (u *Run) graphVerdict() Verdict {
+	if v, ok := u.analysis.ViolationAt(u.a.Step); ok {
+		return Verdict{Tone: "bad", Mark: "✕", Key: v.Reason + ".", Step: -1}
 	}
-	// The trace beside the graphs is one of the first version.
-	first := len(s.Switches) == 0 || u.setup.Is(s.Switches[0].Key, s.Switches[0].Choices[0].Key)
-	if first && len(s.Run) > 0 && u.a.Step == len(s.Run) && slices.Equal(u.a.Schedule, s.Run) {
-		return Verdict{Tone: "bad", Mark: "✕", Key: s.Title, Step: -1}
-	}
+	v := Verdict{Key: sentences.Choose, More: sentences.Judged(u.a.Scenario.Graph), Step: u.firstBroken()}
 	if can, _ := u.trace.Next(u.a.Step); len(can) == 0 {
-		return Verdict{Key: u.over(), Step: -1}
+		v.Key, v.More = u.over(), ""
 	}
-	return Verdict{Key: sentences.Choose, More: sentences.Judged(s.Graph), Step: -1}
+	switch {
+	case v.Step > u.a.Step:
+		v.Tone, v.Mark, v.More = "warn", "▲", sentences.BreaksAt(v.Step)
+	case v.Step >= 0:
+		v.Tone, v.Mark, v.More = "warn", "▲", sentences.Broke(v.Step)
+	}
+	return v
 }
 
 // over says why there is no next event, and what that means for the rules.
 func (u *Run) over() string {
 	s := u.a.Scenario
 	switch {
-	case s.Graph != "" && len(s.LeavesOut) > 0:
+	case s.Truncated:
 		return sentences.CutHere
-	case s.Graph != "":
+	case s.Origin == engine.OriginGraph:
 		return sentences.Over
-	case s.Recorded != "" && !s.Ends:
+	case !s.Origin.CanBranch() && !s.Ends:
 		return "The recorded run ends here."
 	}
 	var titles []string
-	for _, v := range u.broken(u.a.Step) {
+	for _, v := range u.analysis.Violations(u.a.Step) {
 		if v.Kind == engine.KindEventually {
 			titles = append(titles, v.Title)
 		}
@@ -123,36 +125,16 @@ func (u *Run) over() string {
 	return sentences.Nothing(titles)
 }
 
-// promised are the verdicts about rules that the setup promises.
-func promised(all []engine.Verdict) []engine.Verdict {
-	return slices.DeleteFunc(all, func(v engine.Verdict) bool { return !v.Defect() })
-}
-
-// broken are the promised properties that do not hold at a step.
-func (u *Run) broken(n int) []engine.Verdict { return promised(u.trace.Broken(n)) }
-
 // IsBroken reports whether something that is promised does not hold at the step
 // shown.
-func (u *Run) IsBroken() bool { return len(u.broken(u.a.Step)) > 0 }
+func (u *Run) IsBroken() bool { return len(u.analysis.Violations(u.a.Step)) > 0 }
 
-// breaks are the promised properties that a step breaks.
-func (u *Run) breaks(n int) []engine.Verdict { return promised(u.trace.Breaks(n)) }
-
-// firstBroken is the first step of the schedule at which a promised property is
-// broken, or -1.
-func (u *Run) firstBroken() int { return compare.Breaks(u.trace, "") }
-
-// headline is the broken property that the page speaks of: one that this step breaks
-// before one that was broken already, and of several the one that the preset is
-// about.
-func (u *Run) headline() (engine.Verdict, bool) {
-	about := func(v engine.Verdict) bool { return v.Property == u.preset().Headline }
-	for _, broken := range [][]engine.Verdict{u.breaks(u.a.Step), u.broken(u.a.Step)} {
-		if len(broken) > 0 {
-			return broken[max(0, slices.IndexFunc(broken, about))], true
-		}
+// firstBroken returns the step of the run's first violation, or -1.
+func (u *Run) firstBroken() int {
+	if v, ok := u.analysis.FirstViolation(); ok {
+		return v.Step
 	}
-	return engine.Verdict{}, false
+	return -1
 }
 
 // rule is a property at the step shown, as the list of rules has it.
@@ -204,7 +186,7 @@ func (u *Run) rule(i int) rule {
 // eventually adds what a search of this setup has found about a property that no single schedule
 // decides. Other schedules may meet it where one does not. In a challenge it adds nothing.
 func (u *Run) eventually(property string, r *rule) {
-	r.Reason = page.Capital(sentences.OnlySearch) + "."
+	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
 	if u.built == nil || u.a.Play.Name != "" {
 		return
 	}
@@ -214,12 +196,7 @@ func (u *Run) eventually(property string, r *rule) {
 		*r = outcomes[engine.Holds]
 		r.Step, r.When = -1, found.marked(found.Sentence(a))
 	case engine.Broken:
-		r.Reason = found.marked(page.Capital(sentences.NotAlways))
+		r.Reason = found.marked(sentences.Capitalize(sentences.NotAlways))
 		r.Never = u.places.Href(address.Of(u.a.Scenario, u.setup, a.Schedule).At(0))
 	}
-}
-
-// hasRules reports whether there are rules, and their results are known.
-func (u *Run) hasRules() bool {
-	return u.a.Scenario.Graph == "" && (u.a.Scenario.Recorded == "" || len(u.trace.Steps[0].Verdicts) > 0)
 }

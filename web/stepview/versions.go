@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
 	"interleave/web/page"
@@ -23,7 +24,7 @@ type Version struct {
 // yet, and of a run that is too long to be replayed at each step.
 func (u *Run) versions() []Version {
 	s := u.a.Scenario
-	if s.Recorded != "" || u.other != nil || s.Graph == "" && (u.trace.Len() == 0 || u.trace.Len() > mostReplayed) {
+	if !s.Origin.CanBranch() || u.other != nil || s.Origin != engine.OriginGraph && (u.trace.Len() == 0 || u.trace.Len() > mostReplayed) {
 		return nil
 	}
 	var all []Version
@@ -33,27 +34,27 @@ func (u *Run) versions() []Version {
 			continue
 		}
 		v := Version{Version: o, Setup: setup, Current: setup == u.setup}
-		if s.Graph != "" {
+		if s.Origin == engine.OriginGraph {
 			v.Says = u.inGraph(v)
 		} else if !u.try(func() { u.tryVersion(&v) }) {
 			v.Tone, v.Mark, v.Says = "q", "?", sentences.Fails
 		}
 		all = append(all, v)
 	}
-	if s.Graph != "" && len(all) < 2 {
+	if s.Origin == engine.OriginGraph && len(all) < 2 {
 		return nil
 	}
 	return all
 }
 
 func (u *Run) tryVersion(v *Version) {
-	t := u.trace
+	run := u.analysis
 	if !v.Current {
-		t = u.finished(u.replays.Of(v.Setup, u.a.Schedule[:u.trace.Len()]))
+		run = run.Variant(v.Setup, u.a.Schedule)
 	}
-	v.Tone, v.Says = firstBreak(t)
+	v.Tone, v.Says = describeStatus(run)
 	v.Mark = map[string]string{"x": "✕", "o": "✓"}[v.Tone]
-	if missed := len(missed(t)); missed > 0 {
+	if missed := len(missed(run.Trace)); missed > 0 {
 		v.Says += " " + sentences.Missed(missed)
 	}
 }
@@ -73,12 +74,15 @@ func (u *Run) inGraph(v Version) string {
 	return sentences.InVersion(v.Title, sentences.SameRun)
 }
 
-// firstBreak says which promised rule a run breaks first, if any.
-func firstBreak(t engine.Trace) (tone, says string) {
-	if n := compare.Breaks(t, ""); n >= 0 {
-		return "x", sentences.Breaking(n, promised(t.Broken(n))[0].Title)
+// describeStatus returns the status of a run as a CSS class and a sentence.
+func describeStatus(run *analysis.Run) (tone, says string) {
+	if v, ok := run.FirstViolation(); ok {
+		return "x", sentences.Breaking(v.Step, v.Title)
 	}
-	return "o", sentences.NoRule
+	if run.Status() == analysis.Clean {
+		return "o", sentences.NoRule
+	}
+	return "q", uncheckedRun
 }
 
 // version is the one that all components run. ok is false where they run several.
@@ -110,30 +114,16 @@ func (u *Run) versionWords() string {
 	return "with mixed versions"
 }
 
-// base is what a setup is measured by: itself with the versions that shipped, or, if
-// it has those, with everything at its default. label says which; empty: it is that.
-func (u *Run) base() (base engine.Setup, label string) {
-	if named, ok := u.a.Scenario.Named("shipped"); ok {
-		if setup, err := u.setup.With(compare.Versions(named, u.setup)...); err == nil && setup != u.setup {
-			return setup, "As shipped"
-		}
-	}
-	if setup := u.a.Scenario.Default(); setup != u.setup {
-		return setup, "With every setting at its default"
-	}
-	return engine.Setup{}, ""
-}
-
 // shipped says that the run breaks a rule in the base. It is empty where it does not, in the
 // base itself, and where the model fails there.
 func (u *Run) shipped() (says string) {
-	setup, label := u.base()
-	if label == "" || u.trace.Len() == 0 || u.trace.Len() > MostCut || u.a.Scenario.Graph != "" {
+	base := compare.Baseline(u.setup)
+	if !base.Exists() || u.trace.Len() == 0 || u.trace.Len() > MostCut || u.a.Scenario.Origin == engine.OriginGraph {
 		return ""
 	}
 	u.try(func() {
-		if n := compare.Breaks(u.finished(u.replays.Of(setup, u.a.Schedule[:u.trace.Len()])), ""); n >= 0 {
-			says = sentences.Elsewhere(label, n)
+		if v, ok := u.analysis.Variant(base.Setup, u.a.Schedule).FirstViolation(); ok {
+			says = sentences.Elsewhere(base.Label, v.Step)
 		}
 	})
 	return says
@@ -142,9 +132,9 @@ func (u *Run) shipped() (says string) {
 // mainButton is the one filled button: the same run with other versions where something is
 // broken, else the way to a failure. Of two runs it leads to their first difference.
 func (u *Run) mainButton(versions []Version) (label string, link page.Link) {
-	first, setup, version := u.firstBroken(), engine.Setup{}, ""
+	first, other := u.firstBroken(), compare.Alternative{}
 	switch {
-	case u.other == nil && !u.hasRules():
+	case u.other == nil && !u.a.Scenario.Origin.HasRules():
 		for _, v := range versions {
 			if !v.Current {
 				return "Compare with " + v.Title, u.beside(v)
@@ -153,7 +143,7 @@ func (u *Run) mainButton(versions []Version) (label string, link page.Link) {
 	case u.a.Compares():
 		return u.comparison()
 	case u.IsBroken():
-		setup, version = compare.Patch(u.setup)
+		other = compare.Counterpart(u.setup)
 	case first > u.a.Step:
 		return "Watch it fail", page.Link{Href: u.places.Href(u.a.At(first)) + places.Watching}
 	case u.trace.Len() == 0:
@@ -161,16 +151,16 @@ func (u *Run) mainButton(versions []Version) (label string, link page.Link) {
 			return "Watch it fail", page.Link{Href: href}
 		}
 	case first < 0:
-		setup, version = u.base()
+		other = compare.Baseline(u.setup)
 	}
-	label, ok := map[string]string{"With the patch": "Same run with the patch", "As shipped": "Same run as shipped"}[version]
+	label, ok := map[compare.Relation]string{compare.Patched: "Same run with the patch", compare.Shipped: "Same run as shipped"}[other.Relation]
 	switch {
 	case !ok:
 		return "", page.Link{}
 	case u.long():
 		return "Compare with the other version", page.Link{Go: "pair"}
 	}
-	return label, page.Link{Href: u.places.Href(u.a.With(u.second, setup))}
+	return label, page.Link{Href: u.places.Href(u.a.With(u.second, other.Setup))}
 }
 
 // beside leads to this run beside the same one in another version.

@@ -34,7 +34,7 @@ func versions(p Page) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if p.hasRules() {
+			if p.a.Scenario.Origin.HasRules() {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "With one version on every component")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

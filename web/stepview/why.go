@@ -7,6 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/explore"
+	"interleave/engine/sentences"
 	"interleave/web/page"
 )
 
@@ -52,7 +53,7 @@ type Changes struct {
 // a name the one that the step's page speaks of, beside which it asks why.
 func (u *Run) Broken(property string) (name string, ok bool) {
 	if property == "" {
-		v, ok := u.headline()
+		v, ok := u.analysis.ViolationAt(u.a.Step)
 		return v.Property, ok
 	}
 	return property, breaksAt(u.trace, u.a.Step, property)
@@ -87,7 +88,7 @@ func (u *Run) Why(property string) Why {
 		t := engine.Replay(u.m, c.events)
 		c.missed = len(missed(t))
 		if u.InTheEnd(property) {
-			t = continued(t).trace.Ended() // only then it is known whether it happens
+			t = newContinuation(t).trace.Ended() // only then it is known whether it happens
 		}
 		c.breaks = breaksAt(t, t.Len(), property)
 		w.cuts = append(w.cuts, c)
@@ -131,9 +132,9 @@ func (w Why) decided() []string {
 	}
 	switch {
 	case w.Changes.Failure != nil:
-		return []string{unknown, page.Capital(w.Changes.Failure.Error()) + "."}
+		return []string{unknown, sentences.Capitalize(w.Changes.Failure.Error()) + "."}
 	case turn.Failure != nil:
-		return []string{unknown, page.Capital(turn.Failure.Error()) + "."}
+		return []string{unknown, sentences.Capitalize(turn.Failure.Error()) + "."}
 	case turn.Step < 0 && len(turn.Undecided) > 0:
 		return []string{unknown, stopped}
 	case turn.Step < 0:
@@ -172,7 +173,7 @@ func (c Changes) moved() []string {
 	}
 	var says []string
 	if more := len(c.Moves) - mostMoves; more > 0 {
-		says = append(says, page.Count(more, "other move is as small.", "other moves are as small."))
+		says = append(says, sentences.Count(more, "other move is as small.", "other moves are as small."))
 	}
 	switch {
 	case !c.MovesWhole:
@@ -180,9 +181,9 @@ func (c Changes) moved() []string {
 	case len(c.Moves) == 0:
 		says = append(says, "Not if only one event moves. Every event was moved to every place.")
 	}
-	swaps := page.Count(c.Swaps, "pair", "pairs") + " of neighbouring events can change places."
+	swaps := sentences.Count(c.Swaps, "pair", "pairs") + " of neighbouring events can change places."
 	if !c.SwapsWhole {
-		swaps = "There was time to swap " + page.Count(c.Swaps, "pair", "pairs") + " of neighbouring events."
+		swaps = "There was time to swap " + sentences.Count(c.Swaps, "pair", "pairs") + " of neighbouring events."
 	}
 	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, c.Still))
 }
@@ -193,7 +194,7 @@ func movedWords(m compare.Move) string {
 	if m.To < m.From {
 		way = "earlier"
 	}
-	return fmt.Sprintf("Step %d, %s %s", m.From, page.Count(m.Distance(), "step", "steps"), way)
+	return fmt.Sprintf("Step %d, %s %s", m.From, sentences.Count(m.Distance(), "step", "steps"), way)
 }
 
 // outcomeOf says what happens after a change. lost events can then not happen.
@@ -203,7 +204,7 @@ func outcomeOf(lost, breaks int) string {
 		says = fmt.Sprintf("another rule breaks at step %d.", breaks)
 	}
 	if lost > 0 {
-		says += " " + page.Count(lost, "event cannot happen then.", "events cannot happen then.")
+		says += " " + sentences.Count(lost, "event cannot happen then.", "events cannot happen then.")
 	}
 	return says
 }

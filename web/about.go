@@ -6,7 +6,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/web/aboutview"
+	"interleave/web/internal/aboutview"
 )
 
 // abouts are the pages of reports. Each has the claims with their results so far.

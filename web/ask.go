@@ -11,8 +11,8 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
-	"interleave/web/searches"
-	"interleave/web/stepview"
+	"interleave/web/internal/results"
+	"interleave/web/internal/stepview"
 )
 
 // promptly is how long a reader waits for a page with an answer. After it the page says that
@@ -57,8 +57,8 @@ func (s *site) ask(ctx context.Context, a address.Address, from string, form url
 }
 
 // question names the search for the answer to the question of an address.
-func (s *site) question(a address.Address, b *ask.Bound) searches.Key {
-	k := searches.Question(a.Setup, b)
+func (s *site) question(a address.Address, b *ask.Bound) results.Key {
+	k := results.Question(a.Setup, b)
 	if a.AskFrom > 0 {
 		k.From = s.replays.Of(a.Setup, a.Schedule[:a.AskFrom]).Steps[a.AskFrom].State
 	}
@@ -73,6 +73,6 @@ func (s *site) knownAnswer(a address.Address) func(b *ask.Bound, start bool) ste
 			return stepview.Looked{Full: true}
 		}
 		now := s.searches.Ask(k)
-		return stepview.Looked{Result: now.Result, Known: now.Stage == searches.Done && now.Result.Ended != explore.Cancelled, States: now.Progress.States}
+		return stepview.Looked{Result: now.Result, Known: now.Stage == results.Done && now.Result.Ended != explore.Cancelled, States: now.Progress.States}
 	}
 }

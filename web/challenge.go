@@ -6,8 +6,8 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/web/page"
-	"interleave/web/stepview"
+	"interleave/web/internal/page"
+	"interleave/web/internal/stepview"
 )
 
 // challenges are the pages that list what there is to find in a scenario. Each challenge is

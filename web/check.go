@@ -8,9 +8,9 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/web/checkview"
-	"interleave/web/page"
-	"interleave/web/searches"
+	"interleave/web/internal/checkview"
+	"interleave/web/internal/page"
+	"interleave/web/internal/results"
 )
 
 // checks show what is known of a setup's search. They start nothing, so the same
@@ -29,7 +29,7 @@ func (s *site) checks() kind[engine.Setup] {
 
 func (s *site) checking(r *http.Request, setup engine.Setup) checkview.View {
 	sc := setup.Scenario()
-	known := map[engine.Setup]searches.Snapshot{}
+	known := map[engine.Setup]results.Snapshot{}
 	for _, n := range slices.Backward(sc.Setups) { // the last one is searched first
 		u, _ := sc.Named(n.Name)
 		known[u] = s.found(u)
@@ -53,7 +53,7 @@ func (s *site) checking(r *http.Request, setup engine.Setup) checkview.View {
 }
 
 // full is the search of the check page.
-func full(u engine.Setup) searches.Key { return searches.Key{Setup: u, Kind: searches.Full} }
+func full(u engine.Setup) results.Key { return results.Key{Setup: u, Kind: results.Full} }
 
 // change starts and cancels searches, and leads back to the page.
 func (s *site) change(w http.ResponseWriter, r *http.Request) {

@@ -12,10 +12,10 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/verdicts"
-	"interleave/web/checkview"
-	"interleave/web/page"
-	"interleave/web/searches"
-	"interleave/web/stepview"
+	"interleave/web/internal/checkview"
+	"interleave/web/internal/page"
+	"interleave/web/internal/results"
+	"interleave/web/internal/stepview"
 )
 
 // Times that a reader waits.
@@ -63,7 +63,7 @@ func (s *site) sendDistances(ctx context.Context, u *stepview.Run, a address.Add
 	if ok && k.Earlier {
 		tell(k)
 		if !small || !s.measured(ctx, a) {
-			s.searches.Wait(ctx, searches.Key{Setup: a.Setup, Kind: searches.Background})
+			s.searches.Wait(ctx, results.Key{Setup: a.Setup, Kind: results.Background})
 		}
 		k, ok = s.known(u, a)
 	}
@@ -81,7 +81,7 @@ func (s *site) sendDistances(ctx context.Context, u *stepview.Run, a address.Add
 		}()
 	}
 	told := time.Now()
-	last, _ := s.searches.Ahead(ahead, searches.Origin{Setup: a.Setup, State: u.State(), Codes: u.Codes()}, func(now explore.Ahead) {
+	last, _ := s.searches.Ahead(ahead, results.Origin{Setup: a.Setup, State: u.State(), Codes: u.Codes()}, func(now explore.Ahead) {
 		if time.Since(told) >= lineTime {
 			told = time.Now()
 			tell(u.Ahead(now))
@@ -118,11 +118,11 @@ func (s *site) known(u *stepview.Run, a address.Address) (stepview.Known, bool) 
 // small reports whether a setup may be small enough for a quick search: no search has found
 // it to be larger.
 func (s *site) small(u engine.Setup) bool {
-	if r, ok := s.newest(u); ok && r.States > searches.MostQuick {
+	if r, ok := s.newest(u); ok && r.States > results.MostQuick {
 		return false
 	}
-	now := s.searches.Ask(searches.Key{Setup: u, Kind: searches.Quick})
-	return now.Stage != searches.Done || now.Result.Distances != nil
+	now := s.searches.Ask(results.Key{Setup: u, Kind: results.Quick})
+	return now.Stage != results.Done || now.Result.Distances != nil
 }
 
 // perReport keeps a value that is worked out once for each report, when a page first needs it.
@@ -139,7 +139,7 @@ func (p *perReport[V]) get(sc *engine.Scenario, compute func(*engine.Scenario) V
 // newest returns the newest result of a setup. It is marked as an earlier one if this server
 // has not searched the setup: such results are part of the program.
 func (s *site) newest(u engine.Setup) (stepview.Finding, bool) {
-	if now := s.searches.Ask(searches.Key{Setup: u, Kind: searches.Background}); now.Stage == searches.Done {
+	if now := s.searches.Ask(results.Key{Setup: u, Kind: results.Background}); now.Stage == results.Done {
 		return stepview.Finding{Result: now.Result}, true
 	}
 	if u.Scenario().Verdicts == "" {
@@ -153,26 +153,26 @@ func (s *site) newest(u engine.Setup) (stepview.Finding, bool) {
 // setup in the background, once after each start, since the result may be out of date.
 func (s *site) result(u engine.Setup) (stepview.Finding, bool) {
 	if u.Name() != "" {
-		s.searches.Start(searches.Key{Setup: u, Kind: searches.Background})
+		s.searches.Start(results.Key{Setup: u, Kind: results.Background})
 	}
 	return s.newest(u)
 }
 
 // found returns what the check page shows of a setup: the search that somebody asked
 // for, or else the newest result. So a search that was cut hides no complete result.
-func (s *site) found(u engine.Setup) searches.Snapshot {
+func (s *site) found(u engine.Setup) results.Snapshot {
 	snap := s.searches.Ask(full(u))
-	cut := snap.Stage == searches.Done && !snap.Result.Complete && snap.Result.Failure == nil
-	if snap.Stage != searches.Unknown && !cut {
+	cut := snap.Stage == results.Done && !snap.Result.Complete && snap.Result.Failure == nil
+	if snap.Stage != results.Unknown && !cut {
 		return snap
 	}
 	switch r, ok := s.result(u); {
 	case ok && r.Earlier:
-		return searches.Snapshot{Stage: searches.Kept, Result: r.Result}
+		return results.Snapshot{Stage: results.Kept, Result: r.Result}
 	case ok:
-		return searches.Snapshot{Stage: searches.Done, Result: r.Result}
+		return results.Snapshot{Stage: results.Done, Result: r.Result}
 	case !cut && u.Name() != "":
-		return searches.Snapshot{Stage: searches.Coming}
+		return results.Snapshot{Stage: results.Coming}
 	}
 	return snap
 }

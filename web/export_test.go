@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"interleave/web/live"
+	"interleave/web/internal/live"
 )
 
 // Answer is what the site would answer on a socket.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/go-chi/chi/v5"
 
-	"interleave/web/live"
+	"interleave/web/internal/live"
 )
 
 // fragment is the header that asks for the part of a step page that changes,

@@ -11,8 +11,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
-	"interleave/web/room"
-	"interleave/web/stepview"
+	"interleave/web/internal/room"
+	"interleave/web/internal/stepview"
 )
 
 // open leads to a pasted link, whatever host it names, or to the class with the given code.

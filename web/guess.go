@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine/sentences"
 	"interleave/store"
-	"interleave/web/room"
+	"interleave/web/internal/room"
 )
 
 // Everybody who has the code of a class or a short link can open it. So a host can try only a few

@@ -6,8 +6,8 @@ import (
 	"net/url"
 
 	"interleave/store"
-	"interleave/web/page"
-	"interleave/web/room"
+	"interleave/web/internal/page"
+	"interleave/web/internal/room"
 )
 
 // offerRoom shows the presenter an address that hands the room over, once.

@@ -14,7 +14,7 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/ozone/terms"
-	"interleave/web/page"
+	"interleave/web/internal/page"
 )
 
 // helpPage explains marks, keys, words, links and commands.

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/web/page"
-	"interleave/web/searches"
+	"interleave/web/internal/page"
+	"interleave/web/internal/results"
 )
 
 // reportCard is a report on the start page.
@@ -52,7 +52,7 @@ func (s *site) card(sc *engine.Scenario) reportCard {
 	c.boxes, c.failed = s.boxes(sc)
 	c.signs = s.judge(sc, func(u engine.Setup) (explore.Result, bool) {
 		snap := s.found(u)
-		c.isEarlier = c.isEarlier || snap.Stage == searches.Kept
+		c.isEarlier = c.isEarlier || snap.Stage == results.Kept
 		return snap.Result, snap.Stage.Answered()
 	}).Signs()
 	return c

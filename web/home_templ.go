@@ -12,8 +12,8 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"fmt"
 
-	"interleave/web/checkview"
-	"interleave/web/page"
+	"interleave/web/internal/checkview"
+	"interleave/web/internal/page"
 )
 
 func (s *site) startPage(f page.Frame, cards []reportCard) templ.Component {

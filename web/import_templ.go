@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"fmt"
 
-	"interleave/web/page"
+	"interleave/web/internal/page"
 )
 
 // given is what somebody has sent to be opened.

@@ -8,7 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/scenarios/hdds13086"
 	"interleave/web"
-	"interleave/web/places"
+	"interleave/web/internal/places"
 )
 
 // TestVerdictsAtOnce: each page shows the results of earlier searches at once, marked as

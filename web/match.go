@@ -15,7 +15,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/match"
 	"interleave/engine/sentences"
-	"interleave/web/matchview"
+	"interleave/web/internal/matchview"
 )
 
 // Limits of a log that is matched for a page.

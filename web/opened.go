@@ -13,7 +13,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/recorded"
 	"interleave/store"
-	"interleave/web/page"
+	"interleave/web/internal/page"
 )
 
 // Limits of the runs that are held ready.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/web/card"
-	"interleave/web/page"
+	"interleave/web/internal/card"
+	"interleave/web/internal/page"
 )
 
 // preview is what a chat or a tracker shows of a link to a page: only where the server

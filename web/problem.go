@@ -9,7 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/sentences"
-	"interleave/web/page"
+	"interleave/web/internal/page"
 )
 
 // faults are the pages for what is wrong with an address, without its sentence.

@@ -16,9 +16,9 @@ import (
 
 	"interleave/engine/address"
 	"interleave/store"
-	"interleave/web/live"
-	"interleave/web/page"
-	"interleave/web/room"
+	"interleave/web/internal/live"
+	"interleave/web/internal/page"
+	"interleave/web/internal/room"
 )
 
 // The cookies of a room, which go to its own pages alone. They outlive it.

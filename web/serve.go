@@ -9,7 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/web/page"
+	"interleave/web/internal/page"
 )
 
 // kind is a kind of page: an address in, a page out.

@@ -12,7 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/sentences"
 	"interleave/store"
-	"interleave/web/page"
+	"interleave/web/internal/page"
 )
 
 // maxLinkForm is the length of what a form may send.

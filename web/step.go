@@ -8,9 +8,9 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/runjson"
-	"interleave/web/page"
-	"interleave/web/searches"
-	"interleave/web/stepview"
+	"interleave/web/internal/page"
+	"interleave/web/internal/results"
+	"interleave/web/internal/stepview"
 )
 
 // steps are the pages of a state.
@@ -81,6 +81,6 @@ func (s *site) replay(a address.Address) *stepview.Run {
 }
 
 // quick is the search that distances rest on.
-func quick(a address.Address) searches.Key {
-	return searches.Key{Setup: a.Setup, Kind: searches.Quick}
+func quick(a address.Address) results.Key {
+	return results.Key{Setup: a.Setup, Kind: results.Quick}
 }

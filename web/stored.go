@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine/sentences"
 	"interleave/store"
-	"interleave/web/page"
+	"interleave/web/internal/page"
 )
 
 // storeOff says why there is no store.

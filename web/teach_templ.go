@@ -9,7 +9,7 @@ package web
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "interleave/web/page"
+import "interleave/web/internal/page"
 
 // teachPage asks which report a class is about, and begins the class.
 func (s *site) teachPage(f page.Frame) templ.Component {

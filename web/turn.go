@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/explore"
-	"interleave/web/stepview"
+	"interleave/web/internal/stepview"
 )
 
 // Limits of the page that explains why a run breaks a rule.

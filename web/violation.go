@@ -9,8 +9,8 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/sentences"
-	"interleave/web/page"
-	"interleave/web/stepview"
+	"interleave/web/internal/page"
+	"interleave/web/internal/stepview"
 )
 
 // violation is a step at which a rule is broken.

@@ -10,8 +10,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/walk"
-	"interleave/web/page"
-	"interleave/web/storyview"
+	"interleave/web/internal/page"
+	"interleave/web/internal/storyview"
 )
 
 // foundChapter is a chapter of a walkthrough that has been read.

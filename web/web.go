@@ -26,11 +26,11 @@ import (
 	"interleave/engine/walk"
 	"interleave/static"
 	"interleave/store"
-	"interleave/web/live"
-	"interleave/web/places"
-	"interleave/web/replays"
-	"interleave/web/room"
-	"interleave/web/searches"
+	"interleave/web/internal/live"
+	"interleave/web/internal/places"
+	"interleave/web/internal/replays"
+	"interleave/web/internal/results"
+	"interleave/web/internal/room"
 )
 
 // UsualSockets is how many live pages a server has at once when nobody says otherwise.
@@ -73,7 +73,7 @@ type site struct {
 
 	opened    opened // runs of files
 	failures  failures
-	searches  *searches.Pool
+	searches  *results.Pool
 	replays   *replays.Replays
 	storing   hosts // what they have stored
 	guesses   hosts // codes that they have asked for and that there are not
@@ -120,7 +120,7 @@ func New(c Config) *Site {
 	if c.Files != nil {
 		s.Places.Files = *c.Files
 	}
-	s.searches = searches.New(s.failures.note)
+	s.searches = results.New(s.failures.note)
 	s.sockets = live.New(s.answer, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	if c.Store != nil {
 		s.rooms = room.New(c.Store, s.shown, c.Log)

@@ -26,7 +26,7 @@ var barred = []struct {
 	{"static", []string{"cmd", "engine", "scenarios", "store", "web"}, "these are plain files"},
 	{"store", []string{"cmd", "scenarios", "web"}, "the store keeps records, and does not show them"},
 	{"web", []string{"cmd", "scenarios"}, "the pages show any report that they are given"},
-	{"web/page", []string{"engine/address", "engine/explore", "store"}, "a template gets what it shows, and looks nothing up"},
+	{"web/internal/page", []string{"engine/address", "engine/explore", "store"}, "a template gets what it shows, and looks nothing up"},
 }
 
 // TestImports checks the rules in barred, and that no report imports another one.
@@ -62,9 +62,9 @@ func TestMustNotImport(t *testing.T) {
 		folder, name string
 		barred       bool
 	}{
-		{"engine/explore", "web/page", true},
+		{"engine/explore", "web/internal/page", true},
 		{"engine/explore", "engine", false},
-		{"web/page", "engine/address", true},
+		{"web/internal/page", "engine/address", true},
 		{"web", "engine/address", false},
 		{"scenarios/hdds13086", "scenarios/hdds16092", true},
 		{"scenarios/hdds13086", "scenarios/kit", false},

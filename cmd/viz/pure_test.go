@@ -29,7 +29,7 @@ const goroutines = "goroutines"
 // TestPure checks that nothing below web has a clock, randomness, input, output or a
 // goroutine. The packages that build pages have none either. mayHave has the exceptions.
 func TestPure(t *testing.T) {
-	for _, root := range []string{"engine", "scenarios", "web/stepview", "web/checkview", "web/storyview", "web/aboutview", "web/places", "web/matchview"} {
+	for _, root := range []string{"engine", "scenarios", "web/internal/stepview", "web/internal/checkview", "web/internal/storyview", "web/internal/aboutview", "web/internal/places", "web/internal/matchview"} {
 		eachSource(t, root, parser.SkipObjectResolution, func(file, folder string, source *ast.File) {
 			for _, has := range impurities(source) {
 				if !slices.Contains(mayHave[folder], has) {

@@ -20,7 +20,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"interleave/web/live"
+	"interleave/web/internal/live"
 )
 
 const (

@@ -1,0 +1,68 @@
+// Package aboutview has the page of a report: what goes wrong, when, and what the patch does.
+package aboutview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/anchor"
+	"interleave/engine/fix"
+	"interleave/engine/ledger"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+)
+
+// View is what the page shows.
+type View struct {
+	page.Frame
+	Places   *places.Places
+	Scenario *engine.Scenario
+	Judged   fix.Judgement
+	Boxes    []engine.Held
+	Rows     []ledger.Row // of the report's claims, in order, as far as they are tested
+	More     bool         // others are being tested
+}
+
+// asking returns the address of the answer to a question.
+func (v View) asking(q engine.Question) string {
+	setup, err := v.Scenario.Setup(q.Setup)
+	if err != nil {
+		panic(err) // a test of the questions reads it
+	}
+	return v.Places.Asking(address.Of(v.Scenario, setup, nil), q.Ask)
+}
+
+// anchors returns the places in the source of Ozone that the model names.
+func (v View) anchors() []anchor.Anchor {
+	all, err := anchor.Of(v.Scenario.Anchors)
+	if err != nil {
+		panic(err) // a test of the scenario reads them
+	}
+	return all
+}
+
+// source returns the repository and the revision of a place: "Ozone 78d5650c313f".
+func source(a anchor.Anchor) string {
+	all := anchor.Repositories()
+	i := slices.IndexFunc(all, func(r anchor.Repository) bool { return r.Key == a.Repository })
+	return all[i].Title + " " + a.Revision
+}
+
+// choosable returns the versions and settings of a report. One that several components have is
+// there once, with all of them as its component.
+func (v View) choosable() []engine.Switch {
+	var all []engine.Switch
+	for _, sw := range slices.Concat(v.Scenario.Switches, v.Scenario.Settings) {
+		i := slices.IndexFunc(all, func(o engine.Switch) bool { return o.Title == sw.Title && slices.Equal(o.Choices, sw.Choices) })
+		if sw.Component != "" {
+			sw.Component = v.Scenario.TitleOf(sw.Component)
+		}
+		if i >= 0 && sw.Component != "" {
+			all[i].Component += ", " + sw.Component
+		} else {
+			all = append(all, sw)
+		}
+	}
+	return all
+}

@@ -1,0 +1,181 @@
+// Package checkview has the page that says whether a version fails, and whether the patch
+// fixes it. It shows results of searches and starts none.
+package checkview
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+	"interleave/web/internal/results"
+)
+
+// View is what the page shows.
+type View struct {
+	page.Frame
+	Places  *places.Places
+	Setup   engine.Setup
+	Known   map[engine.Setup]results.Snapshot // of the setup and of those that are declared
+	Judged  fix.Judgement
+	Columns []string              // of the table of all versions
+	Note    func(*engine.Failure) // is called if the model fails in a part of the page
+	Link    string                // to the page, for others
+	Alone   string                // command that starts a server for others; empty: they reach this one
+}
+
+// own returns what is known of the search of the page's setup.
+func (v View) own() results.Snapshot { return v.Known[v.Setup] }
+
+// isAsked reports whether a search that somebody asked for waits or runs.
+func isAsked(s results.Snapshot) bool {
+	return s.Stage == results.Queued || s.Stage == results.Running
+}
+
+// isComing reports whether the server searches a setup without being asked.
+func isComing(s results.Snapshot) bool {
+	return s.Stage == results.Kept || s.Stage == results.Coming
+}
+
+// any reports whether something is true of the page's setup or of a declared one.
+func (v View) any(is func(results.Snapshot) bool) bool {
+	return is(v.own()) || slices.ContainsFunc(v.declared(), func(u engine.Setup) bool { return is(v.Known[u]) })
+}
+
+func (v View) isWaiting() bool { return v.any(isAsked) || v.any(isComing) }
+
+// isPartial reports whether the table of all versions lacks results of this server.
+func (v View) isPartial() bool {
+	return slices.ContainsFunc(v.declared(), func(u engine.Setup) bool { return v.Known[u].Stage == results.Unknown || isComing(v.Known[u]) })
+}
+
+// declared returns the versions that the report names.
+func (v View) declared() []engine.Setup {
+	var all []engine.Setup
+	for _, n := range v.Setup.Scenario().Setups {
+		u, _ := v.Setup.Scenario().Named(n.Name)
+		all = append(all, u)
+	}
+	return all
+}
+
+// Columns returns the titles of all properties that a declared setup has, in their order.
+// Machines are costly, so a server asks once.
+func Columns(sc *engine.Scenario, note func(*engine.Failure)) []string {
+	var all []string
+	v := View{Setup: sc.Default(), Note: note}
+	for _, u := range v.declared() {
+		v.contain(func() {
+			m := u.Machine()
+			for _, verdict := range m.Check(m.Start()) {
+				if !slices.Contains(all, verdict.Title) {
+					all = append(all, verdict.Title)
+				}
+			}
+		})
+	}
+	return all
+}
+
+// contain limits a failure of the model to a part of the page.
+func (v View) contain(part func()) {
+	if f := engine.Contain(part); f != nil {
+		v.Note(f.In(v.Setup.Scenario().ID))
+	}
+}
+
+// searched says how many versions the server has searched since its start.
+func (v View) searched() string {
+	all := v.declared()
+	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return v.Known[u].Stage != results.Done }))
+	if n == len(all) {
+		return "All of them are checked."
+	}
+	return fmt.Sprintf("This server has checked %d of %d since its start.", n, len(all))
+}
+
+// version returns the part of an address that names the setup, as a form sends it.
+func (v View) version() string {
+	version, _ := strings.CutPrefix(address.Of(v.Setup.Scenario(), v.Setup, nil).Query(), "v=")
+	return version
+}
+
+// bounds says what the setup has: "two replicas, four log entries".
+func (v View) bounds() string {
+	if sc := v.Setup.Scenario(); sc.Bounds != nil {
+		return sc.Bounds(v.Setup)
+	}
+	return v.Setup.Scenario().Area
+}
+
+// number is a value with its unit.
+type number struct{ value, unit string }
+
+func (v View) numbers() []number {
+	switch own := v.own(); {
+	case own.Stage == results.Running:
+		p := own.Progress
+		return []number{{explore.Number(p.States), "states"}, {explore.Number(p.Frontier), "still to check"}, {explore.Number(p.Depth), "steps deep"}, {explore.Number(int(p.Rate())), "states a second"}}
+	case own.Stage.Answered():
+		r := own.Result
+		return []number{{explore.Number(r.States), "states"}, {explore.Number(r.Transitions), "steps between them"}, {explore.Number(r.Depth), "steps deep"}}
+	}
+	return nil
+}
+
+// ended says how the search ended.
+func (v View) ended() string {
+	switch r := v.own().Result; r.Ended {
+	case explore.Exhausted:
+		return "The search is complete."
+	case explore.Bounded:
+		return "The search stopped at its limit of " + string(r.Bound) + "."
+	case explore.Cancelled:
+		return "The search was cancelled."
+	}
+	return ""
+}
+
+// kinds says what each kind of rule asks for.
+var kinds = map[engine.Kind]string{
+	engine.KindAlways: "must always be true", engine.KindEventually: "must happen in the end", engine.KindReachable: "must be possible",
+}
+
+// reason says why a rule has its result.
+func (v View) reason(a explore.Answer) string {
+	says := v.own().Result.Sentence(a)
+	if a.Verdict == engine.Holds || a.Verdict == engine.NotReached {
+		says += ", " + v.bounds()
+	}
+	return says
+}
+
+// start returns the address of a run at its start.
+func (v View) start(setup engine.Setup, run engine.Schedule) string {
+	return v.Places.Href(address.Of(setup.Scenario(), setup, run).At(0))
+}
+
+// event is a step of a counterexample.
+type event struct{ component, brief string }
+
+// counterexample returns the shortest run that breaks the first promised rule. It has no events
+// if there is none.
+func (v View) counterexample() (a explore.Answer, events []event) {
+	all := v.own().Result.Answers
+	i := slices.IndexFunc(all, func(a explore.Answer) bool { return a.Verdict == engine.Broken && !a.Unpromised })
+	if i < 0 {
+		return a, nil
+	}
+	v.contain(func() {
+		t := engine.Replay(v.Setup.Machine(), all[i].Schedule)
+		for n := 1; n <= t.Len(); n++ {
+			events = append(events, event{v.Setup.Scenario().TitleOf(t.Event(n).Component), t.Words(n).Brief})
+		}
+	})
+	return all[i], events
+}

@@ -1,0 +1,92 @@
+package checkview
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+	"interleave/web/internal/results"
+)
+
+// cell is what is known of a rule in a version.
+type cell struct{ mark, tone, word, more, link string }
+
+// cell returns it for a rule with a title.
+func (v View) cell(setup engine.Setup, title string) cell {
+	now := v.Known[setup]
+	r := now.Result
+	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Title == title })
+	switch {
+	case now.Stage == results.Running:
+		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
+	case !now.Stage.Answered():
+		return cell{mark: "·", tone: "q", word: "not checked yet"}
+	case i < 0 && r.Failure != nil:
+		return cell{mark: "✕", tone: "x", word: "no answer", more: "the model failed"}
+	case i < 0:
+		return cell{mark: "–", tone: "q", word: "does not apply"}
+	}
+	return v.result(setup, r, r.Answers[i])
+}
+
+// short says the same in a line, without how many states there are.
+func (c cell) short() cell {
+	if c.word == "fails" {
+		c.word += " " + c.more
+	}
+	c.more = ""
+	return c
+}
+
+// result returns what a search has found about a rule.
+func (v View) result(setup engine.Setup, r explore.Result, a explore.Answer) cell {
+	all, steps := "in "+explore.Number(r.States)+" states", sentences.Count(len(a.Schedule), "step", "steps")
+	c := map[engine.Outcome]cell{
+		engine.Holds:      {mark: "✓", tone: "o", word: "always", more: all},
+		engine.Broken:     {mark: "✕", tone: "x", word: "fails", more: "after " + steps},
+		engine.Reached:    {mark: "✓", tone: "o", word: "can happen", more: "in " + steps},
+		engine.NotReached: {mark: "✕", tone: "x", word: "cannot happen", more: all},
+		engine.Unknown:    {mark: "?", tone: "q", word: "no answer yet", more: string(r.Ended)},
+	}[a.Verdict]
+	if a.Verdict == engine.Broken && a.Kind == engine.KindEventually {
+		c.word, c.more = "may never happen", ""
+	}
+	if a.Unpromised && a.Failed() {
+		c.mark, c.tone, c.more = "○", "q", strings.TrimPrefix(c.more+", not promised", ", ")
+	}
+	if a.Found() {
+		c.link = v.start(setup, a.Schedule)
+	}
+	return c
+}
+
+// fails counts the promised rules that fail, and the rules without an answer.
+func fails(r explore.Result) (failed, open int) {
+	for _, a := range r.Answers {
+		switch {
+		case a.Failed() && !a.Unpromised:
+			failed++
+		case a.Verdict == engine.Unknown:
+			open++
+		}
+	}
+	return failed, open
+}
+
+// Found returns what a search has found in a setup, in a line.
+func Found(r explore.Result) page.Found {
+	failed, open := fails(r)
+	states := " · " + explore.States(r.States)
+	switch {
+	case r.Failure != nil:
+		return page.Found{Tone: "x", Mark: "✕", Says: "the model failed"}
+	case failed > 0:
+		return page.Found{Tone: "x", Mark: "✕", Says: sentences.Count(failed, "rule", "rules") + " can break" + states}
+	case open > 0:
+		return page.Found{Tone: "q", Mark: "?", Says: sentences.Count(open, "rule has", "rules have") + " no answer yet" + states}
+	}
+	return page.Found{Tone: "o", Mark: "✓", Says: "never fails" + states}
+}

@@ -1,0 +1,76 @@
+// Package matchview has the page that finds the runs which fit a cluster's log.
+package matchview
+
+import (
+	"net/url"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/match"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+)
+
+// View is what the page shows.
+type View struct {
+	page.Frame
+	Places   *places.Places
+	Scenario *engine.Scenario
+	Given    url.Values // fields of the form; nil: nothing was given
+	Most     string     // size of all logs together
+	Wrong    string     // what is wrong with what was given
+	Result   *Result    // nil: nothing was searched
+}
+
+// Result is what was found.
+type Result struct {
+	Lines  *match.Lines
+	Logs   []match.Written
+	Found  match.Found
+	Ahead  match.Ahead // of a run that fits
+	Setups int         // that there were to search
+}
+
+// text returns the log of a component for its field. Of files it has the known lines, since a
+// browser forgets files.
+func (v View) text(component string) string {
+	given := v.Given.Get("text-" + component)
+	if given != "" || v.Result == nil || v.Given.Get("text") != "" {
+		return given
+	}
+	i := slices.IndexFunc(v.Result.Logs, func(l match.Written) bool { return l.Component == component })
+	if i < 0 {
+		return ""
+	}
+	return v.Result.Logs[i].Log.String()
+}
+
+// hasText reports whether a component has a log of its own in the form.
+func (v View) hasText() bool {
+	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.text(component) != "" })
+}
+
+// summary says how well the run fits, what was searched, and what was left out.
+func (r Result) summary() []string {
+	var all []string
+	if r.Found.Fit != nil {
+		all = append(all, r.Found.Fit.Sentence())
+	}
+	all = append(all, "Settings: "+r.Found.Setup.Words()+". "+r.Found.Sentence(r.Setups))
+	for _, c := range r.Lines.Counts() {
+		all = append(all, c.Sentence()+".")
+	}
+	return all
+}
+
+// href returns the address of a step of a run.
+func (v View) href(run engine.Schedule, step int) string {
+	setup := v.Result.Found.Setup
+	return v.Places.Href(address.Of(setup.Scenario(), setup, run).At(step))
+}
+
+// replayed is the run that fits.
+func (r Result) replayed() engine.Trace {
+	return engine.Replay(r.Found.Setup.Machine(), r.Found.Fit.Schedule)
+}

@@ -1,0 +1,135 @@
+package replays_test
+
+import (
+	"reflect"
+	"sync"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/scenarios/hdds16804"
+	"interleave/scenarios/hdds17458"
+	"interleave/web/internal/replays"
+)
+
+// listed are two reports. The second one has counters.
+var listed = sync.OnceValue(func() []*engine.Scenario {
+	return []*engine.Scenario{hdds17458.Scenario(), hdds16804.Scenario()}
+})
+
+// asked draws what somebody asks for: often something that begins like a run before it.
+func asked(t *rapid.T, s *engine.Scenario, before []engine.Schedule) (engine.Setup, engine.Schedule) {
+	setup, _ := s.Named(rapid.SampledFrom(s.Setups[:2]).Draw(t, "setup").Name)
+	var events engine.Schedule
+	if len(before) > 0 {
+		of := rapid.SampledFrom(before).Draw(t, "begins like")
+		events = of[:rapid.IntRange(0, len(of)).Draw(t, "common")]
+	}
+	for range rapid.IntRange(0, 5).Draw(t, "more") {
+		events = append(events[:len(events):len(events)], rapid.SampledFrom(s.Events()).Draw(t, "event").Event)
+	}
+	return setup, events
+}
+
+// TestAsFromTheStart: whatever was asked for before, and by however many at once, a replay is
+// the one from the start, step by step; the cells have changed where two views differ, and
+// two runs part where they do from the start.
+func TestAsFromTheStart(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		s := rapid.SampledFrom(listed()).Draw(t, "scenario")
+		r := replays.Keeping(rapid.IntRange(1, 60).Draw(t, "steps"))
+		var all sync.WaitGroup
+		defer all.Wait()
+		var before []engine.Schedule
+		for range rapid.IntRange(1, 7).Draw(t, "requests") {
+			setup, events := asked(t, s, before)
+			before = append(before, events)
+			all.Go(func() { r.Changed(setup, events, len(events)) })
+			want := engine.Replay(setup.Machine(), events)
+			if got := r.Of(setup, events); !reflect.DeepEqual(got.Steps, want.Steps) {
+				t.Fatalf("%s %s: the replay is not the one from the start", s.ID, s.Codes(events))
+			}
+			other, _ := s.Named(rapid.SampledFrom(s.Setups).Draw(t, "other").Name)
+			first, ok := r.Pair(setup, other, events).First()
+			if want, differ := compare.Of(setup, other, events).First(); ok != differ || !reflect.DeepEqual(first, want) {
+				t.Fatalf("%s %s: two runs part with %v, want %v", s.ID, s.Codes(events), first, want)
+			}
+			if got, want := r.Changed(setup, events, len(events)), walked(want); !reflect.DeepEqual(got, want) {
+				t.Fatalf("%s %s: the cells have changed at\n%v, want\n%v", s.ID, s.Codes(events), got, want)
+			}
+		}
+	})
+}
+
+// TestEventByEvent: the presets, in which every event happens and counters count, are the same
+// when they are asked for an event at a time.
+func TestEventByEvent(t *testing.T) {
+	r := replays.New()
+	for _, s := range listed() {
+		for _, p := range s.Presets {
+			setup, events, err := s.Preset(p.Name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for n := range events {
+				r.Of(setup, events[:n])
+			}
+			if !reflect.DeepEqual(r.Of(setup, events).Steps, engine.Replay(setup.Machine(), events).Steps) {
+				t.Errorf("%s %s: the replay is not the one from the start", s.ID, p.Name)
+			}
+		}
+	}
+}
+
+// walked has the last step that changed each cell, from the differences of neighbours.
+func walked(t engine.Trace) map[string]int {
+	last := map[string]int{}
+	for n := range t.Steps {
+		for _, c := range t.Changes(n) {
+			last[c.Key] = n
+		}
+	}
+	return last
+}
+
+// counting is a machine that counts its steps.
+type counting struct {
+	engine.Machine
+	steps *int
+}
+
+func (c counting) Step(s engine.State, event int) (engine.State, engine.Effects, string) {
+	*c.steps++
+	return c.Machine.Step(s, event)
+}
+
+// TestGoesOn: only what is new of a schedule is replayed, and what was not asked for the
+// longest time has to go.
+func TestGoesOn(t *testing.T) {
+	s, steps := *listed()[0], 0
+	build := s.Build
+	s.Build = func(u engine.Setup) engine.Machine { return counting{build(u), &steps} }
+	setup := s.Default()
+	r := replays.Keeping(12)
+	for _, c := range []struct {
+		events string
+		steps  int
+		why    string
+	}{
+		{"a1.a2.s1.s2.f1", 5, "nothing is known"},
+		{"a1.a2.s1.s2.f1.f2", 1, "one event more"},
+		{"a1.a2.s1", 0, "a beginning"},
+		{"a1.a2.s1.f1", 1, "another way to go on"},
+		{"a2.a1.s1.s2", 4, "another run, for which the first one goes"},
+		{"a1.a2.s1.f1", 0, "this one was asked for later"},
+		{"a1.a2.s1.s2.f1.f2", 3, "of this one as much is known as the other begins with"},
+	} {
+		events, _ := s.Schedule(c.events)
+		steps = 0
+		if r.Of(setup, events); steps != c.steps {
+			t.Errorf("%s takes %d steps, want %d: %s", c.events, steps, c.steps, c.why)
+		}
+	}
+}

@@ -1,0 +1,220 @@
+package results
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/ask"
+	"interleave/engine/explore"
+	"interleave/engine/ledger"
+)
+
+// MostQuick is how many states a setup may have for a quick search.
+const MostQuick = 600_000
+
+// Kind is what a search is for.
+type Kind int
+
+// The kinds.
+const (
+	Full       Kind = iota // the check page
+	Quick                  // the step page, with distances
+	Asked                  // the answer to a question
+	Background             // checks the stored result of a declared setup
+	Claim                  // tests a claim of a report
+)
+
+// forPages reports whether pages ask for such a search. The others have no limit on their
+// number, and none ends because no page asks for it.
+func (k Kind) forPages() bool { return k < Background }
+
+// options returns the limits of a kind of search.
+func (k Kind) options() explore.Options {
+	switch k {
+	case Quick:
+		return explore.Options{MaxStates: MostQuick, Timeout: 5 * time.Second, MaxMemory: 128 << 20, Distances: true}
+	case Asked:
+		return explore.Options{MaxStates: 2_000_000, Timeout: 2 * time.Minute, MaxMemory: 512 << 20}
+	case Background: // it pauses, so it has no limit on time
+		return explore.Options{MaxStates: 2_000_000, MaxMemory: 384 << 20, Threads: explore.Half()}
+	}
+	return explore.Options{MaxStates: 2_000_000, Timeout: time.Minute, MaxMemory: 384 << 20}
+}
+
+// next starts waiting searches whose kind has none that runs. One in the background also
+// waits for all others. The lock is held.
+func (p *Pool) next() {
+	p.queue = slices.DeleteFunc(p.queue, func(j *job) bool {
+		kind := j.key.Kind
+		if p.running[kind] != nil || kind == Background && len(p.running) > 0 || p.open.Err() != nil {
+			return false
+		}
+		p.running[kind] = j
+		j.Stage = Running
+		p.wg.Go(func() { p.run(j) })
+		return true
+	})
+}
+
+// run does a search and keeps its result.
+func (p *Pool) run(j *job) {
+	defer j.cancel()
+	kind := j.key.Kind
+	var result explore.Result
+	var claim ledger.Row
+	if kind == Claim {
+		claim = p.test(j.ctx, j.key)
+	} else {
+		result = p.search(j)
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	j.Stage, j.Result, j.claim, j.used = Done, result, claim, time.Now()
+	close(j.done)
+	if kind.forPages() {
+		p.ended++
+	}
+	delete(p.running, kind)
+	p.freed.Broadcast()
+	p.makeRoom(mostJobs + 1)
+	p.next()
+}
+
+// search searches a setup. A model that panics before the search begins fails like one that
+// panics in it.
+func (p *Pool) search(j *job) (r explore.Result) {
+	if full := p.Ask(Key{Setup: j.key.Setup}); j.key.Kind == Background && full.Stage == Done && (full.Result.Complete || full.Result.Failure != nil) {
+		return full.Result
+	}
+	o := j.key.Kind.options()
+	o.Progress = func(now explore.Progress) {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		j.Progress = now
+		for j.key.Kind == Background && len(p.running) > 1 && j.ctx.Err() == nil {
+			p.freed.Wait()
+		}
+	}
+	if f := engine.Contain(func() {
+		m := j.key.Setup.Machine()
+		if j.key.Kind == Asked {
+			o.From = j.key.From
+			r = answer(j.ctx, m, j.key.Subject, o)
+		} else {
+			r = explore.Search(j.ctx, m, o)
+		}
+	}); f != nil {
+		r = explore.Result{Ended: explore.Failed, Within: -1, Failure: f}
+	}
+	if r.Failure != nil {
+		p.failed(r.Failure.In(j.key.Setup.Scenario().ID))
+	}
+	return r
+}
+
+// Question returns the key of the search for the answer to a question. The same question about
+// the same setup has the same key.
+func Question(setup engine.Setup, b *ask.Bound) Key {
+	return Key{Setup: setup, Kind: Asked, Subject: b.Question.Sorted().String()}
+}
+
+// answer searches for the answer to a question, which a page has read before.
+func answer(ctx context.Context, m engine.Machine, question string, o explore.Options) explore.Result {
+	q, err := ask.Parse(question)
+	if err != nil {
+		panic(err)
+	}
+	b, err := ask.Bind(q, m.View(m.Start(), nil))
+	if err != nil {
+		panic(err)
+	}
+	return b.Search(ctx, m, o)
+}
+
+// Limits of a test of a claim. A claim and its counter may each search half a million states.
+const (
+	longestClaim = 30 * time.Second
+	claimPause   = 10 * time.Minute // after which a claim that took longer is tested again
+)
+
+// Claims returns the results of a scenario's claims in their order, as far as they are tested.
+// The others are tested next. more reports whether there are others.
+func (p *Pool) Claims(s *engine.Scenario) (rows []ledger.Row, more bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	key := func(c engine.Claim) Key { return Key{Setup: s.Default(), Kind: Claim, Subject: c.ID} }
+	for _, c := range slices.Backward(s.Claims) { // the last one that is queued runs first
+		old := p.jobs[key(c)]
+		again := old != nil && old.Stage == Done && old.claim.Open() && time.Since(old.used) >= claimPause
+		if again {
+			delete(p.jobs, key(c))
+		}
+		if j := p.queued(key(c)); j != nil && again {
+			j.claim = old.claim // until there is a new result
+		}
+	}
+	p.next()
+	for _, c := range s.Claims {
+		j := p.jobs[key(c)]
+		if j == nil || j.claim.Claim.ID == "" {
+			return rows, true
+		}
+		rows = append(rows, j.claim)
+	}
+	return rows, false
+}
+
+// test tests a claim.
+func (p *Pool) test(ctx context.Context, k Key) ledger.Row {
+	s := k.Setup.Scenario()
+	claim := s.Claims[slices.IndexFunc(s.Claims, func(c engine.Claim) bool { return c.ID == k.Subject })]
+	ctx, cancel := context.WithTimeout(ctx, longestClaim)
+	defer cancel()
+	row, err := ledger.Execute(ctx, s, claim, p.once)
+	if err != nil && ctx.Err() != nil {
+		err = fmt.Errorf("it takes longer than %v: viz claims %s has the time", longestClaim, s.ID)
+	}
+	if f, ok := errors.AsType[*engine.Failure](err); ok {
+		p.failed(f)
+	}
+	row.Err = err
+	return row
+}
+
+// aheadAtOnce is for how many readers the server looks ahead at once.
+const aheadAtOnce = 4
+
+// Origin is a state of a setup, and the events that lead to it.
+type Origin struct {
+	Setup engine.Setup
+	State engine.State
+	Codes []string
+}
+
+// Ahead looks ahead from a state until ctx ends, and calls tell after each complete level.
+// ok is false when it could not begin.
+func (p *Pool) Ahead(ctx context.Context, from Origin, tell func(explore.Ahead)) (last explore.Ahead, ok bool) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(p.open, cancel)()
+	select {
+	case p.ahead <- struct{}{}:
+		defer func() { <-p.ahead }()
+	case <-ctx.Done():
+	}
+	if ctx.Err() != nil || p.open.Err() != nil {
+		return last, false
+	}
+	o := explore.Options{From: from.State, MaxStates: 2_000_000, MaxMemory: 256 << 20, Timeout: 10 * time.Second, Threads: explore.Half()}
+	if f := engine.Contain(func() { last = explore.LookAhead(ctx, from.Setup.Machine(), o, tell) }); f != nil {
+		last = explore.Ahead{Nearest: -1, Ended: explore.Failed, Failure: f}
+	}
+	if last.Failure != nil {
+		p.failed(last.Failure.In(from.Setup.Scenario().ID).Behind(from.Codes))
+	}
+	return last, true
+}

@@ -1,0 +1,98 @@
+package room
+
+import (
+	"time"
+
+	"interleave/web/internal/live"
+)
+
+// Visitor is who comes into a room.
+type Visitor struct {
+	Host   string // and port, at which others reach the server, as far as a presenter's page knows
+	Secret string // of a presenter; empty, or another one: a follower
+	Voter  string // tells a follower from others; empty: without a vote
+	Seen   int    // revision that the page shows
+}
+
+// Seat is a page in a room. Whoever has it sends what is in its mailboxes.
+type Seat struct {
+	Steps   live.Mailbox // what is shown
+	Tallies live.Mailbox // for the presenter, who is there and what was chosen
+
+	room *room
+	who  Visitor
+	name string // of the follower, among those of all servers
+}
+
+// Join takes a seat until Leave. What is shown comes at once if the page shows another
+// revision. The errors are those of Look.
+func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
+	s := &Seat{Steps: live.NewMailbox(), Tallies: live.NewMailbox(), who: who, name: nameOf(who.Voter)}
+	err := rs.in(text, func(r *room) error {
+		s.room = r
+		r.seats[s] = matches(r.now.Secret, who.Secret)
+		rs.seats.Add(1)
+		if who.Seen != r.now.Revision {
+			s.Steps.Put(r.message(r.seats[s]))
+		}
+		if mine, was := r.chosen(s); !r.seats[s] && mine+was > 0 {
+			s.Tallies.Put(encode(said{Revision: r.now.Revision, Mine: mine, Was: was}, Page{}))
+		}
+		r.tally()
+		return nil
+	})
+	return s, err
+}
+
+// Leave gives the seat up.
+func (s *Seat) Leave() {
+	r := s.room
+	r.rooms.seats.Add(-1)
+	r.do(func() {
+		delete(r.seats, s)
+		r.used = time.Now()
+		r.tally()
+	})
+}
+
+// Step shows everybody an address. seen is the revision that the page had: when the room
+// has gone on since, the page is brought forward and nobody else sees anything. So is one
+// that does not present, and one whose address has no page.
+func (s *Seat) Step(seen int, address string) {
+	r := s.room
+	r.do(func() {
+		if r.seats[s] && seen == r.now.Revision {
+			if p := r.rooms.page(s.who.Host, address, false); p.HTML != nil {
+				r.goes(s, p.Address)
+				return
+			}
+		}
+		s.Steps.Put(r.message(r.seats[s]))
+	})
+}
+
+// Vote chooses one of what the page of a revision offers, by its place from 1; 0 takes the
+// choice back. A follower has one choice, whatever was chosen before.
+func (s *Seat) Vote(seen, place int) {
+	s.room.do(func() { s.choose(s.room.votes, seen, place) })
+}
+
+// Recall says which place a follower chose for the question whose answer is shown. A server
+// that was started again does not know.
+func (s *Seat) Recall(seen, place int) {
+	s.room.do(func() {
+		if _, known := s.room.before[s.name]; !known && place > 0 && answered(s.room.now.Address) {
+			s.choose(s.room.before, seen, place)
+		}
+	})
+}
+
+func (s *Seat) choose(votes ballot, seen, place int) {
+	r := s.room
+	_, again := votes[s.name]
+	if r.seats[s] || s.who.Voter == "" || seen != r.now.Revision || place < 0 || place > MostVotes || !again && len(votes) >= mostVoters {
+		return
+	}
+	votes[s.name] = place
+	r.tally()
+}

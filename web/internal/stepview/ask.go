@@ -1,0 +1,232 @@
+package stepview
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/ask"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+)
+
+// Looked is what a search knows of a question.
+type Looked struct {
+	Result explore.Result
+	Known  bool // there is a result
+	States int  // that were looked at so far
+	Full   bool // too many searches wait
+}
+
+// Query is a question about the states of a setup: can this happen?
+type Query struct {
+	Action string       // where the form goes
+	Fields []page.Field // the address without the question
+	Long   bool         // the address stands in the form of the page alone
+	From   int          // step from which on it can be asked too; 0: it cannot
+	Sample string       // a question that can be asked here
+	Text   string       // the question as it was written; empty: nobody has asked
+	Words  string       // the same with the labels that a reader sees; empty: it cannot be read
+	Answer string
+	More   string   // what helps to ask again
+	Link   page.Way // to the run that shows it; without an address there is none
+	Forget page.Way // to the page without the question
+	Again  string   // address that asks again, while a search runs; empty: none does
+	Offers []Offer
+}
+
+// Offer are the values of one component, for who has no script.
+type Offer struct {
+	Title  string
+	Values []page.Option
+}
+
+// form is the one that has the address, where it is not the form around a field.
+func (a *Query) form() templ.Attributes {
+	if !a.Long {
+		return nil
+	}
+	return templ.Attributes{"form": "run"}
+}
+
+// asking marks a value that a reader can ask for.
+func asking(condition string) templ.Attributes {
+	if condition == "" {
+		return nil
+	}
+	return templ.Attributes{"data-ask": condition}
+}
+
+// Question is the one of the address. The error is what is wrong with it.
+func (u *Run) Question() (*ask.Bound, error) {
+	q, err := ask.Parse(u.a.Question)
+	if err != nil {
+		return nil, err
+	}
+	return ask.Bind(q, u.after)
+}
+
+// query is the form for a question. Two runs and challenges have none.
+func (u *Run) query() *Query {
+	if u.a.Compares() || u.a.Play.Name != "" {
+		return nil
+	}
+	a := &Query{Action: u.form().Action, Text: u.a.Question, Long: u.long()}
+	for c := range u.after.Cells() {
+		if a.Sample = u.isCondition(c.Full(), *c.Cell); a.Sample != "" {
+			break
+		}
+	}
+	if a.Long {
+		return a
+	}
+	a.Fields = slices.DeleteFunc(u.form().Fields(), func(f page.Field) bool { return f.Name == "q" || f.Name == "f" })
+	if u.a.Step > 0 && u.a.Scenario.Origin.CanBranch() {
+		a.From = u.a.Step
+	}
+	return a
+}
+
+// Ask puts the question of the address on the page, with its answer. look says what a search
+// knows. Where this run does not show it, look is to start one.
+func (u *Run) Ask(p *Page, look func(b *ask.Bound, start bool) Looked) {
+	a := p.Query
+	if a == nil || a.Text == "" {
+		return
+	}
+	a.Forget = page.Way{Label: "Close", Href: u.places.Href(u.a.Asking("", 0))}
+	b, err := u.Question()
+	if err != nil {
+		a.Answer = err.Error()
+		return
+	}
+	a.Words = u.questionWords(b)
+	n := b.Step(u.trace, u.a.AskFrom)
+	if n >= 0 && n != u.a.Step {
+		a.Link = page.Way{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.a.At(n))}
+	}
+	if !u.a.Scenario.Origin.CanBranch() {
+		a.Answer = ask.Recorded(n)
+		return
+	}
+	switch known := look(b, n < 0); {
+	case known.Known:
+		u.answer(a, n, known.Result)
+	case n >= 0:
+		a.Answer = "Yes: " + sentences.Uncapitalize(ask.Recorded(n))
+	case known.Full:
+		a.Answer = "Too many searches wait. Ask again in a moment."
+	default:
+		a.Answer = "Searching…"
+		if known.States > 0 {
+			a.Answer = fmt.Sprintf("Searching: %s so far.", explore.States(known.States))
+		}
+		a.Again = u.places.Asking(u.a, u.a.Question)
+	}
+}
+
+// answer is what a search has found. n is the step of this run that shows it, or -1.
+func (u *Run) answer(a *Query, n int, r explore.Result) {
+	r.Step = u.a.AskFrom
+	a.Answer = ask.Says(r)
+	if r.Failure != nil {
+		return
+	}
+	found := r.Answers[0]
+	a.More = found.Reason
+	if !found.Found() {
+		return
+	}
+	way := slices.Concat(u.a.Schedule[:r.Step], found.Schedule)
+	if n == len(way) {
+		a.More = "No run is shorter."
+		return
+	}
+	a.Link = page.Way{Label: "Show the run", Href: u.places.Href(u.a.Onto(way, len(way)))}
+}
+
+// questionWords is a question in words: those of the report's page, if it has the question.
+func (u *Run) questionWords(b *ask.Bound) string {
+	for _, q := range u.a.Scenario.Questions {
+		if known, err := ask.Parse(q.Ask); err == nil && known.Sorted().String() == b.Question.Sorted().String() {
+			return strings.TrimSuffix(q.Words, "?")
+		}
+	}
+	return b.Words(u.after)
+}
+
+// Offer has the page list the values of this run and of the report, for who has no script to
+// mark them.
+func (u *Run) Offer(p *Page) {
+	if p.Query == nil {
+		return
+	}
+	values, seen := map[string][]page.Option{}, map[string]bool{}
+	for _, v := range u.offered() {
+		for c := range v.Cells() {
+			key := c.Full()
+			if is := u.isCondition(key, *c.Cell); is != "" && !seen[is] {
+				seen[is] = true
+				values[key] = append(values[key], page.Option{Value: is, Label: c.Label + ": " + c.Said()})
+			}
+		}
+	}
+	for _, panel := range u.after.Panels {
+		one := Offer{Title: panel.Title}
+		for c := range (engine.View{Panels: []engine.Panel{panel}}).Cells() {
+			one.Values = append(one.Values, values[c.Full()]...)
+		}
+		p.Query.Offers = append(p.Query.Offers, one)
+	}
+	differ := Offer{Title: "Differences"}
+	for _, kind := range u.after.Kinds() {
+		_, rows := u.after.Aligned(kind)
+		for _, r := range rows {
+			if is := u.differsCondition(r.Key, r.Cells); is != "" {
+				differ.Values = append(differ.Values, page.Option{Value: is, Label: r.Label() + " differs"})
+			}
+		}
+	}
+	if len(differ.Values) > 0 {
+		p.Query.Offers = append(p.Query.Offers, differ)
+	}
+}
+
+// offered are the views whose values are listed.
+func (u *Run) offered() []engine.View {
+	const most = 100 // steps of this run
+	if u.long() {
+		return []engine.View{u.after} // the page is long enough
+	}
+	var all []engine.View
+	for n := max(0, u.a.Step-most); n <= min(u.trace.Len(), u.a.Step+most); n++ {
+		all = append(all, u.trace.View(n))
+	}
+	if report, ok := u.places.Preset(u.a.Scenario, "report"); ok {
+		t := u.replays.Of(u.setup, report.Schedule)
+		for n := range t.Steps {
+			all = append(all, t.View(n))
+		}
+	}
+	return all
+}
+
+// isCondition is the condition that a cell has its value; empty for what no search can find.
+func (u *Run) isCondition(key string, c engine.Cell) string {
+	if u.focus.on || u.a.Play.Name != "" || c.Tally || u.a.Compares() {
+		return ""
+	}
+	return ask.Condition{Key: key, Is: ask.Is, Value: c.Value}.String()
+}
+
+// differsCondition is the condition that a row differs between replicas; empty where there is one.
+func (u *Run) differsCondition(row string, cells []engine.Cell) string {
+	if len(cells) < 2 || u.isCondition(row, cells[0]) == "" {
+		return ""
+	}
+	return ask.Condition{Key: row, Is: ask.Differs}.String()
+}

@@ -1,0 +1,267 @@
+package stepview
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+)
+
+// Event is an event that can happen next.
+type Event struct {
+	engine.Choice
+	Number   int    // its place in the list, from 1
+	Hint     string // the first thing that it would change
+	Breaks   string // "breaks 2 properties"; empty when it breaks none
+	Breaking string // their titles
+	Ahead    bool   // the schedule has it next anyway
+	Leaves   string // what happens to the steps ahead when it is chosen; empty: there are none
+	Lost     bool   // the link has no room for them
+	Length   int    // of the run after it, where a branch goes on with it; 0: it is the last event, or ahead
+	Preview  string // what it would change, as JSON: pairs of a cell's key and its value
+	Link     page.Link
+	Only     string // the run in which alone it can happen; empty: in all that are shown
+}
+
+// outside reports whether the event comes from outside, such as a crash.
+func (e Event) outside() bool { return e.Event.Group == engine.GroupEnvironment }
+
+// attributes mark a control that lets an event happen. The id, of the event and
+// not of its place, keeps the keyboard on it from step to step.
+func (e Event) attributes(prefix string) templ.Attributes {
+	a := templ.Attributes{"id": prefix + e.Event.Code, "data-event": e.Event.Code, "data-number": fmt.Sprint(e.Number), "data-preview": e.Preview}
+	if e.Ahead {
+		a["data-ahead"] = true
+	}
+	if e.Length > 0 {
+		a["data-length"] = fmt.Sprint(e.Length)
+	}
+	if e.Lost {
+		a["data-leaves"] = true
+	}
+	return a
+}
+
+// events are those that can happen, in the order of their components. Those from outside are last.
+func (u *Run) events(can []engine.Choice) []Event {
+	place := func(e engine.EventInfo) int {
+		i := slices.IndexFunc(u.a.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
+		if e.Group == engine.GroupEnvironment {
+			return math.MaxInt
+		} else if i < 0 {
+			return math.MaxInt - 1
+		}
+		return i
+	}
+	slices.SortStableFunc(can, func(a, b engine.Choice) int { return place(a.Event) - place(b.Event) })
+	all := make([]Event, len(can))
+	for i, c := range can {
+		all[i] = u.event(i+1, c)
+	}
+	return all
+}
+
+// event is one choice and what it would do: one step of lookahead.
+func (u *Run) event(number int, c engine.Choice) Event {
+	to := u.a.Then(c.Event.Event)
+	e := Event{Choice: c, Number: number, Preview: "[]", Link: u.link(to, "e."+c.Event.Code), Only: u.only(c.Event.Code)}
+	ahead := u.trace.Len() - u.a.Step
+	e.Ahead = ahead > 0 && u.a.Schedule[u.a.Step] == c.Event.Event
+	switch {
+	case e.Ahead:
+	case u.a.Play.Name == "":
+		e.Leaves, e.Lost = u.leaving(to)
+		if len(to.Schedule) > to.Step {
+			e.Length = len(to.Schedule)
+		}
+	case ahead > 0:
+		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
+	}
+	if f := engine.Contain(func() { u.foresee(&e) }); f != nil {
+		u.note(f.In(u.a.Scenario.ID))
+		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), "fails"
+	}
+	return e
+}
+
+// foresee adds what an event would change and break. In a challenge it adds nothing.
+func (u *Run) foresee(e *Event) {
+	now := u.trace.Steps[u.a.Step]
+	next := u.analysis.Peek(u.a.Step, e.Event.Event)
+	then := u.m.View(next.State, now.Tallies)
+	if u.a.Play.Name != "" {
+		return
+	}
+	changes := engine.Diff(u.after, then)
+	pairs := make([][2]string, len(changes))
+	for i, c := range changes {
+		cell, _ := then.Cell(c.Key)
+		pairs[i] = [2]string{c.Key, cell.Said()}
+	}
+	text, err := json.Marshal(pairs)
+	if err != nil {
+		panic(err) // strings alone
+	}
+	e.Hint, e.Preview = hint(changes, then), string(text)
+	var titles []string
+	for i, v := range next.Verdicts {
+		if v.Defect() && now.Verdicts[i].Outcome != engine.Broken {
+			titles = append(titles, v.Title)
+		}
+	}
+	if len(titles) > 0 {
+		e.Breaks, e.Breaking = sentences.Breaks(len(titles)), strings.Join(titles, "; ")
+	}
+}
+
+// hint is the first change of a pinned cell, or else of one that is neither a position nor an
+// explanation.
+func hint(changes []engine.Change, then engine.View) string {
+	hint := ""
+	for _, c := range changes {
+		cell, _ := then.Cell(c.Key)
+		value := cell.Said()
+		if cell.Phrases {
+			if value = added(c, cell); value == "" {
+				continue
+			}
+		}
+		words := fmt.Sprintf("%s: %s", cell.Label, value)
+		if cell.Pinned {
+			return words
+		}
+		if hint == "" && c.Mark() != engine.Removed && cell.Slot == engine.SlotAbsent && !cell.Derived && !cell.Tally {
+			hint = words
+		}
+	}
+	return hint
+}
+
+// added are the members that a change brings into a list of phrases.
+func added(c engine.Change, cell engine.Cell) string {
+	before, names := strings.Split(c.Before, " / "), named(cell)
+	var new []string
+	for _, m := range strings.Split(c.After, " / ") {
+		if !slices.Contains(before, m) && !engine.Bare(m) {
+			new = append(new, names[m])
+		}
+	}
+	return strings.Join(new, ", ")
+}
+
+// first is the event that the bar of a phone offers: the one that the schedule has next, or the
+// first that can happen. ok is false if there is none, or the bar has no room for its sentence.
+func (p Page) first() (e Event, ok bool) {
+	const most = 36 // letters in two lines
+	if len(p.Next) == 0 {
+		return e, false
+	}
+	e = p.Next[max(0, slices.IndexFunc(p.Next, func(e Event) bool { return e.Ahead }))]
+	return e, len(e.Words.Sentence) <= most
+}
+
+// choice is the label of the way to the events, or to the versions of a challenge.
+func (p Page) choice() string {
+	_, hasEvent := p.first()
+	switch events := sentences.Count(len(p.Next), "event", "events"); {
+	case p.Challenge != nil && p.Challenge.Mends():
+		return "Choose versions"
+	case len(p.Next) == 0:
+		return "Nothing can happen"
+	case hasEvent:
+		return events
+	default:
+		return events + " can happen"
+	}
+}
+
+// brief is an event where there is little room: "om2 apply 4".
+func (u *Run) brief(e Event) string {
+	return u.a.Scenario.TitleOf(e.Event.Component) + " " + e.Words.Brief
+}
+
+// grouped puts together what has the same key, in the order of the first ones.
+func grouped[T any](all []T, key func(T) string) [][]T {
+	var groups [][]T
+	for _, x := range all {
+		i := slices.IndexFunc(groups, func(g []T) bool { return key(g[0]) == key(x) })
+		if i < 0 {
+			i = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[i] = append(groups[i], x)
+	}
+	return groups
+}
+
+func reason(c engine.Choice) string { return c.Reason }
+
+// stopped names events that cannot happen for one reason: those of one action in one line, or, where these
+// are many, the actions of each component.
+func (u *Run) stopped(all []engine.Choice) []string {
+	const most = 3 // lines
+	var lines []string
+	for _, same := range grouped(all, func(c engine.Choice) string { return c.Event.Action }) {
+		lines = append(lines, u.together(same)...)
+	}
+	if len(lines) <= most {
+		return lines
+	}
+	lines = nil
+	for _, own := range grouped(all, func(c engine.Choice) string { return c.Event.Component }) {
+		var actions []string
+		for _, c := range own {
+			actions = append(actions, c.Event.Action)
+		}
+		lines = append(lines, u.a.Scenario.TitleOf(own[0].Event.Component)+": "+strings.Join(slices.Compact(actions), ", "))
+	}
+	return lines
+}
+
+// together says of several components what they cannot do, in one line when
+// the sentence begins with the component.
+func (u *Run) together(all []engine.Choice) []string {
+	var labels, names, rests []string
+	for _, c := range all {
+		name := u.a.Scenario.TitleOf(c.Event.Component)
+		labels, names = append(labels, c.Event.Label), append(names, name)
+		if rest, ok := strings.CutPrefix(c.Event.Label, name); ok {
+			rests = append(rests, rest)
+		}
+	}
+	if len(rests) < len(all) || len(slices.Compact(rests)) > 1 {
+		return labels
+	}
+	return []string{strings.Join(names, " or ") + rests[0]}
+}
+
+// inside is how many events are open: all, or those that do not come from outside.
+func (p Page) inside() int {
+	if n := slices.IndexFunc(p.Next, Event.outside); n > 0 {
+		return n
+	}
+	return len(p.Next)
+}
+
+// recordedBy says who has recorded the run, where that is all that is known.
+func recordedBy(s *engine.Scenario) string {
+	if s.Further > 0 {
+		return fmt.Sprintf("Recorded by %s: %s in this file, and this is the first.", s.Recorded, sentences.Count(s.Further+1, "run is", "runs are"))
+	}
+	return strings.TrimSpace(fmt.Sprintf("Recorded by %s: other orders are not in this file. %s", s.Recorded, s.Mechanic))
+}
+
+// walkthrough is the address of the chapter from which a reader has come, or of the first one.
+func (u *Run) walkthrough() string {
+	if u.a.Left.Name != "" {
+		return u.places.Path(u.a.Left.String())
+	}
+	return u.places.Tour(u.a.Scenario, false)
+}

@@ -1,0 +1,134 @@
+package stepview
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+)
+
+// menuItem is a setup in a menu.
+type menuItem struct {
+	Label, Note string
+	Current     bool
+	Link        page.Link
+	Found       page.Found // what a search of that setup has found; empty: nothing is known
+}
+
+// switchesOf are what a component can be given, its version first. A rule at its default is
+// found in the menu of all settings.
+func (u *Run) switchesOf(component string) []engine.Switch {
+	var all []engine.Switch
+	for _, sw := range u.a.Scenario.Switches {
+		if sw.Component == component && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
+			all = append(all, sw)
+		}
+	}
+	return all
+}
+
+// current is the choice of a switch in this setup.
+func (u *Run) current(sw engine.Switch) engine.Option {
+	for _, o := range sw.Choices {
+		if u.setup.Is(sw.Key, o.Key) {
+			return o
+		}
+	}
+	return sw.Choices[0]
+}
+
+// items are the choices of a switch, each with what searches have found.
+func (u *Run) items(sw engine.Switch) []menuItem {
+	var all []menuItem
+	for _, o := range sw.Choices {
+		setup, err := u.setup.With(engine.Assignment{Key: sw.Key, Choice: o.Key})
+		if err != nil {
+			continue
+		}
+		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.found(setup)}
+		if says := u.versionResults(sw, o.Key, setup); says != "" {
+			item.Found = page.Found{Tone: "q", Says: says}
+		}
+		all = append(all, item)
+	}
+	if other := compare.Counterpart(u.setup); sw.Version && other.Relation == compare.Patched && u.a.Play.Name == "" {
+		all = append(all, menuItem{Label: "The patch on all", Link: u.link(u.a.With(u.second, other.Setup), "u.patched"), Found: u.found(other.Setup)})
+	}
+	return all
+}
+
+// versionResults says what searches have found about a version: on this component alone, and on all. It
+// is empty for a setting, and where one of the two was never searched.
+func (u *Run) versionResults(sw engine.Switch, version string, alone engine.Setup) string {
+	if !sw.Version {
+		return ""
+	}
+	says := map[string]string{"x": "can fail", "o": "never fails"}
+	for _, v := range compare.Every(u.setup) {
+		if v.Key != version {
+			continue
+		}
+		all, err := u.setup.With(v.Set...)
+		one, every := says[u.found(alone).Tone], says[u.found(all).Tone]
+		if err != nil || all == alone || one == "" || every == "" {
+			return ""
+		}
+		return sentences.Versions(u.a.Scenario.TitleOf(sw.Component), one, every)
+	}
+	return ""
+}
+
+// button begins what a button does to this run, if it is the second one.
+func (u *Run) button() string {
+	if u.second {
+		return "w."
+	}
+	return ""
+}
+
+// owner is the run that has a component of the board, with the component's own key.
+func (u *Run) owner(key string) (*Run, string) {
+	if rest, second := strings.CutPrefix(key, compare.Second); second {
+		return u.other, rest
+	}
+	return u, key
+}
+
+// setups are those that have a name.
+func (u *Run) setups() []engine.NamedSetup {
+	if u.a.Scenario.FromFile() {
+		return nil
+	}
+	return u.a.Scenario.Setups
+}
+
+func (u *Run) named(n engine.NamedSetup) menuItem {
+	setup, _ := u.a.Scenario.Named(n.Name)
+	return menuItem{Label: n.Name, Note: cmp.Or(n.Set, "the default versions and settings"), Link: page.Link{Go: "u." + n.Name}, Found: u.found(setup)}
+}
+
+// setupName is the setup's name, or what differs from the default.
+func (u *Run) setupName() string {
+	if name := u.setup.Name(); name != "" {
+		return name
+	}
+	return sentences.Count(len(u.setup.Against(u.a.Scenario.Default())), "change", "changes")
+}
+
+// absent says why only the default of a switch may be chosen; empty: all may.
+func (u *Run) absent(sw engine.Switch) string {
+	if sw.Absent == nil {
+		return ""
+	}
+	return sw.Absent(u.setup)
+}
+
+func component(sw engine.Switch) string {
+	if sw.Component == "" {
+		return "settings"
+	}
+	return sw.Component
+}

@@ -1,0 +1,138 @@
+package stepview_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+	"interleave/scenarios"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+	"interleave/web/internal/replays"
+	"interleave/web/internal/stepview"
+)
+
+// TestSecondRun: beside its patch, a report offers the events that can happen in either run,
+// and its board leaves no difference between the runs out.
+func TestSecondRun(t *testing.T) {
+	all := scenarios.All()
+	p := places.New("", all, func(*engine.Failure) {})
+	for _, s := range all {
+		for _, preset := range s.Presets {
+			if !slices.Contains([]string{"report", "control", "limit", "patched"}, preset.Name) {
+				continue
+			}
+			setup, events, err := s.Preset(preset.Name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			other := compare.Counterpart(setup).Setup
+			for _, k := range []int{0, len(events) / 2, len(events)} {
+				a := address.Of(s, setup, events).Beside(other).At(k)
+				v := stepview.NewRun(p, replays.New(), a, func(f *engine.Failure) { t.Error(f) }).Page("", page.ShortForm{})
+				name := fmt.Sprintf("%s, %s, step %d", s.ID, preset.Name, k)
+				ta, tb := engine.Replay(setup.Machine(), events[:k]), engine.Replay(other.Machine(), events[:k])
+				possible(t, name, v, ta, tb)
+				apart(t, name, v, ta.View(k), tb.View(k))
+				if n := len(strings.Fields(v.Verdict.Key)); n == 0 || n > 20 {
+					t.Errorf("%s: the headline has %d words: %s", name, n, v.Verdict.Key)
+				}
+			}
+		}
+	}
+}
+
+// can are the events that can happen at the end of a run, by code.
+func can(run engine.Trace) map[string]bool {
+	all := map[string]bool{}
+	for _, c := range run.Choices(run.Len()) {
+		if c.Reason == "" {
+			all[c.Event.Code] = true
+		}
+	}
+	return all
+}
+
+func possible(t *testing.T, name string, v stepview.Page, a, b engine.Trace) {
+	t.Helper()
+	inA, inB := can(a), can(b)
+	listed := map[string]bool{}
+	for _, e := range v.Next {
+		code := e.Event.Code
+		listed[code] = true
+		if (e.Only == "") != (inA[code] && inB[code]) {
+			t.Errorf("%s: of %s the page says %q; it can happen in A: %v, in B: %v", name, code, e.Only, inA[code], inB[code])
+		}
+	}
+	maps.Copy(inA, inB)
+	if !maps.Equal(listed, inA) {
+		t.Errorf("%s: listed are %v, and %v can happen", name, listed, inA)
+	}
+}
+
+// apart holds that each value in which the runs differ is in the page's tables, and that a row
+// is marked only if it has one.
+func apart(t *testing.T, name string, v stepview.Page, a, b engine.View) {
+	t.Helper()
+	differ, shown := map[string]bool{}, map[string]bool{}
+	for x := range a.Cells() {
+		if y, ok := b.Cell(x.Full()); ok && y.Value != x.Value && x.Table.Shape != engine.Strip {
+			differ[x.Full()] = true
+		}
+	}
+	for _, table := range v.Boards {
+		for _, row := range slices.Concat(table.Rows, table.Still) {
+			want := false
+			for _, c := range row.Shown {
+				want = want || differ[c.Key]
+				shown[c.Key] = true
+			}
+			if row.Differs != want {
+				t.Errorf("%s: the row %q is marked: %v, and its values differ: %v", name, row.Label(), row.Differs, want)
+			}
+		}
+	}
+	for key := range differ {
+		if !shown[key] || !shown["b:"+key] {
+			t.Errorf("%s: %s differs, and is not on the board for both runs", name, key)
+		}
+	}
+}
+
+// TestPresetsBeside: the menu of presets leads to each of them beside the same with other
+// versions, the settings kept: with those of the patch, unless the preset has them.
+func TestPresetsBeside(t *testing.T) {
+	all := scenarios.All()
+	p := places.New("", all, func(*engine.Failure) {})
+	for _, s := range all {
+		found := 0
+		for _, g := range p.Runs(s) {
+			for _, item := range g.Items {
+				setup, events, err := s.Preset(item.Label)
+				if err != nil {
+					t.Fatal(err)
+				}
+				path, query, _ := strings.Cut(item.Beside, "?")
+				a, err := address.Parse(all, path, query)
+				if err != nil || a.Setup != setup || !slices.Equal(a.Schedule, events) || !a.Compares() || a.Second == setup {
+					t.Errorf("%s, %s: beside another it is at %q, %v", s.ID, item.Label, item.Beside, err)
+					continue
+				}
+				found++
+				for _, differs := range a.Second.Against(setup) {
+					if !slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool { return sw.Key == differs.Key && sw.Version }) {
+						t.Errorf("%s, %s: the other run has another %s", s.ID, item.Label, differs.Key)
+					}
+				}
+			}
+		}
+		if found != len(s.Presets) {
+			t.Errorf("%s: %d of %d presets can be compared", s.ID, found, len(s.Presets))
+		}
+	}
+}

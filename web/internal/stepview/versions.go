@@ -1,0 +1,169 @@
+package stepview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+)
+
+// Version is what the schedule does when every component runs one version.
+type Version struct {
+	compare.Version
+	Setup            engine.Setup
+	Current          bool // the components run it already
+	Tone, Mark, Says string
+}
+
+// versions says what the schedule does in this setup with each version on all
+// components. It says nothing where nothing has happened
+// yet, and of a run that is too long to be replayed at each step.
+func (u *Run) versions() []Version {
+	s := u.a.Scenario
+	if !s.Origin.CanBranch() || u.other != nil || s.Origin != engine.OriginGraph && (u.trace.Len() == 0 || u.trace.Len() > mostReplayed) {
+		return nil
+	}
+	var all []Version
+	for _, o := range compare.Every(u.setup) {
+		setup, err := u.setup.With(o.Set...)
+		if err != nil {
+			continue
+		}
+		v := Version{Version: o, Setup: setup, Current: setup == u.setup}
+		if s.Origin == engine.OriginGraph {
+			v.Says = u.inGraph(v)
+		} else if !u.try(func() { u.tryVersion(&v) }) {
+			v.Tone, v.Mark, v.Says = "q", "?", sentences.Fails
+		}
+		all = append(all, v)
+	}
+	if s.Origin == engine.OriginGraph && len(all) < 2 {
+		return nil
+	}
+	return all
+}
+
+func (u *Run) tryVersion(v *Version) {
+	run := u.analysis
+	if !v.Current {
+		run = run.Variant(v.Setup, u.a.Schedule)
+	}
+	v.Tone, v.Says = describeStatus(run)
+	v.Mark = map[string]string{"x": "✕", "o": "✓"}[v.Tone]
+	if missed := len(missed(run.Trace)); missed > 0 {
+		v.Says += " " + sentences.Missed(missed)
+	}
+}
+
+// inGraph says where the run differs in another state graph.
+func (u *Run) inGraph(v Version) string {
+	if v.Current {
+		return ""
+	}
+	d, differs := u.replays.Pair(u.setup, v.Setup, u.a.Schedule[:u.a.Step]).First()
+	switch {
+	case d.Missed == "b":
+		return sentences.InVersion(v.Title, sentences.NotThere(d.Step))
+	case differs:
+		return d.Says(u.a.Scenario, "In "+v.Title)
+	}
+	return sentences.InVersion(v.Title, sentences.SameRun)
+}
+
+// describeStatus returns the status of a run as a CSS class and a sentence.
+func describeStatus(run *analysis.Run) (tone, says string) {
+	if v, ok := run.FirstViolation(); ok {
+		return "x", sentences.Breaking(v.Step, v.Title)
+	}
+	if run.Status() == analysis.Clean {
+		return "o", sentences.NoRule
+	}
+	return "q", uncheckedRun
+}
+
+// version is the one that all components run. ok is false where they run several.
+func (u *Run) version() (v compare.Version, ok bool) {
+	all := compare.Every(u.setup)
+	i := slices.IndexFunc(all, func(v compare.Version) bool {
+		same, err := u.setup.With(v.Set...)
+		return err == nil && same == u.setup
+	})
+	if i < 0 {
+		return v, false
+	}
+	return all[i], true
+}
+
+// versionWords names what a run has, as in "The same run with the patch".
+func (u *Run) versionWords() string {
+	v, ok := u.version()
+	switch name := u.setup.Name(); {
+	case name == "shipped" || name == "" && v.Title == "as shipped":
+		return "as shipped"
+	case name == "patched":
+		return "with the patch"
+	case name != "":
+		return "with “" + name + "”"
+	case ok:
+		return "with “" + v.Title + "”"
+	}
+	return "with mixed versions"
+}
+
+// shipped says that the run breaks a rule in the base. It is empty where it does not, in the
+// base itself, and where the model fails there.
+func (u *Run) shipped() (says string) {
+	base := compare.Baseline(u.setup)
+	if !base.Exists() || u.trace.Len() == 0 || u.trace.Len() > MostCut || u.a.Scenario.Origin == engine.OriginGraph {
+		return ""
+	}
+	u.try(func() {
+		if v, ok := u.analysis.Variant(base.Setup, u.a.Schedule).FirstViolation(); ok {
+			says = sentences.Elsewhere(base.Label, v.Step)
+		}
+	})
+	return says
+}
+
+// mainButton is the one filled button: the same run with other versions where something is
+// broken, else the way to a failure. Of two runs it leads to their first difference.
+func (u *Run) mainButton(versions []Version) (label string, link page.Link) {
+	first, other := u.firstBroken(), compare.Alternative{}
+	switch {
+	case u.other == nil && !u.a.Scenario.Origin.HasRules():
+		for _, v := range versions {
+			if !v.Current {
+				return "Compare with " + v.Title, u.beside(v)
+			}
+		}
+	case u.a.Compares():
+		return u.comparison()
+	case u.IsBroken():
+		other = compare.Counterpart(u.setup)
+	case first > u.a.Step:
+		return "Watch it fail", page.Link{Href: u.places.Href(u.a.At(first)) + places.Watching}
+	case u.trace.Len() == 0:
+		if href := u.places.Watch(u.a.Scenario); href != "" {
+			return "Watch it fail", page.Link{Href: href}
+		}
+	case first < 0:
+		other = compare.Baseline(u.setup)
+	}
+	label, ok := map[compare.Relation]string{compare.Patched: "Same run with the patch", compare.Shipped: "Same run as shipped"}[other.Relation]
+	switch {
+	case !ok:
+		return "", page.Link{}
+	case u.long():
+		return "Compare with the other version", page.Link{Go: "pair"}
+	}
+	return label, page.Link{Href: u.places.Href(u.a.With(u.second, other.Setup))}
+}
+
+// beside leads to this run beside the same one in another version.
+func (u *Run) beside(v Version) page.Link {
+	return u.link(u.a.Alone(u.second).Beside(v.Setup), "pair."+v.Key)
+}

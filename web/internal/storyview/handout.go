@@ -1,0 +1,57 @@
+package storyview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/ozone/terms"
+	"interleave/engine/walk"
+	"interleave/web/internal/page"
+)
+
+// Handout is a walkthrough to print: a worksheet, or a speaker's notes on it. Chapters for
+// maintainers are no part of a lesson.
+type Handout struct {
+	page.Frame
+	View
+	Scenario *engine.Scenario
+	Whole    *walk.Walk
+}
+
+func (h Handout) lessons() (all []lesson) {
+	for _, c := range h.Whole.Chapters[:h.Whole.Main()] {
+		l := h.lesson(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
+		l.isPrinted = true
+		all = append(all, l)
+	}
+	return all
+}
+
+// minutes is the time that a speaker needs for a chapter.
+func (l lesson) minutes() int {
+	if l.Ask != nil {
+		return 4
+	}
+	return 1
+}
+
+func (h Handout) minutes() int {
+	n := 0
+	for _, l := range h.lessons() {
+		n += l.minutes()
+	}
+	return n
+}
+
+// terms returns the words of the glossary that the chapters use, each once.
+func (h Handout) terms() (all []terms.Term) {
+	for _, l := range h.lessons() {
+		for _, t := range l.terms() {
+			if !slices.Contains(all, t) {
+				all = append(all, t)
+			}
+		}
+	}
+	return all
+}

@@ -8,8 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"interleave/web/internal/httpx"
+
 	"github.com/VictoriaMetrics/metrics"
-	"github.com/go-chi/chi/v5"
 	"github.com/go-chi/chi/v5/middleware"
 )
 
@@ -22,8 +23,8 @@ var durations = []float64{.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5
 // WriteMetrics writes what the server has done and has to do, and how the process is, as
 // Prometheus reads it. docs/deployment.md says what each name means.
 func (s *Site) WriteMetrics(w io.Writer) {
-	waiting, running, ended := s.searches.Load()
-	rooms, pages := s.rooms.Load()
+	waiting, running, ended := s.results.Load()
+	rooms, pages := s.classes.Rooms.Load()
 	for _, m := range []struct {
 		name, kind, help string
 		value            int
@@ -45,9 +46,9 @@ func (s *Site) WriteMetrics(w io.Writer) {
 	_, _ = strings.NewReplacer(help, help+" Time to answer a page or a socket, by route and status.").WriteString(w, b.String()) // a reader who is gone needs no answer
 }
 
-// observed counts and logs each answer, whether a page or a socket has asked for it, by its
+// observeRequests counts and logs each answer, whether a page or a socket has asked for it, by its
 // route: an address may be long, and that of a room is for those who are in it.
-func (s *site) observed(next http.Handler) http.Handler {
+func (s *site) observeRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Upgrade") != "" { // a socket; its answers come by here too
 			next.ServeHTTP(w, r)
@@ -56,20 +57,8 @@ func (s *site) observed(next http.Handler) http.Handler {
 		start, seen := time.Now(), middleware.NewWrapResponseWriter(w, r.ProtoMajor)
 		next.ServeHTTP(seen, r)
 		took, status := time.Since(start), max(seen.Status(), http.StatusOK)
-		name := fmt.Sprintf("viz_request_duration_seconds{route=%q,status=\"%d\"}", route(r), status)
+		name := fmt.Sprintf("viz_request_duration_seconds{route=%q,status=\"%d\"}", httpx.RoutePattern(r), status)
 		s.metrics.GetOrCreatePrometheusHistogramExt(name, durations).Update(took.Seconds())
-		s.Log.Debug("answered", "method", r.Method, "route", route(r), "status", status, "took", took, "from", r.RemoteAddr)
+		s.Log.Debug("answered", "method", r.Method, "route", httpx.RoutePattern(r), "status", status, "took", took, "from", r.RemoteAddr)
 	})
-}
-
-// route is the pattern that a request has matched; empty: none.
-func route(r *http.Request) string { return chi.RouteContext(r.Context()).RoutePattern() }
-
-// loggable is a request for the log: its address where that is a state, which somebody may want
-// to open, and otherwise its route. Codes of rooms and keys that hand one over stay out.
-func loggable(r *http.Request) string {
-	if at := route(r); !strings.HasPrefix(at, "/s/") {
-		return at
-	}
-	return clipped(r.URL.RequestURI())
 }

@@ -1,5 +1,6 @@
-// Package web serves the scenarios as pages: a route and a file per page, an
-// address in and a page out. It keeps nothing for a visitor but what a room shows.
+// Package web serves scenarios as pages. It has the configuration and the routes; the pages are
+// in its internal packages. A link holds the whole state of a run, so the server stores only short
+// links, classes and opened files.
 package web
 
 import (
@@ -10,27 +11,23 @@ import (
 	"net/netip"
 	"net/url"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/VictoriaMetrics/metrics"
-	"github.com/go-chi/chi/v5"
-	"github.com/go-chi/chi/v5/middleware"
 	"github.com/klauspost/compress/gzhttp"
-	"golang.org/x/sync/semaphore"
 
 	"interleave/engine"
-	"interleave/engine/explore"
-	"interleave/engine/fix"
-	"interleave/engine/walk"
+	"interleave/engine/recorded"
 	"interleave/static"
 	"interleave/store"
+	"interleave/web/internal/catalog"
+	"interleave/web/internal/failures"
+	"interleave/web/internal/helpview"
+	"interleave/web/internal/httpx"
 	"interleave/web/internal/live"
 	"interleave/web/internal/places"
-	"interleave/web/internal/replays"
 	"interleave/web/internal/results"
-	"interleave/web/internal/room"
 )
 
 // UsualSockets is how many live pages a server has at once when nobody says otherwise.
@@ -54,35 +51,38 @@ type Config struct {
 	Patience   int            // factor for the time that a page may search, for tests under load; 0: 1
 }
 
-// patient is a time that a reader waits, on this server.
-func (c Config) patient(usual time.Duration) time.Duration {
-	return usual * time.Duration(max(1, c.Patience))
-}
+type (
+	// Manual describes the command line for the help page, in its fields Commands and JSON.
+	Manual = helpview.Manual
+	// Command is a command with its usage (Use), its description (Says) and its Flags.
+	Command = helpview.Command
+	// Flag is a flag or a JSON key, with its Name and its description (Says).
+	Flag = helpview.Flag
+	// Answered lists the JSON Keys that a Command prints.
+	Answered = helpview.Answered
+)
 
-// site is the configuration, ready to serve.
+// Rate limits for one host. They are generous, because a whole class may share one address.
+const (
+	writeBurst    = 40 // short links, classes and uploads
+	writeInterval = 2 * time.Second
+	guessBurst    = 100 // unknown codes of classes and short links
+	guessInterval = time.Second
+)
+
+// site is the state of a server. What Config and Places export is part of the API of Site.
 type site struct {
 	Config
-	prefix string // path of Base without its last slash
 	*places.Places
-	walks map[string]func() (*walk.Walk, error) // of the scenarios that have one; computed when first asked for
-	pages http.Handler                          // below the prefix
+	handlers
 
-	stored  perReport[map[engine.Setup]explore.Result] // of earlier searches
-	columns perReport[[]string]                        // of the check page
-	cases   perReport[*fix.Case]
-
-	opened    opened // runs of files
-	failures  failures
-	searches  *results.Pool
-	replays   *replays.Replays
-	storing   hosts // what they have stored
-	guesses   hosts // codes that they have asked for and that there are not
-	matches   matchQueue
-	sockets   *live.Sockets
-	rooms     *room.Rooms // nil without a store
-	metrics   *metrics.Set
-	ending    atomic.Bool  // Shutdown was called
-	readiness atomic.Value // to store, as /readyz has said it last
+	prefix       string // the path of Base without its last slash
+	env          *httpx.Env
+	results      *results.Results
+	sockets      *live.Sockets
+	metrics      *metrics.Set
+	shuttingDown atomic.Bool
+	readiness    atomic.Value // the last line that /readyz has sent
 }
 
 // Site serves all pages and their sockets.
@@ -94,124 +94,45 @@ type Site struct {
 // Shutdown tells live pages to come back later and closes their sockets, which
 // http.Server.Shutdown does not know of, and ends the searches and the claims.
 func (s *Site) Shutdown(ctx context.Context) error {
-	s.ending.Store(true)
+	s.shuttingDown.Store(true)
 	err := s.sockets.Shutdown(ctx)
-	if s.rooms != nil {
-		s.rooms.Close()
+	if s.classes.Rooms != nil {
+		s.classes.Rooms.Close()
 	}
-	s.searches.Close()
+	s.results.Close()
 	return err
 }
 
-// New makes the site.
+// Open saves the files of another tool as an upload does, and returns the path of their run.
+func (s *site) Open(files []recorded.File) (path string, err error) { return s.imports.Open(files) }
+
+// Hold serves a scenario whose files are too large to be saved, and returns its path.
+func (s *site) Hold(run *engine.Scenario) (path string) {
+	s.env.Catalog.Pin(run)
+	return s.Path("/s/" + run.ID)
+}
+
+// New returns a site that is ready to serve. Call Shutdown to end its searches and sockets.
 func New(c Config) *Site {
-	s := &site{Config: c, walks: map[string]func() (*walk.Walk, error){}, matches: matchQueue{places: semaphore.NewWeighted(mostMatching)}, failures: failures{log: c.Log}, metrics: metrics.NewSet()}
-	s.storing.burst, s.storing.each = storeBurst, storeEach
-	s.guesses.burst, s.guesses.each = guessBurst, guessEach
-	s.replays = replays.New()
-	s.opened = opened{store: c.Store, now: time.Now, runs: map[string]*openedRun{}}
+	failureLog := failures.New(c.Log)
+	s := &site{Config: c, results: results.New(failureLog), metrics: metrics.NewSet()}
 	var origins []string
 	if c.Base != nil {
 		s.prefix = strings.TrimRight(c.Base.Path, "/")
-		origins = append(origins, strings.ReplaceAll(c.Base.Host, "[", "[[]")) // of an IPv6 address; it is taken for a pattern
+		origins = append(origins, strings.ReplaceAll(c.Base.Host, "[", "[[]")) // an origin is a glob, and IPv6 hosts have brackets
 	}
-	s.Places = places.New(s.prefix, c.Scenarios, s.failures.note)
+	s.Places = places.New(s.prefix, c.Scenarios, failureLog.Record)
 	s.Places.Build = c.Build
 	if c.Files != nil {
-		s.Places.Files = *c.Files
+		s.Places.Static = *c.Files
 	}
-	s.searches = results.New(s.failures.note)
-	s.sockets = live.New(s.answer, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
-	if c.Store != nil {
-		s.rooms = room.New(c.Store, s.shown, c.Log)
+	s.env = &httpx.Env{
+		Places: s.Places, Catalog: catalog.New(c.Scenarios, c.Store, c.Log), Failures: failureLog, Log: c.Log,
+		Writes: httpx.NewRateLimiter(writeBurst, writeInterval), Guesses: httpx.NewRateLimiter(guessBurst, guessInterval),
+		Base: c.Base, Reach: c.Reach, Store: c.Store, StoreOff: c.StoreOff, TakesFiles: c.TakesFiles, Patience: c.Patience,
 	}
-	for _, sc := range c.Scenarios {
-		if walk.Has(sc) {
-			s.walks[sc.ID] = sync.OnceValues(func() (*walk.Walk, error) { return walk.Read(sc) })
-		}
-	}
-	s.pages = s.routes()
-	return &Site{s, gzhttp.GzipHandler(s.forwarded(s.under(s.pages)))}
+	s.sockets = live.New(s.env.FetchFragment, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
+	s.handlers = s.newHandlers()
+	s.env.Router = s.routes()
+	return &Site{s, gzhttp.GzipHandler(s.trustProxies(s.stripBasePath(s.env.Router)))}
 }
-
-// routes are those of all pages, below the prefix.
-func (s *site) routes() *chi.Mux {
-	r := chi.NewRouter()
-	r.Use(s.observed, s.recovers, middleware.SetHeader("Content-Security-Policy", policy), middleware.SetHeader("X-Content-Type-Options", "nosniff"),
-		// With no-referrer browsers send "Origin: null" with our own forms, and over plain http
-		// that origin is all there is to tell them by.
-		middleware.SetHeader("Referrer-Policy", "same-origin"),
-		s.respelled, middleware.GetHead)
-	r.NotFound(s.notFound)
-	r.MethodNotAllowed(s.notAllowed)
-	r.Get("/", s.home)
-	r.Get("/open", s.orFault(s.open))
-	r.Get("/import", s.importing)
-	r.With(s.ownForms).Post("/import", s.imported)
-	r.Get("/files", s.describeServer)
-	r.With(s.ownForms).Post("/files", s.receiveFiles)
-	r.Get("/teach", s.teach)
-	r.Get("/help", s.help)
-	r.Get("/healthz", s.healthy)
-	r.Get("/readyz", s.ready)
-	r.Get("/s/{id}", serve(s, s.steps()))
-	r.Get("/s/{id}/", serve(s, s.steps()))
-	r.Get("/s/{id}/go", s.orFault(s.follow))
-	r.Get("/s/{id}/challenge", serve(s, s.challenges()))
-	r.Get("/s/{id}/challenge/{challenge}", serve(s, s.steps()))
-	r.Get("/s/{id}/challenge/{challenge}/go", s.orFault(s.follow))
-	r.Get("/s/{id}/export", s.orFault(s.export))
-	r.Get("/s/{id}/embed", s.orFault(s.embed))
-	r.Get("/s/{id}/picture.png", s.picture)
-	r.Get("/s/{id}/danger", s.orFault(s.danger))
-	r.Get("/s/{id}/shorten", s.shorten)
-	r.Get("/s/{id}/why", s.why)
-	r.Get("/s/{id}/about", serve(s, s.abouts()))
-	r.Get("/s/{id}/walk", serve(s, s.worksheets()))
-	r.Get("/s/{id}/walk/", serve(s, s.worksheets()))
-	r.Get("/s/{id}/walk/*", serve(s, s.chapterPages()))
-	r.Get("/s/{id}/notes", serve(s, s.speakerNotes()))
-	r.Get("/s/{id}/check", serve(s, s.checks()))
-	r.With(s.ownForms).Post("/s/{id}/check", s.change)
-	r.Get("/s/{id}/match", s.matching)
-	r.With(s.ownForms).Post("/s/{id}/match", s.matching)
-	r.With(s.ownForms).Post("/l", s.orFault(s.makeLink)) // only POST stores anything
-	for _, path := range []string{"/l", "/l/", "/l/{code}", "/l/{code}/", "/l/{code}/made"} {
-		r.Get(path, s.orFault(s.shortLink))
-	}
-	r.With(s.ownForms).Post("/room", s.orFault(s.makeRoom))
-	for _, path := range []string{"/room", "/room/", "/room/{code}", "/room/{code}/"} {
-		r.Get(path, s.inClass(s.classroom))
-	}
-	r.Get("/room/{code}/ws", s.orFault(s.inRoom))
-	r.With(s.ownForms).Post("/room/{code}/offer", s.inClass(s.offerRoom))
-	r.Get("/room/{code}/take", s.inClass(s.takingRoom))
-	r.With(s.ownForms).Post("/room/{code}/take", s.inClass(s.takeRoom))
-	r.Handle("/ws", s.sockets)
-	r.Handle("/static/*", http.StripPrefix("/static/", s.Assets()))
-	return r
-}
-
-// under serves everything with the prefix and without it: a proxy passes the path on
-// as it came, or takes the prefix off.
-func (s *site) under(h http.Handler) http.Handler {
-	if s.prefix == "" {
-		return h
-	}
-	kept := http.StripPrefix(s.prefix, h)
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch {
-		case r.URL.Path == s.prefix:
-			http.Redirect(w, r, s.prefix+"/", http.StatusFound)
-		case strings.HasPrefix(r.URL.Path, s.prefix+"/"):
-			kept.ServeHTTP(w, r)
-		default:
-			h.ServeHTTP(w, r)
-		}
-	})
-}
-
-// policy has a page load nothing from elsewhere and run no script but its own modules. No other
-// site may frame a page.
-const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; " +
-	"connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types viz"

@@ -397,7 +397,7 @@ func here(f Frame) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if f.Here != "" {
-			templ_7745c5c3_Err = paper(f.Here).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = PrintOnly(f.Here).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -406,8 +406,8 @@ func here(f Frame) templ.Component {
 	})
 }
 
-// paper is a text that is there only when the page is printed.
-func paper(text string) templ.Component {
+// PrintOnly is a text that is there only when the page is printed.
+func PrintOnly(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

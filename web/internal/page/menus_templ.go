@@ -191,7 +191,7 @@ func ShareMenu(s Share) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = field("the state without the chapter", s.State, nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = CopyField("the state without the chapter", s.State, nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -268,7 +268,7 @@ func ShareMenu(s Share) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = field("the command that prints this state", s.Command, nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = CopyField("the command that prints this state", s.Command, nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

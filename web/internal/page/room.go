@@ -21,16 +21,6 @@ type Room struct {
 	Alone string // the command that serves others, too; empty: they reach this server
 }
 
-// Handover is the page of somebody who hands a room over, or takes it.
-type Handover struct {
-	Frame
-	Room Way
-	Link string // whole address that takes it; empty: this is the page that does
-	QR   string
-	Take string // where the form goes, and what it sends
-	Key  string
-}
-
 // roomed is the key of the room that a request asks a page for.
 type roomed struct{}
 

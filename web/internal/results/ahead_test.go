@@ -24,7 +24,7 @@ func origin(t *testing.T) Origin {
 // TestAheadEndsWithItsReader: looking ahead goes on level by level, and ends when its
 // reader goes on, or the pool is closed.
 func TestAheadEndsWithItsReader(t *testing.T) {
-	p := New(func(f *engine.Failure) { t.Error(f) })
+	p := newPool(func(f *engine.Failure) { t.Error(f) })
 	for _, c := range []struct {
 		name string
 		end  func(cancel func())
@@ -51,7 +51,7 @@ func TestAheadEndsWithItsReader(t *testing.T) {
 
 // TestAheadWaitsItsTurn: a bounded number looks ahead at a time, and who waits can go.
 func TestAheadWaitsItsTurn(t *testing.T) {
-	p := New(func(f *engine.Failure) { t.Error(f) })
+	p := newPool(func(f *engine.Failure) { t.Error(f) })
 	defer p.Close()
 	for range aheadAtOnce {
 		p.ahead <- struct{}{}

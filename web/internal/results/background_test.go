@@ -13,7 +13,7 @@ func TestBackground(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gate := make(chan struct{})
 		key, built := setups(t, gate)
-		p := New(func(f *engine.Failure) { t.Error(f) })
+		p := newPool(func(f *engine.Failure) { t.Error(f) })
 		declared := func(words string) Key { return Key{Setup: key(words).Setup, Kind: Background} }
 		asked, one, two := declared(""), declared("om1=wait"), declared("om2=wait")
 		p.Start(key(""))

@@ -84,8 +84,8 @@ type Pool struct {
 	ahead chan struct{} // has one for each reader for whom the server looks ahead
 }
 
-// New returns a pool that searches nothing yet.
-func New(failed func(*engine.Failure)) *Pool {
+// newPool returns a pool that searches nothing yet.
+func newPool(failed func(*engine.Failure)) *Pool {
 	p := &Pool{failed: failed, once: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}, ahead: make(chan struct{}, aheadAtOnce)}
 	p.freed = sync.NewCond(&p.mu)
 	p.open, p.shut = context.WithCancel(context.Background())

@@ -43,7 +43,7 @@ func setups(t *testing.T, gate <-chan struct{}) (key func(words string) Key, bui
 func TestOnce(t *testing.T) {
 	before := runtime.NumGoroutine()
 	key, built := setups(t, nil)
-	p := New(func(*engine.Failure) {})
+	p := newPool(func(*engine.Failure) {})
 	var all sync.WaitGroup
 	for range 100 {
 		all.Go(func() {
@@ -70,7 +70,7 @@ func TestOnce(t *testing.T) {
 func TestBounded(t *testing.T) {
 	gate := make(chan struct{})
 	key, built := setups(t, gate)
-	p := New(func(*engine.Failure) {})
+	p := newPool(func(*engine.Failure) {})
 	defer p.Close()
 	for _, words := range []string{"", "om1=wait", "om2=wait"} {
 		if !p.Start(key(words)) {
@@ -103,7 +103,7 @@ func TestLeft(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gate := make(chan struct{})
 		key, built := setups(t, gate)
-		p := New(func(*engine.Failure) {})
+		p := newPool(func(*engine.Failure) {})
 		defer p.Close()
 		p.Start(key(""))
 		p.Start(key("om1=wait"))
@@ -130,7 +130,7 @@ func TestLeft(t *testing.T) {
 // TestQuestionOnce: whoever asks the same, in any order, gets the same search.
 func TestQuestionOnce(t *testing.T) {
 	key, built := setups(t, nil)
-	p := New(func(*engine.Failure) {})
+	p := newPool(func(*engine.Failure) {})
 	defer p.Close()
 	m := key("").Setup.Machine()
 	for _, text := range []string{"om1/answer/4=OK om2/applied=0", "om2/applied=0 and om1/answer/4=OK, om2/applied=0"} {
@@ -155,7 +155,7 @@ func TestQuestionOnce(t *testing.T) {
 // used first.
 func TestMemory(t *testing.T) {
 	key, _ := setups(t, nil)
-	p := New(func(*engine.Failure) {})
+	p := newPool(func(*engine.Failure) {})
 	defer p.Close()
 	quick := func(words string) Key { return Key{Setup: key(words).Setup, Kind: Quick} }
 	for _, words := range []string{"", "om1=wait", "om2=wait"} {
@@ -175,7 +175,7 @@ func TestMemory(t *testing.T) {
 // TestClosed: a closed pool takes nothing and leaves nothing.
 func TestClosed(t *testing.T) {
 	key, _ := setups(t, nil)
-	p := New(func(*engine.Failure) {})
+	p := newPool(func(*engine.Failure) {})
 	p.Start(key("log=loop"))
 	p.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)

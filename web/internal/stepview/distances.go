@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/sentences"
+	"interleave/web/internal/results"
 )
 
 // Known is what a search says about the state that is shown.
@@ -113,7 +114,7 @@ func noneCan(happens bool) string {
 
 // Harmless words what is known in a setup in which a search found nothing broken. An
 // earlier search says nothing of single events.
-func (u *Run) Harmless(r Finding) Known {
+func (u *Run) Harmless(r results.Finding) Known {
 	if r.Earlier {
 		return Known{Here: sentences.NoneEarlier, Note: sentences.Again, Earlier: true}
 	}

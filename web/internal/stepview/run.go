@@ -8,10 +8,10 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/explore"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/results"
 )
 
 // mostLinks is the length of a run up to which each control repeats its
@@ -66,14 +66,8 @@ func newSingleRun(p *places.Places, r *replays.Replays, a address.Address, secon
 	return u
 }
 
-// Finding is the newest result of a setup.
-type Finding struct {
-	explore.Result
-	Earlier bool // from an earlier search: the model may have changed since
-}
-
-// marked adds to a sentence where the result is from, unless the server has found it.
-func (f Finding) marked(sentence string) string {
+// withProvenance adds to a sentence where the result is from, unless the server has found it.
+func withProvenance(f results.Finding, sentence string) string {
 	if f.Earlier {
 		return sentence + " (" + page.Earlier + ")"
 	}
@@ -81,7 +75,7 @@ func (f Finding) marked(sentence string) string {
 }
 
 // Built returns the newest result of a setup; ok is false without one.
-type Built func(engine.Setup) (r Finding, ok bool)
+type Built func(engine.Setup) (r results.Finding, ok bool)
 
 // WithVerdicts adds what searches have found to the menus and the rules.
 func (u *Run) WithVerdicts(found func(engine.Setup) page.Found, built Built) *Run {

@@ -194,9 +194,9 @@ func (u *Run) eventually(property string, r *rule) {
 	switch a, _ := found.Answer(property); a.Verdict {
 	case engine.Holds:
 		*r = outcomes[engine.Holds]
-		r.Step, r.When = -1, found.marked(found.Sentence(a))
+		r.Step, r.When = -1, withProvenance(found, found.Sentence(a))
 	case engine.Broken:
-		r.Reason = found.marked(sentences.Capitalize(sentences.NotAlways))
+		r.Reason = withProvenance(found, sentences.Capitalize(sentences.NotAlways))
 		r.Never = u.places.Href(address.Of(u.a.Scenario, u.setup, a.Schedule).At(0))
 	}
 }

@@ -1,0 +1,40 @@
+package aboutview
+
+import (
+	"net/http"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/results"
+)
+
+// Handler serves the page of a report.
+type Handler struct {
+	*httpx.Env
+	Results *results.Results
+}
+
+// AboutPage returns the handler of the page. It shows the claims with their results so far.
+func (h *Handler) AboutPage() http.HandlerFunc {
+	about := func(r *http.Request, sc *engine.Scenario) View {
+		rows, more := h.Results.Claims(sc)
+		boxes, _ := Thumbnail(h.Places, h.Failures, sc)
+		v := View{
+			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "check.css", "about.css"),
+			Places: h.Places, Scenario: sc, Judged: h.Results.JudgePatch(sc, h.Results.Lookup), Boxes: boxes, Rows: rows, More: more,
+		}
+		v.Here = h.PrintedURL(r, h.About(sc))
+		return v
+	}
+	return httpx.PageHandler(h.Env, httpx.Page[*engine.Scenario]{
+		Parse: func(r *http.Request) (*engine.Scenario, error) {
+			a, err := h.ParseAddress(r, "")
+			return a.Scenario, err
+		},
+		Canonical: h.About,
+		Document:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Whole() },
+		Fragment:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Part() },
+	})
+}

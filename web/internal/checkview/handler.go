@@ -1,0 +1,102 @@
+package checkview
+
+import (
+	"net/http"
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
+	"interleave/web/internal/results"
+)
+
+// Handler serves the check page and its form.
+type Handler struct {
+	*httpx.Env
+	Results *results.Results
+
+	columns results.ReportCache[[]string]
+}
+
+// CheckPage returns the handler of the page that shows what is known of a setup's search.
+func (h *Handler) CheckPage() http.HandlerFunc {
+	return httpx.PageHandler(h.Env, httpx.Page[engine.Setup]{
+		Parse: func(r *http.Request) (engine.Setup, error) {
+			a, err := h.ParseAddress(r, r.URL.RawQuery)
+			return a.Setup, err
+		},
+		Canonical: h.Check,
+		Document:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Whole() },
+		Fragment:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Part() },
+	})
+}
+
+func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
+	sc := setup.Scenario()
+	known := map[engine.Setup]results.Snapshot{}
+	for _, n := range slices.Backward(sc.Setups) { // the last one is searched first
+		u, _ := sc.Named(n.Name)
+		known[u] = h.Results.SearchStatus(u)
+	}
+	known[setup] = h.Results.SearchStatus(setup)
+	judged := h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
+		if _, ok := known[u]; !ok {
+			known[u] = h.Results.SearchStatus(u)
+		}
+		return known[u].Result, known[u].Stage.Answered()
+	})
+	v := View{
+		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "check.css"),
+		Places: h.Places, Setup: setup, Known: known, Judged: judged,
+		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
+		Note:    h.Failures.Record,
+		Link:    h.FullURL(r, h.Check(setup)), Alone: h.ShareCommand(r),
+	}
+	v.Here = h.PrintedURL(r, h.Check(setup))
+	return v
+}
+
+// HandleSearchForm starts or cancels searches, and redirects back to the page.
+func (h *Handler) HandleSearchForm(w http.ResponseWriter, r *http.Request) {
+	const largest = 16 << 10 // bytes of a form
+	r.Body = http.MaxBytesReader(w, r.Body, largest)
+	if err := r.ParseForm(); err != nil {
+		h.RenderProblem(w, r, http.StatusBadRequest, "This form cannot be read", "Open the page again and press its button.")
+		return
+	}
+	query := ""
+	if v := r.PostForm.Get("v"); v != "" {
+		query = "v=" + v
+	}
+	a, err := h.ParseAddress(r, query)
+	if err != nil {
+		h.Fail(w, r, err)
+		return
+	}
+	taken := true
+	switch r.PostForm.Get("do") {
+	case "search":
+		taken = h.Results.Start(results.FullKey(a.Setup))
+	case "cancel":
+		h.Results.Cancel(results.FullKey(a.Setup))
+		for _, n := range a.Scenario.Setups {
+			setup, _ := a.Scenario.Named(n.Name)
+			h.Results.Cancel(results.FullKey(setup))
+		}
+	case "all":
+		for _, n := range a.Scenario.Setups {
+			setup, _ := a.Scenario.Named(n.Name)
+			taken = h.Results.Start(results.FullKey(setup)) && taken
+		}
+	}
+	if !taken {
+		w.Header().Set("Retry-After", "10")
+		h.RenderProblem(w, r, http.StatusServiceUnavailable, "Too many searches wait", "Try again in a minute.",
+			page.Way{Label: "Back to the check page", Href: h.Check(a.Setup)})
+		return
+	}
+	http.Redirect(w, r, h.Check(a.Setup), http.StatusSeeOther)
+}

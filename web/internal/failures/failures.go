@@ -1,0 +1,48 @@
+// Package failures logs the panics of models.
+package failures
+
+import (
+	"log/slog"
+	"sync"
+
+	"interleave/engine"
+)
+
+// maxSeen is how many distinct failures a Log remembers before it starts over.
+const maxSeen = 1000
+
+// Log writes each distinct failure once, however often its page is requested.
+type Log struct {
+	log  *slog.Logger
+	mu   sync.Mutex
+	seen map[string]bool // by message
+}
+
+// New returns a Log that writes to log.
+func New(log *slog.Logger) *Log { return &Log{log: log, seen: map[string]bool{}} }
+
+// Record logs a failure with its stack, unless it was logged before.
+func (l *Log) Record(failure *engine.Failure) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	message := failure.Error()
+	if l.seen[message] {
+		return
+	}
+	if len(l.seen) >= maxSeen {
+		clear(l.seen)
+	}
+	l.seen[message] = true
+	l.log.Error("a model failed", "failure", message, "stack", string(failure.Stack))
+}
+
+// Contain calls f. If the model panics, Contain records the failure and returns its message, so
+// that the rest of the page can still be shown.
+func (l *Log) Contain(sc *engine.Scenario, f func()) (message string) {
+	failure := engine.Contain(f)
+	if failure == nil {
+		return ""
+	}
+	l.Record(failure.In(sc.ID))
+	return failure.Error()
+}

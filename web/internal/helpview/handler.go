@@ -1,0 +1,21 @@
+// Package helpview has the help page.
+package helpview
+
+import (
+	"net/http"
+
+	"interleave/web/internal/httpx"
+)
+
+// Handler serves the help page.
+type Handler struct {
+	*httpx.Env
+	Manual Manual
+}
+
+// HandleHelp responds with the help page.
+func (h *Handler) HandleHelp(w http.ResponseWriter, r *http.Request) {
+	f := h.Frame("Help · Interleave", "help.css")
+	f.Here = h.PrintedURL(r, h.Path("/help"))
+	h.Render(w, r, http.StatusOK, helpPage(f, h.Manual))
+}

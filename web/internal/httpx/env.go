@@ -1,0 +1,40 @@
+// Package httpx has what the handlers of all pages share: rendering, error pages, URLs and rate
+// limits.
+package httpx
+
+import (
+	"log/slog"
+	"net/http"
+	"net/url"
+	"time"
+
+	"interleave/store"
+	"interleave/web/internal/catalog"
+	"interleave/web/internal/failures"
+	"interleave/web/internal/places"
+)
+
+// Env is the configuration and the state that the handlers of one server share.
+type Env struct {
+	*places.Places
+	Catalog  *catalog.Catalog
+	Failures *failures.Log
+	Log      *slog.Logger
+	Router   http.Handler // all routes, below the base path
+
+	Writes  *RateLimiter // counts what a host has stored
+	Guesses *RateLimiter // counts the unknown codes that a host has tried
+
+	// These have the meaning that they have in web.Config.
+	Base       *url.URL
+	Reach      string
+	Store      *store.Store
+	StoreOff   error
+	TakesFiles bool
+	Patience   int
+}
+
+// ScaleTimeout multiplies a timeout by the server's patience.
+func (e *Env) ScaleTimeout(d time.Duration) time.Duration {
+	return d * time.Duration(max(1, e.Patience))
+}

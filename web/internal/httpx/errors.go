@@ -1,0 +1,142 @@
+package httpx
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/web/internal/catalog"
+	"interleave/web/internal/page"
+)
+
+// Error is an error with the status and the page to respond with.
+type Error struct {
+	status            int
+	heading, sentence string
+	ways              []page.Way
+}
+
+// NewError returns an error whose page has a heading, a sentence and links to go on with.
+func NewError(status int, heading, sentence string, ways ...page.Way) *Error {
+	return &Error{status, heading, sentence, ways}
+}
+
+func (e *Error) Error() string { return e.sentence }
+
+// Status returns the HTTP status of the error.
+func (e *Error) Status() int { return e.status }
+
+// NotOffered returns the error for a page that a scenario lacks, such as its walkthrough.
+func (e *Env) NotOffered(sc *engine.Scenario, what string) error {
+	return NewError(http.StatusNotFound, "There is nothing here", sc.Issue+" has no "+what+".",
+		page.Way{Label: "Step " + sc.Issue, Href: e.Path("/s/" + sc.ID)})
+}
+
+// ErrHandled is returned by a handler that has written its response already.
+var ErrHandled = errors.New("answered")
+
+// addressErrors has the status and the heading for each kind of malformed address.
+var addressErrors = map[address.Kind]Error{
+	address.Malformed: {status: http.StatusBadRequest, heading: "This address cannot be read"},
+	address.Missing:   {status: http.StatusNotFound, heading: "There is nothing here"},
+	address.TooLong:   {status: http.StatusRequestURITooLong, heading: "This address is too long"},
+}
+
+// Handle adapts a handler that returns an error.
+func (e *Env) Handle(handle func(http.ResponseWriter, *http.Request) error) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		if err := handle(w, r); err != nil {
+			e.Fail(w, r, err)
+		}
+	}
+}
+
+// Fail responds with the page of an error. If the URL is a valid link with extra characters, it
+// redirects to that link instead.
+func (e *Env) Fail(w http.ResponseWriter, r *http.Request, err error) {
+	p := e.toHTTPError(err)
+	f, _ := errors.AsType[*address.Fault](err)
+	missing := f != nil && f.Kind == address.Missing
+	switch {
+	case err == ErrHandled:
+	case missing && catalog.NamesUpload(r.URL.Path):
+		e.renderMissingUpload(w, r)
+	case (missing || p.status == http.StatusBadRequest) && r.URL.Path != "/open" && e.redirectToLink(w, r):
+	default:
+		e.RenderProblem(w, r, p.status, p.heading, p.sentence, p.ways...)
+	}
+}
+
+// toHTTPError returns the page of an error.
+func (e *Env) toHTTPError(err error) *Error {
+	if p, ok := errors.AsType[*Error](err); ok {
+		return p
+	}
+	f, ok := errors.AsType[*address.Fault](err)
+	if !ok {
+		f = &address.Fault{Kind: address.Malformed, Sentence: err.Error()}
+	}
+	p := addressErrors[f.Kind]
+	p.sentence = f.Sentence
+	if f.Scenario != nil {
+		p.ways = e.restartLinks(f.Scenario)
+	}
+	return &p
+}
+
+// restartLinks returns the link to the start of a scenario.
+func (e *Env) restartLinks(sc *engine.Scenario) []page.Way {
+	return []page.Way{{Label: "Start " + sc.Issue + " afresh", Href: e.Path("/s/" + sc.ID)}}
+}
+
+// RenderProblem responds with a page that says what is wrong and how to go on.
+func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, ways ...page.Way) {
+	p := page.Problem{
+		Frame: e.Frame(heading + " · Interleave"), Heading: heading, Sentence: sentence,
+		Ways: append(ways, page.Way{Label: "All reports", Href: e.Path("/")}),
+	}
+	if status == http.StatusOK {
+		p.Here = e.PrintedURL(r, e.Path(r.URL.RequestURI()))
+	} else {
+		p.Address = truncateURI(r.URL.RequestURI())
+	}
+	e.Render(w, r, status, page.Wrong(p))
+}
+
+// truncateURI keeps error pages and log lines short.
+func truncateURI(uri string) string {
+	const longest = 300
+	if len(uri) <= longest {
+		return uri
+	}
+	return fmt.Sprintf("%s… (%d characters)", uri[:longest], len(uri))
+}
+
+// NotFound handles a URL without a route.
+func (e *Env) NotFound(w http.ResponseWriter, r *http.Request) {
+	if e.redirectToLink(w, r) {
+		return
+	}
+	e.RenderProblem(w, r, http.StatusNotFound, "There is nothing here", "No page has this address.")
+}
+
+// MethodNotAllowed handles a method that a route does not accept.
+func (e *Env) MethodNotAllowed(w http.ResponseWriter, r *http.Request) {
+	e.RenderProblem(w, r, http.StatusMethodNotAllowed, "This page can only be read", fmt.Sprintf("It does not accept %s. Open it as a link.", r.Method))
+}
+
+// renderMissingUpload responds to a link whose file this server lacks, and offers to take the
+// file.
+func (e *Env) renderMissingUpload(w http.ResponseWriter, r *http.Request) {
+	then := e.Path("") + "/" + strings.TrimPrefix(strings.TrimPrefix(r.URL.RequestURI(), e.Path("")), "/")
+	sentence, ways := "The link is right, and the file of its run is on another server.", []page.Way(nil)
+	if e.TakesFiles {
+		sentence = "The link is right. Open the file here, and you see the same step."
+		ways = append(ways, page.Way{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})
+	}
+	e.RenderProblem(w, r, http.StatusNotFound, "This server does not have the file", sentence, ways...)
+}

@@ -1,0 +1,92 @@
+package httpx
+
+import (
+	"net/http"
+	"runtime/debug"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+)
+
+// Recover turns a panic into an error page, and logs its cause.
+func (e *Env) Recover(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		defer func() {
+			cause := recover()
+			if cause == nil {
+				return
+			}
+			if cause == http.ErrAbortHandler {
+				panic(cause)
+			}
+			f, ok := cause.(*engine.Failure)
+			if !ok || f.What == "" {
+				e.Log.Error("a page failed", "at", LogTarget(r), "cause", cause, "stack", string(debug.Stack()))
+				e.RenderProblem(w, r, http.StatusInternalServerError, "This page cannot be shown",
+					"This is a mistake in Interleave. The log of the server says more.")
+				return
+			}
+			var ways []page.Way
+			if sc := e.RouteScenario(r); sc != nil {
+				f.In(sc.ID)
+				ways = e.restartLinks(sc)
+			}
+			e.Failures.Record(f)
+			e.RenderProblem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentences.Sentence(f.Error())+" This is a mistake in the model. The log of the server says more.", ways...)
+		}()
+		next.ServeHTTP(w, r)
+	})
+}
+
+// RequireSameOrigin refuses forms that pages of other sites send.
+func (e *Env) RequireSameOrigin(next http.Handler) http.Handler {
+	guard := http.NewCrossOriginProtection()
+	guard.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		e.RenderProblem(w, r, http.StatusForbidden, "This form came from another site", "This server accepts forms only from its own pages. Nothing has changed.")
+	}))
+	if e.Base != nil && e.Base.Host != "" { // a proxy may ask for another host than the reader does
+		if err := guard.AddTrustedOrigin(e.Base.Scheme + "://" + e.Base.Host); err != nil {
+			e.Log.Error("forms may be refused", "base", e.Base, "err", err)
+		}
+	}
+	return guard.Handler(next)
+}
+
+// RepairEncoding redirects URLs that another program has encoded twice, with %3F for ?, &amp; for
+// & or %3D for =.
+func (e *Env) RepairEncoding(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		path, query := r.URL.EscapedPath(), r.URL.RawQuery
+		if at := strings.Index(strings.ToLower(path), "%3f"); at >= 0 {
+			rest := strings.NewReplacer("%3D", "=", "%26", "&").Replace(path[at+len("%3f"):])
+			path, query = path[:at], strings.TrimSuffix(rest+"&"+query, "&")
+		}
+		query = address.Decoded(strings.NewReplacer("&amp;", "&", "&amp%3B", "&").Replace(query))
+		foreign := strings.HasPrefix(path, "//") // a browser takes //host for another site
+		if (r.Method != http.MethodGet && r.Method != http.MethodHead) || foreign || path == r.URL.EscapedPath() && query == r.URL.RawQuery {
+			next.ServeHTTP(w, r)
+			return
+		}
+		Redirect(w, r, e.Path(address.With(path, query)))
+	})
+}
+
+// redirectToLink redirects to the valid link inside a URL, and reports whether there was one.
+// Chats and documents often add the following characters to a link.
+func (e *Env) redirectToLink(w http.ResponseWriter, r *http.Request) bool {
+	at := r.URL.RequestURI()
+	if r.Method != http.MethodGet && r.Method != http.MethodHead || len(at) > address.MaxLength {
+		return false
+	}
+	all := e.Catalog.Candidates(at)
+	link, ok := address.Paste(all, at)
+	to := address.With(link.Path, link.Query)
+	if !ok || to == at || !link.Reads(all) {
+		return false
+	}
+	Redirect(w, r, e.Path(to))
+	return true
+}

@@ -1,0 +1,75 @@
+package httpx
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/address"
+	"interleave/web/internal/page"
+)
+
+// Page describes how to serve one kind of page. A is its parsed URL.
+type Page[A any] struct {
+	Parse     func(*http.Request) (A, error)         // fails with an *address.Fault or an *Error
+	Canonical func(A) string                         // the URL to redirect to; "" keeps the requested one
+	Document  func(*http.Request, A) templ.Component // the whole page
+	Fragment  func(*http.Request, A) templ.Component // optional: the part that changes
+	Status    func(A) int                            // optional: the default is 200
+	JSON      func(*http.Request, A) any             // optional: the page for programs
+}
+
+// PageHandler returns a handler that parses the URL, redirects to its canonical form and renders
+// the page.
+func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		a, err := p.Parse(r)
+		status := http.StatusOK
+		if err == nil && p.Status != nil {
+			status = p.Status(a)
+		}
+		if status == http.StatusBadRequest && e.redirectToLink(w, r) {
+			return
+		}
+		if p.JSON != nil {
+			w.Header().Add("Vary", "Accept")
+			if wantsJSON(r) {
+				var value any
+				if err == nil && status != http.StatusOK {
+					err = NewError(status, "", "The run has an unknown event. viz list prints all events.")
+				} else if err == nil {
+					value = p.JSON(r, a)
+				}
+				e.SendJSON(w, r, status, value, err)
+				return
+			}
+		}
+		if err != nil {
+			e.Fail(w, r, err)
+			return
+		}
+		path, query, _ := strings.Cut(e.Path(r.URL.RequestURI()), "?")
+		ours, others, notes := address.Strip(query, "answer")
+		if ours != "" {
+			path += "?" + ours
+		}
+		at := p.Canonical(a)
+		if at != "" && at != path {
+			Redirect(w, r, address.With(at, others))
+			return
+		}
+		if len(notes) > 0 {
+			r = r.WithContext(page.WithNotes(r.Context(), at, notes))
+		}
+		view := p.Document
+		if p.Fragment != nil {
+			w.Header().Add("Vary", fragmentHeader)
+			if r.Header.Get(fragmentHeader) != "" {
+				w.Header().Set(fragmentHeader, "1")
+				view = p.Fragment
+			}
+		}
+		e.Render(w, r, status, view(r, a))
+	}
+}

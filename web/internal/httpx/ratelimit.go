@@ -1,0 +1,94 @@
+package httpx
+
+import (
+	"math"
+	"net/http"
+	"net/netip"
+	"strconv"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"interleave/engine/sentences"
+)
+
+// maxHosts is how many hosts a RateLimiter tracks.
+const maxHosts = 10_000
+
+// RateLimiter keeps a token bucket for each host.
+type RateLimiter struct {
+	burst    int
+	interval time.Duration
+
+	mu     sync.Mutex
+	limits map[netip.Prefix]*rate.Limiter
+}
+
+// NewRateLimiter allows each host burst actions at once, and then one in each interval.
+func NewRateLimiter(burst int, interval time.Duration) *RateLimiter {
+	return &RateLimiter{burst: burst, interval: interval}
+}
+
+// Take takes a token for the host of r and returns 0. If there is none, it returns the time until
+// the next one.
+func (rl *RateLimiter) Take(r *http.Request) time.Duration {
+	rl.mu.Lock()
+	defer rl.mu.Unlock()
+	l := rl.limiter(remoteHost(r))
+	if l.Allow() {
+		return 0
+	}
+	return max(1, rl.untilNextToken(l))
+}
+
+// Delay returns the time until the host of r has a token, without taking one.
+func (rl *RateLimiter) Delay(r *http.Request) time.Duration {
+	rl.mu.Lock()
+	defer rl.mu.Unlock()
+	return rl.untilNextToken(rl.limiter(remoteHost(r)))
+}
+
+func (rl *RateLimiter) untilNextToken(l *rate.Limiter) time.Duration {
+	return time.Duration(max(0, 1-l.Tokens()) * float64(rl.interval))
+}
+
+// limiter returns the bucket of a host. With too many hosts all buckets start over; other limits
+// still apply.
+func (rl *RateLimiter) limiter(host netip.Prefix) *rate.Limiter {
+	l, ok := rl.limits[host]
+	if !ok {
+		if rl.limits == nil || len(rl.limits) >= maxHosts {
+			rl.limits = map[netip.Prefix]*rate.Limiter{}
+		}
+		l = rate.NewLimiter(rate.Every(rl.interval), rl.burst)
+		rl.limits[host] = l
+	}
+	return l
+}
+
+// remoteHost returns the host that sent a request. With IPv6 a host has a whole network.
+func remoteHost(r *http.Request) netip.Prefix {
+	a, err := netip.ParseAddrPort(r.RemoteAddr)
+	if err != nil {
+		return netip.Prefix{}
+	}
+	host := a.Addr().Unmap().WithZone("")
+	p, _ := host.Prefix(min(host.BitLen(), 64)) // the bits fit
+	return p
+}
+
+// RetryAfter sets the Retry-After header, and returns the delay in words.
+func RetryAfter(w http.ResponseWriter, delay time.Duration) string {
+	seconds := max(1, int(math.Ceil(delay.Seconds())))
+	w.Header().Set("Retry-After", strconv.Itoa(seconds))
+	return sentences.Count(seconds, "second", "seconds")
+}
+
+// TooManyGuesses returns the error for a host that has tried too many unknown codes. A code is all
+// that protects a class or a short link. So callers refuse that host's right codes as well:
+// otherwise the response would reveal them.
+func (e *Env) TooManyGuesses(w http.ResponseWriter, r *http.Request) error {
+	return NewError(http.StatusTooManyRequests, "Too many wrong codes",
+		"Compare your code with the one that you got. You can try again in "+RetryAfter(w, e.Guesses.Delay(r))+".")
+}

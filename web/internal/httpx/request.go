@@ -1,0 +1,89 @@
+package httpx
+
+import (
+	"io"
+	"mime"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"github.com/go-chi/chi/v5"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/web/internal/page"
+)
+
+// ParseAddress parses query as an address of the scenario that the route names.
+func (e *Env) ParseAddress(r *http.Request, query string) (address.Address, error) {
+	path := "/s/" + chi.URLParam(r, "id")
+	if name := chi.URLParam(r, "challenge"); name != "" {
+		path += "/challenge/" + name
+	}
+	return address.Parse(e.Catalog.Candidates(path), path, query)
+}
+
+// RouteScenario returns the scenario that the route names, or nil.
+func (e *Env) RouteScenario(r *http.Request) *engine.Scenario {
+	id := chi.URLParam(r, "id")
+	return engine.Find(e.Catalog.Candidates(id), id)
+}
+
+// RequestNotices returns the warnings collected while the URL was parsed.
+func RequestNotices(r *http.Request) (all []page.Notice) {
+	for _, n := range page.NotesOf(r.Context()) {
+		all = append(all, page.Notice{Text: n})
+	}
+	return all
+}
+
+// EachFile calls read for each file in a form field, and returns their number. It skips empty
+// files, which browsers send if none was chosen.
+func EachFile(r *http.Request, field string, read func(name string, file io.Reader) error) (n int, err error) {
+	if r.MultipartForm == nil {
+		return 0, nil
+	}
+	for _, head := range r.MultipartForm.File[field] {
+		if head.Size == 0 {
+			continue
+		}
+		n++
+		file, err := head.Open()
+		if err != nil {
+			return n, err
+		}
+		err = read(head.Filename, file)
+		_ = file.Close() // it was read
+		if err != nil {
+			return n, err
+		}
+	}
+	return n, nil
+}
+
+// wantsJSON reports whether a request accepts JSON at least as much as HTML.
+func wantsJSON(r *http.Request) bool {
+	quality := map[string]float64{}
+	for accepted := range strings.SplitSeq(strings.Join(r.Header.Values("Accept"), ","), ",") {
+		kind, more, _ := mime.ParseMediaType(accepted)
+		q, err := strconv.ParseFloat(more["q"], 64)
+		if err != nil {
+			q = 1
+		}
+		quality[kind] = max(quality[kind], q)
+	}
+	json := quality["application/json"]
+	return json > 0 && json >= quality["text/html"]
+}
+
+// RoutePattern returns the pattern that a request has matched, or "".
+func RoutePattern(r *http.Request) string { return chi.RouteContext(r.Context()).RoutePattern() }
+
+// LogTarget returns the URL of a request if it is that of a scenario, and otherwise only its
+// route. That keeps room codes and handover keys out of the log.
+func LogTarget(r *http.Request) string {
+	if at := RoutePattern(r); !strings.HasPrefix(at, "/s/") {
+		return at
+	}
+	return truncateURI(r.URL.RequestURI())
+}

@@ -1,0 +1,53 @@
+package httpx
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/runjson"
+)
+
+// Render responds with a page. It sends nothing before the page is complete.
+func (e *Env) Render(w http.ResponseWriter, r *http.Request, status int, c templ.Component) {
+	var b bytes.Buffer
+	ctx := context.WithoutCancel(r.Context()) // a reader who hangs up is no fault of the page
+	if err := c.Render(ctx, &b); err != nil {
+		panic(fmt.Errorf("render %s: %w", r.URL.Path, err))
+	}
+	e.Send(w, r, status, "text/html; charset=utf-8", b.Bytes())
+}
+
+// SendJSON responds with value, or with the status and message of err if that is not nil.
+func (e *Env) SendJSON(w http.ResponseWriter, r *http.Request, status int, value any, err error) {
+	if err != nil {
+		p := e.toHTTPError(err)
+		status, value = p.status, map[string]string{"error": p.sentence}
+	}
+	text, err := runjson.Line(value)
+	if err != nil {
+		panic(err) // structs and strings alone
+	}
+	e.Send(w, r, status, "application/json", []byte(text))
+}
+
+// Send responds with a complete body.
+func (e *Env) Send(w http.ResponseWriter, r *http.Request, status int, kind string, text []byte) {
+	header := w.Header()
+	header.Set("Content-Type", kind)
+	header.Set("Cache-Control", cmp.Or(header.Get("Cache-Control"), "no-cache"))
+	w.WriteHeader(status)
+	if _, err := w.Write(text); err != nil {
+		e.Log.Debug("the reader is gone", "at", LogTarget(r), "err", err)
+	}
+}
+
+// Redirect responds with a redirect that browsers do not cache.
+func Redirect(w http.ResponseWriter, r *http.Request, to string) {
+	w.Header().Set("Cache-Control", "no-cache")
+	http.Redirect(w, r, to, http.StatusFound)
+}

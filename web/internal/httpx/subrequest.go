@@ -1,0 +1,73 @@
+package httpx
+
+import (
+	"bytes"
+	"context"
+	"net/http"
+	"net/url"
+
+	"github.com/go-chi/chi/v5"
+
+	"interleave/web/internal/live"
+)
+
+// fragmentHeader asks for only the changing part of a page, and marks such a response.
+const fragmentHeader = "X-Fragment"
+
+// FetchFragment returns the changing part of the page at target. So sockets and GET share their
+// handlers.
+func (e *Env) FetchFragment(ctx context.Context, from *http.Request, target string) live.Answer {
+	w, target := e.Fetch(ctx, from, target, http.Header{fragmentHeader: {"1"}})
+	a := live.Answer{Status: w.Status, URL: target}
+	if w.header.Get(fragmentHeader) != "" {
+		a.HTML = w.Body.Bytes()
+	}
+	return a
+}
+
+// Fetch serves a GET of target in this process and follows its redirects. at is the final URL.
+// Links in the response have the host of from.
+func (e *Env) Fetch(ctx context.Context, from *http.Request, target string, header http.Header) (w *Recorder, at string) {
+	const maxRedirects = 3
+	for range maxRedirects {
+		u, err := url.Parse(target)
+		if err != nil || u.Host != "" {
+			return &Recorder{Status: http.StatusBadRequest}, target
+		}
+		path, ok := e.Trimmed(u.Path)
+		if !ok {
+			return &Recorder{Status: http.StatusBadRequest}, target
+		}
+		u.Path = path
+		w := &Recorder{header: http.Header{}}
+		ctx := context.WithValue(ctx, chi.RouteCtxKey, (*chi.Context)(nil)) // whoever asks has a route of its own
+		e.Router.ServeHTTP(w, (&http.Request{
+			Method: http.MethodGet, URL: u, RequestURI: u.RequestURI(), Host: from.Host, TLS: from.TLS, Header: header,
+		}).WithContext(ctx))
+		if w.Status != http.StatusFound {
+			return w, target
+		}
+		target = w.header.Get("Location")
+	}
+	return &Recorder{Status: http.StatusLoopDetected}, target
+}
+
+// Recorder is an [http.ResponseWriter] that keeps the response in memory.
+type Recorder struct {
+	header http.Header
+	Status int
+	Body   bytes.Buffer
+}
+
+func (w *Recorder) Header() http.Header { return w.header }
+
+func (w *Recorder) WriteHeader(status int) {
+	if w.Status == 0 {
+		w.Status = status
+	}
+}
+
+func (w *Recorder) Write(b []byte) (int, error) {
+	w.WriteHeader(http.StatusOK)
+	return w.Body.Write(b)
+}

@@ -1,0 +1,91 @@
+package httpx
+
+import (
+	"fmt"
+	"net"
+	"net/http"
+	"net/netip"
+	"strings"
+
+	"interleave/web/internal/page"
+)
+
+// FullURL returns the absolute URL of a path, with the host that the visitor uses.
+func (e *Env) FullURL(r *http.Request, path string) string { return e.URLWithHost(r, r.Host, path) }
+
+// URLWithHost returns the absolute URL of a path. The host of Base overrides host.
+func (e *Env) URLWithHost(r *http.Request, host, path string) string {
+	if e.Base != nil && e.Base.Host != "" {
+		return e.Base.Scheme + "://" + e.Base.Host + path
+	}
+	scheme := "http"
+	if r.TLS != nil {
+		scheme = "https"
+	}
+	return scheme + "://" + host + path
+}
+
+// PrintedURL returns what a printed page says about its address.
+func (e *Env) PrintedURL(r *http.Request, path string) string {
+	return PrintableLink(e.FullURL(r, path))
+}
+
+// PrintableLink returns a link that people can type from paper. If it is too long for that, it returns a
+// sentence with its length.
+func PrintableLink(link string) string {
+	const longest = 1000
+	if len(link) > longest {
+		return fmt.Sprintf("The address of this page has %d characters, too many to type from paper.", len(link))
+	}
+	return link
+}
+
+// PublicHost returns the host at which others reach the server. alone is true if only this machine
+// does.
+func (e *Env) PublicHost(r *http.Request) (host string, alone bool) {
+	switch {
+	case e.Base != nil && e.Base.Host != "":
+		return e.Base.Host, false
+	case !isLoopback(r.Host):
+		return r.Host, false
+	case e.Reach != "" && !isLoopback(e.Reach):
+		return e.Reach, false
+	}
+	return r.Host, true
+}
+
+// ShareCommand returns the command that starts a server for others, or "" if they can reach this
+// one.
+func (e *Env) ShareCommand(r *http.Request) string {
+	host, alone := e.PublicHost(r)
+	if !alone {
+		return ""
+	}
+	_, port, _ := net.SplitHostPort(host)
+	return "viz serve --addr 0.0.0.0:" + port
+}
+
+// isLoopback reports whether a host, with or without a port, is a loopback address.
+func isLoopback(hostport string) bool {
+	host, _, err := net.SplitHostPort(hostport)
+	if err != nil {
+		host = strings.Trim(hostport, "[]")
+	}
+	ip, err := netip.ParseAddr(host)
+	return host == "localhost" || strings.HasSuffix(host, ".localhost") || err == nil && ip.Unmap().IsLoopback()
+}
+
+// LinkPreview returns what a chat or a tracker shows for the link href. It returns nil unless the
+// server knows its public address.
+func (e *Env) LinkPreview(title, says, href string) *page.Preview {
+	if e.Base == nil || e.Base.Host == "" {
+		return nil
+	}
+	path, query, _ := strings.Cut(href, "?")
+	picture := path + "/picture.png"
+	if query != "" {
+		picture += "?" + query
+	}
+	host := e.Base.Scheme + "://" + e.Base.Host
+	return &page.Preview{Title: title, Says: strings.TrimSpace(says), Link: host + href, Picture: host + picture}
+}

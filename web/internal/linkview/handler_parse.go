@@ -1,0 +1,68 @@
+package linkview
+
+import (
+	"fmt"
+	"strings"
+
+	"interleave/engine/address"
+)
+
+// Target is where a pasted link leads.
+type Target struct {
+	State   address.Address // set for the link of a step
+	Chapter address.Chapter // set for the link of a chapter
+	Taken   []address.Taken // what was trimmed from around the link
+
+	other string // the path of any other page, or of a step whose address needs a warning
+}
+
+// Path returns the canonical path and query.
+func (p Target) Path() string {
+	switch {
+	case p.other != "":
+		return p.other
+	case p.Chapter.Is():
+		return p.Chapter.String()
+	}
+	return p.State.String()
+}
+
+// IsState reports whether the link leads to a step or a chapter without any warning.
+func (p Target) IsState() bool { return p.other == "" }
+
+// ParseLink parses a link in any of the forms in which people paste it.
+func (h *Handler) ParseLink(text string) (to Target, err error) {
+	if len(text) > address.MaxPasted {
+		return to, &address.Fault{Kind: address.TooLong, Sentence: fmt.Sprintf("This has %d characters. A link has at most %d.", len(text), address.MaxLength)}
+	}
+	p, ok := address.Paste(h.Catalog.Candidates(text), text)
+	if !ok {
+		return to, &address.Fault{Kind: address.Malformed, Sentence: "This is no link of Interleave. A link looks like /s/hdds-17458?p=report or /l/4k0w2m9."}
+	}
+	to.Taken = p.Taken
+	page, isScenario := strings.CutPrefix(p.Path, "/s/")
+	_, name, _ := strings.Cut(page, "/")
+	switch {
+	case !isScenario: // a short link or a room
+		to.other = p.Path
+		return to, nil
+	case strings.HasPrefix(name, "walk/"):
+		if to.Chapter, err = address.ParseChapter(h.Catalog.Candidates(p.Path), p.Path, p.Query); err != nil {
+			return to, err
+		}
+		to.Chapter, err = h.Stories.CanonicalChapter(to.Chapter)
+		return to, err
+	}
+	to.State, err = p.State(h.Catalog.Candidates(p.Path))
+	switch a := to.State; {
+	case err != nil:
+	case name != "" && a.Play.Name == "":
+		to.other = address.With(p.Path, p.Query)
+	case a.Unknown != nil || a.Lost != "" || a.Notes != nil || a.LeftOut() != nil:
+		to.other = address.With(a.Page(), p.Query)
+	}
+	if to.other != "" && p.Fragment != "" {
+		to.other += "#" + p.Fragment
+	}
+	return to, err
+}

@@ -1,0 +1,155 @@
+package matchview
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/semaphore"
+
+	"interleave/engine"
+	"interleave/engine/match"
+	"interleave/engine/sentences"
+	"interleave/web/internal/httpx"
+)
+
+// Limits of a log that is matched for a page.
+const (
+	maxLogBytes  = 1 << 20  // bytes of all logs together, packed or not
+	maxTextBytes = 64 << 20 // bytes of the text in one of them
+	matchTimeout = 10 * time.Second
+	maxSkew      = 86400 // seconds
+)
+
+var matchLimits = match.Limits{States: 60_000, Places: 250_000}
+
+// Handler serves the page that matches the logs of a cluster.
+type Handler struct {
+	*httpx.Env
+	queue matchQueue
+}
+
+// NewHandler returns a Handler with an empty queue.
+func NewHandler(env *httpx.Env) *Handler {
+	return &Handler{Env: env, queue: matchQueue{slots: semaphore.NewWeighted(maxSearches)}}
+}
+
+// HandleMatch shows the form for the logs, and after a POST their result. It stores nothing.
+func (h *Handler) HandleMatch(w http.ResponseWriter, r *http.Request) {
+	sc := h.RouteScenario(r)
+	if sc == nil {
+		h.NotFound(w, r)
+		return
+	}
+	v := View{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "match.css"), Places: h.Places, Scenario: sc, Most: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
+	v.Script = h.Path(h.Assets().Path("matched.js"))
+	status := http.StatusOK
+	if r.Method == http.MethodPost {
+		status = h.fillResult(w, r, &v)
+	}
+	h.Render(w, r, status, v.Whole())
+}
+
+// fillResult adds to v the run that fits the posted logs, or what is wrong with the form.
+func (h *Handler) fillResult(w http.ResponseWriter, r *http.Request, v *View) (status int) {
+	const formOverhead = 64 << 10 // of the form, beside the logs
+	r.Body = http.MaxBytesReader(w, r.Body, maxLogBytes+formOverhead)
+	err := r.ParseMultipartForm(maxLogBytes + formOverhead)
+	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
+		v.Wrong = fmt.Sprintf("These logs are more than %s; cut out the time that matters, or use viz match on the command line.", v.Most)
+		return http.StatusRequestEntityTooLarge
+	}
+	if err != nil {
+		v.Wrong = "This form cannot be read. Press the button again."
+		return http.StatusBadRequest
+	}
+	v.Given = r.Form
+	v.Result, err = h.matchLogs(r, v.Scenario)
+	switch {
+	case err == nil:
+		return http.StatusOK
+	case errors.Is(err, errBusy):
+		w.Header().Set("Retry-After", "10")
+		status = http.StatusServiceUnavailable
+	default:
+		status = http.StatusBadRequest
+	}
+	v.Wrong = sentences.Sentence(err.Error())
+	return status
+}
+
+// matchLogs reads the form and searches.
+func (h *Handler) matchLogs(r *http.Request, sc *engine.Scenario) (*Result, error) {
+	skew, err := strconv.ParseFloat(r.FormValue("skew"), 64)
+	if err != nil || !(skew >= 0 && skew <= maxSkew) {
+		return nil, fmt.Errorf("the clocks differ by a number of seconds from 0 to %d", maxSkew)
+	}
+	setups := match.Setups(sc)
+	if name := r.FormValue("setup"); name != "" {
+		u, ok := sc.Named(name)
+		if !ok {
+			return nil, fmt.Errorf("%s has no setup %s: choose one of the list", sc.ID, engine.Quote(name))
+		}
+		setups = []engine.Setup{u}
+	}
+	logs, err := readLogs(r, sc)
+	if err != nil {
+		return nil, err
+	}
+	lines, err := match.Of(sc, logs, int64(math.Round(skew*1000)), slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })...)
+	if err != nil {
+		return nil, err
+	}
+	timeout := h.ScaleTimeout(matchTimeout)
+	ctx, cancel := context.WithTimeout(r.Context(), 2*timeout) // with the turns of others
+	defer cancel()
+	searching, stopSearch := context.WithCancel(ctx)
+	defer stopSearch()
+	turn, err := h.queue.enter(ctx, timeout*4/5, stopSearch)
+	if err != nil {
+		return nil, err
+	}
+	defer turn.leave()
+	lines.Yield = turn.yield
+	found := &Result{Lines: lines, Logs: logs, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups)}
+	if found.Found.Fit != nil { // what can follow needs some of the time
+		after, end := context.WithTimeout(ctx, timeout/5)
+		defer end()
+		found.Ahead = found.Found.Fit.Follow(after)
+	}
+	return found, nil
+}
+
+// readLogs reads the logs of the form. A component's file takes precedence over its pasted text.
+func readLogs(r *http.Request, sc *engine.Scenario) ([]match.Written, error) {
+	all, err := match.Collect(sc, maxTextBytes)
+	if err != nil {
+		return nil, err
+	}
+	given := false
+	for _, component := range append([]string{""}, all.Components()...) {
+		field := strings.TrimSuffix("-"+component, "-")
+		n, err := httpx.EachFile(r, "file"+field, func(name string, file io.Reader) error { return all.Add(name, component, file) })
+		if err != nil {
+			return nil, err
+		}
+		text := r.FormValue("text" + field)
+		given = given || n > 0 || text != ""
+		if text != "" && n == 0 {
+			if err := all.Add("the text"+strings.TrimSuffix(" of "+component, " of "), component, strings.NewReader(text)); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if !given {
+		return nil, errors.New("no log was given: paste one, or choose a file")
+	}
+	return all.Logs(), nil
+}

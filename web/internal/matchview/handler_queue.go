@@ -1,0 +1,62 @@
+package matchview
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/semaphore"
+)
+
+// Limits of the searches that match logs.
+const (
+	maxSearches = 4                // at once; each can need a hundred megabytes
+	maxWait     = 12 * time.Second // for a slot among them
+)
+
+var errBusy = errors.New("too many people match a log at this moment: press the button again in ten seconds")
+
+// matchQueue lets several searches take turns, so a short one does not wait for a long one.
+type matchQueue struct {
+	slots *semaphore.Weighted
+	turn  sync.Mutex
+}
+
+// matchTurn is a search's place in the queue.
+type matchTurn struct {
+	queue *matchQueue
+	since time.Time          // when this turn began
+	left  time.Duration      // for all further turns
+	stop  context.CancelFunc // ends the search when nothing is left
+}
+
+// enter waits for a slot, and then for a turn.
+func (q *matchQueue) enter(ctx context.Context, budget time.Duration, stop context.CancelFunc) (*matchTurn, error) {
+	ctx, cancel := context.WithTimeout(ctx, maxWait)
+	defer cancel()
+	if q.slots.Acquire(ctx, 1) != nil {
+		return nil, errBusy
+	}
+	q.turn.Lock()
+	return &matchTurn{q, time.Now(), budget, stop}, nil
+}
+
+// yield lets the others have their turn.
+func (t *matchTurn) yield() {
+	took := time.Since(t.since)
+	if took < 50*time.Millisecond {
+		return
+	}
+	t.queue.turn.Unlock()
+	if t.left -= took; t.left < 0 {
+		t.stop()
+	}
+	t.queue.turn.Lock()
+	t.since = time.Now()
+}
+
+func (t *matchTurn) leave() {
+	t.queue.turn.Unlock()
+	t.queue.slots.Release(1)
+}

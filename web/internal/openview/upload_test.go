@@ -1,0 +1,32 @@
+package openview
+
+import (
+	"bytes"
+	"mime/multipart"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"testing"
+)
+
+// TestUploadRemovesTempFiles uploads a file that does not fit into memory. Nothing of it may stay on the disk.
+func TestUploadRemovesTempFiles(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	const size = 9 << 20
+	var b bytes.Buffer
+	form := multipart.NewWriter(&b)
+	part, err := form.CreateFormFile("file", "large")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, _ = part.Write(make([]byte, size)) // into memory
+	_ = form.Close()
+	r := httptest.NewRequest(http.MethodPost, "/import", &b)
+	r.Header.Set("Content-Type", form.FormDataContentType())
+	if files, err := readUpload(r); err != nil || len(files) != 1 || len(files[0].Content) != size {
+		t.Errorf("%d files arrive, %v", len(files), err)
+	}
+	if left, err := os.ReadDir(os.TempDir()); err != nil || len(left) > 0 {
+		t.Errorf("the upload leaves %v, %v", left, err)
+	}
+}

@@ -1,0 +1,98 @@
+package results
+
+import (
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+	"interleave/web/internal/failures"
+)
+
+// Results picks the newest result of a setup, from this server's searches or from those stored
+// with a report.
+type Results struct {
+	*Pool
+	log    *failures.Log
+	stored ReportCache[map[engine.Setup]explore.Result]
+	cases  ReportCache[*fix.Case]
+}
+
+// New returns Results with an idle pool. The caller must close it.
+func New(log *failures.Log) *Results { return &Results{Pool: newPool(log.Record), log: log} }
+
+// Finding is the newest result of a setup.
+type Finding struct {
+	explore.Result
+	Earlier bool // it was stored with the report, and the model may have changed since
+}
+
+// FullKey identifies the search that the check page starts.
+func FullKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Full} }
+
+// QuickKey identifies the bounded search that gives each event's distance to a violation.
+func QuickKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Quick} }
+
+// Latest returns the newest result of a setup, and starts no search.
+func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
+	if now := rs.Ask(Key{Setup: setup, Kind: Background}); now.Stage == Done {
+		return Finding{Result: now.Result}, true
+	}
+	if setup.Scenario().Verdicts == "" {
+		return Finding{}, false
+	}
+	r, ok := rs.stored.Get(setup.Scenario(), verdicts.Read)[setup]
+	return Finding{Result: r, Earlier: ok}, ok
+}
+
+// LatestAndRefresh is like Latest. It also has a declared setup searched in the background, once
+// per process, because the stored result may be out of date.
+func (rs *Results) LatestAndRefresh(setup engine.Setup) (Finding, bool) {
+	if setup.Name() != "" {
+		rs.Start(Key{Setup: setup, Kind: Background})
+	}
+	return rs.Latest(setup)
+}
+
+// SearchStatus returns the search that somebody has started, or else the newest result. A search
+// that was cut short never hides a complete result.
+func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
+	snap := rs.Ask(FullKey(setup))
+	cut := snap.Stage == Done && !snap.Result.Complete && snap.Result.Failure == nil
+	if snap.Stage != Unknown && !cut {
+		return snap
+	}
+	switch r, ok := rs.LatestAndRefresh(setup); {
+	case ok && r.Earlier:
+		return Snapshot{Stage: Kept, Result: r.Result}
+	case ok:
+		return Snapshot{Stage: Done, Result: r.Result}
+	case !cut && setup.Name() != "":
+		return Snapshot{Stage: Coming}
+	}
+	return snap
+}
+
+// FitsQuickSearch reports whether a setup may be small enough for a quick search: no search has found
+// it to be larger.
+func (rs *Results) FitsQuickSearch(setup engine.Setup) bool {
+	if r, ok := rs.Latest(setup); ok && r.States > MostQuick {
+		return false
+	}
+	now := rs.Ask(Key{Setup: setup, Kind: Quick})
+	return now.Stage != Done || now.Result.Distances != nil
+}
+
+// Lookup returns the result of SearchStatus, if it has one.
+func (rs *Results) Lookup(setup engine.Setup) (explore.Result, bool) {
+	snap := rs.SearchStatus(setup)
+	return snap.Result, snap.Stage.Answered()
+}
+
+// JudgePatch says whether the patch of a report fixes it, given the results that found returns. If
+// the model fails, the judgement is empty.
+func (rs *Results) JudgePatch(sc *engine.Scenario, found fix.Found) (j fix.Judgement) {
+	rs.log.Contain(sc, func() {
+		j = rs.cases.Get(sc, fix.New).Judge(found)
+	})
+	return j
+}

@@ -1,0 +1,220 @@
+// Package roomview serves the pages and sockets of classes. Package room holds their state.
+package roomview
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/go-chi/chi/v5"
+	qr "github.com/piglig/go-qr"
+
+	"interleave/engine/address"
+	"interleave/store"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/linkview"
+	"interleave/web/internal/live"
+	"interleave/web/internal/page"
+	"interleave/web/internal/room"
+)
+
+// Handler serves classes.
+type Handler struct {
+	*httpx.Env
+	Rooms *room.Rooms // nil without a store
+
+	links   *linkview.Handler
+	sockets *live.Sockets
+}
+
+// NewHandler returns a Handler. The caller must close its Rooms, if it has any.
+func NewHandler(env *httpx.Env, links *linkview.Handler, sockets *live.Sockets) *Handler {
+	h := &Handler{Env: env, links: links, sockets: sockets}
+	if env.Store != nil {
+		h.Rooms = room.New(env.Store, h.renderStep, env.Log)
+	}
+	return h
+}
+
+// HandleCreate makes a room that shows the state or the chapter of the Share menu.
+func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
+	if h.Rooms == nil {
+		return h.NoStoreError("This server has no classes")
+	}
+	target, back, err := h.links.ParseShareForm(w, r)
+	if err != nil {
+		return err
+	}
+	code, secret, err := h.Rooms.Make(target.Path())
+	if err != nil {
+		return h.StoreError(w, "The class was not started", err, back)
+	}
+	h.setCookie(w, r, code, presenterCookie, secret)
+	http.Redirect(w, r, h.roomPath(code), http.StatusSeeOther)
+	return nil
+}
+
+// HandleRoom responds with the step that a room shows, to its presenter or to a follower.
+func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string, now store.Room) error {
+	own, at := h.addressesByRole(now.Address)
+	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.Presents(now, readCookie(r, presenterCookie))}
+	if in.Presents {
+		at = own
+		host, _ := h.PublicHost(r)
+		in.Link = h.URLWithHost(r, host, in.Self)
+		if in.Alone = h.ShareCommand(r); in.Alone == "" {
+			in.QR = qrCode(in.Link)
+		}
+	} else if readCookie(r, followerCookie) == "" {
+		h.setCookie(w, r, code, followerCookie, room.NewVoter(now))
+	}
+	in.At = h.Path(at)
+	answer, _ := h.Fetch(page.WithRoom(r.Context(), in), r, in.At, http.Header{})
+	w.Header().Set("Cache-Control", "private, no-cache")
+	h.Send(w, r, answer.Status, "text/html; charset=utf-8", answer.Body.Bytes())
+	return nil
+}
+
+// WithRoom adapts a handler that needs the room whose code is in the URL.
+func (h *Handler) WithRoom(handle func(w http.ResponseWriter, r *http.Request, code string, now store.Room) error) http.HandlerFunc {
+	return h.Handle(func(w http.ResponseWriter, r *http.Request) error {
+		code, now, err := h.loadRoom(w, r)
+		if err != nil {
+			return err
+		}
+		return handle(w, r, code, now)
+	})
+}
+
+// loadRoom returns the room whose code is in the URL.
+func (h *Handler) loadRoom(w http.ResponseWriter, r *http.Request) (code string, now store.Room, err error) {
+	if h.Rooms == nil {
+		return "", now, h.NoStoreError("This server has no classes")
+	}
+	text := chi.URLParam(r, "code")
+	code = strings.ToLower(text)
+	now, err = h.Rooms.Look(code)
+	if h.isLockedOut(r, now) {
+		return "", now, h.TooManyGuesses(w, r)
+	}
+	switch {
+	case err == nil && code != text:
+		http.Redirect(w, r, h.roomPath(code), http.StatusFound)
+		err = httpx.ErrHandled
+	case err == nil:
+	case errors.Is(err, room.ErrMalformed):
+		err = httpx.NewError(http.StatusBadRequest, "This is no code of a class", "The code of a class has eight letters, without i, l, o, q and u. Compare yours with the one on the screen.")
+	case errors.Is(err, store.ErrNoRoom):
+		h.Guesses.Take(r)
+		err = httpx.NewError(http.StatusNotFound, "No class has this code", "Compare it with the code on the screen.")
+	case errors.Is(err, store.ErrRoomEnded):
+		err = httpx.NewError(http.StatusGone, "This class has ended", "A class ends 12 hours after its last step. Ask the presenter for a new code.")
+	default:
+		err = h.StoreError(w, "This class cannot be opened now", err)
+	}
+	return code, now, err
+}
+
+// isLockedOut reports whether a host has tried too many codes. Visitors who were in the room
+// before can still enter. now is the zero value for an unknown code.
+func (h *Handler) isLockedOut(r *http.Request, now store.Room) bool {
+	return h.Guesses.Delay(r) > 0 && (now.Revision == 0 || !room.WasIn(now, readCookie(r, presenterCookie), readCookie(r, followerCookie)))
+}
+
+// HandleSocket opens the socket of a page in a room. It answers addresses as any socket does, and sends what
+// the room shows.
+func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
+	code, _, err := h.loadRoom(w, r)
+	if p, ok := errors.AsType[*httpx.Error](err); ok && (p.Status() == http.StatusNotFound || p.Status() == http.StatusGone) {
+		ended := live.NewMailbox() // a script cannot read the status of a socket that was refused
+		ended.Put(room.Ended())
+		h.sockets.Serve(w, r, live.Aside{Steps: ended})
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	seen, _ := strconv.Atoi(r.URL.Query().Get("seen")) // 0 is a revision that nobody has seen
+	host, _ := h.PublicHost(r)
+	seat, err := h.Rooms.Join(code, room.Visitor{Host: host, Secret: readCookie(r, presenterCookie), Voter: readCookie(r, followerCookie), Seen: seen})
+	if err != nil {
+		return h.StoreError(w, "Nobody can enter this room now", err)
+	}
+	defer seat.Leave()
+	h.sockets.Serve(w, r, live.Aside{Steps: seat.Steps, Tallies: seat.Tallies, Hear: func(said json.RawMessage) {
+		var q struct {
+			Seen int    // revision that the page shows
+			Step string // address that it has gone to; empty: it votes
+			Vote int    // place of what is chosen, from 1; 0: nothing
+			Was  int    // place of what was chosen for the question whose answer is shown
+		}
+		switch {
+		case json.Unmarshal(said, &q) != nil:
+		case q.Step != "":
+			seat.Step(q.Seen, strings.TrimPrefix(q.Step, h.Path("")))
+		case q.Was > 0:
+			seat.Recall(q.Seen, q.Was)
+		default:
+			seat.Vote(q.Seen, q.Vote)
+		}
+	}})
+	return nil
+}
+
+// renderStep renders the fragment that a room sends to its presenter or to its followers.
+func (h *Handler) renderStep(host, at string, presents bool) room.Page {
+	if host == "" {
+		host = h.Reach
+	}
+	whole, seen := h.addressesByRole(at)
+	if presents {
+		seen = whole
+	}
+	a := h.FetchFragment(context.Background(), &http.Request{Host: host}, h.Path(seen))
+	if a.Status != http.StatusOK || a.HTML == nil {
+		return room.Page{}
+	}
+	return room.Page{Address: whole, URL: a.URL, HTML: a.HTML}
+}
+
+// addressesByRole returns the canonical address for the presenter and the one for followers.
+// Followers are asked what happens next, so they get neither the steps ahead nor the presenter's
+// answer. A challenge starts over for each of them.
+func (h *Handler) addressesByRole(at string) (presenter, followers string) {
+	target, err := h.links.ParseLink(at)
+	if err != nil || !target.IsState() {
+		return at, at // which has no page, or says what is wrong with it
+	}
+	if c := target.Chapter; c.Is() {
+		if c.Answer != "" {
+			c.Answer = address.Revealed
+		}
+		return target.Path(), c.String()
+	}
+	a := target.State
+	if posed, ok := a.Plays(); ok {
+		return target.Path(), address.Playing(a.Scenario, posed).String()
+	}
+	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(b address.Branch) bool { return b.Step == a.Step })
+	return target.Path(), a.Dropped().String()
+}
+
+func (h *Handler) roomPath(code string) string { return h.Path("/room/" + code) }
+
+// qrCode returns a text as a QR code, in a data URL.
+func qrCode(text string) string {
+	var png []byte
+	code, err := qr.EncodeText(text, qr.Medium)
+	if err == nil {
+		png, err = code.ToPNGBytes(qr.NewQrCodeImgConfig(8, 4))
+	}
+	if err != nil {
+		panic(err) // an address with a host is far below the limit of 2,331 bytes
+	}
+	return "data:image/png;base64," + base64.StdEncoding.EncodeToString(png)
+}

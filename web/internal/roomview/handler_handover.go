@@ -1,0 +1,75 @@
+package roomview
+
+import (
+	"errors"
+	"net/http"
+	"net/url"
+
+	"interleave/store"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/linkview"
+	"interleave/web/internal/page"
+	"interleave/web/internal/room"
+)
+
+// handover is the page of somebody who hands a room over, or takes it.
+type handover struct {
+	page.Frame
+	Room page.Way
+	Link string // whole address that takes it; empty: this is the page that does
+	QR   string
+	Take string // where the form goes, and what it sends
+	Key  string
+}
+
+// HandleOffer shows the presenter an address that hands the room over, once.
+func (h *Handler) HandleOffer(w http.ResponseWriter, r *http.Request, code string, _ store.Room) error {
+	key, err := h.Rooms.Offer(code, readCookie(r, presenterCookie))
+	if err != nil {
+		return h.handoverError(w, code, err, "Only the presenter can hand over the class.")
+	}
+	host, alone := h.PublicHost(r)
+	p := h.newHandover(code, "Back to the class")
+	p.Link = h.URLWithHost(r, host, h.roomPath(code)+"/take?"+url.Values{"key": {key}}.Encode())
+	if !alone { // else no phone can open it
+		p.QR = qrCode(p.Link)
+	}
+	h.Render(w, r, http.StatusOK, handoverPage(p))
+	return nil
+}
+
+// HandleTakeForm asks for confirmation before a takeover. A GET must change nothing, because chats
+// open links, too.
+func (h *Handler) HandleTakeForm(w http.ResponseWriter, r *http.Request, code string, _ store.Room) error {
+	p := h.newHandover(code, "Follow instead")
+	p.Take, p.Key = h.roomPath(code)+"/take", r.URL.Query().Get("key")
+	h.Render(w, r, http.StatusOK, handoverPage(p))
+	return nil
+}
+
+// HandleTake makes the visitor the presenter.
+func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string, _ store.Room) error {
+	r.Body = http.MaxBytesReader(w, r.Body, linkview.MaxFormBytes)
+	secret, err := h.Rooms.Take(code, r.PostFormValue("key"))
+	if err != nil {
+		return h.handoverError(w, code, err, "The address works once, for two minutes. Ask the presenter for a new one.")
+	}
+	h.setCookie(w, r, code, presenterCookie, secret)
+	http.Redirect(w, r, h.roomPath(code), http.StatusSeeOther)
+	return nil
+}
+
+func (h *Handler) newHandover(code, label string) handover {
+	return handover{Frame: h.Frame("Hand over the class · Interleave", "room.css"), Room: page.Way{Label: label, Href: h.roomPath(code)}}
+}
+
+// handoverError returns the error page for a failed handover. why is for visitors who may not do
+// it.
+func (h *Handler) handoverError(w http.ResponseWriter, code string, err error, why string) error {
+	const heading = "Nothing has changed"
+	way := page.Way{Label: "To the class", Href: h.roomPath(code)}
+	if errors.Is(err, room.ErrRefused) {
+		return httpx.NewError(http.StatusForbidden, heading, why, way)
+	}
+	return h.StoreError(w, heading, err, way)
+}

@@ -1,0 +1,137 @@
+package stepview
+
+import (
+	"fmt"
+	"net/http"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/runjson"
+	"interleave/engine/walk"
+	"interleave/web/internal/checkview"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
+	"interleave/web/internal/replays"
+	"interleave/web/internal/results"
+)
+
+// Handler serves the step page, and the pages and files that derive from its address.
+type Handler struct {
+	*httpx.Env
+	Results *results.Results
+	Replays *replays.Replays
+}
+
+// StepPage returns the handler of the step page, as HTML and as JSON.
+func (h *Handler) StepPage() http.HandlerFunc {
+	return httpx.PageHandler(h.Env, httpx.Page[address.Address]{
+		Parse: func(r *http.Request) (address.Address, error) {
+			a, err := h.ParseAddress(r, r.URL.RawQuery)
+			if err != nil {
+				return a, err
+			}
+			return h.resolveReturnChapter(a)
+		},
+		Canonical: func(a address.Address) string {
+			if a.Unknown != nil || a.Lost != "" || a.Notes != nil {
+				return "" // the part before the unknown event is shown, or what is left of a link
+			}
+			return h.Href(a)
+		},
+		Status: func(a address.Address) int {
+			if a.Unknown != nil {
+				return http.StatusBadRequest
+			}
+			return http.StatusOK
+		},
+		Document: func(r *http.Request, a address.Address) templ.Component {
+			p := h.NewPage(r, a)
+			p.Offer(&p)
+			if a.Play.Name == "" && !a.Scenario.FromFile() && len(p.Runs()) == 1 {
+				// Or else what lies ahead is the answer, or nobody knows it, or each run has its own.
+				known, ok := h.cachedDistances(p.Run, a)
+				p.Known, p.Unsearched = known, !ok
+			}
+			return Document(p)
+		},
+		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },
+		JSON: func(r *http.Request, a address.Address) any {
+			at := a.At(a.Step)
+			run := analysis.ReplayWith(h.Replays.Of, at)
+			return runjson.New(at, run, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(run.Trace.View(a.Step))))))
+		},
+	})
+}
+
+// NewPage builds the step page of an address.
+func (h *Handler) NewPage(r *http.Request, a address.Address) Page {
+	run := h.newRun(a)
+	link := h.FullURL(r, h.Href(run.Stamped()))
+	p := run.Page(link, h.ShortLinkForm())
+	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
+	run.Ask(&p, h.answerLookup(a))
+	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
+	if a.Play.Name == "" {
+		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading(), p.Verdict.Key+" "+p.Verdict.More, h.Href(a))
+	}
+	return p
+}
+
+func (h *Handler) newRun(a address.Address) *Run {
+	return NewRun(h.Places, h.Replays, a, h.Failures.Record).WithVerdicts(h.latestSummary, h.Results.LatestAndRefresh)
+}
+
+// latestSummary returns the newest result of a setup in a line.
+func (h *Handler) latestSummary(u engine.Setup) (f page.Found) {
+	if r, ok := h.Results.Latest(u); ok {
+		f = checkview.Found(r.Result)
+		f.Earlier = r.Earlier
+	}
+	return f
+}
+
+// resolveReturnChapter finds the chapter to which a state leads back. Older links have its number, not its name.
+func (h *Handler) resolveReturnChapter(a address.Address) (address.Address, error) {
+	if a.Chapter == 0 && a.Left.Name == "" {
+		return a, nil
+	}
+	if !h.HasWalk(a.Scenario) {
+		return a, h.NotOffered(a.Scenario, "walkthrough")
+	}
+	abouts := h.Contents(a.Scenario).Abouts
+	at := address.Chapter{Scenario: a.Scenario, N: a.Chapter, Name: a.Left.Name}
+	i, exact := walk.Find(abouts, at)
+	if !exact && at.Name == "" {
+		a.Notes = append(a.Notes, fmt.Sprintf("This link is from chapter %d of an older walkthrough, so the way back leads to the nearest one.", a.Chapter))
+	}
+	a.Chapter, at.N = 0, 0
+	if i < 0 || i >= len(abouts) {
+		a.Left = address.Chapter{}
+		return a, nil
+	}
+	at.Name, at.Short = abouts[i].Name, a.Left.Short && abouts[i].Short
+	a.Left = at
+	return a, nil
+}
+
+// ChallengesPage returns the handler of the list of challenges. Each is played on the step page.
+func (h *Handler) ChallengesPage() http.HandlerFunc {
+	return httpx.PageHandler(h.Env, httpx.Page[*engine.Scenario]{
+		Parse: func(r *http.Request) (*engine.Scenario, error) {
+			a, err := h.ParseAddress(r, "")
+			if err == nil && len(a.Scenario.Challenges) == 0 {
+				return nil, h.NotOffered(a.Scenario, "challenges")
+			}
+			return a.Scenario, err
+		},
+		Canonical: h.Challenges,
+		Document: func(r *http.Request, sc *engine.Scenario) templ.Component {
+			f := h.Frame(sc.Issue+", challenges · Interleave", "challenge.css")
+			f.Here = h.PrintedURL(r, h.Challenges(sc))
+			return Challenges(f, h.Places, sc, h.Path(h.Assets().Path("results.js")))
+		},
+	})
+}

@@ -1,0 +1,77 @@
+package stepview
+
+import (
+	"context"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"interleave/engine/address"
+	"interleave/engine/ask"
+	"interleave/engine/explore"
+	"interleave/web/internal/results"
+)
+
+// answerWait is how long a reader waits for a page with an answer. After it the page says that
+// the search goes on.
+const answerWait = time.Second
+
+// askQuestion returns the address of a shortest run that answers the form's question, or else the
+// same step with the question beside it. The fields "also" add conditions. The run keeps its
+// events up to step from.
+func (h *Handler) askQuestion(ctx context.Context, a address.Address, from string, form url.Values) address.Address {
+	step, err := strconv.Atoi(from)
+	if err != nil || step < 0 {
+		step = 0
+	}
+	a = a.Asking(strings.Join(strings.Fields(form.Get("ask")+" "+strings.Join(form["also"], " ")), " "), step)
+	if len(a.Question) > address.MaxQuestion {
+		a.Question = strings.ToValidUTF8(a.Question[:address.MaxQuestion], "")
+	}
+	if a.Question == "" || a.Compares() || a.Play.Name != "" {
+		return a
+	}
+	u := h.newRun(a)
+	b, err := u.Question()
+	if err != nil {
+		return a
+	}
+	a = a.Asking(b.Question.String(), a.AskFrom)
+	if !a.Scenario.Origin.CanBranch() {
+		if n := b.Step(u.Trace(), 0); n >= 0 {
+			return a.At(n)
+		}
+		return a
+	}
+	ctx, cancel := context.WithTimeout(ctx, answerWait)
+	defer cancel()
+	r, ok := h.Results.Wait(ctx, h.questionKey(a, b))
+	if !ok || len(r.Answers) == 0 || !r.Answers[0].Found() {
+		return a
+	}
+	way := slices.Concat(a.Schedule[:a.AskFrom], r.Answers[0].Schedule)
+	return a.Onto(way, len(way))
+}
+
+// questionKey identifies the search for the question of an address.
+func (h *Handler) questionKey(a address.Address, b *ask.Bound) results.Key {
+	k := results.Question(a.Setup, b)
+	if a.AskFrom > 0 {
+		k.From = h.Replays.Of(a.Setup, a.Schedule[:a.AskFrom]).Steps[a.AskFrom].State
+	}
+	return k
+}
+
+// answerLookup returns a function that finds the answer to the question of an address.
+func (h *Handler) answerLookup(a address.Address) func(b *ask.Bound, start bool) Looked {
+	return func(b *ask.Bound, start bool) Looked {
+		k := h.questionKey(a, b)
+		if start && !h.Results.Start(k) {
+			return Looked{Full: true}
+		}
+		now := h.Results.Ask(k)
+		return Looked{Result: now.Result, Known: now.Stage == results.Done && now.Result.Ended != explore.Cancelled, States: now.Progress.States}
+	}
+}

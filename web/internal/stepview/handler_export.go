@@ -1,0 +1,55 @@
+package stepview
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/export"
+	"interleave/engine/sentences"
+)
+
+// HandleExport responds with the run as a download.
+func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
+	f, file, err := h.exportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"))
+	if err == nil {
+		w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
+		h.Send(w, r, http.StatusOK, f.Type, []byte(file.Content))
+	}
+	return err
+}
+
+// embedPolicy lets other sites frame the embedded run. Clickjacking is harmless there: the page
+// changes nothing and knows no visitor, and the sandbox keeps it so. A second policy in the page
+// limits what it loads.
+const embedPolicy = "frame-ancestors *; sandbox allow-scripts allow-popups allow-popups-to-escape-sandbox; base-uri 'none'; form-action 'none'"
+
+// HandleEmbed responds with the HTML export, for a frame in a wiki. Its links open new windows,
+// because no other page can be framed.
+func (h *Handler) HandleEmbed(w http.ResponseWriter, r *http.Request) error {
+	w.Header().Set("Content-Security-Policy", embedPolicy)
+	f, file, err := h.exportFile(r, "html")
+	if err == nil {
+		h.Send(w, r, http.StatusOK, f.Type, []byte(strings.ReplaceAll(file.Content, `<a href="http`, `<a target="_blank" href="http`)))
+	}
+	return err
+}
+
+// exportFile writes the run of a request in a format.
+func (h *Handler) exportFile(r *http.Request, format string) (f export.Format, file export.File, err error) {
+	a, err := h.parseFormAddress(r)
+	if err == nil && a.Unknown != nil {
+		err = &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf("%s has no event %s, so this run cannot be saved.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))}
+	}
+	if err != nil {
+		return f, file, err
+	}
+	if f, err = export.Find(format); err != nil {
+		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
+	}
+	return f, f.Write(export.Source{At: a.At(a.Step), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339)}), nil
+}

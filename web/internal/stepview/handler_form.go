@@ -1,0 +1,163 @@
+package stepview
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+	"interleave/web/internal/httpx"
+)
+
+// HandleNavigationForm redirects to where a form leads. Its fields hold an address, and the field
+// "to" the move from there.
+func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) error {
+	form, note := r.URL.Query(), ""
+	a, err := h.parseFormAddress(r)
+	verb, rest, _ := strings.Cut(form.Get("to"), ".")
+	switch {
+	case err != nil:
+	case verb == "ask":
+		a = h.askQuestion(r.Context(), a, rest, form)
+	case form.Get("to") == "walk":
+		a, note, err = addRandomEvents(a, form)
+	case form.Get("to") == "until":
+		a, err = nextChange(a, form.Get("cell"))
+	default:
+		a, err = applyMove(a, form)
+	}
+	if err == nil {
+		httpx.Redirect(w, r, address.With(h.Href(a), note))
+	}
+	return err
+}
+
+// parseFormAddress reads the address in the fields of a form, and leaves out its other fields.
+func (h *Handler) parseFormAddress(r *http.Request) (address.Address, error) {
+	ours, _, _ := address.Strip(r.URL.RawQuery)
+	return h.ParseAddress(r, ours)
+}
+
+// applyMove returns where the field "to" leads from an address. These lead to other versions, and
+// with "w." before them to those of the second run:
+//
+//	v.KEY.CHOICE  u.SETUP  all.VERSION  set (the choices are in fields of their own)
+//	pair.VERSION (beside the run; without VERSION it is the patch)
+func applyMove(a address.Address, form url.Values) (address.Address, error) {
+	verb, value, _ := strings.Cut(form.Get("to"), ".")
+	second := a.Look.Run == "b"
+	if verb == "w" && a.Compares() {
+		second = true
+		verb, value, _ = strings.Cut(value, ".")
+	}
+	setup, err := a.Given(second), error(nil)
+	switch verb {
+	case "v":
+		key, choice, _ := strings.Cut(value, ".")
+		setup, err = setup.With(engine.Assignment{Key: key, Choice: choice})
+	case "u":
+		setup, err = a.Scenario.Setup(value)
+	case "set":
+		setup, err = withFormChoices(setup, form)
+	case "all", "pair":
+		setup, err = withVersion(setup, value)
+	default:
+		to, ok := applyStepMove(a, verb, value)
+		if !ok {
+			return a, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+				Sentence: fmt.Sprintf("to is where a form leads, such as k.3 or e.a1, not %s.", engine.Quote(form.Get("to")))}
+		}
+		return to, nil
+	}
+	switch {
+	case err != nil:
+		return a, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf("These settings cannot be read: %s.", err)}
+	case verb == "pair":
+		return a.Alone(second).Beside(setup), nil
+	}
+	return a.With(second, setup), nil
+}
+
+// applyStepMove returns where these lead. ok is false if they lead nowhere from here.
+//
+//	k.STEP  e.EVENT  drop (what is ahead)  mute, earlier, later (the step shown)
+//	b.BRANCH  forget.BRANCH
+//	x.VIEW (of two runs)  alone.RUN  key.NAME  diagram  board
+func applyStepMove(a address.Address, verb, value string) (to address.Address, ok bool) {
+	look := a.Look
+	n, err := strconv.Atoi(value)
+	isNumber := err == nil && n >= 0
+	switch verb {
+	case "k":
+		return a.At(n), isNumber && n <= len(a.Schedule)
+	case "e":
+		events, unknown := a.Scenario.Schedule(value)
+		if unknown != nil || len(events) != 1 {
+			return a, false
+		}
+		return a.Then(events[0]), true
+	case "drop":
+		return a.Dropped(), true
+	case "mute", "earlier", "later":
+		return Edited(a, verb)
+	case "b", "forget":
+		switch {
+		case !isNumber || n >= len(a.Branches):
+			return a, false
+		case verb == "b":
+			return a.Turn(a.Branches[n]), true
+		}
+		return a.Without(a.Branches[n]), true
+	case "alone":
+		return a.Alone(value == "b"), a.Compares()
+	case "x":
+		look.Run, ok = value, a.Compares() && (value == "" || slices.Contains(address.Looks, value))
+	case "key":
+		look.Key, ok = value, value == "" || slices.Contains(Names(a), value)
+	case "diagram", "board":
+		look.Diagram, ok = verb == "diagram", true
+	}
+	return a.Looking(look), ok
+}
+
+// withVersion returns a setup in which every component runs a version. Without a key it is the
+// patch.
+func withVersion(setup engine.Setup, key string) (engine.Setup, error) {
+	if key == "" {
+		if other := compare.Counterpart(setup); other.Exists() {
+			return other.Setup, nil
+		}
+	}
+	for _, v := range compare.Every(setup) {
+		if v.Key == key {
+			return setup.With(v.Set...)
+		}
+	}
+	return setup, fmt.Errorf("it has no other version %s", engine.Quote(key))
+}
+
+// withFormChoices returns a setup with the choices of a form. A component that the new setup leaves out
+// goes back to its default.
+func withFormChoices(setup engine.Setup, form url.Values) (engine.Setup, error) {
+	var all []engine.Assignment
+	for _, sw := range setup.Scenario().Choosable() {
+		if choice, ok := form["set."+sw.Key]; ok {
+			all = append(all, engine.Assignment{Key: sw.Key, Choice: choice[0]})
+		}
+	}
+	to, err := setup.With(all...)
+	if err == nil {
+		return to, nil
+	}
+	for _, sw := range setup.Scenario().Choosable() {
+		if sw.Absent != nil && sw.Absent(to) != "" {
+			all = append(all, engine.Assignment{Key: sw.Key, Choice: sw.Choices[0].Key})
+		}
+	}
+	return setup.With(all...)
+}

@@ -1,0 +1,78 @@
+package stepview
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// maxRandomEvents is how many events one random walk has at most.
+const maxRandomEvents = 200
+
+// addRandomEvents adds random events after the step shown. All possible events are equally likely, and the same
+// seed draws the same ones. It can stop early: when a promised rule breaks, or when a value changes.
+func addRandomEvents(a address.Address, form url.Values) (to address.Address, note string, err error) {
+	seed, bad := strconv.ParseUint(form.Get("seed"), 10, 32)
+	if bad != nil {
+		return a, "", fieldError(a, "The seed of a random walk is a number from 0 to 4294967295, not %s.", form.Get("seed"))
+	}
+	count, bad := strconv.Atoi(form.Get("events"))
+	if bad != nil || count < 1 || count > maxRandomEvents {
+		return a, "", fieldError(a, fmt.Sprintf("A random walk has 1 to %d events, not %%s.", maxRandomEvents), form.Get("events"))
+	}
+	stop, cell := form.Get("stop"), form.Get("cell")
+	path := a.Schedule[:a.Step:a.Step]
+	trace := engine.Replay(a.Shown().Machine(), path)
+	if _, there := trace.View(a.Step).Cell(cell); stop == "cell" && !there {
+		return a, "", fieldError(a, "No value is called %s. Choose one from the list.", cell)
+	}
+	random := rand.New(rand.NewPCG(seed, 0))
+	drawn := 0
+	for stopped := false; !stopped && drawn < count && len(path) < address.MaxEvents; drawn++ {
+		can, _ := trace.Next(trace.Len())
+		if len(can) == 0 {
+			break
+		}
+		e := can[random.IntN(len(can))].Event.Event
+		path, trace = append(path, e), trace.Further(engine.Schedule{e})
+		switch n := trace.Len(); stop {
+		case "broken":
+			stopped = slices.ContainsFunc(trace.Breaks(n), engine.Verdict.Defect)
+		case "cell":
+			stopped = changesCell(trace, n, cell)
+		}
+	}
+	if drawn == 0 {
+		return a, "", &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: "Nothing can happen from here."}
+	}
+	return a.Onto(path, len(path)), address.DrawnNote(uint32(seed), drawn), nil
+}
+
+// changesCell reports whether a step changes a cell.
+func changesCell(t engine.Trace, n int, cell string) bool {
+	return slices.ContainsFunc(t.Changes(n), func(c engine.Change) bool { return c.Key == cell })
+}
+
+// nextChange returns the address of the next step that changes a cell.
+func nextChange(a address.Address, cell string) (address.Address, error) {
+	t := engine.Replay(a.Shown().Machine(), a.Schedule)
+	if _, there := t.View(a.Step).Cell(cell); !there {
+		return a, fieldError(a, "No value is called %s. Choose one from the list.", cell)
+	}
+	for n := a.Step + 1; n <= t.Len(); n++ {
+		if changesCell(t, n, cell) {
+			return a.At(n), nil
+		}
+	}
+	return a, fieldError(a, fmt.Sprintf("After step %d no step changes %%s.", a.Step), cell)
+}
+
+// fieldError returns an error that quotes the value of a field.
+func fieldError(a address.Address, format, given string) error {
+	return &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf(format, engine.Quote(given))}
+}

@@ -1,0 +1,139 @@
+package stepview
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
+)
+
+// Limits of the page that explains why a run breaks a rule.
+const (
+	maxMovedEvents = 200 // events of a run in which events are moved
+	moveTimeout    = 1500 * time.Millisecond
+	shortenTimeout = 3 * time.Second
+	turnTimeout    = 2500 * time.Millisecond
+)
+
+// violation is a step at which a rule is broken.
+type violation struct {
+	run      *Run
+	at       address.Address
+	property string
+}
+
+// parseViolation parses the address of a violating step. The parameter "of" names the rule; the
+// default is that of the step's headline.
+func (h *Handler) parseViolation(r *http.Request) (violation, error) {
+	query := r.URL.Query()
+	property := query.Get("of")
+	query.Del("of")
+	a, err := h.ParseAddress(r, query.Encode())
+	if err != nil {
+		return violation{}, err
+	}
+	if !a.Scenario.Origin.HasRules() {
+		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+			Sentence: "This file has no rules, so other orders of its events cannot be judged."}
+	}
+	if a.Step > MostCut {
+		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+			Sentence: fmt.Sprintf("This page explains runs of up to %d steps. This one has %d.", MostCut, a.Step)}
+	}
+	u := h.newRun(a)
+	name, ok := u.Broken(property)
+	if title := u.Unpromised(); !ok && title != "" {
+		return violation{}, httpx.NewError(http.StatusOK, "This is no bug any more",
+			fmt.Sprintf("Step %d breaks the rule “%s”. Nobody promises this rule any more.", a.Step, title),
+			page.Way{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
+	}
+	if !ok {
+		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+			Sentence: fmt.Sprintf("No such rule is broken at step %d. Choose a step that breaks a rule.", a.Step)}
+	}
+	return violation{u, a, name}, nil
+}
+
+// HandleShorten redirects to the run without the events that its violation does not need. If it
+// needs all, a page says whether another run is shorter.
+func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
+	v, err := h.parseViolation(r)
+	if err != nil {
+		h.Fail(w, r, err)
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(shortenTimeout))
+	defer cancel()
+	limits := explore.Options{MaxStates: 200_000, Timeout: h.ScaleTimeout(2 * time.Second), MaxMemory: 128 << 20}
+	short, err := explore.Shorten(ctx, v.at.Shown().Machine(), v.at.Schedule[:v.at.Step], v.property, limits)
+	if err == nil && len(short.Schedule) == v.at.Step {
+		err = h.minimalRunPage(v.at, short)
+	}
+	if err != nil {
+		h.Fail(w, r, err)
+		return
+	}
+	httpx.Redirect(w, r, h.Href(v.at.Onto(short.Schedule, len(short.Schedule))))
+}
+
+// minimalRunPage returns the page for a run from which no event can be left out.
+func (h *Handler) minimalRunPage(at address.Address, short explore.Shortened) error {
+	ways := []page.Way{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
+	switch n := len(short.Shortest); {
+	case short.Least:
+		return httpx.NewError(http.StatusOK, "No shorter run breaks this rule", fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step), ways...)
+	case n > 0:
+		show := page.Way{Label: "Show the shorter run", Href: h.Href(at.Onto(short.Shortest, n))}
+		return httpx.NewError(http.StatusOK, "Another run is shorter", fmt.Sprintf("It breaks the same rule after %s.", sentences.Count(n, "event", "events")), append([]page.Way{show}, ways...)...)
+	}
+	return httpx.NewError(http.StatusOK, "This run needs all its events", "Nobody knows yet whether another run is shorter.", ways...)
+}
+
+// HandleWhy explains why a run breaks a rule.
+func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
+	v, err := h.parseViolation(r)
+	if err != nil {
+		h.Fail(w, r, err)
+		return
+	}
+	p := v.run.Why(v.property)
+	p.Changes = h.findPreventions(r.Context(), v.run, v.property)
+	p.Here = h.PrintedURL(r, h.Path(r.URL.RequestURI()))
+	h.Render(w, r, http.StatusOK, Reasons(p))
+}
+
+// findPreventions tries what would have prevented the failure: the last step after which it could be
+// avoided, and the smallest changes of the order and of the versions. It returns nil if nobody
+// promises the rule, or a change shows nothing before the run is over.
+func (h *Handler) findPreventions(ctx context.Context, u *Run, property string) *Changes {
+	t := u.Trace()
+	c := &Changes{First: compare.Breaks(t, property)}
+	if c.First < 0 || u.InTheEnd(property) {
+		return nil
+	}
+	limits := explore.Options{MaxStates: 300_000, MaxMemory: 256 << 20, Timeout: h.ScaleTimeout(turnTimeout)}
+	c.Failure = engine.Contain(func() {
+		c.Turn = explore.PointOfNoReturn(ctx, t, c.First, property, limits)
+		c.Versions = compare.OneVersion(t, u.Setup(), property)
+		if t.Len() > maxMovedEvents {
+			c.Long = maxMovedEvents
+			return
+		}
+		end := time.Now().Add(h.ScaleTimeout(moveTimeout))
+		more := func() bool { return ctx.Err() == nil && time.Now().Before(end) }
+		c.Still, c.Swaps, c.SwapsWhole = compare.Swaps(t, property, more)
+		c.Moves, c.MovesWhole = compare.Moves(t, property, more)
+	})
+	if c.Failure != nil {
+		h.Failures.Record(c.Failure.In(u.Setup().Scenario().ID))
+	}
+	return c
+}

@@ -1,0 +1,154 @@
+package storyview
+
+import (
+	"fmt"
+	"net/http"
+	"sync"
+
+	"github.com/a-h/templ"
+	"github.com/go-chi/chi/v5"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/walk"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
+	"interleave/web/internal/replays"
+)
+
+// Handler serves the chapters, the worksheet and the notes of each walkthrough.
+type Handler struct {
+	*httpx.Env
+	view  View
+	walks map[string]func() (*walk.Walk, error) // by scenario ID
+}
+
+// NewHandler returns a Handler that parses each walkthrough when it is first requested.
+func NewHandler(env *httpx.Env, cache *replays.Replays) *Handler {
+	h := &Handler{Env: env, view: View{Places: env.Places, Replays: cache, Note: env.Failures.Record}, walks: map[string]func() (*walk.Walk, error){}}
+	for _, sc := range env.Catalog.Reports {
+		if walk.Has(sc) {
+			h.walks[sc.ID] = sync.OnceValues(func() (*walk.Walk, error) { return walk.Read(sc) })
+		}
+	}
+	return h
+}
+
+// CanonicalChapter returns today's address of a chapter. It keeps an older link that leads to
+// another chapter now, so that the page can say so.
+func (h *Handler) CanonicalChapter(at address.Chapter) (address.Chapter, error) {
+	found, err := h.resolveChapter(at)
+	if err != nil || found.note != "" {
+		return at, err
+	}
+	return found.at, nil
+}
+
+// resolvedChapter is a chapter together with its parsed walkthrough.
+type resolvedChapter struct {
+	at    address.Chapter
+	whole *walk.Walk
+	note  string // why an older link leads here; empty: there is nothing to say
+}
+
+// ChapterPage returns the handler of a chapter.
+func (h *Handler) ChapterPage() http.HandlerFunc {
+	chapter := func(r *http.Request, c resolvedChapter) Page {
+		link := func(path string) string { return h.FullURL(r, path) }
+		p := h.view.Chapter(c.whole, c.at, link, h.ShortLinkForm())
+		p.Here = h.PrintedURL(r, h.Path(c.at.String()))
+		p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
+		if c.note != "" {
+			p.Notices = append(p.Notices, page.Notice{Text: c.note})
+		}
+		p.Preview = h.LinkPreview(p.Issue+": "+p.Heading, p.Summary, p.Stepping)
+		return p
+	}
+	return httpx.PageHandler(h.Env, httpx.Page[resolvedChapter]{
+		Parse: func(r *http.Request) (resolvedChapter, error) {
+			at, err := h.parseChapter(r)
+			if err != nil {
+				return resolvedChapter{}, err
+			}
+			return h.resolveChapter(at)
+		},
+		Canonical: func(c resolvedChapter) string {
+			if c.note != "" {
+				return "" // it is shown under the address of the older link
+			}
+			return h.Path(c.at.String())
+		},
+		Document: func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Whole() },
+		Fragment: func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Part() },
+	})
+}
+
+// resolveChapter finds the chapter that an address means.
+func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
+	whole, err := h.loadWalk(at.Scenario)
+	if err != nil {
+		return resolvedChapter{}, err
+	}
+	to, note, ok := Resolve(at, whole)
+	if !ok {
+		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name)),
+			page.Way{Label: "Begin the walkthrough", Href: h.Tour(at.Scenario, at.Short)})
+	}
+	return resolvedChapter{to, whole, note}, nil
+}
+
+// WorksheetPage returns the handler of the printable page with all chapters.
+func (h *Handler) WorksheetPage() http.HandlerFunc {
+	at := func(c resolvedChapter) string { return h.Path(address.Whole(c.at.Scenario)) }
+	return h.handoutPage("worksheet", at, Handout.Worksheet)
+}
+
+// NotesPage returns the handler of the speaker's notes.
+func (h *Handler) NotesPage() http.HandlerFunc {
+	at := func(c resolvedChapter) string { return h.Notes(c.at.Scenario) }
+	return h.handoutPage("speaker’s notes", at, Handout.Notes)
+}
+
+// handoutPage returns the handler of a document to print.
+func (h *Handler) handoutPage(name string, at func(resolvedChapter) string, render func(Handout) templ.Component) http.HandlerFunc {
+	return httpx.PageHandler(h.Env, httpx.Page[resolvedChapter]{
+		Parse: func(r *http.Request) (resolvedChapter, error) {
+			at, err := h.parseChapter(r)
+			if err != nil {
+				return resolvedChapter{}, err
+			}
+			whole, err := h.loadWalk(at.Scenario)
+			return resolvedChapter{at: at, whole: whole}, err
+		},
+		Canonical: at,
+		Document: func(r *http.Request, c resolvedChapter) templ.Component {
+			f := h.Frame(c.at.Scenario.Issue+", "+name+" · Interleave", "chapter.css", "walk.css")
+			f.Here = h.PrintedURL(r, at(c))
+			return render(Handout{Frame: f, View: h.view, Scenario: c.at.Scenario, Whole: c.whole})
+		},
+	})
+}
+
+// parseChapter parses the chapter that the route names. Without one, the result has only the
+// scenario.
+func (h *Handler) parseChapter(r *http.Request) (address.Chapter, error) {
+	path := "/s/" + chi.URLParam(r, "id") + "/walk"
+	if rest := chi.URLParam(r, "*"); rest != "" {
+		path += "/" + rest
+	}
+	return address.ParseChapter(h.Catalog.Candidates(path), path, r.URL.RawQuery)
+}
+
+// loadWalk returns the walkthrough of a scenario. Its error has a page of its own.
+func (h *Handler) loadWalk(sc *engine.Scenario) (*walk.Walk, error) {
+	read, ok := h.walks[sc.ID]
+	if !ok {
+		return nil, h.NotOffered(sc, "walkthrough")
+	}
+	whole, err := read()
+	if err != nil {
+		return nil, httpx.NewError(http.StatusUnprocessableEntity, "This walkthrough has a mistake", "stories/"+err.Error(),
+			page.Way{Label: "Step " + sc.Issue, Href: h.Path("/s/" + sc.ID)})
+	}
+	return whole, nil
+}

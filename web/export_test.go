@@ -8,7 +8,7 @@ import (
 )
 
 // Answer is what the site would answer on a socket.
-func (s *Site) Answer(from *http.Request, target string) live.Answer {
+func (s *Site) Answer(from *http.Request, target string) live.Response {
 	return s.env.FetchFragment(context.Background(), from, target)
 }
 

@@ -23,13 +23,13 @@ var durations = []float64{.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5
 // WriteMetrics writes what the server has done and has to do, and how the process is, as
 // Prometheus reads it. docs/deployment.md says what each name means.
 func (s *Site) WriteMetrics(w io.Writer) {
-	waiting, running, ended := s.results.Load()
-	rooms, pages := s.classes.Rooms.Load()
+	waiting, running, ended := s.results.Stats()
+	rooms, pages := s.classes.Rooms.Stats()
 	for _, m := range []struct {
 		name, kind, help string
 		value            int
 	}{
-		{"viz_sockets", "gauge", "Pages that are connected.", s.sockets.Open()},
+		{"viz_sockets", "gauge", "Pages that are connected.", s.sockets.Count()},
 		{"viz_rooms", "gauge", "Classes that somebody is in, or was minutes ago.", rooms},
 		{"viz_room_pages", "gauge", "Pages in classes, with those of presenters.", pages},
 		{"viz_searches_waiting", "gauge", "Searches that wait for their turn.", waiting},

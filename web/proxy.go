@@ -33,13 +33,13 @@ func (s *site) stripBasePath(h http.Handler) http.Handler {
 	if s.prefix == "" {
 		return h
 	}
-	kept := http.StripPrefix(s.prefix, h)
+	stripped := http.StripPrefix(s.prefix, h)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.URL.Path == s.prefix:
 			http.Redirect(w, r, s.prefix+"/", http.StatusFound)
 		case strings.HasPrefix(r.URL.Path, s.prefix+"/"):
-			kept.ServeHTTP(w, r)
+			stripped.ServeHTTP(w, r)
 		default:
 			h.ServeHTTP(w, r)
 		}

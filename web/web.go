@@ -31,7 +31,7 @@ import (
 )
 
 // UsualSockets is how many live pages a server has at once when nobody says otherwise.
-const UsualSockets = live.Usual
+const UsualSockets = live.DefaultMaxSockets
 
 // Config is what the pages need to know.
 type Config struct {

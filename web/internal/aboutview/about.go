@@ -16,16 +16,16 @@ import (
 // View is what the page shows.
 type View struct {
 	page.Frame
-	Places   *places.Places
-	Scenario *engine.Scenario
-	Judged   fix.Judgement
-	Boxes    []engine.Held
-	Rows     []ledger.Row // of the report's claims, in order, as far as they are tested
-	More     bool         // others are being tested
+	Places    *places.Places
+	Scenario  *engine.Scenario
+	Judgement fix.Judgement
+	Boxes     []engine.Held
+	Rows      []ledger.Row // of the report's claims, in order, as far as they are tested
+	More      bool         // others are being tested
 }
 
-// asking returns the address of the answer to a question.
-func (v View) asking(q engine.Question) string {
+// questionURL returns the address of the answer to a question.
+func (v View) questionURL(q engine.Question) string {
 	setup, err := v.Scenario.Setup(q.Setup)
 	if err != nil {
 		panic(err) // a test of the questions reads it
@@ -42,16 +42,16 @@ func (v View) anchors() []anchor.Anchor {
 	return all
 }
 
-// source returns the repository and the revision of a place: "Ozone 78d5650c313f".
-func source(a anchor.Anchor) string {
+// sourceLabel returns the repository and the revision of a place: "Ozone 78d5650c313f".
+func sourceLabel(a anchor.Anchor) string {
 	all := anchor.Repositories()
 	i := slices.IndexFunc(all, func(r anchor.Repository) bool { return r.Key == a.Repository })
 	return all[i].Title + " " + a.Revision
 }
 
-// choosable returns the versions and settings of a report. One that several components have is
+// mergedSwitches returns the versions and settings of a report. One that several components have is
 // there once, with all of them as its component.
-func (v View) choosable() []engine.Switch {
+func (v View) mergedSwitches() []engine.Switch {
 	var all []engine.Switch
 	for _, sw := range slices.Concat(v.Scenario.Switches, v.Scenario.Settings) {
 		i := slices.IndexFunc(all, func(o engine.Switch) bool { return o.Title == sw.Title && slices.Equal(o.Choices, sw.Choices) })

@@ -19,8 +19,8 @@ func (v View) hasLabel(label engine.Label) bool {
 	return slices.ContainsFunc(v.Scenario.Claims, func(c engine.Claim) bool { return c.Label == label })
 }
 
-// counted says how many claims there are, and how many are confirmed.
-func (v View) counted() string {
+// claimsSummary says how many claims there are, and how many are confirmed.
+func (v View) claimsSummary() string {
 	n := len(v.Scenario.Claims)
 	if n == 0 {
 		return "The claims of this report are not in the model yet"
@@ -40,25 +40,25 @@ func (v View) row(i int) ledger.Row {
 	return ledger.Row{}
 }
 
-// result is what became of a claim in this model.
-type result struct{ mark, tone, word string }
+// claimResult is what became of a claim in this model.
+type claimResult struct{ mark, tone, word string }
 
-func resultOf(c engine.Claim, r ledger.Row) result {
+func describeResult(c engine.Claim, r ledger.Row) claimResult {
 	switch {
 	case c.Context():
-		return result{"–", "q", "not in the model"}
+		return claimResult{"–", "q", "not in the model"}
 	case r.Shown == "":
-		return result{"·", "q", "not checked yet"}
+		return claimResult{"·", "q", "not checked yet"}
 	case r.Err != nil:
-		return result{"?", "q", "no answer"}
+		return claimResult{"?", "q", "no answer"}
 	case r.Met:
-		return result{"✓", "o", "confirmed"}
+		return claimResult{"✓", "o", "confirmed"}
 	}
-	return result{"✕", "x", "not confirmed"}
+	return claimResult{"✕", "x", "not confirmed"}
 }
 
-// how says how a claim is tested, or why it has no result.
-func how(c engine.Claim, r ledger.Row) string {
+// describeMethod says how a claim is tested, or why it has no result.
+func describeMethod(c engine.Claim, r ledger.Row) string {
 	switch {
 	case r.Err != nil && !c.Context():
 		return r.Err.Error()
@@ -68,8 +68,8 @@ func how(c engine.Claim, r ledger.Row) string {
 	return c.How
 }
 
-// action is what the link to a result does.
-func action(r ledger.Row) string {
+// linkLabel returns the label of the link to a result.
+func linkLabel(r ledger.Row) string {
 	switch {
 	case r.Shown == ledger.BySearch && r.Seen.Every:
 		return "search"
@@ -79,8 +79,8 @@ func action(r ledger.Row) string {
 	return "open"
 }
 
-// sight returns the address of what a result was seen at; empty: there is none.
-func (v View) sight(seen ledger.Sight) string {
+// evidenceURL returns the URL of the run or search behind a result, or "".
+func (v View) evidenceURL(seen ledger.Sight) string {
 	switch {
 	case !seen.Is():
 		return ""

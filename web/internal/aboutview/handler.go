@@ -23,7 +23,7 @@ func (h *Handler) AboutPage() http.HandlerFunc {
 		boxes, _ := Thumbnail(h.Places, h.Failures, sc)
 		v := View{
 			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "check.css", "about.css"),
-			Places: h.Places, Scenario: sc, Judged: h.Results.JudgePatch(sc, h.Results.Lookup), Boxes: boxes, Rows: rows, More: more,
+			Places: h.Places, Scenario: sc, Judgement: h.Results.JudgePatch(sc, h.Results.Lookup), Boxes: boxes, Rows: rows, More: more,
 		}
 		v.Here = h.PrintedURL(r, h.About(sc))
 		return v
@@ -34,7 +34,7 @@ func (h *Handler) AboutPage() http.HandlerFunc {
 			return a.Scenario, err
 		},
 		Canonical: h.About,
-		Document:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Whole() },
-		Fragment:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Part() },
+		Document:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Document() },
+		Fragment:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Fragment() },
 	})
 }

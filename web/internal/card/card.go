@@ -17,10 +17,10 @@ import (
 
 // The size that those who show such pictures ask for, in pixels.
 const (
-	Wide = 1200
-	High = 630
+	Width  = 1200
+	Height = 630
 
-	edge = 40
+	margin = 40
 )
 
 var (
@@ -43,56 +43,56 @@ var tones = map[string][2]color.RGBA{
 	"asks": {{43, 85, 207, 255}, {233, 239, 254, 255}},
 }
 
-// Draw is the state of a step page as a PNG.
+// Draw renders the state of a step page as a PNG.
 func Draw(s stepview.Page) ([]byte, error) {
-	p := &pen{image.NewRGBA(image.Rect(0, 0, Wide, High)), map[[2]int]font.Face{}}
-	p.box(0, 0, Wide, High, paper)
-	p.box(0, 0, Wide, 76, white)
-	x := edge + p.text(edge, 50, Wide, bold, 30, ink, s.Setup().Scenario().Issue) + 14
-	p.text(x, 50, Wide-edge-x, regular, 28, dim, s.Heading())
-	y := p.verdict(76, s.Verdict)
+	p := &pen{image.NewRGBA(image.Rect(0, 0, Width, Height)), map[[2]int]font.Face{}}
+	p.fillRect(0, 0, Width, Height, paper)
+	p.fillRect(0, 0, Width, 76, white)
+	x := margin + p.drawText(margin, 50, Width, bold, 30, ink, s.Setup().Scenario().Issue) + 14
+	p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading())
+	y := p.drawVerdict(76, s.Verdict)
 	if len(s.Matrices) > 0 {
-		y = p.matrix(y+18, s.Matrices[0])
+		y = p.drawMatrix(y+18, s.Matrices[0])
 	}
 	for _, b := range s.Boards {
 		if len(b.Panels) > 1 {
-			y = p.board(y+18, b)
+			y = p.drawBoard(y+18, b)
 		}
 	}
 	var b bytes.Buffer
-	err := png.Encode(&b, p.to)
+	err := png.Encode(&b, p.img)
 	return b.Bytes(), err
 }
 
-// verdict is the sentence across the top, in three lines at most.
-func (p *pen) verdict(y int, v stepview.Verdict) int {
+// drawVerdict draws the headline in at most three lines, and returns the y below it.
+func (p *pen) drawVerdict(y int, v stepview.Verdict) int {
 	const most, high, size = 3, 36, 28
 	c := tones[v.Tone]
-	lines := p.lines(v.Mark+" "+v.Key+" "+v.More, Wide-2*edge, bold, size)
+	lines := p.wrapText(v.Mark+" "+v.Key+" "+v.More, Width-2*margin, bold, size)
 	if len(lines) > most {
 		lines = append(lines[:most-1], strings.Join(lines[most-1:], " "))
 	}
-	p.box(0, y, Wide, len(lines)*high+22, c[1])
+	p.fillRect(0, y, Width, len(lines)*high+22, c[1])
 	for i, text := range lines {
-		p.text(edge, y+38+i*high, Wide-2*edge, bold, size, c[0], text)
+		p.drawText(margin, y+38+i*high, Width-2*margin, bold, size, c[0], text)
 	}
 	return y + len(lines)*high + 22
 }
 
-// matrix has values by position, a row for each replica.
-func (p *pen) matrix(y int, m stepview.Matrix) int {
+// drawMatrix draws values by position, with a row for each replica.
+func (p *pen) drawMatrix(y int, m stepview.Matrix) int {
 	const names, high, gap = 130, 40, 8
 	if len(m.Heads) == 0 {
 		return y
 	}
-	wide := (Wide - 2*edge - names) / len(m.Heads)
-	at := func(i int) int { return edge + names + i*wide }
+	wide := (Width - 2*margin - names) / len(m.Heads)
+	at := func(i int) int { return margin + names + i*wide }
 	for i, h := range m.Heads {
-		p.text(at(i), y+20, wide-gap, regular, 18, dim, strings.TrimSpace(h.Key+" "+h.Tail))
+		p.drawText(at(i), y+20, wide-gap, regular, 18, dim, strings.TrimSpace(h.Key+" "+h.Tail))
 	}
 	y += 30
 	for _, r := range m.Rows {
-		p.text(edge, y+28, names-gap, bold, 22, ink, r.Name)
+		p.drawText(margin, y+28, names-gap, bold, 22, ink, r.Name)
 		for i, s := range r.Slots {
 			edgeColour, inside, letters := line, color.RGBA(white), ink
 			switch {
@@ -103,19 +103,19 @@ func (p *pen) matrix(y int, m stepview.Matrix) int {
 			case s.Slot == engine.SlotAbsent:
 				inside, letters = paper, dim
 			}
-			p.frame(at(i), y, wide-gap, high, 2, edgeColour, inside)
-			p.text(at(i)+10, y+27, wide-gap-20, regular, 20, letters, strings.TrimSpace(s.Sign()+" "+s.Text))
+			p.drawFrame(at(i), y, wide-gap, high, 2, edgeColour, inside)
+			p.drawText(at(i)+10, y+27, wide-gap-20, regular, 20, letters, strings.TrimSpace(s.Sign()+" "+s.Text))
 		}
 		y += high + gap
 		for _, b := range r.Brackets {
-			y = p.bracket(at(0), y, b, wide, gap)
+			y = p.drawBracket(at(0), y, b, wide, gap)
 		}
 	}
 	return y
 }
 
-// bracket is a claim under the first slots of a row.
-func (p *pen) bracket(x, y int, b stepview.Bracket, wide, gap int) int {
+// drawBracket draws a claim under the first slots of a row.
+func (p *pen) drawBracket(x, y int, b stepview.Bracket, wide, gap int) int {
 	if b.Through == 0 {
 		return y
 	}
@@ -124,38 +124,37 @@ func (p *pen) bracket(x, y int, b stepview.Bracket, wide, gap int) int {
 		colour, label = red, "✕ "+label
 	}
 	end := x + b.Through*wide - gap
-	p.box(x, y-2, 2, 10, colour)
-	p.box(end-2, y-2, 2, 10, colour)
-	p.box(x, y+8, end-x, 2, colour)
-	p.text(x+14, y+28, Wide-edge-x, bold, 18, colour, label)
+	p.fillRect(x, y-2, 2, 10, colour)
+	p.fillRect(end-2, y-2, 2, 10, colour)
+	p.fillRect(x, y+8, end-x, 2, colour)
+	p.drawText(x+14, y+28, Width-margin-x, bold, 18, colour, label)
 	return y + 34
 }
 
-// board has the rows in which replicas differ or something is broken, as many as there is
-// room for, what is broken first.
-func (p *pen) board(y int, b stepview.Board) int {
+// drawBoard draws as many broken and differing rows as fit, the broken ones first.
+func (p *pen) drawBoard(y int, b stepview.Board) int {
 	const names, high = 330, 40
 	if len(b.Panels) == 0 {
 		return y
 	}
-	wide := (Wide - 2*edge - names) / len(b.Panels)
+	wide := (Width - 2*margin - names) / len(b.Panels)
 	for i, h := range b.Panels {
-		p.text(edge+names+i*wide, y+22, wide-16, bold, 22, ink, h.Title)
+		p.drawText(margin+names+i*wide, y+22, wide-16, bold, 22, ink, h.Title)
 	}
 	y += 34
 	for _, broken := range []bool{true, false} {
 		for _, r := range b.Rows {
-			if r.Broken() != broken || !r.Differs && !broken || y+high > High {
+			if r.Broken() != broken || !r.Differs && !broken || y+high > Height {
 				continue
 			}
-			p.box(edge, y, Wide-2*edge, 1, fill)
-			p.text(edge, y+28, names-16, regular, 20, dim, r.Label())
+			p.fillRect(margin, y, Width-2*margin, 1, fill)
+			p.drawText(margin, y+28, names-16, regular, 20, dim, r.Label())
 			for i, c := range r.Shown {
-				colour, text := ink, said(c)
+				colour, text := ink, cellText(c)
 				if c.Broken {
 					colour, text = red, "✕ "+text
 				}
-				p.text(edge+names+i*wide, y+28, wide-16, mono, 20, colour, text)
+				p.drawText(margin+names+i*wide, y+28, wide-16, mono, 20, colour, text)
 			}
 			y += high
 		}
@@ -163,8 +162,8 @@ func (p *pen) board(y int, b stepview.Board) int {
 	return y
 }
 
-// said is a cell's value, without what was removed from it.
-func said(c stepview.Cell) string {
+// cellText returns a cell's value without the parts that were removed.
+func cellText(c stepview.Cell) string {
 	var all []string
 	for _, piece := range c.Parts {
 		switch {

@@ -39,7 +39,7 @@ var fonts = sync.OnceValue(func() []*opentype.Font {
 
 // pen draws on a picture.
 type pen struct {
-	to    *image.RGBA
+	img   *image.RGBA
 	faces map[[2]int]font.Face // by typeface and size: a face is of one goroutine
 }
 
@@ -55,14 +55,14 @@ func (p *pen) face(f face, size int) font.Face {
 	return p.faces[key]
 }
 
-// signs are those that the typefaces do not have, and what stands for them.
-var signs = strings.NewReplacer("✕", "×", "✓", "√", "▲", "!", "‖", "||", "⋯", "…")
+// glyphFallbacks replaces the signs that the fonts lack.
+var glyphFallbacks = strings.NewReplacer("✕", "×", "✓", "√", "▲", "!", "‖", "||", "⋯", "…")
 
-// text writes a line that begins at x and stands on y, cut with an ellipsis where it is
+// drawText writes a line that begins at x and stands on y, cut with an ellipsis where it is
 // wider than room, and gives its width.
-func (p *pen) text(x, y, room int, f face, size int, c color.Color, text string) int {
-	d := font.Drawer{Dst: p.to, Src: image.NewUniform(c), Face: p.face(f, size), Dot: fixed.P(x, y)}
-	text = signs.Replace(text)
+func (p *pen) drawText(x, y, room int, f face, size int, c color.Color, text string) int {
+	d := font.Drawer{Dst: p.img, Src: image.NewUniform(c), Face: p.face(f, size), Dot: fixed.P(x, y)}
+	text = glyphFallbacks.Replace(text)
 	if d.MeasureString(text).Ceil() > room {
 		runes := []rune(text)
 		for len(runes) > 0 && d.MeasureString(string(runes)+"…").Ceil() > room {
@@ -74,10 +74,10 @@ func (p *pen) text(x, y, room int, f face, size int, c color.Color, text string)
 	return d.Dot.X.Ceil() - x
 }
 
-// lines breaks a text between its words.
-func (p *pen) lines(text string, room int, f face, size int) []string {
+// wrapText breaks a text between its words.
+func (p *pen) wrapText(text string, room int, f face, size int) []string {
 	var all []string
-	for _, word := range strings.Fields(signs.Replace(text)) {
+	for _, word := range strings.Fields(glyphFallbacks.Replace(text)) {
 		n := len(all) - 1
 		if n >= 0 && font.MeasureString(p.face(f, size), all[n]+" "+word).Ceil() <= room {
 			all[n] += " " + word
@@ -88,12 +88,12 @@ func (p *pen) lines(text string, room int, f face, size int) []string {
 	return all
 }
 
-func (p *pen) box(x, y, wide, high int, c color.Color) {
-	draw.Draw(p.to, image.Rect(x, y, x+wide, y+high), image.NewUniform(c), image.Point{}, draw.Src)
+func (p *pen) fillRect(x, y, wide, high int, c color.Color) {
+	draw.Draw(p.img, image.Rect(x, y, x+wide, y+high), image.NewUniform(c), image.Point{}, draw.Src)
 }
 
-// frame is a box with an edge.
-func (p *pen) frame(x, y, wide, high, edge int, line, fill color.Color) {
-	p.box(x, y, wide, high, line)
-	p.box(x+edge, y+edge, wide-2*edge, high-2*edge, fill)
+// drawFrame draws a rectangle with a border.
+func (p *pen) drawFrame(x, y, wide, high, edge int, line, fill color.Color) {
+	p.fillRect(x, y, wide, high, line)
+	p.fillRect(x+edge, y+edge, wide-2*edge, high-2*edge, fill)
 }

@@ -13,8 +13,8 @@ import (
 	"interleave/web/internal/results"
 )
 
-// Patched returns the version whose page says whether the patch of a report fixes it.
-func Patched(sc *engine.Scenario) engine.Setup {
+// PatchedSetup returns the version whose page says whether the patch of a report fixes it.
+func PatchedSetup(sc *engine.Scenario) engine.Setup {
 	if u, ok := sc.Named("patched"); ok {
 		return u
 	}
@@ -24,45 +24,45 @@ func Patched(sc *engine.Scenario) engine.Setup {
 // answer returns the two sentences at the top of the page.
 func (v View) answer() (answer fix.Sign, because string) {
 	shipped, _ := v.Setup.Scenario().Named("shipped")
-	switch own, j := v.own(), v.Judged; {
-	case !own.Stage.Answered():
-		return pending(own)
+	switch own, j := v.ownSearch(), v.Judgement; {
+	case !own.Stage.HasResult():
+		return pendingAnswer(own)
 	case own.Result.Failure != nil:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model of this version fails."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
-	case j.HasPatch && v.Setup == Patched(v.Setup.Scenario()) && j.Fixed != fix.Unknown:
+	case j.HasPatch && v.Setup == PatchedSetup(v.Setup.Scenario()) && j.Fixed != fix.Unknown:
 		return j.Patch()
 	case v.Setup == shipped && j.Bug != fix.Unknown:
 		return j.Shipped()
 	default:
-		return other(own.Result)
+		return otherVersionAnswer(own.Result)
 	}
 }
 
-// Open lists what the patch of a report does not fix. The last one may say that there are more
+// KnownLimits lists what the patch of a report does not fix. The last one may say that there are more
 // cases.
-func Open(j fix.Judgement) []fix.Open {
+func KnownLimits(j fix.Judgement) []fix.Open {
 	if j.Unsure == 0 {
 		return j.Open
 	}
 	return append(slices.Clip(j.Open), fix.Open{Says: sentences.Count(j.Unsure, "more case is", "more cases are") + " not checked yet."})
 }
 
-// shown returns the address of a run that shows something open.
-func shown(p *places.Places, o fix.Open) string {
+// limitURL returns the URL of a run that shows a limit of the patch.
+func limitURL(p *places.Places, o fix.Open) string {
 	if at, ok := p.Preset(o.Setup.Scenario(), o.Preset); ok {
 		return p.Href(at)
 	}
 	return p.Href(address.Of(o.Setup.Scenario(), o.Setup, o.Schedule).At(0))
 }
 
-// pending is the answer while a search has no result.
-func pending(own results.Snapshot) (answer fix.Sign, because string) {
+// pendingAnswer returns the headline while a search has no result.
+func pendingAnswer(own results.Snapshot) (answer fix.Sign, because string) {
 	answer = fix.Sign{Tone: fix.Neutral, Says: "Nobody has checked this version yet."}
 	because = "A check tries every order of events."
 	switch own.Stage {
 	case results.Queued:
 		answer.Says, because = "This check has not begun.", "It waits for other searches to end."
-	case results.Coming, results.Running:
+	case results.Pending, results.Running:
 		answer.Says, because = "This version is being checked.", "The answer comes when the search has ended."
 		if own.Progress.States > 0 {
 			because = sentences.Capitalize(own.Progress.Outlook()) + "."
@@ -71,9 +71,9 @@ func pending(own results.Snapshot) (answer fix.Sign, because string) {
 	return answer, because
 }
 
-// other is the answer about a version that is neither shipped nor the patch.
-func other(r explore.Result) (answer fix.Sign, because string) {
-	failed, open := fails(r)
+// otherVersionAnswer returns the headline for a version that is neither shipped nor patched.
+func otherVersionAnswer(r explore.Result) (answer fix.Sign, because string) {
+	failed, open := countFailures(r)
 	states := explore.States(r.States)
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
 	switch {

@@ -19,43 +19,45 @@ import (
 // View is what the page shows.
 type View struct {
 	page.Frame
-	Places  *places.Places
-	Setup   engine.Setup
-	Known   map[engine.Setup]results.Snapshot // of the setup and of those that are declared
-	Judged  fix.Judgement
-	Columns []string              // of the table of all versions
-	Note    func(*engine.Failure) // is called if the model fails in a part of the page
-	Link    string                // to the page, for others
-	Alone   string                // command that starts a server for others; empty: they reach this one
+	Places       *places.Places
+	Setup        engine.Setup
+	Searches     map[engine.Setup]results.Snapshot // of the setup and of those that are declared
+	Judgement    fix.Judgement
+	Columns      []string              // of the table of all versions
+	OnFailure    func(*engine.Failure) // is called if the model fails in a part of the page
+	Link         string                // to the page, for others
+	ShareCommand string                // command that starts a server for others; empty: they reach this one
 }
 
-// own returns what is known of the search of the page's setup.
-func (v View) own() results.Snapshot { return v.Known[v.Setup] }
+// ownSearch returns what is known of the search of the page's setup.
+func (v View) ownSearch() results.Snapshot { return v.Searches[v.Setup] }
 
-// isAsked reports whether a search that somebody asked for waits or runs.
-func isAsked(s results.Snapshot) bool {
+// isActive reports whether a search that somebody asked for waits or runs.
+func isActive(s results.Snapshot) bool {
 	return s.Stage == results.Queued || s.Stage == results.Running
 }
 
-// isComing reports whether the server searches a setup without being asked.
-func isComing(s results.Snapshot) bool {
-	return s.Stage == results.Kept || s.Stage == results.Coming
+// isRefreshing reports whether the server searches a setup without being asked.
+func isRefreshing(s results.Snapshot) bool {
+	return s.Stage == results.Stale || s.Stage == results.Pending
 }
 
-// any reports whether something is true of the page's setup or of a declared one.
-func (v View) any(is func(results.Snapshot) bool) bool {
-	return is(v.own()) || slices.ContainsFunc(v.declared(), func(u engine.Setup) bool { return is(v.Known[u]) })
+// anySearch reports whether something is true of the page's setup or of a declared one.
+func (v View) anySearch(is func(results.Snapshot) bool) bool {
+	return is(v.ownSearch()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Searches[u]) })
 }
 
-func (v View) isWaiting() bool { return v.any(isAsked) || v.any(isComing) }
+func (v View) isWaiting() bool { return v.anySearch(isActive) || v.anySearch(isRefreshing) }
 
 // isPartial reports whether the table of all versions lacks results of this server.
 func (v View) isPartial() bool {
-	return slices.ContainsFunc(v.declared(), func(u engine.Setup) bool { return v.Known[u].Stage == results.Unknown || isComing(v.Known[u]) })
+	return slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool {
+		return v.Searches[u].Stage == results.Unknown || isRefreshing(v.Searches[u])
+	})
 }
 
-// declared returns the versions that the report names.
-func (v View) declared() []engine.Setup {
+// declaredSetups returns the versions that the report names.
+func (v View) declaredSetups() []engine.Setup {
 	var all []engine.Setup
 	for _, n := range v.Setup.Scenario().Setups {
 		u, _ := v.Setup.Scenario().Named(n.Name)
@@ -68,8 +70,8 @@ func (v View) declared() []engine.Setup {
 // Machines are costly, so a server asks once.
 func Columns(sc *engine.Scenario, note func(*engine.Failure)) []string {
 	var all []string
-	v := View{Setup: sc.Default(), Note: note}
-	for _, u := range v.declared() {
+	v := View{Setup: sc.Default(), OnFailure: note}
+	for _, u := range v.declaredSetups() {
 		v.contain(func() {
 			m := u.Machine()
 			for _, verdict := range m.Check(m.Start()) {
@@ -85,22 +87,22 @@ func Columns(sc *engine.Scenario, note func(*engine.Failure)) []string {
 // contain limits a failure of the model to a part of the page.
 func (v View) contain(part func()) {
 	if f := engine.Contain(part); f != nil {
-		v.Note(f.In(v.Setup.Scenario().ID))
+		v.OnFailure(f.In(v.Setup.Scenario().ID))
 	}
 }
 
-// searched says how many versions the server has searched since its start.
-func (v View) searched() string {
-	all := v.declared()
-	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return v.Known[u].Stage != results.Done }))
+// progressSentence says how many versions the server has searched since its start.
+func (v View) progressSentence() string {
+	all := v.declaredSetups()
+	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return v.Searches[u].Stage != results.Done }))
 	if n == len(all) {
 		return "All of them are checked."
 	}
 	return fmt.Sprintf("This server has checked %d of %d since its start.", n, len(all))
 }
 
-// version returns the part of an address that names the setup, as a form sends it.
-func (v View) version() string {
+// versionParam returns the part of an address that names the setup, as a form sends it.
+func (v View) versionParam() string {
 	version, _ := strings.CutPrefix(address.Of(v.Setup.Scenario(), v.Setup, nil).Query(), "v=")
 	return version
 }
@@ -117,20 +119,20 @@ func (v View) bounds() string {
 type number struct{ value, unit string }
 
 func (v View) numbers() []number {
-	switch own := v.own(); {
+	switch own := v.ownSearch(); {
 	case own.Stage == results.Running:
 		p := own.Progress
 		return []number{{explore.Number(p.States), "states"}, {explore.Number(p.Frontier), "still to check"}, {explore.Number(p.Depth), "steps deep"}, {explore.Number(int(p.Rate())), "states a second"}}
-	case own.Stage.Answered():
+	case own.Stage.HasResult():
 		r := own.Result
 		return []number{{explore.Number(r.States), "states"}, {explore.Number(r.Transitions), "steps between them"}, {explore.Number(r.Depth), "steps deep"}}
 	}
 	return nil
 }
 
-// ended says how the search ended.
-func (v View) ended() string {
-	switch r := v.own().Result; r.Ended {
+// endSentence says how the search ended.
+func (v View) endSentence() string {
+	switch r := v.ownSearch().Result; r.Ended {
 	case explore.Exhausted:
 		return "The search is complete."
 	case explore.Bounded:
@@ -141,22 +143,22 @@ func (v View) ended() string {
 	return ""
 }
 
-// kinds says what each kind of rule asks for.
-var kinds = map[engine.Kind]string{
+// kindDescriptions says what each kind of rule asks for.
+var kindDescriptions = map[engine.Kind]string{
 	engine.KindAlways: "must always be true", engine.KindEventually: "must happen in the end", engine.KindReachable: "must be possible",
 }
 
 // reason says why a rule has its result.
 func (v View) reason(a explore.Answer) string {
-	says := v.own().Result.Sentence(a)
+	says := v.ownSearch().Result.Sentence(a)
 	if a.Verdict == engine.Holds || a.Verdict == engine.NotReached {
 		says += ", " + v.bounds()
 	}
 	return says
 }
 
-// start returns the address of a run at its start.
-func (v View) start(setup engine.Setup, run engine.Schedule) string {
+// startURL returns the address of a run at its start.
+func (v View) startURL(setup engine.Setup, run engine.Schedule) string {
 	return v.Places.Href(address.Of(setup.Scenario(), setup, run).At(0))
 }
 
@@ -166,7 +168,7 @@ type event struct{ component, brief string }
 // counterexample returns the shortest run that breaks the first promised rule. It has no events
 // if there is none.
 func (v View) counterexample() (a explore.Answer, events []event) {
-	all := v.own().Result.Answers
+	all := v.ownSearch().Result.Answers
 	i := slices.IndexFunc(all, func(a explore.Answer) bool { return a.Verdict == engine.Broken && !a.Unpromised })
 	if i < 0 {
 		return a, nil

@@ -29,8 +29,8 @@ func (h *Handler) CheckPage() http.HandlerFunc {
 			return a.Setup, err
 		},
 		Canonical: h.Check,
-		Document:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Whole() },
-		Fragment:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Part() },
+		Document:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Document() },
+		Fragment:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Fragment() },
 	})
 }
 
@@ -46,14 +46,14 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 		if _, ok := known[u]; !ok {
 			known[u] = h.Results.SearchStatus(u)
 		}
-		return known[u].Result, known[u].Stage.Answered()
+		return known[u].Result, known[u].Stage.HasResult()
 	})
 	v := View{
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "check.css"),
-		Places: h.Places, Setup: setup, Known: known, Judged: judged,
-		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
-		Note:    h.Failures.Record,
-		Link:    h.FullURL(r, h.Check(setup)), Alone: h.ShareCommand(r),
+		Places: h.Places, Setup: setup, Searches: known, Judgement: judged,
+		Columns:   h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
+		OnFailure: h.Failures.Record,
+		Link:      h.FullURL(r, h.Check(setup)), ShareCommand: h.ShareCommand(r),
 	}
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
@@ -95,7 +95,7 @@ func (h *Handler) HandleSearchForm(w http.ResponseWriter, r *http.Request) {
 	if !taken {
 		w.Header().Set("Retry-After", "10")
 		h.RenderProblem(w, r, http.StatusServiceUnavailable, "Too many searches wait", "Try again in a minute.",
-			page.Way{Label: "Back to the check page", Href: h.Check(a.Setup)})
+			page.NavLink{Label: "Back to the check page", Href: h.Check(a.Setup)})
 		return
 	}
 	http.Redirect(w, r, h.Check(a.Setup), http.StatusSeeOther)

@@ -14,22 +14,22 @@ import (
 // cell is what is known of a rule in a version.
 type cell struct{ mark, tone, word, more, link string }
 
-// cell returns it for a rule with a title.
-func (v View) cell(setup engine.Setup, title string) cell {
-	now := v.Known[setup]
+// ruleCell returns the cell of the table for a setup and the title of a rule.
+func (v View) ruleCell(setup engine.Setup, title string) cell {
+	now := v.Searches[setup]
 	r := now.Result
 	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Title == title })
 	switch {
 	case now.Stage == results.Running:
 		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
-	case !now.Stage.Answered():
+	case !now.Stage.HasResult():
 		return cell{mark: "·", tone: "q", word: "not checked yet"}
 	case i < 0 && r.Failure != nil:
 		return cell{mark: "✕", tone: "x", word: "no answer", more: "the model failed"}
 	case i < 0:
 		return cell{mark: "–", tone: "q", word: "does not apply"}
 	}
-	return v.result(setup, r, r.Answers[i])
+	return v.resultCell(setup, r, r.Answers[i])
 }
 
 // short says the same in a line, without how many states there are.
@@ -41,8 +41,8 @@ func (c cell) short() cell {
 	return c
 }
 
-// result returns what a search has found about a rule.
-func (v View) result(setup engine.Setup, r explore.Result, a explore.Answer) cell {
+// resultCell returns what a search has found about a rule.
+func (v View) resultCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
 	all, steps := "in "+explore.Number(r.States)+" states", sentences.Count(len(a.Schedule), "step", "steps")
 	c := map[engine.Outcome]cell{
 		engine.Holds:      {mark: "✓", tone: "o", word: "always", more: all},
@@ -58,13 +58,13 @@ func (v View) result(setup engine.Setup, r explore.Result, a explore.Answer) cel
 		c.mark, c.tone, c.more = "○", "q", strings.TrimPrefix(c.more+", not promised", ", ")
 	}
 	if a.Found() {
-		c.link = v.start(setup, a.Schedule)
+		c.link = v.startURL(setup, a.Schedule)
 	}
 	return c
 }
 
-// fails counts the promised rules that fail, and the rules without an answer.
-func fails(r explore.Result) (failed, open int) {
+// countFailures counts the promised rules that fail, and the rules without an answer.
+func countFailures(r explore.Result) (failed, open int) {
 	for _, a := range r.Answers {
 		switch {
 		case a.Failed() && !a.Unpromised:
@@ -76,17 +76,17 @@ func fails(r explore.Result) (failed, open int) {
 	return failed, open
 }
 
-// Found returns what a search has found in a setup, in a line.
-func Found(r explore.Result) page.Found {
-	failed, open := fails(r)
+// Summarize returns the result of a search in one line.
+func Summarize(r explore.Result) page.SearchSummary {
+	failed, open := countFailures(r)
 	states := " · " + explore.States(r.States)
 	switch {
 	case r.Failure != nil:
-		return page.Found{Tone: "x", Mark: "✕", Says: "the model failed"}
+		return page.SearchSummary{Tone: "x", Mark: "✕", Says: "the model failed"}
 	case failed > 0:
-		return page.Found{Tone: "x", Mark: "✕", Says: sentences.Count(failed, "rule", "rules") + " can break" + states}
+		return page.SearchSummary{Tone: "x", Mark: "✕", Says: sentences.Count(failed, "rule", "rules") + " can break" + states}
 	case open > 0:
-		return page.Found{Tone: "q", Mark: "?", Says: sentences.Count(open, "rule has", "rules have") + " no answer yet" + states}
+		return page.SearchSummary{Tone: "q", Mark: "?", Says: sentences.Count(open, "rule has", "rules have") + " no answer yet" + states}
 	}
-	return page.Found{Tone: "o", Mark: "✓", Says: "never fails" + states}
+	return page.SearchSummary{Tone: "o", Mark: "✓", Says: "never fails" + states}
 }

@@ -8,15 +8,15 @@ import (
 
 // rules returns the titles of the report's rule and of one that the patch leaves open.
 func (v View) rules() []string {
-	if v.Judged.Rule == "" {
+	if v.Judgement.Rule == "" {
 		return nil
 	}
-	for _, o := range v.Judged.Open {
-		if o.Rule != v.Judged.Rule {
-			return []string{v.Judged.Title, o.Title}
+	for _, o := range v.Judgement.Open {
+		if o.Rule != v.Judgement.Rule {
+			return []string{v.Judgement.Title, o.Title}
 		}
 	}
-	return []string{v.Judged.Title}
+	return []string{v.Judgement.Title}
 }
 
 // version is a row of the short table.
@@ -38,27 +38,27 @@ func (v View) versions() []version {
 		return all
 	}
 	all = append(all, version{"with the patch", patched})
-	part, names := v.part(patched)
+	part, names := v.partialPatch(patched)
 	if names != nil {
 		all = append(all, version{"patch on " + strings.Join(names, " and ") + " only", part})
 	}
-	for _, o := range v.Judged.Open {
-		if o.Setup != patched && o.Setup != part && v.Known[o.Setup].Stage.Answered() {
+	for _, o := range v.Judgement.Open {
+		if o.Setup != patched && o.Setup != part && v.Searches[o.Setup].Stage.HasResult() {
 			return append(all, version{"patch, where it stays open", o.Setup})
 		}
 	}
 	return all
 }
 
-// part returns a declared setup in which only some components have the patch, and their names.
+// partialPatch returns a declared setup in which only some components have the patch, and their names.
 // It prefers one that breaks the report's rule.
-func (v View) part(patched engine.Setup) (found engine.Setup, names []string) {
-	for _, u := range v.declared() {
+func (v View) partialPatch(patched engine.Setup) (found engine.Setup, names []string) {
+	for _, u := range v.declaredSetups() {
 		with, ok := patchedOn(u, patched)
 		if !ok {
 			continue
 		}
-		if a, _ := v.Known[u].Result.Answer(v.Judged.Rule); a.Failed() {
+		if a, _ := v.Searches[u].Result.Answer(v.Judgement.Rule); a.Failed() {
 			return u, with
 		}
 		if names == nil {

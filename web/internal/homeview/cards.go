@@ -42,8 +42,8 @@ func (h *Handler) newCard(sc *engine.Scenario) reportCard {
 	c.boxes, c.failed = aboutview.Thumbnail(h.Places, h.Failures, sc)
 	c.signs = h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
 		snap := h.Results.SearchStatus(u)
-		c.isEarlier = c.isEarlier || snap.Stage == results.Kept
-		return snap.Result, snap.Stage.Answered()
+		c.isEarlier = c.isEarlier || snap.Stage == results.Stale
+		return snap.Result, snap.Stage.HasResult()
 	}).Signs()
 	return c
 }
@@ -54,11 +54,11 @@ func (h *Handler) firstStepURL(sc *engine.Scenario) string {
 }
 
 // moreLinks returns the other links into a report.
-func (h *Handler) moreLinks(sc *engine.Scenario) []page.Way {
-	var all []page.Way
+func (h *Handler) moreLinks(sc *engine.Scenario) []page.NavLink {
+	var all []page.NavLink
 	add := func(is bool, label, href string) {
 		if is {
-			all = append(all, page.Way{Label: label, Href: href})
+			all = append(all, page.NavLink{Label: label, Href: href})
 		}
 	}
 	add(h.HasWalk(sc), "Take the tour", h.Tour(sc, false))

@@ -17,11 +17,11 @@ import (
 type Error struct {
 	status            int
 	heading, sentence string
-	ways              []page.Way
+	ways              []page.NavLink
 }
 
 // NewError returns an error whose page has a heading, a sentence and links to go on with.
-func NewError(status int, heading, sentence string, ways ...page.Way) *Error {
+func NewError(status int, heading, sentence string, ways ...page.NavLink) *Error {
 	return &Error{status, heading, sentence, ways}
 }
 
@@ -33,7 +33,7 @@ func (e *Error) Status() int { return e.status }
 // NotOffered returns the error for a page that a scenario lacks, such as its walkthrough.
 func (e *Env) NotOffered(sc *engine.Scenario, what string) error {
 	return NewError(http.StatusNotFound, "There is nothing here", sc.Issue+" has no "+what+".",
-		page.Way{Label: "Step " + sc.Issue, Href: e.Path("/s/" + sc.ID)})
+		page.NavLink{Label: "Step " + sc.Issue, Href: e.Path("/s/" + sc.ID)})
 }
 
 // ErrHandled is returned by a handler that has written its response already.
@@ -89,22 +89,22 @@ func (e *Env) toHTTPError(err error) *Error {
 }
 
 // restartLinks returns the link to the start of a scenario.
-func (e *Env) restartLinks(sc *engine.Scenario) []page.Way {
-	return []page.Way{{Label: "Start " + sc.Issue + " afresh", Href: e.Path("/s/" + sc.ID)}}
+func (e *Env) restartLinks(sc *engine.Scenario) []page.NavLink {
+	return []page.NavLink{{Label: "Start " + sc.Issue + " afresh", Href: e.Path("/s/" + sc.ID)}}
 }
 
 // RenderProblem responds with a page that says what is wrong and how to go on.
-func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, ways ...page.Way) {
+func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, ways ...page.NavLink) {
 	p := page.Problem{
 		Frame: e.Frame(heading + " · Interleave"), Heading: heading, Sentence: sentence,
-		Ways: append(ways, page.Way{Label: "All reports", Href: e.Path("/")}),
+		Ways: append(ways, page.NavLink{Label: "All reports", Href: e.Path("/")}),
 	}
 	if status == http.StatusOK {
 		p.Here = e.PrintedURL(r, e.Path(r.URL.RequestURI()))
 	} else {
 		p.Address = truncateURI(r.URL.RequestURI())
 	}
-	e.Render(w, r, status, page.Wrong(p))
+	e.Render(w, r, status, page.ProblemPage(p))
 }
 
 // truncateURI keeps error pages and log lines short.
@@ -133,10 +133,10 @@ func (e *Env) MethodNotAllowed(w http.ResponseWriter, r *http.Request) {
 // file.
 func (e *Env) renderMissingUpload(w http.ResponseWriter, r *http.Request) {
 	then := e.Path("") + "/" + strings.TrimPrefix(strings.TrimPrefix(r.URL.RequestURI(), e.Path("")), "/")
-	sentence, ways := "The link is right, and the file of its run is on another server.", []page.Way(nil)
+	sentence, ways := "The link is right, and the file of its run is on another server.", []page.NavLink(nil)
 	if e.TakesFiles {
 		sentence = "The link is right. Open the file here, and you see the same step."
-		ways = append(ways, page.Way{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})
+		ways = append(ways, page.NavLink{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})
 	}
 	e.RenderProblem(w, r, http.StatusNotFound, "This server does not have the file", sentence, ways...)
 }

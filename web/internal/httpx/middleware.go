@@ -29,7 +29,7 @@ func (e *Env) Recover(next http.Handler) http.Handler {
 					"This is a mistake in Interleave. The log of the server says more.")
 				return
 			}
-			var ways []page.Way
+			var ways []page.NavLink
 			if sc := e.RouteScenario(r); sc != nil {
 				f.In(sc.ID)
 				ways = e.restartLinks(sc)

@@ -31,7 +31,7 @@ func (e *Env) RouteScenario(r *http.Request) *engine.Scenario {
 
 // RequestNotices returns the warnings collected while the URL was parsed.
 func RequestNotices(r *http.Request) (all []page.Notice) {
-	for _, n := range page.NotesOf(r.Context()) {
+	for _, n := range page.NotesFrom(r.Context()) {
 		all = append(all, page.Notice{Text: n})
 	}
 	return all

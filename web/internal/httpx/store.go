@@ -25,7 +25,7 @@ func (e *Env) NoStoreError(heading string) error {
 
 // StoreError returns the error page for a failure of the store. It logs the cause, unless the
 // store does.
-func (e *Env) StoreError(w http.ResponseWriter, heading string, err error, ways ...page.Way) error {
+func (e *Env) StoreError(w http.ResponseWriter, heading string, err error, ways ...page.NavLink) error {
 	const long = " Long links still work."
 	if invalid, ok := errors.AsType[store.Invalid](err); ok {
 		return NewError(http.StatusBadRequest, "This short link cannot be made", sentences.Sentence(invalid.Error()), ways...)

@@ -16,9 +16,9 @@ const fragmentHeader = "X-Fragment"
 
 // FetchFragment returns the changing part of the page at target. So sockets and GET share their
 // handlers.
-func (e *Env) FetchFragment(ctx context.Context, from *http.Request, target string) live.Answer {
+func (e *Env) FetchFragment(ctx context.Context, from *http.Request, target string) live.Response {
 	w, target := e.Fetch(ctx, from, target, http.Header{fragmentHeader: {"1"}})
-	a := live.Answer{Status: w.Status, URL: target}
+	a := live.Response{Status: w.Status, URL: target}
 	if w.header.Get(fragmentHeader) != "" {
 		a.HTML = w.Body.Bytes()
 	}

@@ -26,7 +26,7 @@ const MaxFormBytes = 16 << 10
 type Handler struct {
 	*httpx.Env
 	Stories *storyview.Handler
-	Replays *replays.Replays
+	Replays *replays.Cache
 }
 
 // HandleCreate stores the link of the Share menu under a short code.
@@ -49,7 +49,7 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 
 // ParseShareForm parses the link of the Share menu, and counts it against the host's rate limit.
 // back leads to its page.
-func (h *Handler) ParseShareForm(w http.ResponseWriter, r *http.Request) (target Target, back page.Way, err error) {
+func (h *Handler) ParseShareForm(w http.ResponseWriter, r *http.Request) (target Target, back page.NavLink, err error) {
 	if h.Store == nil {
 		return target, back, h.NoStoreError("Short links are off")
 	}
@@ -74,7 +74,7 @@ func (h *Handler) ParseShareForm(w http.ResponseWriter, r *http.Request) (target
 		return target, back, &address.Fault{Kind: address.Malformed, Sentence: "Give the whole link of a state or a chapter. The Share menu has it."}
 	}
 	target.State = target.State.At(target.State.Step)
-	return target, page.Way{Label: "Back to the state", Href: h.Path(target.Path())}, nil
+	return target, page.NavLink{Label: "Back to the state", Href: h.Path(target.Path())}, nil
 }
 
 // HandleShortLink redirects to the stored link, or first shows its title and note. Under /made it
@@ -135,7 +135,7 @@ type view struct {
 	Short   string // full address of the link
 	Long    string // full address of the state
 	Open    string // address of the state
-	Home    page.Way
+	Home    page.NavLink
 }
 
 // newView returns the page of a short link, with the heading for its author.
@@ -144,7 +144,7 @@ func (h *Handler) newView(r *http.Request, code string, l store.Link) view {
 		Frame: h.Frame("Short link · Interleave"), Heading: "Short link", Title: l.Title, Note: l.Note,
 		State: h.describeLink(l.Address), Open: h.Path(l.Address),
 		Short: h.FullURL(r, h.Path("/l/"+code)), Long: h.FullURL(r, h.Path(l.Address)),
-		Home: page.Way{Label: "All reports", Href: h.Path("/")},
+		Home: page.NavLink{Label: "All reports", Href: h.Path("/")},
 	}
 	p.Script = h.Path(h.Assets().Path("copy.js"))
 	if l.Title != "" || l.Note != "" {

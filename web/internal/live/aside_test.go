@@ -19,15 +19,15 @@ import (
 // TestFrozenFollower: of two pages that hear the same, one does not read. It is dropped,
 // and the other gets each message meanwhile; what a page says of its room is heard.
 func TestFrozenFollower(t *testing.T) {
-	l := usual()
+	l := defaultLimits()
 	l.write = time.Second
-	s := New(echo, "", nil, Usual, slog.New(slog.DiscardHandler))
+	s := New(echo, "", nil, DefaultMaxSockets, slog.New(slog.DiscardHandler))
 	s.limits = l
 	steps := map[string]Mailbox{"frozen": NewMailbox(), "quick": NewMailbox()}
 	gone, said := make(chan string, 2), make(chan string, 1)
 	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		name := r.URL.RawQuery
-		s.Serve(w, r, Aside{Steps: steps[name], Hear: func(room json.RawMessage) { said <- string(room) }})
+		s.Serve(w, r, Subscription{Steps: steps[name], OnMessage: func(room json.RawMessage) { said <- string(room) }})
 		gone <- name
 	}))
 	server.Config.ConnContext = func(ctx context.Context, c net.Conn) context.Context {
@@ -74,15 +74,15 @@ func TestFrozenFollower(t *testing.T) {
 	}
 }
 
-// TestBeat: a page in a room hears the server also when there is nothing to say, so it
+// TestHeartbeatInRoom: a page in a room hears the server also when there is nothing to say, so it
 // notices when it does not; other pages ask, and need no such thing.
-func TestBeat(t *testing.T) {
-	l := usual()
+func TestHeartbeatInRoom(t *testing.T) {
+	l := defaultLimits()
 	l.ping = 10 * time.Millisecond
-	s := New(echo, "", nil, Usual, slog.New(slog.DiscardHandler))
+	s := New(echo, "", nil, DefaultMaxSockets, slog.New(slog.DiscardHandler))
 	s.limits = l
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		s.Serve(w, r, Aside{Steps: NewMailbox()})
+		s.Serve(w, r, Subscription{Steps: NewMailbox()})
 	}))
 	defer server.Close()
 	c := mustDial(t, server)

@@ -23,64 +23,61 @@ import (
 	"nhooyr.io/websocket"
 )
 
-// Usual is how many sockets a server keeps, unless somebody says that it has to have more.
-const Usual = 2000
+// DefaultMaxSockets is the default limit on open sockets.
+const DefaultMaxSockets = 2000
 
 // Limits of a socket.
 const (
-	maxMessage = 16 << 10 // bytes; an address has at most 12,000 characters
-	perSecond  = 20       // messages that are answered; more have to wait
-	burst      = 40
-	wholeStep  = 16 << 10 // bytes of a compressed step that are sent in one piece
+	maxMessage     = 16 << 10 // bytes; an address has at most 12,000 characters
+	perSecond      = 20       // messages that are answered; more have to wait
+	burst          = 40
+	stepBufferSize = 16 << 10 // bytes of a compressed step that are sent in one piece
 )
 
 // limits are those that a test makes small.
 type limits struct {
-	all                        int // sockets; a host may have a quarter of them
+	maxSockets                 int // sockets; a host may have a quarter of them
 	write, ping, pong, goodbye time.Duration
 }
 
-func usual() limits {
-	return limits{all: Usual, write: 5 * time.Second, ping: 20 * time.Second, pong: 10 * time.Second, goodbye: time.Second}
+func defaultLimits() limits {
+	return limits{maxSockets: DefaultMaxSockets, write: 5 * time.Second, ping: 20 * time.Second, pong: 10 * time.Second, goodbye: time.Second}
 }
 
-// Answer is what an address gives.
-type Answer struct {
+// Response is the result of requesting an address.
+type Response struct {
 	Status int    // as of GET
 	URL    string // where redirects have led
 	HTML   []byte // the fragment; nil when the address gives no step page
 }
 
-// Answerer gives what an address answers to the page that has made the request
-// for the socket.
-type Answerer func(ctx context.Context, page *http.Request, address string) Answer
+// Responder returns the response for an address. page is the request that opened the socket.
+type Responder func(ctx context.Context, page *http.Request, address string) Response
 
 // Sockets answers on any number of sockets until Shutdown.
 type Sockets struct {
-	answer  Answerer
+	respond Responder
 	build   string // tells the server from others; empty: nobody asks
 	origins []string
 	log     *slog.Logger
 	limits  limits
-	packer  Packer
+	packer  Deflater
 
-	ctx    context.Context
-	cancel context.CancelFunc
-	mu     sync.Mutex
-	open   map[string]int // by the visitor's host
-	all    int
-	wg     sync.WaitGroup
+	ctx     context.Context
+	cancel  context.CancelFunc
+	mu      sync.Mutex
+	perHost map[string]int // open sockets
+	total   int
+	wg      sync.WaitGroup
 }
 
-// New makes Sockets that answers with a function. build is told to each page, first
-// and with each answer: one that another build has made knows that it is out of date.
-// origins are the hosts of pages that may open a socket, beside the one that is asked.
-// most is how many there may be; a quarter of them from one host, since a class may sit
-// behind one address.
-func New(answer Answerer, build string, origins []string, most int, log *slog.Logger) *Sockets {
+// New returns a server for at most limit sockets, a quarter of them from one host. Each page is
+// told build, so that it can reload after an update. origins are further hosts whose pages may
+// connect.
+func New(answer Responder, build string, origins []string, limit int, log *slog.Logger) *Sockets {
 	ctx, cancel := context.WithCancel(context.Background())
-	s := &Sockets{answer: answer, build: build, origins: origins, log: log, limits: usual(), ctx: ctx, cancel: cancel, open: map[string]int{}}
-	s.limits.all = most
+	s := &Sockets{respond: answer, build: build, origins: origins, log: log, limits: defaultLimits(), ctx: ctx, cancel: cancel, perHost: map[string]int{}}
+	s.limits.maxSockets = limit
 	return s
 }
 
@@ -103,12 +100,11 @@ func (s *Sockets) Shutdown(ctx context.Context) error {
 	}
 }
 
-// Aside is what a socket has to do beside answering addresses: it sends what is put into
-// the mailboxes, each a Message, and has what a page says in "room" heard. The zero
-// value is nothing.
-type Aside struct {
+// Subscription connects a socket to a room. The socket sends the messages in the mailboxes, and
+// passes what the page sends to the room to OnMessage. The zero value is no room.
+type Subscription struct {
 	Steps, Tallies Mailbox
-	Hear           func(said json.RawMessage)
+	OnMessage      func(said json.RawMessage)
 }
 
 // Conn is the socket of a page, for a program that visits a room. It writes Text.
@@ -126,26 +122,26 @@ func Dial(ctx context.Context, address string, client *http.Client, header http.
 }
 
 // ServeHTTP takes a socket and stays until it is closed.
-func (s *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.Serve(w, r, Aside{}) }
+func (s *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.Serve(w, r, Subscription{}) }
 
-// socket is that of one page.
+// socket is the connection of one page.
 type socket struct {
 	http.ResponseWriter
-	aside  Aside
-	page   *http.Request // with which the page asked for the socket
-	conn   net.Conn
-	framed *websocket.Conn
-	kind   websocket.MessageType
-	encode func(head any, html []byte) []byte
-	own    Mailbox // answers to the page
+	subscription Subscription
+	page         *http.Request // with which the page asked for the socket
+	conn         net.Conn
+	ws           *websocket.Conn
+	kind         websocket.MessageType
+	encode       func(head any, html []byte) []byte
+	replies      Mailbox // answers to the page
 }
 
-// Hijack is that of http.Hijacker. In a room a step is sent in one piece. With the usual buffer
-// of 4 KB it is two or three, and each costs as much.
+// Hijack implements [http.Hijacker]. In a room it enlarges the write buffer: with the default of 4
+// KB, a step takes two or three system calls.
 func (p *socket) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	c, b, err := http.NewResponseController(p.ResponseWriter).Hijack()
-	if err == nil && p.aside.Steps != nil {
-		b.Writer = bufio.NewWriterSize(c, wholeStep)
+	if err == nil && p.subscription.Steps != nil {
+		b.Writer = bufio.NewWriterSize(c, stepBufferSize)
 	}
 	p.conn = c
 	return c, b, err
@@ -154,68 +150,68 @@ func (p *socket) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 // Serve is ServeHTTP for a page that is in a room. There each fragment is deflated once for all
 // pages. Elsewhere the socket compresses each answer by itself: to remember those before it
 // would cost 1.2 MB for every open socket.
-func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Aside) {
+func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) {
 	host, _, _ := net.SplitHostPort(r.RemoteAddr)
-	if !s.enter(host) {
+	if !s.acquire(host) {
 		w.Header().Set("Retry-After", "15")
 		http.Error(w, "This server has too many live pages. The page works without being live.", http.StatusServiceUnavailable)
 		return
 	}
-	defer s.leave(host)
-	p := &socket{ResponseWriter: w, aside: a, page: r, kind: websocket.MessageText, encode: Message, own: NewMailbox()}
+	defer s.release(host)
+	p := &socket{ResponseWriter: w, subscription: a, page: r, kind: websocket.MessageText, encode: EncodeMessage, replies: NewMailbox()}
 	compression := websocket.CompressionNoContextTakeover
 	if a.Steps != nil {
 		p.kind, compression = websocket.MessageBinary, websocket.CompressionDisabled
-		p.encode = func(head any, html []byte) []byte { return Message(head, s.packer.Deflate(html)) }
+		p.encode = func(head any, html []byte) []byte { return EncodeMessage(head, s.packer.Deflate(html)) }
 	}
 	var err error
-	if p.framed, err = websocket.Accept(p, r, &websocket.AcceptOptions{OriginPatterns: s.origins, CompressionMode: compression}); err != nil {
+	if p.ws, err = websocket.Accept(p, r, &websocket.AcceptOptions{OriginPatterns: s.origins, CompressionMode: compression}); err != nil {
 		s.log.Debug("no socket", "err", err) // Accept has answered
 		return
 	}
-	defer p.framed.CloseNow()
-	p.framed.SetReadLimit(maxMessage)
+	defer p.ws.CloseNow()
+	p.ws.SetReadLimit(maxMessage)
 	// Not a child of s.ctx: a read whose context ends hangs up without a word.
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	if s.build != "" {
-		p.own.Put(p.encode(head{Build: s.build}, nil))
+		p.replies.Put(p.encode(responseHeader{Build: s.build}, nil))
 	}
 	var writer sync.WaitGroup
 	writer.Go(func() {
 		defer cancel()
-		s.write(ctx, p)
+		s.writeLoop(ctx, p)
 	})
-	s.read(ctx, p)
+	s.readLoop(ctx, p)
 	cancel()
 	writer.Wait()
 }
 
-func (s *Sockets) enter(host string) bool {
+func (s *Sockets) acquire(host string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ctx.Err() != nil || s.all >= s.limits.all || s.open[host] >= max(1, s.limits.all/4) {
+	if s.ctx.Err() != nil || s.total >= s.limits.maxSockets || s.perHost[host] >= max(1, s.limits.maxSockets/4) {
 		return false
 	}
-	s.all++
-	s.open[host]++
+	s.total++
+	s.perHost[host]++
 	s.wg.Add(1)
 	return true
 }
 
-// Open returns the number of open sockets.
-func (s *Sockets) Open() int {
+// Count returns the number of open sockets.
+func (s *Sockets) Count() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.all
+	return s.total
 }
 
-func (s *Sockets) leave(host string) {
+func (s *Sockets) release(host string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.all--
-	if s.open[host]--; s.open[host] == 0 {
-		delete(s.open, host)
+	s.total--
+	if s.perHost[host]--; s.perHost[host] == 0 {
+		delete(s.perHost, host)
 	}
 	s.wg.Done()
 }
@@ -228,42 +224,42 @@ type request struct {
 	Room json.RawMessage `json:"room"`
 }
 
-// head is the first line of an answer; the fragment follows.
-type head struct {
+// responseHeader is the first line of an answer; the fragment follows.
+type responseHeader struct {
 	ID     int64  `json:"id"`
 	URL    string `json:"url"`
 	Status int    `json:"status"`
 	Build  string `json:"build,omitempty"` // of the server
 }
 
-// read answers the messages in their order until the socket is closed.
-func (s *Sockets) read(ctx context.Context, p *socket) {
+// readLoop answers the messages in their order until the socket is closed.
+func (s *Sockets) readLoop(ctx context.Context, p *socket) {
 	limit := rate.NewLimiter(perSecond, burst)
 	for {
-		kind, text, err := p.framed.Read(ctx)
+		kind, text, err := p.ws.Read(ctx)
 		if err != nil {
 			return
 		}
 		var q request
-		if kind != websocket.MessageText || json.Unmarshal(text, &q) != nil || q.URL == "" && (q.Room == nil || p.aside.Hear == nil) {
-			p.framed.Close(websocket.StatusUnsupportedData, `a message is {"id":1,"url":"/s/…"}`)
+		if kind != websocket.MessageText || json.Unmarshal(text, &q) != nil || q.URL == "" && (q.Room == nil || p.subscription.OnMessage == nil) {
+			p.ws.Close(websocket.StatusUnsupportedData, `a message is {"id":1,"url":"/s/…"}`)
 			return
 		}
 		if limit.Wait(ctx) != nil {
 			return
 		}
 		if q.URL == "" {
-			p.aside.Hear(q.Room)
+			p.subscription.OnMessage(q.Room)
 			continue
 		}
-		a := s.answer(ctx, p.page, q.URL)
-		p.own.Put(p.encode(head{q.ID, a.URL, a.Status, s.build}, a.HTML))
+		a := s.respond(ctx, p.page, q.URL)
+		p.replies.Put(p.encode(responseHeader{q.ID, a.URL, a.Status, s.build}, a.HTML))
 	}
 }
 
-// write sends what is in the mailboxes, and pings, until ctx ends. A reader that is slow or
+// writeLoop sends what is in the mailboxes, and pings, until ctx ends. A reader that is slow or
 // gone is dropped.
-func (s *Sockets) write(ctx context.Context, p *socket) {
+func (s *Sockets) writeLoop(ctx context.Context, p *socket) {
 	ping := time.NewTicker(s.limits.ping)
 	defer ping.Stop()
 	// One timer for all messages: a context for each took a tenth of what it takes to send one.
@@ -278,23 +274,23 @@ func (s *Sockets) write(ctx context.Context, p *socket) {
 			return
 		case <-s.ctx.Done():
 			late.Reset(s.limits.goodbye) // Close waits for the page's answer; one that is stuck gets no more time
-			p.framed.Close(websocket.StatusGoingAway, "the server ends; come back")
+			p.ws.Close(websocket.StatusGoingAway, "the server ends; come back")
 			return
-		case b = <-p.own:
-		case b = <-p.aside.Steps:
-		case b = <-p.aside.Tallies:
+		case b = <-p.replies:
+		case b = <-p.subscription.Steps:
+		case b = <-p.subscription.Tallies:
 		case <-ping.C:
 			late.Reset(s.limits.pong)
-			if p.framed.Ping(ctx) != nil {
+			if p.ws.Ping(ctx) != nil {
 				return
 			}
-			if p.aside.Steps == nil {
+			if p.subscription.Steps == nil {
 				continue
 			}
 			b = []byte(`{"room":{}}` + "\n") // who only listens cannot tell silence from a lost connection
 		}
 		late.Reset(s.limits.write)
-		if p.framed.Write(ctx, p.kind, b) != nil {
+		if p.ws.Write(ctx, p.kind, b) != nil {
 			return
 		}
 	}
@@ -322,9 +318,8 @@ func (m Mailbox) Put(b []byte) {
 	}
 }
 
-// Message is what a socket sends: a head as JSON on a line of its own, and a fragment; in a
-// room that is deflated.
-func Message(head any, html []byte) []byte {
+// EncodeMessage returns a line with the header as JSON, followed by the fragment.
+func EncodeMessage(head any, html []byte) []byte {
 	first, err := json.Marshal(head)
 	if err != nil {
 		panic(err) // heads hold numbers and strings
@@ -332,14 +327,14 @@ func Message(head any, html []byte) []byte {
 	return append(append(first, '\n'), html...)
 }
 
-// Packer deflates fragments for pages in a room. A socket would compress a message for each
+// Deflater deflates fragments for pages in a room. A socket would compress a message for each
 // page that gets it; this is done once for all of them. The zero value is ready.
-type Packer struct {
+type Deflater struct {
 	writers sync.Pool // a new one takes ten times as long as a fragment
 }
 
-// Deflate makes a fragment smaller; nothing stays nothing.
-func (p *Packer) Deflate(html []byte) []byte {
+// Deflate compresses a fragment. It returns nil for an empty one.
+func (p *Deflater) Deflate(html []byte) []byte {
 	if len(html) == 0 {
 		return nil
 	}

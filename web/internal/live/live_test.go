@@ -17,14 +17,14 @@ import (
 )
 
 // echo answers every address with itself.
-func echo(_ context.Context, _ *http.Request, address string) Answer {
-	return Answer{Status: 200, URL: address, HTML: []byte("<p>" + address + "</p>")}
+func echo(_ context.Context, _ *http.Request, address string) Response {
+	return Response{Status: 200, URL: address, HTML: []byte("<p>" + address + "</p>")}
 }
 
 // start serves sockets until the test ends, when all of them must be closed.
-func start(t *testing.T, answer Answerer, l limits) (*Sockets, *httptest.Server) {
+func start(t *testing.T, answer Responder, l limits) (*Sockets, *httptest.Server) {
 	t.Helper()
-	s := New(answer, "", []string{"viz.example.org"}, Usual, slog.New(slog.DiscardHandler))
+	s := New(answer, "", []string{"viz.example.org"}, DefaultMaxSockets, slog.New(slog.DiscardHandler))
 	s.limits = l
 	server := httptest.NewServer(s)
 	t.Cleanup(func() {
@@ -34,8 +34,8 @@ func start(t *testing.T, answer Answerer, l limits) (*Sockets, *httptest.Server)
 			t.Errorf("sockets are left: %v", err)
 		}
 		server.Close()
-		if s.all != 0 || len(s.open) != 0 {
-			t.Errorf("after the end %d sockets are counted, by host %v", s.all, s.open)
+		if s.total != 0 || len(s.perHost) != 0 {
+			t.Errorf("after the end %d sockets are counted, by host %v", s.total, s.perHost)
 		}
 	})
 	return s, server
@@ -69,7 +69,7 @@ func send(t *testing.T, c *websocket.Conn, text string) {
 }
 
 func TestAnswers(t *testing.T) {
-	_, server := start(t, echo, usual())
+	_, server := start(t, echo, defaultLimits())
 	c := mustDial(t, server)
 	for _, id := range []string{"1", "2", "99"} {
 		send(t, c, `{"id":`+id+`,"url":"/s/x?e=a`+id+`"}`)
@@ -86,7 +86,7 @@ func TestAnswers(t *testing.T) {
 // TestMisshapenMessages: each closes the socket, with a reason where there is
 // something to say, and the server goes on.
 func TestMisshapenMessages(t *testing.T) {
-	_, server := start(t, echo, usual())
+	_, server := start(t, echo, defaultLimits())
 	for _, m := range []struct {
 		name, text string
 		kind       websocket.MessageType
@@ -116,7 +116,7 @@ func TestMisshapenMessages(t *testing.T) {
 }
 
 func TestOrigins(t *testing.T) {
-	_, server := start(t, echo, usual())
+	_, server := start(t, echo, defaultLimits())
 	for origin, want := range map[string]int{
 		"": 101, server.URL: 101, "https://viz.example.org": 101,
 		"https://evil.example": 403, "null": 403, "https://viz.example.org.evil.example": 403,
@@ -131,9 +131,9 @@ func TestOrigins(t *testing.T) {
 	}
 }
 
-func TestTooMany(t *testing.T) {
-	l := usual()
-	l.all = 8 // two from one host
+func TestSocketLimit(t *testing.T) {
+	l := defaultLimits()
+	l.maxSockets = 8 // two from one host
 	_, server := start(t, echo, l)
 	a := mustDial(t, server)
 	mustDial(t, server)
@@ -155,7 +155,7 @@ func TestTooMany(t *testing.T) {
 
 // TestShutdown: pages are told to come back, and none is taken any more.
 func TestShutdown(t *testing.T) {
-	s, server := start(t, echo, usual())
+	s, server := start(t, echo, defaultLimits())
 	c := mustDial(t, server)
 	send(t, c, `{"id":1,"url":"/"}`)
 	if _, _, err := c.Read(t.Context()); err != nil {
@@ -180,7 +180,7 @@ func TestShutdown(t *testing.T) {
 // TestFrozenPage: a page that does not answer the goodbye, as one of a phone that sleeps,
 // does not keep the server from ending.
 func TestFrozenPage(t *testing.T) {
-	l := usual()
+	l := defaultLimits()
 	l.goodbye = 50 * time.Millisecond
 	s, server := start(t, echo, l)
 	mustDial(t, server) // and read nothing
@@ -193,17 +193,17 @@ func TestFrozenPage(t *testing.T) {
 
 // TestSlowReader: a page that does not read is dropped, and others are served.
 func TestSlowReader(t *testing.T) {
-	l := usual()
+	l := defaultLimits()
 	l.goodbye = 100 * time.Millisecond
 	l.write = 50 * time.Millisecond
 	big := strings.Repeat("x", 8<<20)
 	gone := make(chan struct{}, 1)
-	s := New(func(ctx context.Context, _ *http.Request, address string) Answer {
+	s := New(func(ctx context.Context, _ *http.Request, address string) Response {
 		if address == "big" {
-			return Answer{Status: 200, URL: address, HTML: []byte(big)}
+			return Response{Status: 200, URL: address, HTML: []byte(big)}
 		}
-		return Answer{Status: 200, URL: address, HTML: []byte("<p></p>")}
-	}, "", nil, Usual, slog.New(slog.DiscardHandler))
+		return Response{Status: 200, URL: address, HTML: []byte("<p></p>")}
+	}, "", nil, DefaultMaxSockets, slog.New(slog.DiscardHandler))
 	s.limits = l
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.ServeHTTP(w, r)
@@ -237,10 +237,10 @@ func TestSlowReader(t *testing.T) {
 
 // TestSilentPeer: a page that is gone without a word is noticed by its ping.
 func TestSilentPeer(t *testing.T) {
-	l := usual()
+	l := defaultLimits()
 	l.ping, l.pong = 20*time.Millisecond, 50*time.Millisecond
 	gone := make(chan struct{}, 1)
-	s := New(echo, "", nil, Usual, slog.New(slog.DiscardHandler))
+	s := New(echo, "", nil, DefaultMaxSockets, slog.New(slog.DiscardHandler))
 	s.limits = l
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.ServeHTTP(w, r)
@@ -270,9 +270,9 @@ func TestNewestWins(t *testing.T) {
 	}
 }
 
-// TestRate: more messages than the rate are answered, later.
-func TestRate(t *testing.T) {
-	_, server := start(t, echo, usual())
+// TestMessagesAreRateLimited: more messages than the rate are answered, later.
+func TestMessagesAreRateLimited(t *testing.T) {
+	_, server := start(t, echo, defaultLimits())
 	c := mustDial(t, server)
 	began := time.Now()
 	const extra = 4

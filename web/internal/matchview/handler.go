@@ -48,13 +48,13 @@ func (h *Handler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 		h.NotFound(w, r)
 		return
 	}
-	v := View{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "match.css"), Places: h.Places, Scenario: sc, Most: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
+	v := View{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "match.css"), Places: h.Places, Scenario: sc, MaxSize: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
 	v.Script = h.Path(h.Assets().Path("matched.js"))
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
 		status = h.fillResult(w, r, &v)
 	}
-	h.Render(w, r, status, v.Whole())
+	h.Render(w, r, status, v.Document())
 }
 
 // fillResult adds to v the run that fits the posted logs, or what is wrong with the form.
@@ -63,14 +63,14 @@ func (h *Handler) fillResult(w http.ResponseWriter, r *http.Request, v *View) (s
 	r.Body = http.MaxBytesReader(w, r.Body, maxLogBytes+formOverhead)
 	err := r.ParseMultipartForm(maxLogBytes + formOverhead)
 	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
-		v.Wrong = fmt.Sprintf("These logs are more than %s; cut out the time that matters, or use viz match on the command line.", v.Most)
+		v.Problem = fmt.Sprintf("These logs are more than %s; cut out the time that matters, or use viz match on the command line.", v.MaxSize)
 		return http.StatusRequestEntityTooLarge
 	}
 	if err != nil {
-		v.Wrong = "This form cannot be read. Press the button again."
+		v.Problem = "This form cannot be read. Press the button again."
 		return http.StatusBadRequest
 	}
-	v.Given = r.Form
+	v.Form = r.Form
 	v.Result, err = h.matchLogs(r, v.Scenario)
 	switch {
 	case err == nil:
@@ -81,7 +81,7 @@ func (h *Handler) fillResult(w http.ResponseWriter, r *http.Request, v *View) (s
 	default:
 		status = http.StatusBadRequest
 	}
-	v.Wrong = sentences.Sentence(err.Error())
+	v.Problem = sentences.Sentence(err.Error())
 	return status
 }
 

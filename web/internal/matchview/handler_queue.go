@@ -25,10 +25,10 @@ type matchQueue struct {
 
 // matchTurn is a search's place in the queue.
 type matchTurn struct {
-	queue *matchQueue
-	since time.Time          // when this turn began
-	left  time.Duration      // for all further turns
-	stop  context.CancelFunc // ends the search when nothing is left
+	queue  *matchQueue
+	since  time.Time          // when this turn began
+	budget time.Duration      // for all further turns
+	stop   context.CancelFunc // ends the search when nothing is left
 }
 
 // enter waits for a slot, and then for a turn.
@@ -49,7 +49,7 @@ func (t *matchTurn) yield() {
 		return
 	}
 	t.queue.turn.Unlock()
-	if t.left -= took; t.left < 0 {
+	if t.budget -= took; t.budget < 0 {
 		t.stop()
 	}
 	t.queue.turn.Lock()

@@ -17,9 +17,9 @@ type View struct {
 	page.Frame
 	Places   *places.Places
 	Scenario *engine.Scenario
-	Given    url.Values // fields of the form; nil: nothing was given
-	Most     string     // size of all logs together
-	Wrong    string     // what is wrong with what was given
+	Form     url.Values // fields of the form; nil: nothing was given
+	MaxSize  string     // size of all logs together
+	Problem  string     // what is wrong with what was given
 	Result   *Result    // nil: nothing was searched
 }
 
@@ -32,11 +32,11 @@ type Result struct {
 	Setups int         // that there were to search
 }
 
-// text returns the log of a component for its field. Of files it has the known lines, since a
+// logText returns the log of a component for its field. Of files it has the known lines, since a
 // browser forgets files.
-func (v View) text(component string) string {
-	given := v.Given.Get("text-" + component)
-	if given != "" || v.Result == nil || v.Given.Get("text") != "" {
+func (v View) logText(component string) string {
+	given := v.Form.Get("text-" + component)
+	if given != "" || v.Result == nil || v.Form.Get("text") != "" {
 		return given
 	}
 	i := slices.IndexFunc(v.Result.Logs, func(l match.Written) bool { return l.Component == component })
@@ -48,7 +48,7 @@ func (v View) text(component string) string {
 
 // hasText reports whether a component has a log of its own in the form.
 func (v View) hasText() bool {
-	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.text(component) != "" })
+	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.logText(component) != "" })
 }
 
 // summary says how well the run fits, what was searched, and what was left out.
@@ -70,7 +70,7 @@ func (v View) href(run engine.Schedule, step int) string {
 	return v.Places.Href(address.Of(setup.Scenario(), setup, run).At(step))
 }
 
-// replayed is the run that fits.
-func (r Result) replayed() engine.Trace {
+// replay returns the trace of the run that fits.
+func (r Result) replay() engine.Trace {
 	return engine.Replay(r.Found.Setup.Machine(), r.Found.Fit.Schedule)
 }

@@ -28,7 +28,7 @@ type Handler struct {
 // The page then says what was trimmed from the link.
 func (h *Handler) HandleOpenLink(w http.ResponseWriter, r *http.Request) error {
 	text := r.URL.Query().Get("link")
-	if code, ok := room.Code(text); ok {
+	if code, ok := room.ParseCode(text); ok {
 		http.Redirect(w, r, h.Path("/room/"+code), http.StatusFound)
 		return nil
 	}

@@ -1,7 +1,7 @@
 package page
 
-// Found is in a line what a search of a setup has found.
-type Found struct {
+// SearchSummary is the result of a search in one line.
+type SearchSummary struct {
 	Mark, Tone, Says string
 	Link             string // the check page of that setup; empty where the line is part of a link
 	Earlier          bool   // from an earlier search: the model may have changed since
@@ -11,7 +11,7 @@ type Found struct {
 const Earlier = "from an earlier search"
 
 // Text is the line with the mark of an earlier search.
-func (f Found) Text() string {
+func (f SearchSummary) Text() string {
 	if f.Earlier {
 		return f.Says + " · " + Earlier
 	}

@@ -7,8 +7,8 @@ type Key struct {
 	Says string
 }
 
-// Keyboard are the keys that exist; only the page's module knows them.
-func Keyboard() []Key {
+// Shortcuts lists the keys that the page's script handles.
+func Shortcuts() []Key {
 	return []Key{
 		{[]string{"1", "9"}, true, "a next event, by its number"},
 		{[]string{"←", "→"}, false, "one step back, one forward"},

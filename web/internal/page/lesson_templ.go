@@ -13,7 +13,7 @@ import "fmt"
 
 // Lesson is the view of a chapter around what it tells. The children end with Background. notes
 // is the address of the speaker's notes on the chapter, and links are for the menu.
-func Lesson(s Chapter, notes string, links []Way, attributes templ.Attributes) templ.Component {
+func Lesson(s Chapter, notes string, links []NavLink, attributes templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -169,7 +169,7 @@ func Lesson(s Chapter, notes string, links []Way, attributes templ.Attributes) t
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = Stage(templ.Attributes{"href": notes}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = PresenterControls(templ.Attributes{"href": notes}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -284,7 +284,7 @@ func Lesson(s Chapter, notes string, links []Way, attributes templ.Attributes) t
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = here(s.Frame).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = printedAddress(s.Frame).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -296,9 +296,9 @@ func Lesson(s Chapter, notes string, links []Way, attributes templ.Attributes) t
 	})
 }
 
-// Stage is what a presenter needs in the bar: notes in a window that follows, and the way out.
+// PresenterControls is what a presenter needs in the bar: notes in a window that follows, and the way out.
 // The script gives the notes of a state the address of the page.
-func Stage(notes templ.Attributes) templ.Component {
+func PresenterControls(notes templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -345,8 +345,8 @@ func Stage(notes templ.Attributes) templ.Component {
 	})
 }
 
-// Background is the whole state of a chapter, closed.
-func Background(s Chapter) templ.Component {
+// ChapterState is the whole state of a chapter, closed.
+func ChapterState(s Chapter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -11,8 +11,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/engine/sentences"
 
-// Runs are presets by what comes of them.
-func Runs(all []MenuGroup) templ.Component {
+// PresetMenu lists presets by their outcome.
+func PresetMenu(all []MenuGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -2,27 +2,26 @@ package page
 
 import "context"
 
-// noted is the key of what a request has the page say about its address.
-type noted struct{}
+// notesKey is the context key of the warnings about a URL.
+type notesKey struct{}
 
 type notes struct {
 	canonical string
 	all       []string
 }
 
-// WithNotes has the page say what its address is shown without, and name the address
-// that shows the same.
+// WithNotes returns a context with the warnings about a URL and its canonical form.
 func WithNotes(ctx context.Context, canonical string, all []string) context.Context {
-	return context.WithValue(ctx, noted{}, notes{canonical, all})
+	return context.WithValue(ctx, notesKey{}, notes{canonical, all})
 }
 
-// NotesOf are the sentences of WithNotes.
-func NotesOf(ctx context.Context) []string {
-	n, _ := ctx.Value(noted{}).(notes)
+// NotesFrom returns the warnings that WithNotes has stored.
+func NotesFrom(ctx context.Context) []string {
+	n, _ := ctx.Value(notesKey{}).(notes)
 	return n.all
 }
 
-func canonicalOf(ctx context.Context) string {
-	n, _ := ctx.Value(noted{}).(notes)
+func canonicalFrom(ctx context.Context) string {
+	n, _ := ctx.Value(notesKey{}).(notes)
 	return n.canonical
 }

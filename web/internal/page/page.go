@@ -33,17 +33,17 @@ type Link struct {
 	Go   string // value of the form's button; empty: Href is used
 }
 
-// Is reports whether the control leads anywhere.
-func (l Link) Is() bool { return l.Href != "" || l.Go != "" }
+// IsSet reports whether the control leads anywhere.
+func (l Link) IsSet() bool { return l.Href != "" || l.Go != "" }
 
 // Problem is a page that says what is wrong and how to go on.
 type Problem struct {
 	Frame
 	Heading  string
 	Sentence string
-	Address  string // what was asked for; shown as text
-	Ways     []Way  // where to go from here
+	Address  string    // what was asked for; shown as text
+	Ways     []NavLink // where to go from here
 }
 
-// Way is a labelled address, or a labelled command.
-type Way struct{ Label, Href string }
+// NavLink is a URL with a label.
+type NavLink struct{ Label, Href string }

@@ -21,32 +21,32 @@ type Room struct {
 	Alone string // the command that serves others, too; empty: they reach this server
 }
 
-// roomed is the key of the room that a request asks a page for.
-type roomed struct{}
+// roomKey is the context key of a Room.
+type roomKey struct{}
 
-// WithRoom has the page stand in a room.
+// WithRoom returns a context in which pages are rendered as part of a room.
 func WithRoom(ctx context.Context, r *Room) context.Context {
-	return context.WithValue(ctx, roomed{}, r)
+	return context.WithValue(ctx, roomKey{}, r)
 }
 
-// RoomOf is the room of WithRoom, or nil.
-func RoomOf(ctx context.Context) *Room {
-	r, _ := ctx.Value(roomed{}).(*Room)
+// RoomFrom returns the room that WithRoom has stored, or nil.
+func RoomFrom(ctx context.Context) *Room {
+	r, _ := ctx.Value(roomKey{}).(*Room)
 	return r
 }
 
-// socket is the address of the page's socket: in a room, that of the room.
-func (f Frame) socket(ctx context.Context) string {
-	if r := RoomOf(ctx); r != nil {
+// socketURL returns the URL of the page's socket, or of its room's.
+func (f Frame) socketURL(ctx context.Context) string {
+	if r := RoomFrom(ctx); r != nil {
 		return fmt.Sprintf("%s/ws?seen=%d", r.Self, r.Revision)
 	}
 	return f.Socket
 }
 
-// rooming tells the page's module which room it stands in. The address of the page is then
-// that of the room, and what it shows is said here.
-func rooming(ctx context.Context) templ.Attributes {
-	r := RoomOf(ctx)
+// roomAttrs tells the script which step of a room the page shows, since its URL is that of the
+// room.
+func roomAttrs(ctx context.Context) templ.Attributes {
+	r := RoomFrom(ctx)
 	if r == nil {
 		return nil
 	}

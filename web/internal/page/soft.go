@@ -9,11 +9,11 @@ import (
 	"github.com/a-h/templ"
 )
 
-// Soft is a text that may break at the humps and underscores of its names. It
-// is written here because a template would put white space between the pieces.
-func Soft(text string) templ.Component {
+// Breakable renders text that may wrap inside camel-case and snake-case names. A template would
+// add white space between the pieces.
+func Breakable(text string) templ.Component {
 	return templ.ComponentFunc(func(_ context.Context, w io.Writer) error {
-		all := pieces(text)
+		all := splitAtBreaks(text)
 		for i, p := range all {
 			all[i] = templ.EscapeString(p)
 		}
@@ -22,9 +22,9 @@ func Soft(text string) templ.Component {
 	})
 }
 
-// pieces cuts a text where a line may break inside a name: after an underscore
+// splitAtBreaks cuts a text where a line may break inside a name: after an underscore
 // and before a capital letter that follows a small one.
-func pieces(text string) []string {
+func splitAtBreaks(text string) []string {
 	var all []string
 	from := 0
 	var last rune

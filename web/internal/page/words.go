@@ -4,15 +4,14 @@ import (
 	"strings"
 )
 
-// mostWords is the length of what is announced for a step.
-const mostWords = 40
+// maxAnnouncedWords is the length of what is announced for a step.
+const maxAnnouncedWords = 40
 
-// Announced is as many sentences as are announced, from the first on. None is cut:
-// its end is where the values are.
-func Announced(sentences ...string) string {
+// Announcement joins as many whole sentences as a screen reader should say for one step.
+func Announcement(sentences ...string) string {
 	said, n := []string{}, 0
 	for _, s := range sentences {
-		if n += len(strings.Fields(s)); n > mostWords && len(said) > 0 {
+		if n += len(strings.Fields(s)); n > maxAnnouncedWords && len(said) > 0 {
 			break
 		}
 		if s != "" {

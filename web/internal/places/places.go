@@ -17,19 +17,20 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Places are the addresses of a server.
+// Places builds the URLs of a server. Its exported methods are also methods of web.Site, so their
+// names and signatures must stay.
 type Places struct {
 	Build  string        // tells the program from another build
 	Static static.Assets // that pages load
 	prefix string        // path under which visitors reach it, without its last slash
-	starts map[start]address.Address
+	starts map[presetKey]address.Address
 	runs   map[string][]page.MenuGroup // by scenario id
 	walks  map[string]walk.Contents    // by scenario id; without chapters: its file cannot be read
 }
 
 // New works out where presets are opened. It calls note when a model fails on the way.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Static: static.Load(), starts: map[start]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
+	p := &Places{prefix: prefix, Static: static.Load(), starts: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error
@@ -39,8 +40,8 @@ func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)
 	return p
 }
 
-// start names a preset of a scenario.
-type start struct{ scenario, preset string }
+// presetKey names a preset of a scenario.
+type presetKey struct{ scenario, preset string }
 
 // openPresets opens each preset at the first step that breaks what it is about, or else any
 // promised rule, with the rest still ahead. A preset that breaks none is opened at its end, and
@@ -62,10 +63,10 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 			note(f.In(s.ID))
 			a = a.At(0)
 		}
-		if !shipped(setup) {
+		if !isShipped(setup) {
 			group = 3 - group
 		}
-		p.starts[start{s.ID, preset.Name}] = a
+		p.starts[presetKey{s.ID, preset.Name}] = a
 		item := page.MenuItem{Label: preset.Name, Note: preset.Title, Tag: preset.Tag(), Href: p.Href(a)}
 		if both, ok := p.Compared(s, preset.Name); ok {
 			item.Beside = p.Href(both)
@@ -75,41 +76,41 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 	p.runs[s.ID] = slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
 }
 
-// shipped reports whether every component runs the version that shipped.
-func shipped(u engine.Setup) bool {
+// isShipped reports whether every component runs the version that shipped.
+func isShipped(u engine.Setup) bool {
 	return !slices.ContainsFunc(u.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && !u.Is(sw.Key, sw.Choices[0].Key) })
 }
 
-// Path is an address of this server.
+// Path returns a path below the base path.
 func (p *Places) Path(path string) string { return p.prefix + path }
 
-// Assets are the files that pages load.
+// Assets returns the scripts and style sheets.
 func (p *Places) Assets() static.Assets { return p.Static }
 
-// Href leads to a state.
+// Href returns the URL of a step.
 func (p *Places) Href(a address.Address) string { return p.Path(a.String()) }
 
-// Preset is where a preset is opened; ok is false when there is none.
+// Preset returns the address at which a preset opens, if the scenario has it.
 func (p *Places) Preset(s *engine.Scenario, name string) (a address.Address, ok bool) {
-	a, ok = p.starts[start{s.ID, name}]
+	a, ok = p.starts[presetKey{s.ID, name}]
 	return a, ok
 }
 
-// Watching has a script play a run from the start to the step of the address.
-const Watching = "#watch"
+// WatchFragment makes the script play a run from its start to the step of the address.
+const WatchFragment = "#watch"
 
-// Watch plays the report from the start to the failure. Without a script the page opens at the failure.
-// It is empty for a scenario without a report.
+// Watch returns the URL that plays the preset "report" up to its violation, or "" if there is no
+// such preset.
 func (p *Places) Watch(s *engine.Scenario) string {
 	a, ok := p.Preset(s, "report")
 	if !ok {
 		return ""
 	}
-	return p.Href(a) + Watching
+	return p.Href(a) + WatchFragment
 }
 
-// Compared is where a preset is opened beside its patch, or beside what shipped; ok is
-// false when there is no other version.
+// Compared returns the address of a preset beside its patched or shipped counterpart, if it has
+// one.
 func (p *Places) Compared(s *engine.Scenario, name string) (a address.Address, ok bool) {
 	if a, ok = p.Preset(s, name); !ok {
 		return a, false
@@ -118,8 +119,7 @@ func (p *Places) Compared(s *engine.Scenario, name string) (a address.Address, o
 	return a.Beside(other.Setup), other.Exists()
 }
 
-// Runs are the presets of a scenario, by whether they run the versions that shipped, and whether
-// a promised rule breaks.
+// Runs returns the presets of a scenario, grouped by version and by whether they break a rule.
 func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup { return p.runs[s.ID] }
 
 // HasWalk reports whether a scenario has a walkthrough.
@@ -131,7 +131,7 @@ func (p *Places) HasWalk(s *engine.Scenario) bool {
 // Contents lists the chapters of a walkthrough.
 func (p *Places) Contents(s *engine.Scenario) walk.Contents { return p.walks[s.ID] }
 
-// FirstChapter is that of a walkthrough, or of its short version if it has one.
+// FirstChapter returns the first chapter of a walkthrough, or of its short version.
 func (p *Places) FirstChapter(s *engine.Scenario, short bool) address.Chapter {
 	abouts := p.walks[s.ID].Abouts
 	if i := slices.IndexFunc(abouts, func(a walk.About) bool { return a.Short }); short && i >= 0 {
@@ -143,12 +143,12 @@ func (p *Places) FirstChapter(s *engine.Scenario, short bool) address.Chapter {
 	return address.Chapter{Scenario: s, Name: abouts[0].Name}
 }
 
-// Tour is the address of the first chapter.
+// Tour returns the URL of the first chapter.
 func (p *Places) Tour(s *engine.Scenario, short bool) string {
 	return p.Path(p.FirstChapter(s, short).String())
 }
 
-// Minutes is how long the short version takes. Without one it is 0.
+// Minutes returns how long the short walkthrough takes, or 0 if there is none.
 func (p *Places) Minutes(s *engine.Scenario) int {
 	minutes := 0
 	for _, a := range p.walks[s.ID].Abouts {
@@ -159,25 +159,24 @@ func (p *Places) Minutes(s *engine.Scenario) int {
 	return minutes
 }
 
-// Notes are a speaker's, for the chapters of a walkthrough.
+// Notes returns the URL of the speaker's notes.
 func (p *Places) Notes(s *engine.Scenario) string { return p.Path("/s/" + s.ID + "/notes") }
 
-// About is the page about a scenario.
+// About returns the URL of the report page.
 func (p *Places) About(s *engine.Scenario) string { return p.Path("/s/" + s.ID + "/about") }
 
-// Challenges lists those of a scenario.
+// Challenges returns the URL of the list of challenges.
 func (p *Places) Challenges(s *engine.Scenario) string { return p.Path("/s/" + s.ID + "/challenge") }
 
-// Claim is where a claim stands on it.
+// Claim returns the URL of a claim on the report page.
 func (p *Places) Claim(s *engine.Scenario, c engine.Claim) string { return p.About(s) + "#" + c.ID }
 
-// Check is the check page of a setup: the schedule of an address does not matter
-// to it.
+// Check returns the URL of a setup's check page.
 func (p *Places) Check(setup engine.Setup) string {
 	return p.Path(address.Of(setup.Scenario(), setup, nil).Check())
 }
 
-// Title is that of the chapter that an address names.
+// Title returns the title of a chapter, or "" if it is unknown.
 func (p *Places) Title(at address.Chapter) string {
 	c := p.walks[at.Scenario.ID]
 	if i, _ := walk.Find(c.Abouts, at); i >= 0 && i < len(c.Chapters) {
@@ -186,13 +185,12 @@ func (p *Places) Title(at address.Chapter) string {
 	return ""
 }
 
-// Beside is a page about the state that an address shows.
+// Beside returns the URL of a subpage of a step, such as "why".
 func (p *Places) Beside(a address.Address, name string) string {
 	return p.Path(address.With("/s/"+a.Scenario.ID+"/"+name, a.At(a.Step).Query()))
 }
 
-// Asking leads to the answer of a question about the setup of a state, or to its page with the
-// question beside it.
+// Asking returns the URL that asks a question at an address.
 func (p *Places) Asking(a address.Address, question string) string {
 	fields, _ := url.ParseQuery(a.Asking("", 0).Query()) // an address can be read
 	fields.Set("to", fmt.Sprint("ask.", a.AskFrom))
@@ -200,8 +198,7 @@ func (p *Places) Asking(a address.Address, question string) string {
 	return p.Path(a.Page() + "/go?" + fields.Encode())
 }
 
-// Frame is what a page has around its content; sheets are the names of style sheets of
-// its own.
+// Frame returns the frame of a page, with additional style sheets.
 func (p *Places) Frame(title string, sheets ...string) page.Frame {
 	f := page.Frame{
 		Title: title, Home: p.Path("/"),
@@ -216,7 +213,7 @@ func (p *Places) Frame(title string, sheets ...string) page.Frame {
 
 func (p *Places) asset(name string) string { return p.Path(p.Static.Path(name)) }
 
-// Trimmed is a path without its prefix; ok is false for one that is not under it.
+// Trimmed removes the base path, and reports whether path was below it.
 func (p *Places) Trimmed(path string) (rest string, ok bool) {
 	rest, ok = strings.CutPrefix(path, p.prefix)
 	return rest, ok && strings.HasPrefix(rest, "/")

@@ -1,4 +1,4 @@
 package replays
 
-// Keeping has room for so many steps.
-func Keeping(steps int) *Replays { return keeping(steps) }
+// NewWithLimit returns a cache with room for a number of steps.
+func NewWithLimit(steps int) *Cache { return newWithLimit(steps) }

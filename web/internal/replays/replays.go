@@ -12,32 +12,32 @@ import (
 
 // Limits of what is kept. A step takes about 2 KB, most of them its verdicts.
 const (
-	mostSteps    = 20_000 // of all schedules; the longest has 2,000
-	mostMachines = 100
+	maxSteps    = 20_000 // of all schedules; the longest has 2,000
+	maxMachines = 100
 )
 
-// Replays are those that were asked for lately. Any number of requests may ask at once.
-type Replays struct {
-	steps   kept[engine.Setup, engine.Step]
-	changes kept[engine.Setup, changes]
-	alike   kept[[2]engine.Setup, bool]
+// Cache holds recent replays. It is safe for concurrent use.
+type Cache struct {
+	steps   prefixCache[engine.Setup, engine.Step]
+	changes prefixCache[engine.Setup, lastChanges]
+	alike   prefixCache[[2]engine.Setup, bool]
 
 	mu       sync.Mutex
 	machines map[engine.Setup]engine.Machine
 }
 
-// New keeps nothing yet.
-func New() *Replays { return keeping(mostSteps) }
+// New returns an empty cache.
+func New() *Cache { return newWithLimit(maxSteps) }
 
-func keeping(steps int) *Replays {
-	return &Replays{steps: kept[engine.Setup, engine.Step]{most: steps}, changes: kept[engine.Setup, changes]{most: steps}, alike: kept[[2]engine.Setup, bool]{most: steps}, machines: map[engine.Setup]engine.Machine{}}
+func newWithLimit(steps int) *Cache {
+	return &Cache{steps: prefixCache[engine.Setup, engine.Step]{maxValues: steps}, changes: prefixCache[engine.Setup, lastChanges]{maxValues: steps}, alike: prefixCache[[2]engine.Setup, bool]{maxValues: steps}, machines: map[engine.Setup]engine.Machine{}}
 }
 
-// Of replays a schedule in a setup, as engine.Replay does. The trace is shared: nobody may
-// change its steps.
-func (r *Replays) Of(setup engine.Setup, schedule engine.Schedule) engine.Trace {
+// Replay returns what [engine.Replay] returns. Its steps are shared, so callers must not modify
+// them.
+func (r *Cache) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
 	m := r.machine(setup)
-	return engine.Trace{Machine: m, Steps: r.steps.of(setup, schedule, func(known []engine.Step) []engine.Step {
+	return engine.Trace{Machine: m, Steps: r.steps.get(setup, schedule, func(known []engine.Step) []engine.Step {
 		if len(known) == 0 {
 			return engine.Replay(m, schedule).Steps
 		}
@@ -45,8 +45,8 @@ func (r *Replays) Of(setup engine.Setup, schedule engine.Schedule) engine.Trace 
 	})}
 }
 
-// machine is that of a setup. To build one takes as long as some hundred steps.
-func (r *Replays) machine(setup engine.Setup) engine.Machine {
+// machine returns the machine of a setup. Building one costs as much as several hundred steps.
+func (r *Cache) machine(setup engine.Setup) engine.Machine {
 	r.mu.Lock()
 	m, ok := r.machines[setup]
 	r.mu.Unlock()
@@ -56,7 +56,7 @@ func (r *Replays) machine(setup engine.Setup) engine.Machine {
 	m = setup.Machine()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if len(r.machines) >= mostMachines {
+	if len(r.machines) >= maxMachines {
 		clear(r.machines) // those in use are soon back
 	}
 	r.machines[setup] = m
@@ -64,9 +64,9 @@ func (r *Replays) machine(setup engine.Setup) engine.Machine {
 }
 
 // Pair replays a schedule in two setups, and knows how long both show the same.
-func (r *Replays) Pair(a, b engine.Setup, schedule engine.Schedule) compare.Pair {
-	p := compare.Pair{A: r.Of(a, schedule), B: r.Of(b, schedule)}
-	alike := r.alike.of([2]engine.Setup{a, b}, schedule, func(known []bool) []bool {
+func (r *Cache) Pair(a, b engine.Setup, schedule engine.Schedule) compare.Pair {
+	p := compare.Pair{A: r.Replay(a, schedule), B: r.Replay(b, schedule)}
+	alike := r.alike.get([2]engine.Setup{a, b}, schedule, func(known []bool) []bool {
 		all := slices.Clip(known)
 		for n := len(known); n <= len(schedule); n++ {
 			all = append(all, (n == 0 || all[n-1]) && p.Alike(n))
@@ -79,25 +79,24 @@ func (r *Replays) Pair(a, b engine.Setup, schedule engine.Schedule) compare.Pair
 	return p
 }
 
-// changes are the steps that changed the cells of a view last, in the order of its cells. 0:
-// none did.
-type changes []int16
+// lastChanges holds the last step that changed each cell of a view, or 0.
+type lastChanges []int16
 
-// Changed returns the step that changed a cell last, up to step k of a schedule, by the cell's
-// key. A cell that never changed is missing.
-func (r *Replays) Changed(setup engine.Setup, schedule engine.Schedule, k int) map[string]int {
-	t := r.Of(setup, schedule)
-	all := r.changes.of(setup, schedule, func(known []changes) []changes {
-		before := values(t.View(max(0, len(known)-1)))
+// LastChanges returns, by cell key, the last step up to k that changed the cell. Cells that never
+// changed are absent.
+func (r *Cache) LastChanges(setup engine.Setup, schedule engine.Schedule, k int) map[string]int {
+	t := r.Replay(setup, schedule)
+	all := r.changes.get(setup, schedule, func(known []lastChanges) []lastChanges {
+		before := cellValues(t.View(max(0, len(known)-1)))
 		if len(known) == 0 {
-			known = []changes{make(changes, len(before))}
+			known = []lastChanges{make(lastChanges, len(before))}
 		}
 		all := slices.Clip(known)
 		for n := len(known); n <= t.Len(); n++ {
 			last := all[n-1]
 			if t.Steps[n].State != t.Steps[n-1].State || len(t.Steps[n].Effects.Counted) > 0 {
 				last = slices.Clone(last)
-				now := values(t.View(n))
+				now := cellValues(t.View(n))
 				for i := range now {
 					if now[i] != before[i] {
 						last[i] = int16(n)
@@ -119,8 +118,8 @@ func (r *Replays) Changed(setup engine.Setup, schedule engine.Schedule, k int) m
 	return changed
 }
 
-// values are a view's values in order.
-func values(v engine.View) (all []string) {
+// cellValues returns the values of a view in the order of its cells.
+func cellValues(v engine.View) (all []string) {
 	for c := range v.Cells() {
 		all = append(all, c.Value)
 	}

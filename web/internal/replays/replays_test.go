@@ -14,13 +14,13 @@ import (
 	"interleave/web/internal/replays"
 )
 
-// listed are two reports. The second one has counters.
-var listed = sync.OnceValue(func() []*engine.Scenario {
+// reports are two reports. The second one has counters.
+var reports = sync.OnceValue(func() []*engine.Scenario {
 	return []*engine.Scenario{hdds17458.Scenario(), hdds16804.Scenario()}
 })
 
-// asked draws what somebody asks for: often something that begins like a run before it.
-func asked(t *rapid.T, s *engine.Scenario, before []engine.Schedule) (engine.Setup, engine.Schedule) {
+// drawRequest draws what somebody asks for: often something that begins like a run before it.
+func drawRequest(t *rapid.T, s *engine.Scenario, before []engine.Schedule) (engine.Setup, engine.Schedule) {
 	setup, _ := s.Named(rapid.SampledFrom(s.Setups[:2]).Draw(t, "setup").Name)
 	var events engine.Schedule
 	if len(before) > 0 {
@@ -33,22 +33,22 @@ func asked(t *rapid.T, s *engine.Scenario, before []engine.Schedule) (engine.Set
 	return setup, events
 }
 
-// TestAsFromTheStart: whatever was asked for before, and by however many at once, a replay is
+// TestCacheMatchesPlainReplay: whatever was asked for before, and by however many at once, a replay is
 // the one from the start, step by step; the cells have changed where two views differ, and
 // two runs part where they do from the start.
-func TestAsFromTheStart(t *testing.T) {
+func TestCacheMatchesPlainReplay(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := rapid.SampledFrom(listed()).Draw(t, "scenario")
-		r := replays.Keeping(rapid.IntRange(1, 60).Draw(t, "steps"))
+		s := rapid.SampledFrom(reports()).Draw(t, "scenario")
+		r := replays.NewWithLimit(rapid.IntRange(1, 60).Draw(t, "steps"))
 		var all sync.WaitGroup
 		defer all.Wait()
 		var before []engine.Schedule
 		for range rapid.IntRange(1, 7).Draw(t, "requests") {
-			setup, events := asked(t, s, before)
+			setup, events := drawRequest(t, s, before)
 			before = append(before, events)
-			all.Go(func() { r.Changed(setup, events, len(events)) })
+			all.Go(func() { r.LastChanges(setup, events, len(events)) })
 			want := engine.Replay(setup.Machine(), events)
-			if got := r.Of(setup, events); !reflect.DeepEqual(got.Steps, want.Steps) {
+			if got := r.Replay(setup, events); !reflect.DeepEqual(got.Steps, want.Steps) {
 				t.Fatalf("%s %s: the replay is not the one from the start", s.ID, s.Codes(events))
 			}
 			other, _ := s.Named(rapid.SampledFrom(s.Setups).Draw(t, "other").Name)
@@ -56,7 +56,7 @@ func TestAsFromTheStart(t *testing.T) {
 			if want, differ := compare.Of(setup, other, events).First(); ok != differ || !reflect.DeepEqual(first, want) {
 				t.Fatalf("%s %s: two runs part with %v, want %v", s.ID, s.Codes(events), first, want)
 			}
-			if got, want := r.Changed(setup, events, len(events)), walked(want); !reflect.DeepEqual(got, want) {
+			if got, want := r.LastChanges(setup, events, len(events)), lastChangesByDiff(want); !reflect.DeepEqual(got, want) {
 				t.Fatalf("%s %s: the cells have changed at\n%v, want\n%v", s.ID, s.Codes(events), got, want)
 			}
 		}
@@ -67,24 +67,24 @@ func TestAsFromTheStart(t *testing.T) {
 // when they are asked for an event at a time.
 func TestEventByEvent(t *testing.T) {
 	r := replays.New()
-	for _, s := range listed() {
+	for _, s := range reports() {
 		for _, p := range s.Presets {
 			setup, events, err := s.Preset(p.Name)
 			if err != nil {
 				t.Fatal(err)
 			}
 			for n := range events {
-				r.Of(setup, events[:n])
+				r.Replay(setup, events[:n])
 			}
-			if !reflect.DeepEqual(r.Of(setup, events).Steps, engine.Replay(setup.Machine(), events).Steps) {
+			if !reflect.DeepEqual(r.Replay(setup, events).Steps, engine.Replay(setup.Machine(), events).Steps) {
 				t.Errorf("%s %s: the replay is not the one from the start", s.ID, p.Name)
 			}
 		}
 	}
 }
 
-// walked has the last step that changed each cell, from the differences of neighbours.
-func walked(t engine.Trace) map[string]int {
+// lastChangesByDiff has the last step that changed each cell, from the differences of neighbours.
+func lastChangesByDiff(t engine.Trace) map[string]int {
 	last := map[string]int{}
 	for n := range t.Steps {
 		for _, c := range t.Changes(n) {
@@ -94,25 +94,25 @@ func walked(t engine.Trace) map[string]int {
 	return last
 }
 
-// counting is a machine that counts its steps.
-type counting struct {
+// countingMachine is a machine that counts its steps.
+type countingMachine struct {
 	engine.Machine
 	steps *int
 }
 
-func (c counting) Step(s engine.State, event int) (engine.State, engine.Effects, string) {
+func (c countingMachine) Step(s engine.State, event int) (engine.State, engine.Effects, string) {
 	*c.steps++
 	return c.Machine.Step(s, event)
 }
 
-// TestGoesOn: only what is new of a schedule is replayed, and what was not asked for the
+// TestCacheReusesPrefixesAndEvicts: only what is new of a schedule is replayed, and what was not asked for the
 // longest time has to go.
-func TestGoesOn(t *testing.T) {
-	s, steps := *listed()[0], 0
+func TestCacheReusesPrefixesAndEvicts(t *testing.T) {
+	s, steps := *reports()[0], 0
 	build := s.Build
-	s.Build = func(u engine.Setup) engine.Machine { return counting{build(u), &steps} }
+	s.Build = func(u engine.Setup) engine.Machine { return countingMachine{build(u), &steps} }
 	setup := s.Default()
-	r := replays.Keeping(12)
+	r := replays.NewWithLimit(12)
 	for _, c := range []struct {
 		events string
 		steps  int
@@ -128,7 +128,7 @@ func TestGoesOn(t *testing.T) {
 	} {
 		events, _ := s.Schedule(c.events)
 		steps = 0
-		if r.Of(setup, events); steps != c.steps {
+		if r.Replay(setup, events); steps != c.steps {
 			t.Errorf("%s takes %d steps, want %d: %s", c.events, steps, c.steps, c.why)
 		}
 	}

@@ -11,14 +11,14 @@ import (
 )
 
 // origin is the first state of a setup that takes long to search.
-func origin(t *testing.T) Origin {
+func origin(t *testing.T) StartState {
 	t.Helper()
 	s := hdds17579.Scenario()
 	setup, err := s.Setup("shipped")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Origin{Setup: setup, State: setup.Machine().Start()}
+	return StartState{Setup: setup, State: setup.Machine().Start()}
 }
 
 // TestAheadEndsWithItsReader: looking ahead goes on level by level, and ends when its
@@ -32,7 +32,7 @@ func TestAheadEndsWithItsReader(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
 		levels := 0
-		last, ok := p.Ahead(ctx, origin(t), func(now explore.Ahead) {
+		last, ok := p.LookAhead(ctx, origin(t), func(now explore.Ahead) {
 			if levels++; now.Within != levels-1 {
 				t.Errorf("level %d is the %d. that is told", now.Within, levels)
 			}
@@ -44,7 +44,7 @@ func TestAheadEndsWithItsReader(t *testing.T) {
 			t.Errorf("%s ends, and looking ahead ends as %q within %d, %v", c.name, last.Ended, last.Within, ok)
 		}
 	}
-	if _, ok := p.Ahead(t.Context(), origin(t), func(explore.Ahead) {}); ok {
+	if _, ok := p.LookAhead(t.Context(), origin(t), func(explore.Ahead) {}); ok {
 		t.Error("a pool that is closed looks ahead")
 	}
 }
@@ -53,13 +53,13 @@ func TestAheadEndsWithItsReader(t *testing.T) {
 func TestAheadWaitsItsTurn(t *testing.T) {
 	p := newPool(func(f *engine.Failure) { t.Error(f) })
 	defer p.Close()
-	for range aheadAtOnce {
-		p.ahead <- struct{}{}
+	for range maxLookAheads {
+		p.lookAheadSlots <- struct{}{}
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	over := make(chan bool)
 	go func() {
-		_, ok := p.Ahead(ctx, origin(t), func(explore.Ahead) { t.Error("it does not wait") })
+		_, ok := p.LookAhead(ctx, origin(t), func(explore.Ahead) { t.Error("it does not wait") })
 		over <- ok
 	}()
 	cancel()

@@ -33,7 +33,7 @@ func TestClaimsAreTriedAgain(t *testing.T) {
 				break
 			}
 		}
-		before := 2 * longestClaim
+		before := 2 * claimTimeout
 		build := s.Build
 		s.Build = func(u engine.Setup) engine.Machine { return slow{build(u), &before} }
 		p := newPool(func(f *engine.Failure) { t.Error(f) })
@@ -41,7 +41,7 @@ func TestClaimsAreTriedAgain(t *testing.T) {
 		for _, c := range []struct {
 			wait time.Duration
 			want ledger.Score
-		}{{0, ledger.Score{}}, {3 * longestClaim, ledger.Score{Open: 1}}, {claimPause, ledger.Score{Open: 1}}, {time.Second, ledger.Score{Met: 1}}} {
+		}{{0, ledger.Score{}}, {3 * claimTimeout, ledger.Score{Open: 1}}, {claimRetryDelay, ledger.Score{Open: 1}}, {time.Second, ledger.Score{Met: 1}}} {
 			time.Sleep(c.wait)
 			synctest.Wait()
 			if rows, more := p.Claims(s); ledger.Count(rows) != c.want || more != (len(rows) == 0) {

@@ -15,9 +15,9 @@ import (
 
 // Limits of the searches that pages ask for.
 const (
-	mostJobs  = 256             // that wait or are kept
-	mostBytes = 512 << 20       // of all distances that are kept
-	lease     = 5 * time.Second // after which a search ends if no page asks for it again
+	maxJobs          = 256             // that wait or are kept
+	maxDistanceBytes = 512 << 20       // of all distances that are kept
+	lease            = 5 * time.Second // after which a search ends if no page asks for it again
 )
 
 // Key names a search.
@@ -37,30 +37,30 @@ const (
 	Queued
 	Running
 	Done
-	Kept   // the result is from an earlier search, and the setup is searched again
-	Coming // there is no result yet, and the setup is searched
+	Stale   // the result is from an earlier search, and the setup is searched again
+	Pending // there is no result yet, and the setup is searched
 )
 
-// Answered reports whether there is a result.
-func (s Stage) Answered() bool { return s == Done || s == Kept }
+// HasResult reports whether there is a result.
+func (s Stage) HasResult() bool { return s == Done || s == Stale }
 
 // Snapshot is what is known of a search at one moment.
 type Snapshot struct {
 	Stage    Stage
 	Progress explore.Progress
-	Result   explore.Result // when Done or Kept
+	Result   explore.Result // when Done or Stale
 }
 
 // job is one search. The lock of the pool guards its fields.
 type job struct {
 	Snapshot
-	key    Key
-	claim  ledger.Row // the result of a Claim
-	used   time.Time  // when it was asked for or done
-	left   *time.Timer
-	ctx    context.Context
-	cancel context.CancelFunc
-	done   chan struct{}
+	key        Key
+	claim      ledger.Row // the result of a Claim
+	lastUsed   time.Time  // when it was asked for or done
+	leaseTimer *time.Timer
+	ctx        context.Context
+	cancel     context.CancelFunc
+	done       chan struct{}
 }
 
 // Pool runs one search of each kind at a time, until Close.
@@ -68,8 +68,8 @@ type Pool struct {
 	// PagesOnly refuses searches that no page waits for, so that none runs beside a test.
 	PagesOnly bool
 
-	failed func(*engine.Failure) // is called when a model panics, once a search
-	once   ledger.Searcher       // for claims
+	onFailure     func(*engine.Failure) // is called when a model panics, once a search
+	claimSearcher ledger.Searcher       // searches each setup once
 
 	mu      sync.Mutex
 	jobs    map[Key]*job
@@ -78,41 +78,40 @@ type Pool struct {
 	freed   *sync.Cond // signals that a search has ended
 	ended   int        // searches for pages
 
-	open  context.Context // until Close
-	shut  context.CancelFunc
-	wg    sync.WaitGroup
-	ahead chan struct{} // has one for each reader for whom the server looks ahead
+	ctx            context.Context // is cancelled by Close
+	cancel         context.CancelFunc
+	wg             sync.WaitGroup
+	lookAheadSlots chan struct{} // a semaphore
 }
 
 // newPool returns a pool that searches nothing yet.
 func newPool(failed func(*engine.Failure)) *Pool {
-	p := &Pool{failed: failed, once: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}, ahead: make(chan struct{}, aheadAtOnce)}
+	p := &Pool{onFailure: failed, claimSearcher: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}, lookAheadSlots: make(chan struct{}, maxLookAheads)}
 	p.freed = sync.NewCond(&p.mu)
-	p.open, p.shut = context.WithCancel(context.Background())
+	p.ctx, p.cancel = context.WithCancel(context.Background())
 	return p
 }
 
-// Ask returns what is known of a search, and starts none. A search for pages ends when none
-// asks for it any more.
-func (p *Pool) Ask(k Key) Snapshot {
+// Poll returns the state of a search and renews its lease. It starts none.
+func (p *Pool) Poll(k Key) Snapshot {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	j := p.jobs[k]
 	if j == nil {
 		return Snapshot{}
 	}
-	j.use()
+	j.renewLease()
 	return j.Snapshot
 }
 
-// use notes that a page asks for a search.
-func (j *job) use() {
+// renewLease records that a page still wants the search.
+func (j *job) renewLease() {
 	if !j.key.Kind.forPages() {
 		return
 	}
-	j.used = time.Now()
+	j.lastUsed = time.Now()
 	if j.Stage != Done {
-		j.left.Reset(lease)
+		j.leaseTimer.Reset(lease)
 	}
 }
 
@@ -121,34 +120,34 @@ func (j *job) use() {
 func (p *Pool) Start(k Key) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	defer p.next()
-	return p.queued(k) != nil
+	defer p.startQueued()
+	return p.enqueue(k) != nil
 }
 
-// queued returns the job of a search, which it queues if need be, or nil. Searches for pages
-// wait in their order. Of the others the one that was asked for last is the first. The lock is
-// held.
-func (p *Pool) queued(k Key) *job {
+// enqueue returns the job of a search and queues it if necessary, or returns nil if the pool
+// refuses it. Searches for pages run oldest first, the others newest first. The caller holds the
+// lock.
+func (p *Pool) enqueue(k Key) *job {
 	j := p.jobs[k]
 	switch {
-	case p.open.Err() != nil || p.PagesOnly && !k.Kind.forPages():
+	case p.ctx.Err() != nil || p.PagesOnly && !k.Kind.forPages():
 		return nil
 	case j != nil && (k.Kind.forPages() || j.Stage != Queued) && j.Result.Ended != explore.Cancelled:
-		j.use()
+		j.renewLease()
 		return j
 	case j != nil && j.Stage == Queued:
 		p.queue = slices.DeleteFunc(p.queue, func(q *job) bool { return q == j })
-	case k.Kind.forPages() && !p.makeRoom(mostJobs):
+	case k.Kind.forPages() && !p.makeRoom(maxJobs):
 		return nil
 	default:
 		j = &job{key: k, done: make(chan struct{})}
 		j.Stage = Queued
-		j.ctx, j.cancel = context.WithCancel(p.open)
+		j.ctx, j.cancel = context.WithCancel(p.ctx)
 		p.jobs[k] = j
 	}
 	if k.Kind.forPages() {
-		j.left = time.AfterFunc(lease, func() { p.end(j) })
-		j.use()
+		j.leaseTimer = time.AfterFunc(lease, func() { p.cancelJob(j) })
+		j.renewLease()
 		p.queue = append(p.queue, j)
 	} else {
 		p.queue = slices.Insert(p.queue, 0, j)
@@ -167,14 +166,14 @@ func (p *Pool) makeRoom(most int) bool {
 				continue
 			}
 			jobs++
-			if j.Stage == Done && (oldest == nil || j.used.Before(oldest.used)) {
+			if j.Stage == Done && (oldest == nil || j.lastUsed.Before(oldest.lastUsed)) {
 				oldest = j
 			}
 			if j.Result.Distances != nil {
 				bytes += j.Result.Distances.Bytes()
 			}
 		}
-		if jobs < most && bytes <= mostBytes {
+		if jobs < most && bytes <= maxDistanceBytes {
 			return true
 		}
 		if oldest == nil {
@@ -188,8 +187,8 @@ func (p *Pool) makeRoom(most int) bool {
 // pool takes no more.
 func (p *Pool) Wait(ctx context.Context, k Key) (r explore.Result, ok bool) {
 	p.mu.Lock()
-	j := p.queued(k)
-	p.next()
+	j := p.enqueue(k)
+	p.startQueued()
 	p.mu.Unlock()
 	if j == nil {
 		return r, false
@@ -203,7 +202,7 @@ func (p *Pool) Wait(ctx context.Context, k Key) (r explore.Result, ok bool) {
 		case <-ctx.Done():
 			return r, false
 		case <-renew.C:
-			p.Ask(k)
+			p.Poll(k)
 		}
 	}
 }
@@ -214,12 +213,12 @@ func (p *Pool) Cancel(k Key) {
 	j := p.jobs[k]
 	p.mu.Unlock()
 	if j != nil {
-		p.end(j)
+		p.cancelJob(j)
 	}
 }
 
-// end cancels a search that runs, and forgets one that waits.
-func (p *Pool) end(j *job) {
+// cancelJob cancels a search that runs, and forgets one that waits.
+func (p *Pool) cancelJob(j *job) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	j.cancel()
@@ -233,19 +232,19 @@ func (p *Pool) end(j *job) {
 
 // Close ends every search and waits for them.
 func (p *Pool) Close() {
-	p.shut()
+	p.cancel()
 	p.mu.Lock()
 	waiting := slices.Clone(p.queue)
 	p.freed.Broadcast()
 	p.mu.Unlock()
 	for _, j := range waiting {
-		p.end(j)
+		p.cancelJob(j)
 	}
 	p.wg.Wait()
 }
 
-// Load counts the searches for pages that wait, run and have ended.
-func (p *Pool) Load() (waiting, running, ended int) {
+// Stats counts the searches for pages that wait, run and have ended.
+func (p *Pool) Stats() (waiting, running, ended int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	stages := map[Stage]int{}

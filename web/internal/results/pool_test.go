@@ -38,9 +38,9 @@ func setups(t *testing.T, gate <-chan struct{}) (key func(words string) Key, bui
 	}, built
 }
 
-// TestOnce: a hundred visitors who want one search get one, and what is left
+// TestSameSearchRunsOnce: a hundred visitors who want one search get one, and what is left
 // when they are gone is what was there before.
-func TestOnce(t *testing.T) {
+func TestSameSearchRunsOnce(t *testing.T) {
 	before := runtime.NumGoroutine()
 	key, built := setups(t, nil)
 	p := newPool(func(*engine.Failure) {})
@@ -65,9 +65,9 @@ func TestOnce(t *testing.T) {
 	}
 }
 
-// TestBounded: one search of a kind runs at a time, the pool takes no more than
+// TestSearchLimitsAndCancel: one search of a kind runs at a time, the pool takes no more than
 // its limit, and a cancelled one is over at once.
-func TestBounded(t *testing.T) {
+func TestSearchLimitsAndCancel(t *testing.T) {
 	gate := make(chan struct{})
 	key, built := setups(t, gate)
 	p := newPool(func(*engine.Failure) {})
@@ -77,11 +77,11 @@ func TestBounded(t *testing.T) {
 			t.Fatalf("%q is not taken", words)
 		}
 	}
-	if a, b := p.Ask(key("")).Stage, p.Ask(key("om1=wait")).Stage; a != Running || b != Queued {
+	if a, b := p.Poll(key("")).Stage, p.Poll(key("om1=wait")).Stage; a != Running || b != Queued {
 		t.Errorf("the stages are %d and %d, want running and queued", a, b)
 	}
 	p.Cancel(key("om1=wait"))
-	if s := p.Ask(key("om1=wait")).Stage; s != Unknown {
+	if s := p.Poll(key("om1=wait")).Stage; s != Unknown {
 		t.Errorf("a cancelled search that waited is at stage %d, want none", s)
 	}
 	p.Cancel(key(""))
@@ -89,7 +89,7 @@ func TestBounded(t *testing.T) {
 	if r, ok := p.Wait(t.Context(), key("om2=wait")); !ok || r.States != 6364 {
 		t.Errorf("the third search ends with %d states, %v", r.States, ok)
 	}
-	if s := p.Ask(key("")); s.Stage != Done || s.Result.Ended != explore.Cancelled {
+	if s := p.Poll(key("")); s.Stage != Done || s.Result.Ended != explore.Cancelled {
 		t.Errorf("a cancelled search is at stage %d, ended %q", s.Stage, s.Result.Ended)
 	}
 	if n := built.Load(); n != 2 {
@@ -97,9 +97,9 @@ func TestBounded(t *testing.T) {
 	}
 }
 
-// TestLeft: a search that nobody asks for any more is not begun, and one that
+// TestAbandonedSearchEnds: a search that nobody asks for any more is not begun, and one that
 // runs is cancelled.
-func TestLeft(t *testing.T) {
+func TestAbandonedSearchEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gate := make(chan struct{})
 		key, built := setups(t, gate)
@@ -111,14 +111,14 @@ func TestLeft(t *testing.T) {
 		p.Cancel(key("log=loop")) // nobody asks for this one, either
 		time.Sleep(2 * lease)
 		p.Start(key("om2=wait")) // the others are left behind
-		if waiting, _, _ := p.Load(); waiting != 1 || p.Ask(key("om1=wait")).Stage != Unknown {
+		if waiting, _, _ := p.Stats(); waiting != 1 || p.Poll(key("om1=wait")).Stage != Unknown {
 			t.Errorf("%d searches wait, and one that everybody has left is among them", waiting)
 		}
 		close(gate)
 		if r, ok := p.Wait(t.Context(), key("om2=wait")); !ok || r.States != 6364 {
 			t.Errorf("the search that is wanted ends with %d states, %v", r.States, ok)
 		}
-		if r := p.Ask(key("")).Result; r.Ended != explore.Cancelled {
+		if r := p.Poll(key("")).Result; r.Ended != explore.Cancelled {
 			t.Errorf("a search that everybody has left ends as %q", r.Ended)
 		}
 		if n := built.Load(); n != 2 {
@@ -142,7 +142,7 @@ func TestQuestionOnce(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r, ok := p.Wait(t.Context(), Question(key("").Setup, b)); !ok || len(r.Answers[0].Schedule) != 11 {
+		if r, ok := p.Wait(t.Context(), QuestionKey(key("").Setup, b)); !ok || len(r.Answers[0].Schedule) != 11 {
 			t.Errorf("%s: %v, %v", text, r.Answers, ok)
 		}
 	}
@@ -151,9 +151,9 @@ func TestQuestionOnce(t *testing.T) {
 	}
 }
 
-// TestMemory: graphs are forgotten when they are too many, the least recently
+// TestOldResultsAreEvicted: graphs are forgotten when they are too many, the least recently
 // used first.
-func TestMemory(t *testing.T) {
+func TestOldResultsAreEvicted(t *testing.T) {
 	key, _ := setups(t, nil)
 	p := newPool(func(*engine.Failure) {})
 	defer p.Close()
@@ -163,17 +163,17 @@ func TestMemory(t *testing.T) {
 			t.Fatalf("%q has no distances", words)
 		}
 	}
-	p.Ask(quick("")) // now the second is the least recently used
+	p.Poll(quick("")) // now the second is the least recently used
 	p.mu.Lock()
 	p.makeRoom(3)
 	p.mu.Unlock()
-	if p.Ask(quick("om1=wait")).Stage != Unknown || p.Ask(quick("")).Stage != Done {
+	if p.Poll(quick("om1=wait")).Stage != Unknown || p.Poll(quick("")).Stage != Done {
 		t.Error("another than the least recently used graph was forgotten")
 	}
 }
 
-// TestClosed: a closed pool takes nothing and leaves nothing.
-func TestClosed(t *testing.T) {
+// TestClosedPoolRefusesSearches: a closed pool takes nothing and leaves nothing.
+func TestClosedPoolRefusesSearches(t *testing.T) {
 	key, _ := setups(t, nil)
 	p := newPool(func(*engine.Failure) {})
 	p.Start(key("log=loop"))

@@ -34,7 +34,7 @@ func QuickKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Quick} }
 
 // Latest returns the newest result of a setup, and starts no search.
 func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
-	if now := rs.Ask(Key{Setup: setup, Kind: Background}); now.Stage == Done {
+	if now := rs.Poll(Key{Setup: setup, Kind: Background}); now.Stage == Done {
 		return Finding{Result: now.Result}, true
 	}
 	if setup.Scenario().Verdicts == "" {
@@ -56,18 +56,18 @@ func (rs *Results) LatestAndRefresh(setup engine.Setup) (Finding, bool) {
 // SearchStatus returns the search that somebody has started, or else the newest result. A search
 // that was cut short never hides a complete result.
 func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
-	snap := rs.Ask(FullKey(setup))
+	snap := rs.Poll(FullKey(setup))
 	cut := snap.Stage == Done && !snap.Result.Complete && snap.Result.Failure == nil
 	if snap.Stage != Unknown && !cut {
 		return snap
 	}
 	switch r, ok := rs.LatestAndRefresh(setup); {
 	case ok && r.Earlier:
-		return Snapshot{Stage: Kept, Result: r.Result}
+		return Snapshot{Stage: Stale, Result: r.Result}
 	case ok:
 		return Snapshot{Stage: Done, Result: r.Result}
 	case !cut && setup.Name() != "":
-		return Snapshot{Stage: Coming}
+		return Snapshot{Stage: Pending}
 	}
 	return snap
 }
@@ -75,17 +75,17 @@ func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
 // FitsQuickSearch reports whether a setup may be small enough for a quick search: no search has found
 // it to be larger.
 func (rs *Results) FitsQuickSearch(setup engine.Setup) bool {
-	if r, ok := rs.Latest(setup); ok && r.States > MostQuick {
+	if r, ok := rs.Latest(setup); ok && r.States > MaxQuickStates {
 		return false
 	}
-	now := rs.Ask(Key{Setup: setup, Kind: Quick})
+	now := rs.Poll(QuickKey(setup))
 	return now.Stage != Done || now.Result.Distances != nil
 }
 
 // Lookup returns the result of SearchStatus, if it has one.
 func (rs *Results) Lookup(setup engine.Setup) (explore.Result, bool) {
 	snap := rs.SearchStatus(setup)
-	return snap.Result, snap.Stage.Answered()
+	return snap.Result, snap.Stage.HasResult()
 }
 
 // JudgePatch says whether the patch of a report fixes it, given the results that found returns. If

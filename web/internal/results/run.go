@@ -13,8 +13,8 @@ import (
 	"interleave/engine/ledger"
 )
 
-// MostQuick is how many states a setup may have for a quick search.
-const MostQuick = 600_000
+// MaxQuickStates is how many states a setup may have for a quick search.
+const MaxQuickStates = 600_000
 
 // Kind is what a search is for.
 type Kind int
@@ -23,7 +23,7 @@ type Kind int
 const (
 	Full       Kind = iota // the check page
 	Quick                  // the step page, with distances
-	Asked                  // the answer to a question
+	Query                  // the answer to a question
 	Background             // checks the stored result of a declared setup
 	Claim                  // tests a claim of a report
 )
@@ -36,8 +36,8 @@ func (k Kind) forPages() bool { return k < Background }
 func (k Kind) options() explore.Options {
 	switch k {
 	case Quick:
-		return explore.Options{MaxStates: MostQuick, Timeout: 5 * time.Second, MaxMemory: 128 << 20, Distances: true}
-	case Asked:
+		return explore.Options{MaxStates: MaxQuickStates, Timeout: 5 * time.Second, MaxMemory: 128 << 20, Distances: true}
+	case Query:
 		return explore.Options{MaxStates: 2_000_000, Timeout: 2 * time.Minute, MaxMemory: 512 << 20}
 	case Background: // it pauses, so it has no limit on time
 		return explore.Options{MaxStates: 2_000_000, MaxMemory: 384 << 20, Threads: explore.Half()}
@@ -45,12 +45,12 @@ func (k Kind) options() explore.Options {
 	return explore.Options{MaxStates: 2_000_000, Timeout: time.Minute, MaxMemory: 384 << 20}
 }
 
-// next starts waiting searches whose kind has none that runs. One in the background also
-// waits for all others. The lock is held.
-func (p *Pool) next() {
+// startQueued starts each queued search whose kind is idle. A background search also waits for all
+// other kinds. The caller holds the lock.
+func (p *Pool) startQueued() {
 	p.queue = slices.DeleteFunc(p.queue, func(j *job) bool {
 		kind := j.key.Kind
-		if p.running[kind] != nil || kind == Background && len(p.running) > 0 || p.open.Err() != nil {
+		if p.running[kind] != nil || kind == Background && len(p.running) > 0 || p.ctx.Err() != nil {
 			return false
 		}
 		p.running[kind] = j
@@ -67,27 +67,27 @@ func (p *Pool) run(j *job) {
 	var result explore.Result
 	var claim ledger.Row
 	if kind == Claim {
-		claim = p.test(j.ctx, j.key)
+		claim = p.checkClaim(j.ctx, j.key)
 	} else {
 		result = p.search(j)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	j.Stage, j.Result, j.claim, j.used = Done, result, claim, time.Now()
+	j.Stage, j.Result, j.claim, j.lastUsed = Done, result, claim, time.Now()
 	close(j.done)
 	if kind.forPages() {
 		p.ended++
 	}
 	delete(p.running, kind)
 	p.freed.Broadcast()
-	p.makeRoom(mostJobs + 1)
-	p.next()
+	p.makeRoom(maxJobs + 1)
+	p.startQueued()
 }
 
 // search searches a setup. A model that panics before the search begins fails like one that
 // panics in it.
 func (p *Pool) search(j *job) (r explore.Result) {
-	if full := p.Ask(Key{Setup: j.key.Setup}); j.key.Kind == Background && full.Stage == Done && (full.Result.Complete || full.Result.Failure != nil) {
+	if full := p.Poll(Key{Setup: j.key.Setup}); j.key.Kind == Background && full.Stage == Done && (full.Result.Complete || full.Result.Failure != nil) {
 		return full.Result
 	}
 	o := j.key.Kind.options()
@@ -101,9 +101,9 @@ func (p *Pool) search(j *job) (r explore.Result) {
 	}
 	if f := engine.Contain(func() {
 		m := j.key.Setup.Machine()
-		if j.key.Kind == Asked {
+		if j.key.Kind == Query {
 			o.From = j.key.From
-			r = answer(j.ctx, m, j.key.Subject, o)
+			r = searchAnswer(j.ctx, m, j.key.Subject, o)
 		} else {
 			r = explore.Search(j.ctx, m, o)
 		}
@@ -111,19 +111,19 @@ func (p *Pool) search(j *job) (r explore.Result) {
 		r = explore.Result{Ended: explore.Failed, Within: -1, Failure: f}
 	}
 	if r.Failure != nil {
-		p.failed(r.Failure.In(j.key.Setup.Scenario().ID))
+		p.onFailure(r.Failure.In(j.key.Setup.Scenario().ID))
 	}
 	return r
 }
 
-// Question returns the key of the search for the answer to a question. The same question about
+// QuestionKey returns the key of the search for the answer to a question. The same question about
 // the same setup has the same key.
-func Question(setup engine.Setup, b *ask.Bound) Key {
-	return Key{Setup: setup, Kind: Asked, Subject: b.Question.Sorted().String()}
+func QuestionKey(setup engine.Setup, b *ask.Bound) Key {
+	return Key{Setup: setup, Kind: Query, Subject: b.Question.Sorted().String()}
 }
 
-// answer searches for the answer to a question, which a page has read before.
-func answer(ctx context.Context, m engine.Machine, question string, o explore.Options) explore.Result {
+// searchAnswer searches for the answer to a question, which a page has read before.
+func searchAnswer(ctx context.Context, m engine.Machine, question string, o explore.Options) explore.Result {
 	q, err := ask.Parse(question)
 	if err != nil {
 		panic(err)
@@ -137,8 +137,8 @@ func answer(ctx context.Context, m engine.Machine, question string, o explore.Op
 
 // Limits of a test of a claim. A claim and its counter may each search half a million states.
 const (
-	longestClaim = 30 * time.Second
-	claimPause   = 10 * time.Minute // after which a claim that took longer is tested again
+	claimTimeout    = 30 * time.Second
+	claimRetryDelay = 10 * time.Minute // after which a claim that took longer is tested again
 )
 
 // Claims returns the results of a scenario's claims in their order, as far as they are tested.
@@ -149,15 +149,15 @@ func (p *Pool) Claims(s *engine.Scenario) (rows []ledger.Row, more bool) {
 	key := func(c engine.Claim) Key { return Key{Setup: s.Default(), Kind: Claim, Subject: c.ID} }
 	for _, c := range slices.Backward(s.Claims) { // the last one that is queued runs first
 		old := p.jobs[key(c)]
-		again := old != nil && old.Stage == Done && old.claim.Open() && time.Since(old.used) >= claimPause
+		again := old != nil && old.Stage == Done && old.claim.Open() && time.Since(old.lastUsed) >= claimRetryDelay
 		if again {
 			delete(p.jobs, key(c))
 		}
-		if j := p.queued(key(c)); j != nil && again {
+		if j := p.enqueue(key(c)); j != nil && again {
 			j.claim = old.claim // until there is a new result
 		}
 	}
-	p.next()
+	p.startQueued()
 	for _, c := range s.Claims {
 		j := p.jobs[key(c)]
 		if j == nil || j.claim.Claim.ID == "" {
@@ -168,45 +168,45 @@ func (p *Pool) Claims(s *engine.Scenario) (rows []ledger.Row, more bool) {
 	return rows, false
 }
 
-// test tests a claim.
-func (p *Pool) test(ctx context.Context, k Key) ledger.Row {
+// checkClaim runs the test of a claim.
+func (p *Pool) checkClaim(ctx context.Context, k Key) ledger.Row {
 	s := k.Setup.Scenario()
 	claim := s.Claims[slices.IndexFunc(s.Claims, func(c engine.Claim) bool { return c.ID == k.Subject })]
-	ctx, cancel := context.WithTimeout(ctx, longestClaim)
+	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
 	defer cancel()
-	row, err := ledger.Execute(ctx, s, claim, p.once)
+	row, err := ledger.Execute(ctx, s, claim, p.claimSearcher)
 	if err != nil && ctx.Err() != nil {
-		err = fmt.Errorf("it takes longer than %v: viz claims %s has the time", longestClaim, s.ID)
+		err = fmt.Errorf("it takes longer than %v: viz claims %s has the time", claimTimeout, s.ID)
 	}
 	if f, ok := errors.AsType[*engine.Failure](err); ok {
-		p.failed(f)
+		p.onFailure(f)
 	}
 	row.Err = err
 	return row
 }
 
-// aheadAtOnce is for how many readers the server looks ahead at once.
-const aheadAtOnce = 4
+// maxLookAheads is for how many readers the server looks ahead at once.
+const maxLookAheads = 4
 
-// Origin is a state of a setup, and the events that lead to it.
-type Origin struct {
+// StartState is a state of a setup, and the events that lead to it.
+type StartState struct {
 	Setup engine.Setup
 	State engine.State
 	Codes []string
 }
 
-// Ahead looks ahead from a state until ctx ends, and calls tell after each complete level.
+// LookAhead looks ahead from a state until ctx ends, and calls tell after each complete level.
 // ok is false when it could not begin.
-func (p *Pool) Ahead(ctx context.Context, from Origin, tell func(explore.Ahead)) (last explore.Ahead, ok bool) {
+func (p *Pool) LookAhead(ctx context.Context, from StartState, tell func(explore.Ahead)) (last explore.Ahead, ok bool) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(p.open, cancel)()
+	defer context.AfterFunc(p.ctx, cancel)()
 	select {
-	case p.ahead <- struct{}{}:
-		defer func() { <-p.ahead }()
+	case p.lookAheadSlots <- struct{}{}:
+		defer func() { <-p.lookAheadSlots }()
 	case <-ctx.Done():
 	}
-	if ctx.Err() != nil || p.open.Err() != nil {
+	if ctx.Err() != nil || p.ctx.Err() != nil {
 		return last, false
 	}
 	o := explore.Options{From: from.State, MaxStates: 2_000_000, MaxMemory: 256 << 20, Timeout: 10 * time.Second, Threads: explore.Half()}
@@ -214,7 +214,7 @@ func (p *Pool) Ahead(ctx context.Context, from Origin, tell func(explore.Ahead))
 		last = explore.Ahead{Nearest: -1, Ended: explore.Failed, Failure: f}
 	}
 	if last.Failure != nil {
-		p.failed(last.Failure.In(from.Setup.Scenario().ID).Behind(from.Codes))
+		p.onFailure(last.Failure.In(from.Setup.Scenario().ID).Behind(from.Codes))
 	}
 	return last, true
 }

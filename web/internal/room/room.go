@@ -10,68 +10,67 @@ import (
 	"interleave/web/internal/live"
 )
 
-// room is what there is of a room beside the store. Its goroutine runs what others ask of it,
-// one after the other.
+// room is the in-memory state of a room. One goroutine owns it, and runs requests in turn.
 type room struct {
-	rooms *Rooms
-	code  string
-	asked chan func()
-	gone  chan struct{} // closed when the goroutine has ended
+	rooms    *Rooms
+	code     string
+	requests chan func()
+	done     chan struct{} // closed when the goroutine has ended
 
-	newest  atomic.Pointer[store.Room] // the same as now, for all goroutines
-	saving  atomic.Bool                // a goroutine is about to store the newest
-	writing sync.Mutex                 // one after the other, so that the newest stays
-	stored  store.Room                 // what the store has; guarded by writing
+	snapshot atomic.Pointer[store.Room] // a copy of current for other goroutines
+	saving   atomic.Bool                // a goroutine is about to store the newest
+	writing  sync.Mutex                 // one after the other, so that the newest stays
+	stored   store.Room                 // what the store has; guarded by writing
 
 	// The room's goroutine alone uses these.
-	now    store.Room
-	used   time.Time        // when somebody came in or left
-	host   string           // at which others reach the server, as who has stepped knows
-	steps  map[bool][]byte  // the message that shows the address to presenters, and to followers, made once for all of them
-	seats  map[*Seat]bool   // whether it presents
-	votes  ballot           // on what is shown
-	before ballot           // on the question whose answer is shown
-	here   count            // as it was last counted
-	late   <-chan time.Time // says when to count again; nil: the count is up to date
-	others others
+	current       store.Room
+	lastUsed      time.Time        // when somebody came in or left
+	host          string           // at which others reach the server, as who has stepped knows
+	steps         map[bool][]byte  // the message that shows the address to presenters, and to followers, made once for all of them
+	seats         map[*Seat]bool   // whether it presents
+	votes         ballot           // on what is shown
+	previousVotes ballot           // on the question whose answer is shown
+	localCount    serverCount      // as it was last counted
+	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
+	peers         peerCounts
 }
 
 func newRoom(rs *Rooms, code string, now store.Room) *room {
-	r := &room{rooms: rs, code: code, asked: make(chan func()), gone: make(chan struct{}), stored: now, used: time.Now(),
-		steps: map[bool][]byte{}, seats: map[*Seat]bool{}, votes: ballot{}, before: ballot{}, others: others{}}
-	r.is(now)
+	r := &room{rooms: rs, code: code, requests: make(chan func()), done: make(chan struct{}), stored: now, lastUsed: time.Now(),
+		steps: map[bool][]byte{}, seats: map[*Seat]bool{}, votes: ballot{}, previousVotes: ballot{}, peers: peerCounts{}}
+	r.setCurrent(now)
 	return r
 }
 
-// own runs the functions of do until the room ends, or until it was empty for a while.
-func (r *room) own() {
-	defer r.join()()
-	defer close(r.gone) // what the other servers say meanwhile is not waited for
+// run runs the functions of do until the room ends, or until it was empty for a while.
+func (r *room) run() {
+	defer r.subscribe()()
+	defer close(r.done) // what the other servers say meanwhile is not waited for
 	defer func() {
 		r.rooms.mu.Lock()
 		defer r.rooms.mu.Unlock()
 		delete(r.rooms.open, r.code)
 	}()
-	again := time.NewTicker(tellEvery)
+	again := time.NewTicker(publishInterval)
 	defer again.Stop()
 	for {
 		select {
-		case f := <-r.asked:
+		case f := <-r.requests:
 			f()
-		case <-r.late:
-			r.late = nil
-			r.count()
+		case <-r.countTimer:
+			r.countTimer = nil
+			r.recount()
 		case <-again.C:
-			if len(r.seats) == 0 && time.Since(r.used) > linger {
+			if len(r.seats) == 0 && time.Since(r.lastUsed) > idleTimeout {
 				return
 			}
-			r.tell(r.here)
-			if r.others.forget() {
-				r.show()
+			r.publishCount(r.localCount)
+			if r.peers.dropExpired() {
+				r.sendTally()
 			}
-		case <-time.After(time.Until(r.now.Ends)):
+		case <-time.After(time.Until(r.current.Ends)):
 			for s := range r.seats {
-				s.Steps.Put(Ended())
+				s.Steps.Put(EndedMessage())
 			}
 			if err := r.rooms.store.ForgetRooms(); err != nil {
 				r.rooms.log.Error("a room that has ended is not forgotten", "err", err)
@@ -87,17 +86,17 @@ func (r *room) own() {
 func (r *room) do(f func()) bool {
 	done := make(chan struct{})
 	select {
-	case r.asked <- func() { defer close(done); f() }:
+	case r.requests <- func() { defer close(done); f() }:
 		<-done
 		return true
-	case <-r.gone:
+	case <-r.done:
 		return false
 	}
 }
 
-// said is what a message says of the room. A step has a revision and what it shows, a
-// tally the revision that it counts for.
-type said struct {
+// roomHeader is the part of a message that is about the room. A step or a tally names its
+// revision.
+type roomHeader struct {
 	Revision  int   `json:"revision,omitzero"`
 	Own       bool  `json:"own,omitzero"`  // the page is there already: it has gone there
 	Away      bool  `json:"away,omitzero"` // where the page has gone nobody else sees: the shared store is away
@@ -110,66 +109,66 @@ type said struct {
 	Was       int   `json:"was,omitzero"`     // the place that the follower chose for the question whose answer is shown
 }
 
-// encode is a message as the page's module reads it.
-func encode(room said, p Page) []byte {
-	return live.Message(struct {
-		URL  string `json:"url,omitzero"`
-		Room said   `json:"room"`
+// encode returns a message in the form that the page's script reads.
+func encode(room roomHeader, p Page) []byte {
+	return live.EncodeMessage(struct {
+		URL  string     `json:"url,omitzero"`
+		Room roomHeader `json:"room"`
 	}{p.URL, room}, p.HTML)
 }
 
-// Ended is the message to a page whose room there is no longer.
-func Ended() []byte { return encode(said{Ended: true}, Page{}) }
+// EndedMessage returns the message for a page whose room has ended.
+func EndedMessage() []byte { return encode(roomHeader{Ended: true}, Page{}) }
 
 // message returns the step that the room shows. It is rendered once for all presenters, and once for
 // all followers, whose hosts do not change its links.
 func (r *room) message(presents bool) []byte {
 	if r.steps[presents] == nil {
-		r.steps[presents] = encode(said{Revision: r.now.Revision}, r.rooms.page(r.host, r.now.Address, presents))
+		r.steps[presents] = encode(roomHeader{Revision: r.current.Revision}, r.rooms.cachedPage(r.host, r.current.Address, presents))
 	}
 	return r.steps[presents]
 }
 
-// goes shows the address of a presenter to everybody in the room.
-func (r *room) goes(by *Seat, address string) {
-	now, before := r.now, r.now.Address
+// advance shows the address of a presenter to everybody in the room.
+func (r *room) advance(by *Seat, address string) {
+	now, before := r.current, r.current.Address
 	now.Revision++
-	now.Address, now.Ends = address, time.Now().Add(life)
-	if err := r.become(now); err != nil {
-		if !r.behind(err) {
+	now.Address, now.Ends = address, time.Now().Add(roomTTL)
+	if err := r.commit(now); err != nil {
+		if !r.catchUpOnConflict(err) {
 			r.rooms.log.Error("a step is not shared", "err", err)
-			by.Steps.Put(encode(said{Revision: r.now.Revision, Away: true}, Page{}))
+			by.Steps.Put(encode(roomHeader{Revision: r.current.Revision, Away: true}, Page{}))
 		}
 		return
 	}
-	r.host = by.who.Host
-	r.changed(before, by)
-	by.Steps.Put(encode(said{Revision: r.now.Revision, Own: true}, Page{}))
+	r.host = by.visitor.Host
+	r.broadcastStep(before, by)
+	by.Steps.Put(encode(roomHeader{Revision: r.current.Revision, Own: true}, Page{}))
 }
 
-// changed shows the new address to all pages but one, which has it already.
-func (r *room) changed(before string, by *Seat) {
+// broadcastStep sends the new step to every page except by, which shows it already.
+func (r *room) broadcastStep(before string, by *Seat) {
 	clear(r.steps)
-	r.newVotes(before)
+	r.resetVotes(before)
 	for s, presents := range r.seats {
 		if s != by {
 			s.Steps.Put(r.message(presents))
 		}
 	}
-	r.tally()
+	r.scheduleCount()
 }
 
-// become changes the state of the room. A store that servers share is asked first, since it knows
-// which server was faster. Without other servers everybody is told before a disk has the step,
-// and nobody waits for a slow disk. A crash can then take back the last step.
-func (r *room) become(now store.Room) (err error) {
+// commit changes the state of the room. A shared store is written first, because it decides
+// between servers. A local store is written in the background, so nobody waits for the disk; a
+// crash can then lose the last step.
+func (r *room) commit(now store.Room) (err error) {
 	if r.rooms.store.Shared() {
 		if now, err = r.rooms.store.PutRoom(r.code, now); err == nil {
-			r.is(now)
+			r.setCurrent(now)
 		}
 		return err
 	}
-	r.is(now)
+	r.setCurrent(now)
 	if !r.saving.Swap(true) {
 		r.rooms.owners.Go(func() {
 			if err := r.save(); err != nil {
@@ -180,9 +179,9 @@ func (r *room) become(now store.Room) (err error) {
 	return nil
 }
 
-func (r *room) is(now store.Room) {
-	r.now = now
-	r.newest.Store(&now)
+func (r *room) setCurrent(now store.Room) {
+	r.current = now
+	r.snapshot.Store(&now)
 }
 
 // save stores the newest state of the room.
@@ -190,21 +189,21 @@ func (r *room) save() error {
 	r.writing.Lock()
 	defer r.writing.Unlock()
 	r.saving.Store(false) // what changes from now on has to be stored again
-	stored, err := r.rooms.store.PutRoom(r.code, r.newest.Load().Onto(r.stored))
+	stored, err := r.rooms.store.PutRoom(r.code, r.snapshot.Load().Onto(r.stored))
 	if err == nil {
 		r.stored = stored
 	}
 	return err
 }
 
-// behind brings a room forward to what another server has stored, and reports whether
-// that is why a change was refused.
-func (r *room) behind(refused error) bool {
+// catchUpOnConflict reports whether a write failed because another server was faster, and then
+// loads that server's state.
+func (r *room) catchUpOnConflict(refused error) bool {
 	if !errors.Is(refused, store.ErrChanged) {
 		return false
 	}
 	if now, err := r.rooms.store.Room(r.code); err == nil {
-		r.follow(now)
+		r.applyRemote(now)
 	}
 	return true
 }

@@ -38,7 +38,7 @@ func inClass(t *testing.T, f func(t *testing.T, c *class)) {
 		c := &class{t: t}
 		c.open(kept)
 		defer func() { c.rooms.Close() }()
-		if c.code, c.secret, err = c.rooms.Make("/s/0"); err != nil {
+		if c.code, c.secret, err = c.rooms.Create("/s/0"); err != nil {
 			t.Fatal(err)
 		}
 		c.presenter = c.join(room.Visitor{Secret: c.secret, Seen: 1})
@@ -121,9 +121,9 @@ func wantStep(t *testing.T, s *room.Seat, revision int, address string) {
 	}
 }
 
-// TestStep: what the presenter steps to is rendered once and shown to all, the newest
+// TestStepReachesFollowers: what the presenter steps to is rendered once and shown to all, the newest
 // alone to who is slow, and at once to who comes late.
-func TestStep(t *testing.T) {
+func TestStepReachesFollowers(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		var followers []*room.Seat
 		for range 30 {
@@ -138,7 +138,7 @@ func TestStep(t *testing.T) {
 		}
 		wantStep(t, c.join(room.Visitor{Seen: 1}), 3, "/s/2")
 		wantStep(t, c.join(room.Visitor{Seen: 3}), 0, "")
-		another, _, err := c.rooms.Make("/s/2")
+		another, _, err := c.rooms.Create("/s/2")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -199,7 +199,7 @@ func TestVotes(t *testing.T) {
 		b.Vote(1, 0)
 		want(2, 1)
 		c.join(room.Visitor{Seen: 1}).Vote(1, 1) // without a cookie
-		a.Vote(1, room.MostVotes+1)
+		a.Vote(1, room.MaxChoices+1)
 		a.Vote(1, -1)
 		c.presenter.Vote(1, 1)
 		want(3, 1)
@@ -212,9 +212,9 @@ func TestVotes(t *testing.T) {
 	})
 }
 
-// TestAnswer: the votes on a question stay while its answer is shown, and each follower hears
+// TestVotesSurviveAnswer: the votes on a question stay while its answer is shown, and each follower hears
 // of the own one after a reload. The next chapter begins without votes.
-func TestAnswer(t *testing.T) {
+func TestVotesSurviveAnswer(t *testing.T) {
 	const question, answer = "/s/x/walk/a", "/s/x/walk/a?answer=shown"
 	inClass(t, func(t *testing.T, c *class) {
 		want := func(revision int, before ...int) {
@@ -248,8 +248,8 @@ func TestAnswer(t *testing.T) {
 	})
 }
 
-// TestTabs: three pages of one browser are one follower.
-func TestTabs(t *testing.T) {
+// TestTabsCountAsOneFollower: three pages of one browser are one follower.
+func TestTabsCountAsOneFollower(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		for range 3 {
 			c.join(room.Visitor{Voter: "a", Seen: 1}).Vote(1, 1)
@@ -301,14 +301,14 @@ func TestHandover(t *testing.T) {
 	})
 }
 
-// TestEnd: a room ends 12 hours after its last step, and whoever is in it hears so.
-func TestEnd(t *testing.T) {
+// TestRoomExpires: a room ends 12 hours after its last step, and whoever is in it hears so.
+func TestRoomExpires(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		time.Sleep(11 * time.Hour)
 		c.presenter.Step(1, "/s/1")
 		wantStep(t, c.presenter, 2, own)
 		time.Sleep(11 * time.Hour)
-		if _, err := c.rooms.Look(c.code); err != nil {
+		if _, err := c.rooms.Lookup(c.code); err != nil {
 			t.Fatalf("the room is over too soon: %v", err)
 		}
 		time.Sleep(time.Hour)
@@ -324,9 +324,9 @@ func TestEnd(t *testing.T) {
 	})
 }
 
-// TestLeft: a room that everybody has left has no goroutine after a while, is still there,
+// TestEmptyRoomStops: a room that everybody has left has no goroutine after a while, is still there,
 // and codes that are no room's have none at all.
-func TestLeft(t *testing.T) {
+func TestEmptyRoomStops(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		for _, code := range []string{"", "abc", "abcdefgi", "ABCDEFGH", "abcdefghj"} {
 			if _, err := c.rooms.Join(code, room.Visitor{}); !errors.Is(err, room.ErrMalformed) {

@@ -18,12 +18,12 @@ import (
 
 // Limits of a room.
 const (
-	life       = 12 * time.Hour   // after its last step
-	linger     = 10 * time.Minute // for which votes are kept when everybody has left
-	handover   = 2 * time.Minute  // for which it can be taken over
-	mostVoters = 10_000
-	mostPages  = 256 // that are kept, of some 10 KB each
-	MostVotes  = 64  // what a page may offer to vote on
+	roomTTL        = 12 * time.Hour   // after its last step
+	idleTimeout    = 10 * time.Minute // for which votes are kept when everybody has left
+	offerTTL       = 2 * time.Minute  // for which it can be taken over
+	maxVoters      = 10_000
+	maxCachedPages = 256 // that are kept, of some 10 KB each
+	MaxChoices     = 64  // what a page may offer to vote on
 )
 
 // What can be wrong with a code, beside what the store says.
@@ -40,18 +40,17 @@ type Page struct {
 	HTML    []byte // nil: there is no such page
 }
 
-// Show gives the page of an address to a presenter, or to followers, who see nothing of
-// what lies ahead. Its links have a host at which others reach the server; empty: as far
-// as the server knows.
-type Show func(host, address string, presents bool) Page
+// Renderer renders an address for a presenter, or for followers, who do not see the steps ahead.
+// host is used in links; if it is empty, the server's own is.
+type Renderer func(host, address string, presents bool) Page
 
-// Rooms are those of a server.
+// Rooms manages the rooms of a server.
 type Rooms struct {
-	store  *store.Store
-	log    *slog.Logger
-	show   Show
-	packer live.Packer
-	server string // names this one among those that share the store
+	store    *store.Store
+	log      *slog.Logger
+	render   Renderer
+	deflater live.Deflater
+	server   string // names this one among those that share the store
 
 	ctx    context.Context // until Close
 	close  context.CancelFunc
@@ -60,18 +59,18 @@ type Rooms struct {
 
 	mu    sync.Mutex
 	open  map[string]*room // those with a goroutine
-	pages map[shown]Page
+	pages map[pageKey]Page
 }
 
-// New has rooms in a store.
-func New(s *store.Store, show Show, log *slog.Logger) *Rooms {
+// New returns the rooms of a store. The caller must close them.
+func New(s *store.Store, show Renderer, log *slog.Logger) *Rooms {
 	ctx, end := context.WithCancel(context.Background())
-	return &Rooms{ctx: ctx, close: end, store: s, log: log, show: show, server: rand.Text(), open: map[string]*room{}, pages: map[shown]Page{}}
+	return &Rooms{ctx: ctx, close: end, store: s, log: log, render: show, server: rand.Text(), open: map[string]*room{}, pages: map[pageKey]Page{}}
 }
 
-// Load returns how many rooms somebody is in, or was minutes ago, and how many pages are in
+// Stats returns how many rooms somebody is in, or was minutes ago, and how many pages are in
 // them. It is zero where there are no rooms.
-func (rs *Rooms) Load() (rooms, pages int) {
+func (rs *Rooms) Stats() (rooms, pages int) {
 	if rs == nil {
 		return 0, 0
 	}
@@ -80,29 +79,29 @@ func (rs *Rooms) Load() (rooms, pages int) {
 	return len(rs.open), int(rs.seats.Load())
 }
 
-// shown is what Show is asked for.
-type shown struct {
+// pageKey holds the arguments of a Renderer.
+type pageKey struct {
 	host, address string
 	presents      bool
 }
 
-// page returns the page of Show with its fragment deflated. The groups of a course go through
-// the same run at about the same time, so each of its steps is rendered once for all of them.
-func (rs *Rooms) page(host, address string, presents bool) Page {
-	key := shown{host, address, presents}
+// cachedPage returns a rendered page with its fragment deflated. The groups of a course take the
+// same steps at about the same time, so they share it.
+func (rs *Rooms) cachedPage(host, address string, presents bool) Page {
+	key := pageKey{host, address, presents}
 	rs.mu.Lock()
 	p, ok := rs.pages[key]
 	rs.mu.Unlock()
 	if ok {
 		return p
 	}
-	if p = rs.show(host, address, presents); p.HTML == nil {
+	if p = rs.render(host, address, presents); p.HTML == nil {
 		return p
 	}
-	p.HTML = rs.packer.Deflate(p.HTML)
+	p.HTML = rs.deflater.Deflate(p.HTML)
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	if len(rs.pages) >= mostPages {
+	if len(rs.pages) >= maxCachedPages {
 		clear(rs.pages) // what is still shown will soon be there again
 	}
 	rs.pages[key] = p
@@ -117,44 +116,44 @@ func (rs *Rooms) Close() {
 	rs.owners.Wait()
 }
 
-// Make makes a room that shows an address. Whoever has the secret presents.
-func (rs *Rooms) Make(address string) (text, secret string, err error) {
+// Create creates a room that shows an address. Whoever has the secret presents.
+func (rs *Rooms) Create(address string) (text, secret string, err error) {
 	if err := rs.store.ForgetRooms(); err != nil {
 		return "", "", err
 	}
 	secret = rand.Text()
 	for {
 		text = newCode()
-		_, err := rs.store.PutRoom(text, store.Room{Revision: 1, Address: address, Secret: hashed(secret), Ends: time.Now().Add(life)})
+		_, err := rs.store.PutRoom(text, store.Room{Revision: 1, Address: address, Secret: hashSecret(secret), Ends: time.Now().Add(roomTTL)})
 		if !errors.Is(err, store.ErrChanged) { // another room has the code, or had it
 			return text, secret, err
 		}
 	}
 }
 
-// Look gives what a room shows, and has nothing kept of the visit. The errors are
-// ErrMalformed and those of the store.
-func (rs *Rooms) Look(text string) (store.Room, error) {
-	if !code.MatchString(text) {
+// Lookup returns the state of a room without joining it. It fails with ErrMalformed or an error of
+// the store.
+func (rs *Rooms) Lookup(text string) (store.Room, error) {
+	if !codePattern.MatchString(text) {
 		return store.Room{}, ErrMalformed
 	}
 	rs.mu.Lock()
 	r, here := rs.open[text]
 	rs.mu.Unlock()
 	if here && !rs.store.Shared() { // it is stored soon
-		return *r.newest.Load(), nil
+		return *r.snapshot.Load(), nil
 	}
 	now, err := rs.store.Room(text)
 	if here && errors.Is(err, store.ErrAway) {
-		return *r.newest.Load(), nil
+		return *r.snapshot.Load(), nil
 	}
 	return now, err
 }
 
-// in runs f in the goroutine of a room, and starts that if need be.
-func (rs *Rooms) in(text string, f func(*room) error) error {
+// withRoom runs f in the goroutine of a room, and starts that if need be.
+func (rs *Rooms) withRoom(text string, f func(*room) error) error {
 	for {
-		now, err := rs.Look(text)
+		now, err := rs.Lookup(text)
 		if err != nil {
 			return err
 		}
@@ -163,15 +162,15 @@ func (rs *Rooms) in(text string, f func(*room) error) error {
 		if r == nil && rs.ctx.Err() == nil {
 			r = newRoom(rs, text, now)
 			rs.open[text] = r
-			rs.owners.Go(r.own)
+			rs.owners.Go(r.run)
 		}
 		rs.mu.Unlock()
 		if r == nil {
 			return errClosed
 		}
 		if r.do(func() {
-			r.used = time.Now()
-			r.follow(now)
+			r.lastUsed = time.Now()
+			r.applyRemote(now)
 			err = f(r)
 		}) {
 			return err

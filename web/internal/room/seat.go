@@ -19,26 +19,26 @@ type Seat struct {
 	Steps   live.Mailbox // what is shown
 	Tallies live.Mailbox // for the presenter, who is there and what was chosen
 
-	room *room
-	who  Visitor
-	name string // of the follower, among those of all servers
+	room    *room
+	visitor Visitor
+	name    string // of the follower, among those of all servers
 }
 
-// Join takes a seat until Leave. What is shown comes at once if the page shows another
-// revision. The errors are those of Look.
+// Join takes a seat until Leave. If the page shows another revision, it gets the current step at
+// once. The errors are those of Lookup.
 func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
-	s := &Seat{Steps: live.NewMailbox(), Tallies: live.NewMailbox(), who: who, name: nameOf(who.Voter)}
-	err := rs.in(text, func(r *room) error {
+	s := &Seat{Steps: live.NewMailbox(), Tallies: live.NewMailbox(), visitor: who, name: voterName(who.Voter)}
+	err := rs.withRoom(text, func(r *room) error {
 		s.room = r
-		r.seats[s] = matches(r.now.Secret, who.Secret)
+		r.seats[s] = secretMatches(r.current.Secret, who.Secret)
 		rs.seats.Add(1)
-		if who.Seen != r.now.Revision {
+		if who.Seen != r.current.Revision {
 			s.Steps.Put(r.message(r.seats[s]))
 		}
-		if mine, was := r.chosen(s); !r.seats[s] && mine+was > 0 {
-			s.Tallies.Put(encode(said{Revision: r.now.Revision, Mine: mine, Was: was}, Page{}))
+		if mine, was := r.votesOf(s); !r.seats[s] && mine+was > 0 {
+			s.Tallies.Put(encode(roomHeader{Revision: r.current.Revision, Mine: mine, Was: was}, Page{}))
 		}
-		r.tally()
+		r.scheduleCount()
 		return nil
 	})
 	return s, err
@@ -50,8 +50,8 @@ func (s *Seat) Leave() {
 	r.rooms.seats.Add(-1)
 	r.do(func() {
 		delete(r.seats, s)
-		r.used = time.Now()
-		r.tally()
+		r.lastUsed = time.Now()
+		r.scheduleCount()
 	})
 }
 
@@ -61,9 +61,9 @@ func (s *Seat) Leave() {
 func (s *Seat) Step(seen int, address string) {
 	r := s.room
 	r.do(func() {
-		if r.seats[s] && seen == r.now.Revision {
-			if p := r.rooms.page(s.who.Host, address, false); p.HTML != nil {
-				r.goes(s, p.Address)
+		if r.seats[s] && seen == r.current.Revision {
+			if p := r.rooms.cachedPage(s.visitor.Host, address, false); p.HTML != nil {
+				r.advance(s, p.Address)
 				return
 			}
 		}
@@ -81,8 +81,8 @@ func (s *Seat) Vote(seen, place int) {
 // that was started again does not know.
 func (s *Seat) Recall(seen, place int) {
 	s.room.do(func() {
-		if _, known := s.room.before[s.name]; !known && place > 0 && answered(s.room.now.Address) {
-			s.choose(s.room.before, seen, place)
+		if _, known := s.room.previousVotes[s.name]; !known && place > 0 && showsAnswer(s.room.current.Address) {
+			s.choose(s.room.previousVotes, seen, place)
 		}
 	})
 }
@@ -90,9 +90,9 @@ func (s *Seat) Recall(seen, place int) {
 func (s *Seat) choose(votes ballot, seen, place int) {
 	r := s.room
 	_, again := votes[s.name]
-	if r.seats[s] || s.who.Voter == "" || seen != r.now.Revision || place < 0 || place > MostVotes || !again && len(votes) >= mostVoters {
+	if r.seats[s] || s.visitor.Voter == "" || seen != r.current.Revision || place < 0 || place > MaxChoices || !again && len(votes) >= maxVoters {
 		return
 	}
 	votes[s.name] = place
-	r.tally()
+	r.scheduleCount()
 }

@@ -18,16 +18,15 @@ const letters = "abcdefghjkmnprstvwxyz"
 
 const codeLength = 8
 
-var code = regexp.MustCompile(`^[` + letters + `]{8}$`)
+var codePattern = regexp.MustCompile(`^[` + letters + `]{8}$`)
 
-// Code is the code of a room that somebody has typed, or pasted with its address; ok is
-// false when there is none.
-func Code(text string) (_ string, ok bool) {
+// ParseCode extracts the code of a room from typed text or a pasted link.
+func ParseCode(text string) (_ string, ok bool) {
 	text = strings.ToLower(strings.Trim(text, " /\t\r\n"))
 	if _, after, found := strings.Cut(text, "/room/"); found {
 		text = after
 	}
-	return text, code.MatchString(text)
+	return text, codePattern.MatchString(text)
 }
 
 // newCode returns a random code.
@@ -43,15 +42,15 @@ func newCode() (text string) {
 	return text[:codeLength]
 }
 
-// Presents reports whether a secret is that of a room's presenter.
-func Presents(r store.Room, secret string) bool { return matches(r.Secret, secret) }
+// IsPresenter reports whether a secret is that of a room's presenter.
+func IsPresenter(r store.Room, secret string) bool { return secretMatches(r.Secret, secret) }
 
-// matches compares a hash with a secret; nobody learns from the time how much is right.
-func matches(hash, secret string) bool {
-	return subtle.ConstantTimeCompare([]byte(hash), []byte(hashed(secret))) == 1
+// secretMatches compares a secret with a hash in constant time.
+func secretMatches(hash, secret string) bool {
+	return subtle.ConstantTimeCompare([]byte(hash), []byte(hashSecret(secret))) == 1
 }
 
-func hashed(secret string) string {
+func hashSecret(secret string) string {
 	sum := sha256.Sum256([]byte(secret))
 	return hex.EncodeToString(sum[:])
 }
@@ -59,21 +58,21 @@ func hashed(secret string) string {
 // nonceLength is that of rand.Text.
 const nonceLength = 26
 
-// NewVoter returns a text that tells a follower of a room from others. Only this room can have
-// given it: behind a random part it has a code that needs what the store alone has.
+// NewVoter returns the ID of a new follower: a nonce and its signature, which only this room can
+// make.
 func NewVoter(r store.Room) string {
 	nonce := rand.Text()
-	return nonce + vouch(r, nonce)
+	return nonce + signNonce(r, nonce)
 }
 
-// WasIn reports whether a visitor has been in a room before: with the secret of its
+// HasVisited reports whether a visitor has been in a room before: with the secret of its
 // presenter, or as a follower since the room was last handed over.
-func WasIn(r store.Room, secret, voter string) bool {
-	return Presents(r, secret) ||
-		len(voter) > nonceLength && hmac.Equal([]byte(voter[nonceLength:]), []byte(vouch(r, voter[:nonceLength])))
+func HasVisited(r store.Room, secret, voter string) bool {
+	return IsPresenter(r, secret) ||
+		len(voter) > nonceLength && hmac.Equal([]byte(voter[nonceLength:]), []byte(signNonce(r, voter[:nonceLength])))
 }
 
-func vouch(r store.Room, nonce string) string {
+func signNonce(r store.Room, nonce string) string {
 	h := hmac.New(sha256.New, []byte(r.Secret))
 	h.Write([]byte(nonce))
 	return hex.EncodeToString(h.Sum(nil)[:16])
@@ -82,48 +81,48 @@ func vouch(r store.Room, nonce string) string {
 // Offer lets somebody take a room over, once and soon, with the token that it gives. An
 // offer before it holds no longer.
 func (rs *Rooms) Offer(text, secret string) (token string, err error) {
-	err = rs.in(text, func(r *room) error {
-		if !matches(r.now.Secret, secret) {
+	err = rs.withRoom(text, func(r *room) error {
+		if !secretMatches(r.current.Secret, secret) {
 			return ErrRefused
 		}
 		token = rand.Text()
-		now := r.now
-		now.Offer, now.OfferEnds = hashed(token), time.Now().Add(handover)
-		return r.become(now)
+		now := r.current
+		now.Offer, now.OfferEnds = hashSecret(token), time.Now().Add(offerTTL)
+		return r.commit(now)
 	})
 	return token, err
 }
 
 // Take makes whoever has the token the presenter, with a new secret. The old one ends.
 func (rs *Rooms) Take(text, token string) (secret string, err error) {
-	err = rs.in(text, func(r *room) error {
-		if !matches(r.now.Offer, token) || !time.Now().Before(r.now.OfferEnds) {
+	err = rs.withRoom(text, func(r *room) error {
+		if !secretMatches(r.current.Offer, token) || !time.Now().Before(r.current.OfferEnds) {
 			return ErrRefused
 		}
-		now := r.now
+		now := r.current
 		secret = rand.Text()
-		now.Secret, now.Offer, now.OfferEnds = hashed(secret), "", time.Time{}
-		before := r.now
-		if err := r.become(now); err != nil {
+		now.Secret, now.Offer, now.OfferEnds = hashSecret(secret), "", time.Time{}
+		before := r.current
+		if err := r.commit(now); err != nil {
 			return err
 		}
 		if !r.rooms.store.Shared() { // a crash must not take this back
 			if err := r.save(); err != nil {
-				r.is(before)
+				r.setCurrent(before)
 				return err
 			}
 		}
-		r.taken()
+		r.demotePresenters()
 		return nil
 	})
 	return secret, err
 }
 
-// taken tells who has presented that somebody else does.
-func (r *room) taken() {
-	b := encode(said{Taken: true}, Page{})
+// demotePresenters tells the pages with the old secret that somebody else presents.
+func (r *room) demotePresenters() {
+	b := encode(roomHeader{Taken: true}, Page{})
 	for s, presents := range r.seats {
-		if presents && !matches(r.now.Secret, s.who.Secret) {
+		if presents && !secretMatches(r.current.Secret, s.visitor.Secret) {
 			r.seats[s] = false
 			s.Tallies.Put(b)
 		}

@@ -37,7 +37,7 @@ func inTwoServers(t *testing.T) *servers {
 			kept.Close()
 		})
 	}
-	code, secret, err := s.one.rooms.Make("/s/0")
+	code, secret, err := s.one.rooms.Create("/s/0")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -105,13 +105,13 @@ func TestTwoServers(t *testing.T) {
 	next := s.one.join(room.Visitor{Secret: secret, Seen: 3})
 	next.Step(3, "/s/3")
 	await(t, "the new presenter leads", follower.Steps, shows("/s/3"))
-	if now, err := s.two.rooms.Look(s.two.code); err != nil || now.Revision != 4 {
+	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || now.Revision != 4 {
 		t.Errorf("the room is %+v, %v", now, err)
 	}
 }
 
-// TestMoved: a follower who comes back at another server counts once, with the vote.
-func TestMoved(t *testing.T) {
+// TestFollowerChangesServer: a follower who comes back at another server counts once, with the vote.
+func TestFollowerChangesServer(t *testing.T) {
 	s := inTwoServers(t)
 	here := s.one.join(room.Visitor{Voter: "f", Seen: 1})
 	here.Vote(1, 2)
@@ -142,7 +142,7 @@ func TestStoreAway(t *testing.T) {
 	s.nats.Stop()
 	s.presenter.Step(1, "/s/1")
 	await(t, "nobody sees the step", s.presenter.Steps, func(h heard) bool { return h.Room.Away && h.Room.Revision == 1 })
-	if now, err := s.two.rooms.Look(s.two.code); err != nil || now.Address != "/s/0" {
+	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || now.Address != "/s/0" {
 		t.Errorf("a reload gives %+v, %v", now, err)
 	}
 	s.nats.Again()

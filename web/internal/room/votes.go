@@ -20,9 +20,9 @@ const countAfter = 100 * time.Millisecond
 // ballot is the place that each follower has chosen, from 1.
 type ballot map[string]int
 
-// count is who is in a room at one server, and what they have chosen. Followers have short
+// serverCount is who is in a room at one server, and what they have chosen. Followers have short
 // names, so that one who is at two servers counts once.
-type count struct {
+type serverCount struct {
 	Server   string `json:"server"`
 	Revision int    `json:"revision"`         // for which the votes count
 	Here     ballot `json:"here,omitempty"`   // 0: the follower has chosen nothing
@@ -34,11 +34,11 @@ type count struct {
 	Followers int   `json:"followers"`
 	Votes     []int `json:"votes"`
 
-	heard time.Time
+	receivedAt time.Time
 }
 
-// nameOf shortens what tells a follower from others. Who has no cookie gets a new name.
-func nameOf(voter string) string {
+// voterName returns a short hash of a follower's ID, or a random name if there is none.
+func voterName(voter string) string {
 	if voter == "" {
 		voter = rand.Text()
 	}
@@ -46,11 +46,11 @@ func nameOf(voter string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:6])
 }
 
-// places counts the votes for each place, up to the last one that has any.
-func (b ballot) places() []int {
+// histogram counts the votes for each place, up to the last one that has any.
+func (b ballot) histogram() []int {
 	votes := []int{}
 	for _, place := range b {
-		if place < 1 || place > MostVotes {
+		if place < 1 || place > MaxChoices {
 			continue
 		}
 		for len(votes) < place {
@@ -61,65 +61,65 @@ func (b ballot) places() []int {
 	return votes
 }
 
-// answered reports whether an address shows the answer to a question.
-func answered(address string) bool {
+// showsAnswer reports whether an address shows the answer to a question.
+func showsAnswer(address string) bool {
 	_, query, _ := strings.Cut(address, "?")
 	return strings.HasPrefix(query, "answer=")
 }
 
-// newVotes begins the votes on a new address. Those on a question stay while its answer is shown.
-func (r *room) newVotes(before string) {
+// resetVotes begins the votes on a new address. Those on a question stay while its answer is shown.
+func (r *room) resetVotes(before string) {
 	was, _, _ := strings.Cut(before, "?")
-	path, _, _ := strings.Cut(r.now.Address, "?")
+	path, _, _ := strings.Cut(r.current.Address, "?")
 	switch {
-	case path != was || !answered(r.now.Address):
-		r.before = ballot{}
-	case !answered(before):
-		r.before = r.votes
+	case path != was || !showsAnswer(r.current.Address):
+		r.previousVotes = ballot{}
+	case !showsAnswer(before):
+		r.previousVotes = r.votes
 	}
 	r.votes = ballot{}
 }
 
-// chosen returns the votes of a follower, also those at another server.
-func (r *room) chosen(s *Seat) (now, before int) {
-	for _, other := range r.others {
-		if other.Revision != r.now.Revision || s.who.Voter == "" {
+// votesOf returns the votes of a follower, also those at another server.
+func (r *room) votesOf(s *Seat) (now, before int) {
+	for _, other := range r.peers {
+		if other.Revision != r.current.Revision || s.visitor.Voter == "" {
 			continue
 		}
-		for _, b := range []struct{ own, there ballot }{{r.votes, other.Here}, {r.votes, other.Left}, {r.before, other.Before}} {
+		for _, b := range []struct{ own, there ballot }{{r.votes, other.Here}, {r.votes, other.Left}, {r.previousVotes, other.Before}} {
 			if place := b.there[s.name]; b.own[s.name] == 0 && place > 0 {
 				b.own[s.name] = place
 			}
 		}
 	}
-	return r.votes[s.name], r.before[s.name]
+	return r.votes[s.name], r.previousVotes[s.name]
 }
 
-// tally counts everybody after countAfter.
-func (r *room) tally() {
-	if r.late == nil {
-		r.late = time.After(countAfter)
+// scheduleCount counts everybody after countAfter.
+func (r *room) scheduleCount() {
+	if r.countTimer == nil {
+		r.countTimer = time.After(countAfter)
 	}
 }
 
-// count counts who is here and what they have chosen, and tells whom it concerns.
-func (r *room) count() {
-	c := count{Server: r.rooms.server, Revision: r.now.Revision, Here: ballot{}, Left: maps.Clone(r.votes), Before: maps.Clone(r.before)}
+// recount counts who is here and what they have chosen, and tells whom it concerns.
+func (r *room) recount() {
+	c := serverCount{Server: r.rooms.server, Revision: r.current.Revision, Here: ballot{}, Left: maps.Clone(r.votes), Before: maps.Clone(r.previousVotes)}
 	for s, presents := range r.seats {
 		if !presents {
 			c.Here[s.name] = r.votes[s.name]
 			delete(c.Left, s.name)
 		}
 	}
-	c.Followers, c.Votes = len(c.Here), r.votes.places()
-	r.here = c
-	r.tell(c)
-	r.show()
+	c.Followers, c.Votes = len(c.Here), r.votes.histogram()
+	r.localCount = c
+	r.publishCount(c)
+	r.sendTally()
 }
 
-// show tells the presenter what all servers have counted.
-func (r *room) show() {
-	b := encode(r.others.together(r.here), Page{})
+// sendTally tells the presenter what all servers have counted.
+func (r *room) sendTally() {
+	b := encode(r.peers.merge(r.localCount), Page{})
 	for s, presents := range r.seats {
 		if presents {
 			s.Tallies.Put(b)
@@ -127,18 +127,18 @@ func (r *room) show() {
 	}
 }
 
-// others are the counts of other servers, by the server.
-type others map[string]count
+// peerCounts are the counts of other servers, by the server.
+type peerCounts map[string]serverCount
 
-// forget drops servers that have said nothing for long, and reports whether there are such.
-func (o others) forget() bool {
+// dropExpired drops servers that have said nothing for long, and reports whether there are such.
+func (o peerCounts) dropExpired() bool {
 	before := len(o)
-	maps.DeleteFunc(o, func(_ string, c count) bool { return time.Since(c.heard) > believeFor })
+	maps.DeleteFunc(o, func(_ string, c serverCount) bool { return time.Since(c.receivedAt) > peerTimeout })
 	return len(o) < before
 }
 
-// together counts each follower of all servers once.
-func (o others) together(own count) said {
+// merge counts each follower of all servers once.
+func (o peerCounts) merge(own serverCount) roomHeader {
 	here, votes, before := ballot{}, ballot{}, ballot{}
 	for _, c := range append(slices.Collect(maps.Values(o)), own) {
 		same := c.Revision == own.Revision
@@ -155,21 +155,21 @@ func (o others) together(own count) said {
 	}
 	maps.Copy(votes, here) // also of those who have left another server
 	followers := len(here)
-	return said{Revision: own.Revision, Followers: &followers, Votes: votes.places(), Before: before.places()}
+	return roomHeader{Revision: own.Revision, Followers: &followers, Votes: votes.histogram(), Before: before.histogram()}
 }
 
-// named names the followers of a server of an older version, which says numbers alone.
-func (c count) named() count {
+// withVoterNames names the followers of a server of an older version, which says numbers alone.
+func (c serverCount) withVoterNames() serverCount {
 	if c.Here != nil || c.Left != nil || c.Before != nil {
 		return c
 	}
 	c.Here = ballot{}
 	for place, n := range c.Votes {
-		for range min(n, mostVoters) {
+		for range min(n, maxVoters) {
 			c.Here[fmt.Sprint(c.Server, len(c.Here))] = place + 1
 		}
 	}
-	for len(c.Here) < min(c.Followers, mostVoters) {
+	for len(c.Here) < min(c.Followers, maxVoters) {
 		c.Here[fmt.Sprint(c.Server, len(c.Here))] = 0
 	}
 	return c
@@ -178,53 +178,53 @@ func (c count) named() count {
 // Each server that shares a store tells the others who is in a room, so often. The others
 // believe it for a while longer.
 const (
-	tellEvery  = 5 * time.Second
-	believeFor = 12 * time.Second
+	publishInterval = 5 * time.Second
+	peerTimeout     = 12 * time.Second
 )
 
-// join has the room follow what other servers store and say of it, until stop is called. It
-// asks them who is there.
-func (r *room) join() (stop func()) {
+// subscribe follows what other servers store and publish about the room, until stop is called. It
+// asks them for their counts.
+func (r *room) subscribe() (stop func()) {
 	if !r.rooms.store.Shared() {
 		return func() {}
 	}
-	unwatch := r.rooms.store.WatchRoom(r.code, func(now store.Room) { r.do(func() { r.follow(now) }) })
-	unhear := r.rooms.store.HearRoom(r.code, func(text []byte) { r.do(func() { r.hear(text) }) })
-	r.tell(count{Server: r.rooms.server, Revision: r.now.Revision, New: true})
+	unwatch := r.rooms.store.WatchRoom(r.code, func(now store.Room) { r.do(func() { r.applyRemote(now) }) })
+	unhear := r.rooms.store.HearRoom(r.code, func(text []byte) { r.do(func() { r.receiveCount(text) }) })
+	r.publishCount(serverCount{Server: r.rooms.server, Revision: r.current.Revision, New: true})
 	return func() { unwatch(); unhear() }
 }
 
-// follow shows everybody what another server has stored, if one has.
-func (r *room) follow(now store.Room) {
-	if !r.rooms.store.Shared() || !now.Newer(r.now) {
+// applyRemote shows the state that another server has stored, if it is newer.
+func (r *room) applyRemote(now store.Room) {
+	if !r.rooms.store.Shared() || !now.Newer(r.current) {
 		return
 	}
-	before := r.now
-	r.is(now)
+	before := r.current
+	r.setCurrent(now)
 	if now.Secret != before.Secret {
-		r.taken()
+		r.demotePresenters()
 	}
 	if now.Revision != before.Revision {
-		r.changed(before.Address, nil)
+		r.broadcastStep(before.Address, nil)
 	}
 }
 
-// hear stores the count of another server.
-func (r *room) hear(text []byte) {
-	var c count
+// receiveCount stores the count of another server.
+func (r *room) receiveCount(text []byte) {
+	var c serverCount
 	if json.Unmarshal(text, &c) != nil || c.Server == r.rooms.server || c.Server == "" {
 		return
 	}
-	c.heard = time.Now()
-	r.others[c.Server] = c.named()
+	c.receivedAt = time.Now()
+	r.peers[c.Server] = c.withVoterNames()
 	if c.New {
-		r.tell(r.here)
+		r.publishCount(r.localCount)
 	}
-	r.show()
+	r.sendTally()
 }
 
-// tell sends the count of this server to the others.
-func (r *room) tell(c count) {
+// publishCount sends the count of this server to the others.
+func (r *room) publishCount(c serverCount) {
 	if !r.rooms.store.Shared() {
 		return
 	}

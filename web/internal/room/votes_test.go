@@ -8,18 +8,18 @@ import (
 
 // TestOlderServer: a server of an older version says numbers alone, and gets them.
 func TestOlderServer(t *testing.T) {
-	var old count
+	var old serverCount
 	if err := json.Unmarshal([]byte(`{"server":"old","revision":3,"followers":20,"votes":[5,0,1]}`), &old); err != nil {
 		t.Fatal(err)
 	}
-	old = old.named()
-	own := count{Server: "new", Revision: 3, Here: ballot{"a": 2, "b": 0}, Left: ballot{"c": 1}}
-	got := others{"old": old}.together(own)
+	old = old.withVoterNames()
+	own := serverCount{Server: "new", Revision: 3, Here: ballot{"a": 2, "b": 0}, Left: ballot{"c": 1}}
+	got := peerCounts{"old": old}.merge(own)
 	if *got.Followers != 22 || !slices.Equal(got.Votes, []int{6, 1, 1}) {
 		t.Errorf("together they have %d followers and the votes %v, not 22 and [6 1 1]", *got.Followers, got.Votes)
 	}
 	own.Revision = 4
-	if got := (others{"old": old}).together(own); *got.Followers != 22 || !slices.Equal(got.Votes, []int{1, 1}) {
+	if got := (peerCounts{"old": old}).merge(own); *got.Followers != 22 || !slices.Equal(got.Votes, []int{1, 1}) {
 		t.Errorf("votes on an older step count: %v", got.Votes)
 	}
 }

@@ -50,7 +50,7 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	code, secret, err := h.Rooms.Make(target.Path())
+	code, secret, err := h.Rooms.Create(target.Path())
 	if err != nil {
 		return h.StoreError(w, "The class was not started", err, back)
 	}
@@ -62,7 +62,7 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 // HandleRoom responds with the step that a room shows, to its presenter or to a follower.
 func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string, now store.Room) error {
 	own, at := h.addressesByRole(now.Address)
-	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.Presents(now, readCookie(r, presenterCookie))}
+	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
 	if in.Presents {
 		at = own
 		host, _ := h.PublicHost(r)
@@ -98,7 +98,7 @@ func (h *Handler) loadRoom(w http.ResponseWriter, r *http.Request) (code string,
 	}
 	text := chi.URLParam(r, "code")
 	code = strings.ToLower(text)
-	now, err = h.Rooms.Look(code)
+	now, err = h.Rooms.Lookup(code)
 	if h.isLockedOut(r, now) {
 		return "", now, h.TooManyGuesses(w, r)
 	}
@@ -123,7 +123,7 @@ func (h *Handler) loadRoom(w http.ResponseWriter, r *http.Request) (code string,
 // isLockedOut reports whether a host has tried too many codes. Visitors who were in the room
 // before can still enter. now is the zero value for an unknown code.
 func (h *Handler) isLockedOut(r *http.Request, now store.Room) bool {
-	return h.Guesses.Delay(r) > 0 && (now.Revision == 0 || !room.WasIn(now, readCookie(r, presenterCookie), readCookie(r, followerCookie)))
+	return h.Guesses.Delay(r) > 0 && (now.Revision == 0 || !room.HasVisited(now, readCookie(r, presenterCookie), readCookie(r, followerCookie)))
 }
 
 // HandleSocket opens the socket of a page in a room. It answers addresses as any socket does, and sends what
@@ -132,8 +132,8 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 	code, _, err := h.loadRoom(w, r)
 	if p, ok := errors.AsType[*httpx.Error](err); ok && (p.Status() == http.StatusNotFound || p.Status() == http.StatusGone) {
 		ended := live.NewMailbox() // a script cannot read the status of a socket that was refused
-		ended.Put(room.Ended())
-		h.sockets.Serve(w, r, live.Aside{Steps: ended})
+		ended.Put(room.EndedMessage())
+		h.sockets.Serve(w, r, live.Subscription{Steps: ended})
 		return nil
 	}
 	if err != nil {
@@ -146,7 +146,7 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 		return h.StoreError(w, "Nobody can enter this room now", err)
 	}
 	defer seat.Leave()
-	h.sockets.Serve(w, r, live.Aside{Steps: seat.Steps, Tallies: seat.Tallies, Hear: func(said json.RawMessage) {
+	h.sockets.Serve(w, r, live.Subscription{Steps: seat.Steps, Tallies: seat.Tallies, OnMessage: func(said json.RawMessage) {
 		var q struct {
 			Seen int    // revision that the page shows
 			Step string // address that it has gone to; empty: it votes

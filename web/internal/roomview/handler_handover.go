@@ -15,7 +15,7 @@ import (
 // handover is the page of somebody who hands a room over, or takes it.
 type handover struct {
 	page.Frame
-	Room page.Way
+	Room page.NavLink
 	Link string // whole address that takes it; empty: this is the page that does
 	QR   string
 	Take string // where the form goes, and what it sends
@@ -60,14 +60,14 @@ func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string
 }
 
 func (h *Handler) newHandover(code, label string) handover {
-	return handover{Frame: h.Frame("Hand over the class · Interleave", "room.css"), Room: page.Way{Label: label, Href: h.roomPath(code)}}
+	return handover{Frame: h.Frame("Hand over the class · Interleave", "room.css"), Room: page.NavLink{Label: label, Href: h.roomPath(code)}}
 }
 
 // handoverError returns the error page for a failed handover. why is for visitors who may not do
 // it.
 func (h *Handler) handoverError(w http.ResponseWriter, code string, err error, why string) error {
 	const heading = "Nothing has changed"
-	way := page.Way{Label: "To the class", Href: h.roomPath(code)}
+	way := page.NavLink{Label: "To the class", Href: h.roomPath(code)}
 	if errors.Is(err, room.ErrRefused) {
 		return httpx.NewError(http.StatusForbidden, heading, why, way)
 	}

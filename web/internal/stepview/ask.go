@@ -14,8 +14,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Looked is what a search knows of a question.
-type Looked struct {
+// QueryStatus is what a search knows of a question.
+type QueryStatus struct {
 	Result explore.Result
 	Known  bool // there is a result
 	States int  // that were looked at so far
@@ -32,10 +32,10 @@ type Query struct {
 	Text   string       // the question as it was written; empty: nobody has asked
 	Words  string       // the same with the labels that a reader sees; empty: it cannot be read
 	Answer string
-	More   string   // what helps to ask again
-	Link   page.Way // to the run that shows it; without an address there is none
-	Forget page.Way // to the page without the question
-	Again  string   // address that asks again, while a search runs; empty: none does
+	More   string       // what helps to ask again
+	Link   page.NavLink // to the run that shows it; without an address there is none
+	Forget page.NavLink // to the page without the question
+	Again  string       // address that asks again, while a search runs; empty: none does
 	Offers []Offer
 }
 
@@ -91,14 +91,14 @@ func (u *Run) query() *Query {
 	return a
 }
 
-// Ask puts the question of the address on the page, with its answer. look says what a search
+// fillQuery puts the question of the address on the page, with its answer. look says what a search
 // knows. Where this run does not show it, look is to start one.
-func (u *Run) Ask(p *Page, look func(b *ask.Bound, start bool) Looked) {
+func (u *Run) fillQuery(p *Page, look func(b *ask.Bound, start bool) QueryStatus) {
 	a := p.Query
 	if a == nil || a.Text == "" {
 		return
 	}
-	a.Forget = page.Way{Label: "Close", Href: u.places.Href(u.a.Asking("", 0))}
+	a.Forget = page.NavLink{Label: "Close", Href: u.places.Href(u.a.Asking("", 0))}
 	b, err := u.Question()
 	if err != nil {
 		a.Answer = err.Error()
@@ -107,7 +107,7 @@ func (u *Run) Ask(p *Page, look func(b *ask.Bound, start bool) Looked) {
 	a.Words = u.questionWords(b)
 	n := b.Step(u.trace, u.a.AskFrom)
 	if n >= 0 && n != u.a.Step {
-		a.Link = page.Way{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.a.At(n))}
+		a.Link = page.NavLink{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.a.At(n))}
 	}
 	if !u.a.Scenario.Origin.CanBranch() {
 		a.Answer = ask.Recorded(n)
@@ -146,7 +146,7 @@ func (u *Run) answer(a *Query, n int, r explore.Result) {
 		a.More = "No run is shorter."
 		return
 	}
-	a.Link = page.Way{Label: "Show the run", Href: u.places.Href(u.a.Onto(way, len(way)))}
+	a.Link = page.NavLink{Label: "Show the run", Href: u.places.Href(u.a.Onto(way, len(way)))}
 }
 
 // questionWords is a question in words: those of the report's page, if it has the question.
@@ -159,14 +159,14 @@ func (u *Run) questionWords(b *ask.Bound) string {
 	return b.Words(u.after)
 }
 
-// Offer has the page list the values of this run and of the report, for who has no script to
+// fillQueryOptions has the page list the values of this run and of the report, for who has no script to
 // mark them.
-func (u *Run) Offer(p *Page) {
+func (u *Run) fillQueryOptions(p *Page) {
 	if p.Query == nil {
 		return
 	}
 	values, seen := map[string][]page.Option{}, map[string]bool{}
-	for _, v := range u.offered() {
+	for _, v := range u.optionViews() {
 		for c := range v.Cells() {
 			key := c.Full()
 			if is := u.isCondition(key, *c.Cell); is != "" && !seen[is] {
@@ -196,8 +196,8 @@ func (u *Run) Offer(p *Page) {
 	}
 }
 
-// offered are the views whose values are listed.
-func (u *Run) offered() []engine.View {
+// optionViews are the views whose values are listed.
+func (u *Run) optionViews() []engine.View {
 	const most = 100 // steps of this run
 	if u.long() {
 		return []engine.View{u.after} // the page is long enough
@@ -207,7 +207,7 @@ func (u *Run) offered() []engine.View {
 		all = append(all, u.trace.View(n))
 	}
 	if report, ok := u.places.Preset(u.a.Scenario, "report"); ok {
-		t := u.replays.Of(u.setup, report.Schedule)
+		t := u.replays.Replay(u.setup, report.Schedule)
 		for n := range t.Steps {
 			all = append(all, t.View(n))
 		}

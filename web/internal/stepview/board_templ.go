@@ -170,7 +170,7 @@ func (u *Run) board(b Board) templ.Component {
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = page.To(u.look(looks[i+1].run), "", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = page.Control(u.look(looks[i+1].run), "", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var6), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -443,7 +443,7 @@ func (u *Run) rows(all []Row) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = page.Soft(r.Label()).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Breakable(r.Label()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -548,7 +548,7 @@ func (u *Run) rows(all []Row) templ.Component {
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = page.To(u.to(c.Last), "since", templ.Attributes{"data-step": fmt.Sprint(c.Last), "title": fmt.Sprintf("since step %d", c.Last)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var22), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = page.Control(u.to(c.Last), "since", templ.Attributes{"data-step": fmt.Sprint(c.Last), "title": fmt.Sprintf("since step %d", c.Last)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var22), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -719,7 +719,7 @@ func cell(c Cell) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = page.Soft(p.Text).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Breakable(p.Text).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -855,7 +855,7 @@ func part(p Piece, broken bool) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = page.Soft(p.Text).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Breakable(p.Text).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -864,7 +864,7 @@ func part(p Piece, broken bool) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = page.Soft(p.Text).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Breakable(p.Text).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

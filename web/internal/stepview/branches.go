@@ -22,7 +22,7 @@ type branch struct {
 // branch replays a run that leaves this one.
 func (u *Run) branch(b address.Branch) (row branch) {
 	ok := u.try(func() {
-		run := analysis.ReplayWith(u.replays.Of, address.Of(u.a.Scenario, u.setup, u.a.Path(b)))
+		run := analysis.ReplayWith(u.replays.Replay, address.Of(u.a.Scenario, u.setup, u.a.Path(b)))
 		t := run.Trace
 		const most = 3 // events that are named
 		var names []string
@@ -78,13 +78,13 @@ type edit struct {
 // edits change one step of the schedule and replay the rest: without it, one earlier, one
 // later.
 func (u *Run) edits() []edit {
-	if u.trace.Len() > mostReplayed || u.other != nil || u.a.Scenario.FromFile() {
+	if u.trace.Len() > maxVariantEvents || u.other != nil || u.a.Scenario.FromFile() {
 		return nil
 	}
 	var all []edit
 	labels := map[string]string{"mute": "Leave out", "earlier": "Earlier", "later": "Later"}
 	for _, verb := range []string{"mute", "earlier", "later"} {
-		to, ok := Edited(u.a, verb)
+		to, ok := editStep(u.a, verb)
 		if !ok || slices.Equal(to.Schedule, u.a.Schedule) { // its neighbour is the same event
 			continue
 		}
@@ -93,7 +93,7 @@ func (u *Run) edits() []edit {
 			before.Steps = slices.Concat(before.Steps[:u.a.Step], before.Steps[u.a.Step+1:])
 		}
 		e := edit{Label: labels[verb], Link: u.link(to, verb)}
-		if !u.try(func() { e.Tone, e.Says = u.edited(before, to.Schedule) }) {
+		if !u.try(func() { e.Tone, e.Says = u.describeEdit(before, to.Schedule) }) {
 			e.Says, e.Tone = sentences.Fails, "q"
 		}
 		all = append(all, e)
@@ -101,32 +101,32 @@ func (u *Run) edits() []edit {
 	return all
 }
 
-// Edited is the address with a step changed: "mute", "earlier" or "later". ok is false
-// where that is not possible.
-func Edited(a address.Address, verb string) (to address.Address, ok bool) {
+// editStep returns the address with the step shown left out ("mute") or moved ("earlier",
+// "later"), if that is possible.
+func editStep(a address.Address, verb string) (to address.Address, ok bool) {
 	k, s := a.Step, a.Schedule
 	switch {
 	case k == 0:
 	case verb == "mute":
 		return a.Onto(slices.Concat(s[:k-1], s[k:]), k-1), true
 	case verb == "earlier" && k > 1:
-		return a.Onto(swapped(s, k-1), k-1), true
+		return a.Onto(swapSteps(s, k-1), k-1), true
 	case verb == "later" && k < len(s):
-		return a.Onto(swapped(s, k), k+1), true
+		return a.Onto(swapSteps(s, k), k+1), true
 	}
 	return a, false
 }
 
-// swapped is a schedule in which step n and the one after it have changed places.
-func swapped(s engine.Schedule, n int) engine.Schedule {
+// swapSteps returns a schedule in which step n and the next one have changed places.
+func swapSteps(s engine.Schedule, n int) engine.Schedule {
 	all := slices.Clone(s)
 	all[n-1], all[n] = all[n], all[n-1]
 	return all
 }
 
-// edited says whether a changed schedule still breaks what this one does, and which
+// describeEdit says whether a changed schedule still breaks what this one does, and which
 // steps no longer happen that did before.
-func (u *Run) edited(before engine.Trace, events engine.Schedule) (tone, says string) {
+func (u *Run) describeEdit(before engine.Trace, events engine.Schedule) (tone, says string) {
 	run := u.analysis.Variant(u.setup, events)
 	t := run.Trace
 	about, ok := u.analysis.MainViolation()
@@ -149,6 +149,6 @@ func (u *Run) edited(before engine.Trace, events engine.Schedule) (tone, says st
 	return tone, says
 }
 
-func find(all []engine.Verdict, property string) engine.Verdict {
+func findVerdict(all []engine.Verdict, property string) engine.Verdict {
 	return all[slices.IndexFunc(all, func(v engine.Verdict) bool { return v.Property == property })]
 }

@@ -103,7 +103,7 @@ func (u *Run) branches() templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.To(u.link(u.a.Turn(b), fmt.Sprintf("b.%d", i)), "way", templ.Attributes{"id": fmt.Sprintf("branch-%d", i)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(u.link(u.a.Turn(b), fmt.Sprintf("b.%d", i)), "way", templ.Attributes{"id": fmt.Sprintf("branch-%d", i)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -208,7 +208,7 @@ func (u *Run) branches() templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.To(u.link(u.a.Without(b), fmt.Sprintf("forget.%d", i)), "quietlink small", templ.Attributes{"id": fmt.Sprintf("forget-%d", i)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(u.link(u.a.Without(b), fmt.Sprintf("forget.%d", i)), "quietlink small", templ.Attributes{"id": fmt.Sprintf("forget-%d", i)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -281,7 +281,7 @@ func (u *Run) changedStep() templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.To(e.Link, "btn", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var13), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(e.Link, "btn", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var13), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -68,7 +68,7 @@ func posed(p Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = page.Stage(templ.Attributes{"id": "notes", "href": p.Home}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.PresenterControls(templ.Attributes{"id": "notes", "href": p.Home}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -108,7 +108,7 @@ func (u *Run) diagram() templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.To(u.to(s.N), "", u.columnAttributes(s.N)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(u.to(s.N), "", u.columnAttributes(s.N)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -348,7 +348,7 @@ func (u *Run) overview() templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.To(u.to(parts[i]), "", step(parts[i])).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(u.to(parts[i]), "", step(parts[i])).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

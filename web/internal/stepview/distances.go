@@ -9,69 +9,69 @@ import (
 	"interleave/web/internal/results"
 )
 
-// Known is what a search says about the state that is shown.
-type Known struct {
-	Here   string         `json:"here"`   // for the verdict; empty when there is nothing to say
-	Note   string         `json:"note"`   // what the distances rest on
-	Events map[string]Far `json:"events"` // by code, of those that can happen
+// DistanceReport is what a search says about the state that is shown.
+type DistanceReport struct {
+	Here   string              `json:"here"`   // for the verdict; empty when there is nothing to say
+	Note   string              `json:"note"`   // what the distances rest on
+	Events map[string]Distance `json:"events"` // by code, of those that can happen
 	// Earlier: it rests on an earlier search, so a newer one may say something else.
 	Earlier bool `json:"-"`
 }
 
-// Far is how far a violation is after an event.
-type Far struct {
+// Distance is how far a violation is after an event.
+type Distance struct {
 	Text string `json:"text"`
 	Tone string `json:"tone"` // "near", "none-left" or empty
 }
 
 // The distances of an event.
 var (
-	unknown = Far{}
-	never   = Far{sentences.NoneAfter, "none-left"}
+	unknown = Distance{}
+	never   = Distance{sentences.NoneAfter, "none-left"}
 )
 
-// far words a number of events to a violation; 0: the event itself breaks
+// distanceIn words a number of events to a violation; 0: the event itself breaks
 // something, or something is broken, and the page says which.
-func far(events int) Far {
+func distanceIn(events int) Distance {
 	if events <= 0 {
 		return unknown
 	}
-	return Far{sentences.BreaksIn(events), "near"}
+	return Distance{sentences.BreaksIn(events), "near"}
 }
 
-// Hold reports whether a search has found that all promised properties of a kind hold.
-func Hold(r explore.Result, kind engine.Kind) bool {
+// allHold reports whether a search has found that all promised properties of a kind hold.
+func allHold(r explore.Result, kind engine.Kind) bool {
 	return r.Complete && !slices.ContainsFunc(r.Answers, func(a explore.Answer) bool {
 		return a.Kind == kind && !a.Unpromised && a.Verdict != engine.Holds
 	})
 }
 
-// happens reports whether all that must happen in the end is known to happen in this setup.
+// livenessHolds reports whether all that must happen in the end is known to happen in this setup.
 // Distances do not tell that.
-func (u *Run) happens() bool {
+func (u *Run) livenessHolds() bool {
 	promised := func(v engine.Verdict) bool { return v.Kind == engine.KindEventually && !v.Unpromised }
 	if !slices.ContainsFunc(u.trace.Steps[0].Verdicts, promised) {
 		return true
 	}
-	if u.built == nil {
+	if u.lookupResult == nil {
 		return false
 	}
-	r, ok := u.built(u.setup)
-	return ok && Hold(r.Result, engine.KindEventually)
+	r, ok := u.lookupResult(u.setup)
+	return ok && allHold(r.Result, engine.KindEventually)
 }
 
-// none is the distance where no rule that must always hold can break: all is well only if
+// safeDistance is the distance where no rule that must always hold can break: all is well only if
 // all that must happen does.
-func none(happens bool) Far {
+func safeDistance(happens bool) Distance {
 	if happens {
 		return never
 	}
 	return unknown
 }
 
-// each gives each event that can happen its distance.
-func (u *Run) each(k Known, after func(event int) Far) Known {
-	k.Events = map[string]Far{}
+// withEventDistances gives each event that can happen its distance.
+func (u *Run) withEventDistances(k DistanceReport, after func(event int) Distance) DistanceReport {
+	k.Events = map[string]Distance{}
 	can, _ := u.trace.Next(u.a.Step)
 	for _, c := range can {
 		n, _ := u.m.Find(c.Event.Code)
@@ -80,64 +80,64 @@ func (u *Run) each(k Known, after func(event int) Far) Known {
 	return k
 }
 
-// Distances words what a search of the whole setup knows. r has distances.
-func (u *Run) Distances(r explore.Result) Known {
-	k := Known{Note: sentences.Checked(explore.Number(r.States))}
-	happens := Hold(r, engine.KindEventually)
+// distancesFromSearch words what a search of the whole setup knows. r has distances.
+func (u *Run) distancesFromSearch(r explore.Result) DistanceReport {
+	k := DistanceReport{Note: sentences.Checked(explore.Number(r.States))}
+	happens := allHold(r, engine.KindEventually)
 	switch n, ok := r.Distances.Of(u.State()); {
 	case ok && n < 0:
-		k.Here = noneCan(happens)
+		k.Here = safeSentence(happens)
 	case ok && n > 0:
 		k.Here = sentences.BreaksIn(n) + "."
 	}
-	return u.each(k, func(event int) Far {
+	return u.withEventDistances(k, func(event int) Distance {
 		next, _, _ := u.m.Step(u.State(), event)
 		switch n, ok := r.Distances.Of(next); {
 		case !ok:
 			return unknown
 		case n < 0:
-			return none(happens)
+			return safeDistance(happens)
 		default:
-			return far(n)
+			return distanceIn(n)
 		}
 	})
 }
 
-// noneCan says that nothing breaks from here on, or only that no rule does that must always
+// safeSentence says that nothing breaks from here on, or only that no rule does that must always
 // hold.
-func noneCan(happens bool) string {
+func safeSentence(happens bool) string {
 	if happens {
 		return sentences.NoneCan
 	}
 	return sentences.NoneAlways
 }
 
-// Harmless words what is known in a setup in which a search found nothing broken. An
+// distancesInSafeSetup words what is known in a setup in which a search found nothing broken. An
 // earlier search says nothing of single events.
-func (u *Run) Harmless(r results.Finding) Known {
+func (u *Run) distancesInSafeSetup(r results.Finding) DistanceReport {
 	if r.Earlier {
-		return Known{Here: sentences.NoneEarlier, Note: sentences.Again, Earlier: true}
+		return DistanceReport{Here: sentences.NoneEarlier, Note: sentences.Again, Earlier: true}
 	}
-	k := Known{Here: sentences.NoneCan, Note: sentences.Checked(explore.Number(r.States))}
-	return u.each(k, func(int) Far { return never })
+	k := DistanceReport{Here: sentences.NoneCan, Note: sentences.Checked(explore.Number(r.States))}
+	return u.withEventDistances(k, func(int) Distance { return never })
 }
 
-// Ahead words what was found on the way ahead from the state shown. Where nothing
+// distancesFromLookAhead words what was found on the way ahead from the state shown. Where nothing
 // can happen the page says that, and there is no distance to speak of.
-func (u *Run) Ahead(now explore.Ahead) Known {
-	k := Known{}
+func (u *Run) distancesFromLookAhead(now explore.Ahead) DistanceReport {
+	k := DistanceReport{}
 	if now.Complete && len(now.After) == 0 {
-		return u.each(k, func(int) Far { return unknown })
+		return u.withEventDistances(k, func(int) Distance { return unknown })
 	}
-	happens, states := u.happens(), explore.Number(now.States)
+	happens, states := u.livenessHolds(), explore.Number(now.States)
 	switch {
 	case now.Failure != nil:
 		k.Note = now.Failure.Error() + "."
-		return u.each(k, func(int) Far { return Far{Text: sentences.Fails} })
+		return u.withEventDistances(k, func(int) Distance { return Distance{Text: sentences.Fails} })
 	case now.Complete:
 		k.Note = sentences.Checked(states)
 	default:
-		k.Note = sentences.CheckedWithin(now.Within, states) + goesOn(now)
+		k.Note = sentences.CheckedWithin(now.Within, states) + progressSentence(now)
 	}
 	switch {
 	case now.Nearest > 0 && u.IsBroken():
@@ -147,24 +147,24 @@ func (u *Run) Ahead(now explore.Ahead) Known {
 	case now.Complete && u.IsBroken():
 		k.Here = sentences.NoOtherCan
 	case now.Complete:
-		k.Here = noneCan(happens)
+		k.Here = safeSentence(happens)
 	case now.Within > 0:
 		k.Here = sentences.NoneWithin(now.Within)
 	}
-	return u.each(k, func(event int) Far {
+	return u.withEventDistances(k, func(event int) Distance {
 		n, ok := now.After[event]
 		switch {
 		case ok && n >= 0:
-			return far(n)
+			return distanceIn(n)
 		case now.Complete:
-			return none(happens)
+			return safeDistance(happens)
 		}
 		return unknown
 	})
 }
 
-// goesOn says whether the search goes on.
-func goesOn(now explore.Ahead) string {
+// progressSentence says whether the search goes on.
+func progressSentence(now explore.Ahead) string {
 	switch now.Ended {
 	case "":
 		return " " + sentences.Searching

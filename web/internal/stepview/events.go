@@ -85,7 +85,7 @@ func (u *Run) event(number int, c engine.Choice) Event {
 		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
 	}
 	if f := engine.Contain(func() { u.foresee(&e) }); f != nil {
-		u.note(f.In(u.a.Scenario.ID))
+		u.onFailure(f.In(u.a.Scenario.ID))
 		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), "fails"
 	}
 	return e

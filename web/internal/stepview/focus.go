@@ -23,10 +23,10 @@ func (f focus) hides(key string, c engine.Cell) bool {
 	return !f.told[key] && (f.hidden[key] || len(f.hidden) > 0 && c.Derived)
 }
 
-// Beside is the chapter that a page shows beside its state: a part of it, the keys of the
+// ChapterFocus is the chapter that a page shows beside its state: a part of it, the keys of the
 // cells that it hides, and the step from which its marks count, which From puts into words.
 // With From empty they count from the step before.
-type Beside struct {
+type ChapterFocus struct {
 	Part   walk.Part
 	Hidden map[string]bool
 	Step   int
@@ -35,7 +35,7 @@ type Beside struct {
 
 // Chapter begins the page of a chapter with its state: the whole board, what the chapter
 // speaks of first. link is the whole address of the chapter.
-func (u *Run) Chapter(b Beside, link string, short page.ShortForm) page.Chapter {
+func (u *Run) Chapter(b ChapterFocus, link string, short page.ShortForm) page.Chapter {
 	u.focus = focus{on: true, told: map[string]bool{}, hidden: b.Hidden, since: b.From}
 	if b.From != "" {
 		u.from, u.before = b.Step, u.trace.View(b.Step)

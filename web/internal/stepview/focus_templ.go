@@ -99,7 +99,7 @@ func (u *Run) state() templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.To(u.to(n), "quietlink", step(n)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(u.to(n), "quietlink", step(n)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

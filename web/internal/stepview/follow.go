@@ -26,8 +26,8 @@ func (u *Run) names() []string {
 	return slices.DeleteFunc(order, func(name string) bool { return len(tables[name]) < 2 })
 }
 
-// Names are those that can be followed where an address leads.
-func Names(a address.Address) []string {
+// followableNames are those that can be followed where an address leads.
+func followableNames(a address.Address) []string {
 	m := a.Shown().Machine()
 	u := &Run{a: a, m: m, after: m.View(m.Start(), nil)} // every state has the same rows
 	return u.names()

@@ -22,7 +22,7 @@ import (
 type Handler struct {
 	*httpx.Env
 	Results *results.Results
-	Replays *replays.Replays
+	Replays *replays.Cache
 }
 
 // StepPage returns the handler of the step page, as HTML and as JSON.
@@ -49,7 +49,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Document: func(r *http.Request, a address.Address) templ.Component {
 			p := h.NewPage(r, a)
-			p.Offer(&p)
+			p.fillQueryOptions(&p)
 			if a.Play.Name == "" && !a.Scenario.FromFile() && len(p.Runs()) == 1 {
 				// Or else what lies ahead is the answer, or nobody knows it, or each run has its own.
 				known, ok := h.cachedDistances(p.Run, a)
@@ -60,7 +60,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },
 		JSON: func(r *http.Request, a address.Address) any {
 			at := a.At(a.Step)
-			run := analysis.ReplayWith(h.Replays.Of, at)
+			run := analysis.ReplayWith(h.Replays.Replay, at)
 			return runjson.New(at, run, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(run.Trace.View(a.Step))))))
 		},
 	})
@@ -72,7 +72,7 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) Page {
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
 	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
-	run.Ask(&p, h.answerLookup(a))
+	run.fillQuery(&p, h.answerLookup(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
 	if a.Play.Name == "" {
 		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading(), p.Verdict.Key+" "+p.Verdict.More, h.Href(a))
@@ -81,13 +81,13 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) Page {
 }
 
 func (h *Handler) newRun(a address.Address) *Run {
-	return NewRun(h.Places, h.Replays, a, h.Failures.Record).WithVerdicts(h.latestSummary, h.Results.LatestAndRefresh)
+	return NewRun(h.Places, h.Replays, a, h.Failures.Record).WithResults(h.latestSummary, h.Results.LatestAndRefresh)
 }
 
 // latestSummary returns the newest result of a setup in a line.
-func (h *Handler) latestSummary(u engine.Setup) (f page.Found) {
+func (h *Handler) latestSummary(u engine.Setup) (f page.SearchSummary) {
 	if r, ok := h.Results.Latest(u); ok {
-		f = checkview.Found(r.Result)
+		f = checkview.Summarize(r.Result)
 		f.Earlier = r.Earlier
 	}
 	return f

@@ -57,21 +57,21 @@ func (h *Handler) askQuestion(ctx context.Context, a address.Address, from strin
 
 // questionKey identifies the search for the question of an address.
 func (h *Handler) questionKey(a address.Address, b *ask.Bound) results.Key {
-	k := results.Question(a.Setup, b)
+	k := results.QuestionKey(a.Setup, b)
 	if a.AskFrom > 0 {
-		k.From = h.Replays.Of(a.Setup, a.Schedule[:a.AskFrom]).Steps[a.AskFrom].State
+		k.From = h.Replays.Replay(a.Setup, a.Schedule[:a.AskFrom]).Steps[a.AskFrom].State
 	}
 	return k
 }
 
 // answerLookup returns a function that finds the answer to the question of an address.
-func (h *Handler) answerLookup(a address.Address) func(b *ask.Bound, start bool) Looked {
-	return func(b *ask.Bound, start bool) Looked {
+func (h *Handler) answerLookup(a address.Address) func(b *ask.Bound, start bool) QueryStatus {
+	return func(b *ask.Bound, start bool) QueryStatus {
 		k := h.questionKey(a, b)
 		if start && !h.Results.Start(k) {
-			return Looked{Full: true}
+			return QueryStatus{Full: true}
 		}
-		now := h.Results.Ask(k)
-		return Looked{Result: now.Result, Known: now.Stage == results.Done && now.Result.Ended != explore.Cancelled, States: now.Progress.States}
+		now := h.Results.Poll(k)
+		return QueryStatus{Result: now.Result, Known: now.Stage == results.Done && now.Result.Ended != explore.Cancelled, States: now.Progress.States}
 	}
 }

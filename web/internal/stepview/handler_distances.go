@@ -37,7 +37,7 @@ func (h *Handler) HandleDistances(w http.ResponseWriter, r *http.Request) error 
 	if a.Compares() {
 		a = a.Alone(a.Look.Run == "b")
 	}
-	h.sendDistances(r.Context(), h.newRun(a), a, func(k Known) {
+	h.sendDistances(r.Context(), h.newRun(a), a, func(k DistanceReport) {
 		if err := errors.Join(out.Encode(k), http.NewResponseController(w).Flush()); err != nil {
 			h.Log.Debug("the reader is gone, or a line cannot be sent by itself", "at", httpx.LogTarget(r), "err", err)
 		}
@@ -46,7 +46,7 @@ func (h *Handler) HandleDistances(w http.ResponseWriter, r *http.Request) error 
 }
 
 // sendDistances calls send with each new answer about a state. It returns after the last one.
-func (h *Handler) sendDistances(ctx context.Context, u *Run, a address.Address, send func(Known)) {
+func (h *Handler) sendDistances(ctx context.Context, u *Run, a address.Address, send func(DistanceReport)) {
 	small := h.Results.FitsQuickSearch(a.Setup) && !u.IsBroken()
 	k, ok := h.cachedDistances(u, a)
 	if small && (!ok || k.Earlier) {
@@ -76,17 +76,17 @@ func (h *Handler) sendDistances(ctx context.Context, u *Run, a address.Address, 
 		}()
 	}
 	lastSent := time.Now()
-	last, _ := h.Results.Ahead(ahead, results.Origin{Setup: a.Setup, State: u.State(), Codes: u.Codes()}, func(now explore.Ahead) {
+	last, _ := h.Results.LookAhead(ahead, results.StartState{Setup: a.Setup, State: u.State(), Codes: u.Codes()}, func(now explore.Ahead) {
 		if time.Since(lastSent) >= minLineInterval {
 			lastSent = time.Now()
-			send(u.Ahead(now))
+			send(u.distancesFromLookAhead(now))
 		}
 	})
 	if ctx.Err() != nil {
 		return
 	}
 	if k, ok = h.cachedDistances(u, a); !ok || !small {
-		k = u.Ahead(last)
+		k = u.distancesFromLookAhead(last)
 	}
 	send(k)
 }
@@ -100,12 +100,12 @@ func (h *Handler) awaitDistances(ctx context.Context, a address.Address) bool {
 // cachedDistances returns what is known of a state without looking ahead: distances if the setup was
 // searched, or that nothing can break. An earlier result that this run contradicts does not
 // count.
-func (h *Handler) cachedDistances(u *Run, a address.Address) (Known, bool) {
-	if now := h.Results.Ask(results.QuickKey(a.Setup)); now.Result.Distances != nil && !u.IsBroken() {
-		return u.Distances(now.Result), true
+func (h *Handler) cachedDistances(u *Run, a address.Address) (DistanceReport, bool) {
+	if now := h.Results.Poll(results.QuickKey(a.Setup)); now.Result.Distances != nil && !u.IsBroken() {
+		return u.distancesFromSearch(now.Result), true
 	}
-	if r, ok := h.Results.LatestAndRefresh(a.Setup); ok && !(r.Earlier && u.IsBroken()) && Hold(r.Result, engine.KindAlways) && Hold(r.Result, engine.KindEventually) {
-		return u.Harmless(r), true
+	if r, ok := h.Results.LatestAndRefresh(a.Setup); ok && !(r.Earlier && u.IsBroken()) && allHold(r.Result, engine.KindAlways) && allHold(r.Result, engine.KindEventually) {
+		return u.distancesInSafeSetup(r), true
 	}
-	return Known{}, false
+	return DistanceReport{}, false
 }

@@ -104,7 +104,7 @@ func applyStepMove(a address.Address, verb, value string) (to address.Address, o
 	case "drop":
 		return a.Dropped(), true
 	case "mute", "earlier", "later":
-		return Edited(a, verb)
+		return editStep(a, verb)
 	case "b", "forget":
 		switch {
 		case !isNumber || n >= len(a.Branches):
@@ -118,7 +118,7 @@ func applyStepMove(a address.Address, verb, value string) (to address.Address, o
 	case "x":
 		look.Run, ok = value, a.Compares() && (value == "" || slices.Contains(address.Looks, value))
 	case "key":
-		look.Key, ok = value, value == "" || slices.Contains(Names(a), value)
+		look.Key, ok = value, value == "" || slices.Contains(followableNames(a), value)
 	case "diagram", "board":
 		look.Diagram, ok = verb == "diagram", true
 	}

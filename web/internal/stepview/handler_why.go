@@ -44,16 +44,16 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: "This file has no rules, so other orders of its events cannot be judged."}
 	}
-	if a.Step > MostCut {
+	if a.Step > MaxShortenEvents {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
-			Sentence: fmt.Sprintf("This page explains runs of up to %d steps. This one has %d.", MostCut, a.Step)}
+			Sentence: fmt.Sprintf("This page explains runs of up to %d steps. This one has %d.", MaxShortenEvents, a.Step)}
 	}
 	u := h.newRun(a)
-	name, ok := u.Broken(property)
-	if title := u.Unpromised(); !ok && title != "" {
+	name, ok := u.brokenRule(property)
+	if title := u.brokenUnpromisedRule(); !ok && title != "" {
 		return violation{}, httpx.NewError(http.StatusOK, "This is no bug any more",
 			fmt.Sprintf("Step %d breaks the rule “%s”. Nobody promises this rule any more.", a.Step, title),
-			page.Way{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
+			page.NavLink{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
 	}
 	if !ok {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
@@ -86,13 +86,13 @@ func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
 
 // minimalRunPage returns the page for a run from which no event can be left out.
 func (h *Handler) minimalRunPage(at address.Address, short explore.Shortened) error {
-	ways := []page.Way{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
+	ways := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
 	switch n := len(short.Shortest); {
 	case short.Least:
 		return httpx.NewError(http.StatusOK, "No shorter run breaks this rule", fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step), ways...)
 	case n > 0:
-		show := page.Way{Label: "Show the shorter run", Href: h.Href(at.Onto(short.Shortest, n))}
-		return httpx.NewError(http.StatusOK, "Another run is shorter", fmt.Sprintf("It breaks the same rule after %s.", sentences.Count(n, "event", "events")), append([]page.Way{show}, ways...)...)
+		show := page.NavLink{Label: "Show the shorter run", Href: h.Href(at.Onto(short.Shortest, n))}
+		return httpx.NewError(http.StatusOK, "Another run is shorter", fmt.Sprintf("It breaks the same rule after %s.", sentences.Count(n, "event", "events")), append([]page.NavLink{show}, ways...)...)
 	}
 	return httpx.NewError(http.StatusOK, "This run needs all its events", "Nobody knows yet whether another run is shorter.", ways...)
 }
@@ -105,18 +105,18 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	p := v.run.Why(v.property)
-	p.Changes = h.findPreventions(r.Context(), v.run, v.property)
+	p.Preventions = h.findPreventions(r.Context(), v.run, v.property)
 	p.Here = h.PrintedURL(r, h.Path(r.URL.RequestURI()))
-	h.Render(w, r, http.StatusOK, Reasons(p))
+	h.Render(w, r, http.StatusOK, WhyDocument(p))
 }
 
 // findPreventions tries what would have prevented the failure: the last step after which it could be
 // avoided, and the smallest changes of the order and of the versions. It returns nil if nobody
 // promises the rule, or a change shows nothing before the run is over.
-func (h *Handler) findPreventions(ctx context.Context, u *Run, property string) *Changes {
+func (h *Handler) findPreventions(ctx context.Context, u *Run, property string) *Preventions {
 	t := u.Trace()
-	c := &Changes{First: compare.Breaks(t, property)}
-	if c.First < 0 || u.InTheEnd(property) {
+	c := &Preventions{First: compare.Breaks(t, property)}
+	if c.First < 0 || u.isLiveness(property) {
 		return nil
 	}
 	limits := explore.Options{MaxStates: 300_000, MaxMemory: 256 << 20, Timeout: h.ScaleTimeout(turnTimeout)}

@@ -15,7 +15,7 @@ type menuItem struct {
 	Label, Note string
 	Current     bool
 	Link        page.Link
-	Found       page.Found // what a search of that setup has found; empty: nothing is known
+	Found       page.SearchSummary // what a search of that setup has found; empty: nothing is known
 }
 
 // switchesOf are what a component can be given, its version first. A rule at its default is
@@ -48,14 +48,14 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.found(setup)}
+		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.searchSummary(setup)}
 		if says := u.versionResults(sw, o.Key, setup); says != "" {
-			item.Found = page.Found{Tone: "q", Says: says}
+			item.Found = page.SearchSummary{Tone: "q", Says: says}
 		}
 		all = append(all, item)
 	}
 	if other := compare.Counterpart(u.setup); sw.Version && other.Relation == compare.Patched && u.a.Play.Name == "" {
-		all = append(all, menuItem{Label: "The patch on all", Link: u.link(u.a.With(u.second, other.Setup), "u.patched"), Found: u.found(other.Setup)})
+		all = append(all, menuItem{Label: "The patch on all", Link: u.link(u.a.With(u.second, other.Setup), "u.patched"), Found: u.searchSummary(other.Setup)})
 	}
 	return all
 }
@@ -72,7 +72,7 @@ func (u *Run) versionResults(sw engine.Switch, version string, alone engine.Setu
 			continue
 		}
 		all, err := u.setup.With(v.Set...)
-		one, every := says[u.found(alone).Tone], says[u.found(all).Tone]
+		one, every := says[u.searchSummary(alone).Tone], says[u.searchSummary(all).Tone]
 		if err != nil || all == alone || one == "" || every == "" {
 			return ""
 		}
@@ -107,7 +107,7 @@ func (u *Run) setups() []engine.NamedSetup {
 
 func (u *Run) named(n engine.NamedSetup) menuItem {
 	setup, _ := u.a.Scenario.Named(n.Name)
-	return menuItem{Label: n.Name, Note: cmp.Or(n.Set, "the default versions and settings"), Link: page.Link{Go: "u." + n.Name}, Found: u.found(setup)}
+	return menuItem{Label: n.Name, Note: cmp.Or(n.Set, "the default versions and settings"), Link: page.Link{Go: "u." + n.Name}, Found: u.searchSummary(setup)}
 }
 
 // setupName is the setup's name, or what differs from the default.

@@ -11,17 +11,17 @@ import (
 // continuation is a run with fair events added: those that cannot be left out for ever, each in
 // its turn.
 type continuation struct {
-	trace engine.Trace // the run, and what follows
-	from  int          // the run's own last step
-	last  int          // from here on it only repeats itself, or is at rest; -1: it has not come so far
+	trace   engine.Trace // the run, and what follows
+	from    int          // the run's own last step
+	settled int          // from here on it only repeats itself, or is at rest; -1: it has not come so far
 }
 
 func newContinuation(t engine.Trace) continuation {
 	continued, settled := analysis.Continue(t)
-	return continuation{trace: continued, from: t.Len(), last: settled}
+	return continuation{trace: continued, from: t.Len(), settled: settled}
 }
 
-// schedule is all of it.
+// schedule returns the events of the run and of its continuation.
 func (o continuation) schedule() engine.Schedule {
 	var all engine.Schedule
 	for n := 1; n <= o.trace.Len(); n++ {
@@ -30,18 +30,18 @@ func (o continuation) schedule() engine.Schedule {
 	return all
 }
 
-// becomes says which value a cell has in the end. It is empty if that is the value at the run's own
+// finalValueSentence says which value a cell has in the end. It is empty if that is the value at the run's own
 // last step, if there is none, or if it goes on to change.
-func (o continuation) becomes(key string) string {
+func (o continuation) finalValueSentence(key string) string {
 	now, ok := o.trace.View(o.from).Cell(key)
-	if !ok || o.last < 0 {
+	if !ok || o.settled < 0 {
 		return ""
 	}
-	end, ok := o.trace.View(o.last).Cell(key)
+	end, ok := o.trace.View(o.settled).Cell(key)
 	if !ok || end.Value == now.Value || end.Value == engine.Nothing || end.Value == engine.Empty {
 		return ""
 	}
-	for n := o.last + 1; n <= o.trace.Len(); n++ {
+	for n := o.settled + 1; n <= o.trace.Len(); n++ {
 		if c, _ := o.trace.View(n).Cell(key); c.Value != end.Value {
 			return ""
 		}
@@ -49,8 +49,8 @@ func (o continuation) becomes(key string) string {
 	return sentences.InTheEnd(end.Said())
 }
 
-// breaks names the first promised property that the added events break; empty: they break none.
-func (o continuation) breaks() string {
+// laterViolationSentence names the first promised property that the added events break; empty: they break none.
+func (o continuation) laterViolationSentence() string {
 	for n := o.from + 1; n <= o.trace.Len(); n++ {
 		verdicts := o.trace.Steps[n].Verdicts
 		if i := slices.IndexFunc(verdicts, engine.Verdict.Defect); i >= 0 {

@@ -7,9 +7,9 @@ import (
 	"interleave/engine"
 )
 
-// TestEnd: the link behind what a run with the patch comes to shows the same state as the
+// TestLinkToEndOfPatchedRun: the link behind what a run with the patch comes to shows the same state as the
 // run itself, and has ahead what makes the sentence true.
-func TestEnd(t *testing.T) {
+func TestLinkToEndOfPatchedRun(t *testing.T) {
 	for id, end := range map[string]string{"hdds-17458": "om2/answer/4 OK", "hdds-16832": "a/install SNAPSHOT_INSTALLED", "hdds-16804": "d1/task/reconcile/c11 done"} {
 		step := map[string]string{"hdds-17458": "15", "hdds-16832": "52", "hdds-16804": "67"}[id]
 		u, a := runAt(t, "/s/"+id+"?k="+step+"&p=report")

@@ -13,8 +13,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Opposite is what a broken schedule does with the patch, or without it.
-type Opposite struct {
+// PatchComparison is what a broken schedule does with the patch, or without it.
+type PatchComparison struct {
 	Label string // "With the patch"
 	Says  string
 	Link  page.Link // to that run; none in a long one
@@ -22,37 +22,37 @@ type Opposite struct {
 	End   page.Link // to that run with its end still ahead; none where nothing is said of that
 }
 
-// opposite replays the schedule with the patch, or without it: the first step
+// compareWithPatch replays the schedule with the patch, or without it: the first step
 // at which it differs, the cells that show the violation, and
 // whether that run breaks something too.
-func (u *Run) opposite(of engine.Verdict) *Opposite {
+func (u *Run) compareWithPatch(of engine.Verdict) *PatchComparison {
 	other := compare.Counterpart(u.setup)
-	if !other.Exists() || u.a.Step > MostCut || !u.a.Scenario.Origin.CanBranch() {
+	if !other.Exists() || u.a.Step > MaxShortenEvents || !u.a.Scenario.Origin.CanBranch() {
 		return nil
 	}
-	o := &Opposite{Label: other.Label}
-	if !u.try(func() { u.compare(o, other.Setup, of) }) {
-		return &Opposite{Label: other.Label, Says: sentences.Fails}
+	o := &PatchComparison{Label: other.Label}
+	if !u.try(func() { u.fillComparison(o, other.Setup, of) }) {
+		return &PatchComparison{Label: other.Label, Says: sentences.Fails}
 	}
 	return o
 }
 
-// compare describes the other run. It adds fair events to it: if that run waits where this one
+// fillComparison describes the other run. It adds fair events to it: if that run waits where this one
 // fails, the reader wants to know how the wait ends.
-func (u *Run) compare(o *Opposite, setup engine.Setup, of engine.Verdict) {
-	other := u.replays.Of(setup, u.a.Schedule[:u.a.Step])
-	broken := analysis.ReplayWith(u.replays.Of, address.Of(u.a.Scenario, setup, u.a.Schedule)).Violations(u.a.Step)
+func (u *Run) fillComparison(o *PatchComparison, setup engine.Setup, of engine.Verdict) {
+	other := u.replays.Replay(setup, u.a.Schedule[:u.a.Step])
+	broken := analysis.ReplayWith(u.replays.Replay, address.Of(u.a.Scenario, setup, u.a.Schedule)).Violations(u.a.Step)
 	says, key := u.differences(setup, other, of.Cells)
 	on, outcome := newContinuation(other), compareViolations(broken, of, len(says) > 0)
 	if u.a.Step == u.trace.Len() { // or else the schedule has more to come
 		on.trace = on.trace.Ended()
 	}
-	end, later := on.becomes(key), ""
+	end, later := on.finalValueSentence(key), ""
 	if end != "" {
 		says = append(says, end)
 	}
 	if len(broken) == 0 {
-		later = on.breaks()
+		later = on.laterViolationSentence()
 	}
 	o.Says = strings.Join(append(says, cmp.Or(later, outcome)), " ")
 	o.Both = u.link(u.a.Alone(u.second).Beside(setup), "pair")

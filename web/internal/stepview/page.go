@@ -33,10 +33,10 @@ type Page struct {
 	Matrices   []Matrix
 	Boards     []Board // those of several components first
 	Versions   []Version
-	Challenge  *Challenge // what there is to find; nil: it is no challenge
-	Query      *Query     // what a reader can ask of the state; nil: nothing
-	Known      Known      // what a search knows from here; completed by the page's module
-	Unsearched bool       // nothing is known of it, and no script will ask
+	Challenge  *Challenge     // what there is to find; nil: it is no challenge
+	Query      *Query         // what a reader can ask of the state; nil: nothing
+	Known      DistanceReport // what a search knows from here; completed by the page's module
+	Unsearched bool           // nothing is known of it, and no script will ask
 }
 
 // Page decides what the page of the state shows. link is its whole address.
@@ -194,17 +194,17 @@ func (p Page) announcement() string {
 	at := fmt.Sprintf("Step %d of %d.", p.a.Step, p.trace.Len())
 	switch {
 	case p.Challenge != nil:
-		return page.Announced(v.Key, v.More)
+		return page.Announcement(v.Key, v.More)
 	case p.a.Scenario.Origin == engine.OriginGraph && p.other == nil:
-		return page.Announced(p.stepWords(), p.changed(), v.Key)
+		return page.Announcement(p.stepWords(), p.changed(), v.Key)
 	case p.a.Step == 0:
-		return page.Announced(at, v.Key, v.More)
+		return page.Announcement(at, v.Key, v.More)
 	}
 	all := []string{at, p.Sentence() + ".", p.changed(), v.Key, v.More}
-	if said := page.Announced(all...); v.More == "" || strings.HasSuffix(said, v.More) {
+	if said := page.Announcement(all...); v.More == "" || strings.HasSuffix(said, v.More) {
 		return said
 	}
-	return page.Announced(slices.Delete(all, 2, 3)...)
+	return page.Announcement(slices.Delete(all, 2, 3)...)
 }
 
 // changed says how many values the step changed, and names the first pinned one.
@@ -301,7 +301,7 @@ func (v Verdict) attributes() templ.Attributes {
 
 // explains reports whether other pages explain the failure.
 func (u *Run) explains() bool {
-	return u.other == nil && !u.a.Scenario.FromFile() && u.a.Step > 0 && u.a.Step <= MostCut && u.IsBroken()
+	return u.other == nil && !u.a.Scenario.FromFile() && u.a.Step > 0 && u.a.Step <= MaxShortenEvents && u.IsBroken()
 }
 
 // picture is the state as its specification draws it, as the address of an image: nothing in it can run.

@@ -63,7 +63,7 @@ func playMenu(p Page) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.To(p.to(n), "btn", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(p.to(n), "btn", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -128,7 +128,7 @@ func playMenu(p Page) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.To(p.link(p.a.Dropped(), "drop"), "btn forgets", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(p.link(p.a.Dropped(), "drop"), "btn forgets", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -299,7 +299,7 @@ func (u *Run) following() templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.To(u.unfollowed(), "quietlink", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var15), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(u.unfollowed(), "quietlink", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var15), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

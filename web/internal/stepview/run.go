@@ -14,18 +14,18 @@ import (
 	"interleave/web/internal/results"
 )
 
-// mostLinks is the length of a run up to which each control repeats its
+// maxLinkedEvents is the length of a run up to which each control repeats its
 // address; beyond it the page has the address once, as a form. With links, the page of a run of
 // 2,000 events would have megabytes.
-const mostLinks = 200
+const maxLinkedEvents = 200
 
 // Run is a replayed address. The templates of its page call its methods.
 type Run struct {
 	places        *places.Places
-	replays       *replays.Replays
-	note          func(*engine.Failure)
-	found         func(engine.Setup) page.Found // what searches have found, in a line
-	built         Built                         // nil: nothing is known
+	replays       *replays.Cache
+	onFailure     func(*engine.Failure)
+	searchSummary func(engine.Setup) page.SearchSummary // what searches have found, in a line
+	lookupResult  ResultLookup                          // nil: nothing is known
 	a             address.Address
 	setup         engine.Setup    // in which the schedule is replayed
 	second        bool            // it is the second of the address
@@ -43,7 +43,7 @@ type Run struct {
 
 // NewRun replays an address, under both setups if it shows two runs. It calls note when the model
 // fails in a part of the page that says so and leaves the rest whole.
-func NewRun(p *places.Places, r *replays.Replays, a address.Address, note func(*engine.Failure)) *Run {
+func NewRun(p *places.Places, r *replays.Cache, a address.Address, note func(*engine.Failure)) *Run {
 	u := newSingleRun(p, r, a, a.Look.Run == "b", note)
 	if a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" {
 		u.other = newSingleRun(p, r, a, true, note)
@@ -51,13 +51,13 @@ func NewRun(p *places.Places, r *replays.Replays, a address.Address, note func(*
 	return u
 }
 
-func newSingleRun(p *places.Places, r *replays.Replays, a address.Address, second bool, note func(*engine.Failure)) *Run {
-	run := analysis.ReplayWith(r.Of, a.Alone(second))
+func newSingleRun(p *places.Places, r *replays.Cache, a address.Address, second bool, note func(*engine.Failure)) *Run {
+	run := analysis.ReplayWith(r.Replay, a.Alone(second))
 	setup, t := run.Setup, run.Trace
-	u := &Run{places: p, replays: r, note: note, a: a, setup: setup, second: second, m: t.Machine, analysis: run, trace: t, after: t.View(a.Step), from: max(0, a.Step-1), red: map[string]bool{}}
-	u.found = func(engine.Setup) page.Found { return page.Found{} }
+	u := &Run{places: p, replays: r, onFailure: note, a: a, setup: setup, second: second, m: t.Machine, analysis: run, trace: t, after: t.View(a.Step), from: max(0, a.Step-1), red: map[string]bool{}}
+	u.searchSummary = func(engine.Setup) page.SearchSummary { return page.SearchSummary{} }
 	u.before = t.View(u.from)
-	u.last = r.Changed(setup, a.Schedule, a.Step)
+	u.last = r.LastChanges(setup, a.Schedule, a.Step)
 	for _, v := range u.analysis.Violations(a.Step) {
 		for _, key := range v.Cells {
 			u.red[key] = true
@@ -74,17 +74,17 @@ func withProvenance(f results.Finding, sentence string) string {
 	return sentence
 }
 
-// Built returns the newest result of a setup; ok is false without one.
-type Built func(engine.Setup) (r results.Finding, ok bool)
+// ResultLookup returns the newest result of a setup; ok is false without one.
+type ResultLookup func(engine.Setup) (r results.Finding, ok bool)
 
-// WithVerdicts adds what searches have found to the menus and the rules.
-func (u *Run) WithVerdicts(found func(engine.Setup) page.Found, built Built) *Run {
-	u.built = built
+// WithResults adds what searches have found to the menus and the rules.
+func (u *Run) WithResults(found func(engine.Setup) page.SearchSummary, built ResultLookup) *Run {
+	u.lookupResult = built
 	if u.a.Play.Name == "" { // a player is to find out
-		u.found = found
+		u.searchSummary = found
 	}
 	if u.other != nil {
-		u.other.WithVerdicts(found, built)
+		u.other.WithResults(found, built)
 	}
 	return u
 }
@@ -134,14 +134,16 @@ func (u *Run) Stamped() address.Address { return u.a.At(u.a.Step).Stamped(u.Dige
 func (u *Run) try(do func()) (ok bool) {
 	f := engine.Contain(do)
 	if f != nil {
-		u.note(f.In(u.a.Scenario.ID))
+		u.onFailure(f.In(u.a.Scenario.ID))
 	}
 	return f == nil
 }
 
 // long reports whether each control would repeat a long address. That of a recorded run is
 // short: it has the file and the step.
-func (u *Run) long() bool { return u.a.Scenario.Origin.CanBranch() && len(u.a.Schedule) > mostLinks }
+func (u *Run) long() bool {
+	return u.a.Scenario.Origin.CanBranch() && len(u.a.Schedule) > maxLinkedEvents
+}
 
 // link leads to another address, by a button of the form in a long run.
 func (u *Run) link(a address.Address, button string) page.Link {

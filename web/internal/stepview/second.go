@@ -43,7 +43,7 @@ func (u *Run) joined() *Run {
 
 // outcomeWords say whether a run breaks a rule, for the head of its columns. A state graph has no rules.
 func (u *Run) outcomeWords() (tone, says string) {
-	switch n := u.firstBroken(); {
+	switch n := u.firstViolationStep(); {
 	case n >= 0:
 		return "bad", fmt.Sprintf("breaks a rule at step %d", n)
 	case u.analysis.Status() == analysis.Unchecked:

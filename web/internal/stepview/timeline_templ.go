@@ -489,7 +489,7 @@ func (u *Run) view(isDiagram bool, label, button string) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.To(u.link(u.a.Looking(look), button), "", templ.Attributes{"aria-keyshortcuts": "g"}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var22), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(u.link(u.a.Looking(look), button), "", templ.Attributes{"aria-keyshortcuts": "g"}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var22), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -518,7 +518,7 @@ func (u *Run) control(n int, class, label, move, id string) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		templ_7745c5c3_Var24 := templ.GetChildren(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if l := u.move(n); !l.Is() && u.long() {
+		if l := u.move(n); !l.IsSet() && u.long() {
 			{
 				templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 				templ_7745c5c3_Buffer := templ.GetBuffer()
@@ -593,7 +593,7 @@ func (u *Run) control(n int, class, label, move, id string) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		} else if !l.Is() {
+		} else if !l.IsSet() {
 			{
 				templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 				templ_7745c5c3_Buffer := templ.GetBuffer()
@@ -687,7 +687,7 @@ func (u *Run) control(n int, class, label, move, id string) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.To(l, class, templ.Attributes{"id": id, "aria-label": label, "data-move": move}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var33), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(l, class, templ.Attributes{"id": id, "aria-label": label, "data-move": move}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var33), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -739,7 +739,7 @@ func (u *Run) table(lanes []string) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.To(u.to(max(0, from-columns/2)), "quietlink", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var35), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(u.to(max(0, from-columns/2)), "quietlink", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var35), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -776,7 +776,7 @@ func (u *Run) table(lanes []string) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.To(u.to(min(u.trace.Len(), to+columns/2)), "quietlink", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var37), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(u.to(min(u.trace.Len(), to+columns/2)), "quietlink", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var37), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -863,7 +863,7 @@ func (u *Run) table(lanes []string) templ.Component {
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "td", page.Classes(u.column(lanes, i, n)))
+						templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "td", page.ClassAttr(u.column(lanes, i, n)))
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -926,7 +926,7 @@ func (u *Run) table(lanes []string) templ.Component {
 							}
 							return nil
 						})
-						templ_7745c5c3_Err = page.To(u.to(n), "e "+u.class(n), step(n)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var41), templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = page.Control(u.to(n), "e "+u.class(n), step(n)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var41), templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -955,7 +955,7 @@ func (u *Run) table(lanes []string) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "td", page.Classes(u.class(n)))
+					templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "td", page.ClassAttr(u.class(n)))
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -1176,7 +1176,7 @@ func phoneBar(p Page) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.To(e.Link, "btn primary", e.attributes("bar-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var52), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(e.Link, "btn primary", e.attributes("bar-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var52), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

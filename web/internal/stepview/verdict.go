@@ -17,19 +17,19 @@ const uncheckedRun = "There are no rules to check."
 
 // Verdict is the headline.
 type Verdict struct {
-	Tone     string    // "bad", "warn" or "ok"
-	Mark     string    // a sign beside the colour
-	Key      string    // the verdict itself
-	More     string    // what it rests on
-	Patch    *Opposite // what the same schedule does with other versions; nil: nothing is broken
-	Step     int       // that More is about; -1: none
-	Shortcut string    // the key that leads there; empty: that of a broken rule
+	Tone     string           // "bad", "warn" or "ok"
+	Mark     string           // a sign beside the colour
+	Key      string           // the verdict itself
+	More     string           // what it rests on
+	Patch    *PatchComparison // what the same schedule does with other versions; nil: nothing is broken
+	Step     int              // that More is about; -1: none
+	Shortcut string           // the key that leads there; empty: that of a broken rule
 }
 
 // Verdict says what is broken at the step shown, or that nothing is, and what the rest of the run
 // does. Of two runs it says where they differ.
 func (u *Run) Verdict() Verdict {
-	s, first := u.a.Scenario, u.firstBroken()
+	s, first := u.a.Scenario, u.firstViolationStep()
 	switch {
 	case u.other != nil:
 		return u.difference()
@@ -42,7 +42,7 @@ func (u *Run) Verdict() Verdict {
 	why, broken := u.analysis.ViolationAt(u.a.Step)
 	switch {
 	case broken:
-		v.Tone, v.Mark, v.Key, v.Patch = "bad", "✕", sentences.Headline(why.Reason, why.Title), u.opposite(why.Verdict)
+		v.Tone, v.Mark, v.Key, v.Patch = "bad", "✕", sentences.Headline(why.Reason, why.Title), u.compareWithPatch(why.Verdict)
 		if first < u.a.Step {
 			v.More = sentences.FirstBroke(first)
 		}
@@ -53,7 +53,7 @@ func (u *Run) Verdict() Verdict {
 	case u.trace.Len() == 0:
 		v.More = sentences.Choose
 	default:
-		v.Key, v.More = u.harmless()
+		v.Key, v.More = u.cleanVerdict()
 	}
 	if first >= 0 && first != u.a.Step {
 		v.Step = first
@@ -61,10 +61,10 @@ func (u *Run) Verdict() Verdict {
 	return v
 }
 
-// harmless says what a run shows that breaks nothing: what its preset is about, and what it does
+// cleanVerdict says what a run shows that breaks nothing: what its preset is about, and what it does
 // with other versions.
-func (u *Run) harmless() (key, more string) {
-	key, more = sentences.BreaksNone, u.shipped()
+func (u *Run) cleanVerdict() (key, more string) {
+	key, more = sentences.BreaksNone, u.baselineSentence()
 	if compare.Counterpart(u.setup).Relation == compare.Shipped && more != "" {
 		key = sentences.PatchHelps
 	}
@@ -92,9 +92,9 @@ func (u *Run) graphVerdict() Verdict {
 	if v, ok := u.analysis.ViolationAt(u.a.Step); ok {
 		return Verdict{Tone: "bad", Mark: "✕", Key: v.Reason + ".", Step: -1}
 	}
-	v := Verdict{Key: sentences.Choose, More: sentences.Judged(u.a.Scenario.Graph), Step: u.firstBroken()}
+	v := Verdict{Key: sentences.Choose, More: sentences.Judged(u.a.Scenario.Graph), Step: u.firstViolationStep()}
 	if can, _ := u.trace.Next(u.a.Step); len(can) == 0 {
-		v.Key, v.More = u.over(), ""
+		v.Key, v.More = u.endSentence(), ""
 	}
 	switch {
 	case v.Step > u.a.Step:
@@ -105,8 +105,8 @@ func (u *Run) graphVerdict() Verdict {
 	return v
 }
 
-// over says why there is no next event, and what that means for the rules.
-func (u *Run) over() string {
+// endSentence says why there is no next event, and what that means for the rules.
+func (u *Run) endSentence() string {
 	s := u.a.Scenario
 	switch {
 	case s.Truncated:
@@ -129,8 +129,8 @@ func (u *Run) over() string {
 // shown.
 func (u *Run) IsBroken() bool { return len(u.analysis.Violations(u.a.Step)) > 0 }
 
-// firstBroken returns the step of the run's first violation, or -1.
-func (u *Run) firstBroken() int {
+// firstViolationStep returns the step of the run's first violation, or -1.
+func (u *Run) firstViolationStep() int {
 	if v, ok := u.analysis.FirstViolation(); ok {
 		return v.Step
 	}
@@ -168,7 +168,7 @@ func (u *Run) rule(i int) rule {
 		return r
 	}
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
-		u.eventually(v.Property, &r)
+		u.addLivenessResult(v.Property, &r)
 	}
 	n := slices.IndexFunc(u.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
 	switch {
@@ -183,14 +183,14 @@ func (u *Run) rule(i int) rule {
 	return r
 }
 
-// eventually adds what a search of this setup has found about a property that no single schedule
+// addLivenessResult adds what a search of this setup has found about a property that no single schedule
 // decides. Other schedules may meet it where one does not. In a challenge it adds nothing.
-func (u *Run) eventually(property string, r *rule) {
+func (u *Run) addLivenessResult(property string, r *rule) {
 	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
-	if u.built == nil || u.a.Play.Name != "" {
+	if u.lookupResult == nil || u.a.Play.Name != "" {
 		return
 	}
-	found, _ := u.built(u.setup)
+	found, _ := u.lookupResult(u.setup)
 	switch a, _ := found.Answer(property); a.Verdict {
 	case engine.Holds:
 		*r = outcomes[engine.Holds]

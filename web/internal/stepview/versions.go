@@ -24,7 +24,7 @@ type Version struct {
 // yet, and of a run that is too long to be replayed at each step.
 func (u *Run) versions() []Version {
 	s := u.a.Scenario
-	if !s.Origin.CanBranch() || u.other != nil || s.Origin != engine.OriginGraph && (u.trace.Len() == 0 || u.trace.Len() > mostReplayed) {
+	if !s.Origin.CanBranch() || u.other != nil || s.Origin != engine.OriginGraph && (u.trace.Len() == 0 || u.trace.Len() > maxVariantEvents) {
 		return nil
 	}
 	var all []Version
@@ -35,7 +35,7 @@ func (u *Run) versions() []Version {
 		}
 		v := Version{Version: o, Setup: setup, Current: setup == u.setup}
 		if s.Origin == engine.OriginGraph {
-			v.Says = u.inGraph(v)
+			v.Says = u.graphDifference(v)
 		} else if !u.try(func() { u.tryVersion(&v) }) {
 			v.Tone, v.Mark, v.Says = "q", "?", sentences.Fails
 		}
@@ -59,8 +59,8 @@ func (u *Run) tryVersion(v *Version) {
 	}
 }
 
-// inGraph says where the run differs in another state graph.
-func (u *Run) inGraph(v Version) string {
+// graphDifference says where the run differs in another state graph.
+func (u *Run) graphDifference(v Version) string {
 	if v.Current {
 		return ""
 	}
@@ -114,11 +114,11 @@ func (u *Run) versionWords() string {
 	return "with mixed versions"
 }
 
-// shipped says that the run breaks a rule in the base. It is empty where it does not, in the
+// baselineSentence says that the run breaks a rule in the base. It is empty where it does not, in the
 // base itself, and where the model fails there.
-func (u *Run) shipped() (says string) {
+func (u *Run) baselineSentence() (says string) {
 	base := compare.Baseline(u.setup)
-	if !base.Exists() || u.trace.Len() == 0 || u.trace.Len() > MostCut || u.a.Scenario.Origin == engine.OriginGraph {
+	if !base.Exists() || u.trace.Len() == 0 || u.trace.Len() > MaxShortenEvents || u.a.Scenario.Origin == engine.OriginGraph {
 		return ""
 	}
 	u.try(func() {
@@ -132,7 +132,7 @@ func (u *Run) shipped() (says string) {
 // mainButton is the one filled button: the same run with other versions where something is
 // broken, else the way to a failure. Of two runs it leads to their first difference.
 func (u *Run) mainButton(versions []Version) (label string, link page.Link) {
-	first, other := u.firstBroken(), compare.Alternative{}
+	first, other := u.firstViolationStep(), compare.Alternative{}
 	switch {
 	case u.other == nil && !u.a.Scenario.Origin.HasRules():
 		for _, v := range versions {
@@ -145,7 +145,7 @@ func (u *Run) mainButton(versions []Version) (label string, link page.Link) {
 	case u.IsBroken():
 		other = compare.Counterpart(u.setup)
 	case first > u.a.Step:
-		return "Watch it fail", page.Link{Href: u.places.Href(u.a.At(first)) + places.Watching}
+		return "Watch it fail", page.Link{Href: u.places.Href(u.a.At(first)) + places.WatchFragment}
 	case u.trace.Len() == 0:
 		if href := u.places.Watch(u.a.Scenario); href != "" {
 			return "Watch it fail", page.Link{Href: href}

@@ -96,7 +96,7 @@ func versions(p Page) templ.Component {
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = page.To(p.link(p.a.With(p.second, v.Setup), p.button()+"all."+v.Key), "quietlink", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = page.Control(p.link(p.a.With(p.second, v.Setup), p.button()+"all."+v.Key), "quietlink", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -203,7 +203,7 @@ func versions(p Page) templ.Component {
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = page.To(p.beside(v), "quietlink small", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = page.Control(p.beside(v), "quietlink small", nil).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

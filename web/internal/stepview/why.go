@@ -11,32 +11,32 @@ import (
 	"interleave/web/internal/page"
 )
 
-// MostCut is the length of a schedule up to which it is shortened or asked why:
+// MaxShortenEvents is the length of a schedule up to which it is shortened or asked why:
 // both replay it again and again.
-const MostCut = 300
+const MaxShortenEvents = 300
 
-// mostReplayed is the length of a schedule up to which a step page replays it with
+// maxVariantEvents is the length of a schedule up to which a step page replays it with
 // changes, as often as there are versions.
-const mostReplayed = 150
+const maxVariantEvents = 150
 
 // Why is the page that explains why a run breaks a rule.
 type Why struct {
 	page.Frame
 	*Run
-	rule    engine.Verdict // that is broken at the step shown
-	cuts    []without
-	Changes *Changes // that would have prevented it; nil: nobody looked
+	rule        engine.Verdict // that is broken at the step shown
+	omissions   []omission
+	Preventions *Preventions // that would have prevented it; nil: nobody looked
 }
 
-// without is the run without one of its events.
-type without struct {
+// omission is the run without one of its events.
+type omission struct {
 	events engine.Schedule
 	missed int  // later events that cannot happen then
 	breaks bool // the rule is broken all the same
 }
 
-// Changes are what searches and replays have found about a rule that a run breaks.
-type Changes struct {
+// Preventions are what searches and replays have found about a rule that a run breaks.
+type Preventions struct {
 	First      int // the first step that breaks it
 	Turn       explore.Turn
 	Versions   []compare.Given
@@ -49,9 +49,9 @@ type Changes struct {
 	Failure    *engine.Failure // of the model; then nothing else is known
 }
 
-// Broken is a property that is broken at the step shown: the one of that name, or without
-// a name the one that the step's page speaks of, beside which it asks why.
-func (u *Run) Broken(property string) (name string, ok bool) {
+// brokenRule returns the property if it is broken at the step shown. For "" it returns the rule of
+// the headline.
+func (u *Run) brokenRule(property string) (name string, ok bool) {
 	if property == "" {
 		v, ok := u.analysis.ViolationAt(u.a.Step)
 		return v.Property, ok
@@ -64,9 +64,9 @@ func breaksAt(t engine.Trace, n int, property string) bool {
 	return slices.ContainsFunc(t.Broken(n), func(v engine.Verdict) bool { return v.Property == property })
 }
 
-// Unpromised returns the title of a rule that is broken at the step shown, although nobody
+// brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although nobody
 // promises it in this setup. It is empty when there is none.
-func (u *Run) Unpromised() (title string) {
+func (u *Run) brokenUnpromisedRule() (title string) {
 	for _, v := range u.trace.Broken(u.a.Step) {
 		if v.Unpromised {
 			return v.Title
@@ -75,23 +75,23 @@ func (u *Run) Unpromised() (title string) {
 	return ""
 }
 
-// InTheEnd reports whether a property must happen in the end.
-func (u *Run) InTheEnd(property string) bool {
-	return find(u.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
+// isLiveness reports whether a property must happen in the end.
+func (u *Run) isLiveness(property string) bool {
+	return findVerdict(u.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
 }
 
 // Why explains why the rule is broken at the step shown. It tries the run without each event.
 func (u *Run) Why(property string) Why {
-	w := Why{Frame: u.places.Frame(u.a.Scenario.Issue+", why · Interleave", "check.css"), Run: u, rule: find(u.trace.Broken(u.a.Step), property)}
+	w := Why{Frame: u.places.Frame(u.a.Scenario.Issue+", why · Interleave", "check.css"), Run: u, rule: findVerdict(u.trace.Broken(u.a.Step), property)}
 	for n := 1; n <= u.a.Step; n++ {
-		c := without{events: append(u.a.Schedule[:n-1:n-1], u.a.Schedule[n:u.a.Step]...)}
+		c := omission{events: append(u.a.Schedule[:n-1:n-1], u.a.Schedule[n:u.a.Step]...)}
 		t := engine.Replay(u.m, c.events)
 		c.missed = len(missed(t))
-		if u.InTheEnd(property) {
+		if u.isLiveness(property) {
 			t = newContinuation(t).trace.Ended() // only then it is known whether it happens
 		}
 		c.breaks = breaksAt(t, t.Len(), property)
-		w.cuts = append(w.cuts, c)
+		w.omissions = append(w.omissions, c)
 	}
 	return w
 }
@@ -103,10 +103,10 @@ func (w Why) heading() string {
 	return fmt.Sprintf("Why step %d breaks “%s”", w.a.Step, w.rule.Title)
 }
 
-// needs says how many events of the run are needed.
-func (w Why) needs() string {
+// neededSummary says how many events of the run are needed.
+func (w Why) neededSummary() string {
 	needed := 0
-	for _, c := range w.cuts {
+	for _, c := range w.omissions {
 		if !c.breaks {
 			needed++
 		}
@@ -114,25 +114,25 @@ func (w Why) needs() string {
 	switch needed {
 	case 0:
 		return "No event is needed by itself. Without any one of them, the rule still breaks."
-	case len(w.cuts):
+	case len(w.omissions):
 		return fmt.Sprintf("All %d are needed. Without any one of them, the rule does not break.", needed)
 	}
-	return fmt.Sprintf("%d of %d are needed.", needed, len(w.cuts))
+	return fmt.Sprintf("%d of %d are needed.", needed, len(w.omissions))
 }
 
-// decided says from which step on the failure could not be avoided any more. A run avoids it
+// turningPointSentences says from which step on the failure could not be avoided any more. A run avoids it
 // only if nobody in it waits for ever.
-func (w Why) decided() []string {
+func (w Why) turningPointSentences() []string {
 	const unknown = "Nobody knows yet when this could have been avoided."
-	turn, next := w.Changes.Turn, w.Changes.Turn.Step+1
+	turn, next := w.Preventions.Turn, w.Preventions.Turn.Step+1
 	stopped := fmt.Sprintf("The search stopped at %s.", explore.States(turn.States))
 	whole := fmt.Sprintf("All %s were checked.", explore.States(turn.States))
 	if turn.States == 1 {
 		whole = "The only later state was checked."
 	}
 	switch {
-	case w.Changes.Failure != nil:
-		return []string{unknown, sentences.Capitalize(w.Changes.Failure.Error()) + "."}
+	case w.Preventions.Failure != nil:
+		return []string{unknown, sentences.Capitalize(w.Preventions.Failure.Error()) + "."}
 	case turn.Failure != nil:
 		return []string{unknown, sentences.Capitalize(turn.Failure.Error()) + "."}
 	case turn.Step < 0 && len(turn.Undecided) > 0:
@@ -148,31 +148,31 @@ func (w Why) decided() []string {
 		return []string{well, "Nobody knows yet whether it could after a later step.", stopped}
 	}
 	says := []string{well, fmt.Sprintf("Step %d decided it: %s.", next, w.trace.Words(next).Sentence)}
-	if next != w.Changes.First {
+	if next != w.Preventions.First {
 		says = append(says, "After it every run ends like this, unless somebody waits for ever. "+whole)
 	}
 	return says
 }
 
-// well is the address of a run that ends well; empty: none is known.
-func (w Why) well() string {
-	if w.Changes == nil || w.Changes.Failure != nil || w.Changes.Turn.Step < 0 || w.Changes.Turn.Failure != nil {
+// safeRunURL returns the URL of a run that avoids the violation, or "".
+func (w Why) safeRunURL() string {
+	if w.Preventions == nil || w.Preventions.Failure != nil || w.Preventions.Turn.Step < 0 || w.Preventions.Turn.Failure != nil {
 		return ""
 	}
-	turn := w.Changes.Turn
+	turn := w.Preventions.Turn
 	return w.places.Href(w.a.Onto(append(w.a.Schedule[:turn.Step:turn.Step], turn.Schedule...), turn.Step))
 }
 
-// mostMoves is how many changes of the order are listed.
-const mostMoves = 8
+// maxListedMoves is how many changes of the order are listed.
+const maxListedMoves = 8
 
-// moved says what the list of moves leaves open.
-func (c Changes) moved() []string {
+// moveSummary says what the list of moves leaves open.
+func (c Preventions) moveSummary() []string {
 	if c.Long > 0 {
 		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", c.Long)}
 	}
 	var says []string
-	if more := len(c.Moves) - mostMoves; more > 0 {
+	if more := len(c.Moves) - maxListedMoves; more > 0 {
 		says = append(says, sentences.Count(more, "other move is as small.", "other moves are as small."))
 	}
 	switch {
@@ -188,8 +188,8 @@ func (c Changes) moved() []string {
 	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, c.Still))
 }
 
-// movedWords say which event was moved, and how far.
-func movedWords(m compare.Move) string {
+// describeMove says which event was moved, and how far.
+func describeMove(m compare.Move) string {
 	way := "later"
 	if m.To < m.From {
 		way = "earlier"
@@ -197,8 +197,8 @@ func movedWords(m compare.Move) string {
 	return fmt.Sprintf("Step %d, %s %s", m.From, sentences.Count(m.Distance(), "step", "steps"), way)
 }
 
-// outcomeOf says what happens after a change. lost events can then not happen.
-func outcomeOf(lost, breaks int) string {
+// describeOutcome says what happens after a change. lost events can then not happen.
+func describeOutcome(lost, breaks int) string {
 	says := "no rule breaks."
 	if breaks >= 0 {
 		says = fmt.Sprintf("another rule breaks at step %d.", breaks)

@@ -14,9 +14,9 @@ import (
 func TestChangesThatFail(t *testing.T) {
 	u, _ := runAt(t, "/s/hdds-17458?k=15&p=report")
 	w := u.Why("agreement")
-	w.Changes = &stepview.Changes{Failure: engine.Contain(func() { panic(errors.New("no such entry")) })}
+	w.Preventions = &stepview.Preventions{Failure: engine.Contain(func() { panic(errors.New("no such entry")) })}
 	var page strings.Builder
-	if err := stepview.Reasons(w).Render(t.Context(), &page); err != nil {
+	if err := stepview.WhyDocument(w).Render(t.Context(), &page); err != nil {
 		t.Fatal(err)
 	}
 	if text := page.String(); !strings.Contains(text, "no such entry") || strings.Contains(text, "Not on one component alone.") || strings.Contains(text, "could still end well") {

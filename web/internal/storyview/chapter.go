@@ -19,44 +19,44 @@ import (
 
 // View is what the pages need to know.
 type View struct {
-	Places  *places.Places
-	Replays *replays.Replays
-	Note    func(*engine.Failure) // is called if the model fails in a part of a page
+	Places    *places.Places
+	Replays   *replays.Cache
+	OnFailure func(*engine.Failure) // is called if the model fails in a part of a page
 }
 
 // Page is the page of a chapter: before its question is answered, what it shows, or a step on
 // the way to it.
 type Page struct {
 	page.Chapter
-	lesson lesson
-	scene  scene
-	passed string // the step on the way in words
+	lesson       lesson
+	scene        scene
+	stepSentence string // the step on the way in words
 }
 
 // Chapter makes the page for an address that Resolve gave. link adds the host to an address.
 func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) string, short page.ShortForm) Page {
-	l := v.lesson(whole, at)
+	l := v.newLesson(whole, at)
 	state := l.part().At
 	if at.Way {
 		state = state.At(at.Step)
 	}
 	state.Left = at.Plain()
-	b := l.beside()
-	run := stepview.NewRun(v.Places, v.Replays, state, v.Note)
-	p := Page{Chapter: run.Chapter(b, link(v.Places.Path(at.String())), short), lesson: l, scene: l.scene(state, b.Hidden), passed: run.Sentence() + "."}
+	b := l.boardFocus()
+	run := stepview.NewRun(v.Places, v.Replays, state, v.OnFailure)
+	p := Page{Chapter: run.Chapter(b, link(v.Places.Path(at.String())), short), lesson: l, scene: l.scene(state, b.Hidden), stepSentence: run.Sentence() + "."}
 	p.Stepping = v.Places.Href(state)
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
 	p.Share.What, p.Share.State = "This chapter", link(v.Places.Href(alone))
-	p.Summary = strings.Join(strings.Fields(plain(l.render(l.part().Text, l.part()))), " ") // which previews have
+	p.Summary = strings.Join(strings.Fields(stripTags(l.render(l.part().Text, l.part()))), " ") // which previews have
 	p.Title = fmt.Sprintf("%s · %s · Interleave", l.Title, at.Scenario.Issue)
 	switch {
 	case at.Way:
 		p.Say = ""
 	case l.isAnswered():
-		p.Say = l.announced()
+		p.Say = l.answerAnnouncement()
 	default:
-		p.Say = page.Announced(fmt.Sprintf("%s: %s.", l.place(), l.Title))
+		p.Say = page.Announcement(fmt.Sprintf("%s: %s.", l.positionLabel(), l.Title))
 	}
 	return p
 }
@@ -67,36 +67,36 @@ func (p Page) attributes() templ.Attributes {
 	if p.lesson.at.Way {
 		a["data-way"] = true
 	}
-	if p.lesson.isOpen() {
+	if p.lesson.awaitsAnswer() {
 		a["data-asks"] = true
 	}
 	return a
 }
 
-// steps tell the module which steps it can play before the next chapter.
-func (l lesson) steps() templ.Attributes {
-	first, last := l.played(l.i + 1)
+// playAttrs tells the script which steps it can play before the next chapter.
+func (l lesson) playAttrs() templ.Attributes {
+	first, last := l.leadInSteps(l.i + 1)
 	if first == last {
 		return nil
 	}
 	return templ.Attributes{"data-first": fmt.Sprint(first), "data-last": fmt.Sprint(last)}
 }
 
-// beside is what the board of the chapter marks and hides.
-func (l lesson) beside() stepview.Beside {
-	b := stepview.Beside{Part: l.part(), Hidden: l.hidden()}
+// boardFocus returns what the board of the chapter marks and hides.
+func (l lesson) boardFocus() stepview.ChapterFocus {
+	b := stepview.ChapterFocus{Part: l.part(), Hidden: l.hiddenCells()}
 	switch {
 	case l.at.Way: // each step by itself
 	case l.isAnswered():
 		b.Step, _, _ = l.Shown.Since(l.Before)
-		b.From = since("your answer", b.Step, l.Shown)
+		b.From = rangeLabel("your answer", b.Step, l.Shown)
 	case l.i == 0:
-		b.From = since("the start", 0, b.Part)
+		b.From = rangeLabel("the start", 0, b.Part)
 	default:
 		step, fresh, back := b.Part.Since(l.version.Chapters[l.i-1].Shown)
-		b.Step, b.From = step, since("the chapter before", step, b.Part)
+		b.Step, b.From = step, rangeLabel("the chapter before", step, b.Part)
 		if fresh {
-			b.From = since("the start of another run", 0, b.Part)
+			b.From = rangeLabel("the start of another run", 0, b.Part)
 		}
 		if back {
 			b.From = fmt.Sprintf("Back at step %d of the same run", b.Part.At.Step)
@@ -105,8 +105,8 @@ func (l lesson) beside() stepview.Beside {
 	return b
 }
 
-// since says from where to where marks count.
-func since(what string, from int, p walk.Part) string {
+// rangeLabel says from where to where marks count.
+func rangeLabel(what string, from int, p walk.Part) string {
 	switch to := p.At.Step; {
 	case to == 0:
 		return "The start"
@@ -136,11 +136,11 @@ func (l lesson) mistake() (said walk.Choice, ok bool) {
 	return said, ok && !said.Right
 }
 
-// announced is the result of a question for a screen reader.
-func (l lesson) announced() string {
-	says := []string{strings.TrimLeft(l.verdict(), "✓✕ ") + " " + plain(l.line(l.Ask.Answer().Text, l.Shown))}
+// answerAnnouncement returns the result of a question for a screen reader.
+func (l lesson) answerAnnouncement() string {
+	says := []string{strings.TrimLeft(l.verdict(), "✓✕ ") + " " + stripTags(l.renderInline(l.Ask.Answer().Text, l.Shown))}
 	if said, ok := l.mistake(); ok {
-		says = append(says, "You said: "+plain(l.line(said.Text, l.Before)), plain(l.line(said.Why, l.Shown)))
+		says = append(says, "You said: "+stripTags(l.renderInline(said.Text, l.Before)), stripTags(l.renderInline(said.Why, l.Shown)))
 	}
 	for i, s := range says {
 		says[i] = strings.TrimRight(s, ".") + "."

@@ -55,7 +55,7 @@ func TestFacts(t *testing.T) {
 		}
 		p := view(t).Chapter(whole, at, func(path string) string { return path }, page.ShortForm{})
 		var all []string
-		boxes := p.scene.holding()
+		boxes := p.scene.thumbnailFacts()
 		for _, r := range p.scene.rows() {
 			boxes = append(boxes, r.facts...)
 		}
@@ -95,5 +95,5 @@ func read(t *testing.T) *walk.Walk {
 func view(t *testing.T) View {
 	t.Helper()
 	note := func(f *engine.Failure) { t.Error(f) }
-	return View{Places: places.New("", []*engine.Scenario{hdds17458.Scenario()}, note), Replays: replays.New(), Note: note}
+	return View{Places: places.New("", []*engine.Scenario{hdds17458.Scenario()}, note), Replays: replays.New(), OnFailure: note}
 }

@@ -21,8 +21,8 @@ type scene struct {
 	isPrinted   bool // nothing on the page changes
 }
 
-func (v View) run(at address.Address) engine.Trace {
-	return v.Replays.Of(at.Setup, at.Schedule[:at.Step])
+func (v View) replay(at address.Address) engine.Trace {
+	return v.Replays.Replay(at.Setup, at.Schedule[:at.Step])
 }
 
 // fact is a value of a component, in words.
@@ -49,27 +49,27 @@ type row struct {
 // the step before, the question, or the chapter before. A story that goes back has no changes.
 func (l lesson) scene(at address.Address, hidden map[string]bool) scene {
 	cells, _ := l.part().Told()
-	s := scene{scenario: at.Scenario, now: l.run(at), told: cells, hidden: hidden, isPrinted: l.isPrinted}
-	if l.isOpen() && !l.at.Way {
+	s := scene{scenario: at.Scenario, now: l.replay(at), told: cells, hidden: hidden, isPrinted: l.isPrinted}
+	if l.awaitsAnswer() && !l.at.Way {
 		s.asked = l.Ask.Cells
 	}
 	switch {
 	case at.Step == 0:
 	case l.at.Way:
-		s.before = l.run(at.At(at.Step - 1))
+		s.before = l.replay(at.At(at.Step - 1))
 	case l.isAnswered():
-		s.before = l.run(l.Before.At)
+		s.before = l.replay(l.Before.At)
 	case l.i > 0:
 		last := l.version.Chapters[l.i-1].Shown
 		if _, fresh, back := l.part().Since(last); !back {
-			s.before, s.isApart = l.run(last.At), fresh
+			s.before, s.isApart = l.replay(last.At), fresh
 		}
 	}
 	return s
 }
 
-// holding is the small picture of the scenario, the same as on the start page.
-func (s scene) holding() []fact {
+// thumbnailFacts returns the small picture that the start page shows, too.
+func (s scene) thumbnailFacts() []fact {
 	var before []engine.Held
 	if s.before.Steps != nil {
 		before = s.scenario.Pictured(s.before, s.before.Len())
@@ -78,9 +78,9 @@ func (s scene) holding() []fact {
 	for i, h := range s.scenario.Pictured(s.now, s.now.Len()) {
 		f := fact{who: h.Who, says: h.What, isWrong: h.Wrong}
 		if i < len(before) && before[i].Who == h.Who {
-			s.compare(&f, before[i].What)
+			s.markChange(&f, before[i].What)
 		}
-		all = append(all, s.named(f, fmt.Sprintf("held-%d", i)))
+		all = append(all, s.withID(f, fmt.Sprintf("held-%d", i)))
 	}
 	return all
 }
@@ -94,14 +94,14 @@ func (s scene) rows() []row {
 	for _, kind := range view.Kinds() {
 		panels, values := view.Aligned(kind)
 		for _, r := range values {
-			if !slices.ContainsFunc(panels, func(p engine.Panel) bool { return s.speaks(p.Key + "/" + r.Key) }) {
+			if !slices.ContainsFunc(panels, func(p engine.Panel) bool { return s.mentions(p.Key + "/" + r.Key) }) {
 				continue
 			}
 			if len(panels) == 1 {
 				alone = append(alone, s.fact(panels[0], r, 0))
 				continue
 			}
-			shared := row{columns: len(panels), isUnder: s.pictures(panels)}
+			shared := row{columns: len(panels), isUnder: s.matchesThumbnail(panels)}
 			for i, p := range panels {
 				if f := s.fact(p, r, i); f.says != "" {
 					f.column = i + 1
@@ -118,13 +118,13 @@ func (s scene) rows() []row {
 	return all
 }
 
-// pictures reports whether the small picture has a box for each of some components, and no
+// matchesThumbnail reports whether the small picture has a box for each of some components, and no
 // others.
-func (s scene) pictures(panels []engine.Panel) bool {
+func (s scene) matchesThumbnail(panels []engine.Panel) bool {
 	return slices.EqualFunc(s.scenario.Picture, panels, func(h engine.Holding, p engine.Panel) bool { return h.Who == p.Title })
 }
 
-func (s scene) speaks(key string) bool {
+func (s scene) mentions(key string) bool {
 	return slices.Contains(s.told, key) || slices.Contains(s.asked, key)
 }
 
@@ -132,7 +132,7 @@ func (s scene) speaks(key string) bool {
 // replica.
 func (s scene) fact(p engine.Panel, r engine.Row, i int) fact {
 	key, c := p.Key+"/"+r.Key, r.Cells[i]
-	f := fact{who: p.Title, what: c.Label, says: said(c), isAsked: slices.Contains(s.asked, key)}
+	f := fact{who: p.Title, what: c.Label, says: cellText(c), isAsked: slices.Contains(s.asked, key)}
 	switch {
 	case f.isAsked && engine.Bare(c.Value):
 		f.says = "?"
@@ -140,14 +140,14 @@ func (s scene) fact(p engine.Panel, r engine.Row, i int) fact {
 		f.says = ""
 	case s.before.Steps != nil:
 		if old, ok := s.before.View(s.before.Len()).Cell(key); ok {
-			s.compare(&f, said(old))
+			s.markChange(&f, cellText(old))
 		}
 	}
-	return s.named(f, "fact-"+strings.ReplaceAll(key, "/", "-"))
+	return s.withID(f, "fact-"+strings.ReplaceAll(key, "/", "-"))
 }
 
-// compare marks a fact that had other words before.
-func (s scene) compare(f *fact, before string) {
+// markChange marks a fact that had other words before.
+func (s scene) markChange(f *fact, before string) {
 	if f.says != before {
 		f.isOther = s.isApart
 		if !s.isApart {
@@ -156,8 +156,8 @@ func (s scene) compare(f *fact, before string) {
 	}
 }
 
-// named gives a fact an id that changes with its value. On paper it needs none.
-func (s scene) named(f fact, id string) fact {
+// withID gives a fact an id that changes with its value. On paper it needs none.
+func (s scene) withID(f fact, id string) fact {
 	if s.isPrinted {
 		return f
 	}
@@ -186,16 +186,16 @@ func (f fact) class() string {
 	return name
 }
 
-// said is a value in words.
-func said(c engine.Cell) string {
+// cellText returns a value in words.
+func cellText(c engine.Cell) string {
 	if c.Value == engine.Nothing && c.Says == "" {
 		return "nothing"
 	}
 	return c.Said()
 }
 
-// hidden are the cells that an open question asks for, and later ones, on every replica.
-func (l lesson) hidden() map[string]bool {
+// hiddenCells returns the cells that this question and later ones ask for, on every replica.
+func (l lesson) hiddenCells() map[string]bool {
 	hidden := map[string]bool{}
 	for n, c := range l.version.Chapters[l.i:] {
 		if c.Ask == nil || n == 0 && l.isAnswered() {

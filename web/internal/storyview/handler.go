@@ -24,8 +24,8 @@ type Handler struct {
 }
 
 // NewHandler returns a Handler that parses each walkthrough when it is first requested.
-func NewHandler(env *httpx.Env, cache *replays.Replays) *Handler {
-	h := &Handler{Env: env, view: View{Places: env.Places, Replays: cache, Note: env.Failures.Record}, walks: map[string]func() (*walk.Walk, error){}}
+func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
+	h := &Handler{Env: env, view: View{Places: env.Places, Replays: cache, OnFailure: env.Failures.Record}, walks: map[string]func() (*walk.Walk, error){}}
 	for _, sc := range env.Catalog.Reports {
 		if walk.Has(sc) {
 			h.walks[sc.ID] = sync.OnceValues(func() (*walk.Walk, error) { return walk.Read(sc) })
@@ -78,8 +78,8 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 			}
 			return h.Path(c.at.String())
 		},
-		Document: func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Whole() },
-		Fragment: func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Part() },
+		Document: func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Document() },
+		Fragment: func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Fragment() },
 	})
 }
 
@@ -92,7 +92,7 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	to, note, ok := Resolve(at, whole)
 	if !ok {
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name)),
-			page.Way{Label: "Begin the walkthrough", Href: h.Tour(at.Scenario, at.Short)})
+			page.NavLink{Label: "Begin the walkthrough", Href: h.Tour(at.Scenario, at.Short)})
 	}
 	return resolvedChapter{to, whole, note}, nil
 }
@@ -148,7 +148,7 @@ func (h *Handler) loadWalk(sc *engine.Scenario) (*walk.Walk, error) {
 	whole, err := read()
 	if err != nil {
 		return nil, httpx.NewError(http.StatusUnprocessableEntity, "This walkthrough has a mistake", "stories/"+err.Error(),
-			page.Way{Label: "Step " + sc.Issue, Href: h.Path("/s/" + sc.ID)})
+			page.NavLink{Label: "Step " + sc.Issue, Href: h.Path("/s/" + sc.ID)})
 	}
 	return whole, nil
 }

@@ -21,7 +21,7 @@ type Handout struct {
 
 func (h Handout) lessons() (all []lesson) {
 	for _, c := range h.Whole.Chapters[:h.Whole.Main()] {
-		l := h.lesson(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
+		l := h.newLesson(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
 		l.isPrinted = true
 		all = append(all, l)
 	}

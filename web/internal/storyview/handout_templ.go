@@ -91,7 +91,7 @@ func (h Handout) Worksheet() templ.Component {
 			}
 			for _, l := range h.lessons() {
 				if !l.Summary {
-					templ_7745c5c3_Err = l.printed().Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = l.printedChapter().Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -148,7 +148,7 @@ func (h Handout) Worksheet() templ.Component {
 			}
 			for _, l := range h.lessons() {
 				if l.Summary {
-					templ_7745c5c3_Err = l.printed().Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = l.printedChapter().Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -238,7 +238,7 @@ func (h Handout) Worksheet() templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = h.document("handout", page.Way{Label: "Speaker’s notes", Href: h.Places.Notes(h.Scenario)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = h.document("handout", page.NavLink{Label: "Speaker’s notes", Href: h.Places.Notes(h.Scenario)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -367,7 +367,7 @@ func (h Handout) Notes() templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if l.Ask != nil {
-					templ_7745c5c3_Err = l.asking().Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = l.speakerQuestion().Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -402,7 +402,7 @@ func (h Handout) Notes() templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = h.document("handout notes", page.Way{Label: "Worksheet", Href: h.Places.Path(address.Whole(h.Scenario))}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = h.document("handout notes", page.NavLink{Label: "Worksheet", Href: h.Places.Path(address.Whole(h.Scenario))}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -410,7 +410,7 @@ func (h Handout) Notes() templ.Component {
 	})
 }
 
-func (h Handout) document(class string, other page.Way) templ.Component {
+func (h Handout) document(class string, other page.NavLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -649,8 +649,8 @@ func (l lesson) heading() templ.Component {
 	})
 }
 
-// printed is a chapter with its picture. Its question is open, with a box to tick for each choice.
-func (l lesson) printed() templ.Component {
+// printedChapter is a chapter with its picture. Its question is open, with a box to tick for each choice.
+func (l lesson) printedChapter() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -700,7 +700,7 @@ func (l lesson) printed() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = l.scene(l.First().At, l.hidden()).boxes().Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = l.scene(l.First().At, l.hiddenCells()).boxes().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -713,7 +713,7 @@ func (l lesson) printed() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templ.Raw(l.line(l.Ask.Text, l.Before)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = templ.Raw(l.renderInline(l.Ask.Text, l.Before)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -739,7 +739,7 @@ func (l lesson) printed() templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = templ.Raw(l.line(c.Text, l.Before)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = templ.Raw(l.renderInline(c.Text, l.Before)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -794,7 +794,7 @@ func (l lesson) solution() templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = templ.Raw(l.line(c.Text, l.Before)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = templ.Raw(l.renderInline(c.Text, l.Before)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -845,7 +845,7 @@ func (l lesson) mistakes() templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = templ.Raw(l.line(c.Text, l.Before)+". "+l.line(c.Why, l.Shown)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = templ.Raw(l.renderInline(c.Text, l.Before)+". "+l.renderInline(c.Why, l.Shown)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -863,8 +863,8 @@ func (l lesson) mistakes() templ.Component {
 	})
 }
 
-// asking is what a speaker asks, and what to say of each answer.
-func (l lesson) asking() templ.Component {
+// speakerQuestion is what a speaker asks, and what to say of each answer.
+func (l lesson) speakerQuestion() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -885,7 +885,7 @@ func (l lesson) asking() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templ.Raw(l.line(l.Ask.Text, l.Before)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = templ.Raw(l.renderInline(l.Ask.Text, l.Before)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

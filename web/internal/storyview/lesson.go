@@ -21,7 +21,7 @@ type lesson struct {
 	isPrinted      bool
 }
 
-func (v View) lesson(whole *walk.Walk, at address.Chapter) lesson {
+func (v View) newLesson(whole *walk.Walk, at address.Chapter) lesson {
 	version := whole.Version(at.Short)
 	i, _ := walk.Find(version.Abouts(), at)
 	return lesson{View: v, Chapter: version.Chapters[i], whole: whole, version: version, i: i, at: at}
@@ -55,7 +55,7 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 func (l lesson) exists() bool {
 	switch {
 	case l.at.Way:
-		first, last := l.played(l.i)
+		first, last := l.leadInSteps(l.i)
 		return first <= l.at.Step && l.at.Step < last
 	case l.at.Answer == "":
 		return true
@@ -66,8 +66,8 @@ func (l lesson) exists() bool {
 	return ok
 }
 
-// isOpen reports whether the chapter waits for an answer.
-func (l lesson) isOpen() bool { return l.Ask != nil && l.at.Answer == "" }
+// awaitsAnswer reports whether the chapter waits for an answer.
+func (l lesson) awaitsAnswer() bool { return l.Ask != nil && l.at.Answer == "" }
 
 func (l lesson) isAnswered() bool { return l.Ask != nil && l.at.Answer != "" }
 
@@ -79,9 +79,9 @@ func (l lesson) part() walk.Part {
 	return l.First()
 }
 
-// count returns the number of the chapter, and how many there are. Chapters for maintainers
+// position returns the number of the chapter, and how many there are. Chapters for maintainers
 // count by themselves.
-func (l lesson) count() (n, of int) {
+func (l lesson) position() (n, of int) {
 	main := l.version.Main()
 	if l.Maintainers {
 		return l.i + 1 - main, len(l.version.Chapters) - main
@@ -89,18 +89,18 @@ func (l lesson) count() (n, of int) {
 	return l.i + 1, main
 }
 
-// place says where the chapter is: "Chapter 7 of 9".
-func (l lesson) place() string {
-	n, of := l.count()
+// positionLabel says where the chapter is: "Chapter 7 of 9".
+func (l lesson) positionLabel() string {
+	n, of := l.position()
 	if l.Maintainers {
 		return fmt.Sprintf("For maintainers, %d of %d", n, of)
 	}
 	return fmt.Sprintf("Chapter %d of %d", n, of)
 }
 
-// played returns the first of the steps that lead to a chapter from the one before it, and the
+// leadInSteps returns the first of the steps that lead to a chapter from the one before it, and the
 // step with which the chapter begins. They are equal if it shows another run, or goes back.
-func (l lesson) played(i int) (first, last int) {
+func (l lesson) leadInSteps(i int) (first, last int) {
 	to := l.version.Chapters[i].First()
 	last = to.At.Step
 	if i == 0 {
@@ -118,55 +118,55 @@ func (l lesson) href(c walk.Chapter) string {
 	return l.Places.Path(address.Chapter{Scenario: l.at.Scenario, Name: c.Name, Short: l.at.Short}.String())
 }
 
-// afterStep returns the address of the next step on the way, or of the chapter.
-func (l lesson) afterStep() string {
+// nextStepURL returns the address of the next step on the way, or of the chapter.
+func (l lesson) nextStepURL() string {
 	next := l.at.On(l.at.Step + 1)
-	if _, last := l.played(l.i); next.Step == last {
+	if _, last := l.leadInSteps(l.i); next.Step == last {
 		next = l.at.Plain()
 	}
 	return l.Places.Path(next.String())
 }
 
-// answer returns the address that answers the question. The page begins at the result.
-func (l lesson) answer(key string) string {
+// answerURL returns the address that answers the question. The page begins at the result.
+func (l lesson) answerURL(key string) string {
 	at := l.at.Plain()
 	at.Answer = key
 	return l.Places.Path(at.String()) + "#outcome"
 }
 
-// other leads to the other version, the long or the short one: to the same chapter if that has
+// otherVersionLink leads to the other version, the long or the short one: to the same chapter if that has
 // it. It is empty if there is one version.
-func (l lesson) other() page.Way {
+func (l lesson) otherVersionLink() page.NavLink {
 	short := l.whole.Version(true)
 	at := address.Chapter{Scenario: l.at.Scenario, Name: l.Name, Short: !l.at.Short}
 	switch {
 	case short == l.whole:
-		return page.Way{}
+		return page.NavLink{}
 	case l.at.Short:
-		return page.Way{Label: fmt.Sprintf("All %d chapters", l.whole.Main()), Href: l.Places.Path(at.String())}
+		return page.NavLink{Label: fmt.Sprintf("All %d chapters", l.whole.Main()), Href: l.Places.Path(at.String())}
 	case !l.Short:
 		at.Name = short.Chapters[0].Name
 	}
-	return page.Way{Label: fmt.Sprintf("Short version: %d chapters", len(short.Chapters)), Href: l.Places.Path(at.String())}
+	return page.NavLink{Label: fmt.Sprintf("Short version: %d chapters", len(short.Chapters)), Href: l.Places.Path(at.String())}
 }
 
 // isEnd reports whether readers may stop after the chapter.
 func (l lesson) isEnd() bool { return l.Summary || l.i == len(l.version.Chapters)-1 }
 
-// onward leads away from the last chapter. The first way is the button.
-func (l lesson) onward() []page.Way {
+// exitLinks returns the links that follow the last chapter. The first is the main button.
+func (l lesson) exitLinks() []page.NavLink {
 	if !l.isEnd() {
 		return nil
 	}
 	sc := l.at.Scenario
-	ways := []page.Way{{Label: "Try it yourself", Href: l.Places.Path("/s/" + sc.ID)}}
+	ways := []page.NavLink{{Label: "Try it yourself", Href: l.Places.Path("/s/" + sc.ID)}}
 	if l.at.Short {
-		ways = append(ways, l.other())
+		ways = append(ways, l.otherVersionLink())
 	}
 	if len(sc.Challenges) > 0 {
-		ways = append(ways, page.Way{Label: "Cause the bug yourself", Href: l.Places.Challenges(sc)})
+		ways = append(ways, page.NavLink{Label: "Cause the bug yourself", Href: l.Places.Challenges(sc)})
 	}
-	return append(ways, page.Way{Label: "All reports", Href: l.Places.Path("/")})
+	return append(ways, page.NavLink{Label: "All reports", Href: l.Places.Path("/")})
 }
 
 // terms returns the words of the glossary that the page explains, each once.
@@ -176,7 +176,7 @@ func (l lesson) terms() (all []terms.Term) {
 		text += l.Ask.Text
 		for _, o := range l.Ask.Choices {
 			text += o.Text
-			if !l.isOpen() || l.isPrinted {
+			if !l.awaitsAnswer() || l.isPrinted {
 				text += o.Why
 			}
 		}
@@ -184,7 +184,7 @@ func (l lesson) terms() (all []terms.Term) {
 			text += l.Shown.Text
 		}
 	}
-	for _, mark := range marks.FindAllStringSubmatch(text, -1) {
+	for _, mark := range placeholders.FindAllStringSubmatch(text, -1) {
 		name, _, _ := strings.Cut(mark[2], "|")
 		if t, ok := terms.Find(name); ok && !slices.Contains(all, t) {
 			all = append(all, t)
@@ -193,11 +193,11 @@ func (l lesson) terms() (all []terms.Term) {
 	return all
 }
 
-// links are those of the menu.
-func (l lesson) links() []page.Way {
-	worksheet := page.Way{Label: "Worksheet to print", Href: l.Places.Path(address.Whole(l.at.Scenario))}
-	if other := l.other(); other.Href != "" {
-		return []page.Way{other, worksheet}
+// menuLinks returns the links of the menu.
+func (l lesson) menuLinks() []page.NavLink {
+	worksheet := page.NavLink{Label: "Worksheet to print", Href: l.Places.Path(address.Whole(l.at.Scenario))}
+	if other := l.otherVersionLink(); other.Href != "" {
+		return []page.NavLink{other, worksheet}
 	}
-	return []page.Way{worksheet}
+	return []page.NavLink{worksheet}
 }

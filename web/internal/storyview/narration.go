@@ -13,19 +13,19 @@ import (
 	"interleave/engine/walk"
 )
 
-// marks are what a narration has between two braces or brackets, with the sign that follows:
+// placeholders are what a narration has between two braces or brackets, with the sign that follows:
 // {{om2}} is filled in from the state, and [[double buffer]] is explained.
-var marks = regexp.MustCompile(`(?:\{\{(.*?)\}\}|\[\[(.*?)\]\])([.,:;?!)]?)`)
+var placeholders = regexp.MustCompile(`(?:\{\{(.*?)\}\}|\[\[(.*?)\]\])([.,:;?!)]?)`)
 
 // render returns a narration as HTML, with the values of a part of the chapter. Raw HTML in the
 // narration is left out.
 func (l lesson) render(markdown string, p walk.Part) string {
 	var filled []string // for a replacer: characters that no narration has, and the HTML for them
-	markdown = marks.ReplaceAllStringFunc(markdown, func(mark string) string {
-		m := marks.FindStringSubmatch(mark)
-		says, isLong := l.fill(m[1], p)
+	markdown = placeholders.ReplaceAllStringFunc(markdown, func(mark string) string {
+		m := placeholders.FindStringSubmatch(mark)
+		says, isLong := l.fillPlaceholder(m[1], p)
 		if strings.HasPrefix(mark, "[[") {
-			says, isLong = l.explain(m[2]), false
+			says, isLong = l.renderTerm(m[2]), false
 		}
 		if says += m[3]; m[3] != "" && !isLong { // no line breaks between a value and the sign after it
 			says = `<span class="together">` + says + "</span>"
@@ -41,14 +41,14 @@ func (l lesson) render(markdown string, p walk.Part) string {
 	return strings.NewReplacer(filled...).Replace(b.String())
 }
 
-// line renders one paragraph without the element around it.
-func (l lesson) line(markdown string, p walk.Part) string {
+// renderInline renders one paragraph without the element around it.
+func (l lesson) renderInline(markdown string, p walk.Part) string {
 	return strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(l.render(markdown, p)), "<p>"), "</p>")
 }
 
-// fill returns what the state has for a mark. A mark that the state cannot fill stays as it is,
+// fillPlaceholder returns what the state has for a mark. A mark that the state cannot fill stays as it is,
 // and a test of the walkthroughs reports it.
-func (l lesson) fill(mark string, p walk.Part) (says string, isLong bool) {
+func (l lesson) fillPlaceholder(mark string, p walk.Part) (says string, isLong bool) {
 	m, err := p.Fill(mark)
 	text := html.EscapeString(m.Text)
 	switch {
@@ -65,9 +65,9 @@ func (l lesson) fill(mark string, p walk.Part) (says string, isLong bool) {
 	return "<b>" + text + "</b>", true
 }
 
-// explain returns a word of the glossary as a button that explains it. On paper it leads to the
+// renderTerm returns a word of the glossary as a button that explains it. On paper it leads to the
 // list of words.
-func (l lesson) explain(mark string) string {
+func (l lesson) renderTerm(mark string) string {
 	name, word, ok := strings.Cut(mark, "|")
 	if !ok {
 		word = name
@@ -86,5 +86,5 @@ func (l lesson) explain(mark string) string {
 // tags are the elements in a line of HTML.
 var tags = regexp.MustCompile(`<[^>]*>`)
 
-// plain returns the text of a line of HTML.
-func plain(line string) string { return html.UnescapeString(tags.ReplaceAllString(line, "")) }
+// stripTags returns the text of a line of HTML.
+func stripTags(line string) string { return html.UnescapeString(tags.ReplaceAllString(line, "")) }

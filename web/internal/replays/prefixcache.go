@@ -1,0 +1,84 @@
+package replays
+
+import (
+	"slices"
+	"sync"
+
+	"interleave/engine"
+)
+
+// prefixCache caches one value for the start and for each event of a schedule. A value depends
+// only on the key and the events so far, so schedules share the values of their common prefix.
+type prefixCache[K comparable, T any] struct {
+	maxValues int // values
+
+	mu      sync.Mutex
+	entries []entry[K, T] // the most recently used is last
+}
+
+type entry[K comparable, T any] struct {
+	setup    K
+	schedule engine.Schedule
+	values   []T
+}
+
+// get returns the values of a schedule. rest extends the cached prefix, and must not modify it. No
+// lock is held meanwhile, and nothing is cached if rest panics.
+func (k *prefixCache[K, T]) get(setup K, schedule engine.Schedule, rest func(known []T) []T) []T {
+	known := k.longestPrefix(setup, schedule)
+	if len(known) > len(schedule) {
+		return known
+	}
+	all := rest(known)
+	k.put(entry[K, T]{setup, schedule, all})
+	return all
+}
+
+// longestPrefix returns the values of the longest cached prefix of a schedule, or nil.
+func (k *prefixCache[K, T]) longestPrefix(setup K, schedule engine.Schedule) []T {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	at, longest := -1, -1
+	for i, r := range k.entries {
+		if r.setup != setup {
+			continue
+		}
+		if n := commonPrefixLen(r.schedule, schedule); n > longest {
+			at, longest = i, n
+		}
+	}
+	if at < 0 {
+		return nil
+	}
+	r := k.entries[at]
+	if longest == len(schedule) { // it was asked for, not only of use
+		k.entries = append(slices.Delete(k.entries, at, at+1), r)
+	}
+	return slices.Clip(r.values[:longest+1])
+}
+
+// put adds an entry in place of its prefixes, and evicts the least recently used entries.
+func (k *prefixCache[K, T]) put(new entry[K, T]) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.entries = slices.DeleteFunc(k.entries, func(r entry[K, T]) bool {
+		return r.setup == new.setup && commonPrefixLen(r.schedule, new.schedule) == len(r.schedule)
+	})
+	k.entries = append(k.entries, new)
+	first := len(k.entries) - 1 // the newest stays, however long it is
+	size := len(new.values)
+	for first > 0 && size+len(k.entries[first-1].values) <= k.maxValues {
+		first--
+		size += len(k.entries[first].values)
+	}
+	k.entries = slices.Delete(k.entries, 0, first)
+}
+
+// commonPrefixLen returns the number of events with which both schedules begin.
+func commonPrefixLen(a, b engine.Schedule) int {
+	n := 0
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return n
+}

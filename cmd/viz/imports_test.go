@@ -21,6 +21,7 @@ var barred = []struct {
 	why    string
 }{
 	{"engine", []string{"cmd", "scenarios", "store", "web"}, "models and searches know no page, store or report"},
+	{"engine/analysis", []string{"engine/explore", "engine/export", "engine/recorded", "engine/runjson"}, "a verdict comes from a replay alone, whatever the format of its input or output"},
 	{"engine/ozone", []string{"engine/explore", "engine/export", "engine/match", "static"}, "rules of Ozone only use the words of a model"},
 	{"scenarios", []string{"cmd", "store", "web", "static"}, "a report is a model, and every page can show it"},
 	{"static", []string{"cmd", "engine", "scenarios", "store", "web"}, "these are plain files"},
@@ -66,6 +67,9 @@ func TestMustNotImport(t *testing.T) {
 		{"engine/explore", "engine", false},
 		{"web/internal/page", "engine/address", true},
 		{"web", "engine/address", false},
+		{"web/internal/results", "web/internal/stepview", true},
+		{"web/internal/storyview", "web/internal/stepview", false},
+		{"cmd/viz/cli", "scenarios", true},
 		{"scenarios/hdds13086", "scenarios/hdds16092", true},
 		{"scenarios/hdds13086", "scenarios/kit", false},
 		{"scenarios", "scenarios/hdds16092", false},
@@ -83,11 +87,20 @@ func mustNotImport(folder, name string) string {
 			return b.why
 		}
 	}
+	if path.Dir(folder) == "web/internal" && !isPage(folder) && isPage(name) {
+		return "what pages share must not depend on one of them"
+	}
+	if folder == "cmd/viz/cli" && within(name, "scenarios") && name != "scenarios/skeleton" {
+		return "the commands work on the scenarios that they are given"
+	}
 	if path.Dir(folder) == "scenarios" && path.Dir(name) == "scenarios" && name != "scenarios/kit" {
 		return "reports share rules in engine/ozone and helpers in scenarios/kit"
 	}
 	return ""
 }
+
+// isPage reports whether a package has the handlers of a page.
+func isPage(name string) bool { return strings.HasSuffix(name, "view") || name == "web/internal/card" }
 
 // within reports whether a package is in a folder or below it.
 func within(name, folder string) bool { return name == folder || strings.HasPrefix(name, folder+"/") }

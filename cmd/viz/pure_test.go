@@ -4,7 +4,9 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"path"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -22,18 +24,26 @@ var mayHave = map[string][]string{
 	"engine/logs":       {"time"},                                   // to read the times in a log
 	"engine/export":     {"context"},                                // because a template needs one
 	"engine/enginetest": {"context", "math/rand/v2", "os"},          // helps tests
+	"web/internal/page": {"context"},                                // templates read the room and the notices from it
 }
 
 const goroutines = "goroutines"
 
+// services are the packages of web/internal that run the server. All others there build pages.
+var services = []string{"catalog", "failures", "httpx", "live", "results", "room"}
+
 // TestPure checks that nothing below web has a clock, randomness, input, output or a
-// goroutine. The packages that build pages have none either. mayHave has the exceptions.
+// goroutine. Packages that build pages have them only in files named handler*.go. mayHave has the
+// exceptions.
 func TestPure(t *testing.T) {
-	for _, root := range []string{"engine", "scenarios", "web/internal/stepview", "web/internal/checkview", "web/internal/storyview", "web/internal/aboutview", "web/internal/places", "web/internal/matchview"} {
+	for _, root := range []string{"engine", "scenarios", "web/internal"} {
 		eachSource(t, root, parser.SkipObjectResolution, func(file, folder string, source *ast.File) {
+			if root == "web/internal" && (slices.Contains(services, path.Base(folder)) || strings.HasPrefix(path.Base(file), "handler")) {
+				return
+			}
 			for _, has := range impurities(source) {
 				if !slices.Contains(mayHave[folder], has) {
-					t.Errorf("%s has %s: move it to web or cmd, or add %s to mayHave with the reason", file, has, folder)
+					t.Errorf("%s has %s: move it to a handler or a command, or add %s to mayHave with the reason", file, has, folder)
 				}
 			}
 		})

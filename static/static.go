@@ -31,9 +31,6 @@ type asset struct {
 
 var kinds = map[string]string{".css": "text/css; charset=utf-8", ".svg": "image/svg+xml", ".js": "text/javascript; charset=utf-8"}
 
-// order is the order in which files get their names: a module comes after those that it imports.
-var order = []string{"tokens.css", "layout.css", "calm.css", "start.css", "import.css", "about.css", "check.css", "chapter.css", "diagram.css", "ask.css", "challenge.css", "present.css", "room.css", "step.css", "walk.css", "help.css", "match.css", "narrow.css", "print.css", "icon.svg", "older.js", "theme.js", "idiomorph.js", "page.js", "copy.js", "keys.js", "beside.js", "history.js", "build.js", "play.js", "player.js", "left.js", "details.js", "ask.js", "matched.js", "results.js", "notes.js", "present.js", "votes.js", "lost.js", "scroll.js", "room.js", "app.js"}
-
 // Load reads the embedded files.
 func Load() Assets {
 	a, err := From(files)
@@ -46,24 +43,50 @@ func Load() Assets {
 // From reads the same files from another place, such as a clone that somebody works on.
 func From(place fs.FS) (Assets, error) {
 	a := Assets{map[string]string{}, map[string]asset{}}
-	for _, name := range order {
-		content, err := fs.ReadFile(place, name)
-		if err != nil {
+	entries, _ := files.ReadDir(".") // The root of an embed.FS always exists.
+	for _, entry := range entries {
+		if err := a.add(place, entry.Name()); err != nil {
 			return Assets{}, fmt.Errorf("the files that pages load: %w", err)
 		}
-		ext := path.Ext(name)
-		switch ext {
-		case ".js":
-			content = a.link(content)
-		case ".css":
-			content = widely(content)
-		}
-		sum := sha256.Sum256(content)
-		hashed := strings.TrimSuffix(name, ext) + "." + hex.EncodeToString(sum[:4]) + ext
-		a.paths[name] = "/static/" + hashed
-		a.files[hashed] = asset{kinds[ext], content}
 	}
 	return a, nil
+}
+
+// reference matches the name of another file in a script, as in an import.
+var reference = regexp.MustCompile(`"\./([^"/]+)"`)
+
+// add reads a file and gives it its hashed name. It first adds the files that a script imports,
+// because their hashed names become part of the script. An import that closes a cycle, or names
+// no embedded file, stays as it is.
+func (a Assets) add(place fs.FS, name string) error {
+	_, visited := a.paths[name]
+	if _, err := fs.Stat(files, name); visited || err != nil {
+		return nil
+	}
+	a.paths[name] = ""
+	content, err := fs.ReadFile(place, name)
+	if err != nil {
+		return err
+	}
+	ext := path.Ext(name)
+	switch ext {
+	case ".js":
+		for _, match := range reference.FindAllSubmatch(content, -1) {
+			if err := a.add(place, string(match[1])); err != nil {
+				return err
+			}
+			if address := a.Path(string(match[1])); address != "" {
+				content = bytes.ReplaceAll(content, match[0], []byte(`"./`+path.Base(address)+`"`))
+			}
+		}
+	case ".css":
+		content = addCSSFallbacks(content)
+	}
+	sum := sha256.Sum256(content)
+	hashed := strings.TrimSuffix(name, ext) + "." + hex.EncodeToString(sum[:4]) + ext
+	a.paths[name] = "/static/" + hashed
+	a.files[hashed] = asset{kinds[ext], content}
+	return nil
 }
 
 // Tokens is the style sheet of tokens, for a page that is saved and has no server.
@@ -77,19 +100,11 @@ var (
 	colours = regexp.MustCompile(`light-dark\(([^(),]+),([^(),]+)\)`)
 )
 
-// widely writes a style sheet for Chrome 110, Safari 16 and Firefox ESR 115, too. They know
+// addCSSFallbacks writes a style sheet for Chrome 110, Safari 16 and Firefox ESR 115, too. They know
 // neither signs that are not read aloud nor light-dark. tokens.css sets --light and --dark.
-func widely(sheet []byte) []byte {
+func addCSSFallbacks(sheet []byte) []byte {
 	sheet = sign.ReplaceAll(sheet, []byte(`content:$1;content:$1 / ""`))
 	return colours.ReplaceAll(sheet, []byte(`var(--light,$1) var(--dark,$2)`))
-}
-
-// link puts the hashed names of modules into the imports of another one.
-func (a Assets) link(content []byte) []byte {
-	for name, address := range a.paths {
-		content = bytes.ReplaceAll(content, []byte(`"./`+name+`"`), []byte(`"./`+path.Base(address)+`"`))
-	}
-	return content
 }
 
 // Path is the address of a file.

@@ -2,17 +2,61 @@ package static
 
 import (
 	"io/fs"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 )
 
-func TestWidely(t *testing.T) {
+// TestImportsAreServed fails for an import that a browser could not load.
+func TestImportsAreServed(t *testing.T) {
+	imports := regexp.MustCompile(`\b(?:from|import)[ (]*["']\./([^"']+)`)
+	a := Load()
+	for name, file := range a.files {
+		for _, match := range imports.FindAllSubmatch(file.content, -1) {
+			if _, ok := a.files[string(match[1])]; !ok {
+				t.Errorf("%s imports %s, which is missing, closes a cycle, or is not in double quotes", name, match[1])
+			}
+		}
+	}
+}
+
+// TestFrom checks that an edit renames the scripts that import the edited one, even if it
+// makes a cycle, and that a missing file is an error.
+func TestFrom(t *testing.T) {
+	folder := t.TempDir()
+	if err := os.CopyFS(folder, files); err != nil {
+		t.Fatal(err)
+	}
+	edited := filepath.Join(folder, "votes.js")
+	if err := os.WriteFile(edited, []byte(`import "./app.js"; import "./unknown.js";`), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	before := Load()
+	after, err := From(os.DirFS(folder))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]bool{"votes.js": true, "room.js": true, "app.js": true, "page.js": false} {
+		if got := after.Path(name) != before.Path(name); got != want {
+			t.Errorf("%s has a new name: %v, want %v", name, got, want)
+		}
+	}
+	if err := os.Remove(edited); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := From(os.DirFS(folder)); err == nil {
+		t.Error("a folder without votes.js is accepted")
+	}
+}
+
+func TestAddCSSFallbacks(t *testing.T) {
 	for sheet, want := range map[string]string{
 		`a::after{content:"✕" / ""}`:     `a::after{content:"✕";content:"✕" / ""}`,
 		`a{color:light-dark(#fff,#000)}`: `a{color:var(--light,#fff) var(--dark,#000)}`,
 	} {
-		if got := string(widely([]byte(sheet))); got != want {
+		if got := string(addCSSFallbacks([]byte(sheet))); got != want {
 			t.Errorf("%s is\n%s, not\n%s", sheet, got, want)
 		}
 	}
@@ -32,7 +76,7 @@ func TestSheets(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		sheet := regexp.MustCompile(`(?s)/\*.*?\*/`).ReplaceAllString(string(widely(text)), "")
+		sheet := regexp.MustCompile(`(?s)/\*.*?\*/`).ReplaceAllString(string(addCSSFallbacks(text)), "")
 		if found := newer.FindString(sheet); found != "" {
 			t.Errorf("%s has %s", name, found)
 		}

@@ -5,9 +5,11 @@ package web_test
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -63,8 +65,14 @@ func TestStepOnTheWire(t *testing.T) {
 		const most = 30_000
 		bytes := read.Load() - before
 		t.Logf("a step of %d events: %d bytes, %d on the socket", length, len(text), bytes)
-		if bytes > most || len(text) < most {
-			t.Errorf("a step of a run of %d events has %d bytes, and %d on the socket, at most %d", length, len(text), bytes, most)
+		if bytes > most {
+			t.Errorf("a step of a run of %d events has %d bytes on the socket, want at most %d", length, bytes, most)
+		}
+		// An error would be small too, so the answer must show the step.
+		for _, want := range []string{fmt.Sprintf(`data-step="%d"`, length/2), fmt.Sprintf(`data-length="%d"`, length)} {
+			if !strings.Contains(string(text), want) {
+				t.Errorf("the answer for a run of %d events lacks %s: %.300s", length, want, text)
+			}
 		}
 	}
 }

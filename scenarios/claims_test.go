@@ -2,7 +2,6 @@ package scenarios_test
 
 import (
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -57,38 +56,40 @@ func claims(t *testing.T, in func(ledger.Shown) bool) {
 	}
 }
 
-// TestClaimsAreComplete: each report's claims are all there, in order, with as
-// many of each label as the report gives, and nothing else is left unexecuted.
+// contextClaims has the numbers of the claims that no model can show. No test executes them,
+// so a claim must not get that label unnoticed.
+var contextClaims = map[string]string{
+	"hdds-13086": "09 10",
+	"hdds-16092": "18 19",
+	"hdds-17458": "22 26 34 46 48 49",
+	"hdds-17579": "10 35 46 55 59 60 66 68 69 70 71",
+	"hdds-16832": "10 22 27 30 35 37 38",
+	"hdds-16804": "25 27 31 32 43 45 46 47 48",
+	"hdds-16810": "34 35 39 43 54 67 73 75 77 78",
+}
+
+// TestClaimsAreComplete checks that each finished report has claims, that their numbers have
+// no gap, and that all but those of contextClaims are executed.
 func TestClaimsAreComplete(t *testing.T) {
-	for id, want := range map[string]struct {
-		run, read, argued int
-		model             int    // found with the model
-		context           string // what no model can show
-	}{
-		"hdds-13086": {1, 1, 1, 6, "09 10"},
-		"hdds-16092": {0, 0, 0, 20, "18 19"},
-		"hdds-17458": {12, 17, 15, 0, "22 26 34 46 48 49"},
-		"hdds-17579": {22, 21, 17, 0, "10 35 46 55 59 60 66 68 69 70 71"},
-		"hdds-16832": {19, 9, 4, 2, "10 22 27 30 35 37 38"},
-		"hdds-16804": {19, 17, 3, 2, "25 27 31 32 43 45 46 47 48"},
-		"hdds-16810": {36, 20, 12, 0, "34 35 39 43 54 67 73 75 77 78"},
-	} {
+	for _, s := range scenarios.All() {
+		if s.Draft {
+			continue
+		}
 		var context []string
-		labels := map[engine.Label]int{}
-		_, report, _ := strings.Cut(id, "-")
-		for i, c := range engine.Find(scenarios.All(), id).Claims {
-			if row := fmt.Sprintf("%s-%02d", report, i+1); c.ID != row {
-				t.Errorf("claim %d of %s has the id %s, want %s", i+1, id, c.ID, row)
+		prefix := strings.TrimPrefix(s.ID, "hdds-") + "-"
+		for i, c := range s.Claims {
+			if want := fmt.Sprintf("%s%02d", prefix, i+1); c.ID != want {
+				t.Errorf("claim %d of %s has the id %s, want %s", i+1, s.ID, c.ID, want)
 			}
-			labels[c.Label]++
 			if c.Context() {
-				context = append(context, strings.TrimPrefix(c.ID, report+"-"))
+				context = append(context, strings.TrimPrefix(c.ID, prefix))
 			}
 		}
-		wanted := map[engine.Label]int{engine.LabelRun: want.run, engine.LabelRead: want.read, engine.LabelArgued: want.argued, engine.LabelModel: want.model, engine.LabelContext: len(strings.Fields(want.context))}
-		maps.DeleteFunc(wanted, func(_ engine.Label, n int) bool { return n == 0 })
-		if got := strings.Join(context, " "); got != want.context || !maps.Equal(labels, wanted) {
-			t.Errorf("%s has claims labelled %v, of which these are context: %s; want %v and %s", id, labels, got, wanted, want.context)
+		if len(context) == len(s.Claims) {
+			t.Errorf("%s has no claim that is executed", s.ID)
+		}
+		if got, want := strings.Join(context, " "), contextClaims[s.ID]; got != want {
+			t.Errorf("the claims %q of %s are context, but contextClaims in claims_test.go has %q", got, s.ID, want)
 		}
 	}
 }

@@ -34,6 +34,11 @@ func TestQuestions(t *testing.T) {
 		if len(s.Questions) != 3 && !s.Draft {
 			t.Errorf("the page of %s has %d questions, want 3", s.ID, len(s.Questions))
 		}
+		for i, q := range s.Questions {
+			if known := answers[s.ID]; !s.Draft && (i >= len(known) || known[i].ask != "") {
+				t.Errorf("question %d of %s, %q, has no expected answer: add it to answers in questions_test.go", i+1, s.ID, q.Ask)
+			}
+		}
 	}
 	questions(t, func(steps int) bool { return steps >= 0 && steps <= longest })
 }

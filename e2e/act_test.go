@@ -256,7 +256,5 @@ func (tb *tab) report() {
 	}
 	if tb.t.Failed() {
 		tb.t.Logf("the tab was at %s (%v):\n%.2000s", tb.watch.nav.url, err, body)
-		return
 	}
-	keepLooks(tb.t, tb.watch.looks)
 }

@@ -2,7 +2,6 @@ package e2e_test
 
 import (
 	"context"
-	_ "embed"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -10,11 +9,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 )
-
-// axeSource is the checker; where it is from stands beside it.
-//
-//go:embed testdata/axe/axe.min.js
-var axeSource string
 
 // runAxe lists what the page violates, in full: a rule may be broken in many
 // places, and each has to be found.
@@ -45,10 +39,11 @@ func axe(t testing.TB, tb *tab, rules ...string) {
 		ID, Impact, Help string
 		Targets          []string
 	}
+	source := npmSource(t, axeScript)
 	tb.step("axe", func(ctx context.Context) error {
-		raw, err := runChecker(ctx, only)
+		raw, err := runChecker(ctx, source, only)
 		if err != nil && strings.Contains(err.Error(), "axe is not defined") {
-			raw, err = runChecker(ctx, only) // the page has loaded itself again meanwhile
+			raw, err = runChecker(ctx, source, only) // the page has loaded itself again meanwhile
 		}
 		if err != nil {
 			return err
@@ -61,12 +56,12 @@ func axe(t testing.TB, tb *tab, rules ...string) {
 }
 
 // runChecker runs axe on the page that is open, and puts it there before.
-func runChecker(ctx context.Context, rules []byte) ([]byte, error) {
+func runChecker(ctx context.Context, source string, rules []byte) ([]byte, error) {
 	// A script that the browser is told to evaluate is not subject to the
 	// content security policy of the page. A page that is there still has it.
 	there, err := script[bool](ctx, "!!window.axe")
 	if err == nil && !there {
-		_, err = script[chromedp.Void](ctx, axeSource+"\n;undefined")
+		_, err = script[chromedp.Void](ctx, source+"\n;undefined")
 	}
 	if err != nil {
 		return nil, err

@@ -141,9 +141,6 @@ func TestEveryScenarioFits(t *testing.T) {
 		for _, at := range paths {
 			tb.size(1440, 900)
 			tb.open(base + "/s/" + id + at)
-			if tb.seen() {
-				continue
-			}
 			fits(t, tb, "/s/"+id+at)
 		}
 	}

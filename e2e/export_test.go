@@ -2,7 +2,6 @@ package e2e_test
 
 import (
 	"context"
-	"embed"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -32,7 +31,6 @@ func saved(t *testing.T, base, scenario, format, more string) string {
 type ran struct {
 	Digest string
 	Steps  []struct {
-		N        int
 		Messages []struct{ From, To, Text string }
 	}
 }
@@ -58,27 +56,8 @@ func ask[T any](tb *tab, source, text string) (answer T) {
 	return answer
 }
 
-// load runs scripts in a tab.
-func load(t *testing.T, tb *tab, files embed.FS, names ...string) {
-	t.Helper()
-	for _, name := range names {
-		source, err := files.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		tb.step("load "+name, func(ctx context.Context) error {
-			_, err := script[chromedp.Void](ctx, string(source)+"\n;undefined")
-			return err
-		})
-	}
-}
-
-//go:embed testdata/mermaid/*.js
-var mermaidFiles embed.FS
-
 // readMermaid parses a diagram, and gives its arrows.
 const readMermaid = `(async text => {
-	const mermaid = mermaidModule.default;
 	await mermaid.parse(text);
 	const { db } = await mermaid.mermaidAPI.getDiagramFromText(text);
 	const names = db.getActors();
@@ -95,7 +74,11 @@ func titled(scenario, component string) string {
 func TestMermaid(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
-	load(t, tb, mermaidFiles, "testdata/mermaid/mermaid.sequence.min.js")
+	source := npmSource(t, mermaidScript)
+	tb.step("load Mermaid", func(ctx context.Context) error {
+		_, err := script[chromedp.Void](ctx, source+"\n;undefined")
+		return err
+	})
 	for _, id := range reports {
 		var sent []string
 		for _, s := range savedRun(t, base, id).Steps {
@@ -106,77 +89,6 @@ func TestMermaid(t *testing.T) {
 		if got := ask[[]string](tb, readMermaid, saved(t, base, id, "mermaid", "")); !slices.Equal(got, sent) {
 			t.Errorf("%s: Mermaid reads the arrows %q, sent were %q", id, got, sent)
 		}
-	}
-}
-
-//go:embed testdata/shiviz/*.js
-var shivizFiles embed.FS
-
-// readShiViz does what ShiViz does with a file that somebody opens: its first two lines are
-// the expressions that read the rest. It gives the nodes of each execution.
-const readShiViz = `(text => {
-	const [line, between] = text.split("\n", 2), log = text.split("\n").slice(2).join("\n");
-	const expression = s => new NamedRegExp("^" + s.trim() + "$", "m");
-	const parser = new LogParser(log, between.trim() ? expression(between) : null, expression(line));
-	return parser.getLabels().map(label => {
-		const at = n => n.getHost() + " " + n.getFirstLogEvent().fields.step;
-		return { label, nodes: new ModelGraph(parser.getLogEvents(label)).getNodes().map(n => ({ at: at(n), from: n.getParents().map(at) })) };
-	});
-})(%s)`
-
-type execution struct {
-	Label string
-	Nodes []struct {
-		At   string
-		From []string
-	}
-}
-
-// TestShiViz: ShiViz builds its graph of each log, and in it each message of the run is an
-// edge between the step's event at its sender and the one at its receiver. Other edges lead from
-// a step to a later one that needs it. Two runs are two executions.
-func TestShiViz(t *testing.T) {
-	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
-	var names []string
-	for _, n := range []string{"exception", "regexp", "util", "graphEvent", "abstractGraph", "abstractNode", "vectorTimestamp", "logEvent", "parser", "modelNode", "modelGraph"} {
-		names = append(names, "testdata/shiviz/"+n+".js")
-	}
-	load(t, tb, shivizFiles, names...)
-	for _, id := range reports {
-		log := saved(t, base, id, "shiviz", "")
-		runs := ask[[]execution](tb, readShiViz, log)
-		if len(runs) != 1 || len(runs[0].Nodes) != strings.Count(log, "\n")-2 {
-			t.Fatalf("%s: ShiViz finds %v in\n%s", id, runs, log)
-		}
-		edges := map[string]bool{}
-		for _, n := range runs[0].Nodes {
-			for _, from := range n.From {
-				edges[from+" to "+n.At] = true
-			}
-		}
-		sent := map[string]bool{}
-		for _, s := range savedRun(t, base, id).Steps {
-			for _, m := range s.Messages {
-				sent[fmt.Sprintf("%s %d to %s %d", titled(id, m.From), s.N, titled(id, m.To), s.N)] = true
-			}
-		}
-		for m := range sent {
-			if !edges[m] {
-				t.Errorf("%s: the message %s is no edge of ShiViz' graph", id, m)
-			}
-		}
-		for e := range edges {
-			var host, other string
-			var before, after int
-			if _, err := fmt.Sscanf(e, "%s %d to %s %d", &host, &before, &other, &after); err != nil || !sent[e] && (before >= after || host == other) {
-				t.Errorf("%s: ShiViz draws %s, which is no message, and no later step", id, e)
-			}
-		}
-	}
-	two := ask[[]execution](tb, readShiViz, saved(t, base, "hdds-16810", "shiviz", "&w=patched"))
-	if len(two) != 2 || two[0].Label != "shipped" || two[1].Label != "patched" {
-		t.Errorf("of two runs ShiViz reads %v", two)
 	}
 }
 

@@ -11,17 +11,16 @@ import (
 
 // vizBinary and plainBinary return viz with and without the race detector.
 //
-// Go's test cache does not see the programs that a test starts. It sees the variables that
-// a test reads and the files that it looks at. So ./check builds both programs once for all
-// tests, and sets VIZ_VERSIONS to their checksums. Without ./check a test builds its program
-// and looks at the source.
+// ./check builds both programs, names their folder in VIZ_PROGRAMS, and turns Go's test cache
+// off, which does not see the programs that a test starts. Without ./check a test builds its
+// program and looks at the source, which the cache does see.
 var (
 	vizBinary   = sync.OnceValues(func() (string, error) { return built("viz-race", raceDetector) })
 	plainBinary = sync.OnceValues(func() (string, error) { return built("viz", false) })
 )
 
 func built(name string, race bool) (string, error) {
-	if folder := os.Getenv("VIZ_PROGRAMS"); folder != "" && os.Getenv("VIZ_VERSIONS") != "" {
+	if folder := os.Getenv("VIZ_PROGRAMS"); folder != "" {
 		return filepath.Join(folder, name), nil
 	}
 	program := filepath.Join(scratch, name)
@@ -37,8 +36,9 @@ func built(name string, race bool) (string, error) {
 
 const vizPackage = "interleave/cmd/viz"
 
-// ownFiles prints the files of this module that a package is built from.
-const ownFiles = `{{if and .Module .Module.Main}}{{$dir := .Dir}}
+// ownFiles prints the files of this module that a package is built from, and its folder,
+// which changes when a file is added.
+const ownFiles = `{{if and .Module .Module.Main}}{{$dir := .Dir}}{{$dir}}
 {{range .GoFiles}}{{$dir}}/{{.}}
 {{end}}{{range .EmbedFiles}}{{$dir}}/{{.}}
 {{end}}{{end}}`

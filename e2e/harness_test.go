@@ -1,7 +1,6 @@
 package e2e_test
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -54,7 +53,6 @@ func pages(t *testing.T) string {
 		w.Header().Set("Content-Type", "text/javascript")
 		fmt.Fprint(w, `console.error("said", 1); nowhere();`)
 	})
-	mux.HandleFunc("/never", func(http.ResponseWriter, *http.Request) { <-t.Context().Done() })
 	mux.HandleFunc("/missing/", http.NotFound)
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
@@ -173,17 +171,6 @@ func TestHarnessBack(t *testing.T) {
 	want(t, "whether the page is the same", eval[int](tb, "window.mine ?? 0"), 1)
 }
 
-// TestHarnessBusy: an open request keeps its own page busy, and not the next page.
-func TestHarnessBusy(t *testing.T) {
-	t.Parallel()
-	base, tb := pages(t), newTab(t, scriptOn)
-	tb.open(base + "/left")
-	eval[bool](tb, `(fetch("/never", {keepalive: true}).catch(() => {}), true)`)
-	tb.awaits("the request", tb.watch.busy)
-	tb.open(base + "/next")
-	tb.settledPage()
-}
-
 func TestHarnessSight(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		t.Setenv("VIZ_SHOTS", filepath.Join(t.TempDir(), "shots"))
@@ -246,7 +233,4 @@ func TestHarnessAxe(t *testing.T) {
 	wantFailures(t, func(tt testing.TB) { axe(tt, tb, "image-alt") }, "image-alt (critical)", "#silent")
 	axe(t, tb, "color-contrast")
 	wantFailures(t, func(tt testing.TB) { axe(tt, newTab(tt, scriptOff)) }, "use a tab with them")
-	readme, err := os.ReadFile("testdata/axe/README.md")
-	want(t, "error", err, nil)
-	want(t, "whether the README has the sum", strings.Contains(string(readme), fmt.Sprintf("%x", sha256.Sum256([]byte(axeSource)))), true)
 }

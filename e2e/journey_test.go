@@ -207,9 +207,6 @@ func TestEveryPage(t *testing.T) {
 			tb.allowConsole("404")
 			tb.size(1440, 900)
 			tb.open(base + p.path)
-			if tb.seen() {
-				return
-			}
 			steps := tb.exists("#view[data-step]")
 			fits(t, tb, p.path, func(width int) {
 				tb.screenshot(fmt.Sprintf("%s-%d-light", p.name, width))

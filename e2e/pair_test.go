@@ -67,9 +67,7 @@ func TestCompareReports(t *testing.T) {
 		tb.click("#more a[href*='w=']")
 		tb.wait(".sides")
 		both := strings.TrimPrefix(tb.location(), base)
-		if !tb.seen() {
-			fits(t, tb, both)
-		}
+		fits(t, tb, both)
 	}
 }
 

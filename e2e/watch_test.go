@@ -3,7 +3,6 @@ package e2e_test
 import (
 	"context"
 	"fmt"
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
@@ -26,12 +25,10 @@ type watcher struct {
 	frame    cdp.FrameID // of the page itself, not of a frame in it
 	origins  map[string]bool
 	nav      navigation
-	changed  chan struct{}                      // closed and made anew when nav changes
-	requests map[network.RequestID]string       // addresses
-	pending  map[network.RequestID]cdp.LoaderID // requests without a whole answer, and their documents
+	changed  chan struct{}                // closed and made anew when nav changes
+	requests map[network.RequestID]string // addresses
 	problems []string
 	foreign  []string
-	looks    []string // files to make if the test passes: see seen
 }
 
 // navigation is where a tab is in going from page to page.
@@ -49,7 +46,6 @@ func newWatcher() *watcher {
 	return &watcher{
 		origins:  map[string]bool{},
 		requests: map[network.RequestID]string{},
-		pending:  map[network.RequestID]cdp.LoaderID{},
 		nav:      navigation{loaded: true},
 		changed:  make(chan struct{}),
 	}
@@ -107,14 +103,11 @@ func (w *watcher) goes(event any) {
 func (w *watcher) reports(event any) {
 	switch e := event.(type) {
 	case *network.EventRequestWillBeSent:
-		w.requests[e.RequestID], w.pending[e.RequestID] = e.Request.URL, e.LoaderID
+		w.requests[e.RequestID] = e.Request.URL
 		w.request(e.Request.URL)
 	case *network.EventWebSocketCreated:
 		w.request(e.URL)
-	case *network.EventLoadingFinished:
-		delete(w.pending, e.RequestID)
 	case *network.EventLoadingFailed:
-		delete(w.pending, e.RequestID)
 		if e.Type == network.ResourceTypeDocument {
 			w.nav.dropped++
 		}
@@ -170,14 +163,6 @@ func (w *watcher) allow(address string) error {
 // origin is the origin of an address, where a WebSocket counts as HTTP.
 func origin(u *url.URL) string {
 	return strings.Replace(u.Scheme, "ws", "http", 1) + "://" + u.Host
-}
-
-// busy reports whether the page waits for an answer. Requests of a page that was left do not
-// count: the browser may never report their end.
-func (w *watcher) busy() bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return slices.Contains(slices.Collect(maps.Values(w.pending)), w.nav.loader)
 }
 
 // at returns where the tab is, and a channel that closes when that changes.

@@ -1,0 +1,110 @@
+package e2e_test
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// uncheckedScripts are the scripts of static that are older than the linter and the type
+// checker. This list only shrinks.
+var uncheckedScripts = []string{
+	"app.js", "ask.js", "beside.js", "build.js", "copy.js", "details.js", "history.js", "idiomorph.js",
+	"keys.js", "left.js", "lost.js", "matched.js", "notes.js", "older.js", "page.js", "play.js",
+	"player.js", "present.js", "results.js", "room.js", "scroll.js", "theme.js", "votes.js",
+}
+
+// TestScripts runs the linter and the type checker on the scripts of static. It needs no browser.
+func TestScripts(t *testing.T) {
+	if err := checkScripts(t, copyScripts(t)); err != nil {
+		t.Error(err)
+	}
+}
+
+// TestScriptFaults checks that the tools find the faults of a new script, and none in the
+// unchecked scripts that it imports.
+func TestScriptFaults(t *testing.T) {
+	const good = `import "./app.js";
+import { root } from "./page.js";
+
+/** @param {string} title */
+export function hasTitle(title) {
+  return root.title === title;
+}
+`
+	for _, c := range []struct{ name, old, new, want string }{
+		{name: "no fault"},
+		{"lint fault", "===", "==", "noDoubleEquals"},
+		{"wrong type", "{string}", "{number}", "TS2367"},
+		{"missing type", "@param {string} title", "", "TS7006"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			folder := copyScripts(t)
+			source := strings.Replace(good, c.old, c.new, 1)
+			if err := os.WriteFile(filepath.Join(folder, "static", "sample.js"), []byte(source), 0o644); err != nil {
+				t.Fatal(err)
+			}
+			err := checkScripts(t, folder)
+			if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+				t.Errorf("got %v, want the fault %q", err, c.want)
+			}
+		})
+	}
+}
+
+// copyScripts returns a temporary folder with the tools' settings and a copy of static.
+// tsc checks every file that is imported, so the copies of unchecked scripts opt out.
+func copyScripts(t *testing.T) string {
+	t.Helper()
+	folder := t.TempDir()
+	static := filepath.Join(folder, "static")
+	if err := errors.Join(os.CopyFS(folder, os.DirFS("npm")), os.CopyFS(static, os.DirFS("../static"))); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range uncheckedScripts {
+		path := filepath.Join(static, name)
+		source, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatalf("%v: take %s off uncheckedScripts", err, name)
+		}
+		if err := os.WriteFile(path, append([]byte("// @ts-nocheck\n"), source...), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return folder
+}
+
+// checkScripts returns what Biome and tsc find in a folder made by copyScripts.
+func checkScripts(t *testing.T, folder string) error {
+	t.Helper()
+	entries, err := os.ReadDir(filepath.Join(folder, "static"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var scripts []string
+	for _, entry := range entries {
+		if name := entry.Name(); filepath.Ext(name) == ".js" && !slices.Contains(uncheckedScripts, name) {
+			scripts = append(scripts, filepath.Join("static", name))
+		}
+	}
+	if len(scripts) == 0 {
+		return nil
+	}
+	var faults []error
+	for _, args := range [][]string{
+		append([]string{npmPath(t, biomeScript), "lint", "--error-on-warnings", "--colors=off"}, scripts...),
+		{npmPath(t, tscScript), "--project", "."},
+	} {
+		cmd := exec.CommandContext(t.Context(), "node", args...)
+		cmd.Dir = folder
+		if out, err := cmd.CombinedOutput(); err != nil {
+			faults = append(faults, fmt.Errorf("%s: %w\n%s", filepath.Base(args[0]), err, out))
+		}
+	}
+	return errors.Join(faults...)
+}

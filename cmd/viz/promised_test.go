@@ -16,7 +16,7 @@ import (
 func eachRelease(t *testing.T, test func(t *testing.T)) {
 	for _, release := range []string{"94e760c", "15eedb1"} {
 		t.Run(release, func(t *testing.T) {
-			t.Chdir(filepath.Join("..", "..", "promises", "testdata", release))
+			t.Chdir(filepath.Join("..", "..", "e2e", "compat", "testdata", release))
 			test(t)
 		})
 	}

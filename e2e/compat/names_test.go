@@ -1,10 +1,10 @@
-// Package promises holds this program to what earlier releases promised: programs
+// Package compat holds this program to what earlier releases promised: programs
 // keep working, and data keeps opening.
 //
 // The files names_…_test.go name everything that the packages for others export, with
 // the types of commit 15eedb1. They compile as long as that promise holds. A script has
 // written them once. A name that is moved keeps an alias, and a changed one a wrapper.
-package promises
+package compat
 
 // is fails to compile unless a value has the type T, which a literal around it takes back.
 func is[T any](v T) T { return v }

@@ -1,4 +1,4 @@
-package promises
+package compat
 
 import (
 	"archive/zip"
@@ -28,7 +28,7 @@ func TestSource(t *testing.T) {
 	if err := os.CopyFS(old, archive); err != nil {
 		t.Fatal(err)
 	}
-	module, err := filepath.Abs("..")
+	module, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}

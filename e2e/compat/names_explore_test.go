@@ -1,6 +1,6 @@
 //lint:file-ignore SA1019 a deprecated name is promised, too
 
-package promises
+package compat
 
 import (
 	"context"

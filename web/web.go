@@ -118,7 +118,7 @@ func New(c Config) *Site {
 	s.Places = places.New(s.prefix, c.Scenarios, s.failures.note)
 	s.Places.Build = c.Build
 	if c.Files != nil {
-		s.Places.Files = *c.Files
+		s.Places.Static = *c.Files
 	}
 	s.searches = searches.New(s.failures.note)
 	s.sockets = live.New(s.answer, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)

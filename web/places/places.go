@@ -19,7 +19,7 @@ import (
 // Places are the addresses of a server.
 type Places struct {
 	Build  string        // tells the program from another build
-	Files  static.Assets // that pages load
+	Static static.Assets // that pages load
 	prefix string        // path under which visitors reach it, without its last slash
 	starts map[start]address.Address
 	runs   map[string][]page.MenuGroup // by scenario id
@@ -28,7 +28,7 @@ type Places struct {
 
 // New works out where presets are opened. It calls note when a model fails on the way.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Files: static.Load(), starts: map[start]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
+	p := &Places{prefix: prefix, Static: static.Load(), starts: map[start]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error
@@ -88,7 +88,7 @@ func shipped(u engine.Setup) bool {
 func (p *Places) Path(path string) string { return p.prefix + path }
 
 // Assets are the files that pages load.
-func (p *Places) Assets() static.Assets { return p.Files }
+func (p *Places) Assets() static.Assets { return p.Static }
 
 // Href leads to a state.
 func (p *Places) Href(a address.Address) string { return p.Path(a.String()) }
@@ -218,7 +218,7 @@ func (p *Places) Frame(title string, sheets ...string) page.Frame {
 	return f
 }
 
-func (p *Places) asset(name string) string { return p.Path(p.Files.Path(name)) }
+func (p *Places) asset(name string) string { return p.Path(p.Static.Path(name)) }
 
 // Trimmed is a path without its prefix; ok is false for one that is not under it.
 func (p *Places) Trimmed(path string) (rest string, ok bool) {

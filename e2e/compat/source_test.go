@@ -16,9 +16,9 @@ import (
 // today. source.zip has the folders of seven reports with their tests, the output of
 // "viz new", and a program that serves a model of its own.
 //
-// The go command sees these files in this module, in place of the folders of today. Go keeps
-// the result of this test until a package changes, since the files names_… import them all.
+// The go command sees these files in this module, in place of the folders of today.
 func TestSource(t *testing.T) {
+	dependOnSources(t)
 	old := t.TempDir()
 	archive, err := zip.OpenReader(filepath.Join("testdata", "15eedb1", "source.zip"))
 	if err != nil {
@@ -28,7 +28,7 @@ func TestSource(t *testing.T) {
 	if err := os.CopyFS(old, archive); err != nil {
 		t.Fatal(err)
 	}
-	module, err := filepath.Abs("../..")
+	module, err := filepath.Abs(moduleRoot)
 	if err != nil {
 		t.Fatal(err)
 	}

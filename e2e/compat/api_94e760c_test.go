@@ -14,7 +14,8 @@ import (
 	"interleave/store"
 )
 
-// Names of commit 94e760c that commit 15eedb1 did not have.
+// These names of release 94e760c were missing in 15eedb1. Release 94e760c has no API
+// baseline, so the compiler guards them.
 var (
 	_ func() []address.Part                      = address.Parts
 	_ func(engine.Trace, int) int                = engine.Trace.FirstBroken
@@ -28,23 +29,26 @@ var (
 
 func _(v *address.Part) address.Part {
 	return address.Part{
-		Key:     is[string](v.Key),
-		Says:    is[string](v.Says),
-		Example: is[string](v.Example),
+		Key:     hasType[string](v.Key),
+		Says:    hasType[string](v.Says),
+		Example: hasType[string](v.Example),
 	}
 }
 
 func _(v *datanode.Teller) datanode.Teller {
 	return datanode.Teller{
-		Name: is[string](v.Name),
-		Rec:  is[*engine.Recorder](v.Rec),
+		Name: hasType[string](v.Name),
+		Rec:  hasType[*engine.Recorder](v.Rec),
 	}
 }
 
 func _(v *engine.Tally) engine.Tally {
 	return engine.Tally{
-		Transitions: is[int](v.Transitions),
-		Ends:        is[int](v.Ends),
-		Properties:  is[[]engine.Count](v.Properties),
+		Transitions: hasType[int](v.Transitions),
+		Ends:        hasType[int](v.Ends),
+		Properties:  hasType[[]engine.Count](v.Properties),
 	}
 }
+
+// hasType compiles only if v is assignable to T.
+func hasType[T any](v T) T { return v }

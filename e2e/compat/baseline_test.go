@@ -1,0 +1,90 @@
+package compat
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"flag"
+	"go/types"
+	"io"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/exp/apidiff"
+)
+
+var recordFrom = flag.String("record", "", "make TestAPI record the API of the release in this `checkout`")
+
+const baselineFile = "api.json.gz"
+
+// A baseline is the recorded API of a release.
+type baseline struct {
+	Packages     []string          // import paths of the promised packages
+	Declarations map[string]string // Go source by import path
+}
+
+// partialPromises lists the packages of each release that did not promise all of them.
+var partialPromises = map[string][]string{
+	"15eedb1": {
+		"engine", "engine/address", "engine/enginetest", "engine/explore", "engine/export",
+		"engine/ozone/datanode", "engine/ozone/ha", "engine/ozone/om", "engine/ozone/raft", "engine/ozone/terms",
+		"scenarios", "scenarios/kit", "store", "web",
+	},
+}
+
+// recordBaseline writes the API of a checkout into the testdata folder of its commit.
+func recordBaseline(t *testing.T, checkout string) {
+	commit, err := exec.CommandContext(t.Context(), "git", "-C", checkout, "describe", "--always", "--exclude=*", "--dirty").CombinedOutput()
+	if err != nil || bytes.Contains(commit, []byte("dirty")) {
+		t.Fatalf("%s is not a clean checkout: %v: %s", checkout, err, commit)
+	}
+	release, public := string(commit[:7]), loadAPI(t, checkout)
+	if only, ok := partialPromises[release]; ok {
+		maps.DeleteFunc(public, func(path string, _ *types.Package) bool {
+			return !slices.Contains(only, strings.TrimPrefix(path, "interleave/"))
+		})
+	}
+	var compressed bytes.Buffer
+	w := gzip.NewWriter(&compressed)
+	must(t, json.NewEncoder(w).Encode(baseline{slices.Sorted(maps.Keys(public)), declarations(public)}))
+	must(t, w.Close())
+	dir := filepath.Join("testdata", release)
+	must(t, os.MkdirAll(dir, 0o755))
+	must(t, os.WriteFile(filepath.Join(dir, baselineFile), compressed.Bytes(), 0o644))
+	for path, pkg := range readBaseline(t, dir) {
+		for _, c := range slices.Concat(apidiff.Changes(pkg, public[path]).Changes, apidiff.Changes(public[path], pkg).Changes) {
+			t.Errorf("the baseline differs from %s: %s", path, c.Message)
+		}
+	}
+}
+
+// readBaseline returns the API that recordBaseline wrote into dir.
+func readBaseline(t *testing.T, dir string) api {
+	compressed, err := os.ReadFile(filepath.Join(dir, baselineFile))
+	must(t, err)
+	r, err := gzip.NewReader(bytes.NewReader(compressed))
+	must(t, err)
+	data, err := io.ReadAll(r)
+	must(t, err)
+	var b baseline
+	must(t, json.Unmarshal(data, &b))
+	old, importer := api{}, declImporter{b.Declarations, api{"unsafe": types.Unsafe}}
+	for _, path := range b.Packages {
+		old[path], err = importer.Import(path)
+		must(t, err)
+	}
+	return old
+}
+
+// must ends the test if err is not nil.
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

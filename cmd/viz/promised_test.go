@@ -14,9 +14,13 @@ import (
 
 // eachRelease runs a test in the folder of each release whose command lines must keep working.
 func eachRelease(t *testing.T, test func(t *testing.T)) {
-	for _, release := range []string{"94e760c", "15eedb1"} {
-		t.Run(release, func(t *testing.T) {
-			t.Chdir(filepath.Join("..", "..", "e2e", "compat", "testdata", release))
+	releases, err := filepath.Glob("../../e2e/compat/testdata/[0-9a-f]*")
+	if err != nil || len(releases) == 0 {
+		t.Fatalf("no release is recorded: %v", err)
+	}
+	for _, dir := range releases {
+		t.Run(filepath.Base(dir), func(t *testing.T) {
+			t.Chdir(dir)
 			test(t)
 		})
 	}
@@ -73,7 +77,7 @@ func flagLine(cmd *cobra.Command, flag string) string {
 // TestLargePromisedCommands: a command line of an earlier release ends as it did, and its JSON has
 // the keys that it had.
 func TestLargePromisedCommands(t *testing.T) {
-	ran := map[string]result{} // many lines are of both releases
+	ran := map[string]result{} // releases share many lines
 	eachRelease(t, func(t *testing.T) {
 		for _, line := range linesOf(t, "commands.jsonl") {
 			var was struct {
@@ -84,7 +88,7 @@ func TestLargePromisedCommands(t *testing.T) {
 				t.Fatal(err)
 			}
 			r, again := ran[was.Args]
-			if own := strings.Contains(was.Args, "DATA") || strings.Contains(was.Args, "runs/"); !again || own {
+			if own := strings.Contains(was.Args, "DATA") || strings.Contains(was.Args, "runs/") || strings.Contains(was.Args, "inputs/"); !again || own {
 				r = viz(strings.Fields(strings.ReplaceAll(was.Args, "DATA", dataOf(t)))...)
 				ran[was.Args] = r
 			}
@@ -111,11 +115,7 @@ func TestLargePromisedCommands(t *testing.T) {
 func dataOf(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
-	text, err := os.ReadFile("interleave.db")
-	if err == nil {
-		err = os.WriteFile(filepath.Join(dir, "interleave.db"), text, 0o600)
-	}
-	if err != nil {
+	if err := os.CopyFS(dir, os.DirFS("data")); err != nil {
 		t.Fatal(err)
 	}
 	return dir

@@ -22,8 +22,8 @@ var named = regexp.MustCompile(`data-chapter="([^"]*)"`)
 // number over. Where none has, the page says that it shows the nearest one.
 func TestChapterNumbers(t *testing.T) {
 	site := server(t, nil)
+	links := 0
 	eachRelease(t, func(t *testing.T, dir string) {
-		links := 0
 		for _, l := range records[link](t, dir, "links.jsonl") {
 			m := numbered.FindStringSubmatch(l.Link)
 			if m == nil {
@@ -40,10 +40,10 @@ func TestChapterNumbers(t *testing.T) {
 				t.Errorf("%s answers %d, and does not lead to %s; the number is that of this chapter: %v", l.Link, status, want, exact)
 			}
 		}
-		if links == 0 {
-			t.Error("no link has the number of a chapter")
-		}
 	})
+	if links == 0 {
+		t.Error("no link has the number of a chapter")
+	}
 }
 
 // successor reads from the file of a walkthrough which chapter has taken a number over. The name

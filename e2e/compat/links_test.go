@@ -2,6 +2,7 @@ package compat
 
 import (
 	"encoding/json"
+	"html"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -14,9 +15,12 @@ import (
 // link is a link of a release, and what it opened there.
 type link struct {
 	Link string `json:"link"`
-	Type string `json:"type"` // of the answer
+	Type string `json:"type"` // media type of the response
 
-	// The state that it showed; no cells: it was another page.
+	Chapter  string `json:"chapter"`  // name of the chapter shown, if recorded
+	Question string `json:"question"` // text of the question field, if recorded
+
+	// These fields describe the state shown. Cells is nil for other kinds of page.
 	Events string            `json:"events"` // codes up to the step shown
 	Ahead  string            `json:"ahead"`  // codes after it
 	Missed []int             `json:"missed"` // steps that did not happen
@@ -27,13 +31,19 @@ type link struct {
 // TestLinks: a link of a release opens today, and shows the state that it showed. A chapter
 // of a walkthrough may be another one by now.
 func TestLinks(t *testing.T) {
-	site := server(t, nil)
 	eachRelease(t, func(t *testing.T, dir string) {
+		site := server(t, openStore(t, copyData(t, dir)))
 		for _, l := range records[link](t, dir, "links.jsonl") {
-			status, kind, _ := open(t, site, l.Link, "text/html")
+			status, kind, page := open(t, site, l.Link, "text/html")
 			if status != http.StatusOK || kind != l.Type {
 				t.Errorf("%s answers %d with %s, it was 200 with %s", l.Link, status, kind, l.Type)
 				continue
+			}
+			if m := named.FindStringSubmatch(page); l.Chapter != "" && (m == nil || m[1] != l.Chapter) {
+				t.Errorf("%s does not show the chapter %s", l.Link, l.Chapter)
+			}
+			if l.Question != "" && !strings.Contains(html.UnescapeString(page), `value="`+l.Question+`"`) {
+				t.Errorf("%s does not show the question %s", l.Link, l.Question)
 			}
 			if l.Cells != nil {
 				l.compare(t, site)

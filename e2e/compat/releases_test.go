@@ -15,16 +15,32 @@ import (
 	"interleave/web"
 )
 
-// releases are the commits whose programs wrote the files of testdata. Each folder has the
-// name of its commit. Where a wrong result was corrected since, the file has the right one
-// and a field "why".
-var releases = []string{"94e760c", "15eedb1"}
-
-// eachRelease runs a test for the folder of each release.
+// eachRelease runs a subtest for the folder of each release.
 func eachRelease(t *testing.T, test func(t *testing.T, dir string)) {
+	releases, err := os.ReadDir("testdata")
+	must(t, err)
 	for _, r := range releases {
-		t.Run(r, func(t *testing.T) { test(t, filepath.Join("testdata", r)) })
+		if r.IsDir() {
+			t.Run(r.Name(), func(t *testing.T) { test(t, filepath.Join("testdata", r.Name())) })
+		}
 	}
+}
+
+// copyData returns a temporary copy of a release's data folder.
+func copyData(t *testing.T, dir string) string {
+	t.Helper()
+	data := t.TempDir()
+	must(t, os.CopyFS(data, os.DirFS(filepath.Join(dir, "data"))))
+	return data
+}
+
+// openStore opens a data folder until the test ends.
+func openStore(t *testing.T, data string) *store.Store {
+	t.Helper()
+	db, err := store.Open(data, silent)
+	must(t, err)
+	t.Cleanup(func() { _ = db.Close() })
+	return db
 }
 
 // records reads a file with one JSON object a line.
@@ -41,6 +57,9 @@ func records[T any](t *testing.T, dir, name string) []T {
 			t.Fatalf("%s: %v", name, err)
 		}
 		all = append(all, one)
+	}
+	if len(all) == 0 {
+		t.Fatalf("%s has no records", name)
 	}
 	return all
 }

@@ -2,12 +2,13 @@ package compat
 
 import (
 	"net/http"
-	"os"
-	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"interleave/engine/recorded"
 	"interleave/store"
+	"interleave/web"
 )
 
 // stored is a record of a release's store: a short link, or a class.
@@ -20,54 +21,74 @@ type stored struct {
 
 	Room     string `json:"room"`
 	Revision int    `json:"revision"`
+
+	Upload string   `json:"upload"` // hash of files that were opened together
+	Names  []string `json:"names"`
 }
 
-// TestStore: the store of a release opens whole, and its short links and classes work.
+// TestStore checks that a release's data folder is undamaged, and that all its records work.
 func TestStore(t *testing.T) {
 	eachRelease(t, func(t *testing.T, dir string) {
-		folder, all := t.TempDir(), records[stored](t, dir, "stored.jsonl")
-		text, err := os.ReadFile(filepath.Join(dir, "interleave.db"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(filepath.Join(folder, "interleave.db"), text, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		links := 0
-		for _, s := range all {
-			links += min(1, len(s.Code))
-		}
-		if r, err := store.Check(folder); err != nil || r != (store.Report{Whole: links}) {
-			t.Errorf("the store has %+v, %v, and should have %d whole links", r, err, links)
-		}
-		kept, err := store.Open(folder, silent)
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = kept.Close() })
-		site := server(t, kept)
-		for _, s := range all {
-			if s.Room != "" {
-				r, err := kept.Room(s.Room)
-				if err != nil || r.Revision != s.Revision || r.Address != s.Address || r.Secret == "" {
-					t.Errorf("room %s is %+v, %v", s.Room, r, err)
-				}
-				if status, _, _ := open(t, site, "/room/"+s.Room, "text/html"); status != http.StatusOK {
-					t.Errorf("room %s answers %d", s.Room, status)
-				}
-				continue
+		data := copyData(t, dir)
+		got, err := store.Check(data) // before Open sets damaged records aside
+		must(t, err)
+		site := server(t, openStore(t, data))
+		var want store.Report
+		for _, s := range records[stored](t, dir, "stored.jsonl") {
+			switch {
+			case s.Room != "":
+				s.checkRoom(t, site)
+			case s.Upload != "":
+				want.Files++
+				s.checkUpload(t, site)
+			default:
+				want.Whole++
+				s.checkShortLink(t, site)
 			}
-			l, err := kept.Link(s.Code)
-			expires := int64(0)
-			if !l.Expires.IsZero() {
-				expires = l.Expires.Unix()
-			}
-			if err != nil || l.Address != s.Address || l.Title != s.Title || l.Note != s.Note || expires != s.Expires {
-				t.Errorf("link %s is %+v, %v; it was %+v", s.Code, l, err, s)
-			}
-			if status, _, page := open(t, site, "/l/"+s.Code, "text/html"); status != http.StatusOK || !strings.Contains(page, s.Title) {
-				t.Errorf("/l/%s answers %d", s.Code, status)
-			}
+		}
+		if got != want {
+			t.Errorf("the store has %+v, want %+v", got, want)
 		}
 	})
+}
+
+func (s stored) checkRoom(t *testing.T, site *web.Site) {
+	r, err := site.Store.Room(s.Room)
+	if err != nil || r.Revision != s.Revision || r.Address != s.Address || r.Secret == "" {
+		t.Errorf("room %s is %+v, %v", s.Room, r, err)
+	}
+	if status, _, _ := open(t, site, "/room/"+s.Room, "text/html"); status != http.StatusOK {
+		t.Errorf("room %s answers %d", s.Room, status)
+	}
+}
+
+// checkUpload also opens the files again: that must give the old link, or another server
+// could not show it.
+func (s stored) checkUpload(t *testing.T, site *web.Site) {
+	files, err := site.Store.Files(s.Upload)
+	var names []string
+	var again []recorded.File
+	for _, f := range files {
+		names, again = append(names, f.Name), append(again, recorded.File(f))
+	}
+	if err != nil || !slices.Equal(names, s.Names) {
+		t.Errorf("upload %s has %q, %v; want %q", s.Upload, names, err, s.Names)
+	}
+	if path, err := site.Open(again); err != nil || !strings.HasPrefix(path, "/s/file-"+s.Upload) {
+		t.Errorf("upload %s now opens at %q, %v", s.Upload, path, err)
+	}
+}
+
+func (s stored) checkShortLink(t *testing.T, site *web.Site) {
+	l, err := site.Store.Link(s.Code)
+	expires := int64(0)
+	if !l.Expires.IsZero() {
+		expires = l.Expires.Unix()
+	}
+	if err != nil || l.Address != s.Address || l.Title != s.Title || l.Note != s.Note || expires != s.Expires {
+		t.Errorf("link %s is %+v, %v; it was %+v", s.Code, l, err, s)
+	}
+	if status, _, page := open(t, site, "/l/"+s.Code, "text/html"); status != http.StatusOK || !strings.Contains(page, s.Title) {
+		t.Errorf("/l/%s answers %d", s.Code, status)
+	}
 }

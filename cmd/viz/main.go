@@ -4,95 +4,12 @@ package main
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"io"
 	"os"
-	"strings"
 
-	"github.com/spf13/cobra"
-
-	"interleave/engine"
+	"interleave/cmd/viz/cli"
 	"interleave/scenarios"
 )
 
-// The exit codes.
-const (
-	exitOK      = 0
-	exitBroken  = 1 // step and check: a rule is broken; claims: one is not confirmed; match: no run fits; anchors: a place is gone; store: records are damaged
-	exitWrong   = 2 // wrong use, or an unknown name
-	exitUnknown = 3 // check: an answer is unknown, and no rule is broken; match: stopped before a run was found
-	exitFailed  = 4 // a function of a model panicked
-)
-
-// ended is the exit code of a command that has printed its result. It needs no message.
-type ended int
-
-func (e ended) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
-
-// outcome returns the end of a command that has tested something.
-func outcome(failed, unknown bool) error {
-	switch {
-	case failed:
-		return ended(exitBroken)
-	case unknown:
-		return ended(exitUnknown)
-	}
-	return nil
-}
-
 func main() {
-	cobra.MousetrapHelpText = "" // on Windows a double click starts the server
-	os.Exit(Main(context.Background(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+	os.Exit(cli.Main(context.Background(), scenarios.All, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }
-
-// Main runs a command line, without the program's name, and returns the exit
-// code. The end of ctx ends a server as an interrupt does.
-func Main(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	return new(program).main(ctx, args, stdin, stdout, stderr)
-}
-
-// program is a command line: the reports, the global flags and the output.
-type program struct {
-	scenarios []*engine.Scenario // nil: all
-	json      bool
-	base      base
-	out       output
-}
-
-func (p *program) main(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	p.out = output{Writer: stdout, stop: stop}
-	var err error
-	failure := engine.Contain(func() {
-		if p.scenarios == nil {
-			p.scenarios = scenarios.All()
-		}
-		root := p.rootCommand()
-		root.SetArgs(append([]string{}, args...)) // cobra takes nil for os.Args
-		root.SetIn(stdin)
-		root.SetErr(stderr)
-		err = root.ExecuteContext(ctx)
-	})
-	var end ended
-	switch {
-	case failure != nil || errors.As(err, &failure):
-		fmt.Fprintln(stderr, "viz: "+oneLine(failure.Error())+" (VIZ_STACK=1 prints where)")
-		if os.Getenv("VIZ_STACK") != "" {
-			_, _ = stderr.Write(failure.Stack)
-		}
-		return exitFailed
-	case p.out.err != nil:
-		err = fmt.Errorf("cannot write the output: %w", p.out.err)
-	case err == nil:
-		return exitOK
-	case errors.As(err, &end):
-		return int(end)
-	}
-	fmt.Fprintln(stderr, "viz: "+oneLine(err.Error()))
-	return exitWrong
-}
-
-// oneLine joins the lines of a text.
-func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

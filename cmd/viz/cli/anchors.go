@@ -1,0 +1,197 @@
+package cli
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/anchor"
+	"interleave/engine/ozone/terms"
+)
+
+const anchorsLong = `Print which places in the source of Ozone and Ratis the models are based on. Without a
+report it also prints the places of the glossary.
+
+Give a checkout, and the command looks each place up. The place is unchanged, it has
+moved, its text has changed, or it is gone. Comments, white space and annotations do
+not count. A checkout is a clone, or a git directory without files. Exit status 1 means
+that a place is gone.`
+
+func (p *program) anchorsCommand() *cobra.Command {
+	dirs := map[string]*string{}
+	cmd := &cobra.Command{
+		Use:               "anchors [REPORT]",
+		Short:             "Check that the Ozone code behind the models still exists",
+		Long:              anchorsLong,
+		Example:           "  viz anchors hdds-17458\n  viz anchors --ozone ~/ozone --ratis ~/ratis",
+		ValidArgsFunction: p.completeReport,
+		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+			listed, err := p.listed(cmd, args)
+			if err != nil {
+				return err
+			}
+			trees := checkouts{byKey: map[string]*anchor.Tree{}}
+			for _, r := range anchor.Repositories() {
+				if err := trees.open(cmd.Context(), r, *dirs[r.Key]); err != nil {
+					return err
+				}
+			}
+			if len(args) == 0 {
+				glossary := &engine.Scenario{Title: "the words of the glossary", Anchors: []string{terms.Anchors()}}
+				listed = append(slices.Clip(listed), glossary)
+			}
+			gone := 0
+			for _, s := range listed {
+				n, err := p.anchors(s, trees)
+				if err != nil {
+					return err
+				}
+				gone += n
+			}
+			return outcome(gone > 0, false)
+		}),
+	}
+	for _, r := range anchor.Repositories() {
+		dirs[r.Key] = cmd.Flags().String(r.Key, "", "`DIR` with a checkout of "+r.Title)
+		_ = cmd.MarkFlagDirname(r.Key) // the flag is defined above
+	}
+	return cmd
+}
+
+// anchorJSON is what anchors prints about a use of a place.
+type anchorJSON struct {
+	Scenario   string        `json:"scenario" says:"id of the report; empty for the glossary"`
+	Kind       anchor.Kind   `json:"kind" says:"event, guard, rule, log or term"`
+	Use        string        `json:"use" says:"the event's action, the term, the function of the model, or the class that the logger is named for"`
+	Level      string        `json:"level" says:"of a log line: DEBUG, INFO, WARN, ERROR or FATAL; else empty"`
+	Words      string        `json:"words" says:"of a log line, {} for a value; else the file of the function"`
+	Repository string        `json:"repository" says:"ozone or ratis"`
+	Place      string        `json:"place" says:"class and method, all overloads of it unless types are given"`
+	File       string        `json:"file" says:"that declares it"`
+	Revision   string        `json:"revision" says:"at which it was read"`
+	Link       string        `json:"link" says:"the file at that revision"`
+	State      *anchor.State `json:"state" says:"there, changed since, moved or gone; null when it was not looked up"`
+	MovedTo    string        `json:"movedTo" says:"file and place, when it has moved"`
+}
+
+// anchorMarks are the signs of what became of a place. The others have an arrow.
+var anchorMarks = map[anchor.State]string{"": "·", anchor.There: "✓", anchor.Gone: "✕"}
+
+// anchors prints the places that a report names, and how many have which state.
+// It returns how many are gone.
+func (p *program) anchors(s *engine.Scenario, trees checkouts) (gone int, err error) {
+	title := strings.TrimPrefix(s.ID+" · "+s.Title, " · ")
+	all, err := anchor.Of(s.Anchors)
+	if err != nil {
+		return 0, fmt.Errorf("anchors of %s: %w", title, err)
+	}
+	p.say(title + "\n\n")
+	rows, count := 0, map[anchor.State]int{}
+	for _, a := range all {
+		found := make([]anchor.Finding, len(a.Uses)) // without a state: not looked up
+		if tree := trees.byKey[a.Repository]; tree != nil {
+			if found, err = tree.Check(a); err != nil {
+				return 0, err
+			}
+		}
+		for i, u := range a.Uses {
+			f := &found[i]
+			j := anchorJSON{s.ID, u.Kind, u.Name, u.Level, u.Words, a.Repository, a.Name, a.File, a.Revision, a.Link(), &f.State, f.To}
+			text := fmt.Sprintf("%s %s\n    %s\n    %s %s %s\n", cmp.Or(anchorMarks[f.State], "→"), a.Name, u, a.Repository, a.Revision, a.File)
+			if f.State == "" {
+				j.State = nil
+			} else {
+				text += "    " + f.String() + "\n"
+			}
+			p.print(j, text)
+			rows++
+			count[f.State]++
+		}
+	}
+	text := fmt.Sprintf("\n%d rows", rows)
+	if rows == 1 {
+		text = "\n1 row"
+	}
+	for _, state := range []anchor.State{anchor.There, anchor.Changed, anchor.Moved, anchor.Gone, ""} {
+		if n := count[state]; n > 0 && state == "" {
+			text += fmt.Sprintf(", %d not looked up", n)
+		} else if n > 0 {
+			text += fmt.Sprintf(", %d %s", n, state)
+		}
+	}
+	if trees.revisions != nil {
+		text += " · against " + strings.Join(trees.revisions, ", ")
+	}
+	p.say(text + "\n\n")
+	return count[anchor.Gone], nil
+}
+
+// checkouts are the sources in which places are looked up.
+type checkouts struct {
+	byKey     map[string]*anchor.Tree // by the key of the repository
+	revisions []string                // that git knows: "Ozone 78d5650c313f"
+}
+
+// open adds a folder of sources. For a git directory without files it adds the
+// sources of its HEAD.
+func (c *checkouts) open(ctx context.Context, r anchor.Repository, dir string) error {
+	if dir == "" {
+		return nil
+	}
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
+		return fmt.Errorf("--%s %s is no folder", r.Key, dir)
+	}
+	has := func(name string) bool {
+		_, err := os.Stat(filepath.Join(dir, name))
+		return err == nil
+	}
+	var files fs.FS = os.DirFS(dir)
+	bare := has("HEAD") && has("objects")
+	if bare || has(".git") {
+		revision, err := git(ctx, dir, "rev-parse", "--short=12", "HEAD")
+		if err != nil && bare {
+			return fmt.Errorf("--%s %s: %w", r.Key, dir, err)
+		}
+		if err == nil {
+			c.revisions = append(c.revisions, r.Title+" "+strings.TrimSpace(string(revision)))
+		}
+	}
+	if bare {
+		out, err := git(ctx, dir, "archive", "--format=zip", "-1", "HEAD", "--", "*.java")
+		if err != nil {
+			return fmt.Errorf("--%s %s has no Java sources at its HEAD: %w", r.Key, dir, err)
+		}
+		if files, err = zip.NewReader(bytes.NewReader(out), int64(len(out))); err != nil {
+			return fmt.Errorf("read what git archive gives of %s: %w", dir, err)
+		}
+	}
+	tree, err := anchor.Open(r, files)
+	if err != nil {
+		return fmt.Errorf("--%s %s: %w", r.Key, dir, err)
+	}
+	c.byKey[r.Key] = tree
+	return nil
+}
+
+// git returns what a command of git prints for a folder.
+func git(ctx context.Context, dir string, args ...string) ([]byte, error) {
+	var stderr bytes.Buffer
+	c := exec.CommandContext(ctx, "git", append([]string{"-C", dir}, args...)...)
+	c.Stderr = &stderr
+	out, err := c.Output()
+	if err != nil {
+		return nil, fmt.Errorf("git %s: %w: %s", args[0], err, strings.TrimSpace(stderr.String()))
+	}
+	return out, nil
+}

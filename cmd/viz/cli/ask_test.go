@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+)
+
+// TestAsk: the exit code says whether it can happen, and the text which run shows it.
+func TestAsk(t *testing.T) {
+	const trace = "../../../engine/recorded/testdata/commit-shipped.out"
+	for _, c := range []struct {
+		code int
+		args []string
+		says []string
+	}{
+		{exitOK, []string{"hdds-13086", "--ask", "d1/queue=d2+d4 d1/running!=empty"}, []string{"d1: queue = with d2 and d4 and d1: current work ≠ empty?", "Yes, in 6 steps.", "6  p1  d1 starts to repair c1 with d2 and d3", "&q=d1.queue-is-d2-x2b-d4-and-d1.running-not-empty"}},
+		{exitOK, []string{"/s/hdds-13086?e=rq1.dp1", "--from", "--ask", "d1/queue=d2+d4"}, []string{"from step 2", "Yes, 4 steps after step 2."}},
+		{exitBroken, []string{"hdds-17458", "--setup", "shipped-live", "--ask", "bucket/b differs"}, []string{"Never: all 225 states checked."}},
+		{exitUnknown, []string{"hdds-13086", "--max-states", "10", "--ask", "d1/queue=d2+d4"}, []string{"Not found in the first 10 states."}},
+		{exitOK, []string{trace, "--ask", "n2/state=prepared"}, []string{"In step 2 of this run."}},
+		{exitUnknown, []string{trace, "--ask", "n2/state=lost"}, []string{"Not in this run. Other orders are not in this file."}},
+	} {
+		text := done(t, c.code, append([]string{"check"}, c.args...)...)
+		for _, says := range c.says {
+			if !strings.Contains(text, says) {
+				t.Errorf("%q does not say %q:\n%s", c.args, says, text)
+			}
+		}
+	}
+	c := checked(t, exitOK, "hdds-13086", "--ask", "d1/queue=d2+d4")
+	if want := "ask reached 3"; c.verdicts() != want || c.Properties[0].Link == nil {
+		t.Errorf("as JSON it is %s, want %s with a link", c.verdicts(), want)
+	}
+}
+
+// TestAskRefuses: a question that cannot be answered is refused with what to write.
+func TestAskRefuses(t *testing.T) {
+	for question, says := range map[string]string{
+		"om1/bukcet/b=present":  "Did you mean om1/bucket/b",
+		"":                      "The question is empty.",
+		"om1/bucket/b":          "has no value",
+		"d1/counter/requests=1": "This version has no value called",
+	} {
+		if r := viz("check", "hdds-17458", "--ask", question); r.code != exitWrong || !strings.Contains(r.stderr, says) {
+			t.Errorf("%q ends with %d and says %q, want %q", question, r.code, r.stderr, says)
+		}
+	}
+}

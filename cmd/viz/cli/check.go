@@ -1,0 +1,207 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/ask"
+	"interleave/engine/explore"
+)
+
+// checkOptions are the flags of check.
+type checkOptions struct {
+	setupOptions
+	all       string // which setups: "" the chosen one, or allDeclared or allFull
+	from      bool   // from the state of the link
+	ask       string // a question in place of the rules
+	maxStates int
+	maxDepth  int
+	maxMemory float64 // GiB
+	timeout   time.Duration
+	threads   int
+}
+
+// The values of --all.
+const (
+	allDeclared = "declared" // the setups that the report declares
+	allFull     = "full"     // each choice of each switch and setting with each other one
+)
+
+const checkExample = `  viz check hdds-17458
+  viz check hdds-17458 --setup patched --set oms=3
+  viz check hdds-17458 --all --json
+  viz check '/s/hdds-17458?e=a1.a1.a1' --from
+  viz check hdds-17458 --ask 'om1/bucket/b=present om2/bucket/b=absent'`
+
+const checkLong = `Try every order of events, and say which rules can break.
+
+Each example is as short as possible. Press Ctrl-C to stop the search and keep what it
+has found.
+
+Exit status 1 means that a promised rule can break. 3 means that the search was stopped
+before it had an answer. 4 means that the model itself failed, and the message says where.
+
+With --ask it answers one question: can this happen? All conditions must be true at
+the same time. KEY=VALUE is a value of a component, as "viz step --json" prints it.
+KEY!=VALUE is any other one. "KEY differs" is true when replicas have different values.
+The exit status is 0 when it can happen, 1 when it never does, and 3 when nobody knows.`
+
+func (p *program) checkCommand() *cobra.Command {
+	var o checkOptions
+	cmd := &cobra.Command{
+		Use:               "check REPORT|LINK",
+		Short:             "Try every order of events, and say which rules can break",
+		Long:              checkLong,
+		Example:           checkExample,
+		ValidArgsFunction: p.completeReport,
+		RunE:              interruptible(func(cmd *cobra.Command, args []string) error { return p.check(cmd, o, args) }),
+	}
+	p.setupFlags(cmd, &o.setupOptions)
+	flags := cmd.Flags()
+	flags.StringVar(&o.all, "all", "", "check all declared setups. --all=full checks every combination")
+	flags.Lookup("all").NoOptDefVal = allDeclared
+	flags.BoolVar(&o.from, "from", false, "begin at the state of the link")
+	flags.IntVar(&o.maxStates, "max-states", 0, "stop at `N` states. With 0 only memory is a limit")
+	flags.IntVar(&o.maxDepth, "max-depth", 0, "try runs of at most `N` events. 0 means no limit")
+	flags.Float64Var(&o.maxMemory, "max-memory", explore.DefaultMaxMemory>>30, "stop when the search takes `N` GiB of memory")
+	flags.DurationVar(&o.timeout, "timeout", 0, "stop the search of each setup after a `DURATION`, such as 30s. 0 means never")
+	flags.IntVar(&o.threads, "threads", 0, "use `N` threads. 0 means one for each processor. The answers are the same")
+	flags.StringVar(&o.ask, "ask", "", "can this happen? `CONDITIONS` like \"om1/bucket/b=present om2/bucket/b=absent\"")
+	register(cmd, "all", cobra.FixedCompletions([]cobra.Completion{
+		allDeclared + "\tthe setups that the report declares", allFull + "\tevery combination",
+	}, cobra.ShellCompDirectiveNoFileComp))
+	return cmd
+}
+
+// valid refuses flags that make no sense, alone or together.
+func (o checkOptions) valid(asked bool) error {
+	const mostMemory = 1 << 14
+	switch {
+	case o.maxStates < 0 || o.maxDepth < 0 || o.timeout < 0:
+		return errors.New("--max-states, --max-depth and --timeout must not be negative")
+	case !(o.maxMemory > 0 && o.maxMemory <= mostMemory): // nor NaN
+		return fmt.Errorf("--max-memory is a number of GiB above 0, at most %d", mostMemory)
+	case o.all != "" && o.all != allDeclared && o.all != allFull:
+		return fmt.Errorf("--all is one of %s (what it is without a value), %s, not %.40q", allDeclared, allFull, o.all)
+	case o.all != "" && asked:
+		return errors.New("--ask asks one setup: leave out --all")
+	case o.all != "" && (o.setup != "" || o.set != nil || o.from):
+		return errors.New("--all checks every setup from its start: leave out --setup, --set and --from, or leave out --all")
+	}
+	return validThreads(o.threads)
+}
+
+func validThreads(n int) error {
+	const most = 1024
+	if n < 0 || n > most {
+		return fmt.Errorf("--threads is a number from 0 to %d, not %d", most, n)
+	}
+	return nil
+}
+
+func (p *program) check(cmd *cobra.Command, o checkOptions, args []string) error {
+	if len(args) == 0 {
+		return errors.New("check needs a report or a link: viz list prints the reports")
+	}
+	if len(args) > 1 {
+		return fmt.Errorf("check takes one report or link: leave out %.40q", args[1])
+	}
+	asked := cmd.Flags().Changed("ask")
+	if err := o.valid(asked); err != nil {
+		return err
+	}
+	g, err := p.parseStart(args[0], "")
+	if err != nil {
+		return err
+	}
+	setup, err := o.override(g.at)
+	if err != nil {
+		return err
+	}
+	g.tell(cmd)
+	if o.all != "" {
+		return p.checkAll(cmd, o, g.at.Scenario)
+	}
+	at := g.at.Under(setup)
+	var c check
+	if !asked {
+		c = p.search(cmd, o, at, nil)
+	} else if c, err = p.answer(cmd, o, at); err != nil {
+		return err
+	}
+	failure := c.result.Failure
+	if failure == nil || p.json {
+		p.show(c)
+	}
+	if failure != nil {
+		return failure
+	}
+	return outcome(slices.ContainsFunc(c.result.Answers, defect), c.result.Unknown())
+}
+
+// defect reports whether a promised rule does not hold.
+func defect(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
+
+// check is a search that has ended.
+type check struct {
+	at       address.Address // the state at which it began
+	base     string          // in front of links
+	result   explore.Result
+	question *ask.Bound // that was asked; nil: all rules were checked
+}
+
+// search searches a setup, from its start or from the state shown, for a way to
+// break a rule or to answer a question.
+func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) check {
+	if !o.from {
+		at = at.At(0)
+	}
+	at = at.Dropped()
+	search := explore.Search
+	if question != nil {
+		search = question.Search
+	}
+	m := at.Setup.Machine()
+	trace := engine.Replay(m, at.Schedule)
+	progress, erase := showProgress(cmd, at.Setup.Words())
+	defer erase()
+	r := search(cmd.Context(), m, explore.Options{
+		From: trace.Steps[trace.Len()].State, Step: trace.Len(),
+		MaxStates: o.maxStates, MaxDepth: o.maxDepth, MaxMemory: max(1, int64(o.maxMemory*(1<<30))), Timeout: o.timeout, Threads: o.threads,
+		Progress: progress,
+	})
+	if r.Failure != nil {
+		r.Failure.In(at.Scenario.ID).Behind(strings.FieldsFunc(at.Scenario.Codes(at.Schedule), func(c rune) bool { return c == '.' }))
+	}
+	return check{at, p.base.String(), r, question}
+}
+
+// answer looks for a state in which the conditions of --ask are true.
+func (p *program) answer(cmd *cobra.Command, o checkOptions, at address.Address) (c check, err error) {
+	q, err := ask.Parse(o.ask)
+	if err != nil {
+		return c, err
+	}
+	m := at.Setup.Machine()
+	question, err := ask.Bind(q, m.View(m.Start(), nil))
+	if err != nil {
+		return c, err
+	}
+	if at.Scenario.Recorded == "" {
+		return p.search(cmd, o, at, question), nil
+	}
+	// Another tool has recorded one run. Nobody knows what other orders of its events do.
+	run := at.Scenario.Run
+	r := explore.Result{States: len(run) + 1, Depth: len(run), Within: -1, Ended: explore.Bounded, Answers: []explore.Answer{{Name: "ask", Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1}}}
+	if n := question.Step(engine.Replay(m, run), 0); n >= 0 {
+		r.Answers[0].Verdict, r.Answers[0].Schedule, r.Ended = engine.Reached, run[:n], explore.Exhausted
+	}
+	return check{at.At(0).Dropped(), p.base.String(), r, question}, nil
+}

@@ -1,0 +1,117 @@
+package cli
+
+import (
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/explore"
+)
+
+// checkAll searches many setups. It prints each as soon as it is searched, in a
+// table of setups and rules.
+func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenario) error {
+	var rules []string
+	for _, v := range s.Rules() {
+		rules = append(rules, v.Property)
+	}
+	width := len("setup")
+	for _, n := range s.Setups {
+		width = max(width, len(n.Name))
+	}
+	p.say(fmt.Sprintf("%-*s  %11s  %s\n", width, "setup", "states", strings.Join(rules, "  ")))
+	searched, failed, unknown, cancelled := 0, 0, 0, ""
+	var failure *engine.Failure
+	for name, setup := range setups(s, o.all) {
+		c := p.search(cmd, o, address.Of(s, setup, nil), nil)
+		if p.json {
+			p.print(c.json(), "")
+		}
+		p.say(fmt.Sprintf("%-*s  %s\n", width, name, c.row(rules)))
+		searched++
+		switch {
+		case c.result.Failure != nil:
+			failed++
+			if failure == nil {
+				failure = c.result.Failure
+			}
+		case slices.ContainsFunc(c.result.Answers, defect):
+			failed++
+		case c.result.Unknown():
+			unknown++
+		}
+		if cmd.Context().Err() != nil {
+			cancelled = "; cancelled, not complete"
+			break
+		}
+	}
+	p.say("\n✕ broken or never reached, ○ the same and not promised, ✓ holds or reached, ? unknown, · not asked; with the number of events that shows it\n" +
+		"viz check " + s.ID + " --setup NAME prints the schedules\n" +
+		fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", searched, failed, unknown, cancelled))
+	if failure != nil {
+		return failure
+	}
+	return outcome(failed > 0, unknown > 0 || cancelled != "")
+}
+
+// row is a search in the table: the number of states, and for each rule a sign
+// and the length of the run that shows it.
+func (c check) row(rules []string) string {
+	states := explore.Number(c.result.States)
+	if !c.result.Complete {
+		states = "> " + states
+	}
+	row := fmt.Sprintf("%11s", states)
+	for _, rule := range rules {
+		cell := "·"
+		if a, ok := c.result.Answer(rule); ok {
+			sign, _ := judged(a.Verdict, a.Unpromised)
+			cell = strings.TrimSpace(sign)
+			if defect(a) {
+				cell = "✕"
+			}
+			if a.Found() {
+				cell += fmt.Sprint(" ", len(a.Schedule))
+			}
+		}
+		row += fmt.Sprintf("  %-*s", len(rule), cell)
+	}
+	return strings.TrimRight(row, " ")
+}
+
+// setups yields the setups of --all with their names, in the order of the
+// report. Two names may stand for one setup.
+func setups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
+	return func(yield func(string, engine.Setup) bool) {
+		if all == allFull {
+			combine(s, nil, func(u engine.Setup) bool { return yield(u.Words(), u) })
+			return
+		}
+		for _, n := range s.Setups {
+			if setup, _ := s.Named(n.Name); !yield(n.Name, setup) {
+				return
+			}
+		}
+	}
+}
+
+// combine yields each setup that begins with some choices. Choices that exclude
+// each other make no setup.
+func combine(s *engine.Scenario, chosen []engine.Assignment, yield func(engine.Setup) bool) bool {
+	if len(chosen) == len(s.Choosable()) {
+		setup, err := s.Default().With(chosen...)
+		return err != nil || yield(setup)
+	}
+	sw := s.Choosable()[len(chosen)]
+	for _, option := range sw.Choices {
+		if !combine(s, append(slices.Clip(chosen), engine.Assignment{Key: sw.Key, Choice: option.Key}), yield) {
+			return false
+		}
+	}
+	return true
+}

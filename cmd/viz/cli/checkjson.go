@@ -1,0 +1,92 @@
+package cli
+
+import (
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/explore"
+	"interleave/engine/runjson"
+)
+
+// checkJSON is what check prints about a setup.
+type checkJSON struct {
+	Scenario    string         `json:"scenario" says:"id of the report, hdds-17458"`
+	Setup       runjson.Picks  `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name        *string        `json:"name" says:"name of the setup; null when it has none"`
+	States      int            `json:"states" says:"that were found"`
+	Transitions int            `json:"transitions" says:"between them"`
+	Depth       int            `json:"depth" says:"of the last level: events from the start"`
+	Ended       explore.Ending `json:"ended" says:"exhausted, bound, cancelled or failed"`
+	Bound       *explore.Bound `json:"bound" says:"the limit that was reached: states, depth, time or memory; null for none"`
+	Failure     string         `json:"failure,omitempty" says:"what failed in the model and behind which events, in a sentence; absent when nothing did"`
+	Properties  []answerJSON   `json:"properties"`
+	Ask         string         `json:"ask,omitempty" says:"the question of --ask, as a link has it; absent without one"`
+	Answer      string         `json:"answer,omitempty" says:"to the question, in a sentence"`
+}
+
+type answerJSON struct {
+	Name     string         `json:"name" says:"of the property"`
+	Kind     engine.Kind    `json:"kind" says:"always, eventually or reachable"`
+	Verdict  engine.Outcome `json:"verdict" says:"holds, broken, reached, not-reached or unknown"`
+	Reason   string         `json:"reason" says:"why not, in words; empty when there is nothing against it"`
+	Schedule []string       `json:"schedule" says:"codes, from the start of the setup"`
+	Loop     *int           `json:"loop" says:"the step that the last one leads back to; null when there is none"`
+	Link     *string        `json:"link" says:"path and query of the page; null when there is none"`
+	Promised bool           `json:"promised" says:"false: nobody says that it holds in this setup, and where it does not, nothing has failed"`
+}
+
+func (c check) json() any {
+	r := c.result
+	j := checkJSON{
+		Scenario: c.at.Scenario.ID, Setup: c.at.Setup.All(), Name: runjson.NameOf(c.at.Setup),
+		States: r.States, Transitions: r.Transitions, Depth: r.Depth, Ended: r.Ended, Properties: []answerJSON{},
+	}
+	if r.Bound != explore.NoBound {
+		j.Bound = &r.Bound
+	}
+	if r.Failure != nil {
+		j.Failure = r.Failure.Error()
+	}
+	for _, a := range r.Answers {
+		j.Properties = append(j.Properties, c.answerJSON(a))
+	}
+	if c.question != nil {
+		j.Ask, j.Answer = c.question.Question.String(), c.sentence()
+	}
+	return j
+}
+
+func (c check) answerJSON(a explore.Answer) answerJSON {
+	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Promised: !a.Unpromised, Reason: a.Reason, Schedule: []string{}}
+	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != explore.NoFinish {
+		j.Reason = c.result.Sentence(a)
+	}
+	if !a.Found() {
+		return j
+	}
+	j.Schedule = runjson.Codes(c.end(a), 0)
+	if a.Loop >= 0 {
+		loop := len(c.at.Schedule) + a.Loop
+		j.Loop = &loop
+	}
+	if link, ok := c.link(a); ok {
+		j.Link = &link
+	}
+	return j
+}
+
+// end is the address of the last step of an answer's run.
+func (c check) end(a explore.Answer) address.Address {
+	schedule := append(c.at.Schedule[:len(c.at.Schedule):len(c.at.Schedule)], a.Schedule...)
+	at := address.Of(c.at.Scenario, c.at.Setup, schedule)
+	if c.question != nil {
+		return at.Asking(c.question.Question.String(), c.result.Step)
+	}
+	return at
+}
+
+// link is the link of an answer's run. ok is false if links may not be so long.
+func (c check) link(a explore.Answer) (link string, ok bool) {
+	at := c.end(a)
+	r := replay(at, "")
+	return c.base + r.link, len(at.Schedule) <= address.MaxEvents && len(r.link) <= address.MaxLength
+}

@@ -1,0 +1,115 @@
+package cli
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/ledger"
+)
+
+const claimsLong = `Test every claim of a report against the model.
+
+A claim is tested by a run, or by a search of all runs. Its label says what evidence the
+report gives: the author ran it, read it from the code, or argued it. "model" means that
+no report has the claim. A claim labelled "context" is printed and not tested.
+
+Exit status 1 means that a claim is not confirmed.`
+
+func (p *program) claimsCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:               "claims [REPORT]",
+		Short:             "Test the claims of a report against the model",
+		Long:              claimsLong,
+		Example:           "  viz claims\n  viz claims hdds-17458 --json",
+		ValidArgsFunction: p.completeReport,
+		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+			listed, err := p.listed(cmd, args)
+			if err != nil {
+				return err
+			}
+			unmet := false
+			for _, s := range listed {
+				p.say(s.ID + " · " + s.Title + "\n\n")
+				var rows []ledger.Row
+				search := ledger.Once()
+				for _, c := range s.Claims {
+					r, err := ledger.Execute(cmd.Context(), s, c, search)
+					if err != nil {
+						return err
+					}
+					rows = append(rows, r)
+					p.show(claimed{r, s, p.base.String()})
+				}
+				score := ledger.Count(rows)
+				p.say(score.String() + "\n")
+				unmet = unmet || score.Unmet > 0
+			}
+			return outcome(unmet, false)
+		}),
+	}
+}
+
+// claimed is a claim that was tested.
+type claimed struct {
+	ledger.Row
+	scenario *engine.Scenario
+	base     string // in front of links
+}
+
+// claimJSON is what claims prints about a claim.
+type claimJSON struct {
+	ID        string       `json:"id" says:"of the claim"`
+	Scenario  string       `json:"scenario" says:"id of the report, hdds-17458"`
+	Text      string       `json:"text" says:"the claim, in a sentence"`
+	Label     engine.Label `json:"label" says:"the report's own evidence: run, read, argued or context; or model: found here, in no report"`
+	LabelNote string       `json:"labelNote" says:"the rest of the report's label"`
+	Shown     ledger.Shown `json:"shown" says:"by what it is shown: preset, search or context"`
+	Link      *string      `json:"link" says:"path and query of the page; null when there is none"`
+	Expected  string       `json:"expected" says:"what the question must answer; empty for context"`
+	Got       string       `json:"got" says:"what it answered"`
+	Met       *bool        `json:"met" says:"whether the two are equal; null for context"`
+}
+
+func (r claimed) json() any {
+	c := r.Claim
+	j := claimJSON{ID: c.ID, Scenario: r.scenario.ID, Text: c.Text, Label: c.Label, LabelNote: c.Note, Shown: r.Shown, Expected: c.Expected, Got: r.Seen.Got}
+	if r.Shown != ledger.ByContext {
+		j.Met = &r.Met
+	}
+	if r.Seen.Is() {
+		link := r.base + r.Seen.At.Check()
+		if !r.Seen.Every {
+			link = replay(r.Seen.At, r.base).link
+		}
+		j.Link = &link
+	}
+	return j
+}
+
+// text is the claim with the report's label, and what came out.
+func (r claimed) text() string {
+	var out page
+	c := r.Claim
+	with := func(run string) string { return "with " + strings.ReplaceAll(run, "; ", ", then ") }
+	if r.Shown == ledger.ByContext {
+		out.line("· ", c.ID, "  ", string(c.Label), "\n    ", c.Text, "\n    not in the model\n")
+		return out.String()
+	}
+	label := string(c.Label)
+	if c.Note != "" {
+		label += ", " + c.Note
+	}
+	out.line(map[bool]string{true: "✓ ", false: "✕ "}[r.Met], c.ID, "  ", label, "\n    ", c.Text)
+	if r.Met {
+		out.line("    as expected, ", with(c.Run), ": ", r.Seen.Got)
+	} else {
+		out.line("    expected, ", with(c.Run), ": ", c.Expected, "\n    got: ", r.Seen.Got)
+	}
+	if c.Why != "" {
+		out.line("    without a search: ", c.Why)
+	}
+	out.line("    otherwise, ", with(c.Counter), ": ", r.Counter.Got, "\n")
+	return out.String()
+}

@@ -1,0 +1,103 @@
+package cli
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/scenarios/hdds13086"
+	"interleave/scenarios/hdds17458"
+)
+
+// claimOutput is what `viz claims --json` prints of a claim.
+type claimOutput struct {
+	ID, Scenario, Text, Label, LabelNote, Shown string
+	Link                                        *string
+	Expected, Got                               string
+	Met                                         *bool
+}
+
+// TestClaimsJSON: each claim of a small report has a line, is confirmed, and its link leads
+// to something. TestLargeClaims in package scenarios confirms those of all reports.
+func TestClaimsJSON(t *testing.T) {
+	lines := slices.Collect(strings.Lines(done(t, exitOK, "claims", "hdds-13086", "--json")))
+	if all := len(hdds13086.Scenario().Claims); len(lines) != all {
+		t.Errorf("%d claims are printed, the report has %d", len(lines), all)
+	}
+	for _, text := range lines {
+		var c claimOutput
+		decode(t, text, &c)
+		switch {
+		case c.Label == "context":
+			if c.Shown != "context" || c.Met != nil || c.Expected+c.Got != "" {
+				t.Errorf("%s: %s", c.ID, text)
+			}
+		case c.Met == nil || !*c.Met || c.Got != c.Expected || c.Got == "" || c.Link == nil:
+			t.Errorf("%s: %s", c.ID, text)
+		}
+		if c.Link == nil || strings.Contains(*c.Link, "/check") {
+			continue
+		}
+		if r := viz("step", *c.Link); r.code == exitWrong || r.stderr != "" {
+			t.Errorf("%s leads to %s, which says %q", c.ID, *c.Link, r.stderr)
+		}
+	}
+}
+
+func TestClaimKeyOrder(t *testing.T) {
+	out := done(t, exitOK, "claims", "hdds-17458", "--json", "--base", "https://example.org/viz/")
+	for _, want := range []string{
+		`"label":"run","labelNote":"on r2","shown":"preset","link":"https://example.org/viz/s/hdds-17458?m=1.7&d=`,
+		`"label":"argued","labelNote":"","shown":"search","link":"https://example.org/viz/s/hdds-17458/check","expected":"no-termination holds; 5,476 states, all of them","got":"no-`,
+		`"label":"context","labelNote":"META","shown":"context","link":null,"expected":"","got":"","met":null}`,
+	} {
+		if !strings.Contains(out, want) {
+			t.Errorf("%s is missing in\n%s", want, out)
+		}
+	}
+	if !strings.HasPrefix(out, `{"id":"17458-01","scenario":"hdds-17458","text":"`) {
+		t.Errorf("the first line is\n%.100s", out)
+	}
+}
+
+func TestClaimsText(t *testing.T) {
+	out := done(t, exitOK, "claims", "hdds-17458")
+	wantLines(t, out,
+		"✓ 17458-29  run, on r2",
+		"    as expected, with preset patched at 15: om2/wait = 2; om2/wait = 1; om2/wait = 0",
+		"    otherwise, with preset patched at 15, then under wait-one: om2/wait = 1; om2/wait = 0; om2/wait = 0",
+		"· 17458-26  context",
+		"    not in the model",
+		"44 confirmed, 6 are context")
+}
+
+// TestUnmet: a claim that comes out otherwise than it expects is told, with
+// both values, and ends the command with 1.
+func TestUnmet(t *testing.T) {
+	s := *hdds17458.Scenario()
+	claim := engine.Claim{
+		ID: "17458-99", Text: "om2 deletes the bucket.", Label: engine.LabelRun,
+		Run: "preset report", Ask: "show om2/answer/4", Expected: "om2/answer/4 = OK", Counter: "preset patched",
+	}
+	run := func(claim engine.Claim, args ...string) (code int, stdout, stderr string) {
+		s.Claims = []engine.Claim{claim}
+		load := func() []*engine.Scenario { return []*engine.Scenario{&s} }
+		var out, err bytes.Buffer
+		code = Main(t.Context(), load, append([]string{"claims"}, args...), strings.NewReader(""), &out, &err)
+		return code, out.String(), err.String()
+	}
+	code, out, _ := run(claim)
+	if code != exitBroken {
+		t.Errorf("an unmet claim ends with %d", code)
+	}
+	wantLines(t, out, "✕ 17458-99  run", "    expected, with preset report: om2/answer/4 = OK", "    got: om2/answer/4 = CONTAINS_SNAPSHOT", "0 confirmed, 1 not confirmed")
+	if code, out, _ = run(claim, "--json"); code != exitBroken || !strings.Contains(out, `"got":"om2/answer/4 = CONTAINS_SNAPSHOT","met":false}`) {
+		t.Errorf("as JSON it ends with %d:\n%s", code, out)
+	}
+	claim.Ask = "show om9/answer/4"
+	if code, _, stderr := run(claim); code != exitWrong || stderr != `viz: claim 17458-99: show om9/answer/4: hdds-17458 has no cell "om9/answer/4" in this setup`+"\n" {
+		t.Errorf("a claim that asks in vain ends with %d and says %s", code, stderr)
+	}
+}

@@ -1,0 +1,111 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// documents returns the text of each document of this repository, by its file.
+func documents(t *testing.T) map[string]string {
+	t.Helper()
+	all := map[string]string{}
+	for _, pattern := range []string{"../../../*.md", "../../../docs/*.md", "../../../scenarios/*/*.md"} {
+		files, err := filepath.Glob(pattern)
+		if err != nil || len(files) == 0 {
+			t.Fatalf("%s has no documents: %v", pattern, err)
+		}
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			all[file] = string(text)
+		}
+	}
+	return all
+}
+
+// TestDocumentLinks checks that each link to a file of this repository leads to one.
+func TestDocumentLinks(t *testing.T) {
+	link := regexp.MustCompile(`\]\(([^)\s]+)\)`)
+	for file, text := range documents(t) {
+		for _, m := range link.FindAllStringSubmatch(text, -1) {
+			to, _, _ := strings.Cut(m[1], "#")
+			if to == "" || strings.Contains(to, "://") {
+				continue
+			}
+			if _, err := os.Stat(filepath.Join(filepath.Dir(file), to)); err != nil {
+				t.Errorf("%s links to %s: %v", file, to, err)
+			}
+		}
+	}
+}
+
+var (
+	codeBlock = regexp.MustCompile("(?ms)^```[a-z]+\n(.*?)^```")
+	comment   = regexp.MustCompile(`(^|\s)#.*`)
+	shellWord = regexp.MustCompile(`'[^']*'|"[^"]*"|[^\s'"]+`)
+)
+
+// commandLines returns the arguments of each call of viz in the code blocks of a document.
+func commandLines(text string) [][]string {
+	var all [][]string
+	for _, block := range codeBlock.FindAllStringSubmatch(text, -1) {
+		for line := range strings.Lines(strings.ReplaceAll(block[1], "\\\n", " ")) {
+			words := shellWord.FindAllString(comment.ReplaceAllString(line, ""), -1)
+			at := slices.IndexFunc(words, func(w string) bool { return w == "viz" || strings.HasSuffix(w, "/viz") })
+			if at < 0 || at > 0 && slices.Contains([]string{"install", "build", "test", "-o"}, words[at-1]) {
+				continue
+			}
+			words = words[at+1:]
+			if end := slices.IndexFunc(words, func(w string) bool { return strings.ContainsAny(w[:1], "|>&;<") }); end >= 0 {
+				words = words[:end]
+			}
+			for i, w := range words {
+				words[i] = strings.Trim(w, `'"`)
+			}
+			all = append(all, words)
+		}
+	}
+	return all
+}
+
+// TestDocumentCommands parses each call of viz in all documents. It runs those that need no
+// file and no server, and ends searches early.
+func TestDocumentCommands(t *testing.T) {
+	short := map[string][]string{"viz step": {"--json"}, "viz list": nil, "viz check": {"--max-states", "200"}}
+	ran := map[string]bool{}
+	for file, text := range documents(t) {
+		for _, args := range commandLines(text) {
+			root := (&program{scenarios: shared()}).rootCommand()
+			root.InitDefaultHelpCmd()
+			root.InitDefaultCompletionCmd()
+			cmd, rest, err := root.Find(args)
+			if err == nil {
+				err = cmd.ParseFlags(rest)
+			}
+			if err == nil {
+				err = cmd.ValidateArgs(cmd.Flags().Args())
+			}
+			if err != nil {
+				t.Errorf("%s: viz %s: %v", file, strings.Join(args, " "), err)
+				continue
+			}
+			more, runs := short[cmd.CommandPath()]
+			if !runs || cmd.Flags().Changed("file") || ran[strings.Join(args, " ")] {
+				continue
+			}
+			ran[strings.Join(args, " ")] = true
+			if r := viz(append(args, more...)...); r.code == exitWrong || r.code == exitFailed {
+				t.Errorf("%s: viz %s: %s", file, strings.Join(args, " "), r.stderr)
+			}
+		}
+	}
+	if len(ran) == 0 {
+		t.Error("no document has a command that was run")
+	}
+}

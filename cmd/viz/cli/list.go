@@ -1,0 +1,186 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/runjson"
+	"interleave/engine/walk"
+)
+
+func (p *program) listCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:               "list [REPORT]",
+		Short:             "List the reports, or the versions and events of one",
+		ValidArgsFunction: p.completeReport,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			listed, err := p.listed(cmd, args)
+			if err != nil {
+				return err
+			}
+			for i, s := range listed {
+				w, err := walkthrough(s)
+				if err != nil {
+					return err
+				}
+				if i > 0 {
+					p.say("\n")
+				}
+				p.show(listing{s, w, p.base.String(), len(args) == 1})
+			}
+			return nil
+		},
+	}
+}
+
+// listing is a report in the list.
+type listing struct {
+	*engine.Scenario
+	walk *walkJSON // nil: the report has no walkthrough
+	base string    // in front of links
+	full bool      // with everything that can be chosen
+}
+
+// scenarioJSON is what list prints about a report.
+type scenarioJSON struct {
+	Scenario  string             `json:"scenario" says:"id of the report, hdds-17458"`
+	Issue     string             `json:"issue" says:"its issue, HDDS-17458"`
+	Title     string             `json:"title" says:"in words"`
+	Impact    string             `json:"impact" says:"what it does to a user, in a sentence"`
+	Standing  string             `json:"standing" says:"open at a commit of Ozone, or fixed by one, with its date and release"`
+	Revision  int                `json:"revision" says:"of the model; it changes when an old link would show another state"`
+	Switches  []engine.Switch    `json:"switches"`
+	Settings  []engine.Switch    `json:"settings"`
+	Setups    []setupJSON        `json:"setups"`
+	Presets   []presetJSON       `json:"presets"`
+	Events    []engine.EventInfo `json:"events"`
+	LeavesOut []string           `json:"leavesOut" says:"what the model does not have, a sentence each"`
+	Walk      *walkJSON          `json:"walkthrough"` // null when it has none
+}
+
+type setupJSON struct {
+	Name  string        `json:"name" says:"of the setup"`
+	Setup runjson.Picks `json:"setup" says:"an object: every switch and setting, and its choice"`
+}
+
+type presetJSON struct {
+	Name      string        `json:"name" says:"of the preset"`
+	Title     string        `json:"title" says:"in words"`
+	Setup     runjson.Picks `json:"setup" says:"an object: every switch and setting, and its choice"`
+	SetupName *string       `json:"setupName" says:"name of the setup; null when it has none"`
+	Schedule  []string      `json:"schedule" says:"codes"`
+	Link      string        `json:"link" says:"path and query of the page"`
+	Ours      bool          `json:"ours" says:"true: the schedule is not the report's, it was made here"`
+}
+
+type walkJSON struct {
+	Link      string   `json:"link" says:"path of its first chapter"`
+	Title     string   `json:"title" says:"in words"`
+	Chapters  []string `json:"chapters" says:"their titles"`
+	Questions int      `json:"questions" says:"how many chapters ask one"`
+}
+
+// walkthrough returns the contents of a report's walkthrough, or nil.
+func walkthrough(s *engine.Scenario) (*walkJSON, error) {
+	if !walk.Has(s) {
+		return nil, nil
+	}
+	w, err := walk.Open(s)
+	if err != nil {
+		return nil, err
+	}
+	return &walkJSON{address.Chapter{Scenario: s, Name: w.Abouts[0].Name}.String(), w.Title, w.Chapters, w.Questions}, nil
+}
+
+func (l listing) json() any {
+	j := scenarioJSON{
+		Scenario: l.ID, Issue: l.Issue, Title: l.Title, Impact: l.Impact, Standing: l.Standing.String(), Revision: l.Revision,
+		Switches: runjson.Some(l.Switches), Settings: runjson.Some(l.Settings), Setups: []setupJSON{}, Presets: []presetJSON{},
+		Events: l.Default().Machine().Events(), LeavesOut: runjson.Some(l.LeavesOut), Walk: l.walk,
+	}
+	for _, n := range l.Setups {
+		setup, _ := l.Named(n.Name)
+		j.Setups = append(j.Setups, setupJSON{n.Name, setup.All()})
+	}
+	for _, preset := range l.Presets {
+		at, _ := atPreset(l.Scenario, preset.Name) // the report has it
+		j.Presets = append(j.Presets, presetJSON{
+			preset.Name, preset.Title, at.Setup.All(), runjson.NameOf(at.Setup), runjson.Codes(at, 0), l.base + at.String(), preset.Ours,
+		})
+	}
+	return j
+}
+
+func (l listing) text() string {
+	var out page
+	out.line(l.ID, "  ", l.Title)
+	if l.Impact != "" {
+		out.line("  ", l.Impact)
+	}
+	out.line("  ", l.Standing.String())
+	if l.walk != nil {
+		out.line(fmt.Sprintf("  walkthrough: %d chapters, %d questions  ", len(l.walk.Chapters), l.walk.Questions), l.base, l.walk.Link)
+	}
+	if !l.full {
+		return out.String()
+	}
+	if l.walk != nil {
+		for i, title := range l.walk.Chapters {
+			out.line(fmt.Sprintf("    %2d  %s", i+1, title))
+		}
+	}
+	l.switches(&out, "switches", l.Switches)
+	l.switches(&out, "settings", l.Settings)
+	out.line("\nsetups")
+	var setups [][]string
+	for _, n := range l.Setups {
+		setups = append(setups, []string{"  " + n.Name, cmp.Or(n.Set, "every default")})
+	}
+	out.columns(setups)
+	out.line("\npresets")
+	for _, preset := range l.Presets {
+		out.line("  ", preset.Name, ": ", preset.Title)
+		if preset.Ours {
+			out.line("      ", engine.OursWords, ", not the report's")
+		}
+		out.line("      setup   ", preset.Setup)
+		out.line("      events  ", preset.Events)
+	}
+	out.line("\nevents")
+	events := [][]string{{"  code", "event", "", "group"}}
+	for _, e := range l.Default().Machine().Events() {
+		events = append(events, []string{"  " + e.Code, string(e.Event), e.Label, string(e.Group)})
+	}
+	out.columns(events)
+	out.line("\nthe model leaves out")
+	for _, sentence := range l.LeavesOut {
+		out.line("  ", sentence)
+	}
+	return out.String()
+}
+
+// switches lists switches with their choices. The first is the default.
+func (l listing) switches(out *page, title string, switches []engine.Switch) {
+	out.line("\n", title)
+	for _, sw := range switches {
+		name := sw.Title
+		if sw.Component != "" {
+			name = l.TitleOf(sw.Component) + ", " + sw.Title
+		}
+		out.line("  ", sw.Key, ": ", name)
+		var choices [][]string
+		for i, o := range sw.Choices {
+			says := strings.TrimSuffix(o.Title+": "+o.Note, ": ")
+			if i == 0 {
+				says += " (default)"
+			}
+			choices = append(choices, []string{"      " + o.Key, says})
+		}
+		out.columns(choices)
+	}
+}

@@ -1,0 +1,155 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"math"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine/address"
+	"interleave/web/crowd"
+)
+
+const loadLong = `Start classes on a server of this machine, with many followers each, and step through a
+run. Print how many steps the followers got in a second, and how long each step took.
+
+Without --server this command starts a server, which shares the processor with the
+followers. For exact numbers start the server yourself:
+
+  viz serve --addr 127.0.0.1:8090 --data /tmp/load --sockets 8000
+  viz load --server http://127.0.0.1:8090 --rooms 200 --followers 30`
+
+func (p *program) loadCommand() *cobra.Command {
+	var plan crowd.Plan
+	cmd := &cobra.Command{
+		Use:   "load",
+		Short: "Measure how fast large classes get each step",
+		Long:  loadLong,
+		Example: `  viz load --followers 5000
+  viz load --followers 1000 --every 1s --for 20s   # as a teacher steps`,
+		Args: noArguments("give the address of a server with --server"),
+		RunE: interruptible(func(cmd *cobra.Command, _ []string) error {
+			if err := allowed(plan); err != nil {
+				return err
+			}
+			return p.load(cmd, plan)
+		}),
+	}
+	cmd.Flags().StringVar(&plan.Server, "server", "", "`URL` of a server on this machine. Without it the command starts one")
+	cmd.Flags().IntVar(&plan.Rooms, "rooms", 1, "number of classes")
+	cmd.Flags().IntVar(&plan.Followers, "followers", 1000, "followers in each class")
+	cmd.Flags().DurationVar(&plan.For, "for", 5*time.Second, "how long to step")
+	cmd.Flags().DurationVar(&plan.Every, "every", 0, "time between steps. With 0 the next step comes when all have this one")
+	return cmd
+}
+
+// allowed refuses a plan that measures nothing, or is too much for this machine.
+func allowed(p crowd.Plan) error {
+	switch {
+	case p.Rooms < 1 || p.Followers < 1:
+		return fmt.Errorf("--rooms %d --followers %d: give at least 1 of each", p.Rooms, p.Followers)
+	case p.Followers > crowd.MostFollowers/p.Rooms:
+		return fmt.Errorf("--rooms %d --followers %d: all rooms together have at most %d followers", p.Rooms, p.Followers, crowd.MostFollowers)
+	case p.For <= 0 || p.For > crowd.Longest:
+		return fmt.Errorf("--for %v: presenters step for up to %v", p.For, crowd.Longest)
+	case p.Every < 0 || p.Every > p.For:
+		return fmt.Errorf("--every %v: the time between steps is from 0 to that of --for, %v", p.Every, p.For)
+	}
+	return nil
+}
+
+func (p *program) load(cmd *cobra.Command, plan crowd.Plan) error {
+	if plan.Server == "" {
+		address, stop, err := p.ownServer(cmd)
+		if err != nil {
+			return err
+		}
+		defer stop()
+		plan.Server = address
+	}
+	// The steps of the first report's run, and back to its start.
+	setup, events, err := p.scenarios[0].Preset("report")
+	if err != nil {
+		return err
+	}
+	at := address.Of(p.scenarios[0], setup, events)
+	for k := range 2 * len(events) {
+		plan.Steps = append(plan.Steps, at.At(min(k, 2*len(events)-k)).String())
+	}
+	r, err := crowd.Run(cmd.Context(), plan)
+	switch {
+	case cmd.Context().Err() != nil:
+		return errors.New("interrupted before there was anything to say")
+	case errors.Is(err, crowd.ErrElsewhere):
+		return fmt.Errorf("--server %s: %w", plan.Server, crowd.ErrElsewhere)
+	case errors.Is(err, crowd.ErrFull):
+		return fmt.Errorf("%w: start it with more --sockets", crowd.ErrFull)
+	case err != nil:
+		return err
+	}
+	j := measured(plan, r)
+	p.print(j, j.text())
+	return nil
+}
+
+// ownServer starts a server with a store of its own. stop ends both.
+func (p *program) ownServer(cmd *cobra.Command) (address string, stop func(), err error) {
+	dir, err := os.MkdirTemp("", "viz-load-")
+	if err != nil {
+		return "", nil, fmt.Errorf("there is no place for the rooms: %w", err)
+	}
+	ctx, end := context.WithCancel(cmd.Context())
+	ready, ended := make(chan string, 1), make(chan error, 1)
+	o := serveOptions{addr: "127.0.0.1:0", storage: storage{data: dir, temporary: true}, takes: "off", sockets: mostSockets}
+	go func() {
+		ended <- errors.Join(p.serve(ctx, o, logger(cmd, slog.LevelWarn), func(address string) { ready <- address }), os.RemoveAll(dir))
+	}()
+	select {
+	case address = <-ready:
+		return address, func() { end(); <-ended }, nil
+	case err := <-ended:
+		end()
+		return "", nil, err
+	}
+}
+
+// loadJSON is what load measures.
+type loadJSON struct {
+	Rooms      int     `json:"rooms" says:"that had somebody in them"`
+	Followers  int     `json:"followers" says:"in each room"`
+	Steps      int     `json:"steps" says:"that the presenters took, all together"`
+	Deliveries int     `json:"deliveries" says:"of a step to a follower"`
+	Seconds    float64 `json:"seconds" says:"from the first step to the last delivery"`
+	PerSecond  int     `json:"perSecond" says:"deliveries"`
+	Bytes      int     `json:"bytes" says:"of a delivery, on average"`
+	P50        float64 `json:"p50" says:"milliseconds from the presenter's step that half of the deliveries took at most"`
+	P99        float64 `json:"p99" says:"milliseconds that 99 of 100 took at most"`
+	Max        float64 `json:"max" says:"milliseconds of the slowest delivery"`
+}
+
+func measured(plan crowd.Plan, r crowd.Result) loadJSON {
+	hundredths := func(x float64) float64 { return math.Round(x*100) / 100 }
+	ms := func(part float64) float64 { return hundredths(float64(r.Within(part)) / float64(time.Millisecond)) }
+	return loadJSON{
+		Rooms: plan.Rooms, Followers: plan.Followers, Steps: r.Steps, Deliveries: r.Deliveries,
+		Seconds: hundredths(r.Elapsed.Seconds()), PerSecond: int(float64(r.Deliveries) / r.Elapsed.Seconds()),
+		Bytes: int(r.Bytes) / r.Deliveries, P50: ms(0.5), P99: ms(0.99), Max: ms(1),
+	}
+}
+
+func (j loadJSON) text() string {
+	var out page
+	out.columns([][]string{
+		{"rooms", fmt.Sprint(j.Rooms)},
+		{"followers", fmt.Sprintf("%d in each", j.Followers)},
+		{"steps", fmt.Sprintf("%d in %v s, %d bytes each", j.Steps, j.Seconds, j.Bytes)},
+		{"deliveries", fmt.Sprintf("%d, %d a second", j.Deliveries, j.PerSecond)},
+		{"delay", fmt.Sprintf("p50 %v ms, p99 %v ms, at most %v ms from the presenter's step until a follower has it", j.P50, j.P99, j.Max)},
+	})
+	return out.String()
+}

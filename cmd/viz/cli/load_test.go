@@ -1,0 +1,34 @@
+package cli
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"interleave/store/storetest"
+)
+
+func TestLoad(t *testing.T) {
+	var j loadJSON
+	if err := json.Unmarshal([]byte(done(t, exitOK, "load", "--rooms", "2", "--followers", "3", "--for", "100ms", "--json")), &j); err != nil {
+		t.Fatal(err)
+	}
+	if j.Rooms != 2 || j.Followers != 3 || j.Steps < 2 || j.Deliveries != 3*j.Steps || j.PerSecond == 0 || j.P50 <= 0 || j.P50 > j.P99 || j.P99 > j.Max {
+		t.Errorf("load --json prints %+v", j)
+	}
+	if text := j.text(); !strings.Contains(text, "followers   3 in each\n") || !strings.Contains(text, "from the presenter's step until a follower has it\n") {
+		t.Errorf("load prints\n%s", text)
+	}
+	at := storetest.Refusing(t)
+	refused(t, map[string]string{
+		"load --rooms 0":                  "--rooms 0 --followers 1000: give at least 1 of each",
+		"load --followers 10001":          "all rooms together have at most 10000 followers",
+		"load --rooms 200 --followers 51": "all rooms together have at most 10000 followers",
+		"load --for 1h":                   "--for 1h0m0s: presenters step for up to 1m0s",
+		"load --for 1s --every 2s":        "--every 2s: the time between steps is from 0 to that of --for, 1s",
+		"load --server " + at:             `"` + at + `" is no address of a server, like http://127.0.0.1:8080`,
+		"load --server http://" + at:      "no server answers at http://" + at,
+		"load here":                       `load takes no "here": give the address of a server with --server`,
+		"serve --sockets 0":               "--sockets 0: a server has 1 to 100000 live pages at once",
+	})
+}

@@ -1,0 +1,98 @@
+// Package cli implements the commands of viz. A program gets all of them for its own
+// models by calling [Main]:
+//
+//	func main() {
+//		load := func() []*engine.Scenario { return []*engine.Scenario{mymodel.Scenario()} }
+//		os.Exit(cli.Main(context.Background(), load, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+//	}
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+)
+
+// The exit codes.
+const (
+	exitOK      = 0
+	exitBroken  = 1 // step and check: a rule is broken; claims: one is not confirmed; match: no run fits; anchors: a place is gone; store: records are damaged
+	exitWrong   = 2 // wrong use, or an unknown name
+	exitUnknown = 3 // check: an answer is unknown, and no rule is broken; match: stopped before a run was found
+	exitFailed  = 4 // a function of a model panicked
+)
+
+// ended is the exit code of a command that has printed its result. It needs no message.
+type ended int
+
+func (e ended) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
+
+// outcome returns the end of a command that has tested something.
+func outcome(failed, unknown bool) error {
+	switch {
+	case failed:
+		return ended(exitBroken)
+	case unknown:
+		return ended(exitUnknown)
+	}
+	return nil
+}
+
+func init() {
+	cobra.MousetrapHelpText = "" // on Windows a double click starts the server
+}
+
+// program is a command line: the reports, the global flags and the output.
+type program struct {
+	scenarios []*engine.Scenario
+	json      bool
+	base      base
+	out       output
+}
+
+// Main runs the command line args, which excludes the program's name, and returns the exit
+// code. Cancelling ctx stops a server or a search as an interrupt does.
+//
+// Main calls scenarios once. Each one must have passed [engine.Scenario.Ready]. A panic in that
+// call is reported like any other failure of a model: with one line and exit code 4.
+func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	p := &program{out: output{Writer: stdout, stop: stop}}
+	var err error
+	failure := engine.Contain(func() {
+		p.scenarios = scenarios()
+		root := p.rootCommand()
+		root.SetArgs(append([]string{}, args...)) // cobra takes nil for os.Args
+		root.SetIn(stdin)
+		root.SetErr(stderr)
+		err = root.ExecuteContext(ctx)
+	})
+	var end ended
+	switch {
+	case failure != nil || errors.As(err, &failure):
+		fmt.Fprintln(stderr, "viz: "+oneLine(failure.Error())+" (VIZ_STACK=1 prints where)")
+		if os.Getenv("VIZ_STACK") != "" {
+			_, _ = stderr.Write(failure.Stack)
+		}
+		return exitFailed
+	case p.out.err != nil:
+		err = fmt.Errorf("cannot write the output: %w", p.out.err)
+	case err == nil:
+		return exitOK
+	case errors.As(err, &end):
+		return int(end)
+	}
+	fmt.Fprintln(stderr, "viz: "+oneLine(err.Error()))
+	return exitWrong
+}
+
+// oneLine joins the lines of a text.
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

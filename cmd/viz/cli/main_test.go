@@ -1,0 +1,323 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"interleave/engine/export"
+	"interleave/scenarios"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// patience is how long a test waits for what must happen at once.
+const patience = 2 * time.Minute
+
+// result is what one command line did.
+type result struct {
+	code           int
+	stdout, stderr string
+}
+
+// viz runs a command line with an empty stdin.
+func viz(args ...string) result { return vizReading("", args...) }
+
+// shared are the scenarios, made once: a command line makes them anew, which under
+// the race detector takes a fifth of a second.
+var shared = sync.OnceValue(scenarios.All)
+
+func vizReading(stdin string, args ...string) result {
+	ctx, cancel := context.WithTimeout(context.Background(), patience) // ends a server
+	defer cancel()
+	var stdout, stderr bytes.Buffer
+	code := Main(ctx, shared, args, strings.NewReader(stdin), &stdout, &stderr)
+	return result{code, stdout.String(), stderr.String()}
+}
+
+// done is the output of a command line that must end with a code and without a
+// word on stderr.
+func done(t *testing.T, code int, args ...string) string {
+	t.Helper()
+	r := viz(args...)
+	if r.code != code || r.stderr != "" {
+		t.Fatalf("viz %q ended with %d, not %d, and said %q", args, r.code, code, r.stderr)
+	}
+	return r.stdout
+}
+
+// spaces are those between columns, whose width depends on the longest word.
+var spaces = regexp.MustCompile(`(\S) {2,}`)
+
+// wantLines fails unless every line is one of the text's lines, up to the width
+// of columns.
+func wantLines(t *testing.T, text string, lines ...string) {
+	t.Helper()
+	narrow := "\n" + spaces.ReplaceAllString(text, "$1  ")
+	for _, line := range lines {
+		if !strings.Contains(narrow, "\n"+spaces.ReplaceAllString(line, "$1  ")+"\n") {
+			t.Errorf("the line %q is missing in\n%s", line, text)
+		}
+	}
+}
+
+// isLine reports whether a text is one line.
+func isLine(text string) bool {
+	return strings.HasSuffix(text, "\n") && strings.Count(text, "\n") == 1
+}
+
+// refused fails unless each command line, with and without --json, ends with
+// the code of a wrong use and one line that has the words.
+func refused(t *testing.T, says map[string]string) {
+	t.Helper()
+	for args, words := range says {
+		for _, more := range []string{"", " --json"} {
+			if more != "" && strings.HasSuffix(args, "-p") {
+				continue // --json would be the preset
+			}
+			r := viz(strings.Fields(args + more)...)
+			if r.code != exitWrong || r.stdout != "" || !isLine(r.stderr) || !strings.HasPrefix(r.stderr, "viz: ") || !strings.Contains(r.stderr, words) {
+				t.Errorf("viz %.80s%s ended with %d, printed %q and said\n%s, not one line with\n%s", args, more, r.code, r.stdout, r.stderr, words)
+			}
+		}
+	}
+}
+
+func TestErrors(t *testing.T) {
+	refused(t, map[string]string{
+		"lst":                         `viz has no command "lst": did you mean list?`,
+		"nonsense":                    `viz has no command "nonsense": viz --help lists them`,
+		"claims nope":                 `there is no report "nope": viz list prints them`,
+		"claims hdds-17458 b":         `leave out "b"`,
+		"help nonsense":               `viz has no command "nonsense"`,
+		"completion powr":             `viz completion has no command "powr": viz completion --help lists them`,
+		"completion bas":              `viz completion has no command "bas": did you mean bash?`,
+		"--frob":                      "unknown flag: --frob: viz --help lists the flags",
+		"step --frob":                 "unknown flag: --frob: viz step --help lists the flags",
+		"step -p":                     "flag needs an argument: 'p' in -p",
+		"--base ftp://x list":         "it must begin with http:// or https:// and a host",
+		"--base http:/x list":         "it must begin with http:// or https:// and a host",
+		"--base http://:80 list":      "it must begin with http:// or https:// and a host",
+		"--base https://*.x.org list": "its host must be one name or address",
+		"--base https://[a-z]/ list":  "it must be a URL like",
+		"--base http://x/?y list":     "it must be host and path only",
+		"--base http://x/{y}/ list":   "its path must be",
+		"--base http://x/a//b list":   "its path must be",
+		"--base http://x/a/../b list": "its path must be",
+		"--base http://%zz list":      "it must be a URL like",
+		"--trusted-proxy 10.0.0.1/33": "it must be the address of a proxy, or its network",
+		"serve --trusted-proxy nginx": "it must be the address of a proxy, or its network",
+		"version 1":                   `version takes no "1"`,
+		"serve here":                  `serve takes no "here"`,
+		"completion bash x":           `completion bash takes no "x": leave it out`,
+		"serve --sockets x":           `--sockets takes a whole number, not "x"`,
+		"check --max-memory x":        `--max-memory takes a number, not "x"`,
+		"check --timeout 5":           `--timeout takes a time like 30s or 24h, not "5"`,
+		"mutants --threads -1":        "--threads is a number from 0 to 1024, not -1",
+		"step /l/x":                   `the short link "x" cannot be one: copy all of it`,
+		"list nope":                   `there is no report "nope": viz list prints them`,
+		"list hdds-17458 b":           `leave out "b"`,
+	})
+}
+
+func TestStepErrors(t *testing.T) {
+	refused(t, map[string]string{
+		"step":                                                     "step needs a report or a link",
+		"step hdds-17485":                                          `there is no report "hdds-17485": did you mean hdds-17458?`,
+		"step hdds-17458 --setup nope":                             `has no setup "nope": viz list hdds-17458 prints them`,
+		"step hdds-17458 --setup pached":                           `has no setup "pached": did you mean patched?`,
+		"step hdds-17458 -p reprot":                                `has no preset "reprot": did you mean report?`,
+		"step hdds-17458 --set om9=wait":                           `has no switch or setting "om9"`,
+		"step hdds-17458 --set om1=nope":                           `om1 has no choice "nope": it is one of shipped, `,
+		"step hdds-17458 --set om1":                                `--set needs a key and its choice, as in om1=wait, not "om1"`,
+		"step hdds-17458 --set om3=wait":                           "there is no om3 with oms=2: set oms=3",
+		"step hdds-17458 -p nope":                                  `has no preset "nope": viz list hdds-17458 prints them`,
+		"step hdds-17458 a1 flsh:om1":                              `has no event "flsh:om1": did you mean flush:om1 or`,
+		"step hdds-17458 a1.a9 s1":                                 `has no event "a9": did you mean a1 or a2 or a3?`,
+		"step hdds-17458 1a":                                       `has no event "1a": viz list`,
+		"step hdds-17458 " + strings.Repeat("a1.", 2001):           "the run has 2001 events",
+		"step hdds-17458 -p report " + strings.Repeat("a1.", 1974): "the run has 2001 events",
+		"step hdds-17458 " + strings.Repeat("in1-2.", 1996):        "the link has 120",
+	})
+}
+
+func TestFileErrors(t *testing.T) {
+	folder := t.TempDir()
+	file, large := filepath.Join(folder, "events"), filepath.Join(folder, "large")
+	for name, text := range map[string]string{file: "a1 # fine\nnonsense", large: strings.Repeat("#", export.MaxRead+1)} {
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	refused(t, map[string]string{
+		"step hdds-17458 -f " + filepath.Join(folder, "none"): "there is no file " + filepath.Join(folder, "none") + ": give the path of one",
+		"step hdds-17458 -f " + folder:                        folder + " is a folder: give the path of a file",
+		"step hdds-17458 -f " + large:                         "more than 8 MiB",
+		"step hdds-17458 -f " + file:                          `in the file of -f, line 2, event 2: hdds-17458 has no event "nonsense"`,
+	})
+}
+
+func TestLongestSchedule(t *testing.T) {
+	done(t, exitOK, "step", "hdds-17458", strings.Repeat("i1.", 2000))
+}
+
+func TestHelp(t *testing.T) {
+	for _, args := range [][]string{{"--help"}, {"help"}, {"help", "step"}, {"step", "--help"}, {"completion"}, {"completion", "zsh"}} {
+		if out := done(t, exitOK, args...); !strings.Contains(out, "viz") {
+			t.Errorf("viz %q printed %q", args, out)
+		}
+	}
+}
+
+func TestFlagsAnywhere(t *testing.T) {
+	want := done(t, exitBroken, "step", "hdds-17458", "--preset", "report", "--json", "--base", "http://x/")
+	for _, args := range []string{
+		"--json --base http://x step hdds-17458 -p report",
+		"-p report --json step --base=http://x/ hdds-17458",
+		"step --json -p report --base http://x hdds-17458",
+	} {
+		if got := done(t, exitBroken, strings.Fields(args)...); got != want {
+			t.Errorf("viz %s printed\n%s, not\n%s", args, got, want)
+		}
+	}
+}
+
+// closed is a pipe that nobody reads.
+type closed struct{}
+
+func (closed) Write([]byte) (int, error) { return 0, errors.New("nobody reads") }
+
+func TestClosedOutput(t *testing.T) {
+	for _, args := range [][]string{{"list"}, {"step", "hdds-17458", "-p", "report"}, {"version"}, {"serve", "--addr", "127.0.0.1:0", "--data", t.TempDir()}} {
+		var stderr bytes.Buffer
+		code := Main(context.Background(), shared, args, strings.NewReader(""), closed{}, &stderr)
+		if want := "viz: cannot write the output: nobody reads\n"; code != exitWrong || stderr.String() != want {
+			t.Errorf("viz %q ended with %d and said %q, not %q", args, code, stderr.String(), want)
+		}
+	}
+}
+
+func TestVersion(t *testing.T) {
+	if out := done(t, exitOK, "version"); !strings.HasPrefix(out, "viz ") || !strings.HasSuffix(out, ", "+runtime.Version()+"\n") {
+		t.Errorf("version printed %q", out)
+	} else if flag := done(t, exitOK, "--version"); flag != out {
+		t.Errorf("--version prints %q, and version %q", flag, out)
+	}
+	var v struct {
+		Version, Revision, Go string
+		Dirty                 bool
+	}
+	decode(t, done(t, exitOK, "version", "--json"), &v)
+	if v.Version == "" || v.Go != runtime.Version() {
+		t.Errorf("version is %+v", v)
+	}
+	for _, c := range []struct {
+		build build
+		want  string
+	}{
+		{build{Version: "v1.2.0"}, "v1.2.0"},
+		{build{Version: "(devel)", Revision: "0123abc", Dirty: true}, "(devel), revision 0123abc, dirty"},
+	} {
+		if got := fmt.Sprint(c.build); got != c.want {
+			t.Errorf("a build is called %q, not %q", got, c.want)
+		}
+	}
+}
+
+// TestEveryFlagCompletes: no flag and no argument of any command is completed by the names
+// of files, but where a file or a folder is meant.
+func TestEveryFlagCompletes(t *testing.T) {
+	files := map[string]bool{"data": true, "file": true, "ozone": true, "ratis": true, "backup": true, "man": true, "write": true, "diff-model": true, "as": true, "match": true, "open": true}
+	root := new(program).rootCommand()
+	var walk func(*cobra.Command)
+	walk = func(cmd *cobra.Command) {
+		path := strings.Fields(cmd.CommandPath())[1:]
+		if cmd.Name() == "completion" || cmd.HasParent() && cmd.Parent().Name() == "completion" || cmd.Name() == "help" {
+			return // cobra's own
+		}
+		cmd.Flags().VisitAll(func(f *pflag.Flag) {
+			if f.Name == "help" || files[f.Name] {
+				return
+			}
+			args := append(append([]string{"__complete"}, path...), "--"+f.Name, "")
+			if f.NoOptDefVal != "" {
+				args = append(args[:len(args)-2], "--"+f.Name+"=")
+			}
+			if got := viz(args...).stdout; !strings.HasSuffix(got, ":4\n") {
+				t.Errorf("viz %q is completed by %q: by names of files", args[1:], got)
+			}
+		})
+		if got := viz(append(append([]string{"__complete"}, path...), "hdds-17458", "x", "")...).stdout; !files[cmd.Name()] && !strings.HasSuffix(got, ":4\n") {
+			t.Errorf("an argument of viz %v is completed by %q: by names of files", path, got)
+		}
+		for _, c := range cmd.Commands() {
+			walk(c)
+		}
+	}
+	walk(root)
+}
+
+// TestNothingIsLostInSilence: whatever a command prints, a disk that is full is said.
+func TestNothingIsLostInSilence(t *testing.T) {
+	for _, line := range []string{"--help", "help", "step --help", "completion bash", "completion", "version", "list", "step hdds-17458"} {
+		var stderr strings.Builder
+		code := Main(t.Context(), shared, strings.Fields(line), strings.NewReader(""), full{}, &stderr)
+		if code != exitWrong || !isLine(stderr.String()) || !strings.Contains(stderr.String(), "no space left") {
+			t.Errorf("viz %s ends with %d and says %q", line, code, &stderr)
+		}
+	}
+}
+
+// full takes nothing.
+type full struct{}
+
+func (full) Write([]byte) (int, error) { return 0, errors.New("no space left on device") }
+
+func TestCompletion(t *testing.T) {
+	var all strings.Builder
+	for _, s := range scenarios.All() {
+		if strings.HasPrefix(s.ID, "hd") {
+			fmt.Fprintf(&all, "%s\t%s\n", s.ID, s.Title)
+		}
+	}
+	for _, c := range []struct {
+		line string // after viz, with a dot for the empty word
+		want string
+	}{
+		{"list hd", all.String()},
+		{"list hdds-174", "hdds-17458\tA deleted bucket comes back\n"},
+		{"step hdds-17458 --setup patched-", "patched-om1\tom1=wait\npatched-om2\tom2=wait\n"},
+		{"step /s/hdds-17458?e=a1 --setup patched-", "patched-om1\tom1=wait\npatched-om2\tom2=wait\n"},
+		{"step hdds-17458 -p control-pl", "control-plain\twithout a snapshot both OMs delete the bucket\n"},
+		{"step hdds-17458 --preset nope", ""},
+		{"step hdds-17458 --set om2=wait-", "om2=wait-one\twait for one save\n"},
+		{"step hdds-17458 --set om1=wait,guard=", "om1=wait,guard=off\toff\nom1=wait,guard=on\ton\n"},
+		{"step hdds-17458 a1 s", "s1\tom1 starts to save entry 1\n"},
+		{"step hdds-17458 a1.s1.f", "a1.s1.f1\tom1 saves entry 1: create snapshot s1\n"},
+		{"step hdds-17458 -p patched .", "e1\tom1 clears entry 4 from memory\ne2\tom2 clears entry 1 from memory\n"},
+		{"step hdds-17458 zz .", ""},
+		{"check hdds-17458 --all=", "declared\tthe setups that the report declares\nfull\tevery combination\n"},
+		{"serve --files .", "on\noff\n"},
+		{"check hdds-17458 a", ""},
+		{"step nope -p re", ""},
+		{"step -p re", ""},
+	} {
+		args := append([]string{"__complete"}, strings.Fields(c.line)...)
+		if last := len(args) - 1; args[last] == "." {
+			args[last] = ""
+		}
+		if got := viz(args...).stdout; got != c.want+":4\n" { // 4: no names of files
+			t.Errorf("viz %s is completed by %q, not %q", c.line, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,120 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/cobra/doc"
+	"github.com/spf13/pflag"
+
+	"interleave/engine/export"
+	"interleave/engine/runjson"
+	"interleave/web"
+)
+
+// manCommand writes the help texts as manual pages. If SOURCE_DATE_EPOCH is set,
+// it is their date: so a release can be built again.
+func (p *program) manCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:               "man FOLDER",
+		Short:             "Write the manual pages into an existing folder",
+		Args:              oneArgument("man needs one FOLDER, such as ~/.local/share/man/man1"),
+		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			root := cmd.Root()
+			root.DisableAutoGenTag = true
+			if err := doc.GenManTree(root, &doc.GenManHeader{Section: "1", Source: "Interleave"}, args[0]); err != nil {
+				return fmt.Errorf("the manual pages are not all written: %w: name a folder that takes them", cause(err))
+			}
+			return nil
+		},
+	}
+}
+
+// manual is the part of the help page about the command line. It has the help
+// texts of the commands.
+func (p *program) manual() web.Manual {
+	root := new(program).rootCommand() // of p it would set the flags of p
+	m := web.Manual{JSON: jsonKeys()}
+	for _, c := range append([]*cobra.Command{root}, root.Commands()...) {
+		if c.Name() != "help" {
+			m.Commands = append(m.Commands, described(c)...)
+		}
+	}
+	return m
+}
+
+// described describes a command and those below it.
+func described(c *cobra.Command) []web.Command {
+	d := web.Command{Use: c.UseLine(), Says: c.Short}
+	flags := c.NonInheritedFlags()
+	if !c.HasParent() {
+		d.Use, d.Says, flags = "viz [command]", c.Long, c.PersistentFlags()
+	}
+	flags.VisitAll(func(f *pflag.Flag) {
+		if f.Name == "help" {
+			return
+		}
+		value, usage := pflag.UnquoteUsage(f)
+		name := "--" + f.Name
+		if f.Shorthand != "" {
+			name = "-" + f.Shorthand + ", " + name
+		}
+		d.Flags = append(d.Flags, web.Flag{Name: strings.TrimSpace(name + " " + value), Says: usage})
+	})
+	all := []web.Command{d}
+	if c.HasParent() && c.Name() != "completion" {
+		for _, sub := range c.Commands() {
+			all = append(all, described(sub)...)
+		}
+	}
+	return all
+}
+
+// jsonKeys describes each key that a command prints with --json. The texts are
+// the tags "says" of the structs.
+func jsonKeys() []web.Answered {
+	return []web.Answered{
+		{Command: "viz step", Keys: keys(reflect.TypeFor[runjson.Run](), "")},
+		{Command: "viz export", Keys: keys(reflect.TypeFor[export.Document](), "")},
+		{Command: "viz check", Keys: keys(reflect.TypeFor[checkJSON](), "")},
+		{Command: "viz claims", Keys: keys(reflect.TypeFor[claimJSON](), "")},
+		{Command: "viz match", Keys: keys(reflect.TypeFor[matchJSON](), "")},
+		{Command: "viz anchors", Keys: keys(reflect.TypeFor[anchorJSON](), "")},
+		{Command: "viz mutants", Keys: keys(reflect.TypeFor[mutantJSON](), "")},
+		{Command: "viz list", Keys: keys(reflect.TypeFor[scenarioJSON](), "")},
+		{Command: "viz link", Keys: keys(reflect.TypeFor[shortLink](), "")},
+		{Command: "viz load", Keys: keys(reflect.TypeFor[loadJSON](), "")},
+		{Command: "viz store", Keys: keys(reflect.TypeFor[storeReport](), "")},
+		{Command: "viz diff-model", Keys: keys(reflect.TypeFor[changeJSON](), "")},
+		{Command: "viz version", Keys: keys(reflect.TypeFor[build](), "")},
+	}
+}
+
+// keys lists the keys of an object below a path: "steps[].changes[].key".
+func keys(object reflect.Type, path string) (all []web.Flag) {
+	for f := range object.Fields() {
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if name == "-" {
+			continue
+		}
+		t, name := f.Type, path+name
+		if t.Kind() == reflect.Slice && !t.Implements(reflect.TypeFor[json.Marshaler]()) {
+			t, name = t.Elem(), name+"[]"
+		} else if t.Kind() == reflect.Pointer {
+			t = t.Elem()
+		}
+		switch {
+		case t.Kind() != reflect.Struct:
+			all = append(all, web.Flag{Name: name, Says: f.Tag.Get("says")})
+		case f.Anonymous: // its keys are those of the object
+			all = append(all, keys(t, path)...)
+		default:
+			all = append(all, keys(t, name+".")...)
+		}
+	}
+	return all
+}

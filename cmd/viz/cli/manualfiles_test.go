@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// TestLargeManualFiles runs the commands of the manual that need a file or a server, with files of the
+// names that it uses.
+func TestLargeManualFiles(t *testing.T) {
+	text := documents(t)["../../../docs/using.md"]
+	server := start(t, "serve", "--addr", "127.0.0.1:0")
+	defer server.end()
+	filesOfManual(t)
+	ran := 0
+	for _, args := range commandLines(text) {
+		switch {
+		case len(args) == 0 || !slices.Contains([]string{"open", "match", "export", "claims"}, args[0]):
+			continue // TestDocumentCommands runs it
+		case args[0] == "open":
+			args = append(args, "--no-browser", "--addr", server.host)
+		}
+		ran++
+		if r := viz(args...); r.code == exitWrong || r.code == exitFailed || r.stdout == "" {
+			t.Errorf("viz %s ends with %d: %s", strings.Join(args, " "), r.code, r.stderr)
+		}
+	}
+	if ran < 10 {
+		t.Errorf("the manual has only %d commands with files", ran)
+	}
+}
+
+// filesOfManual changes to a folder with the files that the manual names.
+func filesOfManual(t *testing.T) {
+	t.Helper()
+	dir := t.TempDir()
+	write := func(name string, text []byte) {
+		if err := os.WriteFile(filepath.Join(dir, name), text, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for name, from := range map[string]string{
+		"MC.out": "commit-shipped.out", "Spec.tla": "Commit.tla", "trace.itf.json": "quint-commit.itf.json",
+		"spec.dot": "commit-shipped.dot", "shipped.dot": "commit-shipped.dot", "patched.dot": "commit-patched.dot",
+	} {
+		text, err := os.ReadFile(traces + from)
+		if err != nil {
+			t.Fatal(err)
+		}
+		write(name, text)
+	}
+	write("run.ndjson", []byte(strings.Repeat(`{"nid":"n1","name":"vote","term":1}`+"\n", 3)))
+	write("om1.log", []byte(creates))
+	write("om2.log", []byte(refuses))
+	t.Chdir(dir)
+}

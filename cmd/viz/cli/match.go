@@ -1,0 +1,141 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/match"
+)
+
+const matchLong = `Find the runs of a model that write the lines of a cluster's logs.
+
+Give the log files of one or more components, also rotated, packed with gzip, as JSON or as
+tables, or as docker, kubectl, journalctl and grep print them. The names in front of the lines
+say which component wrote them, or the name of the file does, as in om1.log. Else say it with
+--as.
+
+The model knows some lines of Ozone: viz anchors lists them. All others are left out. Names,
+terms and indexes of the cluster stand for those of the model. A log of a day is about many
+buckets, and the model has few. Then one with an error is taken. Take another with --about.
+
+Some lines are only written at DEBUG. The output names their loggers.
+
+Without --setup, all settings of the report are searched until one fits. The exit code is 1 when
+no run fits. It is 3 when the search was stopped before one was found.`
+
+// matchOptions are the flags of match.
+type matchOptions struct {
+	setupOptions
+	as      []string // component=file
+	about   []string // buckets, containers, snapshots or keys
+	skew    time.Duration
+	timeout time.Duration
+}
+
+func (p *program) matchCommand() *cobra.Command {
+	var o matchOptions
+	cmd := &cobra.Command{
+		Use:     "match REPORT FILE…",
+		Short:   "Find the runs that write a cluster's logs",
+		Long:    matchLong,
+		Example: "  viz match hdds-17458 om1.log om2.log\n  docker compose logs | viz match hdds-17458 -\n  viz match hdds-16832 --as a=om1.log,b=om2.log --skew 2s",
+		ValidArgsFunction: func(cmd *cobra.Command, args []string, begun string) ([]cobra.Completion, cobra.ShellCompDirective) {
+			if len(args) > 0 {
+				return anyFile(cmd, args, begun)
+			}
+			return p.completeReport(cmd, args, begun)
+		},
+		RunE: interruptible(func(cmd *cobra.Command, args []string) error { return p.match(cmd, o, args) }),
+	}
+	p.setupFlags(cmd, &o.setupOptions)
+	cmd.Flags().StringSliceVar(&o.as, "as", nil, "say which component wrote a log: `COMPONENT=FILE,…`")
+	cmd.Flags().StringSliceVar(&o.about, "about", nil, "read only lines about a bucket, container, snapshot or key: `NAME,…`")
+	cmd.Flags().DurationVar(&o.skew, "skew", time.Second, "by how much the clocks of two components can differ, a `DURATION`")
+	cmd.Flags().DurationVar(&o.timeout, "timeout", time.Minute, "stop after a `DURATION`")
+	register(cmd, "as", anyFile)
+	return cmd
+}
+
+// match reads logs, searches and prints.
+func (p *program) match(cmd *cobra.Command, o matchOptions, args []string) error {
+	if len(args) == 0 || len(args) == 1 && o.as == nil {
+		return errors.New("match needs a report and the logs of its components: viz list prints the reports")
+	}
+	s, err := p.scenario(args[0])
+	if err != nil {
+		return err
+	}
+	if o.skew < 0 || o.timeout <= 0 {
+		return errors.New("--skew must not be negative, and --timeout must be more than 0")
+	}
+	setups := match.Setups(s)
+	if o.setup != "" || o.set != nil {
+		setup, err := o.override(address.Of(s, s.Default(), nil))
+		if err != nil {
+			return err
+		}
+		setups = []engine.Setup{setup}
+	}
+	logs, err := o.logs(cmd, s, args[1:])
+	if err != nil {
+		return err
+	}
+	m := matched{setups: len(setups), base: p.base.String()}
+	if m.lines, err = match.Of(s, logs, o.skew.Milliseconds(), o.about...); err != nil {
+		return err
+	}
+	p.say(m.notes()) // before a search that may take long
+	ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
+	defer cancel()
+	searching, enough := context.WithTimeout(ctx, o.timeout*4/5) // the rest is for what can follow the run
+	defer enough()
+	if m.found = m.lines.Best(searching, setups, match.DefaultLimits); m.found.Fit != nil {
+		m.ahead = m.found.Fit.Follow(ctx)
+	}
+	p.show(m)
+	verdict := m.found.Verdict()
+	return outcome(verdict == match.NothingFits, verdict == match.Unknown)
+}
+
+// logs reads the files of --as and of the arguments. - is the standard input.
+func (o matchOptions) logs(cmd *cobra.Command, s *engine.Scenario, files []string) ([]match.Written, error) {
+	all, err := match.Collect(s, 0)
+	if err != nil {
+		return nil, err
+	}
+	read := func(component, path string) error {
+		if path == "-" {
+			return all.Add("the standard input", component, cmd.InOrStdin())
+		}
+		file, err := openFile(path)
+		if err != nil {
+			return err
+		}
+		defer file.Close()
+		return all.Add(path, component, file)
+	}
+	components := all.Components()
+	for _, word := range o.as {
+		component, path, _ := strings.Cut(word, "=")
+		if path == "" || !slices.Contains(components, component) {
+			return nil, fmt.Errorf("--as needs a component and its file, as in %s=FILE, not %.40q: the components are %s", components[0], word, strings.Join(components, ", "))
+		}
+		if err := read(component, path); err != nil {
+			return nil, err
+		}
+	}
+	for _, path := range files {
+		if err := read("", path); err != nil {
+			return nil, err
+		}
+	}
+	return all.Logs(), nil
+}

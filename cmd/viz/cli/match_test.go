@@ -1,0 +1,113 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// The log of an OM that refuses to delete a bucket, and of one that has only made
+// the snapshot.
+const (
+	refuses = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
+2026-03-01 12:00:02,000 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: something else
+2026-03-01 12:00:03,000 [main] ERROR org.apache.hadoop.ozone.om.request.bucket.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales
+`
+	creates = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
+`
+)
+
+// logFile writes a log into a folder of the test.
+func logFile(t *testing.T, name, text string) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), name)
+	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+func TestMatch(t *testing.T) {
+	om1, om2 := logFile(t, "om1.log", creates), logFile(t, "ozone-om-om2.log.1", refuses)
+	r := viz("match", "hdds-17458", "--setup", "shipped", om1, om2)
+	if r.code != exitOK || r.stderr != "" {
+		t.Fatalf("exit %d, %s\n%s", r.code, r.stderr, r.stdout)
+	}
+	for _, want := range []string{
+		"om2: 2 known lines, 1 other left out",
+		"om2:3 Delete bucket failed for bucket:orders in volume:sales",
+		"missing in the log of om2: Successfully executed snapshotPurgeRequest",
+		"/s/hdds-17458?m=1.",
+		"bucket    b   orders",
+		"What can happen after any run that fits\n✕ “The replicas agree” can break ",
+	} {
+		if !strings.Contains(r.stdout, want) {
+			t.Errorf("it does not say %q:\n%s", want, r.stdout)
+		}
+	}
+}
+
+func TestMatchNone(t *testing.T) {
+	om2 := logFile(t, "x.log", refuses+strings.Replace(refuses, "orders", "other", 1))
+	r := viz("match", "hdds-17458", "--setup", "shipped", "--as", "om2="+om2)
+	if r.code != exitBroken || !strings.Contains(r.stdout, "✕ om2:4 cannot follow: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/other'") {
+		t.Errorf("exit %d\n%s", r.code, r.stdout)
+	}
+}
+
+func TestMatchWrong(t *testing.T) {
+	log := logFile(t, "x.log", refuses)
+	for _, c := range []struct {
+		args []string
+		want string
+	}{
+		{[]string{"hdds-17458"}, "match needs a report and the logs"},
+		{[]string{"hdds-17458", log}, "does not say which component wrote it: give it as --as om1="},
+		{[]string{"hdds-17458", "--as", "scm=" + log}, "the components are om1, om2, om3"},
+		{[]string{"hdds-17458", "--as", "om1=" + log, "--about", "invoices"}, "no line that hdds-17458 knows is about \"invoices\": they are about sales/orders, nightly"},
+		{[]string{"hdds-17458", "--as", "om1=" + log, "--skew", "-1s"}, "--skew must not be negative"},
+		{[]string{"hdds-17458", "--as", "om1=" + logFile(t, "a", "PK\x03\x04")}, "is no log: it is packed with zip"},
+		{[]string{"hdds-13086", "--as", "scm=" + log}, "no line is one that hdds-13086 knows"},
+		{[]string{"hdds-17458", "--as", "om1=/no/such/file"}, "there is no file /no/such/file"},
+	} {
+		r := viz(append([]string{"match"}, c.args...)...)
+		if r.code != exitWrong || r.stdout != "" || !strings.Contains(r.stderr, c.want) || strings.Count(r.stderr, "\n") != 1 {
+			t.Errorf("%v: exit %d, %q, want %q", c.args, r.code, r.stderr, c.want)
+		}
+	}
+}
+
+// TestMatchDay: a log of a day is about many buckets. The one with an error is matched, and another can be chosen.
+func TestMatchDay(t *testing.T) {
+	day := ""
+	for _, bucket := range []string{"a", "b", "c", "d"} {
+		day += strings.Replace(creates, "orders", bucket, 1)
+	}
+	om1, om2 := logFile(t, "om1.log", day), logFile(t, "om2.log", day+refuses)
+	for _, c := range []struct {
+		about []string
+		want  []string
+	}{
+		{nil, []string{"! These logs name 5 buckets. Only lines about sales/orders are read. The others are sales/a, ", "om2:7 Delete bucket failed for bucket:orders"}},
+		{[]string{"--about", "sales/orders"}, []string{"om2:7 Delete bucket failed for bucket:orders"}},
+		{[]string{"--about", "c"}, []string{"Only lines about sales/c are read", "om1:3 Created snapshot 'nightly'"}},
+	} {
+		r := viz(append([]string{"match", "hdds-17458", "--setup", "shipped", om1, om2}, c.about...)...)
+		for _, want := range c.want {
+			if r.code != exitOK || !strings.Contains(r.stdout, want) {
+				t.Errorf("%v: exit %d, it does not say %q:\n%s", c.about, r.code, want, r.stdout)
+			}
+		}
+	}
+}
+
+// TestLargeMatchVerdicts: text, JSON and exit code give the same answer, also when nothing fits after a search that was cut first.
+func TestLargeMatchVerdicts(t *testing.T) {
+	again := strings.NewReplacer("12:00:01", "12:00:05", "12:00:02", "12:00:06", "12:00:03", "12:00:07").Replace(refuses)
+	file := logFile(t, "om2.log", refuses+again)
+	text, json := viz("match", "hdds-17458", "--setup", "shipped", file), viz("match", "--json", "hdds-17458", "--setup", "shipped", file)
+	if text.code != exitBroken || json.code != exitBroken || strings.Contains(text.stdout, "stopped") || !strings.Contains(json.stdout, `"verdict":"none"`) || !strings.Contains(json.stdout, `"bound":null`) {
+		t.Errorf("exit %d and %d\n%s\n%s", text.code, json.code, text.stdout, json.stdout)
+	}
+}

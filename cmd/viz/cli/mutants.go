@@ -1,0 +1,108 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/mutants"
+	"interleave/engine/runjson"
+)
+
+const mutantsLong = `Change a model in one place at a time, and print which claims and rules notice it.
+
+A change removes one reason of a guard, leaves out one effect on a field, or repeats an
+effect. A claim notices it when it is no longer confirmed. A rule notices it when a search
+has another result.
+
+This takes minutes. Exit status 1 means that nothing notices a change and no reason is
+given, or that a rule never fails.`
+
+func (p *program) mutantsCommand() *cobra.Command {
+	threads := 0
+	cmd := &cobra.Command{
+		Use:               "mutants [REPORT]",
+		Short:             "Change the models, and see which claims and rules notice",
+		Long:              mutantsLong,
+		Example:           "  viz mutants hdds-17458",
+		ValidArgsFunction: p.completeReport,
+		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+			listed, err := p.listed(cmd, args)
+			if err = cmp.Or(err, validThreads(threads)); err != nil {
+				return err
+			}
+			unexplained := 0
+			for _, s := range listed {
+				n, err := p.mutants(cmd.Context(), s, threads)
+				if cmd.Context().Err() != nil {
+					return errors.New("interrupted: the mutants above are tried, the others are not")
+				}
+				if err != nil {
+					return err
+				}
+				unexplained += n
+			}
+			return outcome(unexplained > 0, false)
+		}),
+	}
+	cmd.Flags().IntVar(&threads, "threads", 0, "threads of each search. 0 means one for each processor")
+	return cmd
+}
+
+// mutantJSON is what mutants prints about a mutant, a property or a claim.
+type mutantJSON struct {
+	Scenario string   `json:"scenario" says:"id of the report, hdds-17458"`
+	Name     string   `json:"name" says:"of the mutant, the property or the claim"`
+	By       string   `json:"by" says:"claim, verdict, panic, length, story or nothing: what notices a mutant; fails or nothing: whether a property or claim can fail"`
+	Where    string   `json:"where" says:"the setup and the verdict, the story, or what makes it fail"`
+	Claims   []string `json:"claims" says:"that are not met any more"`
+	Why      string   `json:"why" says:"of what is not noticed, the scenario's reason; else empty"`
+}
+
+// mutants tries every mutant of a report, and prints each when it is known. It
+// returns how many go unnoticed without a reason in the report.
+func (p *program) mutants(ctx context.Context, s *engine.Scenario, threads int) (unexplained int, err error) {
+	lab, err := mutants.New(s)
+	if err != nil {
+		return 0, err
+	}
+	lab.Threads = threads
+	p.say(s.ID + " · " + s.Title + "\n")
+	row := func(j mutantJSON, text string, noticed bool) {
+		if !noticed {
+			j.Why, _ = lab.Notes().For(j.Name)
+			if j.Why == "" {
+				unexplained++
+			}
+		}
+		if j.Why != "" {
+			text += "\n    " + j.Why
+		}
+		p.print(j, text+"\n")
+	}
+	var notices []mutants.Notice
+	for _, mutation := range lab.Mutations() {
+		n, err := lab.Try(ctx, mutation)
+		if err != nil {
+			return 0, err
+		}
+		notices = append(notices, n)
+		row(mutantJSON{s.ID, mutation.String(), string(n.By), n.What, runjson.Some(n.Claims), ""}, n.String(), n.Noticed())
+	}
+	guards, err := lab.Guards(ctx, notices)
+	if err != nil {
+		return 0, err
+	}
+	for _, g := range guards {
+		by := "fails"
+		if g.By == "" {
+			by = string(mutants.ByNothing)
+		}
+		row(mutantJSON{s.ID, g.Name, by, g.By, []string{}, ""}, g.String(), g.By != "")
+	}
+	p.say(mutants.Count(notices) + "\n\n")
+	return unexplained, nil
+}

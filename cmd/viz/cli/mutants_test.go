@@ -1,0 +1,53 @@
+package cli
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+)
+
+// TestMutants: every mutant of a small model, what notices it, and the reason
+// for the one that nothing notices. Without that reason the code is 1.
+func TestMutants(t *testing.T) {
+	run := func(notes string, args ...string) (code int, stdout, stderr string) {
+		s := *enginetest.Failing(enginetest.NoFault)
+		s.Mutants = notes
+		var out, err bytes.Buffer
+		load := func() []*engine.Scenario { return []*engine.Scenario{&s} }
+		return Main(t.Context(), load, append([]string{"mutants"}, args...), strings.NewReader(""), &out, &err), out.String(), err.String()
+	}
+	const want = `hdds-1 · Two OMs count
+double apply  length: shipped together 1, not 2
+    Two entries in one event are two entries.
+drop apply: []  verdict: shipped together holds
+guard apply: om{0} has applied all of its log  nothing: shipped 1018 states and 1946 transitions, not 9 and 12
+    A longer log is more of the same.
+property together  fails in shipped
+3 mutants: 0 noticed by a claim, 1 by a verdict, 0 by a panic, 1 by the length of a schedule alone, 0 by what a story prints alone, 1 by nothing, 0 equivalent
+
+`
+	const notes = "setup shipped\ndouble apply | Two entries in one event are two entries.\nguard apply: * | A longer log is more of the same.\n"
+	if code, stdout, stderr := run(notes, "hdds-1"); code != exitOK || stdout != want || stderr != "" {
+		t.Errorf("code %d, %s\n%s", code, stderr, stdout)
+	}
+	if code, _, _ := run("setup shipped\n"); code != exitBroken {
+		t.Errorf("without reasons the code is %d, want %d", code, exitBroken)
+	}
+	code, stdout, _ := run(notes, "--json")
+	if first, _, _ := strings.Cut(stdout, "\n"); code != exitOK ||
+		first != `{"scenario":"hdds-1","name":"double apply","by":"length","where":"shipped together 1, not 2","claims":[],"why":"Two entries in one event are two entries."}` {
+		t.Errorf("code %d, %s", code, stdout)
+	}
+	for _, c := range []struct{ notes, args, says string }{
+		{"", "hdds-2", `viz: there is no report "hdds-2"`},
+		{"", "hdds-1 x", `viz: mutants takes one report: leave out "x"`},
+		{"setup none", "hdds-1", "viz: hdds-1, mutants.txt:1: "},
+	} {
+		if code, _, stderr := run(c.notes, strings.Fields(c.args)...); code != exitWrong || !strings.HasPrefix(stderr, c.says) {
+			t.Errorf("viz mutants %s: code %d, %s", c.args, code, stderr)
+		}
+	}
+}

@@ -1,0 +1,176 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"mime/multipart"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine/recorded"
+	"interleave/web"
+)
+
+const openLong = `Open the trace of a model checker in the browser: what TLC prints or dumps as JSON, and
+ITF of Apalache and Quint. With the specification beside it, the text of each action is
+one click away. A running server takes the file; without one, this command serves the
+pages until interrupted.
+
+A state graph of TLC has every order of events: choose freely. Two graphs are two versions
+of one scenario. With a trace beside its graph, you can leave the trace at any step.
+
+A log of your own program has one JSON object a line. Each is an event of a process, and
+its other fields are the values of that process.`
+
+const openExample = `  java -cp tla2tools.jar tlc2.TLC MC.tla > MC.out;  viz open MC.out
+  apalache-mc check --inv=Agreement MC.tla;         viz open _apalache-out/MC.tla/*/violation1.itf.json
+  quint run --mbt --invariant=agreement --out-itf t.itf.json spec.qnt;  viz open t.itf.json
+  java -cp tla2tools.jar tlc2.TLC -dump dot,actionlabels MC.dot MC.tla;  viz open MC.dot
+  viz open shipped.dot patched.dot
+  viz open run.ndjson --process event.nid --event event.name`
+
+func (p *program) openCommand() *cobra.Command {
+	o := serveOptions{sockets: web.UsualSockets}
+	var fields recorded.Fields // of a log
+	var quiet bool
+	cmd := &cobra.Command{
+		Use:               "open FILE…",
+		Short:             "Open the trace of TLC, Apalache or Quint in the browser",
+		Long:              openLong,
+		Example:           openExample,
+		ValidArgsFunction: anyFile,
+		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
+			}
+			t, err := readTraces(args, fields)
+			if err != nil {
+				return err
+			}
+			if t.run.Mechanic != "" {
+				cmd.PrintErrln("viz: " + t.run.Mechanic)
+			}
+			o.traces, o.open = &t, !quiet
+			return p.open(cmd, o)
+		}),
+	}
+	cmd.Flags().StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port of the server that takes the file, or that this command starts")
+	storageFlags(cmd, &o.storage)
+	cmd.Flags().StringVar(&fields.Process, "process", "", "`field` of a log that names the process, like event.nid; by default the likeliest")
+	cmd.Flags().StringVar(&fields.Event, "event", "", "`field` of a log that names the event, like event.name; by default the likeliest")
+	cmd.Flags().BoolVar(&quiet, "no-browser", false, "print the link, and open no browser")
+	return cmd
+}
+
+// open hands the files to the server at the address. If nobody listens there, it
+// becomes that server. If another program does, or a graph is too large for
+// another server, it serves them on a free port.
+func (p *program) open(cmd *cobra.Command, o serveOptions) error {
+	ctx, log := cmd.Context(), logger(cmd, slog.LevelInfo)
+	who, err := whoListens(ctx, o.addr)
+	if err != nil {
+		return err
+	}
+	if who == takesFiles && !o.traces.run.Fleeting {
+		link, err := hand(ctx, o.addr, o.traces.files)
+		if err != nil {
+			return err
+		}
+		p.print(map[string]string{"link": link}, link+"\n")
+		if o.open {
+			openBrowser(ctx, link, log)
+		}
+		return nil
+	}
+	if who != nobody {
+		host, _, _ := net.SplitHostPort(o.addr)
+		o.addr = net.JoinHostPort(host, "0")
+	}
+	return p.serve(ctx, o, log, p.announce)
+}
+
+// listener says who answers at an address.
+type listener int
+
+const (
+	nobody       listener = iota
+	somebodyElse          // another program, or an Interleave that takes no files
+	takesFiles
+)
+
+// whoListens finds out who listens at an address, before anything is sent there.
+func whoListens(ctx context.Context, addr string) (listener, error) {
+	const patience = 3 * time.Second
+	if _, port, err := net.SplitHostPort(addr); err != nil {
+		return nobody, fmt.Errorf("--addr takes a host and a port, like 127.0.0.1:8080, not %q", addr)
+	} else if port == "0" {
+		return nobody, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	var says struct {
+		Program string `json:"program"`
+		Files   bool   `json:"files"`
+	}
+	_, err := askFiles(ctx, http.MethodGet, addr, "", nil, &says)
+	var refused *net.OpError
+	switch {
+	case errors.As(err, &refused) && refused.Op == "dial":
+		return nobody, nil
+	case err == nil && says.Program == "interleave" && says.Files:
+		return takesFiles, nil
+	}
+	return somebodyElse, nil
+}
+
+// hand sends files to a server, and returns the link to their run.
+func hand(ctx context.Context, addr string, files []recorded.File) (string, error) {
+	var body bytes.Buffer
+	form := multipart.NewWriter(&body)
+	for _, f := range files {
+		if part, err := form.CreateFormFile("file", f.Name); err == nil {
+			_, _ = part.Write(f.Content) // a Buffer takes all
+		}
+	}
+	_ = form.Close()
+	var says struct {
+		Link  string `json:"link"`
+		Error string `json:"error"`
+	}
+	status, err := askFiles(ctx, http.MethodPost, addr, form.FormDataContentType(), &body, &says)
+	switch {
+	case says.Link != "":
+		return says.Link, nil
+	case says.Error != "":
+		err = errors.New(strings.TrimSuffix(says.Error, "."))
+	case status != "":
+		err = errors.New("it answered " + status)
+	}
+	return "", fmt.Errorf("the server at %s took no file: %w", addr, cause(err))
+}
+
+// askFiles sends a request about files to a server, and parses its answer. It
+// follows no redirects: another program could lead anywhere.
+func askFiles(ctx context.Context, method, addr, contentType string, body io.Reader, says any) (status string, err error) {
+	request, err := http.NewRequestWithContext(ctx, method, "http://"+addr+"/files", body)
+	if err != nil {
+		return "", err
+	}
+	request.Header.Set("Content-Type", contentType)
+	client := http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	answer, err := client.Do(request)
+	if err != nil {
+		return "", err
+	}
+	defer answer.Body.Close()
+	return answer.Status, json.NewDecoder(io.LimitReader(answer.Body, 1<<16)).Decode(says)
+}

@@ -1,0 +1,137 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// eachRelease runs a test in the folder of each release whose command lines must keep working.
+func eachRelease(t *testing.T, test func(t *testing.T)) {
+	releases, err := filepath.Glob("../../../e2e/compat/testdata/[0-9a-f]*")
+	if err != nil || len(releases) == 0 {
+		t.Fatalf("no release is recorded: %v", err)
+	}
+	for _, dir := range releases {
+		t.Run(filepath.Base(dir), func(t *testing.T) {
+			t.Chdir(dir)
+			test(t)
+		})
+	}
+}
+
+// linesOf returns the lines of a file.
+func linesOf(t *testing.T, name string) []string {
+	t.Helper()
+	text, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Split(strings.TrimSpace(string(text)), "\n")
+}
+
+// TestPromisedFlags: the commands and flags of earlier releases are still there, and a flag
+// takes a value if it took one.
+func TestPromisedFlags(t *testing.T) {
+	eachRelease(t, func(t *testing.T) {
+		root := new(program).rootCommand()
+		for _, line := range linesOf(t, "flags.txt") {
+			path, flag, _ := strings.Cut(line, " --")
+			names := strings.Fields(path)
+			cmd, rest, err := root.Find(names[1:])
+			if err != nil || len(rest) > 0 {
+				t.Errorf("%s is no command any more", path)
+				continue
+			}
+			if flag != "" && flag != flagLine(cmd, flag) {
+				t.Errorf("%s is now %q", line, flagLine(cmd, flag))
+			}
+		}
+	})
+}
+
+// flagLine describes today's flag of a name as flags.txt does: "file VALUE, -f".
+func flagLine(cmd *cobra.Command, flag string) string {
+	cmd.InitDefaultHelpFlag()
+	cmd.InitDefaultVersionFlag()
+	name := strings.FieldsFunc(flag, func(r rune) bool { return r == ' ' || r == ',' })[0]
+	var f *pflag.Flag
+	if f = cmd.Flag(name); f == nil {
+		return "absent"
+	}
+	if f.NoOptDefVal == "" {
+		name += " VALUE"
+	}
+	if f.Shorthand != "" {
+		name += ", -" + f.Shorthand
+	}
+	return name
+}
+
+// TestLargePromisedCommands: a command line of an earlier release ends as it did, and its JSON has
+// the keys that it had.
+func TestLargePromisedCommands(t *testing.T) {
+	ran := map[string]result{} // releases share many lines
+	eachRelease(t, func(t *testing.T) {
+		for _, line := range linesOf(t, "commands.jsonl") {
+			var was struct {
+				Args, Keys string
+				Exit       int
+			}
+			if err := json.Unmarshal([]byte(line), &was); err != nil {
+				t.Fatal(err)
+			}
+			r, again := ran[was.Args]
+			if own := strings.Contains(was.Args, "DATA") || strings.Contains(was.Args, "runs/") || strings.Contains(was.Args, "inputs/"); !again || own {
+				r = viz(strings.Fields(strings.ReplaceAll(was.Args, "DATA", dataOf(t)))...)
+				ran[was.Args] = r
+			}
+			if r.code != was.Exit {
+				t.Errorf("viz %s ends with %d, it was %d: %s", was.Args, r.code, was.Exit, r.stderr)
+				continue
+			}
+			keys := map[string]bool{}
+			for text := range strings.Lines(r.stdout) {
+				var value any
+				if was.Keys != "" && json.Unmarshal([]byte(text), &value) == nil {
+					addKeys(keys, "", value)
+				}
+			}
+			missing := slices.DeleteFunc(strings.Fields(was.Keys), func(key string) bool { return keys[key] })
+			if len(missing) > 0 {
+				t.Errorf("the JSON of viz %s has no %v any more", was.Args, missing)
+			}
+		}
+	})
+}
+
+// dataOf returns a new folder with the store of the release.
+func dataOf(t *testing.T) string {
+	t.Helper()
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("data")); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+// addKeys adds the keys of a JSON value, each with the keys above it: "steps[].log[].text".
+func addKeys(keys map[string]bool, above string, value any) {
+	switch v := value.(type) {
+	case map[string]any:
+		for key, below := range v {
+			keys[above+key] = true
+			addKeys(keys, above+key+".", below)
+		}
+	case []any:
+		for _, one := range v {
+			addKeys(keys, strings.TrimSuffix(above, ".")+"[].", one)
+		}
+	}
+}

@@ -1,0 +1,144 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"sync"
+	"syscall"
+	"time"
+
+	"interleave/web"
+)
+
+// Limits of the server.
+const (
+	readHeaderTimeout = 5 * time.Second
+	readTimeout       = 15 * time.Second
+	writeTimeout      = 30 * time.Second
+	idleTimeout       = 120 * time.Second
+	maxHeaderBytes    = 4 << 20         // above the longest address: a page then says that it is too long
+	shutdownTimeout   = 5 * time.Second // for the requests that run at the end
+)
+
+// listen opens the address of a flag. Its errors name both.
+func listen(ctx context.Context, flag, addr string) (net.Listener, error) {
+	_, _, err := net.SplitHostPort(addr) // Listen takes "" for a free port on all interfaces
+	if err == nil {
+		var listener net.Listener
+		if listener, err = new(net.ListenConfig).Listen(ctx, "tcp", addr); err == nil {
+			return listener, nil
+		}
+	}
+	return nil, wrongAddress(flag, addr, err)
+}
+
+// wrongAddress says why nobody can listen at the address of a flag.
+func wrongAddress(flag, addr string, err error) error {
+	var wrong *net.AddrError
+	var unknown *net.DNSError
+	switch {
+	case errors.As(err, &wrong):
+		return fmt.Errorf("--%s takes a host and a port, like 127.0.0.1:8080, not %q", flag, addr)
+	case errors.Is(err, syscall.EADDRINUSE):
+		return fmt.Errorf("%s is in use: choose another with --%s", addr, flag)
+	case errors.Is(err, syscall.EADDRNOTAVAIL), errors.As(err, &unknown):
+		return fmt.Errorf("%s is no address of this machine: choose another with --%s, like 127.0.0.1:8080", addr, flag)
+	}
+	return fmt.Errorf("cannot listen on %s: %w: choose another with --%s, like 127.0.0.1:8080", addr, cause(err), flag)
+}
+
+// reach returns the host and port at which other machines find a listener. For
+// one on all interfaces this is the first address of this machine in a network.
+// There may be several, and --base says which is right.
+func reach(listening net.Addr) string {
+	at, ok := listening.(*net.TCPAddr)
+	if !ok || !at.IP.IsUnspecified() {
+		return listening.String()
+	}
+	host := "localhost"
+	all, _ := net.InterfaceAddrs() // none if the system does not say
+	for _, a := range all {
+		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil && n.IP.IsGlobalUnicast() {
+			host = n.IP.String()
+			break
+		}
+	}
+	return net.JoinHostPort(host, fmt.Sprint(at.Port))
+}
+
+// pages are a site, or a workshop that replaces its site.
+type pages interface {
+	http.Handler
+	Shutdown(context.Context) error
+}
+
+func newServer(site pages, log *slog.Logger) *http.Server {
+	server := &http.Server{
+		Handler:           site,
+		ReadHeaderTimeout: readHeaderTimeout,
+		ReadTimeout:       readTimeout,
+		WriteTimeout:      writeTimeout,
+		IdleTimeout:       idleTimeout,
+		MaxHeaderBytes:    maxHeaderBytes,
+		ErrorLog:          slog.NewLogLogger(log.Handler(), slog.LevelWarn),
+	}
+	// Browsers open connections before they need them, and Shutdown would wait for these.
+	var unused sync.Map
+	server.ConnState = func(c net.Conn, state http.ConnState) {
+		if state == http.StateNew {
+			unused.Store(c, nil)
+		} else {
+			unused.Delete(c)
+		}
+	}
+	server.RegisterOnShutdown(func() {
+		for c := range unused.Range {
+			c.(net.Conn).Close()
+		}
+	})
+	return server
+}
+
+// serveUntil serves a site until ctx ends. Running requests may then end in time.
+func serveUntil(ctx context.Context, listener net.Listener, site pages, log *slog.Logger) error {
+	server := newServer(site, log)
+	served := make(chan error, 1)
+	go func() { served <- server.Serve(listener) }()
+	select {
+	case err := <-served:
+		return fmt.Errorf("the server at %s ended: %w", listener.Addr(), err)
+	case <-ctx.Done():
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownTimeout)
+	defer cancel()
+	if err := site.Shutdown(ctx); err != nil {
+		log.Warn("live pages were cut off", "after", shutdownTimeout, "err", err)
+	}
+	if err := server.Shutdown(ctx); err != nil {
+		log.Warn("requests were cut off", "after", shutdownTimeout, "err", err)
+		server.Close()
+	}
+	<-served
+	return nil
+}
+
+// serveMetrics serves the metrics of a site until ctx ends. They have a listener
+// of their own: behind a proxy every visitor has the proxy's address, so no rule
+// about addresses could hide them.
+func serveMetrics(ctx context.Context, listener net.Listener, site *web.Site, log *slog.Logger) {
+	pages := http.NewServeMux()
+	pages.HandleFunc("GET /metrics", func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
+		site.WriteMetrics(w)
+	})
+	server := &http.Server{Handler: pages, ReadTimeout: readHeaderTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout}
+	context.AfterFunc(ctx, func() { server.Close() })
+	log.Info("metrics can be read", "at", "http://"+listener.Addr().String()+"/metrics")
+	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		log.Error("metrics cannot be read any more", "err", err)
+	}
+}

@@ -1,0 +1,63 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// setupOptions are the flags that choose a setup.
+type setupOptions struct {
+	setup string   // name or words
+	set   []string // key=choice, several joined by commas
+}
+
+func (p *program) setupFlags(cmd *cobra.Command, o *setupOptions) {
+	flags := cmd.Flags()
+	flags.StringVar(&o.setup, "setup", "", "the versions and settings: a `NAME`, or words such as \"wait reader=on\"")
+	flags.StringArrayVar(&o.set, "set", nil, "change versions or settings: `KEY=CHOICE,…`. om* means every OM")
+	p.completeFlag(cmd, "setup", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
+		for _, n := range s.Setups {
+			all = append(all, cobra.CompletionWithDesc(n.Name, n.Set))
+		}
+		return all
+	})
+	p.completeFlag(cmd, "set", func(s *engine.Scenario, begun string) (all []cobra.Completion) {
+		before := begun[:strings.LastIndex(begun, ",")+1]
+		for _, sw := range s.Choosable() {
+			for _, o := range sw.Choices {
+				all = append(all, cobra.CompletionWithDesc(before+sw.Key+"="+o.Key, o.Title))
+			}
+		}
+		return all
+	})
+}
+
+// override returns the setup of a run, changed by --setup and --set.
+func (o setupOptions) override(at address.Address) (engine.Setup, error) {
+	setup := at.Setup
+	if o.setup != "" {
+		named, err := at.Scenario.Setup(o.setup)
+		if err != nil {
+			var names []string
+			for _, n := range at.Scenario.Setups {
+				names = append(names, n.Name)
+			}
+			return setup, nearer(err, at.Scenario, "setup", o.setup, names)
+		}
+		setup = named
+	}
+	var pairs []engine.Assignment
+	for _, word := range strings.FieldsFunc(strings.Join(o.set, ","), func(r rune) bool { return r == ',' || r == ' ' }) {
+		key, choice, ok := strings.Cut(word, "=")
+		if !ok {
+			return setup, fmt.Errorf("--set needs a key and its choice, as in om1=wait, not %.40q", word)
+		}
+		pairs = append(pairs, engine.Assignment{Key: key, Choice: choice})
+	}
+	return setup.With(pairs...)
+}

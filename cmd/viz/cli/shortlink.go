@@ -1,0 +1,64 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"interleave/store"
+)
+
+// shortLink is what link prints.
+type shortLink struct {
+	Code    string `json:"code" says:"of the short link"`
+	Link    string `json:"link" says:"the short link"`
+	Address string `json:"address" says:"of the state"`
+}
+
+func (p *program) linkCommand() *cobra.Command {
+	var l store.Link
+	var expires time.Duration
+	var stored storage
+	cmd := &cobra.Command{
+		Use:               "link LINK",
+		Short:             "Make a short link while the server is not running",
+		Example:           "  viz link '/s/hdds-17458?k=15&p=report' --title 'the answers part' --base https://viz.example.org/",
+		Args:              oneArgument("link needs one link, in quotes: the pages have it in their Share menu"),
+		ValidArgsFunction: p.completeReport,
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			g, err := p.parseStart(args[0], "")
+			if err != nil {
+				return err
+			}
+			g.tell(cmd)
+			l.Address = replay(g.at.At(g.at.Step), "").link
+			if expires != 0 {
+				l.Expires = time.Now().Add(expires)
+			}
+			s, err := stored.open(logger(cmd, slog.LevelInfo))
+			if errors.Is(err, store.ErrInUse) {
+				return fmt.Errorf("%w: if that is the server, make the short link in its Share menu", err)
+			}
+			if err != nil {
+				return fmt.Errorf("there is no store for the link: %w: --data names another", err)
+			}
+			defer func() { err = errors.Join(err, s.Close()) }()
+			code, err := s.PutLink(cmd.Context(), l)
+			if err != nil {
+				return err
+			}
+			short := shortLink{code, p.base.String() + "/l/" + code, l.Address}
+			p.print(short, short.Link+"\n")
+			return nil
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&l.Title, "title", "", fmt.Sprintf("title, at most %d characters", store.MaxTitle))
+	flags.StringVar(&l.Note, "note", "", fmt.Sprintf("note for the reader, at most %d characters", store.MaxNote))
+	flags.DurationVar(&expires, "expires", 0, "how long the short link works, such as 720h. 0 means for ever")
+	storageFlags(cmd, &stored)
+	return cmd
+}

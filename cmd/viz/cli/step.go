@@ -1,0 +1,223 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+	"interleave/engine/export"
+	"interleave/engine/recorded"
+	"interleave/engine/runjson"
+)
+
+// stepOptions are the flags that choose a run.
+type stepOptions struct {
+	setupOptions
+	preset string
+	file   string // of a run or of events; "-" is the standard input
+}
+
+const stepLong = `Replay events, and print what each of them changes. Exit status 1 means that a promised
+rule is broken at a step that is printed, or that it can never be kept any more.`
+
+const stepExample = `  viz step hdds-17458 -p report
+  viz step hdds-17458 --set om2=wait a2.a2.a2 a2
+  viz step '/s/hdds-17458?v=om1.wait&e=a1.a2&k=1' s1
+  viz step -f run.json`
+
+func (p *program) stepCommand() *cobra.Command {
+	var o stepOptions
+	cmd := &cobra.Command{
+		Use:     "step [REPORT|LINK] [EVENT…]",
+		Short:   "Replay events, and print what each of them changes",
+		Long:    stepLong,
+		Example: stepExample,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			at, err := p.parseRun(cmd, o, args)
+			if err != nil {
+				return err
+			}
+			r := replay(at, p.base.String())
+			p.show(r)
+			return outcome(compare.Breaks(r.trace, "") >= 0, false)
+		},
+	}
+	p.runFlags(cmd, &o)
+	return cmd
+}
+
+// runFlags adds the flags and the arguments that choose a run.
+func (p *program) runFlags(cmd *cobra.Command, o *stepOptions) {
+	p.setupFlags(cmd, &o.setupOptions)
+	cmd.Flags().StringVarP(&o.preset, "preset", "p", "", "begin with a run of the report, such as report or patched")
+	cmd.Flags().StringVarP(&o.file, "file", "f", "", "read a saved run or a list of events from a file. - means standard input")
+	cmd.ValidArgsFunction = p.completeEvents(o)
+	register(cmd, "file", anyFile)
+	p.completeFlag(cmd, "preset", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
+		for _, preset := range s.Presets {
+			all = append(all, cobra.CompletionWithDesc(preset.Name, preset.Title))
+		}
+		return all
+	})
+}
+
+// run is an address, replayed to the step that it shows.
+type run struct {
+	at    address.Address
+	trace engine.Trace
+	view  engine.View
+	link  string
+}
+
+func replay(at address.Address, base string) run {
+	r := run{at: at, trace: engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])}
+	if at.Step == len(at.Schedule) {
+		r.trace = r.trace.Ended()
+	}
+	r.view = r.trace.View(at.Step)
+	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
+	return r
+}
+
+func (r run) json() any { return runjson.Of(r.at, r.trace, r.link) }
+
+// given is the state that a command begins with, and sentences about its link.
+type given struct {
+	at    address.Address
+	notes []string
+}
+
+// tell prints the sentences about a link.
+func (g given) tell(cmd *cobra.Command) {
+	for _, n := range g.notes {
+		cmd.PrintErrln("viz: " + n)
+	}
+}
+
+// parseRun returns the address that flags and arguments choose.
+func (p *program) parseRun(cmd *cobra.Command, o stepOptions, args []string) (at address.Address, err error) {
+	if len(args) == 0 && o.file == "" {
+		return at, fmt.Errorf("%s needs a report or a link: viz list prints the reports", cmd.Name())
+	}
+	var g given
+	if len(args) > 0 {
+		if g, err = p.parseStart(args[0], o.preset); err != nil {
+			return at, err
+		}
+		args = args[1:]
+	}
+	words := strings.Join(args, " ")
+	if o.file != "" {
+		found, err := o.read(cmd.InOrStdin(), p.scenarios, g.at.Scenario)
+		switch {
+		case err != nil:
+			return at, err
+		case !found.Whole:
+			words = found.At.Scenario.Codes(found.At.Schedule) + " " + words
+		case g.at.Scenario != nil && (g.at.Scenario != found.At.Scenario || len(g.at.Schedule) > 0):
+			return at, fmt.Errorf("the file of -f has a whole run of %s: leave out what the command begins with", found.At.Scenario.ID)
+		default:
+			g = given{at: found.At}
+			if differs := found.Otherwise.String(); differs != "" {
+				g.notes = []string{differs}
+			}
+		}
+	}
+	setup, err := o.override(g.at)
+	if err != nil {
+		return at, err
+	}
+	if at, err = addEvents(g.at.Under(setup), words); err == nil {
+		g.tell(cmd)
+	}
+	return at, err
+}
+
+// read reads the run of -f. A list of events belongs to the report in.
+func (o stepOptions) read(stdin io.Reader, all []*engine.Scenario, in *engine.Scenario) (found export.Found, err error) {
+	var text []byte
+	if o.file == "-" {
+		text, err = io.ReadAll(io.LimitReader(stdin, export.MaxRead+1))
+	} else {
+		text, err = readFile(o.file, export.MaxRead+1)
+	}
+	if len(text) > export.MaxRead {
+		err = fmt.Errorf("%s has more than %d MiB: leave steps out", o.file, export.MaxRead>>20)
+	}
+	if err != nil {
+		return found, fmt.Errorf("-f: %w", err)
+	}
+	if found, err = export.Read(all, in, string(text)); err != nil {
+		return found, fmt.Errorf("in the file of -f, %w", err)
+	}
+	return found, nil
+}
+
+// parseStart returns the state that a run begins with: that of a link, of a file
+// of another tool, of a preset, or the start of a report.
+func (p *program) parseStart(from, preset string) (given, error) {
+	if info, err := os.Stat(from); err == nil && info.Mode().IsRegular() && engine.Find(p.scenarios, strings.ToLower(from)) == nil {
+		t, err := readTraces([]string{from}, recorded.Fields{})
+		if err != nil {
+			return given{}, err
+		}
+		p.scenarios = append(slices.Clip(p.scenarios), t.run)
+		return given{at: address.Of(t.run, t.run.Default(), t.run.Run)}, nil
+	}
+	if strings.ContainsAny(from, "/? %") {
+		if preset != "" {
+			return given{}, errors.New("-p does not go with a link, which has its own events: leave one of them out")
+		}
+		return p.parseLink(from)
+	}
+	s, err := p.scenario(from)
+	switch {
+	case err != nil:
+		return given{}, err
+	case preset == "":
+		return given{at: address.Of(s, s.Default(), nil)}, nil
+	}
+	at, err := atPreset(s, preset)
+	return given{at: at}, err
+}
+
+// atPreset returns the last step of a preset.
+func atPreset(s *engine.Scenario, name string) (address.Address, error) {
+	setup, schedule, err := s.Preset(name)
+	if err != nil {
+		var names []string
+		for _, p := range s.Presets {
+			names = append(names, p.Name)
+		}
+		return address.Address{}, nearer(err, s, "preset", name, names)
+	}
+	at := address.Of(s, setup, schedule)
+	at.Preset = name
+	return at, nil
+}
+
+// addEvents lets events happen after the step that an address shows.
+func addEvents(at address.Address, words string) (address.Address, error) {
+	events, unknown := at.Scenario.Schedule(words)
+	if unknown != nil {
+		return at, unknownEvent(at.Scenario, unknown[0])
+	}
+	if n := at.Step + len(events); n > address.MaxEvents {
+		return at, fmt.Errorf("the run has %d events: leave some out, at most %d are replayed", n, address.MaxEvents)
+	}
+	for _, e := range events {
+		at = at.Then(e)
+	}
+	if n := len(at.Stamped("0000").String()); n > address.MaxLength { // with the stamp that it gets
+		return at, fmt.Errorf("the link has %d characters: leave some events out, at most %d are read", n, address.MaxLength)
+	}
+	return at, nil
+}

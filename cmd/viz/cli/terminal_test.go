@@ -1,0 +1,31 @@
+package cli
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// TestNoTerminal: colours and lines that are written over are for terminals, whatever a
+// variable asks for.
+func TestNoTerminal(t *testing.T) {
+	t.Setenv("CLICOLOR_FORCE", "1")
+	t.Setenv("TERM", "xterm-256color")
+	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	for _, line := range []string{"--help", "list", "step hdds-17458 -p report", "check hdds-17458", "nonsense"} {
+		var stdout strings.Builder
+		Main(context.Background(), shared, strings.Fields(line), strings.NewReader(""), &stdout, log)
+		if strings.ContainsAny(stdout.String(), "\x1b\r") {
+			t.Errorf("viz %s prints for a terminal: %.200q", line, stdout.String())
+		}
+	}
+	if said, err := os.ReadFile(log.Name()); err != nil || strings.ContainsAny(string(said), "\x1b\r") || !strings.Contains(string(said), "nonsense") {
+		t.Errorf("into a file it says %.200q, %v", said, err)
+	}
+}

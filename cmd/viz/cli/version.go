@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"sync"
+
+	"github.com/spf13/cobra"
+)
+
+// build says what the program was built from.
+type build struct {
+	Version  string `json:"version" says:"of the module; (devel) when it has none"`
+	Revision string `json:"revision" says:"of the version control; empty when not known"`
+	Dirty    bool   `json:"dirty" says:"there were changes that were not committed"`
+	Go       string `json:"go" says:"that built it"`
+}
+
+// built reads what the Go tool wrote into the program.
+func built() build {
+	b := build{Version: "(devel)", Go: runtime.Version()}
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return b
+	}
+	b.Version = cmp.Or(info.Main.Version, b.Version)
+	for _, s := range info.Settings {
+		switch s.Key {
+		case "vcs.revision":
+			b.Revision = s.Value
+		case "vcs.modified":
+			b.Dirty = s.Value == "true"
+		}
+	}
+	return b
+}
+
+// String is the version in words: "v1.2.0, revision 0123abc, dirty".
+func (b build) String() string {
+	text := b.Version
+	if b.Revision != "" {
+		text += ", revision " + b.Revision
+	}
+	if b.Dirty {
+		text += ", dirty"
+	}
+	return text
+}
+
+// fingerprint tells this build from any other one. It is the beginning of a hash
+// of the program's file, or the version if that cannot be read.
+var fingerprint = sync.OnceValue(func() string {
+	const digits = 12
+	name, _ := os.Executable() // "", which is no file, if the system does not say
+	file, err := os.Open(name)
+	if err != nil {
+		return built().String()
+	}
+	defer file.Close()
+	h := sha256.New()
+	if _, err := io.Copy(h, file); err != nil {
+		return built().String()
+	}
+	return fmt.Sprintf("%x", h.Sum(nil))[:digits]
+})
+
+func (p *program) versionCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "version",
+		Short: "Print the version of this program",
+		Args:  noArguments("leave it out"),
+		RunE: func(*cobra.Command, []string) error {
+			b := built()
+			p.print(b, fmt.Sprintf("viz %s, %s\n", b, b.Go))
+			return nil
+		},
+	}
+}

@@ -37,7 +37,7 @@ func (p *program) anchorsCommand() *cobra.Command {
 		Example:           "  viz anchors hdds-17458\n  viz anchors --ozone ~/ozone --ratis ~/ratis",
 		ValidArgsFunction: p.completeReport,
 		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
-			listed, err := p.listed(cmd, args)
+			selected, err := p.selectScenarios(cmd, args)
 			if err != nil {
 				return err
 			}
@@ -49,17 +49,17 @@ func (p *program) anchorsCommand() *cobra.Command {
 			}
 			if len(args) == 0 {
 				glossary := &engine.Scenario{Title: "the words of the glossary", Anchors: []string{terms.Anchors()}}
-				listed = append(slices.Clip(listed), glossary)
+				selected = append(slices.Clip(selected), glossary)
 			}
 			gone := 0
-			for _, s := range listed {
-				n, err := p.anchors(s, trees)
+			for _, s := range selected {
+				n, err := p.printAnchors(s, trees)
 				if err != nil {
 					return err
 				}
 				gone += n
 			}
-			return outcome(gone > 0, false)
+			return exitErrorFor(gone > 0, false)
 		}),
 	}
 	for _, r := range anchor.Repositories() {
@@ -85,18 +85,18 @@ type anchorJSON struct {
 	MovedTo    string        `json:"movedTo" says:"file and place, when it has moved"`
 }
 
-// anchorMarks are the signs of what became of a place. The others have an arrow.
+// anchorMarks maps the state of an anchor to its symbol. All other states get an arrow.
 var anchorMarks = map[anchor.State]string{"": "·", anchor.There: "✓", anchor.Gone: "✕"}
 
-// anchors prints the places that a report names, and how many have which state.
-// It returns how many are gone.
-func (p *program) anchors(s *engine.Scenario, trees checkouts) (gone int, err error) {
+// printAnchors prints the anchors of a report and a count for each state. It returns how many are
+// gone.
+func (p *program) printAnchors(s *engine.Scenario, trees checkouts) (gone int, err error) {
 	title := strings.TrimPrefix(s.ID+" · "+s.Title, " · ")
 	all, err := anchor.Of(s.Anchors)
 	if err != nil {
 		return 0, fmt.Errorf("anchors of %s: %w", title, err)
 	}
-	p.say(title + "\n\n")
+	p.printText(title + "\n\n")
 	rows, count := 0, map[anchor.State]int{}
 	for _, a := range all {
 		found := make([]anchor.Finding, len(a.Uses)) // without a state: not looked up
@@ -133,14 +133,14 @@ func (p *program) anchors(s *engine.Scenario, trees checkouts) (gone int, err er
 	if trees.revisions != nil {
 		text += " · against " + strings.Join(trees.revisions, ", ")
 	}
-	p.say(text + "\n\n")
+	p.printText(text + "\n\n")
 	return count[anchor.Gone], nil
 }
 
-// checkouts are the sources in which places are looked up.
+// checkouts holds the source trees in which anchors are looked up.
 type checkouts struct {
 	byKey     map[string]*anchor.Tree // by the key of the repository
-	revisions []string                // that git knows: "Ozone 78d5650c313f"
+	revisions []string                // such as "Ozone 78d5650c313f"; only for git checkouts
 }
 
 // open adds a folder of sources. For a git directory without files it adds the
@@ -159,7 +159,7 @@ func (c *checkouts) open(ctx context.Context, r anchor.Repository, dir string) e
 	var files fs.FS = os.DirFS(dir)
 	bare := has("HEAD") && has("objects")
 	if bare || has(".git") {
-		revision, err := git(ctx, dir, "rev-parse", "--short=12", "HEAD")
+		revision, err := runGit(ctx, dir, "rev-parse", "--short=12", "HEAD")
 		if err != nil && bare {
 			return fmt.Errorf("--%s %s: %w", r.Key, dir, err)
 		}
@@ -168,7 +168,7 @@ func (c *checkouts) open(ctx context.Context, r anchor.Repository, dir string) e
 		}
 	}
 	if bare {
-		out, err := git(ctx, dir, "archive", "--format=zip", "-1", "HEAD", "--", "*.java")
+		out, err := runGit(ctx, dir, "archive", "--format=zip", "-1", "HEAD", "--", "*.java")
 		if err != nil {
 			return fmt.Errorf("--%s %s has no Java sources at its HEAD: %w", r.Key, dir, err)
 		}
@@ -184,8 +184,8 @@ func (c *checkouts) open(ctx context.Context, r anchor.Repository, dir string) e
 	return nil
 }
 
-// git returns what a command of git prints for a folder.
-func git(ctx context.Context, dir string, args ...string) ([]byte, error) {
+// runGit runs git in dir and returns its standard output.
+func runGit(ctx context.Context, dir string, args ...string) ([]byte, error) {
 	var stderr bytes.Buffer
 	c := exec.CommandContext(ctx, "git", append([]string{"-C", dir}, args...)...)
 	c.Stderr = &stderr

@@ -12,8 +12,8 @@ import (
 	"interleave/scenarios"
 )
 
-// plant writes files into a folder.
-func plant(t *testing.T, dir string, files map[string]string) {
+// writeFiles writes files into a folder.
+func writeFiles(t *testing.T, dir string, files map[string]string) {
 	t.Helper()
 	for name, text := range files {
 		path := filepath.Join(dir, filepath.FromSlash(name))
@@ -33,8 +33,8 @@ type anchorOutput struct {
 	MovedTo                                                                    string
 }
 
-// TestAnchorsJSON: without a checkout every use of every scenario is listed, as
-// not looked up, and each links to its file at its revision.
+// TestAnchorsJSON checks that without a checkout every use of every scenario is listed, as not
+// looked up, and each links to its file at its revision.
 func TestAnchorsJSON(t *testing.T) {
 	all := 0
 	files := [][]string{{terms.Anchors()}}
@@ -52,9 +52,9 @@ func TestAnchorsJSON(t *testing.T) {
 	}
 	kinds := map[string]int{}
 	n := 0
-	for text := range strings.Lines(done(t, exitOK, "anchors", "--json")) {
+	for text := range strings.Lines(mustRun(t, exitOK, "anchors", "--json")) {
 		var a anchorOutput
-		decode(t, text, &a)
+		decodeJSONLine(t, text, &a)
 		n++
 		kinds[a.Kind]++
 		if a.State != nil || a.Place == "" || a.Link != "https://github.com/apache/"+a.Repository+"/blob/"+a.Revision+"/"+a.File {
@@ -66,18 +66,18 @@ func TestAnchorsJSON(t *testing.T) {
 	}
 }
 
-// almost is a checkout without anything but one class, which has another text.
-var almost = map[string]string{
+// minimalCheckout is an Ozone checkout with only one anchored class, whose text has changed.
+var minimalCheckout = map[string]string{
 	"hadoop-hdds/README.md": "", "hadoop-hdds/A.java": "class A { }",
 	"hadoop-ozone/ozone-manager/src/main/java/org/apache/hadoop/ozone/om/ratis/OzoneManagerDoubleBuffer.java": "class OzoneManagerDoubleBuffer { void pause() { stop(); } }",
 }
 
-// TestAnchorsCheckout: what is gone makes the exit code, in a folder and in a
-// git directory without files alike.
+// TestAnchorsCheckout checks that a missing anchor sets the exit code, in a plain folder and in a
+// bare repository.
 func TestAnchorsCheckout(t *testing.T) {
 	dir := t.TempDir()
-	plant(t, dir, almost)
-	text := done(t, exitBroken, "anchors", "hdds-17458", "--ozone", dir)
+	writeFiles(t, dir, minimalCheckout)
+	text := mustRun(t, exitBroken, "anchors", "hdds-17458", "--ozone", dir)
 	for _, want := range []string{
 		"→ OzoneManagerDoubleBuffer.pause\n    event pause\n    ozone 78d5650c313f hadoop-ozone/ozone-manager/src/main/java/org/apache/hadoop/ozone/om/ratis/OzoneManagerDoubleBuffer.java\n    changed since\n",
 		"✕ OzoneManagerDoubleBuffer.unpause\n", "1 changed since, ", " gone, ", " not looked up\n",
@@ -93,37 +93,37 @@ func TestAnchorsCheckout(t *testing.T) {
 		t.Fatal("git is missing, and the check needs it: ", err)
 	}
 	for _, args := range [][]string{{"init", "-q"}, {"add", "."}, {"-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"}} {
-		if _, err := git(t.Context(), dir, args...); err != nil {
+		if _, err := runGit(t.Context(), dir, args...); err != nil {
 			t.Fatal(err)
 		}
 	}
-	revision, err := git(t.Context(), dir, "rev-parse", "--short=12", "HEAD")
+	revision, err := runGit(t.Context(), dir, "rev-parse", "--short=12", "HEAD")
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := strings.TrimSuffix(text, "\n\n") + " · against Ozone " + string(revision) + "\n"
 	for _, of := range []string{dir, filepath.Join(dir, ".git")} {
-		if got := done(t, exitBroken, "anchors", "hdds-17458", "--ozone", of); got != want {
+		if got := mustRun(t, exitBroken, "anchors", "hdds-17458", "--ozone", of); got != want {
 			t.Errorf("%s:\n%s\nwant\n%s", of, got, want)
 		}
 	}
 }
 
-// TestAnchorsRefused: what is no checkout is refused in a sentence.
-func TestAnchorsRefused(t *testing.T) {
+// TestAnchorsRejectsNonCheckout checks the error for a path that is not a checkout.
+func TestAnchorsRejectsNonCheckout(t *testing.T) {
 	dir := t.TempDir()
-	plant(t, dir, almost)
+	writeFiles(t, dir, minimalCheckout)
 	for _, c := range []struct{ flag, dir, want string }{
 		{"--ratis", dir, "has no folder ratis-common, so it is no checkout of Ratis"},
 		{"--ozone", filepath.Join(dir, "hadoop-ozone"), "has no folder hadoop-hdds, so it is no checkout of Ozone"},
 		{"--ozone", filepath.Join(dir, "none"), "is no folder"},
 		{"--ozone", filepath.Join(dir, "hadoop-hdds", "README.md"), "is no folder"},
 	} {
-		if r := viz("anchors", c.flag, c.dir); r.code != exitWrong || !strings.Contains(r.stderr, c.want) || strings.Count(r.stderr, "\n") != 1 || r.stdout != "" {
+		if r := runViz("anchors", c.flag, c.dir); r.code != exitUsage || !strings.Contains(r.stderr, c.want) || strings.Count(r.stderr, "\n") != 1 || r.stdout != "" {
 			t.Errorf("%s %s: %d, %q", c.flag, c.dir, r.code, r.stderr)
 		}
 	}
-	if r := viz("anchors", "hdds-17458", "hdds-17579"); r.code != exitWrong || !strings.Contains(r.stderr, "anchors takes one report") {
+	if r := runViz("anchors", "hdds-17458", "hdds-17579"); r.code != exitUsage || !strings.Contains(r.stderr, "anchors takes one report") {
 		t.Errorf("two scenarios: %d, %q", r.code, r.stderr)
 	}
 }

@@ -74,19 +74,19 @@ var pastedForms = []struct{ text, want string }{
 func TestLargeAnyLink(t *testing.T) {
 	data := t.TempDir()
 	t.Setenv("XDG_DATA_HOME", data)
-	kept, err := store.Open(filepath.Join(data, "interleave"), slog.New(slog.DiscardHandler))
+	db, err := store.Open(filepath.Join(data, "interleave"), slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer kept.Close()
-	h := web.New(web.Config{Scenarios: scenarios.All(), Store: kept, Log: slog.New(slog.DiscardHandler)})
+	defer db.Close()
+	h := web.New(web.Config{Scenarios: scenarios.All(), Store: db, Log: slog.New(slog.DiscardHandler)})
 	defer func() { _ = h.Shutdown(t.Context()) }()
-	state := step(t, exitOK, "hdds-17458", "a1.a2")
-	code, err := kept.PutLink(t.Context(), store.Link{Address: state.Link})
+	state := runStepJSON(t, exitOK, "hdds-17458", "a1.a2")
+	code, err := db.PutLink(t.Context(), store.Link{Address: state.Link})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := kept.PutRoom("abcdefgh", store.Room{Revision: 1, Address: state.Link, Ends: time.Now().Add(time.Hour)}); err != nil {
+	if _, err := db.PutRoom("abcdefgh", store.Room{Revision: 1, Address: state.Link, Ends: time.Now().Add(time.Hour)}); err != nil {
 		t.Fatal(err)
 	}
 	const host = "http://viz.example.org"
@@ -95,30 +95,30 @@ func TestLargeAnyLink(t *testing.T) {
 	for _, form := range pastedForms {
 		text, want := fill.Replace(form.text), fill.Replace(form.want)
 		if strings.Contains(text, host+"/") { // else no server of ours is asked for it
-			if got := opened(t, h, typed(text[strings.Index(text, host+"/")+len(host):])); got != want {
+			if got := followRedirects(t, h, browserEncode(text[strings.Index(text, host+"/")+len(host):])); got != want {
 				t.Errorf("%s as an address opens %s, not %s", text, got, want)
 			}
 		}
 		box := strings.ReplaceAll(text, "\n", "") // a field of one line has none
-		if got := opened(t, h, "/open?link="+url.QueryEscape(box)); got != want {
+		if got := followRedirects(t, h, "/open?link="+url.QueryEscape(box)); got != want {
 			t.Errorf("%s in the paste box opens %s, not %s", text, got, want)
 		}
 		if strings.HasPrefix(want, "/room/") {
-			refused(t, map[string]string{"step " + strings.ReplaceAll(text, " ", ""): "this is the link of a class"})
+			wantUsageErrors(t, map[string]string{"step " + strings.ReplaceAll(text, " ", ""): "this is the link of a class"})
 			continue
 		}
 		if printed[want] == "" {
-			printed[want] = viz("step", "--json", want).stdout
+			printed[want] = runViz("step", "--json", want).stdout
 		}
-		if got := viz("step", "--json", text); got.stdout != printed[want] || got.stdout == "" {
+		if got := runViz("step", "--json", text); got.stdout != printed[want] || got.stdout == "" {
 			t.Errorf("viz step %q ends with %d: %s%s", text, got.code, got.stderr, got.stdout)
 		}
 	}
 }
 
-// opened follows redirects from an address to a page, and returns the address of that without
-// what is said about the first one.
-func opened(t *testing.T, h http.Handler, at string) string {
+// followRedirects returns the address at which the redirects from at end, without the notices that
+// they add.
+func followRedirects(t *testing.T, h http.Handler, at string) string {
 	t.Helper()
 	for range 5 {
 		w := httptest.NewRecorder()
@@ -136,9 +136,9 @@ func opened(t *testing.T, h http.Handler, at string) string {
 	return at + ", which redirects again"
 }
 
-// typed is an address as a browser sends it: without a fragment, and with some characters
-// encoded.
-func typed(text string) string {
+// browserEncode returns an address as a browser sends it: without its fragment, and with some
+// characters escaped.
+func browserEncode(text string) string {
 	text, _, _ = strings.Cut(strings.TrimRight(strings.ReplaceAll(text, "\n", ""), " "), "#")
 	path, query, asks := strings.Cut(text, "?")
 	path = strings.ReplaceAll(path, `\`, "/")

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestAsk: the exit code says whether it can happen, and the text which run shows it.
+// TestAsk checks that the exit code says whether it can happen, and the text which run shows it.
 func TestAsk(t *testing.T) {
 	const trace = "../../../engine/recorded/testdata/commit-shipped.out"
 	for _, c := range []struct {
@@ -20,29 +20,29 @@ func TestAsk(t *testing.T) {
 		{exitOK, []string{trace, "--ask", "n2/state=prepared"}, []string{"In step 2 of this run."}},
 		{exitUnknown, []string{trace, "--ask", "n2/state=lost"}, []string{"Not in this run. Other orders are not in this file."}},
 	} {
-		text := done(t, c.code, append([]string{"check"}, c.args...)...)
-		for _, says := range c.says {
-			if !strings.Contains(text, says) {
-				t.Errorf("%q does not say %q:\n%s", c.args, says, text)
+		text := mustRun(t, c.code, append([]string{"check"}, c.args...)...)
+		for _, want := range c.says {
+			if !strings.Contains(text, want) {
+				t.Errorf("%q does not say %q:\n%s", c.args, want, text)
 			}
 		}
 	}
-	c := checked(t, exitOK, "hdds-13086", "--ask", "d1/queue=d2+d4")
+	c := runCheckJSON(t, exitOK, "hdds-13086", "--ask", "d1/queue=d2+d4")
 	if want := "ask reached 3"; c.verdicts() != want || c.Properties[0].Link == nil {
 		t.Errorf("as JSON it is %s, want %s with a link", c.verdicts(), want)
 	}
 }
 
-// TestAskRefuses: a question that cannot be answered is refused with what to write.
-func TestAskRefuses(t *testing.T) {
-	for question, says := range map[string]string{
+// TestAskRejectsInvalidQuestion checks that the error says how to correct the question.
+func TestAskRejectsInvalidQuestion(t *testing.T) {
+	for question, want := range map[string]string{
 		"om1/bukcet/b=present":  "Did you mean om1/bucket/b",
 		"":                      "The question is empty.",
 		"om1/bucket/b":          "has no value",
 		"d1/counter/requests=1": "This version has no value called",
 	} {
-		if r := viz("check", "hdds-17458", "--ask", question); r.code != exitWrong || !strings.Contains(r.stderr, says) {
-			t.Errorf("%q ends with %d and says %q, want %q", question, r.code, r.stderr, says)
+		if r := runViz("check", "hdds-17458", "--ask", question); r.code != exitUsage || !strings.Contains(r.stderr, want) {
+			t.Errorf("%q ends with %d and says %q, want %q", question, r.code, r.stderr, want)
 		}
 	}
 }

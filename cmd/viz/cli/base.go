@@ -8,48 +8,48 @@ import (
 	"strings"
 )
 
-// basePath is a path that needs no encoding in an address, in a route and in a shell.
-var basePath = regexp.MustCompile(`^(/[A-Za-z0-9._~-]+)*/?$`)
+// basePathPattern matches paths that need no escaping in a URL, a route or a shell.
+var basePathPattern = regexp.MustCompile(`^(/[A-Za-z0-9._~-]+)*/?$`)
 
-// baseHost is a host as browsers name it. A pattern would let pages of other hosts in.
-var baseHost = regexp.MustCompile(`^([a-z0-9._-]+|\[[0-9a-f:.]+\])(:[0-9]+)?$`)
+// baseHostPattern matches a literal host. A wildcard would admit other origins.
+var baseHostPattern = regexp.MustCompile(`^([a-z0-9._-]+|\[[0-9a-f:.]+\])(:[0-9]+)?$`)
 
-// defaultPorts are those that browsers leave out.
+// defaultPorts maps a scheme to the port that browsers omit.
 var defaultPorts = map[string]string{"http": ":80", "https": ":443"}
 
-// base is the value of --base: where readers find the pages. Without it links
-// are a path and a query.
-type base struct{ url *url.URL }
+// baseURL is the value of --base, the public URL of the server. If it is unset, links are only a
+// path and a query.
+type baseURL struct{ url *url.URL }
 
-// String is the URL without a slash at its end. A link follows it.
-func (b *base) String() string {
+// String returns the URL without a trailing slash.
+func (b *baseURL) String() string {
 	if b.url == nil {
 		return ""
 	}
 	return strings.TrimRight(b.url.String(), "/")
 }
 
-// Path is the URL's path without a slash at its end.
-func (b *base) Path() string {
+// Path returns the URL's path without a trailing slash.
+func (b *baseURL) Path() string {
 	if b.url == nil {
 		return ""
 	}
 	return strings.TrimRight(b.url.Path, "/")
 }
 
-// Set reads the flag.
-func (b *base) Set(text string) error {
+// Set validates and stores the value of the flag.
+func (b *baseURL) Set(text string) error {
 	u, err := url.Parse(text)
 	switch {
 	case err != nil:
 		return errors.New("it must be a URL like https://example.org/viz/")
 	case u.Scheme != "http" && u.Scheme != "https", u.Hostname() == "":
 		return errors.New("it must begin with http:// or https:// and a host")
-	case !baseHost.MatchString(strings.ToLower(u.Host)):
+	case !baseHostPattern.MatchString(strings.ToLower(u.Host)):
 		return errors.New("its host must be one name or address, as browsers show it")
 	case u.User != nil, u.RawQuery != "", u.ForceQuery, u.Fragment != "":
 		return errors.New("it must be host and path only")
-	case !basePath.MatchString(u.Path), path.Clean("/"+u.Path) != "/"+strings.Trim(u.Path, "/"):
+	case !basePathPattern.MatchString(u.Path), path.Clean("/"+u.Path) != "/"+strings.Trim(u.Path, "/"):
 		return errors.New("its path must be names of letters, digits, dots and hyphens")
 	}
 	u.Host = strings.TrimSuffix(strings.ToLower(u.Host), defaultPorts[u.Scheme])
@@ -57,5 +57,5 @@ func (b *base) Set(text string) error {
 	return nil
 }
 
-// Type is the name of the value in the help.
-func (b *base) Type() string { return "URL" }
+// Type returns the placeholder for the value in help texts.
+func (b *baseURL) Type() string { return "URL" }

@@ -28,7 +28,7 @@ type checkOptions struct {
 	threads   int
 }
 
-// The values of --all.
+// These are the values of --all.
 const (
 	allDeclared = "declared" // the setups that the report declares
 	allFull     = "full"     // each choice of each switch and setting with each other one
@@ -61,9 +61,9 @@ func (p *program) checkCommand() *cobra.Command {
 		Long:              checkLong,
 		Example:           checkExample,
 		ValidArgsFunction: p.completeReport,
-		RunE:              interruptible(func(cmd *cobra.Command, args []string) error { return p.check(cmd, o, args) }),
+		RunE:              interruptible(func(cmd *cobra.Command, args []string) error { return p.runCheck(cmd, o, args) }),
 	}
-	p.setupFlags(cmd, &o.setupOptions)
+	p.addSetupFlags(cmd, &o.setupOptions)
 	flags := cmd.Flags()
 	flags.StringVar(&o.all, "all", "", "check all declared setups. --all=full checks every combination")
 	flags.Lookup("all").NoOptDefVal = allDeclared
@@ -74,92 +74,92 @@ func (p *program) checkCommand() *cobra.Command {
 	flags.DurationVar(&o.timeout, "timeout", 0, "stop the search of each setup after a `DURATION`, such as 30s. 0 means never")
 	flags.IntVar(&o.threads, "threads", 0, "use `N` threads. 0 means one for each processor. The answers are the same")
 	flags.StringVar(&o.ask, "ask", "", "can this happen? `CONDITIONS` like \"om1/bucket/b=present om2/bucket/b=absent\"")
-	register(cmd, "all", cobra.FixedCompletions([]cobra.Completion{
+	mustRegisterCompletion(cmd, "all", cobra.FixedCompletions([]cobra.Completion{
 		allDeclared + "\tthe setups that the report declares", allFull + "\tevery combination",
 	}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }
 
-// valid refuses flags that make no sense, alone or together.
-func (o checkOptions) valid(asked bool) error {
-	const mostMemory = 1 << 14
+// validate rejects flags that are out of range or conflict.
+func (o checkOptions) validate(hasQuestion bool) error {
+	const maxMemoryGiB = 1 << 14
 	switch {
 	case o.maxStates < 0 || o.maxDepth < 0 || o.timeout < 0:
 		return errors.New("--max-states, --max-depth and --timeout must not be negative")
-	case !(o.maxMemory > 0 && o.maxMemory <= mostMemory): // nor NaN
-		return fmt.Errorf("--max-memory is a number of GiB above 0, at most %d", mostMemory)
+	case !(o.maxMemory > 0 && o.maxMemory <= maxMemoryGiB): // also rejects NaN
+		return fmt.Errorf("--max-memory is a number of GiB above 0, at most %d", maxMemoryGiB)
 	case o.all != "" && o.all != allDeclared && o.all != allFull:
 		return fmt.Errorf("--all is one of %s (what it is without a value), %s, not %.40q", allDeclared, allFull, o.all)
-	case o.all != "" && asked:
+	case o.all != "" && hasQuestion:
 		return errors.New("--ask asks one setup: leave out --all")
 	case o.all != "" && (o.setup != "" || o.set != nil || o.from):
 		return errors.New("--all checks every setup from its start: leave out --setup, --set and --from, or leave out --all")
 	}
-	return validThreads(o.threads)
+	return validateThreads(o.threads)
 }
 
-func validThreads(n int) error {
-	const most = 1024
-	if n < 0 || n > most {
-		return fmt.Errorf("--threads is a number from 0 to %d, not %d", most, n)
+func validateThreads(n int) error {
+	const limit = 1024
+	if n < 0 || n > limit {
+		return fmt.Errorf("--threads is a number from 0 to %d, not %d", limit, n)
 	}
 	return nil
 }
 
-func (p *program) check(cmd *cobra.Command, o checkOptions, args []string) error {
+func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) error {
 	if len(args) == 0 {
 		return errors.New("check needs a report or a link: viz list prints the reports")
 	}
 	if len(args) > 1 {
 		return fmt.Errorf("check takes one report or link: leave out %.40q", args[1])
 	}
-	asked := cmd.Flags().Changed("ask")
-	if err := o.valid(asked); err != nil {
+	hasQuestion := cmd.Flags().Changed("ask")
+	if err := o.validate(hasQuestion); err != nil {
 		return err
 	}
-	g, err := p.parseStart(args[0], "")
+	start, err := p.parseStart(args[0], "")
 	if err != nil {
 		return err
 	}
-	setup, err := o.override(g.at)
+	setup, err := o.override(start.at)
 	if err != nil {
 		return err
 	}
-	g.tell(cmd)
+	start.printWarnings(cmd)
 	if o.all != "" {
-		return p.checkAll(cmd, o, g.at.Scenario)
+		return p.checkAll(cmd, o, start.at.Scenario)
 	}
-	at := g.at.Under(setup)
-	var c check
-	if !asked {
+	at := start.at.Under(setup)
+	var c checkResult
+	if !hasQuestion {
 		c = p.search(cmd, o, at, nil)
-	} else if c, err = p.answer(cmd, o, at); err != nil {
+	} else if c, err = p.answerQuestion(cmd, o, at); err != nil {
 		return err
 	}
 	failure := c.result.Failure
 	if failure == nil || p.json {
-		p.show(c)
+		p.printResult(c)
 	}
 	if failure != nil {
 		return failure
 	}
-	return outcome(slices.ContainsFunc(c.result.Answers, defect), c.result.Unknown())
+	return exitErrorFor(slices.ContainsFunc(c.result.Answers, isDefect), c.result.Unknown())
 }
 
-// defect reports whether a promised rule does not hold.
-func defect(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
+// isDefect reports whether a promised rule does not hold.
+func isDefect(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
 
-// check is a search that has ended.
-type check struct {
+// checkResult is the result of a finished search.
+type checkResult struct {
 	at       address.Address // the state at which it began
-	base     string          // in front of links
+	base     string          // prefix of links
 	result   explore.Result
-	question *ask.Bound // that was asked; nil: all rules were checked
+	question *ask.Bound // nil if all rules were checked
 }
 
 // search searches a setup, from its start or from the state shown, for a way to
 // break a rule or to answer a question.
-func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) check {
+func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {
 	if !o.from {
 		at = at.At(0)
 	}
@@ -180,11 +180,11 @@ func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address,
 	if r.Failure != nil {
 		r.Failure.In(at.Scenario.ID).Behind(strings.FieldsFunc(at.Scenario.Codes(at.Schedule), func(c rune) bool { return c == '.' }))
 	}
-	return check{at, p.base.String(), r, question}
+	return checkResult{at, p.base.String(), r, question}
 }
 
-// answer looks for a state in which the conditions of --ask are true.
-func (p *program) answer(cmd *cobra.Command, o checkOptions, at address.Address) (c check, err error) {
+// answerQuestion looks for a state in which the conditions of --ask are true.
+func (p *program) answerQuestion(cmd *cobra.Command, o checkOptions, at address.Address) (c checkResult, err error) {
 	q, err := ask.Parse(o.ask)
 	if err != nil {
 		return c, err
@@ -203,5 +203,5 @@ func (p *program) answer(cmd *cobra.Command, o checkOptions, at address.Address)
 	if n := question.Step(engine.Replay(m, run), 0); n >= 0 {
 		r.Answers[0].Verdict, r.Answers[0].Schedule, r.Ended = engine.Reached, run[:n], explore.Exhausted
 	}
-	return check{at.At(0).Dropped(), p.base.String(), r, question}, nil
+	return checkResult{at.At(0).Dropped(), p.base.String(), r, question}, nil
 }

@@ -30,15 +30,14 @@ type checkOutput struct {
 	Ask, Answer string
 }
 
-func checked(t *testing.T, code int, args ...string) checkOutput {
+func runCheckJSON(t *testing.T, code int, args ...string) checkOutput {
 	t.Helper()
 	var c checkOutput
-	decode(t, done(t, code, append([]string{"check", "--json"}, args...)...), &c)
+	decodeJSONLine(t, mustRun(t, code, append([]string{"check", "--json"}, args...)...), &c)
 	return c
 }
 
-// verdicts are those of the properties, with the lengths of their schedules:
-// "agreement broken 15, …".
+// verdicts formats each property with its verdict and schedule length: "agreement broken 15, …".
 func (c checkOutput) verdicts() string {
 	var all []string
 	for _, p := range c.Properties {
@@ -48,7 +47,7 @@ func (c checkOutput) verdicts() string {
 }
 
 func TestCheckJSON(t *testing.T) {
-	c := checked(t, exitBroken, "hdds-13086")
+	c := runCheckJSON(t, exitBroken, "hdds-13086")
 	if c.Scenario != "hdds-13086" || *c.Name != "shipped" || c.States != 156 || c.Transitions != 320 || c.Depth != 12 || c.Ended != "exhausted" || c.Bound != nil {
 		t.Errorf("%+v", c)
 	}
@@ -58,17 +57,17 @@ func TestCheckJSON(t *testing.T) {
 	if p := c.Properties[2]; p.Loop != nil || p.Link == nil || !strings.HasPrefix(p.Reason, "nothing more has to happen after 5 steps: ") {
 		t.Errorf("%+v", p)
 	}
-	c = checked(t, exitOK, "hdds-13086", "--setup", "turns")
+	c = runCheckJSON(t, exitOK, "hdds-13086", "--setup", "turns")
 	if c.States != 119 || *c.Name != "turns" || c.Setup["d1"] != "turns" || c.verdicts() != "one-at-a-time holds 0, no-lost-peer holds 0, asked-in-the-end holds 0" {
 		t.Errorf("turns: %+v", c)
 	}
-	if c = checked(t, exitOK, "hdds-17458", "--setup", "shipped-plain", "--set", "om1-ids=db"); c.Name != nil {
+	if c = runCheckJSON(t, exitOK, "hdds-17458", "--setup", "shipped-plain", "--set", "om1-ids=db"); c.Name != nil {
 		t.Errorf("a setup without a name is called %s", *c.Name)
 	}
 }
 
 func TestCheckKeyOrder(t *testing.T) {
-	out := done(t, exitOK, "check", "--json", "hdds-17458", "--setup", "shipped-plain")
+	out := mustRun(t, exitOK, "check", "--json", "hdds-17458", "--setup", "shipped-plain")
 	want := `,"name":"shipped-plain","states":25,"transitions":40,"depth":8,"ended":"exhausted","bound":null,"properties":[` +
 		`{"name":"agreement","kind":"always","verdict":"holds","reason":"","schedule":[],"loop":null,"link":null,"promised":true},`
 	if !strings.HasPrefix(out, `{"scenario":"hdds-17458","setup":{"om1":"shipped",`) || !strings.Contains(out, want) || !isLine(out) {
@@ -79,8 +78,7 @@ func TestCheckKeyOrder(t *testing.T) {
 	}
 }
 
-// TestCheckBounds: a limit just below what is needed gives no answer and says
-// so; with the next one it is there.
+// TestCheckBounds checks that a search that hits a limit names it and reports an unknown verdict.
 func TestCheckBounds(t *testing.T) {
 	for _, c := range []struct {
 		args, bound, verdict string
@@ -93,7 +91,7 @@ func TestCheckBounds(t *testing.T) {
 		{"hdds-13086 --timeout 1ns", "time", "one-at-a-time unknown 0", exitUnknown},
 		{"hdds-17458 --max-memory 0.0005", "memory", "agreement unknown 0", exitBroken},
 	} {
-		got := checked(t, c.code, strings.Fields(c.args)...)
+		got := runCheckJSON(t, c.code, strings.Fields(c.args)...)
 		if got.Ended != "bound" || got.Bound == nil || *got.Bound != c.bound || !strings.HasPrefix(got.verdicts(), c.verdict+",") {
 			t.Errorf("%s: %s by %v, %s; want %s", c.args, got.Ended, got.Bound, got.verdicts(), c.verdict)
 		}
@@ -103,13 +101,13 @@ func TestCheckBounds(t *testing.T) {
 	}
 }
 
-// TestCheckCancelled: an interrupt ends a search with what it has.
+// TestCheckCancelled checks that an interrupted search prints its partial result.
 func TestCheckCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	for _, args := range []string{"--setup patched", "--all", "--all=full"} {
 		var stdout, stderr strings.Builder
-		code := Main(ctx, shared, append([]string{"check", "hdds-17458", "--json"}, strings.Fields(args)...), strings.NewReader(""), &stdout, &stderr)
+		code := Main(ctx, testScenarios, append([]string{"check", "hdds-17458", "--json"}, strings.Fields(args)...), strings.NewReader(""), &stdout, &stderr)
 		if code != exitUnknown || !strings.Contains(stdout.String(), `"ended":"cancelled","bound":null`) || !isLine(stdout.String()) || stderr.Len() > 0 {
 			t.Errorf("%s ended with %d, printed %q and said %q", args, code, &stdout, &stderr)
 		}
@@ -117,7 +115,7 @@ func TestCheckCancelled(t *testing.T) {
 }
 
 func TestCheckText(t *testing.T) {
-	out := done(t, exitBroken, "check", "hdds-13086")
+	out := mustRun(t, exitBroken, "check", "hdds-13086")
 	wantLines(t, out,
 		"hdds-13086 · setup shipped",
 		"156 states, 320 transitions, at most 12 events away: all of them; in 4 nothing more can happen",
@@ -134,51 +132,51 @@ func TestCheckText(t *testing.T) {
 			t.Errorf("%q is not in\n%s", part, out)
 		}
 	}
-	wantLines(t, done(t, exitOK, "check", "hdds-17458", "--setup", "shipped-plain"),
+	wantLines(t, mustRun(t, exitOK, "check", "hdds-17458", "--setup", "shipped-plain"),
 		"✓ no-termination  holds  always true (all 25 states were checked)",
 		"✓ progress  holds  always happens in the end (all 25 states were checked)",
 		"delete-succeeds is reached after 3 steps",
 		"nothing is broken: 25 states, all of them")
-	wantLines(t, done(t, exitUnknown, "check", "hdds-13086", "--max-depth", "1"),
+	wantLines(t, mustRun(t, exitUnknown, "check", "hdds-13086", "--max-depth", "1"),
 		"? one-at-a-time  unknown  not found within 1 step; not complete",
 		"3 states, 2 transitions, at most 1 event away; stopped by the limit on depth, not complete")
 }
 
-// TestCheckFrom: a search from a state goes on with its steps; links and step
-// numbers are those of the whole run.
+// TestCheckFrom checks that a search from a state goes on with its steps; links and step numbers
+// are those of the whole run.
 func TestCheckFrom(t *testing.T) {
 	const link = "/s/hdds-13086?e=rq1.mv4.rq1.dp1&k=3"
-	c := checked(t, exitBroken, link, "--from")
+	c := runCheckJSON(t, exitBroken, link, "--from")
 	if p := c.Properties[0]; p.Verdict != "broken" || !slices.Equal(p.Schedule, []string{"rq1", "mv4", "rq1", "dp1", "dp1", "p1", "p1"}) || c.States >= 156 {
 		t.Errorf("from a state: %+v", c)
 	}
-	wantLines(t, done(t, exitBroken, "check", link, "--from"), "hdds-13086 · setup shipped · from step 3", "  4  dp1  d1 puts the order into its queue: repair c1 with d2 and d3",
+	wantLines(t, mustRun(t, exitBroken, "check", link, "--from"), "hdds-13086 · setup shipped · from step 3", "  4  dp1  d1 puts the order into its queue: repair c1 with d2 and d3",
 		"✕ one-at-a-time  broken  after 4 steps: d1 repairs the same copy twice at the same time")
-	broken := checked(t, exitBroken, "/s/hdds-13086?p=report", "--from").Properties[0]
+	broken := runCheckJSON(t, exitBroken, "/s/hdds-13086?p=report", "--from").Properties[0]
 	if broken.Verdict != "broken" || len(broken.Schedule) != 7 || broken.Reason != "d1 repairs the same copy twice at the same time" {
 		t.Errorf("from a broken state: %+v", broken)
 	}
-	if c := checked(t, exitBroken, link); c.States != 156 {
+	if c := runCheckJSON(t, exitBroken, link); c.States != 156 {
 		t.Errorf("without --from a link's setup is searched from the start: %d states", c.States)
 	}
-	if c := checked(t, exitOK, link, "--from", "--set", "d1=turns"); c.Setup["d1"] != "turns" || *c.Name != "turns" {
+	if c := runCheckJSON(t, exitOK, link, "--from", "--set", "d1=turns"); c.Setup["d1"] != "turns" || *c.Name != "turns" {
 		t.Errorf("--set does not override the link: %+v", c)
 	}
 }
 
-// TestCheckLinks: the link of each counterexample opens the state that breaks
-// the property.
+// TestCheckLinks checks that the link of each counterexample opens the state that breaks the
+// property.
 func TestCheckLinks(t *testing.T) {
 	for _, of := range []struct {
 		report, setup string
 		code          int
 	}{{"hdds-13086", "shipped", exitBroken}, {"hdds-16092", "shipped", exitBroken}, {"hdds-17458", "shipped-plain", exitOK}} {
-		for _, p := range checked(t, of.code, of.report, "--setup", of.setup, "--base", "http://x/y").Properties {
+		for _, p := range runCheckJSON(t, of.code, of.report, "--setup", of.setup, "--base", "http://x/y").Properties {
 			if p.Link == nil {
 				continue
 			}
-			code := viz("step", "--json", *p.Link).code // the way to a state may break another rule
-			run := step(t, code, *p.Link)
+			code := runViz("step", "--json", *p.Link).code // the way to a state may break another rule
+			run := runStepJSON(t, code, *p.Link)
 			last := run.Steps[len(run.Steps)-1]
 			ok := slices.ContainsFunc(last.Properties, func(v verdict) bool { return v.Name == p.Name && v.Verdict == p.Verdict })
 			if len(run.Steps) != len(p.Schedule) || !ok || !strings.HasPrefix(*p.Link, "http://x/y/s/"+of.report+"?") {
@@ -188,31 +186,30 @@ func TestCheckLinks(t *testing.T) {
 	}
 }
 
-// TestUnpromised: what nobody promises in a setup fails nothing there, on a page and
-// in a terminal alike. "Ratis waits" is another idea than the patch, and says nothing of
-// flushes.
-func TestUnpromised(t *testing.T) {
+// TestUnpromisedRuleDoesNotFail checks that check and step succeed if only an unpromised rule
+// breaks. The version ratis-waits promises nothing about flushes.
+func TestUnpromisedRuleDoesNotFail(t *testing.T) {
 	setup := []string{"hdds-17579", "--set", "oms=1,before=1,crash=on,om1=ratis-waits"}
-	out := done(t, exitOK, append([]string{"check"}, setup...)...)
+	out := mustRun(t, exitOK, append([]string{"check"}, setup...)...)
 	wantLines(t, out,
 		"○ ready-means-flushed  not promised  after 9 steps: om1 says that it is ready, but has not saved all earlier writes",
 		"ready-means-flushed does not hold, and nobody promises it in this setup",
 		"nothing is broken: 358 states, all of them")
-	c := checked(t, exitOK, setup...)
+	c := runCheckJSON(t, exitOK, setup...)
 	p := c.Properties[2]
 	if p.Verdict != "broken" || p.Promised || !c.Properties[0].Promised {
 		t.Errorf("%+v", c.Properties)
 	}
-	wantLines(t, done(t, exitOK, append(append([]string{"step"}, setup...), p.Schedule...)...),
+	wantLines(t, mustRun(t, exitOK, append(append([]string{"step"}, setup...), p.Schedule...)...),
 		"     ○ ready-means-flushed: om1 says that it is ready, but has not saved all earlier writes",
 		"○ ready-means-flushed  not promised  om1 says that it is ready, but has not saved all earlier writes")
 }
 
 func TestCheckAll(t *testing.T) {
 	var names []string
-	for text := range strings.Lines(done(t, exitUnknown, "check", "hdds-13086", "--all", "--json", "--max-states", "20")) {
+	for text := range strings.Lines(mustRun(t, exitUnknown, "check", "hdds-13086", "--all", "--json", "--max-states", "20")) {
 		var c checkOutput
-		decode(t, text, &c)
+		decodeJSONLine(t, text, &c)
 		names = append(names, *c.Name)
 		if c.States > 20 {
 			t.Errorf("%s has %d states", *c.Name, c.States)
@@ -221,7 +218,7 @@ func TestCheckAll(t *testing.T) {
 	if want := []string{"shipped", "patched", "patched", "turns"}; !slices.Equal(names, want) { // the second is also called container-key
 		t.Errorf("the setups are %v, want %v", names, want)
 	}
-	wantLines(t, done(t, exitBroken, "check", "hdds-13086", "--all", "--max-states", "118"),
+	wantLines(t, mustRun(t, exitBroken, "check", "hdds-13086", "--all", "--max-states", "118"),
 		"setup  states  one-at-a-time  no-lost-peer  asked-in-the-end",
 		"shipped  > 118  ✕ 7  ✕ 5  ✕ 5",
 		"turns  > 118  ?  ?  ?",
@@ -229,7 +226,7 @@ func TestCheckAll(t *testing.T) {
 }
 
 func TestCheckErrors(t *testing.T) {
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"check":                                  "check needs a report or a link",
 		"check hdds-17485":                       `there is no report "hdds-17485": did you mean hdds-17458?`,
 		"check hdds-17458 a1":                    `check takes one report or link: leave out "a1"`,
@@ -249,13 +246,13 @@ func TestCheckErrors(t *testing.T) {
 	})
 }
 
-// TestCheckOutcome: exit code, last line and verdicts agree, whatever is asked.
+// TestCheckOutcome checks that exit code, last line and verdicts agree, whatever is asked.
 func TestCheckOutcome(t *testing.T) {
 	s := scenarios.All()[0]
 	rapid.Check(t, func(t *rapid.T) {
 		args := []string{"check", s.ID, "--setup", rapid.SampledFrom(s.Setups).Draw(t, "setup").Name,
 			"--max-states", fmt.Sprint(rapid.IntRange(1, 3000).Draw(t, "states")), "--max-depth", fmt.Sprint(rapid.IntRange(1, 40).Draw(t, "depth"))}
-		text, json := viz(args...), viz(append(args, "--json")...)
+		text, json := runViz(args...), runViz(append(args, "--json")...)
 		want, begins := exitOK, "nothing is broken: "
 		switch {
 		case strings.Contains(json.stdout, `"verdict":"broken"`) || strings.Contains(json.stdout, `"verdict":"not-reached"`):

@@ -24,15 +24,15 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 	for _, n := range s.Setups {
 		width = max(width, len(n.Name))
 	}
-	p.say(fmt.Sprintf("%-*s  %11s  %s\n", width, "setup", "states", strings.Join(rules, "  ")))
+	p.printText(fmt.Sprintf("%-*s  %11s  %s\n", width, "setup", "states", strings.Join(rules, "  ")))
 	searched, failed, unknown, cancelled := 0, 0, 0, ""
 	var failure *engine.Failure
-	for name, setup := range setups(s, o.all) {
+	for name, setup := range selectedSetups(s, o.all) {
 		c := p.search(cmd, o, address.Of(s, setup, nil), nil)
 		if p.json {
 			p.print(c.json(), "")
 		}
-		p.say(fmt.Sprintf("%-*s  %s\n", width, name, c.row(rules)))
+		p.printText(fmt.Sprintf("%-*s  %s\n", width, name, c.tableRow(rules)))
 		searched++
 		switch {
 		case c.result.Failure != nil:
@@ -40,7 +40,7 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 			if failure == nil {
 				failure = c.result.Failure
 			}
-		case slices.ContainsFunc(c.result.Answers, defect):
+		case slices.ContainsFunc(c.result.Answers, isDefect):
 			failed++
 		case c.result.Unknown():
 			unknown++
@@ -50,18 +50,18 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 			break
 		}
 	}
-	p.say("\n✕ broken or never reached, ○ the same and not promised, ✓ holds or reached, ? unknown, · not asked; with the number of events that shows it\n" +
+	p.printText("\n✕ broken or never reached, ○ the same and not promised, ✓ holds or reached, ? unknown, · not asked; with the number of events that shows it\n" +
 		"viz check " + s.ID + " --setup NAME prints the schedules\n" +
 		fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", searched, failed, unknown, cancelled))
 	if failure != nil {
 		return failure
 	}
-	return outcome(failed > 0, unknown > 0 || cancelled != "")
+	return exitErrorFor(failed > 0, unknown > 0 || cancelled != "")
 }
 
-// row is a search in the table: the number of states, and for each rule a sign
-// and the length of the run that shows it.
-func (c check) row(rules []string) string {
+// tableRow formats the result for the table of --all: the number of states, and for each rule a
+// symbol and the length of its example.
+func (c checkResult) tableRow(rules []string) string {
 	states := explore.Number(c.result.States)
 	if !c.result.Complete {
 		states = "> " + states
@@ -70,9 +70,9 @@ func (c check) row(rules []string) string {
 	for _, rule := range rules {
 		cell := "·"
 		if a, ok := c.result.Answer(rule); ok {
-			sign, _ := judged(a.Verdict, a.Unpromised)
+			sign, _ := outcomeLabel(a.Verdict, a.Unpromised)
 			cell = strings.TrimSpace(sign)
-			if defect(a) {
+			if isDefect(a) {
 				cell = "✕"
 			}
 			if a.Found() {
@@ -84,12 +84,12 @@ func (c check) row(rules []string) string {
 	return strings.TrimRight(row, " ")
 }
 
-// setups yields the setups of --all with their names, in the order of the
-// report. Two names may stand for one setup.
-func setups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
+// selectedSetups yields the setups of --all with their names, in the order of the report. Two
+// names may stand for one setup.
+func selectedSetups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
 	return func(yield func(string, engine.Setup) bool) {
 		if all == allFull {
-			combine(s, nil, func(u engine.Setup) bool { return yield(u.Words(), u) })
+			yieldCombinations(s, nil, func(u engine.Setup) bool { return yield(u.Words(), u) })
 			return
 		}
 		for _, n := range s.Setups {
@@ -100,16 +100,16 @@ func setups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
 	}
 }
 
-// combine yields each setup that begins with some choices. Choices that exclude
-// each other make no setup.
-func combine(s *engine.Scenario, chosen []engine.Assignment, yield func(engine.Setup) bool) bool {
+// yieldCombinations yields each setup that begins with some choices. Choices that exclude each
+// other make no setup.
+func yieldCombinations(s *engine.Scenario, chosen []engine.Assignment, yield func(engine.Setup) bool) bool {
 	if len(chosen) == len(s.Choosable()) {
 		setup, err := s.Default().With(chosen...)
 		return err != nil || yield(setup)
 	}
 	sw := s.Choosable()[len(chosen)]
 	for _, option := range sw.Choices {
-		if !combine(s, append(slices.Clip(chosen), engine.Assignment{Key: sw.Key, Choice: option.Key}), yield) {
+		if !yieldCombinations(s, append(slices.Clip(chosen), engine.Assignment{Key: sw.Key, Choice: option.Key}), yield) {
 			return false
 		}
 	}

@@ -34,7 +34,7 @@ type answerJSON struct {
 	Promised bool           `json:"promised" says:"false: nobody says that it holds in this setup, and where it does not, nothing has failed"`
 }
 
-func (c check) json() any {
+func (c checkResult) json() any {
 	r := c.result
 	j := checkJSON{
 		Scenario: c.at.Scenario.ID, Setup: c.at.Setup.All(), Name: runjson.NameOf(c.at.Setup),
@@ -50,12 +50,12 @@ func (c check) json() any {
 		j.Properties = append(j.Properties, c.answerJSON(a))
 	}
 	if c.question != nil {
-		j.Ask, j.Answer = c.question.Question.String(), c.sentence()
+		j.Ask, j.Answer = c.question.Question.String(), c.answerSentence()
 	}
 	return j
 }
 
-func (c check) answerJSON(a explore.Answer) answerJSON {
+func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Promised: !a.Unpromised, Reason: a.Reason, Schedule: []string{}}
 	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != explore.NoFinish {
 		j.Reason = c.result.Sentence(a)
@@ -63,7 +63,7 @@ func (c check) answerJSON(a explore.Answer) answerJSON {
 	if !a.Found() {
 		return j
 	}
-	j.Schedule = runjson.Codes(c.end(a), 0)
+	j.Schedule = runjson.Codes(c.endAddress(a), 0)
 	if a.Loop >= 0 {
 		loop := len(c.at.Schedule) + a.Loop
 		j.Loop = &loop
@@ -74,8 +74,8 @@ func (c check) answerJSON(a explore.Answer) answerJSON {
 	return j
 }
 
-// end is the address of the last step of an answer's run.
-func (c check) end(a explore.Answer) address.Address {
+// endAddress returns the address of the last step of an answer's run.
+func (c checkResult) endAddress(a explore.Answer) address.Address {
 	schedule := append(c.at.Schedule[:len(c.at.Schedule):len(c.at.Schedule)], a.Schedule...)
 	at := address.Of(c.at.Scenario, c.at.Setup, schedule)
 	if c.question != nil {
@@ -84,9 +84,9 @@ func (c check) end(a explore.Answer) address.Address {
 	return at
 }
 
-// link is the link of an answer's run. ok is false if links may not be so long.
-func (c check) link(a explore.Answer) (link string, ok bool) {
-	at := c.end(a)
+// link returns the link to an answer's run. ok is false if it exceeds the limits of a link.
+func (c checkResult) link(a explore.Answer) (link string, ok bool) {
+	at := c.endAddress(a)
 	r := replay(at, "")
 	return c.base + r.link, len(at.Schedule) <= address.MaxEvents && len(r.link) <= address.MaxLength
 }

@@ -9,10 +9,9 @@ import (
 	"interleave/engine/explore"
 )
 
-// text is the search for readers: each answer, the runs that break rules, and
-// the result of it all.
-func (c check) text() string {
-	var out page
+// text formats each answer, the counterexamples and a conclusion.
+func (c checkResult) text() string {
+	var out textBuilder
 	s, r := c.at.Scenario, c.result
 	name := s.ID + " · setup " + c.at.Setup.Words()
 	if s.FromFile() {
@@ -21,60 +20,59 @@ func (c check) text() string {
 	if n := len(c.at.Schedule); n > 0 {
 		name += fmt.Sprintf(" · from step %d", n)
 	}
-	out.line(name)
+	out.writeLine(name)
 	switch {
 	case c.question != nil:
-		c.answer(&out)
+		c.writeAnswer(&out)
 		return out.String()
 	case s.Graph != "":
-		c.graph(&out)
+		c.writeGraphSummary(&out)
 		return out.String()
 	}
-	out.line(r.Summary(), "\n")
+	out.writeLine(r.Summary(), "\n")
 	var rows [][]string
 	for _, a := range r.Answers {
-		sign, word := judged(a.Verdict, a.Unpromised)
+		sign, word := outcomeLabel(a.Verdict, a.Unpromised)
 		rows = append(rows, []string{sign + a.Name, word, r.Sentence(a)})
 	}
-	out.columns(rows)
+	out.writeTable(rows)
 	for _, a := range r.Answers {
 		if a.Found() {
-			c.example(&out, a)
+			c.writeExample(&out, a)
 		}
 	}
-	out.line("\n", conclusion(r))
+	out.writeLine("\n", formatConclusion(r))
 	return out.String()
 }
 
-// example is the run that decides about a rule, with its link. For one that
-// reaches something the link is enough.
-func (c check) example(out *page, a explore.Answer) {
-	says := "is broken"
+// writeExample writes the run that decides a rule, and its link. A reached goal gets only the
+// link.
+func (c checkResult) writeExample(out *textBuilder, a explore.Answer) {
+	message := "is broken"
 	switch {
 	case a.Verdict == engine.Reached:
-		says = "is reached " + c.result.Sentence(a)
+		message = "is reached " + c.result.Sentence(a)
 	case a.Again:
-		says = "is never met again"
+		message = "is never met again"
 	case a.Kind == engine.KindEventually:
-		says = "is never met"
+		message = "is never met"
 	case a.Unpromised:
-		says = "does not hold, and nobody promises it in this setup"
+		message = "does not hold, and nobody promises it in this setup"
 	}
-	out.line("\n", a.Name, " ", says)
+	out.writeLine("\n", a.Name, " ", message)
 	if a.Verdict != engine.Reached {
-		c.steps(out, a)
+		c.writeSteps(out, a)
 	}
 	link, ok := c.link(a)
 	if !ok {
 		link = "this run is too long for a link"
 	}
-	out.line(link) // without an indent: a terminal may wrap it, and it can still be copied
+	out.writeLine(link) // without an indent: a terminal may wrap it, and it can still be copied
 }
 
-// steps lists the events of an answer, and what happens after them. A mark is
-// before the events that repeat.
-func (c check) steps(out *page, a explore.Answer) {
-	at := c.end(a)
+// writeSteps writes the events of an answer and how the run ends. It marks the events of a loop.
+func (c checkResult) writeSteps(out *textBuilder, a explore.Answer) {
+	at := c.endAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
 	first, width := len(c.at.Schedule)+1, len(fmt.Sprint(trace.Len()))
 	for n := first; n <= trace.Len(); n++ {
@@ -82,34 +80,34 @@ func (c check) steps(out *page, a explore.Answer) {
 		if a.Loop >= 0 && n >= first+a.Loop {
 			mark = "↻ "
 		}
-		out.line(fmt.Sprintf("%s%*d  %s  %s", mark, width, n, trace.Event(n).Code, trace.Words(n).Sentence))
+		out.writeLine(fmt.Sprintf("%s%*d  %s  %s", mark, width, n, trace.Event(n).Code, trace.Words(n).Sentence))
 	}
 	indent := strings.Repeat(" ", width+4)
 	switch a.Finish {
 	case explore.Loop:
-		out.line(indent, fmt.Sprintf("and back to step %d, for ever", first-1+a.Loop))
+		out.writeLine(indent, fmt.Sprintf("and back to step %d, for ever", first-1+a.Loop))
 	case explore.DeadEnd:
-		out.line(indent, "nothing more can happen")
+		out.writeLine(indent, "nothing more can happen")
 	case explore.Standstill:
 		var codes []string
 		can, _ := trace.Next(trace.Len())
 		for _, c := range can {
 			codes = append(codes, c.Event.Code)
 		}
-		out.line(indent, "nothing more has to happen: nobody owes ", strings.Join(codes, ", "))
+		out.writeLine(indent, "nothing more has to happen: nobody owes ", strings.Join(codes, ", "))
 	}
 	if a.Reason != "" {
-		sign, _ := judged(a.Verdict, a.Unpromised)
-		out.line(indent, sign, a.Reason)
+		sign, _ := outcomeLabel(a.Verdict, a.Unpromised)
+		out.writeLine(indent, sign, a.Reason)
 	}
 }
 
-// conclusion is the result of a search on one line.
-func conclusion(r explore.Result) string {
+// formatConclusion summarises a search in one line.
+func formatConclusion(r explore.Result) string {
 	var failed, unknown []string
 	for _, a := range r.Answers {
 		switch {
-		case defect(a):
+		case isDefect(a):
 			failed = append(failed, a.Name)
 		case a.Verdict == engine.Unknown:
 			unknown = append(unknown, a.Name)
@@ -124,9 +122,9 @@ func conclusion(r explore.Result) string {
 	return "nothing is broken: " + explore.Number(r.States) + " states, all of them"
 }
 
-// graph tells how large a state graph is, and the shortest ways to its ends. A
-// graph has no rules.
-func (c check) graph(out *page) {
+// writeGraphSummary writes the size of a state graph and the shortest paths to its terminal
+// states. A graph has no rules.
+func (c checkResult) writeGraphSummary(out *textBuilder) {
 	r := c.result
 	size := r.Summary()
 	if r.Complete {
@@ -135,9 +133,9 @@ func (c check) graph(out *page) {
 			size += " Something can always happen."
 		}
 	}
-	out.line(size)
+	out.writeLine(size)
 	for _, what := range c.at.Scenario.LeavesOut {
-		out.line(what)
+		out.writeLine(what)
 	}
 	for _, a := range r.Answers {
 		if a.Verdict != engine.Reached {
@@ -148,34 +146,34 @@ func (c check) graph(out *page) {
 			title += " in " + explore.States(a.States) + ". The nearest is"
 		}
 		if len(a.Schedule) == 0 {
-			out.line("\n", title, " at the start")
+			out.writeLine("\n", title, " at the start")
 			continue
 		}
-		out.line("\n", title, " after ", explore.Steps(len(a.Schedule)), ":")
-		c.steps(out, a)
+		out.writeLine("\n", title, " after ", explore.Steps(len(a.Schedule)), ":")
+		c.writeSteps(out, a)
 	}
 }
 
-// answer prints the question of --ask with its answer, and a run that shows it.
-func (c check) answer(out *page) {
+// writeAnswer prints the question of --ask with its answer, and a run that shows it.
+func (c checkResult) writeAnswer(out *textBuilder) {
 	a := c.result.Answers[0]
-	at := c.end(a) // there the values in question have their words
-	out.line(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)), "?\n")
-	out.line(c.sentence())
+	at := c.endAddress(a) // there the values in question have their words
+	out.writeLine(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)), "?\n")
+	out.writeLine(c.answerSentence())
 	if !a.Found() {
 		return
 	}
 	if len(a.Schedule) > 0 {
-		out.line()
-		c.steps(out, a)
+		out.writeLine()
+		c.writeSteps(out, a)
 	}
 	if link, ok := c.link(a); ok && !c.at.Scenario.FromFile() {
-		out.line(link)
+		out.writeLine(link)
 	}
 }
 
-// sentence is the answer to the question of --ask.
-func (c check) sentence() string {
+// answerSentence returns the answer to the question of --ask.
+func (c checkResult) answerSentence() string {
 	a := c.result.Answers[0]
 	switch {
 	case c.at.Scenario.Recorded != "" && a.Found():

@@ -25,13 +25,13 @@ func (p *program) claimsCommand() *cobra.Command {
 		Example:           "  viz claims\n  viz claims hdds-17458 --json",
 		ValidArgsFunction: p.completeReport,
 		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
-			listed, err := p.listed(cmd, args)
+			selected, err := p.selectScenarios(cmd, args)
 			if err != nil {
 				return err
 			}
 			unmet := false
-			for _, s := range listed {
-				p.say(s.ID + " · " + s.Title + "\n\n")
+			for _, s := range selected {
+				p.printText(s.ID + " · " + s.Title + "\n\n")
 				var rows []ledger.Row
 				search := ledger.Once()
 				for _, c := range s.Claims {
@@ -40,22 +40,22 @@ func (p *program) claimsCommand() *cobra.Command {
 						return err
 					}
 					rows = append(rows, r)
-					p.show(claimed{r, s, p.base.String()})
+					p.printResult(claimResult{r, s, p.base.String()})
 				}
 				score := ledger.Count(rows)
-				p.say(score.String() + "\n")
+				p.printText(score.String() + "\n")
 				unmet = unmet || score.Unmet > 0
 			}
-			return outcome(unmet, false)
+			return exitErrorFor(unmet, false)
 		}),
 	}
 }
 
-// claimed is a claim that was tested.
-type claimed struct {
+// claimResult is the result of testing one claim.
+type claimResult struct {
 	ledger.Row
 	scenario *engine.Scenario
-	base     string // in front of links
+	base     string // prefix of links
 }
 
 // claimJSON is what claims prints about a claim.
@@ -72,7 +72,7 @@ type claimJSON struct {
 	Met       *bool        `json:"met" says:"whether the two are equal; null for context"`
 }
 
-func (r claimed) json() any {
+func (r claimResult) json() any {
 	c := r.Claim
 	j := claimJSON{ID: c.ID, Scenario: r.scenario.ID, Text: c.Text, Label: c.Label, LabelNote: c.Note, Shown: r.Shown, Expected: c.Expected, Got: r.Seen.Got}
 	if r.Shown != ledger.ByContext {
@@ -88,28 +88,28 @@ func (r claimed) json() any {
 	return j
 }
 
-// text is the claim with the report's label, and what came out.
-func (r claimed) text() string {
-	var out page
+// text formats the claim, its label and its result.
+func (r claimResult) text() string {
+	var out textBuilder
 	c := r.Claim
 	with := func(run string) string { return "with " + strings.ReplaceAll(run, "; ", ", then ") }
 	if r.Shown == ledger.ByContext {
-		out.line("· ", c.ID, "  ", string(c.Label), "\n    ", c.Text, "\n    not in the model\n")
+		out.writeLine("· ", c.ID, "  ", string(c.Label), "\n    ", c.Text, "\n    not in the model\n")
 		return out.String()
 	}
 	label := string(c.Label)
 	if c.Note != "" {
 		label += ", " + c.Note
 	}
-	out.line(map[bool]string{true: "✓ ", false: "✕ "}[r.Met], c.ID, "  ", label, "\n    ", c.Text)
+	out.writeLine(map[bool]string{true: "✓ ", false: "✕ "}[r.Met], c.ID, "  ", label, "\n    ", c.Text)
 	if r.Met {
-		out.line("    as expected, ", with(c.Run), ": ", r.Seen.Got)
+		out.writeLine("    as expected, ", with(c.Run), ": ", r.Seen.Got)
 	} else {
-		out.line("    expected, ", with(c.Run), ": ", c.Expected, "\n    got: ", r.Seen.Got)
+		out.writeLine("    expected, ", with(c.Run), ": ", c.Expected, "\n    got: ", r.Seen.Got)
 	}
 	if c.Why != "" {
-		out.line("    without a search: ", c.Why)
+		out.writeLine("    without a search: ", c.Why)
 	}
-	out.line("    otherwise, ", with(c.Counter), ": ", r.Counter.Got, "\n")
+	out.writeLine("    otherwise, ", with(c.Counter), ": ", r.Counter.Got, "\n")
 	return out.String()
 }

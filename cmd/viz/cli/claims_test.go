@@ -19,16 +19,16 @@ type claimOutput struct {
 	Met                                         *bool
 }
 
-// TestClaimsJSON: each claim of a small report has a line, is confirmed, and its link leads
-// to something. TestLargeClaims in package scenarios confirms those of all reports.
+// TestClaimsJSON checks that each claim of a small report has a line, is confirmed, and its link
+// leads to something. TestLargeClaims in package scenarios confirms those of all reports.
 func TestClaimsJSON(t *testing.T) {
-	lines := slices.Collect(strings.Lines(done(t, exitOK, "claims", "hdds-13086", "--json")))
+	lines := slices.Collect(strings.Lines(mustRun(t, exitOK, "claims", "hdds-13086", "--json")))
 	if all := len(hdds13086.Scenario().Claims); len(lines) != all {
 		t.Errorf("%d claims are printed, the report has %d", len(lines), all)
 	}
 	for _, text := range lines {
 		var c claimOutput
-		decode(t, text, &c)
+		decodeJSONLine(t, text, &c)
 		switch {
 		case c.Label == "context":
 			if c.Shown != "context" || c.Met != nil || c.Expected+c.Got != "" {
@@ -40,14 +40,14 @@ func TestClaimsJSON(t *testing.T) {
 		if c.Link == nil || strings.Contains(*c.Link, "/check") {
 			continue
 		}
-		if r := viz("step", *c.Link); r.code == exitWrong || r.stderr != "" {
+		if r := runViz("step", *c.Link); r.code == exitUsage || r.stderr != "" {
 			t.Errorf("%s leads to %s, which says %q", c.ID, *c.Link, r.stderr)
 		}
 	}
 }
 
 func TestClaimKeyOrder(t *testing.T) {
-	out := done(t, exitOK, "claims", "hdds-17458", "--json", "--base", "https://example.org/viz/")
+	out := mustRun(t, exitOK, "claims", "hdds-17458", "--json", "--base", "https://example.org/viz/")
 	for _, want := range []string{
 		`"label":"run","labelNote":"on r2","shown":"preset","link":"https://example.org/viz/s/hdds-17458?m=1.7&d=`,
 		`"label":"argued","labelNote":"","shown":"search","link":"https://example.org/viz/s/hdds-17458/check","expected":"no-termination holds; 5,476 states, all of them","got":"no-`,
@@ -63,7 +63,7 @@ func TestClaimKeyOrder(t *testing.T) {
 }
 
 func TestClaimsText(t *testing.T) {
-	out := done(t, exitOK, "claims", "hdds-17458")
+	out := mustRun(t, exitOK, "claims", "hdds-17458")
 	wantLines(t, out,
 		"✓ 17458-29  run, on r2",
 		"    as expected, with preset patched at 15: om2/wait = 2; om2/wait = 1; om2/wait = 0",
@@ -73,9 +73,8 @@ func TestClaimsText(t *testing.T) {
 		"44 confirmed, 6 are context")
 }
 
-// TestUnmet: a claim that comes out otherwise than it expects is told, with
-// both values, and ends the command with 1.
-func TestUnmet(t *testing.T) {
+// TestUnmetClaim checks that an unmet claim prints both values and exits with 1.
+func TestUnmetClaim(t *testing.T) {
 	s := *hdds17458.Scenario()
 	claim := engine.Claim{
 		ID: "17458-99", Text: "om2 deletes the bucket.", Label: engine.LabelRun,
@@ -97,7 +96,7 @@ func TestUnmet(t *testing.T) {
 		t.Errorf("as JSON it ends with %d:\n%s", code, out)
 	}
 	claim.Ask = "show om9/answer/4"
-	if code, _, stderr := run(claim); code != exitWrong || stderr != `viz: claim 17458-99: show om9/answer/4: hdds-17458 has no cell "om9/answer/4" in this setup`+"\n" {
+	if code, _, stderr := run(claim); code != exitUsage || stderr != `viz: claim 17458-99: show om9/answer/4: hdds-17458 has no cell "om9/answer/4" in this setup`+"\n" {
 		t.Errorf("a claim that asks in vain ends with %d and says %s", code, stderr)
 	}
 }

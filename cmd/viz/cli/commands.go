@@ -20,42 +20,43 @@ func (p *program) rootCommand() *cobra.Command {
 	root.SetOut(&p.out) // before cobra makes its commands, which keep it
 	root.Use = "viz"
 	root.Long = "viz replays Ozone bug reports step by step. Without a command it starts the web server."
-	root.Version = built().String() + ", " + runtime.Version()
+	root.Version = readBuildInfo().String() + ", " + runtime.Version()
 	root.SetVersionTemplate("viz {{.Version}}\n")
-	root.Args = knownCommand
+	root.Args = rejectUnknownCommand
 	root.SilenceErrors, root.SilenceUsage = true, true
-	root.SetFlagErrorFunc(wrongFlag)
+	root.SetFlagErrorFunc(flagError)
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object on each line")
 	root.PersistentFlags().Var(&p.base, "base", "public address of this server, used in links. Set it behind a proxy,\nwhether or not the proxy removes the path")
 	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadCommand(), p.storeCommand(), p.newCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
-	refuseUnknown(root)
+	rejectUnknownSubcommands(root)
 	return root
 }
 
-// refuseUnknown makes the commands of cobra answer an unknown name with an
-// error. They would show a help text.
-func refuseUnknown(root *cobra.Command) {
+// rejectUnknownSubcommands makes cobra's help and completion commands fail on an unknown name
+// instead of printing help.
+func rejectUnknownSubcommands(root *cobra.Command) {
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	help, _, _ := root.Find([]string{"help"})
 	help.Args = func(_ *cobra.Command, args []string) error {
 		cmd, rest, err := root.Find(args)
 		if err == nil {
-			err = knownCommand(cmd, rest)
+			err = rejectUnknownCommand(cmd, rest)
 		}
 		return err
 	}
 	completion, _, _ := root.Find([]string{"completion"})
-	completion.Args = knownCommand
+	completion.Args = rejectUnknownCommand
 	completion.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 	for _, shell := range completion.Commands() {
 		shell.Args = noArguments("leave it out")
 	}
 }
 
-// knownCommand refuses an argument that is no command below cmd.
-func knownCommand(cmd *cobra.Command, args []string) error {
+// rejectUnknownCommand returns an error with suggestions if any argument is left after cobra has
+// looked for a subcommand.
+func rejectUnknownCommand(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
@@ -63,11 +64,11 @@ func knownCommand(cmd *cobra.Command, args []string) error {
 	for _, c := range cmd.Commands() {
 		names = append(names, c.Name())
 	}
-	look := cmd.CommandPath() + " --help lists them"
-	return fmt.Errorf("%s has no command %.40q: %s", cmd.CommandPath(), args[0], suggestion(args[0], names, look))
+	hint := cmd.CommandPath() + " --help lists them"
+	return fmt.Errorf("%s has no command %.40q: %s", cmd.CommandPath(), args[0], suggestion(args[0], names, hint))
 }
 
-// noArguments refuses all arguments, and says what to do instead.
+// noArguments returns a validator that rejects any argument, with advice on what to do instead.
 func noArguments(instead string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
@@ -77,17 +78,17 @@ func noArguments(instead string) cobra.PositionalArgs {
 	}
 }
 
-// oneArgument refuses any other number of arguments with this error.
-func oneArgument(otherwise string) cobra.PositionalArgs {
+// oneArgument returns a validator that fails with message unless there is exactly one argument.
+func oneArgument(message string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) != 1 {
-			return errors.New(otherwise)
+			return errors.New(message)
 		}
 		return nil
 	}
 }
 
-// interruptible lets an interrupt end the context of a command. A second one
+// interruptible wraps run so that an interrupt cancels the command's context. A second interrupt
 // ends the program at once.
 func interruptible(run func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
@@ -99,8 +100,8 @@ func interruptible(run func(*cobra.Command, []string) error) func(*cobra.Command
 	}
 }
 
-// scenario finds a report by its id, or by the number of its issue.
-func (p *program) scenario(id string) (*engine.Scenario, error) {
+// findScenario finds a report by its id, or by the number of its issue.
+func (p *program) findScenario(id string) (*engine.Scenario, error) {
 	if s := engine.Find(p.scenarios, strings.ToLower(id)); s != nil {
 		return s, nil
 	}
@@ -114,13 +115,13 @@ func (p *program) scenario(id string) (*engine.Scenario, error) {
 	return nil, fmt.Errorf("there is no report %.40q: %s", id, suggestion(id, ids, "viz list prints them"))
 }
 
-// listed returns the report that a command was given, or all of them.
-func (p *program) listed(cmd *cobra.Command, args []string) ([]*engine.Scenario, error) {
+// selectScenarios returns the report that a command was given, or all of them.
+func (p *program) selectScenarios(cmd *cobra.Command, args []string) ([]*engine.Scenario, error) {
 	switch len(args) {
 	case 0:
 		return p.scenarios, nil
 	case 1:
-		s, err := p.scenario(args[0])
+		s, err := p.findScenario(args[0])
 		return []*engine.Scenario{s}, err
 	}
 	return nil, fmt.Errorf("%s takes one report: leave out %.40q", cmd.Name(), args[1])

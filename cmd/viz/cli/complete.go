@@ -8,32 +8,32 @@ import (
 	"interleave/engine"
 )
 
-// anyFile completes the names of files.
-var anyFile = cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)
+// completeFiles completes the names of files.
+var completeFiles = cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)
 
 // completeReport completes the first argument.
-func (p *program) completeReport(_ *cobra.Command, args []string, begun string) ([]cobra.Completion, cobra.ShellCompDirective) {
+func (p *program) completeReport(_ *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var all []cobra.Completion
 	for _, s := range p.scenarios {
 		if len(args) == 0 {
 			all = append(all, cobra.CompletionWithDesc(s.ID, s.Title))
 		}
 	}
-	return begins(all, begun), cobra.ShellCompDirectiveNoFileComp
+	return filterByPrefix(all, prefix), cobra.ShellCompDirectiveNoFileComp
 }
 
 // completeEvents completes the arguments of step: a report, and then the events
 // that can happen after those before them.
 func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
-	return func(cmd *cobra.Command, args []string, begun string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	return func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) == 0 {
-			return p.completeReport(cmd, args, begun)
+			return p.completeReport(cmd, args, prefix)
 		}
 		const noFiles = cobra.ShellCompDirectiveNoFileComp
 		if o.file == "-" {
 			return nil, noFiles // the command itself must read the input
 		}
-		before := begun[:strings.LastIndexAny(begun, ".,")+1]
+		before := prefix[:strings.LastIndexAny(prefix, ".,")+1]
 		at, err := p.parseRun(cmd, *o, append(args[:len(args):len(args)], before))
 		if err != nil {
 			return nil, noFiles
@@ -43,32 +43,32 @@ func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 		for _, c := range can {
 			all = append(all, cobra.CompletionWithDesc(before+c.Event.Code, c.Words.Sentence))
 		}
-		return begins(all, begun), noFiles
+		return filterByPrefix(all, prefix), noFiles
 	}
 }
 
 // completeFlag completes a flag by a list from the report that is the first argument.
-func (p *program) completeFlag(cmd *cobra.Command, flag string, list func(s *engine.Scenario, begun string) []cobra.Completion) {
-	register(cmd, flag, func(_ *cobra.Command, args []string, begun string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
+func (p *program) completeFlag(cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
+	mustRegisterCompletion(cmd, flag, func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
 		if len(args) > 0 {
 			if from, err := p.parseStart(args[0], ""); err == nil {
-				all = begins(list(from.at.Scenario, begun), begun)
+				all = filterByPrefix(list(from.at.Scenario, prefix), prefix)
 			}
 		}
 		return all, cobra.ShellCompDirectiveNoFileComp
 	})
 }
 
-func begins(all []cobra.Completion, begun string) (found []cobra.Completion) {
+func filterByPrefix(all []cobra.Completion, prefix string) (found []cobra.Completion) {
 	for _, c := range all {
-		if strings.HasPrefix(c, begun) {
+		if strings.HasPrefix(c, prefix) {
 			found = append(found, c)
 		}
 	}
 	return found
 }
 
-func register(cmd *cobra.Command, flag string, complete cobra.CompletionFunc) {
+func mustRegisterCompletion(cmd *cobra.Command, flag string, complete cobra.CompletionFunc) {
 	if err := cmd.RegisterFlagCompletionFunc(flag, complete); err != nil {
 		panic(err) // the flag was defined before
 	}

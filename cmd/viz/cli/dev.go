@@ -20,46 +20,46 @@ import (
 	"interleave/web"
 )
 
-// clone returns the folder whose files are served with --dev. It is empty without it.
-func (o serveOptions) clone() (string, error) {
+// devRoot returns the clone that --dev serves files from, or "" without --dev.
+func (o serveOptions) devRoot() (string, error) {
 	if !o.dev {
 		return "", nil
 	}
 	return moduleRoot()
 }
 
-// workshop serves stories, claims, styles and scripts as they are saved in a
-// clone. The models are those of the program.
-type workshop struct {
+// devServer serves stories, claims, styles and scripts from a clone, and reloads them when they
+// change. The models stay those compiled into the program.
+type devServer struct {
 	root   string
 	config web.Config
 	site   atomic.Pointer[web.Site]
 
-	mu    sync.Mutex
-	stamp string // of the files that were read last
-	ended bool
+	mu        sync.Mutex
+	filesHash string // result of hashFiles at the last reload
+	closed    bool
 }
 
-func newWorkshop(root string, config web.Config, site *web.Site) *workshop {
-	w := &workshop{root: root, config: config}
-	w.site.Store(site)
-	return w
+func newDevServer(root string, config web.Config, site *web.Site) *devServer {
+	d := &devServer{root: root, config: config}
+	d.site.Store(site)
+	return d
 }
 
-func (w *workshop) ServeHTTP(out http.ResponseWriter, r *http.Request) {
-	w.site.Load().ServeHTTP(out, r)
+func (d *devServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	d.site.Load().ServeHTTP(w, r)
 }
 
-// Shutdown ends the site, and keeps renew from making another one.
-func (w *workshop) Shutdown(ctx context.Context) error {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.ended = true
-	return w.site.Load().Shutdown(ctx)
+// Shutdown stops the current site and prevents further reloads.
+func (d *devServer) Shutdown(ctx context.Context) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.closed = true
+	return d.site.Load().Shutdown(ctx)
 }
 
-// watch looks at the files until ctx ends.
-func (w *workshop) watch(ctx context.Context) {
+// watch polls the files until ctx is cancelled.
+func (d *devServer) watch(ctx context.Context) {
 	tick := time.NewTicker(300 * time.Millisecond)
 	defer tick.Stop()
 	for {
@@ -67,35 +67,35 @@ func (w *workshop) watch(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-tick.C:
-			w.renew()
+			d.reload()
 		}
 	}
 }
 
-// renew replaces the site if a file has changed. If one cannot be read, it logs
-// that once and keeps the site. Open pages connect to the new site, find another
-// build, and reload.
-func (w *workshop) renew() bool {
-	scenarios := w.replaceSite()
-	w.logMistakes(scenarios) // outside of the lock: this takes long, and Shutdown must not wait for it
+// reload replaces the site if a file has changed, and reports whether it did. If a file is
+// invalid, it logs that once and keeps the site. Open pages reconnect, see a new build and reload
+// themselves.
+func (d *devServer) reload() bool {
+	scenarios := d.replaceSite()
+	d.logWalkthroughErrors(scenarios) // outside of the lock: this takes long, and Shutdown must not wait for it
 	return scenarios != nil
 }
 
 // replaceSite returns the scenarios of the new site. It returns nil if the site stays.
-func (w *workshop) replaceSite() []*engine.Scenario {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	stamp := w.newStamp()
-	if w.ended || stamp == w.stamp {
+func (d *devServer) replaceSite() []*engine.Scenario {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	hash := d.hashFiles()
+	if d.closed || hash == d.filesHash {
 		return nil
 	}
-	w.stamp = stamp
-	c := w.config
-	c.Build += stamp
-	files, err := static.From(os.DirFS(filepath.Join(w.root, "static")))
+	d.filesHash = hash
+	c := d.config
+	c.Build += hash
+	files, err := static.From(os.DirFS(filepath.Join(d.root, "static")))
 	if err == nil {
 		c.Files = &files
-		c.Scenarios, err = w.scenarios()
+		c.Scenarios, err = d.loadScenarios()
 	}
 	if err != nil {
 		c.Log.Warn("the pages stay as they were", "err", err)
@@ -103,17 +103,17 @@ func (w *workshop) replaceSite() []*engine.Scenario {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), shutdownTimeout)
 	defer cancel()
-	if err := w.site.Swap(web.New(c)).Shutdown(ctx); err != nil {
+	if err := d.site.Swap(web.New(c)).Shutdown(ctx); err != nil {
 		c.Log.Warn("live pages were cut off", "err", err)
 	}
 	return c.Scenarios
 }
 
-// newStamp is a hash of the names, sizes and times of the files.
-func (w *workshop) newStamp() string {
+// hashFiles returns a hash of the names, sizes and modification times of the watched files.
+func (d *devServer) hashFiles() string {
 	sum := sha256.New()
 	for _, pattern := range []string{"scenarios/*/stories/*.txt", "scenarios/*/claims.txt", "static/*.*"} {
-		files, _ := filepath.Glob(filepath.Join(w.root, pattern)) // the patterns are right
+		files, _ := filepath.Glob(filepath.Join(d.root, pattern)) // the patterns are valid
 		for _, file := range files {
 			if info, err := os.Stat(file); err == nil {
 				fmt.Fprintln(sum, file, info.Size(), info.ModTime().UnixNano())
@@ -123,16 +123,16 @@ func (w *workshop) newStamp() string {
 	return fmt.Sprintf("%x", sum.Sum(nil)[:4])
 }
 
-// folder returns the folder of a report in the clone.
-func (w *workshop) folder(s *engine.Scenario) string {
-	return filepath.Join(w.root, "scenarios", strings.ReplaceAll(s.ID, "-", ""))
+// scenarioDir returns the folder of a report in the clone.
+func (d *devServer) scenarioDir(s *engine.Scenario) string {
+	return filepath.Join(d.root, "scenarios", strings.ReplaceAll(s.ID, "-", ""))
 }
 
-// scenarios returns the program's reports with the texts of the clone.
-func (w *workshop) scenarios() ([]*engine.Scenario, error) {
+// loadScenarios returns the program's reports with the texts of the clone.
+func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 	var all []*engine.Scenario
-	for _, s := range w.config.Scenarios {
-		dir := w.folder(s)
+	for _, s := range d.config.Scenarios {
+		dir := d.scenarioDir(s)
 		if _, err := os.Stat(dir); err != nil { // the report is not in this clone
 			all = append(all, s)
 			continue
@@ -143,24 +143,24 @@ func (w *workshop) scenarios() ([]*engine.Scenario, error) {
 		}
 		changed := *s
 		changed.Stories, changed.Ledger, changed.Claims = os.DirFS(filepath.Join(dir, "stories")), string(claims), nil
-		made, err := changed.Ready()
+		ready, err := changed.Ready()
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, made)
+		all = append(all, ready)
 	}
 	return all, nil
 }
 
-// logMistakes logs the mistakes of walkthroughs. The pages show them, too.
-func (w *workshop) logMistakes(all []*engine.Scenario) {
+// logWalkthroughErrors logs the errors in each walkthrough. The pages show them too.
+func (d *devServer) logWalkthroughErrors(all []*engine.Scenario) {
 	for _, s := range all {
 		if !walk.Has(s) {
 			continue
 		}
 		if _, err := walk.Read(s); err != nil {
 			for line := range strings.SplitSeq(err.Error(), "\n") {
-				w.config.Log.Warn("a walkthrough has a mistake", "at", filepath.Join(w.folder(s), "stories", line))
+				d.config.Log.Warn("a walkthrough has a mistake", "at", filepath.Join(d.scenarioDir(s), "stories", line))
 			}
 		}
 	}

@@ -14,10 +14,9 @@ import (
 	"interleave/web"
 )
 
-// TestWorkshop: what is saved in a clone is on the pages, with links to other files
-// where a style sheet has changed; what cannot be read leaves them as they were, and is
-// said once.
-func TestWorkshop(t *testing.T) {
+// TestDevServerReloads checks that saved files reach the pages, and that a changed style sheet
+// gets a new URL. An invalid file is logged once and changes nothing.
+func TestDevServerReloads(t *testing.T) {
 	root := t.TempDir()
 	for _, dir := range []string{"static", "scenarios/hdds13086"} {
 		if err := os.CopyFS(filepath.Join(root, dir), os.DirFS(filepath.Join("../../..", dir))); err != nil {
@@ -39,10 +38,10 @@ func TestWorkshop(t *testing.T) {
 		}
 	}
 	var log bytes.Buffer
-	c := web.Config{Build: "b", Scenarios: []*engine.Scenario{engine.Find(shared(), "hdds-13086")}, Log: slog.New(slog.NewTextHandler(&log, nil))}
-	w := newWorkshop(root, c, web.New(c))
+	c := web.Config{Build: "b", Scenarios: []*engine.Scenario{engine.Find(testScenarios(), "hdds-13086")}, Log: slog.New(slog.NewTextHandler(&log, nil))}
+	w := newDevServer(root, c, web.New(c))
 	defer func() {
-		if err := w.Shutdown(t.Context()); err != nil || w.renew() {
+		if err := w.Shutdown(t.Context()); err != nil || w.reload() {
 			t.Errorf("it ends with %v", err)
 		}
 	}()
@@ -51,8 +50,8 @@ func TestWorkshop(t *testing.T) {
 		w.ServeHTTP(r, httptest.NewRequest("GET", path, nil))
 		return r.Body.String()
 	}
-	w.renew()
-	if w.renew() {
+	w.reload()
+	if w.reload() {
 		t.Error("nothing was saved, and the pages are made anew")
 	}
 	about := "/s/hdds-13086/about"
@@ -62,7 +61,7 @@ func TestWorkshop(t *testing.T) {
 		{"scenarios/hdds13086/stories/walk.txt", "## A copy moves", "## One copy moves", "/s/hdds-13086/walk/moves", "One copy moves"},
 	} {
 		edit(c.file, c.from, c.to)
-		if !w.renew() || !strings.Contains(page(c.path), c.shows) {
+		if !w.reload() || !strings.Contains(page(c.path), c.shows) {
 			t.Errorf("%s was saved, and %s does not show %q", c.file, c.path, c.shows)
 		}
 	}
@@ -71,20 +70,20 @@ func TestWorkshop(t *testing.T) {
 		return rest[:8]
 	}
 	edit("static/about.css", "{", "{color:red;")
-	if !w.renew() || sheet(page(about)) == sheet(before) || !strings.Contains(page("/static/about."+sheet(page(about))+".css"), "{color:red;") {
+	if !w.reload() || sheet(page(about)) == sheet(before) || !strings.Contains(page("/static/about."+sheet(page(about))+".css"), "{color:red;") {
 		t.Error("a style sheet was saved, and the pages load the old one")
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "{{claims 13086-04}}", "{{claims 13086-77}}")
 	const mistake = `stories/walk.txt:7: hdds-13086 has no claim`
-	if !w.renew() || !strings.Contains(log.String(), mistake) || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), mistake) {
+	if !w.reload() || !strings.Contains(log.String(), mistake) || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), mistake) {
 		t.Errorf("a mistake in a walkthrough: the log has\n%s\nand the page %s", &log, page("/s/hdds-13086/walk/side-by-side"))
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "# ", "")
-	if !w.renew() || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), "stories/walk.txt:1: a story begins with") {
+	if !w.reload() || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), "stories/walk.txt:1: a story begins with") {
 		t.Errorf("a walkthrough that cannot be read: the page says %s", page("/s/hdds-13086/walk/side-by-side"))
 	}
 	edit("scenarios/hdds13086/claims.txt", "## 13086-01 read", "## 13086-01 red")
-	again := []bool{w.renew(), w.renew()}
+	again := []bool{w.reload(), w.reload()}
 	if slices.Contains(again, true) || strings.Count(log.String(), `there is no label \"red\"`) != 1 || !strings.Contains(page(about), "So many reconciliations") {
 		t.Errorf("claims that cannot be read: the log has\n%s", &log)
 	}

@@ -31,7 +31,7 @@ func (p *program) diffModelCommand() *cobra.Command {
 		Short:             "Compare the models of two versions of this program",
 		Long:              diffModelLong,
 		Example:           "  viz diff-model --write old.jsonl\n  viz diff-model --write new.jsonl   # by the other build\n  viz diff-model old.jsonl new.jsonl",
-		ValidArgsFunction: anyFile,
+		ValidArgsFunction: completeFiles,
 		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
 			switch {
 			case file != "":
@@ -43,40 +43,40 @@ func (p *program) diffModelCommand() *cobra.Command {
 		}),
 	}
 	cmd.Flags().StringVar(&file, "write", "", "write the results of this version into `FILE`")
-	register(cmd, "write", anyFile)
+	mustRegisterCompletion(cmd, "write", completeFiles)
 	return cmd
 }
 
-// subject is what a line of the file is about.
-type subject struct {
+// factKey identifies a line in a file of diff-model --write.
+type factKey struct {
 	Scenario string `json:"scenario" says:"id of the report, hdds-17458"`
 	What     string `json:"what" says:"verdict, count, digest or link"`
 	Of       string `json:"of" says:"a setup, with a property or without, or a preset"`
 }
 
-// fact is a line of the file: what a version says about a subject.
-type fact struct {
-	subject
-	Is string `json:"is"`
+// modelFact is one line in a file of diff-model --write.
+type modelFact struct {
+	factKey
+	Value string `json:"is"`
 }
 
 // writeModel writes the facts about some reports, or about all.
 func (p *program) writeModel(cmd *cobra.Command, file string, ids []string) error {
-	listed := p.scenarios
+	selected := p.scenarios
 	if len(ids) > 0 {
-		listed = nil
+		selected = nil
 	}
 	for _, id := range ids {
-		s, err := p.scenario(id)
+		s, err := p.findScenario(id)
 		if err != nil {
 			return err
 		}
-		listed = append(listed, s)
+		selected = append(selected, s)
 	}
 	var text strings.Builder
-	for _, s := range listed {
-		err := p.facts(cmd, s, func(what, of, is string) {
-			line, _ := runjson.Line(fact{subject{s.ID, what, of}, is}) // texts can always be written
+	for _, s := range selected {
+		err := p.collectFacts(cmd, s, func(what, of, is string) {
+			line, _ := runjson.Line(modelFact{factKey{s.ID, what, of}, is}) // encoding strings cannot fail
 			text.WriteString(line)
 		})
 		if err != nil {
@@ -84,13 +84,13 @@ func (p *program) writeModel(cmd *cobra.Command, file string, ids []string) erro
 		}
 	}
 	if err := os.WriteFile(file, []byte(text.String()), 0o644); err != nil {
-		return fmt.Errorf("%s cannot be written: %w: give another path", file, cause(err))
+		return fmt.Errorf("%s cannot be written: %w: give another path", file, osCause(err))
 	}
 	return nil
 }
 
-// facts adds the facts about a report: its setups, and then its presets.
-func (p *program) facts(cmd *cobra.Command, s *engine.Scenario, add func(what, of, is string)) error {
+// collectFacts adds the facts about a report: its setups, and then its presets.
+func (p *program) collectFacts(cmd *cobra.Command, s *engine.Scenario, add func(what, of, is string)) error {
 	for _, n := range s.Setups {
 		u, _ := s.Named(n.Name)
 		r := p.search(cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, u, nil), nil).result
@@ -128,7 +128,7 @@ func (p *program) facts(cmd *cobra.Command, s *engine.Scenario, add func(what, o
 
 // changeJSON is what diff-model prints about a difference.
 type changeJSON struct {
-	subject
+	factKey
 	Before string `json:"before" says:"in the old build; empty: it has no such thing"`
 	After  string `json:"after" says:"in the new one"`
 }
@@ -144,33 +144,33 @@ func (p *program) diffModel(before, after string) error {
 	if err != nil {
 		return err
 	}
-	was, is := map[subject]string{}, map[subject]string{}
+	was, is := map[factKey]string{}, map[factKey]string{}
 	for _, f := range old {
-		was[f.subject] = f.Is
+		was[f.factKey] = f.Value
 	}
 	for _, f := range now {
-		is[f.subject] = f.Is
+		is[f.factKey] = f.Value
 	}
-	changed := map[subject]bool{}
+	changed := map[factKey]bool{}
 	for _, f := range slices.Concat(now, old) {
-		c := changeJSON{f.subject, was[f.subject], is[f.subject]}
-		if c.Before == c.After || changed[f.subject] {
+		c := changeJSON{f.factKey, was[f.factKey], is[f.factKey]}
+		if c.Before == c.After || changed[f.factKey] {
 			continue
 		}
-		changed[f.subject] = true
+		changed[f.factKey] = true
 		if c.What == "digest" && c.Before != "" && c.After != "" {
-			c.Before, c.After = firstApart(c.Before, c.After)
+			c.Before, c.After = firstDifference(c.Before, c.After)
 		}
 		p.print(c, fmt.Sprintf("%s %s, %s: %s → %s\n", c.Scenario, c.What, c.Of, cmp.Or(c.Before, "none"), cmp.Or(c.After, "none")))
 	}
 	if len(changed) == 0 {
-		p.say(fmt.Sprintf("nothing differs in %d verdicts, counts, digests and links\n", len(now)))
+		p.printText(fmt.Sprintf("nothing differs in %d verdicts, counts, digests and links\n", len(now)))
 	}
-	return outcome(len(changed) > 0, false)
+	return exitErrorFor(len(changed) > 0, false)
 }
 
-// firstApart returns the first step at which two runs look different: "step 3, a1=91be".
-func firstApart(before, after string) (was, is string) {
+// firstDifference returns the first step at which two runs look different: "step 3, a1=91be".
+func firstDifference(before, after string) (was, is string) {
 	a, b := strings.Fields(before), strings.Fields(after)
 	step := func(all []string, n int) string {
 		if n >= len(all) {
@@ -185,15 +185,15 @@ func firstApart(before, after string) (was, is string) {
 	return step(a, n), step(b, n)
 }
 
-func readFacts(file string) ([]fact, error) {
+func readFacts(file string) ([]modelFact, error) {
 	in, err := openFile(file)
 	if err != nil {
 		return nil, err
 	}
 	defer in.Close()
-	var all []fact
+	var all []modelFact
 	for lines := json.NewDecoder(in); ; {
-		var f fact
+		var f modelFact
 		switch err := lines.Decode(&f); {
 		case errors.Is(err, io.EOF) && len(all) > 0:
 			return all, nil

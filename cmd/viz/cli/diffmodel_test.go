@@ -7,14 +7,14 @@ import (
 	"testing"
 )
 
-// TestDiffModel: a build has no differences from itself. What is changed in its file by
-// hand is said, one line each, with the first step at which a preset looks different.
+// TestDiffModel checks that a file does not differ from itself, and that each edit is reported in
+// one line.
 func TestDiffModel(t *testing.T) {
 	old, changed := filepath.Join(t.TempDir(), "old"), filepath.Join(t.TempDir(), "new")
-	if out := done(t, exitOK, "diff-model", "--write", old, "hdds-13086"); out != "" {
+	if out := mustRun(t, exitOK, "diff-model", "--write", old, "hdds-13086"); out != "" {
 		t.Errorf("writing prints %q", out)
 	}
-	if out := done(t, exitOK, "diff-model", old, old); !strings.HasPrefix(out, "nothing differs in ") {
+	if out := mustRun(t, exitOK, "diff-model", old, old); !strings.HasPrefix(out, "nothing differs in ") {
 		t.Errorf("the same file: %s", out)
 	}
 	text, err := os.ReadFile(old)
@@ -37,7 +37,7 @@ func TestDiffModel(t *testing.T) {
 	if err := os.WriteFile(changed, []byte(is), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	out := done(t, exitBroken, "diff-model", old, changed)
+	out := mustRun(t, exitBroken, "diff-model", old, changed)
 	for _, line := range []string{
 		"hdds-13086 verdict, patched one-at-a-time: holds → broken after 7 events",
 		"hdds-13086 count, turns: 119 states, 222 transitions, depth 12 → 120 states, 222 transitions, depth 12",
@@ -53,10 +53,10 @@ func TestDiffModel(t *testing.T) {
 	if n := strings.Count(out, "\n"); n != 6 {
 		t.Errorf("%d differences:\n%s", n, out)
 	}
-	if out := done(t, exitBroken, "diff-model", old, changed, "--json"); !strings.Contains(out, `{"scenario":"hdds-13086","what":"verdict","of":"patched one-at-a-time","before":"holds","after":"broken after 7 events"}`) {
+	if out := mustRun(t, exitBroken, "diff-model", old, changed, "--json"); !strings.Contains(out, `{"scenario":"hdds-13086","what":"verdict","of":"patched one-at-a-time","before":"holds","after":"broken after 7 events"}`) {
 		t.Errorf("as JSON:\n%s", out)
 	}
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"diff-model " + old:             "diff-model takes two files that --write has written",
 		"diff-model " + old + " go.mod": "there is no file go.mod",
 		"diff-model " + old + " new.go": "new.go is no file that diff-model --write has written",

@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// documents returns the text of each document of this repository, by its file.
-func documents(t *testing.T) map[string]string {
+// readDocuments returns the text of each document of this repository, by its file.
+func readDocuments(t *testing.T) map[string]string {
 	t.Helper()
 	all := map[string]string{}
 	for _, pattern := range []string{"../../../*.md", "../../../docs/*.md", "../../../scenarios/*/*.md"} {
@@ -32,7 +32,7 @@ func documents(t *testing.T) map[string]string {
 // TestDocumentLinks checks that each link to a file of this repository leads to one.
 func TestDocumentLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^)\s]+)\)`)
-	for file, text := range documents(t) {
+	for file, text := range readDocuments(t) {
 		for _, m := range link.FindAllStringSubmatch(text, -1) {
 			to, _, _ := strings.Cut(m[1], "#")
 			if to == "" || strings.Contains(to, "://") {
@@ -46,9 +46,9 @@ func TestDocumentLinks(t *testing.T) {
 }
 
 var (
-	codeBlock = regexp.MustCompile("(?ms)^```[a-z]+\n(.*?)^```")
-	comment   = regexp.MustCompile(`(^|\s)#.*`)
-	shellWord = regexp.MustCompile(`'[^']*'|"[^"]*"|[^\s'"]+`)
+	codeBlock    = regexp.MustCompile("(?ms)^```[a-z]+\n(.*?)^```")
+	shellComment = regexp.MustCompile(`(^|\s)#.*`)
+	shellWord    = regexp.MustCompile(`'[^']*'|"[^"]*"|[^\s'"]+`)
 )
 
 // commandLines returns the arguments of each call of viz in the code blocks of a document.
@@ -56,7 +56,7 @@ func commandLines(text string) [][]string {
 	var all [][]string
 	for _, block := range codeBlock.FindAllStringSubmatch(text, -1) {
 		for line := range strings.Lines(strings.ReplaceAll(block[1], "\\\n", " ")) {
-			words := shellWord.FindAllString(comment.ReplaceAllString(line, ""), -1)
+			words := shellWord.FindAllString(shellComment.ReplaceAllString(line, ""), -1)
 			at := slices.IndexFunc(words, func(w string) bool { return w == "viz" || strings.HasSuffix(w, "/viz") })
 			if at < 0 || at > 0 && slices.Contains([]string{"install", "build", "test", "-o"}, words[at-1]) {
 				continue
@@ -79,9 +79,9 @@ func commandLines(text string) [][]string {
 func TestDocumentCommands(t *testing.T) {
 	short := map[string][]string{"viz step": {"--json"}, "viz list": nil, "viz check": {"--max-states", "200"}}
 	ran := map[string]bool{}
-	for file, text := range documents(t) {
+	for file, text := range readDocuments(t) {
 		for _, args := range commandLines(text) {
-			root := (&program{scenarios: shared()}).rootCommand()
+			root := (&program{scenarios: testScenarios()}).rootCommand()
 			root.InitDefaultHelpCmd()
 			root.InitDefaultCompletionCmd()
 			cmd, rest, err := root.Find(args)
@@ -100,7 +100,7 @@ func TestDocumentCommands(t *testing.T) {
 				continue
 			}
 			ran[strings.Join(args, " ")] = true
-			if r := viz(append(args, more...)...); r.code == exitWrong || r.code == exitFailed {
+			if r := runViz(append(args, more...)...); r.code == exitUsage || r.code == exitPanic {
 				t.Errorf("%s: viz %s: %s", file, strings.Join(args, " "), r.stderr)
 			}
 		}

@@ -14,33 +14,33 @@ import (
 	"interleave/engine"
 )
 
-// flagValues say what a flag takes, by its type in pflag. Flags with a type of
-// this program have errors of their own.
-var flagValues = map[string]string{"int": "a whole number", "float64": "a number", "duration": "a time like 30s or 24h", "bool": "true, false or nothing"}
+// flagTypeHints describes the values of each pflag type. Custom flag types return their own
+// errors.
+var flagTypeHints = map[string]string{"int": "a whole number", "float64": "a number", "duration": "a time like 30s or 24h", "bool": "true, false or nothing"}
 
-// wrongFlag rewrites what pflag says about a wrong flag.
-func wrongFlag(cmd *cobra.Command, err error) error {
+// flagError rewrites a parse error of pflag to say what the flag accepts.
+func flagError(cmd *cobra.Command, err error) error {
 	invalid, ok := errors.AsType[*pflag.InvalidValueError](err)
 	if !ok {
 		return fmt.Errorf("%w: %s --help lists the flags", err, cmd.CommandPath())
 	}
 	flag, value := invalid.GetFlag(), invalid.GetValue()
-	if takes := flagValues[flag.Value.Type()]; takes != "" {
+	if takes := flagTypeHints[flag.Value.Type()]; takes != "" {
 		return fmt.Errorf("--%s takes %s, not %.40q", flag.Name, takes, value)
 	}
 	return fmt.Errorf("--%s %.80q: %w", flag.Name, value, errors.Unwrap(err))
 }
 
-// readFile reads at most so many bytes of a file that a user has named.
-func readFile(path string, most int64) ([]byte, error) {
+// readFile reads at most limit bytes of a file that the user named.
+func readFile(path string, limit int64) ([]byte, error) {
 	file, err := openFile(path)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
-	content, err := io.ReadAll(io.LimitReader(file, most))
+	content, err := io.ReadAll(io.LimitReader(file, limit))
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", path, cause(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", path, osCause(err))
 	}
 	return content, nil
 }
@@ -56,13 +56,13 @@ func openFile(path string) (*os.File, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("there is no file %s: give the path of one", path)
 	case err != nil:
-		return nil, fmt.Errorf("%s cannot be read: %w", path, cause(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", path, osCause(err))
 	}
 	return file, nil
 }
 
-// cause is the reason that the system gives, without the name of the call.
-func cause(err error) error {
+// osCause strips the operation and path from an operating system error.
+func osCause(err error) error {
 	if path, ok := errors.AsType[*fs.PathError](err); ok {
 		return path.Err
 	}
@@ -72,44 +72,44 @@ func cause(err error) error {
 	return err
 }
 
-// suggestion names known words that are spelled like a wrong one. If there are
-// none, it says where to look.
-func suggestion(wrong string, known []string, look string) string {
-	const most = 3
-	found := near(wrong, known)
-	if len(found) == 0 || wrong == "" { // all are near to ""
-		return look
+// suggestion returns "did you mean …?" with the known names that resemble input, or hint if
+// there are none.
+func suggestion(input string, known []string, hint string) string {
+	const limit = 3
+	found := similarNames(input, known)
+	if len(found) == 0 || input == "" { // "" is a prefix of every name
+		return hint
 	}
-	return "did you mean " + strings.Join(found[:min(most, len(found))], " or ") + "?"
+	return "did you mean " + strings.Join(found[:min(limit, len(found))], " or ") + "?"
 }
 
-// near lists the known words that cobra would suggest if they were commands.
-func near(wrong string, known []string) []string {
+// similarNames returns the known names that cobra would suggest if they were commands.
+func similarNames(input string, known []string) []string {
 	c := &cobra.Command{SuggestionsMinimumDistance: 2}
 	for _, name := range known {
 		c.AddCommand(&cobra.Command{Use: name, Run: func(*cobra.Command, []string) {}})
 	}
-	return c.SuggestionsFor(wrong)
+	return c.SuggestionsFor(input)
 }
 
-// nearer adds names to the error about an unknown setup or preset, if any are near.
-func nearer(err error, s *engine.Scenario, what, wrong string, known []string) error {
-	if len(near(wrong, known)) == 0 {
+// withSuggestions adds similar names, if any, to the error about an unknown setup or preset.
+func withSuggestions(err error, s *engine.Scenario, what, input string, known []string) error {
+	if len(similarNames(input, known)) == 0 {
 		return err
 	}
-	return fmt.Errorf("%s has no %s %s: %s", s.ID, what, engine.Quote(wrong), suggestion(wrong, known, ""))
+	return fmt.Errorf("%s has no %s %s: %s", s.ID, what, engine.Quote(input), suggestion(input, known, ""))
 }
 
-// unknownEvent is the error of an event that a report does not have. All codes
-// are short and so look alike: it suggests only codes of the same action.
-func unknownEvent(s *engine.Scenario, wrong string) error {
+// unknownEventError returns the error for an event that s lacks. Codes are so short that all look
+// alike, so it suggests only those of the same action.
+func unknownEventError(s *engine.Scenario, input string) error {
 	action := func(code string) string { return strings.TrimRight(strings.ToLower(code), "0123456789-") }
 	var codes, names []string
 	for _, e := range s.Events() {
 		names = append(names, string(e.Event))
-		if action(e.Code) == action(wrong) {
+		if action(e.Code) == action(input) {
 			codes = append(codes, e.Code)
 		}
 	}
-	return fmt.Errorf("%s has no event %.40q: %s", s.ID, wrong, suggestion(wrong, append(codes, names...), "viz list "+s.ID+" prints them"))
+	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, suggestion(input, append(codes, names...), "viz list "+s.ID+" prints them"))
 }

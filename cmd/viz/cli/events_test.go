@@ -11,17 +11,17 @@ import (
 	"interleave/engine/walk"
 )
 
-// utf16File writes a text as shells on Windows do.
-func utf16File(t *testing.T, order binary.AppendByteOrder, text string) string {
+// writeUTF16File writes a text as shells on Windows do.
+func writeUTF16File(t *testing.T, order binary.AppendByteOrder, text string) string {
 	t.Helper()
 	var b []byte
 	for _, u := range utf16.Encode([]rune("\ufeff" + text)) {
 		b = order.AppendUint16(b, u)
 	}
-	return file(t, string(b))
+	return writeTempFile(t, string(b))
 }
 
-func file(t *testing.T, text string) string {
+func writeTempFile(t *testing.T, text string) string {
 	t.Helper()
 	name := filepath.Join(t.TempDir(), "events.txt")
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
@@ -30,43 +30,41 @@ func file(t *testing.T, text string) string {
 	return name
 }
 
-// TestUTF16: a file of events in UTF-16 is read as what it says; what is no text is
-// refused in a sentence.
-func TestUTF16(t *testing.T) {
-	want := done(t, exitOK, "step", "--json", "hdds-17458", "a1.s1.f1")
+// TestEventFileEncodings checks that UTF-16 is decoded and that binary files are rejected.
+func TestEventFileEncodings(t *testing.T) {
+	want := mustRun(t, exitOK, "step", "--json", "hdds-17458", "a1.s1.f1")
 	for _, order := range []binary.AppendByteOrder{binary.LittleEndian, binary.BigEndian} {
-		if got := done(t, exitOK, "step", "--json", "hdds-17458", "-f", utf16File(t, order, "a1 # é\r\ns1.f1\r\n")); got != want {
+		if got := mustRun(t, exitOK, "step", "--json", "hdds-17458", "-f", writeUTF16File(t, order, "a1 # é\r\ns1.f1\r\n")); got != want {
 			t.Errorf("%v: the run is\n%s", order, got)
 		}
 	}
-	refused(t, map[string]string{
-		"step hdds-17458 -f " + file(t, "a\x001\x00"):         "it is no text in UTF-8: save it as UTF-8",
-		"step hdds-17458 -f " + file(t, "a1\xff"):             "it is no text in UTF-8: save it as UTF-8",
-		"step hdds-17458 -f " + file(t, "\xff\xfea"):          "UTF-16 that is cut within a character",
-		"step " + strings.Repeat("/s/hdds-17458?e=", 130_000): "this has 2080000 characters, and a link has at most 12000",
+	wantUsageErrors(t, map[string]string{
+		"step hdds-17458 -f " + writeTempFile(t, "a\x001\x00"): "it is no text in UTF-8: save it as UTF-8",
+		"step hdds-17458 -f " + writeTempFile(t, "a1\xff"):     "it is no text in UTF-8: save it as UTF-8",
+		"step hdds-17458 -f " + writeTempFile(t, "\xff\xfea"):  "UTF-16 that is cut within a character",
+		"step " + strings.Repeat("/s/hdds-17458?e=", 130_000):  "this has 2080000 characters, and a link has at most 12000",
 	})
 }
 
-// TestMessagesAndWalkthroughs: a run says what goes from one component to another, and the
-// list which walkthroughs there are.
+// TestMessagesAndWalkthroughs checks that step prints messages and that list prints walkthroughs.
 func TestMessagesAndWalkthroughs(t *testing.T) {
-	out := viz("step", "hdds-16804", "-p", "report").stdout
+	out := runViz("step", "hdds-16804", "-p", "report").stdout
 	if !strings.Contains(out, "scm to d1: c1 reconcile t1") {
 		t.Errorf("no message in\n%s", out)
 	}
-	if out := viz("step", "--json", "hdds-16804", "-p", "report").stdout; !strings.Contains(out, `"messages":[{"from":"scm","to":"d1","text":"c1 reconcile t1"`) {
+	if out := runViz("step", "--json", "hdds-16804", "-p", "report").stdout; !strings.Contains(out, `"messages":[{"from":"scm","to":"d1","text":"c1 reconcile t1"`) {
 		t.Errorf("no message in\n%.600s", out)
 	}
 	walks := 0
-	for _, s := range shared() {
+	for _, s := range testScenarios() {
 		if walk.Has(s) {
 			walks++
 		}
 	}
-	if out := done(t, exitOK, "list"); strings.Count(out, "  walkthrough: ") != walks || !strings.Contains(out, "14 chapters, 3 questions  /s/hdds-17458/walk/is-back") {
+	if out := mustRun(t, exitOK, "list"); strings.Count(out, "  walkthrough: ") != walks || !strings.Contains(out, "14 chapters, 3 questions  /s/hdds-17458/walk/is-back") {
 		t.Errorf("the list is\n%s", out)
 	}
-	if out := done(t, exitOK, "list", "--json", "hdds-17458"); !strings.Contains(out, `"walkthrough":{"link":"/s/hdds-17458/walk/is-back","title":"`) {
+	if out := mustRun(t, exitOK, "list", "--json", "hdds-17458"); !strings.Contains(out, `"walkthrough":{"link":"/s/hdds-17458/walk/is-back","title":"`) {
 		t.Errorf("no walkthrough in\n%s", out)
 	}
 }

@@ -45,8 +45,8 @@ func (p *program) exportCommand() *cobra.Command {
 			return nil
 		},
 	}
-	p.runFlags(cmd, &o)
+	p.addRunFlags(cmd, &o)
 	cmd.Flags().StringVar(&format, "format", "text", "`FORMAT` of the file: "+strings.Join(names, ", "))
-	register(cmd, "format", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
+	mustRegisterCompletion(cmd, "format", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }

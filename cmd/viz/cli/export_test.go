@@ -6,54 +6,54 @@ import (
 	"testing"
 )
 
-// TestExport: the command writes the run that step prints, for a link as for a preset.
+// TestExport checks that the command writes the run that step prints, for a link as for a preset.
 func TestExport(t *testing.T) {
-	text := done(t, exitOK, "export", "hdds-17458", "-p", "report", "--base", "https://viz.example.org/")
-	wantLines(t, text, "setup: shipped", "15  a2  om2 runs entry 4: delete bucket b", "link: https://viz.example.org"+lastLink(t, "hdds-17458", "-p", "report"))
-	markdown := done(t, exitOK, "export", "/s/hdds-17458?e=a1", "a2", "--set", "om2=wait", "--format", "markdown")
+	text := mustRun(t, exitOK, "export", "hdds-17458", "-p", "report", "--base", "https://viz.example.org/")
+	wantLines(t, text, "setup: shipped", "15  a2  om2 runs entry 4: delete bucket b", "link: https://viz.example.org"+stepLink(t, "hdds-17458", "-p", "report"))
+	markdown := mustRun(t, exitOK, "export", "/s/hdds-17458?e=a1", "a2", "--set", "om2=wait", "--format", "markdown")
 	wantLines(t, markdown, "| 2 | `a2` | om2 runs entry 1: create snapshot s1 |")
-	line := done(t, exitOK, "export", "hdds-17458", "a1", "--json")
+	line := mustRun(t, exitOK, "export", "hdds-17458", "a1", "--json")
 	if !json.Valid([]byte(line)) || !isLine(line) || !strings.Contains(line, `"schedule":["a1"]`) {
 		t.Errorf("export --json printed %s", line)
 	}
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"export": "export needs a report or a link", "export hdds-17458 --format word": `there is no format "word": it is one of text, `,
 		"export hdds-17458 zz": "has no event",
 	})
-	if r := viz("export", "hdds-17458", "--json", "--format", "itf"); r.code != exitWrong || !strings.Contains(r.stderr, "--json does not go with --format itf") {
+	if r := runViz("export", "hdds-17458", "--json", "--format", "itf"); r.code != exitUsage || !strings.Contains(r.stderr, "--json does not go with --format itf") {
 		t.Errorf("export --json --format itf ended with %d and said %s", r.code, r.stderr)
 	}
 }
 
-// lastLink is the link that step prints.
-func lastLink(t *testing.T, args ...string) string {
+// stepLink returns the link that step prints.
+func stepLink(t *testing.T, args ...string) string {
 	t.Helper()
 	var run struct{ Link string }
-	if err := json.Unmarshal([]byte(viz(append([]string{"step", "--json"}, args...)...).stdout), &run); err != nil {
+	if err := json.Unmarshal([]byte(runViz(append([]string{"step", "--json"}, args...)...).stdout), &run); err != nil {
 		t.Fatal(err)
 	}
 	return run.Link
 }
 
-// TestStepFile: a run that was exported is stepped again, whatever it was written as, and
-// needs no other word; what is not as in the file is said.
+// TestStepFile checks that step replays each export format, and warns where the replay differs
+// from the file.
 func TestStepFile(t *testing.T) {
-	want := done(t, exitBroken, "step", "hdds-16810", "-p", "report")
+	want := mustRun(t, exitBroken, "step", "hdds-16810", "-p", "report")
 	for _, format := range []string{"text", "json", "itf"} {
-		name := file(t, viz("export", "hdds-16810", "-p", "report", "--format", format).stdout)
-		got := done(t, exitBroken, "step", "-f", name)
+		name := writeTempFile(t, runViz("export", "hdds-16810", "-p", "report", "--format", format).stdout)
+		got := mustRun(t, exitBroken, "step", "-f", name)
 		if steps, _, _ := strings.Cut(want, "\n\n/s/"); !strings.HasPrefix(got, steps) {
 			t.Errorf("from %s the run is\n%s", format, got)
 		}
 	}
-	run := viz("export", "hdds-17458", "a1.s1.f1").stdout
-	older := file(t, strings.NewReplacer("revision: 1", "revision: 9", "3  f1", "3  q1").Replace(run))
-	if r := viz("step", "-f", older); r.code != exitOK || !strings.Contains(r.stderr, "made with revision 9 of the model. Its step 3 is unknown") || !strings.Contains(r.stdout, "2  s1") {
+	run := runViz("export", "hdds-17458", "a1.s1.f1").stdout
+	older := writeTempFile(t, strings.NewReplacer("revision: 1", "revision: 9", "3  f1", "3  q1").Replace(run))
+	if r := runViz("step", "-f", older); r.code != exitOK || !strings.Contains(r.stderr, "made with revision 9 of the model. Its step 3 is unknown") || !strings.Contains(r.stdout, "2  s1") {
 		t.Errorf("an older file ends with %d, prints\n%s and says %s", r.code, r.stdout, r.stderr)
 	}
-	refused(t, map[string]string{
-		"step hdds-16810 -f " + file(t, run):     "the file of -f has a whole run of hdds-17458",
-		"step -f " + file(t, "a1 s1"):            "this does not name its report",
-		"step hdds-17458 a1 -f " + file(t, "{]"): "in the file of -f, line 1: this is no JSON",
+	wantUsageErrors(t, map[string]string{
+		"step hdds-16810 -f " + writeTempFile(t, run):     "the file of -f has a whole run of hdds-17458",
+		"step -f " + writeTempFile(t, "a1 s1"):            "this does not name its report",
+		"step hdds-17458 a1 -f " + writeTempFile(t, "{]"): "in the file of -f, line 1: this is no JSON",
 	})
 }

@@ -9,9 +9,9 @@ import (
 	"interleave/engine/enginetest"
 )
 
-// TestModelFails: whichever function of a model panics, a command says so in one
-// sentence with a code of its own, and prints no stack.
-func TestModelFails(t *testing.T) {
+// TestModelPanic checks that a panic in any function of a model ends a command with one line and
+// exitPanic.
+func TestModelPanic(t *testing.T) {
 	const boom = ": " + enginetest.Boom + " (VIZ_STACK=1 prints where)\n"
 	const where = " after the events a1.a2" + boom
 	run := func(fault enginetest.Fault, args ...string) (code int, stdout, stderr string) {
@@ -25,19 +25,19 @@ func TestModelFails(t *testing.T) {
 		code  int
 		says  string // all of stderr, or for code 0 some of stdout
 	}{
-		{enginetest.GuardFails, "check hdds-1", exitFailed, "viz: this model failed: hdds-1, the guard of a1" + where},
-		{enginetest.EffectFails, "check hdds-1", exitFailed, "viz: this model failed: hdds-1, the effect of a1" + where},
-		{enginetest.PropertyFails, "check hdds-1", exitFailed, "viz: this model failed: hdds-1, the property together" + where},
-		{enginetest.EffectFails, "check hdds-1 --all", exitFailed, "viz: this model failed: hdds-1, the effect of a1" + where},
-		{enginetest.EffectFails, "check /s/hdds-1?e=a1 --from", exitFailed, "viz: this model failed: hdds-1, the effect of a1" + where},
+		{enginetest.GuardFails, "check hdds-1", exitPanic, "viz: this model failed: hdds-1, the guard of a1" + where},
+		{enginetest.EffectFails, "check hdds-1", exitPanic, "viz: this model failed: hdds-1, the effect of a1" + where},
+		{enginetest.PropertyFails, "check hdds-1", exitPanic, "viz: this model failed: hdds-1, the property together" + where},
+		{enginetest.EffectFails, "check hdds-1 --all", exitPanic, "viz: this model failed: hdds-1, the effect of a1" + where},
+		{enginetest.EffectFails, "check /s/hdds-1?e=a1 --from", exitPanic, "viz: this model failed: hdds-1, the effect of a1" + where},
 		{enginetest.NoFault, "check hdds-1", exitBroken, ""},
-		{enginetest.GuardFails, "step /s/hdds-1?e=a1.a2", exitFailed, "viz: this model failed: the guard of a1" + where},
-		{enginetest.ViewFails, "step /s/hdds-1?e=a1.a2", exitFailed, "viz: this model failed: the view" + where},
-		{enginetest.PropertyFails, "step /s/hdds-1?e=a1.a2", exitFailed, "viz: this model failed: the property together" + where},
-		{enginetest.WordsFail, "step /s/hdds-1?e=a1.a2", exitFailed, "viz: this model failed: the words of a1" + where},
+		{enginetest.GuardFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the guard of a1" + where},
+		{enginetest.ViewFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the view" + where},
+		{enginetest.PropertyFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the property together" + where},
+		{enginetest.WordsFail, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the words of a1" + where},
 		{enginetest.EffectFails, "step /s/hdds-1?e=a1.a2", exitOK, "applied"},
-		{enginetest.EffectFails, "step /s/hdds-1?e=a1.a2.a1", exitFailed, "viz: this model failed: the effect of a1" + where},
-		{enginetest.BuildFails, "list hdds-1", exitFailed, "viz: this model failed: the model of the setup shipped" + boom},
+		{enginetest.EffectFails, "step /s/hdds-1?e=a1.a2.a1", exitPanic, "viz: this model failed: the effect of a1" + where},
+		{enginetest.BuildFails, "list hdds-1", exitPanic, "viz: this model failed: the model of the setup shipped" + boom},
 		{enginetest.GuardFails, "list", exitOK, "hdds-1"},
 		{enginetest.GuardFails, "claims hdds-1", exitOK, "Two OMs count"},
 	} {
@@ -54,7 +54,7 @@ func TestModelFails(t *testing.T) {
 		}
 	}
 	code, stdout, _ := run(enginetest.EffectFails, "check", "hdds-1", "--json")
-	if code != exitFailed || !strings.Contains(stdout, `"ended":"failed","bound":null,"failure":"this model failed: hdds-1, the effect of a1 after the events a1.a2: `+enginetest.Boom+`"`) {
+	if code != exitPanic || !strings.Contains(stdout, `"ended":"failed","bound":null,"failure":"this model failed: hdds-1, the effect of a1 after the events a1.a2: `+enginetest.Boom+`"`) {
 		t.Errorf("code %d, %s", code, stdout)
 	}
 	t.Setenv("VIZ_STACK", "1")

@@ -7,10 +7,10 @@ import (
 	"testing"
 )
 
-// TestLineEnds: git for Windows leaves the lines of a checkout as they are, on which the
-// hashes of models, stories and golden files depend.
+// TestLineEnds checks that core.autocrlf changes no line endings. Hashes and golden files depend
+// on them.
 func TestLineEnds(t *testing.T) {
-	_ = os.Getenv("VIZ_VERSIONS") // has that of git: after an update Go's test cache runs this again
+	_ = os.Getenv("VIZ_VERSIONS") // includes git's version, so an update invalidates the cached result
 	dir := t.TempDir()
 	attributes, err := os.ReadFile(filepath.Join("..", "..", "..", ".gitattributes"))
 	if err != nil {

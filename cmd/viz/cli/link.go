@@ -14,53 +14,53 @@ import (
 	"interleave/store"
 )
 
-// parseLink reads a link of any page about a state. People have it in quotes,
-// wrapped, encoded, as a short link, or as a line of viz.
-func (p *program) parseLink(text string) (given, error) {
+// parseLink parses a link to any page that shows a state. The text may be quoted, wrapped,
+// escaped, a short link or a viz command line.
+func (p *program) parseLink(text string) (startState, error) {
 	if len(text) > address.MaxPasted {
-		return given{}, fmt.Errorf("this has %d characters, and a link has at most %d: give a shorter one", len(text), address.MaxLength)
+		return startState{}, fmt.Errorf("this has %d characters, and a link has at most %d: give a shorter one", len(text), address.MaxLength)
 	}
 	l, ok := address.Paste(p.scenarios, text)
 	if !ok {
-		return given{}, fmt.Errorf("there is no link in %.40q: one has /s/REPORT in it, or /l/CODE", text)
+		return startState{}, fmt.Errorf("there is no link in %.40q: one has /s/REPORT in it, or /l/CODE", text)
 	}
 	if code, short := strings.CutPrefix(l.Path, "/l/"); short {
-		long, err := longLink(code)
+		long, err := resolveShortLink(code)
 		if err != nil {
-			return given{}, err
+			return startState{}, err
 		}
 		l.Path, l.Query, _ = strings.Cut(long, "?")
 	}
 	if strings.HasPrefix(l.Path, "/room/") {
-		return given{}, errors.New("this is the link of a class, whose step only its server knows: open it in a browser, and copy the link of the state there")
+		return startState{}, errors.New("this is the link of a class, whose step only its server knows: open it in a browser, and copy the link of the state there")
 	}
 	id, page, _ := strings.Cut(strings.TrimPrefix(l.Path, "/s/"), "/")
-	if _, err := p.scenario(id); err != nil {
-		return given{}, err
+	if _, err := p.findScenario(id); err != nil {
+		return startState{}, err
 	}
 	var at address.Address
 	var err error
 	if strings.HasPrefix(page, "walk/") {
-		at, err = p.chapter(l)
+		at, err = p.chapterAddress(l)
 	} else {
 		at, err = l.State(p.scenarios)
 	}
 	if err != nil {
-		return given{}, inLink(err)
+		return startState{}, linkError(err)
 	}
 	if at.Unknown != nil {
-		return given{}, unknownEvent(at.Scenario, at.Unknown[0])
+		return startState{}, unknownEventError(at.Scenario, at.Unknown[0])
 	}
 	if at.Play.Name != "" {
 		at = at.State() // a terminal shows states
 	}
 	view := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step)
 	notes := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))
-	return given{at, slices.DeleteFunc(notes, func(note string) bool { return note == "" })}, nil
+	return startState{at, slices.DeleteFunc(notes, func(note string) bool { return note == "" })}, nil
 }
 
-// chapter returns the state that a chapter of a walkthrough shows.
-func (p *program) chapter(l address.Pasted) (at address.Address, err error) {
+// chapterAddress returns the state that a chapter of a walkthrough shows.
+func (p *program) chapterAddress(l address.Pasted) (at address.Address, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {
 		return at, err
@@ -79,9 +79,9 @@ func (p *program) chapter(l address.Pasted) (at address.Address, err error) {
 	return whole.Chapters[i].First().At, nil
 }
 
-// longLink looks a short link up in the store of this user. A server may have it open.
-func longLink(code string) (string, error) {
-	dir, err := folder("")
+// resolveShortLink looks a short link up in the store of this user. A server may have it open.
+func resolveShortLink(code string) (string, error) {
+	dir, err := dataDir("")
 	if err != nil {
 		return "", err
 	}
@@ -95,8 +95,8 @@ func longLink(code string) (string, error) {
 	return l.Address, nil
 }
 
-// inLink rewrites a sentence about an address as an error of a command.
-func inLink(err error) error {
+// linkError rewrites a sentence about an address as an error of a command.
+func linkError(err error) error {
 	var fault *address.Fault
 	if !errors.As(err, &fault) {
 		return err

@@ -13,27 +13,27 @@ import (
 	"interleave/web"
 )
 
-// TestLinkRoundTrip: the printed link, and the preset's events written out,
-// lead to the same steps as every preset.
+// TestLinkRoundTrip checks that the printed link, and the preset's events written out, lead to the
+// same steps as every preset.
 func TestLinkRoundTrip(t *testing.T) {
 	for _, p := range list17458(t).Presets {
 		t.Run(p.Name, func(t *testing.T) {
 			t.Parallel()
-			r := viz("step", "--json", p.Link)
-			if r.code == exitWrong || r.stderr != "" {
+			r := runViz("step", "--json", p.Link)
+			if r.code == exitUsage || r.stderr != "" {
 				t.Fatalf("%s ended with %d: %s", p.Link, r.code, r.stderr)
 			}
-			var first stepped
-			decode(t, r.stdout, &first)
+			var first stepOutput
+			decodeJSONLine(t, r.stdout, &first)
 			written := []string{"hdds-17458", strings.Join(p.Schedule, ".")}
 			for key, choice := range p.Setup {
 				written = append(written, "--set", key+"="+choice)
 			}
-			long := step(t, r.code, written...)
-			for link, again := range map[string]stepped{
-				first.Link: step(t, r.code, first.Link),
+			long := runStepJSON(t, r.code, written...)
+			for link, again := range map[string]stepOutput{
+				first.Link: runStepJSON(t, r.code, first.Link),
 				"written":  long,
-				long.Link:  step(t, r.code, long.Link),
+				long.Link:  runStepJSON(t, r.code, long.Link),
 			} {
 				if again.Link != link && link != "written" {
 					t.Errorf("%s is printed as %s", link, again.Link)
@@ -48,7 +48,7 @@ func TestLinkRoundTrip(t *testing.T) {
 }
 
 func TestLinkSpellings(t *testing.T) {
-	want := done(t, exitOK, "step", "--json", "hdds-17458", "--set", "om1=wait", "a1.s1.f1")
+	want := mustRun(t, exitOK, "step", "--json", "hdds-17458", "--set", "om1=wait", "a1.s1.f1")
 	for _, link := range []string{
 		"/s/hdds-17458?v=om1.wait&e=a1.s1.f1",
 		"s/hdds-17458?v=om1.wait&e=a1.s1.f1",
@@ -60,7 +60,7 @@ func TestLinkSpellings(t *testing.T) {
 		"/s/hdds%2D17458?v=om1.wait&e=a1.s1.f1&k=3#board",
 		" /s/hdds-17458?v=om1.wait&e=a1.s1.f1&k=3\n",
 	} {
-		if got := done(t, exitOK, "step", "--json", link); got != want {
+		if got := mustRun(t, exitOK, "step", "--json", link); got != want {
 			t.Errorf("%s leads to\n%s, not\n%s", link, got, want)
 		}
 	}
@@ -68,11 +68,11 @@ func TestLinkSpellings(t *testing.T) {
 
 func TestLinkBeforeItsEnd(t *testing.T) {
 	const link = "/s/hdds-17458?e=" + reportEvents + "&k=12"
-	s := step(t, exitOK, link) // the broken property lies ahead
+	s := runStepJSON(t, exitOK, link) // the broken property lies ahead
 	if got := strings.Join(s.Ahead, "."); len(s.Steps) != 12 || got != "a2.a2.a2" {
 		t.Errorf("%d steps, ahead %s", len(s.Steps), got)
 	}
-	if want := stamped("/s/hdds-17458?e="+reportEvents+"&k=12", s.Digest); s.Link != want {
+	if want := stampLink("/s/hdds-17458?e="+reportEvents+"&k=12", s.Digest); s.Link != want {
 		t.Errorf("the link is %s, not %s", s.Link, want)
 	}
 	for _, c := range []struct{ events, steps, ahead, text string }{
@@ -83,19 +83,19 @@ func TestLinkBeforeItsEnd(t *testing.T) {
 		{"s1", reportEvents[:12*3-1] + ".s1", "", ""},
 	} {
 		args := append([]string{link}, strings.Fields(c.events)...)
-		if s := step(t, exitOK, args...); codesOf(s) != c.steps || strings.Join(s.Ahead, ".") != c.ahead {
-			t.Errorf("then %q: the steps are %s, ahead are %v", c.events, codesOf(s), s.Ahead)
+		if s := runStepJSON(t, exitOK, args...); stepCodes(s) != c.steps || strings.Join(s.Ahead, ".") != c.ahead {
+			t.Errorf("then %q: the steps are %s, ahead are %v", c.events, stepCodes(s), s.Ahead)
 		}
-		out := done(t, exitOK, append([]string{"step"}, args...)...)
+		out := mustRun(t, exitOK, append([]string{"step"}, args...)...)
 		if c.text == "" && strings.Contains(out, " ahead") || !strings.HasSuffix(out, c.text) {
 			t.Errorf("then %q: the text does not end with %q:\n%s", c.events, c.text, out)
 		}
 	}
-	step(t, exitBroken, link, "a2.a2.a2")
+	runStepJSON(t, exitBroken, link, "a2.a2.a2")
 }
 
-// TestChoicesOverride: --setup is a whole setup, --set changes one; both go
-// over those of a link or a preset, whose events stay.
+// TestChoicesOverride checks that --setup and --set override the setup of a link or preset, and
+// keep its events.
 func TestChoicesOverride(t *testing.T) {
 	for _, c := range []struct{ args, v string }{
 		{"", "v=om1.wait.reader.on&"},
@@ -108,29 +108,29 @@ func TestChoicesOverride(t *testing.T) {
 		{"--setup shipped", ""},
 	} {
 		args := append([]string{"/s/hdds-17458?v=om1.wait.reader.on&e=a1.a2"}, strings.Fields(c.args)...)
-		s := step(t, exitOK, args...)
-		if want := stamped("/s/hdds-17458?"+c.v+"e=a1.a2", s.Digest); s.Link != want {
+		s := runStepJSON(t, exitOK, args...)
+		if want := stampLink("/s/hdds-17458?"+c.v+"e=a1.a2", s.Digest); s.Link != want {
 			t.Errorf("%s: the link is %s, not %s", c.args, s.Link, want)
 		}
 	}
-	s := step(t, exitBroken, "hdds-17458", "-p", "as-run", "--set", "pause=off")
+	s := runStepJSON(t, exitBroken, "hdds-17458", "-p", "as-run", "--set", "pause=off")
 	if s.Setup["pause"] != "off" || s.Steps[0].Happened || len(s.Steps) != 29 || *s.Name != "shipped" {
 		t.Errorf("a preset with a choice overridden: %+v", s)
 	}
 }
 
-// TestStaleLink: what a link says of the model and the state is compared with
-// its own setup and step, whatever else is asked.
+// TestStaleLink checks that a link's revision and digest are compared before flags and further
+// events apply.
 func TestStaleLink(t *testing.T) {
 	const link = "/s/hdds-17458?e=a1.s1&k=1"
-	now := step(t, exitOK, link).Digest
+	now := runStepJSON(t, exitOK, link).Digest
 	revision := fmt.Sprintf("viz: This link is from revision 99 of the model. You see the same run in revision %d.\n", scenarios.All()[0].Revision)
 	digest := "viz: This link was made for another state (0000). The same run now leads to this one (" + now + ").\n"
 	plain := map[string]string{}
 	for _, more := range []string{"--json", "--json --set om1=wait", "--json a2 a2"} {
-		plain[more] = viz(append([]string{"step", link}, strings.Fields(more)...)...).stdout
+		plain[more] = runViz(append([]string{"step", link}, strings.Fields(more)...)...).stdout
 	}
-	for stamp, says := range map[string]string{
+	for stamp, warning := range map[string]string{
 		fmt.Sprintf("&m=%d.11&d=%s", scenarios.All()[0].Revision, now): "",
 		"&m=99":        "viz: Part of this link is missing. You may see another state.\n" + revision,
 		"&d=0000":      digest,
@@ -138,25 +138,25 @@ func TestStaleLink(t *testing.T) {
 	} {
 		for more, want := range plain {
 			args := append([]string{"step", link + stamp}, strings.Fields(more)...)
-			r := viz(args...)
-			if r.code != exitOK || r.stderr != says {
-				t.Errorf("viz %q ended with %d and said %q, not %q", args, r.code, r.stderr, says)
+			r := runViz(args...)
+			if r.code != exitOK || r.stderr != warning {
+				t.Errorf("viz %q ended with %d and said %q, not %q", args, r.code, r.stderr, warning)
 			}
 			if r.stdout != want {
 				t.Errorf("viz %q printed\n%s, not\n%s", args, r.stdout, want)
 			}
 		}
 	}
-	if r := viz("step", "/s/hdds-17458?p=report&d=0000"); r.code != exitBroken || !isLine(r.stderr) {
+	if r := runViz("step", "/s/hdds-17458?p=report&d=0000"); r.code != exitBroken || !isLine(r.stderr) {
 		t.Errorf("a stale link to a broken property ended with %d and said %q", r.code, r.stderr)
 	}
-	if r := viz("step", "/s/hdds-17458?p=report&m=99", "zz"); r.code != exitWrong || !isLine(r.stderr) {
+	if r := runViz("step", "/s/hdds-17458?p=report&m=99", "zz"); r.code != exitUsage || !isLine(r.stderr) {
 		t.Errorf("a stale link and an unknown event ended with %d and said %q", r.code, r.stderr)
 	}
 }
 
 func TestLinkErrors(t *testing.T) {
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"step /s/hdds-17458 -p report":                        "-p does not go with a link",
 		"step /s/hdds-17458?e=a1.zz.a2":                       `has no event "zz"`,
 		"step https://example.org/x?e=a1":                     "there is no link in",
@@ -169,12 +169,12 @@ func TestLinkErrors(t *testing.T) {
 	})
 }
 
-// TestLinkAsPeopleHaveIt: what stands around or inside a link is taken off, and said;
-// pages that speak of a state lead to it; what others added is named.
-func TestLinkAsPeopleHaveIt(t *testing.T) {
-	want := done(t, exitOK, "step", "--json", "hdds-17458", "--set", "om1=wait", "a1.s1.f1")
+// TestPastedLinks checks that quotes, wrappers and tracking parameters are removed with a warning,
+// and that links to other pages lead to their state.
+func TestPastedLinks(t *testing.T) {
+	want := mustRun(t, exitOK, "step", "--json", "hdds-17458", "--set", "om1=wait", "a1.s1.f1")
 	const link = "http://127.0.0.1:8080/s/hdds-17458?v=om1.wait&e=a1.s1.f1"
-	for given, says := range map[string]string{
+	for given, warning := range map[string]string{
 		"<" + link + ">.": "viz: Removed from the link: quotes, brackets or punctuation around it.\n",
 		strings.Replace(link, "om1.wait", "om1.wa\n  it", 1): "viz: Removed from the link: line breaks and spaces inside it.\n",
 		strings.Replace(link, "&", "&amp;", 1):               "viz: Removed from the link: the encoding of & and ?.\n",
@@ -185,45 +185,46 @@ func TestLinkAsPeopleHaveIt(t *testing.T) {
 		"/s/hdds-17458/check?v=om1.wait&e=a1.s1.f1":              "",
 		"/s/hdds-17458?m=1.22&d=0000&v=om1.wait&e=a1.s1.f1&k=0x": "",
 	} {
-		r := viz("step", "--json", given)
+		r := runViz("step", "--json", given)
 		if strings.HasSuffix(given, "0x") {
-			refused(t, map[string]string{"step " + given: "k is the number of a step"})
+			wantUsageErrors(t, map[string]string{"step " + given: "k is the number of a step"})
 			continue
 		}
-		if r.code != exitOK || r.stdout != want || r.stderr != says {
-			t.Errorf("%q ends with %d and says %q, want %q; it prints\n%s", given, r.code, r.stderr, says, r.stdout)
+		if r.code != exitOK || r.stdout != want || r.stderr != warning {
+			t.Errorf("%q ends with %d and says %q, want %q; it prints\n%s", given, r.code, r.stderr, warning, r.stdout)
 		}
 	}
-	start := done(t, exitOK, "step", "--json", "hdds-17458")
+	start := mustRun(t, exitOK, "step", "--json", "hdds-17458")
 	for _, given := range []string{"HDDS-17458", "hdds-17458", "/s/hdds-17458/about", "http://h/s/hdds-17458/check"} {
-		if got := done(t, exitOK, "step", "--json", given); got != start {
+		if got := mustRun(t, exitOK, "step", "--json", given); got != start {
 			t.Errorf("%s is not the start", given)
 		}
 	}
-	chapter := viz("step", "--json", "http://h/s/hdds-17458/walk/3")
-	if chapter.code == exitWrong || chapter.stderr != "" || !strings.Contains(chapter.stdout, `{"scenario":"hdds-17458"`) {
+	chapter := runViz("step", "--json", "http://h/s/hdds-17458/walk/3")
+	if chapter.code == exitUsage || chapter.stderr != "" || !strings.Contains(chapter.stdout, `{"scenario":"hdds-17458"`) {
 		t.Errorf("a chapter ends with %d and says %q", chapter.code, chapter.stderr)
 	}
 }
 
-// TestShortLinkOnTheCommandLine: a short link of this user's store is understood
+// TestShortLinkOnTheCommandLine checks that a short link of this user's store is understood
 // wherever a link is, also in another spelling.
 func TestShortLinkOnTheCommandLine(t *testing.T) {
 	data := t.TempDir()
 	t.Setenv("XDG_DATA_HOME", data)
-	made := done(t, exitOK, "link", "/s/hdds-17458?k=12&p=report")
+	made := mustRun(t, exitOK, "link", "/s/hdds-17458?k=12&p=report")
 	code := made[strings.LastIndex(made, "/l/")+len("/l/"):]
-	want := done(t, exitOK, "step", "--json", "/s/hdds-17458?k=12&p=report")
+	want := mustRun(t, exitOK, "step", "--json", "/s/hdds-17458?k=12&p=report")
 	for _, given := range []string{"/l/" + code, "http://127.0.0.1:8080/l/" + strings.ToUpper(strings.TrimSpace(code)) + "/"} {
-		if got := done(t, exitOK, "step", "--json", given); got != want {
+		if got := mustRun(t, exitOK, "step", "--json", given); got != want {
 			t.Errorf("%q leads to\n%s", given, got)
 		}
 	}
-	refused(t, map[string]string{"step /l/0000000": "open it in a browser and take the long link"})
+	wantUsageErrors(t, map[string]string{"step /l/0000000": "open it in a browser and take the long link"})
 }
 
-// TestJSONIsThePages: the address of a step answers with what the command line prints.
-func TestJSONIsThePages(t *testing.T) {
+// TestPageAndCommandJSONAgree checks that the address of a step answers with what the command line
+// prints.
+func TestPageAndCommandJSONAgree(t *testing.T) {
 	base, err := url.Parse("http://viz.example.org/class/")
 	if err != nil {
 		t.Fatal(err)
@@ -236,7 +237,7 @@ func TestJSONIsThePages(t *testing.T) {
 		r.Header.Set("Accept", "application/json")
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, r)
-		if printed := viz("step", "--json", "--base", base.String(), link); w.Body.String() != printed.stdout || printed.stdout == "" {
+		if printed := runViz("step", "--json", "--base", base.String(), link); w.Body.String() != printed.stdout || printed.stdout == "" {
 			t.Errorf("%s: the page answers %.300s, the command line %.300s", link, w.Body, printed.stdout)
 		}
 	}

@@ -19,30 +19,30 @@ func (p *program) listCommand() *cobra.Command {
 		Short:             "List the reports, or the versions and events of one",
 		ValidArgsFunction: p.completeReport,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			listed, err := p.listed(cmd, args)
+			selected, err := p.selectScenarios(cmd, args)
 			if err != nil {
 				return err
 			}
-			for i, s := range listed {
-				w, err := walkthrough(s)
+			for i, s := range selected {
+				w, err := walkthroughSummary(s)
 				if err != nil {
 					return err
 				}
 				if i > 0 {
-					p.say("\n")
+					p.printText("\n")
 				}
-				p.show(listing{s, w, p.base.String(), len(args) == 1})
+				p.printResult(scenarioListing{s, w, p.base.String(), len(args) == 1})
 			}
 			return nil
 		},
 	}
 }
 
-// listing is a report in the list.
-type listing struct {
+// scenarioListing is the output of list for one report.
+type scenarioListing struct {
 	*engine.Scenario
 	walk *walkJSON // nil: the report has no walkthrough
-	base string    // in front of links
+	base string    // prefix of links
 	full bool      // with everything that can be chosen
 }
 
@@ -85,8 +85,8 @@ type walkJSON struct {
 	Questions int      `json:"questions" says:"how many chapters ask one"`
 }
 
-// walkthrough returns the contents of a report's walkthrough, or nil.
-func walkthrough(s *engine.Scenario) (*walkJSON, error) {
+// walkthroughSummary returns the contents of a report's walkthrough, or nil.
+func walkthroughSummary(s *engine.Scenario) (*walkJSON, error) {
 	if !walk.Has(s) {
 		return nil, nil
 	}
@@ -97,7 +97,7 @@ func walkthrough(s *engine.Scenario) (*walkJSON, error) {
 	return &walkJSON{address.Chapter{Scenario: s, Name: w.Abouts[0].Name}.String(), w.Title, w.Chapters, w.Questions}, nil
 }
 
-func (l listing) json() any {
+func (l scenarioListing) json() any {
 	j := scenarioJSON{
 		Scenario: l.ID, Issue: l.Issue, Title: l.Title, Impact: l.Impact, Standing: l.Standing.String(), Revision: l.Revision,
 		Switches: runjson.Some(l.Switches), Settings: runjson.Some(l.Settings), Setups: []setupJSON{}, Presets: []presetJSON{},
@@ -108,7 +108,7 @@ func (l listing) json() any {
 		j.Setups = append(j.Setups, setupJSON{n.Name, setup.All()})
 	}
 	for _, preset := range l.Presets {
-		at, _ := atPreset(l.Scenario, preset.Name) // the report has it
+		at, _ := presetAddress(l.Scenario, preset.Name) // the report has it
 		j.Presets = append(j.Presets, presetJSON{
 			preset.Name, preset.Title, at.Setup.All(), runjson.NameOf(at.Setup), runjson.Codes(at, 0), l.base + at.String(), preset.Ours,
 		})
@@ -116,71 +116,71 @@ func (l listing) json() any {
 	return j
 }
 
-func (l listing) text() string {
-	var out page
-	out.line(l.ID, "  ", l.Title)
+func (l scenarioListing) text() string {
+	var out textBuilder
+	out.writeLine(l.ID, "  ", l.Title)
 	if l.Impact != "" {
-		out.line("  ", l.Impact)
+		out.writeLine("  ", l.Impact)
 	}
-	out.line("  ", l.Standing.String())
+	out.writeLine("  ", l.Standing.String())
 	if l.walk != nil {
-		out.line(fmt.Sprintf("  walkthrough: %d chapters, %d questions  ", len(l.walk.Chapters), l.walk.Questions), l.base, l.walk.Link)
+		out.writeLine(fmt.Sprintf("  walkthrough: %d chapters, %d questions  ", len(l.walk.Chapters), l.walk.Questions), l.base, l.walk.Link)
 	}
 	if !l.full {
 		return out.String()
 	}
 	if l.walk != nil {
 		for i, title := range l.walk.Chapters {
-			out.line(fmt.Sprintf("    %2d  %s", i+1, title))
+			out.writeLine(fmt.Sprintf("    %2d  %s", i+1, title))
 		}
 	}
-	l.switches(&out, "switches", l.Switches)
-	l.switches(&out, "settings", l.Settings)
-	out.line("\nsetups")
+	l.writeSwitches(&out, "switches", l.Switches)
+	l.writeSwitches(&out, "settings", l.Settings)
+	out.writeLine("\nsetups")
 	var setups [][]string
 	for _, n := range l.Setups {
 		setups = append(setups, []string{"  " + n.Name, cmp.Or(n.Set, "every default")})
 	}
-	out.columns(setups)
-	out.line("\npresets")
+	out.writeTable(setups)
+	out.writeLine("\npresets")
 	for _, preset := range l.Presets {
-		out.line("  ", preset.Name, ": ", preset.Title)
+		out.writeLine("  ", preset.Name, ": ", preset.Title)
 		if preset.Ours {
-			out.line("      ", engine.OursWords, ", not the report's")
+			out.writeLine("      ", engine.OursWords, ", not the report's")
 		}
-		out.line("      setup   ", preset.Setup)
-		out.line("      events  ", preset.Events)
+		out.writeLine("      setup   ", preset.Setup)
+		out.writeLine("      events  ", preset.Events)
 	}
-	out.line("\nevents")
+	out.writeLine("\nevents")
 	events := [][]string{{"  code", "event", "", "group"}}
 	for _, e := range l.Default().Machine().Events() {
 		events = append(events, []string{"  " + e.Code, string(e.Event), e.Label, string(e.Group)})
 	}
-	out.columns(events)
-	out.line("\nthe model leaves out")
+	out.writeTable(events)
+	out.writeLine("\nthe model leaves out")
 	for _, sentence := range l.LeavesOut {
-		out.line("  ", sentence)
+		out.writeLine("  ", sentence)
 	}
 	return out.String()
 }
 
-// switches lists switches with their choices. The first is the default.
-func (l listing) switches(out *page, title string, switches []engine.Switch) {
-	out.line("\n", title)
+// writeSwitches lists switches with their choices. The first is the default.
+func (l scenarioListing) writeSwitches(out *textBuilder, title string, switches []engine.Switch) {
+	out.writeLine("\n", title)
 	for _, sw := range switches {
 		name := sw.Title
 		if sw.Component != "" {
 			name = l.TitleOf(sw.Component) + ", " + sw.Title
 		}
-		out.line("  ", sw.Key, ": ", name)
+		out.writeLine("  ", sw.Key, ": ", name)
 		var choices [][]string
 		for i, o := range sw.Choices {
-			says := strings.TrimSuffix(o.Title+": "+o.Note, ": ")
+			message := strings.TrimSuffix(o.Title+": "+o.Note, ": ")
 			if i == 0 {
-				says += " (default)"
+				message += " (default)"
 			}
-			choices = append(choices, []string{"      " + o.Key, says})
+			choices = append(choices, []string{"      " + o.Key, message})
 		}
-		out.columns(choices)
+		out.writeTable(choices)
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"interleave/scenarios"
 )
 
-// decode reads one line of JSON into a value that must have all its keys.
-func decode(t *testing.T, text string, value any) {
+// decodeJSONLine reads one line of JSON into a value that must have all its keys.
+func decodeJSONLine(t *testing.T, text string, value any) {
 	t.Helper()
 	d := json.NewDecoder(strings.NewReader(text))
 	d.DisallowUnknownFields()
@@ -24,8 +24,8 @@ func decode(t *testing.T, text string, value any) {
 	}
 }
 
-// listed are the documented keys of `viz list --json`.
-type listed struct {
+// listOutput has the documented keys of `viz list --json`.
+type listOutput struct {
 	Scenario, Issue, Title, Impact, Standing string
 	Revision                                 int
 	Switches, Settings                       []struct {
@@ -57,10 +57,10 @@ type listed struct {
 	}
 }
 
-func list17458(t *testing.T, flags ...string) listed {
+func list17458(t *testing.T, flags ...string) listOutput {
 	t.Helper()
-	var l listed
-	decode(t, done(t, exitOK, append([]string{"list", "hdds-17458", "--json"}, flags...)...), &l)
+	var l listOutput
+	decodeJSONLine(t, mustRun(t, exitOK, append([]string{"list", "hdds-17458", "--json"}, flags...)...), &l)
 	return l
 }
 
@@ -119,10 +119,10 @@ func TestListPresets(t *testing.T) {
 	}
 }
 
-// TestListOurs: what the report does not have is told from what it has.
-func TestListOurs(t *testing.T) {
-	var l listed
-	decode(t, done(t, exitOK, "list", "hdds-16810", "--json"), &l)
+// TestListMarksOwnPresets checks that presets that are not from the report are marked.
+func TestListMarksOwnPresets(t *testing.T) {
+	var l listOutput
+	decodeJSONLine(t, mustRun(t, exitOK, "list", "hdds-16810", "--json"), &l)
 	var ours []string
 	for _, p := range l.Presets {
 		if p.Ours {
@@ -133,7 +133,7 @@ func TestListOurs(t *testing.T) {
 		t.Errorf("the presets %v are ours, want %v", ours, want)
 	}
 	const mark = "\n      this model's finding, not the report's\n"
-	full := done(t, exitOK, "list", "hdds-16810")
+	full := mustRun(t, exitOK, "list", "hdds-16810")
 	if n := strings.Count(full, mark); n != len(ours) {
 		t.Errorf("%d presets are marked, want %d", n, len(ours))
 	}
@@ -146,7 +146,7 @@ func TestListOurs(t *testing.T) {
 }
 
 func TestListKeepsOrder(t *testing.T) {
-	out := done(t, exitOK, "list", "--json")
+	out := mustRun(t, exitOK, "list", "--json")
 	if want := `{"scenario":"hdds-17458","issue":"HDDS-17458","title":`; !strings.HasPrefix(out, want) {
 		t.Errorf("the list begins %.100s, not %s", out, want)
 	}
@@ -159,9 +159,9 @@ func TestListKeepsOrder(t *testing.T) {
 }
 
 func TestListText(t *testing.T) {
-	short := done(t, exitOK, "list")
+	short := mustRun(t, exitOK, "list")
 	wantLines(t, short, "hdds-17458  A deleted bucket comes back")
-	full := done(t, exitOK, "list", "hdds-17458")
+	full := mustRun(t, exitOK, "list", "hdds-17458")
 	if !strings.HasPrefix(full, strings.SplitAfter(short, "\n")[0]) {
 		t.Errorf("the long list does not begin as the short one: %.200s", full)
 	}
@@ -171,7 +171,7 @@ func TestListText(t *testing.T) {
 		"      setup   pause=on",
 		"      events  a1.a1.s1.f1",
 		"  in1-2  install:om1:om2   om2 replaces its database with a copy from om1  environment")
-	wantLines(t, done(t, exitOK, "list", "hdds-16832"), "  b: om2, version") // not its key
+	wantLines(t, mustRun(t, exitOK, "list", "hdds-16832"), "  b: om2, version") // not its key
 	l := list17458(t)
 	var words []string
 	for _, sw := range append(l.Switches, l.Settings...) {

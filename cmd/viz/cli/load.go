@@ -34,10 +34,10 @@ func (p *program) loadCommand() *cobra.Command {
   viz load --followers 1000 --every 1s --for 20s   # as a teacher steps`,
 		Args: noArguments("give the address of a server with --server"),
 		RunE: interruptible(func(cmd *cobra.Command, _ []string) error {
-			if err := allowed(plan); err != nil {
+			if err := validatePlan(plan); err != nil {
 				return err
 			}
-			return p.load(cmd, plan)
+			return p.runLoad(cmd, plan)
 		}),
 	}
 	cmd.Flags().StringVar(&plan.Server, "server", "", "`URL` of a server on this machine. Without it the command starts one")
@@ -48,8 +48,8 @@ func (p *program) loadCommand() *cobra.Command {
 	return cmd
 }
 
-// allowed refuses a plan that measures nothing, or is too much for this machine.
-func allowed(p crowd.Plan) error {
+// validatePlan refuses a plan that measures nothing, or is too much for this machine.
+func validatePlan(p crowd.Plan) error {
 	switch {
 	case p.Rooms < 1 || p.Followers < 1:
 		return fmt.Errorf("--rooms %d --followers %d: give at least 1 of each", p.Rooms, p.Followers)
@@ -63,9 +63,9 @@ func allowed(p crowd.Plan) error {
 	return nil
 }
 
-func (p *program) load(cmd *cobra.Command, plan crowd.Plan) error {
+func (p *program) runLoad(cmd *cobra.Command, plan crowd.Plan) error {
 	if plan.Server == "" {
-		address, stop, err := p.ownServer(cmd)
+		address, stop, err := p.startTempServer(cmd)
 		if err != nil {
 			return err
 		}
@@ -92,28 +92,29 @@ func (p *program) load(cmd *cobra.Command, plan crowd.Plan) error {
 	case err != nil:
 		return err
 	}
-	j := measured(plan, r)
+	j := newLoadJSON(plan, r)
 	p.print(j, j.text())
 	return nil
 }
 
-// ownServer starts a server with a store of its own. stop ends both.
-func (p *program) ownServer(cmd *cobra.Command) (address string, stop func(), err error) {
+// startTempServer starts a server with a temporary store. stop shuts it down and deletes the
+// store.
+func (p *program) startTempServer(cmd *cobra.Command) (address string, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "viz-load-")
 	if err != nil {
 		return "", nil, fmt.Errorf("there is no place for the rooms: %w", err)
 	}
-	ctx, end := context.WithCancel(cmd.Context())
+	ctx, cancel := context.WithCancel(cmd.Context())
 	ready, ended := make(chan string, 1), make(chan error, 1)
-	o := serveOptions{addr: "127.0.0.1:0", storage: storage{data: dir, temporary: true}, takes: "off", sockets: mostSockets}
+	o := serveOptions{addr: "127.0.0.1:0", storage: storageOptions{data: dir, temporary: true}, uploads: "off", sockets: maxSockets}
 	go func() {
-		ended <- errors.Join(p.serve(ctx, o, logger(cmd, slog.LevelWarn), func(address string) { ready <- address }), os.RemoveAll(dir))
+		ended <- errors.Join(p.serve(ctx, o, newLogger(cmd, slog.LevelWarn), func(address string) { ready <- address }), os.RemoveAll(dir))
 	}()
 	select {
 	case address = <-ready:
-		return address, func() { end(); <-ended }, nil
+		return address, func() { cancel(); <-ended }, nil
 	case err := <-ended:
-		end()
+		cancel()
 		return "", nil, err
 	}
 }
@@ -132,7 +133,7 @@ type loadJSON struct {
 	Max        float64 `json:"max" says:"milliseconds of the slowest delivery"`
 }
 
-func measured(plan crowd.Plan, r crowd.Result) loadJSON {
+func newLoadJSON(plan crowd.Plan, r crowd.Result) loadJSON {
 	hundredths := func(x float64) float64 { return math.Round(x*100) / 100 }
 	ms := func(part float64) float64 { return hundredths(float64(r.Within(part)) / float64(time.Millisecond)) }
 	return loadJSON{
@@ -143,8 +144,8 @@ func measured(plan crowd.Plan, r crowd.Result) loadJSON {
 }
 
 func (j loadJSON) text() string {
-	var out page
-	out.columns([][]string{
+	var out textBuilder
+	out.writeTable([][]string{
 		{"rooms", fmt.Sprint(j.Rooms)},
 		{"followers", fmt.Sprintf("%d in each", j.Followers)},
 		{"steps", fmt.Sprintf("%d in %v s, %d bytes each", j.Steps, j.Seconds, j.Bytes)},

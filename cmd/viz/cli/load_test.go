@@ -10,7 +10,7 @@ import (
 
 func TestLoad(t *testing.T) {
 	var j loadJSON
-	if err := json.Unmarshal([]byte(done(t, exitOK, "load", "--rooms", "2", "--followers", "3", "--for", "100ms", "--json")), &j); err != nil {
+	if err := json.Unmarshal([]byte(mustRun(t, exitOK, "load", "--rooms", "2", "--followers", "3", "--for", "100ms", "--json")), &j); err != nil {
 		t.Fatal(err)
 	}
 	if j.Rooms != 2 || j.Followers != 3 || j.Steps < 2 || j.Deliveries != 3*j.Steps || j.PerSecond == 0 || j.P50 <= 0 || j.P50 > j.P99 || j.P99 > j.Max {
@@ -20,7 +20,7 @@ func TestLoad(t *testing.T) {
 		t.Errorf("load prints\n%s", text)
 	}
 	at := storetest.Refusing(t)
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"load --rooms 0":                  "--rooms 0 --followers 1000: give at least 1 of each",
 		"load --followers 10001":          "all rooms together have at most 10000 followers",
 		"load --rooms 200 --followers 51": "all rooms together have at most 10000 followers",

@@ -20,27 +20,28 @@ import (
 	"interleave/engine"
 )
 
-// The exit codes.
+// Main returns one of these exit codes.
 const (
 	exitOK      = 0
 	exitBroken  = 1 // step and check: a rule is broken; claims: one is not confirmed; match: no run fits; anchors: a place is gone; store: records are damaged
-	exitWrong   = 2 // wrong use, or an unknown name
+	exitUsage   = 2 // wrong use, or an unknown name
 	exitUnknown = 3 // check: an answer is unknown, and no rule is broken; match: stopped before a run was found
-	exitFailed  = 4 // a function of a model panicked
+	exitPanic   = 4 // a function of a model panicked
 )
 
-// ended is the exit code of a command that has printed its result. It needs no message.
-type ended int
+// exitError carries the exit code of a command that has already printed its result. Main prints no
+// message for it.
+type exitError int
 
-func (e ended) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
+func (e exitError) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
 
-// outcome returns the end of a command that has tested something.
-func outcome(failed, unknown bool) error {
+// exitErrorFor returns the exitError for a failed or unknown result, and nil for success.
+func exitErrorFor(failed, unknown bool) error {
 	switch {
 	case failed:
-		return ended(exitBroken)
+		return exitError(exitBroken)
 	case unknown:
-		return ended(exitUnknown)
+		return exitError(exitUnknown)
 	}
 	return nil
 }
@@ -49,12 +50,12 @@ func init() {
 	cobra.MousetrapHelpText = "" // on Windows a double click starts the server
 }
 
-// program is a command line: the reports, the global flags and the output.
+// program holds the state of one invocation: the scenarios, the global flags and the output.
 type program struct {
 	scenarios []*engine.Scenario
 	json      bool
-	base      base
-	out       output
+	base      baseURL
+	out       outputWriter
 }
 
 // Main runs the command line args, which excludes the program's name, and returns the exit
@@ -65,7 +66,7 @@ type program struct {
 func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	p := &program{out: output{Writer: stdout, stop: stop}}
+	p := &program{out: outputWriter{Writer: stdout, stop: stop}}
 	var err error
 	failure := engine.Contain(func() {
 		p.scenarios = scenarios()
@@ -75,23 +76,23 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 		root.SetErr(stderr)
 		err = root.ExecuteContext(ctx)
 	})
-	var end ended
+	var exit exitError
 	switch {
 	case failure != nil || errors.As(err, &failure):
 		fmt.Fprintln(stderr, "viz: "+oneLine(failure.Error())+" (VIZ_STACK=1 prints where)")
 		if os.Getenv("VIZ_STACK") != "" {
 			_, _ = stderr.Write(failure.Stack)
 		}
-		return exitFailed
+		return exitPanic
 	case p.out.err != nil:
 		err = fmt.Errorf("cannot write the output: %w", p.out.err)
 	case err == nil:
 		return exitOK
-	case errors.As(err, &end):
-		return int(end)
+	case errors.As(err, &exit):
+		return int(exit)
 	}
 	fmt.Fprintln(stderr, "viz: "+oneLine(err.Error()))
-	return exitWrong
+	return exitUsage
 }
 
 // oneLine joins the lines of a text.

@@ -21,51 +21,51 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// patience is how long a test waits for what must happen at once.
-const patience = 2 * time.Minute
+// testTimeout is how long a test waits for what must happen at once.
+const testTimeout = 2 * time.Minute
 
-// result is what one command line did.
-type result struct {
+// commandResult is what one command line did.
+type commandResult struct {
 	code           int
 	stdout, stderr string
 }
 
-// viz runs a command line with an empty stdin.
-func viz(args ...string) result { return vizReading("", args...) }
+// runViz runs a command line with an empty stdin.
+func runViz(args ...string) commandResult { return runVizWithStdin("", args...) }
 
-// shared are the scenarios, made once: a command line makes them anew, which under
-// the race detector takes a fifth of a second.
-var shared = sync.OnceValue(scenarios.All)
+// testScenarios builds the scenarios once. Under the race detector each build takes a fifth of a
+// second.
+var testScenarios = sync.OnceValue(scenarios.All)
 
-func vizReading(stdin string, args ...string) result {
-	ctx, cancel := context.WithTimeout(context.Background(), patience) // ends a server
+func runVizWithStdin(stdin string, args ...string) commandResult {
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout) // ends a server
 	defer cancel()
 	var stdout, stderr bytes.Buffer
-	code := Main(ctx, shared, args, strings.NewReader(stdin), &stdout, &stderr)
-	return result{code, stdout.String(), stderr.String()}
+	code := Main(ctx, testScenarios, args, strings.NewReader(stdin), &stdout, &stderr)
+	return commandResult{code, stdout.String(), stderr.String()}
 }
 
-// done is the output of a command line that must end with a code and without a
-// word on stderr.
-func done(t *testing.T, code int, args ...string) string {
+// mustRun returns the output of a command line. It fails the test on another exit code or any
+// output to stderr.
+func mustRun(t *testing.T, code int, args ...string) string {
 	t.Helper()
-	r := viz(args...)
+	r := runViz(args...)
 	if r.code != code || r.stderr != "" {
 		t.Fatalf("viz %q ended with %d, not %d, and said %q", args, r.code, code, r.stderr)
 	}
 	return r.stdout
 }
 
-// spaces are those between columns, whose width depends on the longest word.
-var spaces = regexp.MustCompile(`(\S) {2,}`)
+// columnGap matches the padding between columns.
+var columnGap = regexp.MustCompile(`(\S) {2,}`)
 
 // wantLines fails unless every line is one of the text's lines, up to the width
 // of columns.
 func wantLines(t *testing.T, text string, lines ...string) {
 	t.Helper()
-	narrow := "\n" + spaces.ReplaceAllString(text, "$1  ")
+	narrow := "\n" + columnGap.ReplaceAllString(text, "$1  ")
 	for _, line := range lines {
-		if !strings.Contains(narrow, "\n"+spaces.ReplaceAllString(line, "$1  ")+"\n") {
+		if !strings.Contains(narrow, "\n"+columnGap.ReplaceAllString(line, "$1  ")+"\n") {
 			t.Errorf("the line %q is missing in\n%s", line, text)
 		}
 	}
@@ -76,17 +76,17 @@ func isLine(text string) bool {
 	return strings.HasSuffix(text, "\n") && strings.Count(text, "\n") == 1
 }
 
-// refused fails unless each command line, with and without --json, ends with
-// the code of a wrong use and one line that has the words.
-func refused(t *testing.T, says map[string]string) {
+// wantUsageErrors checks that each command line, with and without --json, exits with exitUsage and
+// one line that contains its message.
+func wantUsageErrors(t *testing.T, want map[string]string) {
 	t.Helper()
-	for args, words := range says {
+	for args, words := range want {
 		for _, more := range []string{"", " --json"} {
 			if more != "" && strings.HasSuffix(args, "-p") {
 				continue // --json would be the preset
 			}
-			r := viz(strings.Fields(args + more)...)
-			if r.code != exitWrong || r.stdout != "" || !isLine(r.stderr) || !strings.HasPrefix(r.stderr, "viz: ") || !strings.Contains(r.stderr, words) {
+			r := runViz(strings.Fields(args + more)...)
+			if r.code != exitUsage || r.stdout != "" || !isLine(r.stderr) || !strings.HasPrefix(r.stderr, "viz: ") || !strings.Contains(r.stderr, words) {
 				t.Errorf("viz %.80s%s ended with %d, printed %q and said\n%s, not one line with\n%s", args, more, r.code, r.stdout, r.stderr, words)
 			}
 		}
@@ -94,7 +94,7 @@ func refused(t *testing.T, says map[string]string) {
 }
 
 func TestErrors(t *testing.T) {
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"lst":                         `viz has no command "lst": did you mean list?`,
 		"nonsense":                    `viz has no command "nonsense": viz --help lists them`,
 		"claims nope":                 `there is no report "nope": viz list prints them`,
@@ -131,7 +131,7 @@ func TestErrors(t *testing.T) {
 }
 
 func TestStepErrors(t *testing.T) {
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"step":                                                     "step needs a report or a link",
 		"step hdds-17485":                                          `there is no report "hdds-17485": did you mean hdds-17458?`,
 		"step hdds-17458 --setup nope":                             `has no setup "nope": viz list hdds-17458 prints them`,
@@ -159,7 +159,7 @@ func TestFileErrors(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"step hdds-17458 -f " + filepath.Join(folder, "none"): "there is no file " + filepath.Join(folder, "none") + ": give the path of one",
 		"step hdds-17458 -f " + folder:                        folder + " is a folder: give the path of a file",
 		"step hdds-17458 -f " + large:                         "more than 8 MiB",
@@ -168,65 +168,65 @@ func TestFileErrors(t *testing.T) {
 }
 
 func TestLongestSchedule(t *testing.T) {
-	done(t, exitOK, "step", "hdds-17458", strings.Repeat("i1.", 2000))
+	mustRun(t, exitOK, "step", "hdds-17458", strings.Repeat("i1.", 2000))
 }
 
 func TestHelp(t *testing.T) {
 	for _, args := range [][]string{{"--help"}, {"help"}, {"help", "step"}, {"step", "--help"}, {"completion"}, {"completion", "zsh"}} {
-		if out := done(t, exitOK, args...); !strings.Contains(out, "viz") {
+		if out := mustRun(t, exitOK, args...); !strings.Contains(out, "viz") {
 			t.Errorf("viz %q printed %q", args, out)
 		}
 	}
 }
 
 func TestFlagsAnywhere(t *testing.T) {
-	want := done(t, exitBroken, "step", "hdds-17458", "--preset", "report", "--json", "--base", "http://x/")
+	want := mustRun(t, exitBroken, "step", "hdds-17458", "--preset", "report", "--json", "--base", "http://x/")
 	for _, args := range []string{
 		"--json --base http://x step hdds-17458 -p report",
 		"-p report --json step --base=http://x/ hdds-17458",
 		"step --json -p report --base http://x hdds-17458",
 	} {
-		if got := done(t, exitBroken, strings.Fields(args)...); got != want {
+		if got := mustRun(t, exitBroken, strings.Fields(args)...); got != want {
 			t.Errorf("viz %s printed\n%s, not\n%s", args, got, want)
 		}
 	}
 }
 
-// closed is a pipe that nobody reads.
-type closed struct{}
+// closedWriter fails like a pipe without a reader.
+type closedWriter struct{}
 
-func (closed) Write([]byte) (int, error) { return 0, errors.New("nobody reads") }
+func (closedWriter) Write([]byte) (int, error) { return 0, errors.New("nobody reads") }
 
 func TestClosedOutput(t *testing.T) {
 	for _, args := range [][]string{{"list"}, {"step", "hdds-17458", "-p", "report"}, {"version"}, {"serve", "--addr", "127.0.0.1:0", "--data", t.TempDir()}} {
 		var stderr bytes.Buffer
-		code := Main(context.Background(), shared, args, strings.NewReader(""), closed{}, &stderr)
-		if want := "viz: cannot write the output: nobody reads\n"; code != exitWrong || stderr.String() != want {
+		code := Main(context.Background(), testScenarios, args, strings.NewReader(""), closedWriter{}, &stderr)
+		if want := "viz: cannot write the output: nobody reads\n"; code != exitUsage || stderr.String() != want {
 			t.Errorf("viz %q ended with %d and said %q, not %q", args, code, stderr.String(), want)
 		}
 	}
 }
 
 func TestVersion(t *testing.T) {
-	if out := done(t, exitOK, "version"); !strings.HasPrefix(out, "viz ") || !strings.HasSuffix(out, ", "+runtime.Version()+"\n") {
+	if out := mustRun(t, exitOK, "version"); !strings.HasPrefix(out, "viz ") || !strings.HasSuffix(out, ", "+runtime.Version()+"\n") {
 		t.Errorf("version printed %q", out)
-	} else if flag := done(t, exitOK, "--version"); flag != out {
+	} else if flag := mustRun(t, exitOK, "--version"); flag != out {
 		t.Errorf("--version prints %q, and version %q", flag, out)
 	}
 	var v struct {
 		Version, Revision, Go string
 		Dirty                 bool
 	}
-	decode(t, done(t, exitOK, "version", "--json"), &v)
+	decodeJSONLine(t, mustRun(t, exitOK, "version", "--json"), &v)
 	if v.Version == "" || v.Go != runtime.Version() {
 		t.Errorf("version is %+v", v)
 	}
 	for _, c := range []struct {
-		build build
+		build buildInfo
 		want  string
 	}{
-		{build{Version: "v1.2.0"}, "v1.2.0"},
-		{build{Version: "(devel)", Revision: "0123abc", Dirty: true}, "(devel), revision 0123abc, dirty"},
+		{buildInfo{Version: "v1.2.0"}, "v1.2.0"},
+		{buildInfo{Version: "(devel)", Revision: "0123abc", Dirty: true}, "(devel), revision 0123abc, dirty"},
 	} {
 		if got := fmt.Sprint(c.build); got != c.want {
 			t.Errorf("a build is called %q, not %q", got, c.want)
@@ -234,8 +234,7 @@ func TestVersion(t *testing.T) {
 	}
 }
 
-// TestEveryFlagCompletes: no flag and no argument of any command is completed by the names
-// of files, but where a file or a folder is meant.
+// TestEveryFlagCompletes checks that completion offers file names only where a path is expected.
 func TestEveryFlagCompletes(t *testing.T) {
 	files := map[string]bool{"data": true, "file": true, "ozone": true, "ratis": true, "backup": true, "man": true, "write": true, "diff-model": true, "as": true, "match": true, "open": true}
 	root := new(program).rootCommand()
@@ -253,11 +252,11 @@ func TestEveryFlagCompletes(t *testing.T) {
 			if f.NoOptDefVal != "" {
 				args = append(args[:len(args)-2], "--"+f.Name+"=")
 			}
-			if got := viz(args...).stdout; !strings.HasSuffix(got, ":4\n") {
+			if got := runViz(args...).stdout; !strings.HasSuffix(got, ":4\n") {
 				t.Errorf("viz %q is completed by %q: by names of files", args[1:], got)
 			}
 		})
-		if got := viz(append(append([]string{"__complete"}, path...), "hdds-17458", "x", "")...).stdout; !files[cmd.Name()] && !strings.HasSuffix(got, ":4\n") {
+		if got := runViz(append(append([]string{"__complete"}, path...), "hdds-17458", "x", "")...).stdout; !files[cmd.Name()] && !strings.HasSuffix(got, ":4\n") {
 			t.Errorf("an argument of viz %v is completed by %q: by names of files", path, got)
 		}
 		for _, c := range cmd.Commands() {
@@ -267,21 +266,21 @@ func TestEveryFlagCompletes(t *testing.T) {
 	walk(root)
 }
 
-// TestNothingIsLostInSilence: whatever a command prints, a disk that is full is said.
-func TestNothingIsLostInSilence(t *testing.T) {
+// TestWriteErrorIsReported checks that commands fail if their output cannot be written.
+func TestWriteErrorIsReported(t *testing.T) {
 	for _, line := range []string{"--help", "help", "step --help", "completion bash", "completion", "version", "list", "step hdds-17458"} {
 		var stderr strings.Builder
-		code := Main(t.Context(), shared, strings.Fields(line), strings.NewReader(""), full{}, &stderr)
-		if code != exitWrong || !isLine(stderr.String()) || !strings.Contains(stderr.String(), "no space left") {
+		code := Main(t.Context(), testScenarios, strings.Fields(line), strings.NewReader(""), fullDiskWriter{}, &stderr)
+		if code != exitUsage || !isLine(stderr.String()) || !strings.Contains(stderr.String(), "no space left") {
 			t.Errorf("viz %s ends with %d and says %q", line, code, &stderr)
 		}
 	}
 }
 
-// full takes nothing.
-type full struct{}
+// fullDiskWriter fails like a full disk.
+type fullDiskWriter struct{}
 
-func (full) Write([]byte) (int, error) { return 0, errors.New("no space left on device") }
+func (fullDiskWriter) Write([]byte) (int, error) { return 0, errors.New("no space left on device") }
 
 func TestCompletion(t *testing.T) {
 	var all strings.Builder
@@ -316,7 +315,7 @@ func TestCompletion(t *testing.T) {
 		if last := len(args) - 1; args[last] == "." {
 			args[last] = ""
 		}
-		if got := viz(args...).stdout; got != c.want+":4\n" { // 4: no names of files
+		if got := runViz(args...).stdout; got != c.want+":4\n" { // 4: no names of files
 			t.Errorf("viz %s is completed by %q, not %q", c.line, got, c.want)
 		}
 	}

@@ -7,17 +7,17 @@ import (
 	"testing"
 )
 
-// TestMan: each command has a manual page, with its flags, which is the same whenever it is
-// written.
+// TestMan checks that each command has a manual page, with its flags, which is the same whenever
+// it is written.
 func TestMan(t *testing.T) {
 	t.Setenv("SOURCE_DATE_EPOCH", "1767225600")
 	dir := t.TempDir()
-	done(t, exitOK, "man", dir)
-	for name, says := range map[string]string{"viz.1": "replays Ozone bug reports", "viz-check.1": "--max-depth", "viz-store-backup.1": "which can replace"} {
+	mustRun(t, exitOK, "man", dir)
+	for name, want := range map[string]string{"viz.1": "replays Ozone bug reports", "viz-check.1": "--max-depth", "viz-store-backup.1": "which can replace"} {
 		page, err := os.ReadFile(filepath.Join(dir, name))
-		if err != nil || !strings.Contains(string(page), says) || !strings.Contains(string(page), `"Jan 2026"`) {
-			t.Errorf("%s has no %q or another date, %v: %.300s", name, says, err, page)
+		if err != nil || !strings.Contains(string(page), want) || !strings.Contains(string(page), `"Jan 2026"`) {
+			t.Errorf("%s has no %q or another date, %v: %.300s", name, want, err, page)
 		}
 	}
-	refused(t, map[string]string{"man": "man needs one FOLDER", "man " + filepath.Join(dir, "none"): "the manual pages are not all written: no such file or directory: name a folder"})
+	wantUsageErrors(t, map[string]string{"man": "man needs one FOLDER", "man " + filepath.Join(dir, "none"): "the manual pages are not all written: no such file or directory: name a folder"})
 }

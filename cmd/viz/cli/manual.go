@@ -15,8 +15,8 @@ import (
 	"interleave/web"
 )
 
-// manCommand writes the help texts as manual pages. If SOURCE_DATE_EPOCH is set,
-// it is their date: so a release can be built again.
+// manCommand returns the command that writes manual pages. They are dated SOURCE_DATE_EPOCH if it
+// is set, so that releases are reproducible.
 func (p *program) manCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:               "man FOLDER",
@@ -27,28 +27,27 @@ func (p *program) manCommand() *cobra.Command {
 			root := cmd.Root()
 			root.DisableAutoGenTag = true
 			if err := doc.GenManTree(root, &doc.GenManHeader{Section: "1", Source: "Interleave"}, args[0]); err != nil {
-				return fmt.Errorf("the manual pages are not all written: %w: name a folder that takes them", cause(err))
+				return fmt.Errorf("the manual pages are not all written: %w: name a folder that takes them", osCause(err))
 			}
 			return nil
 		},
 	}
 }
 
-// manual is the part of the help page about the command line. It has the help
-// texts of the commands.
+// manual returns the command-line reference for the help page.
 func (p *program) manual() web.Manual {
-	root := new(program).rootCommand() // of p it would set the flags of p
+	root := new(program).rootCommand() // p.rootCommand would reset the flags of p
 	m := web.Manual{JSON: jsonKeys()}
 	for _, c := range append([]*cobra.Command{root}, root.Commands()...) {
 		if c.Name() != "help" {
-			m.Commands = append(m.Commands, described(c)...)
+			m.Commands = append(m.Commands, describeCommand(c)...)
 		}
 	}
 	return m
 }
 
-// described describes a command and those below it.
-func described(c *cobra.Command) []web.Command {
+// describeCommand returns the reference entries of c and its subcommands.
+func describeCommand(c *cobra.Command) []web.Command {
 	d := web.Command{Use: c.UseLine(), Says: c.Short}
 	flags := c.NonInheritedFlags()
 	if !c.HasParent() {
@@ -68,7 +67,7 @@ func described(c *cobra.Command) []web.Command {
 	all := []web.Command{d}
 	if c.HasParent() && c.Name() != "completion" {
 		for _, sub := range c.Commands() {
-			all = append(all, described(sub)...)
+			all = append(all, describeCommand(sub)...)
 		}
 	}
 	return all
@@ -78,24 +77,24 @@ func described(c *cobra.Command) []web.Command {
 // the tags "says" of the structs.
 func jsonKeys() []web.Answered {
 	return []web.Answered{
-		{Command: "viz step", Keys: keys(reflect.TypeFor[runjson.Run](), "")},
-		{Command: "viz export", Keys: keys(reflect.TypeFor[export.Document](), "")},
-		{Command: "viz check", Keys: keys(reflect.TypeFor[checkJSON](), "")},
-		{Command: "viz claims", Keys: keys(reflect.TypeFor[claimJSON](), "")},
-		{Command: "viz match", Keys: keys(reflect.TypeFor[matchJSON](), "")},
-		{Command: "viz anchors", Keys: keys(reflect.TypeFor[anchorJSON](), "")},
-		{Command: "viz mutants", Keys: keys(reflect.TypeFor[mutantJSON](), "")},
-		{Command: "viz list", Keys: keys(reflect.TypeFor[scenarioJSON](), "")},
-		{Command: "viz link", Keys: keys(reflect.TypeFor[shortLink](), "")},
-		{Command: "viz load", Keys: keys(reflect.TypeFor[loadJSON](), "")},
-		{Command: "viz store", Keys: keys(reflect.TypeFor[storeReport](), "")},
-		{Command: "viz diff-model", Keys: keys(reflect.TypeFor[changeJSON](), "")},
-		{Command: "viz version", Keys: keys(reflect.TypeFor[build](), "")},
+		{Command: "viz step", Keys: describeKeys(reflect.TypeFor[runjson.Run](), "")},
+		{Command: "viz export", Keys: describeKeys(reflect.TypeFor[export.Document](), "")},
+		{Command: "viz check", Keys: describeKeys(reflect.TypeFor[checkJSON](), "")},
+		{Command: "viz claims", Keys: describeKeys(reflect.TypeFor[claimJSON](), "")},
+		{Command: "viz match", Keys: describeKeys(reflect.TypeFor[matchJSON](), "")},
+		{Command: "viz anchors", Keys: describeKeys(reflect.TypeFor[anchorJSON](), "")},
+		{Command: "viz mutants", Keys: describeKeys(reflect.TypeFor[mutantJSON](), "")},
+		{Command: "viz list", Keys: describeKeys(reflect.TypeFor[scenarioJSON](), "")},
+		{Command: "viz link", Keys: describeKeys(reflect.TypeFor[shortLinkJSON](), "")},
+		{Command: "viz load", Keys: describeKeys(reflect.TypeFor[loadJSON](), "")},
+		{Command: "viz store", Keys: describeKeys(reflect.TypeFor[storeReport](), "")},
+		{Command: "viz diff-model", Keys: describeKeys(reflect.TypeFor[changeJSON](), "")},
+		{Command: "viz version", Keys: describeKeys(reflect.TypeFor[buildInfo](), "")},
 	}
 }
 
-// keys lists the keys of an object below a path: "steps[].changes[].key".
-func keys(object reflect.Type, path string) (all []web.Flag) {
+// describeKeys lists the keys of an object below a path: "steps[].changes[].key".
+func describeKeys(object reflect.Type, path string) (all []web.Flag) {
 	for f := range object.Fields() {
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		if name == "-" {
@@ -111,9 +110,9 @@ func keys(object reflect.Type, path string) (all []web.Flag) {
 		case t.Kind() != reflect.Struct:
 			all = append(all, web.Flag{Name: name, Says: f.Tag.Get("says")})
 		case f.Anonymous: // its keys are those of the object
-			all = append(all, keys(t, path)...)
+			all = append(all, describeKeys(t, path)...)
 		default:
-			all = append(all, keys(t, name+".")...)
+			all = append(all, describeKeys(t, name+".")...)
 		}
 	}
 	return all

@@ -11,10 +11,10 @@ import (
 // TestLargeManualFiles runs the commands of the manual that need a file or a server, with files of the
 // names that it uses.
 func TestLargeManualFiles(t *testing.T) {
-	text := documents(t)["../../../docs/using.md"]
-	server := start(t, "serve", "--addr", "127.0.0.1:0")
-	defer server.end()
-	filesOfManual(t)
+	text := readDocuments(t)["../../../docs/using.md"]
+	server := startServer(t, "serve", "--addr", "127.0.0.1:0")
+	defer server.cancel()
+	chdirToManualFiles(t)
 	ran := 0
 	for _, args := range commandLines(text) {
 		switch {
@@ -24,7 +24,7 @@ func TestLargeManualFiles(t *testing.T) {
 			args = append(args, "--no-browser", "--addr", server.host)
 		}
 		ran++
-		if r := viz(args...); r.code == exitWrong || r.code == exitFailed || r.stdout == "" {
+		if r := runViz(args...); r.code == exitUsage || r.code == exitPanic || r.stdout == "" {
 			t.Errorf("viz %s ends with %d: %s", strings.Join(args, " "), r.code, r.stderr)
 		}
 	}
@@ -33,8 +33,8 @@ func TestLargeManualFiles(t *testing.T) {
 	}
 }
 
-// filesOfManual changes to a folder with the files that the manual names.
-func filesOfManual(t *testing.T) {
+// chdirToManualFiles changes to a folder with the files that the manual names.
+func chdirToManualFiles(t *testing.T) {
 	t.Helper()
 	dir := t.TempDir()
 	write := func(name string, text []byte) {
@@ -46,14 +46,14 @@ func filesOfManual(t *testing.T) {
 		"MC.out": "commit-shipped.out", "Spec.tla": "Commit.tla", "trace.itf.json": "quint-commit.itf.json",
 		"spec.dot": "commit-shipped.dot", "shipped.dot": "commit-shipped.dot", "patched.dot": "commit-patched.dot",
 	} {
-		text, err := os.ReadFile(traces + from)
+		text, err := os.ReadFile(tracesDir + from)
 		if err != nil {
 			t.Fatal(err)
 		}
 		write(name, text)
 	}
 	write("run.ndjson", []byte(strings.Repeat(`{"nid":"n1","name":"vote","term":1}`+"\n", 3)))
-	write("om1.log", []byte(creates))
-	write("om2.log", []byte(refuses))
+	write("om1.log", []byte(snapshotCreatedLog))
+	write("om2.log", []byte(deleteFailedLog))
 	t.Chdir(dir)
 }

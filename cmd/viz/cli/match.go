@@ -47,29 +47,29 @@ func (p *program) matchCommand() *cobra.Command {
 		Short:   "Find the runs that write a cluster's logs",
 		Long:    matchLong,
 		Example: "  viz match hdds-17458 om1.log om2.log\n  docker compose logs | viz match hdds-17458 -\n  viz match hdds-16832 --as a=om1.log,b=om2.log --skew 2s",
-		ValidArgsFunction: func(cmd *cobra.Command, args []string, begun string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		ValidArgsFunction: func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			if len(args) > 0 {
-				return anyFile(cmd, args, begun)
+				return completeFiles(cmd, args, prefix)
 			}
-			return p.completeReport(cmd, args, begun)
+			return p.completeReport(cmd, args, prefix)
 		},
-		RunE: interruptible(func(cmd *cobra.Command, args []string) error { return p.match(cmd, o, args) }),
+		RunE: interruptible(func(cmd *cobra.Command, args []string) error { return p.runMatch(cmd, o, args) }),
 	}
-	p.setupFlags(cmd, &o.setupOptions)
+	p.addSetupFlags(cmd, &o.setupOptions)
 	cmd.Flags().StringSliceVar(&o.as, "as", nil, "say which component wrote a log: `COMPONENT=FILE,…`")
 	cmd.Flags().StringSliceVar(&o.about, "about", nil, "read only lines about a bucket, container, snapshot or key: `NAME,…`")
 	cmd.Flags().DurationVar(&o.skew, "skew", time.Second, "by how much the clocks of two components can differ, a `DURATION`")
 	cmd.Flags().DurationVar(&o.timeout, "timeout", time.Minute, "stop after a `DURATION`")
-	register(cmd, "as", anyFile)
+	mustRegisterCompletion(cmd, "as", completeFiles)
 	return cmd
 }
 
-// match reads logs, searches and prints.
-func (p *program) match(cmd *cobra.Command, o matchOptions, args []string) error {
+// runMatch reads logs, searches and prints.
+func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) error {
 	if len(args) == 0 || len(args) == 1 && o.as == nil {
 		return errors.New("match needs a report and the logs of its components: viz list prints the reports")
 	}
-	s, err := p.scenario(args[0])
+	s, err := p.findScenario(args[0])
 	if err != nil {
 		return err
 	}
@@ -84,29 +84,29 @@ func (p *program) match(cmd *cobra.Command, o matchOptions, args []string) error
 		}
 		setups = []engine.Setup{setup}
 	}
-	logs, err := o.logs(cmd, s, args[1:])
+	logs, err := o.readLogs(cmd, s, args[1:])
 	if err != nil {
 		return err
 	}
-	m := matched{setups: len(setups), base: p.base.String()}
+	m := matchResult{setups: len(setups), base: p.base.String()}
 	if m.lines, err = match.Of(s, logs, o.skew.Milliseconds(), o.about...); err != nil {
 		return err
 	}
-	p.say(m.notes()) // before a search that may take long
+	p.printText(m.formatNotes()) // before a search that may take long
 	ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
 	defer cancel()
-	searching, enough := context.WithTimeout(ctx, o.timeout*4/5) // the rest is for what can follow the run
-	defer enough()
-	if m.found = m.lines.Best(searching, setups, match.DefaultLimits); m.found.Fit != nil {
+	searchCtx, cancelSearch := context.WithTimeout(ctx, o.timeout*4/5) // the rest is for what can follow the run
+	defer cancelSearch()
+	if m.found = m.lines.Best(searchCtx, setups, match.DefaultLimits); m.found.Fit != nil {
 		m.ahead = m.found.Fit.Follow(ctx)
 	}
-	p.show(m)
+	p.printResult(m)
 	verdict := m.found.Verdict()
-	return outcome(verdict == match.NothingFits, verdict == match.Unknown)
+	return exitErrorFor(verdict == match.NothingFits, verdict == match.Unknown)
 }
 
-// logs reads the files of --as and of the arguments. - is the standard input.
-func (o matchOptions) logs(cmd *cobra.Command, s *engine.Scenario, files []string) ([]match.Written, error) {
+// readLogs reads the files of --as and of the arguments. - is the standard input.
+func (o matchOptions) readLogs(cmd *cobra.Command, s *engine.Scenario, files []string) ([]match.Written, error) {
 	all, err := match.Collect(s, 0)
 	if err != nil {
 		return nil, err

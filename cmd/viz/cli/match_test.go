@@ -7,19 +7,19 @@ import (
 	"testing"
 )
 
-// The log of an OM that refuses to delete a bucket, and of one that has only made
+// These are the logs of an OM that refuses to delete a bucket, and of one that has only made
 // the snapshot.
 const (
-	refuses = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
+	deleteFailedLog = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
 2026-03-01 12:00:02,000 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: something else
 2026-03-01 12:00:03,000 [main] ERROR org.apache.hadoop.ozone.om.request.bucket.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales
 `
-	creates = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
+	snapshotCreatedLog = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
 `
 )
 
-// logFile writes a log into a folder of the test.
-func logFile(t *testing.T, name, text string) string {
+// writeLogFile writes a log into a folder of the test.
+func writeLogFile(t *testing.T, name, text string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), name)
 	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
@@ -29,8 +29,8 @@ func logFile(t *testing.T, name, text string) string {
 }
 
 func TestMatch(t *testing.T) {
-	om1, om2 := logFile(t, "om1.log", creates), logFile(t, "ozone-om-om2.log.1", refuses)
-	r := viz("match", "hdds-17458", "--setup", "shipped", om1, om2)
+	om1, om2 := writeLogFile(t, "om1.log", snapshotCreatedLog), writeLogFile(t, "ozone-om-om2.log.1", deleteFailedLog)
+	r := runViz("match", "hdds-17458", "--setup", "shipped", om1, om2)
 	if r.code != exitOK || r.stderr != "" {
 		t.Fatalf("exit %d, %s\n%s", r.code, r.stderr, r.stdout)
 	}
@@ -49,15 +49,15 @@ func TestMatch(t *testing.T) {
 }
 
 func TestMatchNone(t *testing.T) {
-	om2 := logFile(t, "x.log", refuses+strings.Replace(refuses, "orders", "other", 1))
-	r := viz("match", "hdds-17458", "--setup", "shipped", "--as", "om2="+om2)
+	om2 := writeLogFile(t, "x.log", deleteFailedLog+strings.Replace(deleteFailedLog, "orders", "other", 1))
+	r := runViz("match", "hdds-17458", "--setup", "shipped", "--as", "om2="+om2)
 	if r.code != exitBroken || !strings.Contains(r.stdout, "✕ om2:4 cannot follow: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/other'") {
 		t.Errorf("exit %d\n%s", r.code, r.stdout)
 	}
 }
 
-func TestMatchWrong(t *testing.T) {
-	log := logFile(t, "x.log", refuses)
+func TestMatchErrors(t *testing.T) {
+	log := writeLogFile(t, "x.log", deleteFailedLog)
 	for _, c := range []struct {
 		args []string
 		want string
@@ -67,24 +67,25 @@ func TestMatchWrong(t *testing.T) {
 		{[]string{"hdds-17458", "--as", "scm=" + log}, "the components are om1, om2, om3"},
 		{[]string{"hdds-17458", "--as", "om1=" + log, "--about", "invoices"}, "no line that hdds-17458 knows is about \"invoices\": they are about sales/orders, nightly"},
 		{[]string{"hdds-17458", "--as", "om1=" + log, "--skew", "-1s"}, "--skew must not be negative"},
-		{[]string{"hdds-17458", "--as", "om1=" + logFile(t, "a", "PK\x03\x04")}, "is no log: it is packed with zip"},
+		{[]string{"hdds-17458", "--as", "om1=" + writeLogFile(t, "a", "PK\x03\x04")}, "is no log: it is packed with zip"},
 		{[]string{"hdds-13086", "--as", "scm=" + log}, "no line is one that hdds-13086 knows"},
 		{[]string{"hdds-17458", "--as", "om1=/no/such/file"}, "there is no file /no/such/file"},
 	} {
-		r := viz(append([]string{"match"}, c.args...)...)
-		if r.code != exitWrong || r.stdout != "" || !strings.Contains(r.stderr, c.want) || strings.Count(r.stderr, "\n") != 1 {
+		r := runViz(append([]string{"match"}, c.args...)...)
+		if r.code != exitUsage || r.stdout != "" || !strings.Contains(r.stderr, c.want) || strings.Count(r.stderr, "\n") != 1 {
 			t.Errorf("%v: exit %d, %q, want %q", c.args, r.code, r.stderr, c.want)
 		}
 	}
 }
 
-// TestMatchDay: a log of a day is about many buckets. The one with an error is matched, and another can be chosen.
-func TestMatchDay(t *testing.T) {
+// TestMatchSelectsBucket checks that match picks the bucket with an error from a log of many,
+// unless --about names another.
+func TestMatchSelectsBucket(t *testing.T) {
 	day := ""
 	for _, bucket := range []string{"a", "b", "c", "d"} {
-		day += strings.Replace(creates, "orders", bucket, 1)
+		day += strings.Replace(snapshotCreatedLog, "orders", bucket, 1)
 	}
-	om1, om2 := logFile(t, "om1.log", day), logFile(t, "om2.log", day+refuses)
+	om1, om2 := writeLogFile(t, "om1.log", day), writeLogFile(t, "om2.log", day+deleteFailedLog)
 	for _, c := range []struct {
 		about []string
 		want  []string
@@ -93,7 +94,7 @@ func TestMatchDay(t *testing.T) {
 		{[]string{"--about", "sales/orders"}, []string{"om2:7 Delete bucket failed for bucket:orders"}},
 		{[]string{"--about", "c"}, []string{"Only lines about sales/c are read", "om1:3 Created snapshot 'nightly'"}},
 	} {
-		r := viz(append([]string{"match", "hdds-17458", "--setup", "shipped", om1, om2}, c.about...)...)
+		r := runViz(append([]string{"match", "hdds-17458", "--setup", "shipped", om1, om2}, c.about...)...)
 		for _, want := range c.want {
 			if r.code != exitOK || !strings.Contains(r.stdout, want) {
 				t.Errorf("%v: exit %d, it does not say %q:\n%s", c.about, r.code, want, r.stdout)
@@ -102,11 +103,12 @@ func TestMatchDay(t *testing.T) {
 	}
 }
 
-// TestLargeMatchVerdicts: text, JSON and exit code give the same answer, also when nothing fits after a search that was cut first.
+// TestLargeMatchVerdicts checks that text, JSON and exit code give the same answer, also when
+// nothing fits after a search that was cut first.
 func TestLargeMatchVerdicts(t *testing.T) {
-	again := strings.NewReplacer("12:00:01", "12:00:05", "12:00:02", "12:00:06", "12:00:03", "12:00:07").Replace(refuses)
-	file := logFile(t, "om2.log", refuses+again)
-	text, json := viz("match", "hdds-17458", "--setup", "shipped", file), viz("match", "--json", "hdds-17458", "--setup", "shipped", file)
+	again := strings.NewReplacer("12:00:01", "12:00:05", "12:00:02", "12:00:06", "12:00:03", "12:00:07").Replace(deleteFailedLog)
+	file := writeLogFile(t, "om2.log", deleteFailedLog+again)
+	text, json := runViz("match", "hdds-17458", "--setup", "shipped", file), runViz("match", "--json", "hdds-17458", "--setup", "shipped", file)
 	if text.code != exitBroken || json.code != exitBroken || strings.Contains(text.stdout, "stopped") || !strings.Contains(json.stdout, `"verdict":"none"`) || !strings.Contains(json.stdout, `"bound":null`) {
 		t.Errorf("exit %d and %d\n%s\n%s", text.code, json.code, text.stdout, json.stdout)
 	}

@@ -10,28 +10,28 @@ import (
 
 // matchJSON is what match prints.
 type matchJSON struct {
-	Scenario   string           `json:"scenario" says:"id of the report, hdds-17458"`
-	Setup      runjson.Picks    `json:"setup" says:"an object: every switch and setting, and its choice"`
-	Name       *string          `json:"name" says:"name of the setup; null when it has none"`
-	Verdict    match.Verdict    `json:"verdict" says:"fits, none or unknown"`
-	Setups     int              `json:"setups" says:"that were searched"`
-	States     int              `json:"states" says:"of the model that were looked at"`
-	Bound      *match.Bound     `json:"bound" says:"the limit that cut a search: time, states or places; null for none"`
-	Logs       []match.Counts   `json:"logs"`
-	Notes      []string         `json:"notes" says:"a sentence about what is unusual in the logs, such as clocks of two time zones"`
-	Link       *string          `json:"link" says:"of the schedule; null when there is none"`
-	Schedule   []string         `json:"schedule" says:"codes of a shortest schedule that fits"`
-	Missing    int              `json:"missing" says:"lines that it writes and the logs lack"`
-	Every      bool             `json:"every" says:"whether all schedules that fit as well were found"`
-	Only       bool             `json:"only" says:"whether it is the only one"`
-	Lines      []matchedLine    `json:"lines"`
-	Values     []match.Value    `json:"values"`
-	Properties []matchedVerdict `json:"properties"`
-	Ahead      []matchedDanger  `json:"ahead"`
-	Stops      []matchedStop    `json:"stops"`
+	Scenario   string             `json:"scenario" says:"id of the report, hdds-17458"`
+	Setup      runjson.Picks      `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name       *string            `json:"name" says:"name of the setup; null when it has none"`
+	Verdict    match.Verdict      `json:"verdict" says:"fits, none or unknown"`
+	Setups     int                `json:"setups" says:"that were searched"`
+	States     int                `json:"states" says:"of the model that were looked at"`
+	Bound      *match.Bound       `json:"bound" says:"the limit that cut a search: time, states or places; null for none"`
+	Logs       []match.Counts     `json:"logs"`
+	Notes      []string           `json:"notes" says:"a sentence about what is unusual in the logs, such as clocks of two time zones"`
+	Link       *string            `json:"link" says:"of the schedule; null when there is none"`
+	Schedule   []string           `json:"schedule" says:"codes of a shortest schedule that fits"`
+	Missing    int                `json:"missing" says:"lines that it writes and the logs lack"`
+	Every      bool               `json:"every" says:"whether all schedules that fit as well were found"`
+	Only       bool               `json:"only" says:"whether it is the only one"`
+	Lines      []matchLineJSON    `json:"lines"`
+	Values     []match.Value      `json:"values"`
+	Properties []matchVerdictJSON `json:"properties"`
+	Ahead      []matchDangerJSON  `json:"ahead"`
+	Stops      []matchStopJSON    `json:"stops"`
 }
 
-type matchedLine struct {
+type matchLineJSON struct {
 	Step      int    `json:"step" says:"of the schedule, from 1"`
 	Component string `json:"component" says:"that logs it"`
 	Line      *int   `json:"line" says:"in the log; null: the log lacks it"`
@@ -39,77 +39,77 @@ type matchedLine struct {
 	Text      string `json:"text" says:"of the line, as the model writes it"`
 }
 
-type matchedVerdict struct {
+type matchVerdictJSON struct {
 	Name   string      `json:"name" says:"of an always-property"`
 	Broken match.Share `json:"broken" says:"all, some or none of the schedules that fit break it"`
 	Link   *string     `json:"link" says:"of one that fits and differs from the first in this; null when there is none"`
 	Tells  *string     `json:"tells" says:"a line that only one of these two writes; null when there is none"`
 }
 
-type matchedDanger struct {
+type matchDangerJSON struct {
 	Name   string `json:"name" says:"of an always-property that no schedule that fits breaks, and that can break after one"`
 	Events int    `json:"events" says:"after its last one, at least"`
 	Link   string `json:"link" says:"of a schedule that breaks it"`
 }
 
-type matchedStop struct {
-	Link    string        `json:"link" says:"of a schedule that comes so far"`
-	Read    int           `json:"read" says:"lines that this schedule accounts for, as many as any"`
-	Missing int           `json:"missing" says:"lines that it writes and the logs lack"`
-	Next    []matchedNext `json:"next"`
+type matchStopJSON struct {
+	Link    string          `json:"link" says:"of a schedule that comes so far"`
+	Read    int             `json:"read" says:"lines that this schedule accounts for, as many as any"`
+	Missing int             `json:"missing" says:"lines that it writes and the logs lack"`
+	Next    []matchNextJSON `json:"next"`
 }
 
-type matchedNext struct {
+type matchNextJSON struct {
 	Component string   `json:"component" says:"that logs it"`
 	Line      int      `json:"line" says:"in the log, that cannot follow"`
 	Text      string   `json:"text" says:"of the line"`
 	Why       []string `json:"why" says:"what keeps it from being written, a sentence each"`
 }
 
-func (m matched) json() any {
+func (m matchResult) json() any {
 	r := m.found.Result
 	j := matchJSON{
 		Scenario: r.Setup.Scenario().ID, Setup: r.Setup.All(), Name: runjson.NameOf(r.Setup), Verdict: m.found.Verdict(),
 		Setups: m.found.Searched, States: r.States, Logs: m.lines.Counts(), Notes: runjson.Some(m.lines.Notes()),
-		Schedule: []string{}, Lines: []matchedLine{}, Values: []match.Value{}, Properties: []matchedVerdict{}, Ahead: []matchedDanger{}, Stops: []matchedStop{},
+		Schedule: []string{}, Lines: []matchLineJSON{}, Values: []match.Value{}, Properties: []matchVerdictJSON{}, Ahead: []matchDangerJSON{}, Stops: []matchStopJSON{},
 	}
 	if r.Bound != match.NoBound {
 		j.Bound = &r.Bound
 	}
 	if r.Fit != nil {
-		m.fitJSON(&j, *r.Fit)
+		m.addFit(&j, *r.Fit)
 		return j
 	}
 	for _, s := range r.Stops {
-		stop := matchedStop{m.link(s.Schedule), s.Read, s.Missing, []matchedNext{}}
+		stop := matchStopJSON{m.link(s.Schedule), s.Read, s.Missing, []matchNextJSON{}}
 		for _, n := range s.Next {
-			stop.Next = append(stop.Next, matchedNext{n.Component, n.Entry.Line, n.Entry.Text, n.Why})
+			stop.Next = append(stop.Next, matchNextJSON{n.Component, n.Entry.Line, n.Entry.Text, n.Why})
 		}
 		j.Stops = append(j.Stops, stop)
 	}
 	return j
 }
 
-func (m matched) fitJSON(j *matchJSON, f match.Fit) {
-	linked := func(schedule engine.Schedule) *string {
+func (m matchResult) addFit(j *matchJSON, f match.Fit) {
+	linkTo := func(schedule engine.Schedule) *string {
 		link := m.link(schedule)
 		return &link
 	}
-	j.Link, j.Missing, j.Every, j.Only, j.Values = linked(f.Schedule), f.Missing, f.Every, f.Only, runjson.Some(f.Values)
+	j.Link, j.Missing, j.Every, j.Only, j.Values = linkTo(f.Schedule), f.Missing, f.Every, f.Only, runjson.Some(f.Values)
 	if len(f.Schedule) > 0 {
 		j.Schedule = strings.Split(m.found.Setup.Scenario().Codes(f.Schedule), ".")
 	}
 	for _, l := range f.Lines {
-		line := matchedLine{Step: l.Step, Component: l.Component, Times: l.Times, Text: l.Words}
+		line := matchLineJSON{Step: l.Step, Component: l.Component, Times: l.Times, Text: l.Words}
 		if l.Entry != nil {
 			line.Line = &l.Entry.Line
 		}
 		j.Lines = append(j.Lines, line)
 	}
 	for _, p := range f.Properties {
-		v := matchedVerdict{Name: p.Name, Broken: p.Broken}
+		v := matchVerdictJSON{Name: p.Name, Broken: p.Broken}
 		if p.Broken == match.Some {
-			v.Link = linked(p.Other)
+			v.Link = linkTo(p.Other)
 			if p.Tell != nil {
 				line := p.Tell.String()
 				v.Tells = &line
@@ -118,6 +118,6 @@ func (m matched) fitJSON(j *matchJSON, f match.Fit) {
 		j.Properties = append(j.Properties, v)
 	}
 	for _, d := range m.ahead.Dangers {
-		j.Ahead = append(j.Ahead, matchedDanger{d.Name, d.Events, m.link(d.Schedule)})
+		j.Ahead = append(j.Ahead, matchDangerJSON{d.Name, d.Events, m.link(d.Schedule)})
 	}
 }

@@ -30,13 +30,13 @@ func (p *program) mutantsCommand() *cobra.Command {
 		Example:           "  viz mutants hdds-17458",
 		ValidArgsFunction: p.completeReport,
 		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
-			listed, err := p.listed(cmd, args)
-			if err = cmp.Or(err, validThreads(threads)); err != nil {
+			selected, err := p.selectScenarios(cmd, args)
+			if err = cmp.Or(err, validateThreads(threads)); err != nil {
 				return err
 			}
 			unexplained := 0
-			for _, s := range listed {
-				n, err := p.mutants(cmd.Context(), s, threads)
+			for _, s := range selected {
+				n, err := p.runMutants(cmd.Context(), s, threads)
 				if cmd.Context().Err() != nil {
 					return errors.New("interrupted: the mutants above are tried, the others are not")
 				}
@@ -45,7 +45,7 @@ func (p *program) mutantsCommand() *cobra.Command {
 				}
 				unexplained += n
 			}
-			return outcome(unexplained > 0, false)
+			return exitErrorFor(unexplained > 0, false)
 		}),
 	}
 	cmd.Flags().IntVar(&threads, "threads", 0, "threads of each search. 0 means one for each processor")
@@ -62,15 +62,15 @@ type mutantJSON struct {
 	Why      string   `json:"why" says:"of what is not noticed, the scenario's reason; else empty"`
 }
 
-// mutants tries every mutant of a report, and prints each when it is known. It
-// returns how many go unnoticed without a reason in the report.
-func (p *program) mutants(ctx context.Context, s *engine.Scenario, threads int) (unexplained int, err error) {
+// runMutants tries every mutant of a report, and prints each when it is known. It returns how many
+// go unnoticed without a reason in the report.
+func (p *program) runMutants(ctx context.Context, s *engine.Scenario, threads int) (unexplained int, err error) {
 	lab, err := mutants.New(s)
 	if err != nil {
 		return 0, err
 	}
 	lab.Threads = threads
-	p.say(s.ID + " · " + s.Title + "\n")
+	p.printText(s.ID + " · " + s.Title + "\n")
 	row := func(j mutantJSON, text string, noticed bool) {
 		if !noticed {
 			j.Why, _ = lab.Notes().For(j.Name)
@@ -96,13 +96,13 @@ func (p *program) mutants(ctx context.Context, s *engine.Scenario, threads int) 
 	if err != nil {
 		return 0, err
 	}
-	for _, g := range guards {
+	for _, start := range guards {
 		by := "fails"
-		if g.By == "" {
+		if start.By == "" {
 			by = string(mutants.ByNothing)
 		}
-		row(mutantJSON{s.ID, g.Name, by, g.By, []string{}, ""}, g.String(), g.By != "")
+		row(mutantJSON{s.ID, start.Name, by, start.By, []string{}, ""}, start.String(), start.By != "")
 	}
-	p.say(mutants.Count(notices) + "\n\n")
+	p.printText(mutants.Count(notices) + "\n\n")
 	return unexplained, nil
 }

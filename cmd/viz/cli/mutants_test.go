@@ -9,8 +9,8 @@ import (
 	"interleave/engine/enginetest"
 )
 
-// TestMutants: every mutant of a small model, what notices it, and the reason
-// for the one that nothing notices. Without that reason the code is 1.
+// TestMutants checks the output for a small model, and that an unexplained surviving mutant sets
+// exit code 1.
 func TestMutants(t *testing.T) {
 	run := func(notes string, args ...string) (code int, stdout, stderr string) {
 		s := *enginetest.Failing(enginetest.NoFault)
@@ -46,7 +46,7 @@ property together  fails in shipped
 		{"", "hdds-1 x", `viz: mutants takes one report: leave out "x"`},
 		{"setup none", "hdds-1", "viz: hdds-1, mutants.txt:1: "},
 	} {
-		if code, _, stderr := run(c.notes, strings.Fields(c.args)...); code != exitWrong || !strings.HasPrefix(stderr, c.says) {
+		if code, _, stderr := run(c.notes, strings.Fields(c.args)...); code != exitUsage || !strings.HasPrefix(stderr, c.says) {
 			t.Errorf("viz mutants %s: code %d, %s", c.args, code, stderr)
 		}
 	}

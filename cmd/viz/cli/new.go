@@ -37,7 +37,7 @@ func (p *program) newCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			text, err := begin(root, args[0])
+			text, err := createDraft(root, args[0])
 			_, _ = io.WriteString(cmd.OutOrStdout(), text)
 			return err
 		},
@@ -61,45 +61,45 @@ func moduleRoot() (string, error) {
 	}
 }
 
-// draft has the names of a new report.
-type draft struct {
+// draftNames has the names of a new report.
+type draftNames struct {
 	folder string // hdds13086, also its Go package
 	id     string // hdds-13086, in links
 	issue  string // HDDS-13086, on the pages
 }
 
 var (
-	ozoneForm = regexp.MustCompile(`^(?i:hdds-?)?([1-9][0-9]{0,6})$`)
-	issueForm = regexp.MustCompile(`^(?i:[a-z]+-[0-9]+)$`)
-	nameForm  = regexp.MustCompile(`^(?i:[a-z][a-z0-9]*(-[a-z0-9]+)*)$`)
+	ozoneIssuePattern = regexp.MustCompile(`^(?i:hdds-?)?([1-9][0-9]{0,6})$`)
+	issuePattern      = regexp.MustCompile(`^(?i:[a-z]+-[0-9]+)$`)
+	namePattern       = regexp.MustCompile(`^(?i:[a-z][a-z0-9]*(-[a-z0-9]+)*)$`)
 )
 
-// taken are names that a package in the list of all reports cannot have.
-var taken = []string{"engine", "init", "internal", "main", "scenarios", "vendor"}
+// reservedNames lists the names that a package imported by package scenarios cannot have.
+var reservedNames = []string{"engine", "init", "internal", "main", "scenarios", "vendor"}
 
-// newDraft reads the name of a report. A number alone is an issue of Ozone.
-func newDraft(name string) (draft, error) {
-	const longest = 40
-	if number := ozoneForm.FindStringSubmatch(name); number != nil {
+// parseDraftName reads the name of a report. A number alone is an issue of Ozone.
+func parseDraftName(name string) (draftNames, error) {
+	const maxLength = 40
+	if number := ozoneIssuePattern.FindStringSubmatch(name); number != nil {
 		name = "HDDS-" + number[1]
 	}
-	if !nameForm.MatchString(name) || len(name) > longest {
-		return draft{}, fmt.Errorf("%.40q cannot be the name of a report: use up to %d letters, digits and hyphens, and begin with a letter", name, longest)
+	if !namePattern.MatchString(name) || len(name) > maxLength {
+		return draftNames{}, fmt.Errorf("%.40q cannot be the name of a report: use up to %d letters, digits and hyphens, and begin with a letter", name, maxLength)
 	}
-	d := draft{id: strings.ToLower(name), issue: name}
+	d := draftNames{id: strings.ToLower(name), issue: name}
 	d.folder = strings.ReplaceAll(d.id, "-", "")
-	if issueForm.MatchString(name) {
+	if issuePattern.MatchString(name) {
 		d.issue = strings.ToUpper(name)
 	}
-	if token.IsKeyword(d.folder) || slices.Contains(taken, d.folder) {
-		return draft{}, fmt.Errorf("%s cannot be the name of a Go package: choose another name", d.folder)
+	if token.IsKeyword(d.folder) || slices.Contains(reservedNames, d.folder) {
+		return draftNames{}, fmt.Errorf("%s cannot be the name of a Go package: choose another name", d.folder)
 	}
 	return d, nil
 }
 
-// begin writes the folder of a report and lists it. It returns what to do next.
-func begin(root, as string) (string, error) {
-	d, err := newDraft(as)
+// createDraft writes the folder of a report and lists it. It returns what to do next.
+func createDraft(root, arg string) (string, error) {
+	d, err := parseDraftName(arg)
 	if err != nil {
 		return "", err
 	}
@@ -113,7 +113,7 @@ func begin(root, as string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("read the list of reports: %w", err)
 	}
-	listed, err := intoAll(string(text), name)
+	newList, err := addToScenarioList(string(text), name)
 	if err != nil {
 		return "", fmt.Errorf("list %s in %s: %w", name, list, err)
 	}
@@ -121,17 +121,17 @@ func begin(root, as string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("write the folder of the report: %w", err)
 	}
-	if err := os.WriteFile(list, []byte(listed), 0o644); err != nil {
+	if err := os.WriteFile(list, []byte(newList), 0o644); err != nil {
 		return "", fmt.Errorf("list %s: %w", name, err)
 	}
 	return fmt.Sprintf("scenarios/%s has %s\nscenarios/scenarios.go lists it\n\ngo test ./scenarios/%s\ngo run ./cmd/viz --open\n", name, strings.Join(written, ", "), name), nil
 }
 
 // copySkeleton writes the skeleton's files under the name of a report.
-func copySkeleton(dir string, d draft) (written []string, err error) {
+func copySkeleton(dir string, d draftNames) (written []string, err error) {
 	s := skeleton.Scenario()
 	url := s.URL
-	if !issueForm.MatchString(d.issue) {
+	if !issuePattern.MatchString(d.issue) {
 		url = "https://example.org/the-report"
 	}
 	words := strings.NewReplacer(s.URL, strings.ReplaceAll(url, s.Issue, d.issue), "skeleton", d.folder, s.ID, d.id, s.Issue, d.issue)
@@ -161,8 +161,9 @@ func copySkeleton(dir string, d draft) (written []string, err error) {
 	return written, nil
 }
 
-// intoAll adds a scenario to the list of all of them, as the last one.
-func intoAll(text, name string) (string, error) {
+// addToScenarioList returns the source of scenarios.go with the package name imported and appended
+// to All.
+func addToScenarioList(text, name string) (string, error) {
 	const imports, end = "\t\"interleave/engine\"\n", "\n\t}\n}\n"
 	if strings.Contains(text, "/"+name+"\"\n") { // its folder was taken away, to be made anew
 		return text, nil

@@ -13,8 +13,8 @@ import (
 	_ "interleave/engine/enginetest"
 )
 
-// copyOf is a folder with the files of this program that "viz new" changes.
-func copyOf(t *testing.T) string {
+// copyModuleFiles returns a temporary folder with the files that "viz new" needs.
+func copyModuleFiles(t *testing.T) string {
 	t.Helper()
 	root := t.TempDir()
 	for _, file := range []string{"go.mod", "scenarios/scenarios.go"} {
@@ -39,21 +39,21 @@ func TestNew(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	root := copyOf(t)
+	root := copyModuleFiles(t)
 	t.Chdir(filepath.Join(root, "scenarios"))
-	out := done(t, exitOK, "new", "HDDS-7")
+	out := mustRun(t, exitOK, "new", "HDDS-7")
 	if !strings.Contains(out, "scenarios/hdds7 has model.go, scenario.go, hdds7_test.go, stories/report.txt\n") {
 		t.Errorf("it says\n%s", out)
 	}
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"new hdds7": "scenarios/hdds7 exists already: remove it first, or go on with it",
 		"new x_7":   `"x_7" cannot be the name of a report: use up to 40 letters, digits and hyphens`,
 		"new main":  "main cannot be the name of a Go package: choose another name",
 		"new":       "new takes one name, like HDDS-13086 or two-phase-commit",
 	})
-	done(t, exitOK, "new", "two-phase-commit")
+	mustRun(t, exitOK, "new", "two-phase-commit")
 	t.Chdir(t.TempDir())
-	refused(t, map[string]string{"new hdds-8": "is not in a clone of this program: go to one first"})
+	wantUsageErrors(t, map[string]string{"new hdds-8": "is not in a clone of this program: go to one first"})
 	run := func(dir, name string, args ...string) {
 		c := exec.CommandContext(t.Context(), name, args...)
 		c.Dir = dir
@@ -61,35 +61,35 @@ func TestNew(t *testing.T) {
 			t.Fatalf("%s %s: %v\n%s", name, args, err, out)
 		}
 	}
-	shown := overlay(t, module, root)
-	run(module, "go", "build", "-overlay", shown, "interleave/scenarios")
-	tests := filepath.Join(t.TempDir(), "draft.test") // of one report: to link them takes longest
-	run(module, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", shown, "-o", tests, "interleave/scenarios/twophasecommit")
+	overlay := writeOverlay(t, module, root)
+	run(module, "go", "build", "-overlay", overlay, "interleave/scenarios")
+	tests := filepath.Join(t.TempDir(), "draft.test") // only one report, because linking is slow
+	run(module, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", overlay, "-o", tests, "interleave/scenarios/twophasecommit")
 	run(filepath.Join(root, "scenarios", "twophasecommit"), tests)
 }
 
-func TestNewDraft(t *testing.T) {
-	for name, want := range map[string]draft{
+func TestParseDraftName(t *testing.T) {
+	for name, want := range map[string]draftNames{
 		"13086":            {"hdds13086", "hdds-13086", "HDDS-13086"},
 		"hdds13086":        {"hdds13086", "hdds-13086", "HDDS-13086"},
 		"HDDS-13086":       {"hdds13086", "hdds-13086", "HDDS-13086"},
 		"ratis-7":          {"ratis7", "ratis-7", "RATIS-7"},
 		"Two-Phase-Commit": {"twophasecommit", "two-phase-commit", "Two-Phase-Commit"},
 	} {
-		if got, err := newDraft(name); err != nil || got != want {
+		if got, err := parseDraftName(name); err != nil || got != want {
 			t.Errorf("%s is %+v, %v; want %+v", name, got, err, want)
 		}
 	}
 	for _, name := range []string{"", "-a", "a-", "a--b", "2pc", "a_b", "../a", "func", "a b", strings.Repeat("a", 41)} {
-		if got, err := newDraft(name); err == nil {
+		if got, err := parseDraftName(name); err == nil {
 			t.Errorf("%q is taken for %+v", name, got)
 		}
 	}
 }
 
-// overlay is a file that tells the go command to take the scenarios of another folder
-// for those of a module.
-func overlay(t *testing.T, module, root string) string {
+// writeOverlay writes an overlay that makes the go command see the scenarios of root in module,
+// and returns its path.
+func writeOverlay(t *testing.T, module, root string) string {
 	t.Helper()
 	replace := map[string]string{}
 	err := filepath.WalkDir(filepath.Join(root, "scenarios"), func(file string, d fs.DirEntry, err error) error {

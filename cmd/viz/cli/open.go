@@ -40,14 +40,14 @@ const openExample = `  java -cp tla2tools.jar tlc2.TLC MC.tla > MC.out;  viz ope
 
 func (p *program) openCommand() *cobra.Command {
 	o := serveOptions{sockets: web.UsualSockets}
-	var fields recorded.Fields // of a log
-	var quiet bool
+	var fields recorded.Fields // used only for logs
+	var noBrowser bool
 	cmd := &cobra.Command{
 		Use:               "open FILE…",
 		Short:             "Open the trace of TLC, Apalache or Quint in the browser",
 		Long:              openLong,
 		Example:           openExample,
-		ValidArgsFunction: anyFile,
+		ValidArgsFunction: completeFiles,
 		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
@@ -56,32 +56,32 @@ func (p *program) openCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if t.run.Mechanic != "" {
-				cmd.PrintErrln("viz: " + t.run.Mechanic)
+			if t.scenario.Mechanic != "" {
+				cmd.PrintErrln("viz: " + t.scenario.Mechanic)
 			}
-			o.traces, o.open = &t, !quiet
-			return p.open(cmd, o)
+			o.traces, o.open = &t, !noBrowser
+			return p.runOpen(cmd, o)
 		}),
 	}
 	cmd.Flags().StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port of the server that takes the file, or that this command starts")
-	storageFlags(cmd, &o.storage)
+	addStorageFlags(cmd, &o.storage)
 	cmd.Flags().StringVar(&fields.Process, "process", "", "`field` of a log that names the process, like event.nid; by default the likeliest")
 	cmd.Flags().StringVar(&fields.Event, "event", "", "`field` of a log that names the event, like event.name; by default the likeliest")
-	cmd.Flags().BoolVar(&quiet, "no-browser", false, "print the link, and open no browser")
+	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the link, and open no browser")
 	return cmd
 }
 
-// open hands the files to the server at the address. If nobody listens there, it
-// becomes that server. If another program does, or a graph is too large for
-// another server, it serves them on a free port.
-func (p *program) open(cmd *cobra.Command, o serveOptions) error {
-	ctx, log := cmd.Context(), logger(cmd, slog.LevelInfo)
-	who, err := whoListens(ctx, o.addr)
+// runOpen uploads the files to the server at --addr, or becomes that server if the port is free.
+// If another program has the port, or a graph is too large to upload, it serves them on a free
+// port.
+func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
+	ctx, log := cmd.Context(), newLogger(cmd, slog.LevelInfo)
+	status, err := probePort(ctx, o.addr)
 	if err != nil {
 		return err
 	}
-	if who == takesFiles && !o.traces.run.Fleeting {
-		link, err := hand(ctx, o.addr, o.traces.files)
+	if status == portAcceptsUploads && !o.traces.scenario.Fleeting {
+		link, err := uploadFiles(ctx, o.addr, o.traces.files)
 		if err != nil {
 			return err
 		}
@@ -91,86 +91,86 @@ func (p *program) open(cmd *cobra.Command, o serveOptions) error {
 		}
 		return nil
 	}
-	if who != nobody {
+	if status != portFree {
 		host, _, _ := net.SplitHostPort(o.addr)
 		o.addr = net.JoinHostPort(host, "0")
 	}
-	return p.serve(ctx, o, log, p.announce)
+	return p.serve(ctx, o, log, p.printAddress)
 }
 
-// listener says who answers at an address.
-type listener int
+// portStatus tells what listens at an address.
+type portStatus int
 
 const (
-	nobody       listener = iota
-	somebodyElse          // another program, or an Interleave that takes no files
-	takesFiles
+	portFree portStatus = iota
+	portBusy            // another program, or an Interleave that takes no files
+	portAcceptsUploads
 )
 
-// whoListens finds out who listens at an address, before anything is sent there.
-func whoListens(ctx context.Context, addr string) (listener, error) {
-	const patience = 3 * time.Second
+// probePort finds out who listens at an address, before anything is sent there.
+func probePort(ctx context.Context, addr string) (portStatus, error) {
+	const timeout = 3 * time.Second
 	if _, port, err := net.SplitHostPort(addr); err != nil {
-		return nobody, fmt.Errorf("--addr takes a host and a port, like 127.0.0.1:8080, not %q", addr)
+		return portFree, fmt.Errorf("--addr takes a host and a port, like 127.0.0.1:8080, not %q", addr)
 	} else if port == "0" {
-		return nobody, nil
+		return portFree, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	var says struct {
+	var reply struct {
 		Program string `json:"program"`
 		Files   bool   `json:"files"`
 	}
-	_, err := askFiles(ctx, http.MethodGet, addr, "", nil, &says)
-	var refused *net.OpError
+	_, err := callFilesEndpoint(ctx, http.MethodGet, addr, "", nil, &reply)
+	var opErr *net.OpError
 	switch {
-	case errors.As(err, &refused) && refused.Op == "dial":
-		return nobody, nil
-	case err == nil && says.Program == "interleave" && says.Files:
-		return takesFiles, nil
+	case errors.As(err, &opErr) && opErr.Op == "dial":
+		return portFree, nil
+	case err == nil && reply.Program == "interleave" && reply.Files:
+		return portAcceptsUploads, nil
 	}
-	return somebodyElse, nil
+	return portBusy, nil
 }
 
-// hand sends files to a server, and returns the link to their run.
-func hand(ctx context.Context, addr string, files []recorded.File) (string, error) {
+// uploadFiles sends files to a server, and returns the link to their run.
+func uploadFiles(ctx context.Context, addr string, files []recorded.File) (string, error) {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	for _, f := range files {
 		if part, err := form.CreateFormFile("file", f.Name); err == nil {
-			_, _ = part.Write(f.Content) // a Buffer takes all
+			_, _ = part.Write(f.Content) // writing to a Buffer cannot fail
 		}
 	}
 	_ = form.Close()
-	var says struct {
+	var reply struct {
 		Link  string `json:"link"`
 		Error string `json:"error"`
 	}
-	status, err := askFiles(ctx, http.MethodPost, addr, form.FormDataContentType(), &body, &says)
+	status, err := callFilesEndpoint(ctx, http.MethodPost, addr, form.FormDataContentType(), &body, &reply)
 	switch {
-	case says.Link != "":
-		return says.Link, nil
-	case says.Error != "":
-		err = errors.New(strings.TrimSuffix(says.Error, "."))
+	case reply.Link != "":
+		return reply.Link, nil
+	case reply.Error != "":
+		err = errors.New(strings.TrimSuffix(reply.Error, "."))
 	case status != "":
 		err = errors.New("it answered " + status)
 	}
-	return "", fmt.Errorf("the server at %s took no file: %w", addr, cause(err))
+	return "", fmt.Errorf("the server at %s took no file: %w", addr, osCause(err))
 }
 
-// askFiles sends a request about files to a server, and parses its answer. It
-// follows no redirects: another program could lead anywhere.
-func askFiles(ctx context.Context, method, addr, contentType string, body io.Reader, says any) (status string, err error) {
+// callFilesEndpoint sends a request about files to a server, and parses its answer. It follows no
+// redirects: another program could lead anywhere.
+func callFilesEndpoint(ctx context.Context, method, addr, contentType string, body io.Reader, reply any) (status string, err error) {
 	request, err := http.NewRequestWithContext(ctx, method, "http://"+addr+"/files", body)
 	if err != nil {
 		return "", err
 	}
 	request.Header.Set("Content-Type", contentType)
 	client := http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	answer, err := client.Do(request)
+	resp, err := client.Do(request)
 	if err != nil {
 		return "", err
 	}
-	defer answer.Body.Close()
-	return answer.Status, json.NewDecoder(io.LimitReader(answer.Body, 1<<16)).Decode(says)
+	defer resp.Body.Close()
+	return resp.Status, json.NewDecoder(io.LimitReader(resp.Body, 1<<16)).Decode(reply)
 }

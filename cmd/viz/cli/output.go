@@ -14,14 +14,14 @@ import (
 	"interleave/engine/runjson"
 )
 
-// output is where a command prints. Its first error ends the command.
-type output struct {
+// outputWriter records the first write error and cancels the command.
+type outputWriter struct {
 	io.Writer
 	stop context.CancelFunc
 	err  error
 }
 
-func (o *output) Write(b []byte) (int, error) {
+func (o *outputWriter) Write(b []byte) (int, error) {
 	n, err := o.Writer.Write(b)
 	if err != nil && o.err == nil {
 		o.err = err
@@ -30,20 +30,20 @@ func (o *output) Write(b []byte) (int, error) {
 	return n, err
 }
 
-// print prints a text for readers, or with --json the value as a line of JSON.
+// print prints text, or with --json prints value as one line of JSON.
 func (p *program) print(value any, text string) {
 	if p.json {
 		line, err := runjson.Line(value)
 		if err != nil {
-			panic(err) // structs, lists, strings and numbers alone
+			panic(err) // all printed types can be encoded
 		}
 		text = line
 	}
 	_, _ = io.WriteString(&p.out, text) // p.out keeps the error
 }
 
-// show prints a result that is costly to write: only the form that is asked for.
-func (p *program) show(r interface {
+// printResult prints r as text or as JSON, and computes only the form that it prints.
+func (p *program) printResult(r interface {
 	text() string
 	json() any
 }) {
@@ -54,8 +54,8 @@ func (p *program) show(r interface {
 	}
 }
 
-// say prints a text for readers. With --json it prints nothing.
-func (p *program) say(text string) {
+// printText prints text unless --json is set.
+func (p *program) printText(text string) {
 	if !p.json {
 		p.print(nil, text)
 	}
@@ -79,21 +79,21 @@ func showProgress(cmd *cobra.Command, what string) (progress func(explore.Progre
 	return progress, func() { fmt.Fprint(terminal, clear) }
 }
 
-// page is a text for readers, of lines and tables.
-type page struct{ strings.Builder }
+// textBuilder builds terminal output from lines and tables.
+type textBuilder struct{ strings.Builder }
 
-// line adds a line.
-func (p *page) line(parts ...string) { p.WriteString(strings.Join(parts, "") + "\n") }
+// writeLine adds a line.
+func (t *textBuilder) writeLine(parts ...string) { t.WriteString(strings.Join(parts, "") + "\n") }
 
-// columns adds a table, without white space at the ends of its lines.
-func (p *page) columns(rows [][]string) {
+// writeTable adds a table, without white space at the ends of its lines.
+func (t *textBuilder) writeTable(rows [][]string) {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, row := range rows {
-		_, _ = io.WriteString(w, strings.Join(row, "\t")+"\n") // a Builder takes all
+		_, _ = io.WriteString(w, strings.Join(row, "\t")+"\n") // writing to a Builder cannot fail
 	}
 	_ = w.Flush()
 	for row := range strings.Lines(b.String()) {
-		p.line(strings.TrimRight(row, " \n"))
+		t.writeLine(strings.TrimRight(row, " \n"))
 	}
 }

@@ -20,10 +20,10 @@ import (
 // serveOptions are the flags of serve.
 type serveOptions struct {
 	addr    string
-	storage storage
+	storage storageOptions
 	open    bool
-	traces  *traceFiles // that the pages begin with; nil: the list of reports
-	takes   string      // whether visitors may open files
+	traces  *traceFiles // files to show first; nil for the list of reports
+	uploads string      // value of --files: "on", "off" or ""
 	sockets int
 	proxies []netip.Prefix
 	metrics string
@@ -31,8 +31,8 @@ type serveOptions struct {
 	dev     bool
 }
 
-// mostSockets is the largest value of --sockets.
-const mostSockets = 100_000
+// maxSockets is the largest value of --sockets.
+const maxSockets = 100_000
 
 func (p *program) serveCommand() *cobra.Command {
 	var o serveOptions
@@ -41,30 +41,30 @@ func (p *program) serveCommand() *cobra.Command {
 		Short: "Start the web server",
 		Args:  noArguments("give the address with --addr"),
 		RunE: interruptible(func(cmd *cobra.Command, _ []string) error {
-			if o.sockets < 1 || o.sockets > mostSockets {
-				return fmt.Errorf("--sockets %d: a server has 1 to %d live pages at once", o.sockets, mostSockets)
+			if o.sockets < 1 || o.sockets > maxSockets {
+				return fmt.Errorf("--sockets %d: a server has 1 to %d live pages at once", o.sockets, maxSockets)
 			}
-			if o.takes != "" && o.takes != "on" && o.takes != "off" {
-				return fmt.Errorf("--files takes on or off, not %q", o.takes)
+			if o.uploads != "" && o.uploads != "on" && o.uploads != "off" {
+				return fmt.Errorf("--files takes on or off, not %q", o.uploads)
 			}
 			level := slog.LevelInfo
 			if o.verbose {
 				level = slog.LevelDebug
 			}
-			return p.serve(cmd.Context(), o, logger(cmd, level), p.announce)
+			return p.serve(cmd.Context(), o, newLogger(cmd, level), p.printAddress)
 		}),
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port to listen on. Port 0 takes a free one")
-	storageFlags(cmd, &o.storage)
-	flags.StringVar(&o.takes, "files", "", "`on` or off: visitors may open traces of other tools, and this server keeps them.\nOn by default if only this machine reaches the server")
+	addStorageFlags(cmd, &o.storage)
+	flags.StringVar(&o.uploads, "files", "", "`on` or off: visitors may open traces of other tools, and this server keeps them.\nOn by default if only this machine reaches the server")
 	flags.BoolVar(&o.open, "open", false, "open the pages in the browser")
 	flags.IntVar(&o.sockets, "sockets", web.UsualSockets, "open pages at once, at most a quarter of them from one address.\nEach takes about 50 KB. A class of 1,000 behind one router needs 4000")
 	flags.Func("trusted-proxy", "address or `NETWORK` of a proxy in front of this server. Its X-Forwarded-For\nheader is believed. Repeat the flag for more", o.addProxies)
 	flags.StringVar(&o.metrics, "metrics", "", "another host and port, for metrics in the format of Prometheus,\nsuch as 127.0.0.1:9464")
 	flags.BoolVar(&o.verbose, "verbose", false, "log every request")
 	flags.BoolVar(&o.dev, "dev", false, "for authors: read stories, claims, styles and scripts from this clone.\nOpen pages show each change")
-	register(cmd, "files", cobra.FixedCompletions([]cobra.Completion{"on", "off"}, cobra.ShellCompDirectiveNoFileComp))
+	mustRegisterCompletion(cmd, "files", cobra.FixedCompletions([]cobra.Completion{"on", "off"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }
 
@@ -73,7 +73,7 @@ func (o *serveOptions) addProxies(text string) error {
 	for one := range strings.SplitSeq(text, ",") {
 		one = strings.TrimSpace(one)
 		network, err := netip.ParsePrefix(one)
-		if a, alone := netip.ParseAddr(one); alone == nil && a.Zone() == "" {
+		if a, addrErr := netip.ParseAddr(one); addrErr == nil && a.Zone() == "" {
 			network, err = netip.PrefixFrom(a, a.BitLen()), nil
 		}
 		if err != nil {
@@ -84,19 +84,19 @@ func (o *serveOptions) addProxies(text string) error {
 	return nil
 }
 
-// logger writes the log of a server.
-func logger(cmd *cobra.Command, level slog.Level) *slog.Logger {
+// newLogger returns a logger that writes to the command's standard error.
+func newLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
 	return slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), &slog.HandlerOptions{Level: level}))
 }
 
-// announce prints where the pages are.
-func (p *program) announce(address string) {
+// printAddress prints where the pages are.
+func (p *program) printAddress(address string) {
 	p.print(map[string]string{"address": address}, "Interleave is at "+address+"\n")
 }
 
 // serve runs a server until ctx ends. It calls ready with the address of the pages.
 func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, ready func(address string)) error {
-	clone, err := o.clone()
+	devRoot, err := o.devRoot()
 	if err != nil {
 		return err
 	}
@@ -112,16 +112,16 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		}
 		defer metrics.Close()
 	}
-	kept, off, err := o.storage.openOrNone(log)
+	db, storeErr, err := o.storage.openOptional(log)
 	if err != nil {
 		return err
 	}
-	defer closeStore(kept, log) // when nothing runs any more
-	config := p.config(web.Config{Log: log, TakesFiles: o.takesFiles(listener.Addr(), p.base), Reach: reach(listener.Addr()), Store: kept, StoreOff: off, Proxies: o.proxies, Sockets: o.sockets})
+	defer closeStore(db, log) // when nothing runs any more
+	config := p.siteConfig(web.Config{Log: log, TakesFiles: o.acceptsUploads(listener.Addr(), p.base), Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	first := web.New(config)
 	path := p.base.Path() + "/"
-	if o.traces != nil && o.traces.run.Fleeting {
-		path = first.Hold(o.traces.run)
+	if o.traces != nil && o.traces.scenario.Fleeting {
+		path = first.Hold(o.traces.scenario)
 	} else if o.traces != nil {
 		if path, err = first.Open(o.traces.files); err != nil {
 			return err
@@ -129,51 +129,51 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	}
 	address := "http://" + listener.Addr().String() + path
 	ready(address)
-	ctx, end := context.WithCancel(ctx)
-	var running sync.WaitGroup
-	defer running.Wait()
-	defer end()
+	ctx, cancel := context.WithCancel(ctx)
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	defer cancel()
 	if o.open {
-		running.Go(func() { openBrowser(ctx, address, log) })
+		wg.Go(func() { openBrowser(ctx, address, log) })
 	}
 	if metrics != nil {
-		running.Go(func() { serveMetrics(ctx, metrics, first, log) })
+		wg.Go(func() { serveMetrics(ctx, metrics, first, log) })
 	}
-	var site pages = first
-	if clone != "" {
-		shop := newWorkshop(clone, config, first)
-		running.Go(func() { shop.watch(ctx) })
-		site = shop
+	var site siteHandler = first
+	if devRoot != "" {
+		dev := newDevServer(devRoot, config, first)
+		wg.Go(func() { dev.watch(ctx) })
+		site = dev
 	}
 	return serveUntil(ctx, listener, site, log)
 }
 
-// config adds what any server of this program has to a configuration.
-func (p *program) config(c web.Config) web.Config {
-	c.Build, c.Version, c.Manual = fingerprint(), built().String(), p.manual()
+// siteConfig returns c with the settings that all servers of this program share.
+func (p *program) siteConfig(c web.Config) web.Config {
+	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.manual()
 	c.Scenarios, c.Base = p.scenarios, p.base.url
 	return c
 }
 
-// takesFiles reports whether visitors may open files. They fill the disk, so a
-// server for others takes them only with --files on.
-func (o serveOptions) takesFiles(listening net.Addr, b base) bool {
+// acceptsUploads reports whether visitors may open files. They fill the disk, so a server for
+// others takes them only with --files on.
+func (o serveOptions) acceptsUploads(listening net.Addr, b baseURL) bool {
 	at, ok := listening.(*net.TCPAddr)
-	return o.takes == "on" || o.traces != nil || o.takes == "" && ok && at.IP.IsLoopback() && b.url == nil
+	return o.uploads == "on" || o.traces != nil || o.uploads == "" && ok && at.IP.IsLoopback() && b.url == nil
 }
 
 // openBrowser opens an address in the user's browser. A failure is only logged:
 // the address is on the screen.
 func openBrowser(ctx context.Context, address string, log *slog.Logger) {
-	name, args := browser(runtime.GOOS, address)
+	name, args := browserCommand(runtime.GOOS, address)
 	err := exec.CommandContext(ctx, name, args...).Run()
 	if err != nil && ctx.Err() == nil {
 		log.Warn("cannot open the browser: open the address yourself", "address", address, "err", err)
 	}
 }
 
-// browser returns the command that opens an address on an operating system.
-func browser(goos, address string) (name string, args []string) {
+// browserCommand returns the command that opens an address on an operating system.
+func browserCommand(goos, address string) (name string, args []string) {
 	switch goos {
 	case "windows":
 		return "rundll32", []string{"url.dll,FileProtocolHandler", address}

@@ -14,7 +14,7 @@ import (
 	"interleave/web"
 )
 
-// Limits of the server.
+// These limits protect the server from slow clients and large requests.
 const (
 	readHeaderTimeout = 5 * time.Second
 	readTimeout       = 15 * time.Second
@@ -33,28 +33,28 @@ func listen(ctx context.Context, flag, addr string) (net.Listener, error) {
 			return listener, nil
 		}
 	}
-	return nil, wrongAddress(flag, addr, err)
+	return nil, listenError(flag, addr, err)
 }
 
-// wrongAddress says why nobody can listen at the address of a flag.
-func wrongAddress(flag, addr string, err error) error {
-	var wrong *net.AddrError
-	var unknown *net.DNSError
+// listenError explains why the address given in a flag cannot be listened on.
+func listenError(flag, addr string, err error) error {
+	var addrErr *net.AddrError
+	var dnsErr *net.DNSError
 	switch {
-	case errors.As(err, &wrong):
+	case errors.As(err, &addrErr):
 		return fmt.Errorf("--%s takes a host and a port, like 127.0.0.1:8080, not %q", flag, addr)
 	case errors.Is(err, syscall.EADDRINUSE):
 		return fmt.Errorf("%s is in use: choose another with --%s", addr, flag)
-	case errors.Is(err, syscall.EADDRNOTAVAIL), errors.As(err, &unknown):
+	case errors.Is(err, syscall.EADDRNOTAVAIL), errors.As(err, &dnsErr):
 		return fmt.Errorf("%s is no address of this machine: choose another with --%s, like 127.0.0.1:8080", addr, flag)
 	}
-	return fmt.Errorf("cannot listen on %s: %w: choose another with --%s, like 127.0.0.1:8080", addr, cause(err), flag)
+	return fmt.Errorf("cannot listen on %s: %w: choose another with --%s, like 127.0.0.1:8080", addr, osCause(err), flag)
 }
 
-// reach returns the host and port at which other machines find a listener. For
-// one on all interfaces this is the first address of this machine in a network.
-// There may be several, and --base says which is right.
-func reach(listening net.Addr) string {
+// reachableAddr returns the host and port at which other machines find a listener. For one on all
+// interfaces this is the first address of this machine in a network. There may be several, and
+// --base says which is right.
+func reachableAddr(listening net.Addr) string {
 	at, ok := listening.(*net.TCPAddr)
 	if !ok || !at.IP.IsUnspecified() {
 		return listening.String()
@@ -70,13 +70,13 @@ func reach(listening net.Addr) string {
 	return net.JoinHostPort(host, fmt.Sprint(at.Port))
 }
 
-// pages are a site, or a workshop that replaces its site.
-type pages interface {
+// siteHandler is a web.Site or a devServer.
+type siteHandler interface {
 	http.Handler
 	Shutdown(context.Context) error
 }
 
-func newServer(site pages, log *slog.Logger) *http.Server {
+func newServer(site siteHandler, log *slog.Logger) *http.Server {
 	server := &http.Server{
 		Handler:           site,
 		ReadHeaderTimeout: readHeaderTimeout,
@@ -104,7 +104,7 @@ func newServer(site pages, log *slog.Logger) *http.Server {
 }
 
 // serveUntil serves a site until ctx ends. Running requests may then end in time.
-func serveUntil(ctx context.Context, listener net.Listener, site pages, log *slog.Logger) error {
+func serveUntil(ctx context.Context, listener net.Listener, site siteHandler, log *slog.Logger) error {
 	server := newServer(site, log)
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(listener) }()
@@ -130,12 +130,12 @@ func serveUntil(ctx context.Context, listener net.Listener, site pages, log *slo
 // of their own: behind a proxy every visitor has the proxy's address, so no rule
 // about addresses could hide them.
 func serveMetrics(ctx context.Context, listener net.Listener, site *web.Site, log *slog.Logger) {
-	pages := http.NewServeMux()
-	pages.HandleFunc("GET /metrics", func(w http.ResponseWriter, _ *http.Request) {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /metrics", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
 		site.WriteMetrics(w)
 	})
-	server := &http.Server{Handler: pages, ReadTimeout: readHeaderTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout}
+	server := &http.Server{Handler: mux, ReadTimeout: readHeaderTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout}
 	context.AfterFunc(ctx, func() { server.Close() })
 	log.Info("metrics can be read", "at", "http://"+listener.Addr().String()+"/metrics")
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {

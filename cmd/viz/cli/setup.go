@@ -16,7 +16,7 @@ type setupOptions struct {
 	set   []string // key=choice, several joined by commas
 }
 
-func (p *program) setupFlags(cmd *cobra.Command, o *setupOptions) {
+func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
 	flags := cmd.Flags()
 	flags.StringVar(&o.setup, "setup", "", "the versions and settings: a `NAME`, or words such as \"wait reader=on\"")
 	flags.StringArrayVar(&o.set, "set", nil, "change versions or settings: `KEY=CHOICE,…`. om* means every OM")
@@ -26,8 +26,8 @@ func (p *program) setupFlags(cmd *cobra.Command, o *setupOptions) {
 		}
 		return all
 	})
-	p.completeFlag(cmd, "set", func(s *engine.Scenario, begun string) (all []cobra.Completion) {
-		before := begun[:strings.LastIndex(begun, ",")+1]
+	p.completeFlag(cmd, "set", func(s *engine.Scenario, prefix string) (all []cobra.Completion) {
+		before := prefix[:strings.LastIndex(prefix, ",")+1]
 		for _, sw := range s.Choosable() {
 			for _, o := range sw.Choices {
 				all = append(all, cobra.CompletionWithDesc(before+sw.Key+"="+o.Key, o.Title))
@@ -47,7 +47,7 @@ func (o setupOptions) override(at address.Address) (engine.Setup, error) {
 			for _, n := range at.Scenario.Setups {
 				names = append(names, n.Name)
 			}
-			return setup, nearer(err, at.Scenario, "setup", o.setup, names)
+			return setup, withSuggestions(err, at.Scenario, "setup", o.setup, names)
 		}
 		setup = named
 	}

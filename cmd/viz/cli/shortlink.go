@@ -11,8 +11,8 @@ import (
 	"interleave/store"
 )
 
-// shortLink is what link prints.
-type shortLink struct {
+// shortLinkJSON is what link prints.
+type shortLinkJSON struct {
 	Code    string `json:"code" says:"of the short link"`
 	Link    string `json:"link" says:"the short link"`
 	Address string `json:"address" says:"of the state"`
@@ -21,7 +21,7 @@ type shortLink struct {
 func (p *program) linkCommand() *cobra.Command {
 	var l store.Link
 	var expires time.Duration
-	var stored storage
+	var stored storageOptions
 	cmd := &cobra.Command{
 		Use:               "link LINK",
 		Short:             "Make a short link while the server is not running",
@@ -29,16 +29,16 @@ func (p *program) linkCommand() *cobra.Command {
 		Args:              oneArgument("link needs one link, in quotes: the pages have it in their Share menu"),
 		ValidArgsFunction: p.completeReport,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			g, err := p.parseStart(args[0], "")
+			start, err := p.parseStart(args[0], "")
 			if err != nil {
 				return err
 			}
-			g.tell(cmd)
-			l.Address = replay(g.at.At(g.at.Step), "").link
+			start.printWarnings(cmd)
+			l.Address = replay(start.at.At(start.at.Step), "").link
 			if expires != 0 {
 				l.Expires = time.Now().Add(expires)
 			}
-			s, err := stored.open(logger(cmd, slog.LevelInfo))
+			s, err := stored.open(newLogger(cmd, slog.LevelInfo))
 			if errors.Is(err, store.ErrInUse) {
 				return fmt.Errorf("%w: if that is the server, make the short link in its Share menu", err)
 			}
@@ -50,7 +50,7 @@ func (p *program) linkCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			short := shortLink{code, p.base.String() + "/l/" + code, l.Address}
+			short := shortLinkJSON{code, p.base.String() + "/l/" + code, l.Address}
 			p.print(short, short.Link+"\n")
 			return nil
 		},
@@ -59,6 +59,6 @@ func (p *program) linkCommand() *cobra.Command {
 	flags.StringVar(&l.Title, "title", "", fmt.Sprintf("title, at most %d characters", store.MaxTitle))
 	flags.StringVar(&l.Note, "note", "", fmt.Sprintf("note for the reader, at most %d characters", store.MaxNote))
 	flags.DurationVar(&expires, "expires", 0, "how long the short link works, such as 720h. 0 means for ever")
-	storageFlags(cmd, &stored)
+	addStorageFlags(cmd, &stored)
 	return cmd
 }

@@ -11,50 +11,50 @@ import (
 	"testing"
 )
 
-// follow asks without following redirects, and gives where one leads.
-func follow(t *testing.T, r *http.Request) (status int, location string) {
+// doWithoutRedirects sends r and returns the status and the Location header.
+func doWithoutRedirects(t *testing.T, r *http.Request) (status int, location string) {
 	t.Helper()
 	client := http.Client{
-		Transport: &http.Transport{DisableKeepAlives: true}, Timeout: patience,
+		Transport: &http.Transport{DisableKeepAlives: true}, Timeout: testTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
-	answer, err := client.Do(r)
+	resp, err := client.Do(r)
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer.Body.Close()
-	return answer.StatusCode, answer.Header.Get("Location")
+	resp.Body.Close()
+	return resp.StatusCode, resp.Header.Get("Location")
 }
 
-// TestLinkAndServer: what the command makes the server knows, and both make the
-// same of one state; beside the server the store can be read, not written.
+// TestShortLinkAndServer checks that command and server make the same short link, and that
+// commands can only read the store while a server has it.
 func TestShortLinkAndServer(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	const state = "/s/hdds-17458?k=15&p=report"
-	short := strings.TrimSuffix(done(t, exitOK, "link", state, "--data", dir), "\n")
-	var told shortLink
-	decode(t, done(t, exitOK, "link", state, "--data", dir, "--title", "a b", "--base", "https://example.org/class/", "--json"), &told)
+	short := strings.TrimSuffix(mustRun(t, exitOK, "link", state, "--data", dir), "\n")
+	var told shortLinkJSON
+	decodeJSONLine(t, mustRun(t, exitOK, "link", state, "--data", dir, "--title", "a b", "--base", "https://example.org/class/", "--json"), &told)
 	if !regexp.MustCompile(`^/l/[a-z0-9]{7}$`).MatchString(short) || told.Link != "https://example.org/class/l/"+told.Code || "/l/"+told.Code == short {
 		t.Fatalf("the short links are %q and %+v", short, told)
 	}
 
-	r := start(t, "serve", "--addr", "127.0.0.1:0", "--data", dir)
+	r := startServer(t, "serve", "--addr", "127.0.0.1:0", "--data", dir)
 	base := strings.TrimSuffix(r.address, "/")
 	get, _ := http.NewRequest(http.MethodGet, base+short, nil)
-	if status, at := follow(t, get); status != http.StatusFound || at != told.Address {
+	if status, at := doWithoutRedirects(t, get); status != http.StatusFound || at != told.Address {
 		t.Errorf("%s answers %d, %q; want %s", short, status, at, told.Address)
 	}
 	post, _ := http.NewRequest(http.MethodPost, base+"/l", strings.NewReader(url.Values{"link": {base + told.Address}}.Encode()))
 	post.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	post.Header.Set("Origin", base)
-	if status, at := follow(t, post); status != http.StatusSeeOther || at != short+"/made" {
+	if status, at := doWithoutRedirects(t, post); status != http.StatusSeeOther || at != short+"/made" {
 		t.Errorf("the form makes %d, %q of the same state, the command %s", status, at, short)
 	}
-	refused(t, map[string]string{"link hdds-17458 --data " + dir: "the data folder " + dir + " is in use by another process: if that is the server, make the short link in its Share menu"})
-	wantLines(t, done(t, exitOK, "store", "check", "--data", dir), "short links  2")
-	done(t, exitOK, "store", "backup", filepath.Join(t.TempDir(), "b"), "--data", dir)
+	wantUsageErrors(t, map[string]string{"link hdds-17458 --data " + dir: "the data folder " + dir + " is in use by another process: if that is the server, make the short link in its Share menu"})
+	wantLines(t, mustRun(t, exitOK, "store", "check", "--data", dir), "short links  2")
+	mustRun(t, exitOK, "store", "backup", filepath.Join(t.TempDir(), "b"), "--data", dir)
 	r.stop(t)
-	done(t, exitOK, "link", "hdds-17458", "--data", dir)
+	mustRun(t, exitOK, "link", "hdds-17458", "--data", dir)
 }
 
 func TestShortLinkErrors(t *testing.T) {
@@ -63,7 +63,7 @@ func TestShortLinkErrors(t *testing.T) {
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"link":                             "link needs one link, in quotes",
 		"link /s/hdds-17458 /s/hdds-17458": "link needs one link, in quotes",
 		"link /s/nope":                     `there is no report "nope"`,
@@ -75,30 +75,30 @@ func TestShortLinkErrors(t *testing.T) {
 	})
 }
 
-// TestLinkStale: a link whose state has changed is said to, and the short link is
-// of what it leads to now.
+// TestShortLinkStale checks that a stale link gets a warning and a short link to its current
+// state.
 func TestShortLinkStale(t *testing.T) {
 	dir := t.TempDir()
-	fresh := done(t, exitOK, "link", "hdds-17458", "--data", dir)
-	r := viz("link", "/s/hdds-17458?d=0000", "--data", dir)
+	fresh := mustRun(t, exitOK, "link", "hdds-17458", "--data", dir)
+	r := runViz("link", "/s/hdds-17458?d=0000", "--data", dir)
 	if r.code != exitOK || r.stdout != fresh || !isLine(r.stderr) || !strings.Contains(r.stderr, "another state (0000)") {
 		t.Errorf("it ended with %d, printed %q, not %q, and said %q", r.code, r.stdout, fresh, r.stderr)
 	}
 }
 
-// TestServeWithoutStore: a server whose folder is taken serves the pages, and
-// says once, in one line, what is off and why.
+// TestServeWithoutStore checks that a server whose default store is locked logs that once and
+// serves the pages.
 func TestServeWithoutStore(t *testing.T) {
 	t.Setenv("XDG_DATA_HOME", t.TempDir())
-	dir, err := folder("")
+	dir, err := dataDir("")
 	if err != nil {
 		t.Fatal(err)
 	}
-	first := start(t, "serve", "--addr", "127.0.0.1:0", "--data", dir)
+	first := startServer(t, "serve", "--addr", "127.0.0.1:0", "--data", dir)
 	var log bytes.Buffer
-	second := startLogging(t, &log, "serve", "--addr", "127.0.0.1:0", "--data", "")
+	second := startServerWithLog(t, &log, "serve", "--addr", "127.0.0.1:0", "--data", "")
 	for path, want := range map[string]int{"help": 200, "s/hdds-17458": 200, "l/0000000": 503} {
-		if status := get(t, second.address+path); status != want {
+		if status := getStatus(t, second.address+path); status != want {
 			t.Errorf("/%s answers %d, want %d", path, status, want)
 		}
 	}
@@ -109,16 +109,15 @@ func TestServeWithoutStore(t *testing.T) {
 	first.stop(t)
 }
 
-// TestNamedFolder: a folder that somebody names and that is of no use ends the server
-// before it has said where it is.
-func TestNamedFolder(t *testing.T) {
+// TestServeRejectsUnusableDataDir checks that the server exits before it prints its address.
+func TestServeRejectsUnusableDataDir(t *testing.T) {
 	taken := t.TempDir()
-	first := start(t, "serve", "--addr", "127.0.0.1:0", "--data", taken)
+	first := startServer(t, "serve", "--addr", "127.0.0.1:0", "--data", taken)
 	defer first.stop(t)
-	isFile := file(t, "")
+	isFile := writeTempFile(t, "")
 	for dir, why := range map[string]string{taken: "is in use by another process", isFile: "not a directory", filepath.Join(isFile, "below"): "not a directory", "/proc/nowhere": "the folder cannot be made"} {
-		r := viz("serve", "--addr", "127.0.0.1:0", "--data", dir)
-		if r.code != exitWrong || r.stdout != "" || !isLine(r.stderr) || !strings.Contains(r.stderr, "--data "+dir+" cannot be used: ") || !strings.Contains(r.stderr, why) || !strings.Contains(r.stderr, "name another folder") {
+		r := runViz("serve", "--addr", "127.0.0.1:0", "--data", dir)
+		if r.code != exitUsage || r.stdout != "" || !isLine(r.stderr) || !strings.Contains(r.stderr, "--data "+dir+" cannot be used: ") || !strings.Contains(r.stderr, why) || !strings.Contains(r.stderr, "name another folder") {
 			t.Errorf("%s: it ends with %d, prints %q and says %q", dir, r.code, r.stdout, r.stderr)
 		}
 	}

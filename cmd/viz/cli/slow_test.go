@@ -13,10 +13,10 @@ import (
 	"interleave/web"
 )
 
-// wire is a listener whose connections are in memory, so that a test has their clock.
-type wire chan net.Conn
+// pipeListener is an in-memory listener, so that its connections use the fake clock of synctest.
+type pipeListener chan net.Conn
 
-func (w wire) Accept() (net.Conn, error) {
+func (w pipeListener) Accept() (net.Conn, error) {
 	c, open := <-w
 	if !open {
 		return nil, net.ErrClosed
@@ -24,18 +24,17 @@ func (w wire) Accept() (net.Conn, error) {
 	return c, nil
 }
 
-func (w wire) Close() error   { close(w); return nil }
-func (w wire) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
+func (w pipeListener) Close() error   { close(w); return nil }
+func (w pipeListener) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
 
-func (w wire) dial() net.Conn {
+func (w pipeListener) dial() net.Conn {
 	here, there := net.Pipe()
 	w <- there
 	return here
 }
 
-// TestSlowVisitors: a connection on which somebody sends or reads as good as nothing ends
-// when its time is over, and costs nobody else any.
-func TestSlowVisitors(t *testing.T) {
+// TestSlowClientsTimeOut checks that a stalled connection is closed in time and delays no other.
+func TestSlowClientsTimeOut(t *testing.T) {
 	for _, c := range []struct {
 		name, sends string
 		drips       string // what comes each second after that
@@ -50,10 +49,10 @@ func TestSlowVisitors(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				p := &program{scenarios: shared()[:1]}
+				p := &program{scenarios: testScenarios()[:1]}
 				log := slog.New(slog.DiscardHandler)
-				server := newServer(web.New(p.config(web.Config{Log: log})), log)
-				listener := make(wire)
+				server := newServer(web.New(p.siteConfig(web.Config{Log: log})), log)
+				listener := make(pipeListener)
 				go func() { _ = server.Serve(listener) }()
 				defer server.Close()
 				client, began := listener.dial(), time.Now()
@@ -71,8 +70,8 @@ func TestSlowVisitors(t *testing.T) {
 					other := listener.dial()
 					defer other.Close()
 					go func() { _, _ = io.WriteString(other, "GET /healthz HTTP/1.0\r\n\r\n") }()
-					if answer, err := io.ReadAll(other); err != nil || time.Since(began) != c.ends/2 || len(answer) == 0 {
-						t.Errorf("beside it another visitor gets %q, %v after %v", answer, err, time.Since(began))
+					if resp, err := io.ReadAll(other); err != nil || time.Since(began) != c.ends/2 || len(resp) == 0 {
+						t.Errorf("beside it another visitor gets %q, %v after %v", resp, err, time.Since(began))
 					}
 					time.Sleep(c.ends/2 + time.Nanosecond)
 					if n, err := client.Read(make([]byte, 1)); n != 0 || !errors.Is(err, io.EOF) {
@@ -83,7 +82,7 @@ func TestSlowVisitors(t *testing.T) {
 				if _, err := io.Copy(io.Discard, client); err != nil {
 					t.Error(err)
 				}
-				const unread = time.Second // that a server waits after it has refused a body
+				const unread = time.Second // how long a server waits after it rejects a body
 				if took := time.Since(began); took < c.ends || took > c.ends+unread {
 					t.Errorf("it ends after %v, want %v", took, c.ends)
 				}

@@ -22,7 +22,7 @@ import (
 type stepOptions struct {
 	setupOptions
 	preset string
-	file   string // of a run or of events; "-" is the standard input
+	file   string // path of a saved run or a list of events; "-" is standard input
 }
 
 const stepLong = `Replay events, and print what each of them changes. Exit status 1 means that a promised
@@ -46,21 +46,21 @@ func (p *program) stepCommand() *cobra.Command {
 				return err
 			}
 			r := replay(at, p.base.String())
-			p.show(r)
-			return outcome(compare.Breaks(r.trace, "") >= 0, false)
+			p.printResult(r)
+			return exitErrorFor(compare.Breaks(r.trace, "") >= 0, false)
 		},
 	}
-	p.runFlags(cmd, &o)
+	p.addRunFlags(cmd, &o)
 	return cmd
 }
 
-// runFlags adds the flags and the arguments that choose a run.
-func (p *program) runFlags(cmd *cobra.Command, o *stepOptions) {
-	p.setupFlags(cmd, &o.setupOptions)
+// addRunFlags adds the flags and the arguments that choose a run.
+func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
+	p.addSetupFlags(cmd, &o.setupOptions)
 	cmd.Flags().StringVarP(&o.preset, "preset", "p", "", "begin with a run of the report, such as report or patched")
 	cmd.Flags().StringVarP(&o.file, "file", "f", "", "read a saved run or a list of events from a file. - means standard input")
 	cmd.ValidArgsFunction = p.completeEvents(o)
-	register(cmd, "file", anyFile)
+	mustRegisterCompletion(cmd, "file", completeFiles)
 	p.completeFlag(cmd, "preset", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
 		for _, preset := range s.Presets {
 			all = append(all, cobra.CompletionWithDesc(preset.Name, preset.Title))
@@ -69,16 +69,16 @@ func (p *program) runFlags(cmd *cobra.Command, o *stepOptions) {
 	})
 }
 
-// run is an address, replayed to the step that it shows.
-type run struct {
+// stepResult is an address, replayed to the step that it shows.
+type stepResult struct {
 	at    address.Address
 	trace engine.Trace
 	view  engine.View
 	link  string
 }
 
-func replay(at address.Address, base string) run {
-	r := run{at: at, trace: engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])}
+func replay(at address.Address, base string) stepResult {
+	r := stepResult{at: at, trace: engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])}
 	if at.Step == len(at.Schedule) {
 		r.trace = r.trace.Ended()
 	}
@@ -87,17 +87,17 @@ func replay(at address.Address, base string) run {
 	return r
 }
 
-func (r run) json() any { return runjson.Of(r.at, r.trace, r.link) }
+func (r stepResult) json() any { return runjson.Of(r.at, r.trace, r.link) }
 
-// given is the state that a command begins with, and sentences about its link.
-type given struct {
-	at    address.Address
-	notes []string
+// startState is the state at which a command begins, with warnings about the link that named it.
+type startState struct {
+	at       address.Address
+	warnings []string
 }
 
-// tell prints the sentences about a link.
-func (g given) tell(cmd *cobra.Command) {
-	for _, n := range g.notes {
+// printWarnings prints the warnings to standard error.
+func (start startState) printWarnings(cmd *cobra.Command) {
+	for _, n := range start.warnings {
 		cmd.PrintErrln("viz: " + n)
 	}
 }
@@ -107,42 +107,42 @@ func (p *program) parseRun(cmd *cobra.Command, o stepOptions, args []string) (at
 	if len(args) == 0 && o.file == "" {
 		return at, fmt.Errorf("%s needs a report or a link: viz list prints the reports", cmd.Name())
 	}
-	var g given
+	var start startState
 	if len(args) > 0 {
-		if g, err = p.parseStart(args[0], o.preset); err != nil {
+		if start, err = p.parseStart(args[0], o.preset); err != nil {
 			return at, err
 		}
 		args = args[1:]
 	}
 	words := strings.Join(args, " ")
 	if o.file != "" {
-		found, err := o.read(cmd.InOrStdin(), p.scenarios, g.at.Scenario)
+		found, err := o.readRun(cmd.InOrStdin(), p.scenarios, start.at.Scenario)
 		switch {
 		case err != nil:
 			return at, err
 		case !found.Whole:
 			words = found.At.Scenario.Codes(found.At.Schedule) + " " + words
-		case g.at.Scenario != nil && (g.at.Scenario != found.At.Scenario || len(g.at.Schedule) > 0):
+		case start.at.Scenario != nil && (start.at.Scenario != found.At.Scenario || len(start.at.Schedule) > 0):
 			return at, fmt.Errorf("the file of -f has a whole run of %s: leave out what the command begins with", found.At.Scenario.ID)
 		default:
-			g = given{at: found.At}
+			start = startState{at: found.At}
 			if differs := found.Otherwise.String(); differs != "" {
-				g.notes = []string{differs}
+				start.warnings = []string{differs}
 			}
 		}
 	}
-	setup, err := o.override(g.at)
+	setup, err := o.override(start.at)
 	if err != nil {
 		return at, err
 	}
-	if at, err = addEvents(g.at.Under(setup), words); err == nil {
-		g.tell(cmd)
+	if at, err = addEvents(start.at.Under(setup), words); err == nil {
+		start.printWarnings(cmd)
 	}
 	return at, err
 }
 
-// read reads the run of -f. A list of events belongs to the report in.
-func (o stepOptions) read(stdin io.Reader, all []*engine.Scenario, in *engine.Scenario) (found export.Found, err error) {
+// readRun reads the file of -f. A plain list of events is read as a run of the scenario fallback.
+func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *engine.Scenario) (found export.Found, err error) {
 	var text []byte
 	if o.file == "-" {
 		text, err = io.ReadAll(io.LimitReader(stdin, export.MaxRead+1))
@@ -155,7 +155,7 @@ func (o stepOptions) read(stdin io.Reader, all []*engine.Scenario, in *engine.Sc
 	if err != nil {
 		return found, fmt.Errorf("-f: %w", err)
 	}
-	if found, err = export.Read(all, in, string(text)); err != nil {
+	if found, err = export.Read(all, fallback, string(text)); err != nil {
 		return found, fmt.Errorf("in the file of -f, %w", err)
 	}
 	return found, nil
@@ -163,52 +163,52 @@ func (o stepOptions) read(stdin io.Reader, all []*engine.Scenario, in *engine.Sc
 
 // parseStart returns the state that a run begins with: that of a link, of a file
 // of another tool, of a preset, or the start of a report.
-func (p *program) parseStart(from, preset string) (given, error) {
+func (p *program) parseStart(from, preset string) (startState, error) {
 	if info, err := os.Stat(from); err == nil && info.Mode().IsRegular() && engine.Find(p.scenarios, strings.ToLower(from)) == nil {
 		t, err := readTraces([]string{from}, recorded.Fields{})
 		if err != nil {
-			return given{}, err
+			return startState{}, err
 		}
-		p.scenarios = append(slices.Clip(p.scenarios), t.run)
-		return given{at: address.Of(t.run, t.run.Default(), t.run.Run)}, nil
+		p.scenarios = append(slices.Clip(p.scenarios), t.scenario)
+		return startState{at: address.Of(t.scenario, t.scenario.Default(), t.scenario.Run)}, nil
 	}
 	if strings.ContainsAny(from, "/? %") {
 		if preset != "" {
-			return given{}, errors.New("-p does not go with a link, which has its own events: leave one of them out")
+			return startState{}, errors.New("-p does not go with a link, which has its own events: leave one of them out")
 		}
 		return p.parseLink(from)
 	}
-	s, err := p.scenario(from)
+	s, err := p.findScenario(from)
 	switch {
 	case err != nil:
-		return given{}, err
+		return startState{}, err
 	case preset == "":
-		return given{at: address.Of(s, s.Default(), nil)}, nil
+		return startState{at: address.Of(s, s.Default(), nil)}, nil
 	}
-	at, err := atPreset(s, preset)
-	return given{at: at}, err
+	at, err := presetAddress(s, preset)
+	return startState{at: at}, err
 }
 
-// atPreset returns the last step of a preset.
-func atPreset(s *engine.Scenario, name string) (address.Address, error) {
+// presetAddress returns the address of a preset's last step.
+func presetAddress(s *engine.Scenario, name string) (address.Address, error) {
 	setup, schedule, err := s.Preset(name)
 	if err != nil {
 		var names []string
 		for _, p := range s.Presets {
 			names = append(names, p.Name)
 		}
-		return address.Address{}, nearer(err, s, "preset", name, names)
+		return address.Address{}, withSuggestions(err, s, "preset", name, names)
 	}
 	at := address.Of(s, setup, schedule)
 	at.Preset = name
 	return at, nil
 }
 
-// addEvents lets events happen after the step that an address shows.
+// addEvents appends events after the step that at shows.
 func addEvents(at address.Address, words string) (address.Address, error) {
 	events, unknown := at.Scenario.Schedule(words)
 	if unknown != nil {
-		return at, unknownEvent(at.Scenario, unknown[0])
+		return at, unknownEventError(at.Scenario, unknown[0])
 	}
 	if n := at.Step + len(events); n > address.MaxEvents {
 		return at, fmt.Errorf("the run has %d events: leave some out, at most %d are replayed", n, address.MaxEvents)

@@ -11,8 +11,8 @@ import (
 	"interleave/scenarios"
 )
 
-// stepped are the documented keys of `viz step --json`.
-type stepped struct {
+// stepOutput has the documented keys of `viz step --json`.
+type stepOutput struct {
 	Scenario string
 	Setup    map[string]string
 	Name     *string
@@ -35,20 +35,20 @@ type stepped struct {
 
 type verdict struct{ Name, Verdict, Reason string }
 
-// step runs `viz step --json` with the arguments. It must end with the code.
-func step(t *testing.T, code int, args ...string) stepped {
+// runStepJSON runs `viz step --json` with the arguments. It must end with the code.
+func runStepJSON(t *testing.T, code int, args ...string) stepOutput {
 	t.Helper()
-	out := done(t, code, append([]string{"step", "--json"}, args...)...)
+	out := mustRun(t, code, append([]string{"step", "--json"}, args...)...)
 	if strings.Contains(strings.ReplaceAll(out, `"name":null`, ""), ":null") {
 		t.Errorf("a null in\n%s", out)
 	}
-	var s stepped
-	decode(t, out, &s)
+	var s stepOutput
+	decodeJSONLine(t, out, &s)
 	return s
 }
 
 // wantCells fails unless the view has the cells, written key=value.
-func wantCells(t *testing.T, s stepped, cells ...string) {
+func wantCells(t *testing.T, s stepOutput, cells ...string) {
 	t.Helper()
 	for _, want := range cells {
 		if !slices.ContainsFunc(s.View.Cells, func(c struct{ Key, Value string }) bool { return c.Key+"="+c.Value == want }) {
@@ -57,8 +57,8 @@ func wantCells(t *testing.T, s stepped, cells ...string) {
 	}
 }
 
-// stamped is a link as it is printed: it begins with what it was made of.
-func stamped(link, digest string) string {
+// stampLink adds the model revision and the digest to a link, as viz does.
+func stampLink(link, digest string) string {
 	path, rest, _ := strings.Cut(link, "?")
 	path += fmt.Sprintf("?m=%d.%d&d=%s", scenarios.All()[0].Revision, len(rest), digest)
 	if rest != "" {
@@ -67,8 +67,8 @@ func stamped(link, digest string) string {
 	return path
 }
 
-// verdictAt is the verdict of a property at step n.
-func verdictAt(t *testing.T, s stepped, n int, property string) verdict {
+// verdictAt returns the verdict of a property at step n.
+func verdictAt(t *testing.T, s stepOutput, n int, property string) verdict {
 	t.Helper()
 	for _, v := range s.Steps[n-1].Properties {
 		if v.Name == property {
@@ -79,8 +79,8 @@ func verdictAt(t *testing.T, s stepped, n int, property string) verdict {
 	return verdict{}
 }
 
-// codesOf are the codes of the steps, joined by dots.
-func codesOf(s stepped) string {
+// stepCodes returns the codes of the steps, joined by dots.
+func stepCodes(s stepOutput) string {
 	var codes []string
 	for _, step := range s.Steps {
 		codes = append(codes, step.Code)
@@ -93,7 +93,7 @@ func codesOf(s stepped) string {
 const reportEvents = "a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2"
 
 func TestReportBreaks(t *testing.T) {
-	s := step(t, exitBroken, "hdds-17458", "-p", "report")
+	s := runStepJSON(t, exitBroken, "hdds-17458", "-p", "report")
 	wantCells(t, s,
 		"om1/answer/4=OK", "om1/volume/used-namespace=0", "om1/bucket/b=absent",
 		"om2/answer/4=CONTAINS_SNAPSHOT", "om2/volume/used-namespace=1", "om2/bucket/b=present")
@@ -120,7 +120,7 @@ func TestReportBreaks(t *testing.T) {
 	if len(s.Enabled) != 0 || len(s.Blocked) != 12 || s.Blocked[0].Code != "a1" || s.Blocked[0].Reason != "om1 has run the whole log" {
 		t.Errorf("next are %v, blocked are %v", s.Enabled, s.Blocked)
 	}
-	if want := stamped("/s/hdds-17458?p=report", s.Digest); s.Link != want {
+	if want := stampLink("/s/hdds-17458?p=report", s.Digest); s.Link != want {
 		t.Errorf("the link is %s, not %s", s.Link, want)
 	}
 	if s.Ahead != nil {
@@ -134,44 +134,44 @@ func TestPatchedWaits(t *testing.T) {
 		{"hdds-17458", "--setup", "patched", reportEvents},
 		{"hdds-17458", "--setup", "shipped", "--set", "om1=wait", "--set", "om2=wait", reportEvents},
 	} {
-		s := step(t, exitOK, args...)
+		s := runStepJSON(t, exitOK, args...)
 		wantCells(t, s, "om1/answer/4=OK", "om2/answer/4=WAITING", "om2/wait=2")
-		if *s.Name != "patched" || codesOf(s) != reportEvents {
-			t.Errorf("%q: setup %s, steps %s", args, *s.Name, codesOf(s))
+		if *s.Name != "patched" || stepCodes(s) != reportEvents {
+			t.Errorf("%q: setup %s, steps %s", args, *s.Name, stepCodes(s))
 		}
 	}
 }
 
-// TestEventsThatDoNotHappen: the report's schedule under the patch goes on
-// after the events that the wait holds up.
+// TestEventsThatDoNotHappen checks that the report's schedule under the patch goes on after the
+// events that the wait holds up.
 func TestEventsThatDoNotHappen(t *testing.T) {
-	s := step(t, exitOK, "hdds-17458", "-p", "report", "--setup", "patched")
+	s := runStepJSON(t, exitOK, "hdds-17458", "-p", "report", "--setup", "patched")
 	last := s.Steps[26]
 	if last.Happened || last.Reason == "" || len(last.Changes) != 0 || len(last.Log) != 0 {
 		t.Errorf("step 27 is %+v", last)
 	}
-	text := done(t, exitOK, "step", "hdds-17458", "-p", "report", "--setup", "patched")
+	text := mustRun(t, exitOK, "step", "hdds-17458", "-p", "report", "--setup", "patched")
 	wantLines(t, text, "27  e2  did not happen: "+last.Reason)
-	if want := stamped("/s/hdds-17458?v=om1.wait.om2.wait&p=report", s.Digest); s.Link != want {
+	if want := stampLink("/s/hdds-17458?v=om1.wait.om2.wait&p=report", s.Digest); s.Link != want {
 		t.Errorf("the link is %s, not %s", s.Link, want)
 	}
 }
 
 func TestStartOfScenario(t *testing.T) {
-	s := step(t, exitOK, "hdds-17458")
+	s := runStepJSON(t, exitOK, "hdds-17458")
 	if len(s.Steps) != 0 || len(s.Enabled) != 2 || s.Enabled[0].Event != "apply:om1" || s.Enabled[0].Code != "a1" ||
 		s.Enabled[0].Label != "om1 runs entry 1: create snapshot s1" {
 		t.Errorf("%d steps, enabled are %+v", len(s.Steps), s.Enabled)
 	}
-	if want := stamped("/s/hdds-17458", s.Digest); s.Link != want {
+	if want := stampLink("/s/hdds-17458", s.Digest); s.Link != want {
 		t.Errorf("the link is %s, not %s", s.Link, want)
 	}
 }
 
-// TestEventSpellings: by code or long name, joined by anything, in arguments
-// and files, a file before the arguments.
+// TestEventSpellings checks codes, long names and separators, in arguments and in files. Events of
+// a file come first.
 func TestEventSpellings(t *testing.T) {
-	want := done(t, exitOK, "step", "--json", "hdds-17458", "a1.s1.f1")
+	want := mustRun(t, exitOK, "step", "--json", "hdds-17458", "a1.s1.f1")
 	file := filepath.Join(t.TempDir(), "events.txt")
 	for name, text := range map[string]string{
 		"spaces":       "a1 s1  f1\n",
@@ -183,42 +183,42 @@ func TestEventSpellings(t *testing.T) {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if got := done(t, exitOK, "step", "--json", "hdds-17458", "-f", file); got != want {
+		if got := mustRun(t, exitOK, "step", "--json", "hdds-17458", "-f", file); got != want {
 			t.Errorf("%s: a file with %q gives\n%s, not\n%s", name, text, got, want)
 		}
-		if got := vizReading(text, "step", "--json", "-f", "-", "hdds-17458"); got.stdout != want || got.code != exitOK || got.stderr != "" {
+		if got := runVizWithStdin(text, "step", "--json", "-f", "-", "hdds-17458"); got.stdout != want || got.code != exitOK || got.stderr != "" {
 			t.Errorf("%s: stdin with %q gives\n%+v, not\n%s", name, text, got, want)
 		}
 	}
 	for _, args := range []string{"a1 s1 f1", "a1,s1.f1", "apply:om1.swap:om1 flush:om1"} {
-		if got := done(t, exitOK, append([]string{"step", "--json", "hdds-17458"}, strings.Fields(args)...)...); got != want {
+		if got := mustRun(t, exitOK, append([]string{"step", "--json", "hdds-17458"}, strings.Fields(args)...)...); got != want {
 			t.Errorf("%s gives\n%s, not\n%s", args, got, want)
 		}
 	}
-	if got := vizReading("a1 # and\n", "step", "--json", "hdds-17458", "-f", "-", "s1", "f1"); got.stdout != want {
+	if got := runVizWithStdin("a1 # and\n", "step", "--json", "hdds-17458", "-f", "-", "s1", "f1"); got.stdout != want {
 		t.Errorf("stdin and arguments give\n%s, not\n%s", got.stdout, want)
 	}
 }
 
-// TestIssueNumber: people call an issue by its number.
+// TestIssueNumber checks that the number of an issue selects its report.
 func TestIssueNumber(t *testing.T) {
-	if got, want := done(t, exitOK, "step", "--json", "17458", "a1"), done(t, exitOK, "step", "--json", "hdds-17458", "a1"); got != want {
+	if got, want := mustRun(t, exitOK, "step", "--json", "17458", "a1"), mustRun(t, exitOK, "step", "--json", "hdds-17458", "a1"); got != want {
 		t.Errorf("17458 is\n%s\nhdds-17458 is\n%s", got, want)
 	}
 }
 
 func TestStepBase(t *testing.T) {
 	for _, base := range []string{"https://example.org/class/viz/", "https://example.org/class/viz"} {
-		link := step(t, exitOK, "hdds-17458", "a1", "--base", base).Link
+		link := runStepJSON(t, exitOK, "hdds-17458", "a1", "--base", base).Link
 		if want := "https://example.org/class/viz/s/hdds-17458?m=1.4&d="; !strings.HasPrefix(link, want) {
 			t.Errorf("the link is %s, not %s…", link, want)
 		}
-		wantLines(t, done(t, exitOK, "step", "hdds-17458", "a1", "--base", base), link)
+		wantLines(t, mustRun(t, exitOK, "step", "hdds-17458", "a1", "--base", base), link)
 	}
 }
 
 func TestStepKeyOrder(t *testing.T) {
-	out := done(t, exitOK, "step", "--json", "hdds-17458", "--set", "om2=wait,reader=on", "a1")
+	out := mustRun(t, exitOK, "step", "--json", "hdds-17458", "--set", "om2=wait,reader=on", "a1")
 	if want := `{"scenario":"hdds-17458","setup":{"om1":"shipped","om1-ids":"as-version","om2":"wait","om2-ids":"as-version","om3":"shipped",`; !strings.HasPrefix(out, want) {
 		t.Errorf("the object begins %.200s, not %s", out, want)
 	}

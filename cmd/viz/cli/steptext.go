@@ -13,90 +13,90 @@ import (
 	"interleave/engine/sentences"
 )
 
-// text is the run for readers: the steps, and then the state after them.
-func (r run) text() string {
-	var out page
+// text formats the steps and the state after them.
+func (r stepResult) text() string {
+	var out textBuilder
 	s := r.at.Scenario
 	switch {
 	case s.Recorded != "":
-		out.line(s.Issue, " · ", s.Title)
+		out.writeLine(s.Issue, " · ", s.Title)
 	case r.at.Setup.Name() != "":
-		out.line(s.ID, " · setup ", r.at.Setup.Name())
+		out.writeLine(s.ID, " · setup ", r.at.Setup.Name())
 	default:
-		out.line(s.ID, " · ", r.at.Setup.Words())
+		out.writeLine(s.ID, " · ", r.at.Setup.Words())
 	}
 	width := len(fmt.Sprint(r.trace.Len()))
 	indent := strings.Repeat(" ", width+2)
-	r.changedRules(&out, indent, 0)
+	r.writeChangedRules(&out, indent, 0)
 	for n := 1; n <= r.trace.Len(); n++ {
-		says := r.trace.Words(n).Sentence
+		message := r.trace.Words(n).Sentence
 		if reason := r.trace.Steps[n].Reason; reason != "" {
-			says = "did not happen: " + reason
+			message = "did not happen: " + reason
 		}
-		out.line(fmt.Sprintf("%*d  %s  %s", width, n, r.trace.Event(n).Code, says))
+		out.writeLine(fmt.Sprintf("%*d  %s  %s", width, n, r.trace.Event(n).Code, message))
 		for _, line := range s.Details(r.trace, n) {
-			out.line(indent, "  ", line)
+			out.writeLine(indent, "  ", line)
 		}
-		r.changedRules(&out, indent+"  ", n)
+		r.writeChangedRules(&out, indent+"  ", n)
 	}
-	r.board(&out)
-	r.properties(&out)
-	r.next(&out)
-	out.line("\n", r.link)
+	r.writeBoard(&out)
+	r.writeProperties(&out)
+	r.writeNextEvents(&out)
+	out.writeLine("\n", r.link)
 	if ahead := runjson.Codes(r.at, r.at.Step); len(ahead) == 1 {
-		out.line("1 event lies ahead: ", ahead[0])
+		out.writeLine("1 event lies ahead: ", ahead[0])
 	} else if len(ahead) > 1 {
-		out.line(fmt.Sprint(len(ahead)), " events lie ahead: ", strings.Join(ahead, "."))
+		out.writeLine(fmt.Sprint(len(ahead)), " events lie ahead: ", strings.Join(ahead, "."))
 	}
 	if r.at.Compares() {
-		r.second(&out)
+		r.writeComparison(&out)
 	}
 	return out.String()
 }
 
-// changedRules lists the rules whose results step n has changed.
-func (r run) changedRules(out *page, indent string, n int) {
+// writeChangedRules lists the rules whose results step n has changed.
+func (r stepResult) writeChangedRules(out *textBuilder, indent string, n int) {
 	for _, rule := range r.trace.Turned(n) {
-		out.line(indent, rule.String())
+		out.writeLine(indent, rule.String())
 	}
 }
 
-// second compares with the other run of a link that has two.
-func (r run) second(out *page) {
+// writeComparison writes how the second run of a link differs from the first.
+func (r stepResult) writeComparison(out *textBuilder) {
 	j := runjson.SecondOf(r.at, r.trace, r.view)
 	words := r.at.Second.Words()
 	if words == "" {
 		words = "with the default versions and settings"
 	}
-	out.line("\nthe same run, ", words)
+	out.writeLine("\nthe same run, ", words)
 	if j.Parts == nil {
-		out.line("  ", sentences.NoDifference)
+		out.writeLine("  ", sentences.NoDifference)
 	} else {
-		out.line(fmt.Sprintf("  first difference: step %d. %s", j.Parts.Step, j.Parts.Says))
+		out.writeLine(fmt.Sprintf("  first difference: step %d. %s", j.Parts.Step, j.Parts.Says))
 	}
 	for _, b := range j.Broken {
-		out.line(fmt.Sprintf("  ✕ %s since step %d: %s", b.Name, b.Step, b.Reason))
+		out.writeLine(fmt.Sprintf("  ✕ %s since step %d: %s", b.Name, b.Step, b.Reason))
 	}
 	if len(j.Broken) == 0 {
-		out.line("  ✓ " + sentences.NoneBreaks)
+		out.writeLine("  ✓ " + sentences.NoneBreaks)
 	}
 	var rows [][]string
 	for _, c := range j.Cells {
 		rows = append(rows, []string{"  ≠ " + c.Key, c.A, c.B})
 	}
-	out.columns(rows)
-	out.line("\n", j.Link)
+	out.writeTable(rows)
+	out.writeLine("\n", j.Link)
 }
 
-// board is the state. Components of a kind have a column each, with a mark
-// before the rows in which they differ.
-func (r run) board(out *page) {
+// writeBoard writes the state. Components of one kind get a column each, and rows in which they
+// differ are marked.
+func (r stepResult) writeBoard(out *textBuilder) {
 	for _, kind := range r.view.Kinds() {
-		out.line()
+		out.writeLine()
 		panels, rows := r.view.Aligned(kind)
 		if len(panels) == 1 {
 			for _, c := range (engine.View{Panels: panels}).Values() {
-				out.line("  ", c.Key, " = ", c.Value)
+				out.writeLine("  ", c.Key, " = ", c.Value)
 			}
 			continue
 		}
@@ -112,12 +112,12 @@ func (r run) board(out *page) {
 			}
 			table = append(table, cells)
 		}
-		out.columns(table)
+		out.writeTable(table)
 	}
 }
 
-// judged returns a sign and a word for the result of a rule.
-func judged(o engine.Outcome, unpromised bool) (sign, word string) {
+// outcomeLabel returns a sign and a word for the result of a rule.
+func outcomeLabel(o engine.Outcome, unpromised bool) (sign, word string) {
 	switch {
 	case o == engine.Broken && unpromised:
 		return "○ ", "not promised"
@@ -129,26 +129,26 @@ func judged(o engine.Outcome, unpromised bool) (sign, word string) {
 	return "? ", string(o)
 }
 
-func (r run) properties(out *page) {
-	out.line("\nproperties")
+func (r stepResult) writeProperties(out *textBuilder) {
+	out.writeLine("\nproperties")
 	verdicts := r.trace.Steps[r.at.Step].Verdicts
-	var found explore.Result // of a search, if a rule must happen in the end: no single run decides that
+	var found explore.Result // liveness needs a search: no single run decides it
 	if slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
 		found = explore.Search(context.Background(), r.at.Setup.Machine(), explore.Options{Timeout: time.Second})
 	}
 	var rows [][]string
 	for _, v := range verdicts {
 		if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
-			v.Outcome, v.Reason = eventually(v, found)
+			v.Outcome, v.Reason = livenessOutcome(v, found)
 		}
-		sign, word := judged(v.Outcome, v.Unpromised)
+		sign, word := outcomeLabel(v.Outcome, v.Unpromised)
 		rows = append(rows, []string{sign + v.Property, word, v.Reason})
 	}
-	out.columns(rows)
+	out.writeTable(rows)
 }
 
-// eventually returns what a search knows about a rule that must happen in the end.
-func eventually(v engine.Verdict, found explore.Result) (engine.Outcome, string) {
+// livenessOutcome returns what a search found for a liveness property, and the reason.
+func livenessOutcome(v engine.Verdict, found explore.Result) (engine.Outcome, string) {
 	why := sentences.OnlySearch + ": viz check"
 	switch a, _ := found.Answer(v.Property); a.Verdict {
 	case engine.Holds:
@@ -162,8 +162,8 @@ func eventually(v engine.Verdict, found explore.Result) (engine.Outcome, string)
 	return v.Outcome, why
 }
 
-// next lists the events that can happen now, and why the others cannot.
-func (r run) next(out *page) {
+// writeNextEvents lists the events that can happen now, and why the others cannot.
+func (r stepResult) writeNextEvents(out *textBuilder) {
 	var enabled, blocked [][]string
 	can, cannot := r.trace.Next(r.at.Step)
 	for _, c := range can {
@@ -172,13 +172,13 @@ func (r run) next(out *page) {
 	for _, c := range cannot {
 		blocked = append(blocked, []string{"  " + c.Event.Code, c.Words.Sentence, c.Reason})
 	}
-	out.line("\nwhat can happen next")
+	out.writeLine("\nwhat can happen next")
 	if enabled == nil {
-		out.line("  nothing")
+		out.writeLine("  nothing")
 	}
-	out.columns(enabled)
+	out.writeTable(enabled)
 	if blocked != nil {
-		out.line("\ncannot happen now")
-		out.columns(blocked)
+		out.writeLine("\ncannot happen now")
+		out.writeTable(blocked)
 	}
 }

@@ -6,7 +6,7 @@ import (
 )
 
 func TestStepText(t *testing.T) {
-	out := done(t, exitBroken, "step", "hdds-17458", "-p", "report")
+	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "report")
 	wantLines(t, out,
 		" 1  a1  om1 runs entry 1: create snapshot s1",
 		"      + om1/log/1 applied",
@@ -28,7 +28,7 @@ func TestStepText(t *testing.T) {
 	if want := "hdds-17458 · setup shipped"; lines[0] != want {
 		t.Errorf("the first line is %q, not %q", lines[0], want)
 	}
-	if want := step(t, exitBroken, "hdds-17458", "-p", "report").Link; lines[len(lines)-2] != want {
+	if want := runStepJSON(t, exitBroken, "hdds-17458", "-p", "report").Link; lines[len(lines)-2] != want {
 		t.Errorf("the last line is %q, not %q", lines[len(lines)-2], want)
 	}
 	for i, line := range lines {
@@ -41,9 +41,9 @@ func TestStepText(t *testing.T) {
 	}
 }
 
-// TestStepTextAligns: each value of a replica begins below the replica's name.
+// TestStepTextAligns checks that each value of a replica begins below the replica's name.
 func TestStepTextAligns(t *testing.T) {
-	out := done(t, exitBroken, "step", "hdds-17458", "-p", "report")
+	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "report")
 	_, table, _ := strings.Cut(out, "\n  om  ")
 	table, _, _ = strings.Cut("  om  "+table, "\n\n")
 	lines := strings.Split(table, "\n")
@@ -61,8 +61,8 @@ func TestStepTextAligns(t *testing.T) {
 	}
 }
 
-// TestLargeStepTextSearched: a step searches its setup for the properties that no single run
-// decides.
+// TestLargeStepTextSearched checks that a step searches its setup for the properties that no
+// single run decides.
 func TestLargeStepTextSearched(t *testing.T) {
 	for _, c := range []struct {
 		run, want string
@@ -70,13 +70,13 @@ func TestLargeStepTextSearched(t *testing.T) {
 		{"hdds-17458 --setup shipped a1", "✓ progress         holds        always happens in the end (all 5,476 states were checked)"},
 		{"hdds-17458 --setup wait-paused a1", "? progress         unknown      om1 has not answered “delete bucket”; it does not happen in every run: viz check shows one"},
 	} {
-		wantLines(t, done(t, exitOK, append([]string{"step"}, strings.Fields(c.run)...)...), c.want)
+		wantLines(t, mustRun(t, exitOK, append([]string{"step"}, strings.Fields(c.run)...)...), c.want)
 	}
 }
 
 func TestStepTextOfUnnamedSetup(t *testing.T) {
-	out := done(t, exitBroken, "step", "hdds-17458", "-p", "install")
+	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "install")
 	wantLines(t, out, "hdds-17458 · install=on", "      ✓ state-agreement holds again")
-	out = done(t, exitOK, "step", "hdds-17458", "a1")
+	out = mustRun(t, exitOK, "step", "hdds-17458", "a1")
 	wantLines(t, out, "what can happen next", "  a2  om2 runs entry 1: create snapshot s1", "cannot happen now", "  e1  om1 clears saved entries from memory       om1 has nothing to clear from memory")
 }

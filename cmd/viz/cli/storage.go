@@ -14,36 +14,37 @@ import (
 	"interleave/store"
 )
 
-// storage says where links, classes and files are stored.
-type storage struct {
+// storageOptions holds the flags that say where links, classes and files are stored.
+type storageOptions struct {
 	data      string // a folder
-	shared    string // servers of NATS; empty: the folder
-	temporary bool   // the folder counts, and not VIZ_STORE
+	shared    string // NATS address; empty to use the folder
+	temporary bool   // ignore VIZ_STORE
 }
 
-func storageFlags(cmd *cobra.Command, s *storage) {
-	dataFlag(cmd, &s.data)
+func addStorageFlags(cmd *cobra.Command, s *storageOptions) {
+	addDataFlag(cmd, &s.data)
 	cmd.Flags().StringVar(&s.shared, "store", "", "`ADDRESS` of NATS JetStream, if several servers share one store,\nsuch as nats://127.0.0.1:4222. If it has a password, use the variable VIZ_STORE")
 }
 
-func dataFlag(cmd *cobra.Command, data *string) {
+func addDataFlag(cmd *cobra.Command, data *string) {
 	cmd.Flags().StringVar(data, "data", "", "`FOLDER` for short links and classes. By default it is in your data folder")
 	_ = cmd.MarkFlagDirname("data") // the flag is defined above
 }
 
-// named returns the address of the store that servers share. It is empty if they share none.
-func (s storage) named() string {
+// sharedURL returns the NATS address from --store or VIZ_STORE, or "" if there is none.
+func (s storageOptions) sharedURL() string {
 	if s.temporary {
 		return ""
 	}
 	return cmp.Or(s.shared, os.Getenv("VIZ_STORE"))
 }
 
-// errTwoStores: a server that took one of the two would not share what others expect.
+// errTwoStores reports that both a folder and a shared store were given. Choosing one silently
+// could hide links from other servers.
 var errTwoStores = errors.New("are two places for one store: leave one out")
 
-func (s storage) open(log *slog.Logger) (*store.Store, error) {
-	shared := s.named()
+func (s storageOptions) open(log *slog.Logger) (*store.Store, error) {
+	shared := s.sharedURL()
 	switch {
 	case s.data != "" && s.shared != "":
 		return nil, fmt.Errorf("--data and --store %w", errTwoStores)
@@ -52,27 +53,27 @@ func (s storage) open(log *slog.Logger) (*store.Store, error) {
 	case shared != "":
 		return store.Connect(shared, log)
 	}
-	dir, err := folder(s.data)
+	dir, err := dataDir(s.data)
 	if err != nil {
 		return nil, err
 	}
 	return store.Open(dir, log)
 }
 
-// openOrNone opens the store of a server. Without one in the user's data folder
-// the server goes on, and off is the reason. A store that was named must open.
-func (s storage) openOrNone(log *slog.Logger) (kept *store.Store, off, err error) {
-	kept, off = s.open(log)
+// openOptional opens the store of a server. If the default store is unavailable, storeErr says why
+// and the server runs without one. If a store that the user named is unavailable, it returns err.
+func (s storageOptions) openOptional(log *slog.Logger) (db *store.Store, storeErr, err error) {
+	db, storeErr = s.open(log)
 	switch {
-	case off == nil:
-	case s.named() != "":
-		return nil, nil, off
+	case storeErr == nil:
+	case s.sharedURL() != "":
+		return nil, nil, storeErr
 	case s.data != "":
-		return nil, nil, fmt.Errorf("--data %s cannot be used: %w: name another folder, or leave --data out", s.data, off)
+		return nil, nil, fmt.Errorf("--data %s cannot be used: %w: name another folder, or leave --data out", s.data, storeErr)
 	default:
-		log.Warn("short links are off", "err", off)
+		log.Warn("short links are off", "err", storeErr)
 	}
-	return kept, off, nil
+	return db, storeErr, nil
 }
 
 // closeStore closes a store, if there is one.
@@ -85,22 +86,22 @@ func closeStore(s *store.Store, log *slog.Logger) {
 	}
 }
 
-// folder returns the folder of --data, or by default one in the user's data folder.
-func folder(data string) (string, error) {
+// dataDir returns the folder of --data, or by default one in the user's data folder.
+func dataDir(data string) (string, error) {
 	if data != "" {
 		return data, nil
 	}
 	home, err := os.UserHomeDir()
-	dir := userData(runtime.GOOS, os.Getenv, home)
+	dir := userDataDir(runtime.GOOS, os.Getenv, home)
 	if dir == "" {
 		return "", fmt.Errorf("there is no place for the store, %w: name a folder with --data", err)
 	}
 	return filepath.Join(dir, "interleave"), nil
 }
 
-// userData returns the folder in which programs of an operating system keep a
-// user's data. It is empty if the environment does not say.
-func userData(goos string, env func(string) string, home string) string {
+// userDataDir returns the folder in which programs of an operating system keep a user's data. It
+// is empty if the environment does not say.
+func userDataDir(goos string, env func(string) string, home string) string {
 	in := func(elem ...string) string {
 		if home == "" {
 			return ""

@@ -10,7 +10,7 @@ import (
 	"interleave/store/storetest"
 )
 
-func TestUserData(t *testing.T) {
+func TestUserDataDir(t *testing.T) {
 	sep := string(filepath.Separator)
 	for want, c := range map[string]struct {
 		goos, home string
@@ -24,7 +24,7 @@ func TestUserData(t *testing.T) {
 		`C:\Users\x\AppData\Local`:             {"windows", "/x", map[string]string{"LocalAppData": `C:\Users\x\AppData\Local`}},
 		"":                                     {"linux", "", nil},
 	} {
-		got := userData(c.goos, func(name string) string { return c.env[name] }, c.home)
+		got := userDataDir(c.goos, func(name string) string { return c.env[name] }, c.home)
 		if strings.ReplaceAll(got, sep, "/") != want {
 			t.Errorf("on %s with %v the data are in %q, not %q", c.goos, c.env, got, want)
 		}
@@ -33,10 +33,10 @@ func TestUserData(t *testing.T) {
 
 func TestStoreCommands(t *testing.T) {
 	dir, backup := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "backup.db")
-	done(t, exitOK, "link", "hdds-17458", "--data", dir)
-	done(t, exitOK, "link", "hdds-17458", "--data", dir, "--title", "t", "--expires", "1h")
-	wantLines(t, done(t, exitOK, "store", "check", "--data", dir), "folder  "+dir, "short links  2", "expired  0", "damaged  0")
-	wantLines(t, done(t, exitOK, "store", "backup", backup, "--data", dir), "folder  "+dir, "backup  "+backup, "short links  2")
+	mustRun(t, exitOK, "link", "hdds-17458", "--data", dir)
+	mustRun(t, exitOK, "link", "hdds-17458", "--data", dir, "--title", "t", "--expires", "1h")
+	wantLines(t, mustRun(t, exitOK, "store", "check", "--data", dir), "folder  "+dir, "short links  2", "expired  0", "damaged  0")
+	wantLines(t, mustRun(t, exitOK, "store", "backup", backup, "--data", dir), "folder  "+dir, "backup  "+backup, "short links  2")
 
 	file := filepath.Join(dir, "interleave.db")
 	data, err := os.ReadFile(file)
@@ -47,14 +47,14 @@ func TestStoreCommands(t *testing.T) {
 	if err := os.WriteFile(file, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, done(t, exitBroken, "store", "check", "--data", dir), "short links  1", "damaged  1", "What is damaged is not shown to anybody; the next start of the server sets it aside.")
-	if got, want := done(t, exitBroken, "store", "check", "--json", "--data", dir), fmt.Sprintf(`{"folder":%q,"whole":1,"expired":0,"damaged":1,"unfinished":0,"lost":false,"files":0,"damagedFiles":0}`+"\n", dir); got != want {
+	wantLines(t, mustRun(t, exitBroken, "store", "check", "--data", dir), "short links  1", "damaged  1", "What is damaged is not shown to anybody; the next start of the server sets it aside.")
+	if got, want := mustRun(t, exitBroken, "store", "check", "--json", "--data", dir), fmt.Sprintf(`{"folder":%q,"whole":1,"expired":0,"damaged":1,"unfinished":0,"lost":false,"files":0,"damagedFiles":0}`+"\n", dir); got != want {
 		t.Errorf("store check --json prints %s, not %s", got, want)
 	}
 	if err := os.Rename(backup, file); err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, done(t, exitOK, "store", "check", "--data", dir), "short links  2", "damaged  0")
+	wantLines(t, mustRun(t, exitOK, "store", "check", "--data", dir), "short links  2", "damaged  0")
 	opened := filepath.Join(dir, "files", "aaaaaaaa.zip")
 	if err := os.MkdirAll(filepath.Dir(opened), 0o700); err != nil {
 		t.Fatal(err)
@@ -62,11 +62,11 @@ func TestStoreCommands(t *testing.T) {
 	if err := os.WriteFile(opened, []byte("no archive"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, done(t, exitBroken, "store", "check", "--data", dir), "opened files  0", "damaged  1", "Opened files that cannot be read any more: 1. Take them from a backup, or open them again.")
+	wantLines(t, mustRun(t, exitBroken, "store", "check", "--data", dir), "opened files  0", "damaged  1", "Opened files that cannot be read any more: 1. Take them from a backup, or open them again.")
 	if err := os.Truncate(file, 0); err != nil {
 		t.Fatal(err)
 	}
-	wantLines(t, done(t, exitBroken, "store", "check", "--data", dir), "short links  0", "There was a store in this folder, and its file has nothing of it: all links are lost. Put a backup in its place if there is one.")
+	wantLines(t, mustRun(t, exitBroken, "store", "check", "--data", dir), "short links  0", "There was a store in this folder, and its file has nothing of it: all links are lost. Put a backup in its place if there is one.")
 }
 
 func TestStoreErrors(t *testing.T) {
@@ -75,8 +75,8 @@ func TestStoreErrors(t *testing.T) {
 	if err := os.WriteFile(there, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	done(t, exitOK, "link", "hdds-17458", "--data", filepath.Join(dir, "data"))
-	refused(t, map[string]string{
+	mustRun(t, exitOK, "link", "hdds-17458", "--data", filepath.Join(dir, "data"))
+	wantUsageErrors(t, map[string]string{
 		"store":                       "store needs a command: check, files, or backup FILE",
 		"store chek":                  `viz store has no command "chek": did you mean check?`,
 		"store check all":             `store check takes no "all"`,
@@ -89,13 +89,12 @@ func TestStoreErrors(t *testing.T) {
 	})
 }
 
-// TestTwoStores: a server with --data does not share its links, so VIZ_STORE beside it is
-// an error.
+// TestTwoStores checks that --data conflicts with --store and VIZ_STORE.
 func TestTwoStores(t *testing.T) {
 	nats := "nats://" + storetest.Refusing(t)
 	t.Setenv("VIZ_STORE", nats)
 	dir := t.TempDir()
-	refused(t, map[string]string{
+	wantUsageErrors(t, map[string]string{
 		"serve --addr 127.0.0.1:0 --data " + dir:             "--data " + dir + " and the variable VIZ_STORE are two places for one store: leave one out",
 		"link hdds-17458 --data " + dir:                      "are two places for one store",
 		"link hdds-17458 --store " + nats + " --data " + dir: "--data and --store are two places",

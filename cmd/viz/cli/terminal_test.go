@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-// TestNoTerminal: colours and lines that are written over are for terminals, whatever a
-// variable asks for.
-func TestNoTerminal(t *testing.T) {
+// TestNoEscapeCodesWithoutTerminal checks that redirected output is plain, whatever the
+// environment asks for.
+func TestNoEscapeCodesWithoutTerminal(t *testing.T) {
 	t.Setenv("CLICOLOR_FORCE", "1")
 	t.Setenv("TERM", "xterm-256color")
 	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
@@ -20,7 +20,7 @@ func TestNoTerminal(t *testing.T) {
 	defer log.Close()
 	for _, line := range []string{"--help", "list", "step hdds-17458 -p report", "check hdds-17458", "nonsense"} {
 		var stdout strings.Builder
-		Main(context.Background(), shared, strings.Fields(line), strings.NewReader(""), &stdout, log)
+		Main(context.Background(), testScenarios, strings.Fields(line), strings.NewReader(""), &stdout, log)
 		if strings.ContainsAny(stdout.String(), "\x1b\r") {
 			t.Errorf("viz %s prints for a terminal: %.200q", line, stdout.String())
 		}

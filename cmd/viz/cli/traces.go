@@ -16,8 +16,8 @@ import (
 
 // traceFiles are files of other tools that were read together.
 type traceFiles struct {
-	files []recorded.File
-	run   *engine.Scenario
+	files    []recorded.File
+	scenario *engine.Scenario
 }
 
 // readTraces reads the files of a run, and the specifications beside them.
@@ -38,24 +38,24 @@ func readTraces(paths []string, fields recorded.Fields) (t traceFiles, err error
 			t.files = append(t.files, recorded.File{Name: name, Content: content})
 		}
 	}
-	if t.run, err = recorded.OpenLarge(graphs, t.files); err != nil {
+	if t.scenario, err = recorded.OpenLarge(graphs, t.files); err != nil {
 		if len(paths) == 1 {
-			err = fmt.Errorf("%s: %w", paths[0], nearField(err))
+			err = fmt.Errorf("%s: %w", paths[0], withFieldSuggestions(err))
 		}
 		return t, err
 	}
-	if t.run.Fleeting {
+	if t.scenario.Fleeting {
 		return t, nil
 	}
 	read := len(t.files)
-	for _, module := range recorded.Modules(t.run) {
+	for _, module := range recorded.Modules(t.scenario) {
 		name := module + ".tla"
 		if content, err := readFile(filepath.Join(filepath.Dir(paths[0]), name), recorded.MaxText+1); err == nil {
 			t.files = append(t.files, recorded.File{Name: name, Content: content})
 		}
 	}
 	if len(t.files) > read {
-		t.run, err = recorded.Open(t.files)
+		t.scenario, err = recorded.Open(t.files)
 	}
 	return t, err
 }
@@ -83,13 +83,13 @@ func readTrace(path string) (content []byte, graph *stategraph.Graph, err error)
 	return content, graph, err
 }
 
-// nearField adds similar names to the error about an unknown field of a log.
-func nearField(err error) error {
-	var wrong *recorded.FieldError
-	if !errors.As(err, &wrong) || len(near(wrong.Wrong, wrong.Known)) == 0 {
+// withFieldSuggestions adds similar names to the error about an unknown field of a log.
+func withFieldSuggestions(err error) error {
+	var fieldErr *recorded.FieldError
+	if !errors.As(err, &fieldErr) || len(similarNames(fieldErr.Wrong, fieldErr.Known)) == 0 {
 		return err
 	}
-	return fmt.Errorf("no line of this log has the field %s for --%s: %s", wrong.Wrong, wrong.Flag, suggestion(wrong.Wrong, wrong.Known, ""))
+	return fmt.Errorf("no line of this log has the field %s for --%s: %s", fieldErr.Wrong, fieldErr.Flag, suggestion(fieldErr.Wrong, fieldErr.Known, ""))
 }
 
 // freeMemory returns how many bytes this program may still take, as Linux reports
@@ -105,9 +105,9 @@ func freeMemory() int64 {
 	if kib, ok := number("/proc/meminfo", "MemAvailable:"); ok {
 		free = kib << 10
 	}
-	if most, ok := number("/sys/fs/cgroup/memory.max", ""); ok {
+	if limit, ok := number("/sys/fs/cgroup/memory.max", ""); ok {
 		used, _ := number("/sys/fs/cgroup/memory.current", "")
-		free = min(free, max(0, most-used))
+		free = min(free, max(0, limit-used))
 	}
 	return free
 }

@@ -13,17 +13,17 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// build says what the program was built from.
-type build struct {
+// buildInfo says what the program was built from.
+type buildInfo struct {
 	Version  string `json:"version" says:"of the module; (devel) when it has none"`
 	Revision string `json:"revision" says:"of the version control; empty when not known"`
 	Dirty    bool   `json:"dirty" says:"there were changes that were not committed"`
 	Go       string `json:"go" says:"that built it"`
 }
 
-// built reads what the Go tool wrote into the program.
-func built() build {
-	b := build{Version: "(devel)", Go: runtime.Version()}
+// readBuildInfo reads what the Go tool wrote into the program.
+func readBuildInfo() buildInfo {
+	b := buildInfo{Version: "(devel)", Go: runtime.Version()}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
 		return b
@@ -40,8 +40,8 @@ func built() build {
 	return b
 }
 
-// String is the version in words: "v1.2.0, revision 0123abc, dirty".
-func (b build) String() string {
+// String formats the version, such as "v1.2.0, revision 0123abc, dirty".
+func (b buildInfo) String() string {
 	text := b.Version
 	if b.Revision != "" {
 		text += ", revision " + b.Revision
@@ -52,19 +52,18 @@ func (b build) String() string {
 	return text
 }
 
-// fingerprint tells this build from any other one. It is the beginning of a hash
-// of the program's file, or the version if that cannot be read.
-var fingerprint = sync.OnceValue(func() string {
+// buildFingerprint returns a short hash of the executable, or the version if it cannot be read.
+var buildFingerprint = sync.OnceValue(func() string {
 	const digits = 12
 	name, _ := os.Executable() // "", which is no file, if the system does not say
 	file, err := os.Open(name)
 	if err != nil {
-		return built().String()
+		return readBuildInfo().String()
 	}
 	defer file.Close()
 	h := sha256.New()
 	if _, err := io.Copy(h, file); err != nil {
-		return built().String()
+		return readBuildInfo().String()
 	}
 	return fmt.Sprintf("%x", h.Sum(nil))[:digits]
 })
@@ -75,7 +74,7 @@ func (p *program) versionCommand() *cobra.Command {
 		Short: "Print the version of this program",
 		Args:  noArguments("leave it out"),
 		RunE: func(*cobra.Command, []string) error {
-			b := built()
+			b := readBuildInfo()
 			p.print(b, fmt.Sprintf("viz %s, %s\n", b, b.Go))
 			return nil
 		},

@@ -26,8 +26,8 @@ func eachRelease(t *testing.T, test func(t *testing.T)) {
 	}
 }
 
-// linesOf returns the lines of a file.
-func linesOf(t *testing.T, name string) []string {
+// readLines returns the lines of a file.
+func readLines(t *testing.T, name string) []string {
 	t.Helper()
 	text, err := os.ReadFile(name)
 	if err != nil {
@@ -36,12 +36,12 @@ func linesOf(t *testing.T, name string) []string {
 	return strings.Split(strings.TrimSpace(string(text)), "\n")
 }
 
-// TestPromisedFlags: the commands and flags of earlier releases are still there, and a flag
-// takes a value if it took one.
-func TestPromisedFlags(t *testing.T) {
+// TestReleasedFlags checks that the commands and flags of earlier releases are still there, and a
+// flag takes a value if it took one.
+func TestReleasedFlags(t *testing.T) {
 	eachRelease(t, func(t *testing.T) {
 		root := new(program).rootCommand()
-		for _, line := range linesOf(t, "flags.txt") {
+		for _, line := range readLines(t, "flags.txt") {
 			path, flag, _ := strings.Cut(line, " --")
 			names := strings.Fields(path)
 			cmd, rest, err := root.Find(names[1:])
@@ -49,15 +49,15 @@ func TestPromisedFlags(t *testing.T) {
 				t.Errorf("%s is no command any more", path)
 				continue
 			}
-			if flag != "" && flag != flagLine(cmd, flag) {
-				t.Errorf("%s is now %q", line, flagLine(cmd, flag))
+			if flag != "" && flag != describeFlag(cmd, flag) {
+				t.Errorf("%s is now %q", line, describeFlag(cmd, flag))
 			}
 		}
 	})
 }
 
-// flagLine describes today's flag of a name as flags.txt does: "file VALUE, -f".
-func flagLine(cmd *cobra.Command, flag string) string {
+// describeFlag describes today's flag of a name as flags.txt does: "file VALUE, -f".
+func describeFlag(cmd *cobra.Command, flag string) string {
 	cmd.InitDefaultHelpFlag()
 	cmd.InitDefaultVersionFlag()
 	name := strings.FieldsFunc(flag, func(r rune) bool { return r == ' ' || r == ',' })[0]
@@ -74,12 +74,12 @@ func flagLine(cmd *cobra.Command, flag string) string {
 	return name
 }
 
-// TestLargePromisedCommands: a command line of an earlier release ends as it did, and its JSON has
-// the keys that it had.
-func TestLargePromisedCommands(t *testing.T) {
-	ran := map[string]result{} // releases share many lines
+// TestLargeReleasedCommands checks that a command line of an earlier release ends as it did, and
+// its JSON has the keys that it had.
+func TestLargeReleasedCommands(t *testing.T) {
+	ran := map[string]commandResult{} // releases share many lines
 	eachRelease(t, func(t *testing.T) {
-		for _, line := range linesOf(t, "commands.jsonl") {
+		for _, line := range readLines(t, "commands.jsonl") {
 			var was struct {
 				Args, Keys string
 				Exit       int
@@ -89,7 +89,7 @@ func TestLargePromisedCommands(t *testing.T) {
 			}
 			r, again := ran[was.Args]
 			if own := strings.Contains(was.Args, "DATA") || strings.Contains(was.Args, "runs/") || strings.Contains(was.Args, "inputs/"); !again || own {
-				r = viz(strings.Fields(strings.ReplaceAll(was.Args, "DATA", dataOf(t)))...)
+				r = runViz(strings.Fields(strings.ReplaceAll(was.Args, "DATA", copyReleaseData(t)))...)
 				ran[was.Args] = r
 			}
 			if r.code != was.Exit {
@@ -111,8 +111,8 @@ func TestLargePromisedCommands(t *testing.T) {
 	})
 }
 
-// dataOf returns a new folder with the store of the release.
-func dataOf(t *testing.T) string {
+// copyReleaseData returns a new folder with the store of the release.
+func copyReleaseData(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("data")); err != nil {

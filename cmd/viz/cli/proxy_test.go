@@ -13,16 +13,15 @@ import (
 	"nhooyr.io/websocket"
 )
 
-// TestServeOperated: a server behind a proxy has the proxy's word for who asks, takes
-// sockets from its public origin, has its metrics elsewhere, and ends in order while a
-// socket is open.
-func TestServeOperated(t *testing.T) {
+// TestServeBehindProxy checks forwarded addresses, socket origins, the metrics listener, and a
+// clean shutdown with an open socket.
+func TestServeBehindProxy(t *testing.T) {
 	logged, stderr, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer logged.Close()
-	r := startLogging(t, stderr, "serve", "--addr", "127.0.0.1:0", "--metrics", "127.0.0.1:0", "--verbose",
+	r := startServerWithLog(t, stderr, "serve", "--addr", "127.0.0.1:0", "--metrics", "127.0.0.1:0", "--verbose",
 		"--trusted-proxy", "10.0.0.0/8,127.0.0.1", "--base", "https://Viz.example.org:443/class/")
 	log := bufio.NewReader(logged)
 	line, err := log.ReadString('\n')
@@ -46,13 +45,13 @@ func TestServeOperated(t *testing.T) {
 		told <- err
 	}()
 	header.Set("Origin", "https://example.org")
-	if _, answer, err := websocket.Dial(t.Context(), r.address+"ws", &websocket.DialOptions{HTTPHeader: header}); err == nil || answer.StatusCode != http.StatusForbidden {
+	if _, resp, err := websocket.Dial(t.Context(), r.address+"ws", &websocket.DialOptions{HTTPHeader: header}); err == nil || resp.StatusCode != http.StatusForbidden {
 		t.Errorf("a page of another site gets a socket: %v", err)
 	}
 	ask, _ := http.NewRequest(http.MethodGet, r.address+"healthz", nil)
 	ask.Header = header
-	if answer, err := http.DefaultClient.Do(ask); err != nil || answer.StatusCode != http.StatusOK {
-		t.Errorf("the server is not well: %v, %v", answer, err)
+	if resp, err := http.DefaultClient.Do(ask); err != nil || resp.StatusCode != http.StatusOK {
+		t.Errorf("the server is not well: %v, %v", resp, err)
 	}
 	for line = ""; !strings.Contains(line, "msg=answered"); {
 		if line, err = log.ReadString('\n'); err != nil {
@@ -62,23 +61,23 @@ func TestServeOperated(t *testing.T) {
 	if !strings.Contains(line, "route=/healthz status=200") || !strings.Contains(line, "from=192.0.2.7:0") {
 		t.Errorf("the log has %q", line)
 	}
-	answer, err := http.Get(metrics)
+	resp, err := http.Get(metrics)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if text, _ := io.ReadAll(answer.Body); !strings.Contains(string(text), "\nviz_sockets 1\n") {
+	if text, _ := io.ReadAll(resp.Body); !strings.Contains(string(text), "\nviz_sockets 1\n") {
 		t.Errorf("%s answers %s", metrics, text)
 	}
-	answer.Body.Close()
-	if status := get(t, r.address+"metrics"); status != http.StatusNotFound {
+	resp.Body.Close()
+	if status := getStatus(t, r.address+"metrics"); status != http.StatusNotFound {
 		t.Errorf("the public address has metrics, too: %d", status)
 	}
 
-	r.end()
+	r.cancel()
 	if err := <-told; websocket.CloseStatus(err) != websocket.StatusGoingAway {
 		t.Errorf("the socket ends with %v", err)
 	}
-	<-r.ended
+	<-r.done
 	stderr.Close()
 	if rest, _ := io.ReadAll(log); r.code != exitOK || strings.Contains(string(rest), "level=WARN") {
 		t.Errorf("the server ended with %d and logged %s", r.code, rest)

@@ -12,31 +12,30 @@ import (
 	"interleave/engine/walk"
 )
 
-// numbered are links of releases in which chapters had numbers: a chapter, or the way back to
-// one from a step.
-var numbered = regexp.MustCompile(`^/s/([^/?]+)(?:/walk/|\?.*\bt=)(\d+)`)
+// numberedChapterLink matches a link to a chapter by number, or to a step that leads back to one.
+var numberedChapterLink = regexp.MustCompile(`^/s/([^/?]+)(?:/walk/|\?.*\bt=)(\d+)`)
 
-var named = regexp.MustCompile(`data-chapter="([^"]*)"`)
+var chapterAttribute = regexp.MustCompile(`data-chapter="([^"]*)"`)
 
-// TestChapterNumbers: a link with the number of a chapter opens the chapter that has taken the
-// number over. Where none has, the page says that it shows the nearest one.
+// TestChapterNumbers checks that a link with the number of a chapter opens the chapter that has
+// taken the number over. Where none has, the page says that it shows the nearest one.
 func TestChapterNumbers(t *testing.T) {
-	site := server(t, nil)
+	site := newSite(t, nil)
 	links := 0
 	eachRelease(t, func(t *testing.T, dir string) {
-		for _, l := range records[link](t, dir, "links.jsonl") {
-			m := numbered.FindStringSubmatch(l.Link)
+		for _, l := range readRecords[linkRecord](t, dir, "links.jsonl") {
+			m := numberedChapterLink.FindStringSubmatch(l.Link)
 			if m == nil {
 				continue
 			}
 			links++
-			want, exact := successor(t, m[1], m[2])
-			status, _, page := open(t, site, l.Link, "text/html")
-			is := strings.Contains(page, "/walk/"+want) // the way back
-			if shown := named.FindStringSubmatch(page); shown != nil {
-				is = shown[1] == want || !exact
+			want, exact := chapterForNumber(t, m[1], m[2])
+			status, _, page := fetch(t, site, l.Link, "text/html")
+			leadsThere := strings.Contains(page, "/walk/"+want) // the way back
+			if match := chapterAttribute.FindStringSubmatch(page); match != nil {
+				leadsThere = match[1] == want || !exact
 			}
-			if status != http.StatusOK || !is || exact == strings.Contains(page, "of an older walkthrough") {
+			if status != http.StatusOK || !leadsThere || exact == strings.Contains(page, "of an older walkthrough") {
 				t.Errorf("%s answers %d, and does not lead to %s; the number is that of this chapter: %v", l.Link, status, want, exact)
 			}
 		}
@@ -46,23 +45,23 @@ func TestChapterNumbers(t *testing.T) {
 	}
 }
 
-// successor reads from the file of a walkthrough which chapter has taken a number over. The name
-// is empty if none has. Without any such chapter, numbers are places.
-func successor(t *testing.T, id, number string) (name string, exact bool) {
+// chapterForNumber returns the name of the chapter that has taken over a number, or "" if none
+// has. If no chapter declares an old number, numbers are positions.
+func chapterForNumber(t *testing.T, id, number string) (name string, exact bool) {
 	t.Helper()
-	contents, err := walk.Open(engine.Find(models(), id))
-	n, bad := strconv.Atoi(number)
-	if err != nil || bad != nil {
-		t.Fatal(err, bad)
+	contents, err := walk.Open(engine.Find(testScenarios(), id))
+	n, parseErr := strconv.Atoi(number)
+	if err != nil || parseErr != nil {
+		t.Fatal(err, parseErr)
 	}
-	places := true
+	byPosition := true
 	for _, a := range contents.Abouts {
 		if slices.Contains(a.Was, n) {
 			return a.Name, true
 		}
-		places = places && len(a.Was) == 0
+		byPosition = byPosition && len(a.Was) == 0
 	}
-	if places && n <= len(contents.Abouts) {
+	if byPosition && n <= len(contents.Abouts) {
 		return contents.Abouts[n-1].Name, true
 	}
 	return "", false

@@ -12,8 +12,8 @@ import (
 	"interleave/web"
 )
 
-// link is a link of a release, and what it opened there.
-type link struct {
+// linkRecord is a link and what it showed in its release.
+type linkRecord struct {
 	Link string `json:"link"`
 	Type string `json:"type"` // media type of the response
 
@@ -28,32 +28,31 @@ type link struct {
 	Second map[string]string `json:"second"` // cells of the second run
 }
 
-// TestLinks: a link of a release opens today, and shows the state that it showed. A chapter
-// of a walkthrough may be another one by now.
+// TestLinks checks that each link of a release still opens and shows the same state.
 func TestLinks(t *testing.T) {
 	eachRelease(t, func(t *testing.T, dir string) {
-		site := server(t, openStore(t, copyData(t, dir)))
-		for _, l := range records[link](t, dir, "links.jsonl") {
-			status, kind, page := open(t, site, l.Link, "text/html")
-			if status != http.StatusOK || kind != l.Type {
-				t.Errorf("%s answers %d with %s, it was 200 with %s", l.Link, status, kind, l.Type)
+		site := newSite(t, openStore(t, copyData(t, dir)))
+		for _, l := range readRecords[linkRecord](t, dir, "links.jsonl") {
+			status, mediaType, page := fetch(t, site, l.Link, "text/html")
+			if status != http.StatusOK || mediaType != l.Type {
+				t.Errorf("%s answers %d with %s, it was 200 with %s", l.Link, status, mediaType, l.Type)
 				continue
 			}
-			if m := named.FindStringSubmatch(page); l.Chapter != "" && (m == nil || m[1] != l.Chapter) {
+			if m := chapterAttribute.FindStringSubmatch(page); l.Chapter != "" && (m == nil || m[1] != l.Chapter) {
 				t.Errorf("%s does not show the chapter %s", l.Link, l.Chapter)
 			}
 			if l.Question != "" && !strings.Contains(html.UnescapeString(page), `value="`+l.Question+`"`) {
 				t.Errorf("%s does not show the question %s", l.Link, l.Question)
 			}
 			if l.Cells != nil {
-				l.compare(t, site)
+				l.checkState(t, site)
 			}
 		}
 	})
 }
 
-// open follows redirects, and returns the last answer.
-func open(t *testing.T, site *web.Site, link, accept string) (status int, kind, text string) {
+// fetch follows redirects and returns the last response.
+func fetch(t *testing.T, site *web.Site, link, accept string) (status int, mediaType, text string) {
 	t.Helper()
 	for range 5 {
 		r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, link, nil)
@@ -62,8 +61,8 @@ func open(t *testing.T, site *web.Site, link, accept string) (status int, kind, 
 		site.ServeHTTP(w, r)
 		next := w.Header().Get("Location")
 		if next == "" {
-			kind, _, _ = strings.Cut(w.Header().Get("Content-Type"), ";")
-			return w.Code, kind, w.Body.String()
+			mediaType, _, _ = strings.Cut(w.Header().Get("Content-Type"), ";")
+			return w.Code, mediaType, w.Body.String()
 		}
 		link = next
 	}
@@ -71,8 +70,8 @@ func open(t *testing.T, site *web.Site, link, accept string) (status int, kind, 
 	return 0, "", ""
 }
 
-// run returns the run that a link opens.
-func run(t *testing.T, site *web.Site, link string) (r struct {
+// fetchRun returns the run that a link opens.
+func fetchRun(t *testing.T, site *web.Site, link string) (r struct {
 	Steps []struct {
 		N        int
 		Code     string
@@ -83,16 +82,16 @@ func run(t *testing.T, site *web.Site, link string) (r struct {
 	Second *struct{ Link string }
 }) {
 	t.Helper()
-	status, _, text := open(t, site, link, "application/json")
+	status, _, text := fetch(t, site, link, "application/json")
 	if err := json.Unmarshal([]byte(text), &r); status != http.StatusOK || err != nil {
 		t.Errorf("%s as JSON answers %d: %.200s, %v", link, status, text, err)
 	}
 	return r
 }
 
-func (l link) compare(t *testing.T, site *web.Site) {
+func (l linkRecord) checkState(t *testing.T, site *web.Site) {
 	t.Helper()
-	now := run(t, site, l.Link)
+	now := fetchRun(t, site, l.Link)
 	var codes []string
 	missed := 0
 	for _, s := range now.Steps {
@@ -104,7 +103,7 @@ func (l link) compare(t *testing.T, site *web.Site) {
 	if events, ahead := strings.Join(codes, "."), strings.Join(now.Ahead, "."); events != l.Events || ahead != l.Ahead || missed != len(l.Missed) {
 		t.Errorf("%s has the events %s and then %s, %d of them impossible; it had %s and then %s, %d impossible", l.Link, events, ahead, missed, l.Events, l.Ahead, len(l.Missed))
 	}
-	sameCells(t, l.Link, now.View, l.Cells)
+	checkCells(t, l.Link, now.View, l.Cells)
 	if l.Second == nil {
 		return
 	}
@@ -112,11 +111,11 @@ func (l link) compare(t *testing.T, site *web.Site) {
 		t.Errorf("%s does not compare two runs any more", l.Link)
 		return
 	}
-	sameCells(t, l.Link+", second run", run(t, site, now.Second.Link).View, l.Second)
+	checkCells(t, l.Link+", second run", fetchRun(t, site, now.Second.Link).View, l.Second)
 }
 
-// sameCells compares the cells that both states have: a board may grow.
-func sameCells(t *testing.T, link string, now runjson.View, before map[string]string) {
+// checkCells compares only the cells that both states have, because a board may grow.
+func checkCells(t *testing.T, link string, now runjson.View, before map[string]string) {
 	t.Helper()
 	both := 0
 	for _, c := range now.Cells {

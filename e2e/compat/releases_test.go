@@ -37,14 +37,14 @@ func copyData(t *testing.T, dir string) string {
 // openStore opens a data folder until the test ends.
 func openStore(t *testing.T, data string) *store.Store {
 	t.Helper()
-	db, err := store.Open(data, silent)
+	db, err := store.Open(data, discardLogger)
 	must(t, err)
 	t.Cleanup(func() { _ = db.Close() })
 	return db
 }
 
-// records reads a file with one JSON object a line.
-func records[T any](t *testing.T, dir, name string) []T {
+// readRecords reads a file with one JSON object a line.
+func readRecords[T any](t *testing.T, dir, name string) []T {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(dir, name))
 	if err != nil {
@@ -64,14 +64,14 @@ func records[T any](t *testing.T, dir, name string) []T {
 	return all
 }
 
-var models = sync.OnceValue(scenarios.All)
+var testScenarios = sync.OnceValue(scenarios.All)
 
-var silent = slog.New(slog.NewTextHandler(io.Discard, nil))
+var discardLogger = slog.New(slog.NewTextHandler(io.Discard, nil))
 
-// server returns the site with a store, or without one.
-func server(t *testing.T, kept *store.Store) *web.Site {
+// newSite returns a site that is shut down when the test ends. db may be nil.
+func newSite(t *testing.T, db *store.Store) *web.Site {
 	t.Helper()
-	site := web.New(web.Config{Scenarios: models(), Log: silent, Store: kept})
+	site := web.New(web.Config{Scenarios: testScenarios(), Log: discardLogger, Store: db})
 	t.Cleanup(func() {
 		if err := site.Shutdown(t.Context()); err != nil && t.Context().Err() == nil {
 			t.Error(err)

@@ -9,23 +9,23 @@ import (
 	"interleave/engine/export"
 )
 
-// saved is a file of a run, and the run.
-type saved struct {
+// runRecord describes the run in a saved file.
+type runRecord struct {
 	File     string            `json:"file"`
 	Scenario string            `json:"scenario"`
 	Setup    map[string]string `json:"setup"`
 	Events   string            `json:"events"`
 }
 
-// TestSavedRuns: a run that a release saved opens with its settings and its events.
+// TestSavedRuns checks that a run that a release saved opens with its settings and its events.
 func TestSavedRuns(t *testing.T) {
 	eachRelease(t, func(t *testing.T, dir string) {
-		for _, s := range records[saved](t, dir, "runs.jsonl") {
+		for _, s := range readRecords[runRecord](t, dir, "runs.jsonl") {
 			text, err := os.ReadFile(filepath.Join(dir, "runs", s.File))
 			if err != nil {
 				t.Fatal(err)
 			}
-			found, err := export.Read(models(), engine.Find(models(), s.Scenario), string(text))
+			found, err := export.Read(testScenarios(), engine.Find(testScenarios(), s.Scenario), string(text))
 			if err != nil {
 				t.Errorf("%s: %v", s.File, err)
 				continue

@@ -12,12 +12,10 @@ import (
 	"testing"
 )
 
-// TestSource: source that somebody wrote for commit 15eedb1 compiles with the packages of
-// today. source.zip has the folders of seven reports with their tests, the output of
-// "viz new", and a program that serves a model of its own.
-//
-// The go command sees these files in this module, in place of the folders of today.
-func TestSource(t *testing.T) {
+// TestOldSourceCompiles checks that source written for 15eedb1 still compiles. source.zip has
+// seven reports with their tests, the output of "viz new", and a program that serves its own
+// model. An overlay puts them in place of the current folders.
+func TestOldSourceCompiles(t *testing.T) {
 	dependOnSources(t)
 	old := t.TempDir()
 	archive, err := zip.OpenReader(filepath.Join("testdata", "15eedb1", "source.zip"))
@@ -32,8 +30,8 @@ func TestSource(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	packages, shown := inPlace(t, module, old)
-	goes := func(dir, name string, args ...string) string {
+	packages, overlay := writeOverlay(t, module, old)
+	runCommand := func(dir, name string, args ...string) string {
 		t.Helper()
 		c := exec.CommandContext(t.Context(), name, args...)
 		c.Dir = dir
@@ -46,42 +44,42 @@ func TestSource(t *testing.T) {
 	}
 
 	// With these flags list compiles the packages and their tests, and links nothing.
-	goes(module, "go", append([]string{"list", "-export", "-test", "-f", "{{.Name}}", "-overlay", shown}, packages...)...)
+	runCommand(module, "go", append([]string{"list", "-export", "-test", "-f", "{{.Name}}", "-overlay", overlay}, packages...)...)
 
-	built := t.TempDir()
-	tests, mine := filepath.Join(built, "draft.test"), filepath.Join(built, "mine")
-	goes(module, "go", "test", "-c", "-vet=off", "-overlay", shown, "-o", tests, "./scenarios/hdds15000")
-	goes(filepath.Join(old, "scenarios", "hdds15000"), tests)
-	goes(module, "go", "build", "-overlay", shown, "-o", mine, "./mine")
-	if out := goes(old, mine); out != "200 agreement\n" {
+	binDir := t.TempDir()
+	tests, mine := filepath.Join(binDir, "draft.test"), filepath.Join(binDir, "mine")
+	runCommand(module, "go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", tests, "./scenarios/hdds15000")
+	runCommand(filepath.Join(old, "scenarios", "hdds15000"), tests)
+	runCommand(module, "go", "build", "-overlay", overlay, "-o", mine, "./mine")
+	if out := runCommand(old, mine); out != "200 agreement\n" {
 		t.Errorf("the program of its own prints %q", out)
 	}
 }
 
-// inPlace writes an overlay for the go command that shows the files of old in a module, and
+// writeOverlay writes an overlay for the go command that shows the files of old in a module, and
 // hides the other files of those folders. It also returns the packages of old.
-func inPlace(t *testing.T, module, old string) (packages []string, overlay string) {
+func writeOverlay(t *testing.T, module, old string) (packages []string, overlay string) {
 	t.Helper()
 	replace := map[string]string{}
 	err := filepath.WalkDir(old, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		inside, err := filepath.Rel(old, path)
+		rel, err := filepath.Rel(old, path)
 		if err != nil {
 			return err
 		}
-		there := filepath.Join(module, inside)
+		target := filepath.Join(module, rel)
 		if !d.IsDir() {
-			replace[there] = path
+			replace[target] = path
 			return nil
 		}
 		code, err := filepath.Glob(filepath.Join(path, "*.go"))
 		if err != nil || len(code) == 0 {
 			return err
 		}
-		packages = append(packages, "./"+filepath.ToSlash(inside))
-		return hide(replace, there)
+		packages = append(packages, "./"+filepath.ToSlash(rel))
+		return hideFiles(replace, target)
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -97,8 +95,8 @@ func inPlace(t *testing.T, module, old string) (packages []string, overlay strin
 	return packages, overlay
 }
 
-// hide takes the files of a folder away, if there is one.
-func hide(replace map[string]string, folder string) error {
+// hideFiles marks all files below folder as deleted in an overlay. The folder may be missing.
+func hideFiles(replace map[string]string, folder string) error {
 	return filepath.WalkDir(folder, func(path string, d fs.DirEntry, err error) error {
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil

@@ -11,8 +11,8 @@ import (
 	"interleave/web"
 )
 
-// stored is a record of a release's store: a short link, or a class.
-type stored struct {
+// storeRecord describes a short link, a class or an upload in a release's data folder.
+type storeRecord struct {
 	Code    string `json:"code"`
 	Address string `json:"address"`
 	Title   string `json:"title"`
@@ -32,9 +32,9 @@ func TestStore(t *testing.T) {
 		data := copyData(t, dir)
 		got, err := store.Check(data) // before Open sets damaged records aside
 		must(t, err)
-		site := server(t, openStore(t, data))
+		site := newSite(t, openStore(t, data))
 		var want store.Report
-		for _, s := range records[stored](t, dir, "stored.jsonl") {
+		for _, s := range readRecords[storeRecord](t, dir, "stored.jsonl") {
 			switch {
 			case s.Room != "":
 				s.checkRoom(t, site)
@@ -52,19 +52,19 @@ func TestStore(t *testing.T) {
 	})
 }
 
-func (s stored) checkRoom(t *testing.T, site *web.Site) {
+func (s storeRecord) checkRoom(t *testing.T, site *web.Site) {
 	r, err := site.Store.Room(s.Room)
 	if err != nil || r.Revision != s.Revision || r.Address != s.Address || r.Secret == "" {
 		t.Errorf("room %s is %+v, %v", s.Room, r, err)
 	}
-	if status, _, _ := open(t, site, "/room/"+s.Room, "text/html"); status != http.StatusOK {
+	if status, _, _ := fetch(t, site, "/room/"+s.Room, "text/html"); status != http.StatusOK {
 		t.Errorf("room %s answers %d", s.Room, status)
 	}
 }
 
 // checkUpload also opens the files again: that must give the old link, or another server
 // could not show it.
-func (s stored) checkUpload(t *testing.T, site *web.Site) {
+func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
 	files, err := site.Store.Files(s.Upload)
 	var names []string
 	var again []recorded.File
@@ -79,7 +79,7 @@ func (s stored) checkUpload(t *testing.T, site *web.Site) {
 	}
 }
 
-func (s stored) checkShortLink(t *testing.T, site *web.Site) {
+func (s storeRecord) checkShortLink(t *testing.T, site *web.Site) {
 	l, err := site.Store.Link(s.Code)
 	expires := int64(0)
 	if !l.Expires.IsZero() {
@@ -88,7 +88,7 @@ func (s stored) checkShortLink(t *testing.T, site *web.Site) {
 	if err != nil || l.Address != s.Address || l.Title != s.Title || l.Note != s.Note || expires != s.Expires {
 		t.Errorf("link %s is %+v, %v; it was %+v", s.Code, l, err, s)
 	}
-	if status, _, page := open(t, site, "/l/"+s.Code, "text/html"); status != http.StatusOK || !strings.Contains(page, s.Title) {
+	if status, _, page := fetch(t, site, "/l/"+s.Code, "text/html"); status != http.StatusOK || !strings.Contains(page, s.Title) {
 		t.Errorf("/l/%s answers %d", s.Code, status)
 	}
 }

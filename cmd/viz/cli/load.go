@@ -64,6 +64,9 @@ func validatePlan(p crowd.Plan) error {
 }
 
 func (p *program) runLoad(cmd *cobra.Command, plan crowd.Plan) error {
+	if len(p.scenarios) == 0 {
+		return errors.New("load steps through a report, and this program has none")
+	}
 	if plan.Server == "" {
 		address, stop, err := p.startTempServer(cmd)
 		if err != nil {

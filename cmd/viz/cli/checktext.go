@@ -1,0 +1,187 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/ask"
+	"interleave/engine/explore"
+)
+
+// text formats each answer, the counterexamples and a conclusion.
+func (c checkResult) text() string {
+	var out textBuilder
+	s, r := c.at.Scenario, c.result
+	name := s.ID + " · setup " + c.at.Setup.Words()
+	if s.FromFile() {
+		name = s.Issue
+	}
+	if n := len(c.at.Schedule); n > 0 {
+		name += fmt.Sprintf(" · from step %d", n)
+	}
+	out.writeLine(name)
+	switch {
+	case c.question != nil:
+		c.writeAnswer(&out)
+		return out.String()
+	case s.Graph != "":
+		c.writeGraphSummary(&out)
+		return out.String()
+	}
+	out.writeLine(r.Summary(), "\n")
+	var rows [][]string
+	for _, a := range r.Answers {
+		sign, word := outcomeLabel(a.Verdict, a.Unpromised)
+		rows = append(rows, []string{sign + a.Name, word, r.Sentence(a)})
+	}
+	out.writeTable(rows)
+	for _, a := range r.Answers {
+		if a.Found() {
+			c.writeExample(&out, a)
+		}
+	}
+	out.writeLine("\n", formatConclusion(r))
+	return out.String()
+}
+
+// writeExample writes the run that decides a rule, and its link. A reached goal gets only the
+// link.
+func (c checkResult) writeExample(out *textBuilder, a explore.Answer) {
+	message := "is broken"
+	switch {
+	case a.Verdict == engine.Reached:
+		message = "is reached " + c.result.Sentence(a)
+	case a.Again:
+		message = "is never met again"
+	case a.Kind == engine.KindEventually:
+		message = "is never met"
+	case a.Unpromised:
+		message = "does not hold, and nobody promises it in this setup"
+	}
+	out.writeLine("\n", a.Name, " ", message)
+	if a.Verdict != engine.Reached {
+		c.writeSteps(out, a)
+	}
+	link, ok := c.link(a)
+	if !ok {
+		link = "this run is too long for a link"
+	}
+	out.writeLine(link) // without an indent: a terminal may wrap it, and it can still be copied
+}
+
+// writeSteps writes the events of an answer and how the run ends. It marks the events of a loop.
+func (c checkResult) writeSteps(out *textBuilder, a explore.Answer) {
+	at := c.endAddress(a)
+	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
+	first, width := len(c.at.Schedule)+1, len(fmt.Sprint(trace.Len()))
+	for n := first; n <= trace.Len(); n++ {
+		mark := "  "
+		if a.Loop >= 0 && n >= first+a.Loop {
+			mark = "↻ "
+		}
+		out.writeLine(fmt.Sprintf("%s%*d  %s  %s", mark, width, n, trace.Event(n).Code, trace.Words(n).Sentence))
+	}
+	indent := strings.Repeat(" ", width+4)
+	switch a.Finish {
+	case explore.Loop:
+		out.writeLine(indent, fmt.Sprintf("and back to step %d, for ever", first-1+a.Loop))
+	case explore.DeadEnd:
+		out.writeLine(indent, "nothing more can happen")
+	case explore.Standstill:
+		var codes []string
+		can, _ := trace.Next(trace.Len())
+		for _, c := range can {
+			codes = append(codes, c.Event.Code)
+		}
+		out.writeLine(indent, "nothing more has to happen: nobody owes ", strings.Join(codes, ", "))
+	}
+	if a.Reason != "" {
+		sign, _ := outcomeLabel(a.Verdict, a.Unpromised)
+		out.writeLine(indent, sign, a.Reason)
+	}
+}
+
+// formatConclusion summarises a search in one line.
+func formatConclusion(r explore.Result) string {
+	var failed, unknown []string
+	for _, a := range r.Answers {
+		switch {
+		case isDefect(a):
+			failed = append(failed, a.Name)
+		case a.Verdict == engine.Unknown:
+			unknown = append(unknown, a.Name)
+		}
+	}
+	switch {
+	case failed != nil:
+		return "failed: " + strings.Join(failed, ", ")
+	case unknown != nil:
+		return "unknown: " + strings.Join(unknown, ", ")
+	}
+	return "nothing is broken: " + explore.Number(r.States) + " states, all of them"
+}
+
+// writeGraphSummary writes the size of a state graph and the shortest paths to its terminal
+// states. A graph has no rules.
+func (c checkResult) writeGraphSummary(out *textBuilder) {
+	r := c.result
+	size := r.Summary()
+	if r.Complete {
+		size = fmt.Sprintf("%s and %s events between them. The farthest state is %s away.", explore.States(r.States), explore.Number(r.Transitions), explore.Steps(r.Depth))
+		if r.Ends == 0 {
+			size += " Something can always happen."
+		}
+	}
+	out.writeLine(size)
+	for _, what := range c.at.Scenario.LeavesOut {
+		out.writeLine(what)
+	}
+	for _, a := range r.Answers {
+		if a.Verdict != engine.Reached {
+			continue
+		}
+		title := a.Title
+		if a.States > 1 {
+			title += " in " + explore.States(a.States) + ". The nearest is"
+		}
+		if len(a.Schedule) == 0 {
+			out.writeLine("\n", title, " at the start")
+			continue
+		}
+		out.writeLine("\n", title, " after ", explore.Steps(len(a.Schedule)), ":")
+		c.writeSteps(out, a)
+	}
+}
+
+// writeAnswer prints the question of --ask with its answer, and a run that shows it.
+func (c checkResult) writeAnswer(out *textBuilder) {
+	a := c.result.Answers[0]
+	at := c.endAddress(a) // there the values in question have their words
+	out.writeLine(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)), "?\n")
+	out.writeLine(c.answerSentence())
+	if !a.Found() {
+		return
+	}
+	if len(a.Schedule) > 0 {
+		out.writeLine()
+		c.writeSteps(out, a)
+	}
+	if link, ok := c.link(a); ok && !c.at.Scenario.FromFile() {
+		out.writeLine(link)
+	}
+}
+
+// answerSentence returns the answer to the question of --ask.
+func (c checkResult) answerSentence() string {
+	a := c.result.Answers[0]
+	switch {
+	case c.at.Scenario.Recorded != "" && a.Found():
+		return ask.Recorded(len(a.Schedule))
+	case c.at.Scenario.Recorded != "":
+		return ask.Recorded(-1)
+	case a.Found() || a.Reason == "":
+		return ask.Says(c.result)
+	}
+	return ask.Says(c.result) + " " + a.Reason
+}

@@ -1,0 +1,75 @@
+package cli
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+)
+
+// completeFiles completes the names of files.
+var completeFiles = cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)
+
+// completeReport completes the first argument.
+func (p *program) completeReport(_ *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	var all []cobra.Completion
+	for _, s := range p.scenarios {
+		if len(args) == 0 {
+			all = append(all, cobra.CompletionWithDesc(s.ID, s.Title))
+		}
+	}
+	return filterByPrefix(all, prefix), cobra.ShellCompDirectiveNoFileComp
+}
+
+// completeEvents completes the arguments of step: a report, and then the events
+// that can happen after those before them.
+func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) == 0 {
+			return p.completeReport(cmd, args, prefix)
+		}
+		const noFiles = cobra.ShellCompDirectiveNoFileComp
+		if o.file == "-" {
+			return nil, noFiles // the command itself must read the input
+		}
+		before := prefix[:strings.LastIndexAny(prefix, ".,")+1]
+		at, err := p.parseRun(cmd, *o, append(args[:len(args):len(args)], before))
+		if err != nil {
+			return nil, noFiles
+		}
+		var all []cobra.Completion
+		can, _ := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).Next(at.Step)
+		for _, c := range can {
+			all = append(all, cobra.CompletionWithDesc(before+c.Event.Code, c.Words.Sentence))
+		}
+		return filterByPrefix(all, prefix), noFiles
+	}
+}
+
+// completeFlag completes a flag by a list from the report that is the first argument.
+func (p *program) completeFlag(cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
+	mustRegisterCompletion(cmd, flag, func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			if from, err := p.parseStart(args[0], ""); err == nil {
+				all = filterByPrefix(list(from.at.Scenario, prefix), prefix)
+			}
+		}
+		return all, cobra.ShellCompDirectiveNoFileComp
+	})
+}
+
+func filterByPrefix(all []cobra.Completion, prefix string) (found []cobra.Completion) {
+	for _, c := range all {
+		if strings.HasPrefix(c, prefix) {
+			found = append(found, c)
+		}
+	}
+	return found
+}
+
+func mustRegisterCompletion(cmd *cobra.Command, flag string, complete cobra.CompletionFunc) {
+	if err := cmd.RegisterFlagCompletionFunc(flag, complete); err != nil {
+		panic(err) // the flag was defined before
+	}
+}

@@ -1,0 +1,205 @@
+package cli
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/explore"
+	"interleave/engine/runjson"
+)
+
+const diffModelLong = `Compare the models of two versions of this program: results, numbers of states, presets
+and links.
+
+Each version writes its own file with --write FILE. This searches every declared setup,
+and can take minutes. Exit status 1 means that something differs.`
+
+func (p *program) diffModelCommand() *cobra.Command {
+	var file string
+	cmd := &cobra.Command{
+		Use:               "diff-model OLD NEW | --write FILE [REPORT…]",
+		Short:             "Compare the models of two versions of this program",
+		Long:              diffModelLong,
+		Example:           "  viz diff-model --write old.jsonl\n  viz diff-model --write new.jsonl   # by the other build\n  viz diff-model old.jsonl new.jsonl",
+		ValidArgsFunction: completeFiles,
+		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+			switch {
+			case file != "":
+				return p.writeModel(cmd, file, args)
+			case len(args) != 2:
+				return errors.New("diff-model takes two files that --write has written")
+			}
+			return p.diffModel(args[0], args[1])
+		}),
+	}
+	cmd.Flags().StringVar(&file, "write", "", "write the results of this version into `FILE`")
+	mustRegisterCompletion(cmd, "write", completeFiles)
+	return cmd
+}
+
+// factKey identifies a line in a file of diff-model --write.
+type factKey struct {
+	Scenario string `json:"scenario" says:"id of the report, hdds-17458"`
+	What     string `json:"what" says:"verdict, count, digest or link"`
+	Of       string `json:"of" says:"a setup, with a property or without, or a preset"`
+}
+
+// modelFact is one line in a file of diff-model --write.
+type modelFact struct {
+	factKey
+	Value string `json:"is"`
+}
+
+// writeModel writes the facts about some reports, or about all.
+func (p *program) writeModel(cmd *cobra.Command, file string, ids []string) error {
+	selected := p.scenarios
+	if len(ids) > 0 {
+		selected = nil
+	}
+	for _, id := range ids {
+		s, err := p.findScenario(id)
+		if err != nil {
+			return err
+		}
+		selected = append(selected, s)
+	}
+	var text strings.Builder
+	for _, s := range selected {
+		err := p.collectFacts(cmd, s, func(what, of, is string) {
+			line, _ := runjson.Line(modelFact{factKey{s.ID, what, of}, is}) // encoding strings cannot fail
+			text.WriteString(line)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if err := os.WriteFile(file, []byte(text.String()), 0o644); err != nil {
+		return fmt.Errorf("%s cannot be written: %w: give another path", file, osCause(err))
+	}
+	return nil
+}
+
+// collectFacts adds the facts about a report: its setups, and then its presets.
+func (p *program) collectFacts(cmd *cobra.Command, s *engine.Scenario, add func(what, of, is string)) error {
+	for _, n := range s.Setups {
+		u, _ := s.Named(n.Name)
+		r := p.search(cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, u, nil), nil).result
+		switch {
+		case r.Failure != nil:
+			return r.Failure
+		case cmd.Context().Err() != nil:
+			return errors.New("interrupted: nothing is written")
+		}
+		add("count", n.Name, fmt.Sprintf("%s states, %s transitions, depth %d", explore.Number(r.States), explore.Number(r.Transitions), r.Depth))
+		for _, a := range r.Answers {
+			verdict := string(a.Verdict)
+			if a.Found() {
+				verdict += fmt.Sprintf(" after %d events", len(a.Schedule))
+				add("link", n.Name+" "+a.Name, address.Of(s, u, a.Schedule).String())
+			}
+			add("verdict", n.Name+" "+a.Name, verdict)
+		}
+	}
+	for _, preset := range s.Presets {
+		setup, schedule, err := s.Preset(preset.Name)
+		if err != nil {
+			return err
+		}
+		add("link", preset.Name, address.Of(s, setup, schedule).String())
+		trace := engine.Replay(setup.Machine(), schedule)
+		digests := "start=" + trace.View(0).Digest()
+		for n := 1; n <= trace.Len(); n++ {
+			digests += " " + trace.Event(n).Code + "=" + trace.View(n).Digest()
+		}
+		add("digest", preset.Name, digests)
+	}
+	return nil
+}
+
+// changeJSON is what diff-model prints about a difference.
+type changeJSON struct {
+	factKey
+	Before string `json:"before" says:"in the old build; empty: it has no such thing"`
+	After  string `json:"after" says:"in the new one"`
+}
+
+// diffModel prints the facts that differ, in the order of the new file. Those
+// that only the old one has come last.
+func (p *program) diffModel(before, after string) error {
+	old, err := readFacts(before)
+	if err != nil {
+		return err
+	}
+	now, err := readFacts(after)
+	if err != nil {
+		return err
+	}
+	was, is := map[factKey]string{}, map[factKey]string{}
+	for _, f := range old {
+		was[f.factKey] = f.Value
+	}
+	for _, f := range now {
+		is[f.factKey] = f.Value
+	}
+	changed := map[factKey]bool{}
+	for _, f := range slices.Concat(now, old) {
+		c := changeJSON{f.factKey, was[f.factKey], is[f.factKey]}
+		if c.Before == c.After || changed[f.factKey] {
+			continue
+		}
+		changed[f.factKey] = true
+		if c.What == "digest" && c.Before != "" && c.After != "" {
+			c.Before, c.After = firstDifference(c.Before, c.After)
+		}
+		p.print(c, fmt.Sprintf("%s %s, %s: %s → %s\n", c.Scenario, c.What, c.Of, cmp.Or(c.Before, "none"), cmp.Or(c.After, "none")))
+	}
+	if len(changed) == 0 {
+		p.printText(fmt.Sprintf("nothing differs in %d verdicts, counts, digests and links\n", len(now)))
+	}
+	return exitErrorFor(len(changed) > 0, false)
+}
+
+// firstDifference returns the first step at which two runs look different: "step 3, a1=91be".
+func firstDifference(before, after string) (was, is string) {
+	a, b := strings.Fields(before), strings.Fields(after)
+	step := func(all []string, n int) string {
+		if n >= len(all) {
+			return ""
+		}
+		return fmt.Sprintf("step %d, %s", n, all[n])
+	}
+	n := 0
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return step(a, n), step(b, n)
+}
+
+func readFacts(file string) ([]modelFact, error) {
+	in, err := openFile(file)
+	if err != nil {
+		return nil, err
+	}
+	defer in.Close()
+	var all []modelFact
+	for lines := json.NewDecoder(in); ; {
+		var f modelFact
+		switch err := lines.Decode(&f); {
+		case errors.Is(err, io.EOF) && len(all) > 0:
+			return all, nil
+		case err != nil || f.Scenario == "" || f.What == "":
+			return nil, fmt.Errorf("%s is no file that diff-model --write has written", file)
+		}
+		all = append(all, f)
+	}
+}

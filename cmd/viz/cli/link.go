@@ -1,0 +1,106 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/walk"
+	"interleave/store"
+)
+
+// parseLink parses a link to any page that shows a state. The text may be quoted, wrapped,
+// escaped, a short link or a viz command line.
+func (p *program) parseLink(text string) (startState, error) {
+	if len(text) > address.MaxPasted {
+		return startState{}, fmt.Errorf("this has %d characters, and a link has at most %d: give a shorter one", len(text), address.MaxLength)
+	}
+	l, ok := address.Paste(p.scenarios, text)
+	if !ok {
+		return startState{}, fmt.Errorf("there is no link in %.40q: one has /s/REPORT in it, or /l/CODE", text)
+	}
+	if code, short := strings.CutPrefix(l.Path, "/l/"); short {
+		long, err := resolveShortLink(code)
+		if err != nil {
+			return startState{}, err
+		}
+		l.Path, l.Query, _ = strings.Cut(long, "?")
+	}
+	if strings.HasPrefix(l.Path, "/room/") {
+		return startState{}, errors.New("this is the link of a class, whose step only its server knows: open it in a browser, and copy the link of the state there")
+	}
+	id, page, _ := strings.Cut(strings.TrimPrefix(l.Path, "/s/"), "/")
+	if _, err := p.findScenario(id); err != nil {
+		return startState{}, err
+	}
+	var at address.Address
+	var err error
+	if strings.HasPrefix(page, "walk/") {
+		at, err = p.chapterAddress(l)
+	} else {
+		at, err = l.State(p.scenarios)
+	}
+	if err != nil {
+		return startState{}, linkError(err)
+	}
+	if at.Unknown != nil {
+		return startState{}, unknownEventError(at.Scenario, at.Unknown[0])
+	}
+	if at.Play.Name != "" {
+		at = at.State() // a terminal shows states
+	}
+	view := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step)
+	notes := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))
+	return startState{at, slices.DeleteFunc(notes, func(note string) bool { return note == "" })}, nil
+}
+
+// chapterAddress returns the state that a chapter of a walkthrough shows.
+func (p *program) chapterAddress(l address.Pasted) (at address.Address, err error) {
+	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
+	if err != nil {
+		return at, err
+	}
+	if !walk.Has(c.Scenario) {
+		return at, fmt.Errorf("%s has no walkthrough", c.Scenario.ID)
+	}
+	whole, err := walk.Read(c.Scenario)
+	if err != nil {
+		return at, err
+	}
+	i, _ := walk.Find(whole.Abouts(), c)
+	if i < 0 {
+		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", c.Scenario.ID, engine.Quote(c.Name), c.Scenario.ID)
+	}
+	return whole.Chapters[i].First().At, nil
+}
+
+// resolveShortLink looks a short link up in the store of this user. A server may have it open.
+func resolveShortLink(code string) (string, error) {
+	dir, err := dataDir("")
+	if err != nil {
+		return "", err
+	}
+	l, err := store.Look(dir, code)
+	if errors.Is(err, store.ErrMalformed) {
+		return "", fmt.Errorf("the short link %.40q cannot be one: copy all of it", code)
+	}
+	if err != nil {
+		return "", fmt.Errorf("the short link %.40q: %w: open it in a browser and take the long link", code, err)
+	}
+	return l.Address, nil
+}
+
+// linkError rewrites a sentence about an address as an error of a command.
+func linkError(err error) error {
+	var fault *address.Fault
+	if !errors.As(err, &fault) {
+		return err
+	}
+	first, size := utf8.DecodeRuneInString(fault.Sentence)
+	return fmt.Errorf("in the link, %c%s", unicode.ToLower(first), strings.TrimSuffix(fault.Sentence[size:], "."))
+}

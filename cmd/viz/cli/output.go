@@ -1,0 +1,99 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine/explore"
+	"interleave/engine/runjson"
+)
+
+// outputWriter records the first write error and cancels the command.
+type outputWriter struct {
+	io.Writer
+	stop context.CancelFunc
+	err  error
+}
+
+func (o *outputWriter) Write(b []byte) (int, error) {
+	n, err := o.Writer.Write(b)
+	if err != nil && o.err == nil {
+		o.err = err
+		o.stop()
+	}
+	return n, err
+}
+
+// print prints text, or with --json prints value as one line of JSON.
+func (p *program) print(value any, text string) {
+	if p.json {
+		line, err := runjson.Line(value)
+		if err != nil {
+			panic(err) // all printed types can be encoded
+		}
+		text = line
+	}
+	_, _ = io.WriteString(&p.out, text) // p.out keeps the error
+}
+
+// printResult prints r as text or as JSON, and computes only the form that it prints.
+func (p *program) printResult(r interface {
+	text() string
+	json() any
+}) {
+	if p.json {
+		p.print(r.json(), "")
+	} else {
+		p.print(nil, r.text())
+	}
+}
+
+// printText prints text unless --json is set.
+func (p *program) printText(text string) {
+	if !p.json {
+		p.print(nil, text)
+	}
+}
+
+// showProgress shows on a terminal how far a search is. erase removes the line.
+func showProgress(cmd *cobra.Command, what string) (progress func(explore.Progress), erase func()) {
+	terminal, ok := cmd.ErrOrStderr().(*os.File)
+	if ok {
+		info, err := terminal.Stat()
+		ok = err == nil && info.Mode()&os.ModeCharDevice != 0
+	}
+	if !ok {
+		return nil, func() {}
+	}
+	const clear = "\r\x1b[K"
+	progress = func(p explore.Progress) {
+		fmt.Fprintf(terminal, "%s%s: depth %d · %s states · %s states/s · %s to expand · %s", clear, what,
+			p.Depth, explore.Number(p.States), explore.Number(int(p.Rate())), explore.Number(p.Frontier), p.Outlook())
+	}
+	return progress, func() { fmt.Fprint(terminal, clear) }
+}
+
+// textBuilder builds terminal output from lines and tables.
+type textBuilder struct{ strings.Builder }
+
+// writeLine adds a line.
+func (t *textBuilder) writeLine(parts ...string) { t.WriteString(strings.Join(parts, "") + "\n") }
+
+// writeTable adds a table, without white space at the ends of its lines.
+func (t *textBuilder) writeTable(rows [][]string) {
+	var b strings.Builder
+	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	for _, row := range rows {
+		_, _ = io.WriteString(w, strings.Join(row, "\t")+"\n") // writing to a Builder cannot fail
+	}
+	_ = w.Flush()
+	for row := range strings.Lines(b.String()) {
+		t.writeLine(strings.TrimRight(row, " \n"))
+	}
+}

@@ -1,0 +1,184 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/runjson"
+	"interleave/engine/sentences"
+)
+
+// text formats the steps and the state after them.
+func (r stepResult) text() string {
+	var out textBuilder
+	s := r.at.Scenario
+	switch {
+	case s.Recorded != "":
+		out.writeLine(s.Issue, " · ", s.Title)
+	case r.at.Setup.Name() != "":
+		out.writeLine(s.ID, " · setup ", r.at.Setup.Name())
+	default:
+		out.writeLine(s.ID, " · ", r.at.Setup.Words())
+	}
+	width := len(fmt.Sprint(r.trace.Len()))
+	indent := strings.Repeat(" ", width+2)
+	r.writeChangedRules(&out, indent, 0)
+	for n := 1; n <= r.trace.Len(); n++ {
+		message := r.trace.Words(n).Sentence
+		if reason := r.trace.Steps[n].Reason; reason != "" {
+			message = "did not happen: " + reason
+		}
+		out.writeLine(fmt.Sprintf("%*d  %s  %s", width, n, r.trace.Event(n).Code, message))
+		for _, line := range s.Details(r.trace, n) {
+			out.writeLine(indent, "  ", line)
+		}
+		r.writeChangedRules(&out, indent+"  ", n)
+	}
+	r.writeBoard(&out)
+	r.writeProperties(&out)
+	r.writeNextEvents(&out)
+	out.writeLine("\n", r.link)
+	if ahead := runjson.Codes(r.at, r.at.Step); len(ahead) == 1 {
+		out.writeLine("1 event lies ahead: ", ahead[0])
+	} else if len(ahead) > 1 {
+		out.writeLine(fmt.Sprint(len(ahead)), " events lie ahead: ", strings.Join(ahead, "."))
+	}
+	if r.at.Compares() {
+		r.writeComparison(&out)
+	}
+	return out.String()
+}
+
+// writeChangedRules lists the rules whose results step n has changed.
+func (r stepResult) writeChangedRules(out *textBuilder, indent string, n int) {
+	for _, rule := range r.trace.Turned(n) {
+		out.writeLine(indent, rule.String())
+	}
+}
+
+// writeComparison writes how the second run of a link differs from the first.
+func (r stepResult) writeComparison(out *textBuilder) {
+	j := runjson.SecondOf(r.at, r.trace, r.view)
+	words := r.at.Second.Words()
+	if words == "" {
+		words = "with the default versions and settings"
+	}
+	out.writeLine("\nthe same run, ", words)
+	if j.Parts == nil {
+		out.writeLine("  ", sentences.NoDifference)
+	} else {
+		out.writeLine(fmt.Sprintf("  first difference: step %d. %s", j.Parts.Step, j.Parts.Says))
+	}
+	for _, b := range j.Broken {
+		out.writeLine(fmt.Sprintf("  ✕ %s since step %d: %s", b.Name, b.Step, b.Reason))
+	}
+	if len(j.Broken) == 0 {
+		out.writeLine("  ✓ " + sentences.NoneBreaks)
+	}
+	var rows [][]string
+	for _, c := range j.Cells {
+		rows = append(rows, []string{"  ≠ " + c.Key, c.A, c.B})
+	}
+	out.writeTable(rows)
+	out.writeLine("\n", j.Link)
+}
+
+// writeBoard writes the state. Components of one kind get a column each, and rows in which they
+// differ are marked.
+func (r stepResult) writeBoard(out *textBuilder) {
+	for _, kind := range r.view.Kinds() {
+		out.writeLine()
+		panels, rows := r.view.Aligned(kind)
+		if len(panels) == 1 {
+			for _, c := range (engine.View{Panels: panels}).Values() {
+				out.writeLine("  ", c.Key, " = ", c.Value)
+			}
+			continue
+		}
+		head := []string{"  " + kind}
+		for _, p := range panels {
+			head = append(head, p.Title)
+		}
+		table := [][]string{head}
+		for _, row := range rows {
+			cells := []string{map[bool]string{true: "≠ ", false: "  "}[row.Differs] + row.Key}
+			for _, c := range row.Cells {
+				cells = append(cells, c.Value)
+			}
+			table = append(table, cells)
+		}
+		out.writeTable(table)
+	}
+}
+
+// outcomeLabel returns a sign and a word for the result of a rule.
+func outcomeLabel(o engine.Outcome, unpromised bool) (sign, word string) {
+	switch {
+	case o == engine.Broken && unpromised:
+		return "○ ", "not promised"
+	case o == engine.Broken:
+		return "✕ ", string(o)
+	case o == engine.Holds, o == engine.Reached:
+		return "✓ ", string(o)
+	}
+	return "? ", string(o)
+}
+
+func (r stepResult) writeProperties(out *textBuilder) {
+	out.writeLine("\nproperties")
+	verdicts := r.trace.Steps[r.at.Step].Verdicts
+	var found explore.Result // liveness needs a search: no single run decides it
+	if slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
+		found = explore.Search(context.Background(), r.at.Setup.Machine(), explore.Options{Timeout: time.Second})
+	}
+	var rows [][]string
+	for _, v := range verdicts {
+		if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
+			v.Outcome, v.Reason = livenessOutcome(v, found)
+		}
+		sign, word := outcomeLabel(v.Outcome, v.Unpromised)
+		rows = append(rows, []string{sign + v.Property, word, v.Reason})
+	}
+	out.writeTable(rows)
+}
+
+// livenessOutcome returns what a search found for a liveness property, and the reason.
+func livenessOutcome(v engine.Verdict, found explore.Result) (engine.Outcome, string) {
+	why := sentences.OnlySearch + ": viz check"
+	switch a, _ := found.Answer(v.Property); a.Verdict {
+	case engine.Holds:
+		return engine.Holds, found.Sentence(a)
+	case engine.Broken:
+		why = sentences.NotAlways + ": viz check shows one"
+	}
+	if v.Reason != "" {
+		why = v.Reason + "; " + why
+	}
+	return v.Outcome, why
+}
+
+// writeNextEvents lists the events that can happen now, and why the others cannot.
+func (r stepResult) writeNextEvents(out *textBuilder) {
+	var enabled, blocked [][]string
+	can, cannot := r.trace.Next(r.at.Step)
+	for _, c := range can {
+		enabled = append(enabled, []string{"  " + c.Event.Code, c.Words.Sentence})
+	}
+	for _, c := range cannot {
+		blocked = append(blocked, []string{"  " + c.Event.Code, c.Words.Sentence, c.Reason})
+	}
+	out.writeLine("\nwhat can happen next")
+	if enabled == nil {
+		out.writeLine("  nothing")
+	}
+	out.writeTable(enabled)
+	if blocked != nil {
+		out.writeLine("\ncannot happen now")
+		out.writeTable(blocked)
+	}
+}

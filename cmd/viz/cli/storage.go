@@ -1,0 +1,121 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"runtime"
+
+	"github.com/spf13/cobra"
+
+	"interleave/store"
+)
+
+// storageOptions holds the flags that say where links, classes and files are stored.
+type storageOptions struct {
+	data      string // a folder
+	shared    string // NATS address; empty to use the folder
+	temporary bool   // ignore VIZ_STORE
+}
+
+func addStorageFlags(cmd *cobra.Command, s *storageOptions) {
+	addDataFlag(cmd, &s.data)
+	cmd.Flags().StringVar(&s.shared, "store", "", "`ADDRESS` of NATS JetStream, if several servers share one store,\nsuch as nats://127.0.0.1:4222. If it has a password, use the variable VIZ_STORE")
+}
+
+func addDataFlag(cmd *cobra.Command, data *string) {
+	cmd.Flags().StringVar(data, "data", "", "`FOLDER` for short links and classes. By default it is in your data folder")
+	_ = cmd.MarkFlagDirname("data") // the flag is defined above
+}
+
+// sharedURL returns the NATS address from --store or VIZ_STORE, or "" if there is none.
+func (s storageOptions) sharedURL() string {
+	if s.temporary {
+		return ""
+	}
+	return cmp.Or(s.shared, os.Getenv("VIZ_STORE"))
+}
+
+// errTwoStores reports that both a folder and a shared store were given. Choosing one silently
+// could hide links from other servers.
+var errTwoStores = errors.New("are two places for one store: leave one out")
+
+func (s storageOptions) open(log *slog.Logger) (*store.Store, error) {
+	shared := s.sharedURL()
+	switch {
+	case s.data != "" && s.shared != "":
+		return nil, fmt.Errorf("--data and --store %w", errTwoStores)
+	case s.data != "" && shared != "":
+		return nil, fmt.Errorf("--data %s and the variable VIZ_STORE %w", s.data, errTwoStores)
+	case shared != "":
+		return store.Connect(shared, log)
+	}
+	dir, err := dataDir(s.data)
+	if err != nil {
+		return nil, err
+	}
+	return store.Open(dir, log)
+}
+
+// openOptional opens the store of a server. If the default store is unavailable, storeErr says why
+// and the server runs without one. If a store that the user named is unavailable, it returns err.
+func (s storageOptions) openOptional(log *slog.Logger) (db *store.Store, storeErr, err error) {
+	db, storeErr = s.open(log)
+	switch {
+	case storeErr == nil:
+	case s.sharedURL() != "":
+		return nil, nil, storeErr
+	case s.data != "":
+		return nil, nil, fmt.Errorf("--data %s cannot be used: %w: name another folder, or leave --data out", s.data, storeErr)
+	default:
+		log.Warn("short links are off", "err", storeErr)
+	}
+	return db, storeErr, nil
+}
+
+// closeStore closes a store, if there is one.
+func closeStore(s *store.Store, log *slog.Logger) {
+	if s == nil {
+		return
+	}
+	if err := s.Close(); err != nil {
+		log.Error("the store was not closed in order", "err", err)
+	}
+}
+
+// dataDir returns the folder of --data, or by default one in the user's data folder.
+func dataDir(data string) (string, error) {
+	if data != "" {
+		return data, nil
+	}
+	home, err := os.UserHomeDir()
+	dir := userDataDir(runtime.GOOS, os.Getenv, home)
+	if dir == "" {
+		return "", fmt.Errorf("there is no place for the store, %w: name a folder with --data", err)
+	}
+	return filepath.Join(dir, "interleave"), nil
+}
+
+// userDataDir returns the folder in which programs of an operating system keep a user's data. It
+// is empty if the environment does not say.
+func userDataDir(goos string, env func(string) string, home string) string {
+	in := func(elem ...string) string {
+		if home == "" {
+			return ""
+		}
+		return filepath.Join(append([]string{home}, elem...)...)
+	}
+	switch goos {
+	case "windows":
+		return cmp.Or(env("LocalAppData"), in("AppData", "Local"))
+	case "darwin":
+		return in("Library", "Application Support")
+	}
+	if dir := env("XDG_DATA_HOME"); filepath.IsAbs(dir) { // its specification says to ignore others
+		return dir
+	}
+	return in(".local", "share")
+}

@@ -1,0 +1,94 @@
+package compat
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine/recorded"
+	"interleave/store"
+	"interleave/web"
+)
+
+// storeRecord describes a short link, a class or an upload in a release's data folder.
+type storeRecord struct {
+	Code    string `json:"code"`
+	Address string `json:"address"`
+	Title   string `json:"title"`
+	Note    string `json:"note"`
+	Expires int64  `json:"expires"` // Unix time; 0: never
+
+	Room     string `json:"room"`
+	Revision int    `json:"revision"`
+
+	Upload string   `json:"upload"` // hash of files that were opened together
+	Names  []string `json:"names"`
+}
+
+// TestStore checks that a release's data folder is undamaged, and that all its records work.
+func TestStore(t *testing.T) {
+	eachRelease(t, func(t *testing.T, dir string) {
+		data := copyData(t, dir)
+		got, err := store.Check(data) // before Open sets damaged records aside
+		must(t, err)
+		site := newSite(t, openStore(t, data))
+		var want store.Report
+		for _, s := range readRecords[storeRecord](t, dir, "stored.jsonl") {
+			switch {
+			case s.Room != "":
+				s.checkRoom(t, site)
+			case s.Upload != "":
+				want.Files++
+				s.checkUpload(t, site)
+			default:
+				want.Whole++
+				s.checkShortLink(t, site)
+			}
+		}
+		if got != want {
+			t.Errorf("the store has %+v, want %+v", got, want)
+		}
+	})
+}
+
+func (s storeRecord) checkRoom(t *testing.T, site *web.Site) {
+	r, err := site.Store.Room(s.Room)
+	if err != nil || r.Revision != s.Revision || r.Address != s.Address || r.Secret == "" {
+		t.Errorf("room %s is %+v, %v", s.Room, r, err)
+	}
+	if status, _, _ := fetch(t, site, "/room/"+s.Room, "text/html"); status != http.StatusOK {
+		t.Errorf("room %s answers %d", s.Room, status)
+	}
+}
+
+// checkUpload also opens the files again: that must give the old link, or another server
+// could not show it.
+func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
+	files, err := site.Store.Files(s.Upload)
+	var names []string
+	var again []recorded.File
+	for _, f := range files {
+		names, again = append(names, f.Name), append(again, recorded.File(f))
+	}
+	if err != nil || !slices.Equal(names, s.Names) {
+		t.Errorf("upload %s has %q, %v; want %q", s.Upload, names, err, s.Names)
+	}
+	if path, err := site.Open(again); err != nil || !strings.HasPrefix(path, "/s/file-"+s.Upload) {
+		t.Errorf("upload %s now opens at %q, %v", s.Upload, path, err)
+	}
+}
+
+func (s storeRecord) checkShortLink(t *testing.T, site *web.Site) {
+	l, err := site.Store.Link(s.Code)
+	expires := int64(0)
+	if !l.Expires.IsZero() {
+		expires = l.Expires.Unix()
+	}
+	if err != nil || l.Address != s.Address || l.Title != s.Title || l.Note != s.Note || expires != s.Expires {
+		t.Errorf("link %s is %+v, %v; it was %+v", s.Code, l, err, s)
+	}
+	if status, _, page := fetch(t, site, "/l/"+s.Code, "text/html"); status != http.StatusOK || !strings.Contains(page, s.Title) {
+		t.Errorf("/l/%s answers %d", s.Code, status)
+	}
+}

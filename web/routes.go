@@ -47,7 +47,7 @@ func (s *site) newHandlers() handlers {
 	links := &linkview.Handler{Env: env, Stories: stories, Replays: cache}
 	return handlers{
 		home:    &homeview.Handler{Env: env, Results: s.results},
-		help:    &helpview.Handler{Env: env, Manual: s.Manual},
+		help:    newHelpHandler(env, s.Manual),
 		about:   &aboutview.Handler{Env: env, Results: s.results},
 		checks:  &checkview.Handler{Env: env, Results: s.results},
 		matches: matchview.NewHandler(env),

@@ -23,7 +23,6 @@ import (
 	"interleave/store"
 	"interleave/web/internal/catalog"
 	"interleave/web/internal/failures"
-	"interleave/web/internal/helpview"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/live"
 	"interleave/web/internal/places"
@@ -51,17 +50,6 @@ type Config struct {
 	Patience   int            // factor for the time that a page may search, for tests under load; 0: 1
 }
 
-type (
-	// Manual describes the command line for the help page, in its fields Commands and JSON.
-	Manual = helpview.Manual
-	// Command is a command with its usage (Use), its description (Says) and its Flags.
-	Command = helpview.Command
-	// Flag is a flag or a JSON key, with its Name and its description (Says).
-	Flag = helpview.Flag
-	// Answered lists the JSON Keys that a Command prints.
-	Answered = helpview.Answered
-)
-
 // Rate limits for one host. They are generous, because a whole class may share one address.
 const (
 	writeBurst    = 40 // short links, classes and uploads
@@ -75,6 +63,9 @@ type site struct {
 	Config
 	*places.Places
 	handlers
+
+	// Files repeats Config.Files. Without it, Site.Files would be ambiguous with Places.Files.
+	Files *static.Assets
 
 	prefix       string // the path of Base without its last slash
 	env          *httpx.Env
@@ -115,7 +106,7 @@ func (s *site) Hold(run *engine.Scenario) (path string) {
 // New returns a site that is ready to serve. Call Shutdown to end its searches and sockets.
 func New(c Config) *Site {
 	failureLog := failures.New(c.Log)
-	s := &site{Config: c, results: results.New(failureLog), metrics: metrics.NewSet()}
+	s := &site{Config: c, Files: c.Files, results: results.New(failureLog), metrics: metrics.NewSet()}
 	var origins []string
 	if c.Base != nil {
 		s.prefix = strings.TrimRight(c.Base.Path, "/")
@@ -124,7 +115,7 @@ func New(c Config) *Site {
 	s.Places = places.New(s.prefix, c.Scenarios, failureLog.Record)
 	s.Places.Build = c.Build
 	if c.Files != nil {
-		s.Places.Static = *c.Files
+		s.Places.Files = *c.Files
 	}
 	s.env = &httpx.Env{
 		Places: s.Places, Catalog: catalog.New(c.Scenarios, c.Store, c.Log), Failures: failureLog, Log: c.Log,

@@ -10,12 +10,21 @@ import (
 // Handler serves the help page.
 type Handler struct {
 	*httpx.Env
-	Manual Manual
+	Commands, JSONKeys []Section
 }
+
+// Section documents the flags or the JSON keys of one command.
+type Section struct {
+	Title, Text string
+	Entries     []Entry
+}
+
+// Entry is a flag or a JSON key with its description.
+type Entry struct{ Name, Says string }
 
 // HandleHelp responds with the help page.
 func (h *Handler) HandleHelp(w http.ResponseWriter, r *http.Request) {
 	f := h.Frame("Help · Interleave", "help.css")
 	f.Here = h.PrintedURL(r, h.Path("/help"))
-	h.Render(w, r, http.StatusOK, helpPage(f, h.Manual))
+	h.Render(w, r, http.StatusOK, helpPage(f, h.Commands, h.JSONKeys))
 }

@@ -21,7 +21,7 @@ import (
 // names and signatures must stay.
 type Places struct {
 	Build  string        // tells the program from another build
-	Static static.Assets // that pages load
+	Files  static.Assets // that pages load
 	prefix string        // path under which visitors reach it, without its last slash
 	starts map[presetKey]address.Address
 	runs   map[string][]page.MenuGroup // by scenario id
@@ -30,7 +30,7 @@ type Places struct {
 
 // New works out where presets are opened. It calls note when a model fails on the way.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Static: static.Load(), starts: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
+	p := &Places{prefix: prefix, Files: static.Load(), starts: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error
@@ -85,7 +85,7 @@ func isShipped(u engine.Setup) bool {
 func (p *Places) Path(path string) string { return p.prefix + path }
 
 // Assets returns the scripts and style sheets.
-func (p *Places) Assets() static.Assets { return p.Static }
+func (p *Places) Assets() static.Assets { return p.Files }
 
 // Href returns the URL of a step.
 func (p *Places) Href(a address.Address) string { return p.Path(a.String()) }
@@ -211,7 +211,7 @@ func (p *Places) Frame(title string, sheets ...string) page.Frame {
 	return f
 }
 
-func (p *Places) asset(name string) string { return p.Path(p.Static.Path(name)) }
+func (p *Places) asset(name string) string { return p.Path(p.Files.Path(name)) }
 
 // Trimmed removes the base path, and reports whether path was below it.
 func (p *Places) Trimmed(path string) (rest string, ok bool) {

@@ -1,0 +1,45 @@
+package web
+
+import (
+	"interleave/web/internal/helpview"
+	"interleave/web/internal/httpx"
+)
+
+// Manual is what the help page says of the command line. The program makes it from its own
+// commands.
+type Manual struct {
+	Commands []Command
+	JSON     []Answered // what commands print with --json
+}
+
+// Command is a command of the program.
+type Command struct {
+	Use, Says string
+	Flags     []Flag
+}
+
+// Flag is a flag of a command, or a key of JSON.
+type Flag struct{ Name, Says string }
+
+// Answered is what a command prints with --json.
+type Answered struct {
+	Command string
+	Keys    []Flag // by their place: "steps[].changes[].key"
+}
+
+func newHelpHandler(env *httpx.Env, m Manual) *helpview.Handler {
+	entries := func(flags []Flag) (all []helpview.Entry) {
+		for _, f := range flags {
+			all = append(all, helpview.Entry(f))
+		}
+		return all
+	}
+	h := &helpview.Handler{Env: env}
+	for _, c := range m.Commands {
+		h.Commands = append(h.Commands, helpview.Section{Title: c.Use, Text: c.Says, Entries: entries(c.Flags)})
+	}
+	for _, a := range m.JSON {
+		h.JSONKeys = append(h.JSONKeys, helpview.Section{Title: a.Command, Entries: entries(a.Keys)})
+	}
+	return h
+}

@@ -194,7 +194,7 @@ func (p *program) answerQuestion(cmd *cobra.Command, o checkOptions, at address.
 	if err != nil {
 		return c, err
 	}
-	if at.Scenario.Recorded == "" {
+	if at.Scenario.Origin.CanBranch() {
 		return p.search(cmd, o, at, question), nil
 	}
 	// Another tool has recorded one run. Nobody knows what other orders of its events do.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
 )
@@ -25,7 +26,10 @@ func (c checkResult) text() string {
 	case c.question != nil:
 		c.writeAnswer(&out)
 		return out.String()
-	case s.Graph != "":
+	case s.Origin == engine.OriginLog:
+		out.writeLine("status: ", analysis.Replay(c.at).Summary())
+		return out.String()
+	case s.Origin == engine.OriginGraph:
 		c.writeGraphSummary(&out)
 		return out.String()
 	}
@@ -176,9 +180,9 @@ func (c checkResult) writeAnswer(out *textBuilder) {
 func (c checkResult) answerSentence() string {
 	a := c.result.Answers[0]
 	switch {
-	case c.at.Scenario.Recorded != "" && a.Found():
+	case !c.at.Scenario.Origin.CanBranch() && a.Found():
 		return ask.Recorded(len(a.Schedule))
-	case c.at.Scenario.Recorded != "":
+	case !c.at.Scenario.Origin.CanBranch():
 		return ask.Recorded(-1)
 	case a.Found() || a.Reason == "":
 		return ask.Says(c.result)

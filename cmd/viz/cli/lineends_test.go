@@ -10,7 +10,6 @@ import (
 // TestLineEnds checks that core.autocrlf changes no line endings. Hashes and golden files depend
 // on them.
 func TestLineEnds(t *testing.T) {
-	_ = os.Getenv("VIZ_VERSIONS") // includes git's version, so an update invalidates the cached result
 	dir := t.TempDir()
 	attributes, err := os.ReadFile(filepath.Join("..", "..", "..", ".gitattributes"))
 	if err != nil {

@@ -5,11 +5,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/sentences"
 	"interleave/engine/walk"
 	"interleave/store"
 )
@@ -101,6 +100,5 @@ func linkError(err error) error {
 	if !errors.As(err, &fault) {
 		return err
 	}
-	first, size := utf8.DecodeRuneInString(fault.Sentence)
-	return fmt.Errorf("in the link, %c%s", unicode.ToLower(first), strings.TrimSuffix(fault.Sentence[size:], "."))
+	return errors.New("in the link, " + sentences.Uncapitalize(strings.TrimSuffix(fault.Sentence, ".")))
 }

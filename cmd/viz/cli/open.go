@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/engine"
 	"interleave/engine/recorded"
 	"interleave/web"
 )
@@ -56,7 +57,7 @@ func (p *program) openCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if t.scenario.Mechanic != "" {
+			if t.scenario.Origin == engine.OriginLog {
 				cmd.PrintErrln("viz: " + t.scenario.Mechanic)
 			}
 			o.traces, o.open = &t, !noBrowser

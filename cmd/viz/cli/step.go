@@ -12,7 +12,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/compare"
+	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
 	"interleave/engine/runjson"
@@ -47,7 +47,8 @@ func (p *program) stepCommand() *cobra.Command {
 			}
 			r := replay(at, p.base.String())
 			p.printResult(r)
-			return exitErrorFor(compare.Breaks(r.trace, "") >= 0, false)
+			first, violated := r.run.FirstViolation()
+			return exitErrorFor(violated && first.Step <= at.Step, false)
 		},
 	}
 	p.addRunFlags(cmd, &o)
@@ -69,25 +70,22 @@ func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
 	})
 }
 
-// stepResult is an address, replayed to the step that it shows.
+// stepResult is a judged run, which is printed up to the step that its address shows.
 type stepResult struct {
-	at    address.Address
-	trace engine.Trace
-	view  engine.View
-	link  string
+	at   address.Address
+	run  *analysis.Run
+	view engine.View
+	link string
 }
 
 func replay(at address.Address, base string) stepResult {
-	r := stepResult{at: at, trace: engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])}
-	if at.Step == len(at.Schedule) {
-		r.trace = r.trace.Ended()
-	}
-	r.view = r.trace.View(at.Step)
+	r := stepResult{at: at, run: analysis.Replay(at)}
+	r.view = r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
 	return r
 }
 
-func (r stepResult) json() any { return runjson.Of(r.at, r.trace, r.link) }
+func (r stepResult) json() any { return runjson.New(r.at, r.run, r.link) }
 
 // startState is the state at which a command begins, with warnings about the link that named it.
 type startState struct {

@@ -13,6 +13,7 @@ import (
 
 // stepOutput has the documented keys of `viz step --json`.
 type stepOutput struct {
+	Status   string
 	Scenario string
 	Setup    map[string]string
 	Name     *string

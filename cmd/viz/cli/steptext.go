@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/runjson"
 	"interleave/engine/sentences"
@@ -18,23 +19,23 @@ func (r stepResult) text() string {
 	var out textBuilder
 	s := r.at.Scenario
 	switch {
-	case s.Recorded != "":
+	case !s.Origin.CanBranch():
 		out.writeLine(s.Issue, " · ", s.Title)
 	case r.at.Setup.Name() != "":
 		out.writeLine(s.ID, " · setup ", r.at.Setup.Name())
 	default:
 		out.writeLine(s.ID, " · ", r.at.Setup.Words())
 	}
-	width := len(fmt.Sprint(r.trace.Len()))
+	width := len(fmt.Sprint(r.at.Step))
 	indent := strings.Repeat(" ", width+2)
 	r.writeChangedRules(&out, indent, 0)
-	for n := 1; n <= r.trace.Len(); n++ {
-		message := r.trace.Words(n).Sentence
-		if reason := r.trace.Steps[n].Reason; reason != "" {
+	for n := 1; n <= r.at.Step; n++ {
+		message := r.run.Trace.Words(n).Sentence
+		if reason := r.run.Trace.Steps[n].Reason; reason != "" {
 			message = "did not happen: " + reason
 		}
-		out.writeLine(fmt.Sprintf("%*d  %s  %s", width, n, r.trace.Event(n).Code, message))
-		for _, line := range s.Details(r.trace, n) {
+		out.writeLine(fmt.Sprintf("%*d  %s  %s", width, n, r.run.Trace.Event(n).Code, message))
+		for _, line := range s.Details(r.run.Trace, n) {
 			out.writeLine(indent, "  ", line)
 		}
 		r.writeChangedRules(&out, indent+"  ", n)
@@ -42,11 +43,10 @@ func (r stepResult) text() string {
 	r.writeBoard(&out)
 	r.writeProperties(&out)
 	r.writeNextEvents(&out)
+	out.writeLine("\nstatus: ", r.run.Summary())
 	out.writeLine("\n", r.link)
-	if ahead := runjson.Codes(r.at, r.at.Step); len(ahead) == 1 {
-		out.writeLine("1 event lies ahead: ", ahead[0])
-	} else if len(ahead) > 1 {
-		out.writeLine(fmt.Sprint(len(ahead)), " events lie ahead: ", strings.Join(ahead, "."))
+	if ahead := runjson.Codes(r.at, r.at.Step); len(ahead) > 0 {
+		out.writeLine(sentences.Count(len(ahead), "event lies", "events lie"), " ahead: ", strings.Join(ahead, "."))
 	}
 	if r.at.Compares() {
 		r.writeComparison(&out)
@@ -56,14 +56,14 @@ func (r stepResult) text() string {
 
 // writeChangedRules lists the rules whose results step n has changed.
 func (r stepResult) writeChangedRules(out *textBuilder, indent string, n int) {
-	for _, rule := range r.trace.Turned(n) {
+	for _, rule := range r.run.Trace.Turned(n) {
 		out.writeLine(indent, rule.String())
 	}
 }
 
 // writeComparison writes how the second run of a link differs from the first.
 func (r stepResult) writeComparison(out *textBuilder) {
-	j := runjson.SecondOf(r.at, r.trace, r.view)
+	j := runjson.New(r.at, r.run, r.link).Second
 	words := r.at.Second.Words()
 	if words == "" {
 		words = "with the default versions and settings"
@@ -77,8 +77,10 @@ func (r stepResult) writeComparison(out *textBuilder) {
 	for _, b := range j.Broken {
 		out.writeLine(fmt.Sprintf("  ✕ %s since step %d: %s", b.Name, b.Step, b.Reason))
 	}
-	if len(j.Broken) == 0 {
+	if j.Status == analysis.Clean {
 		out.writeLine("  ✓ " + sentences.NoneBreaks)
+	} else {
+		out.writeLine("  status: ", r.run.Second.Summary())
 	}
 	var rows [][]string
 	for _, c := range j.Cells {
@@ -131,7 +133,7 @@ func outcomeLabel(o engine.Outcome, unpromised bool) (sign, word string) {
 
 func (r stepResult) writeProperties(out *textBuilder) {
 	out.writeLine("\nproperties")
-	verdicts := r.trace.Steps[r.at.Step].Verdicts
+	verdicts := r.run.Trace.Steps[r.at.Step].Verdicts
 	var found explore.Result // liveness needs a search: no single run decides it
 	if slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
 		found = explore.Search(context.Background(), r.at.Setup.Machine(), explore.Options{Timeout: time.Second})
@@ -165,7 +167,7 @@ func livenessOutcome(v engine.Verdict, found explore.Result) (engine.Outcome, st
 // writeNextEvents lists the events that can happen now, and why the others cannot.
 func (r stepResult) writeNextEvents(out *textBuilder) {
 	var enabled, blocked [][]string
-	can, cannot := r.trace.Next(r.at.Step)
+	can, cannot := r.run.Trace.Next(r.at.Step)
 	for _, c := range can {
 		enabled = append(enabled, []string{"  " + c.Event.Code, c.Words.Sentence})
 	}

@@ -51,3 +51,21 @@ func TestHold(t *testing.T) {
 		t.Errorf("the page says %s", says)
 	}
 }
+
+func TestGraphPageClaimsOnlyTheFinding(t *testing.T) {
+	h := taking(t, nil)
+	at, err := h.Open([]recorded.File{{Name: "MC.out", Content: []byte(trace(t, "commit-shipped.out"))}, {Name: "MC.dot", Content: []byte(trace(t, "commit-shipped.dot"))}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for query, want := range map[string]string{
+		"":        "Invariant Agreement is violated.",
+		"?k=1":    "This run breaks a rule at step 7.",
+		"?b=0.s3": "There are no rules to check.",
+		"/why":    "This file has no rules",
+	} {
+		if got := text(body(t, get(h, at+query))); !strings.Contains(got, want) || strings.Contains(got, "No rule is broken") {
+			t.Errorf("%q: want %q and no claim that all is well, got %s", query, want, got)
+		}
+	}
+}

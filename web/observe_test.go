@@ -1,6 +1,6 @@
 package web_test
 
-//lint:file-ignore SA1019 the module that web/live uses, and says why
+//lint:file-ignore SA1019 the module that web/internal/live uses, and says why
 
 import (
 	"bytes"

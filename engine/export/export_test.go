@@ -24,7 +24,7 @@ import (
 	"interleave/scenarios"
 )
 
-// What ShiViz and Mermaid read of their formats, e2e has them say in a browser.
+// Package e2e has Mermaid itself read that format, in a browser.
 
 const made = "2026-12-17T07:30:00+01:00"
 

@@ -24,7 +24,7 @@ import (
 	"interleave/scenarios"
 )
 
-// Package e2e has Mermaid itself read that format, in a browser.
+// The browser tests check the Mermaid export with Mermaid itself.
 
 const made = "2026-12-17T07:30:00+01:00"
 

@@ -3,6 +3,8 @@ package engine
 import (
 	"cmp"
 	"fmt"
+
+	"interleave/engine/scene"
 )
 
 // State is one state of a machine. Its dynamic type is comparable and holds no
@@ -56,6 +58,12 @@ type Model[S comparable] struct {
 	View       func(s *S, t Tallies) View
 	Panels     []PanelView[S] // the same panel by panel, in place of View: questions are answered sooner
 	Names      Names          // for the numbers in reasons
+
+	// Scene draws a state. Without it the stage is derived from the panels. A search never calls it.
+	Scene func(s *S, c scene.Context) scene.Scene
+	// Differs says in what the replicas differ, such as "om1 has applied 4, om2 only 3". The zero
+	// Reason means that they agree. A model without replicas to compare leaves it nil.
+	Differs func(s *S) Reason
 }
 
 // Action is a family of events that differ in their arguments. Its guard and

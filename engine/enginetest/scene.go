@@ -1,0 +1,181 @@
+package enginetest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// The random runs of each setup on which [Scenes] checks the drawing.
+const (
+	sceneRuns      = 3
+	sceneRunLength = 40
+)
+
+// Scenes checks the declared drawing on every preset and on random runs of every declared setup.
+// Its layout must be the same in all states of a setup. Each place must follow from the cells that
+// it names. The harm must be marked while a rule is broken, and nothing otherwise.
+//
+// If agree is not nil, it gets each state and returns an error where drawing and cells disagree.
+func Scenes(t *testing.T, s *engine.Scenario, agree func(engine.Setup, engine.View, scene.Scene) error) {
+	t.Helper()
+	checkers := map[engine.Setup]*sceneChecker{}
+	check := func(name string, setup engine.Setup, schedule engine.Schedule) {
+		t.Helper()
+		if checkers[setup] == nil {
+			checkers[setup] = &sceneChecker{setup: setup, agree: agree, drawn: map[string]string{}}
+		}
+		run := engine.Replay(setup.Machine(), schedule).Ended()
+		for n := range run.Steps {
+			if err := checkers[setup].check(run, n); err != nil {
+				t.Errorf("%s, %s, after %q: %v", s.ID, name, s.Codes(schedule[:n]), err)
+				return
+			}
+		}
+	}
+	for _, p := range s.Presets {
+		if setup, schedule, err := s.Preset(p.Name); err == nil {
+			check("preset "+p.Name, setup, schedule)
+		}
+	}
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, named := range s.Setups {
+		setup, _ := s.Named(named.Name)
+		for range sceneRuns {
+			check("setup "+named.Name, setup, randomSchedule(setup.Machine(), random))
+		}
+	}
+}
+
+func randomSchedule(m engine.Machine, random *rand.Rand) engine.Schedule {
+	var schedule engine.Schedule
+	state, events := m.Start(), m.Events()
+	for range sceneRunLength {
+		for _, n := range random.Perm(len(events)) {
+			if next, _, reason := m.Step(state, n); reason == "" {
+				state, schedule = next, append(schedule, events[n].Event)
+				break
+			}
+		}
+	}
+	return schedule
+}
+
+// sceneChecker remembers what the states of one setup have looked like.
+type sceneChecker struct {
+	setup  engine.Setup
+	agree  func(engine.Setup, engine.View, scene.Scene) error
+	layout string
+	drawn  map[string]string // the contents of a place, by its name and the values of its cells
+}
+
+func (c *sceneChecker) check(run engine.Trace, n int) error {
+	drawing, ok := run.Scene(n)
+	if !ok {
+		return fmt.Errorf("the model has no Scene")
+	}
+	layout := sceneLayout(drawing)
+	if c.layout != "" && layout != c.layout {
+		return fmt.Errorf("the layout has changed from\n%s\nto\n%s", c.layout, layout)
+	}
+	c.layout = layout
+	view := run.View(n)
+	if err := checkFlags(drawing, run.Steps[n].Verdicts); err != nil {
+		return err
+	}
+	ids := map[string]bool{}
+	for _, node := range drawing.Nodes {
+		for _, place := range node.Places {
+			if err := c.checkPlace(node, place, view, ids); err != nil {
+				return fmt.Errorf("%q of %s: %w", place.Title, node.Key, err)
+			}
+		}
+	}
+	if c.agree != nil {
+		return c.agree(c.setup, view, drawing)
+	}
+	return nil
+}
+
+// sceneLayout describes all that takes room in a scene.
+func sceneLayout(drawing scene.Scene) string {
+	var b strings.Builder
+	for _, node := range drawing.Nodes {
+		fmt.Fprintf(&b, "%s (size %d):", node.Key, node.Size)
+		for _, p := range node.Places {
+			slots := len(p.Items)
+			if p.Shape == scene.Queue {
+				slots = 0
+			}
+			fmt.Fprintf(&b, " %q %v", p.Title, []any{p.Shape, p.Span, p.Rows, p.Essential, slots, len(p.Marks)})
+		}
+		b.WriteString("\n")
+	}
+	return b.String()
+}
+
+// checkFlags accepts a violation without a flag if the rule names a cell that the scene shows,
+// because the stage marks that.
+func checkFlags(drawing scene.Scene, verdicts []engine.Verdict) error {
+	broken := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.Verdict) bool { return !v.Defect() })
+	switch hasHarm := drawing.HasFlag(scene.Harm); {
+	case len(broken) == 0 && (hasHarm || drawing.HasFlag(scene.Cause)):
+		return fmt.Errorf("the scene marks a harm or a cause, but no rule is broken")
+	case len(broken) == 0 || hasHarm:
+		return nil
+	}
+	for _, v := range broken {
+		for _, node := range drawing.Nodes {
+			for _, place := range node.Places {
+				if slices.ContainsFunc(place.AllCells(), func(key string) bool { return slices.Contains(v.Cells, key) }) {
+					return nil
+				}
+			}
+		}
+	}
+	return fmt.Errorf("%s is broken, but the scene marks no harm and shows none of the cells %v", broken[0].Property, broken[0].Cells)
+}
+
+func (c *sceneChecker) checkPlace(node scene.Node, place scene.Place, view engine.View, ids map[string]bool) error {
+	isValue := place.Shape == scene.Value || place.Shape == scene.BigValue
+	switch {
+	case isValue && len(place.Items) != 1:
+		return fmt.Errorf("a value has one item, not %d", len(place.Items))
+	case node.Size == scene.Outside && !isValue:
+		return fmt.Errorf("a node of the size Outside has only values")
+	case len(place.AllCells()) == 0:
+		return fmt.Errorf("it names no cell")
+	}
+	values, contents := []string{node.Key, place.Title}, ""
+	for _, key := range place.AllCells() {
+		cell, ok := view.Cell(key)
+		if !ok {
+			return fmt.Errorf("there is no cell %s", key)
+		}
+		values = append(values, key+"="+cell.Value)
+	}
+	for _, item := range place.Items {
+		if item.ID != "" && ids[item.ID] {
+			return fmt.Errorf("two items have the ID %s", item.ID)
+		}
+		ids[item.ID] = true
+		contents += fmt.Sprintf("[%s|%s|look %d]", item.Text, item.Sub, item.Look)
+	}
+	for _, mark := range place.Marks {
+		if mark.Through < 0 || mark.Through > len(place.Items) {
+			return fmt.Errorf("the mark %q covers %d of %d slots", mark.Label, mark.Through, len(place.Items))
+		}
+		contents += fmt.Sprintf("(%s|%d)", mark.Label, mark.Through)
+	}
+	key := strings.Join(values, " ")
+	if earlier, ok := c.drawn[key]; ok && earlier != contents {
+		return fmt.Errorf("the same cells are drawn as %s and as %s: %s", earlier, contents, key)
+	}
+	c.drawn[key] = contents
+	return nil
+}

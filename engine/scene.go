@@ -1,0 +1,73 @@
+package engine
+
+import "interleave/engine/scene"
+
+// Drawer is a [Machine] that can declare the drawing of its states. A compiled [Model] is one.
+type Drawer interface {
+	// Scene draws a state. It returns false if the machine declares no drawing.
+	Scene(State, scene.Context) (scene.Scene, bool)
+}
+
+func (c *compiled[S]) Scene(state State, context scene.Context) (scene.Scene, bool) {
+	if c.model.Scene == nil {
+		return scene.Scene{}, false
+	}
+	s := state.(S)
+	defer about(func() string { return "the scene" })
+	return c.model.Scene(&s, context), true
+}
+
+// Scene returns the drawing that the model declares for step n, or false if it declares none.
+func (t Trace) Scene(n int) (scene.Scene, bool) {
+	drawer, ok := t.Machine.(Drawer)
+	if !ok {
+		return scene.Scene{}, false
+	}
+	context := scene.Context{Tallies: t.Steps[n].Tallies}
+	for _, v := range t.Steps[n].Verdicts {
+		if v.Defect() {
+			context.Broken = append(context.Broken, v.Property)
+		}
+	}
+	defer behind(t.behind(n))
+	return drawer.Scene(t.Steps[n].State, context)
+}
+
+// replicaComparer is a machine that may compare its replicas.
+type replicaComparer interface {
+	comparesReplicas() bool
+	difference(State) (Reason, Names)
+}
+
+func (c *compiled[S]) comparesReplicas() bool { return c.model.Differs != nil }
+
+func (c *compiled[S]) difference(state State) (Reason, Names) {
+	s := state.(S)
+	defer about(func() string { return "the comparison of the replicas" })
+	return c.model.Differs(&s), c.model.Names
+}
+
+// ComparesReplicas reports whether the model says when its replicas agree. See [Model.Differs].
+func (t Trace) ComparesReplicas() bool {
+	c, ok := t.Machine.(replicaComparer)
+	return ok && c.comparesReplicas()
+}
+
+// ReplicasDiffer reports whether the replicas differ at step n.
+func (t Trace) ReplicasDiffer(n int) bool {
+	reason, _ := t.difference(n)
+	return !reason.Well()
+}
+
+// ReplicaDifference says in what the replicas differ at step n. It is empty if they agree.
+func (t Trace) ReplicaDifference(n int) string {
+	reason, names := t.difference(n)
+	return reason.Say(names)
+}
+
+func (t Trace) difference(n int) (Reason, Names) {
+	if !t.ComparesReplicas() {
+		return Reason{}, nil
+	}
+	return t.Machine.(replicaComparer).difference(t.Steps[n].State)
+}

@@ -1,0 +1,190 @@
+// Package scene has the shapes with which a model declares its drawing: nodes have places, places
+// hold items, and marks stand under slots. Package stage renders them.
+//
+// Within one setup, every state must have the same nodes, places, slots and marks in the same
+// order. Only their contents may change, so that nothing moves while a reader steps.
+package scene
+
+import "slices"
+
+// Columns is the width of a node, in the unit of [Place.Span].
+const Columns = 6
+
+// Scene is the drawing of one state.
+type Scene struct {
+	Nodes []Node
+
+	// Outlook says in a sentence where this state stands, if that is more than whether the replicas
+	// agree: what a patch has achieved, or who waits for what. It is shown while no rule is broken.
+	Outlook string
+}
+
+// Context is what a drawing may depend on besides the state.
+type Context struct {
+	Broken  []string       // the names of the promised rules that are broken
+	Tallies map[string]int // the counters of the run, by the key of their cell
+}
+
+// IsBroken reports whether one of the named rules is broken.
+func (c Context) IsBroken(rules ...string) bool {
+	return slices.ContainsFunc(rules, func(rule string) bool { return slices.Contains(c.Broken, rule) })
+}
+
+// Node is a component. It also lists the component's next events and has its patch switch.
+type Node struct {
+	Key       string // of the component
+	Title     string // empty: the title of the component
+	Role      string // such as "LEADER · term 2"
+	Leads     bool   // the role stands out
+	Condition Condition
+	Size      Size
+	Places    []Place
+}
+
+// Condition says why a node does not take part. Its text is shown on the node.
+type Condition string
+
+// The conditions of a node.
+const (
+	Running     Condition = ""
+	NotStarted  Condition = "not started"
+	Stopped     Condition = "stopped"
+	Crashed     Condition = "crashed"
+	Terminated  Condition = "terminated"
+	Partitioned Condition = "partitioned"
+)
+
+// Size says how much room a node gets.
+type Size int8
+
+// The sizes of a node.
+const (
+	Regular Size = iota
+	Narrow       // half as wide, for a replica of which little is shown
+	Outside      // a strip above the others, for a client or a manager; its places must be values
+)
+
+// Place is a part of a node that holds items: a log, a queue, a cache or one value.
+type Place struct {
+	Title     string // unique within the node, and the same in every state
+	Hint      string // a few words beside the title, which may change
+	Term      string // the glossary's name for the title, if it needs an explanation
+	Shape     Shape
+	Span      int  // its width, of [Columns]; 0: all
+	Rows      int  // the lines of items that it has room for; 0: one
+	Flows     bool // an arrow leads to the place on its right
+	Essential bool // a small screen shows it at once
+	Items     []Item
+	Marks     []Mark   // only under one row of slots
+	Cells     []string // the full keys of the cells that it shows, besides those of its items and marks
+}
+
+// Shape says how a place arranges its items.
+type Shape int8
+
+// The shapes of a place.
+const (
+	Slots    Shape = iota // a fixed number of items, which share the width
+	Queue                 // any number of items, the oldest first
+	Value                 // one item, as text beside the title
+	BigValue              // the same in large type, for the number that a report is about
+)
+
+// Item is a thing in a place: a log entry, a chunk, a command or a value.
+type Item struct {
+	ID    string // unique in the scene; an item slides from where its ID was in the step before
+	From  string // the ID of the item, or the key of the node, from which a new item slides
+	Text  string // short: "3", "bucket b"
+	Sub   string // a second line: "DeleteBucket", "delete marker"
+	Term  string // the glossary's name for Sub, if it needs an explanation
+	Look  Look
+	Flag  Flag
+	Cells []string // the full keys of the cells that it shows
+}
+
+// Look says where or how an item exists. It means the same in every scene.
+type Look int8
+
+// The looks of an item.
+const (
+	Plain   Look = iota // there, with nothing more to say
+	Memory              // in memory only
+	Disk                // on disk
+	Absent              // not there
+	Deleted             // deleted, purged or dropped
+	Held                // waiting or blocked
+	Corrupt             // there, but damaged
+)
+
+// Flag ties a shape to a violation. A scene sets it only while a rule is broken.
+type Flag int8
+
+// The flags.
+const (
+	NoFlag Flag = iota
+	Harm        // what is wrong
+	Cause       // what has made it so
+)
+
+// If returns the flag if the condition holds, and else [NoFlag].
+func (f Flag) If(condition bool) Flag {
+	if condition {
+		return f
+	}
+	return NoFlag
+}
+
+// Mark is an index under slots, drawn as a line from the first slot.
+type Mark struct {
+	Label   string // with its number: "applied 3"
+	Term    string // the glossary's name for the label, if it needs an explanation
+	Through int    // the number of slots that it covers
+	Flag    Flag
+	Cells   []string // the full keys of the cells that it shows
+}
+
+// ValuePlace returns a place that shows one item as a value.
+func ValuePlace(title string, item Item) Place {
+	return Place{Title: title, Shape: Value, Items: []Item{item}}
+}
+
+// AllCells returns the keys of the cells that the place, its items and its marks show.
+func (p Place) AllCells() []string {
+	keys := slices.Clone(p.Cells)
+	for _, item := range p.Items {
+		keys = append(keys, item.Cells...)
+	}
+	for _, mark := range p.Marks {
+		keys = append(keys, mark.Cells...)
+	}
+	return keys
+}
+
+// HasFlag reports whether an item or a mark of the place has a flag.
+func (p Place) HasFlag(flag Flag) bool {
+	return slices.ContainsFunc(p.Items, func(item Item) bool { return item.Flag == flag }) ||
+		slices.ContainsFunc(p.Marks, func(mark Mark) bool { return mark.Flag == flag })
+}
+
+// HasFlag reports whether an item or a mark of the scene has a flag.
+func (s Scene) HasFlag(flag Flag) bool {
+	return slices.ContainsFunc(s.Nodes, func(n Node) bool {
+		return slices.ContainsFunc(n.Places, func(p Place) bool { return p.HasFlag(flag) })
+	})
+}
+
+// Node returns the node of a component, or the zero Node.
+func (s Scene) Node(key string) Node {
+	if i := slices.IndexFunc(s.Nodes, func(n Node) bool { return n.Key == key }); i >= 0 {
+		return s.Nodes[i]
+	}
+	return Node{}
+}
+
+// Place returns the place with a title, or the zero Place.
+func (n Node) Place(title string) Place {
+	if i := slices.IndexFunc(n.Places, func(p Place) bool { return p.Title == title }); i >= 0 {
+		return n.Places[i]
+	}
+	return Place{}
+}

@@ -28,6 +28,33 @@ type Finding struct {
 	Property string
 }
 
+// Coverage says how much of a model's state space a state graph has.
+type Coverage int
+
+// The coverages. A graph alone never proves that it is complete.
+const (
+	CoverageUnknown  Coverage = iota
+	CoveragePartial           // the file is cut, or the checker stopped early
+	CoverageFinished          // the checker's output says that it finished its search
+)
+
+// Coverage returns how much of its model the state graph of this setup has.
+func (u Setup) Coverage() Coverage {
+	if coverage := u.Scenario().Coverage; coverage != nil {
+		return coverage(u)
+	}
+	return CoverageUnknown
+}
+
+// FileTrace is one of several traces in a file. Each is a scenario of its own.
+type FileTrace struct {
+	ID    string
+	Title string
+
+	// Open returns the scenario. It builds it once, and is safe for concurrent use.
+	Open func() (*Scenario, error)
+}
+
 // inferOrigin returns the origin, also of a scenario that only sets Recorded or Graph.
 func (s *Scenario) inferOrigin() Origin {
 	switch {

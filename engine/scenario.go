@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"interleave/engine/value"
 )
 
 // Scenario is one report made steppable. It is data; nothing in it is generic.
@@ -57,8 +59,17 @@ type Scenario struct {
 	Graph string
 	// Finding is the verdict of the counterexample that came with a state graph, or nil.
 	Finding *Finding
-	// Truncated is true if the file of a state graph ends early.
+	// Truncated is true if the file of a trace or a state graph ends early.
 	Truncated bool
+	// Warnings say what the reader of a file has skipped or found missing, in a sentence each.
+	Warnings []string
+	// Coverage says how much of its model the state graph of a setup has. It may be nil.
+	Coverage func(Setup) Coverage
+	// Variables returns a state as its file has it: a record with a field for each variable. It
+	// is nil for a model.
+	Variables func(Setup, State) value.Value
+	// Traces lists all traces of a file that has several, including this one.
+	Traces []FileTrace
 	// Fleeting: links to it end with the server, since its file is too large to be kept.
 	Fleeting bool
 	Numbers  []int // of its states in the file, by step

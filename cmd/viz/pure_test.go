@@ -21,7 +21,8 @@ var mayHave = map[string][]string{
 	"engine/pages":      {"syscall"},                                // to ask for large pages
 	"engine/mutants":    {"context"},                                // for the searches that it starts
 	"engine/match":      {"context"},                                // for its search
-	"engine/logs":       {"time"},                                   // to read the times in a log
+	"engine/logs":       {"context", "time"},                        // to stop reading, and to read the times in a log
+	"engine/recorded":   {"context"},                                // to stop reading
 	"engine/export":     {"context"},                                // because a template needs one
 	"engine/enginetest": {"context", "math/rand/v2", "os"},          // helps tests
 	"web/internal/page": {"context"},                                // templates read the room and the notices from it

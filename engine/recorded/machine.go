@@ -130,7 +130,7 @@ func (r *run) step(s *position, _ engine.At, record *engine.Recorder) {
 
 // properties is the rule that the checker found broken. It is broken where the run ends.
 func (t *Trace) properties() []engine.Property[position] {
-	if t.Log {
+	if !t.hasViolation() {
 		return nil
 	}
 	last := int32(len(t.States) - 1)

@@ -24,6 +24,16 @@ type Trace struct {
 	Log     bool       // it is the log of a program, which no checker has judged
 	Note    string     // what was taken for processes and events in a log, as sentences
 	More    int        // further runs in the same file, which are left out
+
+	// Warnings say what the reader has skipped or found missing, in a sentence each.
+	Warnings []string
+
+	helpers map[string]bool // variables that the tool has added, which are hidden at first
+}
+
+// hasViolation reports whether the file presents the run as a counterexample.
+func (t *Trace) hasViolation() bool {
+	return !t.Log && t.Finding.Kind != Passed && t.Finding.Kind != Unjudged
 }
 
 // State is one state of a run, with what led to it.
@@ -98,7 +108,9 @@ const (
 	Invariant             // a rule of each state
 	Property              // a rule of whole runs
 	Deadlock
-	Error // the specification itself could not be evaluated
+	Error    // the specification itself could not be evaluated
+	Passed   // a test has passed, or a simulation has found no violation
+	Unjudged // the run is an example, and nothing is said about rules
 )
 
 // Sentence is the finding as a headline. step counts from 0, the first state.

@@ -133,7 +133,7 @@ func (u *Run) notices() []page.Notice {
 	var all []page.Notice
 	say := func(format string, args ...any) { all = append(all, page.Notice{Text: fmt.Sprintf(format, args...)}) }
 	s := u.a.Scenario
-	for _, n := range append([]string{u.a.Lost}, u.a.Notes...) {
+	for _, n := range slices.Concat(s.Warnings, []string{u.a.Lost}, u.a.Notes) {
 		if n != "" {
 			say("%s", n)
 		}

@@ -23,6 +23,16 @@ type Scenario struct {
 	Effects  []string // what follows from it, a sentence each: impact in full
 	Area     string   // "Ozone Manager"
 	Standing Standing // what became of it in Ozone
+	// Severity answers "How bad is it?" in a few sentences: what is harmed, what is not, and the way out.
+	Severity string
+	// Releases answers "Which releases?", and says how that is known.
+	Releases string
+	// FixRule is the property by which the patch is judged. If it is empty, that is the Headline
+	// of the preset "report".
+	FixRule string
+	// Scope returns in a few words which cases a search of a setup covers, such as "default reads
+	// only". A good result is shown with it. If it is nil, Bounds is used.
+	Scope func(Setup) string
 	// Draft is a scenario that may yet lack what a report must have: a
 	// walkthrough, claims, mutants. Its card says so.
 	Draft bool
@@ -286,6 +296,7 @@ type Preset struct {
 	// Headline is the property that the preset is about: the one that its schedule
 	// breaks, or that somebody would expect it to break.
 	Headline string
+	Role     PresetRole // whether it shows a known limit of the patch
 }
 
 // OursWords say of a preset that it is Ours, wherever presets are listed.

@@ -47,6 +47,8 @@ func Scenario() *engine.Scenario {
 		Presets:    presets(),
 		Challenges: challenges(),
 		Questions:  questions(),
+		Severity:   severity,
+		Releases:   releases,
 		Build:      machine,
 		Bounds:     func(engine.Setup) string { return "one container, two threads, three orders, one move" },
 		Anchors:    []string{datanode.Anchors()},

@@ -49,7 +49,7 @@ func presets() []engine.Preset {
 			Title: "with the patch om1 downloads from om2, catches up, and can lead again"},
 		{Name: "null-check", Headline: "catch-up", Setup: "null-check cut=on", Events: behind + "n2-1.in1.n2-1.n2-1.in1",
 			Title: "om1 handles the error, but still has no address of om2"},
-		{Name: "limit", Headline: "no-unhandled-error", Setup: "patched-b-c cut=on", Events: report,
+		{Name: "limit", Role: engine.RoleExample, Headline: "no-unhandled-error", Setup: "patched-b-c cut=on", Events: report,
 			Title: "if only om2 and om3 have the patch, om1 stays behind"},
 		{Name: "limit-waiting", Headline: "one-failure-tolerated", Setup: "add-always-crash", Ours: true, Events: ring + "w1.r1-2.c1.a1.sn1.n1-3.in3.el2.cx1",
 			Title: "if om1 crashes while om3 downloads everything, the others can commit nothing more"},

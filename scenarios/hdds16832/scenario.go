@@ -60,6 +60,10 @@ func Scenario() *engine.Scenario {
 		Presets:    presets(),
 		Challenges: challenges(),
 		Questions:  questions(),
+		Severity:   severity,
+		Releases:   releases,
+		Scope:      scope,
+		FixRule:    "catch-up", // a null check alone keeps the rule of the report's run
 		Build:      machine,
 		Bounds:     bounds,
 		Anchors:    []string{ha.Anchors(), raft.Anchors()},

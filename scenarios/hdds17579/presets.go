@@ -81,7 +81,7 @@ func writesAndServices() []engine.Preset {
 			Title: "a background service deletes keys, and does not know the last write"},
 		{Name: "service-no-backlog", Headline: "service-gate", Setup: "shipped-service", Events: caughtUp + "ss2.sb2",
 			Title: "the queue is empty, so the background service knows all writes"},
-		{Name: "surviving-run", Headline: "service-run", Setup: "term-check-service terms=3", Events: "ss1." + ack + "s1.f1." + regain,
+		{Name: "surviving-run", Role: engine.RoleLimit, Headline: "service-run", Setup: "term-check-service terms=3", Events: "ss1." + ack + "s1.f1." + regain,
 			Title: "even with the patch, a service that runs already goes on with old data"},
 		{Name: "surviving-run-no-backlog", Headline: "service-run", Setup: "term-check-service terms=3", Events: ack + "s1.f1.ss1." + regain,
 			Title: "the service starts after the write, and knows it"},

@@ -1,0 +1,19 @@
+package hdds17458
+
+import (
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// The answers to "How bad is it?" and "Which releases?".
+const (
+	severity = "The OMs' databases diverge for good, and no fault is needed. After a leader change, clients can see a bucket that they were told " +
+		"is deleted. Only a checkpoint install makes the OMs agree again. The patch makes DeleteBucket and later writes wait for a flush: " +
+		"normally milliseconds, and up to about a second on an idle OM."
+	releases = "The report names no release. It found the bug on master, at commit a5814528."
+)
+
+// scope returns which cases a search of a setup covers.
+func scope(u engine.Setup) string {
+	return bounds(u) + kit.Only(u.Is("pause", "off"), ", every flush finishes") + kit.Only(u.Is("crash", "off"), ", no crash")
+}

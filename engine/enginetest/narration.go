@@ -43,18 +43,6 @@ func split(text string) []string {
 	return all
 }
 
-// seen returns a text as a reader sees it, with its marks filled in.
-func seen(p walk.Part, text string) string {
-	text = markForm.ReplaceAllStringFunc(text, func(m string) string {
-		filled, err := p.Fill(strings.Trim(m, "{}"))
-		if err != nil {
-			return m // walk.Read reports it
-		}
-		return filled.Text
-	})
-	return shownTerms(text)
-}
-
 // shownTerms puts the words of the glossary without their brackets.
 func shownTerms(text string) string {
 	return termForm.ReplaceAllStringFunc(text, func(m string) string {
@@ -68,37 +56,6 @@ func shownTerms(text string) string {
 
 // quote gives the beginning of a text on one line.
 func quote(text string) string { return engine.Quote(strings.Join(strings.Fields(text), " ")) }
-
-// count returns the number of words.
-func count(text string) int {
-	n := 0
-	for word := range strings.FieldsSeq(text) {
-		if wordForm.MatchString(word) {
-			n++
-		}
-	}
-	return n
-}
-
-// sentences reports those of a text that are too long.
-func (l *linter) sentences(p walk.Part) {
-	for _, s := range split(p.Text) {
-		if n := count(seen(p, s)); n > mostWordsOfSentence {
-			l.fault(s, "this sentence has %d words, at most %d: split it, or leave something out: %s", n, mostWordsOfSentence, quote(s))
-		}
-	}
-}
-
-// length reports texts that are too long together. at is where they begin.
-func (l *linter) length(at string, parts ...walk.Part) {
-	n := 0
-	for _, p := range parts {
-		n += count(seen(p, p.Text))
-	}
-	if n > mostWordsOfChapter {
-		l.fault(at, "%s has %d words, at most %d: leave something out, or make two chapters", engine.Quote(at), n, mostWordsOfChapter)
-	}
-}
 
 // narration reports terms that do not exist, HTML, and values that are not shown.
 func (l *linter) narration(p walk.Part, on screen) {
@@ -124,7 +81,7 @@ func (l *linter) narration(p walk.Part, on screen) {
 // plain returns what an author has written himself: the text without marks.
 func plain(text string) string { return shownTerms(markForm.ReplaceAllString(text, " ")) }
 
-// values reports the numbers and values of a sentence that no shown cell has, and unknown
+// values reports the numbers and values of a sentence that the stage does not show, and unknown
 // names.
 func (l *linter) values(where, sentence string, on screen) {
 	for _, word := range wordForm.FindAllString(plain(sentence), -1) {
@@ -132,11 +89,11 @@ func (l *linter) values(where, sentence string, on screen) {
 		value := valueOf(word)
 		isNumber := value != word || digits.MatchString(word[:1])
 		switch {
-		case names[word] || issueKey.MatchString(word) || on.shown[value]:
+		case names[word] || issueKey.MatchString(word) || on.shown[value] || on.shown[strings.TrimSuffix(value, "s")]:
 		case isNumber || capitals.MatchString(word):
-			l.fault(at, "%s has %q, but no cell that is shown does: correct it, or show the cell with \"> show KEY\"%s", where, word, on.having(value))
+			l.fault(at, "%s has %q, but the stage does not: correct it, or show the cell with \"> show KEY\"%s", where, word, on.having(value))
 		case digits.MatchString(word) && !on.names[word]:
-			l.fault(at, "%s names %q, which is not on the board: correct it", where, word)
+			l.fault(at, "%s names %q, which is not on the stage: correct it", where, word)
 		}
 	}
 }
@@ -151,7 +108,7 @@ func valueOf(word string) string {
 
 // screen is what a text may speak of.
 type screen struct {
-	shown map[string]bool // words of the values of shown cells
+	shown map[string]bool // words on the stage, and in the cells that the text speaks of
 	names map[string]bool // words of all keys and values, and the components
 	all   []engine.Value
 }
@@ -170,7 +127,45 @@ func newScreen(p walk.Part) screen {
 	for _, c := range p.At.Scenario.Components {
 		addWords(on.names, c.Key+" "+c.Title)
 	}
+	for _, sw := range p.At.Scenario.Switches {
+		for _, version := range sw.Choices {
+			addWords(on.shown, version.Title)
+		}
+	}
+	for _, m := range termForm.FindAllStringSubmatch(p.Text, -1) {
+		addWords(on.shown, m[1])
+	}
+	addWords(on.shown, stageText(p))
 	return on
+}
+
+// stageText returns all words on the stage of a part. Without a declared scene, it shows every cell.
+func stageText(p walk.Part) string {
+	run := p.Trace()
+	var texts []string
+	if run.Len() > 0 {
+		texts = append(texts, run.Words(run.Len()).Sentence)
+	}
+	drawing, ok := run.Scene(run.Len())
+	if !ok {
+		for _, v := range p.Values() {
+			cell, _ := p.Cell(v.Key)
+			texts = append(texts, cell.Label, cell.Said())
+		}
+	}
+	for _, node := range drawing.Nodes {
+		texts = append(texts, node.Title, node.Role)
+		for _, place := range node.Places {
+			texts = append(texts, place.Title, place.Hint)
+			for _, item := range place.Items {
+				texts = append(texts, item.Text, item.Sub)
+			}
+			for _, mark := range place.Marks {
+				texts = append(texts, mark.Label)
+			}
+		}
+	}
+	return strings.Join(texts, " ")
 }
 
 // with adds the words of a text that is shown.

@@ -33,18 +33,15 @@ func Walkthrough(t *testing.T, s *engine.Scenario) {
 	}
 }
 
-// Limits of a walkthrough.
+// The least that a finished walkthrough has.
 const (
-	fewestChapters, mostChapters = 5, 10 // of the main part
-	mostInAll                    = 15    // with those for maintainers
-	fewestQuestions              = 2
-	mostWordsOfSentence          = 18
-	mostWordsOfChapter           = 45
+	fewestChapters  = 5 // in the main part
+	fewestQuestions = 2
 )
 
 // WalkFaults lists what is wrong with the text of a walkthrough, each with its line in
-// walk.txt. The text must be short, and its numbers and values must be on the screen. A
-// draft may have few chapters and questions.
+// walk.txt. Its numbers and values must be on the stage. A draft may have few chapters and
+// questions.
 func WalkFaults(s *engine.Scenario, w *walk.Walk) []string {
 	l := newLinter(s)
 	if !s.Draft {
@@ -92,7 +89,7 @@ func (l *linter) fault(words, format string, args ...any) {
 	l.faults = append(l.faults, fmt.Sprintf("walk.txt:%d: %s", line, fmt.Sprintf(format, args...)))
 }
 
-// size reports what a whole walkthrough has too few or too many of.
+// size reports what a whole walkthrough has too little of.
 func (l *linter) size(w *walk.Walk) {
 	asks, claims := 0, 0
 	positions := map[int]int{} // of right answers
@@ -105,11 +102,8 @@ func (l *linter) size(w *walk.Walk) {
 			positions[slices.IndexFunc(c.Ask.Choices, func(o walk.Choice) bool { return o.Right })]++
 		}
 	}
-	if n := w.Main(); n < fewestChapters || n > mostChapters {
-		l.fault("", "the main part has %d chapters: write %d to %d, and mark the others with {{chapter NAME maintainers}}", n, fewestChapters, mostChapters)
-	}
-	if n := len(w.Chapters); n > mostInAll {
-		l.fault("", "there are %d chapters: write at most %d", n, mostInAll)
+	if n := w.Main(); n < fewestChapters {
+		l.fault("", "the main part has %d chapters: write at least %d", n, fewestChapters)
 	}
 	l.order(w)
 	if asks < fewestQuestions {
@@ -147,20 +141,27 @@ func (l *linter) order(w *walk.Walk) {
 func (l *linter) check(c walk.Chapter) {
 	first := c.First()
 	l.values("the title", c.Title, newScreen(first))
-	if c.Ask == nil {
+	if !c.Waits() {
 		l.part(c.Shown, newScreen(c.Shown), "write below the title what happens here")
-		l.length(c.Title, c.Shown)
 		return
 	}
-	before := newScreen(c.Before)
-	l.part(c.Before, before, "write above the question what the reader sees")
-	asked := c.Before
-	asked.Text = c.Ask.Text
-	l.narration(asked, before)
+	turn, before := "question", newScreen(c.Before)
+	prompt := c.Before
+	if c.Move != nil {
+		turn, before = "move", before.with(c.Move.Sentence)
+		prompt.Text = c.Move.Text
+		l.narration(prompt, before)
+	}
+	if c.Ask != nil {
+		turn, prompt.Text = "question", c.Ask.Text
+		l.narration(prompt, before)
+	}
+	l.part(c.Before, before, "write above the "+turn+" what the reader sees")
 	after := before.and(newScreen(c.Shown))
-	l.part(c.Shown, after, "write below the command that follows the question what happens, and why")
-	l.length(c.Title, c.Before, c.Shown)
-	l.answers(c, after)
+	l.part(c.Shown, after, "write below the command that follows the "+turn+" what happens, and why")
+	if c.Ask != nil {
+		l.answers(c, after)
+	}
 }
 
 // part reports the faults of a state and its text.
@@ -169,10 +170,6 @@ func (l *linter) part(p walk.Part, on screen, missing string) {
 		l.fault("", "a text is missing: %s", missing)
 		return
 	}
-	if cells, _ := p.Told(); len(cells) == 0 {
-		l.fault(firstLine(p.Text), "the text %s shows no cell: add \"> show KEY\" with one that it is about", quote(firstLine(p.Text)))
-	}
-	l.sentences(p)
 	l.narration(p, on)
 }
 
@@ -197,8 +194,6 @@ func (l *linter) answers(c walk.Chapter, on screen) {
 		if len(split(o.Why)) == 0 {
 			l.fault(o.Text, "write behind the answer %s why it is wrong: \"- %s | It …\"", quote(o.Text), o.Text)
 		}
-		l.sentences(why)
-		l.length(o.Text, why)
 		l.narration(why, on.with(o.Text))
 	}
 }

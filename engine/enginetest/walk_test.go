@@ -38,16 +38,20 @@ It answers CONTAINS_SNAPSHOT.
 
 // TestWalkFaults checks that each kind of fault is found, with its line.
 func TestWalkFaults(t *testing.T) {
-	long := strings.Repeat("It does one more thing now. ", 8)
 	for _, c := range []struct{ from, to, says string }{
 		{"", "", ""},
 		{"has done three", "has done 3", ""},
-		{"three requests", "four requests", `walk.txt:5: the text has "four", but no cell that is shown does`},
-		{"three requests", "5 requests", `walk.txt:5: the text has "5", but no cell`},
+		{"three requests", "three of four requests", ""}, // the log on the stage has four
+		{"three requests", "nine requests", `walk.txt:5: the text has "nine", but the stage does not`},
+		{"three requests.", "three requests" + strings.Repeat(" and then some more", 20) + ".", ""},
+		{"> show om1/applied\n\n", "", ""},
+		{"? What", "! Apply entry 4.\n\n? What", ""},
+		{"? What", "! Apply entry 77.\n\n? What", `walk.txt:12: the text has "77"`},
+		{"three requests", "55 requests", `walk.txt:5: the text has "55", but the stage`},
 		{"three requests", "three requests twice, one after the other", ""},
 		{"three requests", "two-phase requests of HDDS-17458", ""},
-		{"om1 has done", "om9 has done", `walk.txt:5: the text names "om9", which is not on the board`},
-		{"## om1 has saved nothing", "## om1 answers OK", `walk.txt:3: the title has "OK", but no cell that is shown does`},
+		{"om1 has done", "om9 has done", `walk.txt:5: the text names "om9", which is not on the stage`},
+		{"## om1 has saved nothing", "## om1 answers NO_WAY", `walk.txt:3: the title has "NO_WAY", but the stage does not`},
 		{"answers CONTAINS_SNAPSHOT", "answers BUCKET_NOT_FOUND", `walk.txt:18: the text has "BUCKET_NOT_FOUND"`},
 		{"What does {{om1}} answer?", "What does {{om1}} answer to entry 7?", `walk.txt:12: the text has "7"`},
 		{"{{om1}} keeps a", "{{cell om1/snapshot-info-cache/s9}} is a", `there is no cell "om1/snapshot-info-cache/s9"`},
@@ -56,12 +60,8 @@ func TestWalkFaults(t *testing.T) {
 		{"{{om1}} keeps", "{{cell\nom1/applied}} keeps", "walk.txt:5: close this on the same line: \"{{cell\""},
 		{"[[delete marker]]", "[[wonder]]", "the glossary has no [[wonder]]"},
 		{"om1 has done", "<b>om1</b> has done", "no HTML"},
-		{"three requests.", "three requests and does a lot of other things that make this sentence as long as no reader wants it.", "walk.txt:5: this sentence has 23 words, at most 18"},
-		{"om1 has done", long + "om1 has done", "walk.txt:3: \"om1 has saved nothing\" has 61 words, at most 45"},
-		{"What does {{om1}} answer?", long + "What does {{om1}} answer?", ""},
 		{"It would after {{event}}.", "It would after 8 flushes.", `walk.txt:13: the text has "8"`},
 		{"It would after {{event}}.", "The log implies OK.", ""},
-		{"It would after {{event}}.", long + long, "has 96 words, at most 45"},
 		{"It would after {{event}}.", "?", "walk.txt:13: write behind the answer \"OK\" why it is wrong"},
 		{"- OK |", "- {{cell om1/applied}} |", "only components may stand there"},
 		{"It answers CONTAINS_SNAPSHOT.\n\n", "", "walk.txt:3: a text is missing: write below the command that follows the question"},
@@ -95,7 +95,7 @@ func TestWalkSize(t *testing.T) {
 		t.Errorf("want a fault about the chapter without claims, got\n%s", got)
 	}
 	few := strings.Join(faults(t, false, sound, plain, rename(plain, "C")), "\n")
-	for _, says := range []string{"the main part has 3 chapters: write 5 to 10", "there are 1 questions: write at least 2"} {
+	for _, says := range []string{"the main part has 3 chapters: write at least 5", "there are 1 questions: write at least 2"} {
 		if !strings.Contains(few, says) {
 			t.Errorf("want a fault with %q, got:\n%s", says, few)
 		}

@@ -13,13 +13,14 @@ import (
 
 // About is what a walkthrough says about a chapter itself, on the line below its title:
 //
-//	{{chapter is-back short was 10 11}}
+//	{{chapter is-back short was 10 11 came-back}}
 type About struct {
-	Name        string // in addresses; without one it comes from the title
-	Short       bool   // it is part of the short version
-	Summary     bool   // it sums up what the chapters before it have shown
-	Maintainers bool   // it comes after the summary, for those who work on the code
-	Was         []int  // numbers that old addresses have for what it shows
+	Name        string   // in addresses; without one it comes from the title
+	Short       bool     // it is part of the short version
+	Summary     bool     // it sums up what the chapters before it have shown
+	Maintainers bool     // it comes after the summary, for those who work on the code
+	Was         []int    // numbers that old addresses have for what it shows
+	WasNamed    []string // names that old addresses have for it
 }
 
 const aboutMark = "{{chapter "
@@ -48,19 +49,28 @@ func readAbout(line string) (About, error) {
 		case "maintainers":
 			a.Maintainers = true
 		case "was":
-			for _, number := range words[i+2:] {
-				n, err := strconv.Atoi(number)
-				if err != nil || n < 1 {
-					return a, fmt.Errorf(`%q is no number of a chapter: write "was" last, with numbers behind it`, number)
-				}
-				a.Was = append(a.Was, n)
-			}
-			return a, nil
+			return a, a.readWas(words[i+2:])
 		default:
-			return a, fmt.Errorf(`a chapter cannot be %q: write "short", "summary", "maintainers" or "was" with numbers`, word)
+			return a, fmt.Errorf(`a chapter cannot be %q: write "short", "summary", "maintainers" or "was" with old numbers and names`, word)
 		}
 	}
 	return a, nil
+}
+
+// readWas reads the numbers and names that a chapter has in old addresses.
+func (a *About) readWas(words []string) error {
+	for _, word := range words {
+		n, err := strconv.Atoi(word)
+		switch {
+		case err == nil && n >= 1:
+			a.Was = append(a.Was, n)
+		case nameForm.MatchString(word) && word != address.ShortVersion:
+			a.WasNamed = append(a.WasNamed, word)
+		default:
+			return fmt.Errorf(`%q is no number or name of a chapter: write "was" last, with old numbers and names behind it`, word)
+		}
+	}
+	return nil
 }
 
 // nameOf makes a name from a title: "The bucket is back" becomes "the-bucket-is-back".
@@ -78,6 +88,11 @@ func sameName(chapters []Chapter) error {
 	for _, c := range chapters[:len(chapters)-1] {
 		if c.Name == last.Name {
 			return fmt.Errorf("chapter %d has the name %s, too: write another one below the title, as in {{chapter %s-again}}", c.N, c.Name, c.Name)
+		}
+		for _, name := range last.WasNamed {
+			if slices.Contains(c.WasNamed, name) {
+				return fmt.Errorf("chapter %s was %s, too: remove one", c.Name, name)
+			}
 		}
 		for _, n := range last.Was {
 			if slices.Contains(c.Was, n) {

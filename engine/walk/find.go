@@ -13,6 +13,9 @@ func Find(all []About, at address.Chapter) (i int, exact bool) {
 	switch {
 	case at.Name != "":
 		i = slices.IndexFunc(all, func(a About) bool { return a.Name == at.Name })
+		if i < 0 {
+			i = slices.IndexFunc(all, func(a About) bool { return slices.Contains(a.WasNamed, at.Name) })
+		}
 		return i, i >= 0
 	case at.N == 0:
 		return 0, true

@@ -217,5 +217,8 @@ func (p Part) Told() (cells, components []string) {
 // Cell finds a cell of the state by its key.
 func (p Part) Cell(key string) (engine.Cell, bool) { return p.view.Cell(key) }
 
+// Trace returns the run up to the state.
+func (p Part) Trace() engine.Trace { return p.trace }
+
 // Values lists the cells of the state.
 func (p Part) Values() []engine.Value { return p.view.Values() }

@@ -64,31 +64,61 @@ func (r reader) chapter(from, to int) (c Chapter, err error) {
 	if err != nil {
 		return c, err
 	}
-	ask := slices.IndexFunc(r.blocks[from:to], func(b engine.Block) bool { return b.Ask != "" })
+	turn := slices.IndexFunc(r.blocks[from:to], waits)
 	switch {
-	case ask < 0:
+	case turn < 0:
 		c.Shown = r.part(told, from, to)
 		return c, r.marks(c.Shown, from, to, c.Shown.Text)
-	case ask == 0:
+	case turn == 0 && r.blocks[from].Ask != "":
 		return c, r.fault(from, from+1, "", errors.New("write a command above the question that leads to the state beside it, like \"> preset report at 3\""))
+	case turn == 0:
+		return c, r.fault(from, from+1, movePrefix, errors.New("write a command above the move that leads to the state before it, like \"> run to 14\""))
 	}
-	ask += from
-	if i := slices.IndexFunc(r.blocks[ask+1:to], func(b engine.Block) bool { return b.Ask != "" }); i >= 0 {
-		return c, r.fault(ask+1+i, ask+2+i, "? ", errors.New("a chapter asks one question: begin another chapter for this one"))
+	turn += from
+	if i := slices.IndexFunc(r.blocks[turn+1:to], waits); i >= 0 {
+		return c, r.secondTurn(turn, turn+1+i)
 	}
-	c.Before, c.Shown = r.part(told, from, ask), r.part(told, ask, to)
-	// What stands right above the question is part of it, not of the answer.
-	c.Before.Text = paragraphs(c.Before.Text, told[r.blocks[ask].Line])
-	c.Shown.Text = r.text(told, ask+1, to)
+	c.Before, c.Shown = r.part(told, from, turn), r.part(told, turn, to)
+	// What stands right above the question or the move is part of it, not of the outcome.
+	c.Before.Text = paragraphs(c.Before.Text, told[r.blocks[turn].Line])
+	c.Shown.Text = r.text(told, turn+1, to)
 	c.Before.At = c.Before.At.Dropped() // what comes is not to be seen
-	if c.Ask, err = r.question(ask, to); err != nil {
-		return c, r.fault(ask, ask+1, "? ", err)
+	return c, r.readTurn(&c, from, turn, to)
+}
+
+// waits reports whether the command of a block waits for the reader.
+func waits(b engine.Block) bool {
+	_, moves := moveText(b)
+	return moves || b.Ask != ""
+}
+
+// secondTurn returns the error for a chapter that waits for the reader at two blocks.
+func (r reader) secondTurn(first, second int) error {
+	if r.blocks[first].Ask != "" && r.blocks[second].Ask != "" {
+		return r.fault(second, second+1, "? ", errors.New("a chapter asks one question: begin another chapter for this one"))
 	}
-	after := c.Shown.Text
-	for _, o := range c.Ask.Choices {
-		after += "\n" + o.Text + "\n" + o.Why
+	return r.fault(second, second+1, "", errors.New("a chapter waits for the reader once: write its move right above its question, or begin another chapter"))
+}
+
+// readTurn reads the move and the question of block turn, and checks the marks of the chapter.
+func (r reader) readTurn(c *Chapter, from, turn, to int) (err error) {
+	before, after := c.Before.Text, c.Shown.Text
+	if c.Move, err = r.move(turn, c.Before); err != nil {
+		return r.fault(turn, turn+1, movePrefix, err)
 	}
-	return c, errors.Join(r.marks(c.Before, from, ask+1, c.Before.Text+"\n"+c.Ask.Text), r.marks(c.Shown, ask, to, after))
+	if c.Move != nil {
+		before += "\n" + c.Move.Text
+	}
+	if r.blocks[turn].Ask != "" {
+		if c.Ask, err = r.question(turn, to); err != nil {
+			return r.fault(turn, turn+1, "? ", err)
+		}
+		before += "\n" + c.Ask.Text
+		for _, o := range c.Ask.Choices {
+			after += "\n" + o.Text + "\n" + o.Why
+		}
+	}
+	return errors.Join(r.marks(c.Before, from, turn+1, before), r.marks(c.Shown, turn, to, after))
 }
 
 // marks reports those in the text of some blocks that the state beside it cannot fill in.
@@ -127,7 +157,7 @@ func (r reader) claims(c *Chapter, from, to int) (map[int]string, error) {
 			line = strings.TrimSuffix(line, "\n")
 			ids, found := strings.CutPrefix(line, "{{claims ")
 			switch {
-			case strings.HasPrefix(line, heading), i == 0 && strings.HasPrefix(line, aboutMark):
+			case strings.HasPrefix(line, heading), strings.HasPrefix(line, movePrefix), i == 0 && strings.HasPrefix(line, aboutMark):
 			case strings.HasPrefix(line, aboutMark):
 				return nil, r.fault(from+i, from+i+1, line, errors.New("write this line right below the title of the chapter"))
 			case !found:

@@ -29,6 +29,14 @@
 // A chapter shows the state after its last command. One that asks shows the
 // state before the question's command first; it asks what the next command
 // prints that looks at a state.
+//
+// A line that begins with "! " hands the command below it to the reader. If the command
+// continues the run, the reader presses its first event. If it changes the version of a
+// component, the reader flips that component's patch switch.
+//
+//	! Switch on the patch of {{om2}}.
+//
+//	> under om2=wait
 package walk
 
 import (
@@ -49,21 +57,25 @@ type Walk struct {
 	Chapters []Chapter
 }
 
-// Chapter is a state and what is said about it. One that asks has another state
-// before.
+// Chapter is a state and what is said about it. One that waits for the reader has another
+// state before. With both a question and a move, the reader first guesses and then moves.
 type Chapter struct {
 	About
 	N      int // from 1
 	Title  string
 	Claims []engine.Claim // that it shows
 	Ask    *Question      // nil: it asks nothing
-	Before Part           // what stands beside the question; empty when it asks nothing
+	Move   *Move          // nil: the reader makes none
+	Before Part           // what stands beside the question or the move; empty without them
 	Shown  Part
 }
 
+// Waits reports whether the chapter has a question or a move.
+func (c Chapter) Waits() bool { return c.Ask != nil || c.Move != nil }
+
 // First is the part with which a reader meets the chapter.
 func (c Chapter) First() Part {
-	if c.Ask != nil {
+	if c.Waits() {
 		return c.Before
 	}
 	return c.Shown

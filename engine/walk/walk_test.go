@@ -180,11 +180,11 @@ func TestOpen(t *testing.T) {
 // TestAbout: a chapter describes itself below its title. Without that its name comes from
 // the title.
 func TestAbout(t *testing.T) {
-	w, err := read("## It is back\n{{chapter back short was 10 11}}\n\nText.\n\n> preset report at 3\n\n## om2 saves, then?\n\nText.\n\n> run to 4\n")
+	w, err := read("## It is back\n{{chapter back short was 10 old 11}}\n\nText.\n\n> preset report at 3\n\n## om2 saves, then?\n\nText.\n\n> run to 4\n")
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []walk.About{{Name: "back", Short: true, Was: []int{10, 11}}, {Name: "om2-saves-then"}}
+	want := []walk.About{{Name: "back", Short: true, Was: []int{10, 11}, WasNamed: []string{"old"}}, {Name: "om2-saves-then"}}
 	if diff := cmp.Diff(want, []walk.About{w.Chapters[0].About, w.Chapters[1].About}); diff != "" {
 		t.Error(diff)
 	}
@@ -194,7 +194,7 @@ func TestAbout(t *testing.T) {
 	for about, want := range map[string]string{
 		"{{chapter Back}}":        "write a name of small letters",
 		"{{chapter back long}}":   `a chapter cannot be "long"`,
-		"{{chapter back was x}}":  `"x" is no number of a chapter`,
+		"{{chapter back was 0}}":  `"0" is no number or name of a chapter`,
 		"{{chapter back was 12}}": "chapter first was number 12, too",
 		"{{chapter first}}":       "chapter 1 has the name first, too",
 	} {
@@ -208,7 +208,7 @@ func TestAbout(t *testing.T) {
 // TestFind: an old number leads to the chapter that has taken it over, or to the nearest one.
 // Where no chapter has taken any, numbers are places.
 func TestFind(t *testing.T) {
-	moved := []walk.About{{Name: "a", Was: []int{10, 11}}, {Name: "b", Was: []int{1}}, {Name: "c"}, {Name: "d", Was: []int{5}}}
+	moved := []walk.About{{Name: "a", Was: []int{10, 11}}, {Name: "b", Was: []int{1}}, {Name: "c", WasNamed: []string{"old", "d"}}, {Name: "d", Was: []int{5}}}
 	plain := []walk.About{{Name: "a"}, {Name: "b"}}
 	for _, c := range []struct {
 		all   []walk.About
@@ -222,6 +222,8 @@ func TestFind(t *testing.T) {
 		{moved, address.Chapter{N: 4}, "d", false},
 		{moved, address.Chapter{N: 99}, "a", false},
 		{moved, address.Chapter{Name: "c"}, "c", true},
+		{moved, address.Chapter{Name: "old"}, "c", true},
+		{moved, address.Chapter{Name: "d"}, "d", true},
 		{moved, address.Chapter{Short: true}, "a", true},
 		{plain, address.Chapter{N: 2}, "b", true},
 		{plain, address.Chapter{N: 3}, "b", false},

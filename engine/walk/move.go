@@ -1,0 +1,75 @@
+package walk
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// movePrefix begins the line that hands the next command to the reader.
+const movePrefix = "! "
+
+// Move is what the reader does on the stage: press an event, or flip a patch switch.
+type Move struct {
+	Text     string          // what to do; Markdown with marks, filled in by Chapter.Before
+	At       address.Address // the state right after the move
+	Event    engine.EventInfo
+	Sentence string          // the event in words; empty for a flip
+	Switches []engine.Switch // those that a flip changes; none for an event
+}
+
+// IsFlip reports whether the move changes the code of components.
+func (m *Move) IsFlip() bool { return len(m.Switches) > 0 }
+
+// moveText returns what a block tells the reader to do, and whether it does.
+func moveText(b engine.Block) (text string, ok bool) {
+	for line := range strings.Lines(b.Text) {
+		if text, ok := strings.CutPrefix(line, movePrefix); ok {
+			return strings.TrimSpace(text), true
+		}
+	}
+	return "", false
+}
+
+// move finds the move that the command of block i stands for. It returns nil if the block has none.
+func (r reader) move(i int, before Part) (*Move, error) {
+	text, ok := moveText(r.blocks[i])
+	if !ok {
+		return nil, nil
+	}
+	if strings.Count("\n"+r.blocks[i].Text, "\n"+movePrefix) > 1 {
+		return nil, errors.New("a chapter has one move: begin another chapter for the next one")
+	}
+	after := newPart(r.scenario, r.scenes[i])
+	m := &Move{Text: text, At: after.At}
+	for _, sw := range r.scenario.Switches {
+		if after.At.Setup.Get(sw.Key) != before.At.Setup.Get(sw.Key) {
+			m.Switches = append(m.Switches, sw)
+		}
+	}
+	changes := after.At.Setup.Against(before.At.Setup)
+	if i := slices.IndexFunc(changes, m.leavesOut); i >= 0 {
+		return nil, fmt.Errorf("a patch switch cannot change the setting %s: choose it above the move", changes[i].Key)
+	}
+	if m.IsFlip() {
+		return m, nil
+	}
+	step, fresh, _ := after.Since(before)
+	if fresh || step == after.At.Step {
+		return nil, errors.New(`the command of a move continues the run or changes a version: write one like "> run to 15" or "> under om2=wait"`)
+	}
+	if s := after.trace.Steps[step+1]; !s.Happened() {
+		return nil, fmt.Errorf("the reader cannot make this move: %s", s.Reason)
+	}
+	m.At, m.Event, m.Sentence = after.At.At(step+1), after.trace.Event(step+1), after.trace.Words(step+1).Sentence
+	return m, nil
+}
+
+// leavesOut reports whether a change of the setup is not one of the move's switches.
+func (m *Move) leavesOut(change engine.Assignment) bool {
+	return !slices.ContainsFunc(m.Switches, func(sw engine.Switch) bool { return sw.Key == change.Key })
+}

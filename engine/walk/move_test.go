@@ -61,7 +61,7 @@ func TestMoves(t *testing.T) {
 
 func TestMoveFaults(t *testing.T) {
 	for _, c := range []struct{ from, to, says string }{
-		{"> preset report at 14\n\n! Let {{om2}} apply the entry.\n\n> run to 16", "! Go.\n\n> run a1", "walk.txt:7: write a command above the move"},
+		{"> preset report at 14\n\n! Let {{om2}} apply the entry.\n\n> run to 16", "! Go.\n\n> preset report at 16", "walk.txt:7: write a command above the move"},
 		{"> run to 16", "> run at 3", "walk.txt:9: the command of a move continues the run or changes a version"},
 		{"> run to 16", "> show om2/applied", "the command of a move continues the run"},
 		{"> run to 16", "> run r2", "walk.txt:9: the reader cannot make this move"},

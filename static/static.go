@@ -90,9 +90,12 @@ func (a Assets) add(place fs.FS, name string) error {
 }
 
 // Tokens is the style sheet of tokens, for a page that is saved and has no server.
-func Tokens() string {
+func Tokens() string { return Content("tokens.css") }
+
+// Content returns an embedded file as it is served, for a page that is saved and has no server.
+func Content(name string) string {
 	a := Load()
-	return string(a.files[path.Base(a.Path("tokens.css"))].content)
+	return string(a.files[path.Base(a.Path(name))].content)
 }
 
 var (

@@ -205,7 +205,7 @@ func (p *Places) Frame(title string, sheets ...string) page.Frame {
 		Tokens: p.asset("tokens.css"), Layout: p.asset("layout.css"), Narrow: p.asset("narrow.css"), Print: p.asset("print.css"), Icon: p.asset("icon.svg"), Theme: p.asset("theme.js"),
 		Build: p.Build, Script: p.asset("app.js"), Socket: p.Path("/ws"), Keys: strings.Join(address.Moving(), " "), Help: p.Path("/help"),
 	}
-	for _, sheet := range append([]string{"calm.css"}, sheets...) {
+	for _, sheet := range append([]string{"calm.css", "stage.css"}, sheets...) {
 		f.Sheets = append(f.Sheets, p.asset(sheet))
 	}
 	return f

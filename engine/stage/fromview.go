@@ -1,0 +1,89 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// defaultEssentials is the number of places that are essential in a panel without pinned cells.
+const defaultEssentials = 4
+
+// slotsPerRow is the length from which a strip takes another row.
+const slotsPerRow = 12
+
+var slotLooks = map[engine.Slot]scene.Look{
+	engine.SlotAbsent:  scene.Absent,
+	engine.SlotPart:    scene.Memory,
+	engine.SlotDone:    scene.Disk,
+	engine.SlotCorrupt: scene.Corrupt,
+	engine.SlotHole:    scene.Absent,
+	engine.SlotWaiting: scene.Held,
+}
+
+// fromView derives a scene for a model that declares none. Each panel is a node, each strip a row
+// of slots, each list a queue, and every other cell a value.
+func fromView(v engine.View) scene.Scene {
+	var drawing scene.Scene
+	for _, panel := range v.Panels {
+		node := scene.Node{Key: panel.Key, Title: panel.Title, Role: strings.Join(panel.Tags, " · ")}
+		for _, table := range panel.Tables {
+			prefix := panel.Key + "/"
+			if table.Key != "" {
+				prefix += table.Key + "/"
+			}
+			if table.Shape == engine.Strip {
+				node.Places = append(node.Places, stripPlace(prefix, table))
+				continue
+			}
+			for _, cell := range table.Cells {
+				node.Places = append(node.Places, cellPlace(prefix+cell.Key, cell))
+			}
+		}
+		if !slices.ContainsFunc(node.Places, func(p scene.Place) bool { return p.Essential }) {
+			for i := range min(len(node.Places), defaultEssentials) {
+				node.Places[i].Essential = true
+			}
+		}
+		drawing.Nodes = append(drawing.Nodes, node)
+	}
+	return drawing
+}
+
+func stripPlace(prefix string, table engine.Table) scene.Place {
+	place := scene.Place{Title: cmp.Or(table.Title, table.Key), Essential: true, Rows: (len(table.Cells) + slotsPerRow - 1) / slotsPerRow}
+	for _, cell := range table.Cells {
+		key := prefix + cell.Key
+		place.Items = append(place.Items, scene.Item{Text: cell.Key, Sub: cell.Said(), Look: slotLooks[cell.Slot], Cells: []string{key}})
+	}
+	if place.Rows > 1 {
+		return place
+	}
+	for _, b := range table.Brackets {
+		place.Marks = append(place.Marks, scene.Mark{Label: b.Label, Through: b.Through})
+	}
+	return place
+}
+
+func cellPlace(key string, cell engine.Cell) scene.Place {
+	title := cmp.Or(cell.Label, cell.Key)
+	if !cell.List {
+		place := scene.ValuePlace(title, scene.Item{Text: cell.Said(), Cells: []string{key}})
+		place.Essential = cell.Pinned
+		return place
+	}
+	members := strings.Fields(cell.Value)
+	if cell.Phrases {
+		members = strings.Split(cell.Value, " / ")
+	}
+	place := scene.Place{Title: title, Shape: scene.Queue, Essential: cell.Pinned, Cells: []string{key}}
+	for _, member := range members {
+		if member != "/" && !engine.Bare(member) {
+			place.Items = append(place.Items, scene.Item{Text: member})
+		}
+	}
+	return place
+}

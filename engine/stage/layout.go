@@ -1,0 +1,76 @@
+package stage
+
+import (
+	"slices"
+
+	"interleave/engine/scene"
+)
+
+// maxTierNodes is the number of nodes that stand side by side.
+const maxTierNodes = 4
+
+// layout is where the nodes of a scene stand. It depends only on their keys and sizes.
+type layout struct {
+	strip []scene.Node // the outside nodes, above all tiers
+	tiers []tier
+	spans map[string]span // by the key of a node
+}
+
+// tier is one row of nodes.
+type tier struct {
+	nodes  []scene.Node
+	blanks int // empty columns that make it as wide as the tier above
+}
+
+// span is the position of a node, in percent of the stage's width.
+type span struct {
+	tier        int // stripTier for an outside node
+	left, right float64
+}
+
+const stripTier = -1
+
+func (s span) center() float64 { return (s.left + s.right) / 2 }
+
+func newLayout(nodes []scene.Node) layout {
+	l := layout{spans: map[string]span{}}
+	var inside []scene.Node
+	for _, node := range nodes {
+		if node.Size == scene.Outside {
+			l.strip = append(l.strip, node)
+		} else {
+			inside = append(inside, node)
+		}
+	}
+	l.measure(stripTier, tier{nodes: l.strip})
+	if len(inside) == 0 {
+		return l
+	}
+	perTier := ceilDiv(len(inside), ceilDiv(len(inside), maxTierNodes))
+	for row := range slices.Chunk(inside, perTier) {
+		t := tier{nodes: row, blanks: perTier - len(row)}
+		l.measure(len(l.tiers), t)
+		l.tiers = append(l.tiers, t)
+	}
+	return l
+}
+
+// measure records the spans of a tier's nodes. The weights are those of stage.css.
+func (l layout) measure(index int, t tier) {
+	weight := func(n scene.Node) float64 {
+		if n.Size == scene.Narrow {
+			return 0.5
+		}
+		return 1
+	}
+	total, left := float64(t.blanks), 0.0
+	for _, node := range t.nodes {
+		total += weight(node)
+	}
+	for _, node := range t.nodes {
+		right := left + 100*weight(node)/total
+		l.spans[node.Key], left = span{index, left, right}, right
+	}
+}
+
+func ceilDiv(a, b int) int { return (a + b - 1) / b }

@@ -1,0 +1,225 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/scene"
+)
+
+// maxQueueItems is the number of items that a row of a queue shows. One more counts the rest.
+const maxQueueItems = 14
+
+// maxRows is the largest Rows for which stage.css has a height.
+const maxRows = 6
+
+// looks has the class of each look, and its words for a screen reader and the legend.
+var looks = [...]struct{ class, words string }{
+	scene.Plain:   {"", ""},
+	scene.Memory:  {"in-memory", "in memory"},
+	scene.Disk:    {"on-disk", "on disk"},
+	scene.Absent:  {"absent", "not there"},
+	scene.Deleted: {"deleted", "deleted"},
+	scene.Held:    {"held", "waiting"},
+	scene.Corrupt: {"damaged", "damaged"},
+}
+
+var (
+	flagClasses  = [...]string{scene.NoFlag: "", scene.Harm: "harm", scene.Cause: "cause"}
+	shapeClasses = [...]string{scene.Slots: "slots", scene.Queue: "queue", scene.Value: "value", scene.BigValue: "value big"}
+	sizeClasses  = [...]string{scene.Regular: "", scene.Narrow: "narrow", scene.Outside: "outside"}
+)
+
+// renderer renders a stage once.
+type renderer struct {
+	*Stage
+	Options
+	explained map[string]bool // the terms that already have a tab stop
+}
+
+// classes joins the names that are not empty.
+func classes(names ...string) string {
+	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " ")
+}
+
+func when(condition bool, class string) string {
+	if condition {
+		return class
+	}
+	return ""
+}
+
+func (r *renderer) titleOf(key string) string {
+	return cmp.Or(r.Scene.Node(key).Title, r.scenario.TitleOf(key))
+}
+
+func (r *renderer) nodeClass(n scene.Node) string {
+	isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
+	return classes("node", sizeClasses[n.Size], when(n.Key == r.actor, "acting"), when(isDown, "down"), when(n.Condition == scene.Partitioned, "cut-off"))
+}
+
+// control returns the controls of a node, or nothing.
+func control(of func(scene.Node) templ.Component, n scene.Node) templ.Component {
+	if of != nil {
+		if c := of(n); c != nil {
+			return c
+		}
+	}
+	return templ.NopComponent
+}
+
+// canUnfold reports whether a small screen hides places of a node.
+func (r *renderer) canUnfold(n scene.Node) bool {
+	return !r.Compact && n.Size != scene.Outside && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !p.Essential })
+}
+
+// shownPlace is a place with what a reader sees of it.
+type shownPlace struct {
+	scene.Place
+	class string
+	rows  [][]shownItem
+	marks []shownMark
+}
+
+type shownItem struct {
+	scene.Item
+	class string
+	note  string // what only the look says, for a screen reader
+}
+
+type shownMark struct {
+	scene.Mark
+	class string
+	width float64 // in percent of the slots
+}
+
+// places returns the places of a node that are shown.
+func (r *renderer) places(n scene.Node) []shownPlace {
+	var all []shownPlace
+	before := r.before.Node(n.Key).Places
+	for i, p := range n.Places {
+		if r.Compact && !p.Essential && n.Size != scene.Outside {
+			continue
+		}
+		old := p
+		if i < len(before) {
+			old = before[i]
+		}
+		all = append(all, r.newPlace(n, p, old))
+	}
+	return all
+}
+
+func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
+	rows := min(max(1, p.Rows), maxRows)
+	shown := shownPlace{Place: p}
+	items := r.newItems(p, old)
+	if p.Shape == scene.Slots && len(items) > 0 {
+		shown.rows = slices.Collect(slices.Chunk(items, ceilDiv(len(items), rows)))
+	} else {
+		shown.rows = [][]shownItem{items}
+	}
+	for i, m := range p.Marks {
+		shown.marks = append(shown.marks, r.newMark(m, i < len(old.Marks) && old.Marks[i].Label != m.Label, len(p.Items)))
+	}
+	focus := ""
+	if r.Focus != nil {
+		focus = "back"
+		if r.Focus(n.Key) || selects(r.Focus, p.AllCells()) {
+			focus = "front"
+		}
+	}
+	if selects(r.Hide, p.Cells) {
+		shown.Hint = ""
+	}
+	shown.class = classes("place", shapeClasses[p.Shape], when(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
+		when(rows > 1, "rows"+strconv.Itoa(rows)), when(p.Flows, "flows"), when(p.Essential, "essential"), focus,
+		when(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), when(selects(r.Apart, p.Cells), "apart"))
+	return shown
+}
+
+func (r *renderer) newItems(p, old scene.Place) []shownItem {
+	items := p.Items
+	if limit := maxQueueItems * max(1, p.Rows); p.Shape == scene.Queue && len(items) > limit+1 {
+		items = append(items[:limit:limit], scene.Item{Text: "+" + strconv.Itoa(len(items)-limit), Look: scene.Absent})
+	}
+	hidesAll := selects(r.Hide, p.Cells)
+	if hidesAll && p.Shape == scene.Queue {
+		items = []scene.Item{{}}
+	}
+	shown := make([]shownItem, len(items))
+	for i, item := range items {
+		if hidesAll || selects(r.Hide, item.Cells) {
+			shown[i] = shownItem{Item: scene.Item{Text: "?"}, class: "thing unknown", note: "hidden until you answer"}
+			continue
+		}
+		isSame := func(o scene.Item) bool { return o.Text == item.Text && o.Sub == item.Sub && o.Look == item.Look }
+		isNew := i >= len(old.Items) || !isSame(old.Items[i])
+		if p.Shape == scene.Queue {
+			isNew = i < len(p.Items) && !slices.ContainsFunc(old.Items, isSame)
+		}
+		isApart := selects(r.Apart, item.Cells)
+		shown[i] = shownItem{
+			Item:  item,
+			class: classes("thing", looks[item.Look].class, flagClasses[item.Flag], when(isNew, "changed"), when(isApart, "apart")),
+			note:  joinNotes(looks[item.Look].words, flagClasses[item.Flag], when(isNew, "just changed"), when(isApart, "differs in the other run")),
+		}
+	}
+	return shown
+}
+
+func joinNotes(notes ...string) string {
+	return strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), ", ")
+}
+
+func (r *renderer) newMark(m scene.Mark, isNew bool, slots int) shownMark {
+	if selects(r.Hide, m.Cells) {
+		return shownMark{Mark: scene.Mark{Label: "?"}, class: "index short"}
+	}
+	const shortest = 34 // percent; a shorter line has its label behind it
+	width := 100 * float64(min(m.Through, slots)) / float64(max(1, slots))
+	return shownMark{Mark: m, width: width, class: classes("index", when(width < shortest, "short"), flagClasses[m.Flag], when(isNew, "changed"), when(selects(r.Apart, m.Cells), "apart"))}
+}
+
+func (r *renderer) itemAttrs(item scene.Item) templ.Attributes {
+	if r.Attrs == nil {
+		return nil
+	}
+	return r.Attrs(item)
+}
+
+// tabIndex makes only the first use of a term a tab stop. The others still take a tap.
+func (r *renderer) tabIndex(term string) string {
+	if r.explained[term] {
+		return "-1"
+	}
+	r.explained[term] = true
+	return "0"
+}
+
+// definition returns what a term means. A compact stage explains nothing, as it may be inside a link.
+func (r *renderer) definition(term string) string {
+	if r.Compact {
+		return ""
+	}
+	return Define(r.scenario, term)
+}
+
+// messageList returns the messages of the step in words.
+func (r *renderer) messageList() string {
+	var all []string
+	for _, route := range groupMessages(r.messages) {
+		all = append(all, r.titleOf(route.from)+" → "+r.titleOf(route.to)+": "+strings.Join(route.texts, ", "))
+	}
+	return strings.Join(all, "; ")
+}
+
+// mayBeCut reports whether a text is long enough to lose its end in a narrow place.
+func mayBeCut(text string) bool {
+	const surelyFits = 12
+	return len(text) > surelyFits
+}

@@ -1,0 +1,112 @@
+// Package stage renders the drawing of a state as HTML. Pages, lessons and exports all use it, with
+// the style sheet stage.css of package static. The markup has no inline styles and needs no script.
+package stage
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/ozone/terms"
+	"interleave/engine/scene"
+)
+
+// Stage is one step of a run, ready to be rendered.
+type Stage struct {
+	Scene scene.Scene
+
+	scenario *engine.Scenario
+	before   scene.Scene // against which changes are marked
+	actor    string      // the component of the step's event
+	messages []engine.Message
+}
+
+// Options say how a stage is rendered. The zero value gives the whole drawing without controls.
+type Options struct {
+	ID      string // the prefix of element IDs; each stage of a page needs its own
+	Label   string // its name for a screen reader; empty: "the system"
+	Compact bool   // only the essential places, without messages, as for a card
+
+	// Focus selects cells, or whole nodes by their keys. Places that show none of them recede.
+	Focus func(key string) bool
+	// Hide selects the cells whose values must not be given away.
+	Hide func(key string) bool
+	// Apart selects the cells that have another value in a second run.
+	Apart func(key string) bool
+
+	// Head and Foot return the controls at the top and the bottom of a node. They may return nil.
+	Head, Foot func(scene.Node) templ.Component
+	// Attrs returns more attributes for the element of an item.
+	Attrs func(scene.Item) templ.Attributes
+}
+
+// New draws a step of a run, and marks what has changed since an earlier step. The trace should be
+// that of [interleave/engine/analysis], so that the harm is marked where the verdict says so.
+func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
+	st := &Stage{Scene: draw(t, step), scenario: s}
+	st.before = st.Scene
+	if since != step {
+		st.before = draw(t, since)
+	}
+	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
+		st.actor, st.messages = t.Event(step).Component, now.Effects.Messages
+	}
+	if !st.Scene.HasFlag(scene.Harm) {
+		flagCells(st.Scene, t.Steps[step].Verdicts)
+	}
+	return st
+}
+
+// draw returns the scene that the model declares, or else one derived from its panels.
+func draw(t engine.Trace, step int) scene.Scene {
+	if declared, ok := t.Scene(step); ok {
+		return declared
+	}
+	return fromView(t.View(step))
+}
+
+// flagCells marks as the harm whatever shows a cell of a broken rule.
+func flagCells(drawing scene.Scene, verdicts []engine.Verdict) {
+	var cells []string
+	for _, v := range verdicts {
+		if v.Defect() {
+			cells = append(cells, v.Cells...)
+		}
+	}
+	if len(cells) == 0 {
+		return
+	}
+	isBroken := func(key string) bool { return slices.Contains(cells, key) }
+	for _, node := range drawing.Nodes {
+		for _, place := range node.Places {
+			for i, item := range place.Items {
+				place.Items[i].Flag = cmp.Or(item.Flag, scene.Harm.If(selects(isBroken, place.Cells) || selects(isBroken, item.Cells)))
+			}
+			for i, mark := range place.Marks {
+				place.Marks[i].Flag = cmp.Or(mark.Flag, scene.Harm.If(selects(isBroken, mark.Cells)))
+			}
+		}
+	}
+}
+
+// selects reports whether a selector, which may be nil, selects one of the keys.
+func selects(selector func(string) bool, keys []string) bool {
+	return selector != nil && slices.ContainsFunc(keys, selector)
+}
+
+// Render returns the drawing.
+func (s *Stage) Render(o Options) templ.Component {
+	r := &renderer{Stage: s, Options: o, explained: map[string]bool{}}
+	return r.stage(newLayout(s.Scene.Nodes))
+}
+
+// Define returns the glossary's sentence for a term of a scenario, or "".
+func Define(_ *engine.Scenario, term string) string {
+	if term == "" {
+		return ""
+	}
+	found, _ := terms.Find(term)
+	return found.Means
+}

@@ -1,0 +1,127 @@
+package stage
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+)
+
+// Arrows run in a gutter above each tier. Heights are in percent of the gutter, and the shift in
+// percent of its width.
+const (
+	gutterTop    = 0
+	gutterBottom = 100
+	wireShift    = 1.5 // keeps a request and its answer apart
+	maxLabel     = 44  // runes
+)
+
+// laneHeights are where horizontal lines run.
+var laneHeights = []float64{60, 22}
+
+// wire is an arrow: from its tail vertically to a lane, along it, and vertically to its head.
+type wire struct {
+	x1, y1, lane, x2, y2 float64
+	label                string
+	anchor               string // of the label: "start", "middle" or "end"
+}
+
+// route is all messages of a step from one node to another.
+type route struct {
+	from, to string
+	texts    []string
+}
+
+func groupMessages(messages []engine.Message) []route {
+	var routes []route
+	for _, m := range messages {
+		i := slices.IndexFunc(routes, func(r route) bool { return r.from == m.From && r.to == m.To })
+		if i < 0 {
+			i, routes = len(routes), append(routes, route{from: m.From, to: m.To})
+		}
+		if !slices.Contains(routes[i].texts, m.Text) {
+			routes[i].texts = append(routes[i].texts, m.Text)
+		}
+	}
+	return routes
+}
+
+// wires returns the arrows in the gutter above a tier. A message between two tiers leaves one
+// and enters the other as a short arrow that names the far end.
+func (r *renderer) wires(l layout, tier int) []wire {
+	var all []wire
+	lanes := 0
+	for _, route := range groupMessages(r.messages) {
+		from, hasSender := l.spans[route.from]
+		to, hasReceiver := l.spans[route.to]
+		touches := func(s span, exists bool) bool { return exists && max(s.tier, 0) == tier }
+		text := strings.Join(route.texts, ", ")
+		switch leaves, enters := touches(from, hasSender), touches(to, hasReceiver); {
+		case route.from == route.to:
+		case leaves && enters:
+			w := connect(from, to, text)
+			if w.x1 != w.x2 {
+				w.lane, lanes = laneHeights[lanes%len(laneHeights)], lanes+1
+			}
+			all = append(all, w)
+		case leaves && from.tier != stripTier:
+			all = append(all, straight(from.center()+wireShift, gutterBottom, "to "+r.titleOf(route.to)+": "+text))
+		case enters && to.tier != stripTier:
+			all = append(all, straight(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text))
+		}
+	}
+	return all
+}
+
+// straight returns a vertical arrow that begins at the top or the bottom of the gutter.
+func straight(x, tail float64, label string) wire {
+	w := wire{x1: x, x2: x, y1: tail, y2: gutterBottom - tail, lane: gutterBottom / 2, label: label, anchor: "start"}
+	if tail == gutterTop {
+		w.anchor = "end"
+	}
+	return w
+}
+
+// connect returns the arrow between two nodes that touch the same gutter.
+func connect(from, to span, label string) wire {
+	edge := func(s span) float64 {
+		if s.tier == stripTier {
+			return gutterTop
+		}
+		return gutterBottom
+	}
+	covers := func(outer span, x float64) bool { return outer.tier == stripTier && outer.left+2 < x && x < outer.right-2 }
+	tail, head := from.center()+wireShift, to.center()-wireShift
+	switch {
+	case to.tier != stripTier && covers(from, head):
+		return straight(head, gutterTop, label)
+	case from.tier != stripTier && covers(to, tail):
+		return straight(tail, gutterBottom, label)
+	case tail > head: // the answer runs around the request
+		tail, head = from.center()+2*wireShift, to.center()-2*wireShift
+	}
+	return wire{x1: tail, y1: edge(from), x2: head, y2: edge(to), label: label, anchor: "middle"}
+}
+
+func (w wire) shortLabel() string {
+	if runes := []rune(w.label); len(runes) > maxLabel {
+		return string(runes[:maxLabel-1]) + "…"
+	}
+	return w.label
+}
+
+// labelShift is the distance of the label from a vertical arrow, in pixels.
+func (w wire) labelShift() string {
+	return map[string]string{"start": "9", "middle": "0", "end": "-9"}[w.anchor]
+}
+
+// tip is the path of the arrowhead, whose point is the origin.
+func (w wire) tip() string {
+	if w.y2 == gutterTop {
+		return "M0 0 5 8H-5z"
+	}
+	return "M0 0 5-8H-5z"
+}
+
+func percent(x float64) string { return strconv.FormatFloat(x, 'f', 1, 64) + "%" }

@@ -1,0 +1,46 @@
+// Slides the things of a stage from where they were to where they are. The server has drawn both
+// states, so a step never waits for this, and a later step takes over wherever a thing is.
+
+const duration = 380; // milliseconds
+const easing = "cubic-bezier(.2,.7,.3,1)";
+
+/**
+ * Returns the name under which an element of a stage is remembered.
+ * @param {Element} element
+ * @param {string | undefined} id
+ */
+const nameOf = (element, id) => `${element.closest("[data-stage]")?.getAttribute("data-stage")} ${id}`;
+
+/**
+ * Returns the elements that match a selector and are displayed, with their boxes.
+ * @param {string} selector
+ * @returns {[HTMLElement, DOMRect][]}
+ */
+function measure(selector) {
+  const elements = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+  return elements.filter((element) => element.offsetWidth).map((element) => [element, element.getBoundingClientRect()]);
+}
+
+/**
+ * Calls change, which replaces the page's stages, and animates the difference.
+ * @param {() => void} change
+ */
+export function slide(change) {
+  if (matchMedia("(prefers-reduced-motion: reduce)").matches || document.hidden) return change();
+  const before = new Map(measure(".stage [data-id], .stage [data-node]").map(([element, box]) => [nameOf(element, element.dataset.id ?? element.dataset.node), box]));
+  for (const thing of document.querySelectorAll(".stage .thing")) for (const animation of thing.getAnimations()) animation.cancel();
+  const scrolled = scrollY;
+  change();
+  if (scrollY !== scrolled) return;
+  for (const [thing, now] of measure(".stage .thing[data-id], .stage .thing.changed")) {
+    const isNew = thing.classList.contains("changed");
+    const own = before.get(nameOf(thing, thing.dataset.id));
+    const source = isNew ? before.get(nameOf(thing, thing.dataset.from)) : undefined;
+    const was = own ?? source;
+    const dx = was ? was.left + was.width / 2 - now.left - now.width / 2 : 0;
+    const dy = was ? was.top + was.height / 2 - now.top - now.height / 2 : 0;
+    if (Math.hypot(dx, dy) > 1) thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing });
+    else if (isNew) thing.animate({ scale: [0.9, 1] }, { duration, easing });
+  }
+  for (const wire of document.querySelectorAll(".stage .wires>g")) wire.animate({ opacity: [0, 1] }, { duration, easing });
+}

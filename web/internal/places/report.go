@@ -1,0 +1,33 @@
+package places
+
+import (
+	"interleave/engine"
+	"interleave/web/internal/page"
+)
+
+// Report returns what the bar shows on a page of a setup. The links lead to the beginning of each
+// section, unless here gives another URL for it. It is no method, because web.Site would inherit it.
+func Report(p *Places, setup engine.Setup, current page.Section, here map[page.Section]string) page.Report {
+	s := setup.Scenario()
+	if s.FromFile() {
+		return page.Report{Issue: s.Issue}
+	}
+	r := page.Report{Issue: s.Issue, Title: s.Title, Current: current}
+	add := func(section page.Section, href string) {
+		if here[section] != "" {
+			href = here[section]
+		}
+		r.Sections = append(r.Sections, page.NavLink{Label: string(section), Href: href})
+	}
+	if report, ok := p.Preset(s, "report"); ok {
+		add(page.SectionStep, p.Href(report.At(0)))
+	} else {
+		add(page.SectionStep, p.Path("/s/"+s.ID))
+	}
+	if p.HasWalk(s) {
+		add(page.SectionWalk, p.Tour(s, false))
+	}
+	add(page.SectionCheck, p.Check(setup))
+	add(page.SectionReport, p.About(s))
+	return r
+}

@@ -142,6 +142,8 @@ func machine(u engine.Setup) engine.Machine {
 		Actions:    m.actions(),
 		Properties: m.properties(),
 		Panels:     m.panels(),
+		Scene:      m.scene,
+		Differs:    m.difference,
 		Names:      engine.Names{"answer": answerSays[:], "blocks": blockNames[:], "key": keyNames[:]},
 	})
 }

@@ -142,13 +142,22 @@ func (m *model) answerCells(o *member) []engine.Cell {
 	return cells
 }
 
-// buffered lists the entries that are applied and not committed.
-func (m *model) buffered(o *member) string {
-	var all []string
+// bufferedEntries returns the entries that are applied and not flushed.
+func (m *model) bufferedEntries(o *member) []int8 {
+	var all []int8
 	for i := o.Flushed + 1; i <= o.Executed; i++ {
 		if !m.node.At(i).Conf() {
-			all = append(all, strconv.Itoa(int(i)))
+			all = append(all, i)
 		}
+	}
+	return all
+}
+
+// buffered returns the same as the value of a cell.
+func (m *model) buffered(o *member) string {
+	var all []string
+	for _, i := range m.bufferedEntries(o) {
+		all = append(all, number(i))
 	}
 	return strings.Join(all, " ")
 }

@@ -104,6 +104,8 @@ func (m *model) system() engine.Model[state] {
 		Actions:    m.actions(),
 		Properties: m.properties(),
 		Panels:     m.panels(),
+		Scene:      m.scene,
+		Differs:    m.difference,
 		Names:      engine.Names{"answer": om.AnswerNames()},
 	}
 }

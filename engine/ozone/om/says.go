@@ -1,6 +1,9 @@
 package om
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // Says is the entry in plain words: "delete bucket b".
 func (e Entry) Says() string {
@@ -22,19 +25,20 @@ func (e Entry) Says() string {
 	return "delete bucket " + bucket
 }
 
+// repeats reports whether the log has the same request more than once.
+func (l Log) repeats(e Entry) bool {
+	first := slices.Index(l, e)
+	return slices.Contains(l[first+1:], e)
+}
+
 // asked is the label of the answer to entry i. It has the number of the entry where
 // the log has the same request again.
 func (l Log) asked(i int8) string {
-	words, same := l.At(i).Says(), 0
-	for _, e := range l {
-		if e == l.At(i) {
-			same++
-		}
-	}
+	words := l.At(i).Says()
 	if l.At(i).Op == DeleteBucket {
 		words = "delete bucket"
 	}
-	if same > 1 {
+	if l.repeats(l.At(i)) {
 		return fmt.Sprintf("answer to “%s”, entry %d", words, i)
 	}
 	return fmt.Sprintf("answer to “%s”", words)
@@ -42,6 +46,9 @@ func (l Log) asked(i int8) string {
 
 // noteSays is a delete marker in words.
 const noteSays = "a note: deleted"
+
+// markerSays is a delete marker in words.
+const markerSays = "delete marker"
 
 func snapshotSays(c Cached) string {
 	if c.Marker() {

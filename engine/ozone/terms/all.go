@@ -8,56 +8,61 @@ func All() []Term { return slices.Concat(ofBoth(), ofManager(), ofStorage()) }
 // ofBoth are words of replication, which any reader of a report needs.
 func ofBoth() []Term {
 	return []Term{
-		{"Apply", "To carry out a committed log entry on one replica, in the order of the log.", "OzoneManagerStateMachine"},
-		{"Checkpoint", "A copy of a whole database at one moment, which a replica that has fallen behind takes over in place of log entries.", "OmRatisSnapshotProvider"},
+		{"Apply", "To execute a committed log entry on one replica, in log order; on an OM this changes the table cache, not yet the disk.", "OzoneManagerStateMachine"},
+		{"Checkpoint", "A copy of a whole RocksDB at one moment, which a replica that is far behind installs in place of the log entries it has missed.", "OmRatisSnapshotProvider"},
 		{"Commit", "To have a log entry on a majority of the replicas, so that no later leader can lose it.", "RaftServerImpl"},
-		{"Follower", "A replica that takes its log from the leader.", "RaftServerImpl"},
-		{"Leader", "The one replica that, for a term, takes requests and decides their order in the log.", "LeaderStateImpl"},
-		{"Log", "The list of requests that a ring has agreed on, numbered by their index.", "RaftLog"},
+		{"Follower", "A replica that receives its log entries from the leader, and applies them as the leader does.", "RaftServerImpl"},
+		{"Leader", "The one replica that, for a term, takes the clients' requests and decides their order in the log.", "LeaderStateImpl"},
+		{"Log", "The numbered list of requests that the replicas have agreed on with Raft; each replica applies all of them in that order.", "RaftLog"},
 		{"Majority", "More than half of the replicas of a ring; what it has agreed on survives the loss of the others.", "LeaderStateImpl"},
 		{"Ratis", "The Raft library that Ozone uses: it keeps one log the same on all replicas of a ring and chooses their leader.", "RaftServerImpl"},
-		{"Ratis snapshot", "A note for Ratis of how far a replica has its log for good: what is before it need not be kept, and a start goes on after it.", "OzoneManagerStateMachine"},
+		{"Ratis snapshot", "A record of the log index up to which a replica's state is on disk, so that Ratis may purge the log before it.", "OzoneManagerStateMachine"},
 		{"Ring", "The replicas of one service that share a Raft log.", "RaftConfiguration"},
-		{"RocksDB", "The database on local disk in which a replica keeps its tables.", "RDBStore"},
-		{"Term", "The number of an election: a higher one makes everything from older leaders stale.", "RaftServerImpl"},
+		{"RocksDB", "The database on local disk in which a replica keeps its tables; it survives a restart.", "RDBStore"},
+		{"Term", "The number of a leader's period in office: it rises with each election, and a higher term makes older leaders stale.", "RaftServerImpl"},
 	}
 }
 
 // ofManager are words of the Ozone Manager.
 func ofManager() []Term {
 	return []Term{
+		{"Applied index", "The index, kept in memory, through which an OM tells Ratis that it has applied the log; it advances just after each flush.", ""},
 		{"Bootstrap", "To add an Ozone Manager to a ring that is running.", "OzoneManager"},
-		{"Delete marker", "A cache entry without a value: the key is deleted, and the database may not know it yet.", "CacheValue"},
-		{"DeleteBucket", "The request that removes an empty bucket; it is refused while the bucket has snapshots.", "OMBucketDeleteRequest"},
-		{"Double buffer", "A pair of lists, one that takes the results of applied entries and one that is being written to the database.", "OzoneManagerDoubleBuffer"},
-		{"Eviction", "To drop cache entries whose log entries are in the database.", "PartialTableCache"},
-		{"Flush", "To write the waiting half of the double buffer to the database, batch by batch.", "OzoneManagerDoubleBuffer"},
-		{"Full cache", "A table cache that has every key, so that a key it does not have does not exist.", "FullTableCache"},
-		{"Ozone Manager", "The service that keeps the names: volumes, buckets, keys and snapshots of buckets.", "OzoneManager"},
-		{"Partial cache", "A table cache that has some keys, so that for any other key the database is asked.", "PartialTableCache"},
-		{"Peer list", "The addresses that an Ozone Manager has of the others, from which it downloads checkpoints.", "OMNodeDetails"},
-		{"Snapshot", "A read-only picture of a bucket at one moment; its purge, later, removes the last trace of it.", "SnapshotInfo"},
-		{"UpdateID", "The number of the log entry that has written a volume, a bucket or a key last; it must not fall.", "WithObjectID"},
+		{"Bucket", "A named collection of keys, as in Amazon S3; a key is what Ozone calls a stored file or object.", ""},
+		{"Delete marker", "A cache entry without a value, also called a tombstone: the key is deleted, though RocksDB may still have its row.", "CacheValue"},
+		{"DeleteBucket", "The request that deletes an empty bucket; it returns CONTAINS_SNAPSHOT while the bucket has a snapshot that is not purged.", "OMBucketDeleteRequest"},
+		{"Double buffer", "Where applied entries wait to be flushed: one of its two lists collects them while the other is written to RocksDB.", "OzoneManagerDoubleBuffer"},
+		{"Eviction", "The removal of cache entries, delete markers included, some time after their log entries are flushed.", "PartialTableCache"},
+		{"Flush", "To write applied entries from the double buffer to RocksDB, batch by batch; each OM does this at its own pace.", "OzoneManagerDoubleBuffer"},
+		{"Full cache", "A table cache that holds every key of its table, so that a lookup never reads RocksDB.", "FullTableCache"},
+		{"Ozone Manager", "OM for short: the server of Apache Ozone that keeps track of volumes, buckets, keys and snapshots, usually as three replicas.", "OzoneManager"},
+		{"Partial cache", "A table cache that holds only recently written keys, so that a lookup of any other key reads RocksDB.", "PartialTableCache"},
+		{"Peer list", "The addresses that an Ozone Manager has of the other OMs, from which it downloads a checkpoint.", "OMNodeDetails"},
+		{"Purge", "The request with which a background service removes the row of a deleted snapshot for good.", ""},
+		{"Snapshot", "A read-only image of a bucket at one moment; the bucket cannot be deleted until its snapshots are deleted and purged.", "SnapshotInfo"},
+		{"Table cache", "The memory in front of a RocksDB table: an applied entry changes it at once, and RocksDB only at the flush.", ""},
+		{"Transaction index", "The log index that an OM stores in RocksDB with each flush; after a restart it applies the log from the next entry on.", ""},
+		{"UpdateID", "The index of the log entry that last wrote a volume, a bucket or a key; an OM terminates rather than lower it.", "WithObjectID"},
 	}
 }
 
 // ofStorage are words of datanodes and of the Storage Container Manager.
 func ofStorage() []Term {
 	return []Term{
-		{"BCSID", "Block commit sequence id: the log index of the newest commit that a block or a container has.", "BlockData"},
-		{"Block", "A piece of a key, in one container; its chunks hold the bytes.", "BlockData"},
-		{"Chunk", "A stretch of bytes of a block, with a checksum.", "ChunkInfo"},
-		{"Command", "An order to a datanode, which SCM puts into the answer to a heartbeat.", "SCMCommand"},
-		{"Container", "The unit in which blocks are replicated, with a copy on each of some datanodes.", "KeyValueContainer"},
-		{"Container replica", "The copy of a container that one datanode has.", "ContainerReplica"},
-		{"Datanode", "The service that keeps blocks on its disks and reports to SCM.", "HddsDatanodeService"},
-		{"Force close", "To close a container replica on the order of SCM, whatever the others have.", "CloseContainerCommandHandler"},
-		{"Heartbeat", "The message that a datanode sends to SCM again and again; commands come back with it.", "HeartbeatEndpointTask"},
+		{"BCSID", "Block commit sequence ID: the log index of the newest commit in a block or a container replica, taken to mean that it has all earlier ones.", "BlockData"},
+		{"Block", "A part of a key's data, stored in one container as a list of chunks.", "BlockData"},
+		{"Chunk", "A range of bytes of a block, with its checksum; datanodes read, write and reconcile data chunk by chunk.", "ChunkInfo"},
+		{"Command", "A task for a datanode, such as to reconcile or replicate a container, which SCM sends in the response to a heartbeat.", "SCMCommand"},
+		{"Container", "The unit in which Ozone replicates blocks; several datanodes each hold a replica of it.", "KeyValueContainer"},
+		{"Container replica", "One datanode's instance of a container, with its own state and BCSID.", "ContainerReplica"},
+		{"Datanode", "The server that stores containers on its disks and reports them to SCM.", "HddsDatanodeService"},
+		{"Force close", "A command of SCM that closes a QUASI_CLOSED container replica without the agreement of the other replicas.", "CloseContainerCommandHandler"},
+		{"Heartbeat", "The message that a datanode sends to SCM at regular intervals; the response carries SCM's commands.", "HeartbeatEndpointTask"},
 		{"Merkle tree", "A tree of checksums of blocks and chunks, by which replicas find out where they differ.", "ContainerMerkleTreeWriter"},
-		{"QUASI_CLOSED", "The state of a container replica that takes no more writes and may lack some that others have.", "KeyValueContainer"},
-		{"Reconciliation", "To compare a container replica with its peers and to pull what it lacks from them.", "KeyValueHandler"},
+		{"QUASI_CLOSED", "The state of a container replica that takes no more writes, but may lack commits that other replicas have.", "KeyValueContainer"},
+		{"Reconciliation", "The repair in which a datanode compares its container replica with those of its peers, and pulls the chunks that it lacks.", "KeyValueHandler"},
 		{"Replication manager", "The part of SCM that looks for containers with too few replicas and sends commands for them.", "ReplicationManager"},
-		{"SCM", "Storage Container Manager: the service that knows the containers and tells datanodes what to do.", "StorageContainerManager"},
+		{"SCM", "Storage Container Manager: the server that tracks the replicas of all containers and sends commands to datanodes.", "StorageContainerManager"},
 		{"UNHEALTHY", "The state of a container replica in which a scan has found something missing or corrupt.", "KeyValueContainer"},
 	}
 }

@@ -1,0 +1,249 @@
+package hdds16092
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/engine/scene"
+)
+
+// scene draws the three OMs. One that cannot be stopped flushes at once, so it shows only its log,
+// its RocksDB and its response.
+func (m *model) scene(s *state, c scene.Context) scene.Scene {
+	drawing := scene.Scene{Outlook: m.outlook(s)}
+	for x := range int8(oms) {
+		v := omScene{model: m, o: &s.oms[x], x: x, d: om.Drawing(omArgs[x].Name), c: c}
+		drawing.Nodes = append(drawing.Nodes, v.draw())
+	}
+	return drawing
+}
+
+// omScene draws one OM in one state.
+type omScene struct {
+	*model
+	o *member
+	x int8
+	d om.Drawing
+	c scene.Context
+}
+
+func (v omScene) draw() scene.Node {
+	node := scene.Node{Key: string(v.d), Role: v.role()}
+	switch v.o.phase {
+	case down:
+		node.Condition = scene.Stopped
+	case terminated:
+		node.Condition = scene.Terminated
+	}
+	db := v.d.DB(v.keys(&v.o.rows, true)...)
+	if v.whole(v.x) {
+		cache := v.d.Cache(v.keys(&v.o.seen, false)...)
+		db.Essential = true
+		if len(db.Items) > 1 {
+			cache.Span, db.Span = 0, 0
+		}
+		node.Places = slices.Concat([]scene.Place{v.log(), v.d.Buffer("buffer", v.bufferedEntries(v.o))}, v.indexes(), []scene.Place{cache, db})
+	} else {
+		log := v.log()
+		log.Essential, db.Span = false, 0
+		node.Size, node.Places = scene.Narrow, []scene.Place{log, db}
+	}
+	if slices.ContainsFunc(v.requests, func(r request) bool { return r.op == deleteKey }) {
+		node.Places = append(node.Places, v.deletedBlocks())
+	}
+	node.Places = append(node.Places, v.response())
+	return node
+}
+
+func (v omScene) role() string {
+	switch {
+	case v.o.phase == stopping:
+		return "STOPPING"
+	case v.fixed(v.o, v.x):
+		return "RESTARTED WITH THE FIX"
+	case v.o.phase == up && v.o.gone:
+		return "RESTARTED"
+	}
+	return ""
+}
+
+// log draws the Raft log. An entry that is flushed beyond the transaction index is the defect.
+func (v omScene) log() scene.Place {
+	var entries []scene.Item
+	for i := int8(1); i <= v.last(); i++ {
+		r := v.requests[i-1]
+		entry := v.d.LogEntry(i, opNames[r.op], scene.Plain)
+		if !v.whole(v.x) || v.setup.Is("stops", "all") {
+			entry.Sub = briefOps[r.op]
+		}
+		switch {
+		case r.op == conf && i <= v.o.Handed, r.op != conf && i <= v.o.Rows:
+			entry.Look = scene.Disk
+		case r.op != conf && i <= v.o.Executed:
+			entry.Look = scene.Memory
+		}
+		entry.Flag = scene.Harm.If(v.c.IsBroken("progress") && !v.c.IsBroken("no-termination") && v.o.phase == up && i == v.o.Handed+1)
+		entries = append(entries, entry)
+	}
+	index := v.d.Mark("transaction index", "Transaction index", v.o.Index, "index")
+	index.Flag = v.indexFlag()
+	return v.d.Log(entries, v.d.Mark("flushed", "Flush", v.o.Rows, "rows"), index)
+}
+
+// briefOps name the requests where a slot is narrow.
+var briefOps = [...]string{conf: "CONF", createKey: "create", commitKey: "commit", deleteKey: "delete", renameKey: "rename", touchKey: "set times"}
+
+// indexFlag marks a wrong transaction index: as the harm at first, and as the cause of what follows.
+func (v omScene) indexFlag() scene.Flag {
+	switch {
+	case v.c.IsBroken("index-true") && v.node.Transaction(v.o.Index) > v.o.Rows:
+		return scene.Harm
+	case !v.c.IsBroken("index-covers") || v.o.Rows <= v.o.Index:
+		return scene.NoFlag
+	case v.o.phase == terminated || v.c.IsBroken("agreement") && v.strayEntry() > 0:
+		return scene.Cause
+	}
+	return scene.Harm
+}
+
+// indexes draws the way of an index from memory through a Ratis snapshot into RocksDB.
+func (v omScene) indexes() []scene.Place {
+	o := v.o
+	applied := scene.Item{ID: v.d.ID("index", "applied"), Text: number(o.Applied), Sub: "in memory", Look: scene.Memory, Cells: v.d.Cells("applied", "state")}
+	if o.phase == down || o.phase == terminated {
+		applied.Text, applied.Sub, applied.Look = "–", "not running", scene.Absent
+	}
+	applied.Flag = scene.Cause.If(v.indexFlag() == scene.Harm && o.Applied < o.Flushed)
+	taken := scene.Item{Text: "–", Sub: "none", Look: scene.Absent, Cells: v.d.Cells("snapshot")}
+	switch {
+	case o.Taking && o.Read == om.Kept:
+		taken.Sub, taken.Look = "writes nothing", scene.Plain
+	case o.Taking:
+		taken.ID, taken.From = v.d.ID("index", "read"), applied.ID
+		taken.Text, taken.Sub, taken.Look = number(o.Read), "to be written", scene.Held
+	}
+	stored := scene.Item{ID: v.d.ID("index", number(o.Index)), From: v.d.ID("index", "read"), Text: number(o.Index), Sub: "in RocksDB",
+		Look: scene.Disk, Flag: v.indexFlag(), Cells: v.d.Cells("index")}
+	place := func(title string, item scene.Item, flows bool) scene.Place {
+		return scene.Place{Title: title, Term: title, Span: scene.Columns / 3, Flows: flows, Essential: true, Items: []scene.Item{item}}
+	}
+	return []scene.Place{place("Applied index", applied, true), place("Ratis snapshot", taken, true), place("Transaction index", stored, false)}
+}
+
+// keys draws the keys that the log names, as RocksDB has them or as a lookup finds them.
+func (v omScene) keys(n *names, isDB bool) []scene.Item {
+	table, look := "key-cache/", scene.Memory
+	if isDB {
+		table, look = "key/", scene.Disk
+	}
+	var items []scene.Item
+	for k, name := range keyNames {
+		if !slices.ContainsFunc(v.requests, func(r request) bool { return r.op == renameKey || r.op != conf && int(r.key) == k }) {
+			continue
+		}
+		item := scene.Item{Text: "key " + name, Sub: "absent", Look: scene.Absent, Cells: v.d.Cells(table+name, table+name+"-update", table+"open")}
+		switch row := n.keys[k]; {
+		case row.blocks != none:
+			item.Sub, item.Term, item.Look = "updateID "+number(row.update), "UpdateID", look
+			if v.setup.Is("log", "replace") {
+				item.Text = name + " (" + blockNames[row.blocks] + ")"
+			}
+		case n.open[k]:
+			item.Sub, item.Look = "open", look
+		}
+		if isDB {
+			item.Flag = v.keyFlag(k)
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+// keyFlag marks a row that the log does not imply, or one that is too new for a repeated entry.
+func (v omScene) keyFlag(k int) scene.Flag {
+	row := v.o.rows.keys[k]
+	if v.c.IsBroken("state-agreement") && v.settled(v.o) && row.blocks != v.after.keys[k].blocks {
+		return scene.Harm
+	}
+	return scene.Cause.If(v.c.IsBroken("no-termination") && v.o.phase == terminated && row.newer(v.o.Index+1))
+}
+
+// deletedBlocks draws the deletedTable.
+func (v omScene) deletedBlocks() scene.Place {
+	doomed := v.o.rows.doomed
+	item := scene.Item{Text: "none", Look: scene.Absent, Cells: v.d.Cells("deleted")}
+	if doomed != 0 {
+		item.Text, item.Look = map[uint8]string{1 << old: "old", 1 << fresh: "new", 1<<old | 1<<fresh: "old and new"}[doomed], scene.Plain
+	}
+	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && doomed&^v.after.doomed != 0)
+	place := scene.ValuePlace("Blocks to delete", item)
+	place.Essential = v.whole(v.x)
+	return place
+}
+
+// strayEntry returns the first entry to which the OM has responded otherwise than one pass over
+// the log does, or 0.
+func (v omScene) strayEntry() int8 {
+	once := v.before
+	for i := int8(1); i <= v.last(); i++ {
+		if due, a := once.run(i, v.requests[i-1]), v.o.answers[i]; a != noAnswer && a != due {
+			return i
+		}
+	}
+	return 0
+}
+
+// response draws the OM's last response, unless an earlier one was wrong.
+func (v omScene) response() scene.Place {
+	item := scene.Item{Text: "none yet", Look: scene.Absent, Cells: v.d.Cells("state")}
+	stray := v.strayEntry()
+	for i := int8(1); i <= v.last(); i++ {
+		if v.requests[i-1].op == conf {
+			continue
+		}
+		item.Cells = append(item.Cells, v.d.Cells("answer/"+number(i))...)
+		if a := v.o.answers[i]; a != noAnswer && (stray == 0 || i == stray) {
+			item.Text, item.Look = fmt.Sprintf("entry %d: %s", i, answerNames[a]), scene.Plain
+		}
+	}
+	item.Flag = scene.Harm.If(v.c.IsBroken("agreement") && stray > 0)
+	if v.o.phase == terminated {
+		item.Text, item.Look, item.Flag = "IllegalArgumentException", scene.Plain, scene.Harm.If(v.c.IsBroken("no-termination"))
+	}
+	place := scene.ValuePlace("Result", item)
+	place.Essential = true
+	return place
+}
+
+// outlook says when an OM is between a flush and the move of its applied index, and that a restart
+// has gone well.
+func (m *model) outlook(s *state) string {
+	for x := range s.oms {
+		switch o, name := &s.oms[x], omArgs[x].Name; {
+		case o.Applied < o.Flushed:
+			return fmt.Sprintf("%s has transaction index %d in RocksDB, but its applied index in memory is still %d.", name, o.Index, o.Applied)
+		case o.gone && o.phase == up && o.Taken >= o.Rows && m.settled(o):
+			return fmt.Sprintf("%s is up again. Its transaction index %d covers all that it has flushed, so it has no entry to repeat.", name, o.Index)
+		}
+	}
+	return ""
+}
+
+// difference compares each OM with om1: how far it has applied and flushed, and its rows. The
+// transaction indexes may differ by a CONF entry, which has no rows.
+func (m *model) difference(s *state) engine.Reason {
+	first := &s.oms[0]
+	for x := 1; x < oms; x++ {
+		switch o := &s.oms[x]; {
+		case o.Handed != first.Handed:
+			return engine.Because("om1 has applied {1|entry|entries}, om{0} has applied {2}", x+1, int(first.Handed), int(o.Handed))
+		case o.Rows != first.Rows:
+			return engine.Because("om1 has flushed through entry {1}, om{0} through entry {2}", x+1, int(first.Rows), int(o.Rows))
+		case o.rows != first.rows:
+			return engine.Because("om1 and om{0} have different rows in RocksDB", x+1)
+		}
+	}
+	return engine.Reason{}
+}

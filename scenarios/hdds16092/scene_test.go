@@ -1,0 +1,97 @@
+package hdds16092_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/scene"
+	"interleave/scenarios/hdds16092"
+)
+
+func TestScenes(t *testing.T) { enginetest.Scenes(t, hdds16092.Scenario(), agreesWithCells) }
+
+// agreesWithCells reads each OM's drawing back into the values of its cells.
+func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) error {
+	for _, node := range drawing.Nodes {
+		log := node.Place("Raft log")
+		drawn := map[string]string{"rows": fmt.Sprint(log.Marks[0].Through), "index": fmt.Sprint(log.Marks[1].Through)}
+		if node.Size == scene.Regular {
+			drawn["index"] = node.Place("Transaction index").Items[0].Text
+			var entries []string
+			for _, item := range node.Place("Double buffer").Items {
+				entries = append(entries, item.Text)
+			}
+			if drawn["buffer"] = strings.Join(entries, " "); entries == nil {
+				drawn["buffer"] = "empty"
+			}
+		}
+		if node.Size == scene.Regular && node.Condition == scene.Running {
+			drawn["applied"] = node.Place("Applied index").Items[0].Text
+		}
+		if taken := node.Place("Ratis snapshot").Items; len(taken) > 0 && taken[0].Look == scene.Held {
+			drawn["snapshot"] = taken[0].Text
+		}
+		for _, row := range slices.Concat(node.Place("Table cache").Items, node.Place("RocksDB").Items) {
+			key := strings.TrimPrefix(row.Cells[0], node.Key+"/") + "-update"
+			if update, exists := strings.CutPrefix(row.Sub, "updateID "); exists {
+				drawn[key] = update
+			} else {
+				drawn[key] = "-"
+			}
+		}
+		for key, want := range drawn {
+			if cell, _ := view.Cell(node.Key + "/" + key); cell.Value != want {
+				return fmt.Errorf("%s/%s is %q, but drawn as %q", node.Key, key, cell.Value, want)
+			}
+		}
+	}
+	return nil
+}
+
+func replay(t *testing.T, preset string) engine.Trace {
+	t.Helper()
+	setup, schedule, err := hdds16092.Scenario().Preset(preset)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return engine.Replay(setup.Machine(), schedule).Ended()
+}
+
+func TestHarmAndCause(t *testing.T) {
+	for _, tt := range []struct {
+		preset      string
+		harm, cause []string
+	}{
+		{"gap", []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB"}, []string{"om1 Applied index: 1, in memory"}},
+		{"report", []string{"om1 Result: IllegalArgumentException"},
+			[]string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB", "om1 RocksDB: key data, updateID 3"}},
+		{"two-names", []string{"om1 RocksDB: key tmp, updateID 3", "om1 Result: entry 4: KEY_ALREADY_EXISTS"}, nil},
+		{"lost-blocks", []string{"om1 Blocks to delete: new", "om1 Result: entry 4: KEY_ALREADY_EXISTS"}, nil},
+		{"patched", nil, nil},
+	} {
+		run := replay(t, tt.preset)
+		drawing, _ := run.Scene(len(run.Steps) - 1)
+		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.harm) {
+			t.Errorf("%s: the harm is %q, want %q", tt.preset, got, tt.harm)
+		}
+		if got := enginetest.Flagged(drawing, scene.Cause); !slices.Equal(got, tt.cause) {
+			t.Errorf("%s: the cause is %q, want %q", tt.preset, got, tt.cause)
+		}
+	}
+}
+
+func TestPatchedRestartRepeatsNothing(t *testing.T) {
+	run := replay(t, "patched")
+	last := len(run.Steps) - 1
+	drawing, _ := run.Scene(last)
+	if !strings.Contains(drawing.Outlook, "transaction index 3 covers") || run.ReplicasDiffer(last) {
+		t.Errorf("the outlook is %q, and the difference is %q", drawing.Outlook, run.ReplicaDifference(last))
+	}
+	if got, want := run.ReplicaDifference(9), "om1 has flushed through entry 0, om2 through entry 3"; got != want {
+		t.Errorf("before the flush the difference is %q, want %q", got, want)
+	}
+}

@@ -1,0 +1,136 @@
+package hdds17458
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/engine/scene"
+)
+
+// scene draws the OMs side by side, and above them the client if it can read.
+func (m *model) scene(s *state, c scene.Context) scene.Scene {
+	drawing := scene.Scene{Outlook: m.outlook(s)}
+	if m.setup.Is("leader-change", "on") {
+		drawing.Nodes = append(drawing.Nodes, m.clientNode(s))
+	}
+	for k := range m.n {
+		drawing.Nodes = append(drawing.Nodes, m.omNode(s, k, c))
+	}
+	return drawing
+}
+
+func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
+	o, r := &s.oms[k], &m.rules[k]
+	node := scene.Node{Key: r.Name(), Role: "FOLLOWER", Condition: o.Process.Condition()}
+	if int(s.leader) == k {
+		node.Role, node.Leads = "LEADER", true
+	}
+	// With three OMs a node is too narrow for the full names of requests, and for long queues.
+	perRow := 4
+	if m.n > 2 {
+		perRow = 2
+	}
+	log := o.LogPlace(r, s.last, m.n > 2 || len(m.log) > 5 || m.setup.Is("log", "two"))
+	log.Hint = "the same on every OM"
+	if m.setup.Is("log", "other-bucket") {
+		log.Hint = "s1 is a snapshot of bucket c"
+	}
+	cache, db := o.TablePlaces(r)
+	cache.Essential, db.Essential = true, true
+	if len(cache.Items) > 2 || m.n > 2 {
+		cache.Span, db.Span = 0, 0
+	}
+	node.Places = slices.Concat([]scene.Place{log}, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), []scene.Place{cache, db})
+	node.Places = append(node.Places, m.obstacles(o, r)...)
+	for _, i := range m.contested() {
+		node.Places = append(node.Places, o.ResponsePlace(r, i))
+	}
+	m.markViolation(node, s, k, c)
+	return node
+}
+
+// contested returns the entries whose response can differ from OM to OM.
+func (m *model) contested() []int8 {
+	var entries []int8
+	for i := int8(m.deletes[0]); int(i) <= len(m.log); i++ {
+		if op := m.log.At(i).Op; op == om.DeleteBucket || op == om.CreateBucket || op == om.DeleteVolume {
+			entries = append(entries, i)
+		}
+	}
+	return entries
+}
+
+// obstacles draws what can hold up a flush in this setup.
+func (m *model) obstacles(o *om.OM, r *om.Rules) []scene.Place {
+	var places []scene.Place
+	add := func(title, cell string, holds bool, holding, free string) {
+		item := scene.Item{Text: free, Cells: om.Drawing(r.Name()).Cells(cell)}
+		if holds {
+			item.Text, item.Look = holding, scene.Held
+		}
+		places = append(places, scene.ValuePlace(title, item))
+	}
+	if m.setup.Is("pause", "on") {
+		add("Flush thread", "buffer/paused", o.Paused, "paused", "running")
+	}
+	if m.setup.Is("reader", "on") {
+		add("Reader of snapshot s1", "reader", o.Reader > 0, "holds it open", "none")
+	}
+	return places
+}
+
+func (m *model) clientNode(s *state) scene.Node {
+	node := scene.Node{Key: "client", Size: scene.Outside}
+	for k := range m.n {
+		name := omArgs[k].Name
+		item := scene.Item{Text: foundNames[s.reads[k]], Cells: []string{"client/read/" + name}}
+		if s.reads[k] == notRead {
+			item.Text, item.Look = "not read yet", scene.Absent
+		}
+		place := scene.ValuePlace("Bucket b on "+name, item)
+		place.Essential = true
+		node.Places = append(node.Places, place)
+	}
+	return node
+}
+
+// outlook says who waits for a flush, which is what the patch adds.
+func (m *model) outlook(s *state) string {
+	for k := range m.n {
+		switch o, name := &s.oms[k], omArgs[k].Name; {
+		case !o.Waiting:
+		case o.ToGo == 0:
+			return name + " has waited long enough, and can now look for the snapshot in RocksDB."
+		case o.Paused:
+			return name + " waits inside DeleteBucket for a flush, but its flush thread is paused."
+		case o.Reader > 0:
+			return name + " waits inside DeleteBucket, and cannot flush the purge until the reader closes s1."
+		default:
+			return fmt.Sprintf("%s has found the delete marker, and waits for its flush before it decides entry %d.", name, o.Applied+1)
+		}
+	}
+	return ""
+}
+
+// difference compares each OM with om1: how far it has applied and flushed, and its rows. What is
+// left to evict counts only while an entry is left that could find it.
+func (m *model) difference(s *state) engine.Reason {
+	first := &s.oms[0]
+	for k := 1; k < m.n; k++ {
+		switch o := &s.oms[k]; {
+		case o.Applied != first.Applied:
+			return engine.Because("om1 has applied {1|entry|entries}, om{0} has applied {2}", k+1, int(first.Applied), int(o.Applied))
+		case o.HasBucket(om.BucketB) != first.HasBucket(om.BucketB):
+			return engine.Because("only one of om1 and om{0} has bucket b", k+1)
+		case o.Flushed != first.Flushed:
+			return engine.Because("om1 has flushed {1|entry|entries}, om{0} has flushed {2}", k+1, int(first.Flushed), int(o.Flushed))
+		case o.Bucket.DB != first.Bucket.DB || o.Volume.DB != first.Volume.DB || o.Snapshot.DB != first.Snapshot.DB:
+			return engine.Because("om1 and om{0} have different rows in RocksDB", k+1)
+		case int(o.Applied) < len(m.log) && o.Snapshot.Cache != first.Snapshot.Cache:
+			return engine.Because("only one of om1 and om{0} has evicted the snapshot from its cache", k+1)
+		}
+	}
+	return engine.Reason{}
+}

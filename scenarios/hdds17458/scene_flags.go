@@ -1,0 +1,104 @@
+package hdds17458
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine/ozone/om"
+	"interleave/engine/scene"
+)
+
+// marker flags an item of one OM, which it finds by the cell that the item shows.
+type marker func(flag scene.Flag, cell string)
+
+// markViolation flags the harm and its cause on the node of OM k.
+func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context) {
+	mark := func(flag scene.Flag, cell string) {
+		for _, place := range node.Places {
+			for i, item := range place.Items {
+				if slices.Contains(item.Cells, node.Key+"/"+cell) {
+					place.Items[i].Flag = flag
+				}
+			}
+		}
+	}
+	o, r := &s.oms[k], &m.rules[k]
+	if c.IsBroken("agreement", "log-function", "no-false-delete") {
+		m.markWrongResponses(mark, o, r)
+	}
+	if c.IsBroken("state-agreement") && m.keepsBucket(s, k) {
+		// The harm has reached the disk, and the refusal is what has led to it.
+		mark(scene.Harm, "bucket/b")
+		for _, i := range m.deletes {
+			if m.refusesWrongly(o, i) {
+				mark(scene.Cause, answerCell(i))
+			}
+		}
+	}
+	if c.IsBroken("no-termination") && o.Process == om.Terminated {
+		m.markTermination(mark, o, r)
+	}
+	if c.IsBroken("progress") && o.Process == om.Up {
+		m.markStall(mark, o)
+	}
+}
+
+func answerCell(i int) string { return fmt.Sprintf("answer/%d", i) }
+
+// refusesWrongly reports whether an OM has refused a DeleteBucket that the log allows.
+func (m *model) refusesWrongly(o *om.OM, i int) bool {
+	return o.Answers[i] == om.ContainsSnapshot && m.due[i] != om.ContainsSnapshot
+}
+
+// markWrongResponses flags each response that the log does not imply, and what a wrong refusal has
+// taken for a snapshot, as long as that is there.
+func (m *model) markWrongResponses(mark marker, o *om.OM, r *om.Rules) {
+	for i := 1; i <= len(m.log); i++ {
+		if o.Answers[i] != om.NoAnswer && o.Answers[i] != m.due[i] {
+			mark(scene.Harm, answerCell(i))
+		}
+		switch {
+		case !m.refusesWrongly(o, i):
+		case r.Version.CountsMarkers && o.Snapshot.Cache[0].Marker():
+			mark(scene.Cause, "snapshot-info-cache/s1")
+		case o.Snapshot.DB[0] != om.None:
+			mark(scene.Cause, "snapshot-info/s1")
+		}
+	}
+}
+
+// keepsBucket reports whether OM k has bucket b in RocksDB, and an OM that has flushed as far has not.
+func (m *model) keepsBucket(s *state, k int) bool {
+	o := &s.oms[k]
+	return o.Bucket.DB[om.BucketB] != om.None && slices.ContainsFunc(s.oms[:m.n], func(other om.OM) bool {
+		return other.Flushed == o.Flushed && other.Bucket.DB[om.BucketB] == om.None
+	})
+}
+
+// markTermination flags the CreateSnapshot whose flush has failed, and where it missed its bucket.
+func (m *model) markTermination(mark marker, o *om.OM, r *om.Rules) {
+	from, to := o.Head(r)
+	for i := from; i <= to; i++ {
+		if e := m.log.At(i); e.Op == om.CreateSnapshot {
+			table := "bucket-cache/"
+			if r.Version.IDsFromDB {
+				table = "bucket/"
+			}
+			mark(scene.Harm, fmt.Sprintf("log/%d", i))
+			mark(scene.Cause, table+om.Buckets[e.Bucket])
+			return
+		}
+	}
+}
+
+// markStall flags each DeleteBucket that an OM never answers, and a paused flush thread.
+func (m *model) markStall(mark marker, o *om.OM) {
+	for _, i := range m.deletes {
+		if o.Answers[i] == om.NoAnswer {
+			mark(scene.Harm, answerCell(i))
+		}
+	}
+	if o.Paused {
+		mark(scene.Cause, "buffer/paused")
+	}
+}

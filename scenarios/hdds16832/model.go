@@ -106,6 +106,8 @@ func machine(u engine.Setup) engine.Machine {
 		Properties: m.properties(),
 		Panels:     m.panels(),
 		Names:      names(),
+		Scene:      m.draw,
+		Differs:    m.differs,
 	})
 }
 

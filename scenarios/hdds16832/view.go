@@ -63,24 +63,27 @@ func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
 	return engine.Panel{Key: "log", Kind: "log", Title: "log", Tables: []engine.Table{t}}
 }
 
-// clientPanel shows the writes in the order of the log.
-func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
+// writeProgress returns how many writes the client has sent, and how many of them an OM has applied.
+func (s *state) writeProgress() (acknowledged, sent int) {
 	n := &s.ring[s.reference()]
 	applied := int8(0)
 	for i := range s.oms {
 		applied = max(applied, s.oms[i].applied)
 	}
+	return n.Between(0, applied), n.Writes()
+}
+
+// clientPanel shows the writes in the order of the log.
+func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
+	acknowledged, sent := s.writeProgress()
 	t := engine.Table{Key: "write", Title: "writes"}
-	at := int8(0)
 	for k := 1; k <= m.mostWrites(); k++ {
-		for at++; at <= n.Last && n.At(at).Conf(); at++ {
-		}
-		c := engine.Cell{Key: strconv.Itoa(k), Label: fmt.Sprintf("write %d", k), Value: "-", Says: "not sent"}
+		c := engine.Cell{Key: strconv.Itoa(k), Label: fmt.Sprintf("write w%d", k), Value: "-", Says: "not sent"}
 		switch {
-		case at <= min(applied, n.Last):
+		case k <= acknowledged:
 			c.Value, c.Says = "OK", ""
-		case at <= n.Last:
-			c.Value, c.Says = "pending", "hangs"
+		case k <= sent:
+			c.Value, c.Says = "pending", "waits for an answer"
 		}
 		t.Cells = append(t.Cells, c)
 	}

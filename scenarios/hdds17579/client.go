@@ -41,6 +41,9 @@ type read struct {
 	why    fault
 }
 
+// isOpen reports whether the client waits for the read.
+func (r *read) isOpen() bool { return r.phase == routed || r.phase == starting || r.phase == waiting }
+
 // fault is why a read was not answered.
 type fault int8
 

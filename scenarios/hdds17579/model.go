@@ -178,13 +178,18 @@ func (m *model) start() state {
 func machine(u engine.Setup) engine.Machine { return newModel(u).machine() }
 
 func (m *model) machine() engine.Machine {
-	return engine.Compile(engine.Model[state]{
+	model := engine.Model[state]{
 		Init:       m.start(),
 		Actions:    m.actions(),
 		Properties: m.properties(),
 		Panels:     m.panels(),
 		Names:      engine.Names{"om": omNames, "mode": modeNames, "way": wayNames, "status": statusSays, "bucket": bucketNames, "answers": answers},
-	})
+		Scene:      m.draw,
+	}
+	if m.members.Len() > 1 {
+		model.Differs = m.differs
+	}
+	return engine.Compile(model)
 }
 
 // write is the number of the write at an index of a log, 0 when there is none.
@@ -215,6 +220,12 @@ func (m *model) place(n *raft.Node, write int8) int8 {
 	}
 	return 0
 }
+
+// writes returns how many writes a run can have.
+func (m *model) writes() int8 { return m.early + m.late }
+
+// hasReads reports whether the client may read in some mode.
+func (m *model) hasReads() bool { return m.modes != [om.Modes]bool{} }
 
 // bucket is the bucket of a write: the report's first one is in bucket 2.
 func bucket(write int8) int8 { return write & 1 }

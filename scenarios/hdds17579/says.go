@@ -80,25 +80,48 @@ func (m *model) saysRead(s *state, at engine.At) engine.Words {
 	return engine.Words{Sentence: sentence, Brief: "read"}
 }
 
-// lookup is what a lookup of the writes that are acknowledged, and of those in
-// the OM's state, finds.
-func (m *model) lookup(s *state, x int8) string {
-	n, found := &s.ring[x], s.oms[x].Executed
-	var have, lack []string
-	for w := int8(1); w <= m.early+m.late; w++ {
+// writeName returns the name of a write, and of the key that it creates: "w1".
+func writeName(write int8) string { return "w" + strconv.Itoa(int(write)) }
+
+func joinWrites(writes []int8, separator string) string {
+	names := make([]string, len(writes))
+	for i, w := range writes {
+		names[i] = writeName(w)
+	}
+	return strings.Join(names, separator)
+}
+
+// writeList names some writes in little room: "w1, w2" or "w1 to w4".
+func writeList(writes []int8) string {
+	if n := len(writes); n > 2 && int(writes[n-1]-writes[0]) == n-1 {
+		return writeName(writes[0]) + " to " + writeName(writes[n-1])
+	}
+	return joinWrites(writes, ", ")
+}
+
+// lookupKeys returns the keys that an OM has after it has applied an entry, and the acknowledged
+// ones that it lacks.
+func (m *model) lookupKeys(s *state, x, applied int8) (found, missed []int8) {
+	for w := int8(1); w <= m.writes(); w++ {
 		switch i := m.placeAnywhere(s, w); {
-		case i > 0 && i <= found && m.write(n, i) == w:
-			have = append(have, "w"+strconv.Itoa(int(w)))
+		case i > 0 && i <= applied && m.write(&s.ring[x], i) == w:
+			found = append(found, w)
 		case i > 0 && s.client.acked&(1<<i) != 0:
-			lack = append(lack, "w"+strconv.Itoa(int(w)))
+			missed = append(missed, w)
 		}
 	}
+	return found, missed
+}
+
+// lookup returns what an OM would answer from its own state, as the value of a cell.
+func (m *model) lookup(s *state, x int8) string {
+	found, missed := m.lookupKeys(s, x, s.oms[x].Executed)
 	var parts []string
-	if have != nil {
-		parts = append(parts, strings.Join(have, " ")+" FOUND")
+	if found != nil {
+		parts = append(parts, joinWrites(found, " ")+" FOUND")
 	}
-	if lack != nil {
-		parts = append(parts, strings.Join(lack, " ")+" KEY_NOT_FOUND")
+	if missed != nil {
+		parts = append(parts, joinWrites(missed, " ")+" KEY_NOT_FOUND")
 	}
 	if parts == nil {
 		return "KEY_NOT_FOUND, and nothing was acknowledged"
@@ -127,7 +150,7 @@ func committed(index int8) string {
 // seen returns what an OM knows that has seen all entries through one.
 func seen(index int8) string {
 	if index == 0 {
-		return "no entry"
+		return "no write"
 	}
 	return engine.Through(int(index))
 }

@@ -3,7 +3,6 @@ package hdds17579
 import (
 	"fmt"
 	"strconv"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/raft"
@@ -14,7 +13,7 @@ import (
 func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 	cells := []engine.Cell{
 		{Key: "read", Label: "read", Value: m.readName(s), Says: m.readSays(s), Pinned: true},
-		{Key: "acked", Label: "list of saved keys", Value: kit.List(m.ackedNames(s)), List: true},
+		{Key: "acked", Label: "list of saved keys", Value: kit.List(joinWrites(m.acknowledged(s), " ")), List: true},
 	}
 	if m.buckets {
 		cells = append(cells, engine.Cell{Key: "layout", Label: "a key was built for the old bucket", Value: kit.YesNo(s.client.layout)})
@@ -29,34 +28,44 @@ func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 	}
 }
 
-func (m *model) ackedNames(s *state) string {
-	var names []string
-	for w := int8(1); w <= m.early+m.late; w++ {
-		if i := m.placeAnywhere(s, w); i > 0 && s.client.acked&(1<<i) != 0 {
-			names = append(names, "w"+strconv.Itoa(int(w)))
+// acknowledged returns the numbers of the writes for which the client was told OK.
+func (m *model) acknowledged(s *state) []int8 {
+	var writes []int8
+	for w := int8(1); w <= m.writes(); w++ {
+		if m.writeResult(s, w) == "OK" {
+			writes = append(writes, w)
 		}
 	}
-	return strings.Join(names, " ")
+	return writes
 }
 
-// writeCells: a write whose leader has stepped down before it was executed has
-// no answer, whatever becomes of its entry.
+// notSent is the result of a write that the client has not sent.
+const notSent = "-"
+
+// writeResult returns what the client has heard of a write. If its leader steps down before it has
+// applied the write, there is no answer, whatever becomes of the entry.
+func (m *model) writeResult(s *state, w int8) string {
+	switch i := m.placeAnywhere(s, w); {
+	case i > 0 && s.client.acked&(1<<i) != 0:
+		return "OK"
+	case i > 0 && m.pending(s, w):
+		return "pending"
+	case i > 0:
+		return "no answer"
+	case w > m.early && w <= m.early+s.client.refused:
+		return "BUCKET_NOT_FOUND"
+	}
+	return notSent
+}
+
+// writeSays has the results of a write that need an explanation.
+var writeSays = map[string]string{notSent: "not sent", "pending": "waits for an answer"}
+
 func (m *model) writeCells(s *state) []engine.Cell {
 	var cells []engine.Cell
-	for w := int8(1); w <= m.early+m.late; w++ {
-		c := engine.Cell{Key: strconv.Itoa(int(w)), Label: fmt.Sprintf("write w%d", w), Value: "-", Says: "not sent"}
-		i := m.placeAnywhere(s, w)
-		switch {
-		case i > 0 && s.client.acked&(1<<i) != 0:
-			c.Value, c.Says = "OK", ""
-		case i > 0 && m.pending(s, w):
-			c.Value, c.Says = "pending", "waits for an answer"
-		case i > 0:
-			c.Value, c.Says = "no answer", ""
-		case w > m.early && w <= m.early+s.client.refused:
-			c.Value, c.Says = "BUCKET_NOT_FOUND", "no such bucket"
-		}
-		cells = append(cells, c)
+	for w := int8(1); w <= m.writes(); w++ {
+		result := m.writeResult(s, w)
+		cells = append(cells, engine.Cell{Key: strconv.Itoa(int(w)), Label: "write " + writeName(w), Value: result, Says: writeSays[result]})
 	}
 	return cells
 }

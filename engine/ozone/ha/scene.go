@@ -1,0 +1,56 @@
+package ha
+
+import "interleave/engine/scene"
+
+// DrawPeers returns two places side by side: the OM's peers, and the copy of them that its snapshot
+// provider has. They show the cells NAME/peers and NAME/provider. A peer that the copy lacks gets
+// the flag that missing returns for it.
+func (m *Members) DrawPeers(r *Rules, missing func(peer int8) scene.Flag) (peers, provider scene.Place) {
+	name := r.Name()
+	peers = scene.Place{Title: "Peers", Term: "Peer list", Span: scene.Columns / 2, Flows: true, Cells: []string{name + "/peers"}}
+	provider = scene.Place{Title: "Snapshot provider", Term: "Snapshot provider", Span: scene.Columns / 2, Cells: []string{name + "/provider"}}
+	for i, key := range r.Names {
+		peer := int8(i)
+		if peer == r.Self {
+			continue
+		}
+		known := scene.Item{Text: r.id(peer), Look: scene.Absent}
+		copied := known
+		if m.Nodes.Has(peer) {
+			known.ID, known.Sub, known.Look = name+"/peers/"+key, "known", scene.Memory
+		}
+		switch {
+		case m.Provider.Has(peer):
+			copied.ID, copied.From, copied.Sub, copied.Look = name+"/provider/"+key, known.ID, "known", scene.Memory
+		case m.Nodes.Has(peer):
+			copied.Sub, copied.Flag, copied.Cells = "missing", missing(peer), peers.Cells
+		}
+		peers.Items, provider.Items = append(peers.Items, known), append(provider.Items, copied)
+	}
+	if !m.HasProvider {
+		provider.Hint = "none"
+	}
+	return peers, provider
+}
+
+// Draw returns the progress of the install as a value, which shows the cell NAME/install.
+func (i *Install) Draw(r *Rules, flag scene.Flag) scene.Place {
+	item := scene.Item{Flag: flag, Cells: []string{r.Name() + "/install"}}
+	switch i.Status {
+	case Idle:
+		item.Text = "idle"
+	case Queued:
+		item.Text, item.Look = "requested", scene.Held
+	case Downloaded:
+		item.Text, item.Look = "downloaded", scene.Held
+	case Failed:
+		item.Text = "NullPointerException"
+	case Unavailable:
+		item.Text = "SNAPSHOT_UNAVAILABLE"
+	case Installed:
+		item.Text = "installed"
+	}
+	place := scene.ValuePlace("Checkpoint install", item)
+	place.Term = "Checkpoint"
+	return place
+}

@@ -1,0 +1,49 @@
+package raft
+
+import (
+	"fmt"
+	"strconv"
+
+	"interleave/engine/scene"
+)
+
+// DrawNode returns the node of a running member, with its role and term but without places.
+func (n *Node) DrawNode(key string) scene.Node {
+	return scene.Node{Key: key, Role: fmt.Sprintf("%s · term %d", n.Role, n.Term), Leads: n.Role == Leader}
+}
+
+// EntryID returns the ID of entry i in the drawn log of the member with a key. An entry that
+// replaces one of another term has another ID.
+func (n *Node) EntryID(key string, i int8) string {
+	return fmt.Sprintf("%s/log/%d@%d", key, i, n.At(i).Term)
+}
+
+// DrawLog returns the log of member x as a row of slots, which show the cells KEY/log/1 and so on.
+// keys has the component keys of all members.
+//
+// A follower's entry slides in from the leader's log, and a leader's transaction from the node
+// "client". The caller adds what each entry is, how far it has been applied, and the marks.
+func (r *Ring) DrawLog(keys []string, x, slots int8) scene.Place {
+	n, key := &r[x], keys[x]
+	log := scene.Place{Title: "Raft log", Term: "Log", Items: make([]scene.Item, slots)}
+	for i := int8(1); i <= slots; i++ {
+		item := &log.Items[i-1]
+		item.Text = strconv.Itoa(int(i))
+		item.Cells = []string{key + "/log/" + item.Text}
+		if i > n.Last {
+			item.Look = scene.Absent
+			continue
+		}
+		item.ID = n.EntryID(key, i)
+		if i <= n.Purged {
+			item.Look = scene.Deleted
+		}
+		switch leader := r.LeaderOf(x); {
+		case leader >= 0 && leader != x:
+			item.From = n.EntryID(keys[leader], i)
+		case leader == x && !n.At(i).Conf():
+			item.From = "client"
+		}
+	}
+	return log
+}

@@ -1,0 +1,247 @@
+package hdds16832
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"interleave/engine"
+	"interleave/engine/ozone/ha"
+	"interleave/engine/ozone/raft"
+	"interleave/engine/scene"
+)
+
+// draw returns the scene of a state: the client above the three OMs.
+func (m *model) draw(s *state, c scene.Context) scene.Scene {
+	nodes := []scene.Node{m.drawClient(s, c)}
+	for x := range int8(oms) {
+		nodes = append(nodes, m.drawOM(s, x, c))
+	}
+	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
+}
+
+func (m *model) drawClient(s *state, c scene.Context) scene.Node {
+	acknowledged, sent := s.writeProgress()
+	var cells []string
+	for k := 1; k <= m.mostWrites(); k++ {
+		cells = append(cells, "client/write/"+strconv.Itoa(k))
+	}
+	waiting := scene.Item{Text: writeRange(acknowledged+1, sent), Cells: cells}
+	if sent > acknowledged {
+		waiting.Look, waiting.Flag = scene.Held, scene.Harm.If(c.IsBroken("one-failure-tolerated"))
+	}
+	places := []scene.Place{
+		scene.ValuePlace("Acknowledged", scene.Item{Text: writeRange(1, acknowledged), Cells: cells}),
+		scene.ValuePlace("Waiting", waiting),
+	}
+	for i := range places {
+		places[i].Essential = true
+	}
+	return scene.Node{Key: "client", Size: scene.Outside, Places: places}
+}
+
+// writeRange names the writes with the numbers first to last.
+func writeRange(first, last int) string {
+	switch {
+	case first > last:
+		return "none"
+	case first == last:
+		return fmt.Sprintf("w%d", first)
+	}
+	return fmt.Sprintf("w%d to w%d", first, last)
+}
+
+func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
+	o, key := &s.oms[x], omNames[x]
+	node := s.ring[x].DrawNode(key)
+	node.Condition = s.condition(x)
+	if o.process != up {
+		node.Role, node.Leads = "", false
+	}
+	blame := m.blame(s, x, c)
+	peers, provider := o.members.DrawPeers(&m.rules[x], func(peer int8) scene.Flag {
+		if blame.strandedByProvider && peer == s.leader() {
+			return scene.Cause
+		}
+		return scene.Harm.If(c.IsBroken("provider-mirrors-peers"))
+	})
+	install := o.install.Draw(&m.rules[x], blame.install)
+	// The cell of the install does not tell whether the checkpoint has arrived. These two do.
+	install.Cells = []string{key + "/database", key + "/last"}
+	failures := scene.ValuePlace("Failed installs", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/attempts"]), Cells: []string{key + "/attempts"}})
+
+	// Only the OM that started alone can lack a peer, so a small screen leaves out those of the others.
+	peers.Essential, provider.Essential, install.Essential = x == omA, x == omA, x == omA
+	node.Places = []scene.Place{m.drawLog(s, x, blame), peers, provider, install, failures}
+	return node
+}
+
+func (s *state) condition(x int8) scene.Condition {
+	switch process := s.oms[x].process; {
+	case process == down:
+		return scene.Crashed
+	case process == absent && s.wasMember(x):
+		return scene.Stopped
+	case process == absent:
+		return scene.NotStarted
+	case s.cut.Has(x):
+		return scene.Partitioned
+	}
+	return scene.Running
+}
+
+// wasMember reports whether an OM has been decommissioned.
+func (s *state) wasMember(x int8) bool {
+	n := &s.ring[s.ring.Newest()]
+	return !s.config.Has(x) && slices.ContainsFunc(n.Entries[:n.Last], func(e raft.Entry) bool { return e.Ring.Has(x) })
+}
+
+// blame has the flags of one OM.
+type blame struct {
+	applied, commit, install scene.Flag
+	// strandedByProvider is true if the OM cannot catch up because its provider lacks the leader.
+	strandedByProvider bool
+}
+
+// blame ties the broken rules to the parts of an OM.
+func (m *model) blame(s *state, x int8, c scene.Context) blame {
+	o, l := &s.oms[x], s.leader()
+	b := blame{install: scene.Harm.If(o.install.Status == ha.Failed && c.IsBroken("no-unhandled-error"))}
+	if l < 0 || o.process != up {
+		return b
+	}
+	hangs := c.IsBroken("one-failure-tolerated")
+	if x == l {
+		b.commit = scene.Harm.If(hangs)
+		return b
+	}
+	b.strandedByProvider = s.needsCheckpoint(x) && !o.members.Provider.Has(l) && len(c.Broken) > 0
+	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previous(s, l)))
+	b.applied = scene.Harm.If(stuck || b.strandedByProvider)
+	if b.install == scene.NoFlag && !b.strandedByProvider {
+		b.install = scene.Cause.If(stuck || hangs && o.install.Busy(&m.rules[x]))
+	}
+	return b
+}
+
+// needsCheckpoint reports whether the leader reaches an OM, but has purged entries that it needs.
+func (s *state) needsCheckpoint(x int8) bool {
+	l := s.leader()
+	return l >= 0 && s.oms[x].process == up && s.linked(l, x) && s.ring.Behind(l, x) && s.oms[x].applied < s.ring[l].Purged
+}
+
+func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
+	n, o, key := &s.ring[x], &s.oms[x], omNames[x]
+	log := s.ring.DrawLog(omNames, x, m.entries)
+	log.Essential, log.Hint = true, m.logHint(s, x)
+	log.Cells = []string{key + "/last", key + "/purged", key + "/log-start", key + "/database"}
+	for _, leader := range omNames {
+		log.Cells = append(log.Cells, leader+"/match/"+key)
+	}
+	for i := int8(1); i <= m.entries; i++ {
+		item := &log.Items[i-1]
+		if i > n.Last {
+			if m.writes > 1 { // nobody knows yet which index the entry will end at
+				item.Text = ""
+			}
+			continue
+		}
+		item.Text, item.Sub = strconv.Itoa(m.index(n, i)), s.entryLabel(x, i)
+		item.Cells = append(item.Cells, "log/"+strconv.Itoa(int(i)))
+		switch {
+		case i <= n.Purged:
+		case i <= o.database:
+			item.Look = scene.Disk
+		case i <= o.applied:
+			item.Look = scene.Memory
+		}
+	}
+	log.Marks = []scene.Mark{
+		{Label: fmt.Sprintf("committed %d", m.index(n, n.Commit)), Term: "Commit", Through: int(n.Commit), Flag: b.commit, Cells: []string{key + "/commit"}},
+		{Label: "applied " + m.held(s, o.applied), Term: "Apply", Through: int(o.applied), Flag: b.applied, Cells: []string{key + "/applied"}},
+	}
+	return log
+}
+
+// entryLabel says what an entry of an OM's log is. One that the leader will overwrite is stale.
+func (s *state) entryLabel(x, i int8) string {
+	switch n, l := &s.ring[x], s.leader(); {
+	case l >= 0 && i > s.ring.Match(l, x):
+		return "stale"
+	case n.At(i).Conf():
+		return "conf"
+	default:
+		return "w" + strconv.Itoa(n.Between(0, i))
+	}
+}
+
+// logHint says why a log has a gap or where it begins.
+func (m *model) logHint(s *state, x int8) string {
+	n, l := &s.ring[x], s.leader()
+	switch {
+	case s.oms[x].install.Status == ha.Downloaded:
+		return "a checkpoint will replace it"
+	case l >= 0 && s.oms[x].process == up && s.ring.Behind(l, x):
+		return fmt.Sprintf("needs %d, which %s has purged", m.index(n, s.ring.Match(l, x))+1, omTitles[l])
+	case n.Purged > 0:
+		return fmt.Sprintf("purged up to %d", m.index(n, n.Purged))
+	case n.Snapshot > 0:
+		return fmt.Sprintf("Ratis snapshot at %d", m.index(n, n.Snapshot))
+	}
+	return ""
+}
+
+// outlook says how far an OM is with catching up by a checkpoint.
+func (m *model) outlook(s *state) string {
+	l := s.leader()
+	if l < 0 {
+		return ""
+	}
+	for x := range int8(oms) {
+		switch o := &s.oms[x]; {
+		case o.install.Status == ha.Downloaded:
+			return fmt.Sprintf("%s has downloaded the checkpoint. The leader's next notification completes the install.", omTitles[x])
+		case s.needsCheckpoint(x):
+			return fmt.Sprintf("%s has purged entries that %s needs. Only a checkpoint can bring it up to date.", omTitles[l], omTitles[x])
+		}
+	}
+	for x := range int8(oms) {
+		if o := &s.oms[x]; x != l && o.install.Status == ha.Installed && o.applied == s.oms[l].applied && !m.differs(s).Well() {
+			return fmt.Sprintf("%s has installed a checkpoint and caught up with %s.", omTitles[x], omTitles[l])
+		}
+	}
+	return ""
+}
+
+// differs compares what the OMs that have started have applied, and then their logs.
+func (m *model) differs(s *state) engine.Reason {
+	ahead, behind := int8(-1), int8(-1)
+	for x := range int8(oms) {
+		if s.oms[x].process == absent {
+			continue
+		}
+		if ahead < 0 || s.oms[x].applied > s.oms[ahead].applied {
+			ahead = x
+		}
+		if behind < 0 || s.oms[x].applied < s.oms[behind].applied {
+			behind = x
+		}
+	}
+	if ahead < 0 {
+		return engine.Reason{}
+	}
+	newest := s.ring.Newest()
+	n := &s.ring[newest]
+	switch most, least := m.index(n, s.oms[ahead].applied), m.index(n, s.oms[behind].applied); {
+	case least == 0 && most > 0:
+		return engine.Because("{0:om} has applied up to entry {1}, {2:om} nothing", int(ahead), most, int(behind))
+	case least < most:
+		return engine.Because("{0:om} has applied up to entry {1}, {2:om} only up to {3}", int(ahead), most, int(behind), least)
+	}
+	for x := range int8(oms) {
+		if shared := raft.Common(n, &s.ring[x]); s.oms[x].process != absent && shared < n.Last {
+			return engine.Because("{0:om} has entry {1} in its log, {2:om} does not", int(newest), m.index(n, shared)+1, int(x))
+		}
+	}
+	return engine.Reason{}
+}

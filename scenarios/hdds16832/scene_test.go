@@ -1,0 +1,121 @@
+package hdds16832_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/scene"
+	"interleave/scenarios/hdds16832"
+)
+
+var titles = map[string]string{"a": "om1", "b": "om2", "c": "om3"}
+
+func TestScenes(t *testing.T) {
+	enginetest.Scenes(t, hdds16832.Scenario(), func(_ engine.Setup, view engine.View, drawing scene.Scene) error {
+		for key := range titles {
+			if err := compareOM(view, drawing.Node(key)); err != nil {
+				return fmt.Errorf("%s: %w", key, err)
+			}
+		}
+		return nil
+	})
+}
+
+// compareOM returns an error if the drawing of an OM disagrees with its cells.
+func compareOM(view engine.View, node scene.Node) error {
+	value := func(key string) string {
+		cell, _ := view.Cell(node.Key + "/" + key)
+		return cell.Value
+	}
+	log := node.Place("Raft log")
+	got := []string{log.Marks[0].Label, log.Marks[1].Label, node.Place("Failed installs").Items[0].Text}
+	if want := []string{"committed " + value("commit"), "applied " + value("applied"), value("attempts")}; !slices.Equal(got, want) {
+		return fmt.Errorf("drawn: %q, cells: %q", got, want)
+	}
+	looks := map[string][]scene.Look{
+		"-": {scene.Absent}, "purged": {scene.Deleted}, "appended": {scene.Plain}, "committed": {scene.Plain},
+		"applied": {scene.Memory, scene.Disk, scene.Absent}, // a checkpoint is ahead of the log
+	}
+	for i, item := range log.Items {
+		if cell := value(fmt.Sprint("log/", i+1)); !slices.Contains(looks[cell], item.Look) {
+			return fmt.Errorf("entry %d is %s, but has the look %d", i+1, cell, item.Look)
+		}
+	}
+	for title, cell := range map[string]string{"Peers": "peers", "Snapshot provider": "provider"} {
+		for key, peer := range titles {
+			drawn := slices.ContainsFunc(node.Place(title).Items, func(item scene.Item) bool { return item.Text == peer && item.Look != scene.Absent })
+			if drawn != slices.Contains(strings.Fields(value(cell)), key) {
+				return fmt.Errorf("%s is %q, but %s is drawn: %t", cell, value(cell), peer, drawn)
+			}
+		}
+	}
+	if node.Leads != (value("role") == "LEADER") || (node.Condition == scene.Crashed) != (value("state") == "DOWN") {
+		return fmt.Errorf("%s and %s is drawn as %q and %q", value("role"), value("state"), node.Role, node.Condition)
+	}
+	return nil
+}
+
+func replayPreset(t *testing.T, name string) engine.Trace {
+	t.Helper()
+	setup, schedule, err := hdds16832.Scenario().Preset(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return engine.Replay(setup.Machine(), schedule).Ended()
+}
+
+func TestSceneMarksHarmAndCause(t *testing.T) {
+	const missingPeer = "a Snapshot provider: om2, missing"
+	for _, test := range []struct {
+		preset      string
+		step        int
+		harm, cause []string
+	}{
+		{"minimal", 5, nil, nil},
+		{"minimal", 6, []string{missingPeer}, nil},
+		{"report", 52, []string{"a Raft log: applied 4", "a Checkpoint install: NullPointerException"}, []string{missingPeer}},
+		{"report", 56, []string{"a Raft log: applied 4"}, []string{missingPeer}},
+		{"report-scale", 47, []string{"a Raft log: applied 8"}, []string{missingPeer}},
+		{"limit-waiting", 31, nil, nil},
+		{"patched", 53, nil, nil},
+	} {
+		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
+		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
+			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, harm, cause, test.harm, test.cause)
+		}
+	}
+}
+
+// TestSceneTellsLaggingFromHealthy guards the difference between om1, which lacks entries, and om3,
+// which has them all and has only not heard that they are committed.
+func TestSceneTellsLaggingFromHealthy(t *testing.T) {
+	drawing, _ := replayPreset(t, "report").Scene(52)
+	lagging, healthy := drawing.Node("a").Place("Raft log"), drawing.Node("c").Place("Raft log")
+	if lagging.Items[4].Look != scene.Absent || lagging.Hint != "needs 5, which om2 has purged" {
+		t.Errorf("om1 has entry 5 as %+v, and the hint %q", lagging.Items[4], lagging.Hint)
+	}
+	if healthy.Items[8].Look != scene.Plain || healthy.Hint != "" {
+		t.Errorf("om3 has entry 9 as %+v, and the hint %q", healthy.Items[8], healthy.Hint)
+	}
+}
+
+func TestReplicaDifference(t *testing.T) {
+	run := replayPreset(t, "patched")
+	for step, want := range map[int]string{
+		2:  "om1 has applied up to entry 1, om2 nothing",
+		31: "",
+		33: "om2 has entry 5 in its log, om1 does not",
+		49: "om2 has applied up to entry 9, om1 only up to 4",
+	} {
+		if got := run.ReplicaDifference(step); got != want {
+			t.Errorf("step %d: %q, want %q", step, got, want)
+		}
+	}
+	if drawing, _ := run.Scene(53); drawing.Outlook != "om1 has installed a checkpoint and caught up with om2." {
+		t.Errorf("the outlook after the install is %q", drawing.Outlook)
+	}
+}

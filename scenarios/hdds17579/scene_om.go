@@ -1,0 +1,249 @@
+package hdds17579
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/ozone/om"
+	"interleave/engine/ozone/raft"
+	"interleave/engine/scene"
+)
+
+// omDrawing draws one OM in one state.
+type omDrawing struct {
+	*model
+	s       *state
+	x       int8
+	key     string
+	places  om.Drawing
+	om      *member
+	log     *raft.Node
+	context scene.Context
+}
+
+func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
+	d := omDrawing{model: m, s: s, x: x, key: omNames[x], places: om.Drawing(omNames[x]), om: &s.oms[x], log: &s.ring[x], context: c}
+	node := d.log.DrawNode(d.key)
+	switch {
+	case d.om.down:
+		node.Condition, node.Role = scene.Crashed, ""
+	case s.cut.Has(x):
+		node.Condition = scene.Partitioned
+	}
+	if !m.whole.Has(x) {
+		node.Size, node.Places = scene.Narrow, []scene.Place{d.voterLog()}
+		return node
+	}
+	node.Places = slices.Concat([]scene.Place{d.raftLog()}, d.queues(), d.tables(), d.values())
+	return node
+}
+
+// isNewLeader reports whether this is the OM that takes over, which a small screen shows in full.
+func (d omDrawing) isNewLeader() bool { return d.x == om2 || d.members.Len() == 1 }
+
+// isReadyTooEarly reports whether the OM breaks a rule by saying that it is ready.
+func (d omDrawing) isReadyTooEarly() bool {
+	if d.status(d.s, d.x) != om.LeaderReady {
+		return false
+	}
+	return d.context.IsBroken("ready-means-applied") && !d.om.CaughtUp(d.log) ||
+		d.context.IsBroken("ready-means-flushed") && d.om.Flushed < d.log.Transaction(d.log.StartIndex())
+}
+
+// isNeverReady reports whether the OM breaks a rule by not becoming ready.
+func (d omDrawing) isNeverReady() bool {
+	return d.status(d.s, d.x) == om.LeaderNotReady && d.context.IsBroken("idle-leader-ready", "becomes-ready")
+}
+
+// owedThrough returns the last entry that the OM should have applied for the broken rules to hold.
+func (d omDrawing) owedThrough() int8 {
+	through := int8(0)
+	if r := &d.s.client.read; isStaleRead(d.context) && r.om == d.x {
+		through = r.asked
+	}
+	if d.isReadyTooEarly() {
+		through = max(through, d.log.StartIndex())
+	}
+	return through
+}
+
+// entries returns the log with the name of each entry.
+func (d omDrawing) entries() scene.Place {
+	log := d.s.ring.DrawLog(omNames, d.x, d.slots())
+	for i := int8(1); i <= min(d.log.Last, d.slots()); i++ {
+		log.Items[i-1].Sub = strings.ToLower(d.logName(d.log, i))
+	}
+	return log
+}
+
+func (d omDrawing) voterLog() scene.Place {
+	log := d.entries()
+	log.Hint = "only votes"
+	return log
+}
+
+func (d omDrawing) raftLog() scene.Place {
+	log, o := d.entries(), d.om
+	log.Essential = d.isNewLeader()
+	if start := d.log.StartIndex(); start > 0 {
+		log.Hint = fmt.Sprintf("term %d starts at entry %d", d.log.Term, start)
+	}
+	log.Cells = d.places.Cells("start-index")
+	owed := d.owedThrough()
+	for i := int8(1); i <= d.slots(); i++ {
+		item := &log.Items[i-1]
+		item.Cells = append(item.Cells, d.key+"/state/"+item.Text)
+		switch isWrite := d.write(d.log, i) > 0; {
+		case i > d.log.Last:
+		case i > o.Handed:
+			item.Flag = scene.Cause.If(isWrite && i <= owed)
+		case i <= o.Flushed:
+			item.Look = scene.Disk
+		case i <= o.Executed || !isWrite:
+			item.Look = scene.Memory
+		}
+	}
+	mark := func(label, term string, through int8, cells ...string) scene.Mark {
+		return scene.Mark{Label: fmt.Sprintf("%s %d", label, through), Term: term, Through: int(min(through, d.slots())), Cells: d.places.Cells(cells...)}
+	}
+	log.Marks = []scene.Mark{
+		mark("committed", "Commit", d.log.Commit, "commit"),
+		mark("Ratis applied", "Apply queue", o.Handed, "ratis-applied"),
+		mark("OM applied", "Apply", o.Level(d.log, true), "executed", "execution-queue"),
+	}
+	if d.indexed {
+		passed := mark("ReadIndex passed", "ReadIndex", o.Level(d.log, d.code[d.x].NotifiesInOrder), "read-notified")
+		passed.Flag = scene.Cause.If(isStaleRead(d.context) && d.s.client.read.om == d.x && d.log.Transaction(int8(passed.Through)) > o.Executed)
+		log.Marks = append(log.Marks, passed)
+	}
+	return log
+}
+
+// queues returns the way of a write from Ratis to RocksDB.
+func (d omDrawing) queues() []scene.Place {
+	o := d.om
+	apply := d.queue("Apply queue", "Apply queue", "execution-queue", o.Executed, o.Handed)
+	buffer := d.queue(om.PlaceBuffer, "Double buffer", "buffer/current", o.Swapped, o.Executed)
+	flushing := d.queue("Flushing", "Flush", "buffer/ready", o.Flushed, o.Swapped)
+	apply.Cells = append(apply.Cells, d.places.Cells("stalled")...)
+	buffer.Cells = append(buffer.Cells, d.places.Cells("buffer/paused")...)
+	apply.Flows, buffer.Flows = true, true
+
+	owed := d.owedThrough()
+	blocked := len(apply.Items) > 0 && d.holds(d.s, d.x)
+	for k := range apply.Items {
+		apply.Items[k].Look = scene.Plain
+		if blocked {
+			apply.Hint, apply.Items[k].Look = "blocked", scene.Held
+		}
+		apply.Items[k].Flag = scene.Cause.If(k < d.log.Between(o.Executed, owed))
+	}
+	if o.paused {
+		buffer.Hint = "paused"
+		for k := range buffer.Items {
+			buffer.Items[k].Look = scene.Held
+		}
+	}
+	if d.isReadyTooEarly() && o.CaughtUp(d.log) {
+		for _, items := range [][]scene.Item{buffer.Items, flushing.Items} {
+			for k := range items {
+				items[k].Flag = scene.Cause
+			}
+		}
+	}
+	return []scene.Place{apply, buffer, flushing}
+}
+
+// queue returns a place with the writes in (after, through] of the log.
+func (d omDrawing) queue(title, term, cell string, after, through int8) scene.Place {
+	capacity := int(d.writes())
+	if permits := d.flows[om2].Permits; d.members.Len() > 1 {
+		capacity = min(capacity, max(permits, 3))
+	}
+	perRow := max(2, 6/d.whole.Len())
+	place := scene.Place{
+		Title: title, Term: term, Shape: scene.Queue, Span: scene.Columns / 3, Rows: max(1, (capacity+perRow-1)/perRow),
+		Essential: d.isNewLeader(), Cells: d.places.Cells(cell),
+	}
+	for i := after + 1; i <= through; i++ {
+		if w := d.write(d.log, i); w > 0 {
+			place.Items = append(place.Items, scene.Item{
+				ID: d.key + "/" + writeName(w), From: d.log.EntryID(d.key, i), Text: writeName(w), Look: scene.Memory,
+				Cells: d.places.Cells("log/" + strconv.Itoa(int(i))),
+			})
+		}
+	}
+	return place
+}
+
+// tables returns the table cache and RocksDB. A small screen shows what the old leader has flushed.
+func (d omDrawing) tables() []scene.Place {
+	cache := d.places.Cache(d.keys("key-cache", d.om.Flushed, d.om.Executed, scene.Memory)...)
+	db := d.places.DB(d.keys("key", 0, d.om.Flushed, scene.Disk)...)
+	db.Essential = d.x == om1 && !d.isNewLeader()
+	return []scene.Place{cache, db}
+}
+
+// keys returns a slot for each key of a table that has the writes in (after, through] of the log.
+func (d omDrawing) keys(cell string, after, through int8, look scene.Look) []scene.Item {
+	var items []scene.Item
+	for w := int8(1); w <= d.writes(); w++ {
+		key := d.key + "/" + cell + "/" + writeName(w)
+		item := scene.Item{Text: writeName(w), Sub: "absent", Look: scene.Absent, Cells: []string{key}}
+		if i := d.place(d.log, w); i > after && i <= through {
+			item.ID, item.From, item.Sub, item.Look = key, d.key+"/"+writeName(w), "present", look
+		}
+		if int(d.writes())*d.whole.Len() > 7 { // no room for a second line
+			item.Sub = ""
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+// values returns the leader status, the index that the patch looks at, and what the setup adds.
+func (d omDrawing) values() []scene.Place {
+	o := d.om
+	status := scene.ValuePlace("Leader status", scene.Item{
+		Text: d.status(d.s, d.x).String(), Flag: scene.Harm.If(d.isReadyTooEarly() || d.isNeverReady()), Cells: d.places.Cells("status"),
+	})
+	status.Term, status.Essential = "Leader status", d.x != om3
+	if o.Calling {
+		status.Hint = "in notifyLeaderReady"
+	}
+	index := scene.ValuePlace("Last applied index", scene.Item{
+		Text: fmt.Sprintf("%d, term %d", o.Applied, d.log.At(o.Applied).Term), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),
+	})
+	index.Term = "Applied index"
+	places := []scene.Place{status, index}
+	if d.setup.Is("stall", "on") {
+		lock := scene.Item{Text: "none", Cells: d.places.Cells("stalled")}
+		if o.stalled != 0 {
+			lock.Text, lock.Look = stalledName(o.stalled), scene.Held
+		}
+		places = append(places, scene.ValuePlace("Bucket lock", lock))
+		if d.whole.Len() < oms {
+			places[1].Span, places[2].Span = 4, 2
+		}
+	}
+	if d.service.on {
+		places = append(places, d.serviceValue())
+	}
+	return places
+}
+
+func (d omDrawing) serviceValue() scene.Place {
+	item := scene.Item{Text: "idle", Cells: d.places.Cells("service")}
+	if r := &d.s.service; r.om == d.x+1 {
+		verb := "running, sees "
+		if r.done {
+			verb = "done, saw "
+		}
+		item.Text, item.Flag = verb+seen(r.view), scene.Harm.If(d.context.IsBroken("service-gate", "service-run"))
+	}
+	place := scene.ValuePlace("Background service", item)
+	place.Essential = d.x != om3
+	return place
+}

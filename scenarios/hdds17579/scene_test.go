@@ -1,0 +1,116 @@
+package hdds17579_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/scene"
+	"interleave/scenarios/hdds17579"
+)
+
+func TestScenes(t *testing.T) {
+	enginetest.Scenes(t, hdds17579.Scenario(), func(_ engine.Setup, view engine.View, drawing scene.Scene) error {
+		for _, node := range drawing.Nodes {
+			if node.Size != scene.Regular {
+				continue
+			}
+			if err := compareOM(view, node); err != nil {
+				return fmt.Errorf("%s: %w", node.Key, err)
+			}
+		}
+		return nil
+	})
+}
+
+// compareOM returns an error if the drawing of an OM disagrees with its cells.
+func compareOM(view engine.View, node scene.Node) error {
+	value := func(key string) string {
+		cell, _ := view.Cell(node.Key + "/" + key)
+		return cell.Value
+	}
+	marks := node.Place("Raft log").Marks
+	got := []string{marks[0].Label, marks[1].Label, node.Place("Leader status").Items[0].Text}
+	want := []string{"committed " + value("commit"), "Ratis applied " + value("ratis-applied"), value("status")}
+	if queue := value("execution-queue"); queue == "empty" {
+		got, want = append(got, marks[2].Label), append(want, "OM applied "+value("ratis-applied"))
+	} else {
+		got, want = append(got, fmt.Sprint(marks[2].Through+1)), append(want, strings.Fields(queue)[0])
+	}
+	for title, cell := range map[string]string{"Apply queue": "execution-queue", "Double buffer": "buffer/current", "Flushing": "buffer/ready"} {
+		for _, item := range node.Place(title).Items {
+			got = append(got, title+" "+item.Text)
+		}
+		for _, index := range strings.Fields(strings.TrimPrefix(value(cell), "empty")) {
+			want = append(want, title+" "+strings.Fields(value("log/" + index))[1])
+		}
+	}
+	for title, table := range map[string]string{"Table cache": "key-cache/", "RocksDB": "key/"} {
+		for _, item := range node.Place(title).Items {
+			got = append(got, fmt.Sprint(table, item.Text, item.Look != scene.Absent))
+			want = append(want, fmt.Sprint(table, item.Text, strings.HasPrefix(value(table+item.Text), "present")))
+		}
+	}
+	if !slices.Equal(got, want) {
+		return fmt.Errorf("drawn: %q, cells: %q", got, want)
+	}
+	if node.Leads != (value("role") == "LEADER") || (node.Condition == scene.Crashed) != (value("state") == "DOWN") {
+		return fmt.Errorf("%s and %s is drawn as %q and %q", value("role"), value("state"), node.Role, node.Condition)
+	}
+	return nil
+}
+
+func replayPreset(t *testing.T, name string) engine.Trace {
+	t.Helper()
+	setup, schedule, err := hdds17579.Scenario().Preset(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return engine.Replay(setup.Machine(), schedule).Ended()
+}
+
+func TestSceneMarksHarmAndCause(t *testing.T) {
+	const ready, queued = "om2 Leader status: LEADER_AND_READY", "om2 Apply queue: w1"
+	backlog := []string{queued, "om2 Apply queue: w2"}
+	for _, test := range []struct {
+		preset      string
+		step        int
+		harm, cause []string
+	}{
+		{"report", 21, nil, nil},
+		{"report", 22, []string{ready}, backlog},
+		{"report", 23, []string{"client Read: w1, w2 KEY_NOT_FOUND", ready}, backlog},
+		{"patched", 23, nil, nil},
+		{"admission", 11, []string{"client Last write: w2 BUCKET_NOT_FOUND", ready}, []string{queued}},
+		{"service", 11, []string{ready, "om2 Background service: running, sees no write"}, []string{queued}},
+		{"limit", 13, []string{"client Read: w1 KEY_NOT_FOUND"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
+		{"limit-lease", 7, []string{"client Read: w1 KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, w1"}},
+		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Last applied index: 2, term 1"}},
+	} {
+		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
+		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
+			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, harm, cause, test.harm, test.cause)
+		}
+	}
+}
+
+func TestPatchedRunConverges(t *testing.T) {
+	run := replayPreset(t, "patched")
+	for step, want := range map[int][2]string{
+		23: {"om1 has applied 2 writes, om2 none", "om2 is not ready until it has applied the writes of earlier terms."},
+		25: {"om1 has applied 2 writes, om2 only 1", "om2 is not ready until it has applied the writes of earlier terms."},
+		26: {"", "om2 is not ready until it has flushed the writes of earlier terms."},
+		29: {"", "The read on om2 has found every acknowledged write."},
+	} {
+		drawing, _ := run.Scene(step)
+		if got := [2]string{run.ReplicaDifference(step), drawing.Outlook}; got != want {
+			t.Errorf("step %d: %q, want %q", step, got, want)
+		}
+	}
+	if replayPreset(t, "restart").ComparesReplicas() {
+		t.Error("a single OM is compared with other replicas")
+	}
+}

@@ -46,6 +46,7 @@ func machine(u engine.Setup) engine.Machine {
 			engine.AlwaysEventually("asked-in-the-end", "d1 asks every datanode in the end", unasked),
 		},
 		Panels: m.panels(),
+		Scene:  m.scene,
 		Names:  engine.Names{"peer": {"d2", "d3", "d4"}},
 	})
 }

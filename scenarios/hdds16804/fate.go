@@ -2,7 +2,6 @@ package hdds16804
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
 	"interleave/engine"
@@ -10,7 +9,33 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// newest is the entry of the newest command for a work, or nil.
+// stage says how far the newest command for a work has come.
+type stage int8
+
+// The stages. From lost on, a task was dropped and the work is not done.
+const (
+	notSent         stage = iota
+	onItsWay              // in a heartbeat response
+	arrived               // in the command queue
+	inFlight              // a task for the work waits, or is being dropped
+	running               // a task for the work runs
+	done                  // the work was done
+	lost                  // the command has the datanode's term, and nothing will do its work
+	lostWithExpired       // it was a duplicate of a task of its own term, which expired
+	expiredAlone          // its own deadline passed
+	outdated              // its term is over
+)
+
+// fate is what has become of the newest command for one work on one container.
+type fate struct {
+	stage  stage
+	term   int8             // of that command
+	task   datanode.Command // the task in flight that commands are compared with, if there is one
+	merged bool             // the command was a duplicate of that task
+	ahead  bool             // the command has not been compared with that task yet
+}
+
+// newest returns the entry of the newest command for a work, or nil.
 func (s *state) newest(node int, container int8, work datanode.Kind) *entry {
 	for term := int8(maxTerms); term > 0; term-- {
 		if e := s.sent.find(int8(node+1), container, work, term); e != nil {
@@ -20,105 +45,145 @@ func (s *state) newest(node int, container int8, work datanode.Kind) *entry {
 	return nil
 }
 
-// taskCell says, of one container, which task the datanode has for it and which
-// command was merged into that, "waits t1 ← t2"; or how it ended.
-func (m *model) taskCell(s *state, n int, container int8, work datanode.Kind) engine.Cell {
-	d := &s.nodes[n]
-	e := s.newest(n, container, work)
+// taskPlaces are the places of tasks in flight, with their names in a cell's value and for readers.
+var taskPlaces = []struct {
+	place       datanode.Place
+	value, says string
+	slot        engine.Slot
+}{
+	{datanode.Running, "runs", "running", engine.SlotDone},
+	{datanode.Dropping, "drops", "being dropped", engine.SlotPart},
+	{datanode.Waiting, "waits", "queued", engine.SlotWaiting},
+}
+
+func isTaskFor(c *datanode.Command, container int8, work datanode.Kind) bool {
+	return c.Container == container && c.Kind.Work() == work && !c.Has(datanode.Remembered)
+}
+
+// fateOf returns the fate of the newest command for a work on a container.
+func (s *state) fateOf(node int, container int8, work datanode.Kind) fate {
+	d, e := &s.nodes[node], s.newest(node, container, work)
 	if e == nil {
-		return engine.Cell{Value: "-", Says: "nothing sent"}
+		return fate{}
 	}
-	cell, task := placeCell(d, container, work)
-	switch {
-	case task == nil && d.Has(datanode.OnTheWay, container, work, e.term):
-		return engine.Cell{Value: fmt.Sprintf("sent t%d", e.term), Says: "on its way", Slot: engine.SlotPart}
-	case task == nil && d.Has(datanode.Commands, container, work, e.term):
-		return engine.Cell{Value: fmt.Sprintf("command t%d", e.term), Says: "new order", Slot: engine.SlotPart}
-	case task == nil:
-		return m.endCell(s, e)
-	case e.term > task.Term && d.Ahead(container, work, e.term) < int(e.sent), task.Has(datanode.Joined):
-		cell.Value += fmt.Sprintf(" ← t%d", e.term)
-		if m.rules[n].Version.KeepsEqual {
-			cell.Says += ", new order kept"
-		} else {
-			cell.Says += ", new order dropped"
+	f := fate{term: e.term}
+	for _, p := range taskPlaces {
+		for _, c := range d.In(p.place) {
+			if !isTaskFor(&c, container, work) {
+				continue
+			}
+			f.task, f.stage = c, max(f.stage, inFlight)
+			if p.place == datanode.Running {
+				f.stage = running
+			}
 		}
-	case d.Ahead(container, work, e.term) > 0:
-		cell.Value += fmt.Sprintf(" + command t%d", e.term)
-		cell.Says += ", new order here"
+	}
+	switch {
+	case f.stage != notSent:
+		ahead := d.Ahead(container, work, e.term)
+		f.merged = e.term > f.task.Term && ahead < int(e.sent) || f.task.Has(datanode.Joined)
+		f.ahead = !f.merged && ahead > 0
+	case d.Has(datanode.OnTheWay, container, work, e.term):
+		f.stage = onItsWay
+	case d.Has(datanode.Commands, container, work, e.term):
+		f.stage = arrived
+	default:
+		f.stage = s.lastStage(e)
+	}
+	return f
+}
+
+// lastStage returns how a command has ended that is in no queue any more.
+func (s *state) lastStage(e *entry) stage {
+	switch {
+	case e.has(served):
+		return done
+	case e.has(lostInTime):
+		return lostWithExpired
+	case e.has(expired):
+		return expiredAlone
+	case s.current(e):
+		return lost
+	case s.sent.done(e):
+		return done
+	}
+	return outdated
+}
+
+// stageCells are the cells of the stages without a task. %d stands for the command's term.
+var stageCells = [...]engine.Cell{
+	notSent:         {Value: engine.Nothing, Says: "no command"},
+	onItsWay:        {Value: "sent t%d", Says: "on its way", Slot: engine.SlotPart},
+	arrived:         {Value: "command t%d", Says: "new command", Slot: engine.SlotPart},
+	done:            {Value: "done", Slot: engine.SlotDone},
+	lost:            {Value: "lost t%d", Says: "lost", Slot: engine.SlotHole},
+	lostWithExpired: {Value: "lost t%d, expired with its equal", Says: "lost", Slot: engine.SlotHole},
+	expiredAlone:    {Value: "expired t%d", Says: "expired"},
+	outdated:        {Value: "dropped t%d", Says: "dropped"},
+}
+
+// taskCell shows the tasks for a work and the command that was their duplicate, such as
+// "waits t1 ← t2". Without a task it shows where the newest command is, or how it ended.
+func (m *model) taskCell(s *state, n int, container int8, work datanode.Kind) engine.Cell {
+	f := s.fateOf(n, container, work)
+	if f.stage != inFlight && f.stage != running {
+		cell := stageCells[f.stage]
+		if strings.Contains(cell.Value, "%d") {
+			cell.Value = fmt.Sprintf(cell.Value, f.term)
+		}
+		return cell
+	}
+	cell := inFlightCell(&s.nodes[n], container, work)
+	switch {
+	case f.merged && m.rules[n].Version.KeepsEqual:
+		cell.Value += fmt.Sprintf(" ← t%d", f.term)
+		cell.Says += ", duplicate kept"
+	case f.merged:
+		cell.Value += fmt.Sprintf(" ← t%d", f.term)
+		cell.Says += ", duplicate dropped"
+	case f.ahead:
+		cell.Value += fmt.Sprintf(" + command t%d", f.term)
+		cell.Says += ", new command sent"
 	}
 	return cell
 }
 
-// placeCell shows the tasks for a work, and gives the one that others merge
-// into; nil if there is none.
-func placeCell(d *datanode.Datanode, container int8, work datanode.Kind) (engine.Cell, *datanode.Command) {
-	var words, said []string
-	var last *datanode.Command
-	cell := engine.Cell{}
-	for _, p := range []struct {
-		place      datanode.Place
-		word, says string
-		slot       engine.Slot
-	}{
-		{datanode.Running, "runs", "in work", engine.SlotDone},
-		{datanode.Dropping, "drops", "being dropped", engine.SlotPart},
-		{datanode.Waiting, "waits", "in the queue", engine.SlotWaiting},
-	} {
-		in := d.In(p.place)
-		for i := range in {
-			if c := &in[i]; c.Container == container && c.Kind.Work() == work && !c.Has(datanode.Remembered) {
-				words, said = append(words, p.word+" t"+strconv.Itoa(int(c.Term))), append(said, p.says)
-				last, cell.Slot = c, p.slot
+// inFlightCell lists the tasks in flight for a work.
+func inFlightCell(d *datanode.Datanode, container int8, work datanode.Kind) engine.Cell {
+	var values, said []string
+	var cell engine.Cell
+	for _, p := range taskPlaces {
+		for _, c := range d.In(p.place) {
+			if isTaskFor(&c, container, work) {
+				values, said = append(values, fmt.Sprintf("%s t%d", p.value, c.Term)), append(said, p.says)
+				cell.Slot = p.slot
 			}
 		}
 	}
-	cell.Value, cell.Says = strings.Join(words, " + "), strings.Join(said, ", ")
-	return cell, last
+	cell.Value, cell.Says = strings.Join(values, " + "), strings.Join(said, ", ")
+	return cell
 }
 
-// endCell says how the newest command for a work ended.
-func (m *model) endCell(s *state, e *entry) engine.Cell {
-	switch {
-	case e.has(served):
-		return engine.Cell{Value: "done", Slot: engine.SlotDone}
-	case e.has(lostInTime):
-		return engine.Cell{Value: fmt.Sprintf("lost t%d, expired with its equal", e.term), Says: "lost", Slot: engine.SlotHole}
-	case e.has(expired):
-		return engine.Cell{Value: fmt.Sprintf("expired t%d", e.term), Says: "expired", Slot: engine.SlotAbsent}
-	case s.current(e):
-		return engine.Cell{Value: fmt.Sprintf("lost t%d", e.term), Says: "lost", Slot: engine.SlotHole}
-	case s.sent.done(e):
-		return engine.Cell{Value: "done", Slot: engine.SlotDone}
-	}
-	return engine.Cell{Value: fmt.Sprintf("dropped t%d", e.term), Says: "dropped", Slot: engine.SlotAbsent}
-}
-
-// gone reports whether a container has a lost command on a node.
-func (m *model) gone(s *state, n int, container int8) bool {
-	for _, w := range m.works() {
-		if e := s.newest(n, container, w); e != nil && m.taskCell(s, n, container, w).Slot == engine.SlotHole {
-			return true
+// lostCommands returns the lost commands for a container. A lost command has the current term, was
+// not served, and is in no queue. The duplicate of a waiting task is not lost yet.
+func (m *model) lostCommands(s *state, n int, container int8) []datanode.Command {
+	var all []datanode.Command
+	for _, work := range m.works() {
+		if f := s.fateOf(n, container, work); f.stage == lost || f.stage == lostWithExpired {
+			all = append(all, datanode.Command{Container: container, Kind: work, Term: f.term})
 		}
 	}
-	return false
+	return all
 }
 
-// lostList names the lost commands, in words if said is true. A lost command has the current term,
-// was not served, and is in no queue. One that is merged into a waiting task is not lost yet.
-func (m *model) lostList(s *state, n int, said bool) string {
-	var all []string
-	for c := int8(1); int(c) <= m.containers; c++ {
-		for _, w := range m.works() {
-			if e := s.newest(n, c, w); e != nil && m.taskCell(s, n, c, w).Slot == engine.SlotHole {
-				lost := datanode.Command{Container: c, Kind: w, Term: e.term}
-				if said {
-					all = append(all, lost.Said())
-				} else {
-					all = append(all, lost.String())
-				}
-			}
+// lostCell lists all lost commands of a datanode.
+func (m *model) lostCell(s *state, n int) engine.Cell {
+	var values, said []string
+	for container := int8(1); int(container) <= m.containers; container++ {
+		for _, c := range m.lostCommands(s, n, container) {
+			values, said = append(values, c.String()), append(said, c.Said())
 		}
 	}
-	return kit.List(strings.Join(all, " / "))
+	return engine.Cell{Key: "lost", Label: "lost commands", Value: kit.List(strings.Join(values, " / ")), Says: kit.List(strings.Join(said, " / ")),
+		List: true, Phrases: true, Derived: true, Pinned: true}
 }

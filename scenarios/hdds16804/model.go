@@ -96,6 +96,7 @@ func machine(u engine.Setup) engine.Machine {
 		Actions:    m.actions(),
 		Properties: m.properties(),
 		Panels:     m.panels(),
+		Scene:      m.scene,
 		Names:      engine.Names{"kind": datanode.Said(), "work": datanode.Kindred()},
 	})
 }

@@ -8,7 +8,7 @@ import (
 // properties returns the rules. Some exist only if time passes, or if SCM sends reconcile commands.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
-		engine.Always("no-lost-command", "No order is lost", m.lost),
+		engine.Always("no-lost-command", "No order is lost", m.lostCommand),
 		engine.Always("one-at-a-time", "No work is done twice at once", m.overlap),
 		engine.Always("no-stale-start", "No order of an old leader starts", m.staleStart),
 	}
@@ -32,11 +32,11 @@ func (e *entry) because(text string, fifth int) engine.Reason {
 	return engine.Because(text, int(e.node), int(e.container), int(e.work), int(e.term), fifth)
 }
 
-// lost: a datanode has nothing left to do, and nothing served a command of its
+// lostCommand fails if a datanode has nothing left to do, and nothing served a command of its
 // current term: neither it nor an equal task ran. One that expired by its own
 // deadline is not counted, nor one that was lost with an equal task of its own
 // term that expired.
-func (m *model) lost(s *state) engine.Reason {
+func (m *model) lostCommand(s *state) engine.Reason {
 	for i := range s.sent {
 		e := &s.sent[i]
 		if s.current(e) && e.marks == 0 && s.nodes[e.node-1].Idle() {

@@ -124,7 +124,7 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 		switch {
 		case times > 0:
 			cell.Slot = engine.SlotDone
-		case m.gone(s, n, c):
+		case len(m.lostCommands(s, n, c)) > 0:
 			cell.Slot = engine.SlotHole
 		}
 		return cell
@@ -136,9 +136,8 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 		}
 		return cell
 	}))
-	lost := engine.Cell{Key: "lost", Label: "lost orders", Value: m.lostList(s, n, false), Says: m.lostList(s, n, true), List: true, Phrases: true, Derived: true, Pinned: true}
 	p.Tables = append(p.Tables, datanode.Counters(r, t), datanode.Silent(r, t),
-		engine.Table{Title: "orders and tasks", Cells: append([]engine.Cell{lost}, d.PlaceCells(m.minute(s))...)},
+		engine.Table{Title: "orders and tasks", Cells: append([]engine.Cell{m.lostCell(s, n)}, d.PlaceCells(m.minute(s))...)},
 		engine.Table{Key: "equal", Title: "when two orders are the same", Cells: m.keyCells(r)})
 	return p
 }

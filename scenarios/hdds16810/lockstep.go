@@ -9,9 +9,11 @@ type pair struct{ here, shipped state }
 // lockstep is the product machine of the two.
 func (m *model) lockstep() engine.Machine {
 	model := engine.Model[pair]{
-		Init:   pair{m.init, m.twin.init},
-		Panels: m.pairPanels(),
-		Names:  names(),
+		Init:    pair{m.init, m.twin.init},
+		Panels:  m.pairPanels(),
+		Names:   names(),
+		Scene:   m.pairScene,
+		Differs: func(p *pair) engine.Reason { return m.differs(&p.here) },
 	}
 	twins := m.twin.actions()
 	for i, a := range m.actions() {

@@ -185,11 +185,13 @@ func machine(u engine.Setup) engine.Machine {
 		Properties: m.properties(),
 		Panels:     m.panels(),
 		Names:      names(),
+		Scene:      m.scene,
+		Differs:    m.differs,
 	})
 }
 
 func names() engine.Names {
-	return engine.Names{"state": stateNames(), "chunk": {"missing", "good", "damaged", "missing", "missing"}}
+	return engine.Names{"state": stateNames(), "chunk": chunkStates}
 }
 
 // dn is a datanode's name.

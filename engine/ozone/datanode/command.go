@@ -89,6 +89,12 @@ func (c *Command) Has(m Mark) bool { return c.Marks&m != 0 }
 // String is the command as lists show it: "c11 reconcile t2".
 func (c *Command) String() string { return fmt.Sprintf("c%d %s t%d", c.Container, c.Kind, c.Term) }
 
+// Task returns the work that the command asks for, such as "reconcile c11".
+func (c *Command) Task() string { return fmt.Sprintf(taskWords[c.Kind], c.Container) }
+
+// taskWords name the work of each kind, with its container.
+var taskWords = [...]string{"reconcile c%d", "reconcile c%d with d4", "reconstruct c%d", "replicate c%d to d2", "replicate c%d to d3"}
+
 // Said is the command in a sentence: "repair c11 (leader 2)".
 func (c *Command) Said() string {
 	return fmt.Sprintf(orders[c.Kind]+" (leader %d)", c.Container, c.Term)

@@ -21,8 +21,8 @@ var commandNames = [...]string{
 // Text is the command as Ozone prints it.
 func (c *Command) Text() string { return fmt.Sprintf(commandNames[c.Kind], c.Container) }
 
-// task is what Ozone prints of the command in the lines of its task.
-func (c *Command) task() string {
+// loggedTask returns what Ozone prints of the command in the lines of its task.
+func (c *Command) loggedTask() string {
 	if c.Kind == EC {
 		return fmt.Sprintf("reconstructECContainersCommand: containerID=%d, …", c.Container)
 	}
@@ -61,11 +61,11 @@ func (d *Datanode) tellPicked(r *Rules, c *Command, verdict Verdict, now int16, 
 	case TooLate:
 		count(r, "timeout", 1, rec)
 		rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Ignoring QUEUED %s, queued at … since the deadline has passed (%s < %s)",
-			c.task(), moment(c.Deadline, 0), moment(now, 1))
+			c.loggedTask(), moment(c.Deadline, 0), moment(now, 1))
 	case TermOver:
 		rec.Count(r.Name()+"/silent/term", 1)
 		rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Ignoring QUEUED %s, queued at … since SCM leader has new term (%d < %d)",
-			c.task(), c.Term, d.Term)
+			c.loggedTask(), c.Term, d.Term)
 	}
 }
 
@@ -80,5 +80,5 @@ func tellCleanedUp(r *Rules, again bool, rec *engine.Recorder) {
 func tellFinished(r *Rules, c *Command, rec *engine.Recorder) {
 	count(r, "queued", -1, rec)
 	count(r, "success", 1, rec)
-	rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Successful DONE %s", c.task())
+	rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Successful DONE %s", c.loggedTask())
 }

@@ -80,12 +80,8 @@ func (d *Datanode) OnTheWayCell(r *Rules, now int16) engine.Cell {
 // container, or is "-".
 func (d *Datanode) Remembers(container int8) string {
 	var all []string
-	for _, p := range [...]Place{Waiting, Kept} {
-		for _, c := range d.In(p) {
-			if c.Container == container && (p == Kept || c.Has(Remembered)) {
-				all = append(all, fmt.Sprintf("%s t%d", c.Kind, c.Term))
-			}
-		}
+	for _, c := range d.KeptCommands(container) {
+		all = append(all, fmt.Sprintf("%s t%d", c.Kind, c.Term))
 	}
 	if all == nil {
 		return "-"

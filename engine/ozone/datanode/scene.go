@@ -1,0 +1,99 @@
+package datanode
+
+import (
+	"fmt"
+
+	"interleave/engine/scene"
+)
+
+// CommandLabel returns the two lines with which a command or a task is drawn.
+type CommandLabel func(Command) (text, sub string)
+
+// CommandDrawing draws the commands and tasks of one datanode in one state. It gives each of them
+// an ID, so that they slide from queue to queue.
+type CommandDrawing struct {
+	datanode *Datanode
+	rules    *Rules
+	label    CommandLabel
+	items    [places][]scene.Item
+	seen     map[string]int // how many items have each ID, before it is numbered
+}
+
+// Draw returns the drawing of the datanode's commands. flag says which of them are a harm or a cause.
+func (d *Datanode) Draw(r *Rules, label CommandLabel, flag func(Place, Command) scene.Flag) *CommandDrawing {
+	w := &CommandDrawing{datanode: d, rules: r, label: label, seen: map[string]int{}}
+	// Equal commands are numbered from the oldest, which keeps its ID when another one arrives.
+	for _, p := range [...]Place{Running, Dropping, Waiting, Commands, OnTheWay} {
+		for _, c := range d.In(p) {
+			if c.Has(Remembered) {
+				continue
+			}
+			item := w.Item(c, placeLooks[p])
+			item.Flag = flag(p, c)
+			if p == Commands || p == OnTheWay {
+				item.From = "scm"
+			}
+			w.items[p] = append(w.items[p], item)
+		}
+	}
+	return w
+}
+
+var placeLooks = [places]scene.Look{Waiting: scene.Held, Running: scene.Memory, Dropping: scene.Deleted}
+
+// Item draws one more command, such as one that was dropped, with an ID of its own.
+func (w *CommandDrawing) Item(c Command, look scene.Look) scene.Item {
+	id := fmt.Sprintf("%s-c%d-%s-t%d", w.rules.Name(), c.Container, c.Kind, c.Term)
+	w.seen[id]++
+	text, sub := w.label(c)
+	return scene.Item{ID: fmt.Sprint(id, "-", w.seen[id]), Text: text, Sub: sub, Look: look}
+}
+
+// Items returns the drawn commands of a place.
+func (w *CommandDrawing) Items(p Place) []scene.Item { return w.items[p] }
+
+// CommandQueue draws the commands that have arrived from SCM and are no task yet.
+func (w *CommandDrawing) CommandQueue() scene.Place {
+	return w.queue(Commands, "commands", scene.Place{Title: "Command queue", Hint: "from SCM", Term: "Command"})
+}
+
+// SupervisorQueue draws the tasks that wait for a thread.
+func (w *CommandDrawing) SupervisorQueue() scene.Place {
+	return w.queue(Waiting, "queue", scene.Place{Title: "Supervisor queue", Hint: "tasks that wait for a thread", Term: "Replication supervisor"})
+}
+
+// RunningTasks draws the tasks whose work is being done.
+func (w *CommandDrawing) RunningTasks() scene.Place {
+	return w.queue(Running, "running", scene.Place{Title: "Running", Hint: w.datanode.threadUse(w.rules)})
+}
+
+func (w *CommandDrawing) queue(p Place, cell string, place scene.Place) scene.Place {
+	place.Shape, place.Items, place.Cells = scene.Queue, w.items[p], []string{w.rules.Name() + "/" + cell}
+	return place
+}
+
+// threadUse says how many threads are busy.
+func (d *Datanode) threadUse(r *Rules) string {
+	use := fmt.Sprintf("%d of %d threads busy", d.busy(r, Global), r.Threads)
+	if r.Threads == 1 {
+		use = fmt.Sprintf("%d of 1 thread busy", d.busy(r, Global))
+	}
+	if r.VolumeThreads > 0 {
+		use += fmt.Sprintf(", %d of %d for replication", d.busy(r, Volume), r.VolumeThreads)
+	}
+	return use
+}
+
+// KeptCommands returns the duplicates that a version with [Version.KeepsEqual] has kept for the
+// tasks of a container.
+func (d *Datanode) KeptCommands(container int8) []Command {
+	var kept []Command
+	for _, p := range [...]Place{Waiting, Kept} {
+		for _, c := range d.In(p) {
+			if c.Container == container && (p == Kept || c.Has(Remembered)) {
+				kept = append(kept, c)
+			}
+		}
+	}
+	return kept
+}

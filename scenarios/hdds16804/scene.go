@@ -1,0 +1,254 @@
+package hdds16804
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+	"interleave/engine/scene"
+)
+
+// fewContainers is the number of containers up to which a command has room for its verb.
+const fewContainers = 3
+
+// scene draws SCM above the datanodes. Commands move down on the left, and are dropped to the right.
+func (m *model) scene(s *state, c scene.Context) scene.Scene {
+	nodes := []scene.Node{m.scmNode(s)}
+	if m.time {
+		now := scene.Item{Text: strconv.Itoa(int(s.now)), Cells: []string{"clock/now"}}
+		nodes = append(nodes, scene.Node{Key: "clock", Size: scene.Outside, Places: []scene.Place{scene.ValuePlace("Minute", now)}})
+	}
+	for n := range m.nodes {
+		nodes = append(nodes, m.datanodeNode(s, n, c))
+	}
+	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
+}
+
+func (m *model) scmNode(s *state) scene.Node {
+	term := scene.ValuePlace("Leader’s term", scene.Item{Text: strconv.Itoa(int(s.term)), Cells: []string{"scm/term"}})
+	term.Term, term.Essential = "Term", true
+	sent := scene.Item{Text: fmt.Sprintf("%d of %d", m.sends-int(s.left), m.sends), Cells: []string{"scm/left"}}
+	node := scene.Node{Key: "scm", Size: scene.Outside, Places: []scene.Place{term, scene.ValuePlace("Commands sent", sent)}}
+	if m.managed() {
+		manager := scene.ValuePlace("ReplicationManager", scene.Item{Text: fmt.Sprintf("runs from minute %d", s.begins()), Cells: []string{"scm/manager"}})
+		manager.Term = "Replication manager"
+		node.Places = append(node.Places, manager)
+	}
+	return node
+}
+
+// nodeDrawing draws one datanode in one state.
+type nodeDrawing struct {
+	*model
+	s        *state
+	node     int
+	name     string
+	context  scene.Context
+	commands *datanode.CommandDrawing
+}
+
+func (m *model) datanodeNode(s *state, n int, c scene.Context) scene.Node {
+	d, rules := &s.nodes[n], &m.rules[n]
+	w := &nodeDrawing{model: m, s: s, node: n, name: rules.Name(), context: c}
+	w.commands = d.Draw(rules, m.commandLabel, w.taskFlag)
+	var places []scene.Place
+	if m.queued {
+		places = append(places, scene.Place{Title: "On the way", Hint: "in heartbeat responses", Term: "Heartbeat", Shape: scene.Queue,
+			Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
+	}
+	arrived, waiting := w.commands.CommandQueue(), w.commands.SupervisorQueue()
+	arrived.Span, arrived.Flows = scene.Columns/2, true
+	waiting.Span, waiting.Flows, waiting.Essential = scene.Columns/2, true, true
+	running := w.commands.RunningTasks()
+	running.Essential = m.containers <= fewContainers
+	places = append(places, arrived, w.duplicates(), waiting, w.droppedTasks(), running)
+	for _, work := range m.works() {
+		places = append(places, w.containerRow(work))
+	}
+	role := "DATANODE · term unknown"
+	if d.Term > 0 {
+		role = fmt.Sprintf("DATANODE · term %d", d.Term)
+	}
+	return scene.Node{Key: w.name, Role: role, Places: places}
+}
+
+// commandLabel names a command by its container, its term and its deadline.
+func (m *model) commandLabel(c datanode.Command) (text, sub string) {
+	text, sub = containerName(c.Container), fmt.Sprintf("term %d", c.Term)
+	if m.containers <= fewContainers || len(m.kinds) > 1 {
+		text = c.Task()
+	}
+	if c.Deadline > 0 {
+		sub += fmt.Sprintf(" · until %d", c.Deadline)
+	}
+	return text, sub
+}
+
+// taskFlag marks a task that runs beside its twin, or that was started for a deposed leader.
+func (w *nodeDrawing) taskFlag(p datanode.Place, c datanode.Command) scene.Flag {
+	if p != datanode.Running {
+		return scene.NoFlag
+	}
+	equal := 0
+	for _, other := range w.s.nodes[w.node].In(datanode.Running) {
+		if other.Container == c.Container && other.Kind.Work() == c.Kind.Work() {
+			equal++
+		}
+	}
+	return scene.Harm.If(equal > 1 && w.context.IsBroken("one-at-a-time") || c.Has(datanode.Deposed) && w.context.IsBroken("no-stale-start"))
+}
+
+// isHarmed reports whether the loss of a command breaks a rule now.
+func (w *nodeDrawing) isHarmed(f fate) bool {
+	switch f.stage {
+	case lost:
+		return w.context.IsBroken("no-lost-command", "processed-in-the-end", "repaired-in-the-end")
+	case lostWithExpired:
+		return w.context.IsBroken("no-expired-loss", "repaired-in-the-end")
+	}
+	return false
+}
+
+// eachFate calls visit with the newest command for each work on each container, and with the key
+// of the cell that shows its fate.
+func (w *nodeDrawing) eachFate(visit func(c datanode.Command, f fate, cell string)) {
+	for container := int8(1); int(container) <= w.containers; container++ {
+		for _, work := range w.works() {
+			f := w.s.fateOf(w.node, container, work)
+			visit(datanode.Command{Container: container, Kind: work, Term: f.term}, f, w.taskKey(container, work))
+		}
+	}
+}
+
+func (w *nodeDrawing) taskKey(container int8, work datanode.Kind) string {
+	return w.name + "/task/" + work.String() + "/" + containerName(container)
+}
+
+// duplicates shows the commands that equalled a task in flight. One that was dropped stays in sight
+// while that task is in flight, and after that if it is lost.
+func (w *nodeDrawing) duplicates() scene.Place {
+	place := scene.Place{Title: "Dropped as a duplicate", Hint: w.countHint(w.name + "/silent/merged"), Term: "Duplicate", Shape: scene.Queue, Span: scene.Columns / 2, Essential: true}
+	keeps := w.rules[w.node].Version.KeepsEqual
+	if keeps {
+		place.Title, place.Hint = "Kept as a duplicate", "until the equal task starts or ends"
+		for container := int8(1); int(container) <= w.containers; container++ {
+			place.Cells = append(place.Cells, w.name+"/last-equal/"+containerName(container))
+			for _, c := range w.s.nodes[w.node].KeptCommands(container) {
+				c.Deadline = 0
+				place.Items = append(place.Items, w.commands.Item(c, scene.Held))
+			}
+		}
+	}
+	w.eachFate(func(c datanode.Command, f fate, cell string) {
+		place.Cells = append(place.Cells, cell)
+		if f.merged && !keeps || f.stage == lost || f.stage == lostWithExpired {
+			item := w.commands.Item(c, scene.Deleted)
+			item.Flag = scene.Harm.If(w.isHarmed(f))
+			place.Items = append(place.Items, item)
+		}
+	})
+	return place
+}
+
+// droppedTasks shows the tasks that got a thread and did not run. One stays in sight until another
+// command for its work arrives.
+func (w *nodeDrawing) droppedTasks() scene.Place {
+	place := scene.Place{Title: "Dropped for its old term", Term: "Term", Shape: scene.Queue, Span: scene.Columns / 2, Essential: true,
+		Items: slices.Clone(w.commands.Items(datanode.Dropping)), Cells: []string{w.name + "/dropping"}}
+	if w.managed() {
+		place.Title = "Dropped for its old term or deadline"
+	}
+	if len(place.Items) > 0 {
+		place.Hint = "still in flight"
+	}
+	w.eachFate(func(c datanode.Command, f fate, cell string) {
+		place.Cells = append(place.Cells, cell)
+		if f.stage < lost {
+			return
+		}
+		if f.stage == lost {
+			c.Term--
+		}
+		item := w.commands.Item(c, scene.Deleted)
+		switch {
+		case f.stage == expiredAlone || f.stage == lostWithExpired:
+			item.Sub = "expired"
+		case f.stage == lost && c.Term > 1:
+			item.Sub = "older term"
+		}
+		item.Flag = scene.Cause.If(w.isHarmed(f))
+		place.Items = append(place.Items, item)
+	})
+	return place
+}
+
+// countHint returns a counter of the run as a hint, or nothing while it is zero.
+func (w *nodeDrawing) countHint(tally string) string {
+	if n := w.context.Tallies[tally]; n > 0 {
+		return fmt.Sprintf("%d so far", n)
+	}
+	return ""
+}
+
+// workResults say what a finished work has done to its container.
+var workResults = map[datanode.Kind]string{
+	datanode.Reconcile: "reconciled", datanode.EC: "reconstructed", datanode.ReplicationD2: "replicated", datanode.ReplicationD3: "replicated",
+}
+
+// containerRow shows for each container how far the newest command for a work has come.
+func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
+	place := scene.Place{Title: "Containers", Term: "Container"}
+	if works := len(w.works()); works > 1 {
+		place.Title = "Containers to " + taskTitles[work]
+		if w.containers <= fewContainers && w.nodes == 1 {
+			place.Span = scene.Columns / works
+		}
+	}
+	for container := int8(1); int(container) <= w.containers; container++ {
+		f := w.s.fateOf(w.node, container, work)
+		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.isHarmed(f)), Cells: []string{w.taskKey(container, work)}}
+		switch f.stage {
+		case notSent:
+			item.Sub, item.Look = "no command", scene.Plain
+		case onItsWay, arrived, inFlight:
+			item.Sub = "requested"
+		case running:
+			item.Sub, item.Look = "running", scene.Memory
+		case done:
+			item.Sub, item.Look = workResults[work], scene.Disk
+		default:
+			item.Sub = "not " + workResults[work]
+		}
+		place.Items = append(place.Items, item)
+	}
+	return place
+}
+
+// outlook says that a command of the new leader depends on an old task, or that all work is done.
+func (m *model) outlook(s *state) string {
+	allDone := s.sent[0].node != 0
+	for i := range s.sent {
+		e := &s.sent[i]
+		if e.node == 0 {
+			break
+		}
+		node := int(e.node - 1)
+		f := s.fateOf(node, e.container, e.work)
+		allDone = allDone && f.stage == done
+		version := m.rules[node].Version
+		if f.stage != inFlight || !f.merged || f.task.Term == f.term || !version.ChecksTerm {
+			continue
+		}
+		text := "Only the task of term {2} is left for c{1}, and d{0} will not run it."
+		if version.KeepsEqual {
+			text = "d{0} keeps the command of term {3} for c{1}, to queue it when the task of term {2} is gone."
+		}
+		return engine.Because(text, node+1, int(e.container), int(f.task.Term), int(f.term)).Say(nil)
+	}
+	if allDone {
+		return "The work of every command so far is done."
+	}
+	return ""
+}

@@ -1,0 +1,312 @@
+package hdds16810
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+	"interleave/engine/scene"
+)
+
+// scene draws SCM above the datanodes, and the client where a version lets it read a hole.
+func (m *model) scene(s *state, c scene.Context) scene.Scene {
+	nodes := []scene.Node{m.scmNode(s, c)}
+	if m.raisesPerBlock() {
+		nodes = append(nodes, m.clientNode(s, c))
+	}
+	for i := range int8(m.n) {
+		nodes = append(nodes, m.datanodeNode(s, i, c))
+	}
+	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
+}
+
+// pairScene draws this setup, with the container BCSIDs of the shipped code beside its own.
+func (m *model) pairScene(p *pair, c scene.Context) scene.Scene {
+	drawing := m.scene(&p.here, c)
+	datanodes := drawing.Nodes[len(drawing.Nodes)-m.n:]
+	for i := range datanodes {
+		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
+		bcsid := &datanodes[i].Places[0]
+		bcsid.Hint = "as shipped: " + shownNumber(shipped.BCSID, shipped.State != datanode.NoReplica)
+		if c.IsBroken("patch-only-lowers") && *here != *shipped && here.BCSID >= shipped.BCSID {
+			bcsid.Items[0].Flag = scene.Harm
+		}
+	}
+	return drawing
+}
+
+func (m *model) raisesPerBlock() bool {
+	for _, v := range m.versions[:m.n] {
+		if v.RaisesPerBlock {
+			return true
+		}
+	}
+	return false
+}
+
+func (m *model) datanodeNode(s *state, i int8, c scene.Context) scene.Node {
+	n := &s.nodes[i]
+	role := "no replica"
+	if n.replica.State != datanode.NoReplica {
+		role = n.replica.State.String()
+	}
+	if n.upgraded {
+		role += " · upgraded"
+	}
+	flags := m.flags(s, i, c)
+	places := []scene.Place{m.bcsidPlace(s, i, flags), m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.treePlace(s, i), scanPlace(s, i)}
+	if m.grain != grainRound {
+		places = append(places, peerPlaces(s, i)...)
+	}
+	return scene.Node{Key: dn(i), Role: role, Places: places}
+}
+
+// replicaFlags say which parts of a replica are a harm or a cause.
+type replicaFlags struct {
+	bcsid  scene.Flag
+	chunks [datanode.MaxChunks]scene.Flag
+	blocks [datanode.MaxBlocks]scene.Flag
+}
+
+// flags ties the broken rules to the parts of one replica.
+func (m *model) flags(s *state, i int8, c scene.Context) replicaFlags {
+	var f replicaFlags
+	r := &s.nodes[i].replica
+	if r.State == datanode.NoReplica {
+		return f
+	}
+	trusted := r.State != datanode.Unhealthy && c.IsBroken("bcsid-good", "closed-complete", "source-complete")
+	for chunk := range r.Claimed(m.layout) {
+		hole := !r.Chunks[chunk].Listed() && c.IsBroken("bcsid-held", "no-read-of-hole")
+		if hole || trusted && r.Chunks[chunk] != datanode.ChunkGood {
+			f.bcsid, f.chunks[chunk] = scene.Harm, scene.Harm
+		}
+	}
+	if f.bcsid == scene.Harm && r.NotHeld(m.layout, false) >= 0 {
+		// The container BCSID was taken from the first block that reaches it.
+		for b := range m.layout.Blocks {
+			if r.Blocks[b] >= r.BCSID {
+				f.blocks[b] = scene.Cause
+				break
+			}
+		}
+	}
+	if c.IsBroken("data-converges", "bcsid-converges", "closable") {
+		m.flagStuck(s, r, c, &f)
+	}
+	return f
+}
+
+// flagStuck marks what a replica never gets: a chunk, or the BCSID that its chunks deserve.
+func (m *model) flagStuck(s *state, r *datanode.Replica, c scene.Context, f *replicaFlags) {
+	for chunk := range m.layout.Chunks() {
+		if r.Chunks[chunk] != datanode.ChunkGood && m.obtainable(s, chunk) {
+			f.chunks[chunk] = scene.Harm
+		}
+	}
+	switch {
+	case r.Whole(m.layout) && r.BCSID < m.layout.Last():
+		f.bcsid = scene.Harm
+	case r.State == datanode.Unhealthy && c.IsBroken("closable") && m.dataApart(s).Well():
+		f.bcsid = scene.Cause
+	}
+}
+
+// obtainable reports whether some replica has a chunk intact, and those before it in its block.
+func (m *model) obtainable(s *state, chunk int8) bool {
+	for c := chunk - chunk%datanode.ChunksPerBlock; c <= chunk; c++ {
+		if !m.goodSomewhere(s, c) {
+			return false
+		}
+	}
+	return true
+}
+
+// shownNumber returns a number, or a dash where there is none.
+func shownNumber(n int8, there bool) string {
+	if !there {
+		return "–"
+	}
+	return strconv.Itoa(int(n))
+}
+
+func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
+	r := &s.nodes[i].replica
+	return scene.Place{Title: "Container BCSID", Hint: "“I have every commit up to here”", Term: "BCSID", Shape: scene.BigValue,
+		Items: []scene.Item{{Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: f.bcsid, Cells: []string{dn(i) + "/container/bcsid"}}}}
+}
+
+// chunkNumber returns the number by which readers know a chunk. It counts through all blocks from
+// 1, so in the report's layout it is the number of the chunk's commit.
+func chunkNumber(chunk int8) int { return int(chunk) + 1 }
+
+func chunkID(node, chunk int8) string { return dn(node) + "-" + datanode.ChunkName(chunk) }
+
+func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
+	n := &s.nodes[i]
+	r := &n.replica
+	place := scene.Place{Title: "Chunks on disk", Hint: "one for each commit", Term: "Chunk", Essential: true}
+	if m.suite {
+		place.Hint = "commit n wrote block n"
+	}
+	for c := range m.layout.Chunks() {
+		item := scene.Item{Text: strconv.Itoa(chunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{dn(i) + "/chunk/" + datanode.ChunkName(c)}}
+		switch r.Chunks[c] {
+		case datanode.ChunkGood:
+			item.ID, item.Sub, item.Look = chunkID(i, c), fmt.Sprintf("block %d", c/datanode.ChunksPerBlock), scene.Disk
+			if peer := n.task.Peer(); peer > 0 {
+				item.From = chunkID(peer-1, c)
+			}
+		case datanode.ChunkCorrupt:
+			item.Sub, item.Look = "corrupt", scene.Corrupt
+		case datanode.ChunkMissing, datanode.ChunkGone:
+			item.Sub, item.Look = "lost", scene.Deleted
+		}
+		place.Items = append(place.Items, item)
+	}
+	place.Marks = []scene.Mark{{Label: "BCSID " + shownNumber(r.BCSID, r.State != datanode.NoReplica), Term: "BCSID",
+		Through: int(r.Claimed(m.layout)), Flag: f.bcsid, Cells: []string{dn(i) + "/container/bcsid"}}}
+	return place
+}
+
+func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
+	r := &s.nodes[i].replica
+	place := scene.Place{Title: "Block BCSIDs", Term: "Block"}
+	for b := range m.layout.Blocks {
+		item := scene.Item{Text: shownNumber(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{dn(i) + "/block/" + datanode.BlockName(b)}}
+		if !r.HasBlock(b) {
+			item.Look = scene.Absent
+		}
+		place.Items = append(place.Items, item)
+	}
+	return place
+}
+
+// treePlace shows the chunks that the Merkle tree lists. Peers see nothing else of a replica.
+func (m *model) treePlace(s *state, i int8) scene.Place {
+	var listed, cells []string
+	for c := range m.layout.Chunks() {
+		cells = append(cells, dn(i)+"/tree/"+datanode.ChunkName(c))
+		switch s.nodes[i].replica.Tree.Leaf(c) {
+		case "ok":
+			listed = append(listed, strconv.Itoa(chunkNumber(c)))
+		case "unhealthy":
+			listed = append(listed, fmt.Sprintf("%d bad", chunkNumber(c)))
+		}
+	}
+	place := scene.ValuePlace("Merkle tree", scene.Item{Text: joinOr(listed, "empty"), Cells: cells})
+	place.Term, place.Span = "Merkle tree", 4
+	return place
+}
+
+func scanPlace(s *state, i int8) scene.Place {
+	item := scene.Item{Text: "–", Cells: []string{dn(i) + "/scan"}}
+	if s.nodes[i].scanDue {
+		item.Text, item.Look = "due", scene.Held
+	}
+	place := scene.ValuePlace("Scan", item)
+	place.Term, place.Span = "Scanner", 2
+	return place
+}
+
+// peerPlaces show the reconciliation: the peers that are left, and the one of this round with the
+// container BCSID that it has sent.
+func peerPlaces(s *state, i int8) []scene.Place {
+	t, task := &s.nodes[i].task, dn(i)+"/task/"
+	left := scene.Place{Title: "Peers to ask", Term: "Peer", Shape: scene.Queue, Span: 3, Flows: true, Cells: []string{task + "peers", task + "peer"}}
+	current := scene.Place{Title: "Reconciling with", Term: "Reconciliation", Shape: scene.Queue, Span: 3, Cells: []string{task + "peer", task + "peer-bcsid"}}
+	for n, peer := range t.Peers {
+		if peer == 0 {
+			break
+		}
+		item := scene.Item{ID: dn(i) + "-peer-" + dn(peer-1), Text: dn(peer - 1)}
+		if n > 0 || t.Phase == datanode.ReconcileNext {
+			left.Items = append(left.Items, item)
+			continue
+		}
+		item.Look = scene.Memory
+		if t.PeerKnown {
+			item.Text += fmt.Sprintf(" · BCSID %d", t.PeerBCSID)
+		}
+		current.Items = append(current.Items, item)
+	}
+	return []scene.Place{left, current}
+}
+
+// joinOr joins words with commas, or returns none if there are no words.
+func joinOr(words []string, none string) string {
+	if len(words) == 0 {
+		return none
+	}
+	return strings.Join(words, ", ")
+}
+
+// differs compares the chunks of all replicas, and then their container BCSIDs.
+func (m *model) differs(s *state) engine.Reason {
+	var bcsids engine.Reason
+	first := -1
+	for i := range m.n {
+		r := &s.nodes[i].replica
+		if r.State == datanode.NoReplica {
+			continue
+		}
+		if first < 0 {
+			first = i
+		}
+		other := &s.nodes[first].replica
+		for c := range m.layout.Chunks() {
+			if a, b := other.Chunks[c], r.Chunks[c]; chunkStates[a] != chunkStates[b] {
+				return engine.Because("chunk {0} is {1:chunk} on d{2} and {3:chunk} on d{4}", chunkNumber(c), int(a), first+1, int(b), i+1)
+			}
+		}
+		if bcsids.Well() && other.BCSID != r.BCSID {
+			bcsids = engine.Because("d{0} has container BCSID {1}, and d{2} has {3}", first+1, int(other.BCSID), i+1, int(r.BCSID))
+		}
+	}
+	return bcsids
+}
+
+// chunkStates name the values of [datanode.Chunk].
+var chunkStates = []string{"missing", "intact", "corrupt", "missing", "missing"}
+
+// outlook names the replicas that have a hole and rightly keep their BCSID below it, which is what
+// the patch achieves. Without one, it names a complete replica whose BCSID has stayed behind.
+func (m *model) outlook(s *state) string {
+	var holed []string
+	hole, behind := int8(-1), ""
+	for i := range int8(m.n) {
+		n := &s.nodes[i]
+		switch gap := m.firstHole(&n.replica); {
+		case n.replica.NotHeld(m.layout, false) >= 0:
+			return ""
+		case gap >= 0 && (hole < 0 || gap == hole):
+			hole, holed = gap, append(holed, dn(i))
+		case behind == "" && n.task.Phase == datanode.ReconcileIdle && n.replica.Whole(m.layout) && n.replica.BCSID < m.layout.Last():
+			behind = fmt.Sprintf("%s has every chunk, but its container BCSID is only %d.", dn(i), n.replica.BCSID)
+		}
+	}
+	switch len(holed) {
+	case 0:
+		return behind
+	case 1:
+		return fmt.Sprintf("%s lacks chunk %d, and its container BCSID does not claim it.", holed[0], chunkNumber(hole))
+	}
+	last := len(holed) - 1
+	return fmt.Sprintf("%s and %s lack chunk %d, and their container BCSIDs do not claim it.", strings.Join(holed[:last], ", "), holed[last], chunkNumber(hole))
+}
+
+// firstHole returns the first chunk that a replica lacks although it has a later one, or -1.
+func (m *model) firstHole(r *datanode.Replica) int8 {
+	gap := int8(-1)
+	for c := range m.layout.Chunks() {
+		switch listed := r.Chunks[c].Listed(); {
+		case listed && gap >= 0:
+			return gap
+		case !listed && gap < 0:
+			gap = c
+		}
+	}
+	return -1
+}

@@ -45,7 +45,10 @@ func Scenes(t *testing.T, s *engine.Scenario, agree func(engine.Setup, engine.Vi
 	}
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, named := range s.Setups {
-		setup, _ := s.Named(named.Name)
+		setup, err := s.Setup(named.Set)
+		if err != nil {
+			t.Fatalf("%s, setup %s: %v", s.ID, named.Name, err)
+		}
 		for range sceneRuns {
 			check("setup "+named.Name, setup, randomSchedule(setup.Machine(), random))
 		}

@@ -73,9 +73,7 @@ func (v Version) Key(k Kind) string {
 	return strings.Join(parts, " + ")
 }
 
-var keyWords = strings.NewReplacer(" + ", ", ", "peers", "datanodes to ask", "term", "leader")
-
-// KeySays is Key for readers: "container, leader".
+// KeySays returns Key for readers: "container, term".
 func (v Version) KeySays(k Kind) string {
-	return keyWords.Replace(v.Key(k))
+	return strings.ReplaceAll(v.Key(k), " + ", ", ")
 }

@@ -1,0 +1,61 @@
+package hdds13086_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/scene"
+	"interleave/scenarios/hdds13086"
+)
+
+func TestScenes(t *testing.T) { enginetest.Scenes(t, hdds13086.Scenario(), agreesWithCells) }
+
+// agreesWithCells compares the queues of d1, and the replicas of its peers, with the cells.
+func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) error {
+	members := func(key string) []string {
+		cell, _ := view.Cell(key)
+		return strings.Fields(strings.TrimSuffix(cell.Value, engine.Empty))
+	}
+	for key, title := range map[string]string{"d1/commands": "Command queue", "d1/queue": "Supervisor queue", "d1/running": "Running"} {
+		var drawn []string
+		for _, item := range drawing.Node("d1").Place(title).Items {
+			drawn = append(drawn, strings.NewReplacer("with ", "", " and ", "+").Replace(item.Sub))
+		}
+		if !slices.Equal(drawn, members(key)) {
+			return fmt.Errorf("%s has %q, but %s has %q", title, drawn, key, members(key))
+		}
+	}
+	for _, peer := range []string{"d2", "d3", "d4"} {
+		node := drawing.Node(peer)
+		hasReplica, isAsked := node.Place("Replica").Items[0].Look == scene.Disk, node.Place("Asked by d1").Items[0].Text == "yes"
+		if hasReplica != slices.Contains(members("scm/replicas"), peer) || isAsked != slices.Contains(members("d1/peer/"+peer), "asked") {
+			return fmt.Errorf("%s is drawn as %+v", peer, node.Places)
+		}
+	}
+	return nil
+}
+
+func TestSceneMarksHarmAndCause(t *testing.T) {
+	for _, c := range []struct {
+		preset      string
+		harm, cause []string
+	}{
+		{"report", []string{"d1 Running: reconcile c1, with d2 and d3", "d1 Running: reconcile c1, with d2 and d4"}, []string{"d1 Duplicates have the same: container, peers"}},
+		{"limit", []string{"d4 Asked by d1: no"}, []string{"d1 Dropped as duplicates: 1"}},
+		{"gives-up", []string{"d2 Asked by d1: no"}, nil},
+		{"patched", nil, nil},
+	} {
+		setup, schedule, err := hdds13086.Scenario().Preset(c.preset)
+		if err != nil {
+			t.Fatal(err)
+		}
+		drawing, _ := engine.Replay(setup.Machine(), schedule).Scene(len(schedule))
+		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
+			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
+		}
+	}
+}

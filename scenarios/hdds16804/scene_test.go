@@ -1,0 +1,149 @@
+package hdds16804_test
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/scene"
+	"interleave/scenarios/hdds16804"
+)
+
+func TestScenes(t *testing.T) {
+	s := *hdds16804.Scenario()
+	s.Setups = append(slices.Clone(s.Setups),
+		engine.NamedSetup{Name: "everything", Set: "datanodes=2 d2=requeue kinds=mixed time=on threads=2 sends=22 terms=3 net=queue stale-leader=on dn-term=none"},
+		engine.NamedSetup{Name: "crowded", Set: "containers=1 terms=3 sends=22 kinds=ec time=on stale-leader=on"})
+	enginetest.Scenes(t, &s, agreesWithCells)
+}
+
+var (
+	cellCommand  = regexp.MustCompile(`(c\d+) \S+ t(\d)`)
+	drawnCommand = regexp.MustCompile(`\b(c\d+)\b.* term (\d)`)
+)
+
+// commandsOf returns the container and the term of each command in some texts.
+func commandsOf(form *regexp.Regexp, texts []string) []string {
+	var found []string
+	for _, text := range texts {
+		if m := form.FindStringSubmatch(text); m != nil {
+			found = append(found, m[1]+" "+m[2])
+		}
+	}
+	return found
+}
+
+func itemTexts(items []scene.Item) []string {
+	var texts []string
+	for _, item := range items {
+		texts = append(texts, item.Text+" "+item.Sub)
+	}
+	return texts
+}
+
+// agreesWithCells compares each datanode's queues with its cells, and looks for its lost commands.
+func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) error {
+	for _, node := range drawing.Nodes {
+		if node.Size == scene.Outside {
+			continue
+		}
+		inCell := func(key string) []string {
+			cell, _ := view.Cell(node.Key + "/" + key)
+			return commandsOf(cellCommand, strings.Split(cell.Value, " / "))
+		}
+		for key, title := range map[string]string{"commands": "Command queue", "queue": "Supervisor queue", "running": "Running"} {
+			if got := commandsOf(drawnCommand, itemTexts(node.Place(title).Items)); !slices.Equal(got, inCell(key)) {
+				return fmt.Errorf("%s of %s has %q, but the cell has %q", title, node.Key, got, inCell(key))
+			}
+		}
+		duplicates := itemTexts(slices.Concat(node.Place("Dropped as a duplicate").Items, node.Place("Kept as a duplicate").Items))
+		for _, lost := range inCell("lost") {
+			if !slices.Contains(commandsOf(drawnCommand, duplicates), lost) {
+				return fmt.Errorf("%s has lost %s, but its duplicates are %q", node.Key, lost, duplicates)
+			}
+		}
+		for _, place := range node.Places {
+			if slices.ContainsFunc(place.Items, func(item scene.Item) bool { return item.Sub == "term 0" }) {
+				return fmt.Errorf("%s of %s has a command of term 0", place.Title, node.Key)
+			}
+		}
+	}
+	return nil
+}
+
+// sceneAt draws a step of a preset. A negative step counts from the end, which is -1.
+func sceneAt(t *testing.T, preset string, step int) scene.Scene {
+	t.Helper()
+	setup, schedule, err := hdds16804.Scenario().Preset(preset)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if step < 0 {
+		step += len(schedule) + 1
+	}
+	drawing, _ := engine.Replay(setup.Machine(), schedule).Ended().Scene(step)
+	return drawing
+}
+
+func TestSceneMarksHarmAndCause(t *testing.T) {
+	for _, c := range []struct {
+		preset      string
+		harm, cause []string
+	}{
+		{"report", []string{"d1 Dropped as a duplicate: c11, term 2", "d1 Containers: c11, not reconciled"}, []string{"d1 Dropped for its old term: c11, term 1"}},
+		{"limit", []string{"d1 Kept as a duplicate: replicate c1 to d2, term 1", "d1 Containers: c1, not replicated"}, []string{"d1 Dropped for its old term or deadline: replicate c1 to d2, expired"}},
+		{"term-in-key", []string{"d1 Running: reconcile c1, term 1", "d1 Running: reconcile c1, term 2"}, nil},
+		{"patched", nil, nil},
+	} {
+		drawing := sceneAt(t, c.preset, -1)
+		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
+			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
+		}
+	}
+}
+
+func TestSceneCountsReconciledContainers(t *testing.T) {
+	for preset, want := range map[string]int{"report": 10, "patched": 11} {
+		got := 0
+		for _, item := range sceneAt(t, preset, -1).Node("d1").Place("Containers").Items {
+			if item.Sub == "reconciled" {
+				got++
+			}
+		}
+		if got != want {
+			t.Errorf("%s: %d containers are drawn as reconciled, want %d", preset, got, want)
+		}
+	}
+}
+
+func TestSceneOutlook(t *testing.T) {
+	for _, c := range []struct {
+		preset string
+		step   int
+		want   string
+	}{
+		{"report", 54, ""},
+		{"report", 55, "Only the task of term 1 is left for c11, and d1 will not run it."},
+		{"patched", 55, "d1 keeps the command of term 2 for c11, to queue it when the task of term 1 is gone."},
+		{"patched", -1, "The work of every command so far is done."},
+		{"control-heartbeat", -1, ""},
+	} {
+		if got := sceneAt(t, c.preset, c.step).Outlook; got != c.want {
+			t.Errorf("%s at %d: the outlook is %q, want %q", c.preset, c.step, got, c.want)
+		}
+	}
+}
+
+// TestDuplicateSlides checks that the new leader's command keeps its ID from the command queue on.
+func TestDuplicateSlides(t *testing.T) {
+	arrived := sceneAt(t, "report", 54).Node("d1").Place("Command queue").Items[0]
+	dropped := sceneAt(t, "report", -1).Node("d1").Place("Dropped as a duplicate").Items[0]
+	queued := sceneAt(t, "patched", 67).Node("d1").Place("Supervisor queue").Items[0]
+	if arrived.ID == "" || dropped.ID != arrived.ID || queued.ID != arrived.ID {
+		t.Errorf("the command arrives as %q, is dropped as %q, and is queued by the patch as %q", arrived.ID, dropped.ID, queued.ID)
+	}
+}

@@ -11,6 +11,7 @@ func (w *worker[S]) Commit() (Totals, bool) {
 		w.recount()
 	}
 	w.totals.Found, w.totals.Expanded = s.found.states.n, w.end
+	w.totals.Bytes = s.Bytes()
 	s.publish()
 	s.expanded.Store(int64(w.end))
 	return w.totals, w.fits()

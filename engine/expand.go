@@ -28,6 +28,8 @@ type worker[S comparable] struct {
 	open      [batchSize]uint16 // successors that are not there
 	touched   byte
 
+	candidates []uint16 // room for the events that pass the filter
+
 	fresh []S         // what was not found: new, unless somebody adds it before
 	about []successor // of each fresh state
 }
@@ -40,7 +42,7 @@ type successor struct {
 }
 
 func (s *space[S]) Worker() Worker {
-	w := &worker[S]{space: s}
+	w := &worker[S]{space: s, candidates: make([]uint16, len(s.steps))}
 	w.totals.Properties = make([]Count, len(s.machine.model.Properties))
 	return w
 }
@@ -103,7 +105,7 @@ func (w *worker[S]) expand(n int) {
 	parent := &w.parent
 	*parent = *w.seen.states.at(n)
 	g := w.judge(n, parent)
-	for i := range w.space.steps {
+	for _, i := range w.space.candidates(parent, w.candidates) {
 		step := &w.space.steps[i]
 		if !step.unless(parent, step.at).Well() {
 			continue
@@ -233,6 +235,9 @@ func (w *worker[S]) culprit() string {
 		if panics(w.parent, func(s *S) { j.fails(s) }) {
 			return c.propertyOf(j.property)
 		}
+	}
+	if facts := c.model.Filter.Facts; facts != nil && panics(w.parent, func(s *S) { facts(s) }) {
+		return "the filter"
 	}
 	for _, step := range w.space.steps {
 		blocked := true

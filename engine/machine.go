@@ -64,6 +64,12 @@ type Model[S comparable] struct {
 	// Differs says in what the replicas differ, such as "om1 has applied 4, om2 only 3". The zero
 	// Reason means that they agree. A model without replicas to compare leaves it nil.
 	Differs func(s *S) Reason
+
+	// Filter is optional, and makes a search faster.
+	Filter Filter[S]
+	// Parameters is optional. It has everything that guards, effects and rules read beside the
+	// state, so that setups with equal parameters can share a search: see SameSearch.
+	Parameters any
 }
 
 // Action is a family of events that differ in their arguments. Its guard and

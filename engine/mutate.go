@@ -100,6 +100,7 @@ func (c *compiled[S]) sorted(seen map[Mutation]bool) []Mutation {
 
 func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	model := c.model
+	model.Filter, model.Parameters = Filter[S]{}, nil // both describe the model as it was
 	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
 	leaves := leavesOf(reflect.TypeFor[S](), "", 0, nil)
 	for i := range model.Actions {

@@ -69,6 +69,7 @@ type Totals struct {
 	Ends        int     // states in which none can
 	Found       int     // by Commit: as many states does the space have then,
 	Expanded    int     // and so many of them are expanded
+	Bytes       int64   // by Commit: the memory of the space then
 	Properties  []Count // by the property's position; the worker's own, valid until its next call
 }
 
@@ -114,16 +115,25 @@ type space[S comparable] struct {
 	steps   []spaceStep[S] // the events that exist in this setup
 	judged  []judgement[S] // the always- and reachable-properties
 
+	needs    []Facts  // of each step
+	allSteps []uint16 // the positions in steps
+
 	found    found[S]     // of the worker whose turn it is
 	parents  list[uint32] // of each state but the first, at its number
 	starts   list[uint32] // where the edges of an expanded state begin
 	edges    list[uint32] // of each expanded state: its gist, then the targets
 	expanded atomic.Int64
 	full     Fullness
-	scratch  sync.Pool // *S: states are asked about side by side
+	scratch  sync.Pool // *scratch[S]: states are asked about side by side
 
 	mu     sync.Mutex
 	shared found[S] // what Expand may read: it does not change any more, but for slots
+}
+
+// scratch is room for the questions about one state.
+type scratch[S comparable] struct {
+	state      S
+	candidates []uint16
 }
 
 // found is the part of a space that tells whether a state is new.
@@ -165,13 +175,19 @@ type judgement[S comparable] struct {
 
 func (c *compiled[S]) Space(start State, limits Limits) Space {
 	s := &space[S]{machine: c, hash: newHasher[S]()}
-	s.scratch.New = func() any { return new(S) }
+	s.scratch.New = func() any { return &scratch[S]{candidates: make([]uint16, len(s.steps))} }
 	for i, step := range c.steps {
 		if c.events[i].Absent == "" {
 			fair := gist(0)
 			if c.events[i].Fair {
 				fair = 1
 			}
+			if needs := c.model.Filter.Needs; needs != nil {
+				s.needs = append(s.needs, needs(step.action.Name, step.at))
+			} else {
+				s.needs = append(s.needs, 0)
+			}
+			s.allSteps = append(s.allSteps, uint16(len(s.steps)))
 			s.steps = append(s.steps, spaceStep[S]{step.action.Unless, step.action.Do, step.at, i, fair})
 		}
 	}
@@ -222,8 +238,9 @@ func (s *space[S]) Find(state State) (int, bool) {
 func (s *space[S]) Parent(n int) (parent, event int) {
 	parent = int(*s.parents.at(n))
 	from, to := s.found.states.at(parent), s.found.states.at(n)
-	next := s.scratch.Get().(*S)
-	defer s.scratch.Put(next)
+	room := s.scratch.Get().(*scratch[S])
+	defer s.scratch.Put(room)
+	next := &room.state
 	for _, step := range s.steps {
 		*next = *from
 		if !step.unless(next, step.at).Well() {
@@ -247,11 +264,12 @@ func (s *space[S]) Fails(n, property int) bool {
 }
 
 func (s *space[S]) Enabled(n int, events []int) []int {
-	state := s.scratch.Get().(*S)
-	defer s.scratch.Put(state)
+	room := s.scratch.Get().(*scratch[S])
+	defer s.scratch.Put(room)
+	state := &room.state
 	*state = *s.found.states.at(n)
-	for _, step := range s.steps {
-		if step.unless(state, step.at).Well() {
+	for _, i := range s.candidates(state, room.candidates) {
+		if step := &s.steps[i]; step.unless(state, step.at).Well() {
 			events = append(events, step.event)
 		}
 	}

@@ -3,6 +3,9 @@ package scenarios_test
 import (
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
 	"interleave/engine/verdicts"
 	"interleave/scenarios"
 )
@@ -18,5 +21,30 @@ func TestVerdictsOfEachSetup(t *testing.T) {
 				t.Errorf("%s: verdicts.txt has no result of %s that fits the model: go test ./scenarios/%s -run TestLargeMatrix -update", s.ID, n.Name, folder(s))
 			}
 		}
+	}
+}
+
+// TestSharedSearchesAgree compares the results of setups that share a search in viz check --all.
+// Those of verdicts.txt come from separate searches.
+func TestSharedSearchesAgree(t *testing.T) {
+	shared := 0
+	for _, s := range scenarios.All() {
+		known, machines := verdicts.Read(s), map[engine.Setup]engine.Machine{}
+		for setup, result := range known {
+			m := setup.Machine()
+			for other, earlier := range machines {
+				if !engine.SameSearch(m, earlier) {
+					continue
+				}
+				shared++
+				if diff := cmp.Diff(result, known[other]); diff != "" {
+					t.Errorf("%s: %s and %s share a search, and their results differ:\n%s", s.ID, setup.Name(), other.Name(), diff)
+				}
+			}
+			machines[setup] = m
+		}
+	}
+	if shared == 0 {
+		t.Error("no two setups share a search")
 	}
 }

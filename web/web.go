@@ -24,6 +24,7 @@ import (
 	"interleave/web/internal/catalog"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/httpx"
+	"interleave/web/internal/idlememory"
 	"interleave/web/internal/live"
 	"interleave/web/internal/places"
 	"interleave/web/internal/results"
@@ -48,6 +49,10 @@ type Config struct {
 	Files      *static.Assets // scripts and style sheets; nil: the program's own
 	TakesFiles bool           // whether visitors may open traces of other tools
 	Patience   int            // factor for the time that a page may search, for tests under load; 0: 1
+
+	// TrustVerdicts says that tests have confirmed the search results that are stored with the
+	// reports. The server then does not repeat those searches.
+	TrustVerdicts bool
 }
 
 // Rate limits for one host. They are generous, because a whole class may share one address.
@@ -70,6 +75,7 @@ type site struct {
 	prefix       string // the path of Base without its last slash
 	env          *httpx.Env
 	results      *results.Results
+	memory       *idlememory.Releaser
 	sockets      *live.Sockets
 	metrics      *metrics.Set
 	shuttingDown atomic.Bool
@@ -91,6 +97,7 @@ func (s *Site) Shutdown(ctx context.Context) error {
 		s.classes.Rooms.Close()
 	}
 	s.results.Close()
+	s.memory.Stop()
 	return err
 }
 
@@ -107,6 +114,11 @@ func (s *site) Hold(run *engine.Scenario) (path string) {
 func New(c Config) *Site {
 	failureLog := failures.New(c.Log)
 	s := &site{Config: c, Files: c.Files, results: results.New(failureLog), metrics: metrics.NewSet()}
+	s.memory = idlememory.New()
+	s.results.ReleaseWith(s.memory)
+	if c.TrustVerdicts {
+		s.results.TrustStored()
+	}
 	var origins []string
 	if c.Base != nil {
 		s.prefix = strings.TrimRight(c.Base.Path, "/")

@@ -40,6 +40,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	lintPicture(t, s)
 	lintEvents(t, s, m)
 	lintReachable(t, s, m)
+	lintShortcuts(t, s)
 	for _, n := range s.Setups {
 		setup, err := s.Setup(n.Set)
 		if err != nil {

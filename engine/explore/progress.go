@@ -15,6 +15,8 @@ type Progress struct {
 	Frontier int // of them not expanded
 	Left     int // states that are still to be expanded, if levels go on shrinking as the last one did; -1: it did not
 	Elapsed  time.Duration
+	Bytes    int64  // memory of the states, their index and their edges
+	Broken   string // names of the promised rules that some state breaks so far, with ", " between them
 }
 
 // Rate is the number of states that were found in a second.

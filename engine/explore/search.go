@@ -104,7 +104,9 @@ func newSearch(m engine.Machine, o Options) *search {
 	properties := m.Check(o.From)
 	limits := o.limits()
 	limits.Edges = o.Distances || slices.ContainsFunc(properties, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually })
-	return &search{m, o, properties, newSweep(m.Space(o.From, limits), o.Threads, len(properties), o.Progress)}
+	s := &search{m, o, properties, newSweep(m.Space(o.From, limits), o.Threads, len(properties), o.Progress)}
+	s.rules = properties
+	return s
 }
 
 // complete has the values that zeros stand for.

@@ -85,7 +85,17 @@ func (r Result) open(kind engine.Kind) string {
 	if kind == engine.KindEventually && r.Complete {
 		found = "not decided"
 	}
-	return found + " " + r.bound() + "; not complete"
+	return found + " " + r.bound() + r.coverage(kind) + "; not complete"
+}
+
+// coverage says up to which depth a search that time, memory or its user stopped has tried every
+// order. A depth says nothing about what must happen in the end.
+func (r Result) coverage(kind engine.Kind) string {
+	stopped := r.Bound == BoundTime || r.Bound == BoundMemory || r.Ended == Cancelled
+	if !stopped || kind == engine.KindEventually || r.Within < 1 {
+		return ""
+	}
+	return ", which covers every run of " + Steps(r.Within)
 }
 
 // bound says how much was searched.

@@ -10,6 +10,7 @@ import (
 func TestSentences(t *testing.T) {
 	all := explore.Result{States: 7396, Transitions: 26316, Depth: 28, Ends: 1, Ended: explore.Exhausted, Complete: true}
 	cut := explore.Result{States: 1, Ended: explore.Cancelled}
+	late := explore.Result{States: 900, Depth: 29, Within: 28, Ended: explore.Bounded, Bound: explore.BoundTime}
 	way := make(engine.Schedule, 3)
 	for _, c := range []struct {
 		result explore.Result
@@ -27,6 +28,8 @@ func TestSentences(t *testing.T) {
 		{all, explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: explore.Loop, Loop: 1}, "steps 2 to 3 can repeat for ever, and it never happens: why"},
 		{explore.Result{Step: 10}, explore.Answer{Kind: engine.KindEventually, Again: true, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: explore.Loop, Loop: 2}, "step 13 can repeat for ever, and it never happens again: why"},
 		{cut, explore.Answer{Kind: engine.KindAlways, Verdict: engine.Unknown}, "not found when the search was cancelled: 1 state found; not complete"},
+		{late, explore.Answer{Kind: engine.KindAlways, Verdict: engine.Unknown}, "not found in time: 900 states found, which covers every run of 28 steps; not complete"},
+		{late, explore.Answer{Kind: engine.KindEventually, Verdict: engine.Unknown}, "not found in time: 900 states found; not complete"},
 		{cut, explore.Answer{Kind: engine.KindReachable, Verdict: engine.Unknown}, "not reached when the search was cancelled: 1 state found; not complete"},
 	} {
 		if got := c.result.Sentence(c.answer); got != c.want {

@@ -3,6 +3,7 @@ package explore
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -26,6 +27,7 @@ type sweep struct {
 	depth   int // of the last level that has states
 
 	progress func(Progress)
+	rules    []engine.Verdict // that progress may name as broken
 	began    time.Time
 	reported time.Time
 }
@@ -62,6 +64,7 @@ func (w *sweep) add(totals engine.Totals) {
 	w.total.Transitions += totals.Transitions
 	w.total.Ends += totals.Ends
 	w.total.Found, w.total.Expanded = max(w.total.Found, totals.Found), max(w.total.Expanded, totals.Expanded)
+	w.total.Bytes = max(w.total.Bytes, totals.Bytes)
 	for i, c := range totals.Properties {
 		sum := &w.total.Properties[i]
 		sum.States += c.States
@@ -86,7 +89,18 @@ func (w *sweep) report() {
 	if left >= 0 {
 		left = w.end - expanded + max(left, found-w.end)
 	}
-	w.progress(Progress{Depth: w.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(w.began)})
+	w.progress(Progress{Depth: w.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(w.began), Bytes: w.total.Bytes, Broken: w.brokenRules()})
+}
+
+// brokenRules names the promised always-properties that are broken so far.
+func (w *sweep) brokenRules() string {
+	var names []string
+	for i, rule := range w.rules {
+		if rule.Kind == engine.KindAlways && !rule.Unpromised && w.total.Properties[i].States > 0 {
+			names = append(names, rule.Property)
+		}
+	}
+	return strings.Join(names, ", ")
 }
 
 // together calls work for each i below n at once, on a thread each.

@@ -105,6 +105,8 @@ func machine(u engine.Setup) engine.Machine {
 		Actions:    m.actions(),
 		Properties: m.properties(),
 		Panels:     m.panels(),
+		Filter:     engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
+		Parameters: m.parameters(),
 		Names:      names(),
 		Scene:      m.draw,
 		Differs:    m.differs,
@@ -163,7 +165,15 @@ func (s *state) down() int8 {
 }
 
 // leader is the leader of the highest term that is up, or -1.
-func (s *state) leader() int8 { return s.ring.Leads(s.up()) }
+func (s *state) leader() int8 {
+	leader, term := int8(-1), int8(-1)
+	for i := range s.ring {
+		if n := &s.ring[i]; n.Role == raft.Leader && n.Term > term && s.oms[i].process == up {
+			leader, term = int8(i), n.Term
+		}
+	}
+	return leader
+}
 
 // linked reports whether two OMs reach each other.
 func (s *state) linked(x, y int8) bool { return !s.cut.Has(x) && !s.cut.Has(y) }

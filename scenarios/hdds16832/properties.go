@@ -102,7 +102,7 @@ func (m *model) stuck(s *state) engine.Reason {
 // the leader has an entry that is not committed.
 func (m *model) uncommitted(s *state) engine.Reason {
 	l := s.leader()
-	if l < 0 || s.cut != 0 || s.ring[l].Members() != all || s.up().Len() != oms-1 || s.down() < 0 {
+	if l < 0 || s.cut != 0 || s.down() < 0 || s.ring[l].Members() != all || s.up().Len() != oms-1 {
 		return engine.Reason{}
 	}
 	if n := &s.ring[l]; n.Last > n.Commit {

@@ -1,11 +1,15 @@
 package hdds17579
 
-import "interleave/engine/ozone/om"
+import (
+	"math/bits"
+
+	"interleave/engine/ozone/om"
+)
 
 // client is what the clients have: which writes are acknowledged, and one read.
 type client struct {
 	acked   uint16 // bit i: the write at index i was acknowledged
-	refused int8   // writes that preExecute refused with BUCKET_NOT_FOUND
+	refused int16  // writes that preExecute refused with BUCKET_NOT_FOUND; wide, to leave no padding
 	layout  bool   // a write was built for the layout that the bucket had before
 	// lacked is the first transaction before the leader's term that was not there
 	// when a write was admitted; 0: none.
@@ -69,10 +73,5 @@ type run struct {
 
 // last is the highest index that is acknowledged.
 func (c *client) last() int8 {
-	for i := int8(15); i > 0; i-- {
-		if c.acked&(1<<i) != 0 {
-			return i
-		}
-	}
-	return 0
+	return int8(bits.Len16(c.acked >> 1))
 }

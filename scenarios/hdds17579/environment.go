@@ -79,7 +79,7 @@ func (m *model) blocksCrash(s *state, at engine.At) engine.Reason {
 	if why := s.blocksWork(at[0]); !why.Well() {
 		return why
 	}
-	if s.crashes >= m.terms-1 {
+	if int8(s.crashes) >= m.terms-1 {
 		return engine.Because("this run has at most {0|crash|crashes}", int(m.terms)-1)
 	}
 	return engine.Reason{}

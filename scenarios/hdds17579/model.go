@@ -21,7 +21,7 @@ type state struct {
 	oms     [oms]member
 	cut     raft.Peers // OMs whose links are cut
 	unheard raft.Peers // OMs that have not heard from a leader of their term (ServerState.leaderId is null)
-	crashes int8
+	crashes int16      // wide, so that the state has no padding and is compared in one piece
 	client  client
 	service run
 }
@@ -183,6 +183,8 @@ func (m *model) machine() engine.Machine {
 		Actions:    m.actions(),
 		Properties: m.properties(),
 		Panels:     m.panels(),
+		Filter:     engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
+		Parameters: m.parameters(),
 		Names:      engine.Names{"om": omNames, "mode": modeNames, "way": wayNames, "status": statusSays, "bucket": bucketNames, "answers": answers},
 		Scene:      m.draw,
 	}
@@ -231,7 +233,15 @@ func (m *model) hasReads() bool { return m.modes != [om.Modes]bool{} }
 func bucket(write int8) int8 { return write & 1 }
 
 // leader is the leader of the highest term that is up, or -1.
-func (m *model) leader(s *state) int8 { return s.ring.Leads(s.up() & m.members) }
+func (m *model) leader(s *state) int8 {
+	leader, term := int8(-1), int8(-1)
+	for i := range s.ring {
+		if n := &s.ring[i]; n.Role == raft.Leader && n.Term > term && !s.oms[i].down && m.members.Has(int8(i)) {
+			leader, term = int8(i), n.Term
+		}
+	}
+	return leader
+}
 
 // up are the OMs whose process is up.
 func (s *state) up() raft.Peers {

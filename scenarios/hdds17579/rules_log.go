@@ -53,7 +53,7 @@ func (m *model) blocksWrite(s *state, at engine.At) engine.Reason {
 	switch {
 	case n.Term == 1 && n.Between(0, n.Last) >= int(m.early):
 		return engine.Because("this run has at most {0|write|writes} to the first leader", int(m.early))
-	case n.Term > 1 && m.lateWrites(n)+s.client.refused >= m.late:
+	case n.Term > 1 && m.lateWrites(n)+int8(s.client.refused) >= m.late:
 		return engine.Because("this run has at most {0|write|writes} to later leaders", int(m.late))
 	case n.Last >= raft.MaxLog:
 		return engine.Because("the log of this run is full: {0} entries", raft.MaxLog)

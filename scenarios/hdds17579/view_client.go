@@ -52,7 +52,7 @@ func (m *model) writeResult(s *state, w int8) string {
 		return "pending"
 	case i > 0:
 		return "no answer"
-	case w > m.early && w <= m.early+s.client.refused:
+	case w > m.early && w <= m.early+int8(s.client.refused):
 		return "BUCKET_NOT_FOUND"
 	}
 	return notSent

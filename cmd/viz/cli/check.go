@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -170,12 +171,12 @@ func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address,
 	}
 	m := at.Setup.Machine()
 	trace := engine.Replay(m, at.Schedule)
-	progress, erase := showProgress(cmd, at.Setup.Words())
-	defer erase()
+	progress := newProgressPrinter(cmd.ErrOrStderr(), cmp.Or(at.Setup.Name(), at.Scenario.ID))
+	defer progress.erase()
 	r := search(cmd.Context(), m, explore.Options{
 		From: trace.Steps[trace.Len()].State, Step: trace.Len(),
 		MaxStates: o.maxStates, MaxDepth: o.maxDepth, MaxMemory: max(1, int64(o.maxMemory*(1<<30))), Timeout: o.timeout, Threads: o.threads,
-		Progress: progress,
+		Progress: progress.print,
 	})
 	if r.Failure != nil {
 		r.Failure.In(at.Scenario.ID).Behind(strings.FieldsFunc(at.Scenario.Codes(at.Schedule), func(c rune) bool { return c == '.' }))

@@ -27,8 +27,9 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 	p.printText(fmt.Sprintf("%-*s  %11s  %s\n", width, "setup", "states", strings.Join(rules, "  ")))
 	searched, failed, unknown, cancelled := 0, 0, 0, ""
 	var failure *engine.Failure
+	var done []finishedSearch
 	for name, setup := range selectedSetups(s, o.all) {
-		c := p.search(cmd, o, address.Of(s, setup, nil), nil)
+		c := p.searchOnce(cmd, o, address.Of(s, setup, nil), &done)
 		if p.json {
 			p.print(c.json(), "")
 		}
@@ -57,6 +58,30 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 		return failure
 	}
 	return exitErrorFor(failed > 0, unknown > 0 || cancelled != "")
+}
+
+// finishedSearch is a search that has answered every rule.
+type finishedSearch struct {
+	machine engine.Machine
+	result  explore.Result
+}
+
+// maxSharedSearches is how many finished searches --all compares the next setup with.
+const maxSharedSearches = 256
+
+// searchOnce searches a setup, unless a finished search is known to have the same result.
+func (p *program) searchOnce(cmd *cobra.Command, o checkOptions, at address.Address, done *[]finishedSearch) checkResult {
+	m := at.Setup.Machine()
+	for _, earlier := range *done {
+		if engine.SameSearch(earlier.machine, m) {
+			return checkResult{at: at.At(0).Dropped(), base: p.base.String(), result: earlier.result}
+		}
+	}
+	c := p.search(cmd, o, at, nil)
+	if c.result.Ended == explore.Exhausted {
+		*done = append((*done)[max(0, len(*done)+1-maxSharedSearches):], finishedSearch{m, c.result})
+	}
+	return c
 }
 
 // tableRow formats the result for the table of --all: the number of states, and for each rule a

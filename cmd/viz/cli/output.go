@@ -2,15 +2,10 @@ package cli
 
 import (
 	"context"
-	"fmt"
 	"io"
-	"os"
 	"strings"
 	"text/tabwriter"
 
-	"github.com/spf13/cobra"
-
-	"interleave/engine/explore"
 	"interleave/engine/runjson"
 )
 
@@ -59,24 +54,6 @@ func (p *program) printText(text string) {
 	if !p.json {
 		p.print(nil, text)
 	}
-}
-
-// showProgress shows on a terminal how far a search is. erase removes the line.
-func showProgress(cmd *cobra.Command, what string) (progress func(explore.Progress), erase func()) {
-	terminal, ok := cmd.ErrOrStderr().(*os.File)
-	if ok {
-		info, err := terminal.Stat()
-		ok = err == nil && info.Mode()&os.ModeCharDevice != 0
-	}
-	if !ok {
-		return nil, func() {}
-	}
-	const clear = "\r\x1b[K"
-	progress = func(p explore.Progress) {
-		fmt.Fprintf(terminal, "%s%s: depth %d · %s states · %s states/s · %s to expand · %s", clear, what,
-			p.Depth, explore.Number(p.States), explore.Number(int(p.Rate())), explore.Number(p.Frontier), p.Outlook())
-	}
-	return progress, func() { fmt.Fprint(terminal, clear) }
 }
 
 // textBuilder builds terminal output from lines and tables.

@@ -152,6 +152,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 func (p *program) siteConfig(c web.Config) web.Config {
 	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.manual()
 	c.Scenarios, c.Base = p.scenarios, p.base.url
+	c.TrustVerdicts = verdictsConfirmed != ""
 	return c
 }
 

@@ -107,8 +107,12 @@ func (n *Node) Changed() (at int8) {
 
 // Members is the ring as the node knows it.
 func (n *Node) Members() Peers {
-	ring, _, _ := n.Conf()
-	return ring
+	for i := n.Last - 1; i >= 0; i-- {
+		if e := n.Entries[i]; e.Conf() {
+			return e.Ring
+		}
+	}
+	return n.Ring
 }
 
 // Quorum reports whether some members are enough to commit or to elect. While

@@ -11,6 +11,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/ledger"
+	"interleave/web/internal/idlememory"
 )
 
 // Limits of the searches that pages ask for.
@@ -68,6 +69,10 @@ type Pool struct {
 	// PagesOnly refuses searches that no page waits for, so that none runs beside a test.
 	PagesOnly bool
 
+	// confirmed returns the built-in result of a setup, if the server trusts it.
+	confirmed func(engine.Setup) (explore.Result, bool)
+	memory    *idlememory.Releaser
+
 	onFailure     func(*engine.Failure) // is called when a model panics, once a search
 	claimSearcher ledger.Searcher       // searches each setup once
 
@@ -87,6 +92,7 @@ type Pool struct {
 // newPool returns a pool that searches nothing yet.
 func newPool(failed func(*engine.Failure)) *Pool {
 	p := &Pool{onFailure: failed, claimSearcher: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}, lookAheadSlots: make(chan struct{}, maxLookAheads)}
+	p.confirmed = func(engine.Setup) (explore.Result, bool) { return explore.Result{}, false }
 	p.freed = sync.NewCond(&p.mu)
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	return p

@@ -6,6 +6,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/verdicts"
 	"interleave/web/internal/failures"
+	"interleave/web/internal/idlememory"
 )
 
 // Results picks the newest result of a setup, from this server's searches or from those stored
@@ -19,6 +20,22 @@ type Results struct {
 
 // New returns Results with an idle pool. The caller must close it.
 func New(log *failures.Log) *Results { return &Results{Pool: newPool(log.Record), log: log} }
+
+// TrustStored makes the results that are stored with the reports count as this server's own, so
+// that it repeats none of their searches. Call it before the first request.
+func (rs *Results) TrustStored() { rs.confirmed = rs.storedResult }
+
+// ReleaseWith reports each search to a releaser of idle memory. Call it before the first request.
+func (rs *Results) ReleaseWith(memory *idlememory.Releaser) { rs.memory = memory }
+
+// storedResult returns the result of a setup that is stored with its report.
+func (rs *Results) storedResult(setup engine.Setup) (explore.Result, bool) {
+	if setup.Scenario().Verdicts == "" {
+		return explore.Result{}, false
+	}
+	r, ok := rs.stored.Get(setup.Scenario(), verdicts.Read)[setup]
+	return r, ok
+}
 
 // Finding is the newest result of a setup.
 type Finding struct {
@@ -37,10 +54,10 @@ func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
 	if now := rs.Poll(Key{Setup: setup, Kind: Background}); now.Stage == Done {
 		return Finding{Result: now.Result}, true
 	}
-	if setup.Scenario().Verdicts == "" {
-		return Finding{}, false
+	if r, ok := rs.confirmed(setup); ok {
+		return Finding{Result: r}, true
 	}
-	r, ok := rs.stored.Get(setup.Scenario(), verdicts.Read)[setup]
+	r, ok := rs.storedResult(setup)
 	return Finding{Result: r, Earlier: ok}, ok
 }
 

@@ -63,6 +63,7 @@ func (p *Pool) startQueued() {
 // run does a search and keeps its result.
 func (p *Pool) run(j *job) {
 	defer j.cancel()
+	defer p.memory.Busy()()
 	kind := j.key.Kind
 	var result explore.Result
 	var claim ledger.Row
@@ -89,6 +90,9 @@ func (p *Pool) run(j *job) {
 func (p *Pool) search(j *job) (r explore.Result) {
 	if full := p.Poll(Key{Setup: j.key.Setup}); j.key.Kind == Background && full.Stage == Done && (full.Result.Complete || full.Result.Failure != nil) {
 		return full.Result
+	}
+	if r, ok := p.confirmed(j.key.Setup); ok && j.key.Kind == Background {
+		return r
 	}
 	o := j.key.Kind.options()
 	o.Progress = func(now explore.Progress) {
@@ -174,7 +178,7 @@ func (p *Pool) checkClaim(ctx context.Context, k Key) ledger.Row {
 	claim := s.Claims[slices.IndexFunc(s.Claims, func(c engine.Claim) bool { return c.ID == k.Subject })]
 	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
 	defer cancel()
-	row, err := ledger.Execute(ctx, s, claim, p.claimSearcher)
+	row, err := ledger.Execute(ctx, s, claim, p.searchForClaim)
 	if err != nil && ctx.Err() != nil {
 		err = fmt.Errorf("it takes longer than %v: viz claims %s has the time", claimTimeout, s.ID)
 	}
@@ -183,6 +187,14 @@ func (p *Pool) checkClaim(ctx context.Context, k Key) ledger.Row {
 	}
 	row.Err = err
 	return row
+}
+
+// searchForClaim is the ledger.Searcher of the server.
+func (p *Pool) searchForClaim(ctx context.Context, setup engine.Setup) (explore.Result, error) {
+	if r, ok := p.confirmed(setup); ok {
+		return r, nil
+	}
+	return p.claimSearcher(ctx, setup)
 }
 
 // maxLookAheads is for how many readers the server looks ahead at once.
@@ -209,6 +221,7 @@ func (p *Pool) LookAhead(ctx context.Context, from StartState, tell func(explore
 	if ctx.Err() != nil || p.ctx.Err() != nil {
 		return last, false
 	}
+	defer p.memory.Busy()()
 	o := explore.Options{From: from.State, MaxStates: 2_000_000, MaxMemory: 256 << 20, Timeout: 10 * time.Second, Threads: explore.Half()}
 	if f := engine.Contain(func() { last = explore.LookAhead(ctx, from.Setup.Machine(), o, tell) }); f != nil {
 		last = explore.Ahead{Nearest: -1, Ended: explore.Failed, Failure: f}

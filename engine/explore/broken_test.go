@@ -1,0 +1,54 @@
+package explore_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+)
+
+// TestProgressHasBrokenRules counts to 9, with time for a report at each step. The search is
+// stopped when it reports the rule that breaks at 3.
+func TestProgressHasBrokenRules(t *testing.T) {
+	below := func(name string, limit int8) engine.Property[int8] {
+		return engine.Always(name, name, func(n *int8) (why engine.Reason) {
+			if *n >= limit {
+				why = engine.Because("too high")
+			}
+			return why
+		})
+	}
+	unpromised := below("unpromised", 1)
+	unpromised.Unpromised = true
+	m := engine.Compile(engine.Model[int8]{
+		Properties: []engine.Property[int8]{unpromised, below("low", 3), below("high", 9)},
+		Actions: []engine.Action[int8]{{
+			Name: "up", Key: "u", Each: engine.Each([]engine.Arg{{Name: "n", Short: "1"}}),
+			Unless: func(*int8, engine.At) engine.Reason { return engine.Reason{} },
+			Do: func(n *int8, _ engine.At, _ *engine.Recorder) {
+				time.Sleep(explore.ProgressEvery) // on the clock of synctest
+				*n = min(*n+1, 9)
+			},
+		}},
+	})
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		var last explore.Progress
+		r := explore.Search(ctx, m, explore.Options{Threads: 1, Progress: func(now explore.Progress) {
+			if last = now; now.Broken != "" {
+				cancel()
+			}
+		}})
+		if last.Broken != "low" || last.Depth != 3 || last.Bytes == 0 {
+			t.Errorf("the last progress is %+v", last)
+		}
+		if says := r.Sentence(r.Answers[2]); !strings.Contains(says, "which covers every run of 3 steps") {
+			t.Errorf("the stopped search says %q", says)
+		}
+	})
+}

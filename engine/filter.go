@@ -1,0 +1,65 @@
+package engine
+
+import (
+	"reflect"
+	"slices"
+)
+
+// Facts is a set of up to 64 conditions on a state. A model gives the bits their meaning.
+type Facts uint64
+
+// Filter spares a search most calls of guards. It computes a few cheap facts once in each state,
+// and the search skips the events that lack a fact that they need. Pages and replays ask the
+// guards alone, so a filter changes no reason.
+//
+// A filter must never reject an event that its guard allows. The lint of a scenario checks that.
+type Filter[S comparable] struct {
+	// Facts returns the conditions that are true in a state.
+	Facts func(s *S) Facts
+	// Needs returns the conditions without which an event cannot happen. It may return none.
+	Needs func(action string, at At) Facts
+}
+
+// candidates returns the positions in s.steps of the events that pass the filter in a state.
+// The result is valid until buffer, which has room for all events, is used again.
+func (s *space[S]) candidates(state *S, buffer []uint16) []uint16 {
+	facts := s.machine.model.Filter.Facts
+	if facts == nil {
+		return s.allSteps
+	}
+	missing, n := ^facts(state), 0
+	for i, needs := range s.needs { // without a branch, which the processor would often guess wrong
+		buffer[n] = uint16(i)
+		passes := 0
+		if needs&missing == 0 {
+			passes = 1
+		}
+		n += passes
+	}
+	return buffer[:n]
+}
+
+// SameSearch reports whether two machines are known to have the same states, transitions and
+// verdicts, so that the result of one search serves both. They must have the same start, events
+// and rules, and equal values in Model.Parameters.
+func SameSearch(a, b Machine) bool {
+	c, ok := a.(interface{ sameSearch(Machine) bool })
+	return ok && c.sameSearch(b)
+}
+
+func (c *compiled[S]) sameSearch(m Machine) bool {
+	other, ok := m.(*compiled[S])
+	if !ok {
+		return false
+	}
+	x, y := &c.model, &other.model
+	sameEvent := func(a, b EventInfo) bool {
+		return a.Event == b.Event && a.Fair == b.Fair && (a.Absent == "") == (b.Absent == "")
+	}
+	sameRule := func(a, b Property[S]) bool {
+		return a.Name == b.Name && a.Title == b.Title && a.Kind == b.Kind && a.Again == b.Again && a.Unpromised == b.Unpromised
+	}
+	return x.Parameters != nil && x.Init == y.Init && x.Before == y.Before &&
+		reflect.DeepEqual(x.Parameters, y.Parameters) && reflect.DeepEqual(x.Names, y.Names) &&
+		slices.EqualFunc(c.events, other.events, sameEvent) && slices.EqualFunc(x.Properties, y.Properties, sameRule)
+}

@@ -1,0 +1,96 @@
+package hdds17579
+
+import (
+	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/engine/ozone/raft"
+)
+
+// This file only makes searches faster. The guards decide what can happen.
+
+// These are the facts about one OM. Those of OM x are shifted by x*factsPerOM bits.
+const (
+	leads engine.Facts = 1 << iota
+	mayLead
+	mayCommit
+	mayLearn
+	confIsNext
+	writeIsNext
+	isCalling
+	mayApply
+	maySwap
+	mayFlush
+	hasRead
+	lacksEntry // shifted by the number of a leader: that leader's log has an entry to send
+
+	factsPerOM = 16
+)
+
+// needsFacts returns the facts without which an event's guard says no.
+func needsFacts(action string, at engine.At) engine.Facts {
+	if action == "replicate" {
+		return lacksEntry << at[0] << (at[1] * factsPerOM)
+	}
+	return factOfAction[action] << (at[0] * factsPerOM)
+}
+
+var factOfAction = map[string]engine.Facts{
+	"write": leads, "commit": mayCommit, "learn": mayLearn, "elect": mayLead,
+	"hand": writeIsNext, "conf": confIsNext, "conf-end": isCalling, "apply": mayApply, "swap": maySwap, "flush": mayFlush,
+	"index": hasRead, "serve": hasRead, "timeout": hasRead, "service-start": leads, "service-submit": leads,
+}
+
+// facts returns the facts about all OMs.
+func (m *model) facts(s *state) (all engine.Facts) {
+	if r := &s.client.read; r.phase == routed || r.phase == starting || r.phase == waiting {
+		all = hasRead << (r.om * factsPerOM)
+	}
+	leader := m.leader(s)
+	for i := range s.oms {
+		o, n := &s.oms[i], &s.ring[i]
+		f := when(o.Calling, isCalling) | when(o.Executed < o.Handed, mayApply) |
+			when(o.Executed != o.Swapped, maySwap) | when(o.Swapped != o.Flushed, mayFlush)
+		if o.Handed < n.Commit {
+			f |= writeIsNext >> when(n.At(o.Handed+1).Conf(), 1)
+		}
+		if leader >= 0 {
+			l := &s.ring[leader]
+			f |= when(n.Term != l.Term, mayLearn) | when(n.Commit < l.Commit, mayLearn) | when(s.unheard.Has(int8(i)), mayLearn)
+		}
+		if n.Role == raft.Leader {
+			f |= leads | when(n.Commit != n.Last, mayCommit)
+			for k := range s.ring {
+				if k != i && s.ring[k].Term <= n.Term {
+					all |= when(raft.Common(n, &s.ring[k]) < n.Last, lacksEntry) << (k*factsPerOM + i)
+				}
+			}
+		} else {
+			f |= when(n.Term < m.terms, mayLead)
+		}
+		all |= f << (i * factsPerOM)
+	}
+	return all
+}
+
+// when returns the facts if the condition is true, and otherwise none.
+func when(condition bool, f engine.Facts) engine.Facts {
+	if condition {
+		return f
+	}
+	return 0
+}
+
+// parameters returns all that guards, effects and rules read beside the state. It leaves out the
+// mechanisms of a version that no run of this setup comes to.
+func (m *model) parameters() model {
+	p := *m
+	p.setup = engine.Setup{}
+	for i := range p.code {
+		v := &p.code[i]
+		v.RejectsFollowerRead = v.RejectsFollowerRead && m.options.Linearizable && m.modes[om.AllowFollower]
+		v.LeaseIsForFollowers = v.LeaseIsForFollowers && m.options.Lease
+		v.ServiceWaits = v.ServiceWaits && m.service.checks
+		v.NotifiesInOrder = v.NotifiesInOrder && m.indexed // otherwise no read waits for an index
+	}
+	return p
+}

@@ -1,0 +1,43 @@
+package results
+
+import (
+	"log/slog"
+	"sync/atomic"
+	"testing"
+
+	"interleave/engine"
+	"interleave/scenarios/hdds17458"
+	"interleave/web/internal/failures"
+)
+
+// searchCounter is a machine that counts its searches.
+type searchCounter struct {
+	engine.Machine
+	searches *atomic.Int64
+}
+
+func (m searchCounter) Space(s engine.State, l engine.Limits) engine.Space {
+	m.searches.Add(1)
+	return m.Machine.Space(s, l)
+}
+
+func TestOnlyUntrustedResultsAreSearchedAgain(t *testing.T) {
+	for trusted, want := range map[bool]int64{false: 1, true: 0} {
+		var searches atomic.Int64
+		s := hdds17458.Scenario()
+		build := s.Build
+		s.Build = func(u engine.Setup) engine.Machine { return searchCounter{build(u), &searches} }
+		rs := New(failures.New(slog.New(slog.DiscardHandler)))
+		defer rs.Close()
+		if trusted {
+			rs.TrustStored()
+		}
+		if found, ok := rs.Latest(s.Default()); !ok || found.Earlier == trusted {
+			t.Errorf("trusted %v: there is a result: %v, and it is an earlier one: %v", trusted, ok, found.Earlier)
+		}
+		r, _ := rs.Wait(t.Context(), Key{Setup: s.Default(), Kind: Background})
+		if r.States != 5476 || searches.Load() != want {
+			t.Errorf("trusted %v: %d states after %d searches, want %d searches", trusted, r.States, searches.Load(), want)
+		}
+	}
+}

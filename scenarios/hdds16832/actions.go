@@ -3,10 +3,8 @@ package hdds16832
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"interleave/engine"
-	"interleave/engine/ozone/raft"
 	"interleave/scenarios/kit"
 )
 
@@ -42,9 +40,9 @@ func (m *model) ringActions() []action {
 	return []action{
 		one(action{Name: "start", Key: "st", Group: engine.GroupLog, Label: "{0} starts",
 			Ozone: "OzoneManager.start", Unless: m.blocksStart, Do: m.startUp}),
-		one(action{Name: "bootstrap", Key: "bs", Group: engine.GroupLog, Label: "{0} joins",
+		one(action{Name: "bootstrap", Key: "bs", Group: engine.GroupLog, Label: "{0} is bootstrapped into the ring",
 			Ozone: "OzoneManager.bootstrap", Unless: m.blocksBootstrap, Do: m.bootstrap}),
-		one(action{Name: "decommission", Key: "dc", Group: engine.GroupLog, Label: "{0} leaves for good", Absent: m.needs("decommission"),
+		one(action{Name: "decommission", Key: "dc", Group: engine.GroupLog, Label: "{0} is decommissioned", Absent: m.needs("decommission"),
 			Ozone: "OMAdminProtocolServerSideImpl.decommission → OzoneManagerRatisServer.removeOMFromRatisRing", Unless: m.blocksDecommission, Do: m.decommission}),
 		one(action{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Label: "{0} becomes the leader",
 			Ozone: "OzoneManager.transferLeadership", Unless: m.blocksElect, Do: m.elect,
@@ -56,45 +54,45 @@ func (m *model) ringActions() []action {
 
 func (m *model) logActions() []action {
 	return []action{
-		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Label: "a client writes to {0}",
+		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Label: "client writes to {0}",
 			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksWrite, Do: m.write}),
 		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} sends {1} the next entry",
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate, Says: m.saysReplicate},
-		one(action{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Label: "{0} commits what most OMs have",
-			Ozone: "LeaderStateImpl.updateCommit", Unless: m.blocksCommit, Do: func(s *state, at engine.At, _ *engine.Recorder) { s.ring.Advance(at[0]) }}),
-		one(action{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Label: "{0} hears from the leader",
-			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksLearn, Do: m.learn}),
+		one(action{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Label: "{0} commits what a majority has",
+			Ozone: "LeaderStateImpl.updateCommit", Unless: m.blocksCommit, Do: func(s *state, at engine.At, _ *engine.Recorder) { s.ring.Advance(at[0]) }, Says: m.saysCommit}),
+		one(action{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Label: "{0} gets a heartbeat from the leader",
+			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksLearn, Do: m.learn, Says: m.saysLearn}),
 	}
 }
 
 func (m *model) applyActions() []action {
 	return []action{
-		one(action{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Label: "{0} takes over new members",
+		one(action{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Label: "{0} applies a configuration entry",
 			Ozone: "OzoneManagerStateMachine.notifyConfigurationChanged", Unless: m.blocksConf, Do: m.conf,
-			Says: m.saysEntry("%s runs entry %d: %s", "run %d")}),
-		one(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Label: "{0} runs a write",
+			Says: m.saysApply}),
+		one(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Label: "{0} applies a write",
 			Ozone: "OzoneManagerStateMachine.applyTransaction", Unless: m.blocksApply, Do: m.apply,
-			Says: m.saysEntry("%s runs entry %d: %s", "run %d")}),
-		one(action{Name: "snapshot", Key: "sn", Group: engine.GroupLog, Fair: true, Label: "{0} saves everything",
+			Says: m.saysApply}),
+		one(action{Name: "snapshot", Key: "sn", Group: engine.GroupLog, Fair: true, Label: "{0} takes a Ratis snapshot",
 			Ozone: "OzoneManagerStateMachine.takeSnapshot", Unless: m.blocksSnapshot, Do: m.snapshot, Says: m.saysSnapshot}),
 	}
 }
 
 func (m *model) installActions() []action {
 	return []action{
-		{Name: "notify", Key: "n", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} tells {1} to download everything",
+		{Name: "notify", Key: "n", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} notifies {1} to install a checkpoint",
 			Ozone: "SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot", Unless: m.blocksNotify, Do: m.notify,
 			Says: func(_ *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: fmt.Sprintf("%s tells %s to download everything", omTitles[at[0]], omTitles[at[1]]), Brief: "tell " + omTitles[at[1]]}
+				return engine.Words{Sentence: fmt.Sprintf("%s notifies %s to install a checkpoint", omTitles[at[0]], omTitles[at[1]]), Brief: "notify " + omTitles[at[1]]}
 			}},
-		one(action{Name: "install", Key: "in", Group: engine.GroupApply, Fair: true, Label: "{0} tries to download the database",
+		one(action{Name: "install", Key: "in", Group: engine.GroupApply, Fair: true, Label: "{0} tries to download the checkpoint",
 			Ozone: "OzoneManager.installSnapshotFromLeader", Unless: m.blocksInstall, Do: m.install, Says: m.saysInstall}),
-		one(action{Name: "install-failed", Key: "if", Group: engine.GroupApply, Fair: true, Label: "{0} gives up the failed download",
+		one(action{Name: "install-failed", Key: "if", Group: engine.GroupApply, Fair: true, Label: "{0} logs the error and drops the install",
 			Ozone: "SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot", Unless: m.blocksFailed, Do: m.failed,
 			Says: func(_ *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: omTitles[at[0]] + " gives up the failed download", Brief: "stop"}
+				return engine.Words{Sentence: omTitles[at[0]] + " logs the error and drops the install", Brief: "log error"}
 			}}),
-		one(action{Name: "reload", Key: "rl", Group: engine.GroupApply, Fair: true, Label: "{0} starts to use the downloaded database",
+		one(action{Name: "reload", Key: "rl", Group: engine.GroupApply, Fair: true, Label: "{0} completes the checkpoint install",
 			Ozone: "ServerState.reloadStateMachine", Unless: m.blocksReload, Do: m.reload}),
 	}
 }
@@ -108,59 +106,9 @@ func (m *model) environment() []action {
 		return a
 	}
 	return []action{
-		fault(of("cut", "ct", "{0} is cut off", "cut", m.blocksCut, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.With(at[0]) })),
-		of("heal", "hl", "{0} is connected again", "cut", m.blocksHeal, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.Without(at[0]) }),
+		fault(of("cut", "ct", "{0} is partitioned", "cut", m.blocksCut, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.With(at[0]) })),
+		of("heal", "hl", "{0} reconnects", "cut", m.blocksHeal, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.Without(at[0]) }),
 		fault(of("crash", "cx", "{0} crashes", "crash", m.blocksCrash, m.crash)),
-		of("restart", "rs", "{0} starts again", "crash", m.blocksRestart, m.restart),
+		of("restart", "rs", "{0} restarts", "crash", m.blocksRestart, m.restart),
 	}
-}
-
-// entrySays is an entry in words: "members om1 om2" or "write".
-func entrySays(e raft.Entry) string {
-	if e.Conf() {
-		return "members " + setSays(e.Ring)
-	}
-	return "write"
-}
-
-// entryShort is an entry where there is little room: the new members, "om1 om2", or "write".
-func entryShort(e raft.Entry) string { return strings.TrimPrefix(entrySays(e), "members ") }
-
-// entryName is what an entry is: "CONF a b" or "write".
-func entryName(e raft.Entry) string {
-	if e.Conf() {
-		return "CONF " + setName(e.Ring)
-	}
-	return "write"
-}
-
-func (m *model) saysEntry(sentence, brief string) func(*state, engine.At) engine.Words {
-	return func(s *state, at engine.At) engine.Words {
-		i := s.oms[at[0]].applied + 1
-		return engine.Words{
-			Sentence: fmt.Sprintf(sentence, omTitles[at[0]], i, entrySays(s.ring[at[0]].At(i))),
-			Brief:    fmt.Sprintf(brief, i),
-		}
-	}
-}
-
-func (m *model) saysReplicate(s *state, at engine.At) engine.Words {
-	i := s.ring.Next(at[0], at[1])
-	return engine.Words{
-		Sentence: fmt.Sprintf("%s sends entry %d to %s: %s", omTitles[at[0]], i, omTitles[at[1]], entrySays(s.ring[at[0]].At(i))),
-		Brief:    fmt.Sprintf("%d to %s", i, omTitles[at[1]]),
-	}
-}
-
-func (m *model) saysSnapshot(s *state, at engine.At) engine.Words {
-	n, index := &s.ring[at[0]], s.oms[at[0]].applied
-	sentence := fmt.Sprintf("%s saves %s", omTitles[at[0]], engine.Through(m.index(n, index)))
-	if through := m.purges(s, at[0]); through > 0 {
-		sentence += fmt.Sprintf(", and deletes %s from its log", engine.Through(m.index(n, through)))
-	}
-	return engine.Words{Sentence: sentence, Brief: "save"}
-}
-
-func (m *model) saysInstall(s *state, at engine.At) engine.Words {
-	return engine.Words{Sentence: fmt.Sprintf("%s tries to download the database of %s", omTitles[at[0]], omTitles[s.oms[at[0]].install.From]), Brief: "fetch"}
 }

@@ -7,7 +7,7 @@ import (
 
 func (m *model) blocksCut(s *state, at engine.At) engine.Reason {
 	if s.cut.Has(at[0]) {
-		return engine.Because("{0:om} is cut off", int(at[0]))
+		return engine.Because("{0:om} is partitioned", int(at[0]))
 	}
 	if why := s.blocksWork(at[0]); !why.Well() {
 		return why

@@ -8,16 +8,16 @@ import (
 
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
-		engine.Always("provider-mirrors-peers", "Every address list is complete", m.mismatch),
-		engine.Always("no-unhandled-error", "No download ends in an unhandled error", m.unhandled),
-		engine.Always("no-lost-entry", "No saved write is lost", m.lost),
+		engine.Always("provider-mirrors-peers", "Every snapshot provider has all peers of its OM", m.mismatch),
+		engine.Always("no-unhandled-error", "No checkpoint install ends in an unhandled exception", m.unhandled),
+		engine.Always("no-lost-entry", "No committed entry is lost", m.lost),
 		engine.AlwaysEventually("catch-up", "An OM that is behind catches up", m.stuck),
-		engine.AlwaysEventually("one-failure-tolerated", "Two of three OMs can write", m.uncommitted),
-		engine.Reachable("install-succeeds", "A download can succeed", m.neverInstalled),
+		engine.AlwaysEventually("one-failure-tolerated", "Two of three OMs can commit a write", m.uncommitted),
+		engine.Reachable("install-succeeds", "A checkpoint install can succeed", m.neverInstalled),
 		engine.Reachable("write-commits", "A write can succeed with two of three OMs", m.neverCommitted),
 	}
 	if !m.minCommit || m.notifiesForPrevious { // otherwise nobody needs a checkpoint of b
-		all = append(all, engine.Reachable("install-from-b", "om1 can download from om2", m.neverFromB))
+		all = append(all, engine.Reachable("install-from-b", "om1 can download a checkpoint from om2", m.neverFromB))
 	}
 	return all
 }
@@ -31,15 +31,15 @@ func (m *model) mismatch(s *state) engine.Reason {
 			continue
 		}
 		if !o.members.HasProvider {
-			return engine.Because("{0:om} knows other members, but has no address list @ {0:key}/provider", i)
+			return engine.Because("{0:om} has peers, but no snapshot provider @ {0:key}/provider", i)
 		}
 		missing := (o.members.Nodes | o.members.Raft.Without(x)) &^ o.members.Provider
 		for n := range int8(oms) {
 			if missing.Has(n) {
-				return engine.Because("{1:om} is missing from the address list of {0:om} @ {0:key}/provider", i, int(n))
+				return engine.Because("{1:om} is a peer of {0:om}, but is missing from its snapshot provider @ {0:key}/provider", i, int(n))
 			}
 		}
-		return engine.Because("{0:om} has an address of an OM that is no member @ {0:key}/provider", i)
+		return engine.Because("The snapshot provider of {0:om} has an OM that is not a peer @ {0:key}/provider", i)
 	}
 	return engine.Reason{}
 }
@@ -49,9 +49,9 @@ func (m *model) unhandled(s *state) engine.Reason {
 	for i := range s.oms {
 		if o := &s.oms[i]; o.install.Status == ha.Failed {
 			if o.members.Provider.Has(o.install.From) {
-				return engine.Because("{0:om} could not download from {1:om}, and did not handle the error @ {0:key}/install {0:key}/provider", i, int(o.install.From))
+				return engine.Because("{0:om} could not download the checkpoint of {1:om}, and did not handle the exception @ {0:key}/install {0:key}/provider", i, int(o.install.From))
 			}
-			return engine.Because("{0:om} cannot catch up, because {1:om} is missing from its address list @ {0:key}/install {0:key}/provider", i, int(o.install.From))
+			return engine.Because("NullPointerException: {0:om} cannot install a checkpoint, because its snapshot provider lacks {1:om} @ {0:key}/install {0:key}/provider", i, int(o.install.From))
 		}
 	}
 	return engine.Reason{}
@@ -65,7 +65,7 @@ func (m *model) lost(s *state) engine.Reason {
 		for j := range i {
 			least := min(s.ring[i].Commit, s.ring[j].Commit)
 			if same := raft.Common(&s.ring[i], &s.ring[j]); same < least {
-				return engine.Because("{1:om} and {2:om} have different requests as entry {0} @ {1:key}/log/{0} {2:key}/log/{0}", int(same)+1, j, i)
+				return engine.Because("{1:om} and {2:om} have committed different entries at index {0} @ {1:key}/log/{0} {2:key}/log/{0}", int(same)+1, j, i)
 			}
 		}
 		if l < 0 {
@@ -89,7 +89,7 @@ func (m *model) stuck(s *state) engine.Reason {
 	for i := range s.oms {
 		f := int8(i)
 		if s.oms[i].process == up && !s.cut.Has(f) && s.ring.Behind(l, f) && s.oms[i].applied < s.ring[l].Purged {
-			return engine.Because("{0:om} is behind, and {1:om} has deleted the entries that it needs ~ {0:om} never catches up @ {0:key}/applied {0:key}/install", i, int(l))
+			return engine.Because("{0:om} is behind, and {1:om} has purged the entries that it needs ~ {0:om} never catches up with the leader {1:om} @ {0:key}/applied {0:key}/install", i, int(l))
 		}
 		if s.oms[i].process == up && !s.cut.Has(f) && l != f && s.ring[l].Members().Has(f) && s.ring.Orphan(l, f, m.previous(s, l)) {
 			return engine.Because("{0:om} is behind, and {1:om} cannot send its next entry ~ {0:om} never catches up @ {0:key}/applied {0:key}/install", i, int(l))
@@ -106,7 +106,7 @@ func (m *model) uncommitted(s *state) engine.Reason {
 		return engine.Reason{}
 	}
 	if n := &s.ring[l]; n.Last > n.Commit {
-		return engine.Because("{0:om} is down, and the others have not committed entry {1} ~ Only {0:om} is down, but the others never commit entry {1} @ {2:key}/commit", int(s.down()), int(n.Commit)+1, int(l))
+		return engine.Because("{0:om} is down, and the others have not committed entry {1} ~ Only {0:om} is down, but the others never commit entry {1} @ {2:key}/commit", int(s.down()), m.index(n, n.Commit)+1, int(l))
 	}
 	return engine.Reason{}
 }
@@ -118,7 +118,7 @@ func (m *model) neverInstalled(s *state) engine.Reason {
 			return engine.Reason{}
 		}
 	}
-	return engine.Because("no download has succeeded yet")
+	return engine.Because("no checkpoint install has succeeded yet")
 }
 
 // neverFromB: a has downloaded no checkpoint from b.
@@ -126,7 +126,7 @@ func (m *model) neverFromB(s *state) engine.Reason {
 	if i := &s.oms[omA].install; i.Status == ha.Downloaded && i.From == omB {
 		return engine.Reason{}
 	}
-	return engine.Because("om1 has downloaded nothing from om2 yet")
+	return engine.Because("om1 has downloaded no checkpoint from om2 yet")
 }
 
 // neverCommitted: in no ring of three a write is committed that one of the OMs

@@ -18,7 +18,7 @@ func (m *model) blocksSnapshot(s *state, at engine.At) engine.Reason {
 		return why
 	}
 	if since := m.index(n, o.applied) - m.index(n, n.Snapshot); since < m.threshold {
-		return engine.Because("only {0|new entry|new entries} since the last time. It takes {1}", since, m.threshold)
+		return engine.Because("only {0|entry|entries} since the last Ratis snapshot, and the threshold is {1}", since, m.threshold)
 	}
 	return engine.Reason{}
 }
@@ -134,7 +134,7 @@ func (m *model) blocksReload(s *state, at engine.At) engine.Reason {
 	l := s.leader()
 	switch {
 	case l < 0:
-		return engine.Because("there is no leader that could tell it")
+		return engine.Because("there is no leader to notify it")
 	case l == at[0]:
 		return engine.Because("{0:om} is the leader", int(l))
 	}

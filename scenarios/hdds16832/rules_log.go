@@ -37,9 +37,9 @@ func (s *state) blocksCall(from, to int8) engine.Reason {
 	}
 	switch {
 	case s.cut.Has(from):
-		return engine.Because("{0:om} is cut off", int(from))
+		return engine.Because("{0:om} is partitioned", int(from))
 	case s.cut.Has(to):
-		return engine.Because("{0:om} is cut off", int(to))
+		return engine.Because("{0:om} is partitioned", int(to))
 	}
 	return engine.Reason{}
 }
@@ -50,7 +50,7 @@ func (m *model) blocksAppend(s *state, l, f int8) engine.Reason {
 		return why
 	}
 	if s.oms[f].install.Busy(&m.rules[f]) {
-		return engine.Because("{0:om} takes no entries while it downloads", int(f))
+		return engine.Because("{0:om} rejects entries while it installs a checkpoint", int(f))
 	}
 	return engine.Reason{}
 }
@@ -107,9 +107,9 @@ func (s *state) blocksNext(x int8) engine.Reason {
 	o, n := &s.oms[x], &s.ring[x]
 	switch {
 	case o.install.Index > 0:
-		return engine.Because("it waits to use the downloaded database")
+		return engine.Because("it waits to complete the checkpoint install")
 	case o.applied >= n.Commit:
-		return engine.Because("{0:om} has run all that it knows to be committed", int(x))
+		return engine.Because("{0:om} has applied all that it knows to be committed", int(x))
 	}
 	return engine.Reason{}
 }
@@ -150,7 +150,7 @@ func (m *model) blocksApply(s *state, at engine.At) engine.Reason {
 		return why
 	}
 	if next := s.oms[at[0]].applied + 1; s.ring[at[0]].At(next).Conf() {
-		return engine.Because("entry {0} is no write", int(next))
+		return engine.Because("entry {0} is a configuration entry", int(next))
 	}
 	return engine.Reason{}
 }

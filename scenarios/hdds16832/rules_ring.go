@@ -28,9 +28,9 @@ func (m *model) blocksStart(s *state, at engine.At) engine.Reason {
 	case s.oms[x].process != absent:
 		return engine.Because("{0:om} has started already", int(x))
 	case !s.config.Has(x):
-		return engine.Because("{0:om} must join the others first", int(x))
+		return engine.Because("{0:om} must be bootstrapped first", int(x))
 	case m.alone && x != omA:
-		return engine.Because("{0:om} has left. It must join again", int(x))
+		return engine.Because("{0:om} is decommissioned, and must be bootstrapped again", int(x))
 	}
 	return engine.Reason{}
 }
@@ -56,7 +56,7 @@ func (s *state) blocksWhileChanging() engine.Reason {
 	ring, changed := s.ring[l].Members(), s.ring[l].Changed()
 	for i := range s.oms {
 		if ring.Has(int8(i)) && s.oms[i].process == up && s.oms[i].seen < changed {
-			return engine.Because("first {0:om} must run entry {1}, the new list of members", i, int(changed))
+			return engine.Because("first {0:om} must apply entry {1}, the new configuration", i, int(changed))
 		}
 	}
 	return engine.Reason{}
@@ -94,7 +94,7 @@ func (m *model) blocksBootstrap(s *state, at engine.At) engine.Reason {
 		return engine.Because("{0:om} is a member already", int(x))
 	}
 	if x == omC && !s.config.Has(omB) && !m.removes {
-		return engine.Because("{0:om} joins after {1:om}", int(omC), int(omB))
+		return engine.Because("{0:om} is bootstrapped after {1:om}", int(omC), int(omB))
 	}
 	return m.blocksChange(s)
 }
@@ -113,13 +113,13 @@ func (m *model) blocksDecommission(s *state, at engine.At) engine.Reason {
 	x := at[0]
 	switch l := s.leader(); {
 	case x != omB:
-		return engine.Because("only {0:om} can leave in this run", int(omB))
+		return engine.Because("only {0:om} can be decommissioned in this run", int(omB))
 	case !s.config.Has(x):
 		return engine.Because("{0:om} is no member", int(x))
 	case l == x:
 		return engine.Because("{0:om} is the leader. Another OM must lead first", int(x))
 	case l >= 0 && s.ring[l].Members().Len() < oms:
-		return engine.Because("{0:om} leaves only when all three are members", int(x))
+		return engine.Because("{0:om} is decommissioned only when all three are members", int(x))
 	}
 	return m.blocksChange(s)
 }

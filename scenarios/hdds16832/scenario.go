@@ -1,5 +1,5 @@
 // Package hdds16832 is a model of HDDS-16832: an OM that started alone cannot install a
-// checkpoint of the first OM that joined it.
+// checkpoint of the first OM that was bootstrapped onto it.
 //
 // a is the original OM, b joins first, and c second. Pages show om1, om2 and om3. Links and
 // commands keep the letters.
@@ -25,34 +25,34 @@ func Scenario() *engine.Scenario {
 		URL:      "https://issues.apache.org/jira/browse/HDDS-16832",
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
-		Title:    "A server cannot catch up",
-		Impact:   "Three servers seem to work, but only two do.",
+		Title:    "An OM cannot catch up",
+		Impact:   "Every checkpoint install fails, so only two of three OMs still count.",
 		Rests:    []string{"15", "16", "17"},
-		Mechanic: "An OM that starts alone has no list of addresses for downloads. It makes the list when the first other OM joins. " +
-			"It copies its list of members for that, and adds the new OM to the members afterwards. So the copy never has the new OM. " +
-			"When that OM leads, the original one may have to download everything from it. It finds no address, and an error that nobody handles ends the download. " +
-			"The leader asks again and again.",
+		Mechanic: "An OM that starts alone has no snapshot provider, the part that downloads checkpoints. It creates one when the first other OM is bootstrapped. " +
+			"The provider copies the peer list before the new OM is added to it, so it never has that OM. " +
+			"When that OM leads and notifies the original one to install a checkpoint, the lookup of the leader returns null. " +
+			"A NullPointerException ends the install, and the leader notifies again and again.",
 		Trigger: []string{
-			"One OM starts alone, and two more join it.",
-			"The first one that joined becomes the leader.",
-			"The original OM falls behind. The leader deletes the log entries that it needs.",
+			"One OM starts alone. Two more are bootstrapped, and the original OM is not restarted.",
+			"The first bootstrapped OM becomes the leader.",
+			"The original OM keeps running, but falls behind the leader's purged log, for example in a partition.",
 		},
 		Effects: []string{
-			"The original OM cannot catch up while that leader leads. It stays a member, but no longer helps to reach a majority.",
-			"If the other follower stops, too, writes hang.",
-			"Only errors in the log file of the original OM show it, one for each failed download. No data is lost.",
-			"A restart of the original OM helps: it makes its address list from the configuration then.",
+			"The original OM cannot catch up while that leader leads. It stays in the ring, but no longer counts towards the commit majority.",
+			"If the other follower stops too, writes hang.",
+			"Nothing reports it except one ERROR line on the original OM for each failed install. No data is lost.",
+			"A restart of the original OM helps, because it then builds its snapshot provider from the configuration.",
 		},
 		Components: []engine.Component{
 			{Key: "log", Title: "log", Note: "as the leader has it"},
 			{Key: "a", Title: "om1", Note: "starts alone"},
-			{Key: "b", Title: "om2", Note: "joins first"},
-			{Key: "c", Title: "om3", Note: "joins second"},
+			{Key: "b", Title: "om2", Note: "bootstrapped first"},
+			{Key: "c", Title: "om3", Note: "bootstrapped second"},
 			{Key: "client", Title: "client"},
 		},
 		Picture: []engine.Holding{
-			{Who: "om2 has", Cell: "b/applied", Says: through},
-			{Who: "om1 has", Cell: "a/applied", Says: through, Rule: "no-unhandled-error"},
+			{Who: "om2 has applied", Cell: "b/applied", Says: through},
+			{Who: "om1 has applied", Cell: "a/applied", Says: through, Rule: "no-unhandled-error"},
 		},
 		Switches:   switches(),
 		Settings:   settings(),
@@ -74,19 +74,19 @@ func Scenario() *engine.Scenario {
 // leftOut is what Ozone has and the model does not.
 var leftOut = []string{
 	"Changes of members in two steps. Here one entry stands for both, and needs a majority of the old and of the new members.",
-	"The time between running a write and saving it. A change of members is only saved with the next write or snapshot.",
+	"The time between applying a write and flushing it. A configuration entry is only flushed with the next write or Ratis snapshot.",
 	"Slow messages. A message and its answer are one event, and the leader knows at once how far another log agrees with its own.",
 	"Votes. Every member that a candidate reaches takes the new term in the same event.",
-	"Joining and leaving at the same time as anything else. Each ends before the next one, and before an election. " +
-		"If om1 lost the lead before it had committed the entry that adds om2, it would never make an address list, also with the patch. The report does not have this.",
-	"The storage of an OM that has left: it is gone at once.",
-	"The first download of an OM that joins. In Ratis it is always asked to download first. Here it gets what it needs, as any other.",
-	"An error of Ratis 3.2.1. A leader that has deleted the entry before the next one fails at each try (RATIS-2487). Here it sends the entry.",
-	"An order to download that is older than the one under way. Ratis refuses it. Here any order completes a download.",
-	"A download that ends at once. Here its result waits for the next order of the leader.",
+	"Bootstrapping and decommissioning at the same time as anything else. Each ends before the next one, and before an election. " +
+		"If om1 lost the lead before it had committed the entry that adds om2, it would never create a snapshot provider, also with the patch. The report does not have this.",
+	"The storage of a decommissioned OM: it is gone at once.",
+	"The first checkpoint of a bootstrapped OM. Ratis always notifies it to install one. Here it gets what it needs, as any other.",
+	"An error of Ratis 3.2.1. A leader that has purged the entry before the next one fails at each try (RATIS-2487). Here it sends the entry.",
+	"A notification that is older than the install in progress. Ratis refuses it. Here any notification completes an install.",
+	"An install that ends at once. Here its result waits for the leader's next notification.",
 	"A checkpoint that brings an OM nothing new. Ozone refuses it, and here no leader offers one.",
-	"Log segments, and entries that a purge keeps. Only the leader saves snapshots here. In Ozone every OM does.",
-	"The folder of a download, and time. A failed download takes no time here. In the report's run there were 100 to 200 in a second.",
+	"Log segments, and entries that a purge keeps. Only the leader takes Ratis snapshots here. In Ozone every OM does.",
+	"The download folder, and time. A failed install takes no time here. In the report's run there were 100 to 200 in a second.",
 	"Longer logs. There are 6 entries and 2 terms, 5 entries with crash=on, 4 with peers=config, and 11 entries and 3 terms with cut=on.",
 }
 

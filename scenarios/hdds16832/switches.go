@@ -8,20 +8,20 @@ import (
 // versions are the versions of an OM.
 func versions() []engine.Option {
 	return []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "an OM copies its address list first, and adds the new OM second. The copy lacks the new OM",
-			Leaves: "the OM that started alone never has the address of the first one that joined, so it cannot download from it"},
-		{Key: "add-always", Title: "always add the new OM", Note: "the proposed patch. The new OM goes onto the address list in every case",
-			Closes: "every OM has all addresses, and can download from any leader",
+		{Key: "shipped", Title: "as shipped", Note: "addOMNodeToPeers creates the snapshot provider from the peer list before it adds the new OM to that list",
+			Leaves: "the OM that started alone cannot install a checkpoint from the first OM that was bootstrapped"},
+		{Key: "add-always", Title: "always add the new OM", Note: "the proposed patch. The new OM is added to the snapshot provider, even if that was just created",
+			Closes: "every snapshot provider has all peers, so an OM can install a checkpoint from any leader",
 			Leaves: "an OM that started alone and runs other code. The patch on the others does not help it"},
-		{Key: "put-first", Title: "add first, then copy", Note: "the new OM is known before the address list is copied",
+		{Key: "put-first", Title: "add first, then copy", Note: "the new OM is added to the peer list before the snapshot provider copies it",
 			Closes: "the same as the patch",
 			Leaves: "the same as the patch. This way is not in the report"},
-		{Key: "null-check", Title: "handle a missing address", Note: "mentioned in the report. A missing address is an error that the OM handles",
-			Closes: "the error that nothing handles",
-			Leaves: "the address is still missing, and the OM stays behind"},
-		{Key: "catch-all", Title: "handle every error", Note: "the OM handles every error of a download",
-			Closes: "the error that nothing handles",
-			Leaves: "the address is still missing. This way is not in the report"},
+		{Key: "null-check", Title: "null check", Note: "mentioned in the report. An unknown leader causes an IOException, which the OM handles",
+			Closes: "the unhandled NullPointerException",
+			Leaves: "the snapshot provider still lacks the peer, and the OM stays behind"},
+		{Key: "catch-all", Title: "catch every exception", Note: "installSnapshotFromLeader handles every exception, not only IOException",
+			Closes: "the unhandled NullPointerException",
+			Leaves: "the snapshot provider still lacks the peer. This way is not in the report"},
 	}
 }
 
@@ -36,27 +36,27 @@ func switches() []engine.Switch {
 func settings() []engine.Switch {
 	return []engine.Switch{
 		{Key: "scale", Title: "size", Choices: []engine.Option{
-			{Key: "small", Title: "small", Note: "an OM deletes old entries after 3 new ones. A write is one entry"},
-			{Key: "report", Title: "as in the report", Note: "an OM deletes old entries after 50 new ones. A write stands for 47 entries, a change of members for 2"},
+			{Key: "small", Title: "small", Note: "the snapshot threshold and the purge gap are 3. A write is one entry"},
+			{Key: "report", Title: "as in the report", Note: "the snapshot threshold and the purge gap are 50. A write stands for 47 entries, a change of members for 2"},
 		}},
 		{Key: "peers", Title: "how the OMs start", Choices: []engine.Option{
-			{Key: "alone", Title: "om1 starts alone", Note: "om2 and om3 join later"},
+			{Key: "alone", Title: "om1 starts alone", Note: "om2 and om3 are bootstrapped later"},
 			{Key: "config", Title: "all three together", Note: "each OM has the other two in its configuration"},
 		}},
-		{Key: "purge", Title: "deleted log entries", Choices: []engine.Option{
-			{Key: "snapshot", Title: "all that the leader has saved", Note: "ozone.om.ratis.log.purge.upto.snapshot.index=true, the default"},
-			{Key: "min-commit", Title: "what all members have", Note: "ozone.om.ratis.log.purge.upto.snapshot.index=false",
-				Closes: "with Ratis 3.2.1 no OM needs a download, because the leader keeps what others lack",
-				Leaves: "the address is still missing, and the log grows while a member is away. With Ratis master a member may still need a download"},
+		{Key: "purge", Title: "log purge", Choices: []engine.Option{
+			{Key: "snapshot", Title: "up to the Ratis snapshot", Note: "ozone.om.ratis.log.purge.upto.snapshot.index=true, the default"},
+			{Key: "min-commit", Title: "what all members have committed", Note: "ozone.om.ratis.log.purge.upto.snapshot.index=false",
+				Closes: "with Ratis 3.2.1 no OM needs a checkpoint, because the leader keeps what others lack",
+				Leaves: "the snapshot provider still lacks the peer, and the log grows while a member is away. With Ratis master a member may still need a checkpoint"},
 		}},
 		{Key: "ratis", Title: "Ratis", Choices: []engine.Option{
-			{Key: "3-2-1", Title: "3.2.1", Note: "what Ozone used when it was read. An OM downloads only if the leader has deleted the next entry"},
-			{Key: "master", Title: "master", Note: "an OM also downloads if the leader has deleted the entry before the next one (RATIS-2487)",
+			{Key: "3-2-1", Title: "3.2.1", Note: "what Ozone used when it was read. An OM installs a checkpoint only if the leader has purged its next entry"},
+			{Key: "master", Title: "master", Note: "an OM also installs a checkpoint if the leader has purged the entry before the next one (RATIS-2487)",
 				Closes: "an entry that the leader could not send",
-				Leaves: "a member whose download ends where the leader's log begins is told to download for ever (this model's finding)"},
+				Leaves: "a member whose checkpoint ends where the leader's log begins is notified for ever (this model's finding)"},
 		}},
-		kit.OnOff("decommission", "leaving", "om2 may leave and join again, which puts it onto the address list"),
-		kit.OnOff("cut", "cuts", "an OM may be cut off from the others, and there is room for more entries"),
-		kit.OnOff("crash", "crashes", "an OM may crash and start again"),
+		kit.OnOff("decommission", "decommissioning", "om2 may be decommissioned and bootstrapped again, which adds it to the snapshot provider"),
+		kit.OnOff("cut", "partitions", "an OM may be partitioned from the others, and there is room for more entries"),
+		kit.OnOff("crash", "crashes", "an OM may crash and restart"),
 	}
 }

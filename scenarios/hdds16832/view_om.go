@@ -16,18 +16,18 @@ func (m *model) omPanel(s *state, x int8, t engine.Tallies) engine.Panel {
 	n, o, name := &s.ring[x], &s.oms[x], omNames[x]
 	p := engine.Panel{
 		Key: name, Kind: "om", Title: omTitles[x],
-		Note: m.held(s, o.applied) + " run",
+		Note: "applied " + m.held(s, o.applied),
 		Tables: []engine.Table{
 			m.logStrip(s, x),
 			peersTable(s, o),
-			{Title: "download", Cells: []engine.Cell{
-				{Key: "install", Label: "download of everything", Value: o.install.Status.String(), Says: installSays(&o.install), Pinned: true},
-				{Key: "attempts", Label: "failed downloads", Value: strconv.Itoa(t[name+"/attempts"]), Tally: true},
-				{Key: "error-lines", Label: "errors in its log file", Value: strconv.Itoa(t[name+"/error-lines"]), Tally: true},
+			{Title: "checkpoint", Cells: []engine.Cell{
+				{Key: "install", Label: "checkpoint install", Value: o.install.Status.String(), Says: installSays(&o.install), Pinned: true},
+				{Key: "attempts", Label: "failed installs", Value: strconv.Itoa(t[name+"/attempts"]), Tally: true},
+				{Key: "error-lines", Label: "ERROR lines in its server log", Value: strconv.Itoa(t[name+"/error-lines"]), Tally: true},
 			}},
 			m.progressTable(s, x),
-			{Key: "match", Title: "what the others have, as it knows", Cells: m.followers(s, x, "entries that %s has", s.ring.Match)},
-			{Key: "next", Title: "what it sends next", Cells: m.followers(s, x, "next entry for %s", s.ring.Next)},
+			{Key: "match", Title: "match index of each follower", Cells: m.followers(s, x, "match index of %s", s.ring.Match)},
+			{Key: "next", Title: "next index of each follower", Cells: m.followers(s, x, "next index of %s", s.ring.Next)},
 			processTable(s, x),
 		},
 	}
@@ -48,13 +48,13 @@ func (m *model) held(s *state, entry int8) string {
 func peersTable(s *state, o *om) engine.Table {
 	who, says := provider(&o.members), setSays(o.members.Provider)
 	if !o.members.HasProvider {
-		says = "no list yet"
+		says = "not created yet"
 	}
-	return engine.Table{Title: "who the others are", Cells: []engine.Cell{
-		{Key: "provider", Label: "address list", Value: who, Says: says, List: o.members.HasProvider, Pinned: true},
-		{Key: "peers", Label: "other members", Value: setName(o.members.Nodes), Says: setSays(o.members.Nodes), List: true},
-		{Key: "raft-peers", Label: "members, as Ratis knows", Value: setName(o.members.Raft), Says: setSays(o.members.Raft), List: true},
-		{Key: "config", Label: "members in its configuration", Value: setName(s.config), Says: setSays(s.config), List: true},
+	return engine.Table{Title: "peers", Cells: []engine.Cell{
+		{Key: "provider", Label: "peers of the snapshot provider", Value: who, Says: says, List: o.members.HasProvider, Pinned: true},
+		{Key: "peers", Label: "peers of the OM", Value: setName(o.members.Nodes), Says: setSays(o.members.Nodes), List: true},
+		{Key: "raft-peers", Label: "peers of the Ratis server", Value: setName(o.members.Raft), Says: setSays(o.members.Raft), List: true},
+		{Key: "config", Label: "OMs in its configuration", Value: setName(s.config), Says: setSays(s.config), List: true},
 	}}
 }
 
@@ -65,16 +65,16 @@ func (m *model) progressTable(s *state, x int8) engine.Table {
 		return engine.Cell{Key: key, Label: label, Value: strconv.Itoa(index), Says: engine.Through(index)}
 	}
 	newest := &s.ring[s.ring.Newest()]
-	applied := through("applied", "has run", m.index(newest, o.applied))
+	applied := through("applied", "applied", m.index(newest, o.applied))
 	applied.Pinned = true
-	return engine.Table{Title: "how far it is", Cells: []engine.Cell{
+	return engine.Table{Title: "log indexes", Cells: []engine.Cell{
 		applied,
-		through("commit", "knows to be committed", m.index(n, n.Commit)),
+		through("commit", "committed", m.index(n, n.Commit)),
 		{Key: "last", Label: "last entry in its log", Value: strconv.Itoa(m.index(n, n.Last))},
 		{Key: "log-start", Label: "first entry in its log", Value: strconv.Itoa(m.index(n, n.Purged) + 1)},
-		through("purged", "has deleted from its log", m.index(n, n.Purged)),
-		through("snapshot", "need not be run again after a restart", m.index(n, n.Snapshot)),
-		through("database", "saved to disk", m.index(newest, o.database)),
+		through("purged", "purged from its log", m.index(n, n.Purged)),
+		through("snapshot", "covered by its Ratis snapshot", m.index(n, n.Snapshot)),
+		through("database", "flushed to RocksDB", m.index(newest, o.database)),
 	}}
 }
 
@@ -92,7 +92,7 @@ func processTable(s *state, x int8) engine.Table {
 		{Key: "state", Label: "process", Value: process.String(), Says: [...]string{absent: "not started", up: "running", down: "down"}[process]},
 		{Key: "role", Label: "role", Value: role, Says: map[bool]string{true: strings.ToLower(role)}[role != "-"]},
 		{Key: "term", Label: "term", Value: strconv.Itoa(int(n.Term))},
-		{Key: "link", Label: "connection", Value: link, Says: map[string]string{"up": "connected", "cut": "cut off"}[link]},
+		{Key: "link", Label: "connection", Value: link, Says: map[string]string{"up": "connected", "cut": "partitioned"}[link]},
 	}}
 }
 
@@ -103,17 +103,17 @@ func (m *model) logStrip(s *state, x int8) engine.Table {
 	t := engine.Table{Key: "log", Title: "log", Shape: engine.Strip}
 	if l >= 0 && s.ring[l].Purged > 0 {
 		purged := s.ring[l].Purged
-		t.Brackets = []engine.Bracket{{Label: "deleted by " + omTitles[l], Through: int(purged), Broken: s.ring.Behind(l, x) && o.applied < purged}}
+		t.Brackets = []engine.Bracket{{Label: "purged by " + omTitles[l], Through: int(purged), Broken: s.ring.Behind(l, x) && o.applied < purged}}
 	}
 	for i := int8(1); i <= m.entries; i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-"}
 		switch {
 		case i <= n.Purged:
-			c.Value, c.Says, c.Slot = "purged", "deleted", engine.SlotDone
+			c.Value, c.Says, c.Slot = "purged", "", engine.SlotDone
 		case i <= o.applied:
-			c.Value, c.Says, c.Slot = "applied", "run", engine.SlotDone
+			c.Value, c.Says, c.Slot = "applied", "", engine.SlotDone
 		case i <= n.Commit:
-			c.Value, c.Says, c.Slot = "committed", "to run", engine.SlotPart
+			c.Value, c.Says, c.Slot = "committed", "", engine.SlotPart
 		case i <= n.Last:
 			c.Value, c.Says, c.Slot = "appended", "in the log", engine.SlotPart
 		case l >= 0 && i <= s.ring[l].Purged:
@@ -144,13 +144,13 @@ func (m *model) followers(s *state, l int8, label string, of func(l, f int8) int
 func installSays(i *ha.Install) string {
 	switch i.Status {
 	case ha.Queued:
-		return "asked for"
+		return "requested by the leader"
 	case ha.Downloaded:
-		return "downloaded, not used yet"
+		return "downloaded, not completed yet"
 	case ha.Unavailable:
-		return "failed, to be tried again"
+		return "failed, and handled"
 	case ha.Installed:
-		return "done"
+		return "installed"
 	case ha.Idle:
 		return "none"
 	}

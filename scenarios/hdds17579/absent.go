@@ -76,7 +76,7 @@ func (m *model) flushes(at engine.At) string {
 		return why
 	}
 	if m.short.Has(at[0]) {
-		return omNames[at[0]] + " saves each write at once here"
+		return omNames[at[0]] + " flushes each write at once here"
 	}
 	return ""
 }
@@ -86,7 +86,7 @@ func (m *model) calls(at engine.At) string {
 		return why
 	}
 	if !m.code[at[0]].CallbackWaits {
-		return omNames[at[0]] + " does not wait when it becomes the leader"
+		return omNames[at[0]] + " does not wait in notifyLeaderReady"
 	}
 	return ""
 }
@@ -117,7 +117,7 @@ func (m *model) expires(at engine.At) string {
 		return why
 	}
 	if m.limited && !m.edge[at[0]] {
-		return "no read waits long enough here. It needs a lock, a pause, a cut or a crash"
+		return "no read waits long enough here. It needs a lock, a pause, a partition or a crash"
 	}
 	return ""
 }

@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
+	"interleave/engine/ozone/raft"
 	"interleave/scenarios/kit"
 )
 
@@ -68,17 +69,18 @@ func says(of func(s *state, x int8) (sentence, brief string)) func(*state, engin
 
 func (m *model) logActions() []action {
 	return []action{
-		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Label: "a client writes to {0}", Absent: m.electable,
+		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Label: "client writes to {0}", Absent: m.electable,
 			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksWrite, Do: m.submit, Says: m.saysWrite}),
 		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} sends {1} the next entry", Absent: m.between,
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate, Says: m.saysReplicate},
-		one(action{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Label: "{0} commits what most OMs have", Absent: m.electable,
-			Ozone: "LeaderStateImpl.updateCommit", Unless: m.blocksCommit, Do: func(s *state, at engine.At, _ *engine.Recorder) { s.ring.Advance(at[0]) }}),
-		one(action{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Label: "{0} hears from the leader", Absent: m.learns,
-			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksLearn, Do: m.learn, Says: says(func(s *state, x int8) (string, string) {
-				l := m.leader(s)
-				return fmt.Sprintf("hears from %s: %s committed", omNames[l], committed(s.ring[l].Commit)), "hear"
-			})}),
+		one(action{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Label: "{0} commits what a majority has", Absent: m.electable,
+			Ozone: "LeaderStateImpl.updateCommit", Unless: m.blocksCommit, Do: func(s *state, at engine.At, _ *engine.Recorder) { s.ring.Advance(at[0]) },
+			Says: func(s *state, at engine.At) engine.Words { return s.ring.CommitWords(omNames, at[0], raft.Plain) }}),
+		one(action{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Label: "{0} gets a heartbeat from the leader", Absent: m.learns,
+			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksLearn, Do: m.learn,
+			Says: func(s *state, at engine.At) engine.Words {
+				return s.ring.LearnWords(omNames, m.leader(s), at[0], raft.Plain)
+			}}),
 		one(action{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Label: "{0} becomes the leader", Absent: m.elects,
 			Ozone: "OzoneManager.transferLeadership", Unless: m.blocksElect, Do: m.elect, Says: m.saysElect}),
 		{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Each: votes(), Label: "{0} becomes the leader, with the vote of {1}", Absent: m.elects,
@@ -95,55 +97,55 @@ func (m *model) applyActions() []action {
 	}
 	handed := func(o *member, _ *state, _ int8) int8 { return o.Handed + 1 }
 	return []action{
-		one(action{Name: "hand", Key: "h", Group: engine.GroupApply, Fair: true, Label: "{0} puts a write into its queue", Absent: m.applies,
+		one(action{Name: "hand", Key: "h", Group: engine.GroupApply, Fair: true, Label: "{0} queues a write", Absent: m.applies,
 			Ozone: "OzoneManagerStateMachine.applyTransaction", Unless: m.blocksHand, Do: m.hand,
-			Says: entry("puts entry %d into its queue: %s", "queue %d", handed)}),
-		one(action{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Label: "{0} reaches the entry of a new leader", Absent: m.applies,
+			Says: entry("queues entry %d: %s", "queue %d", handed)}),
+		one(action{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Label: "{0} reaches a startup entry", Absent: m.applies,
 			Ozone: "RaftServerImpl.applyLogToStateMachine", Unless: m.blocksConf, Do: m.conf,
 			Says: entry("reaches entry %d: %s", "reach %d", handed)}),
-		one(action{Name: "conf-end", Key: "ce", Group: engine.GroupApply, Fair: true, Label: "{0} has finished its start as the leader", Absent: m.calls,
+		one(action{Name: "conf-end", Key: "ce", Group: engine.GroupApply, Fair: true, Label: "{0} returns from notifyLeaderReady", Absent: m.calls,
 			Ozone: "OzoneManagerStateMachine.notifyLeaderReady", Unless: m.blocksConfEnd, Do: m.confEnd,
-			Says: says(func(*state, int8) (string, string) { return "has finished its start as the leader", "started" })}),
-		one(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Label: "{0} runs a write", Absent: m.applies,
+			Says: says(func(*state, int8) (string, string) { return "returns from notifyLeaderReady", "return" })}),
+		one(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Label: "{0} applies a write", Absent: m.applies,
 			Ozone: "OzoneManagerStateMachine.runCommand", Unless: m.blocksApply, Do: m.apply,
-			Says: entry("runs entry %d: %s", "run %d", func(o *member, s *state, x int8) int8 { return o.Next(&s.ring[x]) })}),
-		one(action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true, Label: "{0} starts to save", Absent: m.flushes,
+			Says: entry("applies entry %d: %s", "apply %d", func(o *member, s *state, x int8) int8 { return o.Next(&s.ring[x]) })}),
+		one(action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true, Label: "{0} starts to flush", Absent: m.flushes,
 			Ozone: "OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer", Unless: m.blocksSwap, Do: m.swap,
 			Says: says(func(s *state, x int8) (string, string) {
-				return "starts to save " + m.entries(&s.ring[x], s.oms[x].Swapped, s.oms[x].Executed), "start"
+				return "starts to flush " + m.entries(&s.ring[x], s.oms[x].Swapped, s.oms[x].Executed), "swap"
 			})}),
-		one(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true, Label: "{0} saves its writes", Absent: m.flushes,
+		one(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true, Label: "{0} flushes its writes", Absent: m.flushes,
 			Ozone: "OzoneManagerDoubleBuffer.flushBatch", Unless: m.blocksFlush, Do: m.flush,
 			Says: says(func(s *state, x int8) (string, string) {
-				return "saves " + m.entries(&s.ring[x], s.oms[x].Flushed, s.oms[x].Swapped), "save"
+				return "flushes " + m.entries(&s.ring[x], s.oms[x].Flushed, s.oms[x].Swapped), "flush"
 			})}),
 	}
 }
 
 func (m *model) readActions() []action {
 	return []action{
-		with(modeArgs, action{Name: "read", Key: "rd", Group: engine.GroupClient, Fair: true, Label: "a client sends {0} {1}", Absent: m.offers,
+		with(modeArgs, action{Name: "read", Key: "rd", Group: engine.GroupClient, Fair: true, Label: "client sends {0} {1}", Absent: m.offers,
 			Ozone: "OzoneManagerProtocolServerSideTranslatorPB.submitReadRequestToOM", Unless: m.blocksRead, Do: m.arrive, Says: m.saysRead}),
-		one(action{Name: "index", Key: "ix", Group: engine.GroupClient, Fair: true, Label: "Ratis takes the read on {0}", Absent: m.waits,
+		one(action{Name: "index", Key: "ix", Group: engine.GroupClient, Fair: true, Label: "{0} takes the read index", Absent: m.waits,
 			Ozone: "RaftServerImpl.getReadIndex", Unless: m.blocksIndex, Do: m.index, Says: m.saysIndex}),
 		one(action{Name: "serve", Key: "sv", Group: engine.GroupClient, Fair: true, Label: "{0} answers the read", Absent: m.waits,
 			Ozone: "OzoneManagerStateMachine.query", Unless: m.blocksServe, Do: m.serve, Says: says(func(s *state, x int8) (string, string) {
 				return "answers the read: " + m.found(s, x), "answer"
 			})}),
-		one(action{Name: "timeout", Key: "to", Group: engine.GroupClient, Fair: true, Label: "the read on {0} times out", Absent: m.expires,
+		one(action{Name: "timeout", Key: "to", Group: engine.GroupClient, Fair: true, Label: "{0} fails the read after a timeout", Absent: m.expires,
 			Ozone: "ReadRequests.ReadIndexQueue", Unless: m.blocksTimeout, Do: m.timeout}),
 	}
 }
 
 func (m *model) serviceActions() []action {
 	return []action{
-		one(action{Name: "service-start", Key: "ss", Group: engine.GroupClient, Label: "a background service starts on {0}", Absent: m.hasService,
+		one(action{Name: "service-start", Key: "ss", Group: engine.GroupClient, Label: "{0} starts a background service", Absent: m.hasService,
 			Ozone: "BackgroundService.PeriodicalTask.run", Unless: m.blocksServiceStart, Do: m.serviceStart, Says: says(func(s *state, x int8) (string, string) {
-				return "starts a background service. It knows " + seen(s.oms[x].Executed), "service"
+				return "starts a background service, which sees " + seen(s.oms[x].Executed), "service"
 			})}),
-		one(action{Name: "service-submit", Key: "sb", Group: engine.GroupClient, Label: "the background service on {0} sends its request", Absent: m.hasService,
+		one(action{Name: "service-submit", Key: "sb", Group: engine.GroupClient, Label: "{0} submits the request of its service", Absent: m.hasService,
 			Ozone: "KeyDeletingService.submitPurgeKeysRequest", Unless: m.blocksServiceSubmit, Do: m.serviceSubmit, Says: says(func(s *state, _ int8) (string, string) {
-				return "sends the request of its service. It knew " + seen(s.service.view), "request"
+				return "submits the request of its service, which saw " + seen(s.service.view), "request"
 			})}),
 	}
 }
@@ -162,11 +164,11 @@ func (m *model) environment() []action {
 	return []action{
 		of("stall", with(bucketArgs, action{Name: "stall", Key: "st", Sign: engine.Fault, Label: "{0} locks bucket {1}", Unless: m.blocksStall, Do: m.stall, Says: lock("%s locks bucket %s", "lock")})),
 		of("stall", with(bucketArgs, action{Name: "release", Key: "rl", Fair: true, Label: "{0} unlocks bucket {1}", Unless: m.blocksRelease, Do: m.release, Says: lock("%s unlocks bucket %s", "unlock")})),
-		of("pause", one(action{Name: "pause", Key: "p", Sign: engine.Fault, Label: "{0} stops saving", Unless: m.blocksPause, Do: m.pause})),
-		of("pause", one(action{Name: "unpause", Key: "u", Label: "{0} saves again", Unless: m.blocksUnpause, Do: m.unpause})),
-		of("cut", one(action{Name: "cut", Key: "ct", Sign: engine.Fault, Label: "{0} is cut off", Unless: m.blocksCut, Do: m.cutOff})),
-		of("cut", one(action{Name: "heal", Key: "hl", Label: "{0} is connected again", Unless: m.blocksHeal, Do: m.heal})),
+		of("pause", one(action{Name: "pause", Key: "p", Sign: engine.Fault, Label: "{0} pauses flushing", Unless: m.blocksPause, Do: m.pause})),
+		of("pause", one(action{Name: "unpause", Key: "u", Label: "{0} resumes flushing", Unless: m.blocksUnpause, Do: m.unpause})),
+		of("cut", one(action{Name: "cut", Key: "ct", Sign: engine.Fault, Label: "{0} is partitioned", Unless: m.blocksCut, Do: m.cutOff})),
+		of("cut", one(action{Name: "heal", Key: "hl", Label: "{0} reconnects", Unless: m.blocksHeal, Do: m.heal})),
 		of("crash", one(action{Name: "crash", Key: "cx", Sign: engine.Fault, Label: "{0} crashes", Unless: m.blocksCrash, Do: m.crash})),
-		of("crash", one(action{Name: "restart", Key: "rs", Label: "{0} starts again", Unless: m.blocksRestart, Do: m.restart})),
+		of("crash", one(action{Name: "restart", Key: "rs", Label: "{0} restarts", Unless: m.blocksRestart, Do: m.restart})),
 	}
 }

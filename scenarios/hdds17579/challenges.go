@@ -7,25 +7,25 @@ func challenges() []engine.Challenge {
 	const free = "Another OM may become the leader at any time. Nothing else fails."
 	return []engine.Challenge{
 		{Name: "stale-read", Setup: "shipped", Property: "fresh-default", Solution: "w1.r1-2.c1.el2-3.h1.a1.r2-1.c2.h2.cf2.rd2-d",
-			Goal: "Make a client miss a key that it has saved.", Allows: free,
+			Goal: "Make a read miss an acknowledged write.", Allows: free,
 			Hints: [3]string{
-				"The OM that answers has the write in its log, but has not run it.",
-				"Only a ready leader answers. A new leader is ready when it reaches its first entry as the leader.",
-				"Save a key on om1 and make om2 the leader. Let om2 reach its first entry as the leader before it runs the write.",
+				"The OM that answers has the write in its log, but has not applied it.",
+				"Only a ready leader answers. A new leader is ready when Ratis reaches its startup entry.",
+				"Let om1 acknowledge a write, and make om2 the leader. Let om2 reach its startup entry before it applies the write.",
 			}},
 		{Name: "ratis-waits", Setup: "ratis-waits", Property: "fresh-default",
-			Goal: "A new leader is now ready only when it has run all earlier writes. Make a client miss a saved key, or say that it is impossible.", Allows: free,
+			Goal: "A new leader is now ready only when it has applied the writes of earlier terms. Make a read miss an acknowledged write, or say that it is impossible.", Allows: free,
 			Hints: [3]string{
-				"A read also finds what is in memory.",
-				"A write that is run but not saved is in memory.",
-				"Can a read come after the leader is ready, but before it has run the write?",
+				"A read looks in the table cache before RocksDB.",
+				"A write that is applied but not flushed is in the table cache.",
+				"Can a read come after the leader is ready, but before it has applied the write?",
 			}},
 		{Name: "fewest", Setup: "stall=on", Events: "st2-2." + held + "rd2-d.rl2-2.a2.a2.rd2-d.s2.f2.rd2-d", Completes: "fresh-answer", Solution: "om2=term-check",
 			Goal: "In this run a client misses two keys. Give as few OMs as possible another version, so that it finds them in the end.", Allows: "The order of events stays. An event that cannot happen is left out.",
 			Hints: [3]string{
-				"Only one OM says “ready” too early.",
+				"Only one OM reports ready too early.",
 				"om1 is only the leader of the first term.",
-				"om2 must not be ready before it has saved all earlier writes.",
+				"om2 must not be ready before it has flushed the writes of term 1.",
 			}},
 	}
 }

@@ -38,7 +38,7 @@ func (m *model) blocksPause(s *state, at engine.At) engine.Reason {
 		return why
 	}
 	if o := &s.oms[at[0]]; o.Swapped > o.Flushed {
-		return engine.Because("{0:om} is still saving", int(at[0]))
+		return engine.Because("{0:om} is still flushing", int(at[0]))
 	}
 	return engine.Reason{}
 }
@@ -50,7 +50,7 @@ func (m *model) blocksUnpause(s *state, at engine.At) engine.Reason {
 		return why
 	}
 	if !s.oms[at[0]].paused {
-		return engine.Because("saving is not paused on {0:om}", int(at[0]))
+		return engine.Because("flushing is not paused on {0:om}", int(at[0]))
 	}
 	return engine.Reason{}
 }
@@ -59,7 +59,7 @@ func (m *model) unpause(s *state, at engine.At, _ *engine.Recorder) { s.oms[at[0
 
 func (m *model) blocksCut(s *state, at engine.At) engine.Reason {
 	if s.cut.Has(at[0]) {
-		return engine.Because("{0:om} is cut off", int(at[0]))
+		return engine.Because("{0:om} is partitioned", int(at[0]))
 	}
 	return s.blocksWork(at[0])
 }

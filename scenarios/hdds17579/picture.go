@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// written names the keys that a client was told are saved: "w1 w2".
+// written names the keys whose writes are acknowledged: "w1 w2".
 func written(value string) string {
 	switch n := len(strings.Fields(value)); {
 	case engine.Bare(value):
@@ -23,9 +23,9 @@ func written(value string) string {
 func answer(value string) string {
 	switch value {
 	case "FOUND":
-		return "here they are"
+		return "found"
 	case "KEY_NOT_FOUND":
-		return "no such key"
+		return "key not found"
 	}
 	return "not asked yet"
 }

@@ -10,11 +10,11 @@ import (
 )
 
 var freshTitles = [om.Modes]string{
-	"A read without a hint finds every saved key",
-	"A read finds every saved key",
-	"A leader-only read finds every saved key",
-	"An allow-follower read from a leader finds every saved key",
-	"A local-lease read from a leader finds every saved key",
+	"A read without a hint sees every acknowledged write",
+	"A default read sees every acknowledged write",
+	"A leader-only read sees every acknowledged write",
+	"An allow-follower read from a leader sees every acknowledged write",
+	"A local-lease read from a leader sees every acknowledged write",
 }
 
 // properties returns the rules. A read mode or a service that the setup does not use has none.
@@ -28,31 +28,31 @@ func (m *model) properties() []engine.Property[state] {
 		}
 	}
 	if m.options.Linearizable && (m.modes[om.NoHint] || m.modes[om.AllowFollower]) {
-		all = append(all, engine.Always("fresh-follower", "A read from a follower finds every saved key", m.staleFollower))
+		all = append(all, engine.Always("fresh-follower", "A read from a follower sees every acknowledged write", m.staleFollower))
 	}
 	all = append(all,
-		engine.Always("ready-means-applied", "A ready leader has run all earlier writes", m.hasty),
+		engine.Always("ready-means-applied", "A ready leader has applied all writes of earlier terms", m.hasty),
 		m.flushedBeforeReady())
 	if m.service.on {
 		all = append(all,
-			engine.Always("service-gate", "A background service starts with all earlier writes", m.earlyRun),
-			engine.Always("service-run", "A background service never uses old data", m.staleRun))
+			engine.Always("service-gate", "A background service starts with all writes of earlier terms", m.earlyRun),
+			engine.Always("service-run", "A background service never acts on stale state", m.staleRun))
 	}
 	all = append(all,
-		engine.Always("write-admission", "A new write sees all earlier writes", m.admitted),
-		engine.Always("idle-leader-ready", "A leader that has saved everything is ready", m.idleNotReady),
+		engine.Always("write-admission", "A new write sees all writes of earlier terms", m.admitted),
+		engine.Always("idle-leader-ready", "A leader that has flushed everything is ready", m.idleNotReady),
 		engine.AlwaysEventually("becomes-ready", "A leader becomes ready", m.notReadyYet))
 	if reads {
 		all = append(all,
 			engine.AlwaysEventually("read-answered", "A read gets an answer", m.unanswered),
-			engine.Reachable("fresh-answer", "A read can find a saved key", m.nothingFound))
+			engine.Reachable("fresh-answer", "A read can find an acknowledged write", m.nothingFound))
 	}
 	return append(all, engine.Reachable("second-leader-ready", "A second leader can become ready", m.noSecond))
 }
 
 // flushedBeforeReady: with the patch, READY also means that all earlier writes are flushed.
 func (m *model) flushedBeforeReady() engine.Property[state] {
-	p := engine.Always("ready-means-flushed", "A ready leader has saved all earlier writes", m.unflushed)
+	p := engine.Always("ready-means-flushed", "A ready leader has flushed all writes of earlier terms", m.unflushed)
 	p.Unpromised = !slices.ContainsFunc(m.code[:], func(v om.Readiness) bool { return v.NeedsTerm })
 	return p
 }
@@ -83,8 +83,15 @@ func (m *model) lacks(s *state) engine.Reason {
 		first++
 	}
 	n := &s.ring[r.om]
-	return engine.Because("The client's key is saved, but {0:om} says that it does not exist @ {1:answers} {0:om}/executed",
-		int(r.om), int(m.write(n, first))*raft.MaxLog+int(m.write(n, r.asked)))
+	from, to := int(m.write(n, first)), int(m.write(n, r.asked))
+	text := "Stale read: {0:om} returns KEY_NOT_FOUND for w{2} to w{3}, although these writes were acknowledged @ {1:answers} {0:om}/executed"
+	switch to - from {
+	case 0:
+		text = "Stale read: {0:om} returns KEY_NOT_FOUND for w{2}, although this write was acknowledged @ {1:answers} {0:om}/executed"
+	case 1:
+		text = "Stale read: {0:om} returns KEY_NOT_FOUND for w{2} and w{3}, although both writes were acknowledged @ {1:answers} {0:om}/executed"
+	}
+	return engine.Because(text, int(r.om), from*raft.MaxLog+to, from, to)
 }
 
 // answers are the cells of answers about several keys: those from write i to write k are at
@@ -101,11 +108,16 @@ var answers = func() []string {
 	return all
 }()
 
+// earlierWritesAfter counts the writes of earlier terms that follow an index in a leader's log.
+func (s *state) earlierWritesAfter(x, index int8) int {
+	return s.ring[x].Between(index, s.ring[x].StartIndex())
+}
+
 func (m *model) hasty(s *state) engine.Reason {
 	for i := range s.oms {
 		x := int8(i)
 		if m.whole.Has(x) && m.status(s, x) == om.LeaderReady && !m.caughtUp(s, x) {
-			return engine.Because("{0:om} says that it is ready, but has not run all earlier writes @ {0:om}/status {0:om}/executed", i)
+			return engine.Because("{0:om} reports that it is ready, but has not applied {1|write|writes} of earlier terms @ {0:om}/status {0:om}/executed", i, s.earlierWritesAfter(x, s.oms[x].Executed))
 		}
 	}
 	return engine.Reason{}
@@ -116,7 +128,7 @@ func (m *model) unflushed(s *state) engine.Reason {
 		x := int8(i)
 		n := &s.ring[x]
 		if m.whole.Has(x) && m.status(s, x) == om.LeaderReady && s.oms[x].Flushed < n.Transaction(n.StartIndex()) {
-			return engine.Because("{0:om} says that it is ready, but has not saved all earlier writes @ {0:om}/status {0:om}/flushed", i)
+			return engine.Because("{0:om} reports that it is ready, but has not flushed {1|write|writes} of earlier terms @ {0:om}/status {0:om}/flushed", i, s.earlierWritesAfter(x, s.oms[x].Flushed))
 		}
 	}
 	return engine.Reason{}
@@ -124,14 +136,14 @@ func (m *model) unflushed(s *state) engine.Reason {
 
 func (m *model) earlyRun(s *state) engine.Reason {
 	if r := &s.service; r.early {
-		return engine.Because("A background service started on {0:om}, which has not run all earlier writes @ {0:om}/service", int(r.om)-1)
+		return engine.Because("A background service started on {0:om} before it had applied the writes of earlier terms @ {0:om}/service", int(r.om)-1)
 	}
 	return engine.Reason{}
 }
 
 func (m *model) staleRun(s *state) engine.Reason {
 	if r := &s.service; r.stale {
-		return engine.Because("A background service on {0:om} has sent a request that is based on old data @ {0:om}/service", int(r.om)-1)
+		return engine.Because("A background service on {0:om} has submitted a request that is based on stale state @ {0:om}/service", int(r.om)-1)
 	}
 	return engine.Reason{}
 }
@@ -140,11 +152,11 @@ func (m *model) admitted(s *state) engine.Reason {
 	c := &s.client
 	switch {
 	case c.lacked > 0 && c.refused > 0:
-		return engine.Because("The client's bucket is saved, but the new leader says that it does not exist @ client/write/2")
+		return engine.Because("The new leader returns BUCKET_NOT_FOUND for a bucket whose creation was acknowledged @ client/write/2")
 	case c.lacked > 0 && c.layout:
-		return engine.Because("The new leader built a key for the old bucket, which does not exist any more @ client/layout")
+		return engine.Because("The new leader built a key for the layout of the old bucket, which no longer exists @ client/layout")
 	case c.lacked > 0:
-		return engine.Because("The new leader took a write before it had run all earlier ones @ client/write/2")
+		return engine.Because("The new leader accepted a write before it had applied those of earlier terms @ client/write/2")
 	}
 	return engine.Reason{}
 }
@@ -156,7 +168,7 @@ func (m *model) idleNotReady(s *state) engine.Reason {
 		if n.Role != raft.Leader || o.Handed < n.StartIndex() || n.Between(o.Flushed, o.Handed) > 0 || m.status(s, x) == om.LeaderReady {
 			continue
 		}
-		return engine.Because("{0:om} has saved everything, but says that it is not ready @ {0:om}/status {0:om}/applied", i)
+		return engine.Because("{0:om} has flushed everything, but still reports that it is not ready @ {0:om}/status {0:om}/applied", i)
 	}
 	return engine.Reason{}
 }
@@ -196,7 +208,7 @@ func (m *model) nothingFound(s *state) engine.Reason {
 	if r := &s.client.read; r.phase == answered && r.asked == 0 && s.client.acked&(1<<(r.found+1)-1) != 0 {
 		return engine.Reason{}
 	}
-	return engine.Because("no read has found a saved key yet")
+	return engine.Because("no read has found an acknowledged write yet")
 }
 
 func (m *model) noSecond(s *state) engine.Reason {

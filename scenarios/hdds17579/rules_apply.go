@@ -64,9 +64,9 @@ func (m *model) blocksConfEnd(s *state, at engine.At) engine.Reason {
 	o, n := s.of(at[0])
 	switch queue := o.Queue(n); {
 	case !o.Calling:
-		return engine.Because("{0:om} is not starting as the leader now", int(at[0]))
+		return engine.Because("{0:om} is not in notifyLeaderReady", int(at[0]))
 	case queue > 0:
-		return engine.Because("{0:om} waits until its queue is empty: {1|entry|entries} to go", int(at[0]), queue)
+		return engine.Because("{0:om} waits until its apply queue is empty: {1|entry|entries} to go", int(at[0]), queue)
 	}
 	return engine.Reason{}
 }
@@ -84,7 +84,7 @@ func (m *model) blocksApply(s *state, at engine.At) engine.Reason {
 	}
 	if m.holds(s, x) {
 		i := o.Next(n)
-		return engine.Because("{2:om} cannot run entry {0}: bucket {1:bucket} is locked", int(i), int(bucket(m.write(n, i))), int(x))
+		return engine.Because("{2:om} cannot apply entry {0}: bucket {1:bucket} is locked", int(i), int(bucket(m.write(n, i))), int(x))
 	}
 	return engine.Reason{}
 }
@@ -120,7 +120,7 @@ func (s *state) blocksFlushThread(x int8) engine.Reason {
 		return why
 	}
 	if s.oms[x].paused {
-		return engine.Because("{0:om} has paused saving", int(x))
+		return engine.Because("{0:om} has paused flushing", int(x))
 	}
 	return engine.Reason{}
 }

@@ -29,9 +29,9 @@ func (s *state) blocksCall(from, to int8) engine.Reason {
 	}
 	switch {
 	case s.cut.Has(from):
-		return engine.Because("{0:om} is cut off", int(from))
+		return engine.Because("{0:om} is partitioned", int(from))
 	case s.cut.Has(to):
-		return engine.Because("{0:om} is cut off", int(to))
+		return engine.Because("{0:om} is partitioned", int(to))
 	}
 	return engine.Reason{}
 }
@@ -67,9 +67,9 @@ func (m *model) blocksWrite(s *state, at engine.At) engine.Reason {
 func (m *model) notReady(s *state, x int8) engine.Reason {
 	o, n := &s.oms[x], &s.ring[x]
 	if !o.StartupDone(&m.code[x], n) {
-		return engine.Because("{0:om} is not ready: it has not reached entry {1}, its first as the leader", int(x), int(n.StartIndex()))
+		return engine.Because("{0:om} is not ready: it has not reached entry {1}, its startup entry", int(x), int(n.StartIndex()))
 	}
-	return engine.Because("{0:om} is not ready: it has not saved all earlier writes", int(x))
+	return engine.Because("{0:om} is not ready: its last applied index is still in an earlier term", int(x))
 }
 
 // lateWrites are the writes of later terms in a log.

@@ -151,14 +151,14 @@ func (m *model) blocksServe(s *state, at engine.At) engine.Reason {
 	case r.om != x || r.phase != starting && r.phase != waiting:
 		return engine.Because("no read waits on {0:om}", int(x))
 	case r.phase == starting:
-		return engine.Because("the read waits until {0:om} reaches entry {1}, its first as the leader", int(r.source), int(r.index))
+		return engine.Because("the read waits until {0:om} reaches entry {1}, its startup entry", int(r.source), int(r.index))
 	}
 	o, n := s.of(x)
 	if level := o.Level(n, m.code[x].NotifiesInOrder); !m.edge[x] && level < r.index {
 		return engine.Because("the read waits until {1:om} has passed entry {0}", int(r.index), int(x))
 	}
 	if m.edge[x] && !r.passed {
-		return engine.Because("the read waits for {1:om} to report entry {0}", int(r.index), int(x))
+		return engine.Because("the read waits for {1:om} to signal entry {0}", int(r.index), int(x))
 	}
 	return engine.Reason{}
 }

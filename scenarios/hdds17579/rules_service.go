@@ -33,7 +33,7 @@ func (m *model) blocksServiceStart(s *state, at engine.At) engine.Reason {
 	case status != om.LeaderReady:
 		return engine.Because("{0:om} is {1:status}", int(x), int(status))
 	case !m.serves(s, x):
-		return engine.Because("the service waits until {0:om} has run all earlier writes", int(x))
+		return engine.Because("the service waits until {0:om} has applied the writes of earlier terms", int(x))
 	}
 	return engine.Reason{}
 }

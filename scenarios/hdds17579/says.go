@@ -10,11 +10,11 @@ import (
 	"interleave/engine/ozone/raft"
 )
 
-// entryName is what an entry is in words: "new leader", "create key w1".
+// entryName is what an entry is in words: "startup entry of term 2", "create key w1".
 func (m *model) entryName(n *raft.Node, i int8) string {
 	w := m.write(n, i)
 	if w == 0 {
-		return "new leader"
+		return fmt.Sprintf("startup entry of term %d", n.At(i).Term)
 	}
 	return m.request(w)
 }
@@ -32,13 +32,13 @@ func (m *model) request(write int8) string {
 
 func (m *model) saysWrite(s *state, at engine.At) engine.Words {
 	w := m.nextWrite(&s.ring[at[0]])
-	sentence := fmt.Sprintf("a client asks %s to %s", omNames[at[0]], m.request(w))
+	sentence := fmt.Sprintf("client asks %s to %s", omNames[at[0]], m.request(w))
 	switch {
 	case !m.lacksBucket(s, at[0]):
 	case m.refuses:
-		sentence += ": no such bucket"
+		sentence += ": BUCKET_NOT_FOUND"
 	default:
-		sentence += ", built for the old bucket"
+		sentence += ", built for the old layout"
 	}
 	return engine.Words{Sentence: sentence, Brief: fmt.Sprintf("write w%d", w)}
 }
@@ -68,12 +68,12 @@ func (m *model) saysElect(s *state, at engine.At) engine.Words {
 // arrives.
 func (m *model) saysRead(s *state, at engine.At) engine.Words {
 	x, mode := at[0], om.Mode(at[1])
-	sentence := fmt.Sprintf("a client sends %s %s: ", omNames[x], modeArgs[mode].Title)
+	sentence := fmt.Sprintf("client sends %s %s: ", omNames[x], modeArgs[mode].Title)
 	switch way := m.options.Route(&m.code[x], mode, m.status(s, x)); way {
 	case om.Local:
 		sentence += m.found(s, x)
 	case om.Ratis:
-		sentence += "it waits for Ratis"
+		sentence += "it goes to Ratis"
 	default:
 		sentence += waySays[way]
 	}
@@ -137,15 +137,7 @@ func (m *model) found(s *state, x int8) string {
 }
 
 // waySays is what an OM does with a read, in words.
-var waySays = [...]string{om.RejectNotLeader: "ask the leader", om.RejectNotReady: "not ready, try again", om.Local: "answered at once", om.Ratis: "waits for Ratis"}
-
-// committed says through which entry a log is committed.
-func committed(index int8) string {
-	if index == 1 {
-		return "entry 1 is"
-	}
-	return engine.Through(int(index)) + map[bool]string{true: " is", false: " are"}[index == 0]
-}
+var waySays = [...]string{om.RejectNotLeader: "not the leader", om.RejectNotReady: "not ready, retry", om.Local: "answered at once", om.Ratis: "goes to Ratis"}
 
 // seen returns what an OM knows that has seen all entries through one.
 func seen(index int8) string {
@@ -172,9 +164,9 @@ func (m *model) saysIndex(s *state, at engine.At) engine.Words {
 		l = m.known(s, x)
 	}
 	n := &s.ring[l]
-	sentence := fmt.Sprintf("the read on %s must see %s", omNames[x], seen(n.Commit))
+	sentence := fmt.Sprintf("%s takes %d as the read index", omNames[x], n.Commit)
 	if m.members.Len() > 1 && !s.oms[l].StartupDone(&m.code[l], n) {
-		sentence = fmt.Sprintf("the read on %s waits until %s reaches its first entry as the leader", omNames[x], omNames[l])
+		sentence = fmt.Sprintf("%s holds the read until Ratis calls %s ready", omNames[x], omNames[l])
 	}
 	return engine.Words{Sentence: sentence, Brief: "index"}
 }

@@ -24,21 +24,22 @@ func Scenario() *engine.Scenario {
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "An acknowledged write is missing",
-		Impact:   "A new leader answers before it has caught up.",
+		Impact:   "A new leader answers reads before it has applied its log.",
 		Rests:    []string{"07", "16", "27"},
-		Mechanic: "An OM puts each request from the log into a queue, and runs it later. Ratis calls a new leader ready when everything is in that queue. " +
-			"The OM says so, too. But requests of the leader before it may still wait there. " +
-			"So it answers reads, takes writes and starts background services without knowing them.",
+		Mechanic: "An OM puts each committed write into its apply queue, and one thread applies it later. Ratis counts a write as applied as soon as it is queued. " +
+			"It calls a new leader ready when it reaches that leader's startup entry, and the OM then reports LEADER_AND_READY. " +
+			"But acknowledged writes of the previous term may still be in the queue. " +
+			"So the leader answers reads, accepts writes and starts background services on stale state.",
 		Trigger: []string{
-			"An OM becomes the leader, or starts again, while entries still wait to run.",
-			"It says “ready” too early.",
-			"A client reads or writes before the entries have run.",
+			"An OM with a backlog in its apply queue becomes the leader, or an OM restarts with committed writes that it had not flushed.",
+			"Ratis reaches the startup entry, and the OM reports that it is ready.",
+			"A client reads or writes before the backlog is applied.",
 		},
 		Effects: []string{
-			"A client is told that a saved key does not exist, or gets an empty list. Nobody corrects that.",
-			"Linearizable reads through Ratis can miss the key, too.",
-			"A write is prepared from old data. It can fail with BUCKET_NOT_FOUND, or be built for the wrong bucket layout.",
-			"Background services work with old data.",
+			"A client gets KEY_NOT_FOUND or an empty listing for an acknowledged write. Nothing retries or corrects that answer.",
+			"Linearizable reads through Ratis can miss the write too.",
+			"A write is prepared from stale state. It can fail with BUCKET_NOT_FOUND, or be built for the wrong bucket layout (argued from code).",
+			"Background services can run against state that lacks committed entries.",
 		},
 		Components: []engine.Component{
 			{Key: "om1", Title: "om1", Note: "the old leader"},
@@ -47,8 +48,8 @@ func Scenario() *engine.Scenario {
 			{Key: "client", Title: "client", Note: "writes and one read at a time"},
 		},
 		Picture: []engine.Holding{
-			{Who: "client wrote", Cell: "client/acked", Says: written},
-			{Who: "new leader says", Cell: "client/answer/w1", Says: answer, Rule: "fresh-default"},
+			{Who: "acknowledged", Cell: "client/acked", Says: written},
+			{Who: "new leader returns", Cell: "client/answer/w1", Says: answer, Rule: "fresh-default"},
 		},
 		Switches:   switches(),
 		Settings:   settings(),
@@ -76,8 +77,8 @@ var leftOut = []string{
 	"The leader's lease. A read asks all members in one event.",
 	"Metadata entries of Ratis. OMs switch them off since HDDS-13281.",
 	"Requests other than creating a key or its bucket. A read asks for every key at once.",
-	"When a key leaves the memory. It does so when it is saved, and no read notices.",
-	"What a background service finds. The model only has what it knows.",
+	"Eviction. A key leaves the table cache when it is flushed, and no read notices.",
+	"What a background service finds. The model only has the state that it sees.",
 	"The limits of local-lease reads, 10,000 entries and 5 s behind. They are kept.",
 	"Details of HDDS-17550, HDDS-16795 and RATIS-2313. The report names them, and does not say what they change.",
 	"Longer runs. There are 12 entries, two or three terms, and one crash in a term.",

@@ -8,25 +8,25 @@ import (
 // versions are the versions of an OM.
 func versions() []engine.Option {
 	return []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "a new leader says “ready” when it reaches its first entry as the leader, even if older writes still wait in its queue"},
-		{Key: "term-check", Title: "ready when all is saved", Note: "the proposed patch. A new leader says “ready” only when it has saved all earlier writes",
+		{Key: "shipped", Title: "as shipped", Note: "a new leader is ready when Ratis reaches its startup entry, even if writes of earlier terms are still in the apply queue"},
+		{Key: "term-check", Title: "check the applied term", Note: "the proposed patch. A leader is ready only when its last applied index is in the current term, so all earlier writes are applied and flushed",
 			Closes: "default reads, reads without a hint and leader-only reads on a new leader, new writes, and services that start later",
 			Leaves: "allow-follower and local-lease reads on a leader that is not ready, reads from a follower, and a service that runs already"},
 		{Key: "laf-reject", Title: "refuse allow-follower reads", Note: "mentioned in the report. A leader that is not ready refuses allow-follower reads",
-			Closes: "nothing by itself, because the new leader says “ready” too early", Leaves: "everything"},
+			Closes: "nothing by itself, because the new leader reports ready too early", Leaves: "everything"},
 		{Key: "lease-fix", Title: "no lease on a leader", Note: "stands for HDDS-17550. A leader does not answer local-lease reads at once",
-			Closes: "local-lease reads before the leader reaches its first entry", Leaves: "everything after that"},
-		{Key: "service-check", Title: "services check first", Note: "stands for HDDS-16795. The two deleting services start only when the leader has run all earlier writes",
+			Closes: "local-lease reads before the leader reaches its startup entry", Leaves: "everything after that"},
+		{Key: "service-check", Title: "services check first", Note: "stands for HDDS-16795. The two deleting services start only when the leader has applied the writes of earlier terms",
 			Closes: "the start of these two services", Leaves: "all reads and writes, and the other services"},
-		{Key: "ratis-waits", Title: "Ratis waits", Note: "the idea of RATIS-2313. A new leader counts as started only when it has run all earlier writes",
-			Closes: "all that asks whether the leader is ready, and allow-follower reads on a leader", Leaves: "reads from a follower. The leader is ready before it has saved everything"},
+		{Key: "ratis-waits", Title: "Ratis waits", Note: "the idea of RATIS-2313. Ratis calls a new leader ready only when it has applied the writes of earlier terms",
+			Closes: "all that asks whether the leader is ready, and allow-follower reads on a leader", Leaves: "reads from a follower. The leader is ready before it has flushed everything"},
 		{Key: "in-order", Title: "reads wait in order", Note: "a read that goes through Ratis waits for all earlier writes",
 			Closes: "reads through Ratis", Leaves: "reads that are answered at once, services and new writes"},
-		{Key: "callback-waits", Title: "wait when it becomes the leader", Note: "a new leader first empties its queue",
-			Closes: "reads through Ratis on the leader", Leaves: "reads that are answered at once, services and new writes, because the leader says “ready” before"},
-		{Key: "ratis2-ready", Title: "as with Ratis 2", Note: "a leader is ready when it has saved everything before its first entry, as before Ozone 1.4.0",
+		{Key: "callback-waits", Title: "wait in notifyLeaderReady", Note: "notifyLeaderReady returns only when the apply queue is empty",
+			Closes: "reads through Ratis on the leader", Leaves: "reads that are answered at once, services and new writes, because the leader reports ready before that call"},
+		{Key: "ratis2-ready", Title: "as with Ratis 2", Note: "a leader is ready when its last applied index has reached its startup entry, as before Ozone 1.4.0",
 			Closes: "what the patch closes", Leaves: "what the patch leaves"},
-		{Key: "term-check-laf-reject", Title: "patch, refuse allow-follower reads", Note: "the patch and its possible next step"},
+		{Key: "term-check-laf-reject", Title: "patch, refuse allow-follower reads", Note: "the patch and the follow-up that the report suggests"},
 		{Key: "term-check-lease-fix", Title: "patch, no lease on a leader", Note: "the patch, and no local-lease answer from a leader"},
 		{Key: "term-check-in-order", Title: "patch, reads wait in order", Note: "the patch, and reads through Ratis wait for all earlier writes"},
 		{Key: "term-check-laf-reject-lease-fix", Title: "patch and both read fixes", Note: "the patch, no allow-follower reads before the leader is ready, and no lease on a leader"},
@@ -49,13 +49,13 @@ func switches() []engine.Switch {
 		}
 		all = append(all,
 			engine.Switch{Key: arg.Name, Component: arg.Name, Title: "version", Version: true, Choices: versions(), Absent: there},
-			engine.Switch{Key: arg.Name + "-index", Component: arg.Name, Title: "how it counts what is done", Absent: there, Choices: []engine.Option{
-				{Key: "head", Title: "as today", Note: "HDDS-10798. A save also counts the first entry of a leader, once everything before it is saved"},
-				{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546. The next save counts it"},
-				{Key: "none", Title: "only writes", Note: "the first entry of a leader is never counted"},
+			engine.Switch{Key: arg.Name + "-index", Component: arg.Name, Title: "how the last applied index moves", Absent: there, Choices: []engine.Option{
+				{Key: "head", Title: "as today", Note: "HDDS-10798. A flush moves it onto a following startup entry, once everything before that is flushed"},
+				{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546. Only the next flush moves it onto the startup entry"},
+				{Key: "none", Title: "only writes", Note: "a flush never moves it onto a startup entry"},
 			}},
 			engine.Switch{Key: arg.Name + "-queue", Component: arg.Name, Title: "how reads wait", Absent: there, Choices: []engine.Option{
-				{Key: "level", Title: "for a number", Note: "Ratis 3.2.2 and later. A read goes on when the OM has passed its entry"},
+				{Key: "level", Title: "for an index", Note: "Ratis 3.2.2 and later. A read goes on when the OM has passed its entry"},
 				{Key: "edge", Title: "for a signal", Note: "Ratis 3.0 to 3.2.1. A read looks once, and then waits for the next signal"},
 			}})
 	}
@@ -72,12 +72,12 @@ func settings() []engine.Switch {
 	}
 	return []engine.Switch{
 		numbers("oms", "OMs", "a ring of three, or a single OM", "3", "1"),
-		{Key: "first", Title: "how om1 saves", Choices: []engine.Option{
-			{Key: "short", Title: "at once", Note: "om1 saves each write when it runs it. With terms=3 or oms=1 it saves later"},
-			{Key: "full", Title: "later", Note: "om1 saves its writes later, as om2 does"}}},
+		{Key: "first", Title: "when om1 flushes", Choices: []engine.Option{
+			{Key: "short", Title: "at once", Note: "om1 flushes each write when it applies it. With terms=3 or oms=1 it flushes later"},
+			{Key: "full", Title: "later", Note: "om1 flushes its writes later, as om2 does"}}},
 		{Key: "third", Title: "what om3 does", Choices: []engine.Option{
-			{Key: "voter", Title: "it only votes", Note: "om3 has a log, and runs nothing"},
-			{Key: "full", Title: "everything", Note: "om3 runs the writes, and clients can read from it"}}},
+			{Key: "voter", Title: "it only votes", Note: "om3 has a log, and applies nothing"},
+			{Key: "full", Title: "everything", Note: "om3 applies the writes, and clients can read from it"}}},
 		{Key: "option", Title: "reads through Ratis", Choices: []engine.Option{
 			{Key: "default", Title: "no", Note: "ozone.om.ha.raft.server.read.option=DEFAULT"},
 			{Key: "linearizable", Title: "yes", Note: "ozone.om.ha.raft.server.read.option=LINEARIZABLE. The report writes ozone.om.ratis.server.read.option"}}},
@@ -89,9 +89,9 @@ func settings() []engine.Switch {
 			{Key: "local-lease", Title: "local lease"}, {Key: "linearizable", Title: "leader only or allow follower"}, {Key: "any", Title: "all five"}}},
 		numbers("before", "writes to the first leader", "before the leader changes", "2", "0", "1", "3", "4", "5", "6"),
 		numbers("after", "writes to later leaders", "after the leader has changed", "1", "0"),
-		numbers("prefill", "writes at the start", "the client was told OK. Only the leader has run them", "0", "1", "2", "3", "4", "5"),
-		numbers("terms", "leaders in a row", "with 3 om1 can lead again", "2", "3"),
-		numbers("permits", "unsaved writes", "ozone.om.unflushed.transaction.max.count, the most writes that an OM may leave unsaved", "2", "1", "3", "10"),
+		numbers("prefill", "writes at the start", "they are acknowledged, and only the leader has applied them", "0", "1", "2", "3", "4", "5"),
+		numbers("terms", "terms", "with 3 om1 can lead again", "2", "3"),
+		numbers("permits", "unflushed writes", "ozone.om.unflushed.transaction.max.count, the most writes that an OM may leave unflushed", "2", "1", "3", "10"),
 		{Key: "service", Title: "background service", Choices: []engine.Option{
 			{Key: "off", Title: "off"},
 			{Key: "deleting", Title: "key or directory deletion", Note: "it deletes old keys or directories"},
@@ -101,9 +101,9 @@ func settings() []engine.Switch {
 			{Key: "key", Title: "keys", Note: "every write creates a key"},
 			{Key: "bucket", Title: "a bucket, then keys", Note: "the first write creates the bucket that the others need"},
 			{Key: "layout", Title: "a bucket again, then keys", Note: "the first write creates the bucket again, with another layout"}}},
-		kit.OnOff("stall", "locks", "an OM may lock a bucket. Then it cannot run writes to that bucket"),
-		kit.OnOff("pause", "pauses", "an OM may stop saving for a while"),
-		kit.OnOff("cut", "cuts", "an OM may be cut off from the others"),
-		kit.OnOff("crash", "crashes", "an OM may crash and start again"),
+		kit.OnOff("stall", "locks", "an OM may lock a bucket. Then it cannot apply writes to that bucket"),
+		kit.OnOff("pause", "pauses", "an OM may pause its flush thread"),
+		kit.OnOff("cut", "partitions", "an OM may be partitioned from the others"),
+		kit.OnOff("crash", "crashes", "an OM may crash and restart"),
 	}
 }

@@ -39,25 +39,25 @@ func (m *model) omPanel(s *state, x int8) engine.Panel {
 	o, n := s.of(x)
 	p := engine.Panel{
 		Key: omNames[x], Kind: "om", Title: omNames[x],
-		Note: fmt.Sprintf("%d run · %d saved", n.Between(0, o.Executed), n.Between(0, o.Flushed)),
+		Note: fmt.Sprintf("%d applied · %d flushed", n.Between(0, o.Executed), n.Between(0, o.Flushed)),
 		Tables: []engine.Table{
 			m.stateStrip(s, x),
 			m.logStrip(s, x),
-			{Title: "is it ready?", Cells: m.readyCells(s, x)},
-			{Key: "would", Title: "what a client would be told now", Cells: m.wouldCells(s, x)},
-			{Title: "how far it is", Cells: m.appliedCells(s, x)},
-			{Title: "queue", Cells: []engine.Cell{
-				{Key: "execution-queue", Label: "queue: still to run", Value: kit.List(m.indexes(n, o.Executed, o.Handed)), List: true, Pinned: true},
+			{Title: "readiness", Cells: m.readyCells(s, x)},
+			{Key: "would", Title: "what a read would get now", Cells: m.wouldCells(s, x)},
+			{Title: "log indexes", Cells: m.appliedCells(s, x)},
+			{Title: "apply queue", Cells: []engine.Cell{
+				{Key: "execution-queue", Label: "entries in the apply queue", Value: kit.List(m.indexes(n, o.Executed, o.Handed)), List: true, Pinned: true},
 				{Key: "stalled", Label: "locked buckets", Value: stalledName(o.stalled), List: true},
-				{Key: "permits", Label: "writes that it may leave unsaved", Value: m.permits(s, x)},
+				{Key: "permits", Label: "free permits for unflushed writes", Value: m.permits(s, x)},
 			}},
-			{Key: "buffer", Title: "what is to be saved", Cells: []engine.Cell{
-				{Key: "current", Label: "waits to be saved", Value: kit.List(m.indexes(n, o.Swapped, o.Executed)), List: true},
-				{Key: "ready", Label: "is being saved", Value: kit.List(m.indexes(n, o.Flushed, o.Swapped)), List: true},
-				{Key: "paused", Label: "saving is paused", Value: kit.YesNo(o.paused)},
+			{Key: "buffer", Title: "double buffer", Cells: []engine.Cell{
+				{Key: "current", Label: "entries in the double buffer", Value: kit.List(m.indexes(n, o.Swapped, o.Executed)), List: true},
+				{Key: "ready", Label: "entries being flushed", Value: kit.List(m.indexes(n, o.Flushed, o.Swapped)), List: true},
+				{Key: "paused", Label: "flushing is paused", Value: kit.YesNo(o.paused)},
 			}},
-			{Key: "key-cache", Title: "keys, in memory", Cells: m.keyCells(s, x, true)},
-			{Key: "key", Title: "keys, on disk", Cells: m.keyCells(s, x, false)},
+			{Key: "key-cache", Title: "table cache", Cells: m.keyCells(s, x, true)},
+			{Key: "key", Title: "RocksDB", Cells: m.keyCells(s, x, false)},
 			{Title: "process", Cells: m.processCells(s, x)},
 		},
 	}
@@ -85,15 +85,15 @@ func (m *model) stateStrip(s *state, x int8) engine.Table {
 		case conf:
 			c.Value, c.Slot = "done", engine.SlotDone
 		case i <= o.Flushed:
-			c.Value, c.Says, c.Slot = "flushed", "saved", engine.SlotDone
+			c.Value, c.Says, c.Slot = "flushed", "", engine.SlotDone
 		case i <= o.Executed:
-			c.Value, c.Says, c.Slot = "executed", "run, not saved", engine.SlotDone
+			c.Value, c.Says, c.Slot = "executed", "applied, not flushed", engine.SlotDone
 		case i <= claimed:
-			c.Value, c.Says, c.Slot = "queued", "not run", engine.SlotHole
+			c.Value, c.Says, c.Slot = "queued", "not applied", engine.SlotHole
 		case i == o.Next(n) && m.holds(s, x):
-			c.Value, c.Says, c.Slot = "queued", "held up", engine.SlotWaiting
+			c.Value, c.Says, c.Slot = "queued", "blocked", engine.SlotWaiting
 		default:
-			c.Value, c.Says, c.Slot = "queued", "in the queue", engine.SlotPart
+			c.Value, c.Says, c.Slot = "queued", "in the apply queue", engine.SlotPart
 		}
 		t.Cells = append(t.Cells, c)
 	}
@@ -106,7 +106,7 @@ func (m *model) slotName(s *state, i int8) string {
 	case i > n.Last:
 		return fmt.Sprintf("entry %d", i)
 	case n.At(i).Conf():
-		return "new leader"
+		return "startup entry"
 	default:
 		return m.logName(n, i)
 	}
@@ -118,14 +118,14 @@ func (m *model) brackets(s *state, x int8) []engine.Bracket {
 	o, n := s.of(x)
 	var all []engine.Bracket
 	if m.status(s, x) == om.LeaderReady {
-		all = append(all, engine.Bracket{Label: "says: ready", Through: int(n.StartIndex()), Broken: !m.caughtUp(s, x)})
+		all = append(all, engine.Bracket{Label: "reports ready", Through: int(n.StartIndex()), Broken: !m.caughtUp(s, x)})
 	}
 	if m.options.Linearizable {
 		level := o.Level(n, m.code[x].NotifiesInOrder)
-		all = append(all, engine.Bracket{Label: "lets reads pass", Through: int(level), Broken: n.Transaction(level) > o.Executed})
+		all = append(all, engine.Bracket{Label: "ReadIndex passed", Through: int(level), Broken: n.Transaction(level) > o.Executed})
 	}
 	if m.code[x].NeedsTerm || m.code[x].NeedsIndex {
-		all = append(all, engine.Bracket{Label: "counts as done", Through: int(o.Applied), Broken: n.Transaction(o.Applied) > o.Flushed})
+		all = append(all, engine.Bracket{Label: "last applied index", Through: int(o.Applied), Broken: n.Transaction(o.Applied) > o.Flushed})
 	}
 	return all
 }
@@ -148,10 +148,10 @@ func (m *model) logStrip(s *state, x int8) engine.Table {
 	return t
 }
 
-// slotWords is what an entry is, in the room of a slot: "w1" or "new leader".
+// slotWords is what an entry is, in the room of a slot: "w1" or "startup entry".
 func (m *model) slotWords(n *raft.Node, i int8) string {
 	if n.At(i).Conf() {
-		return m.entryName(n, i)
+		return "startup entry"
 	}
 	return m.logName(n, i)
 }
@@ -170,9 +170,9 @@ func (m *model) readyCells(s *state, x int8) []engine.Cell {
 		start, ratis = strconv.Itoa(int(n.StartIndex())), kit.YesNo(o.StartupDone(&m.code[x], n))
 	}
 	return []engine.Cell{
-		{Key: "status", Label: "status", Value: m.status(s, x).String(), Says: statusSays[m.status(s, x)], Pinned: true},
-		{Key: "ratis-ready", Label: "has reached its first entry as the leader", Value: ratis, Derived: true},
-		{Key: "start-index", Label: "first entry as the leader", Value: start},
+		{Key: "status", Label: "leader status", Value: m.status(s, x).String(), Says: statusSays[m.status(s, x)], Pinned: true},
+		{Key: "ratis-ready", Label: "Ratis calls it ready", Value: ratis, Derived: true},
+		{Key: "start-index", Label: "index of its startup entry", Value: start},
 	}
 }
 
@@ -205,12 +205,12 @@ func (m *model) appliedCells(s *state, x int8) []engine.Cell {
 		return engine.Cell{Key: key, Label: label, Value: strconv.Itoa(int(i)), Says: engine.Through(int(i))}
 	}
 	cells := []engine.Cell{
-		through("ratis-applied", "has taken from the log", o.Handed),
-		through("executed", "has run", o.Executed),
-		{Key: "applied", Label: "counts as done", Value: fmt.Sprintf("%d:%d", n.At(o.Applied).Term, o.Applied), Says: engine.Through(int(o.Applied))},
-		through("flushed", "saved to disk", o.Flushed),
-		through("read-notified", "lets reads pass", o.Level(n, m.code[x].NotifiesInOrder)),
-		through("commit", "knows to be committed", n.Commit),
+		through("ratis-applied", "applied according to Ratis", o.Handed),
+		through("executed", "applied by the OM", o.Executed),
+		{Key: "applied", Label: "last applied index", Value: fmt.Sprintf("%d:%d", n.At(o.Applied).Term, o.Applied), Says: engine.Through(int(o.Applied))},
+		through("flushed", "flushed to RocksDB", o.Flushed),
+		through("read-notified", "passed by the ReadIndex wait", o.Level(n, m.code[x].NotifiesInOrder)),
+		through("commit", "committed", n.Commit),
 	}
 	for i := range cells[:3] {
 		cells[i].Pinned = true
@@ -232,7 +232,7 @@ func (m *model) keyCells(s *state, x int8, cache bool) []engine.Cell {
 	for w := int8(1); w <= m.early+m.late; w++ {
 		i := m.place(n, w)
 		name := "w" + strconv.Itoa(int(w))
-		c := engine.Cell{Key: name, Label: "key " + name + ", on disk", Value: engine.Absent, Says: "no entry"}
+		c := engine.Cell{Key: name, Label: "key " + name + " in RocksDB", Value: engine.Absent, Says: "no row"}
 		switch {
 		case cache && i > o.Flushed && i <= o.Executed:
 			c.Value, c.Says = fmt.Sprintf("present@%d", i), "exists"
@@ -242,7 +242,7 @@ func (m *model) keyCells(s *state, x int8, cache bool) []engine.Cell {
 			c.Value, c.Says = "present", "exists"
 		}
 		if cache {
-			c.Label = "key " + name + ", in memory"
+			c.Label = "key " + name + " in the table cache"
 		}
 		cells = append(cells, c)
 	}

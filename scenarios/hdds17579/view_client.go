@@ -13,10 +13,10 @@ import (
 func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 	cells := []engine.Cell{
 		{Key: "read", Label: "read", Value: m.readName(s), Says: m.readSays(s), Pinned: true},
-		{Key: "acked", Label: "list of saved keys", Value: kit.List(joinWrites(m.acknowledged(s), " ")), List: true},
+		{Key: "acked", Label: "acknowledged writes", Value: kit.List(joinWrites(m.acknowledged(s), " ")), List: true},
 	}
 	if m.buckets {
-		cells = append(cells, engine.Cell{Key: "layout", Label: "a key was built for the old bucket", Value: kit.YesNo(s.client.layout)})
+		cells = append(cells, engine.Cell{Key: "layout", Label: "a key was built for the old layout", Value: kit.YesNo(s.client.layout)})
 	}
 	return engine.Panel{
 		Key: "client", Kind: "client", Title: "client",
@@ -109,15 +109,15 @@ func (m *model) readSays(s *state) string {
 	case answered:
 		return what + ", answered"
 	case rejected:
-		return what + ", to be tried again"
+		return what + ", to be retried"
 	}
 	return what + ", waits"
 }
 
 // answerSays are values of an answer in words.
 var answerSays = map[string]string{
-	"-": "nothing yet", "FOUND": "found", "KEY_NOT_FOUND": "no such key",
-	faultNames[notLeader]: "ask the leader", faultNames[notReady]: "not ready, try again", faultNames[readFailed]: "the read failed, try again",
+	"-": "nothing yet", "FOUND": "found", "KEY_NOT_FOUND": "key not found",
+	faultNames[notLeader]: "not the leader", faultNames[notReady]: "not ready, retry", faultNames[readFailed]: "the read failed, retry",
 }
 
 // answerCells are what the last read brought for each key, and for a listing.

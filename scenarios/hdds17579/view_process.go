@@ -20,18 +20,18 @@ func (m *model) processCells(s *state, x int8) []engine.Cell {
 	}
 	service, serves := "-", "none"
 	if r := &s.service; r.om == x+1 {
-		service, serves = fmt.Sprintf("runs on a state through %d", r.view), "runs, and knows "+seen(r.view)
+		service, serves = fmt.Sprintf("runs on a state through %d", r.view), "running, sees "+seen(r.view)
 		if r.done {
-			service, serves = fmt.Sprintf("ran on a state through %d", r.view), "has run, and knew "+seen(r.view)
+			service, serves = fmt.Sprintf("ran on a state through %d", r.view), "done, saw "+seen(r.view)
 		}
 	}
 	cells := []engine.Cell{
 		{Key: "role", Label: "role", Value: n.Role.String(), Says: strings.ToLower(n.Role.String())},
 		{Key: "term", Label: "term", Value: strconv.Itoa(int(n.Term)), Pinned: true},
-		{Key: "calling", Label: "is still starting as the leader", Value: kit.YesNo(o.Calling)},
+		{Key: "calling", Label: "is in notifyLeaderReady", Value: kit.YesNo(o.Calling)},
 		{Key: "service", Label: "background service", Value: service, Says: serves},
 		{Key: "state", Label: "process", Value: process, Says: map[string]string{"UP": "running", "DOWN": "down"}[process]},
-		{Key: "link", Label: "connection", Value: link, Says: map[string]string{"up": "connected", "cut": "cut off"}[link]},
+		{Key: "link", Label: "connection", Value: link, Says: map[string]string{"up": "connected", "cut": "partitioned"}[link]},
 	}
 	if m.indexed {
 		leader := "none"

@@ -42,11 +42,11 @@ func (i *Install) Busy(r *Rules) bool {
 func (i *Install) BlocksNotified() engine.Reason {
 	switch i.Status {
 	case Queued:
-		return engine.Because("a download from {0:om} is under way", int(i.From))
+		return engine.Because("a checkpoint install from {0:om} is in progress", int(i.From))
 	case Downloaded:
-		return engine.Because("a downloaded database waits to be used")
+		return engine.Because("a downloaded checkpoint waits to be installed")
 	case Failed:
-		return engine.Because("the failed download is not cleared yet")
+		return engine.Because("Ratis has not logged the failed install yet")
 	}
 	return engine.Reason{}
 }
@@ -57,7 +57,7 @@ func (i *Install) Begin(from int8) { *i = Install{Status: Queued, From: from} }
 // BlocksRun: the install thread runs what is queued.
 func (i *Install) BlocksRun() engine.Reason {
 	if i.Status != Queued {
-		return engine.Because("no download was asked for")
+		return engine.Because("no leader has asked it to install a checkpoint")
 	}
 	return engine.Reason{}
 }
@@ -100,7 +100,7 @@ func (i *Install) unavailable(r *Rules, rec *engine.Recorder, line string) {
 		return
 	}
 	if line == failedDownload {
-		line = fmt.Sprintf(line, r.Names[from])
+		line = fmt.Sprintf(line, r.id(from))
 	}
 	if line != "" {
 		rec.Log(r.Name(), engine.Error, "OzoneManager", "%s", line)
@@ -126,7 +126,7 @@ func (i *Install) Collect(r *Rules, rec *engine.Recorder) {
 // BlocksClear: only a failed install is cleared.
 func (i *Install) BlocksClear() engine.Reason {
 	if i.Status != Failed {
-		return engine.Because("no download has failed")
+		return engine.Because("no checkpoint install has failed")
 	}
 	return engine.Reason{}
 }
@@ -156,7 +156,7 @@ func (i *Install) Take(index int8) { i.Status, i.Index = Downloaded, index }
 // BlocksFinish: a later notification completes a download.
 func (i *Install) BlocksFinish() engine.Reason {
 	if i.Status != Downloaded {
-		return engine.Because("no database was downloaded")
+		return engine.Because("it has downloaded no checkpoint")
 	}
 	return engine.Reason{}
 }

@@ -15,9 +15,9 @@ func (r *Ring) blocksAppend(l, f int8) engine.Reason {
 	case r[l].Role != Leader:
 		return engine.Because("{0:om} is not the leader", int(l))
 	case !r[l].Members().Has(f):
-		return engine.Because("{1:om} is not a member for {0:om}", int(l), int(f))
+		return engine.Because("{1:om} is not in the ring of {0:om}", int(l), int(f))
 	case r[f].Term > r[l].Term:
-		return engine.Because("{1:om} knows a newer leader than {0:om}", int(l), int(f))
+		return engine.Because("{1:om} is in a higher term than {0:om}", int(l), int(f))
 	}
 	return engine.Reason{}
 }
@@ -33,9 +33,9 @@ func (r *Ring) BlocksReplicate(l, f int8, p Previous) engine.Reason {
 	case next > r[l].Last:
 		return engine.Because("{1:om} has all entries of {0:om}", int(l), int(f))
 	case next <= r[l].Purged:
-		return engine.Because("{1:om} needs entry {2}. {0:om} has deleted entries 1 to {3}", int(l), int(f), int(next), int(r[l].Purged))
+		return engine.Because("{1:om} needs entry {2}, but {0:om} has purged entries 1 to {3}", int(l), int(f), int(next), int(r[l].Purged))
 	case r.Orphan(l, f, p):
-		return engine.Because("{0:om} has deleted the entry before entry {1}", int(l), int(next))
+		return engine.Because("{0:om} has purged the entry before entry {1}", int(l), int(next))
 	}
 	return engine.Reason{}
 }
@@ -65,7 +65,7 @@ func (r *Ring) BlocksCommit(l int8) engine.Reason {
 	}
 	first := n.Commit + 1
 	if own := r.own(l); own > first {
-		return engine.Because("only {1} of {2} OMs have entry {0}, the first of the new leader", int(own), r.holders(l, own).Len(), n.Members().Len())
+		return engine.Because("only {1} of {2} OMs have entry {0}, the leader's startup entry", int(own), r.holders(l, own).Len(), n.Members().Len())
 	}
 	return engine.Because("only {1} of {2} OMs have entry {0}", int(first), r.holders(l, first).Len(), n.Members().Len())
 }
@@ -115,7 +115,7 @@ func (r *Ring) BlocksLearn(l, f int8) engine.Reason {
 	match := r.Match(l, f)
 	switch {
 	case match < r[l].Purged:
-		return engine.Because("{1:om} needs entry {2}. {0:om} has deleted entries 1 to {3}", int(l), int(f), int(match)+1, int(r[l].Purged))
+		return engine.Because("{1:om} needs entry {2}, but {0:om} has purged entries 1 to {3}", int(l), int(f), int(match)+1, int(r[l].Purged))
 	case r[f].Term == r[l].Term && r[f].Commit >= min(r[l].Commit, match):
 		return engine.Because("{0:om} has nothing new for {1:om}", int(l), int(f))
 	}

@@ -10,7 +10,7 @@ import (
 func TestClaims(t *testing.T) {
 	for target, want := range map[string]struct{ has, hasNot string }{
 		"/s/hdds-16810?k=12&p=report":       {"changed fromclaims nothing → to claims commits 1 to 4", ""},
-		"/s/hdds-17579?k=10&p=linearizable": {"om2 claims✕ not held: says: readyom2 claims✕ not held: lets reads pass", "changed fromlets reads"},
+		"/s/hdds-17579?k=10&p=linearizable": {"om2 claims✕ not held: reports readyom2 claims✕ not held: ReadIndex passed", "changed fromReadIndex"},
 	} {
 		page := text(read(t, target))
 		if !strings.Contains(page, want.has) {
@@ -26,7 +26,7 @@ func TestClaims(t *testing.T) {
 // declared setup.
 func TestMatrixSaysAll(t *testing.T) {
 	page := text(read(t, "/s/hdds-17579/check"))
-	for _, title := range []string{"A read finds every saved key", "A ready leader has run all earlier writes", "A leader becomes ready"} {
+	for _, title := range []string{"A default read sees every acknowledged write", "A ready leader has applied all writes of earlier terms", "A leader becomes ready"} {
 		if !strings.Contains(page, title) {
 			t.Errorf("the matrix has no column %q", title)
 		}
@@ -38,7 +38,7 @@ func TestMatrixSaysAll(t *testing.T) {
 func TestQuietRows(t *testing.T) {
 	h := reading()
 	const says, folds = "No value changes.", "more values"
-	if page := text(body(t, get(h, "/s/hdds-17579?k=13&p=patched-linearizable"))); !strings.Contains(page, says) || !strings.Contains(page, "Step 13: a client sends om2 a leader-only read: not ready, try again.") {
+	if page := text(body(t, get(h, "/s/hdds-17579?k=13&p=patched-linearizable"))); !strings.Contains(page, says) || !strings.Contains(page, "Step 13: client sends om2 a leader-only read: not ready, retry.") {
 		t.Errorf("a step that changes nothing does not say %q beside its event", says)
 	}
 	page := body(t, get(h, "/s/hdds-17458?k=14&p=report"))

@@ -47,8 +47,8 @@ func TestPictures(t *testing.T) {
 	page := body(t, get(reading(), "/"))
 	for id, says := range map[string]string{
 		"hdds-17458": "om1 bucket deleted om2 bucket is there (wrong)",
-		"hdds-17579": "client wrote 2 keys new leader says no such key (wrong)",
-		"hdds-16832": "om2 has up to entry 9 om1 has up to entry 4 (wrong)",
+		"hdds-17579": "acknowledged 2 keys new leader returns key not found (wrong)",
+		"hdds-16832": "om2 has applied up to entry 9 om1 has applied up to entry 4 (wrong)",
 		"hdds-16804": "SCM ordered 2 repairs datanode did no repair (wrong)",
 		"hdds-16810": "d3 claims pieces 1 to 4 d3 has piece 1 (wrong)",
 		"hdds-13086": "SCM ordered 2 repairs datanode runs two at once (wrong)",

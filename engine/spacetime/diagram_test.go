@@ -55,7 +55,7 @@ func TestWhoToldWhom(t *testing.T) {
 		"18 om2 leads election",
 		"19 om2 4 to om1, om2>om1 appendEntries",
 		"20 om2 4 to om3, om2>om3 appendEntries",
-		"21 om2 commit",
+		"21 om2 commit 4",
 		"22 om2 reach 4 !",
 		"23 om2 read, client>om2 submitRequest, om2>client answer !",
 		"24 om2 unlock b2",
@@ -67,7 +67,7 @@ func TestWhoToldWhom(t *testing.T) {
 		t.Errorf("%d branches leave after step 19, want 2", d.Steps[1].Forks)
 	}
 	first := d.Rows[0]
-	if want := []spacetime.Span{{From: 18, To: 21, Outcome: engine.Holds}, {From: 22, To: 24, Outcome: engine.Broken}}; !strings.Contains(first.Title, "ready leader has run") || !slices.Equal(first.Spans, want) {
+	if want := []spacetime.Span{{From: 18, To: 21, Outcome: engine.Holds}, {From: 22, To: 24, Outcome: engine.Broken}}; !strings.Contains(first.Title, "ready leader has applied") || !slices.Equal(first.Spans, want) {
 		t.Errorf("the first row is %+v: the property that breaks first, at step 22, belongs there", first)
 	}
 }

@@ -22,8 +22,8 @@ func (m *model) omPanel(s *state, x int8, t engine.Tallies) engine.Panel {
 			peersTable(s, o),
 			{Title: "checkpoint", Cells: []engine.Cell{
 				{Key: "install", Label: "checkpoint install", Value: o.install.Status.String(), Says: installSays(&o.install), Pinned: true},
-				{Key: "attempts", Label: "failed installs", Value: strconv.Itoa(t[name+"/attempts"]), Tally: true},
-				{Key: "error-lines", Label: "ERROR lines in its server log", Value: strconv.Itoa(t[name+"/error-lines"]), Tally: true},
+				{Key: "attempts", Label: "number of failed installs", Value: strconv.Itoa(t[name+"/attempts"]), Tally: true},
+				{Key: "error-lines", Label: "number of ERROR lines", Value: strconv.Itoa(t[name+"/error-lines"]), Tally: true},
 			}},
 			m.progressTable(s, x),
 			{Key: "match", Title: "match index of each follower", Cells: m.followers(s, x, "match index of %s", s.ring.Match)},
@@ -51,30 +51,30 @@ func peersTable(s *state, o *om) engine.Table {
 		says = "not created yet"
 	}
 	return engine.Table{Title: "peers", Cells: []engine.Cell{
-		{Key: "provider", Label: "peers of the snapshot provider", Value: who, Says: says, List: o.members.HasProvider, Pinned: true},
-		{Key: "peers", Label: "peers of the OM", Value: setName(o.members.Nodes), Says: setSays(o.members.Nodes), List: true},
-		{Key: "raft-peers", Label: "peers of the Ratis server", Value: setName(o.members.Raft), Says: setSays(o.members.Raft), List: true},
-		{Key: "config", Label: "OMs in its configuration", Value: setName(s.config), Says: setSays(s.config), List: true},
+		{Key: "provider", Label: "snapshot provider's peer list", Value: who, Says: says, List: o.members.HasProvider, Pinned: true},
+		{Key: "peers", Label: "peer list", Value: setName(o.members.Nodes), Says: setSays(o.members.Nodes), List: true},
+		{Key: "raft-peers", Label: "Ratis server's peer list", Value: setName(o.members.Raft), Says: setSays(o.members.Raft), List: true},
+		{Key: "config", Label: "configuration", Value: setName(s.config), Says: setSays(s.config), List: true},
 	}}
 }
 
 // progressTable has the log indexes of an OM.
 func (m *model) progressTable(s *state, x int8) engine.Table {
 	n, o := &s.ring[x], &s.oms[x]
-	through := func(key, label string, index int) engine.Cell {
-		return engine.Cell{Key: key, Label: label, Value: strconv.Itoa(index), Says: engine.Through(index)}
+	indexCell := func(key, label string, index int) engine.Cell {
+		return engine.Cell{Key: key, Label: label, Value: strconv.Itoa(index)}
 	}
 	newest := &s.ring[s.ring.Newest()]
-	applied := through("applied", "applied", m.index(newest, o.applied))
+	applied := indexCell("applied", "applied index", m.index(newest, o.applied))
 	applied.Pinned = true
 	return engine.Table{Title: "log indexes", Cells: []engine.Cell{
 		applied,
-		through("commit", "committed", m.index(n, n.Commit)),
+		indexCell("commit", "commit index", m.index(n, n.Commit)),
 		{Key: "last", Label: "last entry in its log", Value: strconv.Itoa(m.index(n, n.Last))},
 		{Key: "log-start", Label: "first entry in its log", Value: strconv.Itoa(m.index(n, n.Purged) + 1)},
-		through("purged", "purged from its log", m.index(n, n.Purged)),
-		through("snapshot", "covered by its Ratis snapshot", m.index(n, n.Snapshot)),
-		through("database", "flushed to RocksDB", m.index(newest, o.database)),
+		indexCell("purged", "purge index", m.index(n, n.Purged)),
+		indexCell("snapshot", "Ratis snapshot index", m.index(n, n.Snapshot)),
+		indexCell("database", "flushed index", m.index(newest, o.database)),
 	}}
 }
 

@@ -47,13 +47,13 @@ func (m *model) omPanel(s *state, x int8) engine.Panel {
 			{Key: "would", Title: "what a read would get now", Cells: m.wouldCells(s, x)},
 			{Title: "log indexes", Cells: m.appliedCells(s, x)},
 			{Title: "apply queue", Cells: []engine.Cell{
-				{Key: "execution-queue", Label: "entries in the apply queue", Value: kit.List(m.indexes(n, o.Executed, o.Handed)), List: true, Pinned: true},
+				{Key: "execution-queue", Label: "apply queue", Value: kit.List(m.indexes(n, o.Executed, o.Handed)), List: true, Pinned: true},
 				{Key: "stalled", Label: "locked buckets", Value: stalledName(o.stalled), List: true},
 				{Key: "permits", Label: "free permits for unflushed writes", Value: m.permits(s, x)},
 			}},
 			{Key: "buffer", Title: "double buffer", Cells: []engine.Cell{
-				{Key: "current", Label: "entries in the double buffer", Value: kit.List(m.indexes(n, o.Swapped, o.Executed)), List: true},
-				{Key: "ready", Label: "entries being flushed", Value: kit.List(m.indexes(n, o.Flushed, o.Swapped)), List: true},
+				{Key: "current", Label: "double buffer", Value: kit.List(m.indexes(n, o.Swapped, o.Executed)), List: true},
+				{Key: "ready", Label: "batch being flushed", Value: kit.List(m.indexes(n, o.Flushed, o.Swapped)), List: true},
 				{Key: "paused", Label: "flushing is paused", Value: kit.YesNo(o.paused)},
 			}},
 			{Key: "key-cache", Title: "table cache", Cells: m.keyCells(s, x, true)},
@@ -201,16 +201,16 @@ func (m *model) wouldCells(s *state, x int8) []engine.Cell {
 
 func (m *model) appliedCells(s *state, x int8) []engine.Cell {
 	o, n := s.of(x)
-	through := func(key, label string, i int8) engine.Cell {
-		return engine.Cell{Key: key, Label: label, Value: strconv.Itoa(int(i)), Says: engine.Through(int(i))}
+	indexCell := func(key, label string, i int8) engine.Cell {
+		return engine.Cell{Key: key, Label: label, Value: strconv.Itoa(int(i))}
 	}
 	cells := []engine.Cell{
-		through("ratis-applied", "applied according to Ratis", o.Handed),
-		through("executed", "applied by the OM", o.Executed),
-		{Key: "applied", Label: "last applied index", Value: fmt.Sprintf("%d:%d", n.At(o.Applied).Term, o.Applied), Says: engine.Through(int(o.Applied))},
-		through("flushed", "flushed to RocksDB", o.Flushed),
-		through("read-notified", "passed by the ReadIndex wait", o.Level(n, m.code[x].NotifiesInOrder)),
-		through("commit", "committed", n.Commit),
+		indexCell("ratis-applied", "applied index in Ratis", o.Handed),
+		indexCell("executed", "last applied write", o.Executed),
+		{Key: "applied", Label: "last applied index", Value: fmt.Sprintf("%d:%d", n.At(o.Applied).Term, o.Applied), Says: fmt.Sprintf("%d, term %d", o.Applied, n.At(o.Applied).Term)},
+		indexCell("flushed", "last flushed write", o.Flushed),
+		indexCell("read-notified", "highest ReadIndex that passes", o.Level(n, m.code[x].NotifiesInOrder)),
+		indexCell("commit", "commit index", n.Commit),
 	}
 	for i := range cells[:3] {
 		cells[i].Pinned = true

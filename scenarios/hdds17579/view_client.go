@@ -13,7 +13,7 @@ import (
 func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 	cells := []engine.Cell{
 		{Key: "read", Label: "read", Value: m.readName(s), Says: m.readSays(s), Pinned: true},
-		{Key: "acked", Label: "acknowledged writes", Value: kit.List(joinWrites(m.acknowledged(s), " ")), List: true},
+		{Key: "acked", Label: "list of acknowledged writes", Value: kit.List(joinWrites(m.acknowledged(s), " ")), List: true},
 	}
 	if m.buckets {
 		cells = append(cells, engine.Cell{Key: "layout", Label: "a key was built for the old layout", Value: kit.YesNo(s.client.layout)})

@@ -59,6 +59,9 @@ type Model[S comparable] struct {
 	Panels     []PanelView[S] // the same panel by panel, in place of View: questions are answered sooner
 	Names      Names          // for the numbers in reasons
 
+	// Changed returns the views of two consecutive states, reduced to the cells that may differ. It
+	// saves comparing whole views where they are large and a step changes little. It may be nil.
+	Changed func(before, after *S) (View, View)
 	// Scene draws a state. Without it the stage is derived from the panels. A search never calls it.
 	Scene func(s *S, c scene.Context) scene.Scene
 	// Differs says in what the replicas differ, such as "om1 has applied 4, om2 only 3". The zero

@@ -51,6 +51,12 @@ type Effects struct {
 	Log      []LogLine
 	Messages []Message
 	Counted  Tallies // what this step adds to the tallies
+
+	// Actor is the component that took the step, if the event alone does not tell.
+	Actor string
+	// Transits are the messages that enter or leave a network in this step. A model whose messages
+	// arrive in the step that sends them has none.
+	Transits []Transit
 }
 
 // Recorder takes the effects of a step. All methods of a nil Recorder do

@@ -23,7 +23,7 @@ func (t Trace) Scene(n int) (scene.Scene, bool) {
 	if !ok {
 		return scene.Scene{}, false
 	}
-	context := scene.Context{Tallies: t.Steps[n].Tallies}
+	context := scene.Context{Tallies: t.Steps[n].Tallies, Step: n, StateAt: func(step int) any { return t.Steps[step].State }}
 	for _, v := range t.Steps[n].Verdicts {
 		if v.Defect() {
 			context.Broken = append(context.Broken, v.Property)

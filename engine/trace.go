@@ -111,7 +111,7 @@ func (t Trace) Changes(n int) []Change {
 	if n == 0 {
 		return nil
 	}
-	return Diff(t.View(n-1), t.View(n))
+	return Diff(t.changedViews(n))
 }
 
 // Details lists what step n changed. For a value with members it names those that changed,
@@ -120,7 +120,32 @@ func (t Trace) Details(n int) []Change {
 	if n == 0 {
 		return nil
 	}
-	return inside(t.View(n-1), t.View(n))
+	return inside(t.changedViews(n))
+}
+
+// viewReducer is a machine that may know which cells a step changes. See [Model.Changed].
+type viewReducer interface {
+	changedViews(before, after State) (was, is View, ok bool)
+}
+
+func (c *compiled[S]) changedViews(before, after State) (was, is View, ok bool) {
+	if c.model.Changed == nil {
+		return View{}, View{}, false
+	}
+	from, to := before.(S), after.(S)
+	defer about(func() string { return "the view" })
+	was, is = c.model.Changed(&from, &to)
+	return was, is, true
+}
+
+// changedViews returns views before and after step n that have at least the cells that it changed.
+func (t Trace) changedViews(n int) (before, after View) {
+	if r, ok := t.Machine.(viewReducer); ok {
+		if before, after, ok = r.changedViews(t.Steps[n-1].State, t.Steps[n].State); ok {
+			return before, after
+		}
+	}
+	return t.View(n - 1), t.View(n)
 }
 
 // Choices lists the events that exist in this setup, as they are at step n.
@@ -142,8 +167,14 @@ func (t Trace) Next(n int) (can, cannot []Choice) {
 	return can, cannot
 }
 
-// Event describes the event of step n ≥ 1.
-func (t Trace) Event(n int) EventInfo { return t.Machine.Events()[t.Steps[n].Event] }
+// Event describes the event of step n ≥ 1. Its component is the one that acted in that step.
+func (t Trace) Event(n int) EventInfo {
+	info := t.Machine.Events()[t.Steps[n].Event]
+	if actor := t.Steps[n].Effects.Actor; actor != "" {
+		info.Component = actor
+	}
+	return info
+}
 
 // Words are the event of step n ≥ 1 in words.
 func (t Trace) Words(n int) Words {

@@ -37,7 +37,7 @@ func fieldsOf(f File) (fields Fields, ok bool) {
 // read reads a trace, or a log with these fields.
 func (f Fields) read(content []byte) (*Trace, error) {
 	if f == (Fields{}) || len(content) > MaxText {
-		return Read(content)
+		return readSparse(content)
 	}
 	t, err := readLog(plain(content), f)
 	if err != nil {
@@ -90,6 +90,10 @@ func (f Fields) among(lines []logLine) (is Fields, guessed bool, err error) {
 	}
 	if f.Process == "" {
 		f.Process = likely(processNames, known, count, f.Event)
+		for hasTooManyValues(lines, f.Process) { // such as the ID of a request
+			known = slices.DeleteFunc(known, func(path string) bool { return path == f.Process })
+			f.Process = likely(processNames, known, count, f.Event)
+		}
 	}
 	return f, guessed, nil
 }

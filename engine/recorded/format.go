@@ -26,6 +26,15 @@ var ErrOther = errors.New("this is no trace of TLC, Apalache or Quint, and no lo
 // Read reads a file of any known kind. The error is one sentence that says what the file
 // is and what to do.
 func Read(content []byte) (*Trace, error) {
+	t, err := readSparse(content)
+	if err != nil {
+		return nil, err
+	}
+	return t.expand()
+}
+
+// readSparse is Read, except that the values of a log stay in its journal.
+func readSparse(content []byte) (*Trace, error) {
 	if len(content) > MaxText {
 		return nil, fmt.Errorf("this file has more than %d MiB: leave out states", MaxText>>20)
 	}
@@ -61,6 +70,9 @@ func (t *Trace) whole() (*Trace, error) {
 	if len(t.States) == 0 {
 		return nil, fmt.Errorf("this file of %s has no states: let the checker print the whole trace", t.Tool)
 	}
+	if t.journal != nil {
+		return t.finishLog()
+	}
 	at := map[string]int{}
 	var names []string
 	for _, s := range t.States {
@@ -71,7 +83,10 @@ func (t *Trace) whole() (*Trace, error) {
 			}
 		}
 	}
-	if len(names) == 0 && !t.Log {
+	if err := checkSize(len(t.States), len(names)); err != nil {
+		return nil, err
+	}
+	if len(names) == 0 {
 		return nil, fmt.Errorf("the states of this file of %s have no variables", t.Tool)
 	}
 	for i := range t.States {
@@ -88,7 +103,6 @@ func (t *Trace) whole() (*Trace, error) {
 		}
 		s.Vars = vars
 	}
-	t.blank()
 	t.lasting()
 	return t, nil
 }

@@ -102,9 +102,8 @@ func (a *atlas) owner(v *version) func(from, to int) string {
 	parts := func(variable int, id uint32) []uint64 {
 		k := known{variable, id}
 		if sums[k] == nil {
-			whole := parsed(v.Graph.Text(variable, id))
-			for _, lane := range a.lanes.names {
-				sums[k] = append(sums[k], maphash.String(seed, partOf(whole, lane).String()))
+			for _, part := range a.lanes.split(parsed(v.Graph.Text(variable, id))) {
+				sums[k] = append(sums[k], maphash.String(seed, part.String()))
 			}
 		}
 		return sums[k]
@@ -146,7 +145,7 @@ func (a *atlas) happening(number uint32, c class, n int) happening {
 		h.name += fmt.Sprintf(" (%d)", n+1)
 	}
 	for _, arg := range h.action.Args {
-		if h.lane == "" && slices.Contains(a.lanes.names, arg) {
+		if h.lane == "" && a.lanes.has(arg) {
 			h.lane = arg
 		}
 	}
@@ -165,11 +164,12 @@ func (a *atlas) begin() {
 	for i := range a.versions {
 		v := &a.versions[i]
 		v.firsts = map[string]int{}
-		special := v.special()
+		special, seen := v.special(), map[string]int{}
 		for _, n := range v.Graph.First {
 			what := v.describe(n, special)
-			for k := 2; v.firsts[what] > 0; k++ {
-				what = fmt.Sprintf("%s (%d)", v.describe(n, special), k)
+			for text := what; v.firsts[what] > 0; {
+				seen[text]++
+				what = fmt.Sprintf("%s (%d)", text, seen[text]+1)
 			}
 			v.firsts[what] = n + 1
 			if !known[what] {

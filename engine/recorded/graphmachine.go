@@ -102,7 +102,7 @@ func (s *stroll) step(p *position, h *happening, record *engine.Recorder) {
 	to, _ := s.after(p, h)
 	p.At = int32(to)
 	if record != nil && from >= 0 {
-		for _, m := range s.lanes.sent(s.state(s.in, from), s.state(s.in, to), h.lane) {
+		for _, m := range s.lanes.sent(changedVars(s.state(s.in, from).Vars, s.state(s.in, to).Vars), h.lane) {
 			record.Message(key(m.From), key(m.To), m.Text)
 		}
 	}

@@ -65,7 +65,7 @@ func (a *atlas) follow(v *version, t *Trace) ([]stride, error) {
 		if !more {
 			break
 		}
-		want, next := a.ordered(t.States[to]), stride{to: -1}
+		want, next := a.ordered(State{Vars: t.vars(to)}), stride{to: -1}
 		for _, e := range v.Graph.Edges(way[i].to, nil) {
 			label := v.Graph.Labels[e.Label]
 			if (next.to < 0 || called(label).String() == action.String()) && a.state(v, int(e.To)).equal(want) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
-	"sync"
 
 	"interleave/engine"
 	"interleave/engine/explore"
@@ -62,18 +61,10 @@ func (a *atlas) version(u engine.Setup) *version {
 	return &a.versions[0]
 }
 
-// builder makes the machines of the setups, each once.
+// builder returns the function that makes the machine of a setup.
 func (a *atlas) builder() func(engine.Setup) engine.Machine {
-	var lock sync.Mutex
-	made := map[string]engine.Machine{}
-	return func(u engine.Setup) engine.Machine {
-		name := fmt.Sprint(u.All())
-		lock.Lock()
-		defer lock.Unlock()
-		if made[name] == nil {
-			chosen, hidden := a.sample.chosen(u)
-			made[name] = a.machine(a.version(u), lanesOf(a.sample, chosen), hidden)
-		}
-		return made[name]
-	}
+	return cacheMachines(func(u engine.Setup) engine.Machine {
+		chosen, hidden := a.sample.chosen(u)
+		return a.machine(a.version(u), lanesOf(a.sample, chosen), hidden)
+	})
 }

@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/engine/value"
 )
@@ -12,112 +13,143 @@ const shared = "shared"
 // lanes are the processes of a run, and the variables that have a value for each of them.
 type lanes struct {
 	names []string        // of the processes; none: the specification has none that can be told
+	at    map[string]int  // the position of each name
 	of    map[string]bool // variables with a value for each process
 	pick  string          // the variable whose keys they are
 }
 
-// lanesOf finds the processes: the keys of the variable that a reader has chosen, or those
-// of PlusCal's pc, or those that most variables have. Names that actions have as arguments
-// tell a process from the field of a record.
-func lanesOf(t *Trace, chosen string) lanes {
-	best, most := lanes{of: map[string]bool{}}, 0
-	if chosen == "none" {
-		return best
+func newLanes(names []string, pick string) lanes {
+	l := lanes{names: names, at: make(map[string]int, len(names)), of: map[string]bool{}, pick: pick}
+	for i, name := range slices.Backward(names) {
+		l.at[name] = i
 	}
+	return l
+}
+
+func (l lanes) has(name string) bool {
+	_, ok := l.at[name]
+	return ok
+}
+
+// lanesOf finds the processes that name cells and events: the keys of the variable that a reader has
+// chosen, or those of PlusCal's pc, or those that most variables have. Links depend on its result,
+// so it must not change.
+func lanesOf(t *Trace, chosen string) lanes {
+	if chosen == "none" {
+		return newLanes(nil, "")
+	}
+	args, vars := t.arguments(), t.States[0].Vars
+	sets, sharing := t.keySets()
+	best, most := -1, 0
+	for i, v := range vars {
+		score := sharing[sets[i]]
+		switch {
+		case len(t.keys[i]) == 0:
+			continue
+		case v.Name == chosen:
+			score += 1000
+		case v.Name == "pc":
+			score += 100
+		case slices.ContainsFunc(t.keys[i], func(name string) bool { return args[name] }):
+			score += 10
+		case score == 1: // fields of a record, as far as anybody can tell
+			continue
+		}
+		if score > most {
+			best, most = i, score
+		}
+	}
+	if best < 0 {
+		return newLanes(nil, "")
+	}
+	l := newLanes(t.keys[best], vars[best].Name)
+	for i, v := range vars {
+		l.of[v.Name] = sets[i] == sets[best]
+	}
+	return l
+}
+
+// arguments returns the values that actions were given or have chosen.
+func (t *Trace) arguments() map[string]bool {
 	args := map[string]bool{}
 	for _, s := range t.States {
 		for _, arg := range s.Action.named() {
 			args[arg] = true
 		}
 	}
-	for i, v := range t.States[0].Vars {
-		names := t.parts(i)
-		if len(names) == 0 {
-			continue
-		}
-		score := 0
-		for j := range t.States[0].Vars {
-			if sameNames(names, t.parts(j)) {
-				score++
-			}
-		}
-		called := slices.ContainsFunc(names, func(n string) bool { return args[n] })
-		switch {
-		case v.Name == chosen:
-			score += 1000
-		case v.Name == "pc":
-			score += 100
-		case called:
-			score += 10
-		case score == 1: // fields of a record, as far as anybody can tell
-			continue
-		}
-		if score > most {
-			best, most = lanes{names: names, pick: v.Name}, score
-		}
-	}
-	best.of = map[string]bool{}
-	for i, v := range t.States[0].Vars {
-		best.of[v.Name] = len(best.names) > 0 && sameNames(best.names, t.parts(i))
-	}
-	return best
+	return args
 }
 
-// parts are the keys of a variable if it has the same in all states.
-func (t *Trace) parts(variable int) []string { return t.keys[variable] }
+// keySets returns for each variable a text that identifies its keys in any order, and how many
+// variables have each text.
+func (t *Trace) keySets() (sets []string, sharing map[string]int) {
+	sharing = map[string]int{}
+	for _, names := range t.keys {
+		set := ""
+		if len(names) > 0 {
+			set = "\x00" + strings.Join(slices.Sorted(slices.Values(names)), "\x00")
+		}
+		sets = append(sets, set)
+		sharing[set]++
+	}
+	return sets, sharing
+}
 
 // lasting finds the keys that each variable has in all states.
 func (t *Trace) lasting() {
 	t.keys = make([][]string, len(t.States[0].Vars))
-	for variable := range t.keys {
-		first := t.States[0].Vars[variable].Value
-		names := first.Parts()
-		for i := 1; i < len(t.States) && len(names) > 0; i++ {
-			if v := t.States[i].Vars[variable].Value; !v.HasKeysOf(first) {
-				names = nil
-			}
+	for i, first := range t.States[0].Vars {
+		if t.keys[i] = first.Value.Parts(); t.namesProcesses() {
+			continue
 		}
-		t.keys[variable] = names
+		t.eachValue(i, func(v value.Value) {
+			if t.keys[i] != nil && !v.HasKeysOf(first.Value) {
+				t.keys[i] = nil
+			}
+		})
 	}
 }
 
-// sameNames compares names in any order.
-func sameNames(a, b []string) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	if slices.Equal(a, b) {
-		return true
-	}
-	for _, name := range a {
-		if !slices.Contains(b, name) {
-			return false
-		}
-	}
-	return true
-}
-
-// acting is the process that an action belongs to: the only one whose values change, or
-// else its first argument that is a process.
-func (l lanes) acting(before, after State, a Action) string {
-	var changed []string
-	for _, name := range l.names {
-		for i, v := range after.Vars {
-			if l.of[v.Name] && !partOf(before.Vars[i].Value, name).Equal(partOf(v.Value, name)) {
-				changed = append(changed, name)
-				break
-			}
-		}
-	}
+// acting returns the process that an action belongs to: its first argument that is a process, or
+// else the only one whose values change.
+func (l lanes) acting(changes []change, a Action) string {
 	for _, arg := range a.named() {
-		if slices.Contains(l.names, arg) {
+		if l.has(arg) {
 			return arg
 		}
 	}
-	if len(changed) == 1 {
+	if changed := l.changed(changes); len(changed) == 1 {
 		return changed[0]
 	}
 	return shared
+}
+
+// changed returns the processes whose own values change.
+func (l lanes) changed(changes []change) []string {
+	var names []string
+	for _, c := range changes {
+		if !l.of[c.name] {
+			continue
+		}
+		for _, part := range changedParts(c.before, c.after) {
+			if l.has(part.name) {
+				names = append(names, part.name)
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// split returns the part of a value for each process.
+func (l lanes) split(v value.Value) []value.Value {
+	parts := make([]value.Value, len(l.names))
+	for i, name := range slices.Backward(v.Parts()) {
+		if at, ok := l.at[name]; ok {
+			parts[at] = v.Items[i]
+		}
+	}
+	return parts
 }
 
 func partOf(v value.Value, name string) value.Value {

@@ -70,6 +70,10 @@ func readLog(text string, fields Fields) (*Trace, error) {
 	for _, l := range lines {
 		r.processes(l)
 	}
+	if len(r.names) > maxLogProcesses {
+		return nil, tooManyProcesses(fields.Process, len(r.names))
+	}
+	r.trace.journal, r.trace.States = newJournal(r.names), []State{{}}
 	for _, l := range lines {
 		r.line(l)
 	}
@@ -103,13 +107,10 @@ func (r *logReader) processes(l logLine) {
 	}
 }
 
-// line adds the state behind an event. The first one has no values yet.
+// line adds the state behind an event.
 func (r *logReader) line(l logLine) {
 	event, ok := found(l.object, r.fields.Event)
 	process, named := found(l.object, r.fields.Process)
-	if len(r.trace.States) == 0 {
-		r.trace.States = append(r.trace.States, State{})
-	}
 	action := Action{Name: event.Name()}
 	if !ok {
 		action.Name = "line"
@@ -117,49 +118,12 @@ func (r *logReader) line(l logLine) {
 	if named {
 		action.Args = []string{process.Name()}
 	}
-	s := State{Number: l.number, Action: action, Vars: slices.Clone(r.trace.States[len(r.trace.States)-1].Vars)}
+	r.trace.States = append(r.trace.States, State{Number: l.number, Action: action})
+	r.trace.journal.addLine(r.at[process.Name()])
 	for _, v := range r.fields.rest(l.object) {
 		if r.paths[v.Name] == "" {
 			v.Name = v.path
 		}
-		i := slices.IndexFunc(s.Vars, func(has Var) bool { return has.Name == v.Name })
-		if i < 0 {
-			i = len(s.Vars)
-			s.Vars = append(s.Vars, Var{Name: v.Name})
-		}
-		s.Vars[i].Value = r.with(s.Vars[i].Value, process.Name(), v.Value, named)
-	}
-	r.trace.States = append(r.trace.States, s)
-}
-
-// with is the values of a field, one for each process, with a new one.
-func (r *logReader) with(all value.Value, process string, now value.Value, named bool) value.Value {
-	if !named {
-		return now
-	}
-	if all.Kind == value.None {
-		all = value.Value{Kind: value.Record, Keys: r.names, Items: make([]value.Value, len(r.names))}
-	}
-	at := r.at[process]
-	if all.Items[at].Equal(now) {
-		return all
-	}
-	all.Items = slices.Clone(all.Items)
-	all.Items[at] = now
-	return all
-}
-
-// blank gives the first state of a log the processes, with no values.
-func (t *Trace) blank() {
-	if !t.Log {
-		return
-	}
-	last := t.States[len(t.States)-1].Vars
-	for i := range t.States {
-		for v := range t.States[i].Vars {
-			if is := &t.States[i].Vars[v].Value; is.Kind == value.None && last[v].Value.Kind == value.Record {
-				*is = value.Value{Kind: value.Record, Keys: last[v].Value.Keys, Items: make([]value.Value, len(last[v].Value.Keys))}
-			}
-		}
+		r.trace.journal.write(v.Name, v.Value)
 	}
 }

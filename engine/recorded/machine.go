@@ -5,60 +5,98 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/value"
 )
 
 // position is a state of the machine: a place in the run.
 type position struct{ At int32 }
 
-// run is a trace as a machine: it has one order of events, the recorded one.
-type run struct {
-	trace  *Trace
-	spec   spec
-	lanes  lanes
-	hidden map[string]bool
-	next   []int // number of the action that leads on from each state; -1: none does
-	acting []string
-	labels []Action
-	names  []string // of the labels
+// script has the events of a trace, which are the same in every setup.
+type script struct {
+	next    []int // the event that leads on from each state; -1: none does
+	actions []Action
+	names   []string
+	sources []string // the actions as the specification has them
 }
 
-// machine makes the machine. Each action, with its arguments, is an event. first are the
-// lanes that nobody has chosen: they decide which events there are, in every setup.
-func (t *Trace) machine(first, l lanes, hidden map[string]bool, s spec) (engine.Machine, engine.Schedule) {
-	r := &run{trace: t, spec: s, lanes: l, hidden: hidden, next: make([]int, len(t.States)), acting: make([]string, len(t.States))}
+// newScript makes an event of each action with its arguments and its process. If that would give
+// more events than a machine can have, the later steps share one event.
+func newScript(t *Trace, texts spec) *script {
+	s := t.numberEvents(len(t.States))
+	if len(s.actions) > maxEvents {
+		s = t.numberEvents(maxEvents - 1)
+	}
+	known := map[string]string{}
+	for _, a := range s.actions {
+		id := fmt.Sprint(a.Name, a.Place)
+		if _, ok := known[id]; !ok {
+			known[id] = texts.text(a)
+		}
+		s.sources = append(s.sources, known[id])
+	}
+	return s
+}
+
+// numberEvents numbers the events in the order of their first step. Those beyond the limit become one.
+func (t *Trace) numberEvents(limit int) *script {
+	s, processes := &script{next: make([]int, len(t.States))}, lanesOf(t, "")
 	numbers, taken := map[string]int{}, map[string]bool{}
 	for i := range t.States {
 		to, action, more := t.after(i)
 		if !more {
-			r.next[i] = -1
+			s.next[i] = -1
 			continue
 		}
-		r.acting[i] = l.acting(t.States[i], t.States[to], action)
-		name, process := action.String(), first.acting(t.States[i], t.States[to], action)
+		name, process := action.String(), processes.acting(t.changes(i, to), action)
 		label := process + "\n" + name
+		if _, known := numbers[label]; !known && len(s.actions) >= limit {
+			label, name, action = "", "a later step", Action{}
+		}
 		n, known := numbers[label]
 		if !known {
 			if taken[name] { // another process does the same
 				name += " at " + process
 			}
-			n = len(r.labels)
+			n = len(s.actions)
 			numbers[label], taken[name] = n, true
-			r.labels, r.names = append(r.labels, action), append(r.names, name)
+			s.actions, s.names = append(s.actions, action), append(s.names, name)
 		}
-		r.next[i] = n
+		s.next[i] = n
 	}
-	m := engine.Compile(engine.Model[position]{
-		Actions: r.actions(), Properties: t.properties(), View: r.view,
+	return s
+}
+
+// schedule returns the recorded run as events of a machine.
+func (s *script) schedule(m engine.Machine) engine.Schedule {
+	var all engine.Schedule
+	for _, n := range s.next {
+		if n >= 0 {
+			all = append(all, m.Events()[n].Event)
+		}
+	}
+	return all
+}
+
+// run is a trace as a machine: it has one order of events, the recorded one.
+type run struct {
+	*script
+	trace  *Trace
+	lanes  lanes
+	hidden map[string]bool
+	acting []string
+}
+
+// machine makes the machine of a setup.
+func (t *Trace) machine(s *script, l lanes, hidden map[string]bool) engine.Machine {
+	r := &run{script: s, trace: t, lanes: l, hidden: hidden, acting: make([]string, len(t.States))}
+	for i := range t.States {
+		if to, action, more := t.after(i); more {
+			r.acting[i] = l.acting(t.changes(i, to), action)
+		}
+	}
+	return engine.Compile(engine.Model[position]{
+		Actions: r.events(), Properties: t.properties(), View: r.view, Changed: r.changedViews,
 		Names: engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
 	})
-	var whole engine.Schedule
-	for _, n := range r.next {
-		if n >= 0 {
-			whole = append(whole, m.Events()[n].Event)
-		}
-	}
-	return m, whole
 }
 
 // after is the state behind another one, and what leads there.
@@ -72,18 +110,18 @@ func (t *Trace) after(i int) (to int, a Action, more bool) {
 	return 0, Action{}, false
 }
 
-func (r *run) actions() []engine.Action[position] {
-	at := make([]string, len(r.labels))
+func (r *run) events() []engine.Action[position] {
+	at := make([]string, len(r.actions))
 	for i, n := range r.next {
 		if n >= 0 {
 			at[n] = r.acting[i]
 		}
 	}
-	all := make([]engine.Action[position], len(r.labels))
-	for n, a := range r.labels {
+	all := make([]engine.Action[position], len(r.actions))
+	for n := range r.actions {
 		all[n] = engine.Action[position]{
 			Name: "step", Key: "s", Group: engine.GroupLog, Fair: true, Label: "{0}", Component: key(at[n]),
-			Each: [][]engine.Arg{{{Name: r.names[n], Short: fmt.Sprint(n + 1)}}}, Source: r.spec.text(a),
+			Each: [][]engine.Arg{{{Name: r.names[n], Short: fmt.Sprint(n + 1)}}}, Source: r.sources[n],
 			Unless: func(s *position, _ engine.At) engine.Reason {
 				if r.next[s.At] == n {
 					return engine.Reason{}
@@ -122,7 +160,7 @@ func (r *run) step(s *position, _ engine.At, record *engine.Recorder) {
 		if r.trace.Log {
 			sent = r.lanes.logged
 		}
-		for _, m := range sent(r.trace.States[from], r.trace.States[to], r.acting[from]) {
+		for _, m := range sent(r.trace.changes(int(from), to), r.acting[from]) {
 			record.Message(key(m.From), key(m.To), m.Text)
 		}
 	}
@@ -162,43 +200,16 @@ func (t *Trace) Rule() string {
 }
 
 func (r *run) view(s *position, _ engine.Tallies) engine.View {
-	return r.lanes.view(r.trace.States[s.At].Vars, r.hidden)
+	return r.lanes.view(r.trace.vars(int(s.At)), r.hidden)
 }
 
-// view is a panel for each process and one for what they share.
-func (l lanes) view(vars []Var, hidden map[string]bool) engine.View {
-	var v engine.View
-	for _, name := range l.names {
-		p := engine.Panel{Key: key(name), Kind: "process", Title: name, Tables: []engine.Table{{}}}
-		for _, variable := range vars {
-			if l.of[variable.Name] && !hidden[variable.Name] {
-				p.Tables[0].Cells = append(p.Tables[0].Cells, cell(variable.Name, partOf(variable.Value, name)))
-			}
-		}
-		v.Panels = append(v.Panels, p)
-	}
-	rest := engine.Panel{Key: shared, Kind: shared, Title: shared, Tables: []engine.Table{{}}}
-	for _, variable := range vars {
-		if !l.of[variable.Name] && !hidden[variable.Name] && !isPicture(variable.Value) {
-			rest.Tables[0].Cells = append(rest.Tables[0].Cells, cell(variable.Name, variable.Value))
+func (r *run) changedViews(before, after *position) (was, is engine.View) {
+	from, to := int(before.At), int(after.At)
+	changes := r.trace.changes(from, to)
+	for i, c := range changes {
+		if j := r.trace.journal; j != nil && !r.lanes.of[c.name] { // one cell shows the values of all processes
+			changes[i].before, changes[i].after = j.variable(j.fieldAt[c.name], from), j.variable(j.fieldAt[c.name], to)
 		}
 	}
-	v.Picture = picture(vars, hidden)
-	if len(rest.Tables[0].Cells) > 0 || len(v.Panels) == 0 {
-		v.Panels = append(v.Panels, rest)
-	}
-	return v
-}
-
-func cell(name string, v value.Value) engine.Cell {
-	c := engine.Cell{Key: key(name), Label: name, Value: v.String(), Data: &v}
-	switch {
-	case v.Kind == value.Text && v.Text != "" && !engine.Bare(v.Text):
-		c.Value = v.Text
-	case v.Kind == value.None:
-		c.Value = engine.Nothing
-	case len(v.Items) == 0 && (v.Kind == value.Set || v.Kind == value.Sequence):
-		c.Value, c.Says = engine.Empty, v.String()
-	}
-	return c
+	return r.lanes.changedViews(changes, r.hidden)
 }

@@ -1,8 +1,6 @@
 package recorded
 
 import (
-	"slices"
-
 	"interleave/engine"
 	"interleave/engine/value"
 )
@@ -15,17 +13,13 @@ var (
 
 // sent are the messages of a step: records with a receiver that have entered a set or a
 // sequence. Without a sender in the record, the acting process has sent it.
-func (l lanes) sent(before, after State, acting string) []engine.Message {
+func (l lanes) sent(changes []change, acting string) []engine.Message {
 	var all []engine.Message
-	for i, v := range after.Vars {
-		was := before.Vars[i].Value
-		if was.Equal(v.Value) {
-			continue
-		}
-		for _, m := range entered(was, v.Value) {
+	for _, c := range changes {
+		for _, m := range entered(c.before, c.after) {
 			to := l.end(m.record, receivers)
 			from := l.end(m.record, senders)
-			if to == "" && slices.Contains(l.names, m.within) { // the mailbox of a process
+			if to == "" && l.has(m.within) { // the mailbox of a process
 				to = m.within
 			}
 			if from == "" && acting != shared {
@@ -41,11 +35,11 @@ func (l lanes) sent(before, after State, acting string) []engine.Message {
 
 // logged are the messages that a process sends in a log: a field of it becomes a record with both
 // ends, of which it is the sender.
-func (l lanes) logged(before, after State, acting string) []engine.Message {
+func (l lanes) logged(changes []change, acting string) []engine.Message {
 	var all []engine.Message
-	for i, v := range after.Vars {
-		record := partOf(v.Value, acting)
-		if record.Kind != value.Record || record.Equal(partOf(before.Vars[i].Value, acting)) {
+	for _, c := range changes {
+		record := partOf(c.after, acting)
+		if record.Kind != value.Record || record.Equal(partOf(c.before, acting)) {
 			continue
 		}
 		if to := l.end(record, receivers); to != "" && to != acting && l.end(record, senders) == acting {
@@ -58,7 +52,7 @@ func (l lanes) logged(before, after State, acting string) []engine.Message {
 // end is the process that a record names under one of the names.
 func (l lanes) end(record value.Value, names []string) string {
 	for _, name := range names {
-		if v, ok := record.Part(name); ok && slices.Contains(l.names, v.Name()) {
+		if v, ok := record.Part(name); ok && l.has(v.Name()) {
 			return v.Name()
 		}
 	}
@@ -76,9 +70,8 @@ func entered(before, after value.Value) []message {
 		return fresh(before, after, "")
 	}
 	var all []message
-	for _, key := range after.Parts() {
-		was, _ := before.Part(key)
-		is, _ := after.Part(key)
+	for _, part := range changedParts(before, after) {
+		key, was, is := part.name, part.before, part.after
 		if is.Kind == value.Set || is.Kind == value.Sequence {
 			all = append(all, fresh(was, is, key)...)
 		}
@@ -88,11 +81,8 @@ func entered(before, after value.Value) []message {
 
 func fresh(before, after value.Value, within string) []message {
 	var all []message
-	left := slices.Clone(before.Items)
-	for _, item := range after.Items {
-		if at := slices.IndexFunc(left, item.Equal); at >= 0 {
-			left = slices.Delete(left, at, at+1)
-		} else if item.Kind == value.Record {
+	for _, item := range value.Subtract(after.Items, before.Items) {
+		if item.Kind == value.Record {
 			all = append(all, message{item, within})
 		}
 	}

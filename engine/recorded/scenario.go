@@ -13,7 +13,11 @@ import (
 
 // scenario is the run as the pages know it.
 func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error) {
-	last := t.States[len(t.States)-1]
+	last, events := t.States[len(t.States)-1], newScript(t, texts)
+	build := cacheMachines(func(u engine.Setup) engine.Machine {
+		chosen, hidden := t.chosen(u)
+		return t.machine(events, lanesOf(t, chosen), hidden)
+	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
 		ID: Prefix + hash, Issue: title, Revision: 1, Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Further: t.More, Ends: t.Ends == Deadlocked,
@@ -21,30 +25,33 @@ func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error
 		Origin:   engine.OriginTrace,
 		Mechanic: t.Note,
 		Settings: t.settings(),
-		Build:    t.builder(texts),
+		Build:    build,
 		Bounds:   func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
 	if t.Log {
 		s.Origin = engine.OriginLog
 	}
-	first := lanesOf(t, "")
-	_, s.Run = t.machine(first, first, nil, texts)
-	for i := range len(s.Run) + 1 {
+	for i := range t.steps() + 1 {
 		if i == len(t.States) { // back in the state that repeats
 			i = t.Loop
 		}
 		s.Numbers = append(s.Numbers, t.States[i].Number)
 	}
 	s.Components = t.components()
-	return s.Ready()
+	ready, err := s.Ready()
+	if err != nil {
+		return nil, err
+	}
+	ready.Run = events.schedule(ready.Default().Machine())
+	return ready, nil
 }
 
-// components are all that may have a column.
+// components lists everything that is a process in some setup, the likeliest first.
 func (t *Trace) components() []engine.Component {
 	var all []engine.Component
 	known := map[string]bool{}
-	for i := range t.keys {
-		for _, name := range append(slices.Clone(lanesOf(t, "").names), t.keys[i]...) {
+	for _, names := range append([][]string{lanesOf(t, "").names}, t.keys...) {
+		for _, name := range names {
 			if !known[name] {
 				known[name] = true
 				all = append(all, engine.Component{Key: key(name), Title: name})
@@ -54,20 +61,29 @@ func (t *Trace) components() []engine.Component {
 	return append(all, engine.Component{Key: shared, Title: shared})
 }
 
-// builder makes the machines of the settings, each once.
-func (t *Trace) builder(texts spec) func(engine.Setup) engine.Machine {
+// cacheMachines remembers the machines of the setups that were used last. A file has a setup for
+// every set of hidden variables, so it cannot keep them all.
+func cacheMachines(build func(engine.Setup) engine.Machine) func(engine.Setup) engine.Machine {
+	type entry struct {
+		setup   engine.Setup
+		machine engine.Machine
+	}
 	var lock sync.Mutex
-	first := lanesOf(t, "")
-	made := map[string]engine.Machine{}
+	var recent []entry // the newest last
 	return func(u engine.Setup) engine.Machine {
-		chosen, hidden := t.chosen(u)
-		name := fmt.Sprint(u.All())
 		lock.Lock()
 		defer lock.Unlock()
-		if made[name] == nil {
-			made[name], _ = t.machine(first, lanesOf(t, chosen), hidden, texts)
+		found := entry{setup: u}
+		if i := slices.IndexFunc(recent, func(e entry) bool { return e.setup == u }); i >= 0 {
+			found = recent[i]
+			recent = slices.Delete(recent, i, i+1)
+		} else {
+			found.machine = build(u)
 		}
-		return made[name]
+		if recent = append(recent, found); len(recent) > maxCachedMachines {
+			recent = slices.Delete(recent, 0, 1)
+		}
+		return found.machine
 	}
 }
 
@@ -75,15 +91,19 @@ func (t *Trace) builder(texts spec) func(engine.Setup) engine.Machine {
 // are hidden.
 func (t *Trace) chosen(u engine.Setup) (columns string, hidden map[string]bool) {
 	hidden = map[string]bool{}
+	choices := map[string]string{}
+	for _, a := range u.All() {
+		choices[a.Key] = a.Choice
+	}
 	for i, v := range t.States[0].Vars {
-		if u.Is(hideKey(i, v.Name), "on") {
+		if choices[hideKey(i, v.Name)] == "on" {
 			hidden[v.Name] = true
 		}
-		if u.Is("lanes", laneKey(i, v.Name)) {
+		if choices["lanes"] == laneKey(i, v.Name) {
 			columns = v.Name
 		}
 	}
-	if u.Is("lanes", "none") {
+	if choices["lanes"] == "none" {
 		columns = "none"
 	}
 	return columns, hidden
@@ -101,7 +121,7 @@ func (t *Trace) settings() []engine.Switch {
 	}}
 	var all []engine.Switch
 	for i, v := range t.States[0].Vars {
-		if len(t.parts(i)) > 1 {
+		if len(t.keys[i]) > 1 && len(columns.Choices) < maxChoices {
 			columns.Choices = append(columns.Choices, engine.Option{Key: laneKey(i, v.Name), Title: "the keys of " + v.Name})
 		}
 		choices := []engine.Option{{Key: "off", Title: "off"}, {Key: "on", Title: "on"}}

@@ -45,6 +45,9 @@ func (s spec) text(a Action) string {
 // named is the definition of an action: its first line, and those behind it that are indented
 // further or only close a bracket.
 func (s spec) named(name string) string {
+	if len(s) == 0 {
+		return ""
+	}
 	name = regexp.QuoteMeta(name)
 	begins := regexp.MustCompile(`^\s*(` + name + `\s*(\(.*\))?\s*==|action\s+` + name + `\b)`)
 	for _, lines := range s {

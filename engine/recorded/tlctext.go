@@ -68,7 +68,8 @@ type tlcReader struct {
 	name   string
 	text   strings.Builder // of the variable that is read
 	values cache
-	over   bool // the run is read
+	varAt  map[string]int // the position of each variable in the last state
+	over   bool           // the run is read
 }
 
 func (r *tlcReader) line(line string) error {
@@ -142,7 +143,12 @@ func (r *tlcReader) begin(number, what string) error {
 	}
 	s := State{Number: n, Action: actionOf(what)}
 	if last := len(r.trace.States); last > 0 { // -difftrace prints what has changed
+		if err := checkSize(last, len(r.varAt)); err != nil {
+			return err
+		}
 		s.Vars = append(s.Vars, r.trace.States[last-1].Vars...)
+	} else {
+		r.varAt = map[string]int{}
 	}
 	r.trace.States = append(r.trace.States, s)
 	r.inside = true
@@ -180,12 +186,11 @@ func (r *tlcReader) variable() error {
 		r.values[text] = v
 	}
 	s := r.last()
-	for i := range s.Vars {
-		if s.Vars[i].Name == r.name {
-			s.Vars[i].Value, r.name = v, ""
-			return nil
-		}
+	if i, ok := r.varAt[r.name]; ok {
+		s.Vars[i].Value, r.name = v, ""
+		return nil
 	}
+	r.varAt[r.name] = len(s.Vars)
 	s.Vars, r.name = append(s.Vars, Var{r.name, v}), ""
 	return nil
 }

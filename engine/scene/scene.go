@@ -17,12 +17,20 @@ type Scene struct {
 	// Outlook says in a sentence where this state stands, if that is more than whether the replicas
 	// agree: what a patch has achieved, or who waits for what. It is shown while no rule is broken.
 	Outlook string
+
+	// Edits are the changes of the step by their paths, for a scene whose places are trees.
+	Edits []Edit
 }
 
 // Context is what a drawing may depend on besides the state.
 type Context struct {
 	Broken  []string       // the names of the promised rules that are broken
 	Tallies map[string]int // the counters of the run, by the key of their cell
+
+	// Step is the number of the step that is drawn, and StateAt returns the state of that or an
+	// earlier step. StateAt is nil if a state is drawn without its run.
+	Step    int
+	StateAt func(step int) any
 }
 
 // IsBroken reports whether one of the named rules is broken.
@@ -77,6 +85,7 @@ type Place struct {
 	Items     []Item
 	Marks     []Mark   // only under one row of slots
 	Cells     []string // the full keys of the cells that it shows, besides those of its items and marks
+	Tree      *Tree    // a nested value, which is drawn in place of items
 }
 
 // Shape says how a place arranges its items.

@@ -91,7 +91,9 @@ func connect(from, to span, label string) wire {
 		}
 		return gutterBottom
 	}
-	covers := func(outer span, x float64) bool { return outer.tier == stripTier && outer.left+2 < x && x < outer.right-2 }
+	covers := func(outer span, x float64) bool {
+		return outer.tier == stripTier && outer.left+2 < x && x < outer.right-2
+	}
 	tail, head := from.center()+wireShift, to.center()-wireShift
 	switch {
 	case to.tier != stripTier && covers(from, head):

@@ -20,7 +20,8 @@ type Graph struct {
 	values []column     // of each variable
 	starts list[uint32] // of each state, the position of its first edge plus 1; 0: it has none
 	edges  list[Edge]
-	whole  list[bool] // whether a state has values: the last ones of a cut file have none
+	wide   map[int]int // the number of edges of each state that has more than maxScanned, after Sort
+	whole  list[bool]  // whether a state has values: the last ones of a cut file have none
 }
 
 // Edge leads from a state to another one.
@@ -71,6 +72,9 @@ func (g *Graph) Edges(state int, all []Edge) []Edge {
 
 // Edge returns edge n of those of a class, after Sort.
 func (g *Graph) Edge(state int, class uint32, n int) (e Edge, ok bool) {
+	if count, ok := g.wide[state]; ok {
+		return g.searchEdge(state, count, class, n)
+	}
 	for at := *g.starts.at(state); at > 0; at++ {
 		e = *g.edges.at(int(at - 1))
 		if e.Class > class {

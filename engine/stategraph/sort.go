@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
+	"sort"
 )
 
 // Sort gives each edge a class, and sorts the edges of each state by it. Those of one class are in
@@ -11,6 +12,7 @@ import (
 // agree. It returns how many edges of a class a state has at most.
 func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]int {
 	most := map[uint32]int{}
+	g.wide = map[int]int{}
 	var all []Edge
 	for from := range g.starts.n {
 		at := int(*g.starts.at(from)) - 1
@@ -33,8 +35,26 @@ func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]i
 			*g.edges.at(at + i) = all[i]
 		}
 		g.edges.at(at + len(all) - 1).Label |= last
+		if len(all) > maxScanned {
+			g.wide[from] = len(all)
+		}
 	}
 	return most
+}
+
+// maxScanned is the number of edges of a state up to which a scan finds one sooner than a search.
+const maxScanned = 64
+
+// searchEdge is Edge for a state with many edges.
+func (g *Graph) searchEdge(state, count int, class uint32, n int) (Edge, bool) {
+	first := int(*g.starts.at(state)) - 1
+	i := n + sort.Search(count, func(i int) bool { return g.edges.at(first+i).Class >= class })
+	if i >= count || g.edges.at(first+i).Class != class {
+		return Edge{}, false
+	}
+	e := *g.edges.at(first + i)
+	e.Label &^= last
+	return e, true
 }
 
 func (g *Graph) order(a, b Edge) int {

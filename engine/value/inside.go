@@ -1,7 +1,5 @@
 package value
 
-import "strconv"
-
 // Difference is one place inside a value that has changed.
 type Difference struct {
 	Path     string // ".votes", "[n1]"; empty: the value itself
@@ -24,21 +22,25 @@ func Inside(old, now Value) []Difference {
 		return []Difference{{"", old, now}}
 	}
 	var all []Difference
-	for i := range now.Items {
-		key := strconv.Itoa(i + 1)
+	keys := NewIndex(old.Keys)
+	for i, item := range now.Items {
+		at := i
 		if now.Kind != Sequence {
-			key = now.Keys[i].Name()
+			at = keys.Find(now.Keys[i], i)
 		}
-		path := "[" + key + "]"
-		if now.Kind == Record {
-			path = "." + key
-		}
-		was, _ := old.Part(key)
-		for _, d := range Inside(was, now.Items[i]) {
-			all = append(all, Difference{path + d.Path, d.Old, d.Now})
+		for _, d := range Inside(old.Items[at], item) {
+			all = append(all, Difference{now.Selector(i) + d.Path, d.Old, d.Now})
 		}
 	}
 	return all
+}
+
+// Selector returns what a path appends for item i of a sequence, a record or a map: ".votes" or "[n1]".
+func (v Value) Selector(i int) string {
+	if v.Kind == Record {
+		return "." + v.PartName(i)
+	}
+	return "[" + v.PartName(i) + "]"
 }
 
 // starts reports whether a sequence begins with another one.
@@ -69,8 +71,9 @@ func moved(went, came []Value) []Difference {
 // lacking are the members of a set that another one does not have.
 func lacking(set, other Value) []Value {
 	var all []Value
+	members := NewIndex(other.Items)
 	for i, item := range set.Items {
-		if other.position(other.Items, i, item) < 0 {
+		if members.Find(item, i) < 0 {
 			all = append(all, item)
 		}
 	}

@@ -1,5 +1,7 @@
 package value
 
+import "strings"
+
 // Mark says what became of a piece of a value.
 type Mark int8
 
@@ -21,20 +23,33 @@ type Piece struct {
 func Changed(before, after Value) []Piece {
 	var w writer
 	w.change(before, after)
+	w.flush()
 	return w.pieces
 }
 
-type writer struct{ pieces []Piece }
+// writer joins texts of the same mark into one piece.
+type writer struct {
+	pieces []Piece
+	text   strings.Builder // of the piece that is being written
+	mark   Mark
+}
 
 func (w *writer) write(text string, mark Mark) {
 	if text == "" {
 		return
 	}
-	if n := len(w.pieces); n > 0 && w.pieces[n-1].Mark == mark {
-		w.pieces[n-1].Text += text
-		return
+	if mark != w.mark {
+		w.flush()
 	}
-	w.pieces = append(w.pieces, Piece{text, mark})
+	w.mark = mark
+	w.text.WriteString(text)
+}
+
+func (w *writer) flush() {
+	if w.text.Len() > 0 {
+		w.pieces = append(w.pieces, Piece{w.text.String(), w.mark})
+		w.text.Reset()
+	}
 }
 
 func (w *writer) change(before, after Value) {
@@ -58,8 +73,9 @@ func (w *writer) change(before, after Value) {
 func (w *writer) fields(before, after Value) {
 	brackets := around[after.Kind]
 	w.write(brackets[0], Same)
+	was, is := NewIndex(before.Keys), NewIndex(after.Keys)
 	for i, key := range after.Keys {
-		at := before.position(before.Keys, i, key)
+		at := was.Find(key, i)
 		if at < 0 {
 			w.write(after.before(i)+after.Items[i].String(), Added)
 			continue
@@ -68,7 +84,7 @@ func (w *writer) fields(before, after Value) {
 		w.change(before.Items[at], after.Items[i])
 	}
 	for i, key := range before.Keys {
-		if after.position(after.Keys, i, key) < 0 {
+		if is.Find(key, i) < 0 {
 			w.write(" "+before.Items[i].keyed(before, i), Removed)
 		}
 	}
@@ -83,15 +99,16 @@ func (v Value) keyed(of Value, i int) string {
 
 func (w *writer) members(before, after Value) {
 	var all []entry
+	was, is := NewIndex(before.Items), NewIndex(after.Items)
 	for i, item := range after.Items {
 		mark := Same
-		if before.position(before.Items, i, item) < 0 {
+		if was.Find(item, i) < 0 {
 			mark = Added
 		}
 		all = append(all, entry{mark: mark, item: item})
 	}
 	for i, item := range before.Items {
-		if after.position(after.Items, i, item) < 0 {
+		if is.Find(item, i) < 0 {
 			all = append(all, entry{mark: Removed, item: item})
 		}
 	}

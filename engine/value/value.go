@@ -37,45 +37,6 @@ func Of(kind Kind, text string) Value { return Value{Kind: kind, Text: text} }
 // List is a set or a sequence.
 func List(kind Kind, items ...Value) Value { return Value{Kind: kind, Items: items} }
 
-// Equal reports whether two values are the same. Members of sets, fields and keys may
-// have another order.
-func (v Value) Equal(w Value) bool {
-	if v.Kind != w.Kind || v.Text != w.Text || len(v.Items) != len(w.Items) {
-		return false
-	}
-	for i, item := range v.Items {
-		switch v.Kind {
-		case Set:
-			if w.position(w.Items, i, item) < 0 {
-				return false
-			}
-		case Record, Map:
-			at := w.position(w.Keys, i, v.Keys[i])
-			if at < 0 || !item.Equal(w.Items[at]) {
-				return false
-			}
-		default:
-			if !item.Equal(w.Items[i]) {
-				return false
-			}
-		}
-	}
-	return true
-}
-
-// position finds a member. It looks at the likely place first: most files keep the order.
-func (v Value) position(among []Value, likely int, member Value) int {
-	if likely < len(among) && among[likely].Equal(member) {
-		return likely
-	}
-	for i := range among {
-		if among[i].Equal(member) {
-			return i
-		}
-	}
-	return -1
-}
-
 // Parts are the keys of a value that has one value for each of them, as texts: the
 // fields of a record, the keys of a map, the positions of a sequence.
 func (v Value) Parts() []string {
@@ -91,19 +52,6 @@ func (v Value) Parts() []string {
 		}
 	}
 	return parts
-}
-
-// HasKeysOf reports whether two values have the same Parts, in any order.
-func (v Value) HasKeysOf(w Value) bool {
-	if v.Kind != w.Kind || len(v.Items) != len(w.Items) {
-		return false
-	}
-	for i, key := range v.Keys {
-		if w.position(w.Keys, i, key) < 0 {
-			return false
-		}
-	}
-	return true
 }
 
 // Part is the value for a key of Parts.
@@ -125,10 +73,21 @@ func (v Value) Part(key string) (Value, bool) {
 
 // Name is a value as the name of something: a text without quotes.
 func (v Value) Name() string {
-	if v.Kind == Text {
+	if !v.HasMembers() {
 		return v.Text
 	}
 	return v.String()
+}
+
+// HasMembers reports whether the value is a set, a sequence, a record or a map, even an empty one.
+func (v Value) HasMembers() bool { return v.Kind >= Set && v.Kind <= Map }
+
+// PartName returns the key of item i of a sequence, a record or a map, as [Value.Parts] lists it.
+func (v Value) PartName(i int) string {
+	if v.Kind == Sequence {
+		return strconv.Itoa(i + 1)
+	}
+	return v.Keys[i].Name()
 }
 
 // String prints the value in the notation of TLA+, which all pages use.

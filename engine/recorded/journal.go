@@ -1,0 +1,143 @@
+package recorded
+
+import (
+	"fmt"
+	"sort"
+
+	"interleave/engine/value"
+)
+
+// journal holds the values of a log as the writes of its lines, so that its size follows that of
+// the file. Each field is a variable: a record with a value for each process, or a plain value if
+// the log names no processes.
+type journal struct {
+	processes []value.Value
+	fields    []string
+	fieldAt   map[string]int
+	lines     []journalLine // by state; the first state has no values
+	history   map[journalSlot][]journalWrite
+}
+
+type journalLine struct {
+	process int
+	fields  []int // that it changes
+}
+
+type journalSlot struct{ field, process int }
+
+type journalWrite struct {
+	state int
+	value value.Value
+}
+
+func newJournal(processes []value.Value) *journal {
+	return &journal{processes: processes, fieldAt: map[string]int{}, lines: make([]journalLine, 1), history: map[journalSlot][]journalWrite{}}
+}
+
+// addLine begins the next state.
+func (j *journal) addLine(process int) { j.lines = append(j.lines, journalLine{process: process}) }
+
+// write sets a field of the process of the last line.
+func (j *journal) write(name string, v value.Value) {
+	field, known := j.fieldAt[name]
+	if !known {
+		field = len(j.fields)
+		j.fieldAt[name], j.fields = field, append(j.fields, name)
+	}
+	state := len(j.lines) - 1
+	line := &j.lines[state]
+	slot := journalSlot{field, line.process}
+	writes := j.history[slot]
+	switch last := len(writes) - 1; {
+	case last >= 0 && writes[last].state == state: // the line has the field twice
+		writes[last].value = v
+	case last < 0 || !writes[last].value.Equal(v):
+		j.history[slot], line.fields = append(writes, journalWrite{state, v}), append(line.fields, field)
+	}
+}
+
+// read returns the value of a field of a process in a state.
+func (j *journal) read(slot journalSlot, state int) value.Value {
+	writes := j.history[slot]
+	if n := sort.Search(len(writes), func(i int) bool { return writes[i].state > state }); n > 0 {
+		return writes[n-1].value
+	}
+	if len(j.processes) == 0 { // a record has its fields from the start
+		if last := writes[len(writes)-1].value; last.Kind == value.Record {
+			return value.Value{Kind: value.Record, Keys: last.Keys, Items: make([]value.Value, len(last.Keys))}
+		}
+	}
+	return value.Value{}
+}
+
+// variable returns a field in a state, with the values of all processes.
+func (j *journal) variable(field, state int) value.Value {
+	if len(j.processes) == 0 {
+		return j.read(journalSlot{field: field}, state)
+	}
+	all := value.Value{Kind: value.Record, Keys: j.processes, Items: make([]value.Value, len(j.processes))}
+	for process := range all.Items {
+		all.Items[process] = j.read(journalSlot{field, process}, state)
+	}
+	return all
+}
+
+func (j *journal) vars(state int) []Var {
+	vars := make([]Var, len(j.fields))
+	for field, name := range j.fields {
+		vars[field] = Var{name, j.variable(field, state)}
+	}
+	return vars
+}
+
+// changes returns what the line of a state changes. The records have only the process of that line.
+func (j *journal) changes(state int) []change {
+	line := j.lines[state]
+	all := make([]change, len(line.fields))
+	for i, field := range line.fields {
+		slot := journalSlot{field, line.process}
+		c := change{name: j.fields[field], position: field, before: j.read(slot, state-1), after: j.read(slot, state)}
+		if len(j.processes) > 0 {
+			keys := j.processes[line.process : line.process+1]
+			c.before = value.Value{Kind: value.Record, Keys: keys, Items: []value.Value{c.before}}
+			c.after = value.Value{Kind: value.Record, Keys: keys, Items: []value.Value{c.after}}
+		}
+		all[i] = c
+	}
+	sort.Slice(all, func(a, b int) bool { return all[a].position < all[b].position })
+	return all
+}
+
+// finishLog checks the size of a log that has been read, and fills in its first state.
+func (t *Trace) finishLog() (*Trace, error) {
+	j := t.journal
+	if err := checkSize(1, len(j.fields)); err != nil {
+		return nil, err
+	}
+	if len(j.fields)*len(j.processes) > maxLogCells {
+		return nil, fmt.Errorf("this log has %d fields for each of %d processes, and at most %d values can be shown at once: leave out fields, or choose another field with --process",
+			len(j.fields), len(j.processes), maxLogCells)
+	}
+	t.States[0].Vars = j.vars(0)
+	t.lasting()
+	return t, nil
+}
+
+// expand gives every state of a log its variables, as callers outside this package expect.
+func (t *Trace) expand() (*Trace, error) {
+	j := t.journal
+	if j == nil {
+		return t, nil
+	}
+	if err := checkSize(len(t.States), len(j.fields)); err != nil {
+		return nil, err
+	}
+	for i := 1; i < len(t.States); i++ {
+		vars := append([]Var(nil), t.States[i-1].Vars...)
+		for _, field := range j.lines[i].fields {
+			vars[field].Value = j.variable(field, i)
+		}
+		t.States[i].Vars = vars
+	}
+	return t, nil
+}

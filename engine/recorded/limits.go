@@ -1,0 +1,46 @@
+package recorded
+
+import (
+	"fmt"
+	"math"
+)
+
+// Limits on what is built from a file. docs/security.md lists those that refuse one.
+const (
+	maxLogProcesses = 1000
+	maxLogCells     = 100_000    // processes times fields: every state of a log shows them all
+	maxVariables    = 10_000     // of a trace, or fields of a log
+	maxTraceValues  = 10_000_000 // states times variables, where every state has all variables
+
+	maxEvents         = math.MaxInt16     // that a machine can have
+	maxChoices        = math.MaxUint8 + 1 // that a setting can have
+	maxCachedMachines = 8                 // of one file
+)
+
+// checkSize returns an error if a trace is too large to have every variable in every state.
+func checkSize(states, variables int) error {
+	switch {
+	case variables > maxVariables:
+		return fmt.Errorf("this file has %d variables or fields, and at most %d can be shown: leave some out", variables, maxVariables)
+	case states*variables > maxTraceValues:
+		return fmt.Errorf("this file has %d states of %d variables, and at most %d values can be shown: leave out states or variables", states, variables, maxTraceValues)
+	}
+	return nil
+}
+
+func tooManyProcesses(field string, n int) error {
+	return fmt.Errorf("the field %s of this log names %d processes, and at most %d can be shown: choose another field with --process", field, n, maxLogProcesses)
+}
+
+// hasTooManyValues reports whether a field has more values than a log may have processes.
+func hasTooManyValues(lines []logLine, path string) bool {
+	seen := map[string]bool{}
+	for _, l := range lines {
+		if v, ok := found(l.object, path); ok {
+			if seen[v.Name()] = true; len(seen) > maxLogProcesses {
+				return true
+			}
+		}
+	}
+	return false
+}

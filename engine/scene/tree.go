@@ -1,0 +1,52 @@
+package scene
+
+// Tree is a nested value of a recorded state, laid out and marked with what its step has changed.
+type Tree struct {
+	Layout  Layout
+	Key     string // its field, key or position in the value around it
+	Text    string // the value of a leaf, or the summary of a value that folds
+	Was     string // the value before the step, if it was replaced
+	Change  Change
+	Since   int    // the step that last changed it; 0: none did, or it is not tracked at this depth
+	Folds   bool   // the members show only when it is opened
+	Open    bool   // it folds, and is open at first
+	Route   string // of a message: "s1 → s2"
+	Copies  int    // of a message in a bag, if there are several
+	Free    int    // the empty slots behind the members of a sequence
+	Skipped int    // the members before this one that are left out
+	More    int    // the members at the end that are left out
+	Members []Tree
+}
+
+// Layout says how a tree arranges its members.
+type Layout int8
+
+// The layouts of a tree.
+const (
+	Leaf     Layout = iota // no members
+	Fields                 // a row for each member, with its key
+	Pairs                  // short members with their keys, side by side
+	Sequence               // a row of numbered slots
+	Group                  // the members of a set
+	Mail                   // messages
+)
+
+// Change says what a step has done to a value.
+type Change int8
+
+// The changes.
+const (
+	Unchanged Change = iota
+	Added
+	Removed
+	Replaced
+	ChangedInside // one of its members has changed
+)
+
+// Edit is one change of a step: "log[s2][3].term: 1 → 2".
+type Edit struct {
+	Variable      string
+	Path          string // begins with the variable
+	Change        Change
+	Before, After string // one of them is empty if the value was added or removed
+}

@@ -6,6 +6,7 @@ import { keyboard, popped } from "./keys.js";
 import { danger, unpreview } from "./beside.js";
 import { play, stop } from "./play.js";
 import { unfold } from "./details.js";
+import { slide } from "./stage.js";
 import { marks } from "./ask.js";
 import { halt, mark, player, watched } from "./player.js";
 import { leave, list } from "./left.js";
@@ -203,34 +204,36 @@ function morph(html) {
   t.innerHTML = policy.createHTML(html);
   unpreview();
   const focus = document.activeElement, chapter = view().dataset.chapter, answered = view().querySelector("#outcome");
-  Idiomorph.morph(view(), t.content.firstElementChild, {
+  const node = focus?.closest("[data-node]")?.dataset.node;
+  for (const p of document.querySelectorAll(popped)) p.hidePopover();
+  slide(() => Idiomorph.morph(view(), t.content.firstElementChild, {
     morphStyle: "outerHTML",
     restoreFocus: true,
     callbacks: {
       // What a reader has typed, ticked, chosen or opened stays.
       beforeNodeMorphed: (old) => !old.matches?.(typed) && ![...(old.options ?? [])].some((o) => o.selected !== o.defaultSelected),
-      beforeAttributeUpdated: (name, old) => !(name === "open" && old.tagName === "DETAILS"),
+      beforeAttributeUpdated: (name, old) => !((name === "open" || name === "name") && old.tagName === "DETAILS"),
       afterNodeMorphed: (old) => [...(old.options ?? [])].forEach((o) => (o.selected = o.defaultSelected)),
     },
-  });
+  }));
   const result = view().querySelector("#outcome");
   if (view().dataset.chapter && view().dataset.chapter !== chapter) { // a new one is read from its beginning
     for (const box of [view(), window]) box.scrollTo(0, 0);
     view().querySelector("#chapter").focus({ preventScroll: true });
   } else if (result && !answered) result.focus();
-  else refocus(focus);
+  else refocus(focus, node);
 }
 
 // refocus keeps the keyboard near where it was when its element is gone.
-function refocus(was) {
-  if (document.activeElement !== document.body || was === document.body || !was) return;
-  const near = was.classList.contains("ev") ? ".next .ev" : ".ctl :is(a,button)";
-  (view().querySelector(near) ?? view().querySelector(".next"))?.focus({ preventScroll: true });
+function refocus(was, node) {
+  if ((document.activeElement !== document.body && document.activeElement.offsetWidth) || was === document.body || !was) return;
+  const own = node && view().querySelector(`.stage [data-node="${CSS.escape(node)}"] .events>.event`);
+  const near = was.classList.contains("ev") ? ".next .ev" : was.classList.contains("event") ? ".stage .events>.event" : "#go-forward";
+  (own || view().querySelector(near) || view().querySelector("#go-forward"))?.focus({ preventScroll: true });
 }
 
 function settle() {
   document.title = view().dataset.title;
-  for (const p of document.querySelectorAll(popped)) p.hidePopover();
   watched();
   mark();
   refresh();
@@ -252,11 +255,8 @@ function refresh() {
   logged(shown.run, shown.step);
 }
 
-// follow moves slider, strip and what is wider than the page to the step that is shown.
+// follow moves the slider and the table of steps to the step that is shown.
 function follow() {
-  for (const table of view().querySelectorAll(".widelog,.wideboard")) {
-    bring(table, table.querySelector(".breaks") ?? table.querySelector(".add,.chg,.del"));
-  }
   const slider = document.getElementById("slider");
   if (!slider) return;
   slider.max = shown.length;
@@ -269,9 +269,9 @@ function follow() {
 
 // A table that was folded has had no width until it opens. What a reader opens comes into view.
 addEventListener("toggle", ({ target: part }) => {
-  if (!part.matches?.(".fold,.asks")) return;
+  if (!part.matches?.(".fold,.tab")) return;
   follow();
-  if (part.open && part.matches(":hover,:focus-within")) part.scrollIntoView({ block: "nearest" });
+  if (part.open && part.matches(":hover,:focus-within")) part.firstElementChild.scrollIntoView({ block: "nearest" });
 }, true);
 
 /* What is pressed. */
@@ -323,7 +323,7 @@ addEventListener("submit", (e) => {
   if (button.name && !data.has(button.name)) data.set(button.name, button.value); // older browsers leave the button out
   if (button.value !== "set") for (const name of [...data.keys()]) if (name.startsWith("set.")) data.delete(name);
   const url = `${form.getAttribute("action")}?${new URLSearchParams(data)}`;
-  if (button.value === "set") for (const o of view().querySelectorAll("option")) o.defaultSelected = o.selected;
+  if (button.value === "set") for (const o of view().querySelectorAll("#setup option")) o.defaultSelected = o.selected;
   if (pressed(button, url)) e.preventDefault();
 });
 

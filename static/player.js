@@ -17,7 +17,7 @@ export function player(all) {
   addEventListener("click", (e) => e.target.closest?.("#play") && toggle());
   addEventListener("change", (e) => e.target.id === "pace" && mark());
   addEventListener("keydown", (e) => {
-    if (!timer || /^(Tab|Shift|Control|Alt|Meta)$/.test(e.key)) return;
+    if (!timer || e.target.id === "pace" || /^(Tab|Shift|Control|Alt|Meta)$/.test(e.key)) return;
     if (/^(Enter| )$/.test(e.key) && e.target.closest?.("a, button, summary")) return;
     e.preventDefault();
     e.stopPropagation();
@@ -25,7 +25,7 @@ export function player(all) {
   }, true);
   if (root.dataset.watch) watch(1400);
   document.addEventListener("visibilitychange", () => timer && document.hidden && (pause(), say("Playing has paused while the page was not in view.")));
-  addEventListener("pointerdown", (e) => timer && !e.target.closest?.("#play") && pause(), true);
+  addEventListener("pointerdown", (e) => timer && !e.target.closest?.("#play,#pace") && pause(), true);
 }
 
 const toggle = () => (timer ? pause() : goal ? again() : begin());
@@ -69,8 +69,8 @@ function begin() {
   mark();
 }
 
-// pace is that of the menu; a long run that is watched takes a quarter of a minute.
-const pace = () => (goal ? Math.max(200, Math.min(1000, 15000 / goal)) : +value("pace") || 1000);
+// pace is the time of a step. At the normal speed, a long run that is watched takes half a minute.
+const pace = () => (+value("pace") || 1000) * (goal ? Math.max(0.4, Math.min(1, 30 / goal)) : 1);
 
 // ends is the step to which it would play.
 function ends() {
@@ -89,7 +89,7 @@ function next() {
 // stops reports whether the step that is shown is what it was to play until.
 function stops() {
   return {
-    broken: () => !!view().querySelector(".n.cur.brk"),
+    broken: () => !!view().querySelector(".lines .now.bad"),
     cell: () => document.getElementById("play").dataset.changed.split(" ").includes(value("cell")),
   }[value("until")]?.() ?? false;
 }

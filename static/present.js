@@ -38,27 +38,9 @@ function toggle() {
   presented();
 }
 
-// presented says how many rows are left out, and tells the other windows what is shown.
+// presented tells the other windows what is shown.
 export function presented() {
-  const at = document.getElementById("unshown");
   if (view().dataset.chapter) speaker.postMessage(view().dataset.chapter);
   if (!presents()) return;
   if (!("at" in root.dataset)) channel.postMessage(location.pathname + location.search); // a room tells its windows
-  if (!at) return;
-  const rows = [...view().querySelectorAll(".board tbody tr")], board = document.getElementById("board");
-  for (const off of board.querySelectorAll(".off")) off.classList.remove("off");
-  // What only differs makes room for what has changed, the last row first; then the last
-  // panels do, and what has changed and shows nothing of what is broken.
-  const telling = ".add,.chg,.del,.told,.breaks";
-  const seen = rows.filter((row) => row.checkVisibility() && !row.querySelector(".told,.breaks"));
-  const still = [...seen.filter((row) => row.querySelector(telling)), ...seen.filter((row) => !row.querySelector(telling))];
-  const panels = [...board.children].filter((panel) => panel !== at && panel.checkVisibility()).slice(2);
-  at.textContent = "\u00a0"; // a line
-  while (board.scrollHeight > board.clientHeight + 1 && still.length + panels.length) {
-    const row = !panels.length || !still.at(-1)?.querySelector(telling);
-    ((row && still.pop()) || panels.pop()).classList.add("off");
-  }
-  const hidden = rows.filter((row) => !row.checkVisibility());
-  const differ = hidden.filter((row) => row.querySelector(`.ne b,${telling}`)).length, equal = hidden.length - differ;
-  at.textContent = [differ && `${differ} more ${differ > 1 ? "rows differ" : "row differs"}`, equal && `${equal} ${equal > 1 ? "rows are" : "row is"} equal and unchanged`].filter(Boolean).join(", ");
 }

@@ -63,7 +63,7 @@ func TestAddCSSFallbacks(t *testing.T) {
 }
 
 // newer is what Chrome 110, Safari 16 and Firefox ESR 115 do not read.
-var newer = regexp.MustCompile(`\((width|height)[<>]|[<>]=?(width|height)\b|light-dark|color-mix\(|@layer|@container|@scope|&`)
+var newer = regexp.MustCompile(`\((width|height)[<>]|[<>]=?(width|height)\b|light-dark|color-mix\(|@layer|@scope|&`)
 
 // TestSheets: browsers of early 2023 read each rule, or skip it alone.
 func TestSheets(t *testing.T) {

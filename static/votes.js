@@ -7,14 +7,14 @@ export const offered = () => [...view().querySelectorAll(view().querySelector("#
 // answers are what a question offered, when its answer is shown.
 const answers = () => [...view().querySelectorAll("#answers .choice")];
 
-// place is that of a choice, from 1. The button in a phone's bar is the same event as one in
+// place is that of a choice, from 1. The button on a node is the same event as one in
 // the list. 0: it is none.
 export const place = (el) => offered().findIndex((o) => o === el || (el.dataset.event && o.dataset.event === el.dataset.event)) + 1;
 
 // mark shows a follower the own vote.
 export function mark(place) {
   const chosen = offered()[place - 1];
-  for (const o of [...offered(), ...view().querySelectorAll(".quick [data-event]")]) {
+  for (const o of [...offered(), ...view().querySelectorAll(".stage [data-event]")]) {
     o.classList.toggle("voted", !!chosen && (o === chosen || (!!o.dataset.event && o.dataset.event === chosen.dataset.event)));
   }
 }
@@ -75,5 +75,6 @@ function beside(choices, votes) {
     v.className = "votes";
     v.textContent = `${votes[i] ?? 0} of ${all}`;
     choice.append(v);
+    if (choice.dataset.event) for (const twin of view().querySelectorAll(`.stage [data-event="${CSS.escape(choice.dataset.event)}"]`)) twin.append(v.cloneNode(true));
   }
 }

@@ -26,31 +26,20 @@ const (
 	GiveAnother  = "Choose another version for one of them."
 )
 
-// mostWords is the length of a headline that is understood at once.
-const mostWords = 20
-
-// Headline is what broke: the whole reason if it is short, else its first part, else the
-// rule.
+// Headline returns why a rule is broken as a sentence. Without a reason it names the rule.
 func Headline(reason, rule string) string {
-	first, _, _ := strings.Cut(reason, "; ")
-	for _, text := range []string{reason, first} {
-		if n := len(strings.Fields(text)); n > 0 && n <= mostWords {
-			return begin(text) + "."
-		}
+	if strings.TrimSpace(reason) == "" {
+		return fmt.Sprintf("This rule is broken: “%s”.", rule)
 	}
-	return fmt.Sprintf("This rule is broken: “%s”.", rule)
+	return Title(reason)
 }
 
-// Title is a title as a headline: all of it if it is short, else what stands behind the
-// colon, or before it. Empty: none of them is short.
+// Title returns a title as a sentence, or "" for an empty one.
 func Title(text string) string {
-	before, after, _ := strings.Cut(text, ": ")
-	for _, part := range []string{text, after, before} {
-		if n := len(strings.Fields(part)); n > 0 && n <= mostWords {
-			return begin(part) + "."
-		}
+	if text == "" {
+		return ""
 	}
-	return ""
+	return begin(strings.TrimSuffix(text, ".")) + "."
 }
 
 // begin makes a text a sentence. Names such as om1 stay as they are.

@@ -9,8 +9,7 @@ package page
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-// marks are the signs of the board, the verdict and the schedule. No mark is its
-// colour alone.
+// marks are the signs of the stage and the band. No mark is its colour alone.
 func marks() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -28,7 +27,7 @@ func marks() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<dl class=\"marks\"><dt><span class=\"slot done\">flushed</span></dt><dd>done, and saved to disk</dd><dt><span class=\"slot part\">applied</span></dt><dd>begun, and not saved yet</dd><dt><span class=\"slot wait\">‖ waiting</span></dt><dd>begun, and has to wait</dd><dt><span class=\"slot gone\">not there</span></dt><dd>not there, and nobody claims it</dd><dt><span class=\"slot corrupt\">✕ corrupt</span></dt><dd>there, but damaged</dd><dt><span class=\"slot hole\">✕ missing</span></dt><dd>missing, although a component claims it: <b>the bug</b></dd><dt><span class=\"claim\"><span>through 3</span></span></dt><dd>what a component claims to have; red with ✕ if something is missing</dd><dt><span class=\"slot chg\">value</span></dt><dd>this step changed it</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd><dt><span class=\"cell ghost\">next: value</span></dt><dd>what the event under the pointer would change</dd><dt><span class=\"told\"><span class=\"cell\">value</span></span></dt><dd>a framed value, or a name with a line under it: the chapter speaks of it</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<dl class=\"marks\"><dt><span class=\"thing on-disk\">on disk</span></dt><dd>it survives a crash: flushed, or written</dd><dt><span class=\"thing in-memory\">in memory</span></dt><dd>applied or cached, and not on disk yet</dd><dt><span class=\"thing absent\">not there</span></dt><dd>this place does not have it</dd><dt><span class=\"thing deleted\"><b>deleted</b></span></dt><dd>deleted, purged or dropped</dd><dt><span class=\"thing held\">waiting</span></dt><dd>it waits, or is blocked</dd><dt><span class=\"thing damaged\">damaged</span></dt><dd>there, but corrupt</dd><dt><span class=\"thing changed\">changed</span></dt><dd>this step changed it</dd><dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"thing harm\">harm</span></dt><dd>it shows the broken rule</dd><dt><span class=\"thing cause\">cause</span></dt><dd>it has led to the harm</dd><dt><span class=\"thing apart\">value</span></dt><dd>the other of two runs has another value</dd><dt><b class=\"o\">─</b> <b class=\"w\">╍</b> <b class=\"x\">█</b></dt><dd>in the band under the timeline: the replicas agree, they differ, a rule is broken</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -53,7 +52,7 @@ func signs() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dl class=\"marks\"><dt><b class=\"x\">✕</b></dt><dd>a rule is broken here</dd><dt><b class=\"w\">▲</b></dt><dd>no rule is broken here, but a later step breaks one</dd><dt><b class=\"o\">✓</b></dt><dd>no rule is broken at this step; of a claim: confirmed</dd><dt><b class=\"o\">○</b></dt><dd>next to an event: no failure can follow; next to a rule: it is false here, and nobody expects it to be true</dd><dt><b class=\"q\">?</b></dt><dd>not known: only a search of all runs decides it</dd><dt><b class=\"q\">·</b> <b class=\"q\">▸</b></dt><dd>has not happened yet, or waits; is being searched</dd><dt>● ○</dt><dd>in the run: happened, still ahead</dd><dt><b class=\"w\">□</b></dt><dd>in the run: did not happen; the step says why</dd><dt><b class=\"x\">◆</b></dt><dd>in the run: this step breaks a rule</dd><dt>→</dt><dd>between two lines: who sent a message to whom</dd><dt>★ ϟ</dt><dd>in the diagram: a new leader; something from outside, such as a crash</dd><dt>━ ▬</dt><dd>in the diagram, under a rule: it is kept, it is broken; dotted: it has not happened yet</dd><dt>↳</dt><dd>another run leaves this one here</dd><dt><span class=\"ver patched\">version <b>other</b></span></dt><dd>the component does not run the shipped code</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dl class=\"marks\"><dt><b class=\"x\">✕</b></dt><dd>a rule is broken here</dd><dt><b class=\"w\">≠</b></dt><dd>no rule is broken here, but the replicas differ</dd><dt><b class=\"w\">▲</b></dt><dd>a later step breaks a rule, or can break one</dd><dt><b class=\"o\">✓</b></dt><dd>no rule is broken at this step; of a claim: confirmed</dd><dt><b class=\"o\">○</b></dt><dd>next to an event: no failure can follow; next to a rule: it is false here, and nobody expects it to be true</dd><dt><b class=\"q\">?</b></dt><dd>not known: only a search of all runs decides it</dd><dt><b class=\"q\">·</b> <b class=\"q\">▸</b></dt><dd>has not happened yet, or waits; is being searched</dd><dt>● ○</dt><dd>in the run: happened, still ahead</dd><dt><b class=\"w\">□</b></dt><dd>in the run: did not happen; the step says why</dd><dt><b class=\"x\">◆</b></dt><dd>in the run: this step breaks a rule</dd><dt>→</dt><dd>between two lines: who sent a message to whom</dd><dt>★ ϟ</dt><dd>in the diagram: a new leader; something from outside, such as a crash</dd><dt>━ ▬</dt><dd>in the diagram, under a rule: it is kept, it is broken; dotted: it has not happened yet</dd><dt>↳</dt><dd>another run leaves this one here</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -102,7 +101,7 @@ func keyList() templ.Component {
 				var templ_7745c5c3_Var4 string
 				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(name)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 74, Col: 16}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 77, Col: 16}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 				if templ_7745c5c3_Err != nil {
@@ -120,7 +119,7 @@ func keyList() templ.Component {
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(k.Says)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 77, Col: 15}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 80, Col: 15}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {

@@ -13,8 +13,7 @@ import (
 // Board is the components of one kind, a column each.
 type Board struct {
 	Panels []engine.Panel
-	Rows   []Row // that are open
-	Still  []Row // that are closed
+	Rows   []Row
 }
 
 func (b Board) several() bool { return len(b.Panels) > 1 }
@@ -25,7 +24,7 @@ func (b Board) label() string {
 	for _, p := range b.Panels {
 		names = append(names, p.Title)
 	}
-	return strings.Join(names, ", ") + " side by side"
+	return "values of " + strings.Join(names, ", ")
 }
 
 // span is how many columns of a table a run has, with those between replicas.
@@ -50,15 +49,18 @@ func side(p engine.Panel) int {
 	return 0
 }
 
+// columns is the number of columns of the table, with those between replicas.
+func (b Board) columns() int { return 2 * len(b.Panels) }
+
+var (
+	markClasses = map[engine.Mark]string{engine.Added: "add", engine.Changed: "chg", engine.Removed: "del"}
+	markWords   = map[engine.Mark]string{engine.Added: "added", engine.Changed: "changed", engine.Removed: "removed"}
+)
+
 // Row is one value of each component. Of two runs it differs if the runs do.
 type Row struct {
 	engine.Row
 	Shown []Cell
-}
-
-// Broken reports whether a value of the row shows what is broken.
-func (r Row) Broken() bool {
-	return slices.ContainsFunc(r.Shown, func(c Cell) bool { return c.Broken })
 }
 
 // Cell is one value as the board shows it.
@@ -88,17 +90,12 @@ func (u *Run) boards() []Board {
 		panels, rows := u.after.Aligned(kind)
 		b := Board{Panels: panels}
 		for _, r := range rows {
-			if r.Shape == engine.Strip || u.foretells(r.Cells[0]) {
-				continue
-			}
-			if row := u.row(panels, r); !b.several() || u.matters(row) {
+			if row := u.row(panels, r); !u.foretells(r.Cells[0]) && u.isListed(row) {
 				b.Rows = append(b.Rows, row)
-			} else {
-				b.Still = append(b.Still, row)
 			}
 		}
 		switch {
-		case len(b.Rows)+len(b.Still) == 0: // its values are in a picture
+		case len(b.Rows) == 0:
 		case b.several():
 			several = append(several, b)
 		default:
@@ -108,16 +105,16 @@ func (u *Run) boards() []Board {
 	return append(several, alone...)
 }
 
-// matters reports whether a row may be open: beside a chapter one that it speaks of, of a name
-// that is followed its rows, and of two runs what differs.
-func (u *Run) matters(r Row) bool {
+// isListed reports whether the address asks for a row. It may ask only for those of a name that is
+// followed, or for those in which two runs differ.
+func (u *Run) isListed(r Row) bool {
 	switch {
-	case u.focus.on:
-		return slices.ContainsFunc(r.Shown, func(c Cell) bool { return c.Told })
 	case u.a.Look.Key != "":
 		return u.mentioned(r.Row)
+	case u.a.Look.Run == "diff":
+		return r.Differs
 	}
-	return len(u.apart) == 0 || r.Differs || r.Broken()
+	return true
 }
 
 func (u *Run) row(panels []engine.Panel, r engine.Row) Row {

@@ -15,8 +15,8 @@ type Challenge struct {
 	challenge.Score
 }
 
-// pose turns the page of a state into that of a challenge. Where versions are chosen they stand in the
-// place of the events.
+// pose turns the page of a state into that of a challenge. Where versions are chosen there
+// are no events.
 func (p *Page) pose(c engine.Posed) {
 	p.Challenge = &Challenge{c, challenge.Judge(c, p.setup, p.trace, challenge.Taken{Hints: p.a.Play.Hints, None: p.a.Play.None})}
 	p.Verdict = Verdict{Tone: "asks", Mark: "?", Key: c.Goal, More: p.standing(), Step: -1}

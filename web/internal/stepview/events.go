@@ -30,13 +30,10 @@ type Event struct {
 	Only     string // the run in which alone it can happen; empty: in all that are shown
 }
 
-// outside reports whether the event comes from outside, such as a crash.
-func (e Event) outside() bool { return e.Event.Group == engine.GroupEnvironment }
-
 // attributes mark a control that lets an event happen. The id, of the event and
 // not of its place, keeps the keyboard on it from step to step.
 func (e Event) attributes(prefix string) templ.Attributes {
-	a := templ.Attributes{"id": prefix + e.Event.Code, "data-event": e.Event.Code, "data-number": fmt.Sprint(e.Number), "data-preview": e.Preview}
+	a := templ.Attributes{"id": prefix + e.Event.Code, "data-event": e.Event.Code}
 	if e.Ahead {
 		a["data-ahead"] = true
 	}
@@ -47,6 +44,37 @@ func (e Event) attributes(prefix string) templ.Attributes {
 		a["data-leaves"] = true
 	}
 	return a
+}
+
+// listAttributes are those of the event in the list of all, where a key selects it by its number.
+func (e Event) listAttributes() templ.Attributes {
+	a := e.attributes("ev-")
+	a["data-number"] = fmt.Sprint(e.Number)
+	return a
+}
+
+// stageAttributes are those of the event on its node.
+func (e Event) stageAttributes(prefix string) templ.Attributes {
+	a := e.attributes(prefix)
+	a["data-preview"], a["title"] = e.Preview, e.Words.Sentence
+	if e.Breaks != "" {
+		a["title"] = e.Words.Sentence + " (" + e.Breaks + ")"
+	}
+	if e.Lost {
+		a["title"] = e.Words.Sentence + ". " + e.Leaves
+	}
+	return a
+}
+
+func (e Event) class() string {
+	class := "event"
+	if e.Ahead {
+		class += " planned"
+	}
+	if e.Breaks != "" {
+		class += " harmful"
+	}
+	return class
 }
 
 // events are those that can happen, in the order of their components. Those from outside are last.
@@ -156,37 +184,6 @@ func added(c engine.Change, cell engine.Cell) string {
 	return strings.Join(new, ", ")
 }
 
-// first is the event that the bar of a phone offers: the one that the schedule has next, or the
-// first that can happen. ok is false if there is none, or the bar has no room for its sentence.
-func (p Page) first() (e Event, ok bool) {
-	const most = 36 // letters in two lines
-	if len(p.Next) == 0 {
-		return e, false
-	}
-	e = p.Next[max(0, slices.IndexFunc(p.Next, func(e Event) bool { return e.Ahead }))]
-	return e, len(e.Words.Sentence) <= most
-}
-
-// choice is the label of the way to the events, or to the versions of a challenge.
-func (p Page) choice() string {
-	_, hasEvent := p.first()
-	switch events := sentences.Count(len(p.Next), "event", "events"); {
-	case p.Challenge != nil && p.Challenge.Mends():
-		return "Choose versions"
-	case len(p.Next) == 0:
-		return "Nothing can happen"
-	case hasEvent:
-		return events
-	default:
-		return events + " can happen"
-	}
-}
-
-// brief is an event where there is little room: "om2 apply 4".
-func (u *Run) brief(e Event) string {
-	return u.a.Scenario.TitleOf(e.Event.Component) + " " + e.Words.Brief
-}
-
 // grouped puts together what has the same key, in the order of the first ones.
 func grouped[T any](all []T, key func(T) string) [][]T {
 	var groups [][]T
@@ -240,14 +237,6 @@ func (u *Run) together(all []engine.Choice) []string {
 		return labels
 	}
 	return []string{strings.Join(names, " or ") + rests[0]}
-}
-
-// inside is how many events are open: all, or those that do not come from outside.
-func (p Page) inside() int {
-	if n := slices.IndexFunc(p.Next, Event.outside); n > 0 {
-		return n
-	}
-	return len(p.Next)
 }
 
 // recordedBy says who has recorded the run, where that is all that is known.

@@ -26,6 +26,8 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 		a = h.askQuestion(r.Context(), a, rest, form)
 	case form.Get("to") == "walk":
 		a, note, err = addRandomEvents(a, form)
+	case form.Get("to") == "finish" && a.Scenario.Origin == engine.OriginModel && a.Play.Name == "":
+		a = runToEnd(a)
 	case form.Get("to") == "until":
 		a, err = nextChange(a, form.Get("cell"))
 	default:

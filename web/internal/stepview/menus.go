@@ -40,6 +40,19 @@ func (u *Run) current(sw engine.Switch) engine.Option {
 	return sw.Choices[0]
 }
 
+// versionLabel returns the label of a component's menu. It names the choices that the patch switch
+// does not show, and isOther reports whether there are any.
+func (u *Run) versionLabel(component string) (label string, isOther bool) {
+	patch, _ := u.patchSwitch(component)
+	var titles []string
+	for _, sw := range u.switchesOf(component) {
+		if !u.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !patch.isOn || u.a.Play.Name != "") {
+			titles = append(titles, u.current(sw).Title)
+		}
+	}
+	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
+}
+
 // items are the choices of a switch, each with what searches have found.
 func (u *Run) items(sw engine.Switch) []menuItem {
 	var all []menuItem
@@ -53,9 +66,6 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 			item.Found = page.SearchSummary{Tone: "q", Says: says}
 		}
 		all = append(all, item)
-	}
-	if other := compare.Counterpart(u.setup); sw.Version && other.Relation == compare.Patched && u.a.Play.Name == "" {
-		all = append(all, menuItem{Label: "The patch on all", Link: u.link(u.a.With(u.second, other.Setup), "u.patched"), Found: u.searchSummary(other.Setup)})
 	}
 	return all
 }
@@ -87,14 +97,6 @@ func (u *Run) button() string {
 		return "w."
 	}
 	return ""
-}
-
-// owner is the run that has a component of the board, with the component's own key.
-func (u *Run) owner(key string) (*Run, string) {
-	if rest, second := strings.CutPrefix(key, compare.Second); second {
-		return u.other, rest
-	}
-	return u, key
 }
 
 // setups are those that have a name.

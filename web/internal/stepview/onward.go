@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 )
@@ -19,6 +20,35 @@ type continuation struct {
 func newContinuation(t engine.Trace) continuation {
 	continued, settled := analysis.Continue(t)
 	return continuation{trace: continued, from: t.Len(), settled: settled}
+}
+
+// hasWork reports whether a fair event would change the state at step n.
+func (u *Run) hasWork(n int) bool {
+	state := u.trace.Steps[n].State
+	return slices.ContainsFunc(engine.Fair(u.m.Events()), func(event int) bool {
+		next, _, _ := u.m.Step(state, event)
+		return next != state
+	})
+}
+
+// canContinue reports whether fair events can be added to the run.
+func (u *Run) canContinue() (can bool) {
+	if u.a.Scenario.Origin == engine.OriginModel && u.a.Play.Name == "" && u.trace.Len() < address.MaxEvents {
+		u.try(func() { can = u.hasWork(u.trace.Len()) })
+	}
+	return can
+}
+
+// runToEnd returns the last step of an address after fair events were added to it. If the system
+// never comes to rest, the run ends with one round of what repeats, or at the bound.
+func runToEnd(a address.Address) address.Address {
+	on := newContinuation(engine.Replay(a.Shown().Machine(), a.Schedule))
+	schedule := on.schedule()
+	if on.settled >= 0 && !slices.ContainsFunc(on.trace.Steps[on.settled:], func(s engine.Step) bool { return s.State != on.trace.Steps[on.settled].State }) {
+		schedule = schedule[:on.settled]
+	}
+	schedule = schedule[:min(len(schedule), address.MaxEvents)]
+	return a.Onto(schedule, len(schedule))
 }
 
 // schedule returns the events of the run and of its continuation.

@@ -12,11 +12,12 @@ import (
 	"interleave/engine/export"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // steppingSheets are the style sheets of all pages that a step leads to: of a step, of a
 // chapter and of a challenge. Only their content is replaced when a reader goes on.
-var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "present.css", "room.css"}
+var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "controls.css", "tabs.css", "timeline.css", "present.css", "room.css"}
 
 // Page is the page of a state. It has what is needed more than once, or comes from elsewhere. Its
 // templates get all else from the run.
@@ -26,11 +27,10 @@ type Page struct {
 	Share      page.Share
 	Notices    []page.Notice
 	Verdict    Verdict
-	MainLabel  string // of the one filled button; without it there is none
+	MainLabel  string // of the button beside the headline; empty: there is none
 	MainLink   page.Link
 	Next       []Event // that can happen
 	cannot     []engine.Choice
-	Matrices   []Matrix
 	Boards     []Board // those of several components first
 	Versions   []Version
 	Challenge  *Challenge     // what there is to find; nil: it is no challenge
@@ -43,14 +43,7 @@ type Page struct {
 func (u *Run) Page(link string, short page.ShortForm) Page {
 	can, cannot := u.choices()
 	p := Page{Run: u, Frame: u.places.Frame(u.title(), steppingSheets...), Share: u.Share(link, short), Notices: u.notices(), Next: u.events(can), cannot: cannot, Query: u.query()}
-	both := u.joined()
-	p.Boards = both.boards()
-	if u.a.Look.Diagram { // it stands in the place of all that is side by side
-		p.Boards = slices.DeleteFunc(p.Boards, Board.several)
-	} else {
-		p.Matrices = both.matrices()
-	}
-	p.close()
+	p.Boards = u.joined().boards()
 	if c, ok := u.a.Plays(); ok {
 		p.pose(c)
 		return p
@@ -83,6 +76,18 @@ func (u *Run) Heading() string {
 		return s.Issue + ", " + v.Title
 	}
 	return s.Issue
+}
+
+// report is what the bar shows. Its links keep the step, and the chapter that the reader has left.
+func (u *Run) report() page.Report {
+	if u.a.Scenario.FromFile() {
+		return page.Report{Title: u.Heading()}
+	}
+	here := map[page.Section]string{page.SectionStep: "#board"}
+	if u.places.HasWalk(u.a.Scenario) {
+		here[page.SectionWalk] = u.walkthrough()
+	}
+	return places.Report(u.places, u.setup, page.SectionStep, here)
 }
 
 // form is the address in its parts.
@@ -152,18 +157,24 @@ func (u *Run) notices() []page.Notice {
 			all[len(all)-1].Items = append(all[len(all)-1].Items, engine.Quote(name))
 		}
 	}
+	if s.Fleeting {
+		say("%s", sentences.Fleeting)
+	}
+	return all
+}
+
+// missedSentences say which events of the runs did not happen.
+func (u *Run) missedSentences() []string {
+	const most = 10
+	var all []string
 	for _, r := range u.Runs() {
-		const most = 10
 		where := "Here"
 		if u.other != nil {
 			where = sentences.Capitalize(r.versionWords())
 		}
 		if steps := missed(r.trace); len(steps) > 0 {
-			say("%s", sentences.MissedSteps(where, len(steps), cut(steps, most)))
+			all = append(all, sentences.MissedSteps(where, len(steps), cut(steps, most)))
 		}
-	}
-	if s.Fleeting {
-		say("%s", sentences.Fleeting)
 	}
 	return all
 }
@@ -200,7 +211,7 @@ func (p Page) announcement() string {
 	case p.a.Step == 0:
 		return page.Announcement(at, v.Key, v.More)
 	}
-	all := []string{at, p.Sentence() + ".", p.changed(), v.Key, v.More}
+	all := []string{at, p.Sentence() + ".", p.changed(), v.Key, v.Hint, v.More}
 	if said := page.Announcement(all...); v.More == "" || strings.HasSuffix(said, v.More) {
 		return said
 	}

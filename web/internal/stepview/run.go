@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/stage"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
@@ -31,6 +32,8 @@ type Run struct {
 	second        bool            // it is the second of the address
 	other         *Run            // the second run beside this one; nil: one is shown
 	apart         map[string]bool // cells that the two runs show differently
+	drawn         *stage.Stage    // see Stage
+	stretches     []stretch       // see band
 	m             engine.Machine
 	analysis      *analysis.Run
 	trace         engine.Trace    // of analysis

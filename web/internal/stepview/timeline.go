@@ -120,15 +120,14 @@ func (u *Run) stepLabel(n int) string {
 // dotKinds are the ways in which the small drawing of a run has a step. Later ones lie over the others.
 var dotKinds = []string{"done", "ahead", "missed", "bad", "now", "now bad"}
 
-// dots are the steps of a component in the small drawing: a path for each kind, so that a long run takes little room.
+// dots returns the steps of a component, or of all if it is empty, as one path for each kind.
 func (u *Run) dots(component string) map[string]string {
-	const wide = 1000 // units; the drawing is stretched
 	paths, before := map[string]string{}, map[string]int{}
 	for n := 1; n <= u.trace.Len(); n++ {
-		if u.trace.Event(n).Component != component {
+		if component != "" && u.trace.Event(n).Component != component {
 			continue
 		}
-		kind, x := u.dot(n), n*wide/u.trace.Len()
+		kind, x := u.dot(n), u.timelineX(2*n)
 		if paths[kind] != "" && x/3 == before[kind] {
 			continue // it would lie on the one before
 		}

@@ -8,19 +8,19 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/compare"
 	"interleave/engine/sentences"
 )
 
 // uncheckedRun is what the page says of a run whose status is [analysis.Unchecked].
 const uncheckedRun = "There are no rules to check."
 
-// Verdict is the headline.
+// Verdict is the line under the headline.
 type Verdict struct {
 	Tone     string           // "bad", "warn" or "ok"
 	Mark     string           // a sign beside the colour
 	Key      string           // the verdict itself
-	More     string           // what it rests on
+	Hint     string           // what a reader can do about a violation
+	More     string           // what the rest of the run does
 	Patch    *PatchComparison // what the same schedule does with other versions; nil: nothing is broken
 	Step     int              // that More is about; -1: none
 	Shortcut string           // the key that leads there; empty: that of a broken rule
@@ -38,22 +38,20 @@ func (u *Run) Verdict() Verdict {
 	case u.analysis.Status() == analysis.Unchecked:
 		return Verdict{Key: s.Title, More: uncheckedRun, Step: -1}
 	}
-	v := Verdict{Tone: "ok", Mark: "✓", Key: sentences.NothingWrong, Step: -1}
+	v := u.replicaVerdict()
 	why, broken := u.analysis.ViolationAt(u.a.Step)
 	switch {
 	case broken:
-		v.Tone, v.Mark, v.Key, v.Patch = "bad", "✕", sentences.Headline(why.Reason, why.Title), u.compareWithPatch(why.Verdict)
+		v = Verdict{Tone: "bad", Mark: "✕", Key: sentences.Headline(why.Reason, why.Title), Hint: u.missingPatchSentence(), Patch: u.compareWithPatch(why.Verdict), Step: -1}
 		if first < u.a.Step {
 			v.More = sentences.FirstBroke(first)
 		}
 	case first > u.a.Step:
-		v.Tone, v.Mark, v.More = "warn", "▲", sentences.BreaksAt(first)
+		v.More = sentences.BreaksAt(first)
 	case first >= 0:
-		v.Key, v.More = sentences.NoneBroken, sentences.Broke(first)
-	case u.trace.Len() == 0:
-		v.More = sentences.Choose
-	default:
-		v.Key, v.More = u.cleanVerdict()
+		v.Tone, v.More = "warn", sentences.Broke(first)
+	case u.trace.Len() > 0:
+		v.More = u.cleanSentence()
 	}
 	if first >= 0 && first != u.a.Step {
 		v.Step = first
@@ -61,19 +59,48 @@ func (u *Run) Verdict() Verdict {
 	return v
 }
 
-// cleanVerdict says what a run shows that breaks nothing: what its preset is about, and what it does
-// with other versions.
-func (u *Run) cleanVerdict() (key, more string) {
-	key, more = sentences.BreaksNone, u.baselineSentence()
-	if compare.Counterpart(u.setup).Relation == compare.Shipped && more != "" {
-		key = sentences.PatchHelps
+// replicaVerdict says whether the replicas agree at a step that breaks no rule.
+func (u *Run) replicaVerdict() Verdict {
+	v, outlook := Verdict{Tone: "ok", Mark: "✓", Step: -1}, u.Stage().Scene.Outlook
+	switch n := u.a.Step; {
+	case !u.trace.ComparesReplicas():
+		v.Key = sentences.NoneBroken
+	case u.trace.ReplicasDiffer(n):
+		v.Tone, v.Mark, v.Key = "warn", "≠", "The replicas differ"
+		u.try(func() {
+			if u.hasWork(n) {
+				v.Key += " for now"
+			}
+		})
+		if outlook == "" {
+			v.Key += ": " + u.trace.ReplicaDifference(n)
+		}
+		v.Key += "."
+	case u.hasDiffered():
+		v.Key = "The replicas agree again."
+	default:
+		v.Key = "The replicas agree."
 	}
+	if outlook != "" {
+		v.Key += " " + outlook
+	}
+	return v
+}
+
+// cleanSentence describes a run that breaks no rule: what its preset is about, or what the same run
+// does as shipped.
+func (u *Run) cleanSentence() string {
 	p := u.preset()
 	start, _ := u.places.Preset(u.a.Scenario, p.Name)
-	if title := sentences.Title(p.Title); title != "" && start.Step == u.a.Step && start.Setup == u.setup { // or else it is about another state
-		return title, cmp.Or(more, sentences.BreaksNone)
+	if p.Title != "" && start.Step == u.a.Step && start.Setup == u.setup && len(start.Schedule) == u.trace.Len() { // or else it is about another state
+		return sentences.Title(p.Title)
 	}
-	return key, more
+	return cmp.Or(u.baselineSentence(), sentences.BreaksNone)
+}
+
+// isChecked reports whether the run has rules that its steps could break.
+func (u *Run) isChecked() bool {
+	return u.a.Scenario.Origin.HasRules() && slices.ContainsFunc(u.trace.Steps[0].Verdicts, func(v engine.Verdict) bool { return v.Kind != engine.KindReachable })
 }
 
 // preset is the one that the address names; without one it is empty.

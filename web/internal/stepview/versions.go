@@ -129,11 +129,10 @@ func (u *Run) baselineSentence() (says string) {
 	return says
 }
 
-// mainButton is the one filled button: the same run with other versions where something is
-// broken, else the way to a failure. Of two runs it leads to their first difference.
+// mainButton returns the button beside the headline. It leads to the failure, to the end of a run
+// that has stopped halfway, or to the first difference of two runs.
 func (u *Run) mainButton(versions []Version) (label string, link page.Link) {
-	first, other := u.firstViolationStep(), compare.Alternative{}
-	switch {
+	switch first := u.firstViolationStep(); {
 	case u.other == nil && !u.a.Scenario.Origin.HasRules():
 		for _, v := range versions {
 			if !v.Current {
@@ -142,25 +141,18 @@ func (u *Run) mainButton(versions []Version) (label string, link page.Link) {
 		}
 	case u.a.Compares():
 		return u.comparison()
-	case u.IsBroken():
-		other = compare.Counterpart(u.setup)
 	case first > u.a.Step:
 		return "Watch it fail", page.Link{Href: u.places.Href(u.a.At(first)) + places.WatchFragment}
 	case u.trace.Len() == 0:
 		if href := u.places.Watch(u.a.Scenario); href != "" {
 			return "Watch it fail", page.Link{Href: href}
 		}
-	case first < 0:
-		other = compare.Baseline(u.setup)
+	case first < 0 && u.canContinue():
+		return "Run to the end", page.Link{Go: "finish"}
+	case first < 0 && u.a.Step < u.trace.Len():
+		return "Run to the end", u.to(u.trace.Len())
 	}
-	label, ok := map[compare.Relation]string{compare.Patched: "Same run with the patch", compare.Shipped: "Same run as shipped"}[other.Relation]
-	switch {
-	case !ok:
-		return "", page.Link{}
-	case u.long():
-		return "Compare with the other version", page.Link{Go: "pair"}
-	}
-	return label, page.Link{Href: u.places.Href(u.a.With(u.second, other.Setup))}
+	return "", page.Link{}
 }
 
 // beside leads to this run beside the same one in another version.

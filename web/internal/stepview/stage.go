@@ -1,0 +1,131 @@
+package stepview
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+)
+
+// otherNode is the key of the node that lists the events of components without a node.
+const otherNode = "other-events"
+
+// inlineEvents is the number of events that a node shows without a menu.
+const inlineEvents = 2
+
+// Stage returns the drawing of the step that is shown.
+func (u *Run) Stage() *stage.Stage {
+	if u.drawn == nil {
+		u.drawn = stage.New(u.a.Scenario, u.trace, u.a.Step, u.from)
+	}
+	return u.drawn
+}
+
+// stageOf returns the stage of one of the page's runs, with its controls.
+func (p Page) stageOf(u *Run) templ.Component {
+	drawn := *u.Stage()
+	o := stage.Options{ID: strings.ReplaceAll(u.button(), ".", "-"), Head: u.nodeControls}
+	if u.a.Scenario.Origin.CanBranch() && (p.Challenge == nil || !p.Challenge.Mends()) {
+		if u.hasEventsOffStage() {
+			drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), scene.Node{Key: otherNode, Title: "Other events", Size: scene.Outside})
+		}
+		o.Foot = func(n scene.Node) templ.Component { return nodeFoot(p.eventsOf(u, n, o.ID)) }
+	}
+	switch {
+	case p.other != nil:
+		apart := compare.Cells(p.after, p.other.after)
+		o.Label, o.Apart = "the system "+u.versionWords(), func(key string) bool { return slices.Contains(apart, key) }
+	case p.Challenge != nil:
+		o.Hide = func(key string) bool {
+			cell, _ := u.after.Cell(key)
+			return u.foretells(cell)
+		}
+	case p.Query != nil:
+		o.Attrs = u.askAttrs
+	}
+	if u.a.Look.Key != "" {
+		o.Focus = func(key string) bool {
+			cell, _ := u.after.Cell(key)
+			return u.follows(cell)
+		}
+	}
+	return drawn.Render(o)
+}
+
+// askAttrs lets a reader put the value of an item into a question.
+func (u *Run) askAttrs(item scene.Item) templ.Attributes {
+	if len(item.Cells) == 0 {
+		return nil
+	}
+	cell, ok := u.after.Cell(item.Cells[0])
+	if !ok {
+		return nil
+	}
+	return asking(u.isCondition(item.Cells[0], cell))
+}
+
+// nodeOf returns the key of the node that lists an event.
+func (u *Run) nodeOf(e engine.EventInfo) string {
+	if slices.ContainsFunc(u.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
+		return e.Component
+	}
+	return otherNode
+}
+
+func (u *Run) hasEventsOffStage() bool {
+	return slices.ContainsFunc(u.m.Events(), func(e engine.EventInfo) bool { return e.Absent == "" && u.nodeOf(e) == otherNode })
+}
+
+// nodeEvents is what can happen next at one node.
+type nodeEvents struct {
+	id      string // the prefix of the IDs of its elements
+	key     string
+	title   string
+	regular []Event // the one that the run has next comes first
+	faults  []Event
+	isTight bool // there may be room for one event only
+}
+
+func (p Page) eventsOf(u *Run, n scene.Node, id string) nodeEvents {
+	own := nodeEvents{id: id, key: n.Key, title: u.a.Scenario.TitleOf(n.Key)}
+	if n.Key == otherNode {
+		own.title = n.Title
+	}
+	for _, e := range p.Next {
+		switch {
+		case u.nodeOf(e.Event) != n.Key || e.Only != "" && e.Only != "only "+u.versionWords():
+		case e.Event.Sign == engine.Fault:
+			own.faults = append(own.faults, e)
+		case e.Ahead:
+			own.regular = slices.Insert(own.regular, 0, e)
+		default:
+			own.regular = append(own.regular, e)
+		}
+	}
+	own.isTight = n.Size != scene.Regular || len(own.faults) > 0
+	return own
+}
+
+func (n nodeEvents) inline() []Event { return n.regular[:min(len(n.regular), inlineEvents)] }
+
+// hasMenu reports whether some events may not fit on the node.
+func (n nodeEvents) hasMenu() bool {
+	return len(n.regular) > inlineEvents || len(n.regular) == inlineEvents && n.isTight
+}
+
+func (n nodeEvents) plansFault() bool {
+	return slices.ContainsFunc(n.faults, func(e Event) bool { return e.Ahead })
+}
+
+// label returns an event's sentence without the node's name in front.
+func (n nodeEvents) label(e Event) string {
+	if rest, ok := strings.CutPrefix(strings.TrimPrefix(e.Words.Sentence, "a "), n.title+" "); ok {
+		return rest
+	}
+	return e.Words.Sentence
+}

@@ -55,6 +55,8 @@ func setups() []engine.NamedSetup {
 	add("shipped-suite", "layout=suite d1-start=corrupt-b0c0")
 	add("cap-suite", "d*=cap layout=suite d1-start=corrupt-b0c0")
 	add("cap-lockstep", "d*=cap lockstep=on")
+	add("shipped-stuck-twice", "d3-start=2 commands=2")
+	add("cap-stuck-twice", "d*=cap d3-start=2 commands=2")
 	return all
 }
 

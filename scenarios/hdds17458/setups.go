@@ -41,5 +41,6 @@ func setups() []engine.NamedSetup {
 	add("wait-reader", "om*=wait reader=on")
 	add("ids-new-bucket", "om*=cache-over-db-ids log=new-bucket")
 	add("ids-new-bucket-whole", "om*=cache-over-db-ids log=new-bucket split=none")
+	add("shipped-paused", "pause=on")
 	return all
 }

@@ -108,9 +108,9 @@ func TestListPresets(t *testing.T) {
 			if *p.SetupName != "shipped" || len(p.Schedule) != 27 || p.Schedule[3] != "s1" {
 				t.Errorf("the report is %+v", p)
 			}
-		case "as-run":
-			if p.SetupName != nil || p.Setup["pause"] != "on" {
-				t.Errorf("as-run is %+v", p)
+		case "catch-up":
+			if p.SetupName != nil || p.Setup["crash"] != "on" {
+				t.Errorf("catch-up is %+v", p)
 			}
 		}
 	}

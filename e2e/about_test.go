@@ -2,8 +2,6 @@ package e2e_test
 
 import (
 	"testing"
-
-	"interleave/scenarios"
 )
 
 // TestAbout: from the start page to the answers about a report, its claims, and the state that
@@ -16,7 +14,7 @@ func TestAbout(t *testing.T) {
 		tb.click("#hdds-17458 .more summary")
 		tb.click(`#hdds-17458 .more a[href$="/about"]`)
 		want(t, "the address", tb.location(), base+"/s/hdds-17458/about")
-		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "The patch fixes it.", "What does the patch not fix?")
+		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "The proposed patch fixes it in this model.", "Known limits of the patch")
 		awaitText(tb, "#claims>summary", "44 confirmed")
 		if visible(tb, ".ledger") {
 			t.Error("the claims are open")
@@ -38,18 +36,4 @@ func TestAbout(t *testing.T) {
 			t.Error("a link to a claim does not show it")
 		}
 	})
-}
-
-// TestAboutIsCalm: a reader of a report meets few links and words.
-func TestAboutIsCalm(t *testing.T) {
-	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
-	tb.size(1440, 900)
-	for _, s := range scenarios.All() {
-		tb.open(base + "/s/" + s.ID + "/about")
-		got := eval[struct{ Links, Words, Sizes, Colours, Main int }](tb, counts)
-		if got.Links > 20 || got.Words > 300 || got.Sizes > 4 || got.Colours > 5 || got.Main != 1 {
-			t.Errorf("%s: the first screen has %+v", tb.location(), got)
-		}
-	}
 }

@@ -26,7 +26,7 @@ func TestCheck(t *testing.T) {
 		tb.click(more)
 		tb.click(`#more a[href$="/check"]`)
 		tb.wait("#answer")
-		says(t, tb, "#answer", "The bug is real. After 15 steps this rule can break: “The replicas agree”.")
+		says(t, tb, "#answer", "The model reproduces the bug. After 15 steps this rule can break: “The replicas agree”.")
 		tb.awaits("a result of its own", func() bool { return !strings.Contains(tb.text("#answer"), "earlier search") })
 		awaitMatrix(tb, base)
 		tb.click("#versions summary")
@@ -115,7 +115,7 @@ func TestCancel(t *testing.T) {
 	}
 	open()
 	tb.open(site + declared)
-	awaitText(tb, "#answer", "The bug is real.")
+	awaitText(tb, "#answer", "The model reproduces the bug.")
 	tb.open(site + own)
 	awaitText(tb, "#answer", "There is no answer yet. The search was stopped")
 }

@@ -60,11 +60,11 @@ func TestCheckPage(t *testing.T) {
 	}
 	page := await(t, h, at, "The search is complete.")
 	for _, want := range []string{
-		"The bug is real.After 15 steps this rule can break: “The replicas agree”.",
+		"The model reproduces the bug.After 15 steps this rule can break: “The replicas agree”.",
 		"✕fails after 15 steps: om2 deleted the bucket. om1 refused",
 		"always true (all 5,476 states were checked), two replicas, four requests",
 		"always happens in the end (all 5,476 states were checked), two replicas, four requests",
-		"This server has checked 1 of 41 since its start.",
+		"This server has checked 1 of 42 since its start.",
 	} {
 		if !strings.Contains(text(page), want) {
 			t.Errorf("the page does not say %q", want)

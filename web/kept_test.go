@@ -1,11 +1,13 @@
 package web_test
 
 import (
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/fix"
 	"interleave/scenarios/hdds13086"
 	"interleave/web"
 	"interleave/web/internal/places"
@@ -16,11 +18,11 @@ import (
 func TestVerdictsAtOnce(t *testing.T) {
 	h := reading()
 	for _, c := range []struct{ target, says string }{
-		{"/", "bug reproduced patch fixes it 1 thing stays open"},
+		{"/", "proposed patch fixes it in this model"},
 		{"/", "These results come from earlier searches."},
 		{"/s/hdds-17458/check", "From an earlier search. This server is repeating it."},
-		{"/s/hdds-17458/check", "This server has checked 0 of 41 since its start."},
-		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "The patch fixes it.All 7,396 states were checked: the replicas agree."},
+		{"/s/hdds-17458/check", "This server has checked 0 of 42 since its start."},
+		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "The proposed patch fixes it in this model.“The replicas agree” holds in all 7,396 states. Scope: two replicas"},
 		{"/s/hdds-17579/check", "steps, not promised"},
 		{"/s/hdds-17458?k=3&p=patched", "An earlier search found no run that breaks a rule."},
 		{"/s/hdds-17458?k=15&p=patched", "always happens in the end (all 7,396 states were checked) (from an earlier search)"},
@@ -115,7 +117,8 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 					t.Fatal(err)
 				}
 				trace := engine.Replay(setup.Machine(), events).Ended()
-				broken := false
+				i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset.Label })
+				broken := fix.Breaks(engine.Replay(setup.Machine(), events), s.Presets[i].Headline) == fix.Yes
 				for n := range trace.Steps {
 					for _, v := range trace.Broken(n) {
 						broken = broken || v.Defect()

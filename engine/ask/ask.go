@@ -110,7 +110,7 @@ type Bound struct {
 type term struct {
 	Condition
 	cells []engine.CellPlace // one, or with Differs one for each replica
-	seen  values             // of the cell, in the states that were looked at
+	seen  valueSet           // of the cell, in the states that were looked at
 	met   atomic.Bool        // one of them is the condition's
 }
 
@@ -126,7 +126,7 @@ func (b *Bound) Holds(v engine.View) bool {
 // holds reports whether all conditions are true of the cells at b.places.
 func (b *Bound) holds(cells []engine.Cell) bool {
 	all := true
-	for _, t := range b.terms { // each is asked, so that hint knows all values
+	for _, t := range b.terms { // each is asked, so that doubt knows all values
 		all = t.holds(cells[:len(t.cells)]) && all
 		cells = cells[len(t.cells):]
 	}
@@ -138,7 +138,7 @@ func (t *term) holds(cells []engine.Cell) bool {
 	if t.Is == Differs {
 		return slices.ContainsFunc(cells, func(c engine.Cell) bool { return c.Value != first.Value })
 	}
-	t.seen.add(first.Value)
+	t.seen.add(first)
 	if !same(first, t.Value) {
 		return t.Is == IsNot
 	}

@@ -48,6 +48,7 @@ func TestBind(t *testing.T) {
 		{"hdds-17458", "om2/bucket/b differs", "bucket/b differs"},
 		{"hdds-17458", "*/bucket/b differs", "bucket/b differs"},
 		{"hdds-17458", "log/1 differs", "Only log has this value. A value differs when several replicas have it."},
+		{"hdds-16832", "om1/applied=4", "a/applied=4"},
 		{"hdds-16804", "d1/counter/success=1", "d1/counter/success is a counter. Counters are no part of a state, so no search can find one."},
 	} {
 		s := engine.Find(scenarios.All(), c.scenario)
@@ -79,6 +80,21 @@ func TestHint(t *testing.T) {
 		r := search(t, "hdds-17458", question, explore.Options{})
 		if a := r.Answers[0]; a.Verdict != engine.NotReached || a.Reason != want {
 			t.Errorf("%s: %s, %q, want %q", question, a.Verdict, a.Reason, want)
+		}
+	}
+}
+
+// TestDoubtComesFirst checks that a mistyped value is questioned before any verdict.
+func TestDoubtComesFirst(t *testing.T) {
+	const then = " The answer to the question as written: "
+	for question, want := range map[string]string{
+		"om1/answer/4=ok":                        `om1/answer/4 is never "ok". Did you mean OK?` + then + "Never: all 5,476 states checked.",
+		"om1/bucket/b!=delted":                   `om1/bucket/b is never "delted". Did you mean deleted?` + then + "Yes, it is so at the start.",
+		"om2/answer/4=WRONG om1/bucket/b=presnt": `om1/bucket/b is never "presnt". Did you mean present?` + then + "Never: all 5,476 states checked.",
+		"om1/bucket/b!=deleted":                  "Yes, it is so at the start.",
+	} {
+		if got := ask.Says(search(t, "hdds-17458", question, explore.Options{})); got != want {
+			t.Errorf("%s:\n got %s\nwant %s", question, got, want)
 		}
 	}
 }

@@ -32,6 +32,7 @@ type found struct {
 // bound is a condition with its cells.
 func bound(c Condition, v engine.View) (*term, error) {
 	all := cellsOf(v)
+	c.Key = resolveTitle(c.Key, v)
 	row := strings.TrimPrefix(c.Key, "*/")
 	if i := slices.IndexFunc(all, func(f found) bool { return f.Key == c.Key }); i >= 0 && c.Is == Differs {
 		row = all[i].row // one cell stands for its row
@@ -63,6 +64,20 @@ func bound(c Condition, v engine.View) (*term, error) {
 		t.Key = keys[0]
 	}
 	return t, nil
+}
+
+// resolveTitle replaces the title of a panel at the start of a key by the key of that panel.
+func resolveTitle(key string, v engine.View) string {
+	name, rest, ok := strings.Cut(key, "/")
+	if !ok || slices.ContainsFunc(v.Panels, func(p engine.Panel) bool { return p.Key == name }) {
+		return key
+	}
+	for _, p := range v.Panels {
+		if strings.EqualFold(p.Title, name) {
+			return p.Key + "/" + rest
+		}
+	}
+	return key
 }
 
 func kindOf(v engine.View, p engine.CellPlace) string { return v.Panels[p.Panel].Kind }

@@ -11,11 +11,16 @@ import (
 // OtherOrders is said where a recorded run has no such state.
 const OtherOrders = "Not in this run. Other orders are not in this file."
 
-// Says is the answer of a search, in a sentence.
+// Says words the answer of a search. If a value of the question never occurred, it says so first.
 func Says(r explore.Result) string {
 	if r.Failure != nil {
 		return "T" + strings.TrimPrefix(r.Failure.Error(), "t") + "."
 	}
+	return withDoubt(r.Answers[0].Reason, verdict(r))
+}
+
+// verdict words the answer of a search that did not fail.
+func verdict(r explore.Result) string {
 	a, never := r.Answers[0], "Never"
 	if r.Step > 0 {
 		never = fmt.Sprintf("Never from step %d on", r.Step)

@@ -4,20 +4,22 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
+	"interleave/engine/verdicts"
 	"interleave/scenarios"
 )
 
-// found searches each setup that it is asked for, once.
-func found(t *testing.T) fix.Found {
-	known := map[engine.Setup]explore.Result{}
+// stored returns the results that ship with a report. TestLargeMatrix of each report compares
+// them with new searches.
+func stored(s *engine.Scenario) fix.Found {
+	known := verdicts.Read(s)
 	return func(u engine.Setup) (explore.Result, bool) {
-		if _, ok := known[u]; !ok {
-			known[u] = explore.Search(t.Context(), u.Machine(), explore.Options{MaxStates: 100_000})
-		}
-		return known[u], true
+		r, ok := known[u]
+		return r, ok
 	}
 }
 
@@ -31,28 +33,79 @@ func says(j fix.Judgement) string {
 	return strings.Join(all, ", ")
 }
 
-// TestReports: the answer for each report whose setups are small.
+// TestReports checks the verdict on each patch, and the origin and source of each known limit.
 func TestReports(t *testing.T) {
-	want := map[string][]string{ // presets that show what stays open
-		"hdds-17458": {"limit-paused"},
-		"hdds-16804": {"limit"},
-		"hdds-16810": {"limit", "limit-escape", "limit-failed-once", "limit-tree-race"},
-		"hdds-13086": {"limit"},
-		"hdds-16092": {"limit"},
-	}
-	search := found(t)
-	for _, s := range scenarios.All() {
-		presets, small := want[s.ID]
-		if !small {
-			continue
+	const (
+		old, oldOurs = ": as before, in the report", ": as before, this model's finding"
+		added        = ": new with the patch, in the report"
+		proposed     = "The proposed patch fixes it in this model."
+		merged       = "The patch fixes it in this model."
+	)
+	for id, want := range map[string]struct {
+		answer, rule, scope string
+		limits              []string
+	}{
+		"hdds-17458": {proposed, "agreement", "every flush finishes", []string{"limit-paused" + added}},
+		"hdds-17579": {proposed, "fresh-default", "default reads only", []string{
+			"surviving-run" + old, "limit" + old, "limit-lease" + old, "limit-follower" + old, "limit-single" + oldOurs, "limit-terms" + oldOurs,
+		}},
+		"hdds-16832": {proposed, "catch-up", "no crash", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
+		"hdds-16804": {proposed, "no-lost-command", "reconcile commands only, 1 thread, no deadlines", []string{"limit" + old}},
+		"hdds-16810": {proposed, "bcsid-held", "no failed call", []string{
+			"mixed" + old, "limit" + added, "limit-failed-once" + old, "limit-tree-race" + old, "missing" + oldOurs, "gone" + oldOurs,
+		}},
+		"hdds-13086": {merged, "one-at-a-time", "two threads", []string{"limit: rule broke before too, in another run, this model's finding"}},
+		"hdds-16092": {merged, "no-termination", "no crash", []string{"limit" + oldOurs}},
+	} {
+		s := engine.Find(scenarios.All(), id)
+		j := fix.New(s).Judge(stored(s))
+		answer, because := j.Patch()
+		if j.Bug != fix.Yes || j.Unsure > 0 || j.Rule != want.rule || answer.Says != want.answer || !strings.Contains(because, want.scope) {
+			t.Errorf("%s, rule %s: %s. %s %s", id, j.Rule, says(j), answer.Says, because)
 		}
-		j := fix.New(s).Judge(search)
-		var open []string
+		var limits []string
 		for _, o := range j.Open {
-			open = append(open, o.Preset)
+			limits = append(limits, o.Preset+": "+o.Origin.String()+", "+o.Source())
 		}
-		if j.Bug != fix.Yes || j.Fixed != fix.Yes || j.Unsure > 0 || strings.Join(open, " ") != strings.Join(presets, " ") {
-			t.Errorf("%s: %s; open: %v", s.ID, says(j), open)
+		if diff := cmp.Diff(want.limits, limits); diff != "" {
+			t.Errorf("known limits of %s (-want +got):\n%s", id, diff)
+		}
+		if s.Severity == "" || s.Releases == "" {
+			t.Errorf("%s does not say how bad it is, or which releases have it", id)
+		}
+	}
+}
+
+// TestNewLimitNeedsSearch checks that a harmless replay alone does not make a limit new.
+func TestNewLimitNeedsSearch(t *testing.T) {
+	j := fix.New(engine.Find(scenarios.All(), "hdds-17458")).Judge(nothing)
+	if len(j.Open) != 1 || j.Open[0].Origin != fix.NotCompared {
+		t.Errorf("without a search the limits are %+v", j.Open)
+	}
+}
+
+// TestSummarize checks that a result without a violation names its scope, and that it is not good
+// if the same version fails in a declared setup.
+func TestSummarize(t *testing.T) {
+	for _, c := range []struct {
+		id, setup string
+		want      fix.Sign
+	}{
+		{"hdds-16804", "term-in-key", fix.Sign{Mark: "○", Tone: fix.Neutral,
+			Says: "no rule breaks in 4,345 states (reconcile commands only, 1 thread, no deadlines), but one does with threads=2"}},
+		{"hdds-16804", "term-in-key-two", fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "1 rule can break · 5,531 states"}},
+		{"hdds-17458", "wait-three", fix.Sign{Mark: "○", Tone: fix.Neutral,
+			Says: "no rule breaks in 636,056 states (three replicas, four requests, every flush finishes, no crash), but one does with oms=2, pause=on"}},
+		{"hdds-16092", "patched", fix.Sign{Mark: "✓", Tone: fix.Good,
+			Says: "no rule breaks in 1,520 states (three OMs, three requests, one stop of om1, no crash)"}},
+	} {
+		s := engine.Find(scenarios.All(), c.id)
+		setup, _ := s.Named(c.setup)
+		if got, _ := fix.Summarize(setup, stored(s)); got != c.want {
+			t.Errorf("%s, %s:\n got %+v\nwant %+v", c.id, c.setup, got, c.want)
+		}
+		if got, ok := fix.Summarize(setup, nothing); ok {
+			t.Errorf("%s, %s without a search: %+v", c.id, c.setup, got)
 		}
 	}
 }
@@ -85,10 +138,10 @@ func TestPatchThatFails(t *testing.T) {
 		agreement, other engine.Outcome
 		want             string
 	}{
-		{engine.Broken, engine.Holds, "✕ bug reproduced, ✕ patch does not fix it, 1 thing stays open"},
-		{engine.Holds, engine.Holds, "bug not reproduced, ✓ patch fixes it, 1 thing stays open"},
-		{engine.Holds, engine.Broken, "bug not reproduced, ✓ patch fixes it, 2 things stay open"},
-		{engine.Unknown, engine.Holds, "bug not checked yet, patch not checked yet, 1 thing stays open"},
+		{engine.Broken, engine.Holds, "✕ bug reproduced, ✕ proposed patch does not fix it, 1 known limit"},
+		{engine.Holds, engine.Holds, "bug not reproduced, ✓ proposed patch fixes it in this model, 1 known limit"},
+		{engine.Holds, engine.Broken, "bug not reproduced, ✓ proposed patch fixes it in this model, 2 known limits"},
+		{engine.Unknown, engine.Holds, "bug not checked yet, proposed patch not checked yet, 1 known limit"},
 	} {
 		if got := says(fix.New(&s).Judge(answers(c.agreement, c.other))); got != c.want {
 			t.Errorf("with %s and %s: %q, want %q", c.agreement, c.other, got, c.want)

@@ -5,9 +5,9 @@ import (
 	"interleave/engine/analysis"
 )
 
-// breaks reports whether a run breaks a rule. If the rule must hold in the end, the run goes
+// Breaks reports whether a run breaks a rule. If the rule must hold in the end, the run goes
 // on until it is over.
-func breaks(t engine.Trace, rule string) Answer {
+func Breaks(t engine.Trace, rule string) Answer {
 	answer := Unknown // another run may break a rule that must always hold
 	for _, v := range t.Steps[0].Verdicts {
 		if v.Property == rule && v.Kind == engine.KindEventually {

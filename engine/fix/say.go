@@ -24,18 +24,19 @@ const (
 	Neutral Tone = "dim" // also what nobody knows yet: that is never good
 )
 
-// Signs are the answers in a line: "✕ bug reproduced", "✓ patch fixes it", "1 thing stays open".
+// Signs returns the answers in a line: "✕ bug reproduced", "✓ proposed patch fixes it in this
+// model", "2 known limits (1 new with the patch)".
 func (j Judgement) Signs() []Sign {
 	signs := []Sign{map[Answer]Sign{
 		Yes: {"✕", Bad, "bug reproduced"}, No: {"", Neutral, "bug not reproduced"}, Unknown: {"", Neutral, "bug not checked yet"},
 	}[j.Bug]}
-	if j.HasPatch {
+	if patch := j.patchName(); j.HasPatch {
 		signs = append(signs, map[Answer]Sign{
-			Yes: {"✓", Good, "patch fixes it"}, No: {"✕", Bad, "patch does not fix it"}, Unknown: {"", Neutral, "patch not checked yet"},
+			Yes: {"✓", Good, patch + " fixes it in this model"}, No: {"✕", Bad, patch + " does not fix it"}, Unknown: {"", Neutral, patch + " not checked yet"},
 		}[j.Fixed])
 	}
-	if n := len(j.Open); n > 0 {
-		signs = append(signs, Sign{"", Neutral, Stay(n)})
+	if len(j.Open) > 0 {
+		signs = append(signs, Sign{"", Neutral, j.CountLimits()})
 	}
 	if j.Unsure > 0 {
 		signs = append(signs, Sign{"", Neutral, fmt.Sprintf("%d not checked yet", j.Unsure)})
@@ -43,27 +44,60 @@ func (j Judgement) Signs() []Sign {
 	return signs
 }
 
-// Stay says how many things the patch does not fix.
-func Stay(n int) string { return sentences.Count(n, "thing stays open", "things stay open") }
+func (j Judgement) patchName() string {
+	if j.Merged {
+		return "patch"
+	}
+	return "proposed patch"
+}
 
-// Patch answers "does the patch fix it?" in two sentences.
+// CountLimits says how many known limits the patch has, and how many of them it adds.
+func (j Judgement) CountLimits() string {
+	added := 0
+	for _, o := range j.Open {
+		if o.Origin == NewWithPatch {
+			added++
+		}
+	}
+	switch all := countLimits(len(j.Open)); {
+	case added == 0:
+		return all
+	case added == len(j.Open):
+		return fmt.Sprintf("%s (%s)", all, NewWithPatch)
+	default:
+		return fmt.Sprintf("%s (%d %s)", all, added, NewWithPatch)
+	}
+}
+
+func countLimits(n int) string { return sentences.Count(n, "known limit", "known limits") }
+
+// Stay says how many known limits a patch has.
+//
+// Deprecated: Use [Judgement.CountLimits], which also says how many of them are new.
+func Stay(n int) string { return countLimits(n) }
+
+// Patch answers "does the patch fix it?", and gives the evidence with its scope.
 func (j Judgement) Patch() (answer Sign, because string) {
-	switch j.Fixed {
+	switch patch := j.patchName(); j.Fixed {
 	case Yes:
-		return Sign{"✓", Good, "The patch fixes it."}, fmt.Sprintf("All %s were checked: %s.", explore.States(j.States), sentences.Uncapitalize(j.Title))
+		because = fmt.Sprintf("“%s” holds in all %s.", j.Title, explore.States(j.States))
+		if j.Scope != "" {
+			because += " Scope: " + j.Scope + "."
+		}
+		return Sign{"✓", Good, "The " + patch + " fixes it in this model."}, because
 	case No:
-		return Sign{"✕", Bad, "The patch does not fix it."}, fmt.Sprintf("With the patch this rule still breaks: “%s”.", j.Title)
+		return Sign{"✕", Bad, "The " + patch + " does not fix it."}, fmt.Sprintf("With the patch this rule still breaks: “%s”.", j.Title)
 	}
 	return Sign{"", Neutral, "Nobody knows yet whether the patch fixes it."}, "No search of the patched version has ended."
 }
 
-// Shipped answers "is the bug real?" in two sentences.
+// Shipped answers "does the model reproduce the bug?", and gives the evidence.
 func (j Judgement) Shipped() (answer Sign, because string) {
 	switch j.Bug {
 	case Yes:
-		return Sign{"✕", Bad, "The bug is real."}, fmt.Sprintf("After %s this rule can break: “%s”.", explore.Steps(j.Steps), j.Title)
+		return Sign{"✕", Bad, "The model reproduces the bug."}, fmt.Sprintf("After %s this rule can break: “%s”.", explore.Steps(j.Steps), j.Title)
 	case No:
 		return Sign{"", Neutral, "The bug does not appear."}, fmt.Sprintf("The shipped version always keeps this rule: “%s”.", j.Title)
 	}
-	return Sign{"", Neutral, "Nobody knows yet whether the bug is real."}, "No search of the shipped version has ended."
+	return Sign{"", Neutral, "Nobody knows yet whether the model reproduces the bug."}, "No search of the shipped version has ended."
 }

@@ -16,12 +16,15 @@ import (
 // View is what the page shows.
 type View struct {
 	page.Frame
-	Places    *places.Places
-	Scenario  *engine.Scenario
-	Judgement fix.Judgement
-	Boxes     []engine.Held
-	Rows      []ledger.Row // of the report's claims, in order, as far as they are tested
-	More      bool         // others are being tested
+	Places       *places.Places
+	Scenario     *engine.Scenario
+	Judgement    fix.Judgement
+	Rows         []ledger.Row // of the report's claims, in order, as far as they are tested
+	More         bool         // others are being tested
+	Link         string       // to the page, for others
+	ShareCommand string       // starts a server for others; empty if they reach this one
+
+	failure failure
 }
 
 // questionURL returns the address of the answer to a question.

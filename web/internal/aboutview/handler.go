@@ -20,10 +20,10 @@ type Handler struct {
 func (h *Handler) AboutPage() http.HandlerFunc {
 	about := func(r *http.Request, sc *engine.Scenario) View {
 		rows, more := h.Results.Claims(sc)
-		boxes, _ := Thumbnail(h.Places, h.Failures, sc)
 		v := View{
 			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "check.css", "about.css"),
-			Places: h.Places, Scenario: sc, Judgement: h.Results.JudgePatch(sc, h.Results.Lookup), Boxes: boxes, Rows: rows, More: more,
+			Places: h.Places, Scenario: sc, Judgement: h.Results.JudgePatch(sc, h.Results.Lookup), Rows: rows, More: more,
+			Link: h.FullURL(r, h.About(sc)), ShareCommand: h.ShareCommand(r), failure: drawFailure(h.Places, h.Failures, sc),
 		}
 		v.Here = h.PrintedURL(r, h.About(sc))
 		return v

@@ -29,22 +29,27 @@ func (v View) answer() (answer fix.Sign, because string) {
 		return pendingAnswer(own)
 	case own.Result.Failure != nil:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model of this version fails."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
-	case j.HasPatch && v.Setup == PatchedSetup(v.Setup.Scenario()) && j.Fixed != fix.Unknown:
+	case v.isPatched() && j.Fixed != fix.Unknown:
 		return j.Patch()
 	case v.Setup == shipped && j.Bug != fix.Unknown:
 		return j.Shipped()
 	default:
-		return otherVersionAnswer(own.Result)
+		return v.otherVersionAnswer(own.Result)
 	}
 }
 
-// KnownLimits lists what the patch of a report does not fix. The last one may say that there are more
-// cases.
-func KnownLimits(j fix.Judgement) []fix.Open {
-	if j.Unsure == 0 {
-		return j.Open
+// failuresElsewhere returns the declared setups in which the page's version fails, if the
+// headline does not already say that it fails.
+func (v View) failuresElsewhere() []fix.Failure {
+	if answer, _ := v.answer(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
+		return nil
 	}
-	return append(slices.Clip(j.Open), fix.Open{Says: sentences.Count(j.Unsure, "more case is", "more cases are") + " not checked yet."})
+	return fix.FailuresElsewhere(v.Setup, v.lookup)
+}
+
+// isPatched reports whether the page is the one that judges the patch.
+func (v View) isPatched() bool {
+	return v.Judgement.HasPatch && v.Setup == PatchedSetup(v.Setup.Scenario())
 }
 
 // limitURL returns the URL of a run that shows a limit of the patch.
@@ -53,6 +58,15 @@ func limitURL(p *places.Places, o fix.Open) string {
 		return p.Href(at)
 	}
 	return p.Href(address.Of(o.Setup.Scenario(), o.Setup, o.Schedule).At(0))
+}
+
+// originURL returns the URL of the evidence for the origin of a limit: its run beside the same
+// run without the patch, or else the search without the patch.
+func originURL(p *places.Places, o fix.Open) string {
+	if at, ok := p.Preset(o.Setup.Scenario(), o.Preset); ok && o.Origin == fix.AsBefore && o.Shipped != o.Setup {
+		return p.Href(at.Beside(o.Shipped))
+	}
+	return p.Check(o.Shipped)
 }
 
 // pendingAnswer returns the headline while a search has no result.
@@ -72,17 +86,29 @@ func pendingAnswer(own results.Snapshot) (answer fix.Sign, because string) {
 }
 
 // otherVersionAnswer returns the headline for a version that is neither shipped nor patched.
-func otherVersionAnswer(r explore.Result) (answer fix.Sign, because string) {
-	failed, open := countFailures(r)
+func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because string) {
+	failed, undecided := fix.CountFailures(r)
 	states := explore.States(r.States)
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
 	switch {
 	case failed > 0:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this version."}, fmt.Sprintf("The first one is “%s”.", r.Answers[first].Title)
-	case open > 0:
+	case undecided > 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. No rule had failed by then.", states)
 	case first >= 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "No promised rule breaks in this version."}, fmt.Sprintf("But this one does: “%s”.", r.Answers[first].Title)
 	}
-	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "No rule breaks in this version."}, fmt.Sprintf("All %s were checked.", states)
+	because = fmt.Sprintf("All %s were checked.", states)
+	if scope := fix.Scope(v.Setup); scope != "" {
+		because += " Scope: " + scope + "."
+	}
+	if sign, _ := fix.Summarize(v.Setup, v.lookup); sign.Tone != fix.Good {
+		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
+	}
+	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "No rule breaks in this version."}, because
+}
+
+// lookup returns the result that the page has for a setup.
+func (v View) lookup(u engine.Setup) (explore.Result, bool) {
+	return v.Searches[u].Result, v.Searches[u].Stage.HasResult()
 }

@@ -55,6 +55,13 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 		OnFailure: h.Failures.Record,
 		Link:      h.FullURL(r, h.Check(setup)), ShareCommand: h.ShareCommand(r),
 	}
+	for _, c := range v.comparisons() {
+		for _, row := range c.rows {
+			if _, ok := known[row.setup]; !ok {
+				known[row.setup] = h.Results.SearchStatus(row.setup)
+			}
+		}
+	}
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
 }

@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/results"
@@ -63,30 +64,18 @@ func (v View) resultCell(setup engine.Setup, r explore.Result, a explore.Answer)
 	return c
 }
 
-// countFailures counts the promised rules that fail, and the rules without an answer.
-func countFailures(r explore.Result) (failed, open int) {
-	for _, a := range r.Answers {
-		switch {
-		case a.Failed() && !a.Unpromised:
-			failed++
-		case a.Verdict == engine.Unknown:
-			open++
-		}
+// Summarize returns the newest result of a setup in one line, as [fix.Summarize] words it. It
+// starts no search, and is empty if there is no result.
+func Summarize(rs *results.Results, setup engine.Setup) page.SearchSummary {
+	earlier := false
+	sign, ok := fix.Summarize(setup, func(u engine.Setup) (explore.Result, bool) {
+		r, ok := rs.Latest(u)
+		earlier = earlier || r.Earlier
+		return r.Result, ok
+	})
+	if !ok {
+		return page.SearchSummary{}
 	}
-	return failed, open
-}
-
-// Summarize returns the result of a search in one line.
-func Summarize(r explore.Result) page.SearchSummary {
-	failed, open := countFailures(r)
-	states := " · " + explore.States(r.States)
-	switch {
-	case r.Failure != nil:
-		return page.SearchSummary{Tone: "x", Mark: "✕", Says: "the model failed"}
-	case failed > 0:
-		return page.SearchSummary{Tone: "x", Mark: "✕", Says: sentences.Count(failed, "rule", "rules") + " can break" + states}
-	case open > 0:
-		return page.SearchSummary{Tone: "q", Mark: "?", Says: sentences.Count(open, "rule has", "rules have") + " no answer yet" + states}
-	}
-	return page.SearchSummary{Tone: "o", Mark: "✓", Says: "never fails" + states}
+	tone := map[fix.Tone]string{fix.Good: "o", fix.Bad: "x", fix.Neutral: "q"}[sign.Tone]
+	return page.SearchSummary{Tone: tone, Mark: sign.Mark, Says: sign.Says, Earlier: earlier}
 }

@@ -1,61 +1,129 @@
 package checkview
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/fix"
 )
 
-// rules returns the titles of the report's rule and of one that the patch leaves open.
-func (v View) rules() []string {
-	if v.Judgement.Rule == "" {
-		return nil
-	}
-	for _, o := range v.Judgement.Open {
-		if o.Rule != v.Judgement.Rule {
-			return []string{v.Judgement.Title, o.Title}
-		}
-	}
-	return []string{v.Judgement.Title}
+// comparison is a table of versions that all have the same settings.
+type comparison struct {
+	caption string
+	rows    []version
 }
 
-// version is a row of the short table.
+// version is a row of a comparison.
 type version struct {
 	name  string
 	setup engine.Setup
 }
 
-// versions returns those that matter most: the shipped one, the patch, the patch on a part of
-// the components, and a case that it leaves open.
-func (v View) versions() []version {
-	var all []version
-	sc := v.Setup.Scenario()
-	if shipped, ok := sc.Named("shipped"); ok {
-		all = append(all, version{"as shipped", shipped})
+// rules returns the titles of the columns: the rule by which the patch is judged, the rule of the
+// limit that has a comparison, and the first rule that the page's version breaks.
+func (v View) rules() []string {
+	if v.Judgement.Rule == "" {
+		return nil
 	}
-	patched, ok := sc.Named("patched")
-	if !ok {
-		return all
-	}
-	all = append(all, version{"with the patch", patched})
-	part, names := v.partialPatch(patched)
-	if names != nil {
-		all = append(all, version{"patch on " + strings.Join(names, " and ") + " only", part})
-	}
-	for _, o := range v.Judgement.Open {
-		if o.Setup != patched && o.Setup != part && v.Searches[o.Setup].Stage.HasResult() {
-			return append(all, version{"patch, where it stays open", o.Setup})
+	titles := []string{v.Judgement.Title}
+	add := func(title string) {
+		if !slices.Contains(titles, title) {
+			titles = append(titles, title)
 		}
 	}
-	return all
+	if limit, ok := v.comparedLimit(); ok {
+		add(limit.Title)
+	}
+	for _, a := range v.ownSearch().Result.Answers {
+		if a.Failed() && !a.Unpromised {
+			add(a.Title)
+			break
+		}
+	}
+	return titles
 }
 
-// partialPatch returns a declared setup in which only some components have the patch, and their names.
-// It prefers one that breaks the report's rule.
-func (v View) partialPatch(patched engine.Setup) (found engine.Setup, names []string) {
+// comparedLimit returns the limit that gets a comparison: the first that is new with the patch, or
+// else the first about a further rule that has results with and without the patch.
+func (v View) comparedLimit() (fix.Open, bool) {
+	limits := v.Judgement.Open
+	i := slices.IndexFunc(limits, func(o fix.Open) bool { return o.Origin == fix.NewWithPatch })
+	if i < 0 {
+		i = slices.IndexFunc(limits, func(o fix.Open) bool {
+			return o.Rule != v.Judgement.Rule && v.Searches[o.Setup].Stage.HasResult() && v.Searches[o.Shipped].Stage.HasResult()
+		})
+	}
+	if i < 0 {
+		return fix.Open{}, false
+	}
+	return limits[i], true
+}
+
+// comparisons returns a table with the page's settings, and one with those of a known limit.
+func (v View) comparisons() []comparison {
+	own := v.compareVersions(v.Setup)
+	if !slices.ContainsFunc(own.rows, func(row version) bool { return row.setup == v.Setup }) {
+		own.rows = append(own.rows, version{"this version: " + versionTitles(v.Setup), v.Setup})
+	}
+	if limit, ok := v.comparedLimit(); ok && fix.Settings(limit.Setup, v.Setup) != "" {
+		return []comparison{own, v.compareVersions(limit.Setup)}
+	}
+	return []comparison{own}
+}
+
+// compareVersions returns the shipped version, the patch, and the patch on a part of the
+// components, each with the settings of base.
+func (v View) compareVersions(base engine.Setup) comparison {
+	sc := base.Scenario()
+	c := comparison{caption: "With the default settings"}
+	if settings := fix.Settings(base, sc.Default()); settings != "" {
+		c.caption = "With " + settings
+	}
+	for _, n := range []struct{ setup, row string }{{"shipped", "as shipped"}, {"patched", "with the patch"}} {
+		if named, ok := sc.Named(n.setup); ok {
+			if setup, err := base.With(compare.Versions(named, base)...); err == nil {
+				c.rows = append(c.rows, version{n.row, setup})
+			}
+		}
+	}
+	if part, names := v.partialPatch(base); names != nil {
+		c.rows = append(c.rows, version{"patch on " + strings.Join(names, " and ") + " only", part})
+	}
+	return c
+}
+
+// versionTitles names the versions of a setup: one title if all components have the same.
+func versionTitles(u engine.Setup) string {
+	var titles, each []string
+	for _, sw := range u.Scenario().Switches {
+		if !sw.Version || sw.Absent != nil && sw.Absent(u) != "" {
+			continue
+		}
+		title := sw.Choices[slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return u.Is(sw.Key, o.Key) })].Title
+		titles, each = append(titles, title), append(each, u.Scenario().TitleOf(sw.Component)+" “"+title+"”")
+	}
+	if len(slices.Compact(titles)) == 1 {
+		return titles[0]
+	}
+	return strings.Join(each, ", ")
+}
+
+// partialPatch returns a setup with the settings of base in which only some components have the
+// patch, and their names. That is base itself, or else a declared setup, preferably one that
+// breaks the report's rule.
+func (v View) partialPatch(base engine.Setup) (found engine.Setup, names []string) {
+	patched, hasPatch := base.Scenario().Named("patched")
+	if !hasPatch {
+		return found, nil
+	}
+	if with, ok := patchedOn(base, patched); ok {
+		return base, with
+	}
 	for _, u := range v.declaredSetups() {
 		with, ok := patchedOn(u, patched)
-		if !ok {
+		if !ok || fix.Settings(u, base) != "" {
 			continue
 		}
 		if a, _ := v.Searches[u].Result.Answer(v.Judgement.Rule); a.Failed() {

@@ -12,6 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/fix"
 	"interleave/engine/walk"
 	"interleave/static"
 	"interleave/web/internal/page"
@@ -58,6 +59,8 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 		if f := engine.Contain(func() {
 			if v, ok := analysis.Replay(a).MainViolation(); ok {
 				a, group = a.At(v.Step), 0
+			} else if fix.Breaks(engine.Replay(setup.Machine(), events), preset.Headline) == fix.Yes {
+				group = 0 // it breaks when the run goes on, or nobody promises the rule
 			}
 		}); f != nil {
 			note(f.In(s.ID))

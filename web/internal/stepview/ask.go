@@ -110,13 +110,14 @@ func (u *Run) fillQuery(p *Page, look func(b *ask.Bound, start bool) QueryStatus
 		a.Link = page.NavLink{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.a.At(n))}
 	}
 	if !u.a.Scenario.Origin.CanBranch() {
-		a.Answer = ask.Recorded(n)
+		a.Answer = b.AnswerRun(u.trace, n)
 		return
 	}
-	switch known := look(b, n < 0); {
+	shown := n >= 0 && b.ValuesSeen()
+	switch known := look(b, !shown); {
 	case known.Known:
 		u.answer(a, n, known.Result)
-	case n >= 0:
+	case shown:
 		a.Answer = "Yes: " + sentences.Uncapitalize(ask.Recorded(n))
 	case known.Full:
 		a.Answer = "Too many searches wait. Ask again in a moment."
@@ -137,7 +138,6 @@ func (u *Run) answer(a *Query, n int, r explore.Result) {
 		return
 	}
 	found := r.Answers[0]
-	a.More = found.Reason
 	if !found.Found() {
 		return
 	}

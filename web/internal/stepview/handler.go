@@ -85,12 +85,8 @@ func (h *Handler) newRun(a address.Address) *Run {
 }
 
 // latestSummary returns the newest result of a setup in a line.
-func (h *Handler) latestSummary(u engine.Setup) (f page.SearchSummary) {
-	if r, ok := h.Results.Latest(u); ok {
-		f = checkview.Summarize(r.Result)
-		f.Earlier = r.Earlier
-	}
-	return f
+func (h *Handler) latestSummary(u engine.Setup) page.SearchSummary {
+	return checkview.Summarize(h.Results, u)
 }
 
 // resolveReturnChapter finds the chapter to which a state leads back. Older links have its number, not its name.

@@ -76,13 +76,12 @@ func (u *Run) versionResults(sw engine.Switch, version string, alone engine.Setu
 	if !sw.Version {
 		return ""
 	}
-	says := map[string]string{"x": "can fail", "o": "never fails"}
 	for _, v := range compare.Every(u.setup) {
 		if v.Key != version {
 			continue
 		}
 		all, err := u.setup.With(v.Set...)
-		one, every := says[u.searchSummary(alone).Tone], says[u.searchSummary(all).Tone]
+		one, every := u.searchSummary(alone).Says, u.searchSummary(all).Says
 		if err != nil || all == alone || one == "" || every == "" {
 			return ""
 		}

@@ -1,0 +1,103 @@
+package ask
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+)
+
+// maxValueStates limits the search for a value that the answer itself did not need.
+const maxValueStates = 100_000
+
+// ValuesSeen reports whether each value of the question has occurred in a state that b has looked
+// at. Until then a value may be mistyped, and "KEY≠VALUE" true for that reason alone.
+func (b *Bound) ValuesSeen() bool {
+	return !slices.ContainsFunc(b.terms, func(t *term) bool { return t.Is != Differs && !t.met.Load() })
+}
+
+// searchValues looks at states from the start until each value of the question has occurred. It
+// reports whether it has seen all states.
+func (b *Bound) searchValues(ctx context.Context, m engine.Machine, o explore.Options) (complete bool) {
+	limits := explore.Options{MaxStates: maxValueStates, MaxMemory: o.MaxMemory, Timeout: o.Timeout, Threads: o.Threads}
+	return explore.FindEach(ctx, m, limits, func() func(engine.State) bool {
+		read := engine.CellReader(m, b.places)
+		return func(s engine.State) bool {
+			b.holds(read(s))
+			return b.ValuesSeen()
+		}
+	}).Complete
+}
+
+// AnswerRun answers the question for a recorded run, given the result of [Bound.Step]. If a value
+// looks mistyped, the answer begins with a suggestion.
+func (b *Bound) AnswerRun(t engine.Trace, step int) string {
+	for n := 0; n < len(t.Steps) && !b.ValuesSeen(); n++ {
+		b.Holds(t.View(n))
+	}
+	return withDoubt(b.doubt("In this run ", true), Recorded(step))
+}
+
+// doubt questions a value that no state has had, and is empty if there is none. A value that
+// resembles one that did occur comes first; with onlyTypos no other is questioned.
+func (b *Bound) doubt(prefix string, onlyTypos bool) string {
+	unknown := ""
+	for _, t := range b.terms {
+		values, shown := t.seen.all()
+		if t.Is == Differs || len(values) == 0 || t.met.Load() {
+			continue
+		}
+		never := prefix + fmt.Sprintf("%s is never %s.", t.Key, engine.Quote(t.Value))
+		meant := near(t.Value, values)
+		if len(meant) == 0 {
+			meant = near(t.Value, shown)
+		}
+		if len(meant) > 0 {
+			return never + " Did you mean " + or(meant) + "?"
+		}
+		if unknown == "" && !onlyTypos {
+			unknown = never + " It is " + listed(values) + "."
+		}
+	}
+	return unknown
+}
+
+// withDoubt puts a doubt about the question before its answer.
+func withDoubt(doubt, answer string) string {
+	if doubt == "" {
+		return answer
+	}
+	return doubt + " The answer to the question as written: " + answer
+}
+
+// listed joins some values for a sentence.
+func listed(values []string) string {
+	const most = 6
+	if len(values) <= most {
+		return or(values)
+	}
+	return fmt.Sprintf("%s or %d others", or(values[:most]), len(values)-most)
+}
+
+// valueSet has the values that a cell has had, each with the words that pages show for it. It is
+// safe for concurrent use.
+type valueSet struct{ shown sync.Map }
+
+func (v *valueSet) add(c engine.Cell) {
+	if _, known := v.shown.Load(c.Value); !known {
+		v.shown.Store(c.Value, c.Said())
+	}
+}
+
+// all returns the values and their words, both sorted.
+func (v *valueSet) all() (values, shown []string) {
+	for value, words := range v.shown.Range {
+		values, shown = append(values, value.(string)), append(shown, words.(string))
+	}
+	slices.Sort(values)
+	slices.Sort(shown)
+	return values, shown
+}

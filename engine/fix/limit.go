@@ -1,0 +1,120 @@
+package fix
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+)
+
+// Open is a known limit of a patch: harm that remains with it, or that it adds.
+type Open struct {
+	Says     string // a sentence
+	Rule     string // property that breaks
+	Title    string // of the rule
+	Setup    engine.Setup
+	Preset   string          // that shows it; if empty, Schedule does
+	Schedule engine.Schedule // from a search
+	Shipped  engine.Setup    // the same settings without the patch
+	Origin   Origin
+	Ours     bool // the model found it, and the report does not have it
+}
+
+// Origin says whether a limit exists without the patch, too.
+type Origin int
+
+// The origins of a limit.
+const (
+	NotCompared  Origin = iota // the setup has not been searched without the patch
+	AsBefore                   // the same run breaks the rule without the patch
+	ByAnotherRun               // the rule breaks without the patch, but not in this run
+	NewWithPatch               // a complete search shows that the rule holds without the patch
+)
+
+// String returns the label of an origin, such as "as before".
+func (o Origin) String() string {
+	return [...]string{"not yet compared with the shipped version", "as before", "rule broke before too, in another run", "new with the patch"}[o]
+}
+
+// Source returns who found the limit.
+func (o Open) Source() string {
+	if o.Ours {
+		return engine.OursWords
+	}
+	return "in the report"
+}
+
+// limit is a preset that is meant to show a limit, with what its replays show.
+type limit struct {
+	preset         engine.Preset
+	setup, shipped engine.Setup
+	title          string // of its rule
+	breaks         Answer // whether its run breaks the rule
+	breaksShipped  Answer // whether the same events do so without the patch
+}
+
+func newLimit(p engine.Preset, setup engine.Setup, events engine.Schedule) limit {
+	shipped := withoutPatch(setup)
+	return limit{
+		preset: p, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline),
+		breaks:        Breaks(engine.Replay(setup.Machine(), events), p.Headline),
+		breaksShipped: Breaks(engine.Replay(shipped.Machine(), events), p.Headline),
+	}
+}
+
+// withoutPatch returns a setup with the same settings and the shipped versions.
+func withoutPatch(setup engine.Setup) engine.Setup {
+	if base := compare.Baseline(setup); base.Relation == compare.Shipped {
+		return base.Setup
+	}
+	return setup
+}
+
+// isConfirmed reports whether the preset shows a limit. Its own run decides that if it can: one
+// that ends well shows a way out. Otherwise a search does.
+func (l limit) isConfirmed(found Found) Answer {
+	if l.breaks != Unknown {
+		return l.breaks
+	}
+	return canBreak(found, l.setup, l.preset.Headline)
+}
+
+func (l limit) describe(found Found) Open {
+	return Open{
+		Says: sentences.Sentence(l.preset.Title), Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
+		Shipped: l.shipped, Origin: originOf(l.breaksShipped, found, l.shipped, l.preset.Headline), Ours: l.preset.Ours,
+	}
+}
+
+// originOf compares a limit with the shipped version. sameRun says whether the run of the limit
+// breaks the rule there. One such run shows that the limit is old, but only a complete search
+// shows that it is new.
+func originOf(sameRun Answer, found Found, shipped engine.Setup, rule string) Origin {
+	if sameRun == Yes {
+		return AsBefore
+	}
+	return map[Answer]Origin{Yes: ByAnotherRun, No: NewWithPatch}[canBreak(found, shipped, rule)]
+}
+
+// undeclaredLimits returns the promised rules that the patched setup itself breaks, unless a
+// preset shows a limit in that setup.
+func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []Open {
+	if slices.ContainsFunc(known, func(o Open) bool { return o.Setup == c.patched }) {
+		return nil
+	}
+	var all []Open
+	for _, a := range r.Answers {
+		if !a.Failed() || a.Unpromised || a.Name == c.rule {
+			continue
+		}
+		shipped := withoutPatch(c.patched)
+		sameRun := Breaks(engine.Replay(shipped.Machine(), a.Schedule), a.Name)
+		all = append(all, Open{
+			Says: "This rule breaks: “" + a.Title + "”.", Rule: a.Name, Title: a.Title, Setup: c.patched, Schedule: a.Schedule,
+			Shipped: shipped, Origin: originOf(sameRun, found, shipped, a.Name), Ours: true,
+		})
+	}
+	return all
+}

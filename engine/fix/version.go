@@ -1,0 +1,138 @@
+package fix
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+)
+
+// Scope returns in a few words which cases a search of a setup covers, or "" if its scenario
+// does not say.
+func Scope(setup engine.Setup) string {
+	switch s := setup.Scenario(); {
+	case s.Scope != nil:
+		return s.Scope(setup)
+	case s.Bounds != nil:
+		return s.Bounds(setup)
+	}
+	return ""
+}
+
+// Failure is a declared setup in which a version breaks a rule.
+type Failure struct {
+	Setup    engine.Setup
+	Settings string         // in which it differs from the setup that was asked about: "threads=2"
+	Answer   explore.Answer // of the first rule that breaks, promised ones first
+}
+
+// FailuresElsewhere returns the declared setups that run the same code as setup with other
+// settings, and in which a search has broken a rule.
+func FailuresElsewhere(setup engine.Setup, found Found) []Failure {
+	var all []Failure
+	s := setup.Scenario()
+	for _, n := range s.Setups {
+		other, _ := s.Named(n.Name)
+		if other == setup || !runsSameCode(setup, other) || slices.ContainsFunc(all, func(f Failure) bool { return f.Setup == other }) {
+			continue
+		}
+		r, searched := found(other)
+		if a, ok := firstFailure(r); searched && ok {
+			all = append(all, Failure{other, Settings(other, setup), a})
+		}
+	}
+	return all
+}
+
+// firstFailure returns the first promised rule that fails, or else the first of any.
+func firstFailure(r explore.Result) (explore.Answer, bool) {
+	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && !a.Unpromised })
+	if i < 0 {
+		i = slices.IndexFunc(r.Answers, explore.Answer.Failed)
+	}
+	if i < 0 {
+		return explore.Answer{}, false
+	}
+	return r.Answers[i], true
+}
+
+// runsSameCode reports whether the components that two setups share have the same switches, and
+// no other component brings a further version.
+func runsSameCode(a, b engine.Setup) bool {
+	var shared, extra []string
+	for _, sw := range a.Scenario().Switches {
+		inA, inB := sw.Absent == nil || sw.Absent(a) == "", sw.Absent == nil || sw.Absent(b) == ""
+		switch {
+		case inA && inB && a.Get(sw.Key) != b.Get(sw.Key):
+			return false
+		case !sw.Version:
+		case inA && inB:
+			shared = append(shared, a.Get(sw.Key))
+		case inA:
+			extra = append(extra, a.Get(sw.Key))
+		case inB:
+			extra = append(extra, b.Get(sw.Key))
+		}
+	}
+	return !slices.ContainsFunc(extra, func(version string) bool { return !slices.Contains(shared, version) })
+}
+
+// Settings returns the choices other than versions in which setup differs from base, as --set
+// takes them: "threads=2, time=on".
+func Settings(setup, base engine.Setup) string {
+	var words []string
+	for _, a := range setup.Against(base) {
+		if !slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && sw.Key == a.Key }) {
+			words = append(words, a.Key+"="+a.Choice)
+		}
+	}
+	return strings.Join(words, ", ")
+}
+
+// CountFailures counts the promised rules that fail, and the rules without an answer.
+func CountFailures(r explore.Result) (failed, undecided int) {
+	for _, a := range r.Answers {
+		switch {
+		case a.Failed() && !a.Unpromised:
+			failed++
+		case a.Verdict == engine.Unknown:
+			undecided++
+		}
+	}
+	return failed, undecided
+}
+
+// Summarize words the result of a setup's search in one line, and returns false if there is
+// none. If no rule breaks, the line names the scope of the search and a declared setup in which
+// the same version fails. Its tone is good only if no such setup is known.
+func Summarize(setup engine.Setup, found Found) (Sign, bool) {
+	r, ok := found(setup)
+	if !ok {
+		return Sign{}, false
+	}
+	states := explore.States(r.States)
+	switch failed, undecided := CountFailures(r); {
+	case r.Failure != nil:
+		return Sign{"✕", Bad, "the model failed"}, true
+	case failed > 0:
+		return Sign{"✕", Bad, sentences.Count(failed, "rule", "rules") + " can break · " + states}, true
+	case undecided > 0:
+		return Sign{"?", Neutral, sentences.Count(undecided, "rule has", "rules have") + " no answer yet · " + states}, true
+	}
+	sign := Sign{"✓", Good, "no rule breaks in " + states}
+	if _, unpromised := firstFailure(r); unpromised {
+		sign = Sign{"○", Neutral, "no promised rule breaks in " + states}
+	}
+	if scope := Scope(setup); scope != "" {
+		sign.Says += " (" + scope + ")"
+	}
+	if failures := FailuresElsewhere(setup, found); len(failures) > 0 {
+		sign = Sign{"○", Neutral, sign.Says + ", but one does with " + failures[0].Settings}
+		if more := len(failures) - 1; more > 0 {
+			sign.Says += " and in " + sentences.Count(more, "more setup", "more setups")
+		}
+	}
+	return sign, true
+}

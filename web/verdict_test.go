@@ -1,0 +1,53 @@
+package web_test
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/web/internal/places"
+)
+
+// TestVerdictLabels checks what the check page and the report page say about each patch.
+func TestVerdictLabels(t *testing.T) {
+	const (
+		patched16832 = "/s/hdds-16832/check?v=a.add-always.b.add-always.c.add-always"
+		termInKey    = "/s/hdds-16804/check?v=d1.term-in-key"
+	)
+	for _, c := range []struct{ name, target, want string }{
+		{"a rule that cannot fail does not apply", patched16832, "as shipped✕may never happen–does not apply"},
+		{"rows with crashes are compared with each other", patched16832, "as shipped✕may never happen✕may never happenwith the patch✓always✕may never happen"},
+		{"a table names its settings", patched16832, "With crash=on version"},
+		{"the patch is judged by the harm", patched16832, "“An OM that is behind catches up” holds in all 480,260 states. Scope: no crash"},
+		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "this version: "},
+		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
+		{"a rejected fix names where it fails", termInKey, "With threads=2 this rule breaks"},
+		{"harm that the patch adds", "/s/hdds-16810/about", "new with the patch · in the report"},
+		{"a limit that the model found", "/s/hdds-16832/about", "as before · this model's finding"},
+		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},
+		{"releases", "/s/hdds-17579/about", "Which releases?1.4.0 to 2.2.1"},
+	} {
+		if page := strings.ReplaceAll(text(read(t, c.target)), "&#39;", "'"); !strings.Contains(page, c.want) {
+			t.Errorf("%s: %s does not say %q:\n%.1500s", c.name, c.target, c.want, page)
+		}
+	}
+}
+
+// TestLimitsAreListedAsBreaking checks that a run which breaks its rule only when it goes on is
+// not listed under "nothing breaks".
+func TestLimitsAreListedAsBreaking(t *testing.T) {
+	p := places.New("", listed(), func(f *engine.Failure) { t.Error(f) })
+	for id, preset := range map[string]string{"hdds-17458": "limit-paused", "hdds-16832": "limit-waiting"} {
+		title := ""
+		for _, g := range p.Runs(engine.Find(listed(), id)) {
+			for _, item := range g.Items {
+				if item.Label == preset {
+					title = g.Title
+				}
+			}
+		}
+		if !strings.HasSuffix(title, "something still breaks") {
+			t.Errorf("%s lists %s under %q", id, preset, title)
+		}
+	}
+}

@@ -112,6 +112,11 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 		return errors.New("check needs a report or a link: viz list prints the reports")
 	}
 	if len(args) > 1 {
+		if start, err := p.parseStart(args[0], ""); err == nil {
+			if flag := suggestFlag(start.at.Scenario, args[1]); flag != "" {
+				return fmt.Errorf("check takes one report or link: did you mean %s?", flag)
+			}
+		}
 		return fmt.Errorf("check takes one report or link: leave out %.40q", args[1])
 	}
 	hasQuestion := cmd.Flags().Changed("ask")

@@ -2,12 +2,15 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
 )
 
 // text formats each answer, the counterexamples and a conclusion.
@@ -40,32 +43,79 @@ func (c checkResult) text() string {
 		rows = append(rows, []string{sign + a.Name, word, r.Sentence(a)})
 	}
 	out.writeTable(rows)
-	for _, a := range r.Answers {
-		if a.Found() {
-			c.writeExample(&out, a)
-		}
+	for _, group := range groupByRun(r.Answers) {
+		c.writeExample(&out, group)
 	}
+	c.writeScope(&out)
 	out.writeLine("\n", formatConclusion(r))
 	return out.String()
 }
 
-// writeExample writes the run that decides a rule, and its link. A reached goal gets only the
-// link.
-func (c checkResult) writeExample(out *textBuilder, a explore.Answer) {
-	message := "is broken"
+// groupByRun returns the answers that have a run. Broken rules that share one are in one group.
+func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
+	for _, a := range answers {
+		if !a.Found() {
+			continue
+		}
+		i := slices.IndexFunc(groups, func(g []explore.Answer) bool {
+			return a.Verdict == engine.Broken && g[0].Verdict == engine.Broken &&
+				a.Finish == g[0].Finish && a.Loop == g[0].Loop && slices.Equal(a.Schedule, g[0].Schedule)
+		})
+		if i < 0 {
+			i, groups = len(groups), append(groups, nil)
+		}
+		groups[i] = append(groups[i], a)
+	}
+	return groups
+}
+
+// writeScope says what a search without a defect has covered, and in which declared setups the
+// same version fails according to the stored results.
+func (c checkResult) writeScope(out *textBuilder) {
+	scope := fix.Scope(c.at.Setup)
+	if scope == "" || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, isDefect) {
+		return
+	}
+	out.writeLine("\nscope: ", scope)
+	stored := verdicts.Read(c.at.Scenario)
+	var rows [][]string
+	for _, f := range fix.FailuresElsewhere(c.at.Setup, func(u engine.Setup) (explore.Result, bool) {
+		r, ok := stored[u]
+		return r, ok
+	}) {
+		rows = append(rows, []string{"  --setup " + f.Setup.Name(), f.Answer.Name, f.Settings})
+	}
+	if rows != nil {
+		out.writeLine("earlier searches found that this version breaks a rule with other settings:")
+		out.writeTable(rows)
+	}
+}
+
+// describeAnswer says what the run of an answer shows about its rule.
+func (c checkResult) describeAnswer(a explore.Answer) string {
 	switch {
 	case a.Verdict == engine.Reached:
-		message = "is reached " + c.result.Sentence(a)
+		return "is reached " + c.result.Sentence(a)
 	case a.Again:
-		message = "is never met again"
+		return "is never met again"
 	case a.Kind == engine.KindEventually:
-		message = "is never met"
+		return "is never met"
 	case a.Unpromised:
-		message = "does not hold, and nobody promises it in this setup"
+		return "does not hold, and nobody promises it in this setup"
 	}
-	out.writeLine("\n", a.Name, " ", message)
+	return "is broken"
+}
+
+// writeExample writes the run that decides a group of rules, and its link. A reached goal gets
+// only the link.
+func (c checkResult) writeExample(out *textBuilder, group []explore.Answer) {
+	out.writeLine()
+	for _, a := range group {
+		out.writeLine(a.Name, " ", c.describeAnswer(a))
+	}
+	a := group[0]
 	if a.Verdict != engine.Reached {
-		c.writeSteps(out, a)
+		c.writeSteps(out, a, group...)
 	}
 	link, ok := c.link(a)
 	if !ok {
@@ -74,8 +124,9 @@ func (c checkResult) writeExample(out *textBuilder, a explore.Answer) {
 	out.writeLine(link) // without an indent: a terminal may wrap it, and it can still be copied
 }
 
-// writeSteps writes the events of an answer and how the run ends. It marks the events of a loop.
-func (c checkResult) writeSteps(out *textBuilder, a explore.Answer) {
+// writeSteps writes the events of an answer and how the run ends. It marks the events of a loop,
+// and ends with the reason of each rule that the run decides.
+func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...explore.Answer) {
 	at := c.endAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
 	first, width := len(c.at.Schedule)+1, len(fmt.Sprint(trace.Len()))
@@ -100,9 +151,11 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer) {
 		}
 		out.writeLine(indent, "nothing more has to happen: nobody owes ", strings.Join(codes, ", "))
 	}
-	if a.Reason != "" {
-		sign, _ := outcomeLabel(a.Verdict, a.Unpromised)
-		out.writeLine(indent, sign, a.Reason)
+	for i, rule := range decided {
+		if rule.Reason != "" && !slices.ContainsFunc(decided[:i], func(o explore.Answer) bool { return o.Reason == rule.Reason }) {
+			sign, _ := outcomeLabel(rule.Verdict, rule.Unpromised)
+			out.writeLine(indent, sign, rule.Reason)
+		}
 	}
 }
 
@@ -154,7 +207,7 @@ func (c checkResult) writeGraphSummary(out *textBuilder) {
 			continue
 		}
 		out.writeLine("\n", title, " after ", explore.Steps(len(a.Schedule)), ":")
-		c.writeSteps(out, a)
+		c.writeSteps(out, a, a)
 	}
 }
 
@@ -178,14 +231,12 @@ func (c checkResult) writeAnswer(out *textBuilder) {
 
 // answerSentence returns the answer to the question of --ask.
 func (c checkResult) answerSentence() string {
-	a := c.result.Answers[0]
-	switch {
-	case !c.at.Scenario.Origin.CanBranch() && a.Found():
-		return ask.Recorded(len(a.Schedule))
-	case !c.at.Scenario.Origin.CanBranch():
-		return ask.Recorded(-1)
-	case a.Found() || a.Reason == "":
+	if c.at.Scenario.Origin.CanBranch() {
 		return ask.Says(c.result)
 	}
-	return ask.Says(c.result) + " " + a.Reason
+	step := -1
+	if a := c.result.Answers[0]; a.Found() {
+		step = len(a.Schedule)
+	}
+	return c.question.AnswerRun(engine.Replay(c.at.Setup.Machine(), c.at.Scenario.Run), step)
 }

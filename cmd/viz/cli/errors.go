@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -103,6 +104,12 @@ func withSuggestions(err error, s *engine.Scenario, what, input string, known []
 // unknownEventError returns the error for an event that s lacks. Codes are so short that all look
 // alike, so it suggests only those of the same action.
 func unknownEventError(s *engine.Scenario, input string) error {
+	if slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == input }) {
+		return fmt.Errorf("%s has no event %q: did you mean -p %s?", s.ID, input, input)
+	}
+	if flag := suggestFlag(s, input); flag != "" {
+		return fmt.Errorf("%s has no event %.40q: did you mean %s?", s.ID, input, flag)
+	}
 	action := func(code string) string { return strings.TrimRight(strings.ToLower(code), "0123456789-") }
 	var codes, names []string
 	for _, e := range s.Events() {

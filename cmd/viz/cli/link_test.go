@@ -87,8 +87,8 @@ func TestLinkBeforeItsEnd(t *testing.T) {
 			t.Errorf("then %q: the steps are %s, ahead are %v", c.events, stepCodes(s), s.Ahead)
 		}
 		out := mustRun(t, exitOK, append([]string{"step"}, args...)...)
-		if c.text == "" && strings.Contains(out, " ahead") || !strings.HasSuffix(out, c.text) {
-			t.Errorf("then %q: the text does not end with %q:\n%s", c.events, c.text, out)
+		if c.text == "" && strings.Contains(out, " ahead") || !strings.Contains(out, c.text) {
+			t.Errorf("then %q: the text lacks %q:\n%s", c.events, c.text, out)
 		}
 	}
 	runStepJSON(t, exitBroken, link, "a2.a2.a2")

@@ -19,7 +19,7 @@ type setupOptions struct {
 func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
 	flags := cmd.Flags()
 	flags.StringVar(&o.setup, "setup", "", "the versions and settings: a `NAME`, or words such as \"wait reader=on\"")
-	flags.StringArrayVar(&o.set, "set", nil, "change versions or settings: `KEY=CHOICE,…`. om* means every OM")
+	flags.StringArrayVar(&o.set, "set", nil, "change versions or settings: `KEY=CHOICE,…`, such as om2=patched. om* means every OM")
 	p.completeFlag(cmd, "setup", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
 		for _, n := range s.Setups {
 			all = append(all, cobra.CompletionWithDesc(n.Name, n.Set))
@@ -39,25 +39,46 @@ func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
 
 // override returns the setup of a run, changed by --setup and --set.
 func (o setupOptions) override(at address.Address) (engine.Setup, error) {
-	setup := at.Setup
+	s, setup := at.Scenario, at.Setup
 	if o.setup != "" {
-		named, err := at.Scenario.Setup(o.setup)
-		if err != nil {
-			var names []string
-			for _, n := range at.Scenario.Setups {
-				names = append(names, n.Name)
-			}
-			return setup, withSuggestions(err, at.Scenario, "setup", o.setup, names)
+		var err error
+		if setup, err = parseSetup(s, o.setup); err != nil {
+			return setup, err
 		}
-		setup = named
 	}
 	var pairs []engine.Assignment
-	for _, word := range strings.FieldsFunc(strings.Join(o.set, ","), func(r rune) bool { return r == ',' || r == ' ' }) {
-		key, choice, ok := strings.Cut(word, "=")
-		if !ok {
-			return setup, fmt.Errorf("--set needs a key and its choice, as in om1=wait, not %.40q", word)
+	for _, value := range o.set {
+		for _, word := range splitChoices(s, value) {
+			key, choice, ok := strings.Cut(word, "=")
+			if !ok {
+				return setup, fmt.Errorf("--set needs a key and its choice, as in om1=wait, not %.40q", word)
+			}
+			pairs = append(pairs, resolveChoice(s, key, choice)...)
 		}
-		pairs = append(pairs, engine.Assignment{Key: key, Choice: choice})
 	}
 	return setup.With(pairs...)
+}
+
+// parseSetup parses the value of --setup.
+func parseSetup(s *engine.Scenario, text string) (engine.Setup, error) {
+	var words []string
+	for _, word := range splitChoices(s, text) {
+		key, choice, isPair := strings.Cut(word, "=")
+		if !isPair {
+			words = append(words, word)
+			continue
+		}
+		for _, a := range resolveChoice(s, key, choice) {
+			words = append(words, a.Key+"="+a.Choice)
+		}
+	}
+	setup, err := s.Setup(strings.Join(words, " "))
+	if err != nil {
+		var names []string
+		for _, n := range s.Setups {
+			names = append(names, n.Name)
+		}
+		return setup, withSuggestions(err, s, "setup", text, names)
+	}
+	return setup, nil
 }

@@ -43,11 +43,14 @@ func (r stepResult) text() string {
 	r.writeBoard(&out)
 	r.writeProperties(&out)
 	r.writeNextEvents(&out)
-	out.writeLine("\nstatus: ", r.run.Summary())
-	out.writeLine("\n", r.link)
 	if ahead := runjson.Codes(r.at, r.at.Step); len(ahead) > 0 {
-		out.writeLine(sentences.Count(len(ahead), "event lies", "events lie"), " ahead: ", strings.Join(ahead, "."))
+		out.writeLine("\n", sentences.Count(len(ahead), "event lies", "events lie"), " ahead: ", strings.Join(ahead, "."))
 	}
+	out.writeLine("\nstatus: ", r.run.Summary())
+	if v, ok := r.run.MainViolation(); ok && v.Reason != "" {
+		out.writeLine(fmt.Sprintf("✕ step %d: %s", v.Step, v.Reason))
+	}
+	out.writeLine("\n", r.link)
 	if r.at.Compares() {
 		r.writeComparison(&out)
 	}

@@ -1,0 +1,111 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+)
+
+// splitChoices splits the value of --set or --setup into words. A value with a single "=" and no
+// other word before it is one pair, because a title on a page may have several words.
+func splitChoices(s *engine.Scenario, text string) []string {
+	if key, choice, ok := strings.Cut(text, "="); ok && !strings.Contains(choice, "=") {
+		if switches := findSwitches(s, key); len(switches) > 0 && hasChoiceTitle(switches[0], choice) {
+			return []string{text}
+		}
+	}
+	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
+}
+
+// resolveChoice translates a pair as pages show it, such as om1=patched, into the keys that links
+// use. What it does not know stays as it is, so that [engine.Setup.With] reports it.
+func resolveChoice(s *engine.Scenario, key, choice string) []engine.Assignment {
+	switches := findSwitches(s, key)
+	if len(switches) == 0 {
+		return []engine.Assignment{{Key: key, Choice: choice}}
+	}
+	if strings.Contains(key, "*") && matchesPattern(key, switches[0].Key) {
+		// The engine expands this star itself, and leaves out components that the setup lacks.
+		return []engine.Assignment{{Key: key, Choice: choiceKey(s, switches[0], choice)}}
+	}
+	var all []engine.Assignment
+	for _, sw := range switches {
+		all = append(all, engine.Assignment{Key: sw.Key, Choice: choiceKey(s, sw, choice)})
+	}
+	return all
+}
+
+// findSwitches returns the switches or the setting that a name means: by key, by the title of a
+// component, or by the title of a setting.
+func findSwitches(s *engine.Scenario, name string) []engine.Switch {
+	for _, nameOf := range []func(engine.Switch) string{
+		func(sw engine.Switch) string { return sw.Key },
+		func(sw engine.Switch) string {
+			if sw.Component == "" {
+				return sw.Title
+			}
+			return s.TitleOf(sw.Component) + strings.TrimPrefix(sw.Key, sw.Component)
+		},
+	} {
+		found := slices.DeleteFunc(slices.Clone(s.Choosable()), func(sw engine.Switch) bool { return !matchesPattern(name, nameOf(sw)) })
+		if len(found) > 0 {
+			return found
+		}
+	}
+	return nil
+}
+
+// matchesPattern reports whether a name fits a pattern in which a star stands for one character.
+func matchesPattern(pattern, name string) bool {
+	before, after, star := strings.Cut(pattern, "*")
+	if !star {
+		return slug(pattern) == slug(name)
+	}
+	return len(name) == len(pattern) && strings.HasPrefix(name, before) && strings.HasSuffix(name, after)
+}
+
+// choiceKey returns the key of the choice that a name means: a key, a title, or "patched" or
+// "shipped" for a version.
+func choiceKey(s *engine.Scenario, sw engine.Switch, name string) string {
+	if slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return o.Key == name }) {
+		return name
+	}
+	if named, ok := s.Named(name); ok && sw.Version && (name == "patched" || name == "shipped") {
+		if sw.Absent == nil || sw.Absent(named) == "" {
+			return named.Get(sw.Key)
+		}
+		if others := compare.Versions(named, named); len(others) > 0 {
+			return others[0].Choice
+		}
+	}
+	for _, o := range sw.Choices {
+		if slug(o.Title) == slug(name) {
+			return o.Key
+		}
+	}
+	return name
+}
+
+func hasChoiceTitle(sw engine.Switch, name string) bool {
+	return slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return slug(o.Title) == slug(name) })
+}
+
+// slug returns a name in lower case, with one hyphen between its words.
+func slug(name string) string {
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "-")
+}
+
+// suggestFlag returns the flag that a stray argument probably belongs to, or "" if there is none.
+func suggestFlag(s *engine.Scenario, word string) string {
+	if _, ok := s.Named(word); ok {
+		return "--setup " + word
+	}
+	if key, _, ok := strings.Cut(word, "="); ok && len(findSwitches(s, key)) > 0 {
+		return fmt.Sprintf("--set %.40q", word)
+	}
+	return ""
+}

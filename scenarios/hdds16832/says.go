@@ -7,12 +7,12 @@ import (
 	"interleave/engine/ozone/raft"
 )
 
-// entrySays returns an entry in words: "configuration om1 om2" or "write".
-func entrySays(e raft.Entry) string {
-	if e.Conf() {
+// entrySays returns entry i of a log in words: "configuration om1 om2" or "write w1".
+func entrySays(n *raft.Node, i int8) string {
+	if e := n.At(i); e.Conf() {
 		return "configuration " + setSays(e.Ring)
 	}
-	return "write"
+	return fmt.Sprintf("write w%d", n.Between(0, i))
 }
 
 // entryName returns an entry as the value of a cell: "CONF a b" or "write".
@@ -28,10 +28,15 @@ func (m *model) indexes(n *raft.Node, i int8) string {
 	return engine.Entries(m.index(n, i-1)+1, m.index(n, i))
 }
 
+func saysWrite(s *state, at engine.At) engine.Words {
+	write := s.ring[at[0]].Writes() + 1
+	return engine.Words{Sentence: fmt.Sprintf("client sends write w%d to %s", write, omTitles[at[0]]), Brief: fmt.Sprintf("write w%d", write)}
+}
+
 func (m *model) saysApply(s *state, at engine.At) engine.Words {
 	n, i := &s.ring[at[0]], s.oms[at[0]].applied+1
 	return engine.Words{
-		Sentence: fmt.Sprintf("%s applies %s: %s", omTitles[at[0]], m.indexes(n, i), entrySays(n.At(i))),
+		Sentence: fmt.Sprintf("%s applies %s: %s", omTitles[at[0]], m.indexes(n, i), entrySays(n, i)),
 		Brief:    fmt.Sprintf("apply %d", m.index(n, i)),
 	}
 }
@@ -39,7 +44,7 @@ func (m *model) saysApply(s *state, at engine.At) engine.Words {
 func (m *model) saysReplicate(s *state, at engine.At) engine.Words {
 	n, i := &s.ring[at[0]], s.ring.Next(at[0], at[1])
 	return engine.Words{
-		Sentence: fmt.Sprintf("%s sends %s to %s: %s", omTitles[at[0]], m.indexes(n, i), omTitles[at[1]], entrySays(n.At(i))),
+		Sentence: fmt.Sprintf("%s sends %s to %s: %s", omTitles[at[0]], m.indexes(n, i), omTitles[at[1]], entrySays(n, i)),
 		Brief:    fmt.Sprintf("%d to %s", m.index(n, i), omTitles[at[1]]),
 	}
 }

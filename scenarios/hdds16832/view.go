@@ -53,7 +53,7 @@ func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
 	for i := int8(1); i <= m.entries; i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Slot: engine.SlotAbsent}
 		if i <= n.Last {
-			c.Value, c.Says, c.Slot = entryName(n.At(i)), entrySays(n.At(i)), engine.SlotDone
+			c.Value, c.Says, c.Slot = entryName(n.At(i)), entrySays(n, i), engine.SlotDone
 			if m.setup.Is("scale", "report") {
 				c.Says = fmt.Sprintf("%s, up to index %d", c.Says, m.index(n, i))
 			}

@@ -1,8 +1,6 @@
 package hdds13086
 
 import (
-	"fmt"
-
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 )
@@ -14,24 +12,24 @@ var d1 = engine.Each([]engine.Arg{{Name: "d1", Short: "1"}})
 func scm() []engine.Action[state] {
 	return []engine.Action[state]{
 		{Name: "request", Key: "rq", Group: engine.GroupSCM, Component: "scm", Each: d1, Ozone: "ReconcileContainerEventHandler.onMessage",
-			Label: "SCM sends {0} an order to repair c1",
+			Label: "SCM tells {0} to reconcile c1",
 			Unless: func(s *state, _ engine.At) engine.Reason {
 				if s.left == 0 {
-					return engine.Because("this run has no more orders")
+					return engine.Because("this run has no more commands")
 				}
 				return engine.Reason{}
 			},
 			Do:   request,
-			Says: says("request", func(s *state) string { return "SCM sends d1 an order: repair c1 with " + with(s.next()) })},
+			Says: says("request", func(s *state) string { return "SCM tells d1 to reconcile c1 with " + with(s.next()) })},
 		{Name: "move", Key: "mv", Group: engine.GroupSCM, Component: "scm", Each: engine.Each([]engine.Arg{{Name: "d4", Short: "4"}}),
-			Label: "the copy on d3 moves to {0}",
+			Label: "SCM moves the replica of c1 from d3 to {0}",
 			Unless: func(s *state, _ engine.At) engine.Reason {
 				if s.moved {
-					return engine.Because("the copy has moved already")
+					return engine.Because("the replica has moved already")
 				}
 				return engine.Reason{}
 			},
-			Do: func(s *state, _ engine.At, _ *engine.Recorder) { s.moved = true }},
+			Do: move},
 	}
 }
 
@@ -44,11 +42,16 @@ func request(s *state, _ engine.At, r *engine.Recorder) {
 	r.Log("scm", engine.Info, "ReconcileContainerEventHandler", "Reconcile container event triggered for container #1 with peers …")
 }
 
+func move(s *state, _ engine.At, r *engine.Recorder) {
+	s.moved = true
+	r.Message("d3", "d4", "replica of c1")
+}
+
 // tasks are the events of d1, whose rules engine/ozone/datanode has.
 func (m *model) tasks() []engine.Action[state] {
 	return []engine.Action[state]{
 		{Name: "dispatch", Key: "dp", Group: engine.GroupTask, Fair: true, Each: d1, Ozone: "ReplicationSupervisor.addTask",
-			Label:  "{0} looks at its next order",
+			Label:  "{0} dispatches its next command",
 			Unless: func(s *state, _ engine.At) engine.Reason { return s.d1.BlocksDispatch() },
 			Do:     func(s *state, _ engine.At, r *engine.Recorder) { s.d1.Dispatch(&m.rules, r) },
 			Says:   says("add", m.dispatched)},
@@ -58,11 +61,11 @@ func (m *model) tasks() []engine.Action[state] {
 			Do:     func(s *state, _ engine.At, r *engine.Recorder) { s.d1.Pick(&m.rules, datanode.Global, 0, r) },
 			Says: says("pick", func(s *state) string {
 				c, _ := s.d1.Picked(&m.rules, datanode.Global, 0)
-				return "d1 starts to repair c1 with " + with(c.Kind)
+				return "d1 starts to reconcile c1 with " + with(c.Kind)
 			})},
 		{Name: "finish", Key: "f", Group: engine.GroupTask, Fair: true, Component: "d1", Ozone: "KeyValueHandler.reconcileContainerInternal",
 			Each:   engine.Each([]engine.Arg{{Name: "d3", Short: "3", N: int8(datanode.Reconcile)}, {Name: "d4", Short: "4", N: int8(datanode.ReconcileD4)}}),
-			Label:  "d1 has asked d2 and {0}, and finishes the repair",
+			Label:  "d1 finishes reconciling c1 with d2 and {0}",
 			Unless: func(s *state, at engine.At) engine.Reason { return s.d1.BlocksFinish(1, datanode.Kind(at[0]), 1) },
 			Do: func(s *state, at engine.At, r *engine.Recorder) {
 				s.d1.Finish(&m.rules, 1, datanode.Kind(at[0]), 1, r)
@@ -73,7 +76,7 @@ func (m *model) tasks() []engine.Action[state] {
 			}},
 		{Name: "give-up", Key: "x", Group: engine.GroupTask, Component: "d1", Ozone: "KeyValueHandler.reconcileContainerInternal",
 			Each:   engine.Each([]engine.Arg{{Name: "d3", Short: "3", N: int8(datanode.Reconcile)}}),
-			Label:  "d1 asks {0} first, finds no copy there, and gives up",
+			Label:  "d1 asks {0} first, finds no replica there, and gives up",
 			Absent: m.goesOn, Unless: blocksGiveUp, Do: m.giveUp},
 	}
 }
@@ -82,16 +85,16 @@ func (m *model) tasks() []engine.Action[state] {
 func (m *model) blocksPick(s *state, _ engine.At) engine.Reason {
 	why := s.d1.BlocksPick(&m.rules, datanode.Global)
 	if why.Well() && m.code.takesTurns && len(s.d1.In(datanode.Running)) > 0 {
-		return engine.Because("the next task waits until the repair of c1 is done")
+		return engine.Because("the next task waits until c1 is reconciled")
 	}
 	return why
 }
 
 func finished(s *state, k datanode.Kind) string {
 	if s.moved && k == datanode.Reconcile {
-		return "d1 has asked d2, finds no copy on d3, and finishes the repair"
+		return "d1 finishes reconciling c1 with d2, and finds no replica on d3"
 	}
-	return "d1 has asked " + with(k) + ", and finishes the repair"
+	return "d1 finishes reconciling c1 with " + with(k)
 }
 
 // goesOn is why a version never gives up: it asks the next peer.
@@ -99,7 +102,7 @@ func (m *model) goesOn(engine.At) string {
 	if m.code.givesUp {
 		return ""
 	}
-	return "this version goes on with the next datanode"
+	return "this version goes on with the next peer"
 }
 
 func blocksGiveUp(s *state, at engine.At) engine.Reason {
@@ -107,7 +110,7 @@ func blocksGiveUp(s *state, at engine.At) engine.Reason {
 		return why
 	}
 	if !s.moved {
-		return engine.Because("d3 still has its copy")
+		return engine.Because("d3 still has its replica")
 	}
 	return engine.Reason{}
 }
@@ -120,11 +123,11 @@ func (m *model) giveUp(s *state, at engine.At, r *engine.Recorder) {
 }
 
 func (m *model) dispatched(s *state) string {
-	c, fate, task := s.d1.Next(&m.rules)
+	c, fate, _ := s.d1.Next(&m.rules)
 	if fate == datanode.Queued {
-		return "d1 puts the order into its queue: repair c1 with " + with(c.Kind)
+		return "d1 queues a task to reconcile c1 with " + with(c.Kind)
 	}
-	return fmt.Sprintf("d1 drops the order with %s: it has the same task with %s", with(c.Kind), with(task.Kind))
+	return "d1 drops the command with " + with(c.Kind) + " as a duplicate"
 }
 
 // says makes the words of an event: brief in a diagram, and a sentence.

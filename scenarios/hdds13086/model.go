@@ -41,9 +41,9 @@ func machine(u engine.Setup) engine.Machine {
 		Init:    state{left: 3, d1: datanode.New(1)},
 		Actions: append(scm(), m.tasks()...),
 		Properties: []engine.Property[state]{
-			engine.Always("one-at-a-time", "No repair runs twice at once", overlap),
-			engine.Always("no-lost-peer", "d1 asks every datanode that an order names", lost),
-			engine.AlwaysEventually("asked-in-the-end", "d1 asks every datanode in the end", unasked),
+			engine.Always("one-at-a-time", "No container is reconciled twice at once", overlap),
+			engine.Always("no-lost-peer", "d1 asks every peer that a command lists", lost),
+			engine.AlwaysEventually("asked-in-the-end", "d1 asks every peer in the end", unasked),
 		},
 		Panels: m.panels(),
 		Scene:  m.scene,
@@ -53,7 +53,7 @@ func machine(u engine.Setup) engine.Machine {
 
 func overlap(s *state) engine.Reason {
 	if len(s.d1.In(datanode.Running)) > 1 {
-		return engine.Because("d1 repairs the same copy twice at the same time @ d1/running")
+		return engine.Because("d1 runs two reconciliations of c1 at the same time @ d1/running")
 	}
 	return engine.Reason{}
 }
@@ -69,7 +69,7 @@ func lost(s *state) engine.Reason {
 func unasked(s *state) engine.Reason {
 	for i := range s.named {
 		if s.named[i] && !s.asked[i] {
-			return engine.Because("d1 has not asked {0:peer}, which may have the missing data ~ d1 never asks {0:peer} @ d1/peer/{0:peer}", i)
+			return engine.Because("d1 has not asked {0:peer}, whose replica may have chunks that d1 lacks ~ d1 never asks {0:peer} @ d1/peer/{0:peer}", i)
 		}
 	}
 	return engine.Reason{}

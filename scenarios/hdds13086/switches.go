@@ -9,7 +9,7 @@ import (
 type version struct {
 	datanode.Version
 	takesTurns bool // a task waits while another one reconciles its container
-	givesUp    bool // a task ends at the first peer without a copy, as before HDDS-13519
+	givesUp    bool // a task ends at the first peer without a replica, as before HDDS-13519
 }
 
 // versions are the mechanisms of each version.
@@ -21,11 +21,11 @@ var versions = map[string]version{
 
 func switches() []engine.Switch {
 	return []engine.Switch{{Key: "d1", Component: "d1", Title: "version", Version: true, Choices: []engine.Option{
-		{Key: "shipped", Title: "before the fix", Note: "two orders are the same if they name the same container and the same datanodes. No release has this version",
-			Leaves: "d1 ends a repair at the first datanode that has no copy any more"},
-		{Key: "container-key", Title: "compare only the container", Note: "the fix. Two orders are the same if they name the same container",
-			Closes: "two repairs of one copy at the same time", Leaves: "d1 does not ask a datanode that only the dropped order names"},
-		{Key: "turns", Title: "take turns", Note: "an idea of this model, in no version of Ozone. Both orders become tasks, and the second one waits for the first",
+		{Key: "shipped", Title: "before the fix", Note: "two tasks are equal if they have the same container and the same peers. No release has this version",
+			Leaves: "d1 ends a reconciliation at the first peer that has no replica any more"},
+		{Key: "container-key", Title: "compare only the container", Note: "the fix. Two tasks are equal if they have the same container",
+			Closes: "two reconciliations of one container at the same time", Leaves: "d1 does not ask a peer that only the dropped command lists"},
+		{Key: "turns", Title: "take turns", Note: "an idea of this model, in no version of Ozone. Both commands become tasks, and the second one waits for the first",
 			Closes: "both"},
 	}}}
 }
@@ -44,18 +44,18 @@ func setups() []engine.NamedSetup {
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "one-at-a-time", Events: "rq1.dp1.mv4.rq1.dp1.p1.p1",
-			Title: "a copy moves between two orders, and d1 repairs c1 twice at the same time"},
+			Title: "a replica moves between two commands, and d1 reconciles c1 twice at once"},
 		{Name: "control", Headline: "one-at-a-time", Events: "rq1.dp1.rq1.dp1.p1.f3",
-			Title: "no copy moves, so d1 drops the second order and misses nothing"},
+			Title: "no replica moves, so d1 drops the second command and misses nothing"},
 		{Name: "patched", Headline: "one-at-a-time", Setup: "patched", Events: "rq1.dp1.mv4.rq1.dp1.p1",
-			Title: "with the fix d1 drops the second order, whichever datanodes it names"},
+			Title: "with the fix d1 drops the second command, whichever peers it lists"},
 		{Name: "limit", Headline: "no-lost-peer", Setup: "patched", Events: "rq1.dp1.mv4.rq1.dp1.p1.f3", Ours: true,
-			Title: "only the dropped order names the new copy on d4, so d1 may not ask it"},
+			Title: "only the dropped command lists the new replica on d4, so d1 may not ask it"},
 		{Name: "asked-again", Headline: "no-lost-peer", Setup: "patched", Events: "rq1.dp1.mv4.rq1.dp1.p1.f3.rq1.dp1.p1.f4", Ours: true,
-			Title: "a third order names d4 again, and d1 asks it"},
+			Title: "a third command lists d4 again, and d1 asks it"},
 		{Name: "turns", Headline: "no-lost-peer", Setup: "turns", Events: "rq1.dp1.mv4.rq1.dp1.p1.f3.p1.f4", Ours: true,
 			Title: "if the second task waits for the first, d1 asks all of them"},
 		{Name: "gives-up", Headline: "no-lost-peer", Events: "rq1.dp1.mv4.p1.x3", Ours: true,
-			Title: "before the fix d1 ends a repair where it finds no copy, and may not ask d2"},
+			Title: "before the fix d1 ends a reconciliation where it finds no replica, and may not ask d2"},
 	}
 }

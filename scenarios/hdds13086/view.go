@@ -17,7 +17,7 @@ func with(k datanode.Kind) string {
 	return "d2 and d3"
 }
 
-// panels are what SCM may still order, and what d1 makes of the orders.
+// panels are what SCM may still send, and what d1 makes of the commands.
 func (m *model) panels() []engine.PanelView[state] {
 	return []engine.PanelView[state]{
 		{Build: scmPanel, Reads: func(part, s *state) { part.moved, part.left = s.moved, s.left }},
@@ -26,16 +26,16 @@ func (m *model) panels() []engine.PanelView[state] {
 }
 
 func scmPanel(s *state, _ engine.Tallies) engine.Panel {
-	return engine.Panel{Key: "scm", Kind: "scm", Title: "scm", Tables: []engine.Table{{Cells: []engine.Cell{
-		{Key: "replicas", Label: "other copies of c1 are on", Value: strings.ReplaceAll(with(s.next()), " and", ""), List: true, Pinned: true},
-		{Key: "left", Label: "orders that it may still send", Value: strconv.Itoa(int(s.left))},
+	return engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Tables: []engine.Table{{Cells: []engine.Cell{
+		{Key: "replicas", Label: "other replicas of c1 are on", Value: strings.ReplaceAll(with(s.next()), " and", ""), List: true, Pinned: true},
+		{Key: "left", Label: "commands that it may still send", Value: strconv.Itoa(int(s.left))},
 	}}}}
 }
 
 func (m *model) nodePanel(s *state, t engine.Tallies) engine.Panel {
 	asked := engine.Table{Key: "peer", Title: "asks", Shape: engine.Strip}
 	for i, name := range []string{"d2", "d3", "d4"} {
-		c := engine.Cell{Key: name, Label: "asks " + name, Value: engine.Nothing, Says: "not in an order"}
+		c := engine.Cell{Key: name, Label: "asks " + name, Value: engine.Nothing, Says: "in no command"}
 		switch {
 		case s.asked[i]:
 			c.Value, c.Says, c.Slot = "asked", "", engine.SlotDone
@@ -46,11 +46,11 @@ func (m *model) nodePanel(s *state, t engine.Tallies) engine.Panel {
 		}
 		asked.Cells = append(asked.Cells, c)
 	}
-	return engine.Panel{Key: "d1", Kind: "dn", Title: "d1", Note: s.d1.Note(&m.rules), Tables: []engine.Table{asked, {Title: "orders and tasks, by the datanodes that they name", Cells: []engine.Cell{
-		list(s, datanode.Commands, "commands", "new orders"),
-		list(s, datanode.Waiting, "queue", "queue"),
-		list(s, datanode.Running, "running", "current work"),
-		{Key: "equal", Label: "orders are the same if they share", Value: m.rules.Version.Key(datanode.Reconcile), Says: m.rules.Version.KeySays(datanode.Reconcile), Derived: true},
+	return engine.Panel{Key: "d1", Kind: "dn", Title: "d1", Note: s.d1.Note(&m.rules), Tables: []engine.Table{asked, {Title: "commands and tasks, by their peers", Cells: []engine.Cell{
+		list(s, datanode.Commands, "commands", "command queue"),
+		list(s, datanode.Waiting, "queue", "supervisor queue"),
+		list(s, datanode.Running, "running", "running tasks"),
+		{Key: "equal", Label: "tasks are equal if they share", Value: m.rules.Version.Key(datanode.Reconcile), Says: m.rules.Version.KeySays(datanode.Reconcile), Derived: true},
 	}}, datanode.Silent(&m.rules, t)}}
 }
 

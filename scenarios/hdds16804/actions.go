@@ -15,11 +15,11 @@ type action = engine.Action[state]
 var (
 	nodeArgs = kit.Replicas("d", 2)
 	kindArgs = []engine.Arg{
-		{Name: "reconcile", Title: "repair", Short: "r", N: int8(datanode.Reconcile)}, {Name: "reconcile-d4", Title: "repair with d4", Short: "r4", N: int8(datanode.ReconcileD4)},
-		{Name: "ec", Title: "rebuild", Short: "e", N: int8(datanode.EC)},
-		{Name: "replication-d2", Title: "copy to d2", Short: "p2", N: int8(datanode.ReplicationD2)}, {Name: "replication-d3", Title: "copy to d3", Short: "p3", N: int8(datanode.ReplicationD3)},
+		{Name: "reconcile", Title: "reconcile", Short: "r", N: int8(datanode.Reconcile)}, {Name: "reconcile-d4", Title: "reconcile with d4", Short: "r4", N: int8(datanode.ReconcileD4)},
+		{Name: "ec", Title: "reconstruct", Short: "e", N: int8(datanode.EC)},
+		{Name: "replication-d2", Title: "replicate to d2", Short: "p2", N: int8(datanode.ReplicationD2)}, {Name: "replication-d3", Title: "replicate to d3", Short: "p3", N: int8(datanode.ReplicationD3)},
 	}
-	termArgs = []engine.Arg{{Name: "t1", Title: "leader 1", Short: "1", N: 1}, {Name: "t2", Title: "leader 2", Short: "2", N: 2}, {Name: "t3", Title: "leader 3", Short: "3", N: 3}}
+	termArgs = []engine.Arg{{Name: "t1", Title: "term 1", Short: "1", N: 1}, {Name: "t2", Title: "term 2", Short: "2", N: 2}, {Name: "t3", Title: "term 3", Short: "3", N: 3}}
 )
 
 func containerArgs() []engine.Arg {
@@ -63,11 +63,11 @@ func (m *model) absent(args int, unless func() string) func(engine.At) string {
 		case args > 1 && int(at[1]) > m.containers:
 			return fmt.Sprintf("there is no c%d with containers=%d", at[1], m.containers)
 		case args > 2 && !m.allows(datanode.Kind(at[2])):
-			return fmt.Sprintf("SCM sends no such order with kinds=%s", m.setup.Get("kinds"))
+			return fmt.Sprintf("SCM sends no such command with kinds=%s", m.setup.Get("kinds"))
 		case args > 2 && at[0] == 1 && datanode.Kind(at[2]) == datanode.ReplicationD2:
-			return "d2 does not copy to itself"
+			return "d2 does not replicate to itself"
 		case args > 3 && int(at[3]) > m.terms:
-			return fmt.Sprintf("there is no leader %d with terms=%d", at[3], m.terms)
+			return fmt.Sprintf("there is no term %d with terms=%d", at[3], m.terms)
 		case unless != nil:
 			return unless()
 		}
@@ -90,7 +90,7 @@ func (m *model) node(s *state, at engine.At) (*datanode.Datanode, *datanode.Rule
 // sendOf is the action of sending some kinds of command.
 func (m *model) sendOf(kinds []engine.Arg, fair bool) action {
 	return action{Name: "send", Key: "s", Group: engine.GroupSCM, Component: "scm", Fair: fair, Each: product(nodeArgs, containerArgs(), kinds),
-		Label: "SCM sends {0} an order for {1}: {2}", Ozone: "SCMNodeManager.addDatanodeCommand", Absent: m.absent(3, nil),
+		Label: "SCM sends {0} a command for {1}: {2}", Ozone: "SCMNodeManager.addDatanodeCommand", Absent: m.absent(3, nil),
 		Unless: m.blocksSend, Do: m.send,
 		Says: func(s *state, at engine.At) engine.Words { return m.saysSend(s, at, s.term, "SCM") }}
 }
@@ -99,16 +99,16 @@ func (m *model) scm() []action {
 	// An administrator owes no request, the ReplicationManager owes its commands.
 	return []action{m.sendOf(kindArgs[:2], false), m.sendOf(kindArgs[2:], m.time),
 		{Name: "failover", Key: "fo", Group: engine.GroupSCM, Sign: engine.Election, Component: "scm", Each: engine.Each(termArgs[1:]),
-			Label: "SCM gets a new leader, {0}", Ozone: "SCMStateMachine.notifyLeaderChanged",
+			Label: "SCM elects a new leader for {0}", Ozone: "SCMStateMachine.notifyLeaderChanged",
 			Absent: func(at engine.At) string {
 				if int(at[0]) > m.terms {
-					return fmt.Sprintf("there is no leader %d with terms=%d", at[0], m.terms)
+					return fmt.Sprintf("there is no term %d with terms=%d", at[0], m.terms)
 				}
 				return ""
 			},
 			Unless: func(s *state, at engine.At) engine.Reason {
 				if s.term+1 != at[0] {
-					return engine.Because("SCM has leader {0} now", int(s.term))
+					return engine.Because("SCM is in term {0} now", int(s.term))
 				}
 				return engine.Reason{}
 			},
@@ -118,7 +118,7 @@ func (m *model) scm() []action {
 				s.sent.forget()
 			},
 			Says: func(s *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: fmt.Sprintf("SCM gets a new leader, leader %d", at[0]), Brief: fmt.Sprintf("leader %d", at[0])}
+				return engine.Words{Sentence: fmt.Sprintf("SCM elects a new leader for term %d", at[0]), Brief: fmt.Sprintf("term %d", at[0])}
 			}},
 	}
 }
@@ -128,7 +128,7 @@ func (m *model) scm() []action {
 // its own conditions.
 func (m *model) blocksSend(s *state, at engine.At) engine.Reason {
 	if s.left == 0 {
-		return engine.Because("SCM has sent all {0|order|orders} of this run", m.sends)
+		return engine.Because("SCM has sent all {0|command|commands} of this run", m.sends)
 	}
 	if kind := datanode.Kind(at[2]); m.time && kind.FromManager() {
 		return s.blocksManager(at[0]+1, at[1], kind)
@@ -163,11 +163,11 @@ func (m *model) hand(s *state, at engine.At, c datanode.Command, pending int16, 
 
 func (m *model) saysSend(s *state, at engine.At, term int8, who string) engine.Words {
 	words := engine.Words{
-		Sentence: fmt.Sprintf("%s sends d%d an order: %s", who, at[0]+1, (&datanode.Command{Container: at[1], Kind: datanode.Kind(at[2]), Term: term}).Said()),
+		Sentence: fmt.Sprintf("%s tells d%d to %s", who, at[0]+1, (&datanode.Command{Container: at[1], Kind: datanode.Kind(at[2]), Term: term}).Said()),
 		Brief:    fmt.Sprintf("send %d", at[1]),
 	}
 	if d, _ := m.node(s, at); !m.queued && d.Term > 0 && d.Term < term {
-		words.Sentence += fmt.Sprintf(". d%d hears of the new leader", at[0]+1)
+		words.Sentence += fmt.Sprintf(", which raises d%d's term", at[0]+1)
 	}
 	return words
 }
@@ -181,20 +181,20 @@ func (m *model) environment() []action {
 				return engine.Words{Sentence: fmt.Sprintf("the clock goes from minute %d to minute %d", s.now, m.due(s)), Brief: fmt.Sprintf("to %d min", m.due(s))}
 			}},
 		{Name: "send-old", Key: "so", Group: engine.GroupEnvironment, Component: "scm", Each: product(nodeArgs, containerArgs(), kindArgs),
-			Label: "an old leader sends {0} an order for {1}: {2}", Absent: m.absent(3, m.needs("stale-leader", "on")),
+			Label: "SCM's old leader sends {0} a command for {1}: {2}", Absent: m.absent(3, m.needs("stale-leader", "on")),
 			Unless: func(s *state, _ engine.At) engine.Reason {
 				switch {
 				case s.term == 1:
 					return engine.Because("there is no old leader yet")
 				case s.left == 0:
-					return engine.Because("SCM has sent all {0|order|orders} of this run", m.sends)
+					return engine.Because("SCM has sent all {0|command|commands} of this run", m.sends)
 				}
 				return engine.Reason{}
 			},
 			Do: func(s *state, at engine.At, r *engine.Recorder) {
 				m.hand(s, at, datanode.Command{Container: at[1], Kind: datanode.Kind(at[2]), Term: s.term - 1}, 0, r)
 			},
-			Says: func(s *state, at engine.At) engine.Words { return m.saysSend(s, at, s.term-1, "the old leader") }},
+			Says: func(s *state, at engine.At) engine.Words { return m.saysSend(s, at, s.term-1, "SCM's old leader") }},
 	}
 }
 
@@ -202,7 +202,7 @@ func (m *model) environment() []action {
 func (m *model) tellSent(at engine.At, c *datanode.Command, r *engine.Recorder) {
 	node := nodeArgs[at[0]].Name
 	r.Count(fmt.Sprintf("scm/accepted/c%d", c.Container), 1)
-	r.Message("scm", node, c.String())
+	r.Message("scm", node, c.Said())
 	if !c.Kind.FromManager() {
 		r.Log("scm", engine.Info, "ReconcileContainerEventHandler", "Reconcile container event triggered for container #%d with peers …", c.Container)
 		return

@@ -30,7 +30,7 @@ func (s *state) blocksManager(node, container int8, work datanode.Kind) engine.R
 	asked := entry{node: node, container: container, work: work, term: s.term}
 	switch {
 	case s.now < s.begins():
-		return engine.Because("the new leader sends no order before minute {0}", int(s.begins()))
+		return engine.Because("the new leader's ReplicationManager starts in minute {0}", int(s.begins()))
 	case s.repaired(&asked):
 		return engine.Because("the work is done already")
 	}
@@ -38,7 +38,7 @@ func (s *state) blocksManager(node, container int8, work datanode.Kind) engine.R
 	switch {
 	case e == nil || e.pending == 0:
 	case s.now < e.pending:
-		return engine.Because("SCM waits for the last order until minute {0}", int(e.pending))
+		return engine.Because("SCM's last command is pending until minute {0}", int(e.pending))
 	case s.now < s.passAfter(e.pending):
 		return engine.Because("SCM looks again in minute {0}", int(s.passAfter(e.pending)))
 	}

@@ -8,20 +8,20 @@ import (
 // properties returns the rules. Some exist only if time passes, or if SCM sends reconcile commands.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
-		engine.Always("no-lost-command", "No order is lost", m.lostCommand),
-		engine.Always("one-at-a-time", "No work is done twice at once", m.overlap),
-		engine.Always("no-stale-start", "No order of an old leader starts", m.staleStart),
+		engine.Always("no-lost-command", "No command of the current leader is lost", m.lostCommand),
+		engine.Always("one-at-a-time", "No two equal tasks run at once", m.overlap),
+		engine.Always("no-stale-start", "No task of an old term starts", m.staleStart),
 	}
 	if m.time {
-		all = append(all, engine.Always("no-expired-loss", "No order is lost with an expired one", m.expiredLoss))
+		all = append(all, engine.Always("no-expired-loss", "No command is lost as the duplicate of an expired task", m.expiredLoss))
 	}
 	if m.allows(datanode.Reconcile) {
-		all = append(all, engine.AlwaysEventually("processed-in-the-end", "Every repair is done", m.unprocessed))
+		all = append(all, engine.AlwaysEventually("processed-in-the-end", "Every requested reconciliation runs", m.unprocessed))
 	}
 	if m.managed() {
-		all = append(all, engine.AlwaysEventually("repaired-in-the-end", "Every order of SCM itself is done", m.unrepaired))
+		all = append(all, engine.AlwaysEventually("repaired-in-the-end", "Every replication and reconstruction runs", m.unrepaired))
 	}
-	return append(all, engine.Reachable("all-processed", "All orders can be done", m.notAll))
+	return append(all, engine.Reachable("all-processed", "All commands can be carried out", m.notAll))
 }
 
 // current reports whether a datanode takes the term of an entry for the
@@ -46,7 +46,7 @@ func (m *model) lostCommand(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// never says that a datanode did not follow an order, however often SCM sent it.
+// never says that a datanode did not run a command, however often SCM sent it.
 func (l *requests) never(e *entry) engine.Reason {
 	times := 0
 	for i := range l {
@@ -54,15 +54,16 @@ func (l *requests) never(e *entry) engine.Reason {
 			times += int(l[i].sent)
 		}
 	}
+	const cells = " @ d{0}/task/{2:work}/c{1} d{0}/lost"
 	switch {
 	case l.done(e):
-		return e.because("d{0} dropped the new order for c{1}, and has nothing left to do @ d{0}/task/{2:work}/c{1} d{0}/lost", 0)
+		return e.because("d{0} lost the command of term {3} for {2:kind} of c{1}, and has nothing left to do"+cells, 0)
 	case times == 1:
-		return e.because("SCM sent an order, and d{0} never did it @ d{0}/task/{2:work}/c{1} d{0}/lost", 0)
+		return e.because("SCM requested {2:kind} of c{1}, and d{0} never ran it"+cells, 0)
 	case times == 2:
-		return e.because("SCM sent the order twice, and d{0} never did it @ d{0}/task/{2:work}/c{1} d{0}/lost", 0)
+		return e.because("SCM requested {2:kind} of c{1} twice, and d{0} never ran it"+cells, 0)
 	}
-	return e.because("SCM sent the order {4} times, and d{0} never did it @ d{0}/task/{2:work}/c{1} d{0}/lost", times)
+	return e.because("SCM requested {2:kind} of c{1} {4} times, and d{0} never ran it"+cells, times)
 }
 
 // overlap: two threads do the same work.
@@ -74,9 +75,9 @@ func (m *model) overlap(s *state) engine.Reason {
 				a, b := &running[j], &running[i]
 				if a.Container == b.Container && a.Kind.Work() == b.Kind.Work() {
 					if a.Kind.Work() == datanode.Reconcile {
-						return engine.Because("d{0} repairs the same copy twice at the same time @ d{0}/running", n+1)
+						return engine.Because("d{0} runs two reconciliations of c{1} at the same time @ d{0}/running", n+1, int(a.Container))
 					}
-					return engine.Because("d{0} does the same work twice at the same time @ d{0}/running", n+1)
+					return engine.Because("d{0} runs two equal tasks for c{1} at the same time @ d{0}/running", n+1, int(a.Container))
 				}
 			}
 		}
@@ -89,7 +90,7 @@ func (m *model) staleStart(s *state) engine.Reason {
 	for n := range m.nodes {
 		for _, c := range s.nodes[n].In(datanode.Running) {
 			if c.Has(datanode.Deposed) {
-				return engine.Because("d{0} follows an order of an old leader @ d{0}/running d{0}/term", n+1)
+				return engine.Because("d{0} has started a task of term {1}, although it knew a newer term @ d{0}/running d{0}/term", n+1, int(c.Term))
 			}
 		}
 	}
@@ -102,7 +103,7 @@ func (m *model) expiredLoss(s *state) engine.Reason {
 	for i := range s.sent {
 		e := &s.sent[i]
 		if s.current(e) && e.has(lostInTime) && !e.has(served) {
-			return e.because("d{0} dropped a new order for c{1}, because an equal one had expired @ d{0}/task/{2:work}/c{1} d{0}/lost", 0)
+			return e.because("d{0} lost a command for c{1} as the duplicate of a queued task whose deadline had passed @ d{0}/task/{2:work}/c{1} d{0}/lost", 0)
 		}
 	}
 	return engine.Reason{}
@@ -114,7 +115,7 @@ func (m *model) unprocessed(s *state) engine.Reason {
 	for i := range s.sent {
 		e := &s.sent[i]
 		if s.current(e) && e.work == datanode.Reconcile && !e.has(served) {
-			return e.because("d{0} has not followed the order to repair c{1} ~ d{0} never follows the order to repair c{1} @ d{0}/task/{2:work}/c{1}", 0)
+			return e.because("d{0} has not run the command to reconcile c{1} ~ d{0} never runs the command of term {3} to reconcile c{1} @ d{0}/task/{2:work}/c{1}", 0)
 		}
 	}
 	return engine.Reason{}
@@ -127,7 +128,7 @@ func (m *model) unrepaired(s *state) engine.Reason {
 	for i := range s.sent {
 		e := &s.sent[i]
 		if e.node > 0 && e.work.FromManager() && (s.left > 0 || s.owed(i)) && !s.sent.done(e) {
-			return e.because("d{0} has not followed an order for c{1} ~ d{0} never follows the order for c{1} @ d{0}/task/{2:work}/c{1}", 0)
+			return e.because("d{0} has not run {2:kind} of c{1} ~ d{0} never runs {2:kind} of c{1} @ d{0}/task/{2:work}/c{1}", 0)
 		}
 	}
 	return engine.Reason{}
@@ -147,7 +148,7 @@ func (s *state) owed(i int) bool {
 // processed.
 func (m *model) notAll(s *state) engine.Reason {
 	if s.left > 0 {
-		return engine.Because("{0|order is|orders are} not sent yet", int(s.left))
+		return engine.Because("{0|command is|commands are} not sent yet", int(s.left))
 	}
 	for i := range s.sent {
 		if e := &s.sent[i]; e.node > 0 && !s.sent.done(e) {

@@ -22,26 +22,26 @@ func Scenario() *engine.Scenario {
 		URL:      "https://issues.apache.org/jira/browse/HDDS-16804",
 		Area:     "Datanode",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
-		Title:    "The new leader's order is lost",
-		Impact:   "A datanode drops it with an old task.",
+		Title:    "The new leader's command is lost",
+		Impact:   "A datanode drops it as a duplicate of a task that it then drops, too.",
 		Rests:    []string{"17", "19"},
-		Mechanic: "A datanode drops an order if it has an equal task already. It does not compare which leader sent them. " +
-			"It also drops a task of an old leader when the task gets its thread. The new leader's order has told it by then that the leader is old. " +
-			"So it drops the new order because of the old task, and then the old task because of its leader.",
+		Mechanic: "The replication supervisor of a datanode drops a command as a duplicate if an equal task is in flight. Equality ignores the term of the SCM leader. " +
+			"It also drops a task of an old term when that task gets a thread, and the new leader's command has raised the datanode's term by then. " +
+			"So the new command is dropped for the old task, and the old task for its term. Neither runs.",
 		Trigger: []string{
-			"Many orders of SCM wait at a datanode.",
-			"SCM gets a new leader, which sends one of the orders again.",
-			"The datanode takes both for the same order, and drops it because its leader is gone.",
+			"All threads of the supervisor are busy, and one task waits in its queue.",
+			"SCM gets a new leader, which sends an equal command. The datanode drops it as a duplicate of the waiting task.",
+			"The waiting task gets a thread, and is dropped for its old term.",
 		},
 		Components: []engine.Component{
-			{Key: "scm", Title: "scm", Note: "the leader of the Storage Container Manager"},
+			{Key: "scm", Title: "SCM", Note: "the leader of the Storage Container Manager"},
 			{Key: "d1", Title: "d1", Note: "a datanode"},
 			{Key: "d2", Title: "d2", Note: "only with datanodes=2"},
 			{Key: "clock", Title: "clock", Note: "only with time=on"},
 		},
 		Picture: []engine.Holding{
-			{Who: "SCM ordered", Cell: "scm/accepted/c11 scm/accepted/c1", Says: repairs},
-			{Who: "datanode did", Cell: "d1/processed/c11 d1/processed/c1", Says: repairs, Rule: "no-lost-command"},
+			{Who: "tasks done on d1", Cell: "d1/counter/success"},
+			{Who: "lost commands", Cell: "d1/lost", Rule: "no-lost-command"},
 		},
 		Switches:   switches(),
 		Settings:   settings(),
@@ -56,7 +56,7 @@ func Scenario() *engine.Scenario {
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},
 		LeavesOut: []string{
-			"The work of a task: to reconcile, to rebuild and to copy are one event each, and each succeeds.",
+			"The work of a task: to reconcile, to reconstruct and to replicate are one event each, and each succeeds.",
 			"Answers to heartbeats from an old leader: they carry its older term.",
 			"The time between the election of a leader and the moment at which it is ready. Here a new leader is ready at once.",
 			"The limits of 5,000 commands in the command queue and of 5,000 tasks in flight: no setup comes near.",
@@ -65,7 +65,7 @@ func Scenario() *engine.Scenario {
 			"Decommissioning and maintenance, which change the number of threads, and what they run.",
 			"Several volumes: with pools=per-volume all containers are on one volume, which has two threads.",
 			"Seconds: with time=on the clock jumps to the next minute in which something is due. What takes less than a minute takes no time.",
-			"Copies that come back by themselves, and other datanodes that SCM could choose. A repeated command goes to the same datanode.",
+			"Replicas that come back by themselves, and other datanodes that SCM could choose. A repeated command goes to the same datanode.",
 			"More commands than the setup has. A command is lost for good only if no later one does its work.",
 		},
 	})
@@ -88,5 +88,5 @@ func bounds(u engine.Setup) string {
 		return fmt.Sprint(n, " ", one, "s")
 	}
 	return count("datanodes", "datanode") + ", " + count("containers", "container") + ", " + count("threads", "thread") + ", " +
-		count("terms", "leader") + ", " + count("sends", "order")
+		count("terms", "term") + ", " + count("sends", "command")
 }

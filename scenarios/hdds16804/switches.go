@@ -9,11 +9,11 @@ import (
 
 func switches() []engine.Switch {
 	options := []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "a new order is dropped if the same task is there already. A task of an old leader is dropped when its turn comes"},
-		{Key: "requeue", Title: "keep the new order", Note: "the proposed patch. The new order is kept, and done once the old task is dropped"},
-		{Key: "term-in-key", Title: "orders of two leaders differ", Note: "an idea that the report rejects. The same order of a new leader is another task"},
-		{Key: "peers-in-key", Title: "orders with other peers differ", Note: "before HDDS-13086. A repair with other datanodes is another task"},
-		{Key: "no-term-check", Title: "follow every leader", Note: "before HDDS-7620. A task is done even if its leader is an old one"},
+		{Key: "shipped", Title: "as shipped", Note: "a command is dropped as a duplicate if an equal task is in flight. A task of an old term is dropped when it gets a thread"},
+		{Key: "requeue", Title: "keep the duplicate", Note: "the proposed patch. The last duplicate is kept, and queued if its term is newer and the old task is dropped"},
+		{Key: "term-in-key", Title: "term in task equality", Note: "an idea that the report rejects. The same command of a new term is another task"},
+		{Key: "peers-in-key", Title: "peers in task equality", Note: "before HDDS-13086. A reconciliation with other peers is another task"},
+		{Key: "no-term-check", Title: "no term check", Note: "before HDDS-7620. A task runs even if its term is over"},
 	}
 	var all []engine.Switch
 	for n := 1; n <= maxNodes; n++ {
@@ -46,39 +46,39 @@ func settings() []engine.Switch {
 		count("datanodes", "datanodes", 1, 2),
 		count("containers", "containers", 2, 1, 3, 11),
 		count("threads", "threads", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10),
-		count("terms", "leaders", 2, 3),
-		count("sends", "orders in all", 4, 1, 2, 3, 5, 22, 23),
-		{Key: "kinds", Title: "orders", Choices: []engine.Option{
-			{Key: "reconcile", Title: "repair", Note: "an administrator asks for each"},
-			{Key: "ec", Title: "rebuild", Note: "d1 rebuilds lost data (EC reconstruction)"},
-			{Key: "replication", Title: "copy", Note: "d1 copies its data to d2"},
-			{Key: "targets", Title: "copy to one of two", Note: "to d2 or to d3"},
-			{Key: "peers", Title: "repair with other peers", Note: "with d2 and d3, or with d2 and d4"},
-			{Key: "mixed", Title: "all three", Note: "repair, rebuild, and copy to d2"},
+		count("terms", "terms", 2, 3),
+		count("sends", "commands in all", 4, 1, 2, 3, 5, 22, 23),
+		{Key: "kinds", Title: "commands", Choices: []engine.Option{
+			{Key: "reconcile", Title: "reconcile", Note: "an administrator asks for each"},
+			{Key: "ec", Title: "reconstruct", Note: "d1 coordinates an EC reconstruction"},
+			{Key: "replication", Title: "replicate", Note: "d1 pushes its replica to d2"},
+			{Key: "targets", Title: "replicate to one of two", Note: "to d2 or to d3"},
+			{Key: "peers", Title: "reconcile with other peers", Note: "with d2 and d3, or with d2 and d4"},
+			{Key: "mixed", Title: "all three", Note: "reconcile, reconstruct, and replicate to d2"},
 		}},
-		{Key: "pools", Title: "threads for copies", Choices: []engine.Option{
+		{Key: "pools", Title: "threads for replication", Choices: []engine.Option{
 			{Key: "global", Title: "the same threads"},
-			{Key: "per-volume", Title: "two of their own", Note: "two more threads work on copies only"},
+			{Key: "per-volume", Title: "two of their own", Note: "a pool of the volume runs the replication tasks"},
 		}},
-		{Key: "net", Title: "how orders arrive", Choices: []engine.Option{
-			{Key: "direct", Title: "at once", Note: "an order arrives when SCM sends it"},
-			{Key: "queue", Title: "later", Note: "an order waits for the next answer to a heartbeat"},
+		{Key: "net", Title: "how commands arrive", Choices: []engine.Option{
+			{Key: "direct", Title: "at once", Note: "a command arrives when SCM sends it"},
+			{Key: "queue", Title: "later", Note: "a command waits for the next heartbeat response"},
 		}},
-		{Key: "heartbeat", Title: "how a datanode hears of a new leader", Choices: []engine.Option{
+		{Key: "heartbeat", Title: "how a datanode learns a new term", Choices: []engine.Option{
 			{Key: "on", Title: "from each heartbeat", Note: "since HDDS-7621"},
-			{Key: "off", Title: "only from an order", Note: "before HDDS-7621"},
+			{Key: "off", Title: "only from a command", Note: "before HDDS-7621"},
 		}},
-		{Key: "dn-term", Title: "first leader", Choices: []engine.Option{
-			{Key: "set", Title: "known", Note: "the datanode knows the first leader at the start"},
-			{Key: "none", Title: "not known", Note: "it learns of the first leader from an order"},
+		{Key: "dn-term", Title: "first term", Choices: []engine.Option{
+			{Key: "set", Title: "known", Note: "the datanode knows the term at the start"},
+			{Key: "none", Title: "not known", Note: "it learns the term from its first commands"},
 		}},
 		{Key: "time", Title: "time", Choices: []engine.Option{
 			{Key: "off", Title: "off"},
-			{Key: "on", Title: "on", Note: "copy and rebuild orders expire, and SCM sends them again"},
+			{Key: "on", Title: "on", Note: "commands to replicate or reconstruct expire, and SCM sends them again"},
 		}},
 		{Key: "stale-leader", Title: "old leader", Choices: []engine.Option{
 			{Key: "off", Title: "silent"},
-			{Key: "on", Title: "still sends", Note: "the old leader may still send orders"},
+			{Key: "on", Title: "still sends", Note: "the old leader may still send commands"},
 		}},
 	}
 }

@@ -11,31 +11,31 @@ import (
 func (m *model) context() []action {
 	return []action{
 		{Name: "deliver", Key: "dl", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs), Ozone: "HeartbeatEndpointTask.processResponse",
-			Label: "an order reaches {0}", Absent: m.absent(1, m.needs("net", "queue")),
+			Label: "{0} receives a command", Absent: m.absent(1, m.needs("net", "queue")),
 			Unless: func(s *state, at engine.At) engine.Reason { return s.nodes[at[0]].BlocksDeliver() },
 			Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.nodes[at[0]].Deliver() },
 			Says: func(s *state, at engine.At) engine.Words {
 				c := s.nodes[at[0]].In(datanode.OnTheWay)[0]
-				return engine.Words{Sentence: fmt.Sprintf("d%d gets the order: %s", at[0]+1, c.Said()), Brief: fmt.Sprintf("here %d", c.Container)}
+				return engine.Words{Sentence: fmt.Sprintf("d%d receives the command to %s", at[0]+1, c.Said()), Brief: fmt.Sprintf("here %d", c.Container)}
 			}},
 		{Name: "heartbeat", Key: "hb", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs), Ozone: "HeartbeatEndpointTask.processResponse",
-			Label: "{0} hears of the new leader", Absent: m.absent(1, m.needs("heartbeat", "on")),
+			Label: "{0} learns the new term from a heartbeat", Absent: m.absent(1, m.needs("heartbeat", "on")),
 			Unless: func(s *state, at engine.At) engine.Reason { return s.nodes[at[0]].BlocksHeartbeat(s.term) },
 			Do: func(s *state, at engine.At, r *engine.Recorder) {
 				s.nodes[at[0]].Heartbeat(s.term)
 				if r != nil {
-					r.Message("scm", nodeArgs[at[0]].Name, fmt.Sprintf("term %d", s.term))
+					r.Message("scm", nodeArgs[at[0]].Name, fmt.Sprintf("heartbeat response, term %d", s.term))
 				}
 			},
 			Says: func(s *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: fmt.Sprintf("d%d hears of leader %d", at[0]+1, s.term), Brief: fmt.Sprintf("leader %d", s.term)}
+				return engine.Words{Sentence: fmt.Sprintf("d%d learns of term %d from a heartbeat", at[0]+1, s.term), Brief: fmt.Sprintf("term %d", s.term)}
 			}},
 		{Name: "init-term", Key: "it", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs), Ozone: "StateContext.initTermOfLeaderSCM",
-			Label: "{0} learns of its leader from an order", Absent: m.absent(1, m.needs("dn-term", "none")),
+			Label: "{0} takes its first term from its commands", Absent: m.absent(1, m.needs("dn-term", "none")),
 			Unless: func(s *state, at engine.At) engine.Reason { return s.nodes[at[0]].BlocksInitTerm() },
 			Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.nodes[at[0]].InitTerm() }},
 		{Name: "dispatch", Key: "dp", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs), Ozone: "ReplicationSupervisor.addTask",
-			Label: "{0} looks at its next order", Absent: m.absent(1, nil),
+			Label: "{0} dispatches its next command", Absent: m.absent(1, nil),
 			Unless: func(s *state, at engine.At) engine.Reason { return s.nodes[at[0]].BlocksDispatch() },
 			Do: func(s *state, at engine.At, r *engine.Recorder) {
 				d, rules := m.node(s, at)
@@ -50,42 +50,40 @@ func (m *model) context() []action {
 // saysDispatch says what becomes of the command, and why.
 func (m *model) saysDispatch(s *state, at engine.At) engine.Words {
 	d, rules := m.node(s, at)
-	c, fate, task := d.Next(rules)
+	c, fate, _ := d.Next(rules)
 	w := engine.Words{Brief: fmt.Sprintf("add %d", c.Container)}
 	switch fate {
 	case datanode.Outdated:
-		w.Sentence = fmt.Sprintf("d%d drops an order of an old leader: %s", at[0]+1, c.Said())
+		w.Sentence = fmt.Sprintf("%s drops the command to %s for its old term", rules.Name(), c.Said())
 		w.Brief = fmt.Sprintf("drop %d", c.Container)
 	case datanode.Queued:
-		w.Sentence = fmt.Sprintf("d%d puts the order into its queue: %s", at[0]+1, c.Said())
+		w.Sentence = fmt.Sprintf("%s queues a task to %s", rules.Name(), c.Said())
 	default:
-		equal := map[datanode.Fate]string{datanode.Merged: "waits", datanode.TooSoon: "is being dropped", datanode.Covered: "is in work"}[fate]
-		w.Sentence = fmt.Sprintf("d%d %s the order of leader %d: the same order of leader %d %s", at[0]+1, drops(rules), c.Term, task.Term, equal)
-		w.Brief = fmt.Sprintf("same %d", c.Container)
+		verb := "drops"
+		if rules.Version.KeepsEqual {
+			verb = "keeps"
+		}
+		w.Sentence = fmt.Sprintf("%s %s %s as a duplicate of a %s task", rules.Name(), verb, c.Said(), equalTaskStates[fate])
+		w.Brief = fmt.Sprintf("duplicate %d", c.Container)
 	}
 	return w
 }
 
-// drops says what a version does with an order that equals a task.
-func drops(r *datanode.Rules) string {
-	if r.Version.KeepsEqual {
-		return "puts aside"
-	}
-	return "drops"
-}
+// equalTaskStates say where the task is that makes a command a duplicate.
+var equalTaskStates = map[datanode.Fate]string{datanode.Merged: "queued", datanode.TooSoon: "dropped", datanode.Covered: "running"}
 
 // supervisor are the actions of a datanode's replication supervisor.
 func (m *model) supervisor() []action {
 	task := product(nodeArgs, containerArgs(), kindArgs, termArgs)
 	return []action{
 		m.pick(action{Name: "pick", Key: "p", Label: "{0} takes a task from its queue", Absent: m.absent(1, nil)}, datanode.Global),
-		m.pick(action{Name: "pick-volume", Key: "pv", Label: "{0} takes a copy task from its queue", Absent: m.absent(1, m.needs("pools", "per-volume"))}, datanode.Volume),
+		m.pick(action{Name: "pick-volume", Key: "pv", Label: "{0} takes a replication task from its queue", Absent: m.absent(1, m.needs("pools", "per-volume"))}, datanode.Volume),
 		{Name: "cleanup", Key: "cl", Group: engine.GroupTask, Fair: true, Each: task, Ozone: "ReplicationSupervisor.TaskRunner.run",
 			Label: "{0} removes its dropped task for {1}: {2}, {3}", Absent: m.absent(4, nil),
 			Unless: func(s *state, at engine.At) engine.Reason {
 				return s.nodes[at[0]].BlocksCleanup(at[1], datanode.Kind(at[2]), at[3])
 			},
-			Do: m.cleanup, Says: says("d%d removes its dropped task: %s", "drop")},
+			Do: m.cleanup, Says: m.saysCleanup},
 		{Name: "finish", Key: "f", Group: engine.GroupTask, Fair: true, Each: task, Ozone: "AbstractReplicationTask.runTask",
 			Label: "{0} finishes its task for {1}: {2}, {3}", Absent: m.absent(4, nil),
 			Unless: func(s *state, at engine.At) engine.Reason {
@@ -95,7 +93,7 @@ func (m *model) supervisor() []action {
 				d, rules := m.node(s, at)
 				d.Finish(rules, at[1], datanode.Kind(at[2]), at[3], r)
 			},
-			Says: says("d%d has finished: %s", "done")},
+			Says: says("d%d finishes the task to %s", "done")},
 	}
 }
 
@@ -128,13 +126,25 @@ func (m *model) pick(a action, p datanode.Pool) action {
 		case datanode.Starts:
 			w.Sentence = fmt.Sprintf("%s starts to %s", rules.Name(), c.Said())
 		case datanode.TooLate:
-			w.Sentence = fmt.Sprintf("%s drops its task, which expired in minute %d: %s", rules.Name(), c.Deadline, c.Said())
+			w.Sentence = fmt.Sprintf("%s drops the task to %s: its deadline has passed", rules.Name(), c.Said())
 		case datanode.TermOver:
-			w.Sentence = fmt.Sprintf("%s drops its task, because leader %d is newer: %s", rules.Name(), d.Term, c.Said())
+			w.Sentence = fmt.Sprintf("%s drops the task to %s for its old term", rules.Name(), c.Said())
 		}
 		return w
 	}
 	return a
+}
+
+// saysCleanup names the dropped task, and the kept command that takes its place.
+func (m *model) saysCleanup(s *state, at engine.At) engine.Words {
+	words := says("d%d removes the dropped task to %s", "remove")(s, at)
+	d, rules := m.node(s, at)
+	try := *d
+	task := try.Cleanup(rules, at[1], datanode.Kind(at[2]), at[3], nil)
+	if try.InFlight() == d.InFlight() {
+		words.Sentence = fmt.Sprintf("%s removes the dropped task and queues the kept command for c%d", rules.Name(), task.Container)
+	}
+	return words
 }
 
 // cleanup ends a dropped task, and notes what else is lost with it.

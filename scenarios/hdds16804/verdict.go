@@ -7,7 +7,7 @@ import (
 
 // The answers to "How bad is it?" and "Which releases?".
 const (
-	severity = "No data is harmed, but a repair is left undone. A lost reconcile command stays lost until an administrator repeats it, and the " +
+	severity = "No data is harmed, but requested work is left undone. A lost reconcile command stays lost until an administrator repeats it, and the " +
 		"only trace is an INFO line on the datanode. SCM sends a lost replication or EC reconstruction command again after its timeout, 12 " +
 		"minutes by default (read from the code, not run)."
 	releases = "The report names no release. It found the bug on master, at commit 1e528b97."

@@ -64,8 +64,8 @@ func (m *model) strip(key, title string, cell func(container int8) engine.Cell) 
 }
 
 func (m *model) scmPanel(s *state, t engine.Tallies) engine.Panel {
-	p := engine.Panel{Key: "scm", Kind: "scm", Title: "scm", Note: fmt.Sprintf("leader %d", s.term), Tables: []engine.Table{
-		m.strip("accepted", "orders sent", func(c int8) engine.Cell {
+	p := engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Note: fmt.Sprintf("term %d", s.term), Tables: []engine.Table{
+		m.strip("accepted", "commands sent", func(c int8) engine.Cell {
 			n := t["scm/accepted/"+containerName(c)]
 			cell := engine.Cell{Value: strconv.Itoa(n), Tally: true}
 			if n > 0 {
@@ -74,11 +74,11 @@ func (m *model) scmPanel(s *state, t engine.Tallies) engine.Panel {
 			return cell
 		}),
 	}}
-	rows := []engine.Cell{{Key: "term", Label: "leader", Value: strconv.Itoa(int(s.term)), Says: fmt.Sprintf("leader %d", s.term), Pinned: true},
-		{Key: "left", Label: "orders that it may still send", Value: strconv.Itoa(int(s.left))}}
+	rows := []engine.Cell{{Key: "term", Label: "term of the leader", Value: strconv.Itoa(int(s.term)), Pinned: true},
+		{Key: "left", Label: "commands that it may still send", Value: strconv.Itoa(int(s.left))}}
 	if m.managed() {
-		p.Tables = append(p.Tables, m.strip("pending", "waits before it repeats", func(c int8) engine.Cell { return m.pendingCell(s, c) }))
-		rows = append(rows, engine.Cell{Key: "manager", Label: "sends orders of its own from minute", Value: strconv.Itoa(int(s.begins()))})
+		p.Tables = append(p.Tables, m.strip("pending", "pending operation", func(c int8) engine.Cell { return m.pendingCell(s, c) }))
+		rows = append(rows, engine.Cell{Key: "manager", Label: "ReplicationManager runs from minute", Value: strconv.Itoa(int(s.begins()))})
 	}
 	p.Tables = append(p.Tables, engine.Table{Cells: rows})
 	return p
@@ -109,7 +109,7 @@ func (m *model) pendingCell(s *state, c int8) engine.Cell {
 
 // taskTitles are the strips of the works.
 var taskTitles = map[datanode.Kind]string{
-	datanode.Reconcile: "repair", datanode.EC: "rebuild", datanode.ReplicationD2: "copy to d2", datanode.ReplicationD3: "copy to d3",
+	datanode.Reconcile: "reconcile", datanode.EC: "reconstruct", datanode.ReplicationD2: "replicate to d2", datanode.ReplicationD3: "replicate to d3",
 }
 
 func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
@@ -129,7 +129,7 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 		}
 		return cell
 	}))
-	p.Tables = append(p.Tables, m.strip("last-equal", "order that it kept", func(c int8) engine.Cell {
+	p.Tables = append(p.Tables, m.strip("last-equal", "kept duplicate", func(c int8) engine.Cell {
 		cell := engine.Cell{Value: d.Remembers(c)}
 		if cell.Value != "-" {
 			cell.Slot, cell.Says = engine.SlotPart, m.keptSays(cell.Value)
@@ -137,26 +137,26 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 		return cell
 	}))
 	p.Tables = append(p.Tables, datanode.Counters(r, t), datanode.Silent(r, t),
-		engine.Table{Title: "orders and tasks", Cells: append([]engine.Cell{m.lostCell(s, n)}, d.PlaceCells(m.minute(s))...)},
-		engine.Table{Key: "equal", Title: "when two orders are the same", Cells: m.keyCells(r)})
+		engine.Table{Title: "commands and tasks", Cells: append([]engine.Cell{m.lostCell(s, n)}, d.PlaceCells(m.minute(s))...)},
+		engine.Table{Key: "equal", Title: "equality of tasks", Cells: m.keyCells(r)})
 	return p
 }
 
-// keptSays is what a datanode remembers in words: "leader 1", or "repair, leader 1" where
-// there are several kinds of orders.
+// keptSays is what a datanode remembers in words: "term 1", or "reconcile, term 1" where
+// there are several kinds of command.
 func (m *model) keptSays(remembered string) string {
 	for _, k := range m.kinds {
 		title := taskTitles[k.Work()] + ", "
 		if len(m.kinds) == 1 {
 			title = ""
 		}
-		remembered = strings.ReplaceAll(remembered, k.String()+" t", title+"leader ")
+		remembered = strings.ReplaceAll(remembered, k.String()+" t", title+"term ")
 	}
 	return remembered
 }
 
-// plurals are the kinds of orders, by the first word of their names.
-var plurals = map[string]string{"reconcile": "repairs", "ec": "rebuilds", "replication": "copies"}
+// plurals are the kinds of command, by the first word of their names.
+var plurals = map[string]string{"reconcile": "reconciliations", "ec": "reconstructions", "replication": "replications"}
 
 func (m *model) keyCells(r *datanode.Rules) []engine.Cell {
 	var cells []engine.Cell
@@ -165,7 +165,7 @@ func (m *model) keyCells(r *datanode.Rules) []engine.Cell {
 		if len(cells) > 0 && cells[len(cells)-1].Key == name {
 			continue
 		}
-		cells = append(cells, engine.Cell{Key: name, Label: "two " + plurals[name] + " are the same if they share", Value: r.Version.Key(w), Says: r.Version.KeySays(w), Derived: true})
+		cells = append(cells, engine.Cell{Key: name, Label: "two " + plurals[name] + " are equal if they share", Value: r.Version.Key(w), Says: r.Version.KeySays(w), Derived: true})
 	}
 	return cells
 }

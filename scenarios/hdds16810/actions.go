@@ -76,12 +76,9 @@ func (m *model) starts() []action {
 			}
 			all = append(all, action{
 				Name: "start", Key: "st", Group: engine.GroupTask, Fair: true, Each: [][]engine.Arg{{nodeArgs[i], o.arg}},
-				Label: "{0} starts its repair, and will ask " + o.words, Ozone: "ReconcileContainerTask.runTask", Absent: absent,
+				Label: "{0} starts to reconcile with " + o.words, Ozone: "ReconcileContainerTask.runTask", Absent: absent,
 				Unless: func(s *state, at engine.At) engine.Reason { return m.blocksStart(s, at[0], &o.peers) },
 				Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.start(at[0], o.peers) },
-				Says: func(_ *state, at engine.At) engine.Words {
-					return engine.Words{Sentence: dn(at[0]) + " starts its repair, and will ask " + o.words, Brief: "start"}
-				},
 			})
 		}
 	}
@@ -94,11 +91,11 @@ func (m *model) blocksStart(s *state, i int8, peers *[datanode.MaxPeers]int8) en
 	n := &s.nodes[i]
 	switch {
 	case n.replica.State == datanode.NoReplica:
-		return engine.Because("it has no copy")
+		return engine.Because("it has no replica")
 	case n.task.Phase != datanode.ReconcileIdle:
-		return engine.Because("it is busy with a repair")
+		return engine.Because("it is still reconciling")
 	case n.commands == 0:
-		return engine.Because("it has no more orders in this run")
+		return engine.Because("it has no more reconcile commands in this run")
 	}
 	others := 0
 	for p := range s.nodes {
@@ -110,13 +107,13 @@ func (m *model) blocksStart(s *state, i int8, peers *[datanode.MaxPeers]int8) en
 		switch {
 		case p == 0:
 		case s.nodes[p-1].replica.State == datanode.NoReplica:
-			return engine.Because("d{0} has no copy", int(p))
+			return engine.Because("d{0} has no replica", int(p))
 		default:
 			others--
 		}
 	}
 	if others > 0 {
-		return engine.Because("it must also ask another datanode")
+		return engine.Because("it must also ask another peer")
 	}
 	return engine.Reason{}
 }
@@ -137,14 +134,14 @@ func (m *model) fetches() []action {
 			s.nodes[at[1]].task.Serve(m.version(s, at[1]), &s.nodes[at[0]].replica, m.version(s, at[0]))
 		},
 		Says: func(s *state, at engine.At) engine.Words {
-			reads := "how much it claims to have"
+			reads := "its container BCSID"
 			if m.version(s, at[0]).ServesTreeFirst {
-				reads = "which pieces it has"
+				reads = "its Merkle tree"
 			}
-			return engine.Words{Sentence: fmt.Sprintf("%s starts to answer %s, and looks up %s", dn(at[0]), dn(at[1]), reads), Brief: "serve " + dn(at[1])}
+			return engine.Words{Sentence: fmt.Sprintf("%s starts to answer %s, and reads %s", dn(at[0]), dn(at[1]), reads), Brief: "serve " + dn(at[1])}
 		}}
 	fetch := action{Name: "fetch", Key: "f", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
-		Label: "{0} asks {1} what it has", Ozone: "DNContainerOperationClient.getContainerChecksumInfo",
+		Label: "{0} compares Merkle trees with {1}", Ozone: "DNContainerOperationClient.getContainerChecksumInfo",
 		Absent: m.absent(2, m.in(grainFine, grainFine2, grainChunk)),
 		Unless: func(s *state, at engine.At) engine.Reason { return m.blocksFetch(s, at[0], at[1]) },
 		Do:     func(s *state, at engine.At, r *engine.Recorder) { m.fetch(s, at[0], at[1], r) },
@@ -160,7 +157,7 @@ func (m *model) blocksServe(s *state, i, peer int8) engine.Reason {
 	case s.nodes[i].task.Phase == datanode.ReconcileServed:
 		return engine.Because("it has started to answer d{0}", int(i)+1)
 	case s.nodes[peer].replica.State == datanode.NoReplica:
-		return engine.Because("it has no copy")
+		return engine.Because("it has no replica")
 	case !m.version(s, peer).SendsBCSID:
 		return engine.Because("it answers in one step with its version")
 	}
@@ -186,7 +183,11 @@ func (m *model) fetch(s *state, i, peer int8, r *engine.Recorder) {
 		return
 	}
 	if r != nil {
-		r.Message(dn(peer), dn(i), "tree")
+		answer := "Merkle tree"
+		if m.version(s, peer).SendsBCSID {
+			answer += " and BCSID"
+		}
+		r.Message(dn(peer), dn(i), answer)
 		datanode.Tell(i+1, r).Began(peer + 1)
 	}
 	n.task.Fetch(m.version(s, i), &n.replica, &p.replica, m.version(s, peer))
@@ -208,20 +209,21 @@ func (s *state) ended(i int8, r *engine.Recorder) {
 	}
 }
 
+// saysFetch says what the comparison of the two Merkle trees finds.
 func (m *model) saysFetch(s *state, at engine.At) engine.Words {
 	try := *s
 	m.fetch(&try, at[0], at[1], nil)
-	t := &try.nodes[at[0]].task
-	what := "nothing to get"
+	t, peer := &try.nodes[at[0]].task, &s.nodes[at[1]].replica
+	result := "nothing to pull"
 	switch {
-	case s.nodes[at[1]].replica.State == datanode.NoReplica:
-		what = "there is no copy"
-	case t.Phase != datanode.ReconcileRepairs && s.nodes[at[0]].task.Dropped(&s.nodes[at[1]].replica) > 0:
-		what = engine.Because("nothing to get, and {0|damaged piece|damaged pieces} there", int(s.nodes[at[0]].task.Dropped(&s.nodes[at[1]].replica))).Say(nil)
+	case peer.State == datanode.NoReplica:
+		return engine.Words{Sentence: fmt.Sprintf("%s finds no replica on %s", dn(at[0]), dn(at[1])), Brief: "ask " + dn(at[1])}
+	case t.Phase != datanode.ReconcileRepairs && s.nodes[at[0]].task.Dropped(peer) > 0:
+		result = "what it lacks is corrupt there"
 	case t.Phase == datanode.ReconcileRepairs && t.Equal:
-		what = "the same data, but it claims more"
+		result = "equal, but a higher BCSID there"
 	case t.Phase == datanode.ReconcileRepairs:
-		what = blocks(worklist(t)) + " to repair"
+		result = numbered("block", slices.Compact(slices.Sorted(slices.Values(worklistBlocks(t))))) + " to repair"
 	}
-	return engine.Words{Sentence: fmt.Sprintf("%s asks %s what it has: %s", dn(at[0]), dn(at[1]), what), Brief: "ask " + dn(at[1])}
+	return engine.Words{Sentence: fmt.Sprintf("%s compares Merkle trees with %s: %s", dn(at[0]), dn(at[1]), result), Brief: "ask " + dn(at[1])}
 }

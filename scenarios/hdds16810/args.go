@@ -10,11 +10,14 @@ var nodeArgs = kit.Replicas("d", maxNodes)
 
 var scmArgs = []engine.Arg{{Name: "scm", Short: "0", N: 0}}
 
-var blockArgs = []engine.Arg{{Name: "b0", Short: "0", N: 0}, {Name: "b1", Short: "1", N: 1}, {Name: "b2", Short: "2", N: 2}}
+var blockArgs = []engine.Arg{
+	{Name: "b0", Title: "block 0", Short: "0", N: 0}, {Name: "b1", Title: "block 1", Short: "1", N: 1}, {Name: "b2", Title: "block 2", Short: "2", N: 2},
+}
 
 var chunkArgs = []engine.Arg{
-	{Name: "b0c0", Short: "00", N: 0}, {Name: "b0c1", Short: "01", N: 1}, {Name: "b1c0", Short: "10", N: 2},
-	{Name: "b1c1", Short: "11", N: 3}, {Name: "b2c0", Short: "20", N: 4}, {Name: "b2c1", Short: "21", N: 5},
+	{Name: "b0c0", Title: "chunk 1", Short: "00", N: 0}, {Name: "b0c1", Title: "chunk 2", Short: "01", N: 1},
+	{Name: "b1c0", Title: "chunk 3", Short: "10", N: 2}, {Name: "b1c1", Title: "chunk 4", Short: "11", N: 3},
+	{Name: "b2c0", Title: "chunk 5", Short: "20", N: 4}, {Name: "b2c1", Title: "chunk 6", Short: "21", N: 5},
 }
 
 // callInfo is the call that asks a peer for its tree; GetBlock of block b is
@@ -22,7 +25,7 @@ var chunkArgs = []engine.Arg{
 const callInfo = datanode.GetBlock + datanode.MaxBlocks
 
 var (
-	calls = append([]engine.Arg{{Name: "info", Title: "what it has", Short: "i", N: callInfo}}, parts...)
+	calls = append([]engine.Arg{{Name: "info", Title: "its Merkle tree", Short: "i", N: callInfo}}, parts...)
 	parts = append(shifted(blockArgs, datanode.GetBlock), chunkArgs...)
 )
 
@@ -44,9 +47,9 @@ type harm struct {
 }
 
 var harms = []harm{
-	{engine.Arg{Name: "corrupt", Short: "x", N: 0}, datanode.ChunkCorrupt, false},
-	{engine.Arg{Name: "missing", Short: "m", N: 1}, datanode.ChunkMissing, false},
-	{engine.Arg{Name: "gone", Short: "d", N: 2}, datanode.ChunkGone, true},
+	{engine.Arg{Name: "corrupt", Title: "becomes corrupt", Short: "x", N: 0}, datanode.ChunkCorrupt, false},
+	{engine.Arg{Name: "missing", Title: "is cut off", Short: "m", N: 1}, datanode.ChunkMissing, false},
+	{engine.Arg{Name: "gone", Title: "loses its file", Short: "d", N: 2}, datanode.ChunkGone, true},
 }
 
 // with makes one event for each pair of datanodes and each further argument.
@@ -63,7 +66,7 @@ func with(more []engine.Arg) [][]engine.Arg {
 // order is an order in which a datanode may ask its peers.
 type order struct {
 	arg   engine.Arg // "d2:d1"
-	words string     // "d2, d1"
+	words string     // "d2, then d1"
 	peers [datanode.MaxPeers]int8
 }
 
@@ -87,7 +90,7 @@ func orderOf(peers ...int8) order {
 	var o order
 	for i, p := range peers {
 		if i > 0 {
-			o.arg.Name, o.arg.Short, o.words = o.arg.Name+":", o.arg.Short+"-", o.words+", "
+			o.arg.Name, o.arg.Short, o.words = o.arg.Name+":", o.arg.Short+"-", o.words+", then "
 		}
 		o.arg.Name, o.arg.Short, o.words = o.arg.Name+dn(p), o.arg.Short+nodeArgs[p].Short, o.words+dn(p)
 		o.peers[i] = p + 1

@@ -16,10 +16,10 @@ func (m *model) environment() []action {
 // place gives the spare datanode an empty replica.
 func (m *model) place() action {
 	return action{Name: "place", Key: "pl", Group: engine.GroupEnvironment, Each: engine.Each(nodeArgs[3:]),
-		Label: "{0} gets an empty copy", Absent: m.absent(1, ""),
+		Label: "{0} gets an empty replica", Absent: m.absent(1, ""),
 		Unless: func(s *state, at engine.At) engine.Reason {
 			if s.nodes[at[0]].replica.State != datanode.NoReplica {
-				return engine.Because("it has a copy")
+				return engine.Because("it has a replica")
 			}
 			return engine.Reason{}
 		},
@@ -43,11 +43,11 @@ func (m *model) failRPC() action {
 		Label: "{0} asks {1} for {2}, and gets no answer", Ozone: "ContainerProtocolCalls", Absent: inner,
 		Unless: m.blocksFailRPC, Do: m.fails,
 		Says: func(_ *state, at engine.At) engine.Words {
-			what := callName(at[2])
 			if at[2] == callInfo {
 				return engine.Words{Sentence: fmt.Sprintf("%s cannot reach %s", dn(at[0]), dn(at[1])), Brief: "no " + dn(at[1])}
 			}
-			return engine.Words{Sentence: fmt.Sprintf("%s cannot get %s from %s", dn(at[0]), what, dn(at[1])), Brief: "fail " + parts[partOf(at[2])].Name}
+			what := parts[partOf(at[2])].Title
+			return engine.Words{Sentence: fmt.Sprintf("%s fails to get %s from %s", dn(at[0]), what, dn(at[1])), Brief: "no " + what}
 		}}
 }
 
@@ -57,14 +57,6 @@ func (m *model) failing() string {
 		return "no call fails with failures=0"
 	}
 	return ""
-}
-
-// callName is a call in words.
-func callName(call int8) string {
-	if call >= datanode.GetBlock {
-		return "block " + datanode.BlockName(call-datanode.GetBlock)
-	}
-	return "piece " + datanode.ChunkName(call)
 }
 
 // partOf is the position of a call in parts.
@@ -98,7 +90,7 @@ func (m *model) blocksFailRPC(s *state, at engine.At) engine.Reason {
 		return why
 	}
 	if !t.Reads(own, from, call) {
-		return engine.Because("it does not need piece {1} of block {0}", int(call/datanode.ChunksPerBlock), int(call%datanode.ChunksPerBlock))
+		return engine.Because("it does not pull chunk {0}", datanode.ChunkNumber(call))
 	}
 	return engine.Reason{}
 }
@@ -146,7 +138,7 @@ func (m *model) damages() action {
 	}
 	absent := m.absent(1, m.needs("damage"))
 	return action{Name: "damage", Key: "dm", Group: engine.GroupEnvironment, Sign: engine.Fault, Each: each,
-		Label: "{1} on {0} is damaged: {2}",
+		Label: "{0} has a disk fault: {1} {2}",
 		Absent: func(at engine.At) string {
 			if b := at[1] % datanode.MaxChunks / datanode.ChunksPerBlock; at[1] < datanode.MaxChunks && b >= m.layout.Blocks || at[1]-datanode.MaxChunks >= m.layout.Blocks {
 				return "block 2 is there only with layout=suite"
@@ -174,13 +166,13 @@ func (m *model) damages() action {
 // upgrades install another version; a datanode is upgraded between two tasks.
 func (m *model) upgrades() action {
 	return action{Name: "upgrade", Key: "up", Group: engine.GroupEnvironment, Each: engine.Each(nodeArgs),
-		Label: "{0} is updated", Absent: m.absent(1, m.needs("upgrade")),
+		Label: "{0} is upgraded", Absent: m.absent(1, m.needs("upgrade")),
 		Unless: func(s *state, at engine.At) engine.Reason {
 			switch n := &s.nodes[at[0]]; {
 			case n.upgraded:
-				return engine.Because("it is updated already")
+				return engine.Because("it is upgraded already")
 			case n.task.Phase != datanode.ReconcileIdle:
-				return engine.Because("it is busy with a repair")
+				return engine.Because("it is still reconciling")
 			}
 			return engine.Reason{}
 		},

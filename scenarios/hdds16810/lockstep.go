@@ -23,7 +23,7 @@ func (m *model) lockstep() engine.Machine {
 		model.Properties = append(model.Properties, engine.Property[pair]{Name: p.Name, Title: p.Title, Kind: p.Kind, Again: p.Again,
 			Fails: func(s *pair) engine.Reason { return p.Fails(&s.here) }})
 	}
-	model.Properties = append(model.Properties, engine.Always("patch-only-lowers", "No copy claims more than as shipped", m.raisesMore))
+	model.Properties = append(model.Properties, engine.Always("patch-only-lowers", "No container BCSID is higher than as shipped", m.raisesMore))
 	return engine.Compile(model)
 }
 
@@ -40,7 +40,7 @@ func together(a, twin action) engine.Action[pair] {
 		case !here.Well() || raise:
 			return here
 		}
-		return engine.Because("as shipped, it first claims more")
+		return engine.Because("as shipped, it first raises its BCSID")
 	}
 	c.Do = func(p *pair, at engine.At, r *engine.Recorder) {
 		if twin.Unless(&p.shipped, at).Well() {
@@ -69,7 +69,7 @@ func (m *model) raisesMore(p *pair) engine.Reason {
 	for i := range m.n {
 		here, shipped := p.here.nodes[i].replica, p.shipped.nodes[i].replica
 		if here.BCSID > shipped.BCSID {
-			return engine.Because("d{0} claims commit {1} here, and commit {2} as shipped", i+1, int(here.BCSID), int(shipped.BCSID))
+			return engine.Because("d{0} has container BCSID {1} here, and {2} as shipped", i+1, int(here.BCSID), int(shipped.BCSID))
 		}
 		here.BCSID = shipped.BCSID
 		if here != shipped {

@@ -191,7 +191,7 @@ func machine(u engine.Setup) engine.Machine {
 }
 
 func names() engine.Names {
-	return engine.Names{"state": stateNames(), "chunk": chunkStates}
+	return engine.Names{"state": datanode.ReplicaStates(), "chunk": chunkStates}
 }
 
 // dn is a datanode's name.
@@ -201,9 +201,9 @@ func dn(i int8) string { return nodeArgs[i].Name }
 func bounds(u engine.Setup) string {
 	nodes := map[string]string{"off": "three", "on": "four"}[u.Get("spare")]
 	blocks := map[string]string{"standard": "two blocks of two chunks", "suite": "three blocks of two chunks"}[u.Get("layout")]
-	commands := "any number of repairs"
+	commands := "any number of rounds"
 	if !u.Is("grain", "round") {
-		commands = map[string]string{"1": "one order", "2": "two orders", "3": "three orders", "4": "four orders"}[u.Get("commands")] + " for each"
+		commands = map[string]string{"1": "one command", "2": "two commands", "3": "three commands", "4": "four commands"}[u.Get("commands")] + " for each"
 	}
 	failures := map[string]string{"0": "no failed call", "1": "one failed call", "2": "two failed calls"}[u.Get("failures")]
 	return fmt.Sprintf("%s datanodes, %s, %s, %s", nodes, blocks, commands, failures)

@@ -5,23 +5,26 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
+// allChunks is the title of dataApart. The rules that also demand it begin with it.
+const allChunks = "Every replica gets all chunks"
+
 // properties returns the rules, in the order of the patch matrix. Two of them exist only if a
 // repair can make a complete replica.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
-		engine.Always("bcsid-held", "A copy claims only what it has", m.overClaim),
-		engine.Always("bcsid-good", "A copy claims only intact data", m.badClaim),
-		engine.Always("closed-complete", "SCM closes only complete copies", m.closedIncomplete),
-		engine.Always("source-complete", "SCM copies only from complete copies", m.sourceIncomplete),
-		engine.Always("no-read-of-hole", "No read misses a piece", m.readOfHole),
-		engine.Eventually("data-converges", "All copies get all data", m.dataApart),
-		engine.Eventually("bcsid-converges", "Every complete copy says so", m.bcsidApart),
-		engine.Eventually("closable", "SCM can close a complete container", m.onHold),
+		engine.Always("bcsid-held", "A replica holds every chunk that its BCSID covers", m.overClaim),
+		engine.Always("bcsid-good", "A healthy replica's BCSID covers only intact chunks", m.badClaim),
+		engine.Always("closed-complete", "SCM closes only complete replicas", m.closedIncomplete),
+		engine.Always("source-complete", "SCM copies only from complete replicas", m.sourceIncomplete),
+		engine.Always("no-read-of-hole", "No read misses a chunk", m.readOfHole),
+		engine.Eventually("data-converges", allChunks, m.dataApart),
+		engine.Eventually("bcsid-converges", allChunks+", and a complete one reports the full BCSID", m.bcsidApart),
+		engine.Eventually("closable", allChunks+", and SCM can close a complete container", m.onHold),
 	}
 	if m.asked {
 		all = append(all,
-			engine.Reachable("raise-happens", "A repair can raise what a copy claims", m.neverRaised),
-			engine.Reachable("full-replica", "A repaired copy can be complete", m.neverFull))
+			engine.Reachable("raise-happens", "Reconciliation can raise a container BCSID", m.neverRaised),
+			engine.Reachable("full-replica", "A reconciled replica can be complete, with the full BCSID", m.neverFull))
 	}
 	return all
 }
@@ -56,12 +59,13 @@ func (m *model) missing(s *state, i int, good bool) engine.Reason {
 	if c < 0 {
 		return engine.Reason{}
 	}
-	block, chunk := int(c/datanode.ChunksPerBlock), int(c%datanode.ChunksPerBlock)
-	if r.BCSID == m.layout.Last() {
-		return engine.Because("d{0} says that it has everything, but a piece is {1:chunk} @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}", i+1, int(r.Chunks[c]), block, chunk)
-	}
-	return engine.Because("d{0} says that it has everything up to commit {4}, but a piece is {1:chunk} @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}",
-		i+1, int(r.Chunks[c]), block, chunk, int(r.BCSID))
+	return aboutChunk("d{0} reports container BCSID {5}, but its chunk {4} is {1:chunk} @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}", i, r, c)
+}
+
+// aboutChunk returns a reason whose text may name the datanode {0}, the state of the chunk {1}, its
+// block {2}, its position there {3}, its number {4}, and the container BCSID {5}.
+func aboutChunk(text string, node int, r *datanode.Replica, c int8) engine.Reason {
+	return engine.Because(text, node+1, int(r.Chunks[c]), int(c/datanode.ChunksPerBlock), int(c%datanode.ChunksPerBlock), datanode.ChunkNumber(c), int(r.BCSID))
 }
 
 // closedIncomplete: a CLOSED replica, or with scm=off one that SCM would force
@@ -74,9 +78,11 @@ func (m *model) closedIncomplete(s *state) engine.Reason {
 	}
 	for i := range m.n {
 		r := &s.nodes[i].replica
-		if c := r.NotHeld(m.layout, true); c >= 0 && (r.State == datanode.Closed || would[i]) {
-			return engine.Because("SCM takes d{0} for complete, but a piece is {1:chunk} there @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}",
-				i+1, int(r.Chunks[c]), int(c/datanode.ChunksPerBlock), int(c%datanode.ChunksPerBlock))
+		switch c := r.NotHeld(m.layout, true); {
+		case c >= 0 && r.State == datanode.Closed:
+			return aboutChunk("d{0} is CLOSED at BCSID {5}, but its chunk {4} is {1:chunk} @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}", i, r, c)
+		case c >= 0 && would[i]:
+			return aboutChunk("SCM would force close d{0} at BCSID {5}, but its chunk {4} is {1:chunk} @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}", i, r, c)
 		}
 	}
 	return engine.Reason{}
@@ -90,8 +96,7 @@ func (m *model) sourceIncomplete(s *state) engine.Reason {
 	for i := range m.n {
 		r := &s.nodes[i].replica
 		if c := r.NotHeld(m.layout, true); c >= 0 && sources[i] && r.State != datanode.Unhealthy {
-			return engine.Because("SCM makes new copies from d{0}, but a piece is {1:chunk} there @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}",
-				i+1, int(r.Chunks[c]), int(c/datanode.ChunksPerBlock), int(c%datanode.ChunksPerBlock))
+			return aboutChunk("SCM can copy new replicas from d{0}, whose chunk {4} is {1:chunk} @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}", i, r, c)
 		}
 	}
 	return engine.Reason{}
@@ -108,10 +113,8 @@ func (m *model) readOfHole(s *state) engine.Reason {
 			if r.Read(m.layout, b) != datanode.ReadOK {
 				continue
 			}
-			for c := b * datanode.ChunksPerBlock; c < (b+1)*datanode.ChunksPerBlock; c++ {
-				if !r.Chunks[c].Listed() {
-					return engine.Because("A client reads block {1} from d{0}, and a piece is missing @ client/read/d{0}/b{1} d{0}/chunk/b{1}c{2}", i+1, int(b), int(c%datanode.ChunksPerBlock))
-				}
+			if c := unlistedChunk(r, b); c >= 0 {
+				return aboutChunk("d{0} serves a read of block {2} without chunk {4} @ client/read/d{0}/b{2} d{0}/chunk/b{2}c{3}", i, r, c)
 			}
 		}
 	}
@@ -131,7 +134,7 @@ func (m *model) dataApart(s *state) engine.Reason {
 		}
 		for i := range m.n {
 			if r := &s.nodes[i].replica; r.State != datanode.NoReplica && r.Chunks[c] != datanode.ChunkGood {
-				return engine.Because("d{0} lacks data that another copy has ~ d{0} never gets the missing data @ d{0}/chunk/b{1}c{2}", i+1, int(c/datanode.ChunksPerBlock), int(c%datanode.ChunksPerBlock))
+				return aboutChunk("d{0} lacks chunk {4}, which another replica has ~ d{0} never gets chunk {4}, which another replica has @ d{0}/chunk/b{2}c{3}", i, r, c)
 			}
 		}
 	}
@@ -145,7 +148,7 @@ func (m *model) bcsidApart(s *state) engine.Reason {
 	}
 	for i := range m.n {
 		if r := &s.nodes[i].replica; r.State != datanode.NoReplica && r.Whole(m.layout) && r.BCSID < m.layout.Last() {
-			return engine.Because("d{0} has everything, but claims less ~ d{0} has everything, but never says so @ d{0}/container/bcsid", i+1)
+			return engine.Because("d{0} has every chunk, but reports only BCSID {1} ~ d{0} has every chunk, but its container BCSID never rises above {1} @ d{0}/container/bcsid", i+1, int(r.BCSID))
 		}
 	}
 	return engine.Reason{}
@@ -168,7 +171,7 @@ func (m *model) onHold(s *state) engine.Reason {
 		}
 	}
 	if complete && quasi < unhealthy {
-		return engine.Because("SCM cannot close the container, although a copy is complete ~ SCM never closes the container @ scm/force-close")
+		return engine.Because("SCM cannot close the container, although a replica is complete ~ SCM never closes the container: only an UNHEALTHY replica has the highest BCSID @ scm/force-close")
 	}
 	return engine.Reason{}
 }
@@ -179,7 +182,7 @@ func (m *model) neverRaised(s *state) engine.Reason {
 			return engine.Reason{}
 		}
 	}
-	return engine.Because("no copy claims more than at the start yet")
+	return engine.Because("no container BCSID has risen yet")
 }
 
 func (m *model) neverFull(s *state) engine.Reason {
@@ -189,5 +192,5 @@ func (m *model) neverFull(s *state) engine.Reason {
 			return engine.Reason{}
 		}
 	}
-	return engine.Because("no repaired copy is complete yet")
+	return engine.Because("no reconciled replica is complete with the full BCSID yet")
 }

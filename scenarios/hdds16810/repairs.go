@@ -13,31 +13,31 @@ func (m *model) repairs() []action {
 	blockOf := func(at engine.At) int8 { return at[2] / datanode.ChunksPerBlock }
 	const ozone = "KeyValueHandler.reconcileChunksPerBlock"
 	repair := action{Name: "repair", Key: "rp", Group: engine.GroupTask, Fair: true, Each: with(blockArgs),
-		Label: "{0} gets block {2} from {1}", Ozone: ozone, Absent: m.block(m.in(grainFine, grainFine2), third),
+		Label: "{0} pulls {2} from {1}", Ozone: ozone, Absent: m.block(m.in(grainFine, grainFine2), third),
 		Unless: func(s *state, at engine.At) engine.Reason { return s.nodes[at[0]].task.BlocksRepair(at[1]+1, at[2]) },
 		Do:     func(s *state, at engine.At, r *engine.Recorder) { m.repair(s, at, datanode.NoCall, r) },
 		Says:   m.saysRepair}
 	read := action{Name: "read-chunk", Key: "rc", Group: engine.GroupTask, Fair: true, Each: with(chunkArgs),
-		Label: "{0} gets piece {2} from {1}", Ozone: ozone, Absent: m.block(m.in(grainChunk), blockOf),
+		Label: "{0} pulls {2} from {1}", Ozone: ozone, Absent: m.block(m.in(grainChunk), blockOf),
 		Unless: func(s *state, at engine.At) engine.Reason {
 			return s.nodes[at[0]].task.BlocksReadChunk(&s.nodes[at[0]].replica, &s.nodes[at[1]].replica, at[1]+1, at[2])
 		},
 		Do:   func(s *state, at engine.At, r *engine.Recorder) { m.readChunk(s, at, false, r) },
-		Says: brief("%s gets piece %s from %s", "get %s", chunkArgs)}
+		Says: brief("%s pulls %s from %s", "%s", chunkArgs)}
 	put := action{Name: "put-block", Key: "pb", Group: engine.GroupTask, Fair: true, Each: with(blockArgs),
-		Label: "{0} stores block {2} as it got it from {1}", Ozone: ozone, Absent: m.block(m.in(grainChunk), third),
+		Label: "{0} stores the metadata of {2}, pulled from {1}", Ozone: ozone, Absent: m.block(m.in(grainChunk), third),
 		Unless: func(s *state, at engine.At) engine.Reason {
 			return s.nodes[at[0]].task.BlocksPutBlock(&s.nodes[at[0]].replica, &s.nodes[at[1]].replica, at[1]+1, at[2])
 		},
 		Do:   func(s *state, at engine.At, r *engine.Recorder) { m.putBlock(s, at, false, r) },
-		Says: brief("%s stores block %s as it got it from %s", "store %s", blockArgs)}
+		Says: brief("%s stores the metadata of %s, pulled from %s", "store %s", blockArgs)}
 	return []action{repair, read, put}
 }
 
 // brief words an event of two datanodes and a third argument.
 func brief(sentence, short string, third []engine.Arg) func(*state, engine.At) engine.Words {
 	return func(_ *state, at engine.At) engine.Words {
-		name := third[at[2]].Name
+		name := third[at[2]].Title
 		return engine.Words{Sentence: fmt.Sprintf(sentence, dn(at[0]), name, dn(at[1])), Brief: fmt.Sprintf(short, name)}
 	}
 }
@@ -64,28 +64,37 @@ func (m *model) putBlock(s *state, at engine.At, fails bool, r *engine.Recorder)
 	n.task.PutBlock(m.version(s, at[0]), &n.replica, say)
 }
 
-// saysRepair says how much of the block is pulled and what BCSID it gets.
+// saysRepair says which chunks of the block are pulled, and whether that raises the container BCSID.
 func (m *model) saysRepair(s *state, at engine.At) engine.Words {
 	try := *s
 	m.repair(&try, at, datanode.NoCall, nil)
-	was, is := &s.nodes[at[0]].replica, &try.nodes[at[0]].replica
-	pulled := 0
-	for i := range is.Chunks {
-		if is.Chunks[i] == datanode.ChunkGood && was.Chunks[i] != datanode.ChunkGood {
-			pulled++
+	before, after := &s.nodes[at[0]].replica, &try.nodes[at[0]].replica
+	var pulled []int
+	for c := range m.layout.Chunks() {
+		if after.Chunks[c] == datanode.ChunkGood && before.Chunks[c] != datanode.ChunkGood {
+			pulled = append(pulled, datanode.ChunkNumber(c))
 		}
 	}
-	what := engine.Because("{0|piece|pieces}", pulled).Say(nil)
-	if !is.HasBlock(at[2]) {
-		what = "no piece"
+	chunks := "no chunk"
+	if len(pulled) > 0 {
+		chunks = numbered("chunk", pulled)
 	}
-	return engine.Words{Sentence: fmt.Sprintf("%s gets block %s from %s: %s", dn(at[0]), datanode.BlockName(at[2]), dn(at[1]), what), Brief: datanode.BlockName(at[2])}
+	sentence := fmt.Sprintf("%s pulls %s of block %d from %s", dn(at[0]), chunks, at[2], dn(at[1]))
+	return engine.Words{Sentence: sentence + raiseClause(before, after), Brief: blockArgs[at[2]].Title}
+}
+
+// raiseClause ends the sentence of an event that has raised the container BCSID on its way.
+func raiseClause(before, after *datanode.Replica) string {
+	if before.BCSID == after.BCSID {
+		return ""
+	}
+	return fmt.Sprintf(" and raises its BCSID to %d", after.BCSID)
 }
 
 // ends are the raise and the tree, at the end of a round.
 func (m *model) ends() []action {
 	raise := action{Name: "raise", Key: "ra", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
-		Label: "{0} claims more", Ozone: "KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound",
+		Label: "{0} raises its container BCSID", Ozone: "KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound",
 		Absent: m.absent(1, m.in(grainFine, grainFine2, grainChunk)),
 		Unless: func(s *state, at engine.At) engine.Reason {
 			return s.nodes[at[0]].task.BlocksRaise(m.version(s, at[0]), &s.nodes[at[0]].replica)
@@ -98,10 +107,10 @@ func (m *model) ends() []action {
 		Says: func(s *state, at engine.At) engine.Words {
 			n := &s.nodes[at[0]]
 			to, _ := n.task.Raises(m.version(s, at[0]), &n.replica)
-			return engine.Words{Sentence: fmt.Sprintf("%s claims to have %s now", dn(at[0]), m.through(to)), Brief: fmt.Sprintf("claim %d", to)}
+			return engine.Words{Sentence: fmt.Sprintf("%s raises its container BCSID to %d", dn(at[0]), to), Brief: fmt.Sprintf("BCSID %d", to)}
 		}}
 	write := action{Name: "write-tree", Key: "wt", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
-		Label: "{0} writes down what it has", Ozone: "KeyValueHandler.updateAndGetContainerChecksum",
+		Label: "{0} writes its Merkle tree", Ozone: "KeyValueHandler.updateAndGetContainerChecksum",
 		Absent: m.absent(1, m.in(grainFine, grainFine2, grainChunk)),
 		Unless: func(s *state, at engine.At) engine.Reason {
 			return s.nodes[at[0]].task.BlocksWriteTree(m.version(s, at[0]), &s.nodes[at[0]].replica)
@@ -121,9 +130,9 @@ func (m *model) writeTree(s *state, i int8, r *engine.Recorder) {
 // saysWriteTree is where a round says why it raised nothing.
 func (m *model) saysWriteTree(s *state, at engine.At) engine.Words {
 	n := &s.nodes[at[0]]
-	w := engine.Words{Sentence: dn(at[0]) + " writes down what it has", Brief: "note"}
-	if _, why := n.task.Raises(m.version(s, at[0]), &n.replica); !why.Well() {
-		w.Sentence += ". It claims no more: " + noRaise(why)
+	w := engine.Words{Sentence: dn(at[0]) + " writes its Merkle tree", Brief: "tree"}
+	if _, why := n.task.Raises(m.version(s, at[0]), &n.replica); obstacle(why) != "" {
+		w.Sentence += fmt.Sprintf(" and keeps BCSID %d: %s", n.replica.BCSID, obstacle(why))
 	}
 	return w
 }
@@ -132,7 +141,7 @@ func (m *model) saysWriteTree(s *state, at engine.At) engine.Words {
 // model, in which a datanode may reconcile with any peer at any time.
 func (m *model) rounds() action {
 	return action{Name: "round", Key: "rn", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
-		Label: "{0} repairs its copy from {1}", Ozone: "KeyValueHandler.reconcileContainerInternal",
+		Label: "{0} reconciles with {1}", Ozone: "KeyValueHandler.reconcileContainerInternal",
 		Absent: m.absent(2, m.in(grainRound)),
 		Unless: func(s *state, at engine.At) engine.Reason { return m.blocksRound(s, at) },
 		Do: func(s *state, at engine.At, r *engine.Recorder) {
@@ -141,21 +150,17 @@ func (m *model) rounds() action {
 		Says: func(s *state, at engine.At) engine.Words {
 			try := *s
 			m.round(&try, at, datanode.NoCall, nil)
-			was, is := s.nodes[at[0]].replica.BCSID, try.nodes[at[0]].replica.BCSID
-			w := engine.Words{Sentence: fmt.Sprintf("%s repairs its copy from %s", dn(at[0]), dn(at[1])), Brief: "from " + dn(at[1])}
-			if was != is {
-				w.Sentence = fmt.Sprintf("%s repairs its copy from %s, and claims to have %s now", dn(at[0]), dn(at[1]), m.through(is))
-			}
-			return w
+			sentence := fmt.Sprintf("%s reconciles with %s", dn(at[0]), dn(at[1]))
+			return engine.Words{Sentence: sentence + raiseClause(&s.nodes[at[0]].replica, &try.nodes[at[0]].replica), Brief: "with " + dn(at[1])}
 		}}
 }
 
 func (m *model) blocksRound(s *state, at engine.At) engine.Reason {
 	switch {
 	case s.nodes[at[0]].replica.State == datanode.NoReplica:
-		return engine.Because("it has no copy")
+		return engine.Because("it has no replica")
 	case s.nodes[at[1]].replica.State == datanode.NoReplica:
-		return engine.Because("d{0} has no copy", int(at[1])+1)
+		return engine.Because("d{0} has no replica", int(at[1])+1)
 	}
 	return engine.Reason{}
 }
@@ -200,13 +205,13 @@ func (m *model) calls(t *datanode.Reconciliation, own, peer *datanode.Replica, c
 // scan is the on-demand scan after a task, or with scanner=on one at any time.
 func (m *model) scan() action {
 	return action{Name: "scan", Key: "sc", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
-		Label: "{0} checks its data", Ozone: "OnDemandContainerScanner.scanContainerWithoutGap", Absent: m.absent(1, m.scans()),
+		Label: "{0} scans its replica", Ozone: "OnDemandContainerScanner.scanContainerWithoutGap", Absent: m.absent(1, m.scans()),
 		Unless: func(s *state, at engine.At) engine.Reason {
 			n := &s.nodes[at[0]]
 			if why := n.replica.BlocksScan(); !why.Well() || n.scanDue || m.scanner {
 				return why
 			}
-			return engine.Because("it checks its data after a repair")
+			return engine.Because("it scans only after a reconciliation")
 		},
 		Do: func(s *state, at engine.At, r *engine.Recorder) {
 			s.nodes[at[0]].scanDue = false
@@ -216,7 +221,7 @@ func (m *model) scan() action {
 
 func (m *model) scans() string {
 	if m.grain == grainRound && !m.scanner {
-		return "with grain=round a check is part of each repair"
+		return "with grain=round a scan is part of each round"
 	}
 	return ""
 }

@@ -1,78 +1,89 @@
 package hdds16810
 
 import (
-	"cmp"
 	"fmt"
+	"strconv"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 )
 
-// stateSays are the states of a copy and of the container in words.
-var stateSays = map[datanode.ReplicaState]string{
-	datanode.NoReplica: "no copy", datanode.QuasiClosed: "half closed", datanode.Unhealthy: "damaged", datanode.Closed: "closed",
+// chunkSays are the values of a chunk on disk, for readers. The model's "missing" is a chunk that the
+// metadata lists although its bytes are gone.
+var chunkSays = map[string]string{"good": "intact", "missing": "lost", engine.Absent: "missing"}
+
+// leafSays are the values of a chunk in a Merkle tree, for readers.
+var leafSays = map[string]string{"ok": "listed", engine.Absent: "not listed"}
+
+// readSays are the answers to a client's read, for readers.
+var readSays = map[string]string{
+	"UNKNOWN_BCSID":  "refused: container BCSID too low",
+	"BCSID_MISMATCH": "refused: block BCSID too low",
+	"NO_SUCH_BLOCK":  "no such block",
 }
 
-// stateNames are the same in the order of their numbers, for reasons.
-func stateNames() []string {
-	var all []string
-	for i := range datanode.ReplicaStates() {
-		all = append(all, stateSays[datanode.ReplicaState(i)])
+// obstacles shorten the reasons of [datanode.Reconciliation.Raises] that keep a container BCSID
+// below an adopted block BCSID. The reasons themselves are values of a cell, which links contain.
+var obstacles = map[string]string{
+	"a block did not become as complete as d{0}'s":           "a block is incomplete",
+	"{0|chunk was|chunks were} dropped as unhealthy at d{1}": "d{1} has a corrupt chunk",
+	"d{0} sends no container BCSID":                          "d{0} sends no BCSID",
+	"d{0} itself claims no more than {1}":                    "d{0} reports only {1}",
+}
+
+// obstacle says in a few words what prevents a raise. It is empty if there is nothing to raise to.
+func obstacle(why engine.Reason) string {
+	why.Text = obstacles[why.Text]
+	return why.Say(nil)
+}
+
+// raiseSays says what the rule for the container BCSID makes of a datanode's round, also after the
+// raise has happened.
+func (m *model) raiseSays(s *state, i int8) string {
+	t, v, r := &s.nodes[i].task, m.version(s, i), &s.nodes[i].replica
+	reached := t.Adopted
+	if t.PeerKnown {
+		reached = min(reached, t.PeerBCSID)
+	}
+	switch value, why := t.Raises(v, r); {
+	case t.Phase < datanode.ReconcileRepairs || t.Pending():
+		return ""
+	case why.Well():
+		return fmt.Sprintf("will rise to %d", value)
+	case r.BCSID == reached && r.BCSID > m.init.nodes[i].replica.BCSID:
+		return fmt.Sprintf("raised to %d", r.BCSID)
+	case obstacle(why) != "":
+		return fmt.Sprintf("stays at %d: %s", r.BCSID, obstacle(why))
+	}
+	return fmt.Sprintf("stays at %d", r.BCSID)
+}
+
+// worklistBlocks returns the blocks that a round has still to repair. One can come twice.
+func worklistBlocks(t *datanode.Reconciliation) []int8 {
+	var all []int8
+	for try := *t; try.Pending(); try.DropHead() {
+		all = append(all, try.Head())
 	}
 	return all
 }
 
-// stateOf is a state with Ozone's own name beside it: "half closed (QUASI_CLOSED)".
-func stateOf(s datanode.ReplicaState) string {
-	if s == datanode.NoReplica {
-		return stateSays[s]
+// numbered names some things by their numbers: "chunk 1", "chunks 3 and 4".
+func numbered[N int | int8](noun string, numbers []N) string {
+	words := make([]string, len(numbers))
+	for i, n := range numbers {
+		words[i] = strconv.Itoa(int(n))
 	}
-	return fmt.Sprintf("%s (%s)", stateSays[s], s)
-}
-
-// through is everything up to a commit: "commits 1 to 4".
-func (m *model) through(commit int8) string {
-	switch {
-	case commit < m.layout.First:
-		return "nothing"
-	case commit == m.layout.First:
-		return fmt.Sprintf("commit %d", commit)
+	if len(words) > 1 {
+		noun += "s"
 	}
-	return fmt.Sprintf("commits %d to %d", m.layout.First, commit)
+	return noun + " " + joinAnd(words)
 }
 
-// chunkSays are the chunks of a copy, and of its tree, in words.
-var chunkSays = map[string]string{
-	"good": "has it", "ok": "has it", "corrupt": "damaged", "unhealthy": "damaged", "missing": "missing", engine.Absent: "not yet",
-}
-
-// readSays are the answers to a client's read in words.
-var readSays = map[string]string{
-	"OK": "OK", "UNKNOWN_BCSID": "refused, the copy claims less", "BCSID_MISMATCH": "refused, the block is older", "NO_SUCH_BLOCK": "no such block",
-}
-
-// raiseSays has the reasons why a repair raises no claim, in plain words. The reasons themselves
-// are values of a cell. Links contain them, so they stay.
-var raiseSays = map[string]string{
-	"no round":                                               "it repairs nothing now",
-	"this version raises with each block":                    "this version claims more with each block",
-	"a block did not become as complete as d{0}'s":           "it did not get everything from d{0}",
-	"{0|chunk was|chunks were} dropped as unhealthy at d{1}": "d{1} has damaged pieces",
-	"no block BCSID above {0} was taken over":                "it got nothing newer",
-	"d{0} sends no container BCSID":                          "d{0} does not say how much it has",
-	"d{0} itself claims no more than {1}":                    "d{0} claims no more either",
-}
-
-func noRaise(why engine.Reason) string {
-	why.Text = cmp.Or(raiseSays[why.Text], why.Text)
-	return why.Say(nil)
-}
-
-// blocks names blocks in a list: "blocks b0, b1".
-func blocks(list string) string {
-	if !strings.Contains(list, " ") {
-		return "block " + list
+// joinAnd joins words as a sentence does: "d1, d2 and d3".
+func joinAnd(words []string) string {
+	if last := len(words) - 1; last > 0 {
+		return strings.Join(words[:last], ", ") + " and " + words[last]
 	}
-	return "blocks " + strings.ReplaceAll(list, " ", ", ")
+	return strings.Join(words, "")
 }

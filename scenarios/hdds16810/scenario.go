@@ -1,4 +1,4 @@
-// Package hdds16810 is a model of HDDS-16810: a datanode repairs its replica from an incomplete
+// Package hdds16810 is a model of HDDS-16810: a datanode reconciles its replica with an incomplete
 // one, and takes over the BCSID of a block. Then it claims commits that it does not have.
 //
 // The default setup is the start of the report's schedule A.
@@ -22,16 +22,16 @@ func Scenario() *engine.Scenario {
 		URL:      "https://issues.apache.org/jira/browse/HDDS-16810",
 		Area:     "Datanode",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
-		Title:    "A copy with a hole becomes the master",
-		Impact:   "It claims to be complete, so it gets copied.",
+		Title:    "A replica claims data that it lacks",
+		Impact:   "Its BCSID counts as complete, so SCM can copy from it.",
 		Rests:    []string{"07", "25", "27"},
-		Mechanic: "A datanode repairs its copy from another one. If it got everything that it asked for, it claims the newest commit that it got. " +
-			"It never asks how much the other copy claims. That copy may lack a piece itself, and still have newer blocks. " +
-			"Then the repaired copy claims a commit that neither of them has.",
+		Mechanic: "A datanode reconciles its replica of a container with one peer after another. If a round ends cleanly, it raises its container BCSID to the highest block BCSID that it has adopted. " +
+			"It never reads the container BCSID of the peer. A peer that was only partly repaired holds complete blocks above its own container BCSID. " +
+			"So the replica ends with a BCSID that covers a chunk which neither of them has.",
 		Trigger: []string{
-			"One copy has damaged data, and a second copy gets only the rest of it.",
-			"A third copy repairs itself with the second one.",
-			"It takes over the newest commit number, although a piece is missing.",
+			"A replica is only partly repaired, because its peer has a corrupt chunk or because a call fails. It gets a later block, and rightly keeps its container BCSID low.",
+			"Another replica reconciles with that one, before it has asked a complete one.",
+			"The round is clean, so it raises its container BCSID to that of the later block, over the missing chunk.",
 		},
 		Components: []engine.Component{
 			{Key: "d1", Title: "d1", Note: "applied every commit"},
@@ -41,10 +41,7 @@ func Scenario() *engine.Scenario {
 			{Key: "scm", Title: "SCM", Note: "acts only with scm=on"},
 			{Key: "client", Title: "client", Note: "what its reads would get"},
 		},
-		Picture: []engine.Holding{
-			{Who: "d3 claims", Cell: "d3/container/bcsid", Says: through},
-			{Who: "d3 has", Cell: "d3/container/held", Says: through, Rule: "bcsid-held"},
-		},
+		Picture:    picture(),
 		Switches:   switches(),
 		Settings:   settings(),
 		Setups:     setups(),
@@ -58,14 +55,14 @@ func Scenario() *engine.Scenario {
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},
 		LeavesOut: []string{
-			"Proof of what SCM does. The report read it from the code, and nobody ran it: how SCM closes, copies and deletes.",
-			"Some damage is no claim of the report, but was tried in this project: missing bytes, a missing block file, copies that claim too much before the update, and another order of writing.",
-			"Checksums. Two copies are equal if they list the same pieces, and none of them is damaged.",
-			"A repair with nothing to do. Ozone writes the list of pieces once more. Here the repair ends at once.",
-			"The way of the administrator's order. A datanode starts a repair when it likes, and asks the copies of that moment.",
+			"Proof of what SCM does. The report read from the code how SCM closes, copies and deletes replicas, and nobody ran it.",
+			"The report does not speak of these cases, which only this model tries: missing bytes, a missing block file, BCSIDs that are too high before the upgrade, and writing the Merkle tree first.",
+			"Checksums. Two Merkle trees are equal if they list the same chunks, and none of them is corrupt.",
+			"A round with nothing to pull. Ozone writes the Merkle tree once more. Here the round ends at once.",
+			"The way of the administrator's command. A datanode starts to reconcile at any time, with the replicas of that moment as its peers.",
 			"Writes, pipelines and the Ratis log. The container is QUASI_CLOSED before the first step.",
-			"Where a copy comes from. SCM wants three different origins to close a container, and a copy keeps its origin.",
-			"Orders, with grain=round. Then a whole repair is one event, and any datanode may repair at any time.",
+			"Where a replica comes from. SCM wants three different origins to close a container, and a copied replica keeps its origin.",
+			"Commands, with grain=round. Then a whole round is one event, and any datanode may reconcile at any time.",
 		},
 	})
 }

@@ -138,10 +138,6 @@ func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 		Items: []scene.Item{{Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: f.bcsid, Cells: []string{dn(i) + "/container/bcsid"}}}}
 }
 
-// chunkNumber returns the number by which readers know a chunk. It counts through all blocks from
-// 1, so in the report's layout it is the number of the chunk's commit.
-func chunkNumber(chunk int8) int { return int(chunk) + 1 }
-
 func chunkID(node, chunk int8) string { return dn(node) + "-" + datanode.ChunkName(chunk) }
 
 func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
@@ -152,7 +148,7 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 		place.Hint = "commit n wrote block n"
 	}
 	for c := range m.layout.Chunks() {
-		item := scene.Item{Text: strconv.Itoa(chunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{dn(i) + "/chunk/" + datanode.ChunkName(c)}}
+		item := scene.Item{Text: strconv.Itoa(datanode.ChunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{dn(i) + "/chunk/" + datanode.ChunkName(c)}}
 		switch r.Chunks[c] {
 		case datanode.ChunkGood:
 			item.ID, item.Sub, item.Look = chunkID(i, c), fmt.Sprintf("block %d", c/datanode.ChunksPerBlock), scene.Disk
@@ -191,9 +187,9 @@ func (m *model) treePlace(s *state, i int8) scene.Place {
 		cells = append(cells, dn(i)+"/tree/"+datanode.ChunkName(c))
 		switch s.nodes[i].replica.Tree.Leaf(c) {
 		case "ok":
-			listed = append(listed, strconv.Itoa(chunkNumber(c)))
+			listed = append(listed, strconv.Itoa(datanode.ChunkNumber(c)))
 		case "unhealthy":
-			listed = append(listed, fmt.Sprintf("%d bad", chunkNumber(c)))
+			listed = append(listed, fmt.Sprintf("%d bad", datanode.ChunkNumber(c)))
 		}
 	}
 	place := scene.ValuePlace("Merkle tree", scene.Item{Text: joinOr(listed, "empty"), Cells: cells})
@@ -258,7 +254,7 @@ func (m *model) differs(s *state) engine.Reason {
 		other := &s.nodes[first].replica
 		for c := range m.layout.Chunks() {
 			if a, b := other.Chunks[c], r.Chunks[c]; chunkStates[a] != chunkStates[b] {
-				return engine.Because("chunk {0} is {1:chunk} on d{2} and {3:chunk} on d{4}", chunkNumber(c), int(a), first+1, int(b), i+1)
+				return engine.Because("chunk {0} is {1:chunk} on d{2} and {3:chunk} on d{4}", datanode.ChunkNumber(c), int(a), first+1, int(b), i+1)
 			}
 		}
 		if bcsids.Well() && other.BCSID != r.BCSID {
@@ -269,7 +265,7 @@ func (m *model) differs(s *state) engine.Reason {
 }
 
 // chunkStates name the values of [datanode.Chunk].
-var chunkStates = []string{"missing", "intact", "corrupt", "missing", "missing"}
+var chunkStates = []string{"missing", "intact", "corrupt", "lost", "lost"}
 
 // outlook names the replicas that have a hole and rightly keep their BCSID below it, which is what
 // the patch achieves. Without one, it names a complete replica whose BCSID has stayed behind.
@@ -291,10 +287,9 @@ func (m *model) outlook(s *state) string {
 	case 0:
 		return behind
 	case 1:
-		return fmt.Sprintf("%s lacks chunk %d, and its container BCSID does not claim it.", holed[0], chunkNumber(hole))
+		return fmt.Sprintf("%s lacks chunk %d, and its container BCSID does not claim it.", holed[0], datanode.ChunkNumber(hole))
 	}
-	last := len(holed) - 1
-	return fmt.Sprintf("%s and %s lack chunk %d, and their container BCSIDs do not claim it.", strings.Join(holed[:last], ", "), holed[last], chunkNumber(hole))
+	return fmt.Sprintf("%s lack chunk %d, and their container BCSIDs do not claim it.", joinAnd(holed), datanode.ChunkNumber(hole))
 }
 
 // firstHole returns the first chunk that a replica lacks although it has a later one, or -1.

@@ -72,13 +72,13 @@ func (c *scm) forceCloses() (who [maxNodes]bool, why engine.Reason) {
 		}
 	}
 	if n := count(origins[:]); n < wanted {
-		return who, engine.Because("SCM knows only {0|original copy|original copies}, not 3", n)
+		return who, engine.Because("SCM knows replicas of only {0|origin|origins}, not 3", n)
 	}
 	if quasi < 0 {
-		return who, engine.Because("no copy can be closed")
+		return who, engine.Because("no replica is QUASI_CLOSED")
 	}
 	if quasi < unhealthy {
-		return who, engine.Because("d{0} is damaged, but claims more", at+1)
+		return who, engine.Because("d{0} is UNHEALTHY and has a higher BCSID", at+1)
 	}
 	for i, k := range c.known {
 		who[i] = k.state == datanode.QuasiClosed && k.bcsid == quasi

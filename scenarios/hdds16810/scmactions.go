@@ -16,31 +16,31 @@ func (m *model) scmActions() []action {
 		return action{Name: name, Key: key, Group: engine.GroupSCM, Each: engine.Each(nodeArgs), Label: label, Ozone: ozone,
 			Absent: m.absent(1, on), Unless: unless, Do: do}
 	}
-	report := each("report", "rt", "{0} tells SCM what it claims", "AbstractContainerReportHandler.updateContainerStats", m.blocksReport, m.report)
+	report := each("report", "rt", "{0} reports its replica to SCM", "AbstractContainerReportHandler.updateContainerStats", m.blocksReport, m.report)
 	report.Says = func(s *state, at engine.At) engine.Words {
 		r := &s.nodes[at[0]].replica
-		return engine.Words{Sentence: fmt.Sprintf("%s tells SCM: %s, has %s", dn(at[0]), stateSays[r.State], m.through(r.BCSID)), Brief: "report"}
+		return engine.Words{Sentence: fmt.Sprintf("%s reports to SCM: %s, BCSID %d", dn(at[0]), r.State, r.BCSID), Brief: "report"}
 	}
-	force := action{Name: "force-close", Key: "fc", Group: engine.GroupSCM, Each: engine.Each(scmArgs), Label: "SCM closes the copies that claim most",
+	force := action{Name: "force-close", Key: "fc", Group: engine.GroupSCM, Each: engine.Each(scmArgs), Label: "SCM force closes the replicas with the highest BCSID",
 		Ozone: "QuasiClosedContainerHandler.forceCloseContainer", Absent: func(engine.At) string { return on }, Unless: m.blocksForceClose, Do: m.forceClose,
 		Says: func(s *state, _ engine.At) engine.Words {
 			who, _ := s.scm.forceCloses()
-			return engine.Words{Sentence: "SCM closes the copies on " + strings.ReplaceAll(members(who), " ", " and "), Brief: "close"}
+			return engine.Words{Sentence: "SCM sends a force close to " + joinAnd(strings.Fields(members(who))), Brief: "close"}
 		}}
 	return []action{
 		report, force,
-		each("close-mismatched", "cm", "SCM also closes the copy on {0}", "MismatchedReplicasHandler.handle", m.blocksCloseMismatched,
+		each("close-mismatched", "cm", "SCM sends a force close to {0}, too", "MismatchedReplicasHandler.handle", m.blocksCloseMismatched,
 			func(s *state, at engine.At, _ *engine.Recorder) { s.scm.closing[at[0]] = true }),
-		each("close", "cl", "{0} closes its copy", "KeyValueHandler.closeContainer", m.blocksClose, m.close),
+		each("close", "cl", "{0} handles the force close", "KeyValueHandler.closeContainer", m.blocksClose, m.close),
 		m.copies(),
-		each("delete-stale", "ds", "SCM deletes the copy on {0}", "ReplicationManagerUtil.selectUnhealthyReplicasForDelete", m.blocksDelete, m.delete),
+		each("delete-stale", "ds", "SCM deletes the stale replica on {0}", "ReplicationManagerUtil.selectUnhealthyReplicasForDelete", m.blocksDelete, m.delete),
 	}
 }
 
 func (m *model) blocksReport(s *state, at engine.At) engine.Reason {
 	switch r := &s.nodes[at[0]].replica; {
 	case r.State == datanode.NoReplica:
-		return engine.Because("it has no copy")
+		return engine.Because("it has no replica")
 	case s.scm.known[at[0]] == seen{r.State, r.BCSID, r.Origin}:
 		return engine.Because("SCM knows this already")
 	}
@@ -54,7 +54,7 @@ func (m *model) report(s *state, at engine.At, r *engine.Recorder) {
 	if replica.State != datanode.Unhealthy {
 		c.sequence = max(c.sequence, replica.BCSID)
 	}
-	r.Message(dn(at[0]), "scm", "report")
+	r.Message(dn(at[0]), "scm", "container report")
 	if replica.State != datanode.Closed || c.container == datanode.Closed {
 		return
 	}
@@ -84,7 +84,7 @@ func (m *model) forceClose(s *state, _ engine.At, r *engine.Recorder) {
 	for i, is := range who {
 		if is {
 			s.scm.closing[i] = true
-			r.Message("scm", dn(int8(i)), "close")
+			r.Message("scm", dn(int8(i)), "force close")
 		}
 	}
 	r.Log("scm", engine.Info, "QuasiClosedContainerHandler", "Force closing container #1 with BCSID …, which is in QUASI_CLOSED state.")
@@ -98,11 +98,11 @@ func (m *model) blocksCloseMismatched(s *state, at engine.At) engine.Reason {
 	case s.scm.container != datanode.Closed:
 		return engine.Because("the container is not closed")
 	case k.state == datanode.NoReplica:
-		return engine.Because("SCM knows no copy there")
+		return engine.Because("SCM knows no replica there")
 	case k.state != datanode.QuasiClosed:
-		return engine.Because("for SCM this copy is {0:state}", int(k.state))
+		return engine.Because("for SCM this replica is {0:state}", int(k.state))
 	case k.bcsid != s.scm.sequence:
-		return engine.Because("this copy claims less than the container has")
+		return engine.Because("its BCSID is not the container's sequence ID")
 	case s.scm.closing[at[0]]:
 		return engine.Because("SCM has told it to close already")
 	}
@@ -127,7 +127,7 @@ func (m *model) close(s *state, at engine.At, r *engine.Recorder) {
 }
 
 func (m *model) copies() action {
-	return action{Name: "copy", Key: "cp", Group: engine.GroupSCM, Each: engine.Pairs(nodeArgs), Label: "SCM copies the data of {0} to {1}",
+	return action{Name: "copy", Key: "cp", Group: engine.GroupSCM, Each: engine.Pairs(nodeArgs), Label: "SCM copies the replica of {0} to {1}",
 		Ozone: "RatisUnderReplicationHandler.processAndSendCommands", Absent: m.absent(2, m.needs("scm")),
 		Unless: m.blocksCopy,
 		Do: func(s *state, at engine.At, r *engine.Recorder) {
@@ -142,11 +142,11 @@ func (m *model) blocksCopy(s *state, at engine.At) engine.Reason {
 	from, to := &s.nodes[at[0]].replica, &s.nodes[at[1]].replica
 	switch sources := s.scm.sources(); {
 	case to.State != datanode.NoReplica:
-		return engine.Because("d{0} has a copy already", int(at[1])+1)
+		return engine.Because("d{0} has a replica already", int(at[1])+1)
 	case !sources[at[0]] || from.State == datanode.NoReplica:
-		return engine.Because("SCM copies only from the copies that claim most")
+		return engine.Because("SCM copies only from replicas with the highest BCSID")
 	case s.scm.good() >= wanted:
-		return engine.Because("SCM has enough good copies: {0}", s.scm.good())
+		return engine.Because("SCM has enough good replicas: {0}", s.scm.good())
 	}
 	return engine.Reason{}
 }
@@ -157,13 +157,13 @@ func (m *model) blocksDelete(s *state, at engine.At) engine.Reason {
 	case s.scm.container != datanode.Closed:
 		return engine.Because("the container is not closed")
 	case k.state == datanode.NoReplica:
-		return engine.Because("SCM knows no copy there")
+		return engine.Because("SCM knows no replica there")
 	case k.state != datanode.QuasiClosed:
-		return engine.Because("for SCM this copy is {0:state}", int(k.state))
+		return engine.Because("for SCM this replica is {0:state}", int(k.state))
 	case k.bcsid == s.scm.sequence:
-		return engine.Because("this copy claims as much as the container has")
+		return engine.Because("its BCSID is the container's sequence ID")
 	case s.scm.good() < wanted:
-		return engine.Because("SCM has only {0} good copies beside it, and wants 3", s.scm.good())
+		return engine.Because("SCM has only {0} good replicas beside it, and wants 3", s.scm.good())
 	}
 	return engine.Reason{}
 }

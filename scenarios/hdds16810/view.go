@@ -44,7 +44,7 @@ func (m *model) pairPanels() []engine.PanelView[pair] {
 				built := panel.Build(&p.here, t)
 				for j := range built.Tables {
 					if table := &built.Tables[j]; i < m.n && table.Key == "container" {
-						table.Cells = append(table.Cells, engine.Cell{Key: "bcsid-shipped", Label: "claim, all as shipped",
+						table.Cells = append(table.Cells, engine.Cell{Key: "bcsid-shipped", Label: "container BCSID, all as shipped",
 							Value: number(p.shipped.nodes[i].replica.BCSID, p.shipped.nodes[i].replica.State != datanode.NoReplica), Pinned: true})
 					}
 				}
@@ -72,7 +72,7 @@ func (m *model) commitPanel(*state, engine.Tallies) engine.Panel {
 		first := m.layout.Through(n - 1)
 		c := engine.Cell{Key: strconv.Itoa(int(n)), Label: fmt.Sprintf("commit %d", n), Value: datanode.ChunkName(first)}
 		block := first / datanode.ChunksPerBlock
-		c.Says = fmt.Sprintf("piece %d of block %d", first%datanode.ChunksPerBlock, block)
+		c.Says = fmt.Sprintf("chunk %d, in block %d", datanode.ChunkNumber(first), block)
 		if m.layout.PerCommit > 1 {
 			c.Value, c.Says = datanode.BlockName(block), fmt.Sprintf("block %d", block)
 		}
@@ -84,12 +84,12 @@ func (m *model) commitPanel(*state, engine.Tallies) engine.Panel {
 func (m *model) nodePanel(s *state, i int8) engine.Panel {
 	n := &s.nodes[i]
 	r := &n.replica
-	p := engine.Panel{Key: dn(i), Kind: "datanode", Title: dn(i), Note: "no copy"}
+	p := engine.Panel{Key: dn(i), Kind: "datanode", Title: dn(i), Note: "no replica"}
 	if r.State != datanode.NoReplica {
-		p.Note = fmt.Sprintf("%s · claims %s", stateSays[r.State], m.through(r.BCSID))
+		p.Note = fmt.Sprintf("%s · BCSID %d", r.State, r.BCSID)
 	}
 	if n.upgraded {
-		p.Tags = append(p.Tags, "updated")
+		p.Tags = append(p.Tags, "upgraded")
 	}
 	p.Tables = []engine.Table{m.chunkStrip(r), m.treeStrip(r), m.containerRows(r), m.blockRows(r), m.taskRows(s, i), m.commandRows(n)}
 	return p
@@ -98,35 +98,31 @@ func (m *model) nodePanel(s *state, i int8) engine.Panel {
 // chunkStrip shows the chunks on disk in the order of their commits, and under
 // them what the container BCSID claims.
 func (m *model) chunkStrip(r *datanode.Replica) engine.Table {
-	t := engine.Table{Key: "chunk", Title: "on disk", Shape: engine.Strip}
+	t := engine.Table{Key: "chunk", Title: "chunks on disk", Shape: engine.Strip}
 	claimed := r.Claimed(m.layout)
 	for c := range m.layout.Chunks() {
-		cell := engine.Cell{Key: datanode.ChunkName(c), Label: fmt.Sprintf("commit %d", m.layout.Commit(c)), Value: r.Chunks[c].String(), Says: chunkSays[r.Chunks[c].String()]}
+		cell := engine.Cell{Key: datanode.ChunkName(c), Label: chunkArgs[c].Title, Value: r.Chunks[c].String(), Says: chunkSays[r.Chunks[c].String()]}
 		switch {
 		case r.Chunks[c] == datanode.ChunkGood:
 			cell.Slot = engine.SlotDone
 		case r.Chunks[c] == datanode.ChunkCorrupt:
 			cell.Slot = engine.SlotCorrupt
 		case r.Chunks[c].Listed() || c < claimed:
-			cell.Says, cell.Slot = "missing", engine.SlotHole
+			cell.Slot = engine.SlotHole
 		}
 		t.Cells = append(t.Cells, cell)
 	}
-	label := "claims nothing"
-	if claimed > 0 {
-		label = "claims " + m.through(r.BCSID)
-	}
 	if r.State != datanode.NoReplica {
-		t.Brackets = []engine.Bracket{{Label: label, Through: int(claimed), Broken: r.NotHeld(m.layout, false) >= 0}}
+		t.Brackets = []engine.Bracket{{Label: fmt.Sprintf("BCSID %d", r.BCSID), Through: int(claimed), Broken: r.NotHeld(m.layout, false) >= 0}}
 	}
 	return t
 }
 
 // treeStrip shows what the persisted tree lists, which is what peers see.
 func (m *model) treeStrip(r *datanode.Replica) engine.Table {
-	t := engine.Table{Key: "tree", Title: "tells others", Shape: engine.Strip}
+	t := engine.Table{Key: "tree", Title: "Merkle tree", Shape: engine.Strip}
 	for c := range m.layout.Chunks() {
-		cell := engine.Cell{Key: datanode.ChunkName(c), Label: fmt.Sprintf("commit %d", m.layout.Commit(c)), Value: r.Tree.Leaf(c), Says: chunkSays[r.Tree.Leaf(c)]}
+		cell := engine.Cell{Key: datanode.ChunkName(c), Label: chunkArgs[c].Title, Value: r.Tree.Leaf(c), Says: leafSays[r.Tree.Leaf(c)]}
 		cell.Slot = map[string]engine.Slot{"ok": engine.SlotDone, "unhealthy": engine.SlotCorrupt}[cell.Value]
 		t.Cells = append(t.Cells, cell)
 	}
@@ -144,23 +140,17 @@ func number(n int8, there bool) string {
 func (m *model) containerRows(r *datanode.Replica) engine.Table {
 	there := r.State != datanode.NoReplica
 	held := r.Held(m.layout)
-	says := func(commit int8) string {
-		if !there {
-			return ""
-		}
-		return m.through(commit)
-	}
 	return engine.Table{Key: "container", Title: "container", Cells: []engine.Cell{
-		{Key: "state", Label: "state", Value: r.State.String(), Says: stateOf(r.State), Pinned: true},
-		{Key: "bcsid", Label: "claim (BCSID)", Value: number(r.BCSID, there), Says: says(r.BCSID), Pinned: true},
-		{Key: "held", Label: "what it really has", Value: number(held, there && held >= 0), Says: says(held), Pinned: true, Derived: true},
+		{Key: "state", Label: "state", Value: r.State.String(), Pinned: true},
+		{Key: "bcsid", Label: "container BCSID", Value: number(r.BCSID, there), Pinned: true},
+		{Key: "held", Label: "holds every commit up to", Value: number(held, there && held >= 0), Pinned: true, Derived: true},
 	}}
 }
 
 func (m *model) blockRows(r *datanode.Replica) engine.Table {
 	t := engine.Table{Key: "block", Title: "blocks"}
 	for b := range m.layout.Blocks {
-		c := engine.Cell{Key: datanode.BlockName(b), Label: fmt.Sprintf("block %d, last commit", b), Value: engine.Absent, Says: "no block"}
+		c := engine.Cell{Key: datanode.BlockName(b), Label: fmt.Sprintf("BCSID of block %d", b), Value: engine.Absent, Says: "no block"}
 		if r.HasBlock(b) {
 			c.Value, c.Says = strconv.Itoa(int(r.Blocks[b])), ""
 		}
@@ -186,15 +176,15 @@ func (m *model) taskRows(s *state, i int8) engine.Table {
 	if t.Phase > datanode.ReconcileNext {
 		peer = dn(t.Peer() - 1)
 	}
-	return engine.Table{Key: "task", Title: "repair", Cells: []engine.Cell{
-		{Key: "peers", Label: "datanodes still to ask", Value: peers[1:], List: true},
-		{Key: "peer", Label: "datanode that it asks now", Value: peer},
-		{Key: "peer-bcsid", Label: "claim of the other copy", Value: number(t.PeerBCSID, t.PeerKnown)},
+	return engine.Table{Key: "task", Title: "reconciliation", Cells: []engine.Cell{
+		{Key: "peers", Label: "peers still to ask", Value: peers[1:], List: true},
+		{Key: "peer", Label: "peer of this round", Value: peer},
+		{Key: "peer-bcsid", Label: "container BCSID of the peer", Value: number(t.PeerBCSID, t.PeerKnown)},
 		{Key: "worklist", Label: "blocks to repair", Value: shownWorklist(t, round), List: round},
-		{Key: "covered", Label: "complete as the other copy", Value: yes(t.Covered, round)},
-		{Key: "filtered", Label: "damaged pieces left out", Value: number(t.Filtered, round)},
-		{Key: "adopted", Label: "newest commit from the other copy", Value: number(t.Adopted, round)},
-		{Key: "raise", Label: "higher claim after the repair", Value: raiseWords(t, v, &s.nodes[i].replica), Says: m.raisePlain(t, v, &s.nodes[i].replica), Derived: true, Ahead: true},
+		{Key: "covered", Label: "repaired blocks as complete as the peer's", Value: yes(t.Covered, round)},
+		{Key: "filtered", Label: "chunks left out as unhealthy", Value: number(t.Filtered, round)},
+		{Key: "adopted", Label: "highest adopted block BCSID", Value: number(t.Adopted, round)},
+		{Key: "raise", Label: "raise of the container BCSID", Value: raiseWords(t, v, &s.nodes[i].replica), Says: m.raiseSays(s, i), Derived: true, Ahead: true},
 	}}
 }
 
@@ -212,13 +202,13 @@ func shownWorklist(t *datanode.Reconciliation, round bool) string {
 	return worklist(t)
 }
 
-// worklist are the blocks of a round in their order; one can be in it twice.
+// worklist returns the blocks of a round as the value of a cell.
 func worklist(t *datanode.Reconciliation) string {
-	list := ""
-	for try := *t; try.Pending(); try.DropHead() {
-		list += " " + datanode.BlockName(try.Head())
+	var names []string
+	for _, b := range worklistBlocks(t) {
+		names = append(names, datanode.BlockName(b))
 	}
-	return kit.List(strings.TrimPrefix(list, " "))
+	return kit.List(strings.Join(names, " "))
 }
 
 func raiseWords(t *datanode.Reconciliation, v *datanode.ReconcileVersion, r *datanode.Replica) string {
@@ -234,22 +224,10 @@ func raiseWords(t *datanode.Reconciliation, v *datanode.ReconcileVersion, r *dat
 	}
 }
 
-// raisePlain is the same for a reader.
-func (m *model) raisePlain(t *datanode.Reconciliation, v *datanode.ReconcileVersion, r *datanode.Replica) string {
-	switch value, why := t.Raises(v, r); {
-	case t.Phase < datanode.ReconcileRepairs || t.Pending():
-		return ""
-	case why.Well():
-		return "yes: " + m.through(value)
-	default:
-		return "no: " + noRaise(why)
-	}
-}
-
 func (m *model) commandRows(n *node) engine.Table {
-	t := engine.Table{Title: "orders", Cells: []engine.Cell{{Key: "scan", Label: "check of its data", Value: map[bool]string{true: "due", false: "-"}[n.scanDue]}}}
+	t := engine.Table{Title: "commands", Cells: []engine.Cell{{Key: "scan", Label: "scan", Value: map[bool]string{true: "due", false: "-"}[n.scanDue]}}}
 	if m.grain != grainRound {
-		t.Cells = append(t.Cells, engine.Cell{Key: "commands", Label: "orders left", Value: strconv.Itoa(int(n.commands))})
+		t.Cells = append(t.Cells, engine.Cell{Key: "commands", Label: "reconcile commands left", Value: strconv.Itoa(int(n.commands))})
 	}
 	return t
 }

@@ -15,16 +15,16 @@ func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
 	if m.scm {
 		note = "acts on what was reported last"
 	}
-	replicas := engine.Table{Key: "replica", Title: "copies, as SCM knows them"}
+	replicas := engine.Table{Key: "replica", Title: "replicas, as SCM knows them"}
 	for i := range m.n {
 		k, cell := c.known[i], engine.Cell{Key: dn(int8(i)), Label: dn(int8(i)) + ", as it reported", Value: "-", Says: "nothing"}
 		if k.state != datanode.NoReplica {
-			cell.Value, cell.Says = fmt.Sprintf("%s %d", k.state, k.bcsid), fmt.Sprintf("%s, claims %s", stateSays[k.state], m.through(k.bcsid))
+			cell.Value, cell.Says = fmt.Sprintf("%s %d", k.state, k.bcsid), fmt.Sprintf("%s, BCSID %d", k.state, k.bcsid)
 		}
 		cell.Derived = !m.scm
 		replicas.Cells = append(replicas.Cells, cell)
 	}
-	forced := engine.Cell{Key: "force-close", Label: "takes for complete, and closes", Value: "held", Derived: true, Pinned: true}
+	forced := engine.Cell{Key: "force-close", Label: "would force close", Value: "held", Derived: true, Pinned: true}
 	if who, why := c.forceCloses(); why.Well() {
 		forced.Value, forced.List = members(who), true
 	} else {
@@ -32,14 +32,14 @@ func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
 	}
 	return engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Note: note, Tables: []engine.Table{
 		{Key: "container", Title: "container", Cells: []engine.Cell{
-			{Key: "state", Label: "state", Value: c.container.String(), Says: stateOf(c.container)},
-			{Key: "sequence-id", Label: "highest claim", Value: strconv.Itoa(int(c.sequence)), Says: m.through(c.sequence)},
+			{Key: "state", Label: "state", Value: c.container.String()},
+			{Key: "sequence-id", Label: "sequence ID", Value: strconv.Itoa(int(c.sequence))},
 		}},
 		replicas,
 		{Title: "decisions", Cells: []engine.Cell{
 			forced,
-			{Key: "sources", Label: "copies from", Value: members(c.sources()), List: true, Derived: true},
-			{Key: "closing", Label: "told to close", Value: members(c.closing), List: true},
+			{Key: "sources", Label: "would copy from", Value: members(c.sources()), List: true, Derived: true},
+			{Key: "closing", Label: "force close sent to", Value: members(c.closing), List: true},
 		}},
 	}}
 }

@@ -21,13 +21,10 @@ var kindNames = [...]string{"reconcile", "reconcile-d4", "ec", "replication-d2",
 
 func (k Kind) String() string { return kindNames[k] }
 
-// Said returns the kinds in words: "the repair" of c1.
+// Said returns the kinds in words: "the reconciliation" of c1.
 func Said() []string {
-	return []string{"the repair", "the repair with d4", "the rebuild", "the copy to d2", "the copy to d3"}
+	return []string{"the reconciliation", "the reconciliation with d4", "the reconstruction", "the replication to d2", "the replication to d3"}
 }
-
-// orders are the kinds as orders, with their container.
-var orders = [...]string{"repair c%d", "repair c%d with d4", "rebuild c%d", "copy c%d to d2", "copy c%d to d3"}
 
 // Kindred are the works of the kinds, as keys have them: "replication-d2".
 func Kindred() []string {
@@ -95,9 +92,9 @@ func (c *Command) Task() string { return fmt.Sprintf(taskWords[c.Kind], c.Contai
 // taskWords name the work of each kind, with its container.
 var taskWords = [...]string{"reconcile c%d", "reconcile c%d with d4", "reconstruct c%d", "replicate c%d to d2", "replicate c%d to d3"}
 
-// Said is the command in a sentence: "repair c11 (leader 2)".
+// Said returns the command for a sentence: "reconcile c11 (term 2)".
 func (c *Command) Said() string {
-	return fmt.Sprintf(orders[c.Kind]+" (leader %d)", c.Container, c.Term)
+	return fmt.Sprintf("%s (term %d)", c.Task(), c.Term)
 }
 
 // passed reports whether a deadline is over. In the minute of the deadline it is.

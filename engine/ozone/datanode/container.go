@@ -53,6 +53,10 @@ func ChunkName(chunk int8) string {
 	return fmt.Sprintf("b%dc%d", chunk/ChunksPerBlock, chunk%ChunksPerBlock)
 }
 
+// ChunkNumber returns the number by which readers know a chunk. It counts through all blocks from
+// 1, so in the [StandardLayout] it is the number of the chunk's commit.
+func ChunkNumber(chunk int8) int { return int(chunk) + 1 }
+
 // BlockName is a block's name: "b0".
 func BlockName(block int8) string { return fmt.Sprintf("b%d", block) }
 

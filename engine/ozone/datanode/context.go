@@ -8,7 +8,7 @@ func (d *Datanode) Send(c Command) { d.add(OnTheWay, c) }
 // BlocksDeliver: a heartbeat response must be on its way.
 func (d *Datanode) BlocksDeliver() engine.Reason {
 	if d.lengths[OnTheWay] == 0 {
-		return engine.Because("no order is on its way to it")
+		return engine.Because("no command is on its way to it")
 	}
 	return engine.Reason{}
 }
@@ -31,9 +31,9 @@ func (d *Datanode) AddCommand(c Command) {
 func (d *Datanode) BlocksHeartbeat(leader int8) engine.Reason {
 	switch {
 	case d.Term == 0:
-		return engine.Because("it learns of its first leader from an order")
+		return engine.Because("it learns its first term from a command")
 	case d.Term >= leader:
-		return engine.Because("it knows the leader already")
+		return engine.Because("it knows the leader's term already")
 	}
 	return engine.Reason{}
 }
@@ -47,9 +47,9 @@ func (d *Datanode) Heartbeat(leader int8) { d.Term = leader }
 func (d *Datanode) BlocksInitTerm() engine.Reason {
 	switch {
 	case d.Term > 0:
-		return engine.Because("it knows the leader already")
+		return engine.Because("it knows the leader's term already")
 	case d.lengths[Commands] == 0:
-		return engine.Because("it has no order that could name the leader")
+		return engine.Because("it has no command to take the term from")
 	}
 	return engine.Reason{}
 }
@@ -78,9 +78,9 @@ const (
 func (d *Datanode) BlocksDispatch() engine.Reason {
 	switch {
 	case d.lengths[Commands] == 0:
-		return engine.Because("it has no new order")
+		return engine.Because("its command queue is empty")
 	case d.Term == 0:
-		return engine.Because("it does not know the leader yet")
+		return engine.Because("it does not know the leader's term yet")
 	}
 	return engine.Reason{}
 }

@@ -37,7 +37,7 @@ func (t *Reconciliation) Raises(v *ReconcileVersion, own *Replica) (value int8, 
 func (t *Reconciliation) BlocksRaise(v *ReconcileVersion, own *Replica) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:
-		return engine.Because("it repairs nothing now")
+		return engine.Because("it is not reconciling")
 	case t.Phase < ReconcileRepairs:
 		return engine.Because("it has not asked d{0} yet", int(t.Peer()))
 	case t.Pending():
@@ -47,7 +47,7 @@ func (t *Reconciliation) BlocksRaise(v *ReconcileVersion, own *Replica) engine.R
 		return why
 	}
 	if t.Phase == ReconcileRepairs && v.WritesTreeFirst && !t.Equal {
-		return engine.Because("it first writes down what it has")
+		return engine.Because("it first writes its Merkle tree")
 	}
 	return engine.Reason{}
 }

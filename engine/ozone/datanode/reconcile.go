@@ -64,7 +64,7 @@ func (t *Reconciliation) Peer() int8 { return t.Peers[0] }
 func (t *Reconciliation) BlocksFetch(peer int8) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:
-		return engine.Because("it repairs nothing now")
+		return engine.Because("it is not reconciling")
 	case t.Phase > ReconcileServed:
 		return engine.Because("it is not finished with d{0}", int(t.Peer()))
 	case t.Peer() != peer:
@@ -147,11 +147,11 @@ func (t *Reconciliation) Head() int8 {
 func (t *Reconciliation) BlocksRepair(peer, block int8) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:
-		return engine.Because("it repairs nothing now")
+		return engine.Because("it is not reconciling")
 	case t.Phase < ReconcileRepairs:
 		return engine.Because("it has not asked d{0} yet", int(t.Peer()))
 	case t.Peer() != peer:
-		return engine.Because("it works with d{0} now", int(t.Peer()))
+		return engine.Because("it is reconciling with d{0}", int(t.Peer()))
 	case !t.Pending():
 		return engine.Because("it has no block to repair")
 	case t.Head() != block:
@@ -165,16 +165,16 @@ func (t *Reconciliation) BlocksRepair(peer, block int8) engine.Reason {
 func (t *Reconciliation) BlocksWriteTree(v *ReconcileVersion, own *Replica) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:
-		return engine.Because("it repairs nothing now")
+		return engine.Because("it is not reconciling")
 	case t.Phase < ReconcileRepairs:
 		return engine.Because("it has not asked d{0} yet", int(t.Peer()))
 	case t.Pending():
 		return engine.Because("it must repair block {0} first", int(t.Head()))
 	case t.Phase == ReconcileWritten:
-		return engine.Because("it has written down what it has")
+		return engine.Because("it has written its Merkle tree")
 	}
 	if value, why := t.Raises(v, own); why.Well() && (t.Equal || !v.WritesTreeFirst) {
-		return engine.Because("it first claims everything up to commit {0}", int(value))
+		return engine.Because("it first raises its container BCSID to {0}", int(value))
 	}
 	return engine.Reason{}
 }

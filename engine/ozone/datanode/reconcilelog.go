@@ -1,6 +1,10 @@
 package datanode
 
-import "interleave/engine"
+import (
+	"strconv"
+
+	"interleave/engine"
+)
 
 // Teller writes the log lines of a reconciliation, in the words of Ozone's
 // source, and its messages. All methods of a nil Teller do nothing: searches
@@ -55,7 +59,7 @@ func (w *Teller) skipped(chunk, peer int8) {
 
 func (w *Teller) pulled(chunk, peer int8) {
 	if w != nil {
-		w.Rec.Message(name(peer), w.Name, ChunkName(chunk))
+		w.Rec.Message(name(peer), w.Name, "chunk "+strconv.Itoa(ChunkNumber(chunk)))
 	}
 }
 

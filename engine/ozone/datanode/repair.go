@@ -152,9 +152,9 @@ func (t *Reconciliation) BlocksReadChunk(own, peer *Replica, from, chunk int8) e
 		try.BeginRepair(&mine, peer, false, nil)
 	}
 	if next := try.Repair.Left.first(); next < 0 {
-		return engine.Because("it has all pieces of block {0} that it can get", int(try.Repair.Block))
+		return engine.Because("it has all chunks of block {0} that it can pull", int(try.Repair.Block))
 	} else if next != chunk {
-		return engine.Because("it gets piece {1} of block {0} first", int(try.Repair.Block), int(next%ChunksPerBlock))
+		return engine.Because("it pulls chunk {0} first", ChunkNumber(next))
 	}
 	return engine.Reason{}
 }
@@ -170,7 +170,7 @@ func (t *Reconciliation) BlocksPutBlock(own, peer *Replica, from, block int8) en
 		try.BeginRepair(&mine, peer, false, nil)
 	}
 	if next := try.Repair.Left.first(); next >= 0 {
-		return engine.Because("it gets piece {1} of block {0} first", int(block), int(next%ChunksPerBlock))
+		return engine.Because("it pulls chunk {0} first", ChunkNumber(next))
 	}
 	return engine.Reason{}
 }

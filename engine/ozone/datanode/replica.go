@@ -138,7 +138,7 @@ func (r *Replica) NotHeld(l Layout, good bool) int8 {
 // BlocksScan: there must be a replica to scan.
 func (r *Replica) BlocksScan() engine.Reason {
 	if r.State == NoReplica {
-		return engine.Because("it has no copy")
+		return engine.Because("it has no replica")
 	}
 	return engine.Reason{}
 }

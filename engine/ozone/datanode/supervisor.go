@@ -29,7 +29,7 @@ func (d *Datanode) BlocksPick(r *Rules, p Pool) engine.Reason {
 	threads := r.threads(p)
 	switch {
 	case d.head(r, p) < 0 && p == Volume:
-		return engine.Because("no copy waits for a thread")
+		return engine.Because("no replication task waits for a thread")
 	case d.head(r, p) < 0:
 		return engine.Because("no task waits for a thread")
 	case d.busy(r, p) >= threads:
@@ -111,7 +111,7 @@ func (d *Datanode) Cleanup(r *Rules, container int8, kind Kind, term int8, rec *
 // BlocksFinish: the task must be running.
 func (d *Datanode) BlocksFinish(container int8, kind Kind, term int8) engine.Reason {
 	if d.find(Running, container, kind, term) < 0 {
-		return engine.Because("it is not working on this task")
+		return engine.Because("it is not running this task")
 	}
 	return engine.Reason{}
 }

@@ -10,15 +10,10 @@ import (
 
 // Note is one line about the datanode: its term, and how busy its threads are.
 func (d *Datanode) Note(r *Rules) string {
-	note := "knows no leader"
-	if d.Term > 0 {
-		note = fmt.Sprintf("leader %d", d.Term)
+	if d.Term == 0 {
+		return "term unknown · " + d.threadUse(r)
 	}
-	note += fmt.Sprintf(" · %d of %d threads busy", d.busy(r, Global), r.Threads)
-	if r.VolumeThreads > 0 {
-		note += fmt.Sprintf(", %d of %d for copies", d.busy(r, Volume), r.VolumeThreads)
-	}
-	return note
+	return fmt.Sprintf("term %d · %s", d.Term, d.threadUse(r))
 }
 
 // PlaceCells show the term and where the commands are. now is the minute of the
@@ -29,20 +24,13 @@ func (d *Datanode) PlaceCells(now int16) []engine.Cell {
 		term = strconv.Itoa(int(d.Term))
 	}
 	return []engine.Cell{
-		{Key: "term", Label: "newest leader that it knows", Value: term, Says: leaderSays(term), Pinned: true},
-		d.phrases("commands", "new orders", Commands, now),
-		d.phrases("queue", "queue", Waiting, now),
-		d.phrases("running", "current work", Running, -1),
+		{Key: "term", Label: "newest SCM term that it knows", Value: term, Pinned: true},
+		d.phrases("commands", "command queue", Commands, now),
+		d.phrases("queue", "supervisor queue", Waiting, now),
+		d.phrases("running", "running tasks", Running, -1),
 		d.phrases("dropping", "tasks being dropped", Dropping, -1),
-		{Key: "in-flight", Label: "number of tasks", Value: strconv.Itoa(d.InFlight()), Derived: true},
+		{Key: "in-flight", Label: "tasks in flight", Value: strconv.Itoa(d.InFlight()), Derived: true},
 	}
-}
-
-func leaderSays(term string) string {
-	if term == engine.Nothing {
-		return "none"
-	}
-	return "leader " + term
 }
 
 // phrases is a cell with the commands in a place.
@@ -99,7 +87,7 @@ func Counters(r *Rules, t engine.Tallies) engine.Table {
 // nothing, and for the term, which logs one line.
 func Silent(r *Rules, t engine.Tallies) engine.Table {
 	table := tallies(r, t, engine.Table{Key: "silent", Title: "dropped, in no counter"}, "merged", "term")
-	table.Cells[0].Label, table.Cells[1].Label = "dropped as duplicates", "dropped, from an old leader"
+	table.Cells[0].Label, table.Cells[1].Label = "dropped as duplicates", "dropped for an old term"
 	return table
 }
 

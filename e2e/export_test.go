@@ -156,8 +156,8 @@ func TestOffline(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		tb := newTab(t, s)
 		tb.open("file://" + name)
-		want(t, "the title", tb.text("h1"), "HDDS-16810: A copy with a hole becomes the master")
-		says(t, tb, ".lane:nth-child(2) .now", "d3 gets block b1 from d2: 2 pieces")
+		want(t, "the title", tb.text("h1"), "HDDS-16810: A replica claims data that it lacks")
+		says(t, tb, ".lane:nth-child(2) .now", "d3 pulls chunks 3 and 4 of block 1 from d2")
 		want(t, "whether something is broken", tb.exists(".wrong li"), false)
 		if s == scriptOff {
 			want(t, "whether there are controls", eval[bool](tb, "document.querySelector('.ctl').checkVisibility()"), false)
@@ -170,7 +170,7 @@ func TestOffline(t *testing.T) {
 		want(t, "the step", tb.text("#n"), "12 / 15")
 		want(t, "d3's BCSID as shipped", bcsid(1), "+ commits 1 to 4")
 		want(t, "d3's BCSID with the patch", bcsid(2), "nothing")
-		says(t, tb, ".lane:nth-child(1) .wrong", "d3 says that it has everything, but a piece is missing")
+		says(t, tb, ".lane:nth-child(1) .wrong", "d3 reports container BCSID 4, but its chunk 2 is missing")
 		says(t, tb, ".lane:nth-child(2) .now", "did not happen: d2 itself claims no more than 0")
 		want(t, "whether the patched run is broken", tb.exists(".lane:nth-child(2) .wrong li"), false)
 		axe(t, tb)

@@ -9,7 +9,7 @@ import (
 // comes beside others is no change of those.
 func TestClaims(t *testing.T) {
 	for target, want := range map[string]struct{ has, hasNot string }{
-		"/s/hdds-16810?k=12&p=report":       {"changed fromclaims nothing → to claims commits 1 to 4", ""},
+		"/s/hdds-16810?k=12&p=report":       {"changed fromBCSID 0 → to BCSID 4", ""},
 		"/s/hdds-17579?k=10&p=linearizable": {"om2 claims✕ not held: reports readyom2 claims✕ not held: ReadIndex passed", "changed fromReadIndex"},
 	} {
 		page := text(read(t, target))

@@ -297,7 +297,7 @@ func TestLargeChangeThatMatters(t *testing.T) {
 		{"/s/hdds-17458/why?k=16&p=report", "Why “The replicas agree” is broken at step 16"},
 		{"/s/hdds-17579/why?p=report", "Nobody promises this rule any more."},
 		{"/s/hdds-16810/why?k=12&p=report", "After step 7 this could still end well."},
-		{"/s/hdds-16810/why?k=12&p=report", "Step 8 decided it: d3 starts its repair, and will ask d2, d1.After it every run ends like this, unless somebody waits for ever. All 112 states were checked."},
+		{"/s/hdds-16810/why?k=12&p=report", "Step 8 decided it: d3 starts to reconcile with d2, then d1.After it every run ends like this, unless somebody waits for ever. All 112 states were checked."},
 		{"/s/hdds-16804/why?p=report", "After step 54 this could still end well."},
 		{"/s/hdds-17458/why?k=4&e=a1.a1.a1.a1" + strings.Repeat(".s1", 300), "Step 4 decided it: om1 runs entry 4: delete bucket b."},
 		{"/s/hdds-17458/why?k=4&e=a1.a1.a1.a1" + strings.Repeat(".s1", 300), "This was not tried, because the run has more than 200 events."},

@@ -49,9 +49,9 @@ func TestPictures(t *testing.T) {
 		"hdds-17458": "om1 bucket deleted om2 bucket is there (wrong)",
 		"hdds-17579": "acknowledged 2 keys new leader returns key not found (wrong)",
 		"hdds-16832": "om2 has applied up to entry 9 om1 has applied up to entry 4 (wrong)",
-		"hdds-16804": "SCM ordered 2 repairs datanode did no repair (wrong)",
-		"hdds-16810": "d3 claims pieces 1 to 4 d3 has piece 1 (wrong)",
-		"hdds-13086": "SCM ordered 2 repairs datanode runs two at once (wrong)",
+		"hdds-16804": "tasks done on d1 10 lost commands reconcile c11 (term 2) (wrong)",
+		"hdds-16810": "d3 reports BCSID 4 chunk 2 on d3 missing (wrong)",
+		"hdds-13086": "other replicas of c1 d2 d4 d1 reconciles c1 with d2 and d3 / with d2 and d4 (wrong)",
 		"hdds-16092": "om2 running om1 ended itself (wrong)",
 	} {
 		_, card, _ := strings.Cut(page, `id="`+id+`"`)

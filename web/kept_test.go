@@ -49,7 +49,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 func TestGuardRemoved(t *testing.T) {
 	const check, step = "/s/hdds-13086/check?v=d1.turns", "/s/hdds-13086?v=d1.turns"
 	s := hdds13086.Scenario()
-	guard := engine.Mutation{Kind: engine.Unguarded, Action: "pick", What: "the next task waits until the repair of c1 is done"}
+	guard := engine.Mutation{Kind: engine.Unguarded, Action: "pick", What: "the next task waits until c1 is reconciled"}
 	build, panics := s.Build, &atomic.Bool{}
 	s.Build = func(u engine.Setup) engine.Machine { return engine.Mutate(build(u), guard, panics) }
 	c := web.Config{Scenarios: []*engine.Scenario{s}}

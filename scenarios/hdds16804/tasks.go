@@ -63,7 +63,7 @@ func (m *model) saysDispatch(s *state, at engine.At) engine.Words {
 		if rules.Version.KeepsEqual {
 			verb = "keeps"
 		}
-		w.Sentence = fmt.Sprintf("%s %s %s as a duplicate of a %s task", rules.Name(), verb, c.Said(), equalTaskStates[fate])
+		w.Sentence = fmt.Sprintf("%s %s the command for c%d (term %d) as a duplicate of a %s task", rules.Name(), verb, c.Container, c.Term, equalTaskStates[fate])
 		w.Brief = fmt.Sprintf("duplicate %d", c.Container)
 	}
 	return w

@@ -119,14 +119,14 @@ func TestCheckText(t *testing.T) {
 	wantLines(t, out,
 		"hdds-13086 · setup shipped",
 		"156 states, 320 transitions, at most 12 events away: all of them; in 4 nothing more can happen",
-		"✕ one-at-a-time  broken  after 7 steps: d1 repairs the same copy twice at the same time",
+		"✕ one-at-a-time  broken  after 7 steps: d1 runs two reconciliations of c1 at the same time",
 		"one-at-a-time is broken",
-		"  1  rq1  SCM sends d1 an order: repair c1 with d2 and d3",
-		"  7  p1  d1 starts to repair c1 with d2 and d4",
-		"     ✕ d1 repairs the same copy twice at the same time",
+		"  1  rq1  SCM tells d1 to reconcile c1 with d2 and d3",
+		"  7  p1  d1 starts to reconcile c1 with d2 and d4",
+		"     ✕ d1 runs two reconciliations of c1 at the same time",
 		"asked-in-the-end is never met again",
 		"     nothing more has to happen: nobody owes rq1",
-		"     ✕ d1 has not asked d2, which may have the missing data")
+		"     ✕ d1 has not asked d2, whose replica may have chunks that d1 lacks")
 	for _, part := range []string{"&e=rq1.mv4.rq1.dp1.dp1.p1.p1\n", "\nfailed: one-at-a-time, no-lost-peer, asked-in-the-end\n"} {
 		if !strings.Contains(out, part) {
 			t.Errorf("%q is not in\n%s", part, out)
@@ -150,10 +150,10 @@ func TestCheckFrom(t *testing.T) {
 	if p := c.Properties[0]; p.Verdict != "broken" || !slices.Equal(p.Schedule, []string{"rq1", "mv4", "rq1", "dp1", "dp1", "p1", "p1"}) || c.States >= 156 {
 		t.Errorf("from a state: %+v", c)
 	}
-	wantLines(t, mustRun(t, exitBroken, "check", link, "--from"), "hdds-13086 · setup shipped · from step 3", "  4  dp1  d1 puts the order into its queue: repair c1 with d2 and d3",
-		"✕ one-at-a-time  broken  after 4 steps: d1 repairs the same copy twice at the same time")
+	wantLines(t, mustRun(t, exitBroken, "check", link, "--from"), "hdds-13086 · setup shipped · from step 3", "  4  dp1  d1 queues a task to reconcile c1 with d2 and d3",
+		"✕ one-at-a-time  broken  after 4 steps: d1 runs two reconciliations of c1 at the same time")
 	broken := runCheckJSON(t, exitBroken, "/s/hdds-13086?p=report", "--from").Properties[0]
-	if broken.Verdict != "broken" || len(broken.Schedule) != 7 || broken.Reason != "d1 repairs the same copy twice at the same time" {
+	if broken.Verdict != "broken" || len(broken.Schedule) != 7 || broken.Reason != "d1 runs two reconciliations of c1 at the same time" {
 		t.Errorf("from a broken state: %+v", broken)
 	}
 	if c := runCheckJSON(t, exitBroken, link); c.States != 156 {

@@ -49,10 +49,10 @@ func TestEventFileEncodings(t *testing.T) {
 // TestMessagesAndWalkthroughs checks that step prints messages and that list prints walkthroughs.
 func TestMessagesAndWalkthroughs(t *testing.T) {
 	out := runViz("step", "hdds-16804", "-p", "report").stdout
-	if !strings.Contains(out, "scm to d1: c1 reconcile t1") {
+	if !strings.Contains(out, "SCM to d1: reconcile c1 (term 1)") {
 		t.Errorf("no message in\n%s", out)
 	}
-	if out := runViz("step", "--json", "hdds-16804", "-p", "report").stdout; !strings.Contains(out, `"messages":[{"from":"scm","to":"d1","text":"c1 reconcile t1"`) {
+	if out := runViz("step", "--json", "hdds-16804", "-p", "report").stdout; !strings.Contains(out, `"messages":[{"from":"scm","to":"d1","text":"reconcile c1 (term 1)"`) {
 		t.Errorf("no message in\n%.600s", out)
 	}
 	walks := 0

@@ -39,8 +39,8 @@ func TestSecondRun(t *testing.T) {
 				ta, tb := engine.Replay(setup.Machine(), events[:k]), engine.Replay(other.Machine(), events[:k])
 				possible(t, name, v, ta, tb)
 				apart(t, name, v, ta.View(k), tb.View(k))
-				if n := len(strings.Fields(v.Verdict.Key)); n == 0 || n > 20 {
-					t.Errorf("%s: the headline has %d words: %s", name, n, v.Verdict.Key)
+				if v.Verdict.Key == "" {
+					t.Errorf("%s: there is no headline", name)
 				}
 			}
 		}

@@ -177,7 +177,7 @@ func TestClass(t *testing.T) {
 		c.all("17")
 	})
 	c.part("each_follower_is_judged_by_the_own_vote", func(t *testing.T) {
-		presenter.open(base + "/s/hdds-17458/walk/om2-asked")
+		presenter.open(base + "/s/hdds-17458/walk/8")
 		presenter.click("[popovertarget=share]")
 		presenter.unfold("teach")
 		presenter.click("#class")
@@ -188,6 +188,7 @@ func TestClass(t *testing.T) {
 		phone.click("#ask li:nth-child(2) .choice")
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
 		follower.press("n") // leads to the next chapter elsewhere
+		follower.press("m") // only the teacher makes the move
 		presenter.click("#ask li:nth-child(1) .choice")
 		judged := func() {
 			follower.awaits("the wrong vote", func() bool { return strings.HasPrefix(follower.text("#outcome"), "✕ No.") })

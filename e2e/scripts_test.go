@@ -15,7 +15,7 @@ import (
 // checker. This list only shrinks.
 var uncheckedScripts = []string{
 	"app.js", "ask.js", "beside.js", "build.js", "copy.js", "details.js", "history.js", "idiomorph.js",
-	"keys.js", "left.js", "lost.js", "matched.js", "notes.js", "older.js", "page.js", "play.js",
+	"keys.js", "left.js", "lost.js", "matched.js", "notes.js", "older.js", "page.js",
 	"player.js", "present.js", "results.js", "room.js", "scroll.js", "theme.js", "votes.js",
 }
 

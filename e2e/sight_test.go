@@ -12,29 +12,6 @@ var screens = []struct {
 	width, height int
 }{{"1440", 1440, 789}, {"1280", 1280, 585}, {"390", 390, 664}}
 
-// unseen lists what a chapter tells and a reader does not see without scrolling: the title, the
-// sentences, the question with its answers or the button, and beside them the picture. On a
-// phone the picture may follow.
-const unseen = `[...document.querySelectorAll("#chapter, .tale > .says > p, .tale > .outcome, .tale > .ask:not(details) :is(h2, .choice), #turn-next.main" + (innerWidth < 820 ? "" : ", .scene .who"))].map((e) => {
-	const r = e.getBoundingClientRect(), bar = document.querySelector(".turns"), fixed = getComputedStyle(bar).position === "fixed" && !bar.contains(e);
-	const low = fixed ? bar.getBoundingClientRect().top : innerHeight;
-	if (r.height && r.top >= 0 && r.left >= 0 && r.right <= innerWidth + 1 && r.bottom <= low + 1) return "";
-	return e.textContent.trim().slice(0, 40) + ": " + Math.round(r.bottom - low) + " pixels too low";
-}).filter(Boolean).join("\n")`
-
-// look checks at each size that all of a chapter is in sight.
-func look(t *testing.T, tb *tab, shot string) {
-	t.Helper()
-	for _, screen := range screens {
-		tb.size(screen.width, screen.height)
-		if missed := eval[string](tb, "scrollTo(0, 0); "+unseen); missed != "" {
-			t.Errorf("%s at %s:\n%s", tb.location(), screen.name, missed)
-		}
-		tb.screenshot(shot + "-" + screen.name)
-	}
-	tb.size(screens[0].width, screens[0].height)
-}
-
 // hidden are the first cells that break a property, or else that changed, of tables that
 // are wider than a phone, where they are out of sight sideways.
 const hidden = `[...document.querySelectorAll(".widelog, .wideboard")].flatMap((box) => {

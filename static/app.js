@@ -4,7 +4,7 @@ import { Idiomorph } from "./idiomorph.js";
 import { root, say, view } from "./page.js";
 import { keyboard, popped } from "./keys.js";
 import { danger, unpreview } from "./beside.js";
-import { play, stop } from "./play.js";
+import { play, played, stop } from "./play.js";
 import { unfold } from "./details.js";
 import { slide } from "./stage.js";
 import { marks } from "./ask.js";
@@ -220,7 +220,8 @@ function morph(html) {
   if (view().dataset.chapter && view().dataset.chapter !== chapter) { // a new one is read from its beginning
     for (const box of [view(), window]) box.scrollTo(0, 0);
     view().querySelector("#chapter").focus({ preventScroll: true });
-  } else if (result && !answered) result.focus();
+  } else if (result && !answered) (focus.matches(".your-move.switch") ? focus : result).focus();
+  else if (focus.matches("a.choice") && view().querySelector(".due")) view().querySelector(".due").focus(); // after a guess
   else refocus(focus, node);
 }
 
@@ -235,6 +236,7 @@ function refocus(was, node) {
 function settle() {
   document.title = view().dataset.title;
   watched();
+  played();
   mark();
   refresh();
   const say = document.getElementById("say");
@@ -279,7 +281,7 @@ addEventListener("toggle", ({ target: part }) => {
 // move is a step along the newest run. While an event is being added in a run
 // whose address the page does not have, there is nothing to count from.
 function move(step, of) {
-  if (!stepping()) return false;
+  if (!stepping() || view().dataset.chapter) return false;
   const run = newest();
   if (run.length === null) return true;
   const to = at(run, step(run));
@@ -298,7 +300,7 @@ function pressed(el, url) {
   if (vote(el)) return true;
   const of = press(false);
   if ("leaves" in el.dataset && open()) leave({ ...shown, url: shown.run });
-  if (play(el, (url, how) => go(to(url), how, of))) return true;
+  if (play(el, url, (url, how) => go(to(url), how, of))) return true;
   if (el.dataset.move) return (open() || waits()) && move(moves[el.dataset.move], of);
   if (el.dataset.step) return go(at(shown, +el.dataset.step), "push", of);
   if (el.classList.contains("ev") || el.dataset.event) {
@@ -318,7 +320,7 @@ addEventListener("click", (e) => {
 
 addEventListener("submit", (e) => {
   const form = e.target, button = e.submitter;
-  if (!["run", "asking"].includes(form.id) || !button || button.hasAttribute("formaction")) return; // a file is saved by the browser
+  if (!["run", "asking", "turn"].includes(form.id) || !button || button.hasAttribute("formaction")) return; // a file is saved by the browser
   const data = new FormData(form, button);
   if (button.name && !data.has(button.name)) data.set(button.name, button.value); // older browsers leave the button out
   if (button.value !== "set") for (const name of [...data.keys()]) if (name.startsWith("set.")) data.delete(name);

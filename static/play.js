@@ -1,42 +1,64 @@
-// The way from one chapter to the next, step by step. Each step is long enough to be read, and
-// all of them are soon over. Any key, and any press, ends it.
-const longest = 8000, readable = 900; // milliseconds: of the whole way, of a step
+// Plays the steps of a chapter on the stage while its text stays. Each step is an address of its
+// own, so a class sees it too, and a pause is just the page of that step.
 
-let way = null, timer;
+const longest = 10000; // milliseconds for all steps of a way
+const slowest = 900; // for one step
+const fastest = 300;
 
-// play shows the way to a link. show goes to an address, and reports whether it does: the first
-// one has an entry in the history, and the others replace it. It is false when there is no way,
-// or when the system asks for less motion.
-export function play(link, show) {
-  const first = +link.dataset.first, last = +link.dataset.last, href = link.getAttribute("href");
-  if (!("first" in link.dataset) || matchMedia("(prefers-reduced-motion: reduce)").matches || !show(`${href}?k=${first}`, "push")) return false;
-  way = { first, last, href, show, shown: first, begun: performance.now(), pace: Math.min(readable, longest / (last - first + 1)) };
-  timer = setTimeout(next, way.pace);
-  return true;
+const root = document.documentElement;
+
+/** @typedef {(url: string, how: string) => boolean} Show goes to an address, and reports whether it does */
+
+/** @type {{ step: number, last: number, end: string, pace: number, show: Show } | null} */
+let way = null;
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let timer;
+
+/**
+ * Handles a press on a control of a chapter, and reports whether it has. Any press stops the way.
+ * Steps play by themselves only if the system allows motion.
+ * @param {HTMLElement} control
+ * @param {string} url where the control leads without a script
+ * @param {Show} show
+ */
+export function play(control, url, show) {
+  const wasPlaying = way !== null;
+  const isPlayer = control.id === "replay";
+  stop();
+  if (isPlayer && wasPlaying) return true;
+  // A teacher's guess would end the vote of the class, so it shows the answer at once.
+  if ("presents" in root.dataset && url.includes("?guess=")) return show(url.replace("?guess=", "?answer="), "push");
+  const { first, last, end } = control.dataset;
+  if (!first || !last || !end) return isPlayer && show(url, "replace");
+  if (!isPlayer && matchMedia("(prefers-reduced-motion: reduce)").matches) return false;
+  const pace = Math.max(fastest, Math.min(slowest, longest / (+last - +first)));
+  way = { step: +first, last: +last, end, pace, show };
+  root.toggleAttribute("data-playing", true);
+  return advance(isPlayer ? "replace" : "push");
 }
 
-// next leaves out a step for which the network was too slow: the way takes as long.
-function next() {
-  const { first, last, href, show, shown, begun, pace } = way;
-  const due = Math.min(last, first + Math.floor((performance.now() - begun) / pace));
-  way.shown = due;
-  if (due < last) timer = setTimeout(next, pace / 2);
-  else stop();
-  if (due > shown && !show(due < last ? `${href}?k=${due}` : href, "replace")) location.assign(href);
+/**
+ * Asks for the step that is due.
+ * @param {string} how what the history does with it
+ */
+function advance(how) {
+  if (!way) return false;
+  const { step, last, end, show } = way;
+  const isShown = show(step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end, how);
+  if (!isShown || step === last) stop();
+  return isShown;
 }
 
-// stop leaves the way where it is.
+/** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
+export function played() {
+  if (!way || document.getElementById("view")?.dataset.step !== `${way.step}`) return;
+  way.step++;
+  timer = setTimeout(advance, way.pace, "replace");
+}
+
+/** Leaves the way where it is. */
 export function stop() {
   clearTimeout(timer);
   way = null;
-}
-
-for (const type of ["keydown", "pointerdown"]) {
-  addEventListener(type, (e) => {
-    if (!way || /^(Shift|Control|Alt|Meta)$/.test(e.key)) return;
-    e.preventDefault();
-    e.stopPropagation();
-    way.show(way.href, "replace");
-    stop();
-  }, true);
+  root.removeAttribute("data-playing");
 }

@@ -16,7 +16,7 @@ export function presenting(follow) {
   });
   addEventListener("keydown", (e) => {
     if (!presents() || e.ctrlKey || e.metaKey || e.altKey || e.target.closest?.("input,select,textarea")) return;
-    const press = { PageDown: ["[aria-keyshortcuts=n]", "#go-forward"], PageUp: ["[aria-keyshortcuts=p]", "#go-back"] }[e.key];
+    const press = { PageDown: ["[aria-keyshortcuts~=n]", "#go-forward"], PageUp: ["[aria-keyshortcuts~=p]", "#go-back"] }[e.key];
     if (press) press.some((at) => view().querySelector(at)?.click() ?? !!view().querySelector(at));
     else if (e.key === "b" || e.key === ".") root.toggleAttribute("data-blank");
     else return;

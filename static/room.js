@@ -144,6 +144,10 @@ export function heard({ room, url }, html) {
 // class. A control that followers do not see leads nowhere.
 export function vote(el) {
   if (!along() || playing()) return false;
+  if (el.matches(".your-move")) {
+    say("The teacher makes this move. Look around to try it yourself.");
+    return true;
+  }
   if (!place(el)) return !el.getClientRects().length;
   choose(place(el));
   say();

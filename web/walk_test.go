@@ -3,6 +3,7 @@ package web_test
 import (
 	"fmt"
 	"net/http"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -13,45 +14,66 @@ import (
 	"interleave/web"
 )
 
+// lessonSite serves HDDS-17458 with the walkthrough of testdata/lesson.
+func lessonSite(t *testing.T) *web.Site {
+	t.Helper()
+	s := *engine.Find(listed(), "hdds-17458")
+	s.Stories = os.DirFS("testdata/lesson")
+	return start(t, web.Config{Scenarios: []*engine.Scenario{&s}})
+}
+
 // TestWalkAnswers: what the addresses of a walkthrough answer.
 func TestWalkAnswers(t *testing.T) {
-	h := reading()
+	const w = "/s/hdds-17458/walk"
+	h := lessonSite(t)
 	for _, c := range []struct {
 		target string
 		status int
 		says   string // in the page, or the Location of a redirect
 	}{
-		{"/s/hdds-17458/walk", 200, "The bucket that came back"},
-		{"/s/hdds-17458/walk/", 302, "/s/hdds-17458/walk"},
-		{"/s/hdds-17458/walk/is-back", 200, "Chapter 1 of 10"},
-		{"/s/hdds-17458/walk/Is-Back/", 302, "/s/hdds-17458/walk/is-back"},
-		{"/s/hdds-17458/walk/is-back?answer=4b5a", 302, "/s/hdds-17458/walk/is-back"},
-		{"/s/hdds-17458/walk/om2-asked", 200, "Show the answer"},
-		{"/s/hdds-17458/walk/om2-asked?answer=4b5a", 200, "Right. The answer is:"},
-		{"/s/hdds-17458/walk/om2-asked?answer=5653", 200, "No. The answer is:"},
-		{"/s/hdds-17458/walk/om2-asked?answer=shown", 200, "The answer is:"},
-		{"/s/hdds-17458/walk/om2-asked?answer=0000", 302, "/s/hdds-17458/walk/om2-asked"},
-		{"/s/hdds-17458/walk/om2-asked?k=12", 200, "Step 1 of 3 on the way"},
-		{"/s/hdds-17458/walk/om2-asked?k=14", 302, "/s/hdds-17458/walk/om2-asked"},
-		{"/s/hdds-17458/walk/om2-asked?k=x", 400, "k is the number of a step"},
-		{"/s/hdds-17458/walk/om2-asked?answer=%3Cb%3E", 400, "can end with answer= or k="},
-		{"/s/hdds-17458/walk/summary", 200, "You can stop here."},
-		{"/s/hdds-17458/walk/simple-fix", 200, "For maintainers, 1 of 4"},
-		{"/s/hdds-17458/walk/short", 302, "/s/hdds-17458/walk/short/is-back"},
-		{"/s/hdds-17458/walk/short/om2-asked", 200, "Chapter 4 of 5"},
-		{"/s/hdds-17458/walk/short/patch", 302, "/s/hdds-17458/walk/patch"},
-		{"/s/hdds-17458/walk/1", 302, "/s/hdds-17458/walk/same-list"},
-		{"/s/hdds-17458/walk/08?answer=5653", 302, "/s/hdds-17458/walk/om2-asked?answer=5653"},
-		{"/s/hdds-17458/walk/99", 200, "This link is for chapter 99 of an older walkthrough, so you see the nearest one."},
-		{"/s/hdds-17458/walk/0", 404, "A chapter of a walkthrough has a name"},
-		{"/s/hdds-17458/walk/nothing", 404, `has no chapter "nothing"`},
+		{w, 200, "A lesson for tests"},
+		{w + "/", 302, w},
+		{w + "/harm", 200, "Chapter 1 of 6"},
+		{w + "/Harm/", 302, w + "/harm"},
+		{w + "/harm?answer=4b5a", 302, w + "/harm"},
+		{w + "/harm?answer=shown", 302, w + "/harm"},
+		{w + "/decides", 200, "Guess, then find out: Let om2 apply the next entry."},
+		{w + "/decides?guess=5653", 200, "Now find out:"},
+		{w + "/decides?guess=0000", 302, w + "/decides"},
+		{w + "/decides?answer=4b5a", 200, "Right. The answer is:"},
+		{w + "/decides?answer=5653", 200, "No. The answer is:"},
+		{w + "/decides?answer=shown", 200, "The answer is:"},
+		{w + "/decides?answer=0000", 302, w + "/decides"},
+		{w + "/decides?k=11", 200, "om2 still has the delete marker"},
+		{w + "/decides?k=10", 302, w + "/decides"},
+		{w + "/decides?k=14", 302, w + "/decides"},
+		{w + "/decides?k=x", 400, "k is the number of a step"},
+		{w + "/decides?answer=%3Cb%3E", 400, "can end with answer=, guess= or k="},
+		{w + "/patch?answer=shown", 200, "Your move: om2 runs the patch."},
+		{w + "/patch?k=17&answer=shown", 302, w + "/patch?answer=shown&k=17"},
+		{w + "/patch?answer=shown&k=17", 200, "Now om2 waits for its flush."},
+		{w + "/patch?answer=shown&k=3", 302, w + "/patch?answer=shown"},
+		{w + "/patch?guess=5653", 302, w + "/patch"},
+		{w + "/summary", 200, "You can stop here."},
+		{w + "/summary?k=0", 200, "Step 0 The start"},
+		{w + "/other-fix", 200, "For maintainers, 1 of 1"},
+		{w + "/om1-deletes", 302, w + "/deletes"},
+		{w + "/short", 302, w + "/short/harm"},
+		{w + "/short/decides", 200, "Chapter 3 of 4"},
+		{w + "/short/patch", 302, w + "/patch"},
+		{w + "/1", 302, w + "/log"},
+		{w + "/08?answer=5653", 302, w + "/decides?answer=5653"},
+		{w + "/99", 200, "This link is for chapter 99 of an older walkthrough, so you see the nearest one."},
+		{w + "/0", 404, "A chapter of a walkthrough has a name"},
+		{w + "/nothing", 404, `has no chapter "nothing"`},
 		{"/s/hdds-1/walk/1", 404, `no report "hdds-1"`},
-		{"/s/hdds-17458?k=14&p=report&t=om2-asked", 200, "Back to the walkthrough"},
-		{"/s/hdds-17458?t=3", 302, "/s/hdds-17458?t=note"},
-		{"/s/hdds-17458?t=short.note", 200, "Back to the walkthrough"},
+		{"/s/hdds-17458?k=14&p=report&t=decides", 200, "Back to the walkthrough"},
+		{"/s/hdds-17458?t=7", 302, "/s/hdds-17458?t=deletes"},
+		{"/s/hdds-17458?t=om1-deletes", 302, "/s/hdds-17458?t=deletes"},
+		{"/s/hdds-17458?t=short.deletes", 200, "Back to the walkthrough"},
 		{"/s/hdds-17458?t=nothing", 302, "/s/hdds-17458"},
 		{"/s/hdds-17458?t=99", 200, "This link is from chapter 99 of an older walkthrough"},
-		{"/s/hdds-17458/go?p=report&t=note&to=k.14", 302, "/s/hdds-17458?k=14&p=report&t=note"},
+		{"/s/hdds-17458/go?p=report&t=deletes&to=k.14", 302, "/s/hdds-17458?k=14&p=report&t=deletes"},
 	} {
 		r := get(h, c.target)
 		if r.StatusCode != c.status {
@@ -70,9 +92,8 @@ func TestWalkAnswers(t *testing.T) {
 	}
 }
 
-// TestChapters: each chapter is filled in and tells what it announces in at most
-// as many words as are announced; an answer to its question leads to a page,
-// and its outcome to the state that shows it.
+// TestChapters checks that each chapter is filled in, and that its stage has what it speaks of and
+// its move. An answer leads to a page, and its outcome to the state that shows it.
 func TestChapters(t *testing.T) {
 	h := reading()
 	for _, s := range listed() {
@@ -89,13 +110,11 @@ func TestChapters(t *testing.T) {
 			if strings.Contains(page, "{{") || regexp.MustCompile(`\[\[[A-Za-z]`).MatchString(page) || !strings.Contains(page, "> "+c.Title+" <") && !strings.Contains(page, ">"+c.Title+"<") {
 				t.Errorf("%s is not filled in, or lacks its title", target)
 			}
-			_, says, _ := strings.Cut(page, `data-say="`)
-			says, _, _ = strings.Cut(says, `"`)
-			if n := len(strings.Fields(says)); n < 4 || n > 40 {
-				t.Errorf("%s announces %d words: %s", target, n, says)
+			if cells, _ := c.First().Told(); len(cells) > 0 && !regexp.MustCompile(`class="place [^"]*front|class="undrawn"`).MatchString(page) {
+				t.Errorf("%s shows none of %v", target, cells)
 			}
-			if !strings.Contains(page, `id="fact-`) {
-				t.Errorf("%s does not show what it speaks of", target)
+			if hasControl := strings.Contains(page, `class="your-move`); hasControl != (c.Move != nil) {
+				t.Errorf("%s has a control on its stage: %v", target, hasControl)
 			}
 			if c.Ask == nil {
 				continue
@@ -116,49 +135,45 @@ func TestChapters(t *testing.T) {
 	}
 }
 
-// TestWorksheet: a worksheet has each question without its answer, and all answers at the end.
-// The speaker's notes have the answer beside the question, and why the others are wrong.
+// TestWorksheet checks that the glossary comes first, and the answers last. The speaker's notes
+// have the answer beside the question, and the moves.
 func TestWorksheet(t *testing.T) {
-	const why = "But om2 still has its note, and takes it for a snapshot."
-	sheet, answers, _ := strings.Cut(read(t, "/s/hdds-17458/walk"), `id="solutions"`)
+	const why = "It takes the marker for a snapshot."
+	h := lessonSite(t)
+	sheet, answers, _ := strings.Cut(body(t, get(h, "/s/hdds-17458/walk")), `id="solutions"`)
+	if n := strings.Count(sheet, "data-stage="); n != 5 {
+		t.Errorf("5 chapters have %d stages", n)
+	}
 	sheet, answers = text(sheet), text(answers)
 	if strings.Contains(sheet, why) || !strings.Contains(answers, why) || !strings.Contains(answers, "B: CONTAINS_SNAPSHOT") {
 		t.Errorf("the worksheet has its answers in another place than the end:\n%s\nand then\n%s", sheet, answers)
 	}
-	for _, has := range []string{"Now om2 is to delete the bucket. What does it answer?", "bucket deleted"} {
-		if !strings.Contains(sheet, has) {
-			t.Errorf("the worksheet lacks %q", has)
-		}
+	if !regexp.MustCompile(`Terms.*Delete marker.*1 · The harm.*What does om2 return\?.*om2 runs the patch\. ?Now om2 waits`).MatchString(sheet) {
+		t.Errorf("the worksheet lacks the glossary, the question or the move:\n%s", sheet)
 	}
-	notes := text(read(t, "/s/hdds-17458/notes"))
-	for _, has := range []string{"4 min", "Usual mistake", why} {
+	notes := text(body(t, get(h, "/s/hdds-17458/notes")))
+	for _, has := range []string{"4 min", "Usual mistake", why, "Patch om2."} {
 		if !strings.Contains(notes, has) {
 			t.Errorf("the speaker's notes lack %q", has)
 		}
 	}
 }
 
-// TestNothingAhead: beside an open question nothing tells what comes, and no banner of rules
-// stands over a lesson.
+// TestNothingAhead checks that no page before the answer to a question gives it away.
 func TestNothingAhead(t *testing.T) {
-	h := reading()
-	page, _, _ := strings.Cut(body(t, get(h, "/s/hdds-17458/walk/om2-asked")), `<nav id="presets"`) // which tell of what the model has
-	if n := strings.Count(page, "CONTAINS_SNAPSHOT"); n != 1 {                                      // among the choices
-		t.Errorf("the answer stands %d times on the page of the open question", n)
-	}
-	for _, tells := range []string{"breaks 2", "can break", "Cannot happen now", "claim 10", `aria-label="verdict"`} {
-		if strings.Contains(page, tells) {
-			t.Errorf("the page of the open question has %q", tells)
+	h := lessonSite(t)
+	for chapter, want := range map[string]int{"harm": 0, "decides?k=13": 0, "decides": 1, "decides?guess=5653": 1} {
+		_, page, _ := strings.Cut(body(t, get(h, "/s/hdds-17458/walk/"+chapter)), "<main")
+		page, _, _ = strings.Cut(page, "</main>")
+		if n := strings.Count(text(page), "CONTAINS_SNAPSHOT"); n != want || strings.Contains(page, "claim 10") {
+			t.Errorf("%s has the answer %d times, want %d and no claim", chapter, n, want)
 		}
 	}
-	answered := body(t, get(h, "/s/hdds-17458/walk/om2-asked?answer=5653"))
+	answered := body(t, get(h, "/s/hdds-17458/walk/decides?answer=5653"))
 	for _, tells := range []string{"claim 10", "with the setup skip-marker", "you said this"} {
 		if !strings.Contains(answered, tells) {
 			t.Errorf("the page of the answered question lacks %q", tells)
 		}
-	}
-	if strings.Contains(answered, `aria-label="verdict"`) {
-		t.Error("the page of the answered question has a banner of rules")
 	}
 }
 

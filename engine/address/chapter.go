@@ -1,6 +1,7 @@
 package address
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -19,33 +20,34 @@ const ShortVersion = "short"
 
 // Chapter is the address of a chapter of a walkthrough:
 //
-//	/s/ID/walk/NAME [?] answer= | k=
+//	/s/ID/walk/NAME [?] answer= k= | guess=
 //	/s/ID/walk/short/NAME …
 //	/s/ID/walk/N …
 //
 // The second form stays in the short version. The third one is that of older links, in which
 // chapters had numbers. An answer is the key of a choice that the chapter's question offers,
-// or "shown"; absent: the question is open. A step, from 0, is one on the way to the chapter
-// from the one before it.
+// or "shown"; absent: the question is open, and the chapter's move is not made. A guess is such
+// a key before the move. A step, from 0, is one on the way to what the chapter shows.
 type Chapter struct {
 	Scenario *engine.Scenario
 	N        int    // number in an older link, from 1; 0: it has none
 	Name     string // empty: it has a number, or it is the first chapter
 	Short    bool   // of the short version
 	Answer   string
+	Guess    string
 	Way      bool // it is on the way, at Step
 	Step     int
 }
 
 // On is a step on the way to the chapter.
 func (c Chapter) On(step int) Chapter {
-	c.Answer, c.Way, c.Step = "", true, step
+	c.Answer, c.Guess, c.Way, c.Step = "", "", true, step
 	return c
 }
 
 // Plain is the chapter without an answer, and at its own step.
 func (c Chapter) Plain() Chapter {
-	c.Answer, c.Way, c.Step = "", false, 0
+	c.Answer, c.Guess, c.Way, c.Step = "", "", false, 0
 	return c
 }
 
@@ -61,7 +63,7 @@ func (c Chapter) String() string {
 		}
 	}
 	var q parts
-	for _, p := range table {
+	for _, p := range slices.Backward(table) { // a class knows an answer by the start of the query
 		if p.writeWalk != nil {
 			q.put(p.Key.Key, p.writeWalk(c))
 		}
@@ -114,19 +116,25 @@ func (c *Chapter) readID(id string) bool {
 }
 
 func (c *Chapter) readQuery(query string) error {
-	query, _, _ = Strip(query, "answer")
+	query, _, _ = Strip(query, "answer", "guess")
 	if query == "" {
 		return nil
 	}
-	key, value, _ := strings.Cut(query, "=")
-	if p, ok := partOf(key); ok && p.readWalk != nil {
-		return p.readWalk(c, value)
+	for pair := range strings.SplitSeq(query, "&") {
+		key, value, _ := strings.Cut(pair, "=")
+		p, ok := partOf(key)
+		if !ok || p.readWalk == nil {
+			return c.unreadable(pair)
+		}
+		if err := p.readWalk(c, value); err != nil {
+			return err
+		}
 	}
-	return c.unreadable(query)
+	return nil
 }
 
 func (c *Chapter) unreadable(query string) error {
-	return malformed(c.Scenario, "The link of a chapter can end with answer= or k=, but not with %s.", engine.Quote(query))
+	return malformed(c.Scenario, "The link of a chapter can end with answer=, guess= or k=, but not with %s.", engine.Quote(query))
 }
 
 // readStep reads k.
@@ -150,10 +158,20 @@ func (c Chapter) step() string {
 // readAnswer reads answer: a hash of the chosen text. So a link keeps its meaning when the
 // walkthrough gets another choice.
 func (c *Chapter) readAnswer(answer string) error {
-	if strings.Trim(answer, "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
-		return c.unreadable("answer=" + answer)
-	}
 	c.Answer = answer
+	return c.checkChoice("answer", answer)
+}
+
+func (c *Chapter) readGuess(guess string) error {
+	c.Guess = guess
+	return c.checkChoice("guess", guess)
+}
+
+// checkChoice returns an error if a value cannot be the key of a choice.
+func (c *Chapter) checkChoice(key, value string) error {
+	if strings.Trim(value, "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
+		return c.unreadable(key + "=" + value)
+	}
 	return nil
 }
 

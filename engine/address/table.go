@@ -67,6 +67,8 @@ var table = []part{
 		runs: true, read: (*Address).readAskFrom, write: relative.askFrom},
 	{Key: Key{"answer", "in a walkthrough: the answer to the question of the chapter", "answer=shown"},
 		readWalk: (*Chapter).readAnswer, writeWalk: func(c Chapter) string { return c.Answer }},
+	{Key: Key{"guess", "in a walkthrough: the answer that was given before the move", "guess=4b5a"},
+		readWalk: (*Chapter).readGuess, writeWalk: func(c Chapter) string { return c.Guess }},
 	{Key: Key{Key: taken}, note: func(value string) string { return TakenOff(takenFrom(value)) }},
 	{Key: Key{Key: drawn}, note: saysDrawn},
 	{Key: Key{Key: filed}, note: func(value string) string { return otherwiseFrom(value).String() }},

@@ -70,4 +70,3 @@ func (p *pen) drawVerdict(y int, v stepview.Verdict) int {
 	}
 	return y + len(lines)*high + 22
 }
-

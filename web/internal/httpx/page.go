@@ -50,7 +50,7 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 			return
 		}
 		path, query, _ := strings.Cut(e.Path(r.URL.RequestURI()), "?")
-		ours, others, notes := address.Strip(query, "answer")
+		ours, others, notes := address.Strip(query, "answer", "guess")
 		if ours != "" {
 			path += "?" + ours
 		}

@@ -10,15 +10,14 @@ import (
 type Chapter struct {
 	Frame
 	Issue, Heading string
-	About          string // address of the page about the scenario
+	Report         Report
 	Stepping       string // address of the state
-	Say            string // the chapter in at most 40 words, for a screen reader
+	Say            string // the chapter in a sentence, for a screen reader
 	Summary        string // its text, for a link in a chat
 	Form           AddressForm
 	Notices        []Notice
 	Share          Share
 	Step, Length   int             // of the run
-	State          templ.Component // the whole state, which is closed at first
 	Menus          templ.Component // those that are the same at every step
 }
 

@@ -191,6 +191,7 @@ func (h *Handler) addressesByRole(at string) (presenter, followers string) {
 		return at, at // which has no page, or says what is wrong with it
 	}
 	if c := target.Chapter; c.Is() {
+		c.Guess = ""
 		if c.Answer != "" {
 			c.Answer = address.Revealed
 		}

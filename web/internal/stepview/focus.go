@@ -2,7 +2,6 @@ package stepview
 
 import (
 	"interleave/engine"
-	"interleave/engine/walk"
 	"interleave/web/internal/page"
 )
 
@@ -23,30 +22,12 @@ func (f focus) hides(key string, c engine.Cell) bool {
 	return !f.told[key] && (f.hidden[key] || len(f.hidden) > 0 && c.Derived)
 }
 
-// ChapterFocus is the chapter that a page shows beside its state: a part of it, the keys of the
-// cells that it hides, and the step from which its marks count, which From puts into words.
-// With From empty they count from the step before.
-type ChapterFocus struct {
-	Part   walk.Part
-	Hidden map[string]bool
-	Step   int
-	From   string
-}
-
-// Chapter begins the page of a chapter with its state: the whole board, what the chapter
-// speaks of first. link is the whole address of the chapter.
-func (u *Run) Chapter(b ChapterFocus, link string, short page.ShortForm) page.Chapter {
-	u.focus = focus{on: true, told: map[string]bool{}, hidden: b.Hidden, since: b.From}
-	if b.From != "" {
-		u.from, u.before = b.Step, u.trace.View(b.Step)
-	}
-	cells, components := b.Part.Told()
-	for _, key := range append(cells, components...) {
-		u.focus.told[key] = true
-	}
+// Chapter returns what the page of a chapter shares with the step page of its state. link is the
+// whole address of the chapter.
+func (u *Run) Chapter(link string, short page.ShortForm) page.Chapter {
 	s := u.a.Scenario
 	return page.Chapter{
-		Frame: u.places.Frame(u.title(), steppingSheets...), Issue: s.Issue, Heading: s.Title, About: u.places.About(s),
-		Form: u.form(), Share: u.Share(link, short), Step: u.a.Step, Length: u.trace.Len(), State: u.state(), Menus: u.menus(),
+		Frame: u.places.Frame(u.title(), steppingSheets...), Issue: s.Issue, Heading: s.Title,
+		Form: u.form(), Share: u.Share(link, short), Step: u.a.Step, Length: u.trace.Len(), Menus: u.menus(),
 	}
 }

@@ -1,4 +1,4 @@
-// Package storyview has the pages of a walkthrough: a chapter beside the state that it speaks
+// Package storyview has the pages of a walkthrough: a chapter above the stage that it speaks
 // of, a worksheet to print, and a speaker's notes.
 package storyview
 
@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/stage"
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -24,99 +25,66 @@ type View struct {
 	OnFailure func(*engine.Failure) // is called if the model fails in a part of a page
 }
 
-// Page is the page of a chapter: before its question is answered, what it shows, or a step on
-// the way to it.
+// Page is the page of a chapter: before the reader's turn, after it, or on the way to either.
 type Page struct {
 	page.Chapter
-	lesson       lesson
-	scene        scene
-	stepSentence string // the step on the way in words
+	lesson lesson
+	stage  *stage.Stage
 }
 
 // Chapter makes the page for an address that Resolve gave. link adds the host to an address.
 func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) string, short page.ShortForm) Page {
 	l := v.newLesson(whole, at)
-	state := l.part().At
-	if at.Way {
-		state = state.At(at.Step)
-	}
+	state := l.state()
 	state.Left = at.Plain()
-	b := l.boardFocus()
 	run := stepview.NewRun(v.Places, v.Replays, state, v.OnFailure)
-	p := Page{Chapter: run.Chapter(b, link(v.Places.Path(at.String())), short), lesson: l, scene: l.scene(state, b.Hidden), stepSentence: run.Sentence() + "."}
+	p := Page{Chapter: run.Chapter(link(l.url(at)), short), lesson: l, stage: l.newStage()}
 	p.Stepping = v.Places.Href(state)
+	p.Report = places.Report(v.Places, state.Setup, page.SectionWalk, map[page.Section]string{page.SectionStep: p.Stepping})
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
 	p.Share.What, p.Share.State = "This chapter", link(v.Places.Href(alone))
 	p.Summary = strings.Join(strings.Fields(stripTags(l.render(l.part().Text, l.part()))), " ") // which previews have
 	p.Title = fmt.Sprintf("%s · %s · Interleave", l.Title, at.Scenario.Issue)
-	switch {
-	case at.Way:
-		p.Say = ""
-	case l.isAnswered():
-		p.Say = l.answerAnnouncement()
-	default:
-		p.Say = page.Announcement(fmt.Sprintf("%s: %s.", l.positionLabel(), l.Title))
-	}
+	p.Say = l.announcement()
 	return p
+}
+
+// announcement returns what a screen reader says when the page changes. It stays the same on the way.
+func (l lesson) announcement() string {
+	switch {
+	case l.isDone() && l.Ask != nil:
+		return l.answerAnnouncement()
+	case l.isDone():
+		return "Your move: " + l.moveReport()
+	case l.at.Guess != "":
+		return "Now find out: " + stripTags(l.renderInline(l.Move.Text, l.Before))
+	}
+	return page.Announcement(fmt.Sprintf("%s: %s.", l.positionLabel(), l.Title))
 }
 
 // attributes tell the module of the page which chapter it shows.
 func (p Page) attributes() templ.Attributes {
-	a := templ.Attributes{"data-run": p.Stepping, "data-chapter": p.lesson.Name}
-	if p.lesson.at.Way {
-		a["data-way"] = true
-	}
-	if p.lesson.awaitsAnswer() {
-		a["data-asks"] = true
-	}
-	return a
+	return templ.Attributes{"data-run": p.Stepping, "data-chapter": p.lesson.Name, "data-way": p.lesson.at.Way}
 }
 
-// playAttrs tells the script which steps it can play before the next chapter.
-func (l lesson) playAttrs() templ.Attributes {
-	first, last := l.leadInSteps(l.i + 1)
-	if first == last {
-		return nil
-	}
-	return templ.Attributes{"data-first": fmt.Sprint(first), "data-last": fmt.Sprint(last)}
-}
-
-// boardFocus returns what the board of the chapter marks and hides.
-func (l lesson) boardFocus() stepview.ChapterFocus {
-	b := stepview.ChapterFocus{Part: l.part(), Hidden: l.hiddenCells()}
-	switch {
-	case l.at.Way: // each step by itself
-	case l.isAnswered():
-		b.Step, _, _ = l.Shown.Since(l.Before)
-		b.From = rangeLabel("your answer", b.Step, l.Shown)
-	case l.i == 0:
-		b.From = rangeLabel("the start", 0, b.Part)
-	default:
-		step, fresh, back := b.Part.Since(l.version.Chapters[l.i-1].Shown)
-		b.Step, b.From = step, rangeLabel("the chapter before", step, b.Part)
-		if fresh {
-			b.From = rangeLabel("the start of another run", 0, b.Part)
-		}
-		if back {
-			b.From = fmt.Sprintf("Back at step %d of the same run", b.Part.At.Step)
-		}
-	}
-	return b
-}
-
-// rangeLabel says from where to where marks count.
-func rangeLabel(what string, from int, p walk.Part) string {
-	switch to := p.At.Step; {
-	case to == 0:
+// stepSentence returns the event of a step in words.
+func (l lesson) stepSentence(step int) string {
+	if step == 0 {
 		return "The start"
-	case to == from:
-		return fmt.Sprintf("Since %s: nothing has happened", what)
-	case to == from+1:
-		return fmt.Sprintf("Since %s: step %d", what, to)
-	default:
-		return fmt.Sprintf("Since %s: steps %d to %d", what, from+1, to)
 	}
+	run := l.part().Trace()
+	if reason := run.Steps[step].Reason; reason != "" {
+		return "Skipped: " + run.Words(step).Sentence + ". " + reason
+	}
+	return run.Words(step).Sentence
+}
+
+// stepURL returns the address of a step of the chapter's run on the step page.
+func (l lesson) stepURL(step int) string {
+	at := l.part().At.At(step)
+	at.Left = l.at.Plain()
+	return l.Places.Href(at)
 }
 
 // verdict says whether an answer is right.

@@ -30,10 +30,19 @@ func (h Handout) lessons() (all []lesson) {
 
 // minutes is the time that a speaker needs for a chapter.
 func (l lesson) minutes() int {
-	if l.Ask != nil {
+	switch {
+	case l.Ask != nil:
 		return 4
+	case l.Move != nil:
+		return 2
 	}
 	return 1
+}
+
+// done returns the chapter after the reader's turn.
+func (l lesson) done() lesson {
+	l.at = l.moved()
+	return l
 }
 
 func (h Handout) minutes() int {

@@ -45,35 +45,45 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		note = fmt.Sprintf("This link is for chapter %d of an older walkthrough, so you see the nearest one.", at.N)
 	}
 	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
-	if l := (lesson{Chapter: version.Chapters[i], version: version, i: i, at: at}); !l.exists() {
-		at = at.Plain()
+	l := lesson{Chapter: version.Chapters[i], version: version, i: i, at: at}
+	if !l.exists() {
+		l.at = l.end()
 	}
-	return at, note, true
+	if !l.exists() {
+		l.at = at.Plain()
+	}
+	return l.at, note, true
 }
 
-// exists reports whether the chapter has the answer or the step of its address.
+// exists reports whether the chapter has the answer, the guess and the step of its address.
 func (l lesson) exists() bool {
-	switch {
-	case l.at.Way:
-		first, last := l.leadInSteps(l.i)
-		return first <= l.at.Step && l.at.Step < last
-	case l.at.Answer == "":
-		return true
-	case l.Ask == nil || l.at.Answer == address.Revealed:
-		return l.Ask != nil
+	isOffered := func(key string) bool {
+		return l.Ask != nil && slices.ContainsFunc(l.Ask.Choices, func(c walk.Choice) bool { return c.Key == key })
 	}
-	_, ok := l.Ask.Choose(l.at.Answer)
-	return ok
+	switch at, w := l.at, l.way(); {
+	case at.Way && (at.Step < w.from || at.Step >= w.to):
+		return false
+	case at.Guess != "":
+		return l.Move != nil && at.Answer == "" && !at.Way && isOffered(at.Guess)
+	case at.Answer == address.Revealed:
+		return l.Waits()
+	default:
+		return at.Answer == "" || isOffered(at.Answer)
+	}
 }
 
-// awaitsAnswer reports whether the chapter waits for an answer.
-func (l lesson) awaitsAnswer() bool { return l.Ask != nil && l.at.Answer == "" }
+// isDone reports whether the reader has had the chapter's turn: its question and its move.
+func (l lesson) isDone() bool { return l.Waits() && l.at.Answer != "" }
 
-func (l lesson) isAnswered() bool { return l.Ask != nil && l.at.Answer != "" }
+// isOpen reports whether the reader's turn is still to come.
+func (l lesson) isOpen() bool { return l.Waits() && l.at.Answer == "" }
+
+// canMove reports whether the stage waits for the reader.
+func (l lesson) canMove() bool { return l.isOpen() && !l.at.Way }
 
 // part returns the part of the chapter that the page shows.
 func (l lesson) part() walk.Part {
-	if l.isAnswered() {
+	if l.isDone() {
 		return l.Shown
 	}
 	return l.First()
@@ -98,40 +108,38 @@ func (l lesson) positionLabel() string {
 	return fmt.Sprintf("Chapter %d of %d", n, of)
 }
 
-// leadInSteps returns the first of the steps that lead to a chapter from the one before it, and the
-// step with which the chapter begins. They are equal if it shows another run, or goes back.
-func (l lesson) leadInSteps(i int) (first, last int) {
-	to := l.version.Chapters[i].First()
-	last = to.At.Step
-	if i == 0 {
-		return last, last
-	}
-	step, fresh, back := to.Since(l.version.Chapters[i-1].Shown)
-	if fresh || back || step == last {
-		return last, last
-	}
-	return step + 1, last
+func (l lesson) url(at address.Chapter) string { return l.Places.Path(at.String()) }
+
+// addressOf returns the address of another chapter of the same version.
+func (l lesson) addressOf(c walk.Chapter) address.Chapter {
+	return address.Chapter{Scenario: l.at.Scenario, Name: c.Name, Short: l.at.Short}
 }
 
-// href returns the address of another chapter of the same version.
-func (l lesson) href(c walk.Chapter) string {
-	return l.Places.Path(address.Chapter{Scenario: l.at.Scenario, Name: c.Name, Short: l.at.Short}.String())
-}
+func (l lesson) href(c walk.Chapter) string { return l.url(l.addressOf(c)) }
 
-// nextStepURL returns the address of the next step on the way, or of the chapter.
-func (l lesson) nextStepURL() string {
-	next := l.at.On(l.at.Step + 1)
-	if _, last := l.leadInSteps(l.i); next.Step == last {
-		next = l.at.Plain()
-	}
-	return l.Places.Path(next.String())
-}
-
-// answerURL returns the address that answers the question. The page begins at the result.
-func (l lesson) answerURL(key string) string {
+// chosen returns the address after a choice: its outcome, or else the move that shows it.
+func (l lesson) chosen(key string) address.Chapter {
 	at := l.at.Plain()
-	at.Answer = key
-	return l.Places.Path(at.String()) + "#outcome"
+	if l.Move != nil {
+		at.Guess = key
+	} else {
+		at.Answer = key
+	}
+	return at
+}
+
+// next returns where the main button leads, and its label. It never passes the reader's turn
+// unseen. ok is false after the last chapter.
+func (l lesson) next() (at address.Chapter, label string, ok bool) {
+	switch {
+	case l.isOpen() && l.at.Way:
+		return l.end(), "Next", true
+	case l.isOpen():
+		return l.moved(), "Show me", true
+	case l.isEnd():
+		return at, "", false
+	}
+	return l.addressOf(l.version.Chapters[l.i+1]), "Next", true
 }
 
 // otherVersionLink leads to the other version, the long or the short one: to the same chapter if that has
@@ -153,13 +161,16 @@ func (l lesson) otherVersionLink() page.NavLink {
 // isEnd reports whether readers may stop after the chapter.
 func (l lesson) isEnd() bool { return l.Summary || l.i == len(l.version.Chapters)-1 }
 
-// exitLinks returns the links that follow the last chapter. The first is the main button.
+// practiceURL returns the start of the run with which the main part ends.
+func (l lesson) practiceURL() string {
+	last := l.version.Chapters[max(0, l.version.Main()-1)]
+	return l.Places.Href(last.Shown.At.At(0))
+}
+
+// exitLinks returns the links that follow the last chapter.
 func (l lesson) exitLinks() []page.NavLink {
-	if !l.isEnd() {
-		return nil
-	}
 	sc := l.at.Scenario
-	ways := []page.NavLink{{Label: "Try it yourself", Href: l.Places.Path("/s/" + sc.ID)}}
+	var ways []page.NavLink
 	if l.at.Short {
 		ways = append(ways, l.otherVersionLink())
 	}
@@ -169,19 +180,16 @@ func (l lesson) exitLinks() []page.NavLink {
 	return append(ways, page.NavLink{Label: "All reports", Href: l.Places.Path("/")})
 }
 
-// terms returns the words of the glossary that the page explains, each once.
+// terms returns the words of the glossary that the chapter uses, each once.
 func (l lesson) terms() (all []terms.Term) {
-	text := l.part().Text
+	text := l.Before.Text + l.Shown.Text
+	if l.Move != nil {
+		text += l.Move.Text
+	}
 	if l.Ask != nil {
 		text += l.Ask.Text
 		for _, o := range l.Ask.Choices {
-			text += o.Text
-			if !l.awaitsAnswer() || l.isPrinted {
-				text += o.Why
-			}
-		}
-		if l.isPrinted {
-			text += l.Shown.Text
+			text += o.Text + o.Why
 		}
 	}
 	for _, mark := range placeholders.FindAllStringSubmatch(text, -1) {

@@ -65,7 +65,7 @@ func (l lesson) fillPlaceholder(mark string, p walk.Part) (says string, isLong b
 	return "<b>" + text + "</b>", true
 }
 
-// renderTerm returns a word of the glossary as a button that explains it. On paper it leads to the
+// renderTerm returns a word of the glossary that explains itself. On paper it leads to the
 // list of words.
 func (l lesson) renderTerm(mark string) string {
 	name, word, ok := strings.Cut(mark, "|")
@@ -80,7 +80,11 @@ func (l lesson) renderTerm(mark string) string {
 	case l.isPrinted:
 		return fmt.Sprintf(`<a class="term" href="#%s">%s</a>`, t.Key(), word)
 	}
-	return fmt.Sprintf(`<button type="button" class="term" popovertarget="term-%s">%s</button>`, t.Key(), word)
+	means := t.Means
+	if t.Class != "" {
+		means += " In the code: " + t.Class + "."
+	}
+	return fmt.Sprintf(`<dfn tabindex="0" aria-description="%s">%s</dfn>`, html.EscapeString(means), word)
 }
 
 // tags are the elements in a line of HTML.

@@ -1,0 +1,114 @@
+package e2e_test
+
+import (
+	"os"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"interleave/engine"
+	"interleave/scenarios/hdds17458"
+)
+
+// startLesson serves the walkthrough for tests, and returns its address.
+func startLesson(t *testing.T) string {
+	t.Helper()
+	s := *hdds17458.Scenario()
+	s.Stories = os.DirFS("../web/testdata/lesson")
+	return startScenarios(t, []*engine.Scenario{&s}) + "/s/hdds-17458/walk/"
+}
+
+// holdSteps makes the next step of a way wait until the test calls nextStep().
+const holdSteps = `(() => {
+	const later = setTimeout, cancel = clearTimeout;
+	window.setTimeout = (f, ms, ...args) => f.name !== "advance" ? later(f, ms, ...args) : (window.due = () => f(...args), -1);
+	window.clearTimeout = (id) => id === -1 ? (window.due = null) : cancel(id);
+	window.nextStep = () => { const f = due; window.due = null; f?.(); return !!f; };
+	return true;
+})()`
+
+// TestPlay checks that the steps to a chapter play under its text, in one entry of the history,
+// and that a reader can pause and replay them.
+func TestPlay(t *testing.T) {
+	t.Parallel()
+	walk, tb := startLesson(t), newTab(t, scriptOn)
+	tb.motion(true)
+	openLive(tb, walk+"deletes")
+	eval[bool](tb, holdSteps)
+	tb.press(kb.ArrowRight)
+	tb.wait(`[data-playing] #view[data-step="12"]`)
+	says(t, tb, ".tale", "still has the delete marker")
+	want(t, "the first step has an address", tb.location(), walk+"decides?k=12")
+	want(t, "whether the question is asked on the way", tb.exists("#ask, .due"), false)
+
+	want(t, "the player", tb.text("#replay"), "Pause")
+	tb.click("#replay")
+	want(t, "whether a step is due in a pause", eval[bool](tb, "nextStep()"), false)
+	want(t, "the player in a pause", tb.text("#replay"), "Play")
+	tb.press("k")
+	tb.wait(`[data-playing] #view[data-step="13"]`)
+	eval[bool](tb, "nextStep()")
+	tb.wait(`#view[data-step="14"] #ask`)
+	tb.awaitsAddress(walk + "decides")
+
+	tb.click("#replay")
+	tb.wait(`[data-playing] #view[data-step="11"]`)
+	tb.press("n")
+	tb.wait(`html:not([data-playing]) #view[data-step="14"] #ask`)
+
+	openLive(tb, walk+"deletes")
+	tb.motion(false)
+	tb.press("n")
+	tb.wait(`#view[data-chapter="decides"]`)
+	want(t, "whether steps play with reduced motion", tb.exists("#view[data-way]"), false)
+	tb.back()
+	tb.wait(`#view[data-chapter="deletes"]`)
+}
+
+// TestMoves makes the deciding move and flips the patch switch, with a script and without.
+func TestMoves(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		walk, tb := startLesson(t), newTab(t, s)
+		tb.open(walk + "decides?k=13")
+		settled(tb, s)
+		tb.click("#way-next")
+		tb.click("#choice-5653")
+		tb.wait(".choice[aria-current]")
+		want(t, "whether a guess does harm", tb.exists(".stage .harm"), false)
+		tb.click("[data-node=om2] #move")
+		tb.wait("[data-node=om2] .harm")
+		says(t, tb, "#outcome", "No.", "You said: OK")
+
+		tb.click("#turn-next")
+		tb.click("[data-node=om2] [role=switch][aria-checked=false]")
+		tb.wait("[role=switch][aria-checked=true]")
+		want(t, "whether the patched run does harm", tb.exists(".stage .harm"), false)
+		says(t, tb, ".tale", "Now om2 waits")
+		tb.click("[role=switch]")
+		tb.wait("[data-node=om2] .harm")
+		tb.awaitsAddress(walk + "patch")
+		if s == scriptOn {
+			axe(t, tb)
+		}
+	})
+}
+
+// TestTakeOver leaves a chapter for the step page, and comes back with one key.
+func TestTakeOver(t *testing.T) {
+	t.Parallel()
+	walk, tb := startLesson(t), newTab(t, scriptOn)
+	openLive(tb, walk+"deletes")
+	want(t, "what is shared", tb.attr("#share input", "value"), walk+"deletes")
+	tb.click("#look")
+	tb.wait(`#view[data-step="11"]:not([data-chapter])`)
+	tb.press(kb.ArrowRight)
+	tb.wait(`#view[data-step="12"]`)
+	tb.reload()
+	settled(tb, scriptOn)
+	tb.press("w")
+	tb.wait(`#view[data-chapter="deletes"]`)
+	tb.click(".progress")
+	tb.click("#chapters li:first-child a")
+	tb.awaitsAddress(walk + "harm")
+}

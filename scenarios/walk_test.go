@@ -1,0 +1,36 @@
+package scenarios_test
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/walk"
+	"interleave/scenarios"
+)
+
+// releasedChapters are the names of chapters to which people have links.
+var releasedChapters = map[string]string{
+	"hdds-13086": "side-by-side order moves again compare fix missed once-more summary turns gives-up",
+	"hdds-16092": "cannot-start number wrong-moment writes starts-again twice loses-data fix update summary half rolling",
+	"hdds-16804": "never-done order new-leader same-order old-order nothing-left counters ask-again patch summary tempting right-drop resent limit",
+	"hdds-16810": "missing-piece copies claims d2-repairs d3-claims scm-believes hole-copied patch summary damaged-disk other-order never-raise limit",
+	"hdds-16832": "nobody-can-write om1-starts om2-joins om3-joins om1-misses-writes download-fails om3-stops om1-restarts patch summary null-check patch-elsewhere waiting-download",
+	"hdds-17458": "is-back same-list not-saved note tidies-up om1-deletes om2-asked came-back patch summary simple-fix half-fix costs for-ever",
+	"hdds-17579": "no-such-key om1-creates om2-queues om2-leads om2-ready client-asks later restart patch summary shortest linearizable service limit",
+}
+
+func TestReleasedChaptersOpen(t *testing.T) {
+	for id, names := range releasedChapters {
+		contents, err := walk.Open(engine.Find(scenarios.All(), id))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for name := range strings.FieldsSeq(names) {
+			if _, ok := walk.Find(contents.Abouts, address.Chapter{Name: name}); !ok {
+				t.Errorf("%s has no chapter %s any more: write \"was %s\" at the one that replaces it", id, name, name)
+			}
+		}
+	}
+}

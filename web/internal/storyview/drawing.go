@@ -1,0 +1,142 @@
+package storyview
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+	"interleave/engine/walk"
+)
+
+// state returns the address of what the stage shows.
+func (l lesson) state() address.Address {
+	if l.at.Way {
+		return l.part().At.At(l.at.Step)
+	}
+	return l.part().At
+}
+
+// newStage draws the state. A step on the way marks its own changes, and the end of the way those
+// of all its steps.
+func (l lesson) newStage() *stage.Stage {
+	at, since := l.state(), l.way().from
+	switch {
+	case l.at.Way:
+		since = max(since, at.Step-1)
+	case l.way().isOptional:
+		since = at.Step
+	}
+	return stage.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, since)
+}
+
+// drawing renders the stage. The places that the chapter speaks of are in front, and the values
+// that have no place follow it.
+func (l lesson) drawing(st *stage.Stage, id string) templ.Component {
+	hidden := l.hiddenCells()
+	o := stage.Options{ID: id, Head: l.nodeHead, Foot: l.nodeFoot, Hide: func(key string) bool { return slices.Contains(hidden, key) }}
+	if front := withPeers(st.Scene, l.toldCells()); len(front) > 0 {
+		o.Focus = func(key string) bool { return slices.Contains(front, key) }
+	}
+	return templ.Join(st.Render(o), valueList(l.undrawnValues(st.Scene)))
+}
+
+// toldCells returns the cells that the chapter speaks of or asks for. Those from before the
+// reader's turn stay after it, because they are the evidence.
+func (l lesson) toldCells() []string {
+	cells, _ := l.First().Told()
+	if l.Ask != nil {
+		cells = append(cells, l.Ask.Cells...)
+	}
+	if l.isDone() {
+		later, _ := l.Shown.Told()
+		cells = append(cells, later...)
+	}
+	return cells
+}
+
+// labelledValue is the value of a cell in words.
+type labelledValue struct{ label, value string }
+
+// undrawnValues returns the cells that the text speaks of, but for which the scene has no place.
+func (l lesson) undrawnValues(drawing scene.Scene) []labelledValue {
+	var seen []string
+	for _, node := range drawing.Nodes {
+		for _, p := range node.Places {
+			seen = append(seen, p.AllCells()...)
+		}
+	}
+	told, _ := l.part().Told()
+	view := l.part().Trace().View(l.state().Step)
+	var all []labelledValue
+	for _, key := range told {
+		component, _, _ := strings.Cut(key, "/")
+		if cell, ok := view.Cell(key); ok && !slices.Contains(seen, key) {
+			all = append(all, labelledValue{l.at.Scenario.TitleOf(component) + ", " + cell.Label, cell.Said()})
+			seen = append(seen, key)
+		}
+	}
+	return all
+}
+
+// withPeers returns the cells of each place that shows one of the given cells, and of the places
+// with the same title on other nodes.
+func withPeers(drawing scene.Scene, cells []string) []string {
+	var places []scene.Place
+	for _, node := range drawing.Nodes {
+		places = append(places, node.Places...)
+	}
+	var all []string
+	for _, p := range places {
+		told := slices.DeleteFunc(p.AllCells(), func(key string) bool { return !slices.Contains(cells, key) })
+		all = append(all, told...)
+		for _, peer := range places {
+			if peer.Title == p.Title {
+				all = append(all, sameRows(peer.AllCells(), told)...)
+			}
+		}
+	}
+	return all
+}
+
+// sameRows returns the keys that differ from one of the others only in their component.
+func sameRows(keys, others []string) []string {
+	row := func(key string) string {
+		_, rest, _ := strings.Cut(key, "/")
+		return rest
+	}
+	return slices.DeleteFunc(keys, func(key string) bool {
+		return !slices.ContainsFunc(others, func(other string) bool { return row(other) == row(key) })
+	})
+}
+
+// hiddenCells returns the cells with which the opening chapter, which shows the harm, would give
+// away later answers. Those that it speaks of stay.
+func (l lesson) hiddenCells() []string {
+	if l.i > 0 || l.Waits() {
+		return nil
+	}
+	told := l.toldCells()
+	var hidden []string
+	for _, c := range l.version.Chapters[1:max(1, l.version.Main())] {
+		if c.Ask == nil {
+			continue
+		}
+		for _, key := range c.Ask.Cells {
+			now := cellValue(l.Shown, key)
+			if now == cellValue(c.Shown, key) && now != cellValue(c.Before, key) && !slices.Contains(told, key) {
+				hidden = append(hidden, key)
+			}
+		}
+	}
+	return hidden
+}
+
+func cellValue(p walk.Part, key string) string {
+	cell, _ := p.Cell(key)
+	return cell.Value
+}

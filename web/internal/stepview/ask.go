@@ -217,7 +217,7 @@ func (u *Run) optionViews() []engine.View {
 
 // isCondition is the condition that a cell has its value; empty for what no search can find.
 func (u *Run) isCondition(key string, c engine.Cell) string {
-	if u.focus.on || u.a.Play.Name != "" || c.Tally || u.a.Compares() {
+	if u.a.Play.Name != "" || c.Tally || u.a.Compares() {
 		return ""
 	}
 	return ask.Condition{Key: key, Is: ask.Is, Value: c.Value}.String()

@@ -68,7 +68,6 @@ type Cell struct {
 	Key    string // full, "om1/answer/4"
 	Before string // its value, if the step has changed it
 	Parts  []Piece
-	Told   bool   // the chapter speaks of it
 	Broken bool   // it shows what is broken
 	Last   int    // the step that last changed it, when that is another one
 	Nested bool   // the parts are pieces of one value
@@ -121,7 +120,6 @@ func (u *Run) row(panels []engine.Panel, r engine.Row) Row {
 	row := Row{Row: r}
 	for i, c := range r.Cells {
 		key := panels[i].Key + "/" + r.Key
-		row.Differs = row.Differs && !u.focus.hides(key, c)
 		row.Shown = append(row.Shown, u.cell(key, c))
 	}
 	if u.other != nil { // what matters is whether the runs differ
@@ -132,7 +130,7 @@ func (u *Run) row(panels []engine.Panel, r engine.Row) Row {
 
 // cell is one value, with what this step did to it.
 func (u *Run) cell(key string, c engine.Cell) Cell {
-	p := Cell{Key: key, Ask: u.isCondition(key, c), Broken: u.red[key], Told: u.focus.told[key]}
+	p := Cell{Key: key, Ask: u.isCondition(key, c), Broken: u.red[key]}
 	if n := u.last[key]; n <= u.from {
 		p.Last = n
 	}
@@ -142,8 +140,6 @@ func (u *Run) cell(key string, c engine.Cell) Cell {
 	}
 	change := engine.Change{Key: key, Before: old.Value, After: c.Value}
 	switch {
-	case u.focus.hides(key, c):
-		p.Parts = []Piece{{Text: hidden, None: true}}
 	case c.Data != nil && old.Data != nil && len(c.Data.Items)+len(old.Data.Items) > 0 && change.Before != change.After:
 		p.Nested = true
 		for _, part := range value.Changed(*old.Data, *c.Data) {

@@ -38,8 +38,7 @@ type Run struct {
 	analysis      *analysis.Run
 	trace         engine.Trace    // of analysis
 	before, after engine.View     // of the step that is shown, and of the one from which changes count
-	from          int             // the step from which changes count: the last one, or where the chapter before ended
-	focus         focus           // of the chapter that speaks of it
+	from          int             // the step from which changes count
 	red           map[string]bool // cells that show what is broken
 	last          map[string]int  // cell → the last step up to the one shown that changed it
 }

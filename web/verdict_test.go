@@ -22,6 +22,7 @@ func TestVerdictLabels(t *testing.T) {
 		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "this version: "},
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
 		{"a rejected fix names where it fails", termInKey, "With threads=2 this rule breaks"},
+		{"a rejected fix is compared where it fails", termInKey, "With threads=2 version"},
 		{"harm that the patch adds", "/s/hdds-16810/about", "new with the patch · in the report"},
 		{"a limit that the model found", "/s/hdds-16832/about", "as before · this model's finding"},
 		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},

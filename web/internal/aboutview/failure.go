@@ -29,7 +29,7 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 		run := analysis.Replay(at)
 		caption := fmt.Sprintf("Step %d of the report's run.", at.Step)
 		if v, ok := run.ViolationAt(at.Step); ok && v.Reason != "" {
-			caption = fmt.Sprintf("Step %d of the report's run: %s", at.Step, strings.TrimSuffix(v.Reason, ".")+".")
+			caption = strings.TrimSuffix(v.Reason, ".") + ". " + caption
 		}
 		drawing := stage.New(sc, run.Trace, at.Step, at.Step)
 		f = failure{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption}

@@ -22,7 +22,7 @@ type version struct {
 }
 
 // rules returns the titles of the columns: the rule by which the patch is judged, the rule of the
-// limit that has a comparison, and the first rule that the page's version breaks.
+// second table, and the first rule that the page's version breaks.
 func (v View) rules() []string {
 	if v.Judgement.Rule == "" {
 		return nil
@@ -33,8 +33,8 @@ func (v View) rules() []string {
 			titles = append(titles, title)
 		}
 	}
-	if limit, ok := v.comparedLimit(); ok {
-		add(limit.Title)
+	if _, title, ok := v.secondCase(); ok {
+		add(title)
 	}
 	for _, a := range v.ownSearch().Result.Answers {
 		if a.Failed() && !a.Unpromised {
@@ -43,6 +43,16 @@ func (v View) rules() []string {
 		}
 	}
 	return titles
+}
+
+// secondCase returns the setup of the second table, and the title of the rule that breaks in it. For
+// a version other than the patch that is one in which it fails, and otherwise a known limit.
+func (v View) secondCase() (setup engine.Setup, title string, ok bool) {
+	if failures := v.failuresElsewhere(); len(failures) > 0 && !v.isPatched() {
+		return failures[0].Setup, failures[0].Answer.Title, true
+	}
+	limit, ok := v.comparedLimit()
+	return limit.Setup, limit.Title, ok
 }
 
 // comparedLimit returns the limit that gets a comparison: the first that is new with the patch, or
@@ -61,20 +71,17 @@ func (v View) comparedLimit() (fix.Open, bool) {
 	return limits[i], true
 }
 
-// comparisons returns a table with the page's settings, and one with those of a known limit.
+// comparisons returns a table with the page's settings, and one with those of the second case.
 func (v View) comparisons() []comparison {
-	own := v.compareVersions(v.Setup)
-	if !slices.ContainsFunc(own.rows, func(row version) bool { return row.setup == v.Setup }) {
-		own.rows = append(own.rows, version{"this version: " + versionTitles(v.Setup), v.Setup})
+	all := []comparison{v.compareVersions(v.Setup)}
+	if setup, _, ok := v.secondCase(); ok && fix.Settings(setup, v.Setup) != "" {
+		all = append(all, v.compareVersions(setup))
 	}
-	if limit, ok := v.comparedLimit(); ok && fix.Settings(limit.Setup, v.Setup) != "" {
-		return []comparison{own, v.compareVersions(limit.Setup)}
-	}
-	return []comparison{own}
+	return all
 }
 
-// compareVersions returns the shipped version, the patch, and the patch on a part of the
-// components, each with the settings of base.
+// compareVersions returns the shipped version, the patch, the patch on a part of the components,
+// and base if it is none of these, each with the settings of base.
 func (v View) compareVersions(base engine.Setup) comparison {
 	sc := base.Scenario()
 	c := comparison{caption: "With the default settings"}
@@ -90,6 +97,9 @@ func (v View) compareVersions(base engine.Setup) comparison {
 	}
 	if part, names := v.partialPatch(base); names != nil {
 		c.rows = append(c.rows, version{"patch on " + strings.Join(names, " and ") + " only", part})
+	}
+	if !slices.ContainsFunc(c.rows, func(row version) bool { return row.setup == base }) {
+		c.rows = append(c.rows, version{"this version: " + versionTitles(base), base})
 	}
 	return c
 }

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -18,6 +19,7 @@ import (
 type bucket struct {
 	log  *slog.Logger
 	conn *nats.Conn
+	js   jetstream.JetStream
 	keys jetstream.KeyValue
 	name string
 
@@ -25,6 +27,7 @@ type bucket struct {
 	patience time.Duration // how long a call waits for an answer
 
 	reconnected signal
+	noFileSpace atomic.Bool // NATS has refused the last file for lack of space
 }
 
 // named is a key as NATS has it.
@@ -88,26 +91,34 @@ func (b *bucket) drop(key string, e envelope) error {
 }
 
 func (b *bucket) all(prefix string) (map[string]envelope, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), b.patience)
+	records, _, err := b.scan(prefix, b.patience)
+	return records, err
+}
+
+// scan returns the whole records whose keys begin with a prefix, and the number of damaged ones.
+func (b *bucket) scan(prefix string, timeout time.Duration) (records map[string]envelope, damaged int, err error) {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	watcher, err := b.keys.Watch(ctx, named(prefix)+">", jetstream.IgnoreDeletes())
 	if err != nil {
-		return nil, away(err)
+		return nil, 0, away(err)
 	}
 	defer func() { _ = watcher.Stop() }()
-	found := map[string]envelope{}
+	records = map[string]envelope{}
 	for {
 		select {
 		case entry := <-watcher.Updates():
 			if entry == nil { // these were all
-				return found, nil
+				return records, damaged, nil
 			}
 			key := strings.Replace(entry.Key(), ".", "/", 1)
 			if e, ok := b.unsealed(key, entry); ok {
-				found[key] = e
+				records[key] = e
+			} else {
+				damaged++
 			}
 		case <-ctx.Done():
-			return nil, away(ctx.Err())
+			return nil, 0, away(ctx.Err())
 		}
 	}
 }
@@ -228,7 +239,12 @@ func (b *bucket) err() error {
 	return nil
 }
 
-func (b *bucket) trouble() error { return b.err() }
+func (b *bucket) trouble() error {
+	if err := b.err(); err != nil || !b.noFileSpace.Load() {
+		return err
+	}
+	return ErrNoSpace
+}
 
 func (b *bucket) close() error {
 	b.conn.Close()

@@ -31,15 +31,34 @@ func Check(dir string) (Report, error) {
 	if err != nil {
 		return r, err
 	}
-	r.Files, r.DamagedFiles, err = damagedFiles(dir)
+	r.Files, r.DamagedFiles, err = countFiles(filesFolder(dir))
+	return r, err
+}
+
+// CheckShared is like Check for the store in NATS that Connect has returned.
+func (s *Store) CheckShared() (Report, error) {
+	b, ok := s.keeper.(*bucket)
+	if !ok {
+		return Report{}, errors.New("the store is in a folder, and not shared")
+	}
+	records, damaged, err := b.scan("", transferTime)
+	if err != nil {
+		return Report{}, err
+	}
+	f := found{newest: map[string]entry{}, damaged: damaged}
+	for key, e := range records {
+		f.newest[key] = entry{envelope: e}
+	}
+	r := f.report(s.now())
+	r.Files, r.DamagedFiles, err = countFiles(s.files)
 	return r, err
 }
 
 // Backup writes the newest whole records of a folder's store to a new file,
 // which can be put in the place of the store's own, and reports on the store. The opened
 // files go into the folder PATH.files, which can take the place of the store's own.
-// Like Check it may run while the store is open. Nothing is written when there
-// is an error.
+// Damaged files are counted and left out, and each copy is read again. Like Check it may run
+// while the store is open.
 func Backup(dir, path string) (Report, error) {
 	f, err := read(dir)
 	if err != nil {
@@ -52,11 +71,15 @@ func Backup(dir, path string) (Report, error) {
 		return Report{}, fmt.Errorf("the store in %s has lost all its links: there is nothing to back up", dir)
 	}
 	now := time.Now()
-	if err := replace(path, f.compact(now)); err != nil {
+	records := f.compact(now)
+	if err = replace(path, records); err == nil {
+		err = verifyCopy(path, records)
+	}
+	if err != nil {
 		return Report{}, fmt.Errorf("cannot write the backup: %w", err)
 	}
 	r := f.report(now)
-	if r.Files, err = copyFiles(dir, path+".files"); err != nil {
+	if r.Files, r.DamagedFiles, err = copyFiles(dir, path+".files"); err != nil {
 		return r, fmt.Errorf("cannot write the backup of the files: %w", err)
 	}
 	return r, nil

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"time"
@@ -48,5 +49,8 @@ func (s *Store) Keys(prefix string) []string {
 
 // SaveWithin saves files in less room than a store has.
 func (s *Store) SaveWithin(id string, packed []byte, within int64) error {
-	return s.files.save(id, packed, within)
+	return s.files.save(context.Background(), id, packed, within)
 }
+
+// SweepAtOnce makes a store in NATS take chunks of any age for orphans.
+func (s *Store) SweepAtOnce() { s.files = objects{bucket: s.keeper.(*bucket)} }

@@ -93,7 +93,9 @@ func Open(dir string, log *slog.Logger) (*Store, error) {
 	if err := s.load(); err != nil {
 		return nil, errors.Join(err, s.lock.Close())
 	}
-	return &Store{keeper: s, files: &folder{dir: filepath.Join(dir, filesName)}, now: time.Now}, nil
+	files := filesFolder(dir)
+	files.removeUnfinished()
+	return &Store{keeper: s, files: files, now: time.Now}, nil
 }
 
 // close ends the use of the folder. Everything acknowledged is on disk already.

@@ -1,12 +1,10 @@
 package store
 
 import (
-	"archive/zip"
-	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"time"
@@ -36,51 +34,115 @@ type Kept struct {
 	Saved time.Time `json:"saved"`
 }
 
-// shelf keeps packed files under the hash of their content.
+// errDamagedArchive is the error about an archive that cannot be read any more.
+var errDamagedArchive = errors.New("the stored file is damaged")
+
+// fileStatus says whether a shelf has an archive.
+type fileStatus int
+
+const (
+	filePresent fileStatus = iota
+	fileRemoved            // by RemoveFiles
+	fileMissing
+)
+
+// shelf stores archives under the hash of their files.
 type shelf interface {
-	// save keeps what is not there yet; within is the room for all together.
-	save(id string, packed []byte, within int64) error
-	// load gives ErrNotFound where there is nothing.
-	load(id string) ([]byte, error)
+	// save adds or replaces an archive. within is the room for all together.
+	save(ctx context.Context, id string, packed []byte, within int64) error
+	// load returns ErrNotFound if there is no such archive.
+	load(ctx context.Context, id string) ([]byte, error)
+	status(ctx context.Context, id string) (fileStatus, error)
 	list() ([]Kept, error)
+	// remove deletes an archive, if it is there, and marks it as removed.
 	remove(id string) error
 }
 
 var fileID = regexp.MustCompile(`^[0-9a-f]{8,64}$`)
 
-// SaveFiles keeps files that were opened together, under the hash of their content.
+// SaveFiles is SaveFilesContext without a context.
 func (s *Store) SaveFiles(id string, files []File) error {
+	return s.SaveFilesContext(context.Background(), id, files)
+}
+
+// SaveFilesContext stores files that were opened together, under the hash of their content. It
+// replaces a stored copy that is damaged or has other names.
+func (s *Store) SaveFilesContext(ctx context.Context, id string, files []File) error {
 	if !fileID.MatchString(id) {
 		return ErrMalformed
 	}
-	packed, err := pack(files, s.now())
+	old, err := s.files.load(ctx, id)
+	if errors.Is(err, ErrAway) {
+		return err
+	}
+	if err == nil && archiveHas(old, files) {
+		return nil
+	}
+	packed, err := pack(ctx, files, s.now())
 	if err != nil {
 		return err
 	}
-	return s.files.save(id, packed, MaxFiles)
+	return s.files.save(ctx, id, packed, MaxFiles)
 }
 
-// Files gives what SaveFiles has kept; ErrNotFound: there is nothing under this hash.
-func (s *Store) Files(id string) ([]File, error) {
+// Files is FilesContext without a context.
+func (s *Store) Files(id string) ([]File, error) { return s.FilesContext(context.Background(), id) }
+
+// FilesContext returns the files that are stored under a hash, or ErrNotFound.
+func (s *Store) FilesContext(ctx context.Context, id string) ([]File, error) {
 	if !fileID.MatchString(id) {
 		return nil, ErrMalformed
 	}
-	packed, err := s.files.load(id)
+	packed, err := s.files.load(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	return unpack(packed)
 }
 
+// HasFiles reports whether files are stored under a hash, without reading them.
+func (s *Store) HasFiles(ctx context.Context, id string) (bool, error) {
+	if !fileID.MatchString(id) {
+		return false, ErrMalformed
+	}
+	status, err := s.files.status(ctx, id)
+	return err == nil && status == filePresent, err
+}
+
 // KeptFiles lists all files, the newest first.
 func (s *Store) KeptFiles() ([]Kept, error) { return listed(s.files) }
 
-// RemoveFiles deletes the files of a hash. Links to them end.
-func (s *Store) RemoveFiles(id string) error {
+// RemoveFiles deletes the files of a hash, so links to them end. It also takes a hash of
+// MissingFiles, which is then not missed any more. For any other it returns ErrNotFound.
+func (s *Store) RemoveFiles(id string) error { return removeFiles(s.files, id, s.MissingFiles) }
+
+func removeFiles(from shelf, id string, missingFiles func() ([]string, error)) error {
 	if !fileID.MatchString(id) {
 		return ErrMalformed
 	}
-	return s.files.remove(id)
+	status, err := from.status(context.Background(), id)
+	if err != nil {
+		return err
+	}
+	if status != filePresent {
+		if missing, err := missingFiles(); err != nil || !slices.Contains(missing, id) {
+			return cmp.Or(err, ErrNotFound)
+		}
+	}
+	return from.remove(id)
+}
+
+// fits reports whether there is room for an archive of some size. One that replaces another always
+// fits, so that a full store can be repaired.
+func fits(all []Kept, id string, size int, within int64) bool {
+	used := int64(size)
+	for _, k := range all {
+		if k.ID == id {
+			return true
+		}
+		used += k.Bytes
+	}
+	return used <= within
 }
 
 func listed(from shelf) ([]Kept, error) {
@@ -89,65 +151,4 @@ func listed(from shelf) ([]Kept, error) {
 		return cmp.Or(b.Saved.Compare(a.Saved), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err
-}
-
-// pack makes a zip archive: people can read it without this program.
-func pack(files []File, now time.Time) ([]byte, error) {
-	var b bytes.Buffer
-	z := zip.NewWriter(&b)
-	for _, f := range files {
-		if len(f.Content) > MaxFile {
-			return nil, fmt.Errorf("%s has more than %d MiB", f.Name, MaxFile>>20)
-		}
-		w, err := z.CreateHeader(&zip.FileHeader{Name: f.Name, Method: zip.Deflate, Modified: now})
-		if err != nil {
-			return nil, err
-		}
-		if _, err := w.Write(f.Content); err != nil {
-			return nil, err
-		}
-	}
-	if err := z.Close(); err != nil {
-		return nil, err
-	}
-	return b.Bytes(), nil
-}
-
-func unpack(packed []byte) ([]File, error) {
-	z, err := zip.NewReader(bytes.NewReader(packed), int64(len(packed)))
-	if err != nil {
-		return nil, fmt.Errorf("the kept file is damaged: %w", err)
-	}
-	var files []File
-	for _, f := range z.File {
-		content, err := content(f)
-		if err != nil {
-			return nil, fmt.Errorf("the kept file is damaged: %w", err)
-		}
-		files = append(files, File{f.Name, content})
-	}
-	return files, nil
-}
-
-func content(f *zip.File) ([]byte, error) {
-	r, err := f.Open()
-	if err != nil {
-		return nil, err
-	}
-	content, err := io.ReadAll(io.LimitReader(r, MaxFile+1)) // the checksum is compared at the end
-	if err == nil && len(content) > MaxFile {
-		err = errors.New("it is longer than any file that is kept")
-	}
-	return content, errors.Join(err, r.Close())
-}
-
-// kept describes an archive.
-func kept(id string, packed io.ReaderAt, size int64, saved time.Time) Kept {
-	k := Kept{ID: id, Bytes: size, Saved: saved}
-	if z, err := zip.NewReader(packed, size); err == nil {
-		for _, f := range z.File {
-			k.Names = append(k.Names, f.Name)
-		}
-	}
-	return k
 }

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -9,44 +10,54 @@ import (
 	"sync"
 )
 
-// filesName is the folder of kept files, beside the database.
+// filesName is the folder of opened files, beside the database.
 const filesName = "files"
 
-// folder keeps files in a folder, an archive for each hash.
+// folder is a shelf in a folder. It has HASH.zip for each archive, and an empty HASH.removed for
+// each one that was removed on purpose.
 type folder struct {
 	dir string
 	mu  sync.Mutex // one writer counts and saves at a time
 }
 
+// filesFolder returns the shelf of the store in dir.
+func filesFolder(dir string) *folder { return &folder{dir: filepath.Join(dir, filesName)} }
+
 func (f *folder) path(id string) string { return filepath.Join(f.dir, id+".zip") }
 
-func (f *folder) save(id string, packed []byte, within int64) error {
+func (f *folder) removalPath(id string) string { return filepath.Join(f.dir, id+".removed") }
+
+func (f *folder) save(_ context.Context, id string, packed []byte, within int64) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if _, err := os.Stat(f.path(id)); err == nil {
-		return nil
-	}
 	all, err := f.list()
 	if err != nil {
 		return err
 	}
-	used := int64(len(packed))
-	for _, k := range all {
-		used += k.Bytes
-	}
-	if used > within {
+	if !fits(all, id, len(packed), within) {
 		return ErrFilesFull
 	}
+	if err := f.write(f.path(id), packed); err != nil {
+		return err
+	}
+	if err := os.Remove(f.removalPath(id)); !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// write replaces a file of the folder, and makes the folder if necessary.
+func (f *folder) write(path string, content []byte) error {
 	if err := os.MkdirAll(f.dir, 0o700); err != nil {
 		return fmt.Errorf("the folder for files cannot be made: %w", err)
 	}
-	if err := replace(f.path(id), packed); err != nil {
+	if err := replace(path, content); err != nil {
 		return fmt.Errorf("the file cannot be saved: %w", diskFull(err))
 	}
 	return nil
 }
 
-func (f *folder) load(id string) ([]byte, error) {
+func (f *folder) load(_ context.Context, id string) ([]byte, error) {
 	packed, err := os.ReadFile(f.path(id))
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, ErrNotFound
@@ -54,26 +65,44 @@ func (f *folder) load(id string) ([]byte, error) {
 	return packed, err
 }
 
-func (f *folder) list() ([]Kept, error) {
+func (f *folder) status(_ context.Context, id string) (fileStatus, error) {
+	_, err := os.Stat(f.path(id))
+	if !errors.Is(err, os.ErrNotExist) {
+		return filePresent, err
+	}
+	if _, err := os.Stat(f.removalPath(id)); err == nil {
+		return fileRemoved, nil
+	}
+	return fileMissing, nil
+}
+
+// ids returns the hashes that have a file with an extension.
+func (f *folder) ids(extension string) ([]string, error) {
 	entries, err := os.ReadDir(f.dir)
-	if err != nil {
-		if errors.Is(err, os.ErrNotExist) {
-			return nil, nil
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, nil
+	}
+	var all []string
+	for _, e := range entries {
+		if id, ok := strings.CutSuffix(e.Name(), extension); ok && fileID.MatchString(id) {
+			all = append(all, id)
 		}
+	}
+	return all, err
+}
+
+func (f *folder) list() ([]Kept, error) {
+	ids, err := f.ids(".zip")
+	if err != nil {
 		return nil, err
 	}
 	var all []Kept
-	for _, e := range entries {
-		id, ok := strings.CutSuffix(e.Name(), ".zip")
-		if !ok || !fileID.MatchString(id) {
-			continue
-		}
-		k, err := f.describe(id)
-		if err != nil && !errors.Is(err, os.ErrNotExist) { // removed meanwhile
-			return nil, err
-		}
-		if err == nil {
+	for _, id := range ids {
+		switch k, err := f.describe(id); {
+		case err == nil:
 			all = append(all, k)
+		case !errors.Is(err, os.ErrNotExist): // otherwise it was removed meanwhile
+			return nil, err
 		}
 	}
 	return all, nil
@@ -93,66 +122,30 @@ func (f *folder) describe(id string) (Kept, error) {
 }
 
 func (f *folder) remove(id string) error {
-	err := os.Remove(f.path(id))
-	if errors.Is(err, os.ErrNotExist) {
-		return ErrNotFound
+	// The archive goes first, so that this works on a full disk.
+	if err := os.Remove(f.path(id)); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
 	}
-	return err
+	return f.write(f.removalPath(id), nil)
 }
 
-// ListFiles lists the kept files of a folder's store, the newest first. It may run while
+// removeUnfinished deletes the archives whose writing a crash has cut off. The caller holds the
+// lock of the store. What cannot be deleted is harmless, and is tried again at the next start.
+func (f *folder) removeUnfinished() {
+	ids, _ := f.ids(".zip.new")
+	for _, id := range ids {
+		_ = os.Remove(f.path(id) + ".new")
+	}
+}
+
+// ListFiles lists the opened files of a folder's store, the newest first. It may run while
 // the store is open.
-func ListFiles(dir string) ([]Kept, error) {
-	return listed(&folder{dir: filepath.Join(dir, filesName)})
-}
+func ListFiles(dir string) ([]Kept, error) { return listed(filesFolder(dir)) }
 
-// RemoveFiles deletes the files of a hash from a folder's store, also while it is open.
+// RemoveFiles is like [Store.RemoveFiles] for a folder's store. It may run while the store is open.
 func RemoveFiles(dir, id string) error {
-	if !fileID.MatchString(id) {
-		return ErrMalformed
-	}
-	return (&folder{dir: filepath.Join(dir, filesName)}).remove(id)
-}
-
-// damagedFiles counts kept files that cannot be read any more.
-func damagedFiles(dir string) (whole, damaged int, err error) {
-	f := &folder{dir: filepath.Join(dir, filesName)}
-	all, err := f.list()
-	for _, k := range all {
-		packed, err := f.load(k.ID)
-		if err == nil {
-			_, err = unpack(packed)
-		}
-		if err != nil {
-			damaged++
-		} else {
-			whole++
-		}
-	}
-	return whole, damaged, err
-}
-
-// copyFiles copies the kept files of a folder's store to another folder, which is made when
-// there are any.
-func copyFiles(dir, to string) (int, error) {
-	from, into := &folder{dir: filepath.Join(dir, filesName)}, &folder{dir: to}
-	all, err := from.list()
-	if err != nil || len(all) == 0 {
-		return 0, err
-	}
-	copied := 0
-	for _, k := range all {
-		packed, err := from.load(k.ID)
-		if errors.Is(err, ErrNotFound) { // removed meanwhile
-			continue
-		}
-		if err == nil {
-			err = into.save(k.ID, packed, 2*MaxFiles)
-		}
-		if err != nil {
-			return copied, err
-		}
-		copied++
-	}
-	return copied, nil
+	return removeFiles(filesFolder(dir), id, func() ([]string, error) {
+		missing, _ := MissingFiles(dir) // a folder without a store has no links
+		return missing, nil
+	})
 }

@@ -4,141 +4,229 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"io"
+	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// transferTime is how long a file may take to or from NATS.
-const transferTime = 60 * time.Second
+const (
+	// transferTime is how long a file may take to or from NATS.
+	transferTime = 60 * time.Second
+	// objectBytes is what the object store reserves in NATS.
+	objectBytes = MaxFiles + MaxFile
+)
 
-// objects keeps files in an object store of NATS, so that every server has them. It is
-// made when the first file is saved.
-type objects struct{ bucket *bucket }
-
-// open finds the object store. made is false where it is not there and not to be made.
-func (o objects) open(ctx context.Context, create bool) (store jetstream.ObjectStore, made bool, err error) {
-	js, err := jetstream.New(o.bucket.conn)
-	if err != nil {
-		return nil, false, err
-	}
-	name := o.bucket.name + "-files"
-	store, err = js.ObjectStore(ctx, name)
-	if errors.Is(err, jetstream.ErrBucketNotFound) {
-		if !create {
-			return nil, false, nil
-		}
-		store, err = js.CreateObjectStore(ctx, jetstream.ObjectStoreConfig{
-			Bucket: name, Description: "Files that were opened in Interleave", MaxBytes: MaxFiles + MaxFile, Replicas: o.bucket.replicas,
-		})
-		if errors.Is(err, jetstream.ErrBucketExists) { // another server was faster
-			store, err = js.ObjectStore(ctx, name)
-		}
-	}
-	if err != nil {
-		return nil, false, away(err)
-	}
-	return store, true, nil
+// objects is a shelf in an object store of NATS, so that every server has the files. The object
+// store is made when the first file is saved.
+type objects struct {
+	bucket *bucket
+	// orphanAge is the age from which chunks without an object cannot be of an upload under way.
+	orphanAge time.Duration
 }
 
-func (o objects) save(id string, packed []byte, within int64) error {
-	ctx, cancel := context.WithTimeout(context.Background(), transferTime)
+func (o objects) name() string { return o.bucket.name + "-files" }
+
+// use calls f with the object store. Unless create is set, it returns ErrNotFound if there is none.
+func (o objects) use(ctx context.Context, create bool, f func(context.Context, jetstream.ObjectStore) error) error {
+	ctx, cancel := context.WithTimeout(ctx, transferTime)
 	defer cancel()
-	store, _, err := o.open(ctx, true)
+	store, err := o.open(ctx, create)
+	if err == nil {
+		err = f(ctx, store)
+	}
+	switch {
+	case err == nil, errors.Is(err, ErrFilesFull), errors.Is(err, errDamagedArchive):
+		return err
+	case errors.Is(err, jetstream.ErrBucketNotFound), errors.Is(err, jetstream.ErrObjectNotFound):
+		return ErrNotFound
+	case lacksSpace(err):
+		if !o.bucket.noFileSpace.Swap(true) {
+			o.bucket.log.Error("opened files cannot be stored", "err", ErrNoSpace, "cause", err)
+		}
+		return ErrNoSpace
+	}
+	return away(err)
+}
+
+func (o objects) open(ctx context.Context, create bool) (jetstream.ObjectStore, error) {
+	lookup, cancel := context.WithTimeout(ctx, o.bucket.patience)
+	defer cancel()
+	store, err := o.bucket.js.ObjectStore(lookup, o.name())
+	if !create || !errors.Is(err, jetstream.ErrBucketNotFound) {
+		return store, err
+	}
+	store, err = o.bucket.js.CreateObjectStore(ctx, jetstream.ObjectStoreConfig{
+		Bucket: o.name(), Description: "Files that were opened in Interleave", MaxBytes: objectBytes, Replicas: o.bucket.replicas,
+	})
+	if errors.Is(err, jetstream.ErrBucketExists) { // another server was faster
+		return o.bucket.js.ObjectStore(ctx, o.name())
+	}
+	return store, err
+}
+
+func (o objects) save(ctx context.Context, id string, packed []byte, within int64) error {
+	// A Put that is cancelled would delete its chunks with the same context, and fail to.
+	return o.use(context.WithoutCancel(ctx), true, func(ctx context.Context, store jetstream.ObjectStore) error {
+		if err := o.sweep(ctx, store); err != nil {
+			return err
+		}
+		infos, err := listObjects(ctx, store)
+		if err != nil {
+			return err
+		}
+		if !fits(describeObjects(infos), id, len(packed), within) {
+			return ErrFilesFull
+		}
+		meta := jetstream.ObjectMeta{Name: id, Metadata: map[string]string{}}
+		for _, name := range kept(id, bytes.NewReader(packed), int64(len(packed)), time.Time{}).Names {
+			meta.Metadata[name] = ""
+		}
+		if _, err = store.Put(ctx, meta, bytes.NewReader(packed)); err == nil {
+			o.bucket.noFileSpace.Store(false)
+		}
+		return err
+	})
+}
+
+func (o objects) load(ctx context.Context, id string) (packed []byte, err error) {
+	err = o.use(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
+		info, err := store.GetInfo(ctx, id)
+		if err != nil {
+			return err
+		}
+		subject := o.chunkSubject(info.NUID)
+		_, chunks, err := o.countChunks(ctx, subject)
+		if err != nil {
+			return err
+		}
+		if chunks[subject] < uint64(info.Chunks) { // GetBytes would wait for the others
+			return fmt.Errorf("%w: it has %d of %d chunks", errDamagedArchive, chunks[subject], info.Chunks)
+		}
+		if packed, err = store.GetBytes(ctx, id); errors.Is(err, jetstream.ErrDigestMismatch) {
+			return fmt.Errorf("%w: %w", errDamagedArchive, err)
+		}
+		return err
+	})
+	return packed, err
+}
+
+func (o objects) status(ctx context.Context, id string) (status fileStatus, err error) {
+	ctx, cancel := context.WithTimeout(ctx, o.bucket.patience)
+	defer cancel()
+	err = o.use(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
+		info, err := store.GetInfo(ctx, id, jetstream.GetObjectInfoShowDeleted())
+		if err == nil && info.Deleted {
+			status = fileRemoved
+		}
+		return err
+	})
+	if errors.Is(err, ErrNotFound) {
+		return fileMissing, nil
+	}
+	return status, err
+}
+
+func (o objects) list() (all []Kept, err error) {
+	err = o.use(context.Background(), false, func(ctx context.Context, store jetstream.ObjectStore) error {
+		infos, err := listObjects(ctx, store)
+		all = describeObjects(infos)
+		return err
+	})
+	if errors.Is(err, ErrNotFound) {
+		return nil, nil
+	}
+	return all, err
+}
+
+func listObjects(ctx context.Context, store jetstream.ObjectStore) ([]*jetstream.ObjectInfo, error) {
+	infos, err := store.List(ctx)
+	if errors.Is(err, jetstream.ErrNoObjectsFound) {
+		return nil, nil
+	}
+	return infos, err
+}
+
+func describeObjects(infos []*jetstream.ObjectInfo) (all []Kept) {
+	for _, info := range infos {
+		all = append(all, Kept{ID: info.Name, Names: slices.Sorted(maps.Keys(info.Metadata)), Bytes: int64(info.Size), Saved: info.ModTime})
+	}
+	return all
+}
+
+func (o objects) remove(id string) error {
+	return o.use(context.Background(), true, func(ctx context.Context, store jetstream.ObjectStore) error {
+		err := store.Delete(ctx, id)
+		if errors.Is(err, jetstream.ErrObjectNotFound) { // only an object can be marked as deleted
+			if _, err = store.PutBytes(ctx, id, nil); err == nil {
+				err = store.Delete(ctx, id)
+			}
+		}
+		if err != nil {
+			return err
+		}
+		return o.sweep(ctx, store)
+	})
+}
+
+// chunkSubject returns the subject of an object's chunks, as NATS defines it (ADR-20).
+func (o objects) chunkSubject(nuid string) string { return "$O." + o.name() + ".C." + nuid }
+
+// countChunks returns the stream of the object store, and its number of chunks for each subject
+// that matches a filter.
+func (o objects) countChunks(ctx context.Context, filter string) (jetstream.Stream, map[string]uint64, error) {
+	stream, err := o.bucket.js.Stream(ctx, "OBJ_"+o.name())
+	if err != nil {
+		return nil, nil, err
+	}
+	info, err := stream.Info(ctx, jetstream.WithSubjectFilter(filter))
+	if err != nil {
+		return nil, nil, err
+	}
+	return stream, info.State.Subjects, nil
+}
+
+// sweep purges old chunks that belong to no object. They are left when two servers save one file
+// at the same time, or when a server crashes while it saves one.
+func (o objects) sweep(ctx context.Context, store jetstream.ObjectStore) error {
+	stream, chunks, err := o.countChunks(ctx, o.chunkSubject(">"))
 	if err != nil {
 		return err
 	}
-	if _, err := store.GetInfo(ctx, id); err == nil {
-		return nil
+	now := stream.CachedInfo().TimeStamp // by the clock that dates the chunks
+	if now.IsZero() {                    // before NATS 2.10
+		now = time.Now()
 	}
-	status, err := store.Status(ctx)
+	infos, err := listObjects(ctx, store)
 	if err != nil {
-		return away(err)
+		return err
 	}
-	if int64(status.Size())+int64(len(packed)) > within {
-		return ErrFilesFull
+	for _, info := range infos {
+		delete(chunks, o.chunkSubject(info.NUID))
 	}
-	names := kept(id, bytes.NewReader(packed), int64(len(packed)), time.Time{}).Names
-	meta := jetstream.ObjectMeta{Name: id, Metadata: map[string]string{}}
-	for _, name := range names {
-		meta.Metadata[name] = ""
-	}
-	if _, err := store.Put(ctx, meta, bytes.NewReader(packed)); err != nil {
-		return away(err)
+	for subject := range chunks {
+		last, err := stream.GetLastMsgForSubject(ctx, subject)
+		if err == nil && now.Sub(last.Time) >= o.orphanAge && !o.isInUse(ctx, store, subject) {
+			err = stream.Purge(ctx, jetstream.WithPurgeSubject(subject))
+		}
+		if err != nil && !errors.Is(err, jetstream.ErrMsgNotFound) { // otherwise another server has swept it
+			return err
+		}
 	}
 	return nil
 }
 
-func (o objects) load(id string) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), transferTime)
-	defer cancel()
-	store, made, err := o.open(ctx, false)
-	if err != nil {
-		return nil, err
+// isInUse reports whether an object may own some chunks. A purge cannot be undone, so it trusts
+// only a list that has as many objects as the stream has records of them.
+func (o objects) isInUse(ctx context.Context, store jetstream.ObjectStore, subject string) bool {
+	infos, err := store.List(ctx, jetstream.ListObjectsShowDeleted())
+	if err != nil && !errors.Is(err, jetstream.ErrNoObjectsFound) {
+		return true
 	}
-	if !made {
-		return nil, ErrNotFound
-	}
-	object, err := store.Get(ctx, id)
-	if errors.Is(err, jetstream.ErrObjectNotFound) {
-		return nil, ErrNotFound
-	}
-	if err != nil {
-		return nil, away(err)
-	}
-	defer object.Close()
-	packed, err := io.ReadAll(object)
-	if err != nil {
-		return nil, away(err)
-	}
-	return packed, nil
-}
-
-func (o objects) list() ([]Kept, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), transferTime)
-	defer cancel()
-	store, made, err := o.open(ctx, false)
-	if err != nil || !made {
-		return nil, err
-	}
-	infos, err := store.List(ctx)
-	if err != nil {
-		if errors.Is(err, jetstream.ErrNoObjectsFound) {
-			return nil, nil
-		}
-		return nil, away(err)
-	}
-	var all []Kept
-	for _, info := range infos {
-		k := Kept{ID: info.Name, Bytes: int64(info.Size), Saved: info.ModTime}
-		for name := range info.Metadata {
-			k.Names = append(k.Names, name)
-		}
-		all = append(all, k)
-	}
-	return all, nil
-}
-
-func (o objects) remove(id string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), transferTime)
-	defer cancel()
-	store, made, err := o.open(ctx, false)
-	if err != nil {
-		return err
-	}
-	if !made {
-		return ErrNotFound
-	}
-	_, err = store.GetInfo(ctx, id)
-	if err == nil {
-		err = store.Delete(ctx, id)
-	}
-	switch {
-	case err == nil:
-		return nil
-	case errors.Is(err, jetstream.ErrObjectNotFound):
-		return ErrNotFound
-	}
-	return away(err)
+	_, records, err := o.countChunks(ctx, "$O."+o.name()+".M.>")
+	return err != nil || len(records) != len(infos) || slices.ContainsFunc(infos, func(info *jetstream.ObjectInfo) bool {
+		return !info.Deleted && o.chunkSubject(info.NUID) == subject
+	})
 }

@@ -6,9 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
-	"net/url"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -24,16 +21,16 @@ const (
 )
 
 // Connect opens the store that servers share in NATS. The address is that of one or more
-// servers of a cluster, as nats://HOST:PORT,nats://HOST:PORT; ?bucket=NAME takes another
+// servers of a cluster, as nats://USER:PASSWORD@HOST:PORT,HOST:PORT; ?bucket=NAME takes another
 // bucket than "interleave", ?replicas=3 has a new one kept by three servers. Connect
 // fails when no server answers; one that goes later may come back.
 func Connect(address string, log *slog.Logger) (*Store, error) {
-	servers, name, replicas, err := readAddress(address)
+	at, err := parseAddress(address)
 	if err != nil {
 		return nil, err
 	}
-	b := &bucket{log: log, name: name, replicas: replicas, patience: answerTime}
-	b.conn, err = nats.Connect(servers, nats.Name("interleave"), nats.Timeout(answerTime),
+	b := &bucket{log: log, name: at.bucket, replicas: at.replicas, patience: answerTime}
+	b.conn, err = nats.Connect(at.urls(), nats.Name("interleave"), nats.Timeout(answerTime),
 		nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait), nats.ReconnectJitter(100*time.Millisecond, 100*time.Millisecond),
 		nats.ReconnectBufSize(-1), // a step that waits for a server is not said to be shown
 		nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
@@ -42,70 +39,44 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 			}
 		}),
 		nats.ReconnectHandler(func(c *nats.Conn) {
-			log.Info("the shared store is back", "server", c.ConnectedUrlRedacted())
+			log.Info("the shared store is back", "server", c.ConnectedAddr())
 			b.reconnected.happens()
 		}),
 		nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) { log.Warn("the shared store", "err", err) }))
 	if err != nil {
-		return nil, unanswered(address, err)
+		return nil, unanswered(at, err)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 2*answerTime)
 	defer cancel()
-	if err := b.open(ctx, replicas); err != nil {
+	if err := b.open(ctx, at.replicas); err != nil {
 		b.conn.Close()
-		return nil, fmt.Errorf("the bucket %s in NATS cannot be used: %w", name, err)
+		if lacksSpace(err) {
+			return nil, ErrNoSpace
+		}
+		return nil, fmt.Errorf("the bucket %s in NATS cannot be used: %w", at.bucket, err)
 	}
-	return &Store{keeper: b, files: objects{b}, now: time.Now}, nil
+	return &Store{keeper: b, files: objects{bucket: b, orphanAge: 2 * transferTime}, now: time.Now}, nil
 }
 
 // unanswered is why nobody can be asked at an address.
-func unanswered(address string, err error) error {
+func unanswered(address natsAddress, err error) error {
 	var silent net.Error
 	if errors.Is(err, nats.ErrNoServers) || errors.As(err, &silent) {
-		return fmt.Errorf("no NATS server answers at %s: start it, or give another address", redacted(address))
+		return fmt.Errorf("no NATS server answers at %s: start it, or give another address", address)
 	}
-	return fmt.Errorf("the NATS server at %s refuses: %w", redacted(address), err)
+	return fmt.Errorf("the NATS server at %s refuses: %w", address, err)
 }
 
-// readAddress takes the options out of an address.
-func readAddress(address string) (servers, name string, replicas int, err error) {
-	servers, query, _ := strings.Cut(address, "?")
-	for one := range strings.SplitSeq(servers, ",") {
-		if scheme, _, ok := strings.Cut(strings.TrimSpace(one), "://"); !ok || !slices.Contains([]string{"nats", "tls", "ws", "wss"}, scheme) {
-			// Not repeated here: without a scheme nobody knows what of it is a password.
-			return "", "", 0, errors.New("the address of the store must be like nats://127.0.0.1:4222")
-		}
-	}
-	options, err := url.ParseQuery(query)
-	if err != nil {
-		return "", "", 0, fmt.Errorf("the address of the store has no options that can be read: %w", err)
-	}
-	name, replicas = bucketName, 1
-	for key, values := range options {
-		switch value := values[0]; key {
-		case "bucket":
-			name = value
-		case "replicas":
-			if replicas, err = strconv.Atoi(value); err != nil || replicas < 1 || replicas > 5 {
-				return "", "", 0, fmt.Errorf("replicas=%.20s: take a number from 1 to 5", value)
-			}
-		default:
-			return "", "", 0, fmt.Errorf("the address of the store has no option %.40q: there are bucket and replicas", key)
-		}
-	}
-	return servers, name, replicas, nil
-}
+// ErrNoSpace is the error when NATS cannot reserve the room for a bucket.
+var ErrNoSpace = fmt.Errorf("NATS has too little space: it reserves %d MiB for links and %d MiB for opened files in advance, so raise its max_file_store, or the limit of its account, to %d MiB or more",
+	maxLive>>20, objectBytes>>20, (maxLive+objectBytes)>>20)
 
-// redacted is an address without the passwords in it.
-func redacted(address string) string {
-	servers, _, _ := strings.Cut(address, "?")
-	all := strings.Split(servers, ",")
-	for i, one := range all {
-		if u, err := url.Parse(strings.TrimSpace(one)); err == nil {
-			all[i] = u.Redacted()
-		}
-	}
-	return strings.Join(all, ",")
+// lacksSpace reports whether NATS has refused something for lack of storage. A cluster says so only
+// in the description of a more general error.
+func lacksSpace(err error) bool {
+	const storageExceeded, accountExceeded = 10047, 10002
+	refused, ok := errors.AsType[*jetstream.APIError](err)
+	return ok && (refused.ErrorCode == storageExceeded || refused.ErrorCode == accountExceeded || strings.Contains(refused.Description, "insufficient storage"))
 }
 
 // open finds the bucket, or makes it. A new one answers from its leader, so that what one
@@ -115,6 +86,7 @@ func (b *bucket) open(ctx context.Context, replicas int) error {
 	if err != nil {
 		return err
 	}
+	b.js = js
 	if b.keys, err = js.KeyValue(ctx, b.name); !errors.Is(err, jetstream.ErrBucketNotFound) {
 		return err
 	}

@@ -28,12 +28,14 @@ func (s *site) handleReady(w http.ResponseWriter, r *http.Request) {
 	case err == nil:
 	case errors.Is(err, store.ErrDiskFull):
 		line = "degraded: the disk is full; short links and rooms are not stored"
+	case errors.Is(err, store.ErrNoSpace):
+		line = "degraded: NATS has no space for opened files; the log says how much it needs"
 	case errors.Is(err, store.ErrReplaced):
 		line = "degraded: the file of the store was removed or replaced; start the server again"
 	default:
 		line = "degraded: short links and rooms are not stored; the log says why"
 	}
-	if before := s.readiness.Swap(line); err != nil && before != line {
+	if before := s.readiness.Swap(line); err != nil && before != line && !errors.Is(err, store.ErrNoSpace) { // the store logs that
 		s.Log.Error("nothing can be stored", "err", err)
 	}
 	s.sendLine(w, r, http.StatusOK, line)

@@ -56,8 +56,26 @@ func Start(t testing.TB) *Server {
 	return s
 }
 
+// StartWith starts one server with the text of a configuration file.
+func StartWith(t testing.TB, config string) *Server {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "nats.conf")
+	if err := os.WriteFile(path, []byte(config), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s := newServer(t, t.TempDir(), "-c", path)
+	s.Again()
+	return s
+}
+
 // Cluster starts servers that replicate what they keep.
 func Cluster(t testing.TB, size int) []*Server {
+	t.Helper()
+	return ClusterWithLogin(t, size, "", "")
+}
+
+// ClusterWithLogin is like Cluster. Unless user is empty, the servers ask for it and its password.
+func ClusterWithLogin(t testing.TB, size int, user, password string) []*Server {
 	t.Helper()
 	var routes []string
 	for range size {
@@ -66,18 +84,21 @@ func Cluster(t testing.TB, size int) []*Server {
 	var all []*Server
 	for i, route := range routes {
 		s := newServer(t, t.TempDir(), "-n", fmt.Sprintf("n%d", i+1), "--cluster_name", "test", "--cluster", route, "--routes", strings.Join(routes, ","))
+		if user != "" {
+			s.args = append(s.args, "--user", user, "--pass", password)
+		}
 		s.Again()
 		all = append(all, s)
 	}
-	whole(t, all[0].URL, size)
+	whole(t, all[0].URL, size, nats.UserInfo(user, password))
 	return all
 }
 
 // whole waits until a cluster has a leader that knows all servers, so that each of them can
 // keep what is stored.
-func whole(t testing.TB, url string, size int) {
+func whole(t testing.TB, url string, size int, login nats.Option) {
 	t.Helper()
-	conn, err := nats.Connect(url)
+	conn, err := nats.Connect(url, login)
 	if err != nil {
 		t.Fatal(err)
 	}

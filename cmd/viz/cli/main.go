@@ -91,7 +91,7 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	case errors.As(err, &exit):
 		return int(exit)
 	}
-	fmt.Fprintln(stderr, "viz: "+oneLine(err.Error()))
+	fmt.Fprintln(stderr, "viz: "+oneLine(hideSecrets(err.Error(), args)))
 	return exitUsage
 }
 

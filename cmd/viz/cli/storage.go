@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -88,6 +89,9 @@ func closeStore(s *store.Store, log *slog.Logger) {
 
 // dataDir returns the folder of --data, or by default one in the user's data folder.
 func dataDir(data string) (string, error) {
+	if strings.Contains(data, "://") {
+		return "", errors.New("--data takes a folder: give the address of NATS with --store")
+	}
 	if data != "" {
 		return data, nil
 	}

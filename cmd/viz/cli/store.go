@@ -23,53 +23,93 @@ func (p *program) storeCommand() *cobra.Command {
 			return rejectUnknownCommand(cmd, args)
 		},
 	}
-	check := &cobra.Command{
-		Use:   "check",
-		Short: "Count short links and opened files, and what is damaged",
-		Args:  noArguments("name the folder with --data"),
-	}
-	p.setStoreReader(check, func(dir, _ string) (store.Report, error) { return store.Check(dir) })
-	backup := &cobra.Command{
-		Use:               "backup FILE",
-		Short:             "Copy links, classes and files to a new file, which can replace FOLDER/interleave.db",
-		Args:              oneArgument("store backup needs one FILE, which is not there yet"),
-		ValidArgsFunction: completeFiles,
-	}
-	p.setStoreReader(backup, store.Backup)
-	cmd.AddCommand(check, backup, p.storeFilesCommand())
+	cmd.AddCommand(p.storeCheckCommand(), p.storeBackupCommand(), p.storeFilesCommand())
 	return cmd
 }
 
 // storeReport is the output of store check and store backup.
 type storeReport struct {
-	Folder string `json:"folder" says:"of the store"`
+	Folder string `json:"folder" says:"of the store; empty for a store in NATS"`
 	File   string `json:"file,omitzero" says:"of the backup; absent otherwise"`
 	store.Report
+	MissingFiles []string `json:"missingFiles,omitzero" says:"hashes of files that short links lead to and that the store lacks; absent if there are none"`
 }
 
-// setStoreReader makes a command read the store of a folder, and print what is in it.
-func (p *program) setStoreReader(cmd *cobra.Command, read func(dir, file string) (store.Report, error)) {
-	var data string
-	addDataFlag(cmd, &data)
-	cmd.RunE = func(_ *cobra.Command, args []string) (err error) {
-		var r storeReport
-		if len(args) > 0 {
-			r.File = args[0]
-		}
-		if r.Folder, err = dataDir(data); err != nil {
-			return err
-		}
-		if r.Report, err = read(r.Folder, r.File); err != nil {
-			return err
-		}
-		p.print(r, r.text())
-		return exitErrorFor(r.Damaged+r.DamagedFiles > 0 || r.Lost, false)
+func (p *program) storeCheckCommand() *cobra.Command {
+	var at storageOptions
+	cmd := &cobra.Command{
+		Use:   "check",
+		Short: "Count short links and opened files, and what is damaged or missing",
+		Args:  noArguments("name the folder with --data"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if at.shared == "" && (at.data != "" || at.sharedURL() == "") {
+				return p.reportFolder(at.data, "", store.Check)
+			}
+			log := newLogger(cmd, slog.LevelInfo)
+			shared, err := at.open(log)
+			if err != nil {
+				return err
+			}
+			defer closeStore(shared, log)
+			var r storeReport
+			if r.Report, err = shared.CheckShared(); err != nil {
+				return err
+			}
+			if r.MissingFiles, err = shared.MissingFiles(); err != nil {
+				return err
+			}
+			return p.printStoreReport(r)
+		},
 	}
+	addStorageFlags(cmd, &at)
+	return cmd
+}
+
+func (p *program) storeBackupCommand() *cobra.Command {
+	var at storageOptions
+	cmd := &cobra.Command{
+		Use:               "backup FILE",
+		Short:             "Copy links, classes and files to a new file, which can replace FOLDER/interleave.db",
+		Args:              oneArgument("store backup needs one FILE, which is not there yet"),
+		ValidArgsFunction: completeFiles,
+		RunE: func(_ *cobra.Command, args []string) error {
+			if at.data == "" && at.sharedURL() != "" {
+				return errors.New("VIZ_STORE names a store in NATS, and this command copies only folders: use `nats account backup`, or name a folder with --data")
+			}
+			return p.reportFolder(at.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
+		},
+	}
+	addDataFlag(cmd, &at.data)
+	return cmd
+}
+
+// reportFolder prints what read finds in the store of a folder.
+func (p *program) reportFolder(data, backup string, read func(dir string) (store.Report, error)) (err error) {
+	r := storeReport{File: backup}
+	if r.Folder, err = dataDir(data); err != nil {
+		return err
+	}
+	if r.Report, err = read(r.Folder); err != nil {
+		return err
+	}
+	if r.MissingFiles, err = store.MissingFiles(r.Folder); err != nil {
+		return err
+	}
+	return p.printStoreReport(r)
+}
+
+// printStoreReport prints a report, and fails if anything is damaged or missing.
+func (p *program) printStoreReport(r storeReport) error {
+	p.print(r, r.text())
+	return exitErrorFor(r.Damaged+r.DamagedFiles+len(r.MissingFiles) > 0 || r.Lost, false)
 }
 
 func (r storeReport) text() string {
 	var out textBuilder
 	rows := [][]string{{"folder", r.Folder}}
+	if r.Folder == "" {
+		rows = [][]string{{"store", "NATS"}}
+	}
 	if r.File != "" {
 		rows = append(rows, []string{"backup", r.File})
 	}
@@ -85,11 +125,18 @@ func (r storeReport) text() string {
 	if r.Lost {
 		out.writeLine("There was a store in this folder, and its file has nothing of it: all links are lost. Put a backup in its place if there is one.")
 	}
-	if r.Damaged > 0 {
+	if r.Damaged > 0 && r.Folder != "" {
 		out.writeLine("What is damaged is not shown to anybody; the next start of the server sets it aside.")
 	}
 	if r.DamagedFiles > 0 {
 		out.writeLine(fmt.Sprintf("Opened files that cannot be read any more: %d. Take them from a backup, or open them again.", r.DamagedFiles))
+	}
+	if r.DamagedFiles > 0 && r.File != "" {
+		out.writeLine("The backup does not have them.")
+	}
+	if len(r.MissingFiles) > 0 {
+		out.writeLine("Short links lead to files that the store lacks: ", strings.Join(r.MissingFiles, ", "), ".")
+		out.writeLine("Take them from a backup, open them again, or give them up with viz store files --remove HASH.")
 	}
 	return out.String()
 }

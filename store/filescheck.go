@@ -1,0 +1,123 @@
+package store
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// linkedFile matches the address of a run of opened files, and captures their hash.
+var linkedFile = regexp.MustCompile(`^/s/file-([0-9a-f]{8,64})\b`)
+
+// verifyFiles reads every archive of a shelf, and calls use with each one that is whole.
+func verifyFiles(from shelf, use func(id string, packed []byte) error) (whole, damaged int, err error) {
+	all, err := from.list()
+	if err != nil {
+		return 0, 0, err
+	}
+	for _, k := range all {
+		packed, err := from.load(context.Background(), k.ID)
+		if err == nil {
+			_, err = verifyArchive(packed)
+		}
+		switch {
+		case errors.Is(err, ErrNotFound): // it was removed meanwhile
+		case errors.Is(err, ErrAway):
+			return whole, damaged, err
+		case err != nil:
+			damaged++
+		default:
+			if err := use(k.ID, packed); err != nil {
+				return whole, damaged, err
+			}
+			whole++
+		}
+	}
+	return whole, damaged, nil
+}
+
+// countFiles counts the archives of a shelf that can be read, and the others.
+func countFiles(from shelf) (whole, damaged int, err error) {
+	return verifyFiles(from, func(string, []byte) error { return nil })
+}
+
+// copyFiles copies the whole archives of a folder's store, and its marks of removed ones.
+func copyFiles(dir, to string) (copied, damaged int, err error) {
+	from, into := filesFolder(dir), &folder{dir: to}
+	copied, damaged, err = verifyFiles(from, func(id string, packed []byte) error {
+		if err := into.write(into.path(id), packed); err != nil {
+			return err
+		}
+		return verifyCopy(into.path(id), packed)
+	})
+	if err != nil {
+		return copied, damaged, err
+	}
+	removed, err := from.ids(".removed")
+	for _, id := range removed {
+		err = errors.Join(err, into.write(into.removalPath(id), nil))
+	}
+	return copied, damaged, err
+}
+
+// verifyCopy reads a file again, and fails unless it has the content that was written.
+func verifyCopy(path string, want []byte) error {
+	got, err := os.ReadFile(path)
+	if err == nil && !bytes.Equal(got, want) {
+		return fmt.Errorf("%s differs from what was written to it", path)
+	}
+	return err
+}
+
+// MissingFiles is like [Store.MissingFiles] for a folder's store. It may run while the store is open.
+func MissingFiles(dir string) ([]string, error) {
+	f, err := read(dir)
+	if err != nil {
+		return nil, err
+	}
+	records := map[string]envelope{}
+	for key, e := range f.newest {
+		records[key] = e.envelope
+	}
+	return missingFiles(records, filesFolder(dir), time.Now())
+}
+
+// MissingFiles returns the hashes of the opened files that short links lead to and that the store
+// lacks. Files that somebody has removed on purpose are not among them.
+func (s *Store) MissingFiles() ([]string, error) {
+	records, err := s.keeper.all(linkKeys)
+	if err != nil {
+		return nil, err
+	}
+	return missingFiles(records, s.files, s.now())
+}
+
+func missingFiles(records map[string]envelope, files shelf, now time.Time) (missing []string, err error) {
+	linked := map[string]bool{}
+	for key, e := range records {
+		if !strings.HasPrefix(key, linkKeys) || e.expired(now) {
+			continue
+		}
+		l, _ := e.link() // what cannot be decoded has no address
+		if match := linkedFile.FindStringSubmatch(l.Address); match != nil {
+			linked[match[1]] = true
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(linked)) {
+		status, err := files.status(context.Background(), id)
+		if err != nil {
+			return nil, err
+		}
+		if status == fileMissing {
+			missing = append(missing, id)
+		}
+	}
+	return missing, nil
+}

@@ -1,0 +1,79 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// errAddress does not repeat the address: in a malformed one nobody knows what is a secret.
+var errAddress = errors.New("the address of the store must be like nats://127.0.0.1:4222, with any of , / ? # in a password or token percent-encoded")
+
+// natsAddress is the parsed address of a shared store.
+type natsAddress struct {
+	servers  []*url.URL
+	bucket   string
+	replicas int
+}
+
+// parseAddress parses an address. A server without a scheme has the scheme and the credentials of
+// the one before it.
+func parseAddress(address string) (natsAddress, error) {
+	a := natsAddress{bucket: bucketName, replicas: 1}
+	servers, query, _ := strings.Cut(address, "?")
+	for text := range strings.SplitSeq(servers, ",") {
+		text = strings.TrimSpace(text)
+		if !strings.Contains(text, "://") && len(a.servers) > 0 && !strings.Contains(text, "@") {
+			before := a.servers[len(a.servers)-1]
+			text = before.Scheme + "://" + strings.TrimPrefix(before.User.String()+"@", "@") + text
+		}
+		u, err := url.Parse(text)
+		if err != nil || u.Host == "" || !slices.Contains([]string{"nats", "tls", "ws", "wss"}, u.Scheme) || strings.Contains(u.Path+u.Fragment, "@") {
+			return a, errAddress
+		}
+		a.servers = append(a.servers, u)
+	}
+	options, err := url.ParseQuery(query)
+	if err != nil || strings.Contains(query, "@") {
+		return a, errAddress
+	}
+	for key, values := range options {
+		switch value := values[0]; key {
+		case "bucket":
+			a.bucket = value
+		case "replicas":
+			if a.replicas, err = strconv.Atoi(value); err != nil || a.replicas < 1 || a.replicas > 5 {
+				return a, fmt.Errorf("replicas=%.20s: take a number from 1 to 5", value)
+			}
+		default:
+			return a, fmt.Errorf("the address of the store has no option %.40q: there are bucket and replicas", key)
+		}
+	}
+	return a, nil
+}
+
+// urls returns the servers with their credentials, for the client of NATS.
+func (a natsAddress) urls() string { return a.join((*url.URL).String) }
+
+// String returns the servers without passwords and tokens.
+func (a natsAddress) String() string { return a.join(redacted) }
+
+func (a natsAddress) join(format func(*url.URL) string) string {
+	var all []string
+	for _, u := range a.servers {
+		all = append(all, format(u))
+	}
+	return strings.Join(all, ",")
+}
+
+// redacted hides the password of a server. A user without one is a token.
+func redacted(u *url.URL) string {
+	hidden := *u
+	if password, _ := u.User.Password(); u.User != nil && password == "" {
+		hidden.User = url.User("xxxxx")
+	}
+	return hidden.Redacted()
+}

@@ -2,8 +2,12 @@ package web
 
 import (
 	"context"
+	"fmt"
 	"net/http"
+	"testing"
+	"weak"
 
+	"interleave/engine/recorded"
 	"interleave/web/internal/live"
 )
 
@@ -17,4 +21,21 @@ func (s *Site) Answer(from *http.Request, target string) live.Response {
 func (s *Site) WithoutClaims() *Site {
 	s.results.PagesOnly = true
 	return s
+}
+
+// WatchUpload returns a function that reports whether the scenario of a link is still in memory.
+func (s *Site) WatchUpload(link string) (isAlive func() bool) {
+	all := s.env.Catalog.Candidates(link)
+	pointer := weak.Make(all[len(all)-1])
+	return func() bool { return pointer.Value() != nil }
+}
+
+// EvictUploads opens more files than the server caches.
+func (s *Site) EvictUploads(t *testing.T) {
+	for i := range 40 {
+		log := fmt.Appendf(nil, `{"node":"n1","event":"a","x":%d}`+"\n"+`{"node":"n2","event":"b"}`+"\n", i)
+		if _, err := s.Open([]recorded.File{{Name: "run.ndjson", Content: log}}); err != nil {
+			t.Fatal(err)
+		}
+	}
 }

@@ -32,6 +32,7 @@ func (s *Site) WriteMetrics(w io.Writer) {
 		{"viz_sockets", "gauge", "Pages that are connected.", s.sockets.Count()},
 		{"viz_rooms", "gauge", "Classes that somebody is in, or was minutes ago.", rooms},
 		{"viz_room_pages", "gauge", "Pages in classes, with those of presenters.", pages},
+		{"viz_file_memory_bytes", "gauge", "What opened files take of their budget.", int(s.env.Catalog.MemoryInUse())},
 		{"viz_searches_waiting", "gauge", "Searches that wait for their turn.", waiting},
 		{"viz_searches_running", "gauge", "Searches that run.", running},
 		{"viz_searches_total", "counter", "Searches that have run.", ended},

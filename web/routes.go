@@ -6,6 +6,7 @@ import (
 	"github.com/go-chi/chi/v5"
 	"github.com/go-chi/chi/v5/middleware"
 
+	"interleave/engine"
 	"interleave/web/internal/aboutview"
 	"interleave/web/internal/card"
 	"interleave/web/internal/checkview"
@@ -42,6 +43,10 @@ type handlers struct {
 
 func (s *site) newHandlers() handlers {
 	env, cache := s.env, replays.New()
+	env.Catalog.OnEvict(func(sc *engine.Scenario) {
+		cache.Forget(sc)
+		s.results.Forget(sc)
+	})
 	steps := &stepview.Handler{Env: env, Results: s.results, Replays: cache}
 	stories := storyview.NewHandler(env, cache)
 	links := &linkview.Handler{Env: env, Stories: stories, Replays: cache}
@@ -68,7 +73,7 @@ func (s *site) routes() *chi.Mux {
 		// With no-referrer browsers send "Origin: null" with our own forms, and over plain http
 		// that origin is all there is to tell them by.
 		middleware.SetHeader("Referrer-Policy", "same-origin"),
-		env.RepairEncoding, middleware.GetHead)
+		env.RepairEncoding, middleware.GetHead, env.HoldRouteUpload)
 	forms := r.With(env.RequireSameOrigin)
 	r.NotFound(env.NotFound)
 	r.MethodNotAllowed(env.MethodNotAllowed)

@@ -33,6 +33,9 @@ import (
 // UsualSockets is how many live pages a server has at once when nobody says otherwise.
 const UsualSockets = live.DefaultMaxSockets
 
+// DefaultFileMemory is the default of Config.FileMemory.
+const DefaultFileMemory = catalog.DefaultBudget
+
 // Config is what the pages need to know.
 type Config struct {
 	Scenarios  []*engine.Scenario
@@ -50,6 +53,10 @@ type Config struct {
 	TakesFiles bool           // whether visitors may open traces of other tools
 	Patience   int            // factor for the time that a page may search, for tests under load; 0: 1
 
+	// LocalFiles restricts uploads and opened files to requests whose Host is a loopback name or address.
+	LocalFiles bool
+	// FileMemory is the memory for reading and caching opened files, in bytes. Zero means DefaultFileMemory.
+	FileMemory int64
 	// TrustVerdicts says that tests have confirmed the search results that are stored with the
 	// reports. The server then does not repeat those searches.
 	TrustVerdicts bool
@@ -97,6 +104,7 @@ func (s *Site) Shutdown(ctx context.Context) error {
 		s.classes.Rooms.Close()
 	}
 	s.results.Close()
+	s.env.Catalog.Close()
 	s.memory.Stop()
 	return err
 }
@@ -129,10 +137,11 @@ func New(c Config) *Site {
 	if c.Files != nil {
 		s.Places.Files = *c.Files
 	}
+	uploads := catalog.Config{Store: c.Store, Log: c.Log, Budget: c.FileMemory, Memory: s.memory}
 	s.env = &httpx.Env{
-		Places: s.Places, Catalog: catalog.New(c.Scenarios, c.Store, c.Log), Failures: failureLog, Log: c.Log,
+		Places: s.Places, Catalog: catalog.New(c.Scenarios, uploads), Failures: failureLog, Log: c.Log,
 		Writes: httpx.NewRateLimiter(writeBurst, writeInterval), Guesses: httpx.NewRateLimiter(guessBurst, guessInterval),
-		Base: c.Base, Reach: c.Reach, Store: c.Store, StoreOff: c.StoreOff, TakesFiles: c.TakesFiles, Patience: c.Patience,
+		Base: c.Base, Reach: c.Reach, Store: c.Store, StoreOff: c.StoreOff, TakesFiles: c.TakesFiles, LocalFiles: c.LocalFiles, Patience: c.Patience,
 	}
 	s.sockets = live.New(s.env.FetchFragment, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	s.handlers = s.newHandlers()

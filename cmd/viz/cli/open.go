@@ -11,6 +11,7 @@ import (
 	"mime/multipart"
 	"net"
 	"net/http"
+	"strconv"
 	"strings"
 	"time"
 
@@ -73,7 +74,7 @@ func (p *program) openCommand() *cobra.Command {
 }
 
 // runOpen uploads the files to the server at --addr, or becomes that server if the port is free.
-// If another program has the port, or a graph is too large to upload, it serves them on a free
+// If another program has the port, or the files are too large to upload, it serves them on a free
 // port.
 func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
 	ctx, log := cmd.Context(), newLogger(cmd, slog.LevelInfo)
@@ -82,15 +83,17 @@ func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
 		return err
 	}
 	if status == portAcceptsUploads && !o.traces.scenario.Fleeting {
-		link, err := uploadFiles(ctx, o.addr, o.traces.files)
-		if err != nil {
+		switch link, err := uploadFiles(ctx, o.addr, o.traces.files); {
+		case err == nil:
+			p.print(map[string]string{"link": link}, link+"\n")
+			if o.open {
+				openBrowser(ctx, link, log)
+			}
+			return nil
+		case !errors.Is(err, errUploadTooLarge):
 			return err
 		}
-		p.print(map[string]string{"link": link}, link+"\n")
-		if o.open {
-			openBrowser(ctx, link, log)
-		}
-		return nil
+		log.Info("the files are too large for the running server, so this command serves them", "server", o.addr)
 	}
 	if status != portFree {
 		host, _, _ := net.SplitHostPort(o.addr)
@@ -133,6 +136,9 @@ func probePort(ctx context.Context, addr string) (portStatus, error) {
 	return portBusy, nil
 }
 
+// errUploadTooLarge is the error when a server has too little memory for some files.
+var errUploadTooLarge = errors.New("the files are too large for the server")
+
 // uploadFiles sends files to a server, and returns the link to their run.
 func uploadFiles(ctx context.Context, addr string, files []recorded.File) (string, error) {
 	var body bytes.Buffer
@@ -151,6 +157,8 @@ func uploadFiles(ctx context.Context, addr string, files []recorded.File) (strin
 	switch {
 	case reply.Link != "":
 		return reply.Link, nil
+	case strings.HasPrefix(status, strconv.Itoa(http.StatusRequestEntityTooLarge)):
+		return "", errUploadTooLarge
 	case reply.Error != "":
 		err = errors.New(strings.TrimSuffix(reply.Error, "."))
 	case status != "":

@@ -24,6 +24,7 @@ type serveOptions struct {
 	open    bool
 	traces  *traceFiles // files to show first; nil for the list of reports
 	uploads string      // value of --files: "on", "off" or ""
+	fileMiB int64       // value of --file-memory; 0: the default
 	sockets int
 	proxies []netip.Prefix
 	metrics string
@@ -33,6 +34,12 @@ type serveOptions struct {
 
 // maxSockets is the largest value of --sockets.
 const maxSockets = 100_000
+
+// The range of --file-memory.
+const (
+	minFileMiB = 16
+	maxFileMiB = 1 << 20
+)
 
 func (p *program) serveCommand() *cobra.Command {
 	var o serveOptions
@@ -47,6 +54,9 @@ func (p *program) serveCommand() *cobra.Command {
 			if o.uploads != "" && o.uploads != "on" && o.uploads != "off" {
 				return fmt.Errorf("--files takes on or off, not %q", o.uploads)
 			}
+			if o.fileMiB < minFileMiB || o.fileMiB > maxFileMiB {
+				return fmt.Errorf("--file-memory takes %d to %d MiB, not %d", minFileMiB, maxFileMiB, o.fileMiB)
+			}
 			level := slog.LevelInfo
 			if o.verbose {
 				level = slog.LevelDebug
@@ -57,7 +67,8 @@ func (p *program) serveCommand() *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port to listen on. Port 0 takes a free one")
 	addStorageFlags(cmd, &o.storage)
-	flags.StringVar(&o.uploads, "files", "", "`on` or off: visitors may open traces of other tools, and this server keeps them.\nOn by default if only this machine reaches the server")
+	flags.StringVar(&o.uploads, "files", "", "`on` or off: visitors may open traces of other tools, and this server keeps them.\nOn by default if only this machine reaches the server, and then only at localhost")
+	flags.Int64Var(&o.fileMiB, "file-memory", web.DefaultFileMemory>>20, "`MiB` of memory for reading and caching opened files. Uploads beyond it wait")
 	flags.BoolVar(&o.open, "open", false, "open the pages in the browser")
 	flags.IntVar(&o.sockets, "sockets", web.UsualSockets, "open pages at once, at most a quarter of them from one address.\nEach takes about 50 KB. A class of 1,000 behind one router needs 4000")
 	flags.Func("trusted-proxy", "address or `NETWORK` of a proxy in front of this server. Its X-Forwarded-For\nheader is believed. Repeat the flag for more", o.addProxies)
@@ -117,7 +128,8 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		return err
 	}
 	defer closeStore(db, log) // when nothing runs any more
-	config := p.siteConfig(web.Config{Log: log, TakesFiles: o.acceptsUploads(listener.Addr(), p.base), Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
+	config := p.siteConfig(web.Config{Log: log, FileMemory: o.fileMiB << 20, Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
+	config.TakesFiles, config.LocalFiles = o.filePolicy(listener.Addr(), p.base)
 	first := web.New(config)
 	path := p.base.Path() + "/"
 	if o.traces != nil && o.traces.scenario.Fleeting {
@@ -156,11 +168,12 @@ func (p *program) siteConfig(c web.Config) web.Config {
 	return c
 }
 
-// acceptsUploads reports whether visitors may open files. They fill the disk, so a server for
-// others takes them only with --files on.
-func (o serveOptions) acceptsUploads(listening net.Addr, b baseURL) bool {
+// filePolicy reports whether visitors may open files, and whether they need a loopback Host for
+// them. Files fill the disk and may be private, so a server for others takes them only with --files on.
+func (o serveOptions) filePolicy(listening net.Addr, b baseURL) (takesFiles, localFiles bool) {
 	at, ok := listening.(*net.TCPAddr)
-	return o.uploads == "on" || o.traces != nil || o.uploads == "" && ok && at.IP.IsLoopback() && b.url == nil
+	private := o.uploads == "" && ok && at.IP.IsLoopback() && b.url == nil && len(o.proxies) == 0
+	return private || o.uploads == "on" || o.traces != nil, private
 }
 
 // openBrowser opens an address in the user's browser. A failure is only logged:

@@ -1,55 +1,177 @@
-// Package catalog finds a report or an uploaded file by its ID.
+// Package catalog finds a report or an uploaded file by its ID. It reads and caches uploads within
+// one memory budget.
 package catalog
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"log/slog"
 	"regexp"
 	"slices"
+	"strings"
+	"time"
 
 	"interleave/engine"
 	"interleave/engine/recorded"
 	"interleave/store"
+	"interleave/web/internal/idlememory"
+)
+
+// DefaultBudget is the memory for reading and caching uploads, in bytes, if Config names none.
+const DefaultBudget = 1 << 30
+
+// Limits of the time that an upload may take.
+const (
+	// MaxWait is how long it waits for its turn and for memory.
+	MaxWait = 20 * time.Second
+	// MaxWork is how long it may then be read and saved.
+	MaxWork = 2 * time.Minute
+)
+
+// removalCheckInterval is how often a cached upload is looked for in the store, from which another
+// process may have removed it.
+const removalCheckInterval = time.Second
+
+// Errors of reading an upload.
+var (
+	ErrBusy    = errors.New("this server is busy with other files: try again in a moment")
+	ErrTooSlow = errors.New("this server cannot read the file in two minutes: open it with viz open on your own machine")
 )
 
 // fileID matches the ID of a scenario that was opened from files.
 var fileID = regexp.MustCompile(recorded.Prefix + `[0-9a-f]{20}`)
 
+// Config is what a catalog needs beside its reports.
+type Config struct {
+	Store  *store.Store // nil: uploads stay in memory, and their links end with their eviction
+	Log    *slog.Logger
+	Budget int64 // bytes; 0: DefaultBudget
+	Memory *idlememory.Releaser
+}
+
 // Catalog holds the scenarios of a server. It is safe for concurrent use.
 type Catalog struct {
 	Reports []*engine.Scenario
 
-	uploads uploadCache
-	log     *slog.Logger
+	config  Config
+	uploads *cache
+	turn    chan struct{} // is held by the one upload whose bytes are in memory without a reservation
 }
 
-// New returns a catalog that saves uploads in st, or only in memory if st is nil.
-func New(reports []*engine.Scenario, st *store.Store, log *slog.Logger) *Catalog {
-	return &Catalog{Reports: reports, uploads: uploadCache{store: st, runs: map[string]*upload{}}, log: log}
+// New returns a catalog. The caller must close it.
+func New(reports []*engine.Scenario, c Config) *Catalog {
+	c.Budget = cmp.Or(c.Budget, DefaultBudget)
+	return &Catalog{Reports: reports, config: c, uploads: newCache(c), turn: make(chan struct{}, 1)}
 }
+
+// OnEvict sets the function that makes other caches forget an upload, so that its memory is really
+// free. It must not call the catalog. Call OnEvict before the first request.
+func (c *Catalog) OnEvict(forget func(*engine.Scenario)) { c.uploads.forget = forget }
+
+// Close stops the eviction of idle uploads.
+func (c *Catalog) Close() { c.uploads.close() }
+
+// MemoryInUse returns how many bytes of the budget are taken.
+func (c *Catalog) MemoryInUse() int64 { return c.uploads.used() }
 
 // NamesUpload reports whether a link contains the ID of an uploaded file.
 func NamesUpload(link string) bool { return fileID.MatchString(link) }
 
-// Candidates returns the scenarios that a link can name: the reports, and the upload whose ID
-// the link contains.
+// Candidates returns the scenarios that a link can name: the reports, and the upload whose ID the
+// link contains, if it is in memory. Hold brings it there.
 func (c *Catalog) Candidates(link string) []*engine.Scenario {
-	id := fileID.FindString(link)
-	if id == "" {
-		return c.Reports
+	if sc := c.uploads.peek(fileID.FindString(link)); sc != nil {
+		return append(slices.Clip(c.Reports), sc)
 	}
-	sc, err := c.uploads.find(id)
-	if err != nil {
-		if !errors.Is(err, errNoUpload) {
-			c.log.Error("a kept file cannot be opened", "id", id, "err", err)
-		}
-		return c.Reports
-	}
-	return append(slices.Clip(c.Reports), sc)
+	return c.Reports
 }
 
-// Open reads the files of another tool, saves them and returns their scenario.
-func (c *Catalog) Open(files []recorded.File) (*engine.Scenario, error) { return c.uploads.add(files) }
+// Hold keeps the upload that a link names in memory until release is called, and reads it from the
+// store if necessary. It is no error if the link names none, or one that the server lacks or
+// cannot read: Candidates then leaves it out.
+func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err error) {
+	id := fileID.FindString(link)
+	for id != "" {
+		e, loaded, isLoader := c.uploads.holdOrLoad(id)
+		switch {
+		case e != nil && c.wasRemoved(ctx, e):
+			c.uploads.release(e)
+			c.uploads.remove(e)
+			return func() {}, nil
+		case e != nil:
+			return func() { c.uploads.release(e) }, nil
+		case isLoader:
+			defer c.uploads.endLoad(id)
+			return c.load(ctx, id)
+		}
+		select {
+		case <-loaded: // if that request has ended first, this one reads the files
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+	return func() {}, nil
+}
 
-// Pin keeps a scenario in memory for as long as the server runs, without saving its files.
-func (c *Catalog) Pin(sc *engine.Scenario) { c.uploads.put(sc, true) }
+// wasRemoved reports whether the store has lost the files of a cached upload. While the store is
+// away, the upload stays.
+func (c *Catalog) wasRemoved(ctx context.Context, e *entry) bool {
+	if c.config.Store == nil || e.pinned || !c.uploads.checkIsDue(e) {
+		return false
+	}
+	has, err := c.config.Store.HasFiles(ctx, strings.TrimPrefix(e.id, recorded.Prefix))
+	return err == nil && !has
+}
+
+// load reads stored files and holds their scenario. What the store has taken always opens, if need
+// be with the whole budget.
+func (c *Catalog) load(ctx context.Context, id string) (release func(), err error) {
+	hash, has := strings.TrimPrefix(id, recorded.Prefix), false
+	if c.config.Store != nil {
+		has, err = c.config.Store.HasFiles(ctx, hash)
+	}
+	if has {
+		var e *entry
+		if e, err = c.read(ctx, request{id: id, mayExceed: true, fetch: func() ([]recorded.File, error) {
+			files, err := c.config.Store.FilesContext(ctx, hash)
+			return convertFiles[recorded.File](files), err
+		}}); err == nil {
+			return func() { c.uploads.release(e) }, nil
+		}
+	}
+	switch {
+	case ctx.Err() != nil, errors.Is(err, ErrBusy), errors.Is(err, ErrTooSlow), errors.Is(err, store.ErrAway):
+		return nil, cmp.Or(ctx.Err(), err)
+	case err != nil && !errors.Is(err, store.ErrNotFound):
+		c.config.Log.Error("a kept file cannot be opened", "id", id, "err", err)
+	}
+	return func() {}, nil
+}
+
+// Upload reads a visitor's files, saves them and returns their scenario. It calls fetch when it is
+// their turn, so that waiting uploads take no memory. Its own errors are ErrBusy, ErrTooSlow and
+// TooLargeError.
+func (c *Catalog) Upload(ctx context.Context, fetch func() ([]recorded.File, error)) (*engine.Scenario, error) {
+	return c.add(ctx, request{fetch: fetch})
+}
+
+// Open is like Upload for files of the server's own user, which may need more than the budget.
+func (c *Catalog) Open(ctx context.Context, files []recorded.File) (*engine.Scenario, error) {
+	return c.add(ctx, request{mayExceed: true, fetch: func() ([]recorded.File, error) { return files, nil }})
+}
+
+func (c *Catalog) add(ctx context.Context, r request) (*engine.Scenario, error) {
+	e, err := c.read(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	c.uploads.release(e)
+	return e.scenario, nil
+}
+
+// Pin keeps a scenario in memory for as long as the server runs, without saving its files. It is
+// outside the budget.
+func (c *Catalog) Pin(sc *engine.Scenario) {
+	c.uploads.put(&entry{id: sc.ID, scenario: sc, pinned: true}, 0)
+}

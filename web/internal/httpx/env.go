@@ -31,6 +31,7 @@ type Env struct {
 	Store      *store.Store
 	StoreOff   error
 	TakesFiles bool
+	LocalFiles bool
 	Patience   int
 }
 

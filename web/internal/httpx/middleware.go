@@ -81,6 +81,11 @@ func (e *Env) redirectToLink(w http.ResponseWriter, r *http.Request) bool {
 	if r.Method != http.MethodGet && r.Method != http.MethodHead || len(at) > address.MaxLength {
 		return false
 	}
+	release, err := e.HoldUpload(r, at)
+	if err != nil {
+		return false
+	}
+	defer release()
 	all := e.Catalog.Candidates(at)
 	link, ok := address.Paste(all, at)
 	to := address.With(link.Path, link.Query)

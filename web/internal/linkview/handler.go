@@ -64,7 +64,7 @@ func (h *Handler) ParseShareForm(w http.ResponseWriter, r *http.Request) (target
 	if err != nil {
 		return target, back, httpx.NewError(http.StatusBadRequest, "This form cannot be read", "Go back, reload the page and press the button again.")
 	}
-	target, err = h.ParseLink(r.PostForm.Get("link"))
+	target, err = h.ParseLink(r, r.PostForm.Get("link"))
 	switch a := target.State; {
 	case err != nil:
 		return target, back, err
@@ -142,7 +142,7 @@ type view struct {
 func (h *Handler) newView(r *http.Request, code string, l store.Link) view {
 	p := view{
 		Frame: h.Frame("Short link · Interleave"), Heading: "Short link", Title: l.Title, Note: l.Note,
-		State: h.describeLink(l.Address), Open: h.Path(l.Address),
+		State: h.describeLink(r, l.Address), Open: h.Path(l.Address),
 		Short: h.FullURL(r, h.Path("/l/"+code)), Long: h.FullURL(r, h.Path(l.Address)),
 		Home: page.NavLink{Label: "All reports", Href: h.Path("/")},
 	}
@@ -160,8 +160,11 @@ func (h *Handler) newView(r *http.Request, code string, l store.Link) view {
 }
 
 // describeLink returns a sentence about where a link leads.
-func (h *Handler) describeLink(link string) string {
-	to, err := h.ParseLink(link)
+func (h *Handler) describeLink(r *http.Request, link string) string {
+	to, err := h.ParseLink(r, link)
+	if refusal, ok := errors.AsType[*httpx.Error](err); ok {
+		return refusal.Error()
+	}
 	if err != nil {
 		return "Another version made this link. This one may not know its state."
 	}

@@ -2,6 +2,7 @@ package linkview
 
 import (
 	"fmt"
+	"net/http"
 	"strings"
 
 	"interleave/engine/address"
@@ -31,10 +32,15 @@ func (p Target) Path() string {
 func (p Target) IsState() bool { return p.other == "" }
 
 // ParseLink parses a link in any of the forms in which people paste it.
-func (h *Handler) ParseLink(text string) (to Target, err error) {
+func (h *Handler) ParseLink(r *http.Request, text string) (to Target, err error) {
 	if len(text) > address.MaxPasted {
 		return to, &address.Fault{Kind: address.TooLong, Sentence: fmt.Sprintf("This has %d characters. A link has at most %d.", len(text), address.MaxLength)}
 	}
+	release, err := h.HoldUpload(r, text)
+	if err != nil {
+		return to, err
+	}
+	defer release()
 	p, ok := address.Paste(h.Catalog.Candidates(text), text)
 	if !ok {
 		return to, &address.Fault{Kind: address.Malformed, Sentence: "This is no link of Interleave. A link looks like /s/hdds-17458?p=report or /l/4k0w2m9."}

@@ -60,13 +60,16 @@ func (h *Handler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 // fillResult adds to v the run that fits the posted logs, or what is wrong with the form.
 func (h *Handler) fillResult(w http.ResponseWriter, r *http.Request, v *View) (status int) {
 	const formOverhead = 64 << 10 // of the form, beside the logs
-	r.Body = http.MaxBytesReader(w, r.Body, maxLogBytes+formOverhead)
-	err := r.ParseMultipartForm(maxLogBytes + formOverhead)
+	err := httpx.ParseUpload(w, r, maxLogBytes+formOverhead, maxLogBytes+formOverhead)
 	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
 		v.Problem = fmt.Sprintf("These logs are more than %s; cut out the time that matters, or use viz match on the command line.", v.MaxSize)
 		return http.StatusRequestEntityTooLarge
 	}
-	if err != nil {
+	if errors.Is(err, httpx.ErrStalled) {
+		v.Problem = err.Error()
+		return http.StatusRequestTimeout
+	}
+	if err != nil || r.MultipartForm == nil {
 		v.Problem = "This form cannot be read. Press the button again."
 		return http.StatusBadRequest
 	}

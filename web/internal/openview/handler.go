@@ -3,7 +3,6 @@ package openview
 
 import (
 	"errors"
-	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
@@ -11,7 +10,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/export"
-	"interleave/engine/recorded"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/linkview"
@@ -22,6 +20,8 @@ import (
 type Handler struct {
 	*httpx.Env
 	Links *linkview.Handler
+
+	gate httpx.UploadGate
 }
 
 // HandleOpenLink redirects to a pasted link, whatever host it names, or to the class with a code.
@@ -32,7 +32,7 @@ func (h *Handler) HandleOpenLink(w http.ResponseWriter, r *http.Request) error {
 		http.Redirect(w, r, h.Path("/room/"+code), http.StatusFound)
 		return nil
 	}
-	link, err := h.Links.ParseLink(text)
+	link, err := h.Links.ParseLink(r, text)
 	if err == nil {
 		httpx.Redirect(w, r, h.Path(address.With(link.Path(), address.Told(link.Taken))))
 	}
@@ -50,26 +50,27 @@ func (h *Handler) renderForm(w http.ResponseWriter, r *http.Request, status int,
 	if len(form.text) > longest {
 		form.text = ""
 	}
+	form.acceptsFiles = h.AcceptsFiles(r)
 	h.Render(w, r, status, h.importPage(h.Frame("Open your own run · Interleave", "import.css"), form))
 }
 
 // HandleImport redirects to the posted run, or says what is wrong with it.
 func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
-	r.Body = http.MaxBytesReader(w, r.Body, h.maxUploadBytes())
-	files, err := readUpload(r)
-	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
-		h.renderForm(w, r, http.StatusRequestEntityTooLarge, importForm{problem: fmt.Sprintf("This file has more than %d MiB. Leave out steps.", h.maxUploadBytes()>>20)})
-		return
-	}
-	if err != nil {
+	u, done, err := h.receive(w, r)
+	defer done()
+	if errors.Is(err, errUnreadableForm) {
 		h.RenderProblem(w, r, http.StatusBadRequest, "This form cannot be read", "Go back, reload the page and press the button again.")
 		return
 	}
-	if len(files) > 1 || recorded.Known(files[0].Content) { // another tool has written them
-		h.openTrace(w, r, files)
+	if err != nil {
+		h.refuse(w, r, err)
 		return
 	}
-	text := string(files[0].Content)
+	text, ok := u.ownText()
+	if !ok {
+		h.openTrace(w, r, u)
+		return
+	}
 	if link := strings.TrimSpace(text); !strings.Contains(link, "\n") && strings.Contains(link, "/s/") { // a link is one line
 		http.Redirect(w, r, h.Path("/open?"+url.Values{"link": {link}}.Encode()), http.StatusSeeOther)
 		return
@@ -83,22 +84,22 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, h.Path(address.With(found.Start().String(), found.Otherwise.Part())), http.StatusSeeOther)
 }
 
+// refuse responds with the form, and says why its files were not opened.
+func (h *Handler) refuse(w http.ResponseWriter, r *http.Request, err error) {
+	httpx.SuggestRetry(w, err)
+	problem := httpx.FileError(err)
+	h.renderForm(w, r, problem.Status(), importForm{problem: problem.Error(), then: r.Form.Get("then")})
+}
+
 // openTrace leads to the run of a trace, or says what is wrong with the files.
-func (h *Handler) openTrace(w http.ResponseWriter, r *http.Request, files []recorded.File) {
-	refuse := func(status int, problem string) {
-		h.renderForm(w, r, status, importForm{problem: problem})
-	}
-	if !h.TakesFiles {
-		refuse(http.StatusForbidden, "This server takes no files. Run viz on your own machine, and open the file there.")
+func (h *Handler) openTrace(w http.ResponseWriter, r *http.Request, u upload) {
+	if err := h.admit(r); err != nil {
+		h.refuse(w, r, err)
 		return
 	}
-	if h.Writes.Take(r) > 0 {
-		refuse(http.StatusTooManyRequests, "Many files came from your network. Wait a moment, and open this one again.")
-		return
-	}
-	path, err := h.Open(files)
+	path, err := h.save(r, u)
 	if err != nil {
-		refuse(uploadErrorStatus(err), sentences.Sentence(err.Error()))
+		h.refuse(w, r, err)
 		return
 	}
 	// A visitor who came from a link into this file returns to that step.

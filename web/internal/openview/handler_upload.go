@@ -1,49 +1,141 @@
 package openview
 
 import (
+	"context"
 	"errors"
+	"fmt"
 	"io"
+	"mime/multipart"
 	"net/http"
+	"slices"
+	"strings"
 
 	"interleave/engine/export"
 	"interleave/engine/recorded"
-	"interleave/engine/sentences"
-	"interleave/store"
 	"interleave/web/internal/httpx"
 )
 
-// maxUploadBytes returns the limit for the files and the form around them.
-func (h *Handler) maxUploadBytes() int64 {
-	const around = 64 << 10
-	if h.TakesFiles {
-		return recorded.MaxText + around
-	}
-	return export.MaxRead + around
+// Limits of a form, in bytes.
+const (
+	formOverhead = 64 << 10
+	maxTextForm  = export.MaxRead + formOverhead
+	maxFilesForm = 2*recorded.MaxText + 2*recorded.MaxSpec // two state graphs and their specifications
+)
+
+// errUnreadableForm is the error about a body that is no form, or is cut off.
+var errUnreadableForm = httpx.NewError(http.StatusBadRequest, "This form cannot be read", "The files did not arrive whole. Send them again.")
+
+// upload is a form that has arrived. Its large files are on the disk.
+type upload struct {
+	files []*multipart.FileHeader
+	text  string // counts only if there are no files
 }
 
-// readUpload returns the files of a form, or else its text.
-func readUpload(r *http.Request) (files []recorded.File, err error) {
-	const inMemory = 8 << 20
-	if err := r.ParseMultipartForm(inMemory); err != nil && !errors.Is(err, http.ErrNotMultipart) {
-		return nil, err
+// maxFileBytes returns the limit for one file.
+func maxFileBytes(acceptsFiles bool) int64 {
+	if acceptsFiles {
+		return recorded.MaxText
 	}
-	if r.MultipartForm != nil {
-		defer r.MultipartForm.RemoveAll() // net/http knows only its own request, and the router copies that
-	}
-	n, err := httpx.EachFile(r, "file", func(name string, file io.Reader) error {
-		content, err := io.ReadAll(file)
-		files = append(files, recorded.File{Name: name, Content: content})
-		return err
-	})
-	if n == 0 {
-		files = []recorded.File{{Content: []byte(r.FormValue("text"))}}
-	}
-	return files, err
+	return export.MaxRead
 }
 
-// Open saves the files of another tool, and returns the path of their run.
+// receive reads the body of a request. Call done afterwards, also after an error.
+func (h *Handler) receive(w http.ResponseWriter, r *http.Request) (u upload, done func(), err error) {
+	leave, err := h.gate.Enter(r)
+	if err != nil {
+		return u, func() {}, err
+	}
+	done = func() {
+		if r.MultipartForm != nil {
+			_ = r.MultipartForm.RemoveAll() // net/http knows only its own request, and the router copies that
+		}
+		leave()
+	}
+	limit, tooLarge := int64(maxTextForm), fmt.Sprintf("This file has more than %d MiB. Leave out steps.", export.MaxRead>>20)
+	if h.HidesFiles(r) {
+		tooLarge = httpx.LocalFilesRefusal
+	} else if h.TakesFiles && strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
+		limit = maxFilesForm
+		tooLarge = fmt.Sprintf("A file may have %d MiB, and all files together %d MiB. Leave out steps, or use viz open.", recorded.MaxText>>20, maxFilesForm>>20)
+	}
+	err = httpx.ParseUpload(w, r, limit, httpx.SmallUpload)
+	if r.MultipartForm != nil { // browsers send an empty file if none was chosen
+		u.files = slices.DeleteFunc(slices.Clone(r.MultipartForm.File["file"]), func(f *multipart.FileHeader) bool { return f.Size == 0 })
+	}
+	_, overLimit := errors.AsType[*http.MaxBytesError](err)
+	switch {
+	case overLimit, slices.ContainsFunc(u.files, func(f *multipart.FileHeader) bool { return f.Size > recorded.MaxText }):
+		return u, done, httpx.NewError(http.StatusRequestEntityTooLarge, "", tooLarge)
+	case errors.Is(err, multipart.ErrMessageTooLarge):
+		return u, done, httpx.NewError(http.StatusRequestEntityTooLarge, "", "This form has too much text or too many files. Choose the text as a file, or fewer files.")
+	case errors.Is(err, httpx.ErrStalled):
+		return u, done, err
+	case err != nil:
+		return u, done, errUnreadableForm
+	}
+	u.text = r.FormValue("text")
+	return u, done, nil
+}
+
+// read returns the files of the form, or else its text.
+func (u upload) read() ([]recorded.File, error) {
+	if len(u.files) == 0 {
+		return []recorded.File{{Content: []byte(u.text)}}, nil
+	}
+	var files []recorded.File
+	for _, header := range u.files {
+		file, err := header.Open()
+		if err != nil {
+			return nil, err
+		}
+		content := make([]byte, header.Size)
+		_, err = io.ReadFull(file, content)
+		if err = errors.Join(err, file.Close()); err != nil {
+			return nil, err
+		}
+		files = append(files, recorded.File{Name: header.Filename, Content: content})
+	}
+	return files, nil
+}
+
+// ownText returns the content of a form that has a link or a saved run. ok is false if another tool
+// has written it.
+func (u upload) ownText() (text string, ok bool) {
+	if len(u.files) > 1 || len(u.files) == 1 && u.files[0].Size > maxTextForm {
+		return "", false
+	}
+	files, err := u.read()
+	if err != nil || recorded.Known(files[0].Content) {
+		return "", false
+	}
+	return string(files[0].Content), true
+}
+
+// Open saves the files of the server's own user, and returns the path of their run.
 func (h *Handler) Open(files []recorded.File) (path string, err error) {
-	run, err := h.Catalog.Open(files)
+	run, err := h.Catalog.Open(context.Background(), files)
+	if err != nil {
+		return "", err
+	}
+	return h.Path("/s/" + run.ID), nil
+}
+
+// admit returns why a request may not upload the files of another tool, or nil.
+func (h *Handler) admit(r *http.Request) error {
+	switch {
+	case !h.TakesFiles:
+		return httpx.NewError(http.StatusForbidden, "", "This server takes no files. Run viz on your own machine, and open the file there.")
+	case h.HidesFiles(r):
+		return httpx.NewError(http.StatusForbidden, "", httpx.LocalFilesRefusal)
+	case h.Writes.Take(r) > 0:
+		return httpx.NewError(http.StatusTooManyRequests, "", "Many files came from your network. Wait a moment, and open this one again.")
+	}
+	return nil
+}
+
+// save reads and saves the files of another tool, and returns the path of their run.
+func (h *Handler) save(r *http.Request, u upload) (path string, err error) {
+	run, err := h.Catalog.Upload(r.Context(), u.read)
 	if err != nil {
 		return "", err
 	}
@@ -52,40 +144,27 @@ func (h *Handler) Open(files []recorded.File) (path string, err error) {
 
 // HandleServerInfo names the program, and reports whether it takes files. `viz open` asks this first.
 func (h *Handler) HandleServerInfo(w http.ResponseWriter, r *http.Request) {
-	h.SendJSON(w, r, http.StatusOK, map[string]any{"program": "interleave", "files": h.TakesFiles}, nil)
+	h.SendJSON(w, r, http.StatusOK, map[string]any{"program": "interleave", "files": h.AcceptsFiles(r)}, nil)
 }
 
 // HandleUpload takes files from a program, and answers with the link to their run.
 func (h *Handler) HandleUpload(w http.ResponseWriter, r *http.Request) {
-	path, err := h.receiveUpload(w, r)
+	path, err := h.receiveAndSave(w, r)
+	if err != nil {
+		httpx.SuggestRetry(w, err)
+		err = httpx.FileError(err)
+	}
 	h.SendJSON(w, r, http.StatusCreated, map[string]string{"link": h.FullURL(r, path)}, err)
 }
 
-func (h *Handler) receiveUpload(w http.ResponseWriter, r *http.Request) (path string, err error) {
-	if !h.TakesFiles {
-		return "", httpx.NewError(http.StatusForbidden, "", "This server takes no files.")
+func (h *Handler) receiveAndSave(w http.ResponseWriter, r *http.Request) (path string, err error) {
+	if err := h.admit(r); err != nil {
+		return "", err
 	}
-	if h.Writes.Take(r) > 0 {
-		return "", httpx.NewError(http.StatusTooManyRequests, "", "Many files came from your network. Wait a moment.")
-	}
-	r.Body = http.MaxBytesReader(w, r.Body, h.maxUploadBytes())
-	files, err := readUpload(r)
+	u, done, err := h.receive(w, r)
+	defer done()
 	if err != nil {
-		return "", httpx.NewError(http.StatusBadRequest, "", "The files did not arrive whole, or are too large.")
+		return "", err
 	}
-	if path, err = h.Open(files); err != nil {
-		return "", httpx.NewError(uploadErrorStatus(err), "", sentences.Sentence(err.Error()))
-	}
-	return path, nil
-}
-
-// uploadErrorStatus returns the HTTP status for files that cannot be opened or saved.
-func uploadErrorStatus(err error) int {
-	switch {
-	case errors.Is(err, store.ErrFilesFull), errors.Is(err, store.ErrDiskFull):
-		return http.StatusInsufficientStorage
-	case errors.Is(err, store.ErrAway):
-		return http.StatusServiceUnavailable
-	}
-	return http.StatusBadRequest
+	return h.save(r, u)
 }

@@ -7,6 +7,8 @@ import (
 	"net/http/httptest"
 	"os"
 	"testing"
+
+	"interleave/web/internal/httpx"
 )
 
 // TestUploadRemovesTempFiles uploads a file that does not fit into memory. Nothing of it may stay on the disk.
@@ -23,9 +25,15 @@ func TestUploadRemovesTempFiles(t *testing.T) {
 	_ = form.Close()
 	r := httptest.NewRequest(http.MethodPost, "/import", &b)
 	r.Header.Set("Content-Type", form.FormDataContentType())
-	if files, err := readUpload(r); err != nil || len(files) != 1 || len(files[0].Content) != size {
+	h := &Handler{Env: &httpx.Env{TakesFiles: true}}
+	u, done, err := h.receive(httptest.NewRecorder(), r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if files, err := u.read(); err != nil || len(files) != 1 || len(files[0].Content) != size {
 		t.Errorf("%d files arrive, %v", len(files), err)
 	}
+	done()
 	if left, err := os.ReadDir(os.TempDir()); err != nil || len(left) > 0 {
 		t.Errorf("the upload leaves %v, %v", left, err)
 	}

@@ -223,10 +223,29 @@ func (p *Pool) Cancel(k Key) {
 	}
 }
 
+// Forget ends the searches of a scenario and drops their results, so that its memory can be collected.
+func (p *Pool) Forget(sc *engine.Scenario) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for key, j := range p.jobs {
+		if key.Setup.Scenario() == sc {
+			p.cancelLocked(j)
+			delete(p.jobs, key)
+			if j.leaseTimer != nil {
+				j.leaseTimer.Stop()
+			}
+		}
+	}
+}
+
 // cancelJob cancels a search that runs, and forgets one that waits.
 func (p *Pool) cancelJob(j *job) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.cancelLocked(j)
+}
+
+func (p *Pool) cancelLocked(j *job) {
 	j.cancel()
 	if j.Stage == Queued {
 		p.queue = slices.DeleteFunc(p.queue, func(q *job) bool { return q == j })

@@ -61,7 +61,7 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 
 // HandleRoom responds with the step that a room shows, to its presenter or to a follower.
 func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string, now store.Room) error {
-	own, at := h.addressesByRole(now.Address)
+	own, at := h.addressesByRole(r, now.Address)
 	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
 	if in.Presents {
 		at = own
@@ -171,11 +171,12 @@ func (h *Handler) renderStep(host, at string, presents bool) room.Page {
 	if host == "" {
 		host = h.Reach
 	}
-	whole, seen := h.addressesByRole(at)
+	from := &http.Request{Host: host}
+	whole, seen := h.addressesByRole(from, at)
 	if presents {
 		seen = whole
 	}
-	a := h.FetchFragment(context.Background(), &http.Request{Host: host}, h.Path(seen))
+	a := h.FetchFragment(context.Background(), from, h.Path(seen))
 	if a.Status != http.StatusOK || a.HTML == nil {
 		return room.Page{}
 	}
@@ -185,8 +186,8 @@ func (h *Handler) renderStep(host, at string, presents bool) room.Page {
 // addressesByRole returns the canonical address for the presenter and the one for followers.
 // Followers are asked what happens next, so they get neither the steps ahead nor the presenter's
 // answer. A challenge starts over for each of them.
-func (h *Handler) addressesByRole(at string) (presenter, followers string) {
-	target, err := h.links.ParseLink(at)
+func (h *Handler) addressesByRole(r *http.Request, at string) (presenter, followers string) {
+	target, err := h.links.ParseLink(r, at)
 	if err != nil || !target.IsState() {
 		return at, at // which has no page, or says what is wrong with it
 	}

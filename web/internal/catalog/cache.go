@@ -1,0 +1,240 @@
+package catalog
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"interleave/engine"
+)
+
+// Limits of the cache, beside its budget.
+const (
+	maxCached   = 32               // scenarios
+	idleTimeout = 30 * time.Minute // after which an unused scenario is evicted, if the store has it
+)
+
+// cache holds the scenarios of uploads, and accounts for their memory and that of readings.
+type cache struct {
+	config Config
+	forget func(*engine.Scenario)
+
+	mu       sync.Mutex
+	entries  map[string]*entry
+	loading  map[string]chan struct{} // is closed when the reading of stored files ends
+	reserved int64                    // bytes of the readings under way
+	freed    chan struct{}            // has a value if memory may have become available
+	idle     *time.Timer
+	closed   bool
+}
+
+// entry is a cached scenario. The lock of the cache guards the fields from users on.
+type entry struct {
+	id       string
+	scenario *engine.Scenario
+	bytes    int64
+	pinned   bool
+
+	users       int // requests that hold it; it is not evicted while there are any
+	lastUsed    time.Time
+	lastChecked time.Time // when it was looked for in the store
+}
+
+func newCache(c Config) *cache {
+	return &cache{
+		config: c, forget: func(*engine.Scenario) {},
+		entries: map[string]*entry{}, loading: map[string]chan struct{}{}, freed: make(chan struct{}, 1),
+	}
+}
+
+// peek returns the scenario of an ID, or nil.
+func (c *cache) peek(id string) *engine.Scenario {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if e := c.entries[id]; e != nil {
+		return e.scenario
+	}
+	return nil
+}
+
+// holdOrLoad holds and returns the entry of an ID. Without one, either another request is loading
+// it and closes loaded afterwards, or the caller is the loader and must call endLoad.
+func (c *cache) holdOrLoad(id string) (e *entry, loaded <-chan struct{}, isLoader bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if e = c.entries[id]; e != nil {
+		e.users++
+		return e, nil, false
+	}
+	if loaded, ok := c.loading[id]; ok {
+		return nil, loaded, false
+	}
+	c.loading[id] = make(chan struct{})
+	return nil, nil, true
+}
+
+func (c *cache) endLoad(id string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	close(c.loading[id])
+	delete(c.loading, id)
+}
+
+// checkIsDue reports whether it is time to look for an entry in the store, and notes that it is done.
+func (c *cache) checkIsDue(e *entry) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if time.Since(e.lastChecked) < removalCheckInterval {
+		return false
+	}
+	e.lastChecked = time.Now()
+	return true
+}
+
+// put adds a held entry in exchange for a reservation. It replaces one with the same ID.
+func (c *cache) put(e *entry, reserved int64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if old := c.entries[e.id]; old != nil {
+		c.evict(old)
+	}
+	e.users, e.lastUsed, e.lastChecked = 1, time.Now(), time.Now()
+	c.entries[e.id] = e
+	c.reserved -= reserved
+	for len(c.entries) > maxCached && c.evictOldest(0) {
+	}
+	c.signalFreed()
+}
+
+// release ends one hold of an entry.
+func (c *cache) release(e *entry) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	e.users--
+	e.lastUsed = time.Now()
+	if c.entries[e.id] != e { // it was replaced, and its user may have filled other caches since
+		c.forget(e.scenario)
+	}
+	if c.idle == nil {
+		c.scheduleIdleEviction()
+	}
+	c.signalFreed()
+}
+
+// remove evicts an entry, also if it is held.
+func (c *cache) remove(e *entry) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.entries[e.id] == e {
+		c.evict(e)
+		c.signalFreed()
+	}
+}
+
+// reserve takes memory for a reading, evicts entries for it, and waits until ctx ends if that is
+// not enough. Only one goroutine may call it at a time.
+func (c *cache) reserve(ctx context.Context, bytes int64) error {
+	for !c.tryReserve(bytes) {
+		select {
+		case <-c.freed:
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		}
+	}
+	return nil
+}
+
+func (c *cache) tryReserve(bytes int64) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if held, _ := c.cachedBytes(); c.reserved+held+bytes > c.config.Budget {
+		return false // evicting would not help yet
+	}
+	c.reserved += bytes
+	for {
+		if _, all := c.cachedBytes(); c.reserved+all <= c.config.Budget || !c.evictOldest(0) {
+			return true
+		}
+	}
+}
+
+func (c *cache) unreserve(bytes int64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.reserved -= bytes
+	c.signalFreed()
+}
+
+func (c *cache) used() int64 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	_, all := c.cachedBytes()
+	return c.reserved + all
+}
+
+func (c *cache) close() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.closed = true
+	if c.idle != nil {
+		c.idle.Stop()
+	}
+}
+
+// evictIdle evicts the entries that nobody has used for idleTimeout.
+func (c *cache) evictIdle() {
+	defer c.config.Memory.Busy()()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for c.evictOldest(idleTimeout) {
+	}
+	if c.idle = nil; len(c.entries) > 0 {
+		c.scheduleIdleEviction()
+	}
+}
+
+// The callers of the following methods hold the lock.
+
+func (c *cache) scheduleIdleEviction() {
+	if c.config.Store != nil && !c.closed {
+		c.idle = time.AfterFunc(idleTimeout/2, c.evictIdle)
+	}
+}
+
+// cachedBytes returns the memory of the entries that are held, and of all.
+func (c *cache) cachedBytes() (held, all int64) {
+	for _, e := range c.entries {
+		if all += e.bytes; e.users > 0 {
+			held += e.bytes
+		}
+	}
+	return held, all
+}
+
+// evictOldest evicts the least recently used entry that nobody holds, if it has been unused for
+// some time, and reports whether there was one.
+func (c *cache) evictOldest(unused time.Duration) bool {
+	var oldest *entry
+	for _, e := range c.entries {
+		if e.users == 0 && (oldest == nil || e.lastUsed.Before(oldest.lastUsed)) {
+			oldest = e
+		}
+	}
+	if oldest == nil || time.Since(oldest.lastUsed) < unused {
+		return false
+	}
+	c.evict(oldest)
+	return true
+}
+
+func (c *cache) evict(e *entry) {
+	delete(c.entries, e.id)
+	c.forget(e.scenario)
+}
+
+func (c *cache) signalFreed() {
+	select {
+	case c.freed <- struct{}{}:
+	default:
+	}
+}

@@ -1,0 +1,155 @@
+package catalog
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/recorded"
+	"interleave/store"
+)
+
+// logFile returns a small log. Those of all digits cost the same.
+func logFile(digit int) []recorded.File {
+	return []recorded.File{{Name: "run.ndjson", Content: fmt.Appendf(nil, `{"node":"n1","event":"a","x":%d}`+"\n"+`{"node":"n2","event":"b"}`+"\n", digit)}}
+}
+
+// tightCatalog returns a catalog that can read one log, but not while it caches another.
+func tightCatalog(t *testing.T, withStore bool) *Catalog {
+	t.Helper()
+	config := Config{Log: slog.New(slog.DiscardHandler), Budget: estimate(logFile(0)).reading}
+	if withStore {
+		var err error
+		if config.Store, err = store.Open(t.TempDir(), config.Log); err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = config.Store.Close() })
+	}
+	c := New(nil, config)
+	t.Cleanup(c.Close)
+	return c
+}
+
+func upload(ctx context.Context, c *Catalog, digit int) (*engine.Scenario, error) {
+	return c.Upload(ctx, func() ([]recorded.File, error) { return logFile(digit), nil })
+}
+
+// mustUpload returns the ID of an uploaded log.
+func mustUpload(t *testing.T, c *Catalog, digit int) string {
+	t.Helper()
+	sc, err := upload(t.Context(), c, digit)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc.ID
+}
+
+func mustHold(t *testing.T, c *Catalog, id string) (release func()) {
+	t.Helper()
+	release, err := c.Hold(t.Context(), id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return release
+}
+
+func inMemory(c *Catalog, id string) bool { return len(c.Candidates(id)) == 1 }
+
+func TestReadingEvicts(t *testing.T) {
+	c := tightCatalog(t, true)
+	var forgotten []string
+	c.OnEvict(func(sc *engine.Scenario) { forgotten = append(forgotten, sc.ID) })
+	first, second := mustUpload(t, c, 1), mustUpload(t, c, 2)
+	if inMemory(c, first) || len(forgotten) != 1 || forgotten[0] != first || c.MemoryInUse() != estimate(logFile(2)).cached {
+		t.Errorf("%v are forgotten, and %d bytes are in use", forgotten, c.MemoryInUse())
+	}
+	defer mustHold(t, c, first)()
+	if !inMemory(c, first) || inMemory(c, second) {
+		t.Error("the first file has not come back from the store in place of the second")
+	}
+}
+
+func TestUploadWaitsForMemory(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := tightCatalog(t, false)
+		release := mustHold(t, c, mustUpload(t, c, 1))
+		began := time.Now()
+		if _, err := upload(t.Context(), c, 2); !errors.Is(err, ErrBusy) || time.Since(began) != MaxWait {
+			t.Errorf("after %v: %v", time.Since(began), err)
+		}
+		leaving, leave := context.WithCancel(t.Context())
+		results := make(chan error)
+		for _, ctx := range []context.Context{leaving, t.Context()} {
+			go func() {
+				_, err := upload(ctx, c, 2)
+				results <- err
+			}()
+			synctest.Wait()
+		}
+		leave()
+		if err := <-results; !errors.Is(err, context.Canceled) {
+			t.Errorf("the upload of a visitor who has left ends with %v", err)
+		}
+		release()
+		if err := <-results; err != nil {
+			t.Errorf("the waiting upload ends with %v", err)
+		}
+	})
+}
+
+func TestFailedReadingFreesItsMemory(t *testing.T) {
+	c := tightCatalog(t, true)
+	ctx, cancel := context.WithCancel(t.Context())
+	_, err := c.Upload(ctx, func() ([]recorded.File, error) {
+		cancel()
+		return logFile(1), nil
+	})
+	saved, _ := c.config.Store.KeptFiles()
+	if !errors.Is(err, context.Canceled) || c.MemoryInUse() != 0 || len(saved) > 0 {
+		t.Errorf("the error is %v, %d bytes are in use, and the store has %v", err, c.MemoryInUse(), saved)
+	}
+}
+
+func TestOnlyUploadsCanBeTooLarge(t *testing.T) {
+	roomy := tightCatalog(t, true)
+	id := mustUpload(t, roomy, 1)
+	config := roomy.config
+	config.Budget = 1
+	c := New(nil, config)
+	defer c.Close()
+	if _, err := upload(t.Context(), c, 1); !errors.As(err, new(*TooLargeError)) {
+		t.Errorf("the upload ends with %v", err)
+	}
+	if mustHold(t, c, id)(); !inMemory(c, id) {
+		t.Error("a stored file does not open")
+	}
+	if _, err := c.Open(t.Context(), logFile(2)); err != nil {
+		t.Errorf("a file of the server's own user: %v", err)
+	}
+}
+
+func TestRemovedAndIdleFilesLeaveMemory(t *testing.T) {
+	config := tightCatalog(t, true).config // the store has a goroutine that outlives it
+	synctest.Test(t, func(t *testing.T) {
+		c := New(nil, config)
+		defer c.Close()
+		id := mustUpload(t, c, 1)
+		if err := c.config.Store.RemoveFiles(id[len(recorded.Prefix):]); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(removalCheckInterval) // on the clock of synctest
+		if mustHold(t, c, id)(); inMemory(c, id) {
+			t.Error("a removed file still opens")
+		}
+		id = mustUpload(t, c, 2)
+		time.Sleep(2 * idleTimeout)
+		if inMemory(c, id) || c.MemoryInUse() != 0 {
+			t.Errorf("an idle file stays, with %d bytes", c.MemoryInUse())
+		}
+	})
+}

@@ -1,0 +1,62 @@
+package catalog
+
+import (
+	"bytes"
+
+	"interleave/engine/recorded"
+	"interleave/engine/stategraph"
+)
+
+// cost is the memory that files take while they are read, and afterwards as a scenario.
+type cost struct{ reading, cached int64 }
+
+// These are upper bounds from measurements, in bytes. TestEstimate compares them with the readers.
+// Those for reading leave room for garbage that is not collected yet.
+var (
+	perFile      = cost{256 << 10, 64 << 10}
+	perByte      = cost{6, 2}
+	perTextValue = cost{190, 110}
+	perJSONValue = cost{300, 130} // JSON is decoded first, and then converted
+	perLine      = cost{300, 300} // or JSON object: either may be a state with an event of its own
+	perGraphLine = cost{1600, 1300}
+)
+
+// maxCostlyGraphLines is how many lines of a state graph may bring a new event. The other lines
+// cost less than their bytes.
+const maxCostlyGraphLines = 1 << 16
+
+// estimate returns an upper bound of what files cost, without parsing them. The memory follows the
+// number of values more than that of bytes: "0," becomes a value of 72 bytes.
+func estimate(files []recorded.File) (c cost) {
+	const headSize = 4 << 10
+	for _, f := range files {
+		var counts [256]int
+		for _, b := range f.Content {
+			counts[b]++
+		}
+		values := 0
+		for _, mark := range []byte(",[{(<:=|@") {
+			values += counts[mark]
+		}
+		lines := max(counts['\n'], counts['\r'])
+		c.add(perFile, 1)
+		c.add(perByte, len(f.Content))
+		head := bytes.TrimLeft(f.Content[:min(len(f.Content), headSize)], "\ufeff \t\r\n")
+		switch {
+		case stategraph.Is(string(head)):
+			c.add(perGraphLine, min(lines, maxCostlyGraphLines))
+		case bytes.Contains(f.Content, []byte(`":`)) || bytes.IndexAny(head, "{[") == 0 || counts[0] > 0: // zeros: UTF-16
+			c.add(perJSONValue, values)
+			c.add(perLine, lines+counts['{'])
+		default:
+			c.add(perTextValue, values)
+			c.add(perLine, lines)
+		}
+	}
+	return c
+}
+
+func (c *cost) add(each cost, n int) {
+	c.reading += each.reading * int64(n)
+	c.cached += each.cached * int64(n)
+}

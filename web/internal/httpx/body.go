@@ -1,0 +1,110 @@
+package httpx
+
+import (
+	"errors"
+	"io"
+	"net/http"
+	"net/netip"
+	"os"
+	"sync"
+	"time"
+
+	"interleave/web/internal/catalog"
+)
+
+// An upload goes on for as long as it brings minProgress bytes in each progressTime.
+const (
+	minProgress  = 4 << 10
+	progressTime = 15 * time.Second
+)
+
+// answerTime is how long a response may take once its work is done.
+const answerTime = 30 * time.Second
+
+// Limits of the large uploads that a server receives at once. They wait in temporary files.
+const (
+	SmallUpload       = 1 << 20 // bytes; such an upload stays in memory and is not counted
+	maxUploads        = 16
+	maxUploadsPerHost = 8
+)
+
+// ErrStalled is the error of ParseUpload when too few bytes arrive.
+var ErrStalled = NewError(http.StatusRequestTimeout, "The upload has stalled", "Almost nothing has arrived for 15 seconds: check the connection, and send the file again.")
+
+// allowAnswerWithin replaces the write timeout of the server. A recorder has none, and fails to.
+func allowAnswerWithin(w http.ResponseWriter, d time.Duration) {
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(d))
+}
+
+// ParseUpload parses a form of at most limit bytes, however long it takes to arrive. Files beyond
+// inMemory bytes go to temporary files, which the caller must remove.
+func ParseUpload(w http.ResponseWriter, r *http.Request, limit, inMemory int64) error {
+	if r.ContentLength > limit {
+		return &http.MaxBytesError{Limit: limit}
+	}
+	r.Body = http.MaxBytesReader(w, &progressReader{ReadCloser: r.Body, w: w}, limit)
+	err := r.ParseMultipartForm(inMemory)
+	if err == nil || errors.Is(err, http.ErrNotMultipart) {
+		// The server notices that a client has left only after the end of its body.
+		if _, rest := io.Copy(io.Discard, r.Body); rest != nil {
+			err = rest
+		}
+	}
+	allowAnswerWithin(w, catalog.MaxWait+catalog.MaxWork+answerTime)
+	if errors.Is(err, os.ErrDeadlineExceeded) {
+		return ErrStalled
+	}
+	return err
+}
+
+// progressReader moves the read deadline of a connection while bytes arrive.
+type progressReader struct {
+	io.ReadCloser
+	w     http.ResponseWriter
+	due   int  // bytes until the deadline moves
+	ended bool // a deadline after the end of the body would cancel the request
+}
+
+func (p *progressReader) Read(b []byte) (int, error) {
+	if p.due <= 0 && !p.ended {
+		p.due = minProgress
+		_ = http.NewResponseController(p.w).SetReadDeadline(time.Now().Add(progressTime)) // a recorder has no deadline
+	}
+	n, err := p.ReadCloser.Read(b)
+	p.due -= n
+	p.ended = p.ended || err != nil
+	return n, err
+}
+
+// UploadGate counts the large uploads under way. The zero value is ready to use.
+type UploadGate struct {
+	mu    sync.Mutex
+	all   int
+	hosts map[netip.Prefix]int
+}
+
+// Enter admits a request until leave is called, or returns catalog.ErrBusy.
+func (g *UploadGate) Enter(r *http.Request) (leave func(), err error) {
+	if r.ContentLength >= 0 && r.ContentLength <= SmallUpload {
+		return func() {}, nil
+	}
+	host := remoteHost(r)
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.all >= maxUploads || g.hosts[host] >= maxUploadsPerHost {
+		return nil, catalog.ErrBusy
+	}
+	if g.hosts == nil {
+		g.hosts = map[netip.Prefix]int{}
+	}
+	g.all++
+	g.hosts[host]++
+	return func() {
+		g.mu.Lock()
+		defer g.mu.Unlock()
+		g.all--
+		if g.hosts[host]--; g.hosts[host] == 0 {
+			delete(g.hosts, host)
+		}
+	}, nil
+}

@@ -1,0 +1,95 @@
+package httpx
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"strings"
+	"time"
+
+	"interleave/engine/sentences"
+	"interleave/store"
+	"interleave/web/internal/catalog"
+)
+
+// retryFilesAfter is when a client should ask again for a file that cannot be read now.
+const retryFilesAfter = 5 * time.Second
+
+// LocalFilesRefusal says why a server with LocalFiles refuses a request.
+const LocalFilesRefusal = "This server takes and shows files only at localhost or a loopback address: to allow other names, start it with viz serve --files on."
+
+// HidesFiles reports whether a request may neither upload nor see opened files because of its Host.
+// A page of another site can make its own name resolve to this machine, but cannot choose the Host.
+func (e *Env) HidesFiles(r *http.Request) bool { return e.LocalFiles && !isLoopbackHost(r.Host) }
+
+// AcceptsFiles reports whether a request may upload the files of other tools.
+func (e *Env) AcceptsFiles(r *http.Request) bool { return e.TakesFiles && !e.HidesFiles(r) }
+
+func isLoopbackHost(hostPort string) bool {
+	host := strings.ToLower((&url.URL{Host: hostPort}).Hostname())
+	if addr, err := netip.ParseAddr(host); err == nil {
+		return addr.Unmap().IsLoopback()
+	}
+	host = strings.TrimSuffix(host, ".")
+	return host == "localhost" || strings.HasSuffix(host, ".localhost") // RFC 6761 reserves both
+}
+
+// HoldUpload keeps the upload that a link names in memory, if it names one, until release is called.
+func (e *Env) HoldUpload(r *http.Request, link string) (release func(), err error) {
+	if catalog.NamesUpload(link) && e.HidesFiles(r) {
+		return nil, NewError(http.StatusForbidden, "This file is private", LocalFilesRefusal)
+	}
+	if release, err = e.Catalog.Hold(r.Context(), link); err != nil {
+		return nil, FileError(err)
+	}
+	return release, nil
+}
+
+// HoldRouteUpload holds the upload that the path of a request names while the request is served.
+func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !catalog.NamesUpload(r.URL.Path) {
+			next.ServeHTTP(w, r)
+			return
+		}
+		allowAnswerWithin(w, catalog.MaxWait+catalog.MaxWork+answerTime)
+		release, err := e.HoldUpload(r, r.URL.Path)
+		allowAnswerWithin(w, answerTime)
+		if err != nil {
+			SuggestRetry(w, err)
+			e.Fail(w, r, err)
+			return
+		}
+		defer release()
+		next.ServeHTTP(w, r)
+	})
+}
+
+// FileError returns the status and the page for an error of reading or saving an upload.
+func FileError(err error) *Error {
+	if known, ok := errors.AsType[*Error](err); ok {
+		return known
+	}
+	status, sentence := http.StatusBadRequest, sentences.Sentence(err.Error())
+	_, tooLarge := errors.AsType[*catalog.TooLargeError](err)
+	switch {
+	case tooLarge, errors.Is(err, catalog.ErrTooSlow):
+		status = http.StatusRequestEntityTooLarge
+	case errors.Is(err, store.ErrFilesFull), errors.Is(err, store.ErrDiskFull), errors.Is(err, store.ErrNoSpace):
+		status = http.StatusInsufficientStorage
+	case errors.Is(err, catalog.ErrBusy), errors.Is(err, context.Canceled):
+		status = http.StatusServiceUnavailable
+	case errors.Is(err, store.ErrAway):
+		status, sentence = http.StatusServiceUnavailable, "This server cannot reach the store of its files: try again in a moment."
+	}
+	return NewError(status, "This file cannot be opened now", sentence)
+}
+
+// SuggestRetry sets the Retry-After header if an error of FileError is likely to pass.
+func SuggestRetry(w http.ResponseWriter, err error) {
+	if FileError(err).status == http.StatusServiceUnavailable {
+		RetryAfter(w, retryFilesAfter)
+	}
+}

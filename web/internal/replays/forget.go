@@ -1,0 +1,25 @@
+package replays
+
+import (
+	"maps"
+	"slices"
+
+	"interleave/engine"
+)
+
+// Forget drops all that the cache has of a scenario, so that its memory can be collected.
+func (r *Cache) Forget(sc *engine.Scenario) {
+	isOf := func(setup engine.Setup) bool { return setup.Scenario() == sc }
+	r.steps.forget(isOf)
+	r.changes.forget(isOf)
+	r.alike.forget(func(pair [2]engine.Setup) bool { return isOf(pair[0]) || isOf(pair[1]) })
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	maps.DeleteFunc(r.machines, func(setup engine.Setup, _ engine.Machine) bool { return isOf(setup) })
+}
+
+func (k *prefixCache[K, T]) forget(matches func(K) bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.entries = slices.DeleteFunc(k.entries, func(e entry[K, T]) bool { return matches(e.setup) })
+}

@@ -17,7 +17,7 @@ var (
 	perByte      = cost{6, 2}
 	perTextValue = cost{190, 110}
 	perJSONValue = cost{300, 130} // JSON is decoded first, and then converted
-	perLine      = cost{300, 300} // or JSON object: either may be a state with an event of its own
+	perLine      = cost{500, 500} // or JSON object: either may be a state with an event of its own
 	perGraphLine = cost{1600, 1300}
 )
 

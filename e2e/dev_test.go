@@ -33,10 +33,10 @@ func TestSavedStory(t *testing.T) {
 	file := filepath.Join(clone, "scenarios/hdds17458/stories/walk.txt")
 	story, err := os.ReadFile(file)
 	if err == nil {
-		err = os.WriteFile(file, bytes.Replace(story, []byte("## Done is not saved"), []byte("## Done, and not saved"), 1), 0o644)
+		err = os.WriteFile(file, bytes.Replace(story, []byte("## om1 applies entries in memory"), []byte("## om1 applies in its cache"), 1), 0o644)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	awaitText(tb, "#chapter", "Done, and not saved")
+	awaitText(tb, "#chapter", "om1 applies in its cache")
 }

@@ -108,7 +108,7 @@ func TestSave(t *testing.T) {
 		name := "hdds-17458-report-" + savedRun(t, base, "hdds-17458").Digest + ".txt"
 		tb.awaits("the file "+name, func() bool {
 			text, err := os.ReadFile(filepath.Join(folder, s.String(), name))
-			return err == nil && strings.Contains(string(text), "\n15  a2  om2 runs entry 4: delete bucket b\n")
+			return err == nil && strings.Contains(string(text), "\n15  a2  om2 applies entry 4: DeleteBucket b\n")
 		})
 		want(t, "where the page is", tb.location(), state)
 	})

@@ -59,7 +59,7 @@ func TestShortLinkSurvives(t *testing.T) {
 			tb.click("main .btn.main")
 			want(t, "the digest", tb.attr("#view", "data-digest"), digest)
 			want(t, "whether there is a notice", tb.exists(".notices"), false)
-			says(t, tb, ".verdict.bad", "om1 deleted the bucket. om2 refused")
+			says(t, tb, ".verdict.bad", "The replicas have diverged: om1 deleted the bucket, om2 refused")
 			tb.back()
 			want(t, "where back leads", tb.location(), base+told)
 			tb.open(base + bare)

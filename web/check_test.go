@@ -61,9 +61,9 @@ func TestCheckPage(t *testing.T) {
 	page := await(t, h, at, "The search is complete.")
 	for _, want := range []string{
 		"The model reproduces the bug.After 15 steps this rule can break: “The replicas agree”.",
-		"✕fails after 15 steps: om2 deleted the bucket. om1 refused",
-		"always true (all 5,476 states were checked), two replicas, four requests",
-		"always happens in the end (all 5,476 states were checked), two replicas, four requests",
+		"✕fails after 15 steps: The replicas have diverged: om2 deleted the bucket, om1 refused",
+		"always true (all 5,476 states were checked), two OMs, four log entries",
+		"always happens in the end (all 5,476 states were checked), two OMs, four log entries",
 		"This server has checked 1 of 42 since its start.",
 	} {
 		if !strings.Contains(text(page), want) {
@@ -290,16 +290,16 @@ func TestLargeChangeThatMatters(t *testing.T) {
 	pages := map[string]string{}
 	for _, c := range []struct{ target, says string }{
 		{"/s/hdds-17458/why?k=15&p=report", "After step 14 this could still end well."},
-		{"/s/hdds-17458/why?k=15&p=report", "Step 15 decided it: om2 runs entry 4: delete bucket b."},
+		{"/s/hdds-17458/why?k=15&p=report", "Step 15 decided it: om2 applies entry 4: DeleteBucket b."},
 		{"/s/hdds-17458/why?k=15&p=report", "11 pairs of neighbouring events can change places. After 8 of these changes the rule still breaks."},
-		{"/s/hdds-17458/why?k=15&p=report", "om2 with “wait until saved”: no rule breaks. 2 events cannot happen then. Compare"},
-		{"/s/hdds-17458/why?p=report", "Why step 27 breaks “The replicas save the same data”"}, // as the step's page says
+		{"/s/hdds-17458/why?k=15&p=report", "om2 with “wait for the flush”: no rule breaks. 2 events cannot happen then. Compare"},
+		{"/s/hdds-17458/why?p=report", "Why step 27 breaks “The replicas flush the same data”"}, // as the step's page says
 		{"/s/hdds-17458/why?k=16&p=report", "Why “The replicas agree” is broken at step 16"},
 		{"/s/hdds-17579/why?p=report", "Nobody promises this rule any more."},
 		{"/s/hdds-16810/why?k=12&p=report", "After step 7 this could still end well."},
 		{"/s/hdds-16810/why?k=12&p=report", "Step 8 decided it: d3 starts to reconcile with d2, then d1.After it every run ends like this, unless somebody waits for ever. All 112 states were checked."},
 		{"/s/hdds-16804/why?p=report", "After step 54 this could still end well."},
-		{"/s/hdds-17458/why?k=4&e=a1.a1.a1.a1" + strings.Repeat(".s1", 300), "Step 4 decided it: om1 runs entry 4: delete bucket b."},
+		{"/s/hdds-17458/why?k=4&e=a1.a1.a1.a1" + strings.Repeat(".s1", 300), "Step 4 decided it: om1 applies entry 4: DeleteBucket b."},
 		{"/s/hdds-17458/why?k=4&e=a1.a1.a1.a1" + strings.Repeat(".s1", 300), "This was not tried, because the run has more than 200 events."},
 	} {
 		if pages[c.target] == "" {

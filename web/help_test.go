@@ -46,7 +46,7 @@ var anchors = regexp.MustCompile(`href="#([^"]*)"`)
 func TestPictures(t *testing.T) {
 	page := body(t, get(reading(), "/"))
 	for id, says := range map[string]string{
-		"hdds-17458": "om1 bucket deleted om2 bucket is there (wrong)",
+		"hdds-17458": "om1 bucket deleted om2 bucket exists (wrong)",
 		"hdds-17579": "acknowledged 2 keys new leader returns key not found (wrong)",
 		"hdds-16832": "om2 has applied up to entry 9 om1 has applied up to entry 4 (wrong)",
 		"hdds-16804": "tasks done on d1 10 lost commands reconcile c11 (term 2) (wrong)",
@@ -74,8 +74,8 @@ func TestPicturesOfOwnModels(t *testing.T) {
 		model *engine.Scenario
 		says  string
 	}{
-		{&s, "om2, answer to “delete bucket” CONTAINS_SNAPSHOT"},
-		{&named, "om1, has run entries 1 to 4"},
+		{&s, "om2, response to DeleteBucket b CONTAINS_SNAPSHOT"},
+		{&named, "om1, applied entries 1 to 4"},
 	} {
 		h := start(t, web.Config{Scenarios: []*engine.Scenario{c.model}})
 		_, card, _ := strings.Cut(body(t, get(h, "/")), `<dl class="who">`)

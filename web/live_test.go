@@ -110,7 +110,7 @@ func TestAnnouncements(t *testing.T) {
 		if n := len(strings.Fields(says)); n == 0 || n > 40 {
 			t.Errorf("%s announces %d words: %s", target, n, says)
 		}
-		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. om2 runs entry 4: delete bucket b. 5 values change, answer to “delete bucket” is CONTAINS_SNAPSHOT. om1 deleted the bucket. om2 refused." {
+		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. om2 applies entry 4: DeleteBucket b. 5 values change, response to DeleteBucket b is CONTAINS_SNAPSHOT. The replicas have diverged: om1 deleted the bucket, om2 refused." {
 			t.Errorf("%s announces %q", target, says)
 		}
 	}

@@ -64,7 +64,7 @@ func TestShortChapter(t *testing.T) {
 		t.Fatalf("the chapter shares %s", link)
 	}
 	short := made(t, h, url.Values{"link": {link}, "title": {"look"}})
-	if page := body(t, get(h, short)); !strings.Contains(text(page), "It leads to “om2 has not saved yet” in the walkthrough of HDDS-17458") || !strings.Contains(page, `href="`+chapter+`"`) {
+	if page := body(t, get(h, short)); !strings.Contains(text(page), "It leads to “om2 has not flushed yet” in the walkthrough of HDDS-17458") || !strings.Contains(page, `href="`+chapter+`"`) {
 		t.Errorf("the page of the short link does not lead to the chapter")
 	}
 	if r := get(h, made(t, h, url.Values{"link": {link}})); r.Header.Get("Location") != chapter {
@@ -81,7 +81,7 @@ func TestShortLink(t *testing.T) {
 	if r := get(h, bare); r.StatusCode != http.StatusFound || r.Header.Get("Location") != long {
 		t.Errorf("%s is answered with %d, %q; want %s", bare, r.StatusCode, r.Header.Get("Location"), long)
 	}
-	if page := text(body(t, get(h, long))); strings.Contains(page, "made for a state") || !strings.Contains(page, "om1 deleted the bucket. om2 refused.") {
+	if page := text(body(t, get(h, long))); strings.Contains(page, "made for a state") || !strings.Contains(page, "The replicas have diverged: om1 deleted the bucket, om2 refused.") {
 		t.Errorf("%s does not lead to the state", long)
 	}
 	if again := made(t, h, url.Values{"link": {"/s/hdds-17458?p=report&k=15"}, "title": {" "}}); again != bare {

@@ -78,7 +78,7 @@ func round(n int) string {
 	return explore.Number(n)
 }
 
-// Words is a question with the labels that a reader sees: "om1: bucket b, on disk = exists".
+// Words is a question with the labels that a reader sees: "om1: bucket b in RocksDB = exists".
 func (b *Bound) Words(v engine.View) string {
 	all := make([]string, len(b.terms))
 	for i, t := range b.terms {

@@ -250,7 +250,7 @@ func TestSaysWhatItIs(t *testing.T) {
 	link := "https://viz.example.org/class" + a.Stamped(trace.View(15).Digest()).String()
 	for _, line := range []string{
 		"HDDS-17458: A deleted bucket comes back", "scenario: hdds-17458", "setup: shipped", "link: " + link, "digest: " + last, "made: " + made,
-		"15  a2  om2 runs entry 4: delete bucket b", "  answer/4                     OK              CONTAINS_SNAPSHOT",
+		"15  a2  om2 applies entry 4: DeleteBucket b", "  answer/4                     OK              CONTAINS_SNAPSHOT",
 	} {
 		if !strings.Contains("\n"+f.Content, "\n"+line+"\n") {
 			t.Errorf("no line %q in\n%s", line, f.Content)

@@ -103,7 +103,7 @@ func TestMalformed(t *testing.T) {
 		{text, "setup: shipped", "setup: fixed", `line 5, setup: hdds-17458 has no setup "fixed"`},
 		{text, "2  s1", "2  zz", `line 12, step 2: hdds-17458 has no event "zz"`},
 		{text, "2  s1", "3  s1", `line 12: this is step 3, but step 2 comes next`},
-		{text, "2  s1", "s1", `line 12: "s1  om1 starts to save entry 1" is no step`},
+		{text, "2  s1", "s1", `line 12: "s1  om1 starts to flush entry 1" is no step`},
 		{json, `"schedule":[`, `"schedule":["zz",`, `line 6, schedule, event 1: hdds-17458 has no event "zz"`},
 		{json, `"schedule":[`, `"schedule":[7,`, "line 6, schedule: it must be a text, not number"},
 		{json, `"om1":"shipped"`, `"om1":"fixed"`, `line 4, setup: om1 has no choice "fixed"`},

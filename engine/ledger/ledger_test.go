@@ -27,7 +27,7 @@ func TestExecute(t *testing.T) {
 		{engine.Claim{Run: "preset report at 15", Ask: "differ answer/4", Expected: "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT", Counter: "preset patched"},
 			ledger.ByPreset, true, "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT", "/s/hdds-17458?k=15&p=report"},
 		{engine.Claim{Run: "preset report at 14", Ask: "can a2; run a2; show om2/applied", Expected: "?", Counter: "preset patched"},
-			ledger.ByPreset, false, "a2 can happen: om2 runs entry 4: delete bucket b; om2/applied = 4", "/s/hdds-17458?k=15&p=report"},
+			ledger.ByPreset, false, "a2 can happen: om2 applies entry 4: DeleteBucket b; om2/applied = 4", "/s/hdds-17458?k=15&p=report"},
 		{engine.Claim{Run: "setup cache-over-db", Ask: "search no-termination progress", Counter: "setup wait"},
 			ledger.BySearch, false, "no-termination broken at step 6; progress holds; 5,476 states, all of them",
 			"/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.s1.f1&k=0"},

@@ -106,9 +106,9 @@ func TestMarks(t *testing.T) {
 	}
 	p := w.Chapters[0].Shown
 	for mark, want := range map[string]string{
-		"om2": "om2", "cell om2/answer/4": "waiting", "step": "15", "event": "om2 starts entry 4 and waits",
-		"next s2": "om2 starts to save entries 1 to 3", "verdict agreement": "holds", "version om2": "wait until saved", "issue": "HDDS-17458",
-		"blocked r2": "om2 waits for 2 more saves", "claim 17458-10": "claim 10",
+		"om2": "om2", "cell om2/answer/4": "waiting", "step": "15", "event": "om2 starts entry 4 and waits for a flush",
+		"next s2": "om2 starts to flush entries 1 to 3", "verdict agreement": "holds", "version om2": "wait for the flush", "issue": "HDDS-17458",
+		"blocked r2": "om2 waits for 2 more flushes", "claim 17458-10": "claim 10",
 		"figure 17458-21 within seconds": "within seconds",
 	} {
 		if m, err := p.Fill(mark); err != nil || m.Text != want {

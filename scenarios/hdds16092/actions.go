@@ -15,25 +15,25 @@ var omArgs = kit.Replicas("om", oms)
 // actions returns all actions, in the order of the list of events.
 func (m *model) actions() []action {
 	all := []action{
-		{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Label: "{0} runs the next entry",
+		{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Label: "{0} applies the next entry",
 			Ozone: "OzoneManagerStateMachine.applyTransaction", Unless: m.blocksApply, Do: m.apply, Says: m.saysApply},
-		{Name: "commit", Key: "c", Group: engine.GroupFlush, Fair: true, Label: "{0} saves what it has run", Absent: m.partly,
+		{Name: "commit", Key: "c", Group: engine.GroupFlush, Fair: true, Label: "{0} flushes its double buffer", Absent: m.partly,
 			Ozone: "OzoneManagerDoubleBuffer.flushBatch", Unless: m.of((*om.Recorded).BlocksCommit),
 			Do: func(s *state, at engine.At, _ *engine.Recorder) { s.oms[at[0]].commit() }, Says: m.saysCommit},
-		{Name: "advance", Key: "v", Group: engine.GroupFlush, Fair: true, Label: "{0} notes in memory what it has saved", Absent: m.partly,
+		{Name: "advance", Key: "v", Group: engine.GroupFlush, Fair: true, Label: "{0} advances its applied index", Absent: m.partly,
 			Ozone: "OzoneManagerStateMachine.updateLastAppliedTermIndex", Unless: m.of((*om.Recorded).BlocksAdvance),
-			Do: func(s *state, at engine.At, _ *engine.Recorder) { s.oms[at[0]].Advance(&m.flows[at[0]]) }},
-		{Name: "snapshot", Key: "s", Group: engine.GroupLog, Label: "{0} is about to write its number", Absent: m.partly,
+			Do: func(s *state, at engine.At, _ *engine.Recorder) { s.oms[at[0]].Advance(&m.flows[at[0]]) }, Says: m.saysAdvance},
+		{Name: "snapshot", Key: "s", Group: engine.GroupLog, Label: "{0} begins a Ratis snapshot", Absent: m.partly,
 			Ozone: "OzoneManagerStateMachine.takeSnapshot", Unless: m.of((*om.Recorded).BlocksTake), Do: m.take, Says: m.saysTake},
-		{Name: "write", Key: "w", Group: engine.GroupLog, Fair: true, Label: "{0} writes its number", Absent: m.partly,
+		{Name: "write", Key: "w", Group: engine.GroupLog, Fair: true, Label: "{0} finishes its Ratis snapshot", Absent: m.partly,
 			Ozone: "OzoneManagerStateMachine.takeSnapshotImpl", Unless: m.of((*om.Recorded).BlocksWrite), Do: m.write, Says: m.saysWrite},
-		{Name: "stop", Key: "st", Group: engine.GroupEnvironment, Label: "somebody stops {0}", Absent: m.partly,
+		{Name: "stop", Key: "st", Group: engine.GroupEnvironment, Label: "{0} begins to shut down", Absent: m.partly,
 			Ozone: "OzoneManager.stop", Unless: m.blocksStop, Do: m.stop, Says: m.saysStop},
-		{Name: "end", Key: "en", Group: engine.GroupEnvironment, Fair: true, Label: "{0} has stopped", Absent: m.partly,
+		{Name: "end", Key: "en", Group: engine.GroupEnvironment, Fair: true, Label: "{0} finishes shutting down", Absent: m.partly,
 			Ozone: "OzoneManagerDoubleBuffer.stop", Unless: m.blocksEnd, Do: m.end},
 		{Name: "crash", Key: "cx", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} crashes", Absent: m.crashes,
 			Unless: m.blocksCrash, Do: m.crash},
-		{Name: "restart", Key: "rs", Group: engine.GroupEnvironment, Fair: true, Label: "{0} starts again", Absent: m.partly,
+		{Name: "restart", Key: "rs", Group: engine.GroupEnvironment, Fair: true, Label: "{0} restarts", Absent: m.partly,
 			Ozone: "OzoneManagerStateMachine.loadSnapshotInfoFromDB", Unless: m.blocksRestart, Do: m.restart, Says: m.saysRestart},
 	}
 	for i := range all {
@@ -47,7 +47,7 @@ func (m *model) partly(at engine.At) string {
 	if m.whole(at[0]) {
 		return ""
 	}
-	return fmt.Sprintf("only om1 stops with stops=om1, and om%d saves at once", at[0]+1)
+	return fmt.Sprintf("only om1 stops with stops=om1, and om%d flushes at once", at[0]+1)
 }
 
 func (m *model) crashes(at engine.At) string {
@@ -69,7 +69,7 @@ func (m *model) saysApply(s *state, at engine.At) engine.Words {
 	if !m.node.At(i).Conf() && i <= o.Rows {
 		again = " again"
 	}
-	return about(at, fmt.Sprintf("run %d%s", i, again), "runs entry %d%s: %s", i, again, m.requests[i-1].says())
+	return about(at, fmt.Sprintf("apply %d%s", i, again), "applies entry %d%s: %s", i, again, m.requests[i-1].headline())
 }
 
 func (m *model) saysCommit(s *state, at engine.At) engine.Words {
@@ -79,32 +79,38 @@ func (m *model) saysCommit(s *state, at engine.At) engine.Words {
 		from++
 	}
 	if from == o.Executed {
-		return about(at, fmt.Sprintf("save %d", from), "saves entry %d", from)
+		return about(at, fmt.Sprintf("flush %d", from), "flushes entry %d", from)
 	}
-	return about(at, fmt.Sprintf("save %d–%d", from, o.Executed), "saves entries %d to %d at once", from, o.Executed)
+	return about(at, fmt.Sprintf("flush %d–%d", from, o.Executed), "flushes entries %d to %d in one batch", from, o.Executed)
+}
+
+func (m *model) saysAdvance(s *state, at engine.At) engine.Words {
+	o := s.oms[at[0]]
+	o.Advance(&m.flows[at[0]])
+	return about(at, fmt.Sprintf("advance %d", o.Applied), "advances its applied index to %d", o.Applied)
 }
 
 func (m *model) saysTake(s *state, at engine.At) engine.Words {
-	return about(at, "read", "reads its number from memory: %d", s.oms[at[0]].SnapshotIndex())
+	return about(at, "snapshot", "begins a Ratis snapshot at index %d", s.oms[at[0]].SnapshotIndex())
 }
 
 func (m *model) saysWrite(s *state, at engine.At) engine.Words {
 	o := s.oms[at[0]]
 	o.Write(m.rule(&o, at[0]))
 	if before := s.oms[at[0]].Index; o.Index != before {
-		return about(at, fmt.Sprintf("write %d", o.Index), "writes its number: the disk said %d, and says %d now", before, o.Index)
+		return about(at, fmt.Sprintf("write %d", o.Index), "overwrites transaction index %d with the snapshot's %d", before, o.Index)
 	}
-	return about(at, "write", "leaves its number on disk at %d", o.Index)
+	return about(at, "write", "finishes the snapshot and keeps transaction index %d", o.Index)
 }
 
 func (m *model) saysStop(s *state, at engine.At) engine.Words {
 	o := &s.oms[at[0]]
 	if !o.lastSnapshot() {
-		return about(at, "stop", "is stopped, and will write no number")
+		return about(at, "stop", "begins to shut down, without a Ratis snapshot")
 	}
-	return about(at, "stop", "is stopped, and reads its number from memory: %d", o.SnapshotIndex())
+	return about(at, "stop", "begins to shut down, with a Ratis snapshot at index %d", o.SnapshotIndex())
 }
 
 func (m *model) saysRestart(s *state, at engine.At) engine.Words {
-	return about(at, "restart", "starts again, and goes on after entry %d", s.oms[at[0]].Index)
+	return about(at, "restart", "restarts from transaction index %d", s.oms[at[0]].Index)
 }

@@ -64,19 +64,30 @@ func (r request) String() string {
 	return opNames[r.op] + " " + keyNames[r.key]
 }
 
-// says is the request in words: "create file data".
+// headline returns the request as an event names it: "CreateKey data".
+func (r request) headline() string {
+	switch r.op {
+	case conf:
+		return "the leader's CONF entry"
+	case renameKey:
+		return opNames[renameKey] + " tmp to data"
+	}
+	return r.String()
+}
+
+// says is the request in words: "create key data".
 func (r request) says() string {
 	switch r.op {
 	case conf:
-		return "new leader"
+		return "a new leader's first entry"
 	case renameKey:
 		return "rename tmp to data"
 	}
-	return [...]string{createKey: "create file ", commitKey: "finish file ", deleteKey: "delete file ", touchKey: "set the time of file "}[r.op] + keyNames[r.key]
+	return [...]string{createKey: "create key ", commitKey: "commit key ", deleteKey: "delete key ", touchKey: "set the times of key "}[r.op] + keyNames[r.key]
 }
 
 // blocksSays are the blocks of a key in words.
-var blocksSays = map[string]string{"absent": "no file", "old": "old data", "new": "new data"}
+var blocksSays = map[string]string{"absent": "no key", "old": "old blocks", "new": "new blocks"}
 
 // answer is the status of the response to a request.
 type answer int8
@@ -86,13 +97,13 @@ const (
 	ok
 	notFound
 	exists
-	failed // no answer: the OM has ended itself
+	failed // no answer: the OM has terminated
 )
 
 var answerNames = [...]string{"-", "OK", "KEY_NOT_FOUND", "KEY_ALREADY_EXISTS", "-"}
 
 // answerSays are the answers in words.
-var answerSays = [...]string{"none yet", "OK", "no such file", "the file exists", "none yet"}
+var answerSays = [...]string{"none yet", "OK", "KEY_NOT_FOUND", "KEY_ALREADY_EXISTS", "none yet"}
 
 // run is a request as the apply thread runs it, entry i. None asks whether it has run
 // before: it finds what it, and those after it, have left.

@@ -82,7 +82,7 @@ func newModel(u engine.Setup) *model {
 func (m *model) last() int8 { return m.node.Last }
 
 // whole reports whether an OM can take snapshots and stop. The others are there for comparison,
-// and save each entry at once.
+// and flush each entry at once.
 func (m *model) whole(x int8) bool { return x == 0 || m.setup.Is("stops", "all") }
 
 // fixed reports whether an OM was started with the fix, after it ran as shipped.

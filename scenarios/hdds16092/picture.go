@@ -6,7 +6,7 @@ func process(state string) string {
 	case "UP":
 		return "running"
 	case "TERMINATED":
-		return "ended itself"
+		return "terminated"
 	}
 	return "stopped"
 }

@@ -5,14 +5,14 @@ import "interleave/engine"
 // properties are what must hold.
 func (m *model) properties() []engine.Property[state] {
 	return []engine.Property[state]{
-		engine.Always("index-covers", "No disk says too little", m.disclaimed),
-		engine.Always("index-true", "No disk says too much", m.missing),
-		engine.Always("no-termination", "No OM stops with an error", m.termination),
+		engine.Always("index-covers", "The transaction index covers every flushed entry", m.disclaimed),
+		engine.Always("index-true", "The transaction index covers no unflushed entry", m.missing),
+		engine.Always("no-termination", "No OM terminates", m.termination),
 		engine.Always("agreement", "The replicas agree", m.disagreement),
-		engine.Always("state-agreement", "The replicas save the same data", m.divergence),
-		engine.Always("blocks-kept", "No live file loses its data", m.doomed),
-		engine.Eventually("progress", "Every OM saves everything", m.behind),
-		engine.Reachable("snapshot-counts", "A snapshot can raise the number on disk", m.standstill),
+		engine.Always("state-agreement", "The replicas flush the same data", m.divergence),
+		engine.Always("blocks-kept", "No live key loses its blocks", m.doomed),
+		engine.Eventually("progress", "Every OM flushes the whole log", m.behind),
+		engine.Reachable("snapshot-counts", "A Ratis snapshot can raise the transaction index", m.standstill),
 	}
 }
 
@@ -20,7 +20,7 @@ func (m *model) properties() []engine.Property[state] {
 func (m *model) disclaimed(s *state) engine.Reason {
 	for x := range s.oms {
 		if o := &s.oms[x]; o.Rows > o.Index {
-			return engine.Because("The disk of om{0} has entry {1}, but says that it ends at {2} @ om{0}/index om{0}/rows", x+1, int(o.Rows), int(o.Index))
+			return engine.Because("om{0} has flushed through entry {1}, but its transaction index is back at {2} @ om{0}/index om{0}/rows", x+1, int(o.Rows), int(o.Index))
 		}
 	}
 	return engine.Reason{}
@@ -31,7 +31,7 @@ func (m *model) disclaimed(s *state) engine.Reason {
 func (m *model) missing(s *state) engine.Reason {
 	for x := range s.oms {
 		if o := &s.oms[x]; m.node.Transaction(o.Index) > o.Rows {
-			return engine.Because("The disk of om{0} says that it has entry {1}, but it ends at {2} @ om{0}/index om{0}/rows", x+1, int(o.Index), int(o.Rows))
+			return engine.Because("om{0} has transaction index {1}, but has flushed only through entry {2} @ om{0}/index om{0}/rows", x+1, int(o.Index), int(o.Rows))
 		}
 	}
 	return engine.Reason{}
@@ -41,7 +41,7 @@ func (m *model) missing(s *state) engine.Reason {
 func (m *model) termination(s *state) engine.Reason {
 	for x := range s.oms {
 		if o := &s.oms[x]; o.phase == terminated {
-			return engine.Because("om{0} stops, because it repeats work that it has already saved @ om{0}/state om{0}/index", x+1)
+			return engine.Because("om{0} terminated: it applied a flushed entry again, and the key already has a higher updateID @ om{0}/state om{0}/index", x+1)
 		}
 	}
 	return engine.Reason{}
@@ -57,7 +57,7 @@ func (m *model) disagreement(s *state) engine.Reason {
 			case first < 0:
 				first = x
 			case a != s.oms[first].answers[i]:
-				return engine.Because("The same request, two answers: om{1} says {2:answer}, om{3} says {4:answer} @ om{1}/answer/{0} om{3}/answer/{0}",
+				return engine.Because("The replicas have diverged: entry {0} returned {2:answer} on om{1}, {4:answer} on om{3} @ om{1}/answer/{0} om{3}/answer/{0}",
 					i, first+1, int(s.oms[first].answers[i]), x+1, int(a))
 			}
 		}
@@ -81,11 +81,11 @@ func (m *model) divergence(s *state) engine.Reason {
 			}
 			for k, row := range a.rows.keys {
 				if other := b.rows.keys[k]; row.blocks != other.blocks {
-					return engine.Because("om{1} and om{2} have different data for the file {0:key} @ om{1}/key/{0:key} om{2}/key/{0:key}", k, x+1, y+1)
+					return engine.Because("After flushing the whole log, om{1} and om{2} have different rows for key {0:key} @ om{1}/key/{0:key} om{2}/key/{0:key}", k, x+1, y+1)
 				}
 			}
 			if a.rows.doomed != b.rows.doomed {
-				return engine.Because("om{0} and om{1} are about to delete different data @ om{0}/deleted om{1}/deleted", x+1, y+1)
+				return engine.Because("After flushing the whole log, om{0} and om{1} list different blocks for deletion @ om{0}/deleted om{1}/deleted", x+1, y+1)
 			}
 		}
 	}
@@ -98,7 +98,7 @@ func (m *model) doomed(s *state) engine.Reason {
 	for x := range s.oms {
 		for b := old; b <= fresh; b++ {
 			if bit := uint8(1) << b; s.oms[x].rows.doomed&^m.after.doomed&bit != 0 {
-				return engine.Because("om{0} lists the data of a live file for deletion @ om{0}/deleted", x+1)
+				return engine.Because("om{0} lists the blocks of a live key for deletion @ om{0}/deleted", x+1)
 			}
 		}
 	}
@@ -109,7 +109,7 @@ func (m *model) doomed(s *state) engine.Reason {
 func (m *model) behind(s *state) engine.Reason {
 	for x := range s.oms {
 		if o := &s.oms[x]; !m.settled(o) {
-			return engine.Because("om{0} has not saved all entries ~ om{0} never saves all entries @ om{0}/rows", x+1)
+			return engine.Because("om{0} has not flushed the whole log ~ om{0} never flushes the whole log @ om{0}/rows", x+1)
 		}
 	}
 	return engine.Reason{}
@@ -123,5 +123,5 @@ func (m *model) standstill(s *state) engine.Reason {
 			return engine.Reason{}
 		}
 	}
-	return engine.Because("no snapshot has raised a number yet")
+	return engine.Because("no Ratis snapshot has raised a transaction index yet")
 }

@@ -11,7 +11,7 @@ func (o *member) blocksWork(x int8) engine.Reason {
 	case down:
 		return engine.Because("om{0} is down", int(x)+1)
 	case terminated:
-		return engine.Because("om{0} has stopped with an error", int(x)+1)
+		return engine.Because("om{0} has terminated", int(x)+1)
 	}
 	return engine.Reason{}
 }
@@ -36,9 +36,9 @@ func (m *model) blocksApply(s *state, at engine.At) engine.Reason {
 	}
 	switch {
 	case o.Taking:
-		return engine.Because("om{0} is about to write its number", int(at[0])+1)
+		return engine.Because("om{0} is taking a Ratis snapshot", int(at[0])+1)
 	case o.Handed == m.last():
-		return engine.Because("om{0} has run the whole log", int(at[0])+1)
+		return engine.Because("om{0} has applied the whole log", int(at[0])+1)
 	case o.gone && !s.leads():
 		return engine.Because("om{0} waits for a leader, and the two other OMs are down", int(at[0])+1)
 	}
@@ -111,9 +111,9 @@ func (m *model) blocksStop(s *state, at engine.At) engine.Reason {
 	}
 	switch {
 	case o.Taking:
-		return engine.Because("om{0} is about to write its number", int(at[0])+1)
+		return engine.Because("om{0} is taking a Ratis snapshot", int(at[0])+1)
 	case o.Handed < m.last():
-		return engine.Because("om{0} stops only after it has run the last entry", int(at[0])+1)
+		return engine.Because("om{0} stops only after it has applied the last entry", int(at[0])+1)
 	}
 	return engine.Reason{}
 }
@@ -143,9 +143,9 @@ func (m *model) blocksEnd(s *state, at engine.At) engine.Reason {
 	case o.phase != stopping:
 		return engine.Because("om{0} is not stopping", int(at[0])+1)
 	case o.Taking:
-		return engine.Because("om{0} must first write its number", int(at[0])+1)
+		return engine.Because("om{0} must first finish its Ratis snapshot", int(at[0])+1)
 	case o.Applied < o.Flushed:
-		return engine.Because("om{0} must first note that it has saved entry {1}", int(at[0])+1, int(o.Flushed))
+		return engine.Because("om{0} must first advance its applied index to {1}", int(at[0])+1, int(o.Flushed))
 	}
 	return engine.Reason{}
 }

@@ -1,5 +1,5 @@
-// Package hdds16092 is a model of HDDS-16092: an OM that is stopped right after a save
-// writes an old index to its disk, and repeats entries after the next start.
+// Package hdds16092 is a model of HDDS-16092: an OM that shuts down right after a flush
+// writes an old transaction index to RocksDB, and repeats entries after the next start.
 //
 // The pull request describes that. What the repeated entries do comes from Ozone's
 // source.
@@ -23,22 +23,22 @@ func Scenario() *engine.Scenario {
 		URL:      "https://issues.apache.org/jira/browse/HDDS-16092",
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23", Later: "apache/ozone#10953"},
-		Title:    "A server cannot start again",
-		Impact:   "Stopped at the wrong moment, it fails at each start.",
+		Title:    "An Ozone Manager cannot restart",
+		Impact:   "Shut down right after a flush, it terminates at every start.",
 		Rests:    []string{"06", "07"},
-		Mechanic: "An OM saves a batch of entries together with a number. The number says: everything up to here is saved. " +
-			"The same number in memory changes a moment later. A Ratis snapshot writes the number from memory to disk, whatever the disk says. " +
-			"Between the two moments that number is too low. After a restart the OM repeats entries that it has already saved.",
+		Mechanic: "An OM flushes a batch of entries together with its transaction index, which says how far RocksDB reflects the log. " +
+			"The applied index in memory advances a moment later. A Ratis snapshot stores the applied index as the transaction index, whatever RocksDB has. " +
+			"Between the two moments the applied index is too low. After a restart the OM applies entries again that it has already flushed.",
 		Trigger: []string{
-			"An OM saves a batch of requests to disk.",
-			"Somebody stops the OM right then. It writes down an old number for its last saved entry.",
-			"The OM starts again, and repeats what it has already saved.",
+			"An OM flushes a batch of entries, and has not advanced its applied index yet.",
+			"The OM shuts down right then. Its last Ratis snapshot stores the old index as the transaction index.",
+			"The OM restarts, and applies the flushed entries again.",
 		},
 		Effects: []string{
-			"The OM ends at every start if the batch writes one object twice, as CreateKey and CommitKey do. The first of them finds the object with a newer updateID, and nothing catches that error.",
-			"Other batches run again without an error, and leave traces. A renamed file has both names, or the data of a live file is listed for deletion.",
-			"If the batch has one request, repeating it can change an answer, but no data.",
-			"The way out is to raise the number by hand, with ozone repair om update-transaction.",
+			"The OM terminates at every start if the batch writes one object twice, as CreateKey and CommitKey do. The first of them finds the object with a newer updateID, and nothing catches that error.",
+			"Other batches are applied again without an error, and leave traces. A renamed key has both names, or the blocks of a live key are listed for deletion.",
+			"If the batch has one request, repeating it can change a response, but no data.",
+			"The way out is to raise the transaction index by hand, with ozone repair om update-transaction.",
 		},
 		Components: []engine.Component{
 			{Key: "log", Title: "log", Note: "the same for every OM"},
@@ -71,14 +71,14 @@ var leftOut = []string{
 	"Versions: an OM that is stopped has this bug since release 2.1.0. Before, Ratis wrote an entry of its own behind each commit. So the last snapshot had to wait, and gave up, as in the setup shipped-followed. HDDS-13281 switched these entries off.",
 	"Time: how rare the moment is. It lasts for a few statements, and the last batch before the stop must fall into it.",
 	"The Raft protocol: every OM has the whole log, and all of it is committed. Only an OM that starts again needs a leader.",
-	"When Ratis takes a snapshot: after 400,000 entries, when an OM is prepared for an upgrade, and on the way down. Here it can take one each time that the number in memory has changed.",
-	"Threads: an OM takes an entry and runs it in one event, and saves a batch in one event. What comes between them waits for the next batch either way.",
+	"When Ratis takes a snapshot: after 400,000 entries, when an OM is prepared for an upgrade, and on the way down. Here it can take one each time that the applied index has advanced.",
+	"Threads: an OM takes an entry and applies it in one event, and flushes a batch in one event. What comes between them waits for the next batch either way.",
 	"Batches that are split: CreateSnapshot and SnapshotPurge are alone in theirs.",
-	"Power loss: a snapshot also forces the lower number to disk.",
-	"Deletion itself: the leader deletes the data in its own list, and asks no other OM. A snapshot of the bucket may protect the data.",
-	"The number of bytes and files in a bucket, and hsync, recovery and versions of keys.",
+	"Power loss: a snapshot also forces the lower index to disk.",
+	"Deletion itself: the leader deletes the blocks in its own deletedTable, and asks no other OM. A snapshot of the bucket may protect them.",
+	"The number of bytes and keys in a bucket, and hsync, recovery and versions of keys.",
 	"Buckets with the FILE_SYSTEM_OPTIMIZED layout. Their requests are other classes, with the same check of the updateID.",
-	"Downloads: an OM that is far behind gets a whole database from another OM.",
+	"Checkpoint installs: an OM that is far behind gets a whole RocksDB from another OM.",
 	"A second stop of an OM.",
 }
 
@@ -90,5 +90,5 @@ func bounds(u engine.Setup) string {
 	if u.Is("stops", "all") {
 		stops = "one stop of each"
 	}
-	return "three OMs, " + numbers[len(log)] + " requests, " + stops
+	return "three OMs, " + numbers[len(log)] + " log entries, " + stops
 }

@@ -8,16 +8,16 @@ import (
 // versions are the versions of an OM.
 func versions() []engine.Option {
 	return []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "an OM writes the number in its memory to disk, whatever the disk says",
-			Leaves: "right after a save the number in memory is old. Written to disk, it says less than the disk has"},
-		{Key: "ordered", Title: "compare, then write", Note: "the fix. An OM writes only a higher number, and saves nothing in between",
-			Closes: "the number on disk never falls",
-			Leaves: "a number that is too low already. An OM that starts believes it"},
-		{Key: "compare", Title: "compare without a lock", Note: "half of the fix. An OM writes only a higher number, but can save something in between",
+		{Key: "shipped", Title: "as shipped", Note: "a Ratis snapshot stores the applied index as the transaction index, whatever RocksDB has",
+			Leaves: "right after a flush the applied index is old, so the snapshot lowers the transaction index"},
+		{Key: "ordered", Title: "compare under a lock", Note: "the fix. A Ratis snapshot writes only a higher index, and a lock keeps flushes from coming between its comparison and its write",
+			Closes: "the transaction index never falls",
+			Leaves: "a transaction index that is too low already. An OM that restarts trusts it"},
+		{Key: "compare", Title: "compare without a lock", Note: "half of the fix. A Ratis snapshot writes only a higher index, but a flush can come between its comparison and its write",
 			Closes: "everything, as long as no new leader was elected just before",
-			Leaves: "right after an election a save can overtake the comparison"},
-		{Key: "upgrade", Title: "update to the fix", Note: "as shipped until the OM stops. It starts again with the fix",
-			Leaves: "the stop before the update still runs the old code"},
+			Leaves: "right after an election a flush can overtake the comparison"},
+		{Key: "upgrade", Title: "upgrade to the fix", Note: "as shipped until the OM shuts down. It restarts with the fix",
+			Leaves: "the shutdown before the upgrade still runs the old code"},
 	}
 }
 
@@ -37,27 +37,27 @@ func switches() []engine.Switch {
 func settings() []engine.Switch {
 	return []engine.Switch{
 		{Key: "log", Title: "requests", Choices: []engine.Option{
-			{Key: "write", Title: "write a file", Note: "create it, then finish it"},
-			{Key: "publish", Title: "write, rename, clean up", Note: "a job writes the file tmp, renames it to data, and deletes tmp in case it is still there"},
+			{Key: "write", Title: "write a key", Note: "CreateKey, then CommitKey"},
+			{Key: "publish", Title: "write, rename, clean up", Note: "a job writes the key tmp, renames it to data, and deletes tmp in case it is still there"},
 			{Key: "rename", Title: "write, then rename", Note: "the same, and nobody cleans up"},
-			{Key: "replace", Title: "delete, then rename", Note: "a new file takes the place of an old one"},
-			{Key: "delete", Title: "delete a file", Note: "one request"},
+			{Key: "replace", Title: "delete, then rename", Note: "a new key takes the place of an old one"},
+			{Key: "delete", Title: "delete a key", Note: "one request"},
 			{Key: "followed", Title: "write, then an election", Note: "a new leader is elected after the write"},
-			{Key: "touch", Title: "set the time of a file", Note: "one request, which changes a file and keeps its data"},
+			{Key: "touch", Title: "set the times of a key", Note: "one request, which changes a key and keeps its blocks"},
 		}},
 		{Key: "stops", Title: "who is stopped", Choices: []engine.Option{
 			{Key: "om1", Title: "om1", Note: "only om1 is stopped"},
 			{Key: "all", Title: "every OM", Note: "each once, one after the other"},
 		}},
 		{Key: "index", Title: "after an election", Choices: []engine.Option{
-			{Key: "head", Title: "as today", Note: "HDDS-10798. The number in memory also counts an election, once everything before it is saved"},
-			{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546, in no release. The number in memory counts an election only with the next save"},
+			{Key: "head", Title: "as today", Note: "HDDS-10798. The applied index passes a new leader's CONF entry once everything before it is flushed"},
+			{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546, in no release. The applied index passes a new leader's CONF entry only with the next flush"},
 		}, Absent: func(u engine.Setup) string {
 			if !u.Is("log", "followed") {
 				return "an election comes after a write only with log=followed: set that, or leave index at its default"
 			}
 			return ""
 		}},
-		kit.OnOff("crash", "crashes", "an OM may crash, and then writes no number"),
+		kit.OnOff("crash", "crashes", "an OM may crash, and then takes no Ratis snapshot"),
 	}
 }

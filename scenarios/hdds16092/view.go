@@ -33,22 +33,22 @@ func (m *model) logPanel(*state, engine.Tallies) engine.Panel {
 func (m *model) omPanel(o *member, x int8) engine.Panel {
 	return engine.Panel{
 		Key: omArgs[x].Name, Kind: "om", Title: omArgs[x].Name,
-		Note: fmt.Sprintf("saved %d · its disk claims %d", o.Rows, o.Index),
+		Note: fmt.Sprintf("flushed %d · transaction index %d", o.Rows, o.Index),
 		Tables: []engine.Table{
 			m.strip(o),
-			{Title: "how far it is", Cells: []engine.Cell{
-				{Key: "index", Label: "claim of its disk", Value: number(o.Index), Says: engine.Through(int(o.Index)), Pinned: true},
-				{Key: "rows", Label: "content of its disk", Value: number(o.Rows), Says: engine.Through(int(o.Rows)), Pinned: true},
-				{Key: "applied", Label: "claim of its memory", Value: number(o.Applied), Says: engine.Through(int(o.Applied)), Pinned: true},
-				{Key: "snapshot", Label: "number that it will write", Value: snapshot(o), Says: map[bool]string{true: "none"}[!o.Taking]},
+			{Title: "indexes", Cells: []engine.Cell{
+				{Key: "index", Label: "transaction index", Value: number(o.Index), Pinned: true},
+				{Key: "rows", Label: "flushed", Value: number(o.Rows), Says: engine.Through(int(o.Rows)), Pinned: true},
+				{Key: "applied", Label: "applied index", Value: number(o.Applied), Pinned: true},
+				{Key: "snapshot", Label: "index that the Ratis snapshot will write", Value: snapshot(o), Says: map[bool]string{true: "none"}[!o.Taking]},
 			}},
-			{Key: "key", Title: "files, on disk", Cells: keyCells(&o.rows, true)},
-			{Title: "data to be deleted", Cells: []engine.Cell{deletedCell(o.rows.doomed)}},
-			{Key: "answer", Title: "answers", Cells: m.answerCells(o)},
-			{Key: "key-cache", Title: "files, in memory", Cells: keyCells(&o.seen, false)},
+			{Key: "key", Title: "keys in RocksDB", Cells: keyCells(&o.rows, true)},
+			{Title: "deletedTable", Cells: []engine.Cell{deletedCell(o.rows.doomed)}},
+			{Key: "answer", Title: "responses", Cells: m.answerCells(o)},
+			{Key: "key-cache", Title: "keys in the table cache", Cells: keyCells(&o.seen, false)},
 			{Title: "process", Cells: []engine.Cell{
-				{Key: "buffer", Label: "waits to be saved", Value: kit.List(m.buffered(o)), List: true},
-				{Key: "state", Label: "process", Value: phaseNames[o.phase], Says: [...]string{up: "running", stopping: "stopping", down: "down", terminated: "stopped by an error"}[o.phase]},
+				{Key: "buffer", Label: "double buffer", Value: kit.List(m.buffered(o)), List: true},
+				{Key: "state", Label: "process", Value: phaseNames[o.phase], Says: [...]string{up: "running", stopping: "stopping", down: "down", terminated: "terminated"}[o.phase]},
 				{Key: "fixed", Label: "runs the fix", Value: kit.YesNo(m.fixed(o, x))},
 			}},
 		},
@@ -59,19 +59,19 @@ func (m *model) omPanel(o *member, x int8) engine.Panel {
 // itself: rows behind its end are the defect.
 func (m *model) strip(o *member) engine.Table {
 	t := engine.Table{Key: "log", Title: "entries", Shape: engine.Strip, Compares: "answers",
-		Brackets: []engine.Bracket{{Label: "claim of its disk", Through: int(o.Index), Broken: o.Rows > o.Index}}}
+		Brackets: []engine.Bracket{{Label: "transaction index", Through: int(o.Index), Broken: o.Rows > o.Index}}}
 	for i := int8(1); i <= m.last(); i++ {
-		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not run"}
+		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not applied"}
 		switch conf := m.node.At(i).Conf(); {
 		case conf && i <= o.Handed:
 			c.Value, c.Says, c.Slot = "applied", "done", engine.SlotDone
 		case conf:
 		case i <= o.Rows && i > o.Index:
-			c.Value, c.Says, c.Slot = "disclaimed", "saved, not counted", engine.SlotCorrupt
+			c.Value, c.Says, c.Slot = "disclaimed", "flushed, beyond the transaction index", engine.SlotCorrupt
 		case i <= o.Rows:
-			c.Value, c.Says, c.Slot = "committed", "saved", engine.SlotDone
+			c.Value, c.Says, c.Slot = "committed", "flushed", engine.SlotDone
 		case i <= o.Executed:
-			c.Value, c.Says, c.Slot = "applied", "run, not saved", engine.SlotPart
+			c.Value, c.Says, c.Slot = "applied", "applied, not flushed", engine.SlotPart
 		}
 		if a := o.answers[i]; a != noAnswer {
 			c.Compare = answerNames[a]
@@ -96,9 +96,9 @@ func snapshot(o *member) string {
 
 // keyCells are the rows of the keys, with the updateID of each, or what lookups find.
 func keyCells(n *names, db bool) []engine.Cell {
-	label, open := "file %s, in memory", "files being written, in memory"
+	label, open := "key %s in the cache", "open keys in the cache"
 	if db {
-		label, open = "file %s, on disk", "files being written, on disk"
+		label, open = "key %s in RocksDB", "open keys in RocksDB"
 	}
 	var cells []engine.Cell
 	var written []string
@@ -109,7 +109,7 @@ func keyCells(n *names, db bool) []engine.Cell {
 		}
 	}
 	for k, name := range keyNames {
-		cells = append(cells, engine.Cell{Key: name + "-update", Label: "last change (updateID) of " + fmt.Sprintf(label, name), Value: update(n.keys[k])})
+		cells = append(cells, engine.Cell{Key: name + "-update", Label: "updateID of " + fmt.Sprintf(label, name), Value: update(n.keys[k])})
 	}
 	return append(cells, engine.Cell{Key: "open", Label: open, Value: kit.List(strings.Join(written, " ")), List: true})
 }
@@ -129,14 +129,14 @@ func deletedCell(doomed uint8) engine.Cell {
 			all, said = append(all, blockNames[b]), append(said, blocksSays[blockNames[b]])
 		}
 	}
-	return engine.Cell{Key: "deleted", Label: "data to be deleted", Value: kit.List(strings.Join(all, " ")), Says: strings.Join(said, " / "), List: true}
+	return engine.Cell{Key: "deleted", Label: "blocks to delete", Value: kit.List(strings.Join(all, " ")), Says: strings.Join(said, " / "), List: true}
 }
 
 func (m *model) answerCells(o *member) []engine.Cell {
 	var cells []engine.Cell
 	for i, r := range m.requests {
 		if r.op != conf {
-			cells = append(cells, engine.Cell{Key: strconv.Itoa(i + 1), Label: fmt.Sprintf("answer to “%s”", r.says()), Value: answerNames[o.answers[i+1]], Says: answerSays[o.answers[i+1]], Pinned: true, Telling: true})
+			cells = append(cells, engine.Cell{Key: strconv.Itoa(i + 1), Label: "response to " + r.String(), Value: answerNames[o.answers[i+1]], Says: answerSays[o.answers[i+1]], Pinned: true, Telling: true})
 		}
 	}
 	return cells

@@ -59,16 +59,16 @@ func quiet(do func(*om.OM)) func(*om.OM, *om.Rules, *engine.Recorder) {
 
 func (m *model) applies() []action {
 	apply := m.one(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true,
-		Label: "{0} runs the next entry", Ozone: "OzoneManagerStateMachine.applyTransaction"},
+		Label: "{0} applies the next entry", Ozone: "OzoneManagerStateMachine.applyTransaction"},
 		nil, (*om.OM).Apply)
 	apply.Unless = func(s *state, at engine.At) engine.Reason { return m.blocksApply(s, at) }
 	apply.Says = func(s *state, at engine.At) engine.Words {
 		o := &s.oms[at[0]]
 		i := o.Applied + 1
 		if o.Waits(&m.rules[at[0]]) {
-			return words("wait", "om%d starts %s and waits", i, i, at)
+			return words("wait", "om%d starts %s and waits for a flush", i, i, at)
 		}
-		return m.asked("run", "om%d runs %s", i, i, at)
+		return m.asked("apply", "om%d applies %s", i, i, at)
 	}
 	resume := m.one(action{Name: "resume", Key: "r", Group: engine.GroupApply, Fair: true,
 		Label: "{0} stops waiting", Ozone: "OMBucketDeleteRequest.bucketContainsSnapshot"},
@@ -84,45 +84,45 @@ func (m *model) applies() []action {
 func (m *model) blocksApply(s *state, at engine.At) engine.Reason {
 	o := &s.oms[at[0]]
 	if o.Process == om.Up && !o.Waiting && o.Applied == s.last && int(s.last) < len(m.log) {
-		return engine.Because("om{0} must save entry {1} before the purge can enter the log", int(s.leader)+1, int(m.gate.after))
+		return engine.Because("om{0} must flush entry {1} before the purge can enter the log", int(s.leader)+1, int(m.gate.after))
 	}
 	return o.BlocksApply(&m.rules[at[0]], s.last)
 }
 
 func (m *model) flushes() []action {
 	swap := m.one(action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true,
-		Label: "{0} starts to save", Ozone: "OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer"},
+		Label: "{0} starts to flush", Ozone: "OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer"},
 		(*om.OM).BlocksSwap, quiet((*om.OM).Swap))
 	swap.Says = func(s *state, at engine.At) engine.Words {
 		o := &s.oms[at[0]]
-		return words("start", "om%d starts to save %s", o.Swapped+1, o.Applied, at)
+		return words("start", "om%d starts to flush %s", o.Swapped+1, o.Applied, at)
 	}
 	flush := m.one(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true,
-		Label: "{0} saves its next entries", Ozone: "OzoneManagerDoubleBuffer.flushBatch"},
+		Label: "{0} flushes its next batch", Ozone: "OzoneManagerDoubleBuffer.flushBatch"},
 		(*om.OM).BlocksFlush, (*om.OM).Flush)
 	flush.Says = func(s *state, at engine.At) engine.Words {
 		from, to := s.oms[at[0]].Head(&m.rules[at[0]])
-		return m.asked("save", "om%d saves %s", from, to, at)
+		return m.asked("flush", "om%d flushes %s", from, to, at)
 	}
 	evict := m.one(action{Name: "evict", Key: "e", Group: engine.GroupFlush, Fair: true,
-		Label: "{0} clears saved entries from memory", Ozone: "PartialTableCache.evictCache"},
+		Label: "{0} evicts a flushed batch from its cache", Ozone: "PartialTableCache.evictCache"},
 		(*om.OM).BlocksEvict, (*om.OM).Evict)
 	evict.Says = func(s *state, at engine.At) engine.Words {
 		from, to := s.oms[at[0]].Oldest()
-		return words("clear", "om%d clears %s from memory", from, to, at)
+		return words("evict", "om%d evicts %s from its cache", from, to, at)
 	}
 	idle := m.one(action{Name: "idle", Key: "i", Group: engine.GroupFlush, Fair: true,
-		Label: "{0} finds nothing to save", Ozone: "OzoneManagerDoubleBuffer.flushTransactions"},
+		Label: "{0} finds nothing more to flush", Ozone: "OzoneManagerDoubleBuffer.flushTransactions"},
 		(*om.OM).BlocksIdle, quiet((*om.OM).Idle))
 	return []action{swap, flush, evict, idle}
 }
 
 // asked returns the words of an event about entries. For a single one it adds the request: "om1
-// saves entry 3: purge snapshot s1", but "om1 saves entries 4 to 5".
+// flushes entry 3: SnapshotPurge s1", but "om1 flushes entries 4 to 5".
 func (m *model) asked(brief, sentence string, from, to int8, at engine.At) engine.Words {
 	w := words(brief, sentence, from, to, at)
 	if from == to {
-		w.Sentence += ": " + m.log.At(from).Says()
+		w.Sentence += ": " + m.log.At(from).String()
 	}
 	return w
 }
@@ -141,10 +141,10 @@ func words(brief, sentence string, from, to int8, at engine.At) engine.Words {
 
 func (m *model) pauses() []action {
 	return []action{
-		m.one(action{Name: "pause", Key: "p", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} stops saving",
+		m.one(action{Name: "pause", Key: "p", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} pauses its flush thread",
 			Ozone: "OzoneManagerDoubleBuffer.pause", Absent: m.needs("pause")},
 			(*om.OM).BlocksPause, quiet((*om.OM).Pause)),
-		m.one(action{Name: "unpause", Key: "u", Group: engine.GroupEnvironment, Label: "{0} saves again",
+		m.one(action{Name: "unpause", Key: "u", Group: engine.GroupEnvironment, Label: "{0} resumes its flush thread",
 			Ozone: "OzoneManagerDoubleBuffer.unpause", Absent: m.needs("pause")},
 			(*om.OM).BlocksUnpause, quiet((*om.OM).Unpause)),
 	}
@@ -153,11 +153,11 @@ func (m *model) pauses() []action {
 func (m *model) readers() []action {
 	const snapshot = 0 // s1, the one that is purged
 	return []action{
-		m.one(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment, Label: "a client opens snapshot s1 on {0}",
+		m.one(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment, Label: "{0} opens snapshot s1 for a reader",
 			Ozone: "OmSnapshotManager.getActiveSnapshot", Absent: m.needs("reader")},
 			func(o *om.OM, r *om.Rules) engine.Reason { return o.BlocksOpen(r, snapshot) },
 			quiet(func(o *om.OM) { o.Open(snapshot) })),
-		m.one(action{Name: "close-reader", Key: "cr", Group: engine.GroupEnvironment, Fair: true, Label: "the client closes the snapshot on {0}",
+		m.one(action{Name: "close-reader", Key: "cr", Group: engine.GroupEnvironment, Fair: true, Label: "{0} closes snapshot s1 for its reader",
 			Ozone: "ReferenceCounted.decrementRefCount", Absent: m.needs("reader")},
 			(*om.OM).BlocksClose, quiet((*om.OM).Close)),
 	}
@@ -167,7 +167,7 @@ func (m *model) crashes() []action {
 	return []action{
 		m.one(action{Name: "crash", Key: "cx", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} crashes", Absent: m.needs("crash")},
 			(*om.OM).BlocksCrash, quiet((*om.OM).Crash)),
-		m.one(action{Name: "restart", Key: "rs", Group: engine.GroupEnvironment, Label: "{0} starts again", Absent: m.needs("crash")},
+		m.one(action{Name: "restart", Key: "rs", Group: engine.GroupEnvironment, Label: "{0} restarts", Absent: m.needs("crash")},
 			(*om.OM).BlocksRestart, quiet((*om.OM).Restart)),
 	}
 }
@@ -181,13 +181,13 @@ func (m *model) leaders() []action {
 		s.leader = at[0]
 		m.submit(s)
 	}
-	read := m.one(action{Name: "read", Key: "rd", Group: engine.GroupEnvironment, Label: "a client asks {0} for bucket b",
+	read := m.one(action{Name: "read", Key: "rd", Group: engine.GroupEnvironment, Label: "{0} answers a client that asks for bucket b",
 		Ozone: "OzoneManager.getBucketInfo", Absent: m.needs("leader-change")},
 		(*om.OM).BlocksCrash, nil)
 	read.Unless = m.blocksRead
 	read.Do = m.read
 	install := action{Name: "install", Key: "in", Group: engine.GroupEnvironment, Each: engine.Pairs(omArgs),
-		Label: "{1} replaces its database with a copy from {0}", Ozone: "OzoneManager.installCheckpoint",
+		Label: "{1} installs a checkpoint from {0}", Ozone: "OzoneManager.installCheckpoint",
 		Absent: m.absent(m.needs("install")), Unless: m.blocksInstall, Do: m.install}
 	return []action{elect, read, install}
 }

@@ -12,11 +12,11 @@ import (
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
 		engine.Always("agreement", "The replicas agree", m.disagreement),
-		engine.Always("state-agreement", "The replicas save the same data", m.divergence),
-		engine.Always("log-function", "Timing changes no answer", m.strayAnswer),
-		engine.Always("no-termination", "No OM stops with an error", m.termination),
+		engine.Always("state-agreement", "The replicas flush the same data", m.divergence),
+		engine.Always("log-function", "A response depends only on the log", m.strayAnswer),
+		engine.Always("no-termination", "No OM terminates", m.termination),
 		engine.Always("no-false-delete", "A snapshot protects its bucket", m.falseDelete),
-		engine.Eventually("progress", "The request ends", m.unanswered),
+		engine.Eventually("progress", "Every DeleteBucket returns", m.unanswered),
 	}
 	if slices.ContainsFunc(m.deletes, func(i int) bool { return m.due[i] == om.OK }) {
 		all = append(all, engine.Reachable("delete-succeeds", "The bucket can be deleted", m.neverDeleted))
@@ -51,11 +51,11 @@ func (m *model) differently(i, x, y int, first, second om.Answer) engine.Reason 
 	switch {
 	case m.log.At(int8(i)).Op != om.DeleteBucket:
 	case first == om.OK && second == om.ContainsSnapshot:
-		return engine.Because("om{1} deleted the bucket. om{2} refused @ om{3}/answer/{0}", i, x+1, y+1, wrong+1)
+		return engine.Because("The replicas have diverged: om{1} deleted the bucket, om{2} refused @ om{3}/answer/{0}", i, x+1, y+1, wrong+1)
 	case first == om.ContainsSnapshot && second == om.OK:
-		return engine.Because("om{1} deleted the bucket. om{2} refused @ om{3}/answer/{0}", i, y+1, x+1, wrong+1)
+		return engine.Because("The replicas have diverged: om{1} deleted the bucket, om{2} refused @ om{3}/answer/{0}", i, y+1, x+1, wrong+1)
 	}
-	return engine.Because("The same request, two answers: om{1} says {2:answer}, om{3} says {4:answer} @ om{5}/answer/{0}",
+	return engine.Because("The replicas have diverged: entry {0} returned {2:answer} on om{1}, {4:answer} on om{3} @ om{5}/answer/{0}",
 		i, x+1, int(first), y+1, int(second), wrong+1)
 }
 
@@ -64,7 +64,7 @@ func (m *model) differently(i, x, y int, first, second om.Answer) engine.Reason 
 func (m *model) divergence(s *state) engine.Reason {
 	for k := range m.n {
 		if s.oms[k].Process == om.Terminated {
-			return engine.Because("om{0} has stopped with an error. It saves nothing more @ om{0}/state", k+1)
+			return engine.Because("om{0} has terminated, so its RocksDB never catches up with the other replicas @ om{0}/state", k+1)
 		}
 	}
 	for a := range m.n {
@@ -87,11 +87,11 @@ func differ(x, y *om.OM, a, b int) engine.Reason {
 		if y.Bucket.DB[om.BucketB]+y.Bucket.DB[om.BucketC] > x.Bucket.DB[om.BucketB]+x.Bucket.DB[om.BucketC] {
 			with, without = b, a
 		}
-		return engine.Because("om{0} still has the bucket. om{1} has deleted it @ om{0}/bucket/b om{1}/bucket/b om{0}/volume/used-namespace om{1}/volume/used-namespace", with+1, without+1)
+		return engine.Because("After flushing the same entries, om{0} has the bucket in RocksDB and om{1} does not @ om{0}/bucket/b om{1}/bucket/b om{0}/volume/used-namespace om{1}/volume/used-namespace", with+1, without+1)
 	case x.Volume.DB != y.Volume.DB:
-		return engine.Because("om{0} and om{1} have saved different numbers of buckets @ om{0}/volume/used-namespace om{1}/volume/used-namespace", a+1, b+1)
+		return engine.Because("After flushing the same entries, om{0} and om{1} have a different usedNamespace @ om{0}/volume/used-namespace om{1}/volume/used-namespace", a+1, b+1)
 	case x.Snapshot.DB != y.Snapshot.DB:
-		return engine.Because("om{0} and om{1} have saved different snapshots @ om{0}/snapshot-info/s1 om{1}/snapshot-info/s1", a+1, b+1)
+		return engine.Because("After flushing the same entries, om{0} and om{1} have different snapshots @ om{0}/snapshot-info/s1 om{1}/snapshot-info/s1", a+1, b+1)
 	}
 	return engine.Reason{}
 }
@@ -112,18 +112,18 @@ func (m *model) strayAnswer(s *state) engine.Reason {
 func stray(i, k int, due, a om.Answer) engine.Reason {
 	switch {
 	case due == om.OK && a == om.ContainsSnapshot:
-		return engine.Because("om{1} refused to delete a bucket without snapshots @ om{1}/answer/{0}", i, k+1)
+		return engine.Because("om{1} returned CONTAINS_SNAPSHOT, although the last snapshot is purged @ om{1}/answer/{0}", i, k+1)
 	case due == om.ContainsSnapshot && a == om.OK:
 		return engine.Because("om{1} deleted a bucket that has a snapshot @ om{1}/answer/{0}", i, k+1)
 	}
-	return engine.Because("om{1} answered {2:answer}. Right is {3:answer} @ om{1}/answer/{0}", i, k+1, int(a), int(due))
+	return engine.Because("om{1} returned {2:answer} for entry {0}, where the log implies {3:answer} @ om{1}/answer/{0}", i, k+1, int(a), int(due))
 }
 
 // termination: the flush thread of an OM has ended its process.
 func (m *model) termination(s *state) engine.Reason {
 	for k := range m.n {
 		if s.oms[k].Process == om.Terminated {
-			return engine.Because("om{0} stopped with an error, because it could not save a snapshot @ om{0}/state", k+1)
+			return engine.Because("om{0} terminated, because its flush of CreateSnapshot could not look up the bucket @ om{0}/state", k+1)
 		}
 	}
 	return engine.Reason{}
@@ -146,7 +146,7 @@ func (m *model) unanswered(s *state) engine.Reason {
 	for _, i := range m.deletes {
 		for k := range m.n {
 			if s.oms[k].Process == om.Up && s.oms[k].Answers[i] == om.NoAnswer {
-				return engine.Because("om{1} has not answered “delete bucket” ~ om{1} never answers “delete bucket” @ om{1}/answer/{0}", i, k+1)
+				return engine.Because("om{1} has not answered DeleteBucket ~ om{1} never answers DeleteBucket @ om{1}/answer/{0}", i, k+1)
 			}
 		}
 	}

@@ -23,15 +23,15 @@ func Scenario() *engine.Scenario {
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "A deleted bucket comes back",
-		Impact:   "One server deletes it, another one keeps it.",
+		Impact:   "One Ozone Manager deletes it, another one keeps it.",
 		Rests:    []string{"10", "18"},
 		Mechanic: "DeleteBucket looks for snapshots of its bucket in a cache and in RocksDB, and both lookups depend on how far this OM has flushed. " +
 			"Flushing is local to each OM and no part of the log. An OM that has flushed and evicted the purge of the last snapshot deletes the bucket, " +
 			"one that has not answers CONTAINS_SNAPSHOT.",
 		Trigger: []string{
-			"The last snapshot of a bucket is deleted.",
-			"One OM has saved this to disk. Another OM has not.",
-			"A client deletes the bucket.",
+			"The last snapshot of a bucket is deleted, and then purged.",
+			"One OM has flushed the purge and evicted its delete marker. Another OM has not.",
+			"Both apply a client's DeleteBucket.",
 		},
 		Effects: []string{
 			"The databases stay apart for good: one OM has no bucket, the other has it and a usedNamespace that is one higher. Only a checkpoint install ends that.",
@@ -77,9 +77,9 @@ func Scenario() *engine.Scenario {
 // bounds returns the size of a setup in words.
 func bounds(u engine.Setup) string {
 	numbers := []string{"no", "one", "two", "three", "four", "five", "six", "seven"}
-	log := numbers[len(logOf(u))] + " requests"
+	log := numbers[len(logOf(u))] + " log entries"
 	if len(logOf(u)) == 1 {
-		log = "one request"
+		log = "one log entry"
 	}
-	return map[string]string{"2": "two", "3": "three"}[u.Get("oms")] + " replicas, " + log
+	return map[string]string{"2": "two", "3": "three"}[u.Get("oms")] + " OMs, " + log
 }

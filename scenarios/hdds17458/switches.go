@@ -10,23 +10,23 @@ import (
 // versions are the versions of an OM.
 func versions() []engine.Option {
 	return []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "a note “deleted” in memory counts as a snapshot, and so does an entry on disk",
-			Leaves: "an OM that has saved less than the other gives another answer"},
-		{Key: "skip-marker", Title: "ignore the note", Note: "half a fix. The note does not count, but an entry on disk still does",
-			Closes: "a note that stays in memory changes nothing any more",
-			Leaves: "an OM that has not saved the purge still refuses. One that has not even saved the snapshot deletes the bucket, and then stops with an error"},
-		{Key: "cache-over-db", Title: "trust the memory", Note: "the report's simple fix. The note means that the snapshot is gone, whatever the disk has",
-			Closes: "every OM gives the right answer",
-			Leaves: "an OM can delete the bucket before it has saved the snapshot. Saving it then stops the OM with an error"},
-		{Key: "cache-over-db-ids", Title: "trust the memory, save by disk", Note: "the report's fix that does not wait. An OM that saves a snapshot also looks its bucket up on disk",
-			Closes: "the replicas agree, and no OM stops with an error",
-			Leaves: "it changes more of the snapshot code. Other code that looks up a bucket while an OM saves needs a review, and is not in this model"},
-		{Key: "wait", Title: "wait until saved", Note: "the proposed patch. An OM that finds the note waits for two saves. Then it looks on disk",
-			Closes: "the replicas agree, and no OM stops with an error",
-			Leaves: "while an OM waits, it runs no other request. If it can never save, it waits for ever"},
-		{Key: "wait-one", Title: "wait for one save", Note: "the patch, but with one save instead of two",
-			Closes: "no OM stops with an error",
-			Leaves: "the save that ends the wait may be an older one. The purge then is not on disk yet"},
+		{Key: "shipped", Title: "as shipped", Note: "a delete marker in the cache counts as a snapshot, and so does a row in RocksDB",
+			Leaves: "an OM that has not flushed and evicted the purge refuses, while another one deletes the bucket"},
+		{Key: "skip-marker", Title: "skip the delete marker", Note: "half a fix. A delete marker does not count, but a row in RocksDB still does",
+			Closes: "a delete marker that is not evicted yet changes nothing",
+			Leaves: "an OM that has not flushed the purge still refuses. One that has not even flushed CreateSnapshot deletes the bucket, and then terminates"},
+		{Key: "cache-over-db", Title: "trust the delete marker", Note: "the simple fix that the report rejects. A delete marker means that the snapshot is gone, whatever RocksDB has",
+			Closes: "every OM returns what the log implies",
+			Leaves: "an OM can delete the bucket before it has flushed CreateSnapshot. That flush then misses the bucket, and the OM terminates"},
+		{Key: "cache-over-db-ids", Title: "trust the marker, IDs from RocksDB", Note: "the report's fix without a wait. The flush of CreateSnapshot looks up its bucket in RocksDB, not in the cache",
+			Closes: "the replicas agree, and no OM terminates",
+			Leaves: "it changes more of the snapshot code. Every other bucket lookup during a flush needs a review, and is not in this model"},
+		{Key: "wait", Title: "wait for the flush", Note: "the proposed patch. An OM that finds a delete marker waits for its current and its next flush, and then reads RocksDB",
+			Closes: "the replicas agree, and no OM terminates",
+			Leaves: "while an OM waits, it applies no other entry: normally for milliseconds, but as long as its flush is held up"},
+		{Key: "wait-one", Title: "wait for only one flush", Note: "the patch, but it waits for one flush instead of two",
+			Closes: "no OM terminates",
+			Leaves: "the flush that ends the wait may have begun before the purge, so RocksDB still has the snapshot"},
 	}
 }
 
@@ -42,10 +42,10 @@ func switches() []engine.Switch {
 		}
 		all = append(all,
 			engine.Switch{Key: name, Component: name, Title: "version", Version: true, Choices: versions(), Absent: absent},
-			engine.Switch{Key: name + "-ids", Component: name, Title: "where it looks up a bucket", Absent: absent, Choices: []engine.Option{
-				{Key: "as-version", Title: "as its version does", Note: "when it saves a snapshot"},
-				{Key: "db", Title: "on disk", Note: "when it saves a snapshot",
-					Closes: "no OM stops with an error", Leaves: "with the version as shipped, the replicas still disagree"},
+			engine.Switch{Key: name + "-ids", Component: name, Title: "bucket lookup during a flush", Absent: absent, Choices: []engine.Option{
+				{Key: "as-version", Title: "as its version does", Note: "when it flushes CreateSnapshot"},
+				{Key: "db", Title: "in RocksDB", Note: "when it flushes CreateSnapshot",
+					Closes: "no OM terminates", Leaves: "with the version as shipped, the replicas still disagree"},
 			}})
 	}
 	return all
@@ -71,17 +71,17 @@ func settings() []engine.Switch {
 			{Key: "delete-volume", Title: "delete the volume", Note: "the one that has the bucket"},
 			{Key: "other-bucket", Title: "write to another bucket", Note: "a key in bucket c"},
 		}},
-		kit.OnOff("guard", "purge waits for the leader", "the purge enters the log after the leader has saved the deletion of the snapshot"),
-		{Key: "split", Title: "saved on its own", Choices: []engine.Option{
-			{Key: "both", Title: "creation and purge of a snapshot", Note: "as today"},
-			{Key: "create", Title: "creation of a snapshot", Note: "as before HDDS-11453"},
-			{Key: "none", Title: "nothing", Note: "an OM saves all waiting entries at once",
-				Leaves: "an OM that looks on disk does not find a bucket that it saves at the same time"},
+		kit.OnOff("guard", "purge waits for the leader", "the purge enters the log only after the leader has flushed DeleteSnapshot"),
+		{Key: "split", Title: "flushed in a batch of its own", Choices: []engine.Option{
+			{Key: "both", Title: "CreateSnapshot and SnapshotPurge", Note: "as today"},
+			{Key: "create", Title: "CreateSnapshot", Note: "as before HDDS-11453"},
+			{Key: "none", Title: "nothing", Note: "an OM flushes all waiting entries in one batch",
+				Leaves: "a lookup in RocksDB does not find a bucket that is created in the same batch"},
 		}},
-		kit.OnOff("pause", "pauses", "an OM may stop saving for a while, as in the report's test"),
-		kit.OnOff("reader", "snapshot readers", "a client may read snapshot s1. While it reads, an OM cannot save the purge"),
-		kit.OnOff("crash", "crashes", "an OM may crash and start again"),
+		kit.OnOff("pause", "pauses", "an OM's flush thread may pause, as in the report's test"),
+		kit.OnOff("reader", "snapshot readers", "a client may read snapshot s1. While it reads, an OM cannot flush the purge"),
+		kit.OnOff("crash", "crashes", "an OM may crash and restart"),
 		kit.OnOff("leader-change", "leader changes", "another OM may become the leader, and a client may ask it for the bucket"),
-		kit.OnOff("install", "database copies", "an OM may replace its database with a copy from another OM"),
+		kit.OnOff("install", "checkpoint installs", "an OM may replace its RocksDB with a checkpoint of another OM"),
 	}
 }

@@ -9,9 +9,9 @@ import (
 // TestExport checks that the command writes the run that step prints, for a link as for a preset.
 func TestExport(t *testing.T) {
 	text := mustRun(t, exitOK, "export", "hdds-17458", "-p", "report", "--base", "https://viz.example.org/")
-	wantLines(t, text, "setup: shipped", "15  a2  om2 runs entry 4: delete bucket b", "link: https://viz.example.org"+stepLink(t, "hdds-17458", "-p", "report"))
+	wantLines(t, text, "setup: shipped", "15  a2  om2 applies entry 4: DeleteBucket b", "link: https://viz.example.org"+stepLink(t, "hdds-17458", "-p", "report"))
 	markdown := mustRun(t, exitOK, "export", "/s/hdds-17458?e=a1", "a2", "--set", "om2=wait", "--format", "markdown")
-	wantLines(t, markdown, "| 2 | `a2` | om2 runs entry 1: create snapshot s1 |")
+	wantLines(t, markdown, "| 2 | `a2` | om2 applies entry 1: CreateSnapshot s1 |")
 	line := mustRun(t, exitOK, "export", "hdds-17458", "a1", "--json")
 	if !json.Valid([]byte(line)) || !isLine(line) || !strings.Contains(line, `"schedule":["a1"]`) {
 		t.Errorf("export --json printed %s", line)

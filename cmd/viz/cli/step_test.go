@@ -109,7 +109,7 @@ func TestReportBreaks(t *testing.T) {
 	}
 	last := s.Steps[14]
 	if last.N != 15 || last.Event != "apply:om2" || last.Code != "a2" || !last.Happened || last.Reason != "" ||
-		last.Label != "om2 runs entry 4: delete bucket b" {
+		last.Label != "om2 applies entry 4: DeleteBucket b" {
 		t.Errorf("step 15 is %+v", last)
 	}
 	if c := last.Changes[0]; c.Key != "om2/log/4" || c.Before != "-" || c.After != "applied" {
@@ -118,7 +118,7 @@ func TestReportBreaks(t *testing.T) {
 	if l := last.Log[len(last.Log)-1]; l.Component != "om2" || l.Level != "ERROR" || l.Class != "OMBucketDeleteRequest" || l.Text == "" {
 		t.Errorf("step 15 logs last %+v", l)
 	}
-	if len(s.Enabled) != 0 || len(s.Blocked) != 12 || s.Blocked[0].Code != "a1" || s.Blocked[0].Reason != "om1 has run the whole log" {
+	if len(s.Enabled) != 0 || len(s.Blocked) != 12 || s.Blocked[0].Code != "a1" || s.Blocked[0].Reason != "om1 has applied the whole log" {
 		t.Errorf("next are %v, blocked are %v", s.Enabled, s.Blocked)
 	}
 	if want := stampLink("/s/hdds-17458?p=report", s.Digest); s.Link != want {
@@ -161,7 +161,7 @@ func TestEventsThatDoNotHappen(t *testing.T) {
 func TestStartOfScenario(t *testing.T) {
 	s := runStepJSON(t, exitOK, "hdds-17458")
 	if len(s.Steps) != 0 || len(s.Enabled) != 2 || s.Enabled[0].Event != "apply:om1" || s.Enabled[0].Code != "a1" ||
-		s.Enabled[0].Label != "om1 runs entry 1: create snapshot s1" {
+		s.Enabled[0].Label != "om1 applies entry 1: CreateSnapshot s1" {
 		t.Errorf("%d steps, enabled are %+v", len(s.Steps), s.Enabled)
 	}
 	if want := stampLink("/s/hdds-17458", s.Digest); s.Link != want {

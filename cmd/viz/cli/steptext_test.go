@@ -8,22 +8,22 @@ import (
 func TestStepText(t *testing.T) {
 	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "report")
 	wantLines(t, out,
-		" 1  a1  om1 runs entry 1: create snapshot s1",
+		" 1  a1  om1 applies entry 1: CreateSnapshot s1",
 		"      + om1/log/1 applied",
 		"      → om1/applied 0 → 1",
 		"      − om1/buffer/current 1 2 3",
 		"      om1 INFO OMSnapshotCreateRequest: Created snapshot 's1' (snapshotId='…') under path 'v/b'",
-		"15  a2  om2 runs entry 4: delete bucket b",
-		"      ✕ agreement: om1 deleted the bucket. om2 refused",
+		"15  a2  om2 applies entry 4: DeleteBucket b",
+		"      ✕ agreement: The replicas have diverged: om1 deleted the bucket, om2 refused",
 		"      ✓ delete-succeeds reached",
 		"  log/4 = DeleteBucket b",
 		"  om                           om1               om2",
 		"≠ answer/4                     OK                CONTAINS_SNAPSHOT",
 		"  snapshot-info/s1             absent            absent",
-		"✕ agreement        broken   om1 deleted the bucket. om2 refused",
+		"✕ agreement        broken   The replicas have diverged: om1 deleted the bucket, om2 refused",
 		"✓ no-termination   holds",
 		"  nothing",
-		"  a1  om1 runs the next entry                    om1 has run the whole log")
+		"  a1  om1 runs the next entry                    om1 has applied the whole log")
 	lines := strings.Split(out, "\n")
 	if want := "hdds-17458 · setup shipped"; lines[0] != want {
 		t.Errorf("the first line is %q, not %q", lines[0], want)
@@ -68,7 +68,7 @@ func TestLargeStepTextSearched(t *testing.T) {
 		run, want string
 	}{
 		{"hdds-17458 --setup shipped a1", "✓ progress         holds        always happens in the end (all 5,476 states were checked)"},
-		{"hdds-17458 --setup wait-paused a1", "? progress         unknown      om1 has not answered “delete bucket”; it does not happen in every run: viz check shows one"},
+		{"hdds-17458 --setup wait-paused a1", "? progress         unknown      om1 has not answered DeleteBucket; it does not happen in every run: viz check shows one"},
 	} {
 		wantLines(t, mustRun(t, exitOK, append([]string{"step"}, strings.Fields(c.run)...)...), c.want)
 	}
@@ -78,5 +78,5 @@ func TestStepTextOfUnnamedSetup(t *testing.T) {
 	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "install")
 	wantLines(t, out, "hdds-17458 · install=on", "      ✓ state-agreement holds again")
 	out = mustRun(t, exitOK, "step", "hdds-17458", "a1")
-	wantLines(t, out, "what can happen next", "  a2  om2 runs entry 1: create snapshot s1", "cannot happen now", "  e1  om1 clears saved entries from memory       om1 has nothing to clear from memory")
+	wantLines(t, out, "what can happen next", "  a2  om2 applies entry 1: CreateSnapshot s1", "cannot happen now", "  e1  om1 clears saved entries from memory       om1 has nothing to clear from memory")
 }

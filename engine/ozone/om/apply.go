@@ -10,11 +10,11 @@ func (o *OM) BlocksApply(r *Rules, last int8) engine.Reason {
 	}
 	switch {
 	case o.Waiting && o.ToGo > 0:
-		return engine.Because("om{0} waits inside entry {1}, for {2|more save|more saves}", int(r.Number), int(o.Applied)+1, int(o.ToGo))
+		return engine.Because("om{0} waits inside entry {1}, for {2|more flush|more flushes}", int(r.Number), int(o.Applied)+1, int(o.ToGo))
 	case o.Waiting:
 		return engine.Because("om{0} finishes entry {1} first", int(r.Number), int(o.Applied)+1)
 	case o.Applied >= last:
-		return engine.Because("om{0} has run the whole log", int(r.Number))
+		return engine.Because("om{0} has applied the whole log", int(r.Number))
 	}
 	return engine.Reason{}
 }
@@ -48,7 +48,7 @@ func (o *OM) BlocksResume(r *Rules) engine.Reason {
 	case !o.Waiting:
 		return engine.Because("om{0} does not wait", int(r.Number))
 	case o.ToGo > 0:
-		return engine.Because("om{0} waits for {1|more save|more saves}", int(r.Number), int(o.ToGo))
+		return engine.Because("om{0} waits for {1|more flush|more flushes}", int(r.Number), int(o.ToGo))
 	}
 	return engine.Reason{}
 }

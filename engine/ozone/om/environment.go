@@ -14,7 +14,7 @@ func (o *OM) BlocksUnpause(r *Rules) engine.Reason {
 		return why
 	}
 	if !o.Paused {
-		return engine.Because("saving is not paused on om{0}", int(r.Number))
+		return engine.Because("the flush thread of om{0} is not paused", int(r.Number))
 	}
 	return engine.Reason{}
 }
@@ -32,7 +32,7 @@ func (o *OM) BlocksOpen(r *Rules, snapshot int8) engine.Reason {
 	case o.Reader > 0:
 		return engine.Because("a client reads a snapshot on om{0} already", int(r.Number))
 	case o.Snapshot.DB[snapshot] == None:
-		return engine.Because("om{0} has not saved the snapshot", int(r.Number))
+		return engine.Because("om{0} has not flushed the snapshot", int(r.Number))
 	case o.Snapshot.partial(snapshot) != Active:
 		return engine.Because("the snapshot is deleted on om{0}", int(r.Number))
 	}
@@ -110,9 +110,9 @@ func (o *OM) BlocksInstall(r *Rules, from *OM, source *Rules) engine.Reason {
 	case o.Waiting:
 		return engine.Because("om{0} waits inside entry {1}", int(r.Number), int(o.Applied)+1)
 	case from.Flushed == 0:
-		return engine.Because("om{0} has saved nothing yet", int(source.Number))
+		return engine.Because("om{0} has flushed nothing yet", int(source.Number))
 	case from.Flushed < o.Applied:
-		return engine.Because("om{0} has saved less than om{1} has run", int(source.Number), int(r.Number))
+		return engine.Because("om{0} has flushed less than om{1} has applied", int(source.Number), int(r.Number))
 	}
 	return engine.Reason{}
 }

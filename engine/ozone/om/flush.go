@@ -10,9 +10,9 @@ func (o *OM) BlocksSwap(r *Rules) engine.Reason {
 	}
 	switch {
 	case o.Swapped > o.Flushed:
-		return engine.Because("om{0} is still saving older entries", int(r.Number))
+		return engine.Because("om{0} is still flushing older entries", int(r.Number))
 	case o.Applied == o.Swapped:
-		return engine.Because("om{0} has nothing new to save", int(r.Number))
+		return engine.Because("the double buffer of om{0} is empty", int(r.Number))
 	}
 	return engine.Reason{}
 }
@@ -27,15 +27,15 @@ func (o *OM) BlocksFlush(r *Rules) engine.Reason {
 		return why
 	}
 	if o.Swapped == o.Flushed {
-		return engine.Because("om{0} has not started to save anything", int(r.Number))
+		return engine.Because("om{0} has not started a flush", int(r.Number))
 	}
 	if o.Paused {
-		return engine.Because("om{0} has paused saving", int(r.Number))
+		return engine.Because("the flush thread of om{0} is paused", int(r.Number))
 	}
 	from, to := o.Head(r)
 	for i := from; i <= to; i++ {
 		if o.Reader > 0 && r.Log.At(i).Op == SnapshotPurge {
-			return engine.Because("om{0} cannot save entry {1} while a client reads the snapshot", int(r.Number), int(i))
+			return engine.Because("om{0} cannot flush entry {1} while a client reads the snapshot", int(r.Number), int(i))
 		}
 	}
 	return engine.Reason{}
@@ -135,11 +135,11 @@ func (o *OM) BlocksIdle(r *Rules) engine.Reason {
 	}
 	switch {
 	case !o.Waiting || o.ToGo == 0:
-		return engine.Because("om{0} does not wait for a save", int(r.Number))
+		return engine.Because("om{0} does not wait for a flush", int(r.Number))
 	case o.Swapped > o.Flushed:
-		return engine.Because("om{0} is still saving", int(r.Number))
+		return engine.Because("om{0} is still flushing", int(r.Number))
 	case o.Applied > o.Swapped:
-		return engine.Because("om{0} has entries to save", int(r.Number))
+		return engine.Because("om{0} has entries to flush", int(r.Number))
 	}
 	return engine.Reason{}
 }
@@ -154,7 +154,7 @@ func (o *OM) blocksFlushThread(r *Rules) engine.Reason {
 		return why
 	}
 	if o.Paused {
-		return engine.Because("om{0} has paused saving", int(r.Number))
+		return engine.Because("the flush thread of om{0} is paused", int(r.Number))
 	}
 	return engine.Reason{}
 }
@@ -165,7 +165,7 @@ func (o *OM) BlocksEvict(r *Rules) engine.Reason {
 		return why
 	}
 	if o.Evicted == o.Flushed {
-		return engine.Because("om{0} has nothing to clear from memory", int(r.Number))
+		return engine.Because("om{0} has nothing to evict", int(r.Number))
 	}
 	return engine.Reason{}
 }

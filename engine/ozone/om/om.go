@@ -76,7 +76,7 @@ func (o *OM) blocksWork(r *Rules) engine.Reason {
 	case Down:
 		return engine.Because("om{0} is down", int(r.Number))
 	case Terminated:
-		return engine.Because("om{0} has stopped with an error", int(r.Number))
+		return engine.Because("om{0} has terminated", int(r.Number))
 	}
 	return engine.Reason{}
 }

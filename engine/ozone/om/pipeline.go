@@ -64,7 +64,7 @@ func (p *Pipeline) BlocksHand(f *Flow, n *raft.Node) engine.Reason {
 	case n.At(p.Handed + 1).Conf():
 		return engine.Because("the next entry of om{0} is no write", int(f.Number))
 	case f.Permits > 0 && p.Free(f, n) == 0:
-		return engine.Because("om{0} must save first: {1} writes are not saved", int(f.Number), f.Permits)
+		return engine.Because("om{0} must flush first: {1} writes are not flushed", int(f.Number), f.Permits)
 	}
 	return engine.Reason{}
 }
@@ -94,7 +94,7 @@ func (p *Pipeline) Conf() {
 // order.
 func (p *Pipeline) BlocksExecute(f *Flow, n *raft.Node) engine.Reason {
 	if p.Queue(n) == 0 {
-		return engine.Because("the queue of om{0} is empty", int(f.Number))
+		return engine.Because("the apply queue of om{0} is empty", int(f.Number))
 	}
 	return engine.Reason{}
 }
@@ -119,9 +119,9 @@ func (p *Pipeline) Execute(n *raft.Node) { p.Executed = p.Next(n) }
 func (p *Pipeline) BlocksSwap() engine.Reason {
 	switch {
 	case p.Swapped > p.Flushed:
-		return engine.Because("older entries are still being saved")
+		return engine.Because("older entries are still being flushed")
 	case p.Executed == p.Swapped:
-		return engine.Because("nothing new waits to be saved")
+		return engine.Because("the double buffer is empty")
 	}
 	return engine.Reason{}
 }
@@ -132,7 +132,7 @@ func (p *Pipeline) Swap() { p.Swapped = p.Executed }
 // BlocksFlush: there must be something in the ready buffer.
 func (p *Pipeline) BlocksFlush() engine.Reason {
 	if p.Swapped == p.Flushed {
-		return engine.Because("no save has started")
+		return engine.Because("no flush has started")
 	}
 	return engine.Reason{}
 }

@@ -39,9 +39,9 @@ func (r *Recorded) gap() bool { return r.Applied < r.Flushed }
 func (r *Recorded) BlocksCommit(f *Flow) engine.Reason {
 	switch {
 	case r.gap():
-		return engine.Because("om{0} must first note that it has saved entry {1}", int(f.Number), int(r.Flushed))
+		return engine.Because("om{0} must first advance its applied index to {1}", int(f.Number), int(r.Flushed))
 	case r.Executed == r.Flushed:
-		return engine.Because("om{0} has nothing to save", int(f.Number))
+		return engine.Because("om{0} has nothing to flush", int(f.Number))
 	}
 	return engine.Reason{}
 }
@@ -60,9 +60,9 @@ func (r *Recorded) Commit() {
 func (r *Recorded) BlocksAdvance(f *Flow) engine.Reason {
 	switch {
 	case !r.gap():
-		return engine.Because("om{0} has noted everything that it saved", int(f.Number))
+		return engine.Because("the applied index of om{0} is up to date", int(f.Number))
 	case r.Taking:
-		return engine.Because("om{0} must first write its number", int(f.Number))
+		return engine.Because("om{0} must first finish its Ratis snapshot", int(f.Number))
 	}
 	return engine.Reason{}
 }
@@ -84,11 +84,11 @@ func (r *Recorded) SnapshotIndex() int8 { return max(r.Applied, r.Notified) }
 func (r *Recorded) BlocksTake(f *Flow) engine.Reason {
 	switch {
 	case r.Taking:
-		return engine.Because("om{0} is about to write its number", int(f.Number))
+		return engine.Because("om{0} is taking a Ratis snapshot", int(f.Number))
 	case r.Applied <= r.Taken:
-		return engine.Because("om{0} has written this number before", int(f.Number))
+		return engine.Because("om{0} already has a Ratis snapshot at its applied index", int(f.Number))
 	case r.Behind():
-		return engine.Because("om{0} must first note that it has saved entry {1}", int(f.Number), int(r.Skipped))
+		return engine.Because("om{0} must first advance its applied index to {1}", int(f.Number), int(r.Skipped))
 	}
 	return engine.Reason{}
 }
@@ -111,7 +111,7 @@ func (r *Recorded) compare() {
 // BlocksWrite: a snapshot must have begun.
 func (r *Recorded) BlocksWrite(f *Flow) engine.Reason {
 	if !r.Taking {
-		return engine.Because("om{0} is not about to write its number", int(f.Number))
+		return engine.Because("om{0} is not taking a Ratis snapshot", int(f.Number))
 	}
 	return engine.Reason{}
 }

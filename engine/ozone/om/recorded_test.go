@@ -79,7 +79,7 @@ func TestRecordedTake(t *testing.T) {
 	r.Execute(n)
 	r.Conf()
 	if r.Take(om.SnapshotOverwrites); !r.Behind() || r.Read != 2 {
-		t.Errorf("entry 1 is not saved, and the snapshot reads %d, want 2: %+v", r.Read, r)
+		t.Errorf("entry 1 is not flushed, and the snapshot reads %d, want 2: %+v", r.Read, r)
 	}
 }
 

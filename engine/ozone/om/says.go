@@ -34,25 +34,18 @@ func (l Log) repeats(e Entry) bool {
 // asked is the label of the answer to entry i. It has the number of the entry where
 // the log has the same request again.
 func (l Log) asked(i int8) string {
-	words := l.At(i).Says()
-	if l.At(i).Op == DeleteBucket {
-		words = "delete bucket"
-	}
 	if l.repeats(l.At(i)) {
-		return fmt.Sprintf("answer to “%s”, entry %d", words, i)
+		return fmt.Sprintf("response to %s, entry %d", l.At(i).Op, i)
 	}
-	return fmt.Sprintf("answer to “%s”", words)
+	return "response to " + l.At(i).String()
 }
-
-// noteSays is a delete marker in words.
-const noteSays = "a note: deleted"
 
 // markerSays is a delete marker in words.
 const markerSays = "delete marker"
 
 func snapshotSays(c Cached) string {
 	if c.Marker() {
-		return noteSays
+		return markerSays
 	}
 	return rowSays(c.Row)
 }
@@ -110,5 +103,5 @@ func answerSays(value string) string {
 }
 
 func (p Process) says() string {
-	return [...]string{"running", "down", "stopped by an error"}[p]
+	return [...]string{"running", "down", "terminated"}[p]
 }

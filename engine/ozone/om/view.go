@@ -14,23 +14,23 @@ func (o *OM) Panel(r *Rules, last int8, role string, watched int8) engine.Panel 
 	name := r.Name()
 	return engine.Panel{
 		Key: name, Kind: "om", Title: name, Tags: []string{strings.ToLower(role)},
-		Note: fmt.Sprintf("%d run · %d saved", o.Applied, o.Flushed),
+		Note: fmt.Sprintf("%d applied · %d flushed", o.Applied, o.Flushed),
 		Tables: []engine.Table{
 			o.logStrip(r),
-			{Key: "answer", Title: "answers to “delete bucket”", Cells: o.answerCells(r, true)},
-			{Key: "check", Title: "what “delete bucket” would find now", Cells: o.checkCells(r, watched)},
-			{Key: "snapshot-info-cache", Title: "snapshots, in memory", Cells: o.snapshotCells(r, true)},
-			{Key: "snapshot-info", Title: "snapshots, on disk", Cells: o.snapshotCells(r, false)},
-			{Key: "buffer", Title: "what is to be saved", Cells: o.bufferCells(r)},
-			{Title: "what can leave the memory", Cells: []engine.Cell{{Key: "evict-queue", Label: "saved, still in memory", Value: o.evictQueue(), List: true}}},
-			{Key: "bucket-cache", Title: "buckets, in memory", Cells: o.bucketCells(r, true)},
-			{Key: "bucket", Title: "buckets, on disk", Cells: o.bucketCells(r, false)},
-			{Key: "volume-cache", Title: "volume, in memory", Cells: []engine.Cell{{Key: "used-namespace", Label: "number of buckets, in memory", Value: o.volumeCache(), Says: volumeSays(o.volumeCache())}}},
-			{Key: "volume", Title: "volume, on disk", Cells: []engine.Cell{{Key: "used-namespace", Label: "number of buckets, on disk", Value: o.volumeDB(), Says: volumeSays(o.volumeDB()), Pinned: true}}},
-			{Key: "key-cache", Title: "key, in memory", Cells: o.keyCells(r, true)},
-			{Key: "key", Title: "key, on disk", Cells: o.keyCells(r, false)},
+			{Key: "answer", Title: "responses to DeleteBucket", Cells: o.answerCells(r, true)},
+			{Key: "check", Title: "what DeleteBucket would find now", Cells: o.checkCells(r, watched)},
+			{Key: "snapshot-info-cache", Title: "snapshots in the table cache", Cells: o.snapshotCells(r, true)},
+			{Key: "snapshot-info", Title: "snapshots in RocksDB", Cells: o.snapshotCells(r, false)},
+			{Key: "buffer", Title: "double buffer", Cells: o.bufferCells(r)},
+			{Title: "eviction", Cells: []engine.Cell{{Key: "evict-queue", Label: "flushed, not yet evicted", Value: o.evictQueue(), List: true}}},
+			{Key: "bucket-cache", Title: "buckets in the table cache", Cells: o.bucketCells(r, true)},
+			{Key: "bucket", Title: "buckets in RocksDB", Cells: o.bucketCells(r, false)},
+			{Key: "volume-cache", Title: "volume in the table cache", Cells: []engine.Cell{{Key: "used-namespace", Label: "usedNamespace in the cache", Value: o.volumeCache(), Says: volumeSays(o.volumeCache())}}},
+			{Key: "volume", Title: "volume in RocksDB", Cells: []engine.Cell{{Key: "used-namespace", Label: "usedNamespace in RocksDB", Value: o.volumeDB(), Says: volumeSays(o.volumeDB()), Pinned: true}}},
+			{Key: "key-cache", Title: "key in the table cache", Cells: o.keyCells(r, true)},
+			{Key: "key", Title: "key in RocksDB", Cells: o.keyCells(r, false)},
 			{Title: "process", Cells: o.processCells(r, last, role)},
-			{Key: "answer", Title: "other answers", Cells: o.answerCells(r, false)},
+			{Key: "answer", Title: "other responses", Cells: o.answerCells(r, false)},
 		},
 	}
 }
@@ -39,12 +39,12 @@ func (o *OM) Panel(r *Rules, last int8, role string, watched int8) engine.Panel 
 func (o *OM) logStrip(r *Rules) engine.Table {
 	t := engine.Table{Key: "log", Title: "log", Shape: engine.Strip, Compares: "answers"}
 	for i := int8(1); int(i) <= len(r.Log); i++ {
-		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not run"}
+		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not applied"}
 		switch {
 		case i <= o.Flushed:
-			c.Value, c.Says, c.Slot = "flushed", "saved", engine.SlotDone
+			c.Value, c.Says, c.Slot = "flushed", "", engine.SlotDone
 		case i <= o.Applied:
-			c.Value, c.Says, c.Slot = "applied", "run, not saved", engine.SlotPart
+			c.Value, c.Says, c.Slot = "applied", "applied, not flushed", engine.SlotPart
 		case o.Waiting && i == o.Applied+1:
 			c.Value, c.Says, c.Slot = "waiting", "", engine.SlotWaiting
 		}
@@ -91,9 +91,9 @@ func (o *OM) checkCells(r *Rules, bucket int8) []engine.Cell {
 		}
 	}
 	return []engine.Cell{
-		{Key: "cache", Label: "snapshot found in memory", Value: cache, Says: map[string]string{"-": "none", "marker": noteSays, "live": "yes"}[cache], Derived: true},
-		{Key: "db", Label: "snapshot found on disk", Value: db, Says: map[string]string{"-": "none", "row": "yes"}[db], Derived: true},
-		{Key: "answer", Label: "answer if it ran now", Value: o.wouldAnswer(r, bucket), Says: answerSays(o.wouldAnswer(r, bucket)), Derived: true, Ahead: true},
+		{Key: "cache", Label: "snapshot found in the cache", Value: cache, Says: map[string]string{"-": "none", "marker": markerSays, "live": "yes"}[cache], Derived: true},
+		{Key: "db", Label: "snapshot found in RocksDB", Value: db, Says: map[string]string{"-": "none", "row": "yes"}[db], Derived: true},
+		{Key: "answer", Label: "response if applied now", Value: o.wouldAnswer(r, bucket), Says: answerSays(o.wouldAnswer(r, bucket)), Derived: true, Ahead: true},
 	}
 }
 
@@ -121,11 +121,11 @@ func (o *OM) snapshotCells(r *Rules, cache bool) []engine.Cell {
 		}
 		if cache {
 			c := o.Snapshot.Cache[s]
-			cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + ", in memory", Value: cached(c, "active", "deleted"), Says: snapshotSays(c)})
+			cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + " in the cache", Value: cached(c, "active", "deleted"), Says: snapshotSays(c)})
 			continue
 		}
 		value := [...]string{engine.Absent, "ACTIVE", "DELETED"}[o.Snapshot.DB[s]]
-		cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + ", on disk", Value: value, Says: rowSays(o.Snapshot.DB[s])})
+		cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + " in RocksDB", Value: value, Says: rowSays(o.Snapshot.DB[s])})
 	}
 	return cells
 }
@@ -159,7 +159,7 @@ func (o *OM) bucketCells(r *Rules, cache bool) []engine.Cell {
 		}
 		if !cache {
 			value := [...]string{engine.Absent, "present"}[o.Bucket.DB[b]]
-			cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + ", on disk", Value: value, Says: r.Log.bucketSays(int8(b), o.Bucket.DB[b], o.Flushed), Pinned: b == BucketB})
+			cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in RocksDB", Value: value, Says: r.Log.bucketSays(int8(b), o.Bucket.DB[b], o.Flushed), Pinned: b == BucketB})
 			continue
 		}
 		c, value := o.Bucket.Cache[b], engine.Absent
@@ -169,7 +169,7 @@ func (o *OM) bucketCells(r *Rules, cache bool) []engine.Cell {
 		case c.Marker():
 			value = cached(c)
 		}
-		cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + ", in memory", Value: value, Says: r.Log.bucketSays(int8(b), c.Row, o.Applied)})
+		cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in the cache", Value: value, Says: r.Log.bucketSays(int8(b), c.Row, o.Applied)})
 	}
 	return cells
 }
@@ -189,9 +189,9 @@ func (o *OM) keyCells(r *Rules, cache bool) []engine.Cell {
 		return nil
 	}
 	if cache {
-		return []engine.Cell{{Key: "k", Label: "key k in bucket c, in memory", Value: cached(o.Key.Cache[0], "present"), Says: keySays(o.Key.Cache[0].Row)}}
+		return []engine.Cell{{Key: "k", Label: "key c/k in the cache", Value: cached(o.Key.Cache[0], "present"), Says: keySays(o.Key.Cache[0].Row)}}
 	}
-	return []engine.Cell{{Key: "k", Label: "key k in bucket c, on disk", Value: [...]string{engine.Absent, "present"}[o.Key.DB[0]], Says: keySays(o.Key.DB[0])}}
+	return []engine.Cell{{Key: "k", Label: "key c/k in RocksDB", Value: [...]string{engine.Absent, "present"}[o.Key.DB[0]], Says: keySays(o.Key.DB[0])}}
 }
 
 func (o *OM) volumeCache() string {
@@ -219,9 +219,9 @@ func (o *OM) bufferCells(r *Rules) []engine.Cell {
 		from = to + 1
 	}
 	return []engine.Cell{
-		{Key: "current", Label: "waits to be saved", Value: list(indexes(o.Swapped+1, o.Applied)), List: true},
-		{Key: "ready", Label: "is being saved", Value: list(strings.Join(batches, " / ")), List: true},
-		{Key: "paused", Label: "saving is paused", Value: yes(o.Paused)},
+		{Key: "current", Label: "waits to be flushed", Value: list(indexes(o.Swapped+1, o.Applied)), List: true},
+		{Key: "ready", Label: "is being flushed", Value: list(strings.Join(batches, " / ")), List: true},
+		{Key: "paused", Label: "flush thread is paused", Value: yes(o.Paused)},
 	}
 }
 
@@ -248,12 +248,12 @@ func (o *OM) processCells(r *Rules, last int8, role string) []engine.Cell {
 		begun++
 	}
 	return []engine.Cell{
-		{Key: "wait", Label: "saves to wait for", Value: wait},
+		{Key: "wait", Label: "flushes to wait for", Value: wait},
 		{Key: "state", Label: "process", Value: o.Process.String(), Says: o.Process.says()},
 		{Key: "role", Label: "role", Value: role, Says: strings.ToLower(role)},
-		{Key: "applied", Label: "has run", Value: strconv.Itoa(int(o.Applied)), Says: engine.Through(int(o.Applied))},
-		{Key: "flushed", Label: "saved to disk", Value: strconv.Itoa(int(o.Flushed)), Says: engine.Through(int(o.Flushed))},
-		{Key: "execution-queue", Label: "still to run", Value: list(indexes(begun+1, last)), List: true},
+		{Key: "applied", Label: "applied", Value: strconv.Itoa(int(o.Applied)), Says: engine.Through(int(o.Applied))},
+		{Key: "flushed", Label: "flushed", Value: strconv.Itoa(int(o.Flushed)), Says: engine.Through(int(o.Flushed))},
+		{Key: "execution-queue", Label: "entries still to apply", Value: list(indexes(begun+1, last)), List: true},
 		{Key: "reader", Label: "snapshot that a client reads", Value: reader},
 	}
 }

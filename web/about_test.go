@@ -81,7 +81,7 @@ func TestAboutPage(t *testing.T) {
 func TestAboutTells(t *testing.T) {
 	page := read(t, aboutPath)
 	for _, want := range []string{
-		"When does it happen?", "The last snapshot of a bucket is deleted.", "The proposed patch fixes it in this model.", "Known limits of the patch", "While a save never finishes",
+		"When does it happen?", "The last snapshot of a bucket is deleted, and then purged.", "The proposed patch fixes it in this model.", "Known limits of the patch", "If a flush never finishes",
 		"Version of om1, om2, om3", "Fixes: the replicas agree, and no OM terminates", "Does not fix: while an OM waits, it applies no other entry",
 		"no-split", "The Raft protocol: the log is fixed",
 	} {

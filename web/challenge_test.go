@@ -42,7 +42,7 @@ func TestChallengeKeepsItsAnswer(t *testing.T) {
 func TestChallengeForetellsNothing(t *testing.T) {
 	const state = "/s/hdds-17458%s?e=a1.a1.a1"
 	usual, challenge := read(t, fmt.Sprintf(state, "")), read(t, fmt.Sprintf(state, "/challenge/two-answers"))
-	for _, tells := range []string{`data-preview="[[`, `class="hint"`, "answer if it ran now"} {
+	for _, tells := range []string{`data-preview="[[`, `class="hint"`, "response if applied now"} {
 		if !strings.Contains(usual, tells) {
 			t.Errorf("a step page has no %q any more", tells)
 		}
@@ -63,7 +63,7 @@ func TestChallengeJudges(t *testing.T) {
 		{answers, "0 events so far."},
 		{answers, "Nothing has happened yet. Choose an event."},
 		{answers + "?x=diagram", "Nothing has happened yet. Choose an event."},
-		{answers + "?h=2", "The purge leaves a note in memory."},
+		{answers + "?h=2", "The purge leaves a delete marker in the cache."},
 		{answers + "?e=" + solution, "Solved in 15 events. No run is shorter. All were checked."},
 		{answers + "?e=a1." + solution[3:] + "&h=1", "Solved in 15 events and 1 hint."},
 		{answers + "?e=s1." + solution + "&h=1n", "Solved in 16 events and 1 hint. The shortest has 15 events. With 4 for hints and wrong answers this counts as 20."},

@@ -52,7 +52,7 @@ func TestPictures(t *testing.T) {
 		"hdds-16804": "tasks done on d1 10 lost commands reconcile c11 (term 2) (wrong)",
 		"hdds-16810": "d3 reports BCSID 4 chunk 2 on d3 missing (wrong)",
 		"hdds-13086": "other replicas of c1 d2 d4 d1 reconciles c1 with d2 and d3 / with d2 and d4 (wrong)",
-		"hdds-16092": "om2 running om1 ended itself (wrong)",
+		"hdds-16092": "om2 running om1 terminated (wrong)",
 	} {
 		_, card, _ := strings.Cut(page, `id="`+id+`"`)
 		_, card, _ = strings.Cut(card, ">")

@@ -95,9 +95,9 @@ func TestSummarize(t *testing.T) {
 			Says: "no rule breaks in 4,345 states (reconcile commands only, 1 thread, no deadlines), but one does with threads=2"}},
 		{"hdds-16804", "term-in-key-two", fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "1 rule can break · 5,531 states"}},
 		{"hdds-17458", "wait-three", fix.Sign{Mark: "○", Tone: fix.Neutral,
-			Says: "no rule breaks in 636,056 states (three replicas, four requests, every flush finishes, no crash), but one does with oms=2, pause=on"}},
+			Says: "no rule breaks in 636,056 states (three OMs, four log entries, every flush finishes, no crash), but one does with oms=2, pause=on"}},
 		{"hdds-16092", "patched", fix.Sign{Mark: "✓", Tone: fix.Good,
-			Says: "no rule breaks in 1,520 states (three OMs, three requests, one stop of om1, no crash)"}},
+			Says: "no rule breaks in 1,520 states (three OMs, three log entries, one stop of om1, no crash)"}},
 	} {
 		s := engine.Find(scenarios.All(), c.id)
 		setup, _ := s.Named(c.setup)

@@ -170,7 +170,7 @@ func TestListText(t *testing.T) {
 		"  shipped                      every default",
 		"      setup   pause=on",
 		"      events  a1.a1.s1.f1",
-		"  in1-2  install:om1:om2   om2 replaces its database with a copy from om1  environment")
+		"  in1-2  install:om1:om2   om2 installs a checkpoint from om1           environment")
 	wantLines(t, mustRun(t, exitOK, "list", "hdds-16832"), "  b: om2, version") // not its key
 	l := list17458(t)
 	var words []string

@@ -23,7 +23,7 @@ func TestStepText(t *testing.T) {
 		"✕ agreement        broken   The replicas have diverged: om1 deleted the bucket, om2 refused",
 		"✓ no-termination   holds",
 		"  nothing",
-		"  a1  om1 runs the next entry                    om1 has applied the whole log")
+		"  a1  om1 applies the next entry                 om1 has applied the whole log")
 	lines := strings.Split(out, "\n")
 	if want := "hdds-17458 · setup shipped"; lines[0] != want {
 		t.Errorf("the first line is %q, not %q", lines[0], want)
@@ -78,5 +78,5 @@ func TestStepTextOfUnnamedSetup(t *testing.T) {
 	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "install")
 	wantLines(t, out, "hdds-17458 · install=on", "      ✓ state-agreement holds again")
 	out = mustRun(t, exitOK, "step", "hdds-17458", "a1")
-	wantLines(t, out, "what can happen next", "  a2  om2 applies entry 1: CreateSnapshot s1", "cannot happen now", "  e1  om1 clears saved entries from memory       om1 has nothing to clear from memory")
+	wantLines(t, out, "what can happen next", "  a2  om2 applies entry 1: CreateSnapshot s1", "cannot happen now", "  e1  om1 evicts a flushed batch from its cache  om1 has nothing to evict")
 }

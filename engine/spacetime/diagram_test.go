@@ -57,7 +57,7 @@ func TestWhoToldWhom(t *testing.T) {
 		"20 om2 4 to om3, om2>om3 appendEntries",
 		"21 om2 commit 4",
 		"22 om2 reach 4 !",
-		"23 om2 read, client>om2 submitRequest, om2>client answer !",
+		"23 client read, client>om2 submitRequest, om2>client answer !",
 		"24 om2 unlock b2",
 	}
 	if got := told(d); !slices.Equal(got, want) {
@@ -85,7 +85,7 @@ func TestFaults(t *testing.T) {
 	for n, want := range map[int]string{
 		1:  "1 om2 lock b2 fault",
 		7:  "7 om2 leads election",
-		13: "13 om2 read, client>om2 submitRequest, om2>client OMLeaderNotReadyException",
+		13: "13 client read, client>om2 submitRequest, om2>client OMLeaderNotReadyException",
 	} {
 		if all[n-1] != want {
 			t.Errorf("step %d is drawn as %q, want %q", n, all[n-1], want)

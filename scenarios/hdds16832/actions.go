@@ -54,7 +54,7 @@ func (m *model) ringActions() []action {
 
 func (m *model) logActions() []action {
 	return []action{
-		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Label: "client writes to {0}",
+		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Label: "client writes to {0}",
 			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksWrite, Do: m.write, Says: saysWrite}),
 		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} sends {1} the next entry",
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate, Says: m.saysReplicate},

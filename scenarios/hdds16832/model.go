@@ -185,3 +185,9 @@ func (s *state) reach(x int8) raft.Peers {
 	}
 	return s.up() &^ s.cut
 }
+
+// needsCheckpoint reports whether the leader reaches an OM, but has purged entries that it needs.
+func (s *state) needsCheckpoint(x int8) bool {
+	l := s.leader()
+	return l >= 0 && s.oms[x].process == up && s.linked(l, x) && s.ring.Behind(l, x) && s.oms[x].applied < s.ring[l].Purged
+}

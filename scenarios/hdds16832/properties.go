@@ -38,6 +38,9 @@ func (m *model) mismatch(s *state) engine.Reason {
 			return engine.Because("{0:om} has peers, but no snapshot provider @ {0:key}/provider", i)
 		}
 		missing := (o.members.Nodes | o.members.Raft.Without(x)) &^ o.members.Provider
+		if l := s.leader(); l >= 0 && missing.Has(l) && s.needsCheckpoint(x) {
+			return engine.Because("{0:om} cannot catch up: it needs a checkpoint, and its snapshot provider lacks the leader {1:om} @ {0:key}/provider", i, int(l))
+		}
 		for n := range int8(oms) {
 			if missing.Has(n) {
 				return engine.Because("{1:om} is a peer of {0:om}, but is missing from its snapshot provider @ {0:key}/provider", i, int(n))

@@ -46,7 +46,9 @@ func writeRange(first, last int) string {
 	case first > last:
 		return "none"
 	case first == last:
-		return fmt.Sprintf("w%d", first)
+		return fmt.Sprintf("write w%d", first)
+	case first+1 == last:
+		return fmt.Sprintf("w%d, w%d", first, last)
 	}
 	return fmt.Sprintf("w%d to w%d", first, last)
 }
@@ -68,11 +70,11 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	install := o.install.Draw(&m.rules[x], blame.install)
 	// The cell of the install does not tell whether the checkpoint has arrived. These two do.
 	install.Cells = []string{key + "/database", key + "/last"}
-	failures := scene.ValuePlace("Failed installs", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/attempts"]), Cells: []string{key + "/attempts"}})
+	errors := scene.ValuePlace("ERROR lines logged", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
 
 	// Only the OM that started alone can lack a peer, so a small screen leaves out those of the others.
 	peers.Essential, provider.Essential, install.Essential = x == omA, x == omA, x == omA
-	node.Places = []scene.Place{m.drawLog(s, x, blame), peers, provider, install, failures}
+	node.Places = []scene.Place{m.drawLog(s, x, blame), peers, provider, install, errors}
 	return node
 }
 
@@ -124,16 +126,10 @@ func (m *model) blame(s *state, x int8, c scene.Context) blame {
 	return b
 }
 
-// needsCheckpoint reports whether the leader reaches an OM, but has purged entries that it needs.
-func (s *state) needsCheckpoint(x int8) bool {
-	l := s.leader()
-	return l >= 0 && s.oms[x].process == up && s.linked(l, x) && s.ring.Behind(l, x) && s.oms[x].applied < s.ring[l].Purged
-}
-
 func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
 	n, o, key := &s.ring[x], &s.oms[x], omNames[x]
 	log := s.ring.DrawLog(omNames, x, m.entries)
-	log.Essential, log.Hint = true, m.logHint(s, x)
+	log.Essential, log.Hint = x != omC, m.logHint(s, x)
 	log.Cells = []string{key + "/last", key + "/purged", key + "/log-start", key + "/database"}
 	for _, leader := range omNames {
 		log.Cells = append(log.Cells, leader+"/match/"+key)
@@ -199,10 +195,15 @@ func (m *model) outlook(s *state) string {
 	}
 	for x := range int8(oms) {
 		switch o := &s.oms[x]; {
+		case x == l || o.process != up || !s.linked(l, x):
+		case o.install.Status == ha.Downloaded && m.blocksReload(s, engine.At{x}).Well():
+			return fmt.Sprintf("%s has the checkpoint. The next notification completes the install.", omTitles[x])
 		case o.install.Status == ha.Downloaded:
-			return fmt.Sprintf("%s has downloaded the checkpoint. The leader's next notification completes the install.", omTitles[x])
+			return fmt.Sprintf("%s rejects entries until a notification completes its install, but %s sends none.", omTitles[x], omTitles[l])
+		case s.ring[l].Members().Has(x) && s.ring.Orphan(l, x, m.previous(s, l)):
+			return fmt.Sprintf("%s cannot send %s its next entry, because it has purged the one before.", omTitles[l], omTitles[x])
 		case s.needsCheckpoint(x):
-			return fmt.Sprintf("%s has purged entries that %s needs. Only a checkpoint can bring it up to date.", omTitles[l], omTitles[x])
+			return fmt.Sprintf("%s needs a checkpoint, because %s has purged entries that it lacks.", omTitles[x], omTitles[l])
 		}
 	}
 	for x := range int8(oms) {

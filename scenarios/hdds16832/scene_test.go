@@ -32,8 +32,8 @@ func compareOM(view engine.View, node scene.Node) error {
 		return cell.Value
 	}
 	log := node.Place("Raft log")
-	got := []string{log.Marks[0].Label, log.Marks[1].Label, node.Place("Failed installs").Items[0].Text}
-	if want := []string{"committed " + value("commit"), "applied " + value("applied"), value("attempts")}; !slices.Equal(got, want) {
+	got := []string{log.Marks[0].Label, log.Marks[1].Label, node.Place("ERROR lines logged").Items[0].Text}
+	if want := []string{"committed " + value("commit"), "applied " + value("applied"), value("error-lines")}; !slices.Equal(got, want) {
 		return fmt.Errorf("drawn: %q, cells: %q", got, want)
 	}
 	looks := map[string][]scene.Look{
@@ -115,7 +115,23 @@ func TestReplicaDifference(t *testing.T) {
 			t.Errorf("step %d: %q, want %q", step, got, want)
 		}
 	}
-	if drawing, _ := run.Scene(53); drawing.Outlook != "om1 has installed a checkpoint and caught up with om2." {
-		t.Errorf("the outlook after the install is %q", drawing.Outlook)
+}
+
+func TestOutlook(t *testing.T) {
+	for _, test := range []struct {
+		preset string
+		step   int
+		want   string
+	}{
+		{"patched", 49, ""}, // om1 is still partitioned
+		{"patched", 50, "om1 needs a checkpoint, because om2 has purged entries that it lacks."},
+		{"patched", 52, "om1 has the checkpoint. The next notification completes the install."},
+		{"patched", 53, "om1 has installed a checkpoint and caught up with om2."},
+		{"limit-waiting", 31, "om3 rejects entries until a notification completes its install, but om2 sends none."},
+		{"limit-already", 13, "om1 cannot send om2 its next entry, because it has purged the one before."},
+	} {
+		if drawing, _ := replayPreset(t, test.preset).Scene(test.step); drawing.Outlook != test.want {
+			t.Errorf("%s at %d: %q, want %q", test.preset, test.step, drawing.Outlook, test.want)
+		}
 	}
 }

@@ -69,7 +69,7 @@ func says(of func(s *state, x int8) (sentence, brief string)) func(*state, engin
 
 func (m *model) logActions() []action {
 	return []action{
-		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Label: "client writes to {0}", Absent: m.electable,
+		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Label: "client writes to {0}", Absent: m.electable,
 			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksWrite, Do: m.submit, Says: m.saysWrite}),
 		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} sends {1} the next entry", Absent: m.between,
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate, Says: m.saysReplicate},
@@ -124,7 +124,7 @@ func (m *model) applyActions() []action {
 
 func (m *model) readActions() []action {
 	return []action{
-		with(modeArgs, action{Name: "read", Key: "rd", Group: engine.GroupClient, Fair: true, Label: "client sends {0} {1}", Absent: m.offers,
+		with(modeArgs, action{Name: "read", Key: "rd", Group: engine.GroupClient, Fair: true, Component: "client", Label: "client sends {0} {1}", Absent: m.offers,
 			Ozone: "OzoneManagerProtocolServerSideTranslatorPB.submitReadRequestToOM", Unless: m.blocksRead, Do: m.arrive, Says: m.saysRead}),
 		one(action{Name: "index", Key: "ix", Group: engine.GroupClient, Fair: true, Label: "{0} takes the read index", Absent: m.waits,
 			Ozone: "RaftServerImpl.getReadIndex", Unless: m.blocksIndex, Do: m.index, Says: m.saysIndex}),

@@ -84,12 +84,12 @@ func (m *model) lacks(s *state) engine.Reason {
 	}
 	n := &s.ring[r.om]
 	from, to := int(m.write(n, first)), int(m.write(n, r.asked))
-	text := "Stale read: {0:om} returns KEY_NOT_FOUND for w{2} to w{3}, although these writes were acknowledged @ {1:answers} {0:om}/executed"
+	text := "Stale read: {0:om} returns KEY_NOT_FOUND for the acknowledged writes w{2} to w{3} @ {1:answers} {0:om}/executed"
 	switch to - from {
 	case 0:
-		text = "Stale read: {0:om} returns KEY_NOT_FOUND for w{2}, although this write was acknowledged @ {1:answers} {0:om}/executed"
+		text = "Stale read: {0:om} returns KEY_NOT_FOUND for the acknowledged write w{2} @ {1:answers} {0:om}/executed"
 	case 1:
-		text = "Stale read: {0:om} returns KEY_NOT_FOUND for w{2} and w{3}, although both writes were acknowledged @ {1:answers} {0:om}/executed"
+		text = "Stale read: {0:om} returns KEY_NOT_FOUND for the acknowledged writes w{2} and w{3} @ {1:answers} {0:om}/executed"
 	}
 	return engine.Because(text, int(r.om), from*raft.MaxLog+to, from, to)
 }

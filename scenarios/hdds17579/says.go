@@ -129,11 +129,18 @@ func (m *model) lookup(s *state, x int8) string {
 	return strings.Join(parts, ", ")
 }
 
-// found is a lookup in words: "w1 found, w2 not found".
+// found returns the same in words: "w1 found, but not w2".
 func (m *model) found(s *state, x int8) string {
-	return strings.NewReplacer(
-		"KEY_NOT_FOUND, and nothing was acknowledged", "nothing to find yet",
-		" FOUND", " found", " KEY_NOT_FOUND", " not found").Replace(m.lookup(s, x))
+	switch found, missed := m.lookupKeys(s, x, s.oms[x].Executed); {
+	case found == nil && missed == nil:
+		return "nothing to find yet"
+	case missed == nil:
+		return writeList(found) + " found"
+	case found == nil:
+		return writeList(missed) + " not found"
+	default:
+		return writeList(found) + " found, but not " + writeList(missed)
+	}
 }
 
 // waySays is what an OM does with a read, in words.

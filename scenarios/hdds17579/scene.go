@@ -28,65 +28,84 @@ func isStaleRead(c scene.Context) bool {
 }
 
 func (m *model) drawClient(s *state, c scene.Context) scene.Node {
-	lastWrite := scene.Item{Text: "none", Flag: scene.Harm.If(c.IsBroken("write-admission"))}
-	read := scene.Item{Text: m.readResult(s), Cells: []string{"client/read", "client/acked"}, Flag: scene.Harm.If(isStaleRead(c) || c.IsBroken("read-answered"))}
-	for w := int8(1); w <= m.writes(); w++ {
-		lastWrite.Cells = append(lastWrite.Cells, "client/write/"+strconv.Itoa(int(w)))
-		read.Cells = append(read.Cells, "client/answer/"+writeName(w))
-		if result := m.writeResult(s, w); result != notSent {
-			lastWrite.Text = writeName(w) + " " + result
-		}
-	}
-	if m.buckets {
-		lastWrite.Cells = append(lastWrite.Cells, "client/layout")
-	}
-	if s.client.layout {
-		lastWrite.Text += ", old layout"
-	}
-	if s.client.read.isOpen() {
-		read.Look = scene.Held
-	}
-	acknowledged := scene.Item{Text: "none", Cells: []string{"client/acked"}}
-	if writes := m.acknowledged(s); writes != nil {
-		acknowledged.Text = writeList(writes)
-	}
-	places := []scene.Place{scene.ValuePlace("Acknowledged", acknowledged), scene.ValuePlace("Last write", lastWrite)}
-	places[0].Essential, places[1].Essential = true, m.buckets || !m.hasReads()
+	node := scene.Node{Key: "client", Size: scene.Outside, Places: []scene.Place{m.drawWrites(s, c)}}
 	if m.hasReads() {
-		places = append(places, scene.ValuePlace("Read", read))
-		places[2].Essential = true
+		node.Places = append(node.Places, m.drawRead(s, c))
 	}
-	return scene.Node{Key: "client", Size: scene.Outside, Places: places}
+	return node
 }
 
-// readResult says what has become of the client's read. An answer names the keys that it has, and
-// the acknowledged ones that it lacks.
-func (m *model) readResult(s *state) string {
+// drawWrites shows the acknowledged writes. If the last write is not one of them, it takes their
+// place, and they move to the hint.
+func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
+	item := scene.Item{Text: "none", Cells: []string{"client/acked"}, Flag: scene.Harm.If(c.IsBroken("write-admission"))}
+	acknowledged, last := "", ""
+	if writes := m.acknowledged(s); writes != nil {
+		acknowledged = writeList(writes) + " OK"
+		item.Text = acknowledged
+	}
+	for w := int8(1); w <= m.writes(); w++ {
+		item.Cells = append(item.Cells, "client/write/"+strconv.Itoa(int(w)))
+		switch result := m.writeResult(s, w); result {
+		case notSent:
+		case "OK":
+			last = ""
+		default:
+			last = writeName(w) + " " + result
+		}
+	}
+	place := scene.Place{Title: "Writes", Shape: scene.Value, Essential: true}
+	if last != "" {
+		item.Text, place.Hint = last, acknowledged
+	}
+	if m.buckets {
+		item.Cells = append(item.Cells, "client/layout")
+	}
+	if s.client.layout {
+		item.Text, place.Hint = "old bucket layout", item.Text
+	}
+	place.Items = []scene.Item{item}
+	return place
+}
+
+func (m *model) drawRead(s *state, c scene.Context) scene.Place {
+	item := scene.Item{Cells: []string{"client/read", "client/acked"}, Flag: scene.Harm.If(isStaleRead(c) || c.IsBroken("read-answered"))}
+	for w := int8(1); w <= m.writes(); w++ {
+		item.Cells = append(item.Cells, "client/answer/"+writeName(w))
+	}
+	if s.client.read.isOpen() {
+		item.Look = scene.Held
+	}
+	place := scene.Place{Title: "Read", Shape: scene.Value, Essential: true}
+	item.Text, place.Hint = m.readResult(s)
+	place.Items = []scene.Item{item}
+	return place
+}
+
+// readResult says what has become of the client's read, and what that is about. Of an answer it
+// names the acknowledged keys that are missing, or else those that were found.
+func (m *model) readResult(s *state) (result, about string) {
 	r := &s.client.read
-	switch {
-	case r.phase == idle:
-		return "none"
-	case r.phase == rejected:
-		return faultNames[r.why]
-	case r.phase == waiting:
-		return fmt.Sprintf("waits on %s for index %d", omNames[r.om], r.index)
-	case r.phase == starting:
-		return fmt.Sprintf("waits on %s for the startup entry", omNames[r.om])
-	case r.phase == routed:
-		return fmt.Sprintf("in Ratis on %s", omNames[r.om])
+	where := "on " + omNames[r.om]
+	switch r.phase {
+	case idle:
+		return "none", ""
+	case rejected:
+		return faultNames[r.why], ""
+	case routed:
+		return "in Ratis", where
+	case starting:
+		return "waits for the leader", where
+	case waiting:
+		return fmt.Sprintf("waits for index %d", r.index), where
 	}
-	found, missed := m.lookupKeys(s, r.om, r.found)
-	var parts []string
-	if found != nil {
-		parts = append(parts, writeList(found)+" found")
+	switch found, missed := m.lookupKeys(s, r.om, r.found); {
+	case missed != nil:
+		return "KEY_NOT_FOUND", "of " + writeList(missed)
+	case found != nil:
+		return "found", "of " + writeList(found)
 	}
-	if missed != nil {
-		parts = append(parts, writeList(missed)+" KEY_NOT_FOUND")
-	}
-	if parts == nil {
-		return "no keys yet"
-	}
-	return strings.Join(parts, "; ")
+	return "no keys yet", where
 }
 
 // outlook says what a leader that is not ready waits for, and whether the last read was fresh.

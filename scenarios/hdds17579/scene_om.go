@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/ozone/om"
 	"interleave/engine/ozone/raft"
 	"interleave/engine/scene"
@@ -33,6 +34,9 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 		node.Condition = scene.Partitioned
 	}
 	if !m.whole.Has(x) {
+		if !d.om.down { // a narrow node has no room for more, and a voter never leads
+			node.Role = fmt.Sprintf("term %d", d.log.Term)
+		}
 		node.Size, node.Places = scene.Narrow, []scene.Place{d.voterLog()}
 		return node
 	}
@@ -42,6 +46,9 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 
 // isNewLeader reports whether this is the OM that takes over, which a small screen shows in full.
 func (d omDrawing) isNewLeader() bool { return d.x == om2 || d.members.Len() == 1 }
+
+// mayTakeOver reports whether the OM can lead a later term than the first.
+func (d omDrawing) mayTakeOver() bool { return d.elects(engine.At{d.x}) == "" }
 
 // isReadyTooEarly reports whether the OM breaks a rule by saying that it is ready.
 func (d omDrawing) isReadyTooEarly() bool {
@@ -113,6 +120,7 @@ func (d omDrawing) raftLog() scene.Place {
 		mark("Ratis applied", "Apply queue", o.Handed, "ratis-applied"),
 		mark("OM applied", "Apply", o.Level(d.log, true), "executed", "execution-queue"),
 	}
+	log.Marks[1].Flag = scene.Cause.If(d.isReadyTooEarly() && !o.CaughtUp(d.log))
 	if d.indexed {
 		passed := mark("ReadIndex passed", "ReadIndex", o.Level(d.log, d.code[d.x].NotifiesInOrder), "read-notified")
 		passed.Flag = scene.Cause.If(isStaleRead(d.context) && d.s.client.read.om == d.x && d.log.Transaction(int8(passed.Through)) > o.Executed)
@@ -162,10 +170,10 @@ func (d omDrawing) queue(title, term, cell string, after, through int8) scene.Pl
 	if permits := d.flows[om2].Permits; d.members.Len() > 1 {
 		capacity = min(capacity, max(permits, 3))
 	}
-	perRow := max(2, 6/d.whole.Len())
+	perRow := [...]int{1: 8, 2: 3, 3: 2}[d.whole.Len()]
 	place := scene.Place{
 		Title: title, Term: term, Shape: scene.Queue, Span: scene.Columns / 3, Rows: max(1, (capacity+perRow-1)/perRow),
-		Essential: d.isNewLeader(), Cells: d.places.Cells(cell),
+		Essential: d.isNewLeader() || d.x == om3, Cells: d.places.Cells(cell),
 	}
 	for i := after + 1; i <= through; i++ {
 		if w := d.write(d.log, i); w > 0 {
@@ -182,7 +190,7 @@ func (d omDrawing) queue(title, term, cell string, after, through int8) scene.Pl
 func (d omDrawing) tables() []scene.Place {
 	cache := d.places.Cache(d.keys("key-cache", d.om.Flushed, d.om.Executed, scene.Memory)...)
 	db := d.places.DB(d.keys("key", 0, d.om.Flushed, scene.Disk)...)
-	db.Essential = d.x == om1 && !d.isNewLeader()
+	db.Essential = d.x == om1 && !d.mayTakeOver() && !d.whole.Has(om3)
 	return []scene.Place{cache, db}
 }
 
@@ -209,7 +217,7 @@ func (d omDrawing) values() []scene.Place {
 	status := scene.ValuePlace("Leader status", scene.Item{
 		Text: d.status(d.s, d.x).String(), Flag: scene.Harm.If(d.isReadyTooEarly() || d.isNeverReady()), Cells: d.places.Cells("status"),
 	})
-	status.Term, status.Essential = "Leader status", d.x != om3
+	status.Term, status.Essential = "Leader status", d.mayTakeOver()
 	if o.Calling {
 		status.Hint = "in notifyLeaderReady"
 	}
@@ -244,6 +252,6 @@ func (d omDrawing) serviceValue() scene.Place {
 		item.Text, item.Flag = verb+seen(r.view), scene.Harm.If(d.context.IsBroken("service-gate", "service-run"))
 	}
 	place := scene.ValuePlace("Background service", item)
-	place.Essential = d.x != om3
+	place.Essential = d.mayTakeOver()
 	return place
 }

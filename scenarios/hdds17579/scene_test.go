@@ -74,7 +74,7 @@ func replayPreset(t *testing.T, name string) engine.Trace {
 
 func TestSceneMarksHarmAndCause(t *testing.T) {
 	const ready, queued = "om2 Leader status: LEADER_AND_READY", "om2 Apply queue: w1"
-	backlog := []string{queued, "om2 Apply queue: w2"}
+	backlog := []string{"om2 Raft log: Ratis applied 4", queued, "om2 Apply queue: w2"}
 	for _, test := range []struct {
 		preset      string
 		step        int
@@ -82,17 +82,40 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"report", 21, nil, nil},
 		{"report", 22, []string{ready}, backlog},
-		{"report", 23, []string{"client Read: w1, w2 KEY_NOT_FOUND", ready}, backlog},
+		{"report", 23, []string{"client Read: KEY_NOT_FOUND", ready}, backlog},
 		{"patched", 23, nil, nil},
-		{"admission", 11, []string{"client Last write: w2 BUCKET_NOT_FOUND", ready}, []string{queued}},
-		{"service", 11, []string{ready, "om2 Background service: running, sees no write"}, []string{queued}},
-		{"limit", 13, []string{"client Read: w1 KEY_NOT_FOUND"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
-		{"limit-lease", 7, []string{"client Read: w1 KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, w1"}},
+		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND", ready}, []string{"om2 Raft log: Ratis applied 3", queued}},
+		{"service", 11, []string{ready, "om2 Background service: running, sees no write"}, []string{"om2 Raft log: Ratis applied 3", queued}},
+		{"limit", 13, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
+		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, w1"}},
 		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Last applied index: 2, term 1"}},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
 		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
 			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, harm, cause, test.harm, test.cause)
+		}
+	}
+}
+
+// TestQueueNamesItsWrite guards against an index that reads like a count: entry 2 is one write.
+func TestQueueNamesItsWrite(t *testing.T) {
+	drawing, _ := replayPreset(t, "report").Scene(9)
+	if queue := drawing.Node("om2").Place("Apply queue").Items; len(queue) != 1 || queue[0].Text != "w1" || queue[0].Look != scene.Held {
+		t.Errorf("the apply queue is %+v, want only w1, blocked", queue)
+	}
+}
+
+// TestStaleReadNamesWrites checks the verdict. After a restart the writes are acknowledged but not
+// flushed, so it must not call them saved.
+func TestStaleReadNamesWrites(t *testing.T) {
+	for preset, want := range map[string]string{
+		"minimal":        "Stale read: om2 returns KEY_NOT_FOUND for the acknowledged write w1",
+		"restart":        "Stale read: om1 returns KEY_NOT_FOUND for the acknowledged writes w1 and w2",
+		"restart-scaled": "Stale read: om1 returns KEY_NOT_FOUND for the acknowledged writes w3 to w6",
+	} {
+		run := replayPreset(t, preset)
+		if got := run.Steps[run.Len()].Verdicts[0].Reason; got != want {
+			t.Errorf("%s: %q, want %q", preset, got, want)
 		}
 	}
 }

@@ -141,7 +141,7 @@ func (c *Catalog) load(ctx context.Context, id string) (release func(), err erro
 		}
 	}
 	switch {
-	case ctx.Err() != nil, errors.Is(err, ErrBusy), errors.Is(err, ErrTooSlow), errors.Is(err, store.ErrAway):
+	case ctx.Err() != nil, errors.Is(err, ErrBusy), errors.Is(err, store.ErrAway):
 		return nil, cmp.Or(ctx.Err(), err)
 	case err != nil && !errors.Is(err, store.ErrNotFound):
 		c.config.Log.Error("a kept file cannot be opened", "id", id, "err", err)

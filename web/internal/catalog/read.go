@@ -22,7 +22,7 @@ func (e *TooLargeError) Error() string {
 type request struct {
 	fetch     func() ([]recorded.File, error)
 	id        string // of files from the store; empty: they are new, and are saved
-	mayExceed bool   // files that need more than the budget take all of it, and are not refused
+	mayExceed bool   // neither MaxWork nor the budget refuses the files: they may take all of it
 }
 
 // read reads files within the budget. The caller must release the entry.
@@ -34,8 +34,11 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	}
 	reserved := needs.reading
 	defer func() { c.uploads.unreserve(reserved) }() // also if a reader panics
-	ctx, cancel := context.WithTimeoutCause(ctx, MaxWork, ErrTooSlow)
-	defer cancel()
+	if !r.mayExceed {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeoutCause(ctx, MaxWork, ErrTooSlow)
+		defer cancel()
+	}
 	sc, err := recorded.OpenContext(ctx, nil, files)
 	if err == nil && r.id == "" && c.config.Store != nil {
 		err = c.config.Store.SaveFilesContext(ctx, recorded.Hash(files), convertFiles[store.File](files))

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"net/netip"
-	"net/url"
 	"strings"
 	"time"
 
@@ -22,19 +20,10 @@ const LocalFilesRefusal = "This server takes and shows files only at localhost o
 
 // HidesFiles reports whether a request may neither upload nor see opened files because of its Host.
 // A page of another site can make its own name resolve to this machine, but cannot choose the Host.
-func (e *Env) HidesFiles(r *http.Request) bool { return e.LocalFiles && !isLoopbackHost(r.Host) }
+func (e *Env) HidesFiles(r *http.Request) bool { return e.LocalFiles && !isLoopback(strings.ToLower(r.Host)) }
 
 // AcceptsFiles reports whether a request may upload the files of other tools.
 func (e *Env) AcceptsFiles(r *http.Request) bool { return e.TakesFiles && !e.HidesFiles(r) }
-
-func isLoopbackHost(hostPort string) bool {
-	host := strings.ToLower((&url.URL{Host: hostPort}).Hostname())
-	if addr, err := netip.ParseAddr(host); err == nil {
-		return addr.Unmap().IsLoopback()
-	}
-	host = strings.TrimSuffix(host, ".")
-	return host == "localhost" || strings.HasSuffix(host, ".localhost") // RFC 6761 reserves both
-}
 
 // HoldUpload keeps the upload that a link names in memory, if it names one, until release is called.
 func (e *Env) HoldUpload(r *http.Request, link string) (release func(), err error) {

@@ -198,5 +198,5 @@ func (f *finder) count(states int) {
 	if left >= 0 {
 		left += found - f.looked
 	}
-	f.tell(Progress{Depth: f.depth, States: f.looked, Frontier: found - f.looked, Left: left, Elapsed: now.Sub(f.began)})
+	f.tell(Progress{Depth: f.depth, States: f.looked, Frontier: found - f.looked, Left: left, Elapsed: now.Sub(f.began), Bytes: f.total.Bytes})
 }

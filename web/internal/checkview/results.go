@@ -21,6 +21,8 @@ func (v View) ruleCell(setup engine.Setup, title string) cell {
 	r := now.Result
 	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Title == title })
 	switch {
+	case now.Stage == results.Running && isBrokenSoFar(setup, title, now.Progress):
+		return cell{mark: "✕", tone: "x", word: "fails", more: "in a search that goes on"}
 	case now.Stage == results.Running:
 		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
 	case !now.Stage.HasResult():
@@ -31,6 +33,15 @@ func (v View) ruleCell(setup engine.Setup, title string) cell {
 		return cell{mark: "–", tone: "q", word: "does not apply"}
 	}
 	return v.resultCell(setup, r, r.Answers[i])
+}
+
+// isBrokenSoFar reports whether a running search has found a state that breaks the rule with a title.
+func isBrokenSoFar(setup engine.Setup, title string, now explore.Progress) bool {
+	if now.Broken == "" {
+		return false
+	}
+	m, names := setup.Machine(), strings.Split(now.Broken, ", ")
+	return slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Title == title && slices.Contains(names, v.Property) })
 }
 
 // short says the same in a line, without how many states there are.

@@ -23,8 +23,7 @@ func TestCheck(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
-		tb.click(more)
-		tb.click(`#more a[href$="/check"]`)
+		tb.click(`.sections a[href$="/check"]`)
 		tb.wait("#answer")
 		says(t, tb, "#answer", "The model reproduces the bug. After 15 steps this rule can break: “The replicas agree”.")
 		tb.awaits("a result of its own", func() bool { return !strings.Contains(tb.text("#answer"), "earlier search") })

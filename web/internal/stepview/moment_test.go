@@ -26,7 +26,7 @@ func TestMoment(t *testing.T) {
 			"With the patch: At step 19, om2's response to DeleteBucket b is waiting, not CONTAINS_SNAPSHOT. No rule is broken there."},
 		{"hdds-13086", "p=report", "d1 runs two reconciliations of c1 at the same time.", "",
 			"With the patch: At step 5, d1's supervisor queue is “with d2 and d3”, not “with d2 and d3 / with d2 and d4”. At step 7, d1's running tasks is “with d2 and d3”, not “with d2 and d3 / with d2 and d4”. But the next event breaks a rule there: “d1 asks every peer that a command lists”."},
-		{"hdds-16810", "k=11&p=report", "Nothing is wrong yet.", "This run breaks a rule at step 12.",
+		{"hdds-16810", "k=11&p=report", "The replicas differ for now. d2 and d3 lack chunk 2, and their container BCSIDs do not claim it.", "This run breaks a rule at step 12.",
 			""},
 		{"hdds-16810", "k=4&p=missing", "d3 reports container BCSID 4, but its chunk 2 is missing.", "",
 			"As shipped: At step 2, d3's container BCSID of the peer is nothing, not 4. The same rule is broken there too."},

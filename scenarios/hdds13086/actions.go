@@ -67,10 +67,7 @@ func (m *model) tasks() []engine.Action[state] {
 			Each:   engine.Each([]engine.Arg{{Name: "d3", Short: "3", N: int8(datanode.Reconcile)}, {Name: "d4", Short: "4", N: int8(datanode.ReconcileD4)}}),
 			Label:  "d1 finishes reconciling c1 with d2 and {0}",
 			Unless: func(s *state, at engine.At) engine.Reason { return s.d1.BlocksFinish(1, datanode.Kind(at[0]), 1) },
-			Do: func(s *state, at engine.At, r *engine.Recorder) {
-				s.d1.Finish(&m.rules, 1, datanode.Kind(at[0]), 1, r)
-				mark(&s.asked, datanode.Kind(at[0]))
-			},
+			Do:     m.finish,
 			Says: func(s *state, at engine.At) engine.Words {
 				return says("finish", func(s *state) string { return finished(s, datanode.Kind(at[0])) })(s, at)
 			}},
@@ -88,6 +85,20 @@ func (m *model) blocksPick(s *state, _ engine.At) engine.Reason {
 		return engine.Because("the next task waits until c1 is reconciled")
 	}
 	return why
+}
+
+// finish ends a task, in which each peer that still has a replica has answered.
+func (m *model) finish(s *state, at engine.At, r *engine.Recorder) {
+	kind := datanode.Kind(at[0])
+	s.d1.Finish(&m.rules, 1, kind, 1, r)
+	mark(&s.asked, kind)
+	r.Message("d2", "d1", "Merkle tree")
+	switch {
+	case kind == datanode.ReconcileD4:
+		r.Message("d4", "d1", "Merkle tree")
+	case !s.moved:
+		r.Message("d3", "d1", "Merkle tree")
+	}
 }
 
 func finished(s *state, k datanode.Kind) string {

@@ -5,6 +5,9 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
+// requests is the number of commands that SCM may send in a run.
+const requests = 3
+
 // state is where the replicas of c1 are, and what d1 makes of the commands.
 type state struct {
 	left         int8 // requests that may still come
@@ -38,7 +41,7 @@ func machine(u engine.Setup) engine.Machine {
 	v := versions[u.Get("d1")]
 	m := &model{datanode.Rules{Number: 1, Version: v.Version, Threads: 2}, v}
 	return engine.Compile(engine.Model[state]{
-		Init:    state{left: 3, d1: datanode.New(1)},
+		Init:    state{left: requests, d1: datanode.New(1)},
 		Actions: append(scm(), m.tasks()...),
 		Properties: []engine.Property[state]{
 			engine.Always("one-at-a-time", "No container is reconciled twice at once", overlap),

@@ -2,7 +2,6 @@ package hdds13086
 
 import (
 	"fmt"
-	"strconv"
 
 	"interleave/engine/ozone/datanode"
 	"interleave/engine/scene"
@@ -14,8 +13,8 @@ var peerNames = []string{"d2", "d3", "d4"}
 // scene draws SCM above d1 and its peers.
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
 	nodes := []scene.Node{{Key: "scm", Size: scene.Outside, Places: []scene.Place{
-		scene.ValuePlace("Other replicas of c1", scene.Item{Text: with(s.next()), Cells: []string{"scm/replicas"}}),
-		scene.ValuePlace("Commands left to send", scene.Item{Text: strconv.Itoa(int(s.left)), Cells: []string{"scm/left"}}),
+		scene.ValuePlace("Peers of d1", scene.Item{Text: with(s.next()), Cells: []string{"scm/replicas"}}),
+		scene.ValuePlace("Sent", scene.Item{Text: fmt.Sprintf("%d of %d", requests-s.left, requests), Cells: []string{"scm/left"}}),
 	}}, m.datanodeNode(s, c)}
 	for i := range peerNames {
 		nodes = append(nodes, peerNode(s, i, c))
@@ -32,12 +31,20 @@ func (m *model) datanodeNode(s *state, c scene.Context) scene.Node {
 		})
 	waiting, running := commands.SupervisorQueue(), commands.RunningTasks()
 	waiting.Essential, running.Essential = true, true
+	running.Span, running.Flows = 4, true
 	key := scene.ValuePlace("Duplicates have the same", scene.Item{Text: m.rules.Version.KeySays(datanode.Reconcile), Flag: scene.Cause.If(twice), Cells: []string{"d1/equal"}})
 	key.Term = "Duplicate"
 	drops := c.Tallies["d1/silent/merged"]
 	dropped := scene.ValuePlace("Dropped as duplicates", scene.Item{Text: fmt.Sprint(drops), Cells: []string{"d1/silent/merged"},
 		Flag: scene.Cause.If(drops > 0 && !m.rules.Version.PeersInKey && missesPeer(c))})
-	return scene.Node{Key: "d1", Role: "DATANODE", Places: []scene.Place{commands.CommandQueue(), key, dropped, waiting, running}}
+	return scene.Node{Key: "d1", Role: "DATANODE", Places: []scene.Place{commands.CommandQueue(), key, dropped, waiting, running, ownReplica(s, twice)}}
+}
+
+// ownReplica shows the replica of d1, and how many tasks write to it.
+func ownReplica(s *state, twice bool) scene.Place {
+	writers := []string{"on disk", "1 task writes", "2 tasks write"}[len(s.d1.In(datanode.Running))]
+	return scene.Place{Title: "Replica", Term: "Container replica", Span: 2, Essential: true,
+		Items: []scene.Item{{Text: "c1", Sub: writers, Look: scene.Disk, Flag: scene.Harm.If(twice), Cells: []string{"d1/running"}}}}
 }
 
 func missesPeer(c scene.Context) bool { return c.IsBroken("no-lost-peer", "asked-in-the-end") }

@@ -27,12 +27,12 @@ func (m *model) scene(s *state, c scene.Context) scene.Scene {
 }
 
 func (m *model) scmNode(s *state) scene.Node {
-	term := scene.ValuePlace("Leader’s term", scene.Item{Text: strconv.Itoa(int(s.term)), Cells: []string{"scm/term"}})
+	term := scene.ValuePlace("Term", scene.Item{Text: strconv.Itoa(int(s.term)), Cells: []string{"scm/term"}})
 	term.Term, term.Essential = "Term", true
 	sent := scene.Item{Text: fmt.Sprintf("%d of %d", m.sends-int(s.left), m.sends), Cells: []string{"scm/left"}}
-	node := scene.Node{Key: "scm", Size: scene.Outside, Places: []scene.Place{term, scene.ValuePlace("Commands sent", sent)}}
+	node := scene.Node{Key: "scm", Size: scene.Outside, Places: []scene.Place{term, scene.ValuePlace("Sent", sent)}}
 	if m.managed() {
-		manager := scene.ValuePlace("ReplicationManager", scene.Item{Text: fmt.Sprintf("runs from minute %d", s.begins()), Cells: []string{"scm/manager"}})
+		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.begins()), Cells: []string{"scm/manager"}})
 		manager.Term = "Replication manager"
 		node.Places = append(node.Places, manager)
 	}
@@ -59,17 +59,17 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context) scene.Node {
 			Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
 	}
 	arrived, waiting := w.commands.CommandQueue(), w.commands.SupervisorQueue()
-	arrived.Span, arrived.Flows = scene.Columns/2, true
+	arrived.Span, arrived.Flows, arrived.Essential = scene.Columns/2, true, true
 	waiting.Span, waiting.Flows, waiting.Essential = scene.Columns/2, true, true
 	running := w.commands.RunningTasks()
-	running.Essential = m.containers <= fewContainers
+	running.Essential = true
 	places = append(places, arrived, w.duplicates(), waiting, w.droppedTasks(), running)
 	for _, work := range m.works() {
 		places = append(places, w.containerRow(work))
 	}
-	role := "DATANODE · term unknown"
+	role := "term unknown"
 	if d.Term > 0 {
-		role = fmt.Sprintf("DATANODE · term %d", d.Term)
+		role = fmt.Sprintf("knows term %d", d.Term)
 	}
 	return scene.Node{Key: w.name, Role: role, Places: places}
 }
@@ -81,7 +81,7 @@ func (m *model) commandLabel(c datanode.Command) (text, sub string) {
 		text = c.Task()
 	}
 	if c.Deadline > 0 {
-		sub += fmt.Sprintf(" · until %d", c.Deadline)
+		sub += fmt.Sprintf(" · until min %d", c.Deadline)
 	}
 	return text, sub
 }
@@ -129,7 +129,8 @@ func (w *nodeDrawing) taskKey(container int8, work datanode.Kind) string {
 // duplicates shows the commands that equalled a task in flight. One that was dropped stays in sight
 // while that task is in flight, and after that if it is lost.
 func (w *nodeDrawing) duplicates() scene.Place {
-	place := scene.Place{Title: "Dropped as a duplicate", Hint: w.countHint(w.name + "/silent/merged"), Term: "Duplicate", Shape: scene.Queue, Span: scene.Columns / 2, Essential: true}
+	place := scene.Place{Title: "Dropped as a duplicate", Hint: w.countHint(w.name + "/silent/merged"), Term: "Duplicate", Shape: scene.Queue, Span: scene.Columns / 2,
+		Essential: true, Cells: []string{w.name + "/lost"}}
 	keeps := w.rules[w.node].Version.KeepsEqual
 	if keeps {
 		place.Title, place.Hint = "Kept as a duplicate", "until the equal task starts or ends"
@@ -199,16 +200,20 @@ var workResults = map[datanode.Kind]string{
 
 // containerRow shows for each container how far the newest command for a work has come.
 func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
-	place := scene.Place{Title: "Containers", Term: "Container"}
+	place := scene.Place{Title: "Containers", Term: "Container", Essential: w.containers <= fewContainers && w.nodes == 1,
+		Cells: []string{w.name + "/counter/success", w.name + "/counter/failed"}}
 	if works := len(w.works()); works > 1 {
 		place.Title = "Containers to " + taskTitles[work]
 		if w.containers <= fewContainers && w.nodes == 1 {
 			place.Span = scene.Columns / works
 		}
+	} else if counter := w.name + "/counter/"; w.context.Tallies[counter+"requests"] > 0 {
+		place.Hint = fmt.Sprintf("the counters say: %d succeeded, %d failed", w.context.Tallies[counter+"success"], w.context.Tallies[counter+"failed"])
 	}
 	for container := int8(1); int(container) <= w.containers; container++ {
 		f := w.s.fateOf(w.node, container, work)
-		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.isHarmed(f)), Cells: []string{w.taskKey(container, work)}}
+		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.isHarmed(f)),
+			Cells: []string{w.taskKey(container, work), w.name + "/processed/" + containerName(container)}}
 		switch f.stage {
 		case notSent:
 			item.Sub, item.Look = "no command", scene.Plain

@@ -1,6 +1,7 @@
 package hdds16810
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -189,10 +190,10 @@ func (m *model) treePlace(s *state, i int8) scene.Place {
 		case "ok":
 			listed = append(listed, strconv.Itoa(datanode.ChunkNumber(c)))
 		case "unhealthy":
-			listed = append(listed, fmt.Sprintf("%d bad", datanode.ChunkNumber(c)))
+			listed = append(listed, fmt.Sprintf("%d(bad)", datanode.ChunkNumber(c)))
 		}
 	}
-	place := scene.ValuePlace("Merkle tree", scene.Item{Text: joinOr(listed, "empty"), Cells: cells})
+	place := scene.ValuePlace("Merkle tree", scene.Item{Text: cmp.Or(strings.Join(listed, " "), "empty"), Cells: cells})
 	place.Term, place.Span = "Merkle tree", 4
 	return place
 }
@@ -229,14 +230,6 @@ func peerPlaces(s *state, i int8) []scene.Place {
 		current.Items = append(current.Items, item)
 	}
 	return []scene.Place{left, current}
-}
-
-// joinOr joins words with commas, or returns none if there are no words.
-func joinOr(words []string, none string) string {
-	if len(words) == 0 {
-		return none
-	}
-	return strings.Join(words, ", ")
 }
 
 // differs compares the chunks of all replicas, and then their container BCSIDs.

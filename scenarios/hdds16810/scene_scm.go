@@ -1,7 +1,9 @@
 package hdds16810
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 
 	"interleave/engine/ozone/datanode"
 	"interleave/engine/scene"
@@ -13,22 +15,25 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	var reported, cells []string
 	for i := range int8(m.n) {
 		k := known.known[i]
-		reported = append(reported, dn(i)+": "+shownNumber(k.bcsid, k.state != datanode.NoReplica))
+		reported = append(reported, shownNumber(k.bcsid, k.state != datanode.NoReplica))
 		cells = append(cells, "scm/replica/"+dn(i))
 	}
 	closes, _ := known.forceCloses()
-	bcsids := scene.ValuePlace("Sees BCSIDs", scene.Item{Text: joinOr(reported, ""), Cells: cells})
-	closing := scene.ValuePlace("Would force close", replicaList(closes, "scm/force-close"))
-	sources := scene.ValuePlace("Would copy from", replicaList(known.sources(), "scm/sources"))
+	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, "·"), Cells: cells})
+	closing := scene.ValuePlace("Would close", replicaList(closes, "scm/force-close"))
+	sources := scene.ValuePlace("Copy source", replicaList(known.sources(), "scm/sources"))
 	bcsids.Term, closing.Term = "BCSID", "Force close"
 	stuck := c.IsBroken("closable") && m.dataApart(s).Well()
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
 	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete"))
-	node := scene.Node{Key: "scm", Size: scene.Outside, Places: []scene.Place{bcsids, closing, sources}}
+	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scm {
-		node.Role = "container " + known.container.String()
-		node.Places = append(node.Places, scene.ValuePlace("Close sent to", replicaList(known.closing, "scm/closing")))
+		node.Role, closing.Title, closing.Cells = known.container.String(), "Force close", []string{"scm/closing"}
+		if sent := replicaList(known.closing, "scm/closing"); count(known.closing[:]) > 0 {
+			closing.Items[0].Text, closing.Items[0].Look = sent.Text+" sent", scene.Held
+		}
 	}
+	node.Places = []scene.Place{bcsids, closing, sources}
 	return node
 }
 
@@ -40,7 +45,7 @@ func replicaList(who [maxNodes]bool, cell string) scene.Item {
 			names = append(names, dn(int8(i)))
 		}
 	}
-	return scene.Item{Text: joinOr(names, "none"), Cells: []string{cell}}
+	return scene.Item{Text: cmp.Or(strings.Join(names, " "), "none"), Cells: []string{cell}}
 }
 
 // anyIncomplete reports whether one of some replicas lacks a chunk that its BCSID covers.
@@ -66,8 +71,8 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 				hole = hole || unlistedChunk(r, b) >= 0
 			}
 		}
-		item := scene.Item{Text: joinOr(serving, "none"), Flag: scene.Harm.If(hole && c.IsBroken("no-read-of-hole")), Cells: cells}
-		node.Places = append(node.Places, scene.ValuePlace(fmt.Sprintf("Can read block %d from", b), item))
+		item := scene.Item{Text: cmp.Or(strings.Join(serving, " "), "none"), Flag: scene.Harm.If(hole && c.IsBroken("no-read-of-hole")), Cells: cells}
+		node.Places = append(node.Places, scene.ValuePlace(fmt.Sprintf("Reads block %d from", b), item))
 	}
 	return node
 }

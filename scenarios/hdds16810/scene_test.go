@@ -73,11 +73,11 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		preset      string
 		harm, cause []string
 	}{
-		{"report", []string{"scm Would force close: d3", "scm Would copy from: d3", "d3 Container BCSID: 4", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4"},
+		{"report", []string{"scm Would close: d3", "scm Copy source: d3", "d3 Container BCSID: 4", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4"},
 			[]string{"d3 Block BCSIDs: 4, block 1"}},
-		{"release", []string{"scm Would force close: d2", "scm Would copy from: d2", "client Can read block 0 from: d1, d2", "d2 Container BCSID: 4", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4"},
+		{"release", []string{"scm Would close: d2", "scm Copy source: d2", "client Reads block 0 from: d1 d2", "d2 Container BCSID: 4", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4"},
 			[]string{"d2 Block BCSIDs: 4, block 1"}},
-		{"limit", []string{"scm Would force close: none", "d2 Container BCSID: 2", "d2 Chunks on disk: BCSID 2", "d3 Container BCSID: 2", "d3 Chunks on disk: BCSID 2"},
+		{"limit", []string{"scm Would close: none", "d2 Container BCSID: 2", "d2 Chunks on disk: BCSID 2", "d3 Container BCSID: 2", "d3 Chunks on disk: BCSID 2"},
 			[]string{"d1 Container BCSID: 4", "d1 Chunks on disk: BCSID 4"}},
 		{"patched", nil, nil},
 	} {

@@ -58,7 +58,7 @@ func TestDevServerReloads(t *testing.T) {
 	before := page(about)
 	for _, c := range []struct{ file, from, to, path, shows string }{
 		{"scenarios/hdds13086/claims.txt", "So several reconciliations", "So many reconciliations", about, "So many reconciliations"},
-		{"scenarios/hdds13086/stories/walk.txt", "## A copy moves", "## One copy moves", "/s/hdds-13086/walk/moves", "One copy moves"},
+		{"scenarios/hdds13086/stories/walk.txt", "## A replica moves", "## One replica moves", "/s/hdds-13086/walk/moves", "One replica moves"},
 	} {
 		edit(c.file, c.from, c.to)
 		if !w.reload() || !strings.Contains(page(c.path), c.shows) {
@@ -74,7 +74,7 @@ func TestDevServerReloads(t *testing.T) {
 		t.Error("a style sheet was saved, and the pages load the old one")
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "{{claims 13086-04}}", "{{claims 13086-77}}")
-	const mistake = `stories/walk.txt:7: hdds-13086 has no claim`
+	const mistake = `stories/walk.txt:8: hdds-13086 has no claim`
 	if !w.reload() || !strings.Contains(log.String(), mistake) || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), mistake) {
 		t.Errorf("a mistake in a walkthrough: the log has\n%s\nand the page %s", &log, page("/s/hdds-13086/walk/side-by-side"))
 	}

@@ -1,4 +1,4 @@
-// Can this happen? While the question is open, each value of the stage has a button. A press
+// Can this happen? While the question is open, each value has a button. A press
 // says that the value is so, the next one that it is not, and the third one takes it back.
 import { view } from "./page.js";
 
@@ -17,28 +17,33 @@ function press(is) {
   field().value = all.join(" ");
 }
 
-// marks shows on the stage what the question says.
+// marks shows on the stage and in the tables what the question says.
 export function marks() {
   if (!document.getElementById("asks")?.open) {
     for (const button of view().querySelectorAll(".pick")) button.remove();
     return;
   }
+  for (const row of view().querySelectorAll(".board tbody tr")) { // its head stands for a difference
+    const [first, second] = row.querySelectorAll("td[data-ask]");
+    if (second) row.querySelector("th").dataset.ask = `${key(first.dataset.ask).replace(/^[^/]*\//, "")} differs`;
+  }
   const all = written();
-  for (const cell of view().querySelectorAll(".stage [data-ask]")) {
+  for (const cell of view().querySelectorAll("[data-ask]")) {
     const button = cell.querySelector(":scope>.pick") ?? pick(cell);
     const is = cell.dataset.ask, no = all.includes(not(is)) && not(is) !== is;
     button.setAttribute("aria-pressed", no || all.includes(is));
     button.setAttribute("aria-description", no ? "not" : "");
-    button.textContent = no ? "≠" : all.includes(is) ? "=" : "";
+    button.textContent = no || (is.endsWith(" differs") && all.includes(is)) ? "≠" : all.includes(is) ? "=" : "";
   }
 }
 
-// pick adds the button of a value. It is called "om1, RocksDB: bucket b present".
+// pick adds the button of a value. It is called "answer to “delete bucket”: OK".
 function pick(cell) {
-  const button = document.createElement("button"), node = cell.closest(".node").ariaLabel, place = cell.closest(".place").querySelector(".caption>*").textContent;
+  const button = document.createElement("button"), place = cell.closest(".place");
+  const row = place ? `${place.closest(".node").getAttribute("aria-label")}, ${place.querySelector(".caption>*").textContent}` : cell.closest("tr").querySelector("th")?.textContent.trim() ?? "";
   button.type = "button";
   button.className = "pick";
-  button.setAttribute("aria-label", `${node}, ${place}: ${cell.textContent.trim()}`);
+  button.setAttribute("aria-label", cell.matches("th") ? `${row} differs` : `${row}: ${cell.textContent.trim()}`);
   cell.append(button);
   return button;
 }

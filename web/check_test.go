@@ -273,7 +273,7 @@ func TestNothingShorter(t *testing.T) {
 	for _, c := range []struct{ target, says, not string }{
 		{"/s/hdds-17458/shorten?e=" + shortest, "All runs with fewer than 15 events were checked.", "You asked for"},
 		{"/s/hdds-17458/shorten?e=" + longer, "It breaks the same rule after 15 events.", "You asked for"},
-		{"/s/hdds-17458?k=15&p=report", "Why did it fail?", ""},
+		{"/s/hdds-17458?k=15&p=report", "Why?", ""},
 		{"/s/hdds-17458?e=" + shortest, "Which events did it take? Find a shorter run", "are kept as a second run"},
 	} {
 		page := text(body(t, get(h, c.target)))

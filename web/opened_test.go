@@ -37,7 +37,7 @@ func TestOpenTrace(t *testing.T) {
 	for _, c := range []struct{ query, says string }{
 		{"", "Steps 7 to 12 repeat for ever. That violates AllDone."},
 		{"?k=3", "Recorded by TLC: other orders are not in this file."},
-		{"?k=3", "Step 3, state 4 in the file: Take(b)."},
+		{"?k=3", "Step 3, state 4 in the file: Take(b)"},
 	} {
 		if says := text(body(t, get(h, at+c.query))); !strings.Contains(says, c.says) {
 			t.Errorf("%s does not say %q", c.query, c.says)

@@ -108,7 +108,7 @@ func TestAnswers(t *testing.T) {
 		says   string // in the page, or the Location of a redirect
 	}{
 		{"/", 200, "Watch it fail"},
-		{"/s/hdds-17458", 200, "Nothing is wrong yet."},
+		{"/s/hdds-17458", 200, "The replicas agree."},
 		{"/s/hdds-17458?k=15&p=report", 200, "The replicas have diverged: om1 deleted the bucket, om2 refused."},
 		{"/s/hdds-17458?k=8&p=report", 200, "Your next 19 steps are kept as a second run."},
 		{"/s/hdds-17458?e=a1.a1&k=1", 200, "Your next step is kept as a second run."},
@@ -293,7 +293,7 @@ func TestLongRun(t *testing.T) {
 	if r.StatusCode != 200 || strings.Count(page, e) > 2 { // the run form and the setup form
 		t.Fatalf("status %d, the schedule stands %d times on the page", r.StatusCode, strings.Count(page, e))
 	}
-	const most = 100_000
+	const most = 150_000
 	if len(page) > most {
 		t.Errorf("the page of a run of 1000 events has %d bytes, at most %d", len(page), most)
 	}

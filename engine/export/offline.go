@@ -1,17 +1,14 @@
 package export
 
 import (
-	"cmp"
-	"context"
 	"crypto/sha256"
 	_ "embed"
 	"encoding/base64"
 	"fmt"
-	"slices"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/stage"
 	"interleave/static"
 )
 
@@ -31,18 +28,15 @@ type lane struct {
 	Name  string
 	Wrong []string // what is broken at the step that is shown
 	Now   string   // its event in words
+	Frame frame
+	Band  *stage.Band
 	Parts []part
 }
 
 // part is components of a kind side by side.
 type part struct {
-	Heads       []string
-	Rows, Still []line // what varies in the run; what stays the same all the time
-}
-
-// still says what is folded away.
-func (p part) still() string {
-	return fmt.Sprintf("%s: %d that stay the same in this run", strings.Join(p.Heads, ", "), len(p.Still))
+	Heads []string
+	Rows  []line
 }
 
 type line struct {
@@ -83,6 +77,10 @@ type mark struct {
 	Cells []int `json:"c,omitempty"`
 	Wrong []int `json:"w,omitempty"`
 	Log   []int `json:"l,omitempty"`
+
+	Stage   [][]int `json:"p,omitempty"` // splices of the stage's pieces
+	Verdict int     `json:"v"`
+	Tone    string  `json:"t,omitempty"`
 }
 
 var (
@@ -93,18 +91,14 @@ var (
 )
 
 func html(r *run) string {
-	p := offline{sheet: r.sheet(), Style: static.Tokens() + offlineStyle, Script: offlineScript, At: r.at.Step, Len: r.Trace.Len()}
+	p := offline{sheet: r.sheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
 	p.Policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", sum(p.Style), sum(p.Script))
 	texts := texts{&p.Data, map[word]int{}}
 	p.add(texts, r.Run)
 	if r.Second != nil {
 		p.add(texts, r.Second)
 	}
-	var b strings.Builder
-	if err := offlinePage(p).Render(context.Background(), &b); err != nil {
-		panic(fmt.Errorf("write a page: %w", err)) // into memory
-	}
-	return b.String()
+	return renderString(offlinePage(p))
 }
 
 // sum names a style or a script in a policy.
@@ -142,16 +136,19 @@ func (t texts) all(lines []string) []int {
 // add puts a run on the page. A model's view has the same cells at every step.
 func (p *offline) add(t texts, r *analysis.Run) {
 	s, trace := r.Setup.Scenario(), r.Trace
-	k, varies := track{}, map[int]bool{}
-	var now []int
+	k, band, id := track{}, stage.NewBand(s, trace), fmt.Sprint("run", len(p.Lanes), "-")
+	var now, pieces []int
 	for n := range trace.Steps {
 		m := mark{Says: t.number(word{Text: happening(trace, n)}), Wrong: t.all(violationLines(r, n)), Log: t.all(heard(s, trace, n))}
+		f := newFrame(r, band, id, n)
+		next := t.all(f.pieces())
+		m.Stage, m.Verdict, m.Tone, pieces = splices(pieces, next), t.number(word{Text: f.Verdict}), f.Tone, next
 		for i, w := range wordsOf(trace.View(n)) {
 			switch text := t.number(w); {
 			case n == 0:
 				now = append(now, text)
 			case i < len(now) && now[i] != text:
-				now[i], varies[i] = text, true
+				now[i] = text
 				m.Cells = append(m.Cells, i, text)
 			}
 		}
@@ -161,7 +158,7 @@ func (p *offline) add(t texts, r *analysis.Run) {
 		k.Steps = append(k.Steps, m)
 	}
 	p.Data.Runs = append(p.Data.Runs, k)
-	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), happening(trace, p.At), parts(trace.View(p.At), varies)})
+	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), happening(trace, p.At), newFrame(r, band, id, p.At), band, parts(trace.View(p.At))})
 }
 
 // happening is a step in a sentence.
@@ -206,8 +203,8 @@ func wordsOf(v engine.View) []word {
 
 func wordOf(c engine.Cell) word { return word{c.Said(), c.Value != c.Said() || engine.Bare(c.Value)} }
 
-// parts are the components of a view by their kind; those in which nothing varies come last.
-func parts(v engine.View, varies map[int]bool) []part {
+// parts are the components of a view by their kind.
+func parts(v engine.View) []part {
 	numbers := map[string]int{}
 	for i, c := range v.Values() {
 		numbers[c.Key] = i
@@ -216,27 +213,20 @@ func parts(v engine.View, varies map[int]bool) []part {
 	for _, kind := range v.Kinds() {
 		panels, rows := v.Aligned(kind)
 		var p part
-		titles := map[*[]line]string{} // of the table that a list of rows has come to
 		for _, panel := range panels {
 			p.Heads = append(p.Heads, panel.Title)
 		}
-		for _, row := range rows {
-			l, moves := line{Label: row.Label()}, row.Differs
+		for n, row := range rows {
+			l := line{Label: row.Label()}
 			for i, c := range row.Cells {
-				n := numbers[panels[i].Key+"/"+row.Key]
-				l.Cells, moves = append(l.Cells, cell{n, wordOf(c)}), moves || varies[n]
+				l.Cells = append(l.Cells, cell{numbers[panels[i].Key+"/"+row.Key], wordOf(c)})
 			}
-			into := &p.Still
-			if moves {
-				into = &p.Rows
+			if n == 0 || row.Table != rows[n-1].Table {
+				l.Group = row.Table
 			}
-			if row.Table != titles[into] {
-				l.Group, titles[into] = row.Table, row.Table
-			}
-			*into = append(*into, l)
+			p.Rows = append(p.Rows, l)
 		}
 		all = append(all, p)
 	}
-	slices.SortStableFunc(all, func(a, b part) int { return cmp.Compare(min(len(b.Rows), 1), min(len(a.Rows), 1)) })
 	return all
 }

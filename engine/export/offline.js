@@ -1,4 +1,5 @@
-// Steps through the data of this page. It asks nobody for anything.
+// Steps through the data of this page. It asks nobody for anything. slide is that of stage.js,
+// which stands in front of this file.
 (() => {
   const { texts, bare, runs } = JSON.parse(document.getElementById("data").textContent);
   const none = new Set(bare), last = runs[0].steps.length - 1;
@@ -14,6 +15,15 @@
       all.push(now);
     }
     return all;
+  });
+  // stages[run][step] are the numbers of the pieces of that step's drawing.
+  const stages = runs.map((run) => {
+    let pieces = [];
+    return run.steps.map(({ p = [] }) => {
+      pieces = pieces.slice();
+      for (const edit of p) pieces.splice(...edit);
+      return pieces;
+    });
   });
   const breaks = (n) => runs.some(({ steps }) => steps[n].w?.some((w) => !steps[n - 1]?.w?.includes(w)));
 
@@ -33,10 +43,16 @@
     n = Math.max(0, Math.min(last, n));
     if (n === at) return;
     at = n;
+    slide(() => lanes.forEach((lane, r) => {
+      const unfolded = [...lane.querySelectorAll(".unfold:checked")].map((box) => box.id);
+      lane.querySelector(".drawing").innerHTML = stages[r][n].map((piece) => texts[piece]).join("");
+      for (const id of unfolded) $(id).checked = true;
+    }));
     lanes.forEach((lane, r) => {
       const step = runs[r].steps[n], now = cells[r][n], was = cells[r][Math.max(0, n - 1)], other = cells[1 - r]?.[n];
       lane.querySelector(".now").textContent = `Step ${n}: ${texts[step.s]}`;
-      list(lane.querySelector(".wrong ul"), step.w);
+      Object.assign(lane.querySelector(".verdict"), { textContent: texts[step.v], className: `verdict ${step.t ?? ""}` });
+      list(lane.querySelector(".wrong"), step.w);
       list(lane.querySelector(".heard"), step.l);
       for (const td of lane.querySelectorAll("[data-n]")) {
         const c = +td.dataset.n, left = td.previousElementSibling.dataset.n;
@@ -48,16 +64,20 @@
     $("n").textContent = `${n} / ${last}`;
     $("slider").value = n;
     document.querySelector(".steps [aria-current]")?.removeAttribute("aria-current");
-    const here = $(`s${n}`).firstElementChild, box = here.closest(".steps");
-    here.setAttribute("aria-current", "step");
-    const top = here.getBoundingClientRect().top - box.getBoundingClientRect().top;
-    if (top < 0 || top > box.clientHeight - 40) box.scrollTop += top - box.clientHeight / 2;
+    $(`s${n}`).firstElementChild.setAttribute("aria-current", "step");
   }
 
   const go = (n) => {
     show(n);
     history.replaceState(null, "", `#${at}`); // no element has that name, so nothing scrolls
   };
+  let timer = 0;
+  function play(on) {
+    clearInterval(timer);
+    timer = on && setInterval(() => (at < last ? go(at + 1) : play(false)), 1000);
+    if (on) go(at < last ? at + 1 : 0);
+    $("play").textContent = on ? "Pause" : "Play";
+  }
   const moves = {
     start: () => 0,
     back: () => at - 1,
@@ -69,6 +89,7 @@
 
   addEventListener("click", (e) => {
     const button = e.target.closest("[data-move]"), link = e.target.closest(".steps a");
+    play(e.target.id === "play" && !timer);
     if (button) go(moves[button.dataset.move]());
     if (link) {
       e.preventDefault();
@@ -78,6 +99,7 @@
   addEventListener("keydown", (e) => {
     if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey || e.target.id === "slider") return;
     e.preventDefault();
+    play(false);
     go(moves[keys[e.key]]());
   });
   const named = () => +(/^#s?(\d+)$/.exec(location.hash)?.[1] ?? document.body.dataset.at);

@@ -32,10 +32,10 @@ func TestSetupSaysWhatItChanges(t *testing.T) {
 	for _, c := range []struct{ scenario, query, want string }{
 		{"hdds-17458", "p=report&k=3&v=om1.wait.om2.wait", "As shipped, the same run breaks a rule at step 15."},
 		{"hdds-17458", "p=report&k=3", "This run breaks a rule at step 15."},
-		{"hdds-17458", "p=patched", "As shipped, the same run breaks a rule at step 15."},
-		{"hdds-17458", "e=a1.a2&v=om1.wait", ""},
+		{"hdds-17458", "p=patched&k=3", "As shipped, the same run breaks a rule at step 15."},
+		{"hdds-17458", "e=a1.a2&v=om1.wait", "This run breaks no rule."},
 		{"hdds-17458", "k=3&p=report&v=guard.on", "This run breaks a rule at step 15."},
-		{"hdds-17458", "v=om1.wait", "Choose what happens next."},
+		{"hdds-17458", "v=om1.wait", ""},
 	} {
 		u, _ := runAt(t, "/s/"+c.scenario+"?"+c.query)
 		if got := u.Verdict().More; got != c.want {

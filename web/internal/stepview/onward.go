@@ -7,6 +7,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
+	"interleave/engine/stage"
 )
 
 // continuation is a run with fair events added: those that cannot be left out for ever, each in
@@ -22,21 +23,9 @@ func newContinuation(t engine.Trace) continuation {
 	return continuation{trace: continued, from: t.Len(), settled: settled}
 }
 
-// hasWork reports whether a fair event would change the state at step n.
-func (u *Run) hasWork(n int) bool {
-	state := u.trace.Steps[n].State
-	return slices.ContainsFunc(engine.Fair(u.m.Events()), func(event int) bool {
-		next, _, _ := u.m.Step(state, event)
-		return next != state
-	})
-}
-
 // canContinue reports whether fair events can be added to the run.
-func (u *Run) canContinue() (can bool) {
-	if u.a.Scenario.Origin == engine.OriginModel && u.a.Play.Name == "" && u.trace.Len() < address.MaxEvents {
-		u.try(func() { can = u.hasWork(u.trace.Len()) })
-	}
-	return can
+func (u *Run) canContinue() bool {
+	return u.a.Scenario.Origin == engine.OriginModel && u.a.Play.Name == "" && u.trace.Len() < address.MaxEvents && stage.HasWork(u.trace, u.trace.Len())
 }
 
 // runToEnd returns the last step of an address after fair events were added to it. If the system

@@ -81,12 +81,12 @@ func apart(t *testing.T, name string, v stepview.Page, a, b engine.View) {
 	t.Helper()
 	differ, shown := map[string]bool{}, map[string]bool{}
 	for x := range a.Cells() {
-		if y, ok := b.Cell(x.Full()); ok && y.Value != x.Value && x.Table.Shape != engine.Strip {
+		if y, ok := b.Cell(x.Full()); ok && y.Value != x.Value {
 			differ[x.Full()] = true
 		}
 	}
 	for _, table := range v.Boards {
-		for _, row := range slices.Concat(table.Rows, nil) {
+		for _, row := range table.Rows {
 			want := false
 			for _, c := range row.Shown {
 				want = want || differ[c.Key]

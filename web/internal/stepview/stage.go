@@ -31,10 +31,15 @@ func (p Page) stageOf(u *Run) templ.Component {
 	drawn := *u.Stage()
 	o := stage.Options{ID: strings.ReplaceAll(u.button(), ".", "-"), Head: u.nodeControls}
 	if u.a.Scenario.Origin.CanBranch() && (p.Challenge == nil || !p.Challenge.Mends()) {
-		if u.hasEventsOffStage() {
+		if u.hasEvents(otherNode) {
 			drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), scene.Node{Key: otherNode, Title: "Other events", Size: scene.Outside})
 		}
-		o.Foot = func(n scene.Node) templ.Component { return nodeFoot(p.eventsOf(u, n, o.ID)) }
+		o.Foot = func(n scene.Node) templ.Component {
+			if !u.hasEvents(n.Key) {
+				return nil
+			}
+			return nodeFoot(p.eventsOf(u, n, o.ID))
+		}
 	}
 	switch {
 	case p.other != nil:
@@ -77,8 +82,9 @@ func (u *Run) nodeOf(e engine.EventInfo) string {
 	return otherNode
 }
 
-func (u *Run) hasEventsOffStage() bool {
-	return slices.ContainsFunc(u.m.Events(), func(e engine.EventInfo) bool { return e.Absent == "" && u.nodeOf(e) == otherNode })
+// hasEvents reports whether a node has events in any state of the setup.
+func (u *Run) hasEvents(node string) bool {
+	return slices.ContainsFunc(u.m.Events(), func(e engine.EventInfo) bool { return e.Absent == "" && u.nodeOf(e) == node })
 }
 
 // nodeEvents is what can happen next at one node.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"interleave/engine/stage"
 )
 
 // columns is the largest number of steps that the table of a run shows at once. A longer run shows
@@ -117,6 +119,32 @@ func (u *Run) stepLabel(n int) string {
 	return says
 }
 
+// maxLanes is the number of lines of dots and bands that the timeline has room for.
+const maxLanes = 5
+
+func (u *Run) band() *stage.Band {
+	if u.moods == nil {
+		u.moods = stage.NewBand(u.a.Scenario, u.trace)
+	}
+	return u.moods
+}
+
+// bandLabel names the band of one of the page's runs.
+func (p Page) bandLabel(u *Run) string {
+	if p.other != nil {
+		return u.versionWords()
+	}
+	return u.band().Label()
+}
+
+// timelineLanes returns the components that have a line of dots. One empty key stands for all.
+func (p Page) timelineLanes() []string {
+	if lanes := p.lanes(); len(lanes) > 0 && len(lanes)+len(p.Runs()) <= maxLanes {
+		return lanes
+	}
+	return []string{""}
+}
+
 // dotKinds are the ways in which the small drawing of a run has a step. Later ones lie over the others.
 var dotKinds = []string{"done", "ahead", "missed", "bad", "now", "now bad"}
 
@@ -127,7 +155,7 @@ func (u *Run) dots(component string) map[string]string {
 		if component != "" && u.trace.Event(n).Component != component {
 			continue
 		}
-		kind, x := u.dot(n), u.timelineX(2*n)
+		kind, x := u.dot(n), u.band().X(n)
 		if paths[kind] != "" && x/3 == before[kind] {
 			continue // it would lie on the one before
 		}

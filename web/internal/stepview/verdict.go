@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -61,46 +62,22 @@ func (u *Run) Verdict() Verdict {
 
 // replicaVerdict says whether the replicas agree at a step that breaks no rule.
 func (u *Run) replicaVerdict() Verdict {
-	v, outlook := Verdict{Tone: "ok", Mark: "✓", Step: -1}, u.Stage().Scene.Outlook
-	switch n := u.a.Step; {
-	case !u.trace.ComparesReplicas():
-		v.Key = sentences.NoneBroken
-	case u.trace.ReplicasDiffer(n):
-		v.Tone, v.Mark, v.Key = "warn", "≠", "The replicas differ"
-		u.try(func() {
-			if u.hasWork(n) {
-				v.Key += " for now"
-			}
-		})
-		if outlook == "" {
-			v.Key += ": " + u.trace.ReplicaDifference(n)
-		}
-		v.Key += "."
-	case u.hasDiffered():
-		v.Key = "The replicas agree again."
-	default:
-		v.Key = "The replicas agree."
+	key, differ := u.band().Agreement(u.a.Step, u.Stage().Scene.Outlook)
+	if differ {
+		return Verdict{Tone: "warn", Mark: "≠", Key: key, Step: -1}
 	}
-	if outlook != "" {
-		v.Key += " " + outlook
-	}
-	return v
+	return Verdict{Tone: "ok", Mark: "✓", Key: key, Step: -1}
 }
 
-// cleanSentence describes a run that breaks no rule: what its preset is about, or what the same run
+// cleanSentence describes a run that breaks no rule: what its preset is about, and what the same run
 // does as shipped.
 func (u *Run) cleanSentence() string {
 	p := u.preset()
 	start, _ := u.places.Preset(u.a.Scenario, p.Name)
 	if p.Title != "" && start.Step == u.a.Step && start.Setup == u.setup && len(start.Schedule) == u.trace.Len() { // or else it is about another state
-		return sentences.Title(p.Title)
+		return strings.TrimSpace(sentences.Title(p.Title) + " " + u.baselineSentence())
 	}
 	return cmp.Or(u.baselineSentence(), sentences.BreaksNone)
-}
-
-// isChecked reports whether the run has rules that its steps could break.
-func (u *Run) isChecked() bool {
-	return u.a.Scenario.Origin.HasRules() && slices.ContainsFunc(u.trace.Steps[0].Verdicts, func(v engine.Verdict) bool { return v.Kind != engine.KindReachable })
 }
 
 // preset is the one that the address names; without one it is empty.

@@ -1,0 +1,92 @@
+package export
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/analysis"
+	"interleave/engine/sentences"
+	"interleave/engine/stage"
+)
+
+// pieceStart matches where the markup of a stage is cut. Pieces repeat from step to step, and
+// between replicas, so the page stores each only once.
+var pieceStart = regexp.MustCompile(`<(?:div class="(?:node|place|index|tier)|li |svg class="wires")`)
+
+// frame is one step of a run as the page shows it.
+type frame struct {
+	Stage   templ.Component
+	Tone    string // "ok", "warn", "bad" or ""
+	Verdict string
+}
+
+func newFrame(r *analysis.Run, band *stage.Band, id string, step int) frame {
+	drawn := stage.New(r.Setup.Scenario(), r.Trace, step, max(0, step-1))
+	f := frame{Stage: drawn.Render(stage.Options{ID: id, Label: "the system: " + r.Setup.Words()})}
+	v, isBroken := r.ViolationAt(step)
+	switch {
+	case isBroken:
+		f.Tone, f.Verdict = "bad", "✕ "+sentences.Headline(v.Reason, v.Title)
+	case r.Setup.Scenario().Origin.HasRules() && r.Status() != analysis.Unchecked:
+		verdict, differ := band.Agreement(step, drawn.Scene.Outlook)
+		f.Tone, f.Verdict = "ok", "✓ "+verdict
+		if differ {
+			f.Tone, f.Verdict = "warn", "≠ "+verdict
+		}
+	}
+	return f
+}
+
+// pieces returns the markup of the frame's stage, cut so that the parts can be shared.
+func (f frame) pieces() []string {
+	markup := renderString(f.Stage)
+	var all []string
+	start := 0
+	for _, match := range pieceStart.FindAllStringIndex(markup, -1) {
+		all, start = append(all, markup[start:match[0]]), match[0]
+	}
+	return append(all, markup[start:])
+}
+
+func renderString(c templ.Component) string {
+	var b strings.Builder
+	if err := c.Render(context.Background(), &b); err != nil {
+		panic(fmt.Errorf("write a page: %w", err)) // into memory
+	}
+	return b.String()
+}
+
+// splices returns the edits that turn one list into another, in the arguments of JavaScript's
+// splice: a position, a number to delete, and what to insert. They apply in order.
+func splices(from, to []int) [][]int {
+	const lookahead = 24
+	var all [][]int
+	i, j := 0, 0
+	for i < len(from) || j < len(to) {
+		if i < len(from) && j < len(to) && from[i] == to[j] {
+			i, j = i+1, j+1
+			continue
+		}
+		deleted, inserted := nextMatch(from[i:], to[j:], lookahead)
+		all = append(all, append([]int{j, deleted}, to[j:j+inserted]...))
+		i, j = i+deleted, j+inserted
+	}
+	return all
+}
+
+// nextMatch returns how much to skip of two lists until they agree again. Without a match within
+// the lookahead it skips that much of both.
+func nextMatch(from, to []int, lookahead int) (skipFrom, skipTo int) {
+	for distance := 1; distance <= lookahead; distance++ {
+		for skipFrom := range distance + 1 {
+			if skipTo := distance - skipFrom; skipFrom < len(from) && skipTo < len(to) && from[skipFrom] == to[skipTo] {
+				return skipFrom, skipTo
+			}
+		}
+	}
+	return min(len(from), lookahead), min(len(to), lookahead)
+}

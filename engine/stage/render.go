@@ -74,7 +74,13 @@ func control(of func(scene.Node) templ.Component, n scene.Node) templ.Component 
 
 // canUnfold reports whether a small screen hides places of a node.
 func (r *renderer) canUnfold(n scene.Node) bool {
-	return !r.Compact && n.Size != scene.Outside && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !p.Essential })
+	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) })
+}
+
+// isEssential reports whether a small screen shows a place. An outside node that marks none of its
+// places shows all.
+func isEssential(n scene.Node, p scene.Place) bool {
+	return p.Essential || n.Size == scene.Outside && !slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Essential })
 }
 
 // shownPlace is a place with what a reader sees of it.
@@ -102,7 +108,7 @@ func (r *renderer) places(n scene.Node) []shownPlace {
 	var all []shownPlace
 	before := r.before.Node(n.Key).Places
 	for i, p := range n.Places {
-		if r.Compact && !p.Essential && n.Size != scene.Outside {
+		if r.Compact && !isEssential(n, p) {
 			continue
 		}
 		old := p

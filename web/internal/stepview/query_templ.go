@@ -225,7 +225,7 @@ func query(a *Query) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<label for=\"question\" class=\"small dim\"><span class=\"scripted\">Press the values on the stage that you mean. Press twice for “not”.</span><noscript>Write the values that you mean, or choose them below.</noscript></label><div>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<label for=\"question\" class=\"small dim\"><span class=\"scripted\">Press the values that you mean, on the stage or in the table. Press twice for “not”.</span><noscript>Write the values that you mean, or choose them below.</noscript></label><div>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

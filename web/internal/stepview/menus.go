@@ -23,7 +23,7 @@ type menuItem struct {
 func (u *Run) switchesOf(component string) []engine.Switch {
 	var all []engine.Switch
 	for _, sw := range u.a.Scenario.Switches {
-		if sw.Component == component && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
+		if sw.Component == component && u.absent(sw) == "" && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
 			all = append(all, sw)
 		}
 	}

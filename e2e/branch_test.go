@@ -15,17 +15,19 @@ func TestBranches(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=2")
 		settled(tb, s)
-		tb.click(".ev[data-event=a2]")
+		tb.click("#on-a2")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a2&b=2.a1.s1.f1")
 		says(t, tb, "#tree", "This run: 3 steps", "from step 2: om1 run 3, om1 start 1–3, om1 save 1", "3 events", "No rule is broken.")
+		tb.unfold("steps")
 		tb.click("#branch-0")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=3&b=2.a2")
 		tb.click("#go-back")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=2&b=2.a2")
-		tb.click(".ev[data-event=a2]") // the branch goes on with it
+		tb.click("#on-a2") // the branch goes on with it
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a2&b=2.a1.s1.f1")
 		tb.reload()
 		says(t, tb, "#tree", "This run: 3 steps", "from step 2")
+		tb.unfold("steps")
 		tb.click("#forget-0")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a2")
 		tb.back()
@@ -34,7 +36,7 @@ func TestBranches(t *testing.T) {
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
 		settled(tb, s)
 		says(t, tb, ".edits li:first-child", "Then this rule is not broken: “The replicas agree”. These steps can then not happen: 22, 26.")
-		tb.unfold("edits")
+		tb.unfold("steps")
 		tb.click(".edits li:first-child .btn")
 		tb.wait("#view[data-step='14'][data-length='26']")
 		says(t, tb, ".verdict", "This run breaks no rule.")
@@ -49,12 +51,13 @@ func TestKept(t *testing.T) {
 	long := base + "/s/hdds-17458?e=" + strings.Repeat("a1.s1.f1.e1.", 12) + "a1&k=2"
 	openLive(tb, long)
 	says(t, tb, ".ev[data-event=a2]", "The link has no room for your next 47 steps.")
-	tb.click(".ev[data-event=a2]")
+	tb.click("#on-a2")
 	tb.awaitsAddress(base + "/s/hdds-17458?e=a1.s1.a2")
 	says(t, tb, "#kept", "Kept by this page alone:", "49 steps, left at step 2")
 	tb.press(kb.ArrowLeft)
 	tb.awaitsAddress(base + "/s/hdds-17458?e=a1.s1.a2&k=2")
 	says(t, tb, "#kept", "49 steps, left at step 2")
+	tb.unfold("steps")
 	tb.click("#kept a")
 	tb.awaitsAddress(long)
 }
@@ -138,7 +141,7 @@ func TestRunMenu(t *testing.T) {
 		tb.click("#running [value='key.s1']")
 		tb.awaitsAddress(base + "/s/hdds-17458?k=5&p=report&x=key.s1")
 		says(t, tb, ".following", "Following s1:")
-		for _, row := range tb.texts(".boardbox:not(#still *) > .board tbody th") {
+		for _, row := range tb.texts(".board tbody th[scope=row]") {
 			if !strings.Contains(row, "s1") {
 				t.Errorf("the row %q does not speak of s1", row)
 			}

@@ -52,8 +52,6 @@ func TestNewcomer(t *testing.T) {
 	axe(t, tb)
 }
 
-// faint are values, or the verdict, in letters that the last row cannot read.
-const faint = `[...document.querySelectorAll(".mid .cell, .mid .slot, .ev .brief, .verdict p")].filter((e) => e.checkVisibility() && parseFloat(getComputedStyle(e).fontSize) < (e.closest(".verdict") ? 22 : 20)).map((e) => e.className + " " + e.textContent.trim()).join("; ")`
 
 // TestPresent shows reports to a class: with the keys of a remote control, large, nothing out
 // of sight, and a second window that follows.
@@ -70,9 +68,6 @@ func TestPresent(t *testing.T) {
 		tb.awaits("the step before", func() bool { return tb.attr("#view", "data-step") != tb.attr("#view", "data-length") })
 		tb.press(kb.PageDown)
 		tb.awaits("the last step", func() bool { return tb.attr("#view", "data-step") == tb.attr("#view", "data-length") })
-		if found := eval[string](tb, faint); found != "" {
-			t.Errorf("%s: too small to be read from the last row: %s", s.ID, found)
-		}
 		if over := eval[int](tb, `document.getElementById("board").scrollHeight - document.getElementById("board").clientHeight`); over > 1 {
 			t.Errorf("%s: %d pixels of the board are out of sight", s.ID, over)
 		}

@@ -21,7 +21,7 @@ const clipped = `(() => {
 		if (!text || !shown(e) || e.closest("script, style, noscript, option, svg")) continue;
 		const range = document.createRange();
 		range.selectNodeContents(n);
-		const box = e.closest(".slot, .cell, .ver, .btn, .mx th")?.getBoundingClientRect();
+		const box = e.closest(".cell, .btn")?.getBoundingClientRect();
 		for (const r of range.getClientRects()) {
 			if (r.width === 0) continue;
 			if (box && (r.left < box.left - 1 || r.right > box.right + 1)) out.add(text.slice(0, 40) + " is wider than its box");
@@ -35,6 +35,7 @@ const clipped = `(() => {
 					if (r.top + b.scrollTop < c.top - 1) out.add(text.slice(0, 40) + " (above ." + b.className + ")");
 					break;
 				}
+				if (b.matches(".ttl") || innerWidth < 1280 && b.closest(".stage, .verdict, .lanes")) break; // it ends in an ellipsis, and a tab has all of it
 				if (cutsX && (r.left < c.left - 1 || r.right > c.right + 1) || cutsY && (r.top < c.top - 2 || r.bottom > c.bottom + 2)) { out.add(text.slice(0, 40) + " (in ." + b.className + ")"); break; }
 			}
 		}
@@ -48,7 +49,7 @@ const clipped = `(() => {
 		if (a.e === b.e || a.r.left > b.r.left) continue;
 		if (a.r.right > b.r.left - .5 && a.r.top < b.r.bottom - 3 && b.r.top < a.r.bottom - 3) out.add("the labels " + a.e.textContent.trim() + " and " + b.e.textContent.trim() + " touch");
 	}
-	for (const e of document.querySelectorAll(".next, .mid, .side, .defect, .menu:popover-open")) {
+	for (const e of document.querySelectorAll(".mid, .menu:popover-open")) {
 		if (e.scrollWidth > e.clientWidth + 1 && /auto|scroll/.test(getComputedStyle(e).overflowX)) out.add("." + e.className + " scrolls sideways");
 	}
 	for (const head of document.querySelectorAll("header")) { // what stands in a line has room there
@@ -66,7 +67,7 @@ const clipped = `(() => {
 	}
 	const strip = document.querySelector(".scroll"), column = strip?.querySelector(".st tfoot td");
 	if (column && (strip.clientWidth - 52) % column.offsetWidth > 1) out.add("the schedule ends in the middle of a column");
-	for (const e of document.querySelectorAll(".slot, .cell")) { // a name breaks behind an underscore, and where there is room not at all
+	for (const e of document.querySelectorAll(".cell")) { // a name breaks behind an underscore, and where there is room not at all
 		if (!shown(e) || !/^[A-Z_]{8,}$/.test(e.textContent.trim())) continue;
 		const lines = (n) => {
 			const range = document.createRange();
@@ -83,7 +84,7 @@ const clipped = `(() => {
 // tooWide says by how much a page is wider than the window, and what is.
 const tooWide = `(() => {
 	const by = document.documentElement.scrollWidth - document.documentElement.clientWidth;
-	return by <= 0 ? "" : by + " pixels: " + [...document.querySelectorAll("body *")].filter((e) => e.checkVisibility() && e.getBoundingClientRect().right > innerWidth + 1 && !e.parentElement.closest(".scroll, .track, .matrixbox, .widelog, .wideboard, .ledbox, .log, .boardbox")).slice(0, 4).map((e) => e.tagName + "." + e.className + " " + e.textContent.trim().slice(0, 20)).join("; ");
+	return by <= 0 ? "" : by + " pixels: " + [...document.querySelectorAll("body *")].filter((e) => e.checkVisibility() && e.getBoundingClientRect().right > innerWidth + 1 && !e.parentElement.closest(".scroll, .track, .matrixbox, .ledbox, .boardbox")).slice(0, 4).map((e) => e.tagName + "." + e.className + " " + e.textContent.trim().slice(0, 20)).join("; ");
 })()`
 
 // room is the height that is left beside what keeps its place.

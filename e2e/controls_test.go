@@ -9,10 +9,12 @@ import (
 // more opens the menu of what a page has no room for.
 const more = ".bar [popovertarget=more]"
 
-// unfold opens a part of a step page.
+// unfold opens a tab or another part of a step page.
 func (tb *tab) unfold(part string) {
 	tb.t.Helper()
-	tb.click("#" + part + ">summary")
+	if !tb.exists("#" + part + "[open]") {
+		tb.click("#" + part + ">summary")
+	}
 	tb.wait("#" + part + "[open]")
 }
 
@@ -30,11 +32,11 @@ var controls = []struct {
 	clicks        []string
 }{
 	{"start page", "a.brand", nil},
-	{"about the report", ".bar .ttl", nil},
-	{"walkthrough", "#more a[href*='/walk/']", []string{more}},
+	{"about the report", ".sections a[href$='/about']", nil},
+	{"walkthrough", ".sections a[href*='/walk/']", nil},
 	{"compare", "#more a[href*='w=patched']", []string{more}},
 	{"challenges", "#more a[href$='/challenge']", []string{more}},
-	{"check", "#more a[href*='/check']", []string{more}},
+	{"check", ".sections a[href*='/check']", nil},
 	{"presets", "#presets a[href$='p=control']", []string{more, "#more [popovertarget=presets]"}},
 	{"a preset beside its patch", "#presets .beside", []string{more, "#more [popovertarget=presets]"}},
 	{"settings", "#setup select", []string{more, "#more [popovertarget=setup]"}},
@@ -51,21 +53,23 @@ var controls = []struct {
 	{"same run with the patch", "a[href*='v=om1.wait.om2.wait']", nil},
 	{"side by side with the patch", ".counter a[href*='w=patched']", []string{"#why>summary"}},
 	{"the patched run to its end", ".counter a:last-child", []string{"#why>summary"}},
-	{"next event", ".next .ev", nil},
+	{"patch of a component", "#patch-om1", nil},
+	{"next event", ".stage .event", nil},
+	{"server log", ".logged", []string{"#log>summary"}},
 	{"what an event would change", ".next .hint", []string{"#effects>summary"}},
-	{"why an event cannot happen", ".next .off", []string{"#blocked>summary"}},
+	{"why an event cannot happen", ".next .off", []string{"#effects>summary", "#blocked>summary"}},
 
 	{"version of a component", "#switch-om1 button", []string{"[popovertarget=switch-om1]"}},
-	{"step that changed a value", ".board .since", nil},
-	{"equal values", "#still .board", []string{"#still>summary"}},
+	{"step that changed a value", ".board .since", []string{"#still>summary"}},
+	{"all values", "#still .board", []string{"#still>summary"}},
 	{"run with another version", ".alts .alt a", []string{"#why>summary"}},
-	{"what the step changed", ".diff", []string{"#did>summary"}},
+	{"what the step changed", ".diff", []string{"#steps>summary"}},
 	{"why it failed", ".whys a[href*='/why']", []string{"#why>summary"}},
 	{"shorter run", ".whys a[href*='/shorten']", []string{"#why>summary"}},
 	{"rules", ".prop", []string{"#rules>summary"}},
 	{"step that breaks a rule", ".prop a", []string{"#rules>summary"}},
-	{"leave this step out", ".edits a", []string{"#edits>summary"}},
-	{"code in Ozone", "#did .wrapany", []string{"#did>summary"}},
+	{"leave this step out", ".edits a", []string{"#steps>summary"}},
+	{"code in Ozone", "#did .wrapany", []string{"#steps>summary"}},
 
 	{"first step", "#go-start", []string{"#steps>summary"}},
 	{"back", "#go-back", nil},
@@ -77,8 +81,8 @@ var controls = []struct {
 	{"random events", "#running [value=walk]", []string{more, "#more [popovertarget=running]"}},
 	{"forget the steps ahead", "#running .forgets", []string{more, "#more [popovertarget=running]"}},
 	{"follow a name", "#running .names button", []string{more, "#more [popovertarget=running]"}},
-	{"open a branch", "#branch-0", nil},
-	{"forget a branch", "#forget-0", nil},
+	{"open a branch", "#branch-0", []string{"#steps>summary"}},
+	{"forget a branch", "#forget-0", []string{"#steps>summary"}},
 }
 
 // scripted are the controls that need a script.
@@ -87,9 +91,9 @@ var scripted = []struct {
 	clicks        []string
 }{
 	{"colours", "#more .theme", []string{more}},
-	{"all details", "#all", nil},
+	{"all details", "#all", []string{more}},
 	{"play", "#play", nil},
-	{"pace", "#pace", []string{more, "#more [popovertarget=running]"}},
+	{"speed", "#pace", nil},
 	{"slider", "#slider", nil},
 	{"present", "#present", []string{more}},
 	{"switch keys off", "#keys-on", []string{more, "#more [popovertarget=keys]"}},

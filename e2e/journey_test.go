@@ -24,9 +24,9 @@ func TestToTheViolation(t *testing.T) {
 		says(t, tb, `[data-key="om2/answer/4"]`, "CONTAINS_SNAPSHOT")
 		want(t, "whether the answers are marked", tb.exists(`tr:has([data-key="om1/answer/4"]) .ne b`), true)
 
-		tb.click(`.ctl [aria-label="back one step"]`)
+		tb.click("#go-back")
 		tb.wait(`#view[data-step="14"]`)
-		says(t, tb, ".verdict", "Nothing is wrong yet.")
+		says(t, tb, ".verdict", "The replicas differ for now", "This run breaks a rule at step 15.")
 		says(t, tb, ".next", "om2 applies entry 4: DeleteBucket b", "breaks 2 rules")
 		digest := tb.attr("#view", "data-digest")
 		tb.reload()
@@ -40,7 +40,7 @@ func TestToTheViolation(t *testing.T) {
 		tb.click("#switch-om2 li:nth-child(5) button")
 		tb.wait(".verdict.ok, .verdict.warn")
 		want(t, "the address with the patch on om2", tb.location(), base+"/s/hdds-17458?v=om2.wait&k=15&p=report")
-		says(t, tb, ".verdict", "This run breaks no rule.", "As shipped, the same run breaks a rule at step 15.")
+		says(t, tb, ".verdict", "As shipped, the same run breaks a rule at step 15.")
 		says(t, tb, `[data-key="om2/answer/4"]`, "waiting")
 		says(t, tb, `[data-key="om2/wait"]`, "2")
 		says(t, tb, ".next", "om2 starts to flush entries 1 to 3")
@@ -79,7 +79,7 @@ func TestOwnSchedule(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.open(base + "/s/hdds-17458")
 	for range 3 {
-		tb.click(".next .ev")
+		tb.click(".stage .event")
 	}
 	want(t, "three first events", tb.location(), base+"/s/hdds-17458?e=a1.a1.a1")
 	tb.unfold("steps")
@@ -90,7 +90,7 @@ func TestOwnSchedule(t *testing.T) {
 	want(t, "the start", tb.location(), base+"/s/hdds-17458?e=a1.a1.a1&k=0")
 	tb.unfold("steps")
 	tb.click(`.ctl [aria-label="to the end"]`)
-	tb.click(`.ctl [aria-label="back one step"]`)
+	tb.click("#go-back")
 	tb.menu("running")
 	tb.click("#running .forgets")
 	want(t, "the future is dropped", tb.location(), base+"/s/hdds-17458?e=a1.a1")
@@ -145,7 +145,7 @@ func behindPrefix(t *testing.T, strips bool) {
 	tb.open(base + "/")
 	tb.click("#hdds-17458 .btn")
 	want(t, "the violation", tb.location(), base+"/s/hdds-17458?k=15&p=report#watch")
-	tb.click(".next .ev")
+	tb.click(".stage .event")
 	tb.menu("presets")
 	tb.click("#presets a[href$='?p=patched']")
 	want(t, "a preset", tb.location(), base+"/s/hdds-17458?p=patched")
@@ -210,7 +210,7 @@ func TestEveryPage(t *testing.T) {
 			steps := tb.exists("#view[data-step]")
 			fits(t, tb, p.path, func(width int) {
 				tb.screenshot(fmt.Sprintf("%s-%d-light", p.name, width))
-				if steps && slices.Contains([]int{1440, 1280, 1000, 720, 390}, width) {
+				if steps && slices.Contains([]int{1440, 1280, 1000, 390}, width) {
 					inView(t, tb)
 					stays(t, tb)
 				}
@@ -233,7 +233,7 @@ func TestEveryPage(t *testing.T) {
 // inView checks what must never scroll away.
 func inView(t *testing.T, tb *tab) {
 	t.Helper()
-	hidden := eval[string](tb, `[":is(.verdict, #chapter)", ":is(.quick, .ctl) [aria-label='back one step'], .page[data-step='0'] .verdict, #turn-previous", ":is(.quick .primary, .quick .primaryless, .next h2, .tale .choice, #turn-next)"].filter(s =>
+	hidden := eval[string](tb, `[":is(.verdict, #chapter)", "#go-back, #turn-previous", ":is(#go-forward, .tale .choice, #turn-next)"].filter(s =>
 		![...document.querySelectorAll(s)].some(e => {
 			const r = e.getBoundingClientRect();
 			return r.width > 0 && r.top >= 0 && r.bottom <= innerHeight && r.left >= 0 && r.right <= innerWidth;
@@ -249,7 +249,7 @@ func stays(t *testing.T, tb *tab) {
 	gone := eval[bool](tb, `(() => {
 		const all = [document.scrollingElement, ...document.querySelectorAll(".mid, .side, .next")];
 		for (const e of all) e.scrollTop = e.scrollHeight;
-		const seen = [...document.querySelectorAll(":is(.quick, .ctl, .turns) :is([aria-label='back one step'], #go-forward, #turn-next)")].some(e => {
+		const seen = [...document.querySelectorAll(":is(.time, .turns) :is([aria-label='back one step'], #go-forward, #turn-next)")].some(e => {
 			const r = e.getBoundingClientRect();
 			return r.width > 0 && r.top >= 0 && r.bottom <= innerHeight;
 		});

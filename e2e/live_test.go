@@ -200,7 +200,7 @@ func TestWhatSurvives(t *testing.T) {
 	}
 	tb.click("[popovertarget=switch-om1]")
 	tb.click("#switch-om1 li:nth-child(5) button")
-	tb.wait(`#view .ver.patched`)
+	tb.wait("#patch-om1[aria-checked=true]")
 	want(t, "whether the menu is closed", tb.exists("#switch-om1:popover-open"), false)
 	want(t, "om1 in the form of the setup", eval[string](tb, `document.querySelector("[name='set.om1']").value`), "wait")
 	eval[int](tb, `(s => (s.value = 3, s.dispatchEvent(new Event("input", {bubbles: true})), 0))(document.getElementById("slider"))`)
@@ -214,11 +214,13 @@ func TestPreview(t *testing.T) {
 	t.Parallel()
 	base, tb := guarded(t), newTab(t, scriptOn)
 	openLive(tb, at(base, "k=14&p=report"))
-	eval[int](tb, `(document.getElementById("ev-a2").focus(), 0)`)
+	tb.unfold("still")
+	eval[int](tb, `(document.getElementById("on-a2").focus(), 0)`)
+	want(t, "whether the stage shows what would change", tb.exists(`.soon[data-cell="om2/answer/4"]`), true)
 	want(t, "om2's next answer", tb.text(`[data-key="om2/answer/4"] .ghost`), "next: CONTAINS_SNAPSHOT")
-	eval[int](tb, `(document.getElementById("ev-s1").focus(), 0)`)
+	eval[int](tb, `(document.getElementById("on-s1").focus(), 0)`)
 	want(t, "whether the first preview is gone", tb.exists(`[data-key="om2/answer/4"] .ghost`), false)
-	tb.click("#ev-a2")
+	tb.click("#on-a2")
 	tb.wait(`#view[data-step="15"]`)
 	says(t, tb, `[data-key="om2/answer/4"]`, "CONTAINS_SNAPSHOT")
 }
@@ -230,7 +232,7 @@ func TestHistory(t *testing.T) {
 	openLive(tb, base+"/s/hdds-17458")
 	for n := 1; n <= 3; n++ {
 		tb.later()
-		tb.click(".ev")
+		tb.click(".stage .event")
 		tb.wait(fmt.Sprintf(`#view[data-step="%d"]`, n))
 	}
 	digest := tb.attr("#view", "data-digest")
@@ -359,7 +361,7 @@ func TestScriptBlocked(t *testing.T) {
 	})
 	tb.open(at(base, "k=14&p=report"))
 	want(t, "whether the page is live", tb.exists("html[data-live]"), false)
-	tb.click("#ev-a2")
+	tb.click("#on-a2")
 	want(t, "the address", tb.location(), at(base, "k=15&p=report"))
 	want(t, "whether controls of the module are shown", eval[bool](tb, `!!document.getElementById("slider").offsetWidth`), false)
 }
@@ -375,7 +377,7 @@ func TestLongRunLive(t *testing.T) {
 	tb.wait(`#view[data-step="999"]`)
 	tb.press(kb.ArrowRight)
 	tb.wait(`#view[data-step="1000"]`)
-	tb.click("#ev-a1")
+	tb.click("#on-a1")
 	tb.wait(`#view[data-step="1001"]`)
 	tb.awaitsAddress(at(base, "v=pause.on&e="+events+".a1"))
 	tb.press(kb.Home)

@@ -20,10 +20,10 @@ func (tb *tab) touch() {
 }
 
 // small are controls that are too small to be touched: those that stand by themselves,
-// and not in a sentence.
+// and not in a sentence. The stage and the bar trade size for room, and axe holds them to 24 pixels.
 const small = `[...document.querySelectorAll("a[href], button, select, input:not([type=hidden]), summary, label.tick")].filter((e) => {
 	const r = e.getBoundingClientRect();
-	return e.checkVisibility() && r.width > 0 && r.height < 43.5 && !e.closest(".sr, .skips, p, li li, dd, td, thead th, .verdict, .notices, caption, .lk, h1, h3, .claims, .passed") && !e.matches(".since, .term, input[type=checkbox], input[type=radio]");
+	return e.checkVisibility() && r.width > 0 && r.height < 43.5 && !e.closest(".sr, .skips, .stage, .bar.frame, #slider, p, li li, dd, td, thead th, .verdict, .notices, caption, .lk, h1, h3, .claims, .passed") && !e.matches(".since, .term, input[type=checkbox], input[type=radio]");
 }).map((e) => (e.className || e.tagName) + " " + e.textContent.trim().slice(0, 20) + " " + Math.round(e.getBoundingClientRect().height)).join("; ")`
 
 // touched holds that on a phone a page that is open fits its width, that what is pressed
@@ -44,8 +44,8 @@ func touched(t *testing.T, tb *tab, path string) {
 		return
 	}
 	eval[any](tb, `document.getElementById("presets").hidePopover()`)
-	says(t, tb, ".quick .pos", tb.attr("#view", "data-step")+"/"+tb.attr("#view", "data-length"))
-	if !eval[bool](tb, `(r => r.width > 0 && r.bottom <= innerHeight)(document.querySelector(".quick .pos").getBoundingClientRect())`) {
+	says(t, tb, ".time .pos", tb.attr("#view", "data-step")+" / "+tb.attr("#view", "data-length"))
+	if !eval[bool](tb, `(r => r.width > 0 && r.bottom <= innerHeight)(document.querySelector(".time .pos").getBoundingClientRect())`) {
 		t.Errorf("%.120s: the step is not on the first screen", path)
 	}
 	tb.click(":is(.bar,.top) [popovertarget=more]")

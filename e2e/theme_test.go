@@ -1,7 +1,6 @@
 package e2e_test
 
 import (
-	"regexp"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -80,15 +79,5 @@ func spokenSigns(t *testing.T, tb *tab, path string) {
 	t.Helper()
 	if found := eval[string](tb, bare); found != "" {
 		t.Errorf("%.120s: signs without a word: %s", path, found)
-	}
-}
-
-// TestSlotSigns: an entry that is claimed and not done is called that.
-func TestSlotSigns(t *testing.T) {
-	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
-	tb.open(base + "/s/hdds-17579?k=22&p=report")
-	if text := eval[string](tb, `[...document.querySelectorAll(".slot.hole")].map((e) => e.textContent.replace(/\s+/g, " ").trim()).join("; ")`); !regexp.MustCompile(`✕ ?claimed, and not done: ?(queued|not run)`).MatchString(text) {
-		t.Errorf("an entry that is claimed and queued is %q", text)
 	}
 }

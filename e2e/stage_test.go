@@ -1,0 +1,160 @@
+package e2e_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"interleave/scenarios"
+)
+
+// stepThrough presses Next to the end of the run. It returns what has moved or changed its size,
+// and at which step.
+const stepThrough = `(async () => {
+	const view = document.getElementById("view"), length = +view.dataset.length;
+	const boxes = () => [...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .time>.btn, #patch-all")].map((e) => {
+		const r = e.getBoundingClientRect();
+		return [e.id || e.dataset.node || e.querySelector(".caption>*").textContent, r.left, r.top, r.width, r.height].join(" ");
+	});
+	const first = boxes(), moved = [];
+	for (let step = 1; step <= length; step++) {
+		document.getElementById("go-forward").click();
+		while (+view.dataset.step !== step) await new Promise((r) => setTimeout(r, 2));
+		const now = boxes();
+		if (now.length !== first.length) moved.push("step " + step + " has " + now.length + " boxes, not " + first.length);
+		else moved.push(...now.flatMap((box, i) => box === first[i] ? [] : ["step " + step + ": " + first[i] + " is now " + box]));
+		if (moved.length) break;
+	}
+	return first.length > 5 && length > 0 ? moved.join("\n") : "there is no stage, or no run";
+})()`
+
+// belowTheBar is by how many pixels the stage reaches under the timeline, or the page under the window.
+const belowTheBar = `Math.ceil(Math.max(document.querySelector(".stage").getBoundingClientRect().bottom - document.querySelector(".time").getBoundingClientRect().top,
+	document.documentElement.scrollHeight - innerHeight))`
+
+// TestNothingJumps steps through the run of each report, on a small laptop and on a phone.
+func TestNothingJumps(t *testing.T) {
+	t.Parallel()
+	base := common(t)
+	for _, s := range scenarios.All() {
+		t.Run(s.ID, func(t *testing.T) {
+			tb := newTab(t, scriptOn)
+			for _, size := range [][2]int{{1280, 720}, {390, 844}} {
+				tb.size(size[0], size[1])
+				openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
+				if over := eval[int](tb, belowTheBar); size[0] == 1280 && over > 0 {
+					t.Errorf("at 1280 by 720 the stage is %d pixels too high", over)
+				}
+				if moved := eval[string](tb, stepThrough); moved != "" {
+					t.Errorf("at a width of %d:\n%s", size[0], moved)
+				}
+			}
+		})
+	}
+}
+
+// onScreen reports whether an element of a selector can be seen whole, above the timeline.
+func onScreen(tb *tab, selector string) bool {
+	return eval[bool](tb, fmt.Sprintf(`[...document.querySelectorAll(%s)].some((e) => {
+		const r = e.getBoundingClientRect();
+		return r.width > 0 && r.top >= 0 && r.right <= innerWidth && r.bottom <= document.querySelector(".time").getBoundingClientRect().top;
+	})`, quote(selector)))
+}
+
+// TestHarmOnAPhone checks that verdict, harm and a way to go on share the screen at each failure.
+func TestHarmOnAPhone(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	tb.size(390, 844)
+	for _, s := range scenarios.All() {
+		tb.open(base + "/s/" + s.ID + "?k=0&p=report")
+		if !onScreen(tb, ".stage .events>*:is(a,button)") {
+			t.Errorf("%s: no event can be chosen at the start", s.ID)
+		}
+		tb.open(base + tb.attr("#presets a[href*='p=report']", "href"))
+		for _, selector := range []string{".verdict.bad #verdict", ".stage .harm"} {
+			if !onScreen(tb, selector) {
+				t.Errorf("%s: %s is not on the screen", tb.location(), selector)
+			}
+		}
+	}
+}
+
+// TestPatchSwitch flips the switch of one OM, and lets the run converge.
+func TestPatchSwitch(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		base, tb := common(t), newTab(t, s)
+		tb.size(1280, 720)
+		tb.open(at(base, "k=15&p=report"))
+		settled(tb, s)
+		says(t, tb, "[data-node=om2] .cause", "delete marker")
+		says(t, tb, "[data-node=om2] .harm", "CONTAINS_SNAPSHOT")
+		tb.click("#patch-om2[role=switch][aria-checked=false]")
+		tb.awaitsAddress(at(base, "v=om2.wait&k=15&p=report"))
+		tb.wait("#patch-om2[aria-checked=true]")
+		says(t, tb, ".verdict.warn", "The replicas differ for now")
+		want(t, "whether anything is marked", tb.exists(".stage :is(.harm,.cause), .band .broken"), false)
+		tb.click("#main-button")
+		says(t, tb, "#view:not([data-step='15']) .verdict", tb.text(".verdict.ok #verdict"), "The replicas agree again.")
+		tb.click("#patch-all")
+		tb.wait("#patch-om1[aria-checked=true]")
+		tb.click("#patch-all")
+		tb.wait("#patch-om2[aria-checked=false]")
+		tb.wait(".band .broken")
+	})
+}
+
+// TestEventsOnNodes chooses an event and a fault on a node, and keeps the keyboard on that node.
+func TestEventsOnNodes(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		base, tb := common(t), newTab(t, s)
+		tb.open(at(base, "v=crash.on"))
+		settled(tb, s)
+		tb.click("[data-node=om2] .events>.event")
+		tb.awaitsAddress(at(base, "v=crash.on&e=a2"))
+		want(t, "whether a crash is among the regular events", tb.exists(".events>[data-event^=cx]"), false)
+		tb.click("[data-node=om1] .faults")
+		tb.click("#faults-om1 [data-event=cx1]")
+		want(t, "what om1 says", tb.text("[data-node=om1].down .condition"), "crashed")
+		if s == scriptOn {
+			want(t, "the node that has the keyboard", eval[string](tb, `document.activeElement.closest(".node")?.dataset.node ?? ""`), "om1")
+		}
+	})
+}
+
+// TestSlide checks that an entry slides from the log into the buffer, unless less motion is wanted.
+func TestSlide(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	const watch = `(window.slid = [], Element.prototype.animate = function (frames) { if (frames.translate) slid.push(this.closest(".place").querySelector(".caption>*").textContent); }, 0)`
+	for moves, places := range map[bool]string{true: "Double buffer", false: ""} {
+		tb.motion(moves)
+		openLive(tb, at(base, "k=0&p=report"))
+		eval[int](tb, watch)
+		tb.press(kb.ArrowRight)
+		tb.wait("#view[data-step='1']")
+		if got := eval[string](tb, `slid.join()`); !strings.Contains(got, places) || (got != "") != moves {
+			t.Errorf("with motion %v, things slid into %q", moves, got)
+		}
+	}
+}
+
+// TestTermExplainsItself checks that a term shows its definition when it is tapped.
+func TestTermExplainsItself(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	tb.open(at(base, "k=15&p=report"))
+	const term = "[data-node=om2] .cause dfn"
+	shown := func() string {
+		return eval[string](tb, `getComputedStyle(document.querySelector(`+quote(term)+`), "::after").content`)
+	}
+	want(t, "what is shown at first", shown(), "none")
+	tb.click(term)
+	if means := tb.attr(term, "aria-description"); means == "" || !strings.Contains(shown(), means[:20]) {
+		t.Errorf("the term means %q, and shows %q", means, shown())
+	}
+}

@@ -1,0 +1,54 @@
+package web_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+)
+
+// TestRunToTheEnd checks that a patched replay that stops halfway can be continued to its outcome.
+func TestRunToTheEnd(t *testing.T) {
+	const halfway = "v=om1.wait.om2.wait&k=15&p=report"
+	if page := text(read(t, "/s/hdds-17458?"+halfway)); !strings.Contains(page, "The replicas differ for now") {
+		t.Errorf("while om2 waits, the page says %s", page)
+	}
+	r := get(reading(), "/s/hdds-17458/go?"+halfway+"&to=finish")
+	if r.StatusCode != http.StatusFound {
+		t.Fatalf("the button answers %d", r.StatusCode)
+	}
+	page := read(t, r.Header.Get("Location"))
+	if !strings.Contains(text(page), "The replicas agree again.") || strings.Contains(page, `value="finish"`) {
+		t.Errorf("at %s the run has not converged, or can still be continued: %s", r.Header.Get("Location"), text(page))
+	}
+}
+
+// TestPartialPatch checks that the page names who else needs the patch, only where a replay shows it.
+func TestPartialPatch(t *testing.T) {
+	for target, want := range map[string]string{
+		"/s/hdds-16810?v=d3.cap&k=12&p=report":   "d2 needs the patch too.",
+		"/s/hdds-17458?v=om1.wait&k=15&p=report": "om2 needs the patch too.",
+		"/s/hdds-17458?k=15&p=report":            "", // nobody has it
+		"/s/hdds-17579?p=limit":                  "", // all have it
+	} {
+		page := text(read(t, target))
+		if strings.Contains(page, "the patch too.") != (want != "") || !strings.Contains(page, want) {
+			t.Errorf("%s: want %q in %s", target, want, page)
+		}
+	}
+}
+
+// TestExportOfPresets checks that the saved page of each preset can be attached to a mail.
+func TestExportOfPresets(t *testing.T) {
+	for _, s := range listed() {
+		longest := s.Presets[0]
+		for _, p := range s.Presets {
+			if strings.Count(p.Events, ".") > strings.Count(longest.Events, ".") {
+				longest = p
+			}
+		}
+		page := read(t, "/s/"+s.ID+"/export?format=html&p="+longest.Name)
+		if len(page) > 300_000 || !strings.Contains(page, `class="stage"`) {
+			t.Errorf("%s, %s: the page has %d bytes, or no stage", s.ID, longest.Name, len(page))
+		}
+	}
+}

@@ -28,8 +28,8 @@ func TestStartControls(t *testing.T) {
 	tb.open(base + "/")
 	tb.click("#hdds-17458 .more summary")
 	for name, link := range map[string]string{
-		"the failure": ".btn[href$='k=15&p=report#watch']", "the answer": ".signs", "the walkthrough": ".more a[href*='/walk/']", "challenges": ".more a[href$='/challenge']",
-		"the start of a run": ".more a[href$='/s/hdds-17458']", "comparing": ".more a[href*='w=']", "the patched run": ".more a[href$='p=patched']",
+		"the failure": ".btn[href$='k=15&p=report#watch']", "the answer": ".signs", "the walkthrough": ".btn[href*='/walk/']", "challenges": ".more a[href$='/challenge']",
+		"the stepper": ".btn[href$='k=0&p=report']", "the start of a run": ".more a[href$='/s/hdds-17458']", "comparing": ".more a[href*='w=']", "the patched run": ".more a[href$='p=patched']",
 		"a run without harm": ".more a[href$='p=control']", "the limit": ".more a[href$='p=limit']", "the handout": ".more a[href$='/walk']", "the report": ".more a[href$='/about']",
 	} {
 		if !eval[bool](tb, "!!document.querySelector("+quote("#hdds-17458 "+link)+")?.checkVisibility()") {
@@ -38,4 +38,32 @@ func TestStartControls(t *testing.T) {
 	}
 	tb.click(`.bar a[href$="/teach"]`)
 	says(t, tb, "h1", "Which bug do you want to teach?")
+}
+
+// TestDemo checks that the start page plays a run to its failure, pauses, and leads to the step
+// that it shows.
+func TestDemo(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	tb.motion(false)
+	tb.open(base + "/")
+	tb.wait("#demo-play:not([hidden])")
+	want(t, "the button with reduced motion", tb.text("#demo-play"), "Play")
+	want(t, "whether the failure is shown", tb.exists("#demo .harm"), true)
+	axe(t, tb)
+
+	eval[bool](tb, `(window.setInterval = (f) => (window.tick = f, 1), window.clearInterval = () => (window.tick = null), true)`)
+	tb.click("#demo-play")
+	eval[bool](tb, `(tick(), tick(), true)`)
+	says(t, tb, "#demo .happens", "Step 2 of 15")
+	tb.click("#demo-play")
+	want(t, "whether it is paused", eval[bool](tb, `tick === null`), true)
+	want(t, "where it leads", tb.attr("#demo-step", "href"), "/s/hdds-17458?k=2&p=report")
+	tb.click("#demo-play")
+	eval[bool](tb, `(() => { while (tick) tick(); return true; })()`)
+	says(t, tb, "#demo", "Step 15 of 15", "CONTAINS_SNAPSHOT", "Replay")
+
+	tb.motion(true)
+	tb.open(base + "/")
+	tb.awaits("it plays by itself", func() bool { return tb.text("#demo-play") == "Pause" })
 }

@@ -17,8 +17,7 @@ func TestNewcomer(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOn)
 	s := engine.Find(scenarios.All(), "hdds-16810")
 	tb.open(base + "/")
-	tb.click("#hdds-16810 .more summary")
-	tb.click(`#hdds-16810 .more a[href*="/walk/"]`)
+	tb.click("#hdds-16810 .walkthrough")
 	settled(tb, scriptOn)
 	for tb.exists("#turn-next") {
 		at := tb.location()

@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"net/http"
 	"regexp"
 	"strings"
 	"testing"
@@ -41,47 +42,52 @@ func TestHelp(t *testing.T) {
 
 var anchors = regexp.MustCompile(`href="#([^"]*)"`)
 
-// TestPictures: each report's picture on the start page says who has what, and marks what
-// is wrong.
-func TestPictures(t *testing.T) {
-	page := body(t, get(reading(), "/"))
-	for id, says := range map[string]string{
-		"hdds-17458": "om1 bucket deleted om2 bucket exists (wrong)",
-		"hdds-17579": "acknowledged 2 keys new leader returns key not found (wrong)",
-		"hdds-16832": "om2 has applied up to entry 9 om1 has applied up to entry 4 (wrong)",
-		"hdds-16804": "tasks done on d1 10 lost commands reconcile c11 (term 2) (wrong)",
-		"hdds-16810": "d3 reports BCSID 4 chunk 2 on d3 missing (wrong)",
-		"hdds-13086": "other replicas of c1 d2 d4 d1 reconciles c1 with d2 and d3 / with d2 and d4 (wrong)",
-		"hdds-16092": "om2 running om1 terminated (wrong)",
+// cardDrawing returns the text of a card's drawing on the start page.
+func cardDrawing(t *testing.T, h http.Handler, id string) string {
+	t.Helper()
+	_, card, _ := strings.Cut(body(t, get(h, "/")), `id="`+id+`"`)
+	_, card, _ = strings.Cut(card, "<figure>")
+	card, _, _ = strings.Cut(card, "</figure>")
+	return strings.Join(strings.Fields(text(strings.ReplaceAll(card, "<", " <"))), " ")
+}
+
+// TestCardDrawings checks that each card shows the harm, and has it from the report's scene.
+func TestCardDrawings(t *testing.T) {
+	for _, s := range listed() {
+		if got := cardDrawing(t, reading(), s.ID); !s.Draft && !strings.Contains(got, "harm") {
+			t.Errorf("the card of %s shows no harm: %s", s.ID, got)
+		}
+	}
+	for id, shows := range map[string]string{
+		"hdds-17458": `^om1 .* returns OK om2 .*snapshot s1 delete marker deleted, cause .* CONTAINS_SNAPSHOT harm$`,
+		"hdds-16810": ` d3 .* 1 block 0 on disk 2 missing not there, harm 3 block 1 on disk 4 block 1 on disk BCSID 4 harm`,
 	} {
-		_, card, _ := strings.Cut(page, `id="`+id+`"`)
-		_, card, _ = strings.Cut(card, ">")
-		boxes, _, _ := strings.Cut(card, "</dl>")
-		if got := strings.Join(strings.Fields(text(strings.ReplaceAll(boxes, "<", " <"))), " "); got != says {
-			t.Errorf("the picture of %s says %q, want %q", id, got, says)
+		if got := cardDrawing(t, reading(), id); !regexp.MustCompile(shows).MatchString(got) {
+			t.Errorf("the card of %s shows %q, want %q", id, got, shows)
 		}
 	}
 }
 
-// TestPicturesOfOwnModels: a model without a picture shows the cells that it names, or else the
-// values in which its replicas differ.
-func TestPicturesOfOwnModels(t *testing.T) {
-	s := *engine.Find(listed(), "hdds-17458")
-	s.Picture = nil
-	named := s
-	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "om1", Cells: []string{"om1/applied"}}}}
-	for _, c := range []struct {
-		model *engine.Scenario
-		says  string
-	}{
-		{&s, "om2, response to DeleteBucket b CONTAINS_SNAPSHOT"},
-		{&named, "om1, applied entries 1 to 4"},
+// TestCardsWithoutScene checks that a model without a scene shows the boxes or cells that it
+// declares, or else its default stage.
+func TestCardsWithoutScene(t *testing.T) {
+	type undrawn struct{ engine.Machine }
+	plain := *engine.Find(listed(), "hdds-17458")
+	build := plain.Build
+	plain.Picture, plain.Build = nil, func(u engine.Setup) engine.Machine { return undrawn{build(u)} }
+	named, boxed := plain, plain
+	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "leader", Cells: []string{"om1/answer/4"}}}}
+	boxed.Picture = []engine.Holding{{Who: "follower", Cell: "om2/answer/4", Rule: "agreement"}}
+	for shows, model := range map[string]engine.Scenario{
+		`CONTAINS_SNAPSHOT .*harm`: plain, `^leader, .* OK$`: named, `^follower CONTAINS_SNAPSHOT \(wrong\)$`: boxed,
 	} {
-		h := start(t, web.Config{Scenarios: []*engine.Scenario{c.model}})
-		_, card, _ := strings.Cut(body(t, get(h, "/")), `<dl class="who">`)
-		card, _, _ = strings.Cut(card, "</dl>")
-		if got := strings.Join(strings.Fields(text(strings.ReplaceAll(card, "<", " <"))), " "); !strings.Contains(got, c.says) {
-			t.Errorf("the picture says %q, want %q", got, c.says)
+		ready, err := model.Ready()
+		if err != nil {
+			t.Fatal(err)
+		}
+		h := start(t, web.Config{Scenarios: []*engine.Scenario{ready}})
+		if got := cardDrawing(t, h, model.ID); !regexp.MustCompile(shows).MatchString(got) {
+			t.Errorf("the card shows %q, want %q", got, shows)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func (s *site) newHandlers() handlers {
 	stories := storyview.NewHandler(env, cache)
 	links := &linkview.Handler{Env: env, Stories: stories, Replays: cache}
 	return handlers{
-		home:    &homeview.Handler{Env: env, Results: s.results},
+		home:    homeview.NewHandler(env, s.results),
 		help:    newHelpHandler(env, s.Manual),
 		about:   &aboutview.Handler{Env: env, Results: s.results},
 		checks:  &checkview.Handler{Env: env, Results: s.results},

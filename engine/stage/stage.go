@@ -96,6 +96,14 @@ func selects(selector func(string) bool, keys []string) bool {
 	return selector != nil && slices.ContainsFunc(keys, selector)
 }
 
+// Cut returns a stage with a part of the drawing. If the stage marks changes, cut must choose the
+// same places in every state.
+func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
+	part := *s
+	part.Scene, part.before = cut(s.Scene), cut(s.before)
+	return &part
+}
+
 // Render returns the drawing.
 func (s *Stage) Render(o Options) templ.Component {
 	r := &renderer{Stage: s, Options: o, explained: map[string]bool{}}

@@ -7,7 +7,6 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/web/internal/aboutview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/results"
 )
@@ -15,8 +14,7 @@ import (
 // reportCard is a report on the start page.
 type reportCard struct {
 	*engine.Scenario
-	boxes     []engine.Held
-	failed    string // why there are no boxes: the model failed
+	picture   cardPicture
 	signs     []fix.Sign
 	isEarlier bool // a result is from an earlier search
 }
@@ -38,8 +36,7 @@ func (h *Handler) newcomerReport() *engine.Scenario {
 }
 
 func (h *Handler) newCard(sc *engine.Scenario) reportCard {
-	c := reportCard{Scenario: sc}
-	c.boxes, c.failed = aboutview.Thumbnail(h.Places, h.Failures, sc)
+	c := reportCard{Scenario: sc, picture: h.drawings().cards[sc.ID]}
 	c.signs = h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
 		snap := h.Results.SearchStatus(u)
 		c.isEarlier = c.isEarlier || snap.Stage == results.Stale
@@ -48,8 +45,11 @@ func (h *Handler) newCard(sc *engine.Scenario) reportCard {
 	return c
 }
 
-// firstStepURL returns the address of a report's first step.
+// firstStepURL returns the address at which the run of a report begins.
 func (h *Handler) firstStepURL(sc *engine.Scenario) string {
+	if report, ok := h.Preset(sc, "report"); ok {
+		return h.Href(report.At(0))
+	}
 	return h.Href(address.Of(sc, sc.Default(), nil))
 }
 
@@ -61,9 +61,8 @@ func (h *Handler) moreLinks(sc *engine.Scenario) []page.NavLink {
 			all = append(all, page.NavLink{Label: label, Href: href})
 		}
 	}
-	add(h.HasWalk(sc), "Take the tour", h.Tour(sc, false))
 	add(len(sc.Challenges) > 0, "Cause the bug yourself", h.Challenges(sc))
-	add(true, "Step through it", h.firstStepURL(sc))
+	add(true, "Begin a run of your own", h.Href(address.Of(sc, sc.Default(), nil)))
 	if both, ok := h.Compared(sc, "report"); ok {
 		add(true, "Compare with the patch", h.Href(both))
 	}

@@ -3,6 +3,7 @@ package homeview
 
 import (
 	"net/http"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -13,7 +14,15 @@ import (
 // Handler serves both pages.
 type Handler struct {
 	*httpx.Env
-	Results *results.Results
+	Results  *results.Results
+	drawings func() drawings
+}
+
+// NewHandler returns a Handler that draws the reports when the start page is first requested.
+func NewHandler(env *httpx.Env, found *results.Results) *Handler {
+	h := &Handler{Env: env, Results: found}
+	h.drawings = sync.OnceValue(h.draw)
+	return h
 }
 
 // HandleHome responds with the start page.

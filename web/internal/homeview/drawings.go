@@ -1,0 +1,107 @@
+package homeview
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/sentences"
+	"interleave/engine/stage"
+)
+
+// maxDemoSteps is the number of steps before the failure that the start page plays.
+const maxDemoSteps = 20
+
+// drawings are the parts of the start page that never change.
+type drawings struct {
+	demo  demo
+	cards map[string]cardPicture // by scenario ID
+}
+
+// cardPicture is the failure of a report. Both fields are empty if there is nothing to draw.
+type cardPicture struct {
+	drawing templ.Component
+	failed  string // why the model cannot show it
+}
+
+// demo is the run that plays on the start page. It has no frames if there is none.
+type demo struct {
+	*engine.Scenario
+	frames []frame
+}
+
+// frame is one step of the demo.
+type frame struct {
+	drawing           templ.Component
+	href              string
+	position, caption string
+	isBroken          bool
+}
+
+func (h *Handler) draw() drawings {
+	d := drawings{cards: map[string]cardPicture{}}
+	for _, sc := range h.Catalog.Reports {
+		var c cardPicture
+		c.failed = h.Failures.Contain(sc, func() { c.drawing = h.drawCard(sc) })
+		d.cards[sc.ID] = c
+	}
+	if sc := h.newcomerReport(); sc != nil {
+		h.Failures.Contain(sc, func() { d.demo = demo{sc, h.drawFrames(sc)} })
+	}
+	return d
+}
+
+// drawCard draws an excerpt of the stage. A model without a scene may declare boxes of words instead.
+func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
+	at, hasRun := h.Preset(sc, "report")
+	var trace engine.Trace
+	if hasRun {
+		trace = analysis.Replay(at).Trace
+	}
+	_, hasScene := trace.Scene(at.Step)
+	switch {
+	case !hasScene && hasRun && len(sc.Picture) > 0:
+		return wordBoxes(sc.Pictured(trace, at.Step))
+	case !hasScene && sc.Essence.Run != "":
+		return wordBoxes(essenceBoxes(sc))
+	case !hasRun:
+		return nil
+	}
+	st := stage.New(sc, trace, at.Step, at.Step).Cut(excerpt)
+	return prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true}))
+}
+
+// drawFrames draws the steps of the report's run up to its failure.
+func (h *Handler) drawFrames(sc *engine.Scenario) []frame {
+	at, ok := h.Preset(sc, "report")
+	if !ok {
+		return nil
+	}
+	run := analysis.Replay(at)
+	var all []frame
+	for n := max(0, at.Step-maxDemoSteps); n <= at.Step; n++ {
+		st := stage.New(sc, run.Trace, n, max(0, n-1)).Cut(unfolded)
+		f := frame{
+			drawing:  prerender(st.Render(stage.Options{ID: "demo", Compact: true})),
+			href:     h.Href(at.At(n)),
+			position: fmt.Sprintf("Step %d of %d", n, at.Step),
+			caption:  "The start",
+		}
+		if v, isBroken := run.ViolationAt(n); isBroken {
+			f.caption, f.isBroken = sentences.Headline(v.Reason, v.Title), true
+		} else if n > 0 {
+			f.caption = run.Trace.Words(n).Sentence
+		}
+		all = append(all, f)
+	}
+	return all
+}
+
+// prerender renders a component once, for all requests.
+func prerender(c templ.Component) templ.Component {
+	html, err := templ.ToGoHTML(context.Background(), c)
+	return templ.Raw(html, err)
+}

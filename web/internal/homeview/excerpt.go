@@ -1,0 +1,106 @@
+package homeview
+
+import (
+	"slices"
+
+	"interleave/engine/scene"
+)
+
+// What a card has room for.
+const (
+	maxCardNodes  = 2 // side by side
+	maxCardBoxes  = 2 // places with slots or a queue, in each node
+	maxCardValues = 1
+	maxWideSlots  = 6 // more slots have no room for a second line
+)
+
+// excerpt cuts a scene down to its failure: the places with the harm and its cause, beside the
+// same places of a replica without them. If nothing is flagged, it takes the essential places.
+func excerpt(drawing scene.Scene) scene.Scene {
+	ranks := []func(scene.Place) bool{
+		func(p scene.Place) bool { return p.HasFlag(scene.Harm) },
+		func(p scene.Place) bool { return p.HasFlag(scene.Cause) },
+	}
+	if !drawing.HasFlag(scene.Harm) {
+		ranks = append(ranks, func(p scene.Place) bool { return p.Essential })
+	}
+	var keys, titles []string
+	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}
+	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
+	for _, matters := range ranks {
+		for _, node := range inside {
+			for _, p := range node.Places {
+				if !matters(p) {
+					continue
+				}
+				if !slices.Contains(keys, node.Key) && len(keys) < maxCardNodes {
+					keys = append(keys, node.Key)
+				}
+				if slices.Contains(keys, node.Key) && !slices.Contains(titles, p.Title) && room[isValue(p)] > 0 {
+					titles = append(titles, p.Title)
+					room[isValue(p)]--
+				}
+			}
+		}
+	}
+	if peer, ok := findPeer(inside, keys, titles); ok && len(keys) < maxCardNodes {
+		keys = append(keys, peer)
+	}
+	var cut scene.Scene
+	for _, node := range drawing.Nodes {
+		switch {
+		case slices.Contains(keys, node.Key):
+			node.Size = scene.Regular
+			cut.Nodes = append(cut.Nodes, keepPlaces(node, func(p scene.Place) bool { return slices.Contains(titles, p.Title) }))
+		case isOutside(node) && slices.ContainsFunc(node.Places, ranks[0]):
+			cut.Nodes = append(cut.Nodes, keepPlaces(node, ranks[0]))
+		}
+	}
+	return cut
+}
+
+// findPeer returns a node that is not among keys and has a place for each title. It prefers a leader.
+func findPeer(nodes []scene.Node, keys, titles []string) (key string, ok bool) {
+	for _, node := range nodes {
+		lacks := func(title string) bool { return node.Place(title).Title == "" }
+		if !slices.Contains(keys, node.Key) && !slices.ContainsFunc(titles, lacks) && (!ok || node.Leads) {
+			key, ok = node.Key, true
+		}
+	}
+	return key, ok
+}
+
+// keepPlaces returns the node with some of its places, each as wide as the node.
+func keepPlaces(node scene.Node, keep func(scene.Place) bool) scene.Node {
+	var places []scene.Place
+	for _, p := range node.Places {
+		if keep(p) {
+			p.Span, p.Flows, p.Essential = 0, false, true
+			if len(p.Items) > maxWideSlots {
+				p.Items = slices.Clone(p.Items)
+				for i := range p.Items {
+					p.Items[i].Sub = ""
+				}
+			}
+			places = append(places, p)
+		}
+	}
+	node.Places = places
+	return node
+}
+
+func isOutside(n scene.Node) bool { return n.Size == scene.Outside }
+
+func isValue(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
+
+// unfolded makes every place essential, so that a compact stage shows it.
+func unfolded(drawing scene.Scene) scene.Scene {
+	drawing.Nodes = slices.Clone(drawing.Nodes)
+	for i, node := range drawing.Nodes {
+		drawing.Nodes[i].Places = slices.Clone(node.Places)
+		for j := range node.Places {
+			drawing.Nodes[i].Places[j].Essential = true
+		}
+	}
+	return drawing
+}

@@ -113,6 +113,9 @@ func (r reader) readTurn(c *Chapter, from, turn, to int) (err error) {
 		if c.Ask, err = r.question(turn, to); err != nil {
 			return r.fault(turn, turn+1, "? ", err)
 		}
+		if c.Move != nil && !c.Move.IsFlip() {
+			c.Move.Sentence = c.Move.Event.Label // the full sentence may tell the outcome that is asked for
+		}
 		before += "\n" + c.Ask.Text
 		for _, o := range c.Ask.Choices {
 			after += "\n" + o.Text + "\n" + o.Why

@@ -152,8 +152,10 @@ func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
 			item.Look = scene.Memory
 		}
 	}
+	commit := n.DrawCommit(key, o.process == down, m.index)
+	commit.Flag = b.commit
 	log.Marks = []scene.Mark{
-		{Label: fmt.Sprintf("committed %d", m.index(n, n.Commit)), Term: "Commit", Through: int(n.Commit), Flag: b.commit, Cells: []string{key + "/commit"}},
+		commit,
 		{Label: "applied " + m.held(s, o.applied), Term: "Apply", Through: int(o.applied), Flag: b.applied, Cells: []string{key + "/applied"}},
 	}
 	return log
@@ -179,10 +181,10 @@ func (m *model) logHint(s *state, x int8) string {
 		return "a checkpoint will replace it"
 	case l >= 0 && s.oms[x].process == up && s.ring.Behind(l, x):
 		return fmt.Sprintf("needs %d, which %s has purged", m.index(n, s.ring.Match(l, x))+1, omTitles[l])
+	case n.Snapshot > n.Purged:
+		return fmt.Sprintf("Ratis snapshot at %d", m.index(n, n.Snapshot))
 	case n.Purged > 0:
 		return fmt.Sprintf("purged up to %d", m.index(n, n.Purged))
-	case n.Snapshot > 0:
-		return fmt.Sprintf("Ratis snapshot at %d", m.index(n, n.Snapshot))
 	}
 	return ""
 }

@@ -33,7 +33,11 @@ func compareOM(view engine.View, node scene.Node) error {
 	}
 	log := node.Place("Raft log")
 	got := []string{log.Marks[0].Label, log.Marks[1].Label, node.Place("ERROR lines logged").Items[0].Text}
-	if want := []string{"committed " + value("commit"), "applied " + value("applied"), value("error-lines")}; !slices.Equal(got, want) {
+	commit := "committed " + value("commit")
+	if value("state") == "DOWN" {
+		commit = "commit index lost"
+	}
+	if want := []string{commit, "applied " + value("applied"), value("error-lines")}; !slices.Equal(got, want) {
 		return fmt.Errorf("drawn: %q, cells: %q", got, want)
 	}
 	looks := map[string][]scene.Look{

@@ -116,7 +116,7 @@ func (d omDrawing) raftLog() scene.Place {
 		return scene.Mark{Label: fmt.Sprintf("%s %d", label, through), Term: term, Through: int(min(through, d.slots())), Cells: d.places.Cells(cells...)}
 	}
 	log.Marks = []scene.Mark{
-		mark("committed", "Commit", d.log.Commit, "commit"),
+		d.log.DrawCommit(d.key, o.down, raft.Plain),
 		mark("Ratis applied", "Apply queue", o.Handed, "ratis-applied"),
 		mark("OM applied", "Apply", o.Level(d.log, true), "executed", "execution-queue"),
 	}
@@ -225,21 +225,21 @@ func (d omDrawing) values() []scene.Place {
 		Text: fmt.Sprintf("%d, term %d", o.Applied, d.log.At(o.Applied).Term), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),
 	})
 	index.Term = "Applied index"
-	places := []scene.Place{status, index}
-	if d.setup.Is("stall", "on") {
-		lock := scene.Item{Text: "none", Cells: d.places.Cells("stalled")}
-		if o.stalled != 0 {
-			lock.Text, lock.Look = stalledName(o.stalled), scene.Held
-		}
-		places = append(places, scene.ValuePlace("Bucket lock", lock))
-		if d.whole.Len() < oms {
-			places[1].Span, places[2].Span = 4, 2
-		}
-	}
+	places := []scene.Place{status}
 	if d.service.on {
 		places = append(places, d.serviceValue())
 	}
-	return places
+	if !d.setup.Is("stall", "on") {
+		return append(places, index)
+	}
+	lock := scene.ValuePlace("Bucket lock", scene.Item{Text: "none", Cells: d.places.Cells("stalled")})
+	if o.stalled != 0 {
+		lock.Items[0].Text, lock.Items[0].Look = stalledName(o.stalled), scene.Held
+	}
+	if d.whole.Len() < oms { // there is room for both in one row
+		index.Span, lock.Span = 4, 2
+	}
+	return append(places, index, lock)
 }
 
 func (d omDrawing) serviceValue() scene.Place {

@@ -35,6 +35,9 @@ func compareOM(view engine.View, node scene.Node) error {
 	marks := node.Place("Raft log").Marks
 	got := []string{marks[0].Label, marks[1].Label, node.Place("Leader status").Items[0].Text}
 	want := []string{"committed " + value("commit"), "Ratis applied " + value("ratis-applied"), value("status")}
+	if value("state") == "DOWN" {
+		want[0] = "commit index lost"
+	}
 	if queue := value("execution-queue"); queue == "empty" {
 		got, want = append(got, marks[2].Label), append(want, "OM applied "+value("ratis-applied"))
 	} else {

@@ -47,3 +47,13 @@ func (r *Ring) DrawLog(keys []string, x, slots int8) scene.Place {
 	}
 	return log
 }
+
+// DrawCommit returns the mark of the commit index, which shows the cells KEY/commit and KEY/state.
+// A member that has crashed has lost that index.
+func (n *Node) DrawCommit(key string, crashed bool, index Numbering) scene.Mark {
+	mark := scene.Mark{Label: "commit index lost", Term: "Commit", Through: int(n.Commit), Cells: []string{key + "/commit", key + "/state"}}
+	if !crashed {
+		mark.Label = fmt.Sprintf("committed %d", index(n, n.Commit))
+	}
+	return mark
+}

@@ -162,7 +162,7 @@ func (w *nodeDrawing) droppedTasks() scene.Place {
 		place.Title = "Dropped for its old term or deadline"
 	}
 	if len(place.Items) > 0 {
-		place.Hint = "still in flight"
+		place.Hint = "still holds its thread"
 	}
 	w.eachFate(func(c datanode.Command, f fate, cell string) {
 		place.Cells = append(place.Cells, cell)

@@ -37,7 +37,7 @@ func read(t *testing.T, base string, s *engine.Scenario) {
 	tb.size(1280, 720)
 	tb.open(base + "/s/" + s.ID + "/walk/" + w.Chapters[0].Name)
 	settled(tb, scriptOn)
-	const nextPlace = `JSON.stringify(document.querySelector(".turns .following").getBoundingClientRect())`
+	const nextPlace = `JSON.stringify(document.querySelector(".turns .forth").getBoundingClientRect())`
 	place := eval[string](tb, nextPlace)
 	for _, c := range w.Chapters {
 		onChapter(t, tb, base, s, w, c)

@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -31,6 +32,29 @@ func TestReleasedChaptersOpen(t *testing.T) {
 			if _, ok := walk.Find(contents.Abouts, address.Chapter{Name: name}); !ok {
 				t.Errorf("%s has no chapter %s any more: write \"was %s\" at the one that replaces it", id, name, name)
 			}
+		}
+	}
+}
+
+// TestReaderMovesAndPatches checks that in the main part of each walkthrough the reader presses an
+// event on the way to the bug, and later flips a switch to the patch.
+func TestReaderMovesAndPatches(t *testing.T) {
+	for id := range releasedChapters {
+		s := engine.Find(scenarios.All(), id)
+		w, err := walk.Read(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		patched, _ := s.Named("patched")
+		main := w.Chapters[:w.Main()]
+		pressed := slices.IndexFunc(main, func(c walk.Chapter) bool { return c.Move != nil && !c.Move.IsFlip() })
+		patches := func(c walk.Chapter) bool {
+			return c.Move != nil && slices.ContainsFunc(c.Move.Switches, func(sw engine.Switch) bool {
+				return c.Move.At.Setup.Is(sw.Key, patched.Get(sw.Key)) && !s.Default().Is(sw.Key, patched.Get(sw.Key))
+			})
+		}
+		if pressed < 0 || !slices.ContainsFunc(main[pressed+1:], patches) {
+			t.Errorf("%s: the main part needs a move with an event, and a later one with the patch switch", id)
 		}
 	}
 }

@@ -37,16 +37,10 @@ func (v omScene) draw() scene.Node {
 	case terminated:
 		node.Condition = scene.Terminated
 	}
-	db := v.d.DB(v.keys(&v.o.rows, true)...)
 	if v.whole(v.x) {
-		cache := v.d.Cache(v.keys(&v.o.seen, false)...)
-		db.Essential = true
-		if len(db.Items) > 1 {
-			cache.Span, db.Span = 0, 0
-		}
-		node.Places = slices.Concat([]scene.Place{v.log(), v.d.Buffer("buffer", v.bufferedEntries(v.o))}, v.indexes(), []scene.Place{cache, db})
+		node.Places = slices.Concat([]scene.Place{v.log()}, v.storage(), v.indexes())
 	} else {
-		log := v.log()
+		log, db := v.log(), v.d.DB(v.keys(&v.o.rows, true)...)
 		log.Essential, db.Span = false, 0
 		node.Size, node.Places = scene.Narrow, []scene.Place{log, db}
 	}
@@ -106,6 +100,20 @@ func (v omScene) indexFlag() scene.Flag {
 		return scene.Cause
 	}
 	return scene.Harm
+}
+
+// storage draws the way of a key from the cache through the double buffer into RocksDB, in one row
+// if there is only one key.
+func (v omScene) storage() []scene.Place {
+	cache, db := v.d.Cache(v.keys(&v.o.seen, false)...), v.d.DB(v.keys(&v.o.rows, true)...)
+	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
+	db.Essential = true
+	if len(db.Items) == 1 {
+		const third = scene.Columns / 3
+		cache.Span, buffer.Span, db.Span, buffer.Flows = third, third, third, true
+		return []scene.Place{cache, buffer, db}
+	}
+	return []scene.Place{buffer, cache, db}
 }
 
 // indexes draws the way of an index from memory through a Ratis snapshot into RocksDB.

@@ -212,7 +212,7 @@ func (m *model) read(s *state, at engine.At, r *engine.Recorder) {
 	if s.oms[at[0]].HasBucket(om.BucketB) {
 		s.reads[at[0]] = bucketFound
 	}
-	r.Message(omArgs[at[0]].Name, "client", foundNames[s.reads[at[0]]])
+	r.Message(omArgs[at[0]].Name, "client", [...]string{bucketFound: "bucket b exists", bucketNotFound: "BUCKET_NOT_FOUND"}[s.reads[at[0]]])
 }
 
 func (m *model) blocksInstall(s *state, at engine.At) engine.Reason {

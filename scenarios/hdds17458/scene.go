@@ -13,7 +13,7 @@ import (
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
 	drawing := scene.Scene{Outlook: m.outlook(s)}
 	if m.setup.Is("leader-change", "on") {
-		drawing.Nodes = append(drawing.Nodes, m.clientNode(s))
+		drawing.Nodes = append(drawing.Nodes, m.clientNode(s, c))
 	}
 	for k := range m.n {
 		drawing.Nodes = append(drawing.Nodes, m.omNode(s, k, c))
@@ -28,9 +28,9 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 		node.Role, node.Leads = "LEADER", true
 	}
 	// With three OMs a node is too narrow for the full names of requests, and for long queues.
-	perRow := 4
+	perRow := 5
 	if m.n > 2 {
-		perRow = 2
+		perRow = 3
 	}
 	log := o.LogPlace(r, s.last, m.n > 2 || len(m.log) > 5 || m.setup.Is("log", "two"))
 	log.Hint = "the same on every OM"
@@ -81,20 +81,27 @@ func (m *model) obstacles(o *om.OM, r *om.Rules) []scene.Place {
 	return places
 }
 
-func (m *model) clientNode(s *state) scene.Node {
+// clientNode draws what each OM has last told the client about bucket b. It is a harm if the leader
+// shows a bucket that it should have deleted.
+func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 	node := scene.Node{Key: "client", Size: scene.Outside}
 	for k := range m.n {
-		name := omArgs[k].Name
-		item := scene.Item{Text: foundNames[s.reads[k]], Cells: []string{"client/read/" + name}}
+		o, name := &s.oms[k], omArgs[k].Name
+		item := scene.Item{Text: readTexts[s.reads[k]], Cells: []string{"client/read/" + name}}
 		if s.reads[k] == notRead {
-			item.Text, item.Look = "not read yet", scene.Absent
+			item.Look = scene.Absent
 		}
-		place := scene.ValuePlace("Bucket b on "+name, item)
+		isBack := s.reads[k] == bucketFound && int(s.leader) == k && o.HasBucket(om.BucketB) &&
+			slices.ContainsFunc(m.deletes, func(i int) bool { return m.refusesWrongly(o, i) })
+		item.Flag = scene.Harm.If(isBack && c.IsBroken("agreement"))
+		place := scene.ValuePlace(name+" says", item)
 		place.Essential = true
 		node.Places = append(node.Places, place)
 	}
 	return node
 }
+
+var readTexts = [...]string{notRead: "–", bucketFound: "b exists", bucketNotFound: "b not found"}
 
 // outlook says who waits for a flush, which is what the patch adds.
 func (m *model) outlook(s *state) string {

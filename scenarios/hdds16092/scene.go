@@ -1,6 +1,7 @@
 package hdds16092
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -13,8 +14,12 @@ import (
 // its RocksDB and its response.
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
 	drawing := scene.Scene{Outlook: m.outlook(s)}
+	var disputed int8
+	for x := range s.oms {
+		disputed = cmp.Or(disputed, m.strayEntry(&s.oms[x]))
+	}
 	for x := range int8(oms) {
-		v := omScene{model: m, o: &s.oms[x], x: x, d: om.Drawing(omArgs[x].Name), c: c}
+		v := omScene{model: m, o: &s.oms[x], x: x, d: om.Drawing(omArgs[x].Name), c: c, disputed: disputed}
 		drawing.Nodes = append(drawing.Nodes, v.draw())
 	}
 	return drawing
@@ -27,6 +32,8 @@ type omScene struct {
 	x int8
 	d om.Drawing
 	c scene.Context
+
+	disputed int8 // an entry to which some OM has responded wrongly, or 0
 }
 
 func (v omScene) draw() scene.Node {
@@ -34,6 +41,9 @@ func (v omScene) draw() scene.Node {
 	switch v.o.phase {
 	case down:
 		node.Condition = scene.Stopped
+		if v.setup.Is("crash", "on") {
+			node.Condition = "down" // the state does not say whether it has crashed or shut down
+		}
 	case terminated:
 		node.Condition = scene.Terminated
 	}
@@ -50,6 +60,8 @@ func (v omScene) draw() scene.Node {
 	node.Places = append(node.Places, v.response())
 	return node
 }
+
+func (o *member) isRunning() bool { return o.phase == up || o.phase == stopping }
 
 func (v omScene) role() string {
 	switch {
@@ -96,7 +108,7 @@ func (v omScene) indexFlag() scene.Flag {
 		return scene.Harm
 	case !v.c.IsBroken("index-covers") || v.o.Rows <= v.o.Index:
 		return scene.NoFlag
-	case v.o.phase == terminated || v.c.IsBroken("agreement") && v.strayEntry() > 0:
+	case v.o.phase == terminated || v.c.IsBroken("agreement") && v.strayEntry(v.o) > 0:
 		return scene.Cause
 	}
 	return scene.Harm
@@ -105,12 +117,14 @@ func (v omScene) indexFlag() scene.Flag {
 // storage draws the way of a key from the cache through the double buffer into RocksDB, in one row
 // if there is only one key.
 func (v omScene) storage() []scene.Place {
-	cache, db := v.d.Cache(v.keys(&v.o.seen, false)...), v.d.DB(v.keys(&v.o.rows, true)...)
+	cache := v.d.LoseCache(v.d.Cache(v.keys(&v.o.seen, false)...), !v.o.isRunning())
+	db := v.d.DB(v.keys(&v.o.rows, true)...)
 	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
-	db.Essential = true
+	cache.Essential, db.Essential = true, true
 	if len(db.Items) == 1 {
 		const third = scene.Columns / 3
 		cache.Span, buffer.Span, db.Span, buffer.Flows = third, third, third, true
+		buffer.Essential = true
 		return []scene.Place{cache, buffer, db}
 	}
 	return []scene.Place{buffer, cache, db}
@@ -120,7 +134,7 @@ func (v omScene) storage() []scene.Place {
 func (v omScene) indexes() []scene.Place {
 	o := v.o
 	applied := scene.Item{ID: v.d.ID("index", "applied"), Text: number(o.Applied), Sub: "in memory", Look: scene.Memory, Cells: v.d.Cells("applied", "state")}
-	if o.phase == down || o.phase == terminated {
+	if !o.isRunning() {
 		applied.Text, applied.Sub, applied.Look = "–", "not running", scene.Absent
 	}
 	applied.Flag = scene.Cause.If(v.indexFlag() == scene.Harm && o.Applied < o.Flushed)
@@ -183,38 +197,37 @@ func (v omScene) deletedBlocks() scene.Place {
 	doomed := v.o.rows.doomed
 	item := scene.Item{Text: "none", Look: scene.Absent, Cells: v.d.Cells("deleted")}
 	if doomed != 0 {
-		item.Text, item.Look = map[uint8]string{1 << old: "old", 1 << fresh: "new", 1<<old | 1<<fresh: "old and new"}[doomed], scene.Plain
+		item.Text, item.Look = map[uint8]string{1 << old: "old blocks", 1 << fresh: "new blocks", 1<<old | 1<<fresh: "old and new"}[doomed], scene.Plain
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && doomed&^v.after.doomed != 0)
-	place := scene.ValuePlace("Blocks to delete", item)
+	place := scene.ValuePlace("To be deleted", item)
 	place.Essential = v.whole(v.x)
 	return place
 }
 
 // strayEntry returns the first entry to which the OM has responded otherwise than one pass over
 // the log does, or 0.
-func (v omScene) strayEntry() int8 {
-	once := v.before
-	for i := int8(1); i <= v.last(); i++ {
-		if due, a := once.run(i, v.requests[i-1]), v.o.answers[i]; a != noAnswer && a != due {
+func (m *model) strayEntry(o *member) int8 {
+	once := m.before
+	for i := int8(1); i <= m.last(); i++ {
+		if due, a := once.run(i, m.requests[i-1]), o.answers[i]; a != noAnswer && a != due {
 			return i
 		}
 	}
 	return 0
 }
 
-// response draws the OM's last response, unless an earlier one was wrong.
+// response draws the OM's last response. If an OM has responded wrongly, all show that entry.
 func (v omScene) response() scene.Place {
+	stray := v.strayEntry(v.o)
+	shown := cmp.Or(stray, v.disputed, v.last())
+	for shown > 0 && v.o.answers[shown] == noAnswer {
+		shown--
+	}
 	item := scene.Item{Text: "none yet", Look: scene.Absent, Cells: v.d.Cells("state")}
-	stray := v.strayEntry()
-	for i := int8(1); i <= v.last(); i++ {
-		if v.requests[i-1].op == conf {
-			continue
-		}
-		item.Cells = append(item.Cells, v.d.Cells("answer/"+number(i))...)
-		if a := v.o.answers[i]; a != noAnswer && (stray == 0 || i == stray) {
-			item.Text, item.Look = fmt.Sprintf("entry %d: %s", i, answerNames[a]), scene.Plain
-		}
+	if shown > 0 {
+		item.Text, item.Look = fmt.Sprintf("entry %d: %s", shown, answerNames[v.o.answers[shown]]), scene.Plain
+		item.Cells = append(item.Cells, v.d.Cells("answer/"+number(shown))...)
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("agreement") && stray > 0)
 	if v.o.phase == terminated {

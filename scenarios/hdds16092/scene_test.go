@@ -35,7 +35,11 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 		if taken := node.Place("Ratis snapshot").Items; len(taken) > 0 && taken[0].Look == scene.Held {
 			drawn["snapshot"] = taken[0].Text
 		}
-		for _, row := range slices.Concat(node.Place("Table cache").Items, node.Place("RocksDB").Items) {
+		rows := node.Place("RocksDB").Items
+		if node.Condition == scene.Running {
+			rows = slices.Concat(rows, node.Place("Table cache").Items)
+		}
+		for _, row := range rows {
 			key := strings.TrimPrefix(row.Cells[0], node.Key+"/") + "-update"
 			if update, exists := strings.CutPrefix(row.Sub, "updateID "); exists {
 				drawn[key] = update
@@ -70,7 +74,7 @@ func TestHarmAndCause(t *testing.T) {
 		{"report", []string{"om1 Result: IllegalArgumentException"},
 			[]string{"om1 Raft log: transaction index 1", "om1 RocksDB: key data, updateID 3", "om1 Transaction index: 1, in RocksDB"}},
 		{"two-names", []string{"om1 RocksDB: key tmp, updateID 3", "om1 Result: entry 4: KEY_ALREADY_EXISTS"}, nil},
-		{"lost-blocks", []string{"om1 Blocks to delete: new", "om1 Result: entry 4: KEY_ALREADY_EXISTS"}, nil},
+		{"lost-blocks", []string{"om1 To be deleted: new blocks", "om1 Result: entry 4: KEY_ALREADY_EXISTS"}, nil},
 		{"patched", nil, nil},
 	} {
 		run := replay(t, tt.preset)

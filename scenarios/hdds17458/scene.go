@@ -35,7 +35,7 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	log := o.LogPlace(r, s.last, m.n > 2 || len(m.log) > 5 || m.setup.Is("log", "two"))
 	log.Hint = "the same on every OM"
 	if m.setup.Is("log", "other-bucket") {
-		log.Hint = "s1 is a snapshot of bucket c"
+		log.Hint = "the snapshot is of bucket c"
 	}
 	cache, db := o.TablePlaces(r)
 	cache.Essential, db.Essential = true, true

@@ -9,6 +9,8 @@
 // says of its leadership and where it sends a read. Recorded is a Pipeline for
 // scenarios about what its database says of itself.
 //
+// [Drawing] builds the places of an OM's scene, so that OMs look alike in all reports.
+//
 // An OM is a comparable value. Guards are called BlocksX and stand beside
 // their effect X. The rules were read from Ozone's master of 2026-08-23; the
 // classes are named where a rule is not obvious.

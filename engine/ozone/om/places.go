@@ -67,6 +67,17 @@ func (d Drawing) Cache(rows ...scene.Item) scene.Place {
 	return scene.Place{Title: PlaceCache, Hint: "memory", Term: "Table cache", Span: scene.Columns / 2, Items: rows}
 }
 
+// LoseCache returns the table cache with empty slots if the process is gone. The cell "state" says so.
+func (d Drawing) LoseCache(cache scene.Place, isGone bool) scene.Place {
+	cache.Cells = append(cache.Cells, d.Cells("state")...)
+	for i := range cache.Items {
+		if item := &cache.Items[i]; isGone {
+			item.Sub, item.Term, item.Look = "not running", "", scene.Absent
+		}
+	}
+	return cache
+}
+
 // DB returns RocksDB, half as wide as the node, with one slot for each key.
 func (d Drawing) DB(rows ...scene.Item) scene.Place {
 	return scene.Place{Title: PlaceDB, Hint: "disk", Term: "RocksDB", Span: scene.Columns / 2, Items: rows}

@@ -71,7 +71,7 @@ func (r *Recorded) BlocksAdvance(f *Flow) engine.Reason {
 func (r *Recorded) Advance(f *Flow) { r.advance(f) }
 
 // Behind reports whether a snapshot has to wait: a CONF entry is known, and transactions
-// before it are not saved yet.
+// before it are not flushed yet.
 func (r *Recorded) Behind() bool { return r.Applied < r.Skipped }
 
 // SnapshotIndex returns the index that a snapshot reads now: the applied index, or that of

@@ -95,8 +95,7 @@ func (o *OM) flushObstacle(r *Rules) string {
 }
 
 // TablePlaces draws the table cache and RocksDB. Both have the same slots: the snapshots and buckets
-// that the log names, and the volume and the key if a request is about them. The IDs of the slots are
-// those of [Drawing.ID], of the kinds "cache" and "db", with the names "s1", "b", "v" and "k".
+// that the log names, and the volume and the key if a request is about them.
 func (o *OM) TablePlaces(r *Rules) (cache, db scene.Place) {
 	d := Drawing(r.Name())
 	cache, db = d.Cache(), d.DB()
@@ -106,32 +105,36 @@ func (o *OM) TablePlaces(r *Rules) (cache, db scene.Place) {
 	}
 	for s, name := range Snapshots {
 		if r.Log.names(CreateSnapshot, int8(s)) {
-			add(tableKey{"snapshot", name, "snapshot-info", name, snapshotRow}, &o.Snapshot, s)
+			text := "snapshot" // the name is left out where it is not needed, since a phone has no room for it
+			if r.Log.names(CreateSnapshot, 1) {
+				text += " " + name
+			}
+			add(tableKey{text, "snapshot-info", name, snapshotRow}, &o.Snapshot, s)
 		}
 	}
 	for b, name := range Buckets {
 		if b == BucketB || r.Log.touches(int8(b)) {
-			add(tableKey{"bucket", name, "bucket", name, presentRow}, &o.Bucket, b)
+			add(tableKey{"bucket " + name, "bucket", name, presentRow}, &o.Bucket, b)
 		}
 	}
 	if slices.ContainsFunc(r.Log, func(e Entry) bool { return e.Op == DeleteVolume }) {
-		add(tableKey{"volume", "v", "volume", "used-namespace", countRow}, &o.Volume, 0)
+		add(tableKey{"volume v", "volume", "used-namespace", countRow}, &o.Volume, 0)
 	}
 	if r.Log.names(CreateKey, 0) {
-		add(tableKey{"key", "k", "key", "k", presentRow}, &o.Key, 0)
+		add(tableKey{"key k", "key", "k", presentRow}, &o.Key, 0)
 	}
-	return cache, db
+	return d.LoseCache(cache, o.Process == Down), db
 }
 
 // tableKey is a key that has a slot in the cache and one in RocksDB.
 type tableKey struct {
-	kind, name  string // "snapshot", "s1"
+	text        string // "bucket b"
 	table, cell string // the parts of the key of its cell
 	describe    func(Row) string
 }
 
 func (k tableKey) cached(d Drawing, c Cached) scene.Item {
-	item := scene.Item{ID: d.ID("cache", k.name), Text: k.kind + " " + k.name, Cells: d.Cells(k.table + "-cache/" + k.cell)}
+	item := scene.Item{Text: k.text, Cells: d.Cells(k.table + "-cache/" + k.cell)}
 	switch {
 	case c.Live():
 		item.Sub, item.Look = k.describe(c.Row), scene.Memory
@@ -144,7 +147,7 @@ func (k tableKey) cached(d Drawing, c Cached) scene.Item {
 }
 
 func (k tableKey) stored(d Drawing, row Row) scene.Item {
-	item := scene.Item{ID: d.ID("db", k.name), Text: k.kind + " " + k.name, Sub: "no row", Look: scene.Absent, Cells: d.Cells(k.table + "/" + k.cell)}
+	item := scene.Item{Text: k.text, Sub: "no row", Look: scene.Absent, Cells: d.Cells(k.table + "/" + k.cell)}
 	if row != None {
 		item.Sub, item.Look = k.describe(row), scene.Disk
 	}

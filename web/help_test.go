@@ -59,7 +59,7 @@ func TestCardDrawings(t *testing.T) {
 		}
 	}
 	for id, shows := range map[string]string{
-		"hdds-17458": `^om1 .* returns OK om2 .*snapshot s1 delete marker deleted, cause .* CONTAINS_SNAPSHOT harm$`,
+		"hdds-17458": `^om1 .* returns OK om2 .*snapshot delete marker deleted, cause .* CONTAINS_SNAPSHOT harm$`,
 		"hdds-16810": ` d3 .* 1 block 0 on disk 2 missing not there, harm 3 block 1 on disk 4 block 1 on disk BCSID 4 harm`,
 	} {
 		if got := cardDrawing(t, reading(), id); !regexp.MustCompile(shows).MatchString(got) {

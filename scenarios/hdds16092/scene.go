@@ -52,10 +52,7 @@ func (v omScene) draw() scene.Node {
 	} else {
 		log, db := v.log(), v.d.DB(v.keys(&v.o.rows, true)...)
 		log.Essential, db.Span = false, 0
-		node.Size, node.Places = scene.Narrow, []scene.Place{log, db}
-	}
-	if slices.ContainsFunc(v.requests, func(r request) bool { return r.op == deleteKey }) {
-		node.Places = append(node.Places, v.deletedBlocks())
+		node.Size, node.Places = scene.Narrow, append([]scene.Place{log, db}, v.deletedBlocks()...)
 	}
 	node.Places = append(node.Places, v.response())
 	return node
@@ -120,14 +117,17 @@ func (v omScene) storage() []scene.Place {
 	cache := v.d.LoseCache(v.d.Cache(v.keys(&v.o.seen, false)...), !v.o.isRunning())
 	db := v.d.DB(v.keys(&v.o.rows, true)...)
 	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
-	cache.Essential, db.Essential = true, true
+	cache.Essential, buffer.Essential, db.Essential = true, true, true
+	deleted := v.deletedBlocks()
 	if len(db.Items) == 1 {
 		const third = scene.Columns / 3
 		cache.Span, buffer.Span, db.Span, buffer.Flows = third, third, third, true
-		buffer.Essential = true
-		return []scene.Place{cache, buffer, db}
+		return append([]scene.Place{cache, buffer, db}, deleted...)
 	}
-	return []scene.Place{buffer, cache, db}
+	if len(deleted) > 0 { // It stands beside the buffer, which saves a row.
+		deleted[0].Shape, deleted[0].Span, buffer.Span = scene.Slots, scene.Columns/2, scene.Columns/2
+	}
+	return append([]scene.Place{cache, db, buffer}, deleted...)
 }
 
 // indexes draws the way of an index from memory through a Ratis snapshot into RocksDB.
@@ -192,17 +192,20 @@ func (v omScene) keyFlag(k int) scene.Flag {
 	return scene.Cause.If(v.c.IsBroken("no-termination") && v.o.phase == terminated && row.newer(v.o.Index+1))
 }
 
-// deletedBlocks draws the deletedTable.
-func (v omScene) deletedBlocks() scene.Place {
+// deletedBlocks draws the deletedTable, or nothing if the log deletes no key.
+func (v omScene) deletedBlocks() []scene.Place {
+	if !slices.ContainsFunc(v.requests, func(r request) bool { return r.op == deleteKey }) {
+		return nil
+	}
 	doomed := v.o.rows.doomed
 	item := scene.Item{Text: "none", Look: scene.Absent, Cells: v.d.Cells("deleted")}
 	if doomed != 0 {
-		item.Text, item.Look = map[uint8]string{1 << old: "old blocks", 1 << fresh: "new blocks", 1<<old | 1<<fresh: "old and new"}[doomed], scene.Plain
+		item.Text, item.Look = map[uint8]string{1 << old: "old blocks", 1 << fresh: "new blocks", 1<<old | 1<<fresh: "old and new"}[doomed], scene.Disk
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && doomed&^v.after.doomed != 0)
 	place := scene.ValuePlace("To be deleted", item)
 	place.Essential = v.whole(v.x)
-	return place
+	return []scene.Place{place}
 }
 
 // strayEntry returns the first entry to which the OM has responded otherwise than one pass over

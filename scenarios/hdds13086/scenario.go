@@ -38,10 +38,6 @@ func Scenario() *engine.Scenario {
 			{Key: "d3", Title: "d3", Note: "has a replica until it moves"},
 			{Key: "d4", Title: "d4", Note: "gets that replica"},
 		},
-		Picture: []engine.Holding{
-			{Who: "other replicas of c1", Cell: "scm/replicas"},
-			{Who: "d1 reconciles c1", Cell: "d1/running", Rule: "one-at-a-time"},
-		},
 		Switches:   switches(),
 		Setups:     setups(),
 		Presets:    presets(),

@@ -39,10 +39,6 @@ func Scenario() *engine.Scenario {
 			{Key: "d2", Title: "d2", Note: "only with datanodes=2"},
 			{Key: "clock", Title: "clock", Note: "only with time=on"},
 		},
-		Picture: []engine.Holding{
-			{Who: "tasks done on d1", Cell: "d1/counter/success"},
-			{Who: "lost commands", Cell: "d1/lost", Rule: "no-lost-command"},
-		},
 		Switches:   switches(),
 		Settings:   settings(),
 		Setups:     setups(),

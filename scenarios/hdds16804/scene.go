@@ -133,7 +133,7 @@ func (w *nodeDrawing) duplicates() scene.Place {
 		Essential: true, Cells: []string{w.name + "/lost"}}
 	keeps := w.rules[w.node].Version.KeepsEqual
 	if keeps {
-		place.Title, place.Hint = "Kept as a duplicate", "until the equal task starts or ends"
+		place.Title, place.Hint = "Kept as a duplicate", "by the patch"
 		for container := int8(1); int(container) <= w.containers; container++ {
 			place.Cells = append(place.Cells, w.name+"/last-equal/"+containerName(container))
 			for _, c := range w.s.nodes[w.node].KeptCommands(container) {
@@ -204,7 +204,7 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 		Cells: []string{w.name + "/counter/success", w.name + "/counter/failed"}}
 	if works := len(w.works()); works > 1 {
 		place.Title = "Containers to " + taskTitles[work]
-		if w.containers <= fewContainers && w.nodes == 1 {
+		if w.containers <= fewContainers {
 			place.Span = scene.Columns / works
 		}
 	} else if counter := w.name + "/counter/"; w.context.Tallies[counter+"requests"] > 0 {
@@ -248,7 +248,7 @@ func (m *model) outlook(s *state) string {
 		}
 		text := "Only the task of term {2} is left for c{1}, and d{0} will not run it."
 		if version.KeepsEqual {
-			text = "d{0} keeps the command of term {3} for c{1}, to queue it when the task of term {2} is gone."
+			text = "d{0} keeps the command of term {3} for c{1} until the old task is gone."
 		}
 		return engine.Because(text, node+1, int(e.container), int(f.task.Term), int(f.term)).Say(nil)
 	}

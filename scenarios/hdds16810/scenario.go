@@ -41,7 +41,6 @@ func Scenario() *engine.Scenario {
 			{Key: "scm", Title: "SCM", Note: "acts only with scm=on"},
 			{Key: "client", Title: "client", Note: "what its reads would get"},
 		},
-		Picture:    picture(),
 		Switches:   switches(),
 		Settings:   settings(),
 		Setups:     setups(),

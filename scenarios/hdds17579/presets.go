@@ -124,14 +124,14 @@ func withPatch() []engine.Preset {
 		{Name: "limit-lease", Headline: "fresh-local-lease", Setup: "term-check-lease", Events: ack + "el2.rd2-s",
 			Title: "a local-lease read can still miss an acknowledged write on the new leader"},
 		{Name: "limit-follower", Headline: "fresh-follower", Setup: "term-check-lin stall=on", Events: lagging,
-			Title: "a read from a follower that is behind can still miss an acknowledged write"},
+			Title: "a linearizable read from a follower that is behind can still miss an acknowledged write"},
 		{Name: "stuck", Headline: "idle-leader-ready", Setup: "term-check-none", Events: window + "a2.s2.f2.rd2-d",
 			Title: "with the patch but without HDDS-10546, a leader has flushed everything and never becomes ready"},
 		{Name: "limit-single", Headline: "fresh-allow-follower", Setup: "term-check-restart option=linearizable reads=allow-follower", Ours: true,
 			Events: "w1.c1.h1.a1.cx1.rs1.el1.rd1-f.ix1.sv1",
-			Title:  "a single OM can still miss a write right after a restart"},
+			Title:  "an allow-follower read on a single OM can still miss a write right after a restart"},
 		{Name: "limit-terms", Headline: "fresh-leader-only", Setup: "patched before=0 terms=3 option=linearizable reads=leader-only", Ours: true,
 			Events: "el2-3.r2-3.c2.cf2.w2.r2-3.c2.h2.a2.rd1-l.r2-1.r2-1.el1.r1-2.c1.cf1.h1.cf1.ix1.sv1",
-			Title:  "a leader that loses the lead and gets it back can still miss a write"},
+			Title:  "a leader-only read can still miss a write if its OM loses the lead and gets it back meanwhile"},
 	}
 }

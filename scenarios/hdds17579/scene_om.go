@@ -144,7 +144,7 @@ func (d omDrawing) queues() []scene.Place {
 	for k := range apply.Items {
 		apply.Items[k].Look = scene.Plain
 		if blocked {
-			apply.Hint, apply.Items[k].Look = "blocked", scene.Held
+			apply.Hint, apply.Items[k].Look = "held", scene.Held
 		}
 		apply.Items[k].Flag = scene.Cause.If(k < d.log.Between(o.Executed, owed))
 	}

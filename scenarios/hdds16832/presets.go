@@ -21,7 +21,7 @@ const (
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "no-unhandled-error", Setup: "cut=on", Events: report,
-			Title: "the snapshot provider of om1 lacks om2, so every checkpoint install fails"},
+			Title: "the snapshot provider of om1 lacks om2, so its checkpoint install fails again and again"},
 		{Name: "report-scale", Headline: "no-unhandled-error", Setup: "cut=on scale=report", Events: ring + leadB + "ct1." + write2 + "sn2.hl1." + fails + "." + fails,
 			Title: "the same with the numbers of the report, in which om1 stays at 8 and om2 is at 102"},
 		{Name: "minimal", Headline: "provider-mirrors-peers", Setup: "shipped", Events: "st1.bs2.r1-2.r1-2.c1.cf1",
@@ -48,7 +48,7 @@ func presets() []engine.Preset {
 		{Name: "patched", Headline: "catch-up", Setup: "patched cut=on", Events: behind + "n2-1.in1.rl1.w2.r2-1.c2.a2.el1.r1-2.c1.a1.cf1",
 			Title: "with the patch om1 installs the checkpoint of om2, catches up, and can lead again"},
 		{Name: "null-check", Headline: "catch-up", Setup: "null-check cut=on", Events: behind + "n2-1.in1.n2-1.n2-1.in1",
-			Title: "with a null check om1 handles the error, but still cannot install the checkpoint"},
+			Title: "with a null check om1 handles the error, but the install still fails"},
 		{Name: "limit", Role: engine.RoleExample, Headline: "no-unhandled-error", Setup: "patched-b-c cut=on", Events: report,
 			Title: "if only om2 and om3 have the patch, om1 stays behind"},
 		{Name: "limit-waiting", Headline: "one-failure-tolerated", Setup: "add-always-crash", Ours: true, Events: ring + "w1.r1-2.c1.a1.sn1.n1-3.in3.el2.cx1",

@@ -126,7 +126,7 @@ func withPatch() []engine.Preset {
 		{Name: "limit-follower", Headline: "fresh-follower", Setup: "term-check-lin stall=on", Events: lagging,
 			Title: "a linearizable read from a follower that is behind can still miss an acknowledged write"},
 		{Name: "stuck", Headline: "idle-leader-ready", Setup: "term-check-none", Events: window + "a2.s2.f2.rd2-d",
-			Title: "with the patch but without HDDS-10546, a leader has flushed everything and never becomes ready"},
+			Title: "with the patch but without HDDS-10546, a leader has flushed everything and is still not ready"},
 		{Name: "limit-single", Headline: "fresh-allow-follower", Setup: "term-check-restart option=linearizable reads=allow-follower", Ours: true,
 			Events: "w1.c1.h1.a1.cx1.rs1.el1.rd1-f.ix1.sv1",
 			Title:  "an allow-follower read on a single OM can still miss a write right after a restart"},

@@ -192,7 +192,7 @@ func TestUnpromisedRuleDoesNotFail(t *testing.T) {
 	setup := []string{"hdds-17579", "--set", "oms=1,before=1,crash=on,om1=ratis-waits"}
 	out := mustRun(t, exitOK, append([]string{"check"}, setup...)...)
 	wantLines(t, out,
-		"○ ready-means-flushed  not promised  after 9 steps: om1 says that it is ready, but has not saved all earlier writes",
+		"○ ready-means-flushed  not promised  after 9 steps: om1 reports that it is ready, but has not flushed 1 write of earlier terms",
 		"ready-means-flushed does not hold, and nobody promises it in this setup",
 		"nothing is broken: 358 states, all of them")
 	c := runCheckJSON(t, exitOK, setup...)
@@ -201,8 +201,8 @@ func TestUnpromisedRuleDoesNotFail(t *testing.T) {
 		t.Errorf("%+v", c.Properties)
 	}
 	wantLines(t, mustRun(t, exitOK, append(append([]string{"step"}, setup...), p.Schedule...)...),
-		"     ○ ready-means-flushed: om1 says that it is ready, but has not saved all earlier writes",
-		"○ ready-means-flushed  not promised  om1 says that it is ready, but has not saved all earlier writes")
+		"     ○ ready-means-flushed: om1 reports that it is ready, but has not flushed 1 write of earlier terms",
+		"○ ready-means-flushed  not promised  om1 reports that it is ready, but has not flushed 1 write of earlier terms")
 }
 
 func TestCheckAll(t *testing.T) {

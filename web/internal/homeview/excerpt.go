@@ -27,6 +27,9 @@ func excerpt(drawing scene.Scene) scene.Scene {
 	var keys, titles []string
 	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
+	if len(inside) == 1 {
+		room[false]++ // a lone node tells the whole story
+	}
 	for _, matters := range ranks {
 		for _, node := range inside {
 			for _, p := range node.Places {

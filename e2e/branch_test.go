@@ -17,7 +17,7 @@ func TestBranches(t *testing.T) {
 		settled(tb, s)
 		tb.click("#on-a2")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a2&b=2.a1.s1.f1")
-		says(t, tb, "#tree", "This run: 3 steps", "from step 2: om1 run 3, om1 start 1–3, om1 save 1", "3 events", "No rule is broken.")
+		says(t, tb, "#tree", "This run: 3 steps", "from step 2: om1 apply 3, om1 start 1–3, om1 flush 1", "3 events", "No rule is broken.")
 		tb.unfold("steps")
 		tb.click("#branch-0")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=3&b=2.a2")
@@ -40,7 +40,7 @@ func TestBranches(t *testing.T) {
 		tb.click(".edits li:first-child .btn")
 		tb.wait("#view[data-step='14'][data-length='26']")
 		says(t, tb, ".verdict", "This run breaks no rule.")
-		says(t, tb, "#tree", "from step 14: om2 run 4", "13 events", "Step 15 breaks a rule: “The replicas agree”.")
+		says(t, tb, "#tree", "from step 14: om2 apply 4", "13 events", "Step 15 breaks a rule: “The replicas agree”.")
 	})
 }
 
@@ -141,7 +141,7 @@ func TestRunMenu(t *testing.T) {
 		tb.click("#running [value='key.s1']")
 		tb.awaitsAddress(base + "/s/hdds-17458?k=5&p=report&x=key.s1")
 		says(t, tb, ".following", "Following s1:")
-		for _, row := range tb.texts(".board tbody th[scope=row]") {
+		for _, row := range tb.texts(".board tbody tr:not(.group)") {
 			if !strings.Contains(row, "s1") {
 				t.Errorf("the row %q does not speak of s1", row)
 			}

@@ -51,7 +51,6 @@ func TestNewcomer(t *testing.T) {
 	axe(t, tb)
 }
 
-
 // TestPresent shows reports to a class: with the keys of a remote control, large, nothing out
 // of sight, and a second window that follows.
 func TestPresent(t *testing.T) {

@@ -21,8 +21,7 @@ func TestDiagram(t *testing.T) {
 		tb.click(".ctl .seg a")
 		tb.awaitsAddress(base + "/s/hdds-17579?k=23&p=report&x=diagram")
 		tb.wait(".drawn")
-		says(t, tb, ".shown", "Step 23", "client → om2: submitRequest", "om2 → client: answer", "A read finds every saved key: The client's key is saved")
-		want(t, "whether there is a board", tb.exists(".boardbox"), false)
+		says(t, tb, ".shown", "Step 23", "client → om2: submitRequest", "om2 → client: answer", "A default read sees every acknowledged write")
 		tb.click("#column-20")
 		tb.awaitsAddress(base + "/s/hdds-17579?k=20&p=report&x=diagram")
 		tb.wait("#column-20[aria-current]")
@@ -39,7 +38,7 @@ func TestDiagram(t *testing.T) {
 			tb.unfold("steps")
 			tb.click(".ctl .seg a")
 		}
-		tb.wait(".boardbox")
+		tb.wait(".st")
 		tb.awaits("the address of the board", func() bool { return !strings.Contains(tb.location(), "x=") })
 	})
 }

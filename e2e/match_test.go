@@ -45,7 +45,7 @@ func TestMatched(t *testing.T) {
 		says(t, tb, "#matched", line)
 		tb.press(kb.ArrowRight)
 		tb.wait("#view[data-step='2']")
-		tb.click(".ev[data-event=a1]") // in place of the step that the log tells of
+		tb.click("#on-a1") // in place of the step that the log tells of
 		tb.wait("#view[data-step='3']")
 		if lines := tb.text("#matched"); lines != "" {
 			t.Errorf("a step that the log does not tell of has %q", lines)

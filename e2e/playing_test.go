@@ -39,7 +39,9 @@ func TestAllDetails(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	openLive(tb, base+"/s/hdds-17458?k=15&p=report")
-	count := func(selector string) int { return eval[int](tb, `document.querySelectorAll(`+quote(selector)+`).length`) }
+	count := func(selector string) int {
+		return eval[int](tb, `document.querySelectorAll(`+quote(selector)+`).length`)
+	}
 	tb.unfold("rules")
 	want(t, "how many tabs are open", count(".tab[open]"), 1)
 	tb.click(more)

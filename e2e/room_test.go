@@ -94,7 +94,7 @@ func TestClass(t *testing.T) {
 	})
 	c.part("votes", func(t *testing.T) {
 		follower.press("2")
-		phone.click(".next .ev")
+		phone.click(".stage .event")
 		phone.click(`.next [data-number="2"]`) // in the place of the first
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
 		want(t, "the votes before they are shown", len(presenter.texts(".votes")), 0)

@@ -2,6 +2,8 @@ package e2e_test
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,25 +12,21 @@ import (
 	"interleave/scenarios"
 )
 
-// stepThrough presses Next to the end of the run. It returns what has moved or changed its size,
-// and at which step.
-const stepThrough = `(async () => {
-	const view = document.getElementById("view"), length = +view.dataset.length;
-	const boxes = () => [...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .time>.btn, #patch-all")].map((e) => {
-		const r = e.getBoundingClientRect();
-		return [e.id || e.dataset.node || e.querySelector(".caption>*").textContent, r.left, r.top, r.width, r.height].join(" ");
-	});
-	const first = boxes(), moved = [];
-	for (let step = 1; step <= length; step++) {
-		document.getElementById("go-forward").click();
-		while (+view.dataset.step !== step) await new Promise((r) => setTimeout(r, 2));
-		const now = boxes();
-		if (now.length !== first.length) moved.push("step " + step + " has " + now.length + " boxes, not " + first.length);
-		else moved.push(...now.flatMap((box, i) => box === first[i] ? [] : ["step " + step + ": " + first[i] + " is now " + box]));
-		if (moved.length) break;
-	}
-	return first.length > 5 && length > 0 ? moved.join("\n") : "there is no stage, or no run";
-})()`
+// boxes lists the position and the size of all that must stand still.
+const boxes = `[...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .time>.btn, #patch-all")].map((e) => {
+	const r = e.getBoundingClientRect();
+	return [e.id || e.dataset.node || e.querySelector(".caption>*").textContent, r.left, r.top, r.width, r.height].join(" ");
+})`
+
+// pressNext presses Next, and waits for the step without polling.
+const pressNext = `new Promise((done) => {
+	new MutationObserver((_, observer) => { observer.disconnect(); done(); }).observe(document.getElementById("view"), {attributeFilter: ["data-step"]});
+	document.getElementById("go-forward").click();
+})`
+
+// cutTexts lists the texts of the stage and the headline that end in an ellipsis or need scrolling.
+const cutTexts = `[...document.querySelectorAll(".verdict :is(h1,.lead), .stage :is(.name,.role,.caption,.thing>b,.thing>small)")]
+	.filter((e) => e.scrollWidth > e.clientWidth + 1 || e.matches(".lead") && e.scrollHeight > e.clientHeight + 2).map((e) => e.textContent.trim())`
 
 // belowTheBar is by how many pixels the stage reaches under the timeline, or the page under the window.
 const belowTheBar = `Math.ceil(Math.max(document.querySelector(".stage").getBoundingClientRect().bottom - document.querySelector(".time").getBoundingClientRect().top,
@@ -47,11 +45,31 @@ func TestNothingJumps(t *testing.T) {
 				if over := eval[int](tb, belowTheBar); size[0] == 1280 && over > 0 {
 					t.Errorf("at 1280 by 720 the stage is %d pixels too high", over)
 				}
-				if moved := eval[string](tb, stepThrough); moved != "" {
-					t.Errorf("at a width of %d:\n%s", size[0], moved)
-				}
+				stepThrough(t, tb, size[0] == 1280)
 			}
 		})
+	}
+}
+
+// stepThrough presses Next to the end of the run. If isWide, no text may be cut either.
+func stepThrough(t *testing.T, tb *tab, isWide bool) {
+	t.Helper()
+	first, length := eval[[]string](tb, boxes), eval[int](tb, `+document.getElementById("view").dataset.length`)
+	if len(first) < 5 || length == 0 {
+		t.Fatalf("%s has no stage, or no run", tb.location())
+	}
+	cut := map[string]bool{}
+	for step := 1; step <= length; step++ {
+		now := eval[struct{ Boxes, Cut []string }](tb, pressNext+".then(() => ({Boxes: "+boxes+", Cut: "+cutTexts+"}))")
+		if !slices.Equal(now.Boxes, first) {
+			t.Fatalf("step %d has moved boxes to %q", step, slices.DeleteFunc(now.Boxes, func(box string) bool { return slices.Contains(first, box) }))
+		}
+		for _, text := range now.Cut {
+			cut[text] = true
+		}
+	}
+	if isWide && len(cut) > 0 {
+		t.Errorf("these texts are cut: %q", slices.Sorted(maps.Keys(cut)))
 	}
 }
 

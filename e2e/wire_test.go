@@ -253,7 +253,7 @@ func TestHistoryRefused(t *testing.T) {
 			tb.awaitsAddress(at(base, "k=12&p=report"))
 			tb.wait(`#view[data-step="12"]`)
 			tb.wait("html[data-live]")
-			tb.click("#ev-a2")
+			tb.click("#on-a2")
 			tb.wait(`#view[data-step="13"]`)
 			tb.awaitsAddress(at(base, "k=13&p=report"))
 			tb.reload()

@@ -210,8 +210,8 @@ function morph(html) {
     morphStyle: "outerHTML",
     restoreFocus: true,
     callbacks: {
-      // What a reader has typed, ticked, chosen or opened stays.
-      beforeNodeMorphed: (old) => !old.matches?.(typed) && ![...(old.options ?? [])].some((o) => o.selected !== o.defaultSelected),
+      // What is equal needs no visit. What a reader has typed, ticked, chosen or opened stays.
+      beforeNodeMorphed: (old, now) => !old.isEqualNode(now) && !old.matches?.(typed) && ![...(old.options ?? [])].some((o) => o.selected !== o.defaultSelected),
       beforeAttributeUpdated: (name, old) => !((name === "open" || name === "name") && old.tagName === "DETAILS"),
       afterNodeMorphed: (old) => [...(old.options ?? [])].forEach((o) => (o.selected = o.defaultSelected)),
     },

@@ -38,9 +38,21 @@ function toggle() {
   presented();
 }
 
+// fit makes the stage as large as the screen allows. Its height is the same in every step.
+function fit() {
+  const box = view().querySelector(".mid"), stage = box?.querySelector(".stage");
+  if (!presents() || !stage) return;
+  const size = parseFloat(getComputedStyle(stage).fontSize), nodes = stage.querySelector(".tier")?.children.length ?? 1;
+  const rest = stage.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop + 20;
+  const best = Math.max(13, Math.min((size * (box.clientHeight - rest)) / stage.offsetHeight, stage.offsetWidth / (30 * Math.max(2, nodes))));
+  if (best < size - 0.1 || best > size + 0.5) root.style.setProperty("--fit", `${best}px`);
+}
+addEventListener("resize", fit);
+
 // presented tells the other windows what is shown.
 export function presented() {
   if (view().dataset.chapter) speaker.postMessage(view().dataset.chapter);
   if (!presents()) return;
+  fit();
   if (!("at" in root.dataset)) channel.postMessage(location.pathname + location.search); // a room tells its windows
 }

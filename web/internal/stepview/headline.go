@@ -27,6 +27,12 @@ func (u *Run) headline() string {
 	if u.other != nil && !u.trace.Steps[n].Happened() {
 		sentence = u.other.Sentence()
 	}
+	return u.capitalize(sentence)
+}
+
+// capitalize begins a sentence with a capital, unless it begins with the name of a component.
+func (u *Run) capitalize(sentence string) string {
+	s := u.a.Scenario
 	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(sentence, s.TitleOf(c.Key)) }) {
 		return sentence
 	}

@@ -75,7 +75,7 @@ func (u *Run) cleanSentence() string {
 	p := u.preset()
 	start, _ := u.places.Preset(u.a.Scenario, p.Name)
 	if p.Title != "" && start.Step == u.a.Step && start.Setup == u.setup && len(start.Schedule) == u.trace.Len() { // or else it is about another state
-		return strings.TrimSpace(sentences.Title(p.Title) + " " + u.baselineSentence())
+		return strings.TrimSpace(u.capitalize(sentences.Title(p.Title)) + " " + u.baselineSentence())
 	}
 	return cmp.Or(u.baselineSentence(), sentences.BreaksNone)
 }

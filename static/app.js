@@ -6,6 +6,7 @@ import { keyboard, popped } from "./keys.js";
 import { danger, unpreview } from "./beside.js";
 import { play, played, stop } from "./play.js";
 import { unfold } from "./details.js";
+import { keepsOpen, syncFile } from "./file.js";
 import { slide } from "./stage.js";
 import { marks } from "./ask.js";
 import { halt, mark, player, watched } from "./player.js";
@@ -212,7 +213,7 @@ function morph(html) {
     callbacks: {
       // What is equal needs no visit. What a reader has typed, ticked, chosen or opened stays.
       beforeNodeMorphed: (old, now) => !old.isEqualNode(now) && !old.matches?.(typed) && ![...(old.options ?? [])].some((o) => o.selected !== o.defaultSelected),
-      beforeAttributeUpdated: (name, old) => !((name === "open" || name === "name") && old.tagName === "DETAILS"),
+      beforeAttributeUpdated: (name, old, how) => !((name === "open" || name === "name") && old.tagName === "DETAILS" && keepsOpen(old, how)),
       afterNodeMorphed: (old) => [...(old.options ?? [])].forEach((o) => (o.selected = o.defaultSelected)),
     },
   }));
@@ -246,6 +247,7 @@ function settle() {
 // refresh adds what only this browser knows of a page.
 function refresh() {
   unfold();
+  syncFile();
   marks();
   follow();
   result();
@@ -320,7 +322,7 @@ addEventListener("click", (e) => {
 
 addEventListener("submit", (e) => {
   const form = e.target, button = e.submitter;
-  if (!["run", "asking", "turn"].includes(form.id) || !button || button.hasAttribute("formaction")) return; // a file is saved by the browser
+  if (!["run", "asking", "filtering", "turn"].includes(form.id) || !button || button.hasAttribute("formaction")) return; // a file is saved by the browser
   const data = new FormData(form, button);
   if (button.name && !data.has(button.name)) data.set(button.name, button.value); // older browsers leave the button out
   if (button.value !== "set") for (const name of [...data.keys()]) if (name.startsWith("set.")) data.delete(name);

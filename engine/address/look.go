@@ -13,6 +13,11 @@ type Look struct {
 	Key string // a name that is followed through all tables, such as s1; empty: none
 	// Diagram: the run is drawn in the place of the board, with who told whom.
 	Diagram bool
+
+	// These choose what the stage of an opened file shows: n and o in an address.
+	Filter      string // only the variables and fields whose names have one of its words
+	OnlyChanged bool   // only what the step has changed
+	pins        string // see Pinned
 }
 
 // Looks are the values of Look.Run.

@@ -92,6 +92,9 @@ var (
 
 func html(r *run) string {
 	p := offline{sheet: r.sheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
+	if r.at.Scenario.FromFile() {
+		p.Style += static.Content("tree.css")
+	}
 	p.Policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", sum(p.Style), sum(p.Script))
 	texts := texts{&p.Data, map[word]int{}}
 	p.add(texts, r.Run)

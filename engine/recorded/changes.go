@@ -68,14 +68,16 @@ func changedParts(before, after value.Value) []change {
 	return all
 }
 
-// eachValue calls visit with the values that a variable takes in the run, at least once with each.
+// eachValue calls visit with the values that a variable takes in the run, once for each change.
 // For a log with processes it passes the first value, and then one process at a time.
 func (t *Trace) eachValue(variable int, visit func(value.Value)) {
 	visit(t.States[0].Vars[variable].Value)
 	j := t.journal
 	if j == nil {
-		for _, s := range t.States[1:] {
-			visit(s.Vars[variable].Value)
+		for i := 1; i < len(t.States); i++ {
+			if v := t.States[i].Vars[variable].Value; !v.Equal(t.States[i-1].Vars[variable].Value) {
+				visit(v)
+			}
 		}
 		return
 	}

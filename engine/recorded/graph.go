@@ -39,6 +39,7 @@ type atlas struct {
 	versions []version
 	sample   *Trace // some states of all versions: they show which processes there are
 	lanes    lanes  // by which events are told apart
+	casts    func(chosen string) *cast
 	events   []happening
 	before   bool // the first event chooses the first state
 	texts    spec
@@ -153,7 +154,8 @@ func (a *atlas) look() error {
 	if err != nil {
 		return errors.New("the states of this graph have no variables")
 	}
-	a.sample, a.lanes = t, lanesOf(t, "")
+	t.sampled = true
+	a.sample, a.lanes, a.casts = t, lanesOf(t, ""), castsOf(t)
 	for i := range a.versions {
 		v := &a.versions[i]
 		for _, is := range t.States[0].Vars {

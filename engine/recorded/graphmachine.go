@@ -20,18 +20,19 @@ type stroll struct {
 	*atlas
 	in     *version
 	lanes  lanes
+	cast   *cast
 	hidden map[string]bool
 }
 
 // machine makes the machine of a version.
-func (a *atlas) machine(in *version, l lanes, hidden map[string]bool) engine.Machine {
-	s := &stroll{a, in, l, hidden}
+func (a *atlas) machine(in *version, chosen string, hidden map[string]bool) engine.Machine {
+	s := &stroll{a, in, lanesOf(a.sample, chosen), a.casts(chosen), hidden}
 	start := position{-1}
 	if !a.before {
 		start.At = int32(in.Graph.First[0])
 	}
 	return engine.Compile(engine.Model[position]{
-		Init: start, Before: a.before, Actions: s.actions(), Properties: s.properties(), View: s.view,
+		Init: start, Before: a.before, Actions: s.actions(), Properties: s.properties(), View: s.view, Scene: s.scene,
 	})
 }
 
@@ -43,7 +44,7 @@ func (s *stroll) actions() []engine.Action[position] {
 			texts[h.action.Name] = s.texts.named(h.action.Name)
 		}
 		all[i] = engine.Action[position]{
-			Name: h.brief(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: key(h.lane),
+			Name: h.brief(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: key(s.nodeOf(h)),
 			Each: [][]engine.Arg{{{Name: h.arguments(), Title: h.name, Short: fmt.Sprint(i + 1)}}}, Source: texts[h.action.Name],
 			Absent: func(engine.At) string { return s.absent(h) },
 			Unless: func(p *position, _ engine.At) engine.Reason {
@@ -102,9 +103,8 @@ func (s *stroll) step(p *position, h *happening, record *engine.Recorder) {
 	to, _ := s.after(p, h)
 	p.At = int32(to)
 	if record != nil && from >= 0 {
-		for _, m := range s.lanes.sent(changedVars(s.state(s.in, from).Vars, s.state(s.in, to).Vars), h.lane) {
-			record.Message(key(m.From), key(m.To), m.Text)
-		}
+		actor, transits := s.cast.interpret(move{h.action, s.changes(from, to), func() []Var { return s.unpacked(from) }})
+		recordStep(actor, transits, record)
 	}
 }
 

@@ -128,7 +128,7 @@ func (a *atlas) find(t *Trace, last int) {
 // schedule are the events of a way.
 func (a *atlas) schedule(v *version, way []stride) engine.Schedule {
 	s := &stroll{atlas: a, in: v, lanes: a.lanes}
-	events := a.machine(v, a.lanes, nil).Events()
+	events := a.machine(v, "", nil).Events()
 	at := position{-1}
 	if !a.before {
 		at.At, way = int32(way[0].to), way[1:]

@@ -42,8 +42,8 @@ func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
 		}
 		s.Switches = []engine.Switch{version}
 	}
-	s.Settings = a.sample.settings()
-	s.Components = a.sample.components()
+	s.Settings = a.sample.settings(a.casts(""))
+	s.Components = a.sample.components(a.casts(""))
 	s.Build = a.builder()
 	s.Bounds = func(u engine.Setup) string { return states(a.version(u).Graph.Len()) + " in the file" }
 	return s.Ready()
@@ -65,6 +65,6 @@ func (a *atlas) version(u engine.Setup) *version {
 func (a *atlas) builder() func(engine.Setup) engine.Machine {
 	return cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := a.sample.chosen(u)
-		return a.machine(a.version(u), lanesOf(a.sample, chosen), hidden)
+		return a.machine(a.version(u), chosen, hidden)
 	})
 }

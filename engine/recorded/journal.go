@@ -20,7 +20,8 @@ type journal struct {
 
 type journalLine struct {
 	process int
-	fields  []int // that it changes
+	fields  []int         // that it changes
+	records []value.Value // its values that may be messages, even if they repeat the last ones
 }
 
 type journalSlot struct{ field, process int }
@@ -46,6 +47,9 @@ func (j *journal) write(name string, v value.Value) {
 	}
 	state := len(j.lines) - 1
 	line := &j.lines[state]
+	if v.Kind == value.Record {
+		line.records = append(line.records, v)
+	}
 	slot := journalSlot{field, line.process}
 	writes := j.history[slot]
 	switch last := len(writes) - 1; {

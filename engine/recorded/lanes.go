@@ -151,8 +151,3 @@ func (l lanes) split(v value.Value) []value.Value {
 	}
 	return parts
 }
-
-func partOf(v value.Value, name string) value.Value {
-	part, _ := v.Part(name)
-	return part
-}

@@ -3,8 +3,10 @@ package recorded
 import (
 	"fmt"
 	"strings"
+	"sync"
 
 	"interleave/engine"
+	"interleave/engine/scene"
 )
 
 // position is a state of the machine: a place in the run.
@@ -82,19 +84,23 @@ type run struct {
 	trace  *Trace
 	lanes  lanes
 	hidden map[string]bool
-	acting []string
+	cast   *cast
+	log    func() changeLog // of the recorded run; computed when the first state is drawn
 }
 
 // machine makes the machine of a setup.
-func (t *Trace) machine(s *script, l lanes, hidden map[string]bool) engine.Machine {
-	r := &run{script: s, trace: t, lanes: l, hidden: hidden, acting: make([]string, len(t.States))}
-	for i := range t.States {
-		if to, action, more := t.after(i); more {
-			r.acting[i] = l.acting(t.changes(i, to), action)
+func (t *Trace) machine(s *script, l lanes, c *cast, hidden map[string]bool) engine.Machine {
+	r := &run{script: s, trace: t, lanes: l, hidden: hidden, cast: c}
+	r.log = sync.OnceValue(func() changeLog {
+		log := changeLog{}
+		for from := range t.steps() {
+			to, _, _ := t.after(from)
+			log.add(c, from+1, c.trace.changes(from, to))
 		}
-	}
+		return log
+	})
 	return engine.Compile(engine.Model[position]{
-		Actions: r.events(), Properties: t.properties(), View: r.view, Changed: r.changedViews,
+		Actions: r.events(), Properties: t.properties(), View: r.view, Changed: r.changedViews, Scene: r.scene,
 		Names: engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
 	})
 }
@@ -113,8 +119,8 @@ func (t *Trace) after(i int) (to int, a Action, more bool) {
 func (r *run) events() []engine.Action[position] {
 	at := make([]string, len(r.actions))
 	for i, n := range r.next {
-		if n >= 0 {
-			at[n] = r.acting[i]
+		if n >= 0 && at[n] == "" {
+			at[n], _ = r.interpret(i)
 		}
 	}
 	all := make([]engine.Action[position], len(r.actions))
@@ -156,14 +162,29 @@ func (r *run) step(s *position, _ engine.At, record *engine.Recorder) {
 	to, _, _ := r.trace.after(int(from))
 	s.At = int32(to)
 	if record != nil {
-		sent := r.lanes.sent
-		if r.trace.Log {
-			sent = r.lanes.logged
-		}
-		for _, m := range sent(r.trace.changes(int(from), to), r.acting[from]) {
-			record.Message(key(m.From), key(m.To), m.Text)
-		}
+		actor, transits := r.interpret(int(from))
+		recordStep(actor, transits, record)
 	}
+}
+
+// interpret returns who takes the step that leads on from a state, and what happens to messages in it.
+func (r *run) interpret(from int) (actor string, transits []engine.Transit) {
+	t := r.cast.trace
+	to, action, _ := t.after(from)
+	if t.namesProcesses() {
+		actor = r.cast.acting(nil, action)
+		return actor, r.cast.loggedTransits(t.journal.lines[to].records, actor)
+	}
+	return r.cast.interpret(move{action, t.changes(from, to), func() []Var { return t.vars(from) }})
+}
+
+func (r *run) scene(s *position, c scene.Context) scene.Scene {
+	t, from := r.cast.trace, stateBefore(s, c)
+	d := drawing{cast: r.cast, cells: r.lanes, hidden: r.hidden, before: t.vars(from), after: t.vars(int(s.At)), step: c.Step, log: r.log()}
+	if isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At); !isRecorded { // a link has other events
+		d.log = logChanges(r.cast, c, t.changes)
+	}
+	return d.scene()
 }
 
 // properties is the rule that the checker found broken. It is broken where the run ends.

@@ -1,89 +1,207 @@
 package recorded
 
 import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
 	"interleave/engine"
 	"interleave/engine/value"
 )
 
-// Names that specifications give the ends of a message.
+// Names of actions that tell what becomes of a message.
 var (
-	senders   = []string{"from", "src", "source", "sender", "msource", "mfrom"}
-	receivers = []string{"to", "dst", "dest", "destination", "receiver", "mdest", "mto"}
+	receivingName = regexp.MustCompile(`(?i)rec(ei)?v|rcv|handle|deliver|take|consume|process`)
+	faultName     = regexp.MustCompile(`(?i:drop|lost|loss|discard|duplicat|restart|crash|reset|partition)|\blose|Lose`)
 )
 
-// sent are the messages of a step: records with a receiver that have entered a set or a
-// sequence. Without a sender in the record, the acting process has sent it.
-func (l lanes) sent(changes []change, acting string) []engine.Message {
-	var all []engine.Message
-	for _, c := range changes {
-		for _, m := range entered(c.before, c.after) {
-			to := l.end(m.record, receivers)
-			from := l.end(m.record, senders)
-			if to == "" && l.has(m.within) { // the mailbox of a process
-				to = m.within
-			}
-			if from == "" && acting != shared {
-				from = acting
-			}
-			if from != "" && to != "" && from != to {
-				all = append(all, engine.Message{From: from, To: to, Text: m.record.String()})
+// maxCopies is the number of equal messages that one step is shown to send or take.
+const maxCopies = 8
+
+// move is a step from one state to the next, with unpacked variables.
+type move struct {
+	action  Action
+	changes []change
+	before  func() []Var
+}
+
+// recordStep reports who takes a step, and which messages it sends, receives or discards.
+func recordStep(actor string, transits []engine.Transit, r *engine.Recorder) {
+	r.Actor(key(actor))
+	for _, t := range transits {
+		t.From, t.To = key(t.From), key(t.To)
+		r.Transit(t)
+		if t.Phase == engine.Sent && t.From != "" && t.To != "" && t.From != t.To {
+			r.Message(t.From, t.To, t.Text)
+		}
+	}
+}
+
+// interpret returns the process that takes a step, or shared, and what happens to messages in it.
+func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
+	var came, went []letter
+	for _, change := range m.changes {
+		if ch := c.channels[change.name]; ch != nil {
+			in, out := c.exchanged(ch, change)
+			came, went = append(came, in...), append(went, out...)
+		}
+	}
+	came, went = subtractLetters(came, went), subtractLetters(went, came) // some only move to another channel
+	actor = c.actorOf(m, came, went)
+	isFault := faultName.MatchString(m.action.Name) && !receivingName.MatchString(m.action.Name)
+	for _, l := range slices.Concat(went, c.lettersRead(m, actor, slices.Concat(came, went))) {
+		t := newTransit(l, engine.Discarded)
+		if actor != shared && !isFault && (l.to == actor || l.to == "") {
+			t.Phase, t.To = engine.Received, actor
+		}
+		transits = append(transits, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
+	}
+	for _, l := range came {
+		t := newTransit(l, engine.Sent)
+		if l.from == "" && actor != shared && actor != l.to {
+			t.From = actor
+		}
+		transits = append(transits, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
+	}
+	return actor, transits
+}
+
+func newTransit(l letter, phase engine.Phase) engine.Transit {
+	return engine.Transit{Message: engine.Message{From: l.from, To: l.to, Text: l.body.String()}, Phase: phase, Label: labelOf(l.body), ID: l.id()}
+}
+
+// actorOf returns the process that takes a step. The best evidence is PlusCal's pc, then an argument
+// whose own variables change, then the messages.
+func (c *cast) actorOf(m move, came, went []letter) string {
+	if atLabel := c.processAtLabel(m); atLabel != "" {
+		return atLabel
+	}
+	own := c.withoutChannels(m.changes)
+	changed := c.changed(own)
+	for _, arg := range m.action.named() {
+		if slices.Contains(changed, arg) {
+			return arg
+		}
+	}
+	sender, receiver := soleEnd(came, func(l letter) string { return l.from }), soleEnd(went, func(l letter) string { return l.to })
+	switch {
+	case receiver != "" && receivingName.MatchString(m.action.Name):
+		return receiver
+	case sender != "" && !faultName.MatchString(m.action.Name):
+		return sender
+	}
+	return c.acting(own, m.action)
+}
+
+// processAtLabel returns the only process whose pc moves, or else the only one whose pc has the
+// name of the action. It is empty if there is none.
+func (c *cast) processAtLabel(m move) string {
+	if c.pick != "pc" {
+		return ""
+	}
+	found := c.changed(slices.DeleteFunc(slices.Clone(m.changes), func(c change) bool { return c.name != "pc" }))
+	if len(found) == 0 {
+		vars := m.before()
+		for i, label := range c.split(vars[slices.IndexFunc(vars, func(v Var) bool { return v.Name == "pc" })].Value) {
+			if label.Text == m.action.Name {
+				found = append(found, c.names[i])
 			}
 		}
 	}
-	return all
+	if len(found) != 1 {
+		return ""
+	}
+	return found[0]
 }
 
-// logged are the messages that a process sends in a log: a field of it becomes a record with both
-// ends, of which it is the sender.
-func (l lanes) logged(changes []change, acting string) []engine.Message {
-	var all []engine.Message
-	for _, c := range changes {
-		record := partOf(c.after, acting)
-		if record.Kind != value.Record || record.Equal(partOf(c.before, acting)) {
+// soleEnd returns the end that all letters have in common, or "".
+func soleEnd(letters []letter, end func(letter) string) string {
+	if len(letters) == 0 || slices.ContainsFunc(letters, func(l letter) bool { return end(l) != end(letters[0]) }) {
+		return ""
+	}
+	return end(letters[0])
+}
+
+// lettersRead returns the messages that stay in their channel, and that the action has as an argument.
+func (c *cast) lettersRead(m move, actor string, moved []letter) []letter {
+	var read []letter
+	for _, arg := range m.action.named() {
+		if actor == shared || len(c.channels) == 0 || !strings.HasPrefix(arg, "[") {
 			continue
 		}
-		if to := l.end(record, receivers); to != "" && to != acting && l.end(record, senders) == acting {
-			all = append(all, engine.Message{From: acting, To: to, Text: record.String()})
+		body := parsed(arg)
+		if slices.ContainsFunc(moved, func(l letter) bool { return l.body.Equal(body) }) {
+			continue
+		}
+		for _, v := range m.before() {
+			if ch := c.channels[v.Name]; ch != nil {
+				letters, _ := c.letters(ch, v.Value)
+				if i := slices.IndexFunc(letters, func(l letter) bool { return l.body.Equal(body) && cmp.Or(l.to, actor) == actor }); i >= 0 {
+					letters[i].copies = 1
+					read = append(read, letters[i])
+				}
+			}
 		}
 	}
-	return all
+	return read
 }
 
-// end is the process that a record names under one of the names.
-func (l lanes) end(record value.Value, names []string) string {
-	for _, name := range names {
-		if v, ok := record.Part(name); ok && l.has(v.Name()) {
-			return v.Name()
+// exchanged returns the messages that a step adds to a channel, and those that it takes out.
+func (c *cast) exchanged(ch *channel, change change) (came, went []letter) {
+	before, wasChannel := c.letters(ch, change.before)
+	after, isChannel := c.letters(ch, change.after)
+	if !wasChannel || !isChannel {
+		return nil, nil
+	}
+	return subtractLetters(after, before), subtractLetters(before, after)
+}
+
+// subtractLetters returns the copies of messages that the others lack.
+func subtractLetters(letters, others []letter) []letter {
+	if len(others) == 0 {
+		return letters
+	}
+	ids := make([]value.Value, len(others))
+	for i, l := range others {
+		ids[i] = l.identity()
+	}
+	index, copies := value.NewIndex(ids), make([]int, len(others))
+	for i, l := range others {
+		copies[index.Find(ids[i], -1)] += l.copies
+	}
+	var rest []letter
+	for _, l := range letters {
+		if at := index.Find(l.identity(), -1); at >= 0 {
+			common := min(l.copies, copies[at])
+			l.copies, copies[at] = l.copies-common, copies[at]-common
+		}
+		if l.copies > 0 {
+			rest = append(rest, l)
 		}
 	}
-	return ""
+	return rest
 }
 
-type message struct {
-	record value.Value
-	within string // key of the part that it has entered
+// identity is the message with its ends as one value, which is equal whatever the order of its fields.
+func (l letter) identity() value.Value {
+	return value.List(value.Sequence, value.Of(value.Text, l.from), value.Of(value.Text, l.to), l.body)
 }
 
-// entered are the records that a value has and did not have, one or two levels deep.
-func entered(before, after value.Value) []message {
-	if after.Kind == value.Set || after.Kind == value.Sequence {
-		return fresh(before, after, "")
-	}
-	var all []message
-	for _, part := range changedParts(before, after) {
-		key, was, is := part.name, part.before, part.after
-		if is.Kind == value.Set || is.Kind == value.Sequence {
-			all = append(all, fresh(was, is, key)...)
+// loggedTransits returns the messages of a line of a log: its records with both ends, of which its
+// process is one.
+func (c *cast) loggedTransits(records []value.Value, actor string) []engine.Transit {
+	var all []engine.Transit
+	for _, body := range records {
+		from, to := c.endsOf(body, senderFields), c.endsOf(body, receiverFields)
+		if len(from) != 1 || len(to) != 1 || from[0] == to[0] {
+			continue
 		}
-	}
-	return all
-}
-
-func fresh(before, after value.Value, within string) []message {
-	var all []message
-	for _, item := range value.Subtract(after.Items, before.Items) {
-		if item.Kind == value.Record {
-			all = append(all, message{item, within})
+		switch l := (letter{from: from[0], to: to[0], body: body}); actor {
+		case l.from:
+			all = append(all, newTransit(l, engine.Sent))
+		case l.to:
+			all = append(all, newTransit(l, engine.Received))
 		}
 	}
 	return all

@@ -14,9 +14,10 @@ import (
 // scenario is the run as the pages know it.
 func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error) {
 	last, events := t.States[len(t.States)-1], newScript(t, texts)
+	casts := castsOf(t)
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.chosen(u)
-		return t.machine(events, lanesOf(t, chosen), hidden)
+		return t.machine(events, lanesOf(t, chosen), casts(chosen), hidden)
 	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
@@ -24,7 +25,7 @@ func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error
 		Impact:   fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
 		Origin:   engine.OriginTrace,
 		Mechanic: t.Note,
-		Settings: t.settings(),
+		Settings: t.settings(casts("")),
 		Build:    build,
 		Bounds:   func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
@@ -37,7 +38,7 @@ func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error
 		}
 		s.Numbers = append(s.Numbers, t.States[i].Number)
 	}
-	s.Components = t.components()
+	s.Components = t.components(casts(""))
 	ready, err := s.Ready()
 	if err != nil {
 		return nil, err
@@ -47,10 +48,10 @@ func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error
 }
 
 // components lists everything that is a process in some setup, the likeliest first.
-func (t *Trace) components() []engine.Component {
+func (t *Trace) components(guess *cast) []engine.Component {
 	var all []engine.Component
 	known := map[string]bool{}
-	for _, names := range append([][]string{lanesOf(t, "").names}, t.keys...) {
+	for _, names := range append([][]string{guess.names, lanesOf(t, "").names}, t.keys...) {
 		for _, name := range names {
 			if !known[name] {
 				known[name] = true
@@ -110,14 +111,15 @@ func (t *Trace) chosen(u engine.Setup) (columns string, hidden map[string]bool) 
 }
 
 // settings are what a reader can choose: what the columns are, and what is hidden.
-func (t *Trace) settings() []engine.Switch {
-	auto := lanesOf(t, "")
+func (t *Trace) settings(auto *cast) []engine.Switch {
 	note := "the file names no process"
 	if auto.pick != "" {
 		note = "the keys of " + auto.pick
+	} else if len(auto.names) > 0 {
+		note = "the senders and receivers of messages"
 	}
-	columns := engine.Switch{Key: "lanes", Title: "columns", Choices: []engine.Option{
-		{Key: "auto", Title: "found in the file", Note: note}, {Key: "none", Title: "one for everything"},
+	columns := engine.Switch{Key: "lanes", Title: "processes", Choices: []engine.Option{
+		{Key: "auto", Title: "found in the file", Note: note}, {Key: "none", Title: "no processes"},
 	}}
 	var all []engine.Switch
 	for i, v := range t.States[0].Vars {
@@ -131,6 +133,23 @@ func (t *Trace) settings() []engine.Switch {
 		all = append(all, engine.Switch{Key: hideKey(i, v.Name), Title: "hide " + v.Name, Choices: choices})
 	}
 	return append([]engine.Switch{columns}, all...)
+}
+
+// Variable is a variable of an opened file.
+type Variable struct {
+	Name    string
+	HideKey string // the setting that hides it when it is "on"
+}
+
+// Variables lists the variables of a scenario that was opened from a file, in the order of the file.
+func Variables(s *engine.Scenario) []Variable {
+	var all []Variable
+	for _, setting := range s.Settings {
+		if name, ok := strings.CutPrefix(setting.Title, "hide "); ok && s.FromFile() {
+			all = append(all, Variable{name, setting.Key})
+		}
+	}
+	return all
 }
 
 func laneKey(i int, name string) string { return fmt.Sprintf("by%d%s", i+1, slug(name)) }

@@ -21,6 +21,7 @@ type Trace struct {
 	Ends    End
 	keys    [][]string // of each variable that has the same in all states
 	journal *journal   // has the values of a log, whose states after the first have no Vars
+	sampled bool       // its states are a sample of a graph, and do not follow each other
 	ahead   int        // steps of the scenario that come before the first state
 	Log     bool       // it is the log of a program, which no checker has judged
 	Note    string     // what was taken for processes and events in a log, as sentences

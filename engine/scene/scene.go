@@ -70,6 +70,7 @@ const (
 	Regular Size = iota
 	Narrow       // half as wide, for a replica of which little is shown
 	Outside      // a strip above the others, for a client or a manager; its places must be values
+	Wide         // a row of its own under the others, for what they share
 )
 
 // Place is a part of a node that holds items: a log, a queue, a cache or one value.

@@ -3,7 +3,7 @@ package scene
 // Tree is a nested value of a recorded state, laid out and marked with what its step has changed.
 type Tree struct {
 	Layout  Layout
-	Key     string // its field, key or position in the value around it
+	Key     string // its field, key or position in the value around it; at the root, its variable
 	Text    string // the value of a leaf, or the summary of a value that folds
 	Was     string // the value before the step, if it was replaced
 	Change  Change
@@ -12,6 +12,9 @@ type Tree struct {
 	Open    bool   // it folds, and is open at first
 	Route   string // of a message: "s1 → s2"
 	Copies  int    // of a message in a bag, if there are several
+	From    string // of a message: the key of the node that has sent it
+	Width   int    // the letters that each slot of a sequence has room for
+	Lines   int    // the lines of each slot of a sequence, or the messages that mail has room for
 	Free    int    // the empty slots behind the members of a sequence
 	Skipped int    // the members before this one that are left out
 	More    int    // the members at the end that are left out

@@ -20,6 +20,8 @@ type Diagram struct {
 	// after this step. -1: it has not.
 	Loop int
 	Last int // the last step of the run
+
+	Flights []Flight // messages that take time; their steps have no Arrows
 }
 
 // Step is a column.
@@ -61,11 +63,13 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 		step := Step{N: n, Lane: slices.Index(d.Lanes, e.Component), Brief: t.Words(n).Brief, Sign: e.Sign, Missed: !s.Happened(), Forks: forks[n]}
 		step.Breaking = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
 		for _, m := range s.Effects.Messages {
-			step.send(slices.Index(d.Lanes, m.From), slices.Index(d.Lanes, m.To), m.Text)
+			if len(s.Effects.Transits) == 0 {
+				step.send(slices.Index(d.Lanes, m.From), slices.Index(d.Lanes, m.To), m.Text)
+			}
 		}
 		d.Steps = append(d.Steps, step)
 	}
-	d.Rows = rows(t, max(1, from), to)
+	d.Rows, d.Flights = rows(t, max(1, from), to), flights(t, d.Lanes, max(1, from), to)
 	for i, lane := range d.Lanes {
 		for _, c := range components {
 			if c.Key == lane {
@@ -106,6 +110,11 @@ func lanes(components []engine.Component, t engine.Trace) []string {
 		for _, m := range t.Steps[n].Effects.Messages {
 			take(m.From)
 			take(m.To)
+		}
+		for _, m := range t.Steps[n].Effects.Transits {
+			if m.From != "" {
+				take(m.From)
+			}
 		}
 	}
 	var all []string

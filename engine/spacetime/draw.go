@@ -57,6 +57,9 @@ func (d Diagram) Draw() Picture {
 	names.text(0, p.foot+16, "word", "step")
 	p.bands(high)
 	p.lanes()
+	for _, f := range d.Flights {
+		p.flight(f)
+	}
 	for i, s := range d.Steps {
 		p.step(i, s)
 	}

@@ -34,25 +34,31 @@ func (s span) center() float64 { return (s.left + s.right) / 2 }
 
 func newLayout(nodes []scene.Node) layout {
 	l := layout{spans: map[string]span{}}
-	var inside []scene.Node
+	var inside, wide []scene.Node
 	for _, node := range nodes {
-		if node.Size == scene.Outside {
+		switch node.Size {
+		case scene.Outside:
 			l.strip = append(l.strip, node)
-		} else {
+		case scene.Wide:
+			wide = append(wide, node)
+		default:
 			inside = append(inside, node)
 		}
 	}
 	l.measure(stripTier, tier{nodes: l.strip})
-	if len(inside) == 0 {
-		return l
+	if len(inside) > 0 {
+		l.addTiers(inside, ceilDiv(len(inside), ceilDiv(len(inside), maxTierNodes)))
 	}
-	perTier := ceilDiv(len(inside), ceilDiv(len(inside), maxTierNodes))
-	for row := range slices.Chunk(inside, perTier) {
+	l.addTiers(wide, 1)
+	return l
+}
+
+func (l *layout) addTiers(nodes []scene.Node, perTier int) {
+	for row := range slices.Chunk(nodes, perTier) {
 		t := tier{nodes: row, blanks: perTier - len(row)}
 		l.measure(len(l.tiers), t)
 		l.tiers = append(l.tiers, t)
 	}
-	return l
 }
 
 // measure records the spans of a tier's nodes. The weights are those of stage.css.

@@ -21,6 +21,7 @@ type Stage struct {
 	before   scene.Scene // against which changes are marked
 	actor    string      // the component of the step's event
 	messages []engine.Message
+	pending  map[[2]string]bool // the routes of messages that have not arrived
 }
 
 // Options say how a stage is rendered. The zero value gives the whole drawing without controls.
@@ -40,6 +41,13 @@ type Options struct {
 	Head, Foot func(scene.Node) templ.Component
 	// Attrs returns more attributes for the element of an item.
 	Attrs func(scene.Item) templ.Attributes
+
+	// Tools returns the controls of a place with a tree, and Since the link to the step that last
+	// changed a value in it.
+	Tools func(scene.Place) templ.Component
+	Since func(step int) templ.Component
+	// OmitsEdits is for a page that lists the changes of the step itself. See [Edits].
+	OmitsEdits bool
 }
 
 // New draws a step of a run, and marks what has changed since an earlier step. The trace should be
@@ -52,6 +60,9 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
 		st.actor, st.messages = t.Event(step).Component, now.Effects.Messages
+		if len(now.Effects.Transits) > 0 {
+			st.messages, st.pending = inTransit(t, step)
+		}
 	}
 	if !st.Scene.HasFlag(scene.Harm) {
 		flagCells(st.Scene, t.Steps[step].Verdicts)

@@ -25,6 +25,7 @@ type wire struct {
 	x1, y1, lane, x2, y2 float64
 	label                string
 	anchor               string // of the label: "start", "middle" or "end"
+	isPending            bool   // the message has been sent, and has not arrived
 }
 
 // route is all messages of a step from one node to another.
@@ -56,7 +57,7 @@ func (r *renderer) wires(l layout, tier int) []wire {
 		from, hasSender := l.spans[route.from]
 		to, hasReceiver := l.spans[route.to]
 		touches := func(s span, exists bool) bool { return exists && max(s.tier, 0) == tier }
-		text := strings.Join(route.texts, ", ")
+		text, drawn := strings.Join(route.texts, ", "), len(all)
 		switch leaves, enters := touches(from, hasSender), touches(to, hasReceiver); {
 		case route.from == route.to:
 		case leaves && enters:
@@ -69,6 +70,9 @@ func (r *renderer) wires(l layout, tier int) []wire {
 			all = append(all, straight(from.center()+wireShift, gutterBottom, "to "+r.titleOf(route.to)+": "+text))
 		case enters && to.tier != stripTier:
 			all = append(all, straight(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text))
+		}
+		if len(all) > drawn {
+			all[drawn].isPending = r.pending[[2]string{route.from, route.to}]
 		}
 	}
 	return all

@@ -85,11 +85,12 @@ type Piece struct {
 // boards are the components with their values: first those of which there are several, side by side.
 func (u *Run) boards() []Board {
 	var several, alone []Board
+	before := cellsByKey(u.before)
 	for _, kind := range u.after.Kinds() {
 		panels, rows := u.after.Aligned(kind)
 		b := Board{Panels: panels}
 		for _, r := range rows {
-			if row := u.row(panels, r); !u.foretells(r.Cells[0]) && u.isListed(row) {
+			if row := u.row(panels, r, before); !u.foretells(r.Cells[0]) && u.isListed(row) {
 				b.Rows = append(b.Rows, row)
 			}
 		}
@@ -104,6 +105,14 @@ func (u *Run) boards() []Board {
 	return append(several, alone...)
 }
 
+func cellsByKey(v engine.View) map[string]engine.Cell {
+	cells := map[string]engine.Cell{}
+	for c := range v.Cells() {
+		cells[c.Full()] = *c.Cell
+	}
+	return cells
+}
+
 // isListed reports whether the address asks for a row. It may ask only for those of a name that is
 // followed, or for those in which two runs differ.
 func (u *Run) isListed(r Row) bool {
@@ -116,11 +125,11 @@ func (u *Run) isListed(r Row) bool {
 	return true
 }
 
-func (u *Run) row(panels []engine.Panel, r engine.Row) Row {
+func (u *Run) row(panels []engine.Panel, r engine.Row, before map[string]engine.Cell) Row {
 	row := Row{Row: r}
 	for i, c := range r.Cells {
 		key := panels[i].Key + "/" + r.Key
-		row.Shown = append(row.Shown, u.cell(key, c))
+		row.Shown = append(row.Shown, u.cell(key, c, before))
 	}
 	if u.other != nil { // what matters is whether the runs differ
 		row.Differs = slices.ContainsFunc(row.Shown, func(c Cell) bool { return u.apart[c.Key] })
@@ -129,12 +138,12 @@ func (u *Run) row(panels []engine.Panel, r engine.Row) Row {
 }
 
 // cell is one value, with what this step did to it.
-func (u *Run) cell(key string, c engine.Cell) Cell {
+func (u *Run) cell(key string, c engine.Cell, before map[string]engine.Cell) Cell {
 	p := Cell{Key: key, Ask: u.isCondition(key, c), Broken: u.red[key]}
 	if n := u.last[key]; n <= u.from {
 		p.Last = n
 	}
-	old, was := u.before.Cell(key)
+	old, was := before[key]
 	if !was {
 		old = c
 	}

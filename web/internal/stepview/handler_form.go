@@ -71,6 +71,9 @@ func applyMove(a address.Address, form url.Values) (address.Address, error) {
 	default:
 		to, ok := applyStepMove(a, verb, value)
 		if !ok {
+			to, ok = applyVariableMove(a, verb, value, form.Get("filter"))
+		}
+		if !ok {
 			return a, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 				Sentence: fmt.Sprintf("to is where a form leads, such as k.3 or e.a1, not %s.", engine.Quote(form.Get("to")))}
 		}

@@ -42,7 +42,7 @@ type Page struct {
 // Page decides what the page of the state shows. link is its whole address.
 func (u *Run) Page(link string, short page.ShortForm) Page {
 	can, cannot := u.choices()
-	p := Page{Run: u, Frame: u.places.Frame(u.title(), steppingSheets...), Share: u.Share(link, short), Notices: u.notices(), Next: u.events(can), cannot: cannot, Query: u.query()}
+	p := Page{Run: u, Frame: u.places.Frame(u.title(), u.sheets()...), Share: u.Share(link, short), Notices: u.notices(), Next: u.events(can), cannot: cannot, Query: u.query()}
 	p.Boards = u.joined().boards()
 	if c, ok := u.a.Plays(); ok {
 		p.pose(c)

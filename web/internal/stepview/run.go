@@ -59,7 +59,11 @@ func newSingleRun(p *places.Places, r *replays.Cache, a address.Address, second 
 	u := &Run{places: p, replays: r, onFailure: note, a: a, setup: setup, second: second, m: t.Machine, analysis: run, trace: t, after: t.View(a.Step), from: max(0, a.Step-1), red: map[string]bool{}}
 	u.searchSummary = func(engine.Setup) page.SearchSummary { return page.SearchSummary{} }
 	u.before = t.View(u.from)
-	u.last = r.LastChanges(setup, a.Schedule, a.Step)
+	if a.Scenario.FromFile() {
+		u.last = u.lastChangesOnStage()
+	} else {
+		u.last = r.LastChanges(setup, a.Schedule, a.Step)
+	}
 	for _, v := range u.analysis.Violations(a.Step) {
 		for _, key := range v.Cells {
 			u.red[key] = true

@@ -59,6 +59,9 @@ func (p Page) stageOf(u *Run) templ.Component {
 			return u.follows(cell)
 		}
 	}
+	if u.a.Scenario.FromFile() {
+		p.applyChoices(u, &drawn, &o)
+	}
 	return drawn.Render(o)
 }
 

@@ -1,0 +1,65 @@
+package e2e_test
+
+import (
+	"testing"
+)
+
+// openFile opens a file of testdata from the page that takes files.
+func openFile(t *testing.T, s scripting, name string) *tab {
+	t.Helper()
+	tb := newTab(t, s)
+	tb.open(common(t) + "/import")
+	tb.choose("[type=file]", name)
+	tb.click("button.main")
+	tb.wait(".file")
+	settled(tb, s)
+	return tb
+}
+
+func TestChangeIsInView(t *testing.T) {
+	t.Parallel()
+	tb := openFile(t, scriptOn, "drawn/ledger.out")
+	says(t, tb, ".paths", "book[k1][9]:", "total: 8 → 9")
+	for _, size := range [][2]int{{1440, 900}, {1280, 720}, {390, 844}} {
+		tb.size(size[0], size[1])
+		want(t, "whether every change is in view", eval[bool](tb, `[...document.querySelectorAll(".paths ins")].every((ins) => {
+			const box = [...ins.getClientRects()].at(-1);
+			return document.elementFromPoint(box.left + 2, box.bottom - 2) === ins;
+		})`), true)
+		want(t, "whether the page scrolls sideways", eval[bool](tb, "board.scrollWidth > board.clientWidth"), false)
+	}
+	axe(t, tb)
+}
+
+func TestValuesOpenAlongTheChange(t *testing.T) {
+	t.Parallel()
+	tb := openFile(t, scriptOn, "drawn/ledger.out")
+	const open = `[...document.querySelectorAll(".cells>li>.branch[open]>summary>.field")].map((key) => key.textContent).join()`
+	want(t, "the open entries", eval[string](tb, open), "9")
+	tb.click(".cells>li:nth-child(2) summary")
+	tb.click(`.steplist [data-step="5"]`)
+	tb.wait(`#view[data-step="5"]`)
+	want(t, "the open entries, with the reader's own", eval[string](tb, open), "2,5")
+}
+
+func TestChooseVariables(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := openFile(t, s, "drawn/raft-handwritten.out")
+		const places = `[...document.querySelectorAll("[data-node=s1] .var")].map((place) => place.dataset.variable).join()`
+		tb.click("#variables summary")
+		tb.click(`#variables [aria-label="pin commitIndex"]`)
+		tb.wait(`#variables [aria-label="pin commitIndex"][aria-pressed=true]`)
+		tb.fill("#filter", "votedFor")
+		if s == scriptOff {
+			tb.click("#filtering button")
+		}
+		tb.wait(`#filtering[data-filter=votedFor]`)
+		want(t, "the variables of s1", eval[string](tb, places), "commitIndex,votedFor")
+		tb.click("[data-node=s1] [data-variable=commitIndex] .last")
+		tb.wait(`#view[data-step="11"]`)
+		says(t, tb, ".paths", "commitIndex[s1]: 0 → 2")
+		tb.reload()
+		want(t, "the variables behind the link", eval[string](tb, places), "commitIndex,votedFor")
+	})
+}

@@ -1,0 +1,82 @@
+package address
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+)
+
+// MaxFilter is the length of the longest filter of an address, in bytes.
+const MaxFilter = 100
+
+// onlyChanged is the word in o for [Look.OnlyChanged].
+const onlyChanged = "changed"
+
+// Pinned returns the numbers of the pinned variables in ascending order. The first variable of a
+// file is 1.
+func (l Look) Pinned() []int {
+	var numbers []int
+	for word := range strings.SplitSeq(l.pins, ".") {
+		if n, err := strconv.Atoi(word); err == nil {
+			numbers = append(numbers, n)
+		}
+	}
+	return numbers
+}
+
+// WithPinned returns the look with exactly these variables pinned.
+func (l Look) WithPinned(numbers []int) Look {
+	var words []string
+	for _, n := range slices.Compact(slices.Sorted(slices.Values(numbers))) {
+		words = append(words, strconv.Itoa(n))
+	}
+	l.pins = strings.Join(words, ".")
+	return l
+}
+
+// WithFilter returns the look with a filter as somebody has typed it, cut to [MaxFilter].
+func (l Look) WithFilter(text string) Look {
+	text = strings.Join(strings.Fields(text), " ")
+	l.Filter = strings.TrimSpace(strings.ToValidUTF8(text[:min(len(text), MaxFilter)], ""))
+	return l
+}
+
+// readFilter reads n, as a link has it or as somebody has typed it.
+func (a *Address) readFilter(n string) error {
+	if text, ok := unspelled(n); ok {
+		n = text
+	}
+	a.Look = a.Look.WithFilter(n)
+	return nil
+}
+
+// readShown reads o: the word changed, and the numbers of the pinned variables.
+func (a *Address) readShown(o string) error {
+	if o == "" {
+		return nil
+	}
+	var numbers []int
+	for word := range strings.SplitSeq(o, ".") {
+		n, err := strconv.Atoi(word)
+		switch {
+		case word == onlyChanged:
+			a.Look.OnlyChanged = true
+		case err != nil || n < 1:
+			return malformed(a.Scenario, "o has the word changed and the numbers of pinned variables, as in changed.2.5, not %s.", engine.Quote(o))
+		default:
+			numbers = append(numbers, n)
+		}
+	}
+	a.Look = a.Look.WithPinned(numbers)
+	return nil
+}
+
+// shown is o.
+func (l Look) shown() string {
+	if l.OnlyChanged {
+		return strings.TrimSuffix(onlyChanged+"."+l.pins, ".")
+	}
+	return l.pins
+}

@@ -1,0 +1,162 @@
+package recorded
+
+import (
+	"slices"
+	"strconv"
+
+	"interleave/engine/scene"
+	"interleave/engine/value"
+)
+
+// maxShift is the number of members that a step is seen to take from the front of a sequence.
+const maxShift = 8
+
+// member is a member of a value before and after a step. One side has no value if it came or went.
+type member struct {
+	key           value.Value // its field, key or position; no value in a set
+	before, after value.Value
+}
+
+func (m member) change() scene.Change {
+	switch {
+	case m.before.Equal(m.after):
+		return scene.Unchanged
+	case m.before.Kind == value.None:
+		return scene.Added
+	case m.after.Kind == value.None:
+		return scene.Removed
+	case areComparable(m.before, m.after):
+		return scene.ChangedInside
+	}
+	return scene.Replaced
+}
+
+// shown returns the value that is drawn: the old one only if it has gone.
+func (m member) shown() value.Value {
+	if m.after.Kind == value.None {
+		return m.before
+	}
+	return m.after
+}
+
+// texts returns the value before and after the step in short. They differ if the values do.
+func (m member) texts(limit int) (before, after string) {
+	before, after = summarize(m.before, limit), summarize(m.after, limit)
+	if before == after && !m.before.HasMembers() && m.before.Kind != m.after.Kind { // 1 and "1"
+		return m.before.String(), m.after.String()
+	}
+	return before, after
+}
+
+// areComparable reports whether two values can be compared member by member. TLC prints a function
+// as a sequence, a record or a map, whichever fits its keys.
+func areComparable(a, b value.Value) bool {
+	return a.HasMembers() && b.HasMembers() && (a.Kind == value.Set) == (b.Kind == value.Set)
+}
+
+// align pairs the members of two comparable values.
+func align(before, after value.Value) []member {
+	if before.Kind == value.Sequence && after.Kind == value.Sequence {
+		return alignPositions(before.Items, after.Items)
+	}
+	was, is := keysOf(before), keysOf(after)
+	index, isKept := value.NewIndex(was), make([]bool, len(was))
+	all := make([]member, len(is))
+	for i, k := range is {
+		all[i] = member{key: k, after: after.Items[i]}
+		if at := index.Find(k, i); at >= 0 {
+			all[i].before, isKept[at] = before.Items[at], true
+		}
+	}
+	for i, k := range was {
+		if !isKept[i] {
+			all = append(all, member{key: k, before: before.Items[i]})
+		}
+	}
+	if after.Kind == value.Set {
+		for i := range all {
+			all[i].key = value.Value{}
+		}
+	}
+	return all
+}
+
+// keysOf returns what identifies each member of a value.
+func keysOf(v value.Value) []value.Value {
+	switch v.Kind {
+	case value.Set:
+		return v.Items
+	case value.Sequence:
+		keys := make([]value.Value, len(v.Items))
+		for i := range keys {
+			keys[i] = positionKey(i)
+		}
+		return keys
+	}
+	return v.Keys
+}
+
+func positionKey(i int) value.Value { return value.Of(value.Number, strconv.Itoa(i+1)) }
+
+// alignPositions pairs members by position, unless the sequence is a queue that has lost its head.
+func alignPositions(before, after []value.Value) []member {
+	startsWith := func(long, short []value.Value) bool {
+		return len(short) <= len(long) && slices.EqualFunc(long[:len(short)], short, value.Value.Equal)
+	}
+	var all []member
+	if len(before) != len(after) && !startsWith(after, before) && !startsWith(before, after) {
+		for shift := 1; shift < len(before) && shift <= maxShift; shift++ {
+			if startsWith(after, before[shift:]) {
+				for i, head := range before[:shift] {
+					all = append(all, member{key: positionKey(i), before: head})
+				}
+				before = before[shift:]
+				break
+			}
+		}
+	}
+	for i := range max(len(before), len(after)) {
+		m := member{key: positionKey(i)}
+		if i < len(before) {
+			m.before = before[i]
+		}
+		if i < len(after) {
+			m.after = after[i]
+		}
+		all = append(all, m)
+	}
+	return all
+}
+
+// selector returns what a path appends for a member of a value: ".term", "[s2]", or nothing in a set.
+func (c *cast) selector(parent value.Value, m member) string {
+	switch {
+	case m.key.Kind == value.None:
+		return ""
+	case parent.Kind == value.Record && !c.isFunction(parent):
+		return "." + m.key.Text
+	}
+	return "[" + summarizeMembers(m.key, maxSummary) + "]"
+}
+
+// appendEdits appends the smallest changes inside a value, each with its path.
+func (c *cast) appendEdits(edits []scene.Edit, at scene.Edit, m member) []scene.Edit {
+	switch at.Change = m.change(); at.Change {
+	case scene.Unchanged:
+		return edits
+	case scene.ChangedInside:
+		for _, inner := range align(m.before, m.after) {
+			if !inner.before.Equal(inner.after) {
+				edits = c.appendEdits(edits, scene.Edit{Variable: at.Variable, Path: at.Path + c.selector(m.after, inner)}, inner)
+			}
+		}
+		return edits
+	case scene.Added:
+		at.After = summarize(m.after, maxEditText)
+	case scene.Removed:
+		at.Before = summarize(m.before, maxEditText)
+	default:
+		at.Before, at.After = m.texts(maxEditText)
+	}
+	return append(edits, at)
+}

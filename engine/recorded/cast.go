@@ -1,0 +1,234 @@
+package recorded
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+
+	"interleave/engine/value"
+)
+
+// Limits on processes for which there is little evidence.
+const (
+	maxGuessedProcesses = 64 // keys of a single map
+	maxSilentProcesses  = 8  // that have no variables, and only occur in messages
+)
+
+// cast is the best guess at the processes of a file and at the variables that carry their
+// messages. It decides the drawing and the messages. Cells and events are named by [lanesOf].
+type cast struct {
+	lanes
+	trace    *Trace // with wrappers unpacked
+	wrappers wrappers
+	parts    map[spot]bool           // the variables that each process has; empty for a log with processes
+	owners   map[string]bool         // the processes that have any
+	channels map[string]*channel     // by variable
+	forms    func() map[string]*form // by variable; computed when the first state is drawn
+}
+
+// newCast finds the processes of a trace. chosen is the variable whose keys a reader has made the
+// processes, "none", or empty.
+func newCast(t *Trace, chosen string) *cast {
+	c := &cast{wrappers: findWrappers(t, chosen), channels: map[string]*channel{}}
+	c.trace = c.wrappers.unpackTrace(t)
+	switch {
+	case chosen == "none" || t.namesProcesses():
+		c.lanes = lanesOf(t, chosen)
+	case chosen != "":
+		c.lanes = c.trace.placeVariables(lanesOf(c.trace, chosen).names, chosen)
+	default:
+		c.lanes = c.trace.placeVariables(c.trace.guessProcesses())
+	}
+	if len(c.names) > 0 && !t.namesProcesses() {
+		c.findParts()
+		c.findChannels()
+	}
+	c.forms = sync.OnceValue(c.measureForms)
+	return c
+}
+
+func (c *cast) findParts() {
+	c.parts, c.owners = map[spot]bool{}, map[string]bool{}
+	for i, v := range c.trace.States[0].Vars {
+		if !c.of[v.Name] {
+			continue
+		}
+		for _, process := range c.trace.keys[i] {
+			c.parts[spot{variable: v.Name, process: process}], c.owners[process] = true, true
+		}
+	}
+}
+
+// castsOf returns a function that finds the cast for a choice of the reader. It remembers the guess.
+func castsOf(t *Trace) func(chosen string) *cast {
+	guess := newCast(t, "")
+	return func(chosen string) *cast {
+		if chosen == "" {
+			return guess
+		}
+		return newCast(t, chosen)
+	}
+}
+
+// candidate is a set of keys that may be processes.
+type candidate struct {
+	names     []string
+	variables []Var // that have these keys, in the first state
+	score     int   // 0: they are no processes
+	standsOut bool  // they are processes even beside others
+}
+
+// evidence is what a trace says about names, apart from the variables that have them as keys.
+type evidence struct {
+	arguments, firstArguments map[string]bool
+	ends                      map[string]bool // senders and receivers of messages
+}
+
+// guessProcesses returns the processes, and the variable that shows most clearly which they are.
+func (t *Trace) guessProcesses() (names []string, pick string) {
+	e := evidence{arguments: t.arguments(), firstArguments: map[string]bool{}, ends: t.messageEnds()}
+	for _, s := range t.States {
+		if args := s.Action.named(); len(args) > 0 {
+			e.firstArguments[args[0]] = true
+		}
+	}
+	known := map[string]bool{}
+	for _, c := range t.candidates(e) {
+		overlaps := slices.ContainsFunc(c.names, func(name string) bool { return known[name] })
+		if pick != "" && (isNumber(c.names[0]) || !c.standsOut && !overlaps) {
+			continue
+		}
+		pick = cmp.Or(pick, c.variables[0].Name)
+		for _, name := range c.names {
+			if !known[name] {
+				known[name], names = true, append(names, name)
+			}
+		}
+	}
+	silent := slices.DeleteFunc(slices.Sorted(maps.Keys(e.ends)), func(name string) bool { return known[name] || isNumber(name) || isNobody(name) })
+	if len(silent) <= maxSilentProcesses {
+		names = append(names, silent...)
+	}
+	return names, pick
+}
+
+// candidates returns the sets of keys that look like processes, the likeliest first.
+func (t *Trace) candidates(e evidence) []*candidate {
+	var all []*candidate
+	sets, _ := t.keySets()
+	bySet := map[string]*candidate{}
+	for i, v := range t.States[0].Vars {
+		if len(t.keys[i]) == 0 || slices.ContainsFunc(v.Value.Keys, value.Value.HasMembers) {
+			continue
+		}
+		c := bySet[sets[i]]
+		if c == nil {
+			c = &candidate{names: t.keys[i]}
+			bySet[sets[i]], all = c, append(all, c)
+		}
+		if c.variables = append(c.variables, v); v.Name == "pc" {
+			c.variables[0], c.variables[len(c.variables)-1] = v, c.variables[0]
+		}
+	}
+	for _, c := range all {
+		c.weigh(e)
+	}
+	all = slices.DeleteFunc(all, func(c *candidate) bool { return c.score == 0 })
+	slices.SortStableFunc(all, func(a, b *candidate) int { return b.score - a.score })
+	return all
+}
+
+// weigh sets the score. TLC prints a function on strings like a record, and one on 1..n like a
+// sequence, so these need more evidence than a map.
+func (c *candidate) weigh(e evidence) {
+	isAmong := func(set map[string]bool) bool {
+		return slices.ContainsFunc(c.names, func(name string) bool { return set[name] })
+	}
+	first, sharing := c.variables[0], len(c.variables)
+	isPlausible := len(c.names) > 1 && len(c.names) <= maxGuessedProcesses && !isNumber(c.names[0])
+	isMixed := slices.ContainsFunc(c.variables, func(v Var) bool { return v.Value.Kind != value.Map && !isUniform(v.Value) })
+	switch {
+	case first.Name == "pc":
+		c.score = sharing + 1000
+	case isAmong(e.ends):
+		c.score = sharing + 20
+	case isAmong(e.arguments):
+		c.score = sharing + 10
+	case sharing > 1 && (!isMixed || areNumbered(c.names)), isPlausible && (first.Value.Kind == value.Map || areNumbered(c.names)):
+		c.score = sharing
+	}
+	c.standsOut = sharing > 1 || isAmong(e.ends) || isAmong(e.firstArguments)
+}
+
+// placeVariables returns the processes with the variables whose keys are all processes.
+func (t *Trace) placeVariables(names []string, pick string) lanes {
+	l := newLanes(names, pick)
+	numbers := 0
+	for _, name := range names {
+		if isNumber(name) {
+			numbers++
+		}
+	}
+	pc := slices.IndexFunc(t.States[0].Vars, func(v Var) bool { return v.Name == "pc" })
+	for i, v := range t.States[0].Vars {
+		fits := len(t.keys[i]) > 0 && !slices.ContainsFunc(t.keys[i], func(name string) bool { return !l.has(name) })
+		if fits && v.Value.Kind == value.Sequence && len(t.keys[i]) < numbers { // it may as well be a tuple
+			fits = pc >= 0 && t.changesWith(i, pc)
+		}
+		l.of[v.Name] = fits
+	}
+	return l
+}
+
+// changesWith reports whether a variable changes, and only at keys at which pc changes in that step.
+func (t *Trace) changesWith(variable, pc int) bool {
+	if t.journal != nil {
+		return false
+	}
+	changes := false
+	for i := 1; i < len(t.States); i++ {
+		before, after := t.States[i-1].Vars, t.States[i].Vars
+		parts := changedParts(before[variable].Value, after[variable].Value)
+		if len(parts) == 0 {
+			continue
+		}
+		moved := changedParts(before[pc].Value, after[pc].Value)
+		if len(parts) > 1 || len(moved) > 0 && moved[0].name != parts[0].name {
+			return false
+		}
+		changes = true
+	}
+	return changes
+}
+
+// isUniform reports whether all members of a value are of one type, as those of a function are.
+func isUniform(v value.Value) bool {
+	typeOf := func(v value.Value) string {
+		switch {
+		case v.Kind == value.Word && (v.Text == "TRUE" || v.Text == "FALSE"):
+			return "boolean"
+		case v.Kind == value.Word || v.Kind == value.Text:
+			return "name"
+		case v.Kind == value.Map:
+			v.Kind = value.Sequence
+		}
+		return string(rune('0' + v.Kind))
+	}
+	return !slices.ContainsFunc(v.Items, func(item value.Value) bool { return typeOf(item) != typeOf(v.Items[0]) })
+}
+
+// areNumbered reports whether names differ only in a number at their end, as n1 and n2 do.
+func areNumbered(names []string) bool {
+	stem := func(name string) string { return strings.TrimRightFunc(name, unicode.IsDigit) }
+	return stem(names[0]) != "" && !slices.ContainsFunc(names, func(name string) bool { return stem(name) != stem(names[0]) })
+}
+
+func isNumber(name string) bool { return name != "" && strings.Trim(name, "-0123456789") == "" }
+
+// isNobody reports whether a name stands for no process in particular.
+func isNobody(name string) bool {
+	return slices.Contains([]string{"", "nil", "null", "none", "all", "any", "*", "broadcast", shared}, strings.ToLower(name))
+}

@@ -1,0 +1,289 @@
+package recorded
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/value"
+)
+
+// Names that specifications give the fields of a message, in lower case.
+var (
+	senderFields   = []string{"from", "src", "source", "sender", "msource", "mfrom", "acc"}
+	receiverFields = []string{"to", "dst", "dest", "destination", "receiver", "receivers", "recipient", "mdest", "mto"}
+	typeFields     = []string{"type", "mtype", "kind", "tag", "msgtype", "op", "cmd"}
+)
+
+// Names that specifications give the variables that hold messages.
+var (
+	networkName = regexp.MustCompile(`(?i)msgs?\b|msgs|messages|mail|^net$|network|packets|soup|in_?transit`)
+	queueName   = regexp.MustCompile(`(?i)box|chan|queue|pipe|^links?$|^wires?$|^q$`)
+	outboxName  = regexp.MustCompile(`(?i)out(box|going)|^sent`)
+)
+
+// channel is a variable that holds messages, in a set, a sequence or a bag.
+type channel struct {
+	keys     int  // the processes that lead to such a collection: none, the receiver, or sender and receiver
+	reversed bool // the one key is the sender, or the first of two is the receiver
+
+	receivers map[string]bool // of its messages in the whole run; "" for a message without one
+	keepsAll  bool            // it is a set from which no message is ever taken
+}
+
+// letter is a message in a channel. Its sender or receiver is empty if the value does not tell.
+type letter struct {
+	from, to string
+	body     value.Value
+	copies   int
+	selector string // the path to its collection: "[s1][s2]"
+}
+
+// id is the same for equal messages, in any channel.
+func (l letter) id() string { return l.from + "\n" + l.to + "\n" + l.body.String() }
+
+// fieldOf returns the first field of a message that has one of the names. It also looks into the
+// content of a variant and into a header.
+func fieldOf(message value.Value, names []string) (value.Value, bool) {
+	if message.Kind != value.Record {
+		return value.Value{}, false
+	}
+	for i, field := range message.Keys {
+		if slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(name, field.Text) }) {
+			return message.Items[i], true
+		}
+	}
+	for i, field := range message.Keys {
+		if len(message.Keys) == 1 || field.Text == "header" {
+			return fieldOf(message.Items[i], names)
+		}
+	}
+	return value.Value{}, false
+}
+
+// messageEnds returns the names that occur as the sender or the receiver of a message.
+func (t *Trace) messageEnds() map[string]bool {
+	ends := map[string]bool{}
+	for i, v := range t.States[0].Vars {
+		isNamed := networkName.MatchString(v.Name) || queueName.MatchString(v.Name)
+		t.eachValue(i, func(now value.Value) {
+			if now.Equal(v.Value) && !isNamed { // a constant, such as the edges of a graph
+				return
+			}
+			eachMember(now, 3, func(member value.Value) {
+				from, hasSender := fieldOf(member, senderFields)
+				to, hasReceiver := fieldOf(member, receiverFields)
+				for _, end := range []value.Value{from, to} {
+					if (isNamed || hasSender && hasReceiver) && end.Kind != value.None && !end.HasMembers() {
+						ends[end.Text] = true
+					}
+				}
+			})
+		})
+	}
+	return ends
+}
+
+// eachMember visits the records in sets, sequences and bags, down to a depth.
+func eachMember(v value.Value, depth int, visit func(value.Value)) {
+	for i, item := range v.Items {
+		switch {
+		case v.Kind == value.Map && v.Keys[i].Kind == value.Record:
+			visit(v.Keys[i])
+		case item.Kind == value.Record && (v.Kind == value.Set || v.Kind == value.Sequence):
+			visit(item)
+		case depth > 1:
+			eachMember(item, depth-1, visit)
+		}
+	}
+}
+
+// findChannels finds the variables that hold messages.
+func (c *cast) findChannels() {
+	for i, v := range c.trace.States[0].Vars {
+		for keys := 2; keys >= 0; keys-- {
+			ch := &channel{keys: keys, receivers: map[string]bool{}}
+			ch.reversed = keys == 1 && outboxName.MatchString(v.Name) || keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
+			hasPairs := keys == 2 && len(v.Value.Keys) > 0 && v.Value.Keys[0].Kind == value.Sequence
+			if (keys > 0) == (c.of[v.Name] || hasPairs) && c.survey(ch, i) {
+				c.channels[v.Name] = ch
+				break
+			}
+		}
+	}
+	if !c.trace.sampled {
+		c.orientPairs()
+	}
+}
+
+// survey reports whether a variable has the shape of a channel in every state, and holds messages.
+func (c *cast) survey(ch *channel, variable int) bool {
+	first := c.trace.States[0].Vars[variable]
+	isNamed := networkName.MatchString(first.Name) || ch.keys > 0 && queueName.MatchString(first.Name)
+	fits, holdsMessages, changes, last := true, false, false, first.Value
+	ch.keepsAll = first.Value.Kind == value.Set
+	c.trace.eachValue(variable, func(v value.Value) {
+		var letters []letter
+		if fits {
+			letters, fits = c.letters(ch, v)
+		}
+		for _, l := range letters {
+			_, hasType := fieldOf(l.body, typeFields)
+			hasEnd := len(c.endsOf(l.body, receiverFields)) > 0 || ch.keys > 0 && len(c.endsOf(l.body, senderFields)) > 0
+			holdsMessages = holdsMessages || isNamed || hasEnd || hasType && ch.keys == 2
+			ch.receivers[l.to] = true
+		}
+		ch.keepsAll = ch.keepsAll && fits && (c.trace.sampled || len(value.Subtract(last.Items, v.Items)) == 0)
+		changes, last = changes || !v.Equal(last), v
+	})
+	return fits && holdsMessages && (changes || isNamed)
+}
+
+// orientPairs reverses the channels with two keys that are filled by the second one.
+func (c *cast) orientPairs() {
+	votes := map[*channel]int{}
+	for i := 1; i < len(c.trace.States) && len(c.channels) > 0; i++ {
+		changes := c.trace.changes(i-1, i)
+		actor := c.acting(c.withoutChannels(changes), c.trace.States[i].Action)
+		for _, change := range changes {
+			ch := c.channels[change.name]
+			if ch == nil || ch.keys != 2 {
+				continue
+			}
+			came, _ := c.exchanged(ch, change)
+			for _, l := range came {
+				if l.to == actor && l.from != actor {
+					votes[ch]++
+				} else if l.from == actor {
+					votes[ch]--
+				}
+			}
+		}
+	}
+	for i, v := range c.trace.States[0].Vars {
+		if ch := c.channels[v.Name]; votes[ch] > 0 {
+			ch.reversed, ch.receivers = !ch.reversed, map[string]bool{}
+			c.survey(ch, i)
+		}
+	}
+}
+
+func (c *cast) withoutChannels(changes []change) []change {
+	return slices.DeleteFunc(slices.Clone(changes), func(change change) bool { return c.channels[change.name] != nil })
+}
+
+// letters lists the messages in a value of a channel. It returns false if the value has another shape.
+func (c *cast) letters(ch *channel, v value.Value) ([]letter, bool) {
+	var all []letter
+	ok := c.collect(ch, v, nil, &all)
+	return all, ok
+}
+
+// collect appends the messages below the keys that have been passed so far.
+func (c *cast) collect(ch *channel, v value.Value, keys []string, all *[]letter) bool {
+	switch {
+	case v.Kind == value.None:
+		return true
+	case len(keys) >= ch.keys:
+		return len(keys) == ch.keys && c.collectMembers(ch, v, keys, all)
+	case !v.HasMembers() || v.Kind == value.Set || len(keys) > 0 && v.Kind == value.Sequence && len(v.Items) < 2:
+		return false
+	}
+	for i, item := range v.Items {
+		more := []string{v.PartName(i)}
+		if v.Kind == value.Map && len(v.Keys[i].Items) == 2 {
+			more = []string{v.Keys[i].Items[0].Name(), v.Keys[i].Items[1].Name()}
+		}
+		if !c.has(more[0]) || !c.has(more[len(more)-1]) || !c.collect(ch, item, slices.Concat(keys, more), all) {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *cast) collectMembers(ch *channel, v value.Value, keys []string, all *[]letter) bool {
+	if v.Kind != value.Set && v.Kind != value.Sequence && v.Kind != value.Map {
+		return false
+	}
+	for i, body := range v.Items {
+		l := ch.route(keys)
+		l.body, l.copies = body, 1
+		if v.Kind == value.Map { // a bag
+			copies, err := strconv.Atoi(body.Text)
+			if err != nil || body.Kind != value.Number || !v.Keys[i].HasMembers() {
+				return false
+			}
+			l.body, l.copies = v.Keys[i], copies
+		}
+		if from := c.endsOf(l.body, senderFields); len(from) == 1 {
+			l.from = from[0]
+		}
+		receivers := c.endsOf(l.body, receiverFields)
+		if len(receivers) == 0 || len(receivers) > 1 && l.to != "" {
+			receivers = []string{l.to}
+		}
+		for _, l.to = range receivers {
+			if l.copies > 0 {
+				*all = append(*all, l)
+			}
+		}
+	}
+	return true
+}
+
+// route returns a letter with the ends that the keys of its collection give it.
+func (ch *channel) route(keys []string) letter {
+	var l letter
+	for _, name := range keys {
+		l.from, l.to, l.selector = l.to, name, l.selector+"["+name+"]"
+	}
+	if ch.reversed {
+		l.from, l.to = l.to, l.from
+	}
+	return l
+}
+
+// endsOf returns the processes that a message names in one of the fields.
+func (c *cast) endsOf(message value.Value, fields []string) []string {
+	field, ok := fieldOf(message, fields)
+	members := field.Items
+	if ok && field.Kind != value.Set {
+		members = []value.Value{field}
+	}
+	var names []string
+	for _, member := range members {
+		if c.has(member.Name()) {
+			names = append(names, member.Name())
+		}
+	}
+	return names
+}
+
+// labelOf returns a short name for a message: its type, the tag of a variant, or its content.
+func labelOf(message value.Value) string {
+	if message.Kind == value.Record && len(message.Keys) == 1 && message.Items[0].HasMembers() {
+		return message.Keys[0].Text
+	}
+	if kind, ok := fieldOf(message, typeFields); ok && !kind.HasMembers() {
+		return summarize(kind, maxSummary)
+	}
+	return cmp.Or(summarizeMembers(contentOf(message), maxSummary), "message")
+}
+
+// contentOf returns a message without the fields that its route and its label show.
+func contentOf(message value.Value) value.Value {
+	if message.Kind != value.Record {
+		return message
+	}
+	content := value.Value{Kind: value.Record}
+	for i, field := range message.Keys {
+		name := strings.ToLower(field.Text)
+		isShown := slices.Contains(senderFields, name) || slices.Contains(receiverFields, name) || slices.Contains(typeFields, name)
+		if !isShown || message.Items[i].HasMembers() {
+			content.Keys, content.Items = append(content.Keys, field), append(content.Items, message.Items[i])
+		}
+	}
+	return content
+}

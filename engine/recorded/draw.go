@@ -1,0 +1,224 @@
+package recorded
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine/scene"
+	"interleave/engine/value"
+)
+
+// Limits of a scene.
+const (
+	maxNodes      = 24 // of more processes, it shows the block with the one that acts
+	maxEssentials = 4  // places of a node that a small screen shows even if they have not changed
+)
+
+// drawing is a step of an opened file that is being drawn.
+type drawing struct {
+	*cast
+	cells         lanes // that name the cells
+	hidden        map[string]bool
+	before, after []Var // unpacked
+	step          int
+	log           changeLog
+
+	first int // the position of the first process that has a node
+	nodes []scene.Node
+	rest  scene.Node // what belongs to no process
+}
+
+// scene draws a node for each process, and a wide one for what they share.
+func (d *drawing) scene() scene.Scene {
+	changes := changedVars(d.before, d.after)
+	d.rest = scene.Node{Key: shared, Title: shared, Size: scene.Wide}
+	if len(d.names) == 0 {
+		d.rest.Title = "variables"
+	}
+	if len(d.names) > maxNodes {
+		if changed := d.changed(changes); len(changed) > 0 {
+			d.first = d.at[changed[0]] / maxNodes * maxNodes
+		}
+		d.rest.Role = fmt.Sprintf("processes %d to %d of %d are drawn", d.first+1, min(d.first+maxNodes, len(d.names)), len(d.names))
+	}
+	for _, name := range d.names[d.first:min(d.first+maxNodes, len(d.names))] {
+		d.nodes = append(d.nodes, scene.Node{Key: key(name), Title: name})
+	}
+	for _, i := range d.order() {
+		d.addVariable(d.before[i], d.after[i])
+	}
+	for i, node := range d.nodes {
+		if len(node.Places) == 0 && !d.owners[node.Title] && !d.trace.namesProcesses() {
+			d.nodes[i].Size = scene.Outside
+		}
+	}
+	if len(d.rest.Places) > 0 || len(d.nodes) == 0 || d.rest.Role != "" {
+		d.nodes = append(d.nodes, d.rest)
+	}
+	return scene.Scene{Nodes: d.nodes, Edits: d.edits(changes)}
+}
+
+func (d *drawing) isDrawn(v Var) bool {
+	return !d.hidden[d.wrappers.variableOf(v.Name)] && !isPicture(v.Value)
+}
+
+// order returns the positions of the variables that are drawn: what a process is doing, plain
+// values, sequences, messages, other collections, and last what never changes.
+func (d *drawing) order() []int {
+	var positions []int
+	ranks := make([]int, len(d.after))
+	for i, v := range d.after {
+		switch f := d.forms()[v.Name]; {
+		case !d.isDrawn(v):
+			continue
+		case d.channels[v.Name] != nil:
+			ranks[i] = 3
+		case f.isConstant:
+			ranks[i] = 5
+		case f.depth == 0 && (v.Name == "pc" || isRole(v.Name)):
+		case f.depth == 0:
+			ranks[i] = 1
+		case f.kinds[value.Sequence] && !f.kinds[value.Map] || strings.EqualFold(v.Name, "log"):
+			ranks[i] = 2
+		default:
+			ranks[i] = 4
+		}
+		positions = append(positions, i)
+	}
+	slices.SortStableFunc(positions, func(a, b int) int {
+		return cmp.Or(ranks[a]-ranks[b], strings.Compare(strings.ToLower(d.after[a].Name), strings.ToLower(d.after[b].Name)))
+	})
+	return positions
+}
+
+func isRole(variable string) bool { return variable == "role" || variable == "state" }
+
+// addVariable adds the places of a variable to the nodes.
+func (d *drawing) addVariable(before, after Var) {
+	name, f := after.Name, d.forms()[after.Name]
+	if ch := d.channels[name]; ch != nil {
+		was, wasChannel := d.letters(ch, before.Value)
+		is, isChannel := d.letters(ch, after.Value)
+		if wasChannel && isChannel {
+			d.addChannel(name, groupByReceiver(was), groupByReceiver(is))
+			return
+		}
+	}
+	if !d.of[name] {
+		d.addPlace(&d.rest, spot{variable: name}, (&treeBuilder{cast: d.cast}).build(member{before: before.Value, after: after.Value}, f, 0))
+		return
+	}
+	was, is := d.split(before.Value), d.split(after.Value)
+	for i := range d.nodes {
+		node, at := &d.nodes[i], d.first+i
+		s, m := spot{variable: name, process: node.Title}, member{before: was[at], after: is[at]}
+		if !d.hasPart(name, node.Title) {
+			continue
+		}
+		d.addPlace(node, s, (&treeBuilder{cast: d.cast}).build(m, f, 0))
+		if role := m.after; isRole(name) && (role.Kind == value.Word || role.Kind == value.Text) {
+			node.Role = summarize(role, maxSummary)
+			node.Leads = strings.HasSuffix(strings.ToLower(role.Text), "leader")
+		}
+	}
+}
+
+// hasPart reports whether a variable has a value for a process at some time.
+func (d *drawing) hasPart(variable, process string) bool {
+	if j := d.trace.journal; d.trace.namesProcesses() {
+		return len(j.history[journalSlot{j.fieldAt[variable], d.at[process]}]) > 0
+	}
+	return d.parts[spot{variable: variable, process: process}]
+}
+
+// addChannel shows each message at its receiver, and those without one in the shared node.
+func (d *drawing) addChannel(name string, before, after map[string][]letter) {
+	ch := d.channels[name]
+	add := func(node *scene.Node, receiver, hint string) {
+		tree := (&treeBuilder{cast: d.cast}).buildMail(before[receiver], after[receiver], d.forms()[name])
+		d.addPlace(node, spot{variable: name, process: receiver}, tree)
+		place := &node.Places[len(node.Places)-1]
+		if place.Hint = hint; ch.keys == 2 || ch.reversed { // cells have the messages by their sender
+			place.Cells = d.cellsOf(place.Tree.Key, "")
+		}
+	}
+	hint, isAddressed := "in flight", len(ch.receivers) > 1 || !ch.receivers[""]
+	if ch.keepsAll {
+		hint = "sent"
+	}
+	for i := range d.nodes {
+		node := &d.nodes[i]
+		isPeer := isAddressed && len(node.Places) > 0 && (ch.keys == 0 || d.hasPart(name, node.Title))
+		if isPeer || ch.receivers[node.Title] || len(after[node.Title]) > 0 {
+			add(node, node.Title, hint)
+		}
+	}
+	if ch.receivers[""] || len(after[""]) > 0 {
+		add(&d.rest, "", hint+", to no receiver in particular")
+	}
+}
+
+func (d *drawing) addPlace(node *scene.Node, s spot, tree scene.Tree) {
+	variable := d.wrappers.variableOf(s.variable)
+	tree.Key, tree.Since = variable, d.log.lastChange(s, d.step)
+	if tree.Layout == scene.Fields {
+		for i := range tree.Members {
+			s.field = tree.Members[i].Key
+			tree.Members[i].Since = d.log.lastChange(s, d.step)
+		}
+	}
+	node.Places = append(node.Places, scene.Place{
+		Title: s.variable, Tree: &tree, Cells: d.cellsOf(variable, s.process),
+		Essential: len(node.Places) < maxEssentials || tree.Change != scene.Unchanged,
+	})
+}
+
+// cellsOf returns the keys of the cells that have the part of a variable at one node.
+func (d *drawing) cellsOf(variable, process string) []string {
+	owners := []string{shared}
+	if d.cells.of[variable] {
+		if owners = d.cells.names; d.cells.has(process) {
+			owners = []string{process}
+		}
+	}
+	keys := make([]string, len(owners))
+	for i, owner := range owners {
+		keys[i] = key(owner) + "/" + key(variable)
+	}
+	return keys
+}
+
+// edits lists the changes of the step by their paths, and the messages last.
+func (d *drawing) edits(changes []change) []scene.Edit {
+	var edits, mail []scene.Edit
+	for _, c := range changes {
+		if !d.isDrawn(Var{c.name, c.after}) {
+			continue
+		}
+		at := scene.Edit{Variable: d.wrappers.variableOf(c.name), Path: c.name}
+		var came, went []letter
+		if ch := d.channels[c.name]; ch != nil {
+			came, went = d.exchanged(ch, c)
+		}
+		if len(came)+len(went) == 0 {
+			edits = d.appendEdits(edits, at, member{before: c.before, after: c.after})
+		}
+		for _, l := range went {
+			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Removed, Before: l.describe()})
+		}
+		for _, l := range came {
+			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Added, After: l.describe()})
+		}
+	}
+	return append(edits, mail...)
+}
+
+// describe returns a message with its ends on one line.
+func (l letter) describe() string {
+	if route := l.routeText(); route != "" {
+		return route + ": " + l.caption(maxEditText/2)
+	}
+	return l.caption(maxEditText / 2)
+}

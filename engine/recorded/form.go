@@ -1,0 +1,239 @@
+package recorded
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"interleave/engine/scene"
+	"interleave/engine/value"
+)
+
+// Lengths of texts, in letters.
+const (
+	maxSummary  = 28  // of a value that is folded
+	maxEditText = 120 // of a value in the list of changes
+	maxLeaf     = 400 // of a string
+	maxInline   = 16  // of a tuple or a set that is shown as one text, and of the value of a pair
+)
+
+// form is what all values at one path have in common over a whole run. The layout depends on it
+// alone, so it is the same in every step.
+type form struct {
+	kinds   [value.Opaque + 1]bool
+	longest int // the number of members
+	depth   int // the levels of members below it
+	leaves  int
+	width   int // of the value on one line, in letters
+
+	isConstant bool // of a variable: it has one value in the whole run
+
+	members *form            // of a set, a sequence or a map
+	fields  map[string]*form // of a record
+}
+
+// measureForms returns the form of each variable: of the part of one process if it has parts, and of
+// the list of one node's messages if it is a channel.
+func (c *cast) measureForms() map[string]*form {
+	forms := map[string]*form{}
+	for i, v := range c.trace.States[0].Vars {
+		f, ch := &form{}, c.channels[v.Name]
+		forms[v.Name] = f
+		values := 0
+		c.trace.eachValue(i, func(now value.Value) {
+			values++
+			f.isConstant = values == 1
+			switch {
+			case ch != nil:
+				letters, _ := c.letters(ch, now)
+				for _, own := range groupByReceiver(letters) {
+					bodies := value.Value{Kind: value.Set}
+					for _, l := range own {
+						bodies.Items = append(bodies.Items, l.body)
+					}
+					c.measure(f, bodies)
+				}
+			case c.of[v.Name]:
+				for _, part := range now.Items {
+					c.measure(f, part)
+				}
+			default:
+				c.measure(f, now)
+			}
+		})
+	}
+	return forms
+}
+
+// measure widens a form so that it covers a value, and returns the measures of that value.
+func (c *cast) measure(f *form, v value.Value) (depth, leaves, width int) {
+	kind := v.Kind
+	if c.isFunction(v) {
+		kind = value.Map
+	}
+	if leaves, width = 1, utf8.RuneCountInString(v.Text); v.HasMembers() {
+		depth, leaves, width = 1, 0, 2
+	}
+	for i, item := range v.Items {
+		d, l, w := c.measure(f.grow(kind, v, i), item)
+		depth, leaves, width = max(depth, d+1), leaves+l, width+w+2
+		if v.Kind == value.Record || v.Kind == value.Map {
+			width += len(v.Keys[i].Text) + 2
+		}
+	}
+	f.kinds[kind] = true
+	f.longest, f.depth, f.leaves, f.width = max(f.longest, len(v.Items)), max(f.depth, depth), max(f.leaves, leaves), max(f.width, width)
+	return depth, leaves, width
+}
+
+// grow returns the form of item i of a value, and creates it if it is the first of its kind.
+func (f *form) grow(kind value.Kind, v value.Value, i int) *form {
+	if kind != value.Record {
+		if f.members == nil {
+			f.members = &form{}
+		}
+		return f.members
+	}
+	if f.fields == nil {
+		f.fields = map[string]*form{}
+	}
+	name := v.Keys[i].Text
+	if f.fields[name] == nil {
+		f.fields[name] = &form{}
+	}
+	return f.fields[name]
+}
+
+// member returns the form of the member with a key. It is empty for a member that was not measured,
+// which a state graph may have.
+func (f *form) member(name string) *form {
+	if field := f.fields[name]; field != nil {
+		return field
+	}
+	if f.members != nil {
+		return f.members
+	}
+	return &form{}
+}
+
+// isFunction reports whether a record has a field for each of some processes.
+func (c *cast) isFunction(v value.Value) bool {
+	if v.Kind != value.Record || len(v.Keys) == 0 {
+		return false
+	}
+	for _, field := range v.Keys {
+		if !c.has(field.Text) {
+			return false
+		}
+	}
+	return true
+}
+
+// layout returns how a value of this form arranges its members.
+func (f *form) layout(v value.Value) scene.Layout {
+	switch {
+	case !v.HasMembers():
+		return scene.Leaf
+	case v.Kind == value.Set:
+		return scene.Group
+	case v.Kind == value.Sequence && !f.kinds[value.Map]:
+		return scene.Sequence
+	case f.fields == nil && f.members != nil && f.members.isShort():
+		return scene.Pairs
+	}
+	return scene.Fields
+}
+
+// isShort reports whether every value of the form is a word, or a short tuple or set of words.
+func (f *form) isShort() bool {
+	return f.depth <= 1 && f.width <= maxInline && !f.kinds[value.Record] && !f.kinds[value.Map]
+}
+
+// folds reports whether a value of this form is folded, as a member at a level of an open value.
+func (f *form) folds(parent scene.Layout, level int) bool {
+	const maxCardRows, maxOpenRows = 3, 4
+	switch {
+	case f.depth == 0:
+		return false
+	case parent != scene.Fields:
+		return f.depth > 1 || f.longest > maxCardRows || level > 2
+	case f.fields != nil || f.kinds[value.Map] && f.depth > 1:
+		return f.leaves > maxOpenRows || level > 1
+	}
+	return level > 2
+}
+
+// card returns the width and the lines of the box that shows a value of this form as a member.
+func (f *form) card(folds bool) (width, lines int) {
+	switch {
+	case folds:
+		return min(f.width, maxInline), 1
+	case f.fields == nil:
+		return f.width, 1
+	}
+	for name, field := range f.fields {
+		width = max(width, len(name)+1+field.width)
+	}
+	return width, f.longest
+}
+
+// summarize returns a value on one line, cut at about a number of letters. A string has no quotes
+// unless it is empty.
+func summarize(v value.Value, limit int) string {
+	switch v.Kind {
+	case value.None:
+		return "–"
+	case value.Set:
+		return "{" + summarizeMembers(v, limit-2) + "}"
+	case value.Sequence:
+		return "⟨" + summarizeMembers(v, limit-2) + "⟩"
+	case value.Record, value.Map:
+		return "[" + summarizeMembers(v, limit-2) + "]"
+	}
+	if v.Text == "" {
+		return `""`
+	}
+	letters := 0
+	for i := range v.Text {
+		if letters++; letters > max(limit, maxSummary) {
+			return v.Text[:i] + "…"
+		}
+	}
+	return v.Text
+}
+
+// summarizeMembers is [summarize] without the outer brackets.
+func summarizeMembers(v value.Value, limit int) string {
+	if !v.HasMembers() {
+		return summarize(v, limit)
+	}
+	var parts []string
+	for i, item := range v.Items {
+		if limit <= 0 {
+			parts = append(parts, "…")
+			break
+		}
+		text := ""
+		if v.Kind == value.Record || v.Kind == value.Map {
+			text = summarize(v.Keys[i], limit) + ": "
+		}
+		text += summarize(item, limit-len(text))
+		parts, limit = append(parts, text), limit-len(text)-2
+	}
+	return strings.Join(parts, ", ")
+}
+
+// glimpse returns the first plain members of a record without their names, for a narrow slot.
+func glimpse(v value.Value) string {
+	var parts []string
+	length := 0
+	for _, item := range v.Items {
+		if v.Kind == value.Record && !item.HasMembers() && length < maxInline {
+			text := summarize(item, maxInline)
+			parts, length = append(parts, text), length+len(text)+3
+		}
+	}
+	if len(parts) == 0 {
+		return summarize(v, maxInline)
+	}
+	return strings.Join(parts, " · ")
+}

@@ -1,0 +1,103 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// maxEdits is the number of changes of one step that are listed.
+const maxEdits = 60
+
+// changeMarks has the class of each change, its sign, and its words for a screen reader.
+var changeMarks = [...]struct{ class, sign, words string }{
+	scene.Unchanged:     {},
+	scene.Added:         {"added", "+", "added"},
+	scene.Removed:       {"removed", "−", "removed"},
+	scene.Replaced:      {"replaced", "", "changed"},
+	scene.ChangedInside: {"inside", "", ""},
+}
+
+var layoutClasses = [...]string{scene.Leaf: "leaf", scene.Fields: "fields", scene.Pairs: "pairs", scene.Sequence: "cells", scene.Group: "group", scene.Mail: "mail"}
+
+// HasTrees reports whether a scene has nested values. They need the style sheet tree.css.
+func HasTrees(s scene.Scene) bool {
+	return slices.ContainsFunc(s.Nodes, func(n scene.Node) bool {
+		return n.Size == scene.Wide || slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Tree != nil })
+	})
+}
+
+// isInline reports whether a value stands beside its name, if there is room.
+func isInline(t scene.Tree) bool {
+	return t.Folds || t.Layout == scene.Leaf || t.Layout == scene.Pairs || t.Layout == scene.Group || t.Layout == scene.Sequence && len(t.Members)+t.Free == 0
+}
+
+func (r *renderer) treePlaceClass(p scene.Place) string {
+	return classes("place var", when(isInline(*p.Tree), "inline"), when(p.Essential, "essential"), changeMarks[p.Tree.Change].class,
+		when(selects(r.Apart, p.Cells), "apart"), when(r.Focus != nil && !selects(r.Focus, p.Cells), "back"))
+}
+
+// membersClass returns the classes of the list of a tree's members. tree.css has a few sizes.
+func membersClass(t scene.Tree) string {
+	class := layoutClasses[t.Layout]
+	if t.Layout == scene.Sequence {
+		size, _ := slices.BinarySearch([]int{2, 5, 9, 13, 18}, t.Width)
+		class += " w" + strconv.Itoa(size)
+	}
+	return classes(class, when(t.Lines > 1, "h"+strconv.Itoa(t.Lines)))
+}
+
+// memberClass returns the classes of a member. One that is a box looks and slides like an item.
+func memberClass(parent scene.Layout, t scene.Tree) string {
+	isBox, isNew := parent != scene.Fields, t.Change != scene.Unchanged && t.Change != scene.Removed
+	return classes(when(isBox, "thing"), when(isBox && isNew, "changed"), when(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
+}
+
+func emptyText(t scene.Tree) string {
+	if t.Layout == scene.Mail {
+		return "none"
+	}
+	return "empty"
+}
+
+func (r *renderer) placeAttrs(p scene.Place) templ.Attributes {
+	return r.itemAttrs(scene.Item{Cells: p.Cells})
+}
+
+// inTransit returns the arrows of a step whose messages spend time in a network. A message that
+// has only been sent is pending: its arrow is dashed.
+func inTransit(t engine.Trace, step int) (messages []engine.Message, pending map[[2]string]bool) {
+	pending = map[[2]string]bool{}
+	for _, transit := range t.Steps[step].Effects.Transits {
+		if transit.Phase == engine.Discarded || transit.From == transit.To {
+			continue
+		}
+		m := engine.Message{From: transit.From, To: cmp.Or(transit.To, "anyone"), Text: transit.Label}
+		if m.From == "" && transit.Phase == engine.Received {
+			m.From = senderOf(t, step, transit)
+		}
+		if m.From = cmp.Or(m.From, "somebody"); transit.Phase == engine.Sent {
+			m.Text, pending[[2]string{m.From, m.To}] = m.Text+" sent", true
+		} else {
+			m.Text += " received"
+		}
+		messages = append(messages, m)
+	}
+	return messages, pending
+}
+
+// senderOf returns who has sent a message that is received in a step and does not name its sender.
+func senderOf(t engine.Trace, step int, received engine.Transit) string {
+	t.Steps = t.Steps[:step+1]
+	for _, f := range slices.Backward(t.Flights()) {
+		if f.End == step && f.ID == received.ID {
+			return f.From
+		}
+	}
+	return ""
+}

@@ -1,0 +1,180 @@
+package stepview
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/recorded"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+)
+
+// processSetting is the setting of an opened file that says whose keys are the processes.
+const processSetting = "lanes"
+
+// variable is a variable of an opened file, with the reader's choices.
+type variable struct {
+	recorded.Variable
+	number             int // from 1
+	isPinned, isHidden bool
+}
+
+// variables lists the variables of the opened file by name.
+func (u *Run) variables() []variable {
+	choices, pinned := map[string]string{}, u.a.Look.Pinned()
+	for _, a := range u.setup.All() {
+		choices[a.Key] = a.Choice
+	}
+	var all []variable
+	for i, v := range recorded.Variables(u.a.Scenario) {
+		all = append(all, variable{v, i + 1, slices.Contains(pinned, i+1), choices[v.HideKey] == "on"})
+	}
+	slices.SortStableFunc(all, func(a, b variable) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
+	return all
+}
+
+// pinMove and hideMove return the values of the buttons that toggle a choice.
+func (v variable) pinMove() string { return "pin." + strconv.Itoa(v.number) }
+
+func (v variable) hideMove() string {
+	if v.isHidden {
+		return "v." + v.HideKey + ".off"
+	}
+	return "v." + v.HideKey + ".on"
+}
+
+// variablesLabel counts the variables, and those that the reader has pinned or hidden.
+func variablesLabel(all []variable) string {
+	label, pinned, hidden := "Variables", 0, 0
+	for _, v := range all {
+		if v.isHidden {
+			hidden++
+		} else if v.isPinned {
+			pinned++
+		}
+	}
+	if pinned > 0 {
+		label += fmt.Sprintf(" · %d pinned", pinned)
+	}
+	if hidden > 0 {
+		label += fmt.Sprintf(" · %d hidden", hidden)
+	}
+	return label
+}
+
+// processChoices returns the ways to find the processes, and the one in use.
+func (u *Run) processChoices() (all []engine.Option, current string) {
+	i := slices.IndexFunc(u.a.Scenario.Settings, func(s engine.Switch) bool { return s.Key == processSetting })
+	return u.a.Scenario.Settings[i].Choices, u.setup.Get(processSetting)
+}
+
+// applyVariableMove returns where these lead. ok is false for any other move.
+//
+//	pin.NUMBER (or unpin)  changed (only what has, or all again)  filter (its text is a field)
+func applyVariableMove(a address.Address, verb, value, filter string) (to address.Address, ok bool) {
+	look := a.Look
+	switch verb {
+	case "pin":
+		n, err := strconv.Atoi(value)
+		if err != nil || n < 1 {
+			return a, false
+		}
+		if pinned := look.Pinned(); slices.Contains(pinned, n) {
+			look = look.WithPinned(slices.DeleteFunc(pinned, func(other int) bool { return other == n }))
+		} else {
+			look = look.WithPinned(append(pinned, n))
+		}
+	case "changed":
+		look.OnlyChanged = !look.OnlyChanged
+	case "filter":
+		look = look.WithFilter(filter)
+	default:
+		return a, false
+	}
+	return a.Looking(look), true
+}
+
+// applyChoices reduces the stage of an opened file to what the reader has chosen, and adds the
+// controls of its variables. The list of changes stands beside the stage, so it is taken out.
+func (p Page) applyChoices(u *Run, drawn *stage.Stage, o *stage.Options) {
+	byName := map[string]variable{}
+	for _, v := range u.variables() {
+		byName[v.Name] = v
+	}
+	drawn.Scene.Nodes = slices.Clone(drawn.Scene.Nodes)
+	for i := range drawn.Scene.Nodes {
+		node := &drawn.Scene.Nodes[i]
+		node.Places = siftPlaces(node.Places, u.a.Look, func(name string) bool { return byName[name].isPinned })
+	}
+	if p.other == nil {
+		o.OmitsEdits = true
+		o.Tools = func(place scene.Place) templ.Component { return variableTools(byName[place.Tree.Key], "-1") }
+		o.Since = u.sinceLink
+	}
+}
+
+// siftPlaces returns the pinned places, followed by what the filters leave of the others.
+func siftPlaces(places []scene.Place, look address.Look, isPinned func(variable string) bool) []scene.Place {
+	var pinned, rest []scene.Place
+	words := strings.Fields(strings.ToLower(look.Filter))
+	for _, place := range places {
+		if isPinned(place.Tree.Key) {
+			place.Essential = true
+			pinned = append(pinned, place)
+			continue
+		}
+		tree, isKept := *place.Tree, true
+		if look.OnlyChanged {
+			tree, isKept = keepChanged(tree)
+		}
+		if isKept && len(words) > 0 && !containsAny(place.Title, words) {
+			tree, isKept = keepNamed(tree, words)
+		}
+		if place.Tree, place.Essential = &tree, place.Essential || len(words) > 0; isKept {
+			rest = append(rest, place)
+		}
+	}
+	return append(pinned, rest...)
+}
+
+func containsAny(name string, words []string) bool {
+	name = strings.ToLower(name)
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(name, word) })
+}
+
+// keepChanged drops the fields of a record that have not changed. Other values stay whole, because
+// a change of one member is read beside the others.
+func keepChanged(t scene.Tree) (scene.Tree, bool) {
+	if t.Change == scene.ChangedInside && t.Layout == scene.Fields {
+		t.Members = keepMembers(t.Members, keepChanged)
+	}
+	return t, t.Change != scene.Unchanged
+}
+
+// keepNamed keeps the paths to the members whose key has one of the words, and opens them.
+func keepNamed(t scene.Tree, words []string) (scene.Tree, bool) {
+	t.Members = keepMembers(t.Members, func(m scene.Tree) (scene.Tree, bool) {
+		if containsAny(m.Key, words) {
+			return m, true
+		}
+		return keepNamed(m, words)
+	})
+	t.Open, t.Free = t.Folds, 0
+	return t, len(t.Members) > 0
+}
+
+func keepMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool)) []scene.Tree {
+	var kept []scene.Tree
+	for _, m := range members {
+		if m, ok := keep(m); ok {
+			kept = append(kept, m)
+		}
+	}
+	return kept
+}

@@ -187,10 +187,12 @@ func added(c engine.Change, cell engine.Cell) string {
 // grouped puts together what has the same key, in the order of the first ones.
 func grouped[T any](all []T, key func(T) string) [][]T {
 	var groups [][]T
+	index := map[string]int{}
 	for _, x := range all {
-		i := slices.IndexFunc(groups, func(g []T) bool { return key(g[0]) == key(x) })
-		if i < 0 {
+		i, ok := index[key(x)]
+		if !ok {
 			i = len(groups)
+			index[key(x)] = i
 			groups = append(groups, nil)
 		}
 		groups[i] = append(groups[i], x)

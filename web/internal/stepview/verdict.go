@@ -49,6 +49,9 @@ func (u *Run) Verdict() Verdict {
 		}
 	case first > u.a.Step:
 		v.More = sentences.BreaksAt(first)
+		if v.Tone == "ok" {
+			v.Tone = "" // a run that is going to fail does not look green
+		}
 	case first >= 0:
 		v.Tone, v.More = "warn", sentences.Broke(first)
 	case u.trace.Len() > 0:

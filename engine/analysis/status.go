@@ -39,6 +39,9 @@ func (r *Run) Status() Status {
 // Summary returns the status followed by its reason: "violated at step 7: Agreement".
 func (r *Run) Summary() string {
 	if v, ok := r.FirstViolation(); ok {
+		if s := r.Setup.Scenario(); s.Truncated && s.Origin == engine.OriginTrace {
+			return fmt.Sprintf("%s at step %d or later: %s", Violated, v.Step, v.Title)
+		}
 		return fmt.Sprintf("%s at step %d: %s", Violated, v.Step, v.Title)
 	}
 	status, reason := r.Status(), "this setup has no rule that a run could break"
@@ -47,6 +50,8 @@ func (r *Run) Summary() string {
 		reason = "this run breaks no promised rule"
 	case origin == engine.OriginLog:
 		reason = "a log has no rules"
+	case origin == engine.OriginTrace:
+		reason = "the file reports no violation, and has no rules to check"
 	case origin == engine.OriginGraph:
 		reason = "a state graph has no rules"
 	}

@@ -14,6 +14,7 @@ type Head struct {
 	Setup    runjson.Picks   `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Second   runjson.Picks   `json:"beside,omitempty" says:"setup of the second run, like setup; absent when there is one run"`
 	Status   analysis.Status `json:"status" says:"of the run: violated, clean, or unchecked if there are no rules"`
+	Warnings []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
 	Schedule []string        `json:"schedule" says:"codes, from the start of the setup"`
 	Digest   string          `json:"digest" says:"of the state after the last step"`
 	Link     string          `json:"link" says:"of the step that was shown"`
@@ -23,7 +24,7 @@ type Head struct {
 func (r *run) head() Head {
 	h := Head{
 		Revision: r.at.Scenario.Revision, Scenario: r.at.Scenario.ID, Setup: r.at.Setup.All(),
-		Status: r.Status(), Schedule: r.codes(), Digest: r.digest, Link: r.link, Made: r.made,
+		Status: r.Status(), Warnings: r.at.Scenario.Warnings, Schedule: r.codes(), Digest: r.digest, Link: r.link, Made: r.made,
 	}
 	if r.Second != nil {
 		h.Second = r.at.Second.All()

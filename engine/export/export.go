@@ -10,6 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/sentences"
 )
 
 // Source is what there is to write: the whole schedule of an address, and its step as the
@@ -76,7 +77,7 @@ func (f Format) Write(s Source) File {
 	if what == "" {
 		what = "run"
 	}
-	return File{fmt.Sprintf("%s-%s-%s%s", r.at.Scenario.ID, what, r.digest, f.Ext), f.write(r)}
+	return File{fmt.Sprintf("%s-%s-%s%s", r.at.Scenario.ID, what, r.digest, f.Ext), sentences.EscapeDocument(f.write(r))}
 }
 
 // run is a source, replayed.
@@ -114,3 +115,12 @@ func (r *run) title() string { return r.at.Scenario.Issue + ": " + r.at.Scenario
 
 // statusLine returns the verdict on a run, as the formats without a list of facts state it.
 func statusLine(r *analysis.Run) string { return keyStatus + ": " + r.Summary() }
+
+// statusLines returns the verdict on a run, followed by the warnings about its file.
+func (r *run) statusLines() []string {
+	lines := []string{statusLine(r.Run)}
+	for _, w := range r.at.Scenario.Warnings {
+		lines = append(lines, keyWarning+": "+w)
+	}
+	return lines
+}

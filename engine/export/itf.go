@@ -4,10 +4,15 @@ import (
 	"strings"
 )
 
+const itfDescription = "https://apalache-mc.org/docs/adr/015adr-trace.html"
+
 // itf is a run in the Informal Trace Format of Apalache (its ADR 15): a variable for each
 // component, a function from the names of its cells to their values. What a state does not
 // say, setup and events, stands in #meta.
 func itf(r *run) string {
+	if r.at.Scenario.Variables != nil {
+		return fileITF(r)
+	}
 	vars, types := []string{}, map[string]string{}
 	states := make([]map[string]any, r.Trace.Len()+1)
 	for n := range states {
@@ -39,7 +44,7 @@ func itf(r *run) string {
 		Description string            `json:"description"`
 		Types       map[string]string `json:"varTypes"`
 		Head
-	}{"ITF", "https://apalache-mc.org/docs/adr/015adr-trace.html", r.title(), types, r.head()}
+	}{"ITF", itfDescription, r.title(), types, r.head()}
 	return printed(struct {
 		Meta   any              `json:"#meta"`
 		Params []string         `json:"params"`

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"interleave/engine/sentences"
 )
 
 // mostMermaid is how long a diagram may be that Mermaid draws, in bytes, with room for what
@@ -43,7 +45,9 @@ func mermaid(r *run) string {
 		}
 	}
 	if len(lanes) > 0 {
-		line("  Note over %s,%s: wrap: %s", participant(lanes[0]), participant(lanes[len(lanes)-1]), mermaidText(statusLine(r.Run)))
+		for _, text := range r.statusLines() {
+			line("  Note over %s,%s: wrap: %s", participant(lanes[0]), participant(lanes[len(lanes)-1]), mermaidText(text))
+		}
 	}
 	return b.String()
 }
@@ -84,7 +88,7 @@ func participant(lane string) string { return "p_" + noName.ReplaceAllString(lan
 
 // mermaidText has the signs that mean something in the language as their numbers.
 func mermaidText(text string) string {
-	return strings.NewReplacer("#", "#35;", ";", "#59;", "%", "#37;", "<", "#60;", ">", "#62;", "\n", " ").Replace(text)
+	return strings.NewReplacer("#", "#35;", ";", "#59;", "%", "#37;", "<", "#60;", ">", "#62;").Replace(sentences.Escape(text))
 }
 
 // plain is a text without the braces that begin a directive in a comment.

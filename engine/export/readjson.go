@@ -26,10 +26,11 @@ type written struct {
 }
 
 type writtenHead struct {
-	Scenario, Digest string
-	Revision         int
-	Setup, Beside    map[string]string
-	Schedule         []string
+	Scenario, Digest  string
+	Revision          int
+	Setup, Beside     map[string]string
+	Schedule          []string
+	OriginalVariables bool // the states of the ITF trace are those of an opened file, and not cells
 }
 
 // readJSON reads a document or an ITF trace.
@@ -72,7 +73,7 @@ func readJSON(text string) (claimed, error) {
 		c.add(code, told, told && !*w.Steps[i].Happened, "%s, event %d", list, i+1)
 	}
 	c.digests[c.all] = head.Digest
-	if w.Meta != nil {
+	if w.Meta != nil && !head.OriginalVariables {
 		return c, w.states(&c)
 	}
 	return c, nil

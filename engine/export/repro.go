@@ -16,6 +16,9 @@ import (
 // the events come in the order of the run, up to the one that breaks what it asserts. Each
 // class and method is one of the scenario's anchors.
 func repro(r *run) string {
+	if r.at.Scenario.FromFile() {
+		return fileRepro(r)
+	}
 	named, err := anchor.Of(r.at.Scenario.Anchors)
 	if err != nil {
 		panic(fmt.Errorf("anchors of %s: %w", r.at.Scenario.ID, err)) // a lint reads them

@@ -43,8 +43,11 @@ const (
 	keyLink     = "link"
 )
 
-// keyStatus is never read again: an opened run is judged anew.
-const keyStatus = "status"
+// These keys are never read again: an opened run is judged anew.
+const (
+	keyStatus  = "status"
+	keyWarning = "warning"
+)
 
 func (r *run) sheet() sheet {
 	s := sheet{title: r.title(), facts: []fact{
@@ -53,6 +56,9 @@ func (r *run) sheet() sheet {
 		{keySetup, r.at.Setup.Words()},
 		{keyStatus, r.Summary()},
 	}}
+	for _, w := range r.at.Scenario.Warnings {
+		s.facts = append(s.facts, fact{keyWarning, w})
+	}
 	if r.Second != nil {
 		s.facts = append(s.facts, fact{keySecond, r.at.Second.Words()}, fact{keyStatus + " " + keySecond, r.Second.Summary()}, fact{"first difference", r.parting()})
 	}
@@ -61,7 +67,28 @@ func (r *run) sheet() sheet {
 		s.steps = append(s.steps, told{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence, remarks(r.Trace, n)})
 	}
 	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len()), differing(r.Trace.View(r.at.Step))
+	s.escape()
 	return s
+}
+
+// escape makes one line of each text, since a file may have put anything into it.
+func (s *sheet) escape() {
+	escapeAll := func(texts []string) {
+		for i, text := range texts {
+			texts[i] = sentences.Escape(text)
+		}
+	}
+	s.title = sentences.Escape(s.title)
+	for i, f := range s.facts {
+		s.facts[i].value = sentences.Escape(f.value)
+	}
+	for i, t := range s.steps {
+		s.steps[i].says = sentences.Escape(t.says)
+		escapeAll(t.remarks)
+	}
+	for _, row := range s.differ {
+		escapeAll(row)
+	}
 }
 
 // didNotHappen begins the remark on an event that could not happen when its turn came.

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/sentences"
 )
 
 // The first two lines of a log that ShiViz opens are the expressions by which it reads the
@@ -28,19 +29,19 @@ func shiviz(r *run) string {
 	} else {
 		b.WriteString(shivizBreak + "\n=== " + r.at.Setup.Words() + " ===\n")
 	}
-	writeExecution(&b, r.Run)
+	writeExecution(&b, r.Run, r.statusLines())
 	if r.Second != nil {
 		b.WriteString("=== " + r.at.Second.Words() + " ===\n")
-		writeExecution(&b, r.Second)
+		writeExecution(&b, r.Second, []string{statusLine(r.Second)})
 	}
 	return b.String()
 }
 
 // writeExecution writes the events of one run. The format has no comments, so the last event
 // carries the status.
-func writeExecution(b *strings.Builder, r *analysis.Run) {
+func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	s, t := r.Setup.Scenario(), r.Trace
-	status := " [" + statusLine(r) + "]"
+	status := " [" + sentences.Escape(strings.Join(statusLines, "] [")) + "]"
 	if t.Len() == 0 {
 		b.WriteString(`start {"start":1} step 0 the start` + status + "\n")
 	}
@@ -58,14 +59,14 @@ func writeExecution(b *strings.Builder, r *analysis.Run) {
 		after[n] = maps.Clone(c[at])
 		for _, l := range lines {
 			now, _ := json.Marshal(l.clock) // strings and numbers
-			fmt.Fprintf(b, "%s %s step %d %s\n", l.host, now, n, l.says)
+			fmt.Fprintf(b, "%s %s step %d %s\n", l.host, now, n, sentences.Escape(l.says))
 		}
 	}
 }
 
 // host is the title of a component, in one word as the expression wants it.
 func host(s *engine.Scenario, component string) string {
-	return strings.Join(strings.Fields(s.TitleOf(component)), "-")
+	return strings.Join(strings.Fields(sentences.Escape(s.TitleOf(component))), "-")
 }
 
 // clocks are what each host knows of all of them.

@@ -3,10 +3,13 @@
 package logs
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"math"
+
+	"interleave/engine/internal/input"
 )
 
 // Entry is one entry of a log: its first line. A stack trace behind it belongs to it.
@@ -54,12 +57,22 @@ const mostKept = 300_000
 
 // Read returns a log for each name in front of the lines, and "" for lines without one.
 func (r Reader) Read(in io.Reader) (map[string]*Log, error) {
-	text, err := open(in)
+	return r.ReadContext(context.Background(), in)
+}
+
+// ReadContext is like [Reader.Read], but stops with the error of ctx when ctx is done.
+func (r Reader) ReadContext(ctx context.Context, in io.Reader) (map[string]*Log, error) {
+	found, err := r.read(ctx, in)
+	if errors.Is(err, input.ErrTooLarge) {
+		err = fmt.Errorf("it has more than %d MiB of text: cut out the time that matters", r.Most>>20)
+	}
+	return found, err
+}
+
+func (r Reader) read(ctx context.Context, in io.Reader) (map[string]*Log, error) {
+	text, err := open(ctx, in, r.Most)
 	if err != nil {
 		return nil, err
-	}
-	if r.Most > 0 {
-		text = io.LimitReader(text, r.Most)
 	}
 	f := file{Reader: r, parts: map[string]*part{}, names: map[string]string{}}
 	all := lines(text)
@@ -69,10 +82,7 @@ func (r Reader) Read(in io.Reader) (map[string]*Log, error) {
 		}
 	}
 	if err := all.Err(); err != nil {
-		return nil, errors.New("it ends too early, or is damaged: copy the file again")
-	}
-	if rest, limited := text.(*io.LimitedReader); limited && rest.N == 0 {
-		return nil, fmt.Errorf("it has more than %d MiB of text: cut out the time that matters", r.Most>>20)
+		return nil, input.Explain(err)
 	}
 	return f.logs()
 }

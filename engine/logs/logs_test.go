@@ -63,7 +63,7 @@ func TestReadNoLog(t *testing.T) {
 		"2026-13-41 12:00:01,123 INFO A: b":  "no line begins with a date",
 		"2026-03-01 12:00:01,123 A: b":       "line 1 has a date, but no level",
 		"\n2026-03-01 12:00:01,123 INFO b":   "line 2 has a date, but no logger",
-		strings.Repeat("x", tarAt) + "ustar": "tar archive",
+		strings.Repeat("x", 257) + "ustar": "tar archive",
 	} {
 		if _, err := (Reader{}).Read(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want an error about %q", text, err, want)

@@ -87,6 +87,10 @@ func parts(fields map[string]any) *header {
 			date = time.UnixMilli(int64(n * 1000)).UTC().Format("2006-01-02 15:04:05.000")
 		}
 	}
+	if seconds, ok := fields["epochsecond"].(float64); ok { // the field instant of Log4j 2
+		nanos, _ := fields["nanoofsecond"].(float64)
+		date = time.Unix(int64(seconds), int64(nanos)).UTC().Format("2006-01-02 15:04:05.000")
+	}
 	h, _ := headerOf(plain(date + " " + first(weights) + " " + first(loggers) + ": " + said))
 	if h.lacks != "" {
 		return nil

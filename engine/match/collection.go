@@ -1,6 +1,7 @@
 package match
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -40,7 +41,15 @@ func (c *Collection) Components() []string {
 // Add reads a file. owner is the component that is said to have written it. Without one the names in front of the
 // lines count, or else the name of the file.
 func (c *Collection) Add(name, owner string, text io.Reader) error {
-	parts, err := c.reader.Read(text)
+	return c.AddContext(context.Background(), name, owner, text)
+}
+
+// AddContext is like [Collection.Add], but stops with the error of ctx when ctx is done.
+func (c *Collection) AddContext(ctx context.Context, name, owner string, text io.Reader) error {
+	parts, err := c.reader.ReadContext(ctx, text)
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
 	if err != nil {
 		return fmt.Errorf("%s is no log: %w", name, err)
 	}

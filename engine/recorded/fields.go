@@ -34,18 +34,6 @@ func fieldsOf(f File) (fields Fields, ok bool) {
 	return fields, f.Name == fieldsName && json.Unmarshal(f.Content, &fields) == nil
 }
 
-// read reads a trace, or a log with these fields.
-func (f Fields) read(content []byte) (*Trace, error) {
-	if f == (Fields{}) || len(content) > MaxText {
-		return readSparse(content)
-	}
-	t, err := readLog(plain(content), f)
-	if err != nil {
-		return nil, err
-	}
-	return t.whole()
-}
-
 // FieldError is the error about a field that no line of a log has.
 type FieldError struct {
 	Flag  string // "process"
@@ -61,12 +49,6 @@ func (e *FieldError) Error() string {
 	}
 	return fmt.Sprintf("no line of this log has the field %s for --%s. Its fields are %s", e.Wrong, e.Flag, strings.Join(known, ", "))
 }
-
-// Names that programs give these fields, the likeliest first.
-var (
-	processNames = []string{"process", "nid", "node", "nodeid", "node_id", "proc", "server", "replica", "member", "peer", "actor", "self", "instance", "host", "pid", "thread", "id"}
-	eventNames   = []string{"event", "name", "action", "op", "operation", "type", "kind", "msg", "message"}
-)
 
 // among are the fields that a log has. Those that are not given are guessed.
 func (f Fields) among(lines []logLine) (is Fields, guessed bool, err error) {
@@ -84,35 +66,7 @@ func (f Fields) among(lines []logLine) (is Fields, guessed bool, err error) {
 			return f, false, &FieldError{given.flag, given.path, known}
 		}
 	}
-	guessed = f.Process == "" || f.Event == ""
-	if f.Event == "" {
-		f.Event = likely(eventNames, known, count, f.Process)
-	}
-	if f.Process == "" {
-		f.Process = likely(processNames, known, count, f.Event)
-		for hasTooManyValues(lines, f.Process) { // such as the ID of a request
-			known = slices.DeleteFunc(known, func(path string) bool { return path == f.Process })
-			f.Process = likely(processNames, known, count, f.Event)
-		}
-	}
-	return f, guessed, nil
-}
-
-// likely is the field with the likeliest name. Of several with one name it is that of most lines.
-func likely(names, known []string, count map[string]int, but string) string {
-	for _, name := range names {
-		best := ""
-		for _, path := range known {
-			last := strings.ToLower(path[strings.LastIndexByte(path, '.')+1:])
-			if last == name && path != but && (best == "" || count[path] > count[best]) {
-				best = path
-			}
-		}
-		if best != "" {
-			return best
-		}
-	}
-	return ""
+	return f.guess(lines, known, count), f.Process == "" || f.Event == "", nil
 }
 
 // paths are the names of all fields that have no fields of their own.
@@ -141,11 +95,22 @@ func found(object value.Value, path string) (value.Value, bool) {
 	return v, v.Kind != value.None
 }
 
-// in reports whether an object has the process and the event, as far as they are known.
-func (f Fields) in(object value.Value) bool {
-	_, process := found(object, f.Process)
-	_, event := found(object, f.Event)
-	return (process || f.Process == "") && (event || f.Event == "")
+// filter returns the lines that have the process and the event, and warnings about the others.
+func (f Fields) filter(lines []logLine) (kept []logLine, warnings []string) {
+	var noProcess, noEvent tally
+	for _, l := range lines {
+		_, hasProcess := found(l.object, f.Process)
+		_, hasEvent := found(l.object, f.Event)
+		switch {
+		case !hasProcess && f.Process != "":
+			noProcess.add(l.number)
+		case !hasEvent && f.Event != "":
+			noEvent.add(l.number)
+		default:
+			kept = append(kept, l)
+		}
+	}
+	return kept, append(noProcess.leftOut("no field "+f.Process+" for the process"), noEvent.leftOut("no field "+f.Event+" for the event")...)
 }
 
 // field is a variable of a log with its path: "event.role".

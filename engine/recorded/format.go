@@ -1,68 +1,88 @@
 package recorded
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
+
+	"interleave/engine/internal/input"
 )
 
-// MaxText is how much text one file may have.
-const MaxText = 64 << 20
-
-// A format is what a kind of file looks like, and how it is read.
+// format is a kind of file.
 type format struct {
-	name string
 	// is recognizes the kind by content: people rename files and paste parts of them.
-	is   func(text string) bool
-	read func(text string) (*Trace, error)
+	is func(text string) bool
+	// read returns at least one trace, or an error. The states need not have the same variables.
+	read func(ctx context.Context, text string) ([]*Trace, error)
 }
 
-// formats are tried in order.
-var formats = []format{stateGraph, itf, tlcJSON, tlcText, programLog}
+// formats are tried in order. A log comes last, because it asks the least of a file.
+var formats = []*format{tlcText, quintConsole, tlaModule, toolboxCopy, stateGraph, tlcJSON, itf, tlcNoTrace, fizzBee, shiViz, programLog}
 
 // ErrOther is the error about a file of no known kind.
 var ErrOther = errors.New("this is no trace of TLC, Apalache or Quint, and no log with one JSON object a line")
 
-// Read reads a file of any known kind. The error is one sentence that says what the file
-// is and what to do.
-func Read(content []byte) (*Trace, error) {
-	t, err := readSparse(content)
+// formatOf returns the format of a cleaned text, or nil.
+func formatOf(text string) *format {
+	for _, f := range formats {
+		if f.is(text) {
+			return f
+		}
+	}
+	return nil
+}
+
+// Read reads the first trace in a file of any known kind. The error is one sentence that says what
+// the file is and what to do.
+func Read(content []byte) (*Trace, error) { return ReadContext(context.Background(), content) }
+
+// ReadContext is like [Read], but stops with the error of ctx when ctx is done.
+func ReadContext(ctx context.Context, content []byte) (*Trace, error) {
+	d, err := clean(ctx, content)
 	if err != nil {
 		return nil, err
 	}
-	return t.expand()
+	traces, err := d.read(ctx, formatOf(d.text))
+	if err != nil {
+		return nil, err
+	}
+	return traces[0].expand()
 }
 
-// readSparse is Read, except that the values of a log stay in its journal.
-func readSparse(content []byte) (*Trace, error) {
-	if len(content) > MaxText {
-		return nil, fmt.Errorf("this file has more than %d MiB: leave out states", MaxText>>20)
-	}
-	text := plain(content)
-	if strings.TrimSpace(text) == "" {
+// read returns the traces of a document in a format, which may be nil.
+func (d document) read(ctx context.Context, f *format) ([]*Trace, error) {
+	switch {
+	case strings.TrimSpace(d.text) == "":
 		return nil, errors.New("this file is empty: save the output of the checker into it, and open it again")
+	case f == nil:
+		return nil, ErrOther
 	}
-	for _, f := range formats {
-		if f.is(text) {
-			t, err := f.read(text)
-			if err != nil {
-				return nil, err
-			}
-			return t.whole()
+	traces, err := f.read(ctx, d.text)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if err != nil {
+		return nil, err
+	}
+	for i, t := range traces {
+		if traces[i], err = t.whole(); err != nil {
+			return nil, err
 		}
+		traces[i].More = len(traces) - 1 - i
+		traces[i].warn(d.warnings...)
 	}
-	return nil, ErrOther
+	return traces, nil
 }
 
-// Known reports whether a file is of a kind that Read reads, or explains.
+// Known reports whether a file is of a kind that Read reads, or explains. A compressed file is
+// known without a look inside, because nothing else reads one.
 func Known(content []byte) bool {
-	text := plain(content)
-	for _, f := range formats {
-		if f.is(text) {
-			return true
-		}
+	if input.IsPacked(content) {
+		return true
 	}
-	return isSpec(text)
+	d := cleanHead(content, MaxText)
+	return formatOf(d.text) != nil || isSpec(d.decoded)
 }
 
 // whole is the trace with the same variables in each state.

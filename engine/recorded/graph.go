@@ -2,7 +2,7 @@ package recorded
 
 import (
 	"cmp"
-	"errors"
+	"context"
 	"fmt"
 	"path"
 	"slices"
@@ -19,20 +19,6 @@ type GraphFile struct {
 	Graph *stategraph.Graph
 }
 
-// isGraph reports whether a file has a state graph.
-func isGraph(content []byte) bool {
-	return stategraph.Is(strings.TrimSpace(plain(content[:min(len(content), headSize)])))
-}
-
-const headSize = 4000 // bytes, in which a file shows what it is
-
-// readGraph reads a state graph of a file that was given whole.
-func readGraph(f File) (GraphFile, error) {
-	text := strings.TrimLeft(plain(f.Content), " \t\n")
-	g, err := stategraph.Read(strings.NewReader(text), stategraph.Limits{})
-	return GraphFile{f.Name, g}, err
-}
-
 // atlas is a specification with its state graphs: each is a version.
 type atlas struct {
 	title    string
@@ -45,26 +31,18 @@ type atlas struct {
 	texts    spec
 	finding  *finding // what the checker found, in the trace beside the graphs
 	fleeting bool     // a graph is too large to be kept
-}
-
-// hashLarge names files by their content, and large graphs by what a part of their states is.
-func hashLarge(large []GraphFile, files []File) string {
-	if len(large) == 0 {
-		return Hash(files)
-	}
-	for _, g := range large {
-		files = append(files[:len(files):len(files)], File{Content: []byte(g.Graph.Summary())})
-	}
-	return Hash(files)
+	warnings []string
 }
 
 // version is one state graph of an atlas.
 type version struct {
 	GraphFile
 	key, title string
-	at         []int          // of each variable of the sample, its position in the graph; -1: it is not there
-	firsts     map[string]int // first states by what is special about them
-	ends       map[uint32]int // how many events of a class a state has at most
+	at         []int             // of each variable of the sample, its position in the graph; -1: it is not there
+	firsts     map[string]int    // first states by what is special about them
+	ends       map[uint32]int    // how many events of a class a state has at most
+	starts     map[string]string // the title of each key of firsts
+	coverage   engine.Coverage
 }
 
 // happening is an event of a state graph.
@@ -77,11 +55,11 @@ type happening struct {
 	first  string // what is special about the first state that it chooses; empty: it chooses none
 }
 
-// openGraphs makes a scenario of state graphs, each of which is a version. run is a trace that is
-// shown in them; nil: there is none.
-func openGraphs(id string, fleeting bool, graphs []GraphFile, run *Trace, texts spec) (*engine.Scenario, error) {
+// newAtlas makes a version of each state graph. run is the first trace that will be shown in them,
+// or nil. searches are those of TLC's outputs without a trace.
+func newAtlas(ctx context.Context, graphs []GraphFile, run *Trace, searches []*tlcSearch) (*atlas, error) {
 	name, all := titles(graphs)
-	a := &atlas{title: name, texts: texts, fleeting: fleeting}
+	a := &atlas{title: name}
 	for i, title := range all {
 		a.versions = append(a.versions, version{GraphFile: graphs[i], key: fmt.Sprintf("v%d", i+1), title: title})
 		a.before = a.before || len(graphs[i].Graph.First) > 1
@@ -89,18 +67,24 @@ func openGraphs(id string, fleeting bool, graphs []GraphFile, run *Trace, texts 
 	if err := a.look(); err != nil {
 		return nil, err
 	}
-	if err := a.name(); err != nil {
+	a.assess(run, searches)
+	if run != nil {
+		if err := a.addLastState(run); err != nil {
+			return nil, err
+		}
+	}
+	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	return a.scenario(id, run)
+	return a, a.name()
 }
 
 // titles are the names of files in two parts: what all of them have, and what is left. Of
 // "commit-shipped.dot" and "commit-patched.dot" that is "commit", and "shipped" and "patched".
 func titles(graphs []GraphFile) (common string, all []string) {
 	for i, g := range graphs {
-		name := strings.TrimSuffix(path.Base(strings.ReplaceAll(g.Name, `\`, "/")), ".dot")
-		if g.Name == "" {
+		name := strings.TrimSuffix(strings.TrimSuffix(path.Base(strings.ReplaceAll(g.Name, `\`, "/")), ".gz"), ".dot")
+		if g.Name == "" || name == "" {
 			name = fmt.Sprintf("graph %d", i+1)
 		}
 		all = append(all, name)
@@ -152,7 +136,7 @@ func (a *atlas) look() error {
 	}
 	t, err := t.whole()
 	if err != nil {
-		return errors.New("the states of this graph have no variables")
+		return err
 	}
 	t.sampled = true
 	a.sample, a.lanes, a.casts = t, lanesOf(t, ""), castsOf(t)

@@ -111,7 +111,7 @@ func TestBadGraphs(t *testing.T) {
 	cut := file(t, "commit-shipped.dot")
 	cut.Content = cut.Content[:len(cut.Content)/2]
 	s, err := recorded.Open([]recorded.File{cut})
-	if err != nil || len(s.LeavesOut) != 1 {
+	if err != nil || len(s.Warnings) != 1 {
 		t.Fatalf("a cut graph gives %v", err)
 	}
 	m := s.Default().Machine()

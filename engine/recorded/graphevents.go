@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"cmp"
 	"fmt"
 	"hash/maphash"
 	"slices"
@@ -55,10 +56,26 @@ func (a *atlas) name() error {
 			a.events = append(a.events, a.happening(uint32(n), c, i))
 		}
 	}
+	a.makeNamesUnique()
 	if len(a.events) > mostKinds {
 		return fmt.Errorf("this state graph has %d different events, and at most %d can be shown: make the constants of the model smaller, and run TLC again", len(a.events), mostKinds)
 	}
 	return nil
+}
+
+// makeNamesUnique numbers the events that would have the same long name, such as two outcomes of
+// one action that belong to different processes.
+func (a *atlas) makeNamesUnique() {
+	taken, clashes := map[string]bool{}, map[string]int{}
+	for i := range a.events {
+		h := &a.events[i]
+		longName := func() string { return h.brief() + ":" + h.arguments() }
+		for name, first := h.name, longName(); taken[longName()]; {
+			clashes[first]++
+			h.name = fmt.Sprintf("%s (%d)", name, clashes[first]+1)
+		}
+		taken[longName()] = true
+	}
 }
 
 // labels returns how many names edges have in all versions.
@@ -137,7 +154,8 @@ func (a *atlas) owner(v *version) func(from, to int) string {
 
 // happening is event n of a class.
 func (a *atlas) happening(number uint32, c class, n int) happening {
-	h := happening{class: number, n: n, action: called(c.name), name: c.name, lane: c.lane}
+	name := cmp.Or(c.name, "unnamed action")
+	h := happening{class: number, n: n, action: called(name), name: name, lane: c.lane}
 	if c.lane != "" && !slices.Contains(h.action.Args, c.lane) {
 		h.name += " at " + c.lane
 	}
@@ -153,60 +171,6 @@ func (a *atlas) happening(number uint32, c class, n int) happening {
 		h.lane = shared
 	}
 	return h
-}
-
-// begin makes the events that choose a first state, where there are several.
-func (a *atlas) begin() {
-	if !a.before {
-		return
-	}
-	known := map[string]bool{}
-	for i := range a.versions {
-		v := &a.versions[i]
-		v.firsts = map[string]int{}
-		special, seen := v.special(), map[string]int{}
-		for _, n := range v.Graph.First {
-			what := v.describe(n, special)
-			for text := what; v.firsts[what] > 0; {
-				seen[text]++
-				what = fmt.Sprintf("%s (%d)", text, seen[text]+1)
-			}
-			v.firsts[what] = n + 1
-			if !known[what] {
-				known[what] = true
-				a.events = append(a.events, happening{name: "Start with " + what, first: what, lane: shared})
-			}
-		}
-	}
-}
-
-// special are the variables in which first states differ.
-func (v *version) special() []int {
-	var all []int
-	for i := range v.Graph.Vars {
-		first := v.Graph.ID(v.Graph.First[0], i)
-		if slices.ContainsFunc(v.Graph.First, func(n int) bool { return v.Graph.ID(n, i) != first }) {
-			all = append(all, i)
-		}
-	}
-	return all
-}
-
-// describe says what is special about a first state.
-func (v *version) describe(n int, special []int) string {
-	const longest = 80 // letters
-	var all []string
-	for _, i := range special {
-		all = append(all, v.Graph.Vars[i]+" = "+parsed(v.Graph.Value(n, i)).String())
-	}
-	text := strings.Join(all, ", ")
-	if r := []rune(text); len(r) > longest {
-		text = string(r[:longest]) + "…"
-	}
-	if text == "" {
-		return "the first state"
-	}
-	return text
 }
 
 // brief is the action alone.

@@ -8,7 +8,7 @@ import (
 
 // Reasons why an event of a state graph cannot happen.
 const (
-	notHere    = "It is not possible in this state."
+	notHere    = "The file has no such step from this state."
 	notWritten = "The file ends before this state: TLC did not write what can happen here."
 	atStart    = "It chooses the first state."
 	noState    = "Choose the first state before."
@@ -66,7 +66,7 @@ func (s *stroll) absent(h *happening) string {
 	if h.first != "" && starts || h.first == "" && s.in.ends[h.class] > h.n {
 		return ""
 	}
-	return fmt.Sprintf("It never happens in %s.", s.in.title)
+	return fmt.Sprintf("It is not in %s.", s.in.title)
 }
 
 // after is the state behind an event; ok is false where it cannot happen.
@@ -93,9 +93,9 @@ func (s *stroll) why(p *position, h *happening) string {
 	return notHere
 }
 
-// open reports whether the file may lack what follows a state: it was cut, and has nothing.
+// open reports whether the file may lack what follows a state: it is partial, and has nothing.
 func (s *stroll) open(p *position) bool {
-	return s.in.Graph.Cut && p.At >= 0 && !s.in.Graph.Leads(int(p.At))
+	return s.in.coverage == engine.CoveragePartial && p.At >= 0 && !s.in.Graph.Leads(int(p.At))
 }
 
 func (s *stroll) step(p *position, h *happening, record *engine.Recorder) {
@@ -111,9 +111,12 @@ func (s *stroll) step(p *position, h *happening, record *engine.Recorder) {
 // says is an event as the graph names it there, with its arguments.
 func (s *stroll) says(p *position, h *happening) engine.Words {
 	w := engine.Words{Sentence: h.name, Brief: h.brief()}
+	if title := s.in.starts[h.first]; title != "" {
+		w.Sentence = title
+	}
 	if p.At >= 0 && h.first == "" {
 		e, _ := s.in.Graph.Edge(int(p.At), h.class, h.n)
-		if label := s.in.Graph.Labels[e.Label]; label != h.action.String() && label != h.action.Name {
+		if label := s.in.Graph.Labels[e.Label]; label != "" && label != h.action.String() && label != h.action.Name {
 			w.Sentence = label
 		}
 	}
@@ -126,11 +129,11 @@ func (s *stroll) view(p *position, _ engine.Tallies) engine.View {
 
 // properties are states that a search looks for. That one is found or not says nothing of rules.
 func (s *stroll) properties() []engine.Property[position] {
-	end := engine.Reachable("dead-end", "Nothing more can happen", func(p *position) engine.Reason {
-		if p.At >= 0 && !s.in.Graph.Leads(int(p.At)) && !s.in.Graph.Cut {
+	end := engine.Reachable("dead-end", "No successor in this file", func(p *position) engine.Reason {
+		if p.At >= 0 && !s.in.Graph.Leads(int(p.At)) && !s.open(p) {
 			return engine.Reason{}
 		}
-		return engine.Because("Something can happen.")
+		return engine.Because("The state has a successor, or TLC did not compute its successors.")
 	})
 	end.Unpromised = true
 	all := []engine.Property[position]{end}

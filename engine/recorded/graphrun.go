@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 )
@@ -39,6 +40,40 @@ func (a *atlas) run(t *Trace) (engine.Schedule, error) {
 	return nil, fmt.Errorf("these files are not of one model: %w. Open them one by one, or let TLC write both in one run", first)
 }
 
+// addLastState adds the last state of a trace to the graph of the same search, if only that state
+// is missing. TLC checks invariants in a state outside a CONSTRAINT, but does not dump it.
+func (a *atlas) addLastState(t *Trace) error {
+	if t.search == nil || t.Finding.Kind != Invariant || a.contains(t) {
+		return nil
+	}
+	for i := range a.versions {
+		v, last := &a.versions[i], t.States[len(t.States)-1]
+		way, _ := a.follow(v, t)
+		if v.Graph.Len() != t.search.states || len(way) == 0 || len(way) != len(t.States)-1 {
+			continue
+		}
+		var values []string
+		for _, name := range v.Graph.Vars {
+			if at := slices.IndexFunc(last.Vars, func(has Var) bool { return has.Name == name }); at >= 0 {
+				values = append(values, last.Vars[at].Value.String())
+			}
+		}
+		if len(values) == len(v.Graph.Vars) {
+			a.warnings = append(a.warnings, fmt.Sprintf("State %d of the trace is not in %s, probably because it is outside a CONSTRAINT. It is taken from the trace.", last.Number, v.fileName()))
+			return v.Graph.AddSuccessor(way[len(way)-1].to, last.Action.String(), values)
+		}
+	}
+	return nil
+}
+
+// contains reports whether some version has all steps of a trace.
+func (a *atlas) contains(t *Trace) bool {
+	return slices.ContainsFunc(a.versions, func(v version) bool {
+		_, err := a.follow(&v, t)
+		return err == nil
+	})
+}
+
 // steps returns the number of steps that a trace has, with that back to where it repeats.
 func (t *Trace) steps() int {
 	if t.Ends == Looping {
@@ -47,7 +82,8 @@ func (t *Trace) steps() int {
 	return len(t.States) - 1
 }
 
-// follow finds the states of a trace in a version. The error says where they differ.
+// follow finds the states of a trace in a version. The error says where they differ, and
+// comes with the steps before that.
 func (a *atlas) follow(v *version, t *Trace) ([]stride, error) {
 	var way []stride
 	start := a.ordered(t.States[0])
@@ -73,7 +109,7 @@ func (a *atlas) follow(v *version, t *Trace) ([]stride, error) {
 			}
 		}
 		if next.to < 0 {
-			return nil, fmt.Errorf("in %s nothing leads from state %d of the trace to the next one", v.title, t.States[i].Number)
+			return way, fmt.Errorf("in %s nothing leads from state %d of the trace to the next one", v.title, t.States[i].Number)
 		}
 		way = append(way, next)
 	}
@@ -97,12 +133,14 @@ func (a *atlas) ordered(s State) State {
 // find remembers the state in which the checker found something wrong, in all versions.
 func (a *atlas) find(t *Trace, last int) {
 	f := &finding{at: map[string]int{}}
-	switch t.Finding.Kind {
-	case Invariant:
-		f.title = fmt.Sprintf("Invariant %s is violated", t.Finding.Rule)
-	case Deadlock:
+	switch kind := t.Finding.Kind; {
+	case t.cut:
+		return // the state of the finding may be missing
+	case kind == Invariant:
+		f.title = t.invariantName() + " is violated"
+	case kind == Deadlock:
 		f.title = "TLC found a deadlock here"
-	case Error:
+	case kind == Error:
 		f.title = "TLC stopped here: " + t.Finding.Text
 	default:
 		return // it is about the whole run
@@ -112,15 +150,17 @@ func (a *atlas) find(t *Trace, last int) {
 	for i, name := range home.Graph.Vars {
 		values[name] = home.Graph.Value(last, i)
 	}
-	for _, v := range a.versions {
-		n := v.Graph.Find(values)
+	f.at[home.key] = last
+	for _, v := range a.versions[1:] {
 		// An invariant depends on the values alone. A deadlock or an error also depends on the
 		// actions, which another version may have changed.
-		stuck := t.Finding.Kind == Deadlock && n >= 0 && !v.Graph.Leads(n) && !v.Graph.Cut
-		if v.key != home.key && t.Finding.Kind != Invariant && !stuck {
-			n = -1
+		stuck := func(n int) bool {
+			return t.Finding.Kind == Deadlock && !v.Graph.Leads(n) && v.coverage != engine.CoveragePartial
 		}
-		f.at[v.key] = n
+		f.at[v.key] = -1
+		if n := v.Graph.Find(values); n >= 0 && (t.Finding.Kind == Invariant || stuck(n)) {
+			f.at[v.key] = n
+		}
 	}
 	a.finding = f
 }

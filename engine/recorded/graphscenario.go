@@ -1,36 +1,32 @@
 package recorded
 
 import (
-	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/value"
 )
 
-// scenario is the atlas as the pages know it.
+// scenario returns the atlas as the pages know it, with a trace in it unless run is nil. It does
+// not change the atlas, which the traces of a file share.
 func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
-	s := engine.Scenario{ID: Prefix + id, Revision: 1, Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting}
+	own := *a
+	a, own.versions = &own, slices.Clone(a.versions)
+	s := engine.Scenario{ID: Prefix + id, Revision: 1, Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting, Warnings: slices.Clone(a.warnings)}
 	if run != nil {
-		way, err := a.run(run)
-		if err != nil {
+		if err := a.addRun(&s, *run); err != nil {
 			return nil, err
-		}
-		run.ahead = len(way) - run.steps()
-		s.Run, s.Title = way, run.Sentence()
-		s.Finding = &engine.Finding{Rule: run.Rule(), Reason: strings.TrimSuffix(s.Title, ".")}
-		if a.finding != nil {
-			s.Finding.Property, s.Finding.Reason = findingProperty, strings.TrimSuffix(a.finding.title, ".")
 		}
 	}
 	first := a.versions[0]
-	s.Impact = fmt.Sprintf("TLC has written all states and events: %s.", states(first.Graph.Len()))
-	for _, v := range a.versions {
-		if v.Graph.Cut {
-			s.Truncated = true
-			s.LeavesOut = append(s.LeavesOut, fmt.Sprintf("%s ends early, so nobody knows what follows its last states.", cmp.Or(v.Name, "The file")))
-		}
+	s.Impact = fmt.Sprintf("The file has %s of a search by TLC, and the steps between them.", states(first.Graph.Len()))
+	s.Truncated = slices.ContainsFunc(a.versions, func(v version) bool { return v.Graph.Cut })
+	s.Coverage = func(u engine.Setup) engine.Coverage { return a.version(u).coverage }
+	s.Variables = func(u engine.Setup, state engine.State) value.Value {
+		return recordOf(a.state(a.version(u), int(state.(position).At)).Vars)
 	}
 	if s.Title == "" {
 		s.Title = "State graph with " + states(first.Graph.Len())
@@ -47,6 +43,22 @@ func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
 	s.Build = a.builder()
 	s.Bounds = func(u engine.Setup) string { return states(a.version(u).Graph.Len()) + " in the file" }
 	return s.Ready()
+}
+
+// addRun makes a trace the run of a scenario.
+func (a *atlas) addRun(s *engine.Scenario, run Trace) (err error) {
+	if s.Run, err = a.run(&run); err != nil {
+		return err
+	}
+	run.ahead = len(s.Run) - run.steps()
+	s.Title, s.Warnings = run.Sentence(), append(s.Warnings, run.Warnings...)
+	if run.hasViolation() {
+		s.Finding = &engine.Finding{Rule: run.Rule(), Reason: strings.TrimSuffix(s.Title, ".")}
+	}
+	if a.finding != nil {
+		s.Finding.Property, s.Finding.Reason = findingProperty, strings.TrimSuffix(a.finding.title, ".")
+	}
+	return nil
 }
 
 func states(n int) string { return explore.States(n) }

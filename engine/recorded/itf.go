@@ -3,6 +3,7 @@ package recorded
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,63 +11,74 @@ import (
 )
 
 // itf is the Informal Trace Format of Apalache and Quint. It names no rule.
-var itf = format{
-	name: "ITF",
-	is: func(text string) bool {
-		text = strings.TrimSpace(text)
-		return strings.HasPrefix(text, "{") && strings.Contains(text, `"states"`) &&
-			(strings.Contains(text, `"vars"`) || strings.Contains(text, `"ITF"`)) && !tlcJSON.is(text)
-	},
-	read: readITF,
+var itf = jsonFormat("trace in ITF", func(fields map[string]string) bool {
+	states := fields["states"]
+	isList := strings.HasPrefix(states, "[{") || strings.HasPrefix(states, "[]") || states == "["
+	return strings.Contains(fields["#meta"], `"ITF"`) || isList && (strings.HasPrefix(fields["vars"], "[") || fields["#meta"] != "")
+}, readITF)
+
+const noViolation = "No violation was found"
+
+// itfFindings are the values of #meta.status that say that the run is no counterexample. The last
+// two are those of our own export.
+var itfFindings = map[string]Finding{
+	"passed":    {Kind: Passed, Text: "The test passed"},
+	"ok":        {Kind: Passed, Text: noViolation},
+	"clean":     {Kind: Passed, Text: noViolation},
+	"unchecked": {Kind: Unjudged},
 }
 
-func readITF(text string) (*Trace, error) {
-	all, err := readJSON(text)
-	if err != nil {
-		return nil, fmt.Errorf("this trace in ITF cannot be read: %w", err)
-	}
-	t := &Trace{Tool: "Apalache", Loop: -1, Module: sourceOf(at(all, "#meta", "source").Text)}
-	if strings.Contains(at(all, "#meta", "description").Text, "Quint") {
+func readITF(document value.Value) (*Trace, error) {
+	meta := at(document, "#meta")
+	t := &Trace{Tool: "Apalache", Loop: -1, Module: sourceOf(at(meta, "source").Text), Finding: itfFindings[at(meta, "status").Text]}
+	if strings.Contains(at(meta, "description").Text, "Quint") {
 		t.Tool = "Quint"
 	}
-	if at(all, "#meta", "status").Text == "ok" {
-		return nil, errors.New("this run of Quint found no error: run it again with --invariant, until it reports a violation")
+	states := at(document, "states").Items
+	if len(states) == 0 {
+		return nil, errors.New("it has no states")
 	}
-	states := at(all, "states").Items
-	short := shortened(states)
 	for i, s := range states {
 		if s.Kind != value.Record {
-			return nil, fmt.Errorf("state %d of this trace in ITF is no object", i)
+			return nil, fmt.Errorf("state %d is no object", i)
 		}
-		t.States = append(t.States, stateOf(i, s, short))
+		for j, item := range s.Items {
+			s.Items[j] = itfValue(item)
+		}
 	}
-	if loop := at(all, "loop"); loop.Kind == value.Number {
+	t.addRecordedStates(states, at(document, "params").Items)
+	t.checkIndexes(states)
+	t.checkVariables()
+	if loop := at(document, "loop"); loop.Kind == value.Number {
 		n, err := strconv.Atoi(loop.Text)
-		if err != nil || n < 0 || n >= len(t.States) {
-			return nil, fmt.Errorf("this trace in ITF goes back to state %s, and it has %d", loop.Text, len(t.States))
-		}
-		t.Ends, t.Loop = Looping, n
-		if n == len(t.States)-1 {
-			t.Ends, t.Loop = Stuttering, -1
-		} else if t.States[n].same(t.States[len(t.States)-1]) { // Apalache repeats the state
-			t.Back = t.States[len(t.States)-1].Action
-			t.States = t.States[:len(t.States)-1]
+		last := len(t.States) - 1
+		switch {
+		case err != nil || n < 0 || n > last:
+			return nil, fmt.Errorf("it goes back to state %.20s, and it has %d states", loop.Text, len(t.States))
+		case n == last:
+			t.Ends = Stuttering
+		case t.sameValues(t.States[n], t.States[last]): // Apalache repeats the state
+			t.closeLoop(n)
+		default:
+			t.Ends, t.Loop, t.Back = Looping, n, Action{Name: "step"}
 		}
 	}
+	t.findApalacheLoop()
 	return t, nil
 }
 
-// same reports whether two states have the same values.
-func (s State) same(other State) bool {
-	if len(s.Vars) != len(other.Vars) {
-		return false
-	}
-	for i, v := range s.Vars {
-		if !v.Value.Equal(other.Vars[i].Value) {
-			return false
+// checkIndexes warns if the states' own indexes show that some are missing.
+func (t *Trace) checkIndexes(states []value.Value) {
+	indexed := Trace{States: make([]State, len(states))}
+	for i, s := range states {
+		n, err := strconv.Atoi(at(s, "#meta", "index").Text)
+		if err != nil {
+			return
 		}
+		indexed.States[i].Number = n
 	}
-	return true
+	indexed.checkNumbers(1) // some tools count from 1
+	t.warn(indexed.Warnings...)
 }
 
 func sourceOf(path string) string {
@@ -97,38 +109,71 @@ func shortened(states []value.Value) map[string]string {
 	return names
 }
 
-// What Quint writes of the action, with --mbt, and Apalache with some specifications.
+// Quint writes the action and its choices as variables, with --mbt.
 const (
-	taken = "mbt::actionTaken"
-	picks = "mbt::nondetPicks"
+	takenField    = "mbt::actionTaken"
+	picksField    = "mbt::nondetPicks"
+	oldTakenField = "action_taken"
+	oldPicksField = "nondet_picks"
 )
 
-func stateOf(n int, v value.Value, names map[string]string) State {
+// addRecordedStates adds a state for each record of Quint or Apalache. params name the constants,
+// which only the first record needs to have.
+func (t *Trace) addRecordedStates(records, params []value.Value) {
+	names, isParam := shortened(records), map[string]bool{}
+	for _, p := range params {
+		isParam[names[p.Text]] = true
+	}
+	var constants []Var
+	for n, record := range records {
+		s := t.recordedState(n, record, names)
+		if n == 0 {
+			constants = slices.DeleteFunc(slices.Clone(s.Vars), func(v Var) bool { return !isParam[v.Name] })
+		} else if checkSize(n, len(constants)) == nil && !slices.ContainsFunc(s.Vars, func(v Var) bool { return isParam[v.Name] }) {
+			s.Vars = append(s.Vars, constants...)
+		}
+		t.States = append(t.States, s)
+	}
+}
+
+func (t *Trace) recordedState(n int, record value.Value, names map[string]string) State {
 	s := State{Number: n}
-	for i, key := range v.Keys {
-		switch item := v.Items[i]; {
-		case key.Text == "#meta":
-		case key.Text == taken || key.Text == "action_taken":
-			if n > 0 && item.Text != "init" {
-				s.Action.Name = item.Text
+	var late []Var // after all others, so that those keep the numbers of their settings
+	for i, key := range record.Keys {
+		v := Var{names[key.Text], record.Items[i]}
+		switch key.Text {
+		case "#meta":
+			if label := at(v.Value, "actionLabel").Text; label != "" { // of our own export
+				s.Action = called(label)
 			}
-		case key.Text == picks:
-			s.Action.Picks = picksOf(item)
+		case takenField, oldTakenField:
+			if v.Value.Kind != value.Text {
+				late = append(late, v)
+			} else if n > 0 && v.Value.Text != "init" {
+				s.Action.Name = v.Value.Text
+			}
+		case picksField:
+			s.Action.Picks = picksOf(v.Value)
+		case oldPicksField:
+			s.Action.Picks, s.Vars = picksOf(v.Value), append(s.Vars, v)
+			t.addHelper(v.Name)
 		default:
-			s.Vars = append(s.Vars, Var{names[key.Text], itfValue(item)})
+			s.Vars = append(s.Vars, v)
 		}
 	}
+	s.Vars = append(s.Vars, late...)
 	if n > 0 && s.Action.Name == "" {
 		s.Action.Name = "step"
 	}
 	return s
 }
 
-func picksOf(v value.Value) []string {
+// picksOf returns the fields of a record that are Some(value), as "name = value".
+func picksOf(record value.Value) []string {
 	var all []string
-	for i, key := range v.Keys {
-		if chosen := v.Items[i]; at(chosen, "tag").Text == "Some" {
-			all = append(all, key.Text+" = "+itfValue(at(chosen, "value")).Name())
+	for i, key := range record.Keys {
+		if chosen := at(record.Items[i], "Some"); chosen.Kind != value.None {
+			all = append(all, key.Text+" = "+chosen.Name())
 		}
 	}
 	return all
@@ -153,7 +198,9 @@ func itfValue(v value.Value) value.Value {
 		case "#tup":
 			return each(value.Sequence, inner)
 		case "#map":
-			return pairs(inner)
+			if !slices.ContainsFunc(inner.Items, func(pair value.Value) bool { return len(pair.Items) != 2 }) {
+				return pairs(inner)
+			}
 		}
 	}
 	if tag, inner := at(v, "tag"), at(v, "value"); len(v.Keys) == 2 && tag.Kind == value.Text && inner.Kind != value.None {
@@ -173,7 +220,11 @@ func variant(tag string, content value.Value) value.Value {
 	if tuple && len(inner.Items) == 0 || inner.Text == "U_OF_UNIT" {
 		return value.Of(value.Word, tag)
 	}
-	return value.Value{Kind: value.Record, Keys: []value.Value{value.Of(value.Text, tag)}, Items: []value.Value{inner}}
+	return taggedValue(tag, inner)
+}
+
+func taggedValue(tag string, content value.Value) value.Value {
+	return value.Value{Kind: value.Record, Keys: []value.Value{value.Of(value.Text, tag)}, Items: []value.Value{content}}
 }
 
 func each(kind value.Kind, v value.Value) value.Value {
@@ -187,9 +238,7 @@ func each(kind value.Kind, v value.Value) value.Value {
 func pairs(v value.Value) value.Value {
 	all := value.Value{Kind: value.Map}
 	for _, pair := range v.Items {
-		if len(pair.Items) == 2 {
-			all.Keys, all.Items = append(all.Keys, itfValue(pair.Items[0])), append(all.Items, itfValue(pair.Items[1]))
-		}
+		all.Keys, all.Items = append(all.Keys, itfValue(pair.Items[0])), append(all.Items, itfValue(pair.Items[1]))
 	}
 	return all
 }

@@ -1,37 +1,88 @@
 package recorded
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
 
+	"interleave/engine/internal/input"
 	"interleave/engine/value"
 )
 
-// readJSON reads a text of JSON with its keys in their order: an object is a record, an
-// array a sequence.
-func readJSON(text string) (value.Value, error) {
-	d := json.NewDecoder(strings.NewReader(text))
+// maxDepth limits the nesting of values. Real ones have fewer than ten levels.
+const maxDepth = 200
+
+var errTooDeep = fmt.Errorf("it has more than %d levels of brackets", maxDepth)
+
+func newDecoder(ctx context.Context, text string) *json.Decoder {
+	d := json.NewDecoder(input.WithContext(ctx, strings.NewReader(text)))
 	d.UseNumber()
-	v, err := element(d, 0)
-	if err == nil {
-		if _, more := d.Token(); !errors.Is(more, io.EOF) {
-			err = errors.New("something follows its end")
-		}
-	}
+	return d
+}
+
+// cutJSON reads the JSON value with which text begins, and returns the text after it. An object
+// becomes a record with its keys in their order, and an array a sequence.
+func cutJSON(ctx context.Context, text string) (v value.Value, rest string, err error) {
+	d := newDecoder(ctx, text)
+	v, err = element(d, 0)
 	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
 		err = errors.New("it is cut")
 	}
-	return v, err
+	return v, text[d.InputOffset():], err
 }
 
-const deepest = 200 // levels of brackets
+// objectLine finds the line with which a JSON document begins, if other text stands around it.
+var objectLine = newMarker("{", `\{\s*(?:"|$)`)
+
+// topLevelFields returns the beginning of each field's value in the first JSON object of a text,
+// as far as the object can be read.
+func topLevelFields(text string) map[string]string {
+	fields := map[string]string{}
+	start := objectLine.index(text)
+	if start < 0 {
+		return fields
+	}
+	text = text[start:]
+	d := newDecoder(context.Background(), text)
+	for _, err := d.Token(); err == nil && d.More(); err = d.Decode(new(json.RawMessage)) {
+		key, _ := d.Token() // after an error Decode fails, too
+		name, _ := key.(string)
+		fields[name] = strings.Join(strings.Fields(lineHead(strings.TrimLeft(text[d.InputOffset():], ": \t\n"))), "")
+	}
+	return fields
+}
+
+// jsonFormat returns a format whose traces are JSON objects. A file may have several.
+func jsonFormat(name string, is func(fields map[string]string) bool, read func(value.Value) (*Trace, error)) *format {
+	isFormat := func(text string) bool { return is(topLevelFields(text)) }
+	return &format{is: isFormat, read: func(ctx context.Context, text string) ([]*Trace, error) {
+		var traces []*Trace
+		for rest := text; objectLine.in(rest); {
+			rest = rest[objectLine.index(rest):]
+			document, after, err := cutJSON(ctx, rest)
+			var t *Trace
+			if err == nil {
+				t, err = read(document)
+			}
+			if err != nil && traces == nil {
+				return nil, fmt.Errorf("this %s cannot be read: %w", name, err)
+			}
+			if err != nil {
+				traces[0].warn(fmt.Sprintf("The text from line %d on is left out, because it is no further trace: %v.", lineAt(text, len(text)-len(rest)), err))
+				break
+			}
+			traces, rest = append(traces, t), after
+		}
+		return traces, nil
+	}}
+}
 
 func element(d *json.Decoder, depth int) (value.Value, error) {
-	if depth > deepest {
-		return value.Value{}, fmt.Errorf("it has more than %d levels of brackets", deepest)
+	if depth > maxDepth {
+		return value.Value{}, errTooDeep
 	}
 	token, err := d.Token()
 	if err != nil {
@@ -61,7 +112,8 @@ func members(d *json.Decoder, open json.Delim, depth int) (value.Value, error) {
 			if err != nil {
 				return v, err
 			}
-			v.Keys = append(v.Keys, value.Of(value.Text, key.(string)))
+			name, _ := key.(string) // the decoder has checked that
+			v.Keys = append(v.Keys, value.Of(value.Text, name))
 		}
 		item, err := element(d, depth+1)
 		if err != nil {

@@ -31,16 +31,3 @@ func checkSize(states, variables int) error {
 func tooManyProcesses(field string, n int) error {
 	return fmt.Errorf("the field %s of this log names %d processes, and at most %d can be shown: choose another field with --process", field, n, maxLogProcesses)
 }
-
-// hasTooManyValues reports whether a field has more values than a log may have processes.
-func hasTooManyValues(lines []logLine, path string) bool {
-	seen := map[string]bool{}
-	for _, l := range lines {
-		if v, ok := found(l.object, path); ok {
-			if seen[v.Name()] = true; len(seen) > maxLogProcesses {
-				return true
-			}
-		}
-	}
-	return false
-}

@@ -112,7 +112,7 @@ func TestLimits(t *testing.T) {
 	wide := repeat(400, "\n", func(i int) string { return fmt.Sprintf(`{"node":"n%d","event":"put","key%[1]d":1}`, i) })
 	for want, files := range map[string][]recorded.File{
 		"names 1001 processes, and at most 1000": {recorded.Fields{Process: "id"}.File(), requests},
-		"400 fields for each of 400 processes":   {{Content: []byte(wide)}},
+		"400 fields for each of 400 processes":   {recorded.Fields{Process: "node"}.File(), {Content: []byte(wide)}},
 		"10001 variables":                        {{Content: []byte(shapes["variables"](10_001))}},
 	} {
 		if _, err := recorded.Open(files); err == nil || !strings.Contains(err.Error(), want) {

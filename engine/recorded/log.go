@@ -1,10 +1,9 @@
 package recorded
 
 import (
+	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"strings"
 
 	"interleave/engine/value"
 )
@@ -15,58 +14,29 @@ const (
 	deepField = 4 // objects in objects, in which names of fields are looked for
 )
 
-// programLog is the log of somebody's own program: one JSON object a line. Each is an event of a
-// process, with the values that the process has then.
-var programLog = format{
-	name: "log",
-	is: func(text string) bool {
-		lines := objects(text, 2)
-		return len(lines) == 2 && at(lines[0].object, "scenario").Kind == value.None // which is a run of ours
-	},
-	read: func(text string) (*Trace, error) { return readLog(text, Fields{}) },
-}
-
-// entry is a line of a log.
-type logLine struct {
-	number int
-	object value.Value
-}
-
-// objects reads the lines that are JSON objects, up to a number of them. A log may have other
-// lines, and a last one that was cut.
-func objects(text string, most int) []logLine {
-	var all []logLine
-	number := 0
-	for line := range strings.SplitSeq(text, "\n") {
-		number++
-		from := strings.IndexByte(line, '{')
-		if from < 0 {
-			continue
-		}
-		if v, err := readJSON(strings.TrimSpace(line[from:])); err == nil {
-			if all = append(all, logLine{number, v}); len(all) == most {
-				break
-			}
-		}
-	}
-	return all
-}
-
 // readLog reads a log. It guesses the fields that are not given.
-func readLog(text string, fields Fields) (*Trace, error) {
-	lines := objects(text, mostLines+1)
+func readLog(ctx context.Context, text string, fields Fields) (*Trace, error) {
+	scan := scanLog(ctx, text, mostLines+1)
 	switch {
-	case len(lines) > mostLines:
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case scan.tooDeep:
+		return nil, fmt.Errorf("this JSON cannot be read: %w", errTooDeep)
+	case len(scan.lines) > mostLines:
 		return nil, fmt.Errorf("this log has more than %d events: open a part of it", mostLines)
-	case len(lines) == 0:
+	case len(scan.lines) == 0:
 		return nil, errors.New("this log has no JSON objects: write one object a line")
 	}
-	fields, guessed, err := fields.among(lines)
+	fields, guessed, err := fields.among(scan.lines)
 	if err != nil {
 		return nil, err
 	}
 	r := logReader{fields: fields, trace: &Trace{Tool: "your program", Loop: -1, Log: true}, at: map[string]int{}, paths: map[string]string{}}
-	lines = slices.DeleteFunc(lines, func(l logLine) bool { return !fields.in(l.object) }) // about something else
+	lines, warnings := fields.filter(scan.lines)
+	if len(lines) == 0 {
+		return nil, fmt.Errorf("no line of this log has both %s and %s: choose other fields with --process and --event", fields.Process, fields.Event)
+	}
+	r.trace.warn(append(scan.warnings(), warnings...)...)
 	for _, l := range lines {
 		r.processes(l)
 	}
@@ -75,6 +45,9 @@ func readLog(text string, fields Fields) (*Trace, error) {
 	}
 	r.trace.journal, r.trace.States = newJournal(r.names), []State{{}}
 	for _, l := range lines {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
 		r.line(l)
 	}
 	r.trace.Note = fields.sentence(guessed)

@@ -5,24 +5,50 @@ import (
 	"strings"
 )
 
-// spec is the text of specifications, by the name of their module.
-type spec map[string][]string
+// spec has the specifications that were opened with a run.
+type spec struct {
+	modules     map[string][]string // lines, by the name of the module
+	definitions map[string]Place    // the first one of each name
+}
 
 var (
 	moduleHead = regexp.MustCompile(`(?m)^\s*-{4,}\s*MODULE\s+([\pL\pN_]+)\s*-{4,}`)
 	quintHead  = regexp.MustCompile(`(?m)^\s*module\s+([\pL\pN_]+)\s*\{`)
+	actionHead = regexp.MustCompile(`^\s*(?:([\pL\pN_]+)\s*(?:\(.*\))?\s*==|action\s+([\pL\pN_]+))`)
 )
 
+// moduleName returns the name of the first module of TLA+ or Quint in a text, or "".
+func moduleName(text string) string {
+	text = text[:min(len(text), MaxSpec)]
+	if m := moduleHead.FindStringSubmatch(text); m != nil {
+		return m[1]
+	}
+	if m := quintHead.FindStringSubmatch(text); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
 // isSpec reports whether a text is a specification in TLA+ or Quint.
-func isSpec(text string) bool { return moduleHead.MatchString(text) || quintHead.MatchString(text) }
+func isSpec(text string) bool {
+	return (strings.Contains(text, "MODULE") || strings.Contains(text, "module")) && moduleName(text) != ""
+}
 
 // add takes the text of a specification.
-func (s spec) add(text string) {
-	head := moduleHead.FindStringSubmatch(text)
-	if head == nil {
-		head = quintHead.FindStringSubmatch(text)
+func (s *spec) add(text string) {
+	if s.modules == nil {
+		s.modules, s.definitions = map[string][]string{}, map[string]Place{}
 	}
-	s[head[1]] = strings.Split(text, "\n")
+	module := moduleName(text)
+	if s.modules[module] != nil {
+		return
+	}
+	s.modules[module] = strings.Split(text[:min(len(text), MaxSpec)], "\n")
+	for i, line := range s.modules[module] {
+		if m := actionHead.FindStringSubmatch(line); m != nil && s.definitions[m[1]+m[2]].First == 0 {
+			s.definitions[m[1]+m[2]] = Place{Module: module, First: i + 1}
+		}
+	}
 }
 
 // text is an action as the specification has it. ITF does not say where an action stands, so
@@ -31,7 +57,7 @@ func (s spec) text(a Action) string {
 	if a.Place.Module == "" {
 		return s.named(a.Name)
 	}
-	lines := s[a.Place.Module]
+	lines := s.modules[a.Place.Module]
 	first, last := a.Place.First-1, a.Place.Last
 	if first < 0 || last > len(lines) || first >= last {
 		return ""
@@ -42,27 +68,18 @@ func (s spec) text(a Action) string {
 	return strings.Join(lines[first:last], "\n")
 }
 
-// named is the definition of an action: its first line, and those behind it that are indented
-// further or only close a bracket.
+// named returns the definition of an action: its first line, and the lines after it that are
+// indented further or only close a bracket.
 func (s spec) named(name string) string {
-	if len(s) == 0 {
+	d, ok := s.definitions[name]
+	if !ok {
 		return ""
 	}
-	name = regexp.QuoteMeta(name)
-	begins := regexp.MustCompile(`^\s*(` + name + `\s*(\(.*\))?\s*==|action\s+` + name + `\b)`)
-	for _, lines := range s {
-		for first, line := range lines {
-			if !begins.MatchString(line) {
-				continue
-			}
-			last := first + 1
-			for last < len(lines) && (indent(lines[last]) > indent(line) || strings.Trim(lines[last], " \t\r)}],") == "" && strings.TrimSpace(lines[last]) != "") {
-				last++
-			}
-			return strings.Join(lines[first:last], "\n")
-		}
+	lines, last := s.modules[d.Module], d.First
+	for last < len(lines) && (indent(lines[last]) > indent(lines[d.First-1]) || strings.Trim(lines[last], " \t\r)}],") == "" && strings.TrimSpace(lines[last]) != "") {
+		last++
 	}
-	return ""
+	return strings.Join(lines[d.First-1:last], "\n")
 }
 
 func indent(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }

@@ -1,13 +1,81 @@
 package recorded
 
-import "errors"
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"strings"
+
+	"interleave/engine/internal/input"
+	"interleave/engine/stategraph"
+)
 
 // stateGraph recognizes the graphs that TLC writes with -dump dot. They are no runs: Open makes
 // scenarios of them.
-var stateGraph = format{
-	name: "state graph",
-	is:   func(text string) bool { return isGraph([]byte(text[:min(len(text), headSize)])) },
-	read: func(string) (*Trace, error) {
-		return nil, errors.New("this is a graph of all states, with no run in it: open it by itself, or beside the output that TLC prints")
+var stateGraph = &format{
+	is: func(text string) bool { return graphStart(text) >= 0 },
+	read: func(context.Context, string) ([]*Trace, error) {
+		return nil, errors.New("this is a state graph, with no run in it: open it by itself, or beside the output that TLC prints")
 	},
+}
+
+// headSize is the number of bytes in which a file shows what it is.
+const headSize = 4000
+
+var graphHead = newMarker("digraph DiskGraph", `(?:strict )?digraph DiskGraph`)
+
+// graphStart returns the offset at which a state graph begins, or -1.
+func graphStart(text string) int {
+	if stategraph.Is(strings.TrimSpace(text)) {
+		return 0
+	}
+	return graphHead.index(text)
+}
+
+// isGraph reports whether a file begins with a state graph, after at most a few other lines.
+func isGraph(content []byte) bool {
+	d := cleanHead(content, headSize)
+	return stategraph.Is(strings.TrimSpace(d.decoded)) || formatOf(d.text) == stateGraph && !isSpec(d.decoded)
+}
+
+// readGraph reads the state graph in a cleaned text.
+func readGraph(ctx context.Context, text string) (*stategraph.Graph, error) {
+	start := graphStart(text)
+	before := strings.Repeat("\n", lineAt(text, start)-1) // keeps the numbers of the lines
+	// A graph of TLC takes a fraction of its file, so only a crafted one meets this limit.
+	limits := stategraph.Limits{Bytes: 64<<20 + 4*int64(len(text))}
+	return stategraph.ReadContext(ctx, io.MultiReader(strings.NewReader(before), strings.NewReader(text[start:])), limits)
+}
+
+// ReadFile reads a file for [OpenContext]. If it is a state graph with more than [MaxText] bytes,
+// packed or not, ReadFile parses it on the way and returns the graph in place of the content.
+func ReadFile(ctx context.Context, r io.Reader, limits stategraph.Limits) (content []byte, graph *stategraph.Graph, err error) {
+	content, err = io.ReadAll(io.LimitReader(input.WithContext(ctx, r), MaxText+1))
+	if err != nil || !isGraph(content) || len(content) <= MaxText && !unpacksBeyondLimit(ctx, content) {
+		return content, nil, err
+	}
+	if input.IsPacked(content) {
+		limits.Size = 0 // it says nothing about the text
+	}
+	text, err := input.Open(ctx, io.MultiReader(bytes.NewReader(content), r), 0)
+	if err != nil {
+		return nil, nil, err
+	}
+	if first, _, err := text.ReadRune(); err == nil && first != '\ufeff' {
+		_ = text.UnreadRune() // it cannot fail after ReadRune
+	}
+	graph, err = stategraph.ReadContext(ctx, text, limits)
+	return nil, graph, err
+}
+
+func unpacksBeyondLimit(ctx context.Context, content []byte) bool {
+	if !input.IsPacked(content) {
+		return false
+	}
+	text, err := input.Open(ctx, bytes.NewReader(content), MaxText)
+	if err == nil {
+		_, err = io.Copy(io.Discard, text)
+	}
+	return errors.Is(err, input.ErrTooLarge)
 }

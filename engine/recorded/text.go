@@ -1,74 +1,200 @@
 package recorded
 
 import (
+	"bytes"
+	"context"
+	"errors"
 	"fmt"
+	"io"
+	"iter"
 	"regexp"
 	"strings"
-	"unicode/utf16"
+	"unicode/utf8"
+
+	"interleave/engine/internal/input"
 )
 
-// colours are those of a terminal.
+// MaxText is how much text one file may have, also after it is unpacked.
+const MaxText = 64 << 20
+
+var errTooLarge = fmt.Errorf("this file has more than %d MiB: leave out states", MaxText>>20)
+
+// document is a file after the cleaning step that all formats share. Its lines keep their numbers.
+type document struct {
+	decoded  string // UTF-8 without compression, colours and the line ends of Windows
+	text     string // also without code fences, and without what stands in front of each line
+	warnings []string
+}
+
+// clean undoes what shells, CI systems, mail programs and web pages do to the output of a tool.
+func clean(ctx context.Context, content []byte) (document, error) {
+	if len(content) > MaxText {
+		return document{}, errTooLarge
+	}
+	var b strings.Builder
+	b.Grow(len(content))
+	r, err := input.Open(ctx, bytes.NewReader(content), MaxText)
+	if err == nil {
+		if _, err = io.Copy(&b, r); err != nil {
+			err = input.Explain(err)
+		}
+	}
+	switch {
+	case ctx.Err() != nil:
+		return document{}, ctx.Err()
+	case errors.Is(err, input.ErrTooLarge):
+		return document{}, fmt.Errorf("this file unpacks to more than %d MiB: leave out states", MaxText>>20)
+	case err != nil:
+		return document{}, fmt.Errorf("this file cannot be read: %w", err)
+	}
+	return cleanText(b.String()), nil
+}
+
+// Unpack writes the text of a file to w, without compression and in UTF-8, up to about [MaxText]
+// bytes. It takes little memory, so a server can estimate the cost of a file before it opens it.
+// It ignores errors, which [Open] reports.
+func Unpack(w io.Writer, content []byte) {
+	if r, err := input.Open(context.Background(), bytes.NewReader(content), MaxText); err == nil {
+		_, _ = io.Copy(w, r)
+	}
+}
+
+// cleanHead is like clean, but reads only the first bytes of the text, and never fails.
+func cleanHead(content []byte, size int64) document {
+	r, err := input.Open(context.Background(), bytes.NewReader(content), MaxText)
+	if err != nil {
+		return document{}
+	}
+	head, _ := io.ReadAll(io.LimitReader(r, size)) // what was read before an error shows the format, too
+	return cleanText(string(head))
+}
+
 var colours = regexp.MustCompile("\x1b\\[[0-9;?]*[a-zA-Z]")
 
-// plain is the text of a file as its program wrote it: without the marks of an encoding,
-// colours, and the line ends of Windows.
-func plain(content []byte) string {
-	text := string(content)
-	switch {
-	case strings.HasPrefix(text, "\xff\xfe"):
-		text = wide(content[2:], 0, 1)
-	case strings.HasPrefix(text, "\xfe\xff"):
-		text = wide(content[2:], 1, 0)
+func cleanText(text string) document {
+	var d document
+	if !utf8.ValidString(text) {
+		text = decodeLatin1(text)
+		d.warnings = append(d.warnings, "The file is not valid UTF-8. Its other bytes are read as Latin-1.")
 	}
 	text = strings.TrimPrefix(text, "\ufeff")
 	if strings.Contains(text, "\x1b") {
 		text = colours.ReplaceAllString(text, "")
 	}
-	if strings.Contains(text, "\r") {
-		text = strings.ReplaceAll(text, "\r\n", "\n")
+	text = strings.ReplaceAll(text, "\r\n", "\n")
+	if !strings.Contains(text, "\n") {
+		text = strings.ReplaceAll(text, "\r", "\n")
 	}
-	if strings.Contains(text, "\u00a0") && !strings.HasPrefix(strings.TrimSpace(text), "{") { // pasted from a page; JSON means it
+	if !strings.HasPrefix(strings.TrimSpace(text), "{") { // in JSON a no-break space is meant
 		text = strings.ReplaceAll(text, "\u00a0", " ")
+	}
+	d.decoded, d.text = text, removeFences(removePrefix(text))
+	return d
+}
+
+// decodeLatin1 keeps what is valid UTF-8, and reads each other byte as a character of Latin-1.
+func decodeLatin1(text string) string {
+	var b strings.Builder
+	b.Grow(len(text))
+	for len(text) > 0 {
+		r, size := utf8.DecodeRuneInString(text)
+		if r == utf8.RuneError && size == 1 {
+			r = rune(text[0])
+		}
+		b.WriteRune(r)
+		text = text[size:]
+	}
+	return b.String()
+}
+
+// fence matches a line that opens or closes a block of code in Markdown, Jira or HTML.
+var fence = regexp.MustCompile("^(?:(?:```+|~~~+) ?[\\w+-]*|\\{(?:code(?::\\w+)?|noformat)\\}|(?:</?(?:pre|code|details)>)+)$")
+
+// removeFences empties the lines that are fences.
+func removeFences(text string) string {
+	isFence := func(line string) bool {
+		line = strings.TrimSpace(line)
+		return len(line) >= 3 && len(line) < 40 && strings.IndexByte("`~{<", line[0]) >= 0 && fence.MatchString(line)
+	}
+	for line := range strings.SplitSeq(text, "\n") {
+		if !isFence(line) {
+			continue
+		}
+		return mapLines(text, func(line string) string {
+			if isFence(line) {
+				return ""
+			}
+			return line
+		})
 	}
 	return text
 }
 
-// wide reads UTF-16, as PowerShell saves what a program prints.
-func wide(content []byte, low, high int) string {
-	units := make([]uint16, len(content)/2)
-	for i := range units {
-		units[i] = uint16(content[2*i+low]) | uint16(content[2*i+high])<<8
-	}
-	return string(utf16.Decode(units))
-}
-
-// unwrapped takes off what other programs put in front of each line: the time of a CI
-// log, the name of a container, the marks of a quotation. found is the text in front of a
-// line that the tool certainly begins with something else.
-func unwrapped(text, found string) string {
-	if found == "" {
-		return text
-	}
-	var shape strings.Builder
-	shape.WriteString(`^`)
-	for _, part := range runs.FindAllString(strings.TrimRight(found, " \t"), -1) {
-		if part[0] >= '0' && part[0] <= '9' {
-			shape.WriteString(`[0-9]+`)
-		} else {
-			shape.WriteString(regexp.QuoteMeta(part))
+func mapLines(text string, mapping func(string) string) string {
+	var b strings.Builder
+	b.Grow(len(text))
+	for line := range strings.Lines(text) {
+		line, ended := strings.CutSuffix(line, "\n")
+		b.WriteString(mapping(line))
+		if ended {
+			b.WriteByte('\n')
 		}
 	}
-	// Lines without a text have lost the spaces behind the prefix.
-	fmt.Fprintf(&shape, `[ \t]{0,%d}`, len(found)-len(strings.TrimRight(found, " \t")))
-	prefix := regexp.MustCompile(shape.String())
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		if at := prefix.FindStringIndex(line); at != nil {
-			lines[i] = line[at[1]:]
-		}
-	}
-	return strings.Join(lines, "\n")
+	return b.String()
 }
 
-// runs are digits, and what stands between them.
-var runs = regexp.MustCompile(`[0-9]+|[^0-9]+`)
+// linesWith yields the offset and the text of each line that contains needle. It is much faster
+// than a regular expression over the whole text.
+func linesWith(text, needle string) iter.Seq2[int, string] {
+	return func(yield func(int, string) bool) {
+		for from := 0; from < len(text); {
+			i := strings.Index(text[from:], needle)
+			if i < 0 {
+				return
+			}
+			start := from + strings.LastIndexByte(text[from:from+i], '\n') + 1
+			line, _, _ := strings.Cut(text[start:], "\n")
+			if !yield(start, line) {
+				return
+			}
+			from = start + len(line) + 1
+		}
+	}
+}
+
+// marker describes a line by which a format is recognized.
+type marker struct {
+	needle  string         // which the line contains
+	pattern *regexp.Regexp // which its beginning matches, without indentation
+}
+
+func newMarker(needle, pattern string) marker {
+	return marker{needle, regexp.MustCompile(`^(?:` + pattern + `)`)}
+}
+
+// index returns the offset of the first line that the marker describes, or -1.
+func (m marker) index(text string) int {
+	for offset, line := range linesWith(text, m.needle) {
+		if m.pattern.MatchString(lineHead(strings.TrimSpace(line))) {
+			return offset
+		}
+	}
+	return -1
+}
+
+func (m marker) in(text string) bool { return m.index(text) >= 0 }
+
+// lineHead returns as much of a line as a regular expression needs to recognize it.
+func lineHead(line string) string { return line[:min(len(line), 300)] }
+
+// lineAt returns the number of the line that has the byte at offset.
+func lineAt(text string, offset int) int { return strings.Count(text[:offset], "\n") + 1 }
+
+// abbreviate joins the lines of a text, and cuts it to at most limit characters.
+func abbreviate(text string, limit int) string {
+	text = strings.Join(strings.Fields(text[:min(len(text), 100*limit)]), " ")
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:limit-1]) + "…"
+	}
+	return text
+}

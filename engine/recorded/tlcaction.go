@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"errors"
 	"regexp"
 	"strconv"
 	"strings"
@@ -74,58 +73,4 @@ func (t *Trace) module() string {
 		}
 	}
 	return most
-}
-
-var (
-	invariant = regexp.MustCompile(`Invariant (.+?) is violated`)
-	temporal  = regexp.MustCompile(`(?:Temporal|Action) property (.+?) (?:is|was) violated`)
-	several   = regexp.MustCompile(`Temporal properties were violated`)
-	deadlock  = regexp.MustCompile(`Deadlock reached`)
-	// initial is a violation that needs no step: TLC prints the state without a heading.
-	initial = regexp.MustCompile(`(?m)^(.*?)(?:Error: )?(?:Invariant|Property) (\S+) is violated by the initial state:?[ \t]*$`)
-)
-
-// says takes what TLC says outside of states: its finding stands in front of the run.
-func (r *tlcReader) says(line string) {
-	f := &r.trace.Finding
-	if len(r.trace.States) > 0 || f.Kind != Unsaid && f.Kind != Error {
-		return
-	}
-	if m := invariant.FindStringSubmatch(line); m != nil {
-		*f = Finding{Kind: Invariant, Rule: m[1]}
-	} else if m := temporal.FindStringSubmatch(line); m != nil {
-		*f = Finding{Kind: Property, Rule: m[1]}
-	} else if several.MatchString(line) {
-		*f = Finding{Kind: Property}
-	} else if deadlock.MatchString(line) {
-		*f = Finding{Kind: Deadlock}
-	} else if text, ok := strings.CutPrefix(line, "Error: "); ok && f.Kind == Unsaid && !strings.Contains(text, "behavior") {
-		*f = Finding{Kind: Error, Text: text}
-	}
-}
-
-// ofInitial reads a run of one state, which has no heading.
-func ofInitial(text string) (*Trace, error) {
-	m := initial.FindStringSubmatchIndex(text)
-	rule := text[m[4]:m[5]]
-	body := unwrapped(text[m[1]:], text[m[2]:m[3]])
-	r := tlcReader{trace: &Trace{Tool: "TLC", Loop: -1, Finding: Finding{Kind: Invariant, Rule: rule}}, values: cache{}}
-	if err := r.begin("1", "<Initial predicate>"); err != nil {
-		return nil, err
-	}
-	for line := range strings.SplitSeq(strings.TrimLeft(body, "\n"), "\n") {
-		if err := r.line(line); err != nil {
-			return nil, err
-		}
-		if !r.inside {
-			break
-		}
-	}
-	if err := r.close(); err != nil {
-		return nil, err
-	}
-	if len(r.trace.States[0].Vars) == 0 {
-		return nil, errors.New("this output of TLC ends before the state that breaks the rule")
-	}
-	return r.trace, nil
 }

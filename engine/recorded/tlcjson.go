@@ -1,65 +1,83 @@
 package recorded
 
 import (
+	"cmp"
 	"errors"
-	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"interleave/engine/value"
 )
 
-// tlcJSON is what TLC writes with -dumpTrace json. It names no rule, and has no sets.
-var tlcJSON = format{
-	name: "TLC",
-	is: func(text string) bool {
-		head := strings.TrimSpace(text[:min(len(text), 200)])
-		return strings.HasPrefix(head, "{") && strings.Contains(head, `"counterexample"`)
-	},
-	read: func(text string) (*Trace, error) {
-		all, err := readJSON(text)
-		if err != nil {
-			return nil, fmt.Errorf("this JSON of TLC cannot be read: %w", err)
-		}
-		return ofJSON(at(all, "counterexample"))
-	},
-}
+// tlcJSON is what TLC writes with -dumpTrace json. It names no rule, and has no sets. Older
+// versions have no object around the counterexample.
+var tlcJSON = jsonFormat("JSON of TLC", func(fields map[string]string) bool {
+	return strings.HasPrefix(fields["counterexample"], "{") || strings.HasPrefix(fields["state"], "[[") && strings.HasPrefix(fields["action"], "[")
+}, func(document value.Value) (*Trace, error) {
+	if inner := at(document, "counterexample"); inner.Kind != value.None {
+		document = inner
+	}
+	return readCounterexample(document)
+})
 
-func ofJSON(all value.Value) (*Trace, error) {
+// readCounterexample reads the record of -dumpTrace, which has a set of numbered states and a set
+// of actions between them.
+func readCounterexample(record value.Value) (*Trace, error) {
 	t := &Trace{Tool: "TLC", Loop: -1}
-	places := map[int]int{} // of states, by number
-	for _, pair := range at(all, "state").Items {
+	for _, pair := range at(record, "state").Items {
 		n, vars, ok := numbered(pair)
 		if !ok {
-			return nil, errors.New("this JSON of TLC has a state without a number")
+			return nil, errors.New("it has a state without a number")
 		}
-		places[n] = len(t.States)
 		s := State{Number: n}
 		for i, key := range vars.Keys {
 			s.Vars = append(s.Vars, Var{key.Text, vars.Items[i]})
 		}
 		t.States = append(t.States, s)
 	}
-	for _, step := range at(all, "action").Items {
-		if len(step.Items) != 3 {
-			return nil, errors.New("this JSON of TLC has an action without its two states")
-		}
-		from, _, known := numbered(step.Items[0])
-		to, _, also := numbered(step.Items[2])
-		a, b := places[from], places[to]
-		switch {
-		case !known || !also || a >= len(t.States) || b >= len(t.States):
-			return nil, errors.New("this JSON of TLC has an action between unknown states")
-		case b > a:
-			t.States[b].Action = jsonAction(step.Items[1])
-		case b == a:
-			t.Ends = Stuttering
-		default:
-			t.Ends, t.Loop, t.Back = Looping, b, jsonAction(step.Items[1])
-		}
+	if len(t.States) == 0 {
+		return nil, errors.New("it has no states")
 	}
+	slices.SortStableFunc(t.States, func(a, b State) int { return cmp.Compare(a.Number, b.Number) })
+	if err := t.addActions(at(record, "action").Items); err != nil {
+		return nil, err
+	}
+	t.checkNumbers(1)
+	t.checkVariables()
 	t.Module = t.module()
 	return t, nil
+}
+
+// addActions reads triples of a state, an action and the next state.
+func (t *Trace) addActions(triples []value.Value) error {
+	position := map[int]int{}
+	for i, s := range t.States {
+		position[s.Number] = i
+		if i > 0 {
+			t.States[i].Action.Name = "Next"
+		}
+	}
+	for _, triple := range triples {
+		if len(triple.Items) != 3 {
+			return errors.New("it has an action without its two states")
+		}
+		fromNumber, _, _ := numbered(triple.Items[0])
+		toNumber, _, _ := numbered(triple.Items[2])
+		from, hasFrom := position[fromNumber]
+		to, hasTo := position[toNumber]
+		switch {
+		case !hasFrom || !hasTo:
+			t.warn("An action leads from or to a state that the file does not list, and is left out.")
+		case to > from:
+			t.States[to].Action = jsonAction(triple.Items[1])
+		case to == from:
+			t.Ends = Stuttering
+		default:
+			t.Ends, t.Loop, t.Back = Looping, to, jsonAction(triple.Items[1])
+		}
+	}
+	return nil
 }
 
 // numbered reads [7, {…}].

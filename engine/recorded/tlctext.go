@@ -1,224 +1,216 @@
 package recorded
 
 import (
-	"errors"
+	"context"
 	"fmt"
-	"regexp"
-	"strconv"
+	"slices"
 	"strings"
 
 	"interleave/engine/value"
 )
 
-// tlcText is what TLC prints: plain, with -tool, and with -difftrace.
-var tlcText = format{name: "TLC", is: isTLCText, read: readTLCText}
+// tlcText is what TLC prints: plain, or with -tool, -difftrace, -dfid or -continue.
+var tlcText = &format{is: hasTLCTrace, read: readTLCText}
+
+// tlcNoTrace is an output of TLC without a trace. Reading it gives a [noTraceError].
+var tlcNoTrace = &format{is: isTLCOutput, read: readTLCText}
 
 var (
-	// heading begins a state. With -tool there is no "State" in front of the number.
-	heading = regexp.MustCompile(`(?m)^(.*?)(?:State )?(\d+): (<.*>|Stuttering|Back to state: <.*>|Back to state)[ \t]*$`)
-	back    = regexp.MustCompile(`^Back to state (\d+)(?:: (<.*>))?$`)
-	// variable begins the value of one.
-	variable = regexp.MustCompile(`^[ \t]*(?:/\\ )?([\pL_][\pL\pN_!]*) = (.*)$`)
-	finished = regexp.MustCompile(`(?m)^.*?(?:Model checking completed\. No error has been found\.|No error has been found)`)
-	running  = regexp.MustCompile(`(?m)^.*?(TLC2 Version|Running (?:breadth-first|depth-first|Random)|@!@!@STARTMSG|Computing initial states)`)
-	envelope = regexp.MustCompile(`^@!@!@(?:START|END)MSG .*@!@!@$`)
+	actionHeading = newMarker(": <", `(?:State |STATE )?\d+: <[^<]`)
+	initialState  = newMarker("by the initial state", `(?:Error: )?(?:Invariant|Property) \S+ is violated by the initial state`)
+	tlcMarkers    = []marker{
+		newMarker("TLC2 Version", `TLC2 Version`), newMarker("Running ", `Running (?:breadth-first|depth-first|Random)`),
+		newMarker("@!@!@", `@!@!@STARTMSG`), newMarker("Computing initial", `Computing initial states`),
+		newMarker("Model checking completed", `Model checking completed`), newMarker("***Parse", `\*\*\*Parse Error`),
+	}
 )
 
-func isTLCText(text string) bool {
-	return heading.MatchString(text) || running.MatchString(text) || initial.MatchString(text)
+// hasTLCTrace reports whether text has the heading of a state with a value below it.
+func hasTLCTrace(text string) bool {
+	if initialState.in(text) {
+		return true
+	}
+	for offset, line := range linesWith(text, ":") {
+		h, ok := parseHeading(lineHead(strings.TrimSpace(line)), false)
+		if !ok {
+			continue
+		}
+		below := text[offset+len(line):]
+		next, _, _ := strings.Cut(strings.TrimSpace(below[:min(len(below), 1000)]), "\n")
+		if _, _, _, ok := cutAssignment(strings.TrimSpace(next)); ok || h.isCertain() && strings.Contains(line, " line ") {
+			return true
+		}
+	}
+	return false
 }
 
-func readTLCText(text string) (*Trace, error) {
-	first := heading.FindStringSubmatch(text)
-	if first == nil && initial.MatchString(text) {
-		return ofInitial(text)
-	}
-	if first == nil {
-		if finished.MatchString(text) {
-			return nil, errors.New("TLC found no error in this run, so there is no trace to open")
-		}
-		return nil, errors.New("this output of TLC has no trace: it may be cut, or TLC stopped before it found an error")
-	}
-	r := tlcReader{trace: &Trace{Tool: "TLC", Loop: -1}, values: cache{}}
-	for line := range strings.SplitSeq(unwrapped(text, first[1]), "\n") {
-		if err := r.line(line); err != nil {
-			return nil, err
-		}
-		if r.over {
-			break
-		}
-	}
-	if err := r.close(); err != nil {
-		return nil, err
-	}
-	if len(r.trace.States) == 0 {
-		return nil, errors.New("this output of TLC cannot be read line by line: copy it anew, from \"State 1\" on")
-	}
-	r.trace.More = r.further(text)
-	return r.trace, nil
+func isTLCOutput(text string) bool {
+	return actionHeading.in(text) || slices.ContainsFunc(tlcMarkers, func(m marker) bool { return m.in(text) })
 }
 
-// cache has values by their text.
-type cache map[string]value.Value
+func readTLCText(ctx context.Context, text string) ([]*Trace, error) {
+	r := tlcReader{values: map[string]value.Value{}, blockOf: map[string]int{}}
+	for line := range strings.SplitSeq(text, "\n") {
+		if r.line++; r.line%1024 == 0 && ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+		r.read(strings.TrimSpace(line))
+	}
+	return r.finish()
+}
 
-// tlcReader reads the output of TLC line by line.
+// block is the assignments of one state, as the file has them.
+type block struct {
+	heading  *heading // nil if it is lost, or if the block is no state
+	names    []string
+	texts    []string
+	lines    []int
+	adjacent bool // only blank lines stand between it and the block before
+	spaced   bool // a blank line stands before its first assignment
+	torn     bool // a blank line stands before another assignment, and not before the first
+}
+
+// tlcReader splits the output of TLC into headings, blocks of assignments and messages. Blank
+// lines decide nothing: a value ends where its brackets close.
 type tlcReader struct {
-	trace  *Trace
-	inside bool // of a state
-	name   string
-	text   strings.Builder // of the variable that is read
-	values cache
-	varAt  map[string]int // the position of each variable in the last state
-	over   bool           // the run is read
+	line     int
+	messages tlcMessages
+	values   map[string]value.Value // by their text: most values are those of the state before
+
+	heading    *heading // which still waits for its first assignment
+	inEnvelope bool
+	afterBlank bool
+	prose      []int // lines of other text since the last assignment
+
+	block    *block
+	blocks   int            // counts them
+	blockOf  map[string]int // for each variable, the last block that has it
+	value    strings.Builder
+	brackets brackets
+
+	runs    []*tlcRun
+	orphans []*block // blocks without a heading since the last state
+	strays  tally    // lines with values that belong to no state
+	skipped tally    // lines of other text inside a state
 }
 
-func (r *tlcReader) line(line string) error {
-	line = strings.TrimRight(line, " \t")
+func (r *tlcReader) read(line string) {
+	if line == "" {
+		r.afterBlank = true
+		return
+	}
+	name, text, marked, isAssignment := cutAssignment(line)
+	h, isHeading := parseHeading(line, r.inEnvelope)
+	r.inEnvelope = false
 	switch {
-	case strings.HasPrefix(line, `/\ `): // as most lines do
-	case envelope.MatchString(line):
-		return r.end()
+	case strings.HasPrefix(line, "@!@!@"):
+		r.endBlock()
+		r.inEnvelope = !r.messages.readEnvelope(line) && strings.HasPrefix(line, "@!@!@START")
+		if !r.inEnvelope && strings.HasPrefix(line, "@!@!@START") {
+			r.closeRun()
+		}
+	case isHeading:
+		r.endBlock()
+		r.messages.endError()
+		r.endHeading()
+		r.heading = &h
+	case !marked && r.continuesValue(line):
+		r.addToValue(line)
+	case isAssignment && !r.messages.inError && (marked || r.expectsBare(name)):
+		r.assign(name, text)
+	case r.heading != nil && r.heading.continueWith(line):
+	case r.messages.read(line):
+		r.endBlock()
+		r.closeRun()
 	default:
-		if m := back.FindStringSubmatch(line); m != nil {
-			return r.goesBack(m[1], m[2])
-		}
-		if m := heading.FindStringSubmatch(line); m != nil && m[1] == "" {
-			return r.begin(m[2], m[3])
-		}
+		r.prose = append(r.prose, r.line)
 	}
-	switch name, text, ok := r.assignment(line); {
-	case !r.inside:
-		r.says(line)
-		return nil
-	case line == "" || line == "```":
-		return r.end()
-	case ok:
-		if err := r.variable(); err != nil {
-			return err
-		}
-		r.name = name
-		r.text.WriteString(text)
-	case r.name == "":
-		return r.end()
-	default:
-		r.text.WriteString("\n" + line)
-	}
-	return nil
+	r.afterBlank = false
 }
 
-// assignment reads "/\ name = value". A specification with a single variable has no /\.
-func (r *tlcReader) assignment(line string) (name, text string, ok bool) {
-	rest, marked := strings.CutPrefix(line, `/\ `)
-	if marked {
-		name, text, ok = strings.Cut(rest, " = ")
-		if ok && strings.IndexByte(name, ' ') < 0 {
-			return name, text, true
-		}
+// continuesValue reports whether a line belongs to the value that is being read.
+func (r *tlcReader) continuesValue(line string) bool {
+	if r.block == nil || len(r.prose) > 0 {
+		return false
 	}
-	m := variable.FindStringSubmatch(line)
-	if m == nil || !marked && r.name != "" && !strings.HasPrefix(strings.TrimLeft(line, " \t"), `/\ `) {
-		return "", "", false
-	}
-	return m[1], m[2], true
+	text := r.value.String()
+	return text == "" || r.brackets.isOpen() ||
+		strings.HasSuffix(text, "@@") || strings.HasSuffix(text, ":>") || hasAnyPrefix(line, []string{"@@", ":>", `\cup`, `\X`})
 }
 
-// begin begins a state, or ends the run.
-func (r *tlcReader) begin(number, what string) error {
-	if err := r.end(); err != nil {
-		return err
+func (r *tlcReader) addToValue(text string) {
+	if r.value.Len() > 0 {
+		r.value.WriteByte(' ')
 	}
-	n, err := strconv.Atoi(number)
-	if err != nil {
-		return fmt.Errorf("%s is no number of a state", number)
-	}
-	switch {
-	case what == "Stuttering":
-		r.trace.Ends, r.over = Stuttering, true
-		return nil
-	case strings.HasPrefix(what, "Back to state"):
-		return r.goesBack(number, strings.TrimPrefix(strings.TrimPrefix(what, "Back to state"), ": "))
-	case len(r.trace.States) > 0 && n <= r.trace.States[len(r.trace.States)-1].Number:
-		r.over = true // another run of the same file
-		return nil
-	}
-	s := State{Number: n, Action: actionOf(what)}
-	if last := len(r.trace.States); last > 0 { // -difftrace prints what has changed
-		if err := checkSize(last, len(r.varAt)); err != nil {
-			return err
+	r.value.WriteString(text)
+	r.brackets.read(text)
+}
+
+// expectsBare reports whether "name = value" without a conjunction sign is a variable here.
+func (r *tlcReader) expectsBare(name string) bool {
+	_, known := r.blockOf[name]
+	return r.heading != nil || r.messages.initial && r.block == nil || known || r.block != nil && !r.afterBlank && len(r.prose) == 0
+}
+
+// assign begins a variable. It also begins a block if the current one cannot have the variable.
+func (r *tlcReader) assign(name, text string) {
+	last, known := r.blockOf[name]
+	if r.block == nil || last == r.blocks || len(r.prose) > 0 && (!known || r.block.heading == nil) {
+		adjacent := r.block != nil && len(r.prose) == 0
+		r.endBlock()
+		if r.heading != nil && r.heading.ends != Stopped {
+			r.endHeading()
 		}
-		s.Vars = append(s.Vars, r.trace.States[last-1].Vars...)
+		if r.heading == nil && r.messages.initial {
+			r.heading = &heading{number: 1, action: []string{"<Initial predicate>"}}
+		}
+		r.block, r.heading = &block{heading: r.heading, adjacent: adjacent, spaced: r.afterBlank}, nil
+		r.blocks++
 	} else {
-		r.varAt = map[string]int{}
-	}
-	r.trace.States = append(r.trace.States, s)
-	r.inside = true
-	return nil
-}
-
-// goesBack ends the run in a state that it has been in.
-func (r *tlcReader) goesBack(number, action string) error {
-	if err := r.end(); err != nil {
-		return err
-	}
-	for i, s := range r.trace.States {
-		if strconv.Itoa(s.Number) == number {
-			r.trace.Ends, r.trace.Loop, r.over = Looping, i, true
-			r.trace.Back = actionOf(action)
-			return nil
+		r.endValue()
+		r.block.torn = r.block.torn || r.afterBlank && !r.block.spaced
+		for _, line := range r.prose {
+			r.skipped.add(line)
 		}
 	}
-	return fmt.Errorf("the run goes back to state %s, and this text does not have that state: copy it from \"State 1\" on", number)
+	r.prose = r.prose[:0]
+	r.blockOf[name] = r.blocks
+	r.block.names, r.block.lines = append(r.block.names, name), append(r.block.lines, r.line)
+	r.addToValue(text)
 }
 
-// variable keeps the variable that was read.
-func (r *tlcReader) variable() error {
-	if r.name == "" {
-		return nil
+func (r *tlcReader) endValue() {
+	r.block.texts = append(r.block.texts, r.value.String())
+	r.value.Reset()
+	r.brackets = brackets{}
+}
+
+func (r *tlcReader) endBlock() {
+	if r.block == nil {
+		return
 	}
-	text := r.text.String()
-	r.text.Reset()
-	v, known := r.values[text] // most values of a state are those of the one before
-	if !known {
-		var err error
-		if v, err = value.Parse(text); err != nil {
-			return fmt.Errorf("the value of %s in state %d is cut or cannot be read: %w", r.name, r.last().Number, err)
+	r.endValue()
+	b := r.block
+	if r.block = nil; b.heading == nil {
+		r.orphans = append(r.orphans, b)
+	} else {
+		r.addState(b)
+	}
+}
+
+// parse returns the variables of a block.
+func (r *tlcReader) parse(b *block, number int) ([]Var, error) {
+	vars := make([]Var, len(b.names))
+	for i, text := range b.texts {
+		v, known := r.values[text]
+		if !known {
+			var err error
+			if v, err = value.Parse(text); err != nil {
+				return nil, fmt.Errorf("the value of %s in state %d (line %d) is cut or cannot be read: %w", b.names[i], number, b.lines[i], err)
+			}
+			r.values[text] = v
 		}
-		r.values[text] = v
+		vars[i] = Var{b.names[i], v}
 	}
-	s := r.last()
-	if i, ok := r.varAt[r.name]; ok {
-		s.Vars[i].Value, r.name = v, ""
-		return nil
-	}
-	r.varAt[r.name] = len(s.Vars)
-	s.Vars, r.name = append(s.Vars, Var{r.name, v}), ""
-	return nil
-}
-
-func (r *tlcReader) last() *State { return &r.trace.States[len(r.trace.States)-1] }
-
-// end ends a state.
-func (r *tlcReader) end() error {
-	if !r.inside {
-		return nil
-	}
-	err := r.variable()
-	r.inside = false
-	return err
-}
-
-func (r *tlcReader) close() error {
-	if err := r.end(); err != nil {
-		return err
-	}
-	r.trace.Module = r.trace.module()
-	if r.trace.Finding.Kind == Deadlock {
-		r.trace.Ends = Deadlocked
-	}
-	return nil
-}
-
-// further counts the other runs of a text, as -continue prints them.
-func (r *tlcReader) further(text string) int {
-	return max(0, strings.Count(text, ": <Initial predicate>")-1)
+	return vars, nil
 }

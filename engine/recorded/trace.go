@@ -1,9 +1,8 @@
-// Package recorded opens the runs that other tools have written: counterexamples of TLC,
-// Apalache and Quint. A format is one file of this package.
+// Package recorded opens what other tools have written: traces of TLC, Apalache and Quint, state
+// graphs of TLC, and logs of programs. A reader never drops a part of a file without a warning.
 package recorded
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -31,6 +30,8 @@ type Trace struct {
 	Warnings []string
 
 	helpers map[string]bool // variables that the tool has added, which are hidden at first
+	cut     bool            // states may be missing at the end
+	search  *tlcSearch      // what TLC says of the search that found the run, or nil
 }
 
 // hasViolation reports whether the file presents the run as a counterexample.
@@ -98,7 +99,7 @@ const (
 type Finding struct {
 	Kind Kind
 	Rule string // name of the rule; empty: the file does not say
-	Text string // of an Error: the checker's own words
+	Text string // the checker's own words: an error, or the formula that violates an invariant
 }
 
 // Kind is a kind of finding.
@@ -114,49 +115,3 @@ const (
 	Passed   // a test has passed, or a simulation has found no violation
 	Unjudged // the run is an example, and nothing is said about rules
 )
-
-// Sentence is the finding as a headline. step counts from 0, the first state.
-func (t *Trace) Sentence() string {
-	step := len(t.States) - 1 + t.ahead
-	if t.Log {
-		return fmt.Sprintf("This log has %d events.", step)
-	}
-	switch f := t.Finding; f.Kind {
-	case Invariant:
-		if step == 0 {
-			return fmt.Sprintf("Invariant %s is violated at the start.", f.Rule)
-		}
-		return fmt.Sprintf("Invariant %s is violated in step %d.", f.Rule, step)
-	case Property:
-		return t.repeats() + " " + t.never()
-	case Deadlock:
-		return fmt.Sprintf("Deadlock: nothing more can happen after step %d.", step)
-	case Error:
-		return fmt.Sprintf("%s stopped after step %d: %s", t.Tool, step, f.Text)
-	}
-	if t.Ends == Looping || t.Ends == Stuttering {
-		return t.repeats() + " The file does not say which rule is broken."
-	}
-	return fmt.Sprintf("The run ends in step %d. The file does not say which rule is broken.", step)
-}
-
-// repeats says how the end of a run lasts for ever.
-func (t *Trace) repeats() string {
-	last := len(t.States) - 1 + t.ahead
-	switch {
-	case t.Ends == Looping && t.Loop+t.ahead == last:
-		return fmt.Sprintf("Step %d repeats for ever.", last)
-	case t.Ends == Looping:
-		return fmt.Sprintf("Steps %d to %d repeat for ever.", t.Loop+t.ahead+1, last+1)
-	case t.Ends == Stuttering:
-		return fmt.Sprintf("After step %d nothing has to happen any more.", last)
-	}
-	return fmt.Sprintf("The run ends in step %d.", last)
-}
-
-func (t *Trace) never() string {
-	if t.Finding.Rule == "" {
-		return "That breaks a rule about whole runs."
-	}
-	return "That violates " + t.Finding.Rule + "."
-}

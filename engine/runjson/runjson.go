@@ -11,6 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/sentences"
 )
 
 // Run is a run up to the step that an address shows. The tag "says" is the
@@ -20,6 +21,7 @@ type Run struct {
 	Setup    Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name     *string         `json:"name" says:"name of the setup; null when it has none"`
 	Status   analysis.Status `json:"status" says:"of the whole run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
+	Warnings []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
 	Steps    []Step          `json:"steps"` // without the start
 	View     View            `json:"view"`  // of the last step
 	Enabled  []Enabled       `json:"enabled"`
@@ -110,7 +112,7 @@ func New(at address.Address, run *analysis.Run, link string) Run {
 	trace := run.Trace
 	view := trace.View(at.Step)
 	j := Run{
-		Scenario: at.Scenario.ID, Setup: at.Setup.All(), Name: NameOf(at.Setup), Status: run.Status(),
+		Scenario: at.Scenario.ID, Setup: at.Setup.All(), Name: NameOf(at.Setup), Status: run.Status(), Warnings: at.Scenario.Warnings,
 		Steps: []Step{}, View: View{Some(view.Values())}, Enabled: []Enabled{}, Blocked: []Blocked{},
 		Link: link, Digest: view.Digest(), Ahead: Codes(at, at.Step),
 	}
@@ -185,7 +187,7 @@ func Line(value any) (string, error) {
 	if err := e.Encode(value); err != nil {
 		return "", fmt.Errorf("cannot print JSON: %w", err)
 	}
-	return b.String(), nil
+	return sentences.EscapeDocument(b.String()), nil
 }
 
 // Picks is a setup as a JSON object whose keys are in declaration order.

@@ -76,7 +76,7 @@ const (
 
 // Judged says that nobody has checked the rules in a state graph of a tool.
 func Judged(tool string) string {
-	return fmt.Sprintf("%s wrote every order of events, and no rules.", tool)
+	return fmt.Sprintf("%s wrote states and the steps between them, and no rules.", tool)
 }
 
 // Logged is a step of a log.

@@ -2,10 +2,7 @@
 // -dump dot,actionlabels. It keeps each value of a variable once, as text.
 package stategraph
 
-import (
-	"fmt"
-	"strings"
-)
+import "encoding/hex"
 
 // Graph is a state graph. States are numbered in the order of the file.
 type Graph struct {
@@ -14,6 +11,13 @@ type Graph struct {
 	First  []int    // states in which a run can begin
 	// Cut reports that the file ends early: its last states may lack edges.
 	Cut bool
+	// Unlabelled reports that the file names no action. Labels then say what each edge changes.
+	Unlabelled bool
+	// Skipped counts the lines that are neither a state nor an edge, and SkippedLines has the first ones.
+	Skipped      int
+	SkippedLines []int
+
+	sum []byte // SHA-256 of the file, up to the end of its states and edges
 
 	states int          // that have values
 	cells  list[uint32] // of each state, the number of each variable's value
@@ -124,18 +128,8 @@ func (g *Graph) Find(values map[string]string) int {
 	return -1
 }
 
-// Summary is a text that other graphs do not have: sizes, names, and the values of some states.
-func (g *Graph) Summary() string {
-	const most = 1000
-	var b strings.Builder
-	fmt.Fprintln(&b, g.states, g.edges.n, g.Vars, g.Labels)
-	for n := 0; n < g.Bound(); n += max(1, g.Bound()/most) {
-		for v := range g.Vars {
-			fmt.Fprintln(&b, g.Value(n, v))
-		}
-	}
-	return b.String()
-}
+// Summary returns a text that no other graph has: a hash of the file's states and edges.
+func (g *Graph) Summary() string { return hex.EncodeToString(g.sum) }
 
 // Bytes returns the memory that the graph takes.
 func (g *Graph) Bytes() int64 {

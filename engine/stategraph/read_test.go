@@ -84,7 +84,6 @@ func TestRefused(t *testing.T) {
 		text string
 		want error
 	}{
-		"no names": {strings.ReplaceAll(small, `Add(\"n\")`, "") + tail, stategraph.ErrUnlabelled},
 		"liveness": {head + `"1.0" [style = filled] [label="/\\ x = 0"]` + "\n", stategraph.ErrLiveness},
 		"records":  {"digraph DiskGraph {\nnode [shape=record]\n1 [label=\"x\"]\n", stategraph.ErrLiveness},
 		"empty":    {head, stategraph.ErrEmpty},

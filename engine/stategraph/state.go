@@ -17,14 +17,23 @@ type part struct{ name, value []byte }
 // separator stands in front of each variable but the first one.
 var separator = []byte(`\n/\\ `)
 
-// state reads the values of a state. line begins with them.
-func (r *reader) state(print int64, line []byte) error {
+// maxVariables bounds the memory that a graph takes for each state that an edge names.
+const maxVariables = 1000
+
+// state reads a state. line begins with its values, and attributes stand before them.
+func (r *reader) state(print int64, attributes, line []byte) error {
+	if bytes.HasPrefix(line, []byte(`/\ `)) { // the oldest versions of TLC do not escape it
+		line = bytes.ReplaceAll(line, []byte(`/\ `), []byte(`/\\ `))
+	}
 	end := closing(line)
 	if end == len(line) {
-		return nil // the line is cut
+		r.skip(r.number)
+		return nil
 	}
 	if r.g.Vars == nil {
-		r.begin(line[:end])
+		if err := r.begin(line[:end]); err != nil {
+			return err
+		}
 	}
 	n := r.add(print)
 	if *r.g.whole.at(n) {
@@ -43,19 +52,58 @@ func (r *reader) state(print int64, line []byte) error {
 		return err
 	}
 	if !ok {
-		return fmt.Errorf("a state of this graph has other variables than the first one, which has %s: run TLC again, without -difftrace", strings.Join(r.g.Vars, ", "))
+		if ok, err = r.values(n, r.reorder(line[:end])); err != nil {
+			return err
+		}
+	}
+	if !ok {
+		return fmt.Errorf("the state in line %d has other variables than the first one, which has %.200s: run TLC again, without -difftrace", r.number, strings.Join(r.g.Vars, ", "))
 	}
 	*r.g.whole.at(n) = true
 	r.g.states++
-	if bytes.HasSuffix(line, []byte(`",style = filled]`)) && !bytes.Contains(line[end:], []byte("tooltip")) {
+	if isInitial(attributes) || isInitial(line[end:]) {
 		r.g.First = append(r.g.First, n)
 	}
 	return nil
 }
 
-// begin takes the names of the variables from the first state.
-func (r *reader) begin(text []byte) {
+// isInitial reports whether the attributes before or after a label mark an initial state. TLC
+// also fills states outside a constraint, but gives them a tooltip or a colour.
+func isInitial(attributes []byte) bool {
+	const longest = 60
+	return len(attributes) < longest && bytes.Contains(attributes, []byte("filled")) &&
+		!bytes.Contains(attributes, []byte("tooltip")) && !bytes.Contains(attributes, []byte("fillcolor"))
+}
+
+// reorder returns a label with its variables in the order of the first state, or nil if it has others.
+func (r *reader) reorder(text []byte) []byte {
+	values := map[string][]byte{}
 	for _, p := range parts(text) {
+		values[string(p.name)] = p.value
+	}
+	var ordered [][]byte
+	for v, name := range r.g.Vars {
+		if values[name] == nil || len(values) != len(r.g.Vars) {
+			return nil
+		}
+		ordered = append(ordered, slices.Concat(r.prefixes[v], values[name]))
+	}
+	return bytes.Join(ordered, separator)
+}
+
+// begin takes the names of the variables from the first state.
+func (r *reader) begin(text []byte) error {
+	all := parts(text)
+	switch {
+	case len(all) == 0 || all[0].value == nil:
+		return fmt.Errorf("the node in line %d of this graph has no variables: open what TLC writes with -dump dot,actionlabels FILE", r.number)
+	case len(all) > maxVariables:
+		return fmt.Errorf("this state graph has %d variables, and the limit is %d", len(all), maxVariables)
+	}
+	if needs := 4 * int64(r.g.whole.n) * int64(len(all)); r.limits.Bytes > 0 && needs > r.limits.Bytes {
+		return &LargeError{needs, r.limits.Bytes}
+	}
+	for _, p := range all {
 		r.g.Vars = append(r.g.Vars, string(p.name))
 		r.prefixes = append(r.prefixes, append(slices.Clone(p.name), " = "...))
 	}
@@ -63,6 +111,7 @@ func (r *reader) begin(text []byte) {
 	for range r.g.whole.n * len(r.g.Vars) { // states that edges have named already
 		r.g.cells.add(0)
 	}
+	return nil
 }
 
 // values reads a state whose variables have the order of the first one. It reports false if

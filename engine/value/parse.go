@@ -1,6 +1,7 @@
 package value
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"unicode"
@@ -10,10 +11,11 @@ import (
 // deepest is how far values may be nested. Real ones have fewer than ten levels.
 const deepest = 200
 
-// Parse reads a value in the notation of TLA+, as TLC prints it: over several lines, too.
+// Parse reads a value in the notation of TLA+, as TLC and Apalache print it, also over several
+// lines. What it does not know, or what is nested too deeply, becomes an Opaque value.
 func Parse(text string) (Value, error) {
 	p := parser{text: text}
-	v, err := p.value(0)
+	v, err := p.expression(0)
 	if err != nil {
 		return Value{}, err
 	}
@@ -26,6 +28,8 @@ func Parse(text string) (Value, error) {
 type parser struct {
 	text string
 	at   int
+
+	unbalanced bool // a bracket or a string is never closed, so no outer value can be read either
 }
 
 // rest is a little of what is not read yet.
@@ -56,6 +60,34 @@ func (p *parser) take(sign string) bool {
 	return true
 }
 
+// expression reads a value, or a function like "a :> 1 @@ b :> 2" without brackets around it.
+func (p *parser) expression(depth int) (Value, error) {
+	function := Value{Kind: Map}
+	for first := true; ; first = false {
+		v, err := p.value(depth)
+		if err != nil {
+			return v, err
+		}
+		switch {
+		case p.take(":>"):
+			item, err := p.value(depth)
+			if err != nil {
+				return item, err
+			}
+			function.Keys, function.Items = append(function.Keys, v), append(function.Items, item)
+		case first && !strings.HasPrefix(p.text[p.at:], "@@"):
+			return v, nil
+		case v.Kind == Map:
+			function.Keys, function.Items = append(function.Keys, v.Keys...), append(function.Items, v.Items...)
+		default:
+			return v, fmt.Errorf("%q stands where :> belongs", p.rest())
+		}
+		if !p.take("@@") {
+			return function, nil
+		}
+	}
+}
+
 func (p *parser) value(depth int) (Value, error) {
 	if depth > deepest {
 		return Value{}, fmt.Errorf("it has more than %d levels of brackets", deepest)
@@ -66,11 +98,12 @@ func (p *parser) value(depth int) (Value, error) {
 	if err == nil && !p.ends() { // such as 1..3 or [Nodes -> {1, 2}], which TLC did not work out
 		err = fmt.Errorf("%q stands where a value ends", p.rest())
 	}
-	if err != nil {
+	if err != nil && !p.unbalanced {
 		p.at = from
-		return p.opaque(err)
+		v, err = p.opaque(err)
+		p.unbalanced = err != nil && p.at == len(p.text)
 	}
-	return v, nil
+	return v, err
 }
 
 func (p *parser) known(depth int) (Value, error) {
@@ -84,7 +117,11 @@ func (p *parser) known(depth int) (Value, error) {
 	case p.take("["):
 		return p.record(depth)
 	case p.take("("):
-		return p.function(depth)
+		return p.parenthesized(depth)
+	case p.take("SetAsFun("):
+		return p.setAsFunction(depth)
+	case p.take("Variant("):
+		return p.variant(depth)
 	}
 	return p.word()
 }
@@ -130,7 +167,7 @@ func (p *parser) list(kind Kind, end string, depth int) (Value, error) {
 		if len(v.Items) > 0 && !p.take(",") {
 			return v, fmt.Errorf("%q stands where %q or a comma belongs", p.rest(), end)
 		}
-		item, err := p.value(depth)
+		item, err := p.expression(depth)
 		if err != nil {
 			return v, err
 		}
@@ -152,7 +189,7 @@ func (p *parser) record(depth int) (Value, error) {
 		if !p.take("|->") {
 			return v, fmt.Errorf("%q stands where |-> belongs", p.rest())
 		}
-		item, err := p.value(depth)
+		item, err := p.expression(depth)
 		if err != nil {
 			return v, err
 		}
@@ -161,32 +198,48 @@ func (p *parser) record(depth int) (Value, error) {
 	return v, nil
 }
 
-// function reads (a :> 1 @@ b :> 2), and a value in brackets.
-func (p *parser) function(depth int) (Value, error) {
+func (p *parser) parenthesized(depth int) (Value, error) {
+	v, err := p.expression(depth)
+	if err == nil && !p.take(")") {
+		err = fmt.Errorf("%q stands where @@ or ) belongs", p.rest())
+	}
+	return v, err
+}
+
+// setAsFunction reads the argument of Apalache's SetAsFun({<<key, value>>, …}).
+func (p *parser) setAsFunction(depth int) (Value, error) {
+	pairs, err := p.parenthesized(depth)
+	if err != nil {
+		return pairs, err
+	}
 	v := Value{Kind: Map}
-	for {
-		key, err := p.value(depth)
-		if err != nil {
-			return v, err
-		}
-		if len(v.Items) == 0 && p.take(")") {
-			return key, nil
-		}
-		if !p.take(":>") {
-			return v, fmt.Errorf("%q stands where :> belongs", p.rest())
-		}
-		item, err := p.value(depth)
-		if err != nil {
-			return v, err
-		}
-		v.Keys, v.Items = append(v.Keys, key), append(v.Items, item)
-		if p.take(")") {
-			return v, nil
-		}
-		if !p.take("@@") {
-			return v, fmt.Errorf("%q stands where @@ belongs", p.rest())
+	for _, pair := range pairs.Items {
+		if len(pair.Items) == 2 {
+			v.Keys, v.Items = append(v.Keys, pair.Items[0]), append(v.Items, pair.Items[1])
 		}
 	}
+	if pairs.Kind != Set || len(v.Items) < len(pairs.Items) {
+		return v, errors.New("SetAsFun needs a set of pairs")
+	}
+	return v, nil
+}
+
+// variant reads the arguments of Apalache's Variant("Tag", value). Without content it is a name,
+// and otherwise a record with one field.
+func (p *parser) variant(depth int) (Value, error) {
+	args, err := p.list(Sequence, ")", depth)
+	if err != nil {
+		return args, err
+	}
+	if len(args.Items) != 2 || args.Items[0].Kind != Text {
+		return args, errors.New("a variant needs a tag and a value")
+	}
+	tag, content := args.Items[0], args.Items[1]
+	isUnitRecord := content.Kind == Record && len(content.Items) == 1 && content.Items[0].Text == "UNIT"
+	if isUnitRecord || content.Text == "U_OF_UNIT" {
+		return Of(Word, tag.Text), nil
+	}
+	return Value{Kind: Record, Keys: []Value{tag}, Items: []Value{content}}, nil
 }
 
 // word reads a number or a name.

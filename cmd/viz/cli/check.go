@@ -12,6 +12,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
 )
@@ -19,6 +20,7 @@ import (
 // checkOptions are the flags of check.
 type checkOptions struct {
 	setupOptions
+	fileOptions
 	all       string // which setups: "" the chosen one, or allDeclared or allFull
 	from      bool   // from the state of the link
 	ask       string // a question in place of the rules
@@ -52,12 +54,15 @@ before it had an answer. 4 means that the model itself failed, and the message s
 With --ask it answers one question: can this happen? All conditions must be true at
 the same time. KEY=VALUE is a value of a component, as "viz step --json" prints it.
 KEY!=VALUE is any other one. "KEY differs" is true when replicas have different values.
-The exit status is 0 when it can happen, 1 when it never does, and 3 when nobody knows.`
+The exit status is 0 when it can happen, 1 when it never does, and 3 when nobody knows.
+
+In place of a report it takes the files that viz open takes. For a state graph, 1 means
+"not in this file", and 3 that the graph is also known to be partial.`
 
 func (p *program) checkCommand() *cobra.Command {
 	var o checkOptions
 	cmd := &cobra.Command{
-		Use:               "check REPORT|LINK",
+		Use:               "check REPORT|LINK|FILE…",
 		Short:             "Try every order of events, and say which rules can break",
 		Long:              checkLong,
 		Example:           checkExample,
@@ -65,6 +70,7 @@ func (p *program) checkCommand() *cobra.Command {
 		RunE:              interruptible(func(cmd *cobra.Command, args []string) error { return p.runCheck(cmd, o, args) }),
 	}
 	p.addSetupFlags(cmd, &o.setupOptions)
+	addFileFlags(cmd, &o.fileOptions)
 	flags := cmd.Flags()
 	flags.StringVar(&o.all, "all", "", "check all declared setups. --all=full checks every combination")
 	flags.Lookup("all").NoOptDefVal = allDeclared
@@ -111,21 +117,16 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	if len(args) == 0 {
 		return errors.New("check needs a report or a link: viz list prints the reports")
 	}
-	if len(args) > 1 {
-		if start, err := p.parseStart(args[0], ""); err == nil {
-			if flag := suggestFlag(start.at.Scenario, args[1]); flag != "" {
-				return fmt.Errorf("check takes one report or link: did you mean %s?", flag)
-			}
-		}
-		return fmt.Errorf("check takes one report or link: leave out %.40q", args[1])
-	}
 	hasQuestion := cmd.Flags().Changed("ask")
 	if err := o.validate(hasQuestion); err != nil {
 		return err
 	}
-	start, err := p.parseStart(args[0], "")
+	start, rest, err := p.parseSource(cmd.Context(), args, "", o.fileOptions)
 	if err != nil {
 		return err
+	}
+	if len(rest) > 0 {
+		return extraArgumentError(start.at.Scenario, rest[0])
 	}
 	setup, err := o.override(start.at)
 	if err != nil {
@@ -149,7 +150,45 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	if failure != nil {
 		return failure
 	}
-	return exitErrorFor(slices.ContainsFunc(c.result.Answers, isDefect), c.result.Unknown())
+	return c.exitError()
+}
+
+func extraArgumentError(s *engine.Scenario, arg string) error {
+	if flag := suggestFlag(s, arg); flag != "" {
+		return fmt.Errorf("check takes one report or link: did you mean %s?", flag)
+	}
+	if s.FromFile() {
+		return fmt.Errorf("there is no file %s: give the path of one", arg)
+	}
+	return fmt.Errorf("check takes one report or link: leave out %.40q", arg)
+}
+
+func (c checkResult) exitError() error {
+	if c.isBeyondFile() {
+		return exitError(exitUnknown)
+	}
+	_, hasFinding := c.finding()
+	return exitErrorFor(hasFinding || slices.ContainsFunc(c.result.Answers, isDefect), c.result.Unknown())
+}
+
+// isBeyondFile reports whether the answer to the question may be in the missing part of a graph.
+func (c checkResult) isBeyondFile() bool {
+	return c.question != nil && c.at.Setup.Coverage() == engine.CoveragePartial && !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
+}
+
+// finding returns the status of the counterexample that came with a state graph, if that is a
+// violation in this setup.
+func (c checkResult) finding() (status string, ok bool) {
+	s := c.at.Scenario
+	if s.Finding == nil || c.question != nil {
+		return "", false
+	}
+	run := analysis.Replay(address.Of(s, c.at.Setup, s.Run))
+	if run.Status() == analysis.Violated {
+		return run.Summary(), true
+	}
+	a, _ := c.result.Answer(s.Finding.Property)
+	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Rule), a.Verdict == engine.Reached
 }
 
 // isDefect reports whether a promised rule does not hold.

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/explore"
@@ -18,6 +20,7 @@ type checkJSON struct {
 	Ended       explore.Ending `json:"ended" says:"exhausted, bound, cancelled or failed"`
 	Bound       *explore.Bound `json:"bound" says:"the limit that was reached: states, depth, time or memory; null for none"`
 	Failure     string         `json:"failure,omitempty" says:"what failed in the model and behind which events, in a sentence; absent when nothing did"`
+	Warnings    []string       `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
 	Properties  []answerJSON   `json:"properties"`
 	Ask         string         `json:"ask,omitempty" says:"the question of --ask, as a link has it; absent without one"`
 	Answer      string         `json:"answer,omitempty" says:"to the question, in a sentence"`
@@ -38,7 +41,7 @@ func (c checkResult) json() any {
 	r := c.result
 	j := checkJSON{
 		Scenario: c.at.Scenario.ID, Setup: c.at.Setup.All(), Name: runjson.NameOf(c.at.Setup),
-		States: r.States, Transitions: r.Transitions, Depth: r.Depth, Ended: r.Ended, Properties: []answerJSON{},
+		States: r.States, Transitions: r.Transitions, Depth: r.Depth, Ended: r.Ended, Properties: []answerJSON{}, Warnings: c.at.Scenario.Warnings,
 	}
 	if r.Bound != explore.NoBound {
 		j.Bound = &r.Bound
@@ -59,6 +62,12 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Promised: !a.Unpromised, Reason: a.Reason, Schedule: []string{}}
 	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != explore.NoFinish {
 		j.Reason = c.result.Sentence(a)
+	}
+	if a.Verdict == engine.NotReached && c.at.Scenario.Origin == engine.OriginGraph {
+		j.Reason = "not in this file"
+		if c.at.Setup.Coverage() == engine.CoveragePartial {
+			j.Verdict = engine.Unknown
+		}
 	}
 	if !a.Found() {
 		return j
@@ -88,5 +97,5 @@ func (c checkResult) endAddress(a explore.Answer) address.Address {
 func (c checkResult) link(a explore.Answer) (link string, ok bool) {
 	at := c.endAddress(a)
 	r := replay(at, "")
-	return c.base + r.link, len(at.Schedule) <= address.MaxEvents && len(r.link) <= address.MaxLength
+	return c.base + r.link, (len(at.Schedule) <= address.MaxEvents || slices.Equal(at.Schedule, at.Scenario.Run)) && len(r.link) <= address.MaxLength
 }

@@ -6,10 +6,12 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
+	"interleave/engine/sentences"
 	"interleave/engine/verdicts"
 )
 
@@ -24,13 +26,15 @@ func (c checkResult) text() string {
 	if n := len(c.at.Schedule); n > 0 {
 		name += fmt.Sprintf(" · from step %d", n)
 	}
-	out.writeLine(name)
+	out.writeEscaped(name)
+	writeWarnings(&out, s)
 	switch {
 	case c.question != nil:
 		c.writeAnswer(&out)
 		return out.String()
-	case s.Origin == engine.OriginLog:
-		out.writeLine("status: ", analysis.Replay(c.at).Summary())
+	case !s.Origin.CanBranch(): // one run, of which only the file's own verdict is known
+		out.writeEscaped(s.Title)
+		out.writeEscaped("status: ", analysis.Replay(address.Of(s, c.at.Setup, s.Run)).Summary())
 		return out.String()
 	case s.Origin == engine.OriginGraph:
 		c.writeGraphSummary(&out)
@@ -135,7 +139,7 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...e
 		if a.Loop >= 0 && n >= first+a.Loop {
 			mark = "↻ "
 		}
-		out.writeLine(fmt.Sprintf("%s%*d  %s  %s", mark, width, n, trace.Event(n).Code, trace.Words(n).Sentence))
+		out.writeEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, withCode(at.Scenario, trace.Event(n), trace.Words(n).Sentence)))
 	}
 	indent := strings.Repeat(" ", width+4)
 	switch a.Finish {
@@ -187,20 +191,20 @@ func (c checkResult) writeGraphSummary(out *textBuilder) {
 	if r.Complete {
 		size = fmt.Sprintf("%s and %s events between them. The farthest state is %s away.", explore.States(r.States), explore.Number(r.Transitions), explore.Steps(r.Depth))
 		if r.Ends == 0 {
-			size += " Something can always happen."
+			size += " Every state has a successor."
 		}
 	}
 	out.writeLine(size)
-	for _, what := range c.at.Scenario.LeavesOut {
-		out.writeLine(what)
-	}
+	out.writeLine(sentences.Coverage(c.at.Setup.Coverage()))
 	for _, a := range r.Answers {
 		if a.Verdict != engine.Reached {
 			continue
 		}
-		title := a.Title
+		title := sentences.Escape(a.Title)
 		if a.States > 1 {
-			title += " in " + explore.States(a.States) + ". The nearest is"
+			title += ": " + explore.States(a.States) + ". The nearest is"
+		} else if a.Name == "dead-end" {
+			title += ": 1 state,"
 		}
 		if len(a.Schedule) == 0 {
 			out.writeLine("\n", title, " at the start")
@@ -209,14 +213,17 @@ func (c checkResult) writeGraphSummary(out *textBuilder) {
 		out.writeLine("\n", title, " after ", explore.Steps(len(a.Schedule)), ":")
 		c.writeSteps(out, a, a)
 	}
+	if status, ok := c.finding(); ok {
+		out.writeLine("\nstatus: ", sentences.Escape(status))
+	}
 }
 
 // writeAnswer prints the question of --ask with its answer, and a run that shows it.
 func (c checkResult) writeAnswer(out *textBuilder) {
 	a := c.result.Answers[0]
 	at := c.endAddress(a) // there the values in question have their words
-	out.writeLine(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)), "?\n")
-	out.writeLine(c.answerSentence())
+	out.writeLine(sentences.Escape(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step))), "?\n")
+	out.writeEscaped(c.answerSentence())
 	if !a.Found() {
 		return
 	}
@@ -232,7 +239,7 @@ func (c checkResult) writeAnswer(out *textBuilder) {
 // answerSentence returns the answer to the question of --ask.
 func (c checkResult) answerSentence() string {
 	if c.at.Scenario.Origin.CanBranch() {
-		return ask.Says(c.result)
+		return ask.SaysIn(c.at.Setup, c.result)
 	}
 	step := -1
 	if a := c.result.Answers[0]; a.Found() {

@@ -22,7 +22,7 @@ func (p *program) exportCommand() *cobra.Command {
 		names = append(names, f.Name)
 	}
 	cmd := &cobra.Command{
-		Use:     "export [REPORT|LINK] [EVENT…]",
+		Use:     "export [REPORT|LINK|FILE…] [EVENT…]",
 		Short:   "Save a run as text, a table, a diagram, a trace or a page",
 		Example: exportExample,
 		RunE: func(cmd *cobra.Command, args []string) error {

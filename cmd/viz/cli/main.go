@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/engine"
+	"interleave/engine/sentences"
 )
 
 // Main returns one of these exit codes.
@@ -95,5 +96,5 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	return exitUsage
 }
 
-// oneLine joins the lines of a text.
-func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+// oneLine joins the lines of a text, and escapes its control characters.
+func oneLine(text string) string { return sentences.Escape(strings.Join(strings.Fields(text), " ")) }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -84,7 +85,15 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 		}
 		setups = []engine.Setup{setup}
 	}
-	logs, err := o.readLogs(cmd, s, args[1:])
+	ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
+	defer cancel()
+	searchCtx, cancelSearch := context.WithTimeout(ctx, o.timeout*4/5) // the rest is for what can follow the run
+	defer cancelSearch()
+	logs, err := o.readLogs(ctx, cmd.InOrStdin(), s, args[1:])
+	if ctx.Err() != nil && err != nil {
+		cmd.PrintErrf("viz: stopped while reading the logs: cut out the time that matters, or raise --timeout from %s\n", o.timeout)
+		return exitError(exitUnknown)
+	}
 	if err != nil {
 		return err
 	}
@@ -93,10 +102,6 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 		return err
 	}
 	p.printText(m.formatNotes()) // before a search that may take long
-	ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
-	defer cancel()
-	searchCtx, cancelSearch := context.WithTimeout(ctx, o.timeout*4/5) // the rest is for what can follow the run
-	defer cancelSearch()
 	if m.found = m.lines.Best(searchCtx, setups, match.DefaultLimits); m.found.Fit != nil {
 		m.ahead = m.found.Fit.Follow(ctx)
 	}
@@ -106,21 +111,23 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 }
 
 // readLogs reads the files of --as and of the arguments. - is the standard input.
-func (o matchOptions) readLogs(cmd *cobra.Command, s *engine.Scenario, files []string) ([]match.Written, error) {
+func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.Scenario, files []string) ([]match.Written, error) {
 	all, err := match.Collect(s, 0)
 	if err != nil {
 		return nil, err
 	}
 	read := func(component, path string) error {
 		if path == "-" {
-			return all.Add("the standard input", component, cmd.InOrStdin())
+			in := interruptibleReader(ctx, stdin)
+			defer in.Close()
+			return all.AddContext(ctx, "the standard input", component, in)
 		}
 		file, err := openFile(path)
 		if err != nil {
 			return err
 		}
 		defer file.Close()
-		return all.Add(path, component, file)
+		return all.AddContext(ctx, path, component, file)
 	}
 	components := all.Components()
 	for _, word := range o.as {
@@ -138,4 +145,17 @@ func (o matchOptions) readLogs(cmd *cobra.Command, s *engine.Scenario, files []s
 		}
 	}
 	return all.Logs(), nil
+}
+
+// interruptibleReader returns a reader that fails when ctx is done, even while a pipe is silent.
+// The goroutine that reads r ends when r yields again, or with the program.
+func interruptibleReader(ctx context.Context, r io.Reader) io.ReadCloser {
+	out, in := io.Pipe()
+	stop := context.AfterFunc(ctx, func() { in.CloseWithError(ctx.Err()) })
+	go func() {
+		defer stop()
+		_, err := io.Copy(in, r)
+		in.CloseWithError(err)
+	}()
+	return out
 }

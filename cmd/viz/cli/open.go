@@ -22,27 +22,31 @@ import (
 	"interleave/web"
 )
 
-const openLong = `Open the trace of a model checker in the browser: what TLC prints or dumps as JSON, and
-ITF of Apalache and Quint. With the specification beside it, the text of each action is
-one click away. A running server takes the file; without one, this command serves the
-pages until interrupted.
+const openLong = `Open the trace of a model checker in the browser: what TLC, Apalache or Quint print or write
+to a file, also packed with gzip or pasted from a mail, an issue or a CI log. With the
+specification beside it, the text of each action is one click away. A running server takes
+the file; without one, this command serves the pages until interrupted.
 
-A state graph of TLC has every order of events: choose freely. Two graphs are two versions
-of one scenario. With a trace beside its graph, you can leave the trace at any step.
+In a state graph of TLC you choose the order of events. TLC stops at the first violation, so
+run it with -continue, and open its output too: that says whether the graph is complete. With
+SYMMETRY, a step of the graph may swap processes. Two graphs are two versions of one scenario.
+With a trace beside its graph, you can leave the trace at any step.
 
-A log of your own program has one JSON object a line. Each is an event of a process, and
-its other fields are the values of that process.`
+A log of your own program has one JSON object a line, or is one array of objects. Each is an
+event of a process, and its other fields are the values of that process.
+
+Whatever is skipped or missing in a file is named in a warning.`
 
 const openExample = `  java -cp tla2tools.jar tlc2.TLC MC.tla > MC.out;  viz open MC.out
   apalache-mc check --inv=Agreement MC.tla;         viz open _apalache-out/MC.tla/*/violation1.itf.json
   quint run --mbt --invariant=agreement --out-itf t.itf.json spec.qnt;  viz open t.itf.json
-  java -cp tla2tools.jar tlc2.TLC -dump dot,actionlabels MC.dot MC.tla;  viz open MC.dot
+  java -cp tla2tools.jar tlc2.TLC -continue -dump dot,actionlabels MC.dot MC.tla > MC.out;  viz open MC.dot MC.out
   viz open shipped.dot patched.dot
   viz open run.ndjson --process event.nid --event event.name`
 
 func (p *program) openCommand() *cobra.Command {
 	o := serveOptions{sockets: web.UsualSockets}
-	var fields recorded.Fields // used only for logs
+	var files fileOptions
 	var noBrowser bool
 	cmd := &cobra.Command{
 		Use:               "open FILE…",
@@ -54,23 +58,38 @@ func (p *program) openCommand() *cobra.Command {
 			if len(args) == 0 {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
-			t, err := readTraces(args, fields)
+			t, err := readTraces(cmd.Context(), args, files.fields)
 			if err != nil {
 				return err
 			}
-			if t.scenario.Origin == engine.OriginLog {
-				cmd.PrintErrln("viz: " + t.scenario.Mechanic)
+			chosen, err := files.choose(t.scenario)
+			if err != nil {
+				return err
 			}
+			t.suffix = strings.TrimPrefix(chosen.ID, t.scenario.ID)
+			printReadingNotes(cmd, chosen, t.modules)
 			o.traces, o.open = &t, !noBrowser
 			return p.runOpen(cmd, o)
 		}),
 	}
 	cmd.Flags().StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port of the server that takes the file, or that this command starts")
 	addStorageFlags(cmd, &o.storage)
-	cmd.Flags().StringVar(&fields.Process, "process", "", "`field` of a log that names the process, like event.nid; by default the likeliest")
-	cmd.Flags().StringVar(&fields.Event, "event", "", "`field` of a log that names the event, like event.name; by default the likeliest")
+	addFileFlags(cmd, &files)
 	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the link, and open no browser")
 	return cmd
+}
+
+// printReadingNotes says on standard error what was guessed, skipped or read in addition.
+func printReadingNotes(cmd *cobra.Command, s *engine.Scenario, modules []string) {
+	if s.Origin == engine.OriginLog {
+		cmd.PrintErrln("viz: " + oneLine(s.Mechanic))
+	}
+	for _, w := range s.Warnings {
+		cmd.PrintErrln("viz: warning: " + oneLine(w))
+	}
+	for _, path := range modules {
+		cmd.PrintErrln("viz: The text of the actions comes from " + oneLine(path) + ", which is opened too.")
+	}
 }
 
 // runOpen uploads the files to the server at --addr, or becomes that server if the port is free.
@@ -85,6 +104,7 @@ func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
 	if status == portAcceptsUploads && !o.traces.scenario.Fleeting {
 		switch link, err := uploadFiles(ctx, o.addr, o.traces.files); {
 		case err == nil:
+			link += o.traces.suffix
 			p.print(map[string]string{"link": link}, link+"\n")
 			if o.open {
 				openBrowser(ctx, link, log)

@@ -7,6 +7,7 @@ import (
 	"text/tabwriter"
 
 	"interleave/engine/runjson"
+	"interleave/engine/sentences"
 )
 
 // outputWriter records the first write error and cancels the command.
@@ -34,7 +35,7 @@ func (p *program) print(value any, text string) {
 		}
 		text = line
 	}
-	_, _ = io.WriteString(&p.out, text) // p.out keeps the error
+	_, _ = io.WriteString(&p.out, sentences.EscapeDocument(text)) // p.out keeps the error
 }
 
 // printResult prints r as text or as JSON, and computes only the form that it prints.
@@ -62,12 +63,21 @@ type textBuilder struct{ strings.Builder }
 // writeLine adds a line.
 func (t *textBuilder) writeLine(parts ...string) { t.WriteString(strings.Join(parts, "") + "\n") }
 
-// writeTable adds a table, without white space at the ends of its lines.
+// writeEscaped adds exactly one line, even if a file has put line breaks into the parts.
+func (t *textBuilder) writeEscaped(parts ...string) {
+	t.writeLine(sentences.Escape(strings.Join(parts, "")))
+}
+
+// writeTable adds a table with escaped cells, and without white space at the ends of its lines.
 func (t *textBuilder) writeTable(rows [][]string) {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, row := range rows {
-		_, _ = io.WriteString(w, strings.Join(row, "\t")+"\n") // writing to a Builder cannot fail
+		cells := make([]string, len(row))
+		for i, cell := range row {
+			cells[i] = sentences.Escape(cell)
+		}
+		_, _ = io.WriteString(w, strings.Join(cells, "\t")+"\n") // writing to a Builder cannot fail
 	}
 	_ = w.Flush()
 	for row := range strings.Lines(b.String()) {

@@ -139,6 +139,9 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 			return err
 		}
 	}
+	if o.traces != nil {
+		path += o.traces.suffix
+	}
 	address := "http://" + listener.Addr().String() + path
 	ready(address)
 	ctx, cancel := context.WithCancel(ctx)

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -14,29 +13,32 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/export"
-	"interleave/engine/recorded"
 	"interleave/engine/runjson"
 )
 
 // stepOptions are the flags that choose a run.
 type stepOptions struct {
 	setupOptions
+	fileOptions
 	preset string
 	file   string // path of a saved run or a list of events; "-" is standard input
 }
 
 const stepLong = `Replay events, and print what each of them changes. Exit status 1 means that a promised
-rule is broken at a step that is printed, or that it can never be kept any more.`
+rule is broken at a step that is printed, or that it can never be kept any more.
+
+In place of a report it takes the files that viz open takes, and replays their run.`
 
 const stepExample = `  viz step hdds-17458 -p report
   viz step hdds-17458 --set om2=wait a2.a2.a2 a2
   viz step '/s/hdds-17458?v=om1.wait&e=a1.a2&k=1' s1
-  viz step -f run.json`
+  viz step -f run.json
+  viz step MC.out MC.dot --trace 2`
 
 func (p *program) stepCommand() *cobra.Command {
 	var o stepOptions
 	cmd := &cobra.Command{
-		Use:     "step [REPORT|LINK] [EVENT…]",
+		Use:     "step [REPORT|LINK|FILE…] [EVENT…]",
 		Short:   "Replay events, and print what each of them changes",
 		Long:    stepLong,
 		Example: stepExample,
@@ -58,6 +60,7 @@ func (p *program) stepCommand() *cobra.Command {
 // addRunFlags adds the flags and the arguments that choose a run.
 func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
 	p.addSetupFlags(cmd, &o.setupOptions)
+	addFileFlags(cmd, &o.fileOptions)
 	cmd.Flags().StringVarP(&o.preset, "preset", "p", "", "begin with a run of the report, such as report or patched")
 	cmd.Flags().StringVarP(&o.file, "file", "f", "", "read a saved run or a list of events from a file. - means standard input")
 	cmd.ValidArgsFunction = p.completeEvents(o)
@@ -107,10 +110,9 @@ func (p *program) parseRun(cmd *cobra.Command, o stepOptions, args []string) (at
 	}
 	var start startState
 	if len(args) > 0 {
-		if start, err = p.parseStart(args[0], o.preset); err != nil {
+		if start, args, err = p.parseSource(cmd.Context(), args, o.preset, o.fileOptions); err != nil {
 			return at, err
 		}
-		args = args[1:]
 	}
 	words := strings.Join(args, " ")
 	if o.file != "" {
@@ -159,17 +161,9 @@ func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *
 	return found, nil
 }
 
-// parseStart returns the state that a run begins with: that of a link, of a file
-// of another tool, of a preset, or the start of a report.
+// parseStart returns the state that a run begins with: that of a link, of a preset, or the start
+// of a report.
 func (p *program) parseStart(from, preset string) (startState, error) {
-	if info, err := os.Stat(from); err == nil && info.Mode().IsRegular() && engine.Find(p.scenarios, strings.ToLower(from)) == nil {
-		t, err := readTraces([]string{from}, recorded.Fields{})
-		if err != nil {
-			return startState{}, err
-		}
-		p.scenarios = append(slices.Clip(p.scenarios), t.scenario)
-		return startState{at: address.Of(t.scenario, t.scenario.Default(), t.scenario.Run)}, nil
-	}
 	if strings.ContainsAny(from, "/? %") {
 		if preset != "" {
 			return startState{}, errors.New("-p does not go with a link, which has its own events: leave one of them out")
@@ -207,6 +201,9 @@ func addEvents(at address.Address, words string) (address.Address, error) {
 	events, unknown := at.Scenario.Schedule(words)
 	if unknown != nil {
 		return at, unknownEventError(at.Scenario, unknown[0])
+	}
+	if len(events) == 0 && slices.Equal(at.Schedule, at.Scenario.Run) {
+		return at, nil // the link of a recorded run has no events, however long it is
 	}
 	if n := at.Step + len(events); n > address.MaxEvents {
 		return at, fmt.Errorf("the run has %d events: leave some out, at most %d are replayed", n, address.MaxEvents)

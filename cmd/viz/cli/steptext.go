@@ -19,8 +19,9 @@ func (r stepResult) text() string {
 	var out textBuilder
 	s := r.at.Scenario
 	switch {
-	case !s.Origin.CanBranch():
-		out.writeLine(s.Issue, " · ", s.Title)
+	case s.FromFile():
+		out.writeEscaped(s.Issue, " · ", s.Title)
+		writeWarnings(&out, s)
 	case r.at.Setup.Name() != "":
 		out.writeLine(s.ID, " · setup ", r.at.Setup.Name())
 	default:
@@ -34,9 +35,9 @@ func (r stepResult) text() string {
 		if reason := r.run.Trace.Steps[n].Reason; reason != "" {
 			message = "did not happen: " + reason
 		}
-		out.writeLine(fmt.Sprintf("%*d  %s  %s", width, n, r.run.Trace.Event(n).Code, message))
+		out.writeEscaped(fmt.Sprintf("%*d  %s", width, n, withCode(s, r.run.Trace.Event(n), message)))
 		for _, line := range s.Details(r.run.Trace, n) {
-			out.writeLine(indent, "  ", line)
+			out.writeEscaped(indent, "  ", line)
 		}
 		r.writeChangedRules(&out, indent+"  ", n)
 	}
@@ -46,9 +47,9 @@ func (r stepResult) text() string {
 	if ahead := runjson.Codes(r.at, r.at.Step); len(ahead) > 0 {
 		out.writeLine("\n", sentences.Count(len(ahead), "event lies", "events lie"), " ahead: ", strings.Join(ahead, "."))
 	}
-	out.writeLine("\nstatus: ", r.run.Summary())
+	out.writeLine("\nstatus: ", sentences.Escape(r.run.Summary()))
 	if v, ok := r.run.MainViolation(); ok && v.Reason != "" {
-		out.writeLine(fmt.Sprintf("✕ step %d: %s", v.Step, v.Reason))
+		out.writeEscaped(fmt.Sprintf("✕ step %d: %s", v.Step, v.Reason))
 	}
 	out.writeLine("\n", r.link)
 	if r.at.Compares() {
@@ -57,10 +58,19 @@ func (r stepResult) text() string {
 	return out.String()
 }
 
+// withCode puts the code of an event before its text. A recorded run has no choices, and a code
+// like s2 could be taken for one of its processes.
+func withCode(s *engine.Scenario, e engine.EventInfo, text string) string {
+	if !s.Origin.CanBranch() {
+		return text
+	}
+	return e.Code + "  " + text
+}
+
 // writeChangedRules lists the rules whose results step n has changed.
 func (r stepResult) writeChangedRules(out *textBuilder, indent string, n int) {
 	for _, rule := range r.run.Trace.Turned(n) {
-		out.writeLine(indent, rule.String())
+		out.writeEscaped(indent, rule.String())
 	}
 }
 
@@ -101,7 +111,7 @@ func (r stepResult) writeBoard(out *textBuilder) {
 		panels, rows := r.view.Aligned(kind)
 		if len(panels) == 1 {
 			for _, c := range (engine.View{Panels: panels}).Values() {
-				out.writeLine("  ", c.Key, " = ", c.Value)
+				out.writeEscaped("  ", c.Key, " = ", c.Value)
 			}
 			continue
 		}
@@ -135,8 +145,11 @@ func outcomeLabel(o engine.Outcome, unpromised bool) (sign, word string) {
 }
 
 func (r stepResult) writeProperties(out *textBuilder) {
-	out.writeLine("\nproperties")
 	verdicts := r.run.Trace.Steps[r.at.Step].Verdicts
+	if len(verdicts) == 0 {
+		return
+	}
+	out.writeLine("\nproperties")
 	var found explore.Result // liveness needs a search: no single run decides it
 	if slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
 		found = explore.Search(context.Background(), r.at.Setup.Machine(), explore.Options{Timeout: time.Second})
@@ -169,6 +182,12 @@ func livenessOutcome(v engine.Verdict, found explore.Result) (engine.Outcome, st
 
 // writeNextEvents lists the events that can happen now, and why the others cannot.
 func (r stepResult) writeNextEvents(out *textBuilder) {
+	origin := r.at.Scenario.Origin
+	if !origin.CanBranch() {
+		out.writeLine()
+		out.writeEscaped(strings.TrimSpace("Other orders of events are not in this file. " + r.at.Scenario.Mechanic))
+		return
+	}
 	var enabled, blocked [][]string
 	can, cannot := r.run.Trace.Next(r.at.Step)
 	for _, c := range can {
@@ -178,7 +197,9 @@ func (r stepResult) writeNextEvents(out *textBuilder) {
 		blocked = append(blocked, []string{"  " + c.Event.Code, c.Words.Sentence, c.Reason})
 	}
 	out.writeLine("\nwhat can happen next")
-	if enabled == nil {
+	if enabled == nil && origin == engine.OriginGraph {
+		out.writeLine("  ", sentences.NoSuccessor)
+	} else if enabled == nil {
 		out.writeLine("  nothing")
 	}
 	out.writeTable(enabled)

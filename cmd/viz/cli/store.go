@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/engine/recorded"
+	"interleave/engine/sentences"
 	"interleave/store"
 )
 
@@ -180,7 +181,7 @@ func (p *program) storeFilesCommand() *cobra.Command {
 				return err
 			}
 			for _, k := range all {
-				p.print(k, fmt.Sprintf("%s  %s  %8.1f KiB  %s\n", k.ID, k.Saved.Format("2006-01-02 15:04"), float64(k.Bytes)/1024, strings.Join(k.Names, ", ")))
+				p.print(k, fmt.Sprintf("%s  %s  %8.1f KiB  %s\n", k.ID, k.Saved.Format("2006-01-02 15:04"), float64(k.Bytes)/1024, sentences.Escape(strings.Join(k.Names, ", "))))
 			}
 			if len(all) == 0 {
 				p.printText("The store keeps no files.\n")

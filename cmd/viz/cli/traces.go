@@ -1,33 +1,97 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/recorded"
+	"interleave/engine/sentences"
 	"interleave/engine/stategraph"
 )
+
+// fileOptions are the flags that say how files of other tools are read.
+type fileOptions struct {
+	fields recorded.Fields // used only for logs
+	trace  int             // counts from 1; 0: not given
+}
+
+func addFileFlags(cmd *cobra.Command, o *fileOptions) {
+	cmd.Flags().StringVar(&o.fields.Process, "process", "", "`field` of a log that names the process, like event.nid; by default the likeliest")
+	cmd.Flags().StringVar(&o.fields.Event, "event", "", "`field` of a log that names the event, like event.name; by default the likeliest")
+	cmd.Flags().IntVar(&o.trace, "trace", 0, "take trace `N` of a file that has several, as TLC writes with -continue")
+}
 
 // traceFiles are files of other tools that were read together.
 type traceFiles struct {
 	files    []recorded.File
-	scenario *engine.Scenario
+	modules  []string         // paths of the specifications that were found beside them
+	scenario *engine.Scenario // of the first trace
+	suffix   string           // turns the link of the first trace into that of the chosen one
+}
+
+// countFiles returns how many of the first arguments are files. The name of a report is none.
+func (p *program) countFiles(args []string) int {
+	for n, arg := range args {
+		if info, err := os.Stat(arg); err != nil || info.IsDir() || n == 0 && engine.Find(p.scenarios, strings.ToLower(arg)) != nil {
+			return n
+		}
+	}
+	return len(args)
+}
+
+// parseSource reads what the arguments begin with: files, a link or a report. It returns the
+// other arguments.
+func (p *program) parseSource(ctx context.Context, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
+	n := p.countFiles(args)
+	if n == 0 {
+		start, err = p.parseStart(args[0], preset)
+		if err == nil && o != (fileOptions{}) {
+			err = fmt.Errorf("--process, --event and --trace are for files, and %.40q is none: leave them out", args[0])
+		}
+		return start, args[1:], err
+	}
+	t, err := readTraces(ctx, args[:n], o.fields)
+	if err != nil {
+		return start, nil, err
+	}
+	s, err := o.choose(t.scenario)
+	if err != nil {
+		return start, nil, err
+	}
+	p.scenarios = append(slices.Clip(p.scenarios), s)
+	return startState{at: address.Of(s, s.Default(), s.Run)}, args[n:], nil
+}
+
+// choose returns the scenario of the trace that --trace names.
+func (o fileOptions) choose(first *engine.Scenario) (*engine.Scenario, error) {
+	switch count := max(1, len(first.Traces)); {
+	case o.trace < 0 || o.trace > count:
+		return nil, fmt.Errorf("there is no trace %d for --trace: the file has %s", o.trace, sentences.Count(count, "trace", "traces"))
+	case o.trace > 1:
+		return first.Traces[o.trace-1].Open()
+	}
+	return first, nil
 }
 
 // readTraces reads the files of a run, and the specifications beside them.
-func readTraces(paths []string, fields recorded.Fields) (t traceFiles, err error) {
+func readTraces(ctx context.Context, paths []string, fields recorded.Fields) (t traceFiles, err error) {
 	if fields != (recorded.Fields{}) {
 		t.files = append(t.files, fields.File())
 	}
 	var graphs []recorded.GraphFile
 	for _, path := range paths {
-		content, graph, err := readTrace(path)
+		content, graph, err := readTrace(ctx, path)
 		name := filepath.Base(path)
 		switch {
 		case err != nil:
@@ -38,49 +102,76 @@ func readTraces(paths []string, fields recorded.Fields) (t traceFiles, err error
 			t.files = append(t.files, recorded.File{Name: name, Content: content})
 		}
 	}
-	if t.scenario, err = recorded.OpenLarge(graphs, t.files); err != nil {
+	if t.scenario, err = recorded.OpenContext(ctx, graphs, t.files); err != nil {
 		if len(paths) == 1 {
 			err = fmt.Errorf("%s: %w", paths[0], withFieldSuggestions(err))
 		}
 		return t, err
 	}
-	if t.scenario.Fleeting {
-		return t, nil
+	if !t.scenario.Fleeting {
+		t.addModules(ctx, filepath.Dir(paths[0]))
 	}
-	read := len(t.files)
+	return t, nil
+}
+
+// addModules adds the specifications that the run names, if they are in dir. The names come from
+// the file, so neither a path nor a symbolic link may lead out of dir.
+func (t *traceFiles) addModules(ctx context.Context, dir string) {
 	for _, module := range recorded.Modules(t.scenario) {
 		name := module + ".tla"
-		if content, err := readFile(filepath.Join(filepath.Dir(paths[0]), name), recorded.MaxText+1); err == nil {
-			t.files = append(t.files, recorded.File{Name: name, Content: content})
+		if slices.ContainsFunc(t.files, func(f recorded.File) bool { return f.Name == name }) {
+			continue
+		}
+		content, err := readInside(dir, name)
+		if err != nil {
+			continue
+		}
+		files := append(slices.Clip(t.files), recorded.File{Name: name, Content: content})
+		if s, err := recorded.OpenContext(ctx, nil, files); err == nil { // the run opens without it, too
+			t.files, t.scenario, t.modules = files, s, append(t.modules, filepath.Join(dir, name))
 		}
 	}
-	if len(t.files) > read {
-		t.scenario, err = recorded.Open(t.files)
+}
+
+func readInside(dir, name string) ([]byte, error) {
+	file, err := os.OpenInRoot(dir, name)
+	if err != nil {
+		return nil, err
 	}
-	return t, err
+	defer file.Close()
+	return io.ReadAll(io.LimitReader(file, recorded.MaxText+1))
 }
 
 // readTrace reads a file of another tool. A state graph that is too large to be
 // kept as a file is parsed on the way.
-func readTrace(path string) (content []byte, graph *stategraph.Graph, err error) {
+func readTrace(ctx context.Context, path string) (content []byte, graph *stategraph.Graph, err error) {
 	file, err := openFile(path)
 	if err != nil {
 		return nil, nil, err
 	}
 	defer file.Close()
-	if info, err := file.Stat(); err == nil && info.Size() > recorded.MaxText {
-		head := make([]byte, 100)
-		if n, _ := file.ReadAt(head, 0); stategraph.Is(string(head[:n])) {
-			graph, err = stategraph.Read(file, stategraph.Limits{Size: info.Size(), Bytes: freeMemory() / 2}) // the other half is garbage
-		}
-		if err != nil {
-			return nil, nil, fmt.Errorf("%s: %w", path, err)
-		}
+	limits := stategraph.Limits{Bytes: freeMemory() / 2} // the other half is garbage
+	if info, err := file.Stat(); err == nil {
+		limits.Size = info.Size()
 	}
-	if graph == nil {
-		content, err = io.ReadAll(io.LimitReader(file, recorded.MaxText+1))
+	if content, graph, err = recorded.ReadFile(ctx, file, limits); err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", path, err)
 	}
-	return content, graph, err
+	return content, graph, nil
+}
+
+// writeWarnings writes what the reader of a file has to say, and lists the traces of the file.
+func writeWarnings(out *textBuilder, s *engine.Scenario) {
+	const maxListed = 20
+	for _, w := range s.Warnings {
+		out.writeEscaped("warning: ", w)
+	}
+	for i, t := range s.Traces[:min(len(s.Traces), maxListed)] {
+		out.writeEscaped(fmt.Sprintf("  --trace %d  %s", i+1, t.Title))
+	}
+	if len(s.Traces) > maxListed {
+		out.writeLine(fmt.Sprintf("  and so on, up to --trace %d", len(s.Traces)))
+	}
 }
 
 // withFieldSuggestions adds similar names to the error about an unknown field of a log.

@@ -82,7 +82,7 @@ func NamesUpload(link string) bool { return fileID.MatchString(link) }
 // link contains, if it is in memory. Hold brings it there.
 func (c *Catalog) Candidates(link string) []*engine.Scenario {
 	if sc := c.uploads.peek(fileID.FindString(link)); sc != nil {
-		return append(slices.Clip(c.Reports), sc)
+		return append(slices.Clip(c.Reports), linkedTrace(sc, link))
 	}
 	return c.Reports
 }

@@ -28,32 +28,48 @@ const maxCostlyGraphLines = 1 << 16
 // estimate returns an upper bound of what files cost, without parsing them. The memory follows the
 // number of values more than that of bytes: "0," becomes a value of 72 bytes.
 func estimate(files []recorded.File) (c cost) {
-	const headSize = 4 << 10
 	for _, f := range files {
-		var counts [256]int
-		for _, b := range f.Content {
-			counts[b]++
-		}
+		var text census
+		recorded.Unpack(&text, f.Content)
 		values := 0
 		for _, mark := range []byte(",[{(<:=|@") {
-			values += counts[mark]
+			values += text.counts[mark]
 		}
-		lines := max(counts['\n'], counts['\r'])
+		lines := max(text.counts['\n'], text.counts['\r'])
 		c.add(perFile, 1)
-		c.add(perByte, len(f.Content))
-		head := bytes.TrimLeft(f.Content[:min(len(f.Content), headSize)], "\ufeff \t\r\n")
+		c.add(perByte, max(text.size, len(f.Content)))
+		head := bytes.TrimLeft(text.head, "\ufeff \t\r\n")
 		switch {
 		case stategraph.Is(string(head)):
 			c.add(perGraphLine, min(lines, maxCostlyGraphLines))
-		case bytes.Contains(f.Content, []byte(`":`)) || bytes.IndexAny(head, "{[") == 0 || counts[0] > 0: // zeros: UTF-16
+		case text.hasKeys || bytes.IndexAny(head, "{[") == 0:
 			c.add(perJSONValue, values)
-			c.add(perLine, lines+counts['{'])
+			c.add(perLine, lines+text.counts['{'])
 		default:
 			c.add(perTextValue, values)
 			c.add(perLine, lines)
 		}
 	}
 	return c
+}
+
+// census counts the bytes of a text that is written to it.
+type census struct {
+	counts  [256]int
+	size    int
+	head    []byte
+	hasKeys bool // of JSON objects
+}
+
+func (c *census) Write(p []byte) (int, error) {
+	const headSize = 4 << 10
+	for _, b := range p {
+		c.counts[b]++
+	}
+	c.size += len(p)
+	c.head = append(c.head, p[:min(len(p), headSize-len(c.head))]...)
+	c.hasKeys = c.hasKeys || bytes.Contains(p, []byte(`":`))
+	return len(p), nil
 }
 
 func (c *cost) add(each cost, n int) {

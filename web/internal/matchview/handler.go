@@ -139,14 +139,14 @@ func readLogs(r *http.Request, sc *engine.Scenario) ([]match.Written, error) {
 	given := false
 	for _, component := range append([]string{""}, all.Components()...) {
 		field := strings.TrimSuffix("-"+component, "-")
-		n, err := httpx.EachFile(r, "file"+field, func(name string, file io.Reader) error { return all.Add(name, component, file) })
+		n, err := httpx.EachFile(r, "file"+field, func(name string, file io.Reader) error { return all.AddContext(r.Context(), name, component, file) })
 		if err != nil {
 			return nil, err
 		}
 		text := r.FormValue("text" + field)
 		given = given || n > 0 || text != ""
 		if text != "" && n == 0 {
-			if err := all.Add("the text"+strings.TrimSuffix(" of "+component, " of "), component, strings.NewReader(text)); err != nil {
+			if err := all.AddContext(r.Context(), "the text"+strings.TrimSuffix(" of "+component, " of "), component, strings.NewReader(text)); err != nil {
 				return nil, err
 			}
 		}

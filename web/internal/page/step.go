@@ -45,6 +45,7 @@ type Field struct{ Name, Value string }
 type Notice struct {
 	Text  string
 	Items []string
+	Links []NavLink // are folded under the text
 }
 
 // Option is a choice in a list.

@@ -9,7 +9,9 @@ import (
 
 // Forget drops all that the cache has of a scenario, so that its memory can be collected.
 func (r *Cache) Forget(sc *engine.Scenario) {
-	isOf := func(setup engine.Setup) bool { return setup.Scenario() == sc }
+	isOf := func(setup engine.Setup) bool {
+		return setup.Scenario() == sc || slices.ContainsFunc(sc.Traces, func(t engine.FileTrace) bool { return t.ID == setup.Scenario().ID })
+	}
 	r.steps.forget(isOf)
 	r.changes.forget(isOf)
 	r.alike.forget(func(pair [2]engine.Setup) bool { return isOf(pair[0]) || isOf(pair[1]) })

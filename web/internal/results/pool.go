@@ -228,7 +228,7 @@ func (p *Pool) Forget(sc *engine.Scenario) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for key, j := range p.jobs {
-		if key.Setup.Scenario() == sc {
+		if of := key.Setup.Scenario(); of == sc || slices.ContainsFunc(sc.Traces, func(t engine.FileTrace) bool { return t.ID == of.ID }) {
 			p.cancelLocked(j)
 			delete(p.jobs, key)
 			if j.leaseTimer != nil {

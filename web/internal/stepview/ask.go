@@ -133,7 +133,7 @@ func (u *Run) fillQuery(p *Page, look func(b *ask.Bound, start bool) QueryStatus
 // answer is what a search has found. n is the step of this run that shows it, or -1.
 func (u *Run) answer(a *Query, n int, r explore.Result) {
 	r.Step = u.a.AskFrom
-	a.Answer = ask.Says(r)
+	a.Answer = ask.SaysIn(u.setup, r)
 	if r.Failure != nil {
 		return
 	}

@@ -243,9 +243,6 @@ func (u *Run) together(all []engine.Choice) []string {
 
 // recordedBy says who has recorded the run, where that is all that is known.
 func recordedBy(s *engine.Scenario) string {
-	if s.Further > 0 {
-		return fmt.Sprintf("Recorded by %s: %s in this file, and this is the first.", s.Recorded, sentences.Count(s.Further+1, "run is", "runs are"))
-	}
 	return strings.TrimSpace(fmt.Sprintf("Recorded by %s: other orders are not in this file. %s", s.Recorded, s.Mechanic))
 }
 

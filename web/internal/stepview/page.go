@@ -143,6 +143,9 @@ func (u *Run) notices() []page.Notice {
 			say("%s", n)
 		}
 	}
+	if len(s.Traces) > 0 {
+		all = append(all, u.traceChoice())
+	}
 	revision, state := u.a.Stale(u.first())
 	if revision {
 		say("This link is from revision %d of the model. You see the same run in revision %d.", u.a.Revision, s.Revision)

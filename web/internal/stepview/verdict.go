@@ -119,7 +119,7 @@ func (u *Run) endSentence() string {
 	case s.Truncated:
 		return sentences.CutHere
 	case s.Origin == engine.OriginGraph:
-		return sentences.Over
+		return sentences.NoSuccessor
 	case !s.Origin.CanBranch() && !s.Ends:
 		return "The recorded run ends here."
 	}

@@ -1,0 +1,32 @@
+package ask
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+)
+
+// SaysIn is like [Says] for a search of a setup. It never says "never" of a state graph, which may
+// lack states of its model.
+func SaysIn(setup engine.Setup, r explore.Result) string {
+	if setup.Scenario().Origin != engine.OriginGraph || r.Failure != nil {
+		return Says(r)
+	}
+	a, answer := r.Answers[0], verdict(r)
+	if a.Verdict == engine.NotReached {
+		from := ""
+		if r.Step > 0 {
+			from = fmt.Sprintf(" from step %d on", r.Step)
+		}
+		answer = fmt.Sprintf("Not in this file%s: %s checked. %s", from, explore.States(r.States), sentences.Coverage(setup.Coverage()))
+	}
+	switch {
+	case a.Reason == "":
+		return answer
+	case a.Found():
+		return withDoubt("In this file "+a.Reason, answer)
+	}
+	return answer + " In this file " + a.Reason
+}

@@ -1,0 +1,143 @@
+package export
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+	"interleave/engine/value"
+)
+
+// fileITF writes the run of an opened file in ITF, with the variables that the file has.
+func fileITF(r *run) string {
+	s := r.at.Scenario
+	vars, states := []string{}, []any{}
+	for n, step := range r.Trace.Steps {
+		record := s.Variables(r.at.Setup, step.State)
+		if n == 0 && s.Origin == engine.OriginGraph && r.Trace.Len() > 0 && !slices.ContainsFunc(record.Items, hasValue) {
+			continue // no initial state is chosen yet
+		}
+		meta := map[string]any{"index": len(states)}
+		if n > 0 {
+			meta["event"], meta["happened"], meta["actionLabel"] = r.Trace.Event(n).Code, step.Happened(), r.Trace.Words(n).Sentence
+		}
+		vars = record.Parts()
+		states = append(states, append(object{{"#meta", meta}}, itfFields(record, s.Recorded == "Quint")...))
+	}
+	meta := struct {
+		Format      string `json:"format"`
+		Described   string `json:"format-description"`
+		Description string `json:"description"`
+		Original    bool   `json:"originalVariables"`
+		Head
+	}{"ITF", itfDescription, r.title(), true, r.head()}
+	document := object{{"#meta", meta}, {"params", []string{}}, {"vars", vars}, {"states", states}}
+	last := r.Trace.Steps[r.Trace.Len()]
+	if loop := slices.IndexFunc(r.Trace.Steps, func(s engine.Step) bool { return s.State == last.State }); !s.Origin.CanBranch() && last.Happened() && loop < r.Trace.Len() {
+		document = append(document, member{"loop", loop})
+	}
+	return printed(document)
+}
+
+func hasValue(v value.Value) bool { return v.Kind != value.None }
+
+// object is a JSON object whose members keep their order.
+type object []member
+
+type member struct {
+	name  string
+	value any
+}
+
+func (o object) MarshalJSON() ([]byte, error) {
+	var members []string
+	for _, m := range o {
+		pair, err := json.Marshal([]any{m.name, m.value})
+		if err != nil {
+			return nil, err
+		}
+		name, _ := json.Marshal(m.name) // it has just succeeded
+		members = append(members, string(name)+":"+string(pair[len(name)+2:len(pair)-1]))
+	}
+	return []byte("{" + strings.Join(members, ",") + "}"), nil
+}
+
+func itfFields(record value.Value, hasVariants bool) object {
+	fields := object{}
+	for i, key := range record.Keys {
+		if hasValue(record.Items[i]) {
+			fields = append(fields, member{key.Name(), itfValue(record.Items[i], hasVariants)})
+		}
+	}
+	return fields
+}
+
+// itfValue returns a value in its ITF form. A name is a variant in Quint, and otherwise a string.
+func itfValue(v value.Value, hasVariants bool) any {
+	items := []any{}
+	if v.Kind != value.Record {
+		for i, item := range v.Items {
+			if items = append(items, itfValue(item, hasVariants)); v.Kind == value.Map {
+				items[i] = []any{itfValue(v.Keys[i], hasVariants), items[i]}
+			}
+		}
+	}
+	switch {
+	case v.Kind == value.Word && (v.Text == "TRUE" || v.Text == "FALSE"):
+		return v.Text == "TRUE"
+	case v.Kind == value.Word && hasVariants:
+		return object{{"tag", v.Text}, {"value", object{{"#tup", items}}}}
+	case v.Kind == value.Word || v.Kind == value.Text:
+		return v.Text
+	case v.Kind == value.Number && !strings.ContainsAny(v.Text, ".eE"):
+		return object{{"#bigint", v.Text}}
+	case v.Kind == value.Sequence:
+		return items
+	case v.Kind == value.Set:
+		return object{{"#set", items}}
+	case v.Kind == value.Map:
+		return object{{"#map", items}}
+	case v.Kind == value.Record:
+		return itfFields(v, hasVariants)
+	}
+	return object{{"#unserializable", v.Text}}
+}
+
+// fileRepro writes the run of an opened file as the plan of a test: each event, with the changes
+// to observe after it.
+func fileRepro(r *run) string {
+	var b strings.Builder
+	line := func(format string, args ...any) { b.WriteString(sentences.Escape(fmt.Sprintf(format, args...)) + "\n") }
+	end := r.assertionStep()
+	line("%s", r.title())
+	line("A test of this run: %s, one after the other.", sentences.Count(end, "event", "events"))
+	if end < r.Trace.Len() {
+		line("The %d events behind them are left out: the assertion is due here.", r.Trace.Len()-end)
+	}
+	for _, text := range r.statusLines() {
+		line("%s", text)
+	}
+	line("link: %s", r.link)
+	line("made: %s", r.made)
+	line("")
+	width := len(fmt.Sprint(end))
+	for n := 1; n <= end; n++ {
+		line("%*d  %s", width, n, happening(r.Trace, n))
+		for _, change := range r.at.Scenario.Details(r.Trace, n) {
+			line("%*sobserve %s", width+2, "", change)
+		}
+	}
+	line("")
+	broken := r.NewViolations(end)
+	for _, v := range broken {
+		line("assert: %s", v.Title)
+		line("  fails: %s", v.Reason)
+	}
+	if len(broken) == 0 {
+		line("assert: write your own assertion, since no rule has checked this order")
+	}
+	return b.String()
+}

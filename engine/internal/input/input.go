@@ -1,0 +1,127 @@
+// Package input turns the bytes of a file into a stream of text, for the readers of traces, state
+// graphs and logs. It bounds the work that a small compressed file can cause.
+package input
+
+import (
+	"bufio"
+	"bytes"
+	"compress/bzip2"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+)
+
+// MaxLayers is how often a file may be compressed.
+const MaxLayers = 4
+
+// ErrTooLarge means that a layer of a file unpacks to more than the limit given to [Open].
+var ErrTooLarge = errors.New("it unpacks to more than the limit")
+
+// compressions are recognized by their first bytes. Those without a reader are named in an error.
+var compressions = []struct {
+	magic, name string
+	unpack      func(io.Reader) (io.Reader, error)
+}{
+	{"\x1f\x8b", "gzip", func(r io.Reader) (io.Reader, error) { return gzip.NewReader(r) }},
+	{"BZh", "bzip2", func(r io.Reader) (io.Reader, error) { return bzip2.NewReader(r), nil }},
+	{"PK\x03\x04", "zip", nil},
+	{"\xfd7zXZ\x00", "xz", nil},
+	{"\x28\xb5\x2f\xfd", "zstd", nil},
+	{"7z\xbc\xaf", "7z", nil},
+}
+
+// A tar archive has its magic word inside the first header.
+const (
+	tarMagic  = "ustar"
+	tarOffset = 257
+)
+
+// Open returns the content of a file without compression, and UTF-16 as UTF-8. Reading fails with
+// the error of ctx when ctx is done, and with [ErrTooLarge] when any layer has more than limit
+// bytes. A limit of 0 means none. The other errors are clauses about "it", the file.
+func Open(ctx context.Context, r io.Reader, limit int64) (*bufio.Reader, error) {
+	for layers := 0; ; layers++ {
+		layer := bufio.NewReaderSize(&guardedReader{ctx: ctx, r: r, limit: limit}, 1<<16)
+		head, err := layer.Peek(tarOffset + len(tarMagic))
+		if err != nil && !errors.Is(err, io.EOF) {
+			return nil, Explain(err)
+		}
+		if r, err = unpack(layer, head); err != nil {
+			return nil, err
+		}
+		if r == nil {
+			return decode(layer, head), nil
+		}
+		if layers == MaxLayers {
+			return nil, fmt.Errorf("it is compressed more than %d times: unpack it first", MaxLayers)
+		}
+	}
+}
+
+// IsPacked reports whether content begins like a compressed file.
+func IsPacked(content []byte) bool {
+	for _, c := range compressions {
+		if bytes.HasPrefix(content, []byte(c.magic)) {
+			return true
+		}
+	}
+	return false
+}
+
+// Explain rewrites an error of reading as a clause about "it", the file. It keeps [ErrTooLarge]
+// and the errors of a context.
+func Explain(err error) error {
+	if errors.Is(err, ErrTooLarge) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
+		return err
+	}
+	return errors.New("it ends too early, or is damaged: copy the file again")
+}
+
+// unpack returns the content of a compressed stream, or nil if the stream is not compressed.
+func unpack(r io.Reader, head []byte) (io.Reader, error) {
+	if len(head) > tarOffset && string(head[tarOffset:]) == tarMagic {
+		return nil, errors.New("it is a tar archive: unpack it first")
+	}
+	for _, c := range compressions {
+		if !bytes.HasPrefix(head, []byte(c.magic)) {
+			continue
+		}
+		if c.unpack == nil {
+			return nil, errors.New("it is packed with " + c.name + ": unpack it first")
+		}
+		inner, err := c.unpack(r)
+		if err != nil {
+			return nil, errors.New("its " + c.name + " data is damaged: copy the file again")
+		}
+		return inner, nil
+	}
+	return nil, nil
+}
+
+// WithContext returns a reader that fails with the error of ctx when ctx is done.
+func WithContext(ctx context.Context, r io.Reader) io.Reader { return &guardedReader{ctx: ctx, r: r} }
+
+type guardedReader struct {
+	ctx         context.Context
+	r           io.Reader
+	read, limit int64
+	err         error // is repeated, because a bufio.Reader reports an error only once
+}
+
+func (g *guardedReader) Read(p []byte) (int, error) {
+	const chunk = 1 << 20 // bytes between two looks at the context
+	if err := g.ctx.Err(); err != nil {
+		return 0, err
+	}
+	if g.err != nil {
+		return 0, g.err
+	}
+	var n int
+	n, g.err = g.r.Read(p[:min(len(p), chunk)])
+	if g.read += int64(n); g.limit > 0 && g.read > g.limit {
+		g.err = ErrTooLarge
+	}
+	return n, g.err
+}

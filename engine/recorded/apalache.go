@@ -1,0 +1,59 @@
+package recorded
+
+import (
+	"slices"
+	"strings"
+)
+
+// loopEncodings are the variables with which Apalache checks a temporal property: a flag that is
+// true from the beginning of the loop on, and the prefix of the copies of the state before it.
+var loopEncodings = []struct{ flag, copies string }{{"__InLoop", "__saved_"}, {"__loop_InLoop", "__loop_"}}
+
+// findApalacheLoop hides the variables that Apalache has added, and closes the loop that they
+// describe if the last state equals the saved one.
+func (t *Trace) findApalacheLoop() {
+	last := t.States[len(t.States)-1]
+	for _, encoding := range loopEncodings {
+		isFlag := func(v Var) bool { return v.Name == encoding.flag }
+		if !slices.ContainsFunc(last.Vars, isFlag) {
+			continue
+		}
+		for _, v := range last.Vars {
+			if strings.HasPrefix(v.Name, "__") {
+				t.addHelper(v.Name)
+			}
+		}
+		entered := slices.IndexFunc(t.States, func(s State) bool {
+			return slices.ContainsFunc(s.Vars, func(v Var) bool { return isFlag(v) && v.Value.Text == "TRUE" })
+		})
+		if entered > 0 && t.Ends == Stopped && t.sameValues(t.States[entered-1], last) {
+			t.closeLoop(entered - 1)
+			t.Finding = Finding{Kind: Property}
+		}
+	}
+}
+
+func (t *Trace) addHelper(name string) {
+	if t.helpers == nil {
+		t.helpers = map[string]bool{}
+	}
+	t.helpers[name] = true
+}
+
+// closeLoop turns the last state, which repeats the one at position start, into the step back.
+func (t *Trace) closeLoop(start int) {
+	last := len(t.States) - 1
+	t.Ends, t.Loop, t.Back, t.States = Looping, start, t.States[last].Action, t.States[:last]
+}
+
+// sameValues reports whether two states agree in the variables of the model, in any order.
+func (t *Trace) sameValues(a, b State) bool {
+	position := make(map[string]int, len(b.Vars))
+	for i, v := range b.Vars {
+		position[v.Name] = i
+	}
+	return len(a.Vars) == len(b.Vars) && !slices.ContainsFunc(a.Vars, func(v Var) bool {
+		i, ok := position[v.Name]
+		return !t.helpers[v.Name] && (!ok || !v.Value.Equal(b.Vars[i].Value))
+	})
+}

@@ -1,0 +1,101 @@
+package recorded
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine/value"
+)
+
+// begin makes the events that choose a first state, where there are several.
+func (a *atlas) begin() {
+	if !a.before {
+		return
+	}
+	known := map[string]bool{}
+	for i := range a.versions {
+		v := &a.versions[i]
+		v.firsts, v.starts = map[string]int{}, map[string]string{}
+		special, seen := v.special(), map[string]int{}
+		differences := v.differences(special)
+		for k, n := range v.Graph.First {
+			what := v.describe(n, special)
+			for text := what; v.firsts[what] > 0; {
+				seen[text]++
+				what = fmt.Sprintf("%s (%d)", text, seen[text]+1)
+			}
+			v.firsts[what], v.starts[what] = n+1, "Start with "+what
+			if strings.Contains(what, "…") && len(differences[k]) > 0 {
+				v.starts[what] = "Start with " + abbreviate(strings.Join(differences[k], ", "), 400)
+			}
+			if !known[what] {
+				known[what] = true
+				a.events = append(a.events, happening{name: v.starts[what], first: what, lane: shared})
+			}
+		}
+	}
+}
+
+// special are the variables in which first states differ.
+func (v *version) special() []int {
+	var all []int
+	for i := range v.Graph.Vars {
+		first := v.Graph.ID(v.Graph.First[0], i)
+		if slices.ContainsFunc(v.Graph.First, func(n int) bool { return v.Graph.ID(n, i) != first }) {
+			all = append(all, i)
+		}
+	}
+	return all
+}
+
+// describe says what is special about a first state. The text identifies the state across versions.
+func (v *version) describe(n int, special []int) string {
+	const longest = 80 // letters
+	var all []string
+	for _, i := range special {
+		all = append(all, v.Graph.Vars[i]+" = "+parsed(v.Graph.Value(n, i)).String())
+	}
+	text := strings.Join(all, ", ")
+	if r := []rune(text); len(r) > longest {
+		text = string(r[:longest]) + "…"
+	}
+	if text == "" {
+		return "the first state"
+	}
+	return text
+}
+
+// differences returns for each first state the innermost parts in which first states differ, as
+// "pc[n2] = 1". They tell apart states whose whole values are too long to read.
+func (v *version) differences(special []int) [][]string {
+	found := make([][]string, len(v.Graph.First))
+	for _, variable := range special {
+		values := make([]value.Value, len(found))
+		for k, n := range v.Graph.First {
+			values[k] = parsed(v.Graph.Value(n, variable))
+		}
+		addDifferences(found, v.Graph.Vars[variable], values)
+	}
+	return found
+}
+
+func addDifferences(found [][]string, path string, values []value.Value) {
+	if !slices.ContainsFunc(values, func(v value.Value) bool { return !v.Equal(values[0]) }) {
+		return
+	}
+	keys := values[0].Parts()
+	if len(keys) == 0 || slices.ContainsFunc(values, func(v value.Value) bool { return !slices.Equal(v.Parts(), keys) }) {
+		for k, v := range values {
+			found[k] = append(found[k], path+" = "+v.String())
+		}
+		return
+	}
+	parts := make([]value.Value, len(values))
+	for i, key := range keys {
+		for k, v := range values {
+			parts[k] = v.Items[i]
+		}
+		addDifferences(found, path+"["+key+"]", parts)
+	}
+}

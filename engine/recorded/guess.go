@@ -1,0 +1,101 @@
+package recorded
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Names that programs give these fields, the likeliest first.
+var (
+	processNames = []string{"process", "nid", "node", "nodeid", "node_id", "proc", "server", "replica", "member", "peer", "actor", "self", "instance", "host", "pid", "thread", "id"}
+	eventNames   = []string{"event", "name", "action", "op", "operation", "type", "kind", "msg", "message"}
+	// rareEventNames count only if the field with a likelier name would lose lines.
+	rareEventNames = []string{"function", "call", "method", "cmd", "command"}
+)
+
+// guess fills in the fields that are not given. known are all fields in the order of the file, and
+// count says how many lines have each.
+func (f Fields) guess(lines []logLine, known []string, count map[string]int) Fields {
+	if f.Process == "" {
+		f.Process = guessProcess(lines, candidates(processNames, known, count, f.Event), count)
+	}
+	if f.Event != "" {
+		return f
+	}
+	events := candidates(eventNames, known, count, f.Process)
+	if len(events) > 0 {
+		events = append(events, candidates(rareEventNames, known, count, f.Process)...)
+	}
+	lines, _ = f.filter(lines)
+	most := 0
+	for _, path := range events {
+		if n := countLines(lines, path); n > most && !isAside(most, n) {
+			f.Event, most = path, n
+		}
+	}
+	return f
+}
+
+// isAside reports whether a field of most lines is as good as one of n lines. The few other lines
+// are then headers or notes, and not events.
+func isAside(most, n int) bool { return most > 0 && 20*(n-most) < n }
+
+// candidates returns the fields that have one of the names, the likeliest first. Of several with
+// one name, that of more lines is likelier.
+func candidates(names, known []string, count map[string]int, except string) []string {
+	const maxPerName = 3
+	var all []string
+	for _, name := range names {
+		var paths []string
+		for _, path := range known {
+			if path != except && strings.EqualFold(path[strings.LastIndexByte(path, '.')+1:], name) {
+				paths = append(paths, path)
+			}
+		}
+		slices.SortStableFunc(paths, func(a, b string) int { return cmp.Compare(count[b], count[a]) })
+		all = append(all, paths[:min(len(paths), maxPerName)]...)
+	}
+	return all
+}
+
+// guessProcess returns the likeliest field that names processes, unless another one keeps more
+// than twice as many lines.
+func guessProcess(lines []logLine, paths []string, count map[string]int) string {
+	best := ""
+	for _, path := range paths {
+		if count[path] > 2*count[best] && !isIdentifier(lines, path) {
+			best = path
+		}
+	}
+	return best
+}
+
+// isIdentifier reports whether a field has too many values for processes, like the ID of a request.
+func isIdentifier(lines []logLine, path string) bool {
+	seen, n := map[string]bool{}, 0
+	for _, l := range lines {
+		if v, ok := found(l.object, path); ok {
+			n++
+			if seen[v.Name()] = true; len(seen) > maxLogProcesses {
+				return true
+			}
+		}
+	}
+	// In a short log, each node may well have one line.
+	enough := 50
+	if strings.EqualFold(path[strings.LastIndexByte(path, '.')+1:], "id") {
+		enough = 5
+	}
+	return len(seen) == n && n >= enough
+}
+
+func countLines(lines []logLine, path string) int {
+	n := 0
+	for _, l := range lines {
+		if _, ok := found(l.object, path); ok {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,91 @@
+package recorded
+
+import (
+	"fmt"
+
+	"interleave/engine/sentences"
+)
+
+// Sentence returns the finding as a headline. Steps count from 0, the first state.
+func (t *Trace) Sentence() string {
+	step := len(t.States) - 1 + t.ahead
+	steps := sentences.Count(t.steps()+t.ahead, "step", "steps")
+	switch f := t.Finding; {
+	case t.Log && step == 1:
+		return "This log has 1 event."
+	case t.Log:
+		return fmt.Sprintf("This log has %d events.", step)
+	case f.Kind == Passed:
+		return fmt.Sprintf("%s in this run of %s.", f.Text, steps)
+	case f.Kind == Unjudged:
+		return fmt.Sprintf("This run has %s. The file has no verdict.", steps)
+	case t.cut:
+		return fmt.Sprintf("The file is cut after step %d. %s", step, t.laterFinding())
+	case f.Kind == Invariant:
+		return t.invariantSentence(step)
+	case f.Kind == Property:
+		return t.endSentence() + " " + t.propertySentence()
+	case f.Kind == Deadlock:
+		return fmt.Sprintf("Deadlock: nothing more can happen after step %d.", step)
+	case f.Kind == Error:
+		return fmt.Sprintf("%s stopped after step %d: %s", t.Tool, step, f.Text)
+	}
+	return t.endSentence() + " The file does not say which rule is broken."
+}
+
+func (t *Trace) invariantSentence(step int) string {
+	when := fmt.Sprintf("in step %d", step)
+	if step == 0 {
+		when = "at the start"
+	}
+	if t.Finding.Text != "" {
+		when += ", where " + t.Finding.Text
+	}
+	return t.invariantName() + " is violated " + when + "."
+}
+
+func (t *Trace) invariantName() string {
+	if t.Finding.Rule == "" {
+		return "An invariant"
+	}
+	return "Invariant " + t.Finding.Rule
+}
+
+// laterFinding returns the finding of a cut trace, without blaming its last step.
+func (t *Trace) laterFinding() string {
+	switch t.Finding.Kind {
+	case Invariant:
+		return t.invariantName() + " is violated there or later."
+	case Property:
+		if t.Finding.Rule != "" {
+			return "The whole run violates " + t.Finding.Rule + "."
+		}
+		return "The whole run breaks a rule."
+	case Deadlock:
+		return "There is a deadlock there or later."
+	case Error:
+		return fmt.Sprintf("%s stopped there or later: %s", t.Tool, t.Finding.Text)
+	}
+	return "It does not say which rule is broken."
+}
+
+// endSentence says how a run ends, or goes on for ever.
+func (t *Trace) endSentence() string {
+	last := len(t.States) - 1 + t.ahead
+	switch {
+	case t.Ends == Looping && t.Loop+t.ahead == last:
+		return fmt.Sprintf("Step %d repeats for ever.", last+1)
+	case t.Ends == Looping:
+		return fmt.Sprintf("Steps %d to %d repeat for ever.", t.Loop+t.ahead+1, last+1)
+	case t.Ends == Stuttering:
+		return fmt.Sprintf("After step %d nothing has to happen any more.", last)
+	}
+	return fmt.Sprintf("The run ends in step %d.", last)
+}
+
+func (t *Trace) propertySentence() string {
+	if t.Finding.Rule == "" {
+		return "That breaks a rule about whole runs."
+	}
+	return "That violates " + t.Finding.Rule + "."
+}

@@ -1,0 +1,188 @@
+package recorded
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/engine/value"
+)
+
+// programLog is the log of somebody's own program. Each JSON object is an event of a process,
+// with the values that the process has then.
+var programLog = Fields{}.format()
+
+// format returns the format of a log with these fields.
+func (f Fields) format() *format {
+	return &format{is: isLog, read: func(ctx context.Context, text string) ([]*Trace, error) {
+		t, err := readLog(ctx, text, f)
+		return []*Trace{t}, err
+	}}
+}
+
+// isLog reports whether text has two objects, and is no run that Interleave has saved.
+func isLog(text string) bool {
+	s := scanLog(context.Background(), text, 2)
+	if len(s.lines) < 2 {
+		return s.tooDeep
+	}
+	has := func(field string) bool { return at(s.lines[0].object, field).Kind != value.None }
+	return !has("scenario") || !has("setup") || !has("digest")
+}
+
+// logLine is an object of a log, with the number of the line in which it begins.
+type logLine struct {
+	number int
+	object value.Value
+}
+
+// logScan is the objects of a log, and what else the file has.
+type logScan struct {
+	lines    []logLine
+	other    tally // lines without an object
+	broken   tally // lines that begin an object which cannot be read
+	repaired tally
+	tooDeep  bool
+	ending   string // a warning about an array that cannot be read to its end
+}
+
+func (s *logScan) warnings() []string {
+	all := slices.Concat(
+		s.broken.leftOut("cut, or not valid JSON"),
+		s.other.leftOut("no JSON object with fields"),
+		s.repaired.warning("Line %s has NaN, Infinity or a trailing comma, which JSON does not allow. It is read all the same.",
+			"Lines %s have NaN, Infinity or a trailing comma, which JSON does not allow. They are read all the same."),
+	)
+	if s.ending != "" {
+		all = append(all, s.ending)
+	}
+	return all
+}
+
+var (
+	streamStart = regexp.MustCompile(`^(?:\[\s*(?:\{|$)|\{\s*$)`)
+	// notJSON matches a string, or what some libraries write although JSON forbids it.
+	notJSON = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|[+-]?\b(?:NaN|Infinity|Inf)\b|,\s*[}\]]`)
+)
+
+// scanLog reads at most limit objects. A log has one in each line, or is one array, or a sequence
+// of objects over several lines.
+func scanLog(ctx context.Context, text string, limit int) *logScan {
+	s := &logScan{}
+	number, offset := 0, 0
+	for line := range strings.Lines(text) {
+		if len(s.lines) == limit || s.tooDeep || ctx.Err() != nil {
+			break
+		}
+		number++
+		trimmed := strings.TrimSpace(line)
+		if len(s.lines) == 0 && streamStart.MatchString(lineHead(trimmed)) {
+			stream := *s
+			if stream.readStream(ctx, text[offset:], number, limit); len(stream.lines) >= 2 || number == 1 && trimmed == "{" {
+				return &stream
+			}
+			if s.other.count > maxListed { // each try may read the whole text
+				limit = 0
+			}
+		}
+		if offset += len(line); trimmed != "" {
+			s.readLine(ctx, trimmed, number)
+		}
+	}
+	return s
+}
+
+// readLine reads the object at the end of a line. A time stamp may stand before it.
+func (s *logScan) readLine(ctx context.Context, line string, number int) {
+	start := strings.IndexByte(line, '{')
+	if start < 0 || !strings.HasPrefix(strings.TrimLeft(line[start+1:], " \t"), `"`) {
+		s.other.add(number)
+		return
+	}
+	object, rest, err := cutJSON(ctx, line[start:])
+	repaired := rest == ","
+	if err != nil && !errors.Is(err, errTooDeep) && strings.Contains(line, "}") {
+		object, rest, err = cutJSON(ctx, repairJSON(line[start:]))
+		repaired = true
+	}
+	switch {
+	case errors.Is(err, errTooDeep) && len(s.lines) == 0:
+		s.tooDeep = true
+	case err != nil || rest != "" && rest != ",":
+		s.broken.add(number)
+	default:
+		if s.lines = append(s.lines, logLine{number, object}); repaired {
+			s.repaired.add(number)
+		}
+	}
+}
+
+// repairJSON quotes NaN and Infinity, and removes commas before a closing bracket.
+func repairJSON(text string) string {
+	return notJSON.ReplaceAllStringFunc(text, func(token string) string {
+		switch token[0] {
+		case '"':
+			return token
+		case ',':
+			return token[1:]
+		}
+		return `"` + token + `"`
+	})
+}
+
+// readStream reads objects and arrays of objects, whatever their line breaks. text begins in line
+// number.
+func (s *logScan) readStream(ctx context.Context, text string, number, limit int) {
+	before := *s
+	line, err := s.decodeStream(ctx, text, number, limit)
+	if _, ok := errors.AsType[*json.SyntaxError](err); ok {
+		repaired := before
+		if later, laterErr := repaired.decodeStream(ctx, repairJSON(text), number, limit); len(repaired.lines) > len(s.lines) || laterErr == nil {
+			repaired.repaired.add(line)
+			*s, line, err = repaired, later, laterErr
+		}
+	}
+	switch {
+	case errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF):
+		s.ending = fmt.Sprintf("The file is cut in line %d or after it. Later events are missing.", line)
+	case err != nil:
+		s.ending = fmt.Sprintf("The text from line %d on is left out: it cannot be read as JSON.", line)
+	}
+}
+
+// decodeStream returns the line of the first value that it cannot read, with the error.
+func (s *logScan) decodeStream(ctx context.Context, text string, number, limit int) (int, error) {
+	d := newDecoder(ctx, text)
+	counted, inArray := 0, false
+	for len(s.lines) < limit {
+		next := len(text) - len(strings.TrimLeft(text[d.InputOffset():], ", \t\r\n"))
+		number += strings.Count(text[counted:next], "\n")
+		counted = next
+		var err error
+		switch rest := text[next:]; {
+		case rest == "" && inArray:
+			return number, io.ErrUnexpectedEOF
+		case rest == "":
+			return number, nil
+		case rest[0] == '[' && !inArray, rest[0] == ']':
+			_, err = d.Token()
+			inArray = !inArray
+		default:
+			var v value.Value
+			if v, err = element(d, 0); err == nil && len(v.Keys) > 0 {
+				s.lines = append(s.lines, logLine{number, v})
+			} else if err == nil {
+				s.other.add(number)
+			}
+		}
+		if err != nil {
+			return number, err
+		}
+	}
+	return number, nil
+}

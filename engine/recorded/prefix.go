@@ -1,0 +1,77 @@
+package recorded
+
+import (
+	"strings"
+)
+
+// anchors find lines whose beginning a tool is known to write. The first group of each pattern is
+// what another program has put in front: a time stamp, the name of a container, a quote mark.
+var anchors = []marker{
+	newAnchor(": <", `(?:State |STATE )?\d+: <(?:Initial predicate|.*\bline \d+|[^<]*>\s*$)`),
+	newAnchor("by the initial state", `(?:Error: )?(?:Invariant|Property) \S+ is violated by the initial state:?\s*$`),
+	newAnchor("State ", `\[State \d+\]|State \d+:\s*$`),
+	newAnchor("digraph DiskGraph", `(?:strict )?digraph DiskGraph \{\s*$`),
+	newAnchor(" ==", `(?:State[01]|STATE_1|CounterExample) ==`),
+	newAnchor("_TEAction", `_TEAction \|->`),
+	newAnchor("TLC2 Version", `TLC2 Version`),
+	newAnchor(`"#meta"`, `\{?\s*"#meta"\s*:`),
+	newAnchor(`"counterexample"`, `\{?\s*"counterexample"\s*:`),
+	newAnchor(`"vars"`, `\{?\s*"vars"\s*:\s*\[`),
+	// A bracket could end any sentence, so only quote marks and time stamps count before it.
+	newMarker("[", `(>[> ]*|\[?\d{4}-\d\d-\d\d[T ][\d:.,]+Z?\]? )\s*\[\s*(?:$|\{")`),
+}
+
+// newAnchor returns a marker with a prefix that cannot be the beginning of JSON or of a string.
+func newAnchor(needle, pattern string) marker {
+	return newMarker(needle, `([^{"]*?)(?:`+pattern+`)`)
+}
+
+// removePrefix removes the prefix of the first anchor from each line that has one of its shape.
+func removePrefix(text string) string {
+	prefix := findPrefix(text)
+	if strings.TrimSpace(prefix) == "" {
+		return text // every parser ignores indentation
+	}
+	shape := strings.TrimSpace(prefix)
+	padding := len(prefix) - len(strings.TrimRight(prefix, " \t"))
+	return mapLines(text, func(line string) string {
+		rest, ok := cutShape(strings.TrimLeft(line, " \t"), shape)
+		if !ok {
+			return line
+		}
+		spaces := len(rest) - len(strings.TrimLeft(rest, " \t"))
+		return rest[min(spaces, padding):]
+	})
+}
+
+func findPrefix(text string) string {
+	for _, a := range anchors {
+		for _, line := range linesWith(text, a.needle) {
+			if m := a.pattern.FindStringSubmatch(lineHead(line)); m != nil {
+				return m[1]
+			}
+		}
+	}
+	return ""
+}
+
+// cutShape cuts off the beginning of a line if it equals shape, apart from the values of numbers
+// and the amount of white space.
+func cutShape(line, shape string) (rest string, ok bool) {
+	const digits, spaces = "0123456789", " \t"
+	for shape != "" {
+		switch {
+		case strings.IndexByte(spaces, shape[0]) >= 0:
+			shape, line = strings.TrimLeft(shape, spaces), strings.TrimLeft(line, spaces)
+		case line == "":
+			return "", false
+		case strings.IndexByte(digits, shape[0]) >= 0 && strings.IndexByte(digits, line[0]) >= 0:
+			shape, line = strings.TrimLeft(shape, digits), strings.TrimLeft(line, digits)
+		case shape[0] == line[0]:
+			shape, line = shape[1:], line[1:]
+		default:
+			return "", false
+		}
+	}
+	return line, true
+}

@@ -1,0 +1,218 @@
+package recorded
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"interleave/engine/value"
+)
+
+// tlaModule is a trace in the form of a TLA+ module: a counterexample of Apalache, or what TLC
+// writes with -simulate file= and with -dumpTrace tla.
+var tlaModule = &format{is: isTraceModule, read: readTraceModule}
+
+var (
+	traceDefinition     = newMarker("==", `(?:State[01]|STATE_1|CounterExample)\s*==`)
+	variableDeclaration = newMarker("VARIABLE", `VARIABLES?\b`)
+	moduleEnd           = newMarker("====", `====`)
+
+	definitionHead = regexp.MustCompile(`^([\pL_][\pL\pN_]*)\s*==(?:\s|$)`)
+	stateName      = regexp.MustCompile(`^(State|STATE_)(\d{1,9})$`)
+	// transitionComment has the two forms in which Apalache says what led to a state.
+	transitionComment = regexp.MustCompile(`Transition (\d+) to|\[_transition\((\d+)\)\]|State\d+ \[(.+)\]`)
+)
+
+// isTraceModule tells a trace from a specification, which declares its variables.
+func isTraceModule(text string) bool {
+	return traceDefinition.in(text) && !variableDeclaration.in(text)
+}
+
+// definition is an operator of a module, without comments.
+type definition struct {
+	name, body string
+	comment    string // the last one before it
+	line       int
+}
+
+// definitionScanner splits a module into its definitions, line by line.
+type definitionScanner struct {
+	all          []definition
+	body         strings.Builder
+	open         bool // the last definition may go on
+	brackets     brackets
+	commentDepth int
+	comment      string
+	afterBlank   bool
+}
+
+func (s *definitionScanner) read(number int, line string) {
+	indented := strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t")
+	line = strings.TrimSpace(s.removeComments(line))
+	if line == "" {
+		s.afterBlank = true
+		return
+	}
+	head := definitionHead.FindStringSubmatch(lineHead(line))
+	isProse := s.afterBlank && !indented && s.body.Len() > 0 && !s.brackets.isOpen() && !strings.HasPrefix(line, `/\`)
+	if head != nil || isProse || strings.HasPrefix(line, "====") {
+		s.endDefinition()
+	}
+	if head != nil {
+		s.all = append(s.all, definition{name: head[1], comment: s.comment, line: number})
+		s.open, s.comment, line = true, "", line[len(head[0]):]
+	}
+	if s.afterBlank = false; s.open && line != "" {
+		s.body.WriteString(line + " ")
+		s.brackets.read(line)
+	}
+}
+
+func (s *definitionScanner) endDefinition() {
+	if s.open {
+		s.all[len(s.all)-1].body = strings.TrimSpace(s.body.String())
+	}
+	s.body.Reset()
+	s.open, s.brackets = false, brackets{}
+}
+
+// removeComments returns the code of a line, and remembers a line that begins with a comment.
+func (s *definitionScanner) removeComments(line string) string {
+	if s.commentDepth == 0 && !strings.Contains(line, "*") {
+		return line
+	}
+	if trimmed := strings.TrimSpace(line); hasAnyPrefix(trimmed, []string{`\*`, "(*"}) && !strings.Contains(trimmed, "==") {
+		s.comment = strings.Trim(trimmed, `\(*) `)
+	}
+	var code strings.Builder
+	var quotes brackets
+	for i := 0; i < len(line); {
+		switch rest := line[i:]; {
+		case !quotes.inString && strings.HasPrefix(rest, "(*"):
+			s.commentDepth, i = s.commentDepth+1, i+2
+		case s.commentDepth > 0 && strings.HasPrefix(rest, "*)"):
+			s.commentDepth, i = s.commentDepth-1, i+2
+		case s.commentDepth > 0:
+			i++
+		case !quotes.inString && strings.HasPrefix(rest, `\*`):
+			return code.String()
+		default:
+			next := min(quotes.next(line, i), len(line))
+			code.WriteString(line[i:next])
+			i = next
+		}
+	}
+	return code.String()
+}
+
+func readTraceModule(ctx context.Context, text string) ([]*Trace, error) {
+	var s definitionScanner
+	number := 0
+	for line := range strings.SplitSeq(text, "\n") {
+		number++
+		s.read(number, line)
+	}
+	s.endDefinition()
+	var traces []*Trace
+	for _, d := range s.all {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		var err error
+		if traces, err = addDefinition(traces, d); err != nil {
+			return nil, err
+		}
+	}
+	if len(traces) == 0 {
+		return nil, errSpecAlone
+	}
+	for _, t := range traces {
+		t.checkNumbers(1)
+		t.checkVariables()
+		t.findApalacheLoop()
+		t.Module = t.module()
+	}
+	if moduleHead.MatchString(text[:min(len(text), headSize)]) && !moduleEnd.in(text) {
+		traces[len(traces)-1].markCut("the module has no closing line")
+	}
+	return traces, nil
+}
+
+// addDefinition adds a state or a finding to the last trace, or begins another trace.
+func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
+	name := stateName.FindStringSubmatch(d.name)
+	switch {
+	case d.name == "CounterExample":
+		v, err := value.Parse(d.body)
+		if err != nil {
+			return nil, fmt.Errorf("CounterExample in line %d is cut or cannot be read: %w", d.line, err)
+		}
+		t, err := readCounterexample(v)
+		return append(traces, t), err
+	case d.name == "InvariantViolation" && len(traces) > 0:
+		traces[len(traces)-1].Finding = Finding{Kind: Invariant, Text: abbreviate(d.body, 300)}
+		if d.body == "TRUE" { // as in an example run
+			traces[len(traces)-1].Finding = Finding{Kind: Unjudged}
+		}
+		return traces, nil
+	case name == nil || d.body == "TRUE": // older versions of Apalache have a state for the constants
+		return traces, nil
+	}
+	s := State{Action: commentedAction(d.comment)}
+	s.Number, _ = strconv.Atoi(name[2])
+	var err error
+	if s.Vars, err = parseConjunction(d.body); err != nil {
+		return nil, fmt.Errorf("%s in line %d is cut or cannot be read: %w", d.name, d.line, err)
+	}
+	if len(traces) == 0 || s.Number <= traces[len(traces)-1].lastNumber() {
+		t := &Trace{Tool: "Apalache", Loop: -1}
+		if name[1] == "STATE_" {
+			t.Tool, t.Finding.Kind = "TLC", Unjudged
+		}
+		traces = append(traces, t)
+	}
+	t := traces[len(traces)-1]
+	t.States = append(t.States, s)
+	return traces, nil
+}
+
+// commentedAction returns the action that the comment before a state names.
+func commentedAction(comment string) Action {
+	if located.MatchString(comment) {
+		return actionOf(comment)
+	}
+	m := transitionComment.FindStringSubmatch(comment)
+	switch {
+	case m == nil:
+		return Action{Name: "Next"}
+	case m[3] != "":
+		return Action{Name: m[3]}
+	}
+	return Action{Name: "Transition " + cmp.Or(m[1], m[2])}
+}
+
+// parseConjunction parses "a = 1 /\ b = 2".
+func parseConjunction(text string) ([]Var, error) {
+	var vars []Var
+	var b brackets
+	for from, i := 0, 0; from <= len(text); {
+		if i < len(text) && (b.isOpen() || !strings.HasPrefix(text[i:], `/\`)) {
+			i = min(b.next(text, i), len(text))
+			continue
+		}
+		conjunct := strings.TrimSpace(text[from:i])
+		if from, i = i+2, i+2; conjunct == "" {
+			continue
+		}
+		name, rest, _ := strings.Cut(conjunct, "=")
+		v, err := value.Parse(rest)
+		if err != nil {
+			return nil, fmt.Errorf("%q is no variable with a value", abbreviate(conjunct, 40))
+		}
+		vars = append(vars, Var{strings.TrimSpace(name), v})
+	}
+	return vars, nil
+}

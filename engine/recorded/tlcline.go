@@ -1,0 +1,141 @@
+package recorded
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+var (
+	// stateHeading has no "State" in front of the number with -tool, and no action with -dfid.
+	stateHeading = regexp.MustCompile(`^(State |STATE )?(\d{1,9}):\s*(.*)$`)
+	backHeading  = regexp.MustCompile(`^Back to state ?(\d{0,9})[:.]?\s*(.*)$`)
+)
+
+// heading is the line of TLC's output that begins a state or ends a run.
+type heading struct {
+	number int
+	ends   End      // Looping: the run goes back to state number
+	action []string // several lines if a mail program has wrapped it
+}
+
+// parseHeading parses a trimmed line. inEnvelope says that -tool has announced a state.
+func parseHeading(line string, inEnvelope bool) (h heading, ok bool) {
+	if c := line[0]; c != 'S' && c != 'B' && (c < '0' || c > '9') {
+		return h, false
+	}
+	rest, named := line, false
+	if m := stateHeading.FindStringSubmatch(line); m != nil {
+		h.number, _ = strconv.Atoi(m[2])
+		rest, named = m[3], m[1] != ""
+		ok = named || inEnvelope || strings.HasPrefix(rest, "<") && !strings.HasPrefix(rest, "<<") || rest == "Stuttering"
+	}
+	if m := backHeading.FindStringSubmatch(rest); m != nil && (m[2] == "" || m[2][0] == '<') && (m[1] != "" || rest != line) {
+		if m[1] != "" {
+			h.number, _ = strconv.Atoi(m[1])
+		}
+		h.ends, rest, ok = Looping, m[2], true
+	}
+	if rest == "Stuttering" || rest == "<Stuttering>" {
+		h.ends = Stuttering
+	}
+	h.action = []string{rest}
+	return h, ok
+}
+
+// isCertain reports whether only TLC would write the heading. "State 2: the lock is free" may be
+// somebody's comment, unless values follow it.
+func (h *heading) isCertain() bool { return strings.HasPrefix(h.action[0], "<") }
+
+// continueWith takes a line if it can be the rest of a wrapped heading.
+func (h *heading) continueWith(line string) bool {
+	const maxLines = 30
+	last := h.action[len(h.action)-1]
+	open := h.isCertain() && (!strings.HasSuffix(last, ">") || strings.HasSuffix(last, ">>"))
+	switch {
+	case last == "" && strings.HasPrefix(line, "<"):
+		h.action[0] = line
+	case open && len(h.action) < maxLines:
+		h.action = append(h.action, line)
+	default:
+		return false
+	}
+	return true
+}
+
+// parseAction returns the action. A mail program wraps at a space, and a terminal anywhere.
+func (h *heading) parseAction() Action {
+	text := strings.Join(h.action, " ")
+	if glued := strings.Join(h.action, ""); !located.MatchString(text) && located.MatchString(glued) {
+		text = glued
+	}
+	return actionOf(text)
+}
+
+// cutAssignment parses a trimmed line like "/\ name = value". A specification with a single
+// variable has no conjunction sign, and marked is false.
+func cutAssignment(line string) (name, text string, marked, ok bool) {
+	for _, sign := range []string{`/\\`, `/\`, "∧"} {
+		if line, marked = strings.CutPrefix(line, sign); marked {
+			break
+		}
+	}
+	name, text, ok = strings.Cut(strings.TrimLeft(line, " \t"), " =")
+	if !ok || name == "" || text != "" && text[0] != ' ' {
+		return "", "", false, false
+	}
+	isForeign := func(r rune) bool { return r != '_' && r != '!' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	if marked {
+		isForeign = unicode.IsSpace // ALIAS allows any name
+	}
+	return name, strings.TrimLeft(text, " "), marked, !strings.ContainsFunc(name, isForeign)
+}
+
+// brackets follows the nesting of a value in TLA+ or Quint, piece by piece.
+type brackets struct {
+	depth    int
+	inString bool
+}
+
+// next reads the token at text[i], and returns the offset after it.
+func (b *brackets) next(text string, i int) int {
+	switch c := text[i]; {
+	case b.inString && c == '\\':
+		return i + 2
+	case c == '"':
+		b.inString = !b.inString
+	case b.inString:
+	case c == '(' || c == '[' || c == '{':
+		b.depth++
+	case c == ')' || c == ']' || c == '}':
+		b.depth--
+	case strings.HasPrefix(text[i:], "<<"):
+		b.depth++
+		return i + 2
+	case strings.HasPrefix(text[i:], ">>"):
+		b.depth--
+		return i + 2
+	}
+	return i + 1
+}
+
+func (b *brackets) read(text string) {
+	for i := 0; i < len(text); {
+		i = b.next(text, i)
+	}
+}
+
+func (b *brackets) isOpen() bool { return b.depth > 0 || b.inString }
+
+// bracketedLength returns the length of the value in brackets with which text begins, or -1 if
+// text ends before it.
+func bracketedLength(text string) int {
+	var b brackets
+	for i := 0; i < len(text); {
+		if i = b.next(text, i); !b.isOpen() {
+			return i
+		}
+	}
+	return -1
+}

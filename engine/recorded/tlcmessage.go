@@ -1,0 +1,195 @@
+package recorded
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// tlcSearch is what TLC's closing lines say about its search.
+type tlcSearch struct {
+	states    int  // distinct states found
+	queued    int  // states whose successors TLC did not compute
+	completed bool // no violation or error has stopped it early
+}
+
+// noTraceError is the error about an output of TLC without a trace. Beside a state graph such an
+// output is welcome, because it says how far the search went.
+type noTraceError struct {
+	error
+	search *tlcSearch // nil if the closing lines are missing
+}
+
+var (
+	invariantViolated = regexp.MustCompile(`Invariant (.+?) is violated`)
+	initialViolated   = regexp.MustCompile(`(?:Invariant|Property) (\S+) is violated by the initial state`)
+	propertyViolated  = regexp.MustCompile(`(Temporal|Action) propert(?:y|ies) (?:(.+?) )?(?:is|was|were) violated`)
+	searchCounts      = regexp.MustCompile(`^[\d,.]+ states generated, ([\d,.]+) distinct states found(?:, ([\d,.]+) states left on queue)?`)
+	errorPosition     = regexp.MustCompile(`^\d+\. Line (\d+), column \d+ to line \d+, column \d+ in (\S+)`)
+	// exceptionPreamble says nothing about the cause, which follows it.
+	exceptionPreamble = regexp.MustCompile(`TLC threw an unexpected exception\..*?The exception was a \S+ ?: `)
+)
+
+// Beginnings of the lines that TLC prints around its traces.
+var (
+	openingLines = []string{"TLC2 Version", "Running breadth-first", "Running depth-first", "Running Random", "Computing initial states", "Finished computing initial states", "Starting... ("}
+	closingLines = []string{
+		"Finished in", "Finished checking temporal", "Progress(", "Progress:", "The depth of the complete", "Model checking completed", "The coverage statistics",
+		"The number of states generated", "Simulation using seed", "Trace exploration spec", `"CounterExample written`,
+	}
+	errorLines = []string{"Error:", "***Parse Error***", "Semantic errors:"}
+)
+
+func hasAnyPrefix(line string, prefixes []string) bool {
+	for _, p := range prefixes {
+		if strings.HasPrefix(line, p) {
+			return true
+		}
+	}
+	return false
+}
+
+// tlcMessages collects what TLC says outside of its states.
+type tlcMessages struct {
+	opened    bool // the opening lines are there
+	completed bool
+	search    *tlcSearch
+
+	inError bool
+	lines   []string // of the error that is being read
+
+	next     Finding // of the trace that comes next
+	temporal bool    // that trace must end in a loop or in stuttering
+	initial  bool    // that trace is one state without a heading
+	position string  // of the innermost expression of the last error
+}
+
+// read takes a line outside of a state. It reports whether TLC prints such a line only before or
+// after a whole trace.
+func (m *tlcMessages) read(line string) (isBoundary bool) {
+	line = line[:min(len(line), 2000)]
+	switch {
+	case strings.Contains(line, "behavior up to this point") || strings.Contains(line, "behavior constitutes a counter"):
+		m.endError()
+	case hasAnyPrefix(line, errorLines):
+		m.beginError()
+		m.addToError(strings.TrimPrefix(line, "Error:"))
+	case hasAnyPrefix(line, openingLines):
+		m.endError()
+		m.opened = true
+	case hasAnyPrefix(line, closingLines) || searchCounts.MatchString(line):
+		m.endError()
+		m.readClosing(line)
+	case m.inError:
+		m.addToError(line)
+	default:
+		m.classify(line) // the Toolbox shows a finding without "Error:"
+		return false
+	}
+	return true
+}
+
+// readEnvelope takes a line with which -tool marks a message. It reports whether the message is
+// something else than a state.
+func (m *tlcMessages) readEnvelope(line string) (isBoundary bool) {
+	m.endError()
+	var code, severity int
+	if n, _ := fmt.Sscanf(line, "@!@!@STARTMSG %d:%d", &code, &severity); n < 2 {
+		return false
+	}
+	const errorSeverity, stateSeverity = 1, 4
+	if severity == errorSeverity {
+		m.beginError()
+	}
+	return severity != stateSeverity
+}
+
+func (m *tlcMessages) readClosing(line string) {
+	m.completed = m.completed || strings.HasPrefix(line, "Model checking completed")
+	if counts := searchCounts.FindStringSubmatch(line); counts != nil {
+		number := func(digits string) int {
+			n, _ := strconv.Atoi(strings.NewReplacer(",", "", ".", "").Replace(digits)) // -dfid has no queue
+			return n
+		}
+		m.search = &tlcSearch{states: number(counts[1]), queued: number(counts[2]), completed: m.completed}
+	}
+}
+
+func (m *tlcMessages) beginError() {
+	m.endError()
+	m.inError = true
+}
+
+func (m *tlcMessages) addToError(line string) {
+	const maxLines = 100
+	if p := errorPosition.FindStringSubmatch(line); p != nil {
+		m.position = fmt.Sprintf("line %s of %s", p[1], p[2])
+	}
+	if len(m.lines) < maxLines {
+		m.lines = append(m.lines, line)
+	}
+	// A violation is one sentence, which a mail program may have wrapped.
+	if len(m.lines) <= 3 && m.classify(strings.Join(m.lines, " ")) {
+		m.inError, m.lines = false, m.lines[:0]
+	}
+}
+
+// endError keeps the first error before a trace, unless a violation is known.
+func (m *tlcMessages) endError() {
+	if len(m.lines) > 0 && m.next.Kind == Unsaid {
+		text := exceptionPreamble.ReplaceAllString(abbreviate(strings.Join(m.lines, " "), 2000), "")
+		if text = abbreviate(text, 400); text != "" {
+			m.next = Finding{Kind: Error, Text: text}
+		}
+	}
+	m.inError, m.lines = false, m.lines[:0]
+}
+
+// classify reports whether text announces a violation, and keeps the first one before a trace.
+func (m *tlcMessages) classify(text string) bool {
+	if !strings.Contains(text, "violated") && !strings.Contains(text, "Deadlock reached") {
+		return false
+	}
+	finding, temporal := Finding{Kind: Deadlock}, false
+	if v := initialViolated.FindStringSubmatch(text); v != nil {
+		m.next, m.temporal, m.initial = Finding{Kind: Invariant, Rule: v[1]}, false, true
+		return true
+	}
+	if v := invariantViolated.FindStringSubmatch(text); v != nil {
+		finding = Finding{Kind: Invariant, Rule: v[1]}
+	} else if v := propertyViolated.FindStringSubmatch(text); v != nil {
+		finding, temporal = Finding{Kind: Property, Rule: v[2]}, v[1] == "Temporal"
+	} else if !strings.Contains(text, "Deadlock reached") {
+		return false
+	}
+	if m.next.Kind == Unsaid || m.next.Kind == Error {
+		m.next, m.temporal = finding, temporal
+	}
+	return true
+}
+
+// take returns the finding of the trace that begins now, and forgets it.
+func (m *tlcMessages) take() (finding Finding, temporal bool) {
+	m.endError()
+	finding, temporal = m.next, m.temporal
+	m.next, m.temporal, m.initial, m.position = Finding{}, false, false, ""
+	return finding, temporal
+}
+
+// noTrace returns the error for an output that has no state.
+func (m *tlcMessages) noTrace() error {
+	m.endError()
+	err := errors.New("this output of TLC has no trace: it may be cut, or TLC stopped before it found an error")
+	switch {
+	case m.next.Kind == Error:
+		err = fmt.Errorf("TLC stopped without a trace: %s", m.next.Text)
+	case m.next.Kind != Unsaid:
+		err = fmt.Errorf("this output of TLC has no trace of the violation that it reports (%s): copy it again, with all states", cmp.Or(m.next.Rule, "no rule is named"))
+	case m.completed:
+		err = errors.New("TLC found no error in this run, so there is no trace to open")
+	}
+	return &noTraceError{err, m.search}
+}

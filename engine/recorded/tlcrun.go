@@ -1,0 +1,254 @@
+package recorded
+
+import (
+	"fmt"
+	"slices"
+)
+
+// tlcRun is a trace of TLC while it is read. Its states have only the variables that are printed.
+type tlcRun struct {
+	Trace
+	err      error
+	temporal bool   // it must end in a loop or in stuttering
+	closed   bool   // a line follows that TLC prints only after a whole trace
+	dangling bool   // a heading without values follows the last state
+	repeats  bool   // a value is printed although it has not changed, so this is no -difftrace
+	headless tally  // states whose heading is lost
+	torn     tally  // states with a blank line inside
+	position string // of the expression that TLC could not evaluate
+
+	printed map[string]string // the text of each variable's latest value
+}
+
+func (r *tlcReader) run() *tlcRun {
+	if len(r.runs) == 0 {
+		return nil
+	}
+	return r.runs[len(r.runs)-1]
+}
+
+func (t *Trace) lastNumber() int { return t.States[len(t.States)-1].Number }
+
+// addState adds a block with a heading to the current run, or begins the next run with it.
+func (r *tlcReader) addState(b *block) {
+	run, number := r.run(), b.heading.number
+	if run == nil || run.Ends != Stopped || number <= run.lastNumber() {
+		r.beginRun(b)
+	} else {
+		r.adoptOrphans(min(len(r.orphans), number-run.lastNumber()-1))
+	}
+	r.appendState(b, number, b.heading.parseAction())
+}
+
+// beginRun begins a run whose first heading is that of b.
+func (r *tlcReader) beginRun(b *block) {
+	var first *block
+	if n := len(r.orphans); n > 0 && b.heading.number == 2 && slices.Contains(r.orphans[n-1].names, b.names[0]) {
+		first, r.orphans = r.orphans[n-1], r.orphans[:n-1]
+	}
+	r.adoptTrailingOrphans()
+	run := &tlcRun{Trace: Trace{Tool: "TLC", Loop: -1}, printed: map[string]string{}}
+	run.Finding, run.temporal = r.messages.take()
+	r.runs = append(r.runs, run)
+	if first == nil {
+		return
+	}
+	if _, err := r.parse(first, 1); err != nil {
+		r.discard(first)
+		return
+	}
+	run.headless.add(1)
+	r.appendState(first, 1, Action{})
+}
+
+func (r *tlcReader) appendState(b *block, number int, action Action) {
+	run := r.run()
+	vars, err := r.parse(b, number)
+	if run.err == nil {
+		run.err = err
+	}
+	if action.Name == "" && len(run.States) > 0 {
+		action.Name = "Next"
+	}
+	for i, name := range b.names {
+		run.repeats = run.repeats || run.printed[name] == b.texts[i]
+		run.printed[name] = b.texts[i]
+	}
+	if b.torn {
+		run.torn.add(number)
+	}
+	run.States = append(run.States, State{Number: number, Action: action, Vars: vars})
+	run.closed, run.dangling = false, false
+}
+
+// adoptOrphans makes states of at most limit blocks without a heading, if they have only variables
+// of the current run. It discards all others.
+func (r *tlcReader) adoptOrphans(limit int) {
+	run := r.run()
+	for _, b := range r.orphans {
+		isForeign := func(name string) bool { return run.printed[name] == "" }
+		if limit <= 0 || slices.ContainsFunc(b.names, isForeign) {
+			r.discard(b)
+			continue
+		}
+		number := run.lastNumber() + 1
+		if _, err := r.parse(b, number); err != nil {
+			r.discard(b)
+			continue
+		}
+		limit--
+		run.headless.add(number)
+		r.appendState(b, number, Action{})
+	}
+	r.orphans = nil
+}
+
+// adoptTrailingOrphans adopts the blocks that directly follow the last state of a run. What
+// follows other text may be a quoted specification.
+func (r *tlcReader) adoptTrailingOrphans() {
+	n := 0
+	if run := r.run(); run != nil && !run.closed {
+		for n < len(r.orphans) && r.orphans[n].adjacent {
+			n++
+		}
+	}
+	r.adoptOrphans(n)
+}
+
+func (r *tlcReader) discard(b *block) {
+	for _, line := range b.lines {
+		r.strays.add(line)
+	}
+}
+
+// endHeading deals with a heading that no assignment follows.
+func (r *tlcReader) endHeading() {
+	h, run := r.heading, r.run()
+	if r.heading = nil; h == nil || run == nil || run.Ends != Stopped {
+		return
+	}
+	if h.ends == Stopped {
+		run.dangling = run.dangling || h.isCertain() && h.number > run.lastNumber()
+		return
+	}
+	r.adoptTrailingOrphans()
+	run.Ends, run.closed = h.ends, true
+	if h.ends != Looping {
+		return
+	}
+	run.Loop = slices.IndexFunc(run.States, func(s State) bool { return s.Number == h.number })
+	if run.Back = h.parseAction(); run.Back.Name == "" {
+		run.Back.Name = "Next"
+	}
+	if run.Loop < 0 && run.err == nil {
+		run.err = fmt.Errorf("the run goes back to state %d, and this text does not have that state: copy it from \"State 1\" on", h.number)
+	}
+}
+
+// closeRun records a line that TLC prints only outside of a trace.
+func (r *tlcReader) closeRun() {
+	r.endHeading()
+	r.adoptTrailingOrphans()
+	if run := r.run(); run != nil {
+		run.closed, run.position = true, r.messages.position
+	}
+}
+
+// finish returns the traces. A later trace that cannot be read is left out with a warning.
+func (r *tlcReader) finish() ([]*Trace, error) {
+	r.endBlock()
+	r.endHeading()
+	r.adoptTrailingOrphans()
+	if len(r.runs) == 0 {
+		return nil, r.messages.noTrace()
+	}
+	var traces []*Trace
+	var unread tally
+	for i, run := range r.runs {
+		if run.err == nil {
+			run.err = run.finish(r.messages.opened)
+		}
+		switch {
+		case run.err == nil:
+			traces = append(traces, &run.Trace)
+		case i == 0:
+			return nil, run.err
+		default:
+			unread.add(i + 1)
+		}
+	}
+	warnings := slices.Concat(
+		r.strays.leftOut("values outside of any state"),
+		r.skipped.leftOut("text inside a state that is no value"),
+		unread.warning("Trace %s of the file is left out: it is cut or cannot be read.", "Traces %s of the file are left out: they are cut or cannot be read."),
+	)
+	if k := r.messages.next.Kind; r.messages.opened && r.messages.search == nil && (len(r.runs) > 1 || k != Unsaid && k != Error) {
+		warnings = append(warnings, "The output ends before TLC's closing lines, so further traces may be missing.")
+	}
+	if last, search := r.run(), r.messages.search; search != nil && search.queued == 0 && last.Ends != Stopped {
+		search.completed = true // TLC finds a deadlock or a loop only in states that it has expanded
+	}
+	for _, t := range traces {
+		t.search = r.messages.search
+		t.warn(warnings...)
+	}
+	return traces, nil
+}
+
+// finish checks the run for signs of missing parts, and gives each state all variables. opened
+// says that the output has TLC's opening lines, and so should have its closing lines.
+func (run *tlcRun) finish(opened bool) error {
+	states, variables := run.States, len(run.printed)
+	if err := checkSize(len(states), variables); err != nil {
+		return err
+	}
+	isPartial := func(s State) bool { return len(s.Vars) < variables }
+	firstPartial, last := slices.IndexFunc(states, isPartial), len(states)-1
+	isDiff := !run.repeats && firstPartial > 0 && (firstPartial < last || run.closed)
+	run.checkNumbers(1)
+	run.warn(run.headless.warning("State %s has no heading, so its action is unknown.", "States %s have no heading, so their actions are unknown.")...)
+	if isDiff {
+		run.warn(run.torn.warning("State %s has a blank line inside. It may be two states, of which one has lost its heading.", "States %s have a blank line inside. Headings may be lost there.")...)
+	} else {
+		run.checkVariables()
+	}
+	switch {
+	case run.Ends != Stopped:
+	case run.dangling:
+		run.markCut("the last heading has no values")
+	case run.temporal:
+		run.markCut("it does not say how the run goes on for ever")
+	case opened && !run.closed:
+		run.markCut("TLC's closing lines are missing")
+	case !run.closed && !isDiff && firstPartial == last:
+		run.markCut("the last state is incomplete")
+	}
+	if run.Finding.Kind == Deadlock && !run.cut && run.Ends == Stopped {
+		run.Ends = Deadlocked
+	}
+	if run.Finding.Kind == Error && run.position != "" {
+		run.Finding.Text += " (" + run.position + ")"
+	}
+	if firstPartial >= 0 {
+		inheritValues(states)
+	}
+	run.Module = run.module()
+	return nil
+}
+
+// inheritValues gives each state the earlier values of the variables that it does not print.
+func inheritValues(states []State) {
+	position := map[string]int{}
+	var vars []Var
+	for i, s := range states {
+		vars = slices.Clone(vars)
+		for _, v := range s.Vars {
+			if at, known := position[v.Name]; known {
+				vars[at] = v
+			} else {
+				position[v.Name], vars = len(vars), append(vars, v)
+			}
+		}
+		states[i].Vars = vars
+	}
+}

@@ -1,0 +1,116 @@
+package recorded
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"interleave/engine/value"
+)
+
+// toolboxCopy is what the TLA+ Toolbox copies from its error trace: a sequence of records, whose
+// field _TEAction describes the action.
+var toolboxCopy = &format{is: func(text string) bool { return toolboxStart(text) >= 0 }, read: readToolboxCopy}
+
+const actionField = "_TEAction"
+
+var (
+	actionFieldLine = newMarker(actionField, `(?:<<\s*)?\[?\s*_TEAction \|->`)
+	recordSequence  = regexp.MustCompile(`^\s*<<\s*\[\s*\w+ \|->`)
+)
+
+// toolboxStart returns the offset of the first record, or -1. The Toolbox can leave _TEAction out.
+func toolboxStart(text string) int {
+	if line := actionFieldLine.index(text); line >= 0 {
+		return strings.LastIndexByte(text[:line+strings.Index(text[line:], actionField)], '[')
+	}
+	if recordSequence.MatchString(lineHead(text)) {
+		return strings.IndexByte(text, '[')
+	}
+	return -1
+}
+
+func readToolboxCopy(ctx context.Context, text string) ([]*Trace, error) {
+	var traces []*Trace
+	for start := toolboxStart(text); start >= 0; start = toolboxStart(text) {
+		var messages tlcMessages
+		for line := range strings.Lines(text[:start]) {
+			messages.classify(lineHead(line))
+		}
+		t := &Trace{Tool: "TLC", Loop: -1, Finding: messages.next}
+		var err error
+		if text, err = t.readRecords(ctx, text[start:]); err != nil && len(traces) > 0 {
+			traces[0].warn(fmt.Sprintf("Trace %d of the file and those after it are left out: %v.", len(traces)+1, err))
+			break
+		}
+		if err != nil {
+			return nil, err
+		}
+		traces = append(traces, t)
+	}
+	return traces, nil
+}
+
+// readRecords reads the records with which text begins, and returns the text after them.
+func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err error) {
+	var comments tally
+	for strings.HasPrefix(text, "[") && ctx.Err() == nil {
+		length := bracketedLength(text)
+		if length < 0 {
+			length = len(text)
+		}
+		record, err := value.Parse(text[:length])
+		if err != nil || record.Kind != value.Record {
+			return "", fmt.Errorf("record %d of this trace of the Toolbox is cut or cannot be read: copy the trace again", len(t.States)+1)
+		}
+		t.addRecord(record)
+		text = strings.TrimLeft(text[length:], ", \t\n")
+		// Somebody may have written between two records.
+		if !hasAnyPrefix(text, []string{"[", ">>"}) {
+			if next := toolboxStart(text); next > 0 && !strings.Contains(text[:next], "<<") {
+				comments.add(t.lastNumber())
+				text = text[next:]
+			}
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return "", err
+	}
+	t.warn(comments.warning("The text after state %s is no record, and is left out.", "The texts after states %s are no records, and are left out.")...)
+	t.checkNumbers(1)
+	t.checkVariables()
+	if !strings.HasPrefix(text, ">>") {
+		t.markCut("the closing >> is missing")
+	}
+	if t.Finding.Kind == Deadlock && !t.cut {
+		t.Ends = Deadlocked
+	}
+	t.Module = t.module()
+	return text, nil
+}
+
+func (t *Trace) addRecord(record value.Value) {
+	s := State{Number: 1, Action: Action{Name: "Next"}}
+	if len(t.States) > 0 {
+		s.Number = t.lastNumber() + 1
+	}
+	for i, key := range record.Keys {
+		field := record.Items[i]
+		if key.Text != actionField {
+			s.Vars = append(s.Vars, Var{key.Text, field})
+			continue
+		}
+		if n, err := strconv.Atoi(at(field, "position").Text); err == nil {
+			s.Number = n
+		}
+		name := at(field, "name").Text
+		if heading := "<" + name + " " + at(field, "location").Text + ">"; located.MatchString(heading) {
+			s.Action = actionOf(heading)
+		} else if name != "" {
+			s.Action = called(name)
+		}
+	}
+	t.States = append(t.States, s)
+}

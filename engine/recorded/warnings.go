@@ -1,0 +1,127 @@
+package recorded
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/sentences"
+)
+
+// maxListed is how many lines, states or variables a warning names.
+const maxListed = 5
+
+// tally counts lines or states that have the same fault, and remembers the first ones.
+type tally struct {
+	count int
+	first []string
+}
+
+func (t *tally) add(number int) { t.addName(strconv.Itoa(number)) }
+
+func (t *tally) addName(name string) {
+	if t.count++; t.count <= maxListed {
+		t.first = append(t.first, name)
+	}
+}
+
+// list returns "3", "3 and 7" or "1, 2, 3, 4, 5 and 20 more".
+func (t *tally) list() string {
+	items := t.first
+	if more := t.count - len(items); more > 0 {
+		items = append(slices.Clip(items), sentences.Number(more)+" more")
+	}
+	if len(items) < 2 {
+		return strings.Join(items, "")
+	}
+	return strings.Join(items[:len(items)-1], ", ") + " and " + items[len(items)-1]
+}
+
+// warning formats the list with the singular or the plural. An empty tally has no warning.
+func (t *tally) warning(singular, plural string) []string {
+	switch t.count {
+	case 0:
+		return nil
+	case 1:
+		return []string{fmt.Sprintf(singular, t.list())}
+	}
+	return []string{fmt.Sprintf(plural, t.list())}
+}
+
+// leftOut returns the warning about lines that were skipped for a reason.
+func (t *tally) leftOut(reason string) []string {
+	reason = strings.ReplaceAll(reason, "%", "%%")
+	return t.warning("1 line is left out (line %s): "+reason+".", sentences.Number(t.count)+" lines are left out (lines %s): "+reason+".")
+}
+
+// warn adds warnings that the trace does not have yet.
+func (t *Trace) warn(warnings ...string) {
+	for _, w := range warnings {
+		if !slices.Contains(t.Warnings, w) {
+			t.Warnings = append(t.Warnings, w)
+		}
+	}
+}
+
+// markCut records that states may follow the last one. evidence is a clause that says why.
+func (t *Trace) markCut(evidence string) {
+	if !t.cut {
+		t.cut = true
+		t.warn(fmt.Sprintf("The file seems to be cut: %s. States after state %d may be missing.", evidence, t.States[len(t.States)-1].Number))
+	}
+}
+
+// checkNumbers warns of missing states. first is the number that the tool gives an initial state.
+func (t *Trace) checkNumbers(first int) {
+	if n := t.States[0].Number; n > first {
+		t.warn(fmt.Sprintf("The trace begins with state %d. The states before it are missing, and steps are counted from there.", n))
+	}
+	var gaps tally
+	for i, s := range t.States[1:] {
+		switch from := t.States[i].Number + 1; {
+		case s.Number == from+1:
+			gaps.add(from)
+		case s.Number > from:
+			gaps.addName(fmt.Sprintf("%d to %d", from, s.Number-1))
+		}
+	}
+	singular, plural := "State %s is missing.", "States %s are missing."
+	if gaps.count == 1 && strings.Contains(gaps.first[0], " ") {
+		singular = plural
+	}
+	const effect = " The step across a gap shows the changes of several actions."
+	t.warn(gaps.warning(singular+effect, plural+effect)...)
+}
+
+// checkVariables warns of states that lack a variable which another state has.
+func (t *Trace) checkVariables() {
+	known := map[string]bool{}
+	var names []string
+	for _, s := range t.States {
+		for _, v := range s.Vars {
+			if !known[v.Name] {
+				known[v.Name], names = true, append(names, v.Name)
+			}
+		}
+	}
+	var states, missing tally
+	for _, s := range t.States {
+		if len(s.Vars) >= len(names) {
+			continue
+		}
+		if states.add(s.Number); states.count > 1 {
+			continue
+		}
+		for _, v := range s.Vars {
+			known[v.Name] = false
+		}
+		for _, name := range names {
+			if known[name] {
+				missing.addName(name)
+			}
+		}
+	}
+	list := strings.ReplaceAll(missing.list(), "%", "%%")
+	t.warn(states.warning("State %s has no value for "+list+".", "States %s lack variables, such as "+list+".")...)
+}

@@ -1,0 +1,17 @@
+package sentences
+
+import "interleave/engine"
+
+// NoSuccessor is said of a state of a graph in which the file has no step. The model may have one.
+const NoSuccessor = "No successor in this file."
+
+// Coverage says how much of its model a state graph is known to have.
+func Coverage(c engine.Coverage) string {
+	switch c {
+	case engine.CoveragePartial:
+		return "The graph is partial, so the model may have more states."
+	case engine.CoverageFinished:
+		return "TLC finished its search, so only a CONSTRAINT, SYMMETRY or VIEW can hide further states."
+	}
+	return "A graph alone does not show whether TLC finished its search: open it with the output of that search."
+}

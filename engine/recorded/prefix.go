@@ -17,9 +17,12 @@ var anchors = []marker{
 	newAnchor(`"#meta"`, `\{?\s*"#meta"\s*:`),
 	newAnchor(`"counterexample"`, `\{?\s*"counterexample"\s*:`),
 	newAnchor(`"vars"`, `\{?\s*"vars"\s*:\s*\[`),
-	// A bracket could end any sentence, so only quote marks and time stamps count before it.
-	newMarker("[", `(>[> ]*|\[?\d{4}-\d\d-\d\d[T ][\d:.,]+Z?\]? )\s*\[\s*(?:$|\{")`),
+	// A bracket could stand in any sentence, so only quote marks and time stamps count before it.
+	newMarker("[", commonPrefix+`\[\s*(?:$|\{")`),
+	newMarker("{", commonPrefix+`\{\s*(?:$|")`),
 }
+
+const commonPrefix = `(>[> ]*|\[?\d{4}-\d\d-\d\d[T ][\d:.,]+Z?\]? )\s*`
 
 // newAnchor returns a marker with a prefix that cannot be the beginning of JSON or of a string.
 func newAnchor(needle, pattern string) marker {

@@ -117,7 +117,11 @@ func readTraceModule(ctx context.Context, text string) ([]*Trace, error) {
 	}
 	s.endDefinition()
 	var traces []*Trace
+	first := 1
 	for _, d := range s.all {
+		if d.name == "State1" && d.body == "TRUE" {
+			first = 2
+		}
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
@@ -130,7 +134,7 @@ func readTraceModule(ctx context.Context, text string) ([]*Trace, error) {
 		return nil, errSpecAlone
 	}
 	for _, t := range traces {
-		t.checkNumbers(1)
+		t.checkNumbers(first)
 		t.checkVariables()
 		t.findApalacheLoop()
 		t.Module = t.module()

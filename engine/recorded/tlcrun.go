@@ -133,7 +133,10 @@ func (r *tlcReader) endHeading() {
 	}
 	r.adoptTrailingOrphans()
 	run.Ends, run.closed = h.ends, true
-	if h.ends != Looping {
+	if h.ends == Stuttering {
+		if last := run.lastNumber(); h.number > last+1 {
+			run.warn(fmt.Sprintf("The states between state %d and the stuttering in state %d are missing.", last, h.number))
+		}
 		return
 	}
 	run.Loop = slices.IndexFunc(run.States, func(s State) bool { return s.Number == h.number })
@@ -207,9 +210,10 @@ func (run *tlcRun) finish(opened bool) error {
 	isDiff := !run.repeats && firstPartial > 0 && (firstPartial < last || run.closed)
 	run.checkNumbers(1)
 	run.warn(run.headless.warning("State %s has no heading, so its action is unknown.", "States %s have no heading, so their actions are unknown.")...)
-	if isDiff {
+	if !run.repeats {
 		run.warn(run.torn.warning("State %s has a blank line inside. It may be two states, of which one has lost its heading.", "States %s have a blank line inside. Headings may be lost there.")...)
-	} else {
+	}
+	if !isDiff {
 		run.checkVariables()
 	}
 	switch {

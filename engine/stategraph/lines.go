@@ -25,8 +25,12 @@ func (r *reader) lines(text []byte) (int, error) {
 
 // join passes on a statement when its last line has come.
 func (r *reader) join(line []byte) error {
-	if r.pending != nil && beginsStatement(line) {
-		r.skip(r.pendingLine)
+	if r.pending != nil && (beginsStatement(line) || line[0] == '}' && !r.inQuotes) {
+		if !isBareEdge(r.pending) {
+			r.skip(r.pendingLine)
+		} else if err := r.line(r.pending); err != nil {
+			return err
+		}
 		r.pending = nil
 	}
 	if r.pending == nil {
@@ -45,7 +49,7 @@ func (r *reader) join(line []byte) error {
 	for rest := line; closing(rest) < len(rest); rest = rest[closing(rest)+1:] {
 		r.inQuotes = !r.inQuotes
 	}
-	if end := line[len(line)-1]; r.inQuotes || end != ';' && end != ']' && !isBareEdge(r.pending) {
+	if end := line[len(line)-1]; r.inQuotes || end != ';' && end != ']' {
 		return nil
 	}
 	line, r.pending = r.pending, nil

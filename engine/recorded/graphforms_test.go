@@ -1,0 +1,150 @@
+package recorded_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/explore"
+	"interleave/engine/recorded"
+	"interleave/engine/stategraph"
+)
+
+func TestGraphForms(t *testing.T) {
+	for _, c := range []struct {
+		files               string
+		states, transitions int
+		coverage            engine.Coverage
+		warnings            []string
+	}{
+		{"stopped.dot", 4, 3, engine.CoverageUnknown, nil},
+		{"constraint.dot", 2, 1, engine.CoverageUnknown, nil},
+		{"whole.dot", 8, 14, engine.CoverageUnknown, nil},
+		{"lamps.dot", 4, 6, engine.CoverageUnknown, nil},
+		{"stopped.dot stopped.out", 4, 3, engine.CoveragePartial, []string{"TLC stopped early, with 1 state left on its queue"}},
+		{"stopped.dot continue.out", 4, 3, engine.CoveragePartial, []string{"it has 4 states, and TLC's output counts 8", "5 traces"}},
+		{"whole.dot stopped.out", 8, 14, engine.CoverageUnknown, nil},
+		{"whole.dot two-properties.out", 8, 14, engine.CoverageFinished, nil},
+		{"edge.dot edge.out", 4, 3, engine.CoveragePartial, []string{"stopped early", "State 3 of the trace is not in edge.dot"}},
+		{"cups.dot", 7, 8, engine.CoverageUnknown, []string{"SYMMETRY: Pour(c1) and Pour(c2)"}},
+		{"no-labels.dot", 4, 4, engine.CoverageUnknown, []string{"actionlabels"}},
+		{"bare.dot", 8, 14, engine.CoverageUnknown, []string{"actionlabels"}},
+		{"latin1.dot", 2, 1, engine.CoverageUnknown, []string{"Latin-1"}},
+	} {
+		t.Run(c.files, func(t *testing.T) {
+			s := openForms(t, strings.Fields(c.files)...)
+			r := explore.Search(t.Context(), s.Default().Machine(), explore.Options{})
+			if r.States != c.states || r.Transitions != c.transitions || s.Default().Coverage() != c.coverage {
+				t.Errorf("%d states, %d transitions, coverage %d; want %+v", r.States, r.Transitions, s.Default().Coverage(), c)
+			}
+			if hasTrace := strings.HasSuffix(c.files, ".out"); (statusOf(s) == analysis.Violated) != hasTrace {
+				t.Errorf("the status is %s", statusOf(s))
+			}
+			checkWarnings(t, s, c.warnings...)
+		})
+	}
+}
+
+func TestOutputWithoutTraceCompletesAGraph(t *testing.T) {
+	output := func(states int) recorded.File {
+		return recorded.File{Content: fmt.Appendf(nil, "Model checking completed. No error has been found.\n15 states generated, %d distinct states found, 0 states left on queue.\n", states)}
+	}
+	for states, want := range map[int]engine.Coverage{8: engine.CoverageFinished, 7: engine.CoverageUnknown, 9: engine.CoveragePartial} {
+		s, err := recorded.Open(append(formFiles(t, "whole.dot"), output(states)))
+		if err != nil || s.Default().Coverage() != want || (len(s.Warnings) == 0) != (states == 8) {
+			t.Errorf("with an output of %d states: %v, %+v", states, err, s)
+		}
+	}
+}
+
+func TestEventsOfAGraphWithoutLabels(t *testing.T) {
+	m := openForms(t, "bare.dot").Default().Machine()
+	if got := possible(m, m.Start()); got != "change(heat), change(door)" {
+		t.Errorf("the first events are %s", got)
+	}
+}
+
+func TestOlderGraphs(t *testing.T) {
+	text := string(file(t, "forms/whole.dot").Content)
+	want := content(t, openText(t, text))
+	older := strings.ReplaceAll(regexp.MustCompile(`,tooltip=.*"`).ReplaceAllString(text, ""), `\n`, "\n")
+	older = regexp.MustCompile(`(?s) (\[label=.*?"),style = filled\]`).ReplaceAllString(older, " [style = filled] $1]")
+	older = strings.ReplaceAll(older, `",color="black",`, `" color="black" `)
+	for _, text := range []string{older, strings.ReplaceAll(older, `/\\`, `/\`)} {
+		if got := content(t, openText(t, text)); got != want {
+			t.Errorf("got %s, want %s for\n%s", got, want, text)
+		}
+	}
+	checkWarnings(t, openText(t, strings.Replace(text, "{rank", "oops\n{rank", 1)), "1 line is left out")
+}
+
+func TestLongInitialStatesDiffer(t *testing.T) {
+	state := `%d [label="x = [note |-> \"` + strings.Repeat("long ", 20) + `\", n |-> %[1]d]",style = filled]` + "\n"
+	m := openText(t, "digraph {\n"+fmt.Sprintf(state, 1)+fmt.Sprintf(state, 2)+"}").Default().Machine()
+	if got := possible(m, m.Start()); got != "Start with x[n] = 1, Start with x[n] = 2" {
+		t.Errorf("the first events are %s", got)
+	}
+}
+
+// randomGraph returns a connected graph whose labels are made to clash, and its counts.
+func randomGraph(rng *rand.Rand) (text string, states, transitions int) {
+	labels := []string{"", "A", "A(1)", "A(2)", "A(1) (2)", "A at 1", "A (2)", "A:1", "A(", "A()", "1", "start", "Start with x", `B(\"a\", <<1, 2>>)`, "{0}", "s1", "ä\\n"}
+	rng.Shuffle(len(labels), func(i, j int) { labels[i], labels[j] = labels[j], labels[i] })
+	labels = labels[:1+rng.IntN(6)]
+	var b strings.Builder
+	b.WriteString("strict digraph DiskGraph {\n")
+	states = 1 + rng.IntN(18)
+	firsts, codes := 1+rng.IntN(2), rng.Perm(18)
+	edges := map[string]bool{}
+	addEdge := func(from, to int) {
+		edge := fmt.Sprintf("%d -> %d [label=\"%s\",color=\"black\"];\n", from, to, labels[rng.IntN(len(labels))])
+		edges[edge] = true
+		b.WriteString(edge)
+	}
+	for n := range states {
+		end := "];"
+		if n < firsts {
+			end = ",style = filled]"
+		} else {
+			addEdge(rng.IntN(n), n)
+		}
+		fmt.Fprintf(&b, `%d [label="/\\ pc = <<%d, %d>>\n/\\ x = %d"%s`+"\n", n, codes[n]%3, codes[n]/3%3, codes[n]/9, end)
+	}
+	for range rng.IntN(3 * states) {
+		addEdge(rng.IntN(states), rng.IntN(states))
+	}
+	return b.String() + "}\n", states, len(edges)
+}
+
+func TestRandomGraphKeepsItsCounts(t *testing.T) {
+	for seed := range uint64(300) {
+		text, states, transitions := randomGraph(rand.New(rand.NewPCG(seed, 0)))
+		r := explore.Search(t.Context(), openText(t, text).Default().Machine(), explore.Options{Threads: 1})
+		if r.States != states || r.Transitions != transitions || r.Failure != nil {
+			t.Fatalf("seed %d: %d states and %d transitions, %v; want %d and %d for\n%s", seed, r.States, r.Transitions, r.Failure, states, transitions, text)
+		}
+	}
+}
+
+func TestLargeGraphsAreNamedByAllStates(t *testing.T) {
+	ids := map[string]bool{}
+	for _, odd := range []int{-1, 1, 2} {
+		text := "digraph {\n" + repeat(3000, "\n", func(i int) string { return fmt.Sprintf(`%d [label="x = <<%[1]d, %t>>",style = filled]`, i, i == odd) }) + "\n}"
+		g, err := stategraph.Read(strings.NewReader(text), stategraph.Limits{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := recorded.OpenLarge([]recorded.GraphFile{{Name: "a.dot", Graph: g}}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ids[s.ID] = true
+	}
+	if len(ids) != 3 {
+		t.Errorf("three graphs have the IDs %v", ids)
+	}
+}

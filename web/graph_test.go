@@ -17,7 +17,7 @@ func TestOpenGraphs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ query, says string }{
-		{"", "TLC wrote every order of events, and no rules."},
+		{"", "TLC wrote states and the steps between them, and no rules."},
 		{"", "7 events cannot happen now"},
 		{"?e=s2.s3.s5.s7.s9.s1.s6", "In patched, n2's state is committed, not aborted."},
 		{"?e=s2.s3.s5.s7.s9.s1.s6&w=version.v2", "With “patched”, n2's state is committed, not aborted."},

@@ -3,6 +3,7 @@ package logs
 import (
 	"bytes"
 	"compress/gzip"
+	"context"
 	"strings"
 	"testing"
 	"unicode/utf16"
@@ -52,18 +53,18 @@ func TestReadFolds(t *testing.T) {
 
 func TestReadNoLog(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                                   "it is empty",
-		" \n\n":                              "it is empty",
-		"\x1f\x8b\x08":                       "gzip data is damaged",
-		"PK\x03\x04":                         "packed with zip",
-		"\xfd7zXZ\x00":                       "packed with xz",
-		"\x28\xb5\x2f\xfd":                   "packed with zstd",
-		"\x7fELF\x00":                        "no text",
-		"hello\nworld":                       "no line begins with a date",
-		"2026-13-41 12:00:01,123 INFO A: b":  "no line begins with a date",
-		"2026-03-01 12:00:01,123 A: b":       "line 1 has a date, but no level",
-		"\n2026-03-01 12:00:01,123 INFO b":   "line 2 has a date, but no logger",
-		strings.Repeat("x", 257) + "ustar": "tar archive",
+		"":                                  "it is empty",
+		" \n\n":                             "it is empty",
+		"\x1f\x8b\x08":                      "gzip data is damaged",
+		"PK\x03\x04":                        "packed with zip",
+		"\xfd7zXZ\x00":                      "packed with xz",
+		"\x28\xb5\x2f\xfd":                  "packed with zstd",
+		"\x7fELF\x00":                       "no text",
+		"hello\nworld":                      "no line begins with a date",
+		"2026-13-41 12:00:01,123 INFO A: b": "no line begins with a date",
+		"2026-03-01 12:00:01,123 A: b":      "line 1 has a date, but no level",
+		"\n2026-03-01 12:00:01,123 INFO b":  "line 2 has a date, but no logger",
+		strings.Repeat("x", 257) + "ustar":  "tar archive",
 	} {
 		if _, err := (Reader{}).Read(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want an error about %q", text, err, want)
@@ -149,6 +150,40 @@ func TestReadFiles(t *testing.T) {
 	} {
 		if got := read(t, file); len(got.Entries) != 2 || got.Entries[0] != want.Entries[0] || got.Entries[1] != want.Entries[1] || got.Folded != 1 {
 			t.Errorf("%s is read as %+v, want %+v", name, got, want)
+		}
+	}
+}
+
+func TestReadLog4j2(t *testing.T) {
+	log := read(t, `{"instant":{"epochSecond":1772366400,"nanoOfSecond":123000000},"level":"INFO","loggerName":"a.OzoneManager","message":"Started"}`)
+	if want := (Entry{Line: 1, At: 1772366400123, Level: "INFO", Class: "OzoneManager", Text: "Started"}); len(log.Entries) != 1 || log.Entries[0] != want {
+		t.Errorf("the entries are %+v, want %+v", log.Entries, want)
+	}
+}
+
+func TestReadIsBounded(t *testing.T) {
+	pack := func(text string, layers int) string {
+		for range layers {
+			var b bytes.Buffer
+			z := gzip.NewWriter(&b)
+			_, _ = z.Write([]byte(text)) // into memory
+			_ = z.Close()
+			text = b.String()
+		}
+		return text
+	}
+	cancelled, cancel := context.WithCancel(t.Context())
+	cancel()
+	for _, c := range []struct {
+		ctx        context.Context
+		text, want string
+	}{
+		{t.Context(), pack(example, 5), "compressed more than 4 times"},
+		{t.Context(), pack(strings.Repeat(pack("", 1), 1<<16), 1), "more than 1 MiB"}, // the inner layer has no text at all
+		{cancelled, example, "canceled"},
+	} {
+		if _, err := (Reader{Most: 1 << 20}).ReadContext(c.ctx, strings.NewReader(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("got %v, want an error with %q", err, c.want)
 		}
 	}
 }

@@ -153,6 +153,7 @@ func TestPastedVariants(t *testing.T) {
 	}{
 		"initial state":    {"Error: Invariant Low is violated by the initial state:\nx = 7\n\n", "Invariant Low is violated at the start.", "x = 7", nil},
 		"wrapped finding":  {"Error: Invariant Low is\nviolated.\n" + twoStates, "Invariant Low is violated in step 1.", "x = 1; y = 0", nil},
+		"warning of SANY":  {"Semantic errors:\n*** Warnings: 1\nline 1\nStarting... (now)\nError: Too hot.\n" + twoStates + "Finished in 1s\n", "TLC stopped after step 1: Too hot.", "", nil},
 		"older loop":       {"Error: Temporal properties were violated.\n" + twoStates + "State 3: Back to state 1.\n", "Steps 1 to 2 repeat for ever.", "x = 0; y = 0", nil},
 		"no loop":          {"Error: Temporal property Live was violated.\n" + twoStates, "The file is cut after step 1.", "", []string{"how the run goes on"}},
 		"gap":              {strings.Replace(twoStates, "State 2", "State 5", 1), "The run ends in step 1.", "", []string{"States 2 to 4 are missing"}},

@@ -27,10 +27,10 @@ var (
 	invariantViolated = regexp.MustCompile(`Invariant (.+?) is violated`)
 	initialViolated   = regexp.MustCompile(`(?:Invariant|Property) (\S+) is violated by the initial state`)
 	propertyViolated  = regexp.MustCompile(`(Temporal|Action) propert(?:y|ies) (?:(.+?) )?(?:is|was|were) violated`)
-	searchCounts      = regexp.MustCompile(`^[\d,.]+ states generated, ([\d,.]+) distinct states found(?:, ([\d,.]+) states left on queue)?`)
+	searchCounts      = regexp.MustCompile(`^\d\PL* states generated, (\PL+) distinct states found(?:, (\PL+) states left on queue)?`)
 	errorPosition     = regexp.MustCompile(`^\d+\. Line (\d+), column \d+ to line \d+, column \d+ in (\S+)`)
 	// exceptionPreamble says nothing about the cause, which follows it.
-	exceptionPreamble = regexp.MustCompile(`TLC threw an unexpected exception\..*?The exception was a \S+ ?: `)
+	exceptionPreamble = regexp.MustCompile(`TLC threw an unexpected exception\..*?The exception was a \S+ ?: (?:@!@!@STARTMSG \S+ @!@!@ )?`)
 )
 
 // Beginnings of the lines that TLC prints around its traces.
@@ -40,7 +40,7 @@ var (
 		"Finished in", "Finished checking temporal", "Progress(", "Progress:", "The depth of the complete", "Model checking completed", "The coverage statistics",
 		"The number of states generated", "Simulation using seed", "Trace exploration spec", `"CounterExample written`,
 	}
-	errorLines = []string{"Error:", "***Parse Error***", "Semantic errors:"}
+	errorLines = []string{"Error:", "***Parse Error***", "*** Errors:"}
 )
 
 func hasAnyPrefix(line string, prefixes []string) bool {
@@ -110,8 +110,9 @@ func (m *tlcMessages) readEnvelope(line string) (isBoundary bool) {
 func (m *tlcMessages) readClosing(line string) {
 	m.completed = m.completed || strings.HasPrefix(line, "Model checking completed")
 	if counts := searchCounts.FindStringSubmatch(line); counts != nil {
-		number := func(digits string) int {
-			n, _ := strconv.Atoi(strings.NewReplacer(",", "", ".", "").Replace(digits)) // -dfid has no queue
+		number := func(text string) int {
+			// The locale groups the digits, and -dfid has no queue.
+			n, _ := strconv.Atoi(strings.Join(strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' }), ""))
 			return n
 		}
 		m.search = &tlcSearch{states: number(counts[1]), queued: number(counts[2]), completed: m.completed}

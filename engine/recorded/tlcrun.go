@@ -12,7 +12,7 @@ type tlcRun struct {
 	temporal bool   // it must end in a loop or in stuttering
 	closed   bool   // a line follows that TLC prints only after a whole trace
 	dangling bool   // a heading without values follows the last state
-	repeats  bool   // a value is printed although it has not changed, so this is no -difftrace
+	repeats  bool   // a value is printed although it has not changed, which -difftrace rarely does
 	headless tally  // states whose heading is lost
 	torn     tally  // states with a blank line inside
 	position string // of the expression that TLC could not evaluate
@@ -207,10 +207,12 @@ func (run *tlcRun) finish(opened bool) error {
 	}
 	isPartial := func(s State) bool { return len(s.Vars) < variables }
 	firstPartial, last := slices.IndexFunc(states, isPartial), len(states)-1
-	isDiff := !run.repeats && firstPartial > 0 && (firstPartial < last || run.closed)
+	// -difftrace may repeat a value, but then most states are partial.
+	mostlyPartial := last > 2 && 2*len(slices.DeleteFunc(slices.Clone(states), isPartial)) < len(states)
+	isDiff := (!run.repeats || mostlyPartial) && firstPartial > 0 && (firstPartial < last || run.closed)
 	run.checkNumbers(1)
 	run.warn(run.headless.warning("State %s has no heading, so its action is unknown.", "States %s have no heading, so their actions are unknown.")...)
-	if !run.repeats {
+	if isDiff || !run.repeats {
 		run.warn(run.torn.warning("State %s has a blank line inside. It may be two states, of which one has lost its heading.", "States %s have a blank line inside. Headings may be lost there.")...)
 	}
 	if !isDiff {

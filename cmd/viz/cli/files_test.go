@@ -1,0 +1,200 @@
+package cli
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"interleave/engine/export"
+	"interleave/engine/recorded"
+)
+
+const formsDir = tracesDir + "forms/"
+
+// runOnForms runs a command line in which @name stands for a file of formsDir.
+func runOnForms(line string) commandResult {
+	return runViz(strings.Fields(strings.ReplaceAll(line, "@", formsDir))...)
+}
+
+func TestFileVerdicts(t *testing.T) {
+	for _, c := range []struct {
+		args        string
+		code        int
+		says, lacks string
+	}{
+		{"check @stopped.dot --ask shared/heat=3", exitBroken, "Not in this file: 4 states checked. A graph alone does not show", "Never"},
+		{"check @stopped.dot @stopped.out --ask shared/heat=3", exitUnknown, "The graph is partial", "Never"},
+		{"check @stopped.dot @stopped.out --ask shared/heat=3 --json", exitUnknown, `"verdict":"unknown"`, "not-reached"},
+		{"check @stopped.dot @stopped.out --ask shared/heat=2", exitOK, "Yes, in 2 steps.", "Not in"},
+		{"check @whole.dot @continue.out --ask shared/heat=4", exitBroken, "TLC finished its search", "Never"},
+		{"check @constraint.dot", exitOK, "No successor in this file: 1 state, after 1 step", "Nothing more"},
+		{"check @stopped.out @stopped.dot", exitBroken, "status: violated at step 2: Mild", "No successor"},
+		{"check @till-test.itf.json", exitOK, "The test passed", "nothing is broken"},
+		{"check @mail-wrapped.txt", exitBroken, "status: violated at step 3: OneHolder", "all of them"},
+		{"step @till-test.itf.json", exitOK, "status: unchecked", "✕"},
+		{"step @cut.out", exitBroken, "status: violated at step 3 or later", "in step 3"},
+		{"step @cups.dot", exitOK, "cups · State graph with 7 states", "\nfile-"},
+		{"step @mail-wrapped.txt", exitBroken, "\n2  ExpireWithoutTellingHolder\n", "s2"},
+		{"step @stopped.out @stopped.dot s2", exitBroken, "3  s2  did not happen", "Nothing more"},
+		{"step @continue.out", exitBroken, "--trace 5  Invariant Mild is violated in step 4.", "Swing"},
+		{"step @continue.out --trace 2", exitBroken, "status: violated at step 2: Shut", "step 2: Mild"},
+		{"step @continue.out --trace 6", exitUsage, "the file has 5 traces", "status"},
+		{"export @scenario-field.ndjson --process note --event node", exitOK, "a(front door)", "open("},
+		{"check @scenario-field.ndjson --process nod", exitUsage, "did you mean node", "status"},
+		{"step hdds-17458 --process node", exitUsage, "are for files", "status"},
+		{"export @mail-wrapped.txt --format repro", exitOK, "assert: OneHolder", "Ozone"},
+	} {
+		r := runOnForms(c.args)
+		if all := r.stdout + r.stderr; r.code != c.code || !strings.Contains(all, c.says) || strings.Contains(all, c.lacks) {
+			t.Errorf("%s: exit %d, want %d with %q and without %q:\n%s", c.args, r.code, c.code, c.says, c.lacks, all)
+		}
+	}
+}
+
+// eachOutput calls test with each command line that prints the run of a file.
+func eachOutput(file string, test func(line string)) {
+	for _, command := range []string{"step", "step --json", "check", "check --json"} {
+		test(command + " " + file)
+	}
+	for _, f := range export.Formats() {
+		test("export --format " + f.Name + " " + file)
+	}
+}
+
+func TestEveryOutputHasTheWarnings(t *testing.T) {
+	eachOutput("@torn.ndjson", func(line string) {
+		if r := runOnForms(line); r.code != exitOK || !strings.Contains(r.stdout, "no field node for the process") {
+			t.Errorf("%s: exit %d\n%.2000s", line, r.code, r.stdout)
+		}
+	})
+}
+
+func TestTextOfFilesIsEscaped(t *testing.T) {
+	for _, file := range []string{"@escapes.ndjson", "@newline.ndjson"} {
+		eachOutput(file, func(line string) {
+			out := runOnForms(line).stdout
+			if out == "" || strings.ContainsAny(out, "\x1b\a\r\u009b") || strings.Contains(out, "\nAll rules hold") || strings.Contains(out, "\nh1.") {
+				t.Errorf("%s prints %.2000q", line, out)
+			}
+			if isJSON := strings.Contains(line, "json ") || strings.Contains(line, "itf "); isJSON && !json.Valid([]byte(out)) {
+				t.Errorf("%s prints invalid JSON", line)
+			}
+		})
+	}
+	var svg struct{}
+	if err := xml.Unmarshal([]byte(runOnForms("export --format svg @escapes.ndjson").stdout), &svg); err != nil {
+		t.Errorf("the SVG is not well-formed: %v", err)
+	}
+}
+
+func TestExportedITFHasTheOriginalVariables(t *testing.T) {
+	for _, name := range []string{"quint-run-ok.itf.json", "two-properties.out", "apalache-violation.tla"} {
+		content, err := os.ReadFile(formsDir + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		want, err1 := recorded.Read(content)
+		got, err2 := recorded.Read([]byte(runOnForms("export --format itf @" + name).stdout))
+		if err := errors.Join(err1, err2); err != nil || len(got.States) != len(want.States) || got.Loop != want.Loop {
+			t.Fatalf("%s: %v, %+v", name, err, got)
+		}
+		for i, s := range want.States {
+			if fmt.Sprint(got.States[i].Vars) != fmt.Sprint(s.Vars) {
+				t.Errorf("%s: state %d has %v, want %v", name, i, got.States[i].Vars, s.Vars)
+			}
+		}
+	}
+}
+
+func TestLongRecordedRun(t *testing.T) {
+	var log strings.Builder
+	for i := range 2001 {
+		fmt.Fprintf(&log, `{"node":"n%d","event":"put","n":%d}`+"\n", i%2, i)
+	}
+	path := writeLogFile(t, "long.ndjson", log.String())
+	for _, command := range []string{"step", "export"} {
+		if out := mustRun(t, exitOK, command, path); !strings.Contains(out, "\n2001  ") {
+			t.Errorf("%s lacks step 2001", command)
+		}
+	}
+}
+
+func TestOpenLinksToAFurtherTrace(t *testing.T) {
+	s := startServer(t, "serve", "--addr", "127.0.0.1:0")
+	defer s.cancel()
+	r := runOnForms("open --no-browser --trace 2 @continue.out --addr " + s.host)
+	resp, err := http.Get(strings.TrimSpace(r.stdout))
+	if err != nil {
+		t.Fatal(err, r.stderr)
+	}
+	defer resp.Body.Close()
+	page, err := io.ReadAll(resp.Body)
+	for _, want := range []string{"Invariant Shut is violated in step 2", "The file has 5 traces. This is trace 2.", `-5">Trace 5: Invariant Mild`} {
+		if err != nil || !bytes.Contains(page, []byte(want)) {
+			t.Errorf("the page lacks %q: %v", want, err)
+		}
+	}
+	if !strings.Contains(r.stderr, "warning: The file has 5 traces") {
+		t.Errorf("open says %q", r.stderr)
+	}
+}
+
+func TestModulesComeOnlyFromTheSameFolder(t *testing.T) {
+	trace, err := os.ReadFile(formsDir + "module-path.json")
+	root := t.TempDir()
+	write := func(name, text string) string {
+		path := filepath.Join(root, name)
+		err = errors.Join(err, os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600))
+		return path
+	}
+	naming := func(module string) string { return strings.Replace(string(trace), "../other/Private", module, 1) }
+	private := write("other/Private.tla", "---- MODULE Private ----\nStep == TRUE\n====\n")
+	write("runs/Near.tla", "---- MODULE Near ----\nStep == TRUE\n====\n")
+	want := map[string]int{write("runs/path.json", string(trace)): 1, write("runs/near.json", naming("Near")): 2}
+	if os.Symlink(private, filepath.Join(root, "runs/Private.tla")) == nil { // Windows needs a privilege
+		want[write("runs/link.json", naming("Private"))] = 1
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for path, files := range want {
+		if got, err := readTraces(t.Context(), []string{path}, recorded.Fields{}); err != nil || len(got.files) != files {
+			t.Errorf("%s: %d files, want %d: %v", path, len(got.files), files, err)
+		}
+	}
+}
+
+func TestLargePackedGraph(t *testing.T) {
+	graph, err := os.ReadFile(formsDir + "whole.dot")
+	pack := func(text []byte) string {
+		var b bytes.Buffer
+		w := gzip.NewWriter(&b)
+		_, writeErr := w.Write(text)
+		err = errors.Join(err, writeErr, w.Close())
+		return b.String()
+	}
+	packed := pack(append(graph, '\n')) + strings.Repeat(pack(bytes.Repeat([]byte("\n"), 1<<20)), recorded.MaxText>>20)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantLines(t, mustRun(t, exitOK, "step", writeLogFile(t, "large.dot.gz", packed)), "large · State graph with 8 states")
+}
+
+func TestMatchTimeoutCoversReading(t *testing.T) {
+	silent, w := io.Pipe()
+	defer w.Close()
+	var stderr strings.Builder
+	code := Main(t.Context(), testScenarios, []string{"match", "hdds-17458", "-", "--timeout", "1ms"}, silent, io.Discard, &stderr)
+	if code != exitUnknown || !strings.Contains(stderr.String(), "stopped while reading") {
+		t.Errorf("exit %d: %s", code, stderr.String())
+	}
+}

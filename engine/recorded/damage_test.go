@@ -3,6 +3,7 @@ package recorded_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -95,7 +96,7 @@ func TestLostHeadingKeepsTheState(t *testing.T) {
 	}
 }
 
-func TestOtherFormatsCutAtAnyLine(t *testing.T) {
+func TestOtherFormatsAreReadRightOrWarn(t *testing.T) {
 	for _, name := range []string{
 		"commit-shipped.tool", "commit-shipped.json", "forms/dfid.out", "forms/quint-console.txt", "forms/toolbox-copy.txt",
 		"forms/apalache-violation.tla", "forms/simulated.tla", "forms/apalache-loop.itf.json",
@@ -110,6 +111,11 @@ func TestOtherFormatsCutAtAnyLine(t *testing.T) {
 			if !strings.Contains(lines[n], "❌") { // the verdict is whole without the rule's name
 				checkRightOrWarned(t, whole, lines[:n])
 			}
+			if aloneHeading.MatchString(lines[n]) {
+				checkRightOrWarned(t, whole, slices.Delete(slices.Clone(lines), n, n+1))
+			}
 		}
 	}
 }
+
+var aloneHeading = regexp.MustCompile(`^(\[State \d+\]|State\d+ ==|STATE_\d+ ==|State \d+:|\d+: <.*>)\s*$`)

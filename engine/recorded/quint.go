@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -20,27 +21,64 @@ var (
 
 func readQuintConsole(ctx context.Context, text string) ([]*Trace, error) {
 	var traces []*Trace
+	for rest := text; quintState.in(rest) && ctx.Err() == nil; {
+		rest = rest[quintState.index(rest):]
+		t, after, err := cutQuintTrace(ctx, rest)
+		if err != nil && traces == nil {
+			return nil, fmt.Errorf("the first state of this output of Quint is cut or cannot be read: %w", err)
+		}
+		if err != nil {
+			traces[0].warn(fmt.Sprintf("The text from line %d on is left out: %v.", lineAt(text, len(text)-len(rest)), err))
+			break
+		}
+		traces, rest = append(traces, t), after
+	}
+	return traces, ctx.Err()
+}
+
+// cutQuintTrace reads the states with which text begins and the verdict after them. It returns the
+// text from the next trace on.
+func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err error) {
 	var records []value.Value
 	var numbers []int
-	for rest := text[quintState.index(text):]; ; {
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		number, record, after, err := cutQuintState(rest)
-		if err != nil {
-			return nil, fmt.Errorf("state %d of this output of Quint (line %d) is cut or cannot be read: %w", number, lineAt(text, len(text)-len(rest)), err)
+	var headless tally
+	number, text := cutQuintHeading(text)
+	for ctx.Err() == nil {
+		var record value.Value
+		if record, text, err = cutQuintRecord(text); err != nil {
+			break
 		}
 		records, numbers = append(records, record), append(numbers, number)
-		next := quintState.index(after)
+		if strings.HasPrefix(strings.TrimSpace(text), "{") {
+			number++
+			headless.add(number)
+			continue
+		}
+		next := quintState.index(text)
 		if next < 0 {
-			return append(traces, quintTrace(records, numbers, after)), nil
+			break
 		}
-		rest = after[next:]
-		if following, _ := cutQuintHeading(rest); following <= number {
-			traces = append(traces, quintTrace(records, numbers, after[:next]))
-			records, numbers = nil, nil
+		following, after := cutQuintHeading(text[next:])
+		if following <= number {
+			break
 		}
+		number, text = following, after
 	}
+	if records == nil {
+		return nil, "", cmp.Or(err, ctx.Err())
+	}
+	closing := text
+	if next := quintState.index(text); next >= 0 {
+		closing, rest = text[:next], text[next:]
+	}
+	t = quintTrace(records, numbers)
+	t.warn(headless.warning("State %s has no heading.", "States %s have no heading.")...)
+	if err != nil {
+		t.markCut(fmt.Sprintf("state %d cannot be read (%v)", number, err))
+	}
+	t.readQuintVerdict(closing)
+	t.findApalacheLoop()
+	return t, rest, nil
 }
 
 func cutQuintHeading(text string) (number int, rest string) {
@@ -49,18 +87,19 @@ func cutQuintHeading(text string) (number int, rest string) {
 	return number, strings.TrimSpace(text)[len(m[0]):]
 }
 
-// cutQuintState reads the heading and the record with which text begins.
-func cutQuintState(text string) (number int, record value.Value, rest string, err error) {
-	number, text = cutQuintHeading(text)
+// cutQuintRecord reads the record with which text begins. After an error rest is text.
+func cutQuintRecord(text string) (record value.Value, rest string, err error) {
 	p := quintParser{rest: text}
-	if record, err = p.value(0); err == nil && record.Kind != value.Record {
-		err = fmt.Errorf("%q is no record", abbreviate(text, 20))
+	if !p.take("{") {
+		return record, text, p.expected("a record")
 	}
-	return number, record, p.rest, err
+	if record, err = p.members(value.Record, "}", 0); err != nil {
+		return record, text, err
+	}
+	return record, p.rest, nil
 }
 
-// quintTrace returns the trace of some states. closing is the text after them.
-func quintTrace(records []value.Value, numbers []int, closing string) *Trace {
+func quintTrace(records []value.Value, numbers []int) *Trace {
 	t := &Trace{Tool: "Quint", Loop: -1}
 	t.addRecordedStates(records, nil)
 	for i, number := range numbers {
@@ -68,6 +107,11 @@ func quintTrace(records []value.Value, numbers []int, closing string) *Trace {
 	}
 	t.checkNumbers(0)
 	t.checkVariables()
+	return t
+}
+
+// readQuintVerdict reads the text after the states.
+func (t *Trace) readQuintVerdict(closing string) {
 	var rules []string
 	var message string
 	for line := range strings.Lines(closing) {
@@ -80,7 +124,9 @@ func quintTrace(records []value.Value, numbers []int, closing string) *Trace {
 	}
 	switch {
 	case strings.Contains(message, "deadlock"):
-		t.Finding, t.Ends = Finding{Kind: Deadlock}, Deadlocked
+		if t.Finding.Kind = Deadlock; !t.cut {
+			t.Ends = Deadlocked
+		}
 	case rules != nil || strings.Contains(message, "Invariant violated") || message == "" && strings.Contains(closing, "[violation]"):
 		t.Finding = Finding{Kind: Invariant, Rule: abbreviate(strings.Join(rules, " and "), 400)}
 	case strings.Contains(message, "found a counterexample"): // of an invariant or of a temporal property
@@ -92,8 +138,6 @@ func quintTrace(records []value.Value, numbers []int, closing string) *Trace {
 		t.Finding.Kind = Unjudged
 		t.markCut("Quint's verdict is missing")
 	}
-	t.findApalacheLoop()
-	return t
 }
 
 func cutErrorLabel(line string) (text string, ok bool) {

@@ -47,6 +47,7 @@ type definitionScanner struct {
 	commentDepth int
 	comment      string
 	afterBlank   bool
+	strays       tally // lines with values outside of any definition
 }
 
 func (s *definitionScanner) read(number int, line string) {
@@ -57,7 +58,7 @@ func (s *definitionScanner) read(number int, line string) {
 		return
 	}
 	head := definitionHead.FindStringSubmatch(lineHead(line))
-	isProse := s.afterBlank && !indented && s.body.Len() > 0 && !s.brackets.isOpen() && !strings.HasPrefix(line, `/\`)
+	isProse := s.afterBlank && (!indented || isBareAssignment(line)) && s.body.Len() > 0 && !s.brackets.isOpen() && !strings.HasPrefix(line, `/\`)
 	if head != nil || isProse || strings.HasPrefix(line, "====") {
 		s.endDefinition()
 	}
@@ -68,7 +69,14 @@ func (s *definitionScanner) read(number int, line string) {
 	if s.afterBlank = false; s.open && line != "" {
 		s.body.WriteString(line + " ")
 		s.brackets.read(line)
+	} else if _, _, _, ok := cutAssignment(line); ok {
+		s.strays.add(number)
 	}
+}
+
+func isBareAssignment(line string) bool {
+	_, _, marked, ok := cutAssignment(line)
+	return ok && !marked
 }
 
 func (s *definitionScanner) endDefinition() {
@@ -136,6 +144,7 @@ func readTraceModule(ctx context.Context, text string) ([]*Trace, error) {
 	for _, t := range traces {
 		t.checkNumbers(first)
 		t.checkVariables()
+		t.warn(s.strays.leftOut("values outside of any state")...)
 		t.findApalacheLoop()
 		t.Module = t.module()
 	}
@@ -179,8 +188,23 @@ func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
 		traces = append(traces, t)
 	}
 	t := traces[len(traces)-1]
-	t.States = append(t.States, s)
+	t.addConjunction(s)
 	return traces, nil
+}
+
+// addConjunction adds a state. If a variable comes again, the heading of the next state is lost.
+func (t *Trace) addConjunction(s State) {
+	seen, vars, start := map[string]bool{}, s.Vars, 0
+	for i, v := range vars {
+		if seen[v.Name] {
+			t.States = append(t.States, State{s.Number, s.Action, vars[start:i:i]})
+			s, start = State{Number: s.Number + 1, Action: Action{Name: "Next"}}, i
+			t.warn("A state has no heading, so its action is unknown.")
+			clear(seen)
+		}
+		seen[v.Name] = true
+	}
+	t.States = append(t.States, State{s.Number, s.Action, vars[start:]})
 }
 
 // commentedAction returns the action that the comment before a state names.

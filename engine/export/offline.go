@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/static"
 )
@@ -170,15 +171,15 @@ func happening(t engine.Trace, n int) string {
 	case n == 0:
 		return "the start"
 	case !t.Steps[n].Happened():
-		return t.Words(n).Sentence + ": " + didNotHappen + t.Steps[n].Reason
+		return sentences.Escape(t.Words(n).Sentence + ": " + didNotHappen + t.Steps[n].Reason)
 	}
-	return t.Words(n).Sentence
+	return sentences.Escape(t.Words(n).Sentence)
 }
 
 func violationLines(r *analysis.Run, n int) []string {
 	var all []string
 	for _, v := range r.Violations(n) {
-		all = append(all, v.Title+": "+v.Reason)
+		all = append(all, sentences.Escape(v.Title+": "+v.Reason))
 	}
 	return all
 }
@@ -187,7 +188,7 @@ func violationLines(r *analysis.Run, n int) []string {
 func heard(s *engine.Scenario, t engine.Trace, n int) []string {
 	var all []string
 	for _, m := range t.Steps[n].Effects.Messages {
-		all = append(all, s.Sent(m))
+		all = append(all, sentences.Escape(s.Sent(m)))
 	}
 	for _, l := range t.Steps[n].Effects.Log {
 		all = append(all, s.Written(l))
@@ -204,7 +205,9 @@ func wordsOf(v engine.View) []word {
 	return all
 }
 
-func wordOf(c engine.Cell) word { return word{c.Said(), c.Value != c.Said() || engine.Bare(c.Value)} }
+func wordOf(c engine.Cell) word {
+	return word{sentences.Escape(c.Said()), c.Value != c.Said() || engine.Bare(c.Value)}
+}
 
 // parts are the components of a view by their kind.
 func parts(v engine.View) []part {
@@ -217,10 +220,10 @@ func parts(v engine.View) []part {
 		panels, rows := v.Aligned(kind)
 		var p part
 		for _, panel := range panels {
-			p.Heads = append(p.Heads, panel.Title)
+			p.Heads = append(p.Heads, sentences.Escape(panel.Title))
 		}
 		for n, row := range rows {
-			l := line{Label: row.Label()}
+			l := line{Label: sentences.Escape(row.Label())}
 			for i, c := range row.Cells {
 				l.Cells = append(l.Cells, cell{numbers[panels[i].Key+"/"+row.Key], wordOf(c)})
 			}

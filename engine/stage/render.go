@@ -137,6 +137,8 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 		focus = "back"
 		if r.Focus(n.Key) || selects(r.Focus, p.AllCells()) {
 			focus = "front"
+		} else if selects(r.Beside, p.AllCells()) {
+			focus = "peer"
 		}
 	}
 	if selects(r.Hide, p.Cells) {

@@ -32,6 +32,8 @@ type Options struct {
 
 	// Focus selects cells, or whole nodes by their keys. Places that show none of them recede.
 	Focus func(key string) bool
+	// Beside selects cells that stay in front for comparison, where there is room for them.
+	Beside func(key string) bool
 	// Hide selects the cells whose values must not be given away.
 	Hide func(key string) bool
 	// Apart selects the cells that have another value in a second run.

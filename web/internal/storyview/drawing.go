@@ -39,8 +39,10 @@ func (l lesson) newStage() *stage.Stage {
 func (l lesson) drawing(st *stage.Stage, id string) templ.Component {
 	hidden := l.hiddenCells()
 	o := stage.Options{ID: id, Head: l.nodeHead, Foot: l.nodeFoot, Hide: func(key string) bool { return slices.Contains(hidden, key) }}
-	if front := withPeers(st.Scene, l.toldCells()); len(front) > 0 {
-		o.Focus = func(key string) bool { return slices.Contains(front, key) }
+	told := l.toldCells()
+	if peers := withPeers(st.Scene, told); len(peers) > 0 {
+		o.Focus = func(key string) bool { return slices.Contains(told, key) }
+		o.Beside = func(key string) bool { return slices.Contains(peers, key) }
 	}
 	return templ.Join(st.Render(o), valueList(l.undrawnValues(st.Scene)))
 }
@@ -83,8 +85,7 @@ func (l lesson) undrawnValues(drawing scene.Scene) []labelledValue {
 	return all
 }
 
-// withPeers returns the cells of each place that shows one of the given cells, and of the places
-// with the same title on other nodes.
+// withPeers returns those of the cells that the scene shows, and the same cells of other replicas.
 func withPeers(drawing scene.Scene, cells []string) []string {
 	var places []scene.Place
 	for _, node := range drawing.Nodes {

@@ -202,7 +202,7 @@ func links() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "</dl><p>You can paste a link on the start page, or give it to <code>viz step</code>, <code>check</code> and <code>link</code>. Quotes and line breaks around it do no harm. A program that asks for <code>application/json</code> gets the same as from <code>viz step --json</code>. <code>/import</code> opens a saved run.</p><p>Other pages: <code>/s/…/about</code> is the report with its claims. <code>/s/…/check</code> says which versions fail. <code>/s/…/walk/NAME</code> is a chapter of the walkthrough, <code>/s/…/walk/short</code> its short version, and <code>/s/…/walk</code> all of it to print. <code>/s/…/embed</code> is a run for the frame of a wiki. <code>/l/…</code> is a short link, and <code>/room/…</code> is a class.</p></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "</dl><p>You can paste a link on the start page, or give it to <code>viz step</code>, <code>check</code> and <code>link</code>. Quotes and line breaks around it do no harm. A program that asks for <code>application/json</code> gets the same as from <code>viz step --json</code>. <code>/import</code> opens a saved run.</p><p>Other pages: <code>/s/…/about</code> is the report with its claims. <code>/s/…/check</code> says which versions fail. <code>/s/…/walk/NAME</code> is a chapter of the walkthrough, and <code>/s/…/walk</code> all of it to print. <code>/s/…/embed</code> is a run for the frame of a wiki. <code>/l/…</code> is a short link, and <code>/room/…</code> is a class.</p></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

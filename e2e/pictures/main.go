@@ -1,0 +1,99 @@
+// Command pictures takes the pictures of the README and the manual from the running program.
+// It needs Chromium. Run it from the root of the repository:
+//
+//	go run ./e2e/pictures
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"image"
+	"image/gif"
+	"image/png"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"time"
+
+	"interleave/cmd/viz/cli"
+	"interleave/scenarios"
+)
+
+const timeLimit = 10 * time.Minute
+
+func main() {
+	folder := flag.String("o", "docs", "the `folder` for the pictures")
+	flag.Parse()
+	if err := run(*folder); err != nil {
+		fmt.Fprintln(os.Stderr, "pictures:", err)
+		os.Exit(1)
+	}
+}
+
+func run(folder string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), timeLimit)
+	defer cancel()
+	base, stopServer, err := serve(ctx)
+	if err != nil {
+		return err
+	}
+	defer stopServer()
+	b, err := startBrowser(ctx, base)
+	if err != nil {
+		return err
+	}
+	defer b.stop()
+
+	movie := recordRun(b.newTab())
+	stills := takeStills(b)
+	if b.err != nil {
+		return b.err
+	}
+	errs := []error{write(filepath.Join(folder, "run.gif"), func(w io.Writer) error { return gif.EncodeAll(w, animate(movie)) })}
+	for name, picture := range stills {
+		small := newPalette([]image.Image{picture}).convert(picture)
+		errs = append(errs, write(filepath.Join(folder, name+".png"), func(w io.Writer) error { return png.Encode(w, small) }))
+	}
+	return errors.Join(errs...)
+}
+
+// serve starts viz on a free loopback port, with a data folder of its own.
+func serve(ctx context.Context) (base string, stop func(), err error) {
+	data, err := os.MkdirTemp("", "viz-pictures-")
+	if err != nil {
+		return "", nil, err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	output, stdout := io.Pipe()
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		defer stdout.Close()
+		cli.Main(ctx, scenarios.All, []string{"serve", "--addr", "127.0.0.1:0", "--data", data}, nil, stdout, os.Stderr)
+	}()
+	stop = func() {
+		cancel()
+		<-ended
+		os.RemoveAll(data)
+	}
+	line, _ := bufio.NewReader(output).ReadString('\n')
+	output.Close()
+	if base = regexp.MustCompile(`http://[^/\s]+`).FindString(line); base == "" {
+		stop()
+		return "", nil, fmt.Errorf("viz serve printed %q, and no address", line)
+	}
+	return base, stop, nil
+}
+
+func write(name string, encode func(io.Writer) error) error {
+	f, err := os.Create(name)
+	if err != nil {
+		return err
+	}
+	fmt.Println(name)
+	return errors.Join(encode(f), f.Close())
+}

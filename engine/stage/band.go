@@ -40,7 +40,7 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	for n := range t.Steps {
 		m := moodUnknown
 		switch {
-		case slices.ContainsFunc(t.Steps[n].Verdicts, engine.Verdict.Defect):
+		case isBroken(t.Steps[n].Verdicts):
 			m = moodBroken
 		case t.ReplicasDiffer(n):
 			m = moodDiffer
@@ -54,6 +54,16 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 		}
 	}
 	return b
+}
+
+// isBroken reports whether a promised rule is broken. It copies no verdict, as runs are long.
+func isBroken(verdicts []engine.Verdict) bool {
+	for i := range verdicts {
+		if verdicts[i].Outcome == engine.Broken && !verdicts[i].Unpromised {
+			return true
+		}
+	}
+	return false
 }
 
 // Label names what the band shows. It is empty if the band is.

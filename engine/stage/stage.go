@@ -91,14 +91,14 @@ func flagCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	if len(cells) == 0 {
 		return
 	}
-	isBroken := func(key string) bool { return slices.Contains(cells, key) }
+	isHarmed := func(key string) bool { return slices.Contains(cells, key) }
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
 			for i, item := range place.Items {
-				place.Items[i].Flag = cmp.Or(item.Flag, scene.Harm.If(selects(isBroken, place.Cells) || selects(isBroken, item.Cells)))
+				place.Items[i].Flag = cmp.Or(item.Flag, scene.Harm.If(selects(isHarmed, place.Cells) || selects(isHarmed, item.Cells)))
 			}
 			for i, mark := range place.Marks {
-				place.Marks[i].Flag = cmp.Or(mark.Flag, scene.Harm.If(selects(isBroken, mark.Cells)))
+				place.Marks[i].Flag = cmp.Or(mark.Flag, scene.Harm.If(selects(isHarmed, mark.Cells)))
 			}
 		}
 	}

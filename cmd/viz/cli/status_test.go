@@ -95,7 +95,7 @@ var (
 	// contradictions are the marks and words that an output with each status must not contain.
 	contradictions = map[analysis.Status][]string{
 		analysis.Violated:  {"nothing is broken after", "finding reached", "This run breaks no rule"},
-		analysis.Clean:     {`"verdict bad"`, `"verdict warn"`, "\n  fails: "},
+		analysis.Clean:     {`"verdict bad"`, "A rule was broken at step", "This run breaks a rule at step", "\n  fails: "},
 		analysis.Unchecked: {`"verdict ok"`, `"verdict bad"`, "nothing is broken", "No rule is broken"},
 	}
 )

@@ -51,7 +51,7 @@ func (u *Run) parts() []int {
 // breaksWithin reports whether a rule breaks in a part of the run.
 func (u *Run) breaksWithin(first, last int) bool {
 	for n := first; n <= last; n++ {
-		if len(u.analysis.NewViolations(n)) > 0 {
+		if u.breaksRule(n) {
 			return true
 		}
 	}

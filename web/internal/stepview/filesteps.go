@@ -41,7 +41,7 @@ func (u *Run) listedStep(n int) listedStep {
 	switch {
 	case !u.trace.Steps[n].Happened():
 		s.note = "did not happen"
-	case len(u.analysis.NewViolations(n)) > 0:
+	case u.breaksRule(n):
 		s.note = "violation"
 	}
 	return s

@@ -90,7 +90,7 @@ func (u *Run) unfollowed() page.Link {
 // nextBreak is the next step that breaks a rule; 0: none does.
 func (u *Run) nextBreak() int {
 	for n := u.a.Step + 1; n <= u.trace.Len(); n++ {
-		if len(u.analysis.NewViolations(n)) > 0 {
+		if u.breaksRule(n) {
 			return n
 		}
 	}

@@ -81,12 +81,19 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) Page {
 }
 
 func (h *Handler) newRun(a address.Address) *Run {
-	return NewRun(h.Places, h.Replays, a, h.Failures.Record).WithResults(h.latestSummary, h.Results.LatestAndRefresh)
+	return NewRun(h.Places, h.Replays, a, h.Failures.Record).WithResults(h.summaries(), h.Results.LatestAndRefresh)
 }
 
-// latestSummary returns the newest result of a setup in a line.
-func (h *Handler) latestSummary(u engine.Setup) page.SearchSummary {
-	return checkview.Summarize(h.Results, u)
+// summaries returns a function that words the newest result of a setup in a line. It remembers
+// its answers, because the menus of one page ask for the same setups.
+func (h *Handler) summaries() func(engine.Setup) page.SearchSummary {
+	known := map[engine.Setup]page.SearchSummary{}
+	return func(setup engine.Setup) page.SearchSummary {
+		if _, ok := known[setup]; !ok {
+			known[setup] = checkview.Summarize(h.Results, setup)
+		}
+		return known[setup]
+	}
 }
 
 // resolveReturnChapter finds the chapter to which a state leads back. Older links have its number, not its name.

@@ -56,13 +56,14 @@ func (u *Run) versionLabel(component string) (label string, isOther bool) {
 // items are the choices of a switch, each with what searches have found.
 func (u *Run) items(sw engine.Switch) []menuItem {
 	var all []menuItem
+	versions := compare.Every(u.setup)
 	for _, o := range sw.Choices {
 		setup, err := u.setup.With(engine.Assignment{Key: sw.Key, Choice: o.Key})
 		if err != nil {
 			continue
 		}
 		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.searchSummary(setup)}
-		if says := u.versionResults(sw, o.Key, setup); says != "" {
+		if says := u.versionResults(sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Tone: "q", Says: says}
 		}
 		all = append(all, item)
@@ -72,11 +73,11 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 
 // versionResults says what searches have found about a version: on this component alone, and on all. It
 // is empty for a setting, and where one of the two was never searched.
-func (u *Run) versionResults(sw engine.Switch, version string, alone engine.Setup) string {
+func (u *Run) versionResults(sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
 	if !sw.Version {
 		return ""
 	}
-	for _, v := range compare.Every(u.setup) {
+	for _, v := range versions {
 		if v.Key != version {
 			continue
 		}

@@ -94,7 +94,7 @@ func (u *Run) class(n int) string {
 	if !u.trace.Steps[n].Happened() {
 		classes = append(classes, "missed")
 	}
-	if len(u.analysis.NewViolations(n)) > 0 {
+	if u.breaksRule(n) {
 		classes = append(classes, "brk")
 	}
 	return strings.Join(classes, " ")
@@ -149,18 +149,19 @@ func (p Page) timelineLanes() []string {
 var dotKinds = []string{"done", "ahead", "missed", "bad", "now", "now bad"}
 
 // dots returns the steps of a component, or of all if it is empty, as one path for each kind.
-func (u *Run) dots(component string) map[string]string {
-	paths, before := map[string]string{}, map[string]int{}
+func (u *Run) dots(component string) map[string][]byte {
+	paths, before := map[string][]byte{}, map[string]int{}
+	events := u.m.Events()
 	for n := 1; n <= u.trace.Len(); n++ {
-		if component != "" && u.trace.Event(n).Component != component {
+		if component != "" && events[u.trace.Steps[n].Event].Component != component {
 			continue
 		}
 		kind, x := u.dot(n), u.band().X(n)
-		if paths[kind] != "" && x/3 == before[kind] {
+		if paths[kind] != nil && x/3 == before[kind] {
 			continue // it would lie on the one before
 		}
 		before[kind] = x / 3
-		paths[kind] += fmt.Sprintf("M%d 5h.01", x)
+		paths[kind] = fmt.Appendf(paths[kind], "M%d 5h.01", x)
 	}
 	return paths
 }
@@ -168,11 +169,11 @@ func (u *Run) dots(component string) map[string]string {
 // dot is the kind of a step.
 func (u *Run) dot(n int) string {
 	switch {
-	case n == u.a.Step && len(u.analysis.NewViolations(n)) > 0:
+	case n == u.a.Step && u.breaksRule(n):
 		return "now bad"
 	case n == u.a.Step:
 		return "now"
-	case len(u.analysis.NewViolations(n)) > 0:
+	case u.breaksRule(n):
 		return "bad"
 	case !u.trace.Steps[n].Happened():
 		return "missed"

@@ -245,7 +245,7 @@ func timeline(p Page) templ.Component {
 	})
 }
 
-func dots(paths map[string]string) templ.Component {
+func dots(paths map[string][]byte) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -267,7 +267,7 @@ func dots(paths map[string]string) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		for _, kind := range dotKinds {
-			if d := paths[kind]; d != "" {
+			if d := string(paths[kind]); d != "" {
 				{
 					templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 					templ_7745c5c3_Buffer := templ.GetBuffer()

@@ -136,6 +136,18 @@ func (u *Run) endSentence() string {
 // shown.
 func (u *Run) IsBroken() bool { return len(u.analysis.Violations(u.a.Step)) > 0 }
 
+// breaksRule reports whether step n breaks a promised rule that held before. The timeline asks
+// that of every step, so it allocates nothing.
+func (u *Run) breaksRule(n int) bool {
+	verdicts := u.trace.Steps[n].Verdicts
+	for i := range verdicts {
+		if v := &verdicts[i]; v.Outcome == engine.Broken && !v.Unpromised && (n == 0 || u.trace.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
+			return true
+		}
+	}
+	return false
+}
+
 // firstViolationStep returns the step of the run's first violation, or -1.
 func (u *Run) firstViolationStep() int {
 	if v, ok := u.analysis.FirstViolation(); ok {

@@ -6,19 +6,24 @@ import (
 	"testing"
 )
 
-// TestRunToTheEnd checks that a patched replay that stops halfway can be continued to its outcome.
+// TestRunToTheEnd checks that a patched replay that stops halfway can be continued to its outcome,
+// and no further. The client of HDDS-17579 goes on reading for ever.
 func TestRunToTheEnd(t *testing.T) {
-	const halfway = "v=om1.wait.om2.wait&k=15&p=report"
-	if page := text(read(t, "/s/hdds-17458?"+halfway)); !strings.Contains(page, "The replicas differ for now") {
-		t.Errorf("while om2 waits, the page says %s", page)
-	}
-	r := get(reading(), "/s/hdds-17458/go?"+halfway+"&to=finish")
-	if r.StatusCode != http.StatusFound {
-		t.Fatalf("the button answers %d", r.StatusCode)
-	}
-	page := read(t, r.Header.Get("Location"))
-	if !strings.Contains(text(page), "The replicas agree again.") || strings.Contains(page, `value="finish"`) {
-		t.Errorf("at %s the run has not converged, or can still be continued: %s", r.Header.Get("Location"), text(page))
+	for id, halfway := range map[string]string{
+		"hdds-17458": "v=om1.wait.om2.wait&k=15&p=report",
+		"hdds-17579": strings.TrimPrefix(get(reading(), "/s/hdds-17579/go?k=23&p=report&to=all.").Header.Get("Location"), "/s/hdds-17579?"),
+	} {
+		if page := text(read(t, "/s/"+id+"?"+halfway)); !strings.Contains(page, "The replicas differ for now") {
+			t.Errorf("%s: while om2 waits, the page says %s", id, page)
+		}
+		r := get(reading(), "/s/"+id+"/go?"+halfway+"&to=finish")
+		if r.StatusCode != http.StatusFound {
+			t.Fatalf("%s: the button answers %d", id, r.StatusCode)
+		}
+		page := read(t, r.Header.Get("Location"))
+		if !strings.Contains(text(page), "The replicas agree again.") || strings.Contains(page, `value="finish"`) {
+			t.Errorf("at %s the run has not converged, or can still be continued", r.Header.Get("Location"))
+		}
 	}
 }
 

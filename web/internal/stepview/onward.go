@@ -25,7 +25,26 @@ func newContinuation(t engine.Trace) continuation {
 
 // canContinue reports whether fair events can be added to the run.
 func (u *Run) canContinue() bool {
-	return u.a.Scenario.Origin == engine.OriginModel && u.a.Play.Name == "" && u.trace.Len() < address.MaxEvents && stage.HasWork(u.trace, u.trace.Len())
+	return u.a.Scenario.Origin == engine.OriginModel && u.a.Play.Name == "" && u.trace.Len() < address.MaxEvents && stage.HasWork(u.trace, u.trace.Len()) && !u.repeats()
+}
+
+// repeats reports whether the run has been in its last state before, and one more round of fair
+// events would only lead there again.
+func (u *Run) repeats() (does bool) {
+	steps := u.trace.Steps
+	end := steps[len(steps)-1].State
+	first := slices.IndexFunc(steps, func(s engine.Step) bool { return s.State == end })
+	if !slices.ContainsFunc(steps[first:], func(s engine.Step) bool { return s.State != end }) {
+		return false
+	}
+	u.try(func() {
+		state := end
+		for _, event := range engine.Fair(u.m.Events()) {
+			state, _, _ = u.m.Step(state, event)
+		}
+		does = state == end
+	})
+	return does
 }
 
 // runToEnd returns the last step of an address after fair events were added to it. If the system

@@ -103,7 +103,7 @@ func alignPositions(before, after []value.Value) []member {
 	startsWith := func(long, short []value.Value) bool {
 		return len(short) <= len(long) && slices.EqualFunc(long[:len(short)], short, value.Value.Equal)
 	}
-	var all []member
+	all := make([]member, 0, max(len(before), len(after)))
 	if len(before) != len(after) && !startsWith(after, before) && !startsWith(before, after) {
 		for shift := 1; shift < len(before) && shift <= maxShift; shift++ {
 			if startsWith(after, before[shift:]) {

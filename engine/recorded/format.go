@@ -66,6 +66,11 @@ func (d document) read(ctx context.Context, f *format) ([]*Trace, error) {
 		return nil, err
 	}
 	for i, t := range traces {
+		if t.journal == nil { // a log shares the values of its states
+			if err := askToFill(ctx, t.missingValues()); err != nil {
+				return nil, err
+			}
+		}
 		if traces[i], err = t.whole(); err != nil {
 			return nil, err
 		}

@@ -64,6 +64,9 @@ func jsonFormat(name string, is func(fields map[string]string) bool, read func(v
 			rest = rest[objectLine.index(rest):]
 			document, after, err := cutJSON(ctx, rest)
 			var t *Trace
+			if err == nil { // each state of ITF gets the constants
+				err = askToFill(ctx, min(len(at(document, "params").Items)*len(at(document, "states").Items), maxTraceValues))
+			}
 			if err == nil {
 				t, err = read(document)
 			}

@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"context"
 	"fmt"
 	"slices"
 )
@@ -158,7 +159,7 @@ func (r *tlcReader) closeRun() {
 }
 
 // finish returns the traces. A later trace that cannot be read is left out with a warning.
-func (r *tlcReader) finish() ([]*Trace, error) {
+func (r *tlcReader) finish(ctx context.Context) ([]*Trace, error) {
 	r.endBlock()
 	r.endHeading()
 	r.adoptTrailingOrphans()
@@ -169,6 +170,9 @@ func (r *tlcReader) finish() ([]*Trace, error) {
 	var unread tally
 	for i, run := range r.runs {
 		if run.err == nil {
+			if err := askToFill(ctx, run.missingValues()); err != nil {
+				return nil, err
+			}
 			run.err = run.finish(r.messages.opened)
 		}
 		switch {

@@ -56,7 +56,7 @@ func readTLCText(ctx context.Context, text string) ([]*Trace, error) {
 		}
 		r.read(strings.TrimSpace(line))
 	}
-	return r.finish()
+	return r.finish(ctx)
 }
 
 // block is the assignments of one state, as the file has them.

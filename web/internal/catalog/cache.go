@@ -47,14 +47,11 @@ func newCache(c Config) *cache {
 	}
 }
 
-// peek returns the scenario of an ID, or nil.
-func (c *cache) peek(id string) *engine.Scenario {
+// peek returns the entry of an ID without holding it, or nil.
+func (c *cache) peek(id string) *entry {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if e := c.entries[id]; e != nil {
-		return e.scenario
-	}
-	return nil
+	return c.entries[id]
 }
 
 // holdOrLoad holds and returns the entry of an ID. Without one, either another request is loading

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"interleave/engine"
@@ -57,12 +58,13 @@ type Catalog struct {
 	config  Config
 	uploads *cache
 	turn    chan struct{} // is held by the one upload whose bytes are in memory without a reservation
+	page    chan struct{} // is held by the one page of a large upload that is being built
 }
 
 // New returns a catalog. The caller must close it.
 func New(reports []*engine.Scenario, c Config) *Catalog {
 	c.Budget = cmp.Or(c.Budget, DefaultBudget)
-	return &Catalog{Reports: reports, config: c, uploads: newCache(c), turn: make(chan struct{}, 1)}
+	return &Catalog{Reports: reports, config: c, uploads: newCache(c), turn: make(chan struct{}, 1), page: make(chan struct{}, 1)}
 }
 
 // OnEvict sets the function that makes other caches forget an upload, so that its memory is really
@@ -81,8 +83,8 @@ func NamesUpload(link string) bool { return fileID.MatchString(link) }
 // Candidates returns the scenarios that a link can name: the reports, and the upload whose ID the
 // link contains, if it is in memory. Hold brings it there.
 func (c *Catalog) Candidates(link string) []*engine.Scenario {
-	if sc := c.uploads.peek(fileID.FindString(link)); sc != nil {
-		return append(slices.Clip(c.Reports), linkedTrace(sc, link))
+	if e := c.uploads.peek(fileID.FindString(link)); e != nil {
+		return append(slices.Clip(c.Reports), linkedTrace(e.scenario, link))
 	}
 	return c.Reports
 }
@@ -112,6 +114,26 @@ func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err er
 		}
 	}
 	return func() {}, nil
+}
+
+// largeUpload is the memory of a scenario from which on its pages are built one at a time.
+const largeUpload = 16 << 20
+
+// AwaitPageTurn waits until a page of the upload that a link names may be built. A page of a large
+// one can take as much memory as reading it, and cannot be stopped. So these take turns, and a
+// visitor who leaves before their turn costs nothing. leave may be called more than once.
+func (c *Catalog) AwaitPageTurn(ctx context.Context, link string) (leave func(), err error) {
+	if e := c.uploads.peek(fileID.FindString(link)); e == nil || e.bytes < largeUpload {
+		return func() {}, nil
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, MaxWait, ErrBusy)
+	defer cancel()
+	select {
+	case c.page <- struct{}{}:
+		return sync.OnceFunc(func() { <-c.page }), nil
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
 }
 
 // wasRemoved reports whether the store has lost the files of a cached upload. While the store is

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -19,10 +20,19 @@ func logFile(digit int) []recorded.File {
 	return []recorded.File{{Name: "run.ndjson", Content: fmt.Appendf(nil, `{"node":"n1","event":"a","x":%d}`+"\n"+`{"node":"n2","event":"b"}`+"\n", digit)}}
 }
 
+func logMemory(t *testing.T) recorded.Memory {
+	t.Helper()
+	m, err := recorded.EstimateMemory(t.Context(), logFile(0), DefaultBudget)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return m
+}
+
 // tightCatalog returns a catalog that can read one log, but not while it caches another.
 func tightCatalog(t *testing.T, withStore bool) *Catalog {
 	t.Helper()
-	config := Config{Log: slog.New(slog.DiscardHandler), Budget: estimate(logFile(0)).reading}
+	config := Config{Log: slog.New(slog.DiscardHandler), Budget: logMemory(t).Reading}
 	if withStore {
 		var err error
 		if config.Store, err = store.Open(t.TempDir(), config.Log); err != nil {
@@ -65,7 +75,7 @@ func TestReadingEvicts(t *testing.T) {
 	var forgotten []string
 	c.OnEvict(func(sc *engine.Scenario) { forgotten = append(forgotten, sc.ID) })
 	first, second := mustUpload(t, c, 1), mustUpload(t, c, 2)
-	if inMemory(c, first) || len(forgotten) != 1 || forgotten[0] != first || c.MemoryInUse() != estimate(logFile(2)).cached {
+	if inMemory(c, first) || len(forgotten) != 1 || forgotten[0] != first || c.MemoryInUse() != logMemory(t).Kept {
 		t.Errorf("%v are forgotten, and %d bytes are in use", forgotten, c.MemoryInUse())
 	}
 	defer mustHold(t, c, first)()
@@ -131,6 +141,56 @@ func TestOnlyUploadsCanBeTooLarge(t *testing.T) {
 	if _, err := c.Open(t.Context(), logFile(2)); err != nil {
 		t.Errorf("a file of the server's own user: %v", err)
 	}
+}
+
+// TestSparseTraceIsCharged uploads a small file whose states each get a thousand variables.
+func TestSparseTraceIsCharged(t *testing.T) {
+	var b strings.Builder
+	b.WriteString("Error: Invariant Safe is violated.\nError: The behavior up to this point is:\nState 1: <Initial predicate>\n")
+	for n := range 1000 {
+		fmt.Fprintf(&b, "/\\ v%d = 0\n", n)
+	}
+	for n := range 200 {
+		fmt.Fprintf(&b, "\nState %d: <Step line 1, col 1 to line 1, col 9 of module M>\n/\\ v%d = 1\n", n+2, n)
+	}
+	fetch := func() ([]recorded.File, error) { return []recorded.File{{Content: []byte(b.String())}}, nil }
+	small, large := New(nil, Config{Budget: 16 << 20}), New(nil, Config{})
+	if _, err := small.Upload(t.Context(), fetch); !errors.As(err, new(*TooLargeError)) || small.MemoryInUse() != 0 {
+		t.Errorf("a small server answers %v, and has %d bytes in use", err, small.MemoryInUse())
+	}
+	if _, err := large.Upload(t.Context(), fetch); err != nil || large.MemoryInUse() < 16<<20 {
+		t.Errorf("a large server answers %v, and has %d bytes in use", err, large.MemoryInUse())
+	}
+}
+
+func TestTwoLargestGraphsFit(t *testing.T) {
+	const edge = "1 -> 2 [label=\"A\"];\n"
+	text := []byte("strict digraph DiskGraph {\n" + strings.Repeat(edge, recorded.MaxText/len(edge)-2))
+	if m, _ := recorded.EstimateMemory(t.Context(), []recorded.File{{Content: text}}, DefaultBudget); 2*m.Reading > DefaultBudget {
+		t.Errorf("a graph of %d MiB needs %d MiB", len(text)>>20, m.Reading>>20)
+	}
+}
+
+func TestPagesOfLargeFilesTakeTurns(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := New(nil, Config{})
+		small, large := mustUpload(t, c, 1), mustUpload(t, c, 2)
+		c.uploads.entries[large].bytes = largeUpload
+		leave, err := c.AwaitPageTurn(t.Context(), large)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := c.AwaitPageTurn(t.Context(), small); err != nil {
+			t.Errorf("a page of a small file: %v", err)
+		}
+		if _, err := c.AwaitPageTurn(t.Context(), large); !errors.Is(err, ErrBusy) {
+			t.Errorf("a second page of a large file: %v", err)
+		}
+		leave()
+		if _, err := c.AwaitPageTurn(t.Context(), large); err != nil {
+			t.Errorf("the next page: %v", err)
+		}
+	})
 }
 
 func TestRemovedAndIdleFilesLeaveMemory(t *testing.T) {

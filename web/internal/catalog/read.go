@@ -14,7 +14,7 @@ import (
 type TooLargeError struct{ Needs, Budget int64 }
 
 func (e *TooLargeError) Error() string {
-	return fmt.Sprintf("reading this may take %s MiB of memory, and this server has %s MiB for files: open it with viz open, or start the server with a larger --file-memory",
+	return fmt.Sprintf("reading this may take %s MiB of memory or more, and this server has %s MiB for files: open it with viz open, or start the server with a larger --file-memory",
 		sentences.Number(int(e.Needs>>20)+1), sentences.Number(int(e.Budget>>20)))
 }
 
@@ -32,29 +32,36 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	if err != nil {
 		return nil, err
 	}
-	reserved := needs.reading
-	defer func() { c.uploads.unreserve(reserved) }() // also if a reader panics
+	defer func() { c.uploads.unreserve(needs.Reading) }() // also if a reader panics
 	if !r.mayExceed {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeoutCause(ctx, MaxWork, ErrTooSlow)
 		defer cancel()
 	}
-	sc, err := recorded.OpenContext(ctx, nil, files)
+	ctx, refuse := context.WithCancelCause(ctx) // a reader may go on after an error in a part of a file
+	defer refuse(nil)
+	sc, err := recorded.OpenContext(recorded.WithMemoryCheck(ctx, func(more recorded.Memory) error {
+		err := c.extend(r, &needs, more)
+		if err != nil {
+			refuse(err)
+		}
+		return err
+	}), nil, files)
 	if err == nil && r.id == "" && c.config.Store != nil {
 		err = c.config.Store.SaveFilesContext(ctx, recorded.Hash(files), convertFiles[store.File](files))
 	}
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}
-	e := &entry{id: cmp.Or(r.id, sc.ID), scenario: sc, bytes: needs.cached}
-	c.uploads.put(e, reserved)
-	reserved = 0
+	e := &entry{id: cmp.Or(r.id, sc.ID), scenario: sc, bytes: needs.Kept}
+	c.uploads.put(e, needs.Reading)
+	needs.Reading = 0
 	return e, nil
 }
 
 // admit fetches files when it is their turn, and reserves the memory for reading them. Turns go in
 // order of arrival, so that small files cannot starve a large one.
-func (c *Catalog) admit(ctx context.Context, r request) (files []recorded.File, needs cost, err error) {
+func (c *Catalog) admit(ctx context.Context, r request) (files []recorded.File, needs recorded.Memory, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, MaxWait, ErrBusy)
 	defer cancel()
 	select {
@@ -66,12 +73,36 @@ func (c *Catalog) admit(ctx context.Context, r request) (files []recorded.File, 
 	if files, err = r.fetch(); err != nil {
 		return nil, needs, err
 	}
-	needs, budget := estimate(files), c.config.Budget
-	if needs.reading > budget && !r.mayExceed {
-		return nil, needs, &TooLargeError{needs.reading, budget}
+	if needs, err = recorded.EstimateMemory(ctx, files, c.config.Budget); err != nil {
+		return nil, needs, context.Cause(ctx)
 	}
-	needs = cost{min(needs.reading, budget), min(needs.cached, budget)}
-	return files, needs, c.uploads.reserve(ctx, needs.reading)
+	if needs, err = c.fit(r, needs); err != nil {
+		return nil, needs, err
+	}
+	return files, needs, c.uploads.reserve(ctx, needs.Reading)
+}
+
+// extend adds to the reservation of a reading under way. It does not wait, because two readings
+// could wait for each other.
+func (c *Catalog) extend(r request, has *recorded.Memory, more recorded.Memory) error {
+	needs, err := c.fit(r, recorded.Memory{Reading: has.Reading + more.Reading, Kept: has.Kept + more.Kept})
+	if err != nil {
+		return err
+	}
+	if !c.uploads.tryReserve(needs.Reading - has.Reading) {
+		return ErrBusy
+	}
+	*has = needs
+	return nil
+}
+
+// fit returns how much of the budget a request takes, or a TooLargeError.
+func (c *Catalog) fit(r request, needs recorded.Memory) (recorded.Memory, error) {
+	budget := c.config.Budget
+	if needs.Reading > budget && !r.mayExceed {
+		return needs, &TooLargeError{needs.Reading, budget}
+	}
+	return recorded.Memory{Reading: min(needs.Reading, budget), Kept: min(needs.Kept, budget)}, nil
 }
 
 // convertFiles converts between the files of packages store and recorded.

@@ -43,18 +43,45 @@ func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
-		allowAnswerWithin(w, catalog.MaxWait+catalog.MaxWork+answerTime)
-		release, err := e.HoldUpload(r, r.URL.Path)
-		allowAnswerWithin(w, answerTime)
-		if err != nil {
+		refuse := func(err error) {
 			SuggestRetry(w, err)
-			e.Fail(w, r, err)
+			e.Fail(w, r, FileError(err))
+		}
+		allowAnswerWithin(w, 2*catalog.MaxWait+catalog.MaxWork+answerTime)
+		release, err := e.HoldUpload(r, r.URL.Path)
+		if err != nil {
+			refuse(err)
 			return
 		}
 		defer release()
+		// The distances wait for searches, which have limits of their own.
+		if !strings.HasSuffix(r.URL.Path, "/danger") {
+			leave, err := e.Catalog.AwaitPageTurn(r.Context(), r.URL.Path)
+			if err != nil {
+				refuse(err)
+				return
+			}
+			defer leave()
+			w = &turnWriter{ResponseWriter: w, leave: leave}
+		}
+		allowAnswerWithin(w, answerTime)
 		next.ServeHTTP(w, r)
 	})
 }
+
+// turnWriter ends the turn of a page when its response begins, so that a slow reader holds up nobody.
+type turnWriter struct {
+	http.ResponseWriter
+	leave func()
+}
+
+func (w *turnWriter) Write(b []byte) (int, error) {
+	w.leave()
+	return w.ResponseWriter.Write(b)
+}
+
+// Unwrap serves [http.ResponseController].
+func (w *turnWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // FileError returns the status and the page for an error of reading or saving an upload.
 func FileError(err error) *Error {

@@ -102,6 +102,12 @@ func (h *Handler) matchLogs(r *http.Request, sc *engine.Scenario) (*Result, erro
 		}
 		setups = []engine.Setup{u}
 	}
+	timeout := h.ScaleTimeout(matchTimeout)
+	leave, err := h.queue.awaitSlot(r.Context()) // before the logs are unpacked
+	if err != nil {
+		return nil, err
+	}
+	defer leave()
 	logs, err := readLogs(r, sc)
 	if err != nil {
 		return nil, err
@@ -110,15 +116,11 @@ func (h *Handler) matchLogs(r *http.Request, sc *engine.Scenario) (*Result, erro
 	if err != nil {
 		return nil, err
 	}
-	timeout := h.ScaleTimeout(matchTimeout)
 	ctx, cancel := context.WithTimeout(r.Context(), 2*timeout) // with the turns of others
 	defer cancel()
 	searching, stopSearch := context.WithCancel(ctx)
 	defer stopSearch()
-	turn, err := h.queue.enter(ctx, timeout*4/5, stopSearch)
-	if err != nil {
-		return nil, err
-	}
+	turn := h.queue.awaitTurn(timeout*4/5, stopSearch)
 	defer turn.leave()
 	lines.Yield = turn.yield
 	found := &Result{Lines: lines, Logs: logs, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups)}

@@ -31,15 +31,20 @@ type matchTurn struct {
 	stop   context.CancelFunc // ends the search when nothing is left
 }
 
-// enter waits for a slot, and then for a turn.
-func (q *matchQueue) enter(ctx context.Context, budget time.Duration, stop context.CancelFunc) (*matchTurn, error) {
+// awaitSlot waits until fewer than maxSearches visitors read or match logs.
+func (q *matchQueue) awaitSlot(ctx context.Context) (leave func(), err error) {
 	ctx, cancel := context.WithTimeout(ctx, maxWait)
 	defer cancel()
 	if q.slots.Acquire(ctx, 1) != nil {
 		return nil, errBusy
 	}
+	return func() { q.slots.Release(1) }, nil
+}
+
+// awaitTurn waits for the first turn of a search. The caller has a slot.
+func (q *matchQueue) awaitTurn(budget time.Duration, stop context.CancelFunc) *matchTurn {
 	q.turn.Lock()
-	return &matchTurn{q, time.Now(), budget, stop}, nil
+	return &matchTurn{q, time.Now(), budget, stop}
 }
 
 // yield lets the others have their turn.
@@ -56,7 +61,4 @@ func (t *matchTurn) yield() {
 	t.since = time.Now()
 }
 
-func (t *matchTurn) leave() {
-	t.queue.turn.Unlock()
-	t.queue.slots.Release(1)
-}
+func (t *matchTurn) leave() { t.queue.turn.Unlock() }

@@ -3,14 +3,16 @@ package replays
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 )
 
-// Forget drops all that the cache has of a scenario, so that its memory can be collected.
+// Forget drops all that the cache has of an opened file, so that its memory can be collected.
+// The IDs of the file's further traces begin with that of its first one.
 func (r *Cache) Forget(sc *engine.Scenario) {
 	isOf := func(setup engine.Setup) bool {
-		return setup.Scenario() == sc || slices.ContainsFunc(sc.Traces, func(t engine.FileTrace) bool { return t.ID == setup.Scenario().ID })
+		return strings.HasPrefix(setup.Scenario().ID, sc.ID) || slices.ContainsFunc(sc.Traces, func(t engine.FileTrace) bool { return t.ID == setup.Scenario().ID })
 	}
 	r.steps.forget(isOf)
 	r.changes.forget(isOf)

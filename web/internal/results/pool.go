@@ -223,7 +223,8 @@ func (p *Pool) Cancel(k Key) {
 	}
 }
 
-// Forget ends the searches of a scenario and drops their results, so that its memory can be collected.
+// Forget ends the searches of an opened file and its further traces, and drops their results, so
+// that its memory can be collected.
 func (p *Pool) Forget(sc *engine.Scenario) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

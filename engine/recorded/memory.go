@@ -1,0 +1,127 @@
+package recorded
+
+import (
+	"bytes"
+	"context"
+	"io"
+
+	"interleave/engine/internal/input"
+)
+
+// Memory is the number of bytes that files take while they are read, and afterwards as a scenario.
+type Memory struct{ Reading, Kept int64 }
+
+// These are upper bounds from measurements. TestEstimateMemory compares them with the readers.
+// Those for reading leave room for garbage that is not collected yet.
+var (
+	perFile        = Memory{256 << 10, 64 << 10}
+	perByte        = Memory{6, 2}
+	perTextValue   = Memory{190, 110}
+	perJSONValue   = Memory{300, 130} // JSON is decoded first, and then converted
+	perLine        = Memory{500, 500} // or JSON object: either may be a state with an event of its own
+	perGraphLine   = Memory{1600, 1300}
+	perFilledValue = Memory{200, 110}
+)
+
+// maxCostlyGraphLines is how many lines of a state graph may bring a new event. The other lines
+// cost less than their bytes.
+const maxCostlyGraphLines = 1 << 16
+
+func (m *Memory) add(each Memory, n int) {
+	m.Reading += each.Reading * int64(n)
+	m.Kept += each.Kept * int64(n)
+}
+
+// EstimateMemory returns an upper bound of what [OpenContext] takes, without parsing the files.
+// It leaves out what is asked for through [WithMemoryCheck]. It may stop counting when Reading
+// exceeds limit, and its only error is that of ctx.
+//
+// The memory follows the number of values more than that of bytes: "0," becomes 72 bytes.
+func EstimateMemory(ctx context.Context, files []File, limit int64) (m Memory, err error) {
+	for _, f := range files {
+		if m.Reading > limit {
+			break
+		}
+		var text census
+		if r, err := input.Open(ctx, bytes.NewReader(f.Content), MaxText); err == nil {
+			_, _ = io.Copy(&text, r) // the reader will stop at the same error, and explain it
+		}
+		m.add(perFile, 1)
+		m.add(perByte, max(len(f.Content), text.size))
+		lines := max(text.counts['\n'], text.counts['\r'])
+		switch {
+		case isGraph(f.Content):
+			m.add(perGraphLine, min(lines, maxCostlyGraphLines))
+		case text.isJSON:
+			m.add(perJSONValue, text.values())
+			m.add(perLine, lines+text.counts['{'])
+		default:
+			m.add(perTextValue, text.values())
+			m.add(perLine, lines)
+		}
+	}
+	return m, ctx.Err()
+}
+
+// census counts the bytes of a text that is written to it.
+type census struct {
+	counts [256]int
+	size   int
+	isJSON bool // it has the end of a key
+	last   byte // that is no white space
+}
+
+func (c *census) Write(text []byte) (int, error) {
+	for _, b := range text {
+		if c.counts[b]++; b > ' ' {
+			c.isJSON = c.isJSON || b == ':' && c.last == '"' && c.counts['{'] > 0
+			c.last = b
+		}
+	}
+	c.size += len(text)
+	return len(text), nil
+}
+
+// values counts the marks that stand before a value or a key.
+func (c *census) values() (n int) {
+	for _, mark := range []byte(",[{(<:=|@") {
+		n += c.counts[mark]
+	}
+	return n
+}
+
+type memoryCheckKey struct{}
+
+// WithMemoryCheck returns a context for [OpenContext] that asks check before it takes memory that
+// the size of a file does not show. A state that names one variable gets all the others, too.
+// Reading ends with the error of check.
+func WithMemoryCheck(ctx context.Context, check func(more Memory) error) context.Context {
+	return context.WithValue(ctx, memoryCheckKey{}, check)
+}
+
+// askToFill asks the check of ctx, if there is one, for the memory of some values.
+func askToFill(ctx context.Context, values int) error {
+	check, ok := ctx.Value(memoryCheckKey{}).(func(Memory) error)
+	if !ok || values <= 0 {
+		return nil
+	}
+	var more Memory
+	more.add(perFilledValue, values)
+	return check(more)
+}
+
+// missingValues counts the variables that the states lack of all that any state has. It is 0 for
+// a trace that checkSize refuses anyway.
+func (t *Trace) missingValues() int {
+	names, given := map[string]bool{}, 0
+	for _, s := range t.States {
+		given += len(s.Vars)
+		for _, v := range s.Vars {
+			names[v.Name] = true
+		}
+	}
+	if checkSize(len(t.States), len(names)) != nil {
+		return 0
+	}
+	return len(t.States)*len(names) - given
+}

@@ -1,0 +1,92 @@
+package recorded_test
+
+import (
+	"bytes"
+	"compress/gzip"
+	"fmt"
+	"math"
+	"runtime"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/recorded"
+)
+
+// joinNumbered joins n texts, in which %[1]d is the position and %[2]d the next one.
+func joinNumbered(n int, format, between string) string {
+	all := make([]string, n)
+	for i := range all {
+		all[i] = strings.NewReplacer("%[1]d", fmt.Sprint(i+1), "%[2]d", fmt.Sprint(i+2)).Replace(format)
+	}
+	return strings.Join(all, between)
+}
+
+func violationWith(first, further string) string {
+	return "Error: Invariant Safe is violated.\nError: The behavior up to this point is:\nState 1: <Initial predicate>\n" + first + "\n\n" + further
+}
+
+const numberedStep = "State %[2]d: <Put(%[1]d) line 1, col 1 to line 1, col 9 of module M>\n/\\ x = %[1]d\n\n"
+
+func liveHeap() int64 {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.GC()
+	runtime.ReadMemStats(&stats)
+	return int64(stats.HeapAlloc)
+}
+
+// TestEstimateMemory opens the shapes that take the most memory for their size. If it fails, a reader has
+// come to keep more: make it leaner, or raise the numbers in memory.go.
+func TestEstimateMemory(t *testing.T) {
+	for name, text := range map[string]string{
+		"long ITF list":   `{"vars":["x"],"states":[{"x":[` + joinNumbered(20_000, "0", ",") + `]},{"x":[` + joinNumbered(20_000, "1", ",") + `]}]}`,
+		"tiny ITF states": `{"vars":["x"],"states":[` + joinNumbered(3000, `{"x":%[1]d}`, ",") + `]}`,
+		"TLC sequence":    violationWith("/\\ x = <<"+joinNumbered(20_000, "0", ",")+">>", joinNumbered(1, numberedStep, "")),
+		"TLC record":      violationWith("/\\ x = <<"+joinNumbered(5000, "[a|->0,b|->0]", ",")+">>", joinNumbered(1, numberedStep, "")),
+		"TLC events":      violationWith("/\\ x = 0", joinNumbered(3000, numberedStep, "")),
+		"TLC -difftrace":  violationWith(joinNumbered(300, "/\\ v%[1]d = 0", "\n")+"\n/\\ x = 0", joinNumbered(300, numberedStep, "")),
+		"sparse ITF":      `{"vars":["x"],"states":[` + joinNumbered(300, `{"x":0,"v%[1]d":0}`, ",") + `]}`,
+		"ITF constants":   `{"params":[` + joinNumbered(300, `"v%[1]d"`, ",") + `],"vars":["x"],"states":[{"x":0,` + joinNumbered(300, `"v%[1]d":0`, ",") + `},` + joinNumbered(300, `{"x":%[1]d}`, ",") + `]}`,
+		"log messages":    joinNumbered(3000, `{"node":"n1","msg":"e%[1]d"}`, "\n"),
+		"first states":    "strict digraph DiskGraph {\n" + joinNumbered(3000, `%[1]d [label="x = %[1]d",style = filled]`, "\n") + "\n1 -> 2 [label=\"A\"];\n}\n",
+	} {
+		before := liveHeap()
+		files := []recorded.File{{Name: "f", Content: []byte(text)}}
+		want := estimate(t, files[0].Content)
+		sc, err := recorded.OpenContext(recorded.WithMemoryCheck(t.Context(), func(more recorded.Memory) error {
+			want.Kept += more.Kept
+			return nil
+		}), nil, files)
+		if err != nil {
+			t.Errorf("%s: %v", name, err)
+			continue
+		}
+		run := engine.Replay(sc.Default().Machine(), sc.Run)
+		if kept := liveHeap() - before; kept > want.Kept {
+			t.Errorf("%s: the scenario takes %d KiB, and the estimate is %d KiB", name, kept>>10, want.Kept>>10)
+		}
+		runtime.KeepAlive(run)
+		runtime.KeepAlive(sc)
+	}
+}
+
+func TestEstimateLooksIntoPackedFiles(t *testing.T) {
+	text := []byte(joinNumbered(3000, `{"node":"n1","msg":"e"}`, "\n"))
+	var packed bytes.Buffer
+	z := gzip.NewWriter(&packed)
+	_, _ = z.Write(text) // into memory
+	_ = z.Close()
+	if got, want := estimate(t, packed.Bytes()), estimate(t, text); got != want {
+		t.Errorf("the packed file needs %v, and its text %v", got, want)
+	}
+}
+
+func estimate(t *testing.T, content []byte) recorded.Memory {
+	t.Helper()
+	m, err := recorded.EstimateMemory(t.Context(), []recorded.File{{Content: content}}, math.MaxInt64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return m
+}

@@ -19,7 +19,8 @@ var (
 	perTextValue   = Memory{190, 110}
 	perJSONValue   = Memory{300, 130} // JSON is decoded first, and then converted
 	perLine        = Memory{500, 500} // or JSON object: either may be a state with an event of its own
-	perGraphLine   = Memory{1600, 1300}
+	perGraphByte   = Memory{4, 2}
+	perGraphLine   = Memory{2400, 1400}
 	perFilledValue = Memory{200, 110}
 )
 
@@ -47,16 +48,19 @@ func EstimateMemory(ctx context.Context, files []File, limit int64) (m Memory, e
 			_, _ = io.Copy(&text, r) // the reader will stop at the same error, and explain it
 		}
 		m.add(perFile, 1)
-		m.add(perByte, max(len(f.Content), text.size))
-		lines := max(text.counts['\n'], text.counts['\r'])
+		size, lines := max(len(f.Content), text.size), max(text.counts['\n'], text.counts['\r'])
 		switch {
-		case isGraph(f.Content):
+		case isGraph(f.Content): // only a sample of its states is parsed
+			m.add(perGraphByte, size)
 			m.add(perGraphLine, min(lines, maxCostlyGraphLines))
+			m.add(perTextValue, min(text.values, 2*mostSampled*text.widest))
 		case text.isJSON:
-			m.add(perJSONValue, text.values())
+			m.add(perByte, size)
+			m.add(perJSONValue, text.values)
 			m.add(perLine, lines+text.counts['{'])
 		default:
-			m.add(perTextValue, text.values())
+			m.add(perByte, size)
+			m.add(perTextValue, text.values)
 			m.add(perLine, lines)
 		}
 	}
@@ -65,29 +69,33 @@ func EstimateMemory(ctx context.Context, files []File, limit int64) (m Memory, e
 
 // census counts the bytes of a text that is written to it.
 type census struct {
-	counts [256]int
-	size   int
-	isJSON bool // it has the end of a key
-	last   byte // that is no white space
+	counts   [256]int
+	size     int
+	values   int  // marks that stand before a value or a key
+	inLine   int  // those of them in the current line
+	widest   int  // the most of them in any line
+	isJSON   bool // it has the end of a key
+	previous byte // the last one that is no white space
 }
 
 func (c *census) Write(text []byte) (int, error) {
 	for _, b := range text {
-		if c.counts[b]++; b > ' ' {
-			c.isJSON = c.isJSON || b == ':' && c.last == '"' && c.counts['{'] > 0
-			c.last = b
+		c.counts[b]++
+		switch b {
+		case ',', '[', '{', '(', '<', ':', '=', '|', '@':
+			c.values++
+			c.inLine++
+			c.widest = max(c.widest, c.inLine)
+			c.isJSON = c.isJSON || b == ':' && c.previous == '"' && c.counts['{'] > 0
+		case '\n':
+			c.inLine = 0
+		}
+		if b > ' ' {
+			c.previous = b
 		}
 	}
 	c.size += len(text)
 	return len(text), nil
-}
-
-// values counts the marks that stand before a value or a key.
-func (c *census) values() (n int) {
-	for _, mark := range []byte(",[{(<:=|@") {
-		n += c.counts[mark]
-	}
-	return n
 }
 
 type memoryCheckKey struct{}

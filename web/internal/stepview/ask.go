@@ -198,10 +198,11 @@ func (u *Run) fillQueryOptions(p *Page) {
 
 // optionViews are the views whose values are listed.
 func (u *Run) optionViews() []engine.View {
-	const most = 100 // steps of this run
+	const mostSteps, mostCells = 100, 25_000 // on either side of this step
 	if u.long() {
 		return []engine.View{u.after} // the page is long enough
 	}
+	most := min(mostSteps, mostCells/max(1, len(u.after.Values())))
 	var all []engine.View
 	for n := max(0, u.a.Step-most); n <= min(u.trace.Len(), u.a.Step+most); n++ {
 		all = append(all, u.trace.View(n))

@@ -14,7 +14,7 @@ const (
 	LabelRun     Label = "run"     // the report's author ran it
 	LabelRead    Label = "read"    // read from code
 	LabelArgued  Label = "argued"  // follows from something else, in the report
-	LabelModel   Label = "model"   // found with this model, and in no report: nobody has run Ozone for it
+	LabelModel   Label = "model"   // found with this model, and in no report: nobody has run the real system for it
 	LabelContext Label = "context" // about files, tests or other issues: nothing that a model can show
 )
 

@@ -18,7 +18,7 @@ const (
 	GroupClient      Group = "client"
 	GroupSCM         Group = "scm"
 	GroupTask        Group = "task"
-	GroupEnvironment Group = "environment" // exists only when a setting allows it
+	GroupEnvironment Group = "environment" // crashes, restarts and the like
 )
 
 // Sign says what kind of turn an event is for the whole run, where it is one.
@@ -52,7 +52,8 @@ type EventInfo struct {
 	Component string `json:"-"`                               // where the event is shown: the action says it, or the first argument
 	Label     string `json:"label" says:"the event in words"` // without current values: "om2 flushes a batch"
 	Fair      bool   `json:"fair" says:"it cannot be left out for ever while it stays possible"`
-	Ozone     string `json:"-"` // the Ozone class and method that the action stands for
+	Function  string `json:"-"` // what the action stands for in the system's source
+	Ozone     string `json:"-"` // the same, if the action has it under this name
 	Source    string `json:"-"` // the action as its specification has it
 	Absent    string `json:"-"` // why it does not exist in this setup; empty when it does
 }

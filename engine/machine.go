@@ -85,7 +85,11 @@ type Action[S comparable] struct {
 	Fair  bool
 	Each  [][]Arg // one event for each tuple; the same in every setup
 	Label string  // "{0} flushes a batch": arguments by position
-	Ozone string  // the Ozone class and method it stands for
+	// Function is what the action stands for in the system's source, with " → " between the
+	// functions of a call chain: "backend.run → batchTxBuffered.commit".
+	Function string
+	// Ozone is another name for Function, which the reports of Ozone use.
+	Ozone string
 	// Source is the action as its specification has it; empty: nobody has given that.
 	Source string
 	// Component is where the events are shown; empty: at their first argument.
@@ -164,7 +168,8 @@ func (c *compiled[S]) add(a *Action[S], args []Arg) {
 	}
 	info := EventInfo{
 		Event: longName(a.Name, args), Code: code(a.Key, args), Action: a.Name,
-		Group: a.Group, Sign: a.Sign, Component: args[0].Name, Label: fill(a.Label, args), Fair: a.Fair, Ozone: a.Ozone, Source: a.Source,
+		Group: a.Group, Sign: a.Sign, Component: args[0].Name, Label: fill(a.Label, args), Fair: a.Fair,
+		Function: cmp.Or(a.Function, a.Ozone), Ozone: a.Ozone, Source: a.Source,
 	}
 	if a.Component != "" {
 		info.Component = a.Component

@@ -5,7 +5,7 @@ import "fmt"
 // Level is the severity of a log line.
 type Level string
 
-// The levels that the modelled lines have in Ozone.
+// The levels that the modelled lines have in the real system.
 const (
 	Debug Level = "DEBUG"
 	Info  Level = "INFO"
@@ -13,16 +13,16 @@ const (
 	Error Level = "ERROR"
 	Fatal Level = "FATAL"
 
-	// Note is no level of Ozone's: the line is the model's and stands where
-	// Ozone says nothing.
+	// Note is no level of the system's: the line is the model's and stands where
+	// the system says nothing.
 	Note Level = "NOTE"
 )
 
 // LogLine is a line that a component would write to its log in this step.
 type LogLine struct {
 	Component string `json:"component" says:"that logs it"`
-	Level     Level  `json:"level" says:"DEBUG, INFO, WARN, ERROR or FATAL; NOTE: the model says it, and Ozone logs nothing there"`
-	Class     string `json:"class" says:"that Ozone's logger is named for, without its package; empty for a note"`
+	Level     Level  `json:"level" says:"DEBUG, INFO, WARN, ERROR or FATAL; NOTE: the model says it, and the system logs nothing there"`
+	Class     string `json:"class" says:"that the logger is named for, without its package; empty for a note"`
 	Text      string `json:"text" says:"of the line"`
 }
 
@@ -63,8 +63,8 @@ type Effects struct {
 // nothing: a search passes nil.
 type Recorder struct{ effects Effects }
 
-// Log records a log line of a component, in Ozone's words: a lint looks for the
-// class, the level and the words among the anchors.
+// Log records a log line of a component, in the system's words. For a report of Ozone, a lint
+// looks for the class, the level and the words among the anchors.
 func (r *Recorder) Log(component string, level Level, class, format string, args ...any) {
 	if r == nil {
 		return
@@ -72,7 +72,7 @@ func (r *Recorder) Log(component string, level Level, class, format string, args
 	r.effects.Log = append(r.effects.Log, LogLine{component, level, class, fmt.Sprintf(format, args...)})
 }
 
-// Note records what a component does where Ozone logs nothing, in words of the
+// Note records what a component does where the system logs nothing, in words of the
 // model.
 func (r *Recorder) Note(component, format string, args ...any) {
 	if r == nil {

@@ -14,15 +14,16 @@ import (
 type Scenario struct {
 	ID       string   // "hdds-17458"
 	Issue    string   // "HDDS-17458"
-	URL      string   // where the report is
+	URL      string   // where the report is; empty: in the tracker of its system
 	Title    string   // "One log, two answers to DeleteBucket"
 	Impact   string   // one sentence: what it does to a user
 	Rests    []string // numbers of the claims that Impact rests on: they say how it is known
 	Mechanic string   // two or three sentences: how it comes about
 	Trigger  []string // what has to happen, in order, a sentence each
 	Effects  []string // what follows from it, a sentence each: impact in full
-	Area     string   // "Ozone Manager"
-	Standing Standing // what became of it in Ozone
+	System   System   // the software that has the bug; a model without one is of Ozone
+	Area     string   // the part of the system: "Ozone Manager"
+	Standing Standing // whether it is open or fixed
 	// Severity answers "How bad is it?" in a few sentences: what is harmed, what is not, and the way out.
 	Severity string
 	// Releases answers "Which releases?", and says how that is known.
@@ -111,6 +112,9 @@ type opened struct {
 func (s Scenario) Ready() (*Scenario, error) {
 	s.ready = nil // that of the scenario which it was copied from
 	s.Origin = s.inferOrigin()
+	if s.URL == "" {
+		s.URL = s.System.issueURL(s.Issue)
+	}
 	if err := s.validate(); err != nil {
 		return nil, err
 	}
@@ -297,6 +301,8 @@ type Preset struct {
 	// breaks, or that somebody would expect it to break.
 	Headline string
 	Role     PresetRole // whether it shows a known limit of the patch
+	// FoundIn says where a known limit is described, if that is not the report: "pull request 14733".
+	FoundIn string
 }
 
 // OursWords say of a preset that it is Ours, wherever presets are listed.

@@ -84,7 +84,7 @@ type Cell struct {
 	Derived bool         // follows from other cells; shown as an explanation
 	Ahead   bool         // what would come of an event now; a challenge does not show it
 	Tally   bool         // a counter, no state
-	Pinned  bool         // shown first, and never folded away
+	Pinned  bool         // named first when it changes; without a Scene, also shown on a phone and on a card
 	Telling bool         // the value says what it is without the label: an answer, a status
 }
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine"
 	"interleave/engine/anchor"
+	"interleave/engine/systems"
 )
 
 // TestAnchorsShown: the page about a report has a row for each place of Ozone's
@@ -15,14 +15,14 @@ import (
 func TestAnchorsShown(t *testing.T) {
 	home := text(read(t, "/"))
 	for _, s := range listed() {
-		if !strings.Contains(home, s.Standing.String()) {
-			t.Errorf("%s: its card does not say that the report is %s", s.ID, s.Standing)
+		if !strings.Contains(home, systems.Standing(s)) {
+			t.Errorf("%s: its card does not say that the report is %s", s.ID, systems.Standing(s))
 		}
 		page := read(t, "/s/"+s.ID+"/about")
 		_, table, _ := strings.Cut(page, `<details id="source"`)
 		table, _, _ = strings.Cut(table, "</details>")
 		all, err := anchor.Of(s.Anchors)
-		if len(all) == 0 && (s.Draft || s.Standing == (engine.Standing{})) { // not Ozone's
+		if len(all) == 0 && (s.Draft || !systems.IsOzone(s)) {
 			continue
 		}
 		if err != nil || len(all) == 0 {
@@ -42,8 +42,8 @@ func TestAnchorsShown(t *testing.T) {
 				}
 			}
 		}
-		if !strings.Contains(text(page), s.Issue+", "+s.Standing.String()) {
-			t.Errorf("%s: the page does not say that the report is %s", s.ID, s.Standing)
+		if !strings.Contains(text(page), s.Issue+", "+systems.Standing(s)) {
+			t.Errorf("%s: the page does not say that the report is %s", s.ID, systems.Standing(s))
 		}
 	}
 }

@@ -15,7 +15,7 @@ import (
 // TestHelp: the help page has every term that a chapter may lead to, every part
 // of an address, and the commands that the program has given.
 func TestHelp(t *testing.T) {
-	h := start(t, web.Config{
+	h := start(t, web.Config{Scenarios: listed(),
 		Manual: web.Manual{Commands: []web.Command{{Use: "viz nothing", Says: "Do nothing", Flags: []web.Flag{{Name: "--well", Says: "do it well"}}}}}})
 	page := body(t, get(h, "/help"))
 	for _, term := range terms.All() {

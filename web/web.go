@@ -53,6 +53,8 @@ type Config struct {
 	TakesFiles bool           // whether visitors may open traces of other tools
 	Patience   int            // factor for the time that a page may search, for tests under load; 0: 1
 
+	// Program begins the commands that pages offer, such as "go run .". Empty means "viz".
+	Program string
 	// LocalFiles restricts uploads and opened files to requests whose Host is a loopback name or address.
 	LocalFiles bool
 	// FileMemory is the memory for reading and caching opened files, in bytes. Zero means DefaultFileMemory.
@@ -134,6 +136,7 @@ func New(c Config) *Site {
 	}
 	s.Places = places.New(s.prefix, c.Scenarios, failureLog.Record)
 	s.Places.Build = c.Build
+	s.Places.Executable = cmp.Or(c.Program, s.Places.Executable)
 	if c.Files != nil {
 		s.Places.Files = *c.Files
 	}

@@ -165,6 +165,11 @@ func linkIn(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 		return p, ok
 	}
 	text, fragment, _ := strings.Cut(text, "#")
+	for _, s := range all {
+		if s.URL != "" && text == s.URL { // the report itself
+			return Pasted{Path: "/s/" + s.ID}, true
+		}
+	}
 	var taken []Taken
 	if plain := ampersands(text); plain != text {
 		text, taken = plain, append(taken, TakenCodes)
@@ -181,7 +186,7 @@ func linkIn(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 		query, taken = plain, append(taken, TakenCodes)
 	}
 	if !strings.Contains(path, "://") && !strings.HasPrefix(path, "/") {
-		if id, rest, _ := strings.Cut(path, "/"); isIssue(id) {
+		if id, rest, _ := strings.Cut(path, "/"); isIssue(id) || engine.Find(all, strings.ToLower(id)) != nil {
 			path = "/s/" + id
 			if rest != "" {
 				path += "/" + rest

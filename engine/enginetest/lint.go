@@ -3,6 +3,8 @@
 package enginetest
 
 import (
+	"cmp"
+	"fmt"
 	"reflect"
 	"regexp"
 	"slices"
@@ -11,10 +13,12 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/systems"
 )
 
 var (
 	keyForm   = regexp.MustCompile(`^[a-z0-9-]+$`)
+	notInKey  = regexp.MustCompile(`[^a-z0-9]+`)
 	codeForm  = regexp.MustCompile(`^[a-z]{1,2}[0-9][a-z0-9]*(-[a-z0-9]+)*$`)
 	eventForm = regexp.MustCompile(`^[a-z0-9-]+(:[a-z0-9-]+)+$`)
 )
@@ -47,7 +51,9 @@ func Lint(t *testing.T, s *engine.Scenario) {
 			t.Errorf("setup %s: %v", n.Name, err)
 			continue
 		}
-		lintSameEvents(t, n.Name, m, s.Build(setup))
+		if fault := otherEvents(m, s.Build(setup)); fault != "" {
+			t.Errorf("setup %s: %s", n.Name, fault)
+		}
 		lintState(t, n.Name, reflect.TypeOf(s.Build(setup).Start()))
 		lintView(t, n.Name, s.Build(setup))
 	}
@@ -56,8 +62,8 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	}
 }
 
-// lintStanding checks that a report says whether it is open in Ozone, and at which commit
-// somebody looked. Only reports of Ozone need that.
+// lintStanding checks that a report says how its impact is known, whether it is open, and at which
+// commit somebody looked. Only issues of Ozone must have a standing.
 func lintStanding(t *testing.T, s *engine.Scenario) {
 	t.Helper()
 	if len(s.Claims) > 0 && len(s.Rests) == 0 {
@@ -71,8 +77,8 @@ func lintStanding(t *testing.T, s *engine.Scenario) {
 	if s.Standing == (engine.Standing{}) && !ozoneIssue.MatchString(s.Issue) {
 		return // a protocol of somebody else
 	}
-	if !standingForm.MatchString(s.Standing.String()) {
-		t.Errorf("%s: %q does not say at which commit of Ozone the report is open, or which one fixes it", s.ID, s.Standing)
+	if !standingForm.MatchString(s.Standing.In("SYSTEM")) {
+		t.Errorf("%s: %q does not say at which commit the report is open, or which one fixes it: give Standing a Commit of 8 hex digits and its Date", s.ID, systems.Standing(s))
 	}
 	if s.Standing.Release != "" && !s.Standing.Fixed {
 		t.Errorf("%s: it is open and yet in release %s", s.ID, s.Standing.Release)
@@ -81,19 +87,15 @@ func lintStanding(t *testing.T, s *engine.Scenario) {
 
 var ozoneIssue = regexp.MustCompile(`^(HDDS|RATIS)-[0-9]+$`)
 
-var standingForm = regexp.MustCompile(`^(open at|fixed by) Ozone [0-9a-f]{8} \(20\d\d-[01]\d-[0-3]\d\)(, in no release yet|, in release \d+\.\d+\.\d+|, before any release had the bug|, fixed later by apache/ozone#\d+)?$`)
+var standingForm = regexp.MustCompile(`^(open at|fixed by) SYSTEM [0-9a-f]{8} \(20\d\d-[01]\d-[0-3]\d\)(, in no release yet|, in release \S+|, before any release had the bug|, fixed later by \S+)?$`)
 
 func lintKeys(t *testing.T, s *engine.Scenario) {
 	t.Helper()
-	formed := func(what, key string) {
-		if !keyForm.MatchString(key) {
-			t.Errorf("%s: %s %q is not of [a-z0-9-]", s.ID, what, key)
-		}
+	for _, fault := range malformedKeys(s) {
+		t.Errorf("%s: %s", s.ID, fault)
 	}
 	for _, c := range s.Choosable() {
-		formed("switch", c.Key)
 		for _, o := range c.Choices {
-			formed("choice of "+c.Key, o.Key)
 			if o.Title == "" {
 				t.Errorf("%s: choice %s of %s has no title", s.ID, o.Key, c.Key)
 			}
@@ -103,12 +105,31 @@ func lintKeys(t *testing.T, s *engine.Scenario) {
 	if len(s.Setups) > mostRows {
 		t.Errorf("%s declares %d setups, at most %d", s.ID, len(s.Setups), mostRows)
 	}
+}
+
+// malformedKeys describes each key that cannot be part of a link once, with one that can.
+func malformedKeys(s *engine.Scenario) []string {
+	var faults []string
+	check := func(what, key string) {
+		better := strings.Trim(notInKey.ReplaceAllString(strings.ToLower(key), "-"), "-")
+		fault := fmt.Sprintf("the %s %q is part of links, so it may have only a-z, 0-9 and hyphens: call it %q", what, key, cmp.Or(better, what))
+		if !keyForm.MatchString(key) && !slices.Contains(faults, fault) {
+			faults = append(faults, fault)
+		}
+	}
+	for _, c := range s.Choosable() {
+		check("switch", c.Key)
+		for _, o := range c.Choices {
+			check("choice", o.Key)
+		}
+	}
 	for _, n := range s.Setups {
-		formed("setup", n.Name)
+		check("setup", n.Name)
 	}
 	for _, p := range s.Presets {
-		formed("preset", p.Name)
+		check("preset", p.Name)
 	}
+	return faults
 }
 
 // lintReachable: no search for a point of no return leaves out a property.
@@ -149,18 +170,18 @@ func lintEvents(t *testing.T, s *engine.Scenario, m engine.Machine) {
 	}
 }
 
-// lintSameEvents: a schedule must mean the same in every setup.
-func lintSameEvents(t *testing.T, setup string, a, b engine.Machine) {
-	t.Helper()
-	if len(a.Events()) != len(b.Events()) {
-		t.Errorf("setup %s has %d events, the default %d", setup, len(b.Events()), len(a.Events()))
-		return
+// otherEvents says how the events of a setup differ from those of the default one, or returns "".
+func otherEvents(standard, m engine.Machine) string {
+	const remedy = ". A schedule must mean the same in every setup: declare all events in each, in the same order, and switch some off with Action.Absent"
+	if len(standard.Events()) != len(m.Events()) {
+		return fmt.Sprintf("it has %d events, and the default has %d", len(m.Events()), len(standard.Events())) + remedy
 	}
-	for i, e := range a.Events() {
-		if o := b.Events()[i]; o.Event != e.Event || o.Code != e.Code {
-			t.Errorf("setup %s: event %d is %s, in the default %s", setup, i, o.Event, e.Event)
+	for i, e := range standard.Events() {
+		if o := m.Events()[i]; o.Event != e.Event || o.Code != e.Code {
+			return fmt.Sprintf("event %d is %s, and in the default it is %s", i, o.Event, e.Event) + remedy
 		}
 	}
+	return ""
 }
 
 // lintState: a state is made of integers and booleans. Then == and its memory

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/ozone/terms"
+	"interleave/engine/systems"
 	"interleave/engine/walk"
 )
 
@@ -60,8 +60,8 @@ func quote(text string) string { return engine.Quote(strings.Join(strings.Fields
 // narration reports terms that do not exist, HTML, and values that are not shown.
 func (l *linter) narration(p walk.Part, on screen) {
 	for _, m := range termForm.FindAllStringSubmatch(p.Text, -1) {
-		if _, ok := terms.Find(m[1]); !ok {
-			l.fault(m[0], "the glossary has no [[%s]]: write it without brackets", m[1])
+		if _, ok := systems.Of(p.At.Scenario).Term(m[1]); !ok {
+			l.fault(m[0], "the glossary has no [[%s]]: add it to the Glossary of the scenario's System, or write it without brackets", m[1])
 		}
 	}
 	if i := strings.IndexAny(p.Text, "<>"); i >= 0 {
@@ -134,6 +134,11 @@ func newScreen(p walk.Part) screen {
 	}
 	for _, m := range termForm.FindAllStringSubmatch(p.Text, -1) {
 		addWords(on.shown, m[1])
+	}
+	for _, term := range systems.Of(p.At.Scenario).Glossary {
+		if capitals.MatchString(term.Name) { // an abbreviation, not a value
+			on.shown[term.Name] = true
+		}
 	}
 	addWords(on.shown, stageText(p))
 	return on

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/sentences"
 	"interleave/engine/walk"
 )
 
@@ -103,11 +104,11 @@ func (l *linter) size(w *walk.Walk) {
 		}
 	}
 	if n := w.Main(); n < fewestChapters {
-		l.fault("", "the main part has %d chapters: write at least %d", n, fewestChapters)
+		l.fault("", "the main part has %s: write at least %d", sentences.Count(n, "chapter", "chapters"), fewestChapters)
 	}
 	l.order(w)
 	if asks < fewestQuestions {
-		l.fault("", "there are %d questions: write at least %d", asks, fewestQuestions)
+		l.fault("", "it has %s: write at least %d", sentences.Count(asks, "question", "questions"), fewestQuestions)
 	}
 	if claims > 0 && claims < len(w.Chapters) {
 		l.fault("", "%d of %d chapters show claims: add {{claims …}} to the others, or remove all", claims, len(w.Chapters))

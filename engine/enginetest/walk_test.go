@@ -95,7 +95,7 @@ func TestWalkSize(t *testing.T) {
 		t.Errorf("want a fault about the chapter without claims, got\n%s", got)
 	}
 	few := strings.Join(faults(t, false, sound, plain, rename(plain, "C")), "\n")
-	for _, says := range []string{"the main part has 3 chapters: write at least 5", "there are 1 questions: write at least 2"} {
+	for _, says := range []string{"the main part has 3 chapters: write at least 5", "it has 1 question: write at least 2"} {
 		if !strings.Contains(few, says) {
 			t.Errorf("want a fault with %q, got:\n%s", says, few)
 		}

@@ -10,7 +10,7 @@ import (
 // Head is what a file for programs says of its run: enough to replay it.
 type Head struct {
 	Revision int             `json:"revision" says:"of the model; it changes when an old link would show another state"`
-	Scenario string          `json:"scenario" says:"id of the report, hdds-17458"`
+	Scenario string          `json:"scenario" says:"id of the report"`
 	Setup    runjson.Picks   `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Second   runjson.Picks   `json:"beside,omitempty" says:"setup of the second run, like setup; absent when there is one run"`
 	Status   analysis.Status `json:"status" says:"of the run: violated, clean, or unchecked if there are no rules"`

@@ -11,6 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
+	"interleave/engine/systems"
 )
 
 // Source is what there is to write: the whole schedule of an address, and its step as the
@@ -42,10 +43,18 @@ func Formats() []Format {
 		{"shiviz", "ShiViz log", ".shiviz.log", plain, shiviz},
 		{"svg", "Space-time diagram, SVG", ".svg", "image/svg+xml", picture},
 		{"html", "A page that needs no server", ".html", "text/html; charset=utf-8", html},
-		{"repro", "What a test on a MiniOzoneCluster does", ".repro.txt", plain, repro},
+		{"repro", "Test plan", ".repro.txt", plain, repro},
 		{"itf", "ITF trace, as of Apalache", ".itf.json", "application/json", itf},
 		{"json", "JSON", ".json", "application/json", document},
 	}
+}
+
+// TitleFor returns the title of the format in the menu of a scenario.
+func (f Format) TitleFor(s *engine.Scenario) string {
+	if f.Name == "repro" {
+		return "What a test on " + systems.Of(s).TestBed + " does"
+	}
+	return f.Title
 }
 
 // Find gives the format of a name. The error is one sentence that lists those that there

@@ -10,11 +10,11 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/anchor"
 	"interleave/engine/compare"
+	"interleave/engine/systems"
 )
 
-// repro is what a test on a MiniOzoneCluster has to hold, let go on and observe, so that
-// the events come in the order of the run, up to the one that breaks what it asserts. Each
-// class and method is one of the scenario's anchors.
+// repro returns what a test on the real system has to hold, release and observe, so that the
+// events come in the order of the run, up to the one that breaks what it asserts.
 func repro(r *run) string {
 	if r.at.Scenario.FromFile() {
 		return fileRepro(r)
@@ -23,9 +23,9 @@ func repro(r *run) string {
 	if err != nil {
 		panic(fmt.Errorf("anchors of %s: %w", r.at.Scenario.ID, err)) // a lint reads them
 	}
-	h, end := hooks(named), r.assertionStep()
+	h, end := hooks{systems.Of(r.at.Scenario), named}, r.assertionStep()
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s\nA test on a MiniOzoneCluster, setup %s: %d events, one after the other.\n", r.title(), r.at.Setup.Words(), end)
+	fmt.Fprintf(&b, "%s\nA test on %s, setup %s: %d events, one after the other.\n", r.title(), h.system.TestBed, r.at.Setup.Words(), end)
 	if end < r.Trace.Len() {
 		fmt.Fprintf(&b, "The %d events behind them are left out: the assertion is due here.\n", r.Trace.Len()-end)
 	}
@@ -55,14 +55,29 @@ func (r *run) assertionStep() int {
 	return r.Trace.Len()
 }
 
-// hooks are the places of Ozone's source at which a test can get hold of an event.
-type hooks []anchor.Anchor
+// hooks are the places of a system's source at which a test can get hold of an event. They are the
+// scenario's anchors, or without any the functions that its actions name.
+type hooks struct {
+	system  engine.System
+	anchors []anchor.Anchor
+}
+
+// file returns where a place is, or "" if that is unknown.
+func (h hooks) file(place string) string {
+	if i := slices.IndexFunc(h.anchors, func(a anchor.Anchor) bool { return a.Name == place }); i >= 0 {
+		return h.anchors[i].File
+	}
+	return h.system.Sources[place]
+}
 
 // of are the places behind an event, in the order in which it passes them.
 func (h hooks) of(e engine.EventInfo) []string {
 	var places []string
-	for mention := range strings.SplitSeq(e.Ozone, " → ") {
-		for _, a := range h {
+	for mention := range strings.SplitSeq(e.Function, " → ") {
+		if len(h.anchors) == 0 && mention != "" {
+			places = append(places, mention)
+		}
+		for _, a := range h.anchors {
 			if slices.Contains(a.Uses, anchor.Use{Kind: anchor.Event, Name: e.Action}) && a.Names(mention) && !slices.Contains(places, a.Name) {
 				places = append(places, a.Name)
 			}
@@ -90,8 +105,7 @@ func (h hooks) held(s *engine.Scenario, t engine.Trace, end int) [][]string {
 		if !there {
 			i = len(rows)
 			at[places[0]] = i
-			file := slices.IndexFunc(h, func(a anchor.Anchor) bool { return a.Name == places[0] })
-			rows = append(rows, []string{places[0], "", h[file].File})
+			rows = append(rows, []string{places[0], "", h.file(places[0])})
 		}
 		if name := s.TitleOf(e.Component); !slices.Contains(strings.Fields(rows[i][1]), name) {
 			rows[i][1] = strings.TrimSpace(rows[i][1] + " " + name)
@@ -110,19 +124,19 @@ func (h hooks) does(e engine.EventInfo, on string, happens bool) string {
 	case !happens:
 		return "nothing to do: it cannot happen here"
 	case places == "":
-		return "no hook: no method of Ozone stands for it, and the test brings it about from outside"
+		return "no hook: no method of " + h.system.Name + " stands for it, and the test brings it about from outside"
 	case called(e):
 		return "call " + places + " on " + on
 	}
 	return "release " + places + " on " + on
 }
 
-// shows is by what a step can be seen: the lines that Ozone logs, each with the method
+// shows is by what a step can be seen: the lines that the system logs, each with the method
 // that logs it, or else what has another value after it.
 func (h hooks) shows(s *engine.Scenario, t engine.Trace, n int) []string {
 	var lines []string
 	for _, l := range t.Steps[n].Effects.Log {
-		for _, a := range h {
+		for _, a := range h.anchors {
 			if slices.ContainsFunc(a.Uses, func(u anchor.Use) bool { return u.Logs(l.Class, string(l.Level), l.Text) }) {
 				lines = append(lines, fmt.Sprintf("the log line of %s: %s", a.Name, s.Written(l)))
 				break

@@ -15,7 +15,7 @@ import (
 var place = regexp.MustCompile(`(?m)^ +(?:release|call) (.+) on \S+$|^ +observe the log line of ([^:]+): `)
 
 // TestRepro: the plan has every event up to the one that breaks what the preset is about,
-// every place in it is one that viz anchors has, and an event without one says so.
+// every place in it is an anchor or has a link to the source, and an event without one says so.
 func TestRepro(t *testing.T) {
 	eachReport(t, func(t *testing.T, a address.Address, trace engine.Trace) {
 		all, err := anchor.Of(a.Scenario.Anchors)
@@ -25,6 +25,9 @@ func TestRepro(t *testing.T) {
 		named := map[string]bool{}
 		for _, one := range all {
 			named[one.Name], named[one.Name+" in "+one.File] = true, true
+		}
+		for name, link := range a.Scenario.System.Sources {
+			named[name], named[name+" in "+link] = true, true
 		}
 		plan := file(t, "repro", a).Content
 		_, held, _ := strings.Cut(plan, "releases it:\n")
@@ -50,9 +53,9 @@ func TestRepro(t *testing.T) {
 			e := trace.Event(n)
 			_, does, ok := strings.Cut(plan, fmt.Sprintf("%*d  %s\n", len(fmt.Sprint(end)), n, trace.Words(n).Sentence))
 			does, _, _ = strings.Cut(does, "\n")
-			hooked := strings.HasSuffix(does, " on "+a.Scenario.TitleOf(e.Component)) && strings.Contains(does, e.Ozone[strings.LastIndexByte(e.Ozone, '.')+1:])
-			if !ok || hooked != (e.Ozone != "") || !hooked && !strings.Contains(does, "no hook: ") {
-				t.Errorf("of step %d, %s, it says %q", n, e.Ozone, does)
+			hooked := strings.HasSuffix(does, " on "+a.Scenario.TitleOf(e.Component)) && strings.Contains(does, e.Function[strings.LastIndexAny(e.Function, ". ")+1:])
+			if !ok || hooked != (e.Function != "") || !hooked && !strings.Contains(does, "no hook: ") {
+				t.Errorf("of step %d, %s, it says %q", n, e.Function, does)
 			}
 		}
 		if strings.Contains(plan, fmt.Sprintf("\n%d  ", end+1)) || !strings.Contains(plan, "\n  fails: "+reason+"\n") {

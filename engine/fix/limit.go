@@ -1,6 +1,7 @@
 package fix
 
 import (
+	"cmp"
 	"slices"
 
 	"interleave/engine"
@@ -19,7 +20,8 @@ type Open struct {
 	Schedule engine.Schedule // from a search
 	Shipped  engine.Setup    // the same settings without the patch
 	Origin   Origin
-	Ours     bool // the model found it, and the report does not have it
+	Ours     bool   // the model found it, and the report does not have it
+	FoundIn  string // where it is described, if not in the report
 }
 
 // Origin says whether a limit exists without the patch, too.
@@ -43,7 +45,7 @@ func (o Open) Source() string {
 	if o.Ours {
 		return engine.OursWords
 	}
-	return "in the report"
+	return "in " + cmp.Or(o.FoundIn, "the report")
 }
 
 // limit is a preset that is meant to show a limit, with what its replays show.
@@ -84,7 +86,7 @@ func (l limit) isConfirmed(found Found) Answer {
 func (l limit) describe(found Found) Open {
 	return Open{
 		Says: sentences.Sentence(l.preset.Title), Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
-		Shipped: l.shipped, Origin: originOf(l.breaksShipped, found, l.shipped, l.preset.Headline), Ours: l.preset.Ours,
+		Shipped: l.shipped, Origin: originOf(l.breaksShipped, found, l.shipped, l.preset.Headline), Ours: l.preset.Ours, FoundIn: l.preset.FoundIn,
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 // Run is a run up to the step that an address shows. The tag "says" is the
 // description of a key on the help page.
 type Run struct {
-	Scenario string          `json:"scenario" says:"id of the report, hdds-17458"`
+	Scenario string          `json:"scenario" says:"id of the report"`
 	Setup    Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name     *string         `json:"name" says:"name of the setup; null when it has none"`
 	Status   analysis.Status `json:"status" says:"of the whole run, with the steps ahead: violated, clean, or unchecked if there are no rules"`

@@ -9,8 +9,8 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/ozone/terms"
 	"interleave/engine/scene"
+	"interleave/engine/systems"
 )
 
 // Stage is one step of a run, ready to be rendered.
@@ -124,10 +124,10 @@ func (s *Stage) Render(o Options) templ.Component {
 }
 
 // Define returns the glossary's sentence for a term of a scenario, or "".
-func Define(_ *engine.Scenario, term string) string {
+func Define(s *engine.Scenario, term string) string {
 	if term == "" {
 		return ""
 	}
-	found, _ := terms.Find(term)
+	found, _ := systems.Of(s).Term(term)
 	return found.Means
 }

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
+	"interleave/engine/systems"
 	"interleave/scenarios/kit"
 )
 
@@ -17,7 +18,7 @@ var files embed.FS
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-13086", Issue: "HDDS-13086", Revision: 1,
-		URL:      "https://issues.apache.org/jira/browse/HDDS-13086",
+		System:   systems.Ozone(),
 		Area:     "Datanode",
 		Standing: engine.Standing{Commit: "08c565a3", Date: "2025-08-06", Fixed: true, Release: "2.1.0", Unreleased: true},
 		Title:    "One container is reconciled twice at once",

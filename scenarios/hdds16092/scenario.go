@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
+	"interleave/engine/systems"
 	"interleave/scenarios/kit"
 )
 
@@ -20,7 +21,7 @@ var files embed.FS
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-16092", Issue: "HDDS-16092", Revision: 2,
-		URL:      "https://issues.apache.org/jira/browse/HDDS-16092",
+		System:   systems.Ozone(),
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23", Later: "apache/ozone#10953"},
 		Title:    "An Ozone Manager cannot restart",

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
+	"interleave/engine/systems"
 	"interleave/scenarios/kit"
 )
 
@@ -19,7 +20,7 @@ var files embed.FS
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-16804", Issue: "HDDS-16804", Revision: 1,
-		URL:      "https://issues.apache.org/jira/browse/HDDS-16804",
+		System:   systems.Ozone(),
 		Area:     "Datanode",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "The new leader's command is lost",

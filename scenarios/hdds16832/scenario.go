@@ -12,6 +12,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/ozone/ha"
 	"interleave/engine/ozone/raft"
+	"interleave/engine/systems"
 	"interleave/scenarios/kit"
 )
 
@@ -22,7 +23,7 @@ var files embed.FS
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-16832", Issue: "HDDS-16832", Revision: 2,
-		URL:      "https://issues.apache.org/jira/browse/HDDS-16832",
+		System:   systems.Ozone(),
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "An OM cannot catch up",

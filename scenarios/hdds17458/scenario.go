@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
+	"interleave/engine/systems"
 	"interleave/scenarios/kit"
 )
 
@@ -19,7 +20,7 @@ var files embed.FS
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-17458", Issue: "HDDS-17458", Revision: 1,
-		URL:      "https://issues.apache.org/jira/browse/HDDS-17458",
+		System:   systems.Ozone(),
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "A deleted bucket comes back",

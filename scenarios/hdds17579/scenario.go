@@ -10,6 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/ozone/om"
 	"interleave/engine/ozone/raft"
+	"interleave/engine/systems"
 	"interleave/scenarios/kit"
 )
 
@@ -20,7 +21,7 @@ var files embed.FS
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-17579", Issue: "HDDS-17579", Revision: 3,
-		URL:      "https://issues.apache.org/jira/browse/HDDS-17579",
+		System:   systems.Ozone(),
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "An acknowledged write is missing",

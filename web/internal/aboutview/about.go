@@ -3,6 +3,7 @@ package aboutview
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -41,6 +42,31 @@ func (v View) anchors() []anchor.Anchor {
 	all, err := anchor.Of(v.Scenario.Anchors)
 	if err != nil {
 		panic(err) // a test of the scenario reads them
+	}
+	return all
+}
+
+// function is a place in the source, with the actions that stand for it.
+type function struct {
+	name    string
+	actions []string
+}
+
+// functions returns the places in the source that the actions name, in their order.
+func (v View) functions() []function {
+	var all []function
+	for _, e := range v.Scenario.Events() {
+		if e.Function == "" {
+			continue
+		}
+		for name := range strings.SplitSeq(e.Function, " → ") {
+			i := slices.IndexFunc(all, func(f function) bool { return f.name == name })
+			if i < 0 {
+				all = append(all, function{name, []string{e.Action}})
+			} else if !slices.Contains(all[i].actions, e.Action) {
+				all[i].actions = append(all[i].actions, e.Action)
+			}
+		}
 	}
 	return all
 }

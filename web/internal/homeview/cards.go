@@ -19,8 +19,22 @@ type reportCard struct {
 	isEarlier bool // a result is from an earlier search
 }
 
-func hasEarlierResult(all []reportCard) bool {
-	return slices.ContainsFunc(all, func(c reportCard) bool { return c.isEarlier })
+// section has the cards of one system.
+type section struct {
+	engine.System
+	cards []reportCard
+}
+
+func (s section) hasEarlierResult() bool {
+	return slices.ContainsFunc(s.cards, func(c reportCard) bool { return c.isEarlier })
+}
+
+// pageTitle names the first system.
+func pageTitle(sections []section) string {
+	if len(sections) == 0 {
+		return "Interleave: bugs, one step at a time"
+	}
+	return "Interleave: bugs of " + sections[0].Title + ", one step at a time"
 }
 
 // newcomerReport returns the report for newcomers: the one with the shortest way in, or else any that
@@ -35,10 +49,14 @@ func (h *Handler) newcomerReport() *engine.Scenario {
 	return nil
 }
 
-func (h *Handler) newCard(sc *engine.Scenario) reportCard {
+// newCard returns the card of a report. It calls search for a setup without a result.
+func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 	c := reportCard{Scenario: sc, picture: h.drawings().cards[sc.ID]}
 	c.signs = h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
 		snap := h.Results.SearchStatus(u)
+		if snap.Stage == results.Pending {
+			return search(u)
+		}
 		c.isEarlier = c.isEarlier || snap.Stage == results.Stale
 		return snap.Result, snap.Stage.HasResult()
 	}).Signs()

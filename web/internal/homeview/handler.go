@@ -2,14 +2,21 @@
 package homeview
 
 import (
+	"context"
 	"net/http"
 	"sync"
+	"time"
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/explore"
+	"interleave/engine/systems"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/results"
 )
+
+// firstSearchWait is how long the start page waits for reports that have no stored results.
+const firstSearchWait = 500 * time.Millisecond
 
 // Handler serves both pages.
 type Handler struct {
@@ -27,13 +34,23 @@ func NewHandler(env *httpx.Env, found *results.Results) *Handler {
 
 // HandleHome responds with the start page.
 func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
-	f := h.Frame("Interleave: bugs of Apache Ozone, one step at a time", "start.css")
-	f.Here = h.PrintedURL(r, h.Path("/"))
-	var cards []reportCard
-	for _, sc := range h.Catalog.Reports {
-		cards = append(cards, h.newCard(sc))
+	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(firstSearchWait))
+	defer cancel()
+	search := func(u engine.Setup) (explore.Result, bool) {
+		result, ok := h.Results.Wait(ctx, results.QuickKey(u))
+		return result, ok && result.Complete
 	}
-	h.Render(w, r, http.StatusOK, h.startPage(f, cards))
+	var sections []section
+	for _, g := range systems.Groups(h.Catalog.Reports) {
+		s := section{System: g.System}
+		for _, sc := range g.Reports {
+			s.cards = append(s.cards, h.newCard(sc, search))
+		}
+		sections = append(sections, s)
+	}
+	f := h.Frame(pageTitle(sections), "start.css")
+	f.Here = h.PrintedURL(r, h.Path("/"))
+	h.Render(w, r, http.StatusOK, h.startPage(f, sections))
 }
 
 // HandleTeach responds with the page that begins a class.

@@ -62,7 +62,7 @@ func (e *Env) ShareCommand(r *http.Request) string {
 		return ""
 	}
 	_, port, _ := net.SplitHostPort(host)
-	return "viz serve --addr 0.0.0.0:" + port
+	return e.Executable + " serve --addr 0.0.0.0:" + port
 }
 
 // isLoopback reports whether a host, with or without a port, is a loopback address.

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/address"
 )
 
@@ -43,7 +44,7 @@ func (h *Handler) ParseLink(r *http.Request, text string) (to Target, err error)
 	defer release()
 	p, ok := address.Paste(h.Catalog.Candidates(text), text)
 	if !ok {
-		return to, &address.Fault{Kind: address.Malformed, Sentence: "This is no link of Interleave. A link looks like /s/hdds-17458?p=report or /l/4k0w2m9."}
+		return to, &address.Fault{Kind: address.Malformed, Sentence: "This is no link of Interleave. A link looks like /s/" + exampleID(h.Catalog.Reports) + "?p=report or /l/4k0w2m9."}
 	}
 	to.Taken = p.Taken
 	page, isScenario := strings.CutPrefix(p.Path, "/s/")
@@ -71,4 +72,12 @@ func (h *Handler) ParseLink(r *http.Request, text string) (to Target, err error)
 		to.other += "#" + p.Fragment
 	}
 	return to, err
+}
+
+// exampleID returns the ID of a report, for an example of a link.
+func exampleID(reports []*engine.Scenario) string {
+	if len(reports) == 0 {
+		return "REPORT"
+	}
+	return reports[0].ID
 }

@@ -21,9 +21,12 @@ import (
 // Places builds the URLs of a server. Its exported methods are also methods of web.Site, so their
 // names and signatures must stay.
 type Places struct {
-	Build  string        // tells the program from another build
-	Files  static.Assets // that pages load
-	prefix string        // path under which visitors reach it, without its last slash
+	Build string        // tells the program from another build
+	Files static.Assets // that pages load
+	// Executable is what a reader types to run this program.
+	Executable string
+
+	prefix string // path under which visitors reach it, without its last slash
 	starts map[presetKey]address.Address
 	runs   map[string][]page.MenuGroup // by scenario id
 	walks  map[string]walk.Contents    // by scenario id; without chapters: its file cannot be read
@@ -31,7 +34,7 @@ type Places struct {
 
 // New works out where presets are opened. It calls note when a model fails on the way.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Files: static.Load(), starts: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
+	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), starts: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error

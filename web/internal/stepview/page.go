@@ -102,8 +102,8 @@ func (u *Run) Share(link string, short page.ShortForm) page.Share {
 		s.Command = u.command()
 	}
 	for _, e := range export.Formats() {
-		if e.Name != "repro" || !s.OfFile { // that is a test of Ozone
-			s.Formats = append(s.Formats, page.Option{Value: e.Name, Label: e.Title})
+		if e.Name != "repro" || !s.OfFile { // a file names no code to test
+			s.Formats = append(s.Formats, page.Option{Value: e.Name, Label: e.TitleFor(u.a.Scenario)})
 		}
 	}
 	return s
@@ -111,7 +111,7 @@ func (u *Run) Share(link string, short page.ShortForm) page.Share {
 
 // command prints the state in a terminal.
 func (u *Run) command() string {
-	words := []string{"viz step", u.a.Scenario.ID}
+	words := []string{u.places.Executable, "step", u.a.Scenario.ID}
 	events := u.a.Schedule[:u.a.Step]
 	preset, _ := u.places.Preset(u.a.Scenario, u.a.Preset)
 	switch {

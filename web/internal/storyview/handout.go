@@ -5,7 +5,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/ozone/terms"
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
 )
@@ -54,7 +53,7 @@ func (h Handout) minutes() int {
 }
 
 // terms returns the words of the glossary that the chapters use, each once.
-func (h Handout) terms() (all []terms.Term) {
+func (h Handout) terms() (all []engine.Term) {
 	for _, l := range h.lessons() {
 		for _, t := range l.terms() {
 			if !slices.Contains(all, t) {

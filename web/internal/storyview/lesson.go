@@ -5,8 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/ozone/terms"
+	"interleave/engine/systems"
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
 )
@@ -181,7 +182,7 @@ func (l lesson) exitLinks() []page.NavLink {
 }
 
 // terms returns the words of the glossary that the chapter uses, each once.
-func (l lesson) terms() (all []terms.Term) {
+func (l lesson) terms() (all []engine.Term) {
 	text := l.Before.Text + l.Shown.Text
 	if l.Move != nil {
 		text += l.Move.Text
@@ -194,7 +195,7 @@ func (l lesson) terms() (all []terms.Term) {
 	}
 	for _, mark := range placeholders.FindAllStringSubmatch(text, -1) {
 		name, _, _ := strings.Cut(mark[2], "|")
-		if t, ok := terms.Find(name); ok && !slices.Contains(all, t) {
+		if t, ok := systems.Of(l.at.Scenario).Term(name); ok && !slices.Contains(all, t) {
 			all = append(all, t)
 		}
 	}

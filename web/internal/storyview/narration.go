@@ -9,7 +9,7 @@ import (
 
 	"github.com/yuin/goldmark"
 
-	"interleave/engine/ozone/terms"
+	"interleave/engine/systems"
 	"interleave/engine/walk"
 )
 
@@ -72,7 +72,7 @@ func (l lesson) renderTerm(mark string) string {
 	if !ok {
 		word = name
 	}
-	t, known := terms.Find(name)
+	t, known := systems.Of(l.at.Scenario).Term(name)
 	word = html.EscapeString(word)
 	switch {
 	case !known:

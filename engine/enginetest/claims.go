@@ -1,0 +1,50 @@
+package enginetest
+
+import (
+	"os"
+	"slices"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/ledger"
+)
+
+// Claims checks each claim of a scenario with [Claim]. With -update it instead writes the answers
+// of the model into file, which is the scenario's claims.txt.
+func Claims(t *testing.T, s *engine.Scenario, file string) {
+	t.Helper()
+	claims, search := slices.Clone(s.Claims), ledger.Once()
+	for i, c := range claims {
+		if !*update {
+			t.Run(c.ID, func(t *testing.T) { Claim(t, s, c, search) })
+		} else if !c.Context() {
+			claims[i].Expected = execute(t, s, c, search).Seen.Got
+		}
+	}
+	if *update && len(claims) > 0 {
+		if err := os.WriteFile(file, []byte(engine.PrintClaims(claims)), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// Claim checks that a claim gets the answer that it expects, and that its counter gets another one.
+func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searcher) {
+	t.Helper()
+	switch r := execute(t, s, c, search); {
+	case c.Context():
+	case !r.Met:
+		t.Errorf("%s\nexpected %s\ngot      %s", c.Text, c.Expected, r.Seen.Got)
+	case !r.Differs():
+		t.Errorf("%s\nthe counter, %s, comes out as the claim does: %s", c.Text, c.Counter, r.Counter.Got)
+	}
+}
+
+func execute(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searcher) ledger.Row {
+	t.Helper()
+	r, err := ledger.Execute(t.Context(), s, c, search)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}

@@ -1,0 +1,49 @@
+package systems_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/systems"
+)
+
+func TestOf(t *testing.T) {
+	fixed := engine.Standing{Commit: "66c7aab4", Date: "2022-04-08", Fixed: true, Release: "3.5.3"}
+	for _, c := range []struct {
+		scenario       engine.Scenario
+		title, testBed string
+		standing       string
+		explainsLeader bool
+	}{
+		{engine.Scenario{}, "Apache Ozone", "a MiniOzoneCluster", "not looked up in Ozone yet", true},
+		{engine.Scenario{System: engine.System{Name: "etcd"}, Standing: fixed}, "etcd", "the real system", "fixed by etcd 66c7aab4 (2022-04-08), in release 3.5.3", false},
+		{engine.Scenario{Recorded: "TLC"}, "the system", "the real system", "not looked up in the system yet", false},
+	} {
+		got := systems.Of(&c.scenario)
+		_, explains := got.Term("leader")
+		if standing := systems.Standing(&c.scenario); got.Title != c.title || got.TestBed != c.testBed || standing != c.standing || explains != c.explainsLeader {
+			t.Errorf("got %q, %q, %q, %v; want %+v", got.Title, got.TestBed, standing, explains, []any{c.title, c.testBed, c.standing, c.explainsLeader})
+		}
+	}
+}
+
+func TestGroups(t *testing.T) {
+	etcd, known := engine.System{Name: "etcd"}, len(systems.Ozone().Glossary)
+	var got []string
+	for _, g := range systems.Groups([]*engine.Scenario{
+		{ID: "a", System: etcd.WithTerms(engine.Term{Name: "WAL"})},
+		{ID: "b"},
+		{ID: "c", System: etcd.WithTerms(engine.Term{Name: "wal"}, engine.Term{Name: "Lease"})},
+		{ID: "d", System: systems.Ozone().WithTerms(engine.Term{Name: "A term of d"})},
+	}) {
+		got = append(got, fmt.Sprintf("%s %s %s %d", g.Name, g.Reports[0].ID, g.Reports[1].ID, len(g.Glossary)))
+	}
+	if want := []string{fmt.Sprint("Ozone b d ", known+1), "etcd a c 2"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if len(systems.Ozone().Glossary) != known {
+		t.Error("a report has changed the glossary of all others")
+	}
+}

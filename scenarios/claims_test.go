@@ -2,10 +2,8 @@ package scenarios_test
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -37,19 +35,8 @@ func claims(t *testing.T, in func(ledger.Shown) bool) {
 		for _, c := range s.Claims {
 			t.Run(c.ID, func(t *testing.T) {
 				lintClaim(t, s, c)
-				if !in(ledger.Of(c)) {
-					return
-				}
-				r, err := ledger.Execute(t.Context(), s, c, search)
-				switch {
-				case err != nil:
-					t.Fatal(err)
-				case c.Context():
-					return
-				case !r.Met:
-					t.Errorf("%s\nexpected %s\ngot      %s", c.Text, c.Expected, r.Seen.Got)
-				case !r.Differs():
-					t.Errorf("%s\nthe counter, %s, comes out as the claim does: %s", c.Text, c.Counter, r.Counter.Got)
+				if in(ledger.Of(c)) {
+					enginetest.Claim(t, s, c, search)
 				}
 			})
 		}
@@ -59,6 +46,7 @@ func claims(t *testing.T, in func(ledger.Shown) bool) {
 // contextClaims has the numbers of the claims that no model can show. No test executes them,
 // so a claim must not get that label unnoticed.
 var contextClaims = map[string]string{
+	"etcd-13766": "14 15",
 	"hdds-13086": "09 10",
 	"hdds-16092": "18 19",
 	"hdds-17458": "22 26 34 46 48 49",
@@ -76,7 +64,7 @@ func TestClaimsAreComplete(t *testing.T) {
 			continue
 		}
 		var context []string
-		prefix := strings.TrimPrefix(s.ID, "hdds-") + "-"
+		prefix := claimPrefix(s)
 		for i, c := range s.Claims {
 			if want := fmt.Sprintf("%s%02d", prefix, i+1); c.ID != want {
 				t.Errorf("claim %d of %s has the id %s, want %s", i+1, s.ID, c.ID, want)
@@ -94,11 +82,14 @@ func TestClaimsAreComplete(t *testing.T) {
 	}
 }
 
+// claimPrefix returns how the IDs of a report's claims begin: with the last part of its own ID.
+func claimPrefix(s *engine.Scenario) string { return s.ID[strings.LastIndex(s.ID, "-")+1:] + "-" }
+
 // lintClaim checks what every claim must have, and its text cannot be refused
 // for when it is read.
 func lintClaim(t *testing.T, s *engine.Scenario, c engine.Claim) {
 	t.Helper()
-	if number := strings.TrimPrefix(s.ID, "hdds-"); !strings.HasPrefix(c.ID, number+"-") {
+	if !strings.HasPrefix(c.ID, claimPrefix(s)) {
 		t.Errorf("the id %q is not of %s", c.ID, s.ID)
 	}
 	for _, sentence := range []string{c.Text, c.How} {
@@ -193,31 +184,12 @@ func TestClaimsText(t *testing.T) {
 		t.Run(s.ID, func(t *testing.T) {
 			file := filepath.Join(folder(s), "claims.txt")
 			if enginetest.Update() {
-				answered(t, s, file)
+				enginetest.Claims(t, s, file)
 				return
 			}
 			if diff := cmp.Diff(strings.Split(engine.PrintClaims(s.Claims), "\n"), strings.Split(s.Ledger, "\n")); diff != "" {
 				t.Errorf("%s is printed otherwise (- printed, + is): go test ./scenarios -run TestClaimsText/%s -update\n%s", file, s.ID, diff)
 			}
 		})
-	}
-}
-
-// answered writes a file of claims with the answers that come out.
-func answered(t *testing.T, s *engine.Scenario, file string) {
-	t.Helper()
-	claims, search := slices.Clone(s.Claims), ledger.Once()
-	for i, c := range claims {
-		if c.Context() {
-			continue
-		}
-		r, err := ledger.Execute(t.Context(), s, c, search)
-		if err != nil {
-			t.Fatal(err)
-		}
-		claims[i].Expected = r.Seen.Got
-	}
-	if err := os.WriteFile(file, []byte(engine.PrintClaims(claims)), 0o644); err != nil {
-		t.Fatal(err)
 	}
 }

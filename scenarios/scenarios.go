@@ -3,6 +3,7 @@ package scenarios
 
 import (
 	"interleave/engine"
+	"interleave/scenarios/etcd13766"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds16092"
 	"interleave/scenarios/hdds16804"
@@ -22,5 +23,6 @@ func All() []*engine.Scenario {
 		hdds16810.Scenario(),
 		hdds13086.Scenario(),
 		hdds16092.Scenario(),
+		etcd13766.Scenario(),
 	}
 }

@@ -1,0 +1,98 @@
+package etcd13766_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/scene"
+	"interleave/engine/verdicts"
+	"interleave/scenarios/etcd13766"
+)
+
+func TestLint(t *testing.T) { enginetest.Lint(t, etcd13766.Scenario()) }
+
+func TestStories(t *testing.T) { enginetest.Stories(t, etcd13766.Scenario(), "stories") }
+
+func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, etcd13766.Scenario()) }
+
+// TestLargeMatrix compares verdicts.txt with new searches. -update writes it.
+func TestLargeMatrix(t *testing.T) { enginetest.Verdicts(t, etcd13766.Scenario()) }
+
+// TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
+func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, etcd13766.Scenario()) }
+
+// TestAgainstDraft compares verdicts.txt with the results of an earlier, separately written model.
+// Each row has the states, and for each rule the steps of the shortest violation, or 0.
+func TestAgainstDraft(t *testing.T) {
+	s := etcd13766.Scenario()
+	known := verdicts.Read(s)
+	for name, want := range map[string][]int{
+		"shipped":         {462, 8, 0, 4, 13},
+		"patched":         {270, 0, 0, 0, 0},
+		"index-last":      {2052, 0, 7, 3, 0},
+		"only-m1-patched": {354, 8, 0, 4, 13},
+		"patched-defrag":  {1596, 0, 7, 3, 0},
+		"v3-5-6-defrag":   {270, 0, 0, 0, 0},
+		"one-entry":       {56, 0, 0, 0, 0},
+		"no-crash":        {121, 0, 0, 4, 0},
+		"one-member":      {32, 8, 0, 4, 8},
+		"shipped-large":   {133584, 8, 0, 4, 25},
+		"patched-large":   {32448, 0, 0, 0, 0},
+	} {
+		setup, _ := s.Named(name)
+		got := []int{known[setup].States}
+		for _, a := range known[setup].Answers {
+			got = append(got, len(a.Schedule))
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: got %v, want %v", name, got, want)
+		}
+	}
+}
+
+func TestScenes(t *testing.T) { enginetest.Scenes(t, etcd13766.Scenario(), agreesWithCells) }
+
+// agreesWithCells compares the keys and the index of each backend with the cells.
+func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) error {
+	for _, node := range drawing.Nodes {
+		for where, title := range map[string]string{"memory": "Backend in memory", "disk": "Backend on disk"} {
+			value := func(key string) string {
+				cell, _ := view.Cell(node.Key + "/" + where + "-" + key)
+				return cell.Value
+			}
+			place := node.Place(title)
+			if through := fmt.Sprint(place.Marks[0].Through); through != value("index") {
+				return fmt.Errorf("%s of %s has index %s, but the cell has %s", title, node.Key, through, value("index"))
+			}
+			for i, item := range place.Items {
+				if key := "abc"[i : i+1]; (item.Look == scene.Absent) != (value(key) == engine.Absent) {
+					return fmt.Errorf("%s of %s has %+v, but key %s is %s", title, node.Key, item, key, value(key))
+				}
+			}
+		}
+	}
+	return nil
+}
+
+func TestSceneMarksHarmAndCause(t *testing.T) {
+	for _, c := range []struct {
+		preset      string
+		harm, cause []string
+	}{
+		{"report", []string{"m2 Backend in memory: key b, absent", "m2 Backend on disk: key b, absent"}, []string{"m2 Backend on disk: consistent index 2"}},
+		{"limit", []string{"m2 Backend in memory: key a, written twice", "m2 Revision: 4"}, []string{"m2 Backend on disk: consistent index 0"}},
+		{"patched", nil, nil},
+	} {
+		setup, schedule, err := etcd13766.Scenario().Preset(c.preset)
+		if err != nil {
+			t.Fatal(err)
+		}
+		drawing, _ := engine.Replay(setup.Machine(), schedule).Scene(len(schedule))
+		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
+			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
+		}
+	}
+}

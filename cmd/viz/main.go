@@ -1,4 +1,4 @@
-// Command viz replays Ozone bug reports step by step. It serves the pages, and
+// Command viz replays bug reports step by step. It serves the pages, and
 // prints in the terminal what they show.
 package main
 

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/enginetest"
+	"interleave/scenarios/kit"
 	"interleave/scenarios/skeleton"
 )
 
@@ -47,8 +48,8 @@ func (m lacking) Check(s engine.State) []engine.Verdict {
 func (m lacking) View(s engine.State, t engine.Tallies) engine.View {
 	v := m.Machine.View(s, t)
 	if m.what == "cell" {
-		cells := v.Panels[2].Tables[0].Cells
-		v.Panels[2].Tables[0].Cells = append(cells, cells[0])
+		cell := kit.Cell("counter", "counter", 0)
+		v.Panels = append(v.Panels, kit.Panel("client", "client", cell, cell))
 	}
 	return v
 }
@@ -69,25 +70,26 @@ func TestModelFaults(t *testing.T) {
 	}{
 		{"nothing", func(*engine.Scenario) {}, ""},
 		{"a version that breaks", func(s *engine.Scenario) { s.Setups = s.Setups[1:] },
-			`no declared setup breaks "no-lost-write", the property that the preset report is about: a model that cannot fail shows nothing`},
+			`no declared setup breaks "durable", the property that the preset report is about: a model that cannot fail shows nothing`},
 		{"a fix", func(s *engine.Scenario) { s.Setups, s.Presets = s.Setups[:1], s.Presets[:2] },
-			"no-lost-write holds in no declared setup: add a version with the fix, and a setup of it"},
+			"durable holds in no declared setup: add a version with the fix, and a setup of it"},
 		{"progress", func(s *engine.Scenario) {
 			build := s.Build
+			s.Setups = s.Setups[:2]
 			s.Build = func(u engine.Setup) engine.Machine {
-				if u.Is("om", "locked") {
+				if u.Is("n1", "flush-first") {
 					return stuck()
 				}
 				return build(u)
 			}
-		}, "no-lost-write holds in patched, and so it would if nothing happened there: add an eventually- or a reachable-property that the fix meets"},
-		{"a label", words("label"), "the event read:c2 has no label: give its action a Label, a sentence with {0} for its first argument"},
-		{"the reason of a guard", words("guard"), "w1 cannot happen and does not say why: give the guard of write a reason with words, at the start"},
-		{"the reason of a property", words("property"), "no-lost-write is broken and does not say how: name the component and the values, after r1.r2.w1.w2"},
-		{"a key of its own, a cell", words("cell"), "two cells are called om/counter: rename one"},
+		}, "durable holds in patched, and so it would if nothing happened there: add an eventually- or a reachable-property that the fix meets"},
+		{"a label", words("label"), "the event write:n2 has no label: give its action a Label, a sentence with {0} for its first argument"},
+		{"the reason of a guard", words("guard"), "w1 cannot happen and does not say why: give the guard of write a reason with words, after w1"},
+		{"the reason of a property", words("property"), "durable is broken and does not say how: name the component and the values, after w1.a1.x1"},
+		{"a key of its own, a cell", words("cell"), "two cells are called client/counter: rename one"},
 		{"a key of its own, a preset", func(s *engine.Scenario) { s.Presets = append(s.Presets[:3:3], s.Presets[1]) }, "two presets are called control: rename one"},
 		{"a key of its own, a setup", func(s *engine.Scenario) { s.Setups = append(s.Setups[:2:2], s.Setups[1]) }, "two setups are called patched: rename one"},
-		{"a key of its own, a setting", func(s *engine.Scenario) { s.Settings = s.Switches }, "two switches or settings are called om: rename one"},
+		{"a key of its own, a setting", func(s *engine.Scenario) { s.Settings = append(s.Settings, s.Switches[0]) }, "two switches or settings are called n1: rename one"},
 		{"assumptions", func(s *engine.Scenario) { s.LeavesOut = nil }, "LeavesOut is empty: say what the model does not have, or its verdicts claim too much"},
 	} {
 		s := *skeleton.Scenario()
@@ -106,10 +108,10 @@ func TestModelFaults(t *testing.T) {
 func stuck() engine.Machine {
 	m := skeleton.Scenario().Default().Machine()
 	model := engine.Model[int8]{
-		Properties: []engine.Property[int8]{engine.Always("no-lost-write", "Nothing is lost", func(*int8) engine.Reason { return engine.Reason{} })},
+		Properties: []engine.Property[int8]{engine.Always("durable", "Nothing is lost", func(*int8) engine.Reason { return engine.Reason{} })},
 		View:       func(*int8, engine.Tallies) engine.View { return m.View(m.Start(), nil) },
 	}
-	for _, name := range []string{"read", "write"} {
+	for _, name := range []string{"flush", "write"} {
 		model.Actions = append(model.Actions, engine.Action[int8]{
 			Name: name, Key: name[:1], Label: "{0}", Each: engine.Each([]engine.Arg{{Name: "c1", Short: "1"}, {Name: "c2", Short: "2"}}),
 			Unless: func(*int8, engine.At) engine.Reason { return engine.Because("nothing happens here") },

@@ -1,105 +1,151 @@
 package skeleton
 
 import (
-	"fmt"
-
 	"interleave/engine"
 	"interleave/scenarios/kit"
 )
 
-// state is the whole system: integers, booleans, and arrays and structs of them.
+// replicas are the arguments of events: n1 is 0, and n2 is 1.
+var replicas = kit.Replicas("n", 2)
+
+// state is the whole system. It may have integers, booleans, and arrays and structs of them.
 type state struct {
-	counter int8
-	read    [2]int8 // what each client has read
-	at      [2]step
+	replicas [2]replica
+	crashes  int8
 }
 
-// step is how far a client is.
-type step int8
+type replica struct {
+	isDown           bool
+	inBuffer, onDisk bool // where the write is
+	acknowledged     bool
+}
 
-const (
-	idle step = iota
-	hasRead
-	hasWritten
-)
+func (r replica) hasWrite() bool { return r.inBuffer || r.onDisk }
 
-var steps = [...]string{"idle", "has read", "has written"}
-
-// model has the parts of a setup that do not change in a run.
-type model struct{ locks bool }
+// model has what a setup has chosen. It does not change in a run.
+type model struct {
+	flushesFirst [2]bool
+	maxCrashes   int
+}
 
 func machine(u engine.Setup) engine.Machine {
-	m := model{locks: u.Is("om", "locked")}
+	m := &model{maxCrashes: kit.NumberOf(u, "crashes")}
+	for i, r := range replicas {
+		m.flushesFirst[i] = u.Is(r.Name, "flush-first")
+	}
 	return engine.Compile(engine.Model[state]{
 		Actions: m.actions(),
 		Properties: []engine.Property[state]{
-			engine.Always("no-lost-write", "Each addition counts", lost),
-			engine.Eventually("all-written", "Both clients write in the end", unwritten),
+			engine.Always("durable", "A replica keeps the write that it has acknowledged", lostWrite),
+			engine.Eventually("acknowledged", "Each replica acknowledges the write in the end", missingAcknowledgement),
 		},
-		View: view,
+		View:    view,
+		Scene:   draw,
+		Differs: differs,
 	})
 }
 
-// actions are the families of events. Each says why it cannot happen, and what it does.
-func (m model) actions() []engine.Action[state] {
-	clients := engine.Each(kit.Replicas("c", 2))
+// actions returns the kinds of events. Unless says why one cannot happen now, and Do changes the
+// state. A fair event cannot be put off for ever.
+func (m *model) actions() []engine.Action[state] {
+	each := engine.Each(replicas)
+	// Every setup declares the same events, and switches some off with Absent.
+	withoutCrashes := kit.AbsentIf(kit.Only(m.maxCrashes == 0, "this setup has no crashes"))
 	return []engine.Action[state]{
-		{Name: "read", Key: "r", Group: engine.GroupClient, Fair: true, Each: clients, Label: "{0} reads the counter",
-			Unless: m.blocksRead,
-			Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.read[at[0]], s.at[at[0]] = s.counter, hasRead }},
-		{Name: "write", Key: "w", Group: engine.GroupClient, Fair: true, Each: clients, Label: "{0} writes what it has read, and one more",
-			Unless: func(s *state, at engine.At) engine.Reason {
-				if s.at[at[0]] != hasRead {
-					return engine.Because("c{0} has nothing to write", int(at[0])+1)
-				}
-				return engine.Reason{}
-			},
-			Do: func(s *state, at engine.At, _ *engine.Recorder) { s.counter, s.at[at[0]] = s.read[at[0]]+1, hasWritten }},
+		{Name: "write", Key: "w", Label: "{0} receives the write", Each: each, Group: engine.GroupClient, Fair: true,
+			Unless: cannotWrite, Do: write},
+		{Name: "flush", Key: "f", Label: "{0} flushes its buffer", Each: each, Group: engine.GroupFlush, Fair: true,
+			Unless: cannotFlush, Do: flush},
+		{Name: "acknowledge", Key: "a", Label: "{0} acknowledges the write", Each: each, Group: engine.GroupClient, Fair: true,
+			Unless: m.cannotAcknowledge, Do: acknowledge},
+		{Name: "crash", Key: "x", Label: "{0} crashes", Each: each, Group: engine.GroupEnvironment, Sign: engine.Fault,
+			Unless: m.cannotCrash, Do: crash, Absent: withoutCrashes},
+		{Name: "restart", Key: "r", Label: "{0} restarts", Each: each, Group: engine.GroupEnvironment, Fair: true,
+			Unless: cannotRestart, Do: restart, Absent: withoutCrashes},
 	}
 }
 
-// blocksRead: a client reads once; with the lock, not while the other one is between
-// its requests.
-func (m model) blocksRead(s *state, at engine.At) engine.Reason {
-	other := 1 - at[0]
+func cannotWrite(s *state, at engine.At) engine.Reason {
+	switch r := s.replicas[at[0]]; {
+	case r.isDown:
+		return engine.Because("it is down")
+	case r.acknowledged:
+		return engine.Because("the client does not repeat an acknowledged write")
+	case r.hasWrite():
+		return engine.Because("it has the write already")
+	}
+	return engine.Reason{}
+}
+
+func write(s *state, at engine.At, r *engine.Recorder) {
+	s.replicas[at[0]].inBuffer = true
+	r.Message("client", replicas[at[0]].Name, "write")
+}
+
+func cannotFlush(s *state, at engine.At) engine.Reason {
+	return kit.Require(s.replicas[at[0]].inBuffer, "its buffer is empty")
+}
+
+func flush(s *state, at engine.At, _ *engine.Recorder) {
+	r := &s.replicas[at[0]]
+	r.inBuffer, r.onDisk = false, true
+}
+
+func (m *model) cannotAcknowledge(s *state, at engine.At) engine.Reason {
+	switch r := s.replicas[at[0]]; {
+	case r.isDown:
+		return engine.Because("it is down")
+	case r.acknowledged || !r.hasWrite():
+		return engine.Because("it has nothing to acknowledge")
+	case m.flushesFirst[at[0]] && !r.onDisk: // the patch
+		return engine.Because("it waits for the flush")
+	}
+	return engine.Reason{}
+}
+
+func acknowledge(s *state, at engine.At, r *engine.Recorder) {
+	s.replicas[at[0]].acknowledged = true
+	r.Message(replicas[at[0]].Name, "client", "OK")
+}
+
+func (m *model) cannotCrash(s *state, at engine.At) engine.Reason {
 	switch {
-	case s.at[at[0]] != idle:
-		return engine.Because("c{0} has read already", int(at[0])+1)
-	case m.locks && s.at[other] == hasRead:
-		return engine.Because("c{0} holds the lock", int(other)+1)
+	case s.replicas[at[0]].isDown:
+		return engine.Because("it is down")
+	case int(s.crashes) == m.maxCrashes:
+		return engine.Because("this setup has only {0|crash|crashes}", m.maxCrashes)
 	}
 	return engine.Reason{}
 }
 
-// lost: behind " @ " stand the cells that show it.
-func lost(s *state) engine.Reason {
-	if s.at == [2]step{hasWritten, hasWritten} && s.counter < 2 {
-		return engine.Because("both clients have added, and the counter is {0} @ om/counter", int(s.counter))
-	}
-	return engine.Reason{}
+func crash(s *state, at engine.At, _ *engine.Recorder) {
+	r := &s.replicas[at[0]]
+	r.isDown, r.inBuffer = true, false
+	s.crashes++
 }
 
-func unwritten(s *state) engine.Reason {
-	for i, at := range s.at {
-		if at != hasWritten {
-			return engine.Because("c{0} has not written ~ c{0} never writes", i+1)
+func cannotRestart(s *state, at engine.At) engine.Reason {
+	return kit.Require(s.replicas[at[0]].isDown, "it is running")
+}
+
+func restart(s *state, at engine.At, _ *engine.Recorder) { s.replicas[at[0]].isDown = false }
+
+// lostWrite is a rule. Its reason becomes the headline, and names cells of the view behind "@".
+func lostWrite(s *state) engine.Reason {
+	for i, r := range s.replicas {
+		if r.acknowledged && !r.hasWrite() {
+			return engine.Because("n{0} has acknowledged the write, and lost it @ n{0}/disk", i+1)
 		}
 	}
 	return engine.Reason{}
 }
 
-// view is what a state looks like: a panel for each component, and panels of one
-// kind beside each other.
-func view(s *state, _ engine.Tallies) engine.View {
-	var v engine.View
-	for i, at := range s.at {
-		name := fmt.Sprintf("c%d", i+1)
-		v.Panels = append(v.Panels, engine.Panel{Key: name, Kind: "client", Title: name, Tables: []engine.Table{{Cells: []engine.Cell{
-			{Key: "at", Label: "step", Value: steps[at], Pinned: true},
-			{Key: "read", Label: "read", Value: fmt.Sprint(s.read[i])},
-		}}}})
+// missingAcknowledgement is a rule about the end. The text behind "~" is for a run that is over.
+func missingAcknowledgement(s *state) engine.Reason {
+	for i, r := range s.replicas {
+		if !r.acknowledged {
+			return engine.Because("n{0} has not acknowledged the write ~ n{0} never acknowledges the write @ n{0}/acknowledged", i+1)
+		}
 	}
-	return engine.View{Panels: append(v.Panels, engine.Panel{Key: "om", Kind: "om", Title: "om", Tables: []engine.Table{{Cells: []engine.Cell{
-		{Key: "counter", Label: "counter", Value: fmt.Sprint(s.counter), Pinned: true},
-	}}}})}
+	return engine.Reason{}
 }

@@ -1,6 +1,5 @@
-// Package skeleton makes HDDS-0 steppable: two clients add to one counter, and an
-// addition may be lost. A new report begins with it, so each of its sentences says
-// what to write instead.
+// Package skeleton is a model of DRAFT-0. It begins as an example: two replicas store a write, and
+// one loses it in a crash. Replace one part at a time.
 package skeleton
 
 import (
@@ -10,35 +9,43 @@ import (
 	"interleave/scenarios/kit"
 )
 
-//go:embed stories/*.txt
-var stories embed.FS
+//go:embed stories
+var files embed.FS
 
-// Scenario is the report as data.
+// glossary explains the terms of the stage and of a walkthrough.
+var glossary = []engine.Term{
+	{Name: "Acknowledgement", Means: "The answer with which a replica promises the client to keep its write."},
+	{Name: "Buffer", Means: "The memory in which a write waits for the flush; a crash empties it."},
+}
+
+// Scenario returns the report.
 func Scenario() *engine.Scenario {
-	return kit.Ready(engine.Scenario{
-		ID: "hdds-0", Issue: "HDDS-0", Revision: 1, Draft: true,
-		URL:      "https://issues.apache.org/jira/browse/HDDS-0",
-		Area:     "Ozone Manager",
-		Title:    "What goes wrong, in a few words",
-		Impact:   "What that does to a user, in one sentence.",
-		Mechanic: "How it comes about, in two or three sentences.",
-		Components: []engine.Component{
-			{Key: "c1", Title: "c1", Note: "a client"},
-			{Key: "c2", Title: "c2", Note: "a client"},
-			{Key: "om", Title: "om", Note: "keeps the counter"},
+	return kit.Report(files, engine.Scenario{
+		ID: "draft-0", Issue: "DRAFT-0", Revision: 1, Draft: true,
+		System:   engine.System{Name: "Some system"}.WithTerms(glossary...),
+		Area:     "Replication",
+		Title:    "A replica loses an acknowledged write",
+		Impact:   "Say here in one sentence what the bug does to a user.",
+		Mechanic: "Say here in two or three sentences how it comes about.",
+
+		Components: append(kit.Components(replicas, "a replica"), engine.Component{Key: "client", Title: "client"}),
+		// A version changes a mechanism of the code. It never just turns the bug off.
+		Switches: kit.Versions(replicas,
+			engine.Option{Key: "shipped", Title: "as shipped", Note: "acknowledges a write as soon as it is in the buffer"},
+			engine.Option{Key: "flush-first", Title: "flush first", Note: "acknowledges a write only when it is on disk"}),
+		Settings: []engine.Switch{kit.Number("crashes", "crashes", 1, 0, 2)},
+		Setups: []engine.NamedSetup{
+			{Name: "shipped"},
+			{Name: "patched", Set: "n*=flush-first"},
+			{Name: "no-crash", Set: "crashes=0"},
 		},
-		Switches: []engine.Switch{{Key: "om", Component: "om", Title: "version", Version: true, Choices: []engine.Option{
-			{Key: "shipped", Title: "as shipped", Note: "the rule as it is: a client reads and writes in two requests"},
-			{Key: "locked", Title: "with a lock", Note: "the mechanism that the fix changes: a client holds a lock from its read to its write"},
-		}}},
-		Setups: []engine.NamedSetup{{Name: "shipped"}, {Name: "patched", Set: "om=locked"}},
 		Presets: []engine.Preset{
-			{Name: "report", Headline: "no-lost-write", Events: "r1.r2.w1.w2", Title: "the run of the report: both read before one writes"},
-			{Name: "control", Headline: "no-lost-write", Events: "r1.w1.r2.w2", Title: "a similar run without harm: one after the other"},
-			{Name: "patched", Headline: "no-lost-write", Setup: "patched", Events: "r1.w1.r2.w2", Title: "with the fix the second client waits"},
+			{Name: "report", Headline: "durable", Events: "w1.f1.a1.w2.a2.x2", Title: "n2 crashes between its acknowledgement and its flush"},
+			{Name: "control", Headline: "durable", Events: "w1.f1.a1.w2.a2.f2.x2.r2", Title: "n2 flushes before it crashes, and loses nothing"},
+			{Name: "patched", Headline: "durable", Setup: "patched", Events: "w1.f1.a1.w2.x2.r2.w2.f2.a2",
+				Title: "with the patch n2 has promised nothing when it crashes, so the client writes again"},
 		},
 		Build:     machine,
-		Stories:   kit.Stories(stories),
-		LeavesOut: []string{"What the model does not have, one sentence each. Readers need it to judge the results."},
+		LeavesOut: []string{"List here what the model does not have, one sentence each. Readers need it to judge the results."},
 	})
 }

@@ -2,7 +2,7 @@ package skeleton
 
 import "embed"
 
-// Template has the Go files that "viz new" copies.
+// Template has the files that "viz new" copies.
 //
-//go:embed model.go scenario.go skeleton_test.go
+//go:embed model.go scenario.go scene.go skeleton_test.go stories
 var Template embed.FS

@@ -11,7 +11,7 @@ import (
 
 // checkJSON is what check prints about a setup.
 type checkJSON struct {
-	Scenario    string         `json:"scenario" says:"id of the report, hdds-17458"`
+	Scenario    string         `json:"scenario" says:"id of the report"`
 	Setup       runjson.Picks  `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name        *string        `json:"name" says:"name of the setup; null when it has none"`
 	States      int            `json:"states" says:"that were found"`

@@ -61,7 +61,7 @@ type claimResult struct {
 // claimJSON is what claims prints about a claim.
 type claimJSON struct {
 	ID        string       `json:"id" says:"of the claim"`
-	Scenario  string       `json:"scenario" says:"id of the report, hdds-17458"`
+	Scenario  string       `json:"scenario" says:"id of the report"`
 	Text      string       `json:"text" says:"the claim, in a sentence"`
 	Label     engine.Label `json:"label" says:"the report's own evidence: run, read, argued or context; or model: found here, in no report"`
 	LabelNote string       `json:"labelNote" says:"the rest of the report's label"`

@@ -19,7 +19,7 @@ func (p *program) rootCommand() *cobra.Command {
 	root := p.serveCommand()
 	root.SetOut(&p.out) // before cobra makes its commands, which keep it
 	root.Use = "viz"
-	root.Long = "viz replays Ozone bug reports step by step. Without a command it starts the web server."
+	root.Long = "viz replays bug reports step by step. Without a command it starts the web server."
 	root.Version = readBuildInfo().String() + ", " + runtime.Version()
 	root.SetVersionTemplate("viz {{.Version}}\n")
 	root.Args = rejectUnknownCommand
@@ -30,6 +30,7 @@ func (p *program) rootCommand() *cobra.Command {
 	root.PersistentFlags().Var(&p.base, "base", "public address of this server, used in links. Set it behind a proxy,\nwhether or not the proxy removes the path")
 	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadCommand(), p.storeCommand(), p.newCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
 	rejectUnknownSubcommands(root)
+	p.adaptHelp(root)
 	return root
 }
 

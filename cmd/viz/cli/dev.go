@@ -20,12 +20,13 @@ import (
 	"interleave/web"
 )
 
-// devRoot returns the clone that --dev serves files from, or "" without --dev.
+// devRoot returns the clone or module that --dev serves files from, or "" without --dev.
 func (o serveOptions) devRoot() (string, error) {
 	if !o.dev {
 		return "", nil
 	}
-	return moduleRoot()
+	m, err := findModule()
+	return m.root, err
 }
 
 // devServer serves stories, claims, styles and scripts from a clone, and reloads them when they
@@ -92,9 +93,8 @@ func (d *devServer) replaceSite() []*engine.Scenario {
 	d.filesHash = hash
 	c := d.config
 	c.Build += hash
-	files, err := static.From(os.DirFS(filepath.Join(d.root, "static")))
-	if err == nil {
-		c.Files = &files
+	var err error
+	if c.Files, err = d.loadAssets(); err == nil {
 		c.Scenarios, err = d.loadScenarios()
 	}
 	if err != nil {
@@ -107,6 +107,15 @@ func (d *devServer) replaceSite() []*engine.Scenario {
 		c.Log.Warn("live pages were cut off", "err", err)
 	}
 	return c.Scenarios
+}
+
+// loadAssets returns the styles and scripts of a clone. Another module has none, and gets nil.
+func (d *devServer) loadAssets() (*static.Assets, error) {
+	if m, ok := readModule(d.root); ok && !m.isClone() {
+		return nil, nil
+	}
+	files, err := static.From(os.DirFS(filepath.Join(d.root, "static")))
+	return &files, err
 }
 
 // hashFiles returns a hash of the names, sizes and modification times of the watched files.

@@ -49,7 +49,7 @@ func (p *program) diffModelCommand() *cobra.Command {
 
 // factKey identifies a line in a file of diff-model --write.
 type factKey struct {
-	Scenario string `json:"scenario" says:"id of the report, hdds-17458"`
+	Scenario string `json:"scenario" says:"id of the report"`
 	What     string `json:"what" says:"verdict, count, digest or link"`
 	Of       string `json:"of" says:"a setup, with a property or without, or a preset"`
 }

@@ -10,6 +10,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/runjson"
+	"interleave/engine/sentences"
+	"interleave/engine/systems"
 	"interleave/engine/walk"
 )
 
@@ -48,11 +50,11 @@ type scenarioListing struct {
 
 // scenarioJSON is what list prints about a report.
 type scenarioJSON struct {
-	Scenario  string             `json:"scenario" says:"id of the report, hdds-17458"`
-	Issue     string             `json:"issue" says:"its issue, HDDS-17458"`
+	Scenario  string             `json:"scenario" says:"id of the report"`
+	Issue     string             `json:"issue" says:"its issue, as the tracker names it"`
 	Title     string             `json:"title" says:"in words"`
 	Impact    string             `json:"impact" says:"what it does to a user, in a sentence"`
-	Standing  string             `json:"standing" says:"open at a commit of Ozone, or fixed by one, with its date and release"`
+	Standing  string             `json:"standing" says:"open at a commit of its system, or fixed by one, with its date and release"`
 	Revision  int                `json:"revision" says:"of the model; it changes when an old link would show another state"`
 	Switches  []engine.Switch    `json:"switches"`
 	Settings  []engine.Switch    `json:"settings"`
@@ -61,6 +63,7 @@ type scenarioJSON struct {
 	Events    []engine.EventInfo `json:"events"`
 	LeavesOut []string           `json:"leavesOut" says:"what the model does not have, a sentence each"`
 	Walk      *walkJSON          `json:"walkthrough"` // null when it has none
+	System    string             `json:"system" says:"the software that has the bug"`
 }
 
 type setupJSON struct {
@@ -99,7 +102,7 @@ func walkthroughSummary(s *engine.Scenario) (*walkJSON, error) {
 
 func (l scenarioListing) json() any {
 	j := scenarioJSON{
-		Scenario: l.ID, Issue: l.Issue, Title: l.Title, Impact: l.Impact, Standing: l.Standing.String(), Revision: l.Revision,
+		Scenario: l.ID, Issue: l.Issue, System: systems.Of(l.Scenario).Name, Title: l.Title, Impact: l.Impact, Standing: systems.Standing(l.Scenario), Revision: l.Revision,
 		Switches: runjson.Some(l.Switches), Settings: runjson.Some(l.Settings), Setups: []setupJSON{}, Presets: []presetJSON{},
 		Events: l.Default().Machine().Events(), LeavesOut: runjson.Some(l.LeavesOut), Walk: l.walk,
 	}
@@ -122,9 +125,10 @@ func (l scenarioListing) text() string {
 	if l.Impact != "" {
 		out.writeLine("  ", l.Impact)
 	}
-	out.writeLine("  ", l.Standing.String())
+	out.writeLine("  ", systems.Standing(l.Scenario))
 	if l.walk != nil {
-		out.writeLine(fmt.Sprintf("  walkthrough: %d chapters, %d questions  ", len(l.walk.Chapters), l.walk.Questions), l.base, l.walk.Link)
+		out.writeLine("  walkthrough: ", sentences.Count(len(l.walk.Chapters), "chapter", "chapters"), ", ",
+			sentences.Count(l.walk.Questions, "question", "questions"), "  ", l.base, l.walk.Link)
 	}
 	if !l.full {
 		return out.String()

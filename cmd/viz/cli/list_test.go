@@ -26,9 +26,9 @@ func decodeJSONLine(t *testing.T, text string, value any) {
 
 // listOutput has the documented keys of `viz list --json`.
 type listOutput struct {
-	Scenario, Issue, Title, Impact, Standing string
-	Revision                                 int
-	Switches, Settings                       []struct {
+	Scenario, Issue, Title, Impact, Standing, System string
+	Revision                                         int
+	Switches, Settings                               []struct {
 		Key, Component, Title string
 		Version               bool
 		Choices               []struct{ Key, Title, Note string }
@@ -66,7 +66,7 @@ func list17458(t *testing.T, flags ...string) listOutput {
 
 func TestListJSON(t *testing.T) {
 	l := list17458(t)
-	if l.Scenario != "hdds-17458" || l.Issue != "HDDS-17458" || l.Title == "" || l.Impact == "" || l.Standing != "open at Ozone 78d5650c (2026-08-23)" || l.Revision < 1 || len(l.LeavesOut) == 0 {
+	if l.Scenario != "hdds-17458" || l.Issue != "HDDS-17458" || l.System != "Ozone" || l.Title == "" || l.Impact == "" || l.Standing != "open at Ozone 78d5650c (2026-08-23)" || l.Revision < 1 || len(l.LeavesOut) == 0 {
 		t.Errorf("the scenario is %+v", l)
 	}
 	om1, guard := l.Switches[0], l.Settings[3]

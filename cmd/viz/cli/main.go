@@ -54,6 +54,7 @@ func init() {
 // program holds the state of one invocation: the scenarios, the global flags and the output.
 type program struct {
 	scenarios []*engine.Scenario
+	name      string // how a program other than viz is started; empty: it is viz
 	json      bool
 	base      baseURL
 	out       outputWriter
@@ -67,7 +68,7 @@ type program struct {
 func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	p := &program{out: outputWriter{Writer: stdout, stop: stop}}
+	p := &program{name: programName(), out: outputWriter{Writer: stdout, stop: stop}}
 	var err error
 	failure := engine.Contain(func() {
 		p.scenarios = scenarios()
@@ -92,7 +93,7 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	case errors.As(err, &exit):
 		return int(exit)
 	}
-	fmt.Fprintln(stderr, "viz: "+oneLine(hideSecrets(err.Error(), args)))
+	fmt.Fprintln(stderr, "viz: "+p.rename(oneLine(hideSecrets(err.Error(), args))))
 	return exitUsage
 }
 

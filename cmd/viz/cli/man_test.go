@@ -13,7 +13,7 @@ func TestMan(t *testing.T) {
 	t.Setenv("SOURCE_DATE_EPOCH", "1767225600")
 	dir := t.TempDir()
 	mustRun(t, exitOK, "man", dir)
-	for name, want := range map[string]string{"viz.1": "replays Ozone bug reports", "viz-check.1": "--max-depth", "viz-store-backup.1": "which can replace"} {
+	for name, want := range map[string]string{"viz.1": "replays bug reports", "viz-check.1": "--max-depth", "viz-store-backup.1": "which can replace"} {
 		page, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil || !strings.Contains(string(page), want) || !strings.Contains(string(page), `"Jan 2026"`) {
 			t.Errorf("%s has no %q or another date, %v: %.300s", name, want, err, page)

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -36,10 +37,12 @@ func (p *program) manCommand() *cobra.Command {
 
 // manual returns the command-line reference for the help page.
 func (p *program) manual() web.Manual {
-	root := new(program).rootCommand() // p.rootCommand would reset the flags of p
+	root := (&program{scenarios: p.scenarios, name: p.name}).rootCommand() // p.rootCommand would reset the flags of p
 	m := web.Manual{JSON: jsonKeys()}
 	for _, c := range append([]*cobra.Command{root}, root.Commands()...) {
-		if c.Name() != "help" {
+		if c.Hidden {
+			m.JSON = slices.DeleteFunc(m.JSON, func(a web.Answered) bool { return a.Command == c.CommandPath() })
+		} else if c.Name() != "help" {
 			m.Commands = append(m.Commands, describeCommand(c)...)
 		}
 	}

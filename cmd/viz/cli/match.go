@@ -23,7 +23,7 @@ tables, or as docker, kubectl, journalctl and grep print them. The names in fron
 say which component wrote them, or the name of the file does, as in om1.log. Else say it with
 --as.
 
-The model knows some lines of Ozone: viz anchors lists them. All others are left out. Names,
+The model knows some lines of its system: viz anchors lists them. All others are left out. Names,
 terms and indexes of the cluster stand for those of the model. A log of a day is about many
 buckets, and the model has few. Then one with an error is taken. Take another with --about.
 

@@ -10,7 +10,7 @@ import (
 
 // matchJSON is what match prints.
 type matchJSON struct {
-	Scenario   string             `json:"scenario" says:"id of the report, hdds-17458"`
+	Scenario   string             `json:"scenario" says:"id of the report"`
 	Setup      runjson.Picks      `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name       *string            `json:"name" says:"name of the setup; null when it has none"`
 	Verdict    match.Verdict      `json:"verdict" says:"fits, none or unknown"`

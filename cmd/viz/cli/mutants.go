@@ -54,7 +54,7 @@ func (p *program) mutantsCommand() *cobra.Command {
 
 // mutantJSON is what mutants prints about a mutant, a property or a claim.
 type mutantJSON struct {
-	Scenario string   `json:"scenario" says:"id of the report, hdds-17458"`
+	Scenario string   `json:"scenario" says:"id of the report"`
 	Name     string   `json:"name" says:"of the mutant, the property or the claim"`
 	By       string   `json:"by" says:"claim, verdict, panic, length, story or nothing: what notices a mutant; fails or nothing: whether a property or claim can fail"`
 	Where    string   `json:"where" says:"the setup and the verdict, the story, or what makes it fail"`

@@ -8,6 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -18,47 +19,48 @@ import (
 	"interleave/scenarios/skeleton"
 )
 
-const newLong = `Write the folder of a new report. It has a small model that runs, and each of its
-sentences says what to write in its place. The report is a draft: the pages show it as
-soon as you build the program again.
+const newLong = `Write a new report. It has a small model that runs, and each of its sentences says
+what to write in its place. The report is a draft: the pages show it as soon as you build
+the program again. NAME is the key of an issue, or any letters, digits and hyphens.
 
-Take the key of an issue, or any name of letters, digits and hyphens. Run this command
-in a clone of this program. docs/adding-a-scenario.md has the next steps.`
+With --module, the report gets a Go module of its own, whose program has all pages and
+commands. That module builds from a clone of Interleave: the one of --source, or else the
+one that you are in.
+
+Without --module, the report is added to the clone or the module that you are in.
+
+docs/adding-a-scenario.md has the next steps.`
 
 func (p *program) newCommand() *cobra.Command {
-	return &cobra.Command{
+	var dir, source string
+	cmd := &cobra.Command{
 		Use:     "new NAME",
-		Short:   "Begin a new report",
+		Short:   "Begin a new report, here or in a Go module of its own",
 		Long:    newLong,
-		Example: "  viz new HDDS-13086\n  viz new two-phase-commit",
-		Args:    oneArgument("new takes one name, like HDDS-13086 or two-phase-commit"),
+		Example: "  viz new etcd-14370\n  viz new --module ../my-bugs two-phase-commit\n  viz new --module . --source ~/interleave two-phase-commit",
+		Args:    oneArgument("new takes one name, like etcd-14370 or two-phase-commit"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			root, err := moduleRoot()
-			if err != nil {
-				return err
+			d, err := parseDraftName(args[0])
+			var text string
+			switch {
+			case err != nil:
+			case dir != "":
+				text, err = createModule(dir, source, d)
+			case cmd.Flags().Changed("module"):
+				err = errors.New("--module is empty: name a folder")
+			case source != "":
+				err = errors.New("--source is only for a new module: add --module DIR, or leave it out")
+			default:
+				text, err = addDraft(d)
 			}
-			text, err := createDraft(root, args[0])
 			_, _ = io.WriteString(cmd.OutOrStdout(), text)
 			return err
 		},
 	}
-}
-
-// moduleRoot returns the clone of this program that the current folder is in.
-func moduleRoot() (string, error) {
-	dir, err := os.Getwd()
-	if err != nil {
-		return "", fmt.Errorf("find the folder of this program's source: %w", err)
-	}
-	for at := dir; ; at = filepath.Dir(at) {
-		text, err := os.ReadFile(filepath.Join(at, "go.mod"))
-		if err == nil && strings.HasPrefix(string(text), "module interleave\n") {
-			return at, nil
-		}
-		if at == filepath.Dir(at) {
-			return "", fmt.Errorf("%s is not in a clone of this program: go to one first", dir)
-		}
-	}
+	cmd.Flags().StringVar(&dir, "module", "", "write a Go module with the report into `DIR`")
+	cmd.Flags().StringVar(&source, "source", "", "`DIR` with the clone of Interleave that the module builds from")
+	_, _ = cmd.MarkFlagDirname("module"), cmd.MarkFlagDirname("source") // the flags are defined above
+	return cmd
 }
 
 // draftNames has the names of a new report.
@@ -74,8 +76,8 @@ var (
 	namePattern       = regexp.MustCompile(`^(?i:[a-z][a-z0-9]*(-[a-z0-9]+)*)$`)
 )
 
-// reservedNames lists the names that a package imported by package scenarios cannot have.
-var reservedNames = []string{"engine", "init", "internal", "main", "scenarios", "vendor"}
+// reservedNames lists the names that the package of a report cannot have.
+var reservedNames = []string{"engine", "init", "enginetest", "internal", "main", "scenarios", "testdata", "testing", "vendor"}
 
 // parseDraftName reads the name of a report. A number alone is an issue of Ozone.
 func parseDraftName(name string) (draftNames, error) {
@@ -88,7 +90,7 @@ func parseDraftName(name string) (draftNames, error) {
 	}
 	d := draftNames{id: strings.ToLower(name), issue: name}
 	d.folder = strings.ReplaceAll(d.id, "-", "")
-	if issuePattern.MatchString(name) {
+	if project, _, _ := strings.Cut(name, "-"); issuePattern.MatchString(name) && isOzoneProject(project) {
 		d.issue = strings.ToUpper(name)
 	}
 	if token.IsKeyword(d.folder) || slices.Contains(reservedNames, d.folder) {
@@ -97,81 +99,123 @@ func parseDraftName(name string) (draftNames, error) {
 	return d, nil
 }
 
-// createDraft writes the folder of a report and lists it. It returns what to do next.
-func createDraft(root, arg string) (string, error) {
-	d, err := parseDraftName(arg)
+// addDraft adds a report to the clone or module of the current folder. It returns what to do next.
+func addDraft(d draftNames) (string, error) {
+	m, err := findModule()
 	if err != nil {
-		return "", err
+		return "", fmt.Errorf("%w, or begin a module with --module DIR", err)
 	}
-	name := d.folder
-	dir := filepath.Join(root, "scenarios", name)
-	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
-		return "", fmt.Errorf("scenarios/%s exists already: remove it first, or go on with it", name)
+	dir := filepath.Join("scenarios", d.folder)
+	if _, err := os.Stat(filepath.Join(m.root, dir)); !errors.Is(err, fs.ErrNotExist) {
+		return "", fmt.Errorf("scenarios/%s exists already: remove it first, or go on with it", d.folder)
 	}
-	list := filepath.Join(root, "scenarios", "scenarios.go")
-	text, err := os.ReadFile(list)
+	list, err := os.ReadFile(filepath.Join(m.root, scenarioListFile))
 	if err != nil {
 		return "", fmt.Errorf("read the list of reports: %w", err)
 	}
-	newList, err := addToScenarioList(string(text), name)
+	files, err := draftFiles(m.path, d, string(list))
 	if err != nil {
-		return "", fmt.Errorf("list %s in %s: %w", name, list, err)
+		return "", err
 	}
-	written, err := copySkeleton(dir, d)
-	if err != nil {
-		return "", fmt.Errorf("write the folder of the report: %w", err)
+	if err := writeNewFiles(m.root, files); err != nil {
+		return "", err
 	}
-	if err := os.WriteFile(list, []byte(newList), 0o644); err != nil {
-		return "", fmt.Errorf("list %s: %w", name, err)
+	program := "."
+	if m.isClone() {
+		program = "./cmd/viz"
 	}
-	return fmt.Sprintf("scenarios/%s has %s\nscenarios/scenarios.go lists it\n\ngo test ./scenarios/%s\ngo run ./cmd/viz --open\n", name, strings.Join(written, ", "), name), nil
+	return fmt.Sprintf("%s\n\ngo test ./scenarios/%s\ngo run %s --open\n", describeDraft(d, files), d.folder, program), nil
 }
 
-// copySkeleton writes the skeleton's files under the name of a report.
-func copySkeleton(dir string, d draftNames) (written []string, err error) {
-	s := skeleton.Scenario()
-	url := s.URL
-	if !issuePattern.MatchString(d.issue) {
-		url = "https://example.org/the-report"
-	}
-	words := strings.NewReplacer(s.URL, strings.ReplaceAll(url, s.Issue, d.issue), "skeleton", d.folder, s.ID, d.id, s.Issue, d.issue)
-	for _, from := range []struct {
-		folder string
-		files  fs.FS
-	}{{"", skeleton.Template}, {"stories", s.Stories}} {
-		if err := os.MkdirAll(filepath.Join(dir, from.folder), 0o755); err != nil {
-			return nil, err
+// scenarioListFile is the file of a module that lists its reports.
+const scenarioListFile = "scenarios/scenarios.go"
+
+// newFile is a file to write, with slashes in its path below the root of a module.
+type newFile struct{ path, text string }
+
+func writeNewFiles(root string, files []newFile) error {
+	for _, f := range files {
+		to := filepath.Join(root, f.path)
+		err := os.MkdirAll(filepath.Dir(to), 0o755)
+		if err == nil {
+			err = os.WriteFile(to, []byte(f.text), 0o644)
 		}
-		files, err := fs.Glob(from.files, "*.*")
 		if err != nil {
-			return nil, err
-		}
-		for _, file := range files {
-			text, err := fs.ReadFile(from.files, file)
-			if err != nil {
-				return nil, err
-			}
-			to := filepath.Join(from.folder, words.Replace(file))
-			if err := os.WriteFile(filepath.Join(dir, to), []byte(words.Replace(string(text))), 0o644); err != nil {
-				return nil, err
-			}
-			written = append(written, filepath.ToSlash(to))
+			return fmt.Errorf("cannot write %s: %w", to, osCause(err))
 		}
 	}
-	return written, nil
+	return nil
+}
+
+// describeDraft says which files the folder of a report has.
+func describeDraft(d draftNames, files []newFile) string {
+	var names []string
+	for _, f := range files {
+		if name, ok := strings.CutPrefix(f.path, "scenarios/"+d.folder+"/"); ok {
+			names = append(names, name)
+		}
+	}
+	return fmt.Sprintf("scenarios/%s has %s\n%s lists it", d.folder, strings.Join(names, ", "), scenarioListFile)
+}
+
+// draftFiles returns the skeleton's files under the names of a report, and the list of reports with
+// the new one.
+func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error) {
+	list, err := addToScenarioList(list, modulePath, d.folder)
+	if err != nil {
+		return nil, fmt.Errorf("cannot list %s in %s: %w", d.folder, scenarioListFile, err)
+	}
+	var files []newFile
+	words := d.replacer(modulePath)
+	err = fs.WalkDir(skeleton.Template, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		text, err := skeleton.Template.ReadFile(name)
+		text = []byte(words.Replace(string(text)))
+		if err == nil && path.Ext(name) == ".go" {
+			text, err = format.Source(text) // which puts the imports in order
+		}
+		files = append(files, newFile{path.Join("scenarios", d.folder, words.Replace(name)), string(text)})
+		return err
+	})
+	return append(files, newFile{scenarioListFile, list}), err
+}
+
+// replacer turns the names of the skeleton into those of a report. The key of an issue names the
+// system. Only that of Ozone is known, with its tracker.
+func (d draftNames) replacer(modulePath string) *strings.Replacer {
+	s := skeleton.Scenario()
+	system := d.issue
+	if issuePattern.MatchString(d.issue) {
+		system, _, _ = strings.Cut(d.issue, "-")
+	}
+	var pairs []string
+	if isOzoneProject(system) {
+		const next = "\"interleave/scenarios/kit\"\n)\n\n//go:embed"
+		pairs = []string{fmt.Sprintf("engine.System{Name: %q}", s.System.Name), "systems.Ozone()", next, "\"interleave/engine/systems\"\n" + next}
+	}
+	return strings.NewReplacer(append(pairs,
+		"interleave/scenarios/skeleton", modulePath+"/scenarios/"+d.folder,
+		"skeleton", d.folder, s.ID, d.id, s.Issue, d.issue, s.System.Name, system)...)
+}
+
+// isOzoneProject reports whether the issues of a project are reports of Ozone.
+func isOzoneProject(key string) bool {
+	return strings.EqualFold(key, "HDDS") || strings.EqualFold(key, "RATIS")
 }
 
 // addToScenarioList returns the source of scenarios.go with the package name imported and appended
 // to All.
-func addToScenarioList(text, name string) (string, error) {
+func addToScenarioList(text, modulePath, name string) (string, error) {
 	const imports, end = "\t\"interleave/engine\"\n", "\n\t}\n}\n"
-	if strings.Contains(text, "/"+name+"\"\n") { // its folder was taken away, to be made anew
+	if strings.Contains(text, "/scenarios/"+name+"\"\n") { // its folder was taken away, to be made anew
 		return text, nil
 	}
 	if strings.Count(text, imports) != 1 || !strings.HasSuffix(text, end) {
 		return "", errors.New("it does not end with the list of All")
 	}
-	text = strings.Replace(text, imports, imports+"\t\"interleave/scenarios/"+name+"\"\n", 1)
+	text = strings.Replace(text, imports, imports+"\t\""+modulePath+"/scenarios/"+name+"\"\n", 1)
 	text = strings.TrimSuffix(text, end) + "\n\t\t" + name + ".Scenario()," + end
 	out, err := format.Source([]byte(text)) // which puts the imports in order
 	return string(out), err

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -17,7 +18,7 @@ import (
 func copyModuleFiles(t *testing.T) string {
 	t.Helper()
 	root := t.TempDir()
-	for _, file := range []string{"go.mod", "scenarios/scenarios.go"} {
+	for _, file := range []string{"go.mod", "go.sum", "scenarios/scenarios.go"} {
 		text, err := os.ReadFile(filepath.Join("../../..", file))
 		if err == nil {
 			err = os.MkdirAll(filepath.Dir(filepath.Join(root, file)), 0o755)
@@ -32,8 +33,8 @@ func copyModuleFiles(t *testing.T) string {
 	return root
 }
 
-// TestNew checks that a new report compiles, is on the list of all scenarios and passes
-// its own tests. An overlay shows the new files to the go command as part of this module.
+// TestNew checks that a new report compiles and is on the list of all scenarios.
+// An overlay shows the new files to the go command as part of this module.
 func TestNew(t *testing.T) {
 	module, err := filepath.Abs("../../..")
 	if err != nil {
@@ -42,30 +43,61 @@ func TestNew(t *testing.T) {
 	root := copyModuleFiles(t)
 	t.Chdir(filepath.Join(root, "scenarios"))
 	out := mustRun(t, exitOK, "new", "HDDS-7")
-	if !strings.Contains(out, "scenarios/hdds7 has model.go, scenario.go, hdds7_test.go, stories/report.txt\n") {
+	if !strings.Contains(out, "scenarios/hdds7 has model.go, scenario.go, scene.go, hdds7_test.go, stories/report.txt\n") {
 		t.Errorf("it says\n%s", out)
 	}
 	wantUsageErrors(t, map[string]string{
 		"new hdds7": "scenarios/hdds7 exists already: remove it first, or go on with it",
 		"new x_7":   `"x_7" cannot be the name of a report: use up to 40 letters, digits and hyphens`,
 		"new main":  "main cannot be the name of a Go package: choose another name",
-		"new":       "new takes one name, like HDDS-13086 or two-phase-commit",
+		"new":       "new takes one name, like etcd-14370 or two-phase-commit",
 	})
 	mustRun(t, exitOK, "new", "two-phase-commit")
 	t.Chdir(t.TempDir())
 	wantUsageErrors(t, map[string]string{"new hdds-8": "is not in a clone of this program: go to one first"})
-	run := func(dir, name string, args ...string) {
-		c := exec.CommandContext(t.Context(), name, args...)
-		c.Dir = dir
-		if out, err := c.CombinedOutput(); err != nil {
-			t.Fatalf("%s %s: %v\n%s", name, args, err, out)
+	build := exec.CommandContext(t.Context(), "go", "build", "-overlay", writeOverlay(t, module, root), "interleave/scenarios")
+	build.Dir = module
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+}
+
+// TestDraftNamesItsSystem checks that only an issue of Ozone gets Ozone's tracker and glossary.
+func TestDraftNamesItsSystem(t *testing.T) {
+	for name, want := range map[string]string{
+		"HDDS-7": "systems.Ozone()", "ratis-7": "systems.Ozone()",
+		"etcd-14370": `engine.System{Name: "etcd"}`, "two-phase-commit": `engine.System{Name: "two-phase-commit"}`,
+	} {
+		d, _ := parseDraftName(name)
+		files, err := draftFiles("example.com/mine", d, emptyScenarioList)
+		all := fmt.Sprint(files)
+		if err != nil || !strings.Contains(all, want) || strings.Contains(all, "Ozone") != strings.Contains(want, "Ozone") || strings.Contains(all, "https:") {
+			t.Errorf("%s: %v, want %s and no link in\n%s", name, err, want, all)
 		}
 	}
-	overlay := writeOverlay(t, module, root)
-	run(module, "go", "build", "-overlay", overlay, "interleave/scenarios")
-	tests := filepath.Join(t.TempDir(), "draft.test") // only one report, because linking is slow
-	run(module, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", overlay, "-o", tests, "interleave/scenarios/twophasecommit")
-	run(filepath.Join(root, "scenarios", "twophasecommit"), tests)
+}
+
+func TestNewModuleRefuses(t *testing.T) {
+	clone := copyModuleFiles(t)
+	t.Chdir(clone)
+	wantLines(t, mustRun(t, exitOK, "new", "--module", "mine", "a"), "cd mine")
+	writeFiles(t, clone, map[string]string{"main.go": "mine"})
+	wantUsageErrors(t, map[string]string{
+		"new --module mine b":            "go.mod exists already: give --module a folder without a Go module",
+		"new --module main.go b":         "cannot write a module into main.go",
+		"new --module x --source no b":   "--source no is no clone of Interleave",
+		"new --module x --source mine b": "--source mine is no clone of Interleave",
+		"new --module x func":            "func cannot be the name of a Go package",
+		"new --module= b":                "--module is empty",
+		"new --source . b":               "--source is only for a new module",
+	})
+	t.Chdir(t.TempDir())
+	wantUsageErrors(t, map[string]string{"new --module . b": "this folder is in none: name one with --source DIR"})
+	writeFiles(t, ".", map[string]string{"main.go": "mine"})
+	r := runViz("new", "--module", ".", "--source", clone, "b")
+	if left, _ := os.ReadDir("."); len(left) != 1 || r.code != exitUsage {
+		t.Errorf("beside a main.go it ends with %d, and leaves %v", r.code, left)
+	}
 }
 
 func TestParseDraftName(t *testing.T) {
@@ -74,6 +106,7 @@ func TestParseDraftName(t *testing.T) {
 		"hdds13086":        {"hdds13086", "hdds-13086", "HDDS-13086"},
 		"HDDS-13086":       {"hdds13086", "hdds-13086", "HDDS-13086"},
 		"ratis-7":          {"ratis7", "ratis-7", "RATIS-7"},
+		"etcd-14370":       {"etcd14370", "etcd-14370", "etcd-14370"},
 		"Two-Phase-Commit": {"twophasecommit", "two-phase-commit", "Two-Phase-Commit"},
 	} {
 		if got, err := parseDraftName(name); err != nil || got != want {

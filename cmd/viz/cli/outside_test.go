@@ -1,25 +1,39 @@
 package cli
 
 import (
-	"fmt"
+	"html"
 	"io"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/export"
+	"interleave/engine/recorded"
+	"interleave/scenarios/etcd13766"
+	"interleave/scenarios/skeleton"
+	"interleave/web"
 )
 
-// TestLargeOutsideModule checks that another module can run the commands on its own model,
-// and that it does not link the reports.
+// TestLargeOutsideModule checks that the module of "viz new --module" builds and passes its tests
+// without a network, has the commands, and does not link the reports.
 func TestLargeOutsideModule(t *testing.T) {
-	dir := writeOutsideModule(t)
+	clone, err := findClone("")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	wantLines(t, mustRun(t, exitOK, "new", "--module", ".", "--source", clone.root, "two-phase-commit"), "go run . check two-phase-commit")
 	run := func(wantCode int, name string, args ...string) string {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), name, args...)
-		cmd.Dir = dir
 		cmd.Env = append(cmd.Environ(), "GOPROXY=off", "GOWORK=off")
 		out, err := cmd.CombinedOutput()
 		if cmd.ProcessState.ExitCode() != wantCode {
@@ -27,37 +41,83 @@ func TestLargeOutsideModule(t *testing.T) {
 		}
 		return string(out)
 	}
-	if deps := run(0, "go", "list", "-deps"); strings.Contains(deps, "interleave/scenarios/hdds") {
-		t.Errorf("package cli imports a report:\n%s", deps)
+	run(0, "go", "test", "-vet=off", "-ldflags=-s -w", "./...")
+	mustRun(t, exitOK, "new", "HDDS-7") // a second report joins the module
+	deps := run(0, "go", "list", "-deps")
+	if strings.Contains(deps, "interleave/scenarios/hdds") || !strings.Contains(deps, "github.com/google/go-cmp/cmp\n") {
+		t.Errorf("the program imports a report, or not what its tests need:\n%s", deps)
 	}
-	binary := filepath.Join(dir, "outside.exe")
+	binary := filepath.Join(t.TempDir(), "mine.exe")
 	run(0, "go", "build", "-ldflags=-s -w", "-o", binary)
-	wantLines(t, run(exitBroken, binary, "check", "mutex"), "failed: exclusive")
-	wantLines(t, run(exitOK, binary, "step", "mutex", "a1"), "1  a1  c1 takes the lock")
-	wantLines(t, run(exitBroken, binary, "step", "mutex", "a1.a2"), "✕ exclusive  broken  both hold the lock")
+	wantLines(t, run(exitBroken, binary, "check", "two-phase-commit"), "failed: durable")
+	run(exitOK, binary, "check", "two-phase-commit", "--setup", "patched")
+	wantLines(t, run(exitOK, binary, "step", "two-phase-commit", "w1"), "1  w1  n1 receives the write")
+	wantLines(t, run(exitOK, binary, "list"), "  not looked up in two-phase-commit yet", "  not looked up in Ozone yet")
+	if out := run(exitUsage, binary, "step", "two-phase-commit", "-p", "none"); !strings.Contains(out, "mine.exe list two-phase-commit") {
+		t.Errorf("the error suggests another program: %s", out)
+	}
 }
 
-// writeOutsideModule returns a temporary module with the program of testdata/outside. It has the
-// requirements of this module, so it builds without a download.
-func writeOutsideModule(t *testing.T) string {
-	t.Helper()
-	root, err := moduleRoot()
+var ofOzone = regexp.MustCompile(`(?i).{0,40}(ozone|hdds|ratis\b|issues\.apache).{0,40}`)
+
+// TestNothingOfOzone reads the pages, the exports and the help of a program with other systems.
+func TestNothingOfOzone(t *testing.T) {
+	p := &program{name: "go run .", scenarios: []*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}}
+	site := web.New(p.siteConfig(web.Config{Log: slog.New(slog.DiscardHandler), Patience: 20}))
+	t.Cleanup(func() { _ = site.Shutdown(t.Context()) })
+	pages := map[string][]string{
+		"/":      {"bugs of etcd", "Bugs of Some system", "fixed by etcd 66c7aab4"},
+		"/teach": nil, "/import": nil, "/no-such-page": nil, "/open?link=nonsense": nil,
+		"/help":                      {"Words of etcd", "Consistent index", `write "go run ."`},
+		"/s/etcd-13766?k=9&p=report": {"In etcd", "backend.run", "go run . step etcd-13766", "a member skips all entries up to it", "on an etcd cluster"},
+		"/s/etcd-13766/about":        {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14733"},
+		"/s/etcd-13766/walk/commit":  {"In the code: consistentIndex."},
+		"/s/etcd-13766/walk":         {"The write-ahead log"},
+		"/s/etcd-13766/check":        nil, "/s/etcd-13766/match": nil,
+		"/s/draft-0?p=report": {"a crash empties it"}, "/s/draft-0/about": nil, "/s/draft-0/check": nil,
+	}
+	for _, f := range export.Formats() {
+		pages["/s/etcd-13766/export?p=report&format="+f.Name] = []string{"m2"}
+	}
+	pages["/s/etcd-13766/export?p=report&format=repro"] = []string{"A test on an etcd cluster", "release store.Write, then storeTxnWrite.End on m2"}
+	for path, wants := range pages {
+		w := httptest.NewRecorder()
+		site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, path, nil))
+		page := html.UnescapeString(w.Body.String())
+		if found := ofOzone.FindString(page); found != "" || w.Code/100 == 3 {
+			t.Errorf("%s has status %d and says %q", path, w.Code, found)
+		}
+		for _, want := range wants {
+			if !strings.Contains(page, want) {
+				t.Errorf("%s does not say %q", path, want)
+			}
+		}
+		if path == "/" && strings.Contains(page, "not checked yet") {
+			t.Error("the start page has not waited for the search of a small draft")
+		}
+	}
+	for _, c := range p.rootCommand().Commands() {
+		if found := ofOzone.FindString(c.Long + c.Short + c.UsageString()); found != "" && !c.Hidden {
+			t.Errorf("the help of %s says %q", c.Name(), found)
+		}
+	}
+}
+
+func TestNothingOfOzoneInAnOpenedFile(t *testing.T) {
+	trace, err := os.ReadFile("../../../engine/recorded/testdata/commit-shipped.out")
 	if err != nil {
 		t.Fatal(err)
 	}
-	files := map[string]string{}
-	for _, path := range []string{"testdata/outside/main.go", filepath.Join(root, "go.mod"), filepath.Join(root, "go.sum")} {
-		text, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		files[filepath.Base(path)] = string(text)
+	s, err := recorded.Open([]recorded.File{{Name: "commit.out", Content: trace}})
+	if err != nil {
+		t.Fatal(err)
 	}
-	files["go.mod"] = strings.Replace(files["go.mod"], "module interleave", "module example.org/outside", 1) +
-		fmt.Sprintf("\nrequire interleave v0.0.0\nreplace interleave => %q\n", root)
-	dir := t.TempDir()
-	writeFiles(t, dir, files)
-	return dir
+	for _, f := range export.Formats() {
+		file := f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)})
+		if found := ofOzone.FindString(f.TitleFor(s) + file.Content); found != "" {
+			t.Errorf("format %s says %q", f.Name, found)
+		}
+	}
 }
 
 func TestPanicWhileBuildingScenarios(t *testing.T) {

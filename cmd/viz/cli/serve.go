@@ -74,7 +74,7 @@ func (p *program) serveCommand() *cobra.Command {
 	flags.Func("trusted-proxy", "address or `NETWORK` of a proxy in front of this server. Its X-Forwarded-For\nheader is believed. Repeat the flag for more", o.addProxies)
 	flags.StringVar(&o.metrics, "metrics", "", "another host and port, for metrics in the format of Prometheus,\nsuch as 127.0.0.1:9464")
 	flags.BoolVar(&o.verbose, "verbose", false, "log every request")
-	flags.BoolVar(&o.dev, "dev", false, "for authors: read stories, claims, styles and scripts from this clone.\nOpen pages show each change")
+	flags.BoolVar(&o.dev, "dev", false, "for authors: read stories, claims, styles and scripts from this clone or module.\nOpen pages show each change")
 	mustRegisterCompletion(cmd, "files", cobra.FixedCompletions([]cobra.Completion{"on", "off"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }
@@ -166,7 +166,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 // siteConfig returns c with the settings that all servers of this program share.
 func (p *program) siteConfig(c web.Config) web.Config {
 	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.manual()
-	c.Scenarios, c.Base = p.scenarios, p.base.url
+	c.Scenarios, c.Base, c.Program = p.scenarios, p.base.url, p.name
 	c.TrustVerdicts = verdictsConfirmed != ""
 	return c
 }

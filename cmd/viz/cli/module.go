@@ -1,0 +1,159 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	// Only the tests of a new module need this. The import makes a build of viz download it, so that
+	// they run without a network, too.
+	_ "github.com/google/go-cmp/cmp"
+	"golang.org/x/mod/modfile"
+)
+
+// ownModulePath is the module path of this repository.
+const ownModulePath = "interleave"
+
+// module is a folder with reports: a clone of this repository, or a Go module that requires it.
+type module struct {
+	root, path string
+	file       *modfile.File
+}
+
+func (m module) isClone() bool { return m.path == ownModulePath }
+
+// readModule reads the go.mod of a folder. It returns false if the folder is no module with reports.
+func readModule(dir string) (module, bool) {
+	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
+	if err != nil {
+		return module{}, false
+	}
+	file, err := modfile.Parse("go.mod", text, nil)
+	if err != nil || file.Module == nil {
+		return module{}, false
+	}
+	m := module{dir, file.Module.Mod.Path, file}
+	return m, m.isClone() || slices.ContainsFunc(file.Require, func(r *modfile.Require) bool { return r.Mod.Path == ownModulePath })
+}
+
+// findModule returns the module with reports that the current folder is in.
+func findModule() (module, error) {
+	dir, err := os.Getwd()
+	if err != nil {
+		return module{}, fmt.Errorf("find the current folder: %w", err)
+	}
+	for at := dir; ; at = filepath.Dir(at) {
+		if m, ok := readModule(at); ok {
+			return m, nil
+		}
+		if at == filepath.Dir(at) {
+			return module{}, fmt.Errorf("%s is not in a clone of this program: go to one first", dir)
+		}
+	}
+}
+
+// findClone returns the clone in the folder source, or without one the clone of the current folder.
+func findClone(source string) (module, error) {
+	if source == "" {
+		if m, err := findModule(); err == nil && m.isClone() {
+			return m, nil
+		}
+		return module{}, errors.New("the module builds from a clone of Interleave, and this folder is in none: name one with --source DIR")
+	}
+	dir, err := filepath.Abs(source)
+	if m, ok := readModule(dir); err == nil && ok && m.isClone() {
+		return m, nil
+	}
+	return module{}, fmt.Errorf("--source %s is no clone of Interleave: name the folder whose go.mod says \"module %s\"", source, ownModulePath)
+}
+
+const mainSource = `// The program has all pages and commands of Interleave, for the reports in package scenarios.
+package main
+
+import (
+	"context"
+	"os"
+
+	"%s/scenarios"
+	"interleave/cmd/viz/cli"
+)
+
+func main() {
+	os.Exit(cli.Main(context.Background(), scenarios.All, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+}
+`
+
+const emptyScenarioList = `// Package scenarios lists the reports.
+package scenarios
+
+import (
+	"interleave/engine"
+)
+
+// All returns the reports in the order of the start page.
+func All() []*engine.Scenario {
+	return []*engine.Scenario{
+	}
+}
+`
+
+// createModule writes a Go module with one report into dir, and overwrites nothing. It returns what
+// to do next.
+func createModule(dir, source string, d draftNames) (string, error) {
+	clone, err := findClone(source)
+	if err != nil {
+		return "", err
+	}
+	path := "example.com/" + d.id
+	files, err := requirements(path, clone)
+	if err != nil {
+		return "", fmt.Errorf("read the requirements of %s: %w", clone.root, err)
+	}
+	draft, err := draftFiles(path, d, emptyScenarioList)
+	if err != nil {
+		return "", err
+	}
+	files = slices.Concat(files, []newFile{{"main.go", fmt.Sprintf(mainSource, path)}}, draft)
+	for _, f := range files {
+		switch _, err := os.Lstat(filepath.Join(dir, f.path)); {
+		case err == nil:
+			return "", fmt.Errorf("%s exists already: give --module a folder without a Go module", filepath.Join(dir, f.path))
+		case !errors.Is(err, fs.ErrNotExist):
+			return "", fmt.Errorf("cannot write a module into %s: %w", dir, osCause(err))
+		}
+	}
+	if err := writeNewFiles(dir, files); err != nil {
+		return "", err
+	}
+	next := fmt.Sprintf("go run . --open\ngo run . check %s\ngo test ./...\n", d.id)
+	if filepath.Clean(dir) != "." {
+		next = "cd " + modfile.AutoQuote(dir) + "\n" + next
+	}
+	return strings.Join([]string{"go.mod and main.go make a program that builds from " + clone.root, describeDraft(d, draft), "", next}, "\n"), nil
+}
+
+// requirements returns go.mod and go.sum of a new module. They repeat those of the clone, so that
+// the go command has nothing to resolve or download.
+func requirements(path string, clone module) ([]newFile, error) {
+	sums, err := os.ReadFile(filepath.Join(clone.root, "go.sum"))
+	if err != nil {
+		return nil, err
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "module %s\n\n", path)
+	if clone.file.Go != nil {
+		fmt.Fprintf(&b, "go %s\n\n", clone.file.Go.Version)
+	}
+	fmt.Fprintf(&b, "require %[1]s v0.0.0\n\nreplace %[1]s => %s\n\nrequire (\n", ownModulePath, modfile.AutoQuote(clone.root))
+	var lines []string
+	for _, r := range clone.file.Require {
+		lines = append(lines, fmt.Sprintf("\t%s %s // indirect\n", r.Mod.Path, r.Mod.Version))
+	}
+	slices.Sort(lines)
+	b.WriteString(strings.Join(lines, "") + ")\n")
+	return []newFile{{"go.mod", b.String()}, {"go.sum", string(sums)}}, nil
+}

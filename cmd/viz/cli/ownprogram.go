@@ -1,0 +1,66 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime/debug"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine/systems"
+)
+
+// goRunFolder matches the path of a program that "go run" has built or cached.
+var goRunFolder = regexp.MustCompile(`/(go-build[0-9]+/b[0-9]+/exe|[0-9a-f]{64}-d)/[^/]+$`)
+
+// programName returns how the program of another module is started, or "" if this is viz.
+func programName() string {
+	info, ok := debug.ReadBuildInfo()
+	if !ok || info.Main.Path == "" || info.Main.Path == ownModulePath {
+		return ""
+	}
+	if goRunFolder.MatchString(filepath.ToSlash(os.Args[0])) {
+		return "go run ."
+	}
+	if strings.HasPrefix(os.Args[0], "./") {
+		return os.Args[0]
+	}
+	return filepath.Base(os.Args[0])
+}
+
+// commandOnReports matches the calls that need the reports of this program, which viz may lack.
+var commandOnReports = regexp.MustCompile(`\bviz (list|step|check|claims|export|mutants|new)\b`)
+
+// rename puts the name of this program into the commands that a text suggests.
+func (p *program) rename(text string) string {
+	if p.name == "" {
+		return text
+	}
+	return commandOnReports.ReplaceAllStringFunc(text, func(call string) string { return p.name + strings.TrimPrefix(call, "viz") })
+}
+
+// plainExamples have the arguments that suit every report, by command.
+var plainExamples = map[string]string{"step": " -p report", "check": " --all", "claims": "", "mutants": "", "export": " -p report --format markdown"}
+
+// adaptHelp fits the help to the program. One without reports of Ozone does not list the commands
+// for Ozone's source and logs, and its examples name its own first report.
+func (p *program) adaptHelp(root *cobra.Command) {
+	if p.name != "" {
+		root.Long += fmt.Sprintf("\nTo run this program, write %q in place of \"viz\".", p.name)
+	}
+	if len(p.scenarios) == 0 || slices.ContainsFunc(p.scenarios, systems.IsOzone) {
+		return
+	}
+	for _, c := range root.Commands() {
+		c.Hidden = c.Hidden || c.Name() == "anchors" || c.Name() == "match"
+		if args, ok := plainExamples[c.Name()]; ok {
+			c.Example = p.rename("  viz " + c.Name() + " " + p.scenarios[0].ID + args)
+		} else if strings.Contains(c.Example, "hdds-") {
+			c.Example = ""
+		}
+	}
+}

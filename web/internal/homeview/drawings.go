@@ -1,7 +1,6 @@
 package homeview
 
 import (
-	"context"
 	"fmt"
 
 	"github.com/a-h/templ"
@@ -98,10 +97,4 @@ func (h *Handler) drawFrames(sc *engine.Scenario) []frame {
 		all = append(all, f)
 	}
 	return all
-}
-
-// prerender renders a component once, for all requests.
-func prerender(c templ.Component) templ.Component {
-	html, err := templ.ToGoHTML(context.Background(), c)
-	return templ.Raw(html, err)
 }

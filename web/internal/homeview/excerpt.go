@@ -11,35 +11,26 @@ const (
 	maxCardNodes  = 2 // side by side
 	maxCardBoxes  = 2 // places with slots or a queue, in each node
 	maxCardValues = 1
-	maxWideSlots  = 6 // more slots have no room for a second line
+	maxRowLetters = 36 // in the second lines of a row of slots
 )
 
 // excerpt cuts a scene down to its failure: the places with the harm and its cause, beside the
-// same places of a replica without them. If nothing is flagged, it takes the essential places.
+// same places of a replica without them. Essential places fill the room that is left.
 func excerpt(drawing scene.Scene) scene.Scene {
-	ranks := []func(scene.Place) bool{
-		func(p scene.Place) bool { return p.HasFlag(scene.Harm) },
-		func(p scene.Place) bool { return p.HasFlag(scene.Cause) },
-	}
-	if !drawing.HasFlag(scene.Harm) {
-		ranks = append(ranks, func(p scene.Place) bool { return p.Essential })
-	}
-	var keys, titles []string
-	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
+	keys := flaggedNodes(inside)
+	if len(keys) == 0 && len(inside) > 0 {
+		keys = []string{inside[0].Key}
+	}
+	var titles []string
+	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}
 	if len(inside) == 1 {
 		room[false]++ // a lone node tells the whole story
 	}
-	for _, matters := range ranks {
-		for _, node := range inside {
-			for _, p := range node.Places {
-				if !matters(p) {
-					continue
-				}
-				if !slices.Contains(keys, node.Key) && len(keys) < maxCardNodes {
-					keys = append(keys, node.Key)
-				}
-				if slices.Contains(keys, node.Key) && !slices.Contains(titles, p.Title) && room[isValue(p)] > 0 {
+	for _, matters := range []func(scene.Place) bool{hasHarm, hasCause, isEssential} {
+		for _, key := range keys {
+			for _, p := range drawing.Node(key).Places {
+				if matters(p) && !slices.Contains(titles, p.Title) && room[isValue(p)] > 0 {
 					titles = append(titles, p.Title)
 					room[isValue(p)]--
 				}
@@ -55,11 +46,24 @@ func excerpt(drawing scene.Scene) scene.Scene {
 		case slices.Contains(keys, node.Key):
 			node.Size = scene.Regular
 			cut.Nodes = append(cut.Nodes, keepPlaces(node, func(p scene.Place) bool { return slices.Contains(titles, p.Title) }))
-		case isOutside(node) && slices.ContainsFunc(node.Places, ranks[0]):
-			cut.Nodes = append(cut.Nodes, keepPlaces(node, ranks[0]))
+		case isOutside(node) && slices.ContainsFunc(node.Places, hasHarm):
+			cut.Nodes = append(cut.Nodes, keepPlaces(node, hasHarm))
 		}
 	}
 	return cut
+}
+
+// flaggedNodes returns the keys of the first nodes with the harm, and then with its cause.
+func flaggedNodes(nodes []scene.Node) []string {
+	var keys []string
+	for _, isFlagged := range []func(scene.Place) bool{hasHarm, hasCause} {
+		for _, node := range nodes {
+			if slices.ContainsFunc(node.Places, isFlagged) && !slices.Contains(keys, node.Key) {
+				keys = append(keys, node.Key)
+			}
+		}
+	}
+	return keys[:min(len(keys), maxCardNodes)]
 }
 
 // findPeer returns a node that is not among keys and has a place for each title. It prefers a leader.
@@ -79,7 +83,8 @@ func keepPlaces(node scene.Node, keep func(scene.Place) bool) scene.Node {
 	for _, p := range node.Places {
 		if keep(p) {
 			p.Span, p.Flows, p.Essential = 0, false, true
-			if len(p.Items) > maxWideSlots {
+			isCut := func(item scene.Item) bool { return len(item.Sub)*len(p.Items) > maxRowLetters }
+			if len(p.Items) > 2 && slices.ContainsFunc(p.Items, isCut) {
 				p.Items = slices.Clone(p.Items)
 				for i := range p.Items {
 					p.Items[i].Sub = ""
@@ -91,6 +96,12 @@ func keepPlaces(node scene.Node, keep func(scene.Place) bool) scene.Node {
 	node.Places = places
 	return node
 }
+
+func hasHarm(p scene.Place) bool { return p.HasFlag(scene.Harm) }
+
+func hasCause(p scene.Place) bool { return p.HasFlag(scene.Cause) }
+
+func isEssential(p scene.Place) bool { return p.Essential }
 
 func isOutside(n scene.Node) bool { return n.Size == scene.Outside }
 

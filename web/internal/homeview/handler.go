@@ -7,6 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/explore"
@@ -64,4 +66,10 @@ func (h *Handler) firstLessonLink(sc *engine.Scenario) string {
 		return h.FirstChapter(sc, false).String()
 	}
 	return address.Of(sc, sc.Default(), nil).String()
+}
+
+// prerender renders a component once, for all requests.
+func prerender(c templ.Component) templ.Component {
+	html, err := templ.ToGoHTML(context.Background(), c)
+	return templ.Raw(html, err)
 }

@@ -210,7 +210,7 @@ func (a Address) base() (engine.Setup, engine.Schedule) {
 		return c.Setup, a.Schedule[min(len(c.Events), len(a.Schedule)):]
 	}
 	if a.Preset == "" {
-		if run := a.Scenario.Run; len(run) > 0 && slices.Equal(a.Schedule, run) {
+		if run := a.Scenario.Run; len(run) > 0 && isSameSchedule(a.Schedule, run) {
 			return a.Scenario.Default(), nil
 		}
 		return a.Scenario.Default(), a.Schedule
@@ -220,6 +220,12 @@ func (a Address) base() (engine.Setup, engine.Schedule) {
 		panic(err) // Parse and plain keep only presets that there are
 	}
 	return setup, a.Schedule[len(events):]
+}
+
+// isSameSchedule compares two schedules, at once if they share their memory: every link of a page
+// asks this of a run that may have 200,000 steps.
+func isSameSchedule(a, b engine.Schedule) bool {
+	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
 }
 
 func assignments(all []engine.Assignment) string {

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/compare"
 )
 
 // Run is a schedule, replayed to its end and judged. Callers must not modify it.
@@ -17,9 +18,10 @@ type Run struct {
 	Trace  engine.Trace // includes the steps after the one that the address shows
 	Second *Run         // the other run of an address that compares two, or nil
 
-	raw      engine.Trace // as the machine alone judges it
-	headline string       // the property that the address's preset is about
-	replay   Replayer
+	raw         engine.Trace // as the machine alone judges it
+	headline    string       // the property that the address's preset is about
+	replay      Replayer
+	firstBroken int // the first step with a violation, or -1
 }
 
 // Replayer returns what [engine.Replay] returns for the machine of a setup. A server passes one
@@ -68,5 +70,6 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 
 // judge returns a trace as a run with r's preset and replayer. No event will be added to the trace.
 func (r *Run) judge(setup engine.Setup, trace engine.Trace) *Run {
-	return &Run{Setup: setup, Trace: markFinding(setup, trace.Ended()), raw: trace, headline: r.headline, replay: r.replay}
+	judged := markFinding(setup, trace.Ended())
+	return &Run{Setup: setup, Trace: judged, raw: trace, headline: r.headline, replay: r.replay, firstBroken: compare.Breaks(judged, "")}
 }

@@ -84,8 +84,8 @@ func (r *Run) ViolationAt(step int) (Violation, bool) {
 
 // FirstViolation returns the earliest violation of the run.
 func (r *Run) FirstViolation() (Violation, bool) {
-	if step := compare.Breaks(r.Trace, ""); step >= 0 {
-		return r.ViolationAt(step)
+	if r.firstBroken >= 0 {
+		return r.ViolationAt(r.firstBroken)
 	}
 	return Violation{}, false
 }

@@ -20,7 +20,9 @@ const LocalFilesRefusal = "This server takes and shows files only at localhost o
 
 // HidesFiles reports whether a request may neither upload nor see opened files because of its Host.
 // A page of another site can make its own name resolve to this machine, but cannot choose the Host.
-func (e *Env) HidesFiles(r *http.Request) bool { return e.LocalFiles && !isLoopback(strings.ToLower(r.Host)) }
+func (e *Env) HidesFiles(r *http.Request) bool {
+	return e.LocalFiles && !isLoopback(strings.ToLower(r.Host))
+}
 
 // AcceptsFiles reports whether a request may upload the files of other tools.
 func (e *Env) AcceptsFiles(r *http.Request) bool { return e.TakesFiles && !e.HidesFiles(r) }

@@ -19,6 +19,7 @@ func (r *Cache) Forget(sc *engine.Scenario) {
 	r.alike.forget(func(pair [2]engine.Setup) bool { return isOf(pair[0]) || isOf(pair[1]) })
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.summaries = slices.DeleteFunc(r.summaries, func(s summary) bool { return isOf(s.setup) })
 	maps.DeleteFunc(r.machines, func(setup engine.Setup, _ engine.Machine) bool { return isOf(setup) })
 }
 

@@ -22,8 +22,9 @@ type Cache struct {
 	changes prefixCache[engine.Setup, lastChanges]
 	alike   prefixCache[[2]engine.Setup, bool]
 
-	mu       sync.Mutex
-	machines map[engine.Setup]engine.Machine
+	mu        sync.Mutex
+	machines  map[engine.Setup]engine.Machine
+	summaries []summary // the newest last
 }
 
 // New returns an empty cache.

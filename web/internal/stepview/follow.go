@@ -89,8 +89,8 @@ func (u *Run) unfollowed() page.Link {
 
 // nextBreak is the next step that breaks a rule; 0: none does.
 func (u *Run) nextBreak() int {
-	for n := u.a.Step + 1; n <= u.trace.Len(); n++ {
-		if u.breaksRule(n) {
+	for _, n := range u.outline().breaking {
+		if n > u.a.Step {
 			return n
 		}
 	}

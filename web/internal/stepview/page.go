@@ -175,7 +175,8 @@ func (u *Run) missedSentences() []string {
 		if u.other != nil {
 			where = sentences.Capitalize(r.versionWords())
 		}
-		if steps := missed(r.trace); len(steps) > 0 {
+		if len(r.outline().missed) > 0 {
+			steps := missed(r.trace)
 			all = append(all, sentences.MissedSteps(where, len(steps), cut(steps, most)))
 		}
 	}

@@ -33,7 +33,7 @@ type Run struct {
 	other         *Run            // the second run beside this one; nil: one is shown
 	apart         map[string]bool // cells that the two runs show differently
 	drawn         *stage.Stage    // see Stage
-	moods         *stage.Band     // see band
+	outlined      *runOutline     // see outline
 	m             engine.Machine
 	analysis      *analysis.Run
 	trace         engine.Trace    // of analysis

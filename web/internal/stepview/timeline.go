@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine/stage"
+	"interleave/web/internal/replays"
 )
 
 // columns is the largest number of steps that the table of a run shows at once. A longer run shows
@@ -45,8 +46,8 @@ func (u *Run) lanes() []string {
 	for _, e := range u.m.Events() {
 		has[e.Component] = has[e.Component] || e.Absent == ""
 	}
-	for n := 1; n <= u.trace.Len(); n++ {
-		has[u.trace.Event(n).Component] = true
+	for actor := range u.outline().stepsOf {
+		has[actor] = true
 	}
 	var lanes []string
 	for _, c := range u.a.Scenario.Components {
@@ -122,12 +123,7 @@ func (u *Run) stepLabel(n int) string {
 // maxLanes is the number of lines of dots and bands that the timeline has room for.
 const maxLanes = 5
 
-func (u *Run) band() *stage.Band {
-	if u.moods == nil {
-		u.moods = stage.NewBand(u.a.Scenario, u.trace)
-	}
-	return u.moods
-}
+func (u *Run) band() *stage.Band { return u.outline().band }
 
 // bandLabel names the band of one of the page's runs.
 func (p Page) bandLabel(u *Run) string {
@@ -148,34 +144,87 @@ func (p Page) timelineLanes() []string {
 // dotKinds are the ways in which the small drawing of a run has a step. Later ones lie over the others.
 var dotKinds = []string{"done", "ahead", "missed", "bad", "now", "now bad"}
 
+// runOutline is what the page needs of all steps. A long run is walked through only once for it.
+type runOutline struct {
+	band     *stage.Band
+	stepsOf  map[string][]int // by the component that acts, in ascending order
+	missed   []int            // the steps whose event did not happen
+	breaking []int            // the steps that break a rule
+}
+
+func (u *Run) outline() *runOutline {
+	if u.outlined == nil {
+		u.outlined = replays.Summary(u.replays, u.setup, u.a.Schedule, u.newOutline)
+	}
+	return u.outlined
+}
+
+func (u *Run) newOutline() *runOutline {
+	o, events := &runOutline{band: stage.NewBand(u.a.Scenario, u.trace), stepsOf: map[string][]int{}}, u.m.Events()
+	first, isViolated := u.analysis.FirstViolation()
+	for n := 1; n <= u.trace.Len(); n++ {
+		step := &u.trace.Steps[n]
+		actor := step.Effects.Actor
+		if actor == "" {
+			actor = events[step.Event].Component
+		}
+		o.stepsOf[actor] = append(o.stepsOf[actor], n)
+		if step.Reason != "" {
+			o.missed = append(o.missed, n)
+		}
+		if isViolated && n >= first.Step && u.breaksRule(n) {
+			o.breaking = append(o.breaking, n)
+		}
+	}
+	return o
+}
+
 // dots returns the steps of a component, or of all if it is empty, as one path for each kind.
 func (u *Run) dots(component string) map[string][]byte {
+	const apart = 3 // units of the band; closer dots of one kind would look like one
+	o, band := u.outline(), u.band()
 	paths, before := map[string][]byte{}, map[string]int{}
-	events := u.m.Events()
-	for n := 1; n <= u.trace.Len(); n++ {
-		if component != "" && events[u.trace.Steps[n].Event].Component != component {
-			continue
+	add := func(n int) {
+		if kind, x := u.dot(n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
+			paths[kind], before[kind] = fmt.Appendf(paths[kind], "M%d 5h.01", x), x/apart
 		}
-		kind, x := u.dot(n), u.band().X(n)
-		if paths[kind] != nil && x/3 == before[kind] {
-			continue // it would lie on the one before
+	}
+	steps := o.stepsOf[component]
+	if component == "" {
+		steps = make([]int, u.trace.Len())
+		for i := range steps {
+			steps[i] = i + 1
 		}
-		before[kind] = x / 3
-		paths[kind] = fmt.Appendf(paths[kind], "M%d 5h.01", x)
+	}
+	last := -1
+	for _, n := range steps {
+		if x := band.X(n) / apart; x != last || n == u.a.Step || o.standsOut(n) {
+			last = x
+			add(n)
+		}
 	}
 	return paths
 }
 
+// standsOut reports whether a step did not happen or breaks a rule.
+func (o *runOutline) standsOut(n int) bool {
+	_, isMissed := slices.BinarySearch(o.missed, n)
+	_, isBreaking := slices.BinarySearch(o.breaking, n)
+	return isMissed || isBreaking
+}
+
 // dot is the kind of a step.
 func (u *Run) dot(n int) string {
+	_, isBreaking := slices.BinarySearch(u.outline().breaking, n)
+	_, isMissed := slices.BinarySearch(u.outline().missed, n)
 	switch {
-	case n == u.a.Step && u.breaksRule(n):
+	case n == u.a.Step && isBreaking:
 		return "now bad"
 	case n == u.a.Step:
 		return "now"
-	case u.breaksRule(n):
+	case isBreaking:
 		return "bad"
-	case !u.trace.Steps[n].Happened():
+	case isMissed:
 		return "missed"
 	case n > u.a.Step:
 		return "ahead"

@@ -189,8 +189,7 @@ func (u *Run) rule(i int) rule {
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
 		u.addLivenessResult(v.Property, &r)
 	}
-	n := slices.IndexFunc(u.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
-	switch {
+	switch n := u.firstBroken(i); {
 	case n < 0:
 	case n == u.a.Step:
 		r.When = "broken by this step"
@@ -200,6 +199,14 @@ func (u *Run) rule(i int) rule {
 		r.When, r.Step = fmt.Sprintf("first broken at step %d ▸", n), n
 	}
 	return r
+}
+
+// firstBroken returns the first step at which rule i is broken, or -1.
+func (u *Run) firstBroken(i int) int {
+	if !u.a.Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
+		return u.firstViolationStep()
+	}
+	return slices.IndexFunc(u.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
 }
 
 // addLivenessResult adds what a search of this setup has found about a property that no single schedule

@@ -6,6 +6,8 @@ import (
 	"encoding/base64"
 	"fmt"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
@@ -26,12 +28,13 @@ type offline struct {
 
 // lane is one run of the page: the only one, or one of two.
 type lane struct {
-	Name  string
-	Wrong []string // what is broken at the step that is shown
-	Now   string   // its event in words
-	Frame frame
-	Band  *stage.Band
-	Parts []part
+	Name   string
+	Wrong  []string // what is broken at the step that is shown
+	Now    string   // its event in words
+	Frame  frame
+	Band   *stage.Band
+	Legend templ.Component
+	Parts  []part
 }
 
 // part is components of a kind side by side.
@@ -162,7 +165,11 @@ func (p *offline) add(t texts, r *analysis.Run) {
 		k.Steps = append(k.Steps, m)
 	}
 	p.Data.Runs = append(p.Data.Runs, k)
-	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), happening(trace, p.At), newFrame(r, band, id, p.At), band, parts(trace.View(p.At))})
+	legend := stage.Legend()
+	if s.FromFile() {
+		legend = stage.TreeLegend(false)
+	}
+	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), happening(trace, p.At), newFrame(r, band, id, p.At), band, legend, parts(trace.View(p.At))})
 }
 
 // happening is a step in a sentence.

@@ -13,7 +13,7 @@ import (
 // Limits of a scene.
 const (
 	maxNodes      = 24 // of more processes, it shows the block with the one that acts
-	maxEssentials = 4  // places of a node that a small screen shows even if they have not changed
+	maxEssentials = 3  // see isEssential
 )
 
 // drawing is a step of an opened file that is being drawn.
@@ -171,8 +171,18 @@ func (d *drawing) addPlace(node *scene.Node, s spot, tree scene.Tree) {
 	}
 	node.Places = append(node.Places, scene.Place{
 		Title: s.variable, Tree: &tree, Cells: d.cellsOf(variable, s.process),
-		Essential: len(node.Places) < maxEssentials || tree.Change != scene.Unchanged,
+		Essential: tree.Change != scene.Unchanged || isEssential(node.Places, tree.Layout),
 	})
+}
+
+// isEssential reports whether a small screen shows the next place of a node even if it has not
+// changed: the first few, the first sequence and the first messages.
+func isEssential(before []scene.Place, layout scene.Layout) bool {
+	if len(before) < maxEssentials {
+		return true
+	}
+	hasLayout := func(p scene.Place) bool { return p.Tree.Layout == layout }
+	return (layout == scene.Sequence || layout == scene.Mail) && !slices.ContainsFunc(before, hasLayout)
 }
 
 // cellsOf returns the keys of the cells that have the part of a variable at one node.

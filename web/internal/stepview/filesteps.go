@@ -92,3 +92,9 @@ func (u *Run) menuChoices() []engine.Switch {
 	}
 	return u.a.Scenario.Choosable()
 }
+
+// isAlwaysDiagram reports whether the tab of steps has only the diagram. A short trace needs no
+// table beside its list of steps.
+func (u *Run) isAlwaysDiagram() bool {
+	return !u.a.Scenario.Origin.CanBranch() && u.other == nil && u.trace.Len() > 0 && u.trace.Len() <= drawnSteps
+}

@@ -47,7 +47,7 @@ func stages(p Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if p.a.Scenario.FromFile() {
-				templ_7745c5c3_Err = fileLegend().Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = stage.TreeLegend(false).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -88,7 +88,7 @@ func steps(p Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if p.other == nil {
+		if p.other == nil && !p.isAlwaysDiagram() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<nav class=\"seg\" aria-label=\"what to show\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -110,7 +110,7 @@ func steps(p Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if p.a.Look.Diagram {
+		if p.a.Look.Diagram || p.isAlwaysDiagram() {
 			templ_7745c5c3_Err = p.diagram().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -65,7 +65,11 @@ func (u *Run) column(lanes []string, lane, n int) string {
 	if n == u.a.Step {
 		now = "col"
 	}
-	for _, m := range u.trace.Steps[n].Effects.Messages {
+	effects := u.trace.Steps[n].Effects
+	if len(effects.Transits) > 0 { // they arrive in another column, which only the diagram can show
+		return now
+	}
+	for _, m := range effects.Messages {
 		from, to := slices.Index(lanes, m.From), slices.Index(lanes, m.To)
 		if from < 0 || to < 0 {
 			continue // a lane that the schedule leaves out: see the diagram

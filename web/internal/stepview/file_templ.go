@@ -751,7 +751,8 @@ func variableTools(v variable, tabIndex string) templ.Component {
 	})
 }
 
-// sinceLink leads to the step that last changed a value.
+// sinceLink leads to the step that last changed a value. It is a button of the page's form, since a
+// stage may have thousands, and each link would repeat the address.
 func (u *Run) sinceLink(n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -786,7 +787,7 @@ func (u *Run) sinceLink(n int) templ.Component {
 				var templ_7745c5c3_Var38 string
 				templ_7745c5c3_Var38, templ_7745c5c3_Err = templ.JoinStringErrs(fmt.Sprint(n))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/stepview/file.templ`, Line: 129, Col: 18}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/stepview/file.templ`, Line: 130, Col: 18}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var38))
 				if templ_7745c5c3_Err != nil {
@@ -794,7 +795,7 @@ func (u *Run) sinceLink(n int) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.Control(u.to(n), "last", templ.Attributes{"data-step": fmt.Sprint(n), "title": says, "aria-label": says}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var37), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(page.Link{Go: fmt.Sprint("k.", n)}, "last", templ.Attributes{"data-step": fmt.Sprint(n), "title": says, "aria-label": says}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var37), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -44,7 +44,7 @@ func openText(t testing.TB, text string) *engine.Scenario {
 // shapes are files that grow in one direction each.
 var shapes = map[string]func(n int) string{
 	"processes of a log": func(n int) string {
-		return repeat(n, "\n", func(i int) string { return fmt.Sprintf(`{"id":"r%d","event":"get","ts":%[1]d}`, i) })
+		return repeat(n+1, "\n", func(i int) string { return fmt.Sprintf(`{"id":"r%d","event":"get","ts":%d}`, i%n, i) })
 	},
 	"fields of a log": func(n int) string {
 		return repeat(n, "\n", func(i int) string { return fmt.Sprintf(`{"node":"n%d","event":"put","key%d":1}`, i%3, i) })

@@ -57,9 +57,10 @@ func (u Setup) All() []Assignment {
 // Against lists the choices that differ from a base, in declaration order.
 func (u Setup) Against(base Setup) []Assignment {
 	var differ []Assignment
-	for i, a := range u.All() {
-		if u.picks[i] != base.picks[i] {
-			differ = append(differ, a)
+	switches := u.scenario.Choosable()
+	for i := range len(u.picks) {
+		if pick := u.picks[i]; pick != base.picks[i] {
+			differ = append(differ, Assignment{switches[i].Key, switches[i].Choices[pick].Key})
 		}
 	}
 	return differ

@@ -94,16 +94,16 @@ func TestClass(t *testing.T) {
 	})
 	c.part("votes", func(t *testing.T) {
 		follower.press("2")
-		phone.click(".stage .event")
-		phone.click(`.next [data-number="2"]`) // in the place of the first
+		phone.click("[data-node=om1] .events > .event")
+		phone.click("[data-node=om2] .events > .event") // in the place of the first
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
 		want(t, "the votes before they are shown", len(presenter.texts(".votes")), 0)
 		presenter.click("#show-votes")
-		presenter.awaits("the votes", func() bool { return strings.Join(presenter.texts(".votes"), ", ") == "0 of 2, 2 of 2" })
+		presenter.awaits("the votes", func() bool {
+			return strings.Join(presenter.texts(".events > .event .votes"), ", ") == "0 of 2, 2 of 2"
+		})
 		phone.reload()
-		phone.wait(`.next .voted[data-number="2"]`)
-		phone.click(".quick [data-event]")
-		phone.wait(".quick .voted")
+		phone.wait("[data-node=om2] .events > .voted")
 	})
 	c.part("looking_around_and_back_with_one_key", func(t *testing.T) {
 		follower.press(kb.ArrowLeft)
@@ -118,10 +118,10 @@ func TestClass(t *testing.T) {
 		follower.shows("17")
 	})
 	c.part("a_step_leaves_the_keyboard_where_it_was", func(t *testing.T) {
-		eval[bool](follower, `(document.querySelector(".next .ev").focus(), true)`)
+		eval[bool](follower, `(document.querySelector("[data-node=om2] .event").focus(), true)`)
 		presenter.press(kb.ArrowLeft)
 		c.all("16")
-		want(t, "whether an event has the keyboard", eval[bool](follower, `document.activeElement.matches(".next .ev")`), true)
+		want(t, "whether an event has the keyboard", eval[bool](follower, `document.activeElement.matches("[data-node=om2] .event")`), true)
 	})
 	c.part("a_proxy_cuts_what_is_idle", func(t *testing.T) {
 		c.line.cut()
@@ -163,7 +163,7 @@ func TestClass(t *testing.T) {
 		}
 		presenter.press(kb.ArrowLeft) // it waits for the server
 		presenter.press(kb.ArrowRight)
-		presenter.click(".bar .ttl") // to another page, which cannot be loaded now
+		presenter.click(`.sections a[href$="/about"]`) // to another page, which cannot be loaded now
 		presenter.awaits("why nothing happens", func() bool {
 			return presenter.text("#status") == "The server cannot be reached. Try again when this page is connected."
 		})
@@ -217,7 +217,7 @@ func TestClass(t *testing.T) {
 			return presenter.text("#present-now") == "Everybody plays alone. 0 of 2 are done."
 		})
 		for i, event := range strings.Split("a1 a1 a1 a1 a2 a2 a2 s2 f2 f2 f2 e2 e2 e2 a2", " ") {
-			follower.click(`.next [data-event="` + event + `"]`)
+			follower.press(follower.attr(`.ev[data-event="`+event+`"]`, "data-number"))
 			follower.shows(strconv.Itoa(i + 1))
 		}
 		presenter.awaits("one is done", func() bool {

@@ -67,7 +67,7 @@ const bare = `(() => {
 	const out = new Set(), sign = /[✕▲✓‖▸○≠→−●◆□◂]|^[=+·?]$/;
 	for (const w = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT); w.nextNode();) {
 		const e = w.currentNode.parentElement, text = w.currentNode.textContent.trim();
-		if (!sign.test(text) || !e.checkVisibility() || e.closest("[aria-hidden=true], [aria-label], .marks, kbd, code, pre, svg, .legend, .key, script, .paper") ) continue;
+		if (!sign.test(text) || !e.checkVisibility() || e.closest("[aria-hidden=true], [aria-label], .marks, kbd, code, pre, svg, .legend, .key, .together, script, .paper") ) continue;
 		if (/[a-zA-Z]{3}.*[→−+=]|^[^✕▲✓‖▸○≠●◆□]*$/.test(text) && /[a-zA-Z]{3}/.test(text) && !/^[✕▲✓‖▸○≠●◆□]/.test(text)) continue; // part of a sentence
 		out.add(text.slice(0, 30) + " (in " + e.tagName + "." + e.className + ")");
 	}

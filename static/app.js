@@ -19,6 +19,7 @@ import { another } from "./build.js";
 import { bring } from "./scroll.js";
 import { found, holds, seek } from "./lost.js";
 import { alive, along, gone, heard, inRoom, joined, room, unpack, vote } from "./room.js";
+import { Relay } from "./relay.js";
 import "./copy.js";
 
 const rules = { createHTML: (html) => html }, policy = window.trustedTypes?.createPolicy("viz", rules) ?? rules;
@@ -64,7 +65,7 @@ function at(run, step) {
 function connect() {
   const url = new URL(root.dataset.socket, location.href);
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
-  const before = socket, s = (socket = new WebSocket(url));
+  const before = socket, s = (socket = root.dataset.site ? new Relay(root.dataset.socket) : new WebSocket(url));
   before?.close();
   alive();
   if (inRoom) setTimeout(() => s.readyState === WebSocket.CONNECTING && s.close(), 10000);

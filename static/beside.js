@@ -1,6 +1,7 @@
 // What is known beside a step: what an event would change, shown in its place, and how far the
 // next failure is.
 import { root, view } from "./page.js";
+import { controlled } from "./relay.js";
 
 function preview(e) {
   const el = e.target.closest?.(".event[data-preview]");
@@ -42,6 +43,7 @@ export function danger(run) {
 
 async function ask(run, mine) {
   try {
+    if (root.dataset.site) await controlled();
     const [path, query] = run.split("?");
     const late = setTimeout(() => mine.abort(), 2000); // the server tells something within half a second
     const answer = await fetch(`${path}/danger${query ? `?${query}` : ""}`, { signal: mine.signal });

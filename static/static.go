@@ -113,6 +113,15 @@ func addCSSFallbacks(sheet []byte) []byte {
 // Path is the address of a file.
 func (a Assets) Path(name string) string { return a.paths[name] }
 
+// All returns the content of every file, by its address.
+func (a Assets) All() map[string][]byte {
+	all := map[string][]byte{}
+	for _, address := range a.paths {
+		all[address] = a.files[path.Base(address)].content
+	}
+	return all
+}
+
 // ServeHTTP answers with a file by its hashed name.
 func (a Assets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	f, ok := a.files[r.URL.Path]

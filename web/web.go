@@ -6,6 +6,7 @@ package web
 import (
 	"cmp"
 	"context"
+	"errors"
 	"log/slog"
 	"net/http"
 	"net/netip"
@@ -26,6 +27,7 @@ import (
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/idlememory"
 	"interleave/web/internal/live"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/results"
 )
@@ -62,6 +64,11 @@ type Config struct {
 	// TrustVerdicts says that tests have confirmed the search results that are stored with the
 	// reports. The server then does not repeat those searches.
 	TrustVerdicts bool
+	// PublicSite is the address of a static site with the same reports. Share then offers its links.
+	PublicSite *url.URL
+	// InBrowser makes the site the engine of a static site: see RenderStatic. It searches only what
+	// a reader asks for, and offers neither classes nor short links.
+	InBrowser bool
 }
 
 // Rate limits for one host. They are generous, because a whole class may share one address.
@@ -122,6 +129,13 @@ func (s *site) Hold(run *engine.Scenario) (path string) {
 
 // New returns a site that is ready to serve. Call Shutdown to end its searches and sockets.
 func New(c Config) *Site {
+	if c.InBrowser {
+		return newSite(c, page.Engine)
+	}
+	return newSite(c, page.Server)
+}
+
+func newSite(c Config, hosting page.Hosting) *Site {
 	failureLog := failures.New(c.Log)
 	s := &site{Config: c, Files: c.Files, results: results.New(failureLog), metrics: metrics.NewSet()}
 	s.memory = idlememory.New()
@@ -129,13 +143,20 @@ func New(c Config) *Site {
 	if c.TrustVerdicts {
 		s.results.TrustStored()
 	}
+	if hosting != page.Server {
+		s.results.KeepStored()
+		c.StoreOff = errors.New("this is a static site")
+	}
+	if hosting == page.Engine {
+		s.results.FitBrowser()
+	}
 	var origins []string
 	if c.Base != nil {
 		s.prefix = strings.TrimRight(c.Base.Path, "/")
 		origins = append(origins, strings.ReplaceAll(c.Base.Host, "[", "[[]")) // an origin is a glob, and IPv6 hosts have brackets
 	}
 	s.Places = places.New(s.prefix, c.Scenarios, failureLog.Record)
-	s.Places.Build = c.Build
+	s.Places.Build, s.Places.Hosting = c.Build, hosting
 	s.Places.Executable = cmp.Or(c.Program, s.Places.Executable)
 	if c.Files != nil {
 		s.Places.Files = *c.Files
@@ -144,7 +165,7 @@ func New(c Config) *Site {
 	s.env = &httpx.Env{
 		Places: s.Places, Catalog: catalog.New(c.Scenarios, uploads), Failures: failureLog, Log: c.Log,
 		Writes: httpx.NewRateLimiter(writeBurst, writeInterval), Guesses: httpx.NewRateLimiter(guessBurst, guessInterval),
-		Base: c.Base, Reach: c.Reach, Store: c.Store, StoreOff: c.StoreOff, TakesFiles: c.TakesFiles, LocalFiles: c.LocalFiles, Patience: c.Patience,
+		Base: c.Base, PublicSite: c.PublicSite, Reach: c.Reach, Store: c.Store, StoreOff: c.StoreOff, TakesFiles: c.TakesFiles, LocalFiles: c.LocalFiles, Patience: c.Patience,
 	}
 	s.sockets = live.New(s.env.FetchFragment, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	s.handlers = s.newHandlers()

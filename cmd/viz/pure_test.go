@@ -17,6 +17,7 @@ var impure = []string{"context", "crypto/rand", "log", "log/slog", "math/rand", 
 var mayHave = map[string][]string{
 	"engine/ask":            {"context"},                                // for the searches that it starts
 	"engine/explore":        {"context", "runtime", "time", goroutines}, // limits of a search, its progress, its threads
+	"engine/internal/yield": {"context", "time"},                        // to share the thread of a browser
 	"engine/ledger":         {"context"},                                // for the searches that it starts
 	"engine/pages":          {"syscall"},                                // to ask for large pages
 	"engine/mutants":        {"context"},                                // for the searches that it starts

@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"interleave/engine/internal/yield"
 	"interleave/engine/pages"
 )
 
@@ -88,7 +89,7 @@ func (u *unmet) rounds(ctx context.Context, before *uint32, each func(c componen
 func (c *components) from(ctx context.Context, root uint32, each func(c component, members []uint32)) bool {
 	c.enter(root)
 	for steps := 1; len(c.frames) > 0; steps++ {
-		if steps%patience == 0 && ctx.Err() != nil {
+		if steps%patience == 0 && yield.Stopped(ctx) {
 			return false
 		}
 		f := &c.frames[len(c.frames)-1]

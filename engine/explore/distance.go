@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"interleave/engine"
+	"interleave/engine/internal/yield"
 )
 
 // Distances say how far each state of a complete search is from the nearest
@@ -96,7 +97,7 @@ func (s *search) backwards(ctx context.Context) (b reversed, ok bool) {
 	states := s.space.Len()
 	b = reversed{make([]uint32, states+1), make([]uint32, s.total.Transitions)}
 	for n := range s.space.Expanded() {
-		if n%patience == 0 && ctx.Err() != nil {
+		if n%patience == 0 && yield.Stopped(ctx) {
 			return b, false
 		}
 		for _, to := range s.space.Targets(n) {
@@ -109,7 +110,7 @@ func (s *search) backwards(ctx context.Context) (b reversed, ok bool) {
 		b.begin[n] = sum
 	}
 	for n := range s.space.Expanded() {
-		if n%patience == 0 && ctx.Err() != nil {
+		if n%patience == 0 && yield.Stopped(ctx) {
 			return b, false
 		}
 		for _, to := range s.space.Targets(n) {

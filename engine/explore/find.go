@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"interleave/engine"
+	"interleave/engine/internal/yield"
 )
 
 // lookedAt is how many states a thread looks at before it takes the next ones.
@@ -139,7 +140,7 @@ func (f *finder) look(ctx context.Context, first, end int) int {
 	together(threads, func(i, _ int) {
 		at := 0
 		failures[i] = engine.Contain(func() {
-			for ctx.Err() == nil {
+			for !yield.Stopped(ctx) {
 				from := int(next.Add(lookedAt)) - lookedAt
 				to := min(from+lookedAt, int(nearest.Load()))
 				if from >= to {

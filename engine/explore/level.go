@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"interleave/engine"
+	"interleave/engine/internal/yield"
 )
 
 // level expands the states of one depth in parts. Threads take and expand them side by side. A
@@ -76,7 +77,7 @@ func (l *level) take(ctx context.Context) (p part, more bool) {
 	for len(l.free) == 0 && l.next < l.end && !l.stopped {
 		l.freed.Wait()
 	}
-	if ctx.Err() != nil {
+	if yield.Stopped(ctx) {
 		l.stop()
 	}
 	if l.next >= l.end || l.stopped {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/internal/yield"
 )
 
 // Turn is the last step from which a run can still avoid to break an always-property. From there
@@ -132,7 +133,7 @@ func (w *waysOn) shortest(ctx context.Context, end func(n int) bool) (engine.Sch
 	w.from[start] = start
 	w.queue = append(w.queue, start)
 	for i := 0; i < len(w.queue); i++ {
-		if i%patience == 0 && ctx.Err() != nil {
+		if i%patience == 0 && yield.Stopped(ctx) {
 			return nil, false
 		}
 		at := w.queue[i]

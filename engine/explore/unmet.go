@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/internal/yield"
 	"interleave/engine/pages"
 )
 
@@ -51,14 +52,14 @@ func (u *unmet) reach(ctx context.Context) (stop int, ok bool) {
 	u.back = make([]uint64, (size+63)/64)
 	u.visit(0, nowhere)
 	for n := 1; u.again && n < u.space.Len(); n++ {
-		if n%patience == 0 && ctx.Err() != nil {
+		if n%patience == 0 && yield.Stopped(ctx) {
 			return -1, false
 		}
 		u.visit(uint32(n), nowhere)
 	}
 	stop = -1
 	for i := 0; i < len(u.order); i++ {
-		if i%patience == 0 && ctx.Err() != nil {
+		if i%patience == 0 && yield.Stopped(ctx) {
 			return -1, false
 		}
 		n := int(u.order[i])

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"interleave/engine"
+	"interleave/engine/internal/yield"
 )
 
 // Danger is an always-property that can break after a schedule that fits, and is
@@ -54,7 +55,7 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 		switch {
 		case covered[i]:
 			continue
-		case left <= 0 || ctx.Err() != nil:
+		case left <= 0 || yield.Stopped(ctx):
 			a.Left++
 			continue
 		}
@@ -111,7 +112,7 @@ func (f *Fit) kept(m engine.Machine) []engine.Verdict {
 func futureOf(ctx context.Context, m engine.Machine, from engine.State, most int) future {
 	f := future{Space: m.Space(from, engine.Limits{States: most, Bytes: mostAhead}), events: m.Events(), depth: []int{0}}
 	worker := f.Worker()
-	for first := 0; first < f.Len() && f.Full() == engine.NotFull && ctx.Err() == nil; first = f.Expanded() {
+	for first := 0; first < f.Len() && f.Full() == engine.NotFull && !yield.Stopped(ctx); first = f.Expanded() {
 		worker.Expand(first, min(first+chunk, f.Len()))
 		worker.Commit()
 	}

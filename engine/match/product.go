@@ -4,6 +4,8 @@ import (
 	"container/heap"
 	"context"
 	"math"
+
+	"interleave/engine/internal/yield"
 )
 
 // MostLogs is how many components can have a log.
@@ -113,7 +115,7 @@ func (p *product) search(ctx context.Context) Bound {
 			}
 		}
 		switch {
-		case ctx.Err() != nil:
+		case yield.Stopped(ctx):
 			return BoundTime
 		case len(p.all) > p.limits.Places:
 			return BoundPlaces

@@ -28,7 +28,7 @@ func (p *program) rootCommand() *cobra.Command {
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object on each line")
 	root.PersistentFlags().Var(&p.base, "base", "public address of this server, used in links. Set it behind a proxy,\nwhether or not the proxy removes the path")
-	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadCommand(), p.storeCommand(), p.newCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
+	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.siteCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadCommand(), p.storeCommand(), p.newCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
 	rejectUnknownSubcommands(root)
 	p.adaptHelp(root)
 	return root

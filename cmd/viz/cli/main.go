@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"runtime"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -66,6 +67,9 @@ type program struct {
 // Main calls scenarios once. Each one must have passed [engine.Scenario.Ready]. A panic in that
 // call is reported like any other failure of a model: with one line and exit code 4.
 func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+	if runtime.GOOS == "js" { // viz site has compiled the program, and the linker drops all commands
+		return serveBrowser(ctx, scenarios(), args)
+	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	p := &program{name: programName(), out: outputWriter{Writer: stdout, stop: stop}}

@@ -57,7 +57,7 @@ func describeCommand(c *cobra.Command) []web.Command {
 		d.Use, d.Says, flags = "viz [command]", c.Long, c.PersistentFlags()
 	}
 	flags.VisitAll(func(f *pflag.Flag) {
-		if f.Name == "help" {
+		if f.Name == "help" || f.Hidden {
 			return
 		}
 		value, usage := pflag.UnquoteUsage(f)

@@ -163,12 +163,7 @@ var errUploadTooLarge = errors.New("the files are too large for the server")
 func uploadFiles(ctx context.Context, addr string, files []recorded.File) (string, error) {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
-	for _, f := range files {
-		if part, err := form.CreateFormFile("file", f.Name); err == nil {
-			_, _ = part.Write(f.Content) // writing to a Buffer cannot fail
-		}
-	}
-	_ = form.Close()
+	writeFileForm(form, files)
 	var reply struct {
 		Link  string `json:"link"`
 		Error string `json:"error"`
@@ -185,6 +180,16 @@ func uploadFiles(ctx context.Context, addr string, files []recorded.File) (strin
 		err = errors.New("it answered " + status)
 	}
 	return "", fmt.Errorf("the server at %s took no file: %w", addr, osCause(err))
+}
+
+// writeFileForm completes a form in memory that uploads files.
+func writeFileForm(form *multipart.Writer, files []recorded.File) {
+	for _, f := range files {
+		if part, err := form.CreateFormFile("file", f.Name); err == nil {
+			_, _ = part.Write(f.Content) // writing to a Buffer cannot fail
+		}
+	}
+	_ = form.Close()
 }
 
 // callFilesEndpoint sends a request about files to a server, and parses its answer. It follows no

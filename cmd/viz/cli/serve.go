@@ -27,6 +27,7 @@ type serveOptions struct {
 	fileMiB int64       // value of --file-memory; 0: the default
 	sockets int
 	proxies []netip.Prefix
+	site    baseURL
 	metrics string
 	verbose bool
 	dev     bool
@@ -72,6 +73,7 @@ func (p *program) serveCommand() *cobra.Command {
 	flags.BoolVar(&o.open, "open", false, "open the pages in the browser")
 	flags.IntVar(&o.sockets, "sockets", web.UsualSockets, "open pages at once, at most a quarter of them from one address.\nEach takes about 50 KB. A class of 1,000 behind one router needs 4000")
 	flags.Func("trusted-proxy", "address or `NETWORK` of a proxy in front of this server. Its X-Forwarded-For\nheader is believed. Repeat the flag for more", o.addProxies)
+	flags.Var(&o.site, "site", "address at which the folder of viz site is published. Share then offers its links")
 	flags.StringVar(&o.metrics, "metrics", "", "another host and port, for metrics in the format of Prometheus,\nsuch as 127.0.0.1:9464")
 	flags.BoolVar(&o.verbose, "verbose", false, "log every request")
 	flags.BoolVar(&o.dev, "dev", false, "for authors: read stories, claims, styles and scripts from this clone or module.\nOpen pages show each change")
@@ -128,7 +130,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		return err
 	}
 	defer closeStore(db, log) // when nothing runs any more
-	config := p.siteConfig(web.Config{Log: log, FileMemory: o.fileMiB << 20, Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
+	config := p.siteConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	config.TakesFiles, config.LocalFiles = o.filePolicy(listener.Addr(), p.base)
 	first := web.New(config)
 	path := p.base.Path() + "/"

@@ -47,7 +47,9 @@ func (v View) anySearch(is func(results.Snapshot) bool) bool {
 	return is(v.ownSearch()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Searches[u]) })
 }
 
-func (v View) isWaiting() bool { return v.anySearch(isActive) || v.anySearch(isRefreshing) }
+func (v View) isWaiting() bool {
+	return v.anySearch(isActive) || !v.IsStatic() && v.anySearch(isRefreshing)
+}
 
 // isPartial reports whether the table of all versions lacks results of this server.
 func (v View) isPartial() bool {
@@ -97,6 +99,9 @@ func (v View) progressSentence() string {
 	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return v.Searches[u].Stage != results.Done }))
 	if n == len(all) {
 		return "All of them are checked."
+	}
+	if v.IsStatic() {
+		return fmt.Sprintf("Your browser has checked %d of %d.", n, len(all))
 	}
 	return fmt.Sprintf("This server has checked %d of %d since its start.", n, len(all))
 }

@@ -11,6 +11,7 @@ import (
 	"interleave/store"
 	"interleave/web/internal/catalog"
 	"interleave/web/internal/failures"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
 
@@ -27,6 +28,7 @@ type Env struct {
 
 	// These have the meaning that they have in web.Config.
 	Base       *url.URL
+	PublicSite *url.URL
 	Reach      string
 	Store      *store.Store
 	StoreOff   error
@@ -34,6 +36,9 @@ type Env struct {
 	LocalFiles bool
 	Patience   int
 }
+
+// IsStatic reports whether the pages belong to a static site.
+func (e *Env) IsStatic() bool { return e.Hosting != page.Server }
 
 // ScaleTimeout multiplies a timeout by the server's patience.
 func (e *Env) ScaleTimeout(d time.Duration) time.Duration {

@@ -138,5 +138,9 @@ func (e *Env) renderMissingUpload(w http.ResponseWriter, r *http.Request) {
 		sentence = "The link is right. Open the file here, and you see the same step."
 		ways = append(ways, page.NavLink{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})
 	}
-	e.RenderProblem(w, r, http.StatusNotFound, "This server does not have the file", sentence, ways...)
+	heading := "This server does not have the file"
+	if e.IsStatic() {
+		heading = "This site does not have the file"
+	}
+	e.RenderProblem(w, r, http.StatusNotFound, heading, sentence, ways...)
 }

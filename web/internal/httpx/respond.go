@@ -10,12 +10,16 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/runjson"
+	"interleave/web/internal/page"
 )
 
 // Render responds with a page. It sends nothing before the page is complete.
 func (e *Env) Render(w http.ResponseWriter, r *http.Request, status int, c templ.Component) {
 	var b bytes.Buffer
 	ctx := context.WithoutCancel(r.Context()) // a reader who hangs up is no fault of the page
+	if e.PublicSite != nil {
+		ctx = page.WithPublicLinks(ctx, func(link string) string { return e.publicLink(r, link) })
+	}
 	if err := c.Render(ctx, &b); err != nil {
 		panic(fmt.Errorf("render %s: %w", r.URL.Path, err))
 	}

@@ -49,7 +49,7 @@ func (e *Env) StoreError(w http.ResponseWriter, heading string, err error, ways 
 // ShortLinkForm returns the form of the Share menu that creates a short link.
 func (e *Env) ShortLinkForm() page.ShortForm {
 	if e.Store == nil {
-		return page.ShortForm{Off: e.StoreOffReason()}
+		return page.ShortForm{Off: e.StoreOffReason(), IsStatic: e.IsStatic()}
 	}
 	return page.ShortForm{Action: e.Path("/l"), Class: e.Path("/room"), MaxTitle: store.MaxTitle, MaxNote: store.MaxNote}
 }

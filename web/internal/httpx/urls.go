@@ -7,6 +7,7 @@ import (
 	"net/netip"
 	"strings"
 
+	"interleave/web/internal/catalog"
 	"interleave/web/internal/page"
 )
 
@@ -23,6 +24,16 @@ func (e *Env) URLWithHost(r *http.Request, host, path string) string {
 		scheme = "https"
 	}
 	return scheme + "://" + host + path
+}
+
+// publicLink returns the link of the public site for a link of this server. It returns "" for an
+// opened file, which that site may lack.
+func (e *Env) publicLink(r *http.Request, link string) string {
+	path, ok := strings.CutPrefix(link, e.FullURL(r, e.Path("")))
+	if !ok || catalog.NamesUpload(path) {
+		return ""
+	}
+	return strings.TrimRight(e.PublicSite.String(), "/") + path
 }
 
 // PrintedURL returns what a printed page says about its address.
@@ -76,9 +87,9 @@ func isLoopback(hostport string) bool {
 }
 
 // LinkPreview returns what a chat or a tracker shows for the link href. It returns nil unless the
-// server knows its public address.
+// server knows its public address, and can draw the picture when the chat asks for it.
 func (e *Env) LinkPreview(title, says, href string) *page.Preview {
-	if e.Base == nil || e.Base.Host == "" {
+	if e.Base == nil || e.Base.Host == "" || e.IsStatic() {
 		return nil
 	}
 	path, query, _ := strings.Cut(href, "?")

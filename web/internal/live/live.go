@@ -113,14 +113,6 @@ type Conn = websocket.Conn
 // Text is the kind of message that a page sends.
 const Text = websocket.MessageText
 
-// Dial opens a socket. If the server refuses it, answer says why.
-func Dial(ctx context.Context, address string, client *http.Client, header http.Header) (c *Conn, answer *http.Response, err error) {
-	if c, answer, err = websocket.Dial(ctx, address, &websocket.DialOptions{HTTPClient: client, HTTPHeader: header}); err == nil {
-		c.SetReadLimit(-1)
-	}
-	return c, answer, err
-}
-
 // ServeHTTP takes a socket and stays until it is closed.
 func (s *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.Serve(w, r, Subscription{}) }
 

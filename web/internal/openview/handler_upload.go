@@ -58,7 +58,11 @@ func (h *Handler) receive(w http.ResponseWriter, r *http.Request) (u upload, don
 		limit = maxFilesForm
 		tooLarge = fmt.Sprintf("A file may have %d MiB, and all files together %d MiB. Leave out steps, or use viz open.", recorded.MaxText>>20, maxFilesForm>>20)
 	}
-	err = httpx.ParseUpload(w, r, limit, httpx.SmallUpload)
+	inMemory := int64(httpx.SmallUpload)
+	if h.IsStatic() { // a browser has no temporary files
+		inMemory = limit
+	}
+	err = httpx.ParseUpload(w, r, limit, inMemory)
 	if r.MultipartForm != nil { // browsers send an empty file if none was chosen
 		u.files = slices.DeleteFunc(slices.Clone(r.MultipartForm.File["file"]), func(f *multipart.FileHeader) bool { return f.Size == 0 })
 	}

@@ -23,6 +23,9 @@ type Frame struct {
 	Keys   string   // parts of an address that stay from step to step of a run, in their order
 	Help   string   // address of the help page
 
+	Hosting    Hosting
+	SiteScript string // address of the script that installs the engine of a static site
+
 	Preview *Preview // nil: nothing is shown of a link but itself
 }
 

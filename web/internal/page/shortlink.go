@@ -6,5 +6,6 @@ type ShortForm struct {
 	Class    string // where the form goes that makes a room
 	MaxTitle int    // characters
 	MaxNote  int
+	IsStatic bool   // a static site has no short links, and does not mention them
 	Off      string // why there are no short links, as a sentence; the form is left out
 }

@@ -25,6 +25,8 @@ type Places struct {
 	Files static.Assets // that pages load
 	// Executable is what a reader types to run this program.
 	Executable string
+	// Hosting says whether a server delivers the pages.
+	Hosting page.Hosting
 
 	prefix string // path under which visitors reach it, without its last slash
 	starts map[presetKey]address.Address
@@ -209,6 +211,7 @@ func (p *Places) Frame(title string, sheets ...string) page.Frame {
 	f := page.Frame{
 		Title: title, Home: p.Path("/"),
 		Tokens: p.asset("tokens.css"), Layout: p.asset("layout.css"), Narrow: p.asset("narrow.css"), Print: p.asset("print.css"), Icon: p.asset("icon.svg"), Theme: p.asset("theme.js"),
+		Hosting: p.Hosting, SiteScript: p.asset("site.js"),
 		Build: p.Build, Script: p.asset("app.js"), Socket: p.Path("/ws"), Keys: strings.Join(address.Moving(), " "), Help: p.Path("/help"),
 	}
 	for _, sheet := range append([]string{"calm.css", "stage.css"}, sheets...) {

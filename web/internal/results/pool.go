@@ -69,6 +69,9 @@ type Pool struct {
 	// PagesOnly refuses searches that no page waits for, so that none runs beside a test.
 	PagesOnly bool
 
+	refused   []Kind // that never run
+	maxMemory int64  // of each search, if it is less than that of its kind; 0: no such limit
+
 	// confirmed returns the built-in result of a setup, if the server trusts it.
 	confirmed func(engine.Setup) (explore.Result, bool)
 	memory    *idlememory.Releaser
@@ -136,7 +139,7 @@ func (p *Pool) Start(k Key) bool {
 func (p *Pool) enqueue(k Key) *job {
 	j := p.jobs[k]
 	switch {
-	case p.ctx.Err() != nil || p.PagesOnly && !k.Kind.forPages():
+	case p.ctx.Err() != nil || p.PagesOnly && !k.Kind.forPages() || slices.Contains(p.refused, k.Kind):
 		return nil
 	case j != nil && (k.Kind.forPages() || j.Stage != Queued) && j.Result.Ended != explore.Cancelled:
 		j.renewLease()

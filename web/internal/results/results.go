@@ -1,6 +1,8 @@
 package results
 
 import (
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
@@ -24,6 +26,14 @@ func New(log *failures.Log) *Results { return &Results{Pool: newPool(log.Record)
 // TrustStored makes the results that are stored with the reports count as this server's own, so
 // that it repeats none of their searches. Call it before the first request.
 func (rs *Results) TrustStored() { rs.confirmed = rs.storedResult }
+
+// KeepStored makes the pool repeat no stored search unasked. The results stay marked as earlier ones.
+// Call it before the first request.
+func (rs *Results) KeepStored() { rs.refused = append(rs.refused, Background) }
+
+// FitBrowser makes the pool test no claims, and bounds the memory of each search. Call it before
+// the first request.
+func (rs *Results) FitBrowser() { rs.refused, rs.maxMemory = append(rs.refused, Claim), 128<<20 }
 
 // ReleaseWith reports each search to a releaser of idle memory. Call it before the first request.
 func (rs *Results) ReleaseWith(memory *idlememory.Releaser) { rs.memory = memory }
@@ -83,7 +93,7 @@ func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
 		return Snapshot{Stage: Stale, Result: r.Result}
 	case ok:
 		return Snapshot{Stage: Done, Result: r.Result}
-	case !cut && setup.Name() != "":
+	case !cut && setup.Name() != "" && !slices.Contains(rs.refused, Background):
 		return Snapshot{Stage: Pending}
 	}
 	return snap

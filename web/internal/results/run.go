@@ -45,6 +45,14 @@ func (k Kind) options() explore.Options {
 	return explore.Options{MaxStates: 2_000_000, Timeout: time.Minute, MaxMemory: 384 << 20}
 }
 
+// limit applies the pool's own bound on memory.
+func (p *Pool) limit(o explore.Options) explore.Options {
+	if p.maxMemory > 0 {
+		o.MaxMemory = min(o.MaxMemory, p.maxMemory)
+	}
+	return o
+}
+
 // startQueued starts each queued search whose kind is idle. A background search also waits for all
 // other kinds. The caller holds the lock.
 func (p *Pool) startQueued() {
@@ -94,7 +102,7 @@ func (p *Pool) search(j *job) (r explore.Result) {
 	if r, ok := p.confirmed(j.key.Setup); ok && j.key.Kind == Background {
 		return r
 	}
-	o := j.key.Kind.options()
+	o := p.limit(j.key.Kind.options())
 	o.Progress = func(now explore.Progress) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -172,6 +180,13 @@ func (p *Pool) Claims(s *engine.Scenario) (rows []ledger.Row, more bool) {
 	return rows, false
 }
 
+// AwaitClaims tests the claims of a scenario, and returns when all have a result or ctx ends.
+func (p *Pool) AwaitClaims(ctx context.Context, s *engine.Scenario) {
+	for _, c := range s.Claims {
+		p.Wait(ctx, Key{Setup: s.Default(), Kind: Claim, Subject: c.ID})
+	}
+}
+
 // checkClaim runs the test of a claim.
 func (p *Pool) checkClaim(ctx context.Context, k Key) ledger.Row {
 	s := k.Setup.Scenario()
@@ -222,7 +237,7 @@ func (p *Pool) LookAhead(ctx context.Context, from StartState, tell func(explore
 		return last, false
 	}
 	defer p.memory.Busy()()
-	o := explore.Options{From: from.State, MaxStates: 2_000_000, MaxMemory: 256 << 20, Timeout: 10 * time.Second, Threads: explore.Half()}
+	o := p.limit(explore.Options{From: from.State, MaxStates: 2_000_000, MaxMemory: 256 << 20, Timeout: 10 * time.Second, Threads: explore.Half()})
 	if f := engine.Contain(func() { last = explore.LookAhead(ctx, from.Setup.Machine(), o, tell) }); f != nil {
 		last = explore.Ahead{Nearest: -1, Ended: explore.Failed, Failure: f}
 	}

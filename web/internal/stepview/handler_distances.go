@@ -57,6 +57,9 @@ func (h *Handler) sendDistances(ctx context.Context, u *Run, a address.Address, 
 	}
 	if ok && k.Earlier {
 		send(k)
+		if h.IsStatic() && !small {
+			return // a browser does not repeat a large search unasked
+		}
 		if !small || !h.awaitDistances(ctx, a) {
 			h.Results.Wait(ctx, results.Key{Setup: a.Setup, Kind: results.Background})
 		}

@@ -1,0 +1,105 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"log/slog"
+	"net/http"
+	"strings"
+	"syscall/js"
+
+	"interleave/engine"
+	"interleave/web"
+)
+
+// serveBrowser runs the engine of a static site: it answers the requests of static/worker.js until
+// ctx ends. The arguments are the public address and the build of the site.
+func serveBrowser(ctx context.Context, scenarios []*engine.Scenario, args []string) int {
+	var base baseURL
+	if len(args) != 2 || base.Set(args[0]) != nil {
+		return exitUsage
+	}
+	c := staticConfig(scenarios, base, args[1], slog.Default())
+	c.InBrowser = true
+	site := web.New(c)
+	js.Global().Call("engineStarted", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		go serveExchange(ctx, site, args[0]) // a callback must not block
+		return nil
+	}))
+	<-ctx.Done()
+	return exitOK
+}
+
+// serveExchange answers one Exchange of worker.js.
+func serveExchange(ctx context.Context, site http.Handler, exchange js.Value) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	abort := js.FuncOf(func(js.Value, []js.Value) any { cancel(); return nil })
+	defer abort.Release()
+	signal := exchange.Get("signal")
+	signal.Set("onabort", abort)
+	defer signal.Set("onabort", nil)
+	if signal.Get("aborted").Bool() {
+		cancel()
+	}
+	w := &exchangeWriter{exchange: exchange, header: http.Header{}}
+	if r, err := readExchange(ctx, exchange); err != nil {
+		http.Error(w, "This address cannot be read: "+err.Error(), http.StatusBadRequest)
+	} else {
+		site.ServeHTTP(w, r)
+	}
+	w.WriteHeader(http.StatusOK)
+	exchange.Call("end")
+}
+
+func readExchange(ctx context.Context, exchange js.Value) (*http.Request, error) {
+	body := make([]byte, exchange.Get("body").Length())
+	js.CopyBytesToGo(body, exchange.Get("body"))
+	target, _, _ := strings.Cut(exchange.Get("url").String(), "#")
+	r, err := http.NewRequestWithContext(ctx, exchange.Get("method").String(), target, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	r.URL.Scheme, r.URL.Host, r.RequestURI = "", "", r.URL.RequestURI() // as a server has them
+	var headers map[string]string
+	err = json.Unmarshal([]byte(exchange.Get("headers").String()), &headers)
+	for name, value := range headers {
+		r.Header.Set(name, value)
+	}
+	r.Header.Del("Accept-Encoding") // browsers do not unpack the response of a worker
+	return r, err
+}
+
+// exchangeWriter is the [http.ResponseWriter] of an exchange. It has no buffer.
+type exchangeWriter struct {
+	exchange   js.Value
+	header     http.Header
+	headerSent bool
+}
+
+func (w *exchangeWriter) Header() http.Header { return w.header }
+
+func (w *exchangeWriter) WriteHeader(status int) {
+	if w.headerSent {
+		return
+	}
+	w.headerSent = true
+	headers := map[string]string{}
+	for name, values := range w.header {
+		headers[name] = strings.Join(values, ", ")
+	}
+	text, _ := json.Marshal(headers) // strings can always be encoded
+	w.exchange.Call("head", status, string(text))
+}
+
+func (w *exchangeWriter) Write(b []byte) (int, error) {
+	w.WriteHeader(http.StatusOK)
+	chunk := js.Global().Get("Uint8Array").New(len(b))
+	js.CopyBytesToJS(chunk, b)
+	w.exchange.Call("write", chunk)
+	return len(b), nil
+}
+
+// Flush implements [http.Flusher].
+func (w *exchangeWriter) Flush() { w.WriteHeader(http.StatusOK) }

@@ -1,0 +1,142 @@
+package cli
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"strings"
+)
+
+// source is a Go module with a program that calls Main.
+type source struct {
+	root, goroot string
+	program      string // import path
+	progress     io.Writer
+}
+
+// listPrograms is a template for go list that prints the programs which import this package.
+const listPrograms = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . "interleave/cmd/viz/cli"}}{{$.ImportPath}}{{end}}{{end}}{{end}}`
+
+// findSource returns the module that dir is in. An empty dir is the current folder.
+func findSource(ctx context.Context, dir string, progress io.Writer) (source, error) {
+	if _, err := exec.LookPath("go"); err != nil {
+		return source{}, errors.New("site needs Go to build the engine: install it as https://go.dev/doc/install says")
+	}
+	missing := fmt.Errorf("site needs the source, and %s is in no clone of Interleave or module that uses it: name one with --source DIR", cmp.Or(dir, "this folder"))
+	if info, err := os.Stat(cmp.Or(dir, ".")); err != nil || !info.IsDir() {
+		return source{}, missing
+	}
+	s := source{root: dir, progress: progress}
+	places, err := s.query(ctx, "env", "GOMOD", "GOROOT")
+	if err != nil {
+		return s, err
+	}
+	if len(places) != 2 || filepath.Base(places[0]) != "go.mod" {
+		return s, missing
+	}
+	s.root, s.goroot = filepath.Dir(places[0]), places[1]
+	programs, err := s.query(ctx, "list", "-e", "-f", listPrograms, "./...")
+	switch info, _ := debug.ReadBuildInfo(); {
+	case err != nil:
+		return s, err
+	case info != nil && slices.Contains(programs, info.Path):
+		s.program = info.Path
+	case len(programs) == 1:
+		s.program = programs[0]
+	case len(programs) == 0:
+		return s, missing
+	default:
+		return s, fmt.Errorf("%s has several programs: choose one, as in go run %s site", s.root, programs[0])
+	}
+	return s, nil
+}
+
+// query runs the go command and returns the lines that it prints.
+func (s source) query(ctx context.Context, args ...string) ([]string, error) {
+	var complaint bytes.Buffer
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir, cmd.Stderr = s.root, &complaint
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("go %s failed: %s", args[0], cmp.Or(complaint.String(), err.Error()))
+	}
+	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' || r == '\r' }), nil
+}
+
+// build compiles the program into a temporary file, and calls use with its name.
+func (s source) build(ctx context.Context, goos, goarch string, flags []string, use func(file string) error) error {
+	const reportEvery = 50 // packages
+	folder, err := os.MkdirTemp("", "viz-site")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(folder)
+	file := filepath.Join(folder, "viz")
+	if goos == "windows" {
+		file += ".exe"
+	}
+	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-v", "-o", file}, flags, []string{s.program})...)
+	cmd.Dir, cmd.Env = s.root, append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch)
+	output, err := cmd.StderrPipe()
+	if err != nil {
+		return err
+	}
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	for lines, packages := bufio.NewScanner(output), 0; lines.Scan(); {
+		if strings.ContainsAny(lines.Text(), " \t") { // a message, and no name of a package
+			fmt.Fprintln(s.progress, lines.Text())
+		} else if packages++; packages%reportEvery == 0 {
+			fmt.Fprintf(s.progress, "  %d packages compiled\n", packages)
+		}
+	}
+	if err := cmd.Wait(); ctx.Err() != nil {
+		return errors.New("site was interrupted, and has written nothing")
+	} else if err != nil {
+		return fmt.Errorf("%s does not build for %s/%s, for the reason above", s.program, goos, goarch)
+	}
+	return use(file)
+}
+
+// run builds the program for this machine and runs it. The program prints its own errors.
+func (s source) run(ctx context.Context, args []string, stdout io.Writer) error {
+	fmt.Fprintln(s.progress, "Building from "+s.root)
+	return s.build(ctx, runtime.GOOS, runtime.GOARCH, nil, func(file string) error {
+		cmd := exec.CommandContext(ctx, file, args...)
+		cmd.Stdout, cmd.Stderr = stdout, s.progress
+		cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // so that it cleans up
+		err := cmd.Run()
+		if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.Exited() {
+			return exitError(exit.ExitCode())
+		}
+		return err
+	})
+}
+
+// buildEngine returns the program as compressed WebAssembly, and the script of Go that runs it.
+func (s source) buildEngine(ctx context.Context) (wasm, loader []byte, err error) {
+	if loader, err = os.ReadFile(filepath.Join(s.goroot, "lib", "wasm", "wasm_exec.js")); err != nil {
+		return nil, nil, fmt.Errorf("this installation of Go lacks its WebAssembly loader: %w", err)
+	}
+	fmt.Fprintln(s.progress, "Compiling the engine for browsers. The first time, this takes a few minutes")
+	var packed bytes.Buffer
+	err = s.build(ctx, "js", "wasm", []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w"}, func(file string) error {
+		content, err := os.ReadFile(file)
+		w := gzip.NewWriter(&packed)
+		_, _ = w.Write(content) // writing to a Buffer cannot fail
+		return errors.Join(err, w.Close())
+	})
+	return packed.Bytes(), loader, err
+}

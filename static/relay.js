@@ -1,0 +1,47 @@
+// Takes the place of the WebSocket on a static site. It asks the service worker for the changing
+// part of a page, and delivers it as the server's socket does.
+
+/** Resolves when the service worker answers the requests of this page. */
+export const controlled = () => new Promise((resolve) => {
+  if (navigator.serviceWorker?.controller) resolve(undefined);
+  else navigator.serviceWorker?.addEventListener("controllerchange", resolve, { once: true });
+});
+
+export class Relay {
+  /** @type {number} */
+  readyState = WebSocket.CONNECTING;
+  onopen = () => {};
+  onclose = () => {};
+  /** @type {(message: {data: string}) => void} */
+  onmessage = () => {};
+
+  /** @param {string} address of the socket; the worker answers it when the engine has started */
+  constructor(address) {
+    controlled().then(() => fetch(address)).then((answer) => {
+      if (!answer.ok || this.readyState === WebSocket.CLOSED) return this.close();
+      this.readyState = WebSocket.OPEN;
+      this.onopen();
+    }, () => this.close());
+  }
+
+  /** @param {string} message JSON with the number of a request and an address */
+  async send(message) {
+    const { id, url } = JSON.parse(message);
+    let data;
+    try {
+      const answer = await fetch(url, { headers: { "X-Fragment": "1" } });
+      const at = new URL(answer.url);
+      const head = { id, url: at.pathname + at.search, status: answer.status, build: answer.headers.get("X-Build") };
+      data = `${JSON.stringify(head)}\n${answer.headers.has("X-Fragment") ? await answer.text() : ""}`;
+    } catch {
+      return this.close();
+    }
+    if (this.readyState === WebSocket.OPEN) this.onmessage({ data });
+  }
+
+  close() {
+    if (this.readyState === WebSocket.CLOSED) return;
+    this.readyState = WebSocket.CLOSED;
+    this.onclose();
+  }
+}

@@ -1,0 +1,43 @@
+package page
+
+import (
+	"context"
+
+	"github.com/a-h/templ"
+)
+
+// Hosting says what delivers a page.
+type Hosting string
+
+// The values of Hosting. Those of a static site are also values of the attribute data-site.
+const (
+	Server  Hosting = ""
+	Engine  Hosting = "engine"  // the handler, in the reader's browser
+	Written Hosting = "written" // a file of a static host, which ignores the query
+)
+
+// IsStatic reports whether the page belongs to a static site.
+func (f Frame) IsStatic() bool { return f.Hosting != Server }
+
+// hostingAttrs tells the scripts of a static site where the page comes from.
+func hostingAttrs(f Frame) templ.Attributes {
+	if !f.IsStatic() {
+		return nil
+	}
+	return templ.Attributes{"data-site": string(f.Hosting), "data-home": f.Home}
+}
+
+type publicLinkKey struct{}
+
+// WithPublicLinks returns a context in which Share offers the link that translate returns for a
+// link of this server, unless that is empty.
+func WithPublicLinks(ctx context.Context, translate func(link string) string) context.Context {
+	return context.WithValue(ctx, publicLinkKey{}, translate)
+}
+
+func publicLink(ctx context.Context, link string) string {
+	if translate, ok := ctx.Value(publicLinkKey{}).(func(string) string); ok {
+		return translate(link)
+	}
+	return ""
+}

@@ -19,6 +19,8 @@
     box.children[1].textContent = advice;
   }
 
+  const isControlled = () => workers.controller?.scriptURL === `${location.origin}${home}worker.js`; // the host may have other workers
+
   /** Starts the engine, and returns its build. */
   const ping = () => fetch(`${home}ws`).then((answer) => answer.headers.get("X-Build"), () => null);
 
@@ -28,17 +30,19 @@
     installing?.addEventListener("statechange", () => {
       if (installing.state === "redundant" && !registration.active) fail("Its download has failed. Check the connection, and reload this page.");
     });
-    if (!workers.controller) registration.active?.postMessage("claim"); // a forced reload bypasses the worker
+    if (!isControlled()) registration.active?.postMessage("claim"); // a forced reload bypasses the worker
     if (!installing) await registration.update().catch(() => {}); // offline, the installed version stays
   }
 
   if (!workers) return fail("This site needs a service worker. Open it over https, and not in a private window.");
-  if (isWaiting && workers.controller) return location.reload();
+  // The worker may have taken over while this page was on its way. A page that it has sent would come again.
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  if (isWaiting && isControlled() && !navigation?.workerStart) return location.reload();
   workers.addEventListener("controllerchange", async () => {
     if (isWaiting || ((await ping()) ?? root.dataset.build) !== root.dataset.build) location.reload();
   });
   install().catch(() => fail("This browser refuses its service worker. Allow this site to store data, and reload this page."));
-  const stayAwake = () => workers.controller && !document.hidden && ping();
+  const stayAwake = () => isControlled() && !document.hidden && ping();
   addEventListener("load", stayAwake);
   addEventListener("visibilitychange", stayAwake);
   setInterval(stayAwake, keepAlive);

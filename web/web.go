@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
+	"runtime"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -78,6 +79,9 @@ const (
 	guessBurst    = 100 // unknown codes of classes and short links
 	guessInterval = time.Second
 )
+
+// isWebAssembly lets the linker drop what no browser needs, so that readers download less.
+const isWebAssembly = runtime.GOOS == "js"
 
 // site is the state of a server. What Config and Places export is part of the API of Site.
 type site struct {
@@ -170,5 +174,9 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	s.sockets = live.New(s.env.FetchFragment, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	s.handlers = s.newHandlers()
 	s.env.Router = s.routes()
-	return &Site{s, gzhttp.GzipHandler(s.trustProxies(s.stripBasePath(s.env.Router)))}
+	handler := s.trustProxies(s.stripBasePath(s.env.Router))
+	if !isWebAssembly {
+		handler = gzhttp.GzipHandler(handler)
+	}
+	return &Site{s, handler}
 }

@@ -237,7 +237,7 @@ func TestVersion(t *testing.T) {
 // TestEveryFlagCompletes checks that completion offers file names only where a path is expected.
 func TestEveryFlagCompletes(t *testing.T) {
 	files := map[string]bool{"data": true, "file": true, "ozone": true, "ratis": true, "backup": true, "man": true, "write": true, "diff-model": true, "as": true, "match": true, "open": true,
-		"module": true, "source": true}
+		"module": true, "source": true, "site": true}
 	root := new(program).rootCommand()
 	var walk func(*cobra.Command)
 	walk = func(cmd *cobra.Command) {

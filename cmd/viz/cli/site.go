@@ -52,7 +52,7 @@ func (p *program) siteCommand() *cobra.Command {
 			if err := checkSiteBase(p.base); err != nil {
 				return err
 			}
-			traces, err := readSiteTraces(args[1:])
+			traces, err := readSiteTraces(cmd.Context(), args[1:])
 			if err != nil {
 				return err
 			}
@@ -72,6 +72,7 @@ func (p *program) siteCommand() *cobra.Command {
 		}),
 	}
 	cmd.Flags().StringVar(&source, "source", "", "`DIR` of the clone or module to build from; by default the current one")
+	mustRegisterCompletion(cmd, "source", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
 	cmd.Flags().BoolVar(&isFresh, "fresh", false, "this program was just built from the source")
 	cmd.Flags().Lookup("fresh").Hidden = true
 	return cmd
@@ -104,14 +105,14 @@ type siteTrace struct {
 	form     []byte // uploads it
 }
 
-func readSiteTraces(args []string) ([]siteTrace, error) {
+func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 	var all []siteTrace
 	for _, arg := range args {
 		paths := []string{arg}
 		if _, err := os.Stat(arg); err != nil {
 			paths = strings.Split(arg, ",")
 		}
-		t, err := readTraces(paths, recorded.Fields{})
+		t, err := readTraces(ctx, paths, recorded.Fields{})
 		if err != nil {
 			return nil, err
 		}

@@ -67,7 +67,6 @@ func readExchange(ctx context.Context, exchange js.Value) (*http.Request, error)
 	for name, value := range headers {
 		r.Header.Set(name, value)
 	}
-	r.Header.Del("Accept-Encoding") // browsers do not unpack the response of a worker
 	return r, err
 }
 

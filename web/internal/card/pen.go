@@ -24,18 +24,24 @@ const (
 	mono
 )
 
-// fonts are read once.
-var fonts = sync.OnceValue(func() []*opentype.Font {
-	var all []*opentype.Font
-	for _, ttf := range [][]byte{goregular.TTF, gobold.TTF, gomono.TTF} {
-		f, err := opentype.Parse(ttf)
-		if err != nil {
-			panic(err) // they are part of the program
+// parsed holds the fonts. With sync.OnceValue, they would be linked into a static site's engine, too.
+var parsed struct {
+	once  sync.Once
+	fonts []*opentype.Font
+}
+
+func fonts() []*opentype.Font {
+	parsed.once.Do(func() {
+		for _, ttf := range [][]byte{goregular.TTF, gobold.TTF, gomono.TTF} {
+			f, err := opentype.Parse(ttf)
+			if err != nil {
+				panic(err) // they are part of the program
+			}
+			parsed.fonts = append(parsed.fonts, f)
 		}
-		all = append(all, f)
-	}
-	return all
-})
+	})
+	return parsed.fonts
+}
 
 // pen draws on a picture.
 type pen struct {

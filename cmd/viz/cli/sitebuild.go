@@ -25,6 +25,9 @@ type source struct {
 	progress     io.Writer
 }
 
+// vizProgram is the program of a clone.
+const vizProgram = ownModulePath + "/cmd/viz"
+
 // listPrograms is a template for go list that prints the programs which import this package.
 const listPrograms = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . "interleave/cmd/viz/cli"}}{{$.ImportPath}}{{end}}{{end}}{{end}}`
 
@@ -52,6 +55,8 @@ func findSource(ctx context.Context, dir string, progress io.Writer) (source, er
 		return s, err
 	case info != nil && slices.Contains(programs, info.Path):
 		s.program = info.Path
+	case slices.Contains(programs, vizProgram):
+		s.program = vizProgram
 	case len(programs) == 1:
 		s.program = programs[0]
 	case len(programs) == 0:

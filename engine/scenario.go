@@ -96,6 +96,7 @@ type ready struct {
 	byName    map[string]int
 	setups    []Setup // of Setups, by position
 	choosable []Switch
+	positions map[string]int // in choosable, by key
 	presets   map[string]opened
 
 	challenges map[string]Posed
@@ -120,7 +121,10 @@ func (s Scenario) Ready() (*Scenario, error) {
 	}
 	r := &ready{byName: map[string]int{}, presets: map[string]opened{}}
 	s.ready = r
-	r.choosable = s.Choosable()
+	r.choosable, r.positions = s.Choosable(), map[string]int{}
+	for i, sw := range slices.Backward(r.choosable) { // of two equal keys the first counts
+		r.positions[sw.Key] = i
+	}
 	made := &s
 	var m Machine
 	if f := Contain(func() { m = made.Default().Machine() }); f != nil {
@@ -326,6 +330,11 @@ func (s *Scenario) Choosable() []Switch {
 
 // position finds a switch or setting; -1 when there is none.
 func (s *Scenario) position(key string) int {
+	if s.ready != nil {
+		if i, ok := s.ready.positions[key]; ok {
+			return i
+		}
+	}
 	for i, sw := range s.Choosable() {
 		if sw.Key == key {
 			return i

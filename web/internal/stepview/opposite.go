@@ -93,7 +93,7 @@ func (u *Run) differences(setup engine.Setup, other engine.Trace, shows []string
 func (u *Run) firstOtherCell(other engine.Trace, shows []string, but string) (says, cell string) {
 	there := other.View(other.Len())
 	for _, key := range shows {
-		a, ok := u.after.Cell(key)
+		a, ok := u.cellAfter(key)
 		b, also := there.Cell(key)
 		if ok && also && a.Value != b.Value && key != but {
 			return compare.Difference{Key: key, A: a, B: b}.Says(u.a.Scenario, sentences.At(other.Len())), key

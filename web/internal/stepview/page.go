@@ -233,7 +233,7 @@ func (u *Run) changed() string {
 	}
 	text := sentences.Count(len(changes), "value changes", "values change")
 	for _, c := range changes {
-		if cell, ok := u.after.Cell(c.Key); ok && cell.Pinned {
+		if cell, ok := u.cellAfter(c.Key); ok && cell.Pinned {
 			text += fmt.Sprintf(", %s is %s", cell.Label, cell.Said())
 			break
 		}
@@ -252,8 +252,8 @@ type change struct {
 func (u *Run) changedCells() []change {
 	var all []change
 	for _, c := range engine.Diff(u.before, u.after) {
-		cell, is := u.after.Cell(c.Key)
-		old, was := u.before.Cell(c.Key)
+		cell, is := u.cellAfter(c.Key)
+		old, was := u.cellBefore(c.Key)
 		if u.foretells(cell) {
 			continue
 		}

@@ -36,8 +36,10 @@ type Run struct {
 	outlined      *runOutline     // see outline
 	m             engine.Machine
 	analysis      *analysis.Run
-	trace         engine.Trace    // of analysis
-	before, after engine.View     // of the step that is shown, and of the one from which changes count
+	trace         engine.Trace // of analysis
+	before, after engine.View  // of the step that is shown, and of the one from which changes count
+	beforeCells   cellIndex
+	afterCells    cellIndex
 	from          int             // the step from which changes count
 	red           map[string]bool // cells that show what is broken
 	last          map[string]int  // cell → the last step up to the one shown that changed it

@@ -27,6 +27,7 @@ func (u *Run) joined() *Run {
 	}
 	both, b := *u, u.other
 	both.before, both.after = compare.Join(u.before, b.before), compare.Join(u.after, b.after)
+	both.beforeCells, both.afterCells = nil, nil
 	both.red, both.last = maps.Clone(u.red), maps.Clone(u.last)
 	both.apart = map[string]bool{}
 	for _, key := range compare.Cells(u.after, b.after) {

@@ -47,7 +47,7 @@ func (p Page) stageOf(u *Run) templ.Component {
 		o.Label, o.Apart = "the system "+u.versionWords(), func(key string) bool { return slices.Contains(apart, key) }
 	case p.Challenge != nil:
 		o.Hide = func(key string) bool {
-			cell, _ := u.after.Cell(key)
+			cell, _ := u.cellAfter(key)
 			return u.foretells(cell)
 		}
 	case p.Query != nil:
@@ -55,7 +55,7 @@ func (p Page) stageOf(u *Run) templ.Component {
 	}
 	if u.a.Look.Key != "" {
 		o.Focus = func(key string) bool {
-			cell, _ := u.after.Cell(key)
+			cell, _ := u.cellAfter(key)
 			return u.follows(cell)
 		}
 	}
@@ -70,7 +70,7 @@ func (u *Run) askAttrs(item scene.Item) templ.Attributes {
 	if len(item.Cells) == 0 {
 		return nil
 	}
-	cell, ok := u.after.Cell(item.Cells[0])
+	cell, ok := u.cellAfter(item.Cells[0])
 	if !ok {
 		return nil
 	}

@@ -36,12 +36,21 @@ type Written struct {
 	Log       logs.Log
 }
 
+// CanMatch returns an error unless the anchors of a scenario describe log lines.
+func CanMatch(s *engine.Scenario) error {
+	forms, err := formsOf(s.Anchors)
+	if err == nil && len(forms) == 0 {
+		err = errors.New("the model of " + s.ID + " knows no log lines of its system, so no log can be matched")
+	}
+	return err
+}
+
 // Of reads the lines of logs, whose clocks differ by so many milliseconds at most. With about, it leaves out
 // lines about other buckets, containers, snapshots and keys. It fails when no line is known.
 func Of(s *engine.Scenario, written []Written, skew int64, about ...string) (*Lines, error) {
 	forms, err := formsOf(s.Anchors)
-	if err != nil {
-		return nil, err
+	if err != nil || len(forms) == 0 {
+		return nil, CanMatch(s)
 	}
 	if len(written) > MostLogs {
 		return nil, fmt.Errorf("these are %d logs: give at most %d", len(written), MostLogs)

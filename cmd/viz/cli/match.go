@@ -74,6 +74,9 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	if err != nil {
 		return err
 	}
+	if err := match.CanMatch(s); err != nil {
+		return err
+	}
 	if o.skew < 0 || o.timeout <= 0 {
 		return errors.New("--skew must not be negative, and --timeout must be more than 0")
 	}

@@ -73,7 +73,7 @@ func TestNothingOfOzone(t *testing.T) {
 		"/s/etcd-13766/about":        {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14733"},
 		"/s/etcd-13766/walk/commit":  {"In the code: consistentIndex."},
 		"/s/etcd-13766/walk":         {"The write-ahead log"},
-		"/s/etcd-13766/check":        nil, "/s/etcd-13766/match": nil,
+		"/s/etcd-13766/check":        nil, "/s/etcd-13766/match": {"knows no log lines"},
 		"/s/draft-0?p=report": {"a crash empties it"}, "/s/draft-0/about": nil, "/s/draft-0/check": nil,
 	}
 	for _, f := range export.Formats() {
@@ -101,6 +101,10 @@ func TestNothingOfOzone(t *testing.T) {
 			t.Errorf("the help of %s says %q", c.Name(), found)
 		}
 	}
+}
+
+func TestMatchNeedsLogLines(t *testing.T) {
+	wantUsageErrors(t, map[string]string{"match etcd-13766 m1.log": "the model of etcd-13766 knows no log lines of its system"})
 }
 
 func TestNothingOfOzoneInAnOpenedFile(t *testing.T) {

@@ -48,6 +48,10 @@ func (h *Handler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 		h.NotFound(w, r)
 		return
 	}
+	if err := match.CanMatch(sc); err != nil {
+		h.RenderProblem(w, r, http.StatusNotFound, "There is nothing to match", sentences.Sentence(err.Error()))
+		return
+	}
 	v := View{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "match.css"), Places: h.Places, Scenario: sc, MaxSize: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
 	v.Script = h.Path(h.Assets().Path("matched.js"))
 	status := http.StatusOK

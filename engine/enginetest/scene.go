@@ -1,6 +1,7 @@
 package enginetest
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/scene"
+	"interleave/engine/systems"
 )
 
 // The random runs of each setup on which [Scenes] checks the drawing.
@@ -20,6 +22,7 @@ const (
 // Scenes checks the declared drawing on every preset and on random runs of every declared setup.
 // Its layout must be the same in all states of a setup. Each place must follow from the cells that
 // it names. The harm must be marked while a rule is broken, and nothing otherwise.
+// Each term must be in the glossary.
 //
 // If agree is not nil, it gets each state and returns an error where drawing and cells disagree.
 func Scenes(t *testing.T, s *engine.Scenario, agree func(engine.Setup, engine.View, scene.Scene) error) {
@@ -94,13 +97,31 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	ids := map[string]bool{}
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
-			if err := c.checkPlace(node, place, view, ids); err != nil {
+			if err := cmp.Or(c.checkPlace(node, place, view, ids), checkTerms(c.setup.Scenario(), place)); err != nil {
 				return fmt.Errorf("%q of %s: %w", place.Title, node.Key, err)
 			}
 		}
 	}
 	if c.agree != nil {
 		return c.agree(c.setup, view, drawing)
+	}
+	return nil
+}
+
+// checkTerms returns an error if a place names a term that the glossary lacks. The stage would
+// silently show no definition.
+func checkTerms(s *engine.Scenario, place scene.Place) error {
+	names := []string{place.Term}
+	for _, item := range place.Items {
+		names = append(names, item.Term)
+	}
+	for _, mark := range place.Marks {
+		names = append(names, mark.Term)
+	}
+	for _, name := range names {
+		if _, ok := systems.Of(s).Term(name); name != "" && !ok {
+			return fmt.Errorf("the glossary has no term %q: add it to the Glossary of the scenario's System", name)
+		}
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package homeview
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/a-h/templ"
@@ -47,7 +48,8 @@ func (h *Handler) draw() drawings {
 		c.failed = h.Failures.Contain(sc, func() { c.drawing = h.drawCard(sc) })
 		d.cards[sc.ID] = c
 	}
-	if sc := h.newcomerReport(); sc != nil {
+	if len(h.Catalog.Reports) > 0 {
+		sc := cmp.Or(h.newcomerReport(), h.Catalog.Reports[0])
 		h.Failures.Contain(sc, func() { d.demo = demo{sc, h.drawFrames(sc)} })
 	}
 	return d

@@ -18,6 +18,8 @@ func TestPaste(t *testing.T) {
 	for _, c := range []struct{ text, want, taken string }{
 		{link, link, ""},
 		{whole, link, ""},
+		{"etcd-13766", "/s/etcd-13766", ""},
+		{"https://github.com/etcd-io/etcd/issues/13766", "/s/etcd-13766", ""},
 		{"viz.example.org" + link, link, ""},
 		{" \n" + whole + "\u200b\n", link, ""},
 		{"<" + whole + ">", link, "marks"},

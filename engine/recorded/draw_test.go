@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"interleave/engine"
 	"interleave/engine/scene"
 )
@@ -175,4 +177,38 @@ func TestManyProcessesShowTheOneThatActs(t *testing.T) {
 	if got := s.Node("shared").Role; got != "processes 49 to 72 of 100 are drawn" || s.Node("r59").Place("ts").Tree.Text != "59" {
 		t.Errorf("it says %q, and has %s", got, outline(s))
 	}
+}
+
+// anyValue returns values in TLC's notation, made of few names so that they often look like
+// processes and messages.
+func anyValue(depth int) *rapid.Generator[string] {
+	atom := rapid.SampledFrom([]string{"a", "b", "1", "2", `"a"`, "<<>>", "{}"})
+	if depth == 0 {
+		return atom
+	}
+	inner := anyValue(depth - 1)
+	forms := rapid.SampledFrom([]string{"{%s, %s}", "<<%s, %s>>", "<<%s>>%.0s", "(a :> %s @@ b :> %s)", "[from |-> %s, to |-> %s]", "(%s :> 1 @@ %s :> 0)", "[a |-> %s, b |-> %s]"})
+	return rapid.OneOf(atom, rapid.Custom(func(t *rapid.T) string {
+		return fmt.Sprintf(forms.Draw(t, "form"), inner.Draw(t, "first"), inner.Draw(t, "second"))
+	}))
+}
+
+// TestAnyTraceIsDrawn checks that nodes and places stay in every step, whatever the values are.
+func TestAnyTraceIsDrawn(t *testing.T) {
+	values := anyValue(3)
+	rapid.Check(t, func(r *rapid.T) {
+		var states []string
+		for range 3 {
+			states = append(states, fmt.Sprintf("Recv(a): msgs = %s; pc = (a :> %s @@ b :> 0); inbox = (a :> %s @@ b :> %s)",
+				values.Draw(r, "msgs"), values.Draw(r, "pc"), values.Draw(r, "a"), values.Draw(r, "b")))
+		}
+		run := replayed(openText(t, tlcTrace(states...)))
+		first, _ := run.Scene(0)
+		for step := 1; step <= run.Len(); step++ {
+			now, _ := run.Scene(step)
+			if outline(now) != outline(first) {
+				r.Fatalf("step %d has %s, and the start %s", step, outline(now), outline(first))
+			}
+		}
+	})
 }

@@ -98,7 +98,7 @@ func (r *renderer) stage(l layout) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if !r.Compact && !r.OmitsEdits && HasTrees(r.Scene) {
+		if !r.Compact && !r.OmitsEdits && hasTrees(r.Scene) {
 			templ_7745c5c3_Err = Edits(r.Scene.Edits).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

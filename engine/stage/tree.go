@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -25,8 +26,8 @@ var changeMarks = [...]struct{ class, sign, words string }{
 
 var layoutClasses = [...]string{scene.Leaf: "leaf", scene.Fields: "fields", scene.Pairs: "pairs", scene.Sequence: "cells", scene.Group: "group", scene.Mail: "mail"}
 
-// HasTrees reports whether a scene has nested values. They need the style sheet tree.css.
-func HasTrees(s scene.Scene) bool {
+// hasTrees reports whether a scene has nested values. They need the style sheet tree.css.
+func hasTrees(s scene.Scene) bool {
 	return slices.ContainsFunc(s.Nodes, func(n scene.Node) bool {
 		return n.Size == scene.Wide || slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Tree != nil })
 	})
@@ -56,6 +57,16 @@ func membersClass(t scene.Tree) string {
 func memberClass(parent scene.Layout, t scene.Tree) string {
 	isBox, isNew := parent != scene.Fields, t.Change != scene.Unchanged && t.Change != scene.Removed
 	return classes(when(isBox, "thing"), when(isBox && isNew, "changed"), when(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
+}
+
+// path renders a path. A long one may break before a field or a key, and so not within a word.
+func path(text string) templ.Component {
+	const surelyFits = 28
+	html := templ.EscapeString(text)
+	if len(text) > surelyFits {
+		html = strings.NewReplacer(".", "<wbr>.", "[", "<wbr>[").Replace(html)
+	}
+	return templ.Raw(html)
 }
 
 func emptyText(t scene.Tree) string {

@@ -32,7 +32,7 @@ func presets() []engine.Preset {
 	report := rounds("r", "fo2.") + "p1.cl1-11-r-1"
 	return []engine.Preset{
 		{Name: "report", Headline: "no-lost-command", Setup: full, Events: report,
-			Title: "two SCM leaders ask for eleven reconciliations, and d1 never runs the last one"},
+			Title: "two SCM leaders ask for eleven reconciliations, and d1 loses the last one"},
 		{Name: "report-ec", Headline: "no-lost-command", Setup: full + " kinds=ec", Events: rounds("e", "fo2.") + "p1.cl1-11-e-1",
 			Title: "the same with commands for EC reconstruction"},
 		{Name: "report-replication", Headline: "no-lost-command", Setup: full + " kinds=replication", Events: rounds("p2", "fo2.") + "p1.cl1-11-p2-1",

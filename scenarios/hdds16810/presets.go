@@ -51,7 +51,7 @@ func presets() []engine.Preset {
 			Title: "in a rolling upgrade d2 sends no BCSID yet, so the patched d3 raises its own too far"},
 		{Name: "never", Headline: "bcsid-converges", Setup: "never-d3-healthy commands=3 upgrade=cap",
 			Events: "st3-1-2.f3-1.rp3-1-0.rp3-1-1.wt3.f3-2.sc3.st3-1-2.f3-1.f3-2.sc3.up1.st3-1-2.f3-1.f3-2.sc3",
-			Title:  "with the rejected idea d3 has every chunk, but stays at BCSID 0"},
+			Title:  "with the rejected idea d3 has its four chunks, but stays at BCSID 0"},
 		{Name: "limit", Headline: "closable", Setup: "cap-stuck commands=2", Events: stuck + again,
 			Title: "complete replicas stay at too low a BCSID, and SCM does not close the container"},
 		{Name: "limit-escape", Role: engine.RoleExample, Headline: "bcsid-converges", Setup: "cap-stuck", Events: "st3-2-1.f3-2.f3-1.rp3-1-1.ra3.wt3.sc3",

@@ -169,6 +169,8 @@ func TestPastedVariants(t *testing.T) {
 		"array":            {"[\n {\"node\": \"a\",\n  \"event\": \"x\"},\n {\"node\": \"b\", \"event\": \"y\"}\n]", "This log has 2 events.", "", nil},
 		"cut array":        {`[{"event": "x"}, {"event": "y"}, {"eve`, "This log has 2 events.", "", []string{"cut in line 1"}},
 		"indented objects": {"{\n \"event\": \"x\"\n}\n{\n \"event\": \"y\",\n}\n", "This log has 2 events.", "event = y", []string{"Line 4 has"}},
+		"preamble":         {"{\n \"port\": 1\n}\nstarted\n{\"event\": \"x\"}\n{\"event\": \"y\"}\n", "This log has 2 events.", "event = y", []string{"4 lines are left out"}},
+		"not a number":     {"{\"event\": \"NaN,]\", \"n\": [-Infinity,]}\n{\"event\": \"y\"}", "This log has 2 events.", `n = <<"-Infinity">>; event = y`, []string{"Line 1 has"}},
 		"other lines":      {"started\n{\"event\": \"x\"}\n{\"event\": \"y\"}\n{\"eve", "This log has 2 events.", "", []string{"(line 4): cut", "(line 1): no JSON object"}},
 	} {
 		t.Run(name, func(t *testing.T) {

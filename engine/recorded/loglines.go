@@ -64,37 +64,37 @@ func (s *logScan) warnings() []string {
 	return all
 }
 
-var (
-	streamStart = regexp.MustCompile(`^(?:\[\s*(?:\{|$)|\{\s*$)`)
-	// notJSON matches a string, or what some libraries write although JSON forbids it.
-	notJSON = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|[+-]?\b(?:NaN|Infinity|Inf)\b|,\s*[}\]]`)
-)
+// streamStart matches the first line of an array of objects, or of an object over several lines.
+var streamStart = regexp.MustCompile(`^(?:\[\s*(?:\{|$)|\{\s*$)`)
 
 // scanLog reads at most limit objects. A log has one in each line, or is one array, or a sequence
 // of objects over several lines.
 func scanLog(ctx context.Context, text string, limit int) *logScan {
-	s := &logScan{}
+	var byLine logScan
+	var stream *logScan
 	number, offset := 0, 0
 	for line := range strings.Lines(text) {
-		if len(s.lines) == limit || s.tooDeep || ctx.Err() != nil {
+		if len(byLine.lines) == limit || byLine.tooDeep || ctx.Err() != nil {
 			break
 		}
 		number++
 		trimmed := strings.TrimSpace(line)
-		if len(s.lines) == 0 && streamStart.MatchString(lineHead(trimmed)) {
-			stream := *s
-			if stream.readStream(ctx, text[offset:], number, limit); len(stream.lines) >= 2 || number == 1 && trimmed == "{" {
-				return &stream
-			}
-			if s.other.count > maxListed { // each try may read the whole text
-				limit = 0
+		if stream == nil && len(byLine.lines) == 0 && streamStart.MatchString(lineHead(trimmed)) {
+			stream = new(byLine)
+			stream.readStream(ctx, text[offset:], number, limit)
+			isSavedRun := number == 1 && strings.Contains(lineHead(text), `"revision":`) // whose steps have a line each
+			if stream.ending == "" || isSavedRun {
+				return stream
 			}
 		}
 		if offset += len(line); trimmed != "" {
-			s.readLine(ctx, trimmed, number)
+			byLine.readLine(ctx, trimmed, number)
 		}
 	}
-	return s
+	if stream != nil && len(stream.lines) >= len(byLine.lines) {
+		return stream
+	}
+	return &byLine
 }
 
 // readLine reads the object at the end of a line. A time stamp may stand before it.
@@ -124,16 +124,27 @@ func (s *logScan) readLine(ctx context.Context, line string, number int) {
 
 // repairJSON quotes NaN and Infinity, and removes commas before a closing bracket.
 func repairJSON(text string) string {
-	return notJSON.ReplaceAllStringFunc(text, func(token string) string {
-		switch token[0] {
-		case '"':
-			return token
-		case ',':
-			return token[1:]
+	var b strings.Builder
+	var quotes brackets
+	for i := 0; i < len(text); {
+		next, word := min(quotes.next(text, i), len(text)), ""
+		if !quotes.inString && strings.IndexByte("+-NI", text[i]) >= 0 {
+			word = notANumber.FindString(text[i:min(i+len("-Infinity"), len(text))])
 		}
-		return `"` + token + `"`
-	})
+		switch {
+		case word != "":
+			b.WriteString(`"` + word + `"`)
+			next = i + len(word)
+		case !quotes.inString && text[i] == ',' && hasAnyPrefix(strings.TrimLeft(text[next:], " \t\n"), []string{"}", "]"}):
+		default:
+			b.WriteString(text[i:next])
+		}
+		i = next
+	}
+	return b.String()
 }
+
+var notANumber = regexp.MustCompile(`^[+-]?(?:NaN|Infinity|Inf)`)
 
 // readStream reads objects and arrays of objects, whatever their line breaks. text begins in line
 // number.
@@ -148,6 +159,8 @@ func (s *logScan) readStream(ctx context.Context, text string, number, limit int
 		}
 	}
 	switch {
+	case errors.Is(err, errTooDeep) && len(s.lines) == 0:
+		s.tooDeep = true
 	case errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF):
 		s.ending = fmt.Sprintf("The file is cut in line %d or after it. Later events are missing.", line)
 	case err != nil:

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -14,10 +13,7 @@ import (
 // quintConsole is what quint run and quint verify print.
 var quintConsole = &format{is: quintState.in, read: readQuintConsole}
 
-var (
-	quintState   = newMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
-	quintHeading = regexp.MustCompile(`^\s*\[State (\d{1,9})\]\s*`)
-)
+var quintState = newMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
 
 func readQuintConsole(ctx context.Context, text string) ([]*Trace, error) {
 	var traces []*Trace
@@ -49,7 +45,7 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 			break
 		}
 		records, numbers = append(records, record), append(numbers, number)
-		if strings.HasPrefix(strings.TrimSpace(text), "{") {
+		if strings.HasPrefix(strings.TrimLeft(text, " \t\n"), "{") {
 			number++
 			headless.add(number)
 			continue
@@ -82,9 +78,10 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 }
 
 func cutQuintHeading(text string) (number int, rest string) {
-	m := quintHeading.FindStringSubmatch(lineHead(strings.TrimSpace(text)))
-	number, _ = strconv.Atoi(m[1])
-	return number, strings.TrimSpace(text)[len(m[0]):]
+	_, text, _ = strings.Cut(text, "[State ")
+	digits, rest, _ := strings.Cut(text, "]")
+	number, _ = strconv.Atoi(digits) // quintState has matched
+	return number, rest
 }
 
 // cutQuintRecord reads the record with which text begins. After an error rest is text.

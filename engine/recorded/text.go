@@ -172,14 +172,25 @@ func newMarker(needle, pattern string) marker {
 	return marker{needle, regexp.MustCompile(`^(?:` + pattern + `)`)}
 }
 
-// index returns the offset of the first line that the marker describes, or -1.
+// index returns the offset of the first line that the marker describes, or -1. It does not read to
+// the end of that line, which may hold many traces.
 func (m marker) index(text string) int {
-	for offset, line := range linesWith(text, m.needle) {
-		if m.pattern.MatchString(lineHead(strings.TrimSpace(line))) {
-			return offset
+	for from := 0; ; {
+		i := strings.Index(text[from:], m.needle)
+		if i < 0 {
+			return -1
 		}
+		start := from + strings.LastIndexByte(text[from:from+i], '\n') + 1
+		head, _, _ := strings.Cut(lineHead(strings.TrimLeft(text[start:], " \t")), "\n")
+		if m.pattern.MatchString(strings.TrimSpace(head)) {
+			return start
+		}
+		length := strings.IndexByte(text[start:], '\n')
+		if length < 0 {
+			return -1
+		}
+		from = start + length + 1
 	}
-	return -1
 }
 
 func (m marker) in(text string) bool { return m.index(text) >= 0 }

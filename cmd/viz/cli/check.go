@@ -138,10 +138,16 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	}
 	at := start.at.Under(setup)
 	var c checkResult
-	if !hasQuestion {
+	switch {
+	case hasQuestion:
+		if c, err = p.answerQuestion(cmd, o, at); err != nil {
+			return err
+		}
+	case at.Scenario.Origin == engine.OriginLog: // one run without rules, so there is nothing to search
+		steps := len(at.Scenario.Run)
+		c = checkResult{at: at.At(0).Dropped(), result: explore.Result{States: steps + 1, Transitions: steps, Depth: steps, Ended: explore.Exhausted, Complete: true}}
+	default:
 		c = p.search(cmd, o, at, nil)
-	} else if c, err = p.answerQuestion(cmd, o, at); err != nil {
-		return err
 	}
 	failure := c.result.Failure
 	if failure == nil || p.json {

@@ -61,6 +61,16 @@ func TestOutputWithoutTraceCompletesAGraph(t *testing.T) {
 	}
 }
 
+func TestTraceOpensAloneIfItsOwnGraphLacksItsSteps(t *testing.T) {
+	const output = "Error: Invariant Low is violated.\nState 1:\n/\\ level = (c1 :> 0 @@ c2 :> 0)\n/\\ last = 0\nState 2:\n/\\ level = (c1 :> 0 @@ c2 :> 1)\n/\\ last = 0\n" +
+		"State 3:\n/\\ level = (c1 :> 0 @@ c2 :> 2)\n/\\ last = 1\n9 states generated, 7 distinct states found, 0 states left on queue.\n"
+	s, err := recorded.Open(append(formFiles(t, "cups.dot"), recorded.File{Content: []byte(output)}))
+	if err != nil || s.Origin != engine.OriginTrace || len(s.Run) != 2 {
+		t.Fatalf("%v, %+v", err, s)
+	}
+	checkWarnings(t, s, "The state graph is left out")
+}
+
 func TestEventsOfAGraphWithoutLabels(t *testing.T) {
 	m := openForms(t, "bare.dot").Default().Machine()
 	if got := possible(m, m.Start()); got != "change(heat), change(door)" {

@@ -197,6 +197,7 @@ func (c *collection) scenario(id string, i int, all []engine.FileTrace) (s *engi
 		s, err = c.traceScenario(id, t)
 	case t != nil && !c.atlas.contains(t) && (i > 0 || c.isOneSearch(t)):
 		if s, err = c.traceScenario(id, t); err == nil {
+			s.Fleeting = c.atlas.fleeting
 			s.Warnings = append(s.Warnings, "The state graph is left out, because it lacks steps of this trace. SYMMETRY, VIEW and CONSTRAINT have that effect.")
 		}
 	default:

@@ -29,6 +29,10 @@ func (v View) answer() (answer fix.Sign, because string) {
 		return pendingAnswer(own)
 	case own.Result.Failure != nil:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model of this version fails."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
+	case v.Setup.Scenario().Origin == engine.OriginGraph:
+		return fix.Sign{Tone: fix.Neutral, Says: "A state graph has no rules to check."}, sentences.Coverage(v.Setup.Coverage())
+	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
+		return fix.Sign{Tone: fix.Neutral, Says: "This file has no rules to check."}, "It has one run, and no other order of events."
 	case v.isPatched() && j.Fixed != fix.Unknown:
 		return j.Patch()
 	case v.Setup == shipped && j.Bug != fix.Unknown:

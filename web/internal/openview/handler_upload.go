@@ -74,7 +74,7 @@ func (h *Handler) receive(w http.ResponseWriter, r *http.Request) (u upload, don
 		return u, done, httpx.NewError(http.StatusRequestEntityTooLarge, "", "This form has too much text or too many files. Choose the text as a file, or fewer files.")
 	case errors.Is(err, httpx.ErrStalled):
 		return u, done, err
-	case err != nil:
+	case err != nil && !errors.Is(err, http.ErrNotMultipart): // pasted text needs no multipart form
 		return u, done, errUnreadableForm
 	}
 	u.text = r.FormValue("text")

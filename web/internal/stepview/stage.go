@@ -97,11 +97,12 @@ type nodeEvents struct {
 	title   string
 	regular []Event // the one that the run has next comes first
 	faults  []Event
+	inFile  bool // the events are those of a state graph, which may lack some
 	isTight bool // there may be room for one event only
 }
 
 func (p Page) eventsOf(u *Run, n scene.Node, id string) nodeEvents {
-	own := nodeEvents{id: id, key: n.Key, title: u.a.Scenario.TitleOf(n.Key)}
+	own := nodeEvents{id: id, key: n.Key, title: u.a.Scenario.TitleOf(n.Key), inFile: u.a.Scenario.FromFile()}
 	if n.Key == otherNode {
 		own.title = n.Title
 	}

@@ -50,15 +50,6 @@ func clean(ctx context.Context, content []byte) (document, error) {
 	return cleanText(b.String()), nil
 }
 
-// Unpack writes the text of a file to w, without compression and in UTF-8, up to about [MaxText]
-// bytes. It takes little memory, so a server can estimate the cost of a file before it opens it.
-// It ignores errors, which [Open] reports.
-func Unpack(w io.Writer, content []byte) {
-	if r, err := input.Open(context.Background(), bytes.NewReader(content), MaxText); err == nil {
-		_, _ = io.Copy(w, r)
-	}
-}
-
 // cleanHead is like clean, but reads only the first bytes of the text, and never fails.
 func cleanHead(content []byte, size int64) document {
 	r, err := input.Open(context.Background(), bytes.NewReader(content), MaxText)

@@ -142,7 +142,7 @@ func TestJira(t *testing.T) {
 				if strings.HasPrefix(c, "*") {
 					c = strings.Trim(c, "*")
 				}
-				cells = append(cells, unescaped.ReplaceAllString(strings.ReplaceAll(c, "\x00", "|"), "$1"))
+				cells = append(cells, strings.ReplaceAll(unescaped.ReplaceAllString(strings.ReplaceAll(c, "\x00", "|"), "$1"), "&#92;", `\`))
 			}
 			got = append(got, cells)
 		}

@@ -91,7 +91,8 @@ func cells(bar string, all []string) string {
 // The signs that mean something wherever they stand.
 var (
 	markdownSigns = strings.NewReplacer(`\`, `\\`, "`", "\\`", "*", `\*`, "<", `\<`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "&", `\&`, "$", `\$`, "#", `\#`)
-	jiraSigns     = strings.NewReplacer(`\`, `\\`, "{", `\{`, "}", `\}`, "*", `\*`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "^", `\^`, "!", `\!`, "??", `\?\?`,
+	// Two backslashes would break the line in Jira.
+	jiraSigns = strings.NewReplacer(`\`, "&#92;", "{", `\{`, "}", `\}`, "*", `\*`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "^", `\^`, "!", `\!`, "??", `\?\?`,
 		"(x)", `\(x)`, "(/)", `\(/)`, "(i)", `\(i)`, "(?)", `\(?)`, "(+)", `\(+)`, "(-)", `\(-)`, "(y)", `\(y)`, "(n)", `\(n)`, "(on)", `\(on)`, "(off)", `\(off)`)
 )
 

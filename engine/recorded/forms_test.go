@@ -69,57 +69,61 @@ func checkWarnings(t testing.TB, s *engine.Scenario, want ...string) {
 	}
 }
 
+const (
+	violated, unchecked = analysis.Violated, analysis.Unchecked
+
+	lease      = "Acquire; ExpireWithoutTellingHolder; Acquire"
+	leaseTitle = "Invariant OneHolder is violated in step 3."
+	leaseEnd   = `role = (a :> "holding" @@ b :> "holding"); epoch = 2; expired = {a}`
+	assertion  = "TLC stopped after step 2: The first argument of Assert evaluated to FALSE; the second argument was: "
+	unsaid     = " The file does not say which rule is broken."
+)
+
+// forms are the files of testdata/forms that have one run, with what they must be read as.
+var forms = []struct {
+	file, title, actions, end string
+	status                    analysis.Status
+	warnings                  []string
+}{
+	{"bare-headings.txt", leaseTitle, "Next; Next; Next", leaseEnd, violated, nil},
+	{"mail-wrapped.txt", leaseTitle, lease, leaseEnd, violated, nil},
+	{"no-blank-lines.txt", leaseTitle, lease, leaseEnd, violated, nil},
+	{"blank-lines-doubled.txt", leaseTitle, lease, leaseEnd, violated, nil},
+	{"toolbox-copy.txt", "The run ends in step 3." + unsaid, lease, leaseEnd, violated, nil},
+	{"dfid.out", "Invariant Mild is violated in step 2.", "Next; Next", "door = shut; heat = 2", violated, nil},
+	{"simulated.tla", "This run has 4 steps. The file has no verdict.", "Warm; Swing; Warm; Swing", "door = shut; heat = 2", unchecked, nil},
+	{"dumped-trace.tla", "The run ends in step 2." + unsaid, "Warm; Warm", "heat = 2; door = shut", violated, nil},
+	{"two-properties.out", "Steps 5 to 6 repeat for ever. That violates Hottest and Boiling.", "Warm; Warm; Warm; Swing; Swing; Swing", "door = open; heat = 3", violated, nil},
+	{"assert.out", assertion + `"the oven is too hot" (line 9 of Oven)`, "Guarded; Guarded", "", violated, nil},
+	{"assert-tool.out", assertion + `"the oven is too hot" (line 9 of Oven)`, "Guarded; Guarded", "", violated, nil},
+	{"assert-tool-pasted.out", assertion + `"the lease is still held"`, "Acquire; ExpireWithoutTellingHolder", "", violated, nil},
+	{"eval.out", "TLC stopped after step 2: Attempted to access index 3 of tuple <<5, 6>> which is out of bounds. (line 10 of Oven)", "Lookup; Lookup", "", violated, nil},
+	{"error-reason.out", "TLC stopped after step 2: Attempted to apply tuple <<7>> to integer 2 which is out of domain.", "Acquire; ExpireWithoutTellingHolder", "", violated, nil},
+	{"cut.out", "The file is cut after step 3. Invariant Agreement is violated there or later.", "Vote(n1); Vote(n2); Decide", "", violated, []string{"TLC's closing lines are missing"}},
+	{"latin1.out", "Invariant Safe is violated in step 1.", "Step", "x = 1", violated, []string{"Latin-1"}},
+
+	{"apalache-shape.tla", "An invariant is violated in step 2, where heat >= 2.", "Next; Next", "door = shut; heat = 2", violated, nil},
+	{"apalache-violation.tla", `An invariant is violated in step 2, where role["a"] = "holding" /\ role["b"] = "holding".`, "Transition 0; Transition 0", `epoch = 2; role = ("a" :> "holding" @@ "b" :> "holding")`, violated, nil},
+	{"apalache-loop.itf.json", "Steps 2 to 3 repeat for ever. That breaks a rule about whole runs.", "step; step; step", "lease = asked", violated, nil},
+	{"quint-console.txt", "Invariant oneHolder is violated in step 3.", "acquire with n = b; expire with n = b; acquire with n = a", "", violated, nil},
+	{"quint-test-passed.itf.json", "The test passed in this run of 2 steps.", "step; step", "", unchecked, nil},
+	{"quint-run-ok.itf.json", "No violation was found in this run of 2 steps.", "acquire with n = b; expire with n = b", "", unchecked, nil},
+	{"till-test.itf.json", "The test passed in this run of 2 steps.", "step; step", "", unchecked, nil},
+	{"till-ok.itf.json", "No violation was found in this run of 3 steps.", "step with d = right; step with d = left; step with d = right", "", unchecked, nil},
+	{"ok.itf.json", "No violation was found in this run of 1 step.", "step", "x = 1", unchecked, nil},
+	{"loop-order.itf.json", "Steps 1 to 2 repeat for ever." + unsaid, "step; step", "a = 0; b = 1", violated, nil},
+	{"params.itf.json", "The run ends in step 1." + unsaid, "step", "N = 3; x = 1", violated, nil},
+	{"action-var.itf.json", "The run ends in step 1." + unsaid, "step", `x = 1; action_taken = [Vote |-> "n1"]`, violated, nil},
+
+	{"dropped-lines.ndjson", "This log has 5 events.", "wake(a); ring(a); wake(b); hear(b); sleep(b)", "", unchecked, nil},
+	{"scenario-field.ndjson", "This log has 3 events.", "open(a); open(b); close(a)", "", unchecked, nil},
+	{"vars.ndjson", "This log has 2 events.", "x(a); y(b)", "", unchecked, nil},
+	{"nan.ndjson", "This log has 3 events.", "open(a); open(b); close(a)", "", unchecked, []string{"Line 3 has NaN"}},
+	{"torn.ndjson", "This log has 3 events.", "x(a); crash(a); y(b)", "", unchecked, []string{"Line 2 has NaN", "1 line is left out (line 3): no field node"}},
+}
+
 func TestForms(t *testing.T) {
-	const (
-		violated, unchecked = analysis.Violated, analysis.Unchecked
-
-		lease      = "Acquire; ExpireWithoutTellingHolder; Acquire"
-		leaseTitle = "Invariant OneHolder is violated in step 3."
-		leaseEnd   = `role = (a :> "holding" @@ b :> "holding"); epoch = 2; expired = {a}`
-		assertion  = "TLC stopped after step 2: The first argument of Assert evaluated to FALSE; the second argument was: "
-		unsaid     = " The file does not say which rule is broken."
-	)
-	for _, c := range []struct {
-		file, title, actions, end string
-		status                    analysis.Status
-		warnings                  []string
-	}{
-		{"bare-headings.txt", leaseTitle, "Next; Next; Next", leaseEnd, violated, nil},
-		{"mail-wrapped.txt", leaseTitle, lease, leaseEnd, violated, nil},
-		{"no-blank-lines.txt", leaseTitle, lease, leaseEnd, violated, nil},
-		{"blank-lines-doubled.txt", leaseTitle, lease, leaseEnd, violated, nil},
-		{"toolbox-copy.txt", "The run ends in step 3." + unsaid, lease, leaseEnd, violated, nil},
-		{"dfid.out", "Invariant Mild is violated in step 2.", "Next; Next", "door = shut; heat = 2", violated, nil},
-		{"simulated.tla", "This run has 4 steps. The file has no verdict.", "Warm; Swing; Warm; Swing", "door = shut; heat = 2", unchecked, nil},
-		{"dumped-trace.tla", "The run ends in step 2." + unsaid, "Warm; Warm", "heat = 2; door = shut", violated, nil},
-		{"two-properties.out", "Steps 5 to 6 repeat for ever. That violates Hottest and Boiling.", "Warm; Warm; Warm; Swing; Swing; Swing", "door = open; heat = 3", violated, nil},
-		{"assert.out", assertion + `"the oven is too hot" (line 9 of Oven)`, "Guarded; Guarded", "", violated, nil},
-		{"assert-tool.out", assertion + `"the oven is too hot" (line 9 of Oven)`, "Guarded; Guarded", "", violated, nil},
-		{"assert-tool-pasted.out", assertion + `"the lease is still held"`, "Acquire; ExpireWithoutTellingHolder", "", violated, nil},
-		{"eval.out", "TLC stopped after step 2: Attempted to access index 3 of tuple <<5, 6>> which is out of bounds. (line 10 of Oven)", "Lookup; Lookup", "", violated, nil},
-		{"error-reason.out", "TLC stopped after step 2: Attempted to apply tuple <<7>> to integer 2 which is out of domain.", "Acquire; ExpireWithoutTellingHolder", "", violated, nil},
-		{"cut.out", "The file is cut after step 3. Invariant Agreement is violated there or later.", "Vote(n1); Vote(n2); Decide", "", violated, []string{"TLC's closing lines are missing"}},
-		{"latin1.out", "Invariant Safe is violated in step 1.", "Step", "x = 1", violated, []string{"Latin-1"}},
-
-		{"apalache-shape.tla", "An invariant is violated in step 2, where heat >= 2.", "Next; Next", "door = shut; heat = 2", violated, nil},
-		{"apalache-violation.tla", `An invariant is violated in step 2, where role["a"] = "holding" /\ role["b"] = "holding".`, "Transition 0; Transition 0", `epoch = 2; role = ("a" :> "holding" @@ "b" :> "holding")`, violated, nil},
-		{"apalache-loop.itf.json", "Steps 2 to 3 repeat for ever. That breaks a rule about whole runs.", "step; step; step", "lease = asked", violated, nil},
-		{"quint-console.txt", "Invariant oneHolder is violated in step 3.", "acquire with n = b; expire with n = b; acquire with n = a", "", violated, nil},
-		{"quint-test-passed.itf.json", "The test passed in this run of 2 steps.", "step; step", "", unchecked, nil},
-		{"quint-run-ok.itf.json", "No violation was found in this run of 2 steps.", "acquire with n = b; expire with n = b", "", unchecked, nil},
-		{"till-test.itf.json", "The test passed in this run of 2 steps.", "step; step", "", unchecked, nil},
-		{"till-ok.itf.json", "No violation was found in this run of 3 steps.", "step with d = right; step with d = left; step with d = right", "", unchecked, nil},
-		{"ok.itf.json", "No violation was found in this run of 1 step.", "step", "x = 1", unchecked, nil},
-		{"loop-order.itf.json", "Steps 1 to 2 repeat for ever." + unsaid, "step; step", "a = 0; b = 1", violated, nil},
-		{"params.itf.json", "The run ends in step 1." + unsaid, "step", "N = 3; x = 1", violated, nil},
-		{"action-var.itf.json", "The run ends in step 1." + unsaid, "step", `x = 1; action_taken = [Vote |-> "n1"]`, violated, nil},
-
-		{"dropped-lines.ndjson", "This log has 5 events.", "wake(a); ring(a); wake(b); hear(b); sleep(b)", "", unchecked, nil},
-		{"scenario-field.ndjson", "This log has 3 events.", "open(a); open(b); close(a)", "", unchecked, nil},
-		{"vars.ndjson", "This log has 2 events.", "x(a); y(b)", "", unchecked, nil},
-		{"nan.ndjson", "This log has 3 events.", "open(a); open(b); close(a)", "", unchecked, []string{"Line 3 has NaN"}},
-		{"torn.ndjson", "This log has 3 events.", "x(a); crash(a); y(b)", "", unchecked, []string{"Line 2 has NaN", "1 line is left out (line 3): no field node"}},
-	} {
+	for _, c := range forms {
 		t.Run(c.file, func(t *testing.T) {
 			s := openForms(t, c.file)
 			if s.Title != c.title || actionsOf(s) != c.actions || statusOf(s) != c.status {
@@ -230,6 +234,13 @@ func TestRequestIDIsNoProcess(t *testing.T) {
 	s := openText(t, repeat(20, "\n", func(i int) string { return fmt.Sprintf(`{"id":"r%d","event":"get"}`, i) }))
 	if !strings.HasPrefix(s.Mechanic, "No field names a process") {
 		t.Errorf("the log is described as %q", s.Mechanic)
+	}
+}
+
+func TestSimilarNamesKeepTheirOwnCells(t *testing.T) {
+	s := openText(t, `{"node": "a b", "event": "x", "t/1": 1}`+"\n"+`{"node": "a-b", "event": "y", "t-1": 2}`)
+	if got := strings.Join(changes(s), "; "); got != "x(a b) a-b/t-1; y(a-b (2)) a-b-(2)/t-1-(2)" {
+		t.Errorf("the steps are %s", got)
 	}
 }
 

@@ -133,6 +133,9 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 		return err
 	}
 	start.printWarnings(cmd)
+	if o.all == allDeclared && start.at.Scenario.FromFile() {
+		return errors.New("a file declares no setups: leave out --all")
+	}
 	if o.all != "" {
 		return p.checkAll(cmd, o, start.at.Scenario)
 	}

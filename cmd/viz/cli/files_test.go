@@ -40,6 +40,7 @@ func TestFileVerdicts(t *testing.T) {
 		{"check @stopped.out @stopped.dot", exitBroken, "status: violated at step 2: Mild", "No successor"},
 		{"check @till-test.itf.json", exitOK, "The test passed", "nothing is broken"},
 		{"check @mail-wrapped.txt", exitBroken, "status: violated at step 3: OneHolder", "all of them"},
+		{"check @mail-wrapped.txt --all", exitUsage, "leave out --all", "0 failed"},
 		{"step @till-test.itf.json", exitOK, "status: unchecked", "✕"},
 		{"step @cut.out", exitBroken, "status: violated at step 3 or later", "in step 3"},
 		{"step @cups.dot", exitOK, "cups · State graph with 7 states", "\nfile-"},

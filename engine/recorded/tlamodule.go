@@ -26,9 +26,15 @@ var (
 	transitionComment = regexp.MustCompile(`Transition (\d+) to|\[_transition\((\d+)\)\]|State\d+ \[(.+)\]`)
 )
 
-// isTraceModule tells a trace from a specification, which declares its variables.
+// isTraceModule tells a trace from a specification, which declares its variables. A report may
+// have both, one after the other.
 func isTraceModule(text string) bool {
-	return traceDefinition.in(text) && !variableDeclaration.in(text)
+	first := traceDefinition.index(text)
+	if first < 0 {
+		return false
+	}
+	header := max(0, strings.LastIndex(text[:first], "MODULE"))
+	return !variableDeclaration.in(text[header:first])
 }
 
 // definition is an operator of a module, without comments.

@@ -65,19 +65,28 @@ func (d document) read(ctx context.Context, f *format) ([]*Trace, error) {
 	if err != nil {
 		return nil, err
 	}
+	var kept []*Trace
+	var leftOut tally
 	for i, t := range traces {
 		if t.journal == nil { // a log shares the values of its states
 			if err := askToFill(ctx, t.missingValues()); err != nil {
 				return nil, err
 			}
 		}
-		if traces[i], err = t.whole(); err != nil {
+		if t, err = t.whole(); err == nil {
+			kept = append(kept, t)
+		} else if i == 0 {
 			return nil, err
+		} else {
+			leftOut.add(i + 1)
 		}
-		traces[i].More = len(traces) - 1 - i
-		traces[i].warn(d.warnings...)
 	}
-	return traces, nil
+	for i, t := range kept {
+		t.More = len(kept) - 1 - i
+		t.warn(d.warnings...)
+		t.warn(leftOut.warning("Trace %s of the file is left out: it has no variables, or too many.", "Traces %s of the file are left out: they have no variables, or too many.")...)
+	}
+	return kept, nil
 }
 
 // Known reports whether a file is of a kind that Read reads, or explains. A compressed file is

@@ -168,6 +168,7 @@ func TestPastedVariants(t *testing.T) {
 		"Apalache variant":        {"State0 == v = Variant(\"No\", [tag |-> \"UNIT\"])\nState1 == v = Variant(\"Some\", 1)\nInvariantViolation == TRUE\n", "This run has 1 step.", "v = [Some |-> 1]", nil},
 		"after its specification": {"---- MODULE M ----\nVARIABLE x\n====\nIt gives:\n---- MODULE counterexample ----\nState0 == x = 0\nState1 == x = 1\nInvariantViolation == x > 0\n====\n", "An invariant is violated in step 1", "x = 1", nil},
 		"short Quint":             {"[State 0] { m::n: 1 }\n[State 1] { m::n: -2 }\n[ok] No violation found (1ms).", "No violation was found", "n = -2", nil},
+		"empty second trace":      {"[State 0] { n: 1 }\n[ok] No violation found\n[State 0] {}", "No violation was found", "n = 1", []string{"Trace 2 of the file is left out"}},
 		"cut Quint":               {"[State 0] { n: (1, true) }\n", "This run has 0 steps.", "n = <<1, TRUE>>", []string{"verdict is missing"}},
 		"cut Quint state":         {"[State 0] { n: 1 }\n[State 1] { n: Set(\n[violation] Found an issue", "The file is cut after step 0. An invariant", "n = 1", []string{"state 1 cannot be read"}},
 		"older Quint":             {`{"vars":[],"states":[{"n":0,"nondet_picks":{}},{"action_taken":"add","n":1,"nondet_picks":{"k":{"tag":"Some","value":1}}}]}`, "The run ends in step 1.", "n = 1", nil},

@@ -41,13 +41,12 @@ func TestOpenYourOwn(t *testing.T) {
 		tb.choose("[type=file]", "commit-shipped.out", "Commit.tla")
 		tb.click("button.main")
 		settled(tb, s)
-		says(t, tb, "h1", "Invariant Agreement is violated in step 7.")
-		says(t, tb, ".board", "n1", "n2", "committed", "aborted")
-		says(t, tb, ".next", "The recorded run ends here.", "Recorded by TLC: other orders are not in this file.")
-		tb.click(`.ctl [aria-label="back one step"]`)
+		says(t, tb, "#verdict", "Invariant Agreement is violated in step 7.")
+		says(t, tb, ".stage", "n1", "n2", "committed", "aborted")
+		says(t, tb, "#steps", "Recorded by TLC: other orders are not in this file.")
+		tb.click("#go-back")
 		tb.wait(`#view[data-step="6"]`)
-		says(t, tb, ".next", "TimeOut(n2)")
-		tb.unfold("did")
+		says(t, tb, ".steplist .fut", "TimeOut(n2)")
 		says(t, tb, "#view", "Receive(n) ==") // as the specification has it
 		state := tb.location()
 
@@ -85,6 +84,6 @@ func TestOpenPasted(t *testing.T) {
 	want(t, "the text in the form", eval[string](tb, "document.querySelector('textarea').value"), "State 1 of nothing")
 	tb.fill("textarea", string(text))
 	tb.click("button.main")
-	says(t, tb, "h1", "Steps 7 to 12 repeat for ever. That violates AllDone.")
+	says(t, tb, "#verdict", "Steps 7 to 12 repeat for ever. That violates AllDone.")
 	want(t, "whether the picture is drawn", eval[bool](tb, "document.querySelector('.portrait').naturalWidth > 0"), true)
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"interleave/web/internal/httpx"
+	"interleave/web/internal/places"
 )
 
 // TestUploadRemovesTempFiles uploads a file that does not fit into memory. Nothing of it may stay on the disk.
@@ -25,7 +26,7 @@ func TestUploadRemovesTempFiles(t *testing.T) {
 	_ = form.Close()
 	r := httptest.NewRequest(http.MethodPost, "/import", &b)
 	r.Header.Set("Content-Type", form.FormDataContentType())
-	h := &Handler{Env: &httpx.Env{TakesFiles: true}}
+	h := &Handler{Env: &httpx.Env{Places: &places.Places{}, TakesFiles: true}}
 	u, done, err := h.receive(httptest.NewRecorder(), r)
 	if err != nil {
 		t.Fatal(err)

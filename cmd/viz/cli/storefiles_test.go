@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"errors"
 	"log/slog"
 	"net"
+	"net/http/httptest"
 	"net/netip"
 	"net/url"
 	"os"
@@ -10,8 +12,10 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine/recorded"
 	"interleave/store"
 	"interleave/store/storetest"
+	"interleave/web"
 )
 
 func TestFilePolicy(t *testing.T) {
@@ -38,10 +42,10 @@ func TestFilePolicy(t *testing.T) {
 
 // TestStoreCommandsWithNATS has a local default store beside the configured one.
 func TestStoreCommandsWithNATS(t *testing.T) {
+	address := storetest.Start(t).URL // first: with another HOME, Go would build the server anew
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("XDG_DATA_HOME", t.TempDir())
 	mustRun(t, exitOK, "link", "hdds-17458")
-	address := storetest.Start(t).URL
 	t.Setenv("VIZ_STORE", address)
 	backup := filepath.Join(t.TempDir(), "backup")
 	wantUsageErrors(t, map[string]string{"store backup " + backup: "VIZ_STORE names a store in NATS"})
@@ -62,6 +66,18 @@ func TestStoreCommandsWithNATS(t *testing.T) {
 	wantLines(t, mustRun(t, exitBroken, "store", "check"), "short links  1", "Short links lead to files that the store lacks: "+hash+".")
 	mustRun(t, exitOK, "store", "files", "--remove", hash)
 	mustRun(t, exitOK, "store", "check")
+}
+
+// TestUploadTooLarge checks the error on which viz open serves the files itself.
+func TestUploadTooLarge(t *testing.T) {
+	site := web.New(web.Config{Log: slog.New(slog.DiscardHandler), TakesFiles: true, FileMemory: 1})
+	defer site.Shutdown(t.Context())
+	server := httptest.NewServer(site)
+	defer server.Close()
+	files := []recorded.File{{Name: "run.ndjson", Content: []byte(`{"node":"n1","event":"put"}`)}}
+	if _, err := uploadFiles(t.Context(), server.Listener.Addr().String(), files); !errors.Is(err, errUploadTooLarge) {
+		t.Errorf("the upload ends with %v", err)
+	}
 }
 
 func TestNoErrorPrintsAToken(t *testing.T) {

@@ -27,7 +27,7 @@ const rules = { createHTML: (html) => html }, policy = window.trustedTypes?.crea
 /* What is shown, what was requested, and what is wanted: the newest that anybody pressed. There is
    one request at a time, so an answer is never older than what is shown. */
 
-const late = 2000; // milliseconds after which an answer is not waited for
+const late = root.dataset.site ? 15000 : 2000; // milliseconds after which an answer is not waited for; an engine in the browser may have to start
 const hold = 600; // for which a press waits for a socket
 
 let socket, unpacked, slow, pause = 250, number = 0, asked = null, want = null, waiting, holding;

@@ -45,7 +45,7 @@ async function ask(run, mine) {
   try {
     if (root.dataset.site) await controlled();
     const [path, query] = run.split("?");
-    const late = setTimeout(() => mine.abort(), 2000); // the server tells something within half a second
+    const late = setTimeout(() => mine.abort(), root.dataset.site ? 15000 : 2000); // the server tells something within half a second
     const answer = await fetch(`${path}/danger${query ? `?${query}` : ""}`, { signal: mine.signal });
     clearTimeout(late);
     if (answer.ok) for await (const known of lines(answer.body)) if (!mine.signal.aborted) tell(known);

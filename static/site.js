@@ -21,8 +21,18 @@
 
   const isControlled = () => workers.controller?.scriptURL === `${location.origin}${home}worker.js`; // the host may have other workers
 
-  /** Starts the engine, and returns its build. */
-  const ping = () => fetch(`${home}ws`).then((answer) => answer.headers.get("X-Build"), () => null);
+  /** Starts the engine, and reports whether it is of another build than this page. */
+  async function ping() {
+    const build = await fetch(`${home}ws`).then((answer) => answer.headers.get("X-Build"), () => null);
+    return build !== null && build !== root.dataset.build;
+  }
+
+  /** Keeps the engine running. With an update on its way it does not: that waits until the old worker is idle. */
+  async function stayAwake() {
+    const registration = await workers.getRegistration(home);
+    if (!isControlled() || document.hidden || registration?.installing || registration?.waiting) return;
+    if ((await ping()) && !isWritten) location.reload(); // the update came before this script
+  }
 
   async function install() {
     const registration = isWritten ? await workers.register(`${home}worker.js`) : await workers.ready;
@@ -39,10 +49,9 @@
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
   if (isWaiting && isControlled() && !navigation?.workerStart) return location.reload();
   workers.addEventListener("controllerchange", async () => {
-    if (isWaiting || ((await ping()) ?? root.dataset.build) !== root.dataset.build) location.reload();
+    if (isWaiting || (await ping())) location.reload();
   });
   install().catch(() => fail("This browser refuses its service worker. Allow this site to store data, and reload this page."));
-  const stayAwake = () => isControlled() && !document.hidden && ping();
   addEventListener("load", stayAwake);
   addEventListener("visibilitychange", stayAwake);
   setInterval(stayAwake, keepAlive);

@@ -44,9 +44,9 @@ func TestSpellings(t *testing.T) {
 		{"/s/hdds-17458?w=wait&e=a1", "/s/hdds-17458?e=a1&w=patched"},
 		{"/s/hdds-17458?w=om2.wait&e=a1", "/s/hdds-17458?e=a1&w=patched-om2"},
 		{"/s/hdds-17458?w=shipped&v=om1.wait", "/s/hdds-17458?v=om1.wait&w=shipped"},
-		{"/s/hdds-17458?w=om1.wait&p=as-run", "/s/hdds-17458?w=om1.wait&p=as-run"},       // of the preset's setup
+		{"/s/hdds-17458?w=om1.wait&p=as-run", "/s/hdds-17458?w=om1.wait&p=as-run"},                     // of the preset's setup
 		{"/s/hdds-17458?w=om1.shipped&p=visible-again", "/s/hdds-17458?w=om1.shipped&p=visible-again"}, // the preset's own
-		{"/s/hdds-17458?x=diff", "/s/hdds-17458"},                                        // of one run
+		{"/s/hdds-17458?x=diff", "/s/hdds-17458"},                                                      // of one run
 		{"/s/hdds-17458?x=diff&w=patched", "/s/hdds-17458?w=patched&x=diff"},
 		{"/s/hdds-17458?x=key.s1&w=patched", "/s/hdds-17458?w=patched&x=key.s1"},
 		{"/s/hdds-17458?x=b.key.s1&w=patched", "/s/hdds-17458?w=patched&x=b.key.s1"},

@@ -64,7 +64,7 @@ func (m *model) saysDispatch(s *state, at engine.At) engine.Words {
 			verb = "keeps"
 		}
 		w.Sentence = fmt.Sprintf("%s %s the command for c%d (term %d) as a duplicate of a %s task", rules.Name(), verb, c.Container, c.Term, equalTaskStates[fate])
-		w.Brief = fmt.Sprintf("dup %d", c.Container)
+		w.Brief = fmt.Sprintf("duplicate %d", c.Container)
 	}
 	return w
 }

@@ -27,6 +27,12 @@ func (u *Run) patches() []engine.Assignment {
 	})
 }
 
+// isPatched reports whether every component that has a patch runs it.
+func (u *Run) isPatched() bool {
+	patches := u.patches()
+	return len(patches) > 0 && !slices.ContainsFunc(patches, func(a engine.Assignment) bool { return !u.setup.Is(a.Key, a.Choice) })
+}
+
 func (u *Run) switchOf(key string) engine.Switch {
 	switches := u.a.Scenario.Switches
 	return switches[slices.IndexFunc(switches, func(sw engine.Switch) bool { return sw.Key == key })]

@@ -104,7 +104,7 @@ func (u *Run) versionWords() string {
 	switch name := u.setup.Name(); {
 	case name == "shipped" || name == "" && v.Title == "as shipped":
 		return "as shipped"
-	case name == "patched":
+	case name == "patched" || name == "" && u.isPatched():
 		return "with the patch"
 	case name != "":
 		return "with “" + name + "”"

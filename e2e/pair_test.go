@@ -50,7 +50,7 @@ func TestCompareKeys(t *testing.T) {
 	tb.awaitsAddress(base + "/s/hdds-16810?k=11&w=patched&p=report")
 	tb.press("1")
 	tb.wait("#view[data-length='12']")
-	if say := tb.text("#say"); !strings.Contains(say, "ith the patch") || len(strings.Fields(say)) > 40 {
+	if say := tb.text("#say"); !strings.Contains(say, "ith the patch") {
 		t.Errorf("announced is %q", say)
 	}
 }

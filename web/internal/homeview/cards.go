@@ -52,14 +52,18 @@ func (h *Handler) newcomerReport() *engine.Scenario {
 // newCard returns the card of a report. It calls search for a setup without a result.
 func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 	c := reportCard{Scenario: sc, picture: h.drawings().cards[sc.ID]}
-	c.signs = h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
+	judgement := h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
 		snap := h.Results.SearchStatus(u)
 		if snap.Stage == results.Pending {
 			return search(u)
 		}
 		c.isEarlier = c.isEarlier || snap.Stage == results.Stale
 		return snap.Result, snap.Stage.HasResult()
-	}).Signs()
+	})
+	c.signs = judgement.Signs()
+	if judgement.Fixed == fix.Yes && judgement.Scope != "" {
+		c.signs = append(c.signs, fix.Sign{Tone: fix.Neutral, Says: "scope: " + judgement.Scope})
+	}
 	return c
 }
 

@@ -1,0 +1,42 @@
+package scenarios_test
+
+import (
+	"io/fs"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/scenarios"
+)
+
+// TestQualifiedStatements holds the qualifications without which a short text says more than its
+// report does.
+func TestQualifiedStatements(t *testing.T) {
+	for _, c := range []struct{ id, says, because string }{
+		{"hdds-16810", "SCM can copy from it", "the report reads the copy from the code, and has not run it"},
+		{"hdds-16810", "or because a call fails", "the bug needs no corrupt data"},
+		{"hdds-16810", "SCM believes in three complete replicas", "only d1 had chunk 2 from the start"},
+		{"hdds-16804", "a command to replicate or reconstruct is still lost", "a reconciliation never expires"},
+		{"hdds-16804", "one task waits in its queue", "one waiting task is enough"},
+		{"hdds-16804", "starts no task of an old term", "running tasks of that term are finished"},
+		{"hdds-17579", "If that is a write, Ratis waits", "Ratis passes only the leader's first entry at once"},
+	} {
+		if !strings.Contains(prose(t, engine.Find(scenarios.All(), c.id)), c.says) {
+			t.Errorf("%s does not say %q, although %s", c.id, c.says, c.because)
+		}
+	}
+}
+
+// prose returns the texts of a report's card, page and walkthrough.
+func prose(t *testing.T, s *engine.Scenario) string {
+	t.Helper()
+	walk, err := fs.ReadFile(s.Stories, "walk.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	texts := append([]string{s.Title, s.Impact, string(walk)}, s.Trigger...)
+	for _, p := range s.Presets {
+		texts = append(texts, p.Title)
+	}
+	return strings.Join(texts, "\n")
+}

@@ -67,7 +67,7 @@ func TestSummary(t *testing.T) {
 		{"invariant, still ahead", violation.At(0), "violated at step 1: NotOne"},
 		{"invariant, same state in another graph", nextGraph(violation), "violated at step 1: NotOne"},
 		{"invariant, initial state", open(t, counterTrace(invariant, 0)), "violated at step 0: NotOne"},
-		{"deadlock", deadlock, "violated at step 1: Something can always happen"},
+		{"deadlock", deadlock, "violated at step 1: the rule “Something can always happen”"},
 		{"deadlock, but another graph goes on", nextGraph(deadlock), noRules},
 		{"liveness", liveness, fmt.Sprintf("violated at step %d: Ends", liveness.Step)},
 		{"liveness, only a prefix", liveness.At(1).Dropped(), noRules},

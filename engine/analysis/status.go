@@ -3,6 +3,7 @@ package analysis
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/compare"
@@ -39,6 +40,9 @@ func (r *Run) Status() Status {
 // Summary returns the status followed by its reason: "violated at step 7: Agreement".
 func (r *Run) Summary() string {
 	if v, ok := r.FirstViolation(); ok {
+		if strings.Contains(v.Title, " ") { // unquoted, "The replicas agree" would read as the finding
+			v.Title = "the rule “" + v.Title + "”"
+		}
 		if s := r.Setup.Scenario(); s.Truncated && s.Origin == engine.OriginTrace {
 			return fmt.Sprintf("%s at step %d or later: %s", Violated, v.Step, v.Title)
 		}

@@ -10,17 +10,25 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/runjson"
+	"interleave/web/internal/catalog"
 	"interleave/web/internal/page"
 )
 
 // Render responds with a page. It sends nothing before the page is complete.
 func (e *Env) Render(w http.ResponseWriter, r *http.Request, status int, c templ.Component) {
 	var b bytes.Buffer
-	ctx := context.WithoutCancel(r.Context()) // a reader who hangs up is no fault of the page
+	ctx := r.Context()
+	if !catalog.NamesUpload(r.URL.Path) {
+		ctx = context.WithoutCancel(ctx) // only the page of an opened file can take long
+	}
 	if e.PublicSite != nil {
 		ctx = page.WithPublicLinks(ctx, func(link string) string { return e.publicLink(r, link) })
 	}
-	if err := c.Render(ctx, &b); err != nil {
+	switch err := c.Render(ctx, &b); {
+	case err != nil && ctx.Err() != nil: // a reader who hangs up is no fault of the page
+		w.WriteHeader(http.StatusServiceUnavailable)
+		return
+	case err != nil:
 		panic(fmt.Errorf("render %s: %w", r.URL.Path, err))
 	}
 	e.Send(w, r, status, "text/html; charset=utf-8", b.Bytes())

@@ -21,6 +21,7 @@ const (
 // messages. It decides the drawing and the messages. Cells and events are named by [lanesOf].
 type cast struct {
 	lanes
+	*naming
 	trace    *Trace // with wrappers unpacked
 	wrappers wrappers
 	parts    map[spot]bool           // the variables that each process has; empty for a log with processes
@@ -65,11 +66,14 @@ func (c *cast) findParts() {
 // castsOf returns a function that finds the cast for a choice of the reader. It remembers the guess.
 func castsOf(t *Trace) func(chosen string) *cast {
 	guess := newCast(t, "")
+	guess.naming = newNaming(t, guess)
 	return func(chosen string) *cast {
 		if chosen == "" {
 			return guess
 		}
-		return newCast(t, chosen)
+		c := newCast(t, chosen)
+		c.naming = guess.naming
+		return c
 	}
 }
 

@@ -33,7 +33,7 @@ type drawing struct {
 // scene draws a node for each process, and a wide one for what they share.
 func (d *drawing) scene() scene.Scene {
 	changes := changedVars(d.before, d.after)
-	d.rest = scene.Node{Key: shared, Title: shared, Size: scene.Wide}
+	d.rest = scene.Node{Key: shared, Title: d.sharedTitle(), Size: scene.Wide}
 	if len(d.names) == 0 {
 		d.rest.Title = "variables"
 	}
@@ -44,7 +44,7 @@ func (d *drawing) scene() scene.Scene {
 		d.rest.Role = fmt.Sprintf("processes %d to %d of %d are drawn", d.first+1, min(d.first+maxNodes, len(d.names)), len(d.names))
 	}
 	for _, name := range d.names[d.first:min(d.first+maxNodes, len(d.names))] {
-		d.nodes = append(d.nodes, scene.Node{Key: key(name), Title: name})
+		d.nodes = append(d.nodes, scene.Node{Key: d.processKey(name), Title: name})
 	}
 	for _, i := range d.order() {
 		d.addVariable(d.before[i], d.after[i])
@@ -187,7 +187,7 @@ func isEssential(before []scene.Place, layout scene.Layout) bool {
 
 // cellsOf returns the keys of the cells that have the part of a variable at one node.
 func (d *drawing) cellsOf(variable, process string) []string {
-	owners := []string{shared}
+	owners := []string{noProcess}
 	if d.cells.of[variable] {
 		if owners = d.cells.names; d.cells.has(process) {
 			owners = []string{process}
@@ -195,7 +195,7 @@ func (d *drawing) cellsOf(variable, process string) []string {
 	}
 	keys := make([]string, len(owners))
 	for i, owner := range owners {
-		keys[i] = key(owner) + "/" + key(variable)
+		keys[i] = d.processKey(owner) + "/" + d.variableKey(variable)
 	}
 	return keys
 }

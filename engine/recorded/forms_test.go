@@ -242,7 +242,7 @@ func TestRequestIDIsNoProcess(t *testing.T) {
 
 func TestSimilarNamesKeepTheirOwnCells(t *testing.T) {
 	s := openText(t, `{"node": "a b", "event": "x", "t/1": 1}`+"\n"+`{"node": "a-b", "event": "y", "t-1": 2}`)
-	if got := strings.Join(changes(s), "; "); got != "x(a b) a-b/t-1; y(a-b (2)) a-b-(2)/t-1-(2)" {
+	if got := strings.Join(changes(s), "; "); got != "x(a b) a-b/t-1; y(a-b) a-b-(2)/t-1-(2)" {
 		t.Errorf("the steps are %s", got)
 	}
 }

@@ -168,7 +168,7 @@ func (a *atlas) happening(number uint32, c class, n int) happening {
 		}
 	}
 	if h.lane == "" {
-		h.lane = shared
+		h.lane = noProcess
 	}
 	return h
 }

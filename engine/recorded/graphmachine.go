@@ -44,7 +44,7 @@ func (s *stroll) actions() []engine.Action[position] {
 			texts[h.action.Name] = s.texts.named(h.action.Name)
 		}
 		all[i] = engine.Action[position]{
-			Name: h.brief(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: key(s.nodeOf(h)),
+			Name: h.brief(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: s.cast.processKey(s.nodeOf(h)),
 			Each: [][]engine.Arg{{{Name: h.arguments(), Title: h.name, Short: fmt.Sprint(i + 1)}}}, Source: texts[h.action.Name],
 			Absent: func(engine.At) string { return s.absent(h) },
 			Unless: func(p *position, _ engine.At) engine.Reason {
@@ -104,7 +104,7 @@ func (s *stroll) step(p *position, h *happening, record *engine.Recorder) {
 	p.At = int32(to)
 	if record != nil && from >= 0 {
 		actor, transits := s.cast.interpret(move{h.action, s.changes(from, to), func() []Var { return s.unpacked(from) }})
-		recordStep(actor, transits, record)
+		s.cast.recordStep(actor, transits, record)
 	}
 }
 
@@ -124,7 +124,7 @@ func (s *stroll) says(p *position, h *happening) engine.Words {
 }
 
 func (s *stroll) view(p *position, _ engine.Tallies) engine.View {
-	return s.lanes.view(s.state(s.in, int(p.At)).Vars, s.hidden)
+	return s.lanes.view(s.cast.naming, s.state(s.in, int(p.At)).Vars, s.hidden)
 }
 
 // properties are states that a search looks for. That one is found or not says nothing of rules.

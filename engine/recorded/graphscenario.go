@@ -39,7 +39,7 @@ func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
 		s.Switches = []engine.Switch{version}
 	}
 	s.Settings = a.sample.settings(a.casts(""))
-	s.Components = a.sample.components(a.casts(""))
+	s.Components = a.casts("").components
 	s.Build = a.builder()
 	s.Bounds = func(u engine.Setup) string { return states(a.version(u).Graph.Len()) + " in the file" }
 	return s.Ready()

@@ -31,7 +31,7 @@ func (a *atlas) begin() {
 			}
 			if !known[what] {
 				known[what] = true
-				a.events = append(a.events, happening{name: v.starts[what], first: what, lane: shared})
+				a.events = append(a.events, happening{name: v.starts[what], first: what, lane: noProcess})
 			}
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"interleave/engine/value"
 )
 
-// shared is the panel of all that belongs to no process.
+// shared is the key of the panel for all that belongs to no process.
 const shared = "shared"
 
 // lanes are the processes of a run, and the variables that have a value for each of them.
@@ -111,7 +111,7 @@ func (t *Trace) lasting() {
 }
 
 // acting returns the process that an action belongs to: its first argument that is a process, or
-// else the only one whose values change.
+// else the only one whose values change, or else noProcess.
 func (l lanes) acting(changes []change, a Action) string {
 	for _, arg := range a.named() {
 		if l.has(arg) {
@@ -121,7 +121,7 @@ func (l lanes) acting(changes []change, a Action) string {
 	if changed := l.changed(changes); len(changed) == 1 {
 		return changed[0]
 	}
-	return shared
+	return noProcess
 }
 
 // changed returns the processes whose own values change.

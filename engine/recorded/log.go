@@ -62,29 +62,7 @@ type logReader struct {
 	at     map[string]int    // place of each
 	paths  map[string]string // of variables, by name; empty: several fields have the name
 
-	processNames, fieldNames distinctNames
-}
-
-// distinctNames numbers names that would share the key of a cell, such as "a b" and "a-b".
-type distinctNames struct {
-	shown map[string]string
-	uses  map[string]int // by key
-}
-
-func (d *distinctNames) get(name string) string {
-	if d.shown == nil {
-		d.shown, d.uses = map[string]string{}, map[string]int{}
-	}
-	shown, known := d.shown[name]
-	if known {
-		return shown
-	}
-	for shown = name; d.uses[key(shown)] > 0; {
-		d.uses[key(name)]++
-		shown = fmt.Sprintf("%s (%d)", name, d.uses[key(name)])
-	}
-	d.shown[name], d.uses[key(shown)] = shown, 1
-	return shown
+	fieldNames distinctNames // links have the numbered names, in the settings that hide variables
 }
 
 // processes collects the names of all processes, so that each state has the same, and those of
@@ -93,7 +71,7 @@ func (r *logReader) processes(l logLine) {
 	name, ok := found(l.object, r.fields.Process)
 	if _, known := r.at[name.Name()]; ok && !known {
 		r.at[name.Name()] = len(r.names)
-		r.names = append(r.names, value.Of(value.Text, r.processNames.get(name.Name())))
+		r.names = append(r.names, value.Of(value.Text, name.Name()))
 	}
 	for _, f := range r.fields.rest(l.object) {
 		if path, known := r.paths[f.Name]; !known {
@@ -113,7 +91,7 @@ func (r *logReader) line(l logLine) {
 		action.Name = "line"
 	}
 	if named {
-		action.Args = []string{r.processNames.get(process.Name())}
+		action.Args = []string{process.Name()}
 	}
 	r.trace.States = append(r.trace.States, State{Number: l.number, Action: action})
 	r.trace.journal.addLine(r.at[process.Name()])

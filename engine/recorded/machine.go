@@ -49,6 +49,9 @@ func (t *Trace) numberEvents(limit int) *script {
 			continue
 		}
 		name, process := action.String(), processes.acting(t.changes(i, to), action)
+		if process == noProcess {
+			process = shared
+		}
 		label := process + "\n" + name
 		if _, known := numbers[label]; !known && len(s.actions) >= limit {
 			label, name, action = "", "a later step", Action{}
@@ -126,7 +129,7 @@ func (r *run) events() []engine.Action[position] {
 	all := make([]engine.Action[position], len(r.actions))
 	for n := range r.actions {
 		all[n] = engine.Action[position]{
-			Name: "step", Key: "s", Group: engine.GroupLog, Fair: true, Label: "{0}", Component: key(at[n]),
+			Name: "step", Key: "s", Group: engine.GroupLog, Fair: true, Label: "{0}", Component: r.cast.processKey(at[n]),
 			Each: [][]engine.Arg{{{Name: r.names[n], Short: fmt.Sprint(n + 1)}}}, Source: r.sources[n],
 			Unless: func(s *position, _ engine.At) engine.Reason {
 				if r.next[s.At] == n {
@@ -163,7 +166,7 @@ func (r *run) step(s *position, _ engine.At, record *engine.Recorder) {
 	s.At = int32(to)
 	if record != nil {
 		actor, transits := r.interpret(int(from))
-		recordStep(actor, transits, record)
+		r.cast.recordStep(actor, transits, record)
 	}
 }
 
@@ -221,7 +224,7 @@ func (t *Trace) Rule() string {
 }
 
 func (r *run) view(s *position, _ engine.Tallies) engine.View {
-	return r.lanes.view(r.trace.vars(int(s.At)), r.hidden)
+	return r.lanes.view(r.cast.naming, r.trace.vars(int(s.At)), r.hidden)
 }
 
 func (r *run) changedViews(before, after *position) (was, is engine.View) {
@@ -232,5 +235,5 @@ func (r *run) changedViews(before, after *position) (was, is engine.View) {
 			changes[i].before, changes[i].after = j.variable(j.fieldAt[c.name], from), j.variable(j.fieldAt[c.name], to)
 		}
 	}
-	return r.lanes.changedViews(changes, r.hidden)
+	return r.lanes.changedViews(r.cast.naming, changes, r.hidden)
 }

@@ -27,10 +27,10 @@ type move struct {
 }
 
 // recordStep reports who takes a step, and which messages it sends, receives or discards.
-func recordStep(actor string, transits []engine.Transit, r *engine.Recorder) {
-	r.Actor(key(actor))
+func (n *naming) recordStep(actor string, transits []engine.Transit, r *engine.Recorder) {
+	r.Actor(n.processKey(actor))
 	for _, t := range transits {
-		t.From, t.To = key(t.From), key(t.To)
+		t.From, t.To = n.processKey(t.From), n.processKey(t.To)
 		r.Transit(t)
 		if t.Phase == engine.Sent && t.From != "" && t.To != "" && t.From != t.To {
 			r.Message(t.From, t.To, t.Text)
@@ -38,7 +38,7 @@ func recordStep(actor string, transits []engine.Transit, r *engine.Recorder) {
 	}
 }
 
-// interpret returns the process that takes a step, or shared, and what happens to messages in it.
+// interpret returns the process that takes a step, or noProcess, and what happens to messages in it.
 func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
 	var came, went []letter
 	for _, change := range m.changes {
@@ -52,14 +52,14 @@ func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
 	isFault := faultName.MatchString(m.action.Name) && !receivingName.MatchString(m.action.Name)
 	for _, l := range slices.Concat(went, c.lettersRead(m, actor, slices.Concat(came, went))) {
 		t := newTransit(l, engine.Discarded)
-		if actor != shared && !isFault && (l.to == actor || l.to == "") {
+		if actor != noProcess && !isFault && (l.to == actor || l.to == "") {
 			t.Phase, t.To = engine.Received, actor
 		}
 		transits = append(transits, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
 	}
 	for _, l := range came {
 		t := newTransit(l, engine.Sent)
-		if l.from == "" && actor != shared && actor != l.to {
+		if l.from == "" && actor != noProcess && actor != l.to {
 			t.From = actor
 		}
 		transits = append(transits, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
@@ -127,7 +127,7 @@ func soleEnd(letters []letter, end func(letter) string) string {
 func (c *cast) lettersRead(m move, actor string, moved []letter) []letter {
 	var read []letter
 	for _, arg := range m.action.named() {
-		if actor == shared || len(c.channels) == 0 || !strings.HasPrefix(arg, "[") {
+		if actor == noProcess || len(c.channels) == 0 || !strings.HasPrefix(arg, "[") {
 			continue
 		}
 		body := parsed(arg)

@@ -58,7 +58,7 @@ func TestHeadlines(t *testing.T) {
 	}
 	twice := file(t, "commit-shipped.out").Content
 	twice = append(slices.Clone(twice), twice...)
-	if s, err := recorded.Open([]recorded.File{{Content: twice}}); err != nil || s.Further != 1 {
+	if s, err := recorded.Open([]recorded.File{{Content: twice}}); err != nil || len(s.Traces) != 2 {
 		t.Errorf("a file with two runs: %v, %+v", err, s)
 	}
 	if _, err := recorded.Open([]recorded.File{file(t, "commit-shipped.out"), {Content: []byte(strings.Repeat("{\"id\": \"a\"}\n", 7))}}); err == nil || !strings.Contains(err.Error(), "different runs") {

@@ -21,7 +21,7 @@ func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error
 	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
-		ID: Prefix + hash, Issue: title, Revision: 1, Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Further: t.More, Ends: t.Ends == Deadlocked,
+		ID: Prefix + hash, Issue: title, Revision: 1, Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
 		Impact:   fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
 		Origin:   engine.OriginTrace,
 		Mechanic: t.Note,
@@ -38,28 +38,13 @@ func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error
 		}
 		s.Numbers = append(s.Numbers, t.States[i].Number)
 	}
-	s.Components = t.components(casts(""))
+	s.Components = casts("").components
 	ready, err := s.Ready()
 	if err != nil {
 		return nil, err
 	}
 	ready.Run = events.schedule(ready.Default().Machine())
 	return ready, nil
-}
-
-// components lists everything that is a process in some setup, the likeliest first.
-func (t *Trace) components(guess *cast) []engine.Component {
-	var all []engine.Component
-	known := map[string]bool{}
-	for _, names := range append([][]string{guess.names, lanesOf(t, "").names}, t.keys...) {
-		for _, name := range names {
-			if !known[name] {
-				known[name] = true
-				all = append(all, engine.Component{Key: key(name), Title: name})
-			}
-		}
-	}
-	return append(all, engine.Component{Key: shared, Title: shared})
 }
 
 // cacheMachines remembers the machines of the setups that were used last. A file has a setup for
@@ -167,14 +152,4 @@ func slug(name string) string {
 		return ""
 	}
 	return "-" + b.String()
-}
-
-// key is a name as a part of a cell's key.
-func key(name string) string {
-	return strings.Map(func(r rune) rune {
-		if r == '/' || unicode.IsSpace(r) {
-			return '-'
-		}
-		return r
-	}, name)
 }

@@ -130,7 +130,7 @@ func (b *treeBuilder) buildMail(before, after []letter, f *form) scene.Tree {
 	for _, l := range all[from:to] {
 		item := b.build(member{before: l.body, after: l.body}, f.member(""), 0)
 		item.Folds = item.Layout != scene.Leaf
-		item.Change, item.Text, item.Route, item.Copies, item.From = l.change, l.caption(maxSummary), l.routeText(), l.copies, key(l.from)
+		item.Change, item.Text, item.Route, item.Copies, item.From = l.change, l.caption(maxSummary), l.routeText(), l.copies, b.processKey(l.from)
 		t.Members = append(t.Members, item)
 	}
 	if t.More = len(all) - to; from > 0 {

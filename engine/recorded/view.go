@@ -9,21 +9,21 @@ import (
 )
 
 // view returns a panel for each process and one for what they share.
-func (l lanes) view(vars []Var, hidden map[string]bool) engine.View {
+func (l lanes) view(n *naming, vars []Var, hidden map[string]bool) engine.View {
 	v := engine.View{Picture: picture(vars, hidden)}
 	for _, name := range l.names {
-		v.Panels = append(v.Panels, newPanel(name, "process"))
+		v.Panels = append(v.Panels, l.newPanel(n, name))
 	}
-	rest := newPanel(shared, shared)
+	rest := l.newPanel(n, noProcess)
 	for _, variable := range vars {
 		switch {
 		case hidden[variable.Name]:
 		case l.of[variable.Name]:
 			for i, part := range l.split(variable.Value) {
-				addCell(v.Panels[i], variable.Name, part)
+				n.addCell(v.Panels[i], variable.Name, part)
 			}
 		case !isPicture(variable.Value):
-			addCell(rest, variable.Name, variable.Value)
+			n.addCell(rest, variable.Name, variable.Value)
 		}
 	}
 	if len(rest.Tables[0].Cells) > 0 || len(v.Panels) == 0 {
@@ -33,11 +33,11 @@ func (l lanes) view(vars []Var, hidden map[string]bool) engine.View {
 }
 
 // changedViews returns the views before and after a step with only the cells that it changes.
-func (l lanes) changedViews(changes []change, hidden map[string]bool) (before, after engine.View) {
+func (l lanes) changedViews(n *naming, changes []change, hidden map[string]bool) (before, after engine.View) {
 	panels := map[int][2]engine.Panel{}
-	pair := func(at int, name, kind string) [2]engine.Panel {
+	pair := func(at int, name string) [2]engine.Panel {
 		if _, ok := panels[at]; !ok {
-			panels[at] = [2]engine.Panel{newPanel(name, kind), newPanel(name, kind)}
+			panels[at] = [2]engine.Panel{l.newPanel(n, name), l.newPanel(n, name)}
 		}
 		return panels[at]
 	}
@@ -46,14 +46,14 @@ func (l lanes) changedViews(changes []change, hidden map[string]bool) (before, a
 		case hidden[c.name]:
 		case l.of[c.name]:
 			for _, part := range changedParts(c.before, c.after) {
-				p := pair(l.at[part.name], part.name, "process")
-				addCell(p[0], c.name, part.before)
-				addCell(p[1], c.name, part.after)
+				p := pair(l.at[part.name], part.name)
+				n.addCell(p[0], c.name, part.before)
+				n.addCell(p[1], c.name, part.after)
 			}
 		default:
 			for i, v := range []value.Value{c.before, c.after} {
 				if !isPicture(v) {
-					addCell(pair(len(l.names), shared, shared)[i], c.name, v)
+					n.addCell(pair(len(l.names), noProcess)[i], c.name, v)
 				}
 			}
 		}
@@ -64,12 +64,15 @@ func (l lanes) changedViews(changes []change, hidden map[string]bool) (before, a
 	return before, after
 }
 
-func newPanel(name, kind string) engine.Panel {
-	return engine.Panel{Key: key(name), Kind: kind, Title: name, Tables: []engine.Table{{}}}
+func (l lanes) newPanel(n *naming, process string) engine.Panel {
+	if process == noProcess {
+		return engine.Panel{Key: shared, Kind: shared, Title: l.sharedTitle(), Tables: []engine.Table{{}}}
+	}
+	return engine.Panel{Key: n.processKey(process), Kind: "process", Title: process, Tables: []engine.Table{{}}}
 }
 
-func addCell(p engine.Panel, name string, v value.Value) {
-	c := engine.Cell{Key: key(name), Label: name, Value: v.String(), Data: &v}
+func (n *naming) addCell(p engine.Panel, name string, v value.Value) {
+	c := engine.Cell{Key: n.variableKey(name), Label: name, Value: v.String(), Data: &v}
 	switch {
 	case v.Kind == value.Text && v.Text != "" && !engine.Bare(v.Text):
 		c.Value = v.Text

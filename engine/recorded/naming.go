@@ -1,0 +1,106 @@
+package recorded
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"interleave/engine"
+)
+
+// noProcess stands where a step or a variable belongs to no process. It is not [shared], because
+// a process may have that name.
+const noProcess = "\x00"
+
+// naming gives each process and each variable of a file a key of its own, the same in all setups.
+type naming struct {
+	components           []engine.Component // all that is a process in some setup, the likeliest first
+	processes, variables map[string]string  // keys by name, where they are not what [key] returns
+}
+
+func newNaming(t *Trace, guess *cast) *naming {
+	n := &naming{processes: map[string]string{noProcess: shared}, variables: map[string]string{}}
+	processes, variables := distinctNames{uses: map[string]int{shared: 1}}, distinctNames{}
+	cells, listed := lanesOf(t, ""), map[string]bool{}
+	for _, name := range slices.Concat(cells.names, guess.names) { // of equal keys, links mean the first cell
+		processes.get(name)
+	}
+	for _, names := range append([][]string{guess.names, cells.names}, t.keys...) {
+		for _, name := range names {
+			if listed[name] {
+				continue
+			}
+			if shown := processes.get(name); shown != name {
+				n.processes[name] = key(shown)
+			}
+			listed[name], n.components = true, append(n.components, engine.Component{Key: n.processKey(name), Title: name})
+		}
+	}
+	title := cells.sharedTitle()
+	if title == shared {
+		title = guess.sharedTitle()
+	}
+	n.components = append(n.components, engine.Component{Key: shared, Title: title})
+	for _, v := range t.States[0].Vars {
+		if shown := variables.get(v.Name); shown != v.Name {
+			n.variables[v.Name] = key(shown)
+		}
+	}
+	return n
+}
+
+// processKey returns the key of a process, or [shared] for noProcess.
+func (n *naming) processKey(name string) string { return keyIn(n.processes, name) }
+
+func (n *naming) variableKey(name string) string { return keyIn(n.variables, name) }
+
+func keyIn(keys map[string]string, name string) string {
+	if known, ok := keys[name]; ok {
+		return known
+	}
+	return key(name)
+}
+
+// sharedTitle names what belongs to no process.
+func (l lanes) sharedTitle() string {
+	if l.has(shared) {
+		return "global variables"
+	}
+	return shared
+}
+
+// key returns a name without the characters that separate keys. Different names may give the same.
+func key(name string) string {
+	return strings.Map(func(r rune) rune {
+		if r == '/' || unicode.IsSpace(r) {
+			return '-'
+		}
+		return r
+	}, name)
+}
+
+// distinctNames numbers names that would share the key of a cell, such as "a b" and "a-b".
+type distinctNames struct {
+	shown map[string]string
+	uses  map[string]int // by key
+}
+
+func (d *distinctNames) get(name string) string {
+	if d.shown == nil {
+		d.shown = map[string]string{}
+	}
+	if d.uses == nil {
+		d.uses = map[string]int{}
+	}
+	shown, known := d.shown[name]
+	if known {
+		return shown
+	}
+	for shown = name; d.uses[key(shown)] > 0; {
+		d.uses[key(name)]++
+		shown = fmt.Sprintf("%s (%d)", name, d.uses[key(name)])
+	}
+	d.shown[name], d.uses[key(shown)] = shown, 1
+	return shown
+}

@@ -57,7 +57,7 @@ func (c *compiled[S]) sameSearch(m Machine) bool {
 		return a.Event == b.Event && a.Fair == b.Fair && (a.Absent == "") == (b.Absent == "")
 	}
 	sameRule := func(a, b Property[S]) bool {
-		return a.Name == b.Name && a.Title == b.Title && a.Kind == b.Kind && a.Again == b.Again && a.Unpromised == b.Unpromised
+		return a.Name == b.Name && a.Title == b.Title && a.Kind == b.Kind && a.Again == b.Again && a.Unpromised == b.Unpromised && a.Inapplicable == b.Inapplicable
 	}
 	return x.Parameters != nil && x.Init == y.Init && x.Before == y.Before &&
 		reflect.DeepEqual(x.Parameters, y.Parameters) && reflect.DeepEqual(x.Names, y.Names) &&

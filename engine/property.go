@@ -24,6 +24,9 @@ type Property[S comparable] struct {
 	// Again: a fair schedule must come to an eventually-property again and again,
 	// so the failure that breaks it may begin at any place.
 	Again bool
+	// Inapplicable says why the property cannot fail in this setup, such as "no OM can crash".
+	// It stays in the list, so that its position is the same in all setups.
+	Inapplicable string
 }
 
 // Always is a property of every reachable state.
@@ -71,13 +74,18 @@ type Verdict struct {
 	Never      string   // of an eventually-property that fails: what never happens if the run is over
 	Cells      []string // keys of the cells that show the failing clause; empty when it holds
 	Unpromised bool     // nobody says that it holds in this setup
+
+	Inapplicable string // why it cannot fail in this setup; Title then says so too
 }
 
 // Defect reports whether something that is promised does not hold.
 func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Unpromised }
 
 func (p Property[S]) verdict(s *S, names Names) Verdict {
-	v := Verdict{Property: p.Name, Title: p.Title, Kind: p.Kind, Again: p.Again, Unpromised: p.Unpromised}
+	v := Verdict{Property: p.Name, Title: p.Title, Kind: p.Kind, Again: p.Again, Unpromised: p.Unpromised, Inapplicable: p.Inapplicable}
+	if p.Inapplicable != "" {
+		v.Title += " (does not apply: " + p.Inapplicable + ")"
+	}
 	r := p.Fails(s)
 	v.Reason, v.Cells = r.Say(names), r.Cells(names)
 	switch {

@@ -51,9 +51,11 @@ type Answer struct {
 	Again bool // of an eventually-property: it must be met again and again
 	// Unpromised: nobody says that the property holds in this setup.
 	Unpromised bool
-	Verdict    engine.Outcome
-	Reason     string // the clause that fails at the end of the schedule; empty without one, or when it was reached
-	States     int    // found so far that break an always-property or meet a reachable one
+	// Inapplicable says why the property cannot fail in this setup.
+	Inapplicable string
+	Verdict      engine.Outcome
+	Reason       string // the clause that fails at the end of the schedule; empty without one, or when it was reached
+	States       int    // found so far that break an always-property or meet a reachable one
 	// Schedule begins where the search began: a shortest counterexample of an
 	// always-property, a shortest witness of a reachable one, for an eventually-
 	// property a way on which it is never met. It is nil when there is none, and

@@ -28,6 +28,9 @@ func (r Result) Summary() string {
 func (r Result) Sentence(a Answer) string {
 	switch a.Verdict {
 	case engine.Holds:
+		if a.Inapplicable != "" {
+			return "does not apply: " + a.Inapplicable
+		}
 		if a.Kind == engine.KindEventually {
 			return "always happens in the end" + a.again(", again and again") + r.all()
 		}

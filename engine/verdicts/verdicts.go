@@ -90,7 +90,7 @@ func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
 	}
 	r.Within = r.Depth
 	for i, v := range properties {
-		a := explore.Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Loop: -1}
+		a := explore.Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Inapplicable: v.Inapplicable, Loop: -1}
 		err := parse(u.Scenario(), lines[i+1], &a)
 		if err == nil && a.Found() {
 			err = confirm(m, i, &a)

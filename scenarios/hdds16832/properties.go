@@ -7,19 +7,19 @@ import (
 )
 
 func (m *model) properties() []engine.Property[state] {
+	tolerated := engine.AlwaysEventually("one-failure-tolerated", "Two of three OMs can commit a write", m.uncommitted)
+	if m.setup.Is("crash", "off") {
+		tolerated.Inapplicable = "no OM can crash in this setup"
+	}
 	all := []engine.Property[state]{
 		engine.Always("provider-mirrors-peers", "Every snapshot provider has all peers of its OM", m.mismatch),
 		engine.Always("no-unhandled-error", "No checkpoint install ends in an unhandled exception", m.unhandled),
 		engine.Always("no-lost-entry", "No committed entry is lost", m.lost),
 		engine.AlwaysEventually("catch-up", "An OM that is behind catches up", m.stuck),
-	}
-	if m.setup.Is("crash", "on") { // otherwise no OM is ever down, and the rule could not fail
-		all = append(all, engine.AlwaysEventually("one-failure-tolerated", "Two of three OMs can commit a write", m.uncommitted))
-	}
-	all = append(all,
+		tolerated,
 		engine.Reachable("install-succeeds", "A checkpoint install can succeed", m.neverInstalled),
 		engine.Reachable("write-commits", "A write can succeed with two of three OMs", m.neverCommitted),
-	)
+	}
 	if !m.minCommit || m.notifiesForPrevious { // otherwise nobody needs a checkpoint of b
 		all = append(all, engine.Reachable("install-from-b", "om1 can download a checkpoint from om2", m.neverFromB))
 	}

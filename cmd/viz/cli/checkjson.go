@@ -60,7 +60,7 @@ func (c checkResult) json() any {
 
 func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Promised: !a.Unpromised, Reason: a.Reason, Schedule: []string{}}
-	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != explore.NoFinish {
+	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != explore.NoFinish || a.Inapplicable != "" {
 		j.Reason = c.result.Sentence(a)
 	}
 	if a.Verdict == engine.NotReached && c.at.Scenario.Origin == engine.OriginGraph {

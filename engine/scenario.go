@@ -57,8 +57,8 @@ type Scenario struct {
 	Mutants    string              // notes on what a change of the model goes unnoticed: see package mutants
 	Verdicts   string              // results of earlier searches of Setups, as package verdicts reads them; empty: there are none
 	Code       []Source            // Deprecated: nothing reads it
-	Picture    []Holding           // who has what: a small picture for each state, first of all on the start page
-	Essence    Essence             // the drawing on the start page if there is no Picture; empty: what replicas differ in
+	Picture    []Holding           // who has what: the start page draws it for a model without a scene
+	Essence    Essence             // the drawing on the start page for a model with neither a scene nor a Picture
 
 	// Run is what an address without events shows: the recorded run of a file.
 	Run Schedule
@@ -84,7 +84,7 @@ type Scenario struct {
 	// Fleeting: links to it end with the server, since its file is too large to be kept.
 	Fleeting bool
 	Numbers  []int // of its states in the file, by step
-	Further  int   // runs in the file behind this one, which are not shown
+	Further  int   // Deprecated: Traces lists them
 	Ends     bool  // nothing can follow the recorded run; false: nobody has looked
 
 	ready *ready
@@ -266,14 +266,17 @@ func (s *Scenario) Named(name string) (Setup, bool) {
 	return Setup{}, false
 }
 
-// Rules lists the rules that a declared setup has, each once, as its start keeps them.
+// Rules lists the rules that a declared setup has, each once, as its start keeps them. A rule
+// comes from a setup in which it applies, if there is one.
 func (s *Scenario) Rules() []Verdict {
 	var all []Verdict
 	for _, setup := range s.ready.setups {
 		m := setup.Machine()
 		for _, v := range m.Check(m.Start()) {
-			if !slices.ContainsFunc(all, func(known Verdict) bool { return known.Property == v.Property }) {
+			if i := slices.IndexFunc(all, func(known Verdict) bool { return known.Property == v.Property }); i < 0 {
 				all = append(all, v)
+			} else if all[i].Inapplicable != "" {
+				all[i] = v
 			}
 		}
 	}
@@ -287,7 +290,7 @@ func (s *Scenario) FromFile() bool { return s.inferOrigin() != OriginModel }
 type Component struct {
 	Key   string // "om1"
 	Title string
-	Note  string
+	Note  string // Deprecated: nothing shows it
 }
 
 // NamedSetup is a setup with a name, in the words that Scenario.Setup reads.

@@ -9,8 +9,8 @@ import (
 	"interleave/engine/value"
 )
 
-// View is what a state looks like, without saying how it is drawn. The page,
-// the terminal, the stories, the diff and the exports read nothing else.
+// View is the values of a state as named cells. The terminal, stories, questions, JSON and
+// digests read it. Pages draw the scene of a model, and make one from the view if it has none.
 type View struct {
 	Panels []Panel
 	// Picture is the state as its specification draws it, an SVG document; empty: it does not.
@@ -24,7 +24,7 @@ type Panel struct {
 	Kind   string   // "om"; panels that stand alone have a kind of their own
 	Title  string   // as shown
 	Tags   []string // "leader"
-	Note   string   // one line under the title: "applied 3 · flushed 0"
+	Note   string   // Deprecated: nothing shows it
 	Tables []Table
 }
 
@@ -44,9 +44,7 @@ type Table struct {
 	Shape    Shape
 	Cells    []Cell
 	Brackets []Bracket // of a Strip: what the component claims
-	// Compares names what is compared between replicas at each position of a Strip,
-	// "answers", where that is not how far each of them is: see Cell.Compare.
-	Compares string
+	Compares string    // Deprecated: use Model.Differs
 }
 
 // Bracket is a claim "through position N" under a strip. An empty slot under
@@ -76,7 +74,7 @@ type Cell struct {
 	Label   string       // the row's name in words
 	Value   string       // canonical: Nothing, Empty and Absent stand for no value
 	Says    string       // what a reader is shown in its place, when the value needs words
-	Compare string       // in a Strip with Compares: what is compared; empty: nothing yet
+	Compare string       // Deprecated: use Model.Differs
 	Data    *value.Value // of a recorded run: the value with its members
 	List    bool         // members joined by one space, groups of them by " / "
 	Phrases bool         // of a List: a member has several words, and " / " stands between two
@@ -85,7 +83,7 @@ type Cell struct {
 	Ahead   bool         // what would come of an event now; a challenge does not show it
 	Tally   bool         // a counter, no state
 	Pinned  bool         // named first when it changes; without a Scene, also shown on a phone and on a card
-	Telling bool         // the value says what it is without the label: an answer, a status
+	Telling bool         // Deprecated: nothing reads it
 }
 
 // Values that stand for no value, in the words of every view.

@@ -74,7 +74,7 @@ func TestCardsWithoutScene(t *testing.T) {
 	type undrawn struct{ engine.Machine }
 	plain := *engine.Find(listed(), "hdds-17458")
 	build := plain.Build
-	plain.Picture, plain.Build = nil, func(u engine.Setup) engine.Machine { return undrawn{build(u)} }
+	plain.Build = func(u engine.Setup) engine.Machine { return undrawn{build(u)} }
 	named, boxed := plain, plain
 	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "leader", Cells: []string{"om1/answer/4"}}}}
 	boxed.Picture = []engine.Holding{{Who: "follower", Cell: "om2/answer/4", Rule: "agreement"}}

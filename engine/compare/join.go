@@ -37,7 +37,7 @@ func leveled(panels []engine.Panel) []engine.Panel {
 			i := slices.IndexFunc(all, func(o engine.Table) bool { return o.Key == t.Key })
 			if i < 0 {
 				i = len(all)
-				all = append(all, engine.Table{Key: t.Key, Title: t.Title, Shape: t.Shape, Compares: t.Compares})
+				all = append(all, engine.Table{Key: t.Key, Title: t.Title, Shape: t.Shape})
 			}
 			for _, c := range t.Cells {
 				if at(all[i], c.Key) < 0 {

@@ -15,7 +15,6 @@ func TestDraftPassesLint(t *testing.T) { enginetest.Lint(t, enginetest.Failing(e
 // TestLintAtTheEnd checks that the report's preset may break a rule by ending too early.
 func TestLintAtTheEnd(t *testing.T) {
 	s := *hdds13086.Scenario()
-	s.Picture = nil // it is of the run that is replaced
 	s.Presets = []engine.Preset{{Name: "report", Headline: "asked-in-the-end", Setup: "patched", Events: "rq1.dp1.mv4.rq1.dp1.p1.f3"}}
 	ready, err := s.Ready()
 	if err != nil {

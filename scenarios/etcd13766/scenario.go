@@ -32,7 +32,7 @@ func Scenario() *engine.Scenario {
 		Severity: "A committed write is missing on one member for good, and nothing reports it unless an optional hash check runs. " +
 			"It takes a crash under load: etcd's postmortem knows of no case in production.",
 		Releases:   "3.5.0 to 3.5.2, by etcd's postmortem and the tags of its commits. 3.5.3 has the fix, and 3.5.6 closes its limit.",
-		Components: kit.Components(members, "a member of the cluster"),
+		Components: kit.ComponentsOf(members),
 		Switches: kit.FirstOf("members", kit.Versions(members,
 			engine.Option{Key: "v3-5-2", Title: "3.5.2", Note: "raises the consistent index before it takes the backend lock"},
 			engine.Option{Key: "v3-5-3", Title: "3.5.3", Note: "the fix. Raises the consistent index under the lock, with the write",

@@ -46,7 +46,7 @@ func (m *model) nodePanel(s *state, t engine.Tallies) engine.Panel {
 		}
 		asked.Cells = append(asked.Cells, c)
 	}
-	return engine.Panel{Key: "d1", Kind: "dn", Title: "d1", Note: s.d1.Note(&m.rules), Tables: []engine.Table{asked, {Title: "commands and tasks, by their peers", Cells: []engine.Cell{
+	return engine.Panel{Key: "d1", Kind: "dn", Title: "d1", Tables: []engine.Table{asked, {Title: "commands and tasks, by their peers", Cells: []engine.Cell{
 		list(s, datanode.Commands, "commands", "command queue"),
 		list(s, datanode.Waiting, "queue", "supervisor queue"),
 		list(s, datanode.Running, "running", "running tasks"),

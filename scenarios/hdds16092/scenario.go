@@ -42,14 +42,10 @@ func Scenario() *engine.Scenario {
 			"The way out is to raise the transaction index by hand, with ozone repair om update-transaction.",
 		},
 		Components: []engine.Component{
-			{Key: "log", Title: "log", Note: "the same for every OM"},
-			{Key: "om1", Title: "om1", Note: "the one that is stopped"},
-			{Key: "om2", Title: "om2", Note: "its peer"},
-			{Key: "om3", Title: "om3", Note: "its peer"},
-		},
-		Picture: []engine.Holding{
-			{Who: "om2", Cell: "om2/state", Says: process, Rule: "no-termination"},
-			{Who: "om1", Cell: "om1/state", Says: process, Rule: "no-termination"},
+			{Key: "log", Title: "log"},
+			{Key: "om1", Title: "om1"},
+			{Key: "om2", Title: "om2"},
+			{Key: "om3", Title: "om3"},
 		},
 		Switches:   switches(),
 		Settings:   settings(),

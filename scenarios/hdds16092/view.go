@@ -33,7 +33,6 @@ func (m *model) logPanel(*state, engine.Tallies) engine.Panel {
 func (m *model) omPanel(o *member, x int8) engine.Panel {
 	return engine.Panel{
 		Key: omArgs[x].Name, Kind: "om", Title: omArgs[x].Name,
-		Note: fmt.Sprintf("flushed %d · transaction index %d", o.Rows, o.Index),
 		Tables: []engine.Table{
 			m.strip(o),
 			{Title: "indexes", Cells: []engine.Cell{
@@ -58,7 +57,7 @@ func (m *model) omPanel(o *member, x int8) engine.Panel {
 // strip shows how far each entry has come. The bracket is what the database says of
 // itself: rows behind its end are the defect.
 func (m *model) strip(o *member) engine.Table {
-	t := engine.Table{Key: "log", Title: "entries", Shape: engine.Strip, Compares: "answers",
+	t := engine.Table{Key: "log", Title: "entries", Shape: engine.Strip,
 		Brackets: []engine.Bracket{{Label: "transaction index", Through: int(o.Index), Broken: o.Rows > o.Index}}}
 	for i := int8(1); i <= m.last(); i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not applied"}
@@ -72,9 +71,6 @@ func (m *model) strip(o *member) engine.Table {
 			c.Value, c.Says, c.Slot = "committed", "flushed", engine.SlotDone
 		case i <= o.Executed:
 			c.Value, c.Says, c.Slot = "applied", "applied, not flushed", engine.SlotPart
-		}
-		if a := o.answers[i]; a != noAnswer {
-			c.Compare = answerNames[a]
 		}
 		t.Cells = append(t.Cells, c)
 	}
@@ -136,7 +132,7 @@ func (m *model) answerCells(o *member) []engine.Cell {
 	var cells []engine.Cell
 	for i, r := range m.requests {
 		if r.op != conf {
-			cells = append(cells, engine.Cell{Key: strconv.Itoa(i + 1), Label: "response to " + r.String(), Value: answerNames[o.answers[i+1]], Says: answerSays[o.answers[i+1]], Pinned: true, Telling: true})
+			cells = append(cells, engine.Cell{Key: strconv.Itoa(i + 1), Label: "response to " + r.String(), Value: answerNames[o.answers[i+1]], Says: answerSays[o.answers[i+1]], Pinned: true})
 		}
 	}
 	return cells

@@ -64,7 +64,7 @@ func (m *model) strip(key, title string, cell func(container int8) engine.Cell) 
 }
 
 func (m *model) scmPanel(s *state, t engine.Tallies) engine.Panel {
-	p := engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Note: fmt.Sprintf("term %d", s.term), Tables: []engine.Table{
+	p := engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Tables: []engine.Table{
 		m.strip("accepted", "commands sent", func(c int8) engine.Cell {
 			n := t["scm/accepted/"+containerName(c)]
 			cell := engine.Cell{Value: strconv.Itoa(n), Tally: true}
@@ -114,7 +114,7 @@ var taskTitles = map[datanode.Kind]string{
 
 func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 	d, r := &s.nodes[n], &m.rules[n]
-	p := engine.Panel{Key: r.Name(), Kind: "dn", Title: r.Name(), Note: d.Note(r)}
+	p := engine.Panel{Key: r.Name(), Kind: "dn", Title: r.Name()}
 	for _, w := range m.works() {
 		p.Tables = append(p.Tables, m.strip("task/"+w.String(), taskTitles[w], func(c int8) engine.Cell { return m.taskCell(s, n, c, w) }))
 	}

@@ -84,10 +84,7 @@ func (m *model) commitPanel(*state, engine.Tallies) engine.Panel {
 func (m *model) nodePanel(s *state, i int8) engine.Panel {
 	n := &s.nodes[i]
 	r := &n.replica
-	p := engine.Panel{Key: dn(i), Kind: "datanode", Title: dn(i), Note: "no replica"}
-	if r.State != datanode.NoReplica {
-		p.Note = fmt.Sprintf("%s · BCSID %d", r.State, r.BCSID)
-	}
+	p := engine.Panel{Key: dn(i), Kind: "datanode", Title: dn(i)}
 	if n.upgraded {
 		p.Tags = append(p.Tags, "upgraded")
 	}

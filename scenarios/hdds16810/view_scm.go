@@ -11,10 +11,6 @@ import (
 // scmPanel is what SCM knows and would do.
 func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
 	c := m.scmOf(s)
-	note := "what it would do if all had reported"
-	if m.scm {
-		note = "acts on what was reported last"
-	}
 	replicas := engine.Table{Key: "replica", Title: "replicas, as SCM knows them"}
 	for i := range m.n {
 		k, cell := c.known[i], engine.Cell{Key: dn(int8(i)), Label: dn(int8(i)) + ", as it reported", Value: "-", Says: "nothing"}
@@ -30,7 +26,7 @@ func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
 	} else {
 		forced.Says = "none: " + why.Say(nil)
 	}
-	return engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Note: note, Tables: []engine.Table{
+	return engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Tables: []engine.Table{
 		{Key: "container", Title: "container", Cells: []engine.Cell{
 			{Key: "state", Label: "state", Value: c.container.String()},
 			{Key: "sequence-id", Label: "sequence ID", Value: strconv.Itoa(int(c.sequence))},
@@ -46,7 +42,7 @@ func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
 
 // clientPanel is what reads of each block at its committed BCSID would get.
 func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
-	p := engine.Panel{Key: "client", Kind: "client", Title: "client", Note: "what its reads would get"}
+	p := engine.Panel{Key: "client", Kind: "client", Title: "client"}
 	for i := range m.n {
 		t := engine.Table{Key: "read/" + dn(int8(i)), Title: "reads from " + dn(int8(i))}
 		for b := range m.layout.Blocks {

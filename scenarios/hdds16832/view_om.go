@@ -16,7 +16,6 @@ func (m *model) omPanel(s *state, x int8, t engine.Tallies) engine.Panel {
 	n, o, name := &s.ring[x], &s.oms[x], omNames[x]
 	p := engine.Panel{
 		Key: name, Kind: "om", Title: omTitles[x],
-		Note: "applied " + m.held(s, o.applied),
 		Tables: []engine.Table{
 			m.logStrip(s, x),
 			peersTable(s, o),

@@ -43,14 +43,10 @@ func Scenario() *engine.Scenario {
 			"Background services can run against state that lacks committed entries.",
 		},
 		Components: []engine.Component{
-			{Key: "om1", Title: "om1", Note: "the old leader"},
-			{Key: "om2", Title: "om2", Note: "the new leader"},
-			{Key: "om3", Title: "om3", Note: "the third voter; with third=full a follower that can be read from"},
-			{Key: "client", Title: "client", Note: "writes and one read at a time"},
-		},
-		Picture: []engine.Holding{
-			{Who: "acknowledged", Cell: "client/acked", Says: written},
-			{Who: "new leader returns", Cell: "client/answer/w1", Says: answer, Rule: "fresh-default"},
+			{Key: "om1", Title: "om1"},
+			{Key: "om2", Title: "om2"},
+			{Key: "om3", Title: "om3"},
+			{Key: "client", Title: "client"},
 		},
 		Switches:   switches(),
 		Settings:   settings(),

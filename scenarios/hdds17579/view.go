@@ -39,7 +39,6 @@ func (m *model) omPanel(s *state, x int8) engine.Panel {
 	o, n := s.of(x)
 	p := engine.Panel{
 		Key: omNames[x], Kind: "om", Title: omNames[x],
-		Note: fmt.Sprintf("%d applied · %d flushed", n.Between(0, o.Executed), n.Between(0, o.Flushed)),
 		Tables: []engine.Table{
 			m.stateStrip(s, x),
 			m.logStrip(s, x),

@@ -47,7 +47,7 @@ func (m *model) voterPanel(s *state, x int8) engine.Panel {
 	log := m.logStrip(s, x)
 	log.Shape = engine.Rows // it stands beside no other log
 	return engine.Panel{
-		Key: omNames[x], Kind: "voter", Title: omNames[x], Tags: []string{"voter"}, Note: "only votes",
+		Key: omNames[x], Kind: "voter", Title: omNames[x], Tags: []string{"voter"},
 		Tables: []engine.Table{log, {Title: "process", Cells: m.processCells(s, x)[:2]}},
 	}
 }

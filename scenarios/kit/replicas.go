@@ -6,11 +6,16 @@ import (
 	"interleave/engine"
 )
 
-// Components returns a component for each replica, all with the same note.
-func Components(replicas []engine.Arg, note string) []engine.Component {
+// Components is [ComponentsOf] with a note that nothing shows.
+//
+// Deprecated: use ComponentsOf.
+func Components(replicas []engine.Arg, _ string) []engine.Component { return ComponentsOf(replicas) }
+
+// ComponentsOf returns a component for each replica.
+func ComponentsOf(replicas []engine.Arg) []engine.Component {
 	var all []engine.Component
 	for _, r := range replicas {
-		all = append(all, engine.Component{Key: r.Name, Title: r.Name, Note: note})
+		all = append(all, engine.Component{Key: r.Name, Title: r.Name})
 	}
 	return all
 }

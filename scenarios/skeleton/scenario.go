@@ -28,7 +28,7 @@ func Scenario() *engine.Scenario {
 		Impact:   "Say here in one sentence what the bug does to a user.",
 		Mechanic: "Say here in two or three sentences how it comes about.",
 
-		Components: append(kit.Components(replicas, "a replica"), engine.Component{Key: "client", Title: "client"}),
+		Components: append(kit.ComponentsOf(replicas), engine.Component{Key: "client", Title: "client"}),
 		// A version changes a mechanism of the code. It never just turns the bug off.
 		Switches: kit.Versions(replicas,
 			engine.Option{Key: "shipped", Title: "as shipped", Note: "acknowledges a write as soon as it is in the buffer"},

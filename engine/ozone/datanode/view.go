@@ -9,6 +9,8 @@ import (
 )
 
 // Note is one line about the datanode: its term, and how busy its threads are.
+//
+// Deprecated: nothing shows the note of a panel.
 func (d *Datanode) Note(r *Rules) string {
 	if d.Term == 0 {
 		return "term unknown · " + d.threadUse(r)

@@ -14,7 +14,6 @@ func (o *OM) Panel(r *Rules, last int8, role string, watched int8) engine.Panel 
 	name := r.Name()
 	return engine.Panel{
 		Key: name, Kind: "om", Title: name, Tags: []string{strings.ToLower(role)},
-		Note: fmt.Sprintf("%d applied · %d flushed", o.Applied, o.Flushed),
 		Tables: []engine.Table{
 			o.logStrip(r),
 			{Key: "answer", Title: "responses to DeleteBucket", Cells: o.answerCells(r, true)},
@@ -37,7 +36,7 @@ func (o *OM) Panel(r *Rules, last int8, role string, watched int8) engine.Panel 
 
 // logStrip shows how far each entry has come on this OM.
 func (o *OM) logStrip(r *Rules) engine.Table {
-	t := engine.Table{Key: "log", Title: "log", Shape: engine.Strip, Compares: "answers"}
+	t := engine.Table{Key: "log", Title: "log", Shape: engine.Strip}
 	for i := int8(1); int(i) <= len(r.Log); i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not applied"}
 		switch {
@@ -47,9 +46,6 @@ func (o *OM) logStrip(r *Rules) engine.Table {
 			c.Value, c.Says, c.Slot = "applied", "applied, not flushed", engine.SlotPart
 		case o.Waiting && i == o.Applied+1:
 			c.Value, c.Says, c.Slot = "waiting", "", engine.SlotWaiting
-		}
-		if a := o.Answers[i]; a != NoAnswer {
-			c.Compare = a.String()
 		}
 		t.Cells = append(t.Cells, c)
 	}
@@ -65,7 +61,7 @@ func (o *OM) answerCells(r *Rules, deletes bool) []engine.Cell {
 		if (e.Op == DeleteBucket) != deletes {
 			continue
 		}
-		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: r.Log.asked(i), Value: o.Answers[i].String(), Pinned: deletes, Telling: true}
+		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: r.Log.asked(i), Value: o.Answers[i].String(), Pinned: deletes}
 		if o.Waiting && i == o.Applied+1 {
 			c.Value = "WAITING"
 		}

@@ -9,7 +9,6 @@ import (
 
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/gofont/gobold"
-	"golang.org/x/image/font/gofont/gomono"
 	"golang.org/x/image/font/gofont/goregular"
 	"golang.org/x/image/font/opentype"
 	"golang.org/x/image/math/fixed"
@@ -21,7 +20,6 @@ type face int
 const (
 	regular face = iota
 	bold
-	mono
 )
 
 // parsed holds the fonts. With sync.OnceValue, they would be linked into a static site's engine, too.
@@ -32,7 +30,7 @@ var parsed struct {
 
 func fonts() []*opentype.Font {
 	parsed.once.Do(func() {
-		for _, ttf := range [][]byte{goregular.TTF, gobold.TTF, gomono.TTF} {
+		for _, ttf := range [][]byte{goregular.TTF, gobold.TTF} {
 			f, err := opentype.Parse(ttf)
 			if err != nil {
 				panic(err) // they are part of the program

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/internal/spelling"
 )
 
 // Bind finds the cells of a question in a view of the setup. The error is a *Fault with the
@@ -117,7 +118,7 @@ func near(wrong string, known []string) []string {
 		if len(wrong) > 2 && strings.Contains(name, wrong) {
 			return 0
 		}
-		return edits(wrong, name)
+		return spelling.Distance(wrong, name)
 	}
 	most := min(max(2, len(wrong)/3), len(wrong)/2) // of a short name all are near
 	var all []string
@@ -128,25 +129,4 @@ func near(wrong string, known []string) []string {
 	}
 	slices.SortStableFunc(all, func(a, b string) int { return far(a) - far(b) })
 	return all[:min(len(all), mostNear)]
-}
-
-// edits is the number of letters that must change to make one text of another.
-func edits(a, b string) int {
-	before := make([]int, len(b)+1)
-	for j := range before {
-		before[j] = j
-	}
-	for i := range len(a) {
-		now := make([]int, len(b)+1)
-		now[0] = i + 1
-		for j := range len(b) {
-			other := before[j]
-			if a[i] != b[j] {
-				other++
-			}
-			now[j+1] = min(other, before[j+1]+1, now[j]+1)
-		}
-		before = now
-	}
-	return before[len(b)]
 }

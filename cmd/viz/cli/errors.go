@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"interleave/engine"
+	"interleave/internal/spelling"
 )
 
 // flagTypeHints describes the values of each pflag type. Custom flag types return their own
@@ -84,13 +85,14 @@ func suggestion(input string, known []string, hint string) string {
 	return "did you mean " + strings.Join(found[:min(limit, len(found))], " or ") + "?"
 }
 
-// similarNames returns the known names that cobra would suggest if they were commands.
+// similarNames returns the known names that begin with input, or differ from it in few letters.
 func similarNames(input string, known []string) []string {
-	c := &cobra.Command{SuggestionsMinimumDistance: 2}
-	for _, name := range known {
-		c.AddCommand(&cobra.Command{Use: name, Run: func(*cobra.Command, []string) {}})
-	}
-	return c.SuggestionsFor(input)
+	const maxEdits = 2
+	input = strings.ToLower(input)
+	return slices.DeleteFunc(slices.Clone(known), func(name string) bool {
+		name = strings.ToLower(name)
+		return !strings.HasPrefix(name, input) && spelling.Distance(input, name) > maxEdits
+	})
 }
 
 // withSuggestions adds similar names, if any, to the error about an unknown setup or preset.

@@ -48,6 +48,9 @@ func (p *program) stepCommand() *cobra.Command {
 				return err
 			}
 			r := replay(at, p.base.String())
+			if !p.json {
+				r.liveness = findLiveness(cmd.Context(), at.Setup)
+			}
 			p.printResult(r)
 			first, violated := r.run.FirstViolation()
 			return exitErrorFor(violated && first.Step <= at.Step, false)
@@ -79,6 +82,8 @@ type stepResult struct {
 	run  *analysis.Run
 	view engine.View
 	link string
+
+	liveness liveness // only the text shows it
 }
 
 func replay(at address.Address, base string) stepResult {

@@ -1,15 +1,11 @@
 package cli
 
 import (
-	"context"
 	"fmt"
-	"slices"
 	"strings"
-	"time"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/explore"
 	"interleave/engine/runjson"
 	"interleave/engine/sentences"
 )
@@ -150,34 +146,15 @@ func (r stepResult) writeProperties(out *textBuilder) {
 		return
 	}
 	out.writeLine("\nproperties")
-	var found explore.Result // liveness needs a search: no single run decides it
-	if slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
-		found = explore.Search(context.Background(), r.at.Setup.Machine(), explore.Options{Timeout: time.Second})
-	}
 	var rows [][]string
 	for _, v := range verdicts {
 		if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
-			v.Outcome, v.Reason = livenessOutcome(v, found)
+			v.Outcome, v.Reason = r.liveness.outcome(v)
 		}
 		sign, word := outcomeLabel(v.Outcome, v.Unpromised)
 		rows = append(rows, []string{sign + v.Property, word, v.Reason})
 	}
 	out.writeTable(rows)
-}
-
-// livenessOutcome returns what a search found for a liveness property, and the reason.
-func livenessOutcome(v engine.Verdict, found explore.Result) (engine.Outcome, string) {
-	why := sentences.OnlySearch + ": viz check"
-	switch a, _ := found.Answer(v.Property); a.Verdict {
-	case engine.Holds:
-		return engine.Holds, found.Sentence(a)
-	case engine.Broken:
-		why = sentences.NotAlways + ": viz check shows one"
-	}
-	if v.Reason != "" {
-		why = v.Reason + "; " + why
-	}
-	return v.Outcome, why
 }
 
 // writeNextEvents lists the events that can happen now, and why the others cannot.

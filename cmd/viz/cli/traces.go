@@ -61,6 +61,9 @@ func (p *program) parseSource(ctx context.Context, args []string, preset string,
 		}
 		return start, args[1:], err
 	}
+	if preset != "" {
+		return start, nil, errors.New("-p does not go with a file, which has its own run: leave it out")
+	}
 	t, err := readTraces(ctx, args[:n], o.fields)
 	if err != nil {
 		return start, nil, err

@@ -1,0 +1,53 @@
+package cli
+
+import (
+	"context"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+	"interleave/engine/verdicts"
+)
+
+// maxLivenessStates limits the search of viz step. A limit of time would make its output depend on
+// the machine.
+const maxLivenessStates = 500_000
+
+// liveness is what a search has found for the rules that no single run decides.
+type liveness struct {
+	explore.Result
+	isStored bool
+}
+
+// findLiveness returns the stored result of a setup, or else searches it. It does neither if the
+// setup has no liveness rule.
+func findLiveness(ctx context.Context, setup engine.Setup) liveness {
+	m := setup.Machine()
+	if !slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
+		return liveness{}
+	}
+	if stored, ok := verdicts.Read(setup.Scenario())[setup]; ok {
+		return liveness{stored, true}
+	}
+	return liveness{Result: explore.Search(ctx, m, explore.Options{MaxStates: maxLivenessStates})}
+}
+
+// outcome returns the result of a liveness rule, and its reason.
+func (l liveness) outcome(v engine.Verdict) (engine.Outcome, string) {
+	why := sentences.OnlySearch + ": viz check"
+	switch a, _ := l.Answer(v.Property); {
+	case v.Inapplicable != "":
+		return engine.Holds, "does not apply: " + v.Inapplicable
+	case a.Verdict == engine.Holds && l.isStored:
+		return engine.Holds, l.Sentence(a) + ", by an earlier search"
+	case a.Verdict == engine.Holds:
+		return engine.Holds, l.Sentence(a)
+	case a.Verdict == engine.Broken:
+		why = sentences.NotAlways + ": viz check shows one"
+	}
+	if v.Reason != "" {
+		why = v.Reason + "; " + why
+	}
+	return v.Outcome, why
+}

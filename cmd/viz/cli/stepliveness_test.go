@@ -1,0 +1,44 @@
+package cli
+
+import (
+	"context"
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/scenarios/hdds16832"
+)
+
+func TestLivenessOfDeclaredSetupNeedsNoSearch(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	patched, _ := hdds16832.Scenario().Named("patched")
+	if a, _ := findLiveness(ctx, patched).Answer("catch-up"); a.Verdict != engine.Holds {
+		t.Errorf("catch-up is %q in the patched setup", a.Verdict)
+	}
+	other, err := hdds16832.Scenario().Setup("patched cut=on")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if l := findLiveness(ctx, other); l.isStored || l.Complete || l.States >= maxLivenessStates {
+		t.Errorf("a cancelled search has seen %d states", l.States)
+	}
+}
+
+func TestRuleSaysWhereItDoesNotApply(t *testing.T) {
+	says := regexp.MustCompile(`one-failure-tolerated .*does not apply`)
+	for setup, want := range map[string]bool{"patched": true, "add-always-crash": false} {
+		out := runViz("step", "hdds-16832", "--setup", setup).stdout
+		if !strings.Contains(out, "one-failure-tolerated") || says.MatchString(out) != want {
+			t.Errorf("%s:\n%s", setup, out)
+		}
+	}
+}
+
+func TestPresetDoesNotGoWithFile(t *testing.T) {
+	r := runViz("step", "../../../engine/recorded/testdata/drawn/raft-handwritten.out", "-p", "nonsense")
+	if r.code != exitUsage || !strings.Contains(r.stderr, "-p") {
+		t.Errorf("exit %d: %s", r.code, r.stderr)
+	}
+}

@@ -9,6 +9,8 @@ type Switch struct {
 	Title     string   `json:"title" says:"in words"`
 	Choices   []Option `json:"choices"`
 	Version   bool     `json:"version" says:"whether it is a component's first switch: what code it runs"`
+	// Hides names the variable of an opened file that this setting hides. It is empty for any other.
+	Hides string `json:"-"`
 	// Absent says in words why only the default may be chosen in a setup, for
 	// example because the component is not there; nil or "": free.
 	Absent func(Setup) string `json:"-"`

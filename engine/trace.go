@@ -20,6 +20,16 @@ type Step struct {
 // Happened reports whether the step's event took place.
 func (s Step) Happened() bool { return s.Reason == "" }
 
+// HasDefect reports whether a promised rule is broken at the step.
+func (s Step) HasDefect() bool {
+	for i := range s.Verdicts {
+		if s.Verdicts[i].Defect() {
+			return true
+		}
+	}
+	return false
+}
+
 // Replay runs a schedule from the start. An event that cannot happen leaves
 // the state as it is and the replay goes on. The schedule's events must be
 // known to the machine (see Scenario.Schedule).

@@ -30,11 +30,16 @@ func (r *Run) Status() Status {
 	if _, ok := r.FirstViolation(); ok {
 		return Violated
 	}
-	canBreak := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
-	if r.Setup.Scenario().Origin.HasRules() && slices.ContainsFunc(r.Trace.Steps[0].Verdicts, canBreak) {
+	if IsChecked(r.Setup.Scenario(), r.Trace) {
 		return Clean
 	}
 	return Unchecked
+}
+
+// IsChecked reports whether the steps of a trace are judged by a rule that they could break.
+func IsChecked(s *engine.Scenario, t engine.Trace) bool {
+	canBreak := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
+	return s.Origin.HasRules() && slices.ContainsFunc(t.Steps[0].Verdicts, canBreak)
 }
 
 // Summary returns the status followed by its reason: "violated at step 7: Agreement".

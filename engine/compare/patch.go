@@ -28,7 +28,7 @@ func (a Alternative) Exists() bool { return a.Relation != NoAlternative }
 // Counterpart returns a setup with the patched versions, or with the shipped ones if it is
 // patched already. Its settings stay.
 func Counterpart(of engine.Setup) Alternative {
-	if setup, ok := withVersionsOf("patched", of); ok {
+	if setup, ok := WithRole(of, engine.SetupPatched); ok && setup != of {
 		return Alternative{setup, Patched, "With the patch"}
 	}
 	if base := Baseline(of); base.Relation == Shipped {
@@ -42,7 +42,7 @@ func Counterpart(of engine.Setup) Alternative {
 
 // Baseline returns a setup with the shipped versions, or the default setup if it has those already.
 func Baseline(of engine.Setup) Alternative {
-	if setup, ok := withVersionsOf("shipped", of); ok {
+	if setup, ok := WithRole(of, engine.SetupShipped); ok && setup != of {
 		return Alternative{setup, Shipped, "As shipped"}
 	}
 	if setup := of.Scenario().Default(); setup != of {
@@ -59,14 +59,15 @@ func Patch(of engine.Setup) (other engine.Setup, label string) {
 	return a.Setup, a.Label
 }
 
-// withVersionsOf gives a setup the versions of a named one, and reports whether that changed it.
-func withVersionsOf(name string, of engine.Setup) (engine.Setup, bool) {
-	named, ok := of.Scenario().Named(name)
+// WithRole returns a setup with the versions of the declared setup that has a role. Its settings
+// stay. ok is false if the scenario declares no such setup.
+func WithRole(of engine.Setup, role engine.SetupRole) (setup engine.Setup, ok bool) {
+	named, ok := of.Scenario().Named(string(role))
 	if !ok {
 		return of, false
 	}
 	setup, err := of.With(Versions(named, of)...)
-	return setup, err == nil && setup != of
+	return setup, err == nil
 }
 
 // nextGraph cycles through the versions, because state graphs do not say which one is the patch.

@@ -265,7 +265,7 @@ func lintHeadline(t *testing.T, p engine.Preset, trace engine.Trace) {
 			broken = broken || v.Property == p.Headline && v.Defect()
 		}
 	}
-	if !known || p.Name == "report" && !broken {
+	if !known || p.IsReport() && !broken {
 		t.Errorf("preset %s is about %q: there is such a property: %v; its schedule breaks it: %v", p.Name, p.Headline, known, broken)
 	}
 }

@@ -23,7 +23,7 @@ func ModelFaults(s *engine.Scenario) []string {
 	}
 	faults = append(faults, unlabelled(s.Default().Machine())...)
 	said := wordless(s.Default())
-	if u, ok := s.Named("patched"); ok && len(said) == 0 {
+	if u, ok := s.Patched(); ok && len(said) == 0 {
 		said = wordless(u)
 	}
 	return append(append(faults, said...), unfixed(s)...)
@@ -134,7 +134,7 @@ func unfixed(s *engine.Scenario) []string {
 	found := searched(s)
 	broken := ""
 	for _, p := range s.Presets {
-		if p.Name == "report" {
+		if p.IsReport() {
 			broken = p.Headline
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // at the start of that run.
 func lintPicture(t *testing.T, s *engine.Scenario) {
 	t.Helper()
-	setup, events, err := s.Preset("report")
+	setup, events, err := s.Preset(engine.ReportPresetName)
 	if len(s.Picture) == 0 || err != nil {
 		return
 	}

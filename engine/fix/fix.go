@@ -49,17 +49,17 @@ type Judgement struct {
 // if the model does.
 func New(s *engine.Scenario) *Case {
 	c := &Case{rule: s.FixRule, merged: s.Standing.Fixed || s.Standing.Later != ""}
-	c.shipped, _ = s.Named("shipped")
-	c.patched, c.hasPatch = s.Named("patched")
+	c.shipped, _ = s.Shipped()
+	c.patched, c.hasPatch = s.Patched()
 	for _, p := range s.Presets {
-		if p.Name != "report" && !p.IsLimit() {
+		if !p.IsReport() && !p.IsLimit() {
 			continue
 		}
 		setup, events, err := s.Preset(p.Name)
 		if err != nil {
 			panic(err) // a scenario that is ready has read it
 		}
-		if p.Name == "report" {
+		if p.IsReport() {
 			c.rule = cmp.Or(c.rule, p.Headline)
 			c.title = ruleTitle(setup, c.rule)
 		} else {

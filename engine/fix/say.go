@@ -14,16 +14,6 @@ type Sign struct {
 	Says string
 }
 
-// Tone says how a statement is meant.
-type Tone string
-
-// The tones.
-const (
-	Good    Tone = "ok"
-	Bad     Tone = "bad"
-	Neutral Tone = "dim" // also what nobody knows yet: that is never good
-)
-
 // Signs returns the answers in a line: "✕ bug reproduced", "✓ proposed patch fixes it in this
 // model", "2 known limits (1 new with the patch)".
 func (j Judgement) Signs() []Sign {

@@ -115,7 +115,7 @@ func (t *Trace) settings(auto *cast) []engine.Switch {
 		if t.helpers[v.Name] {
 			slices.Reverse(choices) // the first choice is the default
 		}
-		all = append(all, engine.Switch{Key: hideKey(i, v.Name), Title: "hide " + v.Name, Choices: choices})
+		all = append(all, engine.Switch{Key: hideKey(i, v.Name), Title: "hide " + v.Name, Hides: v.Name, Choices: choices})
 	}
 	return append([]engine.Switch{columns}, all...)
 }
@@ -130,8 +130,8 @@ type Variable struct {
 func Variables(s *engine.Scenario) []Variable {
 	var all []Variable
 	for _, setting := range s.Settings {
-		if name, ok := strings.CutPrefix(setting.Title, "hide "); ok && s.FromFile() {
-			all = append(all, Variable{name, setting.Key})
+		if setting.Hides != "" {
+			all = append(all, Variable{setting.Hides, setting.Key})
 		}
 	}
 	return all
@@ -152,4 +152,12 @@ func slug(name string) string {
 		return ""
 	}
 	return "-" + b.String()
+}
+
+// Actor returns the process that takes step n of an opened file, or "" if the step belongs to none.
+func Actor(t engine.Trace, n int) string {
+	if actor := t.Event(n).Component; actor != shared {
+		return actor
+	}
+	return ""
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 )
 
 // TimelineWidth is the width of the band's drawing, which the browser stretches.
@@ -34,13 +35,12 @@ type Band struct {
 
 // NewBand judges each step of a run. Without rules or replicas, a step is never called good.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
-	canBreak := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
-	isChecked := t.ComparesReplicas() || s.Origin.HasRules() && slices.ContainsFunc(t.Steps[0].Verdicts, canBreak)
+	isChecked := t.ComparesReplicas() || analysis.IsChecked(s, t)
 	b := &Band{trace: t}
 	for n := range t.Steps {
 		m := moodUnknown
 		switch {
-		case isBroken(t.Steps[n].Verdicts):
+		case t.Steps[n].HasDefect():
 			m = moodBroken
 		case t.ReplicasDiffer(n):
 			m = moodDiffer
@@ -54,16 +54,6 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 		}
 	}
 	return b
-}
-
-// isBroken reports whether a promised rule is broken. It copies no verdict, as runs are long.
-func isBroken(verdicts []engine.Verdict) bool {
-	for i := range verdicts {
-		if verdicts[i].Outcome == engine.Broken && !verdicts[i].Unpromised {
-			return true
-		}
-	}
-	return false
 }
 
 // Label names what the band shows. It is empty if the band is.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/web/crowd"
 )
@@ -76,7 +77,7 @@ func (p *program) runLoad(cmd *cobra.Command, plan crowd.Plan) error {
 		plan.Server = address
 	}
 	// The steps of the first report's run, and back to its start.
-	setup, events, err := p.scenarios[0].Preset("report")
+	setup, events, err := p.scenarios[0].Preset(engine.ReportPresetName)
 	if err != nil {
 		return err
 	}

@@ -21,7 +21,7 @@ type failure struct {
 }
 
 func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failure) {
-	at, ok := p.Preset(sc, "report")
+	at, ok := p.ReportRun(sc)
 	if !ok {
 		return f
 	}

@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/image/font"
 
+	"interleave/engine/fix"
 	"interleave/web/internal/stepview"
 )
 
@@ -34,21 +35,21 @@ var (
 )
 
 // tones are the colours of a verdict: of the text, and behind it.
-var tones = map[string][2]color.RGBA{
-	"":     {ink, fill},
-	"bad":  {red, blush},
-	"warn": {{125, 81, 0, 255}, {255, 245, 223, 255}},
-	"ok":   {{10, 100, 71, 255}, {232, 246, 240, 255}},
-	"asks": {{43, 85, 207, 255}, {233, 239, 254, 255}},
+var tones = map[fix.Tone][2]color.RGBA{
+	"":           {ink, fill},
+	fix.Bad:      {red, blush},
+	fix.Warning:  {{125, 81, 0, 255}, {255, 245, 223, 255}},
+	fix.Good:     {{10, 100, 71, 255}, {232, 246, 240, 255}},
+	fix.Question: {{43, 85, 207, 255}, {233, 239, 254, 255}},
 }
 
 // Draw renders the state of a step page as a PNG.
-func Draw(s stepview.Page) ([]byte, error) {
+func Draw(s *stepview.Page) ([]byte, error) {
 	p := &pen{image.NewRGBA(image.Rect(0, 0, Width, Height)), map[[2]int]font.Face{}}
 	p.fillRect(0, 0, Width, Height, paper)
 	p.fillRect(0, 0, Width, 76, white)
 	x := margin + p.drawText(margin, 50, Width, bold, 30, ink, s.Setup().Scenario().Issue) + 14
-	p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading())
+	p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading)
 	y := p.drawVerdict(76, s.Verdict)
 	p.drawScene(y+16, s.Setup().Scenario(), s.Stage().Scene)
 	var b bytes.Buffer

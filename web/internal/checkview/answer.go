@@ -15,7 +15,7 @@ import (
 
 // PatchedSetup returns the version whose page says whether the patch of a report fixes it.
 func PatchedSetup(sc *engine.Scenario) engine.Setup {
-	if u, ok := sc.Named("patched"); ok {
+	if u, ok := sc.Patched(); ok {
 		return u
 	}
 	return sc.Default()
@@ -23,7 +23,7 @@ func PatchedSetup(sc *engine.Scenario) engine.Setup {
 
 // answer returns the two sentences at the top of the page.
 func (v View) answer() (answer fix.Sign, because string) {
-	shipped, _ := v.Setup.Scenario().Named("shipped")
+	shipped, _ := v.Setup.Scenario().Shipped()
 	switch own, j := v.ownSearch(), v.Judgement; {
 	case !own.Stage.HasResult():
 		return pendingAnswer(own)

@@ -267,7 +267,7 @@ func (v View) next() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		patched, hasPatch := v.Setup.Scenario().Named("patched")
+		patched, hasPatch := v.Setup.Scenario().Patched()
 		failures := v.failuresElsewhere()
 		if v.isPatched() {
 			templ_7745c5c3_Err = KnownLimits(v.Places, v.Judgement).Render(ctx, templ_7745c5c3_Buffer)
@@ -1192,7 +1192,7 @@ func (v View) longTable() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if report, ok := v.Places.Preset(v.Setup.Scenario(), "report"); ok {
+		if report, ok := v.Places.ReportRun(v.Setup.Scenario()); ok {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 88, "<a href=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -87,6 +87,5 @@ func Summarize(rs *results.Results, setup engine.Setup) page.SearchSummary {
 	if !ok {
 		return page.SearchSummary{}
 	}
-	tone := map[fix.Tone]string{fix.Good: "o", fix.Bad: "x", fix.Neutral: "q"}[sign.Tone]
-	return page.SearchSummary{Tone: tone, Mark: sign.Mark, Says: sign.Says, Earlier: earlier}
+	return page.SearchSummary{Sign: sign, Earlier: earlier}
 }

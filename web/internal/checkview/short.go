@@ -88,12 +88,11 @@ func (v View) compareVersions(base engine.Setup) comparison {
 	if settings := fix.Settings(base, sc.Default()); settings != "" {
 		c.caption = "With " + settings
 	}
-	for _, n := range []struct{ setup, row string }{{"shipped", "as shipped"}, {"patched", "with the patch"}} {
-		if named, ok := sc.Named(n.setup); ok {
-			if setup, err := base.With(compare.Versions(named, base)...); err == nil {
-				c.rows = append(c.rows, version{n.row, setup})
-			}
-		}
+	if setup, ok := compare.WithRole(base, engine.SetupShipped); ok {
+		c.rows = append(c.rows, version{"as shipped", setup})
+	}
+	if setup, ok := compare.WithRole(base, engine.SetupPatched); ok {
+		c.rows = append(c.rows, version{"with the patch", setup})
 	}
 	if part, names := v.partialPatch(base); names != nil {
 		c.rows = append(c.rows, version{"patch on " + strings.Join(names, " and ") + " only", part})
@@ -124,7 +123,7 @@ func versionTitles(u engine.Setup) string {
 // patch, and their names. That is base itself, or else a declared setup, preferably one that
 // breaks the report's rule.
 func (v View) partialPatch(base engine.Setup) (found engine.Setup, names []string) {
-	patched, hasPatch := base.Scenario().Named("patched")
+	patched, hasPatch := base.Scenario().Patched()
 	if !hasPatch {
 		return found, nil
 	}

@@ -37,12 +37,8 @@ func pageTitle(sections []section) string {
 	return "Interleave: bugs of " + sections[0].Title + ", one step at a time"
 }
 
-// newcomerReport returns the report for newcomers: the one with the shortest way in, or else any that
-// has a walkthrough.
+// newcomerReport returns the report for newcomers: the first that has a walkthrough.
 func (h *Handler) newcomerReport() *engine.Scenario {
-	if sc := engine.Find(h.Catalog.Reports, "hdds-17458"); sc != nil && h.HasWalk(sc) {
-		return sc
-	}
 	if i := slices.IndexFunc(h.Catalog.Reports, h.HasWalk); i >= 0 {
 		return h.Catalog.Reports[i]
 	}
@@ -69,7 +65,7 @@ func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 
 // firstStepURL returns the address at which the run of a report begins.
 func (h *Handler) firstStepURL(sc *engine.Scenario) string {
-	if report, ok := h.Preset(sc, "report"); ok {
+	if report, ok := h.ReportRun(sc); ok {
 		return h.Href(report.At(0))
 	}
 	return h.Href(address.Of(sc, sc.Default(), nil))
@@ -85,7 +81,7 @@ func (h *Handler) moreLinks(sc *engine.Scenario) []page.NavLink {
 	}
 	add(len(sc.Challenges) > 0, "Cause the bug yourself", h.Challenges(sc))
 	add(true, "Begin a run of your own", h.Href(address.Of(sc, sc.Default(), nil)))
-	if both, ok := h.Compared(sc, "report"); ok {
+	if both, ok := h.Compared(sc, engine.ReportPresetName); ok {
 		add(true, "Compare with the patch", h.Href(both))
 	}
 	for _, p := range []struct{ preset, label string }{

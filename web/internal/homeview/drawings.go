@@ -57,7 +57,7 @@ func (h *Handler) draw() drawings {
 
 // drawCard draws an excerpt of the stage. A model without a scene may declare boxes of words instead.
 func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
-	at, hasRun := h.Preset(sc, "report")
+	at, hasRun := h.ReportRun(sc)
 	var trace engine.Trace
 	if hasRun {
 		trace = analysis.Replay(at).Trace
@@ -77,7 +77,7 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 
 // drawFrames draws the steps of the report's run up to its failure.
 func (h *Handler) drawFrames(sc *engine.Scenario) []frame {
-	at, ok := h.Preset(sc, "report")
+	at, ok := h.ReportRun(sc)
 	if !ok {
 		return nil
 	}

@@ -1,10 +1,12 @@
 package page
 
+import "interleave/engine/fix"
+
 // SearchSummary is the result of a search in one line.
 type SearchSummary struct {
-	Mark, Tone, Says string
-	Link             string // the check page of that setup; empty where the line is part of a link
-	Earlier          bool   // from an earlier search: the model may have changed since
+	fix.Sign
+	Link    string // the check page of that setup; empty where the line is part of a link
+	Earlier bool   // from an earlier search: the model may have changed since
 }
 
 // Earlier marks a result that this server has not found itself.

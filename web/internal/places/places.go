@@ -104,13 +104,18 @@ func (p *Places) Preset(s *engine.Scenario, name string) (a address.Address, ok 
 	return a, ok
 }
 
+// ReportRun returns the address at which the report's own run opens, if the scenario has one.
+func (p *Places) ReportRun(s *engine.Scenario) (a address.Address, ok bool) {
+	return p.Preset(s, engine.ReportPresetName)
+}
+
 // WatchFragment makes the script play a run from its start to the step of the address.
 const WatchFragment = "#watch"
 
 // Watch returns the URL that plays the preset "report" up to its violation, or "" if there is no
 // such preset.
 func (p *Places) Watch(s *engine.Scenario) string {
-	a, ok := p.Preset(s, "report")
+	a, ok := p.ReportRun(s)
 	if !ok {
 		return ""
 	}

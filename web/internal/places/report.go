@@ -19,7 +19,7 @@ func Report(p *Places, setup engine.Setup, current page.Section, here map[page.S
 		}
 		r.Sections = append(r.Sections, page.NavLink{Label: string(section), Href: href})
 	}
-	if report, ok := p.Preset(s, "report"); ok {
+	if report, ok := p.ReportRun(s); ok {
 		add(page.SectionStep, p.Href(report.At(0)))
 	} else {
 		add(page.SectionStep, p.Path("/s/"+s.ID))

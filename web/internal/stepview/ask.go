@@ -70,11 +70,15 @@ func (u *Run) Question() (*ask.Bound, error) {
 	return ask.Bind(q, u.after)
 }
 
-// query is the form for a question. Two runs and challenges have none.
-func (u *Run) query() *Query {
-	if u.a.Compares() || u.a.Play.Name != "" {
-		return nil
+// offerQuery lets the reader ask a question, unless the address has a second run out of sight.
+func (p *Page) offerQuery() {
+	if p.isAskable = !p.a.Compares(); p.isAskable {
+		p.Query = p.query()
 	}
+}
+
+// query is the form for a question.
+func (u *Run) query() *Query {
 	a := &Query{Action: u.form().Action, Text: u.a.Question, Long: u.long()}
 	for c := range u.after.Cells() {
 		if a.Sample = u.isCondition(c.Full(), *c.Cell); a.Sample != "" {
@@ -207,7 +211,7 @@ func (u *Run) optionViews() []engine.View {
 	for n := max(0, u.a.Step-most); n <= min(u.trace.Len(), u.a.Step+most); n++ {
 		all = append(all, u.trace.View(n))
 	}
-	if report, ok := u.places.Preset(u.a.Scenario, "report"); ok {
+	if report, ok := u.places.ReportRun(u.a.Scenario); ok {
 		t := u.replays.Replay(u.setup, report.Schedule)
 		for n := range t.Steps {
 			all = append(all, t.View(n))
@@ -218,7 +222,7 @@ func (u *Run) optionViews() []engine.View {
 
 // isCondition is the condition that a cell has its value; empty for what no search can find.
 func (u *Run) isCondition(key string, c engine.Cell) string {
-	if u.a.Play.Name != "" || c.Tally || u.a.Compares() {
+	if !u.isAskable || c.Tally {
 		return ""
 	}
 	return ask.Condition{Key: key, Is: ask.Is, Value: c.Value}.String()

@@ -7,6 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/scenarios"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/stepview"
@@ -38,7 +39,7 @@ func TestSetupSaysWhatItChanges(t *testing.T) {
 		{"hdds-17458", "v=om1.wait", ""},
 	} {
 		u, _ := runAt(t, "/s/"+c.scenario+"?"+c.query)
-		if got := u.Verdict().More; got != c.want {
+		if got := u.Page("", page.ShortForm{}).Verdict.More; got != c.want {
 			t.Errorf("%s?%s: %q, want %q", c.scenario, c.query, got, c.want)
 		}
 	}

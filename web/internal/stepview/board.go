@@ -12,8 +12,9 @@ import (
 
 // Board is the components of one kind, a column each.
 type Board struct {
-	Panels []engine.Panel
-	Rows   []Row
+	Panels   []engine.Panel
+	Rows     []Row
+	Captions []string // of two runs, over their columns
 }
 
 func (b Board) several() bool { return len(b.Panels) > 1 }
@@ -82,15 +83,33 @@ type Piece struct {
 	Gap  bool        // the bar between two batches
 }
 
+// values are the cells of a step, of one run or of two.
+type values struct {
+	before, after engine.View
+	red           map[string]bool // cells that show what is broken
+	last          map[string]int  // cell → the last step up to the one shown that changed it
+	apart         map[string]bool // cells that two runs show differently; nil: there is one run
+}
+
+func (u *Run) values(lastChanges map[string]int) values {
+	all := values{before: u.before, after: u.after, red: map[string]bool{}, last: lastChanges}
+	for _, v := range u.analysis.Violations(u.a.Step) {
+		for _, key := range v.Cells {
+			all.red[key] = true
+		}
+	}
+	return all
+}
+
 // boards are the components with their values: first those of which there are several, side by side.
-func (u *Run) boards() []Board {
+func (u *Run) boards(v values) []Board {
 	var several, alone []Board
-	before := cellsByKey(u.before)
-	for _, kind := range u.after.Kinds() {
-		panels, rows := u.after.Aligned(kind)
+	before := cellsByKey(v.before)
+	for _, kind := range v.after.Kinds() {
+		panels, rows := v.after.Aligned(kind)
 		b := Board{Panels: panels}
 		for _, r := range rows {
-			if row := u.row(panels, r, before); !u.foretells(r.Cells[0]) && u.isListed(row) {
+			if row := u.row(v, panels, r, before); !u.foretells(r.Cells[0]) && u.isListed(row) {
 				b.Rows = append(b.Rows, row)
 			}
 		}
@@ -125,22 +144,22 @@ func (u *Run) isListed(r Row) bool {
 	return true
 }
 
-func (u *Run) row(panels []engine.Panel, r engine.Row, before map[string]engine.Cell) Row {
+func (u *Run) row(v values, panels []engine.Panel, r engine.Row, before map[string]engine.Cell) Row {
 	row := Row{Row: r}
 	for i, c := range r.Cells {
 		key := panels[i].Key + "/" + r.Key
-		row.Shown = append(row.Shown, u.cell(key, c, before))
+		row.Shown = append(row.Shown, u.cell(v, key, c, before))
 	}
-	if u.other != nil { // what matters is whether the runs differ
-		row.Differs = slices.ContainsFunc(row.Shown, func(c Cell) bool { return u.apart[c.Key] })
+	if v.apart != nil { // what matters is whether the runs differ
+		row.Differs = slices.ContainsFunc(row.Shown, func(c Cell) bool { return v.apart[c.Key] })
 	}
 	return row
 }
 
 // cell is one value, with what this step did to it.
-func (u *Run) cell(key string, c engine.Cell, before map[string]engine.Cell) Cell {
-	p := Cell{Key: key, Ask: u.isCondition(key, c), Broken: u.red[key]}
-	if n := u.last[key]; n <= u.from {
+func (u *Run) cell(v values, key string, c engine.Cell, before map[string]engine.Cell) Cell {
+	p := Cell{Key: key, Ask: u.isCondition(key, c), Broken: v.red[key]}
+	if n := v.last[key]; n <= u.from {
 		p.Last = n
 	}
 	old, was := before[key]

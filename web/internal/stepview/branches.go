@@ -9,14 +9,16 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
 
 // branch is a run that leaves this one, in words.
 type branch struct {
-	Begins     string // its first events
-	Tone, Says string // how it ends
+	Begins string // its first events
+	Says   string // how it ends
+	Tone   fix.Tone
 }
 
 // branch replays a run that leaves this one.
@@ -70,15 +72,16 @@ func (u *Run) leaving(to address.Address) (says string, lost bool) {
 
 // edit is a change of one step, after which the rest is replayed.
 type edit struct {
-	Label      string
-	Says, Tone string // what the run does then
-	Link       page.Link
+	Label string
+	Says  string // what the run does then
+	Tone  fix.Tone
+	Link  page.Link
 }
 
 // edits change one step of the schedule and replay the rest: without it, one earlier, one
 // later.
 func (u *Run) edits() []edit {
-	if u.trace.Len() > maxVariantEvents || u.other != nil || u.a.Scenario.FromFile() {
+	if u.trace.Len() > maxVariantEvents {
 		return nil
 	}
 	var all []edit
@@ -94,7 +97,7 @@ func (u *Run) edits() []edit {
 		}
 		e := edit{Label: labels[verb], Link: u.link(to, verb)}
 		if !u.try(func() { e.Tone, e.Says = u.describeEdit(before, to.Schedule) }) {
-			e.Says, e.Tone = sentences.Fails, "q"
+			e.Says, e.Tone = sentences.Fails, fix.Neutral
 		}
 		all = append(all, e)
 	}
@@ -126,15 +129,15 @@ func swapSteps(s engine.Schedule, n int) engine.Schedule {
 
 // describeEdit says whether a changed schedule still breaks what this one does, and which
 // steps no longer happen that did before.
-func (u *Run) describeEdit(before engine.Trace, events engine.Schedule) (tone, says string) {
+func (u *Run) describeEdit(before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
 	run := u.analysis.Variant(u.setup, events)
 	t := run.Trace
 	about, ok := u.analysis.MainViolation()
 	switch n := compare.Breaks(t, about.Property); {
 	case n >= 0 && ok:
-		tone, says = "x", sentences.StillBreaks(n, about.Title)
+		tone, says = fix.Bad, sentences.StillBreaks(n, about.Title)
 	case n < 0 && ok:
-		tone, says = "o", sentences.Avoids(about.Title)
+		tone, says = fix.Good, sentences.Avoids(about.Title)
 	default:
 		tone, says = describeStatus(run)
 	}

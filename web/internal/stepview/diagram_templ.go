@@ -39,7 +39,7 @@ func (u *Run) diagram() templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if d := u.spacetime(); len(d.Steps) == 0 {
-			templ_7745c5c3_Err = u.unbegun().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = unbegun().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

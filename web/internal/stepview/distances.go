@@ -53,10 +53,7 @@ func (u *Run) livenessHolds() bool {
 	if !slices.ContainsFunc(u.trace.Steps[0].Verdicts, promised) {
 		return true
 	}
-	if u.lookupResult == nil {
-		return false
-	}
-	r, ok := u.lookupResult(u.setup)
+	r, ok := u.searches.latest(u.setup)
 	return ok && allHold(r.Result, engine.KindEventually)
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
@@ -27,7 +28,7 @@ type Event struct {
 	Length   int    // of the run after it, where a branch goes on with it; 0: it is the last event, or ahead
 	Preview  string // what it would change, as JSON: pairs of a cell's key and its value
 	Link     page.Link
-	Only     string // the run in which alone it can happen; empty: in all that are shown
+	Only     *Run // the run in which alone it can happen; nil: in all that are shown
 }
 
 // attributes mark a control that lets an event happen. The id, of the event and
@@ -77,8 +78,17 @@ func (e Event) class() string {
 	return class
 }
 
+// listEvents lists what can happen next in a run that is shown alone, and what cannot.
+func (p *Page) listEvents() {
+	can, cannot := p.trace.Next(p.a.Step)
+	p.Next, p.cannot = p.events(can, p.describe), cannot
+}
+
+// describer adds to an event what choosing it would do. to is the address that it leads to.
+type describer func(e *Event, to address.Address)
+
 // events are those that can happen, in the order of their components. Those from outside are last.
-func (u *Run) events(can []engine.Choice) []Event {
+func (u *Run) events(can []engine.Choice, describe describer) []Event {
 	place := func(e engine.EventInfo) int {
 		i := slices.IndexFunc(u.a.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
 		if e.Group == engine.GroupEnvironment {
@@ -91,42 +101,34 @@ func (u *Run) events(can []engine.Choice) []Event {
 	slices.SortStableFunc(can, func(a, b engine.Choice) int { return place(a.Event) - place(b.Event) })
 	all := make([]Event, len(can))
 	for i, c := range can {
-		all[i] = u.event(i+1, c)
+		all[i] = u.event(i+1, c, describe)
 	}
 	return all
 }
 
 // event is one choice and what it would do: one step of lookahead.
-func (u *Run) event(number int, c engine.Choice) Event {
+func (u *Run) event(number int, c engine.Choice, describe describer) Event {
 	to := u.a.Then(c.Event.Event)
-	e := Event{Choice: c, Number: number, Preview: "[]", Link: u.link(to, "e."+c.Event.Code), Only: u.only(c.Event.Code)}
-	ahead := u.trace.Len() - u.a.Step
-	e.Ahead = ahead > 0 && u.a.Schedule[u.a.Step] == c.Event.Event
-	switch {
-	case e.Ahead:
-	case u.a.Play.Name == "":
-		e.Leaves, e.Lost = u.leaving(to)
-		if len(to.Schedule) > to.Step {
-			e.Length = len(to.Schedule)
-		}
-	case ahead > 0:
-		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
-	}
-	if f := engine.Contain(func() { u.foresee(&e) }); f != nil {
+	e := Event{Choice: c, Number: number, Preview: "[]", Link: u.link(to, "e."+c.Event.Code)}
+	e.Ahead = u.a.Step < u.trace.Len() && u.a.Schedule[u.a.Step] == c.Event.Event
+	if f := engine.Contain(func() { describe(&e, to) }); f != nil {
 		u.onFailure(f.In(u.a.Scenario.ID))
 		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), "fails"
 	}
 	return e
 }
 
-// foresee adds what an event would change and break. In a challenge it adds nothing.
-func (u *Run) foresee(e *Event) {
+// describe adds what an event would change and break, and what becomes of the steps ahead.
+func (u *Run) describe(e *Event, to address.Address) {
+	if !e.Ahead {
+		e.Leaves, e.Lost = u.leaving(to)
+		if len(to.Schedule) > to.Step {
+			e.Length = len(to.Schedule)
+		}
+	}
 	now := u.trace.Steps[u.a.Step]
 	next := u.analysis.Peek(u.a.Step, e.Event.Event)
 	then := u.m.View(next.State, now.Tallies)
-	if u.a.Play.Name != "" {
-		return
-	}
 	changes := engine.Diff(u.after, then)
 	pairs := make([][2]string, len(changes))
 	for i, c := range changes {
@@ -239,11 +241,6 @@ func (u *Run) together(all []engine.Choice) []string {
 		return labels
 	}
 	return []string{strings.Join(names, " or ") + rests[0]}
-}
-
-// recordedBy says who has recorded the run, where that is all that is known.
-func recordedBy(s *engine.Scenario) string {
-	return strings.TrimSpace(fmt.Sprintf("Recorded by %s: other orders are not in this file. %s", s.Recorded, s.Mechanic))
 }
 
 // walkthrough is the address of the chapter from which a reader has come, or of the first one.

@@ -49,9 +49,8 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Document: func(r *http.Request, a address.Address) templ.Component {
 			p := h.NewPage(r, a)
-			p.fillQueryOptions(&p)
-			if a.Play.Name == "" && !a.Scenario.FromFile() && len(p.Runs()) == 1 {
-				// Or else what lies ahead is the answer, or nobody knows it, or each run has its own.
+			p.fillQueryOptions(p)
+			if p.Searches && !a.Scenario.FromFile() {
 				known, ok := h.cachedDistances(p.Run, a)
 				p.Known, p.Unsearched = known, !ok
 			}
@@ -67,21 +66,23 @@ func (h *Handler) StepPage() http.HandlerFunc {
 }
 
 // NewPage builds the step page of an address.
-func (h *Handler) NewPage(r *http.Request, a address.Address) Page {
+func (h *Handler) NewPage(r *http.Request, a address.Address) *Page {
 	run := h.newRun(a)
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
 	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
-	run.fillQuery(&p, h.answerLookup(a))
+	run.fillQuery(p, h.answerLookup(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
 	if a.Play.Name == "" {
-		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading(), p.Verdict.Key+" "+p.Verdict.More, h.Href(a))
+		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Verdict.Key+" "+p.Verdict.More, h.Href(a))
 	}
 	return p
 }
 
 func (h *Handler) newRun(a address.Address) *Run {
-	return NewRun(h.Places, h.Replays, a, h.Failures.Record).WithResults(h.summaries(), h.Results.LatestAndRefresh)
+	u := NewRun(h.Places, h.Replays, a, h.Failures.Record)
+	u.searches = searches{h.summaries(), h.Results.LatestAndRefresh}
+	return u
 }
 
 // summaries returns a function that words the newest result of a setup in a line. It remembers

@@ -12,22 +12,15 @@ import (
 
 // headline says what has just happened.
 func (u *Run) headline() string {
-	s, n := u.a.Scenario, u.a.Step
-	switch {
-	case n == 0 && u.trace.Len() == 0 && s.Origin.CanBranch():
+	switch n := u.a.Step; {
+	case u.trace.Len() == 0 && u.a.Scenario.Origin.CanBranch():
 		return "Choose what happens first"
 	case n == 0:
 		return "The start: nothing has happened yet"
-	case s.FromFile():
-		return strings.TrimSuffix(u.stepWords(), ".")
-	case u.other == nil && !u.trace.Steps[n].Happened():
+	case !u.trace.Steps[n].Happened():
 		return "Skipped: " + u.Sentence()
 	}
-	sentence := u.Sentence()
-	if u.other != nil && !u.trace.Steps[n].Happened() {
-		sentence = u.other.Sentence()
-	}
-	return u.capitalize(sentence)
+	return u.capitalize(u.Sentence())
 }
 
 // capitalize begins a sentence with a capital, unless it begins with the name of a component.
@@ -41,7 +34,7 @@ func (u *Run) capitalize(sentence string) string {
 
 // skipReason says why the event of the step that is shown did not happen, or is empty.
 func (u *Run) skipReason() string {
-	if step := u.trace.Steps[u.a.Step]; u.other == nil && !step.Happened() {
+	if step := u.trace.Steps[u.a.Step]; !step.Happened() {
 		return "It cannot happen here: " + step.Reason + "."
 	}
 	return ""

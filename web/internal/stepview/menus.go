@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
+	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
@@ -30,10 +31,10 @@ func (u *Run) switchesOf(component string) []engine.Switch {
 	return all
 }
 
-// current is the choice of a switch in this setup.
-func (u *Run) current(sw engine.Switch) engine.Option {
+// chosen returns the choice of a switch in a setup.
+func chosen(setup engine.Setup, sw engine.Switch) engine.Option {
 	for _, o := range sw.Choices {
-		if u.setup.Is(sw.Key, o.Key) {
+		if setup.Is(sw.Key, o.Key) {
 			return o
 		}
 	}
@@ -42,12 +43,11 @@ func (u *Run) current(sw engine.Switch) engine.Option {
 
 // versionLabel returns the label of a component's menu. It names the choices that the patch switch
 // does not show, and isOther reports whether there are any.
-func (u *Run) versionLabel(component string) (label string, isOther bool) {
-	patch, _ := u.patchSwitch(component)
+func (u *Run) versionLabel(component string, isSwitchedOn bool) (label string, isOther bool) {
 	var titles []string
 	for _, sw := range u.switchesOf(component) {
-		if !u.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !patch.isOn || u.a.Play.Name != "") {
-			titles = append(titles, u.current(sw).Title)
+		if !u.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !isSwitchedOn) {
+			titles = append(titles, chosen(u.setup, sw).Title)
 		}
 	}
 	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
@@ -62,9 +62,9 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.searchSummary(setup)}
+		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
 		if says := u.versionResults(sw, versions, o.Key, setup); says != "" {
-			item.Found = page.SearchSummary{Tone: "q", Says: says}
+			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
 		all = append(all, item)
 	}
@@ -82,7 +82,7 @@ func (u *Run) versionResults(sw engine.Switch, versions []compare.Version, versi
 			continue
 		}
 		all, err := u.setup.With(v.Set...)
-		one, every := u.searchSummary(alone).Says, u.searchSummary(all).Says
+		one, every := u.searches.summary(alone).Says, u.searches.summary(all).Says
 		if err != nil || all == alone || one == "" || every == "" {
 			return ""
 		}
@@ -99,17 +99,9 @@ func (u *Run) button() string {
 	return ""
 }
 
-// setups are those that have a name.
-func (u *Run) setups() []engine.NamedSetup {
-	if u.a.Scenario.FromFile() {
-		return nil
-	}
-	return u.a.Scenario.Setups
-}
-
 func (u *Run) named(n engine.NamedSetup) menuItem {
 	setup, _ := u.a.Scenario.Named(n.Name)
-	return menuItem{Label: n.Name, Note: cmp.Or(n.Set, "the default versions and settings"), Link: page.Link{Go: "u." + n.Name}, Found: u.searchSummary(setup)}
+	return menuItem{Label: n.Name, Note: cmp.Or(n.Set, "the default versions and settings"), Link: page.Link{Go: "u." + n.Name}, Found: u.searches.summary(setup)}
 }
 
 // setupName is the setup's name, or what differs from the default.
@@ -133,4 +125,24 @@ func component(sw engine.Switch) string {
 		return "settings"
 	}
 	return sw.Component
+}
+
+// look leads to the two runs of an address, shown in another way.
+func (u *Run) look(run string) page.Link {
+	l := u.a.Look
+	l.Run = run
+	return u.link(u.a.Looking(l), "x."+run)
+}
+
+// looks are the names of the ways to show two runs.
+var looks = []struct{ run, label string }{{"", "both versions"}, {"a", "the first version"}, {"b", "the second version"}, {"diff", "all differences"}}
+
+// comparing leads to this run beside the same schedule with the patch, or as shipped. It leads
+// nowhere if there is no other version, or two runs are compared already.
+func (u *Run) comparing() page.Link {
+	other := compare.Counterpart(u.setup)
+	if u.a.Compares() || !other.Exists() || !u.a.Scenario.Origin.CanBranch() {
+		return page.Link{}
+	}
+	return u.link(u.a.Beside(other.Setup), "pair")
 }

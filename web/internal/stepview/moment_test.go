@@ -1,6 +1,10 @@
 package stepview_test
 
-import "testing"
+import (
+	"testing"
+
+	"interleave/web/internal/page"
+)
 
 // TestMoment: what a page says where a schedule breaks: why, and what comes of the
 // same schedule in the run's own setup with other versions.
@@ -32,7 +36,7 @@ func TestMoment(t *testing.T) {
 			"As shipped: At step 2, d3's container BCSID of the peer is nothing, not 4. The same rule is broken there too."},
 	} {
 		u, _ := runAt(t, "/s/"+c.path+"?"+c.query)
-		v := u.Verdict()
+		v := u.Page("", page.ShortForm{}).Verdict
 		patch := ""
 		if v.Patch != nil {
 			patch = v.Patch.Label + ": " + v.Patch.Says

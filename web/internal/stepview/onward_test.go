@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/web/internal/page"
 )
 
 // TestLinkToEndOfPatchedRun: the link behind what a run with the patch comes to shows the same state as the
@@ -13,7 +14,7 @@ func TestLinkToEndOfPatchedRun(t *testing.T) {
 	for id, end := range map[string]string{"hdds-17458": "om2/answer/4 OK", "hdds-16832": "a/install SNAPSHOT_INSTALLED", "hdds-16804": "d1/task/reconcile/c11 done"} {
 		step := map[string]string{"hdds-17458": "15", "hdds-16832": "52", "hdds-16804": "67"}[id]
 		u, a := runAt(t, "/s/"+id+"?k="+step+"&p=report")
-		patch := u.Verdict().Patch
+		patch := u.Page("", page.ShortForm{}).Verdict.Patch
 		key, value, _ := strings.Cut(end, " ")
 		_, there := runAt(t, patch.End.Href)
 		trace := engine.Replay(there.Setup.Machine(), there.Schedule)

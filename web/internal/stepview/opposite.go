@@ -10,6 +10,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
+	"interleave/engine/whatif"
 	"interleave/web/internal/page"
 )
 
@@ -40,19 +41,27 @@ func (u *Run) compareWithPatch(of engine.Verdict) *PatchComparison {
 // fillComparison describes the other run. It adds fair events to it: if that run waits where this one
 // fails, the reader wants to know how the wait ends.
 func (u *Run) fillComparison(o *PatchComparison, setup engine.Setup, of engine.Verdict) {
-	other := u.replays.Replay(setup, u.a.Schedule[:u.a.Step])
-	broken := analysis.ReplayWith(u.replays.Replay, address.Of(u.a.Scenario, setup, u.a.Schedule)).Violations(u.a.Step)
-	says, key := u.differences(setup, other, of.Cells)
-	on, outcome := newContinuation(other), compareViolations(broken, of, len(says) > 0)
+	s, both := u.a.Scenario, u.replays.Pair(u.setup, setup, u.a.Schedule[:u.a.Step])
+	broken := analysis.ReplayWith(u.replays.Replay, address.Of(s, setup, u.a.Schedule)).Violations(u.a.Step)
+	var says []string
+	var key, later string
+	for _, d := range whatif.ShownDifferences(both, of.Cells) {
+		where := sentences.At(d.Step)
+		if d.Missed != "" {
+			where = "There"
+		}
+		says, key = append(says, d.Says(s, where)), d.Key
+	}
+	on, outcome := whatif.Continue(both.B), compareViolations(broken, of, len(says) > 0)
 	if u.a.Step == u.trace.Len() { // or else the schedule has more to come
-		on.trace = on.trace.Ended()
+		on.Trace = on.Trace.Ended()
 	}
-	end, later := on.finalValueSentence(key), ""
-	if end != "" {
-		says = append(says, end)
+	end, hasEnd := on.FinalValue(key)
+	if hasEnd {
+		says = append(says, sentences.InTheEnd(end.Said()))
 	}
-	if len(broken) == 0 {
-		later = on.laterViolationSentence()
+	if v, ok := on.LaterViolation(); ok && len(broken) == 0 {
+		later = sentences.BreaksLater(v.Step-on.From, v.Title)
 	}
 	o.Says = strings.Join(append(says, cmp.Or(later, outcome)), " ")
 	o.Both = u.link(u.a.Alone(u.second).Beside(setup), "pair")
@@ -60,46 +69,9 @@ func (u *Run) fillComparison(o *PatchComparison, setup engine.Setup, of engine.V
 		return // it has its address once
 	}
 	o.Link = u.link(u.a.With(u.second, setup), "")
-	if end+later != "" {
-		o.End = u.link(u.a.With(u.second, setup).Dropped().Onto(on.schedule(), u.a.Step), "")
+	if hasEnd || later != "" {
+		o.End = u.link(u.a.With(u.second, setup).Dropped().Onto(on.Schedule(), u.a.Step), "")
 	}
-}
-
-// differences says where the run in another setup differs first, and in which of the cells that
-// show the violation. It leaves out a first difference in a cell that is not pinned, if the other
-// says enough. key is the last cell that it names.
-func (u *Run) differences(setup engine.Setup, other engine.Trace, shows []string) (says []string, key string) {
-	d, ok := u.replays.Pair(u.setup, setup, u.a.Schedule[:u.a.Step]).First(shows...)
-	if !ok {
-		return nil, ""
-	}
-	where := "There"
-	if d.Missed == "" {
-		where = sentences.At(d.Step)
-	}
-	first := d.Says(u.a.Scenario, where)
-	then, cell := u.firstOtherCell(other, shows, d.Key)
-	switch {
-	case d.Step == u.a.Step || then == "":
-		return []string{first}, d.Key
-	case d.Missed == "" && !d.A.Pinned && !d.B.Pinned:
-		return []string{then}, cell
-	}
-	return []string{first, then}, cell
-}
-
-// firstOtherCell names the first cell that shows the violation and has another value in the other
-// run. It skips the cell called but.
-func (u *Run) firstOtherCell(other engine.Trace, shows []string, but string) (says, cell string) {
-	there := other.View(other.Len())
-	for _, key := range shows {
-		a, ok := u.cellAfter(key)
-		b, also := there.Cell(key)
-		if ok && also && a.Value != b.Value && key != but {
-			return compare.Difference{Key: key, A: a, B: b}.Says(u.a.Scenario, sentences.At(other.Len())), key
-		}
-	}
-	return "", ""
 }
 
 // compareViolations says whether the violations of another run include that of this one.

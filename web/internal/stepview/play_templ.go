@@ -18,7 +18,7 @@ import (
 
 // playMenu has what goes further than one step: a random walk, what to run until,
 // and a name to follow.
-func playMenu(p Page) templ.Component {
+func playMenu(p *Page) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

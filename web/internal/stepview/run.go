@@ -1,5 +1,6 @@
-// Package stepview is the page of a state: an address and its replay in, a page out. Each
-// template stands beside the code that it calls. The package reads no request and starts no search.
+// Package stepview serves the page of a state. There are four kinds: of a model, of an opened file,
+// of a pair of runs and of a challenge. Each has a builder in a file page_KIND.go, which fills a
+// [Page] with the parts that the other files make. Only handler*.go read requests and start searches.
 package stepview
 
 import (
@@ -20,81 +21,67 @@ import (
 // 2,000 events would have megabytes.
 const maxLinkedEvents = 200
 
-// Run is a replayed address. The templates of its page call its methods.
+// Run is one replay of an address, at the step that it shows. It knows no other run.
+//
+// trace is that of analysis, and has all steps. before and after are its views at the steps from
+// and a.Step. A builder may set the fields under "by the kind of page" before it makes any part.
 type Run struct {
-	places        *places.Places
-	replays       *replays.Cache
-	onFailure     func(*engine.Failure)
-	searchSummary func(engine.Setup) page.SearchSummary // what searches have found, in a line
-	lookupResult  ResultLookup                          // nil: nothing is known
-	a             address.Address
-	setup         engine.Setup    // in which the schedule is replayed
-	second        bool            // it is the second of the address
-	other         *Run            // the second run beside this one; nil: one is shown
-	apart         map[string]bool // cells that the two runs show differently
-	drawn         *stage.Stage    // see Stage
-	outlined      *runOutline     // see outline
-	m             engine.Machine
-	analysis      *analysis.Run
-	trace         engine.Trace // of analysis
-	before, after engine.View  // of the step that is shown, and of the one from which changes count
-	beforeCells   cellIndex
-	afterCells    cellIndex
-	from          int             // the step from which changes count
-	red           map[string]bool // cells that show what is broken
-	last          map[string]int  // cell → the last step up to the one shown that changed it
+	places    *places.Places
+	replays   *replays.Cache
+	onFailure func(*engine.Failure)
+	a         address.Address
+	second    bool         // it is the second run of the address
+	setup     engine.Setup // in which the schedule is replayed
+	m         engine.Machine
+	analysis  *analysis.Run
+	trace     engine.Trace
+	from      int // the step from which changes count
+
+	before, after           engine.View
+	beforeCells, afterCells cellIndex
+	drawn                   *stage.Stage // see Stage
+	outlined                *runOutline  // see outline
+
+	// By the kind of page:
+	searches   searches // what they have found
+	caption    string   // tells it from the run beside it: "as shipped"; empty: it is alone
+	isAskable  bool     // a reader can put its values into a question
+	hidesAhead bool     // cells that foretell the result of an event are not shown
 }
 
-// NewRun replays an address, under both setups if it shows two runs. It calls note when the model
-// fails in a part of the page that says so and leaves the rest whole.
-func NewRun(p *places.Places, r *replays.Cache, a address.Address, note func(*engine.Failure)) *Run {
-	u := newSingleRun(p, r, a, a.Look.Run == "b", note)
-	if a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" {
-		u.other = newSingleRun(p, r, a, true, note)
+// searches looks up the results of setups. The zero value knows none.
+type searches struct {
+	summarize func(engine.Setup) page.SearchSummary
+	lookup    func(engine.Setup) (r results.Finding, ok bool)
+}
+
+// summary returns the newest result of a setup in a line.
+func (s searches) summary(setup engine.Setup) page.SearchSummary {
+	if s.summarize == nil {
+		return page.SearchSummary{}
 	}
-	return u
+	return s.summarize(setup)
 }
 
-func newSingleRun(p *places.Places, r *replays.Cache, a address.Address, second bool, note func(*engine.Failure)) *Run {
+// latest returns the newest result of a setup, if there is one.
+func (s searches) latest(setup engine.Setup) (results.Finding, bool) {
+	if s.lookup == nil {
+		return results.Finding{}, false
+	}
+	return s.lookup(setup)
+}
+
+// NewRun replays the run that an address shows, and of two the first. It calls onFailure when the
+// model fails in a part of the page that says so and leaves the rest whole.
+func NewRun(p *places.Places, r *replays.Cache, a address.Address, onFailure func(*engine.Failure)) *Run {
+	return newRun(p, r, a, a.Look.Run == "b", onFailure)
+}
+
+func newRun(p *places.Places, r *replays.Cache, a address.Address, second bool, onFailure func(*engine.Failure)) *Run {
 	run := analysis.ReplayWith(r.Replay, a.Alone(second))
-	setup, t := run.Setup, run.Trace
-	u := &Run{places: p, replays: r, onFailure: note, a: a, setup: setup, second: second, m: t.Machine, analysis: run, trace: t, after: t.View(a.Step), from: max(0, a.Step-1), red: map[string]bool{}}
-	u.searchSummary = func(engine.Setup) page.SearchSummary { return page.SearchSummary{} }
-	u.before = t.View(u.from)
-	if a.Scenario.FromFile() {
-		u.last = u.lastChangesOnStage()
-	} else {
-		u.last = r.LastChanges(setup, a.Schedule, a.Step)
-	}
-	for _, v := range u.analysis.Violations(a.Step) {
-		for _, key := range v.Cells {
-			u.red[key] = true
-		}
-	}
-	return u
-}
-
-// withProvenance adds to a sentence where the result is from, unless the server has found it.
-func withProvenance(f results.Finding, sentence string) string {
-	if f.Earlier {
-		return sentence + " (" + page.Earlier + ")"
-	}
-	return sentence
-}
-
-// ResultLookup returns the newest result of a setup; ok is false without one.
-type ResultLookup func(engine.Setup) (r results.Finding, ok bool)
-
-// WithResults adds what searches have found to the menus and the rules.
-func (u *Run) WithResults(found func(engine.Setup) page.SearchSummary, built ResultLookup) *Run {
-	u.lookupResult = built
-	if u.a.Play.Name == "" { // a player is to find out
-		u.searchSummary = found
-	}
-	if u.other != nil {
-		u.other.WithResults(found, built)
-	}
-	return u
+	t, from := run.Trace, max(0, a.Step-1)
+	return &Run{places: p, replays: r, onFailure: onFailure, a: a, second: second, setup: run.Setup, m: t.Machine,
+		analysis: run, trace: t, from: from, before: t.View(from), after: t.View(a.Step)}
 }
 
 // Trace is the replayed run.

@@ -3,6 +3,7 @@ package stepview_test
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -58,15 +59,15 @@ func can(run engine.Trace) map[string]bool {
 	return all
 }
 
-func possible(t *testing.T, name string, v stepview.Page, a, b engine.Trace) {
+func possible(t *testing.T, name string, v *stepview.Page, a, b engine.Trace) {
 	t.Helper()
 	inA, inB := can(a), can(b)
 	listed := map[string]bool{}
 	for _, e := range v.Next {
 		code := e.Event.Code
 		listed[code] = true
-		if (e.Only == "") != (inA[code] && inB[code]) {
-			t.Errorf("%s: of %s the page says %q; it can happen in A: %v, in B: %v", name, code, e.Only, inA[code], inB[code])
+		if (e.Only == nil) != (inA[code] && inB[code]) {
+			t.Errorf("%s: of %s one run alone is named: %v; it can happen in A: %v, in B: %v", name, code, e.Only != nil, inA[code], inB[code])
 		}
 	}
 	maps.Copy(inA, inB)
@@ -77,7 +78,7 @@ func possible(t *testing.T, name string, v stepview.Page, a, b engine.Trace) {
 
 // apart holds that each value in which the runs differ is in the page's tables, and that a row
 // is marked only if it has one.
-func apart(t *testing.T, name string, v stepview.Page, a, b engine.View) {
+func apart(t *testing.T, name string, v *stepview.Page, a, b engine.View) {
 	t.Helper()
 	differ, shown := map[string]bool{}, map[string]bool{}
 	for x := range a.Cells() {
@@ -134,5 +135,27 @@ func TestPresetsBeside(t *testing.T) {
 		if found != len(s.Presets) {
 			t.Errorf("%s: %d of %d presets can be compared", s.ID, found, len(s.Presets))
 		}
+	}
+}
+
+// TestPairOffersOwnEvents: each stage of a comparison offers what can happen in its own run, and
+// the runs have different names, also when both have mixed versions.
+func TestPairOffersOwnEvents(t *testing.T) {
+	u, a := runAt(t, "/s/hdds-17458?v=om1.skip-marker.om2.wait&k=20&w=om1.wait.om2.skip-marker&p=report")
+	var html strings.Builder
+	if err := stepview.View(u.Page("", page.ShortForm{})).Render(t.Context(), &html); err != nil {
+		t.Fatal(err)
+	}
+	for prefix, setup := range map[string]engine.Setup{"": a.Setup, "w-": a.Second} {
+		possible := can(engine.Replay(setup.Machine(), a.Schedule[:a.Step]))
+		for _, e := range a.Scenario.Events() {
+			if offered := strings.Contains(html.String(), `id="`+prefix+"on-"+e.Code+`"`); offered != possible[e.Code] {
+				t.Errorf("stage %q offers %s: %v; it can happen: %v", prefix, e.Code, offered, possible[e.Code])
+			}
+		}
+	}
+	names := regexp.MustCompile(`aria-label="(the system[^"]*)"`).FindAllStringSubmatch(html.String(), -1)
+	if len(names) != 2 || names[0][1] == names[1][1] {
+		t.Errorf("the stages are called %q", names)
 	}
 }

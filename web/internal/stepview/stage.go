@@ -7,7 +7,6 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/compare"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 )
@@ -26,43 +25,30 @@ func (u *Run) Stage() *stage.Stage {
 	return u.drawn
 }
 
-// stageOf returns the stage of one of the page's runs, with its controls.
-func (p Page) stageOf(u *Run) templ.Component {
-	drawn := *u.Stage()
-	o := stage.Options{ID: strings.ReplaceAll(u.button(), ".", "-"), Head: u.nodeControls}
-	if u.a.Scenario.Origin.CanBranch() && (p.Challenge == nil || !p.Challenge.Mends()) {
-		if u.hasEvents(otherNode) {
-			drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), scene.Node{Key: otherNode, Title: "Other events", Size: scene.Outside})
-		}
-		o.Foot = func(n scene.Node) templ.Component {
-			if !u.hasEvents(n.Key) {
-				return nil
-			}
-			return nodeFoot(p.eventsOf(u, n, o.ID))
-		}
-	}
-	switch {
-	case p.other != nil:
-		apart := compare.Cells(p.after, p.other.after)
-		o.Label, o.Apart = "the system "+u.versionWords(), func(key string) bool { return slices.Contains(apart, key) }
-	case p.Challenge != nil:
-		o.Hide = func(key string) bool {
-			cell, _ := u.cellAfter(key)
-			return u.foretells(cell)
-		}
-	case p.Query != nil:
-		o.Attrs = u.askAttrs
-	}
+// controlledStage returns a copy of the stage that a builder may change, and its options. head
+// returns the controls at the top of a node, and may be nil.
+func (u *Run) controlledStage(head func(scene.Node) templ.Component) (stage.Stage, stage.Options) {
+	o := stage.Options{ID: strings.ReplaceAll(u.button(), ".", "-"), Head: head}
 	if u.a.Look.Key != "" {
 		o.Focus = func(key string) bool {
 			cell, _ := u.cellAfter(key)
 			return u.follows(cell)
 		}
 	}
-	if u.a.Scenario.FromFile() {
-		p.applyChoices(u, &drawn, &o)
+	return *u.Stage(), o
+}
+
+// addEvents puts the next events of a run on the nodes of its stage.
+func (p *Page) addEvents(u *Run, drawn *stage.Stage, o *stage.Options) {
+	if u.hasEvents(otherNode) {
+		drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), scene.Node{Key: otherNode, Title: "Other events", Size: scene.Outside})
 	}
-	return drawn.Render(o)
+	o.Foot = func(n scene.Node) templ.Component {
+		if !u.hasEvents(n.Key) {
+			return nil
+		}
+		return nodeFoot(p.eventsOf(u, n, o.ID))
+	}
 }
 
 // askAttrs lets a reader put the value of an item into a question.
@@ -101,14 +87,14 @@ type nodeEvents struct {
 	isTight bool // there may be room for one event only
 }
 
-func (p Page) eventsOf(u *Run, n scene.Node, id string) nodeEvents {
+func (p *Page) eventsOf(u *Run, n scene.Node, id string) nodeEvents {
 	own := nodeEvents{id: id, key: n.Key, title: u.a.Scenario.TitleOf(n.Key), inFile: u.a.Scenario.FromFile()}
 	if n.Key == otherNode {
 		own.title = n.Title
 	}
 	for _, e := range p.Next {
 		switch {
-		case u.nodeOf(e.Event) != n.Key || e.Only != "" && e.Only != "only "+u.versionWords():
+		case u.nodeOf(e.Event) != n.Key || e.Only != nil && e.Only != u:
 		case e.Event.Sign == engine.Fault:
 			own.faults = append(own.faults, e)
 		case e.Ahead:

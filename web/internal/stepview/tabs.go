@@ -1,11 +1,51 @@
 package stepview
 
 import (
+	"cmp"
+	"slices"
+
+	"github.com/a-h/templ"
+
 	"interleave/engine/sentences"
 )
 
-// firstTab returns the ID of the tab that the address is about.
-func (p Page) firstTab() string {
+// tab is a panel under the stage.
+type tab struct {
+	id, label string
+	body      templ.Component
+}
+
+func (p *Page) logTab() tab    { return tab{"log", "Server log", serverLog(p)} }
+func (p *Page) valuesTab() tab { return tab{"still", "All values", allValues(p)} }
+func (p *Page) rulesTab() tab  { return tab{"rules", "Rules", allRules(p)} }
+func (p *Page) eventsTab() tab { return tab{"effects", "Next events", possible(p)} }
+
+func stepsTab(parts ...templ.Component) tab { return tab{"steps", "Steps", templ.Join(parts...)} }
+
+// addWhyTab adds a tab if there is something to explain, or another version to try. Its label is the
+// same at every step of a run, so that the tabs behind it stay in place.
+func (p *Page) addWhyTab(hasWhyPage bool) {
+	label := "Other versions"
+	if p.firstViolationStep() >= 0 && p.a.Scenario.Origin.HasRules() {
+		label = "Why?"
+	}
+	if p.Verdict.Patch != nil || hasWhyPage || len(p.Versions) > 0 {
+		p.Tabs = append(p.Tabs, tab{"why", label, explained(p, hasWhyPage)})
+	}
+}
+
+func (p *Page) addQueryTab() {
+	if p.Query != nil {
+		p.Tabs = append(p.Tabs, tab{"asks", "Can this happen?", query(p.Query)})
+	}
+}
+
+func (p *Page) hasTab(id string) bool {
+	return slices.ContainsFunc(p.Tabs, func(t tab) bool { return t.id == id })
+}
+
+// addressedTab returns the ID of the tab that the address is about, or else the page's default.
+func (p *Page) addressedTab() string {
 	switch {
 	case p.a.Look.Diagram:
 		return "steps"
@@ -13,30 +53,15 @@ func (p Page) firstTab() string {
 		return "asks"
 	case p.a.Look.Key != "" || p.a.Look.Run == "diff":
 		return "still"
-	case p.a.Scenario.FromFile():
-		return "steps"
 	}
-	return "log"
+	return cmp.Or(p.OpenTab, p.Tabs[0].id)
 }
 
-// hasWhy reports whether there is something to explain, or another version to try.
-func (p Page) hasWhy() bool {
-	return p.Challenge == nil && (p.Verdict.Patch != nil || p.explains() || len(p.Versions) > 0)
-}
-
-// whyLabel is the same at every step of a run, so that the tabs behind it stay in place.
-func (p Page) whyLabel() string {
-	if p.firstViolationStep() >= 0 && p.a.Scenario.Origin.HasRules() {
-		return "Why?"
-	}
-	return "Other versions"
-}
-
-// rulesHeading says how many rules are broken in one of the page's runs.
-func (p Page) rulesHeading(u *Run) string {
+// rulesHeading says how many rules are broken.
+func (u *Run) rulesHeading() string {
 	count := sentences.Rules(len(u.analysis.Violations(u.a.Step)), len(u.trace.Steps[u.a.Step].Verdicts))
-	if p.other == nil {
+	if u.caption == "" {
 		return count
 	}
-	return sentences.Capitalize(u.versionWords()) + ": " + sentences.Uncapitalize(count)
+	return sentences.Capitalize(u.caption) + ": " + sentences.Uncapitalize(count)
 }

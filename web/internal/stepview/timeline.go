@@ -129,17 +129,9 @@ const maxLanes = 5
 
 func (u *Run) band() *stage.Band { return u.outline().band }
 
-// bandLabel names the band of one of the page's runs.
-func (p Page) bandLabel(u *Run) string {
-	if p.other != nil {
-		return u.versionWords()
-	}
-	return u.band().Label()
-}
-
 // timelineLanes returns the components that have a line of dots. One empty key stands for all.
-func (p Page) timelineLanes() []string {
-	if lanes := p.lanes(); len(lanes) > 0 && len(lanes)+len(p.Runs()) <= maxLanes {
+func (p *Page) timelineLanes() []string {
+	if lanes := p.lanes(); len(lanes) > 0 && len(lanes)+len(p.Runs) <= maxLanes {
 		return lanes
 	}
 	return []string{""}

@@ -100,9 +100,9 @@ func applyVariableMove(a address.Address, verb, value, filter string) (to addres
 	return a.Looking(look), true
 }
 
-// applyChoices reduces the stage of an opened file to what the reader has chosen, and adds the
-// controls of its variables. The list of changes stands beside the stage, so it is taken out.
-func (p Page) applyChoices(u *Run, drawn *stage.Stage, o *stage.Options) {
+// siftVariables reduces the stage of an opened file to what the reader has chosen. It returns the
+// controls of each variable.
+func (u *Run) siftVariables(drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
 	byName := map[string]variable{}
 	for _, v := range u.variables() {
 		byName[v.Name] = v
@@ -112,11 +112,7 @@ func (p Page) applyChoices(u *Run, drawn *stage.Stage, o *stage.Options) {
 		node := &drawn.Scene.Nodes[i]
 		node.Places = siftPlaces(node.Places, u.a.Look, func(name string) bool { return byName[name].isPinned })
 	}
-	if p.other == nil {
-		o.OmitsEdits = true
-		o.Tools = func(place scene.Place) templ.Component { return variableTools(byName[place.Tree.Key], "-1") }
-		o.Since = u.sinceLink
-	}
+	return func(place scene.Place) templ.Component { return variableTools(byName[place.Tree.Key], "-1") }
 }
 
 // siftPlaces returns the pinned places, followed by what the filters leave of the others.

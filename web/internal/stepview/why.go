@@ -8,6 +8,7 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/explore"
 	"interleave/engine/sentences"
+	"interleave/engine/whatif"
 	"interleave/web/internal/page"
 )
 
@@ -88,7 +89,7 @@ func (u *Run) Why(property string) Why {
 		t := engine.Replay(u.m, c.events)
 		c.missed = len(missed(t))
 		if u.isLiveness(property) {
-			t = newContinuation(t).trace.Ended() // only then it is known whether it happens
+			t = whatif.Continue(t).Trace.Ended() // only then it is known whether it happens
 		}
 		c.breaks = breaksAt(t, t.Len(), property)
 		w.omissions = append(w.omissions, c)

@@ -19,7 +19,7 @@ const patchedLabel = "patched"
 // versionLabel names the code that a component runs. It is empty for the shipped code.
 func versionLabel(setup engine.Setup, component string) string {
 	s := setup.Scenario()
-	shipped, ok := s.Named("shipped")
+	shipped, ok := s.Shipped()
 	if !ok {
 		shipped = s.Default()
 	}

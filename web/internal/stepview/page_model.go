@@ -1,0 +1,57 @@
+package stepview
+
+import (
+	"github.com/a-h/templ"
+
+	"interleave/engine/stage"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+)
+
+// buildModel fills the page of one run of a model.
+func (p *Page) buildModel() {
+	u := p.Run
+	p.frameModel()
+	p.Presents, p.Searches = true, true
+	p.Headline, p.SkipReason = u.headline(), u.skipReason()
+	p.setVerdict(u.ruleVerdict())
+	p.Versions = u.versions()
+	label, link := u.mainButton()
+	p.addButton("main-button", label, link)
+	label, link = u.patchAllButton()
+	p.addButton("patch-all", label, link)
+	p.offerQuery()
+	p.listEvents()
+	p.Boards = u.boards(u.values(u.lastChanges()))
+
+	drawn, o := u.controlledStage(u.versionControls)
+	p.addEvents(u, &drawn, &o)
+	o.Attrs = u.askAttrs
+	p.Body = templ.Join(drawn.Render(o), stage.Legend(), tabs(p))
+	p.Tabs = []tab{p.logTab(), p.valuesTab(), p.rulesTab(), p.eventsTab(),
+		stepsTab(steps(p, stepsLook{canChoose: true}), u.branches(), u.did(), u.changedStep())}
+	p.addWhyTab(u.a.Step > 0 && u.a.Step <= MaxShortenEvents && u.IsBroken())
+	p.addQueryTab()
+}
+
+// frameModel fills what stands around one or two runs of a model.
+func (p *Page) frameModel() {
+	s := p.a.Scenario
+	here := map[page.Section]string{page.SectionStep: "#board"}
+	if p.places.HasWalk(s) {
+		here[page.SectionWalk] = p.walkthrough()
+	}
+	p.Heading, p.Report = s.Title, places.Report(p.places, p.setup, page.SectionStep, here)
+	p.Header, p.Menus, p.CanPlay = header(p), p.menus(s.Setups), true
+	p.Settings, p.Setups, p.Presets = s.Choosable(), s.Setups, len(s.Presets) > 0
+}
+
+// setVerdict sets the line under the headline, with the tone and the announcement that follow from it.
+func (p *Page) setVerdict(v Verdict) {
+	p.Verdict, p.Tone, p.Announcement = v, v.Tone, p.announceStep(v)
+}
+
+// lastChanges returns, by cell, the step that last changed it.
+func (u *Run) lastChanges() map[string]int {
+	return u.replays.LastChanges(u.setup, u.a.Schedule, u.a.Step)
+}

@@ -1,0 +1,90 @@
+package stepview
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+	"interleave/web/internal/results"
+)
+
+// rule is a property at the step shown, as the list of rules has it.
+type rule struct {
+	Tone       fix.Tone
+	Mark, Word string
+	Reason     string
+	When       string // "broken first at step 15"
+	Step       int    // to which that leads; -1: nowhere
+	Never      string // address of a run that never comes to it; empty: none is known
+}
+
+var outcomes = map[engine.Outcome]rule{
+	engine.Holds:      {Mark: "✓", Tone: fix.Good, Word: "holds"},
+	engine.Broken:     {Mark: "✕", Tone: fix.Bad, Word: "broken"},
+	engine.Reached:    {Mark: "✓", Tone: fix.Good, Word: "reached", When: "it has happened"},
+	engine.NotReached: {Mark: "·", Tone: fix.Neutral, Word: "not reached yet", When: "it has not happened yet"},
+	engine.Unknown:    {Mark: "?", Tone: fix.Neutral, Word: "unknown while stepping"},
+}
+
+// rule says how things stand with a property, the i-th of the setup.
+func (u *Run) rule(i int) rule {
+	v := u.trace.Steps[u.a.Step].Verdicts[i]
+	r := outcomes[v.Outcome]
+	r.Step = -1
+	if v.Kind == engine.KindReachable {
+		return r
+	}
+	r.Reason = v.Reason
+	if v.Unpromised && v.Outcome == engine.Broken {
+		r.Mark, r.Tone, r.Word, r.When = "○", fix.Neutral, "false, and nobody expects it to be true", "False here, and nobody expects it to be true."
+		return r
+	}
+	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
+		u.addLivenessResult(v.Property, &r)
+	}
+	switch n := u.firstBroken(i); {
+	case n < 0:
+	case n == u.a.Step:
+		r.When = "broken by this step"
+	case n < u.a.Step:
+		r.When, r.Step = fmt.Sprintf("◂ first broken at step %d", n), n
+	default:
+		r.When, r.Step = fmt.Sprintf("first broken at step %d ▸", n), n
+	}
+	return r
+}
+
+// firstBroken returns the first step at which rule i is broken, or -1.
+func (u *Run) firstBroken(i int) int {
+	if !u.a.Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
+		return u.firstViolationStep()
+	}
+	return slices.IndexFunc(u.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
+}
+
+// addLivenessResult adds what a search of this setup has found about a property that no single schedule
+// decides. Other schedules may meet it where one does not.
+func (u *Run) addLivenessResult(property string, r *rule) {
+	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
+	found, _ := u.searches.latest(u.setup)
+	switch a, _ := found.Answer(property); a.Verdict {
+	case engine.Holds:
+		*r = outcomes[engine.Holds]
+		r.Step, r.When = -1, withProvenance(found, found.Sentence(a))
+	case engine.Broken:
+		r.Reason = withProvenance(found, sentences.Capitalize(sentences.NotAlways))
+		r.Never = u.places.Href(address.Of(u.a.Scenario, u.setup, a.Schedule).At(0))
+	}
+}
+
+// withProvenance adds to a sentence where the result is from, unless the server has found it.
+func withProvenance(f results.Finding, sentence string) string {
+	if f.Earlier {
+		return sentence + " (" + page.Earlier + ")"
+	}
+	return sentence
+}

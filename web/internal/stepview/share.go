@@ -1,0 +1,96 @@
+package stepview
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/export"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+)
+
+// Share is how to come back to the state. link is its whole address.
+func (u *Run) Share(link string, short page.ShortForm) page.Share {
+	s := page.Share{Link: link, Digest: u.after.Digest(), Short: short, OfFile: u.a.Scenario.FromFile(), Save: u.places.Path("/s/" + u.a.Scenario.ID + "/export")}
+	if !s.OfFile {
+		s.Command = u.command()
+	}
+	for _, e := range export.Formats() {
+		if e.Name != "repro" || !s.OfFile { // a file names no code to test
+			s.Formats = append(s.Formats, page.Option{Value: e.Name, Label: e.TitleFor(u.a.Scenario)})
+		}
+	}
+	return s
+}
+
+// command prints the state in a terminal.
+func (u *Run) command() string {
+	words := []string{u.places.Executable, "step", u.a.Scenario.ID}
+	events := u.a.Schedule[:u.a.Step]
+	preset, _ := u.places.Preset(u.a.Scenario, u.a.Preset)
+	switch {
+	case u.a.Preset != "" && u.a.Step == u.trace.Len() && u.a.String() == preset.At(u.a.Step).String():
+		words, events = append(words, "-p", u.a.Preset), nil
+	case u.setup == u.a.Scenario.Default():
+	case u.setup.Name() != "":
+		words = append(words, "--setup", u.setup.Name())
+	default:
+		var set []string
+		for _, c := range u.setup.Against(u.a.Scenario.Default()) {
+			set = append(set, fmt.Sprintf("%s=%s", c.Key, c.Choice))
+		}
+		words = append(words, "--set", strings.Join(set, ","))
+	}
+	if len(events) > 0 {
+		words = append(words, u.a.Scenario.Codes(events))
+	}
+	return strings.Join(words, " ")
+}
+
+// notices are what the reader must know about the address and its schedule.
+func (u *Run) notices() []page.Notice {
+	var all []page.Notice
+	say := func(format string, args ...any) { all = append(all, page.Notice{Text: fmt.Sprintf(format, args...)}) }
+	s := u.a.Scenario
+	for _, n := range slices.Concat(s.Warnings, []string{u.a.Lost}, u.a.Notes) {
+		if n != "" {
+			say("%s", n)
+		}
+	}
+	if len(s.Traces) > 0 {
+		all = append(all, u.traceChoice())
+	}
+	revision, state := u.a.Stale(u.first())
+	if revision {
+		say("This link is from revision %d of the model. You see the same run in revision %d.", u.a.Revision, s.Revision)
+	}
+	if state {
+		say("This link was made for another state (%s). The same run now leads to this one (%s).", u.a.Digest, u.Digest())
+	}
+	if u.a.Unknown != nil {
+		const most = 20
+		say("The run stops after step %d. %s does not know the next event. Left out:", u.trace.Len(), s.Issue)
+		for _, name := range cut(u.a.Unknown, most) {
+			all[len(all)-1].Items = append(all[len(all)-1].Items, engine.Quote(name))
+		}
+	}
+	if s.Fleeting {
+		say("%s", sentences.Fleeting)
+	}
+	return all
+}
+
+// traceChoice links to the traces of the file. Of very many it has those around this one.
+func (u *Run) traceChoice() page.Notice {
+	const around = 50
+	s := u.a.Scenario
+	current := slices.IndexFunc(s.Traces, func(t engine.FileTrace) bool { return t.ID == s.ID })
+	choice := page.Notice{Text: "Choose another trace"}
+	for i := max(0, current-around); i < min(len(s.Traces), current+around); i++ {
+		t := s.Traces[i]
+		choice.Links = append(choice.Links, page.NavLink{Label: fmt.Sprintf("Trace %d: %s", i+1, t.Title), Href: u.places.Path("/s/" + t.ID)})
+	}
+	return choice
+}

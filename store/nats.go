@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"net/url"
 	"strings"
 	"time"
 
@@ -60,6 +61,9 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 
 // unanswered is why nobody can be asked at an address.
 func unanswered(address natsAddress, err error) error {
+	if _, ok := errors.AsType[*url.Error](err); ok { // it is a net.Error too, and quotes the secret
+		return errAddress
+	}
 	var silent net.Error
 	if errors.Is(err, nats.ErrNoServers) || errors.As(err, &silent) {
 		return fmt.Errorf("no NATS server answers at %s: start it, or give another address", address)

@@ -10,7 +10,7 @@ import (
 )
 
 // errAddress does not repeat the address: in a malformed one nobody knows what is a secret.
-var errAddress = errors.New("the address of the store must be like nats://127.0.0.1:4222, with any of , / ? # in a password or token percent-encoded")
+var errAddress = errors.New("the address of the store cannot be parsed: it must be like nats://127.0.0.1:4222, with any of , / ? # % in a password or token percent-encoded")
 
 // natsAddress is the parsed address of a shared store.
 type natsAddress struct {
@@ -55,8 +55,11 @@ func parseAddress(address string) (natsAddress, error) {
 	return a, nil
 }
 
-// urls returns the servers with their credentials, for the client of NATS.
-func (a natsAddress) urls() string { return a.join((*url.URL).String) }
+// urls returns the servers with their credentials, for the client of NATS. That splits the text at
+// each comma, which package url does not escape.
+func (a natsAddress) urls() string {
+	return a.join(func(u *url.URL) string { return strings.ReplaceAll(u.String(), ",", "%2C") })
+}
 
 // String returns the servers without passwords and tokens.
 func (a natsAddress) String() string { return a.join(redacted) }

@@ -177,8 +177,8 @@ func TestConnectFails(t *testing.T) {
 	at := storetest.Refusing(t)
 	for _, c := range []struct{ address, want string }{
 		{"nats://me:secret@" + at, "no NATS server answers at nats://me:xxxxx@" + at + ": start it, or give another address"},
-		{"me:secret@" + at, "the address of the store must be like nats://127.0.0.1:4222"},
-		{"nats://" + at + ",http://" + at, "the address of the store must be like nats://127.0.0.1:4222"},
+		{"me:secret@" + at, "the address of the store cannot be parsed: it must be like nats://127.0.0.1:4222"},
+		{"nats://" + at + ",http://" + at, "the address of the store cannot be parsed: it must be like nats://127.0.0.1:4222"},
 		{"nats://" + at + "?replicas=9", "replicas=9: take a number from 1 to 5"},
 		{"nats://" + at + "?size=9", `the address of the store has no option "size": there are bucket and replicas`},
 	} {

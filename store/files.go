@@ -90,10 +90,14 @@ func (s *Store) Files(id string) ([]File, error) { return s.FilesContext(context
 
 // FilesContext returns the files that are stored under a hash, or ErrNotFound.
 func (s *Store) FilesContext(ctx context.Context, id string) ([]File, error) {
+	return readFiles(ctx, s.files, id)
+}
+
+func readFiles(ctx context.Context, from shelf, id string) ([]File, error) {
 	if !fileID.MatchString(id) {
 		return nil, ErrMalformed
 	}
-	packed, err := s.files.load(ctx, id)
+	packed, err := from.load(ctx, id)
 	if err != nil {
 		return nil, err
 	}

@@ -142,6 +142,11 @@ func (f *folder) removeUnfinished() {
 // the store is open.
 func ListFiles(dir string) ([]Kept, error) { return listed(filesFolder(dir)) }
 
+// ReadFiles is like [Store.FilesContext] for a folder's store. It may run while the store is open.
+func ReadFiles(ctx context.Context, dir, id string) ([]File, error) {
+	return readFiles(ctx, filesFolder(dir), id)
+}
+
 // RemoveFiles is like [Store.RemoveFiles] for a folder's store. It may run while the store is open.
 func RemoveFiles(dir, id string) error {
 	return removeFiles(filesFolder(dir), id, func() ([]string, error) {

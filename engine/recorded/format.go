@@ -47,7 +47,7 @@ func ReadContext(ctx context.Context, content []byte) (*Trace, error) {
 	if err != nil {
 		return nil, err
 	}
-	return traces[0].expand()
+	return traces[0].expand(ctx)
 }
 
 // read returns the traces of a document in a format, which may be nil.
@@ -69,11 +69,11 @@ func (d document) read(ctx context.Context, f *format) ([]*Trace, error) {
 	var leftOut tally
 	for i, t := range traces {
 		if t.journal == nil { // a log shares the values of its states
-			if err := askToFill(ctx, t.missingValues()); err != nil {
+			if err := askToFill(ctx, t.missingValues(ctx)); err != nil {
 				return nil, err
 			}
 		}
-		if t, err = t.whole(); err == nil {
+		if t, err = t.whole(ctx); err == nil {
 			kept = append(kept, t)
 		} else if i == 0 {
 			return nil, err
@@ -100,12 +100,12 @@ func Known(content []byte) bool {
 }
 
 // whole is the trace with the same variables in each state.
-func (t *Trace) whole() (*Trace, error) {
+func (t *Trace) whole(ctx context.Context) (*Trace, error) {
 	if len(t.States) == 0 {
 		return nil, fmt.Errorf("this file of %s has no states: let the checker print the whole trace", t.Tool)
 	}
 	if t.journal != nil {
-		return t.finishLog()
+		return t.finishLog(ctx)
 	}
 	at := map[string]int{}
 	var names []string
@@ -117,7 +117,7 @@ func (t *Trace) whole() (*Trace, error) {
 			}
 		}
 	}
-	if err := checkSize(len(t.States), len(names)); err != nil {
+	if err := checkSize(ctx, len(t.States), len(names)); err != nil {
 		return nil, err
 	}
 	if len(names) == 0 {

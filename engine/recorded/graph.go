@@ -134,7 +134,7 @@ func (a *atlas) look() error {
 			args = nil
 		}
 	}
-	t, err := t.whole()
+	t, err := t.whole(context.Background()) // a sample is within all limits
 	if err != nil {
 		return err
 	}

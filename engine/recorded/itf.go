@@ -129,7 +129,7 @@ func (t *Trace) addRecordedStates(records, params []value.Value) {
 		s := t.recordedState(n, record, names)
 		if n == 0 {
 			constants = slices.DeleteFunc(slices.Clone(s.Vars), func(v Var) bool { return !isParam[v.Name] })
-		} else if checkSize(n, len(constants)) == nil && !slices.ContainsFunc(s.Vars, func(v Var) bool { return isParam[v.Name] }) {
+		} else if len(constants) <= maxVariables && n*len(constants) <= maxTraceValues && !slices.ContainsFunc(s.Vars, func(v Var) bool { return isParam[v.Name] }) {
 			s.Vars = append(s.Vars, constants...)
 		}
 		t.States = append(t.States, s)

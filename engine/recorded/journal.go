@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"context"
 	"fmt"
 	"sort"
 
@@ -113,12 +114,12 @@ func (j *journal) changes(state int) []change {
 }
 
 // finishLog checks the size of a log that has been read, and fills in its first state.
-func (t *Trace) finishLog() (*Trace, error) {
+func (t *Trace) finishLog(ctx context.Context) (*Trace, error) {
 	j := t.journal
-	if err := checkSize(1, len(j.fields)); err != nil {
+	if err := checkSize(ctx, 1, len(j.fields)); err != nil {
 		return nil, err
 	}
-	if len(j.fields)*len(j.processes) > maxLogCells {
+	if len(j.fields)*len(j.processes) > maxLogCells && !isLenient(ctx) {
 		return nil, fmt.Errorf("this log has %d fields for each of %d processes, and at most %d values can be shown at once: leave out fields, or choose another field with --process",
 			len(j.fields), len(j.processes), maxLogCells)
 	}
@@ -128,12 +129,12 @@ func (t *Trace) finishLog() (*Trace, error) {
 }
 
 // expand gives every state of a log its variables, as callers outside this package expect.
-func (t *Trace) expand() (*Trace, error) {
+func (t *Trace) expand(ctx context.Context) (*Trace, error) {
 	j := t.journal
 	if j == nil {
 		return t, nil
 	}
-	if err := checkSize(len(t.States), len(j.fields)); err != nil {
+	if err := checkSize(ctx, len(t.States), len(j.fields)); err != nil {
 		return nil, err
 	}
 	for i := 1; i < len(t.States); i++ {

@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"context"
 	"fmt"
 	"math"
 )
@@ -18,8 +19,10 @@ const (
 )
 
 // checkSize returns an error if a trace is too large to have every variable in every state.
-func checkSize(states, variables int) error {
+func checkSize(ctx context.Context, states, variables int) error {
 	switch {
+	case isLenient(ctx):
+		return nil
 	case variables > maxVariables:
 		return fmt.Errorf("this file has %d variables or fields, and at most %d can be shown: leave some out", variables, maxVariables)
 	case states*variables > maxTraceValues:

@@ -40,7 +40,7 @@ func readLog(ctx context.Context, text string, fields Fields) (*Trace, error) {
 	for _, l := range lines {
 		r.processes(l)
 	}
-	if len(r.names) > maxLogProcesses {
+	if len(r.names) > maxLogProcesses && !isLenient(ctx) {
 		return nil, tooManyProcesses(fields.Process, len(r.names))
 	}
 	r.trace.journal, r.trace.States = newJournal(r.names), []State{{}}

@@ -120,7 +120,7 @@ func askToFill(ctx context.Context, values int) error {
 
 // missingValues counts the variables that the states lack of all that any state has. It is 0 for
 // a trace that checkSize refuses anyway.
-func (t *Trace) missingValues() int {
+func (t *Trace) missingValues(ctx context.Context) int {
 	names, given := map[string]bool{}, 0
 	for _, s := range t.States {
 		given += len(s.Vars)
@@ -128,7 +128,7 @@ func (t *Trace) missingValues() int {
 			names[v.Name] = true
 		}
 	}
-	if checkSize(len(t.States), len(names)) != nil {
+	if checkSize(ctx, len(t.States), len(names)) != nil {
 		return 0
 	}
 	return len(t.States)*len(names) - given

@@ -137,6 +137,9 @@ func (c *collection) add(ctx context.Context, f File) error {
 // names the violation counts.
 func (c *collection) addTraces(ctx context.Context, f File, d document, kind *format) error {
 	traces, err := d.read(ctx, kind)
+	if err != nil && isLenient(ctx) {
+		traces, err = d.readAsAny(ctx, c.fields, err)
+	}
 	switch {
 	case err != nil:
 		return c.nameError(f, err)

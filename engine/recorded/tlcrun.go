@@ -170,10 +170,10 @@ func (r *tlcReader) finish(ctx context.Context) ([]*Trace, error) {
 	var unread tally
 	for i, run := range r.runs {
 		if run.err == nil {
-			if err := askToFill(ctx, run.missingValues()); err != nil {
+			if err := askToFill(ctx, run.missingValues(ctx)); err != nil {
 				return nil, err
 			}
-			run.err = run.finish(r.messages.opened)
+			run.err = run.finish(ctx, r.messages.opened)
 		}
 		switch {
 		case run.err == nil:
@@ -204,9 +204,9 @@ func (r *tlcReader) finish(ctx context.Context) ([]*Trace, error) {
 
 // finish checks the run for signs of missing parts, and gives each state all variables. opened
 // says that the output has TLC's opening lines, and so should have its closing lines.
-func (run *tlcRun) finish(opened bool) error {
+func (run *tlcRun) finish(ctx context.Context, opened bool) error {
 	states, variables := run.States, len(run.printed)
-	if err := checkSize(len(states), variables); err != nil {
+	if err := checkSize(ctx, len(states), variables); err != nil {
 		return err
 	}
 	isPartial := func(s State) bool { return len(s.Vars) < variables }

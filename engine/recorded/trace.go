@@ -1,5 +1,9 @@
 // Package recorded opens what other tools have written: traces of TLC, Apalache and Quint, state
 // graphs of TLC, and logs of programs. A reader never drops a part of a file without a warning.
+//
+// The package has three parts. Readers turn the text of each format into a [Trace], and use neither
+// package engine nor scene. The cast guesses processes and messages, and the drawing lays them out.
+// Machines make a trace or a graph steppable.
 package recorded
 
 import (

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -34,6 +35,8 @@ type storeReport struct {
 	File   string `json:"file,omitzero" says:"of the backup; absent otherwise"`
 	store.Report
 	MissingFiles []string `json:"missingFiles,omitzero" says:"hashes of files that short links lead to and that the store lacks; absent if there are none"`
+
+	UnreadableFiles []unreadableFile `json:"unreadableFiles,omitzero" says:"the files that damagedFiles counts; absent if there are none"`
 }
 
 func (p *program) storeCheckCommand() *cobra.Command {
@@ -44,7 +47,7 @@ func (p *program) storeCheckCommand() *cobra.Command {
 		Args:  noArguments("name the folder with --data"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if at.shared == "" && (at.data != "" || at.sharedURL() == "") {
-				return p.reportFolder(at.data, "", store.Check)
+				return p.reportFolder(cmd.Context(), at.data, "", store.Check)
 			}
 			log := newLogger(cmd, slog.LevelInfo)
 			shared, err := at.open(log)
@@ -57,6 +60,13 @@ func (p *program) storeCheckCommand() *cobra.Command {
 				return err
 			}
 			if r.MissingFiles, err = shared.MissingFiles(); err != nil {
+				return err
+			}
+			all, err := shared.KeptFiles()
+			if err != nil {
+				return err
+			}
+			if err := r.addUnreadable(cmd.Context(), all, shared.FilesContext); err != nil {
 				return err
 			}
 			return p.printStoreReport(r)
@@ -73,11 +83,11 @@ func (p *program) storeBackupCommand() *cobra.Command {
 		Short:             "Copy links, classes and files to a new file, which can replace FOLDER/interleave.db",
 		Args:              oneArgument("store backup needs one FILE, which is not there yet"),
 		ValidArgsFunction: completeFiles,
-		RunE: func(_ *cobra.Command, args []string) error {
+		RunE: func(cmd *cobra.Command, args []string) error {
 			if at.data == "" && at.sharedURL() != "" {
 				return errors.New("VIZ_STORE names a store in NATS, and this command copies only folders: use `nats account backup`, or name a folder with --data")
 			}
-			return p.reportFolder(at.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
+			return p.reportFolder(cmd.Context(), at.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
 		},
 	}
 	addDataFlag(cmd, &at.data)
@@ -85,7 +95,7 @@ func (p *program) storeBackupCommand() *cobra.Command {
 }
 
 // reportFolder prints what read finds in the store of a folder.
-func (p *program) reportFolder(data, backup string, read func(dir string) (store.Report, error)) (err error) {
+func (p *program) reportFolder(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
 	r := storeReport{File: backup}
 	if r.Folder, err = dataDir(data); err != nil {
 		return err
@@ -94,6 +104,14 @@ func (p *program) reportFolder(data, backup string, read func(dir string) (store
 		return err
 	}
 	if r.MissingFiles, err = store.MissingFiles(r.Folder); err != nil {
+		return err
+	}
+	all, err := store.ListFiles(r.Folder)
+	if err != nil {
+		return err
+	}
+	load := func(ctx context.Context, id string) ([]store.File, error) { return store.ReadFiles(ctx, r.Folder, id) }
+	if err := r.addUnreadable(ctx, all, load); err != nil {
 		return err
 	}
 	return p.printStoreReport(r)
@@ -132,8 +150,11 @@ func (r storeReport) text() string {
 	if r.DamagedFiles > 0 {
 		out.writeLine(fmt.Sprintf("Opened files that cannot be read any more: %d. Take them from a backup, or open them again.", r.DamagedFiles))
 	}
+	for _, f := range r.UnreadableFiles {
+		out.writeEscaped("  ", f.String())
+	}
 	if r.DamagedFiles > 0 && r.File != "" {
-		out.writeLine("The backup does not have them.")
+		out.writeLine("The backup cannot restore them.")
 	}
 	if len(r.MissingFiles) > 0 {
 		out.writeLine("Short links lead to files that the store lacks: ", strings.Join(r.MissingFiles, ", "), ".")

@@ -90,8 +90,8 @@ func (c *Catalog) Candidates(link string) []*engine.Scenario {
 }
 
 // Hold keeps the upload that a link names in memory until release is called, and reads it from the
-// store if necessary. It is no error if the link names none, or one that the server lacks or
-// cannot read: Candidates then leaves it out.
+// store if necessary. It is no error if the link names none, or one that the server lacks:
+// Candidates then leaves it out. For one that cannot be read, it returns an UnreadableError.
 func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err error) {
 	id := fileID.FindString(link)
 	for id != "" {
@@ -167,6 +167,7 @@ func (c *Catalog) load(ctx context.Context, id string) (release func(), err erro
 		return nil, cmp.Or(ctx.Err(), err)
 	case err != nil && !errors.Is(err, store.ErrNotFound):
 		c.config.Log.Error("a kept file cannot be opened", "id", id, "err", err)
+		return nil, &UnreadableError{err}
 	}
 	return func() {}, nil
 }

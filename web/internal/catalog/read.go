@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
+	"interleave/engine"
 	"interleave/engine/recorded"
 	"interleave/engine/sentences"
 	"interleave/store"
@@ -18,11 +20,23 @@ func (e *TooLargeError) Error() string {
 		sentences.Number(int(e.Needs>>20)+1), sentences.Number(int(e.Budget>>20)))
 }
 
+// UnreadableError is the error about a file that the store has, and that cannot be opened.
+type UnreadableError struct{ Reason error }
+
+func (e *UnreadableError) Error() string { return e.Reason.Error() }
+
 // request is a set of files to read.
 type request struct {
 	fetch     func() ([]recorded.File, error)
 	id        string // of files from the store; empty: they are new, and are saved
 	mayExceed bool   // neither MaxWork nor the budget refuses the files: they may take all of it
+}
+
+func (r request) open(ctx context.Context, files []recorded.File) (*engine.Scenario, error) {
+	if r.id == "" {
+		return recorded.OpenContext(ctx, nil, files)
+	}
+	return recorded.OpenStored(ctx, strings.TrimPrefix(r.id, recorded.Prefix), files)
 }
 
 // read reads files within the budget. The caller must release the entry.
@@ -40,20 +54,20 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	}
 	ctx, refuse := context.WithCancelCause(ctx) // a reader may go on after an error in a part of a file
 	defer refuse(nil)
-	sc, err := recorded.OpenContext(recorded.WithMemoryCheck(ctx, func(more recorded.Memory) error {
+	sc, err := r.open(recorded.WithMemoryCheck(ctx, func(more recorded.Memory) error {
 		err := c.extend(r, &needs, more)
 		if err != nil {
 			refuse(err)
 		}
 		return err
-	}), nil, files)
+	}), files)
 	if err == nil && r.id == "" && c.config.Store != nil {
 		err = c.config.Store.SaveFilesContext(ctx, recorded.Hash(files), convertFiles[store.File](files))
 	}
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}
-	e := &entry{id: cmp.Or(r.id, sc.ID), scenario: sc, bytes: needs.Kept}
+	e := &entry{id: sc.ID, scenario: sc, bytes: needs.Kept}
 	c.uploads.put(e, needs.Reading)
 	needs.Reading = 0
 	return e, nil

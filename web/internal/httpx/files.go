@@ -3,6 +3,7 @@ package httpx
 import (
 	"context"
 	"errors"
+	"io/fs"
 	"net/http"
 	"strings"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/store"
 	"interleave/web/internal/catalog"
+	"interleave/web/internal/page"
 )
 
 // retryFilesAfter is when a client should ask again for a file that cannot be read now.
@@ -32,10 +34,26 @@ func (e *Env) HoldUpload(r *http.Request, link string) (release func(), err erro
 	if catalog.NamesUpload(link) && e.HidesFiles(r) {
 		return nil, NewError(http.StatusForbidden, "This file is private", LocalFilesRefusal)
 	}
-	if release, err = e.Catalog.Hold(r.Context(), link); err != nil {
+	release, err = e.Catalog.Hold(r.Context(), link)
+	if unreadable, ok := errors.AsType[*catalog.UnreadableError](err); ok {
+		return nil, e.unreadableFile(unreadable.Reason)
+	}
+	if err != nil {
 		return nil, FileError(err)
 	}
 	return release, nil
+}
+
+// unreadableFile returns the page for a link whose stored file cannot be opened.
+func (e *Env) unreadableFile(reason error) *Error {
+	if path, ok := errors.AsType[*fs.PathError](reason); ok {
+		reason = path.Err // visitors do not learn the server's folders
+	}
+	problem := NewError(http.StatusInternalServerError, "The stored file cannot be read", "The link is right. "+sentences.Sentence(reason.Error()))
+	if e.TakesFiles {
+		problem.ways = []page.NavLink{{Label: "Open the file again", Href: e.Path("/import")}}
+	}
+	return problem
 }
 
 // HoldRouteUpload holds the upload that the path of a request names while the request is served.

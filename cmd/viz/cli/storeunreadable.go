@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/recorded"
+	"interleave/store"
+)
+
+// unreadableFile is an upload that a store has, and whose links do not open.
+type unreadableFile struct {
+	ID     string   `json:"id" says:"the hash in its links"`
+	Names  []string `json:"names,omitzero" says:"of the files that were opened together; absent if they are lost too"`
+	Reason string   `json:"reason" says:"why it cannot be opened"`
+}
+
+// addUnreadable opens each stored file as a server would, and lists those that fail. The store has
+// counted only those whose archive is damaged.
+func (r *storeReport) addUnreadable(ctx context.Context, all []store.Kept, load func(context.Context, string) ([]store.File, error)) error {
+	for _, k := range all {
+		files, err := load(ctx, k.ID)
+		if err == nil {
+			if err = openStored(ctx, k.ID, files); err != nil {
+				r.Files, r.DamagedFiles = r.Files-1, r.DamagedFiles+1
+			}
+		}
+		switch {
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case errors.Is(err, store.ErrAway):
+			return err
+		case err != nil && !errors.Is(err, store.ErrNotFound): // it may have been removed meanwhile
+			r.UnreadableFiles = append(r.UnreadableFiles, unreadableFile{k.ID, k.Names, err.Error()})
+		}
+	}
+	return nil
+}
+
+func openStored(ctx context.Context, hash string, stored []store.File) (err error) {
+	files := make([]recorded.File, len(stored))
+	for i, f := range stored {
+		files[i] = recorded.File(f)
+	}
+	if f := engine.Contain(func() { _, err = recorded.OpenStored(ctx, hash, files) }); f != nil {
+		return f
+	}
+	return err
+}
+
+func (f unreadableFile) String() string {
+	if len(f.Names) == 0 {
+		return f.ID + ": " + f.Reason
+	}
+	return fmt.Sprintf("%s (%s): %s", f.ID, strings.Join(f.Names, ", "), f.Reason)
+}

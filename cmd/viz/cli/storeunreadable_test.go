@@ -1,0 +1,61 @@
+package cli
+
+import (
+	"encoding/json"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"interleave/engine/recorded"
+	"interleave/store"
+	"interleave/web"
+)
+
+// TestUnreadableStoredFile checks that the page and viz store check give the same reason.
+func TestUnreadableStoredFile(t *testing.T) {
+	const trace, other = `{"vars": ["x"], "states": [{"x": 0}]}`, "0123456789abcdef0123"
+	for reason, c := range map[string]struct {
+		content, hash string
+		isCut         bool
+	}{
+		"no trace of TLC": {content: "plain words"},
+		"another link":    {content: trace, hash: other},
+		"is damaged":      {content: trace, isCut: true},
+	} {
+		dir, log := t.TempDir(), slog.New(slog.DiscardHandler)
+		db, err := store.Open(dir, log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer db.Close()
+		file := recorded.File{Name: "run.json", Content: []byte(c.content)}
+		if c.hash == "" {
+			c.hash = recorded.Hash([]recorded.File{file})
+		}
+		if err = db.SaveFiles(c.hash, []store.File{store.File(file)}); err == nil && c.isCut {
+			err = os.Truncate(filepath.Join(dir, "files", c.hash+".zip"), 50)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var r storeReport
+		err = json.Unmarshal([]byte(mustRun(t, exitBroken, "store", "check", "--json", "--data", dir)), &r)
+		if all := r.UnreadableFiles; err != nil || r.Files != 0 || r.DamagedFiles != 1 || len(all) != 1 || all[0].ID != c.hash || !strings.Contains(all[0].Reason, reason) {
+			t.Errorf("%s: the report is %+v, %v", reason, r, err)
+		}
+		if text := mustRun(t, exitBroken, "store", "backup", filepath.Join(t.TempDir(), "copy"), "--data", dir); !strings.Contains(text, c.hash) {
+			t.Errorf("%s: the backup does not name the file:\n%s", reason, text)
+		}
+		site, w := web.New(web.Config{Log: log, Store: db}), httptest.NewRecorder()
+		defer site.Shutdown(t.Context())
+		site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/s/file-"+c.hash, nil))
+		if w.Code != http.StatusInternalServerError || !strings.Contains(w.Body.String(), reason) {
+			t.Errorf("%s: the page answers %d: %s", reason, w.Code, w.Body)
+		}
+	}
+}

@@ -1,0 +1,41 @@
+package recorded_test
+
+import (
+	"fmt"
+	"os"
+	"testing"
+
+	"interleave/engine/recorded"
+)
+
+func TestStoredFileOpensThoughRefused(t *testing.T) {
+	cases := map[string][]recorded.File{
+		"many variables": {{Content: []byte(`{"vars": [], "states": [{` + repeat(10_001, ",", func(i int) string { return fmt.Sprintf(`"v%d": 0`, i) }) + `}]}`)}},
+		"many processes": {
+			recorded.Fields{Process: "node"}.File(),
+			{Content: []byte(repeat(1001, "\n", func(i int) string { return fmt.Sprintf(`{"node": "n%d", "event": "get"}`, i) }))},
+		},
+	}
+	for _, name := range []string{"shiviz.log", "fizzbee.txt"} {
+		content, err := os.ReadFile("testdata/forms/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cases[name] = []recorded.File{{Name: name, Content: content}}
+	}
+	for name, files := range cases {
+		if _, err := recorded.Open(files); err == nil {
+			t.Errorf("%s opens as a new file", name)
+		}
+		if _, err := recorded.OpenStored(t.Context(), recorded.Hash(files), files); err != nil {
+			t.Errorf("%s does not open from a store: %v", name, err)
+		}
+	}
+}
+
+func TestStoredFileMustHaveItsHash(t *testing.T) {
+	files := []recorded.File{{Content: []byte(`{"vars": ["x"], "states": [{"x": 0}]}`)}}
+	if _, err := recorded.OpenStored(t.Context(), "0123456789abcdef0123", files); err == nil {
+		t.Error("a file opens under the hash of another")
+	}
+}

@@ -49,7 +49,9 @@ func Draw(s *stepview.Page) ([]byte, error) {
 	p.fillRect(0, 0, Width, Height, paper)
 	p.fillRect(0, 0, Width, 76, white)
 	x := margin + p.drawText(margin, 50, Width, bold, 30, ink, s.Setup().Scenario().Issue) + 14
-	p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading)
+	if s.Heading != s.Setup().Scenario().Issue {
+		p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading)
+	}
 	y := p.drawVerdict(76, s.Verdict)
 	p.drawScene(y+16, s.Setup().Scenario(), s.Stage().Scene)
 	var b bytes.Buffer

@@ -45,6 +45,10 @@ func (p *pen) drawScene(top int, s *engine.Scenario, drawing scene.Scene) {
 		name := p.drawText(x, top+36, width, bold, 26, ink, cmp.Or(node.Title, s.TitleOf(node.Key)))
 		p.drawText(x+name+12, top+36, width-name-12, regular, 18, dim, cmp.Or(string(node.Condition), node.Role))
 		y := top + headHeight
+		if len(node.Places) > 0 && node.Places[0].Tree != nil {
+			p.drawVariables(x, y, width, bottom-gap, node.Places)
+			continue
+		}
 		for _, place := range node.Places {
 			height := titleHeight + itemHeight + len(place.Marks)*markHeight + gap
 			if (place.Essential || place.HasFlag(scene.Harm) || place.HasFlag(scene.Cause)) && y+height <= bottom {

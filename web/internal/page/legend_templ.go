@@ -9,6 +9,8 @@ package page
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
+import "interleave/engine/stage"
+
 // marks are the signs of the stage and the band. No mark is its colour alone.
 func marks() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -27,7 +29,15 @@ func marks() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<dl class=\"marks\"><dt><span class=\"thing on-disk\">on disk</span></dt><dd>it survives a crash: flushed, or written</dd><dt><span class=\"thing in-memory\">in memory</span></dt><dd>applied or cached, and not on disk yet</dd><dt><span class=\"thing absent\">not there</span></dt><dd>this place does not have it</dd><dt><span class=\"thing deleted\"><b>deleted</b></span></dt><dd>deleted, purged or dropped</dd><dt><span class=\"thing held\">waiting</span></dt><dd>it waits, or is blocked</dd><dt><span class=\"thing damaged\">damaged</span></dt><dd>there, but corrupt</dd><dt><span class=\"thing changed\">changed</span></dt><dd>this step changed it</dd><dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"thing harm\">harm</span></dt><dd>it shows the broken rule</dd><dt><span class=\"thing cause\">cause</span></dt><dd>it has led to the harm</dd><dt><span class=\"thing apart\">value</span></dt><dd>the other of two runs has another value</dd><dt><b class=\"o\">─</b> <b class=\"w\">╍</b> <b class=\"x\">█</b></dt><dd>in the band under the timeline: the replicas agree, they differ, a rule is broken</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<dl class=\"marks\">")
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
+		templ_7745c5c3_Err = stage.LegendTerms().Render(ctx, templ_7745c5c3_Buffer)
+		if templ_7745c5c3_Err != nil {
+			return templ_7745c5c3_Err
+		}
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"thing apart\">value</span></dt><dd>the other of two runs has another value</dd><dt><b class=\"o\">─</b> <b class=\"w\">╍</b> <b class=\"x\">█</b></dt><dd>in the band under the timeline: the replicas agree, they differ, a rule is broken</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -52,7 +62,7 @@ func signs() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dl class=\"marks\"><dt><b class=\"x\">✕</b></dt><dd>a rule is broken here; on an event: it would break one</dd><dt><b class=\"w\">≠</b></dt><dd>no rule is broken here, but the replicas differ</dd><dt><b class=\"w\">▲</b></dt><dd>a violation lies ahead</dd><dt><b class=\"o\">✓</b></dt><dd>no rule is broken at this step; of a claim: confirmed</dd><dt><b class=\"o\">○</b></dt><dd>next to an event: no failure can follow; next to a rule: it is false here, and nobody expects it to be true</dd><dt><b class=\"q\">?</b></dt><dd>not known: only a search of all runs decides it</dd><dt><b class=\"q\">·</b> <b class=\"q\">▸</b></dt><dd>has not happened yet, or waits; is being searched</dd><dt>● ○</dt><dd>in the run: happened, still ahead</dd><dt><b class=\"w\">□</b></dt><dd>in the run: did not happen; the step says why</dd><dt><b class=\"x\">◆</b></dt><dd>in the run: this step breaks a rule</dd><dt>→</dt><dd>between two lines: who sent a message to whom</dd><dt>★ ϟ</dt><dd>in the diagram: a new leader; something from outside, such as a crash</dd><dt>━ ▬</dt><dd>in the diagram, under a rule: it is kept, it is broken; dotted: it has not happened yet</dd><dt>↳</dt><dd>another run leaves this one here</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<dl class=\"marks\"><dt><b class=\"x\">✕</b></dt><dd>a rule is broken here; on an event: it would break one</dd><dt><b class=\"w\">≠</b></dt><dd>no rule is broken here, but the replicas differ</dd><dt><b class=\"w\">▲</b></dt><dd>a violation lies ahead</dd><dt><b class=\"o\">✓</b></dt><dd>no rule is broken at this step; of a claim: confirmed</dd><dt><b class=\"o\">○</b></dt><dd>next to an event: no failure can follow; next to a rule: it is false here, and nobody expects it to be true</dd><dt><b class=\"q\">?</b></dt><dd>not known: only a search of all runs decides it</dd><dt><b class=\"q\">·</b> <b class=\"q\">▸</b></dt><dd>has not happened yet, or waits; is being searched</dd><dt>● ○</dt><dd>in the run: happened, still ahead</dd><dt><b class=\"w\">□</b></dt><dd>in the run: did not happen; the step says why</dd><dt><b class=\"x\">◆</b></dt><dd>in the run: this step breaks a rule</dd><dt>→</dt><dd>between two lines: who sent a message to whom</dd><dt>★ ϟ</dt><dd>in the diagram: a new leader; something from outside, such as a crash</dd><dt>━ ▬</dt><dd>in the diagram, under a rule: it is kept, it is broken; dotted: it has not happened yet</dd><dt>↳</dt><dd>another run leaves this one here</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -78,59 +88,59 @@ func keyList() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<dl class=\"sheet\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<dl class=\"sheet\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		for _, k := range Shortcuts() {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<dt>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<dt>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			for i, name := range k.Keys {
 				if i > 0 && k.To {
-					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<span>to</span>")
+					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<span>to</span>")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, " <kbd>")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, " <kbd>")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var4 string
 				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(name)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 77, Col: 16}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 62, Col: 16}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "</kbd>")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "</kbd>")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "</dt><dd>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "</dt><dd>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(k.Says)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 80, Col: 15}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 65, Col: 15}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "</dd>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "</dd>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "</dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "</dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -156,7 +166,7 @@ func KeysHelp() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<section aria-labelledby=\"keys-list\"><h2 id=\"keys-list\">Keys</h2><p>Press <kbd>?</kbd> on a page to see these keys, or to switch them off. They never act while you type in a field.</p>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 12, "<section aria-labelledby=\"keys-list\"><h2 id=\"keys-list\">Keys</h2><p>Press <kbd>?</kbd> on a page to see these keys, or to switch them off. They never act while you type in a field.</p>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -164,7 +174,7 @@ func KeysHelp() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 12, "</section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 13, "</section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -190,7 +200,7 @@ func MarksHelp() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 13, "<section aria-labelledby=\"marks\"><h2 id=\"marks\">Marks</h2><div class=\"both\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, "<section aria-labelledby=\"marks\"><h2 id=\"marks\">Marks</h2><div class=\"both\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -202,7 +212,7 @@ func MarksHelp() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, "</div></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "</div></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

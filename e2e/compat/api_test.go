@@ -47,13 +47,12 @@ func TestAPI(t *testing.T) {
 // An api maps import paths to packages.
 type api map[string]*types.Package
 
-// loadAPI returns the importable packages of the module in root, except the subpackages of web.
+// loadAPI returns the importable packages of the module in root.
 func loadAPI(t *testing.T, root string) api {
 	t.Helper()
 	public := api{}
 	for _, p := range loadPackages(t, root, packages.NeedName|packages.NeedFiles|packages.NeedTypes) {
-		importable := p.Name != "main" && len(p.GoFiles) > 0 && !strings.Contains(p.PkgPath+"/", "/internal/")
-		if importable && !strings.HasPrefix(p.PkgPath, "interleave/web/") {
+		if p.Name != "main" && len(p.GoFiles) > 0 && !strings.Contains(p.PkgPath+"/", "/internal/") {
 			public[p.PkgPath] = p.Types
 		}
 	}

@@ -8,6 +8,7 @@
 //	data/              a data folder; stored.jsonl lists its contents
 //	links.jsonl        links, and what each one showed
 //	runs/              saved runs; runs.jsonl lists their setups and events
+//	rules.jsonl        the rules of each declared setup, in their order
 //	flags.txt          commands and flags
 //	commands.jsonl     command lines, with exit codes and JSON keys
 //

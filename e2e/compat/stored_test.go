@@ -22,8 +22,9 @@ type storeRecord struct {
 	Room     string `json:"room"`
 	Revision int    `json:"revision"`
 
-	Upload string   `json:"upload"` // hash of files that were opened together
-	Names  []string `json:"names"`
+	Upload  string   `json:"upload"` // hash of files that were opened together
+	Names   []string `json:"names"`
+	Refused bool     `json:"refused"` // as a new upload by later releases
 }
 
 // TestStore checks that a release's data folder is undamaged, and that all its records work.
@@ -73,6 +74,12 @@ func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
 	}
 	if err != nil || !slices.Equal(names, s.Names) {
 		t.Errorf("upload %s has %q, %v; want %q", s.Upload, names, err, s.Names)
+	}
+	if status, _, _ := fetch(t, site, "/s/file-"+s.Upload, "text/html"); status != http.StatusOK {
+		t.Errorf("upload %s answers %d", s.Upload, status)
+	}
+	if s.Refused {
+		return
 	}
 	if path, err := site.Open(again); err != nil || !strings.HasPrefix(path, "/s/file-"+s.Upload) {
 		t.Errorf("upload %s now opens at %q, %v", s.Upload, path, err)

@@ -1,0 +1,38 @@
+package compat
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+)
+
+// rulesRecord has the names of the rules of a declared setup, separated by spaces.
+type rulesRecord struct{ Scenario, Setup, Rules string }
+
+// TestRules checks that each declared setup of a release still exists, and has its rules at the
+// same positions. New rules may follow them.
+func TestRules(t *testing.T) {
+	eachRelease(t, func(t *testing.T, dir string) {
+		if filepath.Base(dir) == "94e760c" {
+			return // it shipped no results of its setups
+		}
+		for _, was := range readRecords[rulesRecord](t, dir, "rules.jsonl") {
+			setup, ok := engine.Find(testScenarios(), was.Scenario).Named(was.Setup)
+			if !ok {
+				t.Errorf("%s has no setup %s any more", was.Scenario, was.Setup)
+				continue
+			}
+			var names []string
+			m, want := setup.Machine(), strings.Fields(was.Rules)
+			for _, v := range m.Check(m.Start()) {
+				names = append(names, v.Property)
+			}
+			if !slices.Equal(names[:min(len(names), len(want))], want) {
+				t.Errorf("%s %s has the rules %q, it had %q", was.Scenario, was.Setup, names, want)
+			}
+		}
+	})
+}

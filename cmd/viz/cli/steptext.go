@@ -145,7 +145,7 @@ func (r stepResult) writeProperties(out *textBuilder) {
 	if len(verdicts) == 0 {
 		return
 	}
-	out.writeLine("\nproperties")
+	out.writeLine("\nrules")
 	var rows [][]string
 	for _, v := range verdicts {
 		if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {

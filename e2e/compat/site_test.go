@@ -53,7 +53,6 @@ func _(ctx context.Context, site *web.Site, s *engine.Scenario, at address.Addre
 	hasType[bool](site.HasWalk(s))
 	hasType[walk.Contents](site.Contents(s))
 	hasType[address.Chapter](site.FirstChapter(s, true))
-	//lint:ignore SA1019 a deprecated method is promised too
 	hasType[int](site.Minutes(s))
 	_ = []string{
 		site.Hold(s), site.Path("/"), site.Href(at), site.Watch(s), site.Tour(s, true), site.Notes(s),

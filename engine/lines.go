@@ -90,8 +90,8 @@ func (s *Scenario) Details(t Trace, n int) []string {
 		}
 		lines = append(lines, fmt.Sprintf("%s %s %s", c.Mark(), c.Key, value))
 	}
-	for _, m := range t.Steps[n].Effects.Messages {
-		lines = append(lines, s.Sent(m))
+	for _, p := range t.Passages(n) {
+		lines = append(lines, s.PassageLine(p))
 	}
 	for _, l := range t.Steps[n].Effects.Log {
 		lines = append(lines, s.Written(l))

@@ -55,7 +55,7 @@ type Effects struct {
 	// Actor is the component that took the step, if the event alone does not tell.
 	Actor string
 	// Transits are the messages that enter or leave a network in this step. A model whose messages
-	// arrive in the step that sends them has none.
+	// arrive in the step that sends them has none. [Trace.Passages] lists both kinds.
 	Transits []Transit
 }
 
@@ -81,7 +81,8 @@ func (r *Recorder) Note(component, format string, args ...any) {
 	r.effects.Log = append(r.effects.Log, LogLine{Component: component, Level: Note, Text: fmt.Sprintf(format, args...)})
 }
 
-// Message records that something goes from one component to another.
+// Message records that something goes from one component to another, and arrives in this step.
+// [Recorder.Transit] is for messages that take time.
 func (r *Recorder) Message(from, to, text string) {
 	if r == nil {
 		return

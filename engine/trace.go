@@ -39,6 +39,7 @@ func Replay(m Machine, schedule Schedule) Trace {
 	for _, e := range schedule {
 		t.follow(e)
 	}
+	t.pairTransits(0)
 	return t
 }
 
@@ -49,6 +50,7 @@ func (t Trace) Further(more Schedule) Trace {
 	for _, e := range more {
 		t.follow(e)
 	}
+	t.pairTransits(len(t.Steps) - len(more))
 	return t
 }
 

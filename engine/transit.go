@@ -1,26 +1,61 @@
 package engine
 
-// Phase says what happens to a message that spends time in a network.
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+// Phase says what a step does with a message.
 type Phase int8
 
 // The phases of a message.
 const (
-	Sent      Phase = iota // it enters the network
-	Received               // its receiver takes or reads it
-	Discarded              // it leaves the network, and nobody is known to have received it
+	Sent       Phase = iota // it enters the network
+	Received                // its receiver takes or reads it
+	Discarded               // it leaves the network, and nobody is known to have received it
+	Lost                    // a fault removes it from the network
+	Duplicated              // the network makes a copy of it
+	Delivered               // it is sent and received in one step, as with [Recorder.Message]
 )
+
+var phaseNames = [...]string{"sent", "received", "discarded", "lost", "duplicated", "delivered"}
+
+// String returns the name of the phase in lower case.
+func (p Phase) String() string {
+	if p < 0 || int(p) >= len(phaseNames) {
+		return fmt.Sprintf("phase %d", p)
+	}
+	return phaseNames[p]
+}
+
+// Arrives reports whether the receiver has the message after this phase.
+func (p Phase) Arrives() bool { return p == Received || p == Delivered }
+
+// Vanishes reports whether the message leaves the network without arriving.
+func (p Phase) Vanishes() bool { return p == Lost || p == Discarded }
 
 // Transit is a message that enters or leaves a network. From or To is empty if it is not known.
 type Transit struct {
 	Message
 	Phase Phase
-	Label string // a short name for the message, such as its type
-	ID    string // the same in all phases, and for equal copies of the message
+	Label string // a short name for arrows, such as its type; empty: Text
+	ID    string // the same in all phases, and for equal copies; empty: the Message identifies it
+
+	position int32  // the number of Effects.Messages that were recorded before it
+	start    int32  // the step that has sent it; 0: none of the run
+	copy     copyID // of the message that it adds or takes; zero if it takes none
 }
 
-// Transit records that a message enters or leaves a network.
+// copyID identifies one copy of a message by the transit that has added it to the network.
+type copyID struct{ step, index int32 }
+
+// Transit records that a message enters or leaves a network. A model calls it once with [Sent], and
+// later with [Received], [Lost] or [Discarded]. [Duplicated] adds a copy, which needs an end of its
+// own. Equal copies end in the order in which they were sent.
 func (r *Recorder) Transit(t Transit) {
 	if r != nil {
+		t.position = int32(len(r.effects.Messages))
 		r.effects.Transits = append(r.effects.Transits, t)
 	}
 }
@@ -32,35 +67,63 @@ func (r *Recorder) Actor(component string) {
 	}
 }
 
-// Flight is the way of a message through a run.
-type Flight struct {
-	Transit        // its last one
-	Start, End int // the steps in which it was sent and in which it arrived or vanished; 0: none of the run
-}
-
-// Flights pairs each message of the run with the step that receives or discards it. Equal copies
-// arrive in the order in which they were sent. A message that is read without being taken has a
-// flight for each reader.
-func (t Trace) Flights() []Flight {
-	var all []Flight
-	waiting, lastSent := map[string][]int{}, map[string]int{}
+// pairTransits links the transits of the steps from first on to the steps that have sent their
+// messages. It only reads earlier steps, which other traces share.
+func (t Trace) pairTransits(first int) {
+	if !slices.ContainsFunc(t.Steps[first:], func(s Step) bool { return len(s.Effects.Transits) > 0 }) {
+		return
+	}
+	net := network{}
 	for n := range t.Steps {
-		for _, transit := range t.Steps[n].Effects.Transits {
-			queue := waiting[transit.ID]
-			switch {
-			case transit.Phase == Sent:
-				waiting[transit.ID], lastSent[transit.ID] = append(queue, len(all)), n
-				all = append(all, Flight{Transit: transit, Start: n})
-			case len(queue) > 0:
-				f := &all[queue[0]]
-				if transit.From == "" {
-					transit.From = f.From
-				}
-				f.Transit, f.End, waiting[transit.ID] = transit, n, queue[1:]
-			default:
-				all = append(all, Flight{Transit: transit, Start: lastSent[transit.ID], End: n})
+		transits := t.Steps[n].Effects.Transits
+		for i := range transits {
+			if paired := net.pair(transits[i], copyID{int32(n), int32(i)}); n >= first {
+				transits[i] = paired
 			}
 		}
 	}
-	return all
+}
+
+// network has the copies of each message that are in flight.
+type network map[Message]*copies
+
+type copies struct {
+	waiting []sending // the oldest first
+	last    sending   // for a message that is read again
+}
+
+type sending struct {
+	copy  copyID
+	start int32
+	from  string
+}
+
+// pair applies a transit to the network, and returns it with what is known of its sending.
+func (net network) pair(t Transit, at copyID) Transit {
+	if t.Phase == Delivered {
+		t.start = at.step
+		return t
+	}
+	id := t.Message
+	if t.ID != "" {
+		id = Message{Text: t.ID}
+	}
+	c := net[id]
+	if c == nil {
+		c = &copies{}
+		net[id] = c
+	}
+	s := sending{start: c.last.start, from: c.last.from}
+	switch {
+	case t.Phase == Sent:
+		s = sending{at, at.step, t.From}
+		c.waiting, c.last = append(c.waiting, s), s
+	case t.Phase == Duplicated:
+		s.copy = at
+		c.waiting = append(c.waiting, s)
+	case len(c.waiting) > 0:
+		s, c.waiting = c.waiting[0], c.waiting[1:]
+	}
+	t.copy, t.start, t.From = s.copy, s.start, cmp.Or(t.From, s.from)
+	return t
 }

@@ -38,11 +38,13 @@ type Document struct {
 	Title string         `json:"title" says:"the issue and its title"`
 	Steps []runjson.Step `json:"steps"`
 	View  runjson.View   `json:"view"` // of the last step
+
+	InFlight []runjson.Passage `json:"inFlight,omitempty"` // after the last step
 }
 
 func (r *run) document() Document {
 	j := runjson.New(r.at.At(r.Trace.Len()).Alone(false), r.Run, "")
-	return Document{Head: r.head(), Title: r.title(), Steps: j.Steps, View: j.View}
+	return Document{Head: r.head(), Title: r.title(), Steps: j.Steps, View: j.View, InFlight: j.InFlight}
 }
 
 func document(r *run) string { return printed(r.document()) }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/sentences"
 )
 
@@ -21,7 +22,7 @@ func mermaid(r *run) string {
 	line("sequenceDiagram")
 	line("  %%%% %s", plain(r.link))
 	line("  %%%% made %s, digest %s", r.made, r.digest)
-	line("  title %s, %s", mermaidText(r.at.Scenario.Issue), mermaidText(r.at.Setup.Words()))
+	line("  title %s", mermaidText(r.withSetup(r.at.Scenario.Issue)))
 	lanes := r.lanes()
 	for _, l := range lanes {
 		line("  participant %s as %s", participant(l), mermaidText(r.at.Scenario.TitleOf(l)))
@@ -33,8 +34,10 @@ func mermaid(r *run) string {
 		}
 		at := participant(r.Trace.Event(n).Component)
 		line("  Note over %s: %d %s", at, n, mermaidText(r.Trace.Words(n).Brief))
-		for _, m := range r.Trace.Steps[n].Effects.Messages {
-			line("  %s->>%s: %s", participant(m.From), participant(m.To), mermaidText(m.Text))
+		for _, p := range r.Trace.Passages(n) {
+			if b.Len() <= mostMermaid {
+				line("  %s", r.mermaidPassage(p))
+			}
 		}
 		if all := wrong(remarks(r.Trace, n)); len(all) > 0 {
 			line("  rect rgb(255, 225, 225)")
@@ -44,12 +47,37 @@ func mermaid(r *run) string {
 			line("  end")
 		}
 	}
+	for _, f := range r.Trace.InFlight(r.Trace.Len()) {
+		if b.Len() <= mostMermaid && f.From != "" && f.To != "" {
+			line("  %s--)%s: %s (still in flight, sent in step %d)", participant(f.From), participant(f.To), mermaidText(f.Label), f.Start)
+		}
+	}
 	if len(lanes) > 0 {
 		for _, text := range r.statusLines() {
 			line("  Note over %s,%s: wrap: %s", participant(lanes[0]), participant(lanes[len(lanes)-1]), mermaidText(text))
 		}
 	}
 	return b.String()
+}
+
+// mermaidPassage returns the line for a message. Mermaid's arrows take no time, so an arrow stands at
+// the step in which the message arrives or vanishes, and a note at the one that sends it.
+func (r *run) mermaidPassage(p engine.Passage) string {
+	label, ends := mermaidText(p.Label), p.Named()
+	title := func(component string) string { return mermaidText(r.at.Scenario.TitleOf(component)) }
+	switch from, to := participant(p.From), participant(p.To); {
+	case p.Phase == engine.Sent && p.From != "":
+		return fmt.Sprintf("Note over %s: sends %s to %s", from, label, title(ends.To))
+	case p.From == "" || p.To == "" || p.Phase == engine.Duplicated:
+		at := participant(r.Trace.Event(p.Step).Component)
+		return fmt.Sprintf("Note over %s: %s to %s: %s (%s)", at, title(ends.From), title(ends.To), label, p.Fate())
+	case p.Phase == engine.Delivered:
+		return fmt.Sprintf("%s->>%s: %s", from, to, label)
+	case p.Phase == engine.Received:
+		return fmt.Sprintf("%s->>%s: %s (%s)", from, to, label, p.Fate())
+	default:
+		return fmt.Sprintf("%s--x%s: %s (%s)", from, to, label, p.Fate())
+	}
 }
 
 // wrong are the remarks of a step but those on what holds again, was reached or is not promised.
@@ -63,10 +91,11 @@ func (r *run) lanes() []string {
 	var used []string
 	for n := 1; n <= r.Trace.Len(); n++ {
 		used = append(used, r.Trace.Event(n).Component)
-		for _, m := range r.Trace.Steps[n].Effects.Messages {
-			used = append(used, m.From, m.To)
+		for _, p := range r.Trace.Passages(n) {
+			used = append(used, p.From, p.To)
 		}
 	}
+	used = slices.DeleteFunc(used, func(component string) bool { return component == "" })
 	var lanes []string
 	for _, c := range r.at.Scenario.Components {
 		if len(used) == 0 || slices.Contains(used, c.Key) {

@@ -194,8 +194,8 @@ func violationLines(r *analysis.Run, n int) []string {
 // heard is what a step sends and logs.
 func heard(s *engine.Scenario, t engine.Trace, n int) []string {
 	var all []string
-	for _, m := range t.Steps[n].Effects.Messages {
-		all = append(all, sentences.Escape(s.Sent(m)))
+	for _, p := range t.Passages(n) {
+		all = append(all, sentences.Escape(s.PassageLine(p)))
 	}
 	for _, l := range t.Steps[n].Effects.Log {
 		all = append(all, s.Written(l))

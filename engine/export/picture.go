@@ -10,6 +10,14 @@ import (
 // picture is the space-time diagram of the whole run. Of two runs it draws the first.
 func picture(r *run) string {
 	d := spacetime.Of(r.at.Scenario.Components, r.Trace, r.at.Step, 1, r.Trace.Len(), nil)
-	svg := d.File(r.title()+", "+r.at.Setup.Words(), strings.Join(append(r.statusLines(), r.link, "made "+r.made), " · "))
+	svg := d.File(r.withSetup(r.title()), strings.Join(append(r.statusLines(), r.link, "made "+r.made), " · "))
 	return sentences.Escape(strings.TrimSuffix(svg, "\n")) + "\n"
+}
+
+// withSetup appends the setup to a title. An opened file may have none to name.
+func (r *run) withSetup(title string) string {
+	if words := r.at.Setup.Words(); words != "" {
+		return title + ", " + words
+	}
+	return title
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -18,9 +19,9 @@ const (
 	shivizBreak = `=== (?<trace>.*) ===`
 )
 
-// shiviz is a run as a log with vector clocks. They follow the messages, each of which has a
-// line at its sender and a line at its receiver, and the steps that need one another. Two runs
-// are two executions.
+// shiviz is a run as a log with vector clocks. They follow the messages, from the step that sends
+// one to the step that receives it. In a run without a network they also follow the steps that
+// need one another. Two runs are two executions.
 func shiviz(r *run) string {
 	var b strings.Builder
 	b.WriteString(shivizLine + "\n")
@@ -45,14 +46,17 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	if t.Len() == 0 {
 		b.WriteString(`start {"start":1} step 0 the start` + status + "\n")
 	}
-	c, needs := clocks{}, dependences(t)
+	c, needs, sent := clocks{}, make([][]int, t.Len()+1), sendings{}
+	if !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
+		needs = dependences(t) // with a network, the loss of a message would need its sending
+	}
 	after := make([]clock, t.Len()+1) // what the component of a step knew behind it
 	for n := 1; n <= t.Len(); n++ {
 		at := host(s, t.Event(n).Component)
 		for _, needed := range needs[n] {
 			c.hear(at, after[needed])
 		}
-		lines := c.step(s, t, n)
+		lines := c.step(s, t, n, sent)
 		if n == t.Len() {
 			lines[len(lines)-1].says += status
 		}
@@ -100,33 +104,42 @@ func (c clocks) hear(host string, sent clock) {
 	}
 }
 
+// sendings have what the sender of a message knew when it sent it.
+type sendings map[sending]clock
+
+type sending struct {
+	step int
+	host string
+}
+
 // step gives the lines of a step. What its event is told with is the line at one end of
 // the messages that it receives before it sends any, and of those that it sends; every
 // other end has a line of its own.
-func (c clocks) step(s *engine.Scenario, t engine.Trace, n int) []shivizEvent {
-	at, told := host(s, t.Event(n).Component), false
-	var lines []shivizEvent
+func (c clocks) step(s *engine.Scenario, t engine.Trace, n int, sent sendings) []shivizEvent {
+	at, passages := host(s, t.Event(n).Component), t.Passages(n)
+	lines, clauses := c.transits(s, at, passages, sent)
+	told := false
 	tell := func() {
 		if !told {
 			says := t.Words(n).Sentence
 			if said := remarks(t, n); said != nil {
 				says += " (" + strings.Join(said, "; ") + ")"
 			}
-			lines, told = append(lines, c.tick(at, says)), true
+			event := c.tick(at, strings.Join(append([]string{says}, clauses...), "; "))
+			lines, told = append(lines, event), true
+			if len(clauses) > 0 {
+				sent[sending{n, at}] = event.clock
+			}
 		}
 	}
-	for _, m := range joined(t.Steps[n].Effects.Messages) {
+	for _, m := range joined(passages) {
 		from, to := host(s, m.From), host(s, m.To)
 		if from == at {
 			tell()
 		} else {
 			lines = append(lines, c.tick(from, "sends "+m.Text+" to "+to))
 		}
-		sent := lines[len(lines)-1].clock
-		if from == at {
-			sent = c[at]
-		}
-		c.hear(to, sent)
+		c.hear(to, c[from])
 		if to != at || told {
 			lines = append(lines, c.tick(to, "gets "+m.Text+" from "+from))
 		}
@@ -135,15 +148,44 @@ func (c clocks) step(s *engine.Scenario, t engine.Trace, n int) []shivizEvent {
 	return lines
 }
 
-// joined has messages between the same two that follow each other as one.
-func joined(all []engine.Message) []engine.Message {
-	var out []engine.Message
-	for _, m := range all {
-		if last := len(out) - 1; last >= 0 && out[last].From == m.From && out[last].To == m.To {
-			out[last].Text += ", " + m.Text
-			continue
+// transits follows the messages of a step that spend time in a network. It returns the lines of
+// other hosts, and what the line of the acting host has to say of them.
+func (c clocks) transits(s *engine.Scenario, at string, passages []engine.Passage, sent sendings) (lines []shivizEvent, clauses []string) {
+	for _, p := range passages {
+		from, to := host(s, p.Named().From), host(s, p.Named().To)
+		switch {
+		case p.Phase == engine.Delivered:
+		case p.Phase == engine.Received:
+			c.hear(to, sent[sending{p.Start, from}])
+			if says := "gets " + p.Text + " from " + from; to == at || p.To == "" {
+				clauses = append(clauses, says)
+			} else {
+				lines = append(lines, c.tick(to, says))
+			}
+		case p.Phase != engine.Sent:
+			clauses = append(clauses, s.PassageLine(p))
+		case from == at || p.From == "":
+			clauses = append(clauses, "sends "+p.Text+" to "+to)
+		default:
+			lines = append(lines, c.tick(from, "sends "+p.Text+" to "+to))
+			sent[sending{p.Step, from}] = lines[len(lines)-1].clock
 		}
-		out = append(out, m)
+	}
+	return lines, clauses
+}
+
+// joined returns the messages that arrive in the step that sends them. Those between the same two
+// that follow each other are one.
+func joined(passages []engine.Passage) []engine.Message {
+	var out []engine.Message
+	for _, p := range passages {
+		switch m, last := p.Named(), len(out)-1; {
+		case p.Phase != engine.Delivered:
+		case last >= 0 && out[last].From == m.From && out[last].To == m.To:
+			out[last].Text += ", " + m.Text
+		default:
+			out = append(out, m)
+		}
 	}
 	return out
 }

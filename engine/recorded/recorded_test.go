@@ -114,7 +114,7 @@ func TestMessagesAndPictures(t *testing.T) {
 	run := replayed(opened(t, "token-picture.out"))
 	sent := 0
 	for n, s := range run.Steps {
-		sent += len(s.Effects.Messages)
+		sent += len(slices.DeleteFunc(slices.Clone(s.Effects.Transits), func(t engine.Transit) bool { return t.Phase != engine.Sent }))
 		if p := run.View(n).Picture; !strings.HasPrefix(p, `<svg xmlns="http://www.w3.org/2000/svg"`) {
 			t.Errorf("the picture of step %d begins with %.60q", n, p)
 		}

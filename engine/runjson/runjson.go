@@ -22,8 +22,9 @@ type Run struct {
 	Name     *string         `json:"name" says:"name of the setup; null when it has none"`
 	Status   analysis.Status `json:"status" says:"of the whole run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
 	Warnings []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
-	Steps    []Step          `json:"steps"` // without the start
-	View     View            `json:"view"`  // of the last step
+	Steps    []Step          `json:"steps"`              // without the start
+	View     View            `json:"view"`               // of the last step
+	InFlight []Passage       `json:"inFlight,omitempty"` // after the last step
 	Enabled  []Enabled       `json:"enabled"`
 	Blocked  []Blocked       `json:"blocked"`
 	Link     string          `json:"link" says:"path and query of the page"`
@@ -77,6 +78,7 @@ type Step struct {
 	Reason     string           `json:"reason" says:"why it did not happen; empty when it did"`
 	Changes    []engine.Change  `json:"changes"`
 	Messages   []engine.Message `json:"messages"`
+	Traffic    []Passage        `json:"traffic,omitempty"` // also what is received or lost
 	Log        []engine.LogLine `json:"log"`
 	Properties []Property       `json:"properties"`
 }
@@ -116,6 +118,7 @@ func New(at address.Address, run *analysis.Run, link string) Run {
 		Steps: []Step{}, View: View{Some(view.Values())}, Enabled: []Enabled{}, Blocked: []Blocked{},
 		Link: link, Digest: view.Digest(), Ahead: Codes(at, at.Step),
 	}
+	j.InFlight = inFlight(trace, at.Step)
 	if at.Compares() {
 		j.Second = newSecond(at, run)
 	}
@@ -171,8 +174,9 @@ func stepOf(trace engine.Trace, n int) Step {
 	j := Step{
 		N: n, Event: event.Event, Code: event.Code, Label: trace.Words(n).Sentence,
 		Happened: step.Happened(), Reason: step.Reason,
-		Changes: Some(trace.Changes(n)), Messages: Some(step.Effects.Messages), Log: Some(step.Effects.Log), Properties: []Property{},
+		Changes: Some(trace.Changes(n)), Log: Some(step.Effects.Log), Properties: []Property{},
 	}
+	j.Messages, j.Traffic = trafficOf(trace, n)
 	for _, v := range step.Verdicts {
 		j.Properties = append(j.Properties, Property{v.Property, v.Outcome, v.Reason})
 	}

@@ -21,7 +21,7 @@ type Diagram struct {
 	Loop int
 	Last int // the last step of the run
 
-	Flights []Flight // messages that take time; their steps have no Arrows
+	Flights []Flight // messages that take time; the others are the Arrows of their steps
 }
 
 // Step is a column.
@@ -62,9 +62,9 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 		e, s := t.Event(n), t.Steps[n]
 		step := Step{N: n, Lane: slices.Index(d.Lanes, e.Component), Brief: t.Words(n).Brief, Sign: e.Sign, Missed: !s.Happened(), Forks: forks[n]}
 		step.Breaking = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
-		for _, m := range s.Effects.Messages {
-			if len(s.Effects.Transits) == 0 {
-				step.send(slices.Index(d.Lanes, m.From), slices.Index(d.Lanes, m.To), m.Text)
+		for _, p := range t.Passages(n) {
+			if p.Phase == engine.Delivered && p.From != "" && p.To != "" {
+				step.send(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.Label)
 			}
 		}
 		d.Steps = append(d.Steps, step)
@@ -112,8 +112,10 @@ func lanes(components []engine.Component, t engine.Trace) []string {
 			take(m.To)
 		}
 		for _, m := range t.Steps[n].Effects.Transits {
-			if m.From != "" {
-				take(m.From)
+			for _, end := range []string{m.From, m.To} {
+				if end != "" {
+					take(end)
+				}
 			}
 		}
 	}

@@ -26,7 +26,10 @@ func diagramOf(t *testing.T, name string, from, to int) spacetime.Diagram {
 
 func TestFlightsEndWhereTheyAreReceived(t *testing.T) {
 	d := diagramOf(t, "bag.out", 1, 4)
-	want := []spacetime.Flight{{From: 0, To: 1, Start: 1, End: 2, Received: true}, {From: 1, To: 0, Start: 3, End: 4, Received: true}}
+	want := []spacetime.Flight{
+		{From: 0, To: 1, Start: 1, End: 2, Received: true, Says: "east to west: card, sent in step 1, received in step 2"},
+		{From: 1, To: 0, Start: 3, End: 4, Received: true, Says: "west to east: card, sent in step 3, received in step 4"},
+	}
 	if !slices.Equal(d.Flights, want) || len(d.Steps[0].Arrows) > 0 {
 		t.Errorf("the flights are %+v, and step 1 has the arrows %v", d.Flights, d.Steps[0].Arrows)
 	}

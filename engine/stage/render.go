@@ -220,7 +220,7 @@ func (r *renderer) definition(term string) string {
 // messageList returns the messages of the step in words.
 func (r *renderer) messageList() string {
 	var all []string
-	for _, route := range groupMessages(r.messages) {
+	for _, route := range r.routes {
 		all = append(all, r.titleOf(route.from)+" → "+r.titleOf(route.to)+": "+strings.Join(route.texts, ", "))
 	}
 	return strings.Join(all, "; ")

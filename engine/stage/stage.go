@@ -20,8 +20,7 @@ type Stage struct {
 	scenario *engine.Scenario
 	before   scene.Scene // against which changes are marked
 	actor    string      // the component of the step's event
-	messages []engine.Message
-	pending  map[[2]string]bool // the routes of messages that have not arrived
+	routes   []route
 }
 
 // Options say how a stage is rendered. The zero value gives the whole drawing without controls.
@@ -61,10 +60,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 		st.before = draw(t, since)
 	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
-		st.actor, st.messages = t.Event(step).Component, now.Effects.Messages
-		if len(now.Effects.Transits) > 0 {
-			st.messages, st.pending = inTransit(t, step)
-		}
+		st.actor, st.routes = t.Event(step).Component, groupRoutes(t.Passages(step))
 	}
 	if !st.Scene.HasFlag(scene.Harm) {
 		flagCells(st.Scene, t.Steps[step].Verdicts)

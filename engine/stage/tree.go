@@ -1,14 +1,12 @@
 package stage
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/a-h/templ"
 
-	"interleave/engine"
 	"interleave/engine/scene"
 )
 
@@ -78,37 +76,4 @@ func emptyText(t scene.Tree) string {
 
 func (r *renderer) placeAttrs(p scene.Place) templ.Attributes {
 	return r.itemAttrs(scene.Item{Cells: p.Cells})
-}
-
-// inTransit returns the arrows of a step whose messages spend time in a network. A message that
-// has only been sent is pending: its arrow is dashed.
-func inTransit(t engine.Trace, step int) (messages []engine.Message, pending map[[2]string]bool) {
-	pending = map[[2]string]bool{}
-	for _, transit := range t.Steps[step].Effects.Transits {
-		if transit.Phase == engine.Discarded || transit.From == transit.To {
-			continue
-		}
-		m := engine.Message{From: transit.From, To: cmp.Or(transit.To, "anyone"), Text: transit.Label}
-		if m.From == "" && transit.Phase == engine.Received {
-			m.From = senderOf(t, step, transit)
-		}
-		if m.From = cmp.Or(m.From, "somebody"); transit.Phase == engine.Sent {
-			m.Text, pending[[2]string{m.From, m.To}] = m.Text+" sent", true
-		} else {
-			m.Text += " received"
-		}
-		messages = append(messages, m)
-	}
-	return messages, pending
-}
-
-// senderOf returns who has sent a message that is received in a step and does not name its sender.
-func senderOf(t engine.Trace, step int, received engine.Transit) string {
-	t.Steps = t.Steps[:step+1]
-	for _, f := range slices.Backward(t.Flights()) {
-		if f.End == step && f.ID == received.ID {
-			return f.From
-		}
-	}
-	return ""
 }

@@ -891,7 +891,7 @@ func TreeLegend(hasLinks bool) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 75, "<li><span class=\"wire pending\"></span>message sent</li><li><span class=\"wire\"></span>message received</li></ul>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 75, "<li><span class=\"wire pending\"></span>message sent</li><li><span class=\"wire\"></span>message received</li><li><span class=\"wire pending lost\"></span>✕ lost or discarded</li></ul>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -1,11 +1,8 @@
 package stage
 
 import (
-	"slices"
 	"strconv"
 	"strings"
-
-	"interleave/engine"
 )
 
 // Arrows run in a gutter above each tier. Heights are in percent of the gutter, and the shift in
@@ -25,27 +22,7 @@ type wire struct {
 	x1, y1, lane, x2, y2 float64
 	label                string
 	anchor               string // of the label: "start", "middle" or "end"
-	isPending            bool   // the message has been sent, and has not arrived
-}
-
-// route is all messages of a step from one node to another.
-type route struct {
-	from, to string
-	texts    []string
-}
-
-func groupMessages(messages []engine.Message) []route {
-	var routes []route
-	for _, m := range messages {
-		i := slices.IndexFunc(routes, func(r route) bool { return r.from == m.From && r.to == m.To })
-		if i < 0 {
-			i, routes = len(routes), append(routes, route{from: m.From, to: m.To})
-		}
-		if !slices.Contains(routes[i].texts, m.Text) {
-			routes[i].texts = append(routes[i].texts, m.Text)
-		}
-	}
-	return routes
+	fate                 fate
 }
 
 // wires returns the arrows in the gutter above a tier. A message between two tiers leaves one
@@ -53,7 +30,7 @@ func groupMessages(messages []engine.Message) []route {
 func (r *renderer) wires(l layout, tier int) []wire {
 	var all []wire
 	lanes := 0
-	for _, route := range groupMessages(r.messages) {
+	for _, route := range r.routes {
 		from, hasSender := l.spans[route.from]
 		to, hasReceiver := l.spans[route.to]
 		touches := func(s span, exists bool) bool { return exists && max(s.tier, 0) == tier }
@@ -67,12 +44,12 @@ func (r *renderer) wires(l layout, tier int) []wire {
 			}
 			all = append(all, w)
 		case leaves && from.tier != stripTier:
-			all = append(all, straight(from.center()+wireShift, gutterBottom, "to "+r.titleOf(route.to)+": "+text))
+			all = append(all, straight(from.center()+wireShift, gutterBottom, "to "+r.titleOf(route.to)+": "+text).inward())
 		case enters && to.tier != stripTier:
-			all = append(all, straight(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text))
+			all = append(all, straight(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text).inward())
 		}
 		if len(all) > drawn {
-			all[drawn].isPending = r.pending[[2]string{route.from, route.to}]
+			all[drawn].fate = route.fate
 		}
 	}
 	return all
@@ -82,6 +59,18 @@ func (r *renderer) wires(l layout, tier int) []wire {
 func straight(x, tail float64, label string) wire {
 	w := wire{x1: x, x2: x, y1: tail, y2: gutterBottom - tail, lane: gutterBottom / 2, label: label, anchor: "start"}
 	if tail == gutterTop {
+		w.anchor = "end"
+	}
+	return w
+}
+
+// inward turns the label of a vertical arrow away from an edge of the stage that would cut it.
+func (w wire) inward() wire {
+	const room = 26 // percent
+	switch {
+	case w.x1 < room:
+		w.anchor = "start"
+	case w.x1 > 100-room:
 		w.anchor = "end"
 	}
 	return w
@@ -122,9 +111,14 @@ func (w wire) labelShift() string {
 	return map[string]string{"start": "9", "middle": "0", "end": "-9"}[w.anchor]
 }
 
-// tip is the path of the arrowhead, whose point is the origin.
+// tip is the path of the arrowhead, whose point is the origin. A message that vanishes has a cross.
 func (w wire) tip() string {
-	if w.y2 == gutterTop {
+	switch {
+	case w.fate == vanished && w.y2 == gutterTop:
+		return "M-5 2 5 12M5 2-5 12"
+	case w.fate == vanished:
+		return "M-5-12 5-2M5-12-5-2"
+	case w.y2 == gutterTop:
 		return "M0 0 5 8H-5z"
 	}
 	return "M0 0 5-8H-5z"

@@ -1,0 +1,115 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+// Passage is what one step does with one message.
+type Passage struct {
+	Transit     // its Label is never empty
+	Step    int // in which it happens
+	Start   int // the step that has sent the message; 0: none of the run
+}
+
+// Leaves reports whether the message leaves its sender in this step, whatever becomes of it.
+func (p Passage) Leaves() bool { return p.Start == p.Step && p.Phase != Duplicated }
+
+// Fate returns the phase in words, with the step of an earlier sending: "lost, sent in step 3".
+func (p Passage) Fate() string {
+	switch {
+	case p.Start == 0 || p.Phase == Sent || p.Phase == Delivered:
+		return p.Phase.String()
+	case p.Start == p.Step:
+		return "sent and " + p.Phase.String()
+	}
+	return fmt.Sprintf("%s, sent in step %d", p.Phase, p.Start)
+}
+
+// Passages lists what step n does with messages, in the order in which the model has recorded it.
+// Every output takes its messages from here or from [Trace.Flights].
+//
+// A message that is sent and ends in the same step has one passage: [Delivered], [Lost] or [Discarded].
+func (t Trace) Passages(n int) []Passage {
+	effects := t.Steps[n].Effects
+	var all []Passage
+	add := func(transit Transit) {
+		transit.Label = cmp.Or(transit.Label, transit.Text)
+		all = append(all, Passage{transit, n, int(transit.start)})
+	}
+	next := 0
+	addMessages := func(end int) {
+		for ; next < min(end, len(effects.Messages)); next++ {
+			if m := effects.Messages[next]; !isSentIn(effects.Transits, m) {
+				add(Transit{Message: m, Phase: Delivered, start: int32(n)})
+			}
+		}
+	}
+	for _, transit := range effects.Transits {
+		addMessages(int(transit.position))
+		if int(transit.copy.step) == n && transit.Phase != Sent && transit.Phase != Duplicated {
+			if i := slices.IndexFunc(all, func(p Passage) bool { return p.Phase == Sent && p.copy == transit.copy }); i >= 0 {
+				if all[i].Phase, all[i].To = transit.Phase, transit.To; transit.Phase == Received {
+					all[i].Phase = Delivered
+				}
+				continue
+			}
+		}
+		add(transit)
+	}
+	addMessages(len(effects.Messages))
+	return all
+}
+
+// isSentIn reports whether a model has recorded a message as a transit, too. It then counts once.
+func isSentIn(transits []Transit, m Message) bool {
+	return slices.ContainsFunc(transits, func(t Transit) bool { return t.Phase == Sent && t.Message == m })
+}
+
+// Flight is the way of a message through a run.
+type Flight struct {
+	Transit        // its last one; the phase is [Sent] while it is in flight
+	Start, End int // the steps in which it was sent and in which it arrived or vanished; 0: none of the run
+}
+
+// Flights lists the messages of the run, each with the step that receives, loses or discards it.
+// A duplicate has a flight of its own, from the step that has sent the original. A message that is
+// read without being taken has a flight for each reader.
+func (t Trace) Flights() []Flight {
+	var all []Flight
+	waiting := map[copyID]int{}
+	for n := range t.Steps {
+		for _, p := range t.Passages(n) {
+			f := Flight{p.Transit, p.Start, n}
+			if p.Phase == Sent || p.Phase == Duplicated {
+				f.Phase, f.End, waiting[p.copy] = Sent, 0, len(all)
+			} else if i, ok := waiting[p.copy]; ok {
+				all[i] = f
+				delete(waiting, p.copy)
+				continue
+			}
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// InFlight lists the messages that are in the network after step n.
+func (t Trace) InFlight(n int) []Flight {
+	t.Steps = t.Steps[:n+1]
+	return slices.DeleteFunc(t.Flights(), func(f Flight) bool { return f.End > 0 })
+}
+
+// Named returns the message with words for the ends that are not known.
+func (m Message) Named() Message {
+	return Message{cmp.Or(m.From, "somebody"), cmp.Or(m.To, "anyone"), m.Text}
+}
+
+// PassageLine returns a passage as one line: "om1 to om2: append (received, sent in step 3)".
+func (s *Scenario) PassageLine(p Passage) string {
+	if p.Phase == Delivered {
+		return s.Sent(p.Named())
+	}
+	return s.Sent(p.Named()) + " (" + p.Fate() + ")"
+}

@@ -20,6 +20,8 @@ type Scene struct {
 
 	// Edits are the changes of the step by their paths, for a scene whose places are trees.
 	Edits []Edit
+	// Comparison stands above nodes that may not fit a window. It is nil for others.
+	Comparison *Comparison
 }
 
 // Context is what a drawing may depend on besides the state.

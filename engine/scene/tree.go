@@ -18,6 +18,8 @@ type Tree struct {
 	Free    int    // the empty slots behind the members of a sequence
 	Skipped int    // the members before this one that are left out
 	More    int    // the members at the end that are left out
+	Tucked  bool   // an unchanged member of a long list, which shows only on request
+	Stale   bool   // of a log: the last line of its process does not have it
 	Members []Tree
 }
 
@@ -52,4 +54,25 @@ type Edit struct {
 	Path          string // begins with the variable
 	Change        Change
 	Before, After string // one of them is empty if the value was added or removed
+}
+
+// Comparison sets each value that a step changes beside the same value of the other processes.
+type Comparison struct {
+	Processes []string // the titles of its columns
+	Rows      []ComparedRow
+	More      int  // the rows that are left out
+	Grows     bool // it takes the room that its rows need, as the run ends here
+}
+
+// ComparedRow is the value at one path: one for each process, or a single one that they share.
+type ComparedRow struct {
+	Path   string
+	Shared bool
+	Values []ComparedValue
+}
+
+// ComparedValue is a value in short, with the one before the step if that was replaced.
+type ComparedValue struct {
+	Text, Was string
+	Changed   bool
 }

@@ -237,9 +237,9 @@ func (p *parser) variant(depth int) (Value, error) {
 	tag, content := args.Items[0], args.Items[1]
 	isUnitRecord := content.Kind == Record && len(content.Items) == 1 && content.Items[0].Text == "UNIT"
 	if isUnitRecord || content.Text == "U_OF_UNIT" {
-		return Of(Word, tag.Text), nil
+		return Value{Kind: Word, Notation: UnitVariant, Text: tag.Text}, nil
 	}
-	return Value{Kind: Record, Keys: []Value{tag}, Items: []Value{content}}, nil
+	return Value{Kind: Record, Notation: Variant, Keys: []Value{tag}, Items: []Value{content}}, nil
 }
 
 // word reads a number or a name.

@@ -23,12 +23,27 @@ const (
 	Opaque               // what the tool printed without working it out
 )
 
+// Notation says how a file has written a value, where its kind does not tell. It never makes two
+// values unequal.
+type Notation int8
+
+// The notations.
+const (
+	Usual         Notation = iota
+	Tuple                  // a Sequence that is no list
+	PlainNumber            // a Number that ITF has without "#bigint"
+	Variant                // a Record whose one field is the tag, or a Word for a tag with the empty tuple
+	RecordVariant          // a Word for a tag with the empty record
+	UnitVariant            // a Word for a tag with Apalache's unit value
+)
+
 // Value is one value. It is read-only: equal parts may be shared.
 type Value struct {
-	Kind  Kind
-	Text  string  // of a Word, Number, Text and Opaque
-	Keys  []Value // of a Record and a Map, beside Items
-	Items []Value
+	Kind     Kind
+	Notation Notation
+	Text     string  // of a Word, Number, Text and Opaque
+	Keys     []Value // of a Record and a Map, beside Items
+	Items    []Value
 }
 
 // Of is a value without members.

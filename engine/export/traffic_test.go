@@ -71,7 +71,8 @@ func (r netRun) asModel(t *testing.T) *engine.Scenario {
 	type state struct{ N int8 }
 	model := engine.Model[state]{
 		Actions: []engine.Action[state]{{
-			Name: "next", Key: "n", Label: "next", Component: "a", Group: engine.GroupLog,
+			Name: "next", Key: "n", Label: "next", Component: "a", Group: engine.GroupLog, Each: [][]engine.Arg{{{Name: "step", Short: "1"}}},
+			Unless: func(*state, engine.At) engine.Reason { return engine.Reason{} },
 			Do: func(s *state, _ engine.At, record *engine.Recorder) {
 				h := r.steps[s.N]
 				s.N++

@@ -5,6 +5,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"interleave/engine"
 	"interleave/engine/spacetime"
 )
 
@@ -66,4 +67,27 @@ func (u *Run) columnAttributes(n int) templ.Attributes {
 		a["aria-current"] = "step"
 	}
 	return a
+}
+
+// transitLines says what step n does with the first few messages that take time.
+func (u *Run) transitLines(n int) []string {
+	const maxLines = 4
+	var lines []string
+	for _, p := range u.trace.Passages(n) {
+		if ends, title := p.Named(), u.a.Scenario.TitleOf; p.Phase != engine.Delivered {
+			lines = append(lines, title(ends.From)+" → "+title(ends.To)+": "+p.Label+fateNote(p))
+		}
+	}
+	if more := len(lines) - maxLines; more > 1 {
+		return append(lines[:maxLines], fmt.Sprintf("and %d more", more))
+	}
+	return lines
+}
+
+// fateNote returns what stands behind a message, unless it arrives in the step that sends it.
+func fateNote(p engine.Passage) string {
+	if p.Phase == engine.Delivered {
+		return ""
+	}
+	return " (" + p.Fate() + ")"
 }

@@ -51,11 +51,16 @@ func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
 		t := newTransit(l, engine.Discarded)
 		if actor != noProcess && !isFault && (l.to == actor || l.to == "") {
 			t.Phase, t.To = engine.Received, actor
+		} else if isFault {
+			t.Phase = engine.Lost
 		}
 		transits = append(transits, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
 	}
 	for _, l := range came {
 		t := newTransit(l, engine.Sent)
+		if strings.Contains(strings.ToLower(m.action.Name), "duplicat") {
+			t.Phase = engine.Duplicated
+		}
 		if l.from == "" && actor != noProcess && actor != l.to {
 			t.From = actor
 		}

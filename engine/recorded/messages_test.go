@@ -8,12 +8,13 @@ import (
 	"interleave/engine/scene"
 )
 
-// flights lists the messages of a run: "a>b ping 1-3" was received in step 3, "1x3" vanished there.
+// flights lists the messages of a run: "a>b ping 1-3" was received in step 3, "1x3" lost
+// there, and "1?3" discarded.
 func flights(run engine.Trace) string {
 	all := run.Flights()
 	return repeat(len(all), "; ", func(i int) string {
 		f := all[i]
-		end := map[engine.Phase]string{engine.Received: fmt.Sprint("-", f.End), engine.Discarded: fmt.Sprint("x", f.End)}[f.Phase]
+		end := map[engine.Phase]string{engine.Received: fmt.Sprint("-", f.End), engine.Lost: fmt.Sprint("x", f.End), engine.Discarded: fmt.Sprint("?", f.End)}[f.Phase]
 		return fmt.Sprintf("%s>%s %s %d%s", f.From, f.To, f.Label, f.Start, end)
 	})
 }
@@ -32,9 +33,9 @@ func TestFlights(t *testing.T) {
 		{"queue for each pair", "drawn/pipes.out", "1>2 hello 1; 2>1 hello 2"},
 		{"queue for each receiver", "commit-shipped.out", "coordinator>n1 commit 4-6"},
 		{"set, reordered", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "S(a): s = {"+ping+", "+pong+"}", "Recv: s = {"+ping+"}", "Recv: s = {}"), "a>b ping 1-4; a>b pong 2-3"},
-		{"copies", tlcTrace(start+"s = <<>>", "S(a): s = ("+ping+" :> 1)", "Duplicate: s = ("+ping+" :> 2)", "Recv: s = ("+ping+" :> 1)"), "a>b ping 1-3; a>b ping 2"},
+		{"copies", tlcTrace(start+"s = <<>>", "S(a): s = ("+ping+" :> 1)", "Duplicate: s = ("+ping+" :> 2)", "Recv: s = ("+ping+" :> 1)"), "a>b ping 1-3; a>b ping 1"},
 		{"dropped", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "Drop(b): s = {}"), "a>b ping 1x2"},
-		{"gone, and nobody says why", tlcTrace(start+"s = {}", "Next: s = {"+ping+"}", "Next: s = {}"), "a>b ping 1x2"},
+		{"gone, and nobody says why", tlcTrace(start+"s = {}", "Next: s = {"+ping+"}", "Next: s = {}"), "a>b ping 1?2"},
 		{"broadcast", tlcTrace(start+"msgs = {}", "Next: "+aMoves+`msgs = {[type |-> "1a"]}`, "Next: "+bMoves), "a> 1a 1"},
 		{"broadcast that an action names", tlcTrace(start+"msgs = {}", "Next: "+aMoves+`msgs = {[type |-> "1a"]}`, `On(b,[type |-> "1a"]): `+bMoves), "a>b 1a 1-2"},
 		{"several receivers", tlcTrace(start+"s = {}", `S(a): s = {[type |-> "hi", to |-> {b, c}]}`), "a>b hi 1; a>c hi 1"},

@@ -126,6 +126,8 @@ const (
 	Deleted             // deleted, purged or dropped
 	Held                // waiting or blocked
 	Corrupt             // there, but damaged
+	Applied             // a log entry, itself on disk, whose changes are only in memory
+	Flushed             // a log entry whose changes are on disk
 )
 
 // Flag ties a shape to a violation. A scene sets it only while a rule is broken.

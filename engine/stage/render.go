@@ -26,6 +26,8 @@ var looks = [...]struct{ class, words string }{
 	scene.Deleted: {"deleted", "deleted"},
 	scene.Held:    {"held", "waiting"},
 	scene.Corrupt: {"damaged", "damaged"},
+	scene.Applied: {"applied", "applied"},
+	scene.Flushed: {"flushed", "flushed"},
 }
 
 var (
@@ -59,7 +61,8 @@ func (r *renderer) titleOf(key string) string {
 
 func (r *renderer) nodeClass(n scene.Node) string {
 	isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
-	return classes("node", sizeClasses[n.Size], when(n.Key == r.actor, "acting"), when(isDown, "down"), when(n.Condition == scene.Partitioned, "cut-off"))
+	return classes("node", sizeClasses[n.Size], when(n.Key == r.actor, "acting"), when(n.Key == r.First, "first"),
+		when(isDown, "down"), when(n.Condition == scene.Partitioned, "cut-off"))
 }
 
 // control returns the controls of a node, or nothing.
@@ -95,6 +98,7 @@ type shownItem struct {
 	scene.Item
 	class string
 	note  string // what only the look says, for a screen reader
+	isNew bool
 }
 
 type shownMark struct {
@@ -145,10 +149,12 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 		shown.Hint = ""
 	}
 	shown.class = classes("place", shapeClasses[p.Shape], when(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
-		when(rows > 1, "rows"+strconv.Itoa(rows)), when(p.Flows, "flows"), when(p.Essential, "essential"), focus,
+		when(rows > 1, "rows"+strconv.Itoa(rows)), when(p.Flows, "flows"), when(p.Essential, "essential"), focus, when(r.isBlank(n, p), "unseen"),
 		when(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), when(selects(r.Apart, p.Cells), "apart"))
 	return shown
 }
+
+func (r *renderer) isBlank(n scene.Node, p scene.Place) bool { return r.Blank != nil && r.Blank(n, p) }
 
 func (r *renderer) newItems(p, old scene.Place) []shownItem {
 	items := p.Items
@@ -173,6 +179,7 @@ func (r *renderer) newItems(p, old scene.Place) []shownItem {
 		isApart := selects(r.Apart, item.Cells)
 		shown[i] = shownItem{
 			Item:  item,
+			isNew: isNew,
 			class: classes("thing", looks[item.Look].class, flagClasses[item.Flag], when(isNew, "changed"), when(isApart, "apart")),
 			note:  joinNotes(looks[item.Look].words, flagClasses[item.Flag], when(isNew, "just changed"), when(isApart, "differs in the other run")),
 		}
@@ -185,6 +192,9 @@ func joinNotes(notes ...string) string {
 }
 
 func (r *renderer) newMark(m scene.Mark, isNew bool, slots int) shownMark {
+	if r.BlankMark != nil && r.BlankMark(m) {
+		return shownMark{class: "index unseen"}
+	}
 	if selects(r.Hide, m.Cells) {
 		return shownMark{Mark: scene.Mark{Label: "?"}, class: "index short"}
 	}

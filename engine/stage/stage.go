@@ -35,6 +35,11 @@ type Options struct {
 	Beside func(key string) bool
 	// Hide selects the cells whose values must not be given away.
 	Hide func(key string) bool
+	// Blank and BlankMark select what is not drawn, but keeps its room.
+	Blank     func(scene.Node, scene.Place) bool
+	BlankMark func(scene.Mark) bool
+	// First is the key of the node that a small screen shows before the others.
+	First string
 	// Apart selects the cells that have another value in a second run.
 	Apart func(key string) bool
 

@@ -83,9 +83,9 @@ func (v omScene) log() scene.Place {
 		}
 		switch {
 		case r.op == conf && i <= v.o.Handed, r.op != conf && i <= v.o.Rows:
-			entry.Look = scene.Disk
+			entry.Look = scene.Flushed
 		case r.op != conf && i <= v.o.Executed:
-			entry.Look = scene.Memory
+			entry.Look = scene.Applied
 		}
 		entry.Flag = scene.Harm.If(v.c.IsBroken("progress") && !v.c.IsBroken("no-termination") && v.o.phase == up && i == v.o.Handed+1)
 		entries = append(entries, entry)

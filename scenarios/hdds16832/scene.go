@@ -147,9 +147,9 @@ func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
 		switch {
 		case i <= n.Purged:
 		case i <= o.database:
-			item.Look = scene.Disk
+			item.Look = scene.Flushed
 		case i <= o.applied:
-			item.Look = scene.Memory
+			item.Look = scene.Applied
 		}
 	}
 	commit := n.DrawCommit(key, o.process == down, m.index)

@@ -42,7 +42,7 @@ func compareOM(view engine.View, node scene.Node) error {
 	}
 	looks := map[string][]scene.Look{
 		"-": {scene.Absent}, "purged": {scene.Deleted}, "appended": {scene.Plain}, "committed": {scene.Plain},
-		"applied": {scene.Memory, scene.Disk, scene.Absent}, // a checkpoint is ahead of the log
+		"applied": {scene.Applied, scene.Flushed, scene.Absent}, // a checkpoint is ahead of the log
 	}
 	for i, item := range log.Items {
 		if cell := value(fmt.Sprint("log/", i+1)); !slices.Contains(looks[cell], item.Look) {

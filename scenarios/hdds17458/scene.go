@@ -33,7 +33,7 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 		perRow = 3
 	}
 	log := o.LogPlace(r, s.last, m.n > 2 || len(m.log) > 5 || m.setup.Is("log", "two"))
-	log.Hint = "the same on every OM"
+	log.Hint = "on disk, the same on every OM"
 	if m.setup.Is("log", "other-bucket") {
 		log.Hint = "the snapshot is of bucket c"
 	}

@@ -31,7 +31,7 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 			"evict-queue":    queued(node.Place("To evict")),
 		}
 		for _, entry := range log.Items {
-			drawn["log/"+entry.Text] = map[scene.Look]string{scene.Disk: "flushed", scene.Memory: "applied", scene.Held: "waiting", scene.Plain: "-", scene.Absent: "-"}[entry.Look]
+			drawn["log/"+entry.Text] = map[scene.Look]string{scene.Flushed: "flushed", scene.Applied: "applied", scene.Held: "waiting", scene.Plain: "-", scene.Absent: "-"}[entry.Look]
 		}
 		for key, want := range drawn {
 			if cell, _ := view.Cell(node.Key + "/" + key); strings.ReplaceAll(cell.Value, " /", "") != want {

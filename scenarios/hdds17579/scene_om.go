@@ -107,9 +107,9 @@ func (d omDrawing) raftLog() scene.Place {
 		case i > o.Handed:
 			item.Flag = scene.Cause.If(isWrite && i <= owed)
 		case i <= o.Flushed:
-			item.Look = scene.Disk
+			item.Look = scene.Flushed
 		case i <= o.Executed || !isWrite:
-			item.Look = scene.Memory
+			item.Look = scene.Applied
 		}
 	}
 	mark := func(label, term string, through int8, cells ...string) scene.Mark {

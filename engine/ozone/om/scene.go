@@ -34,9 +34,9 @@ func (o *OM) LogPlace(r *Rules, last int8, brief bool) scene.Place {
 func (o *OM) entryLook(i, last int8) scene.Look {
 	switch {
 	case i <= o.Flushed:
-		return scene.Disk
+		return scene.Flushed
 	case i <= o.Applied:
-		return scene.Memory
+		return scene.Applied
 	case o.Waiting && i == o.Applied+1:
 		return scene.Held
 	case i > last:

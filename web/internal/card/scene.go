@@ -26,6 +26,8 @@ var itemColours = map[scene.Look][3]color.RGBA{
 	scene.Plain:   {line, white, ink},
 	scene.Memory:  {{43, 85, 207, 255}, {224, 233, 255, 255}, ink},
 	scene.Disk:    {{43, 61, 107, 255}, {43, 61, 107, 255}, white},
+	scene.Applied: {{43, 61, 107, 255}, fill, ink},
+	scene.Flushed: {{43, 61, 107, 255}, {43, 61, 107, 255}, white},
 	scene.Absent:  {fill, white, dim},
 	scene.Deleted: {line, fill, dim},
 	scene.Held:    {{125, 81, 0, 255}, {255, 239, 201, 255}, ink},

@@ -133,3 +133,10 @@ func (t Trace) loop(fair []int) (f Finish, first, last int) {
 	}
 	return NoFinish, 0, 0
 }
+
+// Finish says whether the run is over. With Loop, its last step leads back to the step loop.
+// Otherwise loop is -1.
+func (t Trace) Finish() (f Finish, loop int) {
+	f, first, _ := t.finish()
+	return f, first - 1
+}

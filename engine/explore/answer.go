@@ -13,7 +13,7 @@ func (s *search) answers(ctx context.Context, r *Result) []Answer {
 	answers := make([]Answer, len(s.properties))
 	var eventually []int
 	for i, v := range s.properties {
-		answers[i] = Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Inapplicable: v.Inapplicable, Verdict: engine.Unknown, Loop: -1}
+		answers[i] = unknownAnswer(v)
 		if v.Kind == engine.KindEventually {
 			eventually = append(eventually, i)
 		} else {

@@ -17,15 +17,24 @@ type Progress struct {
 	Elapsed  time.Duration
 	Bytes    int64  // memory of the states, their index and their edges
 	Broken   string // names of the promised rules that some state breaks so far, with ", " between them
+
+	// A simulation sets only these, Elapsed and Broken.
+	Runs, Steps int // that it has made
+	RunsLeft    int
 }
 
-// Rate is the number of states that were found in a second.
-func (p Progress) Rate() float64 { return float64(p.States) / max(p.Elapsed.Seconds(), 1e-6) }
+// Rate is the number of states that were found in a second, or of the steps of a simulation.
+func (p Progress) Rate() float64 { return float64(p.States+p.Steps) / max(p.Elapsed.Seconds(), 1e-6) }
 
 // Outlook says what is known of how long the search goes on. Levels shrink faster and
 // faster once they do, so what the last one lets expect is too long rather than too
 // short. While they grow nothing is known.
 func (p Progress) Outlook() string {
+	if p.Runs > 0 {
+		const longest = 1e6 * float64(time.Hour) // a Duration holds little more
+		left := time.Duration(min(longest, float64(p.Elapsed)*float64(p.RunsLeft)/float64(p.Runs)))
+		return fmt.Sprintf("about %s to go", max(left, time.Second).Round(time.Second))
+	}
 	expanded := p.States - p.Frontier
 	if p.Left < 0 || expanded == 0 {
 		return "no end in sight yet"

@@ -18,6 +18,9 @@ type Result struct {
 	Failure *engine.Failure
 	// Distances is there when it was asked for and the search is complete.
 	Distances *Distances
+	// Simulation is there if the result is one of random runs. They count no states and prove
+	// nothing: an answer is broken, reached or unknown.
+	Simulation *Simulation
 }
 
 // Ending says how a search ended.
@@ -41,6 +44,7 @@ const (
 	BoundDepth  Bound = "depth"
 	BoundTime   Bound = "time"
 	BoundMemory Bound = "memory"
+	BoundRuns   Bound = "runs" // a simulation has made all its runs
 )
 
 // Answer is what is known of one property.
@@ -56,14 +60,20 @@ type Answer struct {
 	Verdict      engine.Outcome
 	Reason       string // the clause that fails at the end of the schedule; empty without one, or when it was reached
 	States       int    // found so far that break an always-property or meet a reachable one
+	Runs         int    // of a simulation that break the property, or meet a reachable one
 	// Schedule begins where the search began: a shortest counterexample of an
 	// always-property, a shortest witness of a reachable one, for an eventually-
 	// property a way on which it is never met. It is nil when there is none, and
-	// empty when the first state is one already.
+	// empty when the first state is one already. That of a simulation need not be a shortest one.
 	Schedule engine.Schedule
 	Finish   Finish
 	// Loop is the step to which the last step of the schedule leads back, or -1.
 	Loop int
+}
+
+// unknownAnswer returns the answer about a rule of which nothing is known yet.
+func unknownAnswer(v engine.Verdict) Answer {
+	return Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Inapplicable: v.Inapplicable, Verdict: engine.Unknown, Loop: -1}
 }
 
 // Finish says why a schedule is over that breaks an eventually-property.

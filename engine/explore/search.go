@@ -87,7 +87,7 @@ func (s *search) failed(f *engine.Failure, m engine.Machine, o Options) Result {
 	}
 	r.States, r.Depth = s.space.Len(), s.depth
 	for _, k := range s.properties {
-		r.Answers = append(r.Answers, Answer{Name: k.Property, Title: k.Title, Kind: k.Kind, Again: k.Again, Unpromised: k.Unpromised, Inapplicable: k.Inapplicable, Verdict: engine.Unknown, Loop: -1})
+		r.Answers = append(r.Answers, unknownAnswer(k))
 	}
 	if f.Number >= 0 {
 		for _, e := range s.way(f.Number) {

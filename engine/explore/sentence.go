@@ -13,6 +13,8 @@ func (r Result) Summary() string {
 	switch {
 	case r.Failure != nil:
 		return r.Failure.Error()
+	case r.Simulation != nil:
+		return r.simulationSummary()
 	case r.Complete && r.Ends == 0:
 		return found + ": all of them; something can always happen"
 	case r.Complete:
@@ -26,6 +28,9 @@ func (r Result) Summary() string {
 // Sentence says of an answer, beside its verdict, how much of what can happen
 // it speaks for, or how it comes about.
 func (r Result) Sentence(a Answer) string {
+	if r.Simulation != nil {
+		return r.simulationSentence(a)
+	}
 	switch a.Verdict {
 	case engine.Holds:
 		if a.Inapplicable != "" {

@@ -3,7 +3,7 @@ package explore
 import (
 	"context"
 	"fmt"
-	"slices"
+	"math"
 
 	"interleave/engine"
 )
@@ -42,7 +42,7 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 	if !ok {
 		return Shortened{}, fmt.Errorf("the run does not decide %s", property)
 	}
-	events = c.minimal(events)
+	events = (&trimmer{c.run, math.MaxInt}).minimal(events)
 	short := Shortened{Schedule: make(engine.Schedule, len(events))}
 	for i, e := range events {
 		short.Schedule[i] = m.Events()[e].Event
@@ -126,28 +126,4 @@ func (c cutter) whole(events []int) (happened []int, ok bool) {
 func (c cutter) decides(s engine.State) bool {
 	o := c.machine.Check(s)[c.property].Outcome
 	return o == engine.Broken || o == engine.Reached
-}
-
-// minimal takes out ever smaller pieces until no single event can be missed.
-func (c cutter) minimal(events []int) []int {
-	for size := max(1, len(events)/2); size > 0; {
-		less, cut := c.without(events, size)
-		if cut {
-			events, size = less, max(1, min(size, len(less)/2))
-			continue
-		}
-		size /= 2
-	}
-	return events
-}
-
-// without leaves out the first piece of a size that can be missed.
-func (c cutter) without(events []int, size int) (less []int, cut bool) {
-	for from := 0; from < len(events); from += size {
-		rest := slices.Concat(events[:from], events[min(from+size, len(events)):])
-		if less, cut = c.run(rest); cut {
-			return less, true
-		}
-	}
-	return events, false
 }

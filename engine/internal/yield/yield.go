@@ -9,3 +9,6 @@ func Stopped(ctx context.Context) bool {
 	pause()
 	return ctx.Err() != nil
 }
+
+// Pause lets waiting work run in a browser. It is for bounded work that cannot be cancelled.
+func Pause() { pause() }

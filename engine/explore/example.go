@@ -1,0 +1,102 @@
+package explore
+
+import (
+	"slices"
+
+	"interleave/engine"
+)
+
+// shorteningSteps bounds the work on one example, so that Ctrl-C has a result soon.
+const shorteningSteps = 400_000
+
+// answer gives a rule the shortest schedule that is left of its examples, if it has any.
+func (s *simulation) answer(rule int, a *Answer) {
+	found := s.total.rules[rule]
+	if a.Runs = found.runs; a.Runs == 0 {
+		return
+	}
+	var best []int
+	var tail int
+	w := newWalker(s.machine, s.rules)
+	w.judged = []int{rule}
+	for i, e := range found.examples {
+		w.walk(s.options.Seed, e.run, s.options.MaxDepth)
+		if w.decidedAt[rule] != e.steps {
+			panic(unrepeatable())
+		}
+		if f := engine.Contain(func() { w.shorten(rule) }); f != nil { // in a run that only shortening has tried
+			panic(s.locate(f, w.events))
+		}
+		if i == 0 || len(w.events) < len(best) {
+			best, tail = slices.Clone(w.events), w.random
+		}
+	}
+	s.probeRun(best, map[int]bool{})
+	s.confirm(s.schedule(best), tail, rule, a)
+}
+
+// shorten takes events out of the walker's run as long as it still decides a rule, and leaves the
+// walker with what remains. If the rule is about the end of a run, each attempt gets its own tail.
+func (w *walker) shorten(rule int) {
+	needed := w.decidedAt[rule]
+	if w.rules[rule].Kind == engine.KindEventually {
+		needed = w.random
+	}
+	t := trimmer{budget: shorteningSteps}
+	t.try = func(events []int) ([]int, bool) {
+		w.follow(events, rule)
+		t.budget -= len(w.events) - w.random
+		return slices.Clone(w.events[:w.random]), w.decidedAt[rule] != undecided
+	}
+	w.follow(t.withoutPairs(t.minimal(slices.Clone(w.events[:needed]))), rule)
+}
+
+// follow makes a run of those events that can happen, until a rule is decided. It adds the tail if
+// the rule needs one.
+func (w *walker) follow(events []int, rule int) {
+	w.begin()
+	for _, event := range events {
+		if w.decidedAt[rule] != undecided {
+			break
+		}
+		if w.cursor.Allows(event) {
+			w.step(event)
+		}
+	}
+	if w.random = len(w.events); w.rules[rule].Kind == engine.KindEventually {
+		w.tail()
+	}
+}
+
+// confirm replays a schedule as a page does, and answers a rule by what that shows. It cuts the
+// tail, which begins at a step, where its loop first closes.
+func (s *simulation) confirm(schedule engine.Schedule, tail, rule int, a *Answer) {
+	trace := engine.Replay(s.machine, schedule)
+	seen := map[engine.State]bool{}
+	for n, step := range trace.Steps {
+		if !step.Happened() {
+			break
+		}
+		if mayEnd := n == trace.Len() || n >= tail && seen[step.State]; !mayEnd {
+			seen[step.State] = true
+			continue
+		}
+		run := engine.Trace{Machine: s.machine, Steps: trace.Steps[:n+1]}
+		if outcome := run.Ended().Steps[n].Verdicts[rule].Outcome; outcome == engine.Broken || outcome == engine.Reached {
+			a.Verdict, a.Schedule, a.Reason = outcome, schedule[:n], step.Verdicts[rule].Reason
+			if a.Kind == engine.KindEventually {
+				a.Finish, a.Loop = run.Finish()
+			}
+			return
+		}
+	}
+	panic(unrepeatable())
+}
+
+func (s *simulation) schedule(events []int) engine.Schedule {
+	schedule := make(engine.Schedule, len(events))
+	for i, e := range events {
+		schedule[i] = s.machine.Events()[e].Event
+	}
+	return schedule
+}

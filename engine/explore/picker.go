@@ -1,0 +1,100 @@
+package explore
+
+import (
+	"math/bits"
+	"math/rand/v2"
+
+	"interleave/engine"
+)
+
+// picker chooses the random events of a run.
+//
+// With equal weights, a run almost never lets one component lag far behind, which many bugs need.
+// Weights that are drawn anew for each run do (swarm testing), but they miss bugs that need many
+// kinds of event. So runs take turns between several kinds of weights.
+type picker struct {
+	random  rand.PCG
+	events  []int    // that exist in the setup
+	actions []int    // for each of them, the position of the first with the same action
+	weights []uint64 // by the number of the event
+	enabled []int
+}
+
+// drawnWeights make an event starve, be usual, or hurry.
+var drawnWeights = [...]uint64{1, 50, 50, 500}
+
+// The ways to weigh the events of a run.
+const (
+	weighEqually = iota
+	weighEvents
+	weighActions
+	weighBoth
+	weighings
+)
+
+func newPicker(events []engine.EventInfo) picker {
+	p := picker{weights: make([]uint64, len(events))}
+	first := map[string]int{}
+	for n, e := range events {
+		if e.Absent != "" {
+			continue
+		}
+		if _, seen := first[e.Action]; !seen {
+			first[e.Action] = len(p.events)
+		}
+		p.events, p.actions = append(p.events, n), append(p.actions, first[e.Action])
+	}
+	return p
+}
+
+// begin draws the weights of a run, and returns how many random events it may have. Half of the
+// runs stop early: later faults and requests may heal what their tail would show.
+func (p *picker) begin(seed uint64, run, maxDepth int) (depth int) {
+	p.random.Seed(seed, uint64(run))
+	weighing := p.below(weighings)
+	for i, event := range p.events {
+		switch first := p.actions[i]; {
+		case weighing&weighActions == 0:
+			p.weights[event] = 1
+		case first == i:
+			p.weights[event] = p.drawWeight()
+		default:
+			p.weights[event] = p.weights[p.events[first]]
+		}
+	}
+	if weighing&weighEvents != 0 {
+		for _, event := range p.events {
+			p.weights[event] *= p.drawWeight()
+		}
+	}
+	if p.below(2) == 0 {
+		return maxDepth
+	}
+	return int(p.below(uint64(maxDepth) + 1))
+}
+
+func (p *picker) drawWeight() uint64 { return drawnWeights[p.below(uint64(len(drawnWeights)))] }
+
+// pick chooses one of the events that can happen, by their weights. ok is false if there is none.
+func (p *picker) pick(c engine.Cursor) (event int, ok bool) {
+	p.enabled = c.Enabled(p.enabled[:0])
+	var sum uint64
+	for _, e := range p.enabled {
+		sum += p.weights[e]
+	}
+	lot := p.below(sum)
+	for _, e := range p.enabled {
+		if lot < p.weights[e] {
+			return e, true
+		}
+		lot -= p.weights[e]
+	}
+	return 0, false
+}
+
+// below returns a random number less than n. It is the same on every platform and with every
+// release of Go, which stored results rely on.
+func (p *picker) below(n uint64) uint64 {
+	high, _ := bits.Mul64(p.random.Uint64(), n)
+	return high
+}

@@ -1,0 +1,86 @@
+package explore
+
+import (
+	"cmp"
+	"context"
+
+	"interleave/engine"
+)
+
+// How much of a model is checked for mistakes of its author, beside the runs.
+const (
+	probedStates = 2000
+	auditedRuns  = 10
+	auditedSteps = 1000
+)
+
+// probe searches the first states. It panics with what a search finds wrong with the model itself.
+func (s *simulation) probe() {
+	if r := Search(context.Background(), s.machine, Options{MaxStates: probedStates, Threads: 1}); r.Failure != nil {
+		panic(r.Failure)
+	}
+}
+
+// probeState is probe for the one state that some events lead to.
+func (s *simulation) probeState(state engine.State, events []int) {
+	r := Search(context.Background(), s.machine, Options{From: state, MaxDepth: 1, Threads: 1})
+	if r.Failure == nil {
+		return
+	}
+	codes := make([]string, len(events))
+	for i, e := range events {
+		codes[i] = s.machine.Events()[e].Code
+	}
+	panic(r.Failure.Behind(codes))
+}
+
+// probeRun replays events, and returns the last state. It probes that, and each state in which an
+// event happens that is not among those seen.
+func (s *simulation) probeRun(events []int, seen map[int]bool) engine.State {
+	state := s.machine.Start()
+	for n, event := range events {
+		if !seen[event] {
+			seen[event] = true
+			s.probeState(state, events[:n])
+		}
+		state, _, _ = s.machine.Step(state, event)
+	}
+	s.probeState(state, events)
+	return state
+}
+
+// auditRuns makes the first runs again, and panics unless a replay of their events ends in the same state.
+func (s *simulation) auditRuns() {
+	w, seen := newWalker(s.machine, s.rules), map[int]bool{}
+	for run, steps := 0, 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
+		w.walk(s.options.Seed, run, s.options.MaxDepth)
+		if s.probeRun(w.events, seen) != w.cursor.State() {
+			panic(unrepeatable())
+		}
+		steps += len(w.events)
+	}
+}
+
+// unrepeatable is the failure of a model whose runs do not depend on their events alone.
+func unrepeatable() *engine.Failure {
+	return engine.Failed("a random run ends differently when it is repeated: let guards, effects and rules read only the state, and let only effects change it")
+}
+
+// locateFailure makes the run again in which the model panicked, to say where it did.
+func (s *simulation) locateFailure() *engine.Failure {
+	w := newWalker(s.machine, s.rules)
+	if engine.Contain(func() { w.walk(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
+		return s.total.failure
+	}
+	return s.locate(s.total.failure, w.events)
+}
+
+// locate returns a failure that names the function which panics in or after the last of some
+// events, and those events. It returns f if none does.
+func (s *simulation) locate(f *engine.Failure, events []int) *engine.Failure {
+	located := engine.Contain(func() {
+		trace := engine.Replay(s.machine, s.schedule(events))
+		s.probeState(trace.Steps[trace.Len()].State, events)
+	})
+	return cmp.Or(located, f)
+}

@@ -1,0 +1,64 @@
+package explore
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+)
+
+// NoProof says how to read the result of random runs.
+const NoProof = "Random runs prove nothing, and a share of them is no probability in production."
+
+// RandomRuns is a number of them in words.
+func RandomRuns(n int) string { return sentences.Count(n, "random run", "random runs") }
+
+// Share returns a part of the runs in words: "7%". A part that would be rounded to none or to
+// all of them is given by its number instead.
+func (s Simulation) Share(runs int) string {
+	percent := 100 * float64(runs) / float64(s.Runs)
+	switch {
+	case runs == 0:
+		return "none"
+	case runs == s.Runs && runs > 1:
+		return "all"
+	case percent < 1 || percent > 99 || s.Runs < 100:
+		return Number(runs)
+	}
+	return fmt.Sprintf("%.0f%%", percent)
+}
+
+func (r Result) simulationSummary() string {
+	s := r.Simulation
+	text := fmt.Sprintf("%s with seed %d, %s in all", RandomRuns(s.Runs), s.Seed, Steps(s.Steps))
+	switch {
+	case r.Ended == Cancelled:
+		text += "; cancelled"
+	case r.Bound == BoundTime:
+		text += "; stopped by the limit on time"
+	}
+	return text
+}
+
+// simulationSentence says in how many runs an answer was found, and how it comes about.
+func (r Result) simulationSentence(a Answer) string {
+	s := r.Simulation
+	share := "in " + s.Share(a.Runs) + " of the runs"
+	switch {
+	case a.Verdict == engine.Reached:
+		return share + ", for example " + after(len(a.Schedule))
+	case a.Verdict == engine.Broken && a.Finish != NoFinish:
+		return share + "; for example, " + a.broken(r.Step) + ": " + a.Reason
+	case a.Verdict == engine.Broken:
+		return share + ", for example " + a.broken(r.Step) + ": " + a.Reason
+	case r.Failure != nil:
+		return "not decided before the model failed"
+	case a.Inapplicable != "":
+		return "does not apply: " + a.Inapplicable
+	case a.Kind == engine.KindReachable:
+		return "not reached in " + RandomRuns(s.Runs)
+	case a.Kind == engine.KindEventually && s.Unsettled > 0:
+		return fmt.Sprintf("not broken in %s; %s more did not come to an end", RandomRuns(s.Runs-s.Unsettled), Number(s.Unsettled))
+	}
+	return "not broken in " + RandomRuns(s.Runs)
+}

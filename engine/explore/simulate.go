@@ -1,0 +1,189 @@
+package explore
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"runtime"
+	"strings"
+	"sync"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/internal/yield"
+)
+
+// The number of random events in a run of a simulation.
+const (
+	DefaultRunDepth = 150     // twice the longest run of a report
+	MaxRunDepth     = 100_000 // bounds the memory of a run, and the wait for its end
+)
+
+// batchSteps is about how many random events a thread makes before it reports and looks at the context.
+const batchSteps = 4096
+
+// SimulationOptions say which random runs to make.
+type SimulationOptions struct {
+	Runs     int
+	Seed     uint64
+	From     engine.State  // nil: the machine's start
+	Step     int           // that From is of, in a longer run: for the numbers of steps in sentences
+	MaxDepth int           // random events in a run, before its tail; 0: DefaultRunDepth
+	Timeout  time.Duration // 0: no limit
+	Threads  int           // 0: one for each processor
+	// Progress is called from the simulation's goroutines, by one at a time, and holds the
+	// simulation up while it runs.
+	Progress func(Progress)
+}
+
+// Simulation is what a simulation has tried.
+type Simulation struct {
+	Runs     int
+	Steps    int // of all runs, with their tails
+	Seed     uint64
+	MaxDepth int
+	// Unsettled counts the runs whose tail came neither to rest nor to a loop within its limit.
+	// They say nothing about what must happen in the end.
+	Unsettled int
+}
+
+// Simulate makes random runs of a machine, and judges every property on each. A run has up to
+// MaxDepth random events, and then its tail: fair events in turn, until it rests or repeats itself.
+//
+// The result depends on the machine, From, Runs, Seed and MaxDepth alone. If ctx or the time ends
+// first, it is that of a simulation with fewer runs. Each schedule in it is shortened and replayed.
+// A panic of the model ends the simulation without a verdict, as it ends a search.
+func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Result) {
+	if o.Timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTime)
+		defer cancel()
+	}
+	o.MaxDepth = min(cmp.Or(max(o.MaxDepth, 0), DefaultRunDepth), MaxRunDepth)
+	if o.Threads <= 0 {
+		o.Threads = runtime.GOMAXPROCS(0)
+	}
+	s := &simulation{machine: m, options: o, began: time.Now()}
+	if f := engine.Contain(func() { r = s.run(ctx) }); f != nil {
+		r = s.result(Failed, NoBound)
+		r.Failure = f
+	}
+	return r
+}
+
+// simulation is a simulation under way.
+type simulation struct {
+	machine engine.Machine // starts where the runs do
+	options SimulationOptions
+	rules   []engine.Verdict // in the first state
+	began   time.Time
+
+	mu       sync.Mutex
+	next     int // the run that is made next
+	total    tally
+	reported time.Time
+}
+
+// startingAt is a machine with another first state.
+type startingAt struct {
+	engine.Machine
+	start engine.State
+}
+
+func (m startingAt) Start() engine.State { return m.start }
+
+// run makes the runs and judges them. It panics with the failure of a model.
+func (s *simulation) run(ctx context.Context) Result {
+	if s.options.From != nil {
+		s.machine = startingAt{s.machine, s.options.From}
+	}
+	s.rules = engine.Replay(s.machine, nil).Steps[0].Verdicts
+	s.total, s.reported = newTally(len(s.rules)), s.began
+	s.probe()
+	together(s.options.Threads, func(int, int) { s.work(ctx) })
+	if s.total.failure != nil {
+		panic(s.locateFailure())
+	}
+	r := s.result(Bounded, BoundRuns)
+	if s.total.runs < s.options.Runs {
+		r.Ended, r.Bound = Cancelled, NoBound
+		if errors.Is(context.Cause(ctx), errTime) {
+			r.Ended, r.Bound = Bounded, BoundTime
+		}
+	}
+	s.auditRuns()
+	for i := range r.Answers {
+		s.answer(i, &r.Answers[i])
+	}
+	return r
+}
+
+// work makes batches of runs. It finishes each that it begins, so the runs that were made are
+// always the first ones.
+func (s *simulation) work(ctx context.Context) {
+	var w *walker
+	batch := newTally(len(s.rules))
+	for !yield.Stopped(ctx) {
+		first, end := s.take()
+		if first == end {
+			return
+		}
+		batch.clear()
+		n := first
+		batch.failure = engine.Contain(func() {
+			if w == nil {
+				w = newWalker(s.machine, s.rules)
+			}
+			for ; n < end; n++ {
+				w.walk(s.options.Seed, n, s.options.MaxDepth)
+				batch.count(n, w)
+			}
+		})
+		batch.failedRun = n
+		s.add(&batch)
+	}
+}
+
+// take returns the numbers of the next runs: none, if all are taken or one has failed.
+func (s *simulation) take() (first, end int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	first = s.next
+	if s.total.failure == nil && first < s.options.Runs {
+		s.next += min(s.options.Runs-first, max(1, batchSteps/s.options.MaxDepth))
+	}
+	return first, s.next
+}
+
+// add adds a batch to the total, and reports the progress now and then.
+func (s *simulation) add(batch *tally) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.total.add(batch)
+	if s.options.Progress == nil || time.Since(s.reported) < ProgressEvery {
+		return
+	}
+	s.reported = time.Now()
+	var broken []string
+	for i, rule := range s.rules {
+		if rule.Kind != engine.KindReachable && !rule.Unpromised && s.total.rules[i].runs > 0 {
+			broken = append(broken, rule.Property)
+		}
+	}
+	s.options.Progress(Progress{
+		Runs: s.total.runs, Steps: s.total.steps, RunsLeft: s.options.Runs - s.total.runs,
+		Elapsed: s.reported.Sub(s.began), Broken: strings.Join(broken, ", "),
+	})
+}
+
+// result returns the counts, with every answer unknown.
+func (s *simulation) result(ended Ending, bound Bound) Result {
+	r := Result{Step: s.options.Step, Within: -1, Ended: ended, Bound: bound, Simulation: &Simulation{Seed: s.options.Seed, MaxDepth: s.options.MaxDepth}}
+	if ended != Failed { // how far other threads came before a failure is chance
+		r.Depth, r.Simulation.Runs, r.Simulation.Steps, r.Simulation.Unsettled = s.total.longest, s.total.runs, s.total.steps, s.total.unsettled
+	}
+	for _, v := range s.rules {
+		r.Answers = append(r.Answers, unknownAnswer(v))
+	}
+	return r
+}

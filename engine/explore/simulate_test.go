@@ -1,0 +1,125 @@
+package explore_test
+
+import (
+	"context"
+	"math"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/explore"
+)
+
+// counter returns a machine whose one fair event counts up to a limit. Its rules are that the count
+// stays below the limit, and that it comes to -1.
+func counter(limit int, do func(*int)) engine.Machine {
+	unless := func(holds func(int) bool) func(*int) engine.Reason {
+		return func(n *int) engine.Reason {
+			if holds(*n) {
+				return engine.Reason{}
+			}
+			return engine.Because("it does not hold")
+		}
+	}
+	below := unless(func(n int) bool { return n < limit })
+	return engine.Compile(engine.Model[int]{
+		Actions: []engine.Action[int]{{
+			Name: "count", Key: "c", Label: "{0}", Fair: true, Each: engine.Each([]engine.Arg{{Name: "x", Short: "1"}}),
+			Unless: func(n *int, _ engine.At) engine.Reason { return below(n) },
+			Do:     func(n *int, _ engine.At, _ *engine.Recorder) { do(n) },
+		}},
+		Properties: []engine.Property[int]{engine.Always("below", "", below), engine.Eventually("negative", "", unless(func(n int) bool { return n == -1 }))},
+	})
+}
+
+func increment(n *int) { *n++ }
+
+func TestSimulateThreads(t *testing.T) {
+	m := build(t, "hdds-17458", "shipped")
+	o := explore.SimulationOptions{Runs: 1001, Seed: 5, Threads: 1}
+	one := explore.Simulate(t.Context(), m, o)
+	for _, o.Threads = range []int{2, 7} {
+		if diff := cmp.Diff(one, explore.Simulate(t.Context(), m, o)); diff != "" {
+			t.Errorf("one thread and %d find different things (- one, + more):\n%s", o.Threads, diff)
+		}
+	}
+	o.Seed++
+	if other := explore.Simulate(t.Context(), m, o); !one.Failed() || one.Simulation.Runs != 1001 || other.Simulation.Steps == one.Simulation.Steps {
+		t.Errorf("two seeds give %s and %s", one.Summary(), other.Summary())
+	}
+}
+
+// TestSimulateCancelled checks that a cancelled simulation has the result of a shorter one.
+func TestSimulateCancelled(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var steps atomic.Int64
+	m := counter(10, func(n *int) {
+		if *n++; steps.Add(1) == 5000 {
+			cancel()
+		}
+	})
+	got := explore.Simulate(ctx, m, explore.SimulationOptions{Runs: math.MaxInt, Threads: 3})
+	want := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: got.Simulation.Runs})
+	want.Ended, want.Bound = explore.Cancelled, explore.NoBound
+	if diff := cmp.Diff(want, got); diff != "" || !got.Failed() {
+		t.Errorf("%s (- shorter, + cancelled):\n%s", got.Summary(), diff)
+	}
+}
+
+func TestSimulateJudgesTheTail(t *testing.T) {
+	o := explore.SimulationOptions{Runs: 10, MaxDepth: 2}
+	r := explore.Simulate(t.Context(), counter(30, increment), o)
+	if got, want := enginetest.Found(r), "depth 30: below broken 30, negative broken 30 dead-end"; !strings.HasSuffix(got, want) {
+		t.Errorf("%s, want %s", got, want)
+	}
+	r = explore.Simulate(t.Context(), counter(math.MaxInt, increment), o)
+	if r.Failed() || r.Simulation.Unsettled != 10 {
+		t.Errorf("a tail without an end gives %s, %+v", enginetest.Found(r), r.Simulation)
+	}
+}
+
+// TestSimulateFailure checks that a mistake in a model gives no verdict, also where it is too deep
+// for the search with which a simulation begins.
+func TestSimulateFailure(t *testing.T) {
+	var outside atomic.Int64
+	for want, do := range map[string]func(*int){
+		"the effect of c1 after the events … (2940 before)": func(n *int) {
+			if *n++; *n > 3000 {
+				panic("boom")
+			}
+		},
+		"this model failed": func(n *int) {
+			if *n++; *n > 3000 && outside.Add(1)%1000 == 0 {
+				*n = 10_000 + int(outside.Load())
+			}
+		},
+	} {
+		r := explore.Simulate(t.Context(), counter(4000, do), explore.SimulationOptions{Runs: 20, MaxDepth: 5000})
+		if r.Ended != explore.Failed || r.Failed() || !strings.Contains(r.Failure.Error(), want) {
+			t.Errorf("%s, %s; want %s", r.Summary(), enginetest.Found(r), want)
+		}
+	}
+}
+
+func TestSimulateMemory(t *testing.T) {
+	m := counter(20, increment)
+	allocations := func(runs int) float64 {
+		return testing.AllocsPerRun(1, func() { explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Threads: 1}) })
+	}
+	if few, many := allocations(100), allocations(20_000); many > 2*few {
+		t.Errorf("100 runs allocate %v times, and 20,000 runs %v times", few, many)
+	}
+}
+
+func TestShare(t *testing.T) {
+	for runs, want := range map[int]string{0: "none", 3: "3", 199: "199", 1400: "7%", 19_999: "19,999", 20_000: "all"} {
+		if got := (explore.Simulation{Runs: 20_000}).Share(runs); got != want {
+			t.Errorf("%d of 20,000 runs are %s, want %s", runs, got, want)
+		}
+	}
+}

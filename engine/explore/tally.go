@@ -1,0 +1,81 @@
+package explore
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+)
+
+// keptExamples is how many runs are shortened for each rule. Shortening often ends in a local
+// minimum, so the best of several is much shorter than one.
+const keptExamples = 8
+
+// tally sums up random runs. The sum does not depend on their order.
+type tally struct {
+	runs, steps, unsettled int
+	longest                int // steps of a run
+	rules                  []ruleTally
+	failure                *engine.Failure // of the first run in which the model panicked
+	failedRun              int
+}
+
+// ruleTally has the runs that decide a rule.
+type ruleTally struct {
+	runs     int
+	examples []example // those that do so soonest, in that order
+}
+
+// example is a run that decides a rule. Its number is enough to make it again.
+type example struct{ steps, run int }
+
+func newTally(rules int) tally { return tally{rules: make([]ruleTally, rules)} }
+
+func (t *tally) clear() {
+	for i := range t.rules {
+		t.rules[i] = ruleTally{examples: t.rules[i].examples[:0]}
+	}
+	*t = tally{rules: t.rules}
+}
+
+// count adds the run that a walker has just made.
+func (t *tally) count(run int, w *walker) {
+	t.runs++
+	t.steps += len(w.events)
+	t.longest = max(t.longest, len(w.events))
+	if !w.settled {
+		t.unsettled++
+	}
+	for i, step := range w.decidedAt {
+		if step != undecided {
+			t.rules[i].runs++
+			t.rules[i].offer(example{step, run})
+		}
+	}
+}
+
+func (t *tally) add(other *tally) {
+	t.runs += other.runs
+	t.steps += other.steps
+	t.unsettled += other.unsettled
+	t.longest = max(t.longest, other.longest)
+	for i, rule := range other.rules {
+		t.rules[i].runs += rule.runs
+		for _, e := range rule.examples {
+			t.rules[i].offer(e)
+		}
+	}
+	if other.failure != nil && (t.failure == nil || other.failedRun < t.failedRun) {
+		t.failure, t.failedRun = other.failure, other.failedRun
+	}
+}
+
+// offer keeps an example if it is among the shortest.
+func (r *ruleTally) offer(e example) {
+	at, _ := slices.BinarySearchFunc(r.examples, e, func(a, b example) int {
+		return cmp.Or(cmp.Compare(a.steps, b.steps), cmp.Compare(a.run, b.run))
+	})
+	if at < keptExamples {
+		r.examples = slices.Insert(r.examples[:min(len(r.examples), keptExamples-1)], at, e)
+	}
+}

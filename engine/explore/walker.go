@@ -1,0 +1,150 @@
+package explore
+
+import (
+	"slices"
+
+	"interleave/engine"
+)
+
+// maxTail bounds the events of a tail. To notice a loop takes up to three times the events that
+// close it, and a page follows a tail for 500.
+const maxTail = 1500
+
+// undecided stands for no step.
+const undecided = -1
+
+// walker makes one run at a time, and judges rules on the way.
+type walker struct {
+	cursor engine.Cursor
+	start  engine.State
+	rules  []engine.Verdict
+	judged []int // the rules that are looked at
+	fair   []int
+	picker picker
+
+	events    []int // of the run
+	random    int   // how many of them come before the tail
+	settled   bool  // the tail has come to rest or to a loop
+	decidedAt []int // for each rule, the step that breaks it, or that meets a reachable one
+
+	open   []int // rules that a state may still break, or meet for the first time
+	repeat []int // rules to be met again and again, which the tail has not met since its mark
+}
+
+func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
+	w := &walker{
+		cursor: engine.NewCursor(m), start: m.Start(), rules: rules, fair: engine.Fair(m.Events()),
+		picker: newPicker(m.Events()), decidedAt: make([]int, len(rules)),
+	}
+	for i := range rules {
+		w.judged = append(w.judged, i)
+	}
+	return w
+}
+
+// walk makes the random run with a number, and its tail.
+func (w *walker) walk(seed uint64, run, maxDepth int) {
+	w.begin()
+	for range w.picker.begin(seed, run, maxDepth) {
+		event, ok := w.picker.pick(w.cursor)
+		if !ok {
+			break
+		}
+		w.step(event)
+	}
+	w.tail()
+}
+
+func (w *walker) begin() {
+	w.cursor.Reset(w.start)
+	w.events, w.open, w.repeat = w.events[:0], w.open[:0], w.repeat[:0]
+	for _, i := range w.judged {
+		w.decidedAt[i] = undecided
+		if !w.rules[i].Again {
+			w.open = append(w.open, i)
+		}
+	}
+	w.judge()
+}
+
+// step lets an event happen. It is noted first, so that the events lead to a panic of its effect.
+func (w *walker) step(event int) {
+	w.events = append(w.events, event)
+	w.cursor.Do(event)
+	w.judge()
+}
+
+// judge closes the open rules that the current state breaks or meets.
+func (w *walker) judge() {
+	for k := len(w.open) - 1; k >= 0; k-- {
+		i := w.open[k]
+		kind := w.rules[i].Kind
+		if w.cursor.Fails(i) != (kind == engine.KindAlways) {
+			continue
+		}
+		w.open = slices.Delete(w.open, k, k+1)
+		if kind != engine.KindEventually {
+			w.decidedAt[i] = len(w.events)
+		}
+	}
+}
+
+// tail adds rounds in which each fair event happens if it can, as analysis.Continue does, until a
+// round begins in the same state as an earlier one. The rounds between them are a fair loop, or
+// have no event. It keeps one state to compare with, and moves that ever more seldom (Brent).
+func (w *walker) tail() {
+	w.random, w.settled = len(w.events), false
+	for rounds := 1; len(w.events)-w.random <= maxTail; rounds *= 2 {
+		w.mark()
+		for n := 0; n < rounds && len(w.events)-w.random <= maxTail; n++ {
+			if !w.round() {
+				w.mark() // at rest only the last state counts
+			}
+			if w.cursor.AtMark() {
+				w.settle()
+				return
+			}
+		}
+	}
+}
+
+// round gives each fair event its turn, and reports whether one happened.
+func (w *walker) round() (moved bool) {
+	for _, event := range w.fair {
+		if !w.cursor.Allows(event) {
+			continue
+		}
+		w.step(event)
+		moved = true
+		for k := len(w.repeat) - 1; k >= 0; k-- {
+			if !w.cursor.Fails(w.repeat[k]) {
+				w.repeat = slices.Delete(w.repeat, k, k+1)
+			}
+		}
+	}
+	return moved
+}
+
+// mark takes the current state for the beginning of a loop.
+func (w *walker) mark() {
+	w.cursor.Mark()
+	w.repeat = w.repeat[:0]
+	for _, i := range w.judged {
+		if w.rules[i].Again && w.cursor.Fails(i) {
+			w.repeat = append(w.repeat, i)
+		}
+	}
+}
+
+// settle ends a run that is over. What must happen in the end and has not, never will.
+func (w *walker) settle() {
+	w.settled = true
+	for _, i := range w.open {
+		if w.rules[i].Kind == engine.KindEventually {
+			w.decidedAt[i] = len(w.events)
+		}
+	}
+	for _, i := range w.repeat {
+		w.decidedAt[i] = len(w.events)
+	}
+}

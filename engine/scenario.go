@@ -60,6 +60,10 @@ type Scenario struct {
 	Picture    []Holding           // who has what: the start page draws it for a model without a scene
 	Essence    Essence             // the drawing on the start page for a model with neither a scene nor a Picture
 
+	// ReportVerdicts has the same as Verdicts for the setup of the preset "report", without and with
+	// the patch, if that is none of Setups. Where a search does not finish, it has random runs.
+	ReportVerdicts string
+
 	// Run is what an address without events shows: the recorded run of a file.
 	Run Schedule
 	// Origin says whether the scenario is a model, or which kind of file it was opened from.

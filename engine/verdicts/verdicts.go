@@ -1,6 +1,6 @@
 // Package verdicts reads and writes the results of searches of a scenario's declared
-// setups. The text is part of the program, so a page can show a result before the
-// server has searched. A test compares it with new searches.
+// setups, and of the setup of its report. The text is part of the program, so a page can
+// show a result before the server has searched. A test compares it with new searches.
 package verdicts
 
 import (
@@ -28,12 +28,43 @@ func Print(s *engine.Scenario, results []explore.Result) (string, error) {
 		if r.Ended != explore.Exhausted {
 			return "", fmt.Errorf("setup %s is not searched whole: %s", n.Name, r.Ended)
 		}
-		fmt.Fprintf(&b, "\n%s\n%d states, %d transitions, depth %d, %d ends\n", n.Name, r.States, r.Transitions, r.Depth, r.Ends)
-		for _, a := range r.Answers {
-			b.WriteString(line(s, a) + "\n")
-		}
+		writeResult(&b, s, n.Name, r)
 	}
 	return b.String(), nil
+}
+
+// The second line of a block.
+const (
+	searchCounts     = "%d states, %d transitions, depth %d, %d ends"
+	simulationCounts = "%d random runs, %d steps, depth %d, %d unsettled, seed %d, max-depth %d"
+)
+
+func isSimulation(counts string) bool { return strings.Contains(counts, " random runs, ") }
+
+// writeResult writes the block of a setup.
+func writeResult(b *strings.Builder, s *engine.Scenario, name string, r explore.Result) {
+	counts := fmt.Sprintf(searchCounts, r.States, r.Transitions, r.Depth, r.Ends)
+	if sim := r.Simulation; sim != nil {
+		counts = fmt.Sprintf(simulationCounts, sim.Runs, sim.Steps, r.Depth, sim.Unsettled, sim.Seed, sim.MaxDepth)
+	}
+	fmt.Fprintf(b, "\n%s\n%s\n", name, counts)
+	for _, a := range r.Answers {
+		b.WriteString(line(s, a) + "\n")
+	}
+}
+
+// parseCounts returns a result without its answers.
+func parseCounts(counts string) (r explore.Result, err error) {
+	if isSimulation(counts) {
+		sim := &explore.Simulation{}
+		r = explore.Result{Ended: explore.Bounded, Bound: explore.BoundRuns, Within: -1, Simulation: sim}
+		_, err = fmt.Sscanf(counts, simulationCounts, &sim.Runs, &sim.Steps, &r.Depth, &sim.Unsettled, &sim.Seed, &sim.MaxDepth)
+		return r, err
+	}
+	r = explore.Result{Ended: explore.Exhausted, Complete: true}
+	_, err = fmt.Sscanf(counts, searchCounts, &r.States, &r.Transitions, &r.Depth, &r.Ends)
+	r.Within = r.Depth
+	return r, err
 }
 
 // line is an answer: "agreement broken, 312 states, after a1.a2.f1".
@@ -41,6 +72,9 @@ func line(s *engine.Scenario, a explore.Answer) string {
 	text := a.Name + " " + string(a.Verdict)
 	if a.States > 0 {
 		text += fmt.Sprintf(", %d states", a.States)
+	}
+	if a.Runs > 0 {
+		text += fmt.Sprintf(", %d runs", a.Runs)
 	}
 	if a.Finish != explore.NoFinish {
 		text += ", " + string(a.Finish)
@@ -56,11 +90,12 @@ func line(s *engine.Scenario, a explore.Answer) string {
 
 const atStart = "nothing" // instead of a schedule without events
 
-// Read returns the results of the declared setups. The model may have changed since
-// they were found. It leaves out a result that no longer fits the model: a schedule
-// that cannot happen or breaks nothing, a missing property.
+// Read returns the results of complete searches: of the declared setups, and of the report's own
+// where a search has finished. The model may have changed since they were found. It leaves out a
+// result that no longer fits the model: a schedule that cannot happen or breaks nothing, a missing
+// property.
 func Read(s *engine.Scenario) map[engine.Setup]explore.Result {
-	known := map[engine.Setup]explore.Result{}
+	known := readReport(s, false)
 	for block := range strings.SplitSeq(strings.TrimSpace(s.Verdicts), "\n\n") {
 		lines := strings.Split(block, "\n")
 		name, _, _ := strings.Cut(lines[0], " ") // older files have a fingerprint behind it
@@ -68,32 +103,39 @@ func Read(s *engine.Scenario) map[engine.Setup]explore.Result {
 		if !declared {
 			continue
 		}
-		var r explore.Result
-		var err error
-		if f := engine.Contain(func() { r, err = parseResult(u, lines[1:]) }); f == nil && err == nil {
+		if r, ok := readResult(u, lines[1:]); ok && r.Complete {
 			known[u] = r
 		}
 	}
 	return known
 }
 
+// readResult is parseResult for a model that may panic.
+func readResult(u engine.Setup, lines []string) (r explore.Result, ok bool) {
+	var err error
+	f := engine.Contain(func() { r, err = parseResult(u, lines) })
+	return r, f == nil && err == nil
+}
+
 // parseResult reads a block without its first line. It finds the reasons by a replay.
 func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
-	r := explore.Result{Ended: explore.Exhausted, Complete: true}
 	m := u.Machine()
 	properties := m.Check(m.Start())
 	if len(lines) != len(properties)+1 {
-		return r, fmt.Errorf("%d lines for %d properties", len(lines), len(properties))
+		return explore.Result{}, fmt.Errorf("%d lines for %d properties", len(lines), len(properties))
 	}
-	if _, err := fmt.Sscanf(lines[0], "%d states, %d transitions, depth %d, %d ends", &r.States, &r.Transitions, &r.Depth, &r.Ends); err != nil {
+	r, err := parseCounts(lines[0])
+	if err != nil {
 		return r, fmt.Errorf("%q: %w", lines[0], err)
 	}
-	r.Within = r.Depth
 	for i, v := range properties {
 		a := explore.Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Inapplicable: v.Inapplicable, Loop: -1}
 		err := parse(u.Scenario(), lines[i+1], &a)
 		if err == nil && a.Found() {
 			err = confirm(m, i, &a)
+		}
+		if err == nil && r.Simulation != nil && !a.Found() && a.Verdict != engine.Unknown {
+			err = errors.New("random runs decide nothing without a schedule")
 		}
 		if err != nil {
 			return r, fmt.Errorf("%q: %w", lines[i+1], err)
@@ -133,6 +175,8 @@ func parse(s *engine.Scenario, text string, a *explore.Answer) error {
 		switch {
 		case rest == "states":
 			a.States, err = strconv.Atoi(first)
+		case rest == "runs":
+			a.Runs, err = strconv.Atoi(first)
 		case first == "after":
 			err = schedule(s, rest, a)
 		case first == string(explore.Loop):

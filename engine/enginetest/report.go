@@ -1,0 +1,30 @@
+package enginetest
+
+import (
+	"os"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/verdicts"
+)
+
+// ReportVerdicts is [Verdicts] for a report whose preset "report" has a setup that is not declared.
+// It searches that setup without and with the patch, or makes random runs if it is too large. The
+// results must be those of verdicts-report.txt, which -update writes.
+func ReportVerdicts(t *testing.T, s *engine.Scenario) {
+	t.Helper()
+	const golden = "verdicts-report.txt"
+	got, err := verdicts.CheckReport(t.Context(), s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if Update() && got != s.ReportVerdicts {
+		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	} else if diff := cmp.Diff(blocks(s.ReportVerdicts), blocks(got)); diff != "" {
+		t.Errorf("the results differ from %s (- was, + is): go test . -run TestLargeReportSetup -update if that is meant\n%s", golden, diff)
+	}
+}

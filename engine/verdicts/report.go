@@ -1,0 +1,98 @@
+package verdicts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/explore"
+)
+
+// The bounds of a stored search. They are those of a server, which repeats it.
+const (
+	MaxStates = 2_000_000
+	MaxMemory = 400 << 20
+)
+
+// The random runs of a setup that is too large to search.
+const (
+	Runs = 20_000
+	Seed = 1
+)
+
+// reportHead is the first block of the file about the report's own setup.
+const reportHead = "# What a search finds in the setup of the preset \"report\", or random runs if it is too large. Written by a test:\n" +
+	"# go test ./scenarios/hdds... -run TestLargeReportSetup -update\n"
+
+// ReportSetups returns the setup of the preset "report" with the shipped versions, and then with
+// the patched ones if there is a patch. It returns nothing without that preset.
+func ReportSetups(s *engine.Scenario) []engine.Setup {
+	setup, _, err := s.Preset("report")
+	if err != nil || s.FromFile() {
+		return nil
+	}
+	if base := compare.Baseline(setup); base.Relation == compare.Shipped {
+		setup = base.Setup
+	}
+	if patched := compare.Counterpart(setup); patched.Relation == compare.Patched {
+		return []engine.Setup{setup, patched.Setup}
+	}
+	return []engine.Setup{setup}
+}
+
+// CheckReport searches each of [ReportSetups] that is not declared, or makes random runs of it if
+// it is too large. It returns the text of [engine.Scenario.ReportVerdicts], which is empty if all
+// are declared.
+func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
+	var b strings.Builder
+	for _, setup := range ReportSetups(s) {
+		if setup.Name() != "" {
+			continue
+		}
+		m := setup.Machine()
+		r := explore.Search(ctx, m, explore.Options{MaxStates: MaxStates, MaxMemory: MaxMemory})
+		if r.Ended == explore.Bounded {
+			r = explore.Simulate(ctx, m, explore.SimulationOptions{Runs: Runs, Seed: Seed})
+		}
+		if r.Ended != explore.Exhausted && r.Bound != explore.BoundRuns {
+			return "", fmt.Errorf("setup %s: %s", setup.Words(), r.Summary())
+		}
+		if b.Len() == 0 {
+			b.WriteString(reportHead)
+		}
+		writeResult(&b, s, reportName(setup), r)
+	}
+	return b.String(), nil
+}
+
+// reportName is the first line of the block of a setup that is not declared.
+func reportName(setup engine.Setup) string { return strings.TrimSpace("report " + setup.Words()) }
+
+// ReadSimulations returns the stored results of random runs. Like [Read], it leaves out what no
+// longer fits the model.
+func ReadSimulations(s *engine.Scenario) map[engine.Setup]explore.Result {
+	return readReport(s, true)
+}
+
+// readReport returns either the simulations or the searches of the report's own setups.
+func readReport(s *engine.Scenario, simulated bool) map[engine.Setup]explore.Result {
+	known := map[engine.Setup]explore.Result{}
+	if s.ReportVerdicts == "" {
+		return known
+	}
+	setups := ReportSetups(s)
+	for block := range strings.SplitSeq(strings.TrimSpace(s.ReportVerdicts), "\n\n") {
+		lines := strings.Split(block, "\n")
+		i := slices.IndexFunc(setups, func(u engine.Setup) bool { return reportName(u) == lines[0] })
+		if i < 0 || len(lines) < 2 || isSimulation(lines[1]) != simulated {
+			continue
+		}
+		if r, ok := readResult(setups[i], lines[1:]); ok {
+			known[setups[i]] = r
+		}
+	}
+	return known
+}

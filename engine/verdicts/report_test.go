@@ -1,0 +1,50 @@
+package verdicts_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/verdicts"
+	"interleave/scenarios/hdds13086"
+	"interleave/scenarios/hdds16804"
+)
+
+func TestReportSetupIsSearchedIfUndeclared(t *testing.T) {
+	declared := hdds13086.Scenario()
+	if text, err := verdicts.CheckReport(t.Context(), declared); text != "" || err != nil {
+		t.Errorf("a declared setup gives %q, %v", text, err)
+	}
+	draft := *declared
+	draft.Setups, draft.Challenges, draft.Presets = nil, nil, []engine.Preset{{Name: "report"}}
+	s, err := draft.Ready()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s.ReportVerdicts, err = verdicts.CheckReport(t.Context(), s); err != nil {
+		t.Fatal(err)
+	}
+	want := explore.Search(t.Context(), s.Default().Machine(), explore.Options{})
+	if diff := cmp.Diff(want, verdicts.Read(s)[s.Default()]); diff != "" || len(verdicts.ReadSimulations(s)) > 0 {
+		t.Errorf("%s(- found, + read):\n%s", s.ReportVerdicts, diff)
+	}
+}
+
+func TestReadSimulations(t *testing.T) {
+	s := hdds16804.Scenario()
+	shipped, text := verdicts.ReportSetups(s)[0], s.ReportVerdicts
+	r := verdicts.ReadSimulations(s)[shipped]
+	lost, _ := r.Answer("no-lost-command")
+	if _, searched := verdicts.Read(s)[shipped]; searched || r.Complete || r.Simulation.Runs != verdicts.Runs || lost.Runs == 0 || lost.Reason == "" {
+		t.Fatalf("it counts as searched: %v, and is %+v", searched, r)
+	}
+	for old, edited := range map[string]string{"one-at-a-time unknown": "one-at-a-time holds", s.Codes(lost.Schedule): "fo2", "threads=10": "threads=2"} {
+		s.ReportVerdicts = strings.Replace(text, old, edited, 1)
+		if _, ok := verdicts.ReadSimulations(s)[shipped]; ok {
+			t.Errorf("a result with %q in place of %q is read", edited, old)
+		}
+	}
+}

@@ -1,0 +1,120 @@
+package scenarios_test
+
+import (
+	"testing"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/verdicts"
+	"interleave/scenarios"
+)
+
+// harms has for each Jira report a rule about the harm of its bug, and not about its cause.
+var harms = map[string]string{
+	"hdds-17458": "state-agreement",
+	"hdds-17579": "fresh-default",
+	"hdds-16832": "catch-up",
+	"hdds-16804": "processed-in-the-end",
+	"hdds-16810": "closed-complete",
+}
+
+// TestLargeSimulationFindsHarm checks that each of ten seeds finds each harm in its report's setup.
+// The first runs of a simulation do not depend on their number, so it tries a tenth first.
+func TestLargeSimulationFindsHarm(t *testing.T) {
+	for id, rule := range harms {
+		m := verdicts.ReportSetups(engine.Find(scenarios.All(), id))[0].Machine()
+		for seed := range uint64(10) {
+			finds := func(runs int) bool {
+				a, _ := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Seed: seed}).Answer(rule)
+				t.Logf("%s, seed %d: %d of %d runs", id, seed, a.Runs, runs)
+				return a.Verdict == engine.Broken
+			}
+			if !finds(verdicts.Runs/10) && !finds(verdicts.Runs) {
+				t.Errorf("%s: with seed %d no run breaks %s", id, seed, rule)
+			}
+		}
+	}
+}
+
+// TestLargeSimulationAgreesWithSearches simulates each setup that has a stored search.
+func TestLargeSimulationAgreesWithSearches(t *testing.T) {
+	for _, s := range scenarios.All() {
+		for setup, searched := range verdicts.Read(s) {
+			m := setup.Machine()
+			r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 200, Seed: verdicts.Seed})
+			if r.Failure != nil {
+				t.Fatalf("%s, %s: %v", s.ID, setup.Words(), r.Failure)
+			}
+			for i, a := range r.Answers {
+				if a.Verdict == engine.Unknown {
+					continue
+				}
+				run := engine.Replay(m, a.Schedule).Ended()
+				if replayed := run.Steps[run.Len()].Verdicts[i].Outcome; a.Verdict != searched.Answers[i].Verdict || a.Verdict != replayed {
+					t.Errorf("%s, %s: %s is %s by random runs, %s by their example and %s by the search", s.ID, setup.Words(), a.Name, a.Verdict, replayed, searched.Answers[i].Verdict)
+				}
+			}
+		}
+	}
+}
+
+// TestResultsOfReportSetups checks that the pages have a result of each report's own setup, and
+// that random runs break no patch.
+func TestResultsOfReportSetups(t *testing.T) {
+	for _, s := range scenarios.All() {
+		searched, simulated := verdicts.Read(s), verdicts.ReadSimulations(s)
+		for i, setup := range verdicts.ReportSetups(s) {
+			_, isSearched := searched[setup]
+			r, isSimulated := simulated[setup]
+			if isSearched == isSimulated && !s.Draft {
+				t.Errorf("%s has no result of %s that fits the model: go test ./scenarios/%s -run TestLargeReportSetup -update", s.ID, setup.Words(), folder(s))
+			}
+			if isShipped := i == 0; isSimulated && r.Failed() != isShipped {
+				t.Errorf("%s, %s: random runs break a rule: %v. With the patch, that is a known limit or a fault of the model", s.ID, setup.Words(), r.Failed())
+			}
+		}
+	}
+}
+
+// BenchmarkSimulate compares in each Jira report's own setup the steps a second of random runs
+// with the states a second of a search, both on one thread, and two threads with one.
+func BenchmarkSimulate(b *testing.B) {
+	for _, s := range scenarios.All() {
+		if harms[s.ID] == "" {
+			continue
+		}
+		b.Run(s.ID, func(b *testing.B) {
+			m := verdicts.ReportSetups(s)[0].Machine()
+			var search, one, two rate
+			simulate := func(threads int) int {
+				return explore.Simulate(b.Context(), m, explore.SimulationOptions{Runs: verdicts.Runs, Seed: verdicts.Seed, Threads: threads}).Simulation.Steps
+			}
+			for b.Loop() {
+				search.measure(func() int {
+					return explore.Search(b.Context(), m, explore.Options{MaxStates: 500_000, Threads: 1}).States
+				})
+				one.measure(func() int { return simulate(1) })
+				two.measure(func() int { return simulate(2) })
+			}
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(one.perSecond(), "steps/s")
+			b.ReportMetric(one.perSecond()/search.perSecond(), "steps/state")
+			b.ReportMetric(two.perSecond()/one.perSecond(), "two/one")
+		})
+	}
+}
+
+// rate sums up work and its time.
+type rate struct {
+	count   int
+	elapsed time.Duration
+}
+
+func (r *rate) measure(work func() int) {
+	began := time.Now()
+	r.count += work()
+	r.elapsed += time.Since(began)
+}
+
+func (r *rate) perSecond() float64 { return float64(r.count) / r.elapsed.Seconds() }

@@ -29,6 +29,7 @@ type checkOptions struct {
 	maxMemory float64 // GiB
 	timeout   time.Duration
 	threads   int
+	simulateOptions
 }
 
 // These are the values of --all.
@@ -41,6 +42,7 @@ const checkExample = `  viz check hdds-17458
   viz check hdds-17458 --setup patched --set oms=3
   viz check hdds-17458 --all --json
   viz check '/s/hdds-17458?e=a1.a1.a1' --from
+  viz check '/s/hdds-16804?p=report' --simulate 20000
   viz check hdds-17458 --ask 'om1/bucket/b=present om2/bucket/b=absent'`
 
 const checkLong = `Try every order of events, and say which rules can break.
@@ -50,6 +52,11 @@ has found.
 
 Exit status 1 means that a promised rule can break. 3 means that the search was stopped
 before it had an answer. 4 means that the model itself failed, and the message says where.
+
+With --simulate it tries random runs, for a setup that is too large to search. Each run
+has up to --max-depth random events, and then its tail: fair events in turn, until it
+rests or repeats itself. Examples are shortened, but need not be the shortest. Random
+runs prove nothing, so the exit status is 1 or 3, and never 0.
 
 With --ask it answers one question: can this happen? All conditions must be true at
 the same time. KEY=VALUE is a value of a component, as "viz step --json" prints it.
@@ -76,11 +83,12 @@ func (p *program) checkCommand() *cobra.Command {
 	flags.Lookup("all").NoOptDefVal = allDeclared
 	flags.BoolVar(&o.from, "from", false, "begin at the state of the link")
 	flags.IntVar(&o.maxStates, "max-states", 0, "stop at `N` states. With 0 only memory is a limit")
-	flags.IntVar(&o.maxDepth, "max-depth", 0, "try runs of at most `N` events. 0 means no limit")
+	flags.IntVar(&o.maxDepth, "max-depth", 0, fmt.Sprintf("try runs of at most `N` events. 0 means no limit, or %d with --simulate", explore.DefaultRunDepth))
 	flags.Float64Var(&o.maxMemory, "max-memory", explore.DefaultMaxMemory>>30, "stop when the search takes `N` GiB of memory")
 	flags.DurationVar(&o.timeout, "timeout", 0, "stop the search of each setup after a `DURATION`, such as 30s. 0 means never")
 	flags.IntVar(&o.threads, "threads", 0, "use `N` threads. 0 means one for each processor. The answers are the same")
 	flags.StringVar(&o.ask, "ask", "", "can this happen? `CONDITIONS` like \"om1/bucket/b=present om2/bucket/b=absent\"")
+	addSimulateFlags(cmd, &o.simulateOptions)
 	mustRegisterCompletion(cmd, "all", cobra.FixedCompletions([]cobra.Completion{
 		allDeclared + "\tthe setups that the report declares", allFull + "\tevery combination",
 	}, cobra.ShellCompDirectiveNoFileComp))
@@ -118,7 +126,7 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 		return errors.New("check needs a report or a link: viz list prints the reports")
 	}
 	hasQuestion := cmd.Flags().Changed("ask")
-	if err := o.validate(hasQuestion); err != nil {
+	if err := cmp.Or(o.validate(hasQuestion), o.validateSimulation(cmd)); err != nil {
 		return err
 	}
 	start, rest, err := p.parseSource(cmd.Context(), args, "", o.fileOptions)
@@ -142,6 +150,8 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	at := start.at.Under(setup)
 	var c checkResult
 	switch {
+	case o.runs > 0 && at.Scenario.FromFile():
+		return errors.New("--simulate needs a model with rules, and a file has none: leave it out")
 	case hasQuestion:
 		if c, err = p.answerQuestion(cmd, o, at); err != nil {
 			return err
@@ -177,7 +187,7 @@ func (c checkResult) exitError() error {
 		return exitError(exitUnknown)
 	}
 	_, hasFinding := c.finding()
-	return exitErrorFor(hasFinding || slices.ContainsFunc(c.result.Answers, isDefect), c.result.Unknown())
+	return exitErrorFor(hasFinding || slices.ContainsFunc(c.result.Answers, isDefect), c.result.Unknown() || c.result.Simulation != nil)
 }
 
 // isBeyondFile reports whether the answer to the question may be in the missing part of a graph.
@@ -221,6 +231,9 @@ func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address,
 	search := explore.Search
 	if question != nil {
 		search = question.Search
+	}
+	if o.runs > 0 {
+		search = o.simulate
 	}
 	m := at.Setup.Machine()
 	trace := engine.Replay(m, at.Schedule)

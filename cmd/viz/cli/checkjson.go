@@ -11,19 +11,26 @@ import (
 
 // checkJSON is what check prints about a setup.
 type checkJSON struct {
-	Scenario    string         `json:"scenario" says:"id of the report"`
-	Setup       runjson.Picks  `json:"setup" says:"an object: every switch and setting, and its choice"`
-	Name        *string        `json:"name" says:"name of the setup; null when it has none"`
-	States      int            `json:"states" says:"that were found"`
-	Transitions int            `json:"transitions" says:"between them"`
-	Depth       int            `json:"depth" says:"of the last level: events from the start"`
-	Ended       explore.Ending `json:"ended" says:"exhausted, bound, cancelled or failed"`
-	Bound       *explore.Bound `json:"bound" says:"the limit that was reached: states, depth, time or memory; null for none"`
-	Failure     string         `json:"failure,omitempty" says:"what failed in the model and behind which events, in a sentence; absent when nothing did"`
-	Warnings    []string       `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
-	Properties  []answerJSON   `json:"properties"`
-	Ask         string         `json:"ask,omitempty" says:"the question of --ask, as a link has it; absent without one"`
-	Answer      string         `json:"answer,omitempty" says:"to the question, in a sentence"`
+	Scenario    string          `json:"scenario" says:"id of the report"`
+	Setup       runjson.Picks   `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name        *string         `json:"name" says:"name of the setup; null when it has none"`
+	States      int             `json:"states" says:"that were found; 0 with --simulate, which counts none"`
+	Transitions int             `json:"transitions" says:"between them"`
+	Depth       int             `json:"depth" says:"of the last level, or of the longest random run: events from the start"`
+	Ended       explore.Ending  `json:"ended" says:"exhausted, bound, cancelled or failed"`
+	Bound       *explore.Bound  `json:"bound" says:"the limit that was reached: states, depth, time, memory or runs; null for none"`
+	Failure     string          `json:"failure,omitempty" says:"what failed in the model and behind which events, in a sentence; absent when nothing did"`
+	Warnings    []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
+	Properties  []answerJSON    `json:"properties"`
+	Ask         string          `json:"ask,omitempty" says:"the question of --ask, as a link has it; absent without one"`
+	Answer      string          `json:"answer,omitempty" says:"to the question, in a sentence"`
+	Simulation  *simulationJSON `json:"simulation,omitempty" says:"the random runs of --simulate; absent without it"`
+}
+
+type simulationJSON struct {
+	Runs  int    `json:"runs" says:"that were made"`
+	Steps int    `json:"steps" says:"of all of them, with their tails"`
+	Seed  uint64 `json:"seed" says:"that makes them again"`
 }
 
 type answerJSON struct {
@@ -35,6 +42,7 @@ type answerJSON struct {
 	Loop     *int           `json:"loop" says:"the step that the last one leads back to; null when there is none"`
 	Link     *string        `json:"link" says:"path and query of the page; null when there is none"`
 	Promised bool           `json:"promised" says:"false: nobody says that it holds in this setup, and where it does not, nothing has failed"`
+	Runs     *int           `json:"runs,omitempty" says:"random runs that break it, or reach it; absent without --simulate"`
 }
 
 func (c checkResult) json() any {
@@ -48,6 +56,9 @@ func (c checkResult) json() any {
 	}
 	if r.Failure != nil {
 		j.Failure = r.Failure.Error()
+	}
+	if s := r.Simulation; s != nil {
+		j.Simulation = &simulationJSON{s.Runs, s.Steps, s.Seed}
 	}
 	for _, a := range r.Answers {
 		j.Properties = append(j.Properties, c.answerJSON(a))
@@ -68,6 +79,9 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 		if c.at.Setup.Coverage() == engine.CoveragePartial {
 			j.Verdict = engine.Unknown
 		}
+	}
+	if c.result.Simulation != nil {
+		j.Runs = &a.Runs
 	}
 	if !a.Found() {
 		return j

@@ -44,6 +44,9 @@ func (c checkResult) text() string {
 	var rows [][]string
 	for _, a := range r.Answers {
 		sign, word := outcomeLabel(a.Verdict, a.Unpromised)
+		if r.Simulation != nil && a.Verdict == engine.Reached {
+			sign = "· " // a tick would make random runs look like a proof
+		}
 		rows = append(rows, []string{sign + a.Name, word, r.Sentence(a)})
 	}
 	out.writeTable(rows)
@@ -51,6 +54,7 @@ func (c checkResult) text() string {
 		c.writeExample(&out, group)
 	}
 	c.writeScope(&out)
+	c.writeSimulationNote(&out)
 	out.writeLine("\n", formatConclusion(r))
 	return out.String()
 }
@@ -77,7 +81,7 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 // same version fails according to the stored results.
 func (c checkResult) writeScope(out *textBuilder) {
 	scope := fix.Scope(c.at.Setup)
-	if scope == "" || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, isDefect) {
+	if scope == "" || c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, isDefect) {
 		return
 	}
 	out.writeLine("\nscope: ", scope)
@@ -179,6 +183,9 @@ func formatConclusion(r explore.Result) string {
 		return "failed: " + strings.Join(failed, ", ")
 	case unknown != nil:
 		return "unknown: " + strings.Join(unknown, ", ")
+	}
+	if r.Simulation != nil {
+		return "no promised rule broke in " + explore.RandomRuns(r.Simulation.Runs)
 	}
 	return "nothing is broken: " + explore.Number(r.States) + " states, all of them"
 }

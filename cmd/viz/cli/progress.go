@@ -41,6 +41,10 @@ func newProgressPrinter(out io.Writer, setup string) *progressPrinter {
 
 func (p *progressPrinter) print(now explore.Progress) {
 	p.erase()
+	work := "search"
+	if now.Runs > 0 {
+		work = "simulation"
+	}
 	var unnamed []string
 	for rule := range strings.SplitSeq(now.Broken, ", ") {
 		switch {
@@ -49,13 +53,19 @@ func (p *progressPrinter) print(now explore.Progress) {
 			unnamed = append(unnamed, "✕ "+rule+" · ")
 		default:
 			p.named[rule] = true
-			fmt.Fprintf(p.out, "%s: ✕ %s is broken. The search goes on, and Ctrl-C prints what it has found.\n", p.setup, rule)
+			fmt.Fprintf(p.out, "%s: ✕ %s is broken. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, rule, work)
 		}
 	}
 	if p.terminal {
-		fmt.Fprintf(p.out, "%s%s: %sdepth %d · %s · %d MiB · %s · %s states/s%s", wrapOff, p.setup, strings.Join(unnamed, ""),
-			now.Depth, explore.States(now.States), now.Bytes>>20, now.Outlook(), explore.Number(int(now.Rate())), wrapOn)
+		fmt.Fprint(p.out, wrapOff, p.setup, ": ", strings.Join(unnamed, ""), formatProgress(now), wrapOn)
 	}
+}
+
+func formatProgress(now explore.Progress) string {
+	if now.Runs > 0 {
+		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.Number(now.Runs), explore.RandomRuns(now.Runs+now.RunsLeft), now.Outlook(), explore.Number(int(now.Rate())))
+	}
+	return fmt.Sprintf("depth %d · %s · %d MiB · %s · %s states/s", now.Depth, explore.States(now.States), now.Bytes>>20, now.Outlook(), explore.Number(int(now.Rate())))
 }
 
 // erase removes the line that print rewrites.

@@ -1,0 +1,81 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/verdicts"
+)
+
+// simulateOptions are the flags of check that ask for random runs.
+type simulateOptions struct {
+	runs int // 0: search
+	seed uint64
+}
+
+func addSimulateFlags(cmd *cobra.Command, o *simulateOptions) {
+	cmd.Flags().IntVar(&o.runs, "simulate", 0, "try `N` random runs in place of every order. They prove nothing")
+	cmd.Flags().Uint64Var(&o.seed, "seed", verdicts.Seed, "choose the runs of --simulate. The same `N` gives the same runs")
+}
+
+// validateSimulation rejects flags that mean nothing with or without --simulate.
+func (o checkOptions) validateSimulation(cmd *cobra.Command) error {
+	given := cmd.Flags().Changed
+	switch {
+	case !given("simulate") && given("seed"):
+		return errors.New("--seed chooses random runs: add --simulate N, or leave out --seed")
+	case !given("simulate"):
+		return nil
+	case o.runs < 1:
+		return fmt.Errorf("--simulate is a number of runs above 0, not %d", o.runs)
+	case o.maxDepth > explore.MaxRunDepth:
+		return fmt.Errorf("with --simulate, --max-depth is at most %d, not %d", explore.MaxRunDepth, o.maxDepth)
+	}
+	for _, flag := range []string{"all", "ask", "max-states", "max-memory"} {
+		if given(flag) {
+			return fmt.Errorf("--%s is for a search, and --simulate makes random runs in its place: leave out one of them", flag)
+		}
+	}
+	return nil
+}
+
+// simulate makes random runs with the options of a search.
+func (o simulateOptions) simulate(ctx context.Context, m engine.Machine, search explore.Options) explore.Result {
+	return explore.Simulate(ctx, m, explore.SimulationOptions{
+		Runs: o.runs, Seed: o.seed, From: search.From, Step: search.Step, MaxDepth: search.MaxDepth,
+		Timeout: search.Timeout, Threads: search.Threads, Progress: search.Progress,
+	})
+}
+
+// writeSimulationNote says what random runs are worth, or suggests them after a search that was
+// stopped without an answer.
+func (c checkResult) writeSimulationNote(out *textBuilder) {
+	switch {
+	case c.result.Simulation != nil:
+		out.writeLine("\n", explore.NoProof)
+	case c.result.Unknown():
+		out.writeLine("\nIf the setup is too large to search, try random runs:\n", c.simulateCommand())
+	}
+}
+
+// simulateCommand returns the command for random runs from the state at which a search began.
+func (c checkResult) simulateCommand() string {
+	s, setup := c.at.Scenario, c.at.Setup
+	source := s.ID
+	switch {
+	case len(c.at.Schedule) > 0:
+		source = "'" + replay(c.at, "").link + "' --from"
+	case setup == s.Default():
+	case setup.Name() != "":
+		source += " --setup " + setup.Name()
+	default:
+		source += " --set " + strings.ReplaceAll(setup.Words(), " ", ",")
+	}
+	return fmt.Sprintf("viz check %s --simulate %d", source, verdicts.Runs)
+}

@@ -1,0 +1,115 @@
+package cli
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"interleave/engine/explore"
+)
+
+// simulateOutput is what `viz check --simulate --json` prints.
+type simulateOutput struct {
+	checkOutput
+	Properties []struct {
+		Name, Kind, Verdict, Reason string
+		Schedule                    []string
+		Loop                        *int
+		Link                        *string
+		Promised                    bool
+		Runs                        int
+	}
+	Simulation struct{ Runs, Steps, Seed int }
+}
+
+func runSimulateJSON(t *testing.T, code int, args string) (c simulateOutput) {
+	t.Helper()
+	decodeJSONLine(t, mustRun(t, code, strings.Fields("check --json "+args)...), &c)
+	return c
+}
+
+func TestSimulateLinksShowTheViolation(t *testing.T) {
+	for _, source := range []string{"hdds-13086", "/s/hdds-13086?e=rq1.dp1 --from"} {
+		c := runSimulateJSON(t, exitBroken, source+" --simulate 500 --seed 7")
+		if s := c.Simulation; s.Runs != 500 || s.Seed != 7 || s.Steps < 500 || c.Ended != "bound" || *c.Bound != "runs" {
+			t.Errorf("%s: %+v", source, c)
+		}
+		for _, p := range c.Properties {
+			if p.Verdict != "broken" || p.Runs == 0 || p.Link == nil {
+				t.Fatalf("%s: %+v", source, p)
+			}
+			mustRun(t, exitBroken, "step", *p.Link)
+		}
+	}
+}
+
+func TestSimulateProvesNothing(t *testing.T) {
+	const args = "hdds-17458 --setup patched --simulate 200"
+	for _, p := range runSimulateJSON(t, exitUnknown, args).Properties {
+		if p.Verdict != "unknown" && p.Verdict != "reached" {
+			t.Errorf("%+v", p)
+		}
+	}
+	out := mustRun(t, exitUnknown, strings.Fields("check "+args)...)
+	if strings.Contains(out, "✓") || strings.Contains(out, "holds") || !strings.Contains(out, explore.NoProof) {
+		t.Errorf("it prints\n%s", out)
+	}
+}
+
+func TestSimulateStops(t *testing.T) {
+	if c := runSimulateJSON(t, exitUnknown, "hdds-13086 --setup turns --simulate 1000000000 --timeout 1ns"); *c.Bound != "time" {
+		t.Errorf("after its time: %+v", c)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	var stdout, stderr strings.Builder
+	code := Main(ctx, testScenarios, strings.Fields("check hdds-13086 --simulate 1000000000"), strings.NewReader(""), &stdout, &stderr)
+	if code != exitUnknown || !strings.Contains(stdout.String(), "; cancelled") {
+		t.Errorf("cancelled, it exits with %d and prints\n%s%s", code, &stdout, &stderr)
+	}
+}
+
+func TestSimulateRejectsFlags(t *testing.T) {
+	for args, want := range map[string]string{
+		"--seed 2":                        "add --simulate",
+		"--simulate 0":                    "not 0",
+		"--simulate -5":                   "not -5",
+		"--simulate 5 --all":              "--all is for a search",
+		"--simulate 5 --ask a=b":          "--ask is for a search",
+		"--simulate 5 --max-states 9":     "--max-states is for a search",
+		"--simulate 5 --max-depth 100001": "not 100001",
+	} {
+		var stdout, stderr strings.Builder
+		code := Main(t.Context(), testScenarios, strings.Fields("check hdds-13086 "+args), strings.NewReader(""), &stdout, &stderr)
+		if code != exitUsage || !strings.Contains(stderr.String(), want) {
+			t.Errorf("%s: exit status %d, %q; want %q", args, code, &stderr, want)
+		}
+	}
+}
+
+// TestStoppedSearchSuggestsSimulation runs the suggested command, which must begin where the search did.
+func TestStoppedSearchSuggestsSimulation(t *testing.T) {
+	for _, source := range []string{"hdds-13086", "hdds-13086 --setup patched", "hdds-17458 --set pause=on,om1=wait", "/s/hdds-13086?e=rq1 --from"} {
+		out := mustRun(t, exitUnknown, strings.Fields("check --max-states 2 "+source)...)
+		_, command, _ := strings.Cut(out, "\nviz ")
+		command, _, ok := strings.Cut(command, " --simulate ")
+		if !ok {
+			t.Fatalf("%s prints\n%s", source, out)
+		}
+		again := mustRun(t, exitBroken, strings.Fields(strings.ReplaceAll(command, "'", "")+" --simulate 300")...)
+		if heading, _, _ := strings.Cut(out, "\n"); !strings.HasPrefix(again, heading+"\n") {
+			t.Errorf("%s suggests %s, which prints\n%s", source, command, again)
+		}
+	}
+	if out := mustRun(t, exitBroken, "check", "hdds-13086"); strings.Contains(out, "--simulate") {
+		t.Errorf("a complete search prints\n%s", out)
+	}
+}
+
+func TestSimulateProgress(t *testing.T) {
+	got := formatProgress(explore.Progress{Runs: 5000, RunsLeft: 15000, Steps: 300_000, Elapsed: 2 * time.Second})
+	if want := "5,000 of 20,000 random runs · about 6s to go · 150,000 steps/s"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}

@@ -25,7 +25,7 @@ const (
 type Key struct {
 	Setup   engine.Setup
 	Kind    Kind
-	Subject string       // the conditions of a question, or the ID of a claim
+	Subject string       // the conditions of a question, the ID of a claim, or randomRuns
 	From    engine.State // where a question begins; nil: at the start
 }
 

@@ -18,6 +18,9 @@ type Results struct {
 	log    *failures.Log
 	stored ReportCache[map[engine.Setup]explore.Result]
 	cases  ReportCache[*fix.Case]
+
+	simulations ReportCache[map[engine.Setup]explore.Result] // that are stored
+	isTrusted   bool
 }
 
 // New returns Results with an idle pool. The caller must close it.
@@ -25,7 +28,7 @@ func New(log *failures.Log) *Results { return &Results{Pool: newPool(log.Record)
 
 // TrustStored makes the results that are stored with the reports count as this server's own, so
 // that it repeats none of their searches. Call it before the first request.
-func (rs *Results) TrustStored() { rs.confirmed = rs.storedResult }
+func (rs *Results) TrustStored() { rs.confirmed, rs.isTrusted = rs.storedResult, true }
 
 // KeepStored makes the pool repeat no stored search unasked. The results stay marked as earlier ones.
 // Call it before the first request.
@@ -71,10 +74,10 @@ func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
 	return Finding{Result: r, Earlier: ok}, ok
 }
 
-// LatestAndRefresh is like Latest. It also has a declared setup searched in the background, once
-// per process, because the stored result may be out of date.
+// LatestAndRefresh is like Latest. It also has a declared or stored setup searched in the background,
+// once per process, because the stored result may be out of date.
 func (rs *Results) LatestAndRefresh(setup engine.Setup) (Finding, bool) {
-	if setup.Name() != "" {
+	if _, isStored := rs.storedResult(setup); isStored || setup.Name() != "" {
 		rs.Start(Key{Setup: setup, Kind: Background})
 	}
 	return rs.Latest(setup)

@@ -11,6 +11,7 @@ import (
 	"interleave/engine/ask"
 	"interleave/engine/explore"
 	"interleave/engine/ledger"
+	"interleave/engine/verdicts"
 )
 
 // MaxQuickStates is how many states a setup may have for a quick search.
@@ -40,9 +41,9 @@ func (k Kind) options() explore.Options {
 	case Query:
 		return explore.Options{MaxStates: 2_000_000, Timeout: 2 * time.Minute, MaxMemory: 512 << 20}
 	case Background: // it pauses, so it has no limit on time
-		return explore.Options{MaxStates: 2_000_000, MaxMemory: 384 << 20, Threads: explore.Half()}
+		return explore.Options{MaxStates: verdicts.MaxStates, MaxMemory: verdicts.MaxMemory, Threads: explore.Half()}
 	}
-	return explore.Options{MaxStates: 2_000_000, Timeout: time.Minute, MaxMemory: 384 << 20}
+	return explore.Options{MaxStates: verdicts.MaxStates, Timeout: time.Minute, MaxMemory: verdicts.MaxMemory}
 }
 
 // limit applies the pool's own bound on memory.
@@ -96,10 +97,11 @@ func (p *Pool) run(j *job) {
 // search searches a setup. A model that panics before the search begins fails like one that
 // panics in it.
 func (p *Pool) search(j *job) (r explore.Result) {
-	if full := p.Poll(Key{Setup: j.key.Setup}); j.key.Kind == Background && full.Stage == Done && (full.Result.Complete || full.Result.Failure != nil) {
+	repeats := j.key.Kind == Background && !j.key.isSimulation()
+	if full := p.Poll(Key{Setup: j.key.Setup}); repeats && full.Stage == Done && (full.Result.Complete || full.Result.Failure != nil) {
 		return full.Result
 	}
-	if r, ok := p.confirmed(j.key.Setup); ok && j.key.Kind == Background {
+	if r, ok := p.confirmed(j.key.Setup); ok && repeats {
 		return r
 	}
 	o := p.limit(j.key.Kind.options())
@@ -113,10 +115,13 @@ func (p *Pool) search(j *job) (r explore.Result) {
 	}
 	if f := engine.Contain(func() {
 		m := j.key.Setup.Machine()
-		if j.key.Kind == Query {
+		switch {
+		case j.key.Kind == Query:
 			o.From = j.key.From
 			r = searchAnswer(j.ctx, m, j.key.Subject, o)
-		} else {
+		case j.key.isSimulation():
+			r = explore.Simulate(j.ctx, m, simulationOptions(o))
+		default:
 			r = explore.Search(j.ctx, m, o)
 		}
 	}); f != nil {

@@ -18,11 +18,18 @@ type Scene struct {
 	// agree: what a patch has achieved, or who waits for what. It is shown while no rule is broken.
 	Outlook string
 
+	// Arrows link nodes where no message does, such as a request that cannot be sent.
+	Arrows []Arrow
+
 	// Edits are the changes of the step by their paths, for a scene whose places are trees.
 	Edits []Edit
 	// Comparison stands above nodes that may not fit a window. It is nil for others.
 	Comparison *Comparison
 }
+
+// Arrow leads from one node to another, by their keys. It is drawn dashed, unless a message of the
+// step takes the same way.
+type Arrow struct{ From, To, Text string }
 
 // Context is what a drawing may depend on besides the state.
 type Context struct {

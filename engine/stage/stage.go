@@ -67,6 +67,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
 		st.actor, st.routes = t.Event(step).Component, groupRoutes(t.Passages(step))
 	}
+	st.addArrows()
 	if !st.Scene.HasFlag(scene.Harm) {
 		flagCells(st.Scene, t.Steps[step].Verdicts)
 	}

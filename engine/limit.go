@@ -20,3 +20,12 @@ func (p Preset) IsLimit() bool {
 	}
 	return p.Role == RoleLimit
 }
+
+// Safeguard is a rule that tells the patch from another fix, which keeps the report's rule and
+// breaks this one.
+type Safeguard struct {
+	Rule string
+	// Setup is the declared setup that has the patch, and the settings with which the other fix
+	// fails. If it is empty, that is "patched".
+	Setup string
+}

@@ -31,6 +31,8 @@ type Scenario struct {
 	// FixRule is the property by which the patch is judged. If it is empty, that is the Headline
 	// of the preset "report".
 	FixRule string
+	// Safeguards are further rules that the patch must keep to be called a fix.
+	Safeguards []Safeguard
 	// Scope returns in a few words which cases a search of a setup covers, such as "default reads
 	// only". A good result is shown with it. If it is nil, Bounds is used.
 	Scope func(Setup) string
@@ -314,6 +316,8 @@ type Preset struct {
 	Role     PresetRole // whether it shows a known limit of the patch
 	// FoundIn says where a known limit is described, if that is not the report: "pull request 14733".
 	FoundIn string
+	// CostAt is the step that shows a known limit which breaks no rule, such as a wait.
+	CostAt int
 }
 
 // OursWords say of a preset that it is Ours, wherever presets are listed.

@@ -27,6 +27,7 @@ type Case struct {
 	rule, title      string // the property by which the patch is judged
 	shipped, patched engine.Setup
 	hasPatch, merged bool
+	proofs           []Proof
 	limits           []limit
 }
 
@@ -37,12 +38,13 @@ type Judgement struct {
 	Bug      Answer // whether the shipped version breaks the rule
 	Steps    int    // length of the shortest run that does
 	HasPatch bool
-	Merged   bool   // the patch is more than a proposal
-	Fixed    Answer // whether the patched version always keeps the rule
-	States   int    // that the search of the patched version found
-	Scope    string // which cases that search covers
-	Open     []Open // the known limits of the patch
-	Unsure   int    // presets that may show a limit, which no search has decided
+	Merged   bool    // the patch is more than a proposal
+	Fixed    Answer  // whether the patched version always keeps the rule and the safeguards
+	Proofs   []Proof // of the rule, and then of each safeguard
+	States   int     // that the search of the patched version found
+	Scope    string  // which cases that search covers
+	Open     []Open  // the known limits of the patch
+	Unsure   int     // presets that may show a limit, which no search has decided
 }
 
 // New replays the presets that show the bug of a scenario and the limits of its patch. It panics
@@ -65,6 +67,9 @@ func New(s *engine.Scenario) *Case {
 		} else {
 			c.limits = append(c.limits, newLimit(p, setup, events))
 		}
+	}
+	if c.hasPatch {
+		c.proofs = c.newProofs(s)
 	}
 	return c
 }
@@ -95,10 +100,8 @@ func (c *Case) Judge(found Found) Judgement {
 		return j
 	}
 	j.Scope = Scope(c.patched)
-	with, searched := found(c.patched)
-	if a, ok := with.Answer(c.rule); searched && ok {
-		j.Fixed, j.States = not(isBroken(a)), with.States
-	}
+	j.Proofs, j.Fixed = c.prove(found)
+	j.States = j.Proofs[0].States
 	for _, l := range c.limits {
 		switch l.isConfirmed(found) {
 		case Yes:
@@ -107,6 +110,7 @@ func (c *Case) Judge(found Found) Judgement {
 			j.Unsure++
 		}
 	}
+	with, _ := found(c.patched)
 	j.Open = append(j.Open, c.undeclaredLimits(with, j.Open, found)...)
 	return j
 }

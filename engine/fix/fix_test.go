@@ -1,6 +1,7 @@
 package fix_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,14 +46,16 @@ func TestReports(t *testing.T) {
 		answer, rule, scope string
 		limits              []string
 	}{
-		"hdds-17458": {proposed, "agreement", "every flush finishes", []string{"limit-paused" + added}},
+		"hdds-17458": {proposed, "agreement", "every flush finishes", []string{
+			"limit: a cost of the patch, which breaks no rule, in the report", "limit-paused: new with the patch, this model's finding",
+		}},
 		"hdds-17579": {proposed, "fresh-default", "default reads only", []string{
 			"surviving-run" + old, "limit" + old, "limit-lease" + old, "limit-follower" + old, "limit-single" + oldOurs, "limit-terms" + oldOurs,
 		}},
-		"hdds-16832": {proposed, "catch-up", "no crash", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
+		"hdds-16832": {proposed, "catch-up", "Ratis 3.2.1 without its bug RATIS-2487", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
 		"hdds-16804": {proposed, "no-lost-command", "reconcile commands only, 1 thread, no deadlines", []string{"limit" + old}},
 		"hdds-16810": {proposed, "bcsid-held", "no failed call", []string{
-			"mixed" + old, "limit" + added, "limit-failed-once" + old, "limit-tree-race" + old, "missing" + oldOurs, "gone" + oldOurs,
+			"mixed" + old, "limit-order: worse with the patch, in the report", "limit" + added, "limit-tree-race" + old, "missing" + oldOurs, "gone" + oldOurs,
 		}},
 		"hdds-13086": {merged, "one-at-a-time", "two threads", []string{"limit: rule broke before too, in another run, this model's finding"}},
 		"hdds-16092": {merged, "no-termination", "no crash", []string{"limit" + oldOurs}},
@@ -79,7 +82,7 @@ func TestReports(t *testing.T) {
 // TestNewLimitNeedsSearch checks that a harmless replay alone does not make a limit new.
 func TestNewLimitNeedsSearch(t *testing.T) {
 	j := fix.New(engine.Find(scenarios.All(), "hdds-17458")).Judge(nothing)
-	if len(j.Open) != 1 || j.Open[0].Origin != fix.NotCompared {
+	if len(j.Open) != 2 || j.Open[1].Origin != fix.NotCompared {
 		t.Errorf("without a search the limits are %+v", j.Open)
 	}
 }
@@ -123,28 +126,86 @@ func TestNothingIsGoodBeforeASearch(t *testing.T) {
 	}
 }
 
-// TestPatchThatFails: a patched version that breaks the rule is not called a fix, and what it
-// breaks besides is open if no preset says so.
+// TestPatchThatFails: a patched version that breaks the rule or a safeguard is not called a fix, and
+// what it breaks besides is open if no preset says so.
 func TestPatchThatFails(t *testing.T) {
-	s := *scenarios.All()[0]
-	answers := func(agreement, progress engine.Outcome) fix.Found {
-		return func(engine.Setup) (explore.Result, bool) {
+	c := fix.New(engine.Find(scenarios.All(), "hdds-17458"))
+	const holds, broken, unknown = engine.Holds, engine.Broken, engine.Unknown
+	for _, test := range []struct {
+		rule, safeguard, other engine.Outcome
+		fixed                  fix.Answer
+		limits                 int
+		because                string
+	}{
+		{broken, holds, holds, fix.No, 2, "The replicas agree"},
+		{holds, holds, holds, fix.Yes, 2, "“The replicas agree” and “No OM terminates” hold in all 7 states."},
+		{holds, broken, holds, fix.No, 2, "No OM terminates"},
+		{holds, unknown, holds, fix.Unknown, 2, "No OM terminates"},
+		{holds, holds, broken, fix.Yes, 3, "hold"},
+		{unknown, broken, holds, fix.No, 2, "No OM terminates"},
+		{unknown, holds, holds, fix.Unknown, 2, "No search"},
+	} {
+		j := c.Judge(func(engine.Setup) (explore.Result, bool) {
 			return explore.Result{States: 7, Complete: true, Answers: []explore.Answer{
-				{Name: "agreement", Title: "Replicas agree", Verdict: agreement}, {Name: "no-termination", Title: "No OM terminates", Verdict: progress},
+				{Name: "agreement", Verdict: test.rule}, {Name: "no-termination", Verdict: test.safeguard}, {Name: "log-function", Verdict: test.other},
 			}}, true
+		})
+		if _, because := j.Patch(); j.Fixed != test.fixed || len(j.Open) != test.limits || !strings.Contains(because, test.because) {
+			t.Errorf("%+v: %s. %s", test, says(j), because)
 		}
 	}
-	for _, c := range []struct {
-		agreement, other engine.Outcome
-		want             string
-	}{
-		{engine.Broken, engine.Holds, "✕ bug reproduced, ✕ proposed patch does not fix it, 1 known limit"},
-		{engine.Holds, engine.Holds, "bug not reproduced, ✓ proposed patch fixes it in this model, 1 known limit"},
-		{engine.Holds, engine.Broken, "bug not reproduced, ✓ proposed patch fixes it in this model, 2 known limits"},
-		{engine.Unknown, engine.Holds, "bug not checked yet, proposed patch not checked yet, 1 known limit"},
+}
+
+// TestProofTellsPatchFromOtherFixes puts each rejected fix in the place of the patch. None may pass.
+func TestProofTellsPatchFromOtherFixes(t *testing.T) {
+	for _, c := range []struct{ id, patched, rejected string }{
+		{"hdds-17458", "patched", "cache-over-db"},
+		{"hdds-17458", "patched", "skip-marker"},
+		{"hdds-17458", "patched", "wait-one"},
+		{"hdds-17579", "patched", "term-check-none"},
+		{"hdds-17579", "patched", "service-check"},
+		{"hdds-16832", "patched", "null-check"},
+		{"hdds-16804", "requeue-two", "term-in-key-two"},
+		{"hdds-16804", "patched", "no-term-check"},
+		{"hdds-16810", "cap-healthy", "never-d3-healthy"},
+		{"hdds-16092", "patched", "compare"},
+		{"etcd-13766", "patched", "index-last"},
 	} {
-		if got := says(fix.New(&s).Judge(answers(c.agreement, c.other))); got != c.want {
-			t.Errorf("with %s and %s: %q, want %q", c.agreement, c.other, got, c.want)
+		s := engine.Find(scenarios.All(), c.id)
+		patched, _ := s.Named(c.patched)
+		rejected, _ := s.Named(c.rejected)
+		results := stored(s)
+		j := fix.New(s).Judge(func(u engine.Setup) (explore.Result, bool) {
+			if u == patched {
+				u = rejected
+			}
+			return results(u)
+		})
+		if j.Fixed != fix.No {
+			t.Errorf("%s: %s would pass for the patch: %s", c.id, c.rejected, says(j))
 		}
+	}
+}
+
+// TestFailureIsComparedWithShipped uses schedule B, in which one reconcile is too few for any version.
+func TestFailureIsComparedWithShipped(t *testing.T) {
+	s := engine.Find(scenarios.All(), "hdds-16810")
+	patched, _ := s.Named("patched")
+	scheduleB, _ := s.Named("cap-b")
+	failures := fix.FailuresElsewhere(patched, stored(s))
+	if i := slices.IndexFunc(failures, func(f fix.Failure) bool { return f.Setup == scheduleB }); i < 0 || failures[i].AlsoShipped != fix.Yes {
+		t.Errorf("schedule B is not listed as failing without the patch, too: %+v", failures)
+	}
+}
+
+// TestNoFixWithoutABug gives the shipped version the results of the patch.
+func TestNoFixWithoutABug(t *testing.T) {
+	s := engine.Find(scenarios.All(), "hdds-16092")
+	patched, _ := s.Named("patched")
+	results := stored(s)
+	j := fix.New(s).Judge(func(engine.Setup) (explore.Result, bool) { return results(patched) })
+	answer, _ := j.Patch()
+	if slices.ContainsFunc(append(j.Signs(), answer), func(sign fix.Sign) bool { return sign.Tone == fix.Good }) {
+		t.Errorf("%s. %s", says(j), answer.Says)
 	}
 }

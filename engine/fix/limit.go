@@ -18,6 +18,7 @@ type Open struct {
 	Setup    engine.Setup
 	Preset   string          // that shows it; if empty, Schedule does
 	Schedule engine.Schedule // from a search
+	Step     int             // of the preset that shows a [Cost]
 	Shipped  engine.Setup    // the same settings without the patch
 	Origin   Origin
 	Ours     bool   // the model found it, and the report does not have it
@@ -29,15 +30,23 @@ type Origin int
 
 // The origins of a limit.
 const (
-	NotCompared  Origin = iota // the setup has not been searched without the patch
-	AsBefore                   // the same run breaks the rule without the patch
-	ByAnotherRun               // the rule breaks without the patch, but not in this run
-	NewWithPatch               // a complete search shows that the rule holds without the patch
+	NotCompared    Origin = iota // the setup has not been searched without the patch
+	AsBefore                     // the same run breaks the rule without the patch
+	ByAnotherRun                 // the rule breaks without the patch, but not in this run
+	NewWithPatch                 // a complete search shows that the rule holds without the patch
+	WorseWithPatch               // the same run breaks the rule without the patch, but in fewer places
+	Cost                         // the patch adds it, and it breaks no rule
 )
+
+// IsAdded reports whether the patch adds a limit, or a part of it.
+func (o Origin) IsAdded() bool { return o == NewWithPatch || o == WorseWithPatch || o == Cost }
 
 // String returns the label of an origin, such as "as before".
 func (o Origin) String() string {
-	return [...]string{"not yet compared with the shipped version", "as before", "rule broke before too, in another run", "new with the patch"}[o]
+	return [...]string{
+		"not yet compared with the shipped version", "as before", "rule broke before too, in another run", "new with the patch",
+		"worse with the patch", "a cost of the patch, which breaks no rule",
+	}[o]
 }
 
 // Source returns who found the limit.
@@ -55,15 +64,18 @@ type limit struct {
 	title          string // of its rule
 	breaks         Answer // whether its run breaks the rule
 	breaksShipped  Answer // whether the same events do so without the patch
+	isWorse        bool   // with the patch the rule names more cells
 }
 
 func newLimit(p engine.Preset, setup engine.Setup, events engine.Schedule) limit {
 	shipped := withoutPatch(setup)
-	return limit{
-		preset: p, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline),
-		breaks:        Breaks(engine.Replay(setup.Machine(), events), p.Headline),
-		breaksShipped: Breaks(engine.Replay(shipped.Machine(), events), p.Headline),
-	}
+	l := limit{preset: p, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline)}
+	var with, without []string
+	l.breaks, with = breach(engine.Replay(setup.Machine(), events), p.Headline)
+	l.breaksShipped, without = breach(engine.Replay(shipped.Machine(), events), p.Headline)
+	l.isWorse = l.breaksShipped == Yes && len(with) > len(without) &&
+		!slices.ContainsFunc(without, func(cell string) bool { return !slices.Contains(with, cell) })
+	return l
 }
 
 // withoutPatch returns a setup with the same settings and the shipped versions.
@@ -77,6 +89,9 @@ func withoutPatch(setup engine.Setup) engine.Setup {
 // isConfirmed reports whether the preset shows a limit. Its own run decides that if it can: one
 // that ends well shows a way out. Otherwise a search does.
 func (l limit) isConfirmed(found Found) Answer {
+	if l.preset.CostAt > 0 {
+		return Yes
+	}
 	if l.breaks != Unknown {
 		return l.breaks
 	}
@@ -84,10 +99,19 @@ func (l limit) isConfirmed(found Found) Answer {
 }
 
 func (l limit) describe(found Found) Open {
-	return Open{
+	o := Open{
 		Says: sentences.Sentence(l.preset.Title), Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
-		Shipped: l.shipped, Origin: originOf(l.breaksShipped, found, l.shipped, l.preset.Headline), Ours: l.preset.Ours, FoundIn: l.preset.FoundIn,
+		Step: l.preset.CostAt, Shipped: l.shipped, Ours: l.preset.Ours, FoundIn: l.preset.FoundIn,
 	}
+	switch {
+	case l.preset.CostAt > 0:
+		o.Origin = Cost
+	case l.isWorse:
+		o.Origin = WorseWithPatch
+	default:
+		o.Origin = originOf(l.breaksShipped, found, l.shipped, l.preset.Headline)
+	}
+	return o
 }
 
 // originOf compares a limit with the shipped version. sameRun says whether the run of the limit
@@ -108,7 +132,7 @@ func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []O
 	}
 	var all []Open
 	for _, a := range r.Answers {
-		if !a.Failed() || a.Unpromised || a.Name == c.rule {
+		if !a.Failed() || a.Unpromised || slices.ContainsFunc(c.proofs, func(p Proof) bool { return p.Rule == a.Name && p.Setup == c.patched }) {
 			continue
 		}
 		shipped := withoutPatch(c.patched)

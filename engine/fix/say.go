@@ -2,6 +2,7 @@ package fix
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine/explore"
 	"interleave/engine/sentences"
@@ -21,9 +22,13 @@ func (j Judgement) Signs() []Sign {
 		Yes: {"✕", Bad, "bug reproduced"}, No: {"", Neutral, "bug not reproduced"}, Unknown: {"", Neutral, "bug not checked yet"},
 	}[j.Bug]}
 	if patch := j.patchName(); j.HasPatch {
-		signs = append(signs, map[Answer]Sign{
+		sign := map[Answer]Sign{
 			Yes: {"✓", Good, patch + " fixes it in this model"}, No: {"✕", Bad, patch + " does not fix it"}, Unknown: {"", Neutral, patch + " not checked yet"},
-		}[j.Fixed])
+		}[j.Fixed]
+		if j.Fixed == Yes && j.Bug != Yes {
+			sign = Sign{"", Neutral, patch + " keeps the rule"}
+		}
+		signs = append(signs, sign)
 	}
 	if len(j.Open) > 0 {
 		signs = append(signs, Sign{"", Neutral, j.CountLimits()})
@@ -45,7 +50,7 @@ func (j Judgement) patchName() string {
 func (j Judgement) CountLimits() string {
 	added := 0
 	for _, o := range j.Open {
-		if o.Origin == NewWithPatch {
+		if o.Origin.IsAdded() {
 			added++
 		}
 	}
@@ -68,17 +73,36 @@ func Stay(n int) string { return countLimits(n) }
 
 // Patch answers "does the patch fix it?", and gives the evidence with its scope.
 func (j Judgement) Patch() (answer Sign, because string) {
+	proofs := j.Proofs
+	if proofs == nil {
+		proofs = []Proof{{Title: j.Title, Kept: j.Fixed, States: j.States}}
+	}
 	switch patch := j.patchName(); j.Fixed {
 	case Yes:
-		because = fmt.Sprintf("“%s” holds in all %s.", j.Title, explore.States(j.States))
+		// The scope is that of the setup "patched", so the proofs with other settings follow it.
+		because = evidence(slices.DeleteFunc(slices.Clone(proofs), func(p Proof) bool { return p.Settings != "" }))
 		if j.Scope != "" {
 			because += " Scope: " + j.Scope + "."
 		}
+		if others := evidence(slices.DeleteFunc(slices.Clone(proofs), func(p Proof) bool { return p.Settings == "" })); others != "" {
+			because += " " + others
+		}
+		if j.Bug != Yes {
+			return Sign{"", Neutral, "The " + patch + " keeps the rule, but no search shows that the shipped version breaks it."}, because
+		}
 		return Sign{"✓", Good, "The " + patch + " fixes it in this model."}, because
 	case No:
-		return Sign{"✕", Bad, "The " + patch + " does not fix it."}, fmt.Sprintf("With the patch this rule still breaks: “%s”.", j.Title)
+		because = fmt.Sprintf("With the patch this rule still breaks: “%s”.", j.Title)
+		if i := slices.IndexFunc(proofs, func(p Proof) bool { return p.Kept == No }); i > 0 {
+			because = sentences.Capitalize(fmt.Sprintf("%sthe patch breaks another rule: “%s”.", proofs[i].condition(), proofs[i].Title))
+		}
+		return Sign{"✕", Bad, "The " + patch + " does not fix it."}, because
 	}
-	return Sign{"", Neutral, "Nobody knows yet whether the patch fixes it."}, "No search of the patched version has ended."
+	because = "No search of the patched version has ended."
+	if i := slices.IndexFunc(proofs, func(p Proof) bool { return p.Kept == Unknown }); i > 0 {
+		because = sentences.Capitalize(fmt.Sprintf("%sno search has decided this rule yet: “%s”.", proofs[i].condition(), proofs[i].Title))
+	}
+	return Sign{"", Neutral, "Nobody knows yet whether the patch fixes it."}, because
 }
 
 // Shipped answers "does the model reproduce the bug?", and gives the evidence.

@@ -26,6 +26,9 @@ type Failure struct {
 	Setup    engine.Setup
 	Settings string         // in which it differs from the setup that was asked about: "threads=2"
 	Answer   explore.Answer // of the first rule that breaks, promised ones first
+	Shipped  engine.Setup   // the same settings without the patch
+	// AlsoShipped says whether that rule can break there, too.
+	AlsoShipped Answer
 }
 
 // FailuresElsewhere returns the declared setups that run the same code as setup with other
@@ -40,7 +43,8 @@ func FailuresElsewhere(setup engine.Setup, found Found) []Failure {
 		}
 		r, searched := found(other)
 		if a, ok := firstFailure(r); searched && ok {
-			all = append(all, Failure{other, Settings(other, setup), a})
+			shipped := withoutPatch(other)
+			all = append(all, Failure{other, Settings(other, setup), a, shipped, canBreak(found, shipped, a.Name)})
 		}
 	}
 	return all

@@ -37,6 +37,24 @@ func (v View) questionURL(q engine.Question) string {
 	return v.Places.Asking(address.Of(v.Scenario, setup, nil), q.Ask)
 }
 
+// shortRun returns a preset that breaks the rule of the report's run with the shipped code, in at most
+// half as many steps.
+func (v View) shortRun() (short address.Address, ok bool) {
+	presets := v.Scenario.Presets
+	i := slices.IndexFunc(presets, func(p engine.Preset) bool { return p.Name == "report" })
+	if i < 0 {
+		return short, false
+	}
+	report, _ := v.Places.Preset(v.Scenario, "report")
+	for _, p := range presets {
+		if (p.Name == "shortest" || p.Name == "minimal") && p.Headline == presets[i].Headline {
+			short, ok = v.Places.Preset(v.Scenario, p.Name)
+			return short, ok && 2*short.Step <= report.Step
+		}
+	}
+	return short, false
+}
+
 // anchors returns the places in the source of Ozone that the model names.
 func (v View) anchors() []anchor.Anchor {
 	all, err := anchor.Of(v.Scenario.Anchors)

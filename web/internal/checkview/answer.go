@@ -3,6 +3,7 @@ package checkview
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -59,6 +60,9 @@ func (v View) isPatched() bool {
 // limitURL returns the URL of a run that shows a limit of the patch.
 func limitURL(p *places.Places, o fix.Open) string {
 	if at, ok := p.Preset(o.Setup.Scenario(), o.Preset); ok {
+		if o.Origin == fix.Cost {
+			at = at.At(o.Step)
+		}
 		return p.Href(at)
 	}
 	return p.Href(address.Of(o.Setup.Scenario(), o.Setup, o.Schedule).At(0))
@@ -67,7 +71,11 @@ func limitURL(p *places.Places, o fix.Open) string {
 // originURL returns the URL of the evidence for the origin of a limit: its run beside the same
 // run without the patch, or else the search without the patch.
 func originURL(p *places.Places, o fix.Open) string {
-	if at, ok := p.Preset(o.Setup.Scenario(), o.Preset); ok && o.Origin == fix.AsBefore && o.Shipped != o.Setup {
+	switch at, ok := p.Preset(o.Setup.Scenario(), o.Preset); {
+	case !ok || o.Shipped == o.Setup:
+	case o.Origin == fix.Cost:
+		return p.Href(at.At(o.Step).Beside(o.Shipped))
+	case o.Origin == fix.AsBefore || o.Origin == fix.WorseWithPatch:
 		return p.Href(at.Beside(o.Shipped))
 	}
 	return p.Check(o.Shipped)
@@ -96,7 +104,7 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
 	switch {
 	case failed > 0:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this version."}, fmt.Sprintf("The first one is “%s”.", r.Answers[first].Title)
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this version."}, v.nameFailures(r)
 	case undecided > 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. No rule had failed by then.", states)
 	case first >= 0:
@@ -110,6 +118,41 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
 	}
 	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "No rule breaks in this version."}, because
+}
+
+// nameFailures names the first promised rules that break, beginning with those that the patch must keep.
+func (v View) nameFailures(r explore.Result) string {
+	const most = 3
+	var judged, others []string
+	for _, a := range r.Answers {
+		switch {
+		case !a.Failed() || a.Unpromised:
+		case slices.ContainsFunc(v.Judgement.Proofs, func(p fix.Proof) bool { return p.Rule == a.Name }):
+			judged = append(judged, a.Title)
+		default:
+			others = append(others, a.Title)
+		}
+	}
+	switch titles := append(judged, others...); {
+	case len(titles) == 1:
+		return "It is " + fix.QuoteRules(titles) + "."
+	case len(titles) <= most:
+		return "They are " + fix.QuoteRules(titles) + "."
+	default:
+		return "Among them are " + fix.QuoteRules(titles[:most-1]) + "."
+	}
+}
+
+// failureContext says whether the shipped version fails as another one does, and what was searched.
+func failureContext(f fix.Failure) string {
+	var parts []string
+	if says := map[fix.Answer]string{fix.Yes: "It breaks as shipped, too.", fix.No: "As shipped it holds."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
+		parts = append(parts, says)
+	}
+	if scope := fix.Scope(f.Setup); scope != "" {
+		parts = append(parts, "Scope: "+scope+".")
+	}
+	return strings.Join(parts, " ")
 }
 
 // lookup returns the result that the page has for a setup.

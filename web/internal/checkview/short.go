@@ -21,7 +21,7 @@ type version struct {
 	setup engine.Setup
 }
 
-// rules returns the titles of the columns: the rule by which the patch is judged, the rule of the
+// rules returns the titles of the columns: the rules by which the patch is judged, the rule of the
 // second table, and the first rule that the page's version breaks.
 func (v View) rules() []string {
 	if v.Judgement.Rule == "" {
@@ -31,6 +31,11 @@ func (v View) rules() []string {
 	add := func(title string) {
 		if !slices.Contains(titles, title) {
 			titles = append(titles, title)
+		}
+	}
+	for _, p := range v.Judgement.Proofs {
+		if p.Settings == "" {
+			add(p.Title)
 		}
 	}
 	if _, title, ok := v.secondCase(); ok {

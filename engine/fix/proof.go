@@ -1,0 +1,91 @@
+package fix
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+)
+
+// Proof is what a search says about one of the rules that the patch must keep.
+type Proof struct {
+	Rule, Title string
+	Setup       engine.Setup // that has the patch
+	Settings    string       // in which it differs from the setup "patched": "threads=2"
+	Kept        Answer
+	States      int // that the search has found
+}
+
+// newProofs returns the rule by which the patch is judged and the safeguards, without results.
+func (c *Case) newProofs(s *engine.Scenario) []Proof {
+	all := []Proof{{Rule: c.rule, Title: c.title, Setup: c.patched}}
+	for _, g := range s.Safeguards {
+		setup, declared := s.Named(cmp.Or(g.Setup, "patched"))
+		if !declared {
+			panic(fmt.Sprintf("the safeguard %s names the setup %s, which is not declared", g.Rule, g.Setup))
+		}
+		title := ruleTitle(setup, g.Rule)
+		if title == "" {
+			panic(fmt.Sprintf("the safeguard %s is no rule of the setup %s", g.Rule, setup.Name()))
+		}
+		all = append(all, Proof{Rule: g.Rule, Title: title, Setup: setup, Settings: Settings(setup, c.patched)})
+	}
+	return all
+}
+
+// prove returns the proofs with their results, and whether the patch keeps all their rules.
+func (c *Case) prove(found Found) (proofs []Proof, fixed Answer) {
+	proofs, fixed = slices.Clone(c.proofs), Yes
+	for i := range proofs {
+		p := &proofs[i]
+		r, searched := found(p.Setup)
+		if a, ok := r.Answer(p.Rule); searched && ok {
+			p.Kept, p.States = not(isBroken(a)), r.States
+		}
+		if p.Kept != Yes && fixed != No {
+			fixed = p.Kept
+		}
+	}
+	return proofs, fixed
+}
+
+// evidence says which rules hold in how many states, with one sentence for each setup.
+func evidence(proofs []Proof) string {
+	var all []string
+	for i, p := range proofs {
+		if slices.ContainsFunc(proofs[:i], func(earlier Proof) bool { return earlier.Setup == p.Setup }) {
+			continue
+		}
+		var titles []string
+		for _, same := range proofs[i:] {
+			if same.Setup == p.Setup {
+				titles = append(titles, same.Title)
+			}
+		}
+		verb := "hold"
+		if len(titles) == 1 {
+			verb = "holds"
+		}
+		all = append(all, fmt.Sprintf("%s%s %s in all %s.", p.condition(), QuoteRules(titles), verb, explore.States(p.States)))
+	}
+	return strings.Join(all, " ")
+}
+
+// condition begins a sentence about a proof that needs other settings.
+func (p Proof) condition() string {
+	if p.Settings == "" {
+		return ""
+	}
+	return "With " + p.Settings + ", "
+}
+
+// QuoteRules lists the titles of rules in a sentence: “A”, “B” and “C”.
+func QuoteRules(titles []string) string {
+	if last := len(titles) - 1; last > 0 {
+		return "“" + strings.Join(titles[:last], "”, “") + "” and “" + titles[last] + "”"
+	}
+	return "“" + strings.Join(titles, "") + "”"
+}

@@ -18,7 +18,7 @@ func TestVerdictLabels(t *testing.T) {
 		{"a rule that cannot fail does not apply", patched16832, "as shipped✕may never happen–does not apply"},
 		{"rows with crashes are compared with each other", patched16832, "as shipped✕may never happen✕may never happenwith the patch✓always✕may never happen"},
 		{"a table names its settings", patched16832, "With crash=on version"},
-		{"the patch is judged by the harm", patched16832, "“An OM that is behind catches up” holds in all 480,260 states. Scope: no crash"},
+		{"the patch is judged by the harm", patched16832, "catches up, if it can reach the leader” holds in all 480,260 states. Scope: no crash"},
 		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "this version: "},
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
 		{"a rejected fix names where it fails", termInKey, "With threads=2 this rule breaks"},

@@ -29,9 +29,13 @@ func Scenario() *engine.Scenario {
 			"The periodic commit runs before that entry is written.",
 			"The process dies before the next commit.",
 		},
-		Severity: "A committed write is missing on one member for good, and nothing reports it unless an optional hash check runs. " +
-			"It takes a crash under load: etcd's postmortem knows of no case in production.",
-		Releases:   "3.5.0 to 3.5.2, by etcd's postmortem and the tags of its commits. 3.5.3 has the fix, and 3.5.6 closes its limit.",
+		Severity: "One member lacks a committed write for good, and the members can drift further apart from there. In the issue one was about 700,000 " +
+			"revisions behind, keys differed in both directions, and two controllers held the same lease. An optional hash check can find it, " +
+			"but reliably only at the start right after the crash. It takes a crash under load. etcd's postmortem knows of no case in " +
+			"production, although it lists issue 13654, whose reporter speaks of one.",
+		Releases: "3.5.0 to 3.5.2, by etcd's postmortem and the tags of its commits. The fix is pull request 13854, and 3.5.3 has its backport 13908. " +
+			"Pull request 14730 closes its limit, and 3.5.6 has the backport 14733.",
+		Safeguards: []engine.Safeguard{{Rule: "no-repeat"}}, // which raising the index last breaks
 		Components: kit.ComponentsOf(members),
 		Switches: kit.FirstOf("members", kit.Versions(members,
 			engine.Option{Key: "v3-5-2", Title: "3.5.2", Note: "raises the consistent index before it takes the backend lock"},
@@ -81,7 +85,7 @@ var presets = []engine.Preset{
 	{Name: "report", Headline: "no-skip", Events: m1Done + "t2.w2.t2.c2.x2.r2.s2.s2", Title: "m2 commits between the index and the write, crashes, and skips entry 2"},
 	{Name: "control", Headline: "no-skip", Events: m1Done + "t2.w2.c2.t2.x2.r2.s2.t2.w2.c2", Title: "the commit comes one step earlier, so m2 applies entry 2 after its crash"},
 	{Name: "patched", Headline: "no-skip", Setup: "patched", Events: m1Done + "t2.w2.t2.c2.x2.r2.s2.t2.w2.c2", Title: "with the fix the commit stores index 1, so m2 applies entry 2 after its crash"},
-	{Name: "limit", Headline: "no-repeat", Setup: "patched-defrag", Events: m1Done + "t2.w2.d2.x2.r2.t2.w2.t2.w2", FoundIn: "etcd's pull request 14733",
+	{Name: "limit", Headline: "no-repeat", Setup: "patched-defrag", Events: m1Done + "t2.w2.d2.x2.r2.t2.w2.t2.w2", FoundIn: "etcd's pull request 14685",
 		Title: "until 3.5.6 a defragmentation commits a write without the index, so a crash repeats that write"},
 	{Name: "defrag-fixed", Headline: "no-repeat", Setup: "v3-5-6-defrag", Events: m1Done + "t2.w2.d2.x2.r2.s2.t2.w2.c2", Title: "in 3.5.6 a defragmentation stores the index, too"},
 	{Name: "index-last", Headline: "no-repeat", Setup: "index-last", Events: "t2.w2.c2.x2.r2.t2.w2", Ours: true, Title: "if the index follows the unlock, a crash repeats a write"},

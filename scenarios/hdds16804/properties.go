@@ -8,18 +8,18 @@ import (
 // properties returns the rules. Some exist only if time passes, or if SCM sends reconcile commands.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
-		engine.Always("no-lost-command", "No command of the current leader is lost", m.lostCommand),
+		engine.Always("no-lost-command", "No command of the current leader is lost, unless a deadline passes", m.lostCommand),
 		engine.Always("one-at-a-time", "No two equal tasks run at once", m.overlap),
-		engine.Always("no-stale-start", "No task of an old term starts", m.staleStart),
+		engine.Always("no-stale-start", "No task starts whose term is known to be old", m.staleStart),
 	}
 	if m.time {
 		all = append(all, engine.Always("no-expired-loss", "No command is lost as the duplicate of an expired task", m.expiredLoss))
 	}
 	if m.allows(datanode.Reconcile) {
-		all = append(all, engine.AlwaysEventually("processed-in-the-end", "Every requested reconciliation runs", m.unprocessed))
+		all = append(all, engine.AlwaysEventually("processed-in-the-end", "Every reconciliation that the current leader requests runs", m.unprocessed))
 	}
 	if m.managed() {
-		all = append(all, engine.AlwaysEventually("repaired-in-the-end", "Every replication and reconstruction runs", m.unrepaired))
+		all = append(all, engine.AlwaysEventually("repaired-in-the-end", "Every replication and reconstruction runs, if SCM can repeat a lost command", m.unrepaired))
 	}
 	return append(all, engine.Reachable("all-processed", "All commands can be carried out", m.notAll))
 }

@@ -49,6 +49,7 @@ func Scenario() *engine.Scenario {
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      scope,
+		Safeguards: []engine.Safeguard{{Rule: "no-stale-start"}, {Rule: "one-at-a-time", Setup: "requeue-two"}},
 		Build:      machine,
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},

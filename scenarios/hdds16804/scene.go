@@ -3,6 +3,7 @@ package hdds16804
 import (
 	"fmt"
 	"slices"
+	"sort"
 	"strconv"
 
 	"interleave/engine"
@@ -15,7 +16,7 @@ const fewContainers = 3
 
 // scene draws SCM above the datanodes. Commands move down on the left, and are dropped to the right.
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
-	nodes := []scene.Node{m.scmNode(s)}
+	nodes := []scene.Node{m.scmNode(s, c)}
 	if m.time {
 		now := scene.Item{Text: strconv.Itoa(int(s.now)), Cells: []string{"clock/now"}}
 		nodes = append(nodes, scene.Node{Key: "clock", Size: scene.Outside, Places: []scene.Place{scene.ValuePlace("Minute", now)}})
@@ -26,17 +27,45 @@ func (m *model) scene(s *state, c scene.Context) scene.Scene {
 	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
 }
 
-func (m *model) scmNode(s *state) scene.Node {
-	term := scene.ValuePlace("Term", scene.Item{Text: strconv.Itoa(int(s.term)), Cells: []string{"scm/term"}})
-	term.Term, term.Essential = "Term", true
+// scmNode shows the leader of each term, and the commands that they have sent.
+func (m *model) scmNode(s *state, c scene.Context) scene.Node {
+	node := scene.Node{Key: "scm", Size: scene.Outside}
+	for term := int8(1); int(term) <= m.terms; term++ {
+		node.Places = append(node.Places, m.leaderPlace(s, term, c))
+	}
 	sent := scene.Item{Text: fmt.Sprintf("%d of %d", m.sends-int(s.left), m.sends), Cells: []string{"scm/left"}}
-	node := scene.Node{Key: "scm", Size: scene.Outside, Places: []scene.Place{term, scene.ValuePlace("Sent", sent)}}
+	node.Places = append(node.Places, scene.ValuePlace("Commands sent", sent))
 	if m.managed() {
 		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.begins()), Cells: []string{"scm/manager"}})
 		manager.Term = "Replication manager"
 		node.Places = append(node.Places, manager)
 	}
 	return node
+}
+
+// leaderPlace shows whether the leader of a term is in office. The lead slides on at an election.
+func (m *model) leaderPlace(s *state, term int8, c scene.Context) scene.Place {
+	item := scene.Item{ID: "scm-lead", Text: "LEADER", Look: scene.Memory, Cells: []string{"scm/term"}}
+	switch {
+	case term < s.term:
+		item.ID, item.Text, item.Look = "", "old leader", scene.Deleted
+	case term > s.term:
+		item.ID, item.Text, item.Look = "", "no leader yet", scene.Absent
+	}
+	place := scene.ValuePlace(fmt.Sprintf("Term %d", term), item)
+	place.Term, place.Essential = "Term", true
+	// A stale leader also sends after its term, and then the steps do not tell whose a command was.
+	if term <= s.term && c.StateAt != nil && m.setup.Is("stale-leader", "off") {
+		place.Hint = fmt.Sprintf("· %d sent", unsentBefore(term, c)-unsentBefore(term+1, c))
+	}
+	return place
+}
+
+// unsentBefore returns the number of commands that were left when a term began, or that are left now
+// if it has not begun.
+func unsentBefore(term int8, c scene.Context) int8 {
+	step := sort.Search(c.Step, func(n int) bool { return c.StateAt(n).(state).term >= term })
+	return c.StateAt(step).(state).left
 }
 
 // nodeDrawing draws one datanode in one state.
@@ -133,7 +162,7 @@ func (w *nodeDrawing) duplicates() scene.Place {
 		Essential: true, Cells: []string{w.name + "/lost"}}
 	keeps := w.rules[w.node].Version.KeepsEqual
 	if keeps {
-		place.Title, place.Hint = "Kept as a duplicate", "by the patch"
+		place.Title, place.Hint = "Duplicates", "the patch keeps one of a newer term"
 		for container := int8(1); int(container) <= w.containers; container++ {
 			place.Cells = append(place.Cells, w.name+"/last-equal/"+containerName(container))
 			for _, c := range w.s.nodes[w.node].KeptCommands(container) {

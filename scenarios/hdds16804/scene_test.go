@@ -60,7 +60,7 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 				return fmt.Errorf("%s of %s has %q, but the cell has %q", title, node.Key, got, inCell(key))
 			}
 		}
-		duplicates := itemTexts(slices.Concat(node.Place("Dropped as a duplicate").Items, node.Place("Kept as a duplicate").Items))
+		duplicates := itemTexts(slices.Concat(node.Place("Dropped as a duplicate").Items, node.Place("Duplicates").Items))
 		for _, lost := range inCell("lost") {
 			if !slices.Contains(commandsOf(drawnCommand, duplicates), lost) {
 				return fmt.Errorf("%s has lost %s, but its duplicates are %q", node.Key, lost, duplicates)
@@ -95,7 +95,7 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		harm, cause []string
 	}{
 		{"report", []string{"d1 Dropped as a duplicate: c11, term 2", "d1 Containers: c11, not reconciled"}, []string{"d1 Dropped for its old term: c11, term 1"}},
-		{"limit", []string{"d1 Kept as a duplicate: replicate c1 to d2, term 1", "d1 Containers: c1, not replicated"}, []string{"d1 Dropped for its old term or deadline: replicate c1 to d2, expired"}},
+		{"limit", []string{"d1 Duplicates: replicate c1 to d2, term 1", "d1 Containers: c1, not replicated"}, []string{"d1 Dropped for its old term or deadline: replicate c1 to d2, expired"}},
 		{"term-in-key", []string{"d1 Running: reconcile c1, term 1", "d1 Running: reconcile c1, term 2"}, nil},
 		{"patched", nil, nil},
 	} {
@@ -145,5 +145,20 @@ func TestDuplicateSlides(t *testing.T) {
 	queued := sceneAt(t, "patched", 67).Node("d1").Place("Supervisor queue").Items[0]
 	if arrived.ID == "" || dropped.ID != arrived.ID || queued.ID != arrived.ID {
 		t.Errorf("the command arrives as %q, is dropped as %q, and is queued by the patch as %q", arrived.ID, dropped.ID, queued.ID)
+	}
+}
+
+func TestSceneDrawsBothLeaders(t *testing.T) {
+	for step, want := range map[int][2]string{
+		32: {"LEADER · 11 sent", "no leader yet "},
+		33: {"old leader · 11 sent", "LEADER · 0 sent"},
+		-1: {"old leader · 11 sent", "LEADER · 11 sent"},
+	} {
+		scm := sceneAt(t, "report", step).Node("scm")
+		for i := range want {
+			if p := scm.Place(fmt.Sprint("Term ", i+1)); p.Items[0].Text+" "+p.Hint != want[i] {
+				t.Errorf("step %d: %s is %q, %q, want %q", step, p.Title, p.Items[0].Text, p.Hint, want[i])
+			}
+		}
 	}
 }

@@ -191,7 +191,7 @@ func machine(u engine.Setup) engine.Machine {
 }
 
 func names() engine.Names {
-	return engine.Names{"state": datanode.ReplicaStates(), "chunk": chunkStates}
+	return engine.Names{"state": datanode.ReplicaStates(), "chunk": chunkStates, "nodes": nodeSets, "bcsids": bcsidSets}
 }
 
 // dn is a datanode's name.

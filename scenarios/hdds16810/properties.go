@@ -6,20 +6,20 @@ import (
 )
 
 // allChunks is the title of dataApart. The rules that also demand it begin with it.
-const allChunks = "Every replica gets all chunks"
+const allChunks = "Every replica gets all chunks that a peer can supply"
 
 // properties returns the rules, in the order of the patch matrix. Two of them exist only if a
 // repair can make a complete replica.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
-		engine.Always("bcsid-held", "A replica holds every chunk that its BCSID covers", m.overClaim),
+		engine.Always("bcsid-held", "A replica holds every chunk that its BCSID covers, apart from later damage", m.overClaim),
 		engine.Always("bcsid-good", "A healthy replica's BCSID covers only intact chunks", m.badClaim),
-		engine.Always("closed-complete", "SCM closes only complete replicas", m.closedIncomplete),
-		engine.Always("source-complete", "SCM copies only from complete replicas", m.sourceIncomplete),
-		engine.Always("no-read-of-hole", "No read misses a chunk", m.readOfHole),
+		engine.Always("closed-complete", "SCM closes only replicas that have all they claim", m.closedIncomplete),
+		engine.Always("source-complete", "A healthy copy source has all that it claims", m.sourceIncomplete),
+		engine.Always("no-read-of-hole", "No replica serves a block with a chunk that it never got", m.readOfHole),
 		engine.Eventually("data-converges", allChunks, m.dataApart),
 		engine.Eventually("bcsid-converges", allChunks+", and a complete one reports the full BCSID", m.bcsidApart),
-		engine.Eventually("closable", allChunks+", and SCM can close a complete container", m.onHold),
+		engine.Eventually("closable", allChunks+", and SCM can close once a healthy one is complete", m.onHold),
 	}
 	if m.asked {
 		all = append(all,
@@ -146,13 +146,40 @@ func (m *model) bcsidApart(s *state) engine.Reason {
 	if why := m.dataApart(s); !why.Well() {
 		return why
 	}
+	behind, last, highest := 0, 0, 0
 	for i := range m.n {
-		if r := &s.nodes[i].replica; r.State != datanode.NoReplica && r.Whole(m.layout) && r.BCSID < m.layout.Last() {
-			return engine.Because("d{0} has every chunk, but reports only BCSID {1} ~ d{0} has every chunk, but its container BCSID never rises above {1} @ d{0}/container/bcsid", i+1, int(r.BCSID))
+		if r := &s.nodes[i].replica; m.isBehind(r) {
+			behind, last, highest = behind|1<<i, i, max(highest, int(r.BCSID))
 		}
 	}
-	return engine.Reason{}
+	switch behind {
+	case 0:
+		return engine.Reason{}
+	case 1 << last:
+		return engine.Because("d{0} has every chunk, but reports only BCSID {1} ~ d{0} has every chunk, but its container BCSID never rises above {1} @ d{0}/container/bcsid", last+1, highest)
+	}
+	return engine.Because("{0:nodes} have every chunk, but report at most BCSID {1} ~ {0:nodes} have every chunk, but their container BCSIDs never rise above {1} @ {0:bcsids}", behind, highest)
 }
+
+// isBehind reports whether a replica has every chunk, and a BCSID below the last commit.
+func (m *model) isBehind(r *datanode.Replica) bool {
+	return r.State != datanode.NoReplica && r.Whole(m.layout) && r.BCSID < m.layout.Last()
+}
+
+// nodeSets name each set of datanodes by its bits, and bcsidSets the cells of their container BCSIDs.
+var nodeSets, bcsidSets = func() (sets, cells []string) {
+	for bits := range 1 << maxNodes {
+		var names []string
+		keys := ""
+		for i := range int8(maxNodes) {
+			if bits&(1<<i) != 0 {
+				names, keys = append(names, dn(i)), keys+dn(i)+"/container/bcsid "
+			}
+		}
+		sets, cells = append(sets, joinAnd(names)), append(cells, keys)
+	}
+	return sets, cells
+}()
 
 // onHold: SCM keeps the container QUASI_CLOSED because of an UNHEALTHY replica,
 // although a complete one is there that is not. Where none is, the hold is right.

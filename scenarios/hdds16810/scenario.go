@@ -51,6 +51,7 @@ func Scenario() *engine.Scenario {
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      scope,
+		Safeguards: []engine.Safeguard{{Rule: "bcsid-converges", Setup: "cap-healthy"}}, // never raising claims nothing false either
 		Build:      machine,
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},

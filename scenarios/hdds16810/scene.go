@@ -13,14 +13,15 @@ import (
 
 // scene draws SCM above the datanodes, and the client where a version lets it read a hole.
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
+	b := m.blame(s, c)
 	nodes := []scene.Node{m.scmNode(s, c)}
 	if m.raisesPerBlock() {
 		nodes = append(nodes, m.clientNode(s, c))
 	}
 	for i := range int8(m.n) {
-		nodes = append(nodes, m.datanodeNode(s, i, c))
+		nodes = append(nodes, m.datanodeNode(s, i, b.replicas[i]))
 	}
-	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
+	return scene.Scene{Nodes: nodes, Arrows: b.arrows, Outlook: m.outlook(s)}
 }
 
 // pairScene draws this setup, with the container BCSIDs of the shipped code beside its own.
@@ -47,7 +48,7 @@ func (m *model) raisesPerBlock() bool {
 	return false
 }
 
-func (m *model) datanodeNode(s *state, i int8, c scene.Context) scene.Node {
+func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	n := &s.nodes[i]
 	role := "no replica"
 	if n.replica.State != datanode.NoReplica {
@@ -56,63 +57,11 @@ func (m *model) datanodeNode(s *state, i int8, c scene.Context) scene.Node {
 	if n.upgraded {
 		role += " · upgraded"
 	}
-	flags := m.flags(s, i, c)
-	places := []scene.Place{m.bcsidPlace(s, i, flags), m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.treePlace(s, i), scanPlace(s, i)}
+	places := []scene.Place{m.bcsidPlace(s, i, flags), m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.treePlace(s, i, flags), scanPlace(s, i)}
 	if m.grain != grainRound {
 		places = append(places, peerPlaces(s, i)...)
 	}
 	return scene.Node{Key: dn(i), Role: role, Places: places}
-}
-
-// replicaFlags say which parts of a replica are a harm or a cause.
-type replicaFlags struct {
-	bcsid  scene.Flag
-	chunks [datanode.MaxChunks]scene.Flag
-	blocks [datanode.MaxBlocks]scene.Flag
-}
-
-// flags ties the broken rules to the parts of one replica.
-func (m *model) flags(s *state, i int8, c scene.Context) replicaFlags {
-	var f replicaFlags
-	r := &s.nodes[i].replica
-	if r.State == datanode.NoReplica {
-		return f
-	}
-	trusted := r.State != datanode.Unhealthy && c.IsBroken("bcsid-good", "closed-complete", "source-complete")
-	for chunk := range r.Claimed(m.layout) {
-		hole := !r.Chunks[chunk].Listed() && c.IsBroken("bcsid-held", "no-read-of-hole")
-		if hole || trusted && r.Chunks[chunk] != datanode.ChunkGood {
-			f.bcsid, f.chunks[chunk] = scene.Harm, scene.Harm
-		}
-	}
-	if f.bcsid == scene.Harm && r.NotHeld(m.layout, false) >= 0 {
-		// The container BCSID was taken from the first block that reaches it.
-		for b := range m.layout.Blocks {
-			if r.Blocks[b] >= r.BCSID {
-				f.blocks[b] = scene.Cause
-				break
-			}
-		}
-	}
-	if c.IsBroken("data-converges", "bcsid-converges", "closable") {
-		m.flagStuck(s, r, c, &f)
-	}
-	return f
-}
-
-// flagStuck marks what a replica never gets: a chunk, or the BCSID that its chunks deserve.
-func (m *model) flagStuck(s *state, r *datanode.Replica, c scene.Context, f *replicaFlags) {
-	for chunk := range m.layout.Chunks() {
-		if r.Chunks[chunk] != datanode.ChunkGood && m.obtainable(s, chunk) {
-			f.chunks[chunk] = scene.Harm
-		}
-	}
-	switch {
-	case r.Whole(m.layout) && r.BCSID < m.layout.Last():
-		f.bcsid = scene.Harm
-	case r.State == datanode.Unhealthy && c.IsBroken("closable") && m.dataApart(s).Well():
-		f.bcsid = scene.Cause
-	}
 }
 
 // obtainable reports whether some replica has a chunk intact, and those before it in its block.
@@ -135,8 +84,8 @@ func shownNumber(n int8, there bool) string {
 
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
-	return scene.Place{Title: "Container BCSID", Hint: "“I have every commit up to here”", Term: "BCSID", Shape: scene.BigValue,
-		Items: []scene.Item{{Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: f.bcsid, Cells: []string{dn(i) + "/container/bcsid"}}}}
+	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, "“I have every commit up to here”"), Term: "BCSID", Shape: scene.BigValue,
+		Items: []scene.Item{{Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{dn(i) + "/container/bcsid"}}}}
 }
 
 func chunkID(node, chunk int8) string { return dn(node) + "-" + datanode.ChunkName(chunk) }
@@ -164,7 +113,7 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 		place.Items = append(place.Items, item)
 	}
 	place.Marks = []scene.Mark{{Label: "BCSID " + shownNumber(r.BCSID, r.State != datanode.NoReplica), Term: "BCSID",
-		Through: int(r.Claimed(m.layout)), Flag: f.bcsid, Cells: []string{dn(i) + "/container/bcsid"}}}
+		Through: int(r.Claimed(m.layout)), Flag: cmp.Or(f.bcsid, scene.Cause.If(f.misleads)), Cells: []string{dn(i) + "/container/bcsid"}}}
 	return place
 }
 
@@ -182,7 +131,7 @@ func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 }
 
 // treePlace shows the chunks that the Merkle tree lists. Peers see nothing else of a replica.
-func (m *model) treePlace(s *state, i int8) scene.Place {
+func (m *model) treePlace(s *state, i int8, f replicaFlags) scene.Place {
 	var listed, cells []string
 	for c := range m.layout.Chunks() {
 		cells = append(cells, dn(i)+"/tree/"+datanode.ChunkName(c))
@@ -193,7 +142,7 @@ func (m *model) treePlace(s *state, i int8) scene.Place {
 			listed = append(listed, fmt.Sprintf("%d(bad)", datanode.ChunkNumber(c)))
 		}
 	}
-	place := scene.ValuePlace("Merkle tree", scene.Item{Text: cmp.Or(strings.Join(listed, " "), "empty"), Cells: cells})
+	place := scene.ValuePlace("Merkle tree", scene.Item{Text: cmp.Or(strings.Join(listed, " "), "empty"), Flag: f.tree, Cells: cells})
 	place.Term, place.Span = "Merkle tree", 4
 	return place
 }
@@ -272,7 +221,7 @@ func (m *model) outlook(s *state) string {
 			return ""
 		case gap >= 0 && (hole < 0 || gap == hole):
 			hole, holed = gap, append(holed, dn(i))
-		case behind == "" && n.task.Phase == datanode.ReconcileIdle && n.replica.Whole(m.layout) && n.replica.BCSID < m.layout.Last():
+		case behind == "" && n.task.Phase == datanode.ReconcileIdle && m.isBehind(&n.replica):
 			behind = fmt.Sprintf("%s has every chunk, but its container BCSID is only %d.", dn(i), n.replica.BCSID)
 		}
 	}

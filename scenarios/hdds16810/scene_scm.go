@@ -12,29 +12,46 @@ import (
 // scmNode shows the BCSIDs that SCM knows, and what it would do with the replicas.
 func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	known := m.scmOf(s)
-	var reported, cells []string
+	var names, reported, cells []string
 	for i := range int8(m.n) {
 		k := known.known[i]
 		reported = append(reported, shownNumber(k.bcsid, k.state != datanode.NoReplica))
-		cells = append(cells, "scm/replica/"+dn(i))
+		names, cells = append(names, dn(i)), append(cells, "scm/replica/"+dn(i))
 	}
 	closes, _ := known.forceCloses()
 	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, "·"), Cells: cells})
 	closing := scene.ValuePlace("Would close", replicaList(closes, "scm/force-close"))
 	sources := scene.ValuePlace("Copy source", replicaList(known.sources(), "scm/sources"))
-	bcsids.Term, closing.Term = "BCSID", "Force close"
+	bcsids.Hint, bcsids.Term, closing.Term = strings.Join(names, "·"), "BCSID", "Force close"
 	stuck := c.IsBroken("closable") && m.dataApart(s).Well()
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
 	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete"))
 	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scm {
-		node.Role, closing.Title, closing.Cells = known.container.String(), "Force close", []string{"scm/closing"}
+		node.Role, closing.Title, closing.Cells = "container "+known.container.String(), "Force close", []string{"scm/closing"}
 		if sent := replicaList(known.closing, "scm/closing"); count(known.closing[:]) > 0 {
 			closing.Items[0].Text, closing.Items[0].Look = sent.Text+" sent", scene.Held
 		}
 	}
-	node.Places = []scene.Place{bcsids, closing, sources}
+	bcsids.Essential, closing.Essential, sources.Essential = true, true, true
+	node.Places = []scene.Place{bcsids, closing, sources, holdPlace(&known, cells, scene.Cause.If(stuck))}
 	return node
+}
+
+// holdPlace names the UNHEALTHY replica whose higher BCSID keeps the container QUASI_CLOSED.
+func holdPlace(known *scm, cells []string, flag scene.Flag) scene.Place {
+	item, highest := scene.Item{Text: "none", Cells: cells}, int8(-1)
+	for _, k := range known.known {
+		if k.state != datanode.NoReplica && k.state != datanode.Unhealthy {
+			highest = max(highest, k.bcsid)
+		}
+	}
+	for i, k := range known.known {
+		if k.state == datanode.Unhealthy && k.bcsid > highest && known.container != datanode.Closed {
+			item.Text, item.Flag, highest = dn(int8(i))+" UNHEALTHY", flag, k.bcsid
+		}
+	}
+	return scene.ValuePlace("Close blocked by", item)
 }
 
 // replicaList returns an item that names some datanodes.

@@ -68,23 +68,61 @@ func replay(t *testing.T, preset string) engine.Trace {
 	return engine.Replay(setup.Machine(), schedule).Ended()
 }
 
-func TestSceneMarksHarmAndCause(t *testing.T) {
-	for _, c := range []struct {
-		preset      string
-		harm, cause []string
-	}{
-		{"report", []string{"scm Would close: d3", "scm Copy source: d3", "d3 Container BCSID: 4", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4"},
-			[]string{"d3 Block BCSIDs: 4, block 1"}},
-		{"release", []string{"scm Would close: d2", "scm Copy source: d2", "client Reads block 0 from: d1 d2", "d2 Container BCSID: 4", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4"},
-			[]string{"d2 Block BCSIDs: 4, block 1"}},
-		{"limit", []string{"scm Would close: none", "d2 Container BCSID: 2", "d2 Chunks on disk: BCSID 2", "d3 Container BCSID: 2", "d3 Chunks on disk: BCSID 2"},
-			[]string{"d1 Container BCSID: 4", "d1 Chunks on disk: BCSID 4"}},
-		{"patched", nil, nil},
+func TestSceneMarksHarm(t *testing.T) {
+	for preset, want := range map[string][]string{
+		"report":  {"scm Would close: d3", "scm Copy source: d3", "d3 Container BCSID: 4", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4"},
+		"release": {"scm Would close: d2", "scm Copy source: d2", "client Reads block 0 from: d1 d2", "d2 Container BCSID: 4", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4"},
+		"limit":   {"scm Would close: none", "d2 Chunks on disk: BCSID 2", "d3 Container BCSID: 2", "d3 Chunks on disk: BCSID 2"},
+		"patched": nil,
 	} {
-		run := replay(t, c.preset)
+		run := replay(t, preset)
 		drawing, _ := run.Scene(run.Len())
-		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
-			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
+		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, want) {
+			t.Errorf("%s: the harm is %q, want %q", preset, got, want)
+		}
+	}
+}
+
+// TestSceneMarksCause checks each way in which a container BCSID becomes too high or stays too low.
+func TestSceneMarksCause(t *testing.T) {
+	const block1 = " Block BCSIDs: 4, block 1"
+	for _, c := range []struct {
+		preset, set, events string
+		victim, origin      string
+		cause               []string
+	}{
+		{preset: "report", victim: "d3", origin: "from block 1 of d2, which was at 0", cause: []string{"d2 Container BCSID: 0", "d2 Chunks on disk: BCSID 0", "d3" + block1}},
+		{preset: "release", victim: "d2", origin: "raised with block 0", cause: []string{"d2 Block BCSIDs: 2, block 0"}},
+		{preset: "missing", victim: "d3", origin: "the tree of d1 omitted chunk 2", cause: []string{"d1 Merkle tree: 1 3 4"}},
+		{preset: "gone", victim: "d2", origin: "the tree of d1 omitted chunk 1", cause: []string{"d1 Merkle tree: 3 4"}},
+		{preset: "limit-tree-race", victim: "d3", origin: "the tree of d2 omitted chunk 1", cause: []string{"d2 Merkle tree: 3 4"}},
+		{preset: "over-claim-adopt", victim: "d2", origin: "taken over from d3", cause: []string{"d3 Container BCSID: 4", "d3" + block1}},
+		{preset: "closed", victim: "d4", origin: "copied from d3", cause: []string{"d3 Container BCSID: 4", "d3" + block1}},
+		{preset: "limit", victim: "d3", origin: "the patch capped it at d2's 2", cause: []string{"scm Close blocked by: d1 UNHEALTHY", "d2 Container BCSID: 2", "d2" + block1}},
+		{preset: "limit-order", victim: "d3", origin: "the patch capped it at d2's 0", cause: []string{"d2" + block1, "d3" + block1}},
+		{set: "grain=round", events: "rn2-1.rn3-2", victim: "d3", origin: "from block 1 of d2, which was at 0", cause: []string{"d2 Container BCSID: 0", "d2 Chunks on disk: BCSID 0", "d3" + block1}},
+	} {
+		var run engine.Trace
+		if s := hdds16810.Scenario(); c.preset != "" {
+			run = replay(t, c.preset)
+		} else if setup, err := s.Setup(c.set); err != nil {
+			t.Fatal(err)
+		} else {
+			schedule, _ := s.Schedule(c.events)
+			run = engine.Replay(setup.Machine(), schedule)
+		}
+		drawing, _ := run.Scene(run.Len())
+		if cause, origin := enginetest.Flagged(drawing, scene.Cause), drawing.Node(c.victim).Place("Container BCSID").Hint; !slices.Equal(cause, c.cause) || origin != c.origin {
+			t.Errorf("%s%s: the cause is %q and %q, want %q and %q", c.preset, c.set, cause, origin, c.cause, c.origin)
+		}
+	}
+}
+
+func TestSceneDrawsSourceOfFalseClaim(t *testing.T) {
+	run := replay(t, "report")
+	for step, want := range map[int][]scene.Arrow{11: nil, 12: {{From: "d2", To: "d3", Text: "BCSID 4 without chunk 2"}}, 13: nil} {
+		if drawing, _ := run.Scene(step); !slices.Equal(drawing.Arrows, want) {
+			t.Errorf("step %d: the arrows are %v, want %v", step, drawing.Arrows, want)
 		}
 	}
 }

@@ -4,10 +4,10 @@ import "interleave/engine"
 
 // The answers to "How bad is it?" and "Which releases?".
 const (
-	severity = "A replica that lacks a committed chunk has the same BCSID as a complete one. SCM can then close the container on it and use it as " +
-		"a copy source. A client's read of the missing chunk is rejected and goes to another replica. A later reconcile with a complete " +
-		"replica repairs the hole, but only an administrator starts one. The report ran the wrong BCSID and the datanode's close, and read " +
-		"the rest from the code."
+	severity = "A replica that lacks a committed chunk has the same BCSID as a complete one, so SCM can close the container on it and copy from it. " +
+		"In the run shown here no replica has that chunk intact, and the bug hides the loss: SCM no longer keeps the container QUASI_CLOSED. " +
+		"If a healthy replica has the chunk, a client's read fails over to it, and a later reconcile repairs the hole, but only an " +
+		"administrator starts one. The report ran the wrong BCSID and the datanode's close, and read the rest from the code."
 	releases = "None has this logic: it came with HDDS-15542 and is on master only. Releases 2.1 and 2.2 have an older one, which raises the BCSID" +
 		" after every fully pulled block (read from the release code, not run). In this model it can raise the BCSID too far as well."
 )

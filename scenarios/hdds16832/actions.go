@@ -87,10 +87,10 @@ func (m *model) installActions() []action {
 			}},
 		one(action{Name: "install", Key: "in", Group: engine.GroupApply, Fair: true, Label: "{0} tries to download the checkpoint",
 			Ozone: "OzoneManager.installSnapshotFromLeader", Unless: m.blocksInstall, Do: m.install, Says: m.saysInstall}),
-		one(action{Name: "install-failed", Key: "if", Group: engine.GroupApply, Fair: true, Label: "{0} logs the error and drops the install",
+		one(action{Name: "install-failed", Key: "if", Group: engine.GroupApply, Fair: true, Label: "{0} reports the error and drops the install",
 			Ozone: "SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot", Unless: m.blocksFailed, Do: m.failed,
 			Says: func(_ *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: omTitles[at[0]] + " logs the error and drops the install", Brief: "log error"}
+				return engine.Words{Sentence: omTitles[at[0]] + " reports the error and drops the install", Brief: "log error"}
 			}}),
 		one(action{Name: "reload", Key: "rl", Group: engine.GroupApply, Fair: true, Label: "{0} completes the checkpoint install",
 			Ozone: "ServerState.reloadStateMachine", Unless: m.blocksReload, Do: m.reload}),

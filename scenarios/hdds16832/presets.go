@@ -54,6 +54,6 @@ func presets() []engine.Preset {
 		{Name: "limit-waiting", Headline: "one-failure-tolerated", Setup: "add-always-crash", Ours: true, Events: ring + "w1.r1-2.c1.a1.sn1.n1-3.in3.el2.cx1",
 			Title: "if the leader changes while om3 installs a checkpoint and om1 then crashes, nothing commits"},
 		{Name: "limit-already", Headline: "catch-up", Setup: "add-always-master", Ours: true, Events: "st1.w1.w1.w1.c1.a1.a1.sn1.bs2.n1-2.in2.a1.rl2.n1-2",
-			Title: "with Ratis master, om2 can be notified for ever to install a checkpoint that it has"},
+			Title: "with Ratis master (3.3.0-SNAPSHOT), om2 can be notified for ever to install a checkpoint that it has. This may concern Ratis 3.3.1, which Ozone now uses"},
 	}
 }

@@ -7,7 +7,7 @@ import (
 )
 
 func (m *model) properties() []engine.Property[state] {
-	tolerated := engine.AlwaysEventually("one-failure-tolerated", "Two of three OMs can commit a write", m.uncommitted)
+	tolerated := engine.AlwaysEventually("one-failure-tolerated", "Two of three OMs can commit a write, if they are connected and one leads", m.uncommitted)
 	if m.setup.Is("crash", "off") {
 		tolerated.Inapplicable = "no OM can crash in this setup"
 	}
@@ -15,7 +15,7 @@ func (m *model) properties() []engine.Property[state] {
 		engine.Always("provider-mirrors-peers", "Every snapshot provider has all peers of its OM", m.mismatch),
 		engine.Always("no-unhandled-error", "No checkpoint install ends in an unhandled exception", m.unhandled),
 		engine.Always("no-lost-entry", "No committed entry is lost", m.lost),
-		engine.AlwaysEventually("catch-up", "An OM that is behind catches up", m.stuck),
+		engine.AlwaysEventually("catch-up", "An OM that is behind the purged log catches up, if it can reach the leader", m.stuck),
 		tolerated,
 		engine.Reachable("install-succeeds", "A checkpoint install can succeed", m.neverInstalled),
 		engine.Reachable("write-commits", "A write can succeed with two of three OMs", m.neverCommitted),

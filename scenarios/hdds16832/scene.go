@@ -17,7 +17,29 @@ func (m *model) draw(s *state, c scene.Context) scene.Scene {
 	for x := range int8(oms) {
 		nodes = append(nodes, m.drawOM(s, x, c))
 	}
-	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
+	return scene.Scene{Nodes: nodes, Arrows: failedDownloads(s, c), Outlook: m.outlook(s)}
+}
+
+// failedDownloads returns an arrow for each download that has just failed. It is no message: an OM
+// whose provider lacks the leader has no address to send a request to.
+func failedDownloads(s *state, c scene.Context) []scene.Arrow {
+	var arrows []scene.Arrow
+	for x := range int8(oms) {
+		o := &s.oms[x]
+		tried := o.install
+		if tried.Status != ha.Failed && c.StateAt != nil && c.Step > 0 && o.process == up {
+			tried = c.StateAt(c.Step - 1).(state).oms[x].install
+		}
+		if tried.Status != ha.Failed && (tried.Status != ha.Queued || o.install.Status != ha.Unavailable) {
+			continue
+		}
+		text := "✕ download fails"
+		if !o.members.Provider.Has(tried.From) {
+			text += ": no address for " + omTitles[tried.From]
+		}
+		arrows = append(arrows, scene.Arrow{From: omNames[x], To: omNames[tried.From], Text: text})
+	}
+	return arrows
 }
 
 func (m *model) drawClient(s *state, c scene.Context) scene.Node {
@@ -70,12 +92,31 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	install := o.install.Draw(&m.rules[x], blame.install)
 	// The cell of the install does not tell whether the checkpoint has arrived. These two do.
 	install.Cells = []string{key + "/database", key + "/last"}
-	errors := scene.ValuePlace("ERROR lines logged", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
+	errors := scene.ValuePlace("ERROR lines", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
 
 	// Only the OM that started alone can lack a peer, so a small screen leaves out those of the others.
 	peers.Essential, provider.Essential, install.Essential = x == omA, x == omA, x == omA
-	node.Places = []scene.Place{m.drawLog(s, x, blame), peers, provider, install, errors}
+	log := m.drawLog(s, x, blame)
+	writes := drawWrites(s, x, log, blame.applied)
+	writes.Span, errors.Span = scene.Columns/2, scene.Columns/2
+	node.Places = []scene.Place{log, peers, provider, install, writes, errors}
 	return node
+}
+
+// drawWrites names the writes that an OM has, in its log or by a checkpoint. They are the same on
+// OMs that have purged or applied more or less of them.
+func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place {
+	last := s.ring[x].Last
+	if l := s.leader(); l >= 0 {
+		last = s.ring.Match(l, x) // stale entries do not count
+	}
+	item := scene.Item{Text: writeRange(1, s.ring[x].Between(0, last)), Flag: flag, Cells: slices.Clone(log.Cells)}
+	for _, entry := range log.Items {
+		item.Cells = append(item.Cells, entry.Cells...)
+	}
+	place := scene.ValuePlace("Writes here", item)
+	place.Essential = true
+	return place
 }
 
 func (s *state) condition(x int8) scene.Condition {
@@ -173,7 +214,7 @@ func (s *state) entryLabel(x, i int8) string {
 	}
 }
 
-// logHint says why a log has a gap or where it begins.
+// logHint says why a log has a gap, why it is not applied, or where it begins.
 func (m *model) logHint(s *state, x int8) string {
 	n, l := &s.ring[x], s.leader()
 	switch {
@@ -181,6 +222,8 @@ func (m *model) logHint(s *state, x int8) string {
 		return "a checkpoint will replace it"
 	case l >= 0 && s.oms[x].process == up && s.ring.Behind(l, x):
 		return fmt.Sprintf("needs %d, which %s has purged", m.index(n, s.ring.Match(l, x))+1, omTitles[l])
+	case l >= 0 && l != x && s.oms[x].process == up && s.ring.Match(l, x) == s.ring[l].Last && n.Commit < s.ring[l].Commit:
+		return "complete, awaits the commit index"
 	case n.Snapshot > n.Purged:
 		return fmt.Sprintf("Ratis snapshot at %d", m.index(n, n.Snapshot))
 	case n.Purged > 0:

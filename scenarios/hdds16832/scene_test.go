@@ -32,7 +32,7 @@ func compareOM(view engine.View, node scene.Node) error {
 		return cell.Value
 	}
 	log := node.Place("Raft log")
-	got := []string{log.Marks[0].Label, log.Marks[1].Label, node.Place("ERROR lines logged").Items[0].Text}
+	got := []string{log.Marks[0].Label, log.Marks[1].Label, node.Place("ERROR lines").Items[0].Text}
 	commit := "committed " + value("commit")
 	if value("state") == "DOWN" {
 		commit = "commit index lost"
@@ -81,9 +81,9 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"minimal", 5, nil, nil},
 		{"minimal", 6, []string{missingPeer}, nil},
-		{"report", 52, []string{"a Raft log: applied 4", "a Checkpoint install: NullPointerException"}, []string{missingPeer}},
-		{"report", 56, []string{"a Raft log: applied 4"}, []string{missingPeer}},
-		{"report-scale", 47, []string{"a Raft log: applied 8"}, []string{missingPeer}},
+		{"report", 52, []string{"a Raft log: applied 4", "a Checkpoint install: NullPointerException", "a Writes here: none"}, []string{missingPeer}},
+		{"report", 56, []string{"a Raft log: applied 4", "a Writes here: none"}, []string{missingPeer}},
+		{"report-scale", 47, []string{"a Raft log: applied 8", "a Writes here: none"}, []string{missingPeer}},
 		{"limit-waiting", 31, nil, nil},
 		{"patched", 53, nil, nil},
 	} {
@@ -102,7 +102,7 @@ func TestSceneTellsLaggingFromHealthy(t *testing.T) {
 	if lagging.Items[4].Look != scene.Absent || lagging.Hint != "needs 5, which om2 has purged" {
 		t.Errorf("om1 has entry 5 as %+v, and the hint %q", lagging.Items[4], lagging.Hint)
 	}
-	if healthy.Items[8].Look != scene.Plain || healthy.Hint != "" {
+	if healthy.Items[8].Look != scene.Plain || healthy.Hint != "complete, awaits the commit index" {
 		t.Errorf("om3 has entry 9 as %+v, and the hint %q", healthy.Items[8], healthy.Hint)
 	}
 }
@@ -136,6 +136,39 @@ func TestOutlook(t *testing.T) {
 	} {
 		if drawing, _ := replayPreset(t, test.preset).Scene(test.step); drawing.Outlook != test.want {
 			t.Errorf("%s at %d: %q, want %q", test.preset, test.step, drawing.Outlook, test.want)
+		}
+	}
+}
+
+// TestSceneShowsWhoHasTheWrites checks the value that converges, however much each OM has purged.
+func TestSceneShowsWhoHasTheWrites(t *testing.T) {
+	const all = "w1 to w5"
+	for _, test := range []struct {
+		preset string
+		step   int
+		want   [3]string
+	}{{"report", 52, [3]string{"none", all, all}}, {"patched", 53, [3]string{all, all, all}}} {
+		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
+		for i, key := range []string{"a", "b", "c"} {
+			if got := drawing.Node(key).Place("Writes here").Items[0].Text; got != test.want[i] {
+				t.Errorf("%s: %s has %q, want %q", test.preset, key, got, test.want[i])
+			}
+		}
+	}
+}
+
+func TestSceneDrawsFailedDownload(t *testing.T) {
+	failed := []scene.Arrow{{From: "a", To: "b", Text: "✕ download fails: no address for om2"}}
+	for _, test := range []struct {
+		preset string
+		step   int
+		want   []scene.Arrow
+	}{
+		{"report", 51, nil}, {"report", 52, failed}, {"report", 53, failed}, {"report", 54, nil},
+		{"null-check", 52, failed}, {"patched", 52, nil},
+	} {
+		if drawing, _ := replayPreset(t, test.preset).Scene(test.step); !slices.Equal(drawing.Arrows, test.want) {
+			t.Errorf("%s at %d: the arrows are %v, want %v", test.preset, test.step, drawing.Arrows, test.want)
 		}
 	}
 }

@@ -16,7 +16,7 @@ func (m *model) properties() []engine.Property[state] {
 		engine.Always("log-function", "A response depends only on the log", m.strayAnswer),
 		engine.Always("no-termination", "No OM terminates", m.termination),
 		engine.Always("no-false-delete", "A snapshot protects its bucket", m.falseDelete),
-		engine.Eventually("progress", "Every DeleteBucket returns", m.unanswered),
+		engine.Eventually("progress", "Every DeleteBucket returns, unless its OM is down", m.unanswered),
 	}
 	if slices.ContainsFunc(m.deletes, func(i int) bool { return m.due[i] == om.OK }) {
 		all = append(all, engine.Reachable("delete-succeeds", "The bucket can be deleted", m.neverDeleted))

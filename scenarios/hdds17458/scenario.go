@@ -35,7 +35,7 @@ func Scenario() *engine.Scenario {
 			"Both apply a client's DeleteBucket.",
 		},
 		Effects: []string{
-			"The databases stay apart for good: one OM has no bucket, the other has it and a usedNamespace that is one higher. Only a checkpoint install ends that.",
+			"The databases stay apart for good: one OM has no bucket, the other has it and a usedNamespace that is one higher. Only a checkpoint install ends that, unless the leader was the one that refused and the client tries again.",
 			"When the OM that kept the bucket becomes the leader, clients see the bucket that they were told is deleted.",
 			"Later requests about the bucket's name or its volume succeed on one OM and fail on the other.",
 		},
@@ -55,6 +55,7 @@ func Scenario() *engine.Scenario {
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      scope,
+		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // which the fix that the report rejects breaks
 		Build:      machine,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors()},

@@ -7,9 +7,10 @@ import (
 
 // The answers to "How bad is it?" and "Which releases?".
 const (
-	severity = "The OMs' databases diverge for good, and no fault is needed. After a leader change, clients can see a bucket that they were told " +
-		"is deleted. Only a checkpoint install makes the OMs agree again. The patch makes DeleteBucket and later writes wait for a flush: " +
-		"normally milliseconds, and up to about a second on an idle OM."
+	severity = "The OMs' databases diverge, and no fault is needed. After a leader change, clients can see a bucket that they were told is " +
+		"deleted. Only a checkpoint install repairs that. If the leader is the one that refuses, the client's retry makes the OMs agree " +
+		"again. With the patch, a DeleteBucket that finds a purged snapshot in the cache waits for a flush, and so do all later writes: " +
+		"normally milliseconds, up to about a second on an idle OM, and longer if the flush itself waits."
 	releases = "The report names no release. It found the bug on master, at commit a5814528."
 )
 

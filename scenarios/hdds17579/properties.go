@@ -10,7 +10,7 @@ import (
 )
 
 var freshTitles = [om.Modes]string{
-	"A read without a hint sees every acknowledged write",
+	"A read without a hint from a leader sees every acknowledged write",
 	"A default read sees every acknowledged write",
 	"A leader-only read sees every acknowledged write",
 	"An allow-follower read from a leader sees every acknowledged write",
@@ -41,10 +41,10 @@ func (m *model) properties() []engine.Property[state] {
 	all = append(all,
 		engine.Always("write-admission", "A new write sees all writes of earlier terms", m.admitted),
 		engine.Always("idle-leader-ready", "A leader that has flushed everything is ready", m.idleNotReady),
-		engine.AlwaysEventually("becomes-ready", "A leader becomes ready", m.notReadyYet))
+		engine.AlwaysEventually("becomes-ready", "A leader becomes ready, unless an OM is down, cut off or held up", m.notReadyYet))
 	if reads {
 		all = append(all,
-			engine.AlwaysEventually("read-answered", "A read gets an answer", m.unanswered),
+			engine.AlwaysEventually("read-answered", "A read gets an answer, unless there is no leader or an OM is down, cut off or held up", m.unanswered),
 			engine.Reachable("fresh-answer", "A read can find an acknowledged write", m.nothingFound))
 	}
 	return append(all, engine.Reachable("second-leader-ready", "A second leader can become ready", m.noSecond))

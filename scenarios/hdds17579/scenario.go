@@ -57,6 +57,7 @@ func Scenario() *engine.Scenario {
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      scope,
+		Safeguards: []engine.Safeguard{{Rule: "becomes-ready"}}, // a leader that is never ready gives no stale answer either
 		Build:      machine,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors(), raft.Anchors()},

@@ -73,7 +73,7 @@ func (m *model) drawRead(s *state, c scene.Context) scene.Place {
 	for w := int8(1); w <= m.writes(); w++ {
 		item.Cells = append(item.Cells, "client/answer/"+writeName(w))
 	}
-	if s.client.read.isOpen() {
+	if r := &s.client.read; r.isOpen() || r.phase == rejected {
 		item.Look = scene.Held
 	}
 	place := scene.Place{Title: "Read", Shape: scene.Value, Essential: true}

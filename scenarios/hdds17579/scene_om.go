@@ -66,14 +66,18 @@ func (d omDrawing) isNeverReady() bool {
 
 // owedThrough returns the last entry that the OM should have applied for the broken rules to hold.
 func (d omDrawing) owedThrough() int8 {
-	through := int8(0)
-	if r := &d.s.client.read; isStaleRead(d.context) && r.om == d.x {
-		through = r.asked
-	}
 	if d.isReadyTooEarly() {
-		through = max(through, d.log.StartIndex())
+		return max(d.missedThrough(), d.log.StartIndex())
 	}
-	return through
+	return d.missedThrough()
+}
+
+// missedThrough returns the last entry that a stale read on the OM should have seen, or 0.
+func (d omDrawing) missedThrough() int8 {
+	if r := &d.s.client.read; isStaleRead(d.context) && r.om == d.x {
+		return r.asked
+	}
+	return 0
 }
 
 // entries returns the log with the name of each entry.
@@ -202,6 +206,8 @@ func (d omDrawing) keys(cell string, after, through int8, look scene.Look) []sce
 		item := scene.Item{Text: writeName(w), Sub: "absent", Look: scene.Absent, Cells: []string{key}}
 		if i := d.place(d.log, w); i > after && i <= through {
 			item.ID, item.From, item.Sub, item.Look = key, d.key+"/"+writeName(w), "present", look
+		} else if i > d.om.Executed && i <= d.missedThrough() {
+			item.Flag = scene.Harm
 		}
 		if int(d.writes())*d.whole.Len() > 7 { // no room for a second line
 			item.Sub = ""
@@ -218,6 +224,9 @@ func (d omDrawing) values() []scene.Place {
 		Text: d.status(d.s, d.x).String(), Flag: scene.Harm.If(d.isReadyTooEarly() || d.isNeverReady()), Cells: d.places.Cells("status"),
 	})
 	status.Term, status.Essential = "Leader status", d.mayTakeOver()
+	if d.status(d.s, d.x) == om.LeaderNotReady {
+		status.Items[0].Look = scene.Held
+	}
 	if o.Calling {
 		status.Hint = "in notifyLeaderReady"
 	}

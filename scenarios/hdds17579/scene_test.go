@@ -78,6 +78,7 @@ func replayPreset(t *testing.T, name string) engine.Trace {
 func TestSceneMarksHarmAndCause(t *testing.T) {
 	const ready, queued = "om2 Leader status: LEADER_AND_READY", "om2 Apply queue: w1"
 	backlog := []string{"om2 Raft log: Ratis applied 4", queued, "om2 Apply queue: w2"}
+	const cache, db = "om2 Table cache: ", "om2 RocksDB: "
 	for _, test := range []struct {
 		preset      string
 		step        int
@@ -85,12 +86,12 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"report", 21, nil, nil},
 		{"report", 22, []string{ready}, backlog},
-		{"report", 23, []string{"client Read: KEY_NOT_FOUND", ready}, backlog},
+		{"report", 23, []string{"client Read: KEY_NOT_FOUND", cache + "w1, absent", cache + "w2, absent", db + "w1, absent", db + "w2, absent", ready}, backlog},
 		{"patched", 23, nil, nil},
 		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND", ready}, []string{"om2 Raft log: Ratis applied 3", queued}},
 		{"service", 11, []string{ready, "om2 Background service: running, sees no write"}, []string{"om2 Raft log: Ratis applied 3", queued}},
-		{"limit", 13, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
-		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, w1"}},
+		{"limit", 13, []string{"client Read: KEY_NOT_FOUND", cache + "w1, absent", db + "w1, absent"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
+		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND", cache + "w1, absent", db + "w1, absent"}, []string{"om2 Raft log: 2, w1"}},
 		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Last applied index: 2, term 1"}},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
@@ -138,5 +139,15 @@ func TestPatchedRunConverges(t *testing.T) {
 	}
 	if replayPreset(t, "restart").ComparesReplicas() {
 		t.Error("a single OM is compared with other replicas")
+	}
+}
+
+// TestRefusalStandsOut checks what the patch does at the step of the stale read.
+func TestRefusalStandsOut(t *testing.T) {
+	drawing, _ := replayPreset(t, "patched").Scene(23)
+	for _, item := range []scene.Item{drawing.Node("om2").Place("Leader status").Items[0], drawing.Node("client").Place("Read").Items[0]} {
+		if item.Look != scene.Held {
+			t.Errorf("%s is not drawn as waiting", item.Text)
+		}
 	}
 }

@@ -70,7 +70,7 @@ func TestNothingOfOzone(t *testing.T) {
 		"/teach": nil, "/import": nil, "/no-such-page": nil, "/open?link=nonsense": nil,
 		"/help":                      {"Words of etcd", "Consistent index", `write "go run ."`},
 		"/s/etcd-13766?k=9&p=report": {"In etcd", "backend.run", "go run . step etcd-13766", "a member skips all entries up to it", "on an etcd cluster"},
-		"/s/etcd-13766/about":        {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14733"},
+		"/s/etcd-13766/about":        {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14685"},
 		"/s/etcd-13766/walk/commit":  {"In the code: consistentIndex."},
 		"/s/etcd-13766/walk":         {"The write-ahead log"},
 		"/s/etcd-13766/check":        nil, "/s/etcd-13766/match": {"knows no log lines"},

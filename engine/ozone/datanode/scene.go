@@ -76,7 +76,10 @@ func (w *CommandDrawing) queue(p Place, cell string, place scene.Place) scene.Pl
 func (d *Datanode) threadUse(r *Rules) string {
 	use := fmt.Sprintf("%d of %d threads busy", d.busy(r, Global), r.Threads)
 	if r.Threads == 1 {
-		use = fmt.Sprintf("%d of 1 thread busy", d.busy(r, Global))
+		use = "the only thread is free"
+		if d.busy(r, Global) > 0 {
+			use = "the only thread is busy"
+		}
 	}
 	if r.VolumeThreads > 0 {
 		use += fmt.Sprintf(", %d of %d for replication", d.busy(r, Volume), r.VolumeThreads)

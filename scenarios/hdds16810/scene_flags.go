@@ -1,0 +1,145 @@
+package hdds16810
+
+import (
+	"fmt"
+
+	"interleave/engine/ozone/datanode"
+	"interleave/engine/scene"
+)
+
+// replicaFlags say which parts of a replica are a harm or a cause.
+type replicaFlags struct {
+	bcsid    scene.Flag
+	misleads bool   // its container BCSID is the cause of another replica's harm
+	origin   string // where a harmful container BCSID has come from
+	tree     scene.Flag
+	chunks   [datanode.MaxChunks]scene.Flag
+	blocks   [datanode.MaxBlocks]scene.Flag
+}
+
+// blame ties the broken rules to the parts of all replicas. A cause lies in the past, and often on
+// a peer. It is marked only while it still has the value that did the harm.
+type blame struct {
+	history
+	now      *state
+	replicas [maxNodes]replicaFlags
+	arrows   []scene.Arrow
+}
+
+func (m *model) blame(s *state, c scene.Context) *blame {
+	b := &blame{history: history{m, c}, now: s}
+	for i := range int8(m.n) {
+		if len(c.Broken) == 0 || s.nodes[i].replica.State == datanode.NoReplica {
+			continue
+		}
+		b.flagClaim(i)
+		if c.IsBroken("data-converges", "bcsid-converges", "closable") {
+			b.flagStuck(i)
+		}
+	}
+	return b
+}
+
+// flagClaim marks a container BCSID that covers a missing or damaged chunk.
+func (b *blame) flagClaim(i int8) {
+	r, f, c := &b.now.nodes[i].replica, &b.replicas[i], b.context
+	trusted := r.State != datanode.Unhealthy && c.IsBroken("bcsid-good", "closed-complete", "source-complete")
+	for chunk := range r.Claimed(b.layout) {
+		hole := !r.Chunks[chunk].Listed() && c.IsBroken("bcsid-held", "no-read-of-hole")
+		if hole || trusted && r.Chunks[chunk] != datanode.ChunkGood {
+			f.bcsid, f.chunks[chunk] = scene.Harm, scene.Harm
+		}
+	}
+	if hole := r.NotHeld(b.layout, false); f.bcsid == scene.Harm && hole >= 0 {
+		b.traceClaim(i, hole)
+	}
+}
+
+// traceClaim finds out why the container BCSID of a replica has risen over a hole.
+func (b *blame) traceClaim(i, hole int8) {
+	step, ok := b.since(i, func(r *datanode.Replica) bool { return r.Claimed(b.layout) > hole })
+	if !ok {
+		return
+	}
+	before, raised := b.at(step-1), b.at(step).nodes[i].replica
+	round, ok := b.roundAt(i, step)
+	if !ok {
+		return
+	}
+	peer, f := dn(round.peer), &b.replicas[i]
+	switch {
+	case round.isCopy:
+		f.origin = "copied from " + peer
+		b.blameBCSID(round)
+	case b.version(&before, i).RaisesPerBlock:
+		f.origin = fmt.Sprintf("raised with block %d", b.blameBlock(i, raised.BCSID))
+		return
+	case !round.heardBCSID && round.served.BCSID < raised.BCSID:
+		f.origin = fmt.Sprintf("from block %d of %s, which was at %d", b.blameBlock(i, raised.BCSID), peer, round.served.BCSID)
+		b.blameBCSID(round)
+	case !round.served.Chunks[hole].Listed():
+		f.origin = "taken over from " + peer
+		b.blameBCSID(round)
+	default:
+		f.origin = fmt.Sprintf("the tree of %s omitted chunk %d", peer, datanode.ChunkNumber(hole))
+		b.replicas[round.peer].tree = scene.Cause.If(b.now.nodes[round.peer].replica.Tree.Leaf(hole) == "absent")
+	}
+	if step == b.context.Step {
+		b.arrows = append(b.arrows, scene.Arrow{From: peer, To: dn(i), Text: fmt.Sprintf("BCSID %d without chunk %d", raised.BCSID, datanode.ChunkNumber(hole))})
+	}
+}
+
+// blameBCSID marks the container BCSID of the peer of a round, and reports whether it is unchanged.
+func (b *blame) blameBCSID(round round) bool {
+	r := &b.now.nodes[round.peer].replica
+	if r.State == datanode.NoReplica || r.BCSID != round.served.BCSID {
+		return false
+	}
+	b.replicas[round.peer].misleads = true
+	return true
+}
+
+// blameBlock marks and returns the first block of a replica that reaches a BCSID.
+func (b *blame) blameBlock(i, bcsid int8) int8 {
+	block := int8(0)
+	for block < b.layout.Blocks-1 && b.now.nodes[i].replica.Blocks[block] < bcsid {
+		block++
+	}
+	b.replicas[i].blocks[block] = scene.Cause
+	return block
+}
+
+// flagStuck marks what a replica never gets: a chunk, or the BCSID that its chunks deserve.
+func (b *blame) flagStuck(i int8) {
+	r, f := &b.now.nodes[i].replica, &b.replicas[i]
+	for chunk := range b.layout.Chunks() {
+		if r.Chunks[chunk] != datanode.ChunkGood && b.obtainable(b.now, chunk) {
+			f.chunks[chunk] = scene.Harm
+		}
+	}
+	if b.isBehind(r) {
+		f.bcsid = scene.Harm
+		b.traceLag(i)
+	}
+}
+
+// traceLag finds out why the last block has not raised the container BCSID. No later round adopts
+// that block again.
+func (b *blame) traceLag(i int8) {
+	last, f := b.layout.Blocks-1, &b.replicas[i]
+	f.origin = fmt.Sprintf("block %d did not raise it", last)
+	if step, ok := b.since(i, func(r *datanode.Replica) bool { return r.Blocks[last] == b.layout.Last() }); ok {
+		switch round, ok := b.roundAt(i, step); {
+		case ok && round.isCopy:
+			f.origin = "copied from " + dn(round.peer)
+			b.blameBCSID(round)
+			return
+		case ok && round.isCapped:
+			f.origin = fmt.Sprintf("the patch capped it at %s's %d", dn(round.peer), round.served.BCSID)
+			if b.blameBCSID(round) {
+				return
+			}
+		}
+	}
+	f.blocks[last] = scene.Cause
+}

@@ -61,14 +61,16 @@ func (l *layout) addTiers(nodes []scene.Node, perTier int) {
 	}
 }
 
-// measure records the spans of a tier's nodes. The weights are those of stage.css.
-func (l layout) measure(index int, t tier) {
-	weight := func(n scene.Node) float64 {
-		if n.Size == scene.Narrow {
-			return 0.5
-		}
-		return 1
+// weight returns the share of a node in its tier, as stage.css has it.
+func weight(n scene.Node) float64 {
+	if n.Size == scene.Narrow {
+		return 0.5
 	}
+	return 1
+}
+
+// measure records the spans of a tier's nodes.
+func (l layout) measure(index int, t tier) {
 	total, left := float64(t.blanks), 0.0
 	for _, node := range t.nodes {
 		total += weight(node)

@@ -20,5 +20,11 @@ func (s *Stage) UsedLegend(o Options) templ.Component {
 			}
 		}
 	}
-	return legendList(slices.DeleteFunc(slices.Clone(legend), func(e legendEntry) bool { return !slices.Contains(used, e.class) }))
+	var signs Signs
+	for _, e := range legend {
+		if slices.Contains(used, e.class) {
+			signs |= e.sign
+		}
+	}
+	return signs.Legend()
 }

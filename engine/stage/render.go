@@ -11,9 +11,6 @@ import (
 	"interleave/engine/scene"
 )
 
-// maxQueueItems is the number of items that a row of a queue shows. One more counts the rest.
-const maxQueueItems = 14
-
 // maxRows is the largest Rows for which stage.css has a height.
 const maxRows = 6
 
@@ -128,6 +125,9 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 	rows := min(max(1, p.Rows), maxRows)
 	shown := shownPlace{Place: p}
 	items := r.newItems(p, old)
+	if p.Shape == scene.Queue {
+		items = fitQueue(items, rows)
+	}
 	if p.Shape == scene.Slots && len(items) > 0 {
 		shown.rows = slices.Collect(slices.Chunk(items, ceilDiv(len(items), rows)))
 	} else {
@@ -149,18 +149,24 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 		shown.Hint = ""
 	}
 	shown.class = classes("place", shapeClasses[p.Shape], when(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
-		when(rows > 1, "rows"+strconv.Itoa(rows)), when(p.Flows, "flows"), when(p.Essential, "essential"), focus, when(r.isBlank(n, p), "unseen"),
+		when(rows > 1, "rows"+strconv.Itoa(rows)), when(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, manyClass(p)),
+		when(p.Flows, "flows"), when(p.Essential, "essential"), focus, when(r.isBlank(n, p), "unseen"),
 		when(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), when(selects(r.Apart, p.Cells), "apart"))
 	return shown
 }
 
 func (r *renderer) isBlank(n scene.Node, p scene.Place) bool { return r.Blank != nil && r.Blank(n, p) }
 
+// manyClass says what a long row of slots does in little room. Marks need it in one line.
+func manyClass(p scene.Place) string {
+	if len(p.Marks) > 0 {
+		return "long"
+	}
+	return "many"
+}
+
 func (r *renderer) newItems(p, old scene.Place) []shownItem {
 	items := p.Items
-	if limit := maxQueueItems * max(1, p.Rows); p.Shape == scene.Queue && len(items) > limit+1 {
-		items = append(items[:limit:limit], scene.Item{Text: "+" + strconv.Itoa(len(items)-limit), Look: scene.Absent})
-	}
 	hidesAll := selects(r.Hide, p.Cells)
 	if hidesAll && p.Shape == scene.Queue {
 		items = []scene.Item{{}}
@@ -174,7 +180,7 @@ func (r *renderer) newItems(p, old scene.Place) []shownItem {
 		isSame := func(o scene.Item) bool { return o.Text == item.Text && o.Sub == item.Sub && o.Look == item.Look }
 		isNew := i >= len(old.Items) || !isSame(old.Items[i])
 		if p.Shape == scene.Queue {
-			isNew = i < len(p.Items) && !slices.ContainsFunc(old.Items, isSame)
+			isNew = !slices.ContainsFunc(old.Items, isSame)
 		}
 		isApart := selects(r.Apart, item.Cells)
 		shown[i] = shownItem{
@@ -198,7 +204,7 @@ func (r *renderer) newMark(m scene.Mark, isNew bool, slots int) shownMark {
 	if selects(r.Hide, m.Cells) {
 		return shownMark{Mark: scene.Mark{Label: "?"}, class: "index short"}
 	}
-	const shortest = 34 // percent; a shorter line has its label behind it
+	const shortest = 50 // percent; a shorter line has its label behind it
 	width := 100 * float64(min(m.Through, slots)) / float64(max(1, slots))
 	return shownMark{Mark: m, width: width, class: classes("index", when(width < shortest, "short"), flagClasses[m.Flag], when(isNew, "changed"), when(selects(r.Apart, m.Cells), "apart"))}
 }
@@ -234,6 +240,15 @@ func (r *renderer) messageList() string {
 		all = append(all, r.titleOf(route.from)+" → "+r.titleOf(route.to)+": "+strings.Join(route.texts, ", "))
 	}
 	return strings.Join(all, "; ")
+}
+
+// breakable renders a text that may wrap inside its names.
+func breakable(text string) templ.Component {
+	pieces := splitNames(text)
+	for i, piece := range pieces {
+		pieces[i] = templ.EscapeString(piece)
+	}
+	return templ.Raw(strings.Join(pieces, "<wbr>"))
 }
 
 // mayBeCut reports whether a text is long enough to lose its end in a narrow place.

@@ -19,6 +19,7 @@ type Stage struct {
 
 	scenario *engine.Scenario
 	before   scene.Scene // against which changes are marked
+	first    scene.Scene // of the run's start, whose texts decide the widths at every step
 	actor    string      // the component of the step's event
 	routes   []route
 }
@@ -64,6 +65,9 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	if since != step {
 		st.before = draw(t, since)
 	}
+	if st.first = st.before; since > 0 && !hasTrees(st.Scene) {
+		st.first = draw(t, 0)
+	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
 		st.actor, st.routes = t.Event(step).Component, groupRoutes(t.Passages(step))
 	}
@@ -72,6 +76,11 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 		flagCells(st.Scene, t.Steps[step].Verdicts)
 	}
 	return st
+}
+
+// Sample returns a stage that belongs to no run, on which a node has just acted.
+func Sample(before, after scene.Scene, actor string) *Stage {
+	return &Stage{Scene: after, before: before, first: before, actor: actor, scenario: &engine.Scenario{}}
 }
 
 // draw returns the scene that the model declares, or else one derived from its panels.

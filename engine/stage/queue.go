@@ -1,0 +1,90 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/scene"
+)
+
+// Widths of a queue in stage.css.
+const (
+	leastQueued  Em = 2.2
+	queuedChrome Em = 0.55 // the border of an item, and the gap beside it
+	restWidth    Em = 2.6  // of "+10"
+)
+
+// fitQueue returns the items of a queue for every width at once. Where they do not all fit, the
+// queue shows its ends and what is marked, and counts the rest in their place.
+func fitQueue(items []shownItem, rows int) []shownItem {
+	if len(items) < 2 {
+		return items
+	}
+	order := byImportance(items)
+	needs := queueWidths(items, order, rows)
+	from := make([]Em, len(items)) // by position; 0: always shown
+	for rank, i := range order {
+		from[i] = needs[rank]
+	}
+	counts := map[int][]shownItem{} // by the position of the first item that each stands for
+	for shown := 1; shown < len(items) && needs[shown-1] <= widest; shown++ {
+		if least, most := needs[shown-1], needs[shown]; least < most {
+			at := slices.Min(order[shown:])
+			counts[at] = append(counts[at], shownItem{
+				Item:  scene.Item{Text: "+" + strconv.Itoa(len(items)-shown)},
+				class: classes("thing rest", when(least > 0, least.From()), when(most <= widest, most.Below())),
+				note:  "more",
+			})
+		}
+	}
+	var all []shownItem
+	for i, item := range items {
+		all = append(all, counts[i]...)
+		if from[i] <= widest {
+			item.class = classes(item.class, when(from[i] > 0, from[i].From()))
+			all = append(all, item)
+		}
+	}
+	return all
+}
+
+// byImportance returns the positions of a queue's items in the order in which they get room.
+func byImportance(items []shownItem) []int {
+	rank := func(i int) int {
+		return slices.Index([]bool{items[i].Flag != scene.NoFlag, i == len(items)-1, i == 0, strings.Contains(items[i].class, "changed"), true}, true)
+	}
+	order := make([]int, len(items))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(rank(a), rank(b)) })
+	return order
+}
+
+// queueWidths returns the width from which each item is shown, in the order of their importance.
+// The first one needs none.
+func queueWidths(items []shownItem, order []int, rows int) []Em {
+	needs := make([]Em, len(order))
+	var sum, longest Em
+	for rank, i := range order {
+		width := max(leastQueued, TextWidth(items[i].Text)+0.3, smallText*(TextWidth(items[i].Sub)+0.6)) + queuedChrome
+		sum, longest = sum+width, max(longest, width)
+		need := sum
+		if rank < len(order)-1 {
+			need += restWidth
+		}
+		if rows > 1 { // each row but the last may end with a gap
+			need = max(longest, (need+longest*Em(rows-1))/Em(rows))
+		}
+		if needs[rank] = need; need <= widest {
+			needs[rank] = need.rounded()
+		}
+	}
+	for rank := len(needs) - 2; rank > 0; rank-- { // the last item may be narrower than its count
+		needs[rank] = min(needs[rank], needs[rank+1])
+	}
+	needs[0] = 0
+	return needs
+}

@@ -1,0 +1,74 @@
+package stage
+
+import (
+	"math/rand/v2"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// Signs is a set of what a legend explains.
+type Signs uint32
+
+// The signs besides the looks, each of which has the bit of its number.
+const (
+	SignHarm     Signs = 1 << (len(looks) + iota) // the harm
+	SignCause                                     // its cause
+	SignApart                                     // a value that differs in a second run
+	SignBreaking                                  // an event that breaks a rule
+	signChanged
+)
+
+// allSigns are those of a drawing without controls, whatever its setup.
+const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged
+
+// Signs returns those that the drawing shows, and the mark of a change.
+func (s *Stage) Signs() Signs { return signsOf(s.Scene) | signChanged }
+
+func signsOf(drawing scene.Scene) (signs Signs) {
+	for _, node := range drawing.Nodes {
+		for _, place := range node.Places {
+			isBox := place.Shape == scene.Slots || place.Shape == scene.Queue
+			for _, item := range place.Items {
+				if isBox || item.Look != scene.Plain && item.Look != scene.Absent {
+					signs |= 1 << item.Look
+				}
+			}
+		}
+	}
+	if drawing.HasFlag(scene.Harm) {
+		signs |= SignHarm
+	}
+	if drawing.HasFlag(scene.Cause) {
+		signs |= SignCause
+	}
+	return signs
+}
+
+// SurveySigns returns the signs that a setup shows in the run of its report and in a few seeded
+// random runs. It may miss a rare one, so a legend should add those of the drawing beside it.
+func SurveySigns(setup engine.Setup) (signs Signs) {
+	const walks, steps = 4, 40
+	m := setup.Machine()
+	var traces []engine.Trace
+	if _, events, err := setup.Scenario().Preset(engine.ReportPresetName); err == nil {
+		traces = append(traces, engine.Replay(m, events))
+	}
+	for seed := range uint64(walks) {
+		random, t := rand.New(rand.NewPCG(seed, 0)), engine.Replay(m, nil)
+		for t.Len() < steps {
+			can, _ := t.Next(t.Len())
+			if len(can) == 0 {
+				break
+			}
+			t = t.Further(engine.Schedule{can[random.IntN(len(can))].Event.Event})
+		}
+		traces = append(traces, t)
+	}
+	for _, t := range traces {
+		for step := 0; step <= t.Len(); step++ {
+			signs |= signsOf(draw(t, step))
+		}
+	}
+	return signs
+}

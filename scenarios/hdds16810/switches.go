@@ -45,10 +45,10 @@ func switches() []engine.Switch {
 }
 
 func settings() []engine.Switch {
-	numbers := func(key, title string, choices ...string) engine.Switch {
+	numbers := func(key, title, note string, choices ...string) engine.Switch {
 		s := engine.Switch{Key: key, Title: title}
 		for _, c := range choices {
-			s.Choices = append(s.Choices, engine.Option{Key: c, Title: c})
+			s.Choices = append(s.Choices, engine.Option{Key: c, Title: c, Note: note})
 		}
 		return s
 	}
@@ -60,10 +60,10 @@ func settings() []engine.Switch {
 		{Key: "d1-start", Title: "d1 at the start", Choices: append(damaged(), prefixes("4", "0", "1", "2", "3", "b1-only")...)},
 		{Key: "d2-start", Title: "d2 at the start", Choices: prefixes("0", "1", "2", "3", "4", "b1-only")},
 		{Key: "d3-start", Title: "d3 at the start", Choices: prefixes("0", "1", "2", "3", "4", "b1-only")},
-		numbers("commands", "reconcile commands for each datanode", "1", "2", "3", "4"),
-		numbers("failures", "calls that may fail", "0", "1", "2"),
+		numbers("commands", "reconcile commands for each datanode", "how often a datanode can start to reconcile with its peers", "1", "2", "3", "4"),
+		numbers("failures", "calls that may fail", "how many calls to a peer can fail in a run", "0", "1", "2"),
 		{Key: "grain", Title: "one event is", Choices: []engine.Option{
-			{Key: "fine", Title: "a step of a round"},
+			{Key: "fine", Title: "a step of a round", Note: "others may act between the steps of a reconciliation"},
 			{Key: "fine-2", Title: "a step, with two for an answer", Note: "a peer reads its BCSID and its Merkle tree one after the other"},
 			{Key: "round", Title: "a whole round", Note: "nothing happens in between, and a round needs no command"},
 			{Key: "chunk", Title: "a chunk", Note: "a datanode pulls each chunk in a step of its own"},
@@ -73,9 +73,9 @@ func settings() []engine.Switch {
 		kit.OnOff("spare", "spare datanode", "there is a d4, which has no replica at first"),
 		{Key: "upgrade", Title: "upgrades", Choices: []engine.Option{
 			{Key: "off", Title: "off"},
-			{Key: "cap", Title: "to the patch"},
-			{Key: "adopt-any", Title: "to the patch that adopts from equal trees"},
-			{Key: "adopt-healthy", Title: "to the patch that adopts from equal healthy trees"},
+			{Key: "cap", Title: "to the patch", Note: "a datanode may get this version during the run"},
+			{Key: "adopt-any", Title: "to the patch that adopts from equal trees", Note: "a datanode may get this version during the run"},
+			{Key: "adopt-healthy", Title: "to the patch that adopts from equal healthy trees", Note: "a datanode may get this version during the run"},
 		}},
 		kit.OnOff("damage", "damage", "data on a disk may be damaged at any time"),
 		kit.OnOff("scanner", "scans at any time", "a datanode scans its replica not only after a reconciliation"),

@@ -73,7 +73,7 @@ func settings() []engine.Switch {
 	return []engine.Switch{
 		numbers("oms", "OMs", "a ring of three, or a single OM", "3", "1"),
 		{Key: "first", Title: "when om1 flushes", Choices: []engine.Option{
-			{Key: "short", Title: "at once", Note: "om1 flushes each write when it applies it. With terms=3 or oms=1 it flushes later"},
+			{Key: "short", Title: "at once", Note: "om1 flushes each write when it applies it. With three terms or a single OM it flushes later"},
 			{Key: "full", Title: "later", Note: "om1 flushes its writes later, as om2 does"}}},
 		{Key: "third", Title: "what om3 does", Choices: []engine.Option{
 			{Key: "voter", Title: "it only votes", Note: "om3 has a log, and applies nothing"},
@@ -84,9 +84,14 @@ func settings() []engine.Switch {
 		kit.OnOff("skip", "a ready leader answers at once", "ozone.om.allow.leader.skip.linearizable.read=true"),
 		kit.OnOff("lease", "local-lease reads", "ozone.om.follower.read.local.lease.enabled=true, and its limits are kept"),
 		{Key: "reads", Title: "how clients read", Choices: []engine.Option{
-			{Key: "default", Title: "default"}, {Key: "none", Title: "none"}, {Key: "no-hint", Title: "without a hint"},
-			{Key: "leader-only", Title: "leader only"}, {Key: "allow-follower", Title: "allow follower"},
-			{Key: "local-lease", Title: "local lease"}, {Key: "linearizable", Title: "leader only or allow follower"}, {Key: "any", Title: "all five"}}},
+			{Key: "default", Title: "default", Note: "a read has the default consistency hint"},
+			{Key: "none", Title: "none", Note: "the client only writes"},
+			{Key: "no-hint", Title: "without a hint", Note: "a read has no consistency hint"},
+			{Key: "leader-only", Title: "leader only", Note: "a read asks to be linearizable, and answered by the leader"},
+			{Key: "allow-follower", Title: "allow follower", Note: "a read asks to be linearizable, and a follower may answer it"},
+			{Key: "local-lease", Title: "local lease", Note: "an OM may answer a read from its own state, under a lease"},
+			{Key: "linearizable", Title: "leader only or allow follower", Note: "each read has one of the two linearizable hints"},
+			{Key: "any", Title: "all five", Note: "each read has any of the four hints, or none"}}},
 		numbers("before", "writes to the first leader", "before the leader changes", "2", "0", "1", "3", "4", "5", "6"),
 		numbers("after", "writes to later leaders", "after the leader has changed", "1", "0"),
 		numbers("prefill", "writes at the start", "they are acknowledged, and only the leader has applied them", "0", "1", "2", "3", "4", "5"),

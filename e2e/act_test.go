@@ -146,13 +146,13 @@ func (tb *tab) awaits(what string, is func() bool) {
 	})
 }
 
-// read waits for the first element of a selector and returns what a function
+// read waits for the first element of a selector that belongs to the step shown, and returns what a function
 // of it returns.
 func (tb *tab) read(what, selector, function string) (text string) {
 	tb.t.Helper()
 	tb.step(what+" "+selector, func(ctx context.Context) error {
 		return until(ctx, func() (string, error) {
-			got, err := script[[]string](ctx, "Array.from(document.querySelectorAll("+quote(selector)+")).slice(0, 1).map("+function+")")
+			got, err := script[[]string](ctx, "Array.from(document.querySelectorAll("+quote(selector)+")).filter((e) => !e.closest('[data-stale]')).slice(0, 1).map("+function+")")
 			if err != nil {
 				return "", err
 			}

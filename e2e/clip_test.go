@@ -9,7 +9,7 @@ import (
 )
 
 // clipped lists texts of which a part cannot be seen and nothing scrolls to it, and
-// those that touch each other in a header or in the schedule.
+// those that touch each other in a header.
 const clipped = `(() => {
 	const out = new Set();
 	const unseen = (e) => e.matches(".calm *, .handout *") && (getComputedStyle(e).clipPath !== "none" || unseen(e.parentElement)); // for whoever listens
@@ -35,19 +35,10 @@ const clipped = `(() => {
 					if (r.top + b.scrollTop < c.top - 1) out.add(text.slice(0, 40) + " (above ." + b.className + ")");
 					break;
 				}
-				if (b.matches(".ttl") || b.closest(".thing[title], .event[title], .lanes") || innerWidth < 1280 && b.closest(".stage, .verdict, .happened")) break; // it ends in an ellipsis, and a tab has all of it
+				if (b.matches(".ttl, .chosen-run span") || b.closest(".thing[title], .event[title], .lanes") || innerWidth < 1280 && b.closest(".stage, .verdict, .happened")) break; // it ends in an ellipsis, and a tab has all of it
 				if (cutsX && (r.left < c.left - 1 || r.right > c.right + 1) || cutsY && (r.top < c.top - 2 || r.bottom > c.bottom + 2)) { out.add(text.slice(0, 40) + " (in ." + b.className + ")"); break; }
 			}
 		}
-	}
-	const labels = [...document.querySelectorAll(".st .e > span:not(.sr)")].map((e) => {
-		const range = document.createRange();
-		range.selectNodeContents(e);
-		return {e, r: range.getBoundingClientRect()};
-	}).filter((l) => l.r.width > 0);
-	for (const a of labels) for (const b of labels) {
-		if (a.e === b.e || a.r.left > b.r.left) continue;
-		if (a.r.right > b.r.left - .5 && a.r.top < b.r.bottom - 3 && b.r.top < a.r.bottom - 3) out.add("the labels " + a.e.textContent.trim() + " and " + b.e.textContent.trim() + " touch");
 	}
 	for (const e of document.querySelectorAll(".mid, .menu:popover-open")) {
 		if (e.scrollWidth > e.clientWidth + 1 && /auto|scroll/.test(getComputedStyle(e).overflowX)) out.add("." + e.className + " scrolls sideways");
@@ -65,8 +56,6 @@ const clipped = `(() => {
 			for (const o of texts) if (o.e !== e && r.left <= o.r.left && r.right > o.r.left + 1 && r.top < o.r.bottom - 4 && o.r.top < r.bottom - 4) out.add(e.textContent.trim().slice(0, 40) + " lies over " + o.e.textContent.trim().slice(0, 40));
 		}
 	}
-	const strip = document.querySelector(".scroll"), column = strip?.querySelector(".st tfoot td");
-	if (column && (strip.clientWidth - 52) % column.offsetWidth > 1) out.add("the schedule ends in the middle of a column");
 	for (const e of document.querySelectorAll(".cell")) { // a name breaks behind an underscore, and where there is room not at all
 		if (!shown(e) || !/^[A-Z_]{8,}$/.test(e.textContent.trim())) continue;
 		const lines = (n) => {
@@ -84,21 +73,21 @@ const clipped = `(() => {
 // tooWide says by how much a page is wider than the window, and what is.
 const tooWide = `(() => {
 	const by = document.documentElement.scrollWidth - document.documentElement.clientWidth;
-	return by <= 0 ? "" : by + " pixels: " + [...document.querySelectorAll("body *")].filter((e) => e.checkVisibility() && e.getBoundingClientRect().right > innerWidth + 1 && !e.parentElement.closest(".scroll, .track, .matrixbox, .ledbox, .boardbox")).slice(0, 4).map((e) => e.tagName + "." + e.className + " " + e.textContent.trim().slice(0, 20)).join("; ");
+	return by <= 0 ? "" : by + " pixels: " + [...document.querySelectorAll("body *")].filter((e) => e.checkVisibility() && e.getBoundingClientRect().right > innerWidth + 1 && !e.parentElement.closest(".track, .matrixbox, .ledbox, .boardbox")).slice(0, 4).map((e) => e.tagName + "." + e.className + " " + e.textContent.trim().slice(0, 20)).join("; ");
 })()`
 
 // room is the height that is left beside what keeps its place.
 const room = `(() => {
 	let taken = 0;
 	for (const e of document.querySelectorAll("body *")) {
-		if (!/fixed|sticky/.test(getComputedStyle(e).position) || !e.checkVisibility() || e.closest(".st, .stay, table, .sr, .skips, .status")) continue;
+		if (!/fixed|sticky/.test(getComputedStyle(e).position) || !e.checkVisibility() || e.closest(".stay, table, .sr, .skips, .status")) continue;
 		taken += e.getBoundingClientRect().height;
 	}
 	return Math.round(innerHeight - taken);
 })()`
 
 // fits holds that a page fits every window: no text is cut where nothing scrolls to its
-// end and no label of a schedule lies over another; down to 256 CSS pixels nothing scrolls
+// end; down to 256 CSS pixels nothing scrolls
 // sideways; and at 400 % of a usual window what keeps its place leaves half of it.
 func fits(t *testing.T, tb *tab, path string, also ...func(width int)) {
 	t.Helper()

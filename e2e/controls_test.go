@@ -15,14 +15,20 @@ func (tb *tab) unfold(part string) {
 	if !tb.exists("#" + part + "[open]") {
 		tb.click("#" + part + ">summary")
 	}
-	tb.wait("#" + part + "[open]")
+	tb.wait("#" + part + "[open]:not(:has(>[data-stale]))")
 }
 
-// menu opens one of the menus under "More".
+// menu opens a menu of the bar, or one under "More".
 func (tb *tab) menu(name string) {
 	tb.t.Helper()
-	tb.click(more)
-	tb.click("#more [popovertarget=" + name + "]")
+	opener := "[popovertarget=" + name + "]"
+	if tb.exists(".bar " + opener) {
+		tb.click(".bar " + opener)
+	} else {
+		tb.click(more)
+		tb.click("#more " + opener)
+	}
+	tb.wait("#" + name + ":not(:has(>[data-stale]))")
 }
 
 // controls are all that a step page lets a reader do, each with the clicks that make it
@@ -32,16 +38,16 @@ var controls = []struct {
 	clicks        []string
 }{
 	{"start page", "a.brand", nil},
-	{"about the report", ".sections a[href$='/about']", nil},
+	{"about the report", ".sections a[href*='/about']", nil},
 	{"walkthrough", ".sections a[href*='/walk/']", nil},
 	{"compare", "#more a[href*='w=patched']", []string{more}},
 	{"challenges", "#more a[href$='/challenge']", []string{more}},
 	{"check", ".sections a[href*='/check']", nil},
-	{"presets", "#presets a[href$='p=control']", []string{more, "#more [popovertarget=presets]"}},
-	{"a preset beside its patch", "#presets .beside", []string{more, "#more [popovertarget=presets]"}},
-	{"settings", "#setup select", []string{more, "#more [popovertarget=setup]"}},
-	{"replay with other settings", "#setup [value=set]", []string{more, "#more [popovertarget=setup]"}},
-	{"named settings", "#setups [value='u.patched']", []string{more, "#more [popovertarget=setups]"}},
+	{"presets", "#presets a[href$='p=control']", []string{"#run-name"}},
+	{"a preset beside its patch", "#presets .beside", []string{"#run-name"}},
+	{"settings", "#setup select", []string{"#settings"}},
+	{"replay with other settings", "#setup [value=set]", []string{"#settings"}},
+	{"rare settings", "#set-crash", []string{"#settings", "#more-settings>summary"}},
 	{"marks and keys", "#keys .marks", []string{more, "#more [popovertarget=keys]"}},
 	{"help page", "#keys a[href$='/help']", []string{more, "#more [popovertarget=keys]"}},
 	{"link to share", "#share .copy", []string{"[popovertarget=share]"}},
@@ -60,6 +66,7 @@ var controls = []struct {
 	{"why an event cannot happen", ".next .off", []string{"#effects>summary", "#blocked>summary"}},
 
 	{"version of a component", "#switch-om1 button", []string{"[popovertarget=switch-om1]"}},
+	{"one version on all components", "#switch-om1 [value='all.wait']", []string{"[popovertarget=switch-om1]"}},
 	{"step that changed a value", ".board .since", []string{"#still>summary"}},
 	{"all values", "#still .board", []string{"#still>summary"}},
 	{"run with another version", ".alts .alt a", []string{"#why>summary"}},
@@ -75,12 +82,11 @@ var controls = []struct {
 	{"back", "#go-back", nil},
 	{"forward", "#go-forward", nil},
 	{"last step", "#go-end", []string{"#steps>summary"}},
-	{"any step", ".st .e", []string{"#steps>summary"}},
-	{"diagram", ".ctl a[href*='x=diagram']", []string{"#steps>summary"}},
+	{"any step", "#column-14", []string{"#steps>summary"}},
 	{"run until a value changes", "#running [value=until]", []string{more, "#more [popovertarget=running]"}},
-	{"random events", "#running [value=walk]", []string{more, "#more [popovertarget=running]"}},
-	{"forget the steps ahead", "#running .forgets", []string{more, "#more [popovertarget=running]"}},
-	{"follow a name", "#running .names button", []string{more, "#more [popovertarget=running]"}},
+	{"random events", "#random [value=walk]", []string{more, "#more [popovertarget=random]"}},
+	{"forget the steps ahead", ".forgets", []string{"#steps>summary"}},
+	{"follow a name", "#names .names button", []string{more, "#more [popovertarget=names]"}},
 	{"open a branch", "#branch-0", []string{"#steps>summary"}},
 	{"forget a branch", "#forget-0", []string{"#steps>summary"}},
 }
@@ -91,7 +97,6 @@ var scripted = []struct {
 	clicks        []string
 }{
 	{"colours", "#more .theme", []string{more}},
-	{"all details", "#all", []string{more}},
 	{"play", "#play", nil},
 	{"speed", "#pace", nil},
 	{"slider", "#slider", nil},

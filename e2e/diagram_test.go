@@ -1,7 +1,6 @@
 package e2e_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -10,17 +9,13 @@ import (
 )
 
 // TestDiagram draws a report, goes along it by a column, by a stretch of the whole run and
-// by the keyboard, and comes back to the board: with a script and without.
+// by the keyboard: with a script and without.
 func TestDiagram(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
-		tb.open(base + "/s/hdds-17579?k=23&p=report")
+		tb.open(base + "/s/hdds-17579?k=23&p=report&x=diagram")
 		settled(tb, s)
-		tb.unfold("steps")
-		tb.click(".ctl .seg a")
-		tb.awaitsAddress(base + "/s/hdds-17579?k=23&p=report&x=diagram")
-		tb.wait(".drawn")
 		says(t, tb, ".shown", "Step 23", "client → om2: submitRequest", "om2 → client: answer", "A default read sees every acknowledged write")
 		tb.click("#column-20")
 		tb.awaitsAddress(base + "/s/hdds-17579?k=20&p=report&x=diagram")
@@ -31,15 +26,12 @@ func TestDiagram(t *testing.T) {
 			tb.wait("#column-19[aria-current]")
 			want(t, "the column that has the keyboard", eval[string](tb, "document.activeElement.id"), "column-19")
 			tb.press("g")
+			tb.wait("#steps:not([open])")
 		} else {
 			tb.unfold("steps")
 			tb.click(".whole li:last-child a")
 			tb.wait("#column-22[aria-current]")
-			tb.unfold("steps")
-			tb.click(".ctl .seg a")
 		}
-		tb.wait(".st")
-		tb.awaits("the address of the board", func() bool { return !strings.Contains(tb.location(), "x=") })
 	})
 }
 

@@ -83,7 +83,7 @@ func TestOwnSchedule(t *testing.T) {
 	}
 	want(t, "three first events", tb.location(), base+"/s/hdds-17458?e=a1.a1.a1")
 	tb.unfold("steps")
-	tb.click(`.st .e[href$="k=1"]`)
+	tb.click("#column-1")
 	want(t, "the step that was clicked", tb.attr("#view", "data-step"), "1")
 	tb.unfold("steps")
 	tb.click(`.ctl [aria-label="to the start"]`)
@@ -91,8 +91,8 @@ func TestOwnSchedule(t *testing.T) {
 	tb.unfold("steps")
 	tb.click(`.ctl [aria-label="to the end"]`)
 	tb.click("#go-back")
-	tb.menu("running")
-	tb.click("#running .forgets")
+	tb.unfold("steps")
+	tb.click(".forgets")
 	want(t, "the future is dropped", tb.location(), base+"/s/hdds-17458?e=a1.a1")
 
 	tb.menu("setup")

@@ -189,7 +189,6 @@ func TestWhatSurvives(t *testing.T) {
 		"the chosen log is still chosen": `document.querySelector("[name='set.log']").value === "two"`,
 		"the focus is still on forward":  `document.activeElement.dataset.move === "forward"`,
 		"the slider has followed":        `document.getElementById("slider").value === "20"`,
-		"the strip has followed":         `document.querySelector(".st .n.cur").textContent.includes("20")`,
 		"the title has followed":         `document.title.includes("step 20 of 27")`,
 		"the step was announced":         `document.getElementById("say").textContent.startsWith("Step 20 of 27.")`,
 		"the link to share has followed": `document.querySelector("#share .copy").value.includes("k=20&p=report")`,
@@ -202,7 +201,6 @@ func TestWhatSurvives(t *testing.T) {
 	tb.click("#switch-om1 li:nth-child(5) button")
 	tb.wait("#patch-om1[aria-checked=true]")
 	want(t, "whether the menu is closed", tb.exists("#switch-om1:popover-open"), false)
-	want(t, "om1 in the form of the setup", eval[string](tb, `document.querySelector("[name='set.om1']").value`), "wait")
 	eval[int](tb, `(s => (s.value = 3, s.dispatchEvent(new Event("input", {bubbles: true})), 0))(document.getElementById("slider"))`)
 	tb.wait(`#view[data-step="3"]`)
 	tb.click(`[data-key="om1/answer/1"] .since`)

@@ -20,7 +20,7 @@ func TestPlaceOfALink(t *testing.T) {
 			settled(tb, scriptOn)
 		}
 		if where := eval[string](tb, fmt.Sprintf(`(e => {
-			const r = e?.getBoundingClientRect(), box = e?.closest(".scroll")?.getBoundingClientRect() ?? {left: 0, right: innerWidth};
+			const r = e?.getBoundingClientRect(), box = {left: 0, right: innerWidth};
 			return !r ? "not there" : r.top < 0 || r.bottom > innerHeight || r.left < box.left || r.right > box.right ? "at " + JSON.stringify(r) : "";
 		})(document.querySelector(%q))`, marked)); where != "" {
 			t.Errorf("%.60s: %s is %s", path, marked, where)

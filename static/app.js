@@ -17,8 +17,9 @@ import { presented, presenting } from "./present.js";
 import { alone, drop, leaving, load, press, write } from "./history.js";
 import { another } from "./build.js";
 import { bring } from "./scroll.js";
-import { found, holds, seek } from "./lost.js";
+import { found, guard, holds, outlast, seek } from "./lost.js";
 import { alive, along, gone, heard, inRoom, joined, room, unpack, vote } from "./room.js";
+import { closedParts, keepsStale, showsStale, watchParts } from "./parts.js";
 import { Relay } from "./relay.js";
 import "./copy.js";
 
@@ -30,7 +31,7 @@ const rules = { createHTML: (html) => html }, policy = window.trustedTypes?.crea
 const late = root.dataset.site ? 15000 : 2000; // milliseconds after which an answer is not waited for; an engine in the browser may have to start
 const hold = 600; // for which a press waits for a socket
 
-let socket, unpacked, slow, pause = 250, number = 0, asked = null, want = null, waiting, holding;
+let socket, unpacked, slow, seeking, pause = 250, number = 0, asked = null, want = null, waiting, holding;
 // The address of what is shown. In a class the browser has that of the class.
 const here = () => root.dataset.at ?? location.pathname + location.search;
 let shown = read();
@@ -92,10 +93,24 @@ function connect() {
       if (!holds()) want = null; // the next press is a link again
       return;
     }
-    if (asked) return loadNewest(); // what is lost is loaded
-    setTimeout(() => s === socket && connect(), pause * (0.5 + Math.random() / 2));
-    pause = Math.min(pause * 2, 15000);
+    reconnect(s);
   };
+}
+
+// reconnect keeps the page and its presses until the server answers. A server that answers but
+// takes no socket has the page loaded.
+async function reconnect(closed) {
+  clearTimeout(waiting);
+  clearTimeout(holding);
+  asked = null;
+  seeking = true;
+  const wasAway = await outlast();
+  seeking = false;
+  if (closed !== socket) return;
+  if (wasAway) return connect();
+  if (want) return loadNewest();
+  setTimeout(() => closed === socket && connect(), pause * (0.5 + Math.random() / 2));
+  pause = Math.min(pause * 2, 15000);
 }
 
 function heed(text) {
@@ -108,7 +123,8 @@ function heed(text) {
 function send() {
   clearTimeout(holding);
   asked = { ...want, id: ++number };
-  socket.send(JSON.stringify({ id: asked.id, url: asked.url }));
+  const message = { id: asked.id, url: asked.url, closed: inRoom ? [] : closedParts() };
+  socket.send(JSON.stringify(message));
   waiting = setTimeout(() => {
     if (inRoom) return patient();
     say(`The server has not answered for ${late / 1000} seconds; the page is loaded instead.`);
@@ -134,11 +150,11 @@ function loadNewest() {
 }
 
 const open = () => socket?.readyState === WebSocket.OPEN;
-const waits = () => inRoom && holds(); // for a socket, as long as it takes
+const waits = () => (inRoom ? holds() : seeking); // for a socket, as long as it takes
 
 // go asks for an address; how says what the history does with it: "push",
 // "replace" or "keep", and of which run of presses it is. It reports whether the socket
-// takes it. A page in a room keeps it until there is one.
+// takes it. A page that waits for the server keeps it until there is one.
 function go(target, how = "push", of = 0) {
   if (!open() && !waits() && !leaving) return false;
   want = { ...target, how, of };
@@ -165,7 +181,7 @@ function answered(head, html) {
   if (slow) say("");
   slow = false;
   if (!html) return load(done.url); // no step page: a problem, shown as a page
-  morph(html);
+  morph(html, done.fills);
   if (done.how === "push" && head.url !== shown.url) write(head.url, "push", done.of);
   else if (done.how !== "keep" || head.url !== done.url) write(head.url, "replace");
   shown = read(head.url);
@@ -173,6 +189,18 @@ function answered(head, html) {
   settle();
   if (want) send();
   again();
+  fill();
+}
+
+// fill asks for the step that is shown once more, if a tab or a menu has opened that it left out.
+function fill() {
+  if (!want && showsStale()) must({ ...shown, fills: true }, "keep", 0);
+}
+
+// opened follows a tab or a menu that the reader has opened.
+function opened({ target } = {}) {
+  if (target?.id === "effects" && !showsStale()) foresee();
+  fill();
 }
 
 // take shows what somebody else has gone to. What was pressed meanwhile was meant for
@@ -201,20 +229,21 @@ function again() {
 
 const typed = "input:is([type=radio],[type=checkbox],[type=range]),input[type=text]:not([readonly]),textarea";
 
-function morph(html) {
+// morph shows another step. If it only fills the parts of the same one, menus stay and nothing slides.
+function morph(html, fills) {
   const t = document.createElement("template");
   t.innerHTML = policy.createHTML(html);
   unpreview();
   const focus = document.activeElement, chapter = view().dataset.chapter, answered = view().querySelector("#outcome");
   const node = focus?.closest("[data-node]")?.dataset.node;
-  for (const p of document.querySelectorAll(popped)) p.hidePopover();
-  slide(() => Idiomorph.morph(view(), t.content.firstElementChild, {
+  if (!fills) for (const p of document.querySelectorAll(popped)) p.hidePopover();
+  (fills ? (change) => change() : slide)(() => Idiomorph.morph(view(), t.content.firstElementChild, {
     morphStyle: "outerHTML",
     restoreFocus: true,
     callbacks: {
       // What is equal needs no visit. What a reader has typed, ticked, chosen or opened stays.
-      beforeNodeMorphed: (old, now) => !old.isEqualNode(now) && !old.matches?.(typed) && ![...(old.options ?? [])].some((o) => o.selected !== o.defaultSelected),
-      beforeAttributeUpdated: (name, old, how) => !((name === "open" || name === "name") && old.tagName === "DETAILS" && keepsOpen(old, how)),
+      beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !old.matches?.(typed) && ![...(old.options ?? [])].some((o) => o.selected !== o.defaultSelected),
+      beforeAttributeUpdated: (name, old, how) => !(name === "open" && old.tagName === "DETAILS" && keepsOpen(old, how)),
       afterNodeMorphed: (old) => [...(old.options ?? [])].forEach((o) => (o.selected = o.defaultSelected)),
     },
   }));
@@ -231,7 +260,7 @@ function morph(html) {
 function refocus(was, node) {
   if ((document.activeElement !== document.body && document.activeElement.offsetWidth) || was === document.body || !was) return;
   const own = node && view().querySelector(`.stage [data-node="${CSS.escape(node)}"] .events>.event`);
-  const near = was.classList.contains("ev") ? ".next .ev" : was.classList.contains("event") ? ".stage .events>.event" : "#go-forward";
+  const near = was.classList.contains("ev") ? "[open] .next .ev" : was.classList.contains("event") ? ".stage .events>.event" : "#go-forward";
   (own || view().querySelector(near) || view().querySelector("#go-forward"))?.focus({ preventScroll: true });
 }
 
@@ -254,25 +283,28 @@ function refresh() {
   result();
   presented();
   gone();
-  danger(stepping() && !along() && shown.run);
+  foresee();
   if (!stepping()) return;
   list(shown.run);
   logged(shown.run, shown.step);
 }
 
-// follow moves the slider and the table of steps to the step that is shown.
+// foresee asks how far a failure is, while the list of next events is open.
+const foresee = () => danger(stepping() && !along() && document.getElementById("effects")?.open && shown.run);
+
+// follow moves the slider and the diagram to the step that is shown.
 function follow() {
   const slider = document.getElementById("slider");
   if (!slider) return;
   slider.max = shown.length;
   slider.value = newest().step ?? shown.step;
-  const box = view().querySelector(".scroll,.track"), now = box?.querySelector("td .n.cur,[aria-current=step]");
+  const box = view().querySelector("[open] .track"), now = box?.querySelector("[aria-current=step]");
   if (!now) return;
   if (document.activeElement.closest(".move")) now.focus({ preventScroll: true }); // who goes along the diagram by its columns
   bring(box, now);
 }
 
-// A table that was folded has had no width until it opens. What a reader opens comes into view.
+// A diagram that was folded has had no width until it opens. What a reader opens comes into view.
 addEventListener("toggle", ({ target: part }) => {
   if (!part.matches?.(".fold,.tab")) return;
   follow();
@@ -374,5 +406,7 @@ player({
 });
 keyboard((step, held) => move(moves[step], press(held)));
 presenting((url) => url !== shown.url && (go(to(url), "replace") || location.replace(url)));
+watchParts(opened, () => shown.url, (html) => morph(html, true));
+guard();
 refresh();
 connect();

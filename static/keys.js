@@ -25,7 +25,7 @@ export function keyboard(move) {
     if (e.target.closest?.("input,select,textarea,[contenteditable]")) return;
     if (e.key !== "?" && document.querySelector(popped)) return;
     const key = CSS.escape(e.key);
-    const control = document.querySelector(`#view .ev[data-number="${key}"],:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
+    const control = document.querySelector(`#view .ev[data-number="${key}"]:not([data-stale] *),:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
     if (control) control.click();
     else if (!(e.key in keys) || keys[e.key](e.repeat) === false) return;
     e.preventDefault();

@@ -1,4 +1,4 @@
-// The connection of a page in a room. While the server is away the page stays, says so, and
+// The connection of a page. While the server is away the page stays, says so, and
 // asks for the server each second. What is pressed meanwhile is sent when it is back.
 import { root, say } from "./page.js";
 
@@ -13,18 +13,22 @@ export const lost = () => away;
 // holds reports whether a press waits for the next socket.
 export const holds = () => !refused;
 
-// watch tells of each change, and keeps presses from the browser's error page. It is called
-// after the page's own listeners are there.
+// watch tells a page in a room of each change.
 export function watch(tell, connect) {
   changed = tell;
   addEventListener("offline", () => set(true));
   addEventListener("online", connect);
+}
+
+// guard keeps presses from the browser's error page. It is called after the page's own listeners
+// are there.
+export function guard() {
   for (const type of ["click", "submit"]) {
     addEventListener(type, (e) => {
       const leads = type === "submit" || e.target.closest?.("a[href]:not([href^='#'])");
       if (!away || refused || !leads || e.defaultPrevented) return;
       e.preventDefault();
-      say("The server cannot be reached. Try again when this page is connected.");
+      say("Reconnecting. The server cannot be reached, so try again when this page is connected.");
     });
   }
 }
@@ -52,6 +56,20 @@ export async function seek(connect) {
   if (mine !== round) return;
   failed++;
   connect();
+}
+
+// outlast is seek for a page outside of a room, whose links work without a socket. It resolves
+// when the server answers, and reports whether it was away.
+export async function outlast() {
+  let wasAway = false;
+  while (!(await there())) {
+    set(true);
+    if (!wasAway) say("Reconnecting. This page stays, and goes on when the server is back.");
+    wasAway = true;
+    await wait(1000);
+  }
+  set(false);
+  return wasAway;
 }
 
 function set(is) {

@@ -24,12 +24,12 @@ export class Relay {
     }, () => this.close());
   }
 
-  /** @param {string} message JSON with the number of a request and an address */
+  /** @param {string} message JSON with the number of a request, an address, and the parts to leave out */
   async send(message) {
-    const { id, url } = JSON.parse(message);
+    const { id, url, closed = [] } = JSON.parse(message);
     let data;
     try {
-      const answer = await fetch(url, { headers: { "X-Fragment": "1" } });
+      const answer = await fetch(url, { headers: { "X-Fragment": "1", "X-Closed": closed.join(" ") } });
       const at = new URL(answer.url);
       const head = { id, url: at.pathname + at.search, status: answer.status, build: answer.headers.get("X-Build") };
       data = `${JSON.stringify(head)}\n${answer.headers.has("X-Fragment") ? await answer.text() : ""}`;

@@ -1,8 +1,8 @@
 // bring scrolls a box sideways to where something in it is in sight, beside the column that stays.
 export function bring(box, what) {
-  const cell = what?.closest("td,li");
+  const cell = what?.closest("li");
   if (!cell?.offsetWidth) return;
-  const lanes = box.querySelector("tbody th,.stay").offsetWidth, wide = cell.offsetWidth;
+  const lanes = box.querySelector(".stay").offsetWidth, wide = cell.offsetWidth;
   const whole = (left) => Math.ceil(left / wide) * wide; // no step is half under the lanes
   if (cell.offsetLeft < box.scrollLeft + lanes) box.scrollLeft = whole(cell.offsetLeft - lanes);
   else if (cell.offsetLeft + wide > box.scrollLeft + box.clientWidth) box.scrollLeft = Math.min(whole(cell.offsetLeft - box.clientWidth / 2), cell.offsetLeft - lanes);

@@ -47,7 +47,7 @@ func await(t *testing.T, h http.Handler, target, says string) string {
 // verdict with its bound and each counterexample as a link to its start.
 func TestCheckPage(t *testing.T) {
 	h := serve(t, "")
-	if page := text(body(t, get(h, "/s/hdds-17458/check?v=om1.wait.om3.wait.oms.3"))); !strings.Contains(page, "Nobody has checked this version yet.") {
+	if page := text(body(t, get(h, "/s/hdds-17458/check?v=om1.wait.om3.wait.oms.3"))); !strings.Contains(page, "Nobody has checked this case yet.") {
 		t.Errorf("of a setup that nobody declares, and before it is asked for, the page says %s", page)
 	}
 	const at = "/s/hdds-17458/check"
@@ -64,7 +64,7 @@ func TestCheckPage(t *testing.T) {
 		"✕fails after 15 steps: The replicas have diverged: om2 deleted the bucket, om1 refused",
 		"always true (all 5,476 states were checked), two OMs, four log entries",
 		"always happens in the end (all 5,476 states were checked), two OMs, four log entries",
-		"This server has checked 1 of 42 since its start.",
+		"This server has checked 1 of 41 since its start.",
 	} {
 		if !strings.Contains(text(page), want) {
 			t.Errorf("the page does not say %q", want)

@@ -21,7 +21,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 		{"/", "proposed patch fixes it in this model"},
 		{"/", "These results come from earlier searches."},
 		{"/s/hdds-17458/check", "From an earlier search. This server is repeating it."},
-		{"/s/hdds-17458/check", "This server has checked 0 of 42 since its start."},
+		{"/s/hdds-17458/check", "This server has checked 0 of 41 since its start."},
 		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "The proposed patch fixes it in this model.“The replicas agree” and “No OM terminates” hold in all 7,396 states. Scope: two OMs"},
 		{"/s/hdds-17579/check", "steps, not promised"},
 		{"/s/hdds-17458?k=3&p=patched", "An earlier search found no run that breaks a rule."},
@@ -53,14 +53,14 @@ func TestGuardRemoved(t *testing.T) {
 	build, panics := s.Build, &atomic.Bool{}
 	s.Build = func(u engine.Setup) engine.Machine { return engine.Mutate(build(u), guard, panics) }
 	c := web.Config{Scenarios: []*engine.Scenario{s}}
-	if page := text(body(t, get(start(t, c), check))); !strings.Contains(page, "No rule breaks in this version.All 119 states were checked.") {
+	if page := text(body(t, get(start(t, c), check))); !strings.Contains(page, "No rule breaks in this case.All 119 states were checked.") {
 		t.Errorf("before it searches, the check page says %s", page)
 	}
 	h := searching(t, c)
 	if lines := body(t, get(h, "/s/hdds-13086/danger?v=d1.turns")); !strings.Contains(lines, "A rule can break in 7 steps.") {
 		t.Errorf("beside the step the server says %s", lines)
 	}
-	await(t, h, check, "1 rule breaks in this version.")
+	await(t, h, check, "1 rule breaks in this case.")
 	page := text(await(t, h, check, "All of them are checked."))
 	if !strings.Contains(page, "✕failsafter 7 steps") || strings.Contains(page, "earlier") {
 		t.Errorf("after all searches the check page says %s", page)
@@ -135,8 +135,8 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 		page := read(t, "/s/"+s.ID)
 		said := text(page)
 		for _, preset := range s.Presets {
-			if !strings.Contains(said, preset.Title[1:]) || !strings.Contains(page, "<code>"+preset.Name+"</code>") {
-				t.Errorf("%s: the menu lacks the sentence or the key of %s", s.ID, preset.Name)
+			if !strings.Contains(said, preset.Title[1:]) || !strings.Contains(page, "p="+preset.Name+`"`) {
+				t.Errorf("%s: the menu lacks the sentence or the link of %s", s.ID, preset.Name)
 			}
 		}
 	}

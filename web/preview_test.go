@@ -37,7 +37,7 @@ func TestPreview(t *testing.T) {
 		}
 	}
 	for _, page := range []string{read(t, "/s/hdds-17458?k=15&p=report"), body(t, get(public, "/class/s/hdds-17458/challenge/two-answers"))} {
-		if strings.Contains(page, "og:") {
+		if strings.Contains(page, `"og:`) {
 			t.Error("a page that should not has a preview")
 		}
 	}

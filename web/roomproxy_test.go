@@ -27,7 +27,7 @@ func TestRoomBehindProxy(t *testing.T) {
 	t.Run("page", func(t *testing.T) {
 		page := body(t, get(h, room))
 		for _, part := range strings.Split(page, `"`) {
-			if strings.HasPrefix(part, "/") && !strings.HasPrefix(part, "/class/") {
+			if strings.HasPrefix(part, "/") && !strings.HasPrefix(part, "/>") && !strings.HasPrefix(part, "/class/") {
 				t.Errorf("the page leads out of its path, to %s", part)
 			}
 		}

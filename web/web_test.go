@@ -267,7 +267,7 @@ func TestEveryControlLeads(t *testing.T) {
 		}
 	}
 	// A proxy may have taken the base path off; what leads on has it all the same.
-	if r := get(serve(t, "http://example.org/class/viz/"), "/s/hdds-17458"); r.StatusCode != 200 || !strings.Contains(body(t, r), `href="/class/viz/s/hdds-17458/about"`) {
+	if r := get(serve(t, "http://example.org/class/viz/"), "/s/hdds-17458"); r.StatusCode != 200 || !strings.Contains(body(t, r), `href="/class/viz/s/hdds-17458/about?`) {
 		t.Errorf("without the base path the server answers %d, or its links lack it", r.StatusCode)
 	}
 }
@@ -290,7 +290,7 @@ func TestLongRun(t *testing.T) {
 	target := "/s/hdds-17458?e=" + e + "&k=500"
 	r := get(h, target)
 	page := body(t, r)
-	if r.StatusCode != 200 || strings.Count(page, e) > 2 { // the run form and the setup form
+	if r.StatusCode != 200 || strings.Count(page, e) > 6 { // the form, the link to share, and Check and Report in the bar and the menu
 		t.Fatalf("status %d, the schedule stands %d times on the page", r.StatusCode, strings.Count(page, e))
 	}
 	const most = 150_000

@@ -112,6 +112,11 @@ func CountFailures(r explore.Result) (failed, undecided int) {
 // none. If no rule breaks, the line names the scope of the search and a declared setup in which
 // the same version fails. Its tone is good only if no such setup is known.
 func Summarize(setup engine.Setup, found Found) (Sign, bool) {
+	return SummarizeIn(Settings, setup, found)
+}
+
+// SummarizeIn is [Summarize] with another way to name the settings in which two setups differ.
+func SummarizeIn(settings func(setup, base engine.Setup) string, setup engine.Setup, found Found) (Sign, bool) {
 	r, ok := found(setup)
 	if !ok {
 		return Sign{}, false
@@ -133,7 +138,7 @@ func Summarize(setup engine.Setup, found Found) (Sign, bool) {
 		sign.Says += " (" + scope + ")"
 	}
 	if failures := FailuresElsewhere(setup, found); len(failures) > 0 {
-		sign = Sign{"○", Neutral, sign.Says + ", but one does with " + failures[0].Settings}
+		sign = Sign{"○", Neutral, sign.Says + ", but one does with " + settings(failures[0].Setup, setup)}
 		if more := len(failures) - 1; more > 0 {
 			sign.Says += " and in " + sentences.Count(more, "more setup", "more setups")
 		}

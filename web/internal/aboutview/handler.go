@@ -34,6 +34,7 @@ func (h *Handler) AboutPage() http.HandlerFunc {
 			return a.Scenario, err
 		},
 		Canonical: h.About,
+		LeadsBack: true,
 		Document:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Document() },
 		Fragment:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Fragment() },
 	})

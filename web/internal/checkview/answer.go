@@ -29,7 +29,7 @@ func (v View) answer() (answer fix.Sign, because string) {
 	case !own.Stage.HasResult():
 		return pendingAnswer(own)
 	case own.Result.Failure != nil:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model of this version fails."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model fails in this case."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
 	case v.Setup.Scenario().Origin == engine.OriginGraph:
 		return fix.Sign{Tone: fix.Neutral, Says: "A state graph has no rules to check."}, sentences.Coverage(v.Setup.Coverage())
 	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
@@ -83,13 +83,13 @@ func originURL(p *places.Places, o fix.Open) string {
 
 // pendingAnswer returns the headline while a search has no result.
 func pendingAnswer(own results.Snapshot) (answer fix.Sign, because string) {
-	answer = fix.Sign{Tone: fix.Neutral, Says: "Nobody has checked this version yet."}
+	answer = fix.Sign{Tone: fix.Neutral, Says: "Nobody has checked this case yet."}
 	because = "A check tries every order of events."
 	switch own.Stage {
 	case results.Queued:
 		answer.Says, because = "This check has not begun.", "It waits for other searches to end."
 	case results.Pending, results.Running:
-		answer.Says, because = "This version is being checked.", "The answer comes when the search has ended."
+		answer.Says, because = "This case is being checked.", "The answer comes when the search has ended."
 		if own.Progress.States > 0 {
 			because = sentences.Capitalize(own.Progress.Outlook()) + "."
 		}
@@ -104,11 +104,11 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
 	switch {
 	case failed > 0:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this version."}, v.nameFailures(r)
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this case."}, v.nameFailures(r)
 	case undecided > 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. No rule had failed by then.", states)
 	case first >= 0:
-		return fix.Sign{Tone: fix.Neutral, Says: "No promised rule breaks in this version."}, fmt.Sprintf("But this one does: “%s”.", r.Answers[first].Title)
+		return fix.Sign{Tone: fix.Neutral, Says: "No promised rule breaks in this case."}, fmt.Sprintf("But this one does: “%s”.", r.Answers[first].Title)
 	}
 	because = fmt.Sprintf("All %s were checked.", states)
 	if scope := fix.Scope(v.Setup); scope != "" {
@@ -117,7 +117,7 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	if sign, _ := fix.Summarize(v.Setup, v.lookup); sign.Tone != fix.Good {
 		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
 	}
-	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "No rule breaks in this version."}, because
+	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "No rule breaks in this case."}, because
 }
 
 // nameFailures names the first promised rules that break, beginning with those that the patch must keep.

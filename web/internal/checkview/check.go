@@ -3,6 +3,7 @@
 package checkview
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -95,7 +96,7 @@ func (v View) contain(part func()) {
 
 // progressSentence says how many versions the server has searched since its start.
 func (v View) progressSentence() string {
-	all := v.declaredSetups()
+	all := v.distinctSetups()
 	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return v.Searches[u].Stage != results.Done }))
 	if n == len(all) {
 		return "All of them are checked."
@@ -160,6 +161,11 @@ func (v View) reason(a explore.Answer) string {
 		says += ", " + v.bounds()
 	}
 	return says
+}
+
+// checkURL returns the URL of the page of another setup, which leads back to the same step.
+func (v View) checkURL(ctx context.Context, setup engine.Setup) string {
+	return page.ReturnFrom(ctx).Carry(v.Places.Check(setup))
 }
 
 // startURL returns the address of a run at its start.

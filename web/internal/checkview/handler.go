@@ -29,6 +29,7 @@ func (h *Handler) CheckPage() http.HandlerFunc {
 			return a.Setup, err
 		},
 		Canonical: h.Check,
+		LeadsBack: true,
 		Document:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Document() },
 		Fragment:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Fragment() },
 	})
@@ -83,6 +84,10 @@ func (h *Handler) HandleSearchForm(w http.ResponseWriter, r *http.Request) {
 		h.Fail(w, r, err)
 		return
 	}
+	var back page.Return
+	if r.PostForm.Has(page.ReturnKey) {
+		back = h.ParseReturn(r, r.PostForm.Get(page.ReturnKey))
+	}
 	taken := true
 	switch r.PostForm.Get("do") {
 	case "search":
@@ -102,8 +107,8 @@ func (h *Handler) HandleSearchForm(w http.ResponseWriter, r *http.Request) {
 	if !taken {
 		w.Header().Set("Retry-After", "10")
 		h.RenderProblem(w, r, http.StatusServiceUnavailable, "Too many searches wait", "Try again in a minute.",
-			page.NavLink{Label: "Back to the check page", Href: h.Check(a.Setup)})
+			page.NavLink{Label: "Back to the check page", Href: back.Carry(h.Check(a.Setup))})
 		return
 	}
-	http.Redirect(w, r, h.Check(a.Setup), http.StatusSeeOther)
+	http.Redirect(w, r, back.Carry(h.Check(a.Setup)), http.StatusSeeOther)
 }

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/results"
+	"interleave/web/internal/setupwords"
 )
 
 // cell is what is known of a rule in a version.
@@ -75,11 +76,16 @@ func (v View) resultCell(setup engine.Setup, r explore.Result, a explore.Answer)
 	return c
 }
 
+// inWords names the settings in which a setup differs from another.
+func inWords(setup, base engine.Setup) string {
+	return setupwords.Line(setupwords.Settings(setup, base))
+}
+
 // Summarize returns the newest result of a setup in one line, as [fix.Summarize] words it. It
 // starts no search, and is empty if there is no result.
 func Summarize(rs *results.Results, setup engine.Setup) page.SearchSummary {
 	earlier := false
-	sign, ok := fix.Summarize(setup, func(u engine.Setup) (explore.Result, bool) {
+	sign, ok := fix.SummarizeIn(inWords, setup, func(u engine.Setup) (explore.Result, bool) {
 		r, ok := rs.Latest(u)
 		earlier = earlier || r.Earlier
 		return r.Result, ok

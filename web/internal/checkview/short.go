@@ -7,6 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
+	"interleave/web/internal/setupwords"
 )
 
 // comparison is a table of versions that all have the same settings.
@@ -90,8 +91,8 @@ func (v View) comparisons() []comparison {
 func (v View) compareVersions(base engine.Setup) comparison {
 	sc := base.Scenario()
 	c := comparison{caption: "With the default settings"}
-	if settings := fix.Settings(base, sc.Default()); settings != "" {
-		c.caption = "With " + settings
+	if settings := setupwords.Settings(base, sc.Default()); len(settings) > 0 {
+		c.caption = capitalized(setupwords.Line(settings))
 	}
 	if setup, ok := compare.WithRole(base, engine.SetupShipped); ok {
 		c.rows = append(c.rows, version{"as shipped", setup})
@@ -103,25 +104,9 @@ func (v View) compareVersions(base engine.Setup) comparison {
 		c.rows = append(c.rows, version{"patch on " + strings.Join(names, " and ") + " only", part})
 	}
 	if !slices.ContainsFunc(c.rows, func(row version) bool { return row.setup == base }) {
-		c.rows = append(c.rows, version{"this version: " + versionTitles(base), base})
+		c.rows = append(c.rows, version{setupwords.Versions(base), base})
 	}
 	return c
-}
-
-// versionTitles names the versions of a setup: one title if all components have the same.
-func versionTitles(u engine.Setup) string {
-	var titles, each []string
-	for _, sw := range u.Scenario().Switches {
-		if !sw.Version || sw.Absent != nil && sw.Absent(u) != "" {
-			continue
-		}
-		title := sw.Choices[slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return u.Is(sw.Key, o.Key) })].Title
-		titles, each = append(titles, title), append(each, u.Scenario().TitleOf(sw.Component)+" “"+title+"”")
-	}
-	if len(slices.Compact(titles)) == 1 {
-		return titles[0]
-	}
-	return strings.Join(each, ", ")
 }
 
 // partialPatch returns a setup with the settings of base in which only some components have the

@@ -8,6 +8,7 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 	"interleave/web/internal/results"
 )
 
@@ -63,12 +64,9 @@ func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 	return c
 }
 
-// firstStepURL returns the address at which the run of a report begins.
+// firstStepURL returns the address at which the first run of a report begins.
 func (h *Handler) firstStepURL(sc *engine.Scenario) string {
-	if report, ok := h.ReportRun(sc); ok {
-		return h.Href(report.At(0))
-	}
-	return h.Href(address.Of(sc, sc.Default(), nil))
+	return h.Href(places.FirstRun(h.Places, sc))
 }
 
 // moreLinks returns the other links into a report.

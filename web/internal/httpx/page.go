@@ -18,6 +18,9 @@ type Page[A any] struct {
 	Fragment  func(*http.Request, A) templ.Component // optional: the part that changes
 	Status    func(A) int                            // optional: the default is 200
 	JSON      func(*http.Request, A) any             // optional: the page for programs
+
+	// LeadsBack lets the URL carry the step that the reader has left, to which the bar then returns.
+	LeadsBack bool
 }
 
 // PageHandler returns a handler that parses the URL, redirects to its canonical form and renders
@@ -50,13 +53,16 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 			return
 		}
 		path, query, _ := strings.Cut(e.Path(r.URL.RequestURI()), "?")
+		if p.LeadsBack {
+			r, query = e.takeReturn(r, query)
+		}
 		ours, others, notes := address.Strip(query, "answer", "guess")
 		if ours != "" {
 			path += "?" + ours
 		}
 		at := p.Canonical(a)
 		if at != "" && at != path {
-			Redirect(w, r, address.With(at, others))
+			Redirect(w, r, page.ReturnFrom(r.Context()).Carry(address.With(at, others)))
 			return
 		}
 		if len(notes) > 0 {
@@ -68,6 +74,10 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 			if r.Header.Get(fragmentHeader) != "" {
 				w.Header().Set(fragmentHeader, "1")
 				view = p.Fragment
+				if closed := r.Header.Get(closedHeader); closed != "" {
+					w.Header().Add("Vary", closedHeader)
+					r = r.WithContext(page.WithClosed(r.Context(), strings.Fields(closed)))
+				}
 			}
 		}
 		e.Render(w, r, status, view(r, a))

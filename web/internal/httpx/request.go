@@ -4,6 +4,7 @@ import (
 	"io"
 	"mime"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -21,6 +22,24 @@ func (e *Env) ParseAddress(r *http.Request, query string) (address.Address, erro
 		path += "/challenge/" + name
 	}
 	return address.Parse(e.Catalog.Candidates(path), path, query)
+}
+
+// ParseReturn reads the query of a step that a reader has left. One that is not valid is none.
+func (e *Env) ParseReturn(r *http.Request, query string) page.Return {
+	a, err := e.ParseAddress(r, query)
+	if err != nil {
+		return page.Return{}
+	}
+	return page.Return{Href: e.Href(a), Query: a.Query()}
+}
+
+// takeReturn moves the step that the reader has left from a query to the request's context.
+func (e *Env) takeReturn(r *http.Request, query string) (_ *http.Request, rest string) {
+	if values := r.URL.Query(); values.Has(page.ReturnKey) {
+		r = r.WithContext(page.WithReturn(r.Context(), e.ParseReturn(r, values.Get(page.ReturnKey))))
+	}
+	parts := slices.DeleteFunc(strings.Split(query, "&"), func(part string) bool { return strings.HasPrefix(part, page.ReturnKey+"=") })
+	return r, strings.Join(parts, "&")
 }
 
 // RouteScenario returns the scenario that the route names, or nil.

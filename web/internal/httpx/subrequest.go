@@ -9,10 +9,19 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"interleave/web/internal/live"
+	"interleave/web/internal/page"
 )
 
 // fragmentHeader asks for only the changing part of a page, and marks such a response.
 const fragmentHeader = "X-Fragment"
+
+// closedHeader lists the parts that a fragment may leave out, with spaces between them.
+const closedHeader = "X-Closed"
+
+// AnswerSocket is [Env.FetchFragment] for a page that asks on its socket.
+func (e *Env) AnswerSocket(ctx context.Context, from *http.Request, target string) live.Response {
+	return e.FetchFragment(page.WithClosed(ctx, live.Closed(ctx)), from, target)
+}
 
 // FetchFragment returns the changing part of the page at target. So sockets and GET share their
 // handlers.

@@ -212,8 +212,18 @@ func (s *Sockets) release(host string) {
 type request struct {
 	ID  int64  `json:"id"`
 	URL string `json:"url"`
+	// Closed has the IDs of the tabs and menus that the answer may leave out.
+	Closed []string `json:"closed"`
 	// Room is said to the room that the page is in; such a message has no address.
 	Room json.RawMessage `json:"room"`
+}
+
+type closedKey struct{}
+
+// Closed returns the IDs of the parts that a [Responder] may leave out.
+func Closed(ctx context.Context) []string {
+	ids, _ := ctx.Value(closedKey{}).([]string)
+	return ids
 }
 
 // responseHeader is the first line of an answer; the fragment follows.
@@ -244,7 +254,7 @@ func (s *Sockets) readLoop(ctx context.Context, p *socket) {
 			p.subscription.OnMessage(q.Room)
 			continue
 		}
-		a := s.respond(ctx, p.page, q.URL)
+		a := s.respond(context.WithValue(ctx, closedKey{}, q.Closed), p.page, q.URL)
 		p.replies.Put(p.encode(responseHeader{q.ID, a.URL, a.Status, s.build}, a.HTML))
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/match"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
 )
 
 // View is what the page shows.
@@ -57,7 +58,7 @@ func (r Result) summary() []string {
 	if r.Found.Fit != nil {
 		all = append(all, r.Found.Fit.Sentence())
 	}
-	all = append(all, "Settings: "+r.Found.Setup.Words()+". "+r.Found.Sentence(r.Setups))
+	all = append(all, "The run is "+setupwords.Whole(r.Found.Setup)+". "+r.Found.Sentence(r.Setups))
 	for _, c := range r.Lines.Counts() {
 		all = append(all, c.Sentence()+".")
 	}

@@ -15,7 +15,7 @@ func Shortcuts() []Key {
 		{[]string{"Home", "End"}, false, "the start of the run, its end"},
 		{[]string{"v"}, false, "the first step that breaks a rule"},
 		{[]string{"f"}, false, "present as large as the screen allows; then Page Down and Page Up step, and b blanks the screen"},
-		{[]string{"g"}, false, "the steps as a diagram, and as a table again"},
+		{[]string{"g"}, false, "opens or closes the diagram of the steps"},
 		{[]string{"d"}, false, "with two runs, the step at which they differ"},
 		{[]string{"any key"}, false, "pauses a run that plays"},
 		{[]string{"n", "p"}, false, "in a walkthrough, the next chapter, the previous one; → and ← do the same"},

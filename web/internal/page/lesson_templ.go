@@ -209,11 +209,11 @@ func Lesson(s Chapter, notes string, links []NavLink, attributes templ.Attribute
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "\">Speaker’s notes</a> <button id=\"present\" class=\"btn live\" type=\"button\" aria-keyshortcuts=\"f\">Present</button>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "\">Speaker’s notes</a> <button id=\"present\" class=\"btn live\" type=\"button\" aria-keyshortcuts=\"f\">Present on a large screen</button>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = MenuEnd(s.Frame).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = MenuEnd().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -62,7 +62,8 @@ type MenuGroup struct {
 
 // MenuItem is a preset: a run that a report declares.
 type MenuItem struct {
-	Label, Note string
+	Label, Note string // its name in links, and its title
+	Kind        string // what it is for, if that stands before the title
 	Tag         string // a badge beside the label; empty: none
 	Href        string
 	Beside      string // address of it beside its patch; empty: there is none

@@ -2,8 +2,20 @@ package places
 
 import (
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/web/internal/page"
 )
+
+// FirstRun returns the start of the run for a first look: the preset "shortest", or else that of
+// the report, or else the empty run.
+func FirstRun(p *Places, s *engine.Scenario) address.Address {
+	for _, name := range []string{"shortest", engine.ReportPresetName} {
+		if a, ok := p.Preset(s, name); ok {
+			return a.At(0)
+		}
+	}
+	return address.Of(s, s.Default(), nil)
+}
 
 // Report returns what the bar shows on a page of a setup. The links lead to the beginning of each
 // section, unless here gives another URL for it. It is no method, because web.Site would inherit it.

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
+	"interleave/engine/stage"
 )
 
 // Limits of what is kept. A step takes about 2 KB, most of them its verdicts.
@@ -24,6 +25,7 @@ type Cache struct {
 
 	mu        sync.Mutex
 	machines  map[engine.Setup]engine.Machine
+	signs     map[engine.Setup]stage.Signs
 	summaries []summary // the newest last
 }
 

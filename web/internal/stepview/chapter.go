@@ -8,6 +8,6 @@ func (u *Run) Chapter(link string, short page.ShortForm) page.Chapter {
 	s := u.a.Scenario
 	return page.Chapter{
 		Frame: u.places.Frame(u.title(), steppingSheets...), Issue: s.Issue, Heading: s.Title,
-		Form: u.form(), Share: u.Share(link, short), Step: u.a.Step, Length: u.trace.Len(), Menus: u.menus(s.Setups),
+		Form: u.form(), Share: u.Share(link, short), Step: u.a.Step, Length: u.trace.Len(), Menus: u.menus(),
 	}
 }

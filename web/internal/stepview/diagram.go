@@ -9,17 +9,24 @@ import (
 	"interleave/engine/spacetime"
 )
 
-// A diagram shows so many steps at most: those of one hundred, and some before and after
-// them. It moves on by the hundred, so that a step does not shift what is looked at.
+// A diagram shows a stretch of a long run, and some steps before and after that. It moves on by
+// the stretch, so that a step does not shift what is looked at. The stretch is short unless the
+// address asks for the diagram, because a page without scripts has it in a closed tab.
 const (
-	drawnSteps  = 100
-	drawnAround = 10
+	drawnSteps   = 100
+	shortRun     = 70 // steps of a run that is always drawn whole
+	shortStretch = 20
+	drawnAround  = 10
 )
 
 // drawing is the part of the run that a diagram shows, first and last step.
 func (u *Run) drawing() (from, to int) {
-	begin := max(0, u.a.Step-1) / drawnSteps * drawnSteps
-	return max(1, begin+1-drawnAround), min(u.trace.Len(), begin+drawnSteps+drawnAround)
+	stretch := drawnSteps
+	if u.trace.Len() > shortRun && !u.a.Look.Diagram {
+		stretch = shortStretch
+	}
+	begin := max(0, u.a.Step-1) / stretch * stretch
+	return max(1, begin+1-drawnAround), min(u.trace.Len(), begin+stretch+drawnAround)
 }
 
 // spacetime lays the run out in the place of the board.

@@ -47,9 +47,9 @@ func (e Event) attributes(prefix string) templ.Attributes {
 	return a
 }
 
-// listAttributes are those of the event in the list of all, where a key selects it by its number.
-func (e Event) listAttributes() templ.Attributes {
-	a := e.attributes("ev-")
+// numberedAttributes are those of the event in a list of all, where a key selects it by its number.
+func (e Event) numberedAttributes(prefix string) templ.Attributes {
+	a := e.attributes(prefix)
 	a["data-number"] = fmt.Sprint(e.Number)
 	return a
 }

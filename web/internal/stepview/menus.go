@@ -9,13 +9,15 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
 )
 
-// menuItem is a setup in a menu.
+// menuItem is a choice in the menu of a component.
 type menuItem struct {
 	Label, Note string
 	Current     bool
 	Link        page.Link
+	OnAll       page.Link          // gives every component this version; unset: they have it, or it is the only one
 	Found       page.SearchSummary // what a search of that setup has found; empty: nothing is known
 }
 
@@ -31,15 +33,7 @@ func (u *Run) switchesOf(component string) []engine.Switch {
 	return all
 }
 
-// chosen returns the choice of a switch in a setup.
-func chosen(setup engine.Setup, sw engine.Switch) engine.Option {
-	for _, o := range sw.Choices {
-		if setup.Is(sw.Key, o.Key) {
-			return o
-		}
-	}
-	return sw.Choices[0]
-}
+var chosen = setupwords.Chosen
 
 // versionLabel returns the label of a component's menu. It names the choices that the patch switch
 // does not show, and isOther reports whether there are any.
@@ -47,7 +41,7 @@ func (u *Run) versionLabel(component string, isSwitchedOn bool) (label string, i
 	var titles []string
 	for _, sw := range u.switchesOf(component) {
 		if !u.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !isSwitchedOn) {
-			titles = append(titles, chosen(u.setup, sw).Title)
+			titles = append(titles, setupwords.Chosen(u.setup, sw).Title)
 		}
 	}
 	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
@@ -66,9 +60,22 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 		if says := u.versionResults(sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
+		if sw.Version && u.a.Play.Name == "" {
+			item.OnAll = u.onAll(versions, o.Key, setup)
+		}
 		all = append(all, item)
 	}
 	return all
+}
+
+// onAll leads to the run with a version on every component, if that differs from having it on one.
+func (u *Run) onAll(versions []compare.Version, version string, alone engine.Setup) page.Link {
+	for _, v := range versions {
+		if all, err := u.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
+			return page.Link{Go: u.button() + "all." + version}
+		}
+	}
+	return page.Link{}
 }
 
 // versionResults says what searches have found about a version: on this component alone, and on all. It
@@ -99,17 +106,11 @@ func (u *Run) button() string {
 	return ""
 }
 
-func (u *Run) named(n engine.NamedSetup) menuItem {
-	setup, _ := u.a.Scenario.Named(n.Name)
-	return menuItem{Label: n.Name, Note: cmp.Or(n.Set, "the default versions and settings"), Link: page.Link{Go: "u." + n.Name}, Found: u.searches.summary(setup)}
-}
-
-// setupName is the setup's name, or what differs from the default.
-func (u *Run) setupName() string {
-	if name := u.setup.Name(); name != "" {
-		return name
-	}
-	return sentences.Count(len(u.setup.Against(u.a.Scenario.Default())), "change", "changes")
+// valueLabel names a cell by its component and its label.
+func (u *Run) valueLabel(key string) string {
+	component, _, _ := strings.Cut(key, "/")
+	cell, _ := u.cellAfter(key)
+	return u.a.Scenario.TitleOf(component) + " · " + cmp.Or(cell.Label, cell.Key)
 }
 
 // absent says why only the default of a switch may be chosen; empty: all may.
@@ -118,13 +119,6 @@ func (u *Run) absent(sw engine.Switch) string {
 		return ""
 	}
 	return sw.Absent(u.setup)
-}
-
-func component(sw engine.Switch) string {
-	if sw.Component == "" {
-		return "settings"
-	}
-	return sw.Component
 }
 
 // look leads to the two runs of an address, shown in another way.

@@ -16,7 +16,7 @@ import (
 
 // steppingSheets are the style sheets of all pages that a step leads to: of a step, of a
 // chapter and of a challenge. Only their content is replaced when a reader goes on.
-var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "controls.css", "tabs.css", "timeline.css", "present.css", "room.css"}
+var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "room.css"}
 
 // Page is the page of a state. The builder of its kind fills it, and the templates only show it.
 type Page struct {
@@ -39,10 +39,9 @@ type Page struct {
 	Body     templ.Component // the stage, its legend and the tabs
 	Tabs     []tab
 	OpenTab  string
-	Settings []engine.Switch     // that the menu offers
-	Setups   []engine.NamedSetup // that the menu offers
-	Presets  bool                // the menu offers the other runs of the report
-	Presents bool                // the menu offers to present it
+	Settings []engine.Switch // that the menu offers
+	Presets  bool            // the bar names the run, and offers the others of the report
+	Presents bool            // the menu offers to present it
 	CanPlay  bool
 	Menus    templ.Component // those that are the same at every step
 

@@ -51,7 +51,7 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 		p.addEvents(u, &drawn, &o)
 		p.Tabs = append(p.Tabs, p.eventsTab())
 	}
-	p.Tabs = append(p.Tabs, stepsTab(steps(p, stepsLook{canChoose: true}), u.did()))
+	p.Tabs = append(p.Tabs, stepsTab(steps(p), u.did()))
 	p.Body = templ.Join(drawn.Render(o), stage.Legend(), tabs(p))
 }
 

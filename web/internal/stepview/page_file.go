@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
@@ -46,8 +48,7 @@ func (p *Page) buildRecording() {
 		p.addButton("main-button", label, link)
 		p.Tabs = append(p.Tabs, p.rulesTab())
 	}
-	isShort := u.trace.Len() > 0 && u.trace.Len() <= drawnSteps // it needs no table beside its list of steps
-	p.Tabs = append(p.Tabs, stepsTab(steps(p, stepsLook{canChoose: !isShort, isDiagram: isShort}), u.recorder(), u.branches(), u.fileAction()))
+	p.Tabs = append(p.Tabs, stepsTab(steps(p), u.recorder(), u.branches(), u.fileAction()))
 }
 
 // buildGraph fills what a state graph has: every order, no rules, and perhaps several versions.
@@ -67,14 +68,14 @@ func (p *Page) buildGraph() {
 	label, link := u.patchAllButton()
 	p.addButton("patch-all", label, link)
 	p.Tone, p.Announcement = p.Verdict.Tone, page.Announcement(u.stepWords(), u.changed(), p.Verdict.Key)
-	p.Tabs = []tab{p.valuesTab(), p.eventsTab(), stepsTab(steps(p, stepsLook{canChoose: true}), u.branches(), u.fileAction())}
+	p.Tabs = []tab{p.valuesTab(), p.eventsTab(), stepsTab(steps(p), u.branches(), u.fileAction())}
 }
 
 // frameFile fills what stands around one or two runs of a file.
 func (p *Page) frameFile() {
 	s := p.a.Scenario
 	p.Heading, p.Report = s.Issue, page.Report{Title: s.Issue}
-	p.Header, p.Menus, p.CanPlay = header(p), p.menus(nil), true
+	p.Header, p.Menus, p.CanPlay = header(p), templ.NopComponent, true
 	p.Settings, p.OpenTab = s.Choosable(), "steps"
 }
 

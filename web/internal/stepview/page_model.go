@@ -3,7 +3,6 @@ package stepview
 import (
 	"github.com/a-h/templ"
 
-	"interleave/engine/stage"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -27,9 +26,9 @@ func (p *Page) buildModel() {
 	drawn, o := u.controlledStage(u.versionControls)
 	p.addEvents(u, &drawn, &o)
 	o.Attrs = u.askAttrs
-	p.Body = templ.Join(drawn.Render(o), stage.Legend(), tabs(p))
+	p.Body = templ.Join(drawn.Render(o), p.legend(), tabs(p))
 	p.Tabs = []tab{p.logTab(), p.valuesTab(), p.rulesTab(), p.eventsTab(),
-		stepsTab(steps(p, stepsLook{canChoose: true}), u.branches(), u.did(), u.changedStep())}
+		stepsTab(steps(p), u.branches(), u.did(), u.changedStep())}
 	p.addWhyTab(u.a.Step > 0 && u.a.Step <= MaxShortenEvents && u.IsBroken())
 	p.addQueryTab()
 }
@@ -42,8 +41,9 @@ func (p *Page) frameModel() {
 		here[page.SectionWalk] = p.walkthrough()
 	}
 	p.Heading, p.Report = s.Title, places.Report(p.places, p.setup, page.SectionStep, here)
-	p.Header, p.Menus, p.CanPlay = header(p), p.menus(s.Setups), true
-	p.Settings, p.Setups, p.Presets = s.Choosable(), s.Setups, len(s.Presets) > 0
+	p.Header, p.Menus, p.CanPlay = header(p), p.menus(), true
+	p.Settings, p.Presets = s.Choosable(), true
+	p.Report = p.Report.Leaving(page.Return{Href: p.places.Href(p.a), Query: p.a.Query()})
 }
 
 // setVerdict sets the line under the headline, with the tone and the announcement that follow from it.

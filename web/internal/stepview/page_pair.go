@@ -24,12 +24,13 @@ func (p *Page) buildPair() {
 	p.Runs = []*Run{a, b}
 	two := pair{a, b}
 
-	legend, lastChanges := stage.Legend(), (*Run).lastChanges
+	legend, lastChanges := stage.TreeLegend(false), (*Run).lastChanges
 	if s.FromFile() {
 		p.frameFile()
-		p.Headline, legend, lastChanges = a.fileHeadline(), stage.TreeLegend(false), (*Run).lastChangesOnStage
+		p.Headline, lastChanges = a.fileHeadline(), (*Run).lastChangesOnStage
 	} else {
 		p.frameModel()
+		legend = p.legend()
 		p.Headline, p.Tabs = two.headline(), []tab{p.logTab()}
 	}
 	p.setVerdict(two.verdict())
@@ -47,9 +48,9 @@ func (p *Page) buildPair() {
 		p.Tabs = append(p.Tabs, p.rulesTab())
 	}
 	if s.Origin.CanBranch() {
-		p.Tabs = append(p.Tabs, p.eventsTab(), stepsTab(steps(p, stepsLook{}), a.branches()))
+		p.Tabs = append(p.Tabs, p.eventsTab(), stepsTab(steps(p), a.branches()))
 	} else {
-		p.Tabs = append(p.Tabs, stepsTab(steps(p, stepsLook{}), a.recorder(), a.branches()))
+		p.Tabs = append(p.Tabs, stepsTab(steps(p), a.recorder(), a.branches()))
 	}
 }
 

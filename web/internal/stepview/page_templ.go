@@ -340,7 +340,7 @@ func header(p *Page) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.ReportBar(p.Frame, p.Report).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.ReportBar(p.Frame, p.Report.Beside(runButtons(p))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var16), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -348,11 +348,11 @@ func header(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = playMenu(p).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = playMenus(p).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if len(p.Settings) > 0 {
+		if len(p.panelSettings()) > 0 {
 			templ_7745c5c3_Err = settingsMenu(p).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -84,7 +84,6 @@ type nodeEvents struct {
 	regular []Event // the one that the run has next comes first
 	faults  []Event
 	inFile  bool // the events are those of a state graph, which may lack some
-	isTight bool // there may be room for one event only
 }
 
 func (p *Page) eventsOf(u *Run, n scene.Node, id string) nodeEvents {
@@ -103,15 +102,33 @@ func (p *Page) eventsOf(u *Run, n scene.Node, id string) nodeEvents {
 			own.regular = append(own.regular, e)
 		}
 	}
-	own.isTight = n.Size != scene.Regular || len(own.faults) > 0
 	return own
 }
 
 func (n nodeEvents) inline() []Event { return n.regular[:min(len(n.regular), inlineEvents)] }
 
-// hasMenu reports whether some events may not fit on the node.
-func (n nodeEvents) hasMenu() bool {
-	return len(n.regular) > inlineEvents || len(n.regular) == inlineEvents && n.isTight
+// width returns how wide the foot of the node must be for its inline events, in two lines each.
+func (n nodeEvents) width() stage.Em {
+	const button, menu, faults, longWord = 3, 4.5, 5.5, 1.8
+	var width stage.Em
+	for _, e := range n.inline() {
+		width += 0.9*stage.TextWidth(n.label(e))/2 + longWord + button
+	}
+	if len(n.regular) > inlineEvents {
+		width += menu
+	}
+	if len(n.faults) > 0 {
+		width += faults
+	}
+	return width
+}
+
+// inlineClass hides the second event where both do not fit.
+func (n nodeEvents) inlineClass(i int) string {
+	if i == 0 {
+		return ""
+	}
+	return n.width().From()
 }
 
 func (n nodeEvents) plansFault() bool {

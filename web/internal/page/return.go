@@ -1,0 +1,64 @@
+package page
+
+import (
+	"context"
+	"net/url"
+	"slices"
+
+	"interleave/engine/address"
+)
+
+// ReturnKey is the part of a URL with the step that a reader has left for Check or Report.
+const ReturnKey = "back"
+
+// Return is the step that a reader has left. The zero value is none.
+type Return struct {
+	Href  string
+	Query string // of its address
+}
+
+type returnKey struct{}
+
+// WithReturn makes the bar of a page lead back to a step.
+func WithReturn(ctx context.Context, r Return) context.Context {
+	return context.WithValue(ctx, returnKey{}, r)
+}
+
+// ReturnFrom returns the step that the reader of a page has left.
+func ReturnFrom(ctx context.Context) Return {
+	r, _ := ctx.Value(returnKey{}).(Return)
+	return r
+}
+
+// Carry adds the step to the URL of a Check or Report page, unless that would get too long.
+func (r Return) Carry(href string) string {
+	if r.Href == "" {
+		return href
+	}
+	if carried := address.With(href, ReturnKey+"="+url.QueryEscape(r.Query)); len(carried) <= address.MaxLength {
+		return carried
+	}
+	return href
+}
+
+// Leaving returns the report of a step page, whose links to Check and Report lead back to the step.
+func (r Report) Leaving(step Return) Report {
+	r.Sections = slices.Clone(r.Sections)
+	for i, s := range r.Sections {
+		if Section(s.Label) != SectionStep {
+			r.Sections[i].Href = step.sectionURL(s)
+		}
+	}
+	return r
+}
+
+// sectionURL returns where a section of the bar leads.
+func (r Return) sectionURL(s NavLink) string {
+	switch section := Section(s.Label); {
+	case section == SectionStep && r.Href != "":
+		return r.Href
+	case section == SectionCheck || section == SectionReport:
+		return r.Carry(s.Href)
+	}
+	return s.Href
+}

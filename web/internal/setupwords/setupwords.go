@@ -1,0 +1,143 @@
+// Package setupwords names setups for readers of pages, by the titles of their choices. Links and
+// the terminal use the keys.
+package setupwords
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+)
+
+// Settings returns a phrase for each choice other than a version in which setup differs from base,
+// such as "crashes", "three replicas" or "log purge: up to the Ratis snapshot".
+func Settings(setup, base engine.Setup) []string {
+	var phrases []string
+	sc := setup.Scenario()
+	for _, sw := range sc.Settings {
+		if setup.Get(sw.Key) != base.Get(sw.Key) {
+			phrases = append(phrases, settingPhrase(sw.Title, Chosen(setup, sw)))
+		}
+	}
+	for _, sw := range sc.Switches {
+		if sw.Version || setup.Get(sw.Key) == base.Get(sw.Key) {
+			continue
+		}
+		phrase := settingPhrase(sw.Title, Chosen(setup, sw))
+		if components, isAll := sharing(setup, sw); !isAll {
+			phrase += " on " + join(components)
+		}
+		if !slices.Contains(phrases, phrase) {
+			phrases = append(phrases, phrase)
+		}
+	}
+	return phrases
+}
+
+// Case names the settings of a setup in one line: "default settings", or those that differ.
+func Case(setup engine.Setup) string {
+	if phrases := Settings(setup, setup.Scenario().Default()); len(phrases) > 0 {
+		return Line(phrases)
+	}
+	return "default settings"
+}
+
+// Line joins phrases, which may have commas of their own.
+func Line(phrases []string) string { return strings.Join(phrases, " · ") }
+
+// Versions names the code that the components run: "as shipped", "with the patch", "with the
+// patch on om1 only", or the titles of other versions.
+func Versions(setup engine.Setup) string {
+	sc := setup.Scenario()
+	patched, hasPatch := sc.Named("patched")
+	var names []string
+	components, asShipped := map[string][]string{}, 0
+	for _, sw := range sc.Switches {
+		switch {
+		case !sw.Version || isAbsent(setup, sw):
+			continue
+		case setup.Is(sw.Key, sw.Choices[0].Key):
+			if !hasPatch || !sc.FromFile() && (isAbsent(patched, sw) || !patched.Is(sw.Key, sw.Choices[0].Key)) {
+				asShipped++
+			}
+			continue
+		}
+		name := "“" + Chosen(setup, sw).Title + "”"
+		if hasPatch && isPatch(patched, setup.Get(sw.Key)) {
+			name = "the patch"
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+		components[name] = append(components[name], sc.TitleOf(sw.Component))
+	}
+	switch {
+	case len(names) == 0:
+		return "as shipped"
+	case len(names) == 1 && asShipped == 0:
+		return "with " + names[0]
+	case len(names) == 1:
+		return "with " + names[0] + " on " + join(components[names[0]]) + " only"
+	}
+	for i, name := range names {
+		names[i] = name + " on " + join(components[name])
+	}
+	return "with " + strings.Join(names, ", ")
+}
+
+// Whole names the versions of a setup, and the settings that differ from the default.
+func Whole(setup engine.Setup) string {
+	return Line(slices.Insert(Settings(setup, setup.Scenario().Default()), 0, Versions(setup)))
+}
+
+// Chosen returns the choice of a switch in a setup.
+func Chosen(setup engine.Setup, sw engine.Switch) engine.Option {
+	key := setup.Get(sw.Key)
+	return sw.Choices[slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key })]
+}
+
+// isPatch reports whether a version is one that the patched setup gives to a component.
+func isPatch(patched engine.Setup, version string) bool {
+	return slices.ContainsFunc(patched.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && patched.Is(sw.Key, version) })
+}
+
+func isAbsent(setup engine.Setup, sw engine.Switch) bool {
+	return sw.Absent != nil && sw.Absent(setup) != ""
+}
+
+// settingPhrase words a choice so that it can stand alone.
+func settingPhrase(title string, choice engine.Option) string {
+	count, err := strconv.Atoi(choice.Key)
+	noun, _, _ := strings.Cut(title, " ")
+	switch {
+	case choice.Title == "on" || choice.Title == "yes":
+		return title
+	case err == nil && count != 1 && strings.HasSuffix(noun, "s") && !strings.Contains(choice.Title, " "):
+		return choice.Title + " " + title
+	}
+	return title + ": " + choice.Title
+}
+
+// sharing returns the components that have the same choice in a switch of the same title, and
+// whether all that have such a switch do.
+func sharing(setup engine.Setup, like engine.Switch) (components []string, isAll bool) {
+	isAll = true
+	for _, sw := range setup.Scenario().Switches {
+		switch {
+		case sw.Title != like.Title || isAbsent(setup, sw):
+		case setup.Get(sw.Key) == setup.Get(like.Key):
+			components = append(components, setup.Scenario().TitleOf(sw.Component))
+		default:
+			isAll = false
+		}
+	}
+	return components, isAll
+}
+
+func join(names []string) string {
+	if len(names) < 2 {
+		return strings.Join(names, "")
+	}
+	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
+}

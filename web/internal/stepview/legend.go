@@ -1,0 +1,27 @@
+package stepview
+
+import (
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/stage"
+)
+
+// legend lists the signs that the setups of the page can show.
+func (p *Page) legend() templ.Component {
+	var signs stage.Signs
+	for _, u := range p.Runs {
+		u.try(func() { signs |= u.replays.Signs(u.setup) })
+		if signs |= u.Stage().Signs(); u.firstViolationStep() >= 0 {
+			signs |= stage.SignHarm | stage.SignCause
+		}
+	}
+	if signs&stage.SignHarm != 0 || slices.ContainsFunc(p.Next, func(e Event) bool { return e.Breaks != "" }) {
+		signs |= stage.SignBreaking
+	}
+	if len(p.Runs) > 1 {
+		signs |= stage.SignApart
+	}
+	return signs.Legend()
+}

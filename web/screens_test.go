@@ -1,0 +1,76 @@
+package web_test
+
+import (
+	"html"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// between returns the text of a page from the end of the tag that has one marker to another marker.
+func between(page, from, to string) string {
+	_, rest, _ := strings.Cut(page, from)
+	_, rest, _ = strings.Cut(rest, ">")
+	rest, _, _ = strings.Cut(rest, to)
+	return html.UnescapeString(text(rest))
+}
+
+func TestBarNamesTheRun(t *testing.T) {
+	for target, want := range map[string]string{
+		"/s/hdds-17458?k=3&p=report":            "The report’s run",
+		"/s/hdds-17458?v=om2.wait&k=3&p=report": "The report’s run",
+		"/s/hdds-17458?p=control-plain":         "Without a snapshot both OMs delete the bucket",
+		"/s/hdds-17458?e=a2":                    "Your run",
+		"/s/hdds-17458":                         "Your run",
+	} {
+		if got := between(read(t, target), `id="run-name"`, "</span>"); got != want {
+			t.Errorf("the run of %s is called %q, want %q", target, got, want)
+		}
+	}
+}
+
+func TestLegendOfASetup(t *testing.T) {
+	for _, c := range []struct {
+		target, sign string
+		want         bool
+	}{
+		{"/s/hdds-17458?k=0&p=report", "deleted", true},
+		{"/s/hdds-17458?k=0&p=report", "its cause", true},
+		{"/s/hdds-17458?k=0&p=report", "damaged", false},
+		{"/s/hdds-16810?k=0&p=report", "damaged", true},
+		{"/s/hdds-16810?k=0&p=report", "differs in the other run", false},
+		{"/s/hdds-16810?k=0&w=patched&p=report", "differs in the other run", true},
+	} {
+		if legend := between(read(t, c.target), `class="legend"`, "</ul>"); strings.Contains(legend, c.sign) != c.want {
+			t.Errorf("the legend of %s is %q; want %q in it: %v", c.target, legend, c.sign, c.want)
+		}
+	}
+}
+
+// TestNoKeysOnPages looks for a setting as the terminal spells it, outside of the Share menu.
+func TestNoKeysOnPages(t *testing.T) {
+	share := regexp.MustCompile(`(?s)<section id="share".*?</section>|<p class="paper">.*?</p>`)
+	for _, s := range listed() {
+		for _, target := range []string{"/s/" + s.ID, "/s/" + s.ID + "/check"} {
+			page := text(share.ReplaceAllString(read(t, target), ""))
+			for _, sw := range s.Choosable() {
+				if found := regexp.MustCompile(`.{0,30}[^.\w-]` + regexp.QuoteMeta(sw.Key) + `=\w.{0,20}`).FindString(page); found != "" {
+					t.Errorf("%s says %q", target, found)
+				}
+			}
+		}
+	}
+}
+
+func TestWayBack(t *testing.T) {
+	for target, want := range map[string]string{
+		"/s/hdds-17458/about?back=e%3Da1.a2%26k%3D1":  `href="/s/hdds-17458?e=a1.a2&k=1">Step`,
+		"/s/hdds-17458/check?back=":                   `href="/s/hdds-17458">Step`,
+		"/s/hdds-17458/check?back=v%3Dom1.no-version": `href="/s/hdds-17458?k=0&p=report">Step`,
+		"/": `href="/s/hdds-16804?k=0&p=shortest">Step through it`,
+	} {
+		if !strings.Contains(html.UnescapeString(read(t, target)), want) {
+			t.Errorf("%s does not have %s", target, want)
+		}
+	}
+}

@@ -66,6 +66,9 @@ type Scenario struct {
 	// the patch, if that is none of Setups. Where a search does not finish, it has random runs.
 	ReportVerdicts string
 
+	// Ending says how the runs of a setup are judged and worded. It may be nil: see [Ending].
+	Ending func(Setup) Ending
+
 	// Run is what an address without events shows: the recorded run of a file.
 	Run Schedule
 	// Origin says whether the scenario is a model, or which kind of file it was opened from.

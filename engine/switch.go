@@ -24,6 +24,8 @@ type Option struct {
 	// Closes and Leaves say, of a version or a rule, what it closes of the
 	// defect and what it does not; empty: nothing is said.
 	Closes, Leaves string `json:"-"`
+	// Rejected says in a clause why the report rejects this version. It is empty for all others.
+	Rejected string `json:"-"`
 }
 
 // option gives the position of a choice.

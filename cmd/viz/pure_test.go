@@ -15,6 +15,7 @@ var impure = []string{"context", "crypto/rand", "log", "log/slog", "math/rand", 
 
 // mayHave lists the packages that need some of it, with the reason.
 var mayHave = map[string][]string{
+	"engine/analysis":       {"context"},                                                // to stop the search for decided steps
 	"engine/ask":            {"context"},                                                // for the searches that it starts
 	"engine/explore":        {"context", "math/rand/v2", "runtime", "time", goroutines}, // limits of a search, its progress, its threads, seeded runs
 	"engine/internal/yield": {"context", "time"},                                        // to share the thread of a browser
@@ -28,6 +29,7 @@ var mayHave = map[string][]string{
 	"engine/recorded":       {"context"},                                                // to stop reading
 	"engine/export":         {"context"},                                                // because a template needs one
 	"engine/enginetest":     {"context", "math/rand/v2", "os"},                          // helps tests
+	"web/internal/replays":  {"context"},                                                // to stop waiting for a search
 	"web/internal/page":     {"context"},                                                // templates read the room and the notices from it
 }
 

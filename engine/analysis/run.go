@@ -29,10 +29,10 @@ type Run struct {
 type Replayer func(engine.Setup, engine.Schedule) engine.Trace
 
 // Replay replays the whole schedule of an address, in both setups if it compares two.
-func Replay(a address.Address) *Run {
-	return ReplayWith(func(setup engine.Setup, schedule engine.Schedule) engine.Trace {
-		return engine.Replay(setup.Machine(), schedule)
-	}, a)
+func Replay(a address.Address) *Run { return ReplayWith(replayAfresh, a) }
+
+func replayAfresh(setup engine.Setup, schedule engine.Schedule) engine.Trace {
+	return engine.Replay(setup.Machine(), schedule)
 }
 
 // ReplayWith is like [Replay], but gets its steps from replay.

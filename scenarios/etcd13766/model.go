@@ -68,11 +68,16 @@ type model struct {
 	versions                  [3]version
 }
 
-func machine(u engine.Setup) engine.Machine {
+func newModel(u engine.Setup) *model {
 	m := &model{members: kit.NumberOf(u, "members"), entries: kit.NumberOf(u, "entries"), crashes: kit.NumberOf(u, "crashes")}
 	for i, member := range members {
 		m.versions[i] = versions[u.Get(member.Name)]
 	}
+	return m
+}
+
+func machine(u engine.Setup) engine.Machine {
+	m := newModel(u)
 	differs := m.differs
 	if m.members == 1 {
 		differs = nil

@@ -49,7 +49,7 @@ func Scenario() *engine.Scenario {
 			kit.OnOff("defrag", "defragmentation", "an administrator may defragment a member"),
 		},
 		Setups: setups, Presets: presets, Questions: questions, Challenges: challenges,
-		Build: machine,
+		Build: machine, Ending: ending,
 		Bounds: func(u engine.Setup) string {
 			return fmt.Sprintf("%s, %s, %s%s", sentences.Count(kit.NumberOf(u, "members"), "member", "members"), sentences.Count(kit.NumberOf(u, "entries"), "entry", "entries"),
 				sentences.Count(kit.NumberOf(u, "crashes"), "crash", "crashes"), kit.Only(u.Is("defrag", "off"), ", no defragmentation"))

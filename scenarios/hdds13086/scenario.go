@@ -47,6 +47,7 @@ func Scenario() *engine.Scenario {
 		Severity:   severity,
 		Releases:   releases,
 		Build:      machine,
+		Ending:     ending,
 		Bounds:     func(engine.Setup) string { return "one container, two threads, three commands, one move" },
 		Anchors:    []string{datanode.Anchors()},
 		LeavesOut: []string{

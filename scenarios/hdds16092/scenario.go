@@ -57,6 +57,7 @@ func Scenario() *engine.Scenario {
 		Releases:   releases,
 		Scope:      scope,
 		Build:      machine,
+		Ending:     ending,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors()},
 		LeavesOut:  leftOut,

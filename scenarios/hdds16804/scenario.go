@@ -51,6 +51,7 @@ func Scenario() *engine.Scenario {
 		Scope:      scope,
 		Safeguards: []engine.Safeguard{{Rule: "no-stale-start"}, {Rule: "one-at-a-time", Setup: "requeue-two"}},
 		Build:      machine,
+		Ending:     ending,
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},
 		LeavesOut: []string{

@@ -53,6 +53,7 @@ func Scenario() *engine.Scenario {
 		Scope:      scope,
 		Safeguards: []engine.Safeguard{{Rule: "bcsid-converges", Setup: "cap-healthy"}}, // never raising claims nothing false either
 		Build:      machine,
+		Ending:     ending,
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},
 		LeavesOut: []string{

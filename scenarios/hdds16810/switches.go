@@ -14,7 +14,8 @@ func versions() []engine.Option {
 		{Key: "release", Title: "releases 2.1 and 2.2", Note: "the container BCSID rises with each block, even if a chunk is missing (read from the code)"},
 		{Key: "release-strict", Title: "releases 2.1 and 2.2, as reported", Note: "the container BCSID rises with each fully pulled block, as the report says"},
 		{Key: "cap", Title: "cap at the peer's BCSID", Note: "the proposed patch. The peer sends its container BCSID, and no raise goes above it. A peer without the patch is handled as shipped"},
-		{Key: "cap-never", Title: "cap, or never raise", Note: "an idea that the report rejects. If the peer sends no container BCSID, nothing is raised"},
+		{Key: "cap-never", Title: "cap, or never raise", Note: "an idea that the report rejects. If the peer sends no container BCSID, nothing is raised",
+			Rejected: "a complete replica can stay below the full BCSID for good"},
 		{Key: "adopt-any", Title: "cap, adopt if equal", Note: "the patch and the rule of HDDS-16011. If the Merkle trees are equal, a replica adopts its peer's higher BCSID"},
 		{Key: "adopt-healthy", Title: "cap, adopt if equal and healthy", Note: "the same, but not from an UNHEALTHY peer"},
 	}

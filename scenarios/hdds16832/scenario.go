@@ -62,6 +62,7 @@ func Scenario() *engine.Scenario {
 		Scope:      scope,
 		FixRule:    "catch-up", // a null check alone keeps the rule of the report's run
 		Build:      machine,
+		Ending:     ending,
 		Bounds:     bounds,
 		Anchors:    []string{ha.Anchors(), raft.Anchors()},
 		LeavesOut:  leftOut,

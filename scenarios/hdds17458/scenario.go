@@ -57,6 +57,7 @@ func Scenario() *engine.Scenario {
 		Scope:      scope,
 		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // which the fix that the report rejects breaks
 		Build:      machine,
+		Ending:     ending,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors()},
 		LeavesOut: []string{

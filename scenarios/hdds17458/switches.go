@@ -16,7 +16,7 @@ func versions() []engine.Option {
 			Closes: "a delete marker that is not evicted yet changes nothing",
 			Leaves: "an OM that has not flushed the purge still refuses. One that has not even flushed CreateSnapshot deletes the bucket, and then terminates"},
 		{Key: "cache-over-db", Title: "trust the delete marker", Note: "the simple fix that the report rejects. A delete marker means that the snapshot is gone, whatever RocksDB has",
-			Closes: "every OM returns what the log implies",
+			Closes: "every OM returns what the log implies", Rejected: "it can terminate an OM",
 			Leaves: "an OM can delete the bucket before it has flushed CreateSnapshot. That flush then misses the bucket, and the OM terminates"},
 		{Key: "cache-over-db-ids", Title: "trust the marker, IDs from RocksDB", Note: "the report's fix without a wait. The flush of CreateSnapshot looks up its bucket in RocksDB, not in the cache",
 			Closes: "the replicas agree, and no OM terminates",

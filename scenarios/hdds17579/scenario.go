@@ -59,6 +59,7 @@ func Scenario() *engine.Scenario {
 		Scope:      scope,
 		Safeguards: []engine.Safeguard{{Rule: "becomes-ready"}}, // a leader that is never ready gives no stale answer either
 		Build:      machine,
+		Ending:     ending,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors(), raft.Anchors()},
 		LeavesOut:  leftOut,

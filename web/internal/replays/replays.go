@@ -23,6 +23,8 @@ type Cache struct {
 	changes prefixCache[engine.Setup, lastChanges]
 	alike   prefixCache[[2]engine.Setup, bool]
 
+	forecasts forecastCache
+
 	mu        sync.Mutex
 	machines  map[engine.Setup]engine.Machine
 	signs     map[engine.Setup]stage.Signs
@@ -33,7 +35,13 @@ type Cache struct {
 func New() *Cache { return newWithLimit(maxSteps) }
 
 func newWithLimit(steps int) *Cache {
-	return &Cache{steps: prefixCache[engine.Setup, engine.Step]{maxValues: steps}, changes: prefixCache[engine.Setup, lastChanges]{maxValues: steps}, alike: prefixCache[[2]engine.Setup, bool]{maxValues: steps}, machines: map[engine.Setup]engine.Machine{}}
+	return &Cache{
+		steps:     prefixCache[engine.Setup, engine.Step]{maxValues: steps},
+		changes:   prefixCache[engine.Setup, lastChanges]{maxValues: steps},
+		alike:     prefixCache[[2]engine.Setup, bool]{maxValues: steps},
+		forecasts: forecastCache{searches: make(chan struct{}, maxSearches)},
+		machines:  map[engine.Setup]engine.Machine{},
+	}
 }
 
 // Replay returns what [engine.Replay] returns. Its steps are shared, so callers must not modify

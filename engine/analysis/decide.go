@@ -1,0 +1,236 @@
+package analysis
+
+import (
+	"context"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/internal/yield"
+)
+
+// Bounds of the search for decided steps, in states.
+const (
+	maxStepStates = 10_000  // for one step
+	maxRunStates  = 100_000 // for all steps of a run, from the last one back
+	maxKeptStates = 30_000  // of earlier steps, whose fates are remembered
+	maxRules      = 64      // a rule is a bit
+	checkEvery    = 256     // between two looks at the context
+)
+
+// Search returns a copy of f in which the steps are decided from which every order of fair events
+// does harm, and which has an order that ends well. A step whose search reaches its bound keeps its
+// outcome. The only error is that of ctx.
+func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
+	if !f.IsPending {
+		return f, nil
+	}
+	searched := *f
+	searched.steps, searched.IsPending = slices.Clone(f.steps), false
+	if len(f.roles) <= maxRules {
+		_ = engine.Contain(func() { // a model that fails has shown nothing more
+			s := newSearch(ctx, f)
+			searched.decide(s)
+			searched.Escape = searched.findEscape(s)
+		})
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	searched.conclude()
+	return &searched, nil
+}
+
+// Searched is [Forecast.Search] for callers that never give up. It returns nil for nil.
+func (f *Forecast) Searched() *Forecast {
+	if f == nil {
+		return nil
+	}
+	searched, _ := f.Search(context.Background())
+	return searched
+}
+
+// decide goes backwards, because a fair step to a safe one needs no search.
+func (f *Forecast) decide(s *search) {
+	met := s.metAlong(f.Trace)
+	for n := f.Trace.Len(); n >= 0; n-- {
+		step := &f.steps[n]
+		if step.fate == unknown && n < f.Trace.Len() {
+			step.fate = f.inheritedFate(n)
+		}
+		if !step.isKnown() {
+			step.fate = s.fateOf(node{f.Trace.Steps[n].State, met[n]}, f.Trace.Steps[n].Event)
+		}
+		if step.fate == doomed && step.outcome != Harm {
+			step.outcome = Decided
+		}
+	}
+	for n := f.Marks.Harm - 1; n >= 0 && f.At(n) == Decided; n-- {
+		f.Marks.Decided = n
+	}
+}
+
+// node is a state, with the rules that have to be met only once and have been.
+type node struct {
+	state engine.State
+	met   uint64
+}
+
+// visit is what the search knows of a node.
+type visit struct {
+	fate  fate
+	place int // in search.live, while the fate is unknown
+}
+
+// component is a strongly connected set of live nodes.
+type component struct {
+	first   int    // the place of its first node
+	entry   int    // the event that led there
+	waiting []int  // fair events that are enabled in all its nodes, and on none of its edges
+	unmet   uint64 // progress rules that none of its nodes meets
+}
+
+// search looks for an order of fair events without harm. That is a path to a component in which no
+// fair event waits for ever and each progress rule is met. A state at rest is such a component.
+// It merges components depth first, as in Couvreur's check for emptiness, and stops at the first.
+type search struct {
+	*walker
+	ctx                   context.Context
+	budget                func(engine.State) string
+	harmful, needed, once uint64 // rules: about harm, about progress, and those of needed that need not recur
+
+	visits          map[node]visit
+	live            []node // visited, and in a component that is not complete
+	components      []component
+	stepLeft, spent int
+}
+
+func newSearch(ctx context.Context, f *Forecast) *search {
+	s := &search{walker: newWalker(f.Trace.Machine), ctx: ctx, budget: f.budget, visits: map[node]visit{}}
+	for i, r := range f.roles {
+		switch r {
+		case harmful:
+			s.harmful |= 1 << i
+		case progress:
+			s.needed |= 1 << i
+			if !f.Trace.Steps[0].Verdicts[i].Again {
+				s.once |= 1 << i
+			}
+		}
+	}
+	return s
+}
+
+// metAlong returns node.met for each step of a trace.
+func (s *search) metAlong(t engine.Trace) []uint64 {
+	all, met := make([]uint64, len(t.Steps)), uint64(0)
+	for n := range t.Steps {
+		for i := range t.Steps[n].Verdicts {
+			if t.Steps[n].Verdicts[i].Reason == "" {
+				met |= 1 << i & s.once
+			}
+		}
+		all[n] = met
+	}
+	return all
+}
+
+// follow returns the node that a move leads to, and false if the move does harm.
+func (s *search) follow(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
+	failing = s.quiet.Failing(m.state)
+	return node{m.state, from.met | s.once&^failing}, failing, failing&s.harmful&^failed == 0
+}
+
+// fateOf searches from a node that an event has led to.
+func (s *search) fateOf(n node, event int) fate {
+	if v, ok := s.visits[n]; ok {
+		return v.fate
+	}
+	if len(s.visits) > maxKeptStates {
+		clear(s.visits)
+	}
+	s.stepLeft = min(maxStepStates, maxRunStates-s.spent)
+	found := s.explore(n, s.quiet.Failing(n.state), event)
+	for _, l := range s.live { // each of them can reach the node at which the search has stopped
+		if found == safe {
+			s.visits[l] = visit{fate: safe}
+		} else {
+			delete(s.visits, l)
+		}
+	}
+	s.live, s.components = s.live[:0], s.components[:0]
+	return found
+}
+
+// explore returns safe or unknown to stop the search, and doomed if it has found nothing so far.
+func (s *search) explore(n node, failing uint64, entry int) fate {
+	if s.stepLeft <= 0 || s.isStopped() {
+		return unknown
+	}
+	s.stepLeft--
+	s.spent++
+	place, moves := len(s.live), s.successors(n.state, s.turn(entry))
+	c := component{first: place, entry: entry, unmet: failing & s.needed &^ n.met}
+	for _, m := range moves {
+		c.waiting = append(c.waiting, m.event)
+	}
+	s.visits[n], s.live, s.components = visit{place: place}, append(s.live, n), append(s.components, c)
+	if s.accepts(&c, n) {
+		return safe
+	}
+	for _, m := range moves {
+		if found := s.exploreMove(n, failing, m); found != doomed {
+			return found
+		}
+	}
+	if top := len(s.components) - 1; s.components[top].first == place {
+		for _, l := range s.live[place:] {
+			s.visits[l] = visit{fate: doomed}
+		}
+		s.live, s.components = s.live[:place], s.components[:top]
+	}
+	return doomed
+}
+
+func (s *search) exploreMove(from node, failed uint64, m move) fate {
+	to, failing, isHarmless := s.follow(from, failed, m)
+	if !isHarmless {
+		return doomed
+	}
+	switch v, ok := s.visits[to]; {
+	case !ok:
+		return s.explore(to, failing, m.event)
+	case v.fate != unknown:
+		return v.fate
+	case s.accepts(s.merge(v.place, m.event), from):
+		return safe
+	}
+	return doomed
+}
+
+// merge joins the components of the cycle that an event closes by leading back to a live node.
+func (s *search) merge(place, event int) *component {
+	top := len(s.components) - 1
+	for ; s.components[top].first > place; top-- {
+		inner, outer := &s.components[top], &s.components[top-1]
+		outer.unmet &= inner.unmet
+		outer.waiting = slices.DeleteFunc(outer.waiting, func(e int) bool { return e == inner.entry || !slices.Contains(inner.waiting, e) })
+	}
+	s.components = s.components[:top+1]
+	c := &s.components[top]
+	c.waiting = slices.DeleteFunc(c.waiting, func(e int) bool { return e == event })
+	return c
+}
+
+// accepts reports whether an order may stay in a component for ever. n is one of its nodes.
+func (s *search) accepts(c *component, n node) bool {
+	return len(c.waiting) == 0 && (c.unmet == 0 || s.budget(n.state) != "")
+}
+
+// isStopped reports whether the caller has given up. It then uses up the bounds.
+func (s *search) isStopped() bool {
+	if s.spent%checkEvery != 0 || !yield.Stopped(s.ctx) {
+		return false
+	}
+	s.spent = maxRunStates
+	return true
+}

@@ -1,0 +1,113 @@
+package analysis
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+)
+
+const doesNotFit = "This run does not fit these settings"
+
+// Ending says how a run ends.
+type Ending struct {
+	Outcome   Outcome
+	Sign      Sign
+	Text      string // without a full stop
+	IsPending bool   // a search may still change the outcome or the sign
+	MissesBug bool   // it ends well, and the other version no worse
+	Limit     string // the preset of the known limit that a patched run fails by, or ""
+	Fitting   string // for an unfit run, the preset that is nearest to its settings, or ""
+	Rejected  string // why the report rejects a version of the setup, or ""
+}
+
+// String returns the sign and the text.
+func (e Ending) String() string { return strings.TrimSpace(string(e.Sign) + " " + e.Text) }
+
+// Ending words the end of the run. other is the forecast of the same schedule in the [Counterpart],
+// or nil. A run that ends well is good only if the other one ends worse.
+func (f *Forecast) Ending(other *Forecast) Ending {
+	e := Ending{Outcome: f.End, Rejected: f.Setup.Rejected()}
+	switch f.End {
+	case Harm, Healed:
+		f.describeHarm(&e)
+	case Open:
+		f.describeRisk(&e)
+	case Dormant:
+		e.Text = "No harm, but " + f.broken(f.dormantMoment(f.Trace.Len()))
+	case Unfit:
+		e.Text, e.Fitting = doesNotFit, nearestPreset(f.Setup, func(engine.Preset) bool { return true })
+	default:
+		f.describeWell(&e, other)
+	}
+	return e
+}
+
+// lastingHarm returns the step of the harm that the ending is about, or -1.
+func (f *Forecast) lastingHarm() int {
+	if last := f.steps[f.Trace.Len()]; f.End == Harm && last.outcome == Harm {
+		return last.harm
+	}
+	return f.Marks.Harm
+}
+
+func (f *Forecast) describeHarm(e *Ending) {
+	e.Sign, e.Text = Bad, "every order of events does harm"
+	if step := f.lastingHarm(); step >= 0 {
+		at := f.moment(step, step)
+		if e.Text = f.broken(at); isPatched(f.Setup) {
+			e.Limit = f.knownLimit(at)
+		}
+	}
+	if f.End == Healed {
+		e.Text += ", healed later"
+	}
+	if isPatched(f.Setup) {
+		e.Text = "Not covered by the patch: " + e.Text
+	}
+	e.Text = sentences.Capitalize(e.Text)
+}
+
+func (f *Forecast) describeRisk(e *Ending) {
+	risk := "a rule breaks"
+	if step := f.Marks.Harm; step >= 0 {
+		risk = f.broken(f.moment(step, step))
+	}
+	if f.IsKnown(f.Own) {
+		e.Text = "Still open: it depends on the order. In one, " + risk
+		return
+	}
+	e.Text, e.IsPending = "In one order, "+risk, f.IsPending
+}
+
+func (f *Forecast) describeWell(e *Ending, other *Forecast) {
+	switch {
+	case !f.isFinished():
+		e.Text = f.StopLine()
+	case other == nil:
+		e.Text = "No rule is broken"
+	case other.End == Open && other.IsPending:
+		e.Text, e.IsPending = "No rule is broken", true
+	case !other.endsBadly():
+		e.Text, e.MissesBug = "This run does not meet the bug", true
+	case e.Rejected != "":
+		e.Text = "No harm in this run, but the report rejects this fix"
+	default:
+		at := f.moment(f.Trace.Len(), -1)
+		at.Rule = other.mainRule()
+		e.Sign, e.Text = Good, sentences.Capitalize(cmp.Or(say(f.declared.Well, at), f.plainWell(at.Rule)))
+	}
+}
+
+// endsBadly reports whether the run is known to end worse than well, whatever the order of its tail.
+func (f *Forecast) endsBadly() bool {
+	return f.End == Harm || f.End == Healed || f.End == Dormant && f.Marks.Dormant <= f.Own
+}
+
+func (f *Forecast) plainWell(rule string) string {
+	if i := f.ruleIndex(rule); i >= 0 {
+		return "the rule holds: “" + f.Trace.Steps[0].Verdicts[i].Title + "”"
+	}
+	return "no rule is broken"
+}

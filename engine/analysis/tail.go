@@ -1,0 +1,192 @@
+package analysis
+
+import (
+	"slices"
+
+	"interleave/engine"
+)
+
+// Stop says why a tail ends.
+type Stop string
+
+// The ends of a tail.
+const (
+	AtRest      Stop = "rest"    // no fair event can happen
+	InLoop      Stop = "loop"    // it would only repeat itself
+	AtBound     Stop = "bound"   // it has reached its greatest length
+	OutOfBudget Stop = "budget"  // it misses a progress rule only because a budget of the model is used up
+	ModelFailed Stop = "failure" // the model panics, so there is no tail
+)
+
+// move is an event with the state that it leads to.
+type move struct {
+	event int
+	state engine.State
+}
+
+// walker takes fair events in turn.
+type walker struct {
+	quiet  engine.Quiet
+	events []engine.EventInfo
+	twice  []int // the fair events two times over, so that each turn is a slice
+}
+
+func newWalker(m engine.Machine) *walker {
+	fair := engine.Fair(m.Events())
+	return &walker{quiet: engine.NewQuiet(m), events: m.Events(), twice: slices.Concat(fair, fair)}
+}
+
+// turn returns the fair events in the order in which they are tried after an event. It depends on
+// nothing else, so a run that has stepped into its tail has the rest of that tail.
+func (w *walker) turn(after int) []int {
+	fair := len(w.twice) / 2
+	first := 0
+	if i, isFair := slices.BinarySearch(w.twice[:fair], after); isFair {
+		first = i + 1
+	}
+	return w.twice[first : first+fair]
+}
+
+// successors returns the moves of the events that can happen in a state.
+func (w *walker) successors(state engine.State, events []int) (all []move) {
+	w.quiet.Successors(state, events, func(event int, next engine.State) bool {
+		all = append(all, move{event, next})
+		return true
+	})
+	return all
+}
+
+// fairSuffix returns the moves since the last event that is not fair, which comes first.
+func (w *walker) fairSuffix(steps []engine.Step) []move {
+	var path []move
+	for n := len(steps) - 1; n >= 0; n-- {
+		if s := &steps[n]; s.Happened() {
+			if path = append(path, move{s.Event, s.State}); n == 0 || !w.events[s.Event].Fair {
+				break
+			}
+		}
+	}
+	slices.Reverse(path)
+	return path
+}
+
+// walk extends a path until it rests or has looped. loop is the number of moves that repeat.
+func (w *walker) walk(path []move) (tail []move, stop Stop, loop int) {
+	for own := len(path); ; {
+		last := path[len(path)-1]
+		next := w.successors(last.state, w.turn(last.event))
+		if len(next) == 0 {
+			return path[own:], AtRest, 0
+		}
+		if loop = w.loopLength(path, next); loop > 0 {
+			return path[own:], InLoop, loop
+		}
+		if len(path)-own == maxFairEvents {
+			return path[own:], AtBound, 0
+		}
+		path = append(path, next[0])
+	}
+}
+
+// loopLength returns the length of the shortest fair loop at the end of a path, or 0. In a fair loop
+// each event that is enabled at its end happens, or is disabled somewhere.
+func (w *walker) loopLength(path, enabled []move) int {
+	last := len(path) - 1
+	end := path[last].state
+	earliest := slices.IndexFunc(path[:last], func(m move) bool { return m.state == end })
+	if earliest < 0 {
+		return 0
+	}
+	waiting := slices.Clone(enabled)
+	for n := last; n > earliest; n-- {
+		waiting = slices.DeleteFunc(waiting, func(m move) bool {
+			_, isEnabled := w.quiet.Next(path[n-1].state, m.event)
+			return m.event == path[n].event || !isEnabled
+		})
+		if len(waiting) == 0 && path[n-1].state == end {
+			return last - n + 1
+		}
+	}
+	return 0
+}
+
+// addTail sets the trace and the schedule, and says why they end.
+func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
+	if engine.Contain(func() { f.walkTail(own, schedule) }) != nil {
+		f.Trace, f.Schedule, f.Stop, f.repeats = own, slices.Clip(schedule), ModelFailed, 0
+	}
+}
+
+func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
+	w := newWalker(own.Machine)
+	tail, stop, loop := w.walk(w.fairSuffix(own.Steps))
+	f.Trace, f.Schedule, f.Stop = own.Ended(), slices.Clip(schedule), stop
+	if len(tail) > 0 && f.missesProgress() {
+		f.Stop = InLoop // its own steps loop through faults, as a counterexample may
+		return
+	}
+	for _, m := range tail {
+		f.Schedule = append(f.Schedule, w.events[m.event].Event)
+	}
+	whole := own
+	if len(tail) > 0 {
+		whole = own.Further(f.Schedule[f.Own:])
+		f.Trace, f.Schedule = whole.Ended(), slices.Clip(f.Schedule)
+	}
+	for n := whole.Len(); loop > 0; n-- {
+		if whole.Steps[n].Happened() {
+			f.repeats, loop = n, loop-1
+		}
+	}
+	if !f.missesProgress() {
+		f.cutLoop()
+	} else if f.usedUp = f.budget(whole.Steps[whole.Len()].State); f.usedUp != "" {
+		f.Trace, f.Stop, f.repeats = whole, OutOfBudget, 0
+	}
+}
+
+// budget says which budget of the model is used up in a state, or "".
+func (f *Forecast) budget(state engine.State) string {
+	if f.declared.UsedUp == nil {
+		return ""
+	}
+	return f.declared.UsedUp(state)
+}
+
+// cutLoop ends a harmless loop where the scenario wants to leave it.
+func (f *Forecast) cutLoop() {
+	if f.repeats == 0 || f.declared.IsRestingPlace == nil || f.loopDoesHarm() {
+		return
+	}
+	for n := max(f.Own, f.repeats-1); n <= f.Trace.Len(); n++ {
+		if f.declared.IsRestingPlace(f.Trace.Steps[n].State) {
+			f.Trace.Steps, f.Schedule, f.repeats = f.Trace.Steps[:n+1:n+1], f.Schedule[:n:n], 0
+			return
+		}
+	}
+}
+
+// missesProgress reports whether the trace is over without meeting a progress rule.
+func (f *Forecast) missesProgress() bool {
+	for i, r := range f.roles {
+		if r == progress && f.isBroken(f.Trace.Len(), i) {
+			return true
+		}
+	}
+	return false
+}
+
+// loopDoesHarm reports whether each round of the final loop does harm again.
+func (f *Forecast) loopDoesHarm() bool {
+	for n := f.repeats; n > 0 && n <= f.Trace.Len(); n++ {
+		if f.doesHarm(n) {
+			return true
+		}
+	}
+	return false
+}
+
+// endsHarmlessly reports whether the system can stay where the tail ends, without further harm.
+func (f *Forecast) endsHarmlessly() bool {
+	return f.Stop == OutOfBudget || f.isFinished() && !f.missesProgress() && !f.loopDoesHarm()
+}

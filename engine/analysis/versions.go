@@ -1,0 +1,186 @@
+package analysis
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+)
+
+// withVersions returns a setup with the versions of a named one, or false if there is none.
+func withVersions(name string, setup engine.Setup) (engine.Setup, bool) {
+	named, ok := setup.Scenario().Named(name)
+	if !ok {
+		return setup, false
+	}
+	changed, err := setup.With(compare.Versions(named, setup)...)
+	return changed, err == nil
+}
+
+// Counterpart returns the setup whose ending stands beside that of a setup: the same settings as
+// shipped, or with the patch if it is the shipped one.
+func Counterpart(setup engine.Setup) (engine.Setup, bool) {
+	other, ok := withVersions("shipped", setup)
+	if ok && other == setup {
+		other, ok = withVersions("patched", setup)
+	}
+	return other, ok && other != setup
+}
+
+// isPatched reports whether all components run the patch.
+func isPatched(setup engine.Setup) bool {
+	patched, ok := withVersions("patched", setup)
+	return ok && patched == setup
+}
+
+// otherVersions returns the setups that a reader may have come from: the counterpart, each version on
+// all components, and the patch on each component alone.
+func otherVersions(setup engine.Setup) []engine.Setup {
+	var all []engine.Setup
+	add := func(other engine.Setup, err error) {
+		if err == nil && other != setup && !slices.Contains(all, other) {
+			all = append(all, other)
+		}
+	}
+	shipped, hasShipped := withVersions("shipped", setup)
+	patched, hasPatch := withVersions("patched", setup)
+	add(shipped, nil)
+	add(patched, nil)
+	for _, v := range compare.Every(setup) {
+		add(setup.With(v.Set...))
+	}
+	if hasShipped && hasPatch {
+		for _, a := range patched.Against(shipped) {
+			add(shipped.With(a))
+		}
+	}
+	return all
+}
+
+// markUnfit finds the first step that no version takes. From there on no step is well.
+func (f *Forecast) markUnfit(replay Replayer) {
+	var skipped []int
+	for n := 1; n <= f.Own; n++ {
+		if !f.Trace.Steps[n].Happened() {
+			skipped = append(skipped, n)
+		}
+	}
+	if skipped == nil {
+		return
+	}
+	for _, other := range otherVersions(f.Setup) {
+		_ = engine.Contain(func() { skipped = f.alsoSkipped(replay(other, nil).Machine, skipped) })
+		if len(skipped) == 0 {
+			return
+		}
+	}
+	f.Marks.Unfit = skipped[0]
+	for n := skipped[0]; n < len(f.steps); n++ {
+		if f.steps[n].outcome == Well {
+			f.steps[n].outcome = Unfit
+		}
+	}
+}
+
+// alsoSkipped returns those of some steps that another machine cannot take either.
+func (f *Forecast) alsoSkipped(m engine.Machine, steps []int) (skipped []int) {
+	quiet, state := engine.NewQuiet(m), m.Start()
+	for n := 1; len(steps) > 0; n++ {
+		var happens bool
+		if state, happens = quiet.Next(state, f.Trace.Steps[n].Event); n != steps[0] {
+			continue
+		}
+		if steps = steps[1:]; !happens {
+			skipped = append(skipped, n)
+		}
+	}
+	return skipped
+}
+
+// markActs finds the first step at which this version does something else than shipped.
+func (f *Forecast) markActs(replay Replayer) {
+	setup, ok := withVersions("shipped", f.Setup)
+	if !ok || setup == f.Setup {
+		return
+	}
+	_ = engine.Contain(func() {
+		shipped := replay(setup, f.Schedule)
+		for n := 1; n <= f.Trace.Len() && f.acts == ""; n++ {
+			if f.acts = f.difference(n, shipped); f.acts != "" {
+				f.Marks.Acts = n
+			}
+		}
+	})
+}
+
+// difference says what this version does at a step, if the shipped one does something else.
+func (f *Forecast) difference(step int, shipped engine.Trace) string {
+	if f.declared.Acts != nil {
+		return f.declared.Acts(f.moment(step, -1), shipped)
+	}
+	here, there := &f.Trace.Steps[step], &shipped.Steps[step]
+	switch {
+	case here.Happened() == there.Happened() && here.State == there.State:
+		return ""
+	case !here.Happened():
+		return "as shipped, " + shipped.Words(step).Sentence + ", but not here"
+	case !there.Happened():
+		return f.Trace.Words(step).Sentence + ", which cannot happen as shipped"
+	}
+	return f.Trace.Words(step).Sentence + ", with another result than as shipped"
+}
+
+// markAgreement finds the step from which the replicas agree again.
+func (f *Forecast) markAgreement() {
+	if !f.Trace.ComparesReplicas() || f.At(f.Trace.Len()) == Harm {
+		return
+	}
+	_ = engine.Contain(func() {
+		n := f.Trace.Len()
+		for n >= 0 && !f.Trace.ReplicasDiffer(n) {
+			n--
+		}
+		if n >= 0 && n < f.Trace.Len() {
+			f.Marks.Agree = max(n+1, f.Marks.Healed)
+		}
+	})
+}
+
+// nearestPreset returns the accepted preset whose settings differ least from those of a setup, or "".
+func nearestPreset(setup engine.Setup, accepts func(engine.Preset) bool) string {
+	s := setup.Scenario()
+	nearest, least := "", 0
+	for _, p := range s.Presets {
+		other, _, err := s.Preset(p.Name)
+		if err != nil || !accepts(p) {
+			continue
+		}
+		distance := 0
+		for _, sw := range s.Settings {
+			switch own := setup.Get(sw.Key); {
+			case own == other.Get(sw.Key):
+			case own == sw.Choices[0].Key:
+				distance++
+			default:
+				distance += 2 // somebody has chosen it
+			}
+		}
+		if nearest == "" || distance < least {
+			nearest, least = p.Name, distance
+		}
+	}
+	return nearest
+}
+
+// knownLimit returns the preset of the known limit that a harm is a case of, or "".
+func (f *Forecast) knownLimit(at engine.Moment) string {
+	accepts := func(p engine.Preset) bool {
+		i := f.ruleIndex(p.Headline)
+		return i >= 0 && (f.isBroken(at.Harm, i) || f.isBroken(f.Trace.Len(), i))
+	}
+	if f.declared.Limit != nil {
+		name := say(f.declared.Limit, at)
+		accepts = func(p engine.Preset) bool { return p.Name == name }
+	}
+	return nearestPreset(f.Setup, func(p engine.Preset) bool { return p.IsLimit() && accepts(p) })
+}

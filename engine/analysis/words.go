@@ -1,0 +1,208 @@
+package analysis
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+)
+
+// say returns the words of a function that a scenario may have declared, or "".
+func say(words func(engine.Moment) string, at engine.Moment) string {
+	if words == nil {
+		return ""
+	}
+	return contained(func() string { return words(at) })
+}
+
+// ruleIndex returns the position of a rule among the verdicts, or -1.
+func (f *Forecast) ruleIndex(name string) int {
+	return slices.IndexFunc(f.Trace.Steps[0].Verdicts, func(v engine.Verdict) bool { return v.Property == name })
+}
+
+// firstRule returns the first rule that passes a test, in the scenario's order of importance, or "".
+func (f *Forecast) firstRule(passes func(i int) bool) string {
+	for _, r := range f.declared.Rules {
+		if i := f.ruleIndex(r.Name); i >= 0 && passes(i) {
+			return r.Name
+		}
+	}
+	for i, v := range f.Trace.Steps[0].Verdicts {
+		if passes(i) {
+			return v.Property
+		}
+	}
+	return ""
+}
+
+// harmRule returns the broken rule about harm to name at a step, one that the step breaks if it can.
+func (f *Forecast) harmRule(step int) string {
+	isHarm := func(i int) bool { return f.roles[i] >= harmful && f.isBroken(step, i) }
+	return cmp.Or(f.firstRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstRule(isHarm))
+}
+
+func (f *Forecast) causeRule(step int) string {
+	return f.firstRule(func(i int) bool { return f.roles[i] == cause && f.isBroken(step, i) })
+}
+
+// moment returns a step together with a harm, which may be -1.
+func (f *Forecast) moment(step, harm int) engine.Moment {
+	at := engine.Moment{Trace: f.Trace, Step: step, Harm: harm, Acts: f.Marks.Acts}
+	if harm >= 0 {
+		at.Rule = f.harmRule(harm)
+	}
+	return at
+}
+
+// dormantMoment returns a step at which a rule about a cause is broken.
+func (f *Forecast) dormantMoment(step int) engine.Moment {
+	at := f.moment(step, -1)
+	at.Rule = f.causeRule(step)
+	return at
+}
+
+// verdict returns the verdict on the rule of a moment.
+func (f *Forecast) verdict(at engine.Moment) engine.Verdict {
+	return at.Trace.Steps[at.Step].Verdicts[f.ruleIndex(at.Rule)]
+}
+
+// broken says in a clause what is wrong at a moment.
+func (f *Forecast) broken(at engine.Moment) string {
+	if words := say(f.rule(at.Rule).Broken, at); words != "" {
+		return words
+	}
+	v := f.verdict(at)
+	if v.Never != "" {
+		v.Reason = v.Never
+	}
+	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
+}
+
+// comingHarm returns a decided step with the harm that follows if the system is left alone there.
+func (f *Forecast) comingHarm(step int) engine.Moment {
+	leftAlone := f
+	n := step
+	for n < f.Trace.Len() && f.At(n) == Decided {
+		n++
+	}
+	if f.At(n) != Harm { // an event from outside has averted it
+		leftAlone = newForecast(f.Setup, engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}, f.Schedule[:step])
+		for n = step; n < leftAlone.Trace.Len() && leftAlone.At(n) != Harm; {
+			n++
+		}
+	}
+	if leftAlone.At(n) != Harm {
+		return f.moment(step, -1)
+	}
+	return leftAlone.moment(step, n)
+}
+
+// Line returns the verdict on a step in whole sentences. It is empty for a step that is well, unless
+// its replicas rightly differ or a budget of the model ends the run there.
+func (f *Forecast) Line(step int) string {
+	harm := f.steps[step].harm
+	switch f.At(step) {
+	case Harm:
+		return f.harmLine(step)
+	case Decided:
+		return f.decidedLine(step)
+	case Healed:
+		at := f.moment(harm, harm)
+		return cmp.Or(say(f.declared.Healed, f.moment(step, harm)), fmt.Sprintf("At step %d %s. That has healed.", harm, f.broken(at)))
+	case Dormant:
+		return "Nobody is harmed yet, but " + f.broken(f.dormantMoment(step)) + "."
+	case Unfit:
+		n := f.Marks.Unfit
+		return fmt.Sprintf("%s. Step %d cannot happen: %s.", doesNotFit, n, f.Trace.Steps[n].Reason)
+	}
+	if step == f.Trace.Len() && f.Stop == OutOfBudget {
+		return f.StopLine() + "."
+	}
+	return f.rightDifference(step)
+}
+
+func (f *Forecast) harmLine(step int) string {
+	if at := f.moment(step, step); at.Rule != "" {
+		v := f.verdict(at)
+		return sentences.Headline(v.Reason, v.Title)
+	}
+	harm := f.steps[step].harm
+	return fmt.Sprintf("Step %d did harm: %s.", harm, f.broken(f.moment(harm, harm)))
+}
+
+func (f *Forecast) decidedLine(step int) string {
+	at, threat := f.comingHarm(step), "every order of events does harm"
+	if at.Rule != "" {
+		threat = cmp.Or(say(f.rule(at.Rule).Threat, at), "every order of events does harm, as to the rule “"+f.verdict(at).Title+"”")
+	}
+	switch hasCause, _, _ := f.brokenAt(step); {
+	case f.steps[step].harm >= 0:
+		return "The data is right again, but left alone, " + threat + "."
+	case hasCause:
+		return "Nobody is harmed yet, but left alone, " + threat + "."
+	}
+	return "Nothing is broken yet, but left alone, " + threat + "."
+}
+
+// DiffersRightly reports whether the replicas differ at a step, and that is no reason for a warning.
+func (f *Forecast) DiffersRightly(step int) bool {
+	return f.At(step) == Well && f.rightDifference(step) != ""
+}
+
+func (f *Forecast) rightDifference(step int) string {
+	if f.declared.RightlyDiffers == nil || !contained(func() bool { return f.Trace.ReplicasDiffer(step) }) {
+		return ""
+	}
+	return say(f.declared.RightlyDiffers, f.moment(step, -1))
+}
+
+// ActsLine says in a clause what this version does at Marks.Acts, or "" if there is no such step.
+func (f *Forecast) ActsLine() string { return f.acts }
+
+// Headline returns the event of a step from 1 on in words. If the event cannot happen, it says what
+// this version does instead.
+func (f *Forecast) Headline(step int) string {
+	reason := f.Trace.Steps[step].Reason
+	if reason == "" {
+		return f.Trace.Words(step).Sentence
+	}
+	if words := say(f.declared.Instead, f.moment(step, -1)); words != "" {
+		return words
+	}
+	actor := f.Setup.Scenario().TitleOf(f.Trace.Event(step).Component)
+	if rest, ok := strings.CutPrefix(reason, "it "); ok {
+		return actor + " " + rest
+	}
+	if strings.HasPrefix(reason, actor+" ") {
+		return reason
+	}
+	return sentences.Capitalize(actor) + " does nothing here: " + reason
+}
+
+// HarmLabel names the first harm in a few words, or returns "" if there is none.
+func (f *Forecast) HarmLabel() string {
+	if f.Marks.Harm < 0 {
+		return ""
+	}
+	return cmp.Or(f.rule(f.harmRule(f.Marks.Harm)).Label, "harm")
+}
+
+// StopLine says why the tail ends, without a full stop.
+func (f *Forecast) StopLine() string {
+	switch {
+	case f.Stop == AtRest:
+		return engine.Standstill.Says(0, 0)
+	case f.Stop == InLoop && f.repeats > 0:
+		return engine.Loop.Says(f.repeats, f.Trace.Len())
+	case f.Stop == InLoop:
+		return "From here on the run only repeats itself"
+	case f.Stop == OutOfBudget:
+		return "The model's budget ends this run: " + f.usedUp
+	case f.Stop == AtBound:
+		return fmt.Sprintf("The run has not come to rest after %d more steps", maxFairEvents)
+	}
+	return "The model fails when the run goes on"
+}

@@ -1,0 +1,87 @@
+package engine
+
+// Quiet steps a machine without putting anything into words, which is many times faster than
+// [Machine.Step]. It is not safe for concurrent use.
+type Quiet interface {
+	// Next returns the state after an event, and false if the event cannot happen.
+	Next(s State, event int) (State, bool)
+	// Successors calls yield with each of the events that can happen, until it returns false.
+	// yield must not use the Quiet.
+	Successors(s State, events []int, yield func(event int, next State) bool)
+	// Failing returns a bit for each of the first 64 properties whose function gives a reason.
+	Failing(s State) uint64
+}
+
+// NewQuiet returns a Quiet for a machine.
+func NewQuiet(m Machine) Quiet {
+	if c, ok := m.(interface{ quiet() Quiet }); ok {
+		return c.quiet()
+	}
+	return wordyQuiet{m}
+}
+
+// compiledQuiet has room for the states that it passes to the model, so that they are not allocated.
+type compiledQuiet[S comparable] struct {
+	*compiled[S]
+	from, to S
+}
+
+func (c *compiled[S]) quiet() Quiet { return &compiledQuiet[S]{compiled: c} }
+
+func (q *compiledQuiet[S]) Next(s State, event int) (next State, ok bool) {
+	next = s
+	q.Successors(s, []int{event}, func(_ int, to State) bool {
+		next, ok = to, true
+		return false
+	})
+	return next, ok
+}
+
+func (q *compiledQuiet[S]) Successors(s State, events []int, yield func(int, State) bool) {
+	q.from = s.(S)
+	for _, e := range events {
+		step := &q.steps[e]
+		if q.events[e].Absent != "" || !step.action.Unless(&q.from, step.at).Well() {
+			continue
+		}
+		q.to = q.from
+		if step.action.Do(&q.to, step.at, nil); !yield(e, q.to) {
+			return
+		}
+	}
+}
+
+func (q *compiledQuiet[S]) Failing(s State) (failing uint64) {
+	q.from = s.(S)
+	for i := range q.model.Properties {
+		if !q.model.Properties[i].Fails(&q.from).Well() {
+			failing |= 1 << i
+		}
+	}
+	return failing
+}
+
+// wordyQuiet serves machines that are not compiled from a [Model].
+type wordyQuiet struct{ Machine }
+
+func (q wordyQuiet) Next(s State, event int) (State, bool) {
+	next, _, reason := q.Step(s, event)
+	return next, reason == ""
+}
+
+func (q wordyQuiet) Successors(s State, events []int, yield func(int, State) bool) {
+	for _, e := range events {
+		if next, ok := q.Next(s, e); ok && !yield(e, next) {
+			return
+		}
+	}
+}
+
+func (q wordyQuiet) Failing(s State) (failing uint64) {
+	for i, v := range q.Check(s) {
+		if v.Reason != "" {
+			failing |= 1 << i
+		}
+	}
+	return failing
+}

@@ -1,0 +1,64 @@
+package hdds13086
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+	"interleave/scenarios/kit"
+)
+
+func ending(u engine.Setup) engine.Ending {
+	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed",
+		Broken: func(at engine.Moment) string { return "d1 does not ask " + missedPeer(at) + ", which a command lists" },
+		Threat: func(at engine.Moment) string { return "d1 will never ask " + missedPeer(at) },
+		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops the second command, and with it the peer that only it lists."),
+		Effect: kit.Text("That replica may have chunks that d1 lacks, until somebody sends another command."),
+		Patch:  kit.Text("This comes with the fix, which compares only the container."),
+	}
+	if versions[u.Get("d1")].givesUp {
+		lostPeer.Cause = kit.Text("This version ends a reconciliation at the first peer that has no replica any more.")
+		lostPeer.Patch = kit.Text("Since HDDS-13519 d1 goes on with the next peer.")
+	}
+	return engine.Ending{
+		Rules: []engine.RuleEnding{
+			{Name: "one-at-a-time", Label: "runs twice", Broken: kit.Text("d1 reconciles c1 twice at once"), Threat: kit.Text("d1 will reconcile c1 twice at once"),
+				Cause:  kit.Text("Two tasks are equal only if they list the same peers. After a replica has moved, a second command for c1 is no duplicate."),
+				Effect: kit.Text("Two threads work on the same replica."),
+				Patch:  kit.Text("Two tasks are equal if they have the same container, so d1 drops the second command.")},
+			lostPeer,
+		},
+		// The model does not know what two threads do to a replica, so that never heals.
+		IsRestored: func(at engine.Moment) bool {
+			return at.Rule == lostPeer.Name && unasked(engine.StateAt[state](at.Trace, at.Step)).Well()
+		},
+		Healed: func(at engine.Moment) string {
+			return "d1 missed " + missedPeer(at) + ", and has asked it for a later command."
+		},
+		Well: kit.Text("d1 runs one task at a time, and asks every peer"),
+		Acts: acts,
+	}
+}
+
+// missedPeer returns the first peer that d1 has not asked when the harm is done.
+func missedPeer(at engine.Moment) string {
+	s := engine.StateAt[state](at.Trace, at.Harm)
+	i := 0
+	for i < len(s.named)-1 && (!s.named[i] || s.asked[i]) {
+		i++
+	}
+	return fmt.Sprint("d", i+2)
+}
+
+func acts(at engine.Moment, shipped engine.Trace) string {
+	here, there := &engine.StateAt[state](at.Trace, at.Step).d1, &engine.StateAt[state](shipped, at.Step).d1
+	switch action := at.Trace.Event(at.Step).Action; {
+	case action == "dispatch" && len(here.In(datanode.Waiting)) < len(there.In(datanode.Waiting)):
+		return "d1 drops the command as a duplicate, where it would have queued a second task"
+	case action == "pick" && len(here.In(datanode.Running)) < len(there.In(datanode.Running)):
+		return "the second task waits for the first, where it would have started"
+	case action == "give-up" && shipped.Steps[at.Step].Happened():
+		return "d1 goes on with the next peer, where it would have given up"
+	}
+	return ""
+}

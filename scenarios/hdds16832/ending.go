@@ -1,0 +1,223 @@
+package hdds16832
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/engine/ozone/ha"
+	"interleave/scenarios/kit"
+)
+
+// narrator words how the runs of a setup end.
+type narrator struct{ *model }
+
+const (
+	lacksFirstPeer = "An OM that started alone copies its peers into the snapshot provider before it adds the first new OM. So it cannot download from that one."
+	addsAlways     = "The new OM is always added to the snapshot provider, even if that was just created."
+)
+
+func ending(u engine.Setup) engine.Ending {
+	n := narrator{newModel(u)}
+	return engine.Ending{
+		Rules: []engine.RuleEnding{
+			{Name: "no-lost-entry", Label: "entry lost", Broken: kit.Text("a committed entry is lost"), Threat: kit.Text("a committed entry will be lost")},
+			{Name: "no-unhandled-error", Label: "install fails", Cause: n.whyStuck, Broken: n.fails, Threat: n.willFail, Held: n.heldBehind, Effect: n.failureEffect, Patch: n.patch},
+			{Name: "one-failure-tolerated", Label: "nothing commits", Cause: n.whyStuck, Broken: n.hangs, Threat: kit.Text("the ring will never commit its next entry"),
+				Effect: kit.Text("Two of three OMs are up, but clients cannot write."), Patch: n.patch},
+			{Name: "catch-up", Label: "stays behind", Cause: n.whyStuck, Broken: n.staysBehind, Threat: n.willStayBehind, Held: n.heldBehind,
+				Effect: kit.Text("That OM no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.patch},
+			{Name: "provider-mirrors-peers", IsCause: true, Cause: kit.Text(lacksFirstPeer), Broken: n.lacksPeer, Patch: kit.Text(addsAlways),
+				Held:   kit.Text("when the snapshot provider was created"),
+				Effect: kit.Text("Nobody is harmed until the missing peer leads, and this OM needs its checkpoint.")},
+		},
+		IsRestored: n.isRestored, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
+	}
+}
+
+func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
+
+// firstOM returns the first OM that passes a test, or -1.
+func firstOM(passes func(x int8) bool) int8 {
+	for x := range int8(oms) {
+		if passes(x) {
+			return x
+		}
+	}
+	return -1
+}
+
+// victim returns the OM whose install has failed, or else one that is up and behind the leader, or -1.
+func victim(s *state) int8 {
+	if x := firstOM(func(x int8) bool { return s.oms[x].install.Status == ha.Failed }); x >= 0 {
+		return x
+	}
+	l := s.leader()
+	return firstOM(func(x int8) bool {
+		return l >= 0 && x != l && s.oms[x].process == up && s.linked(l, x) && s.ring.Match(l, x) < s.ring[l].Last
+	})
+}
+
+// lacksLeader reports whether an OM cannot download from the OM that it has to ask.
+func lacksLeader(s *state, x int8) bool {
+	if x < 0 {
+		return false
+	}
+	from := s.leader()
+	if i := &s.oms[x].install; i.Status == ha.Failed {
+		from = i.From
+	}
+	return from >= 0 && from != x && !s.oms[x].members.Provider.Has(from)
+}
+
+func (n narrator) isRestored(at engine.Moment) bool {
+	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
+	x := victim(harmed)
+	return at.Rule == "no-unhandled-error" && n.lost(s).Well() && s.oms[x].process == up && s.oms[x].install.Status != ha.Failed &&
+		s.oms[x].applied >= harmed.oms[harmed.oms[x].install.From].applied && !s.oms[x].install.Busy(&n.rules[x])
+}
+
+func (n narrator) healed(at engine.Moment) string {
+	return omTitles[victim(stateAt(at, at.Harm))] + " failed to install a checkpoint, and has caught up since."
+}
+
+func (n narrator) fails(at engine.Moment) string {
+	x, end := victim(stateAt(at, at.Step)), stateAt(at, at.Trace.Len())
+	if end.needsCheckpoint(x) && lacksLeader(end, x) {
+		return omTitles[x] + " fails every install, and stays behind"
+	}
+	return omTitles[x] + " fails to install a checkpoint"
+}
+
+func (n narrator) willFail(at engine.Moment) string {
+	return omTitles[victim(stateAt(at, at.Harm))] + " will fail to install a checkpoint"
+}
+
+func (n narrator) failureEffect(at engine.Moment) string {
+	s := stateAt(at, at.Step)
+	if x := victim(s); lacksLeader(s, x) {
+		return "The download ends in a NullPointerException, and the leader asks again. " + omTitles[x] + " stays behind until it restarts, or another OM leads."
+	}
+	return ""
+}
+
+func (n narrator) staysBehind(at engine.Moment) string {
+	s := stateAt(at, at.Step)
+	switch x := victim(s); {
+	case x < 0:
+		return ""
+	case lacksLeader(s, x):
+		return omTitles[x] + " cannot download the checkpoint, and stays behind"
+	default:
+		return omTitles[x] + " never catches up with the leader"
+	}
+}
+
+func (n narrator) willStayBehind(at engine.Moment) string {
+	if x := victim(stateAt(at, at.Harm)); x >= 0 {
+		return omTitles[x] + " will never catch up"
+	}
+	return "an OM will never catch up"
+}
+
+func (n narrator) hangs(at engine.Moment) string {
+	return "with only " + omTitles[stateAt(at, at.Step).down()] + " down, nothing commits any more"
+}
+
+// limit tells the two limits apart by the state of the install, as both leave an OM behind.
+func (n narrator) limit(at engine.Moment) string {
+	s := stateAt(at, at.Harm)
+	switch x := victim(s); {
+	case x < 0 || lacksLeader(s, x) || at.Rule == "no-unhandled-error":
+		return ""
+	case s.oms[x].install.Status == ha.Downloaded:
+		return "limit-waiting"
+	case n.notifiesForPrevious:
+		return "limit-already"
+	}
+	return ""
+}
+
+func (n narrator) whyStuck(at engine.Moment) string {
+	if s := stateAt(at, at.Harm); lacksLeader(s, victim(s)) {
+		return lacksFirstPeer
+	}
+	return map[string]string{
+		"limit-waiting": "An OM that has downloaded a checkpoint rejects entries until the next notification. A new leader that has the whole log sends none.",
+		"limit-already": "The leader has purged the entry before the next one, so it notifies the OM. That has the checkpoint already, and the leader asks again.",
+	}[n.limit(at)]
+}
+
+func (n narrator) patch(at engine.Moment) string {
+	if s := stateAt(at, at.Harm); lacksLeader(s, victim(s)) {
+		return addsAlways + " It must run on " + omTitles[victim(s)] + " before the other OMs are bootstrapped."
+	}
+	return "The patch only completes the snapshot provider, which is not the cause here."
+}
+
+func (n narrator) heldBehind(at engine.Moment) string {
+	x, s := victim(stateAt(at, at.Harm)), stateAt(at, at.Step)
+	if x < 0 || !s.needsCheckpoint(x) {
+		return ""
+	}
+	return fmt.Sprintf("when %s needed entries that the leader %s had purged", omTitles[x], omTitles[s.leader()])
+}
+
+func (n narrator) lacksPeer(at engine.Moment) string {
+	s := stateAt(at, at.Step)
+	for x := range int8(oms) {
+		o := &s.oms[x]
+		if missing := firstOM((o.members.Nodes &^ o.members.Provider).Has); o.process == up && o.members.Raft.Has(x) && missing >= 0 {
+			return "the snapshot provider of " + omTitles[x] + " lacks " + omTitles[missing]
+		}
+	}
+	return ""
+}
+
+func (n narrator) well(at engine.Moment) string {
+	s := stateAt(at, at.Step)
+	x := firstOM(func(x int8) bool {
+		return kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[x].install.Status == ha.Installed }) >= 0
+	})
+	if l := s.leader(); x >= 0 && l >= 0 && s.oms[x].applied >= s.oms[l].applied {
+		return omTitles[x] + " installs the checkpoint, and catches up"
+	}
+	return "every snapshot provider has all peers of its OM"
+}
+
+func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
+	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
+	for x := range int8(oms) {
+		here, there := &s.oms[x], &other.oms[x]
+		if added := firstOM((here.members.Provider &^ there.members.Provider).Has); added >= 0 {
+			return fmt.Sprintf("%s adds %s to its snapshot provider, where it would have left it out", omTitles[x], omTitles[added])
+		}
+		if there.install.Status == ha.Failed && here.install.Status != ha.Failed {
+			return omTitles[x] + " handles the error, where the exception would have escaped"
+		}
+	}
+	return ""
+}
+
+func (n narrator) instead(at engine.Moment) string {
+	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	x := firstOM(func(x int8) bool {
+		switch event.Action {
+		case "notify":
+			return string(event.Event) == "notify:"+event.Component+":"+omNames[x]
+		case "install", "install-failed", "reload":
+			return event.Component == omNames[x]
+		}
+		return false
+	})
+	switch {
+	case x < 0 || s.oms[x].process != up:
+		return ""
+	case s.oms[x].install.Status == ha.Downloaded && event.Action == "install-failed":
+		return omTitles[x] + " has downloaded the checkpoint, and has no error to log"
+	case s.oms[x].install.Status == ha.Downloaded:
+		return omTitles[x] + " has the checkpoint already, and needs no second try"
+	case s.needsCheckpoint(x) && lacksLeader(s, x):
+		return omTitles[x] + " has no checkpoint, and is still behind"
+	}
+	return ""
+}

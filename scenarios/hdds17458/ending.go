@@ -1,0 +1,252 @@
+package hdds17458
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/scenarios/kit"
+)
+
+// narrator words how the runs of a setup end.
+type narrator struct{ *model }
+
+func ending(u engine.Setup) engine.Ending {
+	n := narrator{newModel(u)}
+	patch := kit.Text("An OM that finds a delete marker waits for its flush, and then reads RocksDB. So the response depends only on the log.")
+	return engine.Ending{
+		Rules: []engine.RuleEnding{
+			{Name: "no-termination", Label: "OM terminates", Cause: n.whyTerminates, Broken: n.terminates, Threat: n.willTerminate, Held: n.heldBeforeTermination,
+				Effect: kit.Text("The flush fails with BUCKET_NOT_FOUND, and the OM's process ends."),
+				Patch:  kit.Text("An OM that finds a delete marker waits until CreateSnapshot is flushed, and only then deletes the bucket.")},
+			{Name: "no-false-delete", Label: "snapshot orphaned", Broken: kit.Text("an OM deletes a bucket that has a snapshot"), Threat: kit.Text("an OM will delete a bucket that has a snapshot")},
+			{Name: "agreement", Label: "OMs diverge", Cause: n.whyDiverges, Broken: n.diverges, Threat: kit.Text("one OM will delete the bucket, and another will refuse"),
+				Held: n.heldBeforeRefusal, Effect: n.divergenceEffect, Patch: patch},
+			{Name: "state-agreement", Label: "data differs", Cause: n.whyDiverges, Broken: kit.Text("the OMs have flushed the same entries, but different data"),
+				Threat: kit.Text("the OMs will flush different data"), Held: n.heldBeforeRefusal, Effect: n.divergenceEffect, Patch: patch},
+			{Name: "progress", Label: "waits for ever", Cause: n.whyHangs, Broken: n.hangs, Threat: kit.Text("DeleteBucket will wait for ever"),
+				Effect: kit.Text("No later entry is applied there until the flush thread resumes.")},
+			{Name: "log-function", IsCause: true, Cause: n.whyDiverges, Broken: n.answersWrongly, Held: n.heldBeforeRefusal, Patch: patch,
+				Effect: kit.Text("While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
+		},
+		IsRestored: n.isRestored, Well: n.well, Acts: n.acts, Instead: n.instead,
+		Healed: kit.Text("The OMs answered differently, and have the same data again."),
+	}
+}
+
+func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
+
+// name returns the name of the first OM that passes a test, or "".
+func (n narrator) name(s *state, passes func(*om.OM) bool) string {
+	for k := range n.n {
+		if passes(&s.oms[k]) {
+			return omArgs[k].Name
+		}
+	}
+	return ""
+}
+
+func isTerminated(o *om.OM) bool { return o.Process == om.Terminated }
+
+func (n narrator) isRestored(at engine.Moment) bool {
+	s := stateAt(at, at.Step)
+	return n.difference(s).Well() && n.termination(s).Well() && n.falseDelete(s).Well() && !n.hasRecreated(s)
+}
+
+// hasRecreated reports whether only some OMs have created the bucket anew. All then have a bucket b,
+// but not the same one. The model's rows do not show that.
+func (n narrator) hasRecreated(s *state) bool {
+	for i := 1; i <= len(n.log); i++ {
+		answered := func(a om.Answer) func(*om.OM) bool { return func(o *om.OM) bool { return o.Answers[i] == a } }
+		refused := func(o *om.OM) bool { return o.Answers[i] != om.OK && o.Answers[i] != om.NoAnswer }
+		if n.log.At(int8(i)).Op == om.CreateBucket && n.name(s, answered(om.OK)) != "" && n.name(s, refused) != "" {
+			return true
+		}
+	}
+	return false
+}
+
+func (n narrator) terminates(at engine.Moment) string {
+	return n.name(stateAt(at, at.Step), isTerminated) + " terminates when it flushes CreateSnapshot"
+}
+
+func (n narrator) willTerminate(at engine.Moment) string {
+	return n.name(stateAt(at, at.Harm), isTerminated) + " will terminate when it flushes CreateSnapshot"
+}
+
+// terminated returns the first OM that the harm terminates, as it is at a step.
+func (n narrator) terminated(at engine.Moment, step int) (o *om.OM, name string) {
+	harmed := stateAt(at, at.Harm)
+	k := 0
+	for k < n.n-1 && !isTerminated(&harmed.oms[k]) {
+		k++
+	}
+	return &stateAt(at, step).oms[k], omArgs[k].Name
+}
+
+func (n narrator) whyTerminates(at engine.Moment) string {
+	if o, name := n.terminated(at, at.Harm-1); !o.HasBucket(om.BucketB) {
+		return name + " deletes the bucket before it has flushed CreateSnapshot, and that flush looks the bucket up in the cache."
+	}
+	return "The flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch."
+}
+
+func (n narrator) heldBeforeTermination(at engine.Moment) string {
+	if o, name := n.terminated(at, at.Step); !o.HasBucket(om.BucketB) && o.Process == om.Up {
+		return "when " + name + " had deleted the bucket, but not flushed CreateSnapshot"
+	}
+	return ""
+}
+
+// split returns an OM that has refused a DeleteBucket, and one that has carried it out.
+func (n narrator) split(s *state) (keeper, deleter string) {
+	for _, i := range n.deletes {
+		keeper = n.name(s, func(o *om.OM) bool { return o.Answers[i] == om.ContainsSnapshot })
+		deleter = n.name(s, func(o *om.OM) bool { return o.Answers[i] == om.OK })
+		if keeper != "" && deleter != "" {
+			return keeper, deleter
+		}
+	}
+	return "", ""
+}
+
+func (n narrator) diverges(at engine.Moment) string {
+	if keeper, deleter := n.split(stateAt(at, at.Step)); keeper != "" {
+		return keeper + " keeps a bucket that " + deleter + " has deleted"
+	}
+	return "the OMs give different responses to one entry"
+}
+
+// refuser returns the first OM that refuses a DeleteBucket which the log lets pass, or -1.
+func (n narrator) refuser(s *state) (k, entry int) {
+	for _, i := range n.deletes {
+		for k := range n.n {
+			if n.due[i] == om.OK && s.oms[k].Answers[i] == om.ContainsSnapshot {
+				return k, i
+			}
+		}
+	}
+	return -1, 0
+}
+
+func (n narrator) answersWrongly(at engine.Moment) string {
+	s := stateAt(at, at.Step)
+	switch k, i := n.refuser(s); {
+	case k < 0:
+		return ""
+	case n.name(s, func(o *om.OM) bool { return o.Answers[i] != om.ContainsSnapshot }) == "":
+		return "every OM refuses, although the last snapshot is purged"
+	default:
+		return omArgs[k].Name + " refuses, although the last snapshot is purged"
+	}
+}
+
+func (n narrator) whyDiverges(at engine.Moment) string {
+	k, _ := n.refuser(stateAt(at, at.Harm))
+	switch {
+	case k < 0 || n.rules[k].Version.CountsMarkers:
+		return "DeleteBucket takes a purged snapshot for a live one until this OM has flushed and evicted the purge. Each OM flushes when it likes."
+	case n.rules[k].Version.AwaitFlushes > 0:
+		return omArgs[k].Name + " waits for one flush only. If that began before the purge, RocksDB still has the snapshot."
+	}
+	return omArgs[k].Name + " skips the delete marker, but still finds the snapshot in RocksDB until it has flushed the purge."
+}
+
+func (n narrator) heldBeforeRefusal(at engine.Moment) string {
+	k, entry := n.refuser(stateAt(at, at.Harm))
+	if k < 0 {
+		return ""
+	}
+	before, after := &stateAt(at, at.Step-1).oms[k], &stateAt(at, at.Step).oms[k]
+	switch name := omArgs[k].Name; {
+	case after.Answers[entry] == om.NoAnswer:
+		return ""
+	case before.Answers[entry] != om.NoAnswer:
+		return "when " + at.Trace.Words(at.Step).Sentence + ", after " + name + " had refused"
+	case int(before.Flushed) >= entry-1:
+		return "when " + name + " applied DeleteBucket before it had evicted the delete marker"
+	default:
+		return "when " + name + " applied DeleteBucket before it had flushed the purge"
+	}
+}
+
+func (n narrator) divergenceEffect(at engine.Moment) string {
+	keeper, _ := n.split(stateAt(at, at.Step))
+	switch {
+	case keeper == "":
+		return ""
+	case keeper == omArgs[stateAt(at, at.Step).leader].Name:
+		return "The client is told that the bucket stays, but a follower has deleted it. A retry can make the OMs agree."
+	}
+	return "If " + keeper + " becomes the leader, clients see the deleted bucket again."
+}
+
+func (n narrator) hangs(at engine.Moment) string {
+	if name := n.name(stateAt(at, at.Step), func(o *om.OM) bool { return o.Waiting && o.Paused }); name != "" {
+		return name + " waits for ever for its paused flush thread"
+	}
+	return ""
+}
+
+func (n narrator) whyHangs(at engine.Moment) string {
+	if n.hangs(at) != "" {
+		return "DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread."
+	}
+	return "The purge enters the log only after the leader has flushed DeleteSnapshot, and the leader does not flush."
+}
+
+func (n narrator) well(at engine.Moment) string {
+	s := stateAt(at, at.Step)
+	var waited []string
+	for k := range n.n {
+		if kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[k].Waiting }) >= 0 {
+			waited = append(waited, omArgs[k].Name)
+		}
+	}
+	switch isEverywhere := n.name(s, func(o *om.OM) bool { return !n.hasDeleted(o) }) == ""; {
+	case !isEverywhere:
+		return "no OM gives a response that the log does not imply"
+	case len(waited) == 1:
+		return waited[0] + " waits for its flush, then deletes it too"
+	case len(waited) == n.n:
+		return "every OM waits for its flush, then deletes the bucket"
+	}
+	return "every OM deletes the bucket"
+}
+
+// hasDeleted reports whether an OM has carried out a DeleteBucket.
+func (n narrator) hasDeleted(o *om.OM) bool {
+	for _, i := range n.deletes {
+		if o.Answers[i] == om.OK {
+			return true
+		}
+	}
+	return false
+}
+
+func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
+	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
+	for k := range n.n {
+		switch here, there := &s.oms[k], &other.oms[k]; {
+		case here.Waiting:
+			return omArgs[k].Name + " waits, where it would have refused"
+		case here.Answers != there.Answers && n.hasDeleted(here):
+			return omArgs[k].Name + " deletes the bucket, where it would have refused"
+		}
+	}
+	return ""
+}
+
+func (n narrator) instead(at engine.Moment) string {
+	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	for k := range n.n {
+		switch o := &s.oms[k]; {
+		case omArgs[k].Name != event.Component || event.Absent != "" || o.Process != om.Up:
+		case o.Waiting && event.Group != engine.GroupEnvironment:
+			return fmt.Sprintf("%s still waits inside entry %d: DeleteBucket", event.Component, o.Applied+1)
+		case event.Action == "resume" || event.Action == "idle":
+			return event.Component + " has no wait to end"
+		}
+	}
+	return ""
+}

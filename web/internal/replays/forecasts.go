@@ -1,0 +1,106 @@
+package replays
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+)
+
+// Limits of the forecasts. A search takes up to a second and some dozen megabytes.
+const (
+	maxForecasts = 256
+	maxSearches  = 2 // at the same time
+)
+
+// forecastCache holds the forecasts of recent runs.
+type forecastCache struct {
+	searches chan struct{} // has an element for each search that runs
+
+	mu      sync.Mutex
+	entries []*forecastEntry // the most recently used is last
+}
+
+type forecastEntry struct {
+	setup    engine.Setup
+	schedule engine.Schedule
+	steps    int
+	turn     chan struct{}      // has an element while somebody searches
+	forecast *analysis.Forecast // guarded by the cache's mutex
+}
+
+// Forecast returns the forecast of a run, or nil for an opened file. It never searches: the result
+// is pending unless [Cache.SearchForecast] has finished.
+func (r *Cache) Forecast(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
+	if setup.Scenario().FromFile() {
+		return nil
+	}
+	return r.forecasts.read(r.forecastEntry(setup, schedule))
+}
+
+// SearchForecast returns the searched forecast of a run, or nil for an opened file. Concurrent callers
+// share one search. If its caller gives up, the next one searches. The only error is that of ctx.
+func (r *Cache) SearchForecast(ctx context.Context, setup engine.Setup, schedule engine.Schedule) (*analysis.Forecast, error) {
+	if setup.Scenario().FromFile() {
+		return nil, nil
+	}
+	c, e := &r.forecasts, r.forecastEntry(setup, schedule)
+	for _, slots := range []chan struct{}{e.turn, c.searches} {
+		if f := c.read(e); !f.IsPending {
+			return f, nil
+		}
+		select {
+		case slots <- struct{}{}:
+			defer func() { <-slots }()
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+	searched, err := c.read(e).Search(ctx)
+	if err != nil {
+		return nil, err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	e.forecast = searched
+	return searched, nil
+}
+
+// forecastEntry returns the entry of a run, and adds it if there is none.
+func (r *Cache) forecastEntry(setup engine.Setup, schedule engine.Schedule) *forecastEntry {
+	if e := r.forecasts.use(setup, schedule, nil); e != nil {
+		return e
+	}
+	f := analysis.Predict(r.Replay, setup, schedule)
+	return r.forecasts.use(setup, schedule, &forecastEntry{setup, schedule, len(f.Trace.Steps), make(chan struct{}, 1), f})
+}
+
+func (c *forecastCache) read(e *forecastEntry) *analysis.Forecast {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return e.forecast
+}
+
+// use returns the entry of a run. If there is none, it adds and returns fresh, which may be nil.
+func (c *forecastCache) use(setup engine.Setup, schedule engine.Schedule, fresh *forecastEntry) *forecastEntry {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for i, e := range slices.Backward(c.entries) {
+		if e.setup == setup && slices.Equal(e.schedule, schedule) {
+			c.entries = append(slices.Delete(c.entries, i, i+1), e)
+			return e
+		}
+	}
+	if fresh == nil {
+		return nil
+	}
+	first, steps := len(c.entries), fresh.steps
+	for first > 0 && len(c.entries)-first+1 < maxForecasts && steps+c.entries[first-1].steps <= maxSteps {
+		first--
+		steps += c.entries[first].steps
+	}
+	c.entries = append(slices.Delete(c.entries, 0, first), fresh)
+	return fresh
+}

@@ -5,7 +5,7 @@ package engine
 //
 // A clause has no full stop, and begins in lower case unless it begins with a name like SCM.
 type Ending struct {
-	// Rules describes the rules. Of several that break in one step, the first one is named.
+	// Rules describes the rules, the gravest first: of several that break, the first one is named.
 	// A rule that is not listed is about harm.
 	Rules []RuleEnding
 

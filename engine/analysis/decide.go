@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"interleave/engine"
@@ -55,10 +56,12 @@ func (f *Forecast) decide(s *search) {
 	for n := f.Trace.Len(); n >= 0; n-- {
 		step := &f.steps[n]
 		if step.fate == unknown && n < f.Trace.Len() {
-			step.fate = f.inheritedFate(n)
+			step.fate, step.certain = f.inheritedFate(n), f.steps[n+1].certain
 		}
 		if !step.isKnown() {
-			step.fate = s.fateOf(node{f.Trace.Steps[n].State, met[n]}, f.Trace.Steps[n].Event)
+			from := node{f.Trace.Steps[n].State, met[n]}
+			step.fate = s.fateOf(from, f.Trace.Steps[n].Event)
+			step.certain = s.visits[from].certain
 		}
 		if step.fate == doomed && step.outcome != Harm {
 			step.outcome = Decided
@@ -77,8 +80,9 @@ type node struct {
 
 // visit is what the search knows of a node.
 type visit struct {
-	fate  fate
-	place int // in search.live, while the fate is unknown
+	fate    fate
+	place   int    // in search.live, while the fate is unknown
+	certain uint64 // of a doomed node: the rules that the first harm of every order breaks
 }
 
 // component is a strongly connected set of live nodes.
@@ -87,6 +91,7 @@ type component struct {
 	entry   int    // the event that led there
 	waiting []int  // fair events that are enabled in all its nodes, and on none of its edges
 	unmet   uint64 // progress rules that none of its nodes meets
+	certain uint64 // rules that each order breaks which has left it so far
 }
 
 // search looks for an order of fair events without harm. That is a path to a component in which no
@@ -169,7 +174,7 @@ func (s *search) explore(n node, failing uint64, entry int) fate {
 	s.stepLeft--
 	s.spent++
 	place, moves := len(s.live), s.successors(n.state, s.turn(entry))
-	c := component{first: place, entry: entry, unmet: failing & s.needed &^ n.met}
+	c := component{first: place, entry: entry, unmet: failing & s.needed &^ n.met, certain: math.MaxUint64}
 	for _, m := range moves {
 		c.waiting = append(c.waiting, m.event)
 	}
@@ -182,24 +187,39 @@ func (s *search) explore(n node, failing uint64, entry int) fate {
 			return found
 		}
 	}
-	if top := len(s.components) - 1; s.components[top].first == place {
-		for _, l := range s.live[place:] {
-			s.visits[l] = visit{fate: doomed}
-		}
-		s.live, s.components = s.live[:place], s.components[:top]
+	if s.top().first == place {
+		s.complete()
 	}
 	return doomed
+}
+
+func (s *search) top() *component { return &s.components[len(s.components)-1] }
+
+// complete dooms the newest component, from which nothing more can be reached.
+func (s *search) complete() {
+	c := *s.top()
+	if len(c.waiting) == 0 {
+		c.certain &= c.unmet
+	}
+	for _, l := range s.live[c.first:] {
+		s.visits[l] = visit{fate: doomed, certain: c.certain}
+	}
+	if s.live, s.components = s.live[:c.first], s.components[:len(s.components)-1]; len(s.components) > 0 {
+		s.top().certain &= c.certain
+	}
 }
 
 func (s *search) exploreMove(from node, failed uint64, m move) fate {
 	to, failing, isHarmless := s.follow(from, failed, m)
 	if !isHarmless {
+		s.top().certain &= failing &^ failed
 		return doomed
 	}
 	switch v, ok := s.visits[to]; {
 	case !ok:
 		return s.explore(to, failing, m.event)
 	case v.fate != unknown:
+		s.top().certain &= v.certain
 		return v.fate
 	case s.accepts(s.merge(v.place, m.event), from):
 		return safe
@@ -213,6 +233,7 @@ func (s *search) merge(place, event int) *component {
 	for ; s.components[top].first > place; top-- {
 		inner, outer := &s.components[top], &s.components[top-1]
 		outer.unmet &= inner.unmet
+		outer.certain &= inner.certain
 		outer.waiting = slices.DeleteFunc(outer.waiting, func(e int) bool { return e == inner.entry || !slices.Contains(inner.waiting, e) })
 	}
 	s.components = s.components[:top+1]

@@ -35,7 +35,7 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	case Open:
 		f.describeRisk(&e)
 	case Dormant:
-		e.Text = "No harm, but " + f.broken(f.dormantMoment(f.Trace.Len()))
+		e.Text = "No harm yet: " + f.broken(f.dormantMoment(f.Trace.Len()))
 	case Unfit:
 		e.Text, e.Fitting = doesNotFit, nearestPreset(f.Setup, func(engine.Preset) bool { return true })
 	default:
@@ -44,24 +44,22 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	return e
 }
 
-// lastingHarm returns the step of the harm that the ending is about, or -1.
-func (f *Forecast) lastingHarm() int {
-	if last := f.steps[f.Trace.Len()]; f.End == Harm && last.outcome == Harm {
-		return last.harm
-	}
-	return f.Marks.Harm
-}
-
+// describeHarm names the first harm, and also a later one if only that lasts.
 func (f *Forecast) describeHarm(e *Ending) {
 	e.Sign, e.Text = Bad, "every order of events does harm"
-	if step := f.lastingHarm(); step >= 0 {
-		at := f.moment(step, step)
-		if e.Text = f.broken(at); isPatched(f.Setup) {
-			e.Limit = f.knownLimit(at)
+	end := f.Trace.Len()
+	if f.Marks.Harm >= 0 {
+		step := f.worstHarm(f.Marks.Harm, end)
+		if e.Text = f.broken(f.moment(step, step)); isPatched(f.Setup) {
+			e.Limit = f.knownLimit(f.moment(step, step))
 		}
 	}
-	if f.End == Healed {
+	if later := f.steps[end].harm; f.End == Healed {
 		e.Text += ", healed later"
+	} else if later > f.Marks.Harm {
+		if words := f.broken(f.moment(later, later)); words != e.Text {
+			e.Text += ". Later " + words
+		}
 	}
 	if isPatched(f.Setup) {
 		e.Text = "Not covered by the patch: " + e.Text

@@ -89,6 +89,7 @@ type standing struct {
 	outcome Outcome
 	fate    fate
 	harm    int // the step that began the latest harm, or -1
+	certain uint64 // if it is doomed: the rules that every order breaks with its first harm
 }
 
 // Predict replays a schedule and its tail, and judges each step as far as that needs no search.

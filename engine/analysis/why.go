@@ -34,7 +34,7 @@ func (f *Forecast) mainRule() string {
 // to come, or else a broken rule about a cause. It is "" if the run breaks none.
 func (f *Forecast) RuleAt(step int) string {
 	if harm := f.steps[step].harm; harm >= 0 {
-		return f.harmRule(harm)
+		return f.harmRule(f.worstHarm(harm, step))
 	}
 	return f.mainRule()
 }

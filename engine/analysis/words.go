@@ -44,6 +44,22 @@ func (f *Forecast) harmRule(step int) string {
 	return cmp.Or(f.firstRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstRule(isHarm))
 }
 
+// worstHarm returns the step that breaks the most important rule, among those from the beginning of a
+// harm up to a step or until it heals.
+func (f *Forecast) worstHarm(begin, last int) int {
+	rank := func(step int) int {
+		rule := f.harmRule(step)
+		return slices.IndexFunc(f.declared.Rules, func(r engine.RuleEnding) bool { return r.Name == rule })
+	}
+	worst := begin
+	for n := begin + 1; n <= last && f.steps[n].harm == begin; n++ {
+		if f.doesHarm(n) && rank(n) >= 0 && rank(n) < rank(worst) {
+			worst = n
+		}
+	}
+	return worst
+}
+
 func (f *Forecast) causeRule(step int) string {
 	return f.firstRule(func(i int) bool { return f.roles[i] == cause && f.isBroken(step, i) })
 }
@@ -85,10 +101,10 @@ func (f *Forecast) broken(at engine.Moment) string {
 func (f *Forecast) comingHarm(step int) engine.Moment {
 	leftAlone := f
 	n := step
-	for n < f.Trace.Len() && f.At(n) == Decided {
+	for n < f.Trace.Len() && f.At(n) == Decided && (f.Trace.Event(n+1).Fair || !f.Trace.Steps[n+1].Happened()) {
 		n++
 	}
-	if f.At(n) != Harm { // an event from outside has averted it
+	if f.At(n) != Harm { // an event from outside comes first
 		leftAlone = newForecast(f.Setup, engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}, f.Schedule[:step])
 		for n = step; n < leftAlone.Trace.Len() && leftAlone.At(n) != Harm; {
 			n++
@@ -113,7 +129,7 @@ func (f *Forecast) Line(step int) string {
 		at := f.moment(harm, harm)
 		return cmp.Or(say(f.declared.Healed, f.moment(step, harm)), fmt.Sprintf("At step %d %s. That has healed.", harm, f.broken(at)))
 	case Dormant:
-		return "Nobody is harmed yet, but " + f.broken(f.dormantMoment(step)) + "."
+		return sentences.Sentence(f.broken(f.dormantMoment(step))) + " Nobody is harmed yet."
 	case Unfit:
 		n := f.Marks.Unfit
 		return fmt.Sprintf("%s. Step %d cannot happen: %s.", doesNotFit, n, f.Trace.Steps[n].Reason)
@@ -136,7 +152,12 @@ func (f *Forecast) harmLine(step int) string {
 func (f *Forecast) decidedLine(step int) string {
 	at, threat := f.comingHarm(step), "every order of events does harm"
 	if at.Rule != "" {
-		threat = cmp.Or(say(f.rule(at.Rule).Threat, at), "every order of events does harm, as to the rule “"+f.verdict(at).Title+"”")
+		words := cmp.Or(say(f.rule(at.Rule).Threat, at), "the rule “"+f.verdict(at).Title+"” will break")
+		if f.steps[step].certain&(1<<f.ruleIndex(at.Rule)) != 0 {
+			threat = words
+		} else {
+			threat += ". In one, " + words
+		}
 	}
 	switch hasCause, _, _ := f.brokenAt(step); {
 	case f.steps[step].harm >= 0:

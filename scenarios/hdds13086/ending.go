@@ -10,7 +10,7 @@ import (
 
 func ending(u engine.Setup) engine.Ending {
 	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed",
-		Broken: func(at engine.Moment) string { return "d1 does not ask " + missedPeer(at) + ", which a command lists" },
+		Broken: func(at engine.Moment) string { return "d1 does not ask its peer " + missedPeer(at) },
 		Threat: func(at engine.Moment) string { return "d1 will never ask " + missedPeer(at) },
 		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops the second command, and with it the peer that only it lists."),
 		Effect: kit.Text("That replica may have chunks that d1 lacks, until somebody sends another command."),

@@ -210,6 +210,12 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 }
 
 func (n narrator) well(at engine.Moment) string {
+	switch at.Rule {
+	case "one-at-a-time":
+		return "no two equal tasks run at once"
+	case "no-stale-start":
+		return "the task of the old term is dropped"
+	}
 	if at.Acts < 0 || at.Trace.Event(at.Acts).Action != "dispatch" {
 		return "no command of the current leader is lost"
 	}

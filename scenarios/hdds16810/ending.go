@@ -331,7 +331,13 @@ func (n narrator) well(at engine.Moment) string {
 func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 	before, s, other := stateAt(at, at.Step-1), stateAt(at, at.Step), ownState(shipped.Steps[at.Step].State)
 	for i := range int8(n.n) {
-		switch was, here, there := before.nodes[i].replica.BCSID, s.nodes[i].replica.BCSID, other.nodes[i].replica.BCSID; {
+		was, here, there := before.nodes[i].replica.BCSID, s.nodes[i].replica.BCSID, other.nodes[i].replica.BCSID
+		// As shipped, a datanode does not write its tree while a raise is due.
+		if event := at.Trace.Event(at.Step); event.Action == "write-tree" && event.Component == dn(i) && at.Trace.Steps[at.Step].Happened() && !shipped.Steps[at.Step].Happened() {
+			due, _ := other.nodes[i].task.Raises(&datanode.ReconcileVersion{}, &other.nodes[i].replica)
+			there = max(there, due)
+		}
+		switch {
 		case here == there:
 		case here == was:
 			return fmt.Sprintf("%s keeps BCSID %d, where it would have raised it to %d", dn(i), here, there)

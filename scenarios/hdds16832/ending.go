@@ -107,6 +107,8 @@ func (n narrator) staysBehind(at engine.Moment) string {
 		return ""
 	case lacksLeader(s, x):
 		return omTitles[x] + " cannot download the checkpoint, and stays behind"
+	case n.limit(at) == "limit-already":
+		return omTitles[x] + " is notified for ever to install a checkpoint that it has"
 	default:
 		return omTitles[x] + " never catches up with the leader"
 	}
@@ -178,7 +180,7 @@ func (n narrator) well(at engine.Moment) string {
 	x := firstOM(func(x int8) bool {
 		return kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[x].install.Status == ha.Installed }) >= 0
 	})
-	if l := s.leader(); x >= 0 && l >= 0 && s.oms[x].applied >= s.oms[l].applied {
+	if l := s.leader(); at.Rule != "provider-mirrors-peers" && x >= 0 && l >= 0 && s.oms[x].applied >= s.oms[l].applied {
 		return omTitles[x] + " installs the checkpoint, and catches up"
 	}
 	return "every snapshot provider has all peers of its OM"

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/fix"
 	"interleave/scenarios/hdds13086"
 	"interleave/web"
@@ -116,15 +117,11 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				trace := engine.Replay(setup.Machine(), events).Ended()
+				f := analysis.Predict(nil, setup, events)
 				i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset.Label })
 				broken := fix.Breaks(engine.Replay(setup.Machine(), events), s.Presets[i].Headline) == fix.Yes
-				for n := range trace.Steps {
-					for _, v := range trace.Broken(n) {
-						broken = broken || v.Defect()
-					}
-				}
-				if says := !strings.HasSuffix(g.Title, "nothing breaks"); says != broken {
+				broken = broken || f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
+				if says := !strings.HasSuffix(g.Title, "without harm"); says != broken {
 					t.Errorf("%s: %s stands under %q, and breaks something: %v", s.ID, preset.Label, g.Title, broken)
 				}
 			}

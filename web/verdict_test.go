@@ -35,7 +35,7 @@ func TestVerdictLabels(t *testing.T) {
 }
 
 // TestLimitsAreListedAsBreaking checks that a run which breaks its rule only when it goes on is
-// not listed under "nothing breaks".
+// not listed under "without harm".
 func TestLimitsAreListedAsBreaking(t *testing.T) {
 	p := places.New("", listed(), func(f *engine.Failure) { t.Error(f) })
 	for id, preset := range map[string]string{"hdds-17458": "limit-paused", "hdds-16832": "limit-waiting"} {

@@ -109,3 +109,24 @@ func (f *Forecast) plainWell(rule string) string {
 	}
 	return "no rule is broken"
 }
+
+// NamedEnding is an ending with the versions that it is about.
+type NamedEnding struct {
+	Ending
+	Versions string // "as shipped", "with the patch", "with om2=wait"
+}
+
+// Endings returns how the run ends, and then how it ends in the [Counterpart] if there is one. It
+// searches both, so it is for terminals and files. replay may be nil.
+func (f *Forecast) Endings(replay Replayer) []NamedEnding {
+	own := f.Searched()
+	var other *Forecast
+	if setup, ok := Counterpart(f.Setup); ok {
+		other = contained(func() *Forecast { return Predict(replay, setup, f.Schedule[:f.Own]).Searched() })
+	}
+	all := []NamedEnding{{own.Ending(other), versionName(f.Setup)}}
+	if other != nil {
+		all = append(all, NamedEnding{other.Ending(own), versionName(other.Setup)})
+	}
+	return all
+}

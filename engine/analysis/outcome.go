@@ -88,7 +88,7 @@ const (
 type standing struct {
 	outcome Outcome
 	fate    fate
-	harm    int // the step that began the latest harm, or -1
+	harm    int    // the step that began the latest harm, or -1
 	certain uint64 // if it is doomed: the rules that every order breaks with its first harm
 }
 

@@ -2,35 +2,43 @@ package analysis
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/compare"
 )
 
-// withVersions returns a setup with the versions of a named one, or false if there is none.
-func withVersions(name string, setup engine.Setup) (engine.Setup, bool) {
-	named, ok := setup.Scenario().Named(name)
-	if !ok {
-		return setup, false
-	}
-	changed, err := setup.With(compare.Versions(named, setup)...)
-	return changed, err == nil
-}
-
 // Counterpart returns the setup whose ending stands beside that of a setup: the same settings as
 // shipped, or with the patch if it is the shipped one.
 func Counterpart(setup engine.Setup) (engine.Setup, bool) {
-	other, ok := withVersions("shipped", setup)
+	other, ok := compare.WithRole(setup, engine.SetupShipped)
 	if ok && other == setup {
-		other, ok = withVersions("patched", setup)
+		other, ok = compare.WithRole(setup, engine.SetupPatched)
 	}
 	return other, ok && other != setup
 }
 
 // isPatched reports whether all components run the patch.
 func isPatched(setup engine.Setup) bool {
-	patched, ok := withVersions("patched", setup)
+	patched, ok := compare.WithRole(setup, engine.SetupPatched)
 	return ok && patched == setup
+}
+
+// versionName begins a sentence about the versions of a setup: "as shipped".
+func versionName(setup engine.Setup) string {
+	switch shipped, ok := compare.WithRole(setup, engine.SetupShipped); {
+	case ok && shipped == setup:
+		return "as shipped"
+	case isPatched(setup):
+		return "with the patch"
+	case ok:
+		var changed []string
+		for _, a := range setup.Against(shipped) {
+			changed = append(changed, a.Key+"="+a.Choice)
+		}
+		return "with " + strings.Join(changed, " ")
+	}
+	return "in this setup"
 }
 
 // otherVersions returns the setups that a reader may have come from: the counterpart, each version on
@@ -42,8 +50,8 @@ func otherVersions(setup engine.Setup) []engine.Setup {
 			all = append(all, other)
 		}
 	}
-	shipped, hasShipped := withVersions("shipped", setup)
-	patched, hasPatch := withVersions("patched", setup)
+	shipped, hasShipped := compare.WithRole(setup, engine.SetupShipped)
+	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
 	add(shipped, nil)
 	add(patched, nil)
 	for _, v := range compare.Every(setup) {
@@ -99,7 +107,7 @@ func (f *Forecast) alsoSkipped(m engine.Machine, steps []int) (skipped []int) {
 
 // markActs finds the first step at which this version does something else than shipped.
 func (f *Forecast) markActs(replay Replayer) {
-	setup, ok := withVersions("shipped", f.Setup)
+	setup, ok := compare.WithRole(f.Setup, engine.SetupShipped)
 	if !ok || setup == f.Setup {
 		return
 	}

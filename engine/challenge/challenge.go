@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/sentences"
 )
 
 // Hints is how many there are, and Price how many events one costs, as does to say
@@ -40,7 +42,9 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 	s, t := Score{Cost: Price * taken.Hints, Best: Best(c)}, t.Ended()
 	if c.Mends() {
 		s.Used = len(Changed(c, setup))
-		s.Why = harm(c, t)
+		if s.Why = harm(c, t); s.Why == "" {
+			s.Why = laterHarm(setup, t)
+		}
 		s.Solved = s.Why == ""
 		return s
 	}
@@ -101,4 +105,21 @@ func harm(c engine.Posed, t engine.Trace) string {
 		}
 	}
 	return ""
+}
+
+// laterHarm is why a schedule that breaks nothing is not harmless: every order of the events that
+// must follow does harm.
+func laterHarm(setup engine.Setup, t engine.Trace) string {
+	var schedule engine.Schedule
+	for n := 1; n <= t.Len(); n++ {
+		schedule = append(schedule, t.Event(n).Event)
+	}
+	f := analysis.Predict(nil, setup, schedule)
+	if f == nil || f.IsKnown(f.Own) {
+		return ""
+	}
+	if f = f.Searched(); f.At(f.Own) != analysis.Decided {
+		return ""
+	}
+	return sentences.Uncapitalize(strings.TrimSuffix(f.Line(f.Own), "."))
 }

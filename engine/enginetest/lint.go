@@ -45,6 +45,9 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	lintEvents(t, s, m)
 	lintReachable(t, s, m)
 	lintShortcuts(t, s)
+	for _, fault := range EndingFaults(s, nil) {
+		t.Errorf("%s: %s", s.ID, fault)
+	}
 	for _, n := range s.Setups {
 		setup, err := s.Setup(n.Set)
 		if err != nil {

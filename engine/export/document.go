@@ -9,16 +9,17 @@ import (
 
 // Head is what a file for programs says of its run: enough to replay it.
 type Head struct {
-	Revision int             `json:"revision" says:"of the model; it changes when an old link would show another state"`
-	Scenario string          `json:"scenario" says:"id of the report"`
-	Setup    runjson.Picks   `json:"setup" says:"an object: every switch and setting, and its choice"`
-	Second   runjson.Picks   `json:"beside,omitempty" says:"setup of the second run, like setup; absent when there is one run"`
-	Status   analysis.Status `json:"status" says:"of the run: violated, clean, or unchecked if there are no rules"`
-	Warnings []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
-	Schedule []string        `json:"schedule" says:"codes, from the start of the setup"`
-	Digest   string          `json:"digest" says:"of the state after the last step"`
-	Link     string          `json:"link" says:"of the step that was shown"`
-	Made     string          `json:"made" says:"when, in ISO 8601 with the offset of its zone"`
+	Revision int              `json:"revision" says:"of the model; it changes when an old link would show another state"`
+	Scenario string           `json:"scenario" says:"id of the report"`
+	Setup    runjson.Picks    `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Second   runjson.Picks    `json:"beside,omitempty" says:"setup of the second run, like setup; absent when there is one run"`
+	Status   analysis.Status  `json:"status" says:"of the run: violated, clean, or unchecked if there are no rules"`
+	Outcome  *runjson.Outcome `json:"outcome,omitempty"` // absent for an opened file
+	Warnings []string         `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
+	Schedule []string         `json:"schedule" says:"codes, from the start of the setup"`
+	Digest   string           `json:"digest" says:"of the state after the last step"`
+	Link     string           `json:"link" says:"of the step that was shown"`
+	Made     string           `json:"made" says:"when, in ISO 8601 with the offset of its zone"`
 }
 
 func (r *run) head() Head {
@@ -26,6 +27,7 @@ func (r *run) head() Head {
 		Revision: r.at.Scenario.Revision, Scenario: r.at.Scenario.ID, Setup: r.at.Setup.All(),
 		Status: r.Status(), Warnings: r.at.Scenario.Warnings, Schedule: r.codes(), Digest: r.digest, Link: r.link, Made: r.made,
 	}
+	h.Outcome = runjson.NewOutcome(r.forecast, r.at.Step)
 	if r.Second != nil {
 		h.Second = r.at.Second.All()
 	}
@@ -43,7 +45,7 @@ type Document struct {
 }
 
 func (r *run) document() Document {
-	j := runjson.New(r.at.At(r.Trace.Len()).Alone(false), r.Run, "")
+	j := runjson.NewWith(r.at.At(r.Trace.Len()).Alone(false), r.Run, "", nil, nil)
 	return Document{Head: r.head(), Title: r.title(), Steps: j.Steps, View: j.View, InFlight: j.InFlight}
 }
 

@@ -97,6 +97,8 @@ type run struct {
 	link   string // to the step that is shown
 	base   string
 	made   string
+
+	forecast *analysis.Forecast // searched; nil for an opened file
 }
 
 func replay(s Source) *run {
@@ -105,6 +107,7 @@ func replay(s Source) *run {
 		at = at.Alone(alone == "b")
 	}
 	r := &run{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made}
+	r.forecast = r.Forecast().Searched()
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()
 	r.link = s.Base + at.Stamped(at.DigestOf(r.Trace.View(at.Step))).String()
 	return r
@@ -125,9 +128,23 @@ func (r *run) title() string { return r.at.Scenario.Issue + ": " + r.at.Scenario
 // statusLine returns the verdict on a run, as the formats without a list of facts state it.
 func statusLine(r *analysis.Run) string { return keyStatus + ": " + r.Summary() }
 
-// statusLines returns the verdict on a run, followed by the warnings about its file.
+// endings says how the run ends, and then how it does with or without the patch. An opened file has none.
+func (r *run) endings() (all []fact) {
+	if r.forecast == nil {
+		return nil
+	}
+	for _, e := range r.forecast.Endings(nil) {
+		all = append(all, fact{keyEnding + " " + e.Versions, e.String()})
+	}
+	return all
+}
+
+// statusLines returns the verdict on a run, followed by its ending or the warnings about its file.
 func (r *run) statusLines() []string {
 	lines := []string{statusLine(r.Run)}
+	if endings := r.endings(); endings != nil {
+		lines = append(lines, endings[0].key+": "+endings[0].value)
+	}
 	for _, w := range r.at.Scenario.Warnings {
 		lines = append(lines, keyWarning+": "+w)
 	}

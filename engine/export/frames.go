@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -24,11 +25,15 @@ type frame struct {
 	Verdict string
 }
 
-func newFrame(r *analysis.Run, band *stage.Band, id string, step int) frame {
+// newFrame draws a step. forecast is nil for an opened file.
+func newFrame(r *analysis.Run, forecast *analysis.Forecast, band *stage.Band, id string, step int) frame {
 	drawn := stage.New(r.Setup.Scenario(), r.Trace, step, max(0, step-1))
 	f := frame{Stage: drawn.Render(stage.Options{ID: id, Label: "the system: " + r.Setup.Words()})}
 	v, isBroken := r.ViolationAt(step)
 	switch {
+	case forecast != nil && r.Status() != analysis.Unchecked:
+		agreement, differ := band.Agreement(step, drawn.Scene.Outlook)
+		f.Tone, f.Verdict = outcomeVerdict(forecast, step, agreement, differ)
 	case isBroken:
 		f.Tone, f.Verdict = "bad", "✕ "+sentences.Headline(v.Reason, v.Title)
 	case r.Setup.Scenario().Origin.HasRules() && r.Status() != analysis.Unchecked:
@@ -39,6 +44,16 @@ func newFrame(r *analysis.Run, band *stage.Band, id string, step int) frame {
 		}
 	}
 	return f
+}
+
+// outcomeVerdict words a step of a model. agreement is said of a step that is simply well.
+func outcomeVerdict(f *analysis.Forecast, step int, agreement string, differ bool) (tone, verdict string) {
+	sign, line := f.Sign(step), f.Line(step)
+	if line == "" && differ {
+		return "warn", "≠ " + agreement
+	}
+	tone = map[analysis.Sign]string{analysis.Good: "ok", analysis.Warning: "warn", analysis.Bad: "bad"}[sign]
+	return tone, strings.TrimSpace(string(sign) + " " + cmp.Or(line, agreement))
 }
 
 // pieces returns the markup of the frame's stage, cut so that the parts can be shared.

@@ -101,9 +101,9 @@ func html(r *run) string {
 	}
 	p.Policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", sum(p.Style), sum(p.Script))
 	texts := texts{&p.Data, map[word]int{}}
-	p.add(texts, r.Run)
+	p.add(texts, r.Run, r.forecast)
 	if r.Second != nil {
-		p.add(texts, r.Second)
+		p.add(texts, r.Second, r.Second.Forecast().Searched())
 	}
 	return renderString(offlinePage(p))
 }
@@ -141,13 +141,13 @@ func (t texts) all(lines []string) []int {
 }
 
 // add puts a run on the page. A model's view has the same cells at every step.
-func (p *offline) add(t texts, r *analysis.Run) {
+func (p *offline) add(t texts, r *analysis.Run, forecast *analysis.Forecast) {
 	s, trace := r.Setup.Scenario(), r.Trace
 	k, band, id := track{}, stage.NewBand(s, trace), fmt.Sprint("run", len(p.Lanes), "-")
 	var now, pieces []int
 	for n := range trace.Steps {
 		m := mark{Says: t.number(word{Text: happening(trace, n)}), Wrong: t.all(violationLines(r, n)), Log: t.all(heard(s, trace, n))}
-		f := newFrame(r, band, id, n)
+		f := newFrame(r, forecast, band, id, n)
 		next := t.all(f.pieces())
 		m.Stage, m.Verdict, m.Tone, pieces = splices(pieces, next), t.number(word{Text: f.Verdict}), f.Tone, next
 		for i, w := range wordsOf(trace.View(n)) {
@@ -169,7 +169,7 @@ func (p *offline) add(t texts, r *analysis.Run) {
 	if s.FromFile() {
 		legend = stage.TreeLegend(false)
 	}
-	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), happening(trace, p.At), newFrame(r, band, id, p.At), band, legend, parts(trace.View(p.At))})
+	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), happening(trace, p.At), newFrame(r, forecast, band, id, p.At), band, legend, parts(trace.View(p.At))})
 }
 
 // happening is a step in a sentence.

@@ -46,6 +46,7 @@ const (
 // These keys are never read again: an opened run is judged anew.
 const (
 	keyStatus  = "status"
+	keyEnding  = "ending"
 	keyWarning = "warning"
 )
 
@@ -56,6 +57,7 @@ func (r *run) sheet() sheet {
 		{keySetup, r.at.Setup.Words()},
 		{keyStatus, r.Summary()},
 	}}
+	s.facts = append(s.facts, r.endings()...)
 	for _, w := range r.at.Scenario.Warnings {
 		s.facts = append(s.facts, fact{keyWarning, w})
 	}

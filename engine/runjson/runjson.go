@@ -21,6 +21,7 @@ type Run struct {
 	Setup    Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name     *string         `json:"name" says:"name of the setup; null when it has none"`
 	Status   analysis.Status `json:"status" says:"of the whole run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
+	Outcome  *Outcome        `json:"outcome,omitempty"` // absent for an opened file
 	Warnings []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
 	Steps    []Step          `json:"steps"`              // without the start
 	View     View            `json:"view"`               // of the last step
@@ -35,14 +36,15 @@ type Run struct {
 
 // Second is the other run of the same schedule, up to the same step.
 type Second struct {
-	Setup  Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
-	Name   *string         `json:"name" says:"of the other run's setup; null when it has none"`
-	Status analysis.Status `json:"status" says:"of the other run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
-	Broken []Broken        `json:"broken"` // by the schedule up to the step shown
-	Parts  *Parting        `json:"parts"`  // the first difference up to there; null: there is none
-	Cells  []Differs       `json:"cells"`  // that differ at the step shown
-	Link   string          `json:"link" says:"of the other run alone"`
-	Digest string          `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
+	Setup   Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name    *string         `json:"name" says:"of the other run's setup; null when it has none"`
+	Status  analysis.Status `json:"status" says:"of the other run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
+	Outcome *Outcome        `json:"outcome,omitempty"` // absent for an opened file
+	Broken  []Broken        `json:"broken"`            // by the schedule up to the step shown
+	Parts   *Parting        `json:"parts"`             // the first difference up to there; null: there is none
+	Cells   []Differs       `json:"cells"`             // that differ at the step shown
+	Link    string          `json:"link" says:"of the other run alone"`
+	Digest  string          `json:"digest" says:"the first four hex digits of SHA-256 over the cells"`
 }
 
 // Broken is a property and the step that breaks it first.
@@ -109,8 +111,18 @@ type Blocked struct {
 }
 
 // New returns the JSON of a run up to the step that its address shows. link is the full URL of
-// that step.
+// that step. It searches for the outcome: see [NewWith].
 func New(at address.Address, run *analysis.Run, link string) Run {
+	var second *analysis.Forecast
+	if at.Compares() {
+		second = run.Second.Forecast().Searched()
+	}
+	return NewWith(at, run, link, run.Forecast().Searched(), second)
+}
+
+// NewWith is like [New] for a caller that has the searched forecasts of the run and of the second
+// one. Where one is nil, the outcome is left out.
+func NewWith(at address.Address, run *analysis.Run, link string, first, second *analysis.Forecast) Run {
 	trace := run.Trace
 	view := trace.View(at.Step)
 	j := Run{
@@ -121,7 +133,9 @@ func New(at address.Address, run *analysis.Run, link string) Run {
 	j.InFlight = inFlight(trace, at.Step)
 	if at.Compares() {
 		j.Second = newSecond(at, run)
+		j.Second.Outcome = NewOutcome(second, at.Step)
 	}
+	j.Outcome = NewOutcome(first, at.Step)
 	for n := 1; n <= at.Step; n++ {
 		j.Steps = append(j.Steps, stepOf(trace, n))
 	}

@@ -26,6 +26,7 @@ type stepOptions struct {
 
 const stepLong = `Replay events, and print what each of them changes. Exit status 1 means that a promised
 rule is broken at a step that is printed, or that it can never be kept any more.
+The last lines say how the run ends if the system is left alone, as shipped and with the patch.
 
 In place of a report it takes the files that viz open takes, and replays their run.`
 

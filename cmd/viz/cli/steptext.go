@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/analysis"
 	"interleave/engine/runjson"
 	"interleave/engine/sentences"
 )
@@ -47,6 +46,7 @@ func (r stepResult) text() string {
 	if v, ok := r.run.MainViolation(); ok && v.Reason != "" {
 		out.writeEscaped(fmt.Sprintf("✕ step %d: %s", v.Step, v.Reason))
 	}
+	r.writeOutcome(&out)
 	out.writeLine("\n", r.link)
 	if r.at.Compares() {
 		r.writeComparison(&out)
@@ -72,7 +72,7 @@ func (r stepResult) writeChangedRules(out *textBuilder, indent string, n int) {
 
 // writeComparison writes how the second run of a link differs from the first.
 func (r stepResult) writeComparison(out *textBuilder) {
-	j := runjson.New(r.at, r.run, r.link).Second
+	j := runjson.NewWith(r.at, r.run, r.link, nil, nil).Second
 	words := r.at.Second.Words()
 	if words == "" {
 		words = "with the default versions and settings"
@@ -86,10 +86,9 @@ func (r stepResult) writeComparison(out *textBuilder) {
 	for _, b := range j.Broken {
 		out.writeLine(fmt.Sprintf("  ✕ %s since step %d: %s", b.Name, b.Step, b.Reason))
 	}
-	if j.Status == analysis.Clean {
-		out.writeLine("  ✓ " + sentences.NoneBreaks)
-	} else {
-		out.writeLine("  status: ", r.run.Second.Summary())
+	out.writeLine("  status: ", r.run.Second.Summary())
+	if f := r.run.Second.Forecast(); f != nil {
+		writeEnding(out, "  ", f.Endings(nil)[0])
 	}
 	var rows [][]string
 	for _, c := range j.Cells {

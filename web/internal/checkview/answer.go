@@ -59,7 +59,7 @@ func (v View) isPatched() bool {
 
 // limitURL returns the URL of a run that shows a limit of the patch.
 func limitURL(p *places.Places, o fix.Open) string {
-	if at, ok := p.Preset(o.Setup.Scenario(), o.Preset); ok {
+	if at, ok := places.LimitRun(p, o.Setup.Scenario(), o.Preset); ok {
 		if o.Origin == fix.Cost {
 			at = at.At(o.Step)
 		}

@@ -85,11 +85,13 @@ func (h *Handler) moreLinks(sc *engine.Scenario) []page.NavLink {
 	for _, p := range []struct{ preset, label string }{
 		{"patched", "The same run with the patch"},
 		{"control", "A run without harm"},
-		{"limit", "What the patch does not fix"},
 	} {
 		if a, ok := h.Preset(sc, p.preset); ok {
 			add(true, p.label, h.Href(a))
 		}
+	}
+	if a, ok := places.MainLimitRun(h.Places, sc); ok {
+		add(true, "What the patch does not fix", h.Href(a))
 	}
 	add(h.HasWalk(sc), "Worksheet to print", h.Path(address.Whole(sc)))
 	add(true, "The report and its claims", h.About(sc))

@@ -30,13 +30,14 @@ type Places struct {
 
 	prefix string // path under which visitors reach it, without its last slash
 	starts map[presetKey]address.Address
-	runs   map[string][]page.MenuGroup // by scenario id
-	walks  map[string]walk.Contents    // by scenario id; without chapters: its file cannot be read
+	harms  map[presetKey]address.Address // of known limits that do harm, with as much of the tail as that takes
+	runs   map[string][]page.MenuGroup   // by scenario id
+	walks  map[string]walk.Contents      // by scenario id; without chapters: its file cannot be read
 }
 
 // New works out where presets are opened. It calls note when a model fails on the way.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), starts: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
+	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), starts: map[presetKey]address.Address{}, harms: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error
@@ -49,11 +50,11 @@ func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)
 // presetKey names a preset of a scenario.
 type presetKey struct{ scenario, preset string }
 
-// openPresets opens each preset at the first step that breaks what it is about, or else any
-// promised rule, with the rest still ahead. A preset that breaks none is opened at its end, and
+// openPresets opens each preset at the first step that breaks what it is about, or else at its
+// first harm, with the rest still ahead. A preset that does neither is opened at its end, and
 // one in which the model fails at its start.
 func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
-	all := []page.MenuGroup{{Title: "As shipped, and it breaks"}, {Title: "As shipped, and nothing breaks"}, {Title: "With other versions, and nothing breaks"}, {Title: "With other versions, and something still breaks"}}
+	all := []page.MenuGroup{{Title: "As shipped, and it breaks"}, {Title: "As shipped, without harm"}, {Title: "With other versions, without harm"}, {Title: "With other versions, and something still breaks"}}
 	for _, preset := range s.Presets {
 		setup, events, err := s.Preset(preset.Name)
 		if err != nil {
@@ -62,8 +63,12 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 		a, group := address.Of(s, setup, events), 1
 		a.Preset = preset.Name
 		if f := engine.Contain(func() {
-			if v, ok := analysis.Replay(a).MainViolation(); ok {
-				a, group = a.At(v.Step), 0
+			run := analysis.Replay(a)
+			if preset.IsLimit() {
+				p.noteHarm(a, run)
+			}
+			if step, ok := brokenStep(run, preset); ok {
+				a, group = a.At(step), 0
 			} else if fix.Breaks(engine.Replay(setup.Machine(), events), preset.Headline) == fix.Yes {
 				group = 0 // it breaks when the run goes on, or nobody promises the rule
 			}

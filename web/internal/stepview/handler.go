@@ -60,7 +60,13 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		JSON: func(r *http.Request, a address.Address) any {
 			at := a.At(a.Step)
 			run := analysis.ReplayWith(h.Replays.Replay, at)
-			return runjson.New(at, run, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(run.Trace.View(a.Step))))))
+			// The only error is that the visitor has left.
+			first, _ := h.Replays.SearchForecast(r.Context(), at.Setup, at.Schedule)
+			var second *analysis.Forecast
+			if at.Compares() {
+				second, _ = h.Replays.SearchForecast(r.Context(), at.Second, at.Schedule)
+			}
+			return runjson.NewWith(at, run, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(run.Trace.View(a.Step))))), first, second)
 		},
 	})
 }

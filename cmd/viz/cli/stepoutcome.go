@@ -1,0 +1,61 @@
+package cli
+
+import (
+	"fmt"
+	"strings"
+
+	"interleave/engine/analysis"
+)
+
+// writeOutcome says where the step stands, what follows the run, and how it ends with and without the
+// patch. It writes nothing for an opened file.
+func (r stepResult) writeOutcome(out *textBuilder) {
+	f := r.run.Forecast().Searched()
+	if f == nil {
+		return
+	}
+	step := r.at.Step
+	out.writeLine()
+	out.writeEscaped(strings.TrimSpace(fmt.Sprintf("outcome at step %d: %s. %s", step, f.At(step), f.Line(step))))
+	if marks := landmarks(f); marks != "" {
+		out.writeEscaped("landmarks: ", marks)
+	}
+	if tail := f.Schedule[f.Own:]; len(tail) > 0 {
+		out.writeEscaped(fmt.Sprintf("left alone after step %d: %s. %s.", f.Own, r.at.Scenario.Codes(tail), f.StopLine()))
+	}
+	for _, e := range f.Endings(nil) {
+		writeEnding(out, "", e)
+	}
+}
+
+// landmarks lists the steps that tell the story of a run.
+func landmarks(f *analysis.Forecast) string {
+	names := map[int][]string{}
+	for _, m := range []struct {
+		step int
+		name string
+	}{
+		{f.Marks.Acts, f.ActsLine()}, {f.Marks.Dormant, "dormant"}, {f.Marks.Decided, "decided"},
+		{f.Marks.Harm, f.HarmLabel()}, {f.Marks.Healed, "healed"}, {f.Marks.Agree, "replicas agree again"},
+	} {
+		names[m.step] = append(names[m.step], m.name)
+	}
+	var all []string
+	for step := range f.Trace.Steps {
+		if names[step] != nil {
+			all = append(all, fmt.Sprintf("step %d, %s", step, strings.Join(names[step], ", ")))
+		}
+	}
+	return strings.Join(all, " · ")
+}
+
+func writeEnding(out *textBuilder, indent string, e analysis.NamedEnding) {
+	out.writeEscaped(indent, e.Versions, " it ends: ", e.String())
+	for _, note := range [][2]string{
+		{"known limit: -p ", e.Limit}, {"a run that fits: -p ", e.Fitting}, {"rejected in the report: ", e.Rejected},
+	} {
+		if note[1] != "" {
+			out.writeEscaped(indent, "  ", note[0], note[1])
+		}
+	}
+}

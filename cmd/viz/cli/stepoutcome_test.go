@@ -1,0 +1,45 @@
+package cli
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+)
+
+func TestStepSaysHowTheRunEnds(t *testing.T) {
+	wantLines(t, mustRun(t, 0, "step", "hdds-17458", "-p", "limit-paused"),
+		"outcome at step 5: decided. Nothing is broken yet, but left alone, DeleteBucket will wait for ever.",
+		"with the patch it ends: ✕ Not covered by the patch: om2 waits for ever for its paused flush thread",
+		"  known limit: -p limit-paused")
+	wantLines(t, mustRun(t, exitBroken, "step", "hdds-16804", "-p", "shortest"),
+		"landmarks: step 5, decided · step 7, command lost",
+		"as shipped it ends: ✕ c1 is requested twice, and never reconciled",
+		"with the patch it ends: ✓ d1 keeps the command, and reconciles c1")
+}
+
+func TestOutcomeInJSON(t *testing.T) {
+	const link = "/s/hdds-16804?k=5&w=patched&p=shortest"
+	type outcome struct{ Now, End string }
+	var step, file struct {
+		Status  string
+		Outcome outcome
+		Second  struct{ Outcome outcome }
+	}
+	if err := json.Unmarshal([]byte(mustRun(t, 0, "step", link, "--json")), &step); err != nil {
+		t.Fatal(err)
+	}
+	if err := json.Unmarshal([]byte(mustRun(t, 0, "export", link, "--format", "json")), &file); err != nil {
+		t.Fatal(err)
+	}
+	if want := (outcome{"decided", "harm"}); step.Status != "violated" || step.Outcome != want || file.Outcome != want || step.Second.Outcome != (outcome{"well", "well"}) {
+		t.Errorf("step has %+v, and the export %+v", step, file)
+	}
+}
+
+func TestExportsOfAKnownLimitStateItsHarm(t *testing.T) {
+	for _, format := range []string{"text", "markdown", "jira", "mermaid", "html"} {
+		if out := mustRun(t, 0, "export", "hdds-16832", "-p", "limit-waiting", "--format", format); !strings.Contains(out, "nothing commits any more") {
+			t.Errorf("%s does not say how the run ends", format)
+		}
+	}
+}

@@ -1,0 +1,265 @@
+package analysis_test
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/scenarios/kit"
+)
+
+// point is a state with the progress rules that were met on the way, a letter each.
+type point struct {
+	state engine.State
+	met   string
+}
+
+// oracle decides by the definition, on the whole graph. It shares no code with the search.
+type oracle struct {
+	machine engine.Machine
+	ending  engine.Ending
+	points  []point
+	enabled []map[int]int // by event: the point that it leads to, or -1 if it does harm
+}
+
+func (o *oracle) doesHarm(from, to engine.State) bool {
+	before := o.machine.Check(from)
+	for i, v := range o.machine.Check(to) {
+		isCause := slices.ContainsFunc(o.ending.Rules, func(r engine.RuleEnding) bool { return r.Name == v.Property && r.IsCause })
+		if v.Defect() && !before[i].Defect() && !isCause {
+			return true
+		}
+	}
+	return false
+}
+
+func (o *oracle) arrive(from point, state engine.State) point {
+	met := ""
+	for i, v := range o.machine.Check(state) {
+		isMet := v.Kind == engine.KindEventually && !v.Again && (v.Reason == "" || from.met != "" && from.met[i] == 'y')
+		met += kit.YesNo(isMet)[:1]
+	}
+	return point{state, met}
+}
+
+// expand builds the graph, and returns false if it is too large.
+func (o *oracle) expand(start point) bool {
+	const maxPoints = 400
+	o.points, o.enabled = []point{start}, nil
+	for i := 0; i < len(o.points) && i < maxPoints; i++ {
+		from, edges := o.points[i], map[int]int{}
+		for _, e := range engine.Fair(o.machine.Events()) {
+			next, _, reason := o.machine.Step(from.state, e)
+			if reason != "" {
+				continue
+			}
+			if edges[e] = -1; !o.doesHarm(from.state, next) {
+				to := o.arrive(from, next)
+				if edges[e] = slices.Index(o.points, to); edges[e] < 0 {
+					edges[e], o.points = len(o.points), append(o.points, to)
+				}
+			}
+		}
+		o.enabled = append(o.enabled, edges)
+	}
+	return len(o.enabled) == len(o.points)
+}
+
+func (o *oracle) reach(from int) []bool {
+	reached, queue := make([]bool, len(o.points)), []int{from}
+	for reached[from] = true; len(queue) > 0; queue = queue[1:] {
+		for _, to := range o.enabled[queue[0]] {
+			if to >= 0 && !reached[to] {
+				reached[to], queue = true, append(queue, to)
+			}
+		}
+	}
+	return reached
+}
+
+// canStay reports whether an order may stay in a strongly connected set of points.
+func (o *oracle) canStay(set []int) bool {
+	for e := range o.enabled[set[0]] {
+		isServed := func(p int) bool { to, ok := o.enabled[p][e]; return !ok || slices.Contains(set, to) }
+		if !slices.ContainsFunc(set, isServed) {
+			return false
+		}
+	}
+	first := o.points[set[0]]
+	for i, v := range o.machine.Check(first.state) {
+		meets := func(p int) bool { return o.machine.Check(o.points[p].state)[i].Reason == "" }
+		if v.Kind == engine.KindEventually && !v.Unpromised && first.met[i] != 'y' && !slices.ContainsFunc(set, meets) {
+			return o.ending.UsedUp != nil && o.ending.UsedUp(first.state) != ""
+		}
+	}
+	return true
+}
+
+func (o *oracle) isDecided() bool {
+	reach := make([][]bool, len(o.points))
+	for p := range reach {
+		reach[p] = o.reach(p)
+	}
+	for p := range reach {
+		var set []int
+		for q := range reach {
+			if reach[p][q] && reach[q][p] {
+				set = append(set, q)
+			}
+		}
+		if set[0] == p && o.canStay(set) {
+			return false
+		}
+	}
+	return true
+}
+
+// compareWithOracle checks each step whose graph is small, and counts those that are decided and not.
+func compareWithOracle(t *testing.T, setup engine.Setup, schedule engine.Schedule, counts map[bool]int) {
+	t.Helper()
+	f := analysis.Predict(nil, setup, schedule).Searched()
+	o := &oracle{machine: f.Trace.Machine}
+	if declare := setup.Scenario().Ending; declare != nil {
+		o.ending = declare(setup)
+	}
+	var at point
+	for n, step := range f.Trace.Steps[:f.Own+1] {
+		if at = o.arrive(at, step.State); f.At(n) == analysis.Harm || !o.expand(at) {
+			continue
+		}
+		want := o.isDecided()
+		if counts[want]++; (f.At(n) == analysis.Decided) != want || !f.IsKnown(n) {
+			t.Fatalf("%s, %s, step %d of %s is %s, but decided is %v", setup.Scenario().ID, setup.Words(), n, setup.Scenario().Codes(schedule), f.At(n), want)
+		}
+	}
+}
+
+func randomRun(random *rand.Rand, m engine.Machine, begin engine.Schedule, more int) engine.Schedule {
+	trace := engine.Replay(m, begin)
+	for range more {
+		can, _ := trace.Next(trace.Len())
+		if len(can) == 0 {
+			break
+		}
+		event := can[random.IntN(len(can))].Event.Event
+		trace, begin = trace.Further(engine.Schedule{event}), append(slices.Clip(begin), event)
+	}
+	return begin
+}
+
+// TestDecidedInReports leaves presets with small setups at random steps.
+func TestDecidedInReports(t *testing.T) {
+	counts := map[bool]int{}
+	for id, presets := range map[string]string{
+		"hdds-17458": "naive limit-paused", "hdds-17579": "minimal stuck", "hdds-16832": "limit-already", "hdds-16804": "shortest limit",
+		"hdds-16810": "patched-b", "hdds-13086": "limit", "hdds-16092": "answer-only", "etcd-13766": "report limit",
+	} {
+		random := rand.New(rand.NewPCG(45, uint64(len(presets))))
+		for name := range strings.FieldsSeq(presets) {
+			setup, schedule, err := engine.Find(reports(), id).Preset(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for range 2 {
+				compareWithOracle(t, setup, randomRun(random, setup.Machine(), schedule[:len(schedule)-random.IntN(4)], 5), counts)
+			}
+		}
+	}
+	if counts[true] < 30 || counts[false] < 100 {
+		t.Errorf("only %d decided steps and %d others were compared", counts[true], counts[false])
+	}
+}
+
+// toy returns a scenario that declares no ending. The first events are fair.
+func toy(events, fair int, next func(state, event int) int, rules ...engine.Property[int]) *engine.Scenario {
+	var actions []engine.Action[int]
+	for e := range events {
+		name := string(rune('a' + e))
+		actions = append(actions, engine.Action[int]{Name: name, Key: name, Label: "{0} does " + name, Fair: e < fair, Each: engine.Each(kit.Replicas("n", 1)),
+			Unless: func(s *int, _ engine.At) engine.Reason { return kit.Require(next(*s, e) >= 0, "it cannot") },
+			Do:     func(s *int, _ engine.At, _ *engine.Recorder) { *s = next(*s, e) }})
+	}
+	machine := engine.Compile(engine.Model[int]{Actions: actions, Properties: rules, View: func(*int, engine.Tallies) engine.View { return engine.View{} }})
+	return kit.Ready(engine.Scenario{ID: "toy", Issue: "toy", Title: "Toy", Area: "Test", Build: func(engine.Setup) engine.Machine { return machine }})
+}
+
+func failsIn(states ...int) func(*int) engine.Reason {
+	return func(s *int) engine.Reason { return kit.Require(!slices.Contains(states, *s), "it is wrong") }
+}
+
+// TestDecidedInRandomGraphs has what the reports have little of: loops within loops, and unfair ones.
+func TestDecidedInRandomGraphs(t *testing.T) {
+	const states, events = 8, 4
+	random, counts := rand.New(rand.NewPCG(45, 2)), map[bool]int{}
+	for range 1500 {
+		var edges [states][events]int
+		for s := range edges {
+			for e := range events {
+				edges[s][e] = random.IntN(2*states) - states
+			}
+		}
+		s := toy(events, events-1, func(s, e int) int { return edges[s][e] },
+			engine.Always("safe", "Safe", failsIn(random.Perm(states)[:1]...)),
+			engine.Eventually("once", "Once", failsIn(random.Perm(states)[:5]...)),
+			engine.AlwaysEventually("again", "Again", failsIn(random.Perm(states)[:4]...)))
+		compareWithOracle(t, s.Default(), randomRun(random, s.Default().Machine(), nil, 5), counts)
+	}
+	if counts[true] < 1000 || counts[false] < 1000 {
+		t.Errorf("only %d decided steps and %d others were compared", counts[true], counts[false])
+	}
+}
+
+// counter has one fair event that counts up to a last state.
+func counter(last int, rules ...engine.Property[int]) *analysis.Forecast {
+	s := toy(1, 1, func(s, _ int) int {
+		if s == last {
+			return -1
+		}
+		return s + 1
+	}, rules...)
+	return analysis.Predict(nil, s.Default(), nil)
+}
+
+func TestBoundsClaimNothing(t *testing.T) {
+	if f := counter(5_000, engine.Always("small", "Small", failsIn(5_000))).Searched(); f.At(0) != analysis.Decided || f.End != analysis.Harm || f.Line(0) == "" {
+		t.Errorf("with 5,000 states the start is %s, and it ends %s", f.At(0), f.End)
+	}
+	f := counter(1_000_000, engine.Always("small", "Small", failsIn(1_000_000))).Searched()
+	if f.Stop != analysis.AtBound || f.At(0) != analysis.Well || f.IsKnown(0) || f.Ending(nil).Sign != analysis.NoSign || f.Sign(f.Trace.Len()) != analysis.NoSign {
+		t.Errorf("with too many states it stops by %s, the start is %s, and it ends %s", f.Stop, f.At(0), f.Ending(nil))
+	}
+}
+
+func TestWithoutDeclarationsEachRuleIsHarm(t *testing.T) {
+	f := counter(3, engine.Always("never-two", "Never two", failsIn(2))).Searched()
+	var got []analysis.Outcome
+	for n := range f.Trace.Steps {
+		if got = append(got, f.At(n)); f.Line(n) == "" {
+			t.Errorf("step %d has no words", n)
+		}
+	}
+	want := []analysis.Outcome{analysis.Decided, analysis.Decided, analysis.Harm, analysis.Healed}
+	if e := f.Ending(nil).String(); !slices.Equal(got, want) || e != "✕ It is wrong, healed later" {
+		t.Errorf("the steps are %v, and it ends %q", got, e)
+	}
+}
+
+func TestFailingModelHasNoTail(t *testing.T) {
+	f := counter(5, engine.Always("fails", "Fails", func(s *int) engine.Reason { return kit.Require(6/(3-*s) > 0, "negative") })).Searched()
+	if f.Stop != analysis.ModelFailed || f.Trace.Len() != 0 || f.IsKnown(0) || f.Ending(nil).Sign != analysis.NoSign {
+		t.Errorf("it stops by %s after %d steps, and ends %s", f.Stop, f.Trace.Len(), f.Ending(nil))
+	}
+}
+
+func TestSearchStops(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if f, err := counter(3, engine.Always("never-two", "Never two", failsIn(2))).Search(ctx); f != nil || !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v", err)
+	}
+}

@@ -1,0 +1,147 @@
+package enginetest
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+)
+
+// maxLabelWords is what fits above a timeline.
+const maxLabelWords = 3
+
+// Run is a setup in words with the codes of its events.
+type Run struct{ Setup, Events string }
+
+// EndingFaults returns what is wrong with Scenario.Ending: rules that no setup has, and functions that
+// panic on a preset or on one of more runs, with or without the patch. Pages hide such a panic behind
+// plainer words.
+func EndingFaults(s *engine.Scenario, more []Run) []string {
+	if s.Ending == nil {
+		return nil
+	}
+	var faults []string
+	note := func(fault string) {
+		if !slices.Contains(faults, fault) {
+			faults = append(faults, fault)
+		}
+	}
+	watched := *s
+	watched.Ending = func(u engine.Setup) engine.Ending { return watchEnding(s.Ending, u, note) }
+	ready, err := watched.Ready()
+	if err != nil {
+		return []string{err.Error()}
+	}
+	for _, p := range s.Presets {
+		more = append(slices.Clip(more), Run{p.Setup, p.Events})
+	}
+	for _, run := range more {
+		setup, err := ready.Setup(run.Setup)
+		if err != nil {
+			return append(faults, err.Error())
+		}
+		schedule, _ := ready.Schedule(run.Events)
+		if failure := engine.Contain(func() { readEndings(setup, schedule) }); failure != nil {
+			note(fmt.Sprintf("the ending of %q after %s: %v", run.Setup, run.Events, failure))
+		}
+	}
+	_ = engine.Contain(func() { faults = append(faults, ruleFaults(s)...) }) // a panic is noted above
+	return faults
+}
+
+// ruleFaults checks the rules that the default setup's ending describes.
+func ruleFaults(s *engine.Scenario) (faults []string) {
+	described := s.Ending(s.Default()).Rules
+	for i, r := range described {
+		switch v, ok := findRule(s, r.Name); {
+		case !ok:
+			faults = append(faults, fmt.Sprintf("Ending.Rules names %q, but no setup has such a rule", r.Name))
+		case slices.ContainsFunc(described[:i], func(earlier engine.RuleEnding) bool { return earlier.Name == r.Name }):
+			faults = append(faults, fmt.Sprintf("Ending.Rules names %q twice", r.Name))
+		case r.IsCause && v.Kind != engine.KindAlways:
+			faults = append(faults, fmt.Sprintf("%q is marked as a cause, but only a rule that must always hold can be one", r.Name))
+		case len(strings.Fields(r.Label)) > maxLabelWords:
+			faults = append(faults, fmt.Sprintf("the label of %q has more than %d words", r.Name, maxLabelWords))
+		}
+	}
+	return faults
+}
+
+// findRule looks in the declared setups, and then in those that differ from the default in one setting.
+func findRule(s *engine.Scenario, name string) (engine.Verdict, bool) {
+	var setups []string
+	for _, n := range s.Setups {
+		setups = append(setups, n.Set)
+	}
+	for _, sw := range s.Settings {
+		for _, o := range sw.Choices {
+			setups = append(setups, sw.Key+"="+o.Key)
+		}
+	}
+	for _, words := range append(setups, "") {
+		setup, err := s.Setup(words)
+		if err != nil {
+			continue
+		}
+		for _, v := range engine.Replay(setup.Machine(), nil).Steps[0].Verdicts {
+			if v.Property == name {
+				return v, true
+			}
+		}
+	}
+	return engine.Verdict{}, false
+}
+
+// watchEnding returns the ending of a setup with functions that note their panics.
+func watchEnding(declare func(engine.Setup) engine.Ending, u engine.Setup, note func(string)) (e engine.Ending) {
+	if failure := engine.Contain(func() { e = declare(u) }); failure != nil {
+		note(fmt.Sprintf("Ending panics in the setup %q: %v", u.Words(), failure.Cause))
+	}
+	watchFields(reflect.ValueOf(&e).Elem(), "Ending.", u, note)
+	e.Rules = slices.Clone(e.Rules)
+	for i := range e.Rules {
+		watchFields(reflect.ValueOf(&e.Rules[i]).Elem(), "the rule "+e.Rules[i].Name+": ", u, note)
+	}
+	return e
+}
+
+func watchFields(of reflect.Value, prefix string, u engine.Setup, note func(string)) {
+	for i := range of.NumField() {
+		field, name := of.Field(i), prefix+of.Type().Field(i).Name
+		if field.Kind() != reflect.Func || field.IsNil() {
+			continue
+		}
+		call := reflect.ValueOf(field.Interface())
+		field.Set(reflect.MakeFunc(field.Type(), func(args []reflect.Value) (results []reflect.Value) {
+			if failure := engine.Contain(func() { results = call.Call(args) }); failure != nil {
+				note(fmt.Sprintf("%s panics in the setup %q: %v", name, u.Words(), failure.Cause))
+				panic(failure)
+			}
+			return results
+		}))
+	}
+}
+
+// readEndings asks for all words about a run, in its setup and in the counterpart.
+func readEndings(setup engine.Setup, schedule engine.Schedule) {
+	own := analysis.Predict(nil, setup, schedule).Searched()
+	other := own
+	if counterpart, ok := analysis.Counterpart(setup); ok {
+		other = analysis.Predict(nil, counterpart, schedule).Searched()
+	}
+	for _, pair := range [][2]*analysis.Forecast{{own, other}, {other, own}} {
+		f := pair[0]
+		f.Ending(pair[1])
+		for n := range f.Trace.Steps {
+			if f.Line(n); n > 0 {
+				f.Headline(n)
+			}
+		}
+		for _, v := range f.Trace.Steps[0].Verdicts {
+			f.Why(v.Property)
+		}
+	}
+}

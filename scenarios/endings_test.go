@@ -1,0 +1,72 @@
+package scenarios_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/challenge"
+	"interleave/engine/compare"
+	"interleave/engine/enginetest"
+	"interleave/scenarios"
+)
+
+// TestEndingsOfRandomRuns leaves presets at random steps, with any version and one other setting.
+func TestEndingsOfRandomRuns(t *testing.T) {
+	const runs, ownSteps = 12, 8
+	for _, s := range scenarios.All() {
+		random := rand.New(rand.NewPCG(45, 3))
+		var more []enginetest.Run
+		for range runs {
+			setup, schedule, _ := s.Preset(s.Presets[random.IntN(len(s.Presets))].Name)
+			versions, sw := compare.Every(setup), s.Choosable()[random.IntN(len(s.Choosable()))]
+			changes := append(versions[random.IntN(len(versions))].Set, engine.Assignment{Key: sw.Key, Choice: sw.Choices[random.IntN(len(sw.Choices))].Key})
+			if changed, err := setup.With(changes...); err == nil {
+				setup = changed
+			}
+			schedule = slices.Clip(schedule[:random.IntN(len(schedule)+1)])
+			trace := engine.Replay(setup.Machine(), schedule)
+			for can, _ := trace.Next(trace.Len()); len(can) > 0 && random.IntN(ownSteps) > 0; can, _ = trace.Next(trace.Len()) {
+				schedule = append(schedule, can[random.IntN(len(can))].Event.Event)
+				trace = trace.Further(schedule[trace.Len():])
+			}
+			more = append(more, enginetest.Run{Setup: setup.Words(), Events: s.Codes(schedule)})
+		}
+		withoutPresets := *s // the lint has read those
+		withoutPresets.Presets = nil
+		for _, fault := range enginetest.EndingFaults(&withoutPresets, more) {
+			t.Errorf("%s: %s", s.ID, fault)
+		}
+	}
+}
+
+func TestEndingFaults(t *testing.T) {
+	s := *engine.Find(scenarios.All(), "etcd-13766")
+	s.Ending = func(engine.Setup) engine.Ending {
+		return engine.Ending{Rules: []engine.RuleEnding{
+			{Name: "no-skip", Threat: func(engine.Moment) string { panic("no member") }},
+			{Name: "no-skips"}, {Name: "no-skip"}, {Name: "all-committed", IsCause: true},
+		}}
+	}
+	faults := strings.Join(enginetest.EndingFaults(&s, nil), "\n")
+	for _, want := range []string{"Threat panics", `"no-skips", but no setup`, `"no-skip" twice`, `"all-committed" is marked as a cause`} {
+		if !strings.Contains(faults, want) {
+			t.Errorf("%q is not among the faults:\n%s", want, faults)
+		}
+	}
+}
+
+// TestChallengeIsNotSolvedByLaterHarm stops the rejected fix just before its OM terminates.
+func TestChallengeIsNotSolvedByLaterHarm(t *testing.T) {
+	s := engine.Find(scenarios.All(), "hdds-17458")
+	posed, _ := s.Challenge("fewest")
+	events, _ := s.Schedule("a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2")
+	for version, want := range map[string]bool{"om2=cache-over-db": false, "om2=wait": true} {
+		setup, _ := s.Setup(version)
+		if got := challenge.Judge(posed, setup, engine.Replay(setup.Machine(), events), challenge.Taken{}); got.Solved != want {
+			t.Errorf("%s comes to %+v", version, got)
+		}
+	}
+}

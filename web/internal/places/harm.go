@@ -1,0 +1,51 @@
+package places
+
+import (
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+)
+
+// brokenStep returns the step at which a preset breaks the rule that it is about, or else does harm.
+// Another rule that only describes a cause does not count.
+func brokenStep(run *analysis.Run, preset engine.Preset) (step int, ok bool) {
+	v, ok := run.MainViolation()
+	if !ok || v.Property == preset.Headline {
+		return v.Step, ok
+	}
+	f := run.Forecast()
+	if f == nil {
+		return v.Step, true
+	}
+	return f.Marks.Harm, f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
+}
+
+// noteHarm remembers where the run of a known limit does harm, if it does.
+func (p *Places) noteHarm(preset address.Address, run *analysis.Run) {
+	f := run.Forecast()
+	if f == nil {
+		return
+	}
+	if at, ok := f.Failure(); ok {
+		at.Preset = preset.Preset
+		p.harms[presetKey{at.Scenario.ID, at.Preset}] = at
+	}
+}
+
+// LimitRun returns the address that shows a known limit: its harm, also if that comes only after the
+// preset's own events. For a limit without harm it is where the preset opens.
+func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, ok bool) {
+	if a, ok = p.harms[presetKey{s.ID, preset}]; ok {
+		return a, true
+	}
+	return p.Preset(s, preset)
+}
+
+// MainLimitRun returns the harm of the known limit "limit", or else of the first one that does harm.
+func MainLimitRun(p *Places, s *engine.Scenario) (a address.Address, ok bool) {
+	a, ok = p.harms[presetKey{s.ID, "limit"}]
+	for i := 0; !ok && i < len(s.Presets); i++ {
+		a, ok = p.harms[presetKey{s.ID, s.Presets[i].Name}]
+	}
+	return a, ok
+}

@@ -1,0 +1,57 @@
+package replays_test
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"testing"
+
+	"interleave/engine/analysis"
+	"interleave/web/internal/replays"
+)
+
+func TestForecastIsSearchedOnce(t *testing.T) {
+	setup, schedule, _ := reports()[1].Preset("shortest")
+	cache := replays.New()
+	cheap := cache.Forecast(setup, schedule)
+	if !cheap.IsPending || cache.Forecast(setup, schedule) != cheap {
+		t.Fatalf("a lookup has searched, or has not cached: pending %v", cheap.IsPending)
+	}
+
+	stopped, stop := context.WithCancel(t.Context())
+	stop()
+	if _, err := cache.SearchForecast(stopped, setup, schedule); !errors.Is(err, context.Canceled) || cache.Forecast(setup, schedule) != cheap {
+		t.Fatalf("a search that was given up returns %v, or has left a result", err)
+	}
+
+	var askers sync.WaitGroup
+	results := make([]*analysis.Forecast, 8)
+	for i := range results {
+		askers.Go(func() { results[i], _ = cache.SearchForecast(t.Context(), setup, schedule) })
+	}
+	askers.Wait()
+	searched := cache.Forecast(setup, schedule)
+	if searched.IsPending || searched.Marks.Decided != 5 || cheap.Marks.Decided != -1 {
+		t.Errorf("decided at %d after the search, and at %d in the cheap forecast", searched.Marks.Decided, cheap.Marks.Decided)
+	}
+	for i, f := range results {
+		if f != searched {
+			t.Errorf("asker %d has a search of its own", i)
+		}
+	}
+}
+
+func TestForecastsAreEvicted(t *testing.T) {
+	setup, schedule, _ := reports()[0].Preset("report")
+	cache := replays.New()
+	oldest, used := cache.Forecast(setup, schedule[:1]), cache.Forecast(setup, schedule[:2])
+	for _, first := range reports()[0].Events()[:17] {
+		for _, second := range reports()[0].Events()[:17] {
+			cache.Forecast(setup, append(schedule[:3:3], first.Event, second.Event))
+			cache.Forecast(setup, schedule[:2])
+		}
+	}
+	if cache.Forecast(setup, schedule[:2]) != used || cache.Forecast(setup, schedule[:1]) == oldest {
+		t.Error("the forecast in use is gone, or the oldest one is still there")
+	}
+}

@@ -1,0 +1,40 @@
+package web_test
+
+import (
+	"encoding/json"
+	"html"
+	"regexp"
+	"testing"
+
+	"interleave/engine/analysis"
+	"interleave/engine/runjson"
+)
+
+// TestLinksLeadToTheirOutcome asks each link for its JSON, which waits for the search.
+func TestLinksLeadToTheirOutcome(t *testing.T) {
+	h := serve(t, "")
+	for _, c := range []struct {
+		page, label string
+		harms       bool
+	}{
+		{"/", "Watch it fail", true},
+		{"/", "What the patch does not fix", true},
+		{"/", "A run without harm", false},
+		{"/s/hdds-16832/about", "Show me", true},
+		{"/s/hdds-16810/about", "Show me", true},
+	} {
+		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*>(?:[^<]{0,4})`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
+		if len(links) < 2 {
+			t.Errorf("%s has %d links %q", c.page, len(links), c.label)
+		}
+		for _, link := range links {
+			var run struct{ Outcome runjson.Outcome }
+			if err := json.NewDecoder(accepting(h, html.UnescapeString(link[1]), "application/json").Body).Decode(&run); err != nil {
+				t.Fatalf("%s: %v", link[1], err)
+			}
+			if now, end := run.Outcome.Now, run.Outcome.End; now == "" || (now == analysis.Harm) != c.harms || !c.harms && end != analysis.Well && end != analysis.Dormant {
+				t.Errorf("%q leads to %s, which is %s and ends %s", c.label, link[1], now, end)
+			}
+		}
+	}
+}

@@ -47,7 +47,7 @@ func TestEndingFaults(t *testing.T) {
 	s.Ending = func(engine.Setup) engine.Ending {
 		return engine.Ending{Rules: []engine.RuleEnding{
 			{Name: "no-skip", Threat: func(engine.Moment) string { panic("no member") }},
-			{Name: "no-skips"}, {Name: "no-skip"}, {Name: "all-committed", IsCause: true},
+			{Name: "atomic", IsCause: true}, {Name: "no-skips"}, {Name: "no-skip"}, {Name: "all-committed", IsCause: true},
 		}}
 	}
 	faults := strings.Join(enginetest.EndingFaults(&s, nil), "\n")

@@ -119,6 +119,25 @@ func (r *Run) Forecast() *Forecast {
 	return Predict(r.replay, r.Setup, schedule)
 }
 
+// Enter returns the forecast of a schedule that has stepped further into the tail, without a new
+// replay or search. It returns nil for any other schedule.
+func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
+	own := len(schedule)
+	if own <= f.Own || own > len(f.Schedule) || f.Stop == AtBound || !slices.Equal(schedule, f.Schedule[:own]) {
+		return nil
+	}
+	entered := *f
+	if own < f.Trace.Len() {
+		entered.Trace = engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:own+1]}.Ended()
+		if entered.missesProgress() {
+			return nil // with its faults it has closed a loop
+		}
+	}
+	entered.Trace, entered.Own = f.Trace, own
+	entered.conclude()
+	return &entered
+}
+
 // newForecast adds the tail to a run and judges its steps, without a look at other versions.
 func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule) *Forecast {
 	f := &Forecast{Setup: setup, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1}}

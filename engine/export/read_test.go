@@ -75,7 +75,7 @@ func TestFenced(t *testing.T) {
 		}
 	}
 	json := strings.Replace(file(t, "json", a).Content, `"digest"`, `digest`, 1)
-	if _, err := export.Read(shared(), nil, "```\n"+json); err == nil || !strings.Contains(err.Error(), "line 8: this is no JSON") {
+	if _, err := export.Read(shared(), nil, "```\n"+json); err == nil || !strings.Contains(err.Error(), "line 9: this is no JSON") {
 		t.Errorf("a fault in a block of code says %v", err)
 	}
 }
@@ -101,13 +101,13 @@ func TestMalformed(t *testing.T) {
 		{text, "scenario: hdds-17458", "scenario: hdds-1", `line 3, scenario: there is no report "hdds-1"`},
 		{text, "revision: 1", "revision: one", `line 4, revision: it is a number from 1 on, not "one"`},
 		{text, "setup: shipped", "setup: fixed", `line 5, setup: hdds-17458 has no setup "fixed"`},
-		{text, "2  s1", "2  zz", `line 12, step 2: hdds-17458 has no event "zz"`},
-		{text, "2  s1", "3  s1", `line 12: this is step 3, but step 2 comes next`},
-		{text, "2  s1", "s1", `line 12: "s1  om1 starts to flush entry 1" is no step`},
-		{json, `"schedule":[`, `"schedule":["zz",`, `line 6, schedule, event 1: hdds-17458 has no event "zz"`},
-		{json, `"schedule":[`, `"schedule":[7,`, "line 6, schedule: it must be a text, not number"},
+		{text, "2  s1", "2  zz", `line 14, step 2: hdds-17458 has no event "zz"`},
+		{text, "2  s1", "3  s1", `line 14: this is step 3, but step 2 comes next`},
+		{text, "2  s1", "s1", `line 14: "s1  om1 starts to flush entry 1" is no step`},
+		{json, `"schedule":[`, `"schedule":["zz",`, `line 7, schedule, event 1: hdds-17458 has no event "zz"`},
+		{json, `"schedule":[`, `"schedule":[7,`, "line 7, schedule: it must be a text, not number"},
 		{json, `"om1":"shipped"`, `"om1":"fixed"`, `line 4, setup: om1 has no choice "fixed"`},
-		{json, `"digest"`, `digest`, "line 7: this is no JSON"},
+		{json, `"digest"`, `digest`, "line 8: this is no JSON"},
 		{itf, `"scenario":"hdds-17458"`, `"source":"bank.tla"`, "the field scenario is missing: give a run that Interleave has saved"},
 		{itf, `"om2":{"#map"`, `"om2":{"#set"`, `state 0, "om2": it must be a function`},
 		{"a1 s1\nf1 zz # why", "", "", `line 2, event 4: hdds-17458 has no event "zz"`},

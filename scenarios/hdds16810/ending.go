@@ -287,8 +287,10 @@ func (n narrator) limit(at engine.Moment) string {
 	case n.isOnHold(s):
 		return "limit"
 	}
-	// A replica whose own call has failed stays behind without the patch, too.
-	return kit.Only(slices.ContainsFunc(n.laggards(s), func(i int8) bool { return !hasFailedCall(at.Trace, i) }), "limit-order")
+	if slices.ContainsFunc(n.laggards(s), func(i int8) bool { return !hasFailedCall(at.Trace, i) }) {
+		return "limit-order"
+	}
+	return kit.Only(n.laggards(s) != nil, "limit-failed-once")
 }
 
 func hasFailedCall(t engine.Trace, node int8) bool {

@@ -1,6 +1,7 @@
 package replays
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -73,8 +74,26 @@ func (r *Cache) forecastEntry(setup engine.Setup, schedule engine.Schedule) *for
 	if e := r.forecasts.use(setup, schedule, nil); e != nil {
 		return e
 	}
-	f := analysis.Predict(r.Replay, setup, schedule)
+	f := r.forecasts.enter(setup, schedule)
+	if f == nil {
+		f = analysis.Predict(r.Replay, setup, schedule)
+	}
 	return r.forecasts.use(setup, schedule, &forecastEntry{setup, schedule, len(f.Trace.Steps), make(chan struct{}, 1), f})
+}
+
+// enter derives the forecast of a run from one whose tail it has stepped into, or returns nil.
+func (c *forecastCache) enter(setup engine.Setup, schedule engine.Schedule) (entered *analysis.Forecast) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, e := range slices.Backward(c.entries) {
+		if e.setup != setup || entered != nil && e.forecast.IsPending {
+			continue
+		}
+		if entered = cmp.Or(e.forecast.Enter(schedule), entered); entered != nil && !entered.IsPending {
+			break
+		}
+	}
+	return entered
 }
 
 func (c *forecastCache) read(e *forecastEntry) *analysis.Forecast {

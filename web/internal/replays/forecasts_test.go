@@ -55,3 +55,15 @@ func TestForecastsAreEvicted(t *testing.T) {
 		t.Error("the forecast in use is gone, or the oldest one is still there")
 	}
 }
+
+func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
+	setup, schedule, _ := reports()[0].Preset("limit-paused")
+	cache := replays.New()
+	first, _ := cache.SearchForecast(t.Context(), setup, schedule)
+	for own := first.Own + 1; own <= first.Trace.Len(); own++ {
+		got, want := cache.Forecast(setup, first.Schedule[:own]), analysis.Predict(nil, setup, first.Schedule[:own]).Searched()
+		if got.IsPending || got.Own != own || got.Marks != want.Marks || got.Ending(nil) != want.Ending(nil) {
+			t.Errorf("with %d steps: pending %v, %+v, want %+v", own, got.IsPending, got.Marks, want.Marks)
+		}
+	}
+}

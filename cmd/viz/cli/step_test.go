@@ -14,6 +14,7 @@ import (
 // stepOutput has the documented keys of `viz step --json`.
 type stepOutput struct {
 	Status   string
+	Outcome  struct{ Now, End string }
 	Scenario string
 	Setup    map[string]string
 	Name     *string

@@ -109,7 +109,8 @@ func createModule(dir, source string, d draftNames) (string, error) {
 		return "", err
 	}
 	path := "example.com/" + d.id
-	files, err := requirements(path, clone)
+	from := relativePath(dir, clone.root)
+	files, err := requirements(path, clone, from)
 	if err != nil {
 		return "", fmt.Errorf("read the requirements of %s: %w", clone.root, err)
 	}
@@ -133,12 +134,37 @@ func createModule(dir, source string, d draftNames) (string, error) {
 	if filepath.Clean(dir) != "." {
 		next = "cd " + modfile.AutoQuote(dir) + "\n" + next
 	}
-	return strings.Join([]string{"go.mod and main.go make a program that builds from " + clone.root, describeDraft(d, draft), "", next}, "\n"), nil
+	return strings.Join([]string{"go.mod and main.go make a program that builds from " + from, describeDraft(d, draft), "", next}, "\n"), nil
+}
+
+// relativePath returns the folder target as a go.mod in dir names it. It is absolute only if no
+// relative path exists, as between two drives.
+func relativePath(dir, target string) string {
+	path, err := filepath.Rel(realPath(dir), realPath(target))
+	if err != nil {
+		return target
+	}
+	if path = filepath.ToSlash(path); path != ".." && !strings.HasPrefix(path, "../") {
+		return "./" + path
+	}
+	return path
+}
+
+// realPath returns an absolute path without symbolic links. Its last elements need not exist.
+func realPath(path string) string {
+	path, _ = filepath.Abs(path) // without a current folder nothing can be written either
+	if resolved, err := filepath.EvalSymlinks(path); err == nil {
+		return resolved
+	}
+	if parent := filepath.Dir(path); parent != path {
+		return filepath.Join(realPath(parent), filepath.Base(path))
+	}
+	return path
 }
 
 // requirements returns go.mod and go.sum of a new module. They repeat those of the clone, so that
-// the go command has nothing to resolve or download.
-func requirements(path string, clone module) ([]newFile, error) {
+// the go command has nothing to resolve or download. from is the folder of the clone.
+func requirements(path string, clone module, from string) ([]newFile, error) {
 	sums, err := os.ReadFile(filepath.Join(clone.root, "go.sum"))
 	if err != nil {
 		return nil, err
@@ -148,7 +174,7 @@ func requirements(path string, clone module) ([]newFile, error) {
 	if clone.file.Go != nil {
 		fmt.Fprintf(&b, "go %s\n\n", clone.file.Go.Version)
 	}
-	fmt.Fprintf(&b, "require %[1]s v0.0.0\n\nreplace %[1]s => %s\n\nrequire (\n", ownModulePath, modfile.AutoQuote(clone.root))
+	fmt.Fprintf(&b, "require %[1]s v0.0.0\n\nreplace %[1]s => %s\n\nrequire (\n", ownModulePath, modfile.AutoQuote(from))
 	var lines []string
 	for _, r := range clone.file.Require {
 		lines = append(lines, fmt.Sprintf("\t%s %s // indirect\n", r.Mod.Path, r.Mod.Version))

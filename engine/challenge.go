@@ -41,16 +41,18 @@ func (s *Scenario) Challenge(name string) (Posed, bool) {
 // pose reads the scenario's challenges.
 func (s *Scenario) pose() (map[string]Posed, error) {
 	all := map[string]Posed{}
-	for i, c := range s.Challenges {
-		setup, err := s.Setup(c.Setup)
-		if err != nil {
+	var kept []Challenge
+	for _, c := range s.Challenges {
+		switch o, err := s.open(c.Setup, c.Events); {
+		case err == nil:
+			kept = append(kept, c)
+			all[c.Name] = Posed{c, o.setup, o.schedule, len(kept)}
+		case s.Draft:
+			s.warn("challenge "+c.Name, err)
+		default:
 			return nil, fmt.Errorf("%s, challenge %s: %w", s.ID, c.Name, err)
 		}
-		events, unknown := s.Schedule(c.Events)
-		if unknown != nil {
-			return nil, fmt.Errorf("%s, challenge %s: no event is called %s", s.ID, c.Name, Quote(unknown[0]))
-		}
-		all[c.Name] = Posed{c, setup, events, i + 1}
 	}
+	s.Challenges = kept
 	return all, nil
 }

@@ -69,7 +69,7 @@ func Each(args []Arg) [][]Arg {
 
 // Pairs makes one event for each ordered pair of two different arguments.
 func Pairs(args []Arg) [][]Arg {
-	var pairs [][]Arg
+	pairs := [][]Arg{} // nil would be a forgotten Action.Each
 	for i, a := range args {
 		for j, b := range args {
 			if i != j {

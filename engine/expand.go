@@ -19,7 +19,7 @@ type worker[S comparable] struct {
 	totals      Totals
 
 	now       int // the state that is judged or expanded
-	parent    S   // a copy of the state that is expanded: a guard that writes harms nothing
+	parent    S   // a copy of the state that is expanded: a guard that writes is found out
 	waiting   int // successors that are not looked up yet
 	states    [batchSize]S
 	successor [batchSize]successor
@@ -29,6 +29,7 @@ type worker[S comparable] struct {
 	touched   byte
 
 	candidates []uint16 // room for the events that pass the filter
+	happened   []bool   // of each event: the audit has a witness of it
 
 	fresh []S         // what was not found: new, unless somebody adds it before
 	about []successor // of each fresh state
@@ -42,7 +43,7 @@ type successor struct {
 }
 
 func (s *space[S]) Worker() Worker {
-	w := &worker[S]{space: s, candidates: make([]uint16, len(s.steps))}
+	w := &worker[S]{space: s, candidates: make([]uint16, len(s.steps)), happened: make([]bool, len(s.steps))}
 	w.totals.Properties = make([]Count, len(s.machine.model.Properties))
 	return w
 }
@@ -102,8 +103,8 @@ func (w *worker[S]) Expand(first, end int) {
 // To call one guard for 64 states was no faster. A cache of their results would not be either:
 // guards read too many different values.
 func (w *worker[S]) expand(n int) {
-	parent := &w.parent
-	*parent = *w.seen.states.at(n)
+	parent, stored, sampled := &w.parent, w.seen.states.at(n), isSampled(n)
+	*parent = *stored
 	g := w.judge(n, parent)
 	for _, i := range w.space.candidates(parent, w.candidates) {
 		step := &w.space.steps[i]
@@ -113,12 +114,22 @@ func (w *worker[S]) expand(n int) {
 		next := &w.states[w.waiting]
 		*next = *parent
 		step.do(next, step.at, nil)
+		if sampled || !w.happened[i] {
+			w.space.witness(witness{state: n, step: int(i), result: w.space.hash.sum(next), isFirst: !w.happened[i]})
+			w.happened[i] = true
+		}
 		w.successor[w.waiting] = successor{parent: uint32(n), edge: uint32(w.totals.Transitions)}
 		w.totals.Transitions++
 		g = (g + 2) | step.fair
 		if w.waiting++; w.waiting == batchSize {
 			w.lookUp()
 		}
+	}
+	if *parent != *stored {
+		panic(stateWritten{})
+	}
+	if sampled {
+		w.space.witness(witness{state: n, step: ofRules, result: uint64(g)})
 	}
 	w.gists = append(w.gists, g)
 	if g.events() == 0 {
@@ -222,6 +233,9 @@ func (w *worker[S]) contain() {
 	cause := recover()
 	if cause == nil {
 		return
+	}
+	if _, ok := cause.(stateWritten); ok {
+		panic(w.space.writer(w.now))
 	}
 	f := Failed(cause)
 	f.What, f.Number = w.culprit(), w.now

@@ -161,6 +161,19 @@ func Compile[S comparable](m Model[S]) Machine {
 	return c
 }
 
+// incomplete says what the author of a model has forgotten, or returns "".
+func (c *compiled[S]) incomplete() string {
+	for _, a := range c.model.Actions {
+		if a.Each == nil {
+			return "the action " + a.Name + " has no events: give it an Each, such as engine.Each(replicas) or engine.Pairs(replicas)"
+		}
+	}
+	if c.model.View == nil {
+		return "the Model needs a View, which names the values of a state"
+	}
+	return ""
+}
+
 func (c *compiled[S]) add(a *Action[S], args []Arg) {
 	var at At
 	for i, arg := range args {

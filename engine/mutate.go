@@ -53,7 +53,7 @@ func Mutate(m Machine, mutation Mutation, panics *atomic.Bool) Machine {
 }
 
 func (c *compiled[S]) mutations(states []State) []Mutation {
-	leaves := leavesOf(reflect.TypeFor[S](), "", 0, nil)
+	leaves := leavesOf(reflect.TypeFor[S](), "", 0, isCollection, nil)
 	seen := map[Mutation]bool{}
 	for _, state := range states {
 		for i, step := range c.steps {
@@ -102,7 +102,7 @@ func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	model := c.model
 	model.Filter, model.Parameters = Filter[S]{}, nil // both describe the model as it was
 	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
-	leaves := leavesOf(reflect.TypeFor[S](), "", 0, nil)
+	leaves := leavesOf(reflect.TypeFor[S](), "", 0, isCollection, nil)
 	for i := range model.Actions {
 		a := &model.Actions[i]
 		if a.Name == m.Action {
@@ -205,6 +205,7 @@ func (a *Action[S]) contain(panics *atomic.Bool) {
 // have one path.
 type leaf struct {
 	path     string
+	kind     reflect.Kind
 	from, to uintptr
 }
 
@@ -215,18 +216,25 @@ func memory[S comparable](s *S) []byte {
 	return unsafe.Slice((*byte)(unsafe.Pointer(s)), unsafe.Sizeof(*s))
 }
 
-func leavesOf(t reflect.Type, path string, at uintptr, leaves []leaf) []leaf {
-	switch t.Kind() {
-	case reflect.Struct:
+// isCollection reports whether a struct is a list or a set, by the tag `mutate:"whole"` of its first
+// field. To change its length without its items would be no mistake that a model can make.
+func isCollection(t reflect.Type) bool {
+	return t.NumField() > 0 && t.Field(0).Tag.Get("mutate") == "whole"
+}
+
+// leavesOf appends the leaves of a type. isWhole, which may be nil, selects structs that are one leaf.
+func leavesOf(t reflect.Type, path string, at uintptr, isWhole func(reflect.Type) bool, leaves []leaf) []leaf {
+	switch k := t.Kind(); {
+	case k == reflect.Struct && (isWhole == nil || !isWhole(t)):
 		for f := range t.Fields() {
-			leaves = leavesOf(f.Type, strings.TrimPrefix(path+"."+f.Name, "."), at+f.Offset, leaves)
+			leaves = leavesOf(f.Type, strings.TrimPrefix(path+"."+f.Name, "."), at+f.Offset, isWhole, leaves)
 		}
-	case reflect.Array:
+	case k == reflect.Array:
 		for i := range t.Len() {
-			leaves = leavesOf(t.Elem(), path+"[]", at+uintptr(i)*t.Elem().Size(), leaves)
+			leaves = leavesOf(t.Elem(), path+"[]", at+uintptr(i)*t.Elem().Size(), isWhole, leaves)
 		}
 	default:
-		leaves = append(leaves, leaf{path, at, at + t.Size()})
+		leaves = append(leaves, leaf{path, t.Kind(), at, at + t.Size()})
 	}
 	return leaves
 }

@@ -59,7 +59,7 @@ func TestReadyRefuses(t *testing.T) {
 		{"an end of events", func(_ *engine.Scenario, m *engine.Model[counters]) {
 			m.Actions[0].Each = make([][]engine.Arg, 1<<15)
 		}, "compile: 32768 events, and there may be 32767"},
-		{"view", func(_ *engine.Scenario, m *engine.Model[counters]) { m.View = nil }, "hdds-1, the view at the start"},
+		{"view", func(_ *engine.Scenario, m *engine.Model[counters]) { m.View = nil }, "hdds-1: the Model needs a View"},
 		{"words", func(_ *engine.Scenario, m *engine.Model[counters]) {
 			m.Actions[0].Says = func(*counters, engine.At) engine.Words { panic("no words") }
 		}, "hdds-1, the words of a1 at the start: no words"},

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 )
@@ -19,22 +20,26 @@ import (
 type Reason struct {
 	Text string
 	// Eight numbers of 16 bits. They are no array: so a Reason is returned in
-	// registers, and a search asks many guards for each event that happens.
+	// registers, and a search asks many guards for each event that happens. Each has its
+	// top bit flipped, so that 0 stands for a number that was not given.
 	first, more uint64
 }
 
+const given = 1 << 15
+
 // Because makes a Reason. The text may refer to the numbers: {0} prints the
 // first one, {1|flush|flushes} prints "1 flush" or "2 flushes", {2:answer}
-// prints its name in the model's list "answer".
+// prints its name in the model's list "answer". It is a failure of the model to
+// show a Reason that lacks one of them.
 func Because(text string, n ...int) Reason {
 	r := Reason{Text: text}
 	if len(n) > 0 { // as most have: how many there are is known where this is inlined
-		r.first = uint64(uint16(n[0]))
+		r.first = uint64(uint16(n[0]) ^ given)
 	}
 	for i := 1; i < len(n); i++ {
 		at := 16 * uint(i)
-		r.first |= uint64(uint16(n[i])) << at // nothing from 64 on
-		r.more |= uint64(uint16(n[i])) << (at - 64)
+		r.first |= uint64(uint16(n[i])^given) << at // nothing from 64 on
+		r.more |= uint64(uint16(n[i])^given) << (at - 64)
 	}
 	return r
 }
@@ -43,10 +48,14 @@ func Because(text string, n ...int) Reason {
 func (r Reason) Well() bool { return r.Text == "" }
 
 func (r Reason) number(i uint) int {
-	if i < 4 {
-		return int(int16(r.first >> (16 * i)))
+	bits := uint16(r.first >> (16 * i))
+	if i >= 4 {
+		bits = uint16(r.more >> (16 * (i - 4)))
 	}
-	return int(int16(r.more >> (16 * (i - 4))))
+	if bits == 0 {
+		panic(fmt.Sprintf("the reason %q has {%d}, but Because got no number for it: they count from {0}", r.Text, i))
+	}
+	return int(int16(bits ^ given))
 }
 
 // Names are a model's lists of words for numbers: Names["answer"][2].
@@ -91,6 +100,9 @@ func (r Reason) fill(text string, names Names) string {
 			return b.String()
 		}
 		end := open + strings.IndexByte(text[open:], '}')
+		if end <= open+1 || text[open+1] < '0' || text[open+1] > '7' {
+			panic(fmt.Sprintf("the reason %q has a brace that begins none of {0} to {7}", r.Text))
+		}
 		b.WriteString(text[:open])
 		b.WriteString(r.word(text[open+1:end], names))
 		text = text[end+1:]
@@ -108,6 +120,9 @@ func (r Reason) word(mark string, names Names) string {
 		return strconv.Itoa(n) + " " + many
 	}
 	if list := strings.TrimPrefix(mark[1:], ":"); list != mark[1:] {
+		if n < 0 || n >= len(names[list]) {
+			panic(fmt.Sprintf("the reason %q needs name %d of the list %q, and Model.Names has %d", r.Text, n, list, len(names[list])))
+		}
 		return names[list][n]
 	}
 	return strconv.Itoa(n)

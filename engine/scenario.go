@@ -81,7 +81,8 @@ type Scenario struct {
 	Finding *Finding
 	// Truncated is true if the file of a trace or a state graph ends early.
 	Truncated bool
-	// Warnings say what the reader of a file has skipped or found missing, in a sentence each.
+	// Warnings say what the reader of a file has skipped or found missing, or which presets a draft
+	// has lost, in a sentence each.
 	Warnings []string
 	// Coverage says how much of its model the state graph of a setup has. It may be nil.
 	Coverage func(Setup) Coverage
@@ -153,16 +154,8 @@ func (s Scenario) Ready() (*Scenario, error) {
 		}
 		r.setups = append(r.setups, setup)
 	}
-	for _, p := range s.Presets {
-		setup, err := made.Setup(p.Setup)
-		if err != nil {
-			return nil, fmt.Errorf("%s, preset %s: %w", s.ID, p.Name, err)
-		}
-		schedule, unknown := made.Schedule(p.Events)
-		if unknown != nil {
-			return nil, fmt.Errorf("%s, preset %s: no event is called %s", s.ID, p.Name, Quote(unknown[0]))
-		}
-		r.presets[p.Name] = opened{setup, schedule}
+	if err := made.readPresets(); err != nil {
+		return nil, err
 	}
 	posed, err := made.pose()
 	if err != nil {
@@ -205,6 +198,9 @@ func (s *Scenario) validate() error {
 // first is an error about the first state of the default setup, which every page
 // of a scenario leads to: it has a view whose panels line up, words and verdicts.
 func (s *Scenario) first(m Machine) error {
+	if c, ok := m.(interface{ incomplete() string }); ok && s.Origin == OriginModel && c.incomplete() != "" {
+		return fmt.Errorf("%s: %s", s.ID, c.incomplete())
+	}
 	var v View
 	if f := Contain(func() {
 		t := Replay(m, nil)

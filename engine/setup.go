@@ -2,8 +2,11 @@ package engine
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
+
+	"interleave/internal/spelling"
 )
 
 // Setup is one choice for every switch and setting of a scenario. Setups are
@@ -39,11 +42,33 @@ func (u Setup) Scenario() *Scenario { return u.scenario }
 // scenario does not have.
 func (u Setup) Get(key string) string {
 	i := u.scenario.position(key)
+	if i < 0 {
+		var keys []string
+		for _, sw := range u.scenario.Choosable() {
+			keys = append(keys, sw.Key)
+		}
+		panic(fmt.Sprintf("there is no switch or setting %s: it is one of %s%s", Quote(key), strings.Join(keys, ", "), didYouMean(key, keys)))
+	}
 	return u.scenario.Choosable()[i].Choices[u.picks[i]].Key
 }
 
-// Is reports whether a switch or setting has a choice.
-func (u Setup) Is(key, choice string) bool { return u.Get(key) == choice }
+// Is reports whether a switch or setting has a choice. It panics on a choice that does not exist,
+// which would silently select the wrong rules.
+func (u Setup) Is(key, choice string) bool {
+	if u.Get(key) == choice {
+		return true
+	}
+	i, switches := u.scenario.position(key), u.scenario.Switches
+	offers := func(sw Switch) bool {
+		_, ok := sw.option(choice)
+		return ok
+	}
+	// A model may ask all its components for a version that only some of them have.
+	if sw := u.scenario.Choosable()[i]; !offers(sw) && (i >= len(switches) || !slices.ContainsFunc(switches, offers)) {
+		panic(fmt.Sprintf("%s has no choice %s: %s", key, Quote(choice), oneOf(sw.Choices)))
+	}
+	return false
+}
 
 // All lists every choice in declaration order.
 func (u Setup) All() []Assignment {
@@ -176,6 +201,17 @@ func (s *Scenario) keys(key string, u Setup) ([]int, error) {
 		return nil, fmt.Errorf("%s has no switch %s: viz list %s prints them", s.ID, Quote(key), s.ID)
 	}
 	return found, nil
+}
+
+// didYouMean returns a question that names the first similar key, or "".
+func didYouMean(key string, keys []string) string {
+	const maxDistance = 2
+	for _, known := range keys {
+		if d := spelling.Distance(key, known); d <= maxDistance && d < len(key) {
+			return "; did you mean " + known + "?"
+		}
+	}
+	return ""
 }
 
 func oneOf(choices []Option) string {

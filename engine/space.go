@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"sync"
 	"sync/atomic"
 )
@@ -128,6 +129,8 @@ type space[S comparable] struct {
 
 	mu     sync.Mutex
 	shared found[S] // what Expand may read: it does not change any more, but for slots
+
+	witnesses []witness // for the audit; workers add to them under mu
 }
 
 // scratch is room for the questions about one state.
@@ -236,6 +239,14 @@ func (s *space[S]) Find(state State) (int, bool) {
 }
 
 func (s *space[S]) Parent(n int) (parent, event int) {
+	parent, event, ok := s.parent(n)
+	if !ok {
+		panic(cmp.Or(s.audit(), &Failure{Number: -1, Cause: "an action" + outside + "no event leads to a state from its parent any more" + keepInState}))
+	}
+	return parent, event
+}
+
+func (s *space[S]) parent(n int) (parent, event int, ok bool) {
 	parent = int(*s.parents.at(n))
 	from, to := s.found.states.at(parent), s.found.states.at(n)
 	room := s.scratch.Get().(*scratch[S])
@@ -247,10 +258,10 @@ func (s *space[S]) Parent(n int) (parent, event int) {
 			continue
 		}
 		if step.do(next, step.at, nil); *next == *to {
-			return parent, step.event
+			return parent, step.event, true
 		}
 	}
-	panic("no event leads from the parent of a state to it: an action is not a function of the state")
+	return 0, 0, false
 }
 
 func (s *space[S]) Fails(n, property int) bool {

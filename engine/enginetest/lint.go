@@ -26,11 +26,24 @@ var (
 // Lint checks what every scenario must have: codes and keys that are unique
 // and well formed, the same events in every setup, presets whose events all
 // happen, states of integers, views whose cells are unique and aligned, and what
-// ModelFaults says of the model.
+// ModelFaults says of the model. It refuses a model that is no function of its state, and names of
+// rules and components that do not exist. For a draft, stale presets are only logged.
 func Lint(t *testing.T, s *engine.Scenario) {
 	t.Helper()
+	defer reportFailure(t)
 	lintKeys(t, s)
-	for _, fault := range ModelFaults(s) {
+	for _, u := range declaredSetups(s) {
+		if fault := stateFault(reflect.TypeOf(u.Machine().Start()), "state"); fault != "" {
+			t.Fatalf("%s: %s", s.ID, fault)
+		}
+	}
+	if f := searchFailure(s); f != nil {
+		panic(f)
+	}
+	for _, fault := range unknownNames(s) {
+		t.Errorf("%s: %s", s.ID, fault)
+	}
+	for _, fault := range slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s)) {
 		if s.Draft {
 			t.Log("before it is no draft any more: " + fault)
 			continue
@@ -57,7 +70,6 @@ func Lint(t *testing.T, s *engine.Scenario) {
 		if fault := otherEvents(m, s.Build(setup)); fault != "" {
 			t.Errorf("setup %s: %s", n.Name, fault)
 		}
-		lintState(t, n.Name, reflect.TypeOf(s.Build(setup).Start()))
 		lintView(t, n.Name, s.Build(setup))
 	}
 	for _, p := range s.Presets {
@@ -187,21 +199,28 @@ func otherEvents(standard, m engine.Machine) string {
 	return ""
 }
 
-// lintState: a state is made of integers and booleans. Then == and its memory
-// say the same, a copy shares nothing, and a search keeps it as it is.
-func lintState(t *testing.T, setup string, state reflect.Type) {
-	t.Helper()
+// stateFault names the first field of a state that is no integer or boolean, or returns "". With
+// those, == and its memory say the same, a copy shares nothing, and a search keeps it as it is.
+func stateFault(state reflect.Type, path string) string {
+	remedy := "use integers, booleans, and arrays and structs of them"
 	switch k := state.Kind(); {
 	case k >= reflect.Bool && k <= reflect.Uint64:
+		return ""
 	case k == reflect.Array:
-		lintState(t, setup, state.Elem())
+		return stateFault(state.Elem(), path+"[]")
 	case k == reflect.Struct:
 		for f := range state.Fields() {
-			lintState(t, setup+", "+f.Name, f.Type)
+			if fault := stateFault(f.Type, path+"."+f.Name); fault != "" {
+				return fault
+			}
 		}
-	default:
-		t.Errorf("setup %s: the state has a %s", setup, state)
+		return ""
+	case k == reflect.String:
+		remedy = "keep an int8 with named constants, and give it words in the view"
+	case k == reflect.Pointer:
+		remedy = "keep the value itself, or its index"
 	}
+	return fmt.Sprintf("%s has the type %s: %s", path, state, remedy)
 }
 
 // lintView: cells have unique keys and values, panels of a kind are aligned.
@@ -235,7 +254,7 @@ func keys(p engine.Panel) string {
 	return b.String()
 }
 
-// lintPreset: every event of a preset happens in its own setup.
+// lintPreset: a preset is about a rule of its setup, and cells show what it breaks.
 func lintPreset(t *testing.T, s *engine.Scenario, p engine.Preset) {
 	t.Helper()
 	setup, schedule, err := s.Preset(p.Name)
@@ -245,31 +264,12 @@ func lintPreset(t *testing.T, s *engine.Scenario, p engine.Preset) {
 	}
 	m := s.Build(setup)
 	trace := engine.Replay(m, schedule)
-	for n := 1; n <= trace.Len(); n++ {
-		if !trace.Steps[n].Happened() {
-			t.Errorf("preset %s: step %d, %s, does not happen: %s", p.Name, n, trace.Event(n).Code, trace.Steps[n].Reason)
-		}
+	if fault := unknownHeadline(p, trace.Steps[0].Verdicts); fault != "" {
+		t.Error(fault)
 	}
-	lintHeadline(t, p, trace)
 	lintShown(t, p, trace)
 	if got := s.Codes(schedule); got != p.Events {
 		t.Errorf("preset %s prints as %s, not %s", p.Name, got, p.Events)
-	}
-}
-
-// lintHeadline: a preset is about a property of its setup, and the report's about
-// one that it breaks.
-func lintHeadline(t *testing.T, p engine.Preset, trace engine.Trace) {
-	t.Helper()
-	known, broken := false, false
-	for _, step := range trace.Ended().Steps {
-		for _, v := range step.Verdicts {
-			known = known || v.Property == p.Headline
-			broken = broken || v.Property == p.Headline && v.Defect()
-		}
-	}
-	if !known || p.IsReport() && !broken {
-		t.Errorf("preset %s is about %q: there is such a property: %v; its schedule breaks it: %v", p.Name, p.Headline, known, broken)
 	}
 }
 

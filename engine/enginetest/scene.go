@@ -22,21 +22,34 @@ const (
 // Scenes checks the declared drawing on every preset and on random runs of every declared setup.
 // Its layout must be the same in all states of a setup. Each place must follow from the cells that
 // it names. The harm must be marked while a rule is broken, and nothing otherwise.
-// Each term must be in the glossary.
+// Each term must be in the glossary. A draft may have no Scene.
 //
 // If agree is not nil, it gets each state and returns an error where drawing and cells disagree.
 func Scenes(t *testing.T, s *engine.Scenario, agree func(engine.Setup, engine.View, scene.Scene) error) {
 	t.Helper()
-	checkers := map[engine.Setup]*sceneChecker{}
+	defer reportFailure(t)
+	for _, fault := range sceneFaults(s, agree) {
+		t.Error(fault)
+	}
+}
+
+// sceneFaults returns each fault of the drawing once, with the first run that shows it.
+func sceneFaults(s *engine.Scenario, agree func(engine.Setup, engine.View, scene.Scene) error) (faults []string) {
+	if _, draws := engine.Replay(s.Default().Machine(), nil).Scene(0); s.Draft && !draws {
+		return nil
+	}
+	checkers, named := map[engine.Setup]*sceneChecker{}, map[string]bool{}
 	check := func(name string, setup engine.Setup, schedule engine.Schedule) {
-		t.Helper()
 		if checkers[setup] == nil {
 			checkers[setup] = &sceneChecker{setup: setup, agree: agree, drawn: map[string]string{}}
 		}
 		run := engine.Replay(setup.Machine(), schedule).Ended()
 		for n := range run.Steps {
 			if err := checkers[setup].check(run, n); err != nil {
-				t.Errorf("%s, %s, after %q: %v", s.ID, name, s.Codes(schedule[:n]), err)
+				if !named[err.Error()] {
+					faults = append(faults, fmt.Sprintf("%s, %s, after %q: %v", s.ID, name, s.Codes(schedule[:n]), err))
+				}
+				named[err.Error()] = true
 				return
 			}
 		}
@@ -47,15 +60,13 @@ func Scenes(t *testing.T, s *engine.Scenario, agree func(engine.Setup, engine.Vi
 		}
 	}
 	random := rand.New(rand.NewPCG(1, 2))
-	for _, named := range s.Setups {
-		setup, err := s.Setup(named.Set)
-		if err != nil {
-			t.Fatalf("%s, setup %s: %v", s.ID, named.Name, err)
-		}
+	for _, n := range s.Setups {
+		setup, _ := s.Named(n.Name)
 		for range sceneRuns {
-			check("setup "+named.Name, setup, randomSchedule(setup.Machine(), random))
+			check("setup "+n.Name, setup, randomSchedule(setup.Machine(), random))
 		}
 	}
+	return faults
 }
 
 func randomSchedule(m engine.Machine, random *rand.Rand) engine.Schedule {

@@ -43,7 +43,9 @@ func FindEach(ctx context.Context, m engine.Machine, o Options, newMatch func() 
 	if f.search = newFind(m, o); engine.Before(m) && f.options.From == m.Start() {
 		f.before = 1
 	}
-	return f.find(ctx)
+	r = f.find(ctx)
+	f.audit()
+	return r
 }
 
 // newFind is newSearch without the edges, which only other questions need.

@@ -3,6 +3,8 @@ package explore
 import (
 	"fmt"
 	"time"
+
+	"interleave/engine"
 )
 
 // ProgressEvery is the shortest time between two reports of progress.
@@ -17,6 +19,8 @@ type Progress struct {
 	Elapsed  time.Duration
 	Bytes    int64  // memory of the states, their index and their edges
 	Broken   string // names of the promised rules that some state breaks so far, with ", " between them
+
+	Widest engine.Spread // the field with the most values so far, with Options.Survey
 
 	// A simulation sets only these, Elapsed and Broken.
 	Runs, Steps int // that it has made

@@ -43,7 +43,7 @@ func TestReasonFails(t *testing.T) {
 			})},
 		})
 		r := explore.Search(t.Context(), m, explore.Options{})
-		if r.Failure == nil || !strings.HasPrefix(r.Failure.Error(), "this model failed: the property fits after the events a1.a1: runtime error: ") {
+		if r.Failure == nil || !strings.HasPrefix(r.Failure.Error(), "this model failed: the property fits after the events a1.a1: the reason ") {
 			t.Errorf("%s: %v", c.kind, r.Failure)
 		}
 	}

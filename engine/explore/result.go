@@ -16,6 +16,8 @@ type Result struct {
 	Answers     []Answer
 	// Failure is there when a function of the model panicked: nothing is decided.
 	Failure *engine.Failure
+	// Widest is the field with the most values, if that was asked for and may explain a large search.
+	Widest engine.Spread
 	// Distances is there when it was asked for and the search is complete.
 	Distances *Distances
 	// Simulation is there if the result is one of random runs. They count no states and prove

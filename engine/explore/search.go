@@ -32,6 +32,7 @@ type Options struct {
 	Timeout   time.Duration // 0: no limit
 	Threads   int           // 0: one for each processor
 	Distances bool          // work out Result.Distances
+	Survey    bool          // work out Result.Widest and Progress.Widest
 	// Progress is called from the search's goroutines, by one at a time, and
 	// holds the search up while it runs.
 	Progress func(Progress)
@@ -67,6 +68,8 @@ func Search(ctx context.Context, m engine.Machine, o Options) (r Result) {
 	}()
 	s = newSearch(m, o)
 	r = s.states(ctx)
+	s.audit()
+	s.diagnose(&r)
 	r.Answers = s.answers(ctx, &r)
 	if o.Distances && r.Complete {
 		r.Distances = s.distances(ctx, &r)
@@ -105,7 +108,7 @@ func newSearch(m engine.Machine, o Options) *search {
 	limits := o.limits()
 	limits.Edges = o.Distances || slices.ContainsFunc(properties, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually })
 	s := &search{m, o, properties, newSweep(m.Space(o.From, limits), o.Threads, len(properties), o.Progress)}
-	s.rules = properties
+	s.rules, s.surveys = properties, o.Survey
 	return s
 }
 

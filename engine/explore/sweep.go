@@ -30,6 +30,10 @@ type sweep struct {
 	rules    []engine.Verdict // that progress may name as broken
 	began    time.Time
 	reported time.Time
+
+	surveys  bool          // whether to look for the field with the most values
+	surveyed int           // states at the last look
+	widest   engine.Spread // its result
 }
 
 func newSweep(space engine.Space, threads, properties int, progress func(Progress)) sweep {
@@ -89,7 +93,7 @@ func (w *sweep) report() {
 	if left >= 0 {
 		left = w.end - expanded + max(left, found-w.end)
 	}
-	w.progress(Progress{Depth: w.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(w.began), Bytes: w.total.Bytes, Broken: w.brokenRules()})
+	w.progress(Progress{Depth: w.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(w.began), Bytes: w.total.Bytes, Broken: w.brokenRules(), Widest: w.survey(found)})
 }
 
 // brokenRules names the promised always-properties that are broken so far.

@@ -40,10 +40,18 @@ type Context struct {
 	// earlier step. StateAt is nil if a state is drawn without its run.
 	Step    int
 	StateAt func(step int) any
+
+	// Asked, if it is not nil, is told the names that IsBroken gets. The lint finds misspelt ones so.
+	Asked func(rule string)
 }
 
 // IsBroken reports whether one of the named rules is broken.
 func (c Context) IsBroken(rules ...string) bool {
+	if c.Asked != nil {
+		for _, rule := range rules {
+			c.Asked(rule)
+		}
+	}
 	return slices.ContainsFunc(rules, func(rule string) bool { return slices.Contains(c.Broken, rule) })
 }
 

@@ -242,7 +242,7 @@ func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address,
 	r := search(cmd.Context(), m, explore.Options{
 		From: trace.Steps[trace.Len()].State, Step: trace.Len(),
 		MaxStates: o.maxStates, MaxDepth: o.maxDepth, MaxMemory: max(1, int64(o.maxMemory*(1<<30))), Timeout: o.timeout, Threads: o.threads,
-		Progress: progress.print,
+		Progress: progress.print, Survey: !at.Scenario.FromFile(),
 	})
 	if r.Failure != nil {
 		r.Failure.In(at.Scenario.ID).Behind(strings.FieldsFunc(at.Scenario.Codes(at.Schedule), func(c rune) bool { return c == '.' }))

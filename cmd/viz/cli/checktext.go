@@ -54,6 +54,7 @@ func (c checkResult) text() string {
 		c.writeExample(&out, group)
 	}
 	c.writeScope(&out)
+	c.writeDiagnosis(&out)
 	c.writeSimulationNote(&out)
 	out.writeLine("\n", formatConclusion(r))
 	return out.String()

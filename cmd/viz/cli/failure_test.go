@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -12,7 +13,7 @@ import (
 // TestModelPanic checks that a panic in any function of a model ends a command with one line and
 // exitPanic.
 func TestModelPanic(t *testing.T) {
-	const boom = ": " + enginetest.Boom + " (VIZ_STACK=1 prints where)\n"
+	const boom = ": " + enginetest.Boom + " (failing.go:N; VIZ_STACK=1 prints the stack)\n"
 	const where = " after the events a1.a2" + boom
 	run := func(fault enginetest.Fault, args ...string) (code int, stdout, stderr string) {
 		var out, err bytes.Buffer
@@ -42,7 +43,7 @@ func TestModelPanic(t *testing.T) {
 		{enginetest.GuardFails, "claims hdds-1", exitOK, "Two OMs count"},
 	} {
 		code, stdout, stderr := run(c.fault, strings.Fields(c.args)...)
-		got := stderr
+		got := regexp.MustCompile(`\.go:\d+`).ReplaceAllString(stderr, ".go:N")
 		if c.code == exitOK {
 			got = ""
 			if strings.Contains(stdout, c.says) {

@@ -85,7 +85,7 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	var exit exitError
 	switch {
 	case failure != nil || errors.As(err, &failure):
-		fmt.Fprintln(stderr, "viz: "+oneLine(failure.Error())+" (VIZ_STACK=1 prints where)")
+		fmt.Fprintln(stderr, "viz: "+describeFailure(failure))
 		if os.Getenv("VIZ_STACK") != "" {
 			_, _ = stderr.Write(failure.Stack)
 		}

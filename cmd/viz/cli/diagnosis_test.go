@@ -1,0 +1,80 @@
+package cli
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/internal/sliptest"
+	"interleave/scenarios/kit"
+)
+
+func checkSlip(t *testing.T, s engine.Scenario, args string) (code int, output string) {
+	var out strings.Builder
+	load := func() []*engine.Scenario { return []*engine.Scenario{kit.Ready(s)} }
+	return Main(t.Context(), load, strings.Fields("check slip --threads 1 "+args), strings.NewReader(""), &out, &out), out.String()
+}
+
+// TestSlipGivesNoVerdict checks that a search of a model with a mistake fails, or says what is wrong.
+func TestSlipGivesNoVerdict(t *testing.T) {
+	const outside = " reads or changes something outside the state: "
+	for _, c := range []struct {
+		slip, args string
+		code       int
+		says       string // a regular expression
+	}{
+		{"", "", exitBroken, "failed: durable"},
+		{"", "--setup patched", exitOK, "nothing is broken"},
+		{"outside", "", exitPanic, "the event x1 at the start: crash" + outside + "it could happen at first, and now it cannot"},
+		{"outside", "--max-states 5", exitPanic, "crash" + outside},
+		{"outside", "--all", exitPanic, "crash" + outside},
+		{"outside", "--ask n1/disk=maybe", exitPanic, "crash" + outside},
+		{"late", "", exitPanic, "flush" + outside + "it could not happen at first, and now it can"},
+		{"outsiderule", "", exitPanic, "durable" + outside},
+		{"maporder", "", exitPanic, "write" + outside + "it gives state.order another value each time"},
+		{"ptr", "", exitPanic, "write" + outside + "state.last is a pointer"},
+		{"guardwrites", "", exitPanic, `the guard of f1 after the events \S+: the guard of flush changes state.buffered\[0\]`},
+		{"rulewrites", "", exitPanic, "the property durable after the events x1: it changes state.order"},
+		{"version", "", exitPanic, `n1 has no choice "flush": it is one of shipped, flush-first \(sliptest.go:\d+;`},
+		{"setting", "", exitPanic, `no switch or setting "crash": it is one of n1, n2, crashes; did you mean crashes\?`},
+		{"noeach", "", exitPanic, "the action crash has no events: give it an Each"},
+		{"nodo", "", exitPanic, "the action crash needs a guard, Unless, and an effect, Do"},
+		{"nounless", "", exitPanic, "the action crash needs a guard"},
+		{"dupkey", "", exitPanic, `two events are called "f1"`},
+		{"noview", "", exitPanic, "the Model needs a View"},
+		{"reason", "", exitPanic, `has \{1\}, but Because got no number for it`},
+		{"index", "", exitPanic, `the effect of f2 after the events w2: runtime error: index out of range .* \(sliptest.go:\d+;`},
+		{"counter", "--max-states 5000", exitBroken, `The field with the most values is requests, with at least \d\d\d`},
+		{"wrap", "", exitBroken, "The field sequence takes nearly all 256 values"},
+		{"key", "", exitBroken, `(?s)warning: The preset report is left out: no event is called "x1".*e=w1.c1`},
+		{"preset", "", exitBroken, `warning: The preset report does not break its rule "durable"`},
+		{"copydo", "", exitOK, `warning: The preset report does not break its rule "durable"`},
+	} {
+		code, out := checkSlip(t, sliptest.Scenario(c.slip), c.args)
+		if code != c.code || !regexp.MustCompile(c.says).MatchString(out) || code == exitPanic && strings.Contains(out, " holds ") && c.args != "--all" {
+			t.Errorf("%q %s: exit code %d, want %d and %s:\n%s", c.slip, c.args, code, c.code, c.says, out)
+		}
+		if c.slip == "" && (strings.Contains(out, "warning") || strings.Contains(out, "The field")) {
+			t.Errorf("a model without a mistake gets a diagnosis:\n%s", out)
+		}
+	}
+}
+
+func TestStalePresetStopsAFinishedReport(t *testing.T) {
+	s := sliptest.Scenario("key")
+	s.Draft = false
+	if code, out := checkSlip(t, s, ""); code != exitPanic || !strings.Contains(out, `preset report: no event is called "x1"`) {
+		t.Errorf("exit code %d: %s", code, out)
+	}
+}
+
+func TestProgressNamesTheWidestField(t *testing.T) {
+	var out strings.Builder
+	p := &progressPrinter{out: &out, terminal: true}
+	p.print(explore.Progress{Left: -1, Widest: engine.Spread{Field: "nodes[].requests", Values: 1500}})
+	if want := "most values: nodes[].requests, 1,500"; !strings.Contains(out.String(), want) {
+		t.Errorf("the terminal shows %q, want %q", &out, want)
+	}
+}

@@ -1,0 +1,154 @@
+package enginetest
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/scene"
+)
+
+// reportFailure is deferred by a check. It ends the test with one sentence if the model panics.
+func reportFailure(t *testing.T) {
+	if f := engine.Failed(recover()); f != nil {
+		if where := f.Where(); where != "" {
+			t.Fatalf("%v (%s)", f, where)
+		}
+		t.Fatalf("%v\n%s", f, f.Stack)
+	}
+}
+
+// searchFailure returns the first failure of the model in a short search of each declared setup.
+func searchFailure(s *engine.Scenario) *engine.Failure {
+	const maxStates = 2000
+	for _, u := range declaredSetups(s) {
+		if r := explore.Search(context.Background(), u.Machine(), explore.Options{MaxStates: maxStates, Threads: 1}); r.Failure != nil {
+			return r.Failure.In(s.ID)
+		}
+	}
+	return nil
+}
+
+// declaredSetups returns the default setup, the named ones and those of the presets, once each.
+func declaredSetups(s *engine.Scenario) []engine.Setup {
+	all := []engine.Setup{s.Default()}
+	add := func(words string) {
+		if u, err := s.Setup(words); err == nil && !slices.Contains(all, u) {
+			all = append(all, u)
+		}
+	}
+	for _, n := range s.Setups {
+		add(n.Set)
+	}
+	for _, p := range s.Presets {
+		add(p.Setup)
+	}
+	return all
+}
+
+// unknownNames describes each rule and each component that a scenario names and does not have.
+// It sees the names that the model uses on the presets, and on a random run of each setup.
+func unknownNames(s *engine.Scenario) []string {
+	used := usedNames{rules: map[string]string{s.FixRule: "FixRule"}, components: map[string]string{}}
+	for _, c := range s.Challenges {
+		used.rules[c.Property], used.rules[c.Completes] = "the challenge "+c.Name, "the challenge "+c.Name
+	}
+	for _, p := range s.Presets {
+		if setup, schedule, err := s.Preset(p.Name); err == nil {
+			used.collect(engine.Replay(setup.Machine(), schedule).Ended())
+		}
+	}
+	random := rand.New(rand.NewPCG(1, 3))
+	for _, u := range declaredSetups(s) {
+		m := u.Machine()
+		used.collect(engine.Replay(m, randomSchedule(m, random)))
+	}
+	var components []string
+	for _, c := range s.Components {
+		components = append(components, c.Key)
+	}
+	return append(missing("rule", used.rules, ruleNames(s, used.rules)), missing("component", used.components, components)...)
+}
+
+// usedNames has for each name one place that uses it.
+type usedNames struct{ rules, components map[string]string }
+
+func (used usedNames) collect(run engine.Trace) {
+	drawer, draws := run.Machine.(engine.Drawer)
+	for n, step := range run.Steps {
+		messages := slices.Clone(step.Effects.Messages)
+		for _, transit := range step.Effects.Transits {
+			messages = append(messages, transit.Message)
+		}
+		for _, m := range messages {
+			for _, end := range []string{m.From, m.To} {
+				if keyForm.MatchString(end) { // any other text, such as the name of a class, is only a label
+					used.components[end] = "a message of " + run.Event(n).Action
+				}
+			}
+		}
+		if !draws {
+			continue
+		}
+		c := scene.Context{Tallies: step.Tallies, Step: n, StateAt: func(k int) any { return run.Steps[k].State }}
+		c.Asked = func(rule string) { used.rules[rule] = "the Scene" }
+		for _, v := range step.Verdicts {
+			if v.Defect() {
+				c.Broken = append(c.Broken, v.Property)
+			}
+		}
+		drawer.Scene(step.State, c)
+	}
+}
+
+// missing describes the used names that are not among the known ones.
+func missing(kind string, used map[string]string, known []string) (faults []string) {
+	for _, name := range slices.Sorted(maps.Keys(used)) {
+		if name != "" && !slices.Contains(known, name) {
+			faults = append(faults, fmt.Sprintf("%s names the %s %q, and there is none: it is one of %s", used[name], kind, name, strings.Join(known, ", ")))
+		}
+	}
+	return faults
+}
+
+// ruleNames returns the rules of a scenario's setups. It begins with the declared setups, and goes
+// on to those that differ in one more choice until it has found all wanted names.
+func ruleNames(s *engine.Scenario, wanted map[string]string) (names []string) {
+	const maxSetups = 4096
+	queue := declaredSetups(s)
+	seen := map[engine.Setup]bool{}
+	for i := 0; i < min(len(queue), maxSetups) && missing("", wanted, names) != nil; i++ {
+		m := queue[i].Machine()
+		for _, v := range m.Check(m.Start()) {
+			if !slices.Contains(names, v.Property) {
+				names = append(names, v.Property)
+			}
+		}
+		for _, sw := range s.Choosable() {
+			for _, o := range sw.Choices {
+				if u, err := queue[i].With(engine.Assignment{Key: sw.Key, Choice: o.Key}); err == nil && !seen[u] && len(queue) < maxSetups {
+					queue, seen[u] = append(queue, u), true
+				}
+			}
+		}
+	}
+	return names
+}
+
+// unknownHeadline says that the setup of a preset lacks the rule that it is about, or returns "".
+func unknownHeadline(p engine.Preset, rules []engine.Verdict) string {
+	var names []string
+	for _, v := range rules {
+		names = append(names, v.Property)
+	}
+	if slices.Contains(names, p.Headline) {
+		return ""
+	}
+	return fmt.Sprintf("the Headline of the preset %s is %q, and its setup has no such rule: it is one of %s", p.Name, p.Headline, strings.Join(names, ", "))
+}

@@ -1,0 +1,44 @@
+package engine
+
+import (
+	"encoding/binary"
+	"reflect"
+)
+
+// Spread says how many different values a field of the state has in a search.
+type Spread struct {
+	Field  string // its path, with [] for any element of an array: "brokers[].requests"
+	Values int    // in a sample of the states, so there may be more
+	Wraps  bool   // it is an int8 with nearly all values, as a counter has after an overflow
+}
+
+// Widest returns the field with the most values in a sample of a space's states. If a search
+// explodes, that is usually a counter without a bound. Workers of the space may be running.
+func Widest(space Space) Spread {
+	if s, ok := space.(interface{ widest() Spread }); ok {
+		return s.widest()
+	}
+	return Spread{}
+}
+
+func (s *space[S]) widest() (widest Spread) {
+	const maxSample, nearlyAll = 2048, 240
+	states := s.published().states
+	size := min(states.n, maxSample)
+	values := map[uint64]bool{}
+	for _, l := range leavesOf(reflect.TypeFor[S](), "", 0, nil, nil) {
+		clear(values)
+		var last uint64
+		for i := range size {
+			var word [8]byte // of a string or an interface it has only a pointer, which is good enough
+			copy(word[:], memory(states.at(int(int64(i) * int64(states.n) / int64(size))))[l.from:l.to])
+			if v := binary.LittleEndian.Uint64(word[:]); i == 0 || v != last {
+				values[v], last = true, v
+			}
+		}
+		if n := len(values); n > widest.Values {
+			widest = Spread{Field: l.path, Values: n, Wraps: l.kind == reflect.Int8 && n >= nearlyAll}
+		}
+	}
+	return widest
+}

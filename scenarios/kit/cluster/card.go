@@ -1,0 +1,180 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+	"interleave/scenarios/kit"
+)
+
+// Card collects what one component shows. Each call declares a cell, which rules, stories and the
+// terminal name, and also its place on the stage. Make the same calls in every state of a setup.
+//
+// While a rule is broken, the cells behind the "@" of its reason are marked as the harm.
+type Card struct {
+	node   scene.Node
+	places []*Place
+	own    []engine.Cell  // with the keys "component/key"
+	tables []engine.Table // with the keys "component/key/position"
+	blamed []blame
+}
+
+type blame struct{ rule, key string }
+
+// Collection is a [List] or a [Set].
+type Collection interface {
+	texts() []string
+	capacity() int
+}
+
+// Role shows a word beside the component's name, such as "FOLLOWER". It stands out if leads is true.
+// Its cell is "role".
+func (c *Card) Role(role string, leads bool) {
+	c.cell("role", "role", role)
+	c.node.Role, c.node.Leads = role, leads
+}
+
+// Value shows one value beside its title. A bool is "yes" or "no".
+func (c *Card) Value(key, title string, value any) *Place {
+	cells := c.cell(key, title, value)
+	return c.place(scene.ValuePlace(title, scene.Item{Text: c.own[len(c.own)-1].Value, Cells: cells}))
+}
+
+// Slots shows a list or a set as a row of boxes, as many as it has room for. Each box is a cell,
+// from "key/0" on. An item is shown by its String method, and an ending in parentheses becomes its
+// second line: "m1 (epoch 0)". An item slides to the place that has the same text in the next step.
+func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Place {
+	place, table := scene.Place{Title: title}, engine.Table{Key: key, Title: title}
+	texts := items.texts()
+	for i := range items.capacity() {
+		item, value := scene.Item{Text: engine.Empty, Look: scene.Absent}, engine.Empty
+		if i < len(texts) {
+			value, item.Look = texts[i], look
+			item.Text, item.Sub = splitDetail(value)
+			c.identify(&item, value, place.Items)
+		}
+		item.Cells = []string{fmt.Sprint(c.node.Key, "/", key, "/", i)}
+		place.Items = append(place.Items, item)
+		table.Cells = append(table.Cells, kit.Cell(fmt.Sprint(i), fmt.Sprint(lowerFirst(title), " ", i), value))
+	}
+	c.tables = append(c.tables, table)
+	return c.place(place)
+}
+
+// Blame marks a cell of this component as the cause, for as long as a rule is broken. Call it only
+// in the states in which the cell is to blame.
+func (c *Card) Blame(rule, key string) { c.blamed = append(c.blamed, blame{rule, key}) }
+
+// identify gives an item an ID that follows from its text. A second item with that text slides out
+// of the first one.
+func (c *Card) identify(item *scene.Item, text string, row []scene.Item) {
+	earlier := slices.Clone(row)
+	for _, p := range c.places {
+		earlier = append(earlier, p.place.Items...)
+	}
+	item.ID = c.node.Key + "/" + text
+	for slices.ContainsFunc(earlier, func(other scene.Item) bool { return other.ID == item.ID }) {
+		item.ID, item.From = item.ID+"'", item.ID
+	}
+}
+
+func (c *Card) cell(key, title string, value any) []string {
+	c.own = append(c.own, kit.Cell(key, lowerFirst(title), value))
+	return []string{c.node.Key + "/" + key}
+}
+
+func (c *Card) place(place scene.Place) *Place {
+	place.Essential = true
+	c.places = append(c.places, &Place{c, place})
+	return c.places[len(c.places)-1]
+}
+
+// lowerFirst turns a title into the label of a cell. An abbreviation stays as it is.
+func lowerFirst(title string) string {
+	if len(title) < 2 || title[0] > 'Z' || title[1] < 'a' {
+		return title
+	}
+	return strings.ToLower(title[:1]) + title[1:]
+}
+
+// Place is a part of a [Card]. Its methods return it, so that they can be chained.
+type Place struct {
+	card  *Card
+	place scene.Place
+}
+
+// Mark shows an index under slots, as a line below the first n of them. It is a cell, too.
+func (p *Place) Mark(key, label string, n int8) *Place {
+	p.place.Marks = append(p.place.Marks, scene.Mark{Label: fmt.Sprint(label, " ", n), Through: int(n), Cells: p.card.cell(key, label, n)})
+	return p
+}
+
+// Term names the glossary's entry that explains the last mark, or without a mark the title.
+func (p *Place) Term(name string) *Place {
+	if n := len(p.place.Marks); n > 0 {
+		p.place.Marks[n-1].Term = name
+	} else {
+		p.place.Term = name
+	}
+	return p
+}
+
+// Hint puts a few words beside the title.
+func (p *Place) Hint(words string) *Place {
+	p.place.Hint = words
+	return p
+}
+
+// Span narrows the place to some of the node's [scene.Columns], so that the next one fits beside it.
+func (p *Place) Span(columns int) *Place {
+	p.place.Span = columns
+	return p
+}
+
+// Flows draws an arrow to the place on its right.
+func (p *Place) Flows() *Place {
+	p.place.Flows = true
+	return p
+}
+
+// draw returns the node, with the flags of its cells. The harm wins over the cause.
+func (c *Card) draw(context scene.Context, harmed []string) scene.Node {
+	var causes []string
+	for _, b := range c.blamed {
+		if !slices.ContainsFunc(c.places, func(p *Place) bool { return slices.Contains(p.place.AllCells(), c.node.Key+"/"+b.key) }) {
+			panic(fmt.Sprintf("Blame names the cell %q, and %s shows none: it is one of %s", b.key, c.node.Key, c.shownKeys()))
+		}
+		if context.IsBroken(b.rule) {
+			causes = append(causes, c.node.Key+"/"+b.key)
+		}
+	}
+	flag := func(cells []string) scene.Flag {
+		if len(cells) > 0 && slices.Contains(harmed, cells[0]) {
+			return scene.Harm
+		}
+		return scene.Cause.If(len(cells) > 0 && slices.Contains(causes, cells[0]))
+	}
+	for _, p := range c.places {
+		for i, item := range p.place.Items {
+			p.place.Items[i].Flag = flag(item.Cells)
+		}
+		for i, mark := range p.place.Marks {
+			p.place.Marks[i].Flag = flag(mark.Cells)
+		}
+		c.node.Places = append(c.node.Places, p.place)
+	}
+	return c.node
+}
+
+func (c *Card) shownKeys() string {
+	var keys []string
+	for _, p := range c.places {
+		for _, key := range p.place.AllCells() {
+			keys = append(keys, strings.TrimPrefix(key, c.node.Key+"/"))
+		}
+	}
+	return strings.Join(slices.Compact(keys), ", ")
+}

@@ -1,0 +1,262 @@
+package cluster_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/explore"
+	"interleave/engine/scene"
+	"interleave/scenarios/kit"
+	"interleave/scenarios/kit/cluster"
+)
+
+// In the model of these tests, n1 sends 1, 2 and 3 at the start. n2 notes what it gets.
+type (
+	listener struct {
+		heard    cluster.List[int8, [4]int8]
+		restarts int8
+	}
+	tally     struct{ all cluster.Set[int8, [3]int8] }
+	talkSpec  = cluster.Spec[listener, int8, tally]
+	talkStep  = cluster.Step[listener, int8, tally]
+	talkState = cluster.State[listener, int8, tally]
+	talkTurn  = cluster.Turn[listener, int8, tally]
+)
+
+var talkers = kit.Replicas("n", 3)
+
+func talk(change func(*talkSpec)) engine.Scenario {
+	spec := talkSpec{
+		Nodes: talkers, Size: 2, LinkCapacity: 4,
+		Init: func(t talkTurn) {
+			for n := int8(1); n <= 3 && t.I == 0; n++ {
+				t.Send(1, n)
+			}
+		},
+		Receive:  func(t talkTurn, _ int8, n int8) { t.Me.heard.Add(n) },
+		Survives: func(l listener) listener { return listener{heard: l.heard} },
+		Restart:  func(t talkTurn) { t.Me.restarts++ },
+		Rules: []engine.Property[talkState]{engine.Always("first", "1 comes first", func(s *talkState) engine.Reason {
+			return kit.Require(s.Node(1).heard.At(0) <= 1, "n2 has missed 1 @ n2/heard/0")
+		})},
+		Show: func(t talkTurn, c *cluster.Card) {
+			c.Slots("heard", "Heard", t.Me.heard, scene.Disk).Mark("count", "count", t.Me.heard.Len())
+			c.Value("restarts", "Restarts", t.Me.restarts)
+			if t.I == 1 {
+				c.Blame("first", "count")
+			}
+		},
+	}
+	if change != nil {
+		change(&spec)
+	}
+	return engine.Scenario{
+		ID: "talk", Issue: "talk", Title: "Three messages", Area: "Network", Draft: true, Components: kit.ComponentsOf(talkers), Build: spec.Compile,
+		Settings: []engine.Switch{cluster.Crashes(0, 1), cluster.Losses(0, 1, 2), cluster.Duplicates(0, 1), cluster.Reorders(0, 1, 2)},
+		Setups:   []engine.NamedSetup{{Name: "all", Set: "crashes=1 losses=1 duplicates=1 reorders=1"}},
+	}
+}
+
+func talkSetup(t *testing.T, words string, change func(*talkSpec)) engine.Setup {
+	t.Helper()
+	u, err := kit.Ready(talk(change)).Setup(words)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return u
+}
+
+func replay(u engine.Setup, codes string) engine.Trace {
+	schedule, _ := u.Scenario().Schedule(codes)
+	return engine.Replay(u.Machine(), schedule)
+}
+
+// heard returns all that n2 can have received once no message is in flight. It asks the guards alone.
+func heard(m engine.Machine) string {
+	ends, seen := map[string]bool{}, map[engine.State]bool{}
+	for queue := []engine.State{m.Start()}; len(queue) > 0; queue = queue[1:] {
+		if s := queue[0].(talkState); s.InFlight(0, 1) == 0 {
+			ends[strings.ReplaceAll(s.Node(1).heard.String(), ", ", "")] = true
+		}
+		_, next := engine.Probes(m, queue[0])
+		for _, s := range next {
+			if !seen[s] {
+				queue, seen[s] = append(queue, s), true
+			}
+		}
+	}
+	return strings.Join(slices.Sorted(maps.Keys(ends)), " ")
+}
+
+func TestFaultsWithinBudgets(t *testing.T) {
+	for _, c := range []struct {
+		setup       string
+		connections bool
+		want        string
+	}{
+		{"", false, "123"},
+		{"losses=1", false, "12 123 13 23"},
+		{"losses=2", false, "1 12 123 13 2 23 3"},
+		{"duplicates=1", false, "1123 1223 123 1233"},
+		{"reorders=1", false, "123 132 213 312"},
+		{"reorders=2", false, "123 132 213 231 312 321"},
+		{"crashes=1", false, "1 12 123 13 23 3 empty"},
+		{"crashes=1", true, "1 12 123 empty"},
+	} {
+		u := talkSetup(t, c.setup, func(s *talkSpec) { s.Connections = c.connections })
+		if got := heard(u.Machine()); got != c.want {
+			t.Errorf("%q, connections %v: n2 can hear %s, want %s", c.setup, c.connections, got, c.want)
+		}
+	}
+}
+
+// TestLintAndScenes also compares the filter with the guards, for each fault.
+func TestLintAndScenes(t *testing.T) {
+	enginetest.Lint(t, kit.Ready(talk(nil)))
+	enginetest.Scenes(t, kit.Ready(talk(nil)), nil)
+}
+
+func TestOnlyDeclaredFaultsHaveEvents(t *testing.T) {
+	s := talk(nil)
+	s.Settings, s.Setups = nil, nil
+	for _, e := range kit.Ready(s).Events() {
+		if e.Action != "receive" {
+			t.Errorf("without settings there is %s", e.Event)
+		}
+	}
+}
+
+func TestCrashKeepsWhatSurvives(t *testing.T) {
+	run := replay(talkSetup(t, "crashes=1", func(s *talkSpec) { s.Init = func(t talkTurn) { t.Me.restarts = 5; t.Broadcast(7) } }), "d2-1.x2.d2-1.r2.x1")
+	s := run.Steps[5].State.(talkState)
+	if n2 := s.Node(1); n2.heard.String() != "7" || n2.restarts != 1 || s.IsDown(1) || s.InFlight(1, 0) != 1 {
+		t.Errorf("after its restart n2 is %+v, and has %d messages in flight", *n2, s.InFlight(1, 0))
+	}
+	if down, second := run.Steps[3].Reason, run.Steps[5].Reason; down != "it is down" || second != "this setup allows no more crashes" {
+		t.Errorf("a node that is down refuses a message with %q, and a second crash is refused with %q", down, second)
+	}
+}
+
+func TestTransitsFollowEachMessage(t *testing.T) {
+	u := talkSetup(t, "all", func(s *talkSpec) {
+		s.Init, s.Connections = nil, true
+		s.Steps = []talkStep{{Name: "send", Key: "s", Label: "{0} sends {1}", With: []engine.Arg{{Name: "4", Short: "4", N: 4}, {Name: "5", Short: "5", N: 5}},
+			Do: func(t talkTurn) { t.Broadcast(t.Arg) }}}
+	})
+	run := replay(u, "s1-4.s1-5.o2-1-2.u2-1.d2-1.l2-1.x2.s1-4")
+	var got []string
+	for n := 1; n <= run.Len(); n++ {
+		for _, transit := range run.Steps[n].Effects.Transits {
+			got = append(got, fmt.Sprintf("%d %s %s", n, transit.Text, transit.Phase))
+		}
+	}
+	if want := []string{"1 4 sent", "2 5 sent", "4 5 duplicated", "5 5 received", "6 5 lost", "7 4 lost", "8 4 sent", "8 4 lost"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if got := run.Words(2).Sentence; got != "n1 sends 5" {
+		t.Errorf("step 2 reads %q", got)
+	}
+}
+
+func TestOneCallMakesCellAndPlace(t *testing.T) {
+	run := replay(talkSetup(t, "losses=1", nil), "l2-1.d2-1")
+	for key, want := range map[string]string{"n2/heard/0": "2", "n2/heard/1": "empty", "n2/count": "1", "n2/inbox": "n1: 3", "n1/inbox": "empty", "n2/running": "yes"} {
+		if cell, _ := run.View(2).Cell(key); cell.Value != want {
+			t.Errorf("%s is %q, want %q", key, cell.Value, want)
+		}
+	}
+	drawing, _ := run.Scene(2)
+	heard, inbox := drawing.Node("n2").Place("Heard"), drawing.Node("n2").Place("On its way here")
+	if heard.Items[0].Flag != scene.Harm || heard.Items[1].Flag != scene.NoFlag || heard.Marks[0].Flag != scene.Cause || len(inbox.Items) != 1 || inbox.Items[0].From != "n1" {
+		t.Errorf("n2 has %+v and %+v", heard, inbox)
+	}
+}
+
+func TestMistakesAreNamed(t *testing.T) {
+	receive := func(f func(talkTurn, int8)) func(*talkSpec) {
+		return func(s *talkSpec) { s.Receive = func(t talkTurn, _, n int8) { f(t, n) } }
+	}
+	step := func(step talkStep) func(*talkSpec) { return func(s *talkSpec) { s.Steps = []talkStep{step} } }
+	flood := func(t talkTurn) { t.Broadcast(1) }
+	for want, change := range map[string]func(*talkSpec){
+		"d2-1 after the events d2-1.d2-1: n2.heard is full with 4 of 4 items": receive(func(t talkTurn, n int8) { t.Me.heard.Add(n); t.Me.heard.Add(n) }),
+		"Shared.all is full with 3 of 3 items":                                receive(func(t talkTurn, n int8) { t.Shared.all.Add(n); t.Shared.all.Add(-n) }),
+		"a [1]int8 is full":                                                   receive(func(talkTurn, int8) { var l cluster.List[int8, [1]int8]; l.Add(1); l.Add(2) }),
+		"n2 sends to node 2: it has links only to the others of 0 to 1":       receive(func(t talkTurn, n int8) { t.Send(2, n) }),
+		"the link from n1 to n2 is full with 4 of 4 messages":                 step(talkStep{Name: "flood", Key: "f", Do: flood}),
+		"the link from n1 to n2 is full with 2 of 2 messages":                 func(s *talkSpec) { s.LinkCapacity = 0 },
+		"has no room, since 16 messages are in flight": func(s *talkSpec) {
+			s.Size, s.LinkCapacity, s.Steps = 3, 16, []talkStep{{Name: "flood", Key: "f", On: talkers[:1], Do: flood}}
+		},
+		`the step flood has the key "x"`:                     step(talkStep{Name: "flood", Key: "x", Do: flood}),
+		"two actions are called crash":                       step(talkStep{Name: "crash", Key: "c", Do: flood}),
+		"the step idle needs an effect":                      step(talkStep{Name: "idle", Key: "i"}),
+		"the Spec needs a Survives":                          func(s *talkSpec) { s.Survives = nil },
+		"the Spec needs a Receive":                           func(s *talkSpec) { s.Receive = nil },
+		"the Spec needs a Show":                              func(s *talkSpec) { s.Show = nil },
+		"Spec.Size is 4, but Spec.Nodes has 3":               func(s *talkSpec) { s.Size = 4 },
+		`"recieve", and there is none: it is one of receive`: func(s *talkSpec) { s.Functions = map[string]string{"recieve": "onMessage"} },
+		`Blame names the cell "a", and n1 shows none: it is one of inbox`: func(s *talkSpec) {
+			s.Show = func(_ talkTurn, c *cluster.Card) { c.Blame("first", "a") }
+		},
+	} {
+		f := engine.Contain(func() {
+			m := kit.Ready(talk(change)).Default().Machine()
+			engine.Replay(m, nil).Scene(0)
+			if f := explore.Search(t.Context(), m, explore.Options{}).Failure; f != nil {
+				panic(f)
+			}
+		})
+		if f == nil || !strings.Contains(f.Error(), want) {
+			t.Errorf("got %v, want %s", f, want)
+		}
+	}
+}
+
+// TestListAndSetAgainstSlices applies random operations to them and to a slice. Whatever has
+// happened, they must be equal to new ones with the same contents.
+func TestListAndSetAgainstSlices(t *testing.T) {
+	type padded struct {
+		small int8
+		large int32
+	}
+	random := rand.New(rand.NewPCG(1, 1))
+	var list cluster.List[padded, [4]padded]
+	var set cluster.Set[padded, [4]padded]
+	var want []padded
+	for range 2000 {
+		item, i := padded{int8(random.IntN(3)) - 1, int32(random.IntN(2))}, random.IntN(len(want)+1)
+		switch op := random.IntN(4); {
+		case op < 2 && len(want) < 4:
+			list.Insert(int8(i), item)
+			set.Add(item)
+			want = slices.Insert(want, i, item)
+		case op == 2 && i < len(want):
+			list.Take(int8(i))
+			want = slices.Delete(want, i, i+1)
+		case op == 3:
+			list.Truncate(int8(i))
+			want = want[:i]
+		}
+		var newList cluster.List[padded, [4]padded]
+		var newSet cluster.Set[padded, [4]padded]
+		for _, item := range want {
+			newList.Add(item)
+			newSet.Add(item)
+		}
+		for _, member := range slices.Clone(set.Members()) {
+			if !list.Has(member) {
+				set.Remove(member)
+			}
+		}
+		if list != newList || set != newSet || !slices.Equal(list.Items(), want) {
+			t.Fatalf("the list is %v and the set %v, want %v", list, set, want)
+		}
+	}
+}

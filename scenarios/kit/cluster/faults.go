@@ -1,0 +1,153 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// fault is a kind of fault with a budget.
+type fault int8
+
+const (
+	crashes fault = iota
+	losses
+	duplicates
+	reorders
+	faultKinds
+)
+
+// faults has the key of each setting, its title, and the reason when its budget is used up.
+var faults = [faultKinds]struct{ key, title, usedUp string }{
+	crashes:    {"crashes", "crashes", "this setup allows no more crashes"},
+	losses:     {"losses", "lost messages", "this setup allows no more lost messages"},
+	duplicates: {"duplicates", "duplicated messages", "this setup allows no more duplicated messages"},
+	reorders:   {"reorders", "reordered messages", "this setup allows no more reordered messages"},
+}
+
+func (f fault) setting(choices []int) engine.Switch {
+	return kit.Number(faults[f].key, faults[f].title, choices...)
+}
+
+// Crashes returns the setting "crashes": how often nodes may crash in one run. The first choice is
+// the default.
+func Crashes(choices ...int) engine.Switch { return crashes.setting(choices) }
+
+// Losses returns the setting "losses": how many messages the network may lose in one run.
+func Losses(choices ...int) engine.Switch { return losses.setting(choices) }
+
+// Duplicates returns the setting "duplicates": how many messages the network may copy in one run.
+func Duplicates(choices ...int) engine.Switch { return duplicates.setting(choices) }
+
+// Reorders returns the setting "reorders": how often a message may overtake older ones on its link
+// in one run. Messages on different links arrive in any order anyway.
+func Reorders(choices ...int) engine.Switch { return reorders.setting(choices) }
+
+// budgets has the budget of each fault in a setup, or -1 if the scenario has no such setting.
+type budgets [faultKinds]int8
+
+func budgetsOf(u engine.Setup) (b budgets) {
+	for f, kind := range faults {
+		b[f] = -1
+		if slices.ContainsFunc(u.Scenario().Settings, func(sw engine.Switch) bool { return sw.Key == kind.key }) {
+			n := kit.NumberOf(u, kind.key)
+			if b[f] = int8(n); n < 0 || int(b[f]) != n {
+				panic(fmt.Sprintf("the setting %s is %d: a budget is 0 to 127", kind.key, n))
+			}
+		}
+	}
+	return b
+}
+
+func (b budgets) has(f fault) bool { return b[f] >= 0 }
+
+// absent says that this setup does not have a fault, or returns "".
+func (b budgets) absent(f fault) string {
+	return kit.Only(b[f] <= 0, "this setup has no "+faults[f].title)
+}
+
+// The facts by which a search skips guards. Each is the first bit of a group.
+const (
+	running  engine.Facts = 1                      // of each node
+	stopped               = running << MaxNodes    // of each node
+	inBudget              = stopped << MaxNodes    // of each fault
+	carrying              = inBudget << faultKinds // of each link
+)
+
+func (c *builder[N, M, G]) facts(s *State[N, M, G]) (facts engine.Facts) {
+	for i, down := range s.down[:s.size] {
+		if down {
+			facts |= stopped << i
+		} else {
+			facts |= running << i
+		}
+	}
+	for f, used := range s.used {
+		if used < c.budgets[f] {
+			facts |= inBudget << f
+		}
+	}
+	all := s.inFlight.Items()
+	for i := range all {
+		facts |= carrying << uint8(all[i].link)
+	}
+	return facts
+}
+
+// needed returns the facts that an event needs: none, if the author has added it to the model.
+func (c *builder[N, M, G]) needed(action string, at engine.At) engine.Facts {
+	if needs := c.needs[action]; needs != nil {
+		return needs(at)
+	}
+	return 0
+}
+
+func (c *builder[N, M, G]) addCrashes() {
+	if !c.budgets.has(crashes) {
+		return
+	}
+	each := engine.Each(c.Nodes)
+	absent := func(at engine.At) string { return cmp.Or(c.lacks(at[0]), c.budgets.absent(crashes)) }
+	c.add(engine.Action[State[N, M, G]]{
+		Name: "crash", Key: "x", Label: "{0} crashes", Each: each, Group: engine.GroupEnvironment, Sign: engine.Fault, Absent: absent,
+		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
+			if s.down[at[0]] {
+				return engine.Because(isDown)
+			}
+			return c.exceeds(s, crashes)
+		},
+	}, c.crash, func(at engine.At) engine.Facts { return running<<at[0] | inBudget<<crashes })
+	c.add(engine.Action[State[N, M, G]]{
+		Name: "restart", Key: "r", Label: "{0} restarts", Each: each, Group: engine.GroupEnvironment, Fair: true, Absent: absent,
+		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
+			return kit.Require(s.down[at[0]], "it is running")
+		},
+	}, c.restart, func(at engine.At) engine.Facts { return stopped << at[0] })
+}
+
+// exceeds returns a reason if the budget of a fault is used up.
+func (c *builder[N, M, G]) exceeds(s *State[N, M, G], f fault) engine.Reason {
+	return kit.Require(s.used[f] < c.budgets[f], faults[f].usedUp)
+}
+
+func (c *builder[N, M, G]) crash(t Turn[N, M, G]) {
+	*t.Me, t.down[t.I] = c.Survives(*t.Me), true
+	t.used[crashes]++
+	for i := int8(0); c.Connections && i < t.inFlight.Len(); {
+		if l := t.inFlight.Items()[i].link; l.from() == t.I || l.to() == t.I {
+			t.take(i, engine.Lost)
+		} else {
+			i++
+		}
+	}
+}
+
+func (c *builder[N, M, G]) restart(t Turn[N, M, G]) {
+	t.down[t.I] = false
+	if c.Restart != nil {
+		c.Restart(t)
+	}
+}

@@ -1,0 +1,120 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// linkAt returns the link of a network event. Its first argument is the receiver, on whose node it
+// is shown, and the second one the sender. A third one is a position on the link.
+func linkAt(at engine.At) link { return linkOf(at[1], at[0]) }
+
+func (c *builder[N, M, G]) addNetwork() {
+	if c.Receive == nil {
+		return
+	}
+	receive := c.linkAction("receive", "d", "{0} receives a message from {1}", "%[1]s receives “%[3]s” from %[2]s", "")
+	receive.Fair, receive.Group, receive.Sign = true, engine.GroupLog, ""
+	receive.Unless = func(s *State[N, M, G], at engine.At) engine.Reason {
+		if s.down[at[0]] {
+			return engine.Because(isDown)
+		}
+		return lacksMessage(s, at)
+	}
+	c.add(receive, func(t Turn[N, M, G]) {
+		first, _ := t.find(linkOf(t.Arg, t.I))
+		c.Receive(t, t.Arg, t.take(first, engine.Received))
+	}, func(at engine.At) engine.Facts { return running<<at[0] | carrying<<linkAt(at) })
+	c.addLosses()
+	c.addDuplicates()
+	c.addReorders()
+}
+
+// linkAction returns a fault with one event for each link. Its sentence is a format with the
+// receiver, the sender and the message.
+func (c *builder[N, M, G]) linkAction(name, key, label, sentence, absent string) engine.Action[State[N, M, G]] {
+	return engine.Action[State[N, M, G]]{
+		Name: name, Key: key, Label: label, Each: engine.Pairs(c.Nodes), Group: engine.GroupEnvironment, Sign: engine.Fault,
+		Absent: func(at engine.At) string { return cmp.Or(c.lacks(at[0]), c.lacks(at[1]), absent) },
+		Says: func(s *State[N, M, G], at engine.At) engine.Words {
+			first, _ := s.find(linkAt(at))
+			head, _ := splitDetail(fmt.Sprint(s.inFlight.At(first + at[2]).message))
+			return engine.Words{Sentence: fmt.Sprintf(sentence, c.Nodes[at[0]].Name, c.Nodes[at[1]].Name, head), Brief: name + " " + head}
+		},
+	}
+}
+
+func lacksMessage[N, M, G comparable](s *State[N, M, G], at engine.At) engine.Reason {
+	_, n := s.find(linkAt(at))
+	if n > 0 && n <= at[2] {
+		return engine.Because("the link has only {0|message|messages}", int(n))
+	}
+	return kit.Require(n > 0, "no message is on its way")
+}
+
+// budgeted returns the guard of a fault that needs a message and some of its budget.
+func (c *builder[N, M, G]) budgeted(f fault) func(*State[N, M, G], engine.At) engine.Reason {
+	return func(s *State[N, M, G], at engine.At) engine.Reason {
+		return cmp.Or(lacksMessage(s, at), c.exceeds(s, f))
+	}
+}
+
+func (c *builder[N, M, G]) addLosses() {
+	missesWhileDown := c.budgets.has(crashes) && !c.Connections
+	if !c.budgets.has(losses) && !missesWhileDown {
+		return
+	}
+	absent := kit.Only(!missesWhileDown || c.budgets[crashes] == 0, c.budgets.absent(losses))
+	lose := c.linkAction("lose", "l", "a message from {1} to {0} is lost", "“%[3]s” from %[2]s to %[1]s is lost", absent)
+	lose.Unless = func(s *State[N, M, G], at engine.At) engine.Reason {
+		if why := lacksMessage(s, at); !why.Well() || s.down[at[0]] {
+			return why
+		}
+		return c.exceeds(s, losses)
+	}
+	lose.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
+		if !s.down[at[0]] {
+			s.used[losses]++
+		}
+		first, _ := s.find(linkAt(at))
+		c.turn(s, at, r).take(first, engine.Lost)
+	}
+	c.add(lose, nil, func(at engine.At) engine.Facts { return carrying << linkAt(at) })
+}
+
+func (c *builder[N, M, G]) addDuplicates() {
+	if !c.budgets.has(duplicates) {
+		return
+	}
+	duplicate := c.linkAction("duplicate", "u", "a message from {1} to {0} is duplicated", "“%[3]s” from %[2]s to %[1]s is duplicated", c.budgets.absent(duplicates))
+	duplicate.Unless = c.budgeted(duplicates)
+	duplicate.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
+		s.used[duplicates]++
+		first, n := s.find(linkAt(at))
+		t, e := c.turn(s, at, r), s.inFlight.At(first)
+		t.insert(first, n, e)
+		t.record(e, engine.Duplicated)
+	}
+	c.add(duplicate, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<duplicates })
+}
+
+func (c *builder[N, M, G]) addReorders() {
+	if !c.budgets.has(reorders) {
+		return
+	}
+	reorder := c.linkAction("reorder", "o", "message {2} from {1} to {0} overtakes the older ones", "“%[3]s” from %[2]s to %[1]s overtakes the older messages", c.budgets.absent(reorders))
+	var positions []engine.Arg
+	for i := int8(1); i < c.env.linkCapacity; i++ {
+		positions = append(positions, engine.Arg{Name: fmt.Sprint(i + 1), Short: fmt.Sprint(i + 1), N: i})
+	}
+	reorder.Each, reorder.Unless = combine(reorder.Each, positions), c.budgeted(reorders)
+	reorder.Do = func(s *State[N, M, G], at engine.At, _ *engine.Recorder) {
+		s.used[reorders]++
+		first, _ := s.find(linkAt(at))
+		s.inFlight.Insert(first, s.inFlight.Take(first+at[2]))
+	}
+	c.add(reorder, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<reorders })
+}

@@ -1,0 +1,92 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// cards returns what all components show: those outside first, then the nodes.
+func (c *builder[N, M, G]) cards(s *State[N, M, G]) []*Card {
+	var cards []*Card
+	for _, o := range c.Outside {
+		card := &Card{node: scene.Node{Key: o.Key, Size: scene.Outside}}
+		o.Show(s, card)
+		cards = append(cards, card)
+	}
+	for i := range s.size {
+		card := &Card{node: scene.Node{Key: c.Nodes[i].Name}}
+		c.Show(c.turn(s, engine.At{i}, nil), card)
+		if c.budgets.has(crashes) {
+			card.cell("running", "running", !s.down[i])
+		}
+		if s.down[i] {
+			card.node.Condition = scene.Crashed
+		}
+		if c.Receive != nil {
+			c.showInbox(s, i, card)
+		}
+		cards = append(cards, card)
+	}
+	return cards
+}
+
+// showInbox shows the messages that are on their way to a node. Each slides out of its sender.
+func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
+	inbox := scene.Place{Title: "On its way here", Shape: scene.Queue}
+	var texts []string
+	for _, e := range s.inFlight.Items() {
+		if e.link.to() != to {
+			continue
+		}
+		sender := c.Nodes[e.link.from()].Name
+		text := fmt.Sprint(sender, ": ", e.message)
+		item := scene.Item{From: sender, Look: scene.Held}
+		item.Text, item.Sub = splitDetail(fmt.Sprint(e.message))
+		if s.size > 2 {
+			item.Text = sender + ": " + item.Text
+		}
+		card.identify(&item, text, inbox.Items)
+		inbox.Items, texts = append(inbox.Items, item), append(texts, text)
+	}
+	inbox.Cells = card.cell("inbox", inbox.Title, cmp.Or(strings.Join(texts, " / "), engine.Empty))
+	card.place(inbox)
+}
+
+func (c *builder[N, M, G]) view(s *State[N, M, G], _ engine.Tallies) (v engine.View) {
+	kinds := map[string]string{} // by the keys of the cells: nodes with the same ones share a table
+	for _, card := range c.cards(s) {
+		p := engine.Panel{Key: card.node.Key, Kind: card.node.Key, Title: card.node.Key, Tables: append(card.tables, engine.Table{Cells: card.own})}
+		if card.node.Size != scene.Outside {
+			var keys string
+			for cell := range (engine.View{Panels: []engine.Panel{p}}).Cells() {
+				keys += cell.Row() + " "
+			}
+			if kinds[keys] == "" {
+				kinds[keys] = "node"
+				if len(kinds) > 1 {
+					kinds[keys] = p.Key
+				}
+			}
+			p.Kind = kinds[keys]
+		}
+		v.Panels = append(v.Panels, p)
+	}
+	return v
+}
+
+func (c *builder[N, M, G]) scene(s *State[N, M, G], context scene.Context) (drawing scene.Scene) {
+	var harmed []string
+	for _, rule := range c.Rules {
+		if context.IsBroken(rule.Name) {
+			harmed = append(harmed, rule.Fails(s).Cells(c.Names)...)
+		}
+	}
+	for _, card := range c.cards(s) {
+		drawing.Nodes = append(drawing.Nodes, card.draw(context, harmed))
+	}
+	return drawing
+}

@@ -1,0 +1,274 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// Spec describes a cluster in one setup. Only Nodes and Show are required.
+type Spec[N, M, G comparable] struct {
+	Nodes []engine.Arg // of the largest setup, from [kit.Replicas]
+	Size  int          // how many of them this setup has; 0: all
+
+	// Init prepares the first state. It is called for each node in turn, and may send messages.
+	Init func(Turn[N, M, G])
+	// Steps are what a running node does of its own accord.
+	Steps []Step[N, M, G]
+	// Receive handles a message. Pages show a message by its String method. An ending in
+	// parentheses is its detail, which arrows leave out: "fetch (from offset 1)".
+	Receive func(t Turn[N, M, G], from int8, m M)
+
+	// Survives returns what a crash leaves of a node. A scenario with [Crashes] needs it.
+	Survives func(N) N
+	// Restart is what a node does when it runs again.
+	Restart func(Turn[N, M, G])
+
+	// LinkCapacity is the number of messages that one link has room for; 0: two.
+	LinkCapacity int
+	// Connections makes a crash close the links of its node, as with TCP. All messages from and to
+	// it are lost, and so are those that are sent while it is down.
+	Connections bool
+
+	Rules   []engine.Property[State[N, M, G]]
+	Differs func(*State[N, M, G]) engine.Reason // see [engine.Model]
+	Names   engine.Names                        // for the numbers in reasons and in [Turn.Say]
+
+	// Show declares what a node shows, and Outside what the other components do.
+	Show    func(Turn[N, M, G], *Card)
+	Outside []Outside[N, M, G]
+
+	// Functions has the [engine.Action.Function] of each action, also of "receive" and "restart".
+	Functions map[string]string
+}
+
+// Step is an action of a running node. It has one event for each node.
+type Step[N, M, G comparable] struct {
+	Name  string // "flush"
+	Key   string // "f"; the generated events have d, l, u, o, x and r
+	Label string // "{0} flushes its buffer": {0} is the node, and {1} the argument
+	Fair  bool   // it cannot be put off for ever
+	Group engine.Group
+	Sign  engine.Sign
+
+	On     []engine.Arg // the nodes that have it; nil: all
+	With   []engine.Arg // each node has one event for each of these, and gets it as [Turn.Arg]
+	Absent string       // why this setup does not have it; empty: it does
+
+	// Unless says why the node cannot do it now, or returns "". If it is nil, the node always can.
+	Unless func(Turn[N, M, G]) string
+	Do     func(Turn[N, M, G])
+	// Says words the event with the values before it, without the node's name: "appends m2". If it
+	// is nil, Label does.
+	Says func(Turn[N, M, G]) string
+}
+
+// Outside is a component that is no node, such as a client. It shows values of the shared state,
+// in a strip above the nodes.
+type Outside[N, M, G comparable] struct {
+	Key  string
+	Show func(*State[N, M, G], *Card)
+}
+
+// Compile returns the machine of a setup, which has the budgets of the faults. It panics if the
+// Spec lacks something that the setup needs.
+func (spec Spec[N, M, G]) Compile(u engine.Setup) engine.Machine {
+	return engine.Compile(spec.Model(u))
+}
+
+// Model returns the model that [Spec.Compile] compiles, for an author who has more to add to it.
+func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
+	spec.Size = cmp.Or(spec.Size, len(spec.Nodes))
+	c := &builder[N, M, G]{Spec: spec, budgets: budgetsOf(u), needs: map[string]func(engine.At) engine.Facts{}}
+	c.env = environment{names: spec.Nodes, linkCapacity: int8(min(cmp.Or(spec.LinkCapacity, 2), MaxInFlight)), connections: spec.Connections, receives: spec.Receive != nil}
+	if fault := c.fault(); fault != "" {
+		panic(fault)
+	}
+	for _, step := range spec.Steps {
+		c.addStep(step)
+	}
+	c.addNetwork()
+	c.addCrashes()
+	for name := range spec.Functions {
+		if c.needs[name] == nil {
+			panic(fmt.Sprintf("Spec.Functions names the action %q, and there is none: it is one of %s", name, c.actionNames()))
+		}
+	}
+	return engine.Model[State[N, M, G]]{
+		Init: c.start(), Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.view, Scene: c.scene,
+		Filter: engine.Filter[State[N, M, G]]{Facts: c.facts, Needs: c.needed},
+	}
+}
+
+// builder makes the model of a Spec.
+type builder[N, M, G comparable] struct {
+	Spec[N, M, G]
+	env     environment
+	budgets budgets
+	actions []engine.Action[State[N, M, G]]
+	needs   map[string]func(engine.At) engine.Facts // by action
+}
+
+// fault says what is wrong with the Spec, or returns "".
+func (c *builder[N, M, G]) fault() string {
+	switch {
+	case len(c.Nodes) == 0 || len(c.Nodes) > MaxNodes:
+		return fmt.Sprintf("Spec.Nodes has %d nodes: give it 1 to %d", len(c.Nodes), MaxNodes)
+	case c.Size < 0 || c.Size > len(c.Nodes):
+		return fmt.Sprintf("Spec.Size is %d, but Spec.Nodes has %d", c.Size, len(c.Nodes))
+	case c.LinkCapacity < 0:
+		return fmt.Sprintf("Spec.LinkCapacity is %d: give it 1 or more", c.LinkCapacity)
+	case c.Show == nil:
+		return "the Spec needs a Show, which declares what a node shows"
+	case c.Survives == nil && c.budgets.has(crashes):
+		return "the scenario has crashes, so the Spec needs a Survives, which returns what a crash leaves of a node"
+	}
+	for _, step := range c.Steps {
+		if step.Do == nil {
+			return "the step " + step.Name + " needs an effect, Do"
+		}
+		if slices.Contains([]string{"d", "l", "u", "o", "x", "r"}, step.Key) {
+			return fmt.Sprintf("the step %s has the key %q, and d, l, u, o, x and r belong to the generated events: give it another one", step.Name, step.Key)
+		}
+	}
+	return ""
+}
+
+func (c *builder[N, M, G]) actionNames() string {
+	var names []string
+	for _, a := range c.actions {
+		names = append(names, a.Name)
+	}
+	return strings.Join(names, ", ")
+}
+
+func (c *builder[N, M, G]) start() State[N, M, G] {
+	s := &State[N, M, G]{size: int8(c.Size)}
+	defer c.nameOverflow(s)
+	for i := int8(0); c.Init != nil && i < s.size; i++ {
+		c.Init(c.turn(s, engine.At{i}, nil))
+	}
+	return *s
+}
+
+// turn returns the turn of an event's first argument. The second one is its Arg.
+func (c *builder[N, M, G]) turn(s *State[N, M, G], at engine.At, r *engine.Recorder) Turn[N, M, G] {
+	return Turn[N, M, G]{State: s, Recorder: r, Me: &s.nodes[at[0]], I: at[0], Arg: at[1], env: &c.env}
+}
+
+func (c *builder[N, M, G]) addStep(step Step[N, M, G]) {
+	each := engine.Each(c.Nodes)
+	if step.On != nil {
+		each = engine.Each(step.On)
+	}
+	if step.With != nil {
+		each = combine(each, step.With)
+	}
+	var says func(*State[N, M, G], engine.At) engine.Words
+	if step.Says != nil {
+		says = func(s *State[N, M, G], at engine.At) engine.Words {
+			return engine.Words{Sentence: c.Nodes[at[0]].Name + " " + step.Says(c.turn(s, at, nil)), Brief: step.Name}
+		}
+	}
+	unless := step.Unless
+	c.add(engine.Action[State[N, M, G]]{
+		Name: step.Name, Key: step.Key, Label: step.Label, Fair: step.Fair, Group: cmp.Or(step.Group, engine.GroupLog), Sign: step.Sign, Each: each, Says: says,
+		Absent: func(at engine.At) string { return cmp.Or(c.lacks(at[0]), step.Absent) },
+		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
+			if s.down[at[0]] || unless == nil {
+				return kit.Require(!s.down[at[0]], isDown)
+			}
+			return engine.Reason{Text: unless(c.turn(s, at, nil))}
+		},
+	}, step.Do, func(at engine.At) engine.Facts { return running << at[0] })
+}
+
+const isDown = "it is down"
+
+// combine appends each of the arguments to each tuple.
+func combine(tuples [][]engine.Arg, args []engine.Arg) [][]engine.Arg {
+	all := [][]engine.Arg{}
+	for _, tuple := range tuples {
+		for _, arg := range args {
+			all = append(all, append(slices.Clip(tuple), arg))
+		}
+	}
+	return all
+}
+
+// lacks says that this setup does not have a node, or returns "".
+func (c *builder[N, M, G]) lacks(node int8) string {
+	return kit.Only(int(node) >= c.Size, "this setup has no "+c.Nodes[node].Name)
+}
+
+// add adds an action. If do is not nil, it becomes the effect, and can add to the event's words.
+func (c *builder[N, M, G]) add(a engine.Action[State[N, M, G]], do func(Turn[N, M, G]), needs func(engine.At) engine.Facts) {
+	if c.needs[a.Name] != nil {
+		panic("two actions are called " + a.Name + ": rename the step")
+	}
+	if do != nil {
+		a.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
+			defer c.nameOverflow(s)
+			do(c.turn(s, at, r))
+		}
+		begin := a.Says
+		if begin == nil {
+			begin = func(_ *State[N, M, G], at engine.At) engine.Words { return labelWords(&a, at) }
+		}
+		a.Says = func(s *State[N, M, G], at engine.At) engine.Words { return c.complete(begin(s, at), *s, at, do) }
+	}
+	a.Function = c.Functions[a.Name]
+	c.actions, c.needs[a.Name] = append(c.actions, a), needs
+}
+
+// labelWords returns the label of an action with the names of an event's arguments.
+func labelWords[S comparable](a *engine.Action[S], at engine.At) engine.Words {
+	words := engine.Words{Sentence: a.Label, Brief: a.Name}
+	for _, args := range a.Each {
+		if args[0].N != at[0] || len(args) > 1 && args[1].N != at[1] {
+			continue
+		}
+		for i, arg := range args {
+			words.Sentence = strings.ReplaceAll(words.Sentence, fmt.Sprintf("{%d}", i), cmp.Or(arg.Title, arg.Name))
+		}
+	}
+	return words
+}
+
+// complete tries an effect on a copy of the state, and adds its clauses to the words.
+func (c *builder[N, M, G]) complete(words engine.Words, s State[N, M, G], at engine.At, do func(Turn[N, M, G])) engine.Words {
+	env, silent, t := c.env, s, c.turn(&s, at, nil)
+	env.sentence = &sentence{text: words.Sentence, subject: at[0], names: c.Names}
+	t.env = &env
+	if f := engine.Contain(func() { do(t) }); f == nil {
+		words.Sentence = env.sentence.text
+	} else if engine.Contain(func() { do(c.turn(&silent, at, nil)) }) == nil {
+		panic(f) // the words have failed. A failure of the effect waits until the event happens.
+	}
+	return words
+}
+
+// nameOverflow is deferred around an effect. It gives a full list its name in the state.
+func (c *builder[N, M, G]) nameOverflow(s *State[N, M, G]) {
+	cause := recover()
+	if cause == nil {
+		return
+	}
+	if full, ok := cause.(overflow); ok {
+		if path, ok := full.pathIn(reflect.ValueOf(&s.Shared).Elem()); ok {
+			full.name = "Shared" + path
+		}
+		for i := range s.size {
+			if path, ok := full.pathIn(reflect.ValueOf(s.Node(i)).Elem()); ok {
+				full.name = c.Nodes[i].Name + path
+			}
+		}
+		cause = full
+	}
+	panic(cause)
+}

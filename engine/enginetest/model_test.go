@@ -49,7 +49,7 @@ func (m lacking) View(s engine.State, t engine.Tallies) engine.View {
 	v := m.Machine.View(s, t)
 	if m.what == "cell" {
 		cell := kit.Cell("counter", "counter", 0)
-		v.Panels = append(v.Panels, kit.Panel("client", "client", cell, cell))
+		v.Panels = append(v.Panels, kit.Panel("proxy", "proxy", cell, cell))
 	}
 	return v
 }
@@ -83,10 +83,10 @@ func TestModelFaults(t *testing.T) {
 				return build(u)
 			}
 		}, "durable holds in patched, and so it would if nothing happened there: add an eventually- or a reachable-property that the fix meets"},
-		{"a label", words("label"), "the event write:n2 has no label: give its action a Label, a sentence with {0} for its first argument"},
+		{"a label", words("label"), "the event flush:n1 has no label: give its action a Label, a sentence with {0} for its first argument"},
 		{"the reason of a guard", words("guard"), "w1 cannot happen and does not say why: give the guard of write a reason with words, after w1"},
-		{"the reason of a property", words("property"), "durable is broken and does not say how: name the component and the values, after w1.a1.x1"},
-		{"a key of its own, a cell", words("cell"), "two cells are called client/counter: rename one"},
+		{"the reason of a property", words("property"), "durable is broken and does not say how: name the component and the values, after w1.d2-1.a2.d1-2.a1.x1"},
+		{"a key of its own, a cell", words("cell"), "two cells are called proxy/counter: rename one"},
 		{"a key of its own, a preset", func(s *engine.Scenario) { s.Presets = append(s.Presets[:3:3], s.Presets[1]) }, "two presets are called control: rename one"},
 		{"a key of its own, a setup", func(s *engine.Scenario) { s.Setups = append(s.Setups[:2:2], s.Setups[1]) }, "two setups are called patched: rename one"},
 		{"a key of its own, a setting", func(s *engine.Scenario) { s.Settings = append(s.Settings, s.Switches[0]) }, "two switches or settings are called n1: rename one"},

@@ -1,151 +1,146 @@
 package skeleton
 
 import (
+	"fmt"
+
 	"interleave/engine"
 	"interleave/scenarios/kit"
+	"interleave/scenarios/kit/cluster"
 )
 
-// replicas are the arguments of events: n1 is 0, and n2 is 1.
+// replicas are the nodes. The client writes to n1, which is 0, and n1 copies the write to n2.
 var replicas = kit.Replicas("n", 2)
 
-// state is the whole system. It may have integers, booleans, and arrays and structs of them.
-type state struct {
-	replicas [2]replica
-	crashes  int8
+const primary, backup = 0, 1
+
+// The types of the state have only integers, booleans, arrays, cluster.List and cluster.Set. All
+// that changes in a run must be in them.
+type (
+	write   int8
+	writes  = cluster.List[write, [1]write] // it has room for one
+	replica struct {
+		buffer, disk writes
+		mustAnswer   bool
+	}
+	message struct {
+		isAck bool
+		write write
+	}
+	client struct{ hasOK bool }
+
+	state = cluster.State[replica, message, client]
+	turn  = cluster.Turn[replica, message, client]
+)
+
+const theWrite write = 1
+
+func (w write) String() string { return fmt.Sprintf("write %d", w) }
+
+// String names a message on the pages. The part in parentheses is its second line.
+func (m message) String() string {
+	if m.isAck {
+		return fmt.Sprintf("ack (%v)", m.write)
+	}
+	return fmt.Sprintf("copy (%v)", m.write)
 }
 
-type replica struct {
-	isDown           bool
-	inBuffer, onDisk bool // where the write is
-	acknowledged     bool
-}
+func (r *replica) has(w write) bool { return r.buffer.Has(w) || r.disk.Has(w) }
 
-func (r replica) hasWrite() bool { return r.inBuffer || r.onDisk }
+// model has what a setup has chosen. It must not change in a run.
+type model struct{ flushesFirst [2]bool }
 
-// model has what a setup has chosen. It does not change in a run.
-type model struct {
-	flushesFirst [2]bool
-	maxCrashes   int
-}
-
+// machine returns the rules of a setup. Package cluster adds the events that receive and lose
+// messages, and those that crash and restart nodes.
 func machine(u engine.Setup) engine.Machine {
-	m := &model{maxCrashes: kit.NumberOf(u, "crashes")}
+	var m model
 	for i, r := range replicas {
 		m.flushesFirst[i] = u.Is(r.Name, "flush-first")
 	}
-	return engine.Compile(engine.Model[state]{
-		Actions: m.actions(),
-		Properties: []engine.Property[state]{
-			engine.Always("durable", "A replica keeps the write that it has acknowledged", lostWrite),
-			engine.Eventually("acknowledged", "Each replica acknowledges the write in the end", missingAcknowledgement),
+	return cluster.Spec[replica, message, client]{
+		Nodes: replicas,
+		// Unless says why a step cannot happen now. A fair step cannot be put off for ever.
+		Steps: []cluster.Step[replica, message, client]{
+			{Name: "write", Key: "w", Label: "{0} receives the write", On: replicas[:1], Fair: true, Unless: cannotWrite, Do: accept},
+			{Name: "flush", Key: "f", Label: "{0} flushes its buffer", Fair: true, Unless: cannotFlush, Do: flush},
+			{Name: "acknowledge", Key: "a", Label: "{0} acknowledges the write", Fair: true, Unless: m.cannotAcknowledge, Do: acknowledge},
 		},
-		View:    view,
-		Scene:   draw,
+		Receive:  receive,
+		Survives: func(r replica) replica { return replica{disk: r.disk} },
+		Rules: []engine.Property[state]{
+			engine.Always("durable", "Both replicas keep an acknowledged write", lostWrite),
+			engine.Eventually("acknowledged", "The client gets its OK in the end", missingOK),
+		},
+		Show:    showReplica,
+		Outside: []cluster.Outside[replica, message, client]{{Key: "client", Show: showClient}},
 		Differs: differs,
-	})
+	}.Compile(u)
 }
 
-// actions returns the kinds of events. Unless says why one cannot happen now, and Do changes the
-// state. A fair event cannot be put off for ever.
-func (m *model) actions() []engine.Action[state] {
-	each := engine.Each(replicas)
-	// Every setup declares the same events, and switches some off with Absent.
-	withoutCrashes := kit.AbsentIf(kit.Only(m.maxCrashes == 0, "this setup has no crashes"))
-	return []engine.Action[state]{
-		{Name: "write", Key: "w", Label: "{0} receives the write", Each: each, Group: engine.GroupClient, Fair: true,
-			Unless: cannotWrite, Do: write},
-		{Name: "flush", Key: "f", Label: "{0} flushes its buffer", Each: each, Group: engine.GroupFlush, Fair: true,
-			Unless: cannotFlush, Do: flush},
-		{Name: "acknowledge", Key: "a", Label: "{0} acknowledges the write", Each: each, Group: engine.GroupClient, Fair: true,
-			Unless: m.cannotAcknowledge, Do: acknowledge},
-		{Name: "crash", Key: "x", Label: "{0} crashes", Each: each, Group: engine.GroupEnvironment, Sign: engine.Fault,
-			Unless: m.cannotCrash, Do: crash, Absent: withoutCrashes},
-		{Name: "restart", Key: "r", Label: "{0} restarts", Each: each, Group: engine.GroupEnvironment, Fair: true,
-			Unless: cannotRestart, Do: restart, Absent: withoutCrashes},
-	}
-}
-
-func cannotWrite(s *state, at engine.At) engine.Reason {
-	switch r := s.replicas[at[0]]; {
-	case r.isDown:
-		return engine.Because("it is down")
-	case r.acknowledged:
-		return engine.Because("the client does not repeat an acknowledged write")
-	case r.hasWrite():
-		return engine.Because("it has the write already")
-	}
-	return engine.Reason{}
-}
-
-func write(s *state, at engine.At, r *engine.Recorder) {
-	s.replicas[at[0]].inBuffer = true
-	r.Message("client", replicas[at[0]].Name, "write")
-}
-
-func cannotFlush(s *state, at engine.At) engine.Reason {
-	return kit.Require(s.replicas[at[0]].inBuffer, "its buffer is empty")
-}
-
-func flush(s *state, at engine.At, _ *engine.Recorder) {
-	r := &s.replicas[at[0]]
-	r.inBuffer, r.onDisk = false, true
-}
-
-func (m *model) cannotAcknowledge(s *state, at engine.At) engine.Reason {
-	switch r := s.replicas[at[0]]; {
-	case r.isDown:
-		return engine.Because("it is down")
-	case r.acknowledged || !r.hasWrite():
-		return engine.Because("it has nothing to acknowledge")
-	case m.flushesFirst[at[0]] && !r.onDisk: // the patch
-		return engine.Because("it waits for the flush")
-	}
-	return engine.Reason{}
-}
-
-func acknowledge(s *state, at engine.At, r *engine.Recorder) {
-	s.replicas[at[0]].acknowledged = true
-	r.Message(replicas[at[0]].Name, "client", "OK")
-}
-
-func (m *model) cannotCrash(s *state, at engine.At) engine.Reason {
+// cannotWrite lets the client repeat its write once an attempt has come to nothing.
+func cannotWrite(t turn) string {
 	switch {
-	case s.replicas[at[0]].isDown:
-		return engine.Because("it is down")
-	case int(s.crashes) == m.maxCrashes:
-		return engine.Because("this setup has only {0|crash|crashes}", m.maxCrashes)
+	case t.Shared.hasOK:
+		return "the client has its OK"
+	case t.IsTalkingTo(backup) || t.Me.mustAnswer || t.Node(backup).mustAnswer:
+		return "the client still waits for the answer"
 	}
-	return engine.Reason{}
+	return ""
 }
 
-func crash(s *state, at engine.At, _ *engine.Recorder) {
-	r := &s.replicas[at[0]]
-	r.isDown, r.inBuffer = true, false
-	s.crashes++
+func accept(t turn) {
+	t.Message("client", t.Name(), "write")
+	store(t.Me, theWrite)
+	t.Send(backup, message{write: theWrite})
 }
 
-func cannotRestart(s *state, at engine.At) engine.Reason {
-	return kit.Require(s.replicas[at[0]].isDown, "it is running")
+func store(r *replica, w write) {
+	if !r.has(w) {
+		r.buffer.Add(w)
+	}
 }
 
-func restart(s *state, at engine.At, _ *engine.Recorder) { s.replicas[at[0]].isDown = false }
+func receive(t turn, _ int8, m message) {
+	if !m.isAck {
+		store(t.Me, m.write)
+	}
+	t.Me.mustAnswer = t.Me.has(m.write)
+}
 
-// lostWrite is a rule. Its reason becomes the headline, and names cells of the view behind "@".
+func cannotFlush(t turn) string { return kit.Only(t.Me.buffer.Len() == 0, "its buffer is empty") }
+
+func flush(t turn) { t.Me.disk.Add(t.Me.buffer.Take(0)) }
+
+func (m model) cannotAcknowledge(t turn) string {
+	switch {
+	case !t.Me.mustAnswer:
+		return "it has nothing to acknowledge"
+	case m.flushesFirst[t.I] && t.Me.buffer.Len() > 0: // the patch
+		return "it waits for the flush"
+	}
+	return ""
+}
+
+func acknowledge(t turn) {
+	t.Me.mustAnswer = false
+	if t.I == backup {
+		t.Send(primary, message{isAck: true, write: theWrite})
+		return
+	}
+	t.Shared.hasOK = true
+	t.Message(t.Name(), "client", "OK")
+}
+
+// lostWrite is a rule. Its reason becomes the headline, and the cells behind "@" are marked as harm.
 func lostWrite(s *state) engine.Reason {
-	for i, r := range s.replicas {
-		if r.acknowledged && !r.hasWrite() {
-			return engine.Because("n{0} has acknowledged the write, and lost it @ n{0}/disk", i+1)
+	for i := range s.Size() {
+		if s.Shared.hasOK && !s.Node(i).has(theWrite) {
+			return engine.Because("n{0} has acknowledged the write, and lost it @ n{0}/disk/0", int(i)+1)
 		}
 	}
 	return engine.Reason{}
 }
 
-// missingAcknowledgement is a rule about the end. The text behind "~" is for a run that is over.
-func missingAcknowledgement(s *state) engine.Reason {
-	for i, r := range s.replicas {
-		if !r.acknowledged {
-			return engine.Because("n{0} has not acknowledged the write ~ n{0} never acknowledges the write @ n{0}/acknowledged", i+1)
-		}
-	}
-	return engine.Reason{}
+// missingOK is a rule about the end. The text behind "~" is for a run that is over.
+func missingOK(s *state) engine.Reason {
+	return kit.Require(s.Shared.hasOK, "the client has no OK yet ~ the client never gets its OK @ client/ok")
 }

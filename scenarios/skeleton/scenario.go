@@ -1,5 +1,5 @@
-// Package skeleton is a model of DRAFT-0. It begins as an example: two replicas store a write, and
-// one loses it in a crash. Replace one part at a time.
+// Package skeleton is a model of DRAFT-0. It begins as an example: a primary copies a write to a
+// backup, which loses it in a crash. Replace one part at a time.
 package skeleton
 
 import (
@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/scenarios/kit"
+	"interleave/scenarios/kit/cluster"
 )
 
 //go:embed stories
@@ -14,7 +15,7 @@ var files embed.FS
 
 // glossary explains the terms of the stage and of a walkthrough.
 var glossary = []engine.Term{
-	{Name: "Acknowledgement", Means: "The answer with which a replica promises the client to keep its write."},
+	{Name: "Acknowledgement", Means: "The answer with which a replica promises to keep a write."},
 	{Name: "Buffer", Means: "The memory in which a write waits for the flush; a crash empties it."},
 }
 
@@ -33,16 +34,17 @@ func Scenario() *engine.Scenario {
 		Switches: kit.Versions(replicas,
 			engine.Option{Key: "shipped", Title: "as shipped", Note: "acknowledges a write as soon as it is in the buffer"},
 			engine.Option{Key: "flush-first", Title: "flush first", Note: "acknowledges a write only when it is on disk"}),
-		Settings: []engine.Switch{kit.Number("crashes", "crashes", 1, 0, 2)},
+		// A fault happens at most as often as its setting says. There are Duplicates and Reorders, too.
+		Settings: []engine.Switch{cluster.Crashes(1, 0, 2), cluster.Losses(0, 1)},
 		Setups: []engine.NamedSetup{
 			{Name: "shipped"},
 			{Name: "patched", Set: "n*=flush-first"},
 			{Name: "no-crash", Set: "crashes=0"},
 		},
 		Presets: []engine.Preset{
-			{Name: "report", Headline: "durable", Events: "w1.f1.a1.w2.a2.x2", Title: "n2 crashes between its acknowledgement and its flush"},
-			{Name: "control", Headline: "durable", Events: "w1.f1.a1.w2.a2.f2.x2.r2", Title: "n2 flushes before it crashes, and loses nothing"},
-			{Name: "patched", Headline: "durable", Setup: "patched", Events: "w1.f1.a1.w2.x2.r2.w2.f2.a2",
+			{Name: "report", Headline: "durable", Events: "w1.f1.d2-1.a2.d1-2.a1.x2", Title: "n2 crashes between its acknowledgement and its flush"},
+			{Name: "control", Headline: "durable", Events: "w1.f1.d2-1.a2.d1-2.a1.f2.x2.r2", Title: "n2 flushes before it crashes, and loses nothing"},
+			{Name: "patched", Headline: "durable", Setup: "patched", Events: "w1.f1.d2-1.x2.r2.w1.d2-1.f2.a2.d1-2.a1",
 				Title: "with the patch n2 has promised nothing when it crashes, so the client writes again"},
 		},
 		Build:     machine,

@@ -192,7 +192,7 @@ func (d draftNames) replacer(modulePath string) *strings.Replacer {
 	}
 	var pairs []string
 	if isOzoneProject(system) {
-		const next = "\"interleave/scenarios/kit\"\n)\n\n//go:embed"
+		const next = "\"interleave/scenarios/kit/cluster\"\n)\n\n//go:embed"
 		pairs = []string{fmt.Sprintf("engine.System{Name: %q}", s.System.Name), "systems.Ozone()", next, "\"interleave/engine/systems\"\n" + next}
 	}
 	return strings.NewReplacer(append(pairs,

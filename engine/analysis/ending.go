@@ -8,7 +8,10 @@ import (
 	"interleave/engine/sentences"
 )
 
-const doesNotFit = "This run does not fit these settings"
+const (
+	doesNotFit = "This run does not fit these settings"
+	noHarmYet  = "No harm in this order"
+)
 
 // Ending says how a run ends.
 type Ending struct {
@@ -44,7 +47,7 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	return e
 }
 
-// describeHarm names the first harm, and also a later one if only that lasts.
+// describeHarm names the first harm, and says so if that heals and another one follows.
 func (f *Forecast) describeHarm(e *Ending) {
 	e.Sign, e.Text = Bad, "every order of events does harm"
 	end := f.Trace.Len()
@@ -54,12 +57,10 @@ func (f *Forecast) describeHarm(e *Ending) {
 			e.Limit = f.knownLimit(f.moment(step, step))
 		}
 	}
-	if later := f.steps[end].harm; f.End == Healed {
+	if f.End == Healed {
 		e.Text += ", healed later"
-	} else if later > f.Marks.Harm {
-		if words := f.broken(f.moment(later, later)); words != e.Text {
-			e.Text += ". Later " + words
-		}
+	} else if f.steps[end].harm > f.Marks.Harm {
+		e.Text += ", and more harm later"
 	}
 	if isPatched(f.Setup) {
 		e.Text = "Not covered by the patch: " + e.Text
@@ -86,7 +87,9 @@ func (f *Forecast) describeWell(e *Ending, other *Forecast) {
 	case other == nil:
 		e.Text = "No rule is broken"
 	case other.End == Open && other.IsPending:
-		e.Text, e.IsPending = "No rule is broken", true
+		e.Text, e.IsPending = noHarmYet, true
+	case other.End == Open:
+		e.Text = noHarmYet
 	case !other.endsBadly():
 		e.Text, e.MissesBug = "This run does not meet the bug", true
 	case e.Rejected != "":

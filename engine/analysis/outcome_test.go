@@ -136,7 +136,7 @@ func TestSignOfAnEnding(t *testing.T) {
 		want analysis.Ending // without the text
 	}{
 		{"hdds-17458?v=om1.wait.om2.wait", analysis.Ending{Outcome: analysis.Well, MissesBug: true}},
-		{"hdds-17458?v=om1.wait.om2.wait&e=a2.a2.a2.a2", analysis.Ending{Outcome: analysis.Well, MissesBug: true}}, // as shipped it is only open
+		{"hdds-17458?v=om1.wait.om2.wait&e=a2.a2.a2.a2", analysis.Ending{Outcome: analysis.Well}}, // as shipped it is only open
 		{"hdds-17458?e=a2.a2.a2.a2", analysis.Ending{Outcome: analysis.Open}},
 		{"hdds-17458?p=control", analysis.Ending{Outcome: analysis.Well, MissesBug: true}},
 		{"hdds-17458?p=limit-paused", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-paused"}},
@@ -150,6 +150,8 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16804?v=d1.term-in-key&p=shortest", analysis.Ending{Outcome: analysis.Well, Rejected: "two reconciliations of one container can run at once"}},
 		{"hdds-16810?p=patched-b", analysis.Ending{Outcome: analysis.Well}}, // only the budget is used up
 		{"hdds-16810?p=limit-tree-race", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-tree-race"}},
+		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad}}, // no flush is paused
+		{allCapped + "&p=b-min", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-order"}},
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
 		got := searched(t, c.link).Endings(nil)[0].Ending

@@ -65,7 +65,9 @@ func (f *Forecast) Why(rule string) Why {
 		}
 	}
 	at.Step = why.Deciding
-	if why.Held = say(declared.Held, at); why.Held == "" && at.Step > 0 {
+	if at.Step == 0 {
+		why.Held = "before any event: with these settings no order avoids harm"
+	} else if why.Held = say(declared.Held, at); why.Held == "" {
 		why.Held = "when " + sentences.Uncapitalize(f.Headline(at.Step))
 	}
 	return why

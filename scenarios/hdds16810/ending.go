@@ -287,10 +287,8 @@ func (n narrator) limit(at engine.Moment) string {
 	case n.isOnHold(s):
 		return "limit"
 	}
-	if slices.ContainsFunc(n.laggards(s), func(i int8) bool { return !hasFailedCall(at.Trace, i) }) {
-		return "limit-order"
-	}
-	return kit.Only(n.laggards(s) != nil, "limit-failed-once")
+	// A replica whose own call has failed stays behind without the patch, too.
+	return kit.Only(slices.ContainsFunc(n.laggards(s), func(i int8) bool { return !hasFailedCall(at.Trace, i) }), "limit-order")
 }
 
 func hasFailedCall(t engine.Trace, node int8) bool {
@@ -302,10 +300,10 @@ func hasFailedCall(t engine.Trace, node int8) bool {
 	return false
 }
 
-// lostChunk returns the first chunk that no replica has intact, or -1.
+// lostChunk returns the first chunk that is damaged on some replica and intact on none, or -1.
 func (n narrator) lostChunk(s *state) int8 {
 	for c := range n.layout.Chunks() {
-		if !n.goodSomewhere(s, c) {
+		if !n.goodSomewhere(s, c) && slices.ContainsFunc(s.nodes[:n.n], func(d node) bool { return d.replica.Chunks[c].Listed() }) {
 			return c
 		}
 	}
@@ -324,7 +322,7 @@ func (n narrator) well(at engine.Moment) string {
 	switch s := stateAt(at, at.Step); {
 	case n.lostChunk(s) >= 0:
 		return "no healthy replica's BCSID covers the chunk that is lost"
-	case n.bcsidApart(s).Well():
+	case n.asked && n.bcsidApart(s).Well():
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
 	}
 	return "no BCSID covers a chunk that its replica lacks"

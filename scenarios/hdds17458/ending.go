@@ -2,6 +2,7 @@ package hdds17458
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
@@ -24,12 +25,11 @@ func ending(u engine.Setup) engine.Ending {
 				Held: n.heldBeforeRefusal, Effect: n.divergenceEffect, Patch: patch},
 			{Name: "state-agreement", Label: "data differs", Cause: n.whyDiverges, Broken: kit.Text("the OMs have flushed the same entries, but different data"),
 				Threat: kit.Text("the OMs will flush different data"), Held: n.heldBeforeRefusal, Effect: n.divergenceEffect, Patch: patch},
-			{Name: "progress", Label: "waits for ever", Cause: n.whyHangs, Broken: n.hangs, Threat: kit.Text("DeleteBucket will wait for ever"),
-				Effect: kit.Text("No later entry is applied there until the flush thread resumes.")},
+			n.progress(),
 			{Name: "log-function", IsCause: true, Cause: n.whyDiverges, Broken: n.answersWrongly, Held: n.heldBeforeRefusal, Patch: patch,
 				Effect: kit.Text("While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
 		},
-		IsRestored: n.isRestored, Well: n.well, Acts: n.acts, Instead: n.instead,
+		IsRestored: n.isRestored, Well: n.well, Acts: n.acts, Instead: n.instead, Limit: n.limit,
 		Healed: kit.Text("The OMs answered differently, and have the same data again."),
 	}
 }
@@ -181,18 +181,40 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	return "If " + keeper + " becomes the leader, clients see the deleted bucket again."
 }
 
-func (n narrator) hangs(at engine.Moment) string {
-	if name := n.name(stateAt(at, at.Step), func(o *om.OM) bool { return o.Waiting && o.Paused }); name != "" {
-		return name + " waits for ever for its paused flush thread"
-	}
-	return ""
+func waitsInVain(o *om.OM) bool { return o.Waiting && o.Paused }
+
+// hasJumped reports whether a checkpoint has taken an OM past a DeleteBucket.
+func (n narrator) hasJumped(o *om.OM) bool {
+	return slices.ContainsFunc(n.deletes, func(i int) bool { return o.Process == om.Up && int(o.Applied) >= i && o.Answers[i] == om.NoAnswer })
 }
 
-func (n narrator) whyHangs(at engine.Moment) string {
-	if n.hangs(at) != "" {
-		return "DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread."
+// stall says why an OM never answers a DeleteBucket, and what follows from that.
+func (n narrator) stall(at engine.Moment) (broken, cause, effect string) {
+	s := stateAt(at, at.Harm)
+	if name := n.name(s, waitsInVain); name != "" {
+		return name + " waits for ever for its paused flush thread",
+			"DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread.",
+			name + " applies no later entry until its flush thread resumes."
 	}
-	return "The purge enters the log only after the leader has flushed DeleteSnapshot, and the leader does not flush."
+	if name := n.name(s, n.hasJumped); name != "" {
+		return name + " never answers DeleteBucket, which its checkpoint covers",
+			name + " has installed a checkpoint that is past DeleteBucket, so it never applies that entry.",
+			"Only the response is missing. " + name + " has the data of the checkpoint."
+	}
+	return "DeleteBucket never enters the log", "The purge enters the log only after the leader has flushed DeleteSnapshot, and the leader does not flush.", ""
+}
+
+// progress describes the rule that every DeleteBucket returns.
+func (n narrator) progress() engine.RuleEnding {
+	return engine.RuleEnding{Name: "progress", Label: "no answer", Threat: kit.Text("an OM will never answer DeleteBucket"),
+		Broken: func(at engine.Moment) string { broken, _, _ := n.stall(at); return broken },
+		Cause:  func(at engine.Moment) string { _, cause, _ := n.stall(at); return cause },
+		Effect: func(at engine.Moment) string { _, _, effect := n.stall(at); return effect },
+	}
+}
+
+func (n narrator) limit(at engine.Moment) string {
+	return kit.Only(n.name(stateAt(at, at.Harm), waitsInVain) != "", "limit-paused")
 }
 
 func (n narrator) well(at engine.Moment) string {

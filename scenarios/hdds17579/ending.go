@@ -209,7 +209,11 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 }
 
 func (n narrator) instead(at engine.Moment) string {
-	event, r := at.Trace.Event(at.Step), &stateAt(at, at.Step).client.read
+	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	r := &s.client.read
+	if l := n.leader(s); l >= 0 && string(event.Event) == "write:"+omNames[l] && n.status(s, l) == om.LeaderNotReady {
+		return omNames[l] + " refuses the write, because it is not ready yet"
+	}
 	if event.Absent != "" || event.Action != "index" && event.Action != "serve" {
 		return ""
 	}

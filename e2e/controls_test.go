@@ -71,7 +71,7 @@ var controls = []struct {
 	{"all values", "#still .board", []string{"#still>summary"}},
 	{"run with another version", ".alts .alt a", []string{"#why>summary"}},
 	{"what the step changed", ".diff", []string{"#steps>summary"}},
-	{"why it failed", ".whys a[href*='/why']", []string{"#why>summary"}},
+	{"why it failed", "#what-it-takes", []string{"#why>summary"}},
 	{"shorter run", ".whys a[href*='/shorten']", []string{"#why>summary"}},
 	{"rules", ".prop", []string{"#rules>summary"}},
 	{"step that breaks a rule", ".prop a", []string{"#rules>summary"}},

@@ -21,7 +21,7 @@ func TestCompare(t *testing.T) {
 		settled(tb, s)
 		want(t, "the report beside its patch", tb.location(), base+"/s/hdds-17458?k=15&w=patched&p=report")
 		says(t, tb, "#verdict", "With the patch, om2's response to DeleteBucket b is waiting, not CONTAINS_SNAPSHOT.")
-		says(t, tb, ".pair h2", "As shipped", "breaks a rule at step 15", "With the patch", "breaks no rule")
+		says(t, tb, ".pair h2", "As shipped", "harm", "With the patch", "the patch acts")
 		says(t, tb, ".pair>:first-child [data-node=om2] .apart", "CONTAINS_SNAPSHOT")
 		says(t, tb, ".pair>:last-child [data-node=om2] .apart", "waits")
 		tb.click("#go-forward")
@@ -34,7 +34,7 @@ func TestCompare(t *testing.T) {
 		tb.click(".pair>:last-child>h2 a")
 		tb.awaitsAddress(base + "/s/hdds-17458?k=15&w=patched-om1&p=report&x=b")
 		says(t, tb, "#verdict", "The replicas have diverged: om1 deleted the bucket, om2 refused")
-		tb.click("#main-button")
+		tb.click("#side-by-side")
 		tb.awaitsAddress(base + "/s/hdds-17458?k=15&w=patched-om1&p=report")
 	})
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // boxes lists the position and the size of all that must stand still.
-const boxes = `[...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .time>.btn, #patch-all")].map((e) => {
+const boxes = `[...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .time>.btn, .endings")].map((e) => {
 	const r = e.getBoundingClientRect();
 	return [e.id || e.dataset.node || e.querySelector(".caption>*").textContent, r.left, r.top, r.width, r.height].join(" ");
 })`
@@ -113,13 +113,13 @@ func TestPatchSwitch(t *testing.T) {
 		tb.click("#patch-om2[role=switch][aria-checked=false]")
 		tb.awaitsAddress(at(base, "v=om2.wait&k=15&p=report"))
 		tb.wait("#patch-om2[aria-checked=true]")
-		says(t, tb, ".verdict.warn", "The replicas differ for now")
+		tb.wait("#mark-acts[data-step='15']")
 		want(t, "whether anything is marked", tb.exists(".stage :is(.harm,.cause), .band .broken"), false)
 		tb.click("#main-button")
-		says(t, tb, "#view:not([data-step='15']) .verdict", tb.text(".verdict.ok #verdict"), "The replicas agree again.")
-		tb.click("#patch-all")
+		says(t, tb, ".verdict.ok #verdict", "agree again")
+		tb.click("#ending-second")
 		tb.wait("#patch-om1[aria-checked=true]")
-		tb.click("#patch-all")
+		tb.click("#ending-first")
 		tb.wait("#patch-om2[aria-checked=false]")
 		tb.wait(".band .broken")
 	})

@@ -20,6 +20,7 @@ import { bring } from "./scroll.js";
 import { found, guard, holds, outlast, seek } from "./lost.js";
 import { alive, along, gone, heard, inRoom, joined, room, unpack, vote } from "./room.js";
 import { closedParts, keepsStale, showsStale, watchParts } from "./parts.js";
+import { awaitEnding } from "./ending.js";
 import { Relay } from "./relay.js";
 import "./copy.js";
 
@@ -44,21 +45,22 @@ const stepping = () => "step" in view().dataset;
 const to = (url) => ({ url, step: null, length: null });
 function read(url = here()) {
   const d = view().dataset;
-  return { url, run: d.run ?? url, step: +d.step, length: +d.length };
+  return { url, run: d.run ?? url, step: +d.step, own: +d.length, length: +d.length + +(d.tail ?? 0) };
 }
 
 const newest = () => want ?? shown;
 
 // at is the same run at another step. The server says which parts of an address belong to a run,
-// and in which order it writes them.
+// and in which order it writes them. The length includes the tail, which follows the run's own steps.
 function at(run, step) {
   step = Math.max(0, Math.min(run.length, step));
   const [path, query = ""] = (run.run ?? run.url).split("?");
   const parts = new Map(query.split("&").filter(Boolean).map((p) => p.split(/=(.*)/s)));
-  if (step === run.length) parts.delete("k");
-  else parts.set("k", step);
+  parts.set("k", step).set("a", step - run.own);
+  if (step >= run.own) parts.delete("k");
+  if (step <= run.own) parts.delete("a");
   const text = root.dataset.keys.split(" ").filter((p) => parts.has(p)).map((p) => `${p}=${parts.get(p)}`).join("&");
-  return { url: text ? `${path}?${text}` : path, step, length: run.length };
+  return { url: text ? `${path}?${text}` : path, step, own: run.own, length: run.length };
 }
 
 /* The socket. */
@@ -285,6 +287,7 @@ function refresh() {
   gone();
   foresee();
   if (!stepping()) return;
+  if (!along()) awaitEnding(shown.run, () => !want && go({ ...shown, url: shown.run, fills: true }, "keep"));
   list(shown.run);
   logged(shown.run, shown.step);
 }
@@ -341,7 +344,8 @@ function pressed(el, url) {
   if (el.classList.contains("ev") || el.dataset.event) {
     if (want?.adds) return true; // counted once
     const length = "ahead" in el.dataset ? shown.length : +(el.dataset.length ?? shown.step + 1);
-    return go({ ...(url.includes("/go?") ? to(url) : { url, step: shown.step + 1, length }), adds: true }, "push", of);
+    const own = "ahead" in el.dataset ? shown.own : length;
+    return go({ ...(url.includes("/go?") ? to(url) : { url, step: shown.step + 1, own, length }), adds: true }, "push", of);
   }
   return go(to(url), "push", alone());
 }

@@ -16,6 +16,6 @@ addEventListener("click", (e) => {
 // unfold opens the tab that a new address is about.
 export function unfold() {
   const tab = view().dataset.tab;
-  if (tab !== asked && tab && tab !== "log") document.getElementById(tab).open = true;
+  if (tab !== asked && tab && tab !== view().querySelector(".tab")?.id) document.getElementById(tab).open = true;
   asked = tab;
 }

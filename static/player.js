@@ -1,6 +1,6 @@
 // Playing: the run goes on by itself, one step at a time. Any key and any press pause it, except
-// those that move to a link or button and use it. If the system asks for less motion, the last
-// step is shown at once.
+// those that move to a link or button and use it. If the system asks for less motion, the next
+// landmark is shown at once.
 import { root, say, view } from "./page.js";
 
 const value = (id) => document.getElementById(id)?.value ?? "";
@@ -72,10 +72,14 @@ function begin() {
 // pace is the time of a step. At the normal speed, a long run that is watched takes half a minute.
 const pace = () => (+value("pace") || 1000) * (goal ? Math.max(0.4, Math.min(1, 30 / goal)) : 1);
 
-// ends is the step to which it would play.
+// landmarks are the steps that the timeline names.
+const landmarks = () => document.getElementById("play").dataset.stops.split(" ").filter(Boolean).map(Number);
+
+// ends is the step to which it jumps: the next landmark, or that to which it would play.
 function ends() {
-  const breaks = +document.getElementById("play").dataset.breaks;
-  return value("until") === "broken" && breaks ? breaks : moves.at().length;
+  const breaks = +document.getElementById("play").dataset.breaks, { step, length } = moves.at();
+  if (value("until") === "broken" && breaks) return breaks;
+  return landmarks().find((n) => n > step || step >= length) ?? length;
 }
 
 function next() {
@@ -83,7 +87,8 @@ function next() {
   if (!document.getElementById("play")) return pause(); // it is another page
   if (!waits && (step >= (goal || length) || (!goal && stops()))) return pause();
   if (!waits) moves.to(step + 1, false); // what the network is too slow for is waited for
-  timer = setTimeout(next, pace());
+  const lingers = !waits && step + 1 < (goal || length) && landmarks().includes(step + 1); // to be read
+  timer = setTimeout(next, pace() * (lingers ? 3 : 1));
 }
 
 // stops reports whether the step that is shown is what it was to play until.

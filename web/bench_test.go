@@ -32,6 +32,16 @@ func longest(t testing.TB) address.Address {
 	return address.Of(s, s.Default(), events)
 }
 
+// BenchmarkStepOfReport steps through the longest run of a report.
+func BenchmarkStepOfReport(b *testing.B) {
+	h, from := serve(b, ""), httptest.NewRequest(http.MethodGet, "/ws", nil)
+	step := 0
+	for b.Loop() {
+		step = (step + 1) % 67
+		h.Answer(from, fmt.Sprintf("/s/hdds-16804?k=%d&p=report", step))
+	}
+}
+
 // BenchmarkStep is a step on the server: the fragment of the step after the one before, and
 // of the step before, and the first one, of a run that nobody has asked for.
 func BenchmarkStep(b *testing.B) {

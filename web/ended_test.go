@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 )
 
@@ -66,7 +67,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 				if broken.Property == "" || broken.Reason == "" || broken.Defect() && compare.Breaks(trace, c.property) < 0 {
 					t.Errorf("%s is not broken at the end of %s", c.property, at)
 				}
-				if broken.Kind != engine.KindEventually || broken.Unpromised {
+				if broken.Kind != engine.KindEventually || broken.Unpromised || analysis.Predict(nil, c.setup, c.events).Stop == analysis.OutOfBudget {
 					continue
 				}
 				page := read(t, at.String())

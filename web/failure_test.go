@@ -136,7 +136,7 @@ func TestMinimalScenario(t *testing.T) {
 		{"/s/hdds-1?e=a1.a1", "No OM is two entries ahead"},
 		{"/s/hdds-1/about", "Two OMs count"},
 		{"/s/hdds-1/check", "This case is being checked."},
-		{"/s/hdds-1/why?e=a1.a1", "Why step 2 breaks"},
+		{"/s/hdds-1/why?e=a1.a1", "What it takes to break"},
 	} {
 		if r := get(h, c.target); r.StatusCode != http.StatusOK || !strings.Contains(body(t, r), c.says) {
 			t.Errorf("%s: %d, want %q", c.target, r.StatusCode, c.says)

@@ -32,9 +32,9 @@ func TestJSON(t *testing.T) {
 	}{
 		{"/s/hdds-17458?k=15&p=report", "application/json", 200, true, `"digest":"`},
 		{"/s/hdds-17458?p=report&k=15", "application/json, text/html;q=0.5", 200, true, `"scenario":"hdds-17458"`},
-		{"/s/hdds-17458?k=15&p=report", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8", 200, false, "Step 15 breaks"},
-		{"/s/hdds-17458?k=15&p=report", "text/html, application/json;q=0.9", 200, false, "Step 15 breaks"},
-		{"/s/hdds-17458?k=15&p=report", "application/json;q=0", 200, false, "Step 15 breaks"},
+		{"/s/hdds-17458?k=15&p=report", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8", 200, false, `data-step="15"`},
+		{"/s/hdds-17458?k=15&p=report", "text/html, application/json;q=0.9", 200, false, `data-step="15"`},
+		{"/s/hdds-17458?k=15&p=report", "application/json;q=0", 200, false, `data-step="15"`},
 		{"/s/hdds-17458?k=99", "application/json", 400, true, `{"error":"k is the number of a step, from 0 to 0, not \"99\"."}`},
 		{"/s/hdds-1", "application/json", 404, true, `{"error":"There is no report \"hdds-1\"`},
 		{"/s/hdds-17458?e=a1.q9", "application/json", 400, true, `{"error":"The run has an unknown event`},

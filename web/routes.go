@@ -99,6 +99,7 @@ func (s *site) routes() *chi.Mux {
 		r.Get("/s/{id}/picture.png", s.cards.HandlePicture)
 	}
 	r.Get("/s/{id}/danger", env.Handle(s.steps.HandleDistances))
+	r.Get("/s/{id}/ending", env.Handle(s.steps.HandleEnding))
 	r.Get("/s/{id}/shorten", s.steps.HandleShorten)
 	r.Get("/s/{id}/why", s.steps.HandleWhy)
 	r.Get("/s/{id}/about", s.about.AboutPage())

@@ -13,15 +13,15 @@ func TestRunToTheEnd(t *testing.T) {
 		"hdds-17458": "v=om1.wait.om2.wait&k=15&p=report",
 		"hdds-17579": strings.TrimPrefix(get(reading(), "/s/hdds-17579/go?k=23&p=report&to=all.").Header.Get("Location"), "/s/hdds-17579?"),
 	} {
-		if page := text(read(t, "/s/"+id+"?"+halfway)); !strings.Contains(page, "The replicas differ for now") {
-			t.Errorf("%s: while om2 waits, the page says %s", id, page)
+		if page := read(t, "/s/"+id+"?"+halfway); !strings.Contains(page, "data-tail=") || strings.Contains(page, `class="verdict ok`) {
+			t.Errorf("%s: while om2 waits, the run has no tail, or is green", id)
 		}
 		r := get(reading(), "/s/"+id+"/go?"+halfway+"&to=finish")
 		if r.StatusCode != http.StatusFound {
 			t.Fatalf("%s: the button answers %d", id, r.StatusCode)
 		}
 		page := read(t, r.Header.Get("Location"))
-		if !strings.Contains(text(page), "The replicas agree again.") || strings.Contains(page, `value="finish"`) {
+		if !strings.Contains(text(page), "The replicas agree again.") || strings.Contains(page, "data-tail=") {
 			t.Errorf("at %s the run has not converged, or can still be continued", r.Header.Get("Location"))
 		}
 	}

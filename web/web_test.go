@@ -192,7 +192,7 @@ func TestAnswers(t *testing.T) {
 		{"/s/hdds-17458/go?e=a1&to=set&set.om2=wait&set.oms=3", 302, "/s/hdds-17458?v=om2.wait.oms.3&e=a1"},
 		{"/s/hdds-17458/go?v=om3.wait.oms.3&to=set&set.oms=2", 302, "/s/hdds-17458"},
 		{"/s/hdds-17458/go?to=nowhere", 400, "where a form leads"},
-		{"/s/hdds-17458/go?e=a1&to=k.2", 400, "where a form leads"},
+		{"/s/hdds-17458/go?e=a1&to=k.999", 400, "where a form leads"},
 	} {
 		r := get(h, c.target)
 		if r.StatusCode != c.status {

@@ -1,9 +1,9 @@
 // Package address reads and prints the one form in which a state is kept,
 // shared and sent: a setup, a schedule and the step that is shown.
 //
-//	/s/ID [?] v= e= k= w= p= b= t= x= n= o= q= f=
+//	/s/ID [?] v= e= k= a= w= p= b= t= x= n= o= q= f=
 //	/s/ID/challenge/NAME [?] v= e= k= x= h=
-//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= w= p= b= t= x= n= o= q= f=
+//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= n= o= q= f=
 //
 // in this order, each absent at its default, of [A-Za-z0-9.-] only. The second form
 // is that of a link which somebody is given: programs on its way may cut it, anywhere,
@@ -39,6 +39,7 @@ type Address struct {
 	Look     Look            // how it is shown
 	Unknown  []string        // what follows the schedule, from the first unknown event on
 	Step     int             // shown; 0 is the start
+	Tail     int             // steps shown after the last one, of what happens if the system is left alone
 	Play     Play            // the challenge that is played; the zero value: none is
 	Chapter  int             // number in an older link of the chapter that was left for this state; 0: none
 	Left     Chapter         // the chapter that was left for this state; the zero value: none
@@ -128,6 +129,9 @@ func (a Address) plain() Address {
 	a.Sized, a.Length, a.Lost, a.Foreign, a.Newer, a.Notes = false, 0, "", nil, nil, nil
 	if a.AskFrom > len(a.Schedule) {
 		a.AskFrom = 0
+	}
+	if a.Step != len(a.Schedule) {
+		a.Tail = 0
 	}
 	if a.Preset == "" {
 		return a

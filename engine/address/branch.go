@@ -35,7 +35,7 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 		left = append(left, a.Path(b))
 	}
 	newest := a.Schedule
-	a.Schedule = schedule
+	a.Schedule, a.Tail = schedule, 0
 	all := slices.DeleteFunc(a.branches(left), func(b Branch) bool { return len(b.Events) > MaxBranch })
 	// The one that is left now comes first, then the longest: a short one is soon made again.
 	slices.SortStableFunc(all, func(x, y Branch) int {

@@ -49,6 +49,8 @@ var table = []part{
 	{Key: Key{"k", "the step that is shown. 0 is the start. Without k it is the last one", "k=14"},
 		read: (*Address).readStep, write: relative.step,
 		readWalk: (*Chapter).readStep, writeWalk: func(c Chapter) string { return c.step() }},
+	{Key: Key{"a", "of two runs: how many steps each has taken in its own tail, after the last event", "a=3"},
+		runs: true, read: (*Address).readTail, write: relative.tail},
 	{Key: Key{"w", "the version of a second run to compare: a name, or written like v", "w=patched"},
 		runs: true, read: (*Address).readSecond, write: func(r relative) string { return r.second(r.base) }},
 	{Key: Key{presetKey, "a run of the report, with its version and its events", "p=report"},

@@ -28,6 +28,9 @@ type frame struct {
 // newFrame draws a step. forecast is nil for an opened file.
 func newFrame(r *analysis.Run, forecast *analysis.Forecast, band *stage.Band, id string, step int) frame {
 	drawn := stage.New(r.Setup.Scenario(), r.Trace, step, max(0, step-1))
+	if forecast != nil {
+		drawn.Judge(forecast.At(step))
+	}
 	f := frame{Stage: drawn.Render(stage.Options{ID: id, Label: "the system: " + r.Setup.Words()})}
 	v, isBroken := r.ViolationAt(step)
 	switch {
@@ -50,7 +53,7 @@ func newFrame(r *analysis.Run, forecast *analysis.Forecast, band *stage.Band, id
 func outcomeVerdict(f *analysis.Forecast, step int, agreement string, differ bool) (tone, verdict string) {
 	sign, line := f.Sign(step), f.Line(step)
 	if line == "" && differ {
-		return "warn", "≠ " + agreement
+		return "", "≠ " + agreement
 	}
 	tone = map[analysis.Sign]string{analysis.Good: "ok", analysis.Warning: "warn", analysis.Bad: "bad"}[sign]
 	return tone, strings.TrimSpace(string(sign) + " " + cmp.Or(line, agreement))

@@ -144,6 +144,9 @@ func (t texts) all(lines []string) []int {
 func (p *offline) add(t texts, r *analysis.Run, forecast *analysis.Forecast) {
 	s, trace := r.Setup.Scenario(), r.Trace
 	k, band, id := track{}, stage.NewBand(s, trace), fmt.Sprint("run", len(p.Lanes), "-")
+	if forecast != nil {
+		band = stage.NewOutcomeBand(forecast, trace.Len())
+	}
 	var now, pieces []int
 	for n := range trace.Steps {
 		m := mark{Says: t.number(word{Text: happening(trace, n)}), Wrong: t.all(violationLines(r, n)), Log: t.all(heard(s, trace, n))}

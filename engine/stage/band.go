@@ -18,8 +18,14 @@ const (
 	moodUnknown mood = ""
 	moodAgree   mood = "agree" // or, without replicas to compare: no rule is broken
 	moodDiffer  mood = "differ"
+	moodDormant mood = "dormant"
+	moodDecided mood = "decided"
+	moodHealed  mood = "healed"
 	moodBroken  mood = "broken"
 )
+
+// moods are those that are drawn. Later ones lie over the others.
+var moods = []mood{moodAgree, moodDiffer, moodDormant, moodDecided, moodHealed, moodBroken}
 
 // stretch is consecutive steps with the same mood.
 type stretch struct {
@@ -31,12 +37,14 @@ type stretch struct {
 type Band struct {
 	trace     engine.Trace
 	stretches []stretch
+	width     int  // the step at the right end
+	hasTail   bool // the trace goes on as the system does if it is left alone
 }
 
 // NewBand judges each step of a run. Without rules or replicas, a step is never called good.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	isChecked := t.ComparesReplicas() || analysis.IsChecked(s, t)
-	b := &Band{trace: t}
+	b := &Band{trace: t, width: t.Len()}
 	for n := range t.Steps {
 		m := moodUnknown
 		switch {
@@ -47,13 +55,54 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 		case isChecked:
 			m = moodAgree
 		}
-		if end := len(b.stretches) - 1; end >= 0 && b.stretches[end].mood == m {
-			b.stretches[end].last = n
-		} else {
-			b.stretches = append(b.stretches, stretch{m, n, n})
-		}
+		b.add(n, m)
 	}
 	return b
+}
+
+// NewOutcomeBand shows the outcome of each step of a run and its tail, up to the step last. That
+// may lie behind the tail, for a band beside a longer one. A step is good only if that is known.
+func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
+	b := &Band{trace: f.Trace, width: last, hasTail: true}
+	isChecked := f.Trace.ComparesReplicas() || analysis.IsChecked(f.Setup.Scenario(), f.Trace)
+	for n := range min(last, f.Trace.Len()) + 1 {
+		m := moodUnknown
+		switch outcome := f.At(n); {
+		case outcome != analysis.Well:
+			m = outcomeMoods[outcome]
+		case f.Trace.ReplicasDiffer(n) && !f.DiffersRightly(n):
+			m = moodDiffer
+		case isChecked && f.IsKnown(n):
+			m = moodAgree
+		}
+		b.add(n, m)
+	}
+	b.stretches[len(b.stretches)-1].last = last // after its tail a run stays as it is
+	return b
+}
+
+var outcomeMoods = map[analysis.Outcome]mood{
+	analysis.Dormant: moodDormant, analysis.Decided: moodDecided, analysis.Healed: moodHealed, analysis.Harm: moodBroken,
+}
+
+// Blind returns the band without what only a search knows, for a player who is to find that out.
+func (b *Band) Blind() *Band {
+	blind := *b
+	blind.stretches = slices.Clone(b.stretches)
+	for i, s := range blind.stretches {
+		if s.mood == moodDecided || s.mood == moodAgree {
+			blind.stretches[i].mood = moodUnknown
+		}
+	}
+	return &blind
+}
+
+func (b *Band) add(step int, m mood) {
+	if end := len(b.stretches) - 1; end >= 0 && b.stretches[end].mood == m {
+		b.stretches[end].last = step
+	} else {
+		b.stretches = append(b.stretches, stretch{m, step, step})
+	}
 }
 
 // Label names what the band shows. It is empty if the band is.
@@ -61,7 +110,7 @@ func (b *Band) Label() string {
 	switch {
 	case b.trace.ComparesReplicas():
 		return "in sync?"
-	case slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }):
+	case b.hasTail || slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }):
 		return "rules"
 	}
 	return ""
@@ -71,7 +120,7 @@ func (b *Band) Label() string {
 func (b *Band) X(step int) int { return b.halfStepX(2 * step) }
 
 func (b *Band) halfStepX(halves int) int {
-	return min(max(0, halves*TimelineWidth/max(1, 2*b.trace.Len())), TimelineWidth)
+	return min(max(0, halves*TimelineWidth/max(1, 2*b.width)), TimelineWidth)
 }
 
 // path returns all stretches of a mood as one path, so that a long run takes few bytes.
@@ -93,7 +142,10 @@ func (b *Band) path(m mood) string {
 func (b *Band) summary() string {
 	const maxStretches = 8
 	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no rule is broken", moodDiffer: "the replicas differ", moodBroken: "a rule is broken"}
-	if b.trace.ComparesReplicas() {
+	if b.hasTail {
+		words[moodUnknown], words[moodBroken] = "nothing is claimed", "harm is done"
+		words[moodDormant], words[moodDecided], words[moodHealed] = "a defect lies dormant", "harm is certain", "the harm has healed"
+	} else if b.trace.ComparesReplicas() {
 		words[moodAgree] = "the replicas agree"
 	}
 	summary := ""
@@ -108,11 +160,11 @@ func (b *Band) summary() string {
 
 // Agreement returns the verdict on a step that breaks no rule, with the outlook of its scene.
 func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
-	hasDiffered := slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodAgree && s.first < step })
+	hasDiffered := slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodAgree && s.mood != moodUnknown && s.first < step })
 	switch differ = b.trace.ReplicasDiffer(step); {
 	case !b.trace.ComparesReplicas():
 		verdict = "No rule is broken at this step"
-	case differ && HasWork(b.trace, step):
+	case differ && b.mayAgreeAfter(step):
 		verdict = "The replicas differ for now"
 	case differ:
 		verdict = "The replicas differ"
@@ -128,6 +180,15 @@ func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool)
 		return verdict + ": " + b.trace.ReplicaDifference(step) + ".", differ
 	}
 	return verdict + ".", differ
+}
+
+// mayAgreeAfter reports whether the replicas agree in the end or, if the end is not known, whether
+// anything is left to do.
+func (b *Band) mayAgreeAfter(step int) bool {
+	if b.hasTail {
+		return !b.trace.ReplicasDiffer(b.trace.Len())
+	}
+	return HasWork(b.trace, step)
 }
 
 // HasWork reports whether a fair event would change the state at a step. An event in which the

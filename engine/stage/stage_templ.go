@@ -1552,7 +1552,7 @@ func (b *Band) Render() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for _, m := range []mood{moodAgree, moodDiffer, moodBroken} {
+		for _, m := range moods {
 			if d := b.path(m); d != "" {
 				{
 					templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer

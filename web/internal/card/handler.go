@@ -21,7 +21,7 @@ func (h *Handler) HandlePicture(w http.ResponseWriter, r *http.Request) {
 		h.Fail(w, r, err)
 		return
 	}
-	p := h.Steps.NewPage(r, a.Alone(false).Looking(a.Look))
+	p := h.Steps.SettledPage(r, a.Alone(false).Looking(a.Look))
 	var png []byte
 	if f := engine.Contain(func() { png, err = Draw(p) }); f != nil || err != nil {
 		h.Log.Error("a state cannot be drawn", "at", httpx.LogTarget(r), "failure", f, "err", err)

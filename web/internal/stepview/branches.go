@@ -137,7 +137,7 @@ func (u *Run) describeEdit(before engine.Trace, events engine.Schedule) (tone fi
 	case n >= 0 && ok:
 		tone, says = fix.Bad, sentences.StillBreaks(n, about.Title)
 	case n < 0 && ok:
-		tone, says = fix.Good, sentences.Avoids(about.Title)
+		tone, says = fix.Neutral, sentences.Avoids(about.Title)
 	default:
 		tone, says = describeStatus(run)
 	}

@@ -59,7 +59,7 @@ func (u *Run) parts() []int {
 // breaksWithin reports whether a rule breaks in a part of the run.
 func (u *Run) breaksWithin(first, last int) bool {
 	for n := first; n <= last; n++ {
-		if u.breaksRule(n) {
+		if breaksRule(u.trace, n) {
 			return true
 		}
 	}

@@ -23,6 +23,7 @@ type Event struct {
 	Breaks   string // "breaks 2 properties"; empty when it breaks none
 	Breaking string // their titles
 	Ahead    bool   // the schedule has it next anyway
+	isDue    bool   // the tail begins with it
 	Leaves   string // what happens to the steps ahead when it is chosen; empty: there are none
 	Lost     bool   // the link has no room for them
 	Length   int    // of the run after it, where a branch goes on with it; 0: it is the last event, or ahead
@@ -69,7 +70,7 @@ func (e Event) stageAttributes(prefix string) templ.Attributes {
 
 func (e Event) class() string {
 	class := "event"
-	if e.Ahead {
+	if e.Ahead || e.isDue {
 		class += " planned"
 	}
 	if e.Breaks != "" {
@@ -120,6 +121,9 @@ func (u *Run) event(number int, c engine.Choice, describe describer) Event {
 
 // describe adds what an event would change and break, and what becomes of the steps ahead.
 func (u *Run) describe(e *Event, to address.Address) {
+	if f := u.forecast; f != nil && u.a.Step == u.trace.Len() && u.a.Step < f.Trace.Len() {
+		e.isDue = f.Schedule[u.a.Step] == e.Event.Event
+	}
 	if !e.Ahead {
 		e.Leaves, e.Lost = u.leaving(to)
 		if len(to.Schedule) > to.Step {
@@ -249,4 +253,12 @@ func (u *Run) walkthrough() string {
 		return u.places.Path(u.a.Left.String())
 	}
 	return u.places.Tour(u.a.Scenario, false)
+}
+
+// side tells an event of the second run from the same one of the first, in a list of both.
+func (e Event) side() string {
+	if e.Only != nil && e.Only.second {
+		return "w-"
+	}
+	return ""
 }

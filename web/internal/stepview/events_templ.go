@@ -457,7 +457,7 @@ func events(p *Page) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.Control(e.Link, "ev", e.numberedAttributes("ev-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(e.Link, "ev", e.numberedAttributes("ev-"+e.side())).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

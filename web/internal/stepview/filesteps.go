@@ -37,7 +37,7 @@ func (u *Run) listedStep(n int) listedStep {
 	switch {
 	case !u.trace.Steps[n].Happened():
 		s.note = "did not happen"
-	case u.breaksRule(n):
+	case breaksRule(u.trace, n):
 		s.note = "violation"
 	}
 	return s

@@ -33,7 +33,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 			if err != nil {
 				return a, err
 			}
-			return h.resolveReturnChapter(a)
+			return h.resolveReturnChapter(h.resolveTail(a))
 		},
 		Canonical: func(a address.Address) string {
 			if a.Unknown != nil || a.Lost != "" || a.Notes != nil {
@@ -48,7 +48,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 			return http.StatusOK
 		},
 		Document: func(r *http.Request, a address.Address) templ.Component {
-			p := h.NewPage(r, a)
+			p := h.SettledPage(r, a)
 			p.fillQueryOptions(p)
 			if p.Searches && !a.Scenario.FromFile() {
 				known, ok := h.cachedDistances(p.Run, a)

@@ -27,7 +27,10 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 	case form.Get("to") == "walk":
 		a, note, err = addRandomEvents(a, form)
 	case form.Get("to") == "finish" && a.Scenario.Origin == engine.OriginModel && a.Play.Name == "":
-		a = runToEnd(a)
+		a = h.resolveTail(a.InTail(address.MaxEvents))
+	case verb == "k" && h.isInTail(a, rest):
+		n, _ := strconv.Atoi(rest)
+		a = h.resolveTail(a.InTail(n - len(a.Schedule)))
 	case form.Get("to") == "until":
 		a, err = nextChange(a, form.Get("cell"))
 	default:
@@ -37,6 +40,16 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 		httpx.Redirect(w, r, address.With(h.Href(a), note))
 	}
 	return err
+}
+
+// isInTail reports whether a text is the number of a step in the tail of an address.
+func (h *Handler) isInTail(a address.Address, step string) bool {
+	n, err := strconv.Atoi(step)
+	if err != nil || n <= len(a.Schedule) {
+		return false
+	}
+	to := h.resolveTail(a.InTail(n - len(a.Schedule)))
+	return to.Step+to.Tail == n
 }
 
 // parseFormAddress reads the address in the fields of a form, and leaves out its other fields.
@@ -49,6 +62,7 @@ func (h *Handler) parseFormAddress(r *http.Request) (address.Address, error) {
 // with "w." before them to those of the second run:
 //
 //	v.KEY.CHOICE  u.SETUP  all.VERSION  set (the choices are in fields of their own)
+//	as.ROLE.STEP (shipped or patched, at a step)
 //	pair.VERSION (beside the run; without VERSION it is the patch)
 func applyMove(a address.Address, form url.Values) (address.Address, error) {
 	verb, value, _ := strings.Cut(form.Get("to"), ".")
@@ -66,6 +80,13 @@ func applyMove(a address.Address, form url.Values) (address.Address, error) {
 		setup, err = a.Scenario.Setup(value)
 	case "set":
 		setup, err = withFormChoices(setup, form)
+	case "as":
+		role, step, _ := strings.Cut(value, ".")
+		setup, isDeclared := compare.WithRole(setup, engine.SetupRole(role))
+		if to, ok := applyStepMove(a.Alone(second).Under(setup), "k", step); ok && isDeclared {
+			return to, nil
+		}
+		err = fmt.Errorf("%s is no version with a step, such as patched.3", engine.Quote(value))
 	case "all", "pair":
 		setup, err = withVersion(setup, value)
 	default:
@@ -99,7 +120,7 @@ func applyStepMove(a address.Address, verb, value string) (to address.Address, o
 	isNumber := err == nil && n >= 0
 	switch verb {
 	case "k":
-		return a.At(n), isNumber && n <= len(a.Schedule)
+		return a.InTail(0).At(n), isNumber && n <= len(a.Schedule)
 	case "e":
 		events, unknown := a.Scenario.Schedule(value)
 		if unknown != nil || len(events) != 1 {

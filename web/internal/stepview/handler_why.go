@@ -20,7 +20,6 @@ const (
 	maxMovedEvents = 200 // events of a run in which events are moved
 	moveTimeout    = 1500 * time.Millisecond
 	shortenTimeout = 3 * time.Second
-	turnTimeout    = 2500 * time.Millisecond
 )
 
 // violation is a step at which a rule is broken.
@@ -31,7 +30,7 @@ type violation struct {
 }
 
 // parseViolation parses the address of a violating step. The parameter "of" names the rule; the
-// default is that of the step's headline.
+// default is that of the step's headline. If that is not broken, the error comes with the address.
 func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 	query := r.URL.Query()
 	property := query.Get("of")
@@ -56,7 +55,7 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 			page.NavLink{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
 	}
 	if !ok {
-		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+		return violation{at: a}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: fmt.Sprintf("No such rule is broken at step %d. Choose a step that breaks a rule.", a.Step)}
 	}
 	return violation{u, a, name}, nil
@@ -97,31 +96,36 @@ func (h *Handler) minimalRunPage(at address.Address, short explore.Shortened) er
 	return httpx.NewError(http.StatusOK, "This run needs all its events", "Nobody knows yet whether another run is shorter.", ways...)
 }
 
-// HandleWhy explains why a run breaks a rule.
+// HandleWhy responds with the step page, on which "Why?" also says what changed runs do.
 func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 	v, err := h.parseViolation(r)
+	if err != nil && v.at.Scenario != nil && !r.URL.Query().Has("of") {
+		httpx.Redirect(w, r, h.Href(v.at)) // its tab explains what is to come
+		return
+	}
 	if err != nil {
 		h.Fail(w, r, err)
 		return
 	}
-	p := v.run.Why(v.property)
-	p.Preventions = h.findPreventions(r.Context(), v.run, v.property)
-	p.Here = h.PrintedURL(r, h.Path(r.URL.RequestURI()))
-	h.Render(w, r, http.StatusOK, WhyDocument(p))
+	p := h.SettledPage(r, v.at.Alone(v.run.second))
+	if p.Why != nil {
+		details := v.run.Why(v.property)
+		details.Preventions = h.findPreventions(r.Context(), v.run, v.property)
+		p.Why, p.OpenTab, p.StepURL = p.answerWhy(v.property), "why", h.Href(p.a)
+		p.Why.details = details.Details()
+	}
+	h.Render(w, r, http.StatusOK, Document(p))
 }
 
-// findPreventions tries what would have prevented the failure: the last step after which it could be
-// avoided, and the smallest changes of the order and of the versions. It returns nil if nobody
-// promises the rule, or a change shows nothing before the run is over.
+// findPreventions tries what would have prevented the failure: the smallest changes of the order and of
+// the versions. It returns nil if nobody promises the rule, or a change shows nothing before the run is over.
 func (h *Handler) findPreventions(ctx context.Context, u *Run, property string) *Preventions {
 	t := u.Trace()
-	c := &Preventions{First: compare.Breaks(t, property)}
-	if c.First < 0 || u.isLiveness(property) {
+	c := &Preventions{}
+	if compare.Breaks(t, property) < 0 || u.isLiveness(property) {
 		return nil
 	}
-	limits := explore.Options{MaxStates: 300_000, MaxMemory: 256 << 20, Timeout: h.ScaleTimeout(turnTimeout)}
 	c.Failure = engine.Contain(func() {
-		c.Turn = explore.PointOfNoReturn(ctx, t, c.First, property, limits)
 		c.Versions = compare.OneVersion(t, u.Setup(), property)
 		if t.Len() > maxMovedEvents {
 			c.Long = maxMovedEvents

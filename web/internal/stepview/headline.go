@@ -17,8 +17,6 @@ func (u *Run) headline() string {
 		return "Choose what happens first"
 	case n == 0:
 		return "The start: nothing has happened yet"
-	case !u.trace.Steps[n].Happened():
-		return "Skipped: " + u.Sentence()
 	}
 	return u.capitalize(u.Sentence())
 }

@@ -26,6 +26,8 @@ type Challenge struct {
 func (p *Page) buildChallenge(posed engine.Posed) {
 	u := p.Run
 	u.searches, u.hidesAhead = searches{}, true
+	p.Timeline = newTimeline(u) // without a forecast, so it has no tail and no landmarks
+	u.lookAhead()
 	c := &Challenge{posed, challenge.Judge(posed, u.setup, u.trace, challenge.Taken{Hints: u.a.Play.Hints, None: u.a.Play.None}), u}
 	p.Title, p.Heading = fmt.Sprintf("%s, challenge %d · Interleave", u.a.Scenario.Issue, c.Number), u.a.Scenario.Title
 	p.Header, p.Menus = challengeHeader(p, c), templ.NopComponent

@@ -12,6 +12,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/whatif"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // buildFile fills the page of an opened file: a trace, a log or a state graph.
@@ -19,6 +20,7 @@ func (p *Page) buildFile() {
 	u, s := p.Run, p.a.Scenario
 	p.frameFile()
 	p.Settings, p.Presents, p.Searches = s.Switches, true, true // its other settings stand above the stage
+	p.Timeline = newTimeline(u)
 	p.Headline, p.SkipReason = u.fileHeadline(), u.skipReason()
 	p.offerQuery()
 	p.listEvents()
@@ -34,7 +36,6 @@ func (p *Page) buildFile() {
 	}
 	o.Tools = u.siftVariables(&drawn)
 	p.Body = fileStage(p, drawn.Render(o))
-	p.addWhyTab(false)
 	p.addQueryTab()
 }
 
@@ -44,9 +45,13 @@ func (p *Page) buildRecording() {
 	p.setVerdict(u.ruleVerdict())
 	p.Tabs = []tab{p.valuesTab()}
 	if p.a.Scenario.Origin.HasRules() {
-		label, link := u.mainButton()
-		p.addButton("main-button", label, link)
 		p.Tabs = append(p.Tabs, p.rulesTab())
+	}
+	switch first := u.firstViolationStep(); {
+	case u.a.Compares():
+		p.addButton("main-button", "Compare both versions", u.look(""))
+	case first > u.a.Step:
+		p.addButton("main-button", "Watch it fail", page.Link{Href: u.places.Href(u.a.At(first)) + places.WatchFragment})
 	}
 	p.Tabs = append(p.Tabs, stepsTab(steps(p), u.recorder(), u.branches(), u.fileAction()))
 }
@@ -65,10 +70,11 @@ func (p *Page) buildGraph() {
 			p.Verdict.More = p.Versions[i].Says
 		}
 	}
-	label, link := u.patchAllButton()
-	p.addButton("patch-all", label, link)
 	p.Tone, p.Announcement = p.Verdict.Tone, page.Announcement(u.stepWords(), u.changed(), p.Verdict.Key)
 	p.Tabs = []tab{p.valuesTab(), p.eventsTab(), stepsTab(steps(p), u.branches(), u.fileAction())}
+	if len(p.Versions) > 0 {
+		p.Tabs = append(p.Tabs, tab{"why", "Other versions", versionList(p)})
+	}
 }
 
 // frameFile fills what stands around one or two runs of a file.

@@ -12,13 +12,11 @@ func (p *Page) buildModel() {
 	u := p.Run
 	p.frameModel()
 	p.Presents, p.Searches = true, true
-	p.Headline, p.SkipReason = u.headline(), u.skipReason()
-	p.setVerdict(u.ruleVerdict())
-	p.Versions = u.versions()
-	label, link := u.mainButton()
-	p.addButton("main-button", label, link)
-	label, link = u.patchAllButton()
-	p.addButton("patch-all", label, link)
+	u.lookAhead()
+	p.owe(u.forecast)
+	p.Timeline, p.Headline = newTimeline(u), u.outcomeHeadline()
+	p.setVerdict(p.outcomeVerdict())
+	p.Endings, p.Versions, p.Why = p.modelEndings(), p.versionEndings(), p.answerWhy("")
 	p.offerQuery()
 	p.listEvents()
 	p.Boards = u.boards(u.values(u.lastChanges()))
@@ -27,9 +25,8 @@ func (p *Page) buildModel() {
 	p.addEvents(u, &drawn, &o)
 	o.Attrs = u.askAttrs
 	p.Body = templ.Join(drawn.Render(o), p.legend(), tabs(p))
-	p.Tabs = []tab{p.logTab(), p.valuesTab(), p.rulesTab(), p.eventsTab(),
+	p.Tabs = []tab{{"why", "Why?", whyTab(p)}, p.logTab(), p.valuesTab(), p.rulesTab(), p.eventsTab(),
 		stepsTab(steps(p), u.branches(), u.did(), u.changedStep())}
-	p.addWhyTab(u.a.Step > 0 && u.a.Step <= MaxShortenEvents && u.IsBroken())
 	p.addQueryTab()
 }
 

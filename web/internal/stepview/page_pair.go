@@ -3,6 +3,7 @@ package stepview
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -12,7 +13,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
-	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
 )
 
 // buildPair fills the page of one schedule in two setups, side by side.
@@ -21,22 +22,20 @@ func (p *Page) buildPair() {
 	b := newRun(a.places, a.replays, a.a, true, a.onFailure)
 	b.searches = a.searches
 	a.caption, b.caption = captions(a.setup, b.setup)
-	p.Runs = []*Run{a, b}
-	two := pair{a, b}
+	p.Runs, p.Timeline = []*Run{a, b}, newTimeline(a, b)
 
 	legend, lastChanges := stage.TreeLegend(false), (*Run).lastChanges
 	if s.FromFile() {
 		p.frameFile()
 		p.Headline, lastChanges = a.fileHeadline(), (*Run).lastChangesOnStage
+		p.setVerdict(pair{a, b}.verdict())
 	} else {
 		p.frameModel()
-		legend = p.legend()
-		p.Headline, p.Tabs = two.headline(), []tab{p.logTab()}
+		legend, p.Tabs = p.legend(), []tab{p.logTab()}
+		p.compareModels()
+		a, b = p.Runs[0], p.Runs[1]
 	}
-	p.setVerdict(two.verdict())
-	label, link := two.mainButton()
-	p.addButton("main-button", label, link)
-	p.Next, p.cannot = two.events()
+	p.Next, p.cannot = pair{a, b}.events()
 	p.Boards = a.boards(joinValues(a.values(lastChanges(a)), b.values(lastChanges(b))))
 	for i := range p.Boards {
 		p.Boards[i].Captions = []string{a.caption, b.caption}
@@ -52,6 +51,45 @@ func (p *Page) buildPair() {
 	} else {
 		p.Tabs = append(p.Tabs, stepsTab(steps(p), a.recorder(), a.branches()))
 	}
+}
+
+// compareModels adds what two runs of a model have: an ending and a tail each. In the tail each run
+// has events of its own, and so an address of its own.
+func (p *Page) compareModels() {
+	at := p.a
+	for _, r := range p.Runs {
+		r.lookAhead()
+		p.owe(r.forecast)
+	}
+	p.Timeline = newTimeline(p.Runs...)
+	if at.Tail > 0 {
+		p.Runs = []*Run{p.Runs[0].inTail(at.Tail), p.Runs[1].inTail(at.Tail)}
+		p.Run = p.Runs[0]
+	}
+	two := pair{p.Runs[0], p.Runs[1]}
+	p.Endings = p.pairEndings(at)
+	if at.Tail > 0 {
+		p.Headline = "Left alone, each run goes on in its own order"
+		if p.Timeline.step == p.Timeline.last {
+			p.Headline = "Both runs have come to their end"
+		}
+		p.setVerdict(newVerdict("", two.a.tailSentence()+" "+two.b.tailSentence()))
+		return
+	}
+	p.Headline = two.headline()
+	v := two.verdict()
+	if v.Step < 0 && p.Timeline.step < p.Timeline.last {
+		v.Next = p.stepButton("See both end", p.Timeline.last)
+	}
+	p.setVerdict(v)
+}
+
+// tailSentence says what one of two runs does in a step of its tail.
+func (u *Run) tailSentence() string {
+	if u.from == u.a.Step {
+		return sentences.Capitalize(u.caption) + ", " + sentences.Uncapitalize(u.forecast.StopLine()) + "."
+	}
+	return sentences.Capitalize(u.caption) + ", " + u.Sentence() + "."
 }
 
 // sideStage returns the stage of one of the two runs, on which their differences are marked.
@@ -70,7 +108,7 @@ func (p *Page) sideStage(u *Run) templ.Component {
 
 // captions returns a name for each of two setups. The names always differ.
 func captions(a, b engine.Setup) (first, second string) {
-	first, second = versionWords(a), versionWords(b)
+	first, second = setupwords.Versions(a), setupwords.Versions(b)
 	switch apart := a.Against(b); {
 	case first != second:
 		return first, second
@@ -98,12 +136,12 @@ func choiceWords(setup engine.Setup, key string) string {
 // pair is the two runs of a page.
 type pair struct{ a, b *Run }
 
-// headline says what has just happened, in the first run if it did there.
+// headline says what has just happened, in the first run unless only the second can have it.
 func (two pair) headline() string {
-	if two.a.trace.Steps[two.a.a.Step].Happened() {
-		return two.a.headline()
+	if n := two.a.a.Step; !two.a.trace.Steps[n].Happened() && two.b.trace.Steps[n].Happened() {
+		return two.b.outcomeHeadline()
 	}
-	return two.b.capitalize(two.b.Sentence())
+	return two.a.outcomeHeadline()
 }
 
 // verdict says where the runs differ first.
@@ -133,21 +171,13 @@ func (two pair) firstDifference() (compare.Difference, bool) {
 	return two.a.replays.Pair(two.a.setup, two.b.setup, two.a.a.Schedule).Telling(about.Cells...)
 }
 
-// mainButton leads to the first difference, or to the answer about the second version.
-func (two pair) mainButton() (label string, link page.Link) {
-	if d, ok := two.firstDifference(); ok && d.Step > two.a.a.Step {
-		return "Go to the first difference", two.a.to(d.Step)
-	}
-	if two.b.setup.HasRole(engine.SetupPatched) {
-		return "Does the patch fix it?", page.Link{Href: two.a.places.Check(two.b.setup)}
-	}
-	return "", page.Link{}
-}
-
 // events returns those that can happen in at least one of the runs, and those that cannot.
 func (two pair) events() (next []Event, cannot []engine.Choice) {
 	inA, cannot := two.a.trace.Next(two.a.a.Step)
-	inB, _ := two.b.trace.Next(two.a.a.Step)
+	inB, _ := two.b.trace.Next(two.b.a.Step)
+	if !slices.Equal(two.a.a.Schedule, two.b.a.Schedule) { // each is in its own tail
+		return slices.Concat(two.a.ownEvents(inA, 0), two.b.ownEvents(inB, len(inA))), nil
+	}
 	among := func(all []engine.Choice) func(engine.Choice) bool {
 		return func(c engine.Choice) bool {
 			return slices.ContainsFunc(all, func(o engine.Choice) bool { return o.Event.Code == c.Event.Code })
@@ -162,6 +192,15 @@ func (two pair) events() (next []Event, cannot []engine.Choice) {
 		}
 	}
 	return next, slices.DeleteFunc(cannot, among(inB))
+}
+
+// ownEvents returns events of one of two runs, numbered after so many others.
+func (u *Run) ownEvents(can []engine.Choice, others int) []Event {
+	all := u.events(can, u.describe)
+	for i := range all {
+		all[i].Only, all[i].Number = u, all[i].Number+others
+	}
+	return all
 }
 
 // joinValues returns the values of both runs for one table.
@@ -179,13 +218,27 @@ func joinValues(a, b values) values {
 	return both
 }
 
-// statusWords say whether a run breaks a rule, for the head of its side. A state graph has no rules.
+// statusWords say where a run stands, for the head of its side.
 func (u *Run) statusWords() (fix.Tone, string) {
-	switch n := u.firstViolationStep(); {
-	case n >= 0:
-		return fix.Bad, fmt.Sprintf("breaks a rule at step %d", n)
-	case u.analysis.Status() == analysis.Unchecked:
+	if u.forecast == nil {
+		if n := u.firstViolationStep(); n >= 0 {
+			return fix.Bad, fmt.Sprintf("breaks a rule at step %d", n)
+		}
 		return "", ""
 	}
-	return fix.Good, "breaks no rule"
+	f, n := u.forecast, u.a.Step
+	words := map[analysis.Outcome]string{
+		analysis.Harm: strings.TrimSuffix("harm: "+f.HarmLabel(), ": harm"), analysis.Decided: "harm is certain", analysis.Healed: "healed",
+		analysis.Dormant: "a defect lies dormant", analysis.Unfit: "does not fit these settings",
+	}[f.At(n)]
+	switch {
+	case words != "":
+	case n == f.Marks.Acts:
+		words = "here " + actor(u.setup) + " acts"
+	case f.Marks.Agree >= 0 && n >= f.Marks.Agree:
+		words = "the replicas agree again"
+	case f.Sign(n) == analysis.Good:
+		words = "ends without harm"
+	}
+	return signTones[f.Sign(n)], words
 }

@@ -3,9 +3,7 @@ package stepview
 import (
 	"strings"
 
-	"interleave/engine/compare"
 	"interleave/engine/whatif"
-	"interleave/web/internal/page"
 )
 
 // patchSwitch is the switch "patched" of a component.
@@ -27,16 +25,6 @@ func (u *Run) patchSwitch(component string) (patchSwitch, bool) {
 		return patchSwitch{p.IsOn, u.button() + "v." + p.Switch.Key + "." + to}, true
 	}
 	return patchSwitch{}, false
-}
-
-// patchAllButton returns the button that patches all components, or removes the patch from all.
-func (u *Run) patchAllButton() (label string, link page.Link) {
-	other := compare.Counterpart(u.setup)
-	label = map[compare.Relation]string{compare.Patched: "Patch all", compare.Shipped: "Remove the patch"}[other.Relation]
-	if label == "" || len(whatif.Patches(u.setup)) == 0 {
-		return "", page.Link{}
-	}
-	return label, u.link(u.a.With(u.second, other.Setup), u.button()+"all.")
 }
 
 // missingPatchSentence says which components also need the patch, or is empty.

@@ -43,6 +43,9 @@ func (u *Run) rule(i int) rule {
 		r.Mark, r.Tone, r.Word, r.When = "○", fix.Neutral, "false, and nobody expects it to be true", "False here, and nobody expects it to be true."
 		return r
 	}
+	if v.Outcome == engine.Broken && u.forecast != nil && u.forecast.IsCause(v.Property) {
+		r.Mark, r.Tone, r.Word = fix.Warning.Mark(), fix.Warning, "broken, which alone harms nobody"
+	}
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
 		u.addLivenessResult(v.Property, &r)
 	}

@@ -39,14 +39,16 @@ type Run struct {
 
 	before, after           engine.View
 	beforeCells, afterCells cellIndex
-	drawn                   *stage.Stage // see Stage
-	outlined                *runOutline  // see outline
+	drawn                   *stage.Stage        // see Stage
+	bands                   map[int]*stage.Band // see bandTo
+	outlined                *runOutline         // see outline
 
 	// By the kind of page:
-	searches   searches // what they have found
-	caption    string   // tells it from the run beside it: "as shipped"; empty: it is alone
-	isAskable  bool     // a reader can put its values into a question
-	hidesAhead bool     // cells that foretell the result of an event are not shown
+	searches   searches           // what they have found
+	forecast   *analysis.Forecast // of a model: how each step stands, and the tail
+	caption    string             // tells it from the run beside it: "as shipped"; empty: it is alone
+	isAskable  bool               // a reader can put its values into a question
+	hidesAhead bool               // cells that foretell the result of an event are not shown
 }
 
 // searches looks up the results of setups. The zero value knows none.
@@ -150,11 +152,3 @@ func (u *Run) link(a address.Address, button string) page.Link {
 
 // to leads to a step of the run.
 func (u *Run) to(n int) page.Link { return u.link(u.a.At(n), fmt.Sprintf("k.%d", n)) }
-
-// move leads to another step. It leads nowhere if there is none.
-func (u *Run) move(n int) page.Link {
-	if n < 0 || n > u.trace.Len() || n == u.a.Step {
-		return page.Link{}
-	}
-	return u.to(n)
-}

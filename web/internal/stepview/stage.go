@@ -96,7 +96,7 @@ func (p *Page) eventsOf(u *Run, n scene.Node, id string) nodeEvents {
 		case u.nodeOf(e.Event) != n.Key || e.Only != nil && e.Only != u:
 		case e.Event.Sign == engine.Fault:
 			own.faults = append(own.faults, e)
-		case e.Ahead:
+		case e.Ahead || e.isDue:
 			own.regular = slices.Insert(own.regular, 0, e)
 		default:
 			own.regular = append(own.regular, e)

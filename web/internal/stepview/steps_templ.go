@@ -76,7 +76,7 @@ func steps(p *Page) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = p.control(p.trace.Len(), "btn icon", "to the end", "end", "go-end").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = p.control(p.Timeline.last, "btn icon", "to the end", "end", "go-end").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -2,7 +2,6 @@ package stepview
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/a-h/templ"
 
@@ -22,26 +21,10 @@ func (p *Page) eventsTab() tab { return tab{"effects", "Next events", possible(p
 
 func stepsTab(parts ...templ.Component) tab { return tab{"steps", "Steps", templ.Join(parts...)} }
 
-// addWhyTab adds a tab if there is something to explain, or another version to try. Its label is the
-// same at every step of a run, so that the tabs behind it stay in place.
-func (p *Page) addWhyTab(hasWhyPage bool) {
-	label := "Other versions"
-	if p.firstViolationStep() >= 0 && p.a.Scenario.Origin.HasRules() {
-		label = "Why?"
-	}
-	if p.Verdict.Patch != nil || hasWhyPage || len(p.Versions) > 0 {
-		p.Tabs = append(p.Tabs, tab{"why", label, explained(p, hasWhyPage)})
-	}
-}
-
 func (p *Page) addQueryTab() {
 	if p.Query != nil {
 		p.Tabs = append(p.Tabs, tab{"asks", "Can this happen?", query(p.Query)})
 	}
-}
-
-func (p *Page) hasTab(id string) bool {
-	return slices.ContainsFunc(p.Tabs, func(t tab) bool { return t.id == id })
 }
 
 // addressedTab returns the ID of the tab that the address is about, or else the page's default.

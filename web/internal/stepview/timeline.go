@@ -1,10 +1,12 @@
 package stepview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"interleave/engine/analysis"
 	"interleave/engine/stage"
 	"interleave/web/internal/replays"
 )
@@ -99,7 +101,7 @@ func (u *Run) class(n int) string {
 	if !u.trace.Steps[n].Happened() {
 		classes = append(classes, "missed")
 	}
-	if u.breaksRule(n) {
+	if breaksRule(u.trace, n) {
 		classes = append(classes, "brk")
 	}
 	return strings.Join(classes, " ")
@@ -127,7 +129,28 @@ func (u *Run) stepLabel(n int) string {
 // maxLanes is the number of lines of dots and bands that the timeline has room for.
 const maxLanes = 5
 
-func (u *Run) band() *stage.Band { return u.outline().band }
+// band returns the band of the run and of its tail.
+func (u *Run) band() *stage.Band {
+	if u.forecast == nil {
+		return u.outline().band
+	}
+	return u.bandTo(lastStep(u.forecast))
+}
+
+// bandTo returns the band of a timeline that ends at a step.
+func (u *Run) bandTo(last int) *stage.Band {
+	if u.forecast == nil {
+		return u.outline().band
+	}
+	if u.bands[last] == nil {
+		b := stage.NewOutcomeBand(u.forecast, last)
+		if u.hidesAhead {
+			b = b.Blind()
+		}
+		u.bands = map[int]*stage.Band{last: b}
+	}
+	return u.bands[last]
+}
 
 // timelineLanes returns the components that have a line of dots. One empty key stands for all.
 func (p *Page) timelineLanes() []string {
@@ -142,10 +165,11 @@ var dotKinds = []string{"done", "ahead", "missed", "bad", "now", "now bad"}
 
 // runOutline is what the page needs of all steps. A long run is walked through only once for it.
 type runOutline struct {
-	band     *stage.Band
+	band     *stage.Band      // of an opened file
 	stepsOf  map[string][]int // by the component that acts, in ascending order
-	missed   []int            // the steps whose event did not happen
-	breaking []int            // the steps that break a rule
+	steps    int
+	missed   []int // the steps whose event did not happen
+	breaking []int // the steps that break a rule
 }
 
 func (u *Run) outline() *runOutline {
@@ -155,20 +179,23 @@ func (u *Run) outline() *runOutline {
 	return u.outlined
 }
 
+// newOutline walks through the run and its tail. Of a model, only harm counts as breaking.
 func (u *Run) newOutline() *runOutline {
-	o, events := &runOutline{band: stage.NewBand(u.a.Scenario, u.trace), stepsOf: map[string][]int{}}, u.m.Events()
-	first, isViolated := u.analysis.FirstViolation()
-	for n := 1; n <= u.trace.Len(); n++ {
-		step := &u.trace.Steps[n]
-		actor := step.Effects.Actor
-		if actor == "" {
-			actor = events[step.Event].Component
-		}
+	o, events, t := &runOutline{stepsOf: map[string][]int{}}, u.m.Events(), u.trace
+	if u.forecast == nil {
+		o.band = stage.NewBand(u.a.Scenario, t)
+	} else if !u.hidesAhead {
+		t = u.forecast.Trace
+	}
+	o.steps = t.Len()
+	for n := 1; n <= t.Len(); n++ {
+		step := &t.Steps[n]
+		actor := cmp.Or(step.Effects.Actor, events[step.Event].Component)
 		o.stepsOf[actor] = append(o.stepsOf[actor], n)
 		if step.Reason != "" {
 			o.missed = append(o.missed, n)
 		}
-		if isViolated && n >= first.Step && u.breaksRule(n) {
+		if (u.forecast == nil || u.forecast.At(n) == analysis.Harm) && breaksRule(t, n) {
 			o.breaking = append(o.breaking, n)
 		}
 	}
@@ -176,9 +203,10 @@ func (u *Run) newOutline() *runOutline {
 }
 
 // dots returns the steps of a component, or of all if it is empty, as one path for each kind.
-func (u *Run) dots(component string) map[string][]byte {
-	const apart = 3 // units of the band; closer dots of one kind would look like one
-	o, band := u.outline(), u.band()
+func (p *Page) dots(component string) map[string][]byte {
+	const apart = 3            // units of the band; closer dots of one kind would look like one
+	u := p.Runs[len(p.Runs)-1] // of two, the second is the one that has more to do
+	o, band := u.outline(), u.bandTo(p.Timeline.last)
 	paths, before := map[string][]byte{}, map[string]int{}
 	add := func(n int) {
 		if kind, x := u.dot(n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
@@ -187,14 +215,14 @@ func (u *Run) dots(component string) map[string][]byte {
 	}
 	steps := o.stepsOf[component]
 	if component == "" {
-		steps = make([]int, u.trace.Len())
+		steps = make([]int, o.steps)
 		for i := range steps {
 			steps[i] = i + 1
 		}
 	}
 	last := -1
 	for _, n := range steps {
-		if x := band.X(n) / apart; x != last || n == u.a.Step || o.standsOut(n) {
+		if x := band.X(n) / apart; n <= p.Timeline.last && (x != last || n == u.a.Step || o.standsOut(n)) {
 			last = x
 			add(n)
 		}
@@ -227,3 +255,6 @@ func (u *Run) dot(n int) string {
 	}
 	return "done"
 }
+
+// percent returns a position in the band as a share of its width.
+func percent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }

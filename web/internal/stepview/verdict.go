@@ -1,9 +1,6 @@
 package stepview
 
 import (
-	"cmp"
-	"strings"
-
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
@@ -16,21 +13,22 @@ const uncheckedRun = "There are no rules to check."
 // Verdict is the line under the headline.
 type Verdict struct {
 	Tone     fix.Tone
-	Mark     string           // a sign beside the colour
-	Key      string           // the verdict itself
-	Hint     string           // what a reader can do about a violation
-	More     string           // what the rest of the run does
-	Patch    *PatchComparison // what the same schedule does with other versions; nil: nothing is broken
-	Step     int              // that More is about; -1: none
-	Shortcut string           // the key that leads there; empty: that of a broken rule
+	Mark     string // a sign beside the colour
+	Key      string // the verdict itself
+	Hint     string // what a reader can do about a violation
+	More     string // what the rest of the run does
+	Step     int    // that More is about; -1: none
+	Shortcut string // the key that leads there; empty: that of a broken rule
+	HasWhy   bool   // the tab "Why?" explains it
+	Next     button // where a reader may want to go
 }
 
 func newVerdict(tone fix.Tone, key string) Verdict {
 	return Verdict{Tone: tone, Mark: tone.Mark(), Key: key, Step: -1}
 }
 
-// ruleVerdict says what is broken at the step shown, or that nothing is, and what the rest of the
-// run does.
+// ruleVerdict says what is broken at the step shown of a recorded run, or that nothing is, and
+// what the rest of the run does.
 func (u *Run) ruleVerdict() Verdict {
 	if u.analysis.Status() == analysis.Unchecked {
 		return Verdict{Key: u.a.Scenario.Title, More: uncheckedRun, Step: -1}
@@ -40,7 +38,6 @@ func (u *Run) ruleVerdict() Verdict {
 	switch {
 	case broken:
 		v = newVerdict(fix.Bad, sentences.Headline(why.Reason, why.Title))
-		v.Hint, v.Patch = u.missingPatchSentence(), u.compareWithPatch(why.Verdict)
 		if first < u.a.Step {
 			v.More = sentences.FirstBroke(first)
 		}
@@ -52,7 +49,7 @@ func (u *Run) ruleVerdict() Verdict {
 	case first >= 0:
 		v.Tone, v.More = fix.Warning, sentences.Broke(first)
 	case u.trace.Len() > 0:
-		v.More = u.cleanSentence()
+		v.More = sentences.BreaksNone
 	}
 	if first >= 0 && first != u.a.Step {
 		v.Step = first
@@ -67,27 +64,6 @@ func (u *Run) replicaVerdict() Verdict {
 		return Verdict{Tone: fix.Warning, Mark: "≠", Key: key, Step: -1}
 	}
 	return newVerdict(fix.Good, key)
-}
-
-// cleanSentence describes a run that breaks no rule: what its preset is about, and what the same run
-// does as shipped.
-func (u *Run) cleanSentence() string {
-	p := u.preset()
-	start, _ := u.places.Preset(u.a.Scenario, p.Name)
-	if p.Title != "" && start.Step == u.a.Step && start.Setup == u.setup && len(start.Schedule) == u.trace.Len() { // or else it is about another state
-		return strings.TrimSpace(u.capitalize(sentences.Title(p.Title)) + " " + u.baselineSentence())
-	}
-	return cmp.Or(u.baselineSentence(), sentences.BreaksNone)
-}
-
-// preset is the one that the address names; without one it is empty.
-func (u *Run) preset() engine.Preset {
-	for _, p := range u.a.Scenario.Presets {
-		if p.Name == u.a.Preset {
-			return p
-		}
-	}
-	return engine.Preset{}
 }
 
 // endSentence says why there is no next event, and what that means for the rules.
@@ -116,10 +92,10 @@ func (u *Run) IsBroken() bool { return len(u.analysis.Violations(u.a.Step)) > 0 
 
 // breaksRule reports whether step n breaks a promised rule that held before. The timeline asks
 // that of every step, so it allocates nothing.
-func (u *Run) breaksRule(n int) bool {
-	verdicts := u.trace.Steps[n].Verdicts
+func breaksRule(t engine.Trace, n int) bool {
+	verdicts := t.Steps[n].Verdicts
 	for i := range verdicts {
-		if verdicts[i].Defect() && (n == 0 || u.trace.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
+		if verdicts[i].Defect() && (n == 0 || t.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
 			return true
 		}
 	}

@@ -1,211 +1,111 @@
 package stepview
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
+	"net/url"
+	"strings"
+
+	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/explore"
-	"interleave/engine/sentences"
-	"interleave/engine/whatif"
 	"interleave/web/internal/page"
 )
 
-// MaxShortenEvents is the length of a schedule up to which it is shortened or asked why:
-// both replay it again and again.
-const MaxShortenEvents = 300
-
-// maxVariantEvents is the length of a schedule up to which a step page replays it with
-// changes, as often as there are versions.
-const maxVariantEvents = 150
-
-// Why is the page that explains why a run breaks a rule.
-type Why struct {
-	page.Frame
-	*Run
-	rule        engine.Verdict // that is broken at the step shown
-	omissions   []omission
-	Preventions *Preventions // that would have prevented it; nil: nobody looked
+// Answer is the tab "Why?" of a model.
+type Answer struct {
+	lines   []answerLine    // cause, deciding step, harm and patch; none if no version meets the bug
+	report  button          // to the report's run, if there are no lines
+	deeper  button          // to the page with details
+	details templ.Component // nil: nobody has asked for them
 }
 
-// omission is the run without one of its events.
-type omission struct {
-	events engine.Schedule
-	missed int  // later events that cannot happen then
-	breaks bool // the rule is broken all the same
+// answerLine is one line of an answer. It may begin with a step: "At step 55, while …".
+type answerLine struct {
+	term  string
+	lead  string // before the step
+	step  button
+	text  string
+	links []button
 }
 
-// Preventions are what searches and replays have found about a rule that a run breaks.
-type Preventions struct {
-	First      int // the first step that breaks it
-	Turn       explore.Turn
-	Versions   []compare.Given
-	Moves      []compare.Move
-	MovesWhole bool            // every event was moved to every place
-	Swaps      int             // of neighbouring events
-	Still      int             // swaps after which the rule still breaks
-	SwapsWhole bool            // all neighbours were swapped
-	Long       int             // no event was moved, since the run has more events than this; 0: it has fewer
-	Failure    *engine.Failure // of the model; then nothing else is known
-}
-
-// brokenRule returns the property if it is broken at the step shown. For "" it returns the rule of
-// the headline.
-func (u *Run) brokenRule(property string) (name string, ok bool) {
-	if property == "" {
-		v, ok := u.analysis.ViolationAt(u.a.Step)
-		return v.Property, ok
+// answerWhy explains a rule, or for "" the one at hand. A run that breaks none is explained by what
+// it does as shipped.
+func (p *Page) answerWhy(rule string) *Answer {
+	f, at, lead := p.forecast, p.a.Alone(p.second), "At "
+	if shipped, ok := compare.WithRole(p.setup, engine.SetupShipped); ok && shipped != p.setup && cmp.Or(rule, f.RuleAt(at.Step)) == "" {
+		at, lead = p.withoutTail().Under(shipped), "As shipped, at "
+		p.try(func() { f = p.replays.Forecast(shipped, at.Schedule) })
 	}
-	return property, breaksAt(u.trace, u.a.Step, property)
-}
-
-// breaksAt reports whether a rule is broken at a step.
-func breaksAt(t engine.Trace, n int, property string) bool {
-	return slices.ContainsFunc(t.Broken(n), func(v engine.Verdict) bool { return v.Property == property })
-}
-
-// brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although nobody
-// promises it in this setup. It is empty when there is none.
-func (u *Run) brokenUnpromisedRule() (title string) {
-	for _, v := range u.trace.Broken(u.a.Step) {
-		if v.Unpromised {
-			return v.Title
+	why := f.Why(cmp.Or(rule, f.RuleAt(at.Step)))
+	if why.Rule == "" || p.trace.Len() == 0 {
+		return &Answer{report: p.presetButton("Open the report’s run", engine.ReportPresetName)}
+	}
+	p.owe(f)
+	stepOf := func(n int) button {
+		b := button{label: fmt.Sprint("step ", n), link: p.link(stepInto(at, f, n), fmt.Sprint("k.", n))}
+		if f != p.forecast && p.long() {
+			b.link = page.Link{Go: fmt.Sprintf("as.%s.%d", engine.SetupShipped, min(n, len(at.Schedule)))}
 		}
+		return b
 	}
-	return ""
+	decided := answerLine{term: "Decided", text: "Searching for the deciding step…"}
+	if !f.IsPending {
+		decided.lead, decided.step, decided.text = lead, stepOf(why.Deciding), strings.TrimPrefix(", "+why.Held+".", ", .")
+		decided.links = p.escapeButtons(at, f, why)
+	}
+	harm := answerLine{term: "Harm", text: why.Harm}
+	if why.HarmStep >= 0 {
+		harm.lead, harm.step, harm.text = lead, stepOf(why.HarmStep), ". "+why.Harm
+	}
+	if f.End == analysis.Open { // no step of the run has decided it
+		decided.lead, harm.lead = "Not yet. In one order at ", "In that order at "
+	}
+	cause := answerLine{term: "Cause", text: cmp.Or(why.Cause, p.a.Scenario.Mechanic, "The run breaks the rule “"+why.Title+"”.")}
+	a := &Answer{lines: []answerLine{cause, decided, harm}}
+	if patch, ok := p.patchLine(why); ok {
+		a.lines = append(a.lines, patch)
+	}
+	if n := cmp.Or(max(why.HarmStep, 0), why.Deciding); n > 0 && n <= MaxShortenEvents && f.End != analysis.Open && !p.long() {
+		broken := stepInto(at, f, n)
+		a.lines[1].links = append(a.lines[1].links, button{label: "Shorten this run", link: p.ruleLink(broken, "shorten", why.Rule)})
+		a.deeper = button{id: "what-it-takes", label: "Which events does it take?", link: p.ruleLink(broken, "why", why.Rule)}
+	}
+	return a
 }
 
-// isLiveness reports whether a property must happen in the end.
-func (u *Run) isLiveness(property string) bool {
-	return findVerdict(u.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
+// ruleLink leads to a page about a rule that is broken at an address.
+func (p *Page) ruleLink(at address.Address, name, rule string) page.Link {
+	return page.Link{Href: address.With(p.places.Beside(at, name), "of="+url.QueryEscape(rule))}
 }
 
-// Why explains why the rule is broken at the step shown. It tries the run without each event.
-func (u *Run) Why(property string) Why {
-	w := Why{Frame: u.places.Frame(u.a.Scenario.Issue+", why · Interleave", "check.css"), Run: u, rule: findVerdict(u.trace.Broken(u.a.Step), property)}
-	for n := 1; n <= u.a.Step; n++ {
-		c := omission{events: append(u.a.Schedule[:n-1:n-1], u.a.Schedule[n:u.a.Step]...)}
-		t := engine.Replay(u.m, c.events)
-		c.missed = len(missed(t))
-		if u.isLiveness(property) {
-			t = whatif.Continue(t).Trace.Ended() // only then it is known whether it happens
+// escapeButtons lead to an order that ends well, at the step where it takes another event.
+func (p *Page) escapeButtons(at address.Address, f *analysis.Forecast, why analysis.Why) []button {
+	e := f.Escape
+	if e.Schedule == nil || why.HarmStep < 0 || len(e.Schedule) > maxLinkedEvents {
+		return nil
+	}
+	to := at.Onto(e.Schedule, min(e.From+1, len(e.Schedule)))
+	return []button{{id: "escape", label: "See an order that ends well", link: page.Link{Href: p.places.Href(to)}}}
+}
+
+// patchLine says what the patch does, and at which step of this run.
+func (p *Page) patchLine(why analysis.Why) (line answerLine, ok bool) {
+	patched, ok := compare.WithRole(p.setup, engine.SetupPatched)
+	if !ok {
+		return line, false
+	}
+	line, base := answerLine{term: "Patch", text: why.Patch}, p.withoutTail()
+	p.try(func() {
+		f := p.replays.Forecast(patched, base.Schedule)
+		if n := f.Marks.Acts; n >= 0 && !p.long() {
+			line.links = []button{{label: fmt.Sprint("See it act at step ", n), link: page.Link{Href: p.places.Href(stepInto(base.Under(patched), f, n))}}}
+			line.text = cmp.Or(line.text, p.capitalize(f.ActsLine())+".")
 		}
-		c.breaks = breaksAt(t, t.Len(), property)
-		w.omissions = append(w.omissions, c)
-	}
-	return w
-}
-
-func (w Why) heading() string {
-	if n := w.a.Step; n > 0 && breaksAt(w.trace, n-1, w.rule.Property) {
-		return fmt.Sprintf("Why “%s” is broken at step %d", w.rule.Title, n)
-	}
-	return fmt.Sprintf("Why step %d breaks “%s”", w.a.Step, w.rule.Title)
-}
-
-// neededSummary says how many events of the run are needed.
-func (w Why) neededSummary() string {
-	needed := 0
-	for _, c := range w.omissions {
-		if !c.breaks {
-			needed++
-		}
-	}
-	switch needed {
-	case 0:
-		return "No event is needed by itself. Without any one of them, the rule still breaks."
-	case len(w.omissions):
-		return fmt.Sprintf("All %d are needed. Without any one of them, the rule does not break.", needed)
-	}
-	return fmt.Sprintf("%d of %d are needed.", needed, len(w.omissions))
-}
-
-// turningPointSentences says from which step on the failure could not be avoided any more. A run avoids it
-// only if nobody in it waits for ever.
-func (w Why) turningPointSentences() []string {
-	const unknown = "Nobody knows yet when this could have been avoided."
-	turn, next := w.Preventions.Turn, w.Preventions.Turn.Step+1
-	stopped := fmt.Sprintf("The search stopped at %s.", explore.States(turn.States))
-	whole := fmt.Sprintf("All %s were checked.", explore.States(turn.States))
-	if turn.States == 1 {
-		whole = "The only later state was checked."
-	}
-	switch {
-	case w.Preventions.Failure != nil:
-		return []string{unknown, sentences.Capitalize(w.Preventions.Failure.Error()) + "."}
-	case turn.Failure != nil:
-		return []string{unknown, sentences.Capitalize(turn.Failure.Error()) + "."}
-	case turn.Step < 0 && len(turn.Undecided) > 0:
-		return []string{unknown, stopped}
-	case turn.Step < 0:
-		return []string{"From the start, every run ends like this, unless somebody waits for ever.", whole}
-	}
-	well := fmt.Sprintf("After step %d this could still end well.", turn.Step)
-	if turn.Step == 0 {
-		well = "At the start this could still end well."
-	}
-	if len(turn.Undecided) > 0 {
-		return []string{well, "Nobody knows yet whether it could after a later step.", stopped}
-	}
-	says := []string{well, fmt.Sprintf("Step %d decided it: %s.", next, w.trace.Words(next).Sentence)}
-	if next != w.Preventions.First {
-		says = append(says, "After it every run ends like this, unless somebody waits for ever. "+whole)
-	}
-	return says
-}
-
-// safeRunURL returns the URL of a run that avoids the violation, or "".
-func (w Why) safeRunURL() string {
-	if w.Preventions == nil || w.Preventions.Failure != nil || w.Preventions.Turn.Step < 0 || w.Preventions.Turn.Failure != nil {
-		return ""
-	}
-	turn := w.Preventions.Turn
-	return w.places.Href(w.a.Onto(append(w.a.Schedule[:turn.Step:turn.Step], turn.Schedule...), turn.Step))
-}
-
-// maxListedMoves is how many changes of the order are listed.
-const maxListedMoves = 8
-
-// moveSummary says what the list of moves leaves open.
-func (c Preventions) moveSummary() []string {
-	if c.Long > 0 {
-		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", c.Long)}
-	}
-	var says []string
-	if more := len(c.Moves) - maxListedMoves; more > 0 {
-		says = append(says, sentences.Count(more, "other move is as small.", "other moves are as small."))
-	}
-	switch {
-	case !c.MovesWhole:
-		says = append(says, "There was no time to try all moves. Another one may be smaller.")
-	case len(c.Moves) == 0:
-		says = append(says, "Not if only one event moves. Every event was moved to every place.")
-	}
-	swaps := sentences.Count(c.Swaps, "pair", "pairs") + " of neighbouring events can change places."
-	if !c.SwapsWhole {
-		swaps = "There was time to swap " + sentences.Count(c.Swaps, "pair", "pairs") + " of neighbouring events."
-	}
-	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, c.Still))
-}
-
-// describeMove says which event was moved, and how far.
-func describeMove(m compare.Move) string {
-	way := "later"
-	if m.To < m.From {
-		way = "earlier"
-	}
-	return fmt.Sprintf("Step %d, %s %s", m.From, sentences.Count(m.Distance(), "step", "steps"), way)
-}
-
-// describeOutcome says what happens after a change. lost events can then not happen.
-func describeOutcome(lost, breaks int) string {
-	says := "no rule breaks."
-	if breaks >= 0 {
-		says = fmt.Sprintf("another rule breaks at step %d.", breaks)
-	}
-	if lost > 0 {
-		says += " " + sentences.Count(lost, "event cannot happen then.", "events cannot happen then.")
-	}
-	return says
+	})
+	line.text = cmp.Or(line.text, "It changes nothing in this run.")
+	return line, true
 }

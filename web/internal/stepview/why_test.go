@@ -16,7 +16,7 @@ func TestChangesThatFail(t *testing.T) {
 	w := u.Why("agreement")
 	w.Preventions = &stepview.Preventions{Failure: engine.Contain(func() { panic(errors.New("no such entry")) })}
 	var page strings.Builder
-	if err := stepview.WhyDocument(w).Render(t.Context(), &page); err != nil {
+	if err := w.Details().Render(t.Context(), &page); err != nil {
 		t.Fatal(err)
 	}
 	if text := page.String(); !strings.Contains(text, "no such entry") || strings.Contains(text, "Not on one component alone.") || strings.Contains(text, "could still end well") {

@@ -1,0 +1,65 @@
+package e2e_test
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"interleave/scenarios"
+)
+
+// TestEndingsAndPlay presses only Play and the endings. With less motion, Play goes from landmark to
+// landmark: to the harm, to where the patch acts, and to the end of that run.
+func TestEndingsAndPlay(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	playTo := func(selector string) {
+		for range 6 {
+			if tb.exists(selector) {
+				return
+			}
+			before := tb.attr("#view", "data-step")
+			tb.click("#play[aria-pressed=false]")
+			tb.wait("#view:not([data-step='" + before + "'])")
+		}
+		t.Fatalf("%s: Play does not lead to %s", tb.location(), selector)
+	}
+	for _, s := range scenarios.All() {
+		openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
+		tb.motion(false)
+		playTo(".verdict.bad")
+		tb.click("#ending-second")
+		tb.wait("#ending-second[aria-current]")
+		acts := tb.attr("#mark-acts", "data-step")
+		playTo("#view[data-step='" + acts + "']")
+		ending := tb.attr("#ending-second", "data-outcome")
+		playTo("#go-forward.nowhere")
+		want(t, "whether the end of "+s.ID+" is green", tb.exists(".verdict.ok"), ending == "well")
+	}
+}
+
+// TestTail steps into the tail and back by key, alone and side by side.
+func TestTail(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	for _, c := range []struct{ from, forward, back string }{
+		{"v=om1.wait.om2.wait&p=report", "v=om1.wait.om2.wait&e=i2.r2&p=report", "v=om1.wait.om2.wait&e=i2.r2&k=28&p=report"},
+		{"w=patched&p=report", "a=2&w=patched&p=report", "a=1&w=patched&p=report"},
+	} {
+		openLive(tb, at(base, c.from))
+		tb.press(kb.ArrowRight + kb.ArrowRight)
+		tb.awaitsAddress(at(base, c.forward))
+		tb.press(kb.ArrowLeft)
+		tb.awaitsAddress(at(base, c.back))
+	}
+}
+
+// TestDecidedFollows checks that the result of the search reaches a step that came without it.
+func TestDecidedFollows(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	openLive(tb, base+"/s/hdds-16804?v=containers.1.sends.2&e=s1-1-r.dp1.fo2.s1-1-r")
+	tb.click("#on-dp1")
+	tb.wait("#view[data-step='5']:not([data-pending]) .verdict.warn")
+	tb.wait("#mark-decided")
+}

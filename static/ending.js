@@ -1,0 +1,36 @@
+// A step never waits for the search that says whether harm is decided. The page asks for it
+// afterwards, and then for the same step again.
+import { root, view } from "./page.js";
+import { controlled } from "./relay.js";
+
+/** The run whose search is awaited. Its other steps need the same one. */
+let awaited = "";
+/** The address that was last asked for again. A server that has dropped the result is not asked for ever. */
+let repeated = "";
+let asking = new AbortController();
+
+/**
+ * Waits for the searches that the page owes, if any.
+ * @param {string} address that of the step that is shown
+ * @param {() => void} reload asks for the step that is shown by then
+ */
+export async function awaitEnding(address, reload) {
+  const [path, query = ""] = address.split("?");
+  const run = path + query.replace(/(^|&)[ka]=\d+/, "");
+  if (!view()?.hasAttribute("data-pending")) repeated = "";
+  else if (run !== awaited && address !== repeated) {
+    asking.abort();
+    asking = new AbortController();
+    awaited = run;
+    const { signal } = asking;
+    try {
+      if (root.dataset.site) await controlled();
+      await fetch(`${path}/ending?${query}`, { signal, redirect: "manual" });
+      repeated = address;
+      if (view()?.hasAttribute("data-pending")) reload();
+    } catch {
+      // The page claims nothing until a later step has asked again.
+    }
+    if (!signal.aborted) awaited = "";
+  }
+}

@@ -1,0 +1,137 @@
+package web_test
+
+import (
+	"html"
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// captures returns the first group of each match.
+func captures(page, pattern string) (all []string) {
+	for _, m := range regexp.MustCompile(pattern).FindAllStringSubmatch(page, -1) {
+		all = append(all, html.UnescapeString(m[1]))
+	}
+	return all
+}
+
+// hrefOf returns where the link with an ID leads, or "".
+func hrefOf(page, id string) string {
+	return strings.Join(captures(page, `href="([^"]*)"[^>]* id="`+id+`"`), " ")
+}
+
+// TestEndingsOnPage checks the tone of a step, both endings and the landmarks.
+func TestEndingsOnPage(t *testing.T) {
+	const rejected = "17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.a2.a2.a2.a2"
+	for _, c := range []struct{ at, tone, endings, signs, landmarks string }{
+		{"17458", "", "well well", "", ""},
+		{"17458?k=14&p=report", "", "harm well", "✕ ✓", "harm"},
+		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "harm"},
+		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "acts agree"},
+		{"17458?p=reverse", "warn", "healed well", "✕ ✓", "decided harm healed"},
+		{rejected, "warn", "harm well", "✕ ✓", "acts decided harm"},
+		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "decided harm"},
+		{"16804?v=kinds.ec&p=report", "", "unfit unfit", "", ""},
+		{"16832?k=7&p=control", "warn", "dormant well", "✓", ""},
+		{"13086?p=report", "bad", "harm harm", "✕ ✕", "harm"},
+	} {
+		page := read(t, "/s/hdds-"+c.at)
+		got := []string{
+			strings.TrimSpace(captures(page, `<section class="verdict([a-z ]*) ends"`)[0]),
+			strings.Join(captures(page, `data-outcome="(\w+)"`), " "),
+			strings.Join(captures(page, `<span><i class="\w">([✓✕])</i>`), " "),
+			strings.Join(captures(page, `id="mark-(\w+)"`), " "),
+		}
+		want := []string{c.tone, c.endings, c.signs, c.landmarks}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: tone, endings, signs and landmarks are %q, want %q", c.at, got, want)
+		}
+		if isMarked := strings.Contains(page, `<span class="sr">harm`); isMarked && c.tone != "bad" {
+			t.Errorf("%s: the stage marks harm", c.at)
+		}
+	}
+}
+
+// TestWaysThroughEndings follows the links between the endings, the tail and the fork.
+func TestWaysThroughEndings(t *testing.T) {
+	const patched = "17458?v=om1.wait.om2.wait&"
+	for _, c := range []struct{ at, id, want string }{
+		{"17458?k=3&p=report", "ending-second", patched + "k=3&p=report"},
+		{"17458?p=report", "ending-second", patched + "k=15&p=report"},
+		{patched + "e=i2.r2&p=report", "ending-first", "17458?k=15&p=report"},
+		{patched + "p=report", "go-forward", patched + "e=i2&p=report"},
+		{patched + "e=i2.r2&p=report", "side-by-side", "17458?a=2&w=patched&p=report"},
+		{"17458?w=patched&p=report", "go-forward", "17458?a=1&w=patched&p=report"},
+		{"17458?a=1&w=patched&p=report", "go-back", "17458?w=patched&p=report"},
+		{"17458?a=2&w=patched&p=report", "ending-second", patched + "e=i2.r2&p=report"},
+		{"16804?k=55&p=report", "main-button", "16804?p=report"},
+	} {
+		if got := hrefOf(read(t, "/s/hdds-"+c.at), c.id); got != "/s/hdds-"+c.want {
+			t.Errorf("%s: %s leads to %q, want %s", c.at, c.id, got, c.want)
+		}
+	}
+	left := hrefOf(read(t, "/s/hdds-17458?k=3&p=report"), "on-a2")
+	if back := hrefOf(read(t, left), "mark-fork"); !strings.HasPrefix(back, "/s/hdds-17458?k=3&p=report&b=") {
+		t.Errorf("from %s the fork leads to %q", left, back)
+	}
+	escape := read(t, hrefOf(read(t, "/s/hdds-16804?k=55&p=report"), "escape"))
+	if ends := captures(escape, `data-outcome="(\w+)"`); ends[0] != "well" {
+		t.Errorf("the order that ends well ends %s", ends[0])
+	}
+}
+
+// TestTailAddresses checks that each state in a tail has one address.
+func TestTailAddresses(t *testing.T) {
+	h := reading()
+	for from, want := range map[string]string{
+		"?v=om1.wait.om2.wait&a=2&p=report":    "?v=om1.wait.om2.wait&e=i2.r2&p=report",
+		"?a=99&w=patched&p=report":             "?a=5&w=patched&p=report",
+		"?k=3&a=2&p=report":                    "?k=3&p=report",
+		"/go?w=patched&p=report&to=k.29":       "?a=2&w=patched&p=report",
+		"/go?p=report&to=as.patched.15":        "?v=om1.wait.om2.wait&k=15&p=report",
+		"/why?k=3&p=report":                    "?k=3&p=report",
+		"/ending?v=om1.wait.om2.wait&p=report": "?v=om1.wait.om2.wait&p=report",
+	} {
+		if got := get(h, "/s/hdds-17458"+from).Header.Get("Location"); got != "/s/hdds-17458"+want {
+			t.Errorf("%s leads to %q, want %s", from, got, want)
+		}
+	}
+	for _, bad := range []string{"?a=x", "?a=-1", "/go?p=report&to=k.99", "/go?p=report&to=as.best.1", "/go?p=report&to=as.patched.99"} {
+		if status := get(h, "/s/hdds-17458"+bad).StatusCode; status != http.StatusBadRequest {
+			t.Errorf("%s answers %d", bad, status)
+		}
+	}
+}
+
+// TestStepDoesNotWait checks that a step comes without the search, claims nothing until then, and
+// has the result once somebody has asked for it.
+func TestStepDoesNotWait(t *testing.T) {
+	const query = "?v=containers.1.sends.2&e=s1-1-r.dp1.fo2.s1-1-r.dp1"
+	h := serve(t, "")
+	fragment := func() string {
+		return string(h.Answer(httptest.NewRequest(http.MethodGet, "/ws", nil), "/s/hdds-16804"+query).HTML)
+	}
+	before := fragment()
+	if !strings.Contains(before, "data-pending") || strings.Contains(before, "mark-decided") || strings.Contains(before, `class="agree"`) || strings.Contains(before, `<i class="o">`) {
+		t.Errorf("before the search, the step claims something, or is not pending: %.2000s", before)
+	}
+	get(h, "/s/hdds-16804/ending"+query)
+	if after := fragment(); strings.Contains(after, "data-pending") || !strings.Contains(after, "mark-decided") {
+		t.Errorf("after the search, the step is pending, or nothing is decided: %.2000s", after)
+	}
+}
+
+// TestChallengeKeepsEndings checks that a player is not told how the run ends.
+func TestChallengeKeepsEndings(t *testing.T) {
+	for _, s := range listed() {
+		for _, c := range s.Challenges {
+			page := read(t, "/s/"+s.ID+"/challenge/"+c.Name)
+			if told := captures(page, `(data-outcome|data-tail|id="mark-|id="why"|class="decided")`); told != nil {
+				t.Errorf("%s, %s has %q", s.ID, c.Name, told)
+			}
+		}
+	}
+}

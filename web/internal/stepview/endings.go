@@ -1,0 +1,150 @@
+package stepview
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
+)
+
+// Endings are the two ways in which a run ends. They are also the switch for all components.
+type Endings struct {
+	both   []ending
+	beside []button // to both runs side by side or back, and to the shipped code if that has no ending
+}
+
+// ending is how the run ends with some versions.
+type ending struct {
+	analysis.Ending
+	id, title string
+	isShown   bool
+	link      page.Link
+	more      button // the known limit, a run that fits, or the report's run
+}
+
+// versionTitle names the versions of a setup in the room that an ending has.
+func versionTitle(setup engine.Setup) string {
+	const longest = 60
+	if words := setupwords.Versions(setup); len(words) <= longest {
+		return sentences.Capitalize(words)
+	}
+	return "With mixed versions"
+}
+
+// newEnding words the end of a forecast, beside that of its counterpart.
+func (p *Page) newEnding(id, title string, f *analysis.Forecast, schedule engine.Schedule) ending {
+	var other *analysis.Forecast
+	if setup, ok := analysis.Counterpart(f.Setup); ok {
+		p.try(func() { other = p.replays.Forecast(setup, schedule) })
+	}
+	e := ending{Ending: f.Ending(other), id: id, title: title}
+	for _, r := range p.Runs { // it may also end better than a third version that is shown
+		if e.MissesBug && r.setup != f.Setup {
+			e.Ending = f.Ending(r.forecast)
+		}
+	}
+	if e.IsPending {
+		p.owe(f)
+		p.owe(other)
+	}
+	switch {
+	case e.Limit != "":
+		e.more = button{label: "known limit", link: page.Link{Href: p.places.About(p.a.Scenario) + "#limits"}}
+	case e.Fitting != "":
+		e.more = p.presetButton("a run that fits", e.Fitting)
+	case e.MissesBug && p.a.Preset != engine.ReportPresetName:
+		e.more = p.presetButton("the report’s run", engine.ReportPresetName)
+	}
+	return e
+}
+
+// modelEndings returns the endings of a run that is shown alone. Other versions than the shipped
+// and the patched ones take the first place, so that the patch is always beside them.
+func (p *Page) modelEndings() *Endings {
+	base, e := p.withoutTail(), &Endings{}
+	shipped, _ := compare.WithRole(p.setup, engine.SetupShipped)
+	patched, hasPatch := compare.WithRole(p.setup, engine.SetupPatched)
+	own := p.newEnding("ending-first", versionTitle(p.setup), p.forecast, base.Schedule)
+	own.isShown, own.link = true, p.Timeline.link(p.Timeline.last)
+	if harm := p.forecast.Marks.Harm; own.Sign == analysis.Bad && harm >= 0 && harm <= p.Timeline.last {
+		own.link = p.Timeline.link(harm)
+	}
+	first := p.setup
+	switch {
+	case !hasPatch || patched == shipped:
+		e.both = []ending{own}
+	case p.setup == patched:
+		own.id, first = "ending-second", shipped
+		e.both = []ending{p.otherEnding("ending-first", base, engine.SetupShipped), own}
+	default:
+		e.both = []ending{own, p.otherEnding("ending-second", base, engine.SetupPatched)}
+	}
+	if first == shipped {
+		e.both[0].title += ", this run ends"
+	}
+	if len(e.both) == 2 {
+		e.beside = []button{{id: "side-by-side", label: "side by side", link: p.sideBySide(base, first, patched)}}
+	}
+	if first != shipped {
+		e.beside = append(e.beside, button{id: "as-shipped", label: "as shipped", link: p.otherEnding("", base, engine.SetupShipped).link})
+	}
+	return e
+}
+
+// otherEnding returns the ending with the versions of a role. Its link keeps the step, unless that
+// lies behind the one to see first: the harm as shipped, or where the patch acts.
+func (p *Page) otherEnding(id string, base address.Address, role engine.SetupRole) (e ending) {
+	setup, _ := compare.WithRole(p.setup, role)
+	n := base.Step
+	e = ending{id: id, title: versionTitle(setup), Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
+	p.try(func() {
+		f := p.replays.Forecast(setup, base.Schedule)
+		e = p.newEnding(id, e.title, f, base.Schedule)
+		if first := cmp.Or(max(f.Marks.Acts, 0), f.Marks.Harm); first > 0 {
+			n = min(n, first)
+		}
+	})
+	e.link = p.link(base.Under(setup).At(n), fmt.Sprintf("as.%s.%d", role, n))
+	return e
+}
+
+// sideBySide leads to the step shown in two setups.
+func (p *Page) sideBySide(base address.Address, first, second engine.Setup) page.Link {
+	if p.a.Compares() {
+		return p.look("")
+	}
+	both := base.Under(first).Beside(second)
+	if entered := p.a.Step - len(base.Schedule); entered > 0 {
+		both = both.InTail(entered)
+	}
+	return p.link(both, "pair")
+}
+
+// pairEndings returns the ending of each of two runs. Pressing one shows that run alone.
+func (p *Page) pairEndings(at address.Address) *Endings {
+	e := &Endings{}
+	for i, r := range p.Runs {
+		side := p.newEnding([]string{"ending-first", "ending-second"}[i], sentences.Capitalize(r.caption), r.forecast, at.Schedule)
+		side.isShown, side.link = true, r.link(r.a.Alone(r.second), "alone."+[]string{"a", "b"}[i])
+		e.both = append(e.both, side)
+	}
+	e.beside = []button{{id: "side-by-side", label: "one at a time", link: e.both[0].link}}
+	return e
+}
+
+func (e ending) attributes() templ.Attributes {
+	a := templ.Attributes{"id": e.id, "data-outcome": string(e.Outcome)}
+	if e.isShown {
+		a["aria-current"] = "true"
+	}
+	return a
+}

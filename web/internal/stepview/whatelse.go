@@ -1,0 +1,157 @@
+package stepview
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/sentences"
+)
+
+// MaxShortenEvents is the length of a schedule up to which it is shortened or asked why:
+// both replay it again and again.
+const MaxShortenEvents = 300
+
+// maxVariantEvents is the length of a schedule up to which a step page replays it with
+// changes, as often as there are versions.
+const maxVariantEvents = 150
+
+// Why is what replays of changed runs show about a broken rule. It is a part of the tab "Why?"
+// that is filled only on request, since it replays the run hundreds of times.
+type Why struct {
+	*Run
+	rule        engine.Verdict // that is broken at the step shown
+	omissions   []omission
+	Preventions *Preventions // that would have prevented it; nil: nobody looked
+}
+
+// omission is the run without one of its events.
+type omission struct {
+	events engine.Schedule
+	missed int  // later events that cannot happen then
+	breaks bool // the rule is broken all the same
+}
+
+// Preventions are what searches and replays have found about a rule that a run breaks.
+type Preventions struct {
+	Versions   []compare.Given
+	Moves      []compare.Move
+	MovesWhole bool            // every event was moved to every place
+	Swaps      int             // of neighbouring events
+	Still      int             // swaps after which the rule still breaks
+	SwapsWhole bool            // all neighbours were swapped
+	Long       int             // no event was moved, since the run has more events than this; 0: it has fewer
+	Failure    *engine.Failure // of the model; then nothing else is known
+}
+
+// brokenRule returns the property if it is broken at the step shown. For "" it returns the rule of
+// the headline.
+func (u *Run) brokenRule(property string) (name string, ok bool) {
+	if property == "" {
+		v, ok := u.analysis.ViolationAt(u.a.Step)
+		return v.Property, ok
+	}
+	return property, breaksAt(u.trace, u.a.Step, property)
+}
+
+// breaksAt reports whether a rule is broken at a step.
+func breaksAt(t engine.Trace, n int, property string) bool {
+	return slices.ContainsFunc(t.Broken(n), func(v engine.Verdict) bool { return v.Property == property })
+}
+
+// brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although nobody
+// promises it in this setup. It is empty when there is none.
+func (u *Run) brokenUnpromisedRule() (title string) {
+	for _, v := range u.trace.Broken(u.a.Step) {
+		if v.Unpromised {
+			return v.Title
+		}
+	}
+	return ""
+}
+
+// isLiveness reports whether a property must happen in the end.
+func (u *Run) isLiveness(property string) bool {
+	return findVerdict(u.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
+}
+
+// Why explains why the rule is broken at the step shown. It tries the run without each event.
+func (u *Run) Why(property string) Why {
+	w := Why{Run: u, rule: findVerdict(u.trace.Broken(u.a.Step), property)}
+	for n := 1; n <= u.a.Step; n++ {
+		c := omission{events: append(u.a.Schedule[:n-1:n-1], u.a.Schedule[n:u.a.Step]...)}
+		t := engine.Replay(u.m, c.events)
+		c.missed = len(missed(t))
+		if u.isLiveness(property) {
+			t = analysis.Predict(nil, u.setup, c.events).Trace // only then it is known whether it happens
+		}
+		c.breaks = breaksAt(t, t.Len(), property)
+		w.omissions = append(w.omissions, c)
+	}
+	return w
+}
+
+// neededSummary says how many events of the run are needed.
+func (w Why) neededSummary() string {
+	needed := 0
+	for _, c := range w.omissions {
+		if !c.breaks {
+			needed++
+		}
+	}
+	switch needed {
+	case 0:
+		return "No event is needed by itself. Without any one of them, the rule still breaks."
+	case len(w.omissions):
+		return fmt.Sprintf("All %d are needed. Without any one of them, the rule does not break.", needed)
+	}
+	return fmt.Sprintf("%d of %d are needed.", needed, len(w.omissions))
+}
+
+// maxListedMoves is how many changes of the order are listed.
+const maxListedMoves = 8
+
+// moveSummary says what the list of moves leaves open.
+func (c Preventions) moveSummary() []string {
+	if c.Long > 0 {
+		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", c.Long)}
+	}
+	var says []string
+	if more := len(c.Moves) - maxListedMoves; more > 0 {
+		says = append(says, sentences.Count(more, "other move is as small.", "other moves are as small."))
+	}
+	switch {
+	case !c.MovesWhole:
+		says = append(says, "There was no time to try all moves. Another one may be smaller.")
+	case len(c.Moves) == 0:
+		says = append(says, "Not if only one event moves. Every event was moved to every place.")
+	}
+	swaps := sentences.Count(c.Swaps, "pair", "pairs") + " of neighbouring events can change places."
+	if !c.SwapsWhole {
+		swaps = "There was time to swap " + sentences.Count(c.Swaps, "pair", "pairs") + " of neighbouring events."
+	}
+	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, c.Still))
+}
+
+// describeMove says which event was moved, and how far.
+func describeMove(m compare.Move) string {
+	way := "later"
+	if m.To < m.From {
+		way = "earlier"
+	}
+	return fmt.Sprintf("Step %d, %s %s", m.From, sentences.Count(m.Distance(), "step", "steps"), way)
+}
+
+// describeOutcome says what happens after a change. lost events can then not happen.
+func describeOutcome(lost, breaks int) string {
+	says := "no rule breaks."
+	if breaks >= 0 {
+		says = fmt.Sprintf("another rule breaks at step %d.", breaks)
+	}
+	if lost > 0 {
+		says += " " + sentences.Count(lost, "event cannot happen then.", "events cannot happen then.")
+	}
+	return says
+}

@@ -21,6 +21,9 @@ func (a Address) Stale(first engine.View) (revision, state bool) {
 func (a Address) Staleness(first engine.View) []string {
 	var all []string
 	revision, state := a.Stale(first)
+	if a.Scenario.FromFile() && revision {
+		return []string{"The reading of this file has changed since this link was made, so the step may have other values or names."}
+	}
 	if revision {
 		all = append(all, fmt.Sprintf("This link is from revision %d of the model. You see the same run in revision %d.", a.Revision, a.Scenario.Revision))
 	}

@@ -25,7 +25,7 @@ func fileITF(r *run) string {
 			meta["event"], meta["happened"], meta["actionLabel"] = r.Trace.Event(n).Code, step.Happened(), r.Trace.Words(n).Sentence
 		}
 		vars = record.Parts()
-		states = append(states, append(object{{"#meta", meta}}, itfFields(record, s.Recorded == "Quint")...))
+		states = append(states, append(object{{"#meta", meta}}, itfFields(record)...))
 	}
 	meta := struct {
 		Format      string `json:"format"`
@@ -65,31 +65,41 @@ func (o object) MarshalJSON() ([]byte, error) {
 	return []byte("{" + strings.Join(members, ",") + "}"), nil
 }
 
-func itfFields(record value.Value, hasVariants bool) object {
+func itfFields(record value.Value) object {
 	fields := object{}
 	for i, key := range record.Keys {
 		if hasValue(record.Items[i]) {
-			fields = append(fields, member{key.Name(), itfValue(record.Items[i], hasVariants)})
+			fields = append(fields, member{key.Name(), itfValue(record.Items[i])})
 		}
 	}
 	return fields
 }
 
-// itfValue returns a value in its ITF form. A name is a variant in Quint, and otherwise a string.
-func itfValue(v value.Value, hasVariants bool) any {
+// itfValue returns a value in its ITF form, which is the one that it had if it was read from ITF.
+func itfValue(v value.Value) any {
 	items := []any{}
 	if v.Kind != value.Record {
 		for i, item := range v.Items {
-			if items = append(items, itfValue(item, hasVariants)); v.Kind == value.Map {
-				items[i] = []any{itfValue(v.Keys[i], hasVariants), items[i]}
+			if items = append(items, itfValue(item)); v.Kind == value.Map {
+				items[i] = []any{itfValue(v.Keys[i]), items[i]}
 			}
 		}
 	}
 	switch {
+	case v.Kind == value.Record && v.Notation == value.Variant:
+		return object{{"tag", v.Keys[0].Text}, {"value", itfValue(v.Items[0])}}
+	case v.Notation == value.Variant:
+		return object{{"tag", v.Text}, {"value", object{{"#tup", items}}}}
+	case v.Notation == value.RecordVariant:
+		return object{{"tag", v.Text}, {"value", object{}}}
+	case v.Notation == value.UnitVariant:
+		return object{{"tag", v.Text}, {"value", "U_OF_UNIT"}}
+	case v.Notation == value.Tuple:
+		return object{{"#tup", items}}
+	case v.Notation == value.PlainNumber:
+		return json.Number(v.Text)
 	case v.Kind == value.Word && (v.Text == "TRUE" || v.Text == "FALSE"):
 		return v.Text == "TRUE"
-	case v.Kind == value.Word && hasVariants:
-		return object{{"tag", v.Text}, {"value", object{{"#tup", items}}}}
 	case v.Kind == value.Word || v.Kind == value.Text:
 		return v.Text
 	case v.Kind == value.Number && !strings.ContainsAny(v.Text, ".eE"):
@@ -101,7 +111,7 @@ func itfValue(v value.Value, hasVariants bool) any {
 	case v.Kind == value.Map:
 		return object{{"#map", items}}
 	case v.Kind == value.Record:
-		return itfFields(v, hasVariants)
+		return itfFields(v)
 	}
 	return object{{"#unserializable", v.Text}}
 }

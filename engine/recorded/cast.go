@@ -13,8 +13,9 @@ import (
 
 // Limits on processes for which there is little evidence.
 const (
-	maxGuessedProcesses = 64 // keys of a single map
-	maxSilentProcesses  = 8  // that have no variables, and only occur in messages
+	maxGuessedProcesses = 64  // keys of a single map
+	maxSilentProcesses  = 8   // that have no variables, and only occur in messages
+	maxCandidates       = 256 // sets of keys
 )
 
 // cast is the best guess at the processes of a file and at the variables that carry their
@@ -26,6 +27,7 @@ type cast struct {
 	wrappers wrappers
 	parts    map[spot]bool           // the variables that each process has; empty for a log with processes
 	owners   map[string]bool         // the processes that have any
+	indexes  map[string]bool         // the variables whose keys are slots or rounds
 	channels map[string]*channel     // by variable
 	forms    func() map[string]*form // by variable; computed when the first state is drawn
 }
@@ -37,11 +39,14 @@ func newCast(t *Trace, chosen string) *cast {
 	c.trace = c.wrappers.unpackTrace(t)
 	switch {
 	case chosen == "none" || t.namesProcesses():
-		c.lanes = lanesOf(t, chosen)
+		if c.lanes = lanesOf(t, chosen); t.namesProcesses() && chosen != "none" {
+			c.addSilent(t.journal.silent)
+		}
 	case chosen != "":
 		c.lanes = c.trace.placeVariables(lanesOf(c.trace, chosen).names, chosen)
 	default:
-		c.lanes = c.trace.placeVariables(c.trace.guessProcesses())
+		c.indexes = map[string]bool{}
+		c.lanes = c.trace.placeVariables(c.trace.guessProcesses(c.indexes))
 	}
 	if len(c.names) > 0 && !t.namesProcesses() {
 		c.findParts()
@@ -49,6 +54,21 @@ func newCast(t *Trace, chosen string) *cast {
 	}
 	c.forms = sync.OnceValue(c.measureForms)
 	return c
+}
+
+// addSilent adds processes of a log that have no line of their own.
+func (c *cast) addSilent(names []string) {
+	for _, name := range names {
+		c.at[name], c.names = len(c.names), append(slices.Clip(c.names), name)
+	}
+}
+
+// isSilent reports whether a process has no values, and only occurs in messages.
+func (c *cast) isSilent(name string) bool {
+	if c.trace.namesProcesses() {
+		return c.at[name] >= len(c.trace.journal.processes)
+	}
+	return !c.owners[name]
 }
 
 func (c *cast) findParts() {
@@ -92,15 +112,22 @@ type evidence struct {
 }
 
 // guessProcesses returns the processes, and the variable that shows most clearly which they are.
-func (t *Trace) guessProcesses() (names []string, pick string) {
+// It adds to indexes the variables whose keys only seem to be processes.
+func (t *Trace) guessProcesses(indexes map[string]bool) (names []string, pick string) {
 	e := evidence{arguments: t.arguments(), firstArguments: map[string]bool{}, ends: t.messageEnds()}
 	for _, s := range t.States {
 		if args := s.Action.named(); len(args) > 0 {
 			e.firstArguments[args[0]] = true
 		}
 	}
-	known := map[string]bool{}
-	for _, c := range t.candidates(e) {
+	known, candidates := map[string]bool{}, t.candidates(e)
+	for _, c := range candidates[:min(len(candidates), maxCandidates)] {
+		if c.isIndex(candidates, e) {
+			for _, v := range c.variables {
+				indexes[v.Name] = true
+			}
+			continue
+		}
 		overlaps := slices.ContainsFunc(c.names, func(name string) bool { return known[name] })
 		if pick != "" && (isNumber(c.names[0]) || !c.standsOut && !overlaps) {
 			continue
@@ -148,10 +175,7 @@ func (t *Trace) candidates(e evidence) []*candidate {
 // weigh sets the score. TLC prints a function on strings like a record, and one on 1..n like a
 // sequence, so these need more evidence than a map.
 func (c *candidate) weigh(e evidence) {
-	isAmong := func(set map[string]bool) bool {
-		return slices.ContainsFunc(c.names, func(name string) bool { return set[name] })
-	}
-	first, sharing := c.variables[0], len(c.variables)
+	first, sharing, isAmong := c.variables[0], len(c.variables), c.isAmong
 	isPlausible := len(c.names) > 1 && len(c.names) <= maxGuessedProcesses && !isNumber(c.names[0])
 	isMixed := slices.ContainsFunc(c.variables, func(v Var) bool { return v.Value.Kind != value.Map && !isUniform(v.Value) })
 	switch {
@@ -210,7 +234,7 @@ func (t *Trace) changesWith(variable, pc int) bool {
 
 // isUniform reports whether all members of a value are of one type, as those of a function are.
 func isUniform(v value.Value) bool {
-	typeOf := func(v value.Value) string {
+	kindOf := func(v value.Value) string {
 		switch {
 		case v.Kind == value.Word && (v.Text == "TRUE" || v.Text == "FALSE"):
 			return "boolean"
@@ -221,7 +245,7 @@ func isUniform(v value.Value) bool {
 		}
 		return string(rune('0' + v.Kind))
 	}
-	return !slices.ContainsFunc(v.Items, func(item value.Value) bool { return typeOf(item) != typeOf(v.Items[0]) })
+	return !slices.ContainsFunc(v.Items, func(item value.Value) bool { return kindOf(item) != kindOf(v.Items[0]) })
 }
 
 // areNumbered reports whether names differ only in a number at their end, as n1 and n2 do.

@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"slices"
 	"sort"
 
 	"interleave/engine/scene"
@@ -32,8 +33,8 @@ func (log changeLog) add(c *cast, step int, changes []change) {
 		switch ch := c.channels[change.name]; {
 		case ch != nil:
 			came, went := c.exchanged(ch, change)
-			for _, l := range append(came, went...) {
-				note(spot{variable: change.name, process: l.to})
+			for _, l := range slices.Concat(came, went, c.newlyLost(ch, change)) {
+				note(spot{variable: change.name, process: ch.holder(l)})
 			}
 		case c.of[change.name]:
 			for _, part := range changedParts(change.before, change.after) {

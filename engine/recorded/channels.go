@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -12,9 +11,9 @@ import (
 
 // Names that specifications give the fields of a message, in lower case.
 var (
-	senderFields   = []string{"from", "src", "source", "sender", "msource", "mfrom", "acc"}
-	receiverFields = []string{"to", "dst", "dest", "destination", "receiver", "receivers", "recipient", "mdest", "mto"}
-	typeFields     = []string{"type", "mtype", "kind", "tag", "msgtype", "op", "cmd"}
+	senderFields   = []string{"from", "src", "source", "sender", "msource", "mfrom", "msrc", "acc"}
+	receiverFields = []string{"to", "dst", "dest", "destination", "receiver", "receivers", "recipient", "mdest", "mto", "mdst"}
+	typeFields     = []string{"type", "mtype", "typ", "mtyp", "msgtype", "msg_type", "messagetype", "message_type", "kind", "tag", "op", "cmd"} // the likeliest first
 )
 
 // Names that specifications give the variables that hold messages.
@@ -29,8 +28,12 @@ type channel struct {
 	keys     int  // the processes that lead to such a collection: none, the receiver, or sender and receiver
 	reversed bool // the one key is the sender, or the first of two is the receiver
 
-	receivers map[string]bool // of its messages in the whole run; "" for a message without one
-	keepsAll  bool            // it is a set from which no message is ever taken
+	role role
+
+	holders     map[string]bool // of its messages in the whole run; "" for a message without one
+	keepsAll    bool            // no message is ever taken from it
+	hasSets     bool            // all its messages are in sets that no process owns
+	marksLosses bool            // it is a bag with negative counts
 }
 
 // letter is a message in a channel. Its sender or receiver is empty if the value does not tell.
@@ -39,6 +42,18 @@ type letter struct {
 	body     value.Value
 	copies   int
 	selector string // the path to its collection: "[s1][s2]"
+	mark     string // of an entry of a bag that stands for no message in it
+}
+
+// The marks of entries. A bag has a lost message with a negative count.
+const (
+	lostMark  = "lost"
+	spentMark = "no copy left"
+)
+
+// unmarked deletes the entries that stand for no message.
+func unmarked(entries []letter) []letter {
+	return slices.DeleteFunc(entries, func(l letter) bool { return l.mark != "" })
 }
 
 // id is the same for equal messages, in any channel.
@@ -104,7 +119,7 @@ func eachMember(v value.Value, depth int, visit func(value.Value)) {
 func (c *cast) findChannels() {
 	for i, v := range c.trace.States[0].Vars {
 		for keys := 2; keys >= 0; keys-- {
-			ch := &channel{keys: keys, receivers: map[string]bool{}}
+			ch := &channel{keys: keys, holders: map[string]bool{}}
 			ch.reversed = keys == 1 && outboxName.MatchString(v.Name) || keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
 			hasPairs := keys == 2 && len(v.Value.Keys) > 0 && v.Value.Keys[0].Kind == value.Sequence
 			if (keys > 0) == (c.of[v.Name] || hasPairs) && c.survey(ch, i) {
@@ -116,27 +131,30 @@ func (c *cast) findChannels() {
 	if !c.trace.sampled {
 		c.orientPairs()
 	}
+	c.findRoles()
 }
 
 // survey reports whether a variable has the shape of a channel in every state, and holds messages.
 func (c *cast) survey(ch *channel, variable int) bool {
 	first := c.trace.States[0].Vars[variable]
 	isNamed := networkName.MatchString(first.Name) || ch.keys > 0 && queueName.MatchString(first.Name)
-	fits, holdsMessages, changes, last := true, false, false, first.Value
-	ch.keepsAll = first.Value.Kind == value.Set
+	fits, holdsMessages, changes := true, false, false
+	var last []letter
+	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Value.Kind == value.Set || isIndexed(first.Value))
 	c.trace.eachValue(variable, func(v value.Value) {
 		var letters []letter
 		if fits {
-			letters, fits = c.letters(ch, v)
+			letters, fits = c.entries(ch, v)
 		}
 		for _, l := range letters {
 			_, hasType := fieldOf(l.body, typeFields)
 			hasEnd := len(c.endsOf(l.body, receiverFields)) > 0 || ch.keys > 0 && len(c.endsOf(l.body, senderFields)) > 0
 			holdsMessages = holdsMessages || isNamed || hasEnd || hasType && ch.keys == 2
-			ch.receivers[l.to] = true
+			ch.holders[ch.holder(l)], ch.marksLosses = true, ch.marksLosses || l.mark == lostMark
 		}
-		ch.keepsAll = ch.keepsAll && fits && (c.trace.sampled || len(value.Subtract(last.Items, v.Items)) == 0)
-		changes, last = changes || !v.Equal(last), v
+		letters = unmarked(letters)
+		ch.keepsAll = ch.keepsAll && (c.trace.sampled || len(subtractLetters(last, letters)) == 0)
+		changes, last = changes || !v.Equal(first.Value), letters
 	})
 	return fits && holdsMessages && (changes || isNamed)
 }
@@ -164,7 +182,7 @@ func (c *cast) orientPairs() {
 	}
 	for i, v := range c.trace.States[0].Vars {
 		if ch := c.channels[v.Name]; votes[ch] > 0 {
-			ch.reversed, ch.receivers = !ch.reversed, map[string]bool{}
+			ch.reversed, ch.holders = !ch.reversed, map[string]bool{}
 			c.survey(ch, i)
 		}
 	}
@@ -176,9 +194,22 @@ func (c *cast) withoutChannels(changes []change) []change {
 
 // letters lists the messages in a value of a channel. It returns false if the value has another shape.
 func (c *cast) letters(ch *channel, v value.Value) ([]letter, bool) {
+	all, ok := c.entries(ch, v)
+	return unmarked(all), ok
+}
+
+// entries is like letters, with the entries of a bag whose count is not positive.
+func (c *cast) entries(ch *channel, v value.Value) ([]letter, bool) {
 	var all []letter
 	ok := c.collect(ch, v, nil, &all)
 	return all, ok
+}
+
+// isIndexed reports whether a value has a set of records for each of some keys, such as rounds.
+func isIndexed(v value.Value) bool {
+	return v.Kind != value.Set && len(v.Items) > 0 && !slices.ContainsFunc(v.Items, func(item value.Value) bool {
+		return !isIndexed(item) && (item.Kind != value.Set || len(item.Items) > 0 && item.Items[0].Kind != value.Record)
+	})
 }
 
 // collect appends the messages below the keys that have been passed so far.
@@ -187,7 +218,7 @@ func (c *cast) collect(ch *channel, v value.Value, keys []string, all *[]letter)
 	case v.Kind == value.None:
 		return true
 	case len(keys) >= ch.keys:
-		return len(keys) == ch.keys && c.collectMembers(ch, v, keys, all)
+		return len(keys) == ch.keys && c.collectMembers(ch, v, ch.route(keys), all)
 	case !v.HasMembers() || v.Kind == value.Set || len(keys) > 0 && v.Kind == value.Sequence && len(v.Items) < 2:
 		return false
 	}
@@ -203,19 +234,32 @@ func (c *cast) collect(ch *channel, v value.Value, keys []string, all *[]letter)
 	return true
 }
 
-func (c *cast) collectMembers(ch *channel, v value.Value, keys []string, all *[]letter) bool {
+func (c *cast) collectMembers(ch *channel, v value.Value, route letter, all *[]letter) bool {
+	if isIndexed(v) && !c.isFunction(v) && (v.Kind != value.Map || isNumber(v.PartName(0)) || !c.has(v.PartName(0))) {
+		for i, item := range v.Items {
+			inner := route
+			inner.selector += v.Selector(i)
+			c.collectMembers(ch, item, inner, all)
+		}
+		return true
+	}
 	if v.Kind != value.Set && v.Kind != value.Sequence && v.Kind != value.Map {
 		return false
 	}
 	for i, body := range v.Items {
-		l := ch.route(keys)
+		l := route
 		l.body, l.copies = body, 1
 		if v.Kind == value.Map { // a bag
 			copies, err := strconv.Atoi(body.Text)
 			if err != nil || body.Kind != value.Number || !v.Keys[i].HasMembers() {
 				return false
 			}
-			l.body, l.copies = v.Keys[i], copies
+			switch l.body, l.copies = v.Keys[i], copies; {
+			case copies < 0:
+				l.mark, l.copies = lostMark, -copies
+			case copies == 0:
+				l.mark, l.copies = spentMark, 1
+			}
 		}
 		if from := c.endsOf(l.body, senderFields); len(from) == 1 {
 			l.from = from[0]
@@ -225,9 +269,7 @@ func (c *cast) collectMembers(ch *channel, v value.Value, keys []string, all *[]
 			receivers = []string{l.to}
 		}
 		for _, l.to = range receivers {
-			if l.copies > 0 {
-				*all = append(*all, l)
-			}
+			*all = append(*all, l)
 		}
 	}
 	return true
@@ -259,31 +301,4 @@ func (c *cast) endsOf(message value.Value, fields []string) []string {
 		}
 	}
 	return names
-}
-
-// labelOf returns a short name for a message: its type, the tag of a variant, or its content.
-func labelOf(message value.Value) string {
-	if message.Kind == value.Record && len(message.Keys) == 1 && message.Items[0].HasMembers() {
-		return message.Keys[0].Text
-	}
-	if kind, ok := fieldOf(message, typeFields); ok && !kind.HasMembers() {
-		return summarize(kind, maxSummary)
-	}
-	return cmp.Or(summarizeMembers(contentOf(message), maxSummary), "message")
-}
-
-// contentOf returns a message without the fields that its route and its label show.
-func contentOf(message value.Value) value.Value {
-	if message.Kind != value.Record {
-		return message
-	}
-	content := value.Value{Kind: value.Record}
-	for i, field := range message.Keys {
-		name := strings.ToLower(field.Text)
-		isShown := slices.Contains(senderFields, name) || slices.Contains(receiverFields, name) || slices.Contains(typeFields, name)
-		if !isShown || message.Items[i].HasMembers() {
-			content.Keys, content.Items = append(content.Keys, field), append(content.Items, message.Items[i])
-		}
-	}
-	return content
 }

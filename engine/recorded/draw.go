@@ -24,6 +24,8 @@ type drawing struct {
 	before, after []Var // unpacked
 	step          int
 	log           changeLog
+	state         int  // of a trace or a log
+	isLast        bool // the run ends there
 
 	first int // the position of the first process that has a node
 	nodes []scene.Node
@@ -50,14 +52,14 @@ func (d *drawing) scene() scene.Scene {
 		d.addVariable(d.before[i], d.after[i])
 	}
 	for i, node := range d.nodes {
-		if len(node.Places) == 0 && !d.owners[node.Title] && !d.trace.namesProcesses() {
+		if len(node.Places) == 0 && d.isSilent(node.Title) {
 			d.nodes[i].Size = scene.Outside
 		}
 	}
 	if len(d.rest.Places) > 0 || len(d.nodes) == 0 || d.rest.Role != "" {
 		d.nodes = append(d.nodes, d.rest)
 	}
-	return scene.Scene{Nodes: d.nodes, Edits: d.edits(changes)}
+	return scene.Scene{Nodes: d.nodes, Edits: d.edits(changes), Comparison: d.compare(changes)}
 }
 
 func (d *drawing) isDrawn(v Var) bool {
@@ -102,7 +104,13 @@ func (d *drawing) addVariable(before, after Var) {
 		was, wasChannel := d.letters(ch, before.Value)
 		is, isChannel := d.letters(ch, after.Value)
 		if wasChannel && isChannel {
-			d.addChannel(name, groupByReceiver(was), groupByReceiver(is))
+			lost := d.newlyLost(ch, change{before: before.Value, after: after.Value})
+			was = subtractLetters(was, lost)
+			for _, l := range lost {
+				l.mark = lostMark
+				was = append(was, l)
+			}
+			d.addChannel(name, ch.groupByHolder(was), ch.groupByHolder(is))
 			return
 		}
 	}
@@ -117,7 +125,9 @@ func (d *drawing) addVariable(before, after Var) {
 		if !d.hasPart(name, node.Title) {
 			continue
 		}
-		d.addPlace(node, s, (&treeBuilder{cast: d.cast}).build(m, f, 0))
+		tree := (&treeBuilder{cast: d.cast}).build(m, f, 0)
+		tree.Stale = d.trace.namesProcesses() && m.after.Kind != value.None && d.trace.journal.isStale(name, at, d.state)
+		d.addPlace(node, s, tree)
 		if role := m.after; isRole(name) && (role.Kind == value.Word || role.Kind == value.Text) {
 			node.Role = summarize(role, maxSummary)
 			node.Leads = strings.HasSuffix(strings.ToLower(role.Text), "leader")
@@ -133,29 +143,27 @@ func (d *drawing) hasPart(variable, process string) bool {
 	return d.parts[spot{variable: variable, process: process}]
 }
 
-// addChannel shows each message at its receiver, and those without one in the shared node.
+// addChannel shows each message at its receiver, or in the buffer of its sender, and those
+// without such a process in the shared node.
 func (d *drawing) addChannel(name string, before, after map[string][]letter) {
 	ch := d.channels[name]
 	add := func(node *scene.Node, receiver, hint string) {
 		tree := (&treeBuilder{cast: d.cast}).buildMail(before[receiver], after[receiver], d.forms()[name])
 		d.addPlace(node, spot{variable: name, process: receiver}, tree)
 		place := &node.Places[len(node.Places)-1]
-		if place.Hint = hint; ch.keys == 2 || ch.reversed { // cells have the messages by their sender
+		if place.Hint = hint; ch.keys == 2 || ch.reversed && ch.role != inBuffer { // cells have the messages by their sender
 			place.Cells = d.cellsOf(place.Tree.Key, "")
 		}
 	}
-	hint, isAddressed := "in flight", len(ch.receivers) > 1 || !ch.receivers[""]
-	if ch.keepsAll {
-		hint = "sent"
-	}
+	hint, isAddressed := ch.hint(), len(ch.holders) > 1 || !ch.holders[""]
 	for i := range d.nodes {
 		node := &d.nodes[i]
 		isPeer := isAddressed && len(node.Places) > 0 && (ch.keys == 0 || d.hasPart(name, node.Title))
-		if isPeer || ch.receivers[node.Title] || len(after[node.Title]) > 0 {
+		if isPeer || ch.holders[node.Title] || len(after[node.Title]) > 0 {
 			add(node, node.Title, hint)
 		}
 	}
-	if ch.receivers[""] || len(after[""]) > 0 {
+	if ch.holders[""] || len(after[""]) > 0 {
 		add(&d.rest, "", hint+", to no receiver in particular")
 	}
 }
@@ -210,7 +218,7 @@ func (d *drawing) edits(changes []change) []scene.Edit {
 		at := scene.Edit{Variable: d.wrappers.variableOf(c.name), Path: c.name}
 		var came, went []letter
 		if ch := d.channels[c.name]; ch != nil {
-			came, went = d.exchanged(ch, c)
+			came, went = listedEntries(d.exchangedEntries(ch, c))
 		}
 		if len(came)+len(went) == 0 {
 			edits = d.appendEdits(edits, at, member{before: c.before, after: c.after})
@@ -225,10 +233,35 @@ func (d *drawing) edits(changes []change) []scene.Edit {
 	return append(edits, mail...)
 }
 
+// listedEntries leaves out the entries of a bag that only repeat another change of their message.
+func listedEntries(came, went []letter) (added, removed []letter) {
+	withoutRepeats := func(entries, others []letter, mark string) []letter {
+		var kept, marked []letter
+		for _, l := range entries {
+			if l.mark != mark {
+				kept = append(kept, l)
+			} else {
+				l.mark = ""
+				marked = append(marked, l)
+			}
+		}
+		for _, l := range subtractLetters(marked, others) {
+			l.mark = mark
+			kept = append(kept, l)
+		}
+		return kept
+	}
+	return withoutRepeats(came, went, spentMark), withoutRepeats(went, came, spentMark)
+}
+
 // describe returns a message with its ends on one line.
 func (l letter) describe() string {
-	if route := l.routeText(); route != "" {
-		return route + ": " + l.caption(maxEditText/2)
+	text := l.caption(maxEditText / 2)
+	if l.copies > 1 {
+		text = fmt.Sprintf("%d × %s", l.copies, text)
 	}
-	return l.caption(maxEditText / 2)
+	if route := l.routeText(); route != "" {
+		return route + ": " + text
+	}
+	return text
 }

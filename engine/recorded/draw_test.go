@@ -134,7 +134,7 @@ func TestSlotsFoldAndOpenAtTheChange(t *testing.T) {
 	run := replayed(opened(t, "drawn/ledger.out"))
 	for step := range run.Steps {
 		book := sceneAt(t, run, step).Node("k1").Place("book").Tree
-		if book.Layout != scene.Sequence || len(book.Members) != step || book.Free != 9-step {
+		if book.Layout != scene.Sequence || len(book.Members) != step || book.Free != max(0, 4-step) {
 			t.Fatalf("step %d has %d entries and %d free slots", step, len(book.Members), book.Free)
 		}
 		for i, entry := range book.Members {

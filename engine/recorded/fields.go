@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/sentences"
 	"interleave/engine/value"
 )
 
@@ -50,8 +49,8 @@ func (e *FieldError) Error() string {
 	return fmt.Sprintf("no line of this log has the field %s for --%s. Its fields are %s", e.Wrong, e.Flag, strings.Join(known, ", "))
 }
 
-// among are the fields that a log has. Those that are not given are guessed.
-func (f Fields) among(lines []logLine) (is Fields, guessed bool, err error) {
+// among returns the layout of a log, and that of its first reading. Fields that are not given are guessed.
+func (f Fields) among(lines []logLine) (best, first logLayout, err error) {
 	var known []string
 	count := map[string]int{}
 	for _, l := range lines {
@@ -63,10 +62,10 @@ func (f Fields) among(lines []logLine) (is Fields, guessed bool, err error) {
 	}
 	for _, given := range []struct{ flag, path string }{{"process", f.Process}, {"event", f.Event}} {
 		if given.path != "" && count[given.path] == 0 {
-			return f, false, &FieldError{given.flag, given.path, known}
+			return best, first, &FieldError{given.flag, given.path, known}
 		}
 	}
-	return f.guess(lines, known, count), f.Process == "" || f.Event == "", nil
+	return f.layout(lines, known, count), logLayout{Fields: f.guess(lines, known, count)}, nil
 }
 
 // paths are the names of all fields that have no fields of their own.
@@ -93,24 +92,6 @@ func found(object value.Value, path string) (value.Value, bool) {
 	}
 	v := at(object, strings.Split(path, ".")...)
 	return v, v.Kind != value.None
-}
-
-// filter returns the lines that have the process and the event, and warnings about the others.
-func (f Fields) filter(lines []logLine) (kept []logLine, warnings []string) {
-	var noProcess, noEvent tally
-	for _, l := range lines {
-		_, hasProcess := found(l.object, f.Process)
-		_, hasEvent := found(l.object, f.Event)
-		switch {
-		case !hasProcess && f.Process != "":
-			noProcess.add(l.number)
-		case !hasEvent && f.Event != "":
-			noEvent.add(l.number)
-		default:
-			kept = append(kept, l)
-		}
-	}
-	return kept, append(noProcess.leftOut("no field "+f.Process+" for the process"), noEvent.leftOut("no field "+f.Event+" for the event")...)
 }
 
 // field is a variable of a log with its path: "event.role".
@@ -142,20 +123,4 @@ func (f Fields) inside(object value.Value, before string) []field {
 		}
 	}
 	return all
-}
-
-// sentence says where processes and events are.
-func (f Fields) sentence(guessed bool) string {
-	process, event := "no field names a process", "no field names an event"
-	if f.Process != "" {
-		process = "processes are in the field " + f.Process
-	}
-	if f.Event != "" {
-		event = "events are in " + f.Event
-	}
-	text := sentences.Capitalize(process) + ", and " + event + "."
-	if guessed {
-		text += " That is a guess: choose others with --process and --event."
-	}
-	return text
 }

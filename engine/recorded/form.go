@@ -45,7 +45,7 @@ func (c *cast) measureForms() map[string]*form {
 			switch {
 			case ch != nil:
 				letters, _ := c.letters(ch, now)
-				for _, own := range groupByReceiver(letters) {
+				for _, own := range ch.groupByHolder(letters) {
 					bodies := value.Value{Kind: value.Set}
 					for _, l := range own {
 						bodies.Items = append(bodies.Items, l.body)
@@ -187,6 +187,9 @@ func summarize(v value.Value, limit int) string {
 	case value.Sequence:
 		return "⟨" + summarizeMembers(v, limit-2) + "⟩"
 	case value.Record, value.Map:
+		if v.Notation == value.Variant { // its tag must not use up the room of its content
+			return v.Keys[0].Text + "(" + summarizeMembers(v.Items[0], max(limit-len(v.Keys[0].Text), min(limit, maxInline))) + ")"
+		}
 		return "[" + summarizeMembers(v, limit-2) + "]"
 	}
 	if v.Text == "" {
@@ -227,7 +230,7 @@ func glimpse(v value.Value) string {
 	var parts []string
 	length := 0
 	for _, item := range v.Items {
-		if v.Kind == value.Record && !item.HasMembers() && length < maxInline {
+		if v.Kind == value.Record && v.Notation != value.Variant && !item.HasMembers() && length < maxInline {
 			text := summarize(item, maxInline)
 			parts, length = append(parts, text), length+len(text)+3
 		}

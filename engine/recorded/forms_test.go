@@ -113,7 +113,7 @@ var forms = []struct {
 	{"ok.itf.json", "No violation was found in this run of 1 step.", "step", "x = 1", unchecked, nil},
 	{"loop-order.itf.json", "Steps 1 to 2 repeat for ever." + unsaid, "step; step", "a = 0; b = 1", violated, nil},
 	{"params.itf.json", "The run ends in step 1." + unsaid, "step", "N = 3; x = 1", violated, nil},
-	{"action-var.itf.json", "The run ends in step 1." + unsaid, "step", `x = 1; action_taken = [Vote |-> "n1"]`, violated, nil},
+	{"action-var.itf.json", "The run ends in step 1." + unsaid, "Vote(n1)", `x = 1; action_taken = [Vote |-> "n1"]`, violated, nil},
 
 	{"dropped-lines.ndjson", "This log has 5 events.", "wake(a); ring(a); wake(b); hear(b); sleep(b)", "", unchecked, nil},
 	{"scenario-field.ndjson", "This log has 3 events.", "open(a); open(b); close(a)", "", unchecked, nil},

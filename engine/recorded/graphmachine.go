@@ -26,7 +26,8 @@ type stroll struct {
 
 // machine makes the machine of a version.
 func (a *atlas) machine(in *version, chosen string, hidden map[string]bool) engine.Machine {
-	s := &stroll{a, in, lanesOf(a.sample, chosen), a.casts(chosen), hidden}
+	s := &stroll{atlas: a, in: in, cast: a.casts(chosen), hidden: hidden}
+	s.lanes, _ = s.cast.cellLanes(a.sample, chosen)
 	start := position{-1}
 	if !a.before {
 		start.At = int32(in.Graph.First[0])

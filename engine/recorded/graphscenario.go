@@ -15,7 +15,8 @@ import (
 func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
 	own := *a
 	a, own.versions = &own, slices.Clone(a.versions)
-	s := engine.Scenario{ID: Prefix + id, Revision: 1, Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting, Warnings: slices.Clone(a.warnings)}
+	_, isCorrected := a.casts("").cellLanes(a.sample, "")
+	s := engine.Scenario{ID: Prefix + id, Revision: revision(isCorrected), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting, Warnings: slices.Clone(a.warnings)}
 	if run != nil {
 		if err := a.addRun(&s, *run); err != nil {
 			return nil, err

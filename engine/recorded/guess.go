@@ -14,8 +14,9 @@ var (
 	rareEventNames = []string{"function", "call", "method", "cmd", "command"}
 )
 
-// guess fills in the fields that are not given. known are all fields in the order of the file, and
-// count says how many lines have each.
+// guess fills in the fields that are not given, as the first reading does. Stored links depend on it,
+// so it must not change. known are all fields in the order of the file, and count says how many
+// lines have each.
 func (f Fields) guess(lines []logLine, known []string, count map[string]int) Fields {
 	if f.Process == "" {
 		f.Process = guessProcess(lines, candidates(processNames, known, count, f.Event), count)
@@ -27,7 +28,7 @@ func (f Fields) guess(lines []logLine, known []string, count map[string]int) Fie
 	if len(events) > 0 {
 		events = append(events, candidates(rareEventNames, known, count, f.Process)...)
 	}
-	lines, _ = f.filter(lines)
+	lines, _ = logLayout{Fields: f}.filter(lines)
 	most := 0
 	for _, path := range events {
 		if n := countLines(lines, path); n > most && !isAside(most, n) {

@@ -8,6 +8,8 @@ import (
 
 // Hash names files by their bytes, in any order. Only the order of state graphs counts, because
 // the first one is the version that is shown first. Stored links depend on this rule.
+//
+// It is the ID of their scenario, unless more than the bytes has decided its status or its lines.
 func Hash(files []File) string {
 	var sums, graphs []string
 	for _, f := range files {

@@ -34,6 +34,7 @@ func readITF(document value.Value) (*Trace, error) {
 	if strings.Contains(at(meta, "description").Text, "Quint") {
 		t.Tool = "Quint"
 	}
+	t.lacksStatus = t.Tool == "Apalache" && at(meta, "status").Kind == value.None
 	states := at(document, "states").Items
 	if len(states) == 0 {
 		return nil, errors.New("it has no states")
@@ -124,6 +125,10 @@ func (t *Trace) addRecordedStates(records, params []value.Value) {
 	for _, p := range params {
 		isParam[names[p.Text]] = true
 	}
+	t.fullNames = map[string]string{}
+	for full, name := range names {
+		t.fullNames[name] = full
+	}
 	var constants []Var
 	for n, record := range records {
 		s := t.recordedState(n, record, names)
@@ -139,6 +144,7 @@ func (t *Trace) addRecordedStates(records, params []value.Value) {
 func (t *Trace) recordedState(n int, record value.Value, names map[string]string) State {
 	s := State{Number: n}
 	var late []Var // after all others, so that those keep the numbers of their settings
+	t.toolVars = append(t.toolVars, nil)
 	for i, key := range record.Keys {
 		v := Var{names[key.Text], record.Items[i]}
 		switch key.Text {
@@ -149,11 +155,13 @@ func (t *Trace) recordedState(n int, record value.Value, names map[string]string
 		case takenField, oldTakenField:
 			if v.Value.Kind != value.Text {
 				late = append(late, v)
-			} else if n > 0 && v.Value.Text != "init" {
+				continue
+			}
+			if t.toolVars[n] = append(t.toolVars[n], v); n > 0 && v.Value.Text != "init" {
 				s.Action.Name = v.Value.Text
 			}
 		case picksField:
-			s.Action.Picks = picksOf(v.Value)
+			s.Action.Picks, t.toolVars[n] = picksOf(v.Value), append(t.toolVars[n], v)
 		case oldPicksField:
 			s.Action.Picks, s.Vars = picksOf(v.Value), append(s.Vars, v)
 			t.addHelper(v.Name)
@@ -166,6 +174,18 @@ func (t *Trace) recordedState(n int, record value.Value, names map[string]string
 		s.Action.Name = "step"
 	}
 	return s
+}
+
+// originalVars returns the variables of a state as the file has them.
+func (t *Trace) originalVars(state int) []Var {
+	if t.fullNames == nil {
+		return t.vars(state)
+	}
+	vars := slices.Concat(t.vars(state), t.toolVars[state])
+	for i, v := range vars {
+		vars[i].Name = t.fullNames[v.Name]
+	}
+	return vars
 }
 
 // picksOf returns the fields of a record that are Some(value), as "name = value".
@@ -184,6 +204,9 @@ func itfValue(v value.Value) value.Value {
 	if v.Kind == value.Sequence {
 		return each(value.Sequence, v)
 	}
+	if v.Kind == value.Number {
+		v.Notation = value.PlainNumber
+	}
 	if v.Kind != value.Record {
 		return v
 	}
@@ -196,7 +219,9 @@ func itfValue(v value.Value) value.Value {
 		case "#set":
 			return each(value.Set, inner)
 		case "#tup":
-			return each(value.Sequence, inner)
+			tuple := each(value.Sequence, inner)
+			tuple.Notation = value.Tuple
+			return tuple
 		case "#map":
 			if !slices.ContainsFunc(inner.Items, func(pair value.Value) bool { return len(pair.Items) != 2 }) {
 				return pairs(inner)
@@ -216,15 +241,23 @@ func itfValue(v value.Value) value.Value {
 // variant is a name alone, or a name with its content.
 func variant(tag string, content value.Value) value.Value {
 	inner := itfValue(content)
-	tuple := content.Kind == value.Record && (inner.Kind == value.Sequence || inner.Kind == value.Record) // a list is an array
-	if tuple && len(inner.Items) == 0 || inner.Text == "U_OF_UNIT" {
-		return value.Of(value.Word, tag)
+	switch {
+	case inner.Notation == value.Tuple && len(inner.Items) == 0:
+		return bareTag(tag, value.Variant)
+	case inner.Kind == value.Record && len(inner.Items) == 0:
+		return bareTag(tag, value.RecordVariant)
+	case inner.Text == "U_OF_UNIT":
+		return bareTag(tag, value.UnitVariant)
 	}
 	return taggedValue(tag, inner)
 }
 
+func bareTag(tag string, n value.Notation) value.Value {
+	return value.Value{Kind: value.Word, Notation: n, Text: tag}
+}
+
 func taggedValue(tag string, content value.Value) value.Value {
-	return value.Value{Kind: value.Record, Keys: []value.Value{value.Of(value.Text, tag)}, Items: []value.Value{content}}
+	return value.Value{Kind: value.Record, Notation: value.Variant, Keys: []value.Value{value.Of(value.Text, tag)}, Items: []value.Value{content}}
 }
 
 func each(kind value.Kind, v value.Value) value.Value {

@@ -3,6 +3,7 @@ package recorded
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sort"
 
 	"interleave/engine/value"
@@ -13,16 +14,20 @@ import (
 // the log names no processes.
 type journal struct {
 	processes []value.Value
+	silent    []string // processes that only occur in messages
 	fields    []string
+	writtenIn []int // by field: the last state whose line has it
 	fieldAt   map[string]int
 	lines     []journalLine // by state; the first state has no values
+	statesOf  map[int][]int // by process: the states of its lines
 	history   map[journalSlot][]journalWrite
 }
 
 type journalLine struct {
-	process int
-	fields  []int         // that it changes
-	records []value.Value // its values that may be messages, even if they repeat the last ones
+	process  int
+	fields   []int   // that it changes
+	written  []int32 // the fields that it has
+	messages []loggedMessage
 }
 
 type journalSlot struct{ field, process int }
@@ -33,24 +38,24 @@ type journalWrite struct {
 }
 
 func newJournal(processes []value.Value) *journal {
-	return &journal{processes: processes, fieldAt: map[string]int{}, lines: make([]journalLine, 1), history: map[journalSlot][]journalWrite{}}
+	return &journal{processes: processes, fieldAt: map[string]int{}, lines: make([]journalLine, 1), statesOf: map[int][]int{}, history: map[journalSlot][]journalWrite{}}
 }
 
 // addLine begins the next state.
-func (j *journal) addLine(process int) { j.lines = append(j.lines, journalLine{process: process}) }
+func (j *journal) addLine(process int) {
+	j.statesOf[process], j.lines = append(j.statesOf[process], len(j.lines)), append(j.lines, journalLine{process: process})
+}
 
 // write sets a field of the process of the last line.
 func (j *journal) write(name string, v value.Value) {
 	field, known := j.fieldAt[name]
 	if !known {
 		field = len(j.fields)
-		j.fieldAt[name], j.fields = field, append(j.fields, name)
+		j.fieldAt[name], j.fields, j.writtenIn = field, append(j.fields, name), append(j.writtenIn, 0)
 	}
 	state := len(j.lines) - 1
 	line := &j.lines[state]
-	if v.Kind == value.Record {
-		line.records = append(line.records, v)
-	}
+	j.writtenIn[field], line.written = state, append(line.written, int32(field))
 	slot := journalSlot{field, line.process}
 	writes := j.history[slot]
 	switch last := len(writes) - 1; {
@@ -59,6 +64,22 @@ func (j *journal) write(name string, v value.Value) {
 	case last < 0 || !writes[last].value.Equal(v):
 		j.history[slot], line.fields = append(writes, journalWrite{state, v}), append(line.fields, field)
 	}
+}
+
+// clearUnwritten takes the value of a field away unless the last line has it, and reports whether it did.
+func (j *journal) clearUnwritten(name string) bool {
+	if j.writtenIn[j.fieldAt[name]] == len(j.lines)-1 {
+		return false
+	}
+	j.write(name, value.Value{})
+	return true
+}
+
+// isStale reports whether the last line of a process, up to a state, lacks a field.
+func (j *journal) isStale(name string, process, state int) bool {
+	own := j.statesOf[process]
+	n := sort.SearchInts(own, state+1)
+	return n > 0 && !slices.Contains(j.lines[own[n-1]].written, int32(j.fieldAt[name]))
 }
 
 // read returns the value of a field of a process in a state.

@@ -88,12 +88,13 @@ type run struct {
 	lanes  lanes
 	hidden map[string]bool
 	cast   *cast
+	source *nameSource      // of the names of steps, or nil
 	log    func() changeLog // of the recorded run; computed when the first state is drawn
 }
 
 // machine makes the machine of a setup.
-func (t *Trace) machine(s *script, l lanes, c *cast, hidden map[string]bool) engine.Machine {
-	r := &run{script: s, trace: t, lanes: l, hidden: hidden, cast: c}
+func (r *run) machine() engine.Machine {
+	t, c := r.trace, r.cast
 	r.log = sync.OnceValue(func() changeLog {
 		log := changeLog{}
 		for from := range t.steps() {
@@ -139,25 +140,12 @@ func (r *run) events() []engine.Action[position] {
 			},
 			Do: r.step,
 			Says: func(s *position, _ engine.At) engine.Words {
-				_, now, _ := r.trace.after(int(s.At))
+				now := r.named(int(s.At))
 				return engine.Words{Sentence: now.sentence(), Brief: now.Name}
 			},
 		}
 	}
 	return all
-}
-
-// sentence is the action with what was chosen on the way.
-func (a Action) sentence() string {
-	text := a.String()
-	for i, pick := range a.Picks {
-		if i == 0 {
-			text += " with " + pick
-		} else {
-			text += ", " + pick
-		}
-	}
-	return text
 }
 
 func (r *run) step(s *position, _ engine.At, record *engine.Recorder) {
@@ -175,15 +163,15 @@ func (r *run) interpret(from int) (actor string, transits []engine.Transit) {
 	t := r.cast.trace
 	to, action, _ := t.after(from)
 	if t.namesProcesses() {
-		actor = r.cast.acting(nil, action)
-		return actor, r.cast.loggedTransits(t.journal.lines[to].records, actor)
+		return r.cast.acting(nil, action), r.cast.loggedTransits(t.journal.lines[to].messages)
 	}
-	return r.cast.interpret(move{action, t.changes(from, to), func() []Var { return t.vars(from) }})
+	return r.cast.interpret(move{r.named(from), t.changes(from, to), func() []Var { return t.vars(from) }})
 }
 
 func (r *run) scene(s *position, c scene.Context) scene.Scene {
 	t, from := r.cast.trace, stateBefore(s, c)
 	d := drawing{cast: r.cast, cells: r.lanes, hidden: r.hidden, before: t.vars(from), after: t.vars(int(s.At)), step: c.Step, log: r.log()}
+	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
 	if isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At); !isRecorded { // a link has other events
 		d.log = logChanges(r.cast, c, t.changes)
 	}

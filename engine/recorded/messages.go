@@ -2,22 +2,12 @@ package recorded
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/value"
 )
-
-// Names of actions that tell what becomes of a message.
-var (
-	receivingName = regexp.MustCompile(`(?i)rec(ei)?v|rcv|handle|deliver|take|consume|process`)
-	faultName     = regexp.MustCompile(`(?i:drop|lost|loss|discard|duplicat|restart|crash|reset|partition)|\blose|Lose`)
-)
-
-// maxCopies is the number of equal messages that one step is shown to send or take.
-const maxCopies = 8
 
 // move is a step from one state to the next, with unpacked variables.
 type move struct {
@@ -35,42 +25,8 @@ func (n *naming) recordStep(actor string, transits []engine.Transit, r *engine.R
 	}
 }
 
-// interpret returns the process that takes a step, or noProcess, and what happens to messages in it.
-func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
-	var came, went []letter
-	for _, change := range m.changes {
-		if ch := c.channels[change.name]; ch != nil {
-			in, out := c.exchanged(ch, change)
-			came, went = append(came, in...), append(went, out...)
-		}
-	}
-	came, went = subtractLetters(came, went), subtractLetters(went, came) // some only move to another channel
-	actor = c.actorOf(m, came, went)
-	isFault := faultName.MatchString(m.action.Name) && !receivingName.MatchString(m.action.Name)
-	for _, l := range slices.Concat(went, c.lettersRead(m, actor, slices.Concat(came, went))) {
-		t := newTransit(l, engine.Discarded)
-		if actor != noProcess && !isFault && (l.to == actor || l.to == "") {
-			t.Phase, t.To = engine.Received, actor
-		} else if isFault {
-			t.Phase = engine.Lost
-		}
-		transits = append(transits, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
-	}
-	for _, l := range came {
-		t := newTransit(l, engine.Sent)
-		if strings.Contains(strings.ToLower(m.action.Name), "duplicat") {
-			t.Phase = engine.Duplicated
-		}
-		if l.from == "" && actor != noProcess && actor != l.to {
-			t.From = actor
-		}
-		transits = append(transits, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
-	}
-	return actor, transits
-}
-
 func newTransit(l letter, phase engine.Phase) engine.Transit {
-	return engine.Transit{Message: engine.Message{From: l.from, To: l.to, Text: l.body.String()}, Phase: phase, Label: labelOf(l.body), ID: l.id()}
+	return engine.Transit{Message: engine.Message{From: l.from, To: l.to, Text: l.body.String()}, Phase: phase, Label: labelOf(l.body)}
 }
 
 // actorOf returns the process that takes a step. The best evidence is PlusCal's pc, then an argument
@@ -88,7 +44,7 @@ func (c *cast) actorOf(m move, came, went []letter) string {
 	}
 	sender, receiver := soleEnd(came, func(l letter) string { return l.from }), soleEnd(went, func(l letter) string { return l.to })
 	switch {
-	case receiver != "" && receivingName.MatchString(m.action.Name):
+	case receiver != "" && receivingName.MatchString(m.action.Name) && !losingName.MatchString(m.action.Name):
 		return receiver
 	case sender != "" && !faultName.MatchString(m.action.Name):
 		return sender
@@ -137,7 +93,7 @@ func (c *cast) lettersRead(m move, actor string, moved []letter) []letter {
 			continue
 		}
 		for _, v := range m.before() {
-			if ch := c.channels[v.Name]; ch != nil {
+			if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
 				letters, _ := c.letters(ch, v.Value)
 				if i := slices.IndexFunc(letters, func(l letter) bool { return l.body.Equal(body) && cmp.Or(l.to, actor) == actor }); i >= 0 {
 					letters[i].copies = 1
@@ -151,8 +107,14 @@ func (c *cast) lettersRead(m move, actor string, moved []letter) []letter {
 
 // exchanged returns the messages that a step adds to a channel, and those that it takes out.
 func (c *cast) exchanged(ch *channel, change change) (came, went []letter) {
-	before, wasChannel := c.letters(ch, change.before)
-	after, isChannel := c.letters(ch, change.after)
+	came, went = c.exchangedEntries(ch, change)
+	return unmarked(came), unmarked(went)
+}
+
+// exchangedEntries is like exchanged, with the entries of a bag that stand for no message in it.
+func (c *cast) exchangedEntries(ch *channel, change change) (came, went []letter) {
+	before, wasChannel := c.entries(ch, change.before)
+	after, isChannel := c.entries(ch, change.after)
 	if !wasChannel || !isChannel {
 		return nil, nil
 	}
@@ -187,24 +149,5 @@ func subtractLetters(letters, others []letter) []letter {
 
 // identity is the message with its ends as one value, which is equal whatever the order of its fields.
 func (l letter) identity() value.Value {
-	return value.List(value.Sequence, value.Of(value.Text, l.from), value.Of(value.Text, l.to), l.body)
-}
-
-// loggedTransits returns the messages of a line of a log: its records with both ends, of which its
-// process is one.
-func (c *cast) loggedTransits(records []value.Value, actor string) []engine.Transit {
-	var all []engine.Transit
-	for _, body := range records {
-		from, to := c.endsOf(body, senderFields), c.endsOf(body, receiverFields)
-		if len(from) != 1 || len(to) != 1 || from[0] == to[0] {
-			continue
-		}
-		switch l := (letter{from: from[0], to: to[0], body: body}); actor {
-		case l.from:
-			all = append(all, newTransit(l, engine.Sent))
-		case l.to:
-			all = append(all, newTransit(l, engine.Received))
-		}
-	}
-	return all
+	return value.List(value.Sequence, value.Of(value.Text, l.from+l.mark), value.Of(value.Text, l.to), l.body)
 }

@@ -14,7 +14,7 @@ func flights(run engine.Trace) string {
 	all := run.Flights()
 	return repeat(len(all), "; ", func(i int) string {
 		f := all[i]
-		end := map[engine.Phase]string{engine.Received: fmt.Sprint("-", f.End), engine.Lost: fmt.Sprint("x", f.End), engine.Discarded: fmt.Sprint("?", f.End)}[f.Phase]
+		end := map[engine.Phase]string{engine.Received: fmt.Sprint("-", f.End), engine.Delivered: fmt.Sprint("-", f.End), engine.Lost: fmt.Sprint("x", f.End), engine.Discarded: fmt.Sprint("?", f.End)}[f.Phase]
 		return fmt.Sprintf("%s>%s %s %d%s", f.From, f.To, f.Label, f.Start, end)
 	})
 }
@@ -41,7 +41,7 @@ func TestFlights(t *testing.T) {
 		{"several receivers", tlcTrace(start+"s = {}", `S(a): s = {[type |-> "hi", to |-> {b, c}]}`), "a>b hi 1; a>c hi 1"},
 		{"receiver first", tlcTrace(start+"chan = (a :> (b :> <<>>) @@ b :> (a :> <<>>))", "S(a): chan = (a :> (b :> <<>>) @@ b :> (a :> <<7>>))"), "a>b 7 1"},
 		{"pairs as keys", tlcTrace(start+"chan = (<<a, b>> :> <<>>)", "S(a): chan = (<<a, b>> :> <<7>>)", "R(b): chan = (<<a, b>> :> <<>>)"), "a>b 7 1-2"},
-		{"through two channels", tlcTrace(start+"out = {}; s = {}", "S(a): out = {"+ping+"}", "Ready(a): out = {}; s = {"+ping+"}", "Recv: s = {}"), "a>b ping 1-3"},
+		{"through two channels", tlcTrace(start+"out = {}; s = {}", "S(a): out = {"+ping+"}", "Ready(a): out = {}; s = {"+ping+"}", "Recv: s = {}"), "a>b ping 2-3"},
 		{"a log is no mailbox", tlcTrace(start+"log = (a :> <<>> @@ b :> <<>>)", `Copy(a): log = (a :> <<>> @@ b :> <<[type |-> "entry"]>>)`), ""},
 		{"log", fmt.Sprintf(logged+logged+logged, "a", "a", "b"), "a>b beat 1-3; a>b beat 2"},
 	} {

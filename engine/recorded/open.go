@@ -21,7 +21,7 @@ type File struct {
 // MaxSpec is how much of a file is looked at for a specification.
 const MaxSpec = 1 << 20
 
-// Prefix begins the id of each scenario that is made of files. The [Hash] of the files follows,
+// Prefix begins the id of each scenario that is made of files. A hash of the files follows,
 // and for the further traces of a file a hyphen and their number.
 const Prefix = "file-"
 
@@ -41,7 +41,10 @@ func OpenContext(ctx context.Context, large []GraphFile, files []File) (*engine.
 	if err := c.read(ctx, files); err != nil {
 		return nil, err
 	}
-	c.hash = hashLarge(large, files)
+	if !wantsFirstReading(ctx) {
+		c.judgeByName()
+	}
+	c.hash = hashLarge(large, c.identity(files))
 	if len(c.graphs) > 0 {
 		var first *Trace
 		if len(c.traces) > 0 {
@@ -230,7 +233,7 @@ func (c *collection) traceScenario(id string, t *Trace) (*engine.Scenario, error
 	}
 	s.Warnings, s.Truncated = slices.Clone(t.Warnings), t.cut
 	s.Variables = func(_ engine.Setup, state engine.State) value.Value {
-		return recordOf(t.vars(int(state.(position).At)))
+		return recordOf(t.originalVars(int(state.(position).At)))
 	}
 	return s, nil
 }

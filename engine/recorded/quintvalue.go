@@ -51,7 +51,7 @@ func (p *quintParser) value(depth int) (value.Value, error) {
 	case p.take("["):
 		return p.members(value.Sequence, "]", depth)
 	case p.take("("):
-		return p.members(value.Sequence, ")", depth)
+		return p.tuple(depth)
 	case p.take("Set("):
 		return p.members(value.Set, ")", depth)
 	case p.take("Map("):
@@ -68,13 +68,19 @@ func (p *quintParser) value(depth int) (value.Value, error) {
 	case word[0] == '-' || word[0] >= '0' && word[0] <= '9':
 		return value.Of(value.Number, word), nil
 	case !p.take("("):
-		return value.Of(value.Word, word), nil
+		return bareTag(word, value.Variant), nil
 	}
-	content, err := p.members(value.Sequence, ")", depth)
+	content, err := p.tuple(depth)
 	if len(content.Items) == 1 {
 		content = content.Items[0]
 	}
 	return taggedValue(word, content), err
+}
+
+func (p *quintParser) tuple(depth int) (value.Value, error) {
+	v, err := p.members(value.Sequence, ")", depth)
+	v.Notation = value.Tuple
+	return v, err
 }
 
 // members parses what follows an opening bracket.

@@ -15,17 +15,21 @@ import (
 func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error) {
 	last, events := t.States[len(t.States)-1], newScript(t, texts)
 	casts := castsOf(t)
+	sources := casts("").findNameSources()
+	_, isCorrected := casts("").cellLanes(t, "")
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.chosen(u)
-		return t.machine(events, lanesOf(t, chosen), casts(chosen), hidden)
+		r := &run{script: events, trace: t, hidden: hidden, cast: casts(chosen), source: sources.chosen(u)}
+		r.lanes, _ = r.cast.cellLanes(t, chosen)
+		return r.machine()
 	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
-		ID: Prefix + hash, Issue: title, Revision: 1, Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
+		ID: Prefix + hash, Issue: title, Revision: revision(t.isRevised || isCorrected), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
 		Impact:   fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
 		Origin:   engine.OriginTrace,
-		Mechanic: t.Note,
-		Settings: t.settings(casts("")),
+		Mechanic: strings.TrimSpace(t.Note + " " + sources.note()),
+		Settings: append(t.settings(casts("")), sources.settings()...),
 		Build:    build,
 		Bounds:   func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}

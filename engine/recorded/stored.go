@@ -9,10 +9,13 @@ import (
 
 var errOtherHash = errors.New("the stored file has the content of another link")
 
-// OpenStored opens files that a store has under their [Hash]. An earlier release may have taken
+// OpenStored opens files that a store has under the hash in their ID. An earlier release may have taken
 // what [OpenContext] refuses, so it then tries again without the limits on size, in each format
 // that fits.
 func OpenStored(ctx context.Context, hash string, files []File) (*engine.Scenario, error) {
+	if hash == Hash(files) {
+		ctx = withFirstReading(ctx)
+	}
 	s, err := OpenContext(ctx, nil, files)
 	if err != nil && ctx.Err() == nil {
 		s, err = OpenContext(context.WithValue(ctx, lenientKey{}, true), nil, files)

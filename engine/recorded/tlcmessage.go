@@ -24,7 +24,7 @@ type noTraceError struct {
 }
 
 var (
-	invariantViolated = regexp.MustCompile(`Invariant (.+?) is violated`)
+	invariantViolated = regexp.MustCompile(`Invariant (?:(.+?) )?is violated`)
 	initialViolated   = regexp.MustCompile(`(?:Invariant|Property) (\S+) is violated by the initial state`)
 	propertyViolated  = regexp.MustCompile(`(Temporal|Action) propert(?:y|ies) (?:(.+?) )?(?:is|was|were) violated`)
 	searchCounts      = regexp.MustCompile(`^\d\PL* states generated, (\PL+) distinct states found(?:, (\PL+) states left on queue)?`)
@@ -58,8 +58,11 @@ type tlcMessages struct {
 	completed bool
 	search    *tlcSearch
 
-	inError bool
-	lines   []string // of the error that is being read
+	byApalache bool // which can print its counterexample in the form of TLC
+
+	envelopes int // that are open; the cause of an error may have one inside that of the error
+	inError   bool
+	lines     []string // of the error that is being read
 
 	next     Finding // of the trace that comes next
 	temporal bool    // that trace must end in a loop or in stuttering
@@ -85,6 +88,8 @@ func (m *tlcMessages) read(line string) (isBoundary bool) {
 		m.readClosing(line)
 	case m.inError:
 		m.addToError(line)
+	case strings.HasPrefix(line, "Created by Apalache"):
+		m.byApalache = true
 	default:
 		m.classify(line) // the Toolbox shows a finding without "Error:"
 		return false
@@ -95,12 +100,23 @@ func (m *tlcMessages) read(line string) (isBoundary bool) {
 // readEnvelope takes a line with which -tool marks a message. It reports whether the message is
 // something else than a state.
 func (m *tlcMessages) readEnvelope(line string) (isBoundary bool) {
-	m.endError()
+	const errorSeverity, stateSeverity = 1, 4
 	var code, severity int
-	if n, _ := fmt.Sscanf(line, "@!@!@STARTMSG %d:%d", &code, &severity); n < 2 {
+	n, _ := fmt.Sscanf(line, "@!@!@STARTMSG %d:%d", &code, &severity)
+	switch isStart := n == 2; {
+	case isStart && m.envelopes > 0 && m.inError && severity != stateSeverity:
+		m.envelopes++
+		return true
+	case !isStart && m.envelopes > 1:
+		m.envelopes--
+		return false
+	case !isStart:
+		m.envelopes = 0
+		m.endError()
 		return false
 	}
-	const errorSeverity, stateSeverity = 1, 4
+	m.envelopes = 1
+	m.endError()
 	if severity == errorSeverity {
 		m.beginError()
 	}

@@ -196,7 +196,9 @@ func (r *tlcReader) finish(ctx context.Context) ([]*Trace, error) {
 		search.completed = true // TLC finds a deadlock or a loop only in states that it has expanded
 	}
 	for _, t := range traces {
-		t.search = r.messages.search
+		if t.search = r.messages.search; r.messages.byApalache {
+			t.Tool = "Apalache"
+		}
 		t.warn(warnings...)
 	}
 	return traces, nil

@@ -36,6 +36,13 @@ type Trace struct {
 	helpers map[string]bool // variables that the tool has added, which are hidden at first
 	cut     bool            // states may be missing at the end
 	search  *tlcSearch      // what TLC says of the search that found the run, or nil
+
+	lacksStatus bool   // it is ITF of Apalache, which says only in the name of the file whether a rule is broken
+	reading     string // what goes into the ID beside the bytes; see withFirstReading
+	isRevised   bool   // its cells or events are not those of revision 1
+
+	fullNames map[string]string // of variables whose file has modules in front of them
+	toolVars  [][]Var           // by state: those of Quint that have become its action
 }
 
 // hasViolation reports whether the file presents the run as a counterexample.

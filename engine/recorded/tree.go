@@ -11,6 +11,7 @@ import (
 const (
 	maxMembers   = 32  // of one value
 	maxFreeSlots = 12  // that a sequence is padded to
+	maxOpenLines = 4   // of unchanged members, beyond which they fold
 	maxTreeNodes = 400 // beyond which a value that has not changed is only a summary
 )
 
@@ -47,8 +48,9 @@ func (b *treeBuilder) build(m member, f *form, level int) scene.Tree {
 	if t.Layout == scene.Sequence {
 		slot := f.member("")
 		t.Width, t.Lines = slot.card(!slot.isShort() && slot.folds(t.Layout, level+1))
-		t.Free = max(0, min(f.longest, maxFreeSlots)-len(members))
+		t.Free = max(0, min(f.longest, maxFreeSlots, room(t, f))-len(members))
 	}
+	tuck(&t, room(t, f))
 	return t
 }
 
@@ -126,6 +128,9 @@ func (b *treeBuilder) buildMail(before, after []letter, f *form) scene.Tree {
 	if slices.ContainsFunc(all, func(m marked) bool { return m.change != scene.Unchanged }) {
 		t.Change = scene.ChangedInside
 	}
+	if len(all) > maxMembers { // no change may be left out for the sake of the others
+		slices.SortStableFunc(all, func(a, b marked) int { return int(min(a.change, scene.Added) - min(b.change, scene.Added)) })
+	}
 	from, to := window(len(all), true, func(i int) bool { return all[i].change != scene.Unchanged })
 	for _, l := range all[from:to] {
 		item := b.build(member{before: l.body, after: l.body}, f.member(""), 0)
@@ -136,38 +141,49 @@ func (b *treeBuilder) buildMail(before, after []letter, f *form) scene.Tree {
 	if t.More = len(all) - to; from > 0 {
 		t.Members[0].Skipped = from
 	}
+	tuck(&t, maxReserved)
 	return t
 }
 
-// caption returns the label of a message, and the beginning of its content.
-func (l letter) caption(limit int) string {
-	label, content := labelOf(l.body), contentOf(l.body)
-	if len(content.Keys) == 1 && content.Keys[0].Text == label { // a variant
-		content = contentOf(content.Items[0])
-	}
-	if len(content.Items) == 0 || label == summarizeMembers(content, maxSummary) || len(label) >= limit {
-		return label
-	}
-	return label + " (" + summarizeMembers(content, limit-len(label)) + ")"
+// slotsInLine returns how many slots of a width in letters stand side by side in a node.
+func slotsInLine(width int) int {
+	size, _ := slices.BinarySearch([]int{2, 5, 9, 13}, width)
+	return [...]int{6, 4, 3, 2, 1}[size]
 }
 
-// routeText names the ends of a message as far as they are known.
-func (l letter) routeText() string {
-	switch {
-	case l.from != "" && l.to != "":
-		return l.from + " → " + l.to
-	case l.from != "":
-		return "from " + l.from
-	case l.to != "":
-		return "to " + l.to
+// room returns how many unchanged members of a value are shown before the others fold.
+func room(t scene.Tree, f *form) int {
+	switch member := f.member(""); t.Layout {
+	case scene.Sequence:
+		return max(2, maxOpenLines/max(1, t.Lines)) * slotsInLine(t.Width)
+	case scene.Group, scene.Pairs:
+		if member.isShort() {
+			return maxOpenLines * slotsInLine(member.width)
+		}
+		return maxOpenLines
 	}
-	return ""
+	if f.fields != nil { // the fields of a record are no list
+		return maxMembers
+	}
+	return 2 * maxOpenLines
 }
 
-func groupByReceiver(letters []letter) map[string][]letter {
-	groups := map[string][]letter{}
-	for _, l := range letters {
-		groups[l.to] = append(groups[l.to], l)
+// tuck folds the unchanged members beyond some. A sequence and mail keep their last ones.
+func tuck(t *scene.Tree, room int) {
+	if len(t.Members) <= room+1 { // the fold takes a line, too
+		return
 	}
-	return groups
+	for _, m := range t.Members {
+		if m.Change != scene.Unchanged {
+			room--
+		}
+	}
+	for i := range t.Members {
+		if t.Layout == scene.Sequence || t.Layout == scene.Mail {
+			i = len(t.Members) - 1 - i
+		}
+		if m := &t.Members[i]; m.Change == scene.Unchanged {
+			m.Tucked, room = room <= 0, room-1
+		}
+	}
 }

@@ -37,7 +37,7 @@ func isInline(t scene.Tree) bool {
 }
 
 func (r *renderer) treePlaceClass(p scene.Place) string {
-	return classes("place var", when(isInline(*p.Tree), "inline"), when(p.Essential, "essential"), changeMarks[p.Tree.Change].class,
+	return classes("place var", when(isInline(*p.Tree), "inline"), when(p.Essential, "essential"), when(p.Tree.Stale, "stale"), changeMarks[p.Tree.Change].class,
 		when(selects(r.Apart, p.Cells), "apart"), when(r.Focus != nil && !selects(r.Focus, p.Cells), "back"))
 }
 
@@ -76,4 +76,43 @@ func emptyText(t scene.Tree) string {
 
 func (r *renderer) placeAttrs(p scene.Place) templ.Attributes {
 	return r.itemAttrs(scene.Item{Cells: p.Cells})
+}
+
+// memberRun is members of a tree that follow each other, and are all shown or all folded.
+type memberRun struct {
+	members  []scene.Tree
+	isTucked bool
+	more     int // members behind them that are left out
+}
+
+func (r memberRun) count() int { return len(r.members) + r.members[0].Skipped + r.more }
+
+// memberRuns groups the members of a tree. Only a sequence has more than one fold, since the order
+// of other members means nothing.
+func memberRuns(t scene.Tree) []memberRun {
+	var runs []memberRun
+	for _, m := range t.Members {
+		i := len(runs) - 1
+		if t.Layout != scene.Sequence {
+			i = slices.IndexFunc(runs, func(r memberRun) bool { return r.isTucked == m.Tucked })
+		}
+		if i < 0 || runs[i].isTucked != m.Tucked {
+			i, runs = len(runs), append(runs, memberRun{isTucked: m.Tucked})
+		}
+		runs[i].members = append(runs[i].members, m)
+	}
+	if len(runs) > 0 {
+		runs[len(runs)-1].more = t.More
+	}
+	return runs
+}
+
+func comparisonNote(c *scene.Comparison) string {
+	switch {
+	case c.More > 0:
+		return "and more, in the list of changes"
+	case len(c.Rows) == 0:
+		return "no value, apart from messages"
+	}
+	return ""
 }

@@ -62,7 +62,7 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 		return err
 	}), files)
 	if err == nil && r.id == "" && c.config.Store != nil {
-		err = c.config.Store.SaveFilesContext(ctx, recorded.Hash(files), convertFiles[store.File](files))
+		err = c.config.Store.SaveFilesContext(ctx, strings.TrimPrefix(sc.ID, recorded.Prefix), convertFiles[store.File](files))
 	}
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)

@@ -74,6 +74,24 @@ func (u *Run) processChoices() (all []engine.Option, current string) {
 	return u.a.Scenario.Settings[i].Choices, u.setup.Get(processSetting)
 }
 
+// nameChoices returns the ways to name the steps, and the one in use. Most files have none.
+func (u *Run) nameChoices() (all []engine.Option, current string) {
+	i := slices.IndexFunc(u.a.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.NamesSetting })
+	if i < 0 {
+		return nil, ""
+	}
+	return u.a.Scenario.Settings[i].Choices, u.setup.Get(recorded.NamesSetting)
+}
+
+// namesLabel says where the names of the steps come from.
+func namesLabel(choices []engine.Option, current string) string {
+	o := choices[slices.IndexFunc(choices, func(o engine.Option) bool { return o.Key == current })]
+	if o.Note != "" {
+		return "Named by " + o.Note + " (a guess)"
+	}
+	return "Named by " + o.Title
+}
+
 // applyVariableMove returns where these lead. ok is false for any other move.
 //
 //	pin.NUMBER (or unpin)  changed (only what has, or all again)  filter (its text is a field)
@@ -169,6 +187,7 @@ func keepMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool))
 	var kept []scene.Tree
 	for _, m := range members {
 		if m, ok := keep(m); ok {
+			m.Tucked = false
 			kept = append(kept, m)
 		}
 	}

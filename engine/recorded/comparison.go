@@ -1,0 +1,173 @@
+package recorded
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine/scene"
+	"interleave/engine/value"
+)
+
+// Limits of a comparison.
+const (
+	roomyLines      = 16 // of nodes that surely fit a window
+	nodesInRow      = 4
+	maxCompared     = 6  // processes
+	maxComparedRows = 40 // in all
+	maxVariableRows = 6  // of one variable
+	maxComparedText = 36 // letters of a value
+)
+
+// isCrowded reports whether the nodes may be higher than a window in some step.
+func (c *cast) isCrowded() bool {
+	own, shared := 0, 0
+	for name, f := range c.forms() {
+		switch {
+		case c.channels[name] != nil: // a message may take two lines
+			own += 2 + 2*min(f.longest, maxOpenLines)
+		case c.of[name]:
+			own += f.lines()
+		default:
+			shared += f.lines()
+		}
+	}
+	const frame, sharedColumns = 3, 3
+	rows := (len(c.names) + nodesInRow - 1) / nodesInRow
+	return rows*(own+frame)+shared/sharedColumns >= roomyLines
+}
+
+// lines estimates the height of a place that shows values of this form.
+func (f *form) lines() int {
+	switch {
+	case f.depth == 0:
+		return 1
+	case f.fields != nil:
+		return 1 + len(f.fields)
+	case f.depth == 1 && f.width <= maxSummary:
+		return 2
+	}
+	return 1 + min(f.longest, maxOpenLines)
+}
+
+// compare returns the values that the step changes, each for all processes. It is nil if the nodes
+// themselves show that at a glance.
+func (d *drawing) compare(changes []change) *scene.Comparison {
+	if len(d.names) == 0 || !d.isCrowded() {
+		return nil
+	}
+	columns := d.comparedProcesses(changes)
+	table := &scene.Comparison{Grows: d.isLast}
+	for _, at := range columns {
+		table.Processes = append(table.Processes, d.names[at])
+	}
+	var shared []scene.ComparedRow
+	for _, i := range d.order() {
+		name, before, after := d.after[i].Name, d.before[i].Value, d.after[i].Value
+		if d.channels[name] != nil || before.Equal(after) {
+			continue
+		}
+		parts := []member{{before: before, after: after}}
+		if d.of[name] {
+			was, is := d.split(before), d.split(after)
+			parts = nil
+			for _, at := range columns {
+				parts = append(parts, member{before: was[at], after: is[at]})
+			}
+		}
+		rows := d.compareParts(nil, name, parts)
+		table.More += max(0, len(rows)-maxVariableRows)
+		for _, row := range rows[:min(len(rows), maxVariableRows)] {
+			if row.Shared = !d.of[name]; row.Shared {
+				shared = append(shared, row)
+			} else {
+				table.Rows = append(table.Rows, row)
+			}
+		}
+	}
+	table.Rows = append(table.Rows, shared...)
+	table.More += max(0, len(table.Rows)-maxComparedRows)
+	table.Rows = table.Rows[:min(len(table.Rows), maxComparedRows)]
+	return table
+}
+
+// comparedProcesses returns the positions of the processes that have a column: all that have
+// values, or of many those that change, and then the first ones.
+func (d *drawing) comparedProcesses(changes []change) []int {
+	var columns []int
+	for _, name := range slices.Concat(d.changed(d.withoutChannels(changes)), d.names) {
+		if len(columns) < maxCompared && !d.isSilent(name) && !slices.Contains(columns, d.at[name]) {
+			columns = append(columns, d.at[name])
+		}
+	}
+	slices.Sort(columns)
+	return columns
+}
+
+// compareParts appends a row for each path inside the parts at which one of them changes.
+func (d *drawing) compareParts(rows []scene.ComparedRow, path string, parts []member) []scene.ComparedRow {
+	var keys []member // that change, of the first part in which they do
+	var parent value.Value
+	for _, m := range parts {
+		switch change := m.change(); {
+		case change == scene.Unchanged, change == scene.Removed && d.trace.Log: // a line only lacks it
+		case change != scene.ChangedInside || !isOpenedUp(m):
+			return append(rows, comparedRow(path, parts))
+		default:
+			parent = m.after
+			for _, inner := range align(m.before, m.after) {
+				isKnown := func(k member) bool { return k.key.Equal(inner.key) }
+				if len(keys) <= maxComparedRows && inner.change() != scene.Unchanged && !slices.ContainsFunc(keys, isKnown) {
+					keys = append(keys, inner)
+				}
+			}
+		}
+	}
+	for _, k := range keys {
+		inner := make([]member, len(parts))
+		for i, m := range parts {
+			inner[i].before, _ = m.before.Part(k.key.Name())
+			inner[i].after, _ = m.after.Part(k.key.Name())
+		}
+		if len(rows) <= maxComparedRows {
+			rows = d.compareParts(rows, path+d.selector(parent, k), inner)
+		}
+	}
+	return rows
+}
+
+// isOpenedUp reports whether the members of a value are compared one by one.
+func isOpenedUp(m member) bool {
+	const short = maxComparedText / 2
+	if m.after.Kind == value.Set || m.after.Notation == value.Variant && !m.after.HasKeysOf(m.before) {
+		return false
+	}
+	return m.after.Kind != value.Sequence || len(summarize(m.before, short)) > short || len(summarize(m.after, short)) > short
+}
+
+func comparedRow(path string, parts []member) scene.ComparedRow {
+	row := scene.ComparedRow{Path: path}
+	for _, m := range parts {
+		v := scene.ComparedValue{Changed: m.change() != scene.Unchanged}
+		was, is := m.texts(maxComparedText)
+		switch v.Text = is; {
+		case m.change() == scene.ChangedInside && m.after.Kind == value.Set && strings.Contains(was+is, "…"):
+			v.Text = setDifference(m)
+		case v.Changed && m.before.Kind != value.None:
+			v.Was = was
+		}
+		row.Values = append(row.Values, v)
+	}
+	return row
+}
+
+// setDifference returns the members that a set has gained and lost.
+func setDifference(m member) string {
+	var parts []string
+	if came := value.Subtract(m.after.Items, m.before.Items); len(came) > 0 {
+		parts = append(parts, "+ "+summarizeMembers(value.List(value.Set, came...), maxComparedText))
+	}
+	if went := value.Subtract(m.before.Items, m.after.Items); len(went) > 0 {
+		parts = append(parts, "− "+summarizeMembers(value.List(value.Set, went...), maxComparedText))
+	}
+	return strings.Join(parts, " ")
+}

@@ -1,0 +1,277 @@
+package recorded_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/export"
+	"interleave/engine/recorded"
+	"interleave/engine/scene"
+)
+
+func labels(run engine.Trace) string {
+	return repeat(run.Len(), " ", func(i int) string { return run.Words(i + 1).Sentence })
+}
+
+func exported(t *testing.T, format string, s *engine.Scenario) string {
+	t.Helper()
+	f, err := export.Find(format)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)}).Content
+}
+
+func TestFatesOfMessages(t *testing.T) {
+	const (
+		start = ": n = (a :> 0 @@ b :> 0); "
+		ping  = `[type |-> "ping", src |-> a, dst |-> b]`
+		vote  = `[type |-> "vote", src |-> a]`
+	)
+	for _, c := range []struct{ name, input, want string }{
+		{"negative count", "misread/lost-message.out", "w>d1 Seal 1-2; w>d2 Seal 1x1; d1>w SealDone 2x2"},
+		{"dropped", "misread/never-arrives.out", "m>c1 Revoke 1x2; m>c2 Grant 3-5"},
+		{"count turns negative", tlcTrace(start+"s = <<>>", "S(a): s = ("+ping+" :> 1)", "Next: s = ("+ping+" :> -1)"), "a>b ping 1x2"},
+		{"a variable for losses", tlcTrace(start+"msgs = {}; lostMsgs = {}", "S(a): msgs = {"+ping+"}", "Next: msgs = {}; lostMsgs = {"+ping+"}"), "a>b ping 1x2"},
+		{"a variable for receipts", tlcTrace(start+"msgs = {}; rcvd = (a :> {} @@ b :> {})", "S(a): msgs = {"+vote+"}", "Next: rcvd = (a :> {} @@ b :> {"+vote+"})"), "a>b vote 1-2"},
+		{"stale", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "DropStaleReply(b): s = {}"), "a>b ping 1?2"},
+		{"a loss that speaks of receipt", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "DropBeforeReceive(b): s = {}"), "a>b ping 1x2"},
+		{"a set for each round", tlcTrace(start+"msgsVote = (0 :> {} @@ 1 :> {})", "S: msgsVote = (0 :> {} @@ 1 :> {"+vote+"})"), "a> vote 1"},
+		{"never leaves its buffer", tlcTrace(start+"pendingMessages = {}; messages = {}", "S(a): pendingMessages = {"+ping+"}", "Restart(a): pendingMessages = {}"), ""},
+		{"type in typ", tlcTrace(start+"s = {}", `S(a): s = {[cmd |-> [id |-> 3], typ |-> "ask", src |-> a, dst |-> b]}`), "a>b ask 1"},
+		{"receipt has more", "misread/receipt-has-more.ndjson", "k1>k2 Copy 1-2; k1>k2 Copy 3-4"},
+		{"lines are messages", "misread/lines-are-messages.jsonl", "c0>n1 init 1-1; c0>n2 init 2-2; c1>n1 add 3-3; n1>n2 merge 4-4; n2>n1 merge_ok 5-5; n1>c1 add_ok 6-6"},
+		{"ends beside the node, reordered", `{"ts":1,"node":"a","event":"send","from":"a","to":"b","type":"put","n":1}
+			{"ts":2,"node":"a","event":"send","from":"a","to":"b","type":"put","n":2}
+			{"ts":3,"node":"b","event":"recv","from":"a","to":"b","type":"put","n":2}
+			{"ts":4,"node":"b","event":"recv","from":"a","to":"b","type":"get","n":1}`, "a>b put 1; a>b put 2-3; a>b get 0-4"},
+		{"one end and a packet", `{"msg":{"function":"send_vote","state":{"node_id":"0"},"to_node_id":"1","packet":{"term":1}}}
+			{"msg":{"function":"send_vote","state":{"node_id":"0"},"to_node_id":"1","packet":{"term":2}}}
+			{"msg":{"function":"drop_pending_to","state":{"node_id":"0"},"from_node_id":"0","to_node_id":"1","packet":{"term":1}}}
+			{"msg":{"function":"recv_vote","state":{"node_id":"1"},"from_node_id":"0","packet":{"term":2}}}`, "0>1 vote 1x3; 0>1 vote 2-4"},
+		{"a line for each end", `{"type":"send","message":{"src":"c","dest":"n","body":{"type":"read"}}}
+			{"type":"recv","message":{"src":"c","dest":"n","body":{"type":"read"}}}`, "c>n read 1-2"},
+		{"a change of role is no message", `{"node":"a","event":"become","from":"follower","to":"leader"}
+			{"node":"b","event":"become","to":"follower"}`, ""},
+	} {
+		if got := flights(replayed(openInput(t, c.input))); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestEveryChangedEntryOfABagIsListed(t *testing.T) {
+	const ping, pong = `[type |-> "ping", src |-> a, dst |-> b]`, `[type |-> "pong", src |-> b, dst |-> a]`
+	spent := tlcTrace(": n = (a :> 0 @@ b :> 0); s = <<>>", "S(a): s = ("+ping+" :> 2 @@ "+pong+" :> 0)")
+	for _, c := range []struct {
+		input string
+		step  int
+		want  string
+	}{
+		{"misread/lost-message.out", 1, "+w → d1: Seal; +w → d2: lost: Seal"},
+		{"misread/lost-message.out", 2, "FALSE+TRUE; w → d1: Seal+; +d1 → w: lost: SealDone"},
+		{spent, 1, "+a → b: 2 × ping; +b → a: no copy left: pong"},
+	} {
+		edits := sceneAt(t, replayed(openInput(t, c.input)), c.step).Edits
+		if got := repeat(len(edits), "; ", func(i int) string { return edits[i].Before + "+" + edits[i].After }); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+func TestBufferIsDrawnAtItsSender(t *testing.T) {
+	run := replayed(openText(t, tlcTrace(": n = (a :> 0 @@ b :> 0); pendingMessages = {}; messages = {}", `S(a): pendingMessages = {[src |-> a, dst |-> b]}`)))
+	if place := sceneAt(t, run, 1).Node("a").Place("pendingMessages"); place.Hint != "not sent yet" || len(place.Tree.Members) != 1 {
+		t.Errorf("a has %+v", place)
+	}
+}
+
+func TestExportsFollowTheReceipts(t *testing.T) {
+	s := opened(t, "misread/never-arrives.out")
+	log, diagram := exported(t, "shiviz", s), exported(t, "mermaid", s)
+	if strings.Contains(log, "\nc1 ") || !strings.Contains(log, `c2 {"c2":1} step 4`) || !strings.Contains(log, `c2 {"c2":2,"m":2} step 5`) {
+		t.Errorf("ShiViz has\n%s", log)
+	}
+	if !strings.Contains(diagram, "title Lock\n") || !strings.Contains(diagram, "p_m--xp_c1: Revoke") || strings.Contains(diagram, "->>p_c1") {
+		t.Errorf("Mermaid has\n%s", diagram)
+	}
+}
+
+func TestNameOfAnExampleDecidesStatusAndID(t *testing.T) {
+	content := file(t, "misread/example1.itf.json").Content
+	for name, isExample := range map[string]bool{
+		"example1.itf.json": true, "example.itf.json": true, "Example12 (1).itf.json": true,
+		"violation1.itf.json": false, "counterexample1.itf.json": false, "counter-example1.itf.json": false, "": false,
+	} {
+		files := []recorded.File{{Name: name, Content: content}}
+		s, err := recorded.Open(files)
+		if err != nil {
+			t.Fatal(err)
+		}
+		hash := recorded.Hash(files)
+		if (statusOf(s) == analysis.Unchecked) != isExample || (s.ID != recorded.Prefix+hash) != isExample {
+			t.Errorf("%q is %s as %s", name, statusOf(s), s.ID)
+		}
+		for id, want := range map[string]analysis.Status{strings.TrimPrefix(s.ID, recorded.Prefix): statusOf(s), hash: analysis.Violated} {
+			if stored, err := recorded.OpenStored(t.Context(), id, files); err != nil || statusOf(stored) != want {
+				t.Errorf("%q, stored as %s, is not %s: %v", name, id, want, err)
+			}
+		}
+	}
+}
+
+func TestStoredLogKeepsItsLines(t *testing.T) {
+	files := []recorded.File{file(t, "misread/lines-are-messages.jsonl")}
+	old, err := recorded.OpenStored(t.Context(), recorded.Hash(files), files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := opened(t, files[0].Name)
+	again, err := recorded.OpenStored(t.Context(), strings.TrimPrefix(s.ID, recorded.Prefix), files)
+	if err != nil || len(old.Run) != 2 || len(s.Run) != 6 || len(again.Run) != 6 || len(s.Warnings) > 0 {
+		t.Errorf("it had %d steps, and now has %d with %q: %v", len(old.Run), len(s.Run), s.Warnings, err)
+	}
+}
+
+func TestNamedProcessesWinOverIndexes(t *testing.T) {
+	s := opened(t, "misread/one-slot.out")
+	run := replayed(s)
+	values := run.View(0).Values()
+	got := []string{
+		outline(sceneAt(t, run, 0)), repeat(run.Len(), " ", func(i int) string { return run.Event(i + 1).Component }),
+		repeat(len(values), " ", func(i int) string { return values[i].Key }), s.Codes(s.Run),
+	}
+	want := []string{
+		"a1(voted chosen) a2(voted chosen) shared(backers offered closed)", "shared a1 a2",
+		"a1/voted a1/chosen a2/voted a2/chosen shared/offered shared/backers shared/closed", "s1.s2.s2",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if notices := address.Of(s, s.Default(), s.Run).Made(1, "0000").Staleness(run.View(3)); len(notices) != 1 || !strings.Contains(notices[0], "reading") {
+		t.Errorf("an older link gets %q", notices)
+	}
+	const slots = ": x = <<0, 0>>; y = <<0, 0>>; z = <<0, 0>>; "
+	for input, want := range map[string]string{
+		tlcTrace(slots+"v = (a :> <<0, 0>> @@ b :> <<0, 0>>)", "Vote(1,a): x = <<1, 0>>"):                 "a",
+		tlcTrace(slots+"v = (a :> 0 @@ b :> 0); w = (a :> 0 @@ b :> 0)", "Next: x = <<1, 0>>"):            "a",
+		tlcTrace(slots+"v = (k1 :> 0 @@ k2 :> 0); w = (k1 :> 0 @@ k2 :> 0)", "Write(1,k1): x = <<1, 0>>"): "1",
+		tlcTrace(slots+"acked = (v1 :> 0 @@ v2 :> 0)", "Next: x = <<1, 0>>"):                              "1",
+	} {
+		if got := sceneAt(t, replayed(openText(t, input)), 0).Nodes[0].Key; got != want {
+			t.Errorf("the first process is %s, want %s, in\n%s", got, want, input)
+		}
+	}
+}
+
+func TestOneLineDoesNotDecideTheFields(t *testing.T) {
+	const plain = `{"step":"a","n":1}` + "\n"
+	for input, want := range map[string]string{
+		"misread/text-and-objects.ndjson":                              "stand(0) back(1) lead(0)",
+		plain + `{"step":"b","type":"note","host":"h"}` + "\n" + plain: "line line line",
+	} {
+		if got := labels(replayed(openInput(t, input))); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	if role, _ := replayed(opened(t, "misread/text-and-objects.ndjson")).View(3).Cell("0/role"); role.Value != "Primary" {
+		t.Errorf("the role is %q", role.Value)
+	}
+}
+
+func TestOutcomeOfAnEventDoesNotStay(t *testing.T) {
+	run := replayed(openText(t, `{"node":"a","event":"read","error":"timeout","term":1}`+"\n"+`{"node":"a","event":"read","value":3}`))
+	node := sceneAt(t, run, 2).Node("a")
+	failure, _ := run.View(2).Cell("a/error")
+	if term := node.Place("term").Tree; failure.Value != engine.Nothing || term.Text != "1" || !term.Stale || node.Place("value").Tree.Stale {
+		t.Errorf("the error is %q, and the term %+v", failure.Value, term)
+	}
+}
+
+func TestVerdictsInEnvelopes(t *testing.T) {
+	if s := opened(t, "misread/apalache-MC.out"); s.Title != "An invariant is violated in step 3." || s.Recorded != "Apalache" {
+		t.Errorf("%s says %q", s.Recorded, s.Title)
+	}
+	if title := opened(t, "misread/nested-assert.tool.out").Title; !strings.Contains(title, "Stocked failed") || !strings.Contains(title, "the shelf is empty") {
+		t.Errorf("it says %q", title)
+	}
+}
+
+func TestITFExportGivesBackTheStates(t *testing.T) {
+	const forms = `{"vars":["m::x"],"states":[{"m::x":[1,{"#bigint":"2"},{"#tup":[true,[]]},{"One":{"tag":"A","value":{}}},{"tag":"B","value":"U_OF_UNIT"},{"tag":"C","value":[]}]}]}`
+	states := func(text []byte) (all []map[string]any) {
+		if err := json.Unmarshal(text, &struct{ States *[]map[string]any }{&all}); err != nil {
+			t.Fatal(err)
+		}
+		for _, s := range all {
+			delete(s, "#meta")
+		}
+		return all
+	}
+	for _, text := range [][]byte{file(t, "misread/variants.itf.json").Content, file(t, "quint-commit.itf.json").Content, []byte(forms)} {
+		if got, want := states([]byte(exported(t, "itf", openText(t, string(text))))), states(text); !reflect.DeepEqual(got, want) {
+			t.Errorf("got\n%v\nwant\n%v", got, want)
+		}
+	}
+}
+
+func TestStepsAreNamedByAVariable(t *testing.T) {
+	for input, want := range map[string]string{
+		"misread/action-variable.itf.json":                                                                                 "Fill Pour Overflow",
+		tlcTrace(`: lastAction = <<"Init">>`, `Next: lastAction = <<"Vote", n1, 2>>`):                                      "Vote(n1, 2)",
+		tlcTrace(`: recorder = [n |-> 0, pc |-> <<"Init">>]`, `Next: recorder = [n |-> 0, pc |-> <<"Elect", s1>>]`):        "Elect(s1)",
+		tlcTrace(`: trace = <<>>`, `Next: trace = <<[kind |-> "a"]>>`, `Next: trace = <<[kind |-> "a"], [kind |-> "b"]>>`): "a b",
+		tlcTrace(`: action = "Init"`, `Sell: action = "sold"`):                                                             "Sell",
+		tlcTrace(`: light = "red"`, `Next: light = "green"`):                                                               "Next",
+	} {
+		if got := labels(replayed(openInput(t, input))); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+	s := opened(t, "misread/action-variable.itf.json")
+	setup, err := s.Setup("names=none")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := labels(engine.Replay(setup.Machine(), s.Run)); got != "step step step" || s.Codes(s.Run) != "s1.s2.s3" || s.Run[0] != "step:step" {
+		t.Errorf("without the guess the steps are %q; the events are %v", got, s.Run)
+	}
+}
+
+func TestLongChoicesAndVariantsShowTheirContent(t *testing.T) {
+	const message = `{"tag":"ParticipantPreparedToCommit","value":"p2"}`
+	state := func(inbox, picks string) string {
+		return fmt.Sprintf(`{"n":{"#map":[["p1",0],["p2",0]]},"inbox":{"#map":[["p1",{"#set":[%s]}],["p2",{"#set":[]}]]},"mbt::actionTaken":"step","mbt::nondetPicks":{%s}}`, inbox, picks)
+	}
+	picks := `"transition":{"tag":"Some","value":{"effects":[{"tag":"Broadcast","value":` + message + `}],"post_state":{"stage":"prepared"}}},"v":{"tag":"Some","value":"p2"}`
+	run := replayed(openText(t, `{"vars":["n"],"states":[`+state("", "")+","+state(message, picks)+"]}"))
+	if got, want := labels(run), "step with v = p2, transition = Broadcast ParticipantPreparedToCommit …"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if got := sceneAt(t, run, 1).Node("p1").Place("inbox").Tree.Members[0].Text; got != "ParticipantPreparedToCommit (p2)" {
+		t.Errorf("the message reads %q", got)
+	}
+}
+
+func TestDecidingChangeStandsBesideItsPeers(t *testing.T) {
+	run := replayed(opened(t, "misread/crowded-inbox.itf.json"))
+	s := sceneAt(t, run, run.Len())
+	want := []scene.ComparedRow{{Path: "s.system.choice", Values: []scene.ComparedValue{{Text: "chose_tea"}, {Text: "chose_mate", Was: "open", Changed: true}, {Text: "open"}}}}
+	if s.Comparison == nil || !reflect.DeepEqual(s.Comparison.Rows, want) {
+		t.Errorf("the comparison is %+v", s.Comparison)
+	}
+	mail := s.Node("p1").Place("s.messages").Tree.Members
+	if shown := slices.DeleteFunc(slices.Clone(mail), func(m scene.Tree) bool { return m.Tucked }); len(mail) < 20 || len(shown) != 3 {
+		t.Errorf("%d of %d messages are shown", len(shown), len(mail))
+	}
+	if small := sceneAt(t, replayed(opened(t, "drawn/shop.out")), 1); small.Comparison != nil {
+		t.Errorf("nodes that fit the window have %+v", small.Comparison)
+	}
+}

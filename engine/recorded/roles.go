@@ -1,0 +1,101 @@
+package recorded
+
+import (
+	"regexp"
+	"slices"
+)
+
+// role is what it means that a message is in a channel.
+type role int8
+
+const (
+	inNetwork role = iota // it is on its way
+	inBuffer              // its sender has not sent it yet
+	wasLost
+	wasRead
+)
+
+// Names of variables that hold messages which are not on their way.
+var (
+	bufferName = regexp.MustCompile(`(?i)pending_?(msgs|messages)|out(box|going|bound)|send_?(buf|queue)|unsent|to_?send`)
+	lostName   = regexp.MustCompile(`(?i)lost|dropped`)
+	readName   = regexp.MustCompile(`(?i)received|rcvd|recvd|delivered|processed|handled|consumed`)
+	unreadName = regexp.MustCompile(`(?i)(un|not_?|to_?be_?)(rec|rcv|deliv|proc|hand|cons)`)
+)
+
+// holder returns the process whose node shows a message of the channel.
+func (ch *channel) holder(l letter) string {
+	if ch.role == inBuffer {
+		return l.from
+	}
+	return l.to
+}
+
+func (ch *channel) groupByHolder(letters []letter) map[string][]letter {
+	groups := map[string][]letter{}
+	for _, l := range letters {
+		groups[ch.holder(l)] = append(groups[ch.holder(l)], l)
+	}
+	return groups
+}
+
+// hint says in a few words what the channel holds.
+func (ch *channel) hint() string {
+	if ch.role == inNetwork && ch.keepsAll && ch.hasSets {
+		return "sent"
+	}
+	return [...]string{inNetwork: "in flight", inBuffer: "not sent yet", wasLost: "lost", wasRead: "received"}[ch.role]
+}
+
+// findRoles finds the channels that are no network: a sender's buffer, whose messages move on to
+// another channel, and the records of what was lost or received.
+func (c *cast) findRoles() {
+	forwards, takes := c.observeChannels()
+	vars := c.trace.States[0].Vars
+	for _, v := range vars {
+		switch ch := c.channels[v.Name]; {
+		case ch == nil || !ch.keepsAll:
+		case lostName.MatchString(v.Name):
+			ch.role = wasLost
+		case readName.MatchString(v.Name) && !unreadName.MatchString(v.Name):
+			ch.role = wasRead
+		}
+	}
+	hasNetwork := slices.ContainsFunc(vars, func(v Var) bool {
+		ch, isUnused := c.channels[v.Name], networkName.MatchString(v.Name) && v.Value.HasMembers() && len(v.Value.Items) == 0
+		return (ch == nil && isUnused || ch != nil && ch.role == inNetwork) && !bufferName.MatchString(v.Name)
+	})
+	for i, v := range vars {
+		ch := c.channels[v.Name]
+		if ch != nil && ch.role == inNetwork && !takes[ch] && (forwards[ch] || hasNetwork && bufferName.MatchString(v.Name)) {
+			ch.role, ch.holders = inBuffer, map[string]bool{}
+			c.survey(ch, i)
+		}
+	}
+}
+
+// observeChannels returns the channels from which a sender moves its messages to another one, and
+// those from which a receiver takes them.
+func (c *cast) observeChannels() (forwards, takes map[*channel]bool) {
+	forwards, takes = map[*channel]bool{}, map[*channel]bool{}
+	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {
+		changes := c.trace.changes(i-1, i)
+		actor := c.acting(c.withoutChannels(changes), c.trace.States[i].Action)
+		var came []letter
+		went := map[*channel][]letter{}
+		for _, change := range changes {
+			if ch := c.channels[change.name]; ch != nil {
+				in, out := c.exchanged(ch, change)
+				came, went[ch] = append(came, in...), out
+			}
+		}
+		isOwn := func(l letter) bool { return l.from == actor && l.to != actor }
+		isAddressed := func(l letter) bool { return l.to == actor && l.from != actor }
+		for ch, letters := range went {
+			gone := subtractLetters(letters, came)
+			forwards[ch] = forwards[ch] || slices.ContainsFunc(subtractLetters(letters, gone), isOwn)
+			takes[ch] = takes[ch] || slices.ContainsFunc(gone, isAddressed)
+		}
+	}
+	return forwards, takes
+}

@@ -1,0 +1,200 @@
+package recorded
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/value"
+)
+
+// NamesSetting is the key of the setting that says which variable names the steps of a trace. Only
+// a trace without names of its own has it.
+const NamesSetting = "names"
+
+var (
+	// genericAction matches what a checker calls a step if it knows no better.
+	genericAction = regexp.MustCompile(`(?i)^(?:\w+::)*(?:step|_?(?:mc_?)?next|action|unknown|transition \d+|)$`)
+	// actionVariable and historyVariable match the names of variables that hold the last action, or all.
+	actionVariable = regexp.MustCompile(`(?i)(?:^|[._])(?:(?:last|prev|previous|cur|curr|current|ghost|dbg|debug)_?(?:act|action|op|operation|event|step|transition|cmd|command)|` +
+		`act|action|op|operation|event|transition|recorder)_?(?:taken|name|type|kind|label)?$`)
+	historyVariable = regexp.MustCompile(`(?i)trace|hist|actions|events|steps|ops$`)
+
+	// nameFields are the fields in which a record may have the name of an action, the likeliest first.
+	nameFields = []string{"action", "actionTaken", "lastAction", "last_action", "actionName", "event", "op", "name", "kind", "type", "tag", "pc", "label"}
+)
+
+// nameSource is a variable from which the steps of a trace can be named.
+type nameSource struct {
+	trace     *Trace
+	variable  int
+	isHistory bool // each step adds its action to it
+	isLikely  bool
+}
+
+func (s *nameSource) name() string { return s.trace.States[0].Vars[s.variable].Name }
+
+func (s *nameSource) key() string { return fmt.Sprintf("from%d%s", s.variable+1, slug(s.name())) }
+
+// action returns the action that leads on from a state, as the variable has it.
+func (s *nameSource) action(from int) (Action, bool) {
+	to, _, more := s.trace.after(from)
+	if !more {
+		return Action{}, false
+	}
+	v := s.trace.States[to].Vars[s.variable].Value
+	if s.isHistory {
+		v = newestMember(s.trace.States[from].Vars[s.variable].Value, v)
+	}
+	return actionIn(v, 3)
+}
+
+// newestMember returns the one member that a sequence or a map has gained at its end, or no value.
+func newestMember(before, after value.Value) value.Value {
+	n := len(before.Items)
+	if len(after.Items) != n+1 || after.Kind != value.Sequence && after.Kind != value.Map {
+		return value.Value{}
+	}
+	if after.Kind == value.Map && before.Kind == value.Map { // ITF has keys in any order
+		old := value.NewIndex(before.Keys)
+		for i, key := range after.Keys {
+			if old.Find(key, i) < 0 {
+				return after.Items[i]
+			}
+		}
+	}
+	return after.Items[n]
+}
+
+// actionIn reads a name, a tuple that begins with one, a variant, or a record with a field for it.
+func actionIn(v value.Value, depth int) (Action, bool) {
+	const maxName = 60
+	switch {
+	case v.Kind == value.Text || v.Kind == value.Word:
+		return Action{Name: v.Text}, v.Text != "" && v.Text != "TRUE" && v.Text != "FALSE" && len(v.Text) <= maxName
+	case depth == 0 || len(v.Items) == 0:
+	case v.Kind == value.Sequence && !v.Items[0].HasMembers():
+		a, ok := actionIn(v.Items[0], 0)
+		a.Args = argumentsOf(v.Items[1:])
+		return a, ok
+	case v.Notation == value.Variant && v.Items[0].Kind != value.Set && v.Items[0].HasMembers():
+		return Action{Name: v.Keys[0].Text, Args: argumentsOf(v.Items[0].Items)}, true
+	case v.Notation == value.Variant:
+		return Action{Name: v.Keys[0].Text, Args: argumentsOf(v.Items)}, true
+	case v.Kind == value.Record:
+		for _, field := range nameFields {
+			if a, ok := actionIn(at(v, field), depth-1); ok {
+				return a, true
+			}
+		}
+	}
+	return Action{}, false
+}
+
+func argumentsOf(values []value.Value) []string {
+	const maxArguments = 6
+	var args []string
+	for _, v := range values[:min(len(values), maxArguments)] {
+		args = append(args, summarize(v, maxSummary))
+	}
+	return args
+}
+
+// nameSources are the variables that name most steps of a trace, the likeliest first.
+type nameSources []*nameSource
+
+// findNameSources returns none for a trace whose steps have names of their own.
+func (c *cast) findNameSources() nameSources {
+	t := c.trace
+	if t.Log || slices.ContainsFunc(t.States[1:], func(s State) bool { return !genericAction.MatchString(s.Action.Name) }) {
+		return nil
+	}
+	var likely, others nameSources
+	for i, v := range t.States[0].Vars {
+		if c.of[v.Name] || c.channels[v.Name] != nil || len(likely)+len(others) == maxChoices-2 {
+			continue
+		}
+		for _, isHistory := range []bool{true, false} {
+			s := &nameSource{trace: t, variable: i, isHistory: isHistory}
+			if !s.namesMostSteps() {
+				continue
+			}
+			hasField := at(v.Value, "action").Kind != value.None || at(v.Value, "lastAction").Kind != value.None
+			if s.isLikely = actionVariable.MatchString(v.Name) || isHistory && historyVariable.MatchString(v.Name) || hasField; s.isLikely {
+				likely = append(likely, s)
+			} else {
+				others = append(others, s)
+			}
+			break
+		}
+	}
+	return append(likely, others...)
+}
+
+// namesMostSteps reports whether the variable changes, and has a name for more than half of the steps.
+func (s *nameSource) namesMostSteps() bool {
+	steps, unnamed, changes := s.trace.steps(), 0, false
+	for from := 0; from < steps && 2*unnamed < steps; from++ {
+		if _, ok := s.action(from); !ok {
+			unnamed++
+		}
+		to, _, _ := s.trace.after(from)
+		changes = changes || !s.trace.States[to].Vars[s.variable].Value.Equal(s.trace.States[from].Vars[s.variable].Value)
+	}
+	return changes && 2*unnamed < steps
+}
+
+// guess returns the source that names the steps unless a reader chooses another, or nil.
+func (all nameSources) guess() *nameSource {
+	if len(all) > 0 && all[0].isLikely {
+		return all[0]
+	}
+	return nil
+}
+
+// chosen returns the source of a setup, or nil.
+func (all nameSources) chosen(u engine.Setup) *nameSource {
+	if len(all) == 0 || u.Is(NamesSetting, "auto") {
+		return all.guess()
+	}
+	if i := slices.IndexFunc(all, func(s *nameSource) bool { return u.Is(NamesSetting, s.key()) }); i >= 0 {
+		return all[i]
+	}
+	return nil
+}
+
+// settings returns the setting that chooses a source, if there is any.
+func (all nameSources) settings() []engine.Switch {
+	if len(all) == 0 {
+		return nil
+	}
+	auto := engine.Option{Key: "auto", Title: "found in the file", Note: "no variable"}
+	if s := all.guess(); s != nil {
+		auto.Note = "the variable " + s.name()
+	}
+	choices := []engine.Option{auto, {Key: "none", Title: "no variable"}}
+	for _, s := range all {
+		choices = append(choices, engine.Option{Key: s.key(), Title: "the variable " + s.name()})
+	}
+	return []engine.Switch{{Key: NamesSetting, Title: "names of steps", Choices: choices}}
+}
+
+// note says what was guessed, or is empty.
+func (all nameSources) note() string {
+	if s := all.guess(); s != nil {
+		return fmt.Sprintf("By default the variable %s names the steps. That is a guess: the setting %s takes another variable, or none.", s.name(), NamesSetting)
+	}
+	return ""
+}
+
+// named returns the action that leads on from a state, with the name that the setup gives it.
+func (r *run) named(from int) Action {
+	_, a, _ := r.trace.after(from)
+	if r.source != nil {
+		if better, ok := r.source.action(from); ok {
+			a.Name, a.Args = better.Name, better.Args
+		}
+	}
+	return a
+}

@@ -1,0 +1,164 @@
+package recorded
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/value"
+)
+
+// Names of actions that tell what becomes of a message.
+var (
+	receivingName   = regexp.MustCompile(`(?i)rec(ei)?v|rcv|handle|deliver|take|consume|process`)
+	faultName       = regexp.MustCompile(`(?i:drop|lost|loss|discard|duplicat|restart|crash|reset|partition|disconnect)|\blose|_lose|Lose`)
+	discardingName  = regexp.MustCompile(`(?i)discard|stale|ignore`)
+	duplicatingName = regexp.MustCompile(`(?i)duplicat`)
+	// losingName begins with its verb, so that "DropReceivedMessage" is no receipt.
+	losingName = regexp.MustCompile(`^(?:MC)?(?:[Dd]rop|[Ll]ose)(?:[^a-z]|$)`)
+)
+
+// maxCopies is the number of equal messages that one step is shown to send or take.
+const maxCopies = 8
+
+// traffic is what a step does to the channels.
+type traffic struct {
+	came, went []letter // to and from the network
+	lost, read []letter // that a variable records as such
+	queued     []letter // that wait in their sender's buffer
+}
+
+func (c *cast) trafficOf(changes []change) traffic {
+	var t traffic
+	for _, change := range changes {
+		ch := c.channels[change.name]
+		if ch == nil {
+			continue
+		}
+		switch in, out := c.exchanged(ch, change); ch.role {
+		case inNetwork:
+			t.came, t.went, t.lost = append(t.came, in...), append(t.went, out...), append(t.lost, c.newlyLost(ch, change)...)
+		case inBuffer:
+			t.queued = append(t.queued, in...)
+		case wasLost:
+			t.lost = append(t.lost, in...)
+		case wasRead:
+			t.read = append(t.read, in...)
+		}
+	}
+	t.came, t.went = subtractLetters(t.came, t.went), subtractLetters(t.went, t.came) // some only move to another channel
+	return t
+}
+
+// newlyLost returns the messages that a step marks as lost in a bag.
+func (c *cast) newlyLost(ch *channel, change change) []letter {
+	if !ch.marksLosses {
+		return nil
+	}
+	came, _ := c.exchangedEntries(ch, change)
+	var lost []letter
+	for _, l := range came {
+		if l.mark == lostMark {
+			l.mark = ""
+			lost = append(lost, l)
+		}
+	}
+	return lost
+}
+
+// interpret returns the process that takes a step, or noProcess, and what happens to messages in it.
+func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
+	t := c.trafficOf(m.changes)
+	wasSent := func(letter) (letter, bool) { return letter{}, false }
+	if len(t.lost)+len(t.read) > 0 || duplicatingName.MatchString(m.action.Name) {
+		wasSent = c.findInNetwork(m.before())
+	}
+	for _, l := range subtractLetters(t.lost, t.came) {
+		if _, ok := wasSent(l); !ok { // it is lost as it is sent
+			t.came = append(t.came, l)
+		}
+	}
+	actor = c.actorOf(m, slices.Concat(t.came, t.queued), slices.Concat(t.went, t.read))
+	add := func(l letter, phase engine.Phase, id string) {
+		transit := newTransit(l, phase)
+		transit.ID = id
+		transits = append(transits, slices.Repeat([]engine.Transit{transit}, min(l.copies, maxCopies))...)
+	}
+	noted := slices.Concat(t.lost, t.read)
+	for _, l := range slices.Concat(subtractLetters(t.went, noted), c.lettersRead(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
+		id, phase := l.id(), endOf(l, actor, m.action.Name)
+		if phase == engine.Received {
+			l.to = actor
+		}
+		add(l, phase, id)
+	}
+	for _, l := range t.came {
+		id, phase := l.id(), engine.Sent
+		if _, ok := wasSent(l); ok && duplicatingName.MatchString(m.action.Name) {
+			phase = engine.Duplicated
+		} else if l.from == "" && actor != noProcess && actor != l.to {
+			l.from = actor
+		}
+		add(l, phase, id)
+	}
+	for i, l := range noted {
+		id, phase := l.id(), engine.Received
+		if sent, ok := wasSent(l); ok {
+			id = sent.id()
+		}
+		if i < len(t.lost) {
+			phase = engine.Lost
+		}
+		add(l, phase, id)
+	}
+	return actor, transits
+}
+
+// endOf returns what has become of a message that an action takes from the network.
+func endOf(l letter, actor, action string) engine.Phase {
+	isFault := losingName.MatchString(action) || faultName.MatchString(action) && !receivingName.MatchString(action)
+	switch {
+	case isFault && !discardingName.MatchString(action):
+		return engine.Lost
+	case !isFault && actor != noProcess && (l.to == actor || l.to == ""):
+		return engine.Received
+	}
+	return engine.Discarded
+}
+
+// findInNetwork returns a function that finds a message in the network of a state, also as a broadcast.
+func (c *cast) findInNetwork(vars []Var) func(letter) (letter, bool) {
+	var all []letter
+	var ids []value.Value
+	for _, v := range vars {
+		if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
+			letters, _ := c.letters(ch, v.Value)
+			for _, l := range letters {
+				all, ids = append(all, l), append(ids, l.identity())
+			}
+		}
+	}
+	index := value.NewIndex(ids)
+	return func(l letter) (letter, bool) {
+		for _, l.to = range []string{l.to, ""} {
+			if at := index.Find(l.identity(), -1); at >= 0 {
+				return all[at], true
+			}
+		}
+		return letter{}, false
+	}
+}
+
+// loggedTransits returns the messages of a line of a log.
+func (c *cast) loggedTransits(messages []loggedMessage) []engine.Transit {
+	phases := [...]engine.Phase{logsSending: engine.Sent, logsReceipt: engine.Received, logsLoss: engine.Lost, logsDelivery: engine.Delivered}
+	var all []engine.Transit
+	for _, m := range messages {
+		if c.has(m.from) && c.has(m.to) {
+			ends := engine.Message{From: m.from, To: m.to, Text: m.text()}
+			all = append(all, engine.Transit{Message: ends, Phase: phases[m.logs], Label: cmp.Or(m.sending, &m).label, ID: m.pairID()})
+		}
+	}
+	return all
+}

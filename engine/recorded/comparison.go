@@ -63,7 +63,7 @@ func (d *drawing) compare(changes []change) *scene.Comparison {
 	var shared []scene.ComparedRow
 	for _, i := range d.order() {
 		name, before, after := d.after[i].Name, d.before[i].Value, d.after[i].Value
-		if d.channels[name] != nil || before.Equal(after) {
+		if d.channels[name] != nil || name == d.namesSteps || before.Equal(after) {
 			continue
 		}
 		parts := []member{{before: before, after: after}}

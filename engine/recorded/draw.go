@@ -24,8 +24,9 @@ type drawing struct {
 	before, after []Var // unpacked
 	step          int
 	log           changeLog
-	state         int  // of a trace or a log
-	isLast        bool // the run ends there
+	state         int    // of a trace or a log
+	isLast        bool   // the run ends there
+	namesSteps    string // the variable that does, which the headline shows
 
 	first int // the position of the first process that has a node
 	nodes []scene.Node

@@ -172,6 +172,9 @@ func (r *run) scene(s *position, c scene.Context) scene.Scene {
 	t, from := r.cast.trace, stateBefore(s, c)
 	d := drawing{cast: r.cast, cells: r.lanes, hidden: r.hidden, before: t.vars(from), after: t.vars(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
+	if r.source != nil {
+		d.namesSteps = r.source.name()
+	}
 	if isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At); !isRecorded { // a link has other events
 		d.log = logChanges(r.cast, c, t.changes)
 	}

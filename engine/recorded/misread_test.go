@@ -41,6 +41,8 @@ func TestFatesOfMessages(t *testing.T) {
 		{"count turns negative", tlcTrace(start+"s = <<>>", "S(a): s = ("+ping+" :> 1)", "Next: s = ("+ping+" :> -1)"), "a>b ping 1x2"},
 		{"a variable for losses", tlcTrace(start+"msgs = {}; lostMsgs = {}", "S(a): msgs = {"+ping+"}", "Next: msgs = {}; lostMsgs = {"+ping+"}"), "a>b ping 1x2"},
 		{"a variable for receipts", tlcTrace(start+"msgs = {}; rcvd = (a :> {} @@ b :> {})", "S(a): msgs = {"+vote+"}", "Next: rcvd = (a :> {} @@ b :> {"+vote+"})"), "a>b vote 1-2"},
+		{"counted faults", tlcTrace(start+"s = <<>>; used = [drop |-> 0, duplicate |-> 0]", "S(a): s = ("+ping+" :> 1)",
+			"Fault: s = ("+ping+" :> 2); used = [drop |-> 0, duplicate |-> 1]", "Fault: s = ("+ping+" :> 1); used = [drop |-> 1, duplicate |-> 1]"), "a>b ping 1x3; a>b ping 1"},
 		{"stale", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "DropStaleReply(b): s = {}"), "a>b ping 1?2"},
 		{"a loss that speaks of receipt", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "DropBeforeReceive(b): s = {}"), "a>b ping 1x2"},
 		{"a set for each round", tlcTrace(start+"msgsVote = (0 :> {} @@ 1 :> {})", "S: msgsVote = (0 :> {} @@ 1 :> {"+vote+"})"), "a> vote 1"},

@@ -15,6 +15,7 @@ var (
 	faultName       = regexp.MustCompile(`(?i:drop|lost|loss|discard|duplicat|restart|crash|reset|partition|disconnect)|\blose|_lose|Lose`)
 	discardingName  = regexp.MustCompile(`(?i)discard|stale|ignore`)
 	duplicatingName = regexp.MustCompile(`(?i)duplicat`)
+	lossCounter     = regexp.MustCompile(`(?i)^(?:n|num|msgs?|messages?)?_?(?:drop|dropped|lost|loss|lose)(?:s|es)?_?(?:count|ctr|counter|msgs|messages)?$`)
 	// losingName begins with its verb, so that "DropReceivedMessage" is no receipt.
 	losingName = regexp.MustCompile(`^(?:MC)?(?:[Dd]rop|[Ll]ose)(?:[^a-z]|$)`)
 )
@@ -51,6 +52,27 @@ func (c *cast) trafficOf(changes []change) traffic {
 	return t
 }
 
+// countedFault returns "Drop" or "Duplicate" if a step changes a counter of that fault, or else "".
+// Specifications bound their faults so, and often have one action for all of them.
+func (c *cast) countedFault(changes []change) string {
+	for _, outer := range changes {
+		parts := []change{outer}
+		if outer.after.Kind == value.Record && !c.of[outer.name] {
+			parts = changedParts(outer.before, outer.after)
+		}
+		for _, part := range parts {
+			switch {
+			case part.after.Kind != value.Number || part.after.Text == "0":
+			case duplicatingName.MatchString(part.name):
+				return "Duplicate"
+			case lossCounter.MatchString(part.name):
+				return "Drop"
+			}
+		}
+	}
+	return ""
+}
+
 // newlyLost returns the messages that a step marks as lost in a bag.
 func (c *cast) newlyLost(ch *channel, change change) []letter {
 	if !ch.marksLosses {
@@ -70,6 +92,7 @@ func (c *cast) newlyLost(ch *channel, change change) []letter {
 // interpret returns the process that takes a step, or noProcess, and what happens to messages in it.
 func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
 	t := c.trafficOf(m.changes)
+	m.action.Name = cmp.Or(c.countedFault(m.changes), m.action.Name)
 	wasSent := func(letter) (letter, bool) { return letter{}, false }
 	if len(t.lost)+len(t.read) > 0 || duplicatingName.MatchString(m.action.Name) {
 		wasSent = c.findInNetwork(m.before())

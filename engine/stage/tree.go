@@ -112,7 +112,7 @@ func comparisonNote(c *scene.Comparison) string {
 	case c.More > 0:
 		return "and more, in the list of changes"
 	case len(c.Rows) == 0:
-		return "no value, apart from messages"
+		return "none, or only messages"
 	}
 	return ""
 }

@@ -118,7 +118,7 @@ func TestEdits(t *testing.T) {
 		{"/s/hdds-17458?k=15&p=report", "The same rule is broken at step 16: “The replicas agree”."},
 		{"/s/hdds-17458?e=a1.a2&k=1", "No rule is broken."},
 		{"/s/hdds-17458?v=pause.on&e=a1.s1.a1.p1.s1&k=2", "Leave outNo rule is broken.Earlier"}, // the last event did not happen before, either
-		{"/s/hdds-17458?k=15&p=report", "trust the delete marker rejected"},
+		{"/s/hdds-17458?k=15&p=report", "1 of them rejected"},
 		{"/s/hdds-17458?k=15&p=report", "trust the marker, IDs from RocksDB ✓"},
 		{"/s/hdds-17458?k=15&p=report&x=key.s1", "Following s1:"},
 		{"/s/hdds-17458?x=key.s9", "no value has this name"},

@@ -27,7 +27,7 @@ func hrefOf(page, id string) string {
 func TestEndingsOnPage(t *testing.T) {
 	const rejected = "17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.a2.a2.a2.a2"
 	for _, c := range []struct{ at, tone, endings, signs, landmarks string }{
-		{"17458", "", "well well", "", ""},
+		{"17458", "", "well well", "", "agree"},
 		{"17458?k=14&p=report", "", "harm well", "✕ ✓", "harm"},
 		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "harm"},
 		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "acts agree"},

@@ -32,7 +32,8 @@ func (c *cast) isCrowded() bool {
 		}
 	}
 	const frame, sharedColumns = 3, 3
-	rows := (len(c.names) + nodesInRow - 1) / nodesInRow
+	nodes := len(slices.DeleteFunc(slices.Clone(c.names), c.isSilent))
+	rows := (nodes + nodesInRow - 1) / nodesInRow
 	return rows*(own+frame)+shared/sharedColumns >= roomyLines
 }
 
@@ -63,7 +64,7 @@ func (d *drawing) compare(changes []change) *scene.Comparison {
 	var shared []scene.ComparedRow
 	for _, i := range d.order() {
 		name, before, after := d.after[i].Name, d.before[i].Value, d.after[i].Value
-		if d.channels[name] != nil || name == d.namesSteps || before.Equal(after) {
+		if before.Equal(after) || !d.isCompared(name) {
 			continue
 		}
 		parts := []member{{before: before, after: after}}
@@ -88,6 +89,15 @@ func (d *drawing) compare(changes []change) *scene.Comparison {
 	table.More += max(0, len(table.Rows)-maxComparedRows)
 	table.Rows = table.Rows[:min(len(table.Rows), maxComparedRows)]
 	return table
+}
+
+// isCompared reports whether a variable is state. Messages, the name of the step and the time of a
+// line are not.
+func (d *drawing) isCompared(variable string) bool {
+	if name := lastName(variable); d.trace.Log && (hasName(stampFields, name) || hasName(payloadFields, name)) {
+		return false
+	}
+	return d.channels[variable] == nil && variable != d.namesSteps
 }
 
 // comparedProcesses returns the positions of the processes that have a column: all that have

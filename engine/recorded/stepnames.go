@@ -169,7 +169,7 @@ func (all nameSources) settings() []engine.Switch {
 	if len(all) == 0 {
 		return nil
 	}
-	auto := engine.Option{Key: "auto", Title: "found in the file", Note: "no variable"}
+	auto := engine.Option{Key: "auto", Title: "found in the file"}
 	if s := all.guess(); s != nil {
 		auto.Note = "the variable " + s.name()
 	}

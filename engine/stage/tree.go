@@ -37,7 +37,7 @@ func isInline(t scene.Tree) bool {
 }
 
 func (r *renderer) treePlaceClass(p scene.Place) string {
-	return classes("place var", when(isInline(*p.Tree), "inline"), when(p.Essential, "essential"), when(p.Tree.Stale, "stale"), changeMarks[p.Tree.Change].class,
+	return classes("place var", when(isInline(*p.Tree), "inline"), when(p.Essential, "essential"), when(p.Tree.Stale, "earlier"), changeMarks[p.Tree.Change].class,
 		when(selects(r.Apart, p.Cells), "apart"), when(r.Focus != nil && !selects(r.Focus, p.Cells), "back"))
 }
 

@@ -992,7 +992,7 @@ func TreeLegend(hasLinks bool) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 82, "<li><span class=\"wire pending\"></span>message sent</li><li><span class=\"wire\"></span>message received</li><li><span class=\"wire pending lost\"></span>✕ lost or discarded</li><li class=\"stale\"><i>italic</i>: from an earlier line</li></ul>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 82, "<li><span class=\"wire pending\"></span>message sent</li><li><span class=\"wire\"></span>message received</li><li><span class=\"wire pending lost\"></span>✕ lost or discarded</li><li class=\"earlier\"><i>italic</i>: from an earlier line</li></ul>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -86,8 +86,11 @@ func (u *Run) nameChoices() (all []engine.Option, current string) {
 // namesLabel says where the names of the steps come from.
 func namesLabel(choices []engine.Option, current string) string {
 	o := choices[slices.IndexFunc(choices, func(o engine.Option) bool { return o.Key == current })]
-	if o.Note != "" {
+	switch {
+	case o.Note != "":
 		return "Named by " + o.Note + " (a guess)"
+	case o.Key == "auto" || o.Key == "none":
+		return "Name them by a variable"
 	}
 	return "Named by " + o.Title
 }

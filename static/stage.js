@@ -5,6 +5,12 @@ const duration = 380; // milliseconds
 const easing = "cubic-bezier(.2,.7,.3,1)";
 
 /**
+ * The animations of the last step. Asking each thing for its own would cost a fifth of a step.
+ * @type {Animation[]}
+ */
+const running = [];
+
+/**
  * Returns the name under which an element of a stage is remembered.
  * @param {Element} element
  * @param {string | undefined} id
@@ -28,7 +34,7 @@ function measure(selector) {
 export function slide(change) {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches || document.hidden) return change();
   const before = new Map(measure(".stage [data-id], .stage [data-node]").map(([element, box]) => [nameOf(element, element.dataset.id ?? element.dataset.node), box]));
-  for (const thing of document.querySelectorAll(".stage .thing")) for (const animation of thing.getAnimations()) animation.cancel();
+  for (const animation of running.splice(0)) animation?.cancel();
   const scrolled = scrollY;
   change();
   if (scrollY !== scrolled) return;
@@ -39,8 +45,8 @@ export function slide(change) {
     const was = own ?? source;
     const dx = was ? was.left + was.width / 2 - now.left - now.width / 2 : 0;
     const dy = was ? was.top + was.height / 2 - now.top - now.height / 2 : 0;
-    if (Math.hypot(dx, dy) > 1) thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing });
-    else if (isNew) thing.animate({ scale: [0.9, 1] }, { duration, easing });
+    if (Math.hypot(dx, dy) > 1) running.push(thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing }));
+    else if (isNew) running.push(thing.animate({ scale: [0.9, 1] }, { duration, easing }));
   }
   for (const wire of document.querySelectorAll(".stage .wires>g")) wire.animate({ opacity: [0, 1] }, { duration, easing });
 }

@@ -15,7 +15,7 @@ func TestAnswerInTwoClicks(t *testing.T) {
 		tb.click("#hdds-17458 .signs")
 		says(t, tb, "#answer", "The proposed patch fixes it in this model.", "Known limits of the patch", "new with the patch")
 		tb.click("#answer .open a")
-		if at := tb.location(); !strings.HasSuffix(at, "?p=limit-paused") {
+		if at := tb.location(); !strings.Contains(at, "p=limit") {
 			t.Errorf("“Show me” leads to %s", at)
 		}
 	})
@@ -30,7 +30,7 @@ func TestStartControls(t *testing.T) {
 	for name, link := range map[string]string{
 		"the failure": ".btn[href$='k=15&p=report#watch']", "the answer": ".signs", "the walkthrough": ".btn[href*='/walk/']", "challenges": ".more a[href$='/challenge']",
 		"the stepper": ".btn[href$='k=0&p=report']", "the start of a run": ".more a[href$='/s/hdds-17458']", "comparing": ".more a[href*='w=']", "the patched run": ".more a[href$='p=patched']",
-		"a run without harm": ".more a[href$='p=control']", "the limit": ".more a[href$='p=limit']", "the handout": ".more a[href$='/walk']", "the report": ".more a[href$='/about']",
+		"a run without harm": ".more a[href$='p=control']", "the limit": ".more a[href*='p=limit']", "the handout": ".more a[href$='/walk']", "the report": ".more a[href$='/about']",
 	} {
 		if !eval[bool](tb, "!!document.querySelector("+quote("#hdds-17458 "+link)+")?.checkVisibility()") {
 			t.Errorf("%s: no link %s", name, link)

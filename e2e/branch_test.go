@@ -39,7 +39,7 @@ func TestBranches(t *testing.T) {
 		tb.unfold("steps")
 		tb.click(".edits li:first-child .btn")
 		tb.wait("#view[data-step='14'][data-length='26']")
-		says(t, tb, ".verdict", "This run breaks no rule.")
+		want(t, "the status without that step", tb.attr("#view", "data-status"), "clean")
 		says(t, tb, "#tree", "from step 14: om2 apply 4", "13 events", "Step 15 breaks a rule: “The replicas agree”.")
 	})
 }

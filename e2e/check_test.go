@@ -23,7 +23,7 @@ func TestCheck(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
-		tb.click(`.sections a[href$="/check"]`)
+		tb.click(`.sections a[href*="/check?back="]`)
 		tb.wait("#answer")
 		says(t, tb, "#answer", "The model reproduces the bug. After 15 steps this rule can break: “The replicas agree”.")
 		tb.awaits("a result of its own", func() bool { return !strings.Contains(tb.text("#answer"), "earlier search") })
@@ -142,10 +142,11 @@ func TestDangerBesideTheStep(t *testing.T) {
 	openLive(tb, base+"/s/hdds-17458?k=13&p=report")
 	tb.press("1")
 	tb.wait(`#view[data-step="14"]`)
+	tb.unfold("effects")
 	awaitText(tb, "#distances", "states were checked.")
 	tb.open(base + "/s/hdds-17458?k=14&p=report")
-	awaitText(tb, "#known", "A rule can break in 1 step.")
 	tb.unfold("effects")
+	awaitText(tb, "#known", "A rule can break in 1 step.")
 	says(t, tb, "#ev-s1", "A rule can break in 1 step")
 	off.awaits("what is known by then", func() bool {
 		off.reload()
@@ -153,13 +154,11 @@ func TestDangerBesideTheStep(t *testing.T) {
 	})
 	off.open(base + "/s/hdds-17458?k=15&p=report")
 	off.unfold("why")
-	off.click(".whys a")
-	says(t, off, "h1", "Why step 15 breaks")
-	off.click(".ways .btn:not(.main)")
+	off.click("#why a[href*=shorten]")
 	says(t, off, "main", "No shorter run breaks this rule")
 	off.open(base + "/s/hdds-17458?e=a1.a1.a2.s2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2")
 	off.unfold("why")
-	off.click(".whys a[href*=shorten]")
+	off.click("#why a[href*=shorten]")
 	want(t, "the shortened schedule", off.attr("#view", "data-length"), "15")
 }
 
@@ -170,6 +169,7 @@ func TestLookAhead(t *testing.T) {
 	base := startSearching(t)
 	tb := newTab(t, scriptOn)
 	openLive(tb, base+"/s/hdds-16832?v=a.add-always.b.put-first.crash.on")
+	tb.unfold("effects")
 	first := awaitWithin(tb, 0)
 	awaitWithin(tb, first)
 	tb.awaits("as many beside the events", func() bool { // it looks further meanwhile
@@ -180,8 +180,10 @@ func TestLookAhead(t *testing.T) {
 	tb.wait(`#view[data-step="1"]`)
 	awaitWithin(tb, 0)
 	tb.open(base + "/s/hdds-17579?k=20&p=report")
+	tb.unfold("effects")
 	awaitText(tb, "#known", "A rule can break in 2 steps.")
 	tb.open(base + "/s/hdds-17579?k=23&p=report") // something is broken already
+	tb.unfold("effects")
 	awaitText(tb, "#known", "Another rule can break in 1 step.")
 }
 

@@ -47,7 +47,7 @@ const clipped = `(() => {
 		const bar = head.getBoundingClientRect(), texts = [];
 		for (const w = document.createTreeWalker(head, NodeFilter.SHOW_TEXT); w.nextNode();) {
 			const n = w.currentNode, e = n.parentElement, range = document.createRange();
-			if (!n.textContent.trim() || !shown(e) || e.closest(".ttl")) continue;
+			if (!n.textContent.trim() || !shown(e) || e.closest(".ttl, .chosen-run")) continue;
 			range.selectNodeContents(n);
 			for (const r of range.getClientRects()) if (r.width > 1) texts.push({e, r});
 		}

@@ -20,13 +20,13 @@ func TestToTheViolation(t *testing.T) {
 		want(t, "the address of the violation", tb.location(), base+"/s/hdds-17458?k=15&p=report#watch")
 		says(t, tb, ".verdict.bad", "The replicas have diverged: om1 deleted the bucket, om2 refused")
 		says(t, tb, `[data-key="om2/answer/4"] .cell`, "✕", "broken:", "CONTAINS_SNAPSHOT")
-		says(t, tb, ".counter", "With the patch: At step 15, om2's response to DeleteBucket b is waiting, not CONTAINS_SNAPSHOT. In the end it is OK. No rule is broken there.")
+		says(t, tb, "#ending-second", "With the patch", "om2 waits for its flush")
 		says(t, tb, `[data-key="om2/answer/4"]`, "CONTAINS_SNAPSHOT")
 		want(t, "whether the answers are marked", tb.exists(`tr:has([data-key="om1/answer/4"]) .ne b`), true)
 
 		tb.click("#go-back")
 		tb.wait(`#view[data-step="14"]`)
-		says(t, tb, ".verdict", "The replicas differ for now", "This run breaks a rule at step 15.")
+		says(t, tb, ".verdict", "The replicas differ for now")
 		says(t, tb, ".next", "om2 applies entry 4: DeleteBucket b", "breaks 2 rules")
 		digest := tb.attr("#view", "data-digest")
 		tb.reload()
@@ -38,9 +38,8 @@ func TestToTheViolation(t *testing.T) {
 
 		tb.click("[popovertarget=switch-om2]")
 		tb.click("#switch-om2 li:nth-child(5) button")
-		tb.wait(".verdict.ok, .verdict.warn")
+		tb.wait("#patch-om2[aria-checked=true]")
 		want(t, "the address with the patch on om2", tb.location(), base+"/s/hdds-17458?v=om2.wait&k=15&p=report")
-		says(t, tb, ".verdict", "As shipped, the same run breaks a rule at step 15.")
 		says(t, tb, `[data-key="om2/answer/4"]`, "waiting")
 		says(t, tb, `[data-key="om2/wait"]`, "2")
 		says(t, tb, ".next", "om2 starts to flush entries 1 to 3")
@@ -64,7 +63,12 @@ func settled(tb *tab, s scripting) {
 // says checks that the text of one of the elements has each of the parts.
 func says(t *testing.T, tb *tab, selector string, parts ...string) {
 	t.Helper()
-	text := strings.Join(strings.Fields(strings.Join(tb.texts(selector), " ")), " ")
+	read := func() string { return strings.Join(strings.Fields(strings.Join(tb.texts(selector), " ")), " ") }
+	text := read()
+	if slices.ContainsFunc(parts, func(p string) bool { return !strings.Contains(text, p) }) && tb.exists("[data-stale]") {
+		eval[bool](tb, `dispatchEvent(new Event("beforeprint"))`) // fetches what a step has left out
+		text = read()
+	}
 	for _, p := range parts {
 		if !strings.Contains(text, p) {
 			t.Errorf("at %s, %s does not say %q; it says %q", tb.location(), selector, p, text)

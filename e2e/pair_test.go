@@ -62,8 +62,7 @@ func TestCompareReports(t *testing.T) {
 	for _, s := range scenarios.All() {
 		tb.size(1440, 900)
 		tb.open(base + "/s/" + s.ID + "?p=report")
-		tb.click(more)
-		tb.click("#more a[href*='w=']")
+		tb.click("#side-by-side")
 		tb.wait(".pair")
 		both := strings.TrimPrefix(tb.location(), base)
 		fits(t, tb, both)

@@ -410,7 +410,10 @@ player({
 });
 keyboard((step, held) => move(moves[step], press(held)));
 presenting((url) => url !== shown.url && (go(to(url), "replace") || location.replace(url)));
-watchParts(opened, () => shown.url, (html) => morph(html, true));
+watchParts(opened, () => shown.url, (html) => {
+  morph(html, true);
+  refresh();
+});
 guard();
 refresh();
 connect();

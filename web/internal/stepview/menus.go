@@ -15,6 +15,7 @@ import (
 // menuItem is a choice in the menu of a component.
 type menuItem struct {
 	Label, Note string
+	Rejected    string // why the report rejects it; empty: it does not, or that would tell too much
 	Current     bool
 	Link        page.Link
 	OnAll       page.Link          // gives every component this version; unset: they have it, or it is the only one
@@ -32,8 +33,6 @@ func (u *Run) switchesOf(component string) []engine.Switch {
 	}
 	return all
 }
-
-var chosen = setupwords.Chosen
 
 // versionLabel returns the label of a component's menu. It names the choices that the patch switch
 // does not show, and isOther reports whether there are any.
@@ -61,7 +60,7 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
 		if sw.Version && u.a.Play.Name == "" {
-			item.OnAll = u.onAll(versions, o.Key, setup)
+			item.OnAll, item.Rejected = u.onAll(versions, o.Key, setup), o.Rejected
 		}
 		all = append(all, item)
 	}
@@ -128,8 +127,8 @@ func (u *Run) look(run string) page.Link {
 	return u.link(u.a.Looking(l), "x."+run)
 }
 
-// looks are the names of the ways to show two runs.
-var looks = []struct{ run, label string }{{"", "both versions"}, {"a", "the first version"}, {"b", "the second version"}, {"diff", "all differences"}}
+// sides are the values of a look that shows one of two runs alone.
+var sides = [2]string{"a", "b"}
 
 // comparing leads to this run beside the same schedule with the patch, or as shipped. It leads
 // nowhere if there is no other version, or two runs are compared already.

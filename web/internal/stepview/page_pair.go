@@ -23,6 +23,7 @@ func (p *Page) buildPair() {
 	b.searches = a.searches
 	a.caption, b.caption = captions(a.setup, b.setup)
 	p.Runs, p.Timeline = []*Run{a, b}, newTimeline(a, b)
+	first := pair{a, b}.differingNode()
 
 	legend, lastChanges := stage.TreeLegend(false), (*Run).lastChanges
 	if s.FromFile() {
@@ -41,7 +42,7 @@ func (p *Page) buildPair() {
 		p.Boards[i].Captions = []string{a.caption, b.caption}
 	}
 
-	p.Body = templ.Join(pairStage(p, []templ.Component{p.sideStage(a), p.sideStage(b)}), legend, tabs(p))
+	p.Body = templ.Join(pairStage(p, []templ.Component{p.sideStage(a, first), p.sideStage(b, first)}), legend, tabs(p))
 	p.Tabs = append(p.Tabs, p.valuesTab())
 	if s.Origin.HasRules() {
 		p.Tabs = append(p.Tabs, p.rulesTab())
@@ -93,8 +94,10 @@ func (u *Run) tailSentence() string {
 }
 
 // sideStage returns the stage of one of the two runs, on which their differences are marked.
-func (p *Page) sideStage(u *Run) templ.Component {
+// Where its nodes stand under each other, first is on top.
+func (p *Page) sideStage(u *Run, first string) templ.Component {
 	drawn, o := u.controlledStage(u.versionControls)
+	o.First = first
 	apart := compare.Cells(p.Runs[0].after, p.Runs[1].after)
 	o.Label, o.Apart = "the system "+u.caption, func(key string) bool { return slices.Contains(apart, key) }
 	if u.a.Scenario.Origin.CanBranch() {
@@ -123,9 +126,9 @@ func captions(a, b engine.Setup) (first, second string) {
 func choiceWords(setup engine.Setup, key string) string {
 	s := setup.Scenario()
 	sw := s.Choosable()[slices.IndexFunc(s.Choosable(), func(sw engine.Switch) bool { return sw.Key == key })]
-	words := "with “" + chosen(setup, sw).Title + "”"
+	words := "with “" + setupwords.Chosen(setup, sw).Title + "”"
 	if !sw.Version {
-		words = "with “" + sw.Title + ": " + chosen(setup, sw).Title + "”"
+		words = "with “" + sw.Title + ": " + setupwords.Chosen(setup, sw).Title + "”"
 	}
 	if sw.Component != "" {
 		words += " on " + s.TitleOf(sw.Component)
@@ -160,6 +163,15 @@ func (two pair) verdict() Verdict {
 		v.Key, v.More = sentences.NothingWrong, sentences.Choose
 	}
 	return v
+}
+
+// differingNode returns the component in which the runs differ first. It is the same at every step.
+func (two pair) differingNode() string {
+	d, ok := two.firstDifference()
+	if component, _, _ := strings.Cut(d.Key, "/"); !ok || component != "" || d.Step == 0 {
+		return component
+	}
+	return two.a.trace.Event(d.Step).Component
 }
 
 // firstDifference returns the first of the whole schedule that a reader looks for.

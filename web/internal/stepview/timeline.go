@@ -11,36 +11,6 @@ import (
 	"interleave/web/internal/replays"
 )
 
-// columns is the largest number of steps that the table of a run shows at once. A longer run shows
-// those around the cursor, and others only after so many steps: where all of them move with
-// each step, a browser draws all of them anew.
-const (
-	columns        = 40
-	columnsPerMove = 20
-)
-
-// window is the part of the schedule that is shown, first and last step.
-func (u *Run) window() (from, to int) {
-	last := u.trace.Len()
-	if last <= columns {
-		return 1, last
-	}
-	from = min(max(1, u.a.Step/columnsPerMove*columnsPerMove-(columns-columnsPerMove)/2), last-columns+1)
-	return from, from + columns - 1
-}
-
-// width is the class of a table with so many steps: a few may be wide.
-func width(steps int) string {
-	const few, some = 14, 20
-	switch {
-	case steps <= few:
-		return "few"
-	case steps <= some:
-		return "some"
-	}
-	return ""
-}
-
 // lanes are the components that have events in this setup or in the schedule,
 // in the scenario's order.
 func (u *Run) lanes() []string {
@@ -60,35 +30,6 @@ func (u *Run) lanes() []string {
 	return lanes
 }
 
-// column are the classes of a cell of the table: of its step, and of what goes between lanes in it. That
-// is a line over the lane, one below it, and where it ends there, up or down.
-func (u *Run) column(lanes []string, lane, n int) string {
-	now, over, below, end := "", "", "", ""
-	if n == u.a.Step {
-		now = "col"
-	}
-	effects := u.trace.Steps[n].Effects
-	if len(effects.Transits) > 0 { // they arrive in another column, which only the diagram can show
-		return now
-	}
-	for _, m := range effects.Messages {
-		from, to := slices.Index(lanes, m.From), slices.Index(lanes, m.To)
-		if from < 0 || to < 0 {
-			continue // a lane that the schedule leaves out: see the diagram
-		}
-		if min(from, to) < lane && lane <= max(from, to) {
-			over = " over"
-		}
-		if min(from, to) <= lane && lane < max(from, to) {
-			below = " below"
-		}
-		if lane == to && from != to {
-			end = map[bool]string{true: " down", false: " up"}[from < to]
-		}
-	}
-	return strings.TrimSpace(now + over + below + end)
-}
-
 // class says how a step is drawn.
 func (u *Run) class(n int) string {
 	var classes []string
@@ -105,25 +46,6 @@ func (u *Run) class(n int) string {
 		classes = append(classes, "brk")
 	}
 	return strings.Join(classes, " ")
-}
-
-// stepLabel is a step for a screen reader, which does not see how it is drawn.
-func (u *Run) stepLabel(n int) string {
-	says := fmt.Sprintf("step %d: %s", n, u.trace.Words(n).Sentence)
-	if n == u.a.Step {
-		says += ", shown now"
-	}
-	if !u.trace.Steps[n].Happened() {
-		says += ", did not happen"
-	}
-	var rules []string
-	for _, v := range u.analysis.NewViolations(n) {
-		rules = append(rules, "“"+v.Title+"”")
-	}
-	if rules != nil {
-		says += ", breaks " + strings.Join(rules, " and ")
-	}
-	return says
 }
 
 // maxLanes is the number of lines of dots and bands that the timeline has room for.

@@ -149,7 +149,7 @@ func (p *offline) add(t texts, r *analysis.Run, forecast *analysis.Forecast) {
 	}
 	var now, pieces []int
 	for n := range trace.Steps {
-		m := mark{Says: t.number(word{Text: happening(trace, n)}), Wrong: t.all(violationLines(r, n)), Log: t.all(heard(s, trace, n))}
+		m := mark{Says: t.number(word{Text: headline(trace, forecast, n)}), Wrong: t.all(violationLines(r, n)), Log: t.all(heard(s, trace, n))}
 		f := newFrame(r, forecast, band, id, n)
 		next := t.all(f.pieces())
 		m.Stage, m.Verdict, m.Tone, pieces = splices(pieces, next), t.number(word{Text: f.Verdict}), f.Tone, next
@@ -172,7 +172,15 @@ func (p *offline) add(t texts, r *analysis.Run, forecast *analysis.Forecast) {
 	if s.FromFile() {
 		legend = stage.TreeLegend(false)
 	}
-	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), happening(trace, p.At), newFrame(r, forecast, band, id, p.At), band, legend, parts(trace.View(p.At))})
+	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), headline(trace, forecast, p.At), newFrame(r, forecast, band, id, p.At), band, legend, parts(trace.View(p.At))})
+}
+
+// headline is like happening, but says what a model does instead of an event that cannot happen.
+func headline(t engine.Trace, forecast *analysis.Forecast, n int) string {
+	if forecast == nil || t.Steps[n].Happened() {
+		return happening(t, n)
+	}
+	return sentences.Escape(forecast.Headline(n))
 }
 
 // happening is a step in a sentence.

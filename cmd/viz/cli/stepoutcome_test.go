@@ -43,3 +43,10 @@ func TestExportsOfAKnownLimitStateItsHarm(t *testing.T) {
 		}
 	}
 }
+
+func TestSavedPageSaysWhatThePatchDoesInstead(t *testing.T) {
+	out := mustRun(t, 0, "export", "/s/hdds-16810?v=d1.cap.d2.cap.d3.cap&k=12&p=report", "--format", "html")
+	if !strings.Contains(out, "d3 keeps BCSID 0") {
+		t.Error("no headline says that d3 keeps its BCSID")
+	}
+}

@@ -18,7 +18,8 @@ import (
 type Challenge struct {
 	engine.Posed
 	challenge.Score
-	run *Run
+	run     *Run
+	wayBack string // the address of the last step before a dead end; empty: the goal may still be reached
 }
 
 // buildChallenge fills the page of a challenge. Nothing on it tells the answer. The player chooses
@@ -28,7 +29,12 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	u.searches, u.hidesAhead = searches{}, true
 	p.Timeline = newTimeline(u) // without a forecast, so it has no tail and no landmarks
 	u.lookAhead()
-	c := &Challenge{posed, challenge.Judge(posed, u.setup, u.trace, challenge.Taken{Hints: u.a.Play.Hints, None: u.a.Play.None}), u}
+	c := &Challenge{Posed: posed, Score: challenge.Judge(posed, u.setup, u.trace, challenge.Taken{Hints: u.a.Play.Hints, None: u.a.Play.None}), run: u}
+	if !c.Solved {
+		if since, ok := challenge.DeadEnd(posed, u.trace, u.a.Step); ok {
+			c.wayBack = u.places.Href(u.a.At(max(0, since-1)))
+		}
+	}
 	p.Title, p.Heading = fmt.Sprintf("%s, challenge %d · Interleave", u.a.Scenario.Issue, c.Number), u.a.Scenario.Title
 	p.Header, p.Menus = challengeHeader(p, c), templ.NopComponent
 	p.Verdict = newVerdict(fix.Question, c.Goal)
@@ -80,6 +86,8 @@ func (c *Challenge) standing() string {
 		return fmt.Sprintf("As it begins%s: %s.", hints, c.Why)
 	case c.Mends():
 		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.Why)
+	case c.wayBack != "":
+		return "The goal is out of reach: no order of events leads to it from here."
 	case c.run.a.Play.None && !c.Solved:
 		return fmt.Sprintf("There is a run that does it. %s so far%s.", events, hints)
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // TestReadings reads each walkthrough by keyboard. It answers the questions rightly and wrongly in
-// turn, and makes the moves. A screen reader must get each result, and Next must keep its place.
+// turn, tries the other orders, and makes the moves. A screen reader must get each result, and Next must keep its place.
 func TestReadings(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -46,6 +46,14 @@ func read(t *testing.T, base string, s *engine.Scenario) {
 			want(t, "what has the keyboard", eval[string](tb, `document.activeElement.innerText`), c.Title)
 		}
 		inSight(t, tb, fmt.Sprintf("%s-%02d", s.ID, c.N))
+		if rival := c.Move.Rival(); rival != nil {
+			tb.click("#rival")
+			tb.wait(fmt.Sprintf(`#view[data-step="%d"] #take-back`, rival.At.Step))
+			announced(t, tb)
+			inSight(t, tb, fmt.Sprintf("%s-%02d-rival", s.ID, c.N))
+			tb.press("n")
+			tb.wait("#orders")
+		}
 		if c.Waits() {
 			takeTurn(t, tb, c)
 			announced(t, tb)
@@ -60,7 +68,7 @@ func turnPage(tb *tab, w *walk.Walk, c walk.Chapter) {
 	switch {
 	case c.N == len(w.Chapters):
 	case c.Summary:
-		tb.click(".rest a")
+		tb.click("#to-maintainers")
 	case tb.scripts == scriptOn:
 		tb.press("n")
 	default:
@@ -98,7 +106,7 @@ func announced(t *testing.T, tb *tab) {
 		return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), " ")
 	}
 	want(t, "whether the result has the focus", eval[bool](tb, `document.activeElement.matches("#outcome, .switch")`), true)
-	want(t, "what is announced", words(tb.heard().status), strings.TrimSuffix(words(tb.text(".outcome")), " Take it back"))
+	want(t, "what is announced", words(tb.heard().status), words(strings.Join(tb.texts(".outcome > p:not(.undo)"), " ")))
 }
 
 // TestNewHere follows "New here?" through its walkthrough without a script.
@@ -121,7 +129,7 @@ func TestNewHere(t *testing.T) {
 			turnPage(tb, w, c)
 		}
 	}
-	tb.click("#onward")
+	tb.click(".more-ways a")
 	tb.wait(`#view[data-step="0"]:not([data-chapter])`)
 }
 
@@ -155,8 +163,19 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 		choose(string(rune('a'+i)), "#choice-"+c.Ask.Choices[i].Key)
 		tb.wait("#outcome, .choice[aria-current]")
 	}
-	if c.Move != nil {
-		choose("m", ".due")
+	switch {
+	case c.Move == nil:
+	case c.Move.IsFlip():
+		for _, key := range c.Move.Components() {
+			if tb.scripts == scriptOn {
+				tb.press("m")
+			} else {
+				tb.click("#flip-" + key)
+			}
+			tb.wait("#flip-" + key + ":not(.due)")
+		}
+	default:
+		choose("m", "#move")
 	}
 	tb.wait(fmt.Sprintf(`#view[data-step="%d"] #outcome`, c.Shown.At.Step))
 	if c.Ask != nil {

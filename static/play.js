@@ -13,6 +13,7 @@ const root = document.documentElement;
 let way = null;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
+let takesBack = false; // the press may remove the control that has the keyboard
 
 /**
  * Handles a press on a control of a chapter, and reports whether it has. Any press stops the way.
@@ -25,6 +26,7 @@ export function play(control, url, show) {
   const wasPlaying = way !== null;
   const isPlayer = control.id === "replay";
   stop();
+  takesBack = !!control.closest(".undo");
   if (isPlayer && wasPlaying) return true;
   // A teacher's guess would end the vote of the class, so it shows the answer at once.
   if ("presents" in root.dataset && url.includes("?guess=")) return show(url.replace("?guess=", "?answer="), "push");
@@ -51,6 +53,9 @@ function advance(how) {
 
 /** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
 export function played() {
+  const due = document.querySelector(".due");
+  if (takesBack && due instanceof HTMLElement) due.focus();
+  takesBack = false;
   if (!way || document.getElementById("view")?.dataset.step !== `${way.step}`) return;
   way.step++;
   timer = setTimeout(advance, way.pace, "replace");

@@ -107,6 +107,8 @@ func (s *site) routes() *chi.Mux {
 	r.Get("/s/{id}/walk/", s.stories.WorksheetPage())
 	r.Get("/s/{id}/walk/*", s.stories.ChapterPage())
 	r.Get("/s/{id}/notes", s.stories.NotesPage())
+	r.Get("/s/{id}/primer", s.stories.WorksheetPage())
+	r.Get("/s/{id}/primer/notes", s.stories.NotesPage())
 	r.Get("/s/{id}/check", s.checks.CheckPage())
 	forms.Post("/s/{id}/check", s.checks.HandleSearchForm)
 	r.Get("/s/{id}/match", s.matches.HandleMatch)

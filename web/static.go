@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/walk"
 	"interleave/web/internal/page"
 )
 
@@ -56,6 +57,12 @@ func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 	pages, entries = []string{root + "/about"}, StepRoutes(root)
 	for _, c := range sc.Challenges {
 		entries = append(entries, path.Join(root, "challenge", c.Name), path.Join(root, "challenge", c.Name, "go"))
+	}
+	if primer, err := walk.OpenPrimer(sc); err == nil {
+		pages = append(pages, root+"/primer", root+"/primer/notes")
+		for _, about := range primer.Abouts {
+			pages = append(pages, address.Chapter{Scenario: sc, Name: about.Name}.String())
+		}
 	}
 	if !s.HasWalk(sc) {
 		return pages, entries

@@ -22,7 +22,15 @@ func Walkthrough(t *testing.T, s *engine.Scenario) {
 		}
 		return
 	}
-	w, err := walk.Read(s)
+	checkWalk(t, s, walk.Read)
+	if walk.HasPrimer(s) {
+		checkWalk(t, s, walk.ReadPrimer)
+	}
+}
+
+func checkWalk(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*walk.Walk, error)) {
+	t.Helper()
+	w, err := read(s)
 	if err != nil {
 		for fault := range strings.SplitSeq(err.Error(), "\n") {
 			t.Error("stories/" + fault)
@@ -44,7 +52,7 @@ const (
 // walk.txt. Its numbers and values must be on the stage. A draft may have few chapters and
 // questions.
 func WalkFaults(s *engine.Scenario, w *walk.Walk) []string {
-	l := newLinter(s)
+	l := newLinter(s, w)
 	if !s.Draft {
 		l.size(w)
 	}
@@ -57,18 +65,23 @@ func WalkFaults(s *engine.Scenario, w *walk.Walk) []string {
 
 // linter collects the faults of a walkthrough.
 type linter struct {
+	name    string // of its file
 	file    string // its text
 	starts  []int  // offsets of the chapters in it
 	chapter int    // the one that is checked, from 1; 0: all of them
 	faults  []string
 }
 
-func newLinter(s *engine.Scenario) *linter {
-	text, err := fs.ReadFile(s.Stories, "walk.txt")
+func newLinter(s *engine.Scenario, w *walk.Walk) *linter {
+	name := "walk.txt"
+	if w.IsPrimer {
+		name = "primer.txt"
+	}
+	text, err := fs.ReadFile(s.Stories, name)
 	if err != nil {
 		return &linter{faults: []string{err.Error()}}
 	}
-	l := &linter{file: strings.ReplaceAll(string(text), "\r\n", "\n")}
+	l := &linter{name: name, file: strings.ReplaceAll(string(text), "\r\n", "\n")}
 	at := 0
 	for line := range strings.Lines(l.file) {
 		if strings.HasPrefix(line, "## ") {
@@ -87,7 +100,7 @@ func (l *linter) fault(words, format string, args ...any) {
 		at += max(0, strings.Index(l.file[at:], words))
 	}
 	line := 1 + strings.Count(l.file[:at], "\n")
-	l.faults = append(l.faults, fmt.Sprintf("walk.txt:%d: %s", line, fmt.Sprintf(format, args...)))
+	l.faults = append(l.faults, fmt.Sprintf("%s:%d: %s", l.name, line, fmt.Sprintf(format, args...)))
 }
 
 // size reports what a whole walkthrough has too little of.
@@ -152,6 +165,11 @@ func (l *linter) check(c walk.Chapter) {
 		turn, before = "move", before.with(c.Move.Sentence)
 		prompt.Text = c.Move.Text
 		l.narration(prompt, before)
+		for _, d := range c.Move.Detours {
+			prompt.Text = d.Label
+			l.narration(prompt, before)
+			l.narration(d.Part, before.and(newScreen(d.Part)))
+		}
 	}
 	if c.Ask != nil {
 		turn, prompt.Text = "question", c.Ask.Text
@@ -172,6 +190,9 @@ func (l *linter) part(p walk.Part, on screen, missing string) {
 		return
 	}
 	l.narration(p, on)
+	for _, key := range p.Unseen() {
+		l.fault(key, "the chapter shows the cell %s, but its place is still blank: introduce that here or earlier", key)
+	}
 }
 
 // answers reports the faults of the answers to a question, and of their explanations.

@@ -19,6 +19,7 @@ type About struct {
 	Short       bool     // it is part of the short version
 	Summary     bool     // it sums up what the chapters before it have shown
 	Maintainers bool     // it comes after the summary, for those who work on the code
+	Overview    bool     // it shows the parts of Ozone in place of the stage
 	Was         []int    // numbers that old addresses have for what it shows
 	WasNamed    []string // names that old addresses have for it
 }
@@ -48,6 +49,8 @@ func readAbout(line string) (About, error) {
 			a.Summary = true
 		case "maintainers":
 			a.Maintainers = true
+		case "overview":
+			a.Overview = true
 		case "was":
 			return a, a.readWas(words[i+2:])
 		default:

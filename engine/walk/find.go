@@ -48,7 +48,7 @@ func (w *Walk) Version(short bool) *Walk {
 	if !short || !slices.ContainsFunc(w.Chapters, func(c Chapter) bool { return c.Short }) {
 		return w
 	}
-	v := &Walk{Title: w.Title}
+	v := &Walk{Title: w.Title, IsPrimer: w.IsPrimer}
 	for _, c := range w.Chapters {
 		if c.Short {
 			c.N = len(v.Chapters) + 1

@@ -20,6 +20,7 @@ type Move struct {
 	Event    engine.EventInfo
 	Sentence string          // the event in words; empty for a flip
 	Switches []engine.Switch // those that a flip changes; none for an event
+	Detours  []Detour        // the rival of an event, or the parts of a flip
 }
 
 // IsFlip reports whether the move changes the code of components.

@@ -17,16 +17,25 @@ type Part struct {
 	Text string          // Markdown with marks, an empty line between paragraphs
 	At   address.Address // the state
 
-	show  []string // cells that its commands show
-	trace engine.Trace
-	view  engine.View
+	show       []string // cells that its commands show
+	introduces []string // names of what the stage draws from here on
+	blank      []string // names of what a later part introduces
+	omitted    []string // titles of places that are not drawn
+	trace      engine.Trace
+	view       engine.View
 }
 
 func newPart(s *engine.Scenario, scene engine.Scene) Part {
 	at := address.Of(s, scene.Setup, scene.Schedule)
 	at.Preset = scene.Preset
-	trace := engine.Replay(scene.Setup.Machine(), scene.Schedule[:scene.Step])
-	return Part{At: at.At(scene.Step), trace: trace, view: trace.View(scene.Step)}
+	return NewPart(at.At(scene.Step), "")
+}
+
+// NewPart returns the state of an address with a text, for a walkthrough that has no file. cells
+// are the keys of those that the stage brings forward.
+func NewPart(at address.Address, text string, cells ...string) Part {
+	trace := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])
+	return Part{Text: text, At: at, show: cells, trace: trace, view: trace.View(at.Step)}
 }
 
 // Since is where the changes from one part to the next begin: the step that the

@@ -52,6 +52,9 @@ func (r reader) head(from int) (title string, about About, err error) {
 			}
 		}
 	}
+	if r.story.Name == primerFile && !strings.HasPrefix(about.Name, primerPrefix) {
+		return title, about, r.fault(from, from+1, heading, fmt.Errorf("the name of a primer's chapter begins with %s: write {{chapter %[1]s%s}}", primerPrefix, about.Name))
+	}
 	return title, about, nil
 }
 
@@ -64,11 +67,20 @@ func (r reader) chapter(from, to int) (c Chapter, err error) {
 	if err != nil {
 		return c, err
 	}
+	for i := from; i < to; i++ {
+		if _, moves := moveText(r.blocks[i]); !moves && detourLines(r.blocks[i]) != nil {
+			return c, r.fault(i, i+1, detourPrefix, errors.New(`a rival needs a move: write it next to a line that begins with "! "`))
+		}
+	}
 	turn := slices.IndexFunc(r.blocks[from:to], waits)
 	switch {
 	case turn < 0:
 		c.Shown = r.part(told, from, to)
-		return c, r.marks(c.Shown, from, to, c.Shown.Text)
+		if c.Summary {
+			c.Shown.Text = summaryLines(c.Shown.Text)
+		}
+		err = r.introduce(&c.Shown, from, to)
+		return c, errors.Join(err, r.marks(c.Shown, from, to, c.Shown.Text))
 	case turn == 0 && r.blocks[from].Ask != "":
 		return c, r.fault(from, from+1, "", errors.New("write a command above the question that leads to the state beside it, like \"> preset report at 3\""))
 	case turn == 0:
@@ -83,7 +95,8 @@ func (r reader) chapter(from, to int) (c Chapter, err error) {
 	c.Before.Text = paragraphs(c.Before.Text, told[r.blocks[turn].Line])
 	c.Shown.Text = r.text(told, turn+1, to)
 	c.Before.At = c.Before.At.Dropped() // what comes is not to be seen
-	return c, r.readTurn(&c, from, turn, to)
+	err = errors.Join(r.introduce(&c.Before, from, turn+1), r.introduce(&c.Shown, turn+1, to), r.readTurn(&c, from, turn, to))
+	return c, err
 }
 
 // waits reports whether the command of a block waits for the reader.
@@ -107,7 +120,16 @@ func (r reader) readTurn(c *Chapter, from, turn, to int) (err error) {
 		return r.fault(turn, turn+1, movePrefix, err)
 	}
 	if c.Move != nil {
+		if c.Move.Detours, err = detours(c.Move, r.blocks[turn], c.Before); err != nil {
+			return r.fault(turn, turn+1, detourPrefix, err)
+		}
 		before += "\n" + c.Move.Text
+		for _, d := range c.Move.Detours {
+			before += "\n" + d.Label
+			if err := r.marks(d.Part, turn, turn+1, d.Text); err != nil {
+				return err
+			}
+		}
 	}
 	if r.blocks[turn].Ask != "" {
 		if c.Ask, err = r.question(turn, to); err != nil {
@@ -147,7 +169,7 @@ func (r reader) fault(from, to int, words string, err error) error {
 			line = first + i + 1
 		}
 	}
-	return fmt.Errorf("%s.txt:%d: %w", file, line, err)
+	return fmt.Errorf("%s.txt:%d: %w", r.story.Name, line, err)
 }
 
 // claims takes the claims of a chapter, its title and what describes it out of its narration.
@@ -161,6 +183,8 @@ func (r reader) claims(c *Chapter, from, to int) (map[int]string, error) {
 			ids, found := strings.CutPrefix(line, "{{claims ")
 			switch {
 			case strings.HasPrefix(line, heading), strings.HasPrefix(line, movePrefix), i == 0 && strings.HasPrefix(line, aboutMark):
+			case strings.HasPrefix(line, detourPrefix), strings.HasPrefix(line, introduceMark):
+			case from+i == 0 && (strings.HasPrefix(line, lessonMark) || strings.HasPrefix(line, omitMark)):
 			case strings.HasPrefix(line, aboutMark):
 				return nil, r.fault(from+i, from+i+1, line, errors.New("write this line right below the title of the chapter"))
 			case !found:

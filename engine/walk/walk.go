@@ -37,6 +37,12 @@
 //	! Switch on the patch of {{om2}}.
 //
 //	> under om2=wait
+//
+// A line that begins with "~ " stands next to such a move, and tells of a [Detour]. Beside an
+// event it is a rival: the label of another order, its events, and a sentence on how it ends.
+//
+//	~ {{om2}} flushes first | s2.f2.f2.f2.e2.e2.e2.a2 | Now it returns {{cell om2/answer/4}}.
+//	! {{om2}} applies DeleteBucket now
 package walk
 
 import (
@@ -48,13 +54,14 @@ import (
 	"interleave/engine/address"
 )
 
-// file is the story that is a walkthrough.
-const file = "walk"
+// walkFile is the story that is a walkthrough.
+const walkFile = "walk"
 
 // Walk is the walkthrough of a scenario.
 type Walk struct {
 	Title    string
 	Chapters []Chapter
+	IsPrimer bool
 }
 
 // Chapter is a state and what is said about it. One that waits for the reader has another
@@ -120,7 +127,9 @@ func (q *Question) Answer() Choice {
 }
 
 // Has reports whether a scenario has a walkthrough.
-func Has(s *engine.Scenario) bool {
+func Has(s *engine.Scenario) bool { return hasStory(s, walkFile) }
+
+func hasStory(s *engine.Scenario, file string) bool {
 	if s.Stories == nil {
 		return false
 	}
@@ -134,11 +143,14 @@ type Contents struct {
 	Chapters  []string // their titles
 	Abouts    []About  // what they say about themselves
 	Questions int
+	Place     int // in the course, from 1; 0: it declares none
 }
 
 // Open reads the contents of the walkthrough of a scenario.
-func Open(s *engine.Scenario) (Contents, error) {
-	r, title, err := parse(s)
+func Open(s *engine.Scenario) (Contents, error) { return open(s, walkFile) }
+
+func open(s *engine.Scenario, file string) (Contents, error) {
+	r, title, err := parse(s, file)
 	if err != nil {
 		return Contents{}, err
 	}
@@ -155,12 +167,16 @@ func Open(s *engine.Scenario) (Contents, error) {
 			c.Questions++
 		}
 	}
-	return c, nil
+	c.Place, err = r.place()
+	return c, err
 }
 
 // parse reads the file of a walkthrough. Its errors, and those of Read, begin with the name of
 // the file and the line.
-func parse(s *engine.Scenario) (r reader, title string, err error) {
+func parse(s *engine.Scenario, file string) (r reader, title string, err error) {
+	if s.Stories == nil {
+		return r, "", fmt.Errorf("walkthrough of %s: %w", s.ID, fs.ErrNotExist)
+	}
 	text, err := fs.ReadFile(s.Stories, file+".txt")
 	if err != nil {
 		return r, "", fmt.Errorf("walkthrough of %s: %w", s.ID, err)
@@ -174,15 +190,20 @@ func parse(s *engine.Scenario) (r reader, title string, err error) {
 
 // Read plays the walkthrough of a scenario and computes what its questions
 // offer. That takes some hundred replays: a server does it once.
-func Read(s *engine.Scenario) (*Walk, error) {
-	r, title, err := parse(s)
+func Read(s *engine.Scenario) (*Walk, error) { return read(s, walkFile) }
+
+func read(s *engine.Scenario, file string) (*Walk, error) {
+	r, title, err := parse(s, file)
 	if err != nil {
+		return nil, err
+	}
+	if _, err := r.place(); err != nil {
 		return nil, err
 	}
 	if r.scenes, err = s.Play(r.story); err != nil {
 		return nil, err
 	}
-	w := &Walk{Title: title}
+	w := &Walk{Title: title, IsPrimer: file == primerFile}
 	for from := 0; from < len(r.blocks); {
 		to := r.end(from)
 		c, err := r.chapter(from, to)
@@ -196,5 +217,6 @@ func Read(s *engine.Scenario) (*Walk, error) {
 		}
 		from = to
 	}
+	w.leaveBlank()
 	return w, nil
 }

@@ -164,7 +164,7 @@ func TestOpen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := walk.Contents{Title: whole.Title}
+	want := walk.Contents{Title: whole.Title, Place: 1}
 	for _, c := range whole.Chapters {
 		want.Chapters, want.Abouts = append(want.Chapters, c.Title), append(want.Abouts, c.About)
 		if c.Ask != nil {

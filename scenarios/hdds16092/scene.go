@@ -169,8 +169,8 @@ func (v omScene) keys(n *names, isDB bool) []scene.Item {
 		switch row := n.keys[k]; {
 		case row.blocks != none:
 			item.Sub, item.Term, item.Look = "updateID "+number(row.update), "UpdateID", look
-			if v.setup.Is("log", "replace") {
-				item.Text = name + " (" + blockNames[row.blocks] + ")"
+			if v.setup.Is("log", "replace") || v.setup.Is("log", "publish") {
+				item.Text = name + ": " + blockNames[row.blocks] + " blocks"
 			}
 		case n.open[k]:
 			item.Sub, item.Look = "open", look

@@ -67,7 +67,11 @@ func (p *program) chapterAddress(l address.Pasted) (at address.Address, err erro
 	if !walk.Has(c.Scenario) {
 		return at, fmt.Errorf("%s has no walkthrough", c.Scenario.ID)
 	}
-	whole, err := walk.Read(c.Scenario)
+	read := walk.Read
+	if walk.InPrimer(c) {
+		read = walk.ReadPrimer
+	}
+	whole, err := read(c.Scenario)
 	if err != nil {
 		return at, err
 	}

@@ -38,14 +38,6 @@ func pageTitle(sections []section) string {
 	return "Interleave: bugs of " + sections[0].Title + ", one step at a time"
 }
 
-// newcomerReport returns the report for newcomers: the first that has a walkthrough.
-func (h *Handler) newcomerReport() *engine.Scenario {
-	if i := slices.IndexFunc(h.Catalog.Reports, h.HasWalk); i >= 0 {
-		return h.Catalog.Reports[i]
-	}
-	return nil
-}
-
 // newCard returns the card of a report. It calls search for a setup without a result.
 func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 	c := reportCard{Scenario: sc, picture: h.drawings().cards[sc.ID]}

@@ -49,7 +49,8 @@ func (h *Handler) draw() drawings {
 		d.cards[sc.ID] = c
 	}
 	if len(h.Catalog.Reports) > 0 {
-		sc := cmp.Or(h.newcomerReport(), h.Catalog.Reports[0])
+		first, _ := h.firstLesson(false)
+		sc := cmp.Or(first.First.Scenario, h.Catalog.Reports[0])
 		h.Failures.Contain(sc, func() { d.demo = demo{sc, h.drawFrames(sc)} })
 	}
 	return d

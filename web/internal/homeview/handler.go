@@ -10,9 +10,9 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/systems"
+	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/results"
 )
@@ -25,11 +25,12 @@ type Handler struct {
 	*httpx.Env
 	Results  *results.Results
 	drawings func() drawings
+	course   []walk.Lesson
 }
 
 // NewHandler returns a Handler that draws the reports when the start page is first requested.
 func NewHandler(env *httpx.Env, found *results.Results) *Handler {
-	h := &Handler{Env: env, Results: found}
+	h := &Handler{Env: env, Results: found, course: walk.Course(env.Catalog.Reports)}
 	h.drawings = sync.OnceValue(h.draw)
 	return h
 }
@@ -58,14 +59,6 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 // HandleTeach responds with the page that begins a class.
 func (h *Handler) HandleTeach(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, http.StatusOK, h.teachPage(h.Frame("Teach a class · Interleave", "start.css")))
-}
-
-// firstLessonLink returns the link of the page that a class sees first.
-func (h *Handler) firstLessonLink(sc *engine.Scenario) string {
-	if h.HasWalk(sc) {
-		return h.FirstChapter(sc, false).String()
-	}
-	return address.Of(sc, sc.Default(), nil).String()
 }
 
 // prerender renders a component once, for all requests.

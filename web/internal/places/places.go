@@ -149,6 +149,15 @@ func (p *Places) HasWalk(s *engine.Scenario) bool {
 // Contents lists the chapters of a walkthrough.
 func (p *Places) Contents(s *engine.Scenario) walk.Contents { return p.walks[s.ID] }
 
+// ContentsAt lists the chapters of the walkthrough or the primer that an address belongs to.
+func ContentsAt(p *Places, at address.Chapter) walk.Contents {
+	if walk.InPrimer(at) {
+		primer, _ := walk.OpenPrimer(at.Scenario) // the page of a chapter has the error
+		return primer
+	}
+	return p.walks[at.Scenario.ID]
+}
+
 // FirstChapter returns the first chapter of a walkthrough, or of its short version.
 func (p *Places) FirstChapter(s *engine.Scenario, short bool) address.Chapter {
 	abouts := p.walks[s.ID].Abouts
@@ -198,7 +207,7 @@ func (p *Places) Check(setup engine.Setup) string {
 
 // Title returns the title of a chapter, or "" if it is unknown.
 func (p *Places) Title(at address.Chapter) string {
-	c := p.walks[at.Scenario.ID]
+	c := ContentsAt(p, at)
 	if i, _ := walk.Find(c.Abouts, at); i >= 0 && i < len(c.Chapters) {
 		return c.Chapters[i]
 	}

@@ -14,6 +14,7 @@ import (
 	"interleave/web/internal/checkview"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/results"
 )
@@ -111,8 +112,8 @@ func (h *Handler) resolveReturnChapter(a address.Address) (address.Address, erro
 	if !h.HasWalk(a.Scenario) {
 		return a, h.NotOffered(a.Scenario, "walkthrough")
 	}
-	abouts := h.Contents(a.Scenario).Abouts
 	at := address.Chapter{Scenario: a.Scenario, N: a.Chapter, Name: a.Left.Name}
+	abouts := places.ContentsAt(h.Places, at).Abouts
 	i, exact := walk.Find(abouts, at)
 	if !exact && at.Name == "" {
 		a.Notes = append(a.Notes, fmt.Sprintf("This link is from chapter %d of an older walkthrough, so the way back leads to the nearest one.", a.Chapter))

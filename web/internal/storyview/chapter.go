@@ -22,6 +22,7 @@ import (
 type View struct {
 	Places    *places.Places
 	Replays   *replays.Cache
+	Course    []walk.Lesson         // in their order
 	OnFailure func(*engine.Failure) // is called if the model fails in a part of a page
 }
 
@@ -45,7 +46,11 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	alone.Left = address.Chapter{}
 	p.Share.What, p.Share.State = "This chapter", link(v.Places.Href(alone))
 	p.Summary = strings.Join(strings.Fields(stripTags(l.render(l.part().Text, l.part()))), " ") // which previews have
-	p.Title = fmt.Sprintf("%s · %s · Interleave", l.Title, at.Scenario.Issue)
+	if whole.IsPrimer {
+		p.Issue, p.Heading = primerLabel, whole.Title
+		p.Report = page.Report{Issue: primerLabel, Title: whole.Title}
+	}
+	p.Title = fmt.Sprintf("%s · %s · Interleave", l.Title, p.Issue)
 	p.Say = l.announcement()
 	return p
 }
@@ -53,10 +58,15 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 // announcement returns what a screen reader says when the page changes. It stays the same on the way.
 func (l lesson) announcement() string {
 	switch {
+	case l.detour() != nil:
+		_, says, _ := l.detourVerdict()
+		return strings.TrimSpace(says + " " + l.detourReport())
 	case l.isDone() && l.Ask != nil:
 		return l.answerAnnouncement()
 	case l.isDone():
 		return "Your move: " + l.moveReport()
+	case l.at.Guess != "" && l.Move.Rival() != nil:
+		return "Now choose the order."
 	case l.at.Guess != "":
 		return "Now find out: " + stripTags(l.renderInline(l.Move.Text, l.Before))
 	}

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/walk"
 	"interleave/scenarios/hdds17458"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 )
@@ -100,5 +101,23 @@ func TestVersionLabel(t *testing.T) {
 	}
 	if got := versionLabel(s.Default(), "om1"); got != "" {
 		t.Errorf("the shipped code is called %q", got)
+	}
+}
+
+// TestWalkWithoutFile plays a walkthrough that is built at run time.
+func TestWalkWithoutFile(t *testing.T) {
+	l := lessons(t)("harm")
+	run := l.Shown.At
+	built := &walk.Walk{Title: "Notes", Chapters: []walk.Chapter{
+		{About: walk.About{Name: "one"}, N: 1, Title: "One", Shown: walk.NewPart(run.At(3), "First.")},
+		{About: walk.About{Name: "two"}, N: 2, Title: "Two", Shown: walk.NewPart(run, "Second.", "om2/answer/4")},
+	}}
+	p := l.View.Chapter(built, address.Chapter{Scenario: run.Scenario, Name: "two"}, func(path string) string { return path }, page.ShortForm{})
+	var html strings.Builder
+	if err := p.Fragment().Render(t.Context(), &html); err != nil {
+		t.Fatal(err)
+	}
+	if got := p.lesson.way(); got != (way{from: 3, to: 15}) || !strings.Contains(html.String(), "Second.") || strings.Contains(html.String(), "unseen") {
+		t.Errorf("its way is %+v, and its page\n%s", got, &html)
 	}
 }

@@ -31,20 +31,76 @@ func (l lesson) newStage() *stage.Stage {
 	case l.way().isOptional:
 		since = at.Step
 	}
-	return stage.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, since)
+	run := analysis.ReplayWith(l.Replays.Replay, at).Trace
+	if d := l.detour(); d != nil && d.Ending.IsHarmless() {
+		run = d.Trace() // the verdict of a run would mark what only the model's budget leaves undone
+	}
+	st := stage.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmitted)
+	if l.isOpen() && l.Ask != nil || l.i == 0 && l.version.Chapters[max(0, l.version.Main()-1)].Summary {
+		return st.Cut(withoutCause) // the reader is still to find it
+	}
+	return st
+}
+
+// withoutOmitted takes the places off a scene that the walkthrough does without.
+func (l lesson) withoutOmitted(drawing scene.Scene) scene.Scene {
+	drawing.Nodes = slices.Clone(drawing.Nodes)
+	for i, node := range drawing.Nodes {
+		drawing.Nodes[i].Places = slices.DeleteFunc(slices.Clone(node.Places), l.part().Omits)
+	}
+	return drawing
+}
+
+// withoutCause takes the marks of the cause off a scene.
+func withoutCause(drawing scene.Scene) scene.Scene {
+	for _, node := range drawing.Nodes {
+		for _, p := range node.Places {
+			for i, item := range p.Items {
+				p.Items[i].Flag = item.Flag.If(item.Flag != scene.Cause)
+			}
+			for i, mark := range p.Marks {
+				p.Marks[i].Flag = mark.Flag.If(mark.Flag != scene.Cause)
+			}
+		}
+	}
+	return drawing
+}
+
+// subject returns the key of the component that acts in the chapter: in its move, or in the last
+// step before the reader meets it.
+func (l lesson) subject() string {
+	switch first := l.First(); {
+	case l.Move != nil && l.Move.IsFlip():
+		return l.Move.Switches[len(l.Move.Switches)-1].Component
+	case l.Move != nil:
+		return l.Move.Event.Component
+	case first.At.Step > 0:
+		return first.Trace().Event(first.At.Step).Component
+	}
+	return ""
 }
 
 // drawing renders the stage. The places that the chapter speaks of are in front, and the values
 // that have no place follow it.
 func (l lesson) drawing(st *stage.Stage, id string) templ.Component {
-	hidden := l.hiddenCells()
-	o := stage.Options{ID: id, Head: l.nodeHead, Foot: l.nodeFoot, Hide: func(key string) bool { return slices.Contains(hidden, key) }}
+	if l.Overview {
+		return overview()
+	}
+	return templ.Join(st.Render(l.stageOptions(st, id)), valueList(l.undrawnValues(st.Scene)))
+}
+
+func (l lesson) stageOptions(st *stage.Stage, id string) stage.Options {
+	hidden, part := l.hiddenCells(), l.part()
+	o := stage.Options{
+		ID: id, Head: l.nodeHead, Foot: l.nodeFoot, First: l.subject(), Blank: part.IsBlank, BlankMark: part.IsBlankMark,
+		Hide: func(key string) bool { return slices.Contains(hidden, key) },
+	}
 	told := l.toldCells()
 	if peers := withPeers(st.Scene, told); len(peers) > 0 {
 		o.Focus = func(key string) bool { return slices.Contains(told, key) }
 		o.Beside = func(key string) bool { return slices.Contains(peers, key) }
 	}
-	return templ.Join(st.Render(o), valueList(l.undrawnValues(st.Scene)))
+	return o
 }
 
 // toldCells returns the cells that the chapter speaks of or asks for. Those from before the
@@ -54,9 +110,16 @@ func (l lesson) toldCells() []string {
 	if l.Ask != nil {
 		cells = append(cells, l.Ask.Cells...)
 	}
-	if l.isDone() {
-		later, _ := l.Shown.Told()
+	if l.isDone() || l.detour() != nil {
+		later, _ := l.part().Told()
 		cells = append(cells, later...)
+	}
+	if l.isOnRival() { // its sentence is short, so all that it changes is in front
+		for _, v := range l.detour().Values() {
+			if v.Value != cellValue(l.Before, v.Key) {
+				cells = append(cells, v.Key)
+			}
+		}
 	}
 	return cells
 }

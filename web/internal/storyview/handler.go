@@ -3,6 +3,7 @@ package storyview
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"sync"
 
 	"github.com/a-h/templ"
@@ -19,16 +20,21 @@ import (
 // Handler serves the chapters, the worksheet and the notes of each walkthrough.
 type Handler struct {
 	*httpx.Env
-	view  View
-	walks map[string]func() (*walk.Walk, error) // by scenario ID
+	view    View
+	walks   map[string]func() (*walk.Walk, error) // by scenario ID
+	primers map[string]func() (*walk.Walk, error)
 }
 
 // NewHandler returns a Handler that parses each walkthrough when it is first requested.
 func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
-	h := &Handler{Env: env, view: View{Places: env.Places, Replays: cache, OnFailure: env.Failures.Record}, walks: map[string]func() (*walk.Walk, error){}}
+	h := &Handler{Env: env, view: View{Places: env.Places, Replays: cache, Course: walk.Course(env.Catalog.Reports), OnFailure: env.Failures.Record}}
+	h.walks, h.primers = map[string]func() (*walk.Walk, error){}, map[string]func() (*walk.Walk, error){}
 	for _, sc := range env.Catalog.Reports {
 		if walk.Has(sc) {
 			h.walks[sc.ID] = sync.OnceValues(func() (*walk.Walk, error) { return walk.Read(sc) })
+		}
+		if walk.HasPrimer(sc) {
+			h.primers[sc.ID] = sync.OnceValues(func() (*walk.Walk, error) { return walk.ReadPrimer(sc) })
 		}
 	}
 	return h
@@ -85,7 +91,7 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 
 // resolveChapter finds the chapter that an address means.
 func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
-	whole, err := h.loadWalk(at.Scenario)
+	whole, err := h.loadWalk(at.Scenario, walk.InPrimer(at))
 	if err != nil {
 		return resolvedChapter{}, err
 	}
@@ -99,13 +105,19 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 
 // WorksheetPage returns the handler of the printable page with all chapters.
 func (h *Handler) WorksheetPage() http.HandlerFunc {
-	at := func(c resolvedChapter) string { return h.Path(address.Whole(c.at.Scenario)) }
+	at := func(c resolvedChapter) string {
+		worksheet, _ := h.view.handoutURLs(c.at, c.whole)
+		return worksheet
+	}
 	return h.handoutPage("worksheet", at, Handout.Worksheet)
 }
 
 // NotesPage returns the handler of the speaker's notes.
 func (h *Handler) NotesPage() http.HandlerFunc {
-	at := func(c resolvedChapter) string { return h.Notes(c.at.Scenario) }
+	at := func(c resolvedChapter) string {
+		_, notes := h.view.handoutURLs(c.at, c.whole)
+		return notes
+	}
 	return h.handoutPage("speaker’s notes", at, Handout.Notes)
 }
 
@@ -117,14 +129,15 @@ func (h *Handler) handoutPage(name string, at func(resolvedChapter) string, rend
 			if err != nil {
 				return resolvedChapter{}, err
 			}
-			whole, err := h.loadWalk(at.Scenario)
+			whole, err := h.loadWalk(at.Scenario, strings.Contains(chi.RouteContext(r.Context()).RoutePattern(), primerPath))
 			return resolvedChapter{at: at, whole: whole}, err
 		},
 		Canonical: at,
 		Document: func(r *http.Request, c resolvedChapter) templ.Component {
-			f := h.Frame(c.at.Scenario.Issue+", "+name+" · Interleave", "chapter.css", "walk.css")
-			f.Here = h.PrintedURL(r, at(c))
-			return render(Handout{Frame: f, View: h.view, Scenario: c.at.Scenario, Whole: c.whole})
+			sheet := Handout{View: h.view, Scenario: c.at.Scenario, Whole: c.whole}
+			sheet.Frame = h.Frame(sheet.label()+", "+name+" · Interleave", "chapter.css", "walk.css")
+			sheet.Here = h.PrintedURL(r, at(c))
+			return render(sheet)
 		},
 	})
 }
@@ -139,11 +152,15 @@ func (h *Handler) parseChapter(r *http.Request) (address.Chapter, error) {
 	return address.ParseChapter(h.Catalog.Candidates(path), path, r.URL.RawQuery)
 }
 
-// loadWalk returns the walkthrough of a scenario. Its error has a page of its own.
-func (h *Handler) loadWalk(sc *engine.Scenario) (*walk.Walk, error) {
-	read, ok := h.walks[sc.ID]
+// loadWalk returns the walkthrough or the primer of a scenario. Its error has a page of its own.
+func (h *Handler) loadWalk(sc *engine.Scenario, isPrimer bool) (*walk.Walk, error) {
+	all, name := h.walks, "walkthrough"
+	if isPrimer {
+		all, name = h.primers, "primer"
+	}
+	read, ok := all[sc.ID]
 	if !ok {
-		return nil, h.NotOffered(sc, "walkthrough")
+		return nil, h.NotOffered(sc, name)
 	}
 	whole, err := read()
 	if err != nil {

@@ -18,6 +18,21 @@ type Handout struct {
 	Whole    *walk.Walk
 }
 
+// label names what the walkthrough is about: its report, or the primer.
+func (h Handout) label() string {
+	if h.Whole.IsPrimer {
+		return primerLabel
+	}
+	return h.Scenario.Issue
+}
+
+// links returns those to the worksheet and to the notes.
+func (h Handout) links() (worksheet, notes page.NavLink) {
+	worksheet.Href, notes.Href = h.handoutURLs(address.Chapter{Scenario: h.Scenario}, h.Whole)
+	worksheet.Label, notes.Label = "Worksheet", "Speaker’s notes"
+	return worksheet, notes
+}
+
 func (h Handout) lessons() (all []lesson) {
 	for _, c := range h.Whole.Chapters[:h.Whole.Main()] {
 		l := h.newLesson(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
@@ -30,7 +45,7 @@ func (h Handout) lessons() (all []lesson) {
 // minutes is the time that a speaker needs for a chapter.
 func (l lesson) minutes() int {
 	switch {
-	case l.Ask != nil:
+	case l.Ask != nil, l.Move.Rival() != nil:
 		return 4
 	case l.Move != nil:
 		return 2

@@ -47,6 +47,9 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	}
 	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
 	l := lesson{Chapter: version.Chapters[i], version: version, i: i, at: at}
+	if l.isDone() {
+		l.at.Guess = "" // the form of the turn sends it along
+	}
 	if !l.exists() {
 		l.at = l.end()
 	}
@@ -65,7 +68,9 @@ func (l lesson) exists() bool {
 	case at.Way && (at.Step < w.from || at.Step >= w.to):
 		return false
 	case at.Guess != "":
-		return l.Move != nil && at.Answer == "" && !at.Way && isOffered(at.Guess)
+		return l.Move != nil && (at.Answer == "" && !at.Way || l.detour() != nil) && isOffered(at.Guess)
+	case l.detour() != nil:
+		return true
 	case at.Answer == address.Revealed:
 		return l.Waits()
 	default:
@@ -74,7 +79,7 @@ func (l lesson) exists() bool {
 }
 
 // isDone reports whether the reader has had the chapter's turn: its question and its move.
-func (l lesson) isDone() bool { return l.Waits() && l.at.Answer != "" }
+func (l lesson) isDone() bool { return l.Waits() && l.at.Answer != "" && l.detour() == nil }
 
 // isOpen reports whether the reader's turn is still to come.
 func (l lesson) isOpen() bool { return l.Waits() && l.at.Answer == "" }
@@ -84,7 +89,14 @@ func (l lesson) canMove() bool { return l.isOpen() && !l.at.Way }
 
 // part returns the part of the chapter that the page shows.
 func (l lesson) part() walk.Part {
-	if l.isDone() {
+	switch d := l.detour(); {
+	case d != nil && d.Text == "":
+		part := d.Part
+		part.Text = l.Before.Text
+		return part
+	case d != nil:
+		return d.Part
+	case l.isDone():
 		return l.Shown
 	}
 	return l.First()
@@ -135,7 +147,9 @@ func (l lesson) next() (at address.Chapter, label string, ok bool) {
 	switch {
 	case l.isOpen() && l.at.Way:
 		return l.end(), "Next", true
-	case l.isOpen():
+	case l.isOnRival():
+		return l.takenBack(), "Take it back", true
+	case l.isOpen(), l.detour() != nil:
 		return l.moved(), "Show me", true
 	case l.isEnd():
 		return at, "", false
@@ -162,25 +176,6 @@ func (l lesson) otherVersionLink() page.NavLink {
 // isEnd reports whether readers may stop after the chapter.
 func (l lesson) isEnd() bool { return l.Summary || l.i == len(l.version.Chapters)-1 }
 
-// practiceURL returns the start of the run with which the main part ends.
-func (l lesson) practiceURL() string {
-	last := l.version.Chapters[max(0, l.version.Main()-1)]
-	return l.Places.Href(last.Shown.At.At(0))
-}
-
-// exitLinks returns the links that follow the last chapter.
-func (l lesson) exitLinks() []page.NavLink {
-	sc := l.at.Scenario
-	var ways []page.NavLink
-	if l.at.Short {
-		ways = append(ways, l.otherVersionLink())
-	}
-	if len(sc.Challenges) > 0 {
-		ways = append(ways, page.NavLink{Label: "Cause the bug yourself", Href: l.Places.Challenges(sc)})
-	}
-	return append(ways, page.NavLink{Label: "All reports", Href: l.Places.Path("/")})
-}
-
 // terms returns the words of the glossary that the chapter uses, each once.
 func (l lesson) terms() (all []engine.Term) {
 	text := l.Before.Text + l.Shown.Text
@@ -204,7 +199,8 @@ func (l lesson) terms() (all []engine.Term) {
 
 // menuLinks returns the links of the menu.
 func (l lesson) menuLinks() []page.NavLink {
-	worksheet := page.NavLink{Label: "Worksheet to print", Href: l.Places.Path(address.Whole(l.at.Scenario))}
+	href, _ := l.handoutURLs(l.at, l.whole)
+	worksheet := page.NavLink{Label: "Worksheet to print", Href: href}
 	if other := l.otherVersionLink(); other.Href != "" {
 		return []page.NavLink{other, worksheet}
 	}

@@ -42,26 +42,9 @@ func versionLabel(setup engine.Setup, component string) string {
 	return strings.Join(titles, ", ")
 }
 
-// movedComponents returns the keys of the components on which the reader makes the move.
-func (l lesson) movedComponents() []string {
-	if l.Move == nil {
-		return nil
-	}
-	if !l.Move.IsFlip() {
-		return []string{l.Move.Event.Component}
-	}
-	var keys []string
-	for _, sw := range l.Move.Switches {
-		if !slices.Contains(keys, sw.Component) {
-			keys = append(keys, sw.Component)
-		}
-	}
-	return keys
-}
-
 // nodeHead returns the patch switch of a node, or else the name of its code.
 func (l lesson) nodeHead(n scene.Node) templ.Component {
-	if !l.isPrinted && slices.Contains(l.movedComponents(), n.Key) && l.Move.IsFlip() {
+	if !l.isPrinted && l.Move != nil && l.Move.IsFlip() && slices.Contains(l.Move.Components(), n.Key) {
 		return l.patchSwitch(n.Key)
 	}
 	if label := versionLabel(l.part().At.Setup, n.Key); label != "" {
@@ -72,33 +55,48 @@ func (l lesson) nodeHead(n scene.Node) templ.Component {
 
 // nodeFoot returns the event that the reader is to press on a node.
 func (l lesson) nodeFoot(n scene.Node) templ.Component {
-	if l.isPrinted || !slices.Contains(l.movedComponents(), n.Key) || l.Move.IsFlip() {
+	if l.isPrinted || !l.pressesOnNode() || l.Move.Event.Component != n.Key {
 		return nil
 	}
 	return l.eventButton()
 }
 
-// strayControls returns the controls of the move for components that the stage does not draw.
+// pressesOnNode reports whether the move is a button on its node. Two orders stand beside the text,
+// and so does a button that would cover the arrow of a message.
+func (l lesson) pressesOnNode() bool {
+	if l.Move == nil || l.Move.IsFlip() || l.Move.Rival() != nil {
+		return false
+	}
+	w := l.way()
+	return w.from == w.to || len(l.Before.Trace().Steps[l.Before.At.Step].Effects.Messages) == 0
+}
+
+// strayControls returns the controls of the move that stand on no node of the stage.
 func (l lesson) strayControls(drawing scene.Scene) []templ.Component {
+	if l.Move == nil || l.Move.Rival() != nil {
+		return nil
+	}
 	var all []templ.Component
-	for _, key := range l.movedComponents() {
-		switch {
-		case key != "" && drawing.Node(key).Key == key:
-		case l.Move.IsFlip():
+	for _, key := range l.Move.Components() {
+		switch isDrawn := key != "" && drawing.Node(key).Key == key; {
+		case l.Move.IsFlip() && !isDrawn:
 			all = append(all, l.patchSwitch(key))
-		default:
+		case !l.Move.IsFlip() && !(isDrawn && l.pressesOnNode()):
 			all = append(all, l.eventButton())
 		}
 	}
 	return all
 }
 
-// switchState returns the label of a component's switch, and whether it is on.
-func (l lesson) switchState(component string) (label string, isOn bool) {
+// switchState returns the label of a component's switch, whether it is on, and whether the reader
+// has yet to flip it.
+func (l lesson) switchState(component string) (label string, isOn, isDue bool) {
+	isFlipped := slices.Contains(l.flippedComponents(), component)
+	isDue = !isFlipped && !l.at.Way
 	if label := versionLabel(l.Move.At.Setup, component); label != "" {
-		return label, l.isDone()
+		return label, isFlipped, isDue
 	}
-	return versionLabel(l.Before.At.Setup, component), !l.isDone()
+	return versionLabel(l.Before.At.Setup, component), !isFlipped, isDue
 }
 
 // moved returns the address after the move, with the reader's guess as the answer.
@@ -108,23 +106,26 @@ func (l lesson) moved() address.Chapter {
 	return at
 }
 
-// moveAttrs are the attributes of a button of the chapter's form. It makes the move, or takes it back.
-func (l lesson) moveAttrs() templ.Attributes {
-	if l.isDone() {
-		return templ.Attributes{"name": "answer", "value": "", "aria-keyshortcuts": "m"}
-	}
-	a := templ.Attributes{"name": "answer", "value": l.moved().Answer, "aria-keyshortcuts": "m"}
-	maps.Copy(a, l.arrivalAttrs(l.moved()))
+// turnAttrs are the attributes of a button of the chapter's form that leads to an address of the
+// chapter.
+func (l lesson) turnAttrs(to address.Chapter) templ.Attributes {
+	a := templ.Attributes{"name": "answer", "value": to.Answer}
+	maps.Copy(a, l.arrivalAttrs(to))
 	return a
 }
 
 // moveReport says what the reader's move was.
 func (l lesson) moveReport() string {
-	if !l.Move.IsFlip() {
-		return l.Move.Sentence + "."
+	if l.Move.IsFlip() {
+		return l.flipReport(l.Move.Components())
 	}
+	return l.Move.Sentence + "."
+}
+
+// flipReport says which code some components run after the flip.
+func (l lesson) flipReport(components []string) string {
 	var all []string
-	for _, key := range l.movedComponents() {
+	for _, key := range components {
 		title := l.at.Scenario.TitleOf(key)
 		switch label := versionLabel(l.Move.At.Setup, key); label {
 		case "":

@@ -21,6 +21,9 @@ func (l lesson) way() way {
 	part := l.part()
 	end := part.At.Step
 	none := way{from: end, to: end}
+	if d := l.detour(); d != nil {
+		return way{from: d.From, to: end, showsStart: !l.isOnRival()}
+	}
 	if l.isDone() && l.Move != nil && l.Move.IsFlip() {
 		flipped := l.Move.At
 		if flipped.Setup != part.At.Setup || flipped.Step > end || !slices.Equal(flipped.Schedule[:flipped.Step], part.At.Schedule[:flipped.Step]) {
@@ -57,9 +60,9 @@ func (l lesson) playAttrs(first int) templ.Attributes {
 func (l lesson) arrivalAttrs(at address.Chapter) templ.Attributes {
 	next := l.newLesson(l.whole, at)
 	switch w := next.way(); {
-	case w.isOptional || at.Guess != "":
+	case w.isOptional || next.isOpen() && next.Name == l.Name:
 		return nil
-	case w.showsStart:
+	case w.showsStart || next.isOnRival() && l.isDone():
 		return next.playAttrs(w.from)
 	default:
 		return next.playAttrs(w.from + 1)
@@ -77,7 +80,10 @@ func (l lesson) end() address.Chapter {
 func (l lesson) onWay(step int) address.Chapter {
 	at := l.end()
 	if step < l.way().to {
-		at.Guess, at.Way, at.Step = "", true, step
+		at.Way, at.Step = true, step
+		if l.detour() == nil {
+			at.Guess = ""
+		}
 	}
 	return at
 }

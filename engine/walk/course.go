@@ -1,0 +1,88 @@
+package walk
+
+import (
+	"cmp"
+	"errors"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// primerFile is the story that teaches what all lessons take for granted, on a harmless run of its
+// scenario. The names of its chapters begin with primerPrefix, so they share the addresses of the
+// scenario's walkthrough.
+const (
+	primerFile   = "primer"
+	primerPrefix = "primer-"
+)
+
+// lessonMark begins the line that gives a walkthrough its place in the course: {{lesson 3}}.
+const lessonMark = "{{lesson "
+
+// Lesson is a walkthrough or a primer as a part of the course.
+type Lesson struct {
+	Contents
+	First    address.Chapter
+	Number   int // from 1; a primer has none
+	IsPrimer bool
+}
+
+// Course lists the lessons of some scenarios in the order in which they are taught: primers, then
+// walkthroughs by the places that they declare, then the others. It leaves out what cannot be
+// opened.
+func Course(all []*engine.Scenario) []Lesson {
+	var primers, lessons []Lesson
+	for _, s := range all {
+		if c, err := OpenPrimer(s); err == nil {
+			primers = append(primers, Lesson{Contents: c, First: address.Chapter{Scenario: s, Name: c.Abouts[0].Name}, IsPrimer: true})
+		}
+		if c, err := Open(s); err == nil {
+			lessons = append(lessons, Lesson{Contents: c, First: address.Chapter{Scenario: s, Name: c.Abouts[0].Name}})
+		}
+	}
+	slices.SortStableFunc(lessons, func(a, b Lesson) int { return cmp.Compare(cmp.Or(a.Place, math.MaxInt), cmp.Or(b.Place, math.MaxInt)) })
+	for i := range lessons {
+		lessons[i].Number = i + 1
+	}
+	return append(primers, lessons...)
+}
+
+// HasPrimer reports whether a scenario has stories/primer.txt.
+func HasPrimer(s *engine.Scenario) bool { return hasStory(s, primerFile) }
+
+// InPrimer reports whether an address is that of a chapter of its scenario's primer.
+func InPrimer(at address.Chapter) bool {
+	return strings.HasPrefix(at.Name, primerPrefix) && HasPrimer(at.Scenario)
+}
+
+// OpenPrimer is Open for the primer of a scenario.
+func OpenPrimer(s *engine.Scenario) (Contents, error) { return open(s, primerFile) }
+
+// ReadPrimer is Read for the primer of a scenario.
+func ReadPrimer(s *engine.Scenario) (*Walk, error) { return read(s, primerFile) }
+
+// place reads the place in the course that the first chapter declares. It is 0 if there is none.
+func (r reader) place() (int, error) {
+	for line := range strings.Lines(r.blocks[0].Text) {
+		line = strings.TrimSpace(line)
+		if number, ok := strings.CutPrefix(line, lessonMark); ok {
+			n, err := strconv.Atoi(strings.TrimSuffix(number, "}}"))
+			if err != nil || n < 1 {
+				return 0, r.fault(0, 1, line, errors.New("write the place in the course as a number from 1: {{lesson 3}}"))
+			}
+			return n, nil
+		}
+	}
+	return 0, nil
+}
+
+// summaryLabels begin the lines of a summary.
+var summaryLabels = regexp.MustCompile(`\s+(\*\*(Harm|Cause|Fix|In general):\*\*)`)
+
+// summaryLines makes a paragraph of each line of a summary.
+func summaryLines(text string) string { return summaryLabels.ReplaceAllString(text, "\n\n$1") }

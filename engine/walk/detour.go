@@ -1,0 +1,161 @@
+package walk
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+)
+
+// detourPrefix begins a line that tells of another way than the move of its chapter.
+const detourPrefix = "~ "
+
+// RivalKey names the rival of a move in an address, in place of an answer.
+const RivalKey = "rival"
+
+// partialPrefix begins the key of a flip of some switches.
+const partialPrefix = "only"
+
+// IsDetourKey reports whether the answer of an address stands for a detour, and not for a choice.
+func IsDetourKey(key string) bool { return key == RivalKey || strings.HasPrefix(key, partialPrefix) }
+
+// mostFlipped is the largest number of components of a flip whose switches act alone. Each
+// combination of them is played.
+const mostFlipped = 4
+
+// Detour is what a reader may do in place of a move, and take back: choose another order of
+// events, or flip only some of the switches.
+type Detour struct {
+	Part              // its end, and what is said about that; a flip may have no text
+	Key        string // names it in an address, in place of an answer
+	From       int    // the step at which it leaves the run of the chapter
+	Ending     Ending
+	Label      string   // of a rival: the order in a few words, with marks
+	Leads      bool     // of a rival: it is offered before the move
+	Components []string // of a flip: those that have the new version
+}
+
+// Detour returns the detour that a key names, or nil. The move may be nil.
+func (m *Move) Detour(key string) *Detour {
+	if m == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(m.Detours, func(d Detour) bool { return d.Key == key }); i >= 0 {
+		return &m.Detours[i]
+	}
+	return nil
+}
+
+// Rival returns the other order that the reader may choose, or nil. The move may be nil.
+func (m *Move) Rival() *Detour { return m.Detour(RivalKey) }
+
+// Components returns the keys of the components on which the reader makes the move.
+func (m *Move) Components() []string {
+	if !m.IsFlip() {
+		return []string{m.Event.Component}
+	}
+	var keys []string
+	for _, sw := range m.Switches {
+		if !slices.Contains(keys, sw.Component) {
+			keys = append(keys, sw.Component)
+		}
+	}
+	return keys
+}
+
+// detourLines returns the lines of a block that tell of detours, without their prefix.
+func detourLines(b engine.Block) (lines []string) {
+	for line := range strings.Lines(b.Text) {
+		if rest, ok := strings.CutPrefix(line, detourPrefix); ok {
+			lines = append(lines, strings.TrimSpace(rest))
+		}
+	}
+	return lines
+}
+
+// detours plays the other ways of the move that a block has. before is the state of the turn.
+func detours(m *Move, b engine.Block, before Part) ([]Detour, error) {
+	lines := detourLines(b)
+	switch {
+	case m.IsFlip():
+		return partialFlips(m, lines, before)
+	case len(lines) == 0:
+		return nil, nil
+	case len(lines) > 1:
+		return nil, errors.New("a move has one rival: remove the others")
+	}
+	d, err := rival(m, lines[0], before)
+	d.Leads = strings.Index("\n"+b.Text, "\n"+detourPrefix) < strings.Index("\n"+b.Text, "\n"+movePrefix)
+	return []Detour{d}, err
+}
+
+// rival reads "label | events | sentence", and plays the events to their ending.
+func rival(m *Move, line string, before Part) (Detour, error) {
+	fields := strings.SplitN(line, " | ", 3)
+	if len(fields) < 3 || slices.Contains(fields, "") {
+		return Detour{}, errors.New(`write a rival as "~ its label | its events | a sentence on how it ends"`)
+	}
+	at := before.At
+	events, unknown := at.Scenario.Schedule(fields[1])
+	if len(unknown) > 0 || len(events) == 0 {
+		return Detour{}, fmt.Errorf("%s has no event %s", at.Scenario.ID, engine.Quote(append(unknown, fields[1])[0]))
+	}
+	if events[0] == m.Event.Event {
+		return Detour{}, fmt.Errorf("the rival begins with %s, as the move does: write another order", m.Event.Code)
+	}
+	d := Detour{Key: RivalKey, From: at.Step, Label: fields[0]}
+	d.Part, d.Ending = playOut(at.Setup, slices.Concat(at.Schedule[:at.Step], events))
+	d.Text = fields[2]
+	for n := d.From + 1; n <= min(d.At.Step, d.From+len(events)); n++ {
+		if s := d.trace.Steps[n]; !s.Happened() {
+			return d, fmt.Errorf("the event %s of the rival cannot happen: %s", d.trace.Event(n).Code, s.Reason)
+		}
+	}
+	if !d.Ending.IsHarmless() {
+		return d, fmt.Errorf("the rival must be harmless, but the model says: %s", d.Ending.Says)
+	}
+	return d, nil
+}
+
+// partialFlips plays each combination of a flip's switches, except none and all. A line
+// "components | sentence" has the text of one.
+func partialFlips(m *Move, lines []string, before Part) ([]Detour, error) {
+	var all []Detour
+	keys := m.Components()
+	for set := 1; len(keys) <= mostFlipped && set < 1<<len(keys)-1; set++ {
+		d := Detour{From: m.At.Step}
+		for i, key := range keys {
+			if set&(1<<i) != 0 {
+				d.Components = append(d.Components, key)
+			}
+		}
+		setup, err := before.At.Setup.With(m.choices(d.Components)...)
+		if err != nil {
+			return nil, err
+		}
+		d.Key = partialPrefix + keyOf(strings.Join(d.Components, " "))
+		d.Part, d.Ending = playOut(setup, m.At.Schedule[:m.At.Step])
+		all = append(all, d)
+	}
+	for _, line := range lines {
+		names, text, _ := strings.Cut(line, " | ")
+		i := slices.IndexFunc(all, func(d Detour) bool { return slices.Equal(d.Components, strings.Fields(names)) })
+		if i < 0 || text == "" {
+			return nil, fmt.Errorf(`write "~ components | a sentence" with some but not all of: %s`, strings.Join(keys, " "))
+		}
+		all[i].Text = text
+	}
+	return all, nil
+}
+
+// choices returns what a flip sets on some components.
+func (m *Move) choices(components []string) (all []engine.Assignment) {
+	for _, sw := range m.Switches {
+		if slices.Contains(components, sw.Component) {
+			all = append(all, engine.Assignment{Key: sw.Key, Choice: m.At.Setup.Get(sw.Key)})
+		}
+	}
+	return all
+}

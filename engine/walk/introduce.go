@@ -1,0 +1,140 @@
+package walk
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// introduceMark begins a line that names what the stage draws from here on:
+//
+//	{{introduces Raft log, flushed, scm}}
+const introduceMark = "{{introduces "
+
+// omitMark begins a line of the first chapter that names places which the main part does without.
+const omitMark = "{{omits "
+
+// Omits reports whether the stage leaves a place out, with its room.
+func (p Part) Omits(place scene.Place) bool { return slices.Contains(p.omitted, place.Title) }
+
+// IsBlank reports whether a place of a node has not been introduced yet.
+func (p Part) IsBlank(n scene.Node, place scene.Place) bool {
+	return slices.Contains(p.blank, n.Key) || slices.Contains(p.blank, place.Title)
+}
+
+// IsBlankMark reports whether a mark under a place has not been introduced yet.
+func (p Part) IsBlankMark(m scene.Mark) bool { return slices.Contains(p.blank, markName(m)) }
+
+// markName returns the label of a mark without its number.
+func markName(m scene.Mark) string { return strings.TrimRight(m.Label, " 0123456789–") }
+
+// introduce reads what some blocks introduce or omit, which the stage of their part must have.
+func (r reader) introduce(p *Part, from, to int) error {
+	for i := from; i < to; i++ {
+		for line := range strings.Lines(r.blocks[i].Text) {
+			line = strings.TrimSpace(line)
+			names := &p.introduces
+			list, ok := strings.CutPrefix(line, introduceMark)
+			if !ok && i == 0 {
+				names = &p.omitted
+				list, ok = strings.CutPrefix(line, omitMark)
+			}
+			if !ok {
+				continue
+			}
+			known := p.drawnNames()
+			for name := range strings.SplitSeq(strings.TrimSuffix(list, "}}"), ",") {
+				if name = strings.TrimSpace(name); !slices.Contains(known, name) {
+					return r.fault(i, i+1, line, fmt.Errorf("the stage has no %s: write one of %s", engine.Quote(name), strings.Join(known, ", ")))
+				}
+				*names = append(*names, name)
+			}
+		}
+	}
+	return nil
+}
+
+// drawnNames returns the keys of the nodes of a part's scene, the titles of their places, and the
+// names of their marks.
+func (p Part) drawnNames() []string {
+	var names []string
+	drawing, _ := p.trace.Scene(p.At.Step)
+	for _, n := range drawing.Nodes {
+		names = append(names, n.Key)
+		for _, place := range n.Places {
+			names = append(names, place.Title)
+			for _, m := range place.Marks {
+				names = append(names, markName(m))
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// leaveBlank gives each part the names that only a later one introduces. What a chapter
+// introduces before the reader's turn stays after it.
+func (w *Walk) leaveBlank() {
+	var later []string
+	omitted := w.Chapters[0].First().omitted
+	without := func(names ...[]string) []string {
+		drawn := slices.Concat(names...)
+		return slices.DeleteFunc(slices.Clone(later), func(name string) bool { return slices.Contains(drawn, name) })
+	}
+	for i := range slices.Backward(w.Chapters) {
+		c := &w.Chapters[i]
+		if !c.Maintainers {
+			c.Before.omitted, c.Shown.omitted = omitted, omitted
+		}
+		c.Shown.blank = without(c.Before.introduces, c.Shown.introduces)
+		later = append(later, c.Shown.introduces...)
+		c.Before.blank = without(c.Before.introduces)
+		if c.Move != nil {
+			for j := range c.Move.Detours {
+				d := &c.Move.Detours[j]
+				d.blank, d.omitted = without(c.Before.introduces, d.needed()), c.Before.omitted
+			}
+		}
+		later = append(later, c.Before.introduces...)
+	}
+}
+
+// needed returns the titles of the places that show a cell of which the text of a detour speaks,
+// if the detour changes them. The reader sees these even before their chapter.
+func (d *Detour) needed() (titles []string) {
+	told, _ := d.Told()
+	start, _ := d.trace.Scene(d.From)
+	end, _ := d.trace.Scene(d.At.Step)
+	for _, n := range end.Nodes {
+		for _, place := range n.Places {
+			isTold := slices.ContainsFunc(place.AllCells(), func(key string) bool { return slices.Contains(told, key) })
+			if isTold && !reflect.DeepEqual(place.Items, start.Node(n.Key).Place(place.Title).Items) {
+				titles = append(titles, place.Title)
+			}
+		}
+	}
+	return titles
+}
+
+// Unseen returns the cells of which a part speaks, although all places that show them are blank or
+// omitted.
+func (p Part) Unseen() []string {
+	told, _ := p.Told()
+	drawing, _ := p.trace.Scene(p.At.Step)
+	isDrawn := map[string]bool{}
+	for _, n := range drawing.Nodes {
+		for _, place := range n.Places {
+			for _, key := range place.AllCells() {
+				isDrawn[key] = isDrawn[key] || !p.IsBlank(n, place) && !p.Omits(place)
+			}
+		}
+	}
+	return slices.DeleteFunc(told, func(key string) bool {
+		drawn, hasPlace := isDrawn[key]
+		return drawn || !hasPlace
+	})
+}

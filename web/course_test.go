@@ -1,0 +1,109 @@
+package web_test
+
+import (
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/engine/walk"
+)
+
+// TestDetourPages checks the addresses of a rival and of one of two switches.
+func TestDetourPages(t *testing.T) {
+	const order, patch = "/s/hdds-17458/walk/om2-asked", "/s/hdds-16810/walk/patch"
+	h := reading()
+	for target, says := range map[string]string{
+		order:                              "You choose the order.",
+		order + "?answer=rival":            "This order does no harm.",
+		order + "?answer=rival&k=16":       "om2 flushes entry 1",
+		order + "?guess=5653&answer=rival": "Take it back",
+		order + "?answer=shown":            "Try the other order",
+		patch + "?answer=onlyf451":         "That is not enough. d3 runs the patch.",
+	} {
+		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(text(body(t, r)), says) {
+			t.Errorf("%s answers %d, or does not say %q", target, r.StatusCode, says)
+		}
+	}
+	for target, want := range map[string]string{
+		order + "?guess=5653&answer=5653": order + "?answer=5653",
+		order + "?answer=rival&k=3":       order + "?answer=rival",
+		order + "?answer=onlyf451":        order,
+		patch + "?answer=rival":           patch,
+	} {
+		if got := get(h, target).Header.Get("Location"); got != want {
+			t.Errorf("%s leads to %q, want %s", target, got, want)
+		}
+	}
+}
+
+var (
+	onwardLink = regexp.MustCompile(`id="onward"[^>]* href="([^"]*)"`)
+	causeMark  = regexp.MustCompile(`class="(thing|index)[^"]* cause`)
+)
+
+// TestCoursePages checks that each summary leads to the next lesson, that the page for teachers has
+// the same order, and that no lesson begins with its cause.
+func TestCoursePages(t *testing.T) {
+	h, course := reading(), walk.Course(listed())
+	teacher, _ := opened(t)
+	_, _, teach := teacher.opens("/class/teach", nil)
+	for i, l := range course {
+		if first, _, _ := strings.Cut(body(t, get(h, l.First.String())), "</main>"); causeMark.MatchString(first) {
+			t.Errorf("%s marks the cause", l.First)
+		}
+		var found bool
+		if _, teach, found = strings.Cut(teach, `value="`+l.First.String()+`"`); !found {
+			t.Errorf("the page for teachers lacks %s at its place", l.First)
+		}
+		summary := l.First
+		for _, a := range l.Abouts {
+			if a.Summary {
+				summary.Name = a.Name
+			}
+		}
+		if link := onwardLink.FindStringSubmatch(body(t, get(h, summary.String()))); i+1 < len(course) && (link == nil || link[1] != course[i+1].First.String()) {
+			t.Errorf("%s leads on to %v, want %s", summary, link, course[i+1].First)
+		}
+	}
+}
+
+func TestPrimerPages(t *testing.T) {
+	h := reading()
+	for target, has := range map[string]string{
+		"/":                                  "/walk/primer-parts",
+		"/s/hdds-17458/walk/is-back":         "/walk/primer-parts",
+		"/s/hdds-16832/walk/primer-parts":    `class="overview"`,
+		"/s/hdds-16832?t=primer-log":         "/walk/primer-log",
+		"/s/hdds-16832/primer":               "Who leads the next term?",
+		"/s/hdds-16832/primer/notes":         "Who leads the next term?",
+		"/s/hdds-16832/walk/primer-majority": "/primer/notes#primer-majority",
+	} {
+		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(body(t, r), has) {
+			t.Errorf("%s answers %d, or lacks %s", target, r.StatusCode, has)
+		}
+	}
+	if r := get(h, "/s/hdds-17458/primer"); r.StatusCode != http.StatusNotFound {
+		t.Errorf("a primer that is not there answers %d", r.StatusCode)
+	}
+}
+
+// TestChallengeDeadEnd checks that a player is told when the goal is out of reach, unless nobody
+// can reach it.
+func TestChallengeDeadEnd(t *testing.T) {
+	const at = "/s/hdds-17458/challenge/"
+	wayBack := regexp.MustCompile(`id="way-back" href="[^"]*k=(\d+)`)
+	for target, want := range map[string]string{
+		"two-answers?e=a1.a1.a1.a1.a2.a2.a2.a2": "7",
+		"two-answers?e=a1.a1.a1.a1.a2.a2.a2":    "",
+		"two-waits?e=a1.a1":                     "",
+	} {
+		r, got := get(reading(), at+target), ""
+		if m := wayBack.FindStringSubmatch(body(t, r)); m != nil {
+			got = m[1]
+		}
+		if r.StatusCode != http.StatusOK || got != want {
+			t.Errorf("%s answers %d, and leads back to step %q, want %q", target, r.StatusCode, got, want)
+		}
+	}
+}

@@ -1,0 +1,42 @@
+package homeview
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine/address"
+	"interleave/engine/sentences"
+	"interleave/engine/walk"
+)
+
+// firstLesson returns the first primer of the course, or its first lesson about a bug.
+func (h *Handler) firstLesson(isPrimer bool) (first walk.Lesson, ok bool) {
+	i := slices.IndexFunc(h.course, func(l walk.Lesson) bool { return l.IsPrimer == isPrimer })
+	if i < 0 {
+		return first, false
+	}
+	return h.course[i], true
+}
+
+// teachable is something with which a class can begin.
+type teachable struct{ title, note, link string }
+
+// teachableLessons returns the course in its order, and then the reports without a walkthrough.
+func (h *Handler) teachableLessons() []teachable {
+	var all []teachable
+	for _, l := range h.course {
+		sc := l.First.Scenario
+		main := slices.DeleteFunc(slices.Clone(l.Abouts), func(a walk.About) bool { return a.Maintainers })
+		t := teachable{"Primer: " + l.Title, sentences.Count(len(main), "chapter", "chapters"), l.First.String()}
+		if !l.IsPrimer {
+			t.title, t.note = fmt.Sprintf("%d. %s", l.Number, sc.Title), sc.Issue+" · "+t.note
+		}
+		all = append(all, t)
+	}
+	for _, sc := range h.Catalog.Reports {
+		if !slices.ContainsFunc(h.course, func(l walk.Lesson) bool { return l.First.Scenario == sc && !l.IsPrimer }) {
+			all = append(all, teachable{sc.Title, sc.Issue + " · no walkthrough", address.Of(sc, sc.Default(), nil).String()})
+		}
+	}
+	return all
+}

@@ -2,7 +2,8 @@
 // follow until their reader looks around. What a follower chooses is a vote. In a challenge
 // everybody plays alone, and the vote says that somebody is done. The address of such a page is
 // that of the class, so a reload leads back to it.
-import { draw, judge, mark, offered, place, sum } from "./votes.js";
+import { changed, draw, judge, mark, offered, orders, sum } from "./votes.js";
+import { needsLoading, stayInClass } from "./course.js";
 import { lost, watch } from "./lost.js";
 import { recall, remember, root, view } from "./page.js";
 
@@ -33,6 +34,7 @@ export function room(can) {
   page = can;
   if (!inRoom) return;
   watch(gone, page.connect);
+  stayInClass(page.go);
   keepPlace();
   // A phone that was locked may hold a socket on which nothing comes any more.
   document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && page.connect());
@@ -59,6 +61,7 @@ function keepPlace() {
 
 // gone is called when the page shows another address, or when the connection has changed.
 export function gone() {
+  if (needsLoading(page.at()) && (!inRoom || page.at() === shows)) return location.reload();
   if (!inRoom) return;
   if (presents) {
     tell();
@@ -132,6 +135,7 @@ export function heard({ room, url }, html) {
   const to = room.own ? (sent ?? shows) : url, last = mine() || was;
   was = path(to) === path(shows) && to.includes("?answer=") ? last : 0;
   revision = room.revision;
+  if (last && to === path(shows) && /\?answer=(rival|only)/.test(shows)) choose(last); // the teacher has taken a detour back
   shows = to;
   sent = null;
   root.dataset.socket = root.dataset.socket.replace(/\d*$/, revision);
@@ -144,12 +148,13 @@ export function heard({ room, url }, html) {
 // class. A control that followers do not see leads nowhere.
 export function vote(el) {
   if (!along() || playing()) return false;
-  if (el.matches(".your-move")) {
+  if (el.matches(".your-move:not(.order)")) {
     say("The teacher makes this move. Look around to try it yourself.");
     return true;
   }
-  if (!place(el)) return !el.getClientRects().length;
-  choose(place(el));
+  const next = changed(mine(), el);
+  if (!next) return !el.getClientRects().length;
+  choose(next);
   say();
   return true;
 }
@@ -159,7 +164,7 @@ export function vote(el) {
 function count() {
   const { followers = 0, votes = [], before = [] } = tally;
   const now = tally.revision === revision && (page.at() === shows || playing()), all = now ? sum(votes) : 0;
-  const events = all > 0 && !playing() && !view().querySelector("#ask"), button = document.getElementById("show-votes");
+  const events = all > 0 && !playing() && !view().querySelector("#ask, #orders"), button = document.getElementById("show-votes");
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",
     lost() ? "Not connected. The class sees your next step when the server is back."
@@ -170,12 +175,13 @@ function count() {
   button.hidden = !events;
   document.querySelector("#room .d").hidden = playing();
   button.textContent = opened === revision ? "Hide the votes" : "Show the votes";
-  draw(events && opened === revision ? votes : [], now ? before : []);
+  write("came-in", `${followers} ${followers === 1 ? "has" : "have"} joined`);
+  draw(now ? votes : [], events && opened === revision, now ? before : []);
 }
 
 // say tells a follower where the page is, and marks the vote.
 function say(text) {
-  const can = !free && offered().length > 0;
+  const can = !free && offered().length + orders().length > 0;
   if (!free && !playing()) mark(mine());
   write("along", text
     ?? (lost() ? "Not connected. This page goes on by itself when the server is back."
@@ -184,7 +190,7 @@ function say(text) {
     : can && mine() ? "This is your vote. Choose again to change it."
     : can ? "You follow the class. What you choose is your vote."
     : "You follow the class."));
-  root.toggleAttribute("data-free", free);
+  root.toggleAttribute("data-free", free || playing()); // who plays has all controls
   document.getElementById("leave").hidden = free || playing();
   document.getElementById("return").hidden = !free;
 }

@@ -4,16 +4,40 @@ import { view } from "./page.js";
 // offered is what there is to vote on: the answers to a question, or else what can happen next.
 export const offered = () => [...view().querySelectorAll(view().querySelector("#ask") ? "#ask .choice" : ".next .ev")];
 
+// orders are the two orders of events between which a chapter lets the class choose.
+export const orders = () => [...view().querySelectorAll("#orders .order")];
+
+// In a chapter one vote holds both an answer and an order: the place of the answer, plus that of the
+// order times this. A question has at most four answers.
+const perOrder = 5;
+const answerOf = (vote) => vote % perOrder;
+const orderOf = (vote) => Math.floor(vote / perOrder);
+
+// changed is a vote after a press on an element. 0: the element is nothing to vote on.
+export function changed(vote, el) {
+  const order = orders().indexOf(el) + 1;
+  if (order) return answerOf(vote) + order * perOrder;
+  return place(el) && place(el) + (orders().length ? orderOf(vote) * perOrder : 0);
+}
+
+// split counts the votes of a chapter by one of their two parts.
+function split(votes, part) {
+  const counts = [0, 0, 0, 0];
+  for (const [i, n] of votes.entries()) if (part(i + 1) > 0) counts[part(i + 1) - 1] += n;
+  return counts;
+}
+
 // answers are what a question offered, when its answer is shown.
 const answers = () => [...view().querySelectorAll("#answers .choice")];
 
 // place is that of a choice, from 1. The button on a node is the same event as one in
 // the list. 0: it is none.
-export const place = (el) => offered().findIndex((o) => o === el || (el.dataset.event && o.dataset.event === el.dataset.event)) + 1;
+const place = (el) => offered().findIndex((o) => o === el || (el.dataset.event && o.dataset.event === el.dataset.event)) + 1;
 
 // mark shows a follower the own vote.
-export function mark(place) {
-  const chosen = offered()[place - 1];
+export function mark(vote) {
+  const chosen = offered()[(orders().length ? answerOf(vote) : vote) - 1];
+  for (const [i, o] of orders().entries()) o.classList.toggle("voted", i + 1 === orderOf(vote));
   for (const o of [...offered(), ...view().querySelectorAll(".stage [data-event]")]) {
     o.classList.toggle("voted", !!chosen && (o === chosen || (!!o.dataset.event && o.dataset.event === chosen.dataset.event)));
   }
@@ -21,8 +45,8 @@ export function mark(place) {
 
 // judge says whether a follower's own vote was right. The page of the class says only what the
 // answer is.
-export function judge(place) {
-  const mine = answers()[place - 1], result = view().querySelector("#outcome:not(.o,.x)");
+export function judge(vote) {
+  const mine = answers()[answerOf(vote) - 1], result = view().querySelector("#outcome:not(.o,.x)");
   if (!mine || !result) return;
   const right = mine.classList.contains("right");
   result.classList.add(right ? "o" : "x");
@@ -45,13 +69,15 @@ function said(choice) {
   return words.childNodes;
 }
 
-// draw shows the presenter how many have chosen what. before are the votes on a question
-// whose answer is shown now.
-export function draw(votes, before) {
+// draw shows the presenter how many have chosen what: an order at once, and an event if
+// showsEvents. before are the votes on a question whose answer is shown now.
+export function draw(votes, showsEvents, before) {
   for (const v of view().querySelectorAll(".votes")) v.remove();
   document.getElementById("tally")?.remove();
-  beside(offered(), votes);
-  if (!before.length || !answers().length) return;
+  if (showsEvents) beside(offered(), votes);
+  beside(orders(), split(votes, orderOf));
+  before = split(before, answerOf);
+  if (!sum(before) || !answers().length) return;
   const all = document.createElement("ul");
   all.id = "tally";
   all.append(...answers().map((choice) => {

@@ -16,10 +16,20 @@ type Room struct {
 	Presents bool   // the page is the presenter's
 
 	// What follows is for the presenter.
-	Link  string // whole address of the room, as others reach it
-	QR    string // the same as a picture, a data URL; empty: nobody else can open it
-	Alone string // the command that serves others, too; empty: they reach this server
+	Link   string        // whole address of the room, as others reach it
+	QR     string        // the same as a picture, a data URL; empty: nobody else can open it
+	Alone  string        // the command that serves others, too; empty: they reach this server
+	Course []CourseEntry // where the class can go on to
 }
+
+// CourseEntry is a lesson with the challenges of its report, which have their goals as labels.
+type CourseEntry struct {
+	Lesson     NavLink
+	Challenges []NavLink
+}
+
+// spacedCode returns the code in two halves, which are easier to read and to type.
+func (r *Room) spacedCode() string { return r.Code[:len(r.Code)/2] + " " + r.Code[len(r.Code)/2:] }
 
 // roomKey is the context key of a Room.
 type roomKey struct{}

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 	"time"
+	"unicode"
 
 	"interleave/store"
 )
@@ -20,12 +21,14 @@ const codeLength = 8
 
 var codePattern = regexp.MustCompile(`^[` + letters + `]{8}$`)
 
-// ParseCode extracts the code of a room from typed text or a pasted link.
+// ParseCode extracts the code of a room from typed text or a pasted link. Capitals, spaces and
+// hyphens do not count.
 func ParseCode(text string) (_ string, ok bool) {
 	text = strings.ToLower(strings.Trim(text, " /\t\r\n"))
 	if _, after, found := strings.Cut(text, "/room/"); found {
 		text = after
 	}
+	text = strings.Join(strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || r == '-' }), "")
 	return text, codePattern.MatchString(text)
 }
 

@@ -15,6 +15,7 @@ import (
 	qr "github.com/piglig/go-qr"
 
 	"interleave/engine/address"
+	"interleave/engine/walk"
 	"interleave/store"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/linkview"
@@ -30,6 +31,7 @@ type Handler struct {
 
 	links   *linkview.Handler
 	sockets *live.Sockets
+	course  []page.CourseEntry
 }
 
 // NewHandler returns a Handler. The caller must close its Rooms, if it has any.
@@ -37,6 +39,7 @@ func NewHandler(env *httpx.Env, links *linkview.Handler, sockets *live.Sockets) 
 	h := &Handler{Env: env, links: links, sockets: sockets}
 	if env.Store != nil {
 		h.Rooms = room.New(env.Store, h.renderStep, env.Log)
+		h.course = courseMenu(env)
 	}
 	return h
 }
@@ -64,7 +67,7 @@ func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string
 	own, at := h.addressesByRole(r, now.Address)
 	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
 	if in.Presents {
-		at = own
+		at, in.Course = own, h.course
 		host, _ := h.PublicHost(r)
 		in.Link = h.URLWithHost(r, host, in.Self)
 		if in.Alone = h.ShareCommand(r); in.Alone == "" {
@@ -97,7 +100,7 @@ func (h *Handler) loadRoom(w http.ResponseWriter, r *http.Request) (code string,
 		return "", now, h.NoStoreError("This server has no classes")
 	}
 	text := chi.URLParam(r, "code")
-	code = strings.ToLower(text)
+	code, _ = room.ParseCode(text)
 	now, err = h.Rooms.Lookup(code)
 	if h.isLockedOut(r, now) {
 		return "", now, h.TooManyGuesses(w, r)
@@ -193,7 +196,7 @@ func (h *Handler) addressesByRole(r *http.Request, at string) (presenter, follow
 	}
 	if c := target.Chapter; c.Is() {
 		c.Guess = ""
-		if c.Answer != "" {
+		if c.Answer != "" && !walk.IsDetourKey(c.Answer) {
 			c.Answer = address.Revealed
 		}
 		return target.Path(), c.String()

@@ -1,0 +1,117 @@
+package e2e_test
+
+import (
+	"path"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// TestOrders takes the harmless order and takes it back, with a script and without. The guess stays.
+func TestOrders(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		base, tb := common(t), newTab(t, s)
+		tb.open(base + "/s/hdds-17458/walk/om2-asked")
+		settled(tb, s)
+		tb.click("#ask li:nth-child(2) .choice")
+		tb.wait(".choice[aria-current]")
+		tb.click("#rival")
+		tb.wait("#outcome.o #take-back")
+		want(t, "whether the rival does harm", tb.exists(".stage .harm"), false)
+		tb.click("#take-back")
+		tb.wait(".choice[aria-current]")
+		tb.click("#move")
+		tb.wait("[data-node=om2] .harm")
+		says(t, tb, "#outcome", "Right.")
+
+		tb.open(base + "/s/hdds-16810/walk/patch")
+		settled(tb, s)
+		tb.click("#flip-d3")
+		tb.wait("#outcome.x")
+		want(t, "the switch of d2", tb.attr("#flip-d2", "aria-checked"), "false")
+		want(t, "whether one switch leaves the harm", tb.exists(".stage .harm"), true)
+		tb.click("#flip-d2")
+		tb.wait("#flip-d2[aria-checked=true]")
+		want(t, "whether both switches leave the harm", tb.exists(".stage .harm"), false)
+		tb.click("#flip-d3")
+		tb.wait("#flip-d3[aria-checked=false]")
+		want(t, "the switch of d2 after that of d3 is off", tb.attr("#flip-d2", "aria-checked"), "true")
+	})
+}
+
+// TestClassStaysTogether takes a class with one code through a lesson, a challenge and the next
+// lesson.
+func TestClassStaysTogether(t *testing.T) {
+	t.Parallel()
+	base := startViz(t)
+	c := &class{t: t, presenter: newTab(t, scriptOn), follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
+	teacher, follower, phone := c.presenter, c.follower, c.phone
+	everybody := func(selector string) {
+		for _, tb := range []*tab{teacher, follower, phone} {
+			tb.wait("html[data-live] " + selector)
+		}
+	}
+	votes := func(selector, all string) {
+		teacher.awaits("the votes", func() bool { return strings.Join(teacher.texts(selector+" .votes"), ", ") == all })
+	}
+	goTo := func(chapter string) {
+		teacher.click(".progress")
+		teacher.click(`#chapters a[href$="/` + chapter + `"]`)
+		everybody(`#view[data-chapter="` + chapter + `"]`)
+	}
+	teacher.open(base + "/teach")
+	teacher.click(".teach button:nth-child(2)")
+	room := teacher.location()
+	follower.open(room)
+	phone.size(390, 844)
+	phone.open(base + "/open?link=" + strings.ReplaceAll(strings.ToUpper(teacher.text("[popovertarget=invite] code")), " ", "+"))
+	everybody(`#view[data-chapter="is-back"]`)
+
+	c.part("followers_vote_on_the_order", func(t *testing.T) {
+		goTo("om2-asked")
+		follower.click("#rival")
+		follower.click("#ask li:nth-child(1) .choice")
+		phone.click("#ask li:nth-child(2) .choice")
+		phone.click("#rival")
+		votes("#orders", "2 of 2, 0 of 2")
+		teacher.click("#rival")
+		everybody("#outcome.o")
+		teacher.click("#take-back")
+		everybody("#orders")
+		phone.click("#move")
+		votes("#orders", "1 of 2, 1 of 2")
+		teacher.click("#move")
+		follower.wait("#outcome.x")
+		phone.wait("#outcome.o")
+		votes("#tally", "1 of 2, 1 of 2, 0 of 2")
+	})
+	c.part("a_follower_goes_back_in_a_challenge", func(t *testing.T) {
+		goTo("summary")
+		teacher.click(`.more-ways a[href$="/challenge"]`)
+		everybody(".posed")
+		for i, event := range strings.Fields("a1 a1 a1 a1 a2 a2 a2 a2") {
+			follower.press(follower.attr(`.ev[data-event="`+event+`"]`, "data-number"))
+			follower.shows(string(rune('1' + i)))
+		}
+		follower.click("#way-back")
+		follower.shows("7")
+		follower.click("#go-back")
+		follower.shows("6")
+		follower.press(kb.ArrowLeft)
+		follower.shows("5")
+	})
+	c.part("the_next_lesson", func(t *testing.T) {
+		teacher.click("[popovertarget=course]")
+		axe(t, teacher)
+		teacher.click("#course li:nth-child(3) a")
+		everybody(`#view[data-chapter="lacks-a-key"]`)
+		goTo("summary")
+		teacher.click("#onward")
+		everybody(`#view[data-chapter="side-by-side"]`)
+	})
+	for _, tb := range []*tab{teacher, follower, phone} {
+		want(t, "the address of the page", path.Base(tb.location()), path.Base(room))
+	}
+}

@@ -1,0 +1,32 @@
+// Going on from one report to another without loading a page, which keeps a class together.
+
+/** @param {string} url */
+const reportOf = (url) => url.match(/\/s\/([^/?]+)/)?.[1];
+
+const loaded = reportOf(document.documentElement.dataset.at ?? location.pathname);
+
+/**
+ * Reports whether an address needs a document of its own: the menus around a step page are those of
+ * the report that was loaded. Chapters and challenges use none of them.
+ * @param {string} url
+ */
+export const needsLoading = (url) => reportOf(url) !== loaded && !/\/s\/[^/?]+\/(walk|challenge)\//.test(url);
+
+/**
+ * Keeps links from taking a page out of its class. Those to lessons and challenges take the class
+ * along, and the others open beside it. It must listen after the page's own listeners.
+ * @param {(url: string) => void} go
+ */
+export function stayInClass(go) {
+  addEventListener("click", (e) => {
+    const link = e.target instanceof Element ? e.target.closest("a[href]:not([href^='#'],[target],[download])") : null;
+    if (!link || e.defaultPrevented || e.button || e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return;
+    const url = link.getAttribute("href") ?? "", menu = document.getElementById("course");
+    const first = url.endsWith("/challenge") && menu?.querySelector(`a[href^="${CSS.escape(url)}/"]`)?.getAttribute("href");
+    if (!menu || !(first || menu.contains(link))) return link.setAttribute("target", "_blank");
+    e.preventDefault();
+    if (!first) go(url);
+    else if (document.documentElement.dataset.at?.startsWith(`${url}/`)) menu.showPopover();
+    else go(first);
+  });
+}

@@ -1,0 +1,28 @@
+package roomview
+
+import (
+	"fmt"
+
+	"interleave/engine/address"
+	"interleave/engine/walk"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
+)
+
+// courseMenu lists where a teacher can take a class: each lesson, and the challenges of its report.
+func courseMenu(env *httpx.Env) []page.CourseEntry {
+	var all []page.CourseEntry
+	for _, l := range walk.Course(env.Catalog.Reports) {
+		sc := l.First.Scenario
+		entry := page.CourseEntry{Lesson: page.NavLink{Label: "Primer: " + l.Title, Href: env.Path(l.First.String())}}
+		if !l.IsPrimer {
+			entry.Lesson.Label = fmt.Sprintf("%d. %s", l.Number, sc.Title)
+			for _, c := range sc.Challenges {
+				posed, _ := sc.Challenge(c.Name)
+				entry.Challenges = append(entry.Challenges, page.NavLink{Label: c.Goal, Href: env.Href(address.Playing(sc, posed))})
+			}
+		}
+		all = append(all, entry)
+	}
+	return all
+}

@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -23,7 +24,11 @@ var harms = map[string]string{
 // The first runs of a simulation do not depend on their number, so it tries a tenth first.
 func TestLargeSimulationFindsHarm(t *testing.T) {
 	for id, rule := range harms {
-		m := verdicts.ReportSetups(engine.Find(scenarios.All(), id))[0].Machine()
+		setup := verdicts.ReportSetups(engine.Find(scenarios.All(), id))[0]
+		if slices.ContainsFunc(setup.Scenario().Ending(setup).Rules, func(r engine.RuleEnding) bool { return r.Name == rule && r.IsCause }) {
+			t.Errorf("%s: %s describes a cause", id, rule)
+		}
+		m := setup.Machine()
 		for seed := range uint64(10) {
 			finds := func(runs int) bool {
 				a, _ := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Seed: seed}).Answer(rule)

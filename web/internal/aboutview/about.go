@@ -10,6 +10,7 @@ import (
 	"interleave/engine/anchor"
 	"interleave/engine/fix"
 	"interleave/engine/ledger"
+	"interleave/web/internal/checkview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -25,7 +26,8 @@ type View struct {
 	Link         string       // to the page, for others
 	ShareCommand string       // starts a server for others; empty if they reach this one
 
-	failure failure
+	failure     failure
+	reportSetup checkview.ReportSetup
 }
 
 // questionURL returns the address of the answer to a question.

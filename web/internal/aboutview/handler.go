@@ -6,6 +6,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/web/internal/checkview"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/results"
 )
@@ -25,6 +26,7 @@ func (h *Handler) AboutPage() http.HandlerFunc {
 			Places: h.Places, Scenario: sc, Judgement: h.Results.JudgePatch(sc, h.Results.Lookup), Rows: rows, More: more,
 			Link: h.FullURL(r, h.About(sc)), ShareCommand: h.ShareCommand(r), failure: drawFailure(h.Places, h.Failures, sc),
 		}
+		v.reportSetup = checkview.NewReportSetup(h.Results, sc)
 		v.Here = h.PrintedURL(r, h.About(sc))
 		return v
 	}

@@ -24,6 +24,9 @@ func PatchedSetup(sc *engine.Scenario) engine.Setup {
 
 // answer returns the two sentences at the top of the page.
 func (v View) answer() (answer fix.Sign, because string) {
+	if answer, because, ok := v.simulationAnswer(); ok {
+		return answer, because
+	}
 	shipped, _ := v.Setup.Scenario().Shipped()
 	switch own, j := v.ownSearch(), v.Judgement; {
 	case !own.Stage.HasResult():

@@ -23,6 +23,8 @@ type View struct {
 	Places       *places.Places
 	Setup        engine.Setup
 	Searches     map[engine.Setup]results.Snapshot // of the setup and of those that are declared
+	Simulations  map[engine.Setup]results.Snapshot // of the setup and of those that it is compared with
+	ReportSetup  ReportSetup                       // on the pages of the shipped version and of the patch
 	Judgement    fix.Judgement
 	Columns      []string              // of the table of all versions
 	OnFailure    func(*engine.Failure) // is called if the model fails in a part of the page
@@ -45,7 +47,7 @@ func isRefreshing(s results.Snapshot) bool {
 
 // anySearch reports whether something is true of the page's setup or of a declared one.
 func (v View) anySearch(is func(results.Snapshot) bool) bool {
-	return is(v.ownSearch()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Searches[u]) })
+	return is(v.ownSearch()) || is(v.ownSimulation()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Searches[u]) })
 }
 
 func (v View) isWaiting() bool {

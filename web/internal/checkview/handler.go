@@ -63,8 +63,20 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 			}
 		}
 	}
+	h.addSimulations(&v)
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
+}
+
+// addSimulations adds what is known of random runs, and of the report's own setup.
+func (h *Handler) addSimulations(v *View) {
+	v.Simulations = map[engine.Setup]results.Snapshot{}
+	for _, row := range v.compareVersions(v.Setup).rows {
+		v.Simulations[row.setup] = h.Results.SimulationStatus(row.setup)
+	}
+	if shipped, _ := v.Setup.Scenario().Shipped(); v.Setup == shipped || v.isPatched() {
+		v.ReportSetup = NewReportSetup(h.Results, v.Setup.Scenario())
+	}
 }
 
 // HandleSearchForm starts or cancels searches, and redirects back to the page.
@@ -92,7 +104,10 @@ func (h *Handler) HandleSearchForm(w http.ResponseWriter, r *http.Request) {
 	switch r.PostForm.Get("do") {
 	case "search":
 		taken = h.Results.Start(results.FullKey(a.Setup))
+	case "simulate":
+		taken = a.Scenario.FromFile() || h.Results.Start(results.SimulationKey(a.Setup)) // a file has no rules
 	case "cancel":
+		h.Results.Cancel(results.SimulationKey(a.Setup))
 		h.Results.Cancel(results.FullKey(a.Setup))
 		for _, n := range a.Scenario.Setups {
 			setup, _ := a.Scenario.Named(n.Name)

@@ -1,0 +1,108 @@
+package checkview
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/engine/verdicts"
+	"interleave/web/internal/results"
+)
+
+// ownSimulation returns what is known of the random runs of the page's setup.
+func (v View) ownSimulation() results.Snapshot { return v.Simulations[v.Setup] }
+
+// canSimulate reports whether to offer random runs: the search was stopped without all its answers,
+// and no simulation has made all its runs.
+func (v View) canSimulate() bool {
+	search, runs := v.ownSearch(), v.ownSimulation()
+	isStopped := search.Stage.HasResult() && search.Result.Failure == nil && search.Result.Unknown()
+	return isStopped && !v.Setup.Scenario().FromFile() && (runs.Stage == results.Unknown || runs.Result.Ended == explore.Cancelled)
+}
+
+func simulateLabel() string { return "Try " + explore.RandomRuns(verdicts.Runs) }
+
+// simulated returns the random runs of a setup, unless a search has all the answers.
+func (v View) simulated(setup engine.Setup) (explore.Result, bool) {
+	search, runs := v.Searches[setup], v.Simulations[setup]
+	isSettled := search.Stage.HasResult() && search.Result.Ended == explore.Exhausted
+	return runs.Result, runs.Stage.HasResult() && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0 && !isSettled
+}
+
+// simulationAnswer returns the headline if random runs know more than the search does.
+func (v View) simulationAnswer() (answer fix.Sign, because string, ok bool) {
+	runs := v.ownSimulation()
+	r, isSimulated := v.simulated(v.Setup)
+	failed, _ := fix.CountFailures(r)
+	searchFailed, _ := fix.CountFailures(v.ownSearch().Result)
+	a, fails := worstFailure(v.Setup, r)
+	switch {
+	case isActive(runs):
+		return fix.Sign{Tone: fix.Neutral, Says: "Random runs are being tried."}, simulationProgress(runs), true
+	case r.Failure != nil:
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model fails in this case."}, sentences.Capitalize(r.Failure.Error()) + ".", true
+	case !isSimulated || isActive(v.ownSearch()) || v.ownSearch().Result.Failure != nil || searchFailed > failed:
+		return answer, "", false
+	case fails:
+		answer = fix.Sign{Tone: fix.Neutral, Says: "Random runs break no promised rule."}
+		if failed > 0 {
+			answer = fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "Random runs break " + sentences.Count(failed, "rule.", "rules.")}
+		}
+		return answer, fmt.Sprintf("“%s” breaks in %s.", a.Title, shareOfRuns(r, a)), true
+	}
+	return fix.Sign{Tone: fix.Neutral, Says: "No rule breaks in " + explore.RandomRuns(r.Simulation.Runs) + "."}, "That is no proof: another order of events may break one.", true
+}
+
+func simulationProgress(runs results.Snapshot) string {
+	p := runs.Progress
+	switch {
+	case runs.Stage == results.Queued:
+		return "They wait for other searches to end."
+	case p.Runs == 0:
+		return "They have just begun."
+	}
+	return fmt.Sprintf("%s of %s are done, %s.", explore.Number(p.Runs), explore.Number(p.Runs+p.RunsLeft), p.Outlook())
+}
+
+// simulatedCell returns what random runs say about the rule with a title, if no search has decided it.
+func (v View) simulatedCell(setup engine.Setup, title string) (cell, bool) {
+	hasTitle := func(a explore.Answer) bool { return a.Title == title }
+	searched := v.Searches[setup].Result.Answers
+	r, ok := v.simulated(setup)
+	if i := slices.IndexFunc(searched, hasTitle); !ok || i >= 0 && searched[i].Verdict != engine.Unknown {
+		return cell{}, false
+	}
+	i := slices.IndexFunc(r.Answers, hasTitle)
+	if i < 0 {
+		return cell{mark: "–", tone: "q", word: "does not apply"}, true
+	}
+	return v.runsCell(setup, r, r.Answers[i], explore.RandomRuns(r.Simulation.Runs)), true
+}
+
+// runsCell returns what random runs have found about a rule. It never has a tick. runs is what
+// the cell calls them.
+func (v View) runsCell(setup engine.Setup, r explore.Result, a explore.Answer, runs string) cell {
+	share := r.Simulation.Share(a.Runs) + " of " + runs
+	c := cell{mark: "?", tone: "q", word: "breaks in " + share}
+	switch {
+	case a.Verdict == engine.Broken && a.Unpromised:
+		c.mark, c.word = "○", c.word+", not promised"
+	case a.Verdict == engine.Broken:
+		c.mark, c.tone = "✕", "x"
+	case a.Verdict == engine.Reached:
+		c.mark, c.word = "·", "happens in "+share
+	case a.Inapplicable != "":
+		c.mark, c.word = "–", "does not apply"
+	case a.Kind == engine.KindReachable:
+		c.word = "happens in " + share
+	case a.Kind == engine.KindEventually && r.Simulation.Unsettled > 0:
+		c.word = r.Sentence(a)
+	}
+	if a.Found() {
+		c.link = v.startURL(setup, a.Schedule)
+	}
+	return c
+}

@@ -1,0 +1,83 @@
+package web_test
+
+import (
+	"net/url"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/scenarios"
+	"interleave/scenarios/hdds13086"
+	"interleave/web"
+)
+
+// section returns the text of the section with an id, or "".
+func section(page, id string) string {
+	_, rest, ok := strings.Cut(page, `<section id="`+id+`"`)
+	if !ok {
+		return ""
+	}
+	inner, _, _ := strings.Cut(rest, "</section>")
+	return text("<section" + inner)
+}
+
+func TestReportSetupOnPages(t *testing.T) {
+	h := serve(t, "")
+	for id, c := range map[string]struct {
+		harm       string
+		isSearched bool // with the patch
+	}{"hdds-16804": {"no-lost-command", false}, "hdds-16832": {"catch-up", false}, "hdds-17579": {"fresh-default", true}} {
+		var title string
+		for _, rule := range engine.Find(scenarios.All(), id).Rules() {
+			if rule.Property == c.harm {
+				title = rule.Title
+			}
+		}
+		for _, page := range []string{"/about", "/check"} {
+			got := section(body(t, get(h, "/s/"+id+page)), "report-setup")
+			if !strings.Contains(got, "of 20,000 random runs: “"+title+"”") || !strings.Contains(got, explore.NoProof) ||
+				strings.Contains(got, "✓") != c.isSearched || strings.Contains(got, "too large to search") == c.isSearched {
+				t.Errorf("%s%s says: %s", id, page, got)
+			}
+		}
+	}
+	if got := section(body(t, get(h, "/s/hdds-17458/about")), "report-setup"); got != "" {
+		t.Errorf("the setup in which the patch is judged is shown twice: %s", got)
+	}
+}
+
+func TestStoredRandomRunsAreNeverGood(t *testing.T) {
+	page := body(t, get(serve(t, ""), "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
+	if runs := section(page, "random-runs"); !strings.Contains(page, `<h1 class="dim">No rule breaks in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
+		t.Errorf("the page says: %s", text(page))
+	}
+}
+
+// smallSpace is a machine whose searches stop after three states.
+type smallSpace struct{ engine.Machine }
+
+func (m smallSpace) Space(start engine.State, limits engine.Limits) engine.Space {
+	limits.States = 3
+	return m.Machine.Space(start, limits)
+}
+
+func TestSimulateStoppedSearch(t *testing.T) {
+	s := hdds13086.Scenario()
+	build := s.Build
+	s.Verdicts, s.Build = "", func(u engine.Setup) engine.Machine { return smallSpace{build(u)} }
+	h := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
+	const at, button = "/s/hdds-13086/check", `value="simulate"`
+	if strings.Contains(body(t, get(h, at)), button) {
+		t.Error("random runs are offered before a search")
+	}
+	post(h, at, url.Values{"do": {"search"}})
+	if !strings.Contains(await(t, h, at, "The search was stopped"), button) {
+		t.Error("a stopped search offers no random runs")
+	}
+	post(h, at, url.Values{"do": {"simulate"}})
+	page := await(t, h, at, "Random runs break 3 rules.")
+	if runs := section(page, "random-runs"); strings.Count(runs, "✕") != 3 || strings.Contains(page, button) {
+		t.Errorf("after the runs the page says: %s", text(page))
+	}
+}

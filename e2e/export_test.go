@@ -90,6 +90,12 @@ func TestMermaid(t *testing.T) {
 			t.Errorf("%s: Mermaid reads the arrows %q, sent were %q", id, got, sent)
 		}
 	}
+	for name, arrived := range map[string][]string{"misread/never-arrives.out": {"m c2 Grant (received, sent in step 3)"}, "drawn/pipes.out": nil} {
+		link, _, _ := strings.Cut(eval[string](openFile(t, scriptOn, name), "location.href"), "?")
+		if got := ask[[]string](tb, readMermaid, get(t, link+"/export?format=mermaid")); !slices.Equal(got, arrived) {
+			t.Errorf("%s: Mermaid reads the solid arrows %q, want %q", name, got, arrived)
+		}
+	}
 }
 
 // TestSave: what is chosen in the Share menu comes as a file, with scripts and without, and

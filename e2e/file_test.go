@@ -63,3 +63,37 @@ func TestChooseVariables(t *testing.T) {
 		want(t, "the variables behind the link", eval[string](tb, places), "commitIndex,votedFor")
 	})
 }
+
+func TestDecidingChangeIsInView(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := openFile(t, s, "misread/crowded-inbox.itf.json")
+		says(t, tb, ".across", "chose_tea", "chose_mate")
+		for _, size := range [][2]int{{1440, 900}, {1280, 720}} {
+			tb.size(size[0], size[1])
+			want(t, "whether the values of all processes are in view", eval[bool](tb, `[...document.querySelectorAll(".across td")].every((td) => {
+				const box = td.getBoundingClientRect();
+				return td.contains(document.elementFromPoint(box.left + 12, box.bottom - 4));
+			})`), true)
+		}
+		const shown = `[...document.querySelectorAll("[data-node=p1] .mail>.thing")].filter((m) => m.checkVisibility()).length`
+		want(t, "the messages that p1 shows", eval[int](tb, shown), 3)
+		tb.click("[data-node=p1] .tucked summary")
+		want(t, "the messages that p1 shows on request", eval[int](tb, shown), 24)
+		if s == scriptOn {
+			axe(t, tb)
+		}
+	})
+}
+
+func TestCorrectTheNamesOfSteps(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := openFile(t, s, "misread/action-variable.itf.json")
+		says(t, tb, ".steplist", "the variable action", "Overflow")
+		tb.click(".naming")
+		tb.click("#step-names li:nth-child(2)>*")
+		tb.wait(`#step-names li:nth-child(2) [aria-current]`)
+		want(t, "the name of the last step", eval[string](tb, `document.querySelector(".steplist .cur b+span").textContent`), "step")
+	})
+}

@@ -50,6 +50,7 @@ func checkShown(t *testing.T, s *engine.Scenario) {
 			t.Fatalf("step %d does not happen: %s", n, run.Steps[n].Reason)
 		}
 		run.Words(n)
+		run.Scene(n)
 		s.Details(run, n)
 	}
 	run.View(run.Len())
@@ -57,7 +58,8 @@ func checkShown(t *testing.T, s *engine.Scenario) {
 }
 
 func FuzzTLCOutput(f *testing.F) {
-	fuzzReader(f, "mail-wrapped.txt", "assert-tool-pasted.out", "two-properties.out", "dfid.out", "latin1.out", "eval.out")
+	fuzzReader(f, "mail-wrapped.txt", "assert-tool-pasted.out", "two-properties.out", "dfid.out", "latin1.out", "eval.out",
+		"../misread/lost-message.out", "../misread/one-slot.out", "../misread/nested-assert.tool.out")
 }
 
 func FuzzTLAValues(f *testing.F) {
@@ -72,7 +74,7 @@ func FuzzJSONTrace(f *testing.F) {
 
 func FuzzLog(f *testing.F) {
 	f.Add([]byte("[\n{\"node\": \"a\", \"e\": {\"name\": \"x\"}},\n{\"node\": \"b\", \"m\": {\"from\": \"b\", \"to\": \"a\"}}\n]"))
-	fuzzReader(f, "torn.ndjson", "dropped-lines.ndjson", "escapes.ndjson")
+	fuzzReader(f, "torn.ndjson", "dropped-lines.ndjson", "escapes.ndjson", "../misread/lines-are-messages.jsonl", "../misread/receipt-has-more.ndjson")
 }
 
 func FuzzStateGraph(f *testing.F) { fuzzReader(f, "lamps.dot", "no-labels.dot", "latin1.dot") }

@@ -249,11 +249,15 @@ func (p *postOffice) differences(sent, got *loggedMessage) (n int, ok bool) {
 // agree reports whether two values are equal in all fields that both have, except for time stamps.
 func agree(a, b value.Value) bool {
 	if a.Kind != value.Record || b.Kind != value.Record {
-		return a.Equal(b) || !a.HasMembers() && !b.HasMembers() && a.Text == b.Text
+		return !a.HasMembers() && !b.HasMembers() && a.Text == b.Text || a.Equal(b)
 	}
 	keys := value.NewIndex(b.Keys)
-	for i, key := range a.Keys {
-		if at := keys.Find(key, i); at >= 0 && !agree(a.Items[i], b.Items[at]) && !hasName(stampFields, key.Text) {
+	for i := range a.Keys {
+		key, at := &a.Keys[i], i
+		if i >= len(b.Keys) || b.Keys[i].Text != key.Text { // most lines have their fields in one order
+			at = keys.Find(*key, i)
+		}
+		if at >= 0 && !agree(a.Items[i], b.Items[at]) && !hasName(stampFields, key.Text) {
 			return false
 		}
 	}

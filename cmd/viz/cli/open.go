@@ -33,7 +33,8 @@ SYMMETRY, a step of the graph may swap processes. Two graphs are two versions of
 With a trace beside its graph, you can leave the trace at any step.
 
 A log of your own program has one JSON object a line, or is one array of objects. Each is an
-event of a process, and its other fields are the values of that process.
+event of a process, and its other fields are the values of that process. A line with a sender
+and a receiver, such as src and dest, is a message.
 
 Whatever is skipped or missing in a file is named in a warning.`
 
@@ -81,7 +82,7 @@ func (p *program) openCommand() *cobra.Command {
 
 // printReadingNotes says on standard error what was guessed, skipped or read in addition.
 func printReadingNotes(cmd *cobra.Command, s *engine.Scenario, modules []string) {
-	if s.Origin == engine.OriginLog {
+	if s.Mechanic != "" {
 		cmd.PrintErrln("viz: " + oneLine(s.Mechanic))
 	}
 	for _, w := range s.Warnings {

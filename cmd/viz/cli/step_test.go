@@ -25,10 +25,12 @@ type stepOutput struct {
 		Reason             string
 		Changes            []struct{ Key, Before, After string }
 		Messages           []struct{ From, To, Text string }
+		Traffic            []map[string]any
 		Log                []struct{ Component, Level, Class, Text string }
 		Properties         []verdict
 	}
 	View         struct{ Cells []struct{ Key, Value string } }
+	InFlight     []map[string]any
 	Enabled      []struct{ Event, Code, Label string }
 	Blocked      []struct{ Event, Code, Label, Reason string }
 	Link, Digest string

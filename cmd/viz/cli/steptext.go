@@ -36,6 +36,7 @@ func (r stepResult) text() string {
 		}
 		r.writeChangedRules(&out, indent+"  ", n)
 	}
+	r.writeInFlight(&out)
 	r.writeBoard(&out)
 	r.writeProperties(&out)
 	r.writeNextEvents(&out)

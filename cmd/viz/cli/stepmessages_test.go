@@ -1,0 +1,17 @@
+package cli_test
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestStepListsMessagesInFlight(t *testing.T) {
+	const testdata = "../../../engine/recorded/testdata/"
+	if out := mustRun(t, 1, "step", testdata+"drawn/pipes.out"); !strings.Contains(out, "2 messages are still in flight:\n  1 to 2: ") {
+		t.Errorf("two messages that nobody has received give\n%s", out)
+	}
+	if out := mustRun(t, 1, "step", testdata+"misread/never-arrives.out"); strings.Contains(out, "in flight") || !strings.Contains(out, "(lost, sent in step 1)") {
+		t.Errorf("a lost and a received message give\n%s", out)
+	}
+	mustRun(t, 0, "step", testdata+"misread/example1.itf.json")
+}

@@ -36,10 +36,12 @@ func TestValuesOpenAlongTheChange(t *testing.T) {
 	tb := openFile(t, scriptOn, "drawn/ledger.out")
 	const open = `[...document.querySelectorAll(".cells>li>.branch[open]>summary>.field")].map((key) => key.textContent).join()`
 	want(t, "the open entries", eval[string](tb, open), "9")
-	tb.click(".cells>li:nth-child(2) summary")
-	tb.click(`.steplist [data-step="5"]`)
+	tb.click(`.steplist [data-step="5"]`) // longer lists fold
 	tb.wait(`#view[data-step="5"]`)
-	want(t, "the open entries, with the reader's own", eval[string](tb, open), "2,5")
+	tb.click(".cells>li:nth-child(2) summary")
+	tb.click(`.steplist [data-step="4"]`)
+	tb.wait(`#view[data-step="4"]`)
+	want(t, "the open entries, with the reader's own", eval[string](tb, open), "2,4")
 }
 
 func TestChooseVariables(t *testing.T) {

@@ -67,6 +67,11 @@ func path(text string) templ.Component {
 	return templ.Raw(html)
 }
 
+// hasOwnLink reports whether a value needs a link to its last change: none of its fields has that one.
+func hasOwnLink(t scene.Tree) bool {
+	return t.Since > 0 && (t.Folds || !slices.ContainsFunc(t.Members, func(m scene.Tree) bool { return m.Since == t.Since }))
+}
+
 func emptyText(t scene.Tree) string {
 	if t.Layout == scene.Mail {
 		return "none"

@@ -393,7 +393,7 @@ func (r *renderer) since(t scene.Tree) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if t.Since > 0 && r.Since != nil {
+		if hasOwnLink(t) && r.Since != nil {
 			templ_7745c5c3_Err = r.Since(t.Since).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -1,9 +1,7 @@
 package e2e_test
 
 import (
-	"bytes"
 	"context"
-	"io/fs"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -20,13 +18,17 @@ import (
 )
 
 // maxEngineBytes is what a reader may have to download.
-const maxEngineBytes = 8_000_000
+const maxEngineBytes = 7_000_000
 
 // staticSite is the folder of viz site behind a plain file server, below a path.
 type staticSite struct {
 	base, dir string
 	trace     string       // link of the published trace
-	downloads atomic.Int32 // of the engine
+	parts     []string     // files of the engine
+	downloads atomic.Int32 // of those
+
+	// intercept may answer a request in the place of the file server, and reports whether it has.
+	intercept atomic.Pointer[func(w http.ResponseWriter, r *http.Request) bool]
 }
 
 func buildSite(t *testing.T) *staticSite {
@@ -37,40 +39,36 @@ func buildSite(t *testing.T) *staticSite {
 		if strings.Contains(r.URL.Path, "/engine.") {
 			s.downloads.Add(1)
 		}
-		r.Header.Del("If-Modified-Since") // its seconds are too coarse for a site that is published twice
-		files.ServeHTTP(w, r)
+		if intercept := s.intercept.Load(); intercept == nil || !(*intercept)(w, r) {
+			files.ServeHTTP(w, r)
+		}
 	}))
 	t.Cleanup(host.Close)
 	s.base = host.URL + "/course/bugs"
+	s.trace = s.publish(t, traces+"counter-racy.out")
+	s.parts, _ = filepath.Glob(filepath.Join(s.dir, "static", "engine.*"))
+	return s
+}
+
+// publish runs viz site, and returns the link of the first trace that it names.
+func (s *staticSite) publish(t *testing.T, args ...string) string {
+	t.Helper()
 	viz, err := plainBinary()
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, err := exec.CommandContext(t.Context(), viz, "site", s.dir, "--base", s.base, traces+"counter-racy.out").CombinedOutput()
-	if s.trace = string(regexp.MustCompile(`http\S+/s/file-\w+`).Find(out)); err != nil || s.trace == "" {
+	out, err := exec.CommandContext(t.Context(), viz, append([]string{"site", s.dir, "--base", s.base}, args...)...).CombinedOutput()
+	link := string(regexp.MustCompile(`http\S+/s/file-\w+`).Find(out))
+	if err != nil || link == "" {
 		t.Fatalf("viz site: %v\n%s", err, out)
 	}
-	return s
+	return link
 }
 
-// republish gives all files another build, as a change of the site does, and returns that.
-func (s *staticSite) republish(t *testing.T, old string) string {
-	t.Helper()
-	const build = "republished"
-	err := filepath.WalkDir(s.dir, func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		content, err := os.ReadFile(name)
-		if err != nil {
-			return err
-		}
-		return os.WriteFile(name, bytes.ReplaceAll(content, []byte(old), []byte(build)), 0o644)
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return build
+// interceptWith sets intercept until the test ends, or until it is set again.
+func (s *staticSite) interceptWith(t *testing.T, f func(w http.ResponseWriter, r *http.Request) bool) {
+	s.intercept.Store(&f)
+	t.Cleanup(func() { s.intercept.Store(nil) })
 }
 
 func (tb *tab) stopWorker() {
@@ -118,28 +116,39 @@ func clickToChange(tb *tab, selector string) {
 func TestStaticSite(t *testing.T) {
 	t.Parallel()
 	s := buildSite(t)
-	t.Run("size", func(t *testing.T) {
-		engines, _ := filepath.Glob(filepath.Join(s.dir, "static", "engine.*"))
-		want(t, "number of engines", len(engines), 1)
-		if info, err := os.Stat(engines[0]); err != nil || info.Size() > maxEngineBytes {
-			t.Errorf("the engine is too large: %+v, %v", info, err)
-		}
-	})
+	t.Run("size", s.testEngineSize)
 	t.Run("without JavaScript", s.testWrittenPages)
+	t.Run("cut download", s.testCutDownload)
+	t.Run("broken worker of release 0.4", s.testBrokenRelease)
 	t.Run("one reader", func(t *testing.T) {
+		s.downloads.Store(0)
 		tb := newReader(t, at(s.base, "e=a1.a2&k=1"))
 		s.testStepping(t, tb)
 		s.testSearches(t, tb)
 		s.testFiles(t, tb)
-		build := s.republish(t, tb.attr("html", "data-build"))
-		tb.open(at(s.base, "e=a1"))
-		tb.wait(`html[data-live][data-build="` + build + `"]`)
-		want(t, "downloads of the engine", s.downloads.Load(), 1)
+		s.testPublishingTwice(t, tb)
+		want(t, "downloads of parts of the engine", int(s.downloads.Load()), len(s.parts))
+		s.testDamagedCache(t, tb)
+		s.testOffline(t, tb)
 	})
 	t.Run("first visit to a step of a chapter", func(t *testing.T) {
 		tb := newReader(t, s.base+"/s/hdds-17458/walk/2?k=0")
 		want(t, "step", tb.attr("#view", "data-step"), "0")
 	})
+}
+
+func (s *staticSite) testEngineSize(t *testing.T) {
+	var size int64
+	for _, part := range s.parts {
+		info, err := os.Stat(part)
+		if err != nil {
+			t.Fatal(err)
+		}
+		size += info.Size()
+	}
+	if t.Logf("the engine has %d bytes", size); size == 0 || size > maxEngineBytes {
+		t.Error("that is none, or too many")
+	}
 }
 
 func (s *staticSite) testWrittenPages(t *testing.T) {
@@ -152,7 +161,7 @@ func (s *staticSite) testWrittenPages(t *testing.T) {
 	tb.open(s.base + "/s/hdds-17458/about")
 	says(t, tb, "#claims>summary", "confirmed")
 	tb.open(at(s.base, "e=a1.a2"))
-	says(t, tb, "main h1", "needs JavaScript")
+	says(t, tb, "main .no-script", "needs JavaScript")
 }
 
 func (s *staticSite) testStepping(t *testing.T, tb *tab) {

@@ -1,7 +1,7 @@
 // What is known beside a step: what an event would change, shown in its place, and how far the
 // next failure is.
 import { root, view } from "./page.js";
-import { controlled } from "./relay.js";
+import { engineReady } from "./relay.js";
 
 function preview(e) {
   const el = e.target.closest?.(".event[data-preview]");
@@ -43,7 +43,7 @@ export function danger(run) {
 
 async function ask(run, mine) {
   try {
-    if (root.dataset.site) await controlled();
+    if (root.dataset.site) await engineReady();
     const [path, query] = run.split("?");
     const late = setTimeout(() => mine.abort(), root.dataset.site ? 15000 : 2000); // the server tells something within half a second
     const answer = await fetch(`${path}/danger${query ? `?${query}` : ""}`, { signal: mine.signal });

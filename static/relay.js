@@ -1,10 +1,11 @@
 // Takes the place of the WebSocket on a static site. It asks the service worker for the changing
 // part of a page, and delivers it as the server's socket does.
 
-/** Resolves when the service worker answers the requests of this page. */
-export const controlled = () => new Promise((resolve) => {
-  if (navigator.serviceWorker?.controller) resolve(undefined);
-  else navigator.serviceWorker?.addEventListener("controllerchange", resolve, { once: true });
+/** Resolves when the engine answers the requests of this page. site.js downloads it for a written one. */
+export const engineReady = () => new Promise((resolve) => {
+  const { site, engine } = document.documentElement.dataset;
+  if (site === "engine" || engine) resolve(undefined);
+  else addEventListener("engine", resolve, { once: true });
 });
 
 export class Relay {
@@ -17,7 +18,7 @@ export class Relay {
 
   /** @param {string} address of the socket; the worker answers it when the engine has started */
   constructor(address) {
-    controlled().then(() => fetch(address)).then((answer) => {
+    engineReady().then(() => fetch(address)).then((answer) => {
       if (!answer.ok || this.readyState === WebSocket.CLOSED) return this.close();
       this.readyState = WebSocket.OPEN;
       this.onopen();

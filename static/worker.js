@@ -2,13 +2,15 @@
 // as WebAssembly. viz site puts Go's loader and the settings of the site before this text.
 
 /**
+ * @typedef {{path: string, hash: string, bytes: number}} Part A file that pages download into the cache.
+ *
  * @typedef {object} Settings Its paths are relative to the home of the site.
  * @property {string} build changes with every change of the site
  * @property {string} base the public address
- * @property {string} engine the compressed WebAssembly
+ * @property {Part[]} engine the compressed WebAssembly, in parts so that a download can go on where it has stopped
  * @property {string[]} assets scripts and style sheets
  * @property {string[]} pages routes whose pages are written as files
- * @property {Record<string, string>} traces the form that opens each published trace, by ID
+ * @property {Record<string, Part>} traces the form that opens each published trace, by ID
  * @property {string} traceType the content type of those forms
  *
  * @typedef {object} Exchange A request, and where its response goes. site_js.go has the other side.
@@ -28,17 +30,24 @@
  * @property {Settings} site
  * @property {new () => Go} Go
  * @property {(engine: Engine) => void} engineStarted
- * @property {{claim(): Promise<void>}} clients
+ * @property {{claim(): Promise<void>, matchAll(): Promise<{url: string, navigate(url: string): Promise<unknown>}[]>}} clients
  * @property {() => Promise<void>} skipWaiting
  * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener
  */
 
 const scope = /** @type {Scope} */ (/** @type {unknown} */ (self));
 const site = scope.site, home = new URL(".", location.href).href;
-const versions = `viz ${home} build `, version = versions + site.build, uploads = `viz ${home} uploads`; // names of caches
+// The names of the caches. Downloads outlast a version, because the next one may have the same.
+const versions = `viz ${home} build `, version = versions + site.build, downloads = `viz ${home} downloads`, uploads = `viz ${home} uploads`;
 const maxUploads = 20;
 const ownRoutes = /^(s|open|import|files|help|ws)(\/|$)|^$/;
 const fileID = /file-[0-9a-f]{20}/;
+
+/** @param {string} url */
+const pathOf = (url) => url.slice(home.length).split(/[?#]/)[0];
+
+/** @param {string} url */
+const isOwnRoute = (url) => url.startsWith(home) && ownRoutes.test(pathOf(url));
 
 /** @param {string} path */
 async function download(path) {
@@ -47,26 +56,59 @@ async function download(path) {
   return answer;
 }
 
-/** Returns the unpacked engine, and downloads it unless some version of the site has it. */
-async function loadEngine() {
-  const cached = await caches.match(home + site.engine);
-  if (cached) return cached;
-  const unpacked = (await download(site.engine)).body?.pipeThrough(new DecompressionStream("gzip"));
-  const engine = new Response(unpacked, { headers: { "Content-Type": "application/wasm" } });
-  await (await caches.open(version)).put(home + site.engine, engine.clone());
-  return engine;
+/** An error about parts that a page has to download first. */
+class Missing extends Error {
+  /** @param {Part[]} parts */
+  constructor(parts) {
+    super("a download is not complete");
+    this.parts = parts;
+  }
+}
+
+/**
+ * Returns the content of a part from the cache. It deletes a copy that lacks its hash.
+ * @param {Part} part
+ */
+async function readPart({ path, hash }) {
+  const cache = await caches.open(downloads), content = await cache.match(home + path).then((copy) => copy?.arrayBuffer()).catch(() => undefined);
+  const digest = content ? new Uint8Array(await crypto.subtle.digest("SHA-256", content)) : [];
+  if (Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("") === hash) return content;
+  if (content) await cache.delete(home + path);
+  return undefined;
+}
+
+/**
+ * Returns the content of all parts, or throws Missing.
+ * @param {Part[]} parts
+ */
+async function readParts(parts) {
+  const contents = await Promise.all(parts.map(readPart)), missing = parts.filter((_, i) => !contents[i]);
+  if (missing.length > 0) throw new Missing(missing);
+  return new Blob(/** @type {ArrayBuffer[]} */ (contents));
+}
+
+/** @param {Go} go */
+async function instantiate(go) {
+  const unpacked = (await readParts(site.engine)).stream().pipeThrough(new DecompressionStream("gzip"));
+  return WebAssembly.instantiateStreaming(new Response(unpacked, { headers: { "Content-Type": "application/wasm" } }), go.importObject);
 }
 
 async function install() {
-  const cache = await caches.open(version);
-  const [engine] = await Promise.all([loadEngine(), cache.addAll(site.assets.map((path) => home + path))]);
-  if (!(await cache.match(home + site.engine))) await cache.put(home + site.engine, engine);
+  await (await caches.open(version)).addAll([...site.assets, "404.html"].map((path) => new Request(home + path, { cache: path === "404.html" ? "no-cache" : "default" })));
   await scope.skipWaiting();
 }
 
 async function activate() {
-  for (const name of await caches.keys()) if (name.startsWith(versions) && name !== version) await caches.delete(name);
+  const old = (await caches.keys()).filter((name) => name.startsWith(versions) && name !== version);
+  const replacesRelease04 = old.length > 0 && !(await caches.has(downloads));
+  for (const name of old) await caches.delete(name);
+  const cache = await caches.open(downloads), needed = new Set([...site.engine, ...Object.values(site.traces)].map((part) => home + part.path));
+  for (const request of await cache.keys()) if (!needed.has(request.url)) await cache.delete(request);
   await scope.clients.claim();
+  if (!replacesRelease04) return;
+  // With a cut engine, that release has answered with bare text, which cannot reload itself.
+  // A navigation waits for this function to end, so it is not awaited.
+  for (const client of await scope.clients.matchAll()) if (isOwnRoute(client.url)) client.navigate(client.url).catch(console.warn);
 }
 
 /** @type {Promise<Engine> | undefined} */
@@ -80,9 +122,9 @@ function engine() {
     const go = new scope.Go();
     go.argv = ["viz", site.base, site.build];
     scope.engineStarted = resolve;
-    WebAssembly.instantiateStreaming(loadEngine(), go.importObject).then(({ instance }) => go.run(instance)).catch(reject).finally(() => {
+    instantiate(go).then(({ instance }) => go.run(instance)).then(() => new Error("the engine has ended"), (error) => error).then((error) => {
       running = undefined;
-      reject(new Error("the engine has ended"));
+      reject(error);
     });
   });
   return running;
@@ -135,26 +177,47 @@ async function upload(request) {
  */
 async function reopen(url) {
   const id = url.match(fileID)?.[0] ?? "";
-  const form = site.traces[id] ? await download(site.traces[id]) : await caches.match(home + id, { cacheName: uploads });
+  const form = site.traces[id] ? new Response(await readParts([site.traces[id]])) : await caches.match(home + id, { cacheName: uploads });
   if (!form) return false;
   const headers = { "Content-Type": site.traces[id] ? site.traceType : form.headers.get("Content-Type") ?? "" };
   return (await handle(new Request(`${home}files`, { method: "POST", headers, body: await form.arrayBuffer() }))).ok;
 }
 
 /**
- * Answers a request for a route of the handler.
+ * Returns the EngineStatus of site.js for an address. If nothing is missing, the engine then runs.
+ * @param {string} url
+ */
+async function statusOf(url) {
+  const trace = site.traces[url.match(fileID)?.[0] ?? ""], traces = trace ? [trace] : [];
+  const errors = (await Promise.allSettled([engine(), readParts(traces)])).flatMap((result) => (result.status === "rejected" ? [result.reason] : []));
+  return {
+    build: site.build, cache: downloads, bytes: [...site.engine, ...traces].reduce((sum, part) => sum + part.bytes, 0),
+    missing: errors.flatMap((error) => (error instanceof Missing ? error.parts : [])),
+    failure: errors.find((error) => !(error instanceof Missing))?.toString(),
+  };
+}
+
+/** @param {Response} file */
+const asPage = (file) => new Response(file.body, { headers: { "Content-Type": "text/html; charset=utf-8" } }); // a navigation refuses a redirected response
+
+/**
+ * Returns the host's page for a path, on which site.js downloads what is missing.
+ * @param {string} path
+ */
+async function waitingPage(path) {
+  const file = await download(path && `${path}/`).catch(() => caches.match(`${home}404.html`, { cacheName: version }));
+  return asPage(file ?? (await download("404.html")));
+}
+
+/** Reports whether the host has another version of the site, which may have what this one lacks. */
+const isOutdated = () => download("worker.js").then(async (file) => !(await file.text()).includes(`"build":"${site.build}"`)).catch(() => false);
+
+/**
+ * Returns the response of the engine to a GET request.
  * @param {WorkerEvent} event
  * @param {string} path
  */
-async function route({ request, clientId }, path) {
-  const { search } = new URL(request.url);
-  if (path === "ws") return engine().then(() => new Response(null, { status: 204, headers: { "X-Build": site.build } }));
-  if (path.endsWith("/")) return Response.redirect(home + path.slice(0, -1) + search);
-  if (request.method === "POST") return path === "import" ? upload(request) : handle(request);
-  if (request.mode === "navigate" && !search && site.pages.includes(path)) {
-    const page = await download(path && `${path}/`).catch(() => undefined); // offline, the engine renders it
-    if (page) return new Response(page.body, { headers: { "Content-Type": "text/html; charset=utf-8" } });
-  }
+async function render({ request, clientId }, path) {
   const control = new AbortController();
   unfinished.get(clientId)?.abort(); // not every browser tells the worker that a page has lost interest
   unfinished.delete(clientId);
@@ -163,18 +226,46 @@ async function route({ request, clientId }, path) {
   return answer.status >= 400 && (await reopen(request.url)) ? handle(request, control) : answer;
 }
 
+/**
+ * Answers a navigation: with a written page, with a page of the engine, or with one that waits for it.
+ * @param {WorkerEvent} event
+ * @param {string} path
+ */
+async function navigate(event, path) {
+  if (!new URL(event.request.url).search && site.pages.includes(path)) {
+    const file = await download(path && `${path}/`).catch(() => undefined); // offline, the engine renders it
+    if (file) return asPage(file);
+  }
+  const answer = await render(event, path).catch(() => undefined); // the waiting page learns the reason
+  return !answer || (answer.status >= 400 && (await isOutdated())) ? waitingPage(path) : answer;
+}
+
+/**
+ * Answers a request for a route of the handler.
+ * @param {WorkerEvent} event
+ * @param {string} path
+ */
+async function route(event, path) {
+  const { request } = event, { search, searchParams } = new URL(request.url);
+  if (path === "ws" && searchParams.has("status")) return new Response(JSON.stringify(await statusOf(search)));
+  if (path === "ws") return engine().then(() => new Response(null, { status: 204, headers: { "X-Build": site.build } }));
+  if (path.endsWith("/")) return Response.redirect(home + path.slice(0, -1) + search);
+  if (request.method === "POST") return path === "import" ? upload(request) : handle(request);
+  return request.mode === "navigate" ? navigate(event, path) : render(event, path);
+}
+
 /** @param {unknown} error */
-const failure = (error) => new Response(`This page cannot be shown: ${error}. Check the connection, and reload it.`, { status: 503 });
+const failure = (error) => new Response(`This page cannot be shown: ${error}. Check the connection, and reload it.`, { status: 503, headers: { "X-Build": site.build } });
 
 scope.addEventListener("install", (event) => event.waitUntil(install()));
 scope.addEventListener("activate", (event) => event.waitUntil(activate()));
 scope.addEventListener("message", (event) => event.waitUntil(scope.clients.claim()));
 scope.addEventListener("fetch", (event) => {
-  const { request } = event, path = request.url.slice(home.length).split(/[?#]/)[0];
+  const { request } = event, path = pathOf(request.url);
   if (!request.url.startsWith(home)) return;
   if (site.assets.includes(path)) event.respondWith(caches.match(request.url).then((cached) => cached ?? fetch(request)));
-  else if (ownRoutes.test(path)) event.respondWith(route(event, path).catch(failure));
+  else if (isOwnRoute(request.url)) event.respondWith(route(event, path).catch(failure));
   else if (request.mode === "navigate" && request.method === "GET") { // the folder may have other pages, too
-    event.respondWith(fetch(request).then((answer) => (answer.status === 404 ? handle(request) : answer)));
+    event.respondWith(fetch(request).then((answer) => (answer.status === 404 ? handle(request).catch(() => answer) : answer)));
   }
 });

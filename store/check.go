@@ -35,25 +35,6 @@ func Check(dir string) (Report, error) {
 	return r, err
 }
 
-// CheckShared is like Check for the store in NATS that Connect has returned.
-func (s *Store) CheckShared() (Report, error) {
-	b, ok := s.keeper.(*bucket)
-	if !ok {
-		return Report{}, errors.New("the store is in a folder, and not shared")
-	}
-	records, damaged, err := b.scan("", transferTime)
-	if err != nil {
-		return Report{}, err
-	}
-	f := found{newest: map[string]entry{}, damaged: damaged}
-	for key, e := range records {
-		f.newest[key] = entry{envelope: e}
-	}
-	r := f.report(s.now())
-	r.Files, r.DamagedFiles, err = countFiles(s.files)
-	return r, err
-}
-
 // Backup writes the newest whole records of a folder's store to a new file,
 // which can be put in the place of the store's own, and reports on the store. The opened
 // files go into the folder PATH.files, which can take the place of the store's own.

@@ -1,3 +1,5 @@
+//go:build !js
+
 package store
 
 import (
@@ -109,4 +111,23 @@ func (b *bucket) open(ctx context.Context, replicas int) error {
 	}
 	b.keys, err = js.KeyValue(ctx, b.name)
 	return err
+}
+
+// CheckShared is like Check for the store in NATS that Connect has returned.
+func (s *Store) CheckShared() (Report, error) {
+	b, ok := s.keeper.(*bucket)
+	if !ok {
+		return Report{}, errors.New("the store is in a folder, and not shared")
+	}
+	records, damaged, err := b.scan("", transferTime)
+	if err != nil {
+		return Report{}, err
+	}
+	f := found{newest: map[string]entry{}, damaged: damaged}
+	for key, e := range records {
+		f.newest[key] = entry{envelope: e}
+	}
+	r := f.report(s.now())
+	r.Files, r.DamagedFiles, err = countFiles(s.files)
+	return r, err
 }

@@ -90,7 +90,7 @@ func TestFramed(t *testing.T) {
 	} {
 		r := get(h, target)
 		policy, page := r.Header.Get("Content-Security-Policy"), body(t, r)
-		if !strings.Contains(policy, "frame-ancestors "+want+";") || want == "*" && (!strings.Contains(policy, "sandbox allow-scripts allow-popups ") || strings.Contains(page, "<form")) {
+		if !strings.Contains(policy+";", "frame-ancestors "+want+";") || want == "*" && (!strings.Contains(policy, "sandbox allow-scripts allow-popups ") || strings.Contains(page, "<form")) {
 			t.Errorf("%s may be framed by %q, want %s", target, policy, want)
 		}
 	}

@@ -4,27 +4,33 @@ import (
 	"net/http"
 
 	"github.com/go-chi/chi/v5"
-	"github.com/go-chi/chi/v5/middleware"
 
 	"interleave/engine"
 	"interleave/web/internal/aboutview"
-	"interleave/web/internal/card"
 	"interleave/web/internal/checkview"
 	"interleave/web/internal/helpview"
 	"interleave/web/internal/homeview"
 	"interleave/web/internal/linkview"
 	"interleave/web/internal/matchview"
 	"interleave/web/internal/openview"
+	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/roomview"
 	"interleave/web/internal/stepview"
 	"interleave/web/internal/storyview"
 )
 
-// contentSecurityPolicy lets a page load nothing from elsewhere and run no script but its own modules. No other
-// site may frame a page.
-const contentSecurityPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; " +
-	"connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types viz"
+// setSecurityHeaders sets the policy of all pages. No other site may frame one.
+func setSecurityHeaders(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Security-Policy", page.ContentPolicy+"; frame-ancestors 'none'")
+		w.Header().Set("X-Content-Type-Options", "nosniff")
+		// With no-referrer browsers send "Origin: null" with our own forms, and over plain http
+		// that origin is all there is to tell them by.
+		w.Header().Set("Referrer-Policy", "same-origin")
+		next.ServeHTTP(w, r)
+	})
+}
 
 // handlers holds the handler of each package of pages.
 type handlers struct {
@@ -34,7 +40,6 @@ type handlers struct {
 	checks  *checkview.Handler
 	matches *matchview.Handler
 	steps   *stepview.Handler
-	cards   *card.Handler
 	stories *storyview.Handler
 	links   *linkview.Handler
 	classes *roomview.Handler
@@ -57,7 +62,6 @@ func (s *site) newHandlers() handlers {
 		checks:  &checkview.Handler{Env: env, Results: s.results},
 		matches: matchview.NewHandler(env),
 		steps:   steps,
-		cards:   &card.Handler{Env: env, Steps: steps},
 		stories: stories,
 		links:   links,
 		classes: roomview.NewHandler(env, links, s.sockets),
@@ -69,11 +73,8 @@ func (s *site) newHandlers() handlers {
 func (s *site) routes() *chi.Mux {
 	env := s.env
 	r := chi.NewRouter()
-	r.Use(s.observeRequests, env.Recover, middleware.SetHeader("Content-Security-Policy", contentSecurityPolicy), middleware.SetHeader("X-Content-Type-Options", "nosniff"),
-		// With no-referrer browsers send "Origin: null" with our own forms, and over plain http
-		// that origin is all there is to tell them by.
-		middleware.SetHeader("Referrer-Policy", "same-origin"),
-		env.RepairEncoding, middleware.GetHead, env.HoldRouteUpload)
+	r.Use(s.serverMiddleware()...)
+	r.Use(env.Recover, setSecurityHeaders, env.RepairEncoding, env.HoldRouteUpload)
 	forms := r.With(env.RequireSameOrigin)
 	r.NotFound(env.NotFound)
 	r.MethodNotAllowed(env.MethodNotAllowed)
@@ -95,9 +96,6 @@ func (s *site) routes() *chi.Mux {
 	r.Get("/s/{id}/challenge/{challenge}/go", env.Handle(s.steps.HandleNavigationForm))
 	r.Get("/s/{id}/export", env.Handle(s.steps.HandleExport))
 	r.Get("/s/{id}/embed", env.Handle(s.steps.HandleEmbed))
-	if !isWebAssembly {
-		r.Get("/s/{id}/picture.png", s.cards.HandlePicture)
-	}
 	r.Get("/s/{id}/danger", env.Handle(s.steps.HandleDistances))
 	r.Get("/s/{id}/ending", env.Handle(s.steps.HandleEnding))
 	r.Get("/s/{id}/shorten", s.steps.HandleShorten)
@@ -113,19 +111,7 @@ func (s *site) routes() *chi.Mux {
 	forms.Post("/s/{id}/check", s.checks.HandleSearchForm)
 	r.Get("/s/{id}/match", s.matches.HandleMatch)
 	forms.Post("/s/{id}/match", s.matches.HandleMatch)
-	forms.Post("/l", env.Handle(s.links.HandleCreate)) // only POST stores anything
-	for _, path := range []string{"/l", "/l/", "/l/{code}", "/l/{code}/", "/l/{code}/made"} {
-		r.Get(path, env.Handle(s.links.HandleShortLink))
-	}
-	forms.Post("/room", env.Handle(s.classes.HandleCreate))
-	for _, path := range []string{"/room", "/room/", "/room/{code}", "/room/{code}/"} {
-		r.Get(path, s.classes.WithRoom(s.classes.HandleRoom))
-	}
-	r.Get("/room/{code}/ws", env.Handle(s.classes.HandleSocket))
-	forms.Post("/room/{code}/offer", s.classes.WithRoom(s.classes.HandleOffer))
-	r.Get("/room/{code}/take", s.classes.WithRoom(s.classes.HandleTakeForm))
-	forms.Post("/room/{code}/take", s.classes.WithRoom(s.classes.HandleTake))
-	r.Handle("/ws", s.sockets)
+	s.addServerRoutes(r)
 	r.Handle("/static/*", http.StripPrefix("/static/", s.Assets()))
 	return r
 }

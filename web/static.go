@@ -6,7 +6,10 @@ import (
 	"fmt"
 	"net/http"
 	"path"
-	"strconv"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -20,20 +23,37 @@ type StaticFiles struct {
 	Assets  map[string][]byte // scripts and style sheets
 	Entry   []byte            // a page that loads the engine, which then renders the requested address
 	Entries []string          // the routes at which Entry stands
+
+	// Subjects has, for most routes of Entries, a page that can take the place of Entry and also
+	// shows what the link is about.
+	Subjects map[string][]byte
 }
 
 // RenderStatic renders the files of a static site. It tests the claims of each report, and calls
 // progress before it does. The engine of the site is a Site with the same Config and InBrowser.
 func RenderStatic(ctx context.Context, c Config, progress func(*engine.Scenario)) (StaticFiles, error) {
+	return RenderStaticTraces(ctx, c, nil, progress)
+}
+
+// RenderStaticTraces is like RenderStatic, and adds entries for opened files and all their traces.
+func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario, progress func(*engine.Scenario)) (StaticFiles, error) {
 	s := newSite(c, page.Written)
 	defer s.Shutdown(ctx) // it has no sockets that could be late
-	files := StaticFiles{Pages: map[string][]byte{}, Assets: s.Assets().All(), Entries: []string{"/open", "/import"}}
+	files := StaticFiles{Pages: map[string][]byte{}, Subjects: map[string][]byte{}, Assets: s.Assets().All(), Entries: []string{"/open", "/import"}}
 	routes := []string{"/", "/help"}
 	for _, sc := range c.Scenarios {
 		progress(sc)
 		s.results.AwaitClaims(ctx, sc)
 		pages, entries := s.staticRoutes(sc)
-		routes, files.Entries = append(routes, pages...), append(files.Entries, entries...)
+		routes = append(routes, pages...)
+		if err := files.addEntries(ctx, s.home.Entry(sc), entries); err != nil {
+			return files, err
+		}
+	}
+	for _, sc := range opened {
+		if err := s.addTraceEntries(ctx, &files, sc); err != nil {
+			return files, err
+		}
 	}
 	for _, route := range routes {
 		if err := ctx.Err(); err != nil {
@@ -46,15 +66,59 @@ func RenderStatic(ctx context.Context, c Config, progress func(*engine.Scenario)
 		files.Pages[route] = w.Body.Bytes()
 	}
 	var entry bytes.Buffer
-	err := page.EntryPage(s.Frame("Interleave")).Render(ctx, &entry)
+	err := s.home.PlainEntry().Render(ctx, &entry)
 	files.Entry = entry.Bytes()
 	return files, err
+}
+
+func (files *StaticFiles) addEntries(ctx context.Context, entry templ.Component, routes []string) error {
+	var b bytes.Buffer
+	err := entry.Render(ctx, &b)
+	for _, route := range routes {
+		files.Entries, files.Subjects[route] = append(files.Entries, route), b.Bytes()
+	}
+	return err
+}
+
+// addTraceEntries adds the entries of an opened file. Each further trace has an ID of its own.
+func (s *site) addTraceEntries(ctx context.Context, files *StaticFiles, sc *engine.Scenario) error {
+	traces := sc.Traces
+	if traces == nil {
+		traces = []engine.FileTrace{{ID: sc.ID, Title: sc.Title}}
+	}
+	for _, t := range traces {
+		subject := *sc
+		subject.Title = t.Title
+		routes := s.routesBelow("/s/"+t.ID, "go", "shorten", "ending", "walk", "notes", "primer", "challenge", "match") // forms, and pages of reports
+		if err := files.addEntries(ctx, s.home.Entry(&subject), routes); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// routesBelow returns root, which is the route of a step page, and the pages directly below it
+// that the router has, except some names.
+func (s *site) routesBelow(root string, except ...string) []string {
+	routes := []string{root}
+	for _, r := range s.routes().Routes() {
+		name, isBelow := strings.CutPrefix(r.Pattern, "/s/{id}/")
+		isPage := name != "" && name != "danger" && !strings.ContainsAny(name, "/.") && r.Handlers[http.MethodGet] != nil
+		if isBelow && isPage && !slices.Contains(except, name) {
+			routes = append(routes, root+"/"+name)
+		}
+	}
+	slices.Sort(routes)
+	return routes
 }
 
 // staticRoutes returns the routes of a report that are written as pages, and all others.
 func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 	root := "/s/" + sc.ID
-	pages, entries = []string{root + "/about"}, StepRoutes(root)
+	pages, entries = []string{root + "/about"}, s.routesBelow(root)
+	if sc.Issue != sc.ID && strings.EqualFold(sc.Issue, sc.ID) { // as the tracker spells it
+		entries = append(entries, "/s/"+sc.Issue)
+	}
 	for _, c := range sc.Challenges {
 		entries = append(entries, path.Join(root, "challenge", c.Name), path.Join(root, "challenge", c.Name, "go"))
 	}
@@ -64,24 +128,35 @@ func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 			pages = append(pages, address.Chapter{Scenario: sc, Name: about.Name}.String())
 		}
 	}
-	if !s.HasWalk(sc) {
-		return pages, entries
-	}
-	whole := address.Whole(sc)
-	pages, entries = append(pages, whole, root+"/notes"), append(entries, path.Join(whole, address.ShortVersion))
-	for i, about := range s.Contents(sc).Abouts {
-		chapter := address.Chapter{Scenario: sc, Name: about.Name}
-		pages = append(pages, chapter.String())
-		if chapter.Short = true; about.Short {
-			pages = append(pages, chapter.String())
+	if s.HasWalk(sc) {
+		pages, entries = append(pages, address.Whole(sc), root+"/notes"), append(entries, address.Chapter{Scenario: sc, Short: true}.String())
+		for i, about := range s.Contents(sc).Abouts {
+			pages = append(pages, address.Chapter{Scenario: sc, Name: about.Name}.String())
+			if about.Short {
+				pages = append(pages, address.Chapter{Scenario: sc, Name: about.Name, Short: true}.String())
+			}
+			entries = append(entries, chapterRoutes(sc, i+1, about)...)
 		}
-		entries = append(entries, path.Join(whole, strconv.Itoa(i+1))) // older links have numbers
 	}
-	return pages, entries
+	slices.Sort(entries)
+	return pages, slices.DeleteFunc(slices.Compact(entries), func(route string) bool { return slices.Contains(pages, route) })
+}
+
+// chapterRoutes returns every route that a link to chapter n may have, also an older one.
+func chapterRoutes(sc *engine.Scenario, n int, about walk.About) (routes []string) {
+	for _, name := range append([]string{about.Name}, about.WasNamed...) {
+		routes = append(routes, address.Chapter{Scenario: sc, Name: name}.String(), address.Chapter{Scenario: sc, Name: name, Short: true}.String())
+	}
+	for _, number := range append([]int{n}, about.Was...) {
+		routes = append(routes, address.Chapter{Scenario: sc, N: number}.String())
+	}
+	return routes
 }
 
 // StepRoutes returns the route of a step page, such as /s/hdds-17458, and the routes below it
 // that only the engine of a static site can answer.
+//
+// Deprecated: RenderStaticTraces lists the routes of opened files too.
 func StepRoutes(root string) []string {
 	routes := []string{root}
 	for _, name := range []string{"go", "challenge", "export", "embed", "shorten", "why", "check", "match"} {

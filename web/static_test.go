@@ -1,6 +1,8 @@
 package web_test
 
 import (
+	"bytes"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -18,8 +20,24 @@ func TestStaticLinks(t *testing.T) {
 	if err != nil || len(files.Pages) < 10 {
 		t.Fatalf("%d pages, %v", len(files.Pages), err)
 	}
+	for _, route := range []string{"/s/HDDS-17458", "/s/hdds-17458/embed", "/s/hdds-17458/check", "/s/hdds-17458/walk/short/is-back", "/s/hdds-17458/walk/note", "/s/hdds-17458/walk/14"} {
+		if files.Pages[route] == nil && !slices.Contains(files.Entries, route) {
+			t.Errorf("%s has no file", route)
+		}
+	}
+	entry := string(files.Subjects["/s/hdds-17458"])
+	for _, part := range []string{c.Scenarios[0].Title, `class="stage`, `href="/bugs/s/hdds-17458/about"`, `href="/bugs/s/hdds-17458/walk/`, "<progress"} {
+		if !strings.Contains(entry, part) {
+			t.Errorf("the entry of a report lacks %s", part)
+		}
+	}
+	written := maps.Clone(files.Pages)
+	written["an entry"], written["404.html"] = []byte(entry), files.Entry
 	link := regexp.MustCompile(`(?:href|src|action)="/bugs(/[^"?#]*)`)
-	for route, page := range files.Pages {
+	for route, page := range written {
+		if policy := bytes.Index(page, []byte(`http-equiv="Content-Security-Policy"`)); policy < 0 || policy > bytes.Index(page, []byte("<script")) {
+			t.Errorf("%s has no policy before its scripts", route)
+		}
 		for _, m := range link.FindAllSubmatch(page, -1) {
 			if to := path.Clean(string(m[1])); files.Pages[to] == nil && files.Assets[to] == nil && !slices.Contains(files.Entries, to) {
 				t.Errorf("%s links to %s, which has no file", route, to)

@@ -11,13 +11,9 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
-	"runtime"
 	"strings"
 	"sync/atomic"
 	"time"
-
-	"github.com/VictoriaMetrics/metrics"
-	"github.com/klauspost/compress/gzhttp"
 
 	"interleave/engine"
 	"interleave/engine/recorded"
@@ -80,9 +76,6 @@ const (
 	guessInterval = time.Second
 )
 
-// isWebAssembly lets the linker drop what no browser needs, so that readers download less.
-const isWebAssembly = runtime.GOOS == "js"
-
 // site is the state of a server. What Config and Places export is part of the API of Site.
 type site struct {
 	Config
@@ -97,7 +90,7 @@ type site struct {
 	results      *results.Results
 	memory       *idlememory.Releaser
 	sockets      *live.Sockets
-	metrics      *metrics.Set
+	metrics      *metricSet
 	shuttingDown atomic.Bool
 	readiness    atomic.Value // the last line that /readyz has sent
 }
@@ -141,7 +134,7 @@ func New(c Config) *Site {
 
 func newSite(c Config, hosting page.Hosting) *Site {
 	failureLog := failures.New(c.Log)
-	s := &site{Config: c, Files: c.Files, results: results.New(failureLog), metrics: metrics.NewSet()}
+	s := &site{Config: c, Files: c.Files, results: results.New(failureLog), metrics: newMetricSet()}
 	s.memory = idlememory.New()
 	s.results.ReleaseWith(s.memory)
 	if c.TrustVerdicts {
@@ -165,7 +158,7 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	if c.Files != nil {
 		s.Places.Files = *c.Files
 	}
-	uploads := catalog.Config{Store: c.Store, Log: c.Log, Budget: c.FileMemory, Memory: s.memory}
+	uploads := catalog.Config{Store: c.Store, Log: c.Log, Budget: c.FileMemory, Memory: s.memory, InBrowser: c.InBrowser}
 	s.env = &httpx.Env{
 		Places: s.Places, Catalog: catalog.New(c.Scenarios, uploads), Failures: failureLog, Log: c.Log,
 		Writes: httpx.NewRateLimiter(writeBurst, writeInterval), Guesses: httpx.NewRateLimiter(guessBurst, guessInterval),
@@ -174,9 +167,5 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	s.sockets = live.New(s.env.AnswerSocket, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	s.handlers = s.newHandlers()
 	s.env.Router = s.routes()
-	handler := s.trustProxies(s.stripBasePath(s.env.Router))
-	if !isWebAssembly {
-		handler = gzhttp.GzipHandler(handler)
-	}
-	return &Site{s, handler}
+	return &Site{s, s.wrapForNetwork(s.stripBasePath(s.env.Router))}
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/cmd/viz/browser"
 	"interleave/engine"
 	"interleave/engine/sentences"
 )
@@ -67,8 +68,8 @@ type program struct {
 // Main calls scenarios once. Each one must have passed [engine.Scenario.Ready]. A panic in that
 // call is reported like any other failure of a model: with one line and exit code 4.
 func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	if runtime.GOOS == "js" { // viz site has compiled the program, and the linker drops all commands
-		return serveBrowser(ctx, scenarios(), args)
+	if runtime.GOOS == "js" { // viz site could not put package browser in the place of this one
+		return browser.Main(ctx, scenarios, args, stdin, stdout, stderr)
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()

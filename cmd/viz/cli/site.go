@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -9,17 +8,14 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
-	"mime/multipart"
 	"net/netip"
-	"os"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
+	"interleave/cmd/viz/browser"
 	"interleave/engine"
-	"interleave/engine/recorded"
 	"interleave/static"
 	"interleave/web"
 )
@@ -30,14 +26,17 @@ engine runs in their browser, as WebAssembly. They get all pages but classes and
 The command needs Go, and builds from the clone or module that you stand in. It replaces
 and removes only files that it has written itself.
 
-Each TRACE is published as a run of its own. Join files that belong together with commas.`
+Each TRACE is published as a run of its own. Join files that belong together with commas.
+Traces that DIR has from earlier runs stay, until you name them with --remove.`
 
 const siteExample = `  viz site public --base https://example.org/bugs/
   viz site public --base https://example.org/bugs/ MC.out shipped.dot,patched.dot
+  viz site public --base https://example.org/bugs/ --remove file-6bc27c124e1b447fe550
   viz serve --site https://example.org/bugs/`
 
 func (p *program) siteCommand() *cobra.Command {
 	var source string
+	var remove []string
 	var isFresh bool
 	cmd := &cobra.Command{
 		Use:               "site DIR [TRACE…]",
@@ -59,6 +58,9 @@ func (p *program) siteCommand() *cobra.Command {
 			if _, err := checkSiteFolder(args[0], siteFiles{"index.html": nil, "404.html": nil, "worker.js": nil}); err != nil {
 				return err // before minutes of work
 			}
+			if traces, err = keepTraces(cmd.Context(), args[0], traces, remove); err != nil {
+				return err
+			}
 			src, err := findSource(cmd.Context(), source, cmd.ErrOrStderr())
 			if err != nil {
 				return err
@@ -67,12 +69,17 @@ func (p *program) siteCommand() *cobra.Command {
 				return p.publish(cmd, src, args[0], traces)
 			}
 			// Pages and engine must come from the same source, and this program may be older.
-			flags := []string{"site", "--fresh", "--source", src.root, "--base", p.base.String(), fmt.Sprint("--json=", p.json), "--"}
-			return src.run(cmd.Context(), append(flags, args...), &p.out)
+			flags := []string{"site", "--fresh", "--source", src.root, "--base", p.base.String(), fmt.Sprint("--json=", p.json)}
+			for _, name := range remove {
+				flags = append(flags, "--remove="+name)
+			}
+			return src.run(cmd.Context(), slices.Concat(flags, []string{"--"}, args), &p.out)
 		}),
 	}
 	cmd.Flags().StringVar(&source, "source", "", "`DIR` of the clone or module to build from; by default the current one")
 	mustRegisterCompletion(cmd, "source", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
+	cmd.Flags().StringArrayVar(&remove, "remove", nil, "`ID` or link of a published trace to remove. Its links end. Repeat the flag for more")
+	mustRegisterCompletion(cmd, "remove", cobra.NoFileCompletions)
 	cmd.Flags().BoolVar(&isFresh, "fresh", false, "this program was just built from the source")
 	cmd.Flags().Lookup("fresh").Hidden = true
 	return cmd
@@ -90,44 +97,6 @@ func checkSiteBase(base baseURL) error {
 	return nil
 }
 
-// staticConfig returns the settings that the written pages and the engine of a site share.
-func staticConfig(scenarios []*engine.Scenario, base baseURL, build string, log *slog.Logger) web.Config {
-	return web.Config{Scenarios: scenarios, Base: base.url, Build: build, Log: log, TakesFiles: true}
-}
-
-// traceBoundary separates the files in the form of a published trace. It is fixed, so that equal
-// traces give equal sites.
-const traceBoundary = "interleave-3c1f9e7a5b2d48c6a0e4"
-
-// siteTrace is a trace to publish.
-type siteTrace struct {
-	name, id string
-	form     []byte // uploads it
-}
-
-func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
-	var all []siteTrace
-	for _, arg := range args {
-		paths := []string{arg}
-		if _, err := os.Stat(arg); err != nil {
-			paths = strings.Split(arg, ",")
-		}
-		t, err := readTraces(ctx, paths, recorded.Fields{})
-		if err != nil {
-			return nil, err
-		}
-		if t.scenario.Fleeting {
-			return nil, fmt.Errorf("%s is too large for a browser: a file may have %d MiB", arg, recorded.MaxText>>20)
-		}
-		var body bytes.Buffer
-		form := multipart.NewWriter(&body)
-		_ = form.SetBoundary(traceBoundary) // it is valid
-		writeFileForm(form, t.files)
-		all = append(all, siteTrace{arg, t.scenario.ID, body.Bytes()})
-	}
-	return all, nil
-}
-
 // publish builds the engine, and writes the site into dir.
 func (p *program) publish(cmd *cobra.Command, src source, dir string, traces []siteTrace) error {
 	wasm, loader, err := src.buildEngine(cmd.Context())
@@ -140,50 +109,67 @@ func (p *program) publish(cmd *cobra.Command, src source, dir string, traces []s
 	if err != nil {
 		return err
 	}
-	if err := writeSiteFolder(dir, files); err != nil {
+	removed, err := writeSiteFolder(dir, files)
+	if err != nil {
 		return err
 	}
-	home, links := p.base.String()+"/", map[string]string{}
-	text := fmt.Sprintf("Wrote %d files into %s. The engine has %.1f MB.\nPublish the folder at %s\n", len(files), dir, float64(len(wasm))/1e6, home)
-	for _, t := range traces {
-		links[t.name] = home + "s/" + t.id
-		text += t.name + " is then at " + links[t.name] + "\n"
-	}
-	p.print(map[string]any{"address": home, "traces": links}, text)
+	r := newSiteReport(p.base.String()+"/", traces, removed)
+	p.print(r, fmt.Sprintf("Wrote %d files into %s. The engine has %.1f MB.\n", len(files), dir, float64(len(wasm))/1e6)+r.text())
 	return nil
+}
+
+// enginePartSize is the most that a reader loses when a download is interrupted, in bytes.
+const enginePartSize = 512 << 10
+
+// sitePart is the type Part of static/worker.js.
+type sitePart struct {
+	Path  string `json:"path"`
+	Hash  string `json:"hash"`
+	Bytes int    `json:"bytes"`
+}
+
+func (files siteFiles) addPart(name string, content []byte) sitePart {
+	files[name] = content
+	return sitePart{name, hashOf(content), len(content)}
 }
 
 // workerSettings is the type Settings of static/worker.js.
 type workerSettings struct {
-	Build     string            `json:"build"`
-	Base      string            `json:"base"`
-	Engine    string            `json:"engine"`
-	Assets    []string          `json:"assets"`
-	Pages     []string          `json:"pages"`
-	Traces    map[string]string `json:"traces"`
-	TraceType string            `json:"traceType"`
+	Build     string              `json:"build"`
+	Base      string              `json:"base"`
+	Engine    []sitePart          `json:"engine"`
+	Assets    []string            `json:"assets"`
+	Pages     []string            `json:"pages"`
+	Traces    map[string]sitePart `json:"traces"`
+	TraceType string              `json:"traceType"`
 }
 
 // renderSite returns all files of a site, given its compressed engine and Go's loader.
 func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress func(*engine.Scenario)) (siteFiles, error) {
-	// Not .gz: some hosts would declare that as an encoding, and others would not.
-	w := workerSettings{Base: p.base.String(), Engine: "static/engine." + hashOf(wasm)[:12] + ".bin", Traces: map[string]string{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
-	files := siteFiles{w.Engine: wasm}
-	var entries []string
+	w := workerSettings{Base: p.base.String(), Traces: map[string]sitePart{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
+	files := siteFiles{}
+	for part := range slices.Chunk(wasm, enginePartSize) {
+		// Not .gz: some hosts would declare that as an encoding, and others would not.
+		w.Engine = append(w.Engine, files.addPart("static/engine."+hashOf(part)[:12]+".bin", part))
+	}
+	var opened []*engine.Scenario
 	for _, t := range traces {
-		w.Traces[t.id] = "static/" + t.id + ".bin"
-		files[w.Traces[t.id]], entries = t.form, append(entries, web.StepRoutes("/s/"+t.id)...)
+		w.Traces[t.scenario.ID], opened = files.addPart(tracePath(t.scenario.ID), t.form), append(opened, t.scenario)
 	}
 	w.Build = hashOf(fmt.Append(nil, w))[:12]
-	c := staticConfig(p.scenarios, p.base, w.Build, log)
+	c := browser.Config(p.scenarios, p.base.url, w.Build, log)
 	c.Manual = p.manual()
-	site, err := web.RenderStatic(ctx, c, progress)
+	site, err := web.RenderStaticTraces(ctx, c, opened, progress)
 	if err != nil {
 		return nil, fmt.Errorf("cannot render the site: %w", err)
 	}
 	files["404.html"] = site.Entry
-	for _, route := range append(entries, site.Entries...) {
-		files[path.Join(route[1:], "index.html")] = site.Entry
+	for _, route := range site.Entries {
+		entry, ok := site.Subjects[route]
+		if !ok {
+			entry = site.Entry
+		}
+		files[path.Join(route[1:], "index.html")] = entry
 	}
 	for _, route := range slices.Sorted(maps.Keys(site.Pages)) {
 		files[path.Join(route[1:], "index.html")], w.Pages = site.Pages[route], append(w.Pages, route[1:])

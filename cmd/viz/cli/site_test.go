@@ -70,17 +70,17 @@ func wantSiteFolder(t *testing.T, dir string, want map[string]string) {
 func TestSiteKeepsFilesOfOthers(t *testing.T) {
 	dir := t.TempDir()
 	putFiles(t, dir, map[string]string{"CNAME": "mine"})
-	if err := writeSiteFolder(dir, siteFiles{"a": []byte("1"), "s/old/b": []byte("1"), "edited": []byte("1")}); err != nil {
+	if _, err := writeSiteFolder(dir, siteFiles{"a": []byte("1"), "s/old/b": []byte("1"), "edited": []byte("1")}); err != nil {
 		t.Fatal(err)
 	}
 	putFiles(t, dir, map[string]string{"edited": "mine"})
 	for _, name := range []string{"CNAME", "edited"} {
-		if err := writeSiteFolder(dir, siteFiles{"a": []byte("2"), name: []byte("2")}); err == nil || !strings.Contains(err.Error(), name) {
+		if _, err := writeSiteFolder(dir, siteFiles{"a": []byte("2"), name: []byte("2")}); err == nil || !strings.Contains(err.Error(), name) {
 			t.Errorf("replacing %s: %v", name, err)
 		}
 	}
 	wantSiteFolder(t, dir, map[string]string{"CNAME": "mine", "edited": "mine", "a": "1", "s": "", "s/old": "", "s/old/b": "1"})
-	if err := writeSiteFolder(dir, siteFiles{"a": []byte("2")}); err != nil {
+	if _, err := writeSiteFolder(dir, siteFiles{"a": []byte("2")}); err != nil {
 		t.Fatal(err)
 	}
 	wantSiteFolder(t, dir, map[string]string{"CNAME": "mine", "edited": "mine", "a": "2"})
@@ -101,7 +101,7 @@ func TestSiteBuild(t *testing.T) {
 		return files
 	}
 	first := render("a", traces)
-	if first["s/"+traces[0].id+"/index.html"] == nil {
+	if first["s/"+traces[0].scenario.ID+"/index.html"] == nil {
 		t.Error("the trace has no entry")
 	}
 	for name, c := range map[string]struct {

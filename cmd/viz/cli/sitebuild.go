@@ -130,17 +130,29 @@ func (s source) run(ctx context.Context, args []string, stdout io.Writer) error 
 	})
 }
 
+// noInlinedPages makes the engine smaller. Searches need inlining, but the templates do not.
+const noInlinedPages = "-gcflags=" + ownModulePath + "/web/...=-l"
+
 // buildEngine returns the program as compressed WebAssembly, and the script of Go that runs it.
 func (s source) buildEngine(ctx context.Context) (wasm, loader []byte, err error) {
 	if loader, err = os.ReadFile(filepath.Join(s.goroot, "lib", "wasm", "wasm_exec.js")); err != nil {
 		return nil, nil, fmt.Errorf("this installation of Go lacks its WebAssembly loader: %w", err)
 	}
 	fmt.Fprintln(s.progress, "Compiling the engine for browsers. The first time, this takes a few minutes")
+	dir, err := os.MkdirTemp("", "viz-site")
+	if err != nil {
+		return nil, nil, err
+	}
+	defer os.RemoveAll(dir)
+	overlay, err := s.writeOverlay(ctx, dir)
+	if err != nil {
+		return nil, nil, err
+	}
 	var packed bytes.Buffer
-	err = s.build(ctx, "js", "wasm", []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w"}, func(file string) error {
+	err = s.build(ctx, "js", "wasm", []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, noInlinedPages}, func(file string) error {
 		content, err := os.ReadFile(file)
-		w := gzip.NewWriter(&packed)
-		_, _ = w.Write(content) // writing to a Buffer cannot fail
+		w, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression) // the level is valid
+		_, _ = w.Write(content)                                    // writing to a Buffer cannot fail
 		return errors.Join(err, w.Close())
 	})
 	return packed.Bytes(), loader, err

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -18,71 +19,121 @@ type siteFiles map[string][]byte
 // manifestName is the file that lists what viz site has written, in the format of sha256sum.
 const manifestName = ".viz-site"
 
-// checkSiteFolder returns an error if writing files would replace one that viz site did not write,
-// or that somebody has changed since. Otherwise it returns the unchanged files of the last run.
-func checkSiteFolder(dir string, files siteFiles) (own []string, err error) {
-	folder := os.DirFS(dir)
-	manifest, err := fs.ReadFile(folder, manifestName)
+// writtenFile is a line of the manifest. After a run that has failed, a name may have several.
+type writtenFile struct{ hash, name string }
+
+func readManifest(dir string) ([]writtenFile, error) {
+	text, err := fs.ReadFile(os.DirFS(dir), manifestName)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, osCause(err))
 	}
-	for line := range strings.Lines(string(manifest)) {
+	var all []writtenFile
+	for line := range strings.Lines(string(text)) {
 		hash, name, _ := strings.Cut(strings.TrimSpace(line), "  ")
-		if content, err := fs.ReadFile(folder, name); err == nil && hashOf(content) == hash {
-			own = append(own, name)
+		all = append(all, writtenFile{hash, name})
+	}
+	return all, nil
+}
+
+func writeManifest(root *os.Root, files []writtenFile) error {
+	var text []byte
+	for _, f := range files {
+		text = fmt.Appendf(text, "%s  %s\n", f.hash, f.name)
+	}
+	if err := root.WriteFile(manifestName+".new", text, 0o644); err != nil {
+		return err
+	}
+	return root.Rename(manifestName+".new", manifestName)
+}
+
+// checkSiteFolder returns an error if writing files would replace one that viz site did not write,
+// or that somebody has changed since. Otherwise it returns the unchanged files of the last run.
+func checkSiteFolder(dir string, files siteFiles) (own []writtenFile, err error) {
+	written, err := readManifest(dir)
+	if err != nil {
+		return nil, err
+	}
+	folder, isOwn := os.DirFS(dir), map[writtenFile]bool{} // names in lower case: some file systems ignore it
+	for _, f := range written {
+		if content, err := fs.ReadFile(folder, f.name); err == nil && hashOf(content) == f.hash {
+			own, isOwn[writtenFile{f.hash, strings.ToLower(f.name)}] = append(own, f), true
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if _, err := fs.Lstat(folder, name); !errors.Is(err, fs.ErrNotExist) && !slices.Contains(own, name) {
+		if _, err := fs.Lstat(folder, name); errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if content, err := fs.ReadFile(folder, name); err != nil || !isOwn[writtenFile{hashOf(content), strings.ToLower(name)}] {
 			return nil, fmt.Errorf("%s is not as viz site wrote it, and stays: move it away, or choose another folder", filepath.Join(dir, name))
 		}
 	}
 	return own, nil
 }
 
-// writeSiteFolder replaces the site in dir. It writes nothing if a file of somebody else is in the way.
-func writeSiteFolder(dir string, files siteFiles) error {
+// writeSiteFolder replaces the site in dir, and returns the names of the files that it has removed.
+// It writes nothing if a file of somebody else is in the way.
+func writeSiteFolder(dir string, files siteFiles) (removed []string, err error) {
 	own, err := checkSiteFolder(dir, files)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if err := replaceFiles(dir, own, files); err != nil {
-		return fmt.Errorf("cannot write a site into %s: %w", dir, osCause(err))
+	if removed, err = replaceFiles(dir, own, files); err != nil {
+		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, osCause(err))
 	}
-	return nil
+	return removed, nil
 }
 
-// replaceFiles writes the manifest before the files, so that a run after a failure knows them.
-func replaceFiles(dir string, old []string, files siteFiles) error {
+// replaceFiles lists old and new files in the manifest first, and leaves unchanged ones alone. So a
+// run that fails loses no trace, and the next one knows all files.
+func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []string, err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return err
+		return nil, err
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer root.Close()
-	for _, name := range old {
-		if err := root.Remove(name); err != nil {
-			return err
+	var all []writtenFile
+	for name, content := range files {
+		all = append(all, writtenFile{hashOf(content), name})
+	}
+	// Where a file system takes s/HDDS-1 and s/hdds-1 for one folder, it must get the second name.
+	slices.SortFunc(all, func(a, b writtenFile) int { return cmp.Compare(b.name, a.name) })
+	if err := writeManifest(root, slices.Concat(old, all)); err != nil {
+		return nil, err
+	}
+	isUnchanged := map[writtenFile]bool{}
+	for _, f := range old {
+		isUnchanged[f] = true
+	}
+	for _, f := range all {
+		if isUnchanged[f] {
+			continue
 		}
-		for parent := path.Dir(name); parent != "."; parent = path.Dir(parent) {
-			if info, err := root.Lstat(parent); err != nil || !info.IsDir() || root.Remove(parent) != nil { // only an empty folder goes
-				break
+		if err := errors.Join(root.MkdirAll(path.Dir(f.name), 0o755), root.WriteFile(f.name, files[f.name], 0o644)); err != nil {
+			return nil, err
+		}
+	}
+	for _, f := range old {
+		if _, stays := files[f.name]; !stays && !slices.Contains(removed, f.name) {
+			if err := removeWithFolders(root, f.name); err != nil {
+				return nil, err
 			}
+			removed = append(removed, f.name)
 		}
 	}
-	names := slices.Sorted(maps.Keys(files))
-	var manifest []byte
-	for _, name := range names {
-		manifest = fmt.Appendf(manifest, "%s  %s\n", hashOf(files[name]), name)
-	}
-	if err := root.WriteFile(manifestName, manifest, 0o644); err != nil {
+	return removed, writeManifest(root, all)
+}
+
+// removeWithFolders removes a file, and the folders that are then empty.
+func removeWithFolders(root *os.Root, name string) error {
+	if err := root.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	for _, name := range names {
-		if err := errors.Join(root.MkdirAll(path.Dir(name), 0o755), root.WriteFile(name, files[name], 0o644)); err != nil {
-			return err
+	for parent := path.Dir(name); parent != "."; parent = path.Dir(parent) {
+		if info, err := root.Lstat(parent); err != nil || !info.IsDir() || root.Remove(parent) != nil {
+			break
 		}
 	}
 	return nil

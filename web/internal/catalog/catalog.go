@@ -49,6 +49,8 @@ type Config struct {
 	Log    *slog.Logger
 	Budget int64 // bytes; 0: DefaultBudget
 	Memory *idlememory.Releaser
+
+	InBrowser bool // the catalog is that of a static site, whose reader can start no server
 }
 
 // Catalog holds the scenarios of a server. It is safe for concurrent use.

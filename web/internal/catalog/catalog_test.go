@@ -213,3 +213,13 @@ func TestRemovedAndIdleFilesLeaveMemory(t *testing.T) {
 		}
 	})
 }
+
+func TestAdviceFitsABrowser(t *testing.T) {
+	for _, inBrowser := range []bool{false, true} {
+		c := New(nil, Config{Budget: 1, InBrowser: inBrowser})
+		defer c.Close()
+		if _, err := upload(t.Context(), c, 1); err == nil || strings.Contains(err.Error(), "--file-memory") == inBrowser {
+			t.Errorf("in a browser: %v, the error is %v", inBrowser, err)
+		}
+	}
+}

@@ -13,11 +13,17 @@ import (
 )
 
 // TooLargeError is the error about an upload that needs more than the whole budget.
-type TooLargeError struct{ Needs, Budget int64 }
+type TooLargeError struct {
+	Needs, Budget int64
+	InBrowser     bool
+}
 
 func (e *TooLargeError) Error() string {
-	return fmt.Sprintf("reading this may take %s MiB of memory or more, and this server has %s MiB for files: open it with viz open, or start the server with a larger --file-memory",
-		sentences.Number(int(e.Needs>>20)+1), sentences.Number(int(e.Budget>>20)))
+	advice := "this server has %s MiB for files: open it with viz open, or start the server with a larger --file-memory"
+	if e.InBrowser {
+		advice = "this site takes at most %s MiB of your browser: open a shorter file, or install Interleave and use viz open"
+	}
+	return fmt.Sprintf("reading this may take %s MiB of memory or more, and "+advice, sentences.Number(int(e.Needs>>20)+1), sentences.Number(int(e.Budget>>20)))
 }
 
 // UnreadableError is the error about a file that the store has, and that cannot be opened.
@@ -114,7 +120,7 @@ func (c *Catalog) extend(r request, has *recorded.Memory, more recorded.Memory) 
 func (c *Catalog) fit(r request, needs recorded.Memory) (recorded.Memory, error) {
 	budget := c.config.Budget
 	if needs.Reading > budget && !r.mayExceed {
-		return needs, &TooLargeError{needs.Reading, budget}
+		return needs, &TooLargeError{needs.Reading, budget, c.config.InBrowser}
 	}
 	return recorded.Memory{Reading: min(needs.Reading, budget), Kept: min(needs.Kept, budget)}, nil
 }

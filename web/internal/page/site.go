@@ -16,6 +16,21 @@ const (
 	Written Hosting = "written" // a file of a static host, which ignores the query
 )
 
+// ContentPolicy lets a page load nothing from elsewhere, and run no script but its own.
+const ContentPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; " +
+	"connect-src 'self'; base-uri 'none'; form-action 'self'; require-trusted-types-for 'script'; trusted-types viz"
+
+// writtenPolicy stands in each written page, because a static host sets no headers. It also lets
+// site.js name the service worker.
+const writtenPolicy = ContentPolicy + " viz-worker"
+
+// Subject is what an entry page can say about a link before the engine has arrived.
+type Subject struct {
+	Issue, Title, Impact string
+	Picture              templ.Component // of the failure; may be nil
+	Ways                 []NavLink       // to pages that need no engine
+}
+
 // IsStatic reports whether the page belongs to a static site.
 func (f Frame) IsStatic() bool { return f.Hosting != Server }
 

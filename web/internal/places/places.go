@@ -235,6 +235,9 @@ func (p *Places) Frame(title string, sheets ...string) page.Frame {
 		Hosting: p.Hosting, SiteScript: p.asset("site.js"),
 		Build: p.Build, Script: p.asset("app.js"), Socket: p.Path("/ws"), Keys: strings.Join(address.Moving(), " "), Help: p.Path("/help"),
 	}
+	if p.Hosting == page.Written {
+		sheets = append(slices.Clip(sheets), "site.css")
+	}
 	for _, sheet := range append([]string{"calm.css", "stage.css"}, sheets...) {
 		f.Sheets = append(f.Sheets, p.asset(sheet))
 	}

@@ -1,34 +1,21 @@
-package cli
+package browser
 
 import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"log/slog"
 	"net/http"
 	"strings"
 	"syscall/js"
-
-	"interleave/engine"
-	"interleave/web"
 )
 
-// serveBrowser runs the engine of a static site: it answers the requests of static/worker.js until
-// ctx ends. The arguments are the public address and the build of the site.
-func serveBrowser(ctx context.Context, scenarios []*engine.Scenario, args []string) int {
-	var base baseURL
-	if len(args) != 2 || base.Set(args[0]) != nil {
-		return exitUsage
-	}
-	c := staticConfig(scenarios, base, args[1], slog.Default())
-	c.InBrowser = true
-	site := web.New(c)
+// serve answers the requests of static/worker.js until ctx ends.
+func serve(ctx context.Context, site http.Handler) {
 	js.Global().Call("engineStarted", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go serveExchange(ctx, site, args[0]) // a callback must not block
 		return nil
 	}))
 	<-ctx.Done()
-	return exitOK
 }
 
 // serveExchange answers one Exchange of worker.js.

@@ -1,0 +1,35 @@
+// Package browser is the engine of a static site. viz site compiles a program with this package in
+// the place of cli, so that readers download no command line. Programs need not import it.
+package browser
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"net/url"
+
+	"interleave/engine"
+	"interleave/web"
+)
+
+// Config returns the settings that the written pages and the engine of a site share.
+func Config(scenarios []*engine.Scenario, base *url.URL, build string, log *slog.Logger) web.Config {
+	return web.Config{Scenarios: scenarios, Base: base, Build: build, Log: log, TakesFiles: true}
+}
+
+// Main has the signature of cli.Main, and serves the pages until ctx ends. args are the public
+// address and the build of the site.
+func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, _ io.Reader, _, _ io.Writer) int {
+	const exitUsage = 2
+	if len(args) != 2 {
+		return exitUsage
+	}
+	base, err := url.Parse(args[0])
+	if err != nil {
+		return exitUsage
+	}
+	c := Config(scenarios(), base, args[1], slog.Default())
+	c.InBrowser = true
+	serve(ctx, web.New(c))
+	return 0
+}

@@ -1,0 +1,185 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"mime/multipart"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/recorded"
+	"interleave/web"
+)
+
+// traceBoundary separates the files in the form of a published trace. It is fixed, so that equal
+// traces give equal sites, and so that a later run can read the form.
+const traceBoundary = "interleave-3c1f9e7a5b2d48c6a0e4"
+
+// traceHash matches the hash in the ID of an opened file.
+var traceHash = regexp.MustCompile(`(?:^|` + recorded.Prefix + `)([0-9a-f]{20})\b`)
+
+// siteTrace is a trace to publish.
+type siteTrace struct {
+	name     string
+	scenario *engine.Scenario
+	form     []byte // uploads it
+	isKept   bool   // an earlier run has published it
+}
+
+func tracePath(id string) string { return "static/" + id + ".bin" }
+
+func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
+	var all []siteTrace
+	for _, arg := range args {
+		paths := []string{arg}
+		if _, err := os.Stat(arg); err != nil {
+			paths = strings.Split(arg, ",")
+		}
+		t, err := readTraces(ctx, paths, recorded.Fields{})
+		if err != nil {
+			return nil, err
+		}
+		needs, err := recorded.EstimateMemory(ctx, t.files, web.DefaultFileMemory)
+		if err != nil {
+			return nil, err
+		}
+		if t.scenario.Fleeting || needs.Reading > web.DefaultFileMemory {
+			return nil, fmt.Errorf("%s is too large for a browser: a file may have %d MiB, and take %d MiB of memory", arg, recorded.MaxText>>20, web.DefaultFileMemory>>20)
+		}
+		var body bytes.Buffer
+		form := multipart.NewWriter(&body)
+		_ = form.SetBoundary(traceBoundary) // it is valid
+		writeFileForm(form, t.files)
+		all = append(all, siteTrace{name: arg, scenario: t.scenario, form: body.Bytes()})
+	}
+	return all, nil
+}
+
+// keepTraces returns the given traces and those that the site in dir already has, except the ones
+// that remove names. It fails rather than lose one.
+func keepTraces(ctx context.Context, dir string, traces []siteTrace, remove []string) ([]siteTrace, error) {
+	written, err := readManifest(dir)
+	if err != nil {
+		return nil, err
+	}
+	var published []string // hashes
+	for _, f := range written {
+		if m := traceHash.FindStringSubmatch(f.name); m != nil && f.name == tracePath(recorded.Prefix+m[1]) && !slices.Contains(published, m[1]) {
+			published = append(published, m[1])
+		}
+	}
+	isGiven := func(hash string) bool {
+		return slices.ContainsFunc(traces, func(t siteTrace) bool { return t.scenario.ID == recorded.Prefix+hash })
+	}
+	removed := map[string]bool{}
+	for _, name := range remove {
+		m := traceHash.FindStringSubmatch(name)
+		switch {
+		case m != nil && isGiven(m[1]):
+			return nil, fmt.Errorf("--remove %.120q names a trace that is also to be published: leave one of them out", name)
+		case m == nil || !slices.Contains(published, m[1]):
+			return nil, fmt.Errorf("the site in %s has no trace %.120q to remove: run the command without --remove to list them", dir, name)
+		}
+		removed[m[1]] = true
+	}
+	for _, hash := range published {
+		if removed[hash] || isGiven(hash) {
+			continue
+		}
+		id := recorded.Prefix + hash
+		file := filepath.Join(dir, tracePath(id))
+		t, err := readPublished(ctx, file, hash)
+		if err != nil {
+			return nil, fmt.Errorf("the published trace %s cannot be kept (%w): restore it, or end its links with --remove %s", file, osCause(err), id)
+		}
+		traces = append(traces, t)
+	}
+	return traces, nil
+}
+
+// readPublished reads the form of a trace that an earlier run has written.
+func readPublished(ctx context.Context, file, hash string) (t siteTrace, err error) {
+	if t.form, err = os.ReadFile(file); err != nil {
+		return t, err
+	}
+	var files []recorded.File
+	var names []string
+	for form := multipart.NewReader(bytes.NewReader(t.form), traceBoundary); ; {
+		part, err := form.NextPart()
+		if err == io.EOF { // a cut form wraps it
+			break
+		}
+		var content []byte
+		if err == nil {
+			content, err = io.ReadAll(part)
+		}
+		if err != nil {
+			return t, errors.New("it is damaged")
+		}
+		files, names = append(files, recorded.File{Name: part.FileName(), Content: content}), append(names, part.FileName())
+	}
+	t.name, t.isKept = strings.Join(names, ","), true
+	t.scenario, err = recorded.OpenStored(ctx, hash, files)
+	return t, err
+}
+
+// siteReport is the output of viz site.
+type siteReport struct {
+	Address string            `json:"address"`
+	Traces  map[string]string `json:"traces"` // links by argument
+	Kept    []string          `json:"kept"`   // links of the traces of earlier runs
+	Ended   []string          `json:"ended"`  // links of the traces and reports that are gone
+
+	traces []siteTrace
+}
+
+// stepEntry matches the file of a step page.
+var stepEntry = regexp.MustCompile(`^(s/[^/A-Z]+)/index\.html$`)
+
+// newSiteReport describes a site, given the files that this run has removed from it.
+func newSiteReport(home string, traces []siteTrace, removed []string) siteReport {
+	r := siteReport{Address: home, Traces: map[string]string{}, Kept: []string{}, Ended: []string{}, traces: traces}
+	for _, t := range traces {
+		if t.isKept {
+			r.Kept = append(r.Kept, r.link(t))
+		} else {
+			r.Traces[t.name] = r.link(t)
+		}
+	}
+	for _, name := range removed {
+		if m := stepEntry.FindStringSubmatch(name); m != nil {
+			r.Ended = append(r.Ended, home+m[1])
+		}
+	}
+	slices.Sort(r.Ended)
+	return r
+}
+
+func (r siteReport) link(t siteTrace) string { return r.Address + "s/" + t.scenario.ID }
+
+func (r siteReport) text() string {
+	var out textBuilder
+	out.writeLine("Publish the folder at ", r.Address)
+	for _, t := range r.traces {
+		if t.isKept {
+			out.writeEscaped(t.name, " stays at ", r.link(t))
+			out.writeLine("  To end its links, add --remove ", t.scenario.ID)
+		} else {
+			out.writeEscaped(t.name, " is then at ", r.link(t))
+		}
+	}
+	if len(r.Ended) > 0 {
+		out.writeLine("These links end, with all their steps:")
+	}
+	for _, link := range r.Ended {
+		out.writeLine("  ", link)
+	}
+	return out.String()
+}

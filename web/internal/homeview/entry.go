@@ -1,0 +1,26 @@
+package homeview
+
+import (
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/web/internal/page"
+)
+
+// Entry returns the page that a static site shows for a link to a scenario until its engine has
+// arrived. A report has the picture of its card there.
+func (h *Handler) Entry(sc *engine.Scenario) templ.Component {
+	s := page.Subject{Issue: sc.Issue, Title: sc.Title, Impact: sc.Impact, Picture: h.drawings().cards[sc.ID].drawing}
+	if h.HasWalk(sc) {
+		s.Ways = append(s.Ways, page.NavLink{Label: "Walkthrough", Href: h.Tour(sc, false)})
+	}
+	if !sc.FromFile() {
+		s.Ways = append(s.Ways, page.NavLink{Label: "Read the report", Href: h.About(sc)})
+	}
+	return page.EntryPage(h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "start.css"), s)
+}
+
+// PlainEntry is like Entry for a link whose subject is not known.
+func (h *Handler) PlainEntry() templ.Component {
+	return page.EntryPage(h.Frame("Interleave", "start.css"), page.Subject{Title: "Bug reports, step by step"})
+}

@@ -1,0 +1,70 @@
+//go:build !js
+
+package web
+
+import (
+	"net/http"
+	"net/netip"
+
+	"github.com/VictoriaMetrics/metrics"
+	"github.com/go-chi/chi/v5"
+	"github.com/go-chi/chi/v5/middleware"
+	"github.com/klauspost/compress/gzhttp"
+
+	"interleave/web/internal/card"
+)
+
+// This file and observe.go import what only a server needs. The engine of a static site has
+// server_js.go instead, so that its readers download less.
+
+type metricSet = metrics.Set
+
+var newMetricSet = metrics.NewSet
+
+// serverMiddleware returns what comes first for each request.
+func (s *site) serverMiddleware() chi.Middlewares {
+	return chi.Middlewares{s.observeRequests, middleware.GetHead}
+}
+
+// addServerRoutes adds the routes that a static site does not have.
+func (s *site) addServerRoutes(r chi.Router) {
+	env, forms := s.env, r.With(s.env.RequireSameOrigin)
+	r.Get("/s/{id}/picture.png", (&card.Handler{Env: s.env, Steps: s.steps}).HandlePicture)
+	forms.Post("/l", env.Handle(s.links.HandleCreate)) // only POST stores anything
+	for _, path := range []string{"/l", "/l/", "/l/{code}", "/l/{code}/", "/l/{code}/made"} {
+		r.Get(path, env.Handle(s.links.HandleShortLink))
+	}
+	forms.Post("/room", env.Handle(s.classes.HandleCreate))
+	for _, path := range []string{"/room", "/room/", "/room/{code}", "/room/{code}/"} {
+		r.Get(path, s.classes.WithRoom(s.classes.HandleRoom))
+	}
+	r.Get("/room/{code}/ws", env.Handle(s.classes.HandleSocket))
+	forms.Post("/room/{code}/offer", s.classes.WithRoom(s.classes.HandleOffer))
+	r.Get("/room/{code}/take", s.classes.WithRoom(s.classes.HandleTakeForm))
+	forms.Post("/room/{code}/take", s.classes.WithRoom(s.classes.HandleTake))
+	r.Handle("/ws", s.sockets)
+}
+
+// wrapForNetwork adds compression, and the addresses of visitors behind a proxy.
+func (s *site) wrapForNetwork(h http.Handler) http.Handler {
+	return gzhttp.GzipHandler(s.trustProxies(h))
+}
+
+// trustProxies sets RemoteAddr to the address of the visitor when a trusted proxy passes on a request. All
+// limits for hosts read it. Without a header from a trusted proxy it stays as it is.
+func (s *site) trustProxies(next http.Handler) http.Handler {
+	if len(s.Proxies) == 0 {
+		return next
+	}
+	var trusted []string
+	for _, p := range s.Proxies {
+		trusted = append(trusted, p.String())
+	}
+	return middleware.ClientIPFromXFF(trusted...)(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if visitor := middleware.GetClientIPAddr(r.Context()); visitor.IsValid() {
+			r = r.WithContext(r.Context()) // a copy
+			r.RemoteAddr = netip.AddrPortFrom(visitor, 0).String()
+		}
+		next.ServeHTTP(w, r)
+	}))
+}

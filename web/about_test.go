@@ -83,7 +83,7 @@ func TestAboutTells(t *testing.T) {
 	for _, want := range []string{
 		"When does it happen?", "The last snapshot of a bucket is deleted, and then purged.", "The proposed patch fixes it in this model.", "Known limits of the patch", "If a flush never finishes",
 		"Version of om1, om2, om3", "Fixes: the replicas agree, and no OM terminates", "Does not fix: while an OM waits, it applies no other entry",
-		"no-split", "The Raft protocol: the log is fixed",
+		"om1 flushes the bucket and its snapshot in one batch", "The Raft protocol: the log is fixed",
 	} {
 		if !strings.Contains(text(page), want) {
 			t.Errorf("the page does not say %q", want)

@@ -31,15 +31,19 @@ const (
 	leastNarrowNode Em = 11
 	leastSlot       Em = 3.5
 	leastLogSlot    Em = 1.75
-	leastStripPlace Em = 10
-	stripChrome     Em = 20 // the name and the events of an outside node
+	leastStripPlace Em = 9
+	stripRole       Em = 10
+	stripChrome     Em = 19 // the name and the events of an outside node
 )
 
 // maxRowSlots is the number of slots beyond which a row without marks may wrap.
 const maxRowSlots = 4
 
-// widest is the largest width for which stage.css has a query.
-const widest Em = 108
+// The widths between which stage.css can wrap nodes. It has no query beyond them.
+const (
+	narrowest Em = 32
+	widest    Em = 108
+)
 
 // TextWidth estimates the width of a line in the stage's font, erring on the wide side.
 func TextWidth(text string) Em {
@@ -80,9 +84,10 @@ func (w Em) Below() string { return w.class("below") }
 
 // wrapping has the classes by which the nodes of a stage wrap. It is empty if they never do.
 type wrapping struct {
-	row   Em // the width that the widest tier needs
-	pairs Em // the width that two nodes need
-	strip Em // the width that the outside nodes need side by side
+	row     Em // the width that the widest tier needs
+	pairs   Em // the width that two nodes need
+	strip   Em // the width that the outside nodes need side by side
+	outside Em // the width that one of them needs for a single line
 }
 
 // newWrapping reads only what is the same at every step, so that the nodes stay where they are.
@@ -104,10 +109,12 @@ func (r *renderer) newWrapping(l layout) wrapping {
 		w.row = max(w.row, unit*shares+nodeGap*Em(len(t.nodes)+t.blanks-1))
 		w.pairs = max(w.pairs, 2*unit+nodeGap)
 	}
-	if len(l.strip) > 1 {
-		for _, n := range l.strip {
-			w.strip = max(w.strip, Em(len(l.strip))*(stripChrome+leastStripPlace*Em(len(n.Places))))
+	for _, n := range l.strip {
+		width := stripChrome + leastStripPlace*Em(len(n.Places))
+		if r.first.Node(n.Key).Role != "" {
+			width += stripRole
 		}
+		w.strip, w.outside = w.strip+width, max(w.outside, width)
 	}
 	return w
 }
@@ -117,7 +124,10 @@ func (w wrapping) tierClass() string {
 	return when(w.row > 0, w.row.class("wrap")+" "+min(w.row, w.pairs).class("stack"))
 }
 
-func (w wrapping) stripClass() string { return when(w.strip > 0, w.strip.class("stack")) }
+// stripClass stacks the outside nodes, and then puts their values on a line of their own.
+func (w wrapping) stripClass() string {
+	return when(w.strip > 0, max(w.strip, narrowest).class("stack")+" "+max(w.outside, narrowest).class("wrap"))
+}
 
 // fillerClass is that of the blank which keeps the last of an odd number of nodes as wide as the
 // others, while they stand in pairs.

@@ -58,7 +58,7 @@ func (r *renderer) titleOf(key string) string {
 
 func (r *renderer) nodeClass(n scene.Node) string {
 	isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
-	return classes("node", sizeClasses[n.Size], when(n.Key == r.actor, "acting"), when(n.Key == r.First, "first"),
+	return classes("node", sizeClasses[n.Size], when(n.Size == scene.Outside && len(n.Places) > 2, "full"), when(n.Key == r.actor, "acting"), when(n.Key == r.First, "first"),
 		when(isDown, "down"), when(n.Condition == scene.Partitioned, "cut-off"))
 }
 

@@ -1,8 +1,6 @@
 package stage
 
 import (
-	"math/rand/v2"
-
 	"interleave/engine"
 	"interleave/engine/scene"
 )
@@ -55,13 +53,14 @@ func SurveySigns(setup engine.Setup) (signs Signs) {
 		traces = append(traces, engine.Replay(m, events))
 	}
 	for seed := range uint64(walks) {
-		random, t := rand.New(rand.NewPCG(seed, 0)), engine.Replay(m, nil)
+		random, t := seed, engine.Replay(m, nil)
 		for t.Len() < steps {
 			can, _ := t.Next(t.Len())
 			if len(can) == 0 {
 				break
 			}
-			t = t.Further(engine.Schedule{can[random.IntN(len(can))].Event.Event})
+			random = random*6364136223846793005 + 1442695040888963407 // a linear congruential generator
+			t = t.Further(engine.Schedule{can[(random>>33)%uint64(len(can))].Event.Event})
 		}
 		traces = append(traces, t)
 	}

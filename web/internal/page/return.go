@@ -4,12 +4,14 @@ import (
 	"context"
 	"net/url"
 	"slices"
-
-	"interleave/engine/address"
+	"strings"
 )
 
 // ReturnKey is the part of a URL with the step that a reader has left for Check or Report.
 const ReturnKey = "back"
+
+// maxCarried is the length of the longest address that a page accepts.
+const maxCarried = 12_000
 
 // Return is the step that a reader has left. The zero value is none.
 type Return struct {
@@ -35,7 +37,11 @@ func (r Return) Carry(href string) string {
 	if r.Href == "" {
 		return href
 	}
-	if carried := address.With(href, ReturnKey+"="+url.QueryEscape(r.Query)); len(carried) <= address.MaxLength {
+	sign := "?"
+	if strings.Contains(href, "?") {
+		sign = "&"
+	}
+	if carried := href + sign + ReturnKey + "=" + url.QueryEscape(r.Query); len(carried) <= maxCarried {
 		return carried
 	}
 	return href

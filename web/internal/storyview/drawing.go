@@ -36,6 +36,9 @@ func (l lesson) newStage() *stage.Stage {
 		run = d.Trace() // the verdict of a run would mark what only the model's budget leaves undone
 	}
 	st := stage.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmitted)
+	if forecast := l.Replays.Forecast(at.Setup, at.Schedule); forecast != nil {
+		st.Judge(forecast.At(at.Step))
+	}
 	if l.isOpen() && l.Ask != nil || l.i == 0 && l.version.Chapters[max(0, l.version.Main()-1)].Summary {
 		return st.Cut(withoutCause) // the reader is still to find it
 	}
@@ -66,16 +69,19 @@ func withoutCause(drawing scene.Scene) scene.Scene {
 	return drawing
 }
 
-// subject returns the key of the component that acts in the chapter: in its move, or in the last
-// step before the reader meets it.
+// subject returns the key of the component that acts in the chapter: in the reader's move, or in the
+// last step before the text, if that speaks of it.
 func (l lesson) subject() string {
 	switch first := l.First(); {
-	case l.Move != nil && l.Move.IsFlip():
-		return l.Move.Switches[len(l.Move.Switches)-1].Component
+	case l.isOnRival():
+		return l.detour().Trace().Event(l.detour().From + 1).Component
 	case l.Move != nil:
-		return l.Move.Event.Component
+		return l.Move.Components()[len(l.Move.Components())-1]
 	case first.At.Step > 0:
-		return first.Trace().Event(first.At.Step).Component
+		actor := first.Trace().Event(first.At.Step).Component
+		if slices.ContainsFunc(l.toldCells(), func(key string) bool { return strings.HasPrefix(key, actor+"/") }) {
+			return actor
+		}
 	}
 	return ""
 }

@@ -1,7 +1,7 @@
 // A step never waits for the search that says whether harm is decided. The page asks for it
 // afterwards, and then for the same step again.
 import { root, view } from "./page.js";
-import { controlled } from "./relay.js";
+import { engineReady } from "./relay.js";
 
 /** The run whose search is awaited. Its other steps need the same one. */
 let awaited = "";
@@ -24,7 +24,7 @@ export async function awaitEnding(address, reload) {
     awaited = run;
     const { signal } = asking;
     try {
-      if (root.dataset.site) await controlled();
+      if (root.dataset.site) await engineReady();
       await fetch(`${path}/ending?${query}`, { signal, redirect: "manual" });
       repeated = address;
       if (view()?.hasAttribute("data-pending")) reload();

@@ -511,7 +511,7 @@ func (v View) otherCases(holds []engine.Setup, failures []fix.Failure) templ.Com
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if !v.isPatched() {
+			if !v.isPatched() && !v.ownSearch().Result.Unknown() {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 34, " open")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

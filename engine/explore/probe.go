@@ -34,12 +34,12 @@ func (s *simulation) probeState(state engine.State, events []int) {
 	panic(r.Failure.Behind(codes))
 }
 
-// probeRun replays events, and returns the last state. It probes that, and each state in which an
-// event happens that is not among those seen.
+// probeRun replays events, and returns the last state. It probes that, the one before it, and each
+// state in which an event happens that is not among those seen.
 func (s *simulation) probeRun(events []int, seen map[int]bool) engine.State {
 	state := s.machine.Start()
 	for n, event := range events {
-		if !seen[event] {
+		if !seen[event] || n == len(events)-1 {
 			seen[event] = true
 			s.probeState(state, events[:n])
 		}

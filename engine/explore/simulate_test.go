@@ -106,6 +106,32 @@ func TestSimulateFailure(t *testing.T) {
 	}
 }
 
+// TestSimulateWritingGuard has a guard that breaks a rule by changing the state, which a replay repeats.
+func TestSimulateWritingGuard(t *testing.T) {
+	m := engine.Compile(engine.Model[int]{
+		Actions: []engine.Action[int]{{
+			Name: "count", Key: "c", Label: "{0}", Each: engine.Each([]engine.Arg{{Name: "x", Short: "1"}}),
+			Unless: func(n *int, _ engine.At) engine.Reason {
+				if *n == 3000 {
+					*n = -2
+				}
+				return engine.Reason{}
+			},
+			Do: func(n *int, _ engine.At, _ *engine.Recorder) { *n++ },
+		}},
+		Properties: []engine.Property[int]{engine.Always("positive", "", func(n *int) engine.Reason {
+			if *n < 0 {
+				return engine.Because("it is negative")
+			}
+			return engine.Reason{}
+		})},
+	})
+	r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 20, MaxDepth: 4000})
+	if r.Failed() || r.Failure == nil || r.Failure.What != "the guard of c1" {
+		t.Errorf("%s, %s", r.Summary(), enginetest.Found(r))
+	}
+}
+
 func TestSimulateMemory(t *testing.T) {
 	m := counter(20, increment)
 	allocations := func(runs int) float64 {

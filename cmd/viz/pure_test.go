@@ -22,6 +22,7 @@ var mayHave = map[string][]string{
 	"engine/ledger":         {"context"},                                                // for the searches that it starts
 	"engine/pages":          {"syscall"},                                                // to ask for large pages
 	"engine/mutants":        {"context"},                                                // for the searches that it starts
+	"engine/verdicts":       {"context"},                                                // for the searches that it starts
 	"engine/match":          {"context"},                                                // for its search
 	"engine/logs":           {"context", "time"},                                        // to stop reading, and to read the times in a log
 	"engine/stategraph":     {"context"},                                                // to stop reading

@@ -15,7 +15,7 @@ import (
 )
 
 // counter returns a machine whose one fair event counts up to a limit. Its rules are that the count
-// stays below the limit, and that it comes to -1.
+// stays below the limit, that it comes to -1, and that it is below the limit again and again.
 func counter(limit int, do func(*int)) engine.Machine {
 	unless := func(holds func(int) bool) func(*int) engine.Reason {
 		return func(n *int) engine.Reason {
@@ -32,7 +32,10 @@ func counter(limit int, do func(*int)) engine.Machine {
 			Unless: func(n *int, _ engine.At) engine.Reason { return below(n) },
 			Do:     func(n *int, _ engine.At, _ *engine.Recorder) { do(n) },
 		}},
-		Properties: []engine.Property[int]{engine.Always("below", "", below), engine.Eventually("negative", "", unless(func(n int) bool { return n == -1 }))},
+		Properties: []engine.Property[int]{
+			engine.Always("below", "", below), engine.Eventually("negative", "", unless(func(n int) bool { return n == -1 })),
+			engine.AlwaysEventually("returns", "", below),
+		},
 	})
 }
 
@@ -74,7 +77,7 @@ func TestSimulateCancelled(t *testing.T) {
 func TestSimulateJudgesTheTail(t *testing.T) {
 	o := explore.SimulationOptions{Runs: 10, MaxDepth: 2}
 	r := explore.Simulate(t.Context(), counter(30, increment), o)
-	if got, want := enginetest.Found(r), "depth 30: below broken 30, negative broken 30 dead-end"; !strings.HasSuffix(got, want) {
+	if got, want := enginetest.Found(r), "depth 30: below broken 30, negative broken 30 dead-end, returns broken 30 dead-end"; !strings.HasSuffix(got, want) {
 		t.Errorf("%s, want %s", got, want)
 	}
 	r = explore.Simulate(t.Context(), counter(math.MaxInt, increment), o)

@@ -41,7 +41,7 @@ func (a Address) Meant(first engine.View) bool {
 	if a.Digest == "" || a.DigestOf(first) == a.Digest {
 		return true
 	}
-	if a.Revision == a.Scenario.Revision {
+	if a.Revision == a.Scenario.Revision || a.Scenario.FromFile() { // a file gains no rows
 		return false
 	}
 	var tried []string

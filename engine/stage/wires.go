@@ -73,6 +73,7 @@ func (w wire) inward() wire {
 	case w.x1 > 100-room:
 		w.anchor = "end"
 	}
+	w.lane = laneHeights[len(laneHeights)-1] // above the first arrow that runs sideways
 	return w
 }
 

@@ -62,12 +62,8 @@ func (u *Run) notices() []page.Notice {
 	if len(s.Traces) > 0 {
 		all = append(all, u.traceChoice())
 	}
-	revision, state := u.a.Stale(u.first())
-	if revision {
-		say("This link is from revision %d of the model. You see the same run in revision %d.", u.a.Revision, s.Revision)
-	}
-	if state {
-		say("This link was made for another state (%s). The same run now leads to this one (%s).", u.a.Digest, u.Digest())
+	for _, notice := range u.a.Staleness(u.first()) {
+		say("%s", notice)
 	}
 	if u.a.Unknown != nil {
 		const most = 20

@@ -37,7 +37,7 @@ func TestStartControls(t *testing.T) {
 		}
 	}
 	tb.click(`.bar a[href$="/teach"]`)
-	says(t, tb, "h1", "Which bug do you want to teach?")
+	says(t, tb, "h1", "Which lesson do you want to teach?")
 }
 
 // TestDemo checks that the start page plays a run to its failure, pauses, and leads to the step

@@ -29,7 +29,7 @@ func TestCheck(t *testing.T) {
 		tb.awaits("a result of its own", func() bool { return !strings.Contains(tb.text("#answer"), "earlier search") })
 		awaitMatrix(tb, base)
 		tb.click("#versions summary")
-		says(t, tb, `.patch tr:nth-child(2)`, "patched", "always in 7,396 states", "can happen in 12 steps")
+		says(t, tb, `.patch tr:nth-child(2)`, "With the patch", "always in 7,396 states", "can happen in 12 steps")
 		tb.screenshot("check-" + map[scripting]string{scriptOn: "on", scriptOff: "off"}[s])
 		if s == scriptOn {
 			axe(t, tb)

@@ -26,7 +26,7 @@ func TestToTheViolation(t *testing.T) {
 
 		tb.click("#go-back")
 		tb.wait(`#view[data-step="14"]`)
-		says(t, tb, ".verdict", "The replicas differ for now")
+		says(t, tb, ".verdict", "The replicas differ")
 		says(t, tb, ".next", "om2 applies entry 4: DeleteBucket b", "breaks 2 rules")
 		digest := tb.attr("#view", "data-digest")
 		tb.reload()

@@ -3,7 +3,6 @@
 package checkview
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,6 +27,7 @@ type View struct {
 	Judgement    fix.Judgement
 	Columns      []string              // of the table of all versions
 	OnFailure    func(*engine.Failure) // is called if the model fails in a part of the page
+	Back         page.Return           // the step that the reader has left
 	Link         string                // to the page, for others
 	ShareCommand string                // command that starts a server for others; empty: they reach this one
 }
@@ -166,8 +166,8 @@ func (v View) reason(a explore.Answer) string {
 }
 
 // checkURL returns the URL of the page of another setup, which leads back to the same step.
-func (v View) checkURL(ctx context.Context, setup engine.Setup) string {
-	return page.ReturnFrom(ctx).Carry(v.Places.Check(setup))
+func (v View) checkURL(setup engine.Setup) string {
+	return v.Back.Carry(v.Places.Check(setup))
 }
 
 // startURL returns the address of a run at its start.

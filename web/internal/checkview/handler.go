@@ -64,6 +64,7 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 		}
 	}
 	h.addSimulations(&v)
+	v.Back = page.ReturnFrom(r.Context())
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
 }

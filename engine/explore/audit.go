@@ -1,6 +1,10 @@
 package explore
 
-import "interleave/engine"
+import (
+	"time"
+
+	"interleave/engine"
+)
 
 // audit ends the search with a failure if the model is no function of its states.
 func (s *search) audit() {
@@ -9,10 +13,10 @@ func (s *search) audit() {
 	}
 }
 
-// survey returns the field with the most values, if the options ask for it. It looks again only
-// when the space has grown by half.
+// survey returns the field with the most values, if the options ask for it. A look takes some
+// milliseconds, so it waits for a second of search, and then until the space has grown by half.
 func (w *sweep) survey(states int) engine.Spread {
-	if w.surveys && 2*states > 3*w.surveyed {
+	if w.surveys && 2*states > 3*w.surveyed && time.Since(w.began) > time.Second {
 		w.widest, w.surveyed = engine.Widest(w.space), states
 	}
 	return w.widest

@@ -2,6 +2,7 @@ package kit
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 )
@@ -35,6 +36,15 @@ func Number(key, title string, values ...int) engine.Switch {
 	setting := engine.Switch{Key: key, Title: title}
 	for _, n := range values {
 		setting.Choices = append(setting.Choices, engine.Option{Key: fmt.Sprint(n), Title: fmt.Sprint(n)})
+	}
+	return setting
+}
+
+// WithNote returns a setting whose choices all have one note, which the pages show below it.
+func WithNote(setting engine.Switch, note string) engine.Switch {
+	setting.Choices = slices.Clone(setting.Choices)
+	for i := range setting.Choices {
+		setting.Choices[i].Note = note
 	}
 	return setting
 }

@@ -20,16 +20,16 @@ const (
 	faultKinds
 )
 
-// faults has the key of each setting, its title, and the reason when its budget is used up.
-var faults = [faultKinds]struct{ key, title, usedUp string }{
-	crashes:    {"crashes", "crashes", "this setup allows no more crashes"},
-	losses:     {"losses", "lost messages", "this setup allows no more lost messages"},
-	duplicates: {"duplicates", "duplicated messages", "this setup allows no more duplicated messages"},
-	reorders:   {"reorders", "reordered messages", "this setup allows no more reordered messages"},
+// faults has the key of each setting, its title and note, and the reason when its budget is used up.
+var faults = [faultKinds]struct{ key, title, note, usedUp string }{
+	crashes:    {"crashes", "crashes", "the most crashes in a run, of all nodes together", "this setup allows no more crashes"},
+	losses:     {"losses", "lost messages", "the most messages that the network loses in a run", "this setup allows no more lost messages"},
+	duplicates: {"duplicates", "duplicated messages", "the most messages that the network copies in a run", "this setup allows no more duplicated messages"},
+	reorders:   {"reorders", "reordered messages", "how often a message can overtake older ones on its link", "this setup allows no more reordered messages"},
 }
 
 func (f fault) setting(choices []int) engine.Switch {
-	return kit.Number(faults[f].key, faults[f].title, choices...)
+	return kit.WithNote(kit.Number(faults[f].key, faults[f].title, choices...), faults[f].note)
 }
 
 // Crashes returns the setting "crashes": how often nodes may crash in one run. The first choice is

@@ -91,7 +91,7 @@ func (l *linter) values(where, sentence string, on screen) {
 		switch {
 		case names[word] || issueKey.MatchString(word) || on.shown[value] || on.shown[strings.TrimSuffix(value, "s")]:
 		case isNumber || capitals.MatchString(word):
-			l.fault(at, "%s has %q, but the stage does not: correct it, or show the cell with \"> show KEY\"%s", where, word, on.having(value))
+			l.fault(at, "%s has %q, but the stage does not: correct it, or show the cell with \"> show KEY\"%s. If it is no value, write {{prose %s}}", where, word, on.having(value), word)
 		case digits.MatchString(word) && !on.names[word]:
 			l.fault(at, "%s names %q, which is not on the stage: correct it", where, word)
 		}

@@ -127,7 +127,7 @@ func (l *linter) size(w *walk.Walk) {
 		l.fault("", "%d of %d chapters show claims: add {{claims …}} to the others, or remove all", claims, len(w.Chapters))
 	}
 	for position, n := range positions {
-		if 2*n > asks {
+		if asks >= fewestQuestions && 2*n > asks {
 			l.fault("", "%d of %d right answers have position %d: move some", n, asks, position+1)
 		}
 	}

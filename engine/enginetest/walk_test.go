@@ -50,6 +50,7 @@ func TestWalkFaults(t *testing.T) {
 		{"three requests", "55 requests", `walk.txt:5: the text has "55", but the stage`},
 		{"three requests", "three requests twice, one after the other", ""},
 		{"three requests", "two-phase requests of HDDS-17458", ""},
+		{"three requests", "requests, as in {{prose Kafka 0.10 with 77 brokers}}", ""},
 		{"om1 has done", "om9 has done", `walk.txt:5: the text names "om9", which is not on the stage`},
 		{"## om1 has saved nothing", "## om1 answers NO_WAY", `walk.txt:3: the title has "NO_WAY", but the stage does not`},
 		{"answers CONTAINS_SNAPSHOT", "answers BUCKET_NOT_FOUND", `walk.txt:18: the text has "BUCKET_NOT_FOUND"`},
@@ -99,6 +100,9 @@ func TestWalkSize(t *testing.T) {
 		if !strings.Contains(few, says) {
 			t.Errorf("want a fault with %q, got:\n%s", says, few)
 		}
+	}
+	if strings.Contains(few, "position") {
+		t.Errorf("one question is asked to vary its position:\n%s", few)
 	}
 	if got := strings.Join(faults(t, false, sound, rename(sound, "B")), "\n"); !strings.Contains(got, "2 of 2 right answers have position 2") {
 		t.Errorf("want a fault about the positions of the answers, got\n%s", got)

@@ -99,6 +99,7 @@ type Mark struct {
 //	claim ID          "claim 10"
 //	figure ID TEXT    words of a claim, in which they stand: a figure that is the report's
 //	issue             "HDDS-17458"
+//	prose TEXT        the text itself, whose numbers are not about the stage: "Kafka 0.10"
 //
 // The error says what the state does not have.
 func (p Part) Fill(mark string) (Mark, error) {
@@ -185,6 +186,7 @@ var fills = map[string]func(p Part, arg string) (Mark, error){
 		return Mark{Text: figure, Claim: claim}, nil
 	},
 	"issue": func(p Part, _ string) (Mark, error) { return Mark{Text: p.At.Scenario.Issue}, nil },
+	"prose": func(_ Part, text string) (Mark, error) { return Mark{Text: text}, nil },
 }
 
 func (p Part) verdict(name string) (engine.Verdict, error) {

@@ -46,7 +46,8 @@ func (s *space[S]) witness(w witness) {
 	s.witnesses = append(s.witnesses, w)
 }
 
-func (s *space[S]) audit() *Failure {
+// compare checks all witnesses, and returns the failure in the earliest state.
+func (s *space[S]) compare() *Failure {
 	slices.SortStableFunc(s.witnesses, func(a, b witness) int { return a.state - b.state })
 	a := auditor[S]{space: s, candidates: make([]uint16, len(s.steps))}
 	for rest := s.witnesses; len(rest) > 0; {

@@ -53,14 +53,17 @@ func (f *Failure) Error() string {
 	if f.What == "" {
 		return text + fmt.Sprint(f.Cause)
 	}
-	text += f.What
+	return text + fmt.Sprintf("%s: %v", f.whatAndWhen(), f.Cause)
+}
+
+func (f *Failure) whatAndWhen() string {
 	switch {
 	case f.Known && len(f.Codes) == 0:
-		text += " at the start"
+		return f.What + " at the start"
 	case f.Known:
-		text += " after the events " + join(f.Codes)
+		return f.What + " after the events " + join(f.Codes)
 	}
-	return text + fmt.Sprintf(": %v", f.Cause)
+	return f.What
 }
 
 // join is a schedule as links have it; of a long one its end.

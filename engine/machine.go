@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"fmt"
+	"sync/atomic"
 
 	"interleave/engine/scene"
 )
@@ -121,6 +122,7 @@ type compiled[S comparable] struct {
 	events []EventInfo
 	steps  []step[S]
 	byName map[string]int
+	taint  atomic.Pointer[taint] // of its scenario; a Build may return one machine to several threads
 }
 
 // step is one event ready to run.

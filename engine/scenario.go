@@ -110,6 +110,7 @@ type ready struct {
 	presets   map[string]opened
 
 	challenges map[string]Posed
+	taint      taint
 }
 
 // opened is a preset as a setup and a schedule.
@@ -142,6 +143,9 @@ func (s Scenario) Ready() (*Scenario, error) {
 	}
 	if err := s.first(m); err != nil {
 		return nil, err
+	}
+	if s.Draft && s.Origin == OriginModel {
+		auditDraft(m)
 	}
 	r.events = m.Events()
 	for i, e := range r.events {

@@ -32,7 +32,7 @@ func (u Setup) Machine() Machine {
 		}
 		return "the model"
 	})
-	return u.scenario.Build(u)
+	return u.scenario.adopt(u.scenario.Build(u))
 }
 
 // Scenario is the one that the setup belongs to.

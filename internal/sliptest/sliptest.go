@@ -25,14 +25,15 @@ type model struct {
 	slip         string
 	flushesFirst [2]bool
 	maxCrashes   int8
-	crashes      int8 // belongs in the state
+	crashes      int8  // belongs in the state
+	global       *int8 // the same, shared by all setups as a variable of the package would be
 }
 
 var replicas = kit.Replicas("n", 2)
 
 // Scenario returns the draft "slip" with one mistake, or with none for "". It is not ready.
 func Scenario(slip string) engine.Scenario {
-	or := (&model{slip: slip}).or
+	or, global := (&model{slip: slip}).or, new(int8)
 	return engine.Scenario{
 		ID: "slip", Issue: "slip", Title: "A replica loses a write", Area: "Replication", Draft: true,
 		Components: append(kit.ComponentsOf(replicas), engine.Component{Key: or("client", "component", "producer")}),
@@ -41,7 +42,7 @@ func Scenario(slip string) engine.Scenario {
 		Setups:     []engine.NamedSetup{{Name: "shipped"}, {Name: "patched", Set: "n*=flush-first"}},
 		Presets:    []engine.Preset{{Name: "report", Headline: or("durable", "headline", "durabel"), Events: or("w1.x1", "preset", "x1.w1")}},
 		Build: func(u engine.Setup) engine.Machine {
-			m := &model{slip: slip, maxCrashes: int8(kit.NumberOf(u, or("crashes", "setting", "crash")))}
+			m := &model{slip: slip, global: global, maxCrashes: int8(kit.NumberOf(u, or("crashes", "setting", "crash")))}
 			for i, r := range replicas {
 				m.flushesFirst[i] = u.Is(r.Name, or("flush-first", "version", "flush"))
 			}
@@ -129,6 +130,9 @@ func (m *model) flush(s *state, at engine.At, _ *engine.Recorder) {
 }
 
 func (m *model) cannotCrash(s *state, _ engine.At) engine.Reason {
+	if m.slip == "global" {
+		return kit.Require(*m.global < m.maxCrashes, "this setup has no more crashes")
+	}
 	if m.slip == "outside" {
 		return kit.Require(m.crashes < m.maxCrashes, "this setup has no more crashes")
 	}
@@ -140,6 +144,9 @@ func (m *model) crash(s *state, at engine.At, _ *engine.Recorder) {
 	s.crashes++
 	if m.slip == "outside" || m.slip == "late" || m.slip == "outsiderule" {
 		m.crashes = 1
+	}
+	if m.slip == "global" {
+		*m.global++
 	}
 }
 

@@ -31,6 +31,8 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		{"outside", "--max-states 5", exitPanic, "crash" + outside},
 		{"outside", "--all", exitPanic, "crash" + outside},
 		{"outside", "--ask n1/disk=maybe", exitPanic, "crash" + outside},
+		{"global", "--setup patched", exitPanic, "the event x1 at the start: crash" + outside},
+		{"global", "--all", exitPanic, `shipped .* \?\npatched .* \?\n`},
 		{"late", "", exitPanic, "flush" + outside + "it could not happen at first, and now it can"},
 		{"outsiderule", "", exitPanic, "durable" + outside},
 		{"maporder", "", exitPanic, "write" + outside + "it gives state.order another value each time"},
@@ -52,8 +54,10 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		{"preset", "", exitBroken, `warning: The preset report does not break its rule "durable"`},
 		{"copydo", "", exitOK, `warning: The preset report does not break its rule "durable"`},
 	} {
-		code, out := checkSlip(t, sliptest.Scenario(c.slip), c.args)
-		if code != c.code || !regexp.MustCompile(c.says).MatchString(out) || code == exitPanic && strings.Contains(out, " holds ") && c.args != "--all" {
+		s := sliptest.Scenario(c.slip)
+		s.Draft = c.slip != "outside" // a draft is also audited before its first search
+		code, out := checkSlip(t, s, c.args)
+		if code != c.code || !regexp.MustCompile(c.says).MatchString(out) || code == exitPanic && strings.Contains(out, " holds ") {
 			t.Errorf("%q %s: exit code %d, want %d and %s:\n%s", c.slip, c.args, code, c.code, c.says, out)
 		}
 		if c.slip == "" && (strings.Contains(out, "warning") || strings.Contains(out, "The field")) {

@@ -12,7 +12,7 @@ func showReplica(t turn, c *cluster.Card) {
 	c.Role([]string{"PRIMARY", "BACKUP"}[t.I], t.I == primary)
 	c.Slots("buffer", "Buffer", t.Me.buffer, scene.Memory).Term("Buffer").Span(3).Flows()
 	c.Slots("disk", "Disk", t.Me.disk, scene.Disk).Span(3)
-	c.Value("must-answer", "Must acknowledge", t.Me.mustAnswer).Term("Acknowledgement")
+	c.Value("must-answer", "Must acknowledge", t.Me.mustAnswer).Term("Acknowledgement").Minor()
 }
 
 func showClient(s *state, c *cluster.Card) {

@@ -134,6 +134,12 @@ func (p *Place) Span(columns int) *Place {
 	return p
 }
 
+// Minor lets small screens and pictures leave the place out.
+func (p *Place) Minor() *Place {
+	p.place.Essential = false
+	return p
+}
+
 // Flows draws an arrow to the place on its right.
 func (p *Place) Flows() *Place {
 	p.place.Flows = true

@@ -14,6 +14,7 @@ import (
 	"interleave/engine/anchor"
 	"interleave/engine/enginetest"
 	"interleave/engine/ozone/terms"
+	"interleave/engine/systems"
 	"interleave/scenarios"
 )
 
@@ -151,6 +152,9 @@ func TestLogLines(t *testing.T) {
 		runs = 1
 	}
 	for _, s := range scenarios.All() {
+		if !systems.IsOzone(s) { // anchors are places in Ozone's source
+			continue
+		}
 		all, err := anchor.Of(s.Anchors)
 		if err != nil {
 			t.Fatalf("%s: %v", s.ID, err)

@@ -46,14 +46,15 @@ func claims(t *testing.T, in func(ledger.Shown) bool) {
 // contextClaims has the numbers of the claims that no model can show. No test executes them,
 // so a claim must not get that label unnoticed.
 var contextClaims = map[string]string{
-	"etcd-13766": "14 15",
-	"hdds-13086": "09 10",
-	"hdds-16092": "18 19",
-	"hdds-17458": "22 26 34 46 48 49",
-	"hdds-17579": "10 35 46 55 59 60 66 68 69 70 71",
-	"hdds-16832": "10 22 27 30 35 37 38",
-	"hdds-16804": "25 27 31 32 43 45 46 47 48",
-	"hdds-16810": "34 35 39 43 54 67 73 75 77 78",
+	"etcd-13766":    "14 15",
+	"hdds-13086":    "09 10",
+	"kafka-kip-101": "13 14",
+	"hdds-16092":    "18 19",
+	"hdds-17458":    "22 26 34 46 48 49",
+	"hdds-17579":    "10 35 46 55 59 60 66 68 69 70 71",
+	"hdds-16832":    "10 22 27 30 35 37 38",
+	"hdds-16804":    "25 27 31 32 43 45 46 47 48",
+	"hdds-16810":    "34 35 39 43 54 67 73 75 77 78",
 }
 
 // TestClaimsAreComplete checks that each finished report has claims, that their numbers have

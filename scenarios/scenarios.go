@@ -11,6 +11,7 @@ import (
 	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
+	"interleave/scenarios/kafkakip101"
 )
 
 // All gives the scenarios in the order in which they are shown.
@@ -24,5 +25,6 @@ func All() []*engine.Scenario {
 		hdds13086.Scenario(),
 		hdds16092.Scenario(),
 		etcd13766.Scenario(),
+		kafkakip101.Scenario(),
 	}
 }

@@ -57,7 +57,7 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		s := sliptest.Scenario(c.slip)
 		s.Draft = c.slip != "outside" // a draft is also audited before its first search
 		code, out := checkSlip(t, s, c.args)
-		if code != c.code || !regexp.MustCompile(c.says).MatchString(out) || code == exitPanic && strings.Contains(out, " holds ") {
+		if code != c.code || !regexp.MustCompile(c.says).MatchString(out) || code == exitPanic && strings.Contains(out, "always true") {
 			t.Errorf("%q %s: exit code %d, want %d and %s:\n%s", c.slip, c.args, code, c.code, c.says, out)
 		}
 		if c.slip == "" && (strings.Contains(out, "warning") || strings.Contains(out, "The field")) {

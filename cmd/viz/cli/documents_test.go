@@ -100,6 +100,9 @@ func TestDocumentCommands(t *testing.T) {
 				continue
 			}
 			ran[strings.Join(args, " ")] = true
+			if cmd.Flags().Changed("simulate") {
+				more = []string{"--simulate", "20"} // the last one counts
+			}
 			if r := runViz(append(args, more...)...); r.code == exitUsage || r.code == exitPanic {
 				t.Errorf("%s: viz %s: %s", file, strings.Join(args, " "), r.stderr)
 			}

@@ -16,7 +16,7 @@ func ending(u engine.Setup) engine.Ending {
 		Rules: []engine.RuleEnding{
 			{Name: "durable", Label: "record lost", Cause: n.whyLost, Patch: n.patchOfLoss, Held: held,
 				Broken: aboutLoss("%s leads without the acknowledged %v"), Threat: aboutLoss("%s will lead without the acknowledged %v"),
-				Effect: kit.Text("The producer does not send it again, and no consumer gets it from this leader.")},
+				Effect: aboutLoss("%s leads without %v. The producer has its acknowledgement, and does not send it again.")},
 			{Name: "agreement", Label: "logs diverge", Cause: n.whyDiverged, Patch: n.patchOfDivergence,
 				Effect: kit.Text("What a consumer reads at that offset depends on which broker leads.")},
 			{Name: "converges", Label: "logs stay apart", Cause: n.whyDiverged, Patch: n.patchOfDivergence, Threat: kit.Text("the logs will differ for good")},

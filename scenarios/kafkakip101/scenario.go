@@ -53,8 +53,9 @@ func Scenario() *engine.Scenario {
 			"The controller's reaction to a follower's crash. A follower that restarts quickly stays in the ISR, as in the KIP's scenario. The preset no-restart does not need that.",
 			"Unflushed data. Each record and each high watermark is on disk at once, so the second scenario of the KIP is missing.",
 			"Unclean elections, consumers, retries of the producer, batches of several records, empty logs and a fourth broker. min.insync.replicas is 1.",
-			"The protocol version of a cluster. Here each broker answers every request, and only the follower's version matters.",
+			"The protocol version of a cluster. Here each broker answers every request, and only the follower's version matters. A record shows its epoch also in 0.10, which does not store it.",
 			"The exit of a follower whose log is longer than the leader's, which is the default since 0.11. Here it truncates, as in 0.10.",
+			"Whatever only the texts of the KIPs say. The rules follow Kafka's source, and the KIPs are known from summaries.",
 		},
 	})
 }
@@ -93,11 +94,11 @@ var presets = []engine.Preset{
 	{Name: "diverge", Headline: "agreement", Events: m2Acked + "x2.r2.x1.e2.p2.r1.f1.d2-1.d1-2", Title: "m3 takes the offset of m2 on b2, and b1 keeps m2 for good"},
 	{Name: "no-restart", Headline: "durable", Setup: "shipped-three", Events: m2AckedOfThree + "x1.e2.x2.e3", Title: "with three brokers b3 truncates m2 for a new leader, and then succeeds it"},
 	{Name: "limit", Headline: "agreement", Setup: "patched-three", Events: twoElections + "f3.d2-3.d3-2", FoundIn: "KIP-279",
-		Title: "until 2.0 a follower keeps a record of an epoch that the leader has not seen, and the logs diverge"},
+		Title: "before 2.0 a follower keeps a record of an epoch that the leader has not seen, and the logs diverge"},
 	{Name: "kip-279", Headline: "agreement", Setup: "kip-279-three", Events: twoElections + "f3.d2-3.d3-2.f3.d2-3.d3-2", Title: "with KIP-279 b3 truncates m3, and fetches m2 and m4"},
 	{Name: "limit-fallback", Headline: "durable", Setup: "brokers=3 crashes=3 b*=kip-101", FoundIn: "KAFKA-7415",
 		Events: "p1.f2.d1-2.d2-1.f3.d1-3.d3-1.f2.d1-2.f3.d1-3.x1.e2.p2.r1.f1.d2-1.d1-2.f1.d2-1.d1-2.x2.e3.f1.d3-1.d1-3.x3.e1",
-		Title:  "until 2.0.1 a leader that has written nothing has no answer, so a follower falls back to its high watermark and loses a record"},
+		Title:  "before 2.0.1 a leader that has written nothing has no answer, so a follower falls back to its high watermark and loses a record"},
 }
 
 var questions = []engine.Question{

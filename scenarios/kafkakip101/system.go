@@ -11,7 +11,7 @@ const (
 var functions = map[string]string{
 	"produce": "Partition.appendRecordsToLeader → Partition.maybeIncrementLeaderHW",
 	"request": "AbstractFetcherThread.doWork",
-	"receive": "ReplicaManager.fetchMessages, ReplicaFetcherThread.processPartitionData, LeaderEpochFileCache.endOffsetFor, ReplicaFetcherThread.maybeTruncate",
+	"receive": "ReplicaManager.fetchMessages → ReplicaFetcherThread.processPartitionData",
 	"shrink":  "Partition.maybeShrinkIsr",
 	"elect":   "OfflinePartitionLeaderSelector.selectLeader → Partition.makeLeader",
 	"restart": "ReplicaManager.makeFollowers",

@@ -7,13 +7,12 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/match"
-	"interleave/scenarios"
 )
 
 // TestWriters: no other component logs, and what one logs has a form: a line that
 // none knows could never be matched.
 func TestWriters(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range logging(t) {
 		writers := match.Writers(s)
 		c := &cluster{Rand: rand.New(rand.NewPCG(5, 6)), debug: true}
 		for i, setup := range match.Setups(s) {

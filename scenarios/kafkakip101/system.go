@@ -32,8 +32,6 @@ var kafka = engine.System{
 		"ReplicaFetcherThread.processPartitionData":   source010 + "server/ReplicaFetcherThread.scala#L116",
 		"OfflinePartitionLeaderSelector.selectLeader": source010 + "controller/PartitionLeaderSelector.scala#L53",
 		"AbstractFetcherThread.doWork":                source011 + "server/AbstractFetcherThread.scala#L101",
-		"LeaderEpochFileCache.endOffsetFor":           source011 + "server/epoch/LeaderEpochFileCache.scala#L92",
-		"ReplicaFetcherThread.maybeTruncate":          source011 + "server/ReplicaFetcherThread.scala#L257",
 	},
 	Glossary: []engine.Term{
 		{Name: "Broker", Means: "One server of a Kafka cluster; here each has a replica of the same partition.", Class: "KafkaServer"},

@@ -196,3 +196,11 @@ func keepMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool))
 	}
 	return kept
 }
+
+// sinceClass returns the classes of a link to a step. One with four digits or more needs more room.
+func sinceClass(n int) string {
+	if n >= 1000 {
+		return "last distant"
+	}
+	return "last"
+}

@@ -163,7 +163,7 @@ func TestClass(t *testing.T) {
 		}
 		presenter.press(kb.ArrowLeft) // it waits for the server
 		presenter.press(kb.ArrowRight)
-		presenter.click(`.sections a[href$="/about"]`) // to another page, which cannot be loaded now
+		presenter.click(`.sections a[href*="/about"]`) // to another page, which cannot be loaded now
 		presenter.awaits("why nothing happens", func() bool {
 			return presenter.text("#status") == "The server cannot be reached. Try again when this page is connected."
 		})

@@ -21,15 +21,21 @@ func TestReadings(t *testing.T) {
 		if walk.Has(s) {
 			t.Run(s.ID, func(t *testing.T) {
 				t.Parallel()
-				read(t, base, s)
+				read(t, base, s, walk.Read)
+			})
+		}
+		if walk.HasPrimer(s) {
+			t.Run("primer", func(t *testing.T) {
+				t.Parallel()
+				read(t, base, s, walk.ReadPrimer)
 			})
 		}
 	}
 }
 
 // read reads one walkthrough.
-func read(t *testing.T, base string, s *engine.Scenario) {
-	w, err := walk.Read(s)
+func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scenario) (*walk.Walk, error)) {
+	w, err := open(s)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -136,7 +142,7 @@ func TestNewHere(t *testing.T) {
 // onChapter checks that a chapter is there, with its stage.
 func onChapter(t *testing.T, tb *tab, base string, s *engine.Scenario, w *walk.Walk, c walk.Chapter) {
 	t.Helper()
-	tb.wait(fmt.Sprintf("#view[data-chapter='%s'] .stage .thing", c.Name))
+	tb.wait(fmt.Sprintf("#view[data-chapter='%s'] :is(.stage .place:not(.unseen) .thing, .overview)", c.Name))
 	tb.awaitsAddress(fmt.Sprintf("%s/s/%s/walk/%s", base, s.ID, c.Name))
 	want(t, "the title", tb.text("#chapter"), c.Title)
 	place := fmt.Sprintf("Chapter %d of %d", c.N, w.Main())

@@ -133,7 +133,7 @@ func partialFlips(m *Move, lines []string, before Part) ([]Detour, error) {
 		}
 		setup, err := before.At.Setup.With(m.choices(d.Components)...)
 		if err != nil {
-			return nil, err
+			continue // the scenario has no such setup, so these switches go together
 		}
 		d.Key = partialPrefix + keyOf(strings.Join(d.Components, " "))
 		d.Part, d.Ending = playOut(setup, m.At.Schedule[:m.At.Step])

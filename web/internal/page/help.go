@@ -10,7 +10,7 @@ type Key struct {
 // Shortcuts lists the keys that the page's script handles.
 func Shortcuts() []Key {
 	return []Key{
-		{[]string{"1", "9"}, true, "a next event, by its number"},
+		{[]string{"1", "9"}, true, "a next event, or in a walkthrough an order of events, by its number"},
 		{[]string{"←", "→"}, false, "one step back, one forward"},
 		{[]string{"Home", "End"}, false, "the start of the run, its end"},
 		{[]string{"v"}, false, "the first step that breaks a rule"},
@@ -24,6 +24,7 @@ func Shortcuts() []Key {
 		{[]string{"a", "d"}, true, "in a walkthrough, an answer by its letter"},
 		{[]string{"w"}, false, "back to the chapter that you came from"},
 		{[]string{"r"}, false, "in a class, back to what everybody sees"},
+		{[]string{"j"}, false, "for the teacher of a class, how to join it"},
 		{[]string{"?"}, false, "these marks and keys; Esc closes them"},
 	}
 }

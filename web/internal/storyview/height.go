@@ -10,7 +10,7 @@ import (
 
 // The heights of the parts of a stage in stage.css, in units of its font size.
 const (
-	stripHeight   = 3.2
+	stripHeight   = 3.4
 	nodeHeight    = 5.6 // the gutter above a node, its head and its padding
 	captionHeight = 1.4
 	rowHeight     = 3.1
@@ -27,7 +27,7 @@ func heightClass(drawing scene.Scene) string {
 	var strip, tallest float64
 	for _, node := range drawing.Nodes {
 		if node.Size == scene.Outside {
-			strip = stripHeight
+			strip += stripHeight // several may stand under each other
 		} else {
 			tallest = max(tallest, placesHeight(node.Places))
 		}

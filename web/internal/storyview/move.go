@@ -30,7 +30,7 @@ func versionLabel(setup engine.Setup, component string) string {
 			continue
 		}
 		choice := setup.Get(sw.Key)
-		isPatched = isPatched && patched.Is(sw.Key, choice)
+		isPatched = isPatched && (patched.Is(sw.Key, choice) || sw.Version && choice != sw.Choices[0].Key && hasVersion(patched, choice))
 		if !shipped.Is(sw.Key, choice) {
 			i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == choice })
 			titles = append(titles, sw.Choices[i].Title)
@@ -40,6 +40,11 @@ func versionLabel(setup engine.Setup, component string) string {
 		return patchedLabel
 	}
 	return strings.Join(titles, ", ")
+}
+
+// hasVersion reports whether some component runs a version. A setup may lack components that another has.
+func hasVersion(setup engine.Setup, version string) bool {
+	return slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && setup.Is(sw.Key, version) })
 }
 
 // nodeHead returns the patch switch of a node, or else the name of its code.

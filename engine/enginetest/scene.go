@@ -61,7 +61,10 @@ func sceneFaults(s *engine.Scenario, agree func(engine.Setup, engine.View, scene
 	}
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, n := range s.Setups {
-		setup, _ := s.Named(n.Name)
+		setup, err := s.Setup(n.Set) // a test may have added it after Ready
+		if err != nil {
+			return append(faults, err.Error())
+		}
 		for range sceneRuns {
 			check("setup "+n.Name, setup, randomSchedule(setup.Machine(), random))
 		}

@@ -13,7 +13,7 @@ import (
 )
 
 // boxes lists the position and the size of all that must stand still.
-const boxes = `[...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .time>.btn, .endings")].map((e) => {
+const boxes = `[...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .time>.btn, #side-by-side")].map((e) => {
 	const r = e.getBoundingClientRect();
 	return [e.id || e.dataset.node || e.querySelector(".caption>*").textContent, r.left, r.top, r.width, r.height].join(" ");
 })`

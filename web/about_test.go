@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"cmp"
 	"maps"
 	"net/http"
 	"regexp"
@@ -106,9 +107,10 @@ func TestOursTagged(t *testing.T) {
 	about := read(t, "/s/hdds-16810/about")
 	ours := 0
 	for _, p := range s.Presets {
-		_, item, inMenu := strings.Cut(menu, "<code>"+p.Name+"</code>")
+		link := regexp.MustCompile(`class="item" href="[^"]*[?;]p=` + p.Name + `"`)
+		_, item, inMenu := strings.Cut(menu, cmp.Or(link.FindString(menu), "no link"))
 		item, _, _ = strings.Cut(item, "</li>")
-		_, row, inRow := strings.Cut(about, "<code>"+p.Name+"</code>")
+		_, row, inRow := strings.Cut(about, cmp.Or(link.FindString(about), "no link"))
 		row, _, _ = strings.Cut(row, "</li>")
 		if !inMenu || !inRow || strings.Contains(item, badge) != p.Ours || strings.Contains(row, badge) != p.Ours {
 			t.Errorf("preset %s, ours %v: in the menu %s, about %s", p.Name, p.Ours, item, row)

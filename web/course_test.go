@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine/walk"
+	"interleave/web"
 )
 
 // TestDetourPages checks the addresses of a rival and of one of two switches.
@@ -46,8 +47,8 @@ var (
 // the same order, and that no lesson begins with its cause.
 func TestCoursePages(t *testing.T) {
 	h, course := reading(), walk.Course(listed())
-	teacher, _ := opened(t)
-	_, _, teach := teacher.opens("/class/teach", nil)
+	_, kept, _ := keeping(t, "")
+	teach := body(t, get(start(t, web.Config{Scenarios: listed(), Store: kept}), "/teach"))
 	for i, l := range course {
 		if first, _, _ := strings.Cut(body(t, get(h, l.First.String())), "</main>"); causeMark.MatchString(first) {
 			t.Errorf("%s marks the cause", l.First)

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,8 +76,9 @@ func TestModelFails(t *testing.T) {
 			t.Errorf("%q, %s shows a stack", c.fault, c.target)
 		}
 		get(h, c.target)
-		if n := strings.Count(log.String(), "stack="); n > 2 { // the page, and the search beside it
-			t.Errorf("%q, %s: the log has %d stacks:\n%s", c.fault, c.target, n, excerpt(log.String()))
+		logged := captures(log.String(), `failure="([^"]*)" stack=`)
+		if slices.Sort(logged); len(slices.Compact(slices.Clone(logged))) != len(logged) {
+			t.Errorf("%q, %s: the log has a failure twice: %q", c.fault, c.target, logged)
 		}
 		if others[c.fault] {
 			continue

@@ -17,6 +17,7 @@ var impure = []string{"context", "crypto/rand", "log", "log/slog", "math/rand", 
 var mayHave = map[string][]string{
 	"engine/analysis":       {"context"},                                                // to stop the search for decided steps
 	"engine/ask":            {"context"},                                                // for the searches that it starts
+	"engine/challenge":      {"context"},                                                // for the search that it starts
 	"engine/explore":        {"context", "math/rand/v2", "runtime", "time", goroutines}, // limits of a search, its progress, its threads, seeded runs
 	"engine/internal/yield": {"context", "time"},                                        // to share the thread of a browser
 	"engine/ledger":         {"context"},                                                // for the searches that it starts

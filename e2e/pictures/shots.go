@@ -32,7 +32,7 @@ const holdAnimations = `(() => {
 	window.seek = (ms) => document.getAnimations().forEach((a) => (ms < Infinity ? (a.pause(), (a.currentTime = ms)) : a.finish()));
 })()`
 
-// recordRun steps to the bug, switches on the patch of om2, and steps on until the replicas agree.
+// recordRun steps to the bug, presses the ending with the patch, and steps on until the replicas agree.
 func recordRun(t tab) []frame {
 	var movie []frame
 	show := func(lasts time.Duration) {
@@ -62,20 +62,13 @@ func recordRun(t tab) []frame {
 	t.wait(".stage .harm")
 	show(readTime)
 
-	t.text(query("#patch-om2") + ".focus({focusVisible: true})")
+	t.text(query("#ending-second") + ".focus({focusVisible: true})")
 	show(2 * stepTime)
-	t.click("#patch-om2")
-	t.wait("#patch-om2[aria-checked=true]")
+	t.click("#ending-second")
+	t.wait("#ending-second[aria-current]")
 	show(readTime)
 
-	t.click("#main-button") // Run to the end
-	t.until(fmt.Sprintf("document.getElementById('view').dataset.step > %d", failure))
-	end := number("step")
-	for step := end - 1; step >= failure; step-- {
-		t.click("#go-back")
-		t.wait(fmt.Sprintf(`#view[data-step="%d"]`, step))
-	}
-	stepTo(end)
+	stepTo(number("length") + number("tail"))
 	t.until(query("#verdict") + ".textContent.includes('agree again')")
 	show(2 * readTime)
 	return movie

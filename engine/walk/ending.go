@@ -1,8 +1,6 @@
 package walk
 
 import (
-	"context"
-
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
@@ -20,7 +18,7 @@ func (e Ending) IsHarmless() bool { return e.Outcome == analysis.Well || e.Outco
 
 // playOut returns the end of a run with its tail, or the harm if the tail does some.
 func playOut(setup engine.Setup, schedule engine.Schedule) (Part, Ending) {
-	f, _ := analysis.Predict(nil, setup, schedule).Search(context.Background()) // only a context fails it
+	f := analysis.Predict(nil, setup, schedule).Searched()
 	end := len(f.Schedule)
 	if f.Marks.Harm >= 0 {
 		end = max(len(schedule), f.Marks.Harm)

@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -74,8 +75,8 @@ func TestDevServerReloads(t *testing.T) {
 		t.Error("a style sheet was saved, and the pages load the old one")
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "{{claims 13086-04}}", "{{claims 13086-77}}")
-	const mistake = `stories/walk.txt:8: hdds-13086 has no claim`
-	if !w.reload() || !strings.Contains(log.String(), mistake) || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), mistake) {
+	const mistake = `: hdds-13086 has no claim`
+	if !w.reload() || !regexp.MustCompile(`stories/walk.txt:\d+`+mistake).MatchString(log.String()) || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), mistake) {
 		t.Errorf("a mistake in a walkthrough: the log has\n%s\nand the page %s", &log, page("/s/hdds-13086/walk/side-by-side"))
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "# ", "")

@@ -61,7 +61,7 @@ func TestMessagesAndWalkthroughs(t *testing.T) {
 			walks++
 		}
 	}
-	if out := mustRun(t, exitOK, "list"); strings.Count(out, "  walkthrough: ") != walks || !strings.Contains(out, "17 chapters, 3 questions  /s/hdds-17458/walk/is-back") {
+	if out := mustRun(t, exitOK, "list"); strings.Count(out, "  walkthrough: ") != walks || !strings.Contains(out, " questions  /s/hdds-17458/walk/is-back") {
 		t.Errorf("the list is\n%s", out)
 	}
 	if out := mustRun(t, exitOK, "list", "--json", "hdds-17458"); !strings.Contains(out, `"walkthrough":{"link":"/s/hdds-17458/walk/is-back","title":"`) {

@@ -166,7 +166,7 @@ func TestListText(t *testing.T) {
 		t.Errorf("the long list does not begin as the short one: %.200s", full)
 	}
 	wantLines(t, full, "  open at Ozone 78d5650c (2026-08-23)",
-		"switches", "settings", "  oms: replicas", "      2  two (default)", "setups", "presets", "events",
+		"switches", "settings", "  oms: replicas", "      2  two: a leader and a follower apply the log (default)", "setups", "presets", "events",
 		"  shipped                      every default",
 		"      setup   pause=on",
 		"      events  a1.a1.s1.f1",

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -43,8 +44,8 @@ func TestStrayArgument(t *testing.T) {
 func TestReplayEndsWithVerdictAndLink(t *testing.T) {
 	for _, start := range []string{"/s/hdds-17458?p=report", "/s/hdds-17458?p=report&k=15"} {
 		lines := strings.Split(strings.TrimSpace(mustRun(t, exitBroken, "step", start)), "\n")
-		last := lines[len(lines)-4:]
-		if !strings.HasPrefix(last[0], "status: violated at step 15") || !strings.HasPrefix(last[1], "✕ step 15: ") || !strings.HasPrefix(last[3], "/s/hdds-17458?") {
+		last := lines[max(0, slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "status: ") })):]
+		if !strings.HasPrefix(last[0], "status: violated at step 15") || !strings.HasPrefix(last[1], "✕ step 15: ") || !strings.HasPrefix(last[len(last)-1], "/s/hdds-17458?") {
 			t.Errorf("%s ends with %q", start, last)
 		}
 	}

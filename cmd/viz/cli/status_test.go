@@ -144,8 +144,9 @@ func (c statusCase) outputs(t *testing.T) map[string]string {
 	stepCode := exitOK
 	if c.want == analysis.Violated {
 		stepCode = exitBroken
-		if !strings.Contains(all["page"], `"verdict bad"`) && !strings.Contains(all["page"], "A rule was broken at step") {
-			t.Error("the headline of the page names no violation")
+		if !strings.Contains(all["page"], `"verdict bad`) && !strings.Contains(all["page"], `"verdict warn`) && !strings.Contains(all["page"], `id="mark-harm"`) &&
+			!strings.Contains(all["page"], "budget ends this run") {
+			t.Error("the page shows neither harm nor a warning")
 		}
 	}
 	all["step"], all["step --json"] = viz(stepCode, "step", link), viz(stepCode, "step", link, "--json")

@@ -73,7 +73,7 @@ func TestPrint(t *testing.T) {
 			tb.onPaper(p.name)
 			if p.name != "nowhere" && p.name != "made" {
 				path, _, _ := strings.Cut(strings.TrimSuffix(tb.location(), "/"), "?")
-				if foot := tb.text(".paper"); !strings.HasPrefix(foot, path) {
+				if foot := tb.text(".paper"); !strings.HasPrefix(foot, strings.TrimSuffix(path, "/why")) {
 					t.Errorf("the address at the foot is %s", foot)
 				}
 			}

@@ -337,7 +337,7 @@ const moves = {
 function pressed(el, url) {
   if (vote(el)) return true;
   const of = press(false);
-  if ("leaves" in el.dataset && open()) leave({ ...shown, url: shown.run });
+  if ("leaves" in el.dataset && open()) leave({ ...shown, url: shown.run, length: shown.own });
   if (play(el, url, (url, how) => go(to(url), how, of))) return true;
   if (el.dataset.move) return (open() || waits()) && move(moves[el.dataset.move], of);
   if (el.dataset.step) return go(at(shown, +el.dataset.step), "push", of);

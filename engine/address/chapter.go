@@ -37,6 +37,7 @@ type Chapter struct {
 	Guess    string
 	Way      bool // it is on the way, at Step
 	Step     int
+	Text     string // the packed notes of a walkthrough that is in the link; see [SharedNotes]
 }
 
 // On is a step on the way to the chapter.
@@ -56,6 +57,9 @@ func (c Chapter) Is() bool { return c.N > 0 || c.Name != "" || c.Short }
 
 // String is the path and the query.
 func (c Chapter) String() string {
+	if c.Text != "" {
+		return c.sharedString()
+	}
 	path := Whole(c.Scenario)
 	for _, part := range []string{map[bool]string{true: ShortVersion}[c.Short], c.id()} {
 		if part != "" {
@@ -95,6 +99,9 @@ func ParseChapter(all []*engine.Scenario, path, query string) (Chapter, error) {
 		return Chapter{}, err
 	}
 	c := Chapter{Scenario: a.Scenario}
+	if chapter == SharedNotes {
+		return c, c.readShared(query)
+	}
 	if rest, short := strings.CutPrefix(chapter+"/", ShortVersion+"/"); short {
 		c.Short, chapter = true, strings.TrimSuffix(rest, "/")
 	}

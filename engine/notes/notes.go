@@ -1,0 +1,133 @@
+// Package notes has the walkthroughs that readers write in the browser: their notes, the form in
+// which a link holds them, and the file that a scenario can take them from.
+package notes
+
+import (
+	"cmp"
+	"fmt"
+	"html"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/scene"
+	"interleave/engine/sentences"
+)
+
+// Credit stands beside the notes wherever they are shown.
+const Credit = "Whoever made the link wrote these notes. The model has not checked them."
+
+// Draft is a walkthrough as somebody has written it. Its JSON is part of the format of links.
+type Draft struct {
+	Notes []Note `json:"notes"`
+}
+
+// Note is what somebody says about one step.
+type Note struct {
+	Title  string  `json:"title"`
+	Text   string  `json:"text"` // with line breaks and `code`
+	At     string  `json:"at"`   // the query of the step's link, with the revision and the digest
+	Places []Place `json:"places,omitempty"`
+}
+
+// Place names a part of the stage that a note brings forward.
+type Place struct {
+	Node  string `json:"node"` // its key
+	Title string `json:"title"`
+}
+
+// Stop is a note with the state that its link leads to today.
+type Stop struct {
+	Note
+	State   address.Address
+	Problem string // why that is only the start of the scenario; empty: the link can be read
+}
+
+// Stops reads the links of the notes. A note whose link no longer fits the model keeps its words.
+// Each stop has a title, and no control characters but line breaks.
+func (d Draft) Stops(s *engine.Scenario) []Stop {
+	all := make([]Stop, len(d.Notes))
+	for i, n := range d.Notes {
+		n.Title = cmp.Or(sentences.Escape(strings.Join(strings.Fields(n.Title), " ")), fmt.Sprint("Note ", i+1))
+		n.Text = sentences.EscapeDocument(strings.TrimSpace(strings.ReplaceAll(n.Text, "\r\n", "\n")))
+		state, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, n.At)
+		all[i] = Stop{Note: n, State: state}
+		if err == nil && state.Compares() {
+			all[i].State = state.Alone(false)
+		} else if err != nil {
+			all[i].State = address.Of(s, s.Default(), nil)
+			all[i].Problem = "The step of this note cannot be shown, so you see the start. " + err.Error()
+		}
+	}
+	return all
+}
+
+// SharedSteps returns the number of events that the runs to two states have in common.
+func SharedSteps(a, b address.Address) int {
+	n := 0
+	for n < min(a.Step, b.Step) && a.Schedule[n] == b.Schedule[n] {
+		n++
+	}
+	return n
+}
+
+// IsOn reports whether the state of a stop lies on the run of an address.
+func (s Stop) IsOn(run address.Address) bool {
+	return s.State.Setup == run.Setup && SharedSteps(s.State, run.At(len(run.Schedule))) == s.State.Step
+}
+
+// Version names the setup of a stop. It is empty for the default one.
+func (s Stop) Version() string {
+	if setup := s.State.Setup; setup != s.State.Scenario.Default() {
+		return setup.Words()
+	}
+	return ""
+}
+
+// Cells returns the cells that tell the places of a note from the others of a scene.
+func (n Note) Cells(drawing scene.Scene) []string {
+	var chosen [][]string
+	var others, all []string
+	for _, node := range drawing.Nodes {
+		for _, p := range node.Places {
+			if slices.Contains(n.Places, Place{node.Key, p.Title}) {
+				chosen = append(chosen, p.AllCells())
+			} else {
+				others = append(others, p.AllCells()...)
+			}
+		}
+	}
+	for _, cells := range chosen {
+		if own := slices.DeleteFunc(slices.Clone(cells), func(key string) bool { return slices.Contains(others, key) }); len(own) > 0 {
+			cells = own
+		}
+		all = append(all, cells...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+var codeSpan = regexp.MustCompile("`[^`]+`")
+
+// Lines returns the lines of a text in a markup language. plain and code must escape what they get.
+func Lines(text string, plain, code func(string) string) []string {
+	var all []string
+	for line := range strings.SplitSeq(text, "\n") {
+		var b strings.Builder
+		from := 0
+		for _, span := range codeSpan.FindAllStringIndex(line, -1) {
+			b.WriteString(plain(line[from:span[0]]) + code(line[span[0]+1:span[1]-1]))
+			from = span[1]
+		}
+		all = append(all, b.String()+plain(line[from:]))
+	}
+	return all
+}
+
+// HTML returns the text of a note as a paragraph, whose only elements are line breaks and code.
+func HTML(text string) string {
+	code := func(text string) string { return "<code>" + html.EscapeString(text) + "</code>" }
+	return `<p dir="auto">` + strings.Join(Lines(text, html.EscapeString, code), "<br>\n") + "</p>"
+}

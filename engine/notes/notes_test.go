@@ -1,0 +1,131 @@
+package notes_test
+
+import (
+	"bytes"
+	"compress/zlib"
+	"errors"
+	"fmt"
+	"math/big"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/internal/notestest"
+	"interleave/engine/notes"
+	"interleave/scenarios/hdds17458"
+)
+
+func mustPack(t testing.TB, d notes.Draft) string {
+	t.Helper()
+	packed, err := d.Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return packed
+}
+
+func TestRoundTrip(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	s, form := hdds17458.Scenario(), regexp.MustCompile(`^1\.\d+\.[0-9a-zA-Z]+$`)
+	for range 200 {
+		want := notestest.Random(random, "k=14&p=report", "v=om1.wait&e=a1")
+		link := address.Chapter{Scenario: s, Name: address.NoteName(2), Text: mustPack(t, want)}.String()
+		path, query, _ := strings.Cut(link, "?")
+		at, err := address.ParseChapter([]*engine.Scenario{s}, path, query+").") // as at the end of a sentence
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, whole, err := notes.Unpack(at.Text)
+		if diff := cmp.Diff(want, got); err != nil || diff != "" || !form.MatchString(whole) || !strings.HasSuffix(link, whole) {
+			t.Fatalf("%s: %v (-want +got):\n%s", link, err, diff)
+		}
+	}
+}
+
+// TestVersion1 reads a link as the first release with notes wrote it. It must never change.
+func TestVersion1(t *testing.T) {
+	const packed = "1.180.yG5sQXaYyAErGCKYOTpWISfosPCtatbDLXCf8qEt73R2TyPMjdcbQiTRQfKOylIvTt9frnG9ASkVsL3fJNs6v9nJ2KdpEKaqtQPCh6ZUDZetbEDgxMUkdlBy7eKHmp29OUefDJIcFT8kGfPixFblHBSgi2bCyrmCJuEQwWT55CzGaJxhlUnK"
+	want := notes.Draft{Notes: []notes.Note{{
+		Title: "Grüße", Text: "om2 has `a marker`.\n缓存", At: "k=14&p=report", Places: []notes.Place{{Node: "om2", Title: "Table cache"}},
+	}}}
+	if got, _, err := notes.Unpack(packed); err != nil || !cmp.Equal(got, want) {
+		t.Errorf("got %+v, %v\n%s", got, err, mustPack(t, want))
+	}
+}
+
+func TestEveryCutIsNoticed(t *testing.T) {
+	packed := mustPack(t, notestest.Random(rand.New(rand.NewPCG(3, 4)), ""))
+	for n := range len(packed) {
+		if _, _, err := notes.Unpack(packed[:n]); !errors.Is(err, notes.ErrCut) {
+			t.Fatalf("after %d of %d characters: %v", n, len(packed), err)
+		}
+	}
+}
+
+// packRaw packs any text, without the limits of Pack.
+func packRaw(text string) string {
+	var b bytes.Buffer
+	w := zlib.NewWriter(&b)
+	_, _ = w.Write([]byte(text)) // into memory
+	_ = w.Close()
+	digits := new(big.Int).SetBytes(b.Bytes()).Text(62)
+	return fmt.Sprintf("1.%d.%s", len(digits), digits)
+}
+
+func TestRefusals(t *testing.T) {
+	good := packRaw(`{"notes":[{"title":"a"}]}`)
+	for name, c := range map[string]struct {
+		packed string
+		want   error
+	}{
+		"good":           {good, nil},
+		"newer":          {"2" + good[1:], notes.ErrNewer},
+		"changed":        {good[:12] + "00" + good[14:], notes.ErrDamaged},
+		"no number":      {"1.3.a-b", notes.ErrDamaged},
+		"no JSON":        {packRaw("notes"), notes.ErrDamaged},
+		"no notes":       {packRaw("{}"), notes.ErrDamaged},
+		"expands":        {packRaw(`{"notes":[{"text":"` + strings.Repeat("a", 4<<20) + `"}]}`), notes.ErrTooLarge},
+		"too many notes": {packRaw(`{"notes":[` + strings.Repeat("{},", notes.MaxNotes) + "{}]}"), notes.ErrTooLarge},
+		"too long":       {"1.999999999.a", notes.ErrTooLarge},
+	} {
+		if _, _, err := notes.Unpack(c.packed); !errors.Is(err, c.want) {
+			t.Errorf("%s: %v, want %v", name, err, c.want)
+		}
+	}
+}
+
+func FuzzUnpack(f *testing.F) {
+	const text = `{"notes":[{"title":"a","text":"b","at":"k=14&p=report","places":[{"node":"om1","title":"RocksDB"}]}]}`
+	f.Add(packRaw(text), text)
+	s := hdds17458.Scenario()
+	f.Fuzz(func(t *testing.T, packed, text string) {
+		for _, packed := range []string{packed, packRaw(text)} { // the second one gets past the checksum
+			d, whole, err := notes.Unpack(packed)
+			if err != nil {
+				continue
+			}
+			if again, _, err := notes.Unpack(whole); err != nil || !cmp.Equal(again, d) || len(d.Stops(s)) > notes.MaxNotes {
+				t.Errorf("%q is read as %+v, and its whole form as %+v: %v", packed, d, again, err)
+			}
+		}
+	})
+}
+
+func TestHTMLHasOnlyBreaksAndCode(t *testing.T) {
+	const want = "<p dir=\"auto\">a &lt;b&gt; <code>x &amp; y</code><br>\n`z</p>"
+	if got := notes.HTML("a <b> `x & y`\n`z"); got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+func TestNoteOutlivesItsStep(t *testing.T) {
+	stop := notes.Draft{Notes: []notes.Note{{Text: "kept\x1b", At: "v=om1.gone"}}}.Stops(hdds17458.Scenario())[0]
+	if stop.Title != "Note 1" || stop.Text != `kept\u001b` || stop.Problem == "" || stop.State.Step != 0 {
+		t.Errorf("%+v", stop)
+	}
+}

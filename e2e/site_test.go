@@ -131,6 +131,7 @@ func TestStaticSite(t *testing.T) {
 		s.testDamagedCache(t, tb)
 		s.testOffline(t, tb)
 	})
+	t.Run("notes", s.testNotes)
 	t.Run("first visit to a step of a chapter", func(t *testing.T) {
 		tb := newReader(t, s.base+"/s/hdds-17458/walk/2?k=0")
 		want(t, "step", tb.attr("#view", "data-step"), "0")

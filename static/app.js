@@ -21,6 +21,7 @@ import { found, guard, holds, outlast, seek } from "./lost.js";
 import { alive, along, gone, heard, inRoom, joined, room, unpack, vote } from "./room.js";
 import { closedParts, keepsStale, showsStale, watchParts } from "./parts.js";
 import { awaitEnding } from "./ending.js";
+import { showDraft } from "./draft.js";
 import { Relay } from "./relay.js";
 import "./copy.js";
 
@@ -280,6 +281,7 @@ function settle() {
 function refresh() {
   unfold();
   syncFile();
+  showDraft();
   marks();
   follow();
   result();

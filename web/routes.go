@@ -12,6 +12,7 @@ import (
 	"interleave/web/internal/homeview"
 	"interleave/web/internal/linkview"
 	"interleave/web/internal/matchview"
+	"interleave/web/internal/notesview"
 	"interleave/web/internal/openview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
@@ -41,6 +42,7 @@ type handlers struct {
 	matches *matchview.Handler
 	steps   *stepview.Handler
 	stories *storyview.Handler
+	notes   *notesview.Handler
 	links   *linkview.Handler
 	classes *roomview.Handler
 	imports *openview.Handler
@@ -63,6 +65,7 @@ func (s *site) newHandlers() handlers {
 		matches: matchview.NewHandler(env),
 		steps:   steps,
 		stories: stories,
+		notes:   &notesview.Handler{Env: env, Replays: cache},
 		links:   links,
 		classes: roomview.NewHandler(env, links, s.sockets),
 		imports: &openview.Handler{Env: env, Links: links},
@@ -107,6 +110,9 @@ func (s *site) routes() *chi.Mux {
 	r.Get("/s/{id}/notes", s.stories.NotesPage())
 	r.Get("/s/{id}/primer", s.stories.WorksheetPage())
 	r.Get("/s/{id}/primer/notes", s.stories.NotesPage())
+	forms.Post("/s/{id}/draft", s.notes.HandleReview)
+	r.Get("/s/{id}/draft/export", env.Handle(s.notes.HandleExport))
+	forms.Post("/s/{id}/draft/export", env.Handle(s.notes.HandleExport))
 	r.Get("/s/{id}/check", s.checks.CheckPage())
 	forms.Post("/s/{id}/check", s.checks.HandleSearchForm)
 	r.Get("/s/{id}/match", s.matches.HandleMatch)

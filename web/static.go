@@ -159,7 +159,7 @@ func chapterRoutes(sc *engine.Scenario, n int, about walk.About) (routes []strin
 // Deprecated: RenderStaticTraces lists the routes of opened files too.
 func StepRoutes(root string) []string {
 	routes := []string{root}
-	for _, name := range []string{"go", "challenge", "export", "embed", "shorten", "why", "check", "match"} {
+	for _, name := range []string{"go", "challenge", "export", "embed", "shorten", "why", "check", "match", "draft/export", "walk/" + address.SharedNotes} {
 		routes = append(routes, root+"/"+name)
 	}
 	return routes

@@ -114,7 +114,11 @@ func escaped(signs *strings.Replacer, edges string) func(string) string {
 	}
 }
 
-func markdown(r *run) string {
+func markdown(r *run) string { return markdownMarkup().write(r.sheet()) }
+
+func jira(r *run) string { return jiraMarkup().write(r.sheet()) }
+
+func markdownMarkup() markup {
 	return markup{
 		heading: func(text string) string { return "### " + text },
 		escape:  escaped(markdownSigns, "_"),
@@ -126,10 +130,10 @@ func markdown(r *run) string {
 		},
 		row:     func(all []string) string { return cells("|", all) },
 		comment: "a comment on GitHub", most: 65_536,
-	}.write(r.sheet())
+	}
 }
 
-func jira(r *run) string {
+func jiraMarkup() markup {
 	return markup{
 		heading: func(text string) string { return "h3. " + text },
 		escape:  escaped(jiraSigns, "_+-"),
@@ -139,5 +143,5 @@ func jira(r *run) string {
 		head:    func(all []string) string { return cells("||", all) },
 		comment: "a comment in Jira", most: 32_767, // where nobody has set another limit
 		row: func(all []string) string { return cells("|", all) },
-	}.write(r.sheet())
+	}
 }

@@ -24,6 +24,7 @@ type offline struct {
 	Lanes         []lane
 	Data          stepping
 	At, Len       int
+	Notes         []noted // of a reader
 }
 
 // lane is one run of the page: the only one, or one of two.
@@ -94,7 +95,9 @@ var (
 	offlineScript string
 )
 
-func html(r *run) string {
+func html(r *run) string { return renderString(offlinePage(newOffline(r))) }
+
+func newOffline(r *run) offline {
 	p := offline{sheet: r.sheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
 	if r.at.Scenario.FromFile() {
 		p.Style += static.Content("tree.css")
@@ -105,7 +108,7 @@ func html(r *run) string {
 	if r.Second != nil {
 		p.add(texts, r.Second, r.Second.Forecast().Searched())
 	}
-	return renderString(offlinePage(p))
+	return p
 }
 
 // sum names a style or a script in a policy.

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
@@ -146,11 +147,15 @@ func (v View) nameFailures(r explore.Result) string {
 	}
 }
 
-// failureContext says whether the shipped version fails as another one does, and what was searched.
+// failureContext says whether the shipped version fails as another one does, whether only a
+// budget of the model stops the run, and what was searched.
 func failureContext(f fix.Failure) string {
 	var parts []string
 	if says := map[fix.Answer]string{fix.Yes: "It breaks as shipped, too.", fix.No: "As shipped it holds."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
 		parts = append(parts, says)
+	}
+	if forecast := analysis.Predict(nil, f.Setup, f.Answer.Schedule); f.Answer.Kind == engine.KindEventually && forecast != nil && forecast.Stop == analysis.OutOfBudget {
+		parts = append(parts, sentences.Sentence(forecast.StopLine()))
 	}
 	if scope := fix.Scope(f.Setup); scope != "" {
 		parts = append(parts, "Scope: "+scope+".")

@@ -56,7 +56,7 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 		if p.LeadsBack {
 			r, query = e.takeReturn(r, query)
 		}
-		ours, others, notes := address.Strip(query, "answer", "guess")
+		ours, others, notes := address.Strip(query, "answer", "guess", "note", "text")
 		if ours != "" {
 			path += "?" + ours
 		}

@@ -1,6 +1,7 @@
 package httpx
 
 import (
+	"cmp"
 	"fmt"
 	"net"
 	"net/http"
@@ -34,6 +35,14 @@ func (e *Env) publicLink(r *http.Request, link string) string {
 		return ""
 	}
 	return strings.TrimRight(e.PublicSite.String(), "/") + path
+}
+
+// LinkForOthers returns the link of the public site for a link of this server, or else that link.
+func (e *Env) LinkForOthers(r *http.Request, link string) string {
+	if e.PublicSite == nil {
+		return link
+	}
+	return cmp.Or(e.publicLink(r, link), link)
 }
 
 // PrintedURL returns what a printed page says about its address.

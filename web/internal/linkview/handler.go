@@ -168,7 +168,9 @@ func (h *Handler) describeLink(r *http.Request, link string) string {
 	if err != nil {
 		return "Another version made this link. This one may not know its state."
 	}
-	if c := to.Chapter; c.Is() {
+	if c := to.Chapter; c.Text != "" {
+		return fmt.Sprintf("It leads to somebody’s notes on %s.", c.Scenario.Issue)
+	} else if c.Is() {
 		return fmt.Sprintf("It leads to “%s” in the walkthrough of %s, %s.", h.Places.Title(c), c.Scenario.Issue, c.Scenario.Title)
 	}
 	a := to.State

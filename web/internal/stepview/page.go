@@ -19,7 +19,7 @@ import (
 
 // steppingSheets are the style sheets of all pages that a step leads to: of a step, of a
 // chapter and of a challenge. Only their content is replaced when a reader goes on.
-var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "ending.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "room.css"}
+var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "ending.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "room.css", "draft.css"}
 
 // Page is the page of a state. The builder of its kind fills it, and the templates only show it.
 type Page struct {
@@ -97,8 +97,10 @@ func (u *Run) Page(link string, short page.ShortForm) *Page {
 		p.buildPair()
 	case u.a.Scenario.FromFile():
 		p.buildFile()
+		p.addNotesTab()
 	default:
 		p.buildModel()
+		p.addNotesTab()
 	}
 	p.OpenTab = p.addressedTab()
 	return p

@@ -1,0 +1,24 @@
+package main
+
+import "fmt"
+
+// writeNotes writes three notes on the report's run, and goes back to the second.
+func writeNotes(t tab) {
+	for i, n := range []struct {
+		step        int
+		title, text string
+	}{
+		{10, "The leader has evicted the marker", "om1 has flushed the purge, so nothing reminds it of the snapshot."},
+		{15, "Same entry, another answer", "om2 takes the marker for a snapshot."},
+		{14, "The follower is catching up", "om2 has applied three entries back to back. Its cache still has the delete marker, and `DeleteBucket` comes next."},
+	} {
+		t.open(fmt.Sprintf("%s?k=%d&p=report", report, n.step), live)
+		t.until(fmt.Sprintf(`document.querySelectorAll(".noted").length === %d`, i))
+		t.click("#my-notes>summary")
+		for field, value := range map[string]string{"#note-title": n.title, "#note-text": n.text} {
+			t.text(fmt.Sprintf(`String((%[1]s.value = %[2]q, %[1]s.dispatchEvent(new Event("input", {bubbles: true}))))`, query(field), value))
+		}
+		t.wait("#note-list a[href][aria-current]")
+	}
+	t.text(`String(` + query("#note-room") + `.scrollIntoView({block: "end"}))`)
+}

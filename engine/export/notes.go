@@ -1,0 +1,123 @@
+package export
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/notes"
+	"interleave/engine/sentences"
+	"interleave/engine/stage"
+)
+
+// NoteFormats returns the formats in which a reader's walkthrough of a scenario can be saved.
+func NoteFormats(s *engine.Scenario) []Format {
+	var all []Format
+	for _, name := range []string{"html", "markdown", "jira"} {
+		f, _ := Find(name) // they are in Formats
+		all = append(all, f)
+	}
+	if !s.FromFile() {
+		all = append(all, Format{Name: "walk", Title: "stories/walk.txt, for a scenario", Ext: ".txt", Type: "text/plain; charset=utf-8"})
+	}
+	return all
+}
+
+// WriteNotes writes a reader's walkthrough of the source's scenario in one of its [NoteFormats].
+func WriteNotes(format string, draft notes.Draft, source Source) (Format, File, error) {
+	s := source.At.Scenario
+	all := NoteFormats(s)
+	i := slices.IndexFunc(all, func(f Format) bool { return f.Name == format })
+	if i < 0 {
+		return Format{}, File{}, fmt.Errorf("these notes cannot be saved as %s: choose html, markdown or jira", engine.Quote(format))
+	}
+	packed, err := draft.Pack()
+	if err != nil {
+		return all[i], File{}, err
+	}
+	w := walkthrough{source: source, stops: draft.Stops(s)}
+	if link := source.Base + (address.Chapter{Scenario: s, Name: address.NoteName(1), Text: packed}).String(); len(link) < notes.MaxLink {
+		w.link = link
+	}
+	file := File{Name: s.ID + "-notes" + all[i].Ext}
+	switch format {
+	case "html":
+		file.Content = w.html()
+	case "markdown":
+		file.Content = w.markup(markdownMarkup(), markdownNotes())
+	case "jira":
+		file.Content = w.markup(jiraMarkup(), jiraNotes())
+	default:
+		file.Name = "walk.txt"
+		file.Content, err = notes.Story(s, w.stops)
+	}
+	file.Content = sentences.EscapeDocument(file.Content)
+	return all[i], file, err
+}
+
+// walkthrough is a reader's notes, ready to be written.
+type walkthrough struct {
+	source Source
+	stops  []notes.Stop
+	link   string // empty: it would be too long
+}
+
+// noted is a note beside what the model says of its step.
+type noted struct {
+	notes.Stop
+	Where   string // "Step 14, patched"
+	Frame   frame
+	IsOnRun bool // of the saved page
+	trace   engine.Trace
+}
+
+// maxSearchedRuns bounds the searches of one export. The verdicts on further runs rest on a replay alone.
+const maxSearchedRuns = 8
+
+// judged yields each note with the model's verdict. Notes that follow each other on a run share its replay.
+func (w walkthrough) judged(yield func(int, noted) bool) {
+	var r *analysis.Run
+	var forecast *analysis.Forecast
+	var band *stage.Band
+	runs := 0
+	for i, stop := range w.stops {
+		at := stop.State
+		if i == 0 || at.Setup != r.Setup || !slices.Equal(at.Schedule, w.stops[i-1].State.Schedule) {
+			r = analysis.Replay(at)
+			forecast, band = r.Forecast(), stage.NewBand(at.Scenario, r.Trace)
+			if runs++; runs <= maxSearchedRuns {
+				forecast = forecast.Searched()
+			}
+		}
+		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, stop.Version()), ", ")
+		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
+			where += " (the model has changed since this note was written)"
+		}
+		if !yield(i, noted{Stop: stop, Where: where, trace: r.Trace, Frame: newFrame(r, forecast, band, fmt.Sprintf("note%d-", i), at.Step)}) {
+			return
+		}
+	}
+}
+
+// html returns the page of the first note's run, with the notes on it at their steps. A note on another
+// run has its own drawing.
+func (w walkthrough) html() string {
+	var all []noted
+	main := w.stops[0].State
+	for _, stop := range w.stops {
+		if len(stop.State.Schedule) > len(main.Schedule) && (notes.Stop{State: main.At(len(main.Schedule))}).IsOn(stop.State) {
+			main = stop.State
+		}
+	}
+	for _, n := range w.judged {
+		n.IsOnRun, n.trace = n.IsOn(main), engine.Trace{}
+		all = append(all, n)
+	}
+	w.source.At = main.At(w.stops[0].State.Step)
+	p := newOffline(replay(w.source))
+	p.Notes = all
+	return renderString(offlinePage(p))
+}

@@ -1,0 +1,83 @@
+package export_test
+
+import (
+	"bytes"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/renderer/html"
+
+	"interleave/engine/address"
+	"interleave/engine/export"
+	"interleave/engine/internal/notestest"
+	"interleave/engine/notes"
+	"interleave/scenarios/hdds17458"
+)
+
+// noteSteps are two steps of the report's run, and one with the patch.
+var noteSteps = []string{"k=10&p=report", "k=15&p=report", "v=om1.wait.om2.wait&k=15&p=report"}
+
+func writeNotes(t *testing.T, format string, d notes.Draft) string {
+	t.Helper()
+	s := hdds17458.Scenario()
+	_, file, err := export.WriteNotes(format, d, export.Source{At: address.Of(s, s.Default(), nil)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return file.Content
+}
+
+func TestNotesStandAtTheirSteps(t *testing.T) {
+	d := notes.Draft{Notes: []notes.Note{
+		{Title: "Evicted", Text: "first `a1`", At: noteSteps[0]}, {Title: "Refused", Text: "second", At: noteSteps[1]}, {Title: "Waits", Text: "third", At: noteSteps[2]},
+	}}
+	for format, inOrder := range map[string][]string{
+		"markdown": {notes.Credit, "Evicted", "| 10 |", "Step 10.", "> first `a1`", "Refused", "| 11 |", "| 15 |", "✕", "second", "Waits", "Step 15, patched.", "third"},
+		"jira":     {notes.Credit, "Evicted", "| 10 |", "first {{a1}}", "Refused", "| 15 |", "✕", "second", "Waits", "Step 15, patched.", "third"},
+		"html":     {notes.Credit, `data-note="10">`, "first <code>a1</code>", `data-note="15" hidden`, "second", `href="#15"`, "third", "Step 15, patched", "waits for"},
+	} {
+		rest := writeNotes(t, format, d)
+		for _, part := range inOrder {
+			var found bool
+			if _, rest, found = strings.Cut(rest, part); !found {
+				t.Errorf("%s: %q is missing, or out of order", format, part)
+				break
+			}
+		}
+	}
+}
+
+// TestNotesStayText compares the markup of exports with that of notes that have only plain words.
+func TestNotesStayText(t *testing.T) {
+	github := goldmark.New(goldmark.WithExtensions(extension.GFM), goldmark.WithRendererOptions(html.WithUnsafe()))
+	tags := regexp.MustCompile(`<[a-zA-Z]\w*`)
+	elements := func(page string) []string {
+		return slices.DeleteFunc(tags.FindAllString(page, -1), func(tag string) bool { return tag == "<code" || tag == "<br" })
+	}
+	structure := func(d notes.Draft, withPage bool) (all []string) {
+		var b bytes.Buffer
+		if err := github.Convert([]byte(writeNotes(t, "markdown", d)), &b); err != nil {
+			t.Fatal(err)
+		}
+		if withPage {
+			b.WriteString(writeNotes(t, "html", d))
+		}
+		jira := regexp.MustCompile(`(?m)(^|[^\\])[\[!]|://|mailto:|@|^(h\d\.|[-#]+ |\|)|\{quote\}|[^{\\]\{code\}`)
+		return append(elements(b.String()), jira.FindAllString(writeNotes(t, "jira", d), -1)...)
+	}
+	plain := notes.Draft{Notes: []notes.Note{{Title: "x", Text: "x", At: "e=a1"}}}
+	want := map[bool][]string{false: structure(plain, false), true: structure(plain, true)}
+	random := rand.New(rand.NewPCG(1, 2))
+	for i := range 150 {
+		d, withPage := notestest.Random(random, "e=a1"), i%10 == 0
+		d.Notes[0].Text += "\nx"
+		if got := structure(d, withPage); !slices.Equal(got, want[withPage]) {
+			t.Fatalf("%+v has the markup %q:\n%s\n%s", d, got, writeNotes(t, "markdown", d), writeNotes(t, "jira", d))
+		}
+	}
+}

@@ -1,0 +1,62 @@
+package notes_test
+
+import (
+	"bytes"
+	"html"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/yuin/goldmark"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/internal/notestest"
+	"interleave/engine/notes"
+	"interleave/engine/walk"
+	"interleave/scenarios/hdds17458"
+)
+
+// visible returns the characters of some HTML that a reader sees, without spaces and backticks.
+func visible(page string) string {
+	page = regexp.MustCompile(`</?(p|code|br)( dir="auto")?>`).ReplaceAllString(page, "")
+	return strings.ReplaceAll(strings.Join(strings.Fields(html.UnescapeString(page)), ""), "`", "")
+}
+
+// TestDraftScenarioAcceptsStory gives a draft scenario the file of random notes. Each chapter must have
+// the state and the words of its note.
+func TestDraftScenarioAcceptsStory(t *testing.T) {
+	random := rand.New(rand.NewPCG(5, 6))
+	for range 20 {
+		s := *hdds17458.Scenario()
+		stops := notestest.Random(random, "k=0&p=report", "k=10&p=report", "k=15&p=report", "v=om1.wait.om2.wait&k=15&p=report", "e=a2").Stops(&s)
+		text, err := notes.Story(&s, stops)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.Draft, s.Stories = true, fstest.MapFS{"walk.txt": {Data: []byte(text)}}
+		w, err := walk.Read(&s)
+		if err != nil {
+			t.Fatalf("%v\n%s", err, text)
+		}
+		if faults := enginetest.WalkFaults(&s, w); faults != nil {
+			t.Fatalf("%q\n%s", faults, text)
+		}
+		if story, err := engine.ParseStory("walk", text); err != nil || story.Format() != text || len(w.Chapters) != len(stops) {
+			t.Fatalf("the file is not in the form of a story with %d chapters: %v\n%s", len(stops), err, text)
+		}
+		for i, c := range w.Chapters {
+			var b bytes.Buffer
+			if err := goldmark.Convert([]byte(c.Shown.Text), &b); err != nil {
+				t.Fatal(err)
+			}
+			cells, _ := c.Shown.Told()
+			if stop := stops[i]; c.Title != stop.Title || visible(b.String()) != visible(notes.HTML(stop.Text)) ||
+				!stop.IsOn(c.Shown.At) || c.Shown.At.Step != stop.State.Step || len(cells) > 0 != (len(stop.Places) > 0) {
+				t.Fatalf("chapter %d is %q at %s with %v:\n%s\nwant %+v", c.N, c.Title, c.Shown.At, cells, &b, stop.Note)
+			}
+		}
+	}
+}

@@ -1,0 +1,131 @@
+// Package notesview has the tab in which readers write notes, and packs and exports their drafts.
+// The draft itself is in the reader's browser. Package storyview plays it.
+package notesview
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/export"
+	"interleave/engine/notes"
+	"interleave/engine/sentences"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/replays"
+	"interleave/web/internal/setupwords"
+)
+
+// maxFormBytes has room for the largest draft, with every byte percent-encoded.
+const maxFormBytes = 3*notes.MaxBytes + 3*address.MaxLength
+
+// positionRoom is what the number of a note and of a step can add to a link.
+const positionRoom = len("note=99&&k=999999")
+
+// Handler answers the script of the tab. It stores nothing.
+type Handler struct {
+	*httpx.Env
+	Replays *replays.Cache
+}
+
+// review is what the script needs to know about a draft.
+type review struct {
+	notes.Draft
+	Stops []stop `json:"stops"`
+	Text  string `json:"text"` // the packed notes
+	Path  string `json:"path"` // of the walkthrough on this server
+	Link  string `json:"link"` // for others
+	Room  int    `json:"room"` // characters that are left in the link; negative: it is too long
+}
+
+// stop says where a note is.
+type stop struct {
+	Step    int    `json:"step"`
+	Version string `json:"version"`
+	Href    string `json:"href"`
+	IsOnRun bool   `json:"isOnRun"` // of the page that asks
+}
+
+// HandleReview packs a draft, and locates its notes on the run of the field "at".
+func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
+	run, draft, err := h.parseForm(w, r)
+	answer := review{Draft: draft}
+	if err == nil {
+		answer.Text, err = draft.Pack()
+	}
+	if err != nil {
+		h.SendJSON(w, r, 0, nil, Refusal(err))
+		return
+	}
+	answer.Path = h.Path(address.Chapter{Scenario: run.Scenario, Name: address.NoteName(1), Text: answer.Text}.String())
+	own := h.FullURL(r, answer.Path)
+	answer.Link = h.LinkForOthers(r, own)
+	answer.Room = notes.MaxLink - positionRoom - max(len(own), len(answer.Link))
+	if f := h.Replays.Forecast(run.Setup, run.Schedule); f != nil {
+		run.Schedule = f.Schedule // the timeline has the tail, too
+	}
+	for _, s := range draft.Stops(run.Scenario) {
+		version := ""
+		if s.State.Setup != run.Scenario.Default() {
+			version = setupwords.Whole(s.State.Setup)
+		}
+		answer.Stops = append(answer.Stops, stop{s.State.Step, version, h.Href(s.State.At(s.State.Step)), s.Problem == "" && s.IsOn(run)})
+	}
+	h.SendJSON(w, r, http.StatusOK, answer, nil)
+}
+
+// HandleExport responds with a walkthrough as a download. Its notes need not fit into a link.
+func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
+	run, draft, err := h.parseForm(w, r)
+	if err != nil {
+		return Refusal(err)
+	}
+	source := export.Source{At: run, Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339)}
+	format, file, err := export.WriteNotes(r.Form.Get("format"), draft, source)
+	if err != nil {
+		return Refusal(err)
+	}
+	w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
+	h.Send(w, r, http.StatusOK, format.Type, []byte(file.Content))
+	return nil
+}
+
+// parseForm reads a draft as JSON from the field "draft", or else packed from "text".
+func (h *Handler) parseForm(w http.ResponseWriter, r *http.Request) (run address.Address, draft notes.Draft, err error) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
+	if err := r.ParseForm(); err != nil {
+		if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
+			return run, draft, notes.ErrTooLarge
+		}
+		return run, draft, errors.New("this form cannot be read")
+	}
+	if run, err = h.ParseAddress(r, r.Form.Get("at")); err != nil {
+		return run, draft, err
+	}
+	if r.Form.Has("draft") {
+		draft, err = notes.Decode([]byte(r.Form.Get("draft")))
+	} else {
+		draft, _, err = notes.Unpack(r.Form.Get("text"))
+	}
+	return run, draft, err
+}
+
+// Refusal returns the status and the page for an error about notes.
+func Refusal(err error) error {
+	if _, ok := errors.AsType[*address.Fault](err); ok {
+		return err
+	}
+	status, heading, sentence := http.StatusBadRequest, "These notes cannot be used", sentences.Sentence(err.Error())
+	switch {
+	case errors.Is(err, notes.ErrTooLarge):
+		status = http.StatusRequestEntityTooLarge
+	case errors.Is(err, notes.ErrCut):
+		heading, sentence = "This link was cut", fmt.Sprintf("%s Ask its sender for the whole link, a short link or a file.", sentence)
+	}
+	return httpx.NewError(status, heading, sentence)
+}
+
+// DraftPath returns the path at which a draft on a scenario is reviewed. Below it is "/export".
+func DraftPath(s *engine.Scenario) string { return "/s/" + s.ID + "/draft" }

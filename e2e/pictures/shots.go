@@ -93,6 +93,8 @@ func takeStills(b *browser) map[string]image.Image {
 	const question = "/walk/om2-asked"
 	t.open(report+question, live)
 	take("chapter")
+	writeNotes(t)
+	take("notes")
 
 	t.open("/teach", ".teach button")
 	t.click(`.teach button[value^="` + report + `/"]`)

@@ -58,7 +58,12 @@ func WalkFaults(s *engine.Scenario, w *walk.Walk) []string {
 	}
 	for _, c := range w.Chapters {
 		l.chapter = c.N
-		l.check(c)
+		switch {
+		case !c.Unchecked:
+			l.check(c)
+		case !s.Draft:
+			l.fault("{{chapter", "only a draft may have an unchecked chapter: remove the word")
+		}
 	}
 	return l.faults
 }

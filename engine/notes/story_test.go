@@ -30,18 +30,18 @@ func visible(page string) string {
 func TestDraftScenarioAcceptsStory(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 6))
 	for range 20 {
-		s := *hdds17458.Scenario()
-		stops := notestest.Random(random, "k=0&p=report", "k=10&p=report", "k=15&p=report", "v=om1.wait.om2.wait&k=15&p=report", "e=a2").Stops(&s)
-		text, err := notes.Story(&s, stops)
+		s := hdds17458.Scenario()
+		stops := notestest.Random(random, "k=0&p=report", "k=10&p=report", "k=15&p=report", "v=om1.wait.om2.wait&k=15&p=report", "e=a2").Stops(s)
+		text, err := notes.Story(s, stops)
 		if err != nil {
 			t.Fatal(err)
 		}
 		s.Draft, s.Stories = true, fstest.MapFS{"walk.txt": {Data: []byte(text)}}
-		w, err := walk.Read(&s)
+		w, err := walk.Read(s)
 		if err != nil {
 			t.Fatalf("%v\n%s", err, text)
 		}
-		if faults := enginetest.WalkFaults(&s, w); faults != nil {
+		if faults := enginetest.WalkFaults(s, w); faults != nil {
 			t.Fatalf("%q\n%s", faults, text)
 		}
 		if story, err := engine.ParseStory("walk", text); err != nil || story.Format() != text || len(w.Chapters) != len(stops) {

@@ -20,6 +20,7 @@ type About struct {
 	Summary     bool     // it sums up what the chapters before it have shown
 	Maintainers bool     // it comes after the summary, for those who work on the code
 	Overview    bool     // it shows the parts of Ozone in place of the stage
+	Unchecked   bool     // a reader wrote it, and a draft need not compare its words with the stage
 	Was         []int    // numbers that old addresses have for what it shows
 	WasNamed    []string // names that old addresses have for it
 }
@@ -51,6 +52,8 @@ func readAbout(line string) (About, error) {
 			a.Maintainers = true
 		case "overview":
 			a.Overview = true
+		case "unchecked":
+			a.Unchecked = true
 		case "was":
 			return a, a.readWas(words[i+2:])
 		default:

@@ -37,7 +37,7 @@ type Page struct {
 func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) string, short page.ShortForm) Page {
 	l := v.newLesson(whole, at)
 	state := l.state()
-	state.Left = at.Plain()
+	state.Left = l.wayBack()
 	run := stepview.NewRun(v.Places, v.Replays, state, v.OnFailure)
 	p := Page{Chapter: run.Chapter(link(l.url(at)), short), lesson: l, stage: l.newStage()}
 	p.Stepping = v.Places.Href(state)
@@ -93,7 +93,7 @@ func (l lesson) stepSentence(step int) string {
 // stepURL returns the address of a step of the chapter's run on the step page.
 func (l lesson) stepURL(step int) string {
 	at := l.part().At.At(step)
-	at.Left = l.at.Plain()
+	at.Left = l.wayBack()
 	return l.Places.Href(at)
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/notes"
 	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
@@ -54,12 +55,30 @@ func (h *Handler) CanonicalChapter(at address.Chapter) (address.Chapter, error) 
 type resolvedChapter struct {
 	at    address.Chapter
 	whole *walk.Walk
-	note  string // why an older link leads here; empty: there is nothing to say
+	stops []notes.Stop // of a walkthrough that is in the link
+	note  string       // why an older link leads here; empty: there is nothing to say
+}
+
+// chapterPage is a [Page], or that of somebody's note.
+type chapterPage interface {
+	Document() templ.Component
+	Fragment() templ.Component
+}
+
+func (h *Handler) sharedPage(r *http.Request, c resolvedChapter) sharedPage {
+	p := h.view.sharedChapter(c, func(path string) string { return h.FullURL(r, path) }, h.ShortLinkForm())
+	p.Here, p.Share.Alone = h.PrintedURL(r, h.Path(c.at.String())), h.ShareCommand(r)
+	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
+	p.Preview = h.LinkPreview("Somebody’s notes on "+p.Issue, p.Summary, p.Stepping)
+	return p
 }
 
 // ChapterPage returns the handler of a chapter.
 func (h *Handler) ChapterPage() http.HandlerFunc {
-	chapter := func(r *http.Request, c resolvedChapter) Page {
+	chapter := func(r *http.Request, c resolvedChapter) chapterPage {
+		if c.stops != nil {
+			return h.sharedPage(r, c)
+		}
 		link := func(path string) string { return h.FullURL(r, path) }
 		p := h.view.Chapter(c.whole, c.at, link, h.ShortLinkForm())
 		p.Here = h.PrintedURL(r, h.Path(c.at.String()))
@@ -91,6 +110,9 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 
 // resolveChapter finds the chapter that an address means.
 func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
+	if at.Text != "" {
+		return resolveShared(at)
+	}
 	whole, err := h.loadWalk(at.Scenario, walk.InPrimer(at))
 	if err != nil {
 		return resolvedChapter{}, err
@@ -100,7 +122,7 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name)),
 			page.NavLink{Label: "Begin the walkthrough", Href: h.Tour(at.Scenario, at.Short)})
 	}
-	return resolvedChapter{to, whole, note}, nil
+	return resolvedChapter{at: to, whole: whole, note: note}, nil
 }
 
 // WorksheetPage returns the handler of the printable page with all chapters.

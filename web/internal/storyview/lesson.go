@@ -125,7 +125,7 @@ func (l lesson) url(at address.Chapter) string { return l.Places.Path(at.String(
 
 // addressOf returns the address of another chapter of the same version.
 func (l lesson) addressOf(c walk.Chapter) address.Chapter {
-	return address.Chapter{Scenario: l.at.Scenario, Name: c.Name, Short: l.at.Short}
+	return address.Chapter{Scenario: l.at.Scenario, Name: c.Name, Short: l.at.Short, Text: l.at.Text}
 }
 
 func (l lesson) href(c walk.Chapter) string { return l.url(l.addressOf(c)) }

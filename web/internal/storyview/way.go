@@ -18,6 +18,9 @@ type way struct {
 // way returns the steps that lead to the part that the page shows: from the reader's turn, or from
 // the chapter before. A summary of another run offers all of that run.
 func (l lesson) way() way {
+	if l.isShared() {
+		return l.sharedWay()
+	}
 	part := l.part()
 	end := part.At.Step
 	none := way{from: end, to: end}
@@ -67,6 +70,14 @@ func (l lesson) arrivalAttrs(at address.Chapter) templ.Attributes {
 	default:
 		return next.playAttrs(w.from + 1)
 	}
+}
+
+// nextAttrs are those of the main button. It plays nothing if it only skips to the end of the way.
+func (l lesson) nextAttrs(at address.Chapter) templ.Attributes {
+	if at == l.end() {
+		return nil
+	}
+	return l.arrivalAttrs(at)
 }
 
 // end returns the address at the end of the way.

@@ -1,0 +1,107 @@
+package storyview
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/address"
+	"interleave/engine/notes"
+	"interleave/engine/stage"
+	"interleave/engine/walk"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/notesview"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+	"interleave/web/internal/stepview"
+)
+
+// maxWay is the number of steps that play before a note. A recorded run can have thousands between two.
+const maxWay = 100
+
+// resolveShared finds a chapter of a walkthrough whose notes are in the link. Its part has only an
+// address, which is all that the way between two chapters needs.
+func resolveShared(at address.Chapter) (resolvedChapter, error) {
+	draft, packed, err := notes.Unpack(at.Text)
+	if err != nil {
+		return resolvedChapter{}, notesview.Refusal(err)
+	}
+	at.Text = packed
+	whole, stops := &walk.Walk{Title: "The notes of this link"}, draft.Stops(at.Scenario)
+	for i, stop := range stops {
+		whole.Chapters = append(whole.Chapters, walk.Chapter{
+			About: walk.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.Title, Shown: walk.Part{At: stop.State},
+		})
+	}
+	to, _, ok := Resolve(at, whole)
+	if !ok {
+		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is no such note", fmt.Sprintf("The last note of this link is number %d.", len(stops)))
+	}
+	return resolvedChapter{at: to, whole: whole, stops: stops}, nil
+}
+
+func (l lesson) isShared() bool { return l.at.Text != "" }
+
+// sharedWay returns the steps from the note before, or from where its run has parted from this one.
+func (l lesson) sharedWay() way {
+	to := l.Shown.At
+	w := way{from: max(0, to.Step-maxWay), to: to.Step, isOptional: l.i == 0}
+	if l.i > 0 {
+		before := l.version.Chapters[l.i-1].Shown.At
+		w.from = max(w.from, notes.SharedSteps(before, to))
+		w.showsStart = before.Setup != to.Setup || before.Step != w.from
+	}
+	return w
+}
+
+// optional returns an attribute, unless its value is empty.
+func optional(name, value string) templ.Attributes {
+	if value == "" {
+		return nil
+	}
+	return templ.Attributes{name: value}
+}
+
+// sharedPage is the page of a note. It has the packed notes in its form, and not in each link.
+type sharedPage struct {
+	Page
+	stop    notes.Stop
+	verdict stepview.Verdict
+}
+
+func (v View) sharedChapter(c resolvedChapter, link func(string) string, short page.ShortForm) sharedPage {
+	i, _ := walk.Find(c.whole.Abouts(), c.at)
+	stop := c.stops[i]
+	drawn := stage.New(c.at.Scenario, v.Replays.Replay(stop.State.Setup, stop.State.Schedule), stop.State.Step, stop.State.Step)
+	c.whole.Chapters[i].Shown = walk.NewPart(stop.State, "", stop.Cells(drawn.Scene)...)
+
+	p := sharedPage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
+	step := stepview.NewRun(v.Places, v.Replays, p.lesson.state(), v.OnFailure).Page("", short)
+	p.verdict, p.Notices, p.Sheets, p.Heading = step.Verdict, step.Notices, step.Sheets, step.Heading
+	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping}) // it is not the report's walkthrough
+	if stop.Problem != "" {
+		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})
+	}
+	p.Share.What = fmt.Sprintf("All notes, beginning at number %d", i+1)
+	p.Title = fmt.Sprintf("%s · a reader’s note on %s · Interleave", stop.Title, p.Issue)
+	p.Summary = notes.Credit + " " + strings.Join(strings.Fields(stop.Title+": "+stop.Text), " ")
+	return p
+}
+
+// legend explains the stage.
+func (p sharedPage) legend() templ.Component {
+	if p.lesson.at.Scenario.FromFile() {
+		return stage.TreeLegend(false)
+	}
+	return p.stage.UsedLegend(p.lesson.stageOptions(p.stage, ""))
+}
+
+// wayBack returns the chapter to which a step page leads back. Its links have no room for notes.
+func (l lesson) wayBack() address.Chapter {
+	if l.isShared() {
+		return address.Chapter{}
+	}
+	return l.at.Plain()
+}

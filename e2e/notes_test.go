@@ -69,6 +69,7 @@ func readFourNotes(t *testing.T, tb *tab) {
 			says(t, tb, "#model-says", "✕")
 		}
 	}
+	want(t, "whether the page has a notice", tb.exists(".notices"), false)
 	says(t, tb, `[data-node="om2"]`, "patched", "waits for")
 }
 

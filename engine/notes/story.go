@@ -3,6 +3,7 @@ package notes
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -60,7 +61,7 @@ var (
 // narration returns the text of a note as Markdown that has no marks, terms or commands.
 func narration(text string) string {
 	plain := func(text string) string {
-		return strings.NewReplacer("<", "&lt;", ">", "&gt;").Replace(storySigns.ReplaceAllString(text, `\$0`))
+		return strings.NewReplacer("<", "&lt;", ">", "&gt;", `\\`, "&#92;").Replace(storySigns.ReplaceAllString(text, `\$0`))
 	}
 	code := func(text string) string {
 		if strings.ContainsAny(text, "<>") || strings.Contains(text, "{{") || strings.Contains(text, "[[") {
@@ -75,5 +76,6 @@ func narration(text string) string {
 			lines[i-1] += `\`
 		}
 	}
+	lines = slices.CompactFunc(lines, func(a, b string) bool { return a == "" && b == "" })
 	return strings.Join(lines, "\n")
 }

@@ -139,3 +139,20 @@ func (s *staticSite) testNotes(t *testing.T) {
 	link := writeFourNotes(t, newReader(t, at(s.base, "k=10&p=report")))
 	readFourNotes(t, newReader(t, link))
 }
+
+// TestNoteOnOwnRun writes on a run that is no preset, and saves it as a file.
+func TestNoteOnOwnRun(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, at(common(t), "e=a2.a1.a2&k=2"))
+	tb.click("#my-notes>summary")
+	writeNote(tb, 1, "Mine", "Both have applied one entry.")
+	const file = `new Promise((done) => addEventListener("submit", (e) => {
+		e.preventDefault();
+		fetch(e.target.action, {method: "POST", body: new URLSearchParams(new FormData(e.target))}).then((r) => r.text()).then(done);
+	}, {once: true}) || document.querySelector("#note-export button").click())`
+	want(t, "whether the file has the note", strings.Contains(eval[string](tb, file), "Both have applied one entry."), true)
+	tb.click("#note-read")
+	tb.wait(`#view[data-chapter="note-1"][data-step="2"][data-length="3"]`)
+	want(t, "whether the page has a notice", tb.exists(".notices"), false)
+}

@@ -1,6 +1,6 @@
 // The tab "Notes": it edits the note on the step that is shown, and lists all notes of the draft.
 // Each key is saved at once, so leaving a step loses nothing.
-import { change, isSaved, load, review, runForm, takeBack } from "./drafts.js";
+import { change, home, isSaved, load, review, runForm, takeBack } from "./drafts.js";
 
 /** @import { Note, Place, Review, Stop } from "./drafts.js" */
 
@@ -10,6 +10,8 @@ const opensKey = "viz.draft.opens";
 /** @param {string} id */
 const part = (id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
 const writer = () => /** @type {HTMLElement | null} */ (document.querySelector(":not([data-stale])>#writer"));
+/** Returns the query of the step for a note, with the events from the page's form. */
+const here = () => writer()?.dataset.at?.replace("&e=", () => `&e=${runForm()?.querySelector("[name=e]")?.getAttribute("value")}`);
 const step = () => Number(part("view").dataset.step);
 
 /** Where the notes are, by their `at`, seen from the run that was asked about. @type {Map<string, Stop>} */
@@ -29,7 +31,7 @@ function run() {
 /** @param {Note} note */
 const stepOnRun = (note) => (seenRun === run() && stops.get(note.at)?.isOnRun ? stops.get(note.at)?.step : undefined);
 /** @param {Note} note */
-const isHere = (note) => note.at === writer()?.dataset.at || stepOnRun(note) === step();
+const isHere = (note) => note.at === here() || stepOnRun(note) === step();
 
 /**
  * Returns the position of the note in the editor, or -1 for a new one.
@@ -46,7 +48,7 @@ function current(notes) {
  * @param {boolean} isNewStep of Undo
  */
 function editHere(edit, isNewStep = true) {
-  const at = writer()?.dataset.at;
+  const at = here();
   if (at === undefined) return;
   change((notes) => {
     chosen = current(notes);
@@ -230,7 +232,7 @@ async function editCopy(button) {
 /** @type {Record<string, (note: string, control: HTMLElement) => unknown>} */
 const actions = {
   choose: (i) => { chosen = Number(i); },
-  here: (i) => change((notes) => { [notes[Number(i)].at, chosen] = [writer()?.dataset.at ?? notes[Number(i)].at, Number(i)]; }),
+  here: (i) => change((notes) => { [notes[Number(i)].at, chosen] = [here() ?? notes[Number(i)].at, Number(i)]; }),
   up: (i) => shift(Number(i), -1),
   down: (i) => shift(Number(i), 1),
   delete: (i) => change((notes) => { notes.splice(Number(i), 1); chosen = -1; }),
@@ -270,7 +272,9 @@ addEventListener("input", ({ target }) => {
 });
 
 addEventListener("submit", ({ target }) => {
-  if (target === part("note-export")) /** @type {HTMLInputElement} */ (document.querySelector("#note-export [name=draft]")).value = JSON.stringify({ notes: load().notes });
+  if (target !== part("note-export")) return;
+  part("note-export").setAttribute("action", `${home()}/draft/export`);
+  part("note-draft").value = JSON.stringify({ notes: load().notes });
 });
 addEventListener("focusout", () => { isTyping = false; });
 addEventListener("storage", showDraft);

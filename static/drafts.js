@@ -14,7 +14,7 @@ const maxUndo = 30;
 export const runForm = () => /** @type {HTMLFormElement | null} */ (document.querySelector("form#run"));
 
 /** Returns the path of the page's report or file. */
-const home = () => runForm()?.getAttribute("action")?.match(/^.*\/s\/[^/]+/)?.[0] ?? "";
+export const home = () => runForm()?.getAttribute("action")?.match(/^.*\/s\/[^/]+/)?.[0] ?? "";
 const key = () => `viz.draft.${home()}`;
 
 /** The drafts that the browser's storage has refused. @type {Map<string, Draft>} */

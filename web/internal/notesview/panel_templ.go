@@ -10,13 +10,18 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"regexp"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/export"
 )
 
+// events matches those of an address. The page has them once, in its form, where the script finds them.
+var events = regexp.MustCompile(`&e=[^&]*`)
+
 // Panel is the editor of the note on a step. at is stamped. static/draft.js fills it in.
-func Panel(at address.Address, action string) templ.Component {
+func Panel(at address.Address) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -38,28 +43,15 @@ func Panel(at address.Address, action string) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var2 string
-		templ_7745c5c3_Var2, templ_7745c5c3_Err = templruntime.NewAttributeExpression(at.Query()).Resolve(ctx)
+		templ_7745c5c3_Var2, templ_7745c5c3_Err = templruntime.NewAttributeExpression(events.ReplaceAllString(at.Query(), "&e=")).Resolve(ctx)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 12, Col: 53}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 17, Col: 85}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var2)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "\"><div class=\"note\"><input id=\"note-title\" type=\"text\" dir=\"auto\" autocomplete=\"off\" aria-label=\"title of the note\"> <textarea id=\"note-text\" rows=\"3\" dir=\"auto\" aria-label=\"text of the note\" placeholder=\"What should a reader see here? Put `code` between backticks.\"></textarea><div class=\"row\"><button id=\"note-point\" class=\"btn\" type=\"button\" aria-pressed=\"false\">Point at places</button><ul id=\"note-places\" aria-label=\"places that the note brings forward\"></ul><span class=\"grow\"></span> <button id=\"note-another\" class=\"btn\" type=\"button\">Another note here</button> <button id=\"note-undo\" class=\"btn\" type=\"button\">Undo</button></div><p id=\"note-room\" class=\"small dim\"></p></div><div class=\"all\"><ol id=\"note-list\" aria-label=\"your notes\"></ol><p id=\"note-empty\" class=\"dim\">Write a note on each step that matters. Together they become a walkthrough with one link.</p><div id=\"note-ways\"><div class=\"row\"><button id=\"note-read\" class=\"btn primary\" type=\"button\">Read as a walkthrough</button> <button id=\"note-copy\" class=\"btn\" type=\"button\">Copy its link</button></div><input id=\"note-link\" type=\"text\" readonly hidden aria-label=\"link of the walkthrough\"><form id=\"note-export\" class=\"row\" action=\"")
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		var templ_7745c5c3_Var3 string
-		templ_7745c5c3_Var3, templ_7745c5c3_Err = templruntime.NewAttributeExpression(action + "/export").ResolveURL(ctx)
-		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 34, Col: 66}
-		}
-		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var3)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "\" method=\"post\"><input type=\"hidden\" name=\"draft\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "\"><div class=\"note\"><input id=\"note-title\" type=\"text\" dir=\"auto\" autocomplete=\"off\" aria-label=\"title of the note\"> <textarea id=\"note-text\" rows=\"3\" dir=\"auto\" aria-label=\"text of the note\" placeholder=\"What should a reader see here? Put `code` between backticks.\"></textarea><div class=\"row\"><button id=\"note-point\" class=\"btn\" type=\"button\" aria-pressed=\"false\">Point at places</button><ul id=\"note-places\" aria-label=\"places that the note brings forward\"></ul><span class=\"grow\"></span> <button id=\"note-another\" class=\"btn\" type=\"button\">Another note here</button> <button id=\"note-undo\" class=\"btn\" type=\"button\">Undo</button></div><p id=\"note-room\" class=\"small dim\"></p></div><div class=\"all\"><ol id=\"note-list\" aria-label=\"your notes\"></ol><p id=\"note-empty\" class=\"dim\">Write a note on each step that matters. Together they become a walkthrough with one link.</p><div id=\"note-ways\"><div class=\"row\"><button id=\"note-read\" class=\"btn primary\" type=\"button\">Read as a walkthrough</button> <button id=\"note-copy\" class=\"btn\" type=\"button\">Copy its link</button></div><input id=\"note-link\" type=\"text\" readonly hidden aria-label=\"link of the walkthrough\"><form id=\"note-export\" class=\"row\" method=\"post\"><input id=\"note-draft\" type=\"hidden\" name=\"draft\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -67,7 +59,7 @@ func Panel(at address.Address, action string) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "</form></div><p id=\"note-says\" class=\"small\" role=\"status\"></p></div></div>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "</form></div><p id=\"note-says\" class=\"small\" role=\"status\"></p></div></div>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -93,43 +85,43 @@ func Formats(s *engine.Scenario) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<select name=\"format\" aria-label=\"format of the walkthrough\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<select name=\"format\" aria-label=\"format of the walkthrough\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		for _, f := range export.NoteFormats(s) {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<option value=\"")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<option value=\"")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			var templ_7745c5c3_Var4 string
+			templ_7745c5c3_Var4, templ_7745c5c3_Err = templruntime.NewAttributeExpression(f.Name).Resolve(ctx)
+			if templ_7745c5c3_Err != nil {
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 53, Col: 25}
+			}
+			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var4)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var5 string
-			templ_7745c5c3_Var5, templ_7745c5c3_Err = templruntime.NewAttributeExpression(f.Name).Resolve(ctx)
+			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(f.Title)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 48, Col: 25}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 53, Col: 37}
 			}
-			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var5)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "\">")
+			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var6 string
-			templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(f.Title)
-			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 48, Col: 37}
-			}
-			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "</option>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "</option>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "</select> <button class=\"btn\">Save as a file</button>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "</select> <button class=\"btn\">Save as a file</button>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

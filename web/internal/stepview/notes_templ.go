@@ -34,7 +34,7 @@ func (u *Run) notesPanel() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = notesview.Panel(u.notedAddress(), u.places.Path(notesview.DraftPath(u.a.Scenario))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = notesview.Panel(u.notedAddress()).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -65,14 +65,6 @@ type chapterPage interface {
 	Fragment() templ.Component
 }
 
-func (h *Handler) sharedPage(r *http.Request, c resolvedChapter) sharedPage {
-	p := h.view.sharedChapter(c, func(path string) string { return h.FullURL(r, path) }, h.ShortLinkForm())
-	p.Here, p.Share.Alone = h.PrintedURL(r, h.Path(c.at.String())), h.ShareCommand(r)
-	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
-	p.Preview = h.LinkPreview("Somebody’s notes on "+p.Issue, p.Summary, p.Stepping)
-	return p
-}
-
 // ChapterPage returns the handler of a chapter.
 func (h *Handler) ChapterPage() http.HandlerFunc {
 	chapter := func(r *http.Request, c resolvedChapter) chapterPage {

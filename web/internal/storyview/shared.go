@@ -2,7 +2,6 @@ package storyview
 
 import (
 	"fmt"
-	"net/http"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -11,8 +10,6 @@ import (
 	"interleave/engine/notes"
 	"interleave/engine/stage"
 	"interleave/engine/walk"
-	"interleave/web/internal/httpx"
-	"interleave/web/internal/notesview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/stepview"
@@ -20,27 +17,6 @@ import (
 
 // maxWay is the number of steps that play before a note. A recorded run can have thousands between two.
 const maxWay = 100
-
-// resolveShared finds a chapter of a walkthrough whose notes are in the link. Its part has only an
-// address, which is all that the way between two chapters needs.
-func resolveShared(at address.Chapter) (resolvedChapter, error) {
-	draft, packed, err := notes.Unpack(at.Text)
-	if err != nil {
-		return resolvedChapter{}, notesview.Refusal(err)
-	}
-	at.Text = packed
-	whole, stops := &walk.Walk{Title: "The notes of this link"}, draft.Stops(at.Scenario)
-	for i, stop := range stops {
-		whole.Chapters = append(whole.Chapters, walk.Chapter{
-			About: walk.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.Title, Shown: walk.Part{At: stop.State},
-		})
-	}
-	to, _, ok := Resolve(at, whole)
-	if !ok {
-		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is no such note", fmt.Sprintf("The last note of this link is number %d.", len(stops)))
-	}
-	return resolvedChapter{at: to, whole: whole, stops: stops}, nil
-}
 
 func (l lesson) isShared() bool { return l.at.Text != "" }
 

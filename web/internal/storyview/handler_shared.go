@@ -1,0 +1,41 @@
+package storyview
+
+import (
+	"fmt"
+	"net/http"
+
+	"interleave/engine/address"
+	"interleave/engine/notes"
+	"interleave/engine/walk"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/notesview"
+)
+
+// resolveShared finds a chapter of a walkthrough whose notes are in the link. Its part has only an
+// address, which is all that the way between two chapters needs.
+func resolveShared(at address.Chapter) (resolvedChapter, error) {
+	draft, packed, err := notes.Unpack(at.Text)
+	if err != nil {
+		return resolvedChapter{}, notesview.Refusal(err)
+	}
+	at.Text = packed
+	whole, stops := &walk.Walk{Title: "The notes of this link"}, draft.Stops(at.Scenario)
+	for i, stop := range stops {
+		whole.Chapters = append(whole.Chapters, walk.Chapter{
+			About: walk.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.Title, Shown: walk.Part{At: stop.State},
+		})
+	}
+	to, _, ok := Resolve(at, whole)
+	if !ok {
+		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is no such note", fmt.Sprintf("The last note of this link is number %d.", len(stops)))
+	}
+	return resolvedChapter{at: to, whole: whole, stops: stops}, nil
+}
+
+func (h *Handler) sharedPage(r *http.Request, c resolvedChapter) sharedPage {
+	p := h.view.sharedChapter(c, func(path string) string { return h.FullURL(r, path) }, h.ShortLinkForm())
+	p.Here, p.Share.Alone = h.PrintedURL(r, h.Path(c.at.String())), h.ShareCommand(r)
+	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
+	p.Preview = h.LinkPreview("Somebody’s notes on "+p.Issue, p.Summary, p.Stepping)
+	return p
+}

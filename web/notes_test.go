@@ -53,7 +53,9 @@ func TestSharedNotes(t *testing.T) {
 	if got := fmt.Sprint(r.Stops); got != "[{true} {true} {false} {false}]" {
 		t.Errorf("the notes on the report's run: %s", got)
 	}
-	note := func(n int, more string) string { return strings.Replace(r.Path, "?", fmt.Sprintf("?note=%d&", n), 1) + more }
+	note := func(n int, more string) string {
+		return strings.Replace(r.Path, "?", fmt.Sprintf("?note=%d&", n), 1) + more
+	}
 	for at, wants := range map[string][]string{
 		r.Path:           {notes.Credit, "Chapter 1 of 4", `data-step="10"`, "<code>code</code> {{om1}} [[Flush]].", `data-first="11" data-last="15"`},
 		note(2, ""):      {"✕", `data-step="15"`, " front", " back"},

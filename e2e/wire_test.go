@@ -266,7 +266,7 @@ func TestHistoryRefused(t *testing.T) {
 func TestEndsOfARun(t *testing.T) {
 	t.Parallel()
 	base := guarded(t)
-	for query, c := range map[string]struct{ control, end string }{"e=a1.a2&k=2": {"go-back", "0"}, "e=a1.a2&k=0": {"go-forward", "2"}} {
+	for query, c := range map[string]struct{ control, end string }{"e=a1.a2&k=2": {"go-back", "0"}, "k=25&p=report": {"go-forward", "27"}} {
 		tb := newTab(t, scriptOn)
 		openLive(tb, at(base, query))
 		eval[int](tb, fmt.Sprintf(`(document.getElementById(%q).focus(), 0)`, c.control))

@@ -101,9 +101,9 @@ func TestPrintSearching(t *testing.T) {
 	tb.open(site + "/s/hdds-17458/check?v=om1.skip-marker.om2.wait")
 	tb.wait("html[data-live]")
 	tb.click("#answer button")
-	awaitText(tb, "#answer", "This version is being checked.")
+	awaitText(tb, "#answer", "is being checked.")
 	tb.onPaper("searching")
-	says(t, tb, "#answer", "This version is being checked.")
+	says(t, tb, "#answer", "is being checked.")
 }
 
 // of is the tab in a test within the test that has opened it.

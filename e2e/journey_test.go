@@ -93,7 +93,7 @@ func TestOwnSchedule(t *testing.T) {
 	tb.click(`.ctl [aria-label="to the start"]`)
 	want(t, "the start", tb.location(), base+"/s/hdds-17458?e=a1.a1.a1&k=0")
 	tb.unfold("steps")
-	tb.click(`.ctl [aria-label="to the end"]`)
+	tb.click("#column-3")
 	tb.click("#go-back")
 	tb.unfold("steps")
 	tb.click(".forgets")

@@ -16,6 +16,8 @@ if (found) {
   remember(key, { url: found.dataset.matched, lines }, "sessionStorage");
 }
 
+let hasOpened = false; // the tab of the log, which is not the first; after that it is the reader's choice
+
 // logged shows the lines of a step, as long as the run has come there in the same way.
 export function logged(url, step) {
   const at = document.getElementById("matched"), log = at && recall(key, "sessionStorage");
@@ -30,4 +32,5 @@ export function logged(url, step) {
     return p;
   }));
   at.parentElement.hidden = !lines.length;
+  if (lines.length && !hasOpened) hasOpened = at.closest("details").open = true;
 }

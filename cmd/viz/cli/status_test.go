@@ -144,8 +144,9 @@ func (c statusCase) outputs(t *testing.T) map[string]string {
 	stepCode := exitOK
 	if c.want == analysis.Violated {
 		stepCode = exitBroken
-		if !strings.Contains(all["page"], `"verdict bad`) && !strings.Contains(all["page"], `"verdict warn`) && !strings.Contains(all["page"], `id="mark-harm"`) &&
-			!strings.Contains(all["page"], "budget ends this run") {
+		shows := func(sign string) bool { return strings.Contains(all["page"], sign) }
+		// A dormant defect that has passed is only in the band.
+		if !shows(`"verdict bad`) && !shows(`"verdict warn`) && !shows(`<path class="dormant"`) && !shows("budget ends this run") {
 			t.Error("the page shows neither harm nor a warning")
 		}
 	}

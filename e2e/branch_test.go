@@ -121,6 +121,8 @@ func TestAutoplay(t *testing.T) {
 	tb.wait("#view[data-step='7']")
 	choose("until", "end")
 	tb.click("#play")
+	tb.wait("#view[data-step='15']") // it stops at each landmark
+	tb.click("#play")
 	tb.awaits("the end", func() bool { return tb.attr("#view", "data-step") == "27" })
 	want(t, "where nothing moves the button says", tb.text("#play"), "Play again")
 }

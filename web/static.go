@@ -97,10 +97,10 @@ func (s *site) addTraceEntries(ctx context.Context, files *StaticFiles, sc *engi
 	return nil
 }
 
-// routesBelow returns root, which is the route of a step page, and the pages directly below it
-// that the router has, except some names.
+// routesBelow returns root, which is the route of a step page, those of a reader's notes, and
+// the pages directly below it that the router has, except some names.
 func (s *site) routesBelow(root string, except ...string) []string {
-	routes := []string{root}
+	routes := []string{root, root + "/walk/" + address.SharedNotes, root + "/draft/export"}
 	for _, r := range s.routes().Routes() {
 		name, isBelow := strings.CutPrefix(r.Pattern, "/s/{id}/")
 		isPage := name != "" && name != "danger" && !strings.ContainsAny(name, "/.") && r.Handlers[http.MethodGet] != nil
@@ -159,7 +159,7 @@ func chapterRoutes(sc *engine.Scenario, n int, about walk.About) (routes []strin
 // Deprecated: RenderStaticTraces lists the routes of opened files too.
 func StepRoutes(root string) []string {
 	routes := []string{root}
-	for _, name := range []string{"go", "challenge", "export", "embed", "shorten", "why", "check", "match", "draft/export", "walk/" + address.SharedNotes} {
+	for _, name := range []string{"go", "challenge", "export", "embed", "shorten", "why", "check", "match"} {
 		routes = append(routes, root+"/"+name)
 	}
 	return routes

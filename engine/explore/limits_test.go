@@ -78,17 +78,22 @@ func TestFromAState(t *testing.T) {
 // in a guard, and in a property that is asked when all states are found.
 func TestCancelledAtOnce(t *testing.T) {
 	const at, events, threads = 10_000, 4, 2
-	for place, most := range map[string]int64{"a guard": threads * 256 * events, "a property": 4096} {
+	const audited = 2000 // a cancelled search can have counterexamples, so it is audited, too
+	for place, most := range map[string]int64{"a guard": threads*256*events + audited, "a property": 4096} {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
-		var asked atomic.Int64
+		var asked, late atomic.Int64
 		ask := func(in string) {
-			if in == place && asked.Add(1) == at {
+			switch {
+			case in != place:
+			case ctx.Err() != nil:
+				late.Add(1)
+			case asked.Add(1) == at:
 				cancel()
 			}
 		}
 		r := explore.Search(ctx, counters(ask), explore.Options{Threads: threads})
-		if more := asked.Load() - at; r.Ended != explore.Cancelled || r.Answers[0].Verdict != engine.Unknown || more > most {
+		if more := late.Load(); r.Ended != explore.Cancelled || r.Answers[0].Verdict != engine.Unknown || more > most {
 			t.Errorf("cancelled in %s: %s, and %d more are asked", place, r.Ended, more)
 		}
 	}

@@ -1,13 +1,11 @@
 // Steps without loading pages. The address of a link goes to the server on a socket, and the part
 // of the page that comes back is morphed in. If anything here fails, the link still works.
-import { Idiomorph } from "./idiomorph.js";
 import { root, say, view } from "./page.js";
-import { keyboard, popped } from "./keys.js";
-import { danger, unpreview } from "./beside.js";
+import { keyboard } from "./keys.js";
+import { danger } from "./beside.js";
 import { play, played, stop } from "./play.js";
 import { unfold } from "./details.js";
-import { keepsOpen, syncFile } from "./file.js";
-import { slide } from "./stage.js";
+import { syncFile } from "./file.js";
 import { marks } from "./ask.js";
 import { halt, mark, player, watched } from "./player.js";
 import { leave, list } from "./left.js";
@@ -19,13 +17,12 @@ import { another } from "./build.js";
 import { bring } from "./scroll.js";
 import { found, guard, holds, outlast, seek } from "./lost.js";
 import { alive, along, gone, heard, inRoom, joined, room, unpack, vote } from "./room.js";
-import { closedParts, keepsStale, showsStale, watchParts } from "./parts.js";
+import { closedParts, showsStale, watchParts } from "./parts.js";
 import { awaitEnding } from "./ending.js";
 import { showDraft } from "./draft.js";
+import { morph } from "./morph.js";
 import { Relay } from "./relay.js";
 import "./copy.js";
-
-const rules = { createHTML: (html) => html }, policy = window.trustedTypes?.createPolicy("viz", rules) ?? rules;
 
 /* What is shown, what was requested, and what is wanted: the newest that anybody pressed. There is
    one request at a time, so an answer is never older than what is shown. */
@@ -229,43 +226,6 @@ function again() {
 }
 
 /* The page. */
-
-const typed = "input:is([type=radio],[type=checkbox],[type=range]),input[type=text]:not([readonly]),textarea";
-
-// morph shows another step. If it only fills the parts of the same one, menus stay and nothing slides.
-function morph(html, fills) {
-  const t = document.createElement("template");
-  t.innerHTML = policy.createHTML(html);
-  unpreview();
-  const focus = document.activeElement, chapter = view().dataset.chapter, answered = view().querySelector("#outcome");
-  const node = focus?.closest("[data-node]")?.dataset.node;
-  if (!fills) for (const p of document.querySelectorAll(popped)) p.hidePopover();
-  (fills ? (change) => change() : slide)(() => Idiomorph.morph(view(), t.content.firstElementChild, {
-    morphStyle: "outerHTML",
-    restoreFocus: true,
-    callbacks: {
-      // What is equal needs no visit. What a reader has typed, ticked, chosen or opened stays.
-      beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !old.matches?.(typed) && ![...(old.options ?? [])].some((o) => o.selected !== o.defaultSelected),
-      beforeAttributeUpdated: (name, old, how) => !(name === "open" && old.tagName === "DETAILS" && keepsOpen(old, how)),
-      afterNodeMorphed: (old) => [...(old.options ?? [])].forEach((o) => (o.selected = o.defaultSelected)),
-    },
-  }));
-  const result = view().querySelector("#outcome");
-  if (view().dataset.chapter && view().dataset.chapter !== chapter) { // a new one is read from its beginning
-    for (const box of [view(), window]) box.scrollTo(0, 0);
-    view().querySelector("#chapter").focus({ preventScroll: true });
-  } else if (result && !answered) (focus.matches(".your-move.switch") ? focus : result).focus();
-  else if (focus.matches("a.choice") && view().querySelector(".due")) view().querySelector(".due").focus(); // after a guess
-  else refocus(focus, node);
-}
-
-// refocus keeps the keyboard near where it was when its element is gone.
-function refocus(was, node) {
-  if ((document.activeElement !== document.body && document.activeElement.offsetWidth) || was === document.body || !was) return;
-  const own = node && view().querySelector(`.stage [data-node="${CSS.escape(node)}"] .events>.event`);
-  const near = was.classList.contains("ev") ? "[open] .next .ev" : was.classList.contains("event") ? ".stage .events>.event" : "#go-forward";
-  (own || view().querySelector(near) || view().querySelector("#go-forward"))?.focus({ preventScroll: true });
-}
 
 function settle() {
   document.title = view().dataset.title;

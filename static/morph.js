@@ -1,0 +1,82 @@
+// Morphs the HTML of another step into the page, and keeps what the reader has typed, opened or focused.
+import { unpreview } from "./beside.js";
+import { keepsOpen } from "./file.js";
+import { Idiomorph } from "./idiomorph.js";
+import { popped } from "./keys.js";
+import { view } from "./page.js";
+import { keepsStale } from "./parts.js";
+import { slide } from "./stage.js";
+
+/** @typedef {{createHTML: (html: string) => string}} Policy */
+
+/** @type {Policy} */
+const rules = { createHTML: (html) => html };
+const { trustedTypes } = /** @type {{trustedTypes?: {createPolicy: (name: string, rules: Policy) => Policy}}} */ (window);
+const policy = trustedTypes?.createPolicy("viz", rules) ?? rules;
+
+const typed = "input:is([type=radio],[type=checkbox],[type=range]),input[type=text]:not([readonly]),textarea";
+
+/** @param {Node} node */
+const optionsOf = (node) => (node instanceof HTMLSelectElement ? [...node.options] : []);
+
+/** @param {Node} node */
+const isEdited = (node) => (node instanceof Element && node.matches(typed)) || optionsOf(node).some((o) => o.selected !== o.defaultSelected);
+
+const callbacks = {
+  /** @type {(old: Element, now: Element) => boolean} */
+  beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old),
+  /** @type {(name: string, old: Element, how: string) => boolean} */
+  beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)),
+  /** @param {Node} old */
+  afterNodeMorphed(old) {
+    for (const o of optionsOf(old)) o.selected = o.defaultSelected;
+  },
+};
+
+const shown = () => /** @type {HTMLElement} */ (view());
+
+/** @param {string} selector */
+const find = (selector) => /** @type {HTMLElement | null} */ (shown().querySelector(selector));
+
+const focused = () => /** @type {HTMLElement} */ (document.activeElement ?? document.body);
+
+/**
+ * Shows another step. If it only fills the parts of the same one, menus stay and nothing slides.
+ * @param {string} html
+ * @param {boolean} [fills]
+ */
+export function morph(html, fills) {
+  const template = document.createElement("template");
+  template.innerHTML = policy.createHTML(html);
+  unpreview();
+  const focus = focused();
+  const node = focus.closest("[data-node]")?.getAttribute("data-node");
+  const chapter = shown().dataset.chapter;
+  const wasAnswered = find("#outcome");
+  const change = () => Idiomorph.morph(shown(), template.content.firstElementChild, { morphStyle: "outerHTML", restoreFocus: true, callbacks });
+  if (fills) change();
+  else {
+    for (const menu of document.querySelectorAll(popped)) /** @type {HTMLElement} */ (menu).hidePopover();
+    slide(change);
+  }
+  const answer = find("#outcome");
+  if (shown().dataset.chapter && shown().dataset.chapter !== chapter) {
+    // A new chapter is read from its beginning.
+    for (const box of [shown(), window]) box.scrollTo(0, 0);
+    find("#chapter")?.focus({ preventScroll: true });
+  } else if (answer && !wasAnswered) (focus.matches(".your-move.switch") ? focus : answer).focus();
+  else if (focus.matches("a.choice") && find(".due")) find(".due")?.focus(); // after a guess
+  else refocus(focus, node);
+}
+
+/**
+ * Keeps the keyboard near where it was when its element is gone.
+ * @param {HTMLElement} was
+ * @param {string | null | undefined} node the key of the node that it was in
+ */
+function refocus(was, node) {
+  if ((focused() !== document.body && focused().offsetWidth) || was === document.body) return;
+  const own = node ? find(`.stage [data-node="${CSS.escape(node)}"] .events>.event`) : null;
+  const near = was.classList.contains("ev") ? "[open] .next .ev" : was.classList.contains("event") ? ".stage .events>.event" : "#go-forward";
+  (own ?? find(near) ?? find("#go-forward"))?.focus({ preventScroll: true });
+}

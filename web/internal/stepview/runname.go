@@ -11,14 +11,21 @@ import (
 )
 
 // runName returns what the bar calls the run: that of the report, another preset, or the reader's.
+// The title of a preset says how it ends, which other versions or settings may change.
 func (u *Run) runName() string {
-	switch preset, ok := u.followedPreset(); {
-	case !ok:
+	preset, ok := u.followedPreset()
+	if !ok {
 		return "Your run"
-	case preset.IsReport():
+	}
+	at, _ := u.places.Preset(u.a.Scenario, preset.Name)
+	report, _ := u.places.Preset(u.a.Scenario, engine.ReportPresetName)
+	switch title := sentences.Capitalize(preset.Title); {
+	case at.Setup == u.setup && !preset.IsReport():
+		return title
+	case slices.Equal(at.Schedule, report.Schedule) && fix.Settings(at.Setup, report.Setup) == "":
 		return "The report’s run"
 	default:
-		return sentences.Capitalize(preset.Title)
+		return "Based on “" + title + "”"
 	}
 }
 

@@ -17,11 +17,12 @@ func between(page, from, to string) string {
 
 func TestBarNamesTheRun(t *testing.T) {
 	for target, want := range map[string]string{
-		"/s/hdds-17458?k=3&p=report":            "The report’s run",
-		"/s/hdds-17458?v=om2.wait&k=3&p=report": "The report’s run",
-		"/s/hdds-17458?p=control-plain":         "Without a snapshot both OMs delete the bucket",
-		"/s/hdds-17458?e=a2":                    "Your run",
-		"/s/hdds-17458":                         "Your run",
+		"/s/hdds-17458?k=3&p=report":               "The report’s run",
+		"/s/hdds-17458?v=om2.wait&k=3&p=report":    "The report’s run",
+		"/s/hdds-17458?p=control-plain":            "Without a snapshot both OMs delete the bucket",
+		"/s/hdds-17458?v=om2.wait&p=control-plain": "Based on “Without a snapshot both OMs delete the bucket”",
+		"/s/hdds-17458?e=a2":                       "Your run",
+		"/s/hdds-17458":                            "Your run",
 	} {
 		if got := between(read(t, target), `id="run-name"`, "</span>"); got != want {
 			t.Errorf("the run of %s is called %q, want %q", target, got, want)
@@ -72,5 +73,16 @@ func TestWayBack(t *testing.T) {
 		if !strings.Contains(html.UnescapeString(read(t, target)), want) {
 			t.Errorf("%s does not have %s", target, want)
 		}
+	}
+}
+
+// TestPairWordsEachSide checks that an event on the patched side says what it does there.
+func TestPairWordsEachSide(t *testing.T) {
+	page := read(t, "/s/hdds-17579?k=23&w=om1.term-check.om2.term-check&p=report")
+	shipped, patched, _ := strings.Cut(page, "the system with the patch")
+	patched, _, _ = strings.Cut(patched, `class="legend"`)
+	const stale, refused = "a default read: w1, w2 not found", "a default read: not ready, retry"
+	if strings.Contains(shipped, refused) || !strings.Contains(patched, refused) || strings.Contains(patched, stale) || strings.Contains(patched, "harmful") {
+		t.Errorf("the patched side does not offer %q alone", refused)
 	}
 }

@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -29,7 +30,8 @@ type Event struct {
 	Length   int    // of the run after it, where a branch goes on with it; 0: it is the last event, or ahead
 	Preview  string // what it would change, as JSON: pairs of a cell's key and its value
 	Link     page.Link
-	Only     *Run // the run in which alone it can happen; nil: in all that are shown
+	Only     *Run   // the run in which alone it can happen; nil: in all that are shown
+	Second   *Event // what it does in the second of two runs, if it can happen in both
 }
 
 // attributes mark a control that lets an event happen. The id, of the event and
@@ -259,6 +261,19 @@ func (u *Run) walkthrough() string {
 func (e Event) side() string {
 	if e.Only != nil && e.Only.second {
 		return "w-"
+	}
+	return ""
+}
+
+// secondWords says what an event does in the second of two runs, if that reads differently.
+func (e Event) secondWords() string {
+	switch s := e.Second; {
+	case s == nil:
+		return ""
+	case s.Words.Sentence != e.Words.Sentence:
+		return s.Words.Sentence
+	case s.Breaks != e.Breaks:
+		return cmp.Or(s.Breaks, "breaks no rule")
 	}
 	return ""
 }

@@ -199,10 +199,18 @@ func (two pair) events() (next []Event, cannot []engine.Choice) {
 	}
 	next = two.a.events(slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), two.a.describe)
 	for i, e := range next {
-		if !among(inB)(e.Choice) {
+		at := slices.IndexFunc(inB, among([]engine.Choice{e.Choice}))
+		if at < 0 {
 			next[i].Only = two.a
-		} else if !among(inA)(e.Choice) {
-			next[i].Only = two.b
+			continue
+		}
+		second := two.b.event(e.Number, inB[at], two.b.describe)
+		second.Link = e.Link
+		if among(inA)(e.Choice) {
+			next[i].Second = &second
+		} else {
+			second.Only = two.b
+			next[i] = second
 		}
 	}
 	return next, slices.DeleteFunc(cannot, among(inB))

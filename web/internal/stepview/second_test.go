@@ -1,6 +1,7 @@
 package stepview_test
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
@@ -68,6 +69,12 @@ func possible(t *testing.T, name string, v *stepview.Page, a, b engine.Trace) {
 		listed[code] = true
 		if (e.Only == nil) != (inA[code] && inB[code]) {
 			t.Errorf("%s: of %s one run alone is named: %v; it can happen in A: %v, in B: %v", name, code, e.Only != nil, inA[code], inB[code])
+		}
+	}
+	for _, c := range b.Choices(b.Len()) {
+		at := slices.IndexFunc(v.Next, func(e stepview.Event) bool { return e.Event.Code == c.Event.Code })
+		if c.Reason == "" && at >= 0 && cmp.Or(v.Next[at].Second, &v.Next[at]).Words.Sentence != c.Words.Sentence {
+			t.Errorf("%s: the second run does not offer %q", name, c.Words.Sentence)
 		}
 	}
 	maps.Copy(inA, inB)

@@ -92,6 +92,9 @@ func (p *Page) eventsOf(u *Run, n scene.Node, id string) nodeEvents {
 		own.title = n.Title
 	}
 	for _, e := range p.Next {
+		if u.second && e.Second != nil {
+			e = *e.Second
+		}
 		switch {
 		case u.nodeOf(e.Event) != n.Key || e.Only != nil && e.Only != u:
 		case e.Event.Sign == engine.Fault:

@@ -77,7 +77,7 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) *Page {
 	run := h.newRun(a)
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
-	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
+	p.passing = httpx.RequestNotices(r)
 	run.fillQuery(p, h.answerLookup(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
 	if a.Play.Name == "" {

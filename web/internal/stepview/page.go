@@ -31,6 +31,8 @@ type Page struct {
 	Share   page.Share
 	Form    page.AddressForm
 	Notices []page.Notice
+	// passing are about this request only. They stand below the stage, which stays where it is when they go.
+	passing []page.Notice
 
 	Header       templ.Component // the bar, its menus, and the headline
 	Headline     string          // what has just happened

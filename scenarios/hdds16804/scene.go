@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 	"strconv"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
@@ -108,6 +109,9 @@ func (m *model) commandLabel(c datanode.Command) (text, sub string) {
 	text, sub = containerName(c.Container), fmt.Sprintf("term %d", c.Term)
 	if m.containers <= fewContainers || len(m.kinds) > 1 {
 		text = c.Task()
+	}
+	if work, peer, hasPeer := strings.Cut(text, " with "); hasPeer {
+		text, sub = work, "with "+peer+" · "+sub
 	}
 	if c.Deadline > 0 {
 		sub += fmt.Sprintf(" · until min %d", c.Deadline)
@@ -231,10 +235,10 @@ var workResults = map[datanode.Kind]string{
 func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 	place := scene.Place{Title: "Containers", Term: "Container", Essential: w.containers <= fewContainers && w.nodes == 1,
 		Cells: []string{w.name + "/counter/success", w.name + "/counter/failed"}}
-	if works := len(w.works()); works > 1 {
-		place.Title = "Containers to " + taskTitles[work]
+	if len(w.works()) > 1 {
+		place.Title = "To " + taskTitles[work]
 		if w.containers <= fewContainers {
-			place.Span = scene.Columns / works
+			place.Span = scene.Columns / 2
 		}
 	} else if counter := w.name + "/counter/"; w.context.Tallies[counter+"requests"] > 0 {
 		place.Hint = fmt.Sprintf("the counters say: %d succeeded, %d failed", w.context.Tallies[counter+"success"], w.context.Tallies[counter+"failed"])

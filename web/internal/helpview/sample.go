@@ -36,14 +36,14 @@ func sampleScene(isAfter bool) scene.Scene {
 		}}
 	}
 	first := replica("a", "replica 1", "LEADER",
-		[]scene.Item{entry("1", "create", scene.Disk), entry("2", "write", scene.Disk), entry("3", "read", scene.Disk)},
+		[]scene.Item{entry("1", "create", scene.Flushed), entry("2", "write", scene.Flushed), entry("3", "delete", scene.Flushed)},
 		scene.Mark{Label: "applied 3", Through: 3}, nil, entry("key", "not cached", scene.Absent), scene.Item{Text: "OK"})
 
-	log := []scene.Item{entry("1", "create", scene.Disk), entry("2", "write", scene.Memory), entry("3", "read", scene.Plain)}
+	log := []scene.Item{entry("1", "create", scene.Flushed), entry("2", "write", scene.Applied), entry("3", "delete", scene.Plain)}
 	applied, queue := scene.Mark{Label: "applied 2", Through: 2}, []scene.Item{{Text: "2", Look: scene.Memory}}
 	cached, answer := entry("key", "delete marker", scene.Deleted), scene.Item{Text: "–"}
 	if isAfter {
-		log[2].Look, applied, queue = scene.Memory, scene.Mark{Label: "applied 3", Through: 3}, append(queue, scene.Item{Text: "3", Look: scene.Memory})
+		log[2].Look, applied, queue = scene.Applied, scene.Mark{Label: "applied 3", Through: 3}, append(queue, scene.Item{Text: "3", Look: scene.Memory})
 		cached.Flag, answer = scene.Cause, scene.Item{Text: "NOT_FOUND", Flag: scene.Harm}
 	}
 	second := replica("b", "replica 2", "FOLLOWER", log, applied, queue, cached, answer)

@@ -19,6 +19,7 @@ const stageFaults = `(() => {
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
 	for (const e of all(".stage .value :is(.apart, .harm, .cause)")) if (getComputedStyle(e, "::after").position !== "static") out.push("a badge lies on " + text(e));
+	for (const e of all(".verdict>div, .ending")) if (e.scrollHeight > e.clientHeight + 1) out.push("cut: " + text(e));
 	if (board.scrollWidth > board.clientWidth) out.push("the stage scrolls sideways");
 	return out.join("; ");
 })()`
@@ -30,7 +31,8 @@ func TestStageFits(t *testing.T) {
 	for _, state := range []string{
 		"17458?p=delete-volume", "17458?v=om1.cache-over-db-ids&k=15&p=report", "17458?k=15&w=patched&p=report",
 		"17579?k=23&p=report", "17579?p=follower-read", "16832?k=52&p=report", "16804?k=55&p=report",
-		"16810?k=0&p=closed", "16810?k=12&w=patched&p=report",
+		"16810?k=0&p=closed", "16810?k=12&w=patched&p=report", "16092?p=rolling",
+		"17458?p=naive", "17458?p=limit-paused", "17579?p=admission", "17579?p=limit", "16804?k=4&p=before-13086",
 	} {
 		tb.open(base + "/s/hdds-" + state)
 		for _, size := range [][2]int{{1920, 1080}, {1440, 900}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
@@ -78,4 +80,18 @@ func TestLongQueue(t *testing.T) {
 			t.Errorf("at %d the queue of 11 shows %q", width, shown)
 		}
 	}
+}
+
+// TestNoticeMovesNothing checks that a notice about one request is in sight, and leaves the stage in its place.
+func TestNoticeMovesNothing(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	const top = `Math.round(document.querySelector(".stage").getBoundingClientRect().top)`
+	const isInSight = `(r => r.height > 0 && r.top >= 0 && r.bottom <= board.getBoundingClientRect().bottom + 1)(document.querySelector(".notices").getBoundingClientRect())`
+	tb.size(1280, 720)
+	tb.open(base + "/s/hdds-17458?e=a2.a1")
+	without := eval[int](tb, top)
+	tb.open(base + "/s/hdds-17458?e=a2.a1&drawn=1.2")
+	want(t, "the top of the stage under a notice", eval[int](tb, top), without)
+	want(t, "whether the notice is in sight", eval[bool](tb, isInSight), true)
 }

@@ -36,6 +36,9 @@ const (
 	stripChrome     Em = 19 // the name and the events of an outside node
 )
 
+// longName is the length beyond which a value may wrap inside a name, such as that of an exception.
+const longName = 20
+
 // maxRowSlots is the number of slots beyond which a row without marks may wrap.
 const maxRowSlots = 4
 

@@ -148,3 +148,13 @@ func (e ending) attributes() templ.Attributes {
 	}
 	return a
 }
+
+// lengthClass returns the class that fits the ending into its box. A long title takes a second line.
+func (e ending) lengthClass() string {
+	const line = 30 // characters
+	characters := len(e.Text) + len(e.more.label)
+	if e.Rejected != "" || len(e.title) > line {
+		characters += line
+	}
+	return lengthClass(characters)
+}

@@ -44,7 +44,7 @@ func endings(all *Endings) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				var templ_7745c5c3_Var2 = []any{"ending", templ.KV("selected", e.isShown), lengthClass(len(e.Text) + len(e.more.label) + max(0, len(e.title)-30))}
+				var templ_7745c5c3_Var2 = []any{"ending", templ.KV("selected", e.isShown), e.lengthClass()}
 				templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var2...)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

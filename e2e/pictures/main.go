@@ -17,6 +17,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"time"
 
 	"interleave/cmd/viz/cli"
@@ -96,4 +97,17 @@ func write(name string, encode func(io.Writer) error) error {
 	}
 	fmt.Println(name)
 	return errors.Join(encode(f), f.Close())
+}
+
+// upload gives a file to the server, as viz open does, and returns the path of its page.
+func (t tab) upload(file string) string {
+	var link strings.Builder
+	t.do("opening "+file, func() error {
+		args := []string{"open", file, "--no-browser", "--addr", strings.TrimPrefix(t.base, "http://")}
+		if status := cli.Main(t.ctx, scenarios.All, args, nil, &link, os.Stderr); status != 0 {
+			return fmt.Errorf("viz open ended with status %d", status)
+		}
+		return nil
+	})
+	return strings.TrimPrefix(strings.TrimSpace(link.String()), t.base)
 }

@@ -10,6 +10,8 @@ import (
 const (
 	report = "/s/hdds-17458"
 	live   = "html[data-live] #view"
+
+	raftTrace = "engine/recorded/testdata/drawn/raft-handwritten.out"
 )
 
 // How long the animated picture shows a frame.
@@ -95,6 +97,8 @@ func takeStills(b *browser) map[string]image.Image {
 	take("chapter")
 	writeNotes(t)
 	take("notes")
+	t.open(t.upload(raftTrace), live)
+	take("opened-trace")
 
 	t.open("/teach", ".teach button")
 	t.click(`.teach button[value^="` + report + `/"]`)

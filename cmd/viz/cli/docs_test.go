@@ -15,7 +15,7 @@ import (
 )
 
 // TestDeploymentNames checks that docs/deployment.md names only flags and metrics that
-// exist, and every metric. docs/using.md names only flags that exist, too.
+// exist, and every metric. The user's manual names only flags that exist, too.
 func TestDeploymentNames(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/deployment.md")
 	if err != nil {
@@ -32,11 +32,7 @@ func TestDeploymentNames(t *testing.T) {
 		}
 	}
 	collect(new(program).rootCommand())
-	using, err := os.ReadFile("../../../docs/using.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, m := range regexp.MustCompile(`--([a-z][a-z-]*)`).FindAllStringSubmatch(text+string(using), -1) {
+	for _, m := range regexp.MustCompile(`--([a-z][a-z-]*)`).FindAllStringSubmatch(text+readManual(t), -1) {
 		if !flags[m[1]] {
 			t.Errorf("a manual names --%s, which no command takes", m[1])
 		}

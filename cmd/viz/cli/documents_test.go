@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -29,20 +30,47 @@ func readDocuments(t *testing.T) map[string]string {
 	return all
 }
 
-// TestDocumentLinks checks that each link to a file of this repository leads to one.
+// readManual returns the pages of docs that are for users, as one text.
+func readManual(t *testing.T) (text string) {
+	t.Helper()
+	all := readDocuments(t)
+	for _, name := range []string{"using", "teaching", "terminal", "opening-files", "publishing"} {
+		page, ok := all["../../../docs/"+name+".md"]
+		if !ok {
+			t.Fatalf("docs has no %s.md", name)
+		}
+		text += page
+	}
+	return text
+}
+
+// TestDocumentLinks checks that each link to a file of this repository leads to one, and to its heading.
 func TestDocumentLinks(t *testing.T) {
 	link := regexp.MustCompile(`\]\(([^)\s]+)\)`)
-	for file, text := range readDocuments(t) {
+	all := readDocuments(t)
+	for file, text := range all {
 		for _, m := range link.FindAllStringSubmatch(text, -1) {
-			to, _, _ := strings.Cut(m[1], "#")
-			if to == "" || strings.Contains(to, "://") {
+			if strings.Contains(m[1], "://") {
 				continue
 			}
-			if _, err := os.Stat(filepath.Join(filepath.Dir(file), to)); err != nil {
+			to, anchor, _ := strings.Cut(m[1], "#")
+			target := filepath.Join(filepath.Dir(file), cmp.Or(to, filepath.Base(file)))
+			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s links to %s: %v", file, to, err)
+			} else if anchor != "" && !slices.Contains(anchors(all[target]), anchor) {
+				t.Errorf("%s links to %s, which is no heading", file, m[1])
 			}
 		}
 	}
+}
+
+// anchors returns the name that GitHub gives each heading of a document.
+func anchors(text string) (all []string) {
+	punctuation := regexp.MustCompile(`[^\pL\pN _-]`)
+	for _, heading := range regexp.MustCompile(`(?m)^#+ (.*)`).FindAllStringSubmatch(text, -1) {
+		all = append(all, strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(heading[1]), ""), " ", "-"))
+	}
+	return all
 }
 
 var (

@@ -11,7 +11,7 @@ import (
 // TestLargeManualFiles runs the commands of the manual that need a file or a server, with files of the
 // names that it uses.
 func TestLargeManualFiles(t *testing.T) {
-	text := readDocuments(t)["../../../docs/using.md"]
+	text := readManual(t)
 	server := startServer(t, "serve", "--addr", "127.0.0.1:0")
 	defer server.cancel()
 	chdirToManualFiles(t)

@@ -12,6 +12,7 @@ import (
 type state struct {
 	acked, buffered, flushed [2]bool
 	crashes                  int8
+	hasClient                bool
 
 	// Only mistakes change these.
 	requests int
@@ -62,6 +63,7 @@ func (m *model) or(right, slip, wrong string) string {
 func (m *model) model() engine.Model[state] {
 	each := engine.Each(replicas)
 	model := engine.Model[state]{
+		Init: state{hasClient: true},
 		Actions: []engine.Action[state]{
 			{Name: "write", Key: "w", Label: "{0} acknowledges a write", Each: each, Unless: m.cannotWrite, Do: m.write},
 			{Name: "flush", Key: "f", Label: "{0} flushes", Each: each, Unless: m.cannotFlush, Do: m.flush},
@@ -77,6 +79,8 @@ func (m *model) model() engine.Model[state] {
 		crash.Do = nil
 	case "nounless":
 		crash.Unless = nil
+	case "noinit":
+		model.Init = state{}
 	case "noview":
 		model.View = nil
 	case "noscene":
@@ -89,7 +93,7 @@ func (m *model) model() engine.Model[state] {
 }
 
 func (m *model) cannotWrite(s *state, at engine.At) engine.Reason {
-	return kit.Require(!s.acked[at[0]], "it has acknowledged the write")
+	return kit.Require(s.hasClient && !s.acked[at[0]], "no client waits for it")
 }
 
 func (m *model) write(s *state, at engine.At, r *engine.Recorder) {

@@ -52,6 +52,7 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		{"wrap", "", exitBroken, "The field sequence takes nearly all 256 values"},
 		{"key", "", exitBroken, `(?s)warning: The preset report is left out: no event is called "x1".*e=w1.c1`},
 		{"preset", "", exitBroken, `warning: The preset report does not break its rule "durable"`},
+		{"noinit", "", exitOK, `warning: In the preset report, step 1 \(w1\) cannot happen`},
 		{"copydo", "", exitOK, `warning: The preset report does not break its rule "durable"`},
 	} {
 		s := sliptest.Scenario(c.slip)

@@ -36,13 +36,6 @@ func Patches(setup engine.Setup) []Patch {
 	return all
 }
 
-// RunsAs reports whether the components run the versions of the setup with a role, whatever the
-// settings are.
-func RunsAs(setup engine.Setup, role engine.SetupRole) bool {
-	same, ok := compare.WithRole(setup, role)
-	return ok && same == setup
-}
-
 // MissingPatches returns the components that also need the patch for a schedule to break no rule.
 // None of them can be left out. It returns nil unless some components have the patch already, and
 // patching the others helps.

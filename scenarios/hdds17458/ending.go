@@ -2,7 +2,6 @@ package hdds17458
 
 import (
 	"fmt"
-	"slices"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
@@ -183,11 +182,6 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 
 func waitsInVain(o *om.OM) bool { return o.Waiting && o.Paused }
 
-// hasJumped reports whether a checkpoint has taken an OM past a DeleteBucket.
-func (n narrator) hasJumped(o *om.OM) bool {
-	return slices.ContainsFunc(n.deletes, func(i int) bool { return o.Process == om.Up && int(o.Applied) >= i && o.Answers[i] == om.NoAnswer })
-}
-
 // stall says why an OM never answers a DeleteBucket, and what follows from that.
 func (n narrator) stall(at engine.Moment) (broken, cause, effect string) {
 	s := stateAt(at, at.Harm)
@@ -195,11 +189,6 @@ func (n narrator) stall(at engine.Moment) (broken, cause, effect string) {
 		return name + " waits for ever for its paused flush thread",
 			"DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread.",
 			name + " applies no later entry until its flush thread resumes."
-	}
-	if name := n.name(s, n.hasJumped); name != "" {
-		return name + " never answers DeleteBucket, which its checkpoint covers",
-			name + " has installed a checkpoint that is past DeleteBucket, so it never applies that entry.",
-			"Only the response is missing. " + name + " has the data of the checkpoint."
 	}
 	return "DeleteBucket never enters the log", "The purge enters the log only after the leader has flushed DeleteSnapshot, and the leader does not flush.", ""
 }

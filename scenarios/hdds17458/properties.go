@@ -141,11 +141,12 @@ func (m *model) falseDelete(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// unanswered: an OM that is up has not answered a DeleteBucket yet.
+// unanswered: an OM that is up has not answered a DeleteBucket yet. One that has installed a
+// checkpoint past that entry never applies it, and owes no answer.
 func (m *model) unanswered(s *state) engine.Reason {
 	for _, i := range m.deletes {
 		for k := range m.n {
-			if s.oms[k].Process == om.Up && s.oms[k].Answers[i] == om.NoAnswer {
+			if s.oms[k].Process == om.Up && s.oms[k].Answers[i] == om.NoAnswer && int(s.oms[k].Applied) < i {
 				return engine.Because("om{1} has not answered DeleteBucket ~ om{1} never answers DeleteBucket @ om{1}/answer/{0}", i, k+1)
 			}
 		}

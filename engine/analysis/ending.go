@@ -90,6 +90,8 @@ func (f *Forecast) describeWell(e *Ending, other *Forecast) {
 		e.Text, e.IsPending = noHarmYet, true
 	case other.End == Open:
 		e.Text = noHarmYet
+	case !other.endsBadly() && max(f.Marks.Dormant, other.Marks.Dormant) >= 0:
+		e.Text, e.MissesBug = noHarmYet, true // it meets the defect, which passes
 	case !other.endsBadly():
 		e.Text, e.MissesBug = "This run does not meet the bug", true
 	case e.Rejected != "":

@@ -150,7 +150,7 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16804?v=d1.term-in-key&p=shortest", analysis.Ending{Outcome: analysis.Well, Rejected: "two reconciliations of one container can run at once"}},
 		{"hdds-16810?p=patched-b", analysis.Ending{Outcome: analysis.Well}}, // only the budget is used up
 		{"hdds-16810?p=limit-tree-race", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-tree-race"}},
-		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad}}, // no flush is paused
+		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", analysis.Ending{Outcome: analysis.Well, MissesBug: true}}, // om2 skips the entry
 		{allCapped + "&p=b-min", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-order"}},
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
@@ -269,5 +269,14 @@ func TestSkippedStepSaysWhatHappensInstead(t *testing.T) {
 func TestEndingNamesTheGravestHarm(t *testing.T) {
 	if f := searched(t, "hdds-16092?p=lost-blocks"); f.RuleAt(f.Marks.Harm) != "agreement" || f.RuleAt(f.Own) != "blocks-kept" || !strings.Contains(f.Ending(nil).Text, "blocks") {
 		t.Errorf("the rules are %s and %s, and it ends %s", f.RuleAt(f.Marks.Harm), f.RuleAt(f.Own), f.Ending(nil))
+	}
+}
+
+// TestPassingDefectIsNotDenied checks the ending of a run that breaks a rule about a cause, and recovers.
+func TestPassingDefectIsNotDenied(t *testing.T) {
+	passing := searched(t, "hdds-16092?p=repaired").Endings(nil)[0].Ending
+	absent := searched(t, "hdds-17458?p=control").Endings(nil)[0].Ending
+	if passing.Outcome != analysis.Well || passing.Sign != analysis.NoSign || passing.Text == absent.Text {
+		t.Errorf("a run with a passing defect ends %+v, and one without %+v", passing, absent)
 	}
 }

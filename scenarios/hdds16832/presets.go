@@ -23,7 +23,7 @@ func presets() []engine.Preset {
 		{Name: "report", Headline: "no-unhandled-error", Setup: "cut=on", Events: report,
 			Title: "the snapshot provider of om1 lacks om2, so its checkpoint install fails again and again"},
 		{Name: "report-scale", Headline: "no-unhandled-error", Setup: "cut=on scale=report", Events: ring + leadB + "ct1." + write2 + "sn2.hl1." + fails + "." + fails,
-			Title: "the same with the numbers of the report, in which om1 stays at 8 and om2 is at 102"},
+			Title: "with the numbers of the report, om1 stays at 8 while om2 is at 102"},
 		{Name: "minimal", Headline: "provider-mirrors-peers", Setup: "shipped", Events: "st1.bs2.r1-2.r1-2.c1.cf1",
 			Title: "the cause in six steps: om1 creates its snapshot provider without om2"},
 		{Name: "pending-write", Headline: "one-failure-tolerated", Setup: "shipped-crash cut=on", Events: behind + fails + ".cx3.w2." + fails,

@@ -356,7 +356,7 @@ func (u *Run) overview() templ.Component {
 						return templ_7745c5c3_Err
 					}
 					if u.breaksWithin(parts[i], next-1) {
-						templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 30, ", a property breaks there")
+						templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 30, "(a rule breaks there)")
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -244,7 +244,7 @@ func TestRoomInvites(t *testing.T) {
 		t.Error("on a loopback address the page does not say how to start for others")
 	}
 	link := presenter.base + room
-	if !strings.Contains(page, `<p class="join">`+link+`<`) {
+	if !strings.Contains(strings.ReplaceAll(page, "<wbr>", ""), `<p class="join">`+link+`<`) {
 		t.Errorf("the page does not have %s", link)
 	}
 	if qrOf.MatchString(page) {
@@ -273,7 +273,7 @@ func TestRoomReached(t *testing.T) {
 		open := httptest.NewRequest(http.MethodGet, made.Header.Get("Location"), nil)
 		open.AddCookie(made.Cookies()[0])
 		page := body(t, ask(host, open))
-		if !strings.Contains(page, `<p class="join">`+want+made.Header.Get("Location")+`<`) || strings.Contains(page, "viz serve --addr") {
+		if !strings.Contains(strings.ReplaceAll(page, "<wbr>", ""), `<p class="join">`+want+made.Header.Get("Location")+`<`) || strings.Contains(page, "viz serve --addr") {
 			t.Errorf("at %s the page does not invite to %s", host, want)
 		}
 	}

@@ -121,13 +121,22 @@ type NamedEnding struct {
 	Versions string // "as shipped", "with the patch", "with om2=wait"
 }
 
-// Endings returns how the run ends, and then how it ends in the [Counterpart] if there is one. It
-// searches both, so it is for terminals and files. replay may be nil.
+// Endings returns how the run ends, and then how it ends in the [Counterpart] if there is one, or in
+// the [ThirdSetup] if only that ends worse. It searches them, so it is for terminals and files.
+// replay may be nil.
 func (f *Forecast) Endings(replay Replayer) []NamedEnding {
 	own := f.Searched()
-	var other *Forecast
-	if setup, ok := Counterpart(f.Setup); ok {
-		other = contained(func() *Forecast { return Predict(replay, setup, f.Schedule[:f.Own]).Searched() })
+	under := func(setup engine.Setup, exists bool) *Forecast {
+		if !exists {
+			return nil
+		}
+		return contained(func() *Forecast { return Predict(replay, setup, f.Schedule[:f.Own]).Searched() })
+	}
+	other := under(Counterpart(f.Setup))
+	if own.Ending(other).MissesBug {
+		if patched := under(ThirdSetup(f.Setup)); patched != nil && !own.Ending(patched).MissesBug {
+			other = patched
+		}
 	}
 	all := []NamedEnding{{own.Ending(other), versionName(f.Setup)}}
 	if other != nil {

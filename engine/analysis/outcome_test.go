@@ -152,6 +152,7 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16810?p=limit-tree-race", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-tree-race"}},
 		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", analysis.Ending{Outcome: analysis.Well, MissesBug: true}}, // om2 skips the entry
 		{allCapped + "&p=b-min", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-order"}},
+		{"hdds-13086?p=turns", analysis.Ending{Outcome: analysis.Well, Sign: analysis.Good}}, // only the patch fails here
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
 		got := searched(t, c.link).Endings(nil)[0].Ending

@@ -47,6 +47,10 @@ func (p *Page) newEnding(id, title string, f *analysis.Forecast, schedule engine
 		p.try(func() { other = p.replays.Forecast(setup, schedule) })
 	}
 	e := ending{Ending: f.Ending(other), id: id, title: title}
+	if setup, ok := analysis.ThirdSetup(f.Setup); ok && e.MissesBug && len(p.Runs) == 1 {
+		p.try(func() { other = p.replays.Forecast(setup, schedule) })
+		e.Ending = f.Ending(other)
+	}
 	for _, r := range p.Runs { // it may also end better than a third version that is shown
 		if e.MissesBug && r.setup != f.Setup {
 			e.Ending = f.Ending(r.forecast)

@@ -123,6 +123,7 @@ func TestStaticSite(t *testing.T) {
 	t.Run("one reader", func(t *testing.T) {
 		s.downloads.Store(0)
 		tb := newReader(t, at(s.base, "e=a1.a2&k=1"))
+		tb.wait("#view:not([data-pending])") // the first page gets its endings without a step
 		s.testStepping(t, tb)
 		s.testSearches(t, tb)
 		s.testFiles(t, tb)

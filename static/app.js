@@ -77,6 +77,7 @@ function connect() {
     joined();
     if (want) send();
     again();
+    ending();
   };
   s.binaryType = "arraybuffer";
   s.onmessage = ({ data }) => {
@@ -122,9 +123,8 @@ function heed(text) {
 
 function send() {
   clearTimeout(holding);
-  asked = { ...want, id: ++number };
-  const message = { id: asked.id, url: asked.url, closed: inRoom ? [] : closedParts() };
-  socket.send(JSON.stringify(message));
+  asked = { ...want, id: ++number, closed: inRoom ? [] : closedParts() };
+  socket.send(JSON.stringify({ id: asked.id, url: asked.url, closed: asked.closed }));
   waiting = setTimeout(() => {
     if (inRoom) return patient();
     say(`The server has not answered for ${late / 1000} seconds; the page is loaded instead.`);
@@ -181,6 +181,8 @@ function answered(head, html) {
   if (slow) say("");
   slow = false;
   if (!html) return load(done.url); // no step page: a problem, shown as a page
+  // The answer lacks a part that the reader has opened since, and would blank it under their hands.
+  if (done.fills && done.closed.some((id) => !closedParts().includes(id))) return send();
   morph(html, done.fills);
   if (done.how === "push" && head.url !== shown.url) write(head.url, "push", done.of);
   else if (done.how !== "keep" || head.url !== done.url) write(head.url, "replace");
@@ -248,10 +250,15 @@ function refresh() {
   presented();
   gone();
   foresee();
+  ending();
   if (!stepping()) return;
-  if (!along()) awaitEnding(shown.run, () => !want && go({ ...shown, url: shown.run, fills: true }, "keep"));
   list(shown.run);
   logged(shown.run, shown.step);
+}
+
+// ending asks for the searches that the page owes, once there is a socket for their result.
+function ending() {
+  if (open() && stepping() && !along()) awaitEnding(shown.run, () => !want && go({ ...shown, url: shown.run, fills: true }, "keep"));
 }
 
 // foresee asks how far a failure is, while the list of next events is open.

@@ -32,14 +32,42 @@ type answerLine struct {
 	links []button
 }
 
-// answerWhy explains a rule, or for "" the one at hand. A run that breaks none is explained by what
-// it does as shipped.
-func (p *Page) answerWhy(rule string) *Answer {
-	f, at, lead := p.forecast, p.a.Alone(p.second), "At "
-	if shipped, ok := compare.WithRole(p.setup, engine.SetupShipped); ok && shipped != p.setup && cmp.Or(rule, f.RuleAt(at.Step)) == "" {
-		at, lead = p.withoutTail().Under(shipped), "As shipped, at "
-		p.try(func() { f = p.replays.Forecast(shipped, at.Schedule) })
+// explainedRun is the run that "Why?" speaks of.
+type explainedRun struct {
+	forecast *analysis.Forecast
+	at       address.Address
+	role     engine.SetupRole // of its versions, if they are not those of the page
+	lead     string           // before a step
+}
+
+// explainedRun returns the page's run if it breaks a rule. Otherwise it is the same run as shipped,
+// or with the patch if only that does harm.
+func (p *Page) explainedRun(rule string) explainedRun {
+	r := explainedRun{forecast: p.forecast, at: p.a.Alone(p.second), lead: "At "}
+	under := func(role engine.SetupRole, lead string) explainedRun {
+		other := r
+		if setup, ok := compare.WithRole(p.setup, role); ok && setup != p.setup {
+			at := p.withoutTail().Under(setup)
+			p.try(func() { other = explainedRun{p.replays.Forecast(setup, at.Schedule), at, role, lead} })
+		}
+		return other
 	}
+	if cmp.Or(rule, r.forecast.RuleAt(r.at.Step)) != "" {
+		return r
+	}
+	if r = under(engine.SetupShipped, "As shipped, at "); r.forecast.RuleAt(r.at.Step) != "" {
+		return r
+	}
+	if patched := under(engine.SetupPatched, "With the patch, at "); patched.forecast.End == analysis.Harm || patched.forecast.End == analysis.Healed {
+		return patched
+	}
+	return r
+}
+
+// answerWhy explains a rule, or for "" the one at hand.
+func (p *Page) answerWhy(rule string) *Answer {
+	r := p.explainedRun(rule)
+	f, at, lead := r.forecast, r.at, r.lead
 	why := f.Why(cmp.Or(rule, f.RuleAt(at.Step)))
 	if why.Rule == "" || p.trace.Len() == 0 {
 		return &Answer{report: p.presetButton("Open the report’s run", engine.ReportPresetName)}
@@ -48,7 +76,7 @@ func (p *Page) answerWhy(rule string) *Answer {
 	stepOf := func(n int) button {
 		b := button{label: fmt.Sprint("step ", n), link: p.link(stepInto(at, f, n), fmt.Sprint("k.", n))}
 		if f != p.forecast && p.long() {
-			b.link = page.Link{Go: fmt.Sprintf("as.%s.%d", engine.SetupShipped, min(n, len(at.Schedule)))}
+			b.link = page.Link{Go: fmt.Sprintf("as.%s.%d", r.role, min(n, len(at.Schedule)))}
 		}
 		return b
 	}

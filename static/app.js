@@ -77,7 +77,7 @@ function connect() {
     joined();
     if (want) send();
     again();
-    ending();
+    requestEndings();
   };
   s.binaryType = "arraybuffer";
   s.onmessage = ({ data }) => {
@@ -250,14 +250,14 @@ function refresh() {
   presented();
   gone();
   foresee();
-  ending();
+  requestEndings();
   if (!stepping()) return;
   list(shown.run);
   logged(shown.run, shown.step);
 }
 
-// ending asks for the searches that the page owes, once there is a socket for their result.
-function ending() {
+// requestEndings asks for the searches that the page owes, once there is a socket for their result.
+function requestEndings() {
   if (open() && stepping() && !along()) awaitEnding(shown.run, () => !want && go({ ...shown, url: shown.run, fills: true }, "keep"));
 }
 

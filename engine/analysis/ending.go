@@ -122,7 +122,7 @@ type NamedEnding struct {
 }
 
 // Endings returns how the run ends, and then how it ends in the [Counterpart] if there is one, or in
-// the [ThirdSetup] if only that ends worse. It searches them, so it is for terminals and files.
+// the [PatchedCounterpart] if only that ends worse. It searches them, so it is for terminals and files.
 // replay may be nil.
 func (f *Forecast) Endings(replay Replayer) []NamedEnding {
 	own := f.Searched()
@@ -134,7 +134,7 @@ func (f *Forecast) Endings(replay Replayer) []NamedEnding {
 	}
 	other := under(Counterpart(f.Setup))
 	if own.Ending(other).MissesBug {
-		if patched := under(ThirdSetup(f.Setup)); patched != nil && !own.Ending(patched).MissesBug {
+		if patched := under(PatchedCounterpart(f.Setup)); patched != nil && !own.Ending(patched).MissesBug {
 			other = patched
 		}
 	}

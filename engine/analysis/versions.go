@@ -18,9 +18,9 @@ func Counterpart(setup engine.Setup) (engine.Setup, bool) {
 	return other, ok && other != setup
 }
 
-// ThirdSetup returns the patched setup beside one that is neither shipped nor patched. Such a
+// PatchedCounterpart returns the patched setup beside one that is neither shipped nor patched. Such a
 // version may be the answer to a harm that only the patch does.
-func ThirdSetup(setup engine.Setup) (engine.Setup, bool) {
+func PatchedCounterpart(setup engine.Setup) (engine.Setup, bool) {
 	patched, ok := compare.WithRole(setup, engine.SetupPatched)
 	other, _ := Counterpart(setup)
 	return patched, ok && patched != setup && patched != other

@@ -47,7 +47,7 @@ func (p *Page) newEnding(id, title string, f *analysis.Forecast, schedule engine
 		p.try(func() { other = p.replays.Forecast(setup, schedule) })
 	}
 	e := ending{Ending: f.Ending(other), id: id, title: title}
-	if setup, ok := analysis.ThirdSetup(f.Setup); ok && e.MissesBug && len(p.Runs) == 1 {
+	if setup, ok := analysis.PatchedCounterpart(f.Setup); ok && e.MissesBug && len(p.Runs) == 1 {
 		p.try(func() { other = p.replays.Forecast(setup, schedule) })
 		e.Ending = f.Ending(other)
 	}

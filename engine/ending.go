@@ -42,6 +42,9 @@ type RuleEnding struct {
 	IsCause bool
 	// Label names the harm in two or three words, for the timeline: "command lost".
 	Label string
+	// Risk says in a short clause what can happen, and is true of every way to break the rule: "a read
+	// can be stale". An outlook begins with it.
+	Risk string
 
 	// Cause says in a sentence or two how the rule comes to break, and Patch what the patch does
 	// about that.

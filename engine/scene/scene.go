@@ -29,7 +29,10 @@ type Scene struct {
 
 // Arrow leads from one node to another, by their keys. It is drawn dashed, unless a message of the
 // step takes the same way.
-type Arrow struct{ From, To, Text string }
+type Arrow struct {
+	From, To, Text string
+	Fails          bool // it is drawn as harm
+}
 
 // Context is what a drawing may depend on besides the state.
 type Context struct {
@@ -99,7 +102,9 @@ type Place struct {
 	Span      int  // its width, of [Columns]; 0: all
 	Rows      int  // the lines of items that it has room for; 0: one
 	Flows     bool // an arrow leads to the place on its right
+	Descends  bool // an arrow leads to the place below it
 	Essential bool // a small screen shows it at once
+	Main      bool // its harm or cause gets the badge, if other places have one too
 	Items     []Item
 	Marks     []Mark   // only under one row of slots
 	Cells     []string // the full keys of the cells that it shows, besides those of its items and marks
@@ -127,6 +132,10 @@ type Item struct {
 	Look  Look
 	Flag  Flag
 	Cells []string // the full keys of the cells that it shows
+
+	// Sender, from 1 to 3, gives the item a coloured edge, by which one can follow what one sender
+	// has sent. The text must tell the senders apart, too.
+	Sender int8
 }
 
 // Look says where or how an item exists. It means the same in every scene.
@@ -145,7 +154,8 @@ const (
 	Flushed             // a log entry whose changes are on disk
 )
 
-// Flag ties a shape to a violation. A scene sets it only while a rule is broken.
+// Flag ties a shape to a violation. A scene sets it only while a rule is broken. The stage gives one
+// harm and one cause a badge, and tints the others.
 type Flag int8
 
 // The flags.

@@ -120,7 +120,7 @@ function drawPlaces(places) {
   const isOpen = !!writer()?.closest("details[open]");
   for (const old of document.querySelectorAll(".pointer")) old.remove();
   for (const box of document.querySelectorAll("#view .stage .place")) {
-    const node = box.closest("[data-node]"), place = { node: node?.getAttribute("data-node") ?? "", title: box.querySelector(".caption>*")?.textContent ?? "" };
+    const node = box.closest("[data-node]"), place = { node: node?.getAttribute("data-node") ?? "", title: box.querySelector(".caption>*")?.textContent ?? "", key: box.getAttribute("data-place") ?? "" };
     const isChosen = places.some((p) => p.node === place.node && p.title === place.title);
     box.classList.toggle("pointed", isOpen && isChosen);
     const label = `${node?.getAttribute("aria-label")}: ${place.title}`;

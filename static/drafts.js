@@ -1,7 +1,7 @@
 // The draft of a walkthrough: this browser keeps it, and the server packs it into a link.
 
 /**
- * @typedef {{node: string, title: string}} Place
+ * @typedef {{node: string, title: string, key?: string}} Place
  * @typedef {{title: string, text: string, at: string, places?: Place[]}} Note
  * @typedef {{step: number, version: string, href: string, isOnRun: boolean}} Stop
  * @typedef {{notes: Note[], stops: Stop[], path: string, link: string, room: number}} Review

@@ -34,8 +34,9 @@ type Note struct {
 
 // Place names a part of the stage that a note brings forward.
 type Place struct {
-	Node  string `json:"node"` // its key
-	Title string `json:"title"`
+	Node  string `json:"node"`          // its key
+	Title string `json:"title"`         // when the note was written
+	Key   string `json:"key,omitempty"` // empty in links of 0.5, where the title stands for it
 }
 
 // Stop is a note with the state that its link leads to today.
@@ -86,13 +87,34 @@ func (s Stop) Version() string {
 	return ""
 }
 
+// pointsAt reports whether the note brings a place of a node forward.
+func (n Note) pointsAt(node scene.Node, p scene.Place) bool {
+	return slices.ContainsFunc(n.Places, func(own Place) bool {
+		name := cmp.Or(own.Key, own.Title)
+		return own.Node == node.Key && p.IsNamed(name) || p.Replaces(node.Key, own.Node, name)
+	})
+}
+
+// PlacesIn returns the places of a note with the keys and titles that a scene has for them.
+func (n Note) PlacesIn(drawing scene.Scene) []Place {
+	var all []Place
+	for _, node := range drawing.Nodes {
+		for _, p := range node.Places {
+			if n.pointsAt(node, p) {
+				all = append(all, Place{Node: node.Key, Title: p.Title, Key: p.ID()})
+			}
+		}
+	}
+	return all
+}
+
 // Cells returns the cells that tell the places of a note from the others of a scene.
 func (n Note) Cells(drawing scene.Scene) []string {
 	var chosen [][]string
 	var others, all []string
 	for _, node := range drawing.Nodes {
 		for _, p := range node.Places {
-			if slices.Contains(n.Places, Place{node.Key, p.Title}) {
+			if n.pointsAt(node, p) {
 				chosen = append(chosen, p.AllCells())
 			} else {
 				others = append(others, p.AllCells()...)

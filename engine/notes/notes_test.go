@@ -17,6 +17,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/internal/notestest"
 	"interleave/engine/notes"
+	"interleave/engine/scene"
 	"interleave/scenarios/hdds17458"
 )
 
@@ -127,5 +128,28 @@ func TestNoteOutlivesItsStep(t *testing.T) {
 	stop := notes.Draft{Notes: []notes.Note{{Text: "kept\x1b", At: "v=om1.gone"}}}.Stops(hdds17458.Scenario())[0]
 	if stop.Title != "Note 1" || stop.Text != `kept\u001b` || stop.Problem == "" || stop.State.Step != 0 {
 		t.Errorf("%+v", stop)
+	}
+}
+
+func TestPlacesOutliveTheirTitles(t *testing.T) {
+	drawing := scene.Scene{Nodes: []scene.Node{
+		{Key: "om1", Places: []scene.Place{{Title: "Cache", Key: "table-cache"}, {Title: "Disk", Was: []string{"rocksdb", "scm/term-2"}}}},
+		{Key: "file", Places: []scene.Place{{Title: "Msg", Tree: &scene.Tree{}}, {Title: "msg", Tree: &scene.Tree{}}}},
+	}}
+	for place, want := range map[notes.Place]string{
+		{Node: "om1", Title: "Table cache"}:              "table-cache",
+		{Node: "om1", Title: "Disk", Key: "table-cache"}: "table-cache",
+		{Node: "om1", Title: "RocksDB"}:                  "disk",
+		{Node: "scm", Title: "Term 2"}:                   "disk",
+		{Node: "om2", Title: "RocksDB"}:                  "",
+		{Node: "file", Title: "Msg"}:                     "Msg",
+	} {
+		got := ""
+		for _, p := range (notes.Note{Places: []notes.Place{place}}).PlacesIn(drawing) {
+			got += p.Key
+		}
+		if got != want {
+			t.Errorf("%+v leads to %q, want %q", place, got, want)
+		}
 	}
 }

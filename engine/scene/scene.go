@@ -109,6 +109,13 @@ type Place struct {
 	Marks     []Mark   // only under one row of slots
 	Cells     []string // the full keys of the cells that it shows, besides those of its items and marks
 	Tree      *Tree    // a nested value, which is drawn in place of items
+
+	// Key names the place in links of notes and in walkthroughs. Without one, that is [KeyOf] the
+	// title, so set it to the old key when you reword a title.
+	Key string
+	// Was has the keys of places that are gone, and whose links lead here. One of another node is
+	// written "node/key".
+	Was []string
 }
 
 // Shape says how a place arranges its items.

@@ -18,12 +18,17 @@ const introduceMark = "{{introduces "
 // omitMark begins a line of the first chapter that names places which the main part does without.
 const omitMark = "{{omits "
 
+// placePrefix tells the key of a place from the name of a mark, which may be the same.
+const placePrefix = "place "
+
 // Omits reports whether the stage leaves a place out, with its room.
-func (p Part) Omits(place scene.Place) bool { return slices.Contains(p.omitted, place.Title) }
+func (p Part) Omits(place scene.Place) bool {
+	return slices.Contains(p.omitted, placePrefix+place.ID())
+}
 
 // IsBlank reports whether a place of a node has not been introduced yet.
 func (p Part) IsBlank(n scene.Node, place scene.Place) bool {
-	return slices.Contains(p.blank, n.Key) || slices.Contains(p.blank, place.Title)
+	return slices.Contains(p.blank, n.Key) || slices.Contains(p.blank, placePrefix+place.ID())
 }
 
 // IsBlankMark reports whether a mark under a place has not been introduced yet.
@@ -46,34 +51,44 @@ func (r reader) introduce(p *Part, from, to int) error {
 			if !ok {
 				continue
 			}
-			known := p.drawnNames()
 			for name := range strings.SplitSeq(strings.TrimSuffix(list, "}}"), ",") {
-				if name = strings.TrimSpace(name); !slices.Contains(known, name) {
-					return r.fault(i, i+1, line, fmt.Errorf("the stage has no %s: write one of %s", engine.Quote(name), strings.Join(known, ", ")))
+				key, err := p.drawnKey(strings.TrimSpace(name))
+				if err != nil {
+					return r.fault(i, i+1, line, err)
 				}
-				*names = append(*names, name)
+				*names = append(*names, key)
 			}
 		}
 	}
 	return nil
 }
 
-// drawnNames returns the keys of the nodes of a part's scene, the titles of their places, and the
-// names of their marks.
-func (p Part) drawnNames() []string {
-	var names []string
+// drawnKey returns what a part keeps of a name: the key of a node, the name of a mark, or the key of
+// a place. A place is named by its title or its key, so a reworded title needs no change of the story.
+func (p Part) drawnKey(name string) (string, error) {
+	var titles, others []string
+	key := ""
 	drawing, _ := p.trace.Scene(p.At.Step)
 	for _, n := range drawing.Nodes {
-		names = append(names, n.Key)
+		others = append(others, n.Key)
 		for _, place := range n.Places {
-			names = append(names, place.Title)
+			titles = append(titles, place.Title)
+			if place.Title == name || key == "" && place.IsNamed(name) {
+				key = placePrefix + place.ID()
+			}
 			for _, m := range place.Marks {
-				names = append(names, markName(m))
+				others = append(others, markName(m))
 			}
 		}
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	switch {
+	case slices.Contains(others, name) && !slices.Contains(titles, name):
+		return name, nil
+	case key != "":
+		return key, nil
+	}
+	known := slices.Compact(slices.Sorted(slices.Values(append(titles, others...))))
+	return "", fmt.Errorf("the stage has no %s: write one of %s", engine.Quote(name), strings.Join(known, ", "))
 }
 
 // leaveBlank gives each part the names that only a later one introduces. What a chapter
@@ -103,9 +118,9 @@ func (w *Walk) leaveBlank() {
 	}
 }
 
-// needed returns the titles of the places that show a cell of which the text of a detour speaks,
+// needed returns the keys of the places that show a cell of which the text of a detour speaks,
 // if the detour changes them. The reader sees these even before their chapter.
-func (d *Detour) needed() (titles []string) {
+func (d *Detour) needed() (keys []string) {
 	told, _ := d.Told()
 	start, _ := d.trace.Scene(d.From)
 	end, _ := d.trace.Scene(d.At.Step)
@@ -113,11 +128,11 @@ func (d *Detour) needed() (titles []string) {
 		for _, place := range n.Places {
 			isTold := slices.ContainsFunc(place.AllCells(), func(key string) bool { return slices.Contains(told, key) })
 			if isTold && !reflect.DeepEqual(place.Items, start.Node(n.Key).Place(place.Title).Items) {
-				titles = append(titles, place.Title)
+				keys = append(keys, placePrefix+place.ID())
 			}
 		}
 	}
-	return titles
+	return keys
 }
 
 // Unseen returns the cells of which a part speaks, although all places that show them are blank or

@@ -20,7 +20,7 @@ type Part struct {
 	show       []string // cells that its commands show
 	introduces []string // names of what the stage draws from here on
 	blank      []string // names of what a later part introduces
-	omitted    []string // titles of places that are not drawn
+	omitted    []string // keys of places that are not drawn
 	trace      engine.Trace
 	view       engine.View
 }

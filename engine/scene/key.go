@@ -1,0 +1,31 @@
+package scene
+
+import (
+	"slices"
+	"strings"
+)
+
+// KeyOf returns the key that a title stands for: "Table cache" becomes "table-cache".
+func KeyOf(title string) string { return strings.ToLower(strings.Join(strings.Fields(title), "-")) }
+
+// ID returns the key that names the place in links and stories. That of a tree is its variable.
+func (p Place) ID() string {
+	switch {
+	case p.Key != "":
+		return p.Key
+	case p.Tree != nil:
+		return p.Title
+	}
+	return KeyOf(p.Title)
+}
+
+// IsNamed reports whether name is the key of the place, or the title from which that was made.
+func (p Place) IsNamed(name string) bool {
+	return name == p.ID() || p.Tree == nil && KeyOf(name) == p.ID()
+}
+
+// Replaces reports whether links to a place of a node lead to p, which is in the node with the key own.
+func (p Place) Replaces(own, node, name string) bool {
+	key := KeyOf(name)
+	return slices.Contains(p.Was, node+"/"+key) || node == own && slices.Contains(p.Was, key)
+}

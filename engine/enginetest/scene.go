@@ -21,7 +21,7 @@ const (
 
 // Scenes checks the declared drawing on every preset and on random runs of every declared setup.
 // Its layout must be the same in all states of a setup. Each place must follow from the cells that
-// it names. The harm must be marked while a rule is broken, and nothing otherwise.
+// it names, unless it recalls the run. The harm must be marked while a rule is broken, and nothing otherwise.
 // Each term must be in the glossary. A draft may have no Scene.
 //
 // If agree is not nil, it gets each state and returns an error where drawing and cells disagree.
@@ -211,7 +211,7 @@ func (c *sceneChecker) checkPlace(node scene.Node, place scene.Place, view engin
 		contents += fmt.Sprintf("(%s|%d)", mark.Label, mark.Through)
 	}
 	key := strings.Join(values, " ")
-	if earlier, ok := c.drawn[key]; ok && earlier != contents {
+	if earlier, ok := c.drawn[key]; ok && earlier != contents && !place.Recalls {
 		return fmt.Errorf("the same cells are drawn as %s and as %s: %s", earlier, contents, key)
 	}
 	c.drawn[key] = contents

@@ -105,6 +105,7 @@ type Place struct {
 	Descends  bool // an arrow leads to the place below it
 	Essential bool // a small screen shows it at once
 	Main      bool // its harm or cause gets the badge, if other places have one too
+	Recalls   bool // it shows the past of the run, so its cells do not decide its items
 	Items     []Item
 	Marks     []Mark   // only under one row of slots
 	Cells     []string // the full keys of the cells that it shows, besides those of its items and marks

@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"net/netip"
 	"testing"
 	"weak"
 
 	"interleave/engine/recorded"
 	"interleave/web/internal/live"
+	"interleave/web/internal/queue"
 )
 
 // Answer is what the site would answer on a socket.
@@ -38,4 +40,17 @@ func (s *Site) EvictUploads(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+}
+
+// HoldSearchSlot runs a search for a host until the test ends.
+func (s *Site) HoldSearchSlot(t *testing.T, host string) {
+	begun := make(chan struct{})
+	go func() {
+		_, _ = queue.Do(queue.WithVisitor(t.Context(), netip.MustParsePrefix(host+"/32")), s.queue, queue.Wait, host, func(ctx context.Context) (any, error) {
+			close(begun)
+			<-ctx.Done()
+			return nil, nil
+		})
+	}()
+	<-begun
 }

@@ -26,6 +26,7 @@ var durations = []float64{.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5
 // Prometheus reads it. docs/deployment.md says what each name means.
 func (s *Site) WriteMetrics(w io.Writer) {
 	waiting, running, ended := s.results.Stats()
+	pageWaiting, pageRunning, pageEnded := s.queue.Stats()
 	rooms, pages := s.classes.Rooms.Stats()
 	for _, m := range []struct {
 		name, kind, help string
@@ -35,9 +36,12 @@ func (s *Site) WriteMetrics(w io.Writer) {
 		{"viz_rooms", "gauge", "Classes that somebody is in, or was minutes ago.", rooms},
 		{"viz_room_pages", "gauge", "Pages in classes, with those of presenters.", pages},
 		{"viz_file_memory_bytes", "gauge", "What opened files take of their budget.", int(s.env.Catalog.MemoryInUse())},
-		{"viz_searches_waiting", "gauge", "Searches that wait for their turn.", waiting},
-		{"viz_searches_running", "gauge", "Searches that run.", running},
-		{"viz_searches_total", "counter", "Searches that have run.", ended},
+		{"viz_searches_waiting", "gauge", "Searches that wait for their turn.", waiting + pageWaiting},
+		{"viz_searches_running", "gauge", "Searches that run.", running + pageRunning},
+		{"viz_searches_total", "counter", "Searches that have run.", ended + pageEnded},
+		{"viz_page_searches_waiting", "gauge", "Those of the waiting searches that are behind a page or an export.", pageWaiting},
+		{"viz_page_searches_running", "gauge", "Those of the running searches that are behind a page or an export.", pageRunning},
+		{"viz_page_searches_total", "counter", "Those of the finished searches that were behind a page or an export.", pageEnded},
 	} {
 		fmt.Fprintf(w, "# HELP %s %s\n# TYPE %[1]s %[3]s\n%[1]s %[4]d\n", m.name, m.help, m.kind, m.value)
 	}

@@ -46,7 +46,7 @@ func TestMetrics(t *testing.T) {
 		`viz_request_duration_seconds_bucket{route="/room",status="303",le="+Inf"} 1`,
 		"# HELP viz_rooms Classes that somebody is in, or was minutes ago.", "# TYPE viz_rooms gauge",
 		"# TYPE viz_request_duration_seconds histogram", "# TYPE viz_searches_total counter",
-		"viz_sockets 2", "viz_rooms 1", "viz_room_pages 2", "viz_searches_total 0",
+		"viz_sockets 2", "viz_rooms 1", "viz_room_pages 2", "viz_searches_running 0",
 	} {
 		if !strings.Contains(b.String(), want+"\n") {
 			t.Errorf("the metrics do not have %s", want)

@@ -10,6 +10,7 @@ import (
 	"interleave/web/internal/checkview"
 	"interleave/web/internal/helpview"
 	"interleave/web/internal/homeview"
+	"interleave/web/internal/httpx"
 	"interleave/web/internal/linkview"
 	"interleave/web/internal/matchview"
 	"interleave/web/internal/notesview"
@@ -50,6 +51,7 @@ type handlers struct {
 
 func (s *site) newHandlers() handlers {
 	env, cache := s.env, replays.New()
+	s.queue = cache.Queue
 	env.Catalog.OnEvict(func(sc *engine.Scenario) {
 		cache.Forget(sc)
 		s.results.Forget(sc)
@@ -77,7 +79,7 @@ func (s *site) routes() *chi.Mux {
 	env := s.env
 	r := chi.NewRouter()
 	r.Use(s.serverMiddleware()...)
-	r.Use(env.Recover, setSecurityHeaders, env.RepairEncoding, env.HoldRouteUpload)
+	r.Use(env.Recover, setSecurityHeaders, httpx.IdentifyVisitor, env.RepairEncoding, env.HoldRouteUpload)
 	forms := r.With(env.RequireSameOrigin)
 	r.NotFound(env.NotFound)
 	r.MethodNotAllowed(env.MethodNotAllowed)

@@ -26,6 +26,7 @@ import (
 	"interleave/web/internal/live"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
+	"interleave/web/internal/queue"
 	"interleave/web/internal/results"
 )
 
@@ -88,6 +89,7 @@ type site struct {
 	prefix       string // the path of Base without its last slash
 	env          *httpx.Env
 	results      *results.Results
+	queue        *queue.Queue
 	memory       *idlememory.Releaser
 	sockets      *live.Sockets
 	metrics      *metricSet
@@ -110,6 +112,7 @@ func (s *Site) Shutdown(ctx context.Context) error {
 		s.classes.Rooms.Close()
 	}
 	s.results.Close()
+	s.queue.Close()
 	s.env.Catalog.Close()
 	s.memory.Stop()
 	return err

@@ -1,6 +1,7 @@
 package httpx
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/web/internal/catalog"
 	"interleave/web/internal/page"
+	"interleave/web/internal/queue"
 )
 
 // Error is an error with the status and the page to respond with.
@@ -38,6 +40,9 @@ func (e *Env) NotOffered(sc *engine.Scenario, what string) error {
 
 // ErrHandled is returned by a handler that has written its response already.
 var ErrHandled = errors.New("answered")
+
+// errBusy answers a request whose search got no turn, or whose visitor has left.
+var errBusy = NewError(http.StatusServiceUnavailable, "The server is busy", "Too many searches wait for their turn. Try again in a minute.")
 
 // addressErrors has the status and the heading for each kind of malformed address.
 var addressErrors = map[address.Kind]Error{
@@ -75,6 +80,9 @@ func (e *Env) Fail(w http.ResponseWriter, r *http.Request, err error) {
 func (e *Env) toHTTPError(err error) *Error {
 	if p, ok := errors.AsType[*Error](err); ok {
 		return p
+	}
+	if errors.Is(err, queue.ErrBusy) || errors.Is(err, context.Canceled) {
+		return errBusy
 	}
 	f, ok := errors.AsType[*address.Fault](err)
 	if !ok {

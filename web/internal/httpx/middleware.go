@@ -9,6 +9,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
+	"interleave/web/internal/queue"
 )
 
 // Recover turns a panic into an error page, and logs its cause.
@@ -38,6 +39,13 @@ func (e *Env) Recover(next http.Handler) http.Handler {
 			e.RenderProblem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentences.Sentence(f.Error())+" This is a mistake in the model. The log of the server says more.", ways...)
 		}()
 		next.ServeHTTP(w, r)
+	})
+}
+
+// IdentifyVisitor lets the searches of a request count for the host that sent it.
+func IdentifyVisitor(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		next.ServeHTTP(w, r.WithContext(queue.WithVisitor(r.Context(), remoteHost(r))))
 	})
 }
 

@@ -17,7 +17,7 @@ type Page[A any] struct {
 	Document  func(*http.Request, A) templ.Component // the whole page
 	Fragment  func(*http.Request, A) templ.Component // optional: the part that changes
 	Status    func(A) int                            // optional: the default is 200
-	JSON      func(*http.Request, A) any             // optional: the page for programs
+	JSON      func(*http.Request, A) any             // optional: the page for programs, or an error
 
 	// LeadsBack lets the URL carry the step that the reader has left, to which the bar then returns.
 	LeadsBack bool
@@ -43,6 +43,7 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 					err = NewError(status, "", "The run has an unknown event. viz list prints all events.")
 				} else if err == nil {
 					value = p.JSON(r, a)
+					err, _ = value.(error)
 				}
 				e.SendJSON(w, r, status, value, err)
 				return

@@ -35,7 +35,7 @@ func (e *Env) FetchFragment(ctx context.Context, from *http.Request, target stri
 }
 
 // Fetch serves a GET of target in this process and follows its redirects. at is the final URL.
-// Links in the response have the host of from.
+// Links in the response have the host of from, and limits count its sender.
 func (e *Env) Fetch(ctx context.Context, from *http.Request, target string, header http.Header) (w *Recorder, at string) {
 	const maxRedirects = 3
 	for range maxRedirects {
@@ -51,7 +51,7 @@ func (e *Env) Fetch(ctx context.Context, from *http.Request, target string, head
 		w := &Recorder{header: http.Header{}}
 		ctx := context.WithValue(ctx, chi.RouteCtxKey, (*chi.Context)(nil)) // whoever asks has a route of its own
 		e.Router.ServeHTTP(w, (&http.Request{
-			Method: http.MethodGet, URL: u, RequestURI: u.RequestURI(), Host: from.Host, TLS: from.TLS, Header: header,
+			Method: http.MethodGet, URL: u, RequestURI: u.RequestURI(), Host: from.Host, RemoteAddr: from.RemoteAddr, TLS: from.TLS, Header: header,
 		}).WithContext(ctx))
 		if w.Status != http.StatusFound {
 			return w, target

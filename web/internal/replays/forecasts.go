@@ -8,18 +8,14 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/web/internal/queue"
 )
 
-// Limits of the forecasts. A search takes up to a second and some dozen megabytes.
-const (
-	maxForecasts = 256
-	maxSearches  = 2 // at the same time
-)
+// maxForecasts is the number of runs whose forecast is kept.
+const maxForecasts = 256
 
 // forecastCache holds the forecasts of recent runs.
 type forecastCache struct {
-	searches chan struct{} // has an element for each search that runs
-
 	mu      sync.Mutex
 	entries []*forecastEntry // the most recently used is last
 }
@@ -28,7 +24,6 @@ type forecastEntry struct {
 	setup    engine.Setup
 	schedule engine.Schedule
 	steps    int
-	turn     chan struct{}      // has an element while somebody searches
 	forecast *analysis.Forecast // guarded by the cache's mutex
 }
 
@@ -41,32 +36,26 @@ func (r *Cache) Forecast(setup engine.Setup, schedule engine.Schedule) *analysis
 	return r.forecasts.read(r.forecastEntry(setup, schedule))
 }
 
-// SearchForecast returns the searched forecast of a run, or nil for an opened file. Concurrent callers
-// share one search. If its caller gives up, the next one searches. The only error is that of ctx.
-func (r *Cache) SearchForecast(ctx context.Context, setup engine.Setup, schedule engine.Schedule) (*analysis.Forecast, error) {
+// SearchForecast returns the searched forecast of a run, or nil for an opened file. It searches in
+// the cache's queue, and its errors are those of [queue.Do].
+func (r *Cache) SearchForecast(ctx context.Context, mode queue.Mode, setup engine.Setup, schedule engine.Schedule) (*analysis.Forecast, error) {
 	if setup.Scenario().FromFile() {
 		return nil, nil
 	}
 	c, e := &r.forecasts, r.forecastEntry(setup, schedule)
-	for _, slots := range []chan struct{}{e.turn, c.searches} {
-		if f := c.read(e); !f.IsPending {
-			return f, nil
-		}
-		select {
-		case slots <- struct{}{}:
-			defer func() { <-slots }()
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		}
+	if f := c.read(e); !f.IsPending {
+		return f, nil
 	}
-	searched, err := c.read(e).Search(ctx)
-	if err != nil {
-		return nil, err
-	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	e.forecast = searched
-	return searched, nil
+	return queue.Do(ctx, r.Queue, mode, e, func(ctx context.Context) (*analysis.Forecast, error) {
+		searched, err := c.read(e).Search(ctx)
+		if err != nil {
+			return nil, err
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		e.forecast = searched
+		return searched, nil
+	})
 }
 
 // forecastEntry returns the entry of a run, and adds it if there is none.
@@ -78,7 +67,7 @@ func (r *Cache) forecastEntry(setup engine.Setup, schedule engine.Schedule) *for
 	if f == nil {
 		f = analysis.Predict(r.Replay, setup, schedule)
 	}
-	return r.forecasts.use(setup, schedule, &forecastEntry{setup, schedule, len(f.Trace.Steps), make(chan struct{}, 1), f})
+	return r.forecasts.use(setup, schedule, &forecastEntry{setup, schedule, len(f.Trace.Steps), f})
 }
 
 // enter derives the forecast of a run from one whose tail it has stepped into, or returns nil.

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine/analysis"
+	"interleave/web/internal/queue"
 	"interleave/web/internal/replays"
 )
 
@@ -20,14 +21,14 @@ func TestForecastIsSearchedOnce(t *testing.T) {
 
 	stopped, stop := context.WithCancel(t.Context())
 	stop()
-	if _, err := cache.SearchForecast(stopped, setup, schedule); !errors.Is(err, context.Canceled) || cache.Forecast(setup, schedule) != cheap {
+	if _, err := cache.SearchForecast(stopped, queue.Wait, setup, schedule); !errors.Is(err, context.Canceled) || cache.Forecast(setup, schedule) != cheap {
 		t.Fatalf("a search that was given up returns %v, or has left a result", err)
 	}
 
 	var askers sync.WaitGroup
 	results := make([]*analysis.Forecast, 8)
 	for i := range results {
-		askers.Go(func() { results[i], _ = cache.SearchForecast(t.Context(), setup, schedule) })
+		askers.Go(func() { results[i], _ = cache.SearchForecast(t.Context(), queue.Wait, setup, schedule) })
 	}
 	askers.Wait()
 	searched := cache.Forecast(setup, schedule)
@@ -59,7 +60,7 @@ func TestForecastsAreEvicted(t *testing.T) {
 func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 	setup, schedule, _ := reports()[0].Preset("limit-paused")
 	cache := replays.New()
-	first, _ := cache.SearchForecast(t.Context(), setup, schedule)
+	first, _ := cache.SearchForecast(t.Context(), queue.Wait, setup, schedule)
 	for own := first.Own + 1; own <= first.Trace.Len(); own++ {
 		got, want := cache.Forecast(setup, first.Schedule[:own]), analysis.Predict(nil, setup, first.Schedule[:own]).Searched()
 		if got.IsPending || got.Own != own || got.Marks != want.Marks || got.Ending(nil) != want.Ending(nil) {

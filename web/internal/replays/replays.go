@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/stage"
+	"interleave/web/internal/queue"
 )
 
 // Limits of what is kept. A step takes about 2 KB, most of them its verdicts.
@@ -19,6 +20,9 @@ const (
 
 // Cache holds recent replays. It is safe for concurrent use.
 type Cache struct {
+	// Queue runs all searches behind pages and exports.
+	Queue *queue.Queue
+
 	steps   prefixCache[engine.Setup, engine.Step]
 	changes prefixCache[engine.Setup, lastChanges]
 	alike   prefixCache[[2]engine.Setup, bool]
@@ -36,11 +40,11 @@ func New() *Cache { return newWithLimit(maxSteps) }
 
 func newWithLimit(steps int) *Cache {
 	return &Cache{
-		steps:     prefixCache[engine.Setup, engine.Step]{maxValues: steps},
-		changes:   prefixCache[engine.Setup, lastChanges]{maxValues: steps},
-		alike:     prefixCache[[2]engine.Setup, bool]{maxValues: steps},
-		forecasts: forecastCache{searches: make(chan struct{}, maxSearches)},
-		machines:  map[engine.Setup]engine.Machine{},
+		Queue:    queue.New(),
+		steps:    prefixCache[engine.Setup, engine.Step]{maxValues: steps},
+		changes:  prefixCache[engine.Setup, lastChanges]{maxValues: steps},
+		alike:    prefixCache[[2]engine.Setup, bool]{maxValues: steps},
+		machines: map[engine.Setup]engine.Machine{},
 	}
 }
 

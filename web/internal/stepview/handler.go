@@ -15,6 +15,7 @@ import (
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
+	"interleave/web/internal/queue"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/results"
 )
@@ -61,11 +62,13 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		JSON: func(r *http.Request, a address.Address) any {
 			at := a.At(a.Step)
 			run := analysis.ReplayWith(h.Replays.Replay, at)
-			// The only error is that the visitor has left.
-			first, _ := h.Replays.SearchForecast(r.Context(), at.Setup, at.Schedule)
+			first, err := h.Replays.SearchForecast(r.Context(), queue.Wait, at.Setup, at.Schedule)
 			var second *analysis.Forecast
-			if at.Compares() {
-				second, _ = h.Replays.SearchForecast(r.Context(), at.Second, at.Schedule)
+			if err == nil && at.Compares() {
+				second, err = h.Replays.SearchForecast(r.Context(), queue.Wait, at.Second, at.Schedule)
+			}
+			if err != nil {
+				return err
 			}
 			return runjson.NewWith(at, run, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(run.Trace.View(a.Step))))), first, second)
 		},

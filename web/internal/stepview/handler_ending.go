@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine/address"
 	"interleave/web/internal/httpx"
+	"interleave/web/internal/queue"
 )
 
 // pageSearchWait is how long a whole page waits for the searches behind its endings. It may be read
@@ -20,12 +21,15 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	a = h.resolveTail(a)
-	h.settle(r.Context(), h.NewPage(r, a))
+	if err := h.settle(r.Context(), queue.Wait, h.NewPage(r, a)); err != nil {
+		return err
+	}
 	httpx.Redirect(w, r, h.Href(a))
 	return nil
 }
 
-// SettledPage is like [Handler.NewPage], but waits a moment for the searches behind its endings.
+// SettledPage is like [Handler.NewPage], but waits a moment for the searches behind its endings,
+// if they can begin at once.
 func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	p := h.NewPage(r, a)
 	if len(p.owed) == 0 || h.IsStatic() { // there, every reader has a script
@@ -33,17 +37,18 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))
 	defer cancel()
-	h.settle(ctx, p)
+	_ = h.settle(ctx, queue.Now, p) // the page then stays pending, and asks for /ending
 	return h.NewPage(r, a)
 }
 
 // settle runs the searches that a page owes. The cache keeps their results.
-func (h *Handler) settle(ctx context.Context, p *Page) {
+func (h *Handler) settle(ctx context.Context, mode queue.Mode, p *Page) error {
 	for _, f := range p.owed {
-		if _, err := h.Replays.SearchForecast(ctx, f.Setup, f.Schedule[:f.Own]); err != nil {
-			return // the page stays pending
+		if _, err := h.Replays.SearchForecast(ctx, mode, f.Setup, f.Schedule[:f.Own]); err != nil {
+			return err
 		}
 	}
+	return nil
 }
 
 // resolveTail turns steps into the tail of one run into its events, so that each state has one

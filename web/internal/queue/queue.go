@@ -1,0 +1,272 @@
+// Package queue runs the searches behind pages and exports, and shares the processor between
+// visitors. Equal searches run once, and stop when the last caller has left.
+package queue
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/netip"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"time"
+
+	"interleave/engine"
+)
+
+// Limits of a queue. A search takes up to a second and some dozen megabytes.
+const (
+	maxRunning        = 2 // of which each visitor has at most one
+	maxWaiting        = 256
+	maxVisitorWaiting = 64 // a class may share one address
+	maxWait           = 20 * time.Second
+)
+
+// ErrBusy means that a search could not begin: the queue is full, the wait was too long, or the
+// caller did not want to wait.
+var ErrBusy = errors.New("too many searches")
+
+// errPanicked is what callers get whose search has panicked in another caller.
+var errPanicked = errors.New("the search failed")
+
+// Mode says what a caller does if its search cannot begin at once.
+type Mode int
+
+const (
+	// Wait waits for a turn. It is for JSON, exports and scripts.
+	Wait Mode = iota
+	// Now fails with [ErrBusy]. It is for whole pages, which never wait behind other searches.
+	Now
+)
+
+type (
+	visitorKey struct{}
+	slotKey    struct{} // marks the context of a running search
+)
+
+// WithVisitor returns a context whose searches count for a host. All contexts without one count as
+// a single visitor.
+func WithVisitor(ctx context.Context, host netip.Prefix) context.Context {
+	return context.WithValue(ctx, visitorKey{}, host)
+}
+
+// Queue decides which searches run. It is safe for concurrent use.
+type Queue struct {
+	ctx     context.Context
+	cancel  context.CancelFunc
+	workers sync.WaitGroup
+
+	mu       sync.Mutex
+	jobs     map[any]*job // those that somebody still wants
+	waiting  []*job       // in the order of their turns
+	running  map[netip.Prefix]bool
+	finished int
+}
+
+// job is one search and its callers. The queue's mutex guards its fields until done is closed.
+type job struct {
+	key     any
+	search  func(context.Context) (any, error)
+	callers map[netip.Prefix]int
+	stop    context.CancelFunc // nil while the job waits
+	done    chan struct{}
+
+	value any
+	err   error
+	panic chan any // has the cause of a panic, for one caller
+}
+
+// New returns an empty queue. Call [Queue.Close] to end its searches.
+func New() *Queue {
+	q := &Queue{jobs: map[any]*job{}, running: map[netip.Prefix]bool{}}
+	q.ctx, q.cancel = context.WithCancel(context.Background())
+	return q
+}
+
+// Close stops all searches, and waits until they have returned. Later ones fail with [ErrBusy].
+func (q *Queue) Close() {
+	q.mu.Lock()
+	q.cancel()
+	q.mu.Unlock()
+	q.workers.Wait()
+}
+
+// Stats returns how many searches wait, run and have ended.
+func (q *Queue) Stats() (waiting, running, ended int) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return len(q.waiting), len(q.running), q.finished
+}
+
+// Do returns the result of search, which it runs once for all concurrent callers with an equal key.
+// The context of search ends when those of all its callers have. If search calls Do with that
+// context, the inner search runs in the slot of the outer one. A panic of search is repeated in one
+// caller. The error is that of search or ctx, or [ErrBusy].
+func Do[K comparable, V any](ctx context.Context, q *Queue, mode Mode, key K, search func(context.Context) (V, error)) (V, error) {
+	if ctx.Value(slotKey{}) == q {
+		return search(ctx)
+	}
+	value, err := q.do(ctx, mode, key, func(ctx context.Context) (any, error) { return search(ctx) })
+	typed, _ := value.(V)
+	return typed, err
+}
+
+func (q *Queue) do(ctx context.Context, mode Mode, key any, search func(context.Context) (any, error)) (any, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	visitor, _ := ctx.Value(visitorKey{}).(netip.Prefix)
+	j := q.join(visitor, mode, key, search)
+	if j == nil {
+		return nil, ErrBusy
+	}
+	defer q.leave(j, visitor)
+	timeout := time.NewTimer(maxWait)
+	defer timeout.Stop()
+	for {
+		select {
+		case <-j.done:
+			return j.result()
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-q.ctx.Done():
+			return nil, ErrBusy
+		case <-timeout.C:
+			if !q.hasBegun(j) {
+				return nil, ErrBusy
+			}
+		}
+	}
+}
+
+// join adds a caller to the job of a key, which it creates if there is none. It returns nil if the
+// caller would have to wait and may not.
+func (q *Queue) join(visitor netip.Prefix, mode Mode, key any, search func(context.Context) (any, error)) *job {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	j := q.jobs[key]
+	mustWait := (j == nil || j.stop == nil) && !q.hasSlot(visitor)
+	if mustWait && (mode == Now || j == nil && q.isFull(visitor)) {
+		return nil
+	}
+	if j == nil {
+		j = &job{key: key, search: search, callers: map[netip.Prefix]int{}, done: make(chan struct{}), panic: make(chan any, 1)}
+		q.jobs[key], q.waiting = j, append(q.waiting, j)
+	}
+	j.callers[visitor]++
+	q.dispatch()
+	return j
+}
+
+// leave removes a caller from a job, and ends the job if that was the last one.
+func (q *Queue) leave(j *job, visitor netip.Prefix) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if j.callers[visitor]--; j.callers[visitor] == 0 {
+		delete(j.callers, visitor)
+	}
+	if len(j.callers) > 0 {
+		return
+	}
+	q.forget(j)
+	if j.stop != nil {
+		j.stop()
+	} else {
+		q.waiting = slices.DeleteFunc(q.waiting, func(w *job) bool { return w == j })
+	}
+}
+
+// forget keeps later callers from joining a job.
+func (q *Queue) forget(j *job) {
+	if q.jobs[j.key] == j {
+		delete(q.jobs, j.key)
+	}
+}
+
+func (q *Queue) hasBegun(j *job) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return j.stop != nil
+}
+
+func (q *Queue) hasSlot(visitor netip.Prefix) bool {
+	return len(q.running) < maxRunning && !q.running[visitor] && q.ctx.Err() == nil
+}
+
+func (q *Queue) isFull(visitor netip.Prefix) bool {
+	own := 0
+	for _, j := range q.waiting {
+		own += min(1, j.callers[visitor])
+	}
+	return len(q.waiting) >= maxWaiting || own >= maxVisitorWaiting
+}
+
+// dispatch starts each waiting job that has a caller with a free slot.
+func (q *Queue) dispatch() {
+	q.waiting = slices.DeleteFunc(q.waiting, func(j *job) bool {
+		for visitor := range j.callers {
+			if q.hasSlot(visitor) {
+				q.start(j, visitor)
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// start runs a job in the slot of a visitor.
+func (q *Queue) start(j *job, visitor netip.Prefix) {
+	ctx, stop := context.WithCancel(context.WithValue(q.ctx, slotKey{}, q))
+	j.stop, q.running[visitor] = stop, true
+	q.workers.Go(func() {
+		defer stop()
+		j.run(ctx)
+		q.finish(j, visitor)
+	})
+}
+
+// finish frees the slot of a job. The visitor's other jobs go behind those of everybody else.
+func (q *Queue) finish(j *job, visitor netip.Prefix) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.forget(j)
+	delete(q.running, visitor)
+	q.finished++
+	close(j.done)
+	var others, own []*job
+	for _, w := range q.waiting {
+		if len(w.callers) == 1 && w.callers[visitor] > 0 {
+			own = append(own, w)
+		} else {
+			others = append(others, w)
+		}
+	}
+	q.waiting = append(others, own...)
+	q.dispatch()
+}
+
+// run calls the search of a job. A panic on this goroutine would end the server.
+func (j *job) run(ctx context.Context) {
+	defer func() {
+		cause := recover()
+		if cause == nil {
+			return
+		}
+		if _, isOfModel := cause.(*engine.Failure); !isOfModel {
+			cause = fmt.Sprintf("%v\n%s", cause, debug.Stack())
+		}
+		j.err = errPanicked
+		j.panic <- cause
+	}()
+	j.value, j.err = j.search(ctx)
+}
+
+func (j *job) result() (any, error) {
+	select {
+	case cause := <-j.panic:
+		panic(cause)
+	default:
+		return j.value, j.err
+	}
+}

@@ -1,0 +1,56 @@
+package web_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"net/netip"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"interleave/engine"
+	"interleave/scenarios/hdds17458"
+	"interleave/web"
+)
+
+// TestOneSlotForEachVisitor checks what a visitor gets whose slot is taken, and that its neighbour
+// behind the same proxy does not notice.
+func TestOneSlotForEachVisitor(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const busy, other, query = "192.0.2.1", "192.0.2.2", "?e=a2.a2.a1"
+		h := start(t, web.Config{Scenarios: []*engine.Scenario{hdds17458.Scenario()}, Proxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}})
+		h.HoldSearchSlot(t, busy)
+		ask := func(visitor, path, accept string) *httptest.ResponseRecorder {
+			r, w := httptest.NewRequest(http.MethodGet, "/s/hdds-17458"+path+query, nil), httptest.NewRecorder()
+			r.RemoteAddr = "10.0.0.2:4711"
+			r.Header.Set("X-Forwarded-For", visitor)
+			r.Header.Set("Accept", accept)
+			h.ServeHTTP(w, r)
+			return w
+		}
+		isPending := func(visitor string) bool {
+			return strings.Contains(ask(visitor, "", "text/html").Body.String(), "data-pending")
+		}
+		if !isPending(busy) {
+			t.Error("the page of the busy visitor has searched")
+		}
+		socket := &http.Request{RemoteAddr: busy + ":0"}
+		for what, status := range map[string]int{
+			"JSON":               ask(busy, "", "application/json").Code,
+			"/ending":            ask(busy, "/ending", "*/*").Code,
+			"/ending, by socket": h.Answer(socket, "/s/hdds-17458/ending"+query).Status,
+		} {
+			if status != http.StatusServiceUnavailable {
+				t.Errorf("%s answers %d when its wait is over", what, status)
+			}
+		}
+		if isPending(other) || isPending(busy) {
+			t.Error("the neighbour's page has not searched, or its result is not shared")
+		}
+		var metrics strings.Builder
+		h.WriteMetrics(&metrics)
+		if text := metrics.String(); !strings.Contains(text, "\nviz_page_searches_running 1\n") || strings.Contains(text, "\nviz_page_searches_total 0\n") {
+			t.Errorf("the metrics miss a search:\n%.1500s", text)
+		}
+	})
+}

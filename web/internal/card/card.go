@@ -48,12 +48,12 @@ func Draw(s *stepview.Page) ([]byte, error) {
 	p := &pen{image.NewRGBA(image.Rect(0, 0, Width, Height)), map[[2]int]font.Face{}}
 	p.fillRect(0, 0, Width, Height, paper)
 	p.fillRect(0, 0, Width, 76, white)
-	x := margin + p.drawText(margin, 50, Width, bold, 30, ink, s.Setup().Scenario().Issue) + 14
-	if s.Heading != s.Setup().Scenario().Issue {
+	x := margin + p.drawText(margin, 50, Width, bold, 30, ink, s.Run.Setup().Scenario().Issue) + 14
+	if s.Heading != s.Run.Setup().Scenario().Issue {
 		p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading)
 	}
-	y := p.drawVerdict(76, s.Verdict)
-	p.drawScene(y+16, s.Setup().Scenario(), s.Stage().Scene)
+	y := p.drawVerdict(76, s.Headline.Verdict)
+	p.drawScene(y+16, s.Run.Setup().Scenario(), s.Run.Stage().Scene)
 	var b bytes.Buffer
 	err := png.Encode(&b, p.img)
 	return b.Bytes(), err

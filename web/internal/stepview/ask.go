@@ -45,7 +45,7 @@ type Offer struct {
 	Values []page.Option
 }
 
-// form is the one that has the address, where it is not the form around a field.
+// form returns the one that has the address, where it is not the form around a field.
 func (a *Query) form() templ.Attributes {
 	if !a.Long {
 		return nil
@@ -61,7 +61,7 @@ func asking(condition string) templ.Attributes {
 	return templ.Attributes{"data-ask": condition}
 }
 
-// Question is the one of the address. The error is what is wrong with it.
+// Question returns the one of the address. The error is what is wrong with it.
 func (u *Run) Question() (*ask.Bound, error) {
 	q, err := ask.Parse(u.a.Question)
 	if err != nil {
@@ -70,15 +70,11 @@ func (u *Run) Question() (*ask.Bound, error) {
 	return ask.Bind(q, u.after)
 }
 
-// offerQuery lets the reader ask a question, unless the address has a second run out of sight.
-func (p *Page) offerQuery() {
-	if p.isAskable = !p.a.Compares(); p.isAskable {
-		p.Query = p.query()
+// newQuery returns the form for a question, or nil if no question can be asked.
+func newQuery(u *Run) *Query {
+	if !u.isAskable {
+		return nil
 	}
-}
-
-// query is the form for a question.
-func (u *Run) query() *Query {
 	a := &Query{Action: u.form().Action, Text: u.a.Question, Long: u.long()}
 	for c := range u.after.Cells() {
 		if a.Sample = u.isCondition(c.Full(), *c.Cell); a.Sample != "" {
@@ -95,10 +91,9 @@ func (u *Run) query() *Query {
 	return a
 }
 
-// fillQuery puts the question of the address on the page, with its answer. look says what a search
+// answer adds the question of the address, with its answer. look says what a search
 // knows. Where this run does not show it, look is to start one.
-func (u *Run) fillQuery(p *Page, look func(b *ask.Bound, start bool) QueryStatus) {
-	a := p.Query
+func (a *Query) answer(u *Run, look func(b *ask.Bound, start bool) QueryStatus) {
 	if a == nil || a.Text == "" {
 		return
 	}
@@ -108,7 +103,7 @@ func (u *Run) fillQuery(p *Page, look func(b *ask.Bound, start bool) QueryStatus
 		a.Answer = err.Error()
 		return
 	}
-	a.Words = u.questionWords(b)
+	a.Words = questionWords(u, b)
 	n := b.Step(u.trace, u.a.AskFrom)
 	if n >= 0 && n != u.a.Step {
 		a.Link = page.NavLink{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.a.At(n))}
@@ -120,7 +115,7 @@ func (u *Run) fillQuery(p *Page, look func(b *ask.Bound, start bool) QueryStatus
 	shown := n >= 0 && b.ValuesSeen()
 	switch known := look(b, !shown); {
 	case known.Known:
-		u.answer(a, n, known.Result)
+		a.setResult(u, n, known.Result)
 	case shown:
 		a.Answer = "Yes: " + sentences.Uncapitalize(ask.Recorded(n))
 	case known.Full:
@@ -134,8 +129,8 @@ func (u *Run) fillQuery(p *Page, look func(b *ask.Bound, start bool) QueryStatus
 	}
 }
 
-// answer is what a search has found. n is the step of this run that shows it, or -1.
-func (u *Run) answer(a *Query, n int, r explore.Result) {
+// setResult adds what a search has found. n is the step of this run that shows it, or -1.
+func (a *Query) setResult(u *Run, n int, r explore.Result) {
 	r.Step = u.a.AskFrom
 	a.Answer = ask.SaysIn(u.setup, r)
 	if r.Failure != nil {
@@ -154,7 +149,7 @@ func (u *Run) answer(a *Query, n int, r explore.Result) {
 }
 
 // questionWords is a question in words: those of the report's page, if it has the question.
-func (u *Run) questionWords(b *ask.Bound) string {
+func questionWords(u *Run, b *ask.Bound) string {
 	for _, q := range u.a.Scenario.Questions {
 		if known, err := ask.Parse(q.Ask); err == nil && known.Sorted().String() == b.Question.Sorted().String() {
 			return strings.TrimSuffix(q.Words, "?")
@@ -163,14 +158,14 @@ func (u *Run) questionWords(b *ask.Bound) string {
 	return b.Words(u.after)
 }
 
-// fillQueryOptions has the page list the values of this run and of the report, for who has no script to
+// addOffers lists the values of this run and of the report, for who has no script to
 // mark them.
-func (u *Run) fillQueryOptions(p *Page) {
-	if p.Query == nil {
+func (a *Query) addOffers(u *Run) {
+	if a == nil {
 		return
 	}
 	values, seen := map[string][]page.Option{}, map[string]bool{}
-	for _, v := range u.optionViews() {
+	for _, v := range optionViews(u) {
 		for c := range v.Cells() {
 			key := c.Full()
 			if is := u.isCondition(key, *c.Cell); is != "" && !seen[is] {
@@ -184,24 +179,24 @@ func (u *Run) fillQueryOptions(p *Page) {
 		for c := range (engine.View{Panels: []engine.Panel{panel}}).Cells() {
 			one.Values = append(one.Values, values[c.Full()]...)
 		}
-		p.Query.Offers = append(p.Query.Offers, one)
+		a.Offers = append(a.Offers, one)
 	}
 	differ := Offer{Title: "Differences"}
 	for _, kind := range u.after.Kinds() {
 		_, rows := u.after.Aligned(kind)
 		for _, r := range rows {
-			if is := u.differsCondition(r.Key, r.Cells); is != "" {
+			if is := differsCondition(u, r.Key, r.Cells); is != "" {
 				differ.Values = append(differ.Values, page.Option{Value: is, Label: r.Label() + " differs"})
 			}
 		}
 	}
 	if len(differ.Values) > 0 {
-		p.Query.Offers = append(p.Query.Offers, differ)
+		a.Offers = append(a.Offers, differ)
 	}
 }
 
-// optionViews are the views whose values are listed.
-func (u *Run) optionViews() []engine.View {
+// optionViews returns the views whose values are listed.
+func optionViews(u *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
 	if u.long() {
 		return []engine.View{u.after} // the page is long enough
@@ -220,7 +215,7 @@ func (u *Run) optionViews() []engine.View {
 	return all
 }
 
-// isCondition is the condition that a cell has its value; empty for what no search can find.
+// isCondition returns the condition that a cell has its value; empty for what no search can find.
 func (u *Run) isCondition(key string, c engine.Cell) string {
 	if !u.isAskable || c.Tally {
 		return ""
@@ -228,8 +223,8 @@ func (u *Run) isCondition(key string, c engine.Cell) string {
 	return ask.Condition{Key: key, Is: ask.Is, Value: c.Value}.String()
 }
 
-// differsCondition is the condition that a row differs between replicas; empty where there is one.
-func (u *Run) differsCondition(row string, cells []engine.Cell) string {
+// differsCondition returns the condition that a row differs between replicas; empty where there is one.
+func differsCondition(u *Run, row string, cells []engine.Cell) string {
 	if len(cells) < 2 || u.isCondition(row, cells[0]) == "" {
 		return ""
 	}

@@ -8,7 +8,31 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/value"
+	"interleave/web/internal/page"
 )
+
+// Values is the tab with all values of a step.
+type Values struct {
+	Boards []Board // those of several components first
+	filter button  // of two runs: to only the values that differ, or back to all
+}
+
+// NewValues returns the values of one run, or of two in the same tables.
+func NewValues(runs ...*Run) Values {
+	u := runs[0]
+	if len(runs) == 1 {
+		return Values{Boards: boards(u, valuesOf(u))}
+	}
+	v := Values{Boards: boards(u, joinValues(valuesOf(u), valuesOf(runs[1])))}
+	for i := range v.Boards {
+		v.Boards[i].Captions = []string{u.caption, runs[1].caption}
+	}
+	v.filter = button{id: "differences", label: "Show only the values that differ", link: u.look("diff")}
+	if u.a.Look.Run == "diff" {
+		v.filter.label, v.filter.link = "Show all values", u.look("")
+	}
+	return v
+}
 
 // Board is the components of one kind, a column each.
 type Board struct {
@@ -28,7 +52,7 @@ func (b Board) label() string {
 	return "values of " + strings.Join(names, ", ")
 }
 
-// span is how many columns of a table a run has, with those between replicas.
+// span returns how many columns of a table a run has, with those between replicas.
 func (b Board) span(run int) int {
 	n := 0
 	for i, p := range b.Panels {
@@ -50,7 +74,7 @@ func side(p engine.Panel) int {
 	return 0
 }
 
-// columns is the number of columns of the table, with those between replicas.
+// columns returns the number of columns of the table, with those between replicas.
 func (b Board) columns() int { return 2 * len(b.Panels) }
 
 var (
@@ -69,10 +93,11 @@ type Cell struct {
 	Key    string // full, "om1/answer/4"
 	Before string // its value, if the step has changed it
 	Parts  []Piece
-	Broken bool   // it shows what is broken
-	Last   int    // the step that last changed it, when that is another one
-	Nested bool   // the parts are pieces of one value
-	Ask    string // that it is so, as a question has it; empty: nobody can ask
+	Broken bool      // it shows what is broken
+	Last   int       // the step that last changed it, when that is another one
+	Since  page.Link // to that step
+	Nested bool      // the parts are pieces of one value
+	Ask    string    // that it is so, as a question has it; empty: nobody can ask
 }
 
 // Piece is a part of a cell: a value, or a member of a list.
@@ -91,8 +116,8 @@ type values struct {
 	apart         map[string]bool // cells that two runs show differently; nil: there is one run
 }
 
-func (u *Run) values(lastChanges map[string]int) values {
-	all := values{before: u.before, after: u.after, red: map[string]bool{}, last: lastChanges}
+func valuesOf(u *Run) values {
+	all := values{before: u.before, after: u.after, red: map[string]bool{}, last: lastChanges(u)}
 	for _, v := range u.analysis.Violations(u.a.Step) {
 		for _, key := range v.Cells {
 			all.red[key] = true
@@ -101,15 +126,15 @@ func (u *Run) values(lastChanges map[string]int) values {
 	return all
 }
 
-// boards are the components with their values: first those of which there are several, side by side.
-func (u *Run) boards(v values) []Board {
+// boards returns the components with their values: first those of which there are several, side by side.
+func boards(u *Run, v values) []Board {
 	var several, alone []Board
 	before := cellsByKey(v.before)
 	for _, kind := range v.after.Kinds() {
 		panels, rows := v.after.Aligned(kind)
 		b := Board{Panels: panels}
 		for _, r := range rows {
-			if row := u.row(v, panels, r, before); !u.foretells(r.Cells[0]) && u.isListed(row) {
+			if row := newRow(u, v, panels, r, before); !u.foretells(r.Cells[0]) && isListed(u, row) {
 				b.Rows = append(b.Rows, row)
 			}
 		}
@@ -134,21 +159,21 @@ func cellsByKey(v engine.View) map[string]engine.Cell {
 
 // isListed reports whether the address asks for a row. It may ask only for those of a name that is
 // followed, or for those in which two runs differ.
-func (u *Run) isListed(r Row) bool {
+func isListed(u *Run, r Row) bool {
 	switch {
 	case u.a.Look.Key != "":
-		return u.mentioned(r.Row)
+		return mentioned(u, r.Row)
 	case u.a.Look.Run == "diff":
 		return r.Differs
 	}
 	return true
 }
 
-func (u *Run) row(v values, panels []engine.Panel, r engine.Row, before map[string]engine.Cell) Row {
+func newRow(u *Run, v values, panels []engine.Panel, r engine.Row, before map[string]engine.Cell) Row {
 	row := Row{Row: r}
 	for i, c := range r.Cells {
 		key := panels[i].Key + "/" + r.Key
-		row.Shown = append(row.Shown, u.cell(v, key, c, before))
+		row.Shown = append(row.Shown, newCell(u, v, key, c, before))
 	}
 	if v.apart != nil { // what matters is whether the runs differ
 		row.Differs = slices.ContainsFunc(row.Shown, func(c Cell) bool { return v.apart[c.Key] })
@@ -156,11 +181,11 @@ func (u *Run) row(v values, panels []engine.Panel, r engine.Row, before map[stri
 	return row
 }
 
-// cell is one value, with what this step did to it.
-func (u *Run) cell(v values, key string, c engine.Cell, before map[string]engine.Cell) Cell {
+// newCell returns one value, with what this step did to it.
+func newCell(u *Run, v values, key string, c engine.Cell, before map[string]engine.Cell) Cell {
 	p := Cell{Key: key, Ask: u.isCondition(key, c), Broken: v.red[key]}
-	if n := v.last[key]; n <= u.from {
-		p.Last = n
+	if n := v.last[key]; n > 0 && n <= u.from {
+		p.Last, p.Since = n, u.to(n)
 	}
 	old, was := before[key]
 	if !was {
@@ -244,4 +269,41 @@ func members(old, now engine.Cell) []Piece {
 		}
 	}
 	return parts
+}
+
+// joinValues returns the values of both runs for one table.
+func joinValues(a, b values) values {
+	both := values{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), red: a.red, last: a.last, apart: map[string]bool{}}
+	for _, key := range compare.Cells(a.after, b.after) {
+		both.apart[key] = true
+	}
+	for key := range b.red {
+		both.red[compare.Second+key] = true
+	}
+	for key, n := range b.last {
+		both.last[compare.Second+key] = n
+	}
+	return both
+}
+
+// lastChanges returns, by cell, the step that last changed it.
+func lastChanges(u *Run) map[string]int {
+	if u.a.Scenario.FromFile() {
+		return lastChangesOnStage(u)
+	}
+	return u.replays.LastChanges(u.setup, u.a.Schedule, u.a.Step)
+}
+
+// lastChangesOnStage returns, by cell, the step that last changed it. The stage of a file knows
+// that without comparing the views of all steps.
+func lastChangesOnStage(u *Run) map[string]int {
+	last := map[string]int{}
+	for _, node := range u.Stage().Scene.Nodes {
+		for _, place := range node.Places {
+			if len(place.Cells) == 1 {
+				last[place.Cells[0]] = max(last[place.Cells[0]], place.Tree.Since)
+			}
+		}
+	}
+	return last
 }

@@ -14,15 +14,34 @@ import (
 	"interleave/web/internal/page"
 )
 
-// branch is a run that leaves this one, in words.
-type branch struct {
-	Begins string // its first events
-	Says   string // how it ends
-	Tone   fix.Tone
+// branchList is the runs that leave the one shown.
+type branchList struct {
+	length int // of the run shown
+	rows   []branch
 }
 
-// branch replays a run that leaves this one.
-func (u *Run) branch(b address.Branch) (row branch) {
+// branch is a run that leaves this one, in words.
+type branch struct {
+	step, events int    // where it leaves, and its length from there
+	Begins       string // its first events
+	Says         string // how it ends
+	Tone         fix.Tone
+	turn, forget page.Link
+}
+
+func newBranchList(u *Run) *branchList {
+	list := &branchList{length: u.trace.Len()}
+	for i, b := range u.a.Branches {
+		row := newBranch(u, b)
+		row.step, row.events = b.Step, len(b.Events)
+		row.turn, row.forget = u.link(u.a.Turn(b), fmt.Sprint("b.", i)), u.link(u.a.Without(b), fmt.Sprint("forget.", i))
+		list.rows = append(list.rows, row)
+	}
+	return list
+}
+
+// newBranch replays a run that leaves this one.
+func newBranch(u *Run, b address.Branch) (row branch) {
 	ok := u.try(func() {
 		run := analysis.ReplayWith(u.replays.Replay, address.Of(u.a.Scenario, u.setup, u.a.Path(b)))
 		t := run.Trace
@@ -43,8 +62,8 @@ func (u *Run) branch(b address.Branch) (row branch) {
 	return row
 }
 
-// forks are the steps that branches leave.
-func (u *Run) forks() map[int]int {
+// forks returns the steps that branches leave.
+func forks(u *Run) map[int]int {
 	all := map[int]int{}
 	for _, b := range u.a.Branches {
 		all[b.Step]++
@@ -54,7 +73,7 @@ func (u *Run) forks() map[int]int {
 
 // leaving says what becomes of what lies ahead when another address is chosen. lost
 // reports whether that has no room for all of it.
-func (u *Run) leaving(to address.Address) (says string, lost bool) {
+func leaving(u *Run, to address.Address) (says string, lost bool) {
 	ahead := u.trace.Len() - u.a.Step
 	all := u.a.Loses(to)
 	switch {
@@ -78,9 +97,9 @@ type edit struct {
 	Link  page.Link
 }
 
-// edits change one step of the schedule and replay the rest: without it, one earlier, one
+// stepEdits changes one step of the schedule and replays the rest: without it, one earlier, one
 // later.
-func (u *Run) edits() []edit {
+func stepEdits(u *Run) []edit {
 	if u.trace.Len() > maxVariantEvents {
 		return nil
 	}
@@ -96,7 +115,7 @@ func (u *Run) edits() []edit {
 			before.Steps = slices.Concat(before.Steps[:u.a.Step], before.Steps[u.a.Step+1:])
 		}
 		e := edit{Label: labels[verb], Link: u.link(to, verb)}
-		if !u.try(func() { e.Tone, e.Says = u.describeEdit(before, to.Schedule) }) {
+		if !u.try(func() { e.Tone, e.Says = describeEdit(u, before, to.Schedule) }) {
 			e.Says, e.Tone = sentences.Fails, fix.Neutral
 		}
 		all = append(all, e)
@@ -129,7 +148,7 @@ func swapSteps(s engine.Schedule, n int) engine.Schedule {
 
 // describeEdit says whether a changed schedule still breaks what this one does, and which
 // steps no longer happen that did before.
-func (u *Run) describeEdit(before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
+func describeEdit(u *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
 	run := u.analysis.Variant(u.setup, events)
 	t := run.Trace
 	about, ok := u.analysis.MainViolation()

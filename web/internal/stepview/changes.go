@@ -6,10 +6,11 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/sentences"
+	"interleave/engine/systems"
 )
 
-// changed says how many values the step changed, and names the first pinned one.
-func (u *Run) changed() string {
+// changeSummary says how many values the step changed, and names the first pinned one.
+func changeSummary(u *Run) string {
 	if !u.trace.Steps[u.a.Step].Happened() {
 		return "It did not happen."
 	}
@@ -34,8 +35,8 @@ type change struct {
 	Before, After string // Before is empty when it was nothing
 }
 
-// changedCells are those that the step has changed. A player is not told what lies ahead.
-func (u *Run) changedCells() []change {
+// changedCells returns those that the step has changed. A player is not told what lies ahead.
+func changedCells(u *Run) []change {
 	var all []change
 	for _, c := range engine.Diff(u.before, u.after) {
 		cell, is := u.cellAfter(c.Key)
@@ -60,4 +61,31 @@ func (u *Run) changedCells() []change {
 		all = append(all, one)
 	}
 	return all
+}
+
+// effects is what a step has done.
+type effects struct {
+	step             int
+	skipReason       string // why its event did not happen; empty: it did
+	changes          []change
+	messages         []message
+	source           string // the text of its action in a specification
+	system, function string // the code behind it
+}
+
+// message is one that a step sends or receives.
+type message struct{ from, to, text string }
+
+// newEffects returns those of the step shown, or nil at the start.
+func newEffects(u *Run) *effects {
+	n, s := u.a.Step, u.a.Scenario
+	if n == 0 {
+		return nil
+	}
+	event := u.trace.Event(n)
+	e := &effects{step: n, skipReason: u.trace.Steps[n].Reason, changes: changedCells(u), source: event.Source, system: systems.Of(s).Name, function: event.Function}
+	for _, m := range u.trace.Passages(n) {
+		e.messages = append(e.messages, message{s.TitleOf(m.Named().From), s.TitleOf(m.Named().To), m.Text + fateNote(m)})
+	}
+	return e
 }

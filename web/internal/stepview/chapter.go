@@ -7,7 +7,7 @@ import "interleave/web/internal/page"
 func (u *Run) Chapter(link string, short page.ShortForm) page.Chapter {
 	s := u.a.Scenario
 	return page.Chapter{
-		Frame: u.places.Frame(u.title(), steppingSheets...), Issue: s.Issue, Heading: s.Title,
-		Form: u.form(), Share: u.Share(link, short), Step: u.a.Step, Length: u.trace.Len(), Menus: u.menus(),
+		Frame: u.places.Frame(pageTitle(u), steppingSheets...), Issue: s.Issue, Heading: s.Title,
+		Form: u.form(), Share: u.Share(link, short), Step: u.a.Step, Length: u.trace.Len(), Menus: runsMenu(newRunList(u)),
 	}
 }

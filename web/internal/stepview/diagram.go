@@ -2,11 +2,13 @@ package stepview
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
 	"interleave/engine/spacetime"
+	"interleave/web/internal/page"
 )
 
 // A diagram shows a stretch of a long run, and some steps before and after that. It moves on by
@@ -19,8 +21,67 @@ const (
 	drawnAround  = 10
 )
 
-// drawing is the part of the run that a diagram shows, first and last step.
-func (u *Run) drawing() (from, to int) {
+// diagram is the space-time diagram of a run, with the same steps in words.
+type diagram struct {
+	names, steps string // the drawing, as SVG
+	columns      []column
+	overview     string    // the whole run, drawn small; empty: it is short
+	parts        []runPart // of the overview
+}
+
+// column is a step of the diagram in words.
+type column struct {
+	step       int
+	isShown    bool
+	link       page.Link
+	sentence   string
+	skipReason string // why its event did not happen; empty: it did
+	messages   []string
+	violations []string
+	forks      int
+}
+
+// runPart is a stretch of steps in the overview.
+type runPart struct {
+	first, last int
+	link        page.Link
+	breaksRule  bool
+}
+
+func newDiagram(u *Run) *diagram {
+	from, to := drawnRange(u)
+	layout, d := spacetime.Of(u.a.Scenario.Components, u.trace, u.a.Step, from, to, forks(u)), &diagram{}
+	if len(layout.Steps) > 0 {
+		picture := layout.Draw()
+		d.names, d.steps = picture.Names, picture.Steps
+	}
+	for _, s := range layout.Steps {
+		d.columns = append(d.columns, newColumn(u, layout.Lanes, s))
+	}
+	if u.trace.Len() >= 2*leastPart {
+		d.overview = spacetime.Overview(u.a.Scenario.Components, u.trace, u.a.Step, from, to)
+		starts := runParts(u)
+		for i, next := range starts[1:] {
+			d.parts = append(d.parts, runPart{starts[i], next - 1, u.to(starts[i]), breaksWithin(u, starts[i], next-1)})
+		}
+	}
+	return d
+}
+
+func newColumn(u *Run, lanes []string, s spacetime.Step) column {
+	c := column{step: s.N, isShown: s.N == u.a.Step, link: u.to(s.N), sentence: u.trace.Words(s.N).Sentence, skipReason: u.trace.Steps[s.N].Reason, forks: s.Forks}
+	for _, a := range s.Arrows {
+		c.messages = append(c.messages, fmt.Sprintf("%s → %s: %s", lanes[a.From], lanes[a.To], strings.Join(a.Texts, ", ")))
+	}
+	c.messages = append(c.messages, transitLines(u, s.N)...)
+	for _, v := range u.analysis.Violations(s.N) {
+		c.violations = append(c.violations, v.Title+": "+v.Reason)
+	}
+	return c
+}
+
+// drawnRange returns the part of the run that a diagram shows, first and last step.
+func drawnRange(u *Run) (from, to int) {
 	stretch := drawnSteps
 	if u.trace.Len() > shortRun && !u.a.Look.Diagram {
 		stretch = shortStretch
@@ -29,23 +90,11 @@ func (u *Run) drawing() (from, to int) {
 	return max(1, begin+1-drawnAround), min(u.trace.Len(), begin+stretch+drawnAround)
 }
 
-// spacetime lays the run out in the place of the board.
-func (u *Run) spacetime() spacetime.Diagram {
-	from, to := u.drawing()
-	return spacetime.Of(u.a.Scenario.Components, u.trace, u.a.Step, from, to, u.forks())
-}
-
-// smallDrawing is the whole run, drawn small.
-func (u *Run) smallDrawing() string {
-	from, to := u.drawing()
-	return spacetime.Overview(u.a.Scenario.Components, u.trace, u.a.Step, from, to)
-}
-
 // leastPart is how many steps a part of a run has at least.
 const leastPart = 5
 
-// parts are the first steps of the parts of the run, and behind them the step after the last one.
-func (u *Run) parts() []int {
+// runParts returns the first steps of the parts of the run, and behind them the step after the last one.
+func runParts(u *Run) []int {
 	const most = 20
 	last := u.trace.Len()
 	n := min(most, last/leastPart)
@@ -57,7 +106,7 @@ func (u *Run) parts() []int {
 }
 
 // breaksWithin reports whether a rule breaks in a part of the run.
-func (u *Run) breaksWithin(first, last int) bool {
+func breaksWithin(u *Run, first, last int) bool {
 	for n := first; n <= last; n++ {
 		if breaksRule(u.trace, n) {
 			return true
@@ -66,18 +115,18 @@ func (u *Run) breaksWithin(first, last int) bool {
 	return false
 }
 
-// columnAttributes mark a column for the page's module, and the one that is shown for a screen reader.
-func (u *Run) columnAttributes(n int) templ.Attributes {
-	a := step(n)
-	a["id"] = fmt.Sprintf("column-%d", n)
-	if n == u.a.Step {
+// attributes mark a column for the page's module, and the one that is shown for a screen reader.
+func (c column) attributes() templ.Attributes {
+	a := step(c.step)
+	a["id"] = fmt.Sprintf("column-%d", c.step)
+	if c.isShown {
 		a["aria-current"] = "step"
 	}
 	return a
 }
 
 // transitLines says what step n does with the first few messages that take time.
-func (u *Run) transitLines(n int) []string {
+func transitLines(u *Run, n int) []string {
 	const maxLines = 4
 	var lines []string
 	for _, p := range u.trace.Passages(n) {

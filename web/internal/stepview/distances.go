@@ -48,7 +48,7 @@ func allHold(r explore.Result, kind engine.Kind) bool {
 
 // livenessHolds reports whether all that must happen in the end is known to happen in this setup.
 // Distances do not tell that.
-func (u *Run) livenessHolds() bool {
+func livenessHolds(u *Run) bool {
 	promised := func(v engine.Verdict) bool { return v.Kind == engine.KindEventually && !v.Unpromised }
 	if !slices.ContainsFunc(u.trace.Steps[0].Verdicts, promised) {
 		return true
@@ -67,7 +67,7 @@ func safeDistance(happens bool) Distance {
 }
 
 // withEventDistances gives each event that can happen its distance.
-func (u *Run) withEventDistances(k DistanceReport, after func(event int) Distance) DistanceReport {
+func withEventDistances(u *Run, k DistanceReport, after func(event int) Distance) DistanceReport {
 	k.Events = map[string]Distance{}
 	can, _ := u.trace.Next(u.a.Step)
 	for _, c := range can {
@@ -78,7 +78,7 @@ func (u *Run) withEventDistances(k DistanceReport, after func(event int) Distanc
 }
 
 // distancesFromSearch words what a search of the whole setup knows. r has distances.
-func (u *Run) distancesFromSearch(r explore.Result) DistanceReport {
+func distancesFromSearch(u *Run, r explore.Result) DistanceReport {
 	k := DistanceReport{Note: sentences.Checked(explore.Number(r.States))}
 	happens := allHold(r, engine.KindEventually)
 	switch n, ok := r.Distances.Of(u.State()); {
@@ -87,7 +87,7 @@ func (u *Run) distancesFromSearch(r explore.Result) DistanceReport {
 	case ok && n > 0:
 		k.Here = sentences.BreaksIn(n) + "."
 	}
-	return u.withEventDistances(k, func(event int) Distance {
+	return withEventDistances(u, k, func(event int) Distance {
 		next, _, _ := u.m.Step(u.State(), event)
 		switch n, ok := r.Distances.Of(next); {
 		case !ok:
@@ -111,26 +111,26 @@ func safeSentence(happens bool) string {
 
 // distancesInSafeSetup words what is known in a setup in which a search found nothing broken. An
 // earlier search says nothing of single events.
-func (u *Run) distancesInSafeSetup(r results.Finding) DistanceReport {
+func distancesInSafeSetup(u *Run, r results.Finding) DistanceReport {
 	if r.Earlier {
 		return DistanceReport{Here: sentences.NoneEarlier, Note: sentences.Again, Earlier: true}
 	}
 	k := DistanceReport{Here: sentences.NoneCan, Note: sentences.Checked(explore.Number(r.States))}
-	return u.withEventDistances(k, func(int) Distance { return never })
+	return withEventDistances(u, k, func(int) Distance { return never })
 }
 
 // distancesFromLookAhead words what was found on the way ahead from the state shown. Where nothing
 // can happen the page says that, and there is no distance to speak of.
-func (u *Run) distancesFromLookAhead(now explore.Ahead) DistanceReport {
+func distancesFromLookAhead(u *Run, now explore.Ahead) DistanceReport {
 	k := DistanceReport{}
 	if now.Complete && len(now.After) == 0 {
-		return u.withEventDistances(k, func(int) Distance { return unknown })
+		return withEventDistances(u, k, func(int) Distance { return unknown })
 	}
-	happens, states := u.livenessHolds(), explore.Number(now.States)
+	happens, states := livenessHolds(u), explore.Number(now.States)
 	switch {
 	case now.Failure != nil:
 		k.Note = now.Failure.Error() + "."
-		return u.withEventDistances(k, func(int) Distance { return Distance{Text: sentences.Fails} })
+		return withEventDistances(u, k, func(int) Distance { return Distance{Text: sentences.Fails} })
 	case now.Complete:
 		k.Note = sentences.Checked(states)
 	default:
@@ -148,7 +148,7 @@ func (u *Run) distancesFromLookAhead(now explore.Ahead) DistanceReport {
 	case now.Within > 0:
 		k.Here = sentences.NoneWithin(now.Within)
 	}
-	return u.withEventDistances(k, func(event int) Distance {
+	return withEventDistances(u, k, func(event int) Distance {
 		n, ok := now.After[event]
 		switch {
 		case ok && n >= 0:

@@ -41,17 +41,17 @@ func versionTitle(setup engine.Setup) string {
 }
 
 // newEnding words the end of a forecast, beside that of its counterpart.
-func (p *Page) newEnding(id, title string, f *analysis.Forecast, schedule engine.Schedule) ending {
+func (p *narrator) newEnding(id, title string, f *analysis.Forecast, schedule engine.Schedule) ending {
 	var other *analysis.Forecast
 	if setup, ok := analysis.Counterpart(f.Setup); ok {
-		p.try(func() { other = p.replays.Forecast(setup, schedule) })
+		p.run.try(func() { other = p.run.forecastOf(setup, schedule) })
 	}
 	e := ending{Ending: f.Ending(other), id: id, title: title}
-	if setup, ok := analysis.PatchedCounterpart(f.Setup); ok && e.MissesBug && len(p.Runs) == 1 {
-		p.try(func() { other = p.replays.Forecast(setup, schedule) })
+	if setup, ok := analysis.PatchedCounterpart(f.Setup); ok && e.MissesBug && len(p.runs) == 1 {
+		p.run.try(func() { other = p.run.forecastOf(setup, schedule) })
 		e.Ending = f.Ending(other)
 	}
-	for _, r := range p.Runs { // it may also end better than a third version that is shown
+	for _, r := range p.runs { // it may also end better than a third version that is shown
 		if e.MissesBug && r.setup != f.Setup {
 			e.Ending = f.Ending(r.forecast)
 		}
@@ -62,31 +62,31 @@ func (p *Page) newEnding(id, title string, f *analysis.Forecast, schedule engine
 	}
 	switch {
 	case e.Limit != "":
-		e.more = button{label: "known limit", link: page.Link{Href: p.places.About(p.a.Scenario) + "#limits"}}
+		e.more = button{label: "known limit", link: page.Link{Href: p.run.places.About(p.run.a.Scenario) + "#limits"}}
 	case e.Fitting != "":
-		e.more = p.presetButton("a run that fits", e.Fitting)
-	case e.MissesBug && p.a.Preset != engine.ReportPresetName:
-		e.more = p.presetButton("the report’s run", engine.ReportPresetName)
+		e.more = p.run.presetButton("a run that fits", e.Fitting)
+	case e.MissesBug && p.run.a.Preset != engine.ReportPresetName:
+		e.more = p.run.presetButton("the report’s run", engine.ReportPresetName)
 	}
 	return e
 }
 
 // modelEndings returns the endings of a run that is shown alone. Other versions than the shipped
 // and the patched ones take the first place, so that the patch is always beside them.
-func (p *Page) modelEndings() *Endings {
-	base, e := p.withoutTail(), &Endings{}
-	shipped, _ := compare.WithRole(p.setup, engine.SetupShipped)
-	patched, hasPatch := compare.WithRole(p.setup, engine.SetupPatched)
-	own := p.newEnding("ending-first", versionTitle(p.setup), p.forecast, base.Schedule)
-	own.isShown, own.link = true, p.Timeline.link(p.Timeline.last)
-	if harm := p.forecast.Marks.Harm; own.Sign == analysis.Bad && harm >= 0 && harm <= p.Timeline.last {
-		own.link = p.Timeline.link(harm)
+func (p *narrator) modelEndings() *Endings {
+	base, e := p.run.withoutTail(), &Endings{}
+	shipped, _ := compare.WithRole(p.run.setup, engine.SetupShipped)
+	patched, hasPatch := compare.WithRole(p.run.setup, engine.SetupPatched)
+	own := p.newEnding("ending-first", versionTitle(p.run.setup), p.run.forecast, base.Schedule)
+	own.isShown, own.link = true, p.position.link(p.position.last)
+	if harm := p.run.forecast.Marks.Harm; own.Sign == analysis.Bad && harm >= 0 && harm <= p.position.last {
+		own.link = p.position.link(harm)
 	}
-	first := p.setup
+	first := p.run.setup
 	switch {
 	case !hasPatch || patched == shipped:
 		e.both = []ending{own}
-	case p.setup == patched:
+	case p.run.setup == patched:
 		own.id, first = "ending-second", shipped
 		e.both = []ending{p.otherEnding("ending-first", base, engine.SetupShipped), own}
 	default:
@@ -106,37 +106,37 @@ func (p *Page) modelEndings() *Endings {
 
 // otherEnding returns the ending with the versions of a role. Its link keeps the step, unless that
 // lies behind the one to see first: the harm as shipped, or where the patch acts.
-func (p *Page) otherEnding(id string, base address.Address, role engine.SetupRole) (e ending) {
-	setup, _ := compare.WithRole(p.setup, role)
+func (p *narrator) otherEnding(id string, base address.Address, role engine.SetupRole) (e ending) {
+	setup, _ := compare.WithRole(p.run.setup, role)
 	n := base.Step
 	e = ending{id: id, title: versionTitle(setup), Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
-	p.try(func() {
-		f := p.replays.Forecast(setup, base.Schedule)
+	p.run.try(func() {
+		f := p.run.forecastOf(setup, base.Schedule)
 		e = p.newEnding(id, e.title, f, base.Schedule)
 		if first := cmp.Or(max(f.Marks.Acts, 0), f.Marks.Harm); first > 0 {
 			n = min(n, first)
 		}
 	})
-	e.link = p.link(base.Under(setup).At(n), fmt.Sprintf("as.%s.%d", role, n))
+	e.link = p.run.link(base.Under(setup).At(n), fmt.Sprintf("as.%s.%d", role, n))
 	return e
 }
 
 // sideBySide leads to the step shown in two setups.
-func (p *Page) sideBySide(base address.Address, first, second engine.Setup) page.Link {
-	if p.a.Compares() {
-		return p.look("")
+func (p *narrator) sideBySide(base address.Address, first, second engine.Setup) page.Link {
+	if p.run.a.Compares() {
+		return p.run.look("")
 	}
 	both := base.Under(first).Beside(second)
-	if entered := p.a.Step - len(base.Schedule); entered > 0 {
+	if entered := p.run.a.Step - len(base.Schedule); entered > 0 {
 		both = both.InTail(entered)
 	}
-	return p.link(both, "pair")
+	return p.run.link(both, "pair")
 }
 
 // pairEndings returns the ending of each of two runs. Pressing one shows that run alone.
-func (p *Page) pairEndings(at address.Address) *Endings {
+func (p *narrator) pairEndings(at address.Address) *Endings {
 	e := &Endings{}
-	for i, r := range p.Runs {
+	for i, r := range p.runs {
 		side := p.newEnding([]string{"ending-first", "ending-second"}[i], sentences.Capitalize(r.caption), r.forecast, at.Schedule)
 		side.isShown, side.link = true, r.link(r.a.Alone(r.second), "alone."+[]string{"a", "b"}[i])
 		e.both = append(e.both, side)

@@ -50,14 +50,14 @@ func (e Event) attributes(prefix string) templ.Attributes {
 	return a
 }
 
-// numberedAttributes are those of the event in a list of all, where a key selects it by its number.
+// numberedAttributes returns those of the event in a list of all, where a key selects it by its number.
 func (e Event) numberedAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	a["data-number"] = fmt.Sprint(e.Number)
 	return a
 }
 
-// stageAttributes are those of the event on its node.
+// stageAttributes returns those of the event on its node.
 func (e Event) stageAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	a["data-preview"], a["title"] = e.Preview, e.Words.Sentence
@@ -81,17 +81,49 @@ func (e Event) class() string {
 	return class
 }
 
-// listEvents lists what can happen next in a run that is shown alone, and what cannot.
-func (p *Page) listEvents() {
-	can, cannot := p.trace.Next(p.a.Step)
-	p.Next, p.cannot = p.events(can, p.describe), cannot
+// NextEvents is what can happen after the step shown, and what cannot.
+type NextEvents struct {
+	Can        []Event
+	cannot     []engine.Choice
+	Known      DistanceReport // what a search knows from here; completed by a script
+	Unsearched bool           // nothing is known of it, and no script will ask
+}
+
+// newNextEvents returns those of a run that is shown alone.
+func newNextEvents(u *Run, describe describer) NextEvents {
+	can, cannot := u.trace.Next(u.a.Step)
+	return NextEvents{Can: newEvents(u, can, describe), cannot: cannot}
+}
+
+// eventList is the tab that lists the next events.
+type eventList struct {
+	NextEvents
+	end           string // why none can happen
+	checkURL      string
+	secondCaption string // of the second of two runs
+	blocked       []blockedEvents
+}
+
+// blockedEvents are those that cannot happen for one reason.
+type blockedEvents struct {
+	lines  []string
+	reason string
+}
+
+func newEventList(next NextEvents, runs []*Run) eventList {
+	u := runs[0]
+	list := eventList{NextEvents: next, end: endSentence(u), checkURL: u.places.Check(u.setup), secondCaption: runs[len(runs)-1].caption}
+	for _, group := range grouped(next.cannot, reason) {
+		list.blocked = append(list.blocked, blockedEvents{stopped(u, group), group[0].Reason})
+	}
+	return list
 }
 
 // describer adds to an event what choosing it would do. to is the address that it leads to.
-type describer func(e *Event, to address.Address)
+type describer func(u *Run, e *Event, to address.Address)
 
-// events are those that can happen, in the order of their components. Those from outside are last.
-func (u *Run) events(can []engine.Choice, describe describer) []Event {
+// newEvents returns those that can happen, in the order of their components. Those from outside are last.
+func newEvents(u *Run, can []engine.Choice, describe describer) []Event {
 	place := func(e engine.EventInfo) int {
 		i := slices.IndexFunc(u.a.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
 		if e.Group == engine.GroupEnvironment {
@@ -104,17 +136,17 @@ func (u *Run) events(can []engine.Choice, describe describer) []Event {
 	slices.SortStableFunc(can, func(a, b engine.Choice) int { return place(a.Event) - place(b.Event) })
 	all := make([]Event, len(can))
 	for i, c := range can {
-		all[i] = u.event(i+1, c, describe)
+		all[i] = newEvent(u, i+1, c, describe)
 	}
 	return all
 }
 
-// event is one choice and what it would do: one step of lookahead.
-func (u *Run) event(number int, c engine.Choice, describe describer) Event {
+// newEvent returns one choice and what it would do: one step of lookahead.
+func newEvent(u *Run, number int, c engine.Choice, describe describer) Event {
 	to := u.a.Then(c.Event.Event)
 	e := Event{Choice: c, Number: number, Preview: "[]", Link: u.link(to, "e."+c.Event.Code)}
 	e.Ahead = u.a.Step < u.trace.Len() && u.a.Schedule[u.a.Step] == c.Event.Event
-	if f := engine.Contain(func() { describe(&e, to) }); f != nil {
+	if f := engine.Contain(func() { describe(u, &e, to) }); f != nil {
 		u.onFailure(f.In(u.a.Scenario.ID))
 		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), "fails"
 	}
@@ -122,12 +154,12 @@ func (u *Run) event(number int, c engine.Choice, describe describer) Event {
 }
 
 // describe adds what an event would change and break, and what becomes of the steps ahead.
-func (u *Run) describe(e *Event, to address.Address) {
+func describe(u *Run, e *Event, to address.Address) {
 	if f := u.forecast; f != nil && u.a.Step == u.trace.Len() && u.a.Step < f.Trace.Len() {
 		e.isDue = f.Schedule[u.a.Step] == e.Event.Event
 	}
 	if !e.Ahead {
-		e.Leaves, e.Lost = u.leaving(to)
+		e.Leaves, e.Lost = leaving(u, to)
 		if len(to.Schedule) > to.Step {
 			e.Length = len(to.Schedule)
 		}
@@ -157,7 +189,7 @@ func (u *Run) describe(e *Event, to address.Address) {
 	}
 }
 
-// hint is the first change of a pinned cell, or else of one that is neither a position nor an
+// hint returns the first change of a pinned cell, or else of one that is neither a position nor an
 // explanation.
 func hint(changes []engine.Change, then engine.View) string {
 	hint := ""
@@ -180,7 +212,7 @@ func hint(changes []engine.Change, then engine.View) string {
 	return hint
 }
 
-// added are the members that a change brings into a list of phrases.
+// added returns the members that a change brings into a list of phrases.
 func added(c engine.Change, cell engine.Cell) string {
 	before, names := strings.Split(c.Before, " / "), named(cell)
 	var new []string
@@ -212,11 +244,11 @@ func reason(c engine.Choice) string { return c.Reason }
 
 // stopped names events that cannot happen for one reason: those of one action in one line, or, where these
 // are many, the actions of each component.
-func (u *Run) stopped(all []engine.Choice) []string {
+func stopped(u *Run, all []engine.Choice) []string {
 	const most = 3 // lines
 	var lines []string
 	for _, same := range grouped(all, func(c engine.Choice) string { return c.Event.Action }) {
-		lines = append(lines, u.together(same)...)
+		lines = append(lines, together(u, same)...)
 	}
 	if len(lines) <= most {
 		return lines
@@ -234,7 +266,7 @@ func (u *Run) stopped(all []engine.Choice) []string {
 
 // together says of several components what they cannot do, in one line when
 // the sentence begins with the component.
-func (u *Run) together(all []engine.Choice) []string {
+func together(u *Run, all []engine.Choice) []string {
 	var labels, names, rests []string
 	for _, c := range all {
 		name := u.a.Scenario.TitleOf(c.Event.Component)
@@ -247,14 +279,6 @@ func (u *Run) together(all []engine.Choice) []string {
 		return labels
 	}
 	return []string{strings.Join(names, " or ") + rests[0]}
-}
-
-// walkthrough is the address of the chapter from which a reader has come, or of the first one.
-func (u *Run) walkthrough() string {
-	if u.a.Left.Name != "" {
-		return u.places.Path(u.a.Left.String())
-	}
-	return u.places.Tour(u.a.Scenario, false)
 }
 
 // side tells an event of the second run from the same one of the first, in a list of both.

@@ -10,11 +10,24 @@ import (
 	"interleave/web/internal/page"
 )
 
-// names are those that can be followed: each is a row or a position in several tables.
-func (u *Run) names() []string {
+// following says which name is followed. The zero value follows none.
+type following struct {
+	name, found string
+	stop        page.Link
+}
+
+func newFollowing(u *Run) following {
+	if u.a.Look.Key == "" {
+		return following{}
+	}
+	return following{u.a.Look.Key, followed(u), unfollowed(u)}
+}
+
+// namesIn returns the names that can be followed: each is a row or a position in several tables.
+func namesIn(v engine.View) []string {
 	tables := map[string][]string{}
 	var order []string
-	for c := range u.after.Cells() {
+	for c := range v.Cells() {
 		if slices.Contains(tables[c.Key], c.Table.Key) {
 			continue
 		}
@@ -26,11 +39,10 @@ func (u *Run) names() []string {
 	return slices.DeleteFunc(order, func(name string) bool { return len(tables[name]) < 2 })
 }
 
-// followableNames are those that can be followed where an address leads.
+// followableNames returns those that can be followed where an address leads.
 func followableNames(a address.Address) []string {
 	m := a.Shown().Machine()
-	u := &Run{a: a, m: m, after: m.View(m.Start(), nil)} // every state has the same rows
-	return u.names()
+	return namesIn(m.View(m.Start(), nil)) // every state has the same rows
 }
 
 // mentions reports whether a cell is about a name, by the last part of its key or in its
@@ -56,7 +68,7 @@ func isOf(part, name string) bool {
 func number(name string) bool { return strings.Trim(name, "0123456789") == "" }
 
 // mentioned reports whether a row is about the name that is followed.
-func (u *Run) mentioned(r engine.Row) bool {
+func mentioned(u *Run, r engine.Row) bool {
 	return slices.ContainsFunc(r.Cells, u.follows)
 }
 
@@ -64,12 +76,12 @@ func (u *Run) mentioned(r engine.Row) bool {
 func (u *Run) follows(c engine.Cell) bool { return u.a.Look.Key != "" && mentions(c, u.a.Look.Key) }
 
 // followed says how many rows are about the name that is followed.
-func (u *Run) followed() string {
+func followed(u *Run) string {
 	n := 0
 	for _, kind := range u.after.Kinds() {
 		_, rows := u.after.Aligned(kind)
 		for _, r := range rows {
-			if u.mentioned(r) {
+			if mentioned(u, r) {
 				n++
 			}
 		}
@@ -81,27 +93,8 @@ func (u *Run) followed() string {
 }
 
 // unfollowed leads to the page that follows no name.
-func (u *Run) unfollowed() page.Link {
+func unfollowed(u *Run) page.Link {
 	look := u.a.Look
 	look.Key = ""
 	return u.link(u.a.Looking(look), "key.")
-}
-
-// nextBreak is the next step that breaks a rule; 0: none does.
-func (u *Run) nextBreak() int {
-	for _, n := range u.outline().breaking {
-		if n > u.a.Step {
-			return n
-		}
-	}
-	return 0
-}
-
-// changedKeys are those of the cells that the step has changed.
-func (u *Run) changedKeys() string {
-	var keys []string
-	for _, c := range u.trace.Changes(u.a.Step) {
-		keys = append(keys, c.Key)
-	}
-	return strings.Join(keys, " ")
 }

@@ -51,10 +51,10 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Document: func(r *http.Request, a address.Address) templ.Component {
 			p := h.SettledPage(r, a)
-			p.fillQueryOptions(p)
+			p.Query.addOffers(p.Run)
 			if p.Searches && !a.Scenario.FromFile() {
 				known, ok := h.cachedDistances(p.Run, a)
-				p.Known, p.Unsearched = known, !ok
+				p.Next.Known, p.Next.Unsearched = known, !ok
 			}
 			return Document(p)
 		},
@@ -81,10 +81,10 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) *Page {
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
 	p.passing = httpx.RequestNotices(r)
-	run.fillQuery(p, h.answerLookup(a))
+	p.Query.answer(run, h.answerLookup(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
 	if a.Play.Name == "" {
-		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Verdict.Key+" "+p.Verdict.More, h.Href(a))
+		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Headline.Verdict.Key+" "+p.Headline.Verdict.More, h.Href(a))
 	}
 	return p
 }

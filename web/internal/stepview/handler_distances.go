@@ -82,14 +82,14 @@ func (h *Handler) sendDistances(ctx context.Context, u *Run, a address.Address, 
 	last, _ := h.Results.LookAhead(ahead, results.StartState{Setup: a.Setup, State: u.State(), Codes: u.Codes()}, func(now explore.Ahead) {
 		if time.Since(lastSent) >= minLineInterval {
 			lastSent = time.Now()
-			send(u.distancesFromLookAhead(now))
+			send(distancesFromLookAhead(u, now))
 		}
 	})
 	if ctx.Err() != nil {
 		return
 	}
 	if k, ok = h.cachedDistances(u, a); !ok || !small {
-		k = u.distancesFromLookAhead(last)
+		k = distancesFromLookAhead(u, last)
 	}
 	send(k)
 }
@@ -105,10 +105,10 @@ func (h *Handler) awaitDistances(ctx context.Context, a address.Address) bool {
 // count.
 func (h *Handler) cachedDistances(u *Run, a address.Address) (DistanceReport, bool) {
 	if now := h.Results.Poll(results.QuickKey(a.Setup)); now.Result.Distances != nil && !u.IsBroken() {
-		return u.distancesFromSearch(now.Result), true
+		return distancesFromSearch(u, now.Result), true
 	}
 	if r, ok := h.Results.LatestAndRefresh(a.Setup); ok && !(r.Earlier && u.IsBroken()) && allHold(r.Result, engine.KindAlways) && allHold(r.Result, engine.KindEventually) {
-		return u.distancesInSafeSetup(r), true
+		return distancesInSafeSetup(u, r), true
 	}
 	return DistanceReport{}, false
 }

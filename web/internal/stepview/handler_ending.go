@@ -32,7 +32,7 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 // if they can begin at once.
 func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	p := h.NewPage(r, a)
-	if len(p.owed) == 0 || h.IsStatic() { // there, every reader has a script
+	if len(p.owed()) == 0 || h.IsStatic() { // there, every reader has a script
 		return p
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))
@@ -43,7 +43,7 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 
 // settle runs the searches that a page owes. The cache keeps their results.
 func (h *Handler) settle(ctx context.Context, mode queue.Mode, p *Page) error {
-	for _, f := range p.owed {
+	for _, f := range p.owed() {
 		if _, err := h.Replays.SearchForecast(ctx, mode, f.Setup, f.Schedule[:f.Own]); err != nil {
 			return err
 		}

@@ -48,8 +48,8 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 			Sentence: fmt.Sprintf("This page explains runs of up to %d steps. This one has %d.", MaxShortenEvents, a.Step)}
 	}
 	u := h.newRun(a)
-	name, ok := u.brokenRule(property)
-	if title := u.brokenUnpromisedRule(); !ok && title != "" {
+	name, ok := brokenRule(u, property)
+	if title := brokenUnpromisedRule(u); !ok && title != "" {
 		return violation{}, httpx.NewError(http.StatusOK, "This is no bug any more",
 			fmt.Sprintf("Step %d breaks the rule “%s”. Nobody promises this rule any more.", a.Step, title),
 			page.NavLink{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
@@ -109,9 +109,9 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 	}
 	p := h.SettledPage(r, v.at.Alone(v.run.second))
 	if p.Why != nil {
-		details := v.run.Why(v.property)
+		details := NewWhatElse(v.run, v.property)
 		details.Preventions = h.findPreventions(r.Context(), v.run, v.property)
-		p.Why, p.OpenTab, p.StepURL = p.answerWhy(v.property), "why", h.Href(p.a)
+		p.Why, p.Tabs.open, p.StepURL = p.narrator.answerWhy(v.property), "why", h.Href(p.Run.a)
 		p.Why.details = details.Details()
 	}
 	h.Render(w, r, http.StatusOK, Document(p))
@@ -122,7 +122,7 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 func (h *Handler) findPreventions(ctx context.Context, u *Run, property string) *Preventions {
 	t := u.Trace()
 	c := &Preventions{}
-	if compare.Breaks(t, property) < 0 || u.isLiveness(property) {
+	if compare.Breaks(t, property) < 0 || isLiveness(u, property) {
 		return nil
 	}
 	c.Failure = engine.Contain(func() {

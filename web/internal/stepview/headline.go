@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -8,10 +9,54 @@ import (
 	"interleave/engine"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
+	"interleave/web/internal/page"
 )
 
-// headline says what has just happened.
-func (u *Run) headline() string {
+// Headline says what has just happened, and under that gives the verdict.
+type Headline struct {
+	Text       string
+	SkipReason string // why that could not happen; empty: it did
+	Verdict    Verdict
+	Endings    *Endings // beside it; nil: it has buttons there
+	Buttons    []button
+
+	terms       glossary
+	jump        page.Link // to the step that the verdict names
+	walkthrough string    // the chapter from which the reader has come; empty: none
+}
+
+func newHeadline(u *Run, at position, text string, v Verdict) Headline {
+	h := Headline{Text: text, Verdict: v, terms: glossary{u.a.Scenario, stageTerms(u)}}
+	if v.Step >= 0 {
+		h.jump = at.link(v.Step)
+	}
+	if u.a.Left.Name != "" && u.places.HasWalk(u.a.Scenario) {
+		h.walkthrough = walkthrough(u)
+	}
+	return h
+}
+
+// addButton adds a control beside the headline.
+func (h *Headline) addButton(id, label string, link page.Link) {
+	h.Buttons = append(h.Buttons, button{id: id, label: label, link: link})
+}
+
+// announce returns the step in words, for a screen reader: the event, what it changed, the
+// verdict. If that is too long, the changes are left out.
+func (h Headline) announce(u *Run, at position) string {
+	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, max(at.step, at.own))
+	if u.a.Step == 0 {
+		return page.Announcement(step, v.Key, v.More)
+	}
+	all := []string{step, h.Text + ".", changeSummary(u), v.Key, v.Hint, v.More}
+	if said := page.Announcement(all...); v.More == "" || strings.HasSuffix(said, v.More) {
+		return said
+	}
+	return page.Announcement(slices.Delete(all, 2, 3)...)
+}
+
+// eventHeadline says what has just happened.
+func eventHeadline(u *Run) string {
 	switch n := u.a.Step; {
 	case u.trace.Len() == 0 && u.a.Scenario.Origin.CanBranch():
 		return "Choose what happens first"
@@ -31,7 +76,7 @@ func (u *Run) capitalize(sentence string) string {
 }
 
 // skipReason says why the event of the step that is shown did not happen, or is empty.
-func (u *Run) skipReason() string {
+func skipReason(u *Run) string {
 	if step := u.trace.Steps[u.a.Step]; !step.Happened() {
 		return "It cannot happen here: " + step.Reason + "."
 	}
@@ -41,9 +86,15 @@ func (u *Run) skipReason() string {
 // phrase is a part of a sentence. If it is a term, means is its definition.
 type phrase struct{ text, means string }
 
+// glossary is the terms that a stage explains, the longest first.
+type glossary struct {
+	scenario *engine.Scenario
+	terms    []string
+}
+
 // explain splits a sentence at the first use of each term that the stage explains.
-func (u *Run) explain(sentence string) []phrase {
-	terms := u.stageTerms()
+func (g glossary) explain(sentence string) []phrase {
+	terms := slices.Clone(g.terms)
 	var all []phrase
 	start := 0
 	for i := 0; i < len(sentence); i++ {
@@ -52,7 +103,7 @@ func (u *Run) explain(sentence string) []phrase {
 		}
 		for t, term := range terms {
 			if n := termLength(sentence[i:], term); n > 0 {
-				all = append(all, phrase{text: sentence[start:i]}, phrase{sentence[i : i+n], stage.Define(u.a.Scenario, term)})
+				all = append(all, phrase{text: sentence[start:i]}, phrase{sentence[i : i+n], stage.Define(g.scenario, term)})
 				terms, start, i = slices.Delete(terms, t, t+1), i+n, i+n-1
 				break
 			}
@@ -62,7 +113,7 @@ func (u *Run) explain(sentence string) []phrase {
 }
 
 // stageTerms lists the terms of the stage, the longest first.
-func (u *Run) stageTerms() []string {
+func stageTerms(u *Run) []string {
 	var terms []string
 	for _, node := range u.Stage().Scene.Nodes {
 		for _, place := range node.Places {
@@ -95,4 +146,12 @@ func termLength(text, term string) int {
 		}
 	}
 	return 0
+}
+
+// walkthrough returns the address of the chapter from which a reader has come, or of the first one.
+func walkthrough(u *Run) string {
+	if u.a.Left.Name != "" {
+		return u.places.Path(u.a.Left.String())
+	}
+	return u.places.Tour(u.a.Scenario, false)
 }

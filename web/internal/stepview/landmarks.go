@@ -11,15 +11,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/web/internal/page"
+	"interleave/engine/stage"
 )
-
-// Timeline is the position in a run and its tail.
-type Timeline struct {
-	run             *Run // as the address has it, without steps of its tail
-	step, own, last int  // the step shown, the run's last, and the tail's last
-	marks           []landmark
-}
 
 // landmark is a step that the timeline names.
 type landmark struct {
@@ -27,20 +20,19 @@ type landmark struct {
 	kind  string // its class
 	step  int
 	share int // of the timeline's width since the landmark before, in percent
+	x     int // in the band
 }
 
-// newTimeline returns the timeline of runs that share an address. It has their tails, if they have
-// forecasts.
-func newTimeline(runs ...*Run) Timeline {
-	u := runs[0]
-	t := Timeline{run: u, step: u.a.Step + u.a.Tail, own: u.trace.Len(), last: u.trace.Len()}
+// landmarks are those of a timeline, in the order of their steps.
+type landmarks struct {
+	position
+	marks []landmark
+}
+
+func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
+	t := landmarks{position: at}
 	for _, r := range runs {
-		if r.forecast != nil {
-			t.last = max(t.last, lastStep(r.forecast))
-		}
-	}
-	for _, r := range runs {
-		if r.forecast != nil {
+		if r.showsTail() {
 			t.addLandmarks(r.forecast)
 		}
 	}
@@ -49,38 +41,14 @@ func newTimeline(runs ...*Run) Timeline {
 	before := 0
 	for i, m := range t.marks {
 		at := t.percent(m.step)
-		t.marks[i].share, before = max(1, at-before), at
+		t.marks[i].x, t.marks[i].share, before = band.X(m.step), max(1, at-before), at
 	}
-	return t
-}
-
-func (t Timeline) percent(step int) int { return 100 * step / max(1, t.last) }
-
-// link leads to a step of the run or of its tail.
-func (t Timeline) link(n int) page.Link {
-	u := t.run
-	to := u.a.InTail(0).At(min(n, t.own))
-	switch {
-	case n <= t.own:
-	case u.caption != "": // each of two runs has its own tail
-		to = to.InTail(n - t.own)
-	default:
-		to = stepInto(to, u.forecast, n)
-	}
-	return u.link(to, fmt.Sprint("k.", n))
-}
-
-// move leads to another step. It leads nowhere if there is none.
-func (t Timeline) move(n int) page.Link {
-	if n < 0 || n > t.last || n == t.step {
-		return page.Link{}
-	}
-	return t.link(n)
+	return t.marks
 }
 
 // addLandmarks names the steps that tell the story of a run. Of two runs, the first to have a
 // kind of landmark names it.
-func (t *Timeline) addLandmarks(f *analysis.Forecast) {
+func (t *landmarks) addLandmarks(f *analysis.Forecast) {
 	add := func(kind, label string, n int) {
 		if n < 0 || n > t.last || slices.ContainsFunc(t.marks, func(m landmark) bool { return m.kind == kind }) {
 			return
@@ -103,7 +71,7 @@ func (t *Timeline) addLandmarks(f *analysis.Forecast) {
 
 // addFork names the step at which the reader has left another run, and leads back to that one. Of
 // several it takes a preset, or else the longest.
-func (t *Timeline) addFork() {
+func (t *landmarks) addFork() {
 	u, s := t.run, t.run.a.Scenario
 	var fork landmark
 	best := 0
@@ -130,9 +98,9 @@ func (t *Timeline) addFork() {
 }
 
 // stops lists the steps at which Play lingers.
-func (t Timeline) stops() string {
+func stops(marks []landmark) string {
 	var steps []string
-	for _, m := range t.marks {
+	for _, m := range marks {
 		if m.kind != "fork" {
 			steps = append(steps, strconv.Itoa(m.step))
 		}

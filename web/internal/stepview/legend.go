@@ -9,18 +9,18 @@ import (
 )
 
 // legend lists the signs that the setups of the page can show.
-func (p *Page) legend() templ.Component {
+func legend(runs []*Run, next []Event) templ.Component {
 	var signs stage.Signs
-	for _, u := range p.Runs {
+	for _, u := range runs {
 		u.try(func() { signs |= u.replays.Signs(u.setup) })
 		if signs |= u.Stage().Signs(); u.firstViolationStep() >= 0 {
 			signs |= stage.SignHarm | stage.SignCause
 		}
 	}
-	if signs&stage.SignHarm != 0 || slices.ContainsFunc(p.Next, func(e Event) bool { return e.Breaks != "" }) {
+	if signs&stage.SignHarm != 0 || slices.ContainsFunc(next, func(e Event) bool { return e.Breaks != "" }) {
 		signs |= stage.SignBreaking
 	}
-	if len(p.Runs) > 1 {
+	if len(runs) > 1 {
 		signs |= stage.SignApart
 	}
 	return signs.Legend()

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
@@ -22,12 +24,46 @@ type menuItem struct {
 	Found       page.SearchSummary // what a search of that setup has found; empty: nothing is known
 }
 
-// switchesOf are what a component can be given, its version first. A rule at its default is
+// versionControls are the patch switch of a node, and the menu of its other versions.
+type versionControls struct {
+	id, name string       // of the node
+	patch    *patchSwitch // nil: it has none
+	menu     *menu        // nil: there is nothing to choose
+	label    string       // of the menu's button
+	isOther  bool         // the label names a choice
+}
+
+// choiceGroup is the choices of one switch.
+type choiceGroup struct {
+	title string
+	items []menuItem
+}
+
+// newVersionControls returns those of a component. A challenge has no switch, which would tell the patch.
+func newVersionControls(u *Run, component string) versionControls {
+	c := versionControls{id: u.button() + component, name: u.a.Scenario.TitleOf(component)}
+	if s, ok := newPatchSwitch(u, component); ok && !u.hidesAhead {
+		c.patch = &s
+	}
+	if switches := switchesOf(u, component); len(switches) > 0 {
+		c.label, c.isOther = versionLabel(u, component, c.patch != nil && c.patch.isOn)
+		c.menu = &menu{id: "switch-" + c.id, label: "versions of " + c.name, content: func() templ.Component {
+			var groups []choiceGroup
+			for _, sw := range switches {
+				groups = append(groups, choiceGroup{c.name + ": " + sw.Title, switchItems(u, sw)})
+			}
+			return versionMenu(groups)
+		}}
+	}
+	return c
+}
+
+// switchesOf returns what a component can be given, its version first. A rule at its default is
 // found in the menu of all settings.
-func (u *Run) switchesOf(component string) []engine.Switch {
+func switchesOf(u *Run, component string) []engine.Switch {
 	var all []engine.Switch
 	for _, sw := range u.a.Scenario.Switches {
-		if sw.Component == component && u.absent(sw) == "" && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
+		if sw.Component == component && absent(u, sw) == "" && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
 			all = append(all, sw)
 		}
 	}
@@ -36,9 +72,9 @@ func (u *Run) switchesOf(component string) []engine.Switch {
 
 // versionLabel returns the label of a component's menu. It names the choices that the patch switch
 // does not show, and isOther reports whether there are any.
-func (u *Run) versionLabel(component string, isSwitchedOn bool) (label string, isOther bool) {
+func versionLabel(u *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
 	var titles []string
-	for _, sw := range u.switchesOf(component) {
+	for _, sw := range switchesOf(u, component) {
 		if !u.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !isSwitchedOn) {
 			titles = append(titles, setupwords.Chosen(u.setup, sw).Title)
 		}
@@ -46,8 +82,8 @@ func (u *Run) versionLabel(component string, isSwitchedOn bool) (label string, i
 	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
 }
 
-// items are the choices of a switch, each with what searches have found.
-func (u *Run) items(sw engine.Switch) []menuItem {
+// switchItems returns the choices of a switch, each with what searches have found.
+func switchItems(u *Run, sw engine.Switch) []menuItem {
 	var all []menuItem
 	versions := compare.Every(u.setup)
 	for _, o := range sw.Choices {
@@ -56,11 +92,11 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 			continue
 		}
 		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
-		if says := u.versionResults(sw, versions, o.Key, setup); says != "" {
+		if says := versionResults(u, sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
 		if sw.Version && u.a.Play.Name == "" {
-			item.OnAll, item.Rejected = u.onAll(versions, o.Key, setup), o.Rejected
+			item.OnAll, item.Rejected = onAll(u, versions, o.Key, setup), o.Rejected
 		}
 		all = append(all, item)
 	}
@@ -68,7 +104,7 @@ func (u *Run) items(sw engine.Switch) []menuItem {
 }
 
 // onAll leads to the run with a version on every component, if that differs from having it on one.
-func (u *Run) onAll(versions []compare.Version, version string, alone engine.Setup) page.Link {
+func onAll(u *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := u.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
 			return page.Link{Go: u.button() + "all." + version}
@@ -79,7 +115,7 @@ func (u *Run) onAll(versions []compare.Version, version string, alone engine.Set
 
 // versionResults says what searches have found about a version: on this component alone, and on all. It
 // is empty for a setting, and where one of the two was never searched.
-func (u *Run) versionResults(sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
+func versionResults(u *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
 	if !sw.Version {
 		return ""
 	}
@@ -97,45 +133,10 @@ func (u *Run) versionResults(sw engine.Switch, versions []compare.Version, versi
 	return ""
 }
 
-// button begins what a button does to this run, if it is the second one.
-func (u *Run) button() string {
-	if u.second {
-		return "w."
-	}
-	return ""
-}
-
-// valueLabel names a cell by its component and its label.
-func (u *Run) valueLabel(key string) string {
-	component, _, _ := strings.Cut(key, "/")
-	cell, _ := u.cellAfter(key)
-	return u.a.Scenario.TitleOf(component) + " · " + cmp.Or(cell.Label, cell.Key)
-}
-
 // absent says why only the default of a switch may be chosen; empty: all may.
-func (u *Run) absent(sw engine.Switch) string {
+func absent(u *Run, sw engine.Switch) string {
 	if sw.Absent == nil {
 		return ""
 	}
 	return sw.Absent(u.setup)
-}
-
-// look leads to the two runs of an address, shown in another way.
-func (u *Run) look(run string) page.Link {
-	l := u.a.Look
-	l.Run = run
-	return u.link(u.a.Looking(l), "x."+run)
-}
-
-// sides are the values of a look that shows one of two runs alone.
-var sides = [2]string{"a", "b"}
-
-// comparing leads to this run beside the same schedule with the patch, or as shipped. It leads
-// nowhere if there is no other version, or two runs are compared already.
-func (u *Run) comparing() page.Link {
-	other := compare.Counterpart(u.setup)
-	if u.a.Compares() || !other.Exists() || !u.a.Scenario.Origin.CanBranch() {
-		return page.Link{}
-	}
-	return u.link(u.a.Beside(other.Setup), "pair")
 }

@@ -14,15 +14,15 @@ import (
 var signTones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
 // outcomeHeadline says what has just happened, or what this version does instead.
-func (u *Run) outcomeHeadline() string {
+func outcomeHeadline(u *Run) string {
 	if u.a.Step == 0 {
-		return u.headline()
+		return eventHeadline(u)
 	}
 	return u.capitalize(u.forecast.Headline(u.a.Step))
 }
 
 // standing says where the step shown stands.
-func (u *Run) standing() Verdict {
+func standing(u *Run) Verdict {
 	f, n := u.forecast, u.a.Step
 	v := newVerdict(signTones[f.Sign(n)], f.Line(n))
 	if n == f.Marks.Acts && f.At(n) == analysis.Well && n < f.Trace.Len() {
@@ -46,40 +46,28 @@ func actor(setup engine.Setup) string {
 }
 
 // outcomeVerdict says where the step stands, and offers the way to what comes of it.
-func (p *Page) outcomeVerdict() Verdict {
-	if p.analysis.Status() == analysis.Unchecked {
-		return p.ruleVerdict()
+func (p *narrator) outcomeVerdict() Verdict {
+	if p.run.analysis.Status() == analysis.Unchecked {
+		return ruleVerdict(p.run)
 	}
-	f, n, v := p.forecast, p.a.Step, p.standing()
+	f, n, v := p.run.forecast, p.run.a.Step, standing(p.run)
 	switch now := f.At(n); {
 	case now == analysis.Harm:
-		v.Hint, v.HasWhy = p.missingPatchSentence(), true
+		v.Hint, v.HasWhy = missingPatchSentence(p.run), true
 	case now == analysis.Healed:
 		v.HasWhy = true
 	case now == analysis.Unfit:
-		v.Next = p.presetButton("Open a run that fits", f.Ending(nil).Fitting)
+		v.Next = p.run.presetButton("Open a run that fits", f.Ending(nil).Fitting)
 	case now == analysis.Decided && f.Marks.Harm > n:
-		v.Next = p.stepButton("See it happen", f.Marks.Harm)
-	case p.trace.Len() == 0:
-		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.places.Watch(p.a.Scenario)}}
-	case f.Marks.Harm > n && f.Marks.Harm <= lastStep(f) && f.End != analysis.Open && !p.long():
-		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.places.Href(stepInto(p.a, f, f.Marks.Harm)) + places.WatchFragment}}
-	case n < p.Timeline.last:
-		v.Next = p.stepButton("See the end", p.Timeline.last)
+		v.Next = p.position.button("See it happen", f.Marks.Harm)
+	case p.run.trace.Len() == 0:
+		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.run.places.Watch(p.run.a.Scenario)}}
+	case f.Marks.Harm > n && f.Marks.Harm <= lastStep(f) && f.End != analysis.Open && !p.run.long():
+		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.run.places.Href(stepInto(p.run.a, f, f.Marks.Harm)) + places.WatchFragment}}
+	case n < p.position.last:
+		v.Next = p.position.button("See the end", p.position.last)
 	case f.Stop != analysis.OutOfBudget && n == f.Trace.Len():
 		v.More = f.StopLine() + "."
 	}
 	return v
-}
-
-func (p *Page) stepButton(label string, n int) button {
-	return button{id: "main-button", label: label, link: p.Timeline.link(n), attributes: step(n)}
-}
-
-// presetButton leads to a preset. It leads nowhere if there is none of that name.
-func (p *Page) presetButton(label, preset string) button {
-	if at, ok := p.places.Preset(p.a.Scenario, preset); ok {
-		return button{label: label, link: page.Link{Href: p.places.Href(at)}}
-	}
-	return button{}
 }

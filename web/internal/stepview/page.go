@@ -1,19 +1,15 @@
 package stepview
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/a-h/templ"
 
-	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
-	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
 
@@ -24,47 +20,33 @@ var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challeng
 // Page is the page of a state. The builder of its kind fills it, and the templates only show it.
 type Page struct {
 	page.Frame
-	*Run           // the first of Runs; links and forms lead on from its address
+	Run     *Run   // the first of Runs; links and forms lead on from its address
 	Runs    []*Run // one, or two side by side
 	Heading string // the name of the report or the file
-	Report  page.Report
 	Share   page.Share
 	Form    page.AddressForm
 	Notices []page.Notice
 	// passing are about this request only. They stand below the stage, which stays where it is when they go.
 	passing []page.Notice
 
-	Header       templ.Component // the bar, its menus, and the headline
-	Headline     string          // what has just happened
-	SkipReason   string          // why that could not happen; empty: it did
-	Verdict      Verdict
+	Bar       Bar
+	Headline  Headline
+	Challenge *Challenge // takes the place of both; nil: it is none
+	Stage     Stage
+	File      *File // stands around the stage and the tabs; nil: it is no file, or shows two runs
+	Tabs      Tabs
+	Timeline  Timeline
+	Next      NextEvents
+	Why       *Answer // nil: it is no model
+	Query     *Query  // what a reader can ask of the state; nil: nothing
+
 	Tone         fix.Tone // of the whole page
-	Buttons      []button // beside the headline
-	Endings      *Endings // beside the headline; nil: it has buttons there
-	Timeline     Timeline
-	Announcement string // the step, for a screen reader
+	Announcement string   // the step, for a screen reader
+	Searches     bool     // a script asks how soon a rule can break
+	StepURL      string   // of the step, if the page has another URL
 
-	Body     templ.Component // the stage, its legend and the tabs
-	Tabs     []tab
-	OpenTab  string
-	Settings []engine.Switch // that the menu offers
-	Presets  bool            // the bar names the run, and offers the others of the report
-	Presents bool            // the menu offers to present it
-	CanPlay  bool
-	Menus    templ.Component // those that are the same at every step
-
-	Next     []Event // that can happen
-	cannot   []engine.Choice
-	Boards   []Board // those of several components first
-	Versions []Version
-	Why      *Answer // nil: it is no model
-	Query    *Query  // what a reader can ask of the state; nil: nothing
-
-	Searches   bool                 // a script asks how soon a rule can break
-	Known      DistanceReport       // what a search knows from here; completed by that script
-	owed       []*analysis.Forecast // whose searches would add to the page
-	StepURL    string               // of the step, if the page has another URL
-	Unsearched bool                 // nothing is known of it, and no script will ask
+	position position
+	narrator *narrator // nil: it is no run of a model, or a challenge
 }
 
 // button is a control that leads to another address. The zero value leads nowhere.
@@ -82,16 +64,9 @@ func (b button) allAttributes() templ.Attributes {
 	return all
 }
 
-// addButton adds a control beside the headline, unless its label is empty.
-func (p *Page) addButton(id, label string, link page.Link) {
-	if label != "" {
-		p.Buttons = append(p.Buttons, button{id: id, label: label, link: link})
-	}
-}
-
 // Page builds the page of the run's address. This is the one place that asks which kind it is.
 func (u *Run) Page(link string, short page.ShortForm) *Page {
-	p := &Page{Run: u, Runs: []*Run{u}, Frame: u.places.Frame(u.title(), u.sheets()...), Share: u.Share(link, short), Notices: u.notices(), Form: u.form()}
+	p := &Page{Run: u, Runs: []*Run{u}, Frame: u.places.Frame(pageTitle(u), sheets(u)...), Share: u.Share(link, short), Notices: notices(u), Form: u.form()}
 	switch posed, plays := u.a.Plays(); {
 	case plays:
 		p.buildChallenge(posed)
@@ -104,65 +79,44 @@ func (u *Run) Page(link string, short page.ShortForm) *Page {
 		p.buildModel()
 		p.addNotesTab()
 	}
-	p.OpenTab = p.addressedTab()
+	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.addressedTab()
 	return p
+}
+
+// setHeadline sets the headline, with the tone and the announcement that follow from it.
+func (p *Page) setHeadline(text string, v Verdict) {
+	p.Headline = newHeadline(p.Run, p.position, text, v)
+	p.Tone, p.Announcement = v.Tone, p.Headline.announce(p.Run, p.position)
+}
+
+// owed returns the forecasts whose searches would add to the page.
+func (p *Page) owed() []*analysis.Forecast {
+	if p.narrator == nil {
+		return nil
+	}
+	return p.narrator.owed
+}
+
+// sheets returns the style sheets of the page.
+func sheets(u *Run) []string {
+	if u.a.Scenario.FromFile() {
+		return append(slices.Clip(steppingSheets), "tree.css", "file.css")
+	}
+	return steppingSheets
 }
 
 func showsPair(a address.Address) bool { return a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" }
 
-func (u *Run) title() string {
+func pageTitle(u *Run) string {
 	if u.a.Step == 0 {
 		return fmt.Sprintf("%s, start · Interleave", u.a.Scenario.Issue)
 	}
 	return fmt.Sprintf("%s, step %d of %d · Interleave", u.a.Scenario.Issue, u.a.Step, u.trace.Len())
 }
 
-// form is the address in its parts.
+// form returns the address in its parts.
 func (u *Run) form() page.AddressForm {
 	return page.AddressForm{Action: u.places.Path(u.a.Page() + "/go"), Query: u.a.At(u.a.Step).Query()}
-}
-
-// missedSentence says which events of the run did not happen, or is empty.
-func (u *Run) missedSentence() string {
-	const most = 10
-	if len(u.outline().missed) == 0 {
-		return ""
-	}
-	steps := missed(u.trace)
-	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(u.caption, "here")), len(steps), cut(steps, most))
-}
-
-// missed are the steps of a run whose event did not happen.
-func missed(t engine.Trace) []string {
-	var steps []string
-	for n := 1; n <= t.Len(); n++ {
-		if !t.Steps[n].Happened() {
-			steps = append(steps, fmt.Sprint(n))
-		}
-	}
-	return steps
-}
-
-// cut keeps a list short and says how much is left out.
-func cut(all []string, most int) []string {
-	if len(all) <= most {
-		return all
-	}
-	return append(all[:most:most], fmt.Sprintf("and %d more", len(all)-most))
-}
-
-// announceStep returns the step in words, for a screen reader: the event, what it changed, the
-// verdict. If that is too long, the changes are left out.
-func (p *Page) announceStep(v Verdict) string {
-	at := fmt.Sprintf("Step %d of %d.", p.Timeline.step, max(p.Timeline.step, p.Timeline.own))
-	if p.a.Step == 0 {
-		return page.Announcement(at, v.Key, v.More)
-	}
-	all := []string{at, p.Headline + ".", p.changed(), v.Key, v.Hint, v.More}
-	if said := page.Announcement(all...); v.More == "" || strings.HasSuffix(said, v.More) {
-		return said
-	}
-	return page.Announcement(slices.Delete(all, 2, 3)...)
 }
 
 // scriptAttributes tell the script what to ask the server, and where the run has its address.
@@ -174,7 +128,7 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	case p.Query != nil && p.Query.Again != "":
 		a["data-again"], a["data-asks-at"] = "300", p.Query.Again
 	}
-	if len(p.owed) > 0 {
+	if len(p.owed()) > 0 {
 		a["data-pending"] = true
 	}
 	if tail := p.Timeline.last - p.Timeline.own; tail > 0 {

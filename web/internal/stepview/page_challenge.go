@@ -3,8 +3,6 @@ package stepview
 import (
 	"fmt"
 
-	"github.com/a-h/templ"
-
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/challenge"
@@ -18,8 +16,45 @@ import (
 type Challenge struct {
 	engine.Posed
 	challenge.Score
-	run     *Run
-	wayBack string // the address of the last step before a dead end; empty: the goal may still be reached
+	taken  address.Play // the hints and wrong answers
+	events int          // of the player's run
+
+	issue, resultKey string // under which the browser keeps the result
+	count            int    // of the report's challenges
+	urls             challengeURLs
+}
+
+// challengeURLs are where the page of a challenge leads. An empty one is not offered.
+type challengeURLs struct {
+	all, next, again string
+	stepPage         string
+	solution         string // a state to which a best answer leads
+	wayBack          string // the last step before a dead end
+	hint, nobody     string
+}
+
+func newChallenge(u *Run, posed engine.Posed) *Challenge {
+	s, taken, href := u.a.Scenario, u.a.Play, u.places.Href
+	c := &Challenge{Posed: posed, Score: challenge.Judge(posed, u.setup, u.trace, challenge.Taken{Hints: taken.Hints, None: taken.None}),
+		taken: taken, events: u.trace.Len(), issue: s.Issue, resultKey: s.ID + "/" + posed.Name, count: len(s.Challenges)}
+	c.urls = challengeURLs{all: u.places.Challenges(s), again: begin(u.places, s, posed.Challenge), stepPage: href(u.a.State())}
+	if c.Number < c.count {
+		c.urls.next = begin(u.places, s, s.Challenges[c.Number])
+	}
+	if c.Solved {
+		c.urls.solution = c.solution(u)
+		return c
+	}
+	if since, ok := challenge.DeadEnd(posed, u.trace, u.a.Step); ok {
+		c.urls.wayBack = href(u.a.At(max(0, since-1)))
+	}
+	if taken.Hints < challenge.Hints {
+		c.urls.hint = href(u.a.Having(taken.Hints+1, taken.None))
+	}
+	if !c.Mends() && !taken.None {
+		c.urls.nobody = href(u.a.Having(taken.Hints, true))
+	}
+	return c
 }
 
 // buildChallenge fills the page of a challenge. Nothing on it tells the answer. The player chooses
@@ -27,44 +62,34 @@ type Challenge struct {
 func (p *Page) buildChallenge(posed engine.Posed) {
 	u := p.Run
 	u.searches, u.hidesAhead = searches{}, true
-	p.Timeline = newTimeline(u) // without a forecast, so it has no tail and no landmarks
 	u.lookAhead()
-	c := &Challenge{Posed: posed, Score: challenge.Judge(posed, u.setup, u.trace, challenge.Taken{Hints: u.a.Play.Hints, None: u.a.Play.None}), run: u}
-	if !c.Solved {
-		if since, ok := challenge.DeadEnd(posed, u.trace, u.a.Step); ok {
-			c.wayBack = u.places.Href(u.a.At(max(0, since-1)))
-		}
-	}
+	c := newChallenge(u, posed)
+	p.Challenge, p.position = c, newPosition(u)
 	p.Title, p.Heading = fmt.Sprintf("%s, challenge %d · Interleave", u.a.Scenario.Issue, c.Number), u.a.Scenario.Title
-	p.Header, p.Menus = challengeHeader(p, c), templ.NopComponent
-	p.Verdict = newVerdict(fix.Question, c.Goal)
-	if p.Verdict.More = c.standing(); c.Solved {
-		p.Verdict = newVerdict(fix.Good, c.solved())
-		p.Verdict.More = c.best()
+	v := newVerdict(fix.Question, c.Goal)
+	if v.More = c.standing(); c.Solved {
+		v = newVerdict(fix.Good, c.solved())
+		v.More = c.best()
 	}
-	p.Announcement = page.Announcement(p.Verdict.Key, p.Verdict.More)
-	p.Boards = u.boards(u.values(u.lastChanges()))
+	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, v.More)
 
-	drawn, o := u.controlledStage(nil)
+	drawn, o := controlledStage(u)
 	o.Hide = func(key string) bool {
 		cell, _ := u.cellAfter(key)
 		return u.foretells(cell)
 	}
-	p.Tabs = []tab{p.logTab(), p.valuesTab(), p.rulesTab()}
-	if c.Mends() {
-		o.Head = u.versionMenuOnly
-	} else {
-		can, cannot := u.trace.Next(u.a.Step)
-		p.Next, p.cannot = u.events(can, u.describeBlind), cannot
-		p.addEvents(u, &drawn, &o)
-		p.Tabs = append(p.Tabs, p.eventsTab())
+	p.Tabs.add(p.logTab(), p.valuesTab(), p.rulesTab())
+	if !c.Mends() {
+		o.Head, p.Next = nil, newNextEvents(u, describeBlind)
+		addEvents(u, p.Next.Can, &drawn, &o)
+		p.Tabs.add(p.eventsTab())
 	}
-	p.Tabs = append(p.Tabs, stepsTab(steps(p), u.did()))
-	p.Body = templ.Join(drawn.Render(o), stage.Legend(), tabs(p))
+	p.Tabs.add(p.stepsTab(func(s *Steps) { s.effects = newEffects(u) }))
+	p.Stage = singleStage(drawn.Render(o), stage.Legend())
 }
 
 // describeBlind says what choosing an event takes back, but not what it would do.
-func (u *Run) describeBlind(e *Event, _ address.Address) {
+func describeBlind(u *Run, e *Event, _ address.Address) {
 	if ahead := u.trace.Len() - u.a.Step; ahead > 0 && !e.Ahead {
 		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
 	}
@@ -74,44 +99,44 @@ func (u *Run) describeBlind(e *Event, _ address.Address) {
 // foretells reports whether a cell would give away the result of an event in a challenge.
 func (u *Run) foretells(c engine.Cell) bool { return u.hidesAhead && c.Ahead }
 
-// standing is how the player stands, in words.
+// standing returns how the player stands, in words.
 func (c *Challenge) standing() string {
 	hints := ""
-	if n := c.run.a.Play.Hints; n > 0 {
+	if n := c.taken.Hints; n > 0 {
 		hints = ", " + sentences.Count(n, "hint", "hints")
 	}
-	events := sentences.Count(c.run.trace.Len(), "event", "events")
+	events := sentences.Count(c.events, "event", "events")
 	switch {
 	case c.Mends() && c.Used == 0:
 		return fmt.Sprintf("As it begins%s: %s.", hints, c.Why)
 	case c.Mends():
 		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.Why)
-	case c.wayBack != "":
+	case c.urls.wayBack != "":
 		return "The goal is out of reach: no order of events leads to it from here."
-	case c.run.a.Play.None && !c.Solved:
+	case c.taken.None && !c.Solved:
 		return fmt.Sprintf("There is a run that does it. %s so far%s.", events, hints)
 	}
 	return fmt.Sprintf("%s so far%s.", events, hints)
 }
 
-// solution is the address of a state to which a best answer leads; empty: there is none.
-func (c *Challenge) solution() string {
-	s := c.run.a.Scenario
+// solution returns the address of a state to which a best answer leads; empty: there is none.
+func (c *Challenge) solution(u *Run) string {
+	s := u.a.Scenario
 	if c.Mends() {
 		setup, err := s.Setup(c.Posed.Challenge.Setup + " " + c.Solution)
 		if err != nil {
 			return ""
 		}
-		return c.run.places.Href(address.Of(s, setup, c.Events))
+		return u.places.Href(address.Of(s, setup, c.Events))
 	}
 	events, unknown := s.Schedule(c.Solution)
 	if c.Solution == "" || unknown != nil {
 		return ""
 	}
-	return c.run.places.Href(address.Of(s, c.Setup, events))
+	return u.places.Href(address.Of(s, c.Setup, events))
 }
 
-// solved is what was reached, and with what.
+// solved returns what was reached, and with what.
 func (c *Challenge) solved() string {
 	text := "Right: nobody can"
 	switch {
@@ -120,7 +145,7 @@ func (c *Challenge) solved() string {
 	case c.Solution != "":
 		text = fmt.Sprintf("Solved in %s", sentences.Count(c.Used, "event", "events"))
 	}
-	if hints := c.run.a.Play.Hints; hints > 0 {
+	if hints := c.taken.Hints; hints > 0 {
 		text += fmt.Sprintf(" and %s", sentences.Count(hints, "hint", "hints"))
 	}
 	return text + "."

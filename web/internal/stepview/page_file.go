@@ -1,7 +1,6 @@
 package stepview
 
 import (
-	"encoding/base64"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
+	"interleave/engine/stage"
 	"interleave/engine/whatif"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -17,84 +17,90 @@ import (
 
 // buildFile fills the page of an opened file: a trace, a log or a state graph.
 func (p *Page) buildFile() {
-	u, s := p.Run, p.a.Scenario
-	p.frameFile()
-	p.Settings, p.Presents, p.Searches = s.Switches, true, true // its other settings stand above the stage
-	p.Timeline = newTimeline(u)
-	p.Headline, p.SkipReason = u.fileHeadline(), u.skipReason()
-	p.offerQuery()
-	p.listEvents()
-	p.Boards = u.boards(u.values(u.lastChangesOnStage()))
+	u, s := p.Run, p.Run.a.Scenario
+	u.isAskable = !u.a.Compares()
+	p.position, p.Searches = newPosition(u), true
+	p.frameFile(s.Switches) // its other settings stand above the stage
+	p.Query, p.Next = newQuery(u), newNextEvents(u, describe)
 
-	drawn, o := u.controlledStage(u.versionControls)
-	o.Attrs, o.OmitsEdits, o.Since = u.askAttrs, true, u.sinceLink
+	drawn, o := controlledStage(u)
+	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return sinceLink(u.a.Step, n) }
 	if s.Origin == engine.OriginGraph {
-		p.addEvents(u, &drawn, &o)
+		addEvents(u, p.Next.Can, &drawn, &o)
 		p.buildGraph()
 	} else {
 		p.buildRecording()
 	}
-	o.Tools = u.siftVariables(&drawn)
-	p.Body = fileStage(p, drawn.Render(o))
+	o.Tools = siftVariables(u, &drawn)
+	p.Stage, p.File = singleStage(drawn.Render(o), stage.TreeLegend(true)), newFile(u)
+	p.Headline.SkipReason = skipReason(u)
 	p.addQueryTab()
 }
 
 // buildRecording fills what a trace or a log has: one run, and no other order.
 func (p *Page) buildRecording() {
 	u := p.Run
-	p.setVerdict(u.ruleVerdict())
-	p.Tabs = []tab{p.valuesTab()}
-	if p.a.Scenario.Origin.HasRules() {
-		p.Tabs = append(p.Tabs, p.rulesTab())
+	p.setHeadline(fileHeadline(u), ruleVerdict(u))
+	p.Tabs.add(p.valuesTab())
+	if u.a.Scenario.Origin.HasRules() {
+		p.Tabs.add(p.rulesTab())
 	}
 	switch first := u.firstViolationStep(); {
 	case u.a.Compares():
-		p.addButton("main-button", "Compare both versions", u.look(""))
+		p.Headline.addButton("main-button", "Compare both versions", u.look(""))
 	case first > u.a.Step:
-		p.addButton("main-button", "Watch it fail", page.Link{Href: u.places.Href(u.a.At(first)) + places.WatchFragment})
+		p.Headline.addButton("main-button", "Watch it fail", page.Link{Href: u.places.Href(u.a.At(first)) + places.WatchFragment})
 	}
-	p.Tabs = append(p.Tabs, stepsTab(steps(p), u.recorder(), u.branches(), u.fileAction()))
+	p.Tabs.add(p.fileStepsTab())
 }
 
 // buildGraph fills what a state graph has: every order, no rules, and perhaps several versions.
 func (p *Page) buildGraph() {
-	u, s := p.Run, p.a.Scenario
+	u, s := p.Run, p.Run.a.Scenario
 	if v, ok := whatif.CommonVersion(u.setup); ok && len(s.Switches[0].Choices) > 1 {
 		p.Heading += ", " + v.Title
-		p.Report.Title = p.Heading
+		p.Bar.Report.Title = p.Heading
 	}
-	p.Versions, p.Verdict = u.graphVersions(), u.graphVerdict()
-	if i := slices.IndexFunc(p.Versions, func(v Version) bool { return !v.Current }); i >= 0 {
-		p.addButton("main-button", "Compare with "+p.Versions[i].Title, u.beside(p.Versions[i]))
-		if u.a.Step > 0 && p.Verdict.Step < 0 {
-			p.Verdict.More = p.Versions[i].Says
+	versions := graphVersions(u)
+	p.setHeadline(fileHeadline(u), graphVerdict(u))
+	if i := slices.IndexFunc(versions, func(v Version) bool { return !v.Current }); i >= 0 {
+		p.Headline.addButton("main-button", "Compare with "+versions[i].Title, versions[i].beside)
+		if v := &p.Headline.Verdict; u.a.Step > 0 && v.Step < 0 {
+			v.More = versions[i].Says
 		}
 	}
-	p.Tone, p.Announcement = p.Verdict.Tone, page.Announcement(u.stepWords(), u.changed(), p.Verdict.Key)
-	p.Tabs = []tab{p.valuesTab(), p.eventsTab(), stepsTab(steps(p), u.branches(), u.fileAction())}
-	if len(p.Versions) > 0 {
-		p.Tabs = append(p.Tabs, tab{"why", "Other versions", versionList(p)})
+	p.Announcement = page.Announcement(stepWords(u), changeSummary(u), p.Headline.Verdict.Key)
+	p.Tabs.add(p.valuesTab(), p.eventsTab(), p.fileStepsTab())
+	if len(versions) > 0 {
+		p.Tabs.add(tab{"why", "Other versions", func() templ.Component { return versionList(versions) }})
 	}
 }
 
-// frameFile fills what stands around one or two runs of a file.
-func (p *Page) frameFile() {
-	s := p.a.Scenario
-	p.Heading, p.Report = s.Issue, page.Report{Title: s.Issue}
-	p.Header, p.Menus, p.CanPlay = header(p), templ.NopComponent, true
-	p.Settings, p.OpenTab = s.Choosable(), "steps"
+func (p *Page) fileStepsTab() tab {
+	return p.stepsTab(func(s *Steps) {
+		u := p.Run
+		if s.branches = newBranchList(u); u.a.Step > 0 {
+			s.action = new(u.trace.Event(u.a.Step).Source)
+		}
+	})
+}
+
+// frameFile fills what stands around one or two runs of a file, whose bar offers the settings.
+func (p *Page) frameFile(settings []engine.Switch) {
+	p.Heading = p.Run.a.Scenario.Issue
+	p.Bar, p.Tabs.open = newBar(p.Runs, p.position, page.Report{Title: p.Heading}, settings), "steps"
 }
 
 // fileHeadline says what has just happened.
-func (u *Run) fileHeadline() string {
+func fileHeadline(u *Run) string {
 	if u.a.Step == 0 {
-		return u.headline()
+		return eventHeadline(u)
 	}
-	return strings.TrimSuffix(u.stepWords(), ".")
+	return strings.TrimSuffix(stepWords(u), ".")
 }
 
-// stepWords are the step as a sentence; empty at the start. The step of a file has a number there.
-func (u *Run) stepWords() string {
+// stepWords returns the step as a sentence; empty at the start. The step of a file has a number there.
+func stepWords(u *Run) string {
 	s, n := u.a.Scenario, u.a.Step
 	switch {
 	case n == 0:
@@ -109,13 +115,13 @@ func (u *Run) stepWords() string {
 
 // graphVerdict returns the headline for a state graph. It never says that all is well, because
 // only the checker's finding is known.
-func (u *Run) graphVerdict() Verdict {
+func graphVerdict(u *Run) Verdict {
 	if v, ok := u.analysis.ViolationAt(u.a.Step); ok {
 		return newVerdict(fix.Bad, v.Reason+".")
 	}
 	v := Verdict{Key: sentences.Choose, More: sentences.Judged(u.a.Scenario.Graph), Step: u.firstViolationStep()}
 	if can, _ := u.trace.Next(u.a.Step); len(can) == 0 {
-		v.Key, v.More = u.endSentence(), ""
+		v.Key, v.More = endSentence(u), ""
 	}
 	switch {
 	case v.Step > u.a.Step:
@@ -127,10 +133,10 @@ func (u *Run) graphVerdict() Verdict {
 }
 
 // graphVersions says where the run differs in each state graph, if the file has several.
-func (u *Run) graphVersions() []Version {
+func graphVersions(u *Run) []Version {
 	var all []Version
 	for _, v := range whatif.Versions(u.setup) {
-		all = append(all, Version{Version: v, Says: u.graphDifference(v)})
+		all = append(all, newVersion(u, v, graphDifference(u, v)))
 	}
 	if len(all) < 2 {
 		return nil
@@ -139,7 +145,7 @@ func (u *Run) graphVersions() []Version {
 }
 
 // graphDifference says where the run differs in another state graph.
-func (u *Run) graphDifference(v whatif.Version) string {
+func graphDifference(u *Run, v whatif.Version) string {
 	if v.Current {
 		return ""
 	}
@@ -151,23 +157,4 @@ func (u *Run) graphDifference(v whatif.Version) string {
 		return d.Says(u.a.Scenario, "In "+v.Title)
 	}
 	return sentences.InVersion(v.Title, sentences.SameRun)
-}
-
-// lastChangesOnStage returns, by cell, the step that last changed it. The stage of a file knows
-// that without comparing the views of all steps.
-func (u *Run) lastChangesOnStage() map[string]int {
-	last := map[string]int{}
-	for _, node := range u.Stage().Scene.Nodes {
-		for _, place := range node.Places {
-			if len(place.Cells) == 1 {
-				last[place.Cells[0]] = max(last[place.Cells[0]], place.Tree.Since)
-			}
-		}
-	}
-	return last
-}
-
-// picture is the state as its specification draws it, as the address of an image: nothing in it can run.
-func (u *Run) picture() string {
-	return "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(u.after.Picture))
 }

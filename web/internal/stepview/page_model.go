@@ -1,8 +1,6 @@
 package stepview
 
 import (
-	"github.com/a-h/templ"
-
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -10,45 +8,32 @@ import (
 // buildModel fills the page of one run of a model.
 func (p *Page) buildModel() {
 	u := p.Run
-	p.frameModel()
-	p.Presents, p.Searches = true, true
+	u.isAskable = !u.a.Compares()
 	u.lookAhead()
-	p.owe(u.forecast)
-	p.Timeline, p.Headline = newTimeline(u), u.outcomeHeadline()
-	p.setVerdict(p.outcomeVerdict())
-	p.Endings, p.Versions, p.Why = p.modelEndings(), p.versionEndings(), p.answerWhy("")
-	p.offerQuery()
-	p.listEvents()
-	p.Boards = u.boards(u.values(u.lastChanges()))
+	p.position, p.Searches = newPosition(u), true
+	p.frameModel()
+	p.setHeadline(outcomeHeadline(u), p.narrator.outcomeVerdict())
+	p.Headline.Endings, p.Why = p.narrator.modelEndings(), p.narrator.answerWhy("")
+	p.Query, p.Next = newQuery(u), newNextEvents(u, describe)
 
-	drawn, o := u.controlledStage(u.versionControls)
-	p.addEvents(u, &drawn, &o)
-	o.Attrs = u.askAttrs
-	p.Body = templ.Join(drawn.Render(o), p.legend(), tabs(p))
-	p.Tabs = []tab{{"why", "Why?", whyTab(p)}, p.logTab(), p.valuesTab(), p.rulesTab(), p.eventsTab(),
-		stepsTab(steps(p), u.branches(), u.did(), u.changedStep())}
+	drawn, o := controlledStage(u)
+	addEvents(u, p.Next.Can, &drawn, &o)
+	p.Stage = singleStage(drawn.Render(o), legend(p.Runs, p.Next.Can))
+	p.Tabs.add(p.whyTab(), p.logTab(), p.valuesTab(), p.rulesTab(), p.eventsTab(), p.stepsTab(func(s *Steps) {
+		s.branches, s.effects, s.edits = newBranchList(u), newEffects(u), stepEdits(u)
+	}))
 	p.addQueryTab()
 }
 
 // frameModel fills what stands around one or two runs of a model.
 func (p *Page) frameModel() {
-	s := p.a.Scenario
+	u := p.position.run
+	s := u.a.Scenario
 	here := map[page.Section]string{page.SectionStep: "#board"}
-	if p.places.HasWalk(s) {
-		here[page.SectionWalk] = p.walkthrough()
+	if u.places.HasWalk(s) {
+		here[page.SectionWalk] = walkthrough(u)
 	}
-	p.Heading, p.Report = s.Title, places.Report(p.places, p.setup, page.SectionStep, here)
-	p.Header, p.Menus, p.CanPlay = header(p), p.menus(), true
-	p.Settings, p.Presets = s.Choosable(), true
-	p.Report = p.Report.Leaving(page.Return{Href: p.places.Href(p.a), Query: p.a.Query()})
-}
-
-// setVerdict sets the line under the headline, with the tone and the announcement that follow from it.
-func (p *Page) setVerdict(v Verdict) {
-	p.Verdict, p.Tone, p.Announcement = v, v.Tone, p.announceStep(v)
-}
-
-// lastChanges returns, by cell, the step that last changed it.
-func (u *Run) lastChanges() map[string]int {
-	return u.replays.LastChanges(u.setup, u.a.Schedule, u.a.Step)
+	report := places.Report(u.places, u.setup, page.SectionStep, here).Leaving(page.Return{Href: u.places.Href(u.a), Query: u.a.Query()})
+	p.Heading, p.Bar = s.Title, newBar(p.Runs, p.position, report, s.Choosable())
+	p.Bar.runName, p.narrator = runName(p.Run), newNarrator(p.position, p.Runs...)
 }

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/a-h/templ"
-
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
@@ -18,95 +16,90 @@ import (
 
 // buildPair fills the page of one schedule in two setups, side by side.
 func (p *Page) buildPair() {
-	a, s := p.Run, p.a.Scenario
+	a, s := p.Run, p.Run.a.Scenario
 	b := newRun(a.places, a.replays, a.a, true, a.onFailure)
 	b.searches = a.searches
 	a.caption, b.caption = captions(a.setup, b.setup)
-	p.Runs, p.Timeline = []*Run{a, b}, newTimeline(a, b)
+	p.Runs = []*Run{a, b}
 	first := pair{a, b}.differingNode()
 
-	legend, lastChanges := stage.TreeLegend(false), (*Run).lastChanges
 	if s.FromFile() {
-		p.frameFile()
-		p.Headline, lastChanges = a.fileHeadline(), (*Run).lastChangesOnStage
-		p.setVerdict(pair{a, b}.verdict())
+		p.position, p.Stage.legend = newPosition(a, b), stage.TreeLegend(false)
+		p.frameFile(s.Choosable())
+		p.setHeadline(fileHeadline(a), pair{a, b}.verdict())
 	} else {
-		p.frameModel()
-		legend, p.Tabs = p.legend(), []tab{p.logTab()}
+		p.Stage.legend = legend(p.Runs, nil)
+		p.Tabs.add(p.logTab())
 		p.compareModels()
-		a, b = p.Runs[0], p.Runs[1]
 	}
-	p.Next, p.cannot = pair{a, b}.events()
-	p.Boards = a.boards(joinValues(a.values(lastChanges(a)), b.values(lastChanges(b))))
-	for i := range p.Boards {
-		p.Boards[i].Captions = []string{a.caption, b.caption}
-	}
-
-	p.Body = templ.Join(pairStage(p, []templ.Component{p.sideStage(a, first), p.sideStage(b, first)}), legend, tabs(p))
-	p.Tabs = append(p.Tabs, p.valuesTab())
+	two := pair{p.Runs[0], p.Runs[1]}
+	p.Next.Can, p.Next.cannot = two.events()
+	p.Stage.sides = []stageSide{two.side(0, p.Next.Can, first), two.side(1, p.Next.Can, first)}
+	p.Tabs.add(p.valuesTab())
 	if s.Origin.HasRules() {
-		p.Tabs = append(p.Tabs, p.rulesTab())
+		p.Tabs.add(p.rulesTab())
 	}
 	if s.Origin.CanBranch() {
-		p.Tabs = append(p.Tabs, p.eventsTab(), stepsTab(steps(p), a.branches()))
-	} else {
-		p.Tabs = append(p.Tabs, stepsTab(steps(p), a.recorder(), a.branches()))
+		p.Tabs.add(p.eventsTab())
 	}
+	p.Tabs.add(p.stepsTab(func(s *Steps) { s.branches = newBranchList(two.a) }))
 }
 
 // compareModels adds what two runs of a model have: an ending and a tail each. In the tail each run
 // has events of its own, and so an address of its own.
 func (p *Page) compareModels() {
-	at := p.a
+	at := p.Run.a
 	for _, r := range p.Runs {
 		r.lookAhead()
-		p.owe(r.forecast)
 	}
-	p.Timeline = newTimeline(p.Runs...)
+	p.position = newPosition(p.Runs...)
 	if at.Tail > 0 {
 		p.Runs = []*Run{p.Runs[0].inTail(at.Tail), p.Runs[1].inTail(at.Tail)}
 		p.Run = p.Runs[0]
 	}
+	p.frameModel()
 	two := pair{p.Runs[0], p.Runs[1]}
-	p.Endings = p.pairEndings(at)
 	if at.Tail > 0 {
-		p.Headline = "Left alone, each run goes on in its own order"
-		if p.Timeline.step == p.Timeline.last {
-			p.Headline = "Both runs have come to their end"
+		text := "Left alone, each run goes on in its own order"
+		if p.position.step == p.position.last {
+			text = "Both runs have come to their end"
 		}
-		p.setVerdict(newVerdict("", two.a.tailSentence()+" "+two.b.tailSentence()))
-		return
+		p.setHeadline(text, newVerdict("", tailSentence(two.a)+" "+tailSentence(two.b)))
+	} else {
+		v := two.verdict()
+		if v.Step < 0 && p.position.step < p.position.last {
+			v.Next = p.position.button("See both end", p.position.last)
+		}
+		p.setHeadline(two.headline(), v)
 	}
-	p.Headline = two.headline()
-	v := two.verdict()
-	if v.Step < 0 && p.Timeline.step < p.Timeline.last {
-		v.Next = p.stepButton("See both end", p.Timeline.last)
-	}
-	p.setVerdict(v)
+	p.Headline.Endings = p.narrator.pairEndings(at)
 }
 
 // tailSentence says what one of two runs does in a step of its tail.
-func (u *Run) tailSentence() string {
+func tailSentence(u *Run) string {
 	if u.from == u.a.Step {
 		return sentences.Capitalize(u.caption) + ", " + sentences.Uncapitalize(u.forecast.StopLine()) + "."
 	}
 	return sentences.Capitalize(u.caption) + ", " + u.Sentence() + "."
 }
 
-// sideStage returns the stage of one of the two runs, on which their differences are marked.
-// Where its nodes stand under each other, first is on top.
-func (p *Page) sideStage(u *Run, first string) templ.Component {
-	drawn, o := u.controlledStage(u.versionControls)
+// side returns the stage of run i, on which the differences are marked. Where its nodes stand under
+// each other, first is on top.
+func (two pair) side(i int, next []Event, first string) stageSide {
+	u := []*Run{two.a, two.b}[i]
+	drawn, o := controlledStage(u)
 	o.First = first
-	apart := compare.Cells(p.Runs[0].after, p.Runs[1].after)
+	apart := compare.Cells(two.a.after, two.b.after)
 	o.Label, o.Apart = "the system "+u.caption, func(key string) bool { return slices.Contains(apart, key) }
 	if u.a.Scenario.Origin.CanBranch() {
-		p.addEvents(u, &drawn, &o)
+		addEvents(u, next, &drawn, &o)
 	}
 	if u.a.Scenario.FromFile() {
-		u.siftVariables(&drawn)
+		siftVariables(u, &drawn)
 	}
-	return drawn.Render(o)
+	side := stageSide{drawing: drawn.Render(o), caption: button{label: sentences.Capitalize(u.caption), link: u.look(sides[i])}}
+	side.tone, side.status = statusWords(u)
+	return side
 }
 
 // captions returns a name for each of two setups. The names always differ.
@@ -144,9 +137,9 @@ type pair struct{ a, b *Run }
 // headline says what has just happened, in the first run unless only the second can have it.
 func (two pair) headline() string {
 	if n := two.a.a.Step; !two.a.trace.Steps[n].Happened() && two.b.trace.Steps[n].Happened() {
-		return two.b.outcomeHeadline()
+		return outcomeHeadline(two.b)
 	}
-	return two.a.outcomeHeadline()
+	return outcomeHeadline(two.a)
 }
 
 // verdict says where the runs differ first.
@@ -190,21 +183,21 @@ func (two pair) events() (next []Event, cannot []engine.Choice) {
 	inA, cannot := two.a.trace.Next(two.a.a.Step)
 	inB, _ := two.b.trace.Next(two.b.a.Step)
 	if !slices.Equal(two.a.a.Schedule, two.b.a.Schedule) { // each is in its own tail
-		return slices.Concat(two.a.ownEvents(inA, 0), two.b.ownEvents(inB, len(inA))), nil
+		return slices.Concat(ownEvents(two.a, inA, 0), ownEvents(two.b, inB, len(inA))), nil
 	}
 	among := func(all []engine.Choice) func(engine.Choice) bool {
 		return func(c engine.Choice) bool {
 			return slices.ContainsFunc(all, func(o engine.Choice) bool { return o.Event.Code == c.Event.Code })
 		}
 	}
-	next = two.a.events(slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), two.a.describe)
+	next = newEvents(two.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), describe)
 	for i, e := range next {
 		at := slices.IndexFunc(inB, among([]engine.Choice{e.Choice}))
 		if at < 0 {
 			next[i].Only = two.a
 			continue
 		}
-		second := two.b.event(e.Number, inB[at], two.b.describe)
+		second := newEvent(two.b, e.Number, inB[at], describe)
 		second.Link = e.Link
 		if among(inA)(e.Choice) {
 			next[i].Second = &second
@@ -217,31 +210,16 @@ func (two pair) events() (next []Event, cannot []engine.Choice) {
 }
 
 // ownEvents returns events of one of two runs, numbered after so many others.
-func (u *Run) ownEvents(can []engine.Choice, others int) []Event {
-	all := u.events(can, u.describe)
+func ownEvents(u *Run, can []engine.Choice, others int) []Event {
+	all := newEvents(u, can, describe)
 	for i := range all {
 		all[i].Only, all[i].Number = u, all[i].Number+others
 	}
 	return all
 }
 
-// joinValues returns the values of both runs for one table.
-func joinValues(a, b values) values {
-	both := values{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), red: a.red, last: a.last, apart: map[string]bool{}}
-	for _, key := range compare.Cells(a.after, b.after) {
-		both.apart[key] = true
-	}
-	for key := range b.red {
-		both.red[compare.Second+key] = true
-	}
-	for key, n := range b.last {
-		both.last[compare.Second+key] = n
-	}
-	return both
-}
-
 // statusWords say where a run stands, for the head of its side.
-func (u *Run) statusWords() (fix.Tone, string) {
+func statusWords(u *Run) (fix.Tone, string) {
 	if u.forecast == nil {
 		if n := u.firstViolationStep(); n >= 0 {
 			return fix.Bad, fmt.Sprintf("breaks a rule at step %d", n)
@@ -264,3 +242,6 @@ func (u *Run) statusWords() (fix.Tone, string) {
 	}
 	return signTones[f.Sign(n)], words
 }
+
+// sides are the values of a look that shows one of two runs alone.
+var sides = [2]string{"a", "b"}

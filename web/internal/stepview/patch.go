@@ -12,8 +12,8 @@ type patchSwitch struct {
 	move string // the value of the form's button that flips it
 }
 
-// patchSwitch returns the switch of a component, or false if the patch does not change it.
-func (u *Run) patchSwitch(component string) (patchSwitch, bool) {
+// newPatchSwitch returns the switch of a component, or false if the patch does not change it.
+func newPatchSwitch(u *Run, component string) (patchSwitch, bool) {
 	for _, p := range whatif.Patches(u.setup) {
 		if p.Switch.Component != component {
 			continue
@@ -28,7 +28,7 @@ func (u *Run) patchSwitch(component string) (patchSwitch, bool) {
 }
 
 // missingPatchSentence says which components also need the patch, or is empty.
-func (u *Run) missingPatchSentence() string {
+func missingPatchSentence(u *Run) string {
 	var names []string
 	if u.trace.Len() <= maxVariantEvents {
 		u.try(func() { names = whatif.MissingPatches(u.analysis, u.a.Schedule) })

@@ -12,13 +12,46 @@ import (
 	"interleave/web/internal/results"
 )
 
+// ruleList is the rules of one run.
+type ruleList struct {
+	heading string // how many are broken
+	rules   []rule
+}
+
+func newRuleLists(runs []*Run) []ruleList {
+	var all []ruleList
+	for _, u := range runs {
+		list := ruleList{heading: rulesHeading(u)}
+		for i, v := range u.trace.Steps[u.a.Step].Verdicts {
+			r := newRule(u, i)
+			if r.Title = v.Title; r.Step >= 0 {
+				r.link = u.to(r.Step)
+			}
+			list.rules = append(list.rules, r)
+		}
+		all = append(all, list)
+	}
+	return all
+}
+
+// rulesHeading says how many rules are broken.
+func rulesHeading(u *Run) string {
+	count := sentences.Rules(len(u.analysis.Violations(u.a.Step)), len(u.trace.Steps[u.a.Step].Verdicts))
+	if u.caption == "" {
+		return count
+	}
+	return sentences.Capitalize(u.caption) + ": " + sentences.Uncapitalize(count)
+}
+
 // rule is a property at the step shown, as the list of rules has it.
 type rule struct {
+	Title      string
 	Tone       fix.Tone
 	Mark, Word string
 	Reason     string
 	When       string // "broken first at step 15"
 	Step       int    // to which that leads; -1: nowhere
+	link       page.Link
 	Never      string // address of a run that never comes to it; empty: none is known
 }
 
@@ -30,8 +63,8 @@ var outcomes = map[engine.Outcome]rule{
 	engine.Unknown:    {Mark: "?", Tone: fix.Neutral, Word: "unknown while stepping"},
 }
 
-// rule says how things stand with a property, the i-th of the setup.
-func (u *Run) rule(i int) rule {
+// newRule says how things stand with a property, the i-th of the setup.
+func newRule(u *Run, i int) rule {
 	v := u.trace.Steps[u.a.Step].Verdicts[i]
 	r := outcomes[v.Outcome]
 	r.Step = -1
@@ -47,9 +80,9 @@ func (u *Run) rule(i int) rule {
 		r.Mark, r.Tone, r.Word = fix.Warning.Mark(), fix.Warning, "broken, which alone harms nobody"
 	}
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
-		u.addLivenessResult(v.Property, &r)
+		addLivenessResult(u, v.Property, &r)
 	}
-	switch n := u.firstBroken(i); {
+	switch n := firstBroken(u, i); {
 	case n < 0:
 	case n == u.a.Step:
 		r.When = "broken by this step"
@@ -62,7 +95,7 @@ func (u *Run) rule(i int) rule {
 }
 
 // firstBroken returns the first step at which rule i is broken, or -1.
-func (u *Run) firstBroken(i int) int {
+func firstBroken(u *Run, i int) int {
 	if !u.a.Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
 		return u.firstViolationStep()
 	}
@@ -71,7 +104,7 @@ func (u *Run) firstBroken(i int) int {
 
 // addLivenessResult adds what a search of this setup has found about a property that no single schedule
 // decides. Other schedules may meet it where one does not.
-func (u *Run) addLivenessResult(property string, r *rule) {
+func addLivenessResult(u *Run, property string, r *rule) {
 	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
 	found, _ := u.searches.latest(u.setup)
 	switch a, _ := found.Answer(property); a.Verdict {

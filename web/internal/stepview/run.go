@@ -1,6 +1,7 @@
 // Package stepview serves the page of a state. There are four kinds: of a model, of an opened file,
 // of a pair of runs and of a challenge. Each has a builder in a file page_KIND.go, which fills a
-// [Page] with the parts that the other files make. Only handler*.go read requests and start searches.
+// [Page] with plain values: [Bar], [Headline], [Stage], [Timeline] and one for each tab. X.go makes
+// such a value from a [Run], and X.templ shows it. Only handler*.go read requests and start searches.
 package stepview
 
 import (
@@ -86,16 +87,16 @@ func newRun(p *places.Places, r *replays.Cache, a address.Address, second bool, 
 		analysis: run, trace: t, from: from, before: t.View(from), after: t.View(a.Step)}
 }
 
-// Trace is the replayed run.
+// Trace returns the replayed run.
 func (u *Run) Trace() engine.Trace { return u.trace }
 
-// Setup is the one in which the schedule is replayed.
+// Setup returns the one in which the schedule is replayed.
 func (u *Run) Setup() engine.Setup { return u.setup }
 
-// State is the state that is shown.
+// State returns the state that is shown.
 func (u *Run) State() engine.State { return u.trace.Steps[u.a.Step].State }
 
-// Codes are those of the events that lead to it.
+// Codes returns those of the events that lead to it.
 func (u *Run) Codes() []string {
 	var codes []string
 	for n := 1; n <= u.a.Step; n++ {
@@ -104,7 +105,7 @@ func (u *Run) Codes() []string {
 	return codes
 }
 
-// Sentence is the event of the step that is shown, in words.
+// Sentence returns the event of the step that is shown, in words.
 func (u *Run) Sentence() string {
 	if u.a.Step == 0 {
 		return "The start"
@@ -112,7 +113,7 @@ func (u *Run) Sentence() string {
 	return u.trace.Words(u.a.Step).Sentence
 }
 
-// first is the view of the first run.
+// first returns the view of the first run.
 func (u *Run) first() engine.View {
 	if u.second {
 		return engine.Replay(u.a.Setup.Machine(), u.a.Schedule[:u.a.Step]).View(u.a.Step)
@@ -120,10 +121,10 @@ func (u *Run) first() engine.View {
 	return u.after
 }
 
-// Digest is the code of the shown state in a link.
+// Digest returns the code of the shown state in a link.
 func (u *Run) Digest() string { return u.a.DigestOf(u.first()) }
 
-// Stamped is the address of the state with the model's revision and the digest.
+// Stamped returns the address of the state with the model's revision and the digest.
 func (u *Run) Stamped() address.Address { return u.a.At(u.a.Step).Stamped(u.Digest()) }
 
 // try fills a part of the page. If the model fails there, the rest of the page stays whole, and ok
@@ -152,3 +153,26 @@ func (u *Run) link(a address.Address, button string) page.Link {
 
 // to leads to a step of the run.
 func (u *Run) to(n int) page.Link { return u.link(u.a.At(n), fmt.Sprintf("k.%d", n)) }
+
+// presetButton leads to a preset. It leads nowhere if there is none of that name.
+func (u *Run) presetButton(label, preset string) button {
+	if at, ok := u.places.Preset(u.a.Scenario, preset); ok {
+		return button{label: label, link: page.Link{Href: u.places.Href(at)}}
+	}
+	return button{}
+}
+
+// button begins what a button does to this run, if it is the second one.
+func (u *Run) button() string {
+	if u.second {
+		return "w."
+	}
+	return ""
+}
+
+// look leads to the two runs of an address, shown in another way.
+func (u *Run) look(run string) page.Link {
+	l := u.a.Look
+	l.Run = run
+	return u.link(u.a.Looking(l), "x."+run)
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
@@ -12,8 +13,8 @@ import (
 
 // runName returns what the bar calls the run: that of the report, another preset, or the reader's.
 // The title of a preset says how it ends, which other versions or settings may change.
-func (u *Run) runName() string {
-	preset, ok := u.followedPreset()
+func runName(u *Run) string {
+	preset, ok := followedPreset(u)
 	if !ok {
 		return "Your run"
 	}
@@ -31,7 +32,7 @@ func (u *Run) runName() string {
 
 // followedPreset returns the preset that the run follows, with any versions. Fair events after its end do
 // not make it another run.
-func (u *Run) followedPreset() (found engine.Preset, ok bool) {
+func followedPreset(u *Run) (found engine.Preset, ok bool) {
 	longest := 0
 	for _, preset := range u.a.Scenario.Presets {
 		if preset.Name == u.a.Preset {
@@ -44,14 +45,14 @@ func (u *Run) followedPreset() (found engine.Preset, ok bool) {
 		if n < longest || n == longest && at.Setup != u.setup || n == 0 || n > len(u.a.Schedule) || !slices.Equal(at.Schedule, u.a.Schedule[:n]) {
 			continue
 		}
-		if fix.Settings(at.Setup, u.setup) == "" && u.isFairAfter(n) && (n > longest || !found.IsReport()) {
+		if fix.Settings(at.Setup, u.setup) == "" && isFairAfter(u, n) && (n > longest || !found.IsReport()) {
 			found, longest = preset, n
 		}
 	}
 	return found, longest > 0
 }
 
-func (u *Run) isFairAfter(step int) bool {
+func isFairAfter(u *Run, step int) bool {
 	for n := step + 1; n <= u.trace.Len(); n++ {
 		if !u.trace.Event(n).Fair {
 			return false
@@ -61,15 +62,25 @@ func (u *Run) isFairAfter(step int) bool {
 }
 
 // changedSettings names the settings that differ from the default, or is empty.
-func (u *Run) changedSettings() string {
+func changedSettings(u *Run) string {
 	return setupwords.Line(setupwords.Settings(u.setup, u.a.Scenario.Default()))
+}
+
+// runList is the menu of a report's runs.
+type runList struct {
+	own    string // the URL of the empty run
+	groups []page.MenuGroup
+}
+
+func newRunList(u *Run) runList {
+	return runList{u.places.Href(address.Of(u.a.Scenario, u.a.Scenario.Default(), nil)), runGroups(u)}
 }
 
 // firstPresets name the runs that most readers want, in the order of the menu.
 var firstPresets = []string{engine.ReportPresetName, "shortest", "minimal", "control", "patched", "limit"}
 
 // runGroups returns the presets for the menu, with the few that matter in a group before the others.
-func (u *Run) runGroups() []page.MenuGroup {
+func runGroups(u *Run) []page.MenuGroup {
 	rank := func(i page.MenuItem) int { return slices.Index(firstPresets, i.Label) }
 	groups := []page.MenuGroup{{Title: "Begin with these"}}
 	for _, g := range u.places.Runs(u.a.Scenario) {

@@ -1,23 +1,38 @@
 package stepview
 
-import "interleave/engine"
+import "interleave/engine/sentences"
 
 // maxLogLines is the number of lines that the server log shows.
 const maxLogLines = 12
 
-// loggedLine is a line of the server log.
-type loggedLine struct {
-	engine.LogLine
-	step int
+// serverLog is what the components of one run have logged.
+type serverLog struct {
+	caption string // of one of two runs
+	lines   []loggedLine
 }
 
-// serverLog returns the newest lines that were logged up to the step shown. The newest step comes
+// loggedLine is a line of the server log.
+type loggedLine struct {
+	level, text string
+	step        int
+	isNew       bool // the step shown has logged it
+}
+
+func newServerLogs(runs []*Run) []serverLog {
+	var all []serverLog
+	for _, u := range runs {
+		all = append(all, serverLog{sentences.Capitalize(u.caption), loggedLines(u)})
+	}
+	return all
+}
+
+// loggedLines returns the newest lines that were logged up to the step shown. The newest step comes
 // first, and the lines of one step keep their order.
-func (u *Run) serverLog() []loggedLine {
+func loggedLines(u *Run) []loggedLine {
 	var all []loggedLine
 	for n := u.a.Step; n > 0 && len(all) < maxLogLines; n-- {
 		for _, line := range u.trace.Steps[n].Effects.Log {
-			all = append(all, loggedLine{line, n})
+			all = append(all, loggedLine{string(line.Level), u.a.Scenario.Written(line), n, n == u.a.Step})
 		}
 	}
 	return all

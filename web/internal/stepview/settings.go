@@ -13,20 +13,66 @@ import (
 // maxMainSettings is the number of settings that the panel shows before its fold.
 const maxMainSettings = 4
 
+// settingsPanel is the menu of all settings.
+type settingsPanel struct {
+	main, others []setting
+}
+
+// setting is one of them, with an explanation for each choice.
+type setting struct {
+	key, title string
+	isChanged  bool
+	absence    string // why only its default can be chosen; empty: all choices can
+	choices    []settingChoice
+}
+
+type settingChoice struct {
+	key, title, explanation string
+	isChosen                bool
+}
+
+func newSettingsPanel(u *Run, switches []engine.Switch) settingsPanel {
+	var panel settingsPanel
+	main, others := splitSettings(u, slices.Clone(switches))
+	for _, sw := range main {
+		panel.main = append(panel.main, newSetting(u, sw))
+	}
+	for _, sw := range others {
+		panel.others = append(panel.others, newSetting(u, sw))
+	}
+	return panel
+}
+
+func newSetting(u *Run, sw engine.Switch) setting {
+	s := setting{key: sw.Key, title: settingTitle(u, sw), isChanged: isChanged(u, sw)}
+	if absent(u, sw) != "" {
+		s.absence = absence(u, sw)
+	}
+	for _, o := range sw.Choices {
+		s.choices = append(s.choices, settingChoice{o.Key, o.Title, explanation(u, sw, o), u.setup.Is(sw.Key, o.Key)})
+	}
+	return s
+}
+
+// hasChangedOthers reports whether a setting behind the fold differs from its default.
+func (p settingsPanel) hasChangedOthers() bool {
+	return slices.ContainsFunc(p.others, func(s setting) bool { return s.isChanged })
+}
+
 // panelSettings returns what the panel offers: all but the versions that are chosen on a node.
-func (p *Page) panelSettings() []engine.Switch {
-	return slices.DeleteFunc(slices.Clone(p.Settings), func(sw engine.Switch) bool {
-		return sw.Version && slices.ContainsFunc(p.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == sw.Component })
+func panelSettings(u *Run, all []engine.Switch) []engine.Switch {
+	return slices.DeleteFunc(slices.Clone(all), func(sw engine.Switch) bool {
+		return sw.Version && slices.ContainsFunc(u.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == sw.Component })
 	})
 }
 
 // splitSettings returns the settings that the report is about, and the others. The first are those
 // that the report's own run changes, and then those that most of its other runs change.
-func (p *Page) splitSettings() (main, others []engine.Switch) {
-	s, all := p.a.Scenario, p.panelSettings()
+func splitSettings(u *Run, all []engine.Switch) (main, others []engine.Switch) {
+	s := u.a.Scenario
 	weights := map[string]int{}
 	for _, preset := range s.Presets {
-		at, ok := p.places.Preset(s, preset.Name)
+		at, ok := u.places.Preset(s, preset.Name)
 		if !ok || preset.Ours {
 			continue
 		}
@@ -51,10 +97,10 @@ func (p *Page) splitSettings() (main, others []engine.Switch) {
 	})
 }
 
-func (u *Run) isChanged(sw engine.Switch) bool { return !u.setup.Is(sw.Key, sw.Choices[0].Key) }
+func isChanged(u *Run, sw engine.Switch) bool { return !u.setup.Is(sw.Key, sw.Choices[0].Key) }
 
 // settingTitle names a setting, or a switch with its component.
-func (u *Run) settingTitle(sw engine.Switch) string {
+func settingTitle(u *Run, sw engine.Switch) string {
 	if sw.Component != "" {
 		return u.a.Scenario.TitleOf(sw.Component) + ": " + sw.Title
 	}
@@ -63,7 +109,7 @@ func (u *Run) settingTitle(sw engine.Switch) string {
 
 // explanation says what a choice means. One without a note, such as "off", is explained by what
 // the first other choice would do.
-func (u *Run) explanation(sw engine.Switch, choice engine.Option) string {
+func explanation(u *Run, sw engine.Switch, choice engine.Option) string {
 	if choice.Note != "" {
 		if word, _, _ := strings.Cut(choice.Note, " "); strings.Contains(word, ".") {
 			return choice.Note // the name of a property
@@ -77,8 +123,8 @@ func (u *Run) explanation(sw engine.Switch, choice engine.Option) string {
 }
 
 // absence says in words why a switch cannot be chosen, without the keys that the terminal adds.
-func (u *Run) absence(sw engine.Switch) string {
-	reason, _, _ := strings.Cut(u.absent(sw), ". ")
+func absence(u *Run, sw engine.Switch) string {
+	reason, _, _ := strings.Cut(absent(u, sw), ". ")
 	if strings.Contains(reason, "=") {
 		return "It does not apply with these settings."
 	}

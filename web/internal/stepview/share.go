@@ -6,16 +6,17 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
 
-// Share is how to come back to the state. link is its whole address.
+// Share returns how to come back to the state. link is its whole address.
 func (u *Run) Share(link string, short page.ShortForm) page.Share {
 	s := page.Share{Link: link, Digest: u.after.Digest(), Short: short, OfFile: u.a.Scenario.FromFile(), Save: u.places.Path("/s/" + u.a.Scenario.ID + "/export")}
 	if !s.OfFile {
-		s.Command = u.command()
+		s.Command = command(u)
 	}
 	for _, e := range export.Formats() {
 		if e.Name != "repro" || !s.OfFile { // a file names no code to test
@@ -26,7 +27,7 @@ func (u *Run) Share(link string, short page.ShortForm) page.Share {
 }
 
 // command prints the state in a terminal.
-func (u *Run) command() string {
+func command(u *Run) string {
 	words := []string{u.places.Executable, "step", u.a.Scenario.ID}
 	events := u.a.Schedule[:u.a.Step]
 	preset, _ := u.places.Preset(u.a.Scenario, u.a.Preset)
@@ -49,8 +50,8 @@ func (u *Run) command() string {
 	return strings.Join(words, " ")
 }
 
-// notices are what the reader must know about the address and its schedule.
-func (u *Run) notices() []page.Notice {
+// notices returns what the reader must know about the address and its schedule.
+func notices(u *Run) []page.Notice {
 	var all []page.Notice
 	say := func(format string, args ...any) { all = append(all, page.Notice{Text: fmt.Sprintf(format, args...)}) }
 	s := u.a.Scenario
@@ -60,7 +61,7 @@ func (u *Run) notices() []page.Notice {
 		}
 	}
 	if len(s.Traces) > 0 {
-		all = append(all, u.traceChoice())
+		all = append(all, traceChoice(u))
 	}
 	for _, notice := range u.a.Staleness(u.first()) {
 		say("%s", notice)
@@ -79,7 +80,7 @@ func (u *Run) notices() []page.Notice {
 }
 
 // traceChoice links to the traces of the file. Of very many it has those around this one.
-func (u *Run) traceChoice() page.Notice {
+func traceChoice(u *Run) page.Notice {
 	const around = 50
 	s := u.a.Scenario
 	current := slices.IndexFunc(s.Traces, func(t engine.FileTrace) bool { return t.ID == s.ID })
@@ -89,4 +90,11 @@ func (u *Run) traceChoice() page.Notice {
 		choice.Links = append(choice.Links, page.NavLink{Label: fmt.Sprintf("Trace %d: %s", i+1, t.Title), Href: u.places.Path("/s/" + t.ID)})
 	}
 	return choice
+}
+
+// notedAddress returns what a note keeps of the address: the run, the step and the stamp.
+func notedAddress(u *Run) address.Address {
+	at := address.Of(u.a.Scenario, u.setup, u.a.Schedule)
+	at.Preset = u.a.Preset
+	return at.At(u.a.Step).Stamped(u.after.Digest())
 }

@@ -3,13 +3,19 @@ package stepview
 import (
 	"slices"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 )
 
+// forecastOf returns what comes of a schedule in a setup. All parts of a page get their forecasts here.
+func (u *Run) forecastOf(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
+	return u.replays.Forecast(setup, schedule)
+}
+
 // lookAhead gives the run of a model its forecast. It never searches.
 func (u *Run) lookAhead() {
-	u.forecast = u.replays.Forecast(u.setup, u.a.Schedule)
+	u.forecast = u.forecastOf(u.setup, u.a.Schedule)
 	u.Stage().Judge(u.forecast.At(u.a.Step))
 }
 
@@ -32,7 +38,7 @@ func (u *Run) withoutTail() address.Address {
 	a := u.a.Alone(u.second)
 	start, ok := u.places.Preset(a.Scenario, a.Preset)
 	if own := len(start.Schedule); ok && own < len(a.Schedule) {
-		whole := u.replays.Forecast(u.setup, start.Schedule).Schedule
+		whole := u.forecastOf(u.setup, start.Schedule).Schedule
 		if len(a.Schedule) <= len(whole) && slices.Equal(a.Schedule, whole[:len(a.Schedule)]) {
 			return a.At(own).Dropped().At(min(own, a.Step))
 		}
@@ -51,9 +57,5 @@ func (u *Run) inTail(n int) *Run {
 	return r
 }
 
-// owe notes a forecast whose search would add something to the page.
-func (p *Page) owe(f *analysis.Forecast) {
-	if f != nil && f.IsPending && !slices.Contains(p.owed, f) {
-		p.owed = append(p.owed, f)
-	}
-}
+// showsTail reports whether the reader may see what lies behind the run.
+func (u *Run) showsTail() bool { return u.forecast != nil && !u.hidesAhead }

@@ -11,9 +11,57 @@ import (
 	"interleave/web/internal/replays"
 )
 
-// lanes are the components that have events in this setup or in the schedule,
+// Timeline is the bar under the stage: Back, Next and Play, the landmarks, who acts in each step,
+// and the band.
+type Timeline struct {
+	step, own, last int // see position
+	back, next      stepControl
+	player          *player // nil: the run cannot be played
+	marks           []landmark
+	lanes           []lane
+	bands           []bandRow
+	x, tailX, lastX int // of step, own and last in the band
+}
+
+// player is what the script needs to play a run.
+type player struct {
+	nextBreak int    // the next step that breaks a rule; 0: none does
+	stops     string // the steps at which it lingers
+	changed   string // the keys of the cells that this step has changed
+}
+
+// lane is the steps of one component as dots: a path for each of dotKinds.
+type lane struct {
+	title string
+	paths map[string][]byte
+}
+
+// bandRow is the band of one run.
+type bandRow struct {
+	label string
+	band  *stage.Band
+}
+
+func newTimeline(at position, runs []*Run) Timeline {
+	u := runs[0]
+	band := u.bandTo(at.last)
+	t := Timeline{step: at.step, own: at.own, last: at.last, back: at.control(at.step - 1), next: at.control(at.step + 1),
+		marks: newLandmarks(at, runs, band), x: band.X(at.step), tailX: band.X(at.own), lastX: band.X(at.last)}
+	if !u.hidesAhead {
+		t.player = &player{nextBreak(u), stops(t.marks), changedKeys(u)}
+	}
+	for _, key := range timelineLanes(runs) { // of two runs, the second is the one that has more to do
+		t.lanes = append(t.lanes, lane{u.a.Scenario.TitleOf(key), dotPaths(runs[len(runs)-1], key, at.last)})
+	}
+	for _, r := range runs {
+		t.bands = append(t.bands, bandRow{cmp.Or(r.caption, band.Label()), r.bandTo(at.last)})
+	}
+	return t
+}
+
+// lanes returns the components that have events in this setup or in the schedule,
 // in the scenario's order.
-func (u *Run) lanes() []string {
+func lanes(u *Run) []string {
 	has := map[string]bool{}
 	for _, e := range u.m.Events() {
 		has[e.Component] = has[e.Component] || e.Absent == ""
@@ -28,24 +76,6 @@ func (u *Run) lanes() []string {
 		}
 	}
 	return lanes
-}
-
-// class says how a step is drawn.
-func (u *Run) class(n int) string {
-	var classes []string
-	if n == u.a.Step {
-		classes = append(classes, "cur")
-	}
-	if n > u.a.Step {
-		classes = append(classes, "fut")
-	}
-	if !u.trace.Steps[n].Happened() {
-		classes = append(classes, "missed")
-	}
-	if breaksRule(u.trace, n) {
-		classes = append(classes, "brk")
-	}
-	return strings.Join(classes, " ")
 }
 
 // maxLanes is the number of lines of dots and bands that the timeline has room for.
@@ -75,8 +105,8 @@ func (u *Run) bandTo(last int) *stage.Band {
 }
 
 // timelineLanes returns the components that have a line of dots. One empty key stands for all.
-func (p *Page) timelineLanes() []string {
-	if lanes := p.lanes(); len(lanes) > 0 && len(lanes)+len(p.Runs) <= maxLanes {
+func timelineLanes(runs []*Run) []string {
+	if lanes := lanes(runs[0]); len(lanes) > 0 && len(lanes)+len(runs) <= maxLanes {
 		return lanes
 	}
 	return []string{""}
@@ -96,13 +126,13 @@ type runOutline struct {
 
 func (u *Run) outline() *runOutline {
 	if u.outlined == nil {
-		u.outlined = replays.Summary(u.replays, u.setup, u.a.Schedule, u.newOutline)
+		u.outlined = replays.Summary(u.replays, u.setup, u.a.Schedule, func() *runOutline { return newOutline(u) })
 	}
 	return u.outlined
 }
 
 // newOutline walks through the run and its tail. Of a model, only harm counts as breaking.
-func (u *Run) newOutline() *runOutline {
+func newOutline(u *Run) *runOutline {
 	o, events, t := &runOutline{stepsOf: map[string][]int{}}, u.m.Events(), u.trace
 	if u.forecast == nil {
 		o.band = stage.NewBand(u.a.Scenario, t)
@@ -124,14 +154,13 @@ func (u *Run) newOutline() *runOutline {
 	return o
 }
 
-// dots returns the steps of a component, or of all if it is empty, as one path for each kind.
-func (p *Page) dots(component string) map[string][]byte {
-	const apart = 3            // units of the band; closer dots of one kind would look like one
-	u := p.Runs[len(p.Runs)-1] // of two, the second is the one that has more to do
-	o, band := u.outline(), u.bandTo(p.Timeline.last)
+// dotPaths returns the steps of a component, or of all if it is empty, as one path for each kind.
+func dotPaths(u *Run, component string, end int) map[string][]byte {
+	const apart = 3 // units of the band; closer dots of one kind would look like one
+	o, band := u.outline(), u.bandTo(end)
 	paths, before := map[string][]byte{}, map[string]int{}
 	add := func(n int) {
-		if kind, x := u.dot(n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
+		if kind, x := dot(u, n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
 			paths[kind], before[kind] = fmt.Appendf(paths[kind], "M%d 5h.01", x), x/apart
 		}
 	}
@@ -144,7 +173,7 @@ func (p *Page) dots(component string) map[string][]byte {
 	}
 	last := -1
 	for _, n := range steps {
-		if x := band.X(n) / apart; n <= p.Timeline.last && (x != last || n == u.a.Step || o.standsOut(n)) {
+		if x := band.X(n) / apart; n <= end && (x != last || n == u.a.Step || o.standsOut(n)) {
 			last = x
 			add(n)
 		}
@@ -159,8 +188,8 @@ func (o *runOutline) standsOut(n int) bool {
 	return isMissed || isBreaking
 }
 
-// dot is the kind of a step.
-func (u *Run) dot(n int) string {
+// dot returns the kind of a step.
+func dot(u *Run, n int) string {
 	_, isBreaking := slices.BinarySearch(u.outline().breaking, n)
 	_, isMissed := slices.BinarySearch(u.outline().missed, n)
 	switch {
@@ -180,3 +209,22 @@ func (u *Run) dot(n int) string {
 
 // percent returns a position in the band as a share of its width.
 func percent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }
+
+// nextBreak returns the next step that breaks a rule; 0: none does.
+func nextBreak(u *Run) int {
+	for _, n := range u.outline().breaking {
+		if n > u.a.Step {
+			return n
+		}
+	}
+	return 0
+}
+
+// changedKeys returns those of the cells that the step has changed.
+func changedKeys(u *Run) string {
+	var keys []string
+	for _, c := range u.trace.Changes(u.a.Step) {
+		keys = append(keys, c.Key)
+	}
+	return strings.Join(keys, " ")
+}

@@ -13,6 +13,7 @@ import (
 	"interleave/engine/recorded"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
+	"interleave/web/internal/page"
 )
 
 // processSetting is the setting of an opened file that says whose keys are the processes.
@@ -26,7 +27,7 @@ type variable struct {
 }
 
 // variables lists the variables of the opened file by name.
-func (u *Run) variables() []variable {
+func variables(u *Run) []variable {
 	choices, pinned := map[string]string{}, u.a.Look.Pinned()
 	for _, a := range u.setup.All() {
 		choices[a.Key] = a.Choice
@@ -36,6 +37,28 @@ func (u *Run) variables() []variable {
 		all = append(all, variable{v, i + 1, slices.Contains(pinned, i+1), choices[v.HideKey] == "on"})
 	}
 	slices.SortStableFunc(all, func(a, b variable) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
+	return all
+}
+
+// variableBar has the choices of what the stage of an opened file shows.
+type variableBar struct {
+	form      page.AddressForm
+	look      address.Look
+	processes []menuItem
+	variables []variable
+}
+
+func newVariableBar(u *Run) variableBar {
+	choices, current := processChoices(u)
+	return variableBar{u.form(), u.a.Look, settingItems(processSetting, choices, current), variables(u)}
+}
+
+// settingItems returns the choices of a setting as a menu.
+func settingItems(key string, choices []engine.Option, current string) []menuItem {
+	var all []menuItem
+	for _, o := range choices {
+		all = append(all, menuItem{Label: o.Title, Note: o.Note, Current: o.Key == current, Link: page.Link{Go: "v." + key + "." + o.Key}})
+	}
 	return all
 }
 
@@ -69,13 +92,13 @@ func variablesLabel(all []variable) string {
 }
 
 // processChoices returns the ways to find the processes, and the one in use.
-func (u *Run) processChoices() (all []engine.Option, current string) {
+func processChoices(u *Run) (all []engine.Option, current string) {
 	i := slices.IndexFunc(u.a.Scenario.Settings, func(s engine.Switch) bool { return s.Key == processSetting })
 	return u.a.Scenario.Settings[i].Choices, u.setup.Get(processSetting)
 }
 
 // nameChoices returns the ways to name the steps, and the one in use. Most files have none.
-func (u *Run) nameChoices() (all []engine.Option, current string) {
+func nameChoices(u *Run) (all []engine.Option, current string) {
 	i := slices.IndexFunc(u.a.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.NamesSetting })
 	if i < 0 {
 		return nil, ""
@@ -123,9 +146,9 @@ func applyVariableMove(a address.Address, verb, value, filter string) (to addres
 
 // siftVariables reduces the stage of an opened file to what the reader has chosen. It returns the
 // controls of each variable.
-func (u *Run) siftVariables(drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
+func siftVariables(u *Run, drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
 	byName := map[string]variable{}
-	for _, v := range u.variables() {
+	for _, v := range variables(u) {
 		byName[v.Name] = v
 	}
 	drawn.Scene.Nodes = slices.Clone(drawn.Scene.Nodes)

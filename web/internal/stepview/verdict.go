@@ -29,11 +29,11 @@ func newVerdict(tone fix.Tone, key string) Verdict {
 
 // ruleVerdict says what is broken at the step shown of a recorded run, or that nothing is, and
 // what the rest of the run does.
-func (u *Run) ruleVerdict() Verdict {
+func ruleVerdict(u *Run) Verdict {
 	if u.analysis.Status() == analysis.Unchecked {
 		return Verdict{Key: u.a.Scenario.Title, More: uncheckedRun, Step: -1}
 	}
-	v, first := u.replicaVerdict(), u.firstViolationStep()
+	v, first := replicaVerdict(u), u.firstViolationStep()
 	why, broken := u.analysis.ViolationAt(u.a.Step)
 	switch {
 	case broken:
@@ -58,7 +58,7 @@ func (u *Run) ruleVerdict() Verdict {
 }
 
 // replicaVerdict says whether the replicas agree at a step that breaks no rule.
-func (u *Run) replicaVerdict() Verdict {
+func replicaVerdict(u *Run) Verdict {
 	key, differ := u.band().Agreement(u.a.Step, u.Stage().Scene.Outlook)
 	if differ {
 		return Verdict{Tone: fix.Warning, Mark: "≠", Key: key, Step: -1}
@@ -67,7 +67,7 @@ func (u *Run) replicaVerdict() Verdict {
 }
 
 // endSentence says why there is no next event, and what that means for the rules.
-func (u *Run) endSentence() string {
+func endSentence(u *Run) string {
 	s := u.a.Scenario
 	switch {
 	case s.Truncated:

@@ -16,22 +16,31 @@ type Version struct {
 	Tone     fix.Tone
 	Says     string
 	Rejected string // why the report rejects it; empty: it does not
+
+	alone, beside page.Link // to the run with this version, and to both runs side by side
+}
+
+func newVersion(u *Run, version whatif.Version, says string) Version {
+	return Version{Version: version, Says: says,
+		alone:  u.link(u.a.With(u.second, version.Setup), u.button()+"all."+version.Key),
+		beside: u.link(u.a.Alone(u.second).Beside(version.Setup), "pair."+version.Key)}
 }
 
 // versionEndings says how the run ends with each version on all components. It says nothing where
 // nothing has happened yet, and of a run that is too long to be replayed so often.
-func (p *Page) versionEndings() []Version {
-	if p.trace.Len() == 0 || p.trace.Len() > maxVariantEvents {
+func (p *narrator) versionEndings() []Version {
+	if p.run.trace.Len() == 0 || p.run.trace.Len() > maxVariantEvents {
 		return nil
 	}
 	var all []Version
-	schedule := p.withoutTail().Schedule
-	for _, version := range whatif.Versions(p.setup) {
-		v := Version{Version: version, Says: sentences.Fails, Rejected: version.Setup.Rejected()}
-		p.try(func() {
-			f := p.forecast
+	schedule := p.run.withoutTail().Schedule
+	for _, version := range whatif.Versions(p.run.setup) {
+		v := newVersion(p.run, version, sentences.Fails)
+		v.Rejected = version.Setup.Rejected()
+		p.run.try(func() {
+			f := p.run.forecast
 			if !v.Current {
-				f = p.replays.Forecast(v.Setup, schedule)
+				f = p.run.forecastOf(v.Setup, schedule)
 			}
 			e := p.newEnding("", "", f, schedule)
 			v.Tone, v.Says = signTones[e.Sign], e.Text+"."
@@ -65,9 +74,4 @@ func describeStatus(run *analysis.Run) (tone fix.Tone, says string) {
 		return fix.Neutral, sentences.NoRule
 	}
 	return fix.Neutral, uncheckedRun
-}
-
-// beside leads to this run beside the same one in another version.
-func (u *Run) beside(v Version) page.Link {
-	return u.link(u.a.Alone(u.second).Beside(v.Setup), "pair."+v.Key)
 }

@@ -18,10 +18,10 @@ const MaxShortenEvents = 300
 // changes, as often as there are versions.
 const maxVariantEvents = 150
 
-// Why is what replays of changed runs show about a broken rule. It is a part of the tab "Why?"
+// WhatElse is what replays of changed runs show about a broken rule. It is a part of the tab "Why?"
 // that is filled only on request, since it replays the run hundreds of times.
-type Why struct {
-	*Run
+type WhatElse struct {
+	run         *Run
 	rule        engine.Verdict // that is broken at the step shown
 	omissions   []omission
 	Preventions *Preventions // that would have prevented it; nil: nobody looked
@@ -29,9 +29,10 @@ type Why struct {
 
 // omission is the run without one of its events.
 type omission struct {
-	events engine.Schedule
-	missed int  // later events that cannot happen then
-	breaks bool // the rule is broken all the same
+	sentence string // of the event
+	href     string
+	missed   int  // later events that cannot happen then
+	breaks   bool // the rule is broken all the same
 }
 
 // Preventions are what searches and replays have found about a rule that a run breaks.
@@ -48,7 +49,7 @@ type Preventions struct {
 
 // brokenRule returns the property if it is broken at the step shown. For "" it returns the rule of
 // the headline.
-func (u *Run) brokenRule(property string) (name string, ok bool) {
+func brokenRule(u *Run, property string) (name string, ok bool) {
 	if property == "" {
 		v, ok := u.analysis.ViolationAt(u.a.Step)
 		return v.Property, ok
@@ -63,7 +64,7 @@ func breaksAt(t engine.Trace, n int, property string) bool {
 
 // brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although nobody
 // promises it in this setup. It is empty when there is none.
-func (u *Run) brokenUnpromisedRule() (title string) {
+func brokenUnpromisedRule(u *Run) (title string) {
 	for _, v := range u.trace.Broken(u.a.Step) {
 		if v.Unpromised {
 			return v.Title
@@ -73,19 +74,20 @@ func (u *Run) brokenUnpromisedRule() (title string) {
 }
 
 // isLiveness reports whether a property must happen in the end.
-func (u *Run) isLiveness(property string) bool {
+func isLiveness(u *Run, property string) bool {
 	return findVerdict(u.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
 }
 
-// Why explains why the rule is broken at the step shown. It tries the run without each event.
-func (u *Run) Why(property string) Why {
-	w := Why{Run: u, rule: findVerdict(u.trace.Broken(u.a.Step), property)}
+// NewWhatElse explains why the rule is broken at the step shown. It tries the run without each event.
+func NewWhatElse(u *Run, property string) WhatElse {
+	w := WhatElse{run: u, rule: findVerdict(u.trace.Broken(u.a.Step), property)}
 	for n := 1; n <= u.a.Step; n++ {
-		c := omission{events: append(u.a.Schedule[:n-1:n-1], u.a.Schedule[n:u.a.Step]...)}
-		t := engine.Replay(u.m, c.events)
+		events := append(u.a.Schedule[:n-1:n-1], u.a.Schedule[n:u.a.Step]...)
+		c := omission{sentence: u.trace.Words(n).Sentence, href: u.places.Href(u.a.Onto(events, len(events)))}
+		t := engine.Replay(u.m, events)
 		c.missed = len(missed(t))
-		if u.isLiveness(property) {
-			t = analysis.Predict(nil, u.setup, c.events).Trace // only then it is known whether it happens
+		if isLiveness(u, property) {
+			t = analysis.Predict(nil, u.setup, events).Trace // only then it is known whether it happens
 		}
 		c.breaks = breaksAt(t, t.Len(), property)
 		w.omissions = append(w.omissions, c)
@@ -94,7 +96,7 @@ func (u *Run) Why(property string) Why {
 }
 
 // neededSummary says how many events of the run are needed.
-func (w Why) neededSummary() string {
+func (w WhatElse) neededSummary() string {
 	needed := 0
 	for _, c := range w.omissions {
 		if !c.breaks {
@@ -154,4 +156,33 @@ func describeOutcome(lost, breaks int) string {
 		says += " " + sentences.Count(lost, "event cannot happen then.", "events cannot happen then.")
 	}
 	return says
+}
+
+// prevention is a changed run that keeps the rule.
+type prevention struct {
+	label, outcome string
+	href           string
+	beside         string // to both runs side by side; empty: their events differ
+}
+
+// versionPreventions returns the versions on one component that keep the rule.
+func (w WhatElse) versionPreventions() []prevention {
+	u := w.run
+	var all []prevention
+	for _, g := range w.Preventions.Versions {
+		label := fmt.Sprintf("%s with “%s”", u.a.Scenario.TitleOf(g.Switch.Component), g.Choice.Title)
+		all = append(all, prevention{label, describeOutcome(g.Lost, g.Breaks), u.places.Href(u.a.With(u.second, g.Setup)), u.places.Href(u.a.Alone(u.second).Beside(g.Setup))})
+	}
+	return all
+}
+
+// movePreventions returns the first of the moves that keep the rule.
+func (w WhatElse) movePreventions() []prevention {
+	u, moves := w.run, w.Preventions.Moves
+	var all []prevention
+	for _, m := range moves[:min(maxListedMoves, len(moves))] {
+		outcome := u.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describeOutcome(m.Lost, m.Breaks))
+		all = append(all, prevention{label: describeMove(m), outcome: outcome, href: u.places.Href(u.a.Onto(m.Schedule, m.To))})
+	}
+	return all
 }

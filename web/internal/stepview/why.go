@@ -17,10 +17,12 @@ import (
 
 // Answer is the tab "Why?" of a model.
 type Answer struct {
-	lines   []answerLine    // cause, deciding step, harm and patch; none if no version meets the bug
-	report  button          // to the report's run, if there are no lines
-	deeper  button          // to the page with details
-	details templ.Component // nil: nobody has asked for them
+	lines      []answerLine    // cause, deciding step, harm and patch; none if no version meets the bug
+	report     button          // to the report's run, if there are no lines
+	deeper     button          // to the page with details
+	details    templ.Component // nil: nobody has asked for them
+	isEmptyRun bool
+	versions   []Version // how the run ends with each
 }
 
 // answerLine is one line of an answer. It may begin with a step: "At step 55, while …".
@@ -42,13 +44,13 @@ type explainedRun struct {
 
 // explainedRun returns the page's run if it breaks a rule. Otherwise it is the same run as shipped,
 // or with the patch if only that does harm.
-func (p *Page) explainedRun(rule string) explainedRun {
-	r := explainedRun{forecast: p.forecast, at: p.a.Alone(p.second), lead: "At "}
+func (p *narrator) explainedRun(rule string) explainedRun {
+	r := explainedRun{forecast: p.run.forecast, at: p.run.a.Alone(p.run.second), lead: "At "}
 	under := func(role engine.SetupRole, lead string) explainedRun {
 		other := r
-		if setup, ok := compare.WithRole(p.setup, role); ok && setup != p.setup {
-			at := p.withoutTail().Under(setup)
-			p.try(func() { other = explainedRun{p.replays.Forecast(setup, at.Schedule), at, role, lead} })
+		if setup, ok := compare.WithRole(p.run.setup, role); ok && setup != p.run.setup {
+			at := p.run.withoutTail().Under(setup)
+			p.run.try(func() { other = explainedRun{p.run.forecastOf(setup, at.Schedule), at, role, lead} })
 		}
 		return other
 	}
@@ -65,17 +67,17 @@ func (p *Page) explainedRun(rule string) explainedRun {
 }
 
 // answerWhy explains a rule, or for "" the one at hand.
-func (p *Page) answerWhy(rule string) *Answer {
+func (p *narrator) answerWhy(rule string) *Answer {
 	r := p.explainedRun(rule)
 	f, at, lead := r.forecast, r.at, r.lead
 	why := f.Why(cmp.Or(rule, f.RuleAt(at.Step)))
-	if why.Rule == "" || p.trace.Len() == 0 {
-		return &Answer{report: p.presetButton("Open the report’s run", engine.ReportPresetName)}
+	if why.Rule == "" || p.run.trace.Len() == 0 {
+		return &Answer{report: p.run.presetButton("Open the report’s run", engine.ReportPresetName), isEmptyRun: p.run.trace.Len() == 0, versions: p.versionEndings()}
 	}
 	p.owe(f)
 	stepOf := func(n int) button {
-		b := button{label: fmt.Sprint("step ", n), link: p.link(stepInto(at, f, n), fmt.Sprint("k.", n))}
-		if f != p.forecast && p.long() {
+		b := button{label: fmt.Sprint("step ", n), link: p.run.link(stepInto(at, f, n), fmt.Sprint("k.", n))}
+		if f != p.run.forecast && p.run.long() {
 			b.link = page.Link{Go: fmt.Sprintf("as.%s.%d", r.role, min(n, len(at.Schedule)))}
 		}
 		return b
@@ -92,12 +94,12 @@ func (p *Page) answerWhy(rule string) *Answer {
 	if f.End == analysis.Open { // no step of the run has decided it
 		decided.lead, harm.lead = "Not yet. In one order at ", "In that order at "
 	}
-	cause := answerLine{term: "Cause", text: cmp.Or(why.Cause, p.a.Scenario.Mechanic, "The run breaks the rule “"+why.Title+"”.")}
-	a := &Answer{lines: []answerLine{cause, decided, harm}}
+	cause := answerLine{term: "Cause", text: cmp.Or(why.Cause, p.run.a.Scenario.Mechanic, "The run breaks the rule “"+why.Title+"”.")}
+	a := &Answer{lines: []answerLine{cause, decided, harm}, versions: p.versionEndings()}
 	if patch, ok := p.patchLine(why); ok {
 		a.lines = append(a.lines, patch)
 	}
-	if n := cmp.Or(max(why.HarmStep, 0), why.Deciding); n > 0 && n <= MaxShortenEvents && f.End != analysis.Open && !p.long() {
+	if n := cmp.Or(max(why.HarmStep, 0), why.Deciding); n > 0 && n <= MaxShortenEvents && f.End != analysis.Open && !p.run.long() {
 		broken := stepInto(at, f, n)
 		a.lines[1].links = append(a.lines[1].links, button{label: "Shorten this run", link: p.ruleLink(broken, "shorten", why.Rule)})
 		a.deeper = button{id: "what-it-takes", label: "Which events does it take?", link: p.ruleLink(broken, "why", why.Rule)}
@@ -106,32 +108,32 @@ func (p *Page) answerWhy(rule string) *Answer {
 }
 
 // ruleLink leads to a page about a rule that is broken at an address.
-func (p *Page) ruleLink(at address.Address, name, rule string) page.Link {
-	return page.Link{Href: address.With(p.places.Beside(at, name), "of="+url.QueryEscape(rule))}
+func (p *narrator) ruleLink(at address.Address, name, rule string) page.Link {
+	return page.Link{Href: address.With(p.run.places.Beside(at, name), "of="+url.QueryEscape(rule))}
 }
 
 // escapeButtons lead to an order that ends well, at the step where it takes another event.
-func (p *Page) escapeButtons(at address.Address, f *analysis.Forecast, why analysis.Why) []button {
+func (p *narrator) escapeButtons(at address.Address, f *analysis.Forecast, why analysis.Why) []button {
 	e := f.Escape
 	if e.Schedule == nil || why.HarmStep < 0 || len(e.Schedule) > maxLinkedEvents {
 		return nil
 	}
 	to := at.Onto(e.Schedule, min(e.From+1, len(e.Schedule)))
-	return []button{{id: "escape", label: "See an order that ends well", link: page.Link{Href: p.places.Href(to)}}}
+	return []button{{id: "escape", label: "See an order that ends well", link: page.Link{Href: p.run.places.Href(to)}}}
 }
 
 // patchLine says what the patch does, and at which step of this run.
-func (p *Page) patchLine(why analysis.Why) (line answerLine, ok bool) {
-	patched, ok := compare.WithRole(p.setup, engine.SetupPatched)
+func (p *narrator) patchLine(why analysis.Why) (line answerLine, ok bool) {
+	patched, ok := compare.WithRole(p.run.setup, engine.SetupPatched)
 	if !ok {
 		return line, false
 	}
-	line, base := answerLine{term: "Patch", text: why.Patch}, p.withoutTail()
-	p.try(func() {
-		f := p.replays.Forecast(patched, base.Schedule)
-		if n := f.Marks.Acts; n >= 0 && !p.long() {
-			line.links = []button{{label: fmt.Sprint("See it act at step ", n), link: page.Link{Href: p.places.Href(stepInto(base.Under(patched), f, n))}}}
-			line.text = cmp.Or(line.text, p.capitalize(f.ActsLine())+".")
+	line, base := answerLine{term: "Patch", text: why.Patch}, p.run.withoutTail()
+	p.run.try(func() {
+		f := p.run.forecastOf(patched, base.Schedule)
+		if n := f.Marks.Acts; n >= 0 && !p.run.long() {
+			line.links = []button{{label: fmt.Sprint("See it act at step ", n), link: page.Link{Href: p.run.places.Href(stepInto(base.Under(patched), f, n))}}}
+			line.text = cmp.Or(line.text, p.run.capitalize(f.ActsLine())+".")
 		}
 	})
 	line.text = cmp.Or(line.text, "It changes nothing in this run.")

@@ -13,7 +13,7 @@ import (
 // nothing about changes that would help.
 func TestChangesThatFail(t *testing.T) {
 	u, _ := runAt(t, "/s/hdds-17458?k=15&p=report")
-	w := u.Why("agreement")
+	w := stepview.NewWhatElse(u, "agreement")
 	w.Preventions = &stepview.Preventions{Failure: engine.Contain(func() { panic(errors.New("no such entry")) })}
 	var page strings.Builder
 	if err := w.Details().Render(t.Context(), &page); err != nil {

@@ -55,7 +55,7 @@ func (v View) sharedChapter(c resolvedChapter, link func(string) string, short p
 
 	p := sharedPage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
 	step := stepview.NewRun(v.Places, v.Replays, p.lesson.state(), v.OnFailure).Page("", short)
-	p.verdict, p.Notices, p.Sheets, p.Heading = step.Verdict, step.Notices, step.Sheets, step.Heading
+	p.verdict, p.Notices, p.Sheets, p.Heading = step.Headline.Verdict, step.Notices, step.Sheets, step.Heading
 	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping}) // it is not the report's walkthrough
 	if stop.Problem != "" {
 		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})

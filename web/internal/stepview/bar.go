@@ -1,0 +1,102 @@
+package stepview
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/web/internal/page"
+)
+
+// Bar is the top of a page, with its menus.
+type Bar struct {
+	Report page.Report
+
+	runName         string // empty: there are no other runs to choose
+	hasSettings     bool
+	changedSettings string // those that differ from the default
+	canPresent      bool
+	canBranch       bool
+	canFollow       bool   // some name
+	compare         button // to two runs side by side
+	challenges      string // their URL; empty: there are none
+	menus           []menu
+}
+
+// menu is a popover. Its content is built only when it is sent.
+type menu struct {
+	id, class, label string
+	content          func() templ.Component
+}
+
+// newBar returns the bar of one run or of two, which offers those of the settings that no node has.
+func newBar(runs []*Run, at position, report page.Report, settings []engine.Switch) Bar {
+	u, s := runs[0], runs[0].a.Scenario
+	names, settings := namesIn(u.after), panelSettings(u, settings)
+	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch(), canFollow: len(names) > 0}
+	if link := comparing(u); link.IsSet() && s.FromFile() {
+		b.compare = button{label: "Compare two versions", link: link}
+	} else if u.a.Compares() && len(runs) == 1 {
+		b.compare = button{label: "Show both versions again", link: u.look("")}
+	}
+	if len(s.Challenges) > 0 {
+		b.challenges = u.places.Challenges(s)
+	}
+	b.menus = []menu{{"running", "", "play until", func() templ.Component { return untilMenu(newPlayTargets(u, at)) }}}
+	if b.canBranch {
+		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomMenu(valueChoices(u)) }})
+	}
+	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return namesMenu(names, u.a.Look.Key) }})
+	if b.hasSettings = len(settings) > 0; b.hasSettings {
+		b.changedSettings = changedSettings(u)
+		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(u, settings)) }})
+	}
+	return b
+}
+
+// playTargets are the steps to which a reader can go at once.
+type playTargets struct {
+	nextBreak, end button
+	values         []page.Option // whose next change can be found
+}
+
+func newPlayTargets(u *Run, at position) playTargets {
+	t := playTargets{values: valueChoices(u)}
+	if n := nextBreak(u); n > 0 {
+		t.nextBreak = button{label: fmt.Sprintf("step %d, which breaks a rule", n), link: at.link(n)}
+	}
+	if at.last > at.own && at.step < at.last {
+		t.end = button{label: "the end, if the system is left alone", link: at.link(at.last), attributes: step(at.last)}
+	}
+	return t
+}
+
+// valueChoices lists the values of the state by their labels.
+func valueChoices(u *Run) []page.Option {
+	var all []page.Option
+	for _, v := range u.after.Values() {
+		all = append(all, page.Option{Value: v.Key, Label: valueLabel(u, v.Key)})
+	}
+	return all
+}
+
+// valueLabel names a cell by its component and its label.
+func valueLabel(u *Run, key string) string {
+	component, _, _ := strings.Cut(key, "/")
+	cell, _ := u.cellAfter(key)
+	return u.a.Scenario.TitleOf(component) + " · " + cmp.Or(cell.Label, cell.Key)
+}
+
+// comparing leads to this run beside the same schedule with the patch, or as shipped. It leads
+// nowhere if there is no other version, or two runs are compared already.
+func comparing(u *Run) page.Link {
+	other := compare.Counterpart(u.setup)
+	if u.a.Compares() || !other.Exists() || !u.a.Scenario.Origin.CanBranch() {
+		return page.Link{}
+	}
+	return u.link(u.a.Beside(other.Setup), "pair")
+}

@@ -1,0 +1,74 @@
+package stepview
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+)
+
+// Steps is the tab with the whole run.
+type Steps struct {
+	start, end stepControl
+	forget     button   // the steps ahead
+	diagram    *diagram // nil: the run is long, and nobody has asked for it
+	missed     []string // the events that did not happen, in a sentence for each run
+	recorder   string   // who has recorded the run, where that is all that is known
+
+	// By the kind of page:
+	branches *branchList
+	effects  *effects
+	edits    []edit
+	action   *string // of the step of a file, as its specification has it; nil: it is the start
+}
+
+func newSteps(runs []*Run, at position) Steps {
+	u, sc := runs[0], runs[0].a.Scenario
+	s := Steps{start: at.control(0), end: at.control(at.last)}
+	if ahead := u.trace.Len() - u.a.Step; ahead > 0 && !u.hidesAhead && sc.Origin.CanBranch() {
+		s.forget = button{label: "Forget " + sentences.Count(ahead, "step", "steps") + " ahead", link: u.link(u.a.Dropped(), "drop")}
+	}
+	if !u.long() || u.a.Look.Diagram { // drawing walks through the whole run, at every step
+		s.diagram = newDiagram(u)
+	}
+	for _, r := range runs {
+		if sentence := missedSentence(r); sentence != "" {
+			s.missed = append(s.missed, sentence)
+		}
+	}
+	if !sc.Origin.CanBranch() {
+		s.recorder = strings.TrimSpace(fmt.Sprintf("Recorded by %s: other orders are not in this file. %s", sc.Recorded, sc.Mechanic))
+	}
+	return s
+}
+
+// missedSentence says which events of the run did not happen, or is empty.
+func missedSentence(u *Run) string {
+	const most = 10
+	if len(u.outline().missed) == 0 {
+		return ""
+	}
+	steps := missed(u.trace)
+	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(u.caption, "here")), len(steps), cut(steps, most))
+}
+
+// missed returns the steps of a run whose event did not happen.
+func missed(t engine.Trace) []string {
+	var steps []string
+	for n := 1; n <= t.Len(); n++ {
+		if !t.Steps[n].Happened() {
+			steps = append(steps, fmt.Sprint(n))
+		}
+	}
+	return steps
+}
+
+// cut keeps a list short and says how much is left out.
+func cut(all []string, most int) []string {
+	if len(all) <= most {
+		return all
+	}
+	return append(all[:most:most], fmt.Sprintf("and %d more", len(all)-most))
+}

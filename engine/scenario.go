@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"interleave/engine/symptom"
 	"interleave/engine/value"
 )
 
@@ -68,6 +69,8 @@ type Scenario struct {
 
 	// Ending says how the runs of a setup are judged and worded. It may be nil: see [Ending].
 	Ending func(Setup) Ending
+	// Symptoms say which log lines of a cluster show the bug or its trigger. They may be empty.
+	Symptoms symptom.Guide
 
 	// Run is what an address without events shows: the recorded run of a file.
 	Run Schedule

@@ -1,0 +1,92 @@
+// Package symptom defines how a report says which log lines show its bug.
+//
+// A report lists the lines that matter, and judges those that a cluster has written. Package match
+// reads the logs, and finds a run of the model for them.
+package symptom
+
+import "slices"
+
+// Guide says how the logs of a cluster show a bug.
+type Guide struct {
+	Lines []Line
+	// Subject is the kind of value that the bug is about, such as "bucket" or "container". The lines
+	// of each one are judged apart. If it is empty, all lines are judged together.
+	Subject string
+	// Diagnose judges the lines. It must not answer [Bug] because of their order alone: people sort,
+	// filter and join logs.
+	Diagnose func(Evidence) Diagnosis
+}
+
+// Line is a kind of log line that tells something about a bug. The model need not write it.
+type Line struct {
+	Name    string   // for [Evidence.Find]; several kinds may share it
+	Loggers string   // classes without their package, with spaces between them
+	Level   string   // "INFO"
+	Forms   []string // its wordings, as anchors have them: "Deleted bucket:{bucket} in volume:{}"
+	Failure bool     // the failure writes such a line, though perhaps not only the failure
+	// Means is set for a line of an audit log. It is the line that the model writes at that moment,
+	// with the values of Forms: "DEBUG OMBucketDeleteRequest: Deleted bucket:{bucket} in volume:{volume}".
+	Means string
+}
+
+// Seen is a line that a cluster has written.
+type Seen struct {
+	Name      string // of its [Line]
+	Component string // key of the one whose log has it
+	Node      string // title of that component
+	File      string // set when the component has more than one
+	Number    int    // in the file, from 1
+	At        int64  // milliseconds since 1970
+	Text      string
+	Cause     string // first line of its stack trace, if the log has one
+	Audit     bool   // it is of an audit log
+	Values    map[string]string
+}
+
+// Evidence is what the logs have about one subject.
+type Evidence struct {
+	Subject string   // "sales/orders"; empty if the guide has no subject, or no line names one
+	Lines   []Seen   // log by log, each in its order
+	Logs    []string // keys of the components whose logs were given
+}
+
+// Find returns the lines that have one of the names.
+func (e Evidence) Find(names ...string) []Seen {
+	var found []Seen
+	for _, s := range e.Lines {
+		if slices.Contains(names, s.Name) {
+			found = append(found, s)
+		}
+	}
+	return found
+}
+
+// Of returns the evidence in the logs of one component.
+func (e Evidence) Of(component string) Evidence {
+	e.Lines = slices.DeleteFunc(slices.Clone(e.Lines), func(s Seen) bool { return s.Component != component })
+	e.Logs = []string{component}
+	return e
+}
+
+// Answer says whether logs show a bug.
+type Answer string
+
+// The answers.
+const (
+	Bug    Answer = "bug"     // lines show the failure
+	Maybe  Answer = "maybe"   // a line shows the trigger, and none shows how it ended
+	NoSign Answer = "no-sign" // no line shows the trigger, or lines show the harmless outcome
+)
+
+// Diagnosis is an answer with its grounds.
+type Diagnosis struct {
+	Answer Answer
+	Reason string // what the lines show, in a sentence
+	Lines  []Seen // that show it
+	Advice string // what would tell more: a logger, another log, or a value to look at
+	Weak   bool   // another subject with the same answer is more suspicious
+	Roles  []Role // where the nodes of the model are not interchangeable
+}
+
+// Role says that a node of the cluster plays the part of a node of the model. Both are keys of components.
+type Role struct{ Log, Model string }

@@ -88,11 +88,21 @@ func (p declPrinter) format(obj types.Object) string {
 		text = strings.TrimSuffix(text, str(s)) + str(withoutPrivateFields(s))
 	}
 	for m := range named.Methods() {
-		if m.Exported() {
+		if m.Exported() || isInInterface(m) {
 			text += fmt.Sprintf("\nfunc (%s) %s%s", str(m.Signature().Recv().Type()), m.Name(), strings.TrimPrefix(str(m.Type()), "func"))
 		}
 	}
 	return text
+}
+
+// isInInterface reports whether an exported interface of a method's package has a method of its name.
+func isInInterface(m *types.Func) bool {
+	scope := m.Pkg().Scope()
+	return slices.ContainsFunc(scope.Names(), func(name string) bool {
+		t := scope.Lookup(name).Type()
+		found, _, _ := types.LookupFieldOrMethod(t, false, m.Pkg(), m.Name())
+		return token.IsExported(name) && types.IsInterface(t) && found != nil
+	})
 }
 
 // withoutPrivateFields returns a struct with the exported and embedded fields of s, which is

@@ -20,6 +20,8 @@ type linkRecord struct {
 	Chapter  string `json:"chapter"`  // name of the chapter shown, if recorded
 	Question string `json:"question"` // text of the question field, if recorded
 
+	Says []string `json:"says"` // texts that the link itself holds, such as those of notes
+
 	// These fields describe the state shown. Cells is nil for other kinds of page.
 	Events string            `json:"events"` // codes up to the step shown
 	Ahead  string            `json:"ahead"`  // codes after it
@@ -43,6 +45,11 @@ func TestLinks(t *testing.T) {
 			}
 			if l.Question != "" && !strings.Contains(html.UnescapeString(page), `value="`+l.Question+`"`) {
 				t.Errorf("%s does not show the question %s", l.Link, l.Question)
+			}
+			for _, text := range l.Says {
+				if !strings.Contains(html.UnescapeString(page), text) {
+					t.Errorf("%s does not say %q", l.Link, text)
+				}
 			}
 			if l.Cells != nil {
 				l.checkState(t, site)

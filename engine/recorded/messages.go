@@ -22,6 +22,9 @@ func (n *naming) recordStep(actor string, transits []engine.Transit, r *engine.R
 	for _, t := range transits {
 		t.From, t.To = n.processKey(t.From), n.processKey(t.To)
 		r.Transit(t)
+		if t.Phase == engine.Sent && t.From != "" && t.To != "" && t.From != t.To {
+			r.Message(t.From, t.To, t.Text) // for programs that read only Effects.Messages
+		}
 	}
 }
 

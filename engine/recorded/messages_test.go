@@ -51,6 +51,18 @@ func TestFlights(t *testing.T) {
 	}
 }
 
+func TestSentMessagesAreEffects(t *testing.T) {
+	var got []string
+	for n, step := range replayed(openInput(t, "drawn/bag.out")).Steps {
+		for _, m := range step.Effects.Messages {
+			got = append(got, fmt.Sprintf("%s>%s %d", m.From, m.To, n))
+		}
+	}
+	if want := "[east>west 1 west>east 3]"; fmt.Sprint(got) != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+}
+
 func TestFlightsInAStateGraph(t *testing.T) {
 	if got, want := flights(replayed(opened(t, "commit-shipped.out", "commit-shipped.dot"))), "coordinator>n1 commit 4-6"; got != want {
 		t.Errorf("got %q, want %q", got, want)

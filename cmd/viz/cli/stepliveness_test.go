@@ -36,9 +36,10 @@ func TestRuleSaysWhereItDoesNotApply(t *testing.T) {
 	}
 }
 
-func TestPresetDoesNotGoWithFile(t *testing.T) {
-	r := runViz("step", "../../../engine/recorded/testdata/drawn/raft-handwritten.out", "-p", "nonsense")
-	if r.code != exitUsage || !strings.Contains(r.stderr, "-p") {
+func TestPresetIsIgnoredWithFile(t *testing.T) {
+	const file = "../../../engine/recorded/testdata/drawn/bag.out"
+	r := runViz("step", file, "-p", "nonsense")
+	if r.code != exitBroken || r.stdout != runViz("step", file).stdout || !strings.Contains(r.stderr, "-p is ignored") {
 		t.Errorf("exit %d: %s", r.code, r.stderr)
 	}
 }

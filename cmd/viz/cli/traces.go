@@ -61,9 +61,6 @@ func (p *program) parseSource(ctx context.Context, args []string, preset string,
 		}
 		return start, args[1:], err
 	}
-	if preset != "" {
-		return start, nil, errors.New("-p does not go with a file, which has its own run: leave it out")
-	}
 	t, err := readTraces(ctx, args[:n], o.fields)
 	if err != nil {
 		return start, nil, err
@@ -73,7 +70,11 @@ func (p *program) parseSource(ctx context.Context, args []string, preset string,
 		return start, nil, err
 	}
 	p.scenarios = append(slices.Clip(p.scenarios), s)
-	return startState{at: address.Of(s, s.Default(), s.Run)}, args[n:], nil
+	start.at = address.Of(s, s.Default(), s.Run)
+	if preset != "" {
+		start.warnings = []string{"warning: -p is ignored, because a file has its own run"}
+	}
+	return start, args[n:], nil
 }
 
 // choose returns the scenario of the trace that --trace names.

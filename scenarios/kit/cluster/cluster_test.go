@@ -260,3 +260,19 @@ func TestListAndSetAgainstSlices(t *testing.T) {
 		}
 	}
 }
+
+func TestUnsignedMembersAscend(t *testing.T) {
+	wantAscending[uint16](t)
+	wantAscending[uint32](t)
+	wantAscending[uint64](t)
+	wantAscending[uint](t)
+}
+
+func wantAscending[T uint16 | uint32 | uint64 | uint](t *testing.T) {
+	var set cluster.Set[T, [2]T]
+	set.Add(^T(0))
+	set.Add(1)
+	if !slices.IsSorted(set.Members()) {
+		t.Errorf("the members of a set of %T are %v", T(0), set.Members())
+	}
+}

@@ -146,14 +146,22 @@ func compare(t reflect.Type, a, b unsafe.Pointer) (order int) {
 		return compareAs[int8](a, b)
 	case reflect.Bool, reflect.Uint8:
 		return compareAs[uint8](a, b)
-	case reflect.Int16, reflect.Uint16:
+	case reflect.Int16:
 		return compareAs[int16](a, b)
-	case reflect.Int32, reflect.Uint32:
+	case reflect.Uint16:
+		return compareAs[uint16](a, b)
+	case reflect.Int32:
 		return compareAs[int32](a, b)
-	case reflect.Int, reflect.Uint:
+	case reflect.Uint32:
+		return compareAs[uint32](a, b)
+	case reflect.Int:
 		return compareAs[int](a, b)
-	case reflect.Int64, reflect.Uint64:
+	case reflect.Uint:
+		return compareAs[uint](a, b)
+	case reflect.Int64:
 		return compareAs[int64](a, b)
+	case reflect.Uint64:
+		return compareAs[uint64](a, b)
 	case reflect.Array:
 		for i := 0; order == 0 && i < t.Len(); i++ {
 			at := uintptr(i) * t.Elem().Size()

@@ -24,6 +24,8 @@ type Turn struct {
 // PointOfNoReturn searches from each step before the first one that breaks a property. It begins
 // with the last of them, since fewer states can follow it. The limits of o hold for each search,
 // and its Timeout for all.
+//
+// Deprecated: The forecast of package analysis has the step that decides a run.
 func PointOfNoReturn(ctx context.Context, t engine.Trace, broken int, property string, o Options) (turn Turn) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc

@@ -13,12 +13,8 @@ const (
 	NothingWrong = "Nothing is wrong yet."
 	Choose       = "Choose what happens next."
 	NoRule       = "No rule is broken."
-	NoneBroken   = "No rule is broken at this step."
 	BreaksNone   = "This run breaks no rule."
-	PatchHelps   = "With the patch, this run breaks no rule."
 	Over         = "Nothing more can happen."
-	Why          = "Why did it fail?"
-	WithOthers   = "The same run with other versions"
 	OnlySearch   = "only a search of all runs decides this"
 	NotAlways    = "it does not happen in every run"
 	NoDifference = "Both versions do the same in this run."
@@ -102,11 +98,15 @@ func Broke(step int) string { return fmt.Sprintf("A rule was broken at step %d."
 func FirstBroke(step int) string { return fmt.Sprintf("Step %d broke a rule.", step) }
 
 // Elsewhere says that the same run breaks a rule with other versions: label is "As shipped".
+//
+// Deprecated: No output uses this wording.
 func Elsewhere(label string, step int) string {
 	return fmt.Sprintf("%s, the same run breaks a rule at step %d.", label, step)
 }
 
 // Missed says how many events of the run cannot happen.
+//
+// Deprecated: No output uses this wording.
 func Missed(n int) string {
 	return Count(n, "event of this run cannot happen here.", "events of this run cannot happen here.")
 }
@@ -126,6 +126,8 @@ func CannotHappen(who string, step int, reason string) string {
 }
 
 // More is the label of values that are folded away.
+//
+// Deprecated: No output uses this wording.
 func More(n int, equal bool) string {
 	if equal {
 		return Count(n, "more value is equal", "more values are equal")
@@ -148,6 +150,8 @@ func Nothing(broken []string) string {
 }
 
 // Outside is the label of events that no component does by itself, such as a crash.
+//
+// Deprecated: No output uses this wording.
 func Outside(n int) string { return Count(n, "outside event", "outside events") }
 
 // Rules is the label of the rules: how many are broken, and how many are there.
@@ -162,6 +166,8 @@ func Rules(broken, all int) string {
 }
 
 // Steps is the label of all steps of a run.
+//
+// Deprecated: No output uses this wording.
 func Steps(n int) string {
 	if n < 2 {
 		return "More about this run"
@@ -179,10 +185,7 @@ func Breaks(n int) string {
 
 // What is said of the same run with other versions.
 const (
-	NoneBreaks = "No rule is broken there."
-	BreaksToo  = "The same rule is broken there too."
-	Same       = "The result is the same there."
-	Fails      = "The model fails there."
+	Fails = "The model fails there."
 )
 
 // HappensOnly says that the event of a step happens in one of two runs alone.
@@ -191,6 +194,8 @@ func HappensOnly(who string, step int) string {
 }
 
 // At names a step at the beginning of a sentence.
+//
+// Deprecated: No output uses this wording.
 func At(step int) string {
 	if step == 0 {
 		return "From the start"
@@ -208,14 +213,20 @@ func Instead(where, component, label, there, here string) string {
 }
 
 // InTheEnd is what a value becomes when the other run goes on.
+//
+// Deprecated: No output uses this wording.
 func InTheEnd(value string) string { return fmt.Sprintf("In the end it is %s.", value) }
 
 // BreaksAnother says that the other run breaks another rule.
+//
+// Deprecated: No output uses this wording.
 func BreaksAnother(rule string) string {
 	return fmt.Sprintf("Another rule is broken there: “%s”.", rule)
 }
 
 // BreaksLater says that the other run breaks a rule when it goes on.
+//
+// Deprecated: No output uses this wording.
 func BreaksLater(events int, rule string) string {
 	if events == 1 {
 		return fmt.Sprintf("But the next event breaks a rule there: “%s”.", rule)
@@ -267,3 +278,16 @@ func NoRoom(n int) string { return fmt.Sprintf("The link has no room for your ne
 func NoRoomForBranch(n int) string {
 	return fmt.Sprintf("The link has no room for one of the kept runs, of %s.", steps(n))
 }
+
+// Sentences of earlier releases.
+//
+// Deprecated: No output uses these wordings.
+const (
+	NoneBroken = "No rule is broken at this step."
+	PatchHelps = "With the patch, this run breaks no rule."
+	Why        = "Why did it fail?"
+	WithOthers = "The same run with other versions"
+	NoneBreaks = "No rule is broken there."
+	BreaksToo  = "The same rule is broken there too."
+	Same       = "The result is the same there."
+)

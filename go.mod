@@ -40,7 +40,7 @@ require (
 
 require (
 	golang.org/x/image v0.49.0
-	golang.org/x/text v0.45.0 // indirect
+	golang.org/x/text v0.45.0
 )
 
 require (

@@ -2,63 +2,37 @@ package input
 
 import (
 	"bufio"
-	"errors"
-	"io"
-	"unicode/utf16"
-	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // decode converts UTF-16, which PowerShell writes, to UTF-8. Without a byte order mark, the zero
 // byte of the first character tells the order.
 func decode(r *bufio.Reader, head []byte) *bufio.Reader {
+	var order unicode.Endianness
 	switch {
 	case len(head) < 2:
 		return r
 	case head[0] == 0xff && head[1] == 0xfe, head[0] != 0 && head[1] == 0:
-		return bufio.NewReader(&utf16Reader{r: r})
+		order = unicode.LittleEndian
 	case head[0] == 0xfe && head[1] == 0xff, head[0] == 0 && head[1] != 0:
-		return bufio.NewReader(&utf16Reader{r: r, bigEndian: true})
+		order = unicode.BigEndian
+	default:
+		return r
 	}
-	return r
+	return bufio.NewReader(transform.NewReader(r, wholeUnits{unicode.UTF16(order, unicode.IgnoreBOM).NewDecoder()}))
 }
 
-type utf16Reader struct {
-	r         *bufio.Reader
-	bigEndian bool
-	decoded   []byte
-	err       error
-}
+// wholeUnits drops half a code unit at the end of a cut file, which would spoil its last line.
+type wholeUnits struct{ transform.Transformer }
 
-// unit returns the next code unit. Half a unit at the end is no text.
-func (u *utf16Reader) unit() (rune, error) {
-	low, err1 := u.r.ReadByte()
-	high, err2 := u.r.ReadByte()
-	if u.bigEndian {
-		low, high = high, low
+func (w wholeUnits) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+	if !atEOF {
+		return w.Transformer.Transform(dst, src, false)
 	}
-	return rune(high)<<8 | rune(low), errors.Join(err1, err2)
-}
-
-func (u *utf16Reader) Read(p []byte) (int, error) {
-	for len(u.decoded) < len(p) && u.err == nil {
-		var r rune
-		if r, u.err = u.unit(); u.err != nil {
-			break
-		}
-		if utf16.IsSurrogate(r) {
-			var second rune
-			second, u.err = u.unit()
-			r = utf16.DecodeRune(r, second)
-		}
-		u.decoded = utf8.AppendRune(u.decoded, r)
+	if written, read, err = w.Transformer.Transform(dst, src[:len(src)&^1], true); err == nil {
+		read = len(src)
 	}
-	n := copy(p, u.decoded)
-	u.decoded = u.decoded[:copy(u.decoded, u.decoded[n:])]
-	switch {
-	case n > 0:
-		return n, nil
-	case errors.Is(u.err, io.EOF):
-		return 0, io.EOF
-	}
-	return 0, u.err
+	return written, read, err
 }

@@ -43,10 +43,12 @@ func (f *Failure) In(scenario string) *Failure {
 	return f
 }
 
+const failurePrefix = "this model failed: "
+
 // Error is one sentence: "this model failed: hdds-17458, the effect of a2 behind
 // the events a1.a1: index out of range".
 func (f *Failure) Error() string {
-	text := "this model failed: "
+	text := failurePrefix
 	if f.Scenario != "" {
 		text += f.Scenario + ", "
 	}

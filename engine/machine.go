@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"sync/atomic"
 
 	"interleave/engine/scene"
@@ -68,6 +69,8 @@ type Model[S comparable] struct {
 	// Differs says in what the replicas differ, such as "om1 has applied 4, om2 only 3". The zero
 	// Reason means that they agree. A model without replicas to compare leaves it nil.
 	Differs func(s *S) Reason
+	// InFlight lists the messages that a first state has in its network. It may be nil.
+	InFlight func(s *S) []Transit
 
 	// Filter is optional, and makes a search faster.
 	Filter Filter[S]
@@ -138,9 +141,10 @@ func Compile[S comparable](m Model[S]) Machine {
 	if m.Panels != nil {
 		m.View = viewOf(m.Panels)
 	}
+	var mistakes []string
 	for _, p := range m.Properties {
 		if p.Fails == nil {
-			panic(fmt.Sprintf("compile: the property %s has no function Fails", p.Name))
+			mistakes = append(mistakes, fmt.Sprintf("compile: the property %s has no function Fails", p.Name))
 		}
 	}
 	events := 0
@@ -154,29 +158,36 @@ func Compile[S comparable](m Model[S]) Machine {
 	for i := range m.Actions {
 		a := &m.Actions[i]
 		if a.Unless == nil || a.Do == nil {
-			panic(fmt.Sprintf("compile: the action %s needs a guard, Unless, and an effect, Do", a.Name))
+			mistakes = append(mistakes, fmt.Sprintf("compile: the action %s needs a guard, Unless, and an effect, Do", a.Name))
 		}
 		for _, args := range a.Each {
-			c.add(a, args)
+			if taken := c.add(a, args); taken != "" {
+				mistakes = append(mistakes, fmt.Sprintf("compile: two events are called %q", taken))
+				break
+			}
 		}
+	}
+	if mistakes != nil {
+		panic(strings.Join(append(mistakes, c.omissions()...), "\n"))
 	}
 	return c
 }
 
-// incomplete says what the author of a model has forgotten, or returns "".
-func (c *compiled[S]) incomplete() string {
+// omissions lists what the author of a model has forgotten.
+func (c *compiled[S]) omissions() (all []string) {
 	for _, a := range c.model.Actions {
 		if a.Each == nil {
-			return "the action " + a.Name + " has no events: give it an Each, such as engine.Each(replicas) or engine.Pairs(replicas)"
+			all = append(all, "the action "+a.Name+" has no events: give it an Each, such as engine.Each(replicas) or engine.Pairs(replicas)")
 		}
 	}
 	if c.model.View == nil {
-		return "the Model needs a View, which names the values of a state"
+		all = append(all, "the Model needs a View, which names the values of a state")
 	}
-	return ""
+	return all
 }
 
-func (c *compiled[S]) add(a *Action[S], args []Arg) {
+// add adds an event. If another one has its name or its code, it returns that instead.
+func (c *compiled[S]) add(a *Action[S], args []Arg) (taken string) {
 	var at At
 	for i, arg := range args {
 		at[i] = arg.N
@@ -193,13 +204,14 @@ func (c *compiled[S]) add(a *Action[S], args []Arg) {
 		info.Absent = a.Absent(at)
 	}
 	for _, name := range []string{string(info.Event), info.Code} {
-		if _, taken := c.byName[name]; taken {
-			panic(fmt.Sprintf("compile: two events are called %q", name))
+		if _, ok := c.byName[name]; ok {
+			return name
 		}
 		c.byName[name] = len(c.events)
 	}
 	c.events = append(c.events, info)
 	c.steps = append(c.steps, step[S]{a, at})
+	return ""
 }
 
 // fill puts the titles of the arguments into a label.

@@ -23,7 +23,7 @@ type Scenario struct {
 	Trigger  []string // what has to happen, in order, a sentence each
 	Effects  []string // what follows from it, a sentence each: impact in full
 	System   System   // the software that has the bug; a model without one is of Ozone
-	Area     string   // the part of the system: "Ozone Manager"
+	Area     string   // the part of the system: "Ozone Manager"; a draft needs none
 	Standing Standing // whether it is open or fixed
 	// Severity answers "How bad is it?" in a few sentences: what is harmed, what is not, and the way out.
 	Severity string
@@ -40,6 +40,8 @@ type Scenario struct {
 	// Draft is a scenario that may yet lack what a report must have: a
 	// walkthrough, claims, mutants. Its card says so.
 	Draft bool
+	// Mistakes is why [Scenario.Ready] refused the scenario, in what [Scenario.StandIn] returns.
+	Mistakes *Failure
 	// Revision changes whenever an old link would show another state.
 	Revision int
 
@@ -101,142 +103,6 @@ type Scenario struct {
 	Ends     bool  // nothing can follow the recorded run; false: nobody has looked
 
 	ready *ready
-}
-
-// ready is what follows from a scenario's data, worked out once.
-type ready struct {
-	events    []EventInfo
-	byName    map[string]int
-	setups    []Setup // of Setups, by position
-	choosable []Switch
-	positions map[string]int // in choosable, by key
-	presets   map[string]opened
-
-	challenges map[string]Posed
-	taint      taint
-}
-
-// opened is a preset as a setup and a schedule.
-type opened struct {
-	setup    Setup
-	schedule Schedule
-}
-
-// Ready checks that a scenario's setups and presets can be read, and works out
-// once what its pages ask for again and again. A scenario is used only after it.
-func (s Scenario) Ready() (*Scenario, error) {
-	s.ready = nil // that of the scenario which it was copied from
-	s.Origin = s.inferOrigin()
-	if s.URL == "" {
-		s.URL = s.System.issueURL(s.Issue)
-	}
-	if err := s.validate(); err != nil {
-		return nil, err
-	}
-	r := &ready{byName: map[string]int{}, presets: map[string]opened{}}
-	s.ready = r
-	r.choosable, r.positions = s.Choosable(), map[string]int{}
-	for i, sw := range slices.Backward(r.choosable) { // of two equal keys the first counts
-		r.positions[sw.Key] = i
-	}
-	made := &s
-	var m Machine
-	if f := Contain(func() { m = made.Default().Machine() }); f != nil {
-		return nil, f.In(s.ID)
-	}
-	if err := s.first(m); err != nil {
-		return nil, err
-	}
-	if s.Draft && s.Origin == OriginModel {
-		auditDraft(m)
-	}
-	r.events = m.Events()
-	for i, e := range r.events {
-		r.byName[e.Code], r.byName[string(e.Event)] = i, i
-	}
-	for _, n := range s.Setups {
-		setup, err := made.Setup(n.Set)
-		if err != nil {
-			return nil, fmt.Errorf("%s, setup %s: %w", s.ID, n.Name, err)
-		}
-		r.setups = append(r.setups, setup)
-	}
-	if err := made.readPresets(); err != nil {
-		return nil, err
-	}
-	posed, err := made.pose()
-	if err != nil {
-		return nil, err
-	}
-	r.challenges = posed
-	if s.Ledger != "" {
-		claims, err := ParseClaims("claims.txt", s.Ledger)
-		if err != nil {
-			return nil, fmt.Errorf("claims of %s: %w", s.ID, err)
-		}
-		made.Claims = claims
-	}
-	return made, nil
-}
-
-// validate returns an error if a field is missing that every page needs. A preset "report", an
-// essence, stories and claims are optional.
-func (s *Scenario) validate() error {
-	name := s.ID
-	if name == "" {
-		name = "a scenario without an ID"
-	}
-	for _, field := range []struct{ name, value string }{{"ID", s.ID}, {"Issue", s.Issue}, {"Title", s.Title}, {"Area", s.Area}} {
-		if field.value == "" {
-			return fmt.Errorf("%s: %s is empty, and every page of it says that", name, field.name)
-		}
-	}
-	if s.Build == nil {
-		return fmt.Errorf("%s: Build is nil, and without a machine there is nothing to step", name)
-	}
-	for _, c := range s.Choosable() {
-		if len(c.Choices) == 0 {
-			return fmt.Errorf("%s: %s has no choice, and the first one is its default", name, Quote(c.Key))
-		}
-	}
-	return nil
-}
-
-// first is an error about the first state of the default setup, which every page
-// of a scenario leads to: it has a view whose panels line up, words and verdicts.
-func (s *Scenario) first(m Machine) error {
-	if c, ok := m.(interface{ incomplete() string }); ok && s.Origin == OriginModel && c.incomplete() != "" {
-		return fmt.Errorf("%s: %s", s.ID, c.incomplete())
-	}
-	var v View
-	if f := Contain(func() {
-		t := Replay(m, nil)
-		t.Choices(0)
-		v = t.View(0)
-	}); f != nil {
-		return f.In(s.ID)
-	}
-	columns := map[string]Panel{} // the first panel of each kind
-	for _, p := range v.Panels {
-		if one, ok := columns[p.Kind]; !ok {
-			columns[p.Kind] = p
-		} else if rows := one.rows(); rows != p.rows() {
-			return fmt.Errorf("%s: the panels %s and %s are both of the kind %s and have different rows: give them the same, or kinds of their own", s.ID, one.Key, p.Key, p.Kind)
-		}
-	}
-	return nil
-}
-
-// rows are the keys of a panel's cells, table by table.
-func (p Panel) rows() string {
-	var b strings.Builder
-	for _, t := range p.Tables {
-		b.WriteString(t.Key + "\n")
-		for _, c := range t.Cells {
-			b.WriteString("\t" + c.Key + "\n")
-		}
-	}
-	return b.String()
 }
 
 // Events lists every event of the scenario in declaration order. Whether one

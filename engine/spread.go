@@ -3,6 +3,7 @@ package engine
 import (
 	"encoding/binary"
 	"reflect"
+	"slices"
 )
 
 // Spread says how many different values a field of the state has in a search.
@@ -41,4 +42,28 @@ func (s *space[S]) widest() (widest Spread) {
 		}
 	}
 	return widest
+}
+
+// UnusedActions returns the actions of a setup that have not happened in any expanded state of a
+// space. No worker of the space may be running.
+func UnusedActions(space Space) []string {
+	if s, ok := space.(interface{ unusedActions() []string }); ok {
+		return s.unusedActions()
+	}
+	return nil
+}
+
+func (s *space[S]) unusedActions() (unused []string) {
+	used := map[string]bool{}
+	for _, w := range s.witnesses {
+		if w.isFirst {
+			used[s.machine.events[s.steps[w.step].event].Action] = true
+		}
+	}
+	for _, e := range s.machine.events {
+		if e.Absent == "" && !used[e.Action] && !slices.Contains(unused, e.Action) {
+			unused = append(unused, e.Action)
+		}
+	}
+	return unused
 }

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 )
@@ -9,13 +10,14 @@ import (
 // model has outdated, since only a search of that model can supply new ones.
 func (s *Scenario) readPresets() error {
 	var kept []Preset
+	var errs []error
 	for _, p := range s.Presets {
 		o, err := s.open(p.Setup, p.Events)
 		switch {
 		case err == nil:
 			s.ready.presets[p.Name], kept = o, append(kept, p)
 		case !s.Draft:
-			return fmt.Errorf("%s, preset %s: %w", s.ID, p.Name, err)
+			errs = append(errs, fmt.Errorf("%s, preset %s: %w", s.ID, p.Name, err))
 		default:
 			s.warn("preset "+p.Name, err)
 			if p.IsReport() && s.FixRule == "" {
@@ -24,7 +26,7 @@ func (s *Scenario) readPresets() error {
 		}
 	}
 	s.Presets = kept
-	return nil
+	return errors.Join(errs...)
 }
 
 // open reads a setup and a schedule.

@@ -126,6 +126,15 @@ func (t Trace) Changes(n int) []Change {
 	return Diff(t.changedViews(n))
 }
 
+// ChangesWithAliases is like [Trace.Changes], and also lists the aliases that step n changed.
+func (t Trace) ChangesWithAliases(n int) []Change {
+	if n == 0 {
+		return nil
+	}
+	before, after := t.changedViews(n)
+	return Diff(before.WithAliases(), after.WithAliases())
+}
+
 // Details lists what step n changed. For a value with members it names those that changed,
 // like "shared/coord.votes". Other values are as in Changes.
 func (t Trace) Details(n int) []Change {

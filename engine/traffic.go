@@ -73,12 +73,23 @@ type Flight struct {
 	Start, End int // the steps in which it was sent and in which it arrived or vanished; 0: none of the run
 }
 
-// Flights lists the messages of the run, each with the step that receives, loses or discards it.
+// Since returns since when a message is in flight: "sent in step 3", or "there from the start".
+func (f Flight) Since() string {
+	if f.Start == 0 {
+		return "there from the start"
+	}
+	return fmt.Sprintf("sent in step %d", f.Start)
+}
+
+// Flights lists the messages of the first state and of the run, each with the step that ends it.
 // A duplicate has a flight of its own, from the step that has sent the original. A message that is
 // read without being taken has a flight for each reader.
 func (t Trace) Flights() []Flight {
 	var all []Flight
 	waiting := map[copyID]int{}
+	for i, transit := range t.initialTransits() {
+		all, waiting[transit.copy] = append(all, Flight{Transit: transit}), i
+	}
 	for n := range t.Steps {
 		for _, p := range t.Passages(n) {
 			f := Flight{p.Transit, p.Start, n}

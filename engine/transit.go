@@ -74,6 +74,9 @@ func (t Trace) pairTransits(first int) {
 		return
 	}
 	net := network{}
+	for _, transit := range t.initialTransits() {
+		net.pair(transit, transit.copy)
+	}
 	for n := range t.Steps {
 		transits := t.Steps[n].Effects.Transits
 		for i := range transits {
@@ -82,6 +85,34 @@ func (t Trace) pairTransits(first int) {
 			}
 		}
 	}
+}
+
+// initialTransits returns the messages that are in flight in the first state of the system.
+func (t Trace) initialTransits() []Transit {
+	m, ok := t.Machine.(interface{ inFlight(State) []Transit })
+	if !ok {
+		return nil
+	}
+	first := 0
+	if Before(t.Machine) {
+		if first = slices.IndexFunc(t.Steps, func(s Step) bool { return s.Event >= 0 && s.Happened() }); first < 0 {
+			return nil
+		}
+	}
+	all := slices.Clone(m.inFlight(t.Steps[first].State))
+	for i := range all {
+		all[i].Phase, all[i].Label, all[i].copy = Sent, cmp.Or(all[i].Label, all[i].Text), copyID{index: int32(i + 1)}
+	}
+	return all
+}
+
+func (c *compiled[S]) inFlight(state State) []Transit {
+	if c.model.InFlight == nil {
+		return nil
+	}
+	s := state.(S)
+	defer about(func() string { return "the messages in flight" })
+	return c.model.InFlight(&s)
 }
 
 // network has the copies of each message that are in flight.

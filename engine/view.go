@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"iter"
+	"slices"
 	"strings"
 
 	"interleave/engine/value"
@@ -15,6 +16,17 @@ type View struct {
 	Panels []Panel
 	// Picture is the state as its specification draws it, an SVG document; empty: it does not.
 	Picture string
+	// Aliases has the variables of an opened file that the panels split, each as a whole. Nothing
+	// shows them, but JSON, questions and links may have their keys.
+	Aliases []Panel
+}
+
+// WithAliases returns the view with its aliases as further panels.
+func (v View) WithAliases() View {
+	if v.Aliases != nil {
+		v.Panels, v.Aliases = slices.Concat(v.Panels, v.Aliases), nil
+	}
+	return v
 }
 
 // Panel is one component's part of a view. Panels of one Kind make one
@@ -122,9 +134,9 @@ func (v View) Values() []Value {
 	return all
 }
 
-// Cell finds a cell by its full key.
+// Cell finds a cell or an alias by its full key.
 func (v View) Cell(key string) (Cell, bool) {
-	for _, p := range v.Panels {
+	for _, p := range v.WithAliases().Panels {
 		rest, ok := strings.CutPrefix(key, p.Key)
 		if !ok || rest == "" || rest[0] != '/' {
 			continue

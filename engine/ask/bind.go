@@ -26,14 +26,19 @@ func Bind(q Question, v engine.View) (*Bound, error) {
 // found is a cell that a condition may be about.
 type found struct {
 	engine.CellPlace
-	row, kind string
-	tally     bool
+	row, kind  string
+	tally      bool
+	isRecorded bool // its row is one variable of a file, in processes of any kind
 }
 
 // bound is a condition with its cells.
 func bound(c Condition, v engine.View) (*term, error) {
-	all := cellsOf(v)
 	c.Key = resolveTitle(c.Key, v)
+	if alias, ok := findAlias(c.Key, v); ok && c.Is != Differs {
+		c.Key = alias.Key
+		return &term{Condition: c, cells: []engine.CellPlace{alias}}, nil
+	}
+	all := cellsOf(v)
 	row := strings.TrimPrefix(c.Key, "*/")
 	if i := slices.IndexFunc(all, func(f found) bool { return f.Key == c.Key }); i >= 0 && c.Is == Differs {
 		row = all[i].row // one cell stands for its row
@@ -44,7 +49,7 @@ func bound(c Condition, v engine.View) (*term, error) {
 	var keys []string
 	t := &term{Condition: c}
 	for _, f := range all {
-		if f.row != row || len(keys) > 0 && f.kind != kindOf(v, t.cells[0]) {
+		if f.row != row || len(keys) > 0 && !f.isRecorded && f.kind != kindOf(v, t.cells[0]) {
 			continue
 		}
 		if f.tally {
@@ -67,13 +72,24 @@ func bound(c Condition, v engine.View) (*term, error) {
 	return t, nil
 }
 
+// findAlias returns the place of the alias with a key or a row.
+func findAlias(key string, v engine.View) (engine.CellPlace, bool) {
+	for _, f := range cellsOf(engine.View{Panels: v.Aliases}) {
+		if f.Key == key || f.row == key {
+			f.Panel += len(v.Panels)
+			return f.CellPlace, true
+		}
+	}
+	return engine.CellPlace{}, false
+}
+
 // resolveTitle replaces the title of a panel at the start of a key by the key of that panel.
 func resolveTitle(key string, v engine.View) string {
 	name, rest, ok := strings.Cut(key, "/")
 	if !ok || slices.ContainsFunc(v.Panels, func(p engine.Panel) bool { return p.Key == name }) {
 		return key
 	}
-	for _, p := range v.Panels {
+	for _, p := range v.WithAliases().Panels {
 		if strings.EqualFold(p.Title, name) {
 			return p.Key + "/" + rest
 		}
@@ -100,7 +116,7 @@ func cellsOf(v engine.View) []found {
 			table := &panel.Tables[t]
 			for n := range table.Cells {
 				c := engine.Placed{Cell: &table.Cells[n], Panel: panel, Table: table}
-				all = append(all, found{engine.CellPlace{Panel: p, Table: t, Cell: n, Key: c.Full()}, c.Row(), panel.Kind, c.Tally})
+				all = append(all, found{engine.CellPlace{Panel: p, Table: t, Cell: n, Key: c.Full()}, c.Row(), panel.Kind, c.Tally, c.Data != nil})
 			}
 		}
 	}

@@ -100,5 +100,5 @@ func (t *term) words(v *engine.View) string {
 	if c.Value == value {
 		value = c.Said()
 	}
-	return fmt.Sprintf("%s: %s %s %s", v.Panels[t.cells[0].Panel].Title, label, t.Is, value)
+	return fmt.Sprintf("%s: %s %s %s", v.WithAliases().Panels[t.cells[0].Panel].Title, label, t.Is, value)
 }

@@ -31,6 +31,7 @@ var (
 func Lint(t *testing.T, s *engine.Scenario) {
 	t.Helper()
 	defer reportFailure(t)
+	requireReady(t, s)
 	lintKeys(t, s)
 	for _, u := range declaredSetups(s) {
 		if fault := stateFault(reflect.TypeOf(u.Machine().Start()), "state"); fault != "" {

@@ -24,6 +24,14 @@ func reportFailure(t *testing.T) {
 	}
 }
 
+// requireReady ends the test with the mistakes of a scenario that could not be made ready.
+func requireReady(t *testing.T, s *engine.Scenario) {
+	t.Helper()
+	if s.Mistakes != nil {
+		t.Fatal(s.Mistakes)
+	}
+}
+
 // searchFailure returns the first failure of the model in a short search of each declared setup.
 func searchFailure(s *engine.Scenario) *engine.Failure {
 	const maxStates = 2000

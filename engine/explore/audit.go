@@ -22,10 +22,13 @@ func (w *sweep) survey(states int) engine.Spread {
 	return w.widest
 }
 
-// diagnose names the field with the most values if it may explain the size of a search: one that
-// was stopped, or in which a counter has wrapped around.
+// diagnose lists the unused actions of a complete search. It names the field with the most values
+// if that may explain the size of a search: one that was stopped, or in which a counter has wrapped.
 func (s *search) diagnose(r *Result) {
 	const int8Values = 256
+	if s.surveys && r.Complete {
+		r.Unused = engine.UnusedActions(s.space)
+	}
 	if !s.surveys || r.Complete && r.Depth < int8Values {
 		return
 	}

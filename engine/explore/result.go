@@ -18,6 +18,8 @@ type Result struct {
 	Failure *engine.Failure
 	// Widest is the field with the most values, if that was asked for and may explain a large search.
 	Widest engine.Spread
+	// Unused has the actions that happen in no state, if that was asked for and the search is complete.
+	Unused []string
 	// Distances is there when it was asked for and the search is complete.
 	Distances *Distances
 	// Simulation is there if the result is one of random runs. They count no states and prove

@@ -32,7 +32,7 @@ type Options struct {
 	Timeout   time.Duration // 0: no limit
 	Threads   int           // 0: one for each processor
 	Distances bool          // work out Result.Distances
-	Survey    bool          // work out Result.Widest and Progress.Widest
+	Survey    bool          // work out Result.Widest, Result.Unused and Progress.Widest
 	// Progress is called from the search's goroutines, by one at a time, and
 	// holds the search up while it runs.
 	Progress func(Progress)

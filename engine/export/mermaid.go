@@ -49,7 +49,7 @@ func mermaid(r *run) string {
 	}
 	for _, f := range r.Trace.InFlight(r.Trace.Len()) {
 		if b.Len() <= mostMermaid && f.From != "" && f.To != "" {
-			line("  %s--)%s: %s (still in flight, sent in step %d)", participant(f.From), participant(f.To), mermaidText(f.Label), f.Start)
+			line("  %s--)%s: %s (still in flight, %s)", participant(f.From), participant(f.To), mermaidText(f.Label), f.Since())
 		}
 	}
 	if len(lanes) > 0 {

@@ -127,7 +127,7 @@ func NewWith(at address.Address, run *analysis.Run, link string, first, second *
 	view := trace.View(at.Step)
 	j := Run{
 		Scenario: at.Scenario.ID, Setup: at.Setup.All(), Name: NameOf(at.Setup), Status: run.Status(), Warnings: at.Scenario.Warnings,
-		Steps: []Step{}, View: View{Some(view.Values())}, Enabled: []Enabled{}, Blocked: []Blocked{},
+		Steps: []Step{}, View: View{Some(view.WithAliases().Values())}, Enabled: []Enabled{}, Blocked: []Blocked{},
 		Link: link, Digest: view.Digest(), Ahead: Codes(at, at.Step),
 	}
 	j.InFlight = inFlight(trace, at.Step)
@@ -188,7 +188,7 @@ func stepOf(trace engine.Trace, n int) Step {
 	j := Step{
 		N: n, Event: event.Event, Code: event.Code, Label: trace.Words(n).Sentence,
 		Happened: step.Happened(), Reason: step.Reason,
-		Changes: Some(trace.Changes(n)), Log: Some(step.Effects.Log), Properties: []Property{},
+		Changes: Some(trace.ChangesWithAliases(n)), Log: Some(step.Effects.Log), Properties: []Property{},
 	}
 	j.Messages, j.Traffic = trafficOf(trace, n)
 	for _, v := range step.Verdicts {

@@ -22,7 +22,7 @@ type Flight struct {
 func flights(t engine.Trace, lanes []string, from, to int) []Flight {
 	var all []Flight
 	for _, f := range t.Flights() {
-		if f.Phase == engine.Delivered || cmp.Or(f.Start, f.End) > to || max(f.Start, f.End) < from || f.From == "" {
+		if f.Phase == engine.Delivered || cmp.Or(f.Start, f.End) > to || max(f.Start, f.End) < max(1, from) || f.From == "" {
 			continue
 		}
 		all = append(all, Flight{

@@ -25,12 +25,12 @@ func Report(files embed.FS, s engine.Scenario) *engine.Scenario {
 	return Ready(s)
 }
 
-// Ready returns a checked scenario. It panics if the data has a mistake, because the data is
-// part of the program.
+// Ready returns a checked scenario. If the data has mistakes, it returns a stand-in that fails with
+// all of them wherever it is used, and the other reports of the program keep working.
 func Ready(s engine.Scenario) *engine.Scenario {
 	made, err := s.Ready()
 	if err != nil {
-		panic(err)
+		return s.StandIn(err)
 	}
 	return made
 }

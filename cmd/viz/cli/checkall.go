@@ -28,12 +28,14 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 	searched, failed, unknown, cancelled := 0, 0, 0, ""
 	var failure *engine.Failure
 	var done []finishedSearch
+	var warnings setupWarnings
 	for name, setup := range selectedSetups(s, o.all) {
 		c := p.searchOnce(cmd, o, address.Of(s, setup, nil), &done)
 		if p.json {
 			p.print(c.json(), "")
 		}
 		p.printText(fmt.Sprintf("%-*s  %s\n", width, name, c.tableRow(rules)))
+		warnings.add(name, c)
 		searched++
 		switch {
 		case c.result.Failure != nil:
@@ -52,8 +54,11 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 		}
 	}
 	p.printText("\n✕ broken or never reached, ○ the same and not promised, ✓ holds or reached, ? unknown, · not asked; with the number of events that shows it\n" +
-		"viz check " + s.ID + " --setup NAME prints the schedules\n" +
-		fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", searched, failed, unknown, cancelled))
+		"viz check " + s.ID + " --setup NAME prints the schedules\n")
+	if failure == nil { // a preset would meet the failure again
+		p.printText(warnings.text(s))
+	}
+	p.printText(fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", searched, failed, unknown, cancelled))
 	if failure != nil {
 		return failure
 	}

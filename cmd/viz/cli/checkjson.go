@@ -20,7 +20,7 @@ type checkJSON struct {
 	Ended       explore.Ending  `json:"ended" says:"exhausted, bound, cancelled or failed"`
 	Bound       *explore.Bound  `json:"bound" says:"the limit that was reached: states, depth, time, memory or runs; null for none"`
 	Failure     string          `json:"failure,omitempty" says:"what failed in the model and behind which events, in a sentence; absent when nothing did"`
-	Warnings    []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
+	Warnings    []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, or what is amiss in a draft, a sentence each"`
 	Properties  []answerJSON    `json:"properties"`
 	Ask         string          `json:"ask,omitempty" says:"the question of --ask, as a link has it; absent without one"`
 	Answer      string          `json:"answer,omitempty" says:"to the question, in a sentence"`
@@ -49,7 +49,7 @@ func (c checkResult) json() any {
 	r := c.result
 	j := checkJSON{
 		Scenario: c.at.Scenario.ID, Setup: c.at.Setup.All(), Name: runjson.NameOf(c.at.Setup),
-		States: r.States, Transitions: r.Transitions, Depth: r.Depth, Ended: r.Ended, Properties: []answerJSON{}, Warnings: c.at.Scenario.Warnings,
+		States: r.States, Transitions: r.Transitions, Depth: r.Depth, Ended: r.Ended, Properties: []answerJSON{}, Warnings: c.warnings(),
 	}
 	if r.Bound != explore.NoBound {
 		j.Bound = &r.Bound

@@ -104,12 +104,12 @@ func interruptible(run func(*cobra.Command, []string) error) func(*cobra.Command
 // findScenario finds a report by its id, or by the number of its issue.
 func (p *program) findScenario(id string) (*engine.Scenario, error) {
 	if s := engine.Find(p.scenarios, strings.ToLower(id)); s != nil {
-		return s, nil
+		return s, mistakesOf(s)
 	}
 	var ids []string
 	for _, s := range p.scenarios {
 		if _, number, _ := strings.Cut(s.ID, "-"); number == id {
-			return s, nil
+			return s, mistakesOf(s)
 		}
 		ids = append(ids, s.ID)
 	}
@@ -120,7 +120,7 @@ func (p *program) findScenario(id string) (*engine.Scenario, error) {
 func (p *program) selectScenarios(cmd *cobra.Command, args []string) ([]*engine.Scenario, error) {
 	switch len(args) {
 	case 0:
-		return p.scenarios, nil
+		return p.workingScenarios(cmd), nil
 	case 1:
 		s, err := p.findScenario(args[0])
 		return []*engine.Scenario{s}, err

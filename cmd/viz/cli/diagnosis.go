@@ -2,6 +2,10 @@ package cli
 
 import (
 	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
 
 	"interleave/engine"
 	"interleave/engine/explore"
@@ -31,20 +35,119 @@ func (c checkResult) writeDiagnosis(out *textBuilder) {
 	if text := describeWidest(c.result.Widest); text != "" {
 		out.writeLine("\n", text)
 	}
-	if s := c.at.Scenario; s.Draft {
-		for _, stale := range s.StalePresets() {
-			out.writeEscaped("warning: ", stale)
+	for _, w := range append(stalePresets(c.at.Scenario), c.unusedActions()...) {
+		out.writeEscaped("warning: ", w)
+	}
+}
+
+// warnings returns the warnings of a search, for JSON.
+func (c checkResult) warnings() []string {
+	all := c.at.Scenario.Warnings
+	if c.result.Failure != nil || c.question != nil {
+		return all
+	}
+	if c.result.Widest.Wraps {
+		all = append(slices.Clip(all), describeWidest(c.result.Widest))
+	}
+	return slices.Concat(all, stalePresets(c.at.Scenario), c.unusedActions())
+}
+
+// stalePresets describes the presets that a draft has outdated.
+func stalePresets(s *engine.Scenario) []string {
+	if !s.Draft {
+		return nil
+	}
+	return s.StalePresets()
+}
+
+// unusedActions returns a warning if a search of a draft has shown that some actions never happen.
+func (c checkResult) unusedActions() []string {
+	unused := c.result.Unused
+	switch {
+	case !c.at.Scenario.Draft || len(unused) == 0 || len(c.at.Schedule) > 0:
+		return nil
+	case len(unused) == 1:
+		return []string{"The action " + unused[0] + " never happens: its guard refuses it in every state."}
+	}
+	return []string{"The actions " + joinWithAnd(unused) + " never happen: their guards refuse them in every state."}
+}
+
+// joinWithAnd returns "a, b and c".
+func joinWithAnd(names []string) string {
+	if last := len(names) - 1; last > 0 {
+		return strings.Join(names[:last], ", ") + " and " + names[last]
+	}
+	return strings.Join(names, "")
+}
+
+// setupWarnings collects the warnings of several searches, each once with the setups that have it.
+type setupWarnings struct {
+	texts  []string
+	setups map[string][]string
+}
+
+func (w *setupWarnings) add(setup string, c checkResult) {
+	if w.setups == nil {
+		w.setups = map[string][]string{}
+	}
+	for _, text := range append(c.unusedActions(), describeWidest(c.result.Widest)) {
+		if text == "" {
+			continue
+		}
+		if w.setups[text] = append(w.setups[text], setup); len(w.setups[text]) == 1 {
+			w.texts = append(w.texts, text)
 		}
 	}
 }
 
-// describeFailure returns the failure of a model on one line, with its position in the source.
+// text returns a line for each warning, after those about the whole scenario.
+func (w *setupWarnings) text(s *engine.Scenario) string {
+	const maxNamed = 4
+	var out textBuilder
+	for _, text := range slices.Concat(s.Warnings, stalePresets(s)) {
+		out.writeEscaped("warning: ", text)
+	}
+	for _, text := range w.texts {
+		setups := w.setups[text]
+		if len(setups) > maxNamed {
+			setups = append(setups[:maxNamed-1:maxNamed-1], fmt.Sprint(len(setups)-maxNamed+1, " more"))
+		}
+		out.writeEscaped("warning in ", joinWithAnd(setups), ": ", text)
+	}
+	return out.String()
+}
+
+// mistakesOf returns the failure of a report that could not be made ready, or nil.
+func mistakesOf(s *engine.Scenario) error {
+	if s.Mistakes == nil {
+		return nil
+	}
+	return s.Mistakes
+}
+
+// workingScenarios returns the reports without mistakes, and warns of the others.
+func (p *program) workingScenarios(cmd *cobra.Command) []*engine.Scenario {
+	return slices.DeleteFunc(slices.Clone(p.scenarios), func(s *engine.Scenario) bool {
+		if s.Mistakes != nil {
+			cmd.PrintErrln("viz: warning: " + describeFailure(s.Mistakes))
+		}
+		return s.Mistakes != nil
+	})
+}
+
+// describeFailure returns the failure of a model with its position in the source. It has one line,
+// or one for each of several mistakes.
 func describeFailure(f *engine.Failure) string {
+	lines := strings.Split(strings.TrimSpace(f.Error()), "\n")
+	for i := range lines {
+		lines[i] = oneLine(lines[i])
+	}
+	text := strings.Join(lines, "\n     ")
 	switch where := f.Where(); {
 	case where != "":
-		return oneLine(f.Error()) + " (" + where + "; VIZ_STACK=1 prints the stack)"
+		return text + " (" + where + "; VIZ_STACK=1 prints the stack)"
 	case f.Stack != nil:
-		return oneLine(f.Error()) + " (VIZ_STACK=1 prints the stack)"
+		return text + " (VIZ_STACK=1 prints the stack)"
 	}
-	return oneLine(f.Error())
+	return text
 }

@@ -1,10 +1,6 @@
 package cli
 
-import (
-	"fmt"
-
-	"interleave/engine/sentences"
-)
+import "interleave/engine/sentences"
 
 // writeInFlight lists the newest messages that are still in the network.
 func (r stepResult) writeInFlight(out *textBuilder) {
@@ -19,10 +15,6 @@ func (r stepResult) writeInFlight(out *textBuilder) {
 		flights = flights[older:]
 	}
 	for _, f := range flights {
-		line := r.at.Scenario.Sent(f.Named())
-		if f.Start > 0 {
-			line += fmt.Sprintf(" (sent in step %d)", f.Start)
-		}
-		out.writeEscaped("  ", line)
+		out.writeEscaped("  ", r.at.Scenario.Sent(f.Named()), " (", f.Since(), ")")
 	}
 }

@@ -1,0 +1,184 @@
+package engine
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// ready is what follows from a scenario's data, worked out once.
+type ready struct {
+	events    []EventInfo
+	byName    map[string]int
+	setups    []Setup // of Setups, by position
+	choosable []Switch
+	positions map[string]int // in choosable, by key
+	presets   map[string]opened
+
+	challenges map[string]Posed
+	taint      taint
+}
+
+// opened is a preset as a setup and a schedule.
+type opened struct {
+	setup    Setup
+	schedule Schedule
+}
+
+// Ready checks that a scenario's setups and presets can be read, and works out once what its pages
+// ask for again and again. A scenario is used only after it. The error has a line for each mistake.
+func (s Scenario) Ready() (*Scenario, error) {
+	s.ready = nil // that of the scenario which it was copied from
+	s.Origin = s.inferOrigin()
+	if s.URL == "" {
+		s.URL = s.System.issueURL(s.Issue)
+	}
+	if s.Draft && s.Area == "" {
+		s.Area = cmp.Or(s.System.Name, "Draft")
+	}
+	if err := errors.Join(s.checkFields(), s.prepare(), s.readClaims()); err != nil {
+		return nil, err
+	}
+	return &s, nil
+}
+
+// StandIn returns a scenario to list in the place of one that [Scenario.Ready] has refused, so that
+// the other reports of a program keep working. Its model fails with the mistakes.
+func (s Scenario) StandIn(mistakes error) *Scenario {
+	id := cmp.Or(s.ID, "unnamed")
+	failure := Failure{Number: -1, Cause: strings.ReplaceAll(mistakes.Error(), failurePrefix, "")}
+	if inner, ok := errors.AsType[*Failure](mistakes); ok {
+		failure.Stack = inner.Stack
+	}
+	return &Scenario{
+		ID: id, Issue: cmp.Or(s.Issue, id), Title: cmp.Or(s.Title, id), Area: cmp.Or(s.Area, "Draft"), System: s.System, Draft: true,
+		Mistakes: &failure, Build: func(Setup) Machine { panic(new(failure)) }, ready: &ready{},
+	}
+}
+
+// name returns the ID, for errors.
+func (s *Scenario) name() string { return cmp.Or(s.ID, "a scenario without an ID") }
+
+// checkFields returns an error for each missing text that every page needs.
+func (s *Scenario) checkFields() error {
+	var errs []error
+	for _, field := range []struct{ name, value string }{{"ID", s.ID}, {"Issue", s.Issue}, {"Title", s.Title}, {"Area", s.Area}} {
+		if field.value == "" {
+			errs = append(errs, fmt.Errorf("%s: %s is empty, and every page of it says that", s.name(), field.name))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// checkBuild returns an error for each thing without which no machine can be built.
+func (s *Scenario) checkBuild() error {
+	var errs []error
+	if s.Build == nil {
+		errs = append(errs, fmt.Errorf("%s: Build is nil, and without a machine there is nothing to step", s.name()))
+	}
+	for _, c := range s.Choosable() {
+		if len(c.Choices) == 0 {
+			errs = append(errs, fmt.Errorf("%s: %s has no choice, and the first one is its default", s.name(), Quote(c.Key)))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// prepare fills in s.ready. After a mistake it goes on with all that does not depend on it.
+func (s *Scenario) prepare() error {
+	if err := s.checkBuild(); err != nil {
+		return err
+	}
+	r := &ready{byName: map[string]int{}, presets: map[string]opened{}, choosable: s.Choosable(), positions: map[string]int{}}
+	s.ready = r
+	for i, sw := range slices.Backward(r.choosable) { // of two equal keys the first counts
+		r.positions[sw.Key] = i
+	}
+	var m Machine
+	if f := Contain(func() { m = s.Default().Machine() }); f != nil {
+		return errors.Join(f.In(s.ID), s.readSetups())
+	}
+	if err := s.checkStart(m); err != nil {
+		return errors.Join(err, s.readSetups())
+	}
+	if s.Draft && s.Origin == OriginModel {
+		auditDraft(m)
+	}
+	r.events = m.Events()
+	for i, e := range r.events {
+		r.byName[e.Code], r.byName[string(e.Event)] = i, i
+	}
+	err := errors.Join(s.readSetups(), s.readPresets())
+	if err == nil {
+		r.challenges, err = s.pose()
+	}
+	return err
+}
+
+func (s *Scenario) readSetups() error {
+	var errs []error
+	for _, n := range s.Setups {
+		setup, err := s.Setup(n.Set)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("%s, setup %s: %w", s.ID, n.Name, err))
+			setup = s.Default()
+		}
+		s.ready.setups = append(s.ready.setups, setup)
+	}
+	return errors.Join(errs...)
+}
+
+func (s *Scenario) readClaims() (err error) {
+	if s.Ledger == "" {
+		return nil
+	}
+	if s.Claims, err = ParseClaims("claims.txt", s.Ledger); err != nil {
+		return fmt.Errorf("claims of %s: %w", s.ID, err)
+	}
+	return nil
+}
+
+// checkStart checks the first state of the default setup, to which every page of a scenario leads.
+// It must have words, verdicts, and a view whose panels line up.
+func (s *Scenario) checkStart(m Machine) error {
+	var errs []error
+	if c, ok := m.(interface{ omissions() []string }); ok && s.Origin == OriginModel {
+		for _, omission := range c.omissions() {
+			errs = append(errs, fmt.Errorf("%s: %s", s.ID, omission))
+		}
+	}
+	if errs != nil {
+		return errors.Join(errs...)
+	}
+	var v View
+	if f := Contain(func() {
+		t := Replay(m, nil)
+		t.Choices(0)
+		v = t.View(0)
+	}); f != nil {
+		return f.In(s.ID)
+	}
+	columns := map[string]Panel{} // the first panel of each kind
+	for _, p := range v.Panels {
+		if one, ok := columns[p.Kind]; !ok {
+			columns[p.Kind] = p
+		} else if rows := one.rows(); rows != p.rows() {
+			errs = append(errs, fmt.Errorf("%s: the panels %s and %s are both of the kind %s and have different rows: give them the same, or kinds of their own", s.ID, one.Key, p.Key, p.Kind))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// rows are the keys of a panel's cells, table by table.
+func (p Panel) rows() string {
+	var b strings.Builder
+	for _, t := range p.Tables {
+		b.WriteString(t.Key + "\n")
+		for _, c := range t.Cells {
+			b.WriteString("\t" + c.Key + "\n")
+		}
+	}
+	return b.String()
+}

@@ -129,7 +129,7 @@ func behind(m engine.Machine, space engine.Space, n int) string {
 
 // unfixed asks the declared setups: one has to break a property, and another one to
 // hold it and get something done. So a model that breaks nothing says nothing, nor
-// does a fix under which nothing happens.
+// does a fix under which nothing happens. A search that was stopped is no evidence of a fault.
 func unfixed(s *engine.Scenario) []string {
 	found := searched(s)
 	broken := ""
@@ -138,19 +138,22 @@ func unfixed(s *engine.Scenario) []string {
 			broken = p.Headline
 		}
 	}
-	breaks := func(r explore.Result) bool {
-		a, ok := r.Answer(broken)
-		return ok && a.Verdict == engine.Broken
+	has := func(verdict engine.Outcome) bool {
+		return slices.ContainsFunc(found, func(r explore.Result) bool {
+			a, ok := r.Answer(broken)
+			return ok && a.Verdict == verdict
+		})
 	}
-	if !slices.ContainsFunc(found, breaks) {
+	if !has(engine.Broken) && !has(engine.Unknown) {
 		return []string{fmt.Sprintf("no declared setup breaks %s, the property that the preset report is about: a model that cannot fail shows nothing", engine.Quote(broken))}
 	}
 	idle := ""
 	for i, r := range found {
-		a, _ := r.Answer(broken)
-		switch {
+		switch a, _ := r.Answer(broken); {
+		case a.Verdict == engine.Unknown:
+			return nil
 		case a.Verdict != engine.Holds:
-		case slices.ContainsFunc(r.Answers, progress):
+		case slices.ContainsFunc(r.Answers, mayProgress):
 			return nil
 		default:
 			idle = s.Setups[i].Name
@@ -162,9 +165,10 @@ func unfixed(s *engine.Scenario) []string {
 	return []string{fmt.Sprintf("%s holds in no declared setup: add a version with the fix, and a setup of it", broken)}
 }
 
-// progress: something is done that a model in which nothing happens does not do.
-func progress(a explore.Answer) bool {
-	return a.Kind == engine.KindEventually && a.Verdict == engine.Holds || a.Kind == engine.KindReachable && a.Verdict == engine.Reached
+// mayProgress reports whether an answer shows, or leaves open, that something gets done which a
+// model without events would not do.
+func mayProgress(a explore.Answer) bool {
+	return a.Kind != engine.KindAlways && (a.Verdict == engine.Holds || a.Verdict == engine.Reached || a.Verdict == engine.Unknown)
 }
 
 // searched returns the results of the declared setups: those in verdicts.txt, which

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -170,9 +171,45 @@ func (c *Card) draw(context scene.Context, harmed []string) scene.Node {
 		for i, mark := range p.place.Marks {
 			p.place.Marks[i].Flag = flag(mark.Cells)
 		}
-		c.node.Places = append(c.node.Places, p.place)
+		if c.node.Size == scene.Outside && p.place.Shape != scene.Value {
+			c.node.Places = append(c.node.Places, slotsAsValue(p.place))
+		} else {
+			c.node.Places = append(c.node.Places, p.place)
+		}
 	}
 	return c.node
+}
+
+// slotsAsValue lists slots and their marks in one value, since a strip has no room for boxes.
+func slotsAsValue(slots scene.Place) scene.Place {
+	all := scene.Item{Cells: slots.AllCells()}
+	var texts []string
+	add := func(text string, flag scene.Flag) {
+		if text != "" {
+			texts = append(texts, text)
+		}
+		if all.Flag != scene.Harm {
+			all.Flag = cmp.Or(flag, all.Flag)
+		}
+	}
+	for _, item := range slots.Items {
+		switch {
+		case item.Look == scene.Absent:
+			add("", item.Flag)
+		case item.Sub != "":
+			add(item.Text+" ("+item.Sub+")", item.Flag)
+		default:
+			add(item.Text, item.Flag)
+		}
+	}
+	texts = []string{cmp.Or(strings.Join(texts, ", "), engine.Empty)}
+	for _, mark := range slots.Marks {
+		add(mark.Label, mark.Flag)
+	}
+	all.Text = strings.Join(texts, "; ")
+	place := scene.ValuePlace(slots.Title, all)
+	place.Term, place.Hint, place.Essential = slots.Term, slots.Hint, slots.Essential
+	return place
 }
 
 func (c *Card) shownKeys() string {

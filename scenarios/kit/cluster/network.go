@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 	"interleave/scenarios/kit"
@@ -117,4 +118,51 @@ func (c *builder[N, M, G]) addReorders() {
 		s.inFlight.Insert(first, s.inFlight.Take(first+at[2]))
 	}
 	c.add(reorder, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<reorders })
+}
+
+// inFlight lists the messages that Init has sent.
+func (c *builder[N, M, G]) inFlight(s *State[N, M, G]) (all []engine.Transit) {
+	for _, e := range s.inFlight.Items() {
+		all = append(all, e.transit(c.Nodes, engine.Sent))
+	}
+	return all
+}
+
+// findReceivers returns the nodes to which a message may be on its way. It leaves a node out only
+// if it has seen all states of the setup.
+func (c *builder[N, M, G]) findReceivers(start State[N, M, G]) (receives [MaxNodes]bool) {
+	const maxStates = 2000
+	seen, queue := map[State[N, M, G]]bool{start: true}, []State[N, M, G]{start}
+	failure := engine.Contain(func() {
+		for ; len(queue) > 0 && len(seen) <= maxStates && slices.Contains(receives[:c.Size], false); queue = queue[1:] {
+			for _, e := range queue[0].inFlight.Items() {
+				receives[e.link.to()] = true
+			}
+			for _, next := range c.successors(queue[0]) {
+				if !seen[next] {
+					seen[next], queue = true, append(queue, next)
+				}
+			}
+		}
+	})
+	for i := range receives {
+		receives[i] = receives[i] || failure != nil || len(queue) > 0
+	}
+	return receives
+}
+
+func (c *builder[N, M, G]) successors(s State[N, M, G]) (all []State[N, M, G]) {
+	for _, a := range c.actions {
+		for _, args := range a.Each {
+			var at engine.At
+			for i, arg := range args {
+				at[i] = arg.N
+			}
+			if (a.Absent == nil || a.Absent(at) == "") && a.Unless(&s, at).Well() {
+				all = append(all, s)
+				a.Do(&all[len(all)-1], at, nil)
+			}
+		}
+	}
+	return all
 }

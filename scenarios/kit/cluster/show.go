@@ -85,8 +85,12 @@ func (c *builder[N, M, G]) scene(s *State[N, M, G], context scene.Context) (draw
 			harmed = append(harmed, rule.Fails(s).Cells(c.Names)...)
 		}
 	}
-	for _, card := range c.cards(s) {
-		drawing.Nodes = append(drawing.Nodes, card.draw(context, harmed))
+	for i, card := range c.cards(s) {
+		node := card.draw(context, harmed)
+		if n, last := i-len(c.Outside), len(node.Places)-1; n >= 0 && c.Receive != nil && len(node.Places[last].Items) == 0 && !c.receivers()[n] {
+			node.Places = node.Places[:last] // an inbox that stays empty
+		}
+		drawing.Nodes = append(drawing.Nodes, node)
 	}
 	return drawing
 }

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"interleave/engine"
 	"interleave/scenarios/kit"
@@ -59,6 +60,8 @@ type Step[N, M, G comparable] struct {
 	On     []engine.Arg // the nodes that have it; nil: all
 	With   []engine.Arg // each node has one event for each of these, and gets it as [Turn.Arg]
 	Absent string       // why this setup does not have it; empty: it does
+	// WithPeer is like With, for each other node.
+	WithPeer bool
 
 	// Unless says why the node cannot do it now, or returns "". If it is nil, the node always can.
 	Unless func(Turn[N, M, G]) string
@@ -69,7 +72,7 @@ type Step[N, M, G comparable] struct {
 }
 
 // Outside is a component that is no node, such as a client. It shows values of the shared state,
-// in a strip above the nodes.
+// in a strip above the nodes. [Card.Slots] is one value there.
 type Outside[N, M, G comparable] struct {
 	Key  string
 	Show func(*State[N, M, G], *Card)
@@ -86,8 +89,8 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	spec.Size = cmp.Or(spec.Size, len(spec.Nodes))
 	c := &builder[N, M, G]{Spec: spec, budgets: budgetsOf(u), needs: map[string]func(engine.At) engine.Facts{}}
 	c.env = environment{names: spec.Nodes, linkCapacity: int8(min(cmp.Or(spec.LinkCapacity, 2), MaxInFlight)), connections: spec.Connections, receives: spec.Receive != nil}
-	if fault := c.fault(); fault != "" {
-		panic(fault)
+	if mistakes := c.mistakes(); mistakes != nil {
+		panic(strings.Join(mistakes, "\n"))
 	}
 	for _, step := range spec.Steps {
 		c.addStep(step)
@@ -99,8 +102,10 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 			panic(fmt.Sprintf("Spec.Functions names the action %q, and there is none: it is one of %s", name, c.actionNames()))
 		}
 	}
+	start := c.start()
+	c.receivers = sync.OnceValue(func() [MaxNodes]bool { return c.findReceivers(start) })
 	return engine.Model[State[N, M, G]]{
-		Init: c.start(), Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.view, Scene: c.scene,
+		Init: start, InFlight: c.inFlight, Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.view, Scene: c.scene,
 		Filter: engine.Filter[State[N, M, G]]{Facts: c.facts, Needs: c.needed},
 	}
 }
@@ -112,31 +117,29 @@ type builder[N, M, G comparable] struct {
 	budgets budgets
 	actions []engine.Action[State[N, M, G]]
 	needs   map[string]func(engine.At) engine.Facts // by action
+
+	receivers func() [MaxNodes]bool // see findReceivers
 }
 
-// fault says what is wrong with the Spec, or returns "".
-func (c *builder[N, M, G]) fault() string {
-	switch {
-	case len(c.Nodes) == 0 || len(c.Nodes) > MaxNodes:
-		return fmt.Sprintf("Spec.Nodes has %d nodes: give it 1 to %d", len(c.Nodes), MaxNodes)
-	case c.Size < 0 || c.Size > len(c.Nodes):
-		return fmt.Sprintf("Spec.Size is %d, but Spec.Nodes has %d", c.Size, len(c.Nodes))
-	case c.LinkCapacity < 0:
-		return fmt.Sprintf("Spec.LinkCapacity is %d: give it 1 or more", c.LinkCapacity)
-	case c.Show == nil:
-		return "the Spec needs a Show, which declares what a node shows"
-	case c.Survives == nil && c.budgets.has(crashes):
-		return "the scenario has crashes, so the Spec needs a Survives, which returns what a crash leaves of a node"
+// mistakes lists what is wrong with the Spec.
+func (c *builder[N, M, G]) mistakes() (all []string) {
+	note := func(isWrong bool, format string, args ...any) {
+		if isWrong {
+			all = append(all, fmt.Sprintf(format, args...))
+		}
 	}
+	note(len(c.Nodes) == 0 || len(c.Nodes) > MaxNodes, "Spec.Nodes has %d nodes: give it 1 to %d", len(c.Nodes), MaxNodes)
+	note(c.Size < 0 || c.Size > len(c.Nodes), "Spec.Size is %d, but Spec.Nodes has %d", c.Size, len(c.Nodes))
+	note(c.LinkCapacity < 0, "Spec.LinkCapacity is %d: give it 1 or more", c.LinkCapacity)
+	note(c.Show == nil, "the Spec needs a Show, which declares what a node shows")
+	note(c.Survives == nil && c.budgets.has(crashes), "the scenario has crashes, so the Spec needs a Survives, which returns what a crash leaves of a node")
 	for _, step := range c.Steps {
-		if step.Do == nil {
-			return "the step " + step.Name + " needs an effect, Do"
-		}
-		if slices.Contains([]string{"d", "l", "u", "o", "x", "r"}, step.Key) {
-			return fmt.Sprintf("the step %s has the key %q, and d, l, u, o, x and r belong to the generated events: give it another one", step.Name, step.Key)
-		}
+		note(step.Do == nil, "the step %s needs an effect, Do", step.Name)
+		note(step.WithPeer && step.With != nil, "the step %s has With and WithPeer: leave one out", step.Name)
+		note(slices.Contains([]string{"d", "l", "u", "o", "x", "r"}, step.Key),
+			"the step %s has the key %q, and d, l, u, o, x and r belong to the generated events: give it another one", step.Name, step.Key)
 	}
-	return ""
+	return all
 }
 
 func (c *builder[N, M, G]) actionNames() string {
@@ -169,6 +172,11 @@ func (c *builder[N, M, G]) addStep(step Step[N, M, G]) {
 	if step.With != nil {
 		each = combine(each, step.With)
 	}
+	absent := func(at engine.At) string { return cmp.Or(c.lacks(at[0]), step.Absent) }
+	if step.WithPeer {
+		each = slices.DeleteFunc(combine(each, c.Nodes), func(pair []engine.Arg) bool { return pair[0].N == pair[1].N })
+		absent = func(at engine.At) string { return cmp.Or(c.lacks(at[0]), c.lacks(at[1]), step.Absent) }
+	}
 	var says func(*State[N, M, G], engine.At) engine.Words
 	if step.Says != nil {
 		says = func(s *State[N, M, G], at engine.At) engine.Words {
@@ -178,7 +186,7 @@ func (c *builder[N, M, G]) addStep(step Step[N, M, G]) {
 	unless := step.Unless
 	c.add(engine.Action[State[N, M, G]]{
 		Name: step.Name, Key: step.Key, Label: step.Label, Fair: step.Fair, Group: cmp.Or(step.Group, engine.GroupLog), Sign: step.Sign, Each: each, Says: says,
-		Absent: func(at engine.At) string { return cmp.Or(c.lacks(at[0]), step.Absent) },
+		Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			if s.down[at[0]] || unless == nil {
 				return kit.Require(!s.down[at[0]], isDown)

@@ -81,7 +81,7 @@ type Turn[N, M, G comparable] struct {
 	*engine.Recorder
 	Me  *N   // the acting node
 	I   int8 // its number
-	Arg int8 // the number of the event's argument, for a [Step] with With
+	Arg int8 // the number of the event's argument, for a [Step] with With or WithPeer
 
 	env *environment
 }
@@ -175,13 +175,16 @@ func (t Turn[N, M, G]) take(at int8, phase engine.Phase) M {
 }
 
 func (t Turn[N, M, G]) record(e envelope[M], phase engine.Phase) {
-	if t.Recorder == nil {
-		return
+	if t.Recorder != nil {
+		t.Transit(e.transit(t.env.names, phase))
 	}
+}
+
+func (e envelope[M]) transit(nodes []engine.Arg, phase engine.Phase) engine.Transit {
 	text := fmt.Sprint(e.message)
 	label, _ := splitDetail(text)
-	m := engine.Message{From: t.env.names[e.link.from()].Name, To: t.env.names[e.link.to()].Name, Text: text}
-	t.Transit(engine.Transit{Message: m, Phase: phase, Label: label})
+	m := engine.Message{From: nodes[e.link.from()].Name, To: nodes[e.link.to()].Name, Text: text}
+	return engine.Transit{Message: m, Phase: phase, Label: label}
 }
 
 // splitDetail splits "fetch (from offset 1)" into "fetch" and "from offset 1".

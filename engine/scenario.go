@@ -71,6 +71,9 @@ type Scenario struct {
 
 	// Ending says how the runs of a setup are judged and worded. It may be nil: see [Ending].
 	Ending func(Setup) Ending
+	// EventKinds are the slots for events on each node, from left to right. An action that is in none
+	// gets a slot of its own behind them, or a place in the node's menu if it is a fault.
+	EventKinds []EventKind
 	// Symptoms say which log lines of a cluster show the bug or its trigger. They may be empty.
 	Symptoms symptom.Guide
 

@@ -44,7 +44,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	for _, fault := range unknownNames(s) {
 		t.Errorf("%s: %s", s.ID, fault)
 	}
-	for _, fault := range slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s)) {
+	for _, fault := range slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s), eventKindFaults(s)) {
 		if s.Draft {
 			t.Log("before it is no draft any more: " + fault)
 			continue

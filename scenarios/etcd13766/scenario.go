@@ -50,6 +50,7 @@ func Scenario() *engine.Scenario {
 		},
 		Setups: setups, Presets: presets, Questions: questions, Challenges: challenges,
 		Build: machine, Ending: ending,
+		EventKinds: eventKinds,
 		Bounds: func(u engine.Setup) string {
 			return fmt.Sprintf("%s, %s, %s%s", sentences.Count(kit.NumberOf(u, "members"), "member", "members"), sentences.Count(kit.NumberOf(u, "entries"), "entry", "entries"),
 				sentences.Count(kit.NumberOf(u, "crashes"), "crash", "crashes"), kit.Only(u.Is("defrag", "off"), ", no defragmentation"))

@@ -48,6 +48,7 @@ func Scenario() *engine.Scenario {
 		Releases:   releases,
 		Build:      machine,
 		Ending:     ending,
+		EventKinds: eventKinds,
 		Bounds:     func(engine.Setup) string { return "one container, two threads, three commands, one move" },
 		Anchors:    []string{datanode.Anchors()},
 		LeavesOut: []string{

@@ -58,6 +58,7 @@ func Scenario() *engine.Scenario {
 		Scope:      scope,
 		Build:      machine,
 		Ending:     ending,
+		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors()},
 		LeavesOut:  leftOut,

@@ -52,6 +52,7 @@ func Scenario() *engine.Scenario {
 		Safeguards: []engine.Safeguard{{Rule: "no-stale-start"}, {Rule: "one-at-a-time", Setup: "requeue-two"}},
 		Build:      machine,
 		Ending:     ending,
+		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},
 		LeavesOut: []string{

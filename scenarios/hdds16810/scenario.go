@@ -54,6 +54,7 @@ func Scenario() *engine.Scenario {
 		Safeguards: []engine.Safeguard{{Rule: "bcsid-converges", Setup: "cap-healthy"}}, // never raising claims nothing false either
 		Build:      machine,
 		Ending:     ending,
+		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},
 		LeavesOut: []string{

@@ -63,6 +63,7 @@ func Scenario() *engine.Scenario {
 		FixRule:    "catch-up", // a null check alone keeps the rule of the report's run
 		Build:      machine,
 		Ending:     ending,
+		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{ha.Anchors(), raft.Anchors()},
 		LeavesOut:  leftOut,

@@ -58,6 +58,7 @@ func Scenario() *engine.Scenario {
 		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // which the fix that the report rejects breaks
 		Build:      machine,
 		Ending:     ending,
+		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors()},
 		LeavesOut: []string{

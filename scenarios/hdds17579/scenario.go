@@ -60,6 +60,7 @@ func Scenario() *engine.Scenario {
 		Safeguards: []engine.Safeguard{{Rule: "becomes-ready"}}, // a leader that is never ready gives no stale answer either
 		Build:      machine,
 		Ending:     ending,
+		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors(), raft.Anchors()},
 		LeavesOut:  leftOut,

@@ -48,6 +48,7 @@ func Scenario() *engine.Scenario {
 		},
 		Setups: setups, Presets: presets, Questions: questions, Challenges: challenges,
 		Build: machine, Bounds: bounds, Ending: ending,
+		EventKinds: eventKinds,
 		LeavesOut: []string{
 			"The delays of the controller. All running brokers learn of an election at once, and only the leader's crash causes one. So there is no stale leader, which KIP-320 is about.",
 			"The controller's reaction to a follower's crash. A follower that restarts quickly stays in the ISR, as in the KIP's scenario. The preset no-restart does not need that.",

@@ -1,0 +1,25 @@
+package enginetest
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/internal/sliptest"
+	"interleave/scenarios/kit"
+)
+
+func TestEventKindFaults(t *testing.T) {
+	for want, kinds := range map[string][]engine.EventKind{
+		"":                   {{Actions: []string{"flush", "crash"}}},
+		"does not have":      {{Actions: []string{"flsuh"}}},
+		"in two EventKinds":  {{Actions: []string{"flush"}}, {Actions: []string{"flush"}}},
+		"kind is OneAtATime": {{Actions: []string{"write", "flush", "crash"}, OneAtATime: true}},
+	} {
+		s := sliptest.Scenario("")
+		s.EventKinds = kinds
+		if got := strings.Join(eventKindFaults(kit.Ready(s)), "\n"); !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("%v: got %q, want %q", kinds, got, want)
+		}
+	}
+}

@@ -17,7 +17,7 @@ func (s *simulation) answer(rule int, a *Answer) {
 	}
 	var best []int
 	var tail int
-	w := newWalker(s.machine, s.rules)
+	w := s.newWalker()
 	w.judged = []int{rule}
 	for i, e := range found.examples {
 		w.walk(s.options.Seed, e.run, s.options.MaxDepth)

@@ -51,7 +51,7 @@ func (s *simulation) probeRun(events []int, seen map[int]bool) engine.State {
 
 // auditRuns makes the first runs again, and panics unless a replay of their events ends in the same state.
 func (s *simulation) auditRuns() {
-	w, seen := newWalker(s.machine, s.rules), map[int]bool{}
+	w, seen := s.newWalker(), map[int]bool{}
 	for run, steps := 0, 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
 		w.walk(s.options.Seed, run, s.options.MaxDepth)
 		if s.probeRun(w.events, seen) != w.cursor.State() {
@@ -68,7 +68,7 @@ func unrepeatable() *engine.Failure {
 
 // locateFailure makes the run again in which the model panicked, to say where it did.
 func (s *simulation) locateFailure() *engine.Failure {
-	w := newWalker(s.machine, s.rules)
+	w := s.newWalker()
 	if engine.Contain(func() { w.walk(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
 		return s.total.failure
 	}

@@ -57,8 +57,15 @@ func (r Result) simulationSentence(a Answer) string {
 		return "does not apply: " + a.Inapplicable
 	case a.Kind == engine.KindReachable:
 		return "not reached in " + RandomRuns(s.Runs)
-	case a.Kind == engine.KindEventually && s.Unsettled > 0:
-		return fmt.Sprintf("not broken in %s; %s more did not come to an end", RandomRuns(s.Runs-s.Unsettled), Number(s.Unsettled))
+	case a.Kind != engine.KindEventually:
+		return "not broken in " + RandomRuns(s.Runs)
 	}
-	return "not broken in " + RandomRuns(s.Runs)
+	sentence := "not broken in " + RandomRuns(s.Runs-s.Unsettled-s.OutOfBudget)
+	if s.Unsettled > 0 {
+		sentence += fmt.Sprintf("; %s more did not come to an end", Number(s.Unsettled))
+	}
+	if s.OutOfBudget > 0 {
+		sentence += fmt.Sprintf("; %s more used up a budget of the model", Number(s.OutOfBudget))
+	}
+	return sentence
 }

@@ -34,6 +34,18 @@ type SimulationOptions struct {
 	// Progress is called from the simulation's goroutines, by one at a time, and holds the
 	// simulation up while it runs.
 	Progress func(Progress)
+	// UsedUp is the result of [UsedUp], or nil. A run whose tail ends where a budget of the model is
+	// used up breaks no rule about what must happen in the end. Several goroutines call it at once.
+	UsedUp func(engine.State) string
+}
+
+// UsedUp returns [engine.Ending.UsedUp] of a setup, or nil if its model declares no budget.
+func UsedUp(setup engine.Setup) (usedUp func(engine.State) string) {
+	if declare := setup.Scenario().Ending; declare != nil {
+		// If this panics, no run is excused. The lint of the scenario reports the panic.
+		_ = engine.Contain(func() { usedUp = declare(setup).UsedUp })
+	}
+	return usedUp
 }
 
 // Simulation is what a simulation has tried.
@@ -45,6 +57,8 @@ type Simulation struct {
 	// Unsettled counts the runs whose tail came neither to rest nor to a loop within its limit.
 	// They say nothing about what must happen in the end.
 	Unsettled int
+	// OutOfBudget counts the runs that missed such a rule only because a budget of the model was used up.
+	OutOfBudget int
 }
 
 // Simulate makes random runs of a machine, and judges every property on each. A run has up to
@@ -118,6 +132,12 @@ func (s *simulation) run(ctx context.Context) Result {
 	return r
 }
 
+func (s *simulation) newWalker() *walker {
+	w := newWalker(s.machine, s.rules)
+	w.usedUp = s.options.UsedUp
+	return w
+}
+
 // work makes batches of runs. It finishes each that it begins, so the runs that were made are
 // always the first ones.
 func (s *simulation) work(ctx context.Context) {
@@ -132,7 +152,7 @@ func (s *simulation) work(ctx context.Context) {
 		n := first
 		batch.failure = engine.Contain(func() {
 			if w == nil {
-				w = newWalker(s.machine, s.rules)
+				w = s.newWalker()
 			}
 			for ; n < end; n++ {
 				w.walk(s.options.Seed, n, s.options.MaxDepth)
@@ -181,6 +201,7 @@ func (s *simulation) result(ended Ending, bound Bound) Result {
 	r := Result{Step: s.options.Step, Within: -1, Ended: ended, Bound: bound, Simulation: &Simulation{Seed: s.options.Seed, MaxDepth: s.options.MaxDepth}}
 	if ended != Failed { // how far other threads came before a failure is chance
 		r.Depth, r.Simulation.Runs, r.Simulation.Steps, r.Simulation.Unsettled = s.total.longest, s.total.runs, s.total.steps, s.total.unsettled
+		r.Simulation.OutOfBudget = s.total.outOfBudget
 	}
 	for _, v := range s.rules {
 		r.Answers = append(r.Answers, unknownAnswer(v))

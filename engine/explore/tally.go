@@ -14,6 +14,7 @@ const keptExamples = 8
 // tally sums up random runs. The sum does not depend on their order.
 type tally struct {
 	runs, steps, unsettled int
+	outOfBudget            int
 	longest                int // steps of a run
 	rules                  []ruleTally
 	failure                *engine.Failure // of the first run in which the model panicked
@@ -46,6 +47,9 @@ func (t *tally) count(run int, w *walker) {
 	if !w.settled {
 		t.unsettled++
 	}
+	if w.isExcused {
+		t.outOfBudget++
+	}
 	for i, step := range w.decidedAt {
 		if step != undecided {
 			t.rules[i].runs++
@@ -58,6 +62,7 @@ func (t *tally) add(other *tally) {
 	t.runs += other.runs
 	t.steps += other.steps
 	t.unsettled += other.unsettled
+	t.outOfBudget += other.outOfBudget
 	t.longest = max(t.longest, other.longest)
 	for i, rule := range other.rules {
 		t.rules[i].runs += rule.runs

@@ -21,10 +21,12 @@ type walker struct {
 	judged []int // the rules that are looked at
 	fair   []int
 	picker picker
+	usedUp func(engine.State) string // or nil
 
 	events    []int // of the run
 	random    int   // how many of them come before the tail
 	settled   bool  // the tail has come to rest or to a loop
+	isExcused bool  // it misses a rule there, but a budget of the model is used up
 	decidedAt []int // for each rule, the step that breaks it, or that meets a reachable one
 
 	open   []int // rules that a state may still break, or meet for the first time
@@ -93,7 +95,7 @@ func (w *walker) judge() {
 // round begins in the same state as an earlier one. The rounds between them are a fair loop, or
 // have no event. It keeps one state to compare with, and moves that ever more seldom (Brent).
 func (w *walker) tail() {
-	w.random, w.settled = len(w.events), false
+	w.random, w.settled, w.isExcused = len(w.events), false, false
 	for rounds := 1; len(w.events)-w.random <= maxTail; rounds *= 2 {
 		w.mark()
 		for n := 0; n < rounds && len(w.events)-w.random <= maxTail; n++ {
@@ -139,6 +141,10 @@ func (w *walker) mark() {
 // settle ends a run that is over. What must happen in the end and has not, never will.
 func (w *walker) settle() {
 	w.settled = true
+	isMissed := len(w.repeat) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.rules[i].Kind == engine.KindEventually })
+	if w.isExcused = isMissed && w.usedUp != nil && w.usedUp(w.cursor.State()) != ""; w.isExcused {
+		return
+	}
 	for _, i := range w.open {
 		if w.rules[i].Kind == engine.KindEventually {
 			w.decidedAt[i] = len(w.events)

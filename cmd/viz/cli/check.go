@@ -233,7 +233,7 @@ func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address,
 		search = question.Search
 	}
 	if o.runs > 0 {
-		search = o.simulate
+		search = o.simulator(at.Setup)
 	}
 	m := at.Setup.Machine()
 	trace := engine.Replay(m, at.Schedule)

@@ -45,12 +45,14 @@ func (o checkOptions) validateSimulation(cmd *cobra.Command) error {
 	return nil
 }
 
-// simulate makes random runs with the options of a search.
-func (o simulateOptions) simulate(ctx context.Context, m engine.Machine, search explore.Options) explore.Result {
-	return explore.Simulate(ctx, m, explore.SimulationOptions{
-		Runs: o.runs, Seed: o.seed, From: search.From, Step: search.Step, MaxDepth: search.MaxDepth,
-		Timeout: search.Timeout, Threads: search.Threads, Progress: search.Progress,
-	})
+// simulator returns a function that makes random runs of a setup with the options of a search.
+func (o simulateOptions) simulator(setup engine.Setup) func(context.Context, engine.Machine, explore.Options) explore.Result {
+	return func(ctx context.Context, m engine.Machine, search explore.Options) explore.Result {
+		return explore.Simulate(ctx, m, explore.SimulationOptions{
+			Runs: o.runs, Seed: o.seed, From: search.From, Step: search.Step, MaxDepth: search.MaxDepth,
+			Timeout: search.Timeout, Threads: search.Threads, Progress: search.Progress, UsedUp: explore.UsedUp(setup),
+		})
+	}
 }
 
 // writeSimulationNote says what random runs are worth, or suggests them after a search that was

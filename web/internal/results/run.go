@@ -120,7 +120,7 @@ func (p *Pool) search(j *job) (r explore.Result) {
 			o.From = j.key.From
 			r = searchAnswer(j.ctx, m, j.key.Subject, o)
 		case j.key.isSimulation():
-			r = explore.Simulate(j.ctx, m, simulationOptions(o))
+			r = explore.Simulate(j.ctx, m, simulationOptions(j.key.Setup, o))
 		default:
 			r = explore.Search(j.ctx, m, o)
 		}

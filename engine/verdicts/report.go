@@ -25,12 +25,12 @@ const (
 
 // reportHead is the first block of the file about the report's own setup.
 const reportHead = "# What a search finds in the setup of the preset \"report\", or random runs if it is too large. Written by a test:\n" +
-	"# go test ./scenarios/hdds... -run TestLargeReportSetup -update\n"
+	"# go test ./scenarios/... -run TestLargeReportSetup -update\n"
 
 // ReportSetups returns the setup of the preset "report" with the shipped versions, and then with
 // the patched ones if there is a patch. It returns nothing without that preset.
 func ReportSetups(s *engine.Scenario) []engine.Setup {
-	setup, _, err := s.Preset("report")
+	setup, _, err := s.Preset(engine.ReportPresetName)
 	if err != nil || s.FromFile() {
 		return nil
 	}
@@ -55,7 +55,7 @@ func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 		m := setup.Machine()
 		r := explore.Search(ctx, m, explore.Options{MaxStates: MaxStates, MaxMemory: MaxMemory})
 		if r.Ended == explore.Bounded {
-			r = explore.Simulate(ctx, m, explore.SimulationOptions{Runs: Runs, Seed: Seed})
+			r = explore.Simulate(ctx, m, explore.SimulationOptions{Runs: Runs, Seed: Seed, UsedUp: explore.UsedUp(setup)})
 		}
 		if r.Ended != explore.Exhausted && r.Bound != explore.BoundRuns {
 			return "", fmt.Errorf("setup %s: %s", setup.Words(), r.Summary())
@@ -87,10 +87,10 @@ func readReport(s *engine.Scenario, simulated bool) map[engine.Setup]explore.Res
 	for block := range strings.SplitSeq(strings.TrimSpace(s.ReportVerdicts), "\n\n") {
 		lines := strings.Split(block, "\n")
 		i := slices.IndexFunc(setups, func(u engine.Setup) bool { return reportName(u) == lines[0] })
-		if i < 0 || len(lines) < 2 || isSimulation(lines[1]) != simulated {
+		if i < 0 || len(lines) < 2 {
 			continue
 		}
-		if r, ok := readResult(setups[i], lines[1:]); ok {
+		if r, ok := readResult(setups[i], lines[1:]); ok && (r.Simulation != nil) == simulated {
 			known[setups[i]] = r
 		}
 	}

@@ -16,7 +16,7 @@ import (
 
 // head is the first block of each file.
 const head = "# What a search of all schedules finds in each declared setup. Written by a test:\n" +
-	"# go test ./scenarios/hdds... -run TestLargeMatrix -update\n"
+	"# go test ./scenarios/... -run TestLargeMatrix -update\n"
 
 // Print writes the results of complete searches of all declared setups, in their
 // order.
@@ -39,8 +39,6 @@ const (
 	simulationCounts = "%d random runs, %d steps, depth %d, %d unsettled, seed %d, max-depth %d"
 )
 
-func isSimulation(counts string) bool { return strings.Contains(counts, " random runs, ") }
-
 // writeResult writes the block of a setup.
 func writeResult(b *strings.Builder, s *engine.Scenario, name string, r explore.Result) {
 	counts := fmt.Sprintf(searchCounts, r.States, r.Transitions, r.Depth, r.Ends)
@@ -55,11 +53,10 @@ func writeResult(b *strings.Builder, s *engine.Scenario, name string, r explore.
 
 // parseCounts returns a result without its answers.
 func parseCounts(counts string) (r explore.Result, err error) {
-	if isSimulation(counts) {
-		sim := &explore.Simulation{}
-		r = explore.Result{Ended: explore.Bounded, Bound: explore.BoundRuns, Within: -1, Simulation: sim}
-		_, err = fmt.Sscanf(counts, simulationCounts, &sim.Runs, &sim.Steps, &r.Depth, &sim.Unsettled, &sim.Seed, &sim.MaxDepth)
-		return r, err
+	sim := &explore.Simulation{}
+	r = explore.Result{Ended: explore.Bounded, Bound: explore.BoundRuns, Within: -1, Simulation: sim}
+	if _, err = fmt.Sscanf(counts, simulationCounts, &sim.Runs, &sim.Steps, &r.Depth, &sim.Unsettled, &sim.Seed, &sim.MaxDepth); err == nil {
+		return r, nil
 	}
 	r = explore.Result{Ended: explore.Exhausted, Complete: true}
 	_, err = fmt.Sscanf(counts, searchCounts, &r.States, &r.Transitions, &r.Depth, &r.Ends)

@@ -4,6 +4,7 @@ package fix
 
 import (
 	"cmp"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/explore"
@@ -41,10 +42,13 @@ type Judgement struct {
 	Merged   bool    // the patch is more than a proposal
 	Fixed    Answer  // whether the patched version always keeps the rule and the safeguards
 	Proofs   []Proof // of the rule, and then of each safeguard
-	States   int     // that the search of the patched version found
-	Scope    string  // which cases that search covers
-	Open     []Open  // the known limits of the patch
-	Unsure   int     // presets that may show a limit, which no search has decided
+	// Regressions has the titles of other rules that fail only with the patch, such as "A write can
+	// succeed". A patch with any is no plain fix, even if Fixed is Yes.
+	Regressions []string
+	States      int    // that the search of the patched version found
+	Scope       string // which cases that search covers
+	Open        []Open // the known limits of the patch
+	Unsure      int    // presets that may show a limit, which no search has decided
 }
 
 // New replays the presets that show the bug of a scenario and the limits of its patch. It panics
@@ -111,8 +115,28 @@ func (c *Case) Judge(found Found) Judgement {
 		}
 	}
 	with, _ := found(c.patched)
+	for _, a := range with.Answers {
+		if c.isRegression(a, found) {
+			j.Regressions = append(j.Regressions, a.Title)
+		}
+	}
 	j.Open = append(j.Open, c.undeclaredLimits(with, j.Open, found)...)
 	return j
+}
+
+// isRegression reports whether a promised rule that is no part of the proof fails only with the patch.
+// What must be possible counts unless it is known to be impossible as shipped, too.
+func (c *Case) isRegression(a explore.Answer, found Found) bool {
+	if !a.Failed() || a.Unpromised || c.proves(a.Name) {
+		return false
+	}
+	asShipped := canBreak(found, withoutPatch(c.patched), a.Name)
+	return asShipped == No || asShipped == Unknown && a.Kind == engine.KindReachable
+}
+
+// proves reports whether a rule is one of those by which the patched setup is judged.
+func (c *Case) proves(rule string) bool {
+	return slices.ContainsFunc(c.proofs, func(p Proof) bool { return p.Rule == rule && p.Setup == c.patched })
 }
 
 // isBroken reports whether a search has shown that a rule can break.

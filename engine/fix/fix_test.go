@@ -50,7 +50,7 @@ func TestReports(t *testing.T) {
 			"limit: a cost of the patch, which breaks no rule, in the report", "limit-paused: new with the patch, this model's finding",
 		}},
 		"hdds-17579": {proposed, "fresh-default", "default reads only", []string{
-			"surviving-run" + old, "limit" + old, "limit-lease" + old, "limit-follower" + old, "limit-single" + oldOurs, "limit-terms" + oldOurs,
+			"surviving-run" + old, "limit" + old, "limit-lease" + old, "limit-follower" + old, "limit-single" + oldOurs, "limit-terms" + oldOurs, "limit-no-hint" + oldOurs,
 		}},
 		"hdds-16832": {proposed, "catch-up", "Ratis 3.2.1 without its bug RATIS-2487", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
 		"hdds-16804": {proposed, "no-lost-command", "reconcile commands only, 1 thread, no deadlines", []string{"limit" + old}},
@@ -207,5 +207,41 @@ func TestNoFixWithoutABug(t *testing.T) {
 	answer, _ := j.Patch()
 	if slices.ContainsFunc(append(j.Signs(), answer), func(sign fix.Sign) bool { return sign.Tone == fix.Good }) {
 		t.Errorf("%s. %s", says(j), answer.Says)
+	}
+}
+
+// TestPatchThatStopsTheSystem gives the patch results in which one more rule fails.
+func TestPatchThatStopsTheSystem(t *testing.T) {
+	s := engine.Find(scenarios.All(), "hdds-17458")
+	shipped, _ := s.Shipped()
+	patched, _ := s.Patched()
+	results := stored(s)
+	for _, c := range []struct {
+		rule         string
+		verdict      engine.Outcome
+		failsIn      []engine.Setup
+		isRegression bool
+	}{
+		{"delete-succeeds", engine.NotReached, []engine.Setup{patched}, true},
+		{"progress", engine.Broken, []engine.Setup{patched}, true},
+		{"delete-succeeds", engine.NotReached, []engine.Setup{shipped, patched}, false},
+		{"log-function", engine.Broken, []engine.Setup{patched}, false}, // it breaks as shipped, too
+	} {
+		var title string
+		j := fix.New(s).Judge(func(u engine.Setup) (explore.Result, bool) {
+			r, ok := results(u)
+			if slices.Contains(c.failsIn, u) {
+				r.Answers = slices.Clone(r.Answers)
+				a := &r.Answers[slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Name == c.rule })]
+				a.Verdict, a.Schedule, title = c.verdict, nil, a.Title
+			}
+			return r, ok
+		})
+		answer, _ := j.Patch()
+		for _, sign := range []fix.Sign{j.Signs()[1], answer} {
+			if (sign.Tone != fix.Good) != c.isRegression || strings.Contains(sign.Says, title) != c.isRegression {
+				t.Errorf("%s fails in %d setups: %+v", c.rule, len(c.failsIn), sign)
+			}
+		}
 	}
 }

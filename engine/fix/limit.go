@@ -132,7 +132,7 @@ func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []O
 	}
 	var all []Open
 	for _, a := range r.Answers {
-		if !a.Failed() || a.Unpromised || slices.ContainsFunc(c.proofs, func(p Proof) bool { return p.Rule == a.Name && p.Setup == c.patched }) {
+		if !a.Failed() || a.Unpromised || c.proves(a.Name) || !a.Found() && c.isRegression(a, found) { // no run shows what cannot happen
 			continue
 		}
 		shipped := withoutPatch(c.patched)

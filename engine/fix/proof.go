@@ -23,7 +23,7 @@ type Proof struct {
 func (c *Case) newProofs(s *engine.Scenario) []Proof {
 	all := []Proof{{Rule: c.rule, Title: c.title, Setup: c.patched}}
 	for _, g := range s.Safeguards {
-		setup, declared := s.Named(cmp.Or(g.Setup, "patched"))
+		setup, declared := s.Named(cmp.Or(g.Setup, string(engine.SetupPatched)))
 		if !declared {
 			panic(fmt.Sprintf("the safeguard %s names the setup %s, which is not declared", g.Rule, g.Setup))
 		}

@@ -25,7 +25,11 @@ func (j Judgement) Signs() []Sign {
 		sign := map[Answer]Sign{
 			Yes: {"✓", Good, patch + " fixes it in this model"}, No: {"✕", Bad, patch + " does not fix it"}, Unknown: {"", Neutral, patch + " not checked yet"},
 		}[j.Fixed]
-		if j.Fixed == Yes && j.Bug != Yes {
+		switch {
+		case j.Fixed != Yes:
+		case len(j.Regressions) > 0:
+			sign = Sign{Warning.Mark(), Warning, patch + " keeps the rule, but breaks " + QuoteRules(j.Regressions)}
+		case j.Bug != Yes:
 			sign = Sign{"", Neutral, patch + " keeps the rule"}
 		}
 		signs = append(signs, sign)
@@ -86,6 +90,9 @@ func (j Judgement) Patch() (answer Sign, because string) {
 		}
 		if others := evidence(slices.DeleteFunc(slices.Clone(proofs), func(p Proof) bool { return p.Settings == "" })); others != "" {
 			because += " " + others
+		}
+		if len(j.Regressions) > 0 {
+			return Sign{Warning.Mark(), Warning, "The " + patch + " keeps the rule, but breaks " + QuoteRules(j.Regressions) + "."}, because
 		}
 		if j.Bug != Yes {
 			return Sign{"", Neutral, "The " + patch + " keeps the rule, but no search shows that the shipped version breaks it."}, because

@@ -9,24 +9,27 @@ import (
 )
 
 func ending(u engine.Setup) engine.Ending {
-	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed",
+	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed", Risk: "d1 can miss a peer",
 		Broken: func(at engine.Moment) string { return "d1 does not ask its peer " + missedPeer(at) },
-		Threat: func(at engine.Moment) string { return "d1 will never ask " + missedPeer(at) },
+		Threat: func(at engine.Moment) string { return "d1 will not ask " + missedPeer(at) },
 		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops the second command, and with it the peer that only it lists."),
-		Effect: kit.Text("That replica may have chunks that d1 lacks, until somebody sends another command."),
+		Effect: kit.TextIf(stillHasReplica, "That replica may have chunks that d1 lacks, until somebody sends another command."),
 		Patch:  kit.Text("This comes with the fix, which compares only the container."),
 	}
 	if versions[u.Get("d1")].givesUp {
-		lostPeer.Cause = kit.Text("This version ends a reconciliation at the first peer that has no replica any more.")
-		lostPeer.Patch = kit.Text("Since HDDS-13519 d1 goes on with the next peer.")
+		lostPeer.Cause = kit.TextIf(hasGivenUp, "This version ends a reconciliation at the first peer that has no replica any more.")
+		lostPeer.Patch = kit.TextIf(hasGivenUp, "Since HDDS-13519 d1 goes on with the next peer.")
 	}
+	askedInTheEnd := lostPeer
+	askedInTheEnd.Name = "asked-in-the-end"
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
-			{Name: "one-at-a-time", Label: "runs twice", Broken: kit.Text("d1 reconciles c1 twice at once"), Threat: kit.Text("d1 will reconcile c1 twice at once"),
+			{Name: "one-at-a-time", Label: "runs twice", Risk: "two tasks can run at once",
+				Broken: kit.Text("d1 reconciles c1 twice at once"), Threat: kit.Text("d1 will reconcile c1 twice at once"),
 				Cause:  kit.Text("Two tasks are equal only if they list the same peers. After a replica has moved, a second command for c1 is no duplicate."),
 				Effect: kit.Text("Two threads work on the same replica."),
 				Patch:  kit.Text("Two tasks are equal if they have the same container, so d1 drops the second command.")},
-			lostPeer,
+			lostPeer, askedInTheEnd,
 		},
 		// The model does not know what two threads do to a replica, so that never heals.
 		IsRestored: func(at engine.Moment) bool {
@@ -48,6 +51,16 @@ func missedPeer(at engine.Moment) string {
 		i++
 	}
 	return fmt.Sprint("d", i+2)
+}
+
+// stillHasReplica reports whether the peer that d1 has missed has a replica.
+func stillHasReplica(at engine.Moment) bool {
+	return missedPeer(at) != "d3" || !engine.StateAt[state](at.Trace, at.Harm).moved
+}
+
+// hasGivenUp reports whether a task has ended at a peer without a replica before the harm.
+func hasGivenUp(at engine.Moment) bool {
+	return kit.Onset(at.Harm, func(step int) bool { return kit.Happens(at.Trace, step, "give-up") }) >= 0
 }
 
 func acts(at engine.Moment, shipped engine.Trace) string {

@@ -13,22 +13,34 @@ type narrator struct{ *model }
 
 func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
-	lost := func(name string) engine.RuleEnding {
-		return engine.RuleEnding{Name: name, Label: "command lost", Cause: n.whyLost, Broken: n.loses, Threat: n.willLose, Held: n.heldAtLoss, Effect: n.lossEffect, Patch: n.patch}
+	lost := func(name, risk string) engine.RuleEnding {
+		return engine.RuleEnding{Name: name, Label: "command lost", Risk: risk,
+			Cause: n.whyLost, Broken: n.loses, Threat: n.willLose, Held: n.heldAtLoss, Effect: n.lossEffect, Patch: n.patch}
 	}
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
-			lost("no-expired-loss"), lost("no-lost-command"), lost("processed-in-the-end"), lost("repaired-in-the-end"),
-			{Name: "one-at-a-time", Label: "runs twice", Threat: kit.Text("two equal tasks will run at once"),
-				Cause:  kit.Text("In this version two commands for the same work can count as different tasks, so neither is dropped as a duplicate."),
-				Effect: kit.Text("Two threads work on one replica at the same time, which HDDS-13086 had ruled out."),
-				Patch:  kit.Text("The patch leaves task equality as it is, so a duplicate of a running task is still dropped.")},
-			{Name: "no-stale-start", Label: "old task starts", Threat: kit.Text("a task of an old term will start"),
-				Cause: kit.Text("This version does not compare a task's term with the leader's when the task gets a thread."),
-				Patch: kit.Text("The patch keeps that check.")},
+			lost("no-expired-loss", "a command can be lost"), lost("no-lost-command", "a command can be lost"),
+			lost("processed-in-the-end", "a command can be lost"), lost("repaired-in-the-end", "a repair can get stuck"),
+			{Name: "one-at-a-time", Label: "runs twice", Risk: "two equal tasks can run at once", Threat: kit.Text("two equal tasks will run at once"),
+				Cause:  kit.TextIf(n.hasWiderKey, "In this version two commands for the same work can count as different tasks, so neither is dropped as a duplicate."),
+				Effect: kit.Text("Two threads work on one container at the same time."),
+				Patch:  kit.TextIf(n.hasWiderKey, "The patch leaves task equality as it is shipped, so a duplicate of a running task does not start beside it.")},
+			{Name: "no-stale-start", Label: "old task starts", Risk: "a task of an old term can start", Threat: kit.Text("a task of an old term will start"),
+				Cause: kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
+				Patch: kit.TextIf(n.lacksTermCheck, "The patch keeps that check.")},
 		},
 		IsRestored: n.isRestored, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead,
 	}
+}
+
+// hasWiderKey reports whether the datanode that does the harm tells more tasks apart than as shipped.
+func (n narrator) hasWiderKey(at engine.Moment) bool {
+	v := n.rulesOf(at.Trace, at.Harm).Version
+	return v.TermInKey || v.PeersInKey
+}
+
+func (n narrator) lacksTermCheck(at engine.Moment) bool {
+	return !n.rulesOf(at.Trace, at.Harm).Version.ChecksTerm
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
@@ -38,16 +50,36 @@ func lostEntry(at engine.Moment) *entry {
 	s := stateAt(at, at.Harm)
 	for i := range s.sent {
 		e := &s.sent[i]
-		isLost := e.marks == 0 && s.current(e) && s.nodes[e.node-1].Idle()
-		if at.Rule == "no-expired-loss" {
-			isLost = s.current(e) && e.has(lostInTime) && !e.has(served)
+		if !s.current(e) {
+			continue
 		}
-		if isLost {
+		isDropped, isExpired := e.marks == 0 && s.nodes[e.node-1].Idle(), e.has(lostInTime) && !e.has(served)
+		if map[string]bool{
+			"no-lost-command": isDropped, "no-expired-loss": isExpired,
+			"processed-in-the-end": isDropped && e.work == datanode.Reconcile,
+			"repaired-in-the-end":  (isDropped || isExpired) && e.work.FromManager() && !s.sent.done(e),
+		}[at.Rule] {
 			return e
 		}
 	}
 	return nil
 }
+
+// equalTask returns the task as whose duplicate the lost command was dropped, if it was.
+func (n narrator) equalTask(at engine.Moment) (task datanode.Command, ok bool) {
+	e := lostEntry(at)
+	for step := at.Harm; e != nil && step > 0; step-- {
+		if rules := n.rulesOf(at.Trace, step); kit.Happens(at.Trace, step, "dispatch") && rules.Number == e.node {
+			c, fate, task := n.dispatched(at.Trace, step, rules)
+			if c.Container == e.container && c.Kind.Work() == e.work && c.Term == e.term && isDuplicate(fate) {
+				return task, true
+			}
+		}
+	}
+	return task, false
+}
+
+func isDuplicate(fate datanode.Fate) bool { return fate == datanode.Merged || fate == datanode.TooSoon }
 
 // isMadeGood reports whether a command of the same or a later term has run in place of a lost one.
 func isMadeGood(s *state, lost *entry) bool {
@@ -80,7 +112,7 @@ func participle(work datanode.Kind) string {
 // isRestored is never true for two tasks at once or an old task: the model does not know what they did.
 func (n narrator) isRestored(at engine.Moment) bool {
 	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
-	if lostEntry(at) == nil || at.Rule == "one-at-a-time" || at.Rule == "no-stale-start" {
+	if lostEntry(at) == nil {
 		return false
 	}
 	for i := range harmed.sent {
@@ -108,7 +140,7 @@ func (n narrator) loses(at engine.Moment) string {
 		}
 	}
 	switch {
-	case at.Rule == "no-expired-loss":
+	case e.has(lostInTime):
 		return fmt.Sprintf("d%d loses a command for c%d with an expired task", e.node, e.container)
 	case end.sent.done(e) || times != 2 || e.work != datanode.Reconcile:
 		return fmt.Sprintf("d%d loses the command to %s c%d", e.node, verb(e.work), e.container)
@@ -116,41 +148,51 @@ func (n narrator) loses(at engine.Moment) string {
 	return fmt.Sprintf("c%d is requested twice, and never reconciled", e.container)
 }
 
+// willLose names the command only if SCM has sent it already. Otherwise it may be another one.
 func (n narrator) willLose(at engine.Moment) string {
-	if e := lostEntry(at); e != nil {
+	switch e := lostEntry(at); {
+	case e == nil:
+		return ""
+	case stateAt(at, at.Step).sent.find(e.node, e.container, e.work, e.term) != nil:
 		return fmt.Sprintf("d%d will lose the command for c%d", e.node, e.container)
 	}
-	return "a command will never run"
+	return "a command will be lost"
 }
 
 func (n narrator) whyLost(at engine.Moment) string {
-	name := "A datanode"
-	if e := lostEntry(at); e != nil {
-		name = nodeArgs[e.node-1].Name
+	task, ok := n.equalTask(at)
+	if !ok {
+		return ""
 	}
-	if at.Rule == "no-expired-loss" {
-		return name + " drops a command if an equal task is queued, and it drops a queued task whose deadline has passed. Equality ignores the deadline, so both go."
+	e := lostEntry(at)
+	drops := nodeArgs[e.node-1].Name + " drops a command if an equal task is queued, and it drops a queued task "
+	switch v := n.rules[e.node-1].Version; {
+	case task.Term == e.term && e.has(lostInTime), task.Term < e.term && !v.ChecksTerm:
+		return drops + "whose deadline has passed. Equality ignores the deadline, so both go."
+	case task.Term < e.term && !v.KeepsEqual:
+		return drops + "of an old term. Equality ignores the term, so both go."
 	}
-	return name + " drops a command if an equal task is queued, and it drops a queued task of an old term. Equality ignores the term, so both go."
+	return ""
 }
 
 func (n narrator) heldAtLoss(at engine.Moment) string {
-	e := lostEntry(at)
-	if e == nil {
+	task, ok := n.equalTask(at)
+	if !ok {
 		return ""
 	}
+	e := lostEntry(at)
 	switch d := &stateAt(at, at.Step).nodes[e.node-1]; {
-	case hasTask(d, datanode.Dropping, e):
+	case hasTask(d, datanode.Dropping, &task):
 		return fmt.Sprintf("while d%d was dropping the old task for c%d", e.node, e.container)
-	case hasTask(d, datanode.Waiting, e):
+	case hasTask(d, datanode.Waiting, &task):
 		return fmt.Sprintf("while the old task for c%d still waited for a thread", e.container)
 	}
 	return ""
 }
 
-func hasTask(d *datanode.Datanode, place datanode.Place, e *entry) bool {
+func hasTask(d *datanode.Datanode, place datanode.Place, task *datanode.Command) bool {
 	for _, c := range d.In(place) {
-		if isTaskFor(&c, e.container, e.work) {
+		if isTaskFor(&c, task.Container, task.Kind.Work()) && c.Term == task.Term {
 			return true
 		}
 	}
@@ -168,10 +210,13 @@ func (n narrator) lossEffect(at engine.Moment) string {
 }
 
 func (n narrator) patch(at engine.Moment) string {
-	if at.Rule == "no-expired-loss" {
+	switch task, ok := n.equalTask(at); {
+	case !ok:
+		return ""
+	case task.Term == lostEntry(at).term:
 		return "The patch queues a duplicate only if its term is newer. It does not cover one of the same term."
 	}
-	return "The datanode remembers the duplicate, and queues it when it drops the old task."
+	return kit.Only(!n.rules[lostEntry(at).node-1].Version.KeepsEqual, "The datanode remembers the duplicate, and queues it when it drops the old task.")
 }
 
 // dispatched returns the command that a step takes from a command queue, and what becomes of it.
@@ -195,15 +240,16 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 	rules := n.rulesOf(at.Trace, at.Step)
 	if action != "dispatch" {
 		here, there := &stateAt(at, at.Step).nodes[rules.Number-1], &engine.StateAt[state](shipped, at.Step).nodes[rules.Number-1]
-		return kit.Only(len(here.In(datanode.Running)) > len(there.In(datanode.Running)), rules.Name()+" starts a task, where it would have dropped it")
+		return kit.Only(action == "pick" && !rules.Version.ChecksTerm && len(here.In(datanode.Running)) > len(there.In(datanode.Running)),
+			rules.Name()+" starts a task, where it would have dropped it")
 	}
 	asShipped := *rules
 	asShipped.Version = versions["shipped"]
 	c, fate, task := n.dispatched(at.Trace, at.Step, rules)
 	switch _, shippedFate, _ := n.dispatched(shipped, at.Step, &asShipped); {
-	case fate == datanode.Queued && shippedFate != datanode.Queued:
+	case fate == datanode.Queued && isDuplicate(shippedFate):
 		return fmt.Sprintf("%s queues a second task for c%d, where it would have dropped the command", rules.Name(), c.Container)
-	case rules.Version.KeepsEqual && (fate == datanode.Merged || fate == datanode.TooSoon) && c.Term > task.Term:
+	case rules.Version.KeepsEqual && isDuplicate(fate) && isDuplicate(shippedFate) && c.Term > task.Term:
 		return fmt.Sprintf("%s keeps the command for c%d, where it would have dropped it", rules.Name(), c.Container)
 	}
 	return ""
@@ -214,16 +260,17 @@ func (n narrator) well(at engine.Moment) string {
 	case "one-at-a-time":
 		return "no two equal tasks run at once"
 	case "no-stale-start":
-		return "the task of the old term is dropped"
+		return "no task starts whose term is known to be old"
 	}
+	noLoss := kit.Only(!n.time, "no command of the current leader is lost") // or else one may have expired
 	if at.Acts < 0 || at.Trace.Event(at.Acts).Action != "dispatch" {
-		return "no command of the current leader is lost"
+		return noLoss
 	}
 	rules := n.rulesOf(at.Trace, at.Acts)
 	c, _, _ := n.dispatched(at.Trace, at.Acts, rules)
 	kept := entry{node: rules.Number, container: c.Container, work: c.Kind.Work(), term: c.Term}
 	if !isMadeGood(stateAt(at, at.Step), &kept) {
-		return "no command of the current leader is lost"
+		return noLoss
 	}
 	return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), verb(kept.work), c.Container)
 }

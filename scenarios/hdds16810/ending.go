@@ -3,7 +3,6 @@ package hdds16810
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
@@ -15,18 +14,19 @@ type narrator struct{ *model }
 
 func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
-	claim := func(name, label string) engine.RuleEnding {
-		return engine.RuleEnding{Name: name, Label: label, Cause: n.whyClaims, Broken: n.claims, Threat: n.willClaim, Held: n.heldAtClaim, Effect: n.claimEffect, Patch: n.patchOfClaim}
-	}
-	stall := func(name string) engine.RuleEnding {
-		return engine.RuleEnding{Name: name, Label: "stays behind", Cause: n.whyStalls, Broken: n.stalls, Threat: n.willStall, Effect: n.stallEffect,
-			Patch: kit.Text("The patch only ever lowers a BCSID. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")}
-	}
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
-			claim("bcsid-held", "false BCSID"), claim("bcsid-good", "false BCSID"), claim("closed-complete", "hole closed"),
-			claim("source-complete", "hole copied"), claim("no-read-of-hole", "hole read"),
-			stall("closable"), stall("bcsid-converges"), stall("data-converges"),
+			n.claimRule("bcsid-held", "false BCSID", "a replica can claim too much"),
+			n.claimRule("bcsid-good", "false BCSID", "a replica can claim too much"),
+			n.claimRule("closed-complete", "hole closed", "SCM can close a bad replica"),
+			n.claimRule("source-complete", "hole copied", "SCM can copy a bad replica"),
+			n.claimRule("no-read-of-hole", "hole read", "a read can miss a chunk"),
+			// The other two rules may be missed only for lack of a command, so this one comes first.
+			{Name: "bcsid-converges", Label: "stays behind", Risk: "a replica can get stuck",
+				Cause: n.whyStalls, Broken: n.stalls, Threat: n.willStall, Effect: n.stallEffect, Patch: n.patchOfStall},
+			{Name: "closable", Label: "stays open", Risk: "a replica can get stuck"},
+			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
+			{Name: "patch-only-lowers", Label: "above shipped", Risk: "a BCSID can rise above shipped"},
 		},
 		IsRestored: n.isRestored, UsedUp: n.usedUp, RightlyDiffers: n.rightlyDiffers,
 		Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
@@ -44,156 +44,14 @@ func ownState(s engine.State) *state {
 
 func stateAt(at engine.Moment, step int) *state { return ownState(at.Trace.Steps[max(step, 0)].State) }
 
-// claimant returns the first replica whose BCSID covers a chunk that it lacks, and that chunk. Without
-// one it returns a healthy replica whose BCSID covers a damaged chunk, or -1.
-func (n narrator) claimant(s *state) (node, chunk int8) {
-	for _, mustBeGood := range []bool{false, true} {
-		for i := range int8(n.n) {
-			r := &s.nodes[i].replica
-			if c := r.NotHeld(n.layout, mustBeGood); c >= 0 && (!mustBeGood || r.State != datanode.Unhealthy) {
-				return i, c
-			}
-		}
-	}
-	return -1, -1
-}
-
-// isDamage reports whether a replica has the chunk that it falsely claims, but not intact.
-func (n narrator) isDamage(s *state) bool { return n.overClaim(s).Well() }
-
 func (n narrator) isRestored(at engine.Moment) bool {
-	s := stateAt(at, at.Step)
-	i, _ := n.claimant(s)
-	return i < 0 && !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.Verdict.Defect)
-}
-
-func (n narrator) healed(at engine.Moment) string {
-	i, c := n.claimant(stateAt(at, at.Harm))
-	if i < 0 {
-		return ""
-	}
-	now := "no longer does"
-	if r := &stateAt(at, at.Step).nodes[i].replica; r.Chunks[c] == datanode.ChunkGood {
-		now = "has it now"
-	} else if r.State == datanode.Unhealthy {
-		now = "is marked UNHEALTHY now"
-	}
-	return fmt.Sprintf("%s claimed chunk %d without having it intact, and %s.", dn(i), datanode.ChunkNumber(c), now)
-}
-
-func (n narrator) claims(at engine.Moment) string {
-	s := stateAt(at, at.Step)
-	i, c := n.claimant(s)
-	switch {
-	case i < 0:
-		return ""
-	case n.isDamage(s):
-		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", dn(i), datanode.ChunkNumber(c))
-	}
-	return fmt.Sprintf("%s claims BCSID %d without chunk %d", dn(i), s.nodes[i].replica.BCSID, datanode.ChunkNumber(c))
-}
-
-func (n narrator) willClaim(at engine.Moment) string {
-	s := stateAt(at, at.Harm)
-	if i, c := n.claimant(s); i >= 0 {
-		return fmt.Sprintf("%s will claim BCSID %d without chunk %d", dn(i), s.nodes[i].replica.BCSID, datanode.ChunkNumber(c))
-	}
-	return ""
-}
-
-// source returns the replica that the harm is about, and the peer of the round in which it happens.
-// Either may be -1.
-func (n narrator) source(at engine.Moment) (node, peer int8) {
-	if node, _ = n.claimant(stateAt(at, at.Harm)); node < 0 || at.Harm == 0 {
-		return node, -1
-	}
-	if name, ok := strings.CutPrefix(string(at.Trace.Event(at.Harm).Event), "round:"+dn(node)+":d"); ok {
-		return node, int8(u8(name)) - 1
-	}
-	return node, stateAt(at, at.Harm-1).nodes[node].task.Peer() - 1
-}
-
-// claimKind says how a replica has come to claim too much.
-type claimKind int8
-
-const (
-	byDamage    claimKind = iota // or by anything else that is no reconciliation
-	byEachBlock                  // the releases raise with each block
-	byPeerBlock                  // the peer has a block above its container BCSID
-	byPeerClaim                  // the peer claims too much itself
-	byOmission                   // the peer's tree omits what it has lost
-	byOlderTree                  // the peer has raised its BCSID, and not yet written its tree
-)
-
-func (n narrator) claimKind(at engine.Moment) claimKind {
-	s := stateAt(at, at.Harm)
-	node, peer := n.source(at)
-	if peer < 0 || n.isDamage(s) {
-		return byDamage
-	}
-	_, chunk := n.claimant(s)
-	switch p, own := &s.nodes[peer].replica, &s.nodes[node].replica; {
-	case n.version(s, node).RaisesPerBlock:
-		return byEachBlock
-	case p.BCSID < own.BCSID:
-		return byPeerBlock
-	case !p.Chunks[chunk].Listed():
-		return byPeerClaim
-	case p.Chunks[chunk] != datanode.ChunkGood:
-		return byOmission
-	}
-	return byOlderTree
-}
-
-func (n narrator) whyClaims(at engine.Moment) string {
-	node, peer := n.source(at)
-	kind := n.claimKind(at)
-	if kind == byDamage {
-		return kit.Only(n.isDamage(stateAt(at, at.Harm)), "A chunk is damaged on disk, and no scan has found that yet.")
-	}
-	return fmt.Sprintf(map[claimKind]string{
-		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever its other blocks lack.",
-		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
-		byPeerClaim: "%s trusts the container BCSID of %s, which was too high already.",
-		byOmission:  "%s finds no difference for the chunk, because the Merkle tree of %s omits what that has lost. So the round counts as clean.",
-		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the chunk yet. So the round counts as clean.",
-	}[kind], dn(node), dn(peer))
-}
-
-func (n narrator) heldAtClaim(at engine.Moment) string {
-	node, peer := n.source(at)
-	if n.claimKind(at) != byPeerBlock {
-		return ""
-	}
-	s := stateAt(at, at.Step)
-	if p := &s.nodes[peer].replica; s.nodes[node].task.Peer()-1 == peer && slices.Max(p.Blocks[:]) > p.BCSID {
-		return fmt.Sprintf("when %s turned to %s, which had a block at BCSID %d but container BCSID %d", dn(node), dn(peer), slices.Max(p.Blocks[:]), p.BCSID)
-	}
-	return ""
-}
-
-func (n narrator) claimEffect(at engine.Moment) string {
-	if i, c := n.claimant(stateAt(at, at.Step)); i >= 0 {
-		return fmt.Sprintf("SCM goes by the container BCSID. It may close %s and copy it, although it lacks chunk %d.", dn(i), datanode.ChunkNumber(c))
-	}
-	return ""
-}
-
-func (n narrator) patchOfClaim(at engine.Moment) string {
-	const caps = "The peer sends its container BCSID, and no raise goes above it."
-	switch n.claimKind(at) {
-	case byDamage:
-		return ""
-	case byEachBlock, byPeerBlock:
-		return caps + " Both datanodes need the patch."
-	}
-	return caps + " That does not help here, because the peer's BCSID is high enough."
+	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.Verdict.Defect)
 }
 
 // laggards returns the replicas that have every chunk, but not the full BCSID.
 func (n narrator) laggards(s *state) (all []int8) {
 	for i := range int8(n.n) {
-		if r := &s.nodes[i].replica; r.State != datanode.NoReplica && r.Whole(n.layout) && r.BCSID < n.layout.Last() {
+		if n.isStranded(s, i) {
 			all = append(all, i)
 		}
 	}
@@ -260,44 +118,72 @@ func (n narrator) willStall(at engine.Moment) string {
 	return kit.Only(n.laggards(stateAt(at, at.Harm)) != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
 }
 
+// cappedBy returns the peer at whose container BCSID the patch has stopped a replica, when that
+// pulled the last block. It returns -1 if the replica has got that block in another way.
+func (n narrator) cappedBy(at engine.Moment, node int8) int8 {
+	step := kit.Onset(at.Harm, func(step int) bool {
+		return slices.Max(stateAt(at, step).nodes[node].replica.Blocks[:]) == n.layout.Last()
+	})
+	if r, ok := n.roundAt(at, step, node); ok && r.isSent && r.bcsid < n.layout.Last() {
+		return r.peer
+	}
+	return -1
+}
+
 func (n narrator) whyStalls(at engine.Moment) string {
-	return kit.Only(n.laggards(stateAt(at, at.Harm)) != nil,
-		"A container BCSID rises only with the blocks that a round pulls. Once a replica has every chunk, later rounds pull nothing.")
+	s := stateAt(at, at.Harm)
+	stuck := n.laggards(s)
+	if stuck == nil || slices.ContainsFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }) {
+		return ""
+	}
+	cause := "A container BCSID rises only with the blocks that a round pulls. Once a replica has every chunk, later rounds pull nothing."
+	for _, i := range stuck {
+		if slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last() {
+			cause += fmt.Sprintf(" %s starts with the last block, so no order of its peers helps it.", dn(i))
+		} else if peer := n.cappedBy(at, i); peer >= 0 {
+			cause += fmt.Sprintf(" %s pulled the last block from %s, and the patch capped it at that peer's lower BCSID.", dn(i), dn(peer))
+		}
+	}
+	return cause
+}
+
+func (n narrator) patchOfStall(at engine.Moment) string {
+	return kit.Only(n.whyStalls(at) != "", "The patch only ever lowers a BCSID. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")
 }
 
 func (n narrator) stallEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	if n.isOnHold(s) {
-		return "Only an UNHEALTHY replica has the full BCSID, so the container stays QUASI_CLOSED."
+	hasFull := slices.ContainsFunc(s.nodes[:n.n], func(d node) bool {
+		return d.replica.BCSID == n.layout.Last() && d.replica.State != datanode.Unhealthy
+	})
+	switch {
+	case n.isOnHold(s):
+		return "Only an UNHEALTHY replica has the highest BCSID, so the container stays QUASI_CLOSED."
+	case n.laggards(s) == nil:
+		return ""
+	case hasFull && !n.suite:
+		return "Such a replica rejects reads above its BCSID, and is deleted as stale once the container closes."
 	}
-	return kit.Only(n.laggards(s) != nil, "Such a replica rejects reads above its BCSID, and is deleted as stale once the container closes.")
+	return "Such a replica rejects reads above its BCSID."
 }
 
 func (n narrator) limit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
-	switch kind := n.claimKind(at); {
+	if at.Rule == "bcsid-converges" || at.Rule == "closable" {
+		if n.isOnHold(s) {
+			return "limit"
+		}
+		return kit.Only(slices.ContainsFunc(n.laggards(s), func(i int8) bool { return n.cappedBy(at, i) >= 0 }), "limit-order")
+	}
+	switch kind := n.claimOf(at).kind; {
 	case kind == byOlderTree:
 		return "limit-tree-race"
-	case kind == byOmission && strings.HasPrefix(n.setup.Get("d1-start"), "gone"):
+	case kind == byOmission && n.setup.Is("d1-start", "gone-b0"):
 		return "gone"
 	case kind == byOmission:
 		return "missing"
-	case kind != byDamage:
-		return ""
-	case n.isOnHold(s):
-		return "limit"
 	}
-	// A replica whose own call has failed stays behind without the patch, too.
-	return kit.Only(slices.ContainsFunc(n.laggards(s), func(i int8) bool { return !hasFailedCall(at.Trace, i) }), "limit-order")
-}
-
-func hasFailedCall(t engine.Trace, node int8) bool {
-	for step := 1; step <= t.Len(); step++ {
-		if e := t.Event(step); e.Sign == engine.Fault && e.Component == dn(node) && t.Steps[step].Happened() {
-			return true
-		}
-	}
-	return false
+	return ""
 }
 
 // lostChunk returns the first chunk that is damaged on some replica and intact on none, or -1.
@@ -322,7 +208,7 @@ func (n narrator) well(at engine.Moment) string {
 	switch s := stateAt(at, at.Step); {
 	case n.lostChunk(s) >= 0:
 		return "no healthy replica's BCSID covers the chunk that is lost"
-	case n.asked && n.bcsidApart(s).Well():
+	case !slices.ContainsFunc(s.nodes[:n.n], func(d node) bool { return !n.isIntact(&d.replica) || d.replica.BCSID < n.layout.Last() }):
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
 	}
 	return "no BCSID covers a chunk that its replica lacks"
@@ -334,8 +220,9 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 		was, here, there := before.nodes[i].replica.BCSID, s.nodes[i].replica.BCSID, other.nodes[i].replica.BCSID
 		// As shipped, a datanode does not write its tree while a raise is due.
 		if event := at.Trace.Event(at.Step); event.Action == "write-tree" && event.Component == dn(i) && at.Trace.Steps[at.Step].Happened() && !shipped.Steps[at.Step].Happened() {
-			due, _ := other.nodes[i].task.Raises(&datanode.ReconcileVersion{}, &other.nodes[i].replica)
-			there = max(there, due)
+			if due, why := other.nodes[i].task.Raises(&datanode.ReconcileVersion{}, &other.nodes[i].replica); why.Well() {
+				there = due
+			}
 		}
 		switch {
 		case here == there:
@@ -343,8 +230,10 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 			return fmt.Sprintf("%s keeps BCSID %d, where it would have raised it to %d", dn(i), here, there)
 		case here < there:
 			return fmt.Sprintf("%s raises its BCSID only to %d, where it would have claimed %d", dn(i), here, there)
-		default:
+		case there == was:
 			return fmt.Sprintf("%s raises its BCSID to %d, where it would have stayed at %d", dn(i), here, there)
+		default:
+			return fmt.Sprintf("%s raises its BCSID to %d, where it would have raised it to %d", dn(i), here, there)
 		}
 	}
 	return ""

@@ -1,6 +1,8 @@
 package hdds16810
 
 import (
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 )
@@ -141,20 +143,18 @@ func (m *model) dataApart(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// bcsidApart: a replica has every chunk and a BCSID below the last commit.
+// bcsidApart fails if a replica has every chunk and a BCSID below the last commit, or if dataApart
+// does. It names the former first, because another command mends only the latter.
 func (m *model) bcsidApart(s *state) engine.Reason {
-	if why := m.dataApart(s); !why.Well() {
-		return why
-	}
 	behind, last, highest := 0, 0, 0
 	for i := range m.n {
-		if r := &s.nodes[i].replica; m.isBehind(r) {
+		if r := &s.nodes[i].replica; m.isStranded(s, int8(i)) {
 			behind, last, highest = behind|1<<i, i, max(highest, int(r.BCSID))
 		}
 	}
 	switch behind {
 	case 0:
-		return engine.Reason{}
+		return m.dataApart(s)
 	case 1 << last:
 		return engine.Because("d{0} has every chunk, but reports only BCSID {1} ~ d{0} has every chunk, but its container BCSID never rises above {1} @ d{0}/container/bcsid", last+1, highest)
 	}
@@ -164,6 +164,17 @@ func (m *model) bcsidApart(s *state) engine.Reason {
 // isBehind reports whether a replica has every chunk, and a BCSID below the last commit.
 func (m *model) isBehind(r *datanode.Replica) bool {
 	return r.State != datanode.NoReplica && r.Whole(m.layout) && r.BCSID < m.layout.Last()
+}
+
+// isStranded reports whether a replica is behind, and not merely waiting for the repair of a damaged chunk.
+func (m *model) isStranded(s *state, i int8) bool {
+	r := &s.nodes[i].replica
+	return m.isBehind(r) && (m.isIntact(r) || m.dataApart(s).Well())
+}
+
+// isIntact reports whether a replica has every chunk, and none of them is damaged.
+func (m *model) isIntact(r *datanode.Replica) bool {
+	return !slices.ContainsFunc(r.Chunks[:m.layout.Chunks()], func(c datanode.Chunk) bool { return c != datanode.ChunkGood })
 }
 
 // nodeSets name each set of datanodes by its bits, and bcsidSets the cells of their container BCSIDs.

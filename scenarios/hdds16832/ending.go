@@ -20,15 +20,20 @@ func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
-			{Name: "no-lost-entry", Label: "entry lost", Broken: kit.Text("a committed entry is lost"), Threat: kit.Text("a committed entry will be lost")},
-			{Name: "no-unhandled-error", Label: "install fails", Cause: n.whyStuck, Broken: n.fails, Threat: n.willFail, Held: n.heldBehind, Effect: n.failureEffect, Patch: n.patch},
-			{Name: "one-failure-tolerated", Label: "nothing commits", Cause: n.whyStuck, Broken: n.hangs, Threat: kit.Text("the ring will never commit its next entry"),
+			{Name: "no-lost-entry", Label: "entry lost", Risk: "a committed entry can be lost",
+				Broken: kit.Text("a committed entry is lost"), Threat: kit.Text("a committed entry will be lost")},
+			{Name: "no-unhandled-error", Label: "install fails", Risk: "a checkpoint install can fail",
+				Cause: n.whyStuck, Broken: n.fails, Threat: n.willFail, Held: n.heldBehind, Effect: n.failureEffect, Patch: n.patch},
+			{Name: "one-failure-tolerated", Label: "nothing commits", Risk: "the ring can get stuck",
+				Cause: n.whyStuck, Broken: n.hangs, Threat: kit.Text("the ring will never commit its next entry"),
 				Effect: kit.Text("Two of three OMs are up, but clients cannot write."), Patch: n.patch},
-			{Name: "catch-up", Label: "stays behind", Cause: n.whyStuck, Broken: n.staysBehind, Threat: n.willStayBehind, Held: n.heldBehind,
-				Effect: kit.Text("That OM no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.patch},
-			{Name: "provider-mirrors-peers", IsCause: true, Cause: kit.Text(lacksFirstPeer), Broken: n.lacksPeer, Patch: kit.Text(addsAlways),
-				Held:   kit.Text("when the snapshot provider was created"),
-				Effect: kit.Text("Nobody is harmed until the missing peer leads, and this OM needs its checkpoint.")},
+			{Name: "catch-up", Label: "stays behind", Risk: "an OM can get stuck",
+				Cause: n.whyStuck, Broken: n.staysBehind, Threat: n.willStayBehind, Held: n.heldBehind,
+				Effect: kit.TextIf(isRingOfThree, "That OM no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.patch},
+			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.lacksPeer,
+				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
+				Held:   kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
+				Effect: kit.TextIf(isFirstPeerLeftOut, "Nobody is harmed until the missing peer leads, and this OM needs its checkpoint.")},
 		},
 		IsRestored: n.isRestored, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
 	}
@@ -46,55 +51,78 @@ func firstOM(passes func(x int8) bool) int8 {
 	return -1
 }
 
-// victim returns the OM whose install has failed, or else one that is up and behind the leader, or -1.
-func victim(s *state) int8 {
-	if x := firstOM(func(x int8) bool { return s.oms[x].install.Status == ha.Failed }); x >= 0 {
-		return x
-	}
+// victim returns the OM that the rule of a moment is about, or -1. If nothing commits, that is the
+// follower which is up and lacks entries.
+func victim(at engine.Moment) int8 {
+	s := stateAt(at, at.Harm)
 	l := s.leader()
 	return firstOM(func(x int8) bool {
-		return l >= 0 && x != l && s.oms[x].process == up && s.linked(l, x) && s.ring.Match(l, x) < s.ring[l].Last
+		if at.Rule != "one-failure-tolerated" {
+			return kit.Blames(at, omNames[x]+"/install")
+		}
+		return x != l && s.oms[x].process == up && s.ring.Match(l, x) < s.ring[l].Last
 	})
 }
 
-// lacksLeader reports whether an OM cannot download from the OM that it has to ask.
+// isFirstPeerLeftOut reports whether the step that breaks a rule creates the snapshot provider of om1
+// without one of its peers.
+func isFirstPeerLeftOut(at engine.Moment) bool {
+	before, after := &stateAt(at, at.Harm-1).oms[omA].members, &stateAt(at, at.Harm).oms[omA].members
+	return !before.HasProvider && after.HasProvider && after.Nodes&^after.Provider != 0
+}
+
+func isRingOfThree(at engine.Moment) bool {
+	s := stateAt(at, at.Harm)
+	return s.ring[s.leader()].Members() == all
+}
+
+// lacksLeader reports whether an OM needs a checkpoint, and cannot download from the OM that it has to ask.
 func lacksLeader(s *state, x int8) bool {
 	if x < 0 {
 		return false
 	}
-	from := s.leader()
-	if i := &s.oms[x].install; i.Status == ha.Failed {
-		from = i.From
+	o := &s.oms[x]
+	if o.install.Status == ha.Failed {
+		return !o.members.Provider.Has(o.install.From)
 	}
-	return from >= 0 && from != x && !s.oms[x].members.Provider.Has(from)
+	return s.needsCheckpoint(x) && o.install.Status != ha.Downloaded && !o.members.Provider.Has(s.leader())
 }
 
 func (n narrator) isRestored(at engine.Moment) bool {
 	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
-	x := victim(harmed)
+	x := victim(at)
 	return at.Rule == "no-unhandled-error" && n.lost(s).Well() && s.oms[x].process == up && s.oms[x].install.Status != ha.Failed &&
 		s.oms[x].applied >= harmed.oms[harmed.oms[x].install.From].applied && !s.oms[x].install.Busy(&n.rules[x])
 }
 
 func (n narrator) healed(at engine.Moment) string {
-	return omTitles[victim(stateAt(at, at.Harm))] + " failed to install a checkpoint, and has caught up since."
+	return omTitles[victim(at)] + " failed to install a checkpoint, and has caught up since."
 }
 
 func (n narrator) fails(at engine.Moment) string {
-	x, end := victim(stateAt(at, at.Step)), stateAt(at, at.Trace.Len())
-	if end.needsCheckpoint(x) && lacksLeader(end, x) {
+	x, end := victim(at), stateAt(at, at.Trace.Len())
+	succeeds := kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[x].install.Status == ha.Downloaded }) >= 0
+	if !succeeds && end.needsCheckpoint(x) && lacksLeader(end, x) {
 		return omTitles[x] + " fails every install, and stays behind"
 	}
 	return omTitles[x] + " fails to install a checkpoint"
 }
 
+// threatened names the victim if it needs a checkpoint already. Otherwise it may be another OM.
+func threatened(at engine.Moment) string {
+	if x := victim(at); x >= 0 && stateAt(at, at.Step).needsCheckpoint(x) {
+		return omTitles[x]
+	}
+	return "an OM"
+}
+
 func (n narrator) willFail(at engine.Moment) string {
-	return omTitles[victim(stateAt(at, at.Harm))] + " will fail to install a checkpoint"
+	return threatened(at) + " will fail to install a checkpoint"
 }
 
 func (n narrator) failureEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	if x := victim(s); lacksLeader(s, x) {
+	if x := victim(at); lacksLeader(s, x) {
 		return "The download ends in a NullPointerException, and the leader asks again. " + omTitles[x] + " stays behind until it restarts, or another OM leads."
 	}
 	return ""
@@ -102,7 +130,7 @@ func (n narrator) failureEffect(at engine.Moment) string {
 
 func (n narrator) staysBehind(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	switch x := victim(s); {
+	switch x := victim(at); {
 	case x < 0:
 		return ""
 	case lacksLeader(s, x):
@@ -115,10 +143,7 @@ func (n narrator) staysBehind(at engine.Moment) string {
 }
 
 func (n narrator) willStayBehind(at engine.Moment) string {
-	if x := victim(stateAt(at, at.Harm)); x >= 0 {
-		return omTitles[x] + " will never catch up"
-	}
-	return "an OM will never catch up"
+	return threatened(at) + " will never catch up"
 }
 
 func (n narrator) hangs(at engine.Moment) string {
@@ -128,36 +153,38 @@ func (n narrator) hangs(at engine.Moment) string {
 // limit tells the two limits apart by the state of the install, as both leave an OM behind.
 func (n narrator) limit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
-	switch x := victim(s); {
-	case x < 0 || lacksLeader(s, x) || at.Rule == "no-unhandled-error":
+	x, l := victim(at), s.leader()
+	if x < 0 || lacksLeader(s, x) || at.Rule == "no-unhandled-error" {
 		return ""
-	case s.oms[x].install.Status == ha.Downloaded:
+	}
+	switch notifies := s.ring.BlocksNotify(l, x, n.previous(s, l)).Well(); {
+	case s.oms[x].install.Status == ha.Downloaded && !notifies:
 		return "limit-waiting"
-	case n.notifiesForPrevious:
+	case n.notifiesForPrevious && notifies && s.oms[x].applied >= s.ring[l].Purged:
 		return "limit-already"
 	}
 	return ""
 }
 
 func (n narrator) whyStuck(at engine.Moment) string {
-	if s := stateAt(at, at.Harm); lacksLeader(s, victim(s)) {
+	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
 		return lacksFirstPeer
 	}
 	return map[string]string{
-		"limit-waiting": "An OM that has downloaded a checkpoint rejects entries until the next notification. A new leader that has the whole log sends none.",
+		"limit-waiting": "An OM that has downloaded a checkpoint rejects entries until the next notification. A new leader that still has those entries sends none.",
 		"limit-already": "The leader has purged the entry before the next one, so it notifies the OM. That has the checkpoint already, and the leader asks again.",
 	}[n.limit(at)]
 }
 
 func (n narrator) patch(at engine.Moment) string {
-	if s := stateAt(at, at.Harm); lacksLeader(s, victim(s)) {
-		return addsAlways + " It must run on " + omTitles[victim(s)] + " before the other OMs are bootstrapped."
+	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
+		return addsAlways + " It must run on " + omTitles[victim(at)] + " before the other OMs are bootstrapped."
 	}
-	return "The patch only completes the snapshot provider, which is not the cause here."
+	return kit.Only(victim(at) >= 0, "The patch only completes the snapshot provider, which is not the cause here.")
 }
 
 func (n narrator) heldBehind(at engine.Moment) string {
-	x, s := victim(stateAt(at, at.Harm)), stateAt(at, at.Step)
+	x, s := victim(at), stateAt(at, at.Step)
 	if x < 0 || !s.needsCheckpoint(x) {
 		return ""
 	}
@@ -193,7 +220,7 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 		if added := firstOM((here.members.Provider &^ there.members.Provider).Has); added >= 0 {
 			return fmt.Sprintf("%s adds %s to its snapshot provider, where it would have left it out", omTitles[x], omTitles[added])
 		}
-		if there.install.Status == ha.Failed && here.install.Status != ha.Failed {
+		if there.install.Status == ha.Failed && here.install.Status != ha.Failed && at.Trace.Steps[at.Step].Happened() && !here.members.Provider.Has(there.install.From) {
 			return omTitles[x] + " handles the error, where the exception would have escaped"
 		}
 	}

@@ -1,6 +1,7 @@
 package hdds17579
 
 import (
+	"cmp"
 	"fmt"
 
 	"interleave/engine"
@@ -14,38 +15,55 @@ type narrator struct{ *model }
 const (
 	readyTooEarly = "A new leader reports ready when Ratis reaches its startup entry. Writes of earlier terms may then still wait in its apply queue."
 	waitsForFlush = "A leader is ready only when it has applied and flushed all writes of earlier terms. Until then clients retry."
-	indexStays    = "The patch waits until the last applied index is in the current term. Without HDDS-10546 only a new write moves it there."
 )
 
 func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
-	cause, patch := kit.Text(readyTooEarly), kit.Text(waitsForFlush)
+	cause, patch := kit.TextIf(n.hasEarlyLeader, readyTooEarly), kit.TextIf(n.hasEarlyLeader, waitsForFlush)
 	var rules []engine.RuleEnding
 	for _, mode := range append([]string{"follower"}, modeNames...) {
-		rules = append(rules, engine.RuleEnding{Name: "fresh-" + mode, Label: "stale read", Cause: n.whyStale, Broken: n.misses, Held: n.heldAtRead, Patch: n.patchOfRead,
-			Threat: kit.Text("the read will miss an acknowledged write"), Effect: kit.Text("The client gets KEY_NOT_FOUND, and nothing corrects that answer.")})
+		rules = append(rules, engine.RuleEnding{Name: "fresh-" + mode, Label: "stale read", Risk: "a read can be stale",
+			Cause: n.whyStale, Broken: n.misses, Held: n.heldAtRead, Patch: n.patchOfRead,
+			Threat: kit.Text("a read will miss an acknowledged write"), Effect: staleEffect})
 	}
 	return engine.Ending{
 		Rules: append(rules, []engine.RuleEnding{
 			// A plain key is written correctly whatever the leader lacks.
-			{Name: "write-admission", IsCause: !n.buckets, Label: "wrong write", Cause: cause, Broken: n.admits, Held: n.heldOnLeader, Patch: patch},
-			{Name: "service-gate", Label: "stale service", Cause: cause, Broken: kit.Text("a background service starts without an acknowledged write"),
-				Threat: kit.Text("a background service will start without an acknowledged write"), Held: n.heldOnLeader,
-				Patch: kit.Text("A service starts only on a ready leader, which has then applied all writes of earlier terms.")},
-			{Name: "service-run", Label: "stale request", Broken: kit.Text("a running service submits a request from stale state"),
+			{Name: "write-admission", IsCause: !n.buckets, Label: "early write", Risk: "a write can see stale state",
+				Cause: cause, Broken: n.admits, Held: n.heldOnLeader, Patch: patch},
+			{Name: "service-gate", Label: "stale service", Risk: "a service can start too early", Cause: cause, Held: n.heldOnLeader,
+				Broken: kit.Text("a background service starts without a write of an earlier term"),
+				Threat: kit.Text("a background service will start without a write of an earlier term"),
+				Patch:  kit.Text("A service starts only on a ready leader, which has then applied all writes of earlier terms.")},
+			{Name: "service-run", Label: "stale request", Risk: "a service can use stale state",
+				Broken: kit.Text("a running service submits a request from stale state"),
 				Threat: kit.Text("a running service will submit a request from stale state"),
-				Cause:  kit.Text("A service checks the leader's status only when it starts. It goes on with its old view after the lead has moved away and back."),
+				Cause:  kit.Text("A service reads its state when it starts. It goes on with that view after its OM has lost the lead and got it back."),
 				Patch:  kit.Text("The patch does not stop a service that runs already. That is HDDS-16794.")},
-			{Name: "becomes-ready", Label: "never ready", Cause: kit.Text(indexStays), Broken: n.neverReady, Threat: kit.Text("the leader will never become ready"),
-				Effect: kit.Text("The leader refuses every read and write.")},
-			{Name: "read-answered", Label: "no answer", Broken: kit.Text("the client never gets an answer"), Threat: kit.Text("the client will never get an answer")},
-			{Name: "ready-means-applied", IsCause: true, Cause: cause, Broken: n.isReadyEarly, Held: n.heldOnLeader, Patch: patch,
+			{Name: "becomes-ready", Label: "never ready", Risk: "a leader can get stuck", Cause: n.whyNotReady, Broken: n.neverReady,
+				Threat: kit.Text("the leader will never become ready"),
+				Effect: kit.Text("The leader refuses every write, and every read that asks whether it is ready.")},
+			{Name: "read-answered", Label: "no answer", Risk: "a read can get stuck", Cause: n.whyNotReady,
+				Broken: kit.Text("the client never gets an answer"), Threat: kit.Text("the client will never get an answer")},
+			{Name: "ready-means-applied", IsCause: true, Cause: cause, Broken: n.readyEarly, Held: n.heldOnLeader, Patch: patch,
 				Effect: kit.Text("Nobody is harmed unless a read, a write or a service comes before the leader has caught up.")},
 			{Name: "ready-means-flushed", IsCause: true},
-			{Name: "idle-leader-ready", IsCause: true, Cause: kit.Text(indexStays)},
+			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady},
 		}...),
-		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead,
+		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, UsedUp: n.usedUp,
+		Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
 	}
+}
+
+// usedUp blames the model if the last leader is of a term that is over. A real ring then holds
+// another election, but here elections are few, and none happens by itself.
+func (n narrator) usedUp(at engine.State) string {
+	s := at.(state)
+	l := n.leader(&s)
+	if l < 0 || s.ring[l].Term == n.highest(&s) {
+		return ""
+	}
+	return fmt.Sprintf("the term of %s is over, and the ring would need another election", omNames[l])
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
@@ -74,7 +92,7 @@ func (n narrator) isRestored(at engine.Moment) bool {
 
 func (n narrator) healed(at engine.Moment) string {
 	r := &stateAt(at, at.Harm).client.read
-	return fmt.Sprintf("The read at step %d was stale. %s has caught up since, and a new read is right.", at.Harm, omNames[r.om])
+	return fmt.Sprintf("The read at step %d was stale. %s has caught up since, and a later read was right.", at.Harm, omNames[r.om])
 }
 
 // countWrites returns "an acknowledged write" or "two acknowledged writes".
@@ -87,53 +105,6 @@ func countWrites(count int, kind string) string {
 	return "an " + kind + " write"
 }
 
-func missedWrites(s *state) int {
-	r := &s.client.read
-	return s.ring[r.om].Between(r.found, r.asked)
-}
-
-func (n narrator) misses(at engine.Moment) string {
-	s := stateAt(at, at.Step)
-	kind := "a read"
-	switch r := &s.client.read; {
-	case !r.leader:
-		kind = "a follower's read"
-	case r.mode != om.DefaultRead && r.mode != om.NoHint:
-		kind = modeArgs[r.mode].Title
-	}
-	return kind + " misses " + countWrites(missedWrites(s), "acknowledged")
-}
-
-func (n narrator) whyStale(at engine.Moment) string {
-	switch r := &stateAt(at, at.Harm).client.read; {
-	case at.Trace.Event(at.Harm).Action == "serve":
-		return "Ratis counts a startup entry as applied at once, although earlier writes are still queued. So a read that waits for that index goes on too early."
-	case r.mode == om.LocalLease:
-		return "A leader answers a local-lease read from its own state, even if it has not applied the writes of earlier terms."
-	}
-	return readyTooEarly
-}
-
-func (n narrator) patchOfRead(at engine.Moment) string {
-	switch r := &stateAt(at, at.Harm).client.read; {
-	case !r.leader:
-		return "The patch changes only when a leader is ready. It does not cover reads from a follower."
-	case r.mode == om.AllowFollower || r.mode == om.LocalLease:
-		return "The patch makes the leader report that it is not ready, but " + modeArgs[r.mode].Title + " does not ask for that."
-	case n.code[r.om].NeedsTerm:
-		return "The patch checks the leader's status when the read arrives, and not again when Ratis lets it go on."
-	}
-	return waitsForFlush
-}
-
-func (n narrator) heldAtRead(at engine.Moment) string {
-	r, s := &stateAt(at, at.Harm).client.read, stateAt(at, at.Step)
-	if behind := s.ring[r.om].Between(s.oms[r.om].Executed, r.asked); behind > 0 {
-		return fmt.Sprintf("while %s had not applied %s", omNames[r.om], countWrites(behind, "acknowledged"))
-	}
-	return ""
-}
-
 func (n narrator) heldOnLeader(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	if l := n.leader(s); l >= 0 && !n.caughtUp(s, l) {
@@ -142,14 +113,35 @@ func (n narrator) heldOnLeader(at engine.Moment) string {
 	return ""
 }
 
-func (n narrator) isReadyEarly(at engine.Moment) string {
+// isEarlyLeader reports whether an OM reports ready, although it lacks writes of earlier terms.
+func (n narrator) isEarlyLeader(s *state, x int8) bool {
+	return n.whole.Has(x) && n.status(s, x) == om.LeaderReady && !n.caughtUp(s, x)
+}
+
+func (n narrator) hasEarlyLeader(at engine.Moment) bool { return !n.hasty(stateAt(at, at.Harm)).Well() }
+
+func (n narrator) readyEarly(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	for x := range int8(oms) {
-		if n.whole.Has(x) && n.status(s, x) == om.LeaderReady && !n.caughtUp(s, x) {
+		if n.isEarlyLeader(s, x) {
 			return fmt.Sprintf("%s reports ready, and has not applied %s", omNames[x], countWrites(s.earlierWritesAfter(x, s.oms[x].Executed), "earlier"))
 		}
 	}
 	return ""
+}
+
+// whyNotReady explains a leader that has flushed everything, and waits for its last applied index.
+func (n narrator) whyNotReady(at engine.Moment) string {
+	s := stateAt(at, at.Harm)
+	l := n.leader(s)
+	if l < 0 || !n.isIdleNotReady(s, l) || !n.code[l].NeedsTerm && !n.code[l].NeedsIndex {
+		return ""
+	}
+	waits := "In this version " + omNames[l] + " is ready only when its last applied index is in the current term. "
+	return map[om.IndexRule]string{
+		om.IndexNone:  waits + "Without HDDS-10546 only a new write moves it there.",
+		om.Index10546: waits + "Without HDDS-10798 only another flush moves it there.",
+	}[n.flows[l].Index]
 }
 
 func (n narrator) admits(at engine.Moment) string {
@@ -167,27 +159,43 @@ func (n narrator) neverReady(at engine.Moment) string {
 }
 
 func (n narrator) well(at engine.Moment) string {
-	switch at.Rule {
+	if !kit.Keeps(at.Trace, at.Rule) {
+		return ""
+	}
+	switch s := stateAt(at, at.Step); at.Rule {
 	case "write-admission":
 		return "the new leader takes no write until it has caught up"
-	case "service-gate", "service-run":
+	case "service-gate":
+		return "no background service starts too early"
+	case "service-run":
 		return "no background service acts on stale state"
 	case "becomes-ready", "idle-leader-ready", "read-answered":
-		return "the leader becomes ready, and serves its clients"
+		l := n.leader(s)
+		return kit.Only(l >= 0 && n.status(s, l) == om.LeaderReady, "the leader becomes ready")
 	case "ready-means-applied", "ready-means-flushed":
-		return "no leader is ready before it has caught up"
+		return kit.Only(kit.Keeps(at.Trace, "ready-means-applied"), "no leader is ready before it has caught up")
 	}
+	return cmp.Or(n.refusesUntilCaughtUp(at), "no read misses an acknowledged write")
+}
+
+// refusesUntilCaughtUp words a run in which a leader refuses a read, and answers the next one only
+// after it has caught up. It returns "" for any other run.
+func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
 	refusal := kit.FirstStep(at.Trace, func(s *state) bool { return s.client.read.why == notReady && !n.caughtUp(s, s.client.read.om) })
-	if refusal < 0 || !n.isFresh(stateAt(at, at.Step)) {
-		return "no read misses an acknowledged write"
+	if refusal < 0 {
+		return ""
 	}
-	s := stateAt(at, refusal)
-	x := s.client.read.om
-	writes := map[int]string{1: "the write", 2: "both"}[s.earlierWritesAfter(x, s.oms[x].Executed)]
-	if writes == "" {
-		writes = "them all"
+	before := stateAt(at, refusal)
+	x := before.client.read.om
+	answer := kit.NextStep(at.Trace, refusal, func(s *state) bool { return s.client.read.phase == answered && s.client.read.om == x })
+	last := before.ring[x].Transaction(before.ring[x].StartIndex())
+	after := &stateAt(at, answer).oms[x]
+	if answer < 0 || after.Executed < last {
+		return ""
 	}
-	return omNames[x] + " refuses the read until it has applied " + kit.Only(n.code[x].NeedsTerm || n.code[x].NeedsIndex, "and flushed ") + writes
+	writes := cmp.Or(map[int]string{1: "the write", 2: "both"}[before.earlierWritesAfter(x, before.oms[x].Executed)], "them all")
+	flushes := (n.code[x].NeedsTerm || n.code[x].NeedsIndex) && after.Flushed >= last
+	return omNames[x] + " refuses the read until it has applied " + kit.Only(flushes, "and flushed ") + writes
 }
 
 func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
@@ -198,11 +206,11 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 		}
 	}
 	switch here, there := &s.client.read, &other.client.read; {
-	case here.phase == rejected && there.phase != rejected:
+	case here.phase == rejected && there.phase != rejected && here.om == there.om && kit.Happens(shipped, at.Step, "read"):
 		return omNames[here.om] + " refuses the read, where it would have taken it"
-	case here.isOpen() && there.phase == answered:
+	case here.isOpen() && there.phase == answered && here.om == there.om && kit.Happens(shipped, at.Step, "read", "serve"):
 		return "the read waits on " + omNames[here.om] + ", where it would have been answered"
-	case s.service.om == 0 && other.service.om != 0:
+	case s.service.om == 0 && kit.Happens(shipped, at.Step, "service-start"):
 		return "the background service waits, where it would have started"
 	}
 	return ""

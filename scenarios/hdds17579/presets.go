@@ -133,5 +133,7 @@ func withPatch() []engine.Preset {
 		{Name: "limit-terms", Headline: "fresh-leader-only", Setup: "patched before=0 terms=3 option=linearizable reads=leader-only", Ours: true,
 			Events: "el2-3.r2-3.c2.cf2.w2.r2-3.c2.h2.a2.rd1-l.r2-1.r2-1.el1.r1-2.c1.cf1.h1.cf1.ix1.sv1",
 			Title:  "a leader-only read can still miss a write if its OM loses the lead and gets it back meanwhile"},
+		{Name: "limit-no-hint", Headline: "fresh-no-hint", Setup: "patched lease=on reads=no-hint", Ours: true, Events: ack + "el2.rd2-n",
+			Title: "with the local lease on, a read without a hint can still miss an acknowledged write on the new leader"},
 	}
 }

@@ -79,7 +79,7 @@ func (m *model) staleFollower(s *state) engine.Reason {
 func (m *model) lacks(s *state) engine.Reason {
 	r := &s.client.read
 	first := r.found + 1
-	for s.ring[r.om].At(first).Conf() {
+	for s.client.acked&(1<<first) == 0 {
 		first++
 	}
 	n := &s.ring[r.om]
@@ -162,15 +162,18 @@ func (m *model) admitted(s *state) engine.Reason {
 }
 
 func (m *model) idleNotReady(s *state) engine.Reason {
-	for i := range s.oms {
-		x := int8(i)
-		o, n := s.of(x)
-		if n.Role != raft.Leader || o.Handed < n.StartIndex() || n.Between(o.Flushed, o.Handed) > 0 || m.status(s, x) == om.LeaderReady {
-			continue
+	for x := range int8(oms) {
+		if m.isIdleNotReady(s, x) {
+			return engine.Because("{0:om} has flushed everything, but still reports that it is not ready @ {0:om}/status {0:om}/applied", int(x))
 		}
-		return engine.Because("{0:om} has flushed everything, but still reports that it is not ready @ {0:om}/status {0:om}/applied", i)
 	}
 	return engine.Reason{}
+}
+
+// isIdleNotReady reports whether a leader has reached its startup entry and flushed everything, and is not ready.
+func (m *model) isIdleNotReady(s *state, x int8) bool {
+	o, n := s.of(x)
+	return n.Role == raft.Leader && o.Handed >= n.StartIndex() && n.Between(o.Flushed, o.Handed) == 0 && m.status(s, x) != om.LeaderReady
 }
 
 // notReadyYet does not count a leader that is down, cut off, paused or stalled.

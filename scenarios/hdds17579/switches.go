@@ -10,8 +10,8 @@ func versions() []engine.Option {
 	return []engine.Option{
 		{Key: "shipped", Title: "as shipped", Note: "a new leader is ready when Ratis reaches its startup entry, even if writes of earlier terms are still in the apply queue"},
 		{Key: "term-check", Title: "check the applied term", Note: "the proposed patch. A leader is ready only when its last applied index is in the current term, so all earlier writes are applied and flushed",
-			Closes: "default reads, reads without a hint and leader-only reads on a new leader, new writes, and services that start later",
-			Leaves: "allow-follower and local-lease reads on a leader that is not ready, reads from a follower, and a service that runs already"},
+			Closes: "default reads, leader-only reads and, if the local lease is off, reads without a hint on a new leader, new writes, and services that start later",
+			Leaves: "allow-follower reads and reads under the local lease on a leader that is not ready, reads from a follower, and a service that runs already"},
 		{Key: "laf-reject", Title: "refuse allow-follower reads", Note: "mentioned in the report. A leader that is not ready refuses allow-follower reads",
 			Closes: "nothing by itself, because the new leader reports ready too early", Leaves: "everything"},
 		{Key: "lease-fix", Title: "no lease on a leader", Note: "stands for HDDS-17550. A leader does not answer local-lease reads at once",

@@ -14,18 +14,30 @@ func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
-			{Name: "durable", Label: "record lost", Cause: n.whyLost, Patch: n.patchOfLoss, Held: held,
-				Broken: aboutLoss("%s leads without the acknowledged %v"), Threat: aboutLoss("%s will lead without the acknowledged %v"),
+			{Name: "durable", Label: "record lost", Risk: "a record can be lost", Cause: n.why, Patch: n.patch, Held: held,
+				Broken: aboutLoss("%s leads without the acknowledged %v"), Threat: willLose,
 				Effect: aboutLoss("%s leads without %v. The producer has its acknowledgement, and does not send it again.")},
-			{Name: "agreement", Label: "logs diverge", Cause: n.whyDiverged, Patch: n.patchOfDivergence,
+			{Name: "agreement", Label: "logs diverge", Risk: "the logs can diverge", Cause: n.why, Patch: n.patch,
 				Effect: kit.Text("What a consumer reads at that offset depends on which broker leads.")},
-			{Name: "converges", Label: "logs stay apart", Cause: n.whyDiverged, Patch: n.patchOfDivergence, Threat: kit.Text("the logs will differ for good")},
-			{Name: "in-sync", IsCause: true, Cause: n.whyLost, Patch: n.patchOfLoss, Held: held,
-				Effect: kit.Text("Its next fetch puts that right, unless it is elected first.")},
+			{Name: "converges", Label: "logs stay apart", Risk: "the logs can stay apart", Cause: n.why, Patch: n.patch,
+				Threat: kit.Text("the logs will differ for good")},
+			{Name: "in-sync", IsCause: true, Cause: n.why, Patch: n.patch, Held: held,
+				Effect: kit.TextIf(leaderHasAll, "Its next fetches put that right, unless it is elected first.")},
 		},
 		Well: well, Acts: acts, Instead: instead,
-		Healed: kit.Text("A leader lacked an acknowledged record. A broker that still had it has taken over."),
+		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAll(at) },
+			"A leader lacked an acknowledged record. A broker that still had it has taken over."),
 	}
+}
+
+func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, step) }
+
+func has(s *state, i int8, a ack) bool { return s.Node(i).log.At(a.offset).value == a.value }
+
+func leaderHasAll(at engine.Moment) bool {
+	s := stateAt(at, at.Step)
+	i, _ := missing(s)
+	return i != s.Shared.leader
 }
 
 // missing returns a broker of the ISR that lacks an acknowledged record, and that record. It prefers
@@ -33,7 +45,7 @@ func ending(u engine.Setup) engine.Ending {
 func missing(s *state) (int8, ack) {
 	for _, i := range append([]int8{s.Shared.leader}, s.Shared.inSync.Members()...) {
 		for _, a := range s.Shared.acked.Members() {
-			if s.Node(i).log.At(a.offset).value != a.value {
+			if !has(s, i, a) {
 				return i, a
 			}
 		}
@@ -43,85 +55,129 @@ func missing(s *state) (int8, ack) {
 
 func aboutLoss(format string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
-		i, a := missing(engine.StateAt[state](at.Trace, at.Harm))
+		i, a := missing(stateAt(at, at.Harm))
 		return fmt.Sprintf(format, brokers[i].Name, a)
 	}
 }
 
+// isExposed reports whether the broker of the harm is in the ISR without its record at an earlier step.
+func isExposed(at engine.Moment) bool {
+	s := stateAt(at, at.Step)
+	i, a := missing(stateAt(at, at.Harm))
+	return s.Shared.inSync.Has(i) && s.Shared.acked.Has(a) && !has(s, i, a)
+}
+
+func willLose(at engine.Moment) string {
+	if !isExposed(at) {
+		return "a broker will lead without an acknowledged record"
+	}
+	return aboutLoss("%s will lead without the acknowledged %v")(at)
+}
+
 func held(at engine.Moment) string {
-	i, a := missing(engine.StateAt[state](at.Trace, at.Step))
-	if i < 0 {
-		return ""
+	return kit.Only(isExposed(at), aboutLoss("while %s was in the ISR without %v")(at))
+}
+
+// causeKind says how a log has come to lack a record, or to have a wrong one.
+type causeKind int8
+
+const (
+	unknownCause  causeKind = iota
+	byWatermark             // a follower truncates to its high watermark, without asking
+	byFallback              // it does so because the leader has no answer
+	byLostRecord            // a leader lacked an acknowledged record that another broker has kept
+	byUnasked               // a follower keeps a record without asking
+	byUnseenEpoch           // it asks about an epoch that the leader has not seen
+)
+
+// lossCause returns why a broker of the ISR lacks an acknowledged record at a step.
+func (n narrator) lossCause(at engine.Moment, step int) causeKind {
+	i, a := missing(stateAt(at, step))
+	lost := kit.Onset(step, func(step int) bool { return !has(stateAt(at, step), i, a) })
+	if lost <= 0 {
+		return unknownCause // it has never had the record
 	}
-	return fmt.Sprintf("while %s was in the ISR without %v", brokers[i].Name, a)
-}
-
-// firstMissing returns the first broker of the ISR that lacked an acknowledged record, or -1.
-func firstMissing(at engine.Moment) (broker int8) {
-	broker = -1
-	for step := 0; step <= at.Harm && broker < 0; step++ {
-		broker, _ = missing(engine.StateAt[state](at.Trace, step))
+	before, after := stateAt(at, lost-1), stateAt(at, lost)
+	switch b := before.Node(i); {
+	case after.Node(i).log.Len() != b.watermark:
+		return unknownCause
+	case !n.asks[i] && kit.Happens(at.Trace, lost, "restart", "elect"):
+		return byWatermark
+	case b.mustAsk && has(before, before.Shared.leader, a):
+		return byFallback
 	}
-	return broker
+	return unknownCause
 }
 
-func (n narrator) fellBack(at engine.Moment) bool {
-	i := firstMissing(at)
-	return i >= 0 && n.asks[i]
-}
-
-func (n narrator) whyLost(at engine.Moment) string {
-	if n.fellBack(at) {
-		return "A leader that has written nothing cannot say where an epoch ends that it has not seen. The follower then truncates to its high watermark, which is behind."
-	}
-	return "A follower learns the high watermark one response late. When it restarts or gets a new leader, it truncates its log to that old value, and stays in the ISR."
-}
-
-func (n narrator) patchOfLoss(at engine.Moment) string {
-	if n.fellBack(at) {
-		return "Neither KIP covers that. Since 2.0.1 a leader records its epoch when it is elected, so it can answer."
-	}
-	return "With KIP-101 a follower keeps its log until the leader has told it where its last epoch ends."
-}
-
-func (n narrator) anyTruncatesAlone(at engine.Moment) bool {
-	for i := range engine.StateAt[state](at.Trace, 0).Size() {
-		if !n.asks[i] {
-			return true
+// divergenceCause returns why a follower has another record than the leader at some offset.
+func (n narrator) divergenceCause(s *state) causeKind {
+	leader := s.Node(s.Shared.leader)
+	for i := range s.Size() {
+		for offset := range min(s.Node(i).log.Len(), leader.log.Len()) {
+			switch kept := s.Node(i).log.At(offset); {
+			case kept == leader.log.At(offset):
+			case s.Shared.acked.Has(ack{kept.value, offset}):
+				return byLostRecord
+			case !n.asks[i]:
+				return byUnasked
+			case !n.comparesEpochs[i] && !s.Node(i).mustAsk && !hasEpoch(&leader.log, kept.epoch):
+				return byUnseenEpoch
+			default:
+				return unknownCause
+			}
 		}
 	}
-	return false
+	return unknownCause
 }
 
-func (n narrator) whyDiverged(at engine.Moment) string {
-	switch {
-	case firstMissing(at) >= 0:
-		return "A broker has truncated an acknowledged record, and led without it. Another broker has kept that record."
-	case n.anyTruncatesAlone(at):
-		return "A follower has kept a record that the leader does not have. Its fetches name only an offset, so nobody notices."
-	}
-	return "The follower asks about an epoch that the leader has not seen. It takes the end of an older epoch for the answer, and keeps a record that the leader does not have."
+func hasEpoch(l *log, epoch int8) bool {
+	known, _ := endOf(l, epoch)
+	return known == epoch
 }
 
-func (n narrator) patchOfDivergence(at engine.Moment) string {
-	if firstMissing(at) >= 0 {
-		return n.patchOfLoss(at)
+func (n narrator) cause(at engine.Moment) causeKind {
+	if at.Rule == "durable" || at.Rule == "in-sync" {
+		return n.lossCause(at, at.Harm)
 	}
-	return "KIP-101 alone does not cover that. With KIP-279 the response names its epoch, and the follower truncates to where that ends in both logs."
+	return n.divergenceCause(stateAt(at, at.Harm))
+}
+
+func (n narrator) why(at engine.Moment) string {
+	return map[causeKind]string{
+		byWatermark:   "A follower learns the high watermark one response late. When it restarts or gets a new leader, it truncates its log to that old value, and stays in the ISR.",
+		byFallback:    "A leader that has written nothing cannot say where an epoch ends that it has not seen. The follower then truncates to its high watermark, which is behind.",
+		byLostRecord:  "A broker leads without an acknowledged record, and another record has taken its offset. A follower has kept the first one.",
+		byUnasked:     "A follower has kept a record that the leader does not have. Its fetches name only an offset, so nobody notices.",
+		byUnseenEpoch: "The follower asks about an epoch that the leader has not seen. It takes the end of an older epoch for the answer, and keeps a record that the leader does not have.",
+	}[n.cause(at)]
+}
+
+func (n narrator) patch(at engine.Moment) string {
+	cause := n.cause(at)
+	if cause == byLostRecord {
+		cause = n.lossCause(at, at.Harm)
+	}
+	return map[causeKind]string{
+		byWatermark:   "With KIP-101 a follower keeps its log until the leader has told it where its last epoch ends.",
+		byFallback:    "Neither KIP covers that. Since 2.0.1 a leader records its epoch when it is elected, so it can answer.",
+		byUnasked:     "With KIP-101 a follower asks the leader where its last epoch ends, and truncates there.",
+		byUnseenEpoch: "KIP-101 alone does not cover that. With KIP-279 the response names its epoch, and the follower truncates to where that ends in both logs.",
+	}[cause]
 }
 
 func well(at engine.Moment) string {
-	if at.Rule == "durable" && at.Acts > 0 {
-		s := engine.StateAt[state](at.Trace, at.Step)
-		if all := s.Shared.acked.Members(); len(all) == 2 {
-			return fmt.Sprintf("%s leads with %v, and all logs agree", brokers[s.Shared.leader].Name, all[1])
-		}
+	s := stateAt(at, at.Step)
+	switch acked := s.Shared.acked.Members(); {
+	case !differs(s).Well():
+		return ""
+	case at.Rule == "durable" && at.Acts > 0 && len(acked) == 2:
+		return fmt.Sprintf("%s leads with %v, and all logs agree", brokers[s.Shared.leader].Name, acked[1])
 	}
 	return "all logs agree, and have every acknowledged record"
 }
 
 func acts(at engine.Moment, shipped engine.Trace) string {
-	s, before, other := engine.StateAt[state](at.Trace, at.Step), engine.StateAt[state](shipped, max(0, at.Step-1)), engine.StateAt[state](shipped, at.Step)
+	s, before, other := stateAt(at, at.Step), engine.StateAt[state](shipped, max(0, at.Step-1)), engine.StateAt[state](shipped, at.Step)
 	for i := range s.Size() {
 		end := other.Node(i).log.Len()
 		if kept := s.Node(i).log.At(end); kept.value != 0 && kept == before.Node(i).log.At(end) {
@@ -133,7 +189,7 @@ func acts(at engine.Moment, shipped engine.Trace) string {
 
 // instead explains an election that a follower's extra round trip has made impossible.
 func instead(at engine.Moment) string {
-	event, s := at.Trace.Event(at.Step), engine.StateAt[state](at.Trace, at.Step)
+	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
 	for i := range s.Size() {
 		if event.Action == "elect" && event.Component == brokers[i].Name && !s.IsDown(i) && !s.Shared.inSync.Has(i) {
 			return event.Component + " is not in the ISR, so it cannot be elected"

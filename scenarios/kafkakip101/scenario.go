@@ -55,7 +55,7 @@ func Scenario() *engine.Scenario {
 			"Unflushed data. Each record and each high watermark is on disk at once, so the second scenario of the KIP is missing.",
 			"Unclean elections, consumers, retries of the producer, batches of several records, empty logs and a fourth broker. min.insync.replicas is 1.",
 			"The protocol version of a cluster. Here each broker answers every request, and only the follower's version matters. A record shows its epoch also in 0.10, which does not store it.",
-			"The exit of a follower whose log is longer than the leader's, which is the default since 0.11. Here it truncates, as in 0.10.",
+			"The exit of a follower whose log is longer than the leader's, which was the default from 0.11 until 2.0.1 removed it (KAFKA-7414). Here it truncates, as in 0.10.",
 			"Whatever only the texts of the KIPs say. The rules follow Kafka's source, and the KIPs are known from summaries.",
 		},
 	})

@@ -1,0 +1,127 @@
+package scenarios_test
+
+import (
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/explore"
+	"interleave/scenarios"
+)
+
+const (
+	patched17579 = "hdds-17579?v=om1.term-check.om2.term-check"
+	patched16810 = "hdds-16810?v=d1.cap.d2.cap.d3.cap"
+)
+
+// forecastOf returns the searched forecast of a link such as "hdds-17458?p=report".
+func forecastOf(t *testing.T, reports []*engine.Scenario, link string) *analysis.Forecast {
+	t.Helper()
+	id, query, _ := strings.Cut(link, "?")
+	a, err := address.Parse(reports, "/s/"+id, query)
+	if err != nil || a.Unknown != nil {
+		t.Fatalf("%s: %v, unknown events %v", link, err, a.Unknown)
+	}
+	return analysis.Predict(nil, a.Setup, a.Schedule).Searched()
+}
+
+// TestCauseFollowsThePath has runs that break one rule in different ways. It wants a key word of the
+// cause and of the patch, or no sentence for "".
+func TestCauseFollowsThePath(t *testing.T) {
+	reports := scenarios.All()
+	for _, c := range []struct{ link, rule, cause, patch string }{
+		{"hdds-17579?p=report", "fresh-default", "reports ready", "flushed all writes"},
+		{patched17579 + ".lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n", "fresh-no-hint", "local lease", "tries its local lease"},
+		{"hdds-17579?v=reads.local-lease&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.rd2-s", "fresh-local-lease", "reports ready", "flushed all writes"},
+		{"hdds-17579?p=limit", "fresh-allow-follower", "startup entry as applied", "goes to Ratis"},
+		{"hdds-17579?p=limit-single", "fresh-allow-follower", "commit index", "goes to Ratis"},
+		{"hdds-17579?p=limit-terms", "fresh-leader-only", "startup entry as applied", "when the read arrives"},
+		{"hdds-17579?p=stuck", "idle-leader-ready", "HDDS-10546", ""},
+		{"hdds-16810?p=report", "bcsid-held", "partly repaired", "Both datanodes"},
+		{"hdds-16810?p=closed", "closed-complete", "partly repaired", "Both datanodes"},
+		{"hdds-16810?p=release-b", "bcsid-held", "each block", "clean round"},
+		{"hdds-16810?p=over-claim", "bcsid-held", "partly repaired", "Both datanodes"},
+		{"hdds-16810?v=layout.suite.d1-start.4.failures.1&e=st2-1-3.f2-1.fr2-1-01", "no-read-of-hole", "committed at BCSID 0", "every version"},
+		{"hdds-16810?v=d1-start.4.damage.on&e=dm1-01-x", "bcsid-good", "damaged on disk", ""},
+		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 starts with the last block, so no order of its peers helps it. d3 pulled the last block from d2", "lowers"},
+		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "om1 has paused", ""},
+		{"hdds-17458?v=crash.on.guard.on&e=cx1", "progress", "om1 is down", ""},
+		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},
+		{"hdds-16804?p=limit", "no-expired-loss", "deadline", "same term"},
+		{"hdds-16832?p=limit-waiting", "one-failure-tolerated", "next notification", "not the cause"},
+		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.c1", "atomic", "after the unlock", "under the backend lock"},
+		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.k1.d1", "atomic", "defragmentation", "3.5.6"},
+		{"kafka-kip-101?p=report", "durable", "one response late", "keeps its log"},
+		{"kafka-kip-101?p=diverge", "agreement", "taken its offset", "keeps its log"},
+		{"kafka-kip-101?p=limit", "agreement", "has not seen", "KIP-279"},
+		{"kafka-kip-101?p=limit-fallback", "durable", "written nothing", "2.0.1"},
+	} {
+		why := forecastOf(t, reports, c.link).Why(c.rule)
+		fits := func(got, want string) bool { return strings.Contains(got, want) && (got == "") == (want == "") }
+		if why.Rule != c.rule || !fits(why.Cause, c.cause) || !fits(why.Patch, c.patch) {
+			t.Errorf("%s: want %q and %q in %+v", c.link, c.cause, c.patch, why)
+		}
+	}
+}
+
+func TestReadWithoutAHintIsAKnownLimit(t *testing.T) {
+	f := forecastOf(t, scenarios.All(), patched17579+".lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n")
+	if got := f.Ending(nil).Limit; got != "limit-no-hint" {
+		t.Errorf("the limit is %q", got)
+	}
+}
+
+func TestLastTermBlamesNoVersion(t *testing.T) {
+	reports := scenarios.All()
+	for _, setup := range []string{"hdds-17579?v=terms.3.crash.on", patched17579 + ".terms.3.crash.on"} {
+		if f := forecastOf(t, reports, setup+"&e=el2.el1-3.cx1.rs1"); f.Stop != analysis.OutOfBudget || f.Marks.Harm >= 0 {
+			t.Errorf("%s stops by %s, with harm at step %d", setup, f.Stop, f.Marks.Harm)
+		}
+	}
+}
+
+func TestRandomRunsBlameNoVersionForABudget(t *testing.T) {
+	setup, _ := engine.Find(scenarios.All(), "hdds-17579").Setup("patched terms=3 crash=on before=0 after=0")
+	for _, usedUp := range []func(engine.State) string{nil, explore.UsedUp(setup)} {
+		r := explore.Simulate(t.Context(), setup.Machine(), explore.SimulationOptions{Runs: 500, Seed: 1, MaxDepth: 20, Threads: 1, UsedUp: usedUp})
+		a, _ := r.Answer("becomes-ready")
+		if isExcused := usedUp != nil; a.Failed() == isExcused || (r.Simulation.OutOfBudget > 0) != isExcused {
+			t.Errorf("with a budget: %v; %s", isExcused, r.Sentence(a))
+		}
+	}
+}
+
+// TestStallIsNotBlamedOnALackOfCommands has d3 stuck for good, while d2 has only used up its command.
+func TestStallIsNotBlamedOnALackOfCommands(t *testing.T) {
+	f := forecastOf(t, scenarios.All(), patched16810+".d1-start.4.d3-start.1.failures.2&e=st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2."+
+		"st1-2-3.fr1-2-i.st3-2-1.f3-2.rp3-2-1.wt3.f3-1.rp3-1-0.ra3.wt3.sc3.f1-3.sc1")
+	if line := f.Line(f.Trace.Len()); !strings.Contains(line, "d3") || strings.Contains(line, "d2") {
+		t.Errorf("the verdict is %q", line)
+	}
+}
+
+func TestEachHarmHasARisk(t *testing.T) {
+	const longest = 32
+	for _, s := range scenarios.All() {
+		if s.Draft {
+			continue
+		}
+		for _, named := range s.Setups {
+			setup, _ := s.Named(named.Name)
+			declared := map[string]engine.RuleEnding{}
+			for _, r := range s.Ending(setup).Rules {
+				declared[r.Name] = r
+			}
+			m := setup.Machine()
+			for _, v := range m.Check(m.Start()) {
+				r := declared[v.Property]
+				if !r.IsCause && v.Kind != engine.KindReachable && (r.Risk == "" || utf8.RuneCountInString(r.Risk) > longest) {
+					t.Fatalf("%s: the risk of %s is %q", s.ID, v.Property, r.Risk)
+				}
+			}
+		}
+	}
+}

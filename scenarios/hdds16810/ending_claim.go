@@ -1,0 +1,226 @@
+package hdds16810
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+	"interleave/scenarios/kit"
+)
+
+// claim is a replica that vouches for a chunk which it does not have intact.
+type claim struct {
+	node, chunk int8
+	kind        claimKind
+	peer        int8 // of the round that has raised the BCSID, or -1
+}
+
+// claimKind says how a replica has come to claim too much.
+type claimKind int8
+
+const (
+	unknownClaim claimKind = iota
+	byDamage               // the chunk was damaged later
+	byCommitZero           // its block was committed at BCSID 0, which every replica has
+	byEachBlock            // the releases raise with each block
+	byPeerBlock            // the peer has a block above its container BCSID
+	byPeerClaim            // the peer claims too much itself
+	byOmission             // the peer's tree omits what it has lost
+	byOlderTree            // the peer has raised its BCSID, and not yet written its tree
+)
+
+// claimRule describes a rule that a false claim breaks.
+func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
+	r := engine.RuleEnding{Name: name, Label: label, Risk: risk, Cause: n.whyClaims, Held: n.heldAtClaim, Patch: n.patchOfClaim}
+	if name == "bcsid-held" || name == "bcsid-good" { // the other rules say themselves what follows from it
+		r.Broken, r.Threat, r.Effect = n.claims, n.willClaim, n.claimEffect
+	}
+	return r
+}
+
+// blamedChunk returns the replica and the chunk that the rule of a moment points to, or -1.
+func (n narrator) blamedChunk(at engine.Moment) (node, chunk int8) {
+	for i := range int8(n.n) {
+		for c := range n.layout.Chunks() {
+			if kit.Blames(at, fmt.Sprintf("%s/chunk/b%dc%d", dn(i), c/datanode.ChunksPerBlock, c%datanode.ChunksPerBlock)) {
+				return i, c
+			}
+		}
+	}
+	return -1, -1
+}
+
+// claimOf returns the claim that breaks the rule of a moment, traced back to the round that made it.
+func (n narrator) claimOf(at engine.Moment) claim {
+	c := claim{peer: -1}
+	if c.node, c.chunk = n.blamedChunk(at); c.node < 0 {
+		return c
+	}
+	isClaimed := func(step int) bool { return c.chunk < stateAt(at, step).nodes[c.node].replica.Claimed(n.layout) }
+	switch r := &stateAt(at, at.Harm).nodes[c.node].replica; {
+	case !isClaimed(at.Harm):
+		if n.layout.Commit(c.chunk) == 0 {
+			c.kind = byCommitZero
+		}
+	case r.Chunks[c.chunk].Listed():
+		if r.State != datanode.Unhealthy {
+			c.kind = byDamage
+		}
+	default:
+		if round, ok := n.roundAt(at, kit.Onset(at.Harm, isClaimed), c.node); ok {
+			c.peer, c.kind = round.peer, n.raiseKind(round, c.chunk)
+		}
+	}
+	return c
+}
+
+// peerRound is what a datanode has heard from its peer in one round.
+type peerRound struct {
+	peer            int8
+	version         *datanode.ReconcileVersion // of the datanode
+	asked, answered *datanode.Replica          // the peer when its answer began, and when it ended
+	bcsid           int8                       // that the peer has sent, or would have
+	isSent          bool                       // both datanodes have the patch
+}
+
+// roundAt returns the round of a datanode that a step belongs to.
+func (n narrator) roundAt(at engine.Moment, step int, node int8) (r peerRound, ok bool) {
+	if step <= 0 {
+		return r, false
+	}
+	task := func(step int) *datanode.Reconciliation { return &stateAt(at, step).nodes[node].task }
+	asked, answered := step, step
+	if r.peer = task(step-1).Peer() - 1; n.grain == grainRound {
+		r.peer = n.roundPeer(at.Trace.Event(step), node)
+	} else {
+		asked = kit.Onset(step-1, func(step int) bool { return task(step).Phase >= datanode.ReconcileServed })
+		answered = kit.Onset(step-1, func(step int) bool { return task(step).Phase >= datanode.ReconcileRepairs })
+	}
+	if r.peer < 0 || answered < 0 {
+		return r, false
+	}
+	s := stateAt(at, answered)
+	r.version, r.asked, r.answered = n.version(stateAt(at, step), node), &stateAt(at, asked).nodes[r.peer].replica, &s.nodes[r.peer].replica
+	r.bcsid, r.isSent = r.answered.BCSID, n.version(s, node).SendsBCSID && n.version(s, r.peer).SendsBCSID
+	if heard := task(answered); heard.PeerKnown {
+		r.bcsid = heard.PeerBCSID
+	}
+	return r, true
+}
+
+// roundPeer returns the peer of an event that is a whole round of a datanode, or -1.
+func (n narrator) roundPeer(event engine.EventInfo, node int8) int8 {
+	for peer := range int8(n.n) {
+		if string(event.Event) == "round:"+dn(node)+":"+dn(peer) {
+			return peer
+		}
+	}
+	return -1
+}
+
+// raiseKind returns why a round has raised a BCSID over a chunk that it has not pulled.
+func (n narrator) raiseKind(r peerRound, chunk int8) claimKind {
+	isInTree := func(p *datanode.Replica) bool { return (p.Tree.OK|p.Tree.Bad)&(1<<chunk) != 0 }
+	switch state := r.answered.Chunks[chunk]; {
+	case r.version.RaisesPerBlock:
+		return byEachBlock
+	case isInTree(r.asked) && isInTree(r.answered):
+		return unknownClaim
+	case r.bcsid == 0 || r.bcsid < n.layout.Commit(chunk):
+		if slices.Max(r.answered.Blocks[:]) > r.bcsid {
+			return byPeerBlock
+		}
+		return unknownClaim
+	case !state.Listed():
+		return byPeerClaim
+	case state != datanode.ChunkGood:
+		return byOmission
+	}
+	return byOlderTree
+}
+
+func (n narrator) claims(at engine.Moment) string {
+	i, c := n.blamedChunk(at)
+	r := &stateAt(at, at.Harm).nodes[i].replica
+	if r.Chunks[c].Listed() {
+		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", dn(i), datanode.ChunkNumber(c))
+	}
+	return fmt.Sprintf("%s claims BCSID %d without chunk %d", dn(i), r.BCSID, datanode.ChunkNumber(c))
+}
+
+// willClaim names the replica only if it reconciles with that peer already. Otherwise it may be another one.
+func (n narrator) willClaim(at engine.Moment) string {
+	c := n.claimOf(at)
+	if c.peer < 0 || stateAt(at, at.Step).nodes[c.node].task.Peer()-1 != c.peer {
+		return "a replica will claim a chunk that it does not have intact"
+	}
+	return fmt.Sprintf("%s will claim BCSID %d without chunk %d", dn(c.node), stateAt(at, at.Harm).nodes[c.node].replica.BCSID, datanode.ChunkNumber(c.chunk))
+}
+
+func (n narrator) whyClaims(at engine.Moment) string {
+	c := n.claimOf(at)
+	switch c.kind {
+	case unknownClaim:
+		return ""
+	case byDamage:
+		return "A chunk is damaged on disk, and no scan has found that yet."
+	case byCommitZero:
+		return "In the layout of Ozone's tests block 0 is committed at BCSID 0. A part of that block has BCSID 0 too, so no check can reject the read."
+	}
+	return fmt.Sprintf(map[claimKind]string{
+		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever its other blocks lack.",
+		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
+		byPeerClaim: "%s finds no difference for the chunk, because %s lacks it too. The container BCSID of that peer was too high already.",
+		byOmission:  "%s finds no difference for the chunk, because the Merkle tree of %s omits what that has lost. So the round counts as clean.",
+		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the chunk yet. So the round counts as clean.",
+	}[c.kind], dn(c.node), dn(c.peer))
+}
+
+func (n narrator) heldAtClaim(at engine.Moment) string {
+	c, s := n.claimOf(at), stateAt(at, at.Step)
+	if c.kind != byPeerBlock || stateAt(at, at.Step-1).nodes[c.node].task.Peer()-1 == c.peer {
+		return ""
+	}
+	if p := &s.nodes[c.peer].replica; s.nodes[c.node].task.Peer()-1 == c.peer && slices.Max(p.Blocks[:]) > p.BCSID {
+		return fmt.Sprintf("when %s turned to %s, which had a block at BCSID %d but container BCSID %d", dn(c.node), dn(c.peer), slices.Max(p.Blocks[:]), p.BCSID)
+	}
+	return ""
+}
+
+func (n narrator) claimEffect(at engine.Moment) string {
+	i, c := n.blamedChunk(at)
+	r := &stateAt(at, at.Harm).nodes[i].replica
+	return kit.Only(r.State == datanode.QuasiClosed && !r.Chunks[c].Listed(),
+		fmt.Sprintf("SCM goes by the container BCSID. It may close %s and copy it, although it lacks chunk %d.", dn(i), datanode.ChunkNumber(c)))
+}
+
+func (n narrator) patchOfClaim(at engine.Moment) string {
+	const (
+		caps   = "The peer sends its container BCSID, and no raise goes above it."
+		inVain = caps + " That does not help here, because the peer's BCSID is high enough."
+	)
+	return map[claimKind]string{
+		byCommitZero: "This comes from the layout, and is the same in every version.",
+		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round. The patch also caps it at the peer's container BCSID.",
+		byPeerBlock:  caps + " Both datanodes need the patch.",
+		byPeerClaim:  inVain, byOmission: inVain, byOlderTree: inVain,
+	}[n.claimOf(at).kind]
+}
+
+func (n narrator) healed(at engine.Moment) string {
+	i, c := n.blamedChunk(at)
+	if i < 0 || c >= stateAt(at, at.Harm).nodes[i].replica.Claimed(n.layout) {
+		return ""
+	}
+	var now string
+	switch r := &stateAt(at, at.Step).nodes[i].replica; {
+	case r.Chunks[c] == datanode.ChunkGood:
+		now = "has it now"
+	case r.State == datanode.Unhealthy:
+		now = "is marked UNHEALTHY now"
+	default:
+		now = "no longer does"
+	}
+	return fmt.Sprintf("%s claimed chunk %d without having it intact, and %s.", dn(i), datanode.ChunkNumber(c), now)
+}

@@ -330,3 +330,36 @@ func TestLargeChangeThatMatters(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckBeginsWithThePatch(t *testing.T) {
+	h := reading()
+	headline := regexp.MustCompile(`<h1 class="(\w+)">([^<]*)`)
+	for _, target := range []string{"/s/hdds-17579/check?v=stall.on", "/s/hdds-17458/check", "/s/hdds-17458/check?v=om1.wait.om2.wait"} {
+		if got := headline.FindAllStringSubmatch(body(t, get(h, target)), -1); len(got) != 1 || got[0][1] != "ok" || !strings.Contains(got[0][2], "patch fixes it") {
+			t.Errorf("%s begins with %q", target, got)
+		}
+	}
+	if own := section(body(t, get(h, "/s/hdds-17458/check?v=om1.cache-over-db.om2.cache-over-db")), "answer"); !strings.Contains(own, "No OM terminates") {
+		t.Errorf("the answer about the rejected fix is %q", own)
+	}
+}
+
+// TestCheckBlamesNoVersionForABudget uses schedule B, in which one command is too few for any version.
+func TestCheckBlamesNoVersionForABudget(t *testing.T) {
+	const budget, never = "may need more than the model's budget", "may never happen"
+	_, rules, _ := strings.Cut(text(body(t, get(reading(), "/s/hdds-16810/check?v=d1.cap.d2.cap.d3.cap.d1-start.4.d3-start.1.failures.1"))), "The rules of this case")
+	if !strings.Contains(rules, budget) || strings.Contains(rules, never) {
+		t.Errorf("schedule B has: %s", rules)
+	}
+	if page := text(body(t, get(reading(), "/s/hdds-17458/check?v=om1.wait.om2.wait.pause.on"))); strings.Contains(page, budget) || !strings.Contains(page, never) {
+		t.Errorf("a wait for ever has: %s", page)
+	}
+}
+
+func TestAnswerAboutThePatchHasNoKeys(t *testing.T) {
+	for _, s := range listed() {
+		if got := section(body(t, get(reading(), "/s/"+s.ID+"/check")), "patch"); !s.Draft && (got == "" || strings.Contains(got, "=")) {
+			t.Errorf("%s: %q", s.ID, got)
+		}
+	}
+}

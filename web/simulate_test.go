@@ -49,7 +49,7 @@ func TestReportSetupOnPages(t *testing.T) {
 
 func TestStoredRandomRunsAreNeverGood(t *testing.T) {
 	page := body(t, get(serve(t, ""), "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
-	if runs := section(page, "random-runs"); !strings.Contains(page, `<h1 class="dim">No rule breaks in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
+	if runs := section(page, "random-runs"); !strings.Contains(page, `<h2 class="dim">No rule breaks in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
 		t.Errorf("the page says: %s", text(page))
 	}
 }

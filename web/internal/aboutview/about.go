@@ -43,11 +43,11 @@ func (v View) questionURL(q engine.Question) string {
 // half as many steps.
 func (v View) shortRun() (short address.Address, ok bool) {
 	presets := v.Scenario.Presets
-	i := slices.IndexFunc(presets, func(p engine.Preset) bool { return p.Name == "report" })
+	i := slices.IndexFunc(presets, engine.Preset.IsReport)
 	if i < 0 {
 		return short, false
 	}
-	report, _ := v.Places.Preset(v.Scenario, "report")
+	report, _ := v.Places.ReportRun(v.Scenario)
 	for _, p := range presets {
 		if (p.Name == "shortest" || p.Name == "minimal") && p.Headline == presets[i].Headline {
 			short, ok = v.Places.Preset(v.Scenario, p.Name)

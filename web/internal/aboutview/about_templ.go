@@ -433,7 +433,7 @@ func (v View) patch() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		answer, because := v.Judgement.Patch()
+		answer, because := checkview.PatchAnswer(v.Judgement)
 		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 29, "<section><h2>Does the patch fix it?</h2><p>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err

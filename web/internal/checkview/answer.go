@@ -7,7 +7,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
@@ -23,7 +22,31 @@ func PatchedSetup(sc *engine.Scenario) engine.Setup {
 	return sc.Default()
 }
 
-// answer returns the two sentences at the top of the page.
+// PatchAnswer returns [fix.Judgement.Patch], with settings in words in place of their keys.
+func PatchAnswer(j fix.Judgement) (answer fix.Sign, because string) {
+	j.Proofs = slices.Clone(j.Proofs)
+	for i, p := range j.Proofs {
+		if p.Settings != "" {
+			j.Proofs[i].Settings = "“" + inWords(p.Setup, PatchedSetup(p.Setup.Scenario())) + "”"
+		}
+	}
+	return j.Patch()
+}
+
+// beginsWithPatch reports whether the answer about the patch stands above that about the page's own case.
+func (v View) beginsWithPatch() bool {
+	return v.Judgement.HasPatch && !v.isPatched() && !v.Setup.Scenario().FromFile()
+}
+
+// patchLinkLabel names the page that judges the patch.
+func (v View) patchLinkLabel() string {
+	if len(v.Judgement.Open) == 0 {
+		return "See the evidence"
+	}
+	return "See the evidence, and " + v.Judgement.CountLimits()
+}
+
+// answer returns the two sentences about the page's own case.
 func (v View) answer() (answer fix.Sign, because string) {
 	if answer, because, ok := v.simulationAnswer(); ok {
 		return answer, because
@@ -39,7 +62,7 @@ func (v View) answer() (answer fix.Sign, because string) {
 	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "This file has no rules to check."}, "It has one run, and no other order of events."
 	case v.isPatched() && j.Fixed != fix.Unknown:
-		return j.Patch()
+		return PatchAnswer(j)
 	case v.Setup == shipped && j.Bug != fix.Unknown:
 		return j.Shipped()
 	default:
@@ -149,18 +172,26 @@ func (v View) nameFailures(r explore.Result) string {
 
 // failureContext says whether the shipped version fails as another one does, whether only a
 // budget of the model stops the run, and what was searched.
-func failureContext(f fix.Failure) string {
+func (v View) failureContext(f fix.Failure) string {
 	var parts []string
 	if says := map[fix.Answer]string{fix.Yes: "It breaks as shipped, too.", fix.No: "As shipped it holds."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
 		parts = append(parts, says)
 	}
-	if forecast := analysis.Predict(nil, f.Setup, f.Answer.Schedule); f.Answer.Kind == engine.KindEventually && forecast != nil && forecast.Stop == analysis.OutOfBudget {
-		parts = append(parts, sentences.Sentence(forecast.StopLine()))
+	if budget := v.usedUp(f.Setup, f.Answer); budget != "" {
+		parts = append(parts, "The shortest such run only uses up a budget of the model: "+budget+".")
 	}
 	if scope := fix.Scope(f.Setup); scope != "" {
 		parts = append(parts, "Scope: "+scope+".")
 	}
 	return strings.Join(parts, " ")
+}
+
+// usedUp returns the budget of the model that the counterexample of a progress rule uses up, or "".
+func (v View) usedUp(setup engine.Setup, a explore.Answer) (budget string) {
+	if a.Kind == engine.KindEventually && a.Verdict == engine.Broken && v.UsedUp != nil {
+		v.contain(func() { budget = v.UsedUp(setup, a.Schedule) })
+	}
+	return budget
 }
 
 // lookup returns the result that the page has for a setup.

@@ -49,20 +49,7 @@ func groupByRule(failures []fix.Failure) []failureGroup {
 }
 
 // caseName names the settings of a setup at the start of a line.
-func caseName(u engine.Setup) string { return capitalized(setupwords.Case(u)) }
-
-// capitalized begins a line with a capital letter, unless it begins with a name such as "d1".
-func capitalized(line string) string {
-	for _, r := range line {
-		if r == ' ' {
-			break
-		}
-		if '0' <= r && r <= '9' {
-			return line
-		}
-	}
-	return sentences.Capitalize(line)
-}
+func caseName(u engine.Setup) string { return sentences.Capitalize(setupwords.Case(u)) }
 
 // distinctSetups returns the declared setups, each once, although it may have several names.
 func (v View) distinctSetups() []engine.Setup {

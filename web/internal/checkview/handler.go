@@ -3,6 +3,7 @@ package checkview
 import (
 	"net/http"
 	"slices"
+	"sync"
 
 	"github.com/a-h/templ"
 
@@ -19,6 +20,7 @@ type Handler struct {
 	Results *results.Results
 
 	columns results.ReportCache[[]string]
+	budgets results.ReportCache[*sync.Map] // from a declaredRun to the budget that it uses up
 }
 
 // CheckPage returns the handler of the page that shows what is known of a setup's search.
@@ -52,9 +54,9 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 	v := View{
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "check.css"),
 		Places: h.Places, Setup: setup, Searches: known, Judgement: judged,
-		Columns:   h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
-		OnFailure: h.Failures.Record,
-		Link:      h.FullURL(r, h.Check(setup)), ShareCommand: h.ShareCommand(r),
+		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
+		UsedUp:  h.usedUp, OnFailure: h.Failures.Record,
+		Link: h.FullURL(r, h.Check(setup)), ShareCommand: h.ShareCommand(r),
 	}
 	for _, c := range v.comparisons() {
 		for _, row := range c.rows {
@@ -67,6 +69,31 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 	v.Back = page.ReturnFrom(r.Context())
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
+}
+
+// declaredRun is a counterexample in a declared setup. A report has few of them.
+type declaredRun struct {
+	setup  engine.Setup
+	events string
+}
+
+// usedUp returns the budget of the model that is used up at the end of a run, or "". Machines are
+// costly, so it remembers the answers about declared setups.
+func (h *Handler) usedUp(setup engine.Setup, run engine.Schedule) string {
+	sc := setup.Scenario()
+	known, key := h.budgets.Get(sc, func(*engine.Scenario) *sync.Map { return new(sync.Map) }), declaredRun{setup, sc.Codes(run)}
+	if budget, ok := known.Load(key); ok {
+		return budget.(string)
+	}
+	budget := ""
+	if usedUp := explore.UsedUp(setup); usedUp != nil {
+		trace := engine.Replay(setup.Machine(), run)
+		budget = usedUp(trace.Steps[trace.Len()].State)
+	}
+	if setup.Name() != "" {
+		known.Store(key, budget)
+	}
+	return budget
 }
 
 // addSimulations adds what is known of random runs, and of the report's own setup.

@@ -64,9 +64,14 @@ func newFinding(setup engine.Setup, r explore.Result, version string) finding {
 	return f
 }
 
-// shareOfRuns says how many random runs decide a rule: "4% of 20,000 random runs".
+// shareOfRuns says how many random runs decide a rule: "143 of 20,000 random runs". It counts them,
+// because a percentage would be read as a probability.
 func shareOfRuns(r explore.Result, a explore.Answer) string {
-	return r.Simulation.Share(a.Runs) + " of " + explore.RandomRuns(r.Simulation.Runs)
+	count := "none"
+	if a.Runs > 0 {
+		count = explore.Number(a.Runs)
+	}
+	return count + " of " + explore.RandomRuns(r.Simulation.Runs)
 }
 
 // worstFailure returns the failed rule that says most: a promised one before others, one about harm

@@ -69,6 +69,10 @@ func (v View) resultCell(setup engine.Setup, r explore.Result, a explore.Answer)
 	}[a.Verdict]
 	if a.Verdict == engine.Broken && a.Kind == engine.KindEventually {
 		c.word, c.more = "may never happen", ""
+		isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
+		if !isLimit && v.usedUp(setup, a) != "" { // a longer run may miss the rule for a better reason
+			c = cell{mark: "?", tone: "q", word: "may need more than the model's budget"}
+		}
 	}
 	if a.Unpromised && a.Failed() {
 		c.mark, c.tone, c.more = "○", "q", strings.TrimPrefix(c.more+", not promised", ", ")

@@ -7,6 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
+	"interleave/engine/sentences"
 	"interleave/web/internal/setupwords"
 )
 
@@ -92,7 +93,7 @@ func (v View) compareVersions(base engine.Setup) comparison {
 	sc := base.Scenario()
 	c := comparison{caption: "With the default settings"}
 	if settings := setupwords.Settings(base, sc.Default()); len(settings) > 0 {
-		c.caption = capitalized(setupwords.Line(settings))
+		c.caption = sentences.Capitalize(setupwords.Line(settings))
 	}
 	if setup, ok := compare.WithRole(base, engine.SetupShipped); ok {
 		c.rows = append(c.rows, version{"as shipped", setup})

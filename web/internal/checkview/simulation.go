@@ -79,13 +79,12 @@ func (v View) simulatedCell(setup engine.Setup, title string) (cell, bool) {
 	if i < 0 {
 		return cell{mark: "–", tone: "q", word: "does not apply"}, true
 	}
-	return v.runsCell(setup, r, r.Answers[i], explore.RandomRuns(r.Simulation.Runs)), true
+	return v.runsCell(setup, r, r.Answers[i]), true
 }
 
-// runsCell returns what random runs have found about a rule. It never has a tick. runs is what
-// the cell calls them.
-func (v View) runsCell(setup engine.Setup, r explore.Result, a explore.Answer, runs string) cell {
-	share := r.Simulation.Share(a.Runs) + " of " + runs
+// runsCell returns what random runs have found about a rule. It never has a tick.
+func (v View) runsCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
+	share := shareOfRuns(r, a)
 	c := cell{mark: "?", tone: "q", word: "breaks in " + share}
 	switch {
 	case a.Verdict == engine.Broken && a.Unpromised:
@@ -98,7 +97,7 @@ func (v View) runsCell(setup engine.Setup, r explore.Result, a explore.Answer, r
 		c.mark, c.word = "–", "does not apply"
 	case a.Kind == engine.KindReachable:
 		c.word = "happens in " + share
-	case a.Kind == engine.KindEventually && r.Simulation.Unsettled > 0:
+	case a.Kind == engine.KindEventually && r.Simulation.Unsettled+r.Simulation.OutOfBudget > 0:
 		c.word = r.Sentence(a)
 	}
 	if a.Found() {

@@ -4,14 +4,13 @@ package setupwords
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"interleave/engine"
 )
 
 // Settings returns a phrase for each choice other than a version in which setup differs from base,
-// such as "crashes", "three replicas" or "log purge: up to the Ratis snapshot".
+// such as "crashes", "replicas: three" or "log purge: up to the Ratis snapshot".
 func Settings(setup, base engine.Setup) []string {
 	var phrases []string
 	sc := setup.Scenario()
@@ -50,7 +49,7 @@ func Line(phrases []string) string { return strings.Join(phrases, " · ") }
 // patch on om1 only", or the titles of other versions.
 func Versions(setup engine.Setup) string {
 	sc := setup.Scenario()
-	patched, hasPatch := sc.Named("patched")
+	patched, hasPatch := sc.Patched()
 	var names []string
 	components, asShipped := map[string][]string{}, 0
 	for _, sw := range sc.Switches {
@@ -108,13 +107,8 @@ func isAbsent(setup engine.Setup, sw engine.Switch) bool {
 
 // settingPhrase words a choice so that it can stand alone.
 func settingPhrase(title string, choice engine.Option) string {
-	count, err := strconv.Atoi(choice.Key)
-	noun, _, _ := strings.Cut(title, " ")
-	switch {
-	case choice.Title == "on" || choice.Title == "yes":
+	if choice.Key == "on" && choice.Title == choice.Key {
 		return title
-	case err == nil && count != 1 && strings.HasSuffix(noun, "s") && !strings.Contains(choice.Title, " "):
-		return choice.Title + " " + title
 	}
 	return title + ": " + choice.Title
 }

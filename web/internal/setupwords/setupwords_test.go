@@ -13,8 +13,8 @@ func TestWhole(t *testing.T) {
 	for _, c := range []struct{ report, setup, want string }{
 		{"hdds-17458", "", "as shipped"},
 		{"hdds-17458", "patched", "with the patch"},
-		{"hdds-17458", "oms=3 om*=wait crash=on", "with the patch · three replicas · crashes"},
-		{"hdds-17458", "oms=3 om1=wait om2=wait", "with the patch on om1 and om2 only · three replicas"},
+		{"hdds-17458", "oms=3 om*=wait crash=on", "with the patch · replicas: three · crashes"},
+		{"hdds-17458", "oms=3 om1=wait om2=wait", "with the patch on om1 and om2 only · replicas: three"},
 		{"hdds-17458", "om1=wait om2=skip-marker", "with the patch on om1, “skip the delete marker” on om2"},
 		{"hdds-17458", "om2-ids=db", "as shipped · bucket lookup during a flush: in RocksDB on om2"},
 		{"hdds-17458", "om1-ids=db om2-ids=db", "as shipped · bucket lookup during a flush: in RocksDB"},

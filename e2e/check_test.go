@@ -130,28 +130,10 @@ func (m slowMachine) Space(s engine.State, l engine.Limits) engine.Space {
 	return m.Machine.Space(s, l)
 }
 
-// TestDangerBesideTheStep: the distance comes to the step page by itself, and
-// without a script a page has what is known by then.
-func TestDangerBesideTheStep(t *testing.T) {
+// TestShorten shortens a run without a script, or learns that none is shorter.
+func TestShorten(t *testing.T) {
 	t.Parallel()
-	base := startSearching(t)
-	off := newTab(t, scriptOff)
-	off.open(base + "/s/hdds-17458?k=14&p=report")
-	says(t, off, "#effects", "Nobody has searched from here yet: search all runs.")
-	tb := newTab(t, scriptOn)
-	openLive(tb, base+"/s/hdds-17458?k=13&p=report")
-	tb.press("1")
-	tb.wait(`#view[data-step="14"]`)
-	tb.unfold("effects")
-	awaitText(tb, "#distances", "states were checked.")
-	tb.open(base + "/s/hdds-17458?k=14&p=report")
-	tb.unfold("effects")
-	awaitText(tb, "#known", "A rule can break in 1 step.")
-	says(t, tb, "#ev-s1", "A rule can break in 1 step")
-	off.awaits("what is known by then", func() bool {
-		off.reload()
-		return strings.Contains(off.read("text", "#ev-s1", "(e) => e.textContent"), "A rule can break in 1 step")
-	})
+	base, off := startSearching(t), newTab(t, scriptOff)
 	off.open(base + "/s/hdds-17458?k=15&p=report")
 	off.unfold("why")
 	off.click("#why a[href*=shorten]")
@@ -160,40 +142,4 @@ func TestDangerBesideTheStep(t *testing.T) {
 	off.unfold("why")
 	off.click("#why a[href*=shorten]")
 	want(t, "the shortened schedule", off.attr("#view", "data-length"), "15")
-}
-
-// TestLookAhead: in a setup that is too large to search while stepping, a page says
-// how far nothing breaks, once, and more the longer somebody stays; a step ends that.
-func TestLookAhead(t *testing.T) {
-	t.Parallel()
-	base := startSearching(t)
-	tb := newTab(t, scriptOn)
-	openLive(tb, base+"/s/hdds-16832?v=a.add-always.b.put-first.crash.on")
-	tb.unfold("effects")
-	first := awaitWithin(tb, 0)
-	awaitWithin(tb, first)
-	tb.awaits("as many beside the events", func() bool { // it looks further meanwhile
-		return strings.Contains(tb.text("#distances"), fmt.Sprintf("All runs of %d steps", awaitWithin(tb, first)))
-	})
-	want(t, "what each event says by itself", tb.read("text", ".next [data-far]", "(e) => e.textContent"), "")
-	tb.press("1")
-	tb.wait(`#view[data-step="1"]`)
-	awaitWithin(tb, 0)
-	tb.open(base + "/s/hdds-17579?k=20&p=report")
-	tb.unfold("effects")
-	awaitText(tb, "#known", "A rule can break in 2 steps.")
-	tb.open(base + "/s/hdds-17579?k=23&p=report") // something is broken already
-	tb.unfold("effects")
-	awaitText(tb, "#known", "Another rule can break in 1 step.")
-}
-
-// awaitWithin waits until the page looks more than so many events ahead.
-func awaitWithin(tb *tab, least int) (events int) {
-	tb.t.Helper()
-	tb.awaits(fmt.Sprintf("more than %d events ahead", least), func() bool {
-		events = 0
-		_, _ = fmt.Sscanf(tb.text("#known"), "No rule can break within %d steps", &events)
-		return events > least
-	})
-	return events
 }

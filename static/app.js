@@ -2,7 +2,6 @@
 // of the page that comes back is morphed in. If anything here fails, the link still works.
 import { root, say, view } from "./page.js";
 import { keyboard } from "./keys.js";
-import { danger } from "./beside.js";
 import { play, played, stop } from "./play.js";
 import { unfold } from "./details.js";
 import { syncFile } from "./file.js";
@@ -199,12 +198,6 @@ function fill() {
   if (!want && showsStale()) must({ ...shown, fills: true }, "keep", 0);
 }
 
-// opened follows a tab or a menu that the reader has opened.
-function opened({ target } = {}) {
-  if (target?.id === "effects" && !showsStale()) foresee();
-  fill();
-}
-
 // take shows what somebody else has gone to. What was pressed meanwhile was meant for
 // another state.
 function take(url, html) {
@@ -235,8 +228,18 @@ function settle() {
   played();
   mark();
   refresh();
-  const say = document.getElementById("say");
-  if (say.textContent !== view().dataset.say) say.textContent = view().dataset.say;
+  announce();
+}
+
+// announce has the step read aloud, and after a change of versions also how the run ends with them.
+const ending = () => view().querySelector(".ending.selected>:first-child");
+const versions = () => new URLSearchParams(shown.run.split("?")[1]).get("v") + ending()?.firstElementChild.textContent;
+let announced = versions();
+function announce() {
+  const say = document.getElementById("say"), parts = [view().dataset.say];
+  if (ending() && announced !== versions()) parts.push(`${[...ending().children].map((part) => part.textContent.trim()).join(": ")}.`);
+  announced = versions();
+  if (say.textContent !== parts.join(" ")) say.textContent = parts.join(" ");
 }
 
 // refresh adds what only this browser knows of a page.
@@ -249,7 +252,6 @@ function refresh() {
   result();
   presented();
   gone();
-  foresee();
   requestEndings();
   if (!stepping()) return;
   list(shown.run);
@@ -260,9 +262,6 @@ function refresh() {
 function requestEndings() {
   if (open() && stepping() && !along()) awaitEnding(shown.run, () => !want && go({ ...shown, url: shown.run, fills: true }, "keep"));
 }
-
-// foresee asks how far a failure is, while the list of next events is open.
-const foresee = () => danger(stepping() && !along() && document.getElementById("effects")?.open && shown.run);
 
 // follow moves the slider and the diagram to the step that is shown.
 function follow() {
@@ -379,7 +378,7 @@ player({
 });
 keyboard((step, held) => move(moves[step], press(held)));
 presenting((url) => url !== shown.url && (go(to(url), "replace") || location.replace(url)));
-watchParts(opened, () => shown.url, (html) => {
+watchParts(fill, () => shown.url, (html) => {
   morph(html, true);
   refresh();
 });

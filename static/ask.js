@@ -19,7 +19,7 @@ function press(is) {
 
 // marks shows on the stage and in the tables what the question says.
 export function marks() {
-  if (!document.getElementById("asks")?.open) {
+  if (!document.querySelector("#still[open] #asks[open]")) {
     for (const button of view().querySelectorAll(".pick")) button.remove();
     return;
   }
@@ -48,7 +48,7 @@ function pick(cell) {
   return button;
 }
 
-addEventListener("toggle", (e) => e.target.id === "asks" && marks(), true);
+addEventListener("toggle", (e) => e.target.matches?.("#asks,#still") && marks(), true);
 addEventListener("input", (e) => e.target.id === "question" && marks());
 addEventListener("click", (e) => {
   const cell = e.target.closest?.(".pick")?.parentElement;

@@ -26,7 +26,7 @@ const callbacks = {
   /** @type {(old: Element, now: Element) => boolean} */
   beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old),
   /** @type {(name: string, old: Element, how: string) => boolean} */
-  beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)),
+  beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)) && !(name === "popover" && old.matches(popped)),
   /** @param {Node} old */
   afterNodeMorphed(old) {
     for (const o of optionsOf(old)) o.selected = o.defaultSelected;
@@ -77,6 +77,6 @@ export function morph(html, fills) {
 function refocus(was, node) {
   if ((focused() !== document.body && focused().offsetWidth) || was === document.body) return;
   const own = node ? find(`.stage [data-node="${CSS.escape(node)}"] .events>.event`) : null;
-  const near = was.classList.contains("ev") ? "[open] .next .ev" : was.classList.contains("event") ? ".stage .events>.event" : "#go-forward";
+  const near = was.classList.contains("event") ? ".stage .events>.event" : "#go-forward";
   (own ?? find(near) ?? find("#go-forward"))?.focus({ preventScroll: true });
 }

@@ -2,7 +2,7 @@
 import { view } from "./page.js";
 
 // offered is what there is to vote on: the answers to a question, or else what can happen next.
-export const offered = () => [...view().querySelectorAll(view().querySelector("#ask") ? "#ask .choice" : ".next .ev")];
+export const offered = () => [...view().querySelectorAll(view().querySelector("#ask") ? "#ask .choice" : "#numbered .ev")];
 
 // orders are the two orders of events between which a chapter lets the class choose.
 export const orders = () => [...view().querySelectorAll("#orders .order")];

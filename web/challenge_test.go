@@ -42,7 +42,7 @@ func TestChallengeKeepsItsAnswer(t *testing.T) {
 func TestChallengeForetellsNothing(t *testing.T) {
 	const state = "/s/hdds-17458%s?e=a1.a1.a1"
 	usual, challenge := read(t, fmt.Sprintf(state, "")), read(t, fmt.Sprintf(state, "/challenge/two-answers"))
-	for _, tells := range []string{`data-preview="[[`, `class="hint"`, "response if applied now"} {
+	for _, tells := range []string{`data-preview="[[`, "response if applied now"} {
 		if !strings.Contains(usual, tells) {
 			t.Errorf("a step page has no %q any more", tells)
 		}

@@ -32,7 +32,7 @@ func TestEndingsOnPage(t *testing.T) {
 		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "harm"},
 		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "acts agree"},
 		{"17458?p=reverse", "warn", "healed well", "✕ ✓", "decided harm healed"},
-		{rejected, "warn", "harm well", "✕ ✓", "acts decided harm"},
+		{rejected, "warn", "harm well", "✕ ✓", "fork acts decided harm"},
 		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "decided harm"},
 		{"16804?v=kinds.ec&p=report", "", "unfit unfit", "", ""},
 		{"16832?k=7&p=control", "warn", "dormant well", "✓", ""},
@@ -60,8 +60,11 @@ func TestWaysThroughEndings(t *testing.T) {
 	const patched = "17458?v=om1.wait.om2.wait&"
 	for _, c := range []struct{ at, id, want string }{
 		{"17458?k=3&p=report", "ending-second", patched + "k=3&p=report"},
-		{"17458?p=report", "ending-second", patched + "k=15&p=report"},
-		{patched + "e=i2.r2&p=report", "ending-first", "17458?k=15&p=report"},
+		{"17458?p=report", "ending-second", patched + "p=report"},
+		{"17458?k=3&p=report", "ending-first", "17458?k=3&p=report"},
+		{patched + "e=i2.r2&p=report", "ending-first", "17458?p=report"},
+		{patched + "p=report", "see-it-act", patched + "k=15&p=report"},
+		{"17458?p=report", "cause-it", "17458/challenge"},
 		{patched + "p=report", "go-forward", patched + "e=i2&p=report"},
 		{patched + "e=i2.r2&p=report", "side-by-side", "17458?a=2&w=patched&p=report"},
 		{"17458?w=patched&p=report", "go-forward", "17458?a=1&w=patched&p=report"},

@@ -69,7 +69,6 @@ func (h *Handler) moreLinks(sc *engine.Scenario) []page.NavLink {
 			all = append(all, page.NavLink{Label: label, Href: href})
 		}
 	}
-	add(len(sc.Challenges) > 0, "Cause the bug yourself", h.Challenges(sc))
 	add(true, "Begin a run of your own", h.Href(address.Of(sc, sc.Default(), nil)))
 	if both, ok := h.Compared(sc, engine.ReportPresetName); ok {
 		add(true, "Compare with the patch", h.Href(both))

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// ReturnKey is the part of a URL with the step that a reader has left for Check or Report.
+// ReturnKey is the part of a URL with the step that a reader has left for another page of the report.
 const ReturnKey = "back"
 
 // maxCarried is the length of the longest address that a page accepts.
@@ -32,7 +32,7 @@ func ReturnFrom(ctx context.Context) Return {
 	return r
 }
 
-// Carry adds the step to the URL of a Check or Report page, unless that would get too long.
+// Carry adds the step to the URL of another page of the report, unless that would get too long.
 func (r Return) Carry(href string) string {
 	if r.Href == "" {
 		return href
@@ -47,12 +47,12 @@ func (r Return) Carry(href string) string {
 	return href
 }
 
-// Leaving returns the report of a step page, whose links to Check and Report lead back to the step.
-func (r Report) Leaving(step Return) Report {
+// Leaving returns the report of a step page, whose links to the sections lead back to the step.
+func (r Report) Leaving(step Return, sections ...Section) Report {
 	r.Sections = slices.Clone(r.Sections)
 	for i, s := range r.Sections {
-		if Section(s.Label) != SectionStep {
-			r.Sections[i].Href = step.sectionURL(s)
+		if slices.Contains(sections, Section(s.Label)) {
+			r.Sections[i].Href = step.Carry(s.Href)
 		}
 	}
 	return r

@@ -66,7 +66,6 @@ type MenuItem struct {
 	Kind        string // what it is for, if that stands before the title
 	Tag         string // a badge beside the label; empty: none
 	Href        string
-	Beside      string // address of it beside its patch; empty: there is none
 }
 
 // Share is how to come back to a state.

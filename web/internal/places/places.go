@@ -81,9 +81,6 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 		}
 		p.starts[presetKey{s.ID, preset.Name}] = a
 		item := page.MenuItem{Label: preset.Name, Note: preset.Title, Tag: preset.Tag(), Href: p.Href(a)}
-		if both, ok := p.Compared(s, preset.Name); ok {
-			item.Beside = p.Href(both)
-		}
 		all[group].Items = append(all[group].Items, item)
 	}
 	p.runs[s.ID] = slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
@@ -112,6 +109,24 @@ func (p *Places) Preset(s *engine.Scenario, name string) (a address.Address, ok 
 // ReportRun returns the address at which the report's own run opens, if the scenario has one.
 func (p *Places) ReportRun(s *engine.Scenario) (a address.Address, ok bool) {
 	return p.Preset(s, engine.ReportPresetName)
+}
+
+// EmptyRunURL returns the URL of the run without events, with the settings of the report's run.
+func EmptyRunURL(p *Places, s *engine.Scenario) string {
+	setup := s.Default()
+	if report, ok := p.ReportRun(s); ok {
+		setup = report.Setup
+	}
+	return p.Href(address.Of(s, setup, nil))
+}
+
+// CauseURL returns where a reader causes the bug: the list of challenges, which also offers the
+// empty run, or else that run.
+func CauseURL(p *Places, s *engine.Scenario) string {
+	if len(s.Challenges) > 0 {
+		return p.Challenges(s)
+	}
+	return EmptyRunURL(p, s)
 }
 
 // WatchFragment makes the script play a run from its start to the step of the address.

@@ -10,6 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // Bar is the top of a page, with its menus.
@@ -23,7 +24,7 @@ type Bar struct {
 	canBranch       bool
 	canFollow       bool   // some name
 	compare         button // to two runs side by side
-	challenges      string // their URL; empty: there are none
+	causeURL        string // where a reader causes the bug; empty: it is a file
 	menus           []menu
 }
 
@@ -43,8 +44,8 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	} else if u.a.Compares() && len(runs) == 1 {
 		b.compare = button{label: "Show both versions again", link: u.look("")}
 	}
-	if len(s.Challenges) > 0 {
-		b.challenges = u.places.Challenges(s)
+	if !s.FromFile() {
+		b.causeURL = places.CauseURL(u.places, s)
 	}
 	b.menus = []menu{{"running", "", "play until", func() templ.Component { return untilMenu(newPlayTargets(u, at)) }}}
 	if b.canBranch {

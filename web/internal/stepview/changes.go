@@ -1,15 +1,15 @@
 package stepview
 
 import (
-	"fmt"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
+	"interleave/web/internal/setupwords"
 )
 
-// changeSummary says how many values the step changed, and names the first pinned one.
+// changeSummary says how many values the step changed.
 func changeSummary(u *Run) string {
 	if !u.trace.Steps[u.a.Step].Happened() {
 		return "It did not happen."
@@ -18,14 +18,7 @@ func changeSummary(u *Run) string {
 	if len(changes) == 0 {
 		return "Nothing that is shown changes."
 	}
-	text := sentences.Count(len(changes), "value changes", "values change")
-	for _, c := range changes {
-		if cell, ok := u.cellAfter(c.Key); ok && cell.Pinned {
-			text += fmt.Sprintf(", %s is %s", cell.Label, cell.Said())
-			break
-		}
-	}
-	return text + "."
+	return sentences.Count(len(changes), "value changes.", "values change.")
 }
 
 // change is a changed cell in words.
@@ -83,7 +76,7 @@ func newEffects(u *Run) *effects {
 		return nil
 	}
 	event := u.trace.Event(n)
-	e := &effects{step: n, skipReason: u.trace.Steps[n].Reason, changes: changedCells(u), source: event.Source, system: systems.Of(s).Name, function: event.Function}
+	e := &effects{step: n, skipReason: setupwords.Spell(s, u.trace.Steps[n].Reason), changes: changedCells(u), source: event.Source, system: systems.Of(s).Name, function: event.Function}
 	for _, m := range u.trace.Passages(n) {
 		e.messages = append(e.messages, message{s.TitleOf(m.Named().From), s.TitleOf(m.Named().To), m.Text + fateNote(m)})
 	}

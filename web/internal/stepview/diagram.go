@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/spacetime"
 	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
 )
 
 // A diagram shows a stretch of a long run, and some steps before and after that. It moves on by
@@ -69,7 +70,7 @@ func newDiagram(u *Run) *diagram {
 }
 
 func newColumn(u *Run, lanes []string, s spacetime.Step) column {
-	c := column{step: s.N, isShown: s.N == u.a.Step, link: u.to(s.N), sentence: u.trace.Words(s.N).Sentence, skipReason: u.trace.Steps[s.N].Reason, forks: s.Forks}
+	c := column{step: s.N, isShown: s.N == u.a.Step, link: u.to(s.N), sentence: u.trace.Words(s.N).Sentence, skipReason: setupwords.Spell(u.a.Scenario, u.trace.Steps[s.N].Reason), forks: s.Forks}
 	for _, a := range s.Arrows {
 		c.messages = append(c.messages, fmt.Sprintf("%s → %s: %s", lanes[a.From], lanes[a.To], strings.Join(a.Texts, ", ")))
 	}

@@ -1,7 +1,6 @@
 package stepview
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -78,10 +77,7 @@ func (p *narrator) modelEndings() *Endings {
 	shipped, _ := compare.WithRole(p.run.setup, engine.SetupShipped)
 	patched, hasPatch := compare.WithRole(p.run.setup, engine.SetupPatched)
 	own := p.newEnding("ending-first", versionTitle(p.run.setup), p.run.forecast, base.Schedule)
-	own.isShown, own.link = true, p.position.link(p.position.last)
-	if harm := p.run.forecast.Marks.Harm; own.Sign == analysis.Bad && harm >= 0 && harm <= p.position.last {
-		own.link = p.position.link(harm)
-	}
+	own.isShown, own.link = true, p.position.link(p.position.step)
 	first := p.run.setup
 	switch {
 	case !hasPatch || patched == shipped:
@@ -104,20 +100,18 @@ func (p *narrator) modelEndings() *Endings {
 	return e
 }
 
-// otherEnding returns the ending with the versions of a role. Its link keeps the step, unless that
-// lies behind the one to see first: the harm as shipped, or where the patch acts.
+// otherEnding returns the ending with the versions of a role. Its link keeps the step, as far
+// as the tail with those versions reaches.
 func (p *narrator) otherEnding(id string, base address.Address, role engine.SetupRole) (e ending) {
 	setup, _ := compare.WithRole(p.run.setup, role)
-	n := base.Step
+	to := base.Under(setup)
 	e = ending{id: id, title: versionTitle(setup), Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
 	p.run.try(func() {
 		f := p.run.forecastOf(setup, base.Schedule)
 		e = p.newEnding(id, e.title, f, base.Schedule)
-		if first := cmp.Or(max(f.Marks.Acts, 0), f.Marks.Harm); first > 0 {
-			n = min(n, first)
-		}
+		to = stepInto(to, f, p.run.a.Step)
 	})
-	e.link = p.run.link(base.Under(setup).At(n), fmt.Sprintf("as.%s.%d", role, n))
+	e.link = p.run.link(to, fmt.Sprintf("as.%s.%d", role, p.run.a.Step))
 	return e
 }
 

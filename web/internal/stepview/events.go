@@ -1,7 +1,6 @@
 package stepview
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -60,13 +59,8 @@ func (e Event) numberedAttributes(prefix string) templ.Attributes {
 // stageAttributes returns those of the event on its node.
 func (e Event) stageAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
-	a["data-preview"], a["title"] = e.Preview, e.Words.Sentence
-	if e.Breaks != "" {
-		a["title"] = e.Words.Sentence + " (" + e.Breaks + ")"
-	}
-	if e.Lost {
-		a["title"] = e.Words.Sentence + ". " + e.Leaves
-	}
+	lines := slices.DeleteFunc([]string{e.Words.Sentence, e.Hint, e.Breaks, e.Leaves}, func(line string) bool { return line == "" })
+	a["data-preview"], a["title"] = e.Preview, strings.Join(lines, "\n")
 	return a
 }
 
@@ -83,40 +77,14 @@ func (e Event) class() string {
 
 // NextEvents is what can happen after the step shown, and what cannot.
 type NextEvents struct {
-	Can        []Event
-	cannot     []engine.Choice
-	Known      DistanceReport // what a search knows from here; completed by a script
-	Unsearched bool           // nothing is known of it, and no script will ask
+	Can    []Event
+	cannot []engine.Choice
 }
 
 // newNextEvents returns those of a run that is shown alone.
 func newNextEvents(u *Run, describe describer) NextEvents {
 	can, cannot := u.trace.Next(u.a.Step)
 	return NextEvents{Can: newEvents(u, can, describe), cannot: cannot}
-}
-
-// eventList is the tab that lists the next events.
-type eventList struct {
-	NextEvents
-	end           string // why none can happen
-	checkURL      string
-	secondCaption string // of the second of two runs
-	blocked       []blockedEvents
-}
-
-// blockedEvents are those that cannot happen for one reason.
-type blockedEvents struct {
-	lines  []string
-	reason string
-}
-
-func newEventList(next NextEvents, runs []*Run) eventList {
-	u := runs[0]
-	list := eventList{NextEvents: next, end: endSentence(u), checkURL: u.places.Check(u.setup), secondCaption: runs[len(runs)-1].caption}
-	for _, group := range grouped(next.cannot, reason) {
-		list.blocked = append(list.blocked, blockedEvents{stopped(u, group), group[0].Reason})
-	}
-	return list
 }
 
 // describer adds to an event what choosing it would do. to is the address that it leads to.
@@ -285,19 +253,6 @@ func together(u *Run, all []engine.Choice) []string {
 func (e Event) side() string {
 	if e.Only != nil && e.Only.second {
 		return "w-"
-	}
-	return ""
-}
-
-// secondWords says what an event does in the second of two runs, if that reads differently.
-func (e Event) secondWords() string {
-	switch s := e.Second; {
-	case s == nil:
-		return ""
-	case s.Words.Sentence != e.Words.Sentence:
-		return s.Words.Sentence
-	case s.Breaks != e.Breaks:
-		return cmp.Or(s.Breaks, "breaks no rule")
 	}
 	return ""
 }

@@ -52,10 +52,6 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		Document: func(r *http.Request, a address.Address) templ.Component {
 			p := h.SettledPage(r, a)
 			p.Query.addOffers(p.Run)
-			if p.Searches && !a.Scenario.FromFile() {
-				known, ok := h.cachedDistances(p.Run, a)
-				p.Next.Known, p.Next.Unsearched = known, !ok
-			}
 			return Document(p)
 		},
 		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },

@@ -10,6 +10,8 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
 )
 
 // Headline says what has just happened, and under that gives the verdict.
@@ -21,12 +23,14 @@ type Headline struct {
 	Buttons    []button
 
 	terms       glossary
+	ways        []button  // behind the verdict
 	jump        page.Link // to the step that the verdict names
 	walkthrough string    // the chapter from which the reader has come; empty: none
 }
 
 func newHeadline(u *Run, at position, text string, v Verdict) Headline {
-	h := Headline{Text: text, Verdict: v, terms: glossary{u.a.Scenario, stageTerms(u)}}
+	v.Key = setupwords.Spell(u.a.Scenario, v.Key)
+	h := Headline{Text: setupwords.Spell(u.a.Scenario, text), Verdict: v, terms: glossary{u.a.Scenario, stageTerms(u)}}
 	if v.Step >= 0 {
 		h.jump = at.link(v.Step)
 	}
@@ -36,23 +40,46 @@ func newHeadline(u *Run, at position, text string, v Verdict) Headline {
 	return h
 }
 
+// onwardButtons returns where a reader may want to go from a run of a model that is shown alone: to
+// the step at which its version acts, or at the end of the report's run to a run of their own.
+func onwardButtons(u *Run, at position) []button {
+	if n := u.forecast.Marks.Acts; n > 0 && n != at.step && n <= at.last {
+		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: step(n)}}
+	}
+	report, ok := u.places.ReportRun(u.a.Scenario)
+	if preset, _ := followedPreset(u); ok && preset.IsReport() && u.setup == report.Setup && at.step >= len(report.Schedule) {
+		return []button{{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(u.places, u.a.Scenario)}}}
+	}
+	return nil
+}
+
+// leadClass returns the class that fits the line under the headline into its box.
+func (h Headline) leadClass() string {
+	v := h.Verdict
+	characters := len(h.SkipReason) + len(v.Key) + len(v.Hint) + len(v.More) + len(v.Next.label)
+	for _, b := range h.ways {
+		characters += len(b.label)
+	}
+	return lengthClass(characters / 2)
+}
+
 // addButton adds a control beside the headline.
 func (h *Headline) addButton(id, label string, link page.Link) {
 	h.Buttons = append(h.Buttons, button{id: id, label: label, link: link})
 }
 
-// announce returns the step in words, for a screen reader: the event, what it changed, the
-// verdict. If that is too long, the changes are left out.
+// announce returns the step in words, for a screen reader: the event and the verdict. Of an
+// opened file, whose events have only names, it also counts the changes.
 func (h Headline) announce(u *Run, at position) string {
-	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, max(at.step, at.own))
+	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, at.last)
 	if u.a.Step == 0 {
 		return page.Announcement(step, v.Key, v.More)
 	}
-	all := []string{step, h.Text + ".", changeSummary(u), v.Key, v.Hint, v.More}
-	if said := page.Announcement(all...); v.More == "" || strings.HasSuffix(said, v.More) {
-		return said
+	changes := ""
+	if u.a.Scenario.FromFile() {
+		changes = changeSummary(u)
 	}
-	return page.Announcement(slices.Delete(all, 2, 3)...)
+	return page.Announcement(step+" "+h.Text+". "+v.Key, v.Hint, v.More, changes)
 }
 
 // eventHeadline says what has just happened.

@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,16 +12,18 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/fix"
 	"interleave/engine/stage"
+	"interleave/web/internal/page"
 )
 
 // landmark is a step that the timeline names.
 type landmark struct {
 	button
-	kind  string // its class
-	step  int
-	share int // of the timeline's width since the landmark before, in percent
-	x     int // in the band
+	kind    string // its class
+	step    int
+	isRight bool // its label begins at its tick, and does not end there
+	x       int  // in the band
 }
 
 // landmarks are those of a timeline, in the order of their steps.
@@ -38,12 +41,57 @@ func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
 	}
 	t.addFork()
 	slices.SortStableFunc(t.marks, func(a, b landmark) int { return a.step - b.step })
-	before := 0
 	for i, m := range t.marks {
-		at := t.percent(m.step)
-		t.marks[i].x, t.marks[i].share, before = band.X(m.step), max(1, at-before), at
+		t.marks[i].x = band.X(m.step)
 	}
 	return t.marks
+}
+
+func (m landmark) class() string {
+	if m.isRight {
+		return m.kind + " right"
+	}
+	return m.kind
+}
+
+// labelGap is the room between two ticks, with the labels that stand in it.
+type labelGap struct {
+	share float64 // of the timeline's width, in percent
+	marks []landmark
+}
+
+// placeLabels returns the gaps around the landmarks. Each label is on that side of its tick on
+// which the labels together overflow least.
+func placeLabels(marks []landmark) []labelGap {
+	var best []labelGap
+	least := math.Inf(1)
+	for sides := range 1 << len(marks) {
+		gaps, before := make([]labelGap, len(marks)+1), 0
+		for i, m := range marks {
+			side := sides >> i & 1
+			m.isRight = side == 1
+			gaps[i+side].marks = append(gaps[i+side].marks, m)
+			gaps[i].share, before = float64(m.x-before)*100/stage.TimelineWidth, m.x
+		}
+		gaps[len(marks)].share = float64(stage.TimelineWidth-before) * 100 / stage.TimelineWidth
+		if over := overflow(gaps); over < least {
+			best, least = gaps, over
+		}
+	}
+	return best
+}
+
+// overflow returns by how many percent of a narrow timeline the labels exceed their gaps.
+func overflow(gaps []labelGap) (sum float64) {
+	const width = 32 // em
+	for _, gap := range gaps {
+		need := 0.0
+		for _, m := range gap.marks {
+			need += float64(stage.TextWidth(m.label)+1) * 100 / width
+		}
+		sum += max(0, need-gap.share)
+	}
+	return sum
 }
 
 // addLandmarks names the steps that tell the story of a run. Of two runs, the first to have a
@@ -88,13 +136,37 @@ func (t *landmarks) addFork() {
 			label, rank = "↩ report’s run", rank+address.MaxEvents
 		}
 		if rank > best {
-			title := templ.Attributes{"title": fmt.Sprint("Back to the run that this one leaves after step ", b.Step)}
-			best, fork = rank, landmark{button: button{"mark-fork", label, u.link(back, fmt.Sprint("b.", i)), title}, kind: "fork", step: b.Step}
+			best, fork = rank, newFork(label, u.link(back, fmt.Sprint("b.", i)), b.Step)
 		}
 	}
-	if best > 0 {
+	if best == 0 {
+		fork = reportFork(u)
+	}
+	if fork.link.IsSet() {
 		t.marks = append(t.marks, fork)
 	}
+}
+
+// reportFork returns the step at which a reader's run leaves that of the report. The link may have
+// had no room for that as a branch. The zero value means that the run has other settings, or is a preset.
+func reportFork(u *Run) landmark {
+	report, ok := u.places.ReportRun(u.a.Scenario)
+	if _, isPreset := followedPreset(u); !ok || isPreset || u.hidesAhead || u.a.Compares() || fix.Settings(report.Setup, u.setup) != "" {
+		return landmark{}
+	}
+	n := 0
+	for n < min(len(report.Schedule), len(u.a.Schedule)) && report.Schedule[n] == u.a.Schedule[n] {
+		n++
+	}
+	if n == len(report.Schedule) || n == len(u.a.Schedule) {
+		return landmark{}
+	}
+	return newFork("↩ report’s run", page.Link{Href: u.places.Href(report.Under(u.setup).At(n))}, n)
+}
+
+func newFork(label string, back page.Link, n int) landmark {
+	title := templ.Attributes{"title": fmt.Sprint("Back to the run that this one leaves after step ", n)}
+	return landmark{button: button{"mark-fork", label, back, title}, kind: "fork", step: n}
 }
 
 // stops lists the steps at which Play lingers.

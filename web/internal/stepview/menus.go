@@ -19,6 +19,7 @@ type menuItem struct {
 	Label, Note string
 	Rejected    string // why the report rejects it; empty: it does not, or that would tell too much
 	Current     bool
+	isMinor     bool // it is folded
 	Link        page.Link
 	OnAll       page.Link          // gives every component this version; unset: they have it, or it is the only one
 	Found       page.SearchSummary // what a search of that setup has found; empty: nothing is known
@@ -35,8 +36,28 @@ type versionControls struct {
 
 // choiceGroup is the choices of one switch.
 type choiceGroup struct {
-	title string
-	items []menuItem
+	title  string
+	items  []menuItem
+	folded []menuItem // versions that are neither shipped, nor the patch, nor rejected, nor in use
+}
+
+func newChoiceGroup(u *Run, title string, sw engine.Switch) choiceGroup {
+	g := choiceGroup{title: title}
+	for _, item := range switchItems(u, sw) {
+		if item.isMinor {
+			g.folded = append(g.folded, item)
+		} else {
+			g.items = append(g.items, item)
+		}
+	}
+	return g
+}
+
+// isMinorVersion reports whether a version is folded in its menu. A challenge folds none, since
+// that would tell the patch.
+func isMinorVersion(u *Run, sw engine.Switch, o engine.Option) bool {
+	patched, hasPatch := u.a.Scenario.Patched()
+	return sw.Version && hasPatch && !u.hidesAhead && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !u.setup.Is(sw.Key, o.Key)
 }
 
 // newVersionControls returns those of a component. A challenge has no switch, which would tell the patch.
@@ -50,7 +71,7 @@ func newVersionControls(u *Run, component string) versionControls {
 		c.menu = &menu{id: "switch-" + c.id, label: "versions of " + c.name, content: func() templ.Component {
 			var groups []choiceGroup
 			for _, sw := range switches {
-				groups = append(groups, choiceGroup{c.name + ": " + sw.Title, switchItems(u, sw)})
+				groups = append(groups, newChoiceGroup(u, c.name+": "+sw.Title, sw))
 			}
 			return versionMenu(groups)
 		}}
@@ -91,7 +112,7 @@ func switchItems(u *Run, sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
+		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, isMinor: isMinorVersion(u, sw, o), Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
 		if says := versionResults(u, sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}

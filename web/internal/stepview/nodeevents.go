@@ -22,11 +22,12 @@ func addEvents(u *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 	if hasEvents(u, otherNode) {
 		drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), scene.Node{Key: otherNode, Title: "Other events", Size: scene.Outside})
 	}
+	first := slices.IndexFunc(drawn.Scene.Nodes, func(n scene.Node) bool { return hasEvents(u, n.Key) })
 	o.Foot = func(n scene.Node) templ.Component {
 		if !hasEvents(u, n.Key) {
 			return nil
 		}
-		return nodeFoot(eventsOf(u, next, n, o.ID))
+		return nodeFoot(eventsOf(u, next, n, o.ID), !u.second && n.Key == drawn.Scene.Nodes[first].Key)
 	}
 }
 

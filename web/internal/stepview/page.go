@@ -42,7 +42,6 @@ type Page struct {
 
 	Tone         fix.Tone // of the whole page
 	Announcement string   // the step, for a screen reader
-	Searches     bool     // a script asks how soon a rule can break
 	StepURL      string   // of the step, if the page has another URL
 
 	position position
@@ -122,10 +121,7 @@ func (u *Run) form() page.AddressForm {
 // scriptAttributes tell the script what to ask the server, and where the run has its address.
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{}
-	switch {
-	case !p.Searches:
-		a["data-asks"] = true // not how soon a rule can break
-	case p.Query != nil && p.Query.Again != "":
+	if p.Query != nil && p.Query.Again != "" {
 		a["data-again"], a["data-asks-at"] = "300", p.Query.Again
 	}
 	if len(p.owed()) > 0 {

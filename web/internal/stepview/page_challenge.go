@@ -78,13 +78,12 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 		cell, _ := u.cellAfter(key)
 		return u.foretells(cell)
 	}
-	p.Tabs.add(p.logTab(), p.valuesTab(), p.rulesTab())
 	if !c.Mends() {
 		o.Head, p.Next = nil, newNextEvents(u, describeBlind)
 		addEvents(u, p.Next.Can, &drawn, &o)
-		p.Tabs.add(p.eventsTab())
 	}
-	p.Tabs.add(p.stepsTab(func(s *Steps) { s.effects = newEffects(u) }))
+	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(u) }), p.logTab())
+	p.Tabs.open = "log"
 	p.Stage = singleStage(drawn.Render(o), stage.Legend())
 }
 

@@ -19,7 +19,7 @@ import (
 func (p *Page) buildFile() {
 	u, s := p.Run, p.Run.a.Scenario
 	u.isAskable = !u.a.Compares()
-	p.position, p.Searches = newPosition(u), true
+	p.position = newPosition(u)
 	p.frameFile(s.Switches) // its other settings stand above the stage
 	p.Query, p.Next = newQuery(u), newNextEvents(u, describe)
 
@@ -34,7 +34,6 @@ func (p *Page) buildFile() {
 	o.Tools = siftVariables(u, &drawn)
 	p.Stage, p.File = singleStage(drawn.Render(o), stage.TreeLegend(true)), newFile(u)
 	p.Headline.SkipReason = skipReason(u)
-	p.addQueryTab()
 }
 
 // buildRecording fills what a trace or a log has: one run, and no other order.
@@ -70,7 +69,7 @@ func (p *Page) buildGraph() {
 		}
 	}
 	p.Announcement = page.Announcement(stepWords(u), changeSummary(u), p.Headline.Verdict.Key)
-	p.Tabs.add(p.valuesTab(), p.eventsTab(), p.fileStepsTab())
+	p.Tabs.add(p.valuesTab(), p.fileStepsTab())
 	if len(versions) > 0 {
 		p.Tabs.add(tab{"why", "Other versions", func() templ.Component { return versionList(versions) }})
 	}

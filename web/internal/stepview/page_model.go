@@ -10,19 +10,19 @@ func (p *Page) buildModel() {
 	u := p.Run
 	u.isAskable = !u.a.Compares()
 	u.lookAhead()
-	p.position, p.Searches = newPosition(u), true
+	p.position = newPosition(u)
 	p.frameModel()
 	p.setHeadline(outcomeHeadline(u), p.narrator.outcomeVerdict())
 	p.Headline.Endings, p.Why = p.narrator.modelEndings(), p.narrator.answerWhy("")
+	p.Headline.ways = onwardButtons(u, p.position)
 	p.Query, p.Next = newQuery(u), newNextEvents(u, describe)
 
 	drawn, o := controlledStage(u)
 	addEvents(u, p.Next.Can, &drawn, &o)
 	p.Stage = singleStage(drawn.Render(o), legend(p.Runs, p.Next.Can))
-	p.Tabs.add(p.whyTab(), p.logTab(), p.valuesTab(), p.rulesTab(), p.eventsTab(), p.stepsTab(func(s *Steps) {
+	p.Tabs.add(p.whyTab(), p.valuesTab(), p.stepsTab(func(s *Steps) {
 		s.branches, s.effects, s.edits = newBranchList(u), newEffects(u), stepEdits(u)
-	}))
-	p.addQueryTab()
+	}), p.logTab())
 }
 
 // frameModel fills what stands around one or two runs of a model.
@@ -33,7 +33,11 @@ func (p *Page) frameModel() {
 	if u.places.HasWalk(s) {
 		here[page.SectionWalk] = walkthrough(u)
 	}
-	report := places.Report(u.places, u.setup, page.SectionStep, here).Leaving(page.Return{Href: u.places.Href(u.a), Query: u.a.Query()})
+	leading := []page.Section{page.SectionCheck, page.SectionReport}
+	if u.a.Left.Name == "" && u.a.Query() != "" { // otherwise the chapter's own state is the one to return to
+		leading = append(leading, page.SectionWalk)
+	}
+	report := places.Report(u.places, u.setup, page.SectionStep, here).Leaving(page.Return{Href: u.places.Href(u.a), Query: u.a.Query()}, leading...)
 	p.Heading, p.Bar = s.Title, newBar(p.Runs, p.position, report, s.Choosable())
 	p.Bar.runName, p.narrator = runName(p.Run), newNarrator(p.position, p.Runs...)
 }

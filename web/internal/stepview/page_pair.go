@@ -29,20 +29,20 @@ func (p *Page) buildPair() {
 		p.setHeadline(fileHeadline(a), pair{a, b}.verdict())
 	} else {
 		p.Stage.legend = legend(p.Runs, nil)
-		p.Tabs.add(p.logTab())
 		p.compareModels()
 	}
 	two := pair{p.Runs[0], p.Runs[1]}
 	p.Next.Can, p.Next.cannot = two.events()
 	p.Stage.sides = []stageSide{two.side(0, p.Next.Can, first), two.side(1, p.Next.Can, first)}
-	p.Tabs.add(p.valuesTab())
-	if s.Origin.HasRules() {
-		p.Tabs.add(p.rulesTab())
+	steps := p.stepsTab(func(s *Steps) { s.branches = newBranchList(two.a) })
+	switch {
+	case !s.FromFile():
+		p.Tabs.add(p.whyTab(), p.valuesTab(), steps, p.logTab())
+	case s.Origin.HasRules():
+		p.Tabs.add(p.valuesTab(), p.rulesTab(), steps)
+	default:
+		p.Tabs.add(p.valuesTab(), steps)
 	}
-	if s.Origin.CanBranch() {
-		p.Tabs.add(p.eventsTab())
-	}
-	p.Tabs.add(p.stepsTab(func(s *Steps) { s.branches = newBranchList(two.a) }))
 }
 
 // compareModels adds what two runs of a model have: an ending and a tail each. In the tail each run
@@ -59,28 +59,9 @@ func (p *Page) compareModels() {
 	}
 	p.frameModel()
 	two := pair{p.Runs[0], p.Runs[1]}
-	if at.Tail > 0 {
-		text := "Left alone, each run goes on in its own order"
-		if p.position.step == p.position.last {
-			text = "Both runs have come to their end"
-		}
-		p.setHeadline(text, newVerdict("", tailSentence(two.a)+" "+tailSentence(two.b)))
-	} else {
-		v := two.verdict()
-		if v.Step < 0 && p.position.step < p.position.last {
-			v.Next = p.position.button("See both end", p.position.last)
-		}
-		p.setHeadline(two.headline(), v)
-	}
-	p.Headline.Endings = p.narrator.pairEndings(at)
-}
-
-// tailSentence says what one of two runs does in a step of its tail.
-func tailSentence(u *Run) string {
-	if u.from == u.a.Step {
-		return sentences.Capitalize(u.caption) + ", " + sentences.Uncapitalize(u.forecast.StopLine()) + "."
-	}
-	return sentences.Capitalize(u.caption) + ", " + u.Sentence() + "."
+	text, v := two.story(p.position)
+	p.setHeadline(text, v)
+	p.Headline.Endings, p.Why = p.narrator.pairEndings(at), p.narrator.answerWhy("")
 }
 
 // side returns the stage of run i, on which the differences are marked. Where its nodes stand under
@@ -133,32 +114,6 @@ func choiceWords(setup engine.Setup, key string) string {
 
 // pair is the two runs of a page.
 type pair struct{ a, b *Run }
-
-// headline says what has just happened, in the first run unless only the second can have it.
-func (two pair) headline() string {
-	if n := two.a.a.Step; !two.a.trace.Steps[n].Happened() && two.b.trace.Steps[n].Happened() {
-		return outcomeHeadline(two.b)
-	}
-	return outcomeHeadline(two.a)
-}
-
-// verdict says where the runs differ first.
-func (two pair) verdict() Verdict {
-	v, at := newVerdict("", sentences.NoDifference), two.a.a
-	d, ok := two.firstDifference()
-	switch {
-	case two.a.setup == two.b.setup:
-		v.Key, v.More = sentences.OneVersion, sentences.GiveAnother
-	case ok:
-		v.Key = d.Says(at.Scenario, sentences.Capitalize(two.b.caption))
-		if d.Step != at.Step {
-			v.More, v.Step, v.Shortcut = sentences.SeeAt(d.Step), d.Step, "d"
-		}
-	case len(at.Schedule) == 0:
-		v.Key, v.More = sentences.NothingWrong, sentences.Choose
-	}
-	return v
-}
 
 // differingNode returns the component in which the runs differ first. It is the same at every step.
 func (two pair) differingNode() string {

@@ -47,8 +47,6 @@ func (t position) move(n int) page.Link {
 	return t.link(n)
 }
 
-func (t position) percent(step int) int { return 100 * step / max(1, t.last) }
-
 // button returns the main button of a headline, which leads to a step.
 func (t position) button(label string, n int) button {
 	return button{id: "main-button", label: label, link: t.link(n), attributes: step(n)}

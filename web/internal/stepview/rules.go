@@ -34,6 +34,14 @@ func newRuleLists(runs []*Run) []ruleList {
 	return all
 }
 
+// rulesLabel returns the label of the fold with the rules.
+func rulesLabel(lists []ruleList) string {
+	if len(lists) == 1 {
+		return lists[0].heading
+	}
+	return "The rules in both runs"
+}
+
 // rulesHeading says how many rules are broken.
 func rulesHeading(u *Run) string {
 	count := sentences.Rules(len(u.analysis.Violations(u.a.Step)), len(u.trace.Steps[u.a.Step].Verdicts))

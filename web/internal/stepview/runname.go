@@ -66,37 +66,51 @@ func changedSettings(u *Run) string {
 	return setupwords.Line(setupwords.Settings(u.setup, u.a.Scenario.Default()))
 }
 
-// runList is the menu of a report's runs.
-type runList struct {
-	own    string // the URL of the empty run
-	groups []page.MenuGroup
-}
-
-func newRunList(u *Run) runList {
-	return runList{u.places.Href(address.Of(u.a.Scenario, u.a.Scenario.Default(), nil)), runGroups(u)}
-}
-
 // firstPresets name the runs that most readers want, in the order of the menu.
 var firstPresets = []string{engine.ReportPresetName, "shortest", "minimal", "control", "patched", "limit"}
 
-// runGroups returns the presets for the menu, with the few that matter in a group before the others.
-func runGroups(u *Run) []page.MenuGroup {
-	rank := func(i page.MenuItem) int { return slices.Index(firstPresets, i.Label) }
-	groups := []page.MenuGroup{{Title: "Begin with these"}}
-	for _, g := range u.places.Runs(u.a.Scenario) {
-		rest := page.MenuGroup{Title: g.Title}
-		for _, item := range g.Items {
-			if rank(item) < 0 {
-				rest.Items = append(rest.Items, item)
-				continue
-			}
-			item.Kind = presetKinds[item.Label]
-			groups[0].Items = append(groups[0].Items, item)
+// maxFirstRuns is the number of presets that the menu shows before its fold.
+const maxFirstRuns = 5
+
+// runList is the menu of a report's runs.
+type runList struct {
+	own    string           // the URL of the empty run
+	first  []page.MenuItem  // those that most readers want
+	groups []page.MenuGroup // the others, which are folded
+	others int
+}
+
+func newRunList(u *Run) runList {
+	s := u.a.Scenario
+	list := runList{own: u.places.Href(address.Of(s, s.Default(), nil)), first: firstRuns(u.places.Runs(s))}
+	for _, g := range u.places.Runs(s) {
+		g.Items = slices.DeleteFunc(slices.Clone(g.Items), func(item page.MenuItem) bool {
+			return slices.ContainsFunc(list.first, func(first page.MenuItem) bool { return first.Label == item.Label })
+		})
+		if len(g.Items) > 0 {
+			list.groups, list.others = append(list.groups, g), list.others+len(g.Items)
 		}
-		groups = append(groups, rest)
 	}
-	slices.SortFunc(groups[0].Items, func(a, b page.MenuItem) int { return rank(a) - rank(b) })
-	return slices.DeleteFunc(groups, func(g page.MenuGroup) bool { return len(g.Items) == 0 })
+	return list
+}
+
+// firstRuns returns one preset of each kind in presetKinds. A report with few presets gets all.
+func firstRuns(groups []page.MenuGroup) []page.MenuItem {
+	var all, first []page.MenuItem
+	for _, g := range groups {
+		all = append(all, g.Items...)
+	}
+	for _, name := range firstPresets {
+		i := slices.IndexFunc(all, func(item page.MenuItem) bool { return item.Label == name })
+		if i >= 0 && !slices.ContainsFunc(first, func(item page.MenuItem) bool { return item.Kind == presetKinds[name] }) {
+			all[i].Kind = presetKinds[name]
+			first, all = append(first, all[i]), slices.Delete(all, i, i+1)
+		}
+	}
+	if len(first)+len(all) <= maxFirstRuns {
+		return append(first, all...)
+	}
+	return first
 }
 
 // presetKinds say what each of the first presets is for.

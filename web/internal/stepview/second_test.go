@@ -112,39 +112,6 @@ func apart(t *testing.T, name string, v *stepview.Page, a, b engine.View) {
 	}
 }
 
-// TestPresetsBeside: the menu of presets leads to each of them beside the same with other
-// versions, the settings kept: with those of the patch, unless the preset has them.
-func TestPresetsBeside(t *testing.T) {
-	all := scenarios.All()
-	p := places.New("", all, func(*engine.Failure) {})
-	for _, s := range all {
-		found := 0
-		for _, g := range p.Runs(s) {
-			for _, item := range g.Items {
-				setup, events, err := s.Preset(item.Label)
-				if err != nil {
-					t.Fatal(err)
-				}
-				path, query, _ := strings.Cut(item.Beside, "?")
-				a, err := address.Parse(all, path, query)
-				if err != nil || a.Setup != setup || !slices.Equal(a.Schedule, events) || !a.Compares() || a.Second == setup {
-					t.Errorf("%s, %s: beside another it is at %q, %v", s.ID, item.Label, item.Beside, err)
-					continue
-				}
-				found++
-				for _, differs := range a.Second.Against(setup) {
-					if !slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool { return sw.Key == differs.Key && sw.Version }) {
-						t.Errorf("%s, %s: the other run has another %s", s.ID, item.Label, differs.Key)
-					}
-				}
-			}
-		}
-		if found != len(s.Presets) {
-			t.Errorf("%s: %d of %d presets can be compared", s.ID, found, len(s.Presets))
-		}
-	}
-}
-
 // TestPairOffersOwnEvents: each stage of a comparison offers what can happen in its own run, and
 // the runs have different names, also when both have mixed versions.
 func TestPairOffersOwnEvents(t *testing.T) {

@@ -3,11 +3,11 @@ package stepview
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
+	"interleave/web/internal/setupwords"
 )
 
 // maxMainSettings is the number of settings that the panel shows before its fold.
@@ -44,12 +44,9 @@ func newSettingsPanel(u *Run, switches []engine.Switch) settingsPanel {
 }
 
 func newSetting(u *Run, sw engine.Switch) setting {
-	s := setting{key: sw.Key, title: settingTitle(u, sw), isChanged: isChanged(u, sw)}
-	if absent(u, sw) != "" {
-		s.absence = absence(u, sw)
-	}
+	s := setting{key: sw.Key, title: settingTitle(u, sw), isChanged: isChanged(u, sw), absence: setupwords.Spell(u.a.Scenario, absent(u, sw))}
 	for _, o := range sw.Choices {
-		s.choices = append(s.choices, settingChoice{o.Key, o.Title, explanation(u, sw, o), u.setup.Is(sw.Key, o.Key)})
+		s.choices = append(s.choices, settingChoice{o.Key, o.Title, explanation(sw, o), u.setup.Is(sw.Key, o.Key)})
 	}
 	return s
 }
@@ -77,7 +74,8 @@ func splitSettings(u *Run, all []engine.Switch) (main, others []engine.Switch) {
 			continue
 		}
 		for _, a := range at.Setup.Against(s.Default()) {
-			if weights[a.Key]++; preset.IsReport() {
+			weights[a.Key]++
+			if preset.IsReport() {
 				weights[a.Key] += len(s.Presets)
 			}
 		}
@@ -108,27 +106,12 @@ func settingTitle(u *Run, sw engine.Switch) string {
 }
 
 // explanation says what a choice means. One without a note, such as "off", is explained by what
-// the first other choice would do.
-func explanation(u *Run, sw engine.Switch, choice engine.Option) string {
-	if choice.Note != "" {
-		if word, _, _ := strings.Cut(choice.Note, " "); strings.Contains(word, ".") {
-			return choice.Note // the name of a property
-		}
-		return u.capitalize(strings.TrimSuffix(choice.Note, ".")) + "."
+// the first other choice would do. A note stays as written, since it may be the name of a property.
+func explanation(sw engine.Switch, choice engine.Option) string {
+	if i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Note != "" }); choice.Note == "" && i >= 0 {
+		return "with “" + sw.Choices[i].Title + "”: " + sw.Choices[i].Note
 	}
-	if i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Note != "" }); i >= 0 {
-		return "With “" + sw.Choices[i].Title + "”: " + strings.TrimSuffix(sw.Choices[i].Note, ".") + "."
-	}
-	return ""
-}
-
-// absence says in words why a switch cannot be chosen, without the keys that the terminal adds.
-func absence(u *Run, sw engine.Switch) string {
-	reason, _, _ := strings.Cut(absent(u, sw), ". ")
-	if strings.Contains(reason, "=") {
-		return "It does not apply with these settings."
-	}
-	return strings.TrimSuffix(reason, ".") + "."
+	return choice.Note
 }
 
 func moreSettingsLabel(n int) string { return sentences.Count(n, "more setting", "more settings") }

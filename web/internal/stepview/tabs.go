@@ -8,10 +8,13 @@ import (
 	"interleave/web/internal/notesview"
 )
 
+// queryFold is the ID of "Can this happen?" in the tab "Values".
+const queryFold = "asks"
+
 // Tabs are the panels under the stage.
 type Tabs struct {
 	all  []tab
-	open string // the ID of one
+	open string // the ID of one, or queryFold
 }
 
 // tab is one of them. Its content is built only when it is sent.
@@ -22,8 +25,11 @@ type tab struct {
 
 func (t *Tabs) add(tabs ...tab) { t.all = append(t.all, tabs...) }
 
+// isOpen reports whether a tab is open when the page loads.
+func (t *Tabs) isOpen(id string) bool { return id == t.open || id == "still" && t.open == queryFold }
+
 func (p *Page) whyTab() tab {
-	return tab{"why", "Why?", func() templ.Component { return whyTab(p.Why) }}
+	return tab{"why", "Why?", func() templ.Component { return whyTab(p.Why, newRuleLists(p.Runs)) }}
 }
 
 func (p *Page) logTab() tab {
@@ -31,30 +37,21 @@ func (p *Page) logTab() tab {
 }
 
 func (p *Page) valuesTab() tab {
-	return tab{"still", "All values", func() templ.Component { return valuesTab(NewValues(p.Runs...)) }}
+	return tab{"still", "Values", func() templ.Component { return valuesTab(NewValues(p.Runs...), p.Query) }}
 }
 
+// rulesTab returns the tab of a page that has rules, but no "Why?".
 func (p *Page) rulesTab() tab {
 	return tab{"rules", "Rules", func() templ.Component { return rulesTab(newRuleLists(p.Runs)) }}
-}
-
-func (p *Page) eventsTab() tab {
-	return tab{"effects", "Next events", func() templ.Component { return possible(newEventList(p.Next, p.Runs)) }}
 }
 
 // stepsTab returns the tab with the whole run. complete adds what the kind of page has there.
 func (p *Page) stepsTab(complete func(*Steps)) tab {
 	return tab{"steps", "Steps", func() templ.Component {
-		s := newSteps(p.Runs, p.position)
+		s := newSteps(p.Runs, p.position, p.Next)
 		complete(&s)
 		return stepsTab(s)
 	}}
-}
-
-func (p *Page) addQueryTab() {
-	if p.Query != nil {
-		p.Tabs.add(tab{"asks", "Can this happen?", func() templ.Component { return query(p.Query) }})
-	}
 }
 
 // addNotesTab lets a reader write a note on the step.
@@ -68,7 +65,7 @@ func (p *Page) addressedTab() string {
 	case look.Diagram:
 		return "steps"
 	case p.Query != nil && p.Query.Text != "":
-		return "asks"
+		return queryFold
 	case look.Key != "" || look.Run == "diff":
 		return "still"
 	}

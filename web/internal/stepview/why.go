@@ -103,6 +103,7 @@ func (p *narrator) answerWhy(rule string) *Answer {
 		broken := stepInto(at, f, n)
 		a.lines[1].links = append(a.lines[1].links, button{label: "Shorten this run", link: p.ruleLink(broken, "shorten", why.Rule)})
 		a.deeper = button{id: "what-it-takes", label: "Which events does it take?", link: p.ruleLink(broken, "why", why.Rule)}
+		a.deeper.link.Href += "#what-else"
 	}
 	return a
 }

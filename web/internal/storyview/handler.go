@@ -95,8 +95,9 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 			}
 			return h.Path(c.at.String())
 		},
-		Document: func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Document() },
-		Fragment: func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Fragment() },
+		Document:  func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Document() },
+		Fragment:  func(r *http.Request, c resolvedChapter) templ.Component { return chapter(r, c).Fragment() },
+		LeadsBack: true,
 	})
 }
 

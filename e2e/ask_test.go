@@ -72,6 +72,7 @@ func TestAsk(t *testing.T) {
 
 // pointed marks values on the board. One is pressed three times, which takes it back.
 func pointed(tb *tab) {
+	tb.unfold("still")
 	tb.click("#asks>summary")
 	tb.click(deleting + ">.pick")
 	tb.click(refusing + ">.pick")
@@ -90,6 +91,9 @@ func pointed(tb *tab) {
 
 // typed opens the question, marks a value and writes the other one.
 func typed(tb *tab) {
+	tabTo(tb, "#still>summary")
+	tb.press(kb.Enter)
+	tb.wait("#still[open]>:not(summary,[data-stale])")
 	tabTo(tb, "#asks>summary")
 	tb.press(kb.Enter)
 	tb.wait(deleting + ">.pick")
@@ -112,6 +116,7 @@ func tabTo(tb *tab, selector string) {
 
 // chosen ticks values in the list.
 func chosen(tb *tab) {
+	tb.unfold("still")
 	tb.click("#asks>summary")
 	for _, value := range []string{"om1/answer/4=OK", "om2/answer/4=CONTAINS_SNAPSHOT"} {
 		tb.click(fmt.Sprintf(`#asking details:has([value=%q])>summary`, value))

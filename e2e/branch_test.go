@@ -50,7 +50,7 @@ func TestKept(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOn)
 	long := base + "/s/hdds-17458?e=" + strings.Repeat("a1.s1.f1.e1.", 12) + "a1&k=2"
 	openLive(tb, long)
-	says(t, tb, ".ev[data-event=a2]", "The link has no room for your next 47 steps.")
+	says(t, tb, "#on-a2", "The link has no room for your next 47 steps.")
 	tb.click("#on-a2")
 	tb.awaitsAddress(base + "/s/hdds-17458?e=a1.s1.a2")
 	says(t, tb, "#kept", "Kept by this page alone:", "49 steps, left at step 2")

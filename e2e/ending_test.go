@@ -8,8 +8,8 @@ import (
 	"interleave/scenarios"
 )
 
-// TestEndingsAndPlay presses only Play and the endings. With less motion, Play goes from landmark to
-// landmark: to the harm, to where the patch acts, and to the end of that run.
+// TestEndingsAndPlay presses Play, an ending and "See it act". With less motion, Play goes from
+// landmark to landmark: to the harm, and with the patch to the end of that run.
 func TestEndingsAndPlay(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
@@ -28,10 +28,15 @@ func TestEndingsAndPlay(t *testing.T) {
 		openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
 		tb.motion(false)
 		playTo(".verdict.bad")
+		harm := tb.attr("#view", "data-step")
 		tb.click("#ending-second")
 		tb.wait("#ending-second[aria-current]")
+		want(t, "the step of "+s.ID+" with the patch", tb.attr("#view", "data-step"), harm)
 		acts := tb.attr("#mark-acts", "data-step")
-		playTo("#view[data-step='" + acts + "']")
+		if acts != harm {
+			tb.click("#see-it-act")
+		}
+		tb.wait("#view[data-step='" + acts + "']")
 		ending := tb.attr("#ending-second", "data-outcome")
 		playTo("#go-forward.nowhere")
 		want(t, "whether the end of "+s.ID+" is green", tb.exists(".verdict.ok"), ending == "well")

@@ -27,7 +27,7 @@ func TestToTheViolation(t *testing.T) {
 		tb.click("#go-back")
 		tb.wait(`#view[data-step="14"]`)
 		says(t, tb, ".verdict", "The replicas differ")
-		says(t, tb, ".next", "om2 applies entry 4: DeleteBucket b", "breaks 2 rules")
+		says(t, tb, "[data-node=om2] .events", "applies entry 4: DeleteBucket b")
 		digest := tb.attr("#view", "data-digest")
 		tb.reload()
 		settled(tb, s)
@@ -37,12 +37,12 @@ func TestToTheViolation(t *testing.T) {
 		says(t, tb, ".verdict.bad", "om2 refused")
 
 		tb.click("[popovertarget=switch-om2]")
-		tb.click("#switch-om2 li:nth-child(5) button")
+		tb.click("#switch-om2 [value='v.om2.wait']")
 		tb.wait("#patch-om2[aria-checked=true]")
 		want(t, "the address with the patch on om2", tb.location(), base+"/s/hdds-17458?v=om2.wait&k=15&p=report")
 		says(t, tb, `[data-key="om2/answer/4"]`, "waiting")
 		says(t, tb, `[data-key="om2/wait"]`, "2")
-		says(t, tb, ".next", "om2 starts to flush entries 1 to 3")
+		says(t, tb, "[data-node=om2] .events", "starts to flush entries 1 to 3")
 		says(t, tb, ".off", "om2 waits for 2 more flushes")
 
 		tb.back()
@@ -251,7 +251,7 @@ func inView(t *testing.T, tb *tab) {
 func stays(t *testing.T, tb *tab) {
 	t.Helper()
 	gone := eval[bool](tb, `(() => {
-		const all = [document.scrollingElement, ...document.querySelectorAll(".mid, .side, .next")];
+		const all = [document.scrollingElement, ...document.querySelectorAll(".mid, .side")];
 		for (const e of all) e.scrollTop = e.scrollHeight;
 		const seen = [...document.querySelectorAll(":is(.time, .turns) :is([aria-label='back one step'], #go-forward, #turn-next)")].some(e => {
 			const r = e.getBoundingClientRect();

@@ -198,7 +198,7 @@ func TestWhatSurvives(t *testing.T) {
 		}
 	}
 	tb.click("[popovertarget=switch-om1]")
-	tb.click("#switch-om1 li:nth-child(5) button")
+	tb.click("#switch-om1 [value='v.om1.wait']")
 	tb.wait("#patch-om1[aria-checked=true]")
 	want(t, "whether the menu is closed", tb.exists("#switch-om1:popover-open"), false)
 	eval[int](tb, `(s => (s.value = 3, s.dispatchEvent(new Event("input", {bubbles: true})), 0))(document.getElementById("slider"))`)

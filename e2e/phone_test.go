@@ -44,7 +44,7 @@ func touched(t *testing.T, tb *tab, path string) {
 		return
 	}
 	eval[any](tb, `document.getElementById("presets").hidePopover()`)
-	says(t, tb, ".time .pos", tb.attr("#view", "data-step")+" / "+tb.attr("#view", "data-length"))
+	says(t, tb, ".time .pos", "Step "+tb.attr("#view", "data-step"))
 	if !eval[bool](tb, `(r => r.width > 0 && r.bottom <= innerHeight)(document.querySelector(".time .pos").getBoundingClientRect())`) {
 		t.Errorf("%.120s: the step is not on the first screen", path)
 	}

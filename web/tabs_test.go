@@ -1,0 +1,119 @@
+package web_test
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/scenarios"
+)
+
+// TestTabs checks which tabs each kind of page has, and that an address opens the one it is about.
+func TestTabs(t *testing.T) {
+	for _, c := range []struct{ at, tabs, open string }{
+		{"17458?p=report", "why still steps log", "why"},
+		{"17458?w=patched&p=report", "why still steps log", "why"},
+		{"17458?w=patched&p=report&x=diff", "why still steps log", "still"},
+		{"17458?e=a1&q=om1.applied-is-1", "why still steps log", "still asks"},
+		{"17458/challenge/two-answers", "rules still steps log", "log"},
+	} {
+		page := read(t, "/s/hdds-"+c.at)
+		tabs := slices.DeleteFunc(captures(page, `<details class="tab" id="([\w-]+)"`), func(id string) bool { return id == "my-notes" })
+		if got := strings.Join(tabs, " "); got != c.tabs {
+			t.Errorf("%s has the tabs %q, want %q", c.at, got, c.tabs)
+		}
+		if got := strings.Join(captures(page, `<details class="(?:tab|fold)" id="([\w-]+)"[^>]* open`), " "); got != c.open {
+			t.Errorf("%s opens %q, want %q", c.at, got, c.open)
+		}
+	}
+}
+
+// TestRunsMenu checks that the menu is short, and still leads to each preset once.
+func TestRunsMenu(t *testing.T) {
+	for _, s := range scenarios.All() {
+		menu := between(read(t, "/s/"+s.ID), `<nav id="presets"`, "</nav>")
+		first, _, _ := strings.Cut(menu, "<details")
+		if shown := captures(first, `p=([\w-]+)"`); len(shown) > 5 || shown[0] != "report" {
+			t.Errorf("%s shows the runs %q", s.ID, shown)
+		}
+		all := captures(menu, `p=([\w-]+)"`)
+		if slices.Sort(all); len(all) != len(s.Presets) || len(slices.Compact(all)) != len(s.Presets) {
+			t.Errorf("%s offers %q of its %d presets", s.ID, all, len(s.Presets))
+		}
+	}
+}
+
+// TestVersionMenu checks that shipped, patched and rejected versions stand before the fold.
+func TestVersionMenu(t *testing.T) {
+	for _, s := range scenarios.All() {
+		page := read(t, "/s/"+s.ID)
+		patched, _ := s.Patched()
+		for _, sw := range s.Switches {
+			if !sw.Version || !strings.Contains(page, `id="switch-`+sw.Component+`"`) {
+				continue
+			}
+			first, folded, _ := strings.Cut(between(page, `id="switch-`+sw.Component+`"`, "</section>"), "<details")
+			for _, o := range sw.Choices[1:] {
+				part := folded
+				if o.Rejected != "" || patched.Is(sw.Key, o.Key) {
+					part = first
+				}
+				if !strings.Contains(part, `value="v.`+sw.Key+"."+o.Key+`"`) {
+					t.Errorf("%s: %s of %s is on the wrong side of the fold, or missing", s.ID, o.Key, sw.Key)
+				}
+			}
+		}
+	}
+}
+
+// TestPairHeadline checks that two runs at their end are headed by their outcomes.
+func TestPairHeadline(t *testing.T) {
+	for at, want := range map[string]string{
+		"16810?a=4&w=patched&p=report":  "As shipped: false BCSID. With the patch: no harm. With the patch, d3's container BCSID is 0, not 4.",
+		"17458?a=2&w=patched&p=report":  "As shipped: OMs diverge. With the patch: no harm.",
+		"17458?k=20&w=patched&p=report": "With the patch: no harm so far. They first differ at step 15",
+		"17458?w=patched-om1&p=report":  "In both runs: OMs diverge.",
+	} {
+		if said := between(read(t, "/s/hdds-"+at), `data-say="`, `" data-`); !strings.Contains(said, want) {
+			t.Errorf("%s says %q, want %q", at, said, want)
+		}
+	}
+}
+
+// TestWayBackToTheReport leaves runs whose rest has no room in the link.
+func TestWayBackToTheReport(t *testing.T) {
+	for _, at := range []string{"/s/hdds-16832?k=1&p=report", "/s/hdds-17579?k=0&p=report"} {
+		others := captures(read(t, at), `href="([^"]*)" class="ev" data-event=`) // the next one has data-ahead
+		if len(others) == 0 {
+			t.Errorf("%s offers no other event", at)
+		}
+		for _, other := range others {
+			if back := hrefOf(read(t, other), "mark-fork"); !strings.HasPrefix(back, at) {
+				t.Errorf("from %s the fork leads to %q, want %s", other, back, at)
+			}
+		}
+	}
+}
+
+// TestWalkthroughLeadsBack checks that a look at the walkthrough loses no run.
+func TestWalkthroughLeadsBack(t *testing.T) {
+	const run = "v=om2.wait&e=a2.a2"
+	walk := captures(read(t, "/s/hdds-17458?"+run), `href="([^"]*)">Walkthrough<`)[0]
+	if !strings.HasSuffix(walk, url.QueryEscape(run)) {
+		t.Fatalf("the walkthrough is at %s", walk)
+	}
+	if back := captures(read(t, walk), `href="([^"]*)">Step<`)[0]; back != "/s/hdds-17458?"+run {
+		t.Errorf("Step leads to %s", back)
+	}
+}
+
+// TestChoicesInWords checks that the headline and the settings name choices as the menus do.
+func TestChoicesInWords(t *testing.T) {
+	page := read(t, "/s/hdds-16804?v=kinds.ec&p=report")
+	for _, part := range []string{between(page, `<section class="verdict`, "</section>"), between(page, `id="setup"`, "</section>"), between(page, `id="blocked"`, "</details>")} {
+		if part == "" || strings.Contains(part, "kinds=ec") || strings.Contains(part, "datanodes=1") {
+			t.Errorf("the page says %q", part)
+		}
+	}
+}

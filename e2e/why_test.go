@@ -10,8 +10,8 @@ import (
 // jiraHarms are the steps at which the runs of the five Jira reports do their harm.
 var jiraHarms = []string{"17458?k=15&p=report", "17579?k=23&p=report", "16832?k=52&p=report", "16804?p=report", "16810?k=12&p=report"}
 
-// outOfSight lists those elements of a selector that are cut off or covered.
-func outOfSight(tb *tab, selector string) []string {
+// covered lists those elements of a selector that are cut off or covered.
+func covered(tb *tab, selector string) []string {
 	return eval[[]string](tb, `[...document.querySelectorAll(`+quote(selector)+`)].filter((e) => {
 		const r = e.getBoundingClientRect(), x = (r.left + r.right) / 2, around = e.closest("[popover],#board");
 		return r.height > 1.5 && e.checkVisibility() && ![r.top + 1, r.bottom - 1].every((y) => around.contains(document.elementFromPoint(x, y)));
@@ -26,7 +26,7 @@ func TestWhyInSight(t *testing.T) {
 	for _, state := range jiraHarms {
 		tb.open(base + "/s/hdds-" + state)
 		tb.wait("#why[open] .answers")
-		if hidden := outOfSight(tb, ".stage .node, .answers>*, .folds>*"); len(hidden) > 0 {
+		if hidden := covered(tb, ".stage .node, .answers>*, .folds>*"); len(hidden) > 0 {
 			t.Errorf("%s: out of sight are %q", state, hidden)
 		}
 	}
@@ -42,7 +42,7 @@ func TestWhyHidesNoMark(t *testing.T) {
 		openLive(tb, base+"/s/hdds-"+state)
 		tb.wait("#view:not([data-pending])")
 		tb.click(".verdict a.opens")
-		if hidden := outOfSight(tb, ".stage :is(.harm,.cause,.name), .answers>*"); len(hidden) > 0 {
+		if hidden := covered(tb, ".stage :is(.harm,.cause,.name), .answers>*"); len(hidden) > 0 {
 			t.Errorf("%s: out of sight are %q", state, hidden)
 		}
 		if tb.exists(".answers[popover]") {

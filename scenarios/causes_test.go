@@ -125,3 +125,12 @@ func TestEachHarmHasARisk(t *testing.T) {
 		}
 	}
 }
+
+func TestTaskWaitsForAThreadOnlyIfAllAreBusy(t *testing.T) {
+	reports := scenarios.All()
+	for link, allBusy := range map[string]bool{"hdds-16804?p=report": true, "hdds-16804?v=threads.10&e=s1-1-r.dp1.fo2.s1-1-r.dp1": false} {
+		if held := forecastOf(t, reports, link).Why("no-lost-command").Held; !strings.Contains(held, "old task") || strings.Contains(held, "for a thread") != allBusy {
+			t.Errorf("%s: %q", link, held)
+		}
+	}
+}

@@ -184,10 +184,12 @@ func (n narrator) heldAtLoss(at engine.Moment) string {
 	switch d := &stateAt(at, at.Step).nodes[e.node-1]; {
 	case hasTask(d, datanode.Dropping, &task):
 		return fmt.Sprintf("while d%d was dropping the old task for c%d", e.node, e.container)
-	case hasTask(d, datanode.Waiting, &task):
+	case !hasTask(d, datanode.Waiting, &task):
+		return ""
+	case n.rules[e.node-1].VolumeThreads == 0 && len(d.In(datanode.Running)) == int(n.rules[e.node-1].Threads):
 		return fmt.Sprintf("while the old task for c%d still waited for a thread", e.container)
 	}
-	return ""
+	return fmt.Sprintf("while the old task for c%d was still queued", e.container)
 }
 
 func hasTask(d *datanode.Datanode, place datanode.Place, task *datanode.Command) bool {

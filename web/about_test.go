@@ -199,3 +199,10 @@ func TestClaimsInBackground(t *testing.T) {
 		}
 	}
 }
+
+func TestOmissionsNameSettingsByTheirTitles(t *testing.T) {
+	_, omissions, _ := strings.Cut(text(body(t, get(reading(), "/s/hdds-16832/about"))), "What the model leaves out")
+	if !strings.Contains(omissions, "“crashes: on”") || strings.Contains(omissions, "crash=on") {
+		t.Errorf("the page says: %s", omissions)
+	}
+}

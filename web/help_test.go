@@ -9,38 +9,60 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/ozone/terms"
+	"interleave/scenarios"
 	"interleave/web"
 )
 
-// TestHelp: the help page has every term that a chapter may lead to, every part
-// of an address, and the commands that the program has given.
+// TestHelp checks that the help page is short, and has every term that a chapter may lead to.
 func TestHelp(t *testing.T) {
-	h := start(t, web.Config{Scenarios: listed(),
-		Manual: web.Manual{Commands: []web.Command{{Use: "viz nothing", Says: "Do nothing", Flags: []web.Flag{{Name: "--well", Says: "do it well"}}}}}})
-	page := body(t, get(h, "/help"))
+	const mostWords = 2500
+	page := body(t, get(start(t, web.Config{Scenarios: scenarios.All()}), "/help"))
 	for _, term := range terms.All() {
 		if !strings.Contains(page, `<dt id="`+term.Key()+`">`+term.Name) || !strings.Contains(page, term.Means) {
 			t.Errorf("the help page lacks the term %s", term.Name)
 		}
 	}
+	_, content, _ := strings.Cut(page, "<main")
+	content, _, _ = strings.Cut(content, "</main>")
+	if words := len(strings.Fields(text(strings.ReplaceAll("<main"+content, "<", " <")))); words > mostWords {
+		t.Errorf("the help page has %d words: move some to the manual", words)
+	}
+	checkAnchors(t, page, `href="#([^"]*)"`, page)
+}
+
+// TestReference checks that the reference has every part of an address, and the commands that the
+// program has given.
+func TestReference(t *testing.T) {
+	h := start(t, web.Config{Scenarios: listed(),
+		Manual: web.Manual{Commands: []web.Command{{Use: "viz nothing", Says: "Do nothing", Flags: []web.Flag{{Name: "--well", Says: "do it well"}}}}}})
+	page := body(t, get(h, "/help/reference"))
 	for _, p := range address.Keys() {
 		if !strings.Contains(page, "<code>"+p.Key+"=</code>") {
-			t.Errorf("the help page lacks the part %s", p.Key)
+			t.Errorf("the reference lacks the part %s", p.Key)
 		}
 	}
 	for _, says := range []string{"viz nothing", "--well", "do it well", "The label names the evidence that the report gives"} {
 		if !strings.Contains(page, says) {
-			t.Errorf("the help page does not say %q", says)
+			t.Errorf("the reference does not say %q", says)
 		}
 	}
-	for _, m := range anchors.FindAllStringSubmatch(page, -1) {
-		if !strings.Contains(page, `id="`+m[1]+`"`) {
-			t.Errorf("the help page leads to #%s, which is not there", m[1])
+	checkAnchors(t, page, `href="#([^"]*)"`, page)
+	checkAnchors(t, body(t, get(h, "/help")), `href="/help/reference#([^"]*)"`, page)
+}
+
+// checkAnchors checks that a page has links of a pattern, and that each leads to an ID of the target.
+func checkAnchors(t *testing.T, page, pattern, target string) {
+	t.Helper()
+	links := regexp.MustCompile(pattern).FindAllStringSubmatch(page, -1)
+	if links == nil {
+		t.Errorf("no link is like %s", pattern)
+	}
+	for _, m := range links {
+		if !strings.Contains(target, `id="`+m[1]+`"`) {
+			t.Errorf("%s leads nowhere", m[0])
 		}
 	}
 }
-
-var anchors = regexp.MustCompile(`href="#([^"]*)"`)
 
 // cardDrawing returns the text of a card's drawing on the start page.
 func cardDrawing(t *testing.T, h http.Handler, id string) string {

@@ -5,7 +5,7 @@ import (
 	"interleave/web/internal/httpx"
 )
 
-// Manual is what the help page says of the command line. The program makes it from its own
+// Manual is what the reference page says of the command line. The program makes it from its own
 // commands.
 type Manual struct {
 	Commands []Command

@@ -91,6 +91,7 @@ func (s *site) routes() *chi.Mux {
 	forms.Post("/files", s.imports.HandleUpload)
 	r.Get("/teach", s.home.HandleTeach)
 	r.Get("/help", s.help.HandleHelp)
+	r.Get(helpview.ReferencePath, s.help.HandleReference)
 	r.Get("/healthz", s.handleHealth)
 	r.Get("/readyz", s.handleReady)
 	r.Get("/s/{id}", s.steps.StepPage())

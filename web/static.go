@@ -14,6 +14,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/walk"
+	"interleave/web/internal/helpview"
 	"interleave/web/internal/page"
 )
 
@@ -40,7 +41,7 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 	s := newSite(c, page.Written)
 	defer s.Shutdown(ctx) // it has no sockets that could be late
 	files := StaticFiles{Pages: map[string][]byte{}, Subjects: map[string][]byte{}, Assets: s.Assets().All(), Entries: []string{"/open", "/import"}}
-	routes := []string{"/", "/help"}
+	routes := []string{"/", "/help", helpview.ReferencePath}
 	for _, sc := range c.Scenarios {
 		progress(sc)
 		s.results.AwaitClaims(ctx, sc)

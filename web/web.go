@@ -48,7 +48,7 @@ type Config struct {
 	StoreOff   error          // reason why there is no store; nil: nobody wanted one
 	Reach      string         // host and port at which others reach the server without a Base; empty or loopback: nobody does
 	Sockets    int            // live pages at once; 0: UsualSockets
-	Manual     Manual         // the command line, for the help page
+	Manual     Manual         // the command line, for the reference page
 	Files      *static.Assets // scripts and style sheets; nil: the program's own
 	TakesFiles bool           // whether visitors may open traces of other tools
 	Patience   int            // factor for the time that a page may search, for tests under load; 0: 1

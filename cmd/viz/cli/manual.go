@@ -35,7 +35,7 @@ func (p *program) manCommand() *cobra.Command {
 	}
 }
 
-// manual returns the command-line reference for the help page.
+// manual returns the command-line reference, which the server shows.
 func (p *program) manual() web.Manual {
 	root := (&program{scenarios: p.scenarios, name: p.name}).rootCommand() // p.rootCommand would reset the flags of p
 	m := web.Manual{JSON: jsonKeys()}

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestJSONKeys checks that the help page describes each key that a command prints.
+// TestJSONKeys checks that the reference describes each key that a command prints.
 func TestJSONKeys(t *testing.T) {
 	for _, a := range jsonKeys() {
 		if len(a.Keys) == 0 {
@@ -19,7 +19,7 @@ func TestJSONKeys(t *testing.T) {
 	}
 }
 
-// TestManual checks that the help page has every command of the program with its flags.
+// TestManual checks that the reference has every command of the program with its flags.
 func TestManual(t *testing.T) {
 	var lines []string
 	for _, c := range new(program).manual().Commands {

@@ -1,4 +1,4 @@
-// Package helpview has the help page.
+// Package helpview has the help page, and the reference of links, commands and JSON.
 package helpview
 
 import (
@@ -10,7 +10,7 @@ import (
 	"interleave/web/internal/httpx"
 )
 
-// Handler serves the help page.
+// Handler serves both pages.
 type Handler struct {
 	*httpx.Env
 	Commands, JSONKeys []Section
@@ -25,11 +25,26 @@ type Section struct {
 // Entry is a flag or a JSON key with its description.
 type Entry struct{ Name, Says string }
 
+// ReferencePath is the route of the reference.
+const ReferencePath = "/help/reference"
+
+// referenceTopics are the sections of the reference.
+var referenceTopics = []struct{ id, title string }{
+	{"marks", "Marks"}, {"links", "Links"}, {"command-line", "Command line"}, {"json", "JSON"}, {"labels", "Labels of claims"},
+}
+
 // HandleHelp responds with the help page.
 func (h *Handler) HandleHelp(w http.ResponseWriter, r *http.Request) {
 	f := h.Frame("Help · Interleave", "help.css")
 	f.Here = h.PrintedURL(r, h.Path("/help"))
-	h.Render(w, r, http.StatusOK, helpPage(f, h.Commands, h.JSONKeys, systems.Groups(h.Catalog.Reports)))
+	h.Render(w, r, http.StatusOK, helpPage(f, h.Path(ReferencePath), systems.Groups(h.Catalog.Reports)))
+}
+
+// HandleReference responds with the reference.
+func (h *Handler) HandleReference(w http.ResponseWriter, r *http.Request) {
+	f := h.Frame("Reference · Interleave", "help.css")
+	f.Here = h.PrintedURL(r, h.Path(ReferencePath))
+	h.Render(w, r, http.StatusOK, referencePage(f, h.Commands, h.JSONKeys))
 }
 
 // termID returns the element ID of a term. Systems may share a term, so those after the first one

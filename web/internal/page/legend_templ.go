@@ -182,7 +182,7 @@ func KeysHelp() templ.Component {
 	})
 }
 
-// MarksHelp explains the marks on the help page.
+// MarksHelp explains the marks in the reference.
 func MarksHelp() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -113,3 +113,14 @@ func TestSimulateProgress(t *testing.T) {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
+
+// TestCheckNamesAUsedUpBudget uses a setup in which the last leader is deposed, and no term is left.
+func TestCheckNamesAUsedUpBudget(t *testing.T) {
+	args := []string{"check", "hdds-17579", "--set", "om1=patched,om2=patched,terms=3,crash=on,before=0,after=0,reads=none"}
+	if r := runViz(args...); !strings.Contains(r.stdout, "blames no version") {
+		t.Errorf("a search prints: %s%s", r.stdout, r.stderr)
+	}
+	if r := runViz(append(args, "--simulate", "300")...); r.code != 3 || !strings.Contains(r.stdout, "used up a budget") {
+		t.Errorf("random runs end with %d: %s%s", r.code, r.stdout, r.stderr)
+	}
+}

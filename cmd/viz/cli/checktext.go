@@ -166,6 +166,11 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...e
 			out.writeLine(indent, sign, rule.Reason)
 		}
 	}
+	if usedUp := explore.UsedUp(at.Setup); usedUp != nil && a.Kind == engine.KindEventually {
+		if budget := usedUp(trace.Steps[trace.Len()].State); budget != "" {
+			out.writeLine(indent, "this run blames no version, because it only uses up a budget of the model: ", budget)
+		}
+	}
 }
 
 // formatConclusion summarises a search in one line.

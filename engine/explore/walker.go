@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/internal/turns"
 )
 
 // maxTail bounds the events of a tail. To notice a loop takes up to three times the events that
@@ -19,7 +20,7 @@ type walker struct {
 	start  engine.State
 	rules  []engine.Verdict
 	judged []int // the rules that are looked at
-	fair   []int
+	order  turns.Order
 	picker picker
 	usedUp func(engine.State) string // or nil
 
@@ -35,7 +36,7 @@ type walker struct {
 
 func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
 	w := &walker{
-		cursor: engine.NewCursor(m), start: m.Start(), rules: rules, fair: engine.Fair(m.Events()),
+		cursor: engine.NewCursor(m), start: m.Start(), rules: rules, order: turns.Of(m),
 		picker: newPicker(m.Events()), decidedAt: make([]int, len(rules)),
 	}
 	for i := range rules {
@@ -91,15 +92,19 @@ func (w *walker) judge() {
 	}
 }
 
-// tail adds rounds in which each fair event happens if it can, as analysis.Continue does, until a
-// round begins in the same state as an earlier one. The rounds between them are a fair loop, or
-// have no event. It keeps one state to compare with, and moves that ever more seldom (Brent).
+// tail adds rounds in which each fair event happens if it can, until a round begins in the same
+// state as an earlier one. The rounds between them are a fair loop, or have no event. It keeps one
+// state to compare with, and moves that ever more seldom (Brent).
 func (w *walker) tail() {
 	w.random, w.settled, w.isExcused = len(w.events), false, false
+	fair := w.order.After(-1)
+	if w.random > 0 {
+		fair = w.order.After(w.events[w.random-1])
+	}
 	for rounds := 1; len(w.events)-w.random <= maxTail; rounds *= 2 {
 		w.mark()
 		for n := 0; n < rounds && len(w.events)-w.random <= maxTail; n++ {
-			if !w.round() {
+			if !w.round(fair) {
 				w.mark() // at rest only the last state counts
 			}
 			if w.cursor.AtMark() {
@@ -111,8 +116,8 @@ func (w *walker) tail() {
 }
 
 // round gives each fair event its turn, and reports whether one happened.
-func (w *walker) round() (moved bool) {
-	for _, event := range w.fair {
+func (w *walker) round(fair []int) (moved bool) {
+	for _, event := range fair {
 		if !w.cursor.Allows(event) {
 			continue
 		}

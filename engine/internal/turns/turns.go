@@ -1,0 +1,31 @@
+// Package turns defines the order of events in a tail: what happens if a system is left alone.
+// Forecasts and random runs both follow it.
+package turns
+
+import (
+	"slices"
+
+	"interleave/engine"
+)
+
+// Order is the cycle of a machine's fair events.
+type Order struct {
+	twice []int // the events two times over, so that each round is a slice
+}
+
+// Of returns the order of a machine.
+func Of(m engine.Machine) Order {
+	fair := engine.Fair(m.Events())
+	return Order{slices.Concat(fair, fair)}
+}
+
+// After returns the fair events as they get their turn after an event, which may be -1. It depends on
+// nothing else, so a run that has stepped into its tail has the rest of that tail. Callers must not
+// modify the result.
+func (o Order) After(event int) []int {
+	count, first := len(o.twice)/2, 0
+	if i, isFair := slices.BinarySearch(o.twice[:count], event); isFair {
+		first = i + 1
+	}
+	return o.twice[first : first+count : first+count]
+}

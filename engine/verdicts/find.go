@@ -1,0 +1,23 @@
+package verdicts
+
+import (
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+)
+
+// Find returns the stored search or simulation of one setup. Like [Read], it leaves out a result that
+// no longer fits the model.
+func Find(setup engine.Setup) (explore.Result, bool) {
+	text, name := setup.Scenario().Verdicts, setup.Name()
+	if name == "" {
+		text, name = setup.Scenario().ReportVerdicts, reportName(setup)
+	}
+	_, block, ok := strings.Cut(text, "\n\n"+name+"\n")
+	if !ok {
+		return explore.Result{}, false
+	}
+	block, _, _ = strings.Cut(block, "\n\n")
+	return readResult(setup, strings.Split(strings.TrimSpace(block), "\n"))
+}

@@ -2,37 +2,24 @@ package scenarios_test
 
 import (
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
 	"interleave/engine"
 	"interleave/engine/challenge"
-	"interleave/engine/compare"
 	"interleave/engine/enginetest"
 	"interleave/scenarios"
 )
 
 // TestEndingsOfRandomRuns leaves presets at random steps, with any version and one other setting.
 func TestEndingsOfRandomRuns(t *testing.T) {
-	const runs, ownSteps = 12, 8
+	const runs = 12
 	for _, s := range scenarios.All() {
 		random := rand.New(rand.NewPCG(45, 3))
 		var more []enginetest.Run
 		for range runs {
-			setup, schedule, _ := s.Preset(s.Presets[random.IntN(len(s.Presets))].Name)
-			versions, sw := compare.Every(setup), s.Choosable()[random.IntN(len(s.Choosable()))]
-			changes := append(versions[random.IntN(len(versions))].Set, engine.Assignment{Key: sw.Key, Choice: sw.Choices[random.IntN(len(sw.Choices))].Key})
-			if changed, err := setup.With(changes...); err == nil {
-				setup = changed
-			}
-			schedule = slices.Clip(schedule[:random.IntN(len(schedule)+1)])
-			trace := engine.Replay(setup.Machine(), schedule)
-			for can, _ := trace.Next(trace.Len()); len(can) > 0 && random.IntN(ownSteps) > 0; can, _ = trace.Next(trace.Len()) {
-				schedule = append(schedule, can[random.IntN(len(can))].Event.Event)
-				trace = trace.Further(schedule[trace.Len():])
-			}
-			more = append(more, enginetest.Run{Setup: setup.Words(), Events: s.Codes(schedule)})
+			run := enginetest.RandomRun(s, random)
+			more = append(more, enginetest.Run{Setup: run.Setup.Words(), Events: s.Codes(run.Schedule)})
 		}
 		withoutPresets := *s // the lint has read those
 		withoutPresets.Presets = nil

@@ -2,7 +2,9 @@ package analysis_test
 
 import (
 	"math/rand/v2"
+	"slices"
 	"testing"
+	"time"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -34,5 +36,31 @@ func BenchmarkForecast(b *testing.B) {
 				f.Searched()
 			}
 		})
+	}
+}
+
+// BenchmarkOutlook takes each step of a report's run and 40 random states in its setup. It reports the
+// median and the longest time of one outlook, and the share of those that are known.
+func BenchmarkOutlook(b *testing.B) {
+	for _, s := range reports() {
+		for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
+			b.Run(s.ID+"/"+string(role), func(b *testing.B) {
+				var times []time.Duration
+				known := 0
+				for b.Loop() {
+					for _, at := range outlookSample(s, role, 40) {
+						a, began := analysis.NewAccount(nil, at), processorTime()
+						if o := a.Outlook(); o == nil || o.Harm != analysis.HarmUnknown {
+							known++
+						}
+						times = append(times, processorTime()-began)
+					}
+				}
+				slices.Sort(times)
+				b.ReportMetric(times[len(times)/2].Seconds()*1e3, "median-ms")
+				b.ReportMetric(times[len(times)-1].Seconds()*1e3, "worst-ms")
+				b.ReportMetric(100*float64(known)/float64(len(times)), "%known")
+			})
+		}
 	}
 }

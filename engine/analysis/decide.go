@@ -13,6 +13,7 @@ import (
 const (
 	maxStepStates = 10_000  // for one step
 	maxRunStates  = 100_000 // for all steps of a run, from the last one back
+	maxRuleStates = 20_000  // for the steps that decide one rule, where those decide some other harm too
 	maxKeptStates = 30_000  // of earlier steps, whose fates are remembered
 	maxRules      = 64      // a rule is a bit
 	checkEvery    = 256     // between two looks at the context
@@ -29,9 +30,10 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	searched.steps, searched.IsPending = slices.Clone(f.steps), false
 	if len(f.roles) <= maxRules {
 		_ = engine.Contain(func() { // a model that fails has shown nothing more
-			s := newSearch(ctx, f)
+			s := newSearch(ctx, f, maxRunStates)
 			searched.decide(s)
 			searched.Escape = searched.findEscape(s)
+			searched.decideRules(ctx)
 		})
 	}
 	if err := ctx.Err(); err != nil {
@@ -41,18 +43,9 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	return &searched, nil
 }
 
-// Searched is [Forecast.Search] for callers that never give up. It returns nil for nil.
-func (f *Forecast) Searched() *Forecast {
-	if f == nil {
-		return nil
-	}
-	searched, _ := f.Search(context.Background())
-	return searched
-}
-
 // decide goes backwards, because a fair step to a safe one needs no search.
 func (f *Forecast) decide(s *search) {
-	met := s.metAlong(f.Trace)
+	met := s.metAlong(f.Trace.Steps)
 	for n := f.Trace.Len(); n >= 0; n-- {
 		step := &f.steps[n]
 		if step.fate == unknown && n < f.Trace.Len() {
@@ -70,6 +63,40 @@ func (f *Forecast) decide(s *search) {
 	for n := f.Marks.Harm - 1; n >= 0 && f.At(n) == Decided; n-- {
 		f.Marks.Decided = n
 	}
+}
+
+// decision is the step from which every order of fair events breaks one rule.
+type decision struct {
+	step         int
+	mayBeEarlier bool // the search of the step before it has reached its bound
+}
+
+// decideRules finds the decision of each rule that does harm. A decided step may be so for another rule.
+func (f *Forecast) decideRules(ctx context.Context) {
+	f.decisions = map[int]decision{}
+	for i, r := range f.roles {
+		if step := f.firstBreak(i); r >= harmful && step >= 0 {
+			f.decisions[i] = f.decideRule(ctx, i, step)
+		}
+	}
+}
+
+// decideRule goes back from the step that breaks rule i, as long as no order keeps it.
+func (f *Forecast) decideRule(ctx context.Context, i, step int) decision {
+	s, rule := newSearch(ctx, f, maxRuleStates), uint64(1)<<i
+	isOnlyRule := s.harmful|s.needed == rule
+	s.harmful, s.needed, s.once = s.harmful&rule, s.needed&rule, s.once&rule
+	met := s.metAlong(f.Trace.Steps)
+	for ; step > 0; step-- {
+		before, fate := &f.Trace.Steps[step-1], f.steps[step-1].fate
+		if fate == doomed && f.steps[step-1].certain&rule == 0 || fate == unknown && !isOnlyRule {
+			fate = s.fateOf(node{before.State, met[step-1]}, before.Event)
+		}
+		if fate != doomed {
+			return decision{step, fate == unknown}
+		}
+	}
+	return decision{}
 }
 
 // node is a state, with the rules that have to be met only once and have been.
@@ -99,9 +126,10 @@ type component struct {
 // It merges components depth first, as in Couvreur's check for emptiness, and stops at the first.
 type search struct {
 	*walker
-	ctx                   context.Context
-	budget                func(engine.State) string
-	harmful, needed, once uint64 // rules: about harm, about progress, and those of needed that need not recur
+	ruleSets
+	ctx       context.Context
+	budget    func(engine.State) string
+	maxStates int
 
 	visits          map[node]visit
 	live            []node // visited, and in a component that is not complete
@@ -109,10 +137,17 @@ type search struct {
 	stepLeft, spent int
 }
 
-func newSearch(ctx context.Context, f *Forecast) *search {
-	s := &search{walker: newWalker(f.Trace.Machine), ctx: ctx, budget: f.budget, visits: map[node]visit{}}
+// ruleSets has a bit for each rule of a kind.
+type ruleSets struct {
+	causes, harmful, needed uint64
+	once                    uint64 // those of needed that need not recur
+}
+
+func (f *Forecast) ruleSets() (s ruleSets) {
 	for i, r := range f.roles {
 		switch r {
+		case cause:
+			s.causes |= 1 << i
 		case harmful:
 			s.harmful |= 1 << i
 		case progress:
@@ -126,17 +161,21 @@ func newSearch(ctx context.Context, f *Forecast) *search {
 }
 
 // metAlong returns node.met for each step of a trace.
-func (s *search) metAlong(t engine.Trace) []uint64 {
-	all, met := make([]uint64, len(t.Steps)), uint64(0)
-	for n := range t.Steps {
-		for i := range t.Steps[n].Verdicts {
-			if t.Steps[n].Verdicts[i].Reason == "" {
+func (s ruleSets) metAlong(steps []engine.Step) []uint64 {
+	all, met := make([]uint64, len(steps)), uint64(0)
+	for n := range steps {
+		for i := range steps[n].Verdicts {
+			if steps[n].Verdicts[i].Reason == "" {
 				met |= 1 << i & s.once
 			}
 		}
 		all[n] = met
 	}
 	return all
+}
+
+func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
+	return &search{walker: newWalker(f.Trace.Machine), ruleSets: f.ruleSets(), ctx: ctx, budget: f.budget, maxStates: maxStates, visits: map[node]visit{}}
 }
 
 // follow returns the node that a move leads to, and false if the move does harm.
@@ -153,7 +192,7 @@ func (s *search) fateOf(n node, event int) fate {
 	if len(s.visits) > maxKeptStates {
 		clear(s.visits)
 	}
-	s.stepLeft = min(maxStepStates, maxRunStates-s.spent)
+	s.stepLeft = min(maxStepStates, s.maxStates-s.spent)
 	found := s.explore(n, s.quiet.Failing(n.state), event)
 	for _, l := range s.live { // each of them can reach the node at which the search has stopped
 		if found == safe {
@@ -173,7 +212,7 @@ func (s *search) explore(n node, failing uint64, entry int) fate {
 	}
 	s.stepLeft--
 	s.spent++
-	place, moves := len(s.live), s.successors(n.state, s.turn(entry))
+	place, moves := len(s.live), s.successors(n.state, s.order.After(entry))
 	c := component{first: place, entry: entry, unmet: failing & s.needed &^ n.met, certain: math.MaxUint64}
 	for _, m := range moves {
 		c.waiting = append(c.waiting, m.event)
@@ -252,6 +291,6 @@ func (s *search) isStopped() bool {
 	if s.spent%checkEvery != 0 || !yield.Stopped(s.ctx) {
 		return false
 	}
-	s.spent = maxRunStates
+	s.spent = s.maxStates
 	return true
 }

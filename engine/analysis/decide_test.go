@@ -23,15 +23,28 @@ type point struct {
 type oracle struct {
 	machine engine.Machine
 	ending  engine.Ending
+	only    string // the one rule that counts, or "" for all
 	points  []point
 	enabled []map[int]int // by event: the point that it leads to, or -1 if it does harm
+}
+
+func newOracle(setup engine.Setup, m engine.Machine) *oracle {
+	o := &oracle{machine: m}
+	if declare := setup.Scenario().Ending; declare != nil {
+		o.ending = declare(setup)
+	}
+	return o
+}
+
+func (o *oracle) counts(v engine.Verdict) bool {
+	return !v.Unpromised && (o.only == "" || o.only == v.Property)
 }
 
 func (o *oracle) doesHarm(from, to engine.State) bool {
 	before := o.machine.Check(from)
 	for i, v := range o.machine.Check(to) {
 		isCause := slices.ContainsFunc(o.ending.Rules, func(r engine.RuleEnding) bool { return r.Name == v.Property && r.IsCause })
-		if v.Defect() && !before[i].Defect() && !isCause {
+		if o.counts(v) && v.Defect() && !before[i].Defect() && !isCause {
 			return true
 		}
 	}
@@ -82,18 +95,23 @@ func (o *oracle) reach(from int) []bool {
 	return reached
 }
 
-// canStay reports whether an order may stay in a strongly connected set of points.
-func (o *oracle) canStay(set []int) bool {
+// isFair reports whether no fair event waits for ever in a strongly connected set of points.
+func (o *oracle) isFair(set []int) bool {
 	for e := range o.enabled[set[0]] {
 		isServed := func(p int) bool { to, ok := o.enabled[p][e]; return !ok || slices.Contains(set, to) }
 		if !slices.ContainsFunc(set, isServed) {
 			return false
 		}
 	}
+	return true
+}
+
+// canStay reports whether an order may stay in such a set without missing a progress rule.
+func (o *oracle) canStay(set []int) bool {
 	first := o.points[set[0]]
 	for i, v := range o.machine.Check(first.state) {
 		meets := func(p int) bool { return o.machine.Check(o.points[p].state)[i].Reason == "" }
-		if v.Kind == engine.KindEventually && !v.Unpromised && first.met[i] != 'y' && !slices.ContainsFunc(set, meets) {
+		if v.Kind == engine.KindEventually && o.counts(v) && first.met[i] != 'y' && !slices.ContainsFunc(set, meets) {
 			return o.ending.UsedUp != nil && o.ending.UsedUp(first.state) != ""
 		}
 	}
@@ -101,6 +119,10 @@ func (o *oracle) canStay(set []int) bool {
 }
 
 func (o *oracle) isDecided() bool {
+	return !slices.ContainsFunc(o.components(), func(set []int) bool { return o.isFair(set) && o.canStay(set) })
+}
+
+func (o *oracle) components() (all [][]int) {
 	reach := make([][]bool, len(o.points))
 	for p := range reach {
 		reach[p] = o.reach(p)
@@ -112,21 +134,18 @@ func (o *oracle) isDecided() bool {
 				set = append(set, q)
 			}
 		}
-		if set[0] == p && o.canStay(set) {
-			return false
+		if set[0] == p {
+			all = append(all, set)
 		}
 	}
-	return true
+	return all
 }
 
 // compareWithOracle checks each step whose graph is small, and counts those that are decided and not.
 func compareWithOracle(t *testing.T, setup engine.Setup, schedule engine.Schedule, counts map[bool]int) {
 	t.Helper()
 	f := analysis.Predict(nil, setup, schedule).Searched()
-	o := &oracle{machine: f.Trace.Machine}
-	if declare := setup.Scenario().Ending; declare != nil {
-		o.ending = declare(setup)
-	}
+	o := newOracle(setup, f.Trace.Machine)
 	var at point
 	for n, step := range f.Trace.Steps[:f.Own+1] {
 		if at = o.arrive(at, step.State); f.At(n) == analysis.Harm || !o.expand(at) {

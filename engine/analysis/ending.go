@@ -23,18 +23,20 @@ type Ending struct {
 	Limit     string // the preset of the known limit that a patched run fails by, or ""
 	Fitting   string // for an unfit run, the preset that is nearest to its settings, or ""
 	Rejected  string // why the report rejects a version of the setup, or ""
+	// Outlook is not nil if Sign and Text are its own, and speak of the step shown.
+	Outlook *Outlook
 }
 
 // String returns the sign and the text.
 func (e Ending) String() string { return strings.TrimSpace(string(e.Sign) + " " + e.Text) }
 
-// Ending words the end of the run. other is the forecast of the same schedule in the [Counterpart],
-// or nil. A run that ends well is good only if the other one ends worse.
+// Ending words the end of the run. other is the forecast of the same schedule that it is judged against,
+// or nil. A run that ends well is good only if the other one ends worse. [Account.Ending] chooses other.
 func (f *Forecast) Ending(other *Forecast) Ending {
 	e := Ending{Outcome: f.End, Rejected: f.Setup.Rejected()}
 	switch f.End {
 	case Harm, Healed:
-		f.describeHarm(&e)
+		f.describeHarm(&e, other)
 	case Open:
 		f.describeRisk(&e)
 	case Dormant:
@@ -48,7 +50,7 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 }
 
 // describeHarm names the first harm, and says so if that heals and another one follows.
-func (f *Forecast) describeHarm(e *Ending) {
+func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	e.Sign, e.Text = Bad, "every order of events does harm"
 	end := f.Trace.Len()
 	if f.Marks.Harm >= 0 {
@@ -62,8 +64,12 @@ func (f *Forecast) describeHarm(e *Ending) {
 	} else if f.steps[end].harm > f.Marks.Harm {
 		e.Text += ", and more harm later"
 	}
-	if isPatched(f.Setup) {
+	switch {
+	case !isPatched(f.Setup) || shipped == nil:
+	case shipped.End == Harm || shipped.End == Healed:
 		e.Text = "Not covered by the patch: " + e.Text
+	case shipped.Marks.Harm < 0:
+		e.Text = "No harm as shipped, but here " + e.Text
 	}
 	e.Text = sentences.Capitalize(e.Text)
 }
@@ -73,11 +79,7 @@ func (f *Forecast) describeRisk(e *Ending) {
 	if step := f.Marks.Harm; step >= 0 {
 		risk = f.broken(f.moment(step, step))
 	}
-	if f.IsKnown(f.Own) {
-		e.Text = "Still open: it depends on the order. In one, " + risk
-		return
-	}
-	e.Text, e.IsPending = "In one order, "+risk, f.IsPending
+	e.Text, e.IsPending = "In one order, "+risk, f.IsPending && !f.IsKnown(f.Own)
 }
 
 func (f *Forecast) describeWell(e *Ending, other *Forecast) {
@@ -85,15 +87,13 @@ func (f *Forecast) describeWell(e *Ending, other *Forecast) {
 	case !f.isFinished():
 		e.Text = f.StopLine()
 	case other == nil:
-		e.Text = "No rule is broken"
+		e.Text = noHarmYet
 	case other.End == Open && other.IsPending:
-		e.Text, e.IsPending = noHarmYet, true
+		e.Text, e.IsPending = noHarmYet, !other.IsKnown(other.Own)
 	case other.End == Open:
 		e.Text = noHarmYet
-	case !other.endsBadly() && max(f.Marks.Dormant, other.Marks.Dormant) >= 0:
-		e.Text, e.MissesBug = noHarmYet, true // it meets the defect, which passes
 	case !other.endsBadly():
-		e.Text, e.MissesBug = "This run does not meet the bug", true
+		e.Text, e.MissesBug = noHarmYet, true
 	case e.Rejected != "":
 		e.Text = "No harm in this run, but the report rejects this fix"
 	default:
@@ -119,28 +119,4 @@ func (f *Forecast) plainWell(rule string) string {
 type NamedEnding struct {
 	Ending
 	Versions string // "as shipped", "with the patch", "with om2=wait"
-}
-
-// Endings returns how the run ends, and then how it ends in the [Counterpart] if there is one, or in
-// the [PatchedCounterpart] if only that ends worse. It searches them, so it is for terminals and files.
-// replay may be nil.
-func (f *Forecast) Endings(replay Replayer) []NamedEnding {
-	own := f.Searched()
-	under := func(setup engine.Setup, exists bool) *Forecast {
-		if !exists {
-			return nil
-		}
-		return contained(func() *Forecast { return Predict(replay, setup, f.Schedule[:f.Own]).Searched() })
-	}
-	other := under(Counterpart(f.Setup))
-	if own.Ending(other).MissesBug {
-		if patched := under(PatchedCounterpart(f.Setup)); patched != nil && !own.Ending(patched).MissesBug {
-			other = patched
-		}
-	}
-	all := []NamedEnding{{own.Ending(other), versionName(f.Setup)}}
-	if other != nil {
-		all = append(all, NamedEnding{other.Ending(own), versionName(other.Setup)})
-	}
-	return all
 }

@@ -8,13 +8,17 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// maxDetours is the number of states from which an order that ends well is tried, in each of two passes.
+// maxDetours is the number of states from which an order that ends well is tried, in each pass.
 const maxDetours = 400
+
+// maxPostponed is the length of a detour that postpones an action.
+const maxPostponed = 100
 
 // Escape is an order that ends without harm. The zero value means that none is known.
 type Escape struct {
-	From     int             // it shares the steps up to this one with the run; the next one decides the harm
+	From     int             // it shares the steps up to this one with the run
 	Schedule engine.Schedule // from the start to its end
+	EndsWell bool            // no rule about a cause stays broken either, and no budget cuts it short
 }
 
 // detour is a few events that are taken in place of the deciding step.
@@ -32,41 +36,61 @@ func (f *Forecast) deciding() int {
 	return f.Marks.Harm
 }
 
-// findEscape returns the shortest detour after which the tail does no harm. If the deciding event
-// comes from outside, such as a crash, it prefers an order in which that still happens.
+// findEscape returns an order without harm, and one that ends well if it can. That may have to leave the
+// run before its defect.
 func (f *Forecast) findEscape(s *search) Escape {
-	from := f.deciding() - 1
+	deciding := f.deciding()
+	if e := f.escapeBefore(s, deciding, true); e.Schedule != nil {
+		return e
+	}
+	if defect := f.Marks.Dormant; defect >= 0 && defect < deciding {
+		if e := f.escapeBefore(s, defect, true); e.Schedule != nil {
+			return e
+		}
+	}
+	return f.escapeBefore(s, deciding, false)
+}
+
+// escapeBefore returns the shortest detour in place of a step after which the tail does no harm, or ends
+// well. If the step's event comes from outside, such as a crash, it prefers an order that still has it.
+func (f *Forecast) escapeBefore(s *search, step int, mustEndWell bool) Escape {
+	from := step - 1
 	if from < 0 {
 		return Escape{}
 	}
+	accepts := func(d detour) bool {
+		end := s.tailEnding(d)
+		return end == Well || end == Dormant && !mustEndWell
+	}
 	shared := &f.Trace.Steps[from]
-	start := detour{node{shared.State, s.metAlong(f.Trace)[from]}, s.quiet.Failing(shared.State), []move{{shared.Event, shared.State}}}
+	start := detour{node{shared.State, s.metAlong(f.Trace.Steps)[from]}, s.quiet.Failing(shared.State), []move{{shared.Event, shared.State}}}
 	var moves []move
 	found := false
-	if event := f.Trace.Steps[from+1].Event; !s.events[event].Fair {
-		moves, found = s.findDetour(start, s.eventsWithoutFaults(), []int{event})
+	if event := f.Trace.Steps[step].Event; !s.events[event].Fair {
+		moves, found = s.findDetour(start, s.eventsWithoutFaults(), []int{event}, accepts)
 	}
 	if !found {
-		moves, found = s.findDetour(start, s.turn(-1), nil)
+		moves, found = s.findDetour(start, s.order.After(-1), nil, accepts)
+	}
+	if !found {
+		moves, found = s.postpone(start, s.events[f.Trace.Steps[step].Event].Action, accepts)
 	}
 	if !found || from+len(moves) > address.MaxEvents {
 		return Escape{}
 	}
-	schedule := slices.Clone(f.Schedule[:from])
-	for _, m := range moves {
-		schedule = append(schedule, s.events[m.event].Event)
-	}
+	schedule := slices.Concat(f.Schedule[:from], s.schedule(moves))
 	ended := newForecast(f.Setup, engine.Replay(f.Trace.Machine, schedule), schedule)
 	if ended.Marks.Harm >= 0 || ended.Trace.Len() > address.MaxEvents {
 		return Escape{}
 	}
-	return Escape{from, ended.Schedule}
+	isFit := f.Marks.Unfit < 0 || f.Marks.Unfit > from
+	return Escape{from, append(engine.Schedule{}, ended.Schedule...), isFit && ended.isFinished() && ended.At(ended.Trace.Len()) == Well}
 }
 
 // eventsWithoutFaults returns the fair events, and then the others that are no fault.
-func (s *search) eventsWithoutFaults() []int {
-	all := slices.Clone(s.turn(-1))
-	for i, e := range s.events {
+func (w *walker) eventsWithoutFaults() []int {
+	all := slices.Clone(w.order.After(-1))
+	for i, e := range w.events {
 		if !e.Fair && e.Absent == "" && e.Sign != engine.Fault {
 			all = append(all, i)
 		}
@@ -74,22 +98,38 @@ func (s *search) eventsWithoutFaults() []int {
 	return all
 }
 
-// findDetour searches breadth first for some of the events, after which the event in last (if there
-// is one) and the tail do no harm.
-func (s *search) findDetour(start detour, events, last []int) ([]move, bool) {
+// findDetour searches breadth first for some of the events, which are followed by the event in last if
+// there is one. It returns the first detour that is accepted.
+func (s *search) findDetour(start detour, events, last []int, accepts func(detour) bool) ([]move, bool) {
 	queue, seen := []detour{start}, map[node]bool{start.node: true}
 	for i := 0; i < len(queue) && i < maxDetours && !yield.Stopped(s.ctx); i++ {
 		ends := queue[i : i+1]
 		if last != nil {
 			ends = s.extend(queue[i], last)
 		}
-		if len(ends) > 0 && s.endsWell(ends[0]) {
+		if len(ends) > 0 && accepts(ends[0]) {
 			return ends[0].moves[1:], true
 		}
 		for _, next := range s.extend(queue[i], events) {
 			if !seen[next.node] && (last != nil || s.visits[next.node].fate != doomed) {
 				seen[next.node], queue = true, append(queue, next)
 			}
+		}
+	}
+	return nil, false
+}
+
+// postpone takes fair events, and those of one action only when no other can happen, until the detour is
+// accepted. That finds long detours, such as a flush of everything before the next entry is applied.
+func (s *search) postpone(d detour, action string, accepts func(detour) bool) ([]move, bool) {
+	for len(d.moves) <= maxPostponed && !yield.Stopped(s.ctx) {
+		next := s.extend(d, s.order.After(d.moves[len(d.moves)-1].event))
+		if len(next) == 0 {
+			break
+		}
+		isOther := func(n detour) bool { return s.events[n.moves[len(n.moves)-1].event].Action != action }
+		if d = next[max(0, slices.IndexFunc(next, isOther))]; accepts(d) {
+			return d.moves[1:], true
 		}
 	}
 	return nil, false
@@ -105,19 +145,26 @@ func (s *search) extend(d detour, events []int) (all []detour) {
 	return all
 }
 
-// endsWell reports whether the tail after a detour does no harm.
-func (s *search) endsWell(d detour) bool {
+// tailEnding returns Harm if the tail after a detour does harm or has no end, and Dormant if it only
+// leaves a rule about a cause broken, or a progress rule that a budget excuses. Otherwise it returns Well.
+func (s *search) tailEnding(d detour) Outcome {
 	tail, stop, loop := s.walk(slices.Clone(d.moves[len(d.moves)-1:]))
 	unmet := d.failing
 	for i, m := range tail {
 		var isHarmless bool
 		if d.node, d.failing, isHarmless = s.follow(d.node, d.failing, m); !isHarmless {
-			return false
+			return Harm
 		}
 		if i < len(tail)-loop {
 			unmet = d.failing
 		}
 		unmet &= d.failing
 	}
-	return stop != AtBound && s.accepts(&component{unmet: unmet & s.needed &^ d.met}, d.node)
+	switch unmet &= s.needed &^ d.met; {
+	case stop == AtBound || !s.accepts(&component{unmet: unmet}, d.node):
+		return Harm
+	case unmet != 0 || d.failing&s.causes != 0:
+		return Dormant
+	}
+	return Well
 }

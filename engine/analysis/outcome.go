@@ -63,6 +63,8 @@ type Forecast struct {
 	repeats  int    // the first step of the loop, if Stop is InLoop and the trace has all of it
 	usedUp   string // if Stop is OutOfBudget
 	acts     string
+	// decisions has the deciding step of each rule that does harm, by its position. Search sets it.
+	decisions map[int]decision
 }
 
 // role is what a broken rule means.
@@ -110,15 +112,6 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	return f
 }
 
-// Forecast returns [Predict] of the run.
-func (r *Run) Forecast() *Forecast {
-	schedule := make(engine.Schedule, r.raw.Len())
-	for n := range schedule {
-		schedule[n] = r.raw.Event(n + 1).Event
-	}
-	return Predict(r.replay, r.Setup, schedule)
-}
-
 // Enter returns the forecast of a schedule that has stepped further into the tail, without a new
 // replay or search. It returns nil for any other schedule.
 func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
@@ -127,29 +120,35 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 		return nil
 	}
 	entered := *f
-	if own < f.Trace.Len() {
-		entered.Trace = engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:own+1]}.Ended()
-		if entered.missesProgress() {
-			return nil // with its faults it has closed a loop
-		}
-	}
-	entered.Trace, entered.Own = f.Trace, own
+	entered.Own = own
 	entered.conclude()
 	return &entered
 }
 
 // newForecast adds the tail to a run and judges its steps, without a look at other versions.
 func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule) *Forecast {
-	f := &Forecast{Setup: setup, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1}}
+	f := newRules(setup, own)
+	f.addTail(own, schedule)
+	f.judgeSteps()
+	return f
+}
+
+// newRules returns a forecast that knows only what the rules of its setup mean.
+func newRules(setup engine.Setup, own engine.Trace) *Forecast {
+	f := &Forecast{Setup: setup, Trace: own, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1}}
 	if declare := setup.Scenario().Ending; declare != nil {
 		f.declared = contained(func() engine.Ending { return declare(setup) })
 	}
 	for _, v := range own.Steps[0].Verdicts {
 		f.roles = append(f.roles, f.roleOf(v))
 	}
-	f.addTail(own, schedule)
-	f.judgeSteps()
 	return f
+}
+
+// cutAt returns the forecast of the run if the system is left alone from a step on.
+func (f *Forecast) cutAt(step int) *Forecast {
+	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
+	return newForecast(f.Setup, own.Further(nil), f.Schedule[:step])
 }
 
 // contained returns the zero value if a function of the scenario panics. A page then has plainer
@@ -171,6 +170,12 @@ func (f *Forecast) roleOf(v engine.Verdict) role {
 	return harmful
 }
 
+// IsCause reports whether a rule describes a cause, so that breaking it harms nobody yet.
+func (f *Forecast) IsCause(rule string) bool {
+	i := f.ruleIndex(rule)
+	return i >= 0 && f.roles[i] == cause
+}
+
 // rule returns what the scenario declares about a rule.
 func (f *Forecast) rule(name string) engine.RuleEnding {
 	for _, r := range f.declared.Rules {
@@ -184,6 +189,16 @@ func (f *Forecast) rule(name string) engine.RuleEnding {
 // isBroken reports whether rule i is broken at a step. Nothing is before the start.
 func (f *Forecast) isBroken(step, i int) bool {
 	return step >= 0 && f.Trace.Steps[step].Verdicts[i].Outcome == engine.Broken
+}
+
+// firstBreak returns the first step that breaks rule i, or -1.
+func (f *Forecast) firstBreak(i int) int {
+	for step := 0; i >= 0 && step <= f.Trace.Len(); step++ {
+		if f.isBroken(step, i) {
+			return step
+		}
+	}
+	return -1
 }
 
 // brokenAt reports which kinds of rule are broken at a step, and whether the step does new harm.
@@ -302,6 +317,19 @@ func (f *Forecast) Sign(step int) Sign {
 
 // isFinished reports whether the tail shows all that happens.
 func (f *Forecast) isFinished() bool { return f.Stop == AtRest || f.Stop == InLoop }
+
+// isHarmless reports whether the run and its tail do no harm.
+func (f *Forecast) isHarmless() bool { return f.Marks.Harm < 0 && f.End != Unfit }
+
+// StepInto returns an address of the run at one of its steps or of its tail, as far as an address can
+// hold it. The tail becomes a part of the run as far as it is entered.
+func (f *Forecast) StepInto(at address.Address, step int) address.Address {
+	at.Tail = 0
+	if step = min(step, f.Trace.Len(), address.MaxEvents); step > len(at.Schedule) {
+		return at.Onto(f.Schedule[:step:step], step)
+	}
+	return at.At(step)
+}
 
 // Failure returns the address of the first harm, with as much of the tail as leads there.
 func (f *Forecast) Failure() (address.Address, bool) {

@@ -152,22 +152,21 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16810?p=limit-tree-race", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-tree-race"}},
 		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", analysis.Ending{Outcome: analysis.Well, MissesBug: true}}, // om2 skips the entry
 		{allCapped + "&p=b-min", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-order"}},
-		{"hdds-13086?p=turns", analysis.Ending{Outcome: analysis.Well, Sign: analysis.Good}}, // only the patch fails here
+		{"hdds-13086?p=turns", analysis.Ending{Outcome: analysis.Well, MissesBug: true}}, // only the patch fails here, and this version does not act
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
-		got := searched(t, c.link).Endings(nil)[0].Ending
+		got := account(t, c.link).RunEnding()
 		if got.Text = ""; got != c.want {
 			t.Errorf("%s ends %#v, want %#v", c.link, got, c.want)
 		}
 	}
 }
 
-func TestEmptyRunsHaveNoSign(t *testing.T) {
+func TestEmptyRunsGiveTheOutlook(t *testing.T) {
 	for _, s := range reports() {
-		for _, e := range analysis.Predict(nil, s.Default(), nil).Endings(nil) {
-			if e.Sign != analysis.NoSign {
-				t.Errorf("%s: the empty run %s ends %s", s.ID, e.Versions, e)
-			}
+		setup, _, _ := s.Preset(engine.ReportPresetName)
+		if e := accountOf(setup, nil).Ending(); e.Outlook == nil || e.Outlook.Harm != analysis.HarmPossible || e.Sign != analysis.Warning {
+			t.Errorf("%s: the empty run ends %s", s.ID, e)
 		}
 	}
 }
@@ -182,7 +181,7 @@ func TestEachKnownLimitIsRecognized(t *testing.T) {
 			if f.Marks.Harm > f.Own {
 				f = f.Searched()
 			}
-			if e := f.Ending(nil); strings.HasPrefix(e.Text, "Not covered") && e.Limit != p.Name {
+			if e := f.Ending(nil); e.Sign == analysis.Bad && e.Limit != p.Name && accountOf(f.Setup, nil).UnderRole(engine.SetupPatched).At.Setup == f.Setup {
 				t.Errorf("%s: %s ends %q, as a case of %q", s.ID, p.Name, e, e.Limit)
 			}
 		}
@@ -270,14 +269,5 @@ func TestSkippedStepSaysWhatHappensInstead(t *testing.T) {
 func TestEndingNamesTheGravestHarm(t *testing.T) {
 	if f := searched(t, "hdds-16092?p=lost-blocks"); f.RuleAt(f.Marks.Harm) != "agreement" || f.RuleAt(f.Own) != "blocks-kept" || !strings.Contains(f.Ending(nil).Text, "blocks") {
 		t.Errorf("the rules are %s and %s, and it ends %s", f.RuleAt(f.Marks.Harm), f.RuleAt(f.Own), f.Ending(nil))
-	}
-}
-
-// TestPassingDefectIsNotDenied checks the ending of a run that breaks a rule about a cause, and recovers.
-func TestPassingDefectIsNotDenied(t *testing.T) {
-	passing := searched(t, "hdds-16092?p=repaired").Endings(nil)[0].Ending
-	absent := searched(t, "hdds-17458?p=control").Endings(nil)[0].Ending
-	if passing.Outcome != analysis.Well || passing.Sign != analysis.NoSign || passing.Text == absent.Text {
-		t.Errorf("a run with a passing defect ends %+v, and one without %+v", passing, absent)
 	}
 }

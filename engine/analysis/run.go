@@ -1,5 +1,5 @@
-// Package analysis replays an address and judges the run. Pages, the terminal, JSON and the
-// exports all take their verdict from here, so they cannot disagree.
+// Package analysis judges runs. Begin with [NewAccount]: pages, the terminal, JSON, exports and lessons
+// all print an [Account].
 //
 // Its functions panic with an [engine.Failure] if the model does. See [engine.Contain].
 package analysis

@@ -4,7 +4,11 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/internal/turns"
 )
+
+// maxFairEvents bounds a tail. The reports need about 20 events.
+const maxFairEvents = 500
 
 // Stop says why a tail ends.
 type Stop string
@@ -28,23 +32,42 @@ type move struct {
 type walker struct {
 	quiet  engine.Quiet
 	events []engine.EventInfo
-	twice  []int // the fair events two times over, so that each turn is a slice
+	order  turns.Order
 }
 
 func newWalker(m engine.Machine) *walker {
-	fair := engine.Fair(m.Events())
-	return &walker{quiet: engine.NewQuiet(m), events: m.Events(), twice: slices.Concat(fair, fair)}
+	return &walker{quiet: engine.NewQuiet(m), events: m.Events(), order: turns.Of(m)}
 }
 
-// turn returns the fair events in the order in which they are tried after an event. It depends on
-// nothing else, so a run that has stepped into its tail has the rest of that tail.
-func (w *walker) turn(after int) []int {
-	fair := len(w.twice) / 2
-	first := 0
-	if i, isFair := slices.BinarySearch(w.twice[:fair], after); isFair {
-		first = i + 1
+// Continue extends a trace with its tail. From step settled on, the result is at rest or repeats
+// itself. settled is -1 if that does not happen within the bound of a tail.
+func Continue(trace engine.Trace) (continued engine.Trace, settled int) {
+	w := newWalker(trace.Machine)
+	tail, stop, loop := w.walk(w.fairSuffix(trace.Steps))
+	if continued = trace.Further(w.schedule(tail)); stop == AtBound {
+		return continued, -1
 	}
-	return w.twice[first : first+fair]
+	return continued, loopStart(continued, loop) - 1
+}
+
+// loopStart returns the first of the last steps of a trace in which a number of events happen. For
+// none, that is the step after its end.
+func loopStart(t engine.Trace, events int) int {
+	n := t.Len() + 1
+	for events > 0 {
+		if n--; t.Steps[n].Happened() {
+			events--
+		}
+	}
+	return n
+}
+
+// schedule returns the events of some moves.
+func (w *walker) schedule(moves []move) (events engine.Schedule) {
+	for _, m := range moves {
+		events = append(events, w.events[m.event].Event)
+	}
+	return events
 }
 
 // successors returns the moves of the events that can happen in a state.
@@ -74,7 +97,7 @@ func (w *walker) fairSuffix(steps []engine.Step) []move {
 func (w *walker) walk(path []move) (tail []move, stop Stop, loop int) {
 	for own := len(path); ; {
 		last := path[len(path)-1]
-		next := w.successors(last.state, w.turn(last.event))
+		next := w.successors(last.state, w.order.After(last.event))
 		if len(next) == 0 {
 			return path[own:], AtRest, 0
 		}
@@ -117,26 +140,20 @@ func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
 	}
 }
 
+// walkTail judges progress only at the end of the tail, so a fault and its undoing are no endless loop.
 func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
 	tail, stop, loop := w.walk(w.fairSuffix(own.Steps))
-	f.Trace, f.Schedule, f.Stop = own.Ended(), slices.Clip(schedule), stop
-	if len(tail) > 0 && f.missesProgress() {
-		f.Stop = InLoop // its own steps loop through faults, as a counterexample may
-		return
-	}
-	for _, m := range tail {
-		f.Schedule = append(f.Schedule, w.events[m.event].Event)
-	}
 	whole := own
-	if len(tail) > 0 {
+	if f.Schedule, f.Stop = slices.Clip(schedule), stop; len(tail) > 0 {
+		f.Schedule = slices.Clip(append(f.Schedule, w.schedule(tail)...))
 		whole = own.Further(f.Schedule[f.Own:])
-		f.Trace, f.Schedule = whole.Ended(), slices.Clip(f.Schedule)
 	}
-	for n := whole.Len(); loop > 0; n-- {
-		if whole.Steps[n].Happened() {
-			f.repeats, loop = n, loop-1
-		}
+	if f.Trace = whole; stop != AtBound {
+		f.Trace = whole.Ended()
+	}
+	if loop > 0 {
+		f.repeats = loopStart(whole, loop)
 	}
 	if !f.missesProgress() {
 		f.cutLoop()

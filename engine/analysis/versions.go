@@ -8,29 +8,14 @@ import (
 	"interleave/engine/compare"
 )
 
-// Counterpart returns the setup whose ending stands beside that of a setup: the same settings as
-// shipped, or with the patch if it is the shipped one.
-func Counterpart(setup engine.Setup) (engine.Setup, bool) {
-	other, ok := compare.WithRole(setup, engine.SetupShipped)
-	if ok && other == setup {
-		other, ok = compare.WithRole(setup, engine.SetupPatched)
-	}
-	return other, ok && other != setup
-}
-
-// PatchedCounterpart returns the patched setup beside one that is neither shipped nor patched. Such a
-// version may be the answer to a harm that only the patch does.
-func PatchedCounterpart(setup engine.Setup) (engine.Setup, bool) {
-	patched, ok := compare.WithRole(setup, engine.SetupPatched)
-	other, _ := Counterpart(setup)
-	return patched, ok && patched != setup && patched != other
-}
-
 // isPatched reports whether all components run the patch.
 func isPatched(setup engine.Setup) bool {
 	patched, ok := compare.WithRole(setup, engine.SetupPatched)
 	return ok && patched == setup
 }
+
+// longestVersionName is the length up to which a line of an explanation names the versions one by one.
+const longestVersionName = 40
 
 // versionName begins a sentence about the versions of a setup: "as shipped".
 func versionName(setup engine.Setup) string {
@@ -119,7 +104,7 @@ func (f *Forecast) markActs(replay Replayer) {
 	if !ok || setup == f.Setup {
 		return
 	}
-	_ = engine.Contain(func() {
+	_ = engine.Contain(func() { // the ending of the shipped version reports its failure
 		shipped := replay(setup, f.Schedule)
 		for n := 1; n <= f.Trace.Len() && f.acts == ""; n++ {
 			if f.acts = f.difference(n, shipped); f.acts != "" {
@@ -139,7 +124,7 @@ func (f *Forecast) difference(step int, shipped engine.Trace) string {
 	case here.Happened() == there.Happened() && here.State == there.State:
 		return ""
 	case !here.Happened():
-		return "as shipped, " + shipped.Words(step).Sentence + ", but not here"
+		return "as shipped, " + shipped.Words(step).Sentence + ", but here " + here.Reason
 	case !there.Happened():
 		return f.Trace.Words(step).Sentence + ", which cannot happen as shipped"
 	}

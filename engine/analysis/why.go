@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"cmp"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/sentences"
@@ -17,6 +18,8 @@ type Why struct {
 	HarmStep    int    // the step at which the rule does harm, or -1
 	Harm        string // sentences
 	Patch       string // sentences
+	// MayBeEarlier is true if a search has reached its bound at the step before Deciding.
+	MayBeEarlier bool
 }
 
 // mainRule returns the rule of the first harm, or else the first broken rule about a cause, or "".
@@ -42,14 +45,9 @@ func (f *Forecast) RuleAt(step int) string {
 // Why explains a rule. It is the zero value with the steps -1 if the run and its tail keep the rule.
 func (f *Forecast) Why(rule string) Why {
 	why, i := Why{Deciding: -1, HarmStep: -1}, f.ruleIndex(rule)
-	if i < 0 || f.roles[i] == ignored {
+	step := f.firstBreak(i)
+	if step < 0 || f.roles[i] == ignored {
 		return why
-	}
-	step := 0
-	for ; !f.isBroken(step, i); step++ {
-		if step == f.Trace.Len() {
-			return why
-		}
 	}
 	declared := f.rule(rule)
 	at := engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts}
@@ -59,16 +57,37 @@ func (f *Forecast) Why(rule string) Why {
 	if f.roles[i] == cause {
 		why.Harm = cmp.Or(why.Harm, "This alone harms nobody.")
 	} else {
-		why.HarmStep, why.Harm = step, cmp.Or(why.Harm, sentences.Headline(v.Reason, v.Title))
-		for why.Deciding = f.steps[step].harm; why.Deciding > 0 && f.At(why.Deciding-1) == Decided; {
-			why.Deciding--
+		why.HarmStep = step
+		if why.Harm == "" {
+			why.Harm = sentences.Headline(v.Reason, v.Title) + contained(func() string { return f.missingEvent(i) })
+		}
+		if d, ok := f.decisions[i]; ok {
+			why.Deciding, why.MayBeEarlier = d.step, d.mayBeEarlier
 		}
 	}
-	at.Step = why.Deciding
-	if at.Step == 0 {
-		why.Held = "before any event: with these settings no order avoids harm"
-	} else if why.Held = say(declared.Held, at); why.Held == "" {
-		why.Held = "when " + sentences.Uncapitalize(f.Headline(at.Step))
+	switch at.Step = why.Deciding; {
+	case at.Step == 0 && f.isBroken(0, i):
+		why.Held = "before any event: these settings begin so"
+	case at.Step == 0:
+		why.Held = "before any event: left alone, no order keeps this rule"
+	default:
+		why.Held = cmp.Or(say(declared.Held, at), "when "+sentences.Uncapitalize(f.Headline(at.Step)))
 	}
 	return why
+}
+
+// missingEvent names an event after which the system would meet the progress rule i that it misses.
+// It returns a sentence with a space before it, or "".
+func (f *Forecast) missingEvent(i int) string {
+	if f.roles[i] != progress || i >= maxRules {
+		return ""
+	}
+	w, end := newWalker(f.Trace.Machine), f.Trace.Steps[f.Trace.Len()].State
+	meets := func(m move) bool { return w.quiet.Failing(m.state)&(1<<i) == 0 }
+	for _, m := range w.successors(end, w.eventsWithoutFaults()) {
+		if tail, _, _ := w.walk([]move{m}); !w.events[m.event].Fair && (meets(m) || slices.ContainsFunc(tail, meets)) {
+			return " It takes an event that nobody owes: " + sentences.Uncapitalize(f.Trace.Machine.Words(end, m.event).Sentence) + "."
+		}
+	}
+	return ""
 }

@@ -105,7 +105,7 @@ func (f *Forecast) comingHarm(step int) engine.Moment {
 		n++
 	}
 	if f.At(n) != Harm { // an event from outside comes first
-		leftAlone = newForecast(f.Setup, engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}, f.Schedule[:step])
+		leftAlone = f.cutAt(step)
 		for n = step; n < leftAlone.Trace.Len() && leftAlone.At(n) != Harm; {
 			n++
 		}
@@ -117,7 +117,7 @@ func (f *Forecast) comingHarm(step int) engine.Moment {
 }
 
 // Line returns the verdict on a step in whole sentences. It is empty for a step that is well, unless
-// its replicas rightly differ or a budget of the model ends the run there.
+// its replicas rightly differ, or the run ends there in a loop of faults or for lack of a budget.
 func (f *Forecast) Line(step int) string {
 	harm := f.steps[step].harm
 	switch f.At(step) {
@@ -137,7 +137,20 @@ func (f *Forecast) Line(step int) string {
 	if step == f.Trace.Len() && f.Stop == OutOfBudget {
 		return f.StopLine() + "."
 	}
-	return f.rightDifference(step)
+	return cmp.Or(f.faultLoopLine(step), f.rightDifference(step))
+}
+
+// faultLoopLine explains a run that ends where it was before a fault. A checker takes that for an endless
+// loop, so its status is violated. The forecast leaves the system alone instead.
+func (f *Forecast) faultLoopLine(step int) string {
+	if step != f.Own || step == f.Trace.Len() {
+		return ""
+	}
+	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
+	if !contained(func() bool { return own.Ended().Steps[step].HasDefect() }) {
+		return ""
+	}
+	return "The run is back in an earlier state. Only if it repeated that for ever would a rule about progress break."
 }
 
 func (f *Forecast) harmLine(step int) string {
@@ -194,10 +207,7 @@ func (f *Forecast) Headline(step int) string {
 		return words
 	}
 	actor := f.Setup.Scenario().TitleOf(f.Trace.Event(step).Component)
-	if rest, ok := strings.CutPrefix(reason, "it "); ok {
-		return actor + " " + rest
-	}
-	if strings.HasPrefix(reason, actor+" ") {
+	if strings.HasPrefix(reason, actor+" ") { // the reason names who does nothing
 		return reason
 	}
 	return sentences.Capitalize(actor) + " does nothing here: " + reason

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 )
 
@@ -125,16 +126,16 @@ func watchFields(of reflect.Value, prefix string, u engine.Setup, note func(stri
 	}
 }
 
-// readEndings asks for all words about a run, in its setup and in the counterpart.
+// readEndings asks for all words about a run, in its setup, as shipped and with the patch.
 func readEndings(setup engine.Setup, schedule engine.Schedule) {
-	own := analysis.Predict(nil, setup, schedule).Searched()
-	other := own
-	if counterpart, ok := analysis.Counterpart(setup); ok {
-		other = analysis.Predict(nil, counterpart, schedule).Searched()
-	}
-	for _, pair := range [][2]*analysis.Forecast{{own, other}, {other, own}} {
-		f := pair[0]
-		f.Ending(pair[1])
+	own := analysis.NewAccount(nil, address.Of(setup.Scenario(), setup, schedule))
+	for _, account := range []*analysis.Account{own, own.UnderRole(engine.SetupShipped), own.UnderRole(engine.SetupPatched)} {
+		if account == nil {
+			continue
+		}
+		account.RunEnding()
+		account.Explain("")
+		f := account.Forecast
 		for n := range f.Trace.Steps {
 			if f.Line(n); n > 0 {
 				f.Headline(n)

@@ -1,0 +1,236 @@
+package analysis
+
+import (
+	"context"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+)
+
+// Account is all that can be said of one run at the step shown: its status, the outcomes and landmarks,
+// the endings, the outlook, the missing patch and the explanation. Pages, the terminal, JSON, exports
+// and lessons print it, and judge nothing themselves.
+//
+// Its methods ask the [Source] for the searches that they need, so an output pays only for what it
+// prints. It is not safe for concurrent use.
+type Account struct {
+	// At is the address of this run alone.
+	At address.Address
+	// Forecast has the outcome of each step, the tail and the landmarks. It is nil for an opened
+	// file, which has only a status.
+	Forecast *Forecast
+	// Second is the account of the other run if the address compares two, or nil.
+	Second *Account
+
+	*ledger
+	run     *Run
+	outlook *Outlook
+}
+
+// ledger is what the accounts of one address share.
+type ledger struct {
+	source    Source
+	accounts  []*Account
+	isPending bool
+}
+
+// NewAccount returns the account of an address. A nil source searches without a limit of time.
+func NewAccount(source Source, at address.Address) *Account {
+	if source == nil {
+		source = Searching(context.Background())
+	}
+	l := &ledger{source: source}
+	a := l.open(at.Alone(false)).decide()
+	if at.Compares() {
+		a.Second = l.open(at.Alone(true)).decide()
+	}
+	return a
+}
+
+// open returns the account of an address of the same run, without a search.
+func (l *ledger) open(at address.Address) *Account {
+	for _, a := range l.accounts {
+		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail {
+			return a
+		}
+	}
+	a := &Account{At: at, ledger: l}
+	if !at.Scenario.FromFile() {
+		a.Forecast = l.source.Predict(at.Setup, at.Schedule)
+	}
+	l.accounts = append(l.accounts, a)
+	return a
+}
+
+// decide adds the decided steps to the forecast, if the source has them. It returns a.
+func (a *Account) decide() *Account {
+	if a.Forecast != nil && a.Forecast.IsPending {
+		a.Forecast = a.source.Decide(a.Forecast)
+		a.isPending = a.isPending || a.Forecast.IsPending
+	}
+	return a
+}
+
+// IsPending reports whether the source has withheld a search that was needed so far, for this
+// account or for that of another version.
+func (a *Account) IsPending() bool { return a.isPending }
+
+// step returns the step shown, which may lie in the tail.
+func (a *Account) step() int { return min(a.At.Step+a.At.Tail, a.Forecast.Trace.Len()) }
+
+// Run returns the run's own steps, with their status and violations.
+func (a *Account) Run() *Run {
+	if a.run == nil {
+		a.run = ReplayWith(a.source.Replay, a.At)
+	}
+	return a.run
+}
+
+// Under returns the account of the same run with other versions, at the same step. Where a reader
+// has stepped into the tail of a preset, that is a step of the other versions' own tail.
+func (a *Account) Under(setup engine.Setup) *Account {
+	if setup == a.At.Setup {
+		return a
+	}
+	at := a.WithoutTail()
+	if entered := a.At.Step + a.At.Tail - at.Step; entered > 0 {
+		at = at.InTail(entered)
+	}
+	return a.open(at.Under(setup))
+}
+
+// UnderRole is like [Account.Under] for the shipped or the patched versions. It returns nil if the
+// scenario has none, or if the model fails with them.
+func (a *Account) UnderRole(role engine.SetupRole) *Account {
+	setup, ok := compare.WithRole(a.At.Setup, role)
+	if !ok {
+		return nil
+	}
+	return contained(func() *Account { return a.Under(setup) })
+}
+
+// WithoutTail returns the address without the steps that a reader has taken into the tail of a preset.
+func (a *Account) WithoutTail() address.Address {
+	at := a.At
+	if at.Preset == "" || a.Forecast == nil {
+		return at
+	}
+	_, start, err := at.Scenario.Preset(at.Preset)
+	if own := len(start); err == nil && own < len(at.Schedule) && slices.Equal(start, at.Schedule[:own]) {
+		if whole := a.source.Predict(at.Setup, start).Schedule; isPrefix(at.Schedule, whole) {
+			return at.At(own).Dropped().At(min(own, at.Step))
+		}
+	}
+	return at
+}
+
+func isPrefix(start, whole engine.Schedule) bool {
+	return len(start) <= len(whole) && slices.Equal(start, whole[:len(start)])
+}
+
+// Ending returns how the run ends. Unless it has a sign, is dormant or does not fit, it gives the
+// outlook of the step shown. The account must have a forecast.
+func (a *Account) Ending() Ending {
+	e := a.RunEnding()
+	if e.IsPending {
+		e.Text = lookingAhead
+	}
+	if e.IsPending || e.Sign != NoSign || e.Outcome != Well && e.Outcome != Open {
+		return e
+	}
+	if o := a.Outlook(); o != nil && o.Harm != HarmDone {
+		e.Sign, e.Text, e.IsPending, e.Outlook = o.Sign, o.Text, o.IsPending, o
+	}
+	return e
+}
+
+// RunEnding is like [Account.Ending], but speaks only of the run and its tail, and never of the outlook.
+func (a *Account) RunEnding() Ending {
+	if a.Forecast.End == Open {
+		a.decide()
+	}
+	if a.Forecast.End != Well && !isPatched(a.At.Setup) {
+		return a.Forecast.Ending(nil)
+	}
+	baseline := a.baseline()
+	e := a.Forecast.Ending(baseline)
+	if baseline == nil && e.Outcome == Well {
+		e.MissesBug = a.Forecast.isFinished()
+	}
+	return e
+}
+
+// baseline returns the forecast against which the ending is judged, or nil. It is that of the shipped
+// versions. A third version that ends well is also judged against the patch, whose harm it may mend.
+func (a *Account) baseline() *Forecast {
+	settled := func(role engine.SetupRole) *Forecast {
+		other := a.UnderRole(role)
+		if other == nil || other.At.Setup == a.At.Setup {
+			return nil
+		}
+		if other.Forecast.End == Open {
+			other.decide()
+		}
+		return other.Forecast
+	}
+	shipped := settled(engine.SetupShipped)
+	if shipped == nil || a.Forecast.End != Well || shipped.endsBadly() || shipped.End == Open || a.Forecast.repeatsRun(shipped) {
+		return shipped
+	}
+	if patched := settled(engine.SetupPatched); patched != nil && (patched.endsBadly() || patched.End == Open) {
+		return patched
+	}
+	return shipped
+}
+
+// repeatsRun reports whether a run and its tail have the states of another one.
+func (f *Forecast) repeatsRun(other *Forecast) bool {
+	return slices.EqualFunc(f.Trace.Steps, other.Trace.Steps, func(a, b engine.Step) bool { return a.State == b.State })
+}
+
+// Endings returns how the run ends, and then how it ends as shipped and with the patch if those are
+// other versions. It returns nil for an opened file.
+func (a *Account) Endings() []NamedEnding {
+	if a.Forecast == nil {
+		return nil
+	}
+	all, seen := []NamedEnding{{a.Ending(), versionName(a.At.Setup)}}, []engine.Setup{a.At.Setup}
+	for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
+		if other := a.UnderRole(role); other != nil && !slices.Contains(seen, other.At.Setup) {
+			all, seen = append(all, NamedEnding{other.Ending(), versionName(other.At.Setup)}), append(seen, other.At.Setup)
+		}
+	}
+	return all
+}
+
+// MissingPatches returns the components that also need the patch for the run and its tail to do no
+// harm. None of them can be left out. It returns nil unless the run does harm, some components have the
+// patch already, and patching the others helps.
+func (a *Account) MissingPatches() (components []string) {
+	shipped, patched := a.UnderRole(engine.SetupShipped), a.UnderRole(engine.SetupPatched)
+	if a.Forecast == nil || a.Forecast.Marks.Harm < 0 || shipped == nil || patched == nil || !patched.Forecast.isHarmless() {
+		return nil
+	}
+	patches := patched.At.Setup.Against(shipped.At.Setup)
+	missing := slices.DeleteFunc(slices.Clone(patches), func(p engine.Assignment) bool { return a.At.Setup.Is(p.Key, p.Choice) })
+	helps := func(more []engine.Assignment) bool {
+		setup, err := a.At.Setup.With(more...)
+		return err == nil && a.Under(setup).Forecast.isHarmless()
+	}
+	if len(missing) == 0 || len(missing) == len(patches) || !helps(missing) {
+		return nil
+	}
+	for i := len(missing) - 1; i >= 0 && len(missing) > 1; i-- {
+		if fewer := slices.Delete(slices.Clone(missing), i, i+1); helps(fewer) {
+			missing = fewer
+		}
+	}
+	for _, sw := range a.At.Scenario.Switches {
+		if slices.ContainsFunc(missing, func(p engine.Assignment) bool { return p.Key == sw.Key }) {
+			components = append(components, sw.Component)
+		}
+	}
+	return components
+}

@@ -1,0 +1,218 @@
+package analysis_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/enginetest"
+)
+
+// account returns that of a link like "hdds-17458?p=report".
+func account(t *testing.T, link string) *analysis.Account {
+	t.Helper()
+	id, query, _ := strings.Cut(link, "?")
+	a, err := address.Parse(reports(), "/s/"+id, query)
+	if err != nil || a.Unknown != nil {
+		t.Fatalf("%s: %v, unknown events %v", link, err, a.Unknown)
+	}
+	return analysis.NewAccount(nil, a)
+}
+
+// TestClaimsOfRandomRuns checks what accounts say by replays, and by whole graphs where those are small.
+func TestClaimsOfRandomRuns(t *testing.T) {
+	runs, counts := 30, map[any]int{}
+	if testing.Short() {
+		runs = 6
+	}
+	for _, s := range reports() {
+		random := rand.New(rand.NewPCG(53, 1))
+		for range runs {
+			a := analysis.NewAccount(nil, enginetest.RandomRun(s, random))
+			checkOutlook(t, a, counts)
+			checkEnding(t, a, counts)
+			checkMissingPatches(t, a, counts)
+			if e := a.Explain(""); e.Of != nil {
+				checkExplanation(t, e, counts)
+			}
+		}
+	}
+	t.Log(counts)
+	for _, kind := range []any{analysis.HarmPossible, analysis.HarmImpossible, analysis.Good, "escape", "decision"} {
+		if counts[kind] < runs/6 {
+			t.Errorf("only %d claims of the kind %v were checked", counts[kind], kind)
+		}
+	}
+}
+
+func doesHarm(setup engine.Setup, schedule engine.Schedule) bool {
+	return analysis.Predict(nil, setup, schedule).Marks.Harm >= 0
+}
+
+func checkEnding(t *testing.T, a *analysis.Account, counts map[any]int) {
+	t.Helper()
+	e := a.RunEnding()
+	if counts[e.Sign]++; e.Sign != analysis.Good {
+		return
+	}
+	if doesHarm(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" {
+		t.Errorf("%s ends %s", a.At, e)
+	}
+	shipped := analysis.Predict(nil, a.UnderRole(engine.SetupShipped).At.Setup, a.At.Schedule)
+	if slices.EqualFunc(shipped.Trace.Steps, a.Forecast.Trace.Steps, func(x, y engine.Step) bool { return x.State == y.State }) && shipped.End == analysis.Well {
+		t.Errorf("%s ends %s, but does the same as shipped", a.At, e)
+	}
+}
+
+func checkMissingPatches(t *testing.T, a *analysis.Account, counts map[any]int) {
+	t.Helper()
+	missing := a.MissingPatches()
+	if missing == nil {
+		return
+	}
+	counts["missing patch"]++
+	setup, patched := a.At.Setup, a.UnderRole(engine.SetupPatched)
+	for _, sw := range a.At.Scenario.Switches {
+		if sw.Version && slices.Contains(missing, sw.Component) {
+			setup, _ = setup.With(engine.Assignment{Key: sw.Key, Choice: patched.At.Setup.Get(sw.Key)})
+		}
+	}
+	if doesHarm(setup, a.At.Schedule) || patched.Ending().Sign == analysis.Bad {
+		t.Errorf("%s: the patch on %v does not help", a.At, missing)
+	}
+}
+
+func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) {
+	t.Helper()
+	f := e.Of.Forecast
+	breaks := func(v engine.Verdict) bool { return v.Property == e.Rule }
+	if step := max(e.HarmStep, e.Deciding); !slices.ContainsFunc(f.Trace.Breaks(step), breaks) {
+		t.Errorf("step %d of %s does not break %s", step, e.Of.At, e.Rule)
+	}
+	if to, ok := e.Of.EscapeLink(); ok {
+		counts["escape"]++
+		other := accountOf(to.Setup, to.Schedule).Forecast
+		if other.Marks.Harm >= 0 || f.Escape.EndsWell != (other.End == analysis.Well && other.Stop != analysis.OutOfBudget) {
+			t.Errorf("%s offers %s, which ends %s; well: %v", e.Of.At, to, other.End, f.Escape.EndsWell)
+		}
+	}
+	if e.HarmStep < 0 {
+		return
+	}
+	o := newOracle(f.Setup, f.Trace.Machine)
+	o.only = e.Rule
+	var at point
+	for n, step := range f.Trace.Steps[:e.HarmStep] {
+		if at = o.arrive(at, step.State); n < e.Deciding-1 || n > e.Deciding || n < e.Deciding && e.MayBeEarlier || !o.expand(at) {
+			continue
+		}
+		if counts["decision"]++; o.isDecided() != (n == e.Deciding) {
+			t.Errorf("%s: step %d is said to decide %s, but at step %d that is %v", e.Of.At, e.Deciding, e.Rule, n, o.isDecided())
+		}
+	}
+}
+
+func TestWhyNamesItsVersion(t *testing.T) {
+	for _, link := range []string{"hdds-17458?v=om1.wait.om2.wait&e=a1.a1.a1.a1", "hdds-17458?p=limit"} {
+		a := account(t, link)
+		e := a.Explain("")
+		if e.Of != a.UnderRole(engine.SetupShipped) {
+			t.Fatalf("%s explains %v", link, e.Of)
+		}
+		for _, line := range e.Lines {
+			if line.Topic != analysis.OfPatch && (line.Step >= 0 || line.Topic == analysis.OfCause) && !strings.Contains(line.Lead+line.Text, "As shipped") {
+				t.Errorf("%s: %+v names no version", link, line)
+			}
+		}
+	}
+}
+
+func TestFaultAndItsUndoingAreNoLoop(t *testing.T) {
+	a := account(t, "hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2.u1.u2")
+	if f := a.Forecast; f.End != analysis.Well || f.Trace.Len() == f.Own || f.Line(f.Own) == "" {
+		t.Errorf("it ends %s after %d steps, and its last own step says %q", f.End, f.Trace.Len(), f.Line(f.Own))
+	}
+}
+
+func TestMissingPatchMustHelp(t *testing.T) {
+	for link, want := range map[string][]string{
+		"hdds-17458?v=om1.wait&p=report": {"om2"},
+		"hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a2.a1.s1.f1.e1.a1.s1.f1.e1.a1.s1.f1.e1.a1": nil,
+	} {
+		if got := account(t, link).MissingPatches(); !slices.Equal(got, want) {
+			t.Errorf("%s: %v, want %v", link, got, want)
+		}
+	}
+}
+
+func TestDecisionKeepsToItsRule(t *testing.T) {
+	e := account(t, "hdds-16804?v=d1.no-term-check.terms.3.kinds.replication.time.on&e=s1-1-p2.dp1.fo2.hb1.p1.f1-1-p2-1.tk0.s1-2-p2.tk0.tk0.tk0.s1-2-p2.dp1.dp1.p1.cl1-2-p2-2").Explain("")
+	if checkExplanation(t, e, map[any]int{}); e.Deciding <= 8 {
+		t.Errorf("step %d decides %s, before its command is sent", e.Deciding, e.Rule)
+	}
+	for _, link := range []string{"hdds-16810?v=d1-start.gone-b0.failures.2&e=st2-1-3.f2-1.rp2-1-1.ra2", "hdds-16810?p=limit-order"} {
+		e := account(t, link).Explain("")
+		if checkExplanation(t, e, map[any]int{}); e.Deciding == 0 && !strings.Contains(e.Held, "left alone") {
+			t.Errorf("%s: %q", link, e.Held)
+		}
+	}
+}
+
+func TestDefectDecidesNothing(t *testing.T) {
+	e := account(t, "hdds-17458?e=a1.a1.s1.a2.a1").Explain("")
+	if e.HarmStep >= 0 || e.Lines[1].Topic != analysis.OfDefect {
+		t.Errorf("got %+v", e.Lines)
+	}
+}
+
+func TestEscapeEndsWell(t *testing.T) {
+	a := account(t, "hdds-17458?p=reverse")
+	to, _ := a.EscapeLink()
+	if end := accountOf(to.Setup, to.Schedule).Forecast.End; end != analysis.Well || !a.Forecast.Escape.EndsWell {
+		t.Errorf("%s ends %s", to, end)
+	}
+}
+
+func TestIdlePatchGetsNoCredit(t *testing.T) {
+	patched := account(t, "hdds-16804?v=d1.no-term-check&e=s1-1-r.dp1.fo2.s1-2-r.p1.f1-1-r-1.s1-2-r.dp1").UnderRole(engine.SetupPatched)
+	if e := patched.RunEnding(); e.Sign != analysis.NoSign {
+		t.Errorf("with the patch it ends %s", e)
+	}
+}
+
+func TestHarmOfThePatchAlone(t *testing.T) {
+	patched := account(t, "hdds-13086?e=rq1.mv4.rq1.rq1.dp1.p1.x3.dp1.p1.dp1.f4").UnderRole(engine.SetupPatched)
+	if e := patched.Ending(); e.Sign != analysis.Bad || !strings.HasPrefix(e.Text, "No harm as shipped") {
+		t.Errorf("with the patch it ends %s", e)
+	}
+}
+
+// TestWhyOfASecondRule has a report about one rule, and a run that rests without meeting another.
+func TestWhyOfASecondRule(t *testing.T) {
+	next := map[[2]int]int{{0, 0}: 1, {1, 1}: 2, {0, 1}: 3}
+	s := *toy(2, 1, func(s, e int) int {
+		if to, ok := next[[2]int{s, e}]; ok {
+			return to
+		}
+		return -1
+	}, engine.Always("safe", "Safe", failsIn(3)), engine.Eventually("done", "Done", failsIn(0, 1)))
+	s.Mechanic, s.Presets = "b comes first.", []engine.Preset{{Name: engine.ReportPresetName, Title: "Report", Events: "b1", Headline: "safe"}}
+	ready, err := s.Ready()
+	if err != nil {
+		t.Fatal(err)
+	}
+	explain := func(codes string) analysis.Explanation {
+		schedule, _ := ready.Schedule(codes)
+		return accountOf(ready.Default(), schedule).Explain("")
+	}
+	if e := explain("b1"); e.Lines[0].Text != s.Mechanic {
+		t.Errorf("the report's run has the cause %q", e.Lines[0].Text)
+	}
+	if e := explain("a1"); e.Rule != "done" || e.Lines[0].Text == s.Mechanic || !strings.Contains(e.Held, "left alone") || !strings.Contains(e.Harm, "does b") {
+		t.Errorf("the other run has %+v", e.Lines)
+	}
+}

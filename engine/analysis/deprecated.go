@@ -1,0 +1,58 @@
+package analysis
+
+import (
+	"context"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+)
+
+// Counterpart returns the same settings as shipped, or with the patch if the setup is the shipped one.
+//
+// Deprecated: Use [Account.UnderRole].
+func Counterpart(setup engine.Setup) (engine.Setup, bool) {
+	other, ok := compare.WithRole(setup, engine.SetupShipped)
+	if ok && other == setup {
+		other, ok = compare.WithRole(setup, engine.SetupPatched)
+	}
+	return other, ok && other != setup
+}
+
+// PatchedCounterpart returns the patched setup beside one that is neither shipped nor patched.
+//
+// Deprecated: Use [Account.UnderRole].
+func PatchedCounterpart(setup engine.Setup) (engine.Setup, bool) {
+	patched, ok := compare.WithRole(setup, engine.SetupPatched)
+	other, _ := Counterpart(setup)
+	return patched, ok && patched != setup && patched != other
+}
+
+// Searched is [Forecast.Search] for callers that never give up. It returns nil for nil.
+//
+// Deprecated: Use [NewAccount].
+func (f *Forecast) Searched() *Forecast {
+	if f == nil {
+		return nil
+	}
+	return Searching(context.Background()).Decide(f)
+}
+
+// Forecast returns [Predict] of the run.
+//
+// Deprecated: Use [NewAccount].
+func (r *Run) Forecast() *Forecast {
+	schedule := make(engine.Schedule, r.raw.Len())
+	for n := range schedule {
+		schedule[n] = r.raw.Event(n + 1).Event
+	}
+	return Predict(r.replay, r.Setup, schedule)
+}
+
+// Endings returns how the run ends, and then how it ends with another version if there is one.
+//
+// Deprecated: Use [Account.Endings].
+func (f *Forecast) Endings(Replayer) []NamedEnding {
+	all := NewAccount(nil, address.Of(f.Setup.Scenario(), f.Setup, f.Schedule[:f.Own]).At(f.Own)).Endings()
+	return all[:min(len(all), 2)]
+}

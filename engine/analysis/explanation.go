@@ -1,0 +1,177 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/sentences"
+)
+
+// Explanation is the answer to "Why?". It keeps to one rule and one version.
+type Explanation struct {
+	Why
+	// Of is the run that the steps of Why belong to. It is nil if no version of this run meets a bug:
+	// the lines are then about the report's own run.
+	Of    *Account
+	Lines []Point
+	// Patched is the run in which the patch acts, or nil if it does not in this one.
+	Patched *Account
+}
+
+// Topic says what a [Point] is about. It is also its heading.
+type Topic string
+
+// The topics.
+const (
+	OfCause    Topic = "Cause"
+	OfDecision Topic = "Decided" // after this step the rule had to break
+	OfDefect   Topic = "Defect"  // this step breaks a rule about a cause, which decides nothing
+	OfHarm     Topic = "Harm"
+	OfPatch    Topic = "Patch"
+)
+
+// Point is one line of an explanation. It may begin with a step: "As shipped, at ", 55, ", while …".
+type Point struct {
+	Topic Topic
+	Lead  string
+	Step  int // -1: none, and Lead is empty
+	Text  string
+}
+
+// Explain returns why a rule breaks in the run, or for "" the rule at hand. If the run breaks none, it
+// explains the same run as shipped, or with the patch if only that does harm. The account must have a forecast.
+func (a *Account) Explain(rule string) Explanation {
+	of := a.explained(rule)
+	if of == nil {
+		return a.explainReport()
+	}
+	f := of.decide().Forecast
+	e := Explanation{Of: of, Why: f.Why(cmp.Or(rule, f.RuleAt(of.step())))}
+	if e.Rule == "" {
+		return a.explainReport()
+	}
+	cause := e.Cause
+	if f.rule(e.Rule).Cause == nil { // one that returns "" has found that its words do not fit this run
+		cause = a.mechanicOf(e.Rule)
+	}
+	if cause == "" {
+		cause = "The run breaks the rule “" + e.Title + "”."
+		if f.firstBreak(f.ruleIndex(e.Rule)) > f.Own {
+			cause = "Left alone, the run can break the rule “" + e.Title + "”."
+		}
+	}
+	if of != a {
+		cause = sentences.Capitalize(versionName(f.Setup)) + ": " + cause
+	}
+	e.Lines = append([]Point{{Topic: OfCause, Step: -1, Text: cause}}, f.stepPoints(e.Why)...)
+	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
+		e.Lines = append(e.Lines, Point{Topic: OfPatch, Step: -1, Text: patched.describePatch(e.Why)})
+		if patched.Forecast.Marks.Acts >= 0 {
+			e.Patched = patched
+		}
+	}
+	return e
+}
+
+// explained returns the run that an explanation speaks of, or nil.
+func (a *Account) explained(rule string) *Account {
+	switch {
+	case len(a.At.Schedule) == 0 && a.Forecast.At(0) == Well:
+		return nil
+	case cmp.Or(rule, a.Forecast.RuleAt(a.step())) != "":
+		return a
+	}
+	if shipped := a.UnderRole(engine.SetupShipped); shipped != nil && shipped.Forecast.mainRule() != "" {
+		return shipped
+	}
+	if patched := a.UnderRole(engine.SetupPatched); patched != nil && patched.Forecast.Marks.Harm >= 0 {
+		return patched
+	}
+	return nil
+}
+
+// reportRun returns the forecast of the report's own run, or nil.
+func (a *Account) reportRun() *Forecast {
+	setup, schedule, err := a.At.Scenario.Preset(engine.ReportPresetName)
+	if err != nil {
+		return nil
+	}
+	return contained(func() *Forecast { return a.source.Predict(setup, schedule) })
+}
+
+// mechanicOf returns the scenario's account of its bug, if that bug is about a rule.
+func (a *Account) mechanicOf(rule string) string {
+	if report := a.reportRun(); report != nil && report.RuleAt(report.Trace.Len()) == rule {
+		return a.At.Scenario.Mechanic
+	}
+	return ""
+}
+
+// explainReport gives the cause of the report's bug and its patch, without steps.
+func (a *Account) explainReport() Explanation {
+	e := Explanation{Why: Why{Deciding: -1, HarmStep: -1}}
+	var why Why
+	if report := a.reportRun(); report != nil {
+		why = report.Why(report.RuleAt(max(report.Marks.Harm, 0)))
+	}
+	for _, p := range []Point{{OfCause, "", -1, cmp.Or(why.Cause, a.At.Scenario.Mechanic)}, {OfPatch, "", -1, why.Patch}} {
+		if p.Text != "" {
+			e.Lines = append(e.Lines, p)
+		}
+	}
+	return e
+}
+
+// stepPoints returns the lines about the deciding step and the harm.
+func (f *Forecast) stepPoints(why Why) []Point {
+	version := sentences.Capitalize(versionName(f.Setup))
+	if len(version) > longestVersionName {
+		version = "With these versions"
+	}
+	decided := Point{OfDecision, version + ", at ", why.Deciding, ", " + why.Held + "."}
+	harm := Point{OfHarm, version + ", at ", why.HarmStep, ". " + why.Harm}
+	switch {
+	case why.HarmStep < 0:
+		decided.Topic, harm = OfDefect, Point{OfHarm, "", -1, why.Harm}
+		if why.Deciding > f.Own {
+			decided.Lead = version + " and left alone, at "
+		}
+	case f.IsPending:
+		decided = Point{OfDecision, "", -1, "Searching for the deciding step…"}
+	case why.Deciding > f.Own: // no step of the run has decided it
+		decided.Lead, harm.Lead = "Not yet. "+version+", in one order at ", version+", in that order at "
+	case why.HarmStep > f.Own && why.HarmStep > why.Deciding:
+		harm.Lead = version + " and left alone, at "
+	}
+	if why.MayBeEarlier && decided.Step >= 0 {
+		decided.Text = " or earlier."
+	}
+	return []Point{decided, harm}
+}
+
+// describePatch says what the patch does about a rule. a is the patched run.
+func (a *Account) describePatch(why Why) string {
+	f, text := a.Forecast, why.Patch
+	if text == "" && f.Marks.Acts >= 0 {
+		text = sentences.Sentence(f.ActsLine())
+	}
+	switch isBroken := f.firstBreak(f.ruleIndex(why.Rule)) >= 0; {
+	case isBroken && text != "":
+		return text + " This run still breaks the rule with it."
+	case isBroken:
+		return "This run breaks the rule with the patch."
+	}
+	return cmp.Or(text, "With the patch, this run keeps the rule.")
+}
+
+// EscapeLink returns the address of an order without harm, at the step where it leaves the run, and
+// false if none is known.
+func (a *Account) EscapeLink() (address.Address, bool) {
+	e := a.decide().Forecast.Escape
+	if e.Schedule == nil {
+		return address.Address{}, false
+	}
+	return a.At.Onto(slices.Clip(e.Schedule), min(e.From+1, len(e.Schedule))), true
+}

@@ -1,0 +1,154 @@
+package analysis
+
+import (
+	"context"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/verdicts"
+)
+
+// Bounds of the search behind an outlook. None is a time, so a link always gets the same answer.
+const (
+	maxOutlookStates = 20_000 // of the search from the step
+	maxOutlookRuns   = 1_000  // random runs after that
+	maxLabelStates   = 10_000 // to find the next events that decide harm
+	maxGuides        = 4      // known runs that are tried before the random ones
+)
+
+// Lookout is the search behind an outlook. It is comparable, and equal lookouts have equal results.
+type Lookout struct {
+	setup  engine.Setup
+	from   node
+	hasWay bool // the run itself leads to harm, so only a shortest way would be news
+}
+
+// Sighting is the result of a [Lookout].
+type Sighting struct {
+	way     way
+	isSafe  bool
+	runs    int
+	failure *engine.Failure
+	labels  map[engine.Event]Label
+}
+
+func (f *Forecast) lookout(step int, hasWay bool) Lookout {
+	met := f.ruleSets().metAlong(f.Trace.Steps[:step+1])[step]
+	return Lookout{f.Setup, node{f.Trace.Steps[step].State, met}, hasWay}
+}
+
+// Search looks for harm, and labels the next events if it can happen. If the model fails, nothing is
+// known. The only error is that of ctx.
+func (l Lookout) Search(ctx context.Context) (*Sighting, error) {
+	seen := &Sighting{}
+	if failure := engine.Contain(func() { seen = l.search(ctx) }); failure != nil {
+		seen.failure = failure
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	return seen, nil
+}
+
+func (l Lookout) search(ctx context.Context) *Sighting {
+	f := newRules(l.setup, replayAfresh(l.setup, nil))
+	if len(f.roles) > maxRules {
+		return &Sighting{}
+	}
+	s := newSearch(ctx, f, maxLabelStates)
+	q := explore.HarmQuery{From: l.from.state, MaxStates: maxOutlookStates, IsExcused: func(state engine.State) bool { return s.budget(state) != "" }}
+	for i := range f.roles {
+		if (s.harmful|s.needed&^l.from.met)&(1<<i) != 0 {
+			q.Rules = append(q.Rules, i)
+		}
+	}
+	stored, _ := verdicts.Find(l.setup)
+	if !l.hasWay {
+		if q.Guides = f.guides(stored); !f.isProvenSafe(stored) {
+			q.Runs = maxOutlookRuns
+		}
+	}
+	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)
+	seen := &Sighting{way: way{found.Way, found.Rule, found.IsShortest}, isSafe: found.IsSafe || found.Way == nil && !l.hasWay && f.isProvenSafe(stored), runs: found.Runs}
+	if err != nil || found.Way == nil && !l.hasWay {
+		return seen
+	}
+	if found.Way != nil && f.roles[found.Rule] == progress {
+		seen.way.events = s.withTail(f.Trace.Machine, l.from.state, found.Way)
+	}
+	seen.labels = s.labelEvents(l.from, found.SafeAfter, l.setup.Rejected() == "")
+	return seen
+}
+
+// isProvenSafe reports whether the stored search of the whole setup has found no harm. That counts only
+// after the search from the step has found none either, since the model may have changed. A draft
+// changes too often for it to count at all.
+func (f *Forecast) isProvenSafe(stored explore.Result) bool {
+	for i, a := range stored.Answers {
+		if f.roles[i] >= harmful && a.Verdict != engine.Holds {
+			return false
+		}
+	}
+	return stored.Complete && !f.Setup.Scenario().Draft
+}
+
+// guides returns runs that are likely to do harm in the setup: its stored counterexamples, the report's
+// run, and presets with the same setup.
+func (f *Forecast) guides(stored explore.Result) (all []engine.Schedule) {
+	s := f.Setup.Scenario()
+	for i, a := range stored.Answers {
+		if f.roles[i] >= harmful && a.Found() {
+			all = append(all, a.Schedule)
+		}
+	}
+	for _, p := range s.Presets {
+		if setup, schedule, err := s.Preset(p.Name); err == nil && (p.IsReport() || setup == f.Setup && p.Headline != "") {
+			all = append(all, schedule)
+		}
+	}
+	return all[:min(len(all), maxGuides)]
+}
+
+// withTail returns events from a state, followed by their tail.
+func (w *walker) withTail(m engine.Machine, from engine.State, events engine.Schedule) engine.Schedule {
+	steps := []engine.Step{{Event: -1, State: from}}
+	for _, e := range events {
+		n, _ := m.Find(string(e))
+		from, _ = w.quiet.Next(from, n)
+		steps = append(steps, engine.Step{Event: n, State: from})
+	}
+	tail, _, _ := w.walk(w.fairSuffix(steps))
+	return append(events, w.schedule(tail)...)
+}
+
+// labelEvents labels the events that can happen at a node from which harm is possible. safe has those
+// after which it is not.
+func (s *search) labelEvents(from node, safe []int, mayEndWell bool) map[engine.Event]Label {
+	all := make([]int, len(s.events))
+	for i := range all {
+		all[i] = i
+	}
+	labels, isDecided := map[engine.Event]Label{}, s.fateOf(from, -1) == doomed
+	for _, m := range s.successors(from.state, all) {
+		to, failing, isHarmless := s.follow(from, 0, m)
+		switch event := s.events[m.event].Event; {
+		case !isHarmless || s.isStuck(to, failing):
+			labels[event] = DoesHarm
+		case !slices.Contains(safe, m.event):
+			if !isDecided && s.fateOf(to, m.event) == doomed {
+				labels[event] = DecidesHarm
+			}
+		case mayEndWell && s.tailEnding(detour{to, failing, []move{m}}) == Well:
+			labels[event] = EndsWell
+		default:
+			labels[event] = PreventsHarm
+		}
+	}
+	return labels
+}
+
+// isStuck reports whether the system rests at a node, and is to blame for a progress rule that it misses.
+func (s *search) isStuck(n node, failing uint64) bool {
+	return failing&s.needed&^n.met != 0 && len(s.successors(n.state, s.order.After(-1))) == 0 && s.budget(n.state) == ""
+}

@@ -1,0 +1,218 @@
+package analysis
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+)
+
+const lookingAhead = "Looking ahead…"
+
+// Prospect says whether harm can follow a step.
+type Prospect string
+
+// The prospects, spelled as in JSON.
+const (
+	HarmDone       Prospect = "done"       // the outcome of the step is harm or healed
+	HarmPossible   Prospect = "possible"   // some run from here does harm
+	HarmImpossible Prospect = "impossible" // a complete search has found none, from here or in the whole setup
+	HarmUnknown    Prospect = "unknown"    // neither has been shown
+)
+
+// Outlook says whether a run can still go wrong after a step, by any events that its setup allows.
+type Outlook struct {
+	Harm      Prospect
+	IsPending bool // the source has withheld the search; Harm is unknown so far
+	Sign      Sign
+	Text      string          // without a full stop; empty if harm is done
+	Failure   *engine.Failure // of the model, if that has ended the search
+
+	// If harm is possible:
+	Way        engine.Schedule // from the step up to the harm
+	Rule       string          // that the way breaks
+	IsShortest bool            // a search has shown that no way is shorter
+	IsStuck    bool            // the harm is a missed progress rule
+	// Labels has the next events that change something. It is nil for most steps.
+	Labels map[engine.Event]Label
+}
+
+// Label says what an event decides. The zero value says nothing.
+type Label int8
+
+// The labels.
+const (
+	DoesHarm     Label = iota + 1 // the step that it leads to is harm
+	DecidesHarm                   // left alone after it, every order does harm
+	PreventsHarm                  // no order does harm after it
+	EndsWell                      // the same, and the tail then ends well
+	BeginsWay                     // it is the first of Outlook.Way; only where no other event does or decides harm
+)
+
+// String returns the label in words.
+func (l Label) String() string {
+	return [...]string{"", "does the harm", "left alone, harm follows", "rules the harm out", "rules the harm out", "leads towards the harm"}[l]
+}
+
+// Outlook returns the outlook of the step shown, or nil for an opened file and an unfit run.
+func (a *Account) Outlook() *Outlook {
+	if f := a.Forecast; f == nil || f.End == Unfit || f.At(a.step()) == Unfit {
+		return nil
+	}
+	if a.outlook == nil {
+		a.outlook = a.findOutlook()
+		a.isPending = a.isPending || a.outlook.IsPending
+	}
+	return a.outlook
+}
+
+func (a *Account) findOutlook() *Outlook {
+	step := a.step()
+	if a.Forecast.steps[step].harm >= 0 {
+		if a.decide().Forecast.At(step) != Decided {
+			return &Outlook{Harm: HarmDone}
+		}
+		return a.Forecast.possible(step, a.Forecast.wayLeftAlone(step), nil) // the data is right again, but not for long
+	}
+	f := a.Forecast
+	own := f.ownWay(step)
+	seen := a.source.LookAhead(f.lookout(step, own.events != nil && f.Marks.Harm <= f.Own))
+	switch {
+	case seen == nil:
+		return &Outlook{Harm: HarmUnknown, IsPending: true, Text: lookingAhead}
+	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events)):
+		own.isShortest = seen.way.isShortest
+		return f.possible(step, own, seen.labels)
+	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
+		return f.possible(step, seen.way, seen.labels)
+	case seen.isSafe:
+		return f.impossible()
+	case seen.failure != nil:
+		return &Outlook{Harm: HarmUnknown, Text: "In some order from here, the model fails", Failure: f.locate(*seen.failure, step)}
+	case seen.runs > 0 && seen.way.events == nil:
+		return &Outlook{Harm: HarmUnknown, Text: "No harm so far, and none in " + explore.Number(seen.runs) + " random runs from here"}
+	}
+	return &Outlook{Harm: HarmUnknown, Text: "No harm so far"}
+}
+
+// way is a run from a step to harm.
+type way struct {
+	events     engine.Schedule // nil: there is none
+	rule       int
+	isShortest bool
+}
+
+// ownWay returns the events of the run and its tail that happen between a step and the first harm.
+func (f *Forecast) ownWay(step int) way {
+	if f.Marks.Harm < step || f.Marks.Harm > address.MaxEvents {
+		return way{}
+	}
+	return f.wayBetween(step, f.Marks.Harm)
+}
+
+func (f *Forecast) wayBetween(step, harm int) way {
+	w := way{events: engine.Schedule{}, rule: f.ruleIndex(f.harmRule(harm))}
+	for n := step + 1; n <= harm; n++ {
+		if f.Trace.Steps[n].Happened() {
+			w.events = append(w.events, f.Schedule[n-1])
+		}
+	}
+	return w
+}
+
+// wayLeftAlone returns the tail of a decided step, up to its harm.
+func (f *Forecast) wayLeftAlone(step int) way {
+	alone := f.cutAt(step)
+	if alone.repeats > 0 { // the harm may come with the next round
+		again := slices.Concat(alone.Schedule, alone.Schedule[alone.repeats-1:])
+		alone = newForecast(f.Setup, engine.Replay(f.Trace.Machine, again), again)
+	}
+	for n := step + 1; n <= alone.Trace.Len(); n++ {
+		if alone.doesHarm(n) {
+			return alone.wayBetween(step, n)
+		}
+	}
+	return way{events: engine.Schedule{}, rule: f.ruleIndex(alone.harmRule(alone.Trace.Len()))}
+}
+
+// locate returns the failure of a search from a step, with the events that lead there.
+func (f *Forecast) locate(failure engine.Failure, step int) *engine.Failure {
+	var codes []string
+	for n := 1; n <= step; n++ {
+		codes = append(codes, f.Trace.Event(n).Code)
+	}
+	return failure.In(f.Setup.Scenario().ID).Behind(codes)
+}
+
+func (f *Forecast) impossible() *Outlook {
+	o := &Outlook{Harm: HarmImpossible, Text: "No order does harm from here"}
+	if f.End == Well && f.isFinished() && f.Setup.Rejected() == "" {
+		o.Sign = Good
+	}
+	return o
+}
+
+// possible words a way from a step.
+func (f *Forecast) possible(step int, w way, labels map[engine.Event]Label) *Outlook {
+	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: w.events, IsShortest: w.isShortest, Labels: labels}
+	var rule engine.Verdict
+	if w.rule >= 0 {
+		rule = f.Trace.Steps[step].Verdicts[w.rule]
+	}
+	o.Rule, o.IsStuck = rule.Property, rule.Kind != engine.KindAlways
+	risk, steps := f.rule(rule.Property).Risk, sentences.Count(len(w.events), "step", "steps")
+	switch {
+	case o.IsStuck:
+		o.Text = cmp.Or(risk, "the system can get stuck")
+	case w.isShortest || len(w.events) == 1:
+		o.Text = fmt.Sprintf("%s, %s from here", cmp.Or(risk, plainRisk(rule)), steps)
+	default:
+		o.Text = fmt.Sprintf("%s within %s", cmp.Or(risk, plainRisk(rule)), steps)
+	}
+	o.Text = sentences.Capitalize(o.Text)
+	if len(w.events) > 0 {
+		o.Labels = withFirstEvent(labels, w.events)
+	}
+	return o
+}
+
+// withFirstEvent returns labels in which some event shows the way to the harm.
+func withFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
+	all, showsWay := map[engine.Event]Label{}, false
+	for event, label := range labels {
+		all[event], showsWay = label, showsWay || label == DoesHarm || label == DecidesHarm
+	}
+	if len(way) == 1 {
+		all[way[0]] = DoesHarm // also if it closes a loop, which the state alone does not show
+	} else if !showsWay {
+		all[way[0]] = BeginsWay
+	}
+	return all
+}
+
+// plainRisk says that a rule can break, in the room that an ending has.
+func plainRisk(rule engine.Verdict) string {
+	const longestTitle = 32
+	if len(rule.Title) > longestTitle {
+		return "a rule can break"
+	}
+	return "“" + rule.Title + "” can break"
+}
+
+// WayToHarm returns the address of the harm that the outlook speaks of, and false if it has no way.
+// If the way leaves the run, the rest of the run stays as a branch.
+func (a *Account) WayToHarm() (address.Address, bool) {
+	o := a.Outlook()
+	if o == nil || o.Harm != HarmPossible {
+		return address.Address{}, false
+	}
+	whole := slices.Concat(a.Forecast.Schedule[:a.step()], o.Way)
+	if isPrefix(whole, a.At.Schedule) {
+		return a.At.InTail(0).At(len(whole)), true
+	}
+	return a.At.Onto(whole, len(whole)), true
+}

@@ -1,0 +1,281 @@
+package analysis_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+)
+
+// harmGraph has all events from a point, and knows by the definition where harm can follow.
+type harmGraph struct {
+	oracle
+	edges    []map[int]int // by event: the point that it leads to, or -1 if it does harm
+	distance []int         // by point: the fewest events that break an always-rule, or -1
+	canHarm  []bool        // by point: some order does harm, also by missing a progress rule
+}
+
+// newHarmGraph returns nil if more than a few hundred points follow.
+func newHarmGraph(setup engine.Setup, trace engine.Trace, step int) *harmGraph {
+	const maxPoints = 300
+	g := &harmGraph{oracle: *newOracle(setup, trace.Machine)}
+	var start point
+	for _, s := range trace.Steps[:step+1] {
+		start = g.arrive(start, s.State)
+	}
+	g.points = []point{start}
+	numbers := map[point]int{start: 0}
+	for i := 0; i < len(g.points); i++ {
+		if i == maxPoints {
+			return nil
+		}
+		from, all, fair := g.points[i], map[int]int{}, map[int]int{}
+		for e, info := range g.machine.Events() {
+			next, _, reason := g.machine.Step(from.state, e)
+			if reason != "" {
+				continue
+			}
+			if all[e] = -1; !g.doesHarm(from.state, next) {
+				to := g.arrive(from, next)
+				if _, ok := numbers[to]; !ok {
+					numbers[to], g.points = len(g.points), append(g.points, to)
+				}
+				all[e] = numbers[to]
+			}
+			if info.Fair {
+				fair[e] = all[e]
+			}
+		}
+		g.edges, g.enabled = append(g.edges, all), append(g.enabled, fair)
+	}
+	g.relax()
+	return g
+}
+
+// relax finds the stuck points, and then spreads harm backwards until nothing changes.
+func (g *harmGraph) relax() {
+	g.distance, g.canHarm = slices.Repeat([]int{-1}, len(g.points)), make([]bool, len(g.points))
+	for _, set := range g.components() {
+		g.canHarm[set[0]] = g.isFair(set) && !g.canStay(set)
+	}
+	for changed := true; changed; {
+		changed = false
+		for p, edges := range g.edges {
+			for _, to := range edges {
+				steps := 1
+				if to >= 0 {
+					steps = g.distance[to] + 1
+				}
+				if steps > 0 && (g.distance[p] < 0 || steps < g.distance[p]) {
+					g.distance[p], changed = steps, true
+				}
+				if !g.canHarm[p] && (to < 0 || g.canHarm[to]) {
+					g.canHarm[p], changed = true, true
+				}
+			}
+		}
+	}
+}
+
+func accountOf(setup engine.Setup, schedule engine.Schedule) *analysis.Account {
+	return analysis.NewAccount(nil, address.Of(setup.Scenario(), setup, schedule))
+}
+
+// checkWay replays the link of an outlook.
+func checkWay(t *testing.T, a *analysis.Account) {
+	t.Helper()
+	harm, ok := a.WayToHarm()
+	if o := a.Outlook(); ok != (o != nil && o.Harm == analysis.HarmPossible) {
+		t.Fatalf("%s has the outlook %+v, and a way: %v", a.At, o, ok)
+	}
+	if !ok {
+		return
+	}
+	f := accountOf(harm.Setup, harm.Schedule[:harm.Step]).Forecast
+	if f.At(f.Own) != analysis.Harm || f.End != analysis.Harm && f.End != analysis.Healed || harm.Step != a.At.Step+len(a.Outlook().Way) {
+		t.Errorf("the way from %s leads to %s, which is %s and ends %s", a.At, harm, f.At(f.Own), f.End)
+	}
+}
+
+// checkOutlook compares the outlook of a run's last step with the whole graph, and counts what it has compared.
+func checkOutlook(t *testing.T, a *analysis.Account, counts map[any]int) {
+	t.Helper()
+	checkWay(t, a)
+	o, f, step := a.Outlook(), a.Forecast, a.At.Step
+	if o == nil {
+		return
+	}
+	if isDone := f.At(step) == analysis.Harm || f.At(step) == analysis.Healed; isDone != (o.Harm == analysis.HarmDone) {
+		t.Errorf("%s is %s, and its outlook %s", a.At, f.At(step), o.Harm)
+	}
+	if f.Marks.Harm >= 0 && f.Marks.Harm <= step {
+		return
+	}
+	g := newHarmGraph(a.At.Setup, f.Trace, step)
+	if g == nil {
+		return
+	}
+	counts[o.Harm]++
+	if g.canHarm[0] != (o.Harm == analysis.HarmPossible) {
+		t.Fatalf("%s has the outlook %s, but harm can follow: %v", a.At, o.Harm, g.canHarm[0])
+	}
+	if d := g.distance[0]; o.IsShortest && d >= 0 && (d < len(o.Way) || d > len(o.Way) && !o.IsStuck) {
+		t.Errorf("%s has a shortest way of %d steps, but a rule breaks in %d", a.At, len(o.Way), d)
+	}
+	if o.IsStuck {
+		counts["stuck"]++
+	}
+	for e, to := range g.edges[0] {
+		if o.Harm == analysis.HarmPossible {
+			checkLabel(t, a, g.machine.Events()[e].Event, to >= 0 && !g.canHarm[to], counts)
+		}
+	}
+}
+
+// checkLabel takes an event, and compares what comes of it with its label.
+func checkLabel(t *testing.T, a *analysis.Account, event engine.Event, isSafe bool, counts map[any]int) {
+	t.Helper()
+	next := accountOf(a.At.Setup, slices.Concat(a.At.Schedule[:a.At.Step], engine.Schedule{event}))
+	want, now := analysis.Label(0), next.Forecast.At(next.At.Step)
+	switch {
+	case now == analysis.Harm && next.Forecast.Stop == analysis.InLoop && a.Outlook().Labels[event] != analysis.DoesHarm:
+		return // whether it closes a loop depends on the steps before
+	case now == analysis.Harm:
+		want = analysis.DoesHarm
+	case now == analysis.Decided && a.Forecast.At(a.At.Step) != analysis.Decided:
+		want = analysis.DecidesHarm
+	case isSafe && next.Outlook() != nil && next.Outlook().Sign == analysis.Good:
+		want = analysis.EndsWell
+	case isSafe:
+		want = analysis.PreventsHarm
+	}
+	got := a.Outlook().Labels[event]
+	if got == analysis.BeginsWay {
+		got = 0
+	}
+	if counts[want]++; got != want && next.Outlook() != nil {
+		t.Errorf("after %s, %s has the label %d, want %d", a.At, event, got, want)
+	}
+}
+
+func TestOutlookInRandomGraphs(t *testing.T) {
+	const states, events = 9, 4
+	random, counts := rand.New(rand.NewPCG(54, 1)), map[any]int{}
+	for range 1500 {
+		var edges [states][events]int
+		for s := range edges {
+			for e := range events {
+				edges[s][e] = random.IntN(3*states) - 2*states
+			}
+		}
+		s := toy(events, 2, func(s, e int) int { return edges[s][e] },
+			engine.Always("safe", "Safe", failsIn(1+random.IntN(states))),
+			engine.Eventually("once", "Once", failsIn(random.Perm(states)[:4]...)),
+			engine.AlwaysEventually("again", "Again", failsIn(random.Perm(states)[:2]...)))
+		checkOutlook(t, accountOf(s.Default(), randomRun(random, s.Default().Machine(), nil, random.IntN(3))), counts)
+	}
+	for _, kind := range []any{analysis.HarmPossible, analysis.HarmImpossible, "stuck", analysis.DoesHarm, analysis.DecidesHarm, analysis.EndsWell} {
+		if counts[kind] < 20 {
+			t.Errorf("only %d of the kind %#v were compared", counts[kind], kind)
+		}
+	}
+}
+
+// TestOutlookOfTheReports follows the signs from the empty run to the harm, as a reader would.
+func TestOutlookOfTheReports(t *testing.T) {
+	for _, s := range reports() {
+		setup, report, _ := s.Preset(engine.ReportPresetName)
+		var taken engine.Schedule
+		a := accountOf(setup, nil)
+		for ; a.Outlook().Harm == analysis.HarmPossible && len(taken) <= 2*len(report); a = accountOf(setup, taken) {
+			taken = append(slices.Clip(taken), signedEvent(t, a))
+		}
+		if a.Outlook().Harm != analysis.HarmDone {
+			t.Errorf("%s: after %s the outlook is %s", s.ID, s.Codes(taken), a.Outlook().Harm)
+		}
+	}
+}
+
+// signedEvent returns the event that a reader presses who wants to see the harm.
+func signedEvent(t *testing.T, a *analysis.Account) engine.Event {
+	t.Helper()
+	for _, want := range []analysis.Label{analysis.DoesHarm, analysis.BeginsWay, analysis.DecidesHarm} {
+		for _, e := range a.Forecast.Trace.Machine.Events() {
+			if a.Outlook().Labels[e.Event] == want {
+				return e.Event
+			}
+		}
+	}
+	t.Fatalf("%s: no event has a sign", a.At)
+	return ""
+}
+
+// TestLargeOutlookIsKnown takes each step of the report's runs, and random states in their setups.
+func TestLargeOutlookIsKnown(t *testing.T) {
+	known, all := 0, 0
+	for _, s := range reports() {
+		for i, at := range outlookSample(s, engine.SetupShipped, 20) {
+			a := analysis.NewAccount(nil, at)
+			checkWay(t, a)
+			switch isKnown := a.Outlook().Harm != analysis.HarmUnknown; {
+			case i >= 20 && !isKnown:
+				t.Errorf("%s has no known outlook", at)
+			case i < 20 && isKnown:
+				known++
+			}
+		}
+		all += 20
+	}
+	if known*100 < 97*all {
+		t.Errorf("the outlook is known in %d of %d random states", known, all)
+	}
+}
+
+// outlookSample returns random states in the setup of a report's run, and then each of its steps.
+func outlookSample(s *engine.Scenario, role engine.SetupRole, randomStates int) (all []address.Address) {
+	setup, report, _ := s.Preset(engine.ReportPresetName)
+	setup, _ = compare.WithRole(setup, role)
+	random, m := rand.New(rand.NewPCG(54, 2)), setup.Machine()
+	for range randomStates {
+		all = append(all, address.Of(s, setup, randomRun(random, m, nil, 1+random.IntN(len(report)))))
+	}
+	for n := range len(report) + 1 {
+		all = append(all, address.Of(s, setup, report).At(n))
+	}
+	return all
+}
+
+func TestOutlookCountsDown(t *testing.T) {
+	report := account(t, "hdds-17458?p=report").At
+	for step := range 15 {
+		if o := analysis.NewAccount(nil, report.At(step)).Outlook(); o.Harm != analysis.HarmPossible || len(o.Way) != 15-step || !o.IsShortest {
+			t.Errorf("at step %d the outlook is %+v", step, o)
+		}
+	}
+}
+
+// TestStoredSearchDoesNotHideHarm breaks a patch after its search was stored.
+func TestStoredSearchDoesNotHideHarm(t *testing.T) {
+	s := *engine.Find(reports(), "hdds-17458")
+	shipped := s.Default().Machine()
+	s.Build = func(engine.Setup) engine.Machine { return shipped }
+	ready, err := s.Ready()
+	if err != nil {
+		t.Fatal(err)
+	}
+	patched, _ := ready.Patched()
+	if o := accountOf(patched, nil).Outlook(); o.Harm != analysis.HarmPossible {
+		t.Errorf("the outlook is %+v", o)
+	}
+}
+
+func TestOutlookWithoutSearchClaimsNothing(t *testing.T) {
+	a := analysis.NewAccount(analysis.Replaying(), account(t, "hdds-17458?v=om1.wait.om2.wait&e=a1").At)
+	if e := a.Ending(); !e.IsPending || e.Sign != analysis.NoSign || a.Outlook().Harm != analysis.HarmUnknown || !a.IsPending() {
+		t.Errorf("the run ends %+v", e)
+	}
+}

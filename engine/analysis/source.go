@@ -1,0 +1,50 @@
+package analysis
+
+import (
+	"context"
+
+	"interleave/engine"
+)
+
+// Source makes the parts of an [Account] that cost time. That of a server caches them, and decides
+// whether a request may wait for a search.
+type Source interface {
+	// Replay returns what [engine.Replay] returns for the machine of a setup.
+	Replay(engine.Setup, engine.Schedule) engine.Trace
+	// Predict returns what [Predict] returns, or the result of its search if that is at hand.
+	Predict(engine.Setup, engine.Schedule) *Forecast
+	// Decide returns the result of [Forecast.Search], or the forecast itself if it does not search now.
+	Decide(*Forecast) *Forecast
+	// LookAhead returns the result of [Lookout.Search], or nil if it does not search now.
+	LookAhead(Lookout) *Sighting
+}
+
+// Searching returns a source that searches at once, until ctx ends. It keeps nothing.
+func Searching(ctx context.Context) Source { return searching{ctx: ctx} }
+
+// Replaying returns a source that never searches. Its accounts stay pending where they need a search.
+func Replaying() Source { return replaying{} }
+
+type replaying struct{}
+
+func (replaying) Replay(u engine.Setup, s engine.Schedule) engine.Trace { return replayAfresh(u, s) }
+func (replaying) Predict(u engine.Setup, s engine.Schedule) *Forecast   { return Predict(nil, u, s) }
+func (replaying) Decide(f *Forecast) *Forecast                          { return f }
+func (replaying) LookAhead(Lookout) *Sighting                           { return nil }
+
+type searching struct {
+	replaying
+	ctx context.Context
+}
+
+func (s searching) Decide(f *Forecast) *Forecast {
+	if searched, err := f.Search(s.ctx); err == nil {
+		return searched
+	}
+	return f
+}
+
+func (s searching) LookAhead(l Lookout) *Sighting {
+	sighting, _ := l.Search(s.ctx) // nil once ctx has ended
+	return sighting
+}

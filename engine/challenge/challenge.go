@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
@@ -114,11 +115,12 @@ func laterHarm(setup engine.Setup, t engine.Trace) string {
 	for n := 1; n <= t.Len(); n++ {
 		schedule = append(schedule, t.Event(n).Event)
 	}
-	f := analysis.Predict(nil, setup, schedule)
+	at := address.Of(setup.Scenario(), setup, schedule)
+	f := analysis.NewAccount(analysis.Replaying(), at).Forecast
 	if f == nil || f.IsKnown(f.Own) {
 		return ""
 	}
-	if f = f.Searched(); f.At(f.Own) != analysis.Decided {
+	if f = analysis.NewAccount(nil, at).Forecast; f.At(f.Own) != analysis.Decided {
 		return ""
 	}
 	return sentences.Uncapitalize(strings.TrimSuffix(f.Line(f.Own), "."))

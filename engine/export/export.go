@@ -20,6 +20,8 @@ type Source struct {
 	At   address.Address // without unknown events
 	Base string          // in front of links: scheme, host and path; may be empty
 	Made string          // when, in ISO 8601 with the offset of its zone
+	// Searches decides outcomes and outlooks. If it is nil, writing searches for them itself.
+	Searches analysis.Source
 }
 
 // Format is a form in which a run leaves.
@@ -98,7 +100,8 @@ type run struct {
 	base   string
 	made   string
 
-	forecast *analysis.Forecast // searched; nil for an opened file
+	account  *analysis.Account
+	forecast *analysis.Forecast // that of the account
 }
 
 func replay(s Source) *run {
@@ -107,7 +110,8 @@ func replay(s Source) *run {
 		at = at.Alone(alone == "b")
 	}
 	r := &run{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made}
-	r.forecast = r.Forecast().Searched()
+	r.account = analysis.NewAccount(s.Searches, at.InTail(0))
+	r.forecast = r.account.Forecast
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()
 	r.link = s.Base + at.Stamped(at.DigestOf(r.Trace.View(at.Step))).String()
 	return r
@@ -130,10 +134,7 @@ func statusLine(r *analysis.Run) string { return keyStatus + ": " + r.Summary() 
 
 // endings says how the run ends, and then how it does with or without the patch. An opened file has none.
 func (r *run) endings() (all []fact) {
-	if r.forecast == nil {
-		return nil
-	}
-	for _, e := range r.forecast.Endings(nil) {
+	for _, e := range r.account.Endings() {
 		all = append(all, fact{keyEnding + " " + e.Versions, e.String()})
 	}
 	return all

@@ -86,11 +86,13 @@ func (w walkthrough) judged(yield func(int, noted) bool) {
 	for i, stop := range w.stops {
 		at := stop.State
 		if i == 0 || at.Setup != r.Setup || !slices.Equal(at.Schedule, w.stops[i-1].State.Schedule) {
-			r = analysis.Replay(at)
-			forecast, band = r.Forecast(), stage.NewBand(at.Scenario, r.Trace)
-			if runs++; runs <= maxSearchedRuns {
-				forecast = forecast.Searched()
+			source := w.source.Searches
+			if runs++; runs > maxSearchedRuns {
+				source = analysis.Replaying()
 			}
+			account := analysis.NewAccount(source, at)
+			r, forecast = account.Run(), account.Forecast
+			band = stage.NewBand(at.Scenario, r.Trace)
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, stop.Version()), ", ")
 		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {

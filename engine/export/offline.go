@@ -106,7 +106,7 @@ func newOffline(r *run) offline {
 	texts := texts{&p.Data, map[word]int{}}
 	p.add(texts, r.Run, r.forecast)
 	if r.Second != nil {
-		p.add(texts, r.Second, r.Second.Forecast().Searched())
+		p.add(texts, r.Second, r.account.Second.Forecast)
 	}
 	return p
 }

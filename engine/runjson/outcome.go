@@ -1,6 +1,11 @@
 package runjson
 
-import "interleave/engine/analysis"
+import (
+	"strings"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+)
 
 // Outcome says where a step stands, and how its run ends.
 type Outcome struct {
@@ -14,4 +19,31 @@ func NewOutcome(f *analysis.Forecast, step int) *Outcome {
 		return nil
 	}
 	return &Outcome{f.At(step), f.End}
+}
+
+// Outlook says whether the run can still go wrong after the step shown.
+type Outlook struct {
+	Harm     analysis.Prospect `json:"harm" says:"after the step shown, by any events: done, possible, impossible or unknown"`
+	Steps    *int              `json:"steps,omitempty" says:"with possible: the events from the step shown to the harm"`
+	Shortest *bool             `json:"shortest,omitempty" says:"with possible: whether a search has shown that no way is shorter"`
+	Link     string            `json:"link,omitempty" says:"with possible: the run up to that harm"`
+}
+
+// newOutlook returns the outlook of an account, or nil. Its link begins like that of the step.
+func newOutlook(account *analysis.Account, link string) *Outlook {
+	o := account.Outlook()
+	if o == nil {
+		return nil
+	}
+	j := &Outlook{Harm: o.Harm}
+	if harm, ok := account.WayToHarm(); ok {
+		j.Steps, j.Shortest, j.Link = new(len(o.Way)), new(o.IsShortest), HarmLink(harm, link)
+	}
+	return j
+}
+
+// HarmLink returns the link of a run up to the step of an address, on the server of another link.
+func HarmLink(harm address.Address, link string) string {
+	base := link[:max(0, strings.LastIndex(link, harm.Page()))]
+	return base + address.Of(harm.Scenario, harm.Setup, harm.Schedule[:harm.Step]).String()
 }

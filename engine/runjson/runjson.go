@@ -22,6 +22,7 @@ type Run struct {
 	Name     *string         `json:"name" says:"name of the setup; null when it has none"`
 	Status   analysis.Status `json:"status" says:"of the whole run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
 	Outcome  *Outcome        `json:"outcome,omitempty"` // absent for an opened file
+	Outlook  *Outlook        `json:"outlook,omitempty"` // absent for an opened file and an unfit run
 	Warnings []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
 	Steps    []Step          `json:"steps"`              // without the start
 	View     View            `json:"view"`               // of the last step
@@ -40,6 +41,7 @@ type Second struct {
 	Name    *string         `json:"name" says:"of the other run's setup; null when it has none"`
 	Status  analysis.Status `json:"status" says:"of the other run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
 	Outcome *Outcome        `json:"outcome,omitempty"` // absent for an opened file
+	Outlook *Outlook        `json:"outlook,omitempty"` // absent for an opened file and an unfit run
 	Broken  []Broken        `json:"broken"`            // by the schedule up to the step shown
 	Parts   *Parting        `json:"parts"`             // the first difference up to there; null: there is none
 	Cells   []Differs       `json:"cells"`             // that differ at the step shown
@@ -111,17 +113,28 @@ type Blocked struct {
 }
 
 // New returns the JSON of a run up to the step that its address shows. link is the full URL of
-// that step. It searches for the outcome: see [NewWith].
-func New(at address.Address, run *analysis.Run, link string) Run {
-	var second *analysis.Forecast
-	if at.Compares() {
-		second = run.Second.Forecast().Searched()
+// that step. It searches for the outcome and the outlook: see [FromAccount].
+func New(at address.Address, _ *analysis.Run, link string) Run {
+	return FromAccount(at, analysis.NewAccount(nil, at.InTail(0)), link)
+}
+
+// FromAccount is like [New] for a caller that has the account of the address.
+func FromAccount(at address.Address, account *analysis.Account, link string) Run {
+	run := account.Run()
+	if account.Second == nil {
+		j := NewWith(at, run, link, account.Forecast, nil)
+		j.Outlook = newOutlook(account, link)
+		return j
 	}
-	return NewWith(at, run, link, run.Forecast().Searched(), second)
+	both := *run
+	both.Second = account.Second.Run()
+	j := NewWith(at, &both, link, account.Forecast, account.Second.Forecast)
+	j.Outlook, j.Second.Outlook = newOutlook(account, link), newOutlook(account.Second, link)
+	return j
 }
 
 // NewWith is like [New] for a caller that has the searched forecasts of the run and of the second
-// one. Where one is nil, the outcome is left out.
+// one. Where one is nil, the outcome is left out. It has no outlook.
 func NewWith(at address.Address, run *analysis.Run, link string, first, second *analysis.Forecast) Run {
 	trace := run.Trace
 	view := trace.View(at.Step)

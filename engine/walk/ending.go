@@ -18,10 +18,11 @@ func (e Ending) IsHarmless() bool { return e.Outcome == analysis.Well || e.Outco
 
 // playOut returns the end of a run with its tail, or the harm if the tail does some.
 func playOut(setup engine.Setup, schedule engine.Schedule) (Part, Ending) {
-	f := analysis.Predict(nil, setup, schedule).Searched()
+	account := analysis.NewAccount(nil, address.Of(setup.Scenario(), setup, schedule))
+	f := account.Forecast
 	end := len(f.Schedule)
 	if f.Marks.Harm >= 0 {
 		end = max(len(schedule), f.Marks.Harm)
 	}
-	return NewPart(address.Of(setup.Scenario(), setup, f.Schedule[:end]), ""), Ending{f.End, f.Sign(end), f.Ending(nil).Text}
+	return NewPart(address.Of(setup.Scenario(), setup, f.Schedule[:end]), ""), Ending{f.End, f.Sign(end), account.RunEnding().Text}
 }

@@ -1,5 +1,4 @@
-// Package whatif replays a run with other versions of its components. It returns facts, and leaves
-// the sentences to pages and commands.
+// Package whatif lists the other versions with which a run can be replayed.
 //
 // Its functions panic with an [engine.Failure] if the model does. See [engine.Contain].
 package whatif
@@ -8,6 +7,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 )
@@ -36,33 +36,11 @@ func Patches(setup engine.Setup) []Patch {
 	return all
 }
 
-// MissingPatches returns the components that also need the patch for a schedule to break no rule.
-// None of them can be left out. It returns nil unless some components have the patch already, and
-// patching the others helps.
+// MissingPatches returns the components that also need the patch for a schedule to do no harm.
+//
+// Deprecated: Use [analysis.Account.MissingPatches].
 func MissingPatches(run *analysis.Run, schedule engine.Schedule) (components []string) {
-	patches := Patches(run.Setup)
-	missing := slices.DeleteFunc(slices.Clone(patches), func(p Patch) bool { return p.IsOn })
-	if len(missing) == 0 || len(missing) == len(patches) || !isCleanWith(run, schedule, missing) {
-		return nil
-	}
-	for i := len(missing) - 1; i >= 0 && len(missing) > 1; i-- {
-		if without := slices.Delete(slices.Clone(missing), i, i+1); isCleanWith(run, schedule, without) {
-			missing = without
-		}
-	}
-	for _, p := range missing {
-		components = append(components, p.Switch.Component)
-	}
-	return components
-}
-
-func isCleanWith(run *analysis.Run, schedule engine.Schedule, patches []Patch) bool {
-	var set []engine.Assignment
-	for _, p := range patches {
-		set = append(set, engine.Assignment{Key: p.Switch.Key, Choice: p.Choice})
-	}
-	setup, err := run.Setup.With(set...)
-	return err == nil && run.Variant(setup, schedule).Status() == analysis.Clean
+	return analysis.NewAccount(analysis.Replaying(), address.Of(run.Setup.Scenario(), run.Setup, schedule)).MissingPatches()
 }
 
 // Version is a setup in which all components run one version.

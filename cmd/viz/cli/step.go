@@ -26,7 +26,8 @@ type stepOptions struct {
 
 const stepLong = `Replay events, and print what each of them changes. Exit status 1 means that a promised
 rule is broken at a step that is printed, or that it can never be kept any more.
-The last lines say how the run ends if the system is left alone, as shipped and with the patch.
+The last lines say how the run ends if the system is left alone, as shipped and with the patch,
+and whether it can still go wrong.
 
 In place of a report it takes the files that viz open takes, and replays their run.`
 
@@ -79,22 +80,23 @@ func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
 
 // stepResult is a judged run, which is printed up to the step that its address shows.
 type stepResult struct {
-	at   address.Address
-	run  *analysis.Run
-	view engine.View
-	link string
+	at      address.Address
+	account *analysis.Account
+	run     *analysis.Run
+	view    engine.View
+	link    string
 
 	liveness liveness // only the text shows it
 }
 
 func replay(at address.Address, base string) stepResult {
-	r := stepResult{at: at, run: analysis.Replay(at)}
+	r := stepResult{at: at, account: analysis.NewAccount(nil, at.InTail(0)), run: analysis.Replay(at)}
 	r.view = r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
 	return r
 }
 
-func (r stepResult) json() any { return runjson.New(r.at, r.run, r.link) }
+func (r stepResult) json() any { return runjson.FromAccount(r.at, r.account, r.link) }
 
 // startState is the state at which a command begins, with warnings about the link that named it.
 type startState struct {

@@ -10,7 +10,7 @@ import (
 // writeOutcome says where the step stands, what follows the run, and how it ends with and without the
 // patch. It writes nothing for an opened file.
 func (r stepResult) writeOutcome(out *textBuilder) {
-	f := r.run.Forecast().Searched()
+	f := r.account.Forecast
 	if f == nil {
 		return
 	}
@@ -23,9 +23,25 @@ func (r stepResult) writeOutcome(out *textBuilder) {
 	if tail := f.Schedule[f.Own:]; len(tail) > 0 {
 		out.writeEscaped(fmt.Sprintf("left alone after step %d: %s. %s.", f.Own, r.at.Scenario.Codes(tail), f.StopLine()))
 	}
-	for _, e := range f.Endings(nil) {
+	for _, e := range r.account.Endings() {
 		writeEnding(out, "", e)
 	}
+}
+
+// writeOutlook says whether the run can still go wrong after the step, and by which events.
+func (r stepResult) writeOutlook(out *textBuilder) {
+	o := r.account.Outlook()
+	if o == nil {
+		return
+	}
+	line := fmt.Sprintf("outlook at step %d: %s", r.at.Step, o.Harm)
+	if o.Text != "" {
+		line += ". " + strings.TrimSpace(string(o.Sign)+" "+o.Text)
+	}
+	if len(o.Way) > 0 {
+		line += ": " + r.at.Scenario.Codes(o.Way)
+	}
+	out.writeEscaped(line)
 }
 
 // landmarks lists the steps that tell the story of a run.

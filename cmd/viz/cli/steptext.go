@@ -48,6 +48,7 @@ func (r stepResult) text() string {
 		out.writeEscaped(fmt.Sprintf("✕ step %d: %s", v.Step, v.Reason))
 	}
 	r.writeOutcome(&out)
+	r.writeOutlook(&out)
 	out.writeLine("\n", r.link)
 	if r.at.Compares() {
 		r.writeComparison(&out)
@@ -88,8 +89,8 @@ func (r stepResult) writeComparison(out *textBuilder) {
 		out.writeLine(fmt.Sprintf("  ✕ %s since step %d: %s", b.Name, b.Step, b.Reason))
 	}
 	out.writeLine("  status: ", r.run.Second.Summary())
-	if f := r.run.Second.Forecast(); f != nil {
-		writeEnding(out, "  ", f.Endings(nil)[0])
+	if endings := r.account.Second.Endings(); endings != nil {
+		writeEnding(out, "  ", endings[0])
 	}
 	var rows [][]string
 	for _, c := range j.Cells {

@@ -2,6 +2,7 @@
 // of the page that comes back is morphed in. If anything here fails, the link still works.
 import { root, say, view } from "./page.js";
 import { keyboard } from "./keys.js";
+import { offerWayBack, showWay } from "./showme.js";
 import { play, played, stop } from "./play.js";
 import { unfold } from "./details.js";
 import { syncFile } from "./file.js";
@@ -252,6 +253,7 @@ function refresh() {
   result();
   presented();
   gone();
+  offerWayBack(shown.run);
   requestEndings();
   if (!stepping()) return;
   list(shown.run);
@@ -307,6 +309,7 @@ function pressed(el, url) {
   const of = press(false);
   if ("leaves" in el.dataset && open()) leave({ ...shown, url: shown.run, length: shown.own });
   if (play(el, url, (url, how) => go(to(url), how, of))) return true;
+  if (showWay(el, url, shown.run, (url) => go(to(url), "push", alone()))) return true;
   if (el.dataset.move) return (open() || waits()) && move(moves[el.dataset.move], of);
   if (el.dataset.step) return go(at(shown, +el.dataset.step), "push", of);
   if (el.classList.contains("ev") || el.dataset.event) {

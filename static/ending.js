@@ -1,9 +1,9 @@
-// A step never waits for the search that says whether harm is decided. The page asks for it
+// A step never waits for the searches behind its endings and its outlook. The page asks for them
 // afterwards, and then for the same step again.
 import { root, view } from "./page.js";
 import { engineReady } from "./relay.js";
 
-/** The run whose search is awaited. Its other steps need the same one. */
+/** The run whose searches are awaited. Its other steps need some of them too, so a step does not stop them. */
 let awaited = "";
 /** The address that was last asked for again. A server that has dropped the result is not asked for ever. */
 let repeated = "";

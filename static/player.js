@@ -50,6 +50,13 @@ function again() {
   mark();
 }
 
+// playTo plays on to a step, once the page that was asked for is there.
+export function playTo(step) {
+  clearTimeout(timer);
+  goal = step;
+  timer = setTimeout(next, pace() / 2);
+}
+
 // watched ends the watching when the reader has gone somewhere else.
 export function watched() {
   if (timer || !goal) return;

@@ -221,7 +221,7 @@ async function render({ request, clientId }, path) {
   const control = new AbortController();
   unfinished.get(clientId)?.abort(); // not every browser tells the worker that a page has lost interest
   unfinished.delete(clientId);
-  if (path.endsWith("/danger")) unfinished.set(clientId, control);
+  if (path.endsWith("/ending")) unfinished.set(clientId, control);
   const answer = await handle(request, control);
   return answer.status >= 400 && (await reopen(request.url)) ? handle(request, control) : answer;
 }

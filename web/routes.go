@@ -102,7 +102,7 @@ func (s *site) routes() *chi.Mux {
 	r.Get("/s/{id}/challenge/{challenge}/go", env.Handle(s.steps.HandleNavigationForm))
 	r.Get("/s/{id}/export", env.Handle(s.steps.HandleExport))
 	r.Get("/s/{id}/embed", env.Handle(s.steps.HandleEmbed))
-	r.Get("/s/{id}/danger", env.Handle(s.steps.HandleDistances))
+	r.Get("/s/{id}/danger", env.Handle(s.steps.HandleDanger))
 	r.Get("/s/{id}/ending", env.Handle(s.steps.HandleEnding))
 	r.Get("/s/{id}/shorten", s.steps.HandleShorten)
 	r.Get("/s/{id}/why", s.steps.HandleWhy)

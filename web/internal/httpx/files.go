@@ -74,7 +74,7 @@ func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
 			return
 		}
 		defer release()
-		// The distances wait for searches, which have limits of their own.
+		// An opened file has no outlook, so that answer costs nothing.
 		if !strings.HasSuffix(r.URL.Path, "/danger") {
 			leave, err := e.Catalog.AwaitPageTurn(r.Context(), r.URL.Path)
 			if err != nil {

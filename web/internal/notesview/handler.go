@@ -10,10 +10,12 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/engine/notes"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
+	"interleave/web/internal/queue"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/setupwords"
 )
@@ -63,7 +65,7 @@ func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
 	own := h.FullURL(r, answer.Path)
 	answer.Link = h.LinkForOthers(r, own)
 	answer.Room = notes.MaxLink - positionRoom - max(len(own), len(answer.Link))
-	if f := h.Replays.Forecast(run.Setup, run.Schedule); f != nil {
+	if f := analysis.NewAccount(h.Replays.Known(), run).Forecast; f != nil {
 		run.Schedule = f.Schedule // the timeline has the tail, too
 	}
 	for _, s := range draft.Stops(run.Scenario) {
@@ -82,10 +84,14 @@ func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return Refusal(err)
 	}
-	source := export.Source{At: run, Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339)}
+	searches := h.Replays.Searching(r.Context(), queue.Wait)
+	source := export.Source{At: run, Searches: searches, Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339)}
 	format, file, err := export.WriteNotes(r.Form.Get("format"), draft, source)
 	if err != nil {
 		return Refusal(err)
+	}
+	if err := searches.Err(); err != nil {
+		return err
 	}
 	w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
 	h.Send(w, r, http.StatusOK, format.Type, []byte(file.Content))

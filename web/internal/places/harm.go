@@ -8,12 +8,12 @@ import (
 
 // brokenStep returns the step at which a preset breaks the rule that it is about, or else does harm.
 // Another rule that only describes a cause does not count.
-func brokenStep(run *analysis.Run, preset engine.Preset) (step int, ok bool) {
-	v, ok := run.MainViolation()
+func brokenStep(run *analysis.Account, preset engine.Preset) (step int, ok bool) {
+	v, ok := run.Run().MainViolation()
 	if !ok || v.Property == preset.Headline {
 		return v.Step, ok
 	}
-	f := run.Forecast()
+	f := run.Forecast
 	if f == nil {
 		return v.Step, true
 	}
@@ -21,8 +21,8 @@ func brokenStep(run *analysis.Run, preset engine.Preset) (step int, ok bool) {
 }
 
 // noteHarm remembers where the run of a known limit does harm, if it does.
-func (p *Places) noteHarm(preset address.Address, run *analysis.Run) {
-	f := run.Forecast()
+func (p *Places) noteHarm(preset address.Address, run *analysis.Account) {
+	f := run.Forecast
 	if f == nil {
 		return
 	}

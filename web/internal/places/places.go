@@ -63,7 +63,7 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 		a, group := address.Of(s, setup, events), 1
 		a.Preset = preset.Name
 		if f := engine.Contain(func() {
-			run := analysis.Replay(a)
+			run := analysis.NewAccount(analysis.Replaying(), a)
 			if preset.IsLimit() {
 				p.noteHarm(a, run)
 			}

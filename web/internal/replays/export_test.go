@@ -2,3 +2,9 @@ package replays
 
 // NewWithLimit returns a cache with room for a number of steps.
 func NewWithLimit(steps int) *Cache { return newWithLimit(steps) }
+
+// Forecast and SearchForecast let tests reach the cache behind a [Source].
+var (
+	Forecast       = (*Cache).forecast
+	SearchForecast = (*Cache).searchForecast
+)

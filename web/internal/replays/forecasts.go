@@ -27,18 +27,18 @@ type forecastEntry struct {
 	forecast *analysis.Forecast // guarded by the cache's mutex
 }
 
-// Forecast returns the forecast of a run, or nil for an opened file. It never searches: the result
-// is pending unless [Cache.SearchForecast] has finished.
-func (r *Cache) Forecast(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
+// forecast returns the forecast of a run, or nil for an opened file. It never searches: the result
+// is pending unless searchForecast has finished.
+func (r *Cache) forecast(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
 	if setup.Scenario().FromFile() {
 		return nil
 	}
 	return r.forecasts.read(r.forecastEntry(setup, schedule))
 }
 
-// SearchForecast returns the searched forecast of a run, or nil for an opened file. It searches in
+// searchForecast returns the searched forecast of a run, or nil for an opened file. It searches in
 // the cache's queue, and its errors are those of [queue.Do].
-func (r *Cache) SearchForecast(ctx context.Context, mode queue.Mode, setup engine.Setup, schedule engine.Schedule) (*analysis.Forecast, error) {
+func (r *Cache) searchForecast(ctx context.Context, mode queue.Mode, setup engine.Setup, schedule engine.Schedule) (*analysis.Forecast, error) {
 	if setup.Scenario().FromFile() {
 		return nil, nil
 	}

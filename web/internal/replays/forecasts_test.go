@@ -14,24 +14,24 @@ import (
 func TestForecastIsSearchedOnce(t *testing.T) {
 	setup, schedule, _ := reports()[1].Preset("shortest")
 	cache := replays.New()
-	cheap := cache.Forecast(setup, schedule)
-	if !cheap.IsPending || cache.Forecast(setup, schedule) != cheap {
+	cheap := replays.Forecast(cache, setup, schedule)
+	if !cheap.IsPending || replays.Forecast(cache, setup, schedule) != cheap {
 		t.Fatalf("a lookup has searched, or has not cached: pending %v", cheap.IsPending)
 	}
 
 	stopped, stop := context.WithCancel(t.Context())
 	stop()
-	if _, err := cache.SearchForecast(stopped, queue.Wait, setup, schedule); !errors.Is(err, context.Canceled) || cache.Forecast(setup, schedule) != cheap {
+	if _, err := replays.SearchForecast(cache, stopped, queue.Wait, setup, schedule); !errors.Is(err, context.Canceled) || replays.Forecast(cache, setup, schedule) != cheap {
 		t.Fatalf("a search that was given up returns %v, or has left a result", err)
 	}
 
 	var askers sync.WaitGroup
 	results := make([]*analysis.Forecast, 8)
 	for i := range results {
-		askers.Go(func() { results[i], _ = cache.SearchForecast(t.Context(), queue.Wait, setup, schedule) })
+		askers.Go(func() { results[i], _ = replays.SearchForecast(cache, t.Context(), queue.Wait, setup, schedule) })
 	}
 	askers.Wait()
-	searched := cache.Forecast(setup, schedule)
+	searched := replays.Forecast(cache, setup, schedule)
 	if searched.IsPending || searched.Marks.Decided != 5 || cheap.Marks.Decided != -1 {
 		t.Errorf("decided at %d after the search, and at %d in the cheap forecast", searched.Marks.Decided, cheap.Marks.Decided)
 	}
@@ -45,14 +45,14 @@ func TestForecastIsSearchedOnce(t *testing.T) {
 func TestForecastsAreEvicted(t *testing.T) {
 	setup, schedule, _ := reports()[0].Preset("report")
 	cache := replays.New()
-	oldest, used := cache.Forecast(setup, schedule[:1]), cache.Forecast(setup, schedule[:2])
+	oldest, used := replays.Forecast(cache, setup, schedule[:1]), replays.Forecast(cache, setup, schedule[:2])
 	for _, first := range reports()[0].Events()[:17] {
 		for _, second := range reports()[0].Events()[:17] {
-			cache.Forecast(setup, append(schedule[:3:3], first.Event, second.Event))
-			cache.Forecast(setup, schedule[:2])
+			replays.Forecast(cache, setup, append(schedule[:3:3], first.Event, second.Event))
+			replays.Forecast(cache, setup, schedule[:2])
 		}
 	}
-	if cache.Forecast(setup, schedule[:2]) != used || cache.Forecast(setup, schedule[:1]) == oldest {
+	if replays.Forecast(cache, setup, schedule[:2]) != used || replays.Forecast(cache, setup, schedule[:1]) == oldest {
 		t.Error("the forecast in use is gone, or the oldest one is still there")
 	}
 }
@@ -60,9 +60,9 @@ func TestForecastsAreEvicted(t *testing.T) {
 func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 	setup, schedule, _ := reports()[0].Preset("limit-paused")
 	cache := replays.New()
-	first, _ := cache.SearchForecast(t.Context(), queue.Wait, setup, schedule)
+	first, _ := replays.SearchForecast(cache, t.Context(), queue.Wait, setup, schedule)
 	for own := first.Own + 1; own <= first.Trace.Len(); own++ {
-		got, want := cache.Forecast(setup, first.Schedule[:own]), analysis.Predict(nil, setup, first.Schedule[:own]).Searched()
+		got, want := replays.Forecast(cache, setup, first.Schedule[:own]), analysis.Searching(t.Context()).Decide(analysis.Predict(nil, setup, first.Schedule[:own]))
 		if got.IsPending || got.Own != own || got.Marks != want.Marks || got.Ending(nil) != want.Ending(nil) {
 			t.Errorf("with %d steps: pending %v, %+v, want %+v", own, got.IsPending, got.Marks, want.Marks)
 		}

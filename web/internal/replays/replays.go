@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/stage"
 	"interleave/web/internal/queue"
@@ -27,6 +28,7 @@ type Cache struct {
 	changes prefixCache[engine.Setup, lastChanges]
 	alike   prefixCache[[2]engine.Setup, bool]
 
+	sightings *queue.Cache[analysis.Lookout, *analysis.Sighting]
 	forecasts forecastCache
 
 	mu        sync.Mutex
@@ -39,12 +41,14 @@ type Cache struct {
 func New() *Cache { return newWithLimit(maxSteps) }
 
 func newWithLimit(steps int) *Cache {
+	q := queue.New()
 	return &Cache{
-		Queue:    queue.New(),
-		steps:    prefixCache[engine.Setup, engine.Step]{maxValues: steps},
-		changes:  prefixCache[engine.Setup, lastChanges]{maxValues: steps},
-		alike:    prefixCache[[2]engine.Setup, bool]{maxValues: steps},
-		machines: map[engine.Setup]engine.Machine{},
+		Queue:     q,
+		sightings: queue.NewCache[analysis.Lookout, *analysis.Sighting](q, maxSightings),
+		steps:     prefixCache[engine.Setup, engine.Step]{maxValues: steps},
+		changes:   prefixCache[engine.Setup, lastChanges]{maxValues: steps},
+		alike:     prefixCache[[2]engine.Setup, bool]{maxValues: steps},
+		machines:  map[engine.Setup]engine.Machine{},
 	}
 }
 

@@ -16,9 +16,8 @@ import (
 
 // Limits of the searches that pages ask for.
 const (
-	maxJobs          = 256             // that wait or are kept
-	maxDistanceBytes = 512 << 20       // of all distances that are kept
-	lease            = 5 * time.Second // after which a search ends if no page asks for it again
+	maxJobs = 256             // that wait or are kept
+	lease   = 5 * time.Second // after which a search ends if no page asks for it again
 )
 
 // Key names a search.
@@ -86,15 +85,14 @@ type Pool struct {
 	freed   *sync.Cond // signals that a search has ended
 	ended   int        // searches for pages
 
-	ctx            context.Context // is cancelled by Close
-	cancel         context.CancelFunc
-	wg             sync.WaitGroup
-	lookAheadSlots chan struct{} // a semaphore
+	ctx    context.Context // is cancelled by Close
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
 }
 
 // newPool returns a pool that searches nothing yet.
 func newPool(failed func(*engine.Failure)) *Pool {
-	p := &Pool{onFailure: failed, claimSearcher: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}, lookAheadSlots: make(chan struct{}, maxLookAheads)}
+	p := &Pool{onFailure: failed, claimSearcher: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}}
 	p.confirmed = func(engine.Setup) (explore.Result, bool) { return explore.Result{}, false }
 	p.freed = sync.NewCond(&p.mu)
 	p.ctx, p.cancel = context.WithCancel(context.Background())
@@ -168,7 +166,7 @@ func (p *Pool) enqueue(k Key) *job {
 // recently used first. It returns false if too many still wait.
 func (p *Pool) makeRoom(most int) bool {
 	for {
-		jobs, bytes := 0, int64(0)
+		jobs := 0
 		var oldest *job
 		for _, j := range p.jobs {
 			if !j.key.Kind.forPages() {
@@ -178,11 +176,8 @@ func (p *Pool) makeRoom(most int) bool {
 			if j.Stage == Done && (oldest == nil || j.lastUsed.Before(oldest.lastUsed)) {
 				oldest = j
 			}
-			if j.Result.Distances != nil {
-				bytes += j.Result.Distances.Bytes()
-			}
 		}
-		if jobs < most && bytes <= maxDistanceBytes {
+		if jobs < most {
 			return true
 		}
 		if oldest == nil {

@@ -151,7 +151,7 @@ func TestQuestionOnce(t *testing.T) {
 	}
 }
 
-// TestOldResultsAreEvicted: graphs are forgotten when they are too many, the least recently
+// TestOldResultsAreEvicted: results are forgotten when they are too many, the least recently
 // used first.
 func TestOldResultsAreEvicted(t *testing.T) {
 	key, _ := setups(t, nil)
@@ -159,8 +159,8 @@ func TestOldResultsAreEvicted(t *testing.T) {
 	defer p.Close()
 	quick := func(words string) Key { return Key{Setup: key(words).Setup, Kind: Quick} }
 	for _, words := range []string{"", "om1=wait", "om2=wait"} {
-		if r, ok := p.Wait(t.Context(), quick(words)); !ok || r.Distances == nil {
-			t.Fatalf("%q has no distances", words)
+		if r, ok := p.Wait(t.Context(), quick(words)); !ok || !r.Complete {
+			t.Fatalf("%q has no result", words)
 		}
 	}
 	p.Poll(quick("")) // now the second is the least recently used
@@ -168,7 +168,7 @@ func TestOldResultsAreEvicted(t *testing.T) {
 	p.makeRoom(3)
 	p.mu.Unlock()
 	if p.Poll(quick("om1=wait")).Stage != Unknown || p.Poll(quick("")).Stage != Done {
-		t.Error("another than the least recently used graph was forgotten")
+		t.Error("another than the least recently used result was forgotten")
 	}
 }
 

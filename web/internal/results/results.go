@@ -59,7 +59,7 @@ type Finding struct {
 // FullKey identifies the search that the check page starts.
 func FullKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Full} }
 
-// QuickKey identifies the bounded search that gives each event's distance to a violation.
+// QuickKey identifies the bounded search of a draft's card on the start page.
 func QuickKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Quick} }
 
 // Latest returns the newest result of a setup, and starts no search.
@@ -100,16 +100,6 @@ func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
 		return Snapshot{Stage: Pending}
 	}
 	return snap
-}
-
-// FitsQuickSearch reports whether a setup may be small enough for a quick search: no search has found
-// it to be larger.
-func (rs *Results) FitsQuickSearch(setup engine.Setup) bool {
-	if r, ok := rs.Latest(setup); ok && r.States > MaxQuickStates {
-		return false
-	}
-	now := rs.Poll(QuickKey(setup))
-	return now.Stage != Done || now.Result.Distances != nil
 }
 
 // Lookup returns the result of SearchStatus, if it has one.

@@ -23,7 +23,7 @@ type Kind int
 // The kinds.
 const (
 	Full       Kind = iota // the check page
-	Quick                  // the step page, with distances
+	Quick                  // the start page
 	Query                  // the answer to a question
 	Background             // checks the stored result of a declared setup
 	Claim                  // tests a claim of a report
@@ -37,7 +37,7 @@ func (k Kind) forPages() bool { return k < Background }
 func (k Kind) options() explore.Options {
 	switch k {
 	case Quick:
-		return explore.Options{MaxStates: MaxQuickStates, Timeout: 5 * time.Second, MaxMemory: 128 << 20, Distances: true}
+		return explore.Options{MaxStates: MaxQuickStates, Timeout: 5 * time.Second, MaxMemory: 128 << 20}
 	case Query:
 		return explore.Options{MaxStates: 2_000_000, Timeout: 2 * time.Minute, MaxMemory: 512 << 20}
 	case Background: // it pauses, so it has no limit on time
@@ -215,39 +215,4 @@ func (p *Pool) searchForClaim(ctx context.Context, setup engine.Setup) (explore.
 		return r, nil
 	}
 	return p.claimSearcher(ctx, setup)
-}
-
-// maxLookAheads is for how many readers the server looks ahead at once.
-const maxLookAheads = 4
-
-// StartState is a state of a setup, and the events that lead to it.
-type StartState struct {
-	Setup engine.Setup
-	State engine.State
-	Codes []string
-}
-
-// LookAhead looks ahead from a state until ctx ends, and calls tell after each complete level.
-// ok is false when it could not begin.
-func (p *Pool) LookAhead(ctx context.Context, from StartState, tell func(explore.Ahead)) (last explore.Ahead, ok bool) {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	defer context.AfterFunc(p.ctx, cancel)()
-	select {
-	case p.lookAheadSlots <- struct{}{}:
-		defer func() { <-p.lookAheadSlots }()
-	case <-ctx.Done():
-	}
-	if ctx.Err() != nil || p.ctx.Err() != nil {
-		return last, false
-	}
-	defer p.memory.Busy()()
-	o := p.limit(explore.Options{From: from.State, MaxStates: 2_000_000, MaxMemory: 256 << 20, Timeout: 10 * time.Second, Threads: explore.Half()})
-	if f := engine.Contain(func() { last = explore.LookAhead(ctx, from.Setup.Machine(), o, tell) }); f != nil {
-		last = explore.Ahead{Nearest: -1, Ended: explore.Failed, Failure: f}
-	}
-	if last.Failure != nil {
-		p.onFailure(last.Failure.In(from.Setup.Scenario().ID).Behind(from.Codes))
-	}
-	return last, true
 }

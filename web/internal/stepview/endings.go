@@ -27,7 +27,7 @@ type ending struct {
 	id, title string
 	isShown   bool
 	link      page.Link
-	more      button // the known limit, a run that fits, or the report's run
+	more      button // the known limit, a run that fits, or the way to the harm
 }
 
 // versionTitle names the versions of a setup in the room that an ending has.
@@ -39,33 +39,16 @@ func versionTitle(setup engine.Setup) string {
 	return "With mixed versions"
 }
 
-// newEnding words the end of a forecast, beside that of its counterpart.
-func (p *narrator) newEnding(id, title string, f *analysis.Forecast, schedule engine.Schedule) ending {
-	var other *analysis.Forecast
-	if setup, ok := analysis.Counterpart(f.Setup); ok {
-		p.run.try(func() { other = p.run.forecastOf(setup, schedule) })
-	}
-	e := ending{Ending: f.Ending(other), id: id, title: title}
-	if setup, ok := analysis.PatchedCounterpart(f.Setup); ok && e.MissesBug && len(p.runs) == 1 {
-		p.run.try(func() { other = p.run.forecastOf(setup, schedule) })
-		e.Ending = f.Ending(other)
-	}
-	for _, r := range p.runs { // it may also end better than a third version that is shown
-		if e.MissesBug && r.setup != f.Setup {
-			e.Ending = f.Ending(r.forecast)
-		}
-	}
-	if e.IsPending {
-		p.owe(f)
-		p.owe(other)
-	}
+// newEnding returns the ending of an account, with the link that goes with its words.
+func (p *narrator) newEnding(id, title string, of *analysis.Account) ending {
+	e := ending{Ending: of.Ending(), id: id, title: title}
 	switch {
 	case e.Limit != "":
 		e.more = button{label: "known limit", link: page.Link{Href: p.run.places.About(p.run.a.Scenario) + "#limits"}}
 	case e.Fitting != "":
 		e.more = p.run.presetButton("a run that fits", e.Fitting)
-	case e.MissesBug && p.run.a.Preset != engine.ReportPresetName:
-		e.more = p.run.presetButton("the report’s run", engine.ReportPresetName)
+	case e.Outlook != nil:
+		e.more = showButton(p.run, of, id+"-show")
 	}
 	return e
 }
@@ -73,10 +56,10 @@ func (p *narrator) newEnding(id, title string, f *analysis.Forecast, schedule en
 // modelEndings returns the endings of a run that is shown alone. Other versions than the shipped
 // and the patched ones take the first place, so that the patch is always beside them.
 func (p *narrator) modelEndings() *Endings {
-	base, e := p.run.withoutTail(), &Endings{}
+	base, e := p.run.account.WithoutTail(), &Endings{}
 	shipped, _ := compare.WithRole(p.run.setup, engine.SetupShipped)
 	patched, hasPatch := compare.WithRole(p.run.setup, engine.SetupPatched)
-	own := p.newEnding("ending-first", versionTitle(p.run.setup), p.run.forecast, base.Schedule)
+	own := p.newEnding("ending-first", versionTitle(p.run.setup), p.run.account)
 	own.isShown, own.link = true, p.position.link(p.position.step)
 	first := p.run.setup
 	switch {
@@ -87,9 +70,6 @@ func (p *narrator) modelEndings() *Endings {
 		e.both = []ending{p.otherEnding("ending-first", base, engine.SetupShipped), own}
 	default:
 		e.both = []ending{own, p.otherEnding("ending-second", base, engine.SetupPatched)}
-	}
-	if first == shipped {
-		e.both[0].title += ", this run ends"
 	}
 	if len(e.both) == 2 {
 		e.beside = []button{{id: "side-by-side", label: "side by side", link: p.sideBySide(base, first, patched)}}
@@ -107,9 +87,8 @@ func (p *narrator) otherEnding(id string, base address.Address, role engine.Setu
 	to := base.Under(setup)
 	e = ending{id: id, title: versionTitle(setup), Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
 	p.run.try(func() {
-		f := p.run.forecastOf(setup, base.Schedule)
-		e = p.newEnding(id, e.title, f, base.Schedule)
-		to = stepInto(to, f, p.run.a.Step)
+		other := p.run.account.Under(setup)
+		e, to = p.newEnding(id, e.title, other), other.Forecast.StepInto(to, p.run.a.Step)
 	})
 	e.link = p.run.link(to, fmt.Sprintf("as.%s.%d", role, p.run.a.Step))
 	return e
@@ -128,10 +107,10 @@ func (p *narrator) sideBySide(base address.Address, first, second engine.Setup) 
 }
 
 // pairEndings returns the ending of each of two runs. Pressing one shows that run alone.
-func (p *narrator) pairEndings(at address.Address) *Endings {
+func (p *narrator) pairEndings() *Endings {
 	e := &Endings{}
 	for i, r := range p.runs {
-		side := p.newEnding([]string{"ending-first", "ending-second"}[i], sentences.Capitalize(r.caption), r.forecast, at.Schedule)
+		side := p.newEnding([]string{"ending-first", "ending-second"}[i], sentences.Capitalize(r.caption), r.account)
 		side.isShown, side.link = true, r.link(r.a.Alone(r.second), "alone."+[]string{"a", "b"}[i])
 		e.both = append(e.both, side)
 	}
@@ -141,6 +120,9 @@ func (p *narrator) pairEndings(at address.Address) *Endings {
 
 func (e ending) attributes() templ.Attributes {
 	a := templ.Attributes{"id": e.id, "data-outcome": string(e.Outcome)}
+	if e.Outlook != nil {
+		a["data-outlook"] = string(e.Outlook.Harm)
+	}
 	if e.isShown {
 		a["aria-current"] = "true"
 	}

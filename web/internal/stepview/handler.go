@@ -56,24 +56,24 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },
 		JSON: func(r *http.Request, a address.Address) any {
-			at := a.At(a.Step)
-			run := analysis.ReplayWith(h.Replays.Replay, at)
-			first, err := h.Replays.SearchForecast(r.Context(), queue.Wait, at.Setup, at.Schedule)
-			var second *analysis.Forecast
-			if err == nil && at.Compares() {
-				second, err = h.Replays.SearchForecast(r.Context(), queue.Wait, at.Second, at.Schedule)
-			}
-			if err != nil {
+			at, source := a.InTail(0).At(a.Step), h.Replays.Searching(r.Context(), queue.Wait)
+			account := analysis.NewAccount(source, at)
+			j := runjson.FromAccount(at, account, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(account.Run().Trace.View(a.Step))))))
+			if err := source.Err(); err != nil {
 				return err
 			}
-			return runjson.NewWith(at, run, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(run.Trace.View(a.Step))))), first, second)
+			return j
 		},
 	})
 }
 
-// NewPage builds the step page of an address.
+// NewPage builds the step page of an address. It never waits for a search.
 func (h *Handler) NewPage(r *http.Request, a address.Address) *Page {
-	run := h.newRun(a)
+	return h.newPage(r, h.Replays.Known(), a)
+}
+
+func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Address) *Page {
+	run := h.newRun(source, a)
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
 	p.passing = httpx.RequestNotices(r)
@@ -85,9 +85,9 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) *Page {
 	return p
 }
 
-func (h *Handler) newRun(a address.Address) *Run {
+func (h *Handler) newRun(source analysis.Source, a address.Address) *Run {
 	u := NewRun(h.Places, h.Replays, a, h.Failures.Record)
-	u.searches = searches{h.summaries(), h.Results.LatestAndRefresh}
+	u.source, u.searches = source, searches{h.summaries(), h.Results.LatestAndRefresh}
 	return u
 }
 

@@ -33,7 +33,7 @@ func (h *Handler) askQuestion(ctx context.Context, a address.Address, from strin
 	if a.Question == "" || a.Compares() || a.Play.Name != "" {
 		return a
 	}
-	u := h.newRun(a)
+	u := h.newRun(h.Replays.Known(), a)
 	b, err := u.Question()
 	if err != nil {
 		return a

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/queue"
 )
@@ -21,8 +22,9 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	a = h.resolveTail(a)
-	if err := h.settle(r.Context(), queue.Wait, h.NewPage(r, a)); err != nil {
-		return err
+	source := h.Replays.Searching(r.Context(), queue.Wait)
+	if h.newPage(r, source, a); source.Err() != nil { // the cache keeps what building it has searched
+		return source.Err()
 	}
 	httpx.Redirect(w, r, h.Href(a))
 	return nil
@@ -31,38 +33,29 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 // SettledPage is like [Handler.NewPage], but waits a moment for the searches behind its endings,
 // if they can begin at once.
 func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
-	p := h.NewPage(r, a)
-	if len(p.owed()) == 0 || h.IsStatic() { // there, every reader has a script
-		return p
+	if h.IsStatic() { // there, every reader has a script
+		return h.NewPage(r, a)
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))
 	defer cancel()
-	_ = h.settle(ctx, queue.Now, p) // the page then stays pending, and asks for /ending
-	return h.NewPage(r, a)
-}
-
-// settle runs the searches that a page owes. The cache keeps their results.
-func (h *Handler) settle(ctx context.Context, mode queue.Mode, p *Page) error {
-	for _, f := range p.owed() {
-		if _, err := h.Replays.SearchForecast(ctx, mode, f.Setup, f.Schedule[:f.Own]); err != nil {
-			return err
-		}
-	}
-	return nil
+	return h.newPage(r, h.Replays.Searching(ctx, queue.Now), a) // if it stays pending, it asks for /ending
 }
 
 // resolveTail turns steps into the tail of one run into its events, so that each state has one
 // address. Two runs keep the number, because each has other events there.
 func (h *Handler) resolveTail(a address.Address) address.Address {
+	forecast := func(second bool) *analysis.Forecast {
+		return analysis.NewAccount(h.Replays.Known(), a.Alone(second)).Forecast
+	}
 	switch {
 	case a.Tail == 0:
 		return a
 	case a.Scenario.FromFile() || a.Play.Name != "":
 		return a.InTail(0)
 	case !showsPair(a):
-		return stepInto(a, h.Replays.Forecast(a.Shown(), a.Schedule), a.Step+a.Tail)
+		return forecast(a.Look.Run == "b").StepInto(a, a.Step+a.Tail)
 	}
-	last := max(lastStep(h.Replays.Forecast(a.Setup, a.Schedule)), lastStep(h.Replays.Forecast(a.Second, a.Schedule)))
+	last := max(lastStep(forecast(false)), lastStep(forecast(true)))
 	a.Tail = min(a.Tail, last-a.Step)
 	return a
 }

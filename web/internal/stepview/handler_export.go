@@ -11,6 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/sentences"
+	"interleave/web/internal/queue"
 )
 
 // HandleExport responds with the run as a download.
@@ -51,5 +52,7 @@ func (h *Handler) exportFile(r *http.Request, format string) (f export.Format, f
 	if f, err = export.Find(format); err != nil {
 		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
 	}
-	return f, f.Write(export.Source{At: a.At(a.Step), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339)}), nil
+	searches := h.Replays.Searching(r.Context(), queue.Wait)
+	file = f.Write(export.Source{At: a.At(a.Step), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searches})
+	return f, file, searches.Err()
 }

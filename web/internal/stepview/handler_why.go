@@ -47,7 +47,7 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: fmt.Sprintf("This page explains runs of up to %d steps. This one has %d.", MaxShortenEvents, a.Step)}
 	}
-	u := h.newRun(a)
+	u := h.newRun(h.Replays.Known(), a)
 	name, ok := brokenRule(u, property)
 	if title := brokenUnpromisedRule(u); !ok && title != "" {
 		return violation{}, httpx.NewError(http.StatusOK, "This is no bug any more",

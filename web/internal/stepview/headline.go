@@ -16,6 +16,7 @@ import (
 
 // Headline says what has just happened, and under that gives the verdict.
 type Headline struct {
+	outlook    *outlookLine // nil: an ending has it, or there is none
 	Text       string
 	SkipReason string // why that could not happen; empty: it did
 	Verdict    Verdict

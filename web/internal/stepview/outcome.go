@@ -57,13 +57,13 @@ func (p *narrator) outcomeVerdict() Verdict {
 	case now == analysis.Healed:
 		v.HasWhy = true
 	case now == analysis.Unfit:
-		v.Next = p.run.presetButton("Open a run that fits", f.Ending(nil).Fitting)
+		v.Next = p.run.presetButton("Open a run that fits", p.run.account.RunEnding().Fitting)
 	case now == analysis.Decided && f.Marks.Harm > n:
 		v.Next = p.position.button("See it happen", f.Marks.Harm)
 	case p.run.trace.Len() == 0:
 		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.run.places.Watch(p.run.a.Scenario)}}
 	case f.Marks.Harm > n && f.Marks.Harm <= lastStep(f) && f.End != analysis.Open && !p.run.long():
-		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.run.places.Href(stepInto(p.run.a, f, f.Marks.Harm)) + places.WatchFragment}}
+		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.run.places.Href(f.StepInto(p.run.a, f.Marks.Harm)) + places.WatchFragment}}
 	case n < p.position.last:
 		v.Next = p.position.button("See the end", p.position.last)
 	case f.Stop != analysis.OutOfBudget && n == f.Trace.Len():

@@ -8,7 +8,6 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/address"
-	"interleave/engine/analysis"
 	"interleave/engine/fix"
 	"interleave/web/internal/page"
 )
@@ -88,12 +87,9 @@ func (p *Page) setHeadline(text string, v Verdict) {
 	p.Tone, p.Announcement = v.Tone, p.Headline.announce(p.Run, p.position)
 }
 
-// owed returns the forecasts whose searches would add to the page.
-func (p *Page) owed() []*analysis.Forecast {
-	if p.narrator == nil {
-		return nil
-	}
-	return p.narrator.owed
+// isPending reports whether a search would add to the page.
+func (p *Page) isPending() bool {
+	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(u *Run) bool { return u.account.IsPending() })
 }
 
 // sheets returns the style sheets of the page.
@@ -124,7 +120,7 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	if p.Query != nil && p.Query.Again != "" {
 		a["data-again"], a["data-asks-at"] = "300", p.Query.Again
 	}
-	if len(p.owed()) > 0 {
+	if p.isPending() {
 		a["data-pending"] = true
 	}
 	if tail := p.Timeline.last - p.Timeline.own; tail > 0 {

@@ -14,7 +14,7 @@ func (p *Page) buildModel() {
 	p.frameModel()
 	p.setHeadline(outcomeHeadline(u), p.narrator.outcomeVerdict())
 	p.Headline.Endings, p.Why = p.narrator.modelEndings(), p.narrator.answerWhy("")
-	p.Headline.ways = onwardButtons(u, p.position)
+	p.Headline.ways, p.Headline.outlook = onwardButtons(u, p.position), newOutlookLine(u)
 	p.Query, p.Next = newQuery(u), newNextEvents(u, describe)
 
 	drawn, o := controlledStage(u)

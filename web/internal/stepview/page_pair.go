@@ -18,7 +18,7 @@ import (
 func (p *Page) buildPair() {
 	a, s := p.Run, p.Run.a.Scenario
 	b := newRun(a.places, a.replays, a.a, true, a.onFailure)
-	b.searches = a.searches
+	b.searches, b.source = a.searches, a.source
 	a.caption, b.caption = captions(a.setup, b.setup)
 	p.Runs = []*Run{a, b}
 	first := pair{a, b}.differingNode()
@@ -61,7 +61,7 @@ func (p *Page) compareModels() {
 	two := pair{p.Runs[0], p.Runs[1]}
 	text, v := two.story(p.position)
 	p.setHeadline(text, v)
-	p.Headline.Endings, p.Why = p.narrator.pairEndings(at), p.narrator.answerWhy("")
+	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.answerWhy("")
 }
 
 // side returns the stage of run i, on which the differences are marked. Where its nodes stand under

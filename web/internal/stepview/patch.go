@@ -31,7 +31,7 @@ func newPatchSwitch(u *Run, component string) (patchSwitch, bool) {
 func missingPatchSentence(u *Run) string {
 	var names []string
 	if u.trace.Len() <= maxVariantEvents {
-		u.try(func() { names = whatif.MissingPatches(u.analysis, u.a.Schedule) })
+		u.try(func() { names = u.account.MissingPatches() })
 	}
 	for i, component := range names {
 		names[i] = u.a.Scenario.TitleOf(component)

@@ -34,7 +34,7 @@ func (t position) link(n int) page.Link {
 	case u.caption != "": // each of two runs has its own tail
 		to = to.InTail(n - t.own)
 	default:
-		to = stepInto(to, u.forecast, n)
+		to = u.forecast.StepInto(to, n)
 	}
 	return u.link(to, fmt.Sprint("k.", n))
 }

@@ -29,6 +29,7 @@ const maxLinkedEvents = 200
 type Run struct {
 	places    *places.Places
 	replays   *replays.Cache
+	source    analysis.Source // of its account
 	onFailure func(*engine.Failure)
 	a         address.Address
 	second    bool         // it is the second run of the address
@@ -46,7 +47,8 @@ type Run struct {
 
 	// By the kind of page:
 	searches   searches           // what they have found
-	forecast   *analysis.Forecast // of a model: how each step stands, and the tail
+	account    *analysis.Account  // of a model
+	forecast   *analysis.Forecast // that of the account
 	caption    string             // tells it from the run beside it: "as shipped"; empty: it is alone
 	isAskable  bool               // a reader can put its values into a question
 	hidesAhead bool               // cells that foretell the result of an event are not shown
@@ -83,7 +85,7 @@ func NewRun(p *places.Places, r *replays.Cache, a address.Address, onFailure fun
 func newRun(p *places.Places, r *replays.Cache, a address.Address, second bool, onFailure func(*engine.Failure)) *Run {
 	run := analysis.ReplayWith(r.Replay, a.Alone(second))
 	t, from := run.Trace, max(0, a.Step-1)
-	return &Run{places: p, replays: r, onFailure: onFailure, a: a, second: second, setup: run.Setup, m: t.Machine,
+	return &Run{places: p, replays: r, source: r.Known(), onFailure: onFailure, a: a, second: second, setup: run.Setup, m: t.Machine,
 		analysis: run, trace: t, from: from, before: t.View(from), after: t.View(a.Step)}
 }
 
@@ -95,15 +97,6 @@ func (u *Run) Setup() engine.Setup { return u.setup }
 
 // State returns the state that is shown.
 func (u *Run) State() engine.State { return u.trace.Steps[u.a.Step].State }
-
-// Codes returns those of the events that lead to it.
-func (u *Run) Codes() []string {
-	var codes []string
-	for n := 1; n <= u.a.Step; n++ {
-		codes = append(codes, u.trace.Event(n).Code)
-	}
-	return codes
-}
 
 // Sentence returns the event of the step that is shown, in words.
 func (u *Run) Sentence() string {

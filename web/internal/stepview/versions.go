@@ -33,16 +33,11 @@ func (p *narrator) versionEndings() []Version {
 		return nil
 	}
 	var all []Version
-	schedule := p.run.withoutTail().Schedule
 	for _, version := range whatif.Versions(p.run.setup) {
 		v := newVersion(p.run, version, sentences.Fails)
 		v.Rejected = version.Setup.Rejected()
 		p.run.try(func() {
-			f := p.run.forecast
-			if !v.Current {
-				f = p.run.forecastOf(v.Setup, schedule)
-			}
-			e := p.newEnding("", "", f, schedule)
+			e := p.run.account.Under(v.Setup).RunEnding()
 			v.Tone, v.Says = signTones[e.Sign], e.Text+"."
 		})
 		all = append(all, v)

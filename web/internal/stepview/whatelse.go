@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
@@ -87,7 +88,7 @@ func NewWhatElse(u *Run, property string) WhatElse {
 		t := engine.Replay(u.m, events)
 		c.missed = len(missed(t))
 		if isLiveness(u, property) {
-			t = analysis.Predict(nil, u.setup, events).Trace // only then it is known whether it happens
+			t = analysis.NewAccount(analysis.Replaying(), address.Of(u.a.Scenario, u.setup, events)).Forecast.Trace // only then it is known whether it happens
 		}
 		c.breaks = breaksAt(t, t.Len(), property)
 		w.omissions = append(w.omissions, c)

@@ -36,7 +36,7 @@ func (l lesson) newStage() *stage.Stage {
 		run = d.Trace() // the verdict of a run would mark what only the model's budget leaves undone
 	}
 	st := stage.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmitted)
-	if forecast := l.Replays.Forecast(at.Setup, at.Schedule); forecast != nil {
+	if forecast := analysis.NewAccount(l.Replays.Known(), at).Forecast; forecast != nil {
 		st.Judge(forecast.At(at.Step))
 	}
 	if l.isOpen() && l.Ask != nil || l.i == 0 && l.version.Chapters[max(0, l.version.Main()-1)].Summary {

@@ -1,0 +1,38 @@
+// "Show me" plays the way to the harm. For as long as the page stays on that way, one press takes it back.
+import { playTo } from "./player.js";
+
+/** @type {{ back: string, way: string } | null} The address before the way, and the way without a step. */
+let detour = null;
+
+/** @param {string} address */
+const withoutStep = (address) => address.replace(/([?&])k=\d+&?/, "$1").replace(/[?&]$/, "");
+
+/**
+ * Plays the way of a pressed link, if it has one.
+ * @param {HTMLElement} link
+ * @param {string} harm the address to which it leads
+ * @param {string} here the address that is shown
+ * @param {(address: string) => boolean} go asks for an address, and reports whether it could
+ * @returns {boolean} whether it has dealt with the press
+ */
+export function showWay(link, harm, here, go) {
+  const { playsFrom, playsTo } = link.dataset;
+  if (!playsFrom || !playsTo) return false;
+  const way = withoutStep(harm);
+  const plays = +playsTo > +playsFrom && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  if (!go(plays ? `${way}${way.includes("?") ? "&" : "?"}k=${playsFrom}` : harm)) return false;
+  detour = { back: here, way };
+  if (plays) playTo(+playsTo);
+  return true;
+}
+
+/**
+ * Offers the way back while the page is on the way that was played.
+ * @param {string} here the address that is shown
+ */
+export function offerWayBack(here) {
+  const link = document.getElementById("take-back");
+  if (!(link instanceof HTMLAnchorElement)) return;
+  link.hidden = !detour || here === detour.back || withoutStep(here) !== detour.way;
+  if (detour && !link.hidden) link.setAttribute("href", detour.back);
+}

@@ -1,0 +1,64 @@
+package replays
+
+import (
+	"context"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/web/internal/queue"
+)
+
+// maxSightings is the number of states whose outlook is kept. Each takes a few hundred bytes.
+const maxSightings = 8192
+
+// Source is the [analysis.Source] of one request. It is not safe for concurrent use.
+type Source struct {
+	cache *Cache
+	ctx   context.Context // nil: it never searches
+	mode  queue.Mode
+	err   error
+}
+
+// Known returns a source that has the results of earlier searches, and never searches or waits.
+func (r *Cache) Known() *Source { return &Source{cache: r} }
+
+// Searching returns a source that searches in the cache's queue until ctx ends.
+func (r *Cache) Searching(ctx context.Context, mode queue.Mode) *Source {
+	return &Source{cache: r, ctx: ctx, mode: mode}
+}
+
+// Err returns the first error of a search, which is one of [queue.Do]. No search follows it.
+func (s *Source) Err() error { return s.err }
+
+func (s *Source) searches() bool { return s.ctx != nil && s.err == nil }
+
+// Replay implements [analysis.Source].
+func (s *Source) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
+	return s.cache.Replay(setup, schedule)
+}
+
+// Predict implements [analysis.Source].
+func (s *Source) Predict(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
+	return s.cache.forecast(setup, schedule)
+}
+
+// Decide implements [analysis.Source].
+func (s *Source) Decide(f *analysis.Forecast) *analysis.Forecast {
+	if !s.searches() {
+		return f
+	}
+	searched, err := s.cache.searchForecast(s.ctx, s.mode, f.Setup, f.Schedule[:f.Own])
+	if s.err = err; err != nil {
+		return f
+	}
+	return searched
+}
+
+// LookAhead implements [analysis.Source].
+func (s *Source) LookAhead(l analysis.Lookout) (seen *analysis.Sighting) {
+	if seen, ok := s.cache.sightings.Peek(l); ok || !s.searches() {
+		return seen
+	}
+	seen, s.err = s.cache.sightings.Get(s.ctx, s.mode, l, l.Search)
+	return seen
+}

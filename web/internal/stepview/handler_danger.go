@@ -1,0 +1,68 @@
+package stepview
+
+import (
+	"encoding/json"
+	"net/http"
+
+	"interleave/engine/analysis"
+	"interleave/engine/sentences"
+	"interleave/web/internal/queue"
+)
+
+// danger is the outlook of a step, in the form that /danger has always had.
+type danger struct {
+	Here   string                 `json:"here"`   // the outlook; empty once harm is done
+	Note   string                 `json:"note"`   // how the model has failed, if it has
+	Events map[string]eventDanger `json:"events"` // by code, of those that can happen
+}
+
+// eventDanger is the label of an event.
+type eventDanger struct {
+	Text string `json:"text"`
+	Tone string `json:"tone"` // "near", "none-left" or empty
+}
+
+var dangerTones = map[analysis.Label]string{
+	analysis.DoesHarm: "near", analysis.DecidesHarm: "near", analysis.BeginsWay: "near",
+	analysis.PreventsHarm: "none-left", analysis.EndsWell: "none-left",
+}
+
+// HandleDanger responds with the outlook of a step and the labels of its events, as one line of JSON.
+// For an opened file the answer is empty.
+func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
+	a, err := h.ParseAddress(r, r.URL.RawQuery)
+	if err != nil {
+		return err
+	}
+	var line []byte
+	if !a.Scenario.FromFile() {
+		source := h.Replays.Searching(r.Context(), queue.Wait)
+		u := h.newRun(source, a.InTail(0))
+		u.lookAhead()
+		if line, err = json.Marshal(newDanger(u)); err != nil {
+			return err
+		}
+		if err := source.Err(); err != nil {
+			return err
+		}
+		line = append(line, '\n')
+	}
+	w.Header().Set("Cache-Control", "no-cache")
+	h.Send(w, r, http.StatusOK, "application/x-ndjson", line)
+	return nil
+}
+
+func newDanger(u *Run) danger {
+	d := danger{Events: map[string]eventDanger{}}
+	if o := u.outlook(); o != nil && o.Text != "" {
+		if d.Here = sentences.Sentence(o.Text); o.Failure != nil {
+			d.Note = o.Failure.Error() + "."
+		}
+	}
+	can, _ := u.trace.Next(u.a.Step)
+	for _, c := range can {
+		label := u.eventLabel(c.Event.Event)
+		d.Events[c.Event.Code] = eventDanger{label.String(), dangerTones[label]}
+	}
+	return d
+}

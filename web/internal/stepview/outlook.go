@@ -1,0 +1,57 @@
+package stepview
+
+import (
+	"fmt"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/web/internal/page"
+)
+
+// outlookLine is the outlook under the headline. It stands there if the ending has a sentence of its own.
+type outlookLine struct {
+	*analysis.Outlook
+	show button
+}
+
+// outlook returns that of the step shown, or nil if it has none or the reader must not see it.
+func (u *Run) outlook() *analysis.Outlook {
+	if !u.showsTail() {
+		return nil
+	}
+	o := u.account.Outlook()
+	if o != nil && o.Failure != nil {
+		u.onFailure(o.Failure)
+	}
+	return o
+}
+
+// eventLabel returns what a next event decides.
+func (u *Run) eventLabel(e engine.Event) analysis.Label {
+	if o := u.outlook(); o != nil {
+		return o.Labels[e]
+	}
+	return 0
+}
+
+// newOutlookLine returns the line of a run that is shown alone, or nil if it needs none.
+func newOutlookLine(u *Run) *outlookLine {
+	o := u.outlook()
+	if e := u.account.Ending(); o == nil || o.Harm == analysis.HarmDone || e.Outlook != nil || e.IsPending {
+		return nil
+	}
+	return &outlookLine{o, showButton(u, u.account, "show-me")}
+}
+
+// showButton leads to the harm that an outlook speaks of. With a script, it plays the way there.
+func showButton(u *Run, of *analysis.Account, id string) button {
+	harm, ok := of.WayToHarm()
+	if !ok {
+		return button{}
+	}
+	return button{id: id, label: "Show me", link: page.Link{Href: u.places.Href(harm)}, attributes: templ.Attributes{
+		"data-plays-from": fmt.Sprint(harm.Step - len(of.Outlook().Way)), "data-plays-to": fmt.Sprint(harm.Step),
+	}}
+}

@@ -190,12 +190,15 @@ func (m *model) fetch(s *state, i, peer int8, r *engine.Recorder) {
 		r.Message(dn(peer), dn(i), answer)
 		datanode.Tell(i+1, r).Began(peer + 1)
 	}
-	n.task.Fetch(m.version(s, i), &n.replica, &p.replica, m.version(s, peer))
+	if !n.task.Fetch(m.version(s, i), &n.replica, &p.replica, m.version(s, peer)) {
+		datanode.Tell(i+1, r).Wrote(peer+1, false)
+	}
 	s.ended(i, r)
 }
 
-// unreached is a round that failed before it began.
+// unreached ends a round whose peer does not answer.
 func (s *state) unreached(i, peer int8, r *engine.Recorder) {
+	datanode.Tell(i+1, r).Began(peer + 1)
 	datanode.Tell(i+1, r).Unreached(peer + 1)
 	s.nodes[i].task.SkipPeer()
 	s.ended(i, r)

@@ -183,6 +183,7 @@ func (m *model) round(s *state, at engine.At, failing int8, r *engine.Recorder) 
 		case n.task.BlocksRaise(v, &n.replica).Well():
 			n.task.Raise(v, &n.replica)
 		default:
+			datanode.Tell(i+1, r).Wrote(n.task.Peer(), n.replica.Tree != n.task.Tree)
 			n.task.WriteTree(v, &n.replica)
 		}
 	}

@@ -82,7 +82,7 @@ func (w *Teller) repaired(p repair, peer int8, kept bool) {
 	w.log(engine.Debug, "Reconciled all … chunks in block %d in container 1 from peer %s", p.Block, name(peer))
 }
 
-// Began logs that a peer's answer is there.
+// Began logs the start of a round. Ozone does that before it calls the peer.
 func (w *Teller) Began(peer int8) {
 	if w == nil { // before any word is made
 		return
@@ -98,7 +98,7 @@ func (w *Teller) Unreached(peer int8) {
 	w.log(engine.Error, "Failed to reconcile with peer %s for container #1. Skipping to next peer.", name(peer))
 }
 
-// Wrote logs the end of a round that wrote the tree. Where that changed, counts
+// Wrote logs the end of a round, also of one with nothing to pull. If the tree changed, counts
 // of what was repaired follow.
 func (w *Teller) Wrote(peer int8, changed bool) {
 	if w == nil { // before any word is made

@@ -9,13 +9,17 @@ type file struct {
 	Reader
 	parts map[string]*part
 	names map[string]string // what Name has said
-	n     int               // lines
-	kept  int
-	seen  bool // a line with text
-	odd   Odd  // of lines before the first entry
-	now   *part
-	dates int // in front of the entry before
-	torn  torn
+	// threads has the component that each thread named last.
+	threads map[string]string
+	// unexplained is true while the last entry is a warning or an error that was kept, and has no cause.
+	unexplained bool
+	n           int // lines
+	kept        int
+	seen        bool // a line with text
+	odd         Odd  // of lines before the first entry
+	now         *part
+	dates       int // in front of the entry before
+	torn        torn
 }
 
 // torn is a line that was perhaps cut at the width of a terminal.
@@ -27,8 +31,10 @@ type torn struct {
 }
 
 const (
-	mostPieces = 6
-	mostTorn   = 2000 // bytes
+	mostPieces  = 6
+	mostTorn    = 2000 // bytes
+	mostCause   = 500  // bytes
+	mostThreads = 100_000
 )
 
 // line reads the next line.
@@ -57,6 +63,10 @@ func (f *file) line(text string) {
 	if f.now != nil {
 		f.now.Folded++
 	}
+	if f.unexplained && strings.Contains(strings.ToLower(text), "exception") {
+		cause := strings.ToValidUTF8(text[:min(len(text), mostCause)], "")
+		f.now.Entries[len(f.now.Entries)-1].Cause, f.unexplained = strings.TrimSpace(cause), false
+	}
 }
 
 // parse reads a line that is an entry.
@@ -72,6 +82,9 @@ func (f *file) parse(text string) (h header, found, dated bool) {
 func (f *file) add(h header, text string) {
 	h.Line = f.n
 	name := f.name(h.front)
+	if name == "" {
+		name = f.writer(h)
+	}
 	if f.parts[name] == nil {
 		f.parts[name] = &part{Log: Log{Odd: f.odd}}
 		f.odd = Odd{}
@@ -79,7 +92,7 @@ func (f *file) add(h header, text string) {
 	f.now, f.dates = f.parts[name], h.dates
 	keep := f.Keep == nil || f.Keep(h.Entry)
 	f.now.add(h, keep)
-	f.torn = torn{}
+	f.torn, f.unexplained = torn{}, keep && Rank(h.Level) >= Rank("WARN")
 	if keep {
 		f.kept++
 		return
@@ -103,6 +116,9 @@ func (f *file) join(text string) bool {
 		}
 		if was.entry {
 			f.now.Others--
+			if h.IsAudit() {
+				f.now.Audit--
+			}
 		} else if odd.Unread--; odd.Unread == 0 {
 			odd.UnreadAt, odd.Lacks = 0, ""
 		}
@@ -116,6 +132,29 @@ func (f *file) join(text string) bool {
 		f.torn = torn{}
 	}
 	return false
+}
+
+// writer returns the component that the thread or the first word of an entry names, or else the one
+// that its thread named last.
+func (f *file) writer(h header) string {
+	if f.Writer == nil {
+		return ""
+	}
+	if name := f.Writer(h.thread); name != "" {
+		return name
+	}
+	word, _, _ := strings.Cut(h.Text, " ")
+	name := f.Writer(word)
+	if name == "" {
+		return f.threads[h.thread]
+	}
+	if h.thread != "" && f.threads[h.thread] != name {
+		if len(f.threads) > mostThreads {
+			clear(f.threads)
+		}
+		f.threads[strings.Clone(h.thread)] = name
+	}
+	return name
 }
 
 // name asks once for what stands in front of many lines.

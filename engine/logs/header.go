@@ -1,16 +1,18 @@
 package logs
 
 import (
+	"cmp"
 	"strings"
 	"time"
 )
 
 // header is what a line says before its text.
 type header struct {
-	front string // what other tools have put before the date
-	dates int    // that stand in front of the line's own
-	whole bool   // the clock shows no milliseconds
-	lacks string // "" for an entry; else what is missing behind the date
+	front  string // what other tools have put before the date
+	thread string // "" if the line has none
+	dates  int    // that stand in front of the line's own
+	whole  bool   // the clock shows no milliseconds
+	lacks  string // "" for an entry; else what is missing behind the date
 	Entry
 }
 
@@ -32,7 +34,7 @@ func headerOf(line string) (h header, dated bool) {
 		if from = end; at == 0 {
 			continue
 		}
-		level, class, text, lacks := origin(rest)
+		thread, level, class, text, lacks := origin(rest)
 		h.dates++
 		if lacks != "" {
 			first.lacks = lacks // of the last date
@@ -42,7 +44,7 @@ func headerOf(line string) (h header, dated bool) {
 		if strings.HasSuffix(front, `"`) {
 			text = unquoted(text)
 		}
-		h.front, h.whole, h.dates = front, whole, h.dates-1
+		h.front, h.thread, h.whole, h.dates = front, thread, whole, h.dates-1
 		h.Entry = Entry{At: at, Level: level, Class: class, Text: strings.TrimRight(text, " ")}
 		return h, true
 	}
@@ -138,42 +140,43 @@ func zone(text string) (ahead time.Duration, rest string) {
 //	[thread] INFO  om.OzoneManager (OzoneManager.java:start(1)) - …
 //	INFO [thread]-org.apache.hadoop.ozone.om.OzoneManager: …
 //	INFO  OzoneManager:1 - …
-func origin(rest string) (level, class, text, lacks string) {
-	rest, ok := behindThread(rest, func(s string) (string, bool) {
+//	| INFO  | OMAudit | …
+func origin(rest string) (thread, level, class, text, lacks string) {
+	before, rest, ok := behindThread(rest, func(s string) (string, bool) {
 		level, s = levelOf(s)
 		return s, level != ""
 	})
 	if !ok {
-		return "", "", "", "level"
+		return "", "", "", "", "level"
 	}
-	text, ok = behindThread(rest, func(s string) (string, bool) {
+	behind, text, ok := behindThread(rest, func(s string) (string, bool) {
 		class, s = loggerOf(s)
 		return s, class != ""
 	})
 	if !ok {
-		return "", "", "", "logger"
+		return "", "", "", "", "logger"
 	}
-	return level, class, text, ""
+	return cmp.Or(before, behind), level, class, text, ""
 }
 
 // gaps stand between the parts of a line.
 const gaps = " |-]"
 
 // behindThread reads something at the beginning of a text, or behind a thread's name, which can have brackets.
-func behindThread(text string, read func(string) (rest string, ok bool)) (string, bool) {
+func behindThread(text string, read func(string) (rest string, ok bool)) (thread, rest string, ok bool) {
 	text = strings.TrimLeft(text, gaps)
-	rest, ok := read(text)
+	rest, ok = read(text)
 	if ok || !strings.HasPrefix(text, "[") {
-		return rest, ok
+		return "", rest, ok
 	}
 	for i := range min(len(text), reach) {
 		if text[i] == ']' {
 			if rest, ok := read(strings.TrimLeft(text[i:], gaps)); ok {
-				return rest, true
+				return text[1:i], rest, true
 			}
 		}
 	}
-	return "", false
+	return "", "", false
 }
 
 // Levels are those of SLF4J, and what other loggers call so, in the order of their weight.
@@ -215,6 +218,9 @@ func loggerOf(text string) (class, rest string) {
 	said, ok := strings.CutPrefix(rest, ":")
 	if !ok {
 		said, ok = strings.CutPrefix(rest, " -")
+	}
+	if !ok && isAudit(class) {
+		said, ok = strings.CutPrefix(rest, " |")
 	}
 	if !ok || said != "" && said[0] != ' ' {
 		return "", text

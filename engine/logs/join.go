@@ -24,6 +24,9 @@ func (p *part) finish() {
 		for i := range n / 2 {
 			p.Entries[i] = p.Entries[2*i]
 		}
+		if p.AuditOnly() {
+			p.Audit -= n / 2
+		}
 		p.Entries, p.Odd.Doubled = p.Entries[:n/2], true
 	}
 }
@@ -71,7 +74,7 @@ func Merge(a, b *Log) *Log {
 // with adds what another log has.
 func (l *Log) with(next *Log) *Log {
 	return &Log{
-		Entries: append(l.Entries, next.Entries...), Others: l.Others + next.Others, Folded: l.Folded + next.Folded,
+		Entries: append(l.Entries, next.Entries...), Others: l.Others + next.Others, Audit: l.Audit + next.Audit, Folded: l.Folded + next.Folded,
 		Whole: l.Whole || next.Whole, Least: min(l.Least, next.Least),
 		First: min(l.First, next.First), Last: max(l.Last, next.Last), Odd: l.Odd.or(next.Odd),
 	}
@@ -85,7 +88,7 @@ func (o Odd) or(next Odd) Odd {
 	if o.Back == 0 {
 		o.Back, o.BackBy = next.Back, next.BackBy
 	}
-	o.Unread, o.Joined = o.Unread+next.Unread, o.Joined+next.Joined
+	o.Unread, o.Joined, o.Unowned = o.Unread+next.Unread, o.Joined+next.Joined, o.Unowned+next.Unowned
 	o.Reversed, o.Doubled = o.Reversed || next.Reversed, o.Doubled || next.Doubled
 	return o
 }

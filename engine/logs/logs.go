@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"strings"
 
 	"interleave/engine/internal/input"
 )
@@ -20,18 +21,32 @@ type Entry struct {
 	Level string
 	Class string // the logger's, without its package: RaftServer.Division
 	Text  string
+	Cause string // of a warning or an error: the first line behind it that names an exception
+}
+
+// IsAudit reports whether the entry is of an audit log.
+func (e Entry) IsAudit() bool { return isAudit(e.Class) }
+
+// isAudit reports whether a logger is one like OMAudit and SCMAudit.
+func isAudit(class string) bool {
+	const suffix = "Audit"
+	return len(class) > len(suffix) && strings.EqualFold(class[len(class)-len(suffix):], suffix)
 }
 
 // Log is what one component has written.
 type Log struct {
 	Entries     []Entry // those that were kept
 	Others      int     // entries that were not
+	Audit       int     // entries of an audit log, kept or not
 	Folded      int     // lines that belong to the entry before them
 	Whole       bool    // the clock shows whole seconds
-	Least       int     // index of the lowest level in Levels
+	Least       int     // index of the lowest level in Levels, without the entries of an audit log
 	First, Last int64   // the earliest and the latest entry
 	Odd         Odd
 }
+
+// AuditOnly reports whether all entries are of an audit log.
+func (l Log) AuditOnly() bool { return l.Audit > 0 && l.Audit == len(l.Entries)+l.Others }
 
 // Odd is what is unusual in a log.
 type Odd struct {
@@ -43,14 +58,22 @@ type Odd struct {
 	BackBy   int64  // milliseconds
 	Reversed bool   // the newest entry came first; Entries has the oldest first
 	Doubled  bool   // every entry was there twice; Entries has it once
+	Unowned  int    // entries of its file that were kept, but belong to no component
 }
 
 // Reader reads logs.
 type Reader struct {
 	Keep func(Entry) bool          // nil keeps all entries
 	Name func(front string) string // of the component that is named in front of a line; "" for none
-	Most int64                     // bytes of text that are read; 0: no limit
+	// Writer returns the name of the component that wrote a line without one in front, from its thread
+	// or its first word; "" if that does not tell. Such a line belongs to the component that its thread
+	// named last. Writer may be nil.
+	Writer func(word string) string
+	Most   int64 // bytes of text that are read; 0: no limit
 }
+
+// ErrEmpty is the error for a file without text.
+var ErrEmpty = errors.New("it is empty")
 
 // mostKept bounds the memory of a log.
 const mostKept = 300_000
@@ -74,7 +97,7 @@ func (r Reader) read(ctx context.Context, in io.Reader) (map[string]*Log, error)
 	if err != nil {
 		return nil, err
 	}
-	f := file{Reader: r, parts: map[string]*part{}, names: map[string]string{}}
+	f := file{Reader: r, parts: map[string]*part{}, names: map[string]string{}, threads: map[string]string{}}
 	all := lines(text)
 	for all.Scan() {
 		if f.line(string(all.Bytes())); f.kept > mostKept {
@@ -91,7 +114,7 @@ func (r Reader) read(ctx context.Context, in io.Reader) (map[string]*Log, error)
 func (f *file) logs() (map[string]*Log, error) {
 	switch {
 	case !f.seen:
-		return nil, errors.New("it is empty")
+		return nil, ErrEmpty
 	case len(f.parts) == 0 && f.odd.Unread > 0:
 		return nil, fmt.Errorf("line %d has a date, but no %s, as in %s", f.odd.UnreadAt, f.odd.Lacks, example)
 	case len(f.parts) == 0:
@@ -119,7 +142,7 @@ func (p *part) add(h header, keep bool) {
 	e := h.Entry
 	switch {
 	case p.last == 0:
-		p.First, p.Last, p.Least = math.MaxInt64, math.MinInt64, len(Levels)
+		p.First, p.Last, p.Least = math.MaxInt64, math.MinInt64, Rank("ERROR")
 	case e.At < p.last:
 		if p.back++; p.Odd.Back == 0 && p.last-e.At > 1000 {
 			p.Odd.Back, p.Odd.BackBy = e.Line, p.last-e.At
@@ -129,7 +152,11 @@ func (p *part) add(h header, keep bool) {
 	}
 	p.last, p.First, p.Last = e.At, min(p.First, e.At), max(p.Last, e.At)
 	p.Whole = p.Whole || h.whole
-	p.Least = min(p.Least, Rank(e.Level))
+	if e.IsAudit() {
+		p.Audit++
+	} else {
+		p.Least = min(p.Least, Rank(e.Level))
+	}
 	if keep {
 		p.Entries = append(p.Entries, e)
 	} else {

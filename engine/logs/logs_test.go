@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf16"
@@ -26,13 +27,14 @@ func TestReadPatterns(t *testing.T) {
 		line string
 		want Entry
 	}{
-		{"2026-03-01 12:00:01,123 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: a: b", Entry{"", 1, ms, "INFO", "OzoneManager", "a: b"}},
-		{"2026-03-01 12:00:01,123 [om1@group-A1->om2-[x]] WARN  server.RaftServer$Division (ServerState.java:setLeader(300)) - a - b", Entry{"", 1, ms, "WARN", "RaftServer.Division", "a - b"}},
-		{"26/03/01 12:00:01 ERROR om.OzoneManager: a", Entry{"", 1, ms - 123, "ERROR", "OzoneManager", "a"}},
-		{"om1_1  | 2026-03-01 12:00:01 INFO  OzoneManager:1234 - a", Entry{"", 1, ms - 123, "INFO", "OzoneManager", "a"}},
-		{"2026-03-01T14:00:01.123+0200 DEBUG [main] OzoneManager: \x1b[31ma\tb", Entry{"", 1, ms, "DEBUG", "OzoneManager", "a b"}},
-		{"2026-03-01 12:00:01,123 ERROR [om3-OMDoubleBufferFlushThread]-org.apache.hadoop.ozone.om.ratis.OzoneManagerDoubleBuffer: a", Entry{"", 1, ms, "ERROR", "OzoneManagerDoubleBuffer", "a"}},
-		{"2026-03-01 12:00:01,123 INFO OzoneManager:", Entry{"", 1, ms, "INFO", "OzoneManager", ""}},
+		{"2026-03-01 12:00:01,123 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: a: b", Entry{"", 1, ms, "INFO", "OzoneManager", "a: b", ""}},
+		{"2026-03-01 12:00:01,123 [om1@group-A1->om2-[x]] WARN  server.RaftServer$Division (ServerState.java:setLeader(300)) - a - b", Entry{"", 1, ms, "WARN", "RaftServer.Division", "a - b", ""}},
+		{"26/03/01 12:00:01 ERROR om.OzoneManager: a", Entry{"", 1, ms - 123, "ERROR", "OzoneManager", "a", ""}},
+		{"om1_1  | 2026-03-01 12:00:01 INFO  OzoneManager:1234 - a", Entry{"", 1, ms - 123, "INFO", "OzoneManager", "a", ""}},
+		{"2026-03-01T14:00:01.123+0200 DEBUG [main] OzoneManager: \x1b[31ma\tb", Entry{"", 1, ms, "DEBUG", "OzoneManager", "a b", ""}},
+		{"2026-03-01 12:00:01,123 ERROR [om3-OMDoubleBufferFlushThread]-org.apache.hadoop.ozone.om.ratis.OzoneManagerDoubleBuffer: a", Entry{"", 1, ms, "ERROR", "OzoneManagerDoubleBuffer", "a", ""}},
+		{"2026-03-01 12:00:01,123 | INFO  | OMAudit | user=a | ret=SUCCESS |  ", Entry{"", 1, ms, "INFO", "OMAudit", "user=a | ret=SUCCESS |", ""}},
+		{"2026-03-01 12:00:01,123 INFO OzoneManager:", Entry{"", 1, ms, "INFO", "OzoneManager", "", ""}},
 	} {
 		l := read(t, c.line)
 		if len(l.Entries) != 1 || l.Entries[0] != c.want {
@@ -46,8 +48,41 @@ func TestReadPatterns(t *testing.T) {
 
 func TestReadFolds(t *testing.T) {
 	l := read(t, "\ufeffa page\r\n2026-03-01 12:00:01,123 ERROR A: b\r\njava.io.IOException\r\n\tat x\r\n2026-03-01 12:00:02,123 INFO A: c\r\n")
-	if len(l.Entries) != 2 || l.Folded != 2 || l.Entries[1].Line != 5 || l.Entries[1].Text != "c" {
+	if len(l.Entries) != 2 || l.Folded != 2 || l.Entries[1].Line != 5 || l.Entries[1].Text != "c" || l.Entries[0].Cause != "java.io.IOException" {
 		t.Errorf("read as %+v", l)
+	}
+	if again := read(t, l.String()); again.Entries[1].Cause != l.Entries[0].Cause {
+		t.Errorf("the cause is lost in\n%s", l)
+	}
+}
+
+// TestReadWriters checks that a line belongs to the node that its thread or its first word names, or
+// else to the one that its thread named last.
+func TestReadWriters(t *testing.T) {
+	text := ""
+	for _, line := range []string{
+		"[pool-1] INFO A: nobody", "[n1-apply] INFO A: n2 first", "[pool-1] INFO A: n2: second", "[pool-2] INFO A: n1: third",
+		"[pool-1] INFO A: fourth", "INFO [pool-2]-A: fifth",
+	} {
+		text += "2026-03-01 12:00:01,123 " + line + "\n"
+	}
+	parts, err := Reader{Writer: func(word string) string {
+		if strings.HasPrefix(word, "n1") || strings.HasPrefix(word, "n2") {
+			return word[:2]
+		}
+		return ""
+	}}.Read(strings.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string][]int{"": {1}, "n1": {2, 4, 6}, "n2": {3, 5}} {
+		var got []int
+		for _, e := range parts[name].Entries {
+			got = append(got, e.Line)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%q has the lines %v, want %v", name, got, want)
+		}
 	}
 }
 

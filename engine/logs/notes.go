@@ -30,6 +30,11 @@ func (l Log) Notes(component string) []string {
 	if o.Doubled {
 		say("every line is there twice. Each is read once.")
 	}
+	if o.Unowned == 1 {
+		say("its file has 1 known line that names no node. It is not read.")
+	} else if o.Unowned > 1 {
+		say("its file has %d known lines that name no node. They are not read.", o.Unowned)
+	}
 	return all
 }
 
@@ -38,11 +43,18 @@ func (l Log) String() string {
 	var b strings.Builder
 	write := func(e Entry) {
 		fmt.Fprintf(&b, "%s %s %s: %s\n", time.UnixMilli(e.At).UTC().Format("2006-01-02 15:04:05.000Z"), e.Level, e.Class, e.Text)
+		if e.Cause != "" {
+			fmt.Fprintf(&b, "\t%s\n", e.Cause)
+		}
 	}
-	write(Entry{At: l.First, Level: Levels[l.Least], Class: "Log", Text: "begins"})
+	class := "Log"
+	if l.AuditOnly() {
+		class = "LogAudit"
+	}
+	write(Entry{At: l.First, Level: Levels[l.Least], Class: class, Text: "begins"})
 	for _, e := range l.Entries {
 		write(e)
 	}
-	write(Entry{At: l.Last, Level: Levels[l.Least], Class: "Log", Text: "ends"})
+	write(Entry{At: l.Last, Level: Levels[l.Least], Class: class, Text: "ends"})
 	return b.String()
 }

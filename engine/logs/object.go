@@ -14,6 +14,7 @@ var (
 	times   = []string{"timestamp", "time", "ts", "timemillis", "date"}
 	weights = []string{"level", "loglevel", "severity"}
 	loggers = []string{"logger", "loggername", "loglogger", "class"}
+	threads = []string{"thread", "threadname"}
 	texts   = []string{"message", "msg", "text", "log"}
 )
 
@@ -95,5 +96,6 @@ func parts(fields map[string]any) *header {
 	if h.lacks != "" {
 		return nil
 	}
+	h.thread = first(threads)
 	return &h
 }

@@ -22,6 +22,7 @@ func TestMatched(t *testing.T) {
 		tb.click(".import form summary")
 		tb.fill("[name=text-om2]", refused)
 		tb.click(".import form .primary")
+		says(t, tb, ".matched .diagnosis", "Maybe: ", "What would tell: Give the audit log")
 		const line = "om2:1 Created snapshot 'nightly'"
 		says(t, tb, ".matched ol", line, "om2:3 Delete bucket failed for bucket:orders in volume:sales")
 		if s != scriptOn {

@@ -3,15 +3,12 @@ package web_test
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
-	"time"
 )
 
 // giveLogs sends the form of the match page.
@@ -42,33 +39,25 @@ func logsGiven(t *testing.T, target string, texts, files map[string]string) *htt
 	return r
 }
 
-// TestMatchTurns: a log that is matched soon does not wait for long searches of others, and a visitor who leaves ends
-// the search.
+// TestMatchTurns checks that several visitors get their answers at the same time, and that those who
+// have left do not hold up the others.
 func TestMatchTurns(t *testing.T) {
 	h := reading()
-	const soon = "2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Created snapshot 'x' (snapshotId='5f') under path 'sales/orders'\n"
-	never := ""
-	for second := range 8 {
-		never += fmt.Sprintf("2026-03-01 12:00:0%d,000 INFO om.OzoneManagerStateMachine: TransactionInfo not found in OM DB.\n", second)
-	}
-	ctx, leave := context.WithCancel(t.Context())
-	defer leave()
-	var others sync.WaitGroup
-	var ended atomic.Int32
-	for range 3 {
-		others.Go(func() {
-			long := logsGiven(t, "/s/hdds-17579/match", map[string]string{"skew": "1", "text-om1": never}, nil)
-			h.ServeHTTP(httptest.NewRecorder(), long.WithContext(ctx))
-			ended.Add(1)
+	const changed = "2026-03-01 12:00:01,000 INFO a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader\n"
+	gone, leave := context.WithCancel(t.Context())
+	leave()
+	var visitors sync.WaitGroup
+	for _, ctx := range []context.Context{t.Context(), gone, t.Context(), gone} {
+		r := logsGiven(t, "/s/hdds-17579/match", map[string]string{"skew": "1", "setup": "shipped", "text": changed}, nil)
+		visitors.Go(func() {
+			w := httptest.NewRecorder()
+			h.ServeHTTP(w, r.WithContext(ctx))
+			if ctx != gone && (w.Code != http.StatusOK || !strings.Contains(w.Body.String(), `data-answer="maybe"`)) {
+				t.Errorf("status %d:\n%.1000s", w.Code, w.Body)
+			}
 		})
 	}
-	time.Sleep(100 * time.Millisecond) // so that they have begun
-	r := giveLogs(t, h, "/s/hdds-17458/match", map[string]string{"skew": "1", "setup": "shipped", "text-om1": soon}, nil)
-	if text := body(t, r); r.StatusCode != http.StatusOK || !strings.Contains(text, "This run writes these lines") || ended.Load() > 0 {
-		t.Errorf("status %d after %d others:\n%.1000s", r.StatusCode, ended.Load(), text)
-	}
-	leave()
-	others.Wait()
+	visitors.Wait()
 }
 
 // TestMatch: logs lead to a schedule with their lines beside its events, and what is
@@ -77,6 +66,7 @@ func TestMatch(t *testing.T) {
 	h := serve(t, "http://viz.example.org/class/")
 	const created = "2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Created snapshot '<b>x' (snapshotId='5f') under path 'sales/orders'\n"
 	const refused = created + "2026-03-01 12:00:03,000 ERROR om.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales\n"
+	const audited = `2026-03-01 12:00:03,000 | INFO  | OMAudit | user=a | op=DELETE_BUCKET {"volume":"sales","bucket":"orders","Transaction":"7"} | ret=`
 	shipped := func(more ...string) map[string]string {
 		form := map[string]string{"skew": "1", "setup": "shipped"}
 		for i := 0; i < len(more); i += 2 {
@@ -91,10 +81,12 @@ func TestMatch(t *testing.T) {
 	}{
 		{shipped("text-om1", created), map[string]string{"file-om2": refused}, 200, "om2:2 Delete bucket failed for bucket:orders in volume:sales"},
 		{shipped("text-om1", created), nil, 200, "href=\"/class/s/hdds-17458?e=a1\"\n>“The replicas agree” can break 14 events later</a>\nom1:1 Created snapshot '<b>x'"},
-		{shipped("text-om1", refused+strings.ReplaceAll(created, "orders", "other")), nil, 200, "om1:3 cannot follow: "},
+		{shipped("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other")), nil, 200, "<h1>No sign: \nSet aside, because the run does not explain them</h2><p class=\"line\">om1:3 "},
+		{shipped("text-om1", refused, "setup", "patched"), nil, 200, "om1:2 is not explained: "},
+		{shipped("text-om1", audited+"SUCCESS |\n", "text-om2", strings.Replace(audited, "INFO ", "ERROR", 1)+"FAILURE | CONTAINS_SNAPSHOT\n"), nil, 200, "<h1>Bug: \n<p class=\"line\">om2:1 user="},
 		{shipped(), nil, 400, "No log was given: paste one, or choose a file."},
 		{shipped("text-om1", "hello"), nil, 400, "The text of om1 is no log: no line begins with a date"},
-		{shipped("text-om1", "2026-03-01 12:00:01,000 INFO a.B: c"), nil, 400, "No line is one that hdds-17458 knows"},
+		{shipped("text-om1", "2026-03-01 12:00:01,000 INFO a.B: c"), nil, 200, "No line is one that hdds-17458 knows"},
 		{shipped("text-om1", created, "skew", "NaN"), nil, 400, "The clocks differ by a number of seconds from 0 to 86400."},
 		{shipped("text-om1", created, "setup", "<b>"), nil, 400, "hdds-17458 has no setup"},
 		{shipped("text-om1", strings.Repeat(created, 12_000)), nil, 413, "These logs are more than 1 MiB"},

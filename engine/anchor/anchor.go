@@ -35,8 +35,7 @@ type Use struct {
 	By string
 	// Forms are those of a log line, one a line: its words with the names of the
 	// values that mean the same wherever they stand, {om}, and {index<} where their
-	// order does too. {container=c} has values that the model does not tell apart; events
-	// name them c1, c2. A line of no form is not this one; without forms, Words is one.
+	// order does too. A line of no form is not this one; without forms, Words is one.
 	// A tab begins the wording of other releases; see Wordings.
 	Forms string
 }

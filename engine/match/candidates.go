@@ -6,24 +6,27 @@ import (
 	"interleave/engine"
 )
 
-// candidates are the places and events on schedules with the fewest missing
-// lines, whatever their length.
+// candidates are the places and events on the best schedules, whatever their length.
 type candidates struct {
-	*product
+	*search
 	next [][]int32 // of a place, those that follow on such a schedule
 	on   []bool
+	last []bool // whether such a schedule ends there
 }
 
 // candidates follows the edges back from the ends.
-func (p *product) candidates() *candidates {
-	c := &candidates{p, make([][]int32, len(p.all)), make([]bool, len(p.all))}
-	before := make([][]int32, len(p.all))
-	for _, e := range p.edges {
-		before[e.to] = append(before[e.to], e.from)
+func (s *search) candidates() *candidates {
+	n := len(s.all)
+	c := &candidates{s, make([][]int32, n), make([]bool, n), make([]bool, n)}
+	before := make([][]int32, n)
+	for _, e := range s.edges {
+		if e.cost == s.all[e.to].cost {
+			before[e.to] = append(before[e.to], e.from)
+		}
 	}
-	queue := append([]int32{}, p.ends...)
+	queue := slices.Compact(slices.Sorted(slices.Values(s.ends)))
 	for _, n := range queue {
-		c.on[n] = true
+		c.on[n], c.last[n] = true, true
 	}
 	for i := 0; i < len(queue); i++ {
 		for _, from := range before[queue[i]] {
@@ -37,16 +40,10 @@ func (p *product) candidates() *candidates {
 	return c
 }
 
-// only reports whether there is one schedule, and none with another value in the place of
-// one that is like it.
+// only reports whether there is one schedule.
 func (c *candidates) only() bool {
 	n := int32(0)
-	for len(c.next[n]) == 1 {
-		from, a := c.all[n], c.states.alike
-		event, _ := c.between(n, c.next[n][0])
-		if a.instead(event.event, c.states.used[from.state]|c.maps.alike(from.values, a), func(int, int) bool { return true }) {
-			return false
-		}
+	for len(c.next[n]) == 1 && !c.last[n] {
 		n = c.next[n][0]
 	}
 	return len(c.next[n]) == 0
@@ -120,14 +117,14 @@ func (c *candidates) endings() []end {
 	c.breadth(0, func(int32) bool { return true }, func(n int32, way func() []int32) bool {
 		if state := c.all[n].state; c.ended(n) && !seen[state] {
 			seen[state] = true
-			all = append(all, c.end(way()))
+			all = append(all, c.endOf(way()))
 		}
 		return true
 	})
 	return all
 }
 
-func (c *candidates) ended(n int32) bool { return c.left(c.all[n].at) == 0 }
+func (c *candidates) ended(n int32) bool { return c.last[n] }
 
 // shortest is a way from a place, through those that may be passed, to one that is
 // looked for.

@@ -10,7 +10,7 @@ import (
 	"interleave/engine"
 )
 
-// Choice is made where logs name more buckets, containers, snapshots or keys than the model has.
+// Choice is made where logs name several buckets or containers, or somebody has named a subject.
 type Choice struct {
 	Kind   string
 	Values []Subject
@@ -24,39 +24,36 @@ type Subject struct {
 	Chosen bool
 }
 
-// subjects are the kinds of values that a day's log has more of than a model.
+// subjects are the kinds of values that a day's log has more of than a model. A run is about one
+// value of the first two kinds, unless somebody names more.
 var subjects = []string{"bucket", "container", "snapshot", "key"}
 
-// choose leaves out the lines about other things than the chosen ones: first those that somebody has named.
+// choose makes the diagnosis, and leaves out the lines about other subjects than the named ones or
+// the most suspicious one.
 func (l *Lines) choose(about []string) error {
 	for _, name := range about {
 		if !l.has(name) {
 			return fmt.Errorf("no line that %s knows is about %s: %s", l.scenario.ID, engine.Quote(name), l.examples())
 		}
 	}
+	asked := map[string]bool{}
 	for _, kind := range subjects {
-		all, asked := l.subjects(kind), false
-		for i := range all {
-			all[i].Chosen = slices.ContainsFunc(about, func(name string) bool { return is(all[i].Name, name) })
-			asked = asked || all[i].Chosen
-		}
-		if asked && len(all) > 1 {
-			l.narrow(kind, all)
-		}
+		asked[kind] = l.narrow(kind, func(subject string) bool {
+			return slices.ContainsFunc(about, func(name string) bool { return is(subject, name) })
+		})
 	}
-	var room map[string]int
-	for _, kind := range subjects {
+	var suspect string
+	suspect, l.diagnosis = l.diagnose()
+	for _, kind := range subjects[:2] {
 		all := l.subjects(kind)
-		if len(all) < 2 {
+		if asked[kind] || len(all) < 2 {
 			continue
 		}
-		if room == nil {
-			room = roomOf(l.scenario, l.forms)
+		chosen := all[0].Name
+		if kind == l.scenario.Symptoms.Subject && suspect != "" {
+			chosen = suspect
 		}
-		if room[kind] > 0 && len(all) > room[kind] {
-			all[0].Chosen = true
-			l.narrow(kind, all)
-		}
+		l.narrow(kind, func(subject string) bool { return subject == chosen })
 	}
 	return nil
 }
@@ -107,16 +104,14 @@ func (l *Lines) examples() string {
 // subjects lists what the lines are about: first those with errors, then those with the most lines.
 func (l *Lines) subjects(kind string) []Subject {
 	found := map[string]*Subject{}
-	for _, t := range l.tracks {
-		for _, o := range t.lines {
-			for _, name := range l.about(o, kind) {
-				if found[name] == nil {
-					found[name] = &Subject{Name: name}
-				}
-				found[name].Lines++
-				if severity(o.entry.Level) == "ERROR" {
-					found[name].Errors++
-				}
+	for _, r := range l.records {
+		for _, name := range r.about(kind) {
+			if found[name] == nil {
+				found[name] = &Subject{Name: name}
+			}
+			found[name].Lines++
+			if severity(r.entry.Level) == "ERROR" {
+				found[name].Errors++
 			}
 		}
 	}
@@ -131,20 +126,15 @@ func (l *Lines) subjects(kind string) []Subject {
 }
 
 // about returns the values of a kind that a line has. A bucket has its volume in front.
-func (l *Lines) about(o observed, kind string) []string {
+func (r record) about(kind string) []string {
 	var all []string
-	volume := ""
-	for i, k := range l.forms[o.form].kinds {
-		switch v := o.values[i]; {
-		case v == "":
-		case k.name == "volume":
-			volume = v + "/"
-		case k.name == kind && !slices.Contains(all, v):
-			all = append(all, v)
+	for _, v := range r.named {
+		if v.Kind == kind && !slices.Contains(all, v.Log) {
+			all = append(all, v.Log)
 		}
 	}
-	if kind == "bucket" && len(all) == 1 {
-		all[0] = volume + all[0]
+	if volume := r.value("volume"); kind == "bucket" && len(all) == 1 && volume != "" {
+		all[0] = volume + "/" + all[0]
 	}
 	return all
 }
@@ -152,81 +142,57 @@ func (l *Lines) about(o observed, kind string) []string {
 // linked are the kinds of values that belong to one subject.
 var linked = []string{"snapshot", "snapshot-id", "key", "bucket"}
 
-// narrow keeps the lines about the chosen subjects, and those that can be about them. A line without a
-// subject belongs to the one whose values it has.
-func (l *Lines) narrow(kind string, all []Subject) {
+// narrow keeps the lines about the chosen subjects of a kind, and those that can be about them. A
+// line without a subject belongs to the one whose values it has. It reports whether any is chosen,
+// and otherwise keeps all lines.
+func (l *Lines) narrow(kind string, chosen func(subject string) bool) bool {
+	all, found := l.subjects(kind), false
+	for i := range all {
+		all[i].Chosen = chosen(all[i].Name)
+		found = found || all[i].Chosen
+	}
+	if !found || len(all) == 1 {
+		return found
+	}
 	l.choices = append(l.choices, Choice{kind, all})
-	chosen := map[string]bool{}
-	for _, s := range all {
-		chosen[s.Name] = s.Chosen
-	}
-	of := map[Value]bool{} // whether a value belongs to a chosen subject
-	eachValue := func(o observed, f func(Value)) {
-		for i, k := range l.forms[o.form].kinds {
-			if slices.Contains(linked, k.name) && k.name != kind && o.values[i] != "" {
-				f(Value{Kind: k.name, Log: o.values[i]})
+	belongs := map[Value]bool{} // whether a value belongs to a chosen subject
+	for _, r := range l.records {
+		names := r.about(kind)
+		for _, v := range r.named {
+			if names != nil && v.Kind != kind && slices.Contains(linked, v.Kind) {
+				belongs[v] = belongs[v] || slices.ContainsFunc(names, chosen)
 			}
 		}
 	}
-	wanted := func(names []string) bool {
-		return slices.ContainsFunc(names, func(n string) bool { return chosen[n] })
-	}
-	for _, t := range l.tracks {
-		for _, o := range t.lines {
-			if names := l.about(o, kind); names != nil {
-				eachValue(o, func(v Value) { of[v] = of[v] || wanted(names) })
-			}
+	l.records = slices.DeleteFunc(l.records, func(r record) bool {
+		if names := r.about(kind); names != nil {
+			return !slices.ContainsFunc(names, chosen)
 		}
-	}
-	for i := range l.tracks {
-		t := &l.tracks[i]
-		t.lines = slices.DeleteFunc(t.lines, func(o observed) bool {
-			if names := l.about(o, kind); names != nil {
-				return !wanted(names)
-			}
-			other := false
-			eachValue(o, func(v Value) {
-				belongs, known := of[v]
-				other = other || known && !belongs
-			})
-			return other
+		return slices.ContainsFunc(r.named, func(v Value) bool {
+			ours, known := belongs[v]
+			return known && !ours
 		})
-		t.unknown += t.known - len(t.lines)
-		t.known = len(t.lines)
-	}
+	})
+	return true
 }
 
-// roomOf counts the values of each kind that the model writes in one run.
-func roomOf(s *engine.Scenario, forms known) map[string]int {
-	most := map[string]int{}
-	for _, p := range s.Presets {
-		setup, schedule, err := s.Preset(p.Name)
-		if err != nil {
-			continue // a scenario that is ready has read it
-		}
-		seen := map[string]map[string]bool{}
-		for _, step := range engine.Replay(setup.Machine(), schedule).Steps {
-			for _, line := range step.Effects.Log {
-				said, ok := forms.model(line.Class, string(line.Level), line.Text)
-				for i := range said.values {
-					if k := forms[said.form].kinds[i].name; ok && said.values[i] != "" {
-						if seen[k] == nil {
-							seen[k] = map[string]bool{}
-						}
-						seen[k][said.values[i]] = true
-					}
-				}
-			}
-		}
-		for _, v := range alikeIn(forms, setup.Machine().Events()).values {
-			if seen[v.Kind] == nil {
-				seen[v.Kind] = map[string]bool{}
-			}
-			seen[v.Kind][v.Model] = true
-		}
-		for kind, values := range seen {
-			most[kind] = max(most[kind], len(values))
+// completeBuckets adds the volume to lines that name a bucket without it. Such a line takes the
+// volume of the next line of its log about that bucket, or else of the last one.
+func (l *Lines) completeBuckets() {
+	type bucket struct{ component, name string }
+	volumes := map[bucket]string{}
+	complete := func(i int, r record) {
+		b := bucket{r.component, r.value("bucket")}
+		if volume := r.value("volume"); volume != "" {
+			volumes[b] = volume
+		} else if b.name != "" && volumes[b] != "" {
+			l.records[i].named = append(r.named, Value{Kind: "volume", Log: volumes[b]})
 		}
 	}
-	return most
+	for i, r := range slices.Backward(l.records) {
+		complete(i, r)
+	}
+	for i, r := range l.records {
+		complete(i, r)
+	}
 }

@@ -2,6 +2,7 @@ package match
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -21,12 +22,12 @@ type Collection struct {
 
 // Collect begins a collection for a scenario. most limits the bytes of text in a file; 0: no limit.
 func Collect(s *engine.Scenario, most int64) (*Collection, error) {
-	forms, err := formsOf(s.Anchors)
+	known, err := newVocabulary(s)
 	if err != nil {
 		return nil, err
 	}
 	all := componentsOf(s)
-	return &Collection{all, logs.Reader{Keep: forms.wants, Name: all.front, Most: most}, map[string][]*logs.Log{}, map[string][]string{}}, nil
+	return &Collection{all, logs.Reader{Keep: known.wants, Name: all.front, Most: most}, map[string][]*logs.Log{}, map[string][]string{}}, nil
 }
 
 // Components are those that write a log.
@@ -39,22 +40,29 @@ func (c *Collection) Components() []string {
 }
 
 // Add reads a file. owner is the component that is said to have written it. Without one the names in front of the
-// lines count, or else the name of the file.
+// lines count, or else the name of the file, or else what the threads and first words of the lines name.
+// An empty file of a component adds nothing.
 func (c *Collection) Add(name, owner string, text io.Reader) error {
 	return c.AddContext(context.Background(), name, owner, text)
 }
 
 // AddContext is like [Collection.Add], but stops with the error of ctx when ctx is done.
 func (c *Collection) AddContext(ctx context.Context, name, owner string, text io.Reader) error {
-	parts, err := c.reader.ReadContext(ctx, text)
-	if ctx.Err() != nil {
-		return ctx.Err()
-	}
-	if err != nil {
-		return fmt.Errorf("%s is no log: %w", name, err)
-	}
 	if owner == "" {
 		owner = c.all.file(filepath.Base(name))
+	}
+	reader := c.reader
+	if owner == "" {
+		reader.Writer = c.all.writer
+	}
+	parts, err := reader.ReadContext(ctx, text)
+	switch {
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case errors.Is(err, logs.ErrEmpty) && owner != "":
+		return nil
+	case err != nil:
+		return fmt.Errorf("%s is no log: %w", name, err)
 	}
 	found, err := c.all.split(parts, owner)
 	if err != nil {

@@ -1,6 +1,7 @@
 package match_test
 
 import (
+	"math"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -8,78 +9,86 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/match"
+	"interleave/engine/symptom"
 	"interleave/scenarios"
 )
 
 // history is a state together with how many lines two components have written and which
 // properties were broken on the way there.
 type history struct {
-	state  engine.State
-	at     [2]int
-	broken [8]bool
+	state    engine.State
+	at       [2]int
+	broken   [8]bool
+	explains bool // the last event explains a line, so a run can end here
 }
 
 // reference works out by hand what holds in every schedule that fits, without maps,
 // clocks and positions of the search: it goes through all histories whose lines are,
-// word for word, those of the logs, and first through those with fewer lines more.
+// word for word, those of the logs, and first through the cheaper ones.
 type reference struct {
 	engine.Machine
 	writers [2]string
 	lines   [2][]string
 	debug   bool
-	levels  [][]history // by the number of lines that the logs lack
+	levels  [][]history // by cost
 	seen    map[history]bool
 }
 
-func (r *reference) add(h history, missing int) {
+func (r *reference) add(h history, cost int) {
 	for i, v := range r.Check(h.state) {
 		h.broken[i] = h.broken[i] || v.Outcome == engine.Broken
 	}
-	for len(r.levels) <= missing {
+	for len(r.levels) <= cost {
 		r.levels = append(r.levels, nil)
 	}
-	r.levels[missing] = append(r.levels[missing], h)
+	r.levels[cost] = append(r.levels[cost], h)
 }
 
-// write goes on with each way to read the lines of an event: the next one of a log, or
-// one that the log lacks.
-func (r *reference) write(h history, log []engine.LogLine, missing int) {
+// write goes on with each way to read the lines of an event. A line that the log lacks costs 1. One
+// that it has costs 2 for each line before it that is set aside.
+func (r *reference) write(h history, log []engine.LogLine, cost int) {
 	if len(log) == 0 {
-		r.add(h, missing)
+		r.add(h, cost)
 		return
 	}
 	l, i := log[0], slices.Index(r.writers[:], log[0].Component)
 	if l.Level == engine.Note || l.Level == engine.Debug && !r.debug {
-		r.write(h, log[1:], missing)
+		r.write(h, log[1:], cost)
 		return
 	}
-	r.write(h, log[1:], missing+1)
-	if h.at[i] < len(r.lines[i]) && r.lines[i][h.at[i]] == l.Text {
-		h.at[i]++
-		r.write(h, log[1:], missing)
+	r.write(h, log[1:], cost+1)
+	for at := h.at[i]; at < len(r.lines[i]); at++ {
+		if next := h; r.lines[i][at] == l.Text {
+			next.at[i], next.explains = at+1, true
+			r.write(next, log[1:], cost+2*(at-h.at[i]))
+		}
 	}
 }
 
-// shares are those of each property, with the fewest missing lines.
-func (r *reference) shares() (shares map[string]match.Share, missing int) {
-	r.add(history{state: r.Start()}, 0)
-	with, without := map[string]bool{}, map[string]bool{}
-	for ; len(with) == 0; missing++ {
-		for i := 0; i < len(r.levels[missing]); i++ {
-			h := r.levels[missing][i]
+// shares returns those of each property among the cheapest runs, and their cost.
+func (r *reference) shares() (shares map[string]match.Share, least int) {
+	r.add(history{state: r.Start(), explains: true}, 0)
+	var with, without map[string]bool
+	least = math.MaxInt
+	for cost := 0; cost <= least && cost < len(r.levels); cost++ {
+		for i := 0; i < len(r.levels[cost]); i++ {
+			h := r.levels[cost][i]
 			if r.seen[h] {
 				continue
 			}
 			r.seen[h] = true
-			if h.at == [2]int{len(r.lines[0]), len(r.lines[1])} {
+			total := cost + 2*(len(r.lines[0])+len(r.lines[1])-h.at[0]-h.at[1])
+			if h.explains && total < least {
+				least, with, without = total, map[string]bool{}, map[string]bool{}
+			}
+			if h.explains && total == least {
 				for i, v := range r.Check(r.Start()) {
 					with[v.Property], without[v.Property] = with[v.Property] || h.broken[i], without[v.Property] || !h.broken[i]
 				}
-				continue
 			}
 			for e := range r.Events() {
 				if next, effects, reason := r.Step(h.state, e); reason == "" {
-					r.write(history{next, h.at, h.broken}, effects.Log, missing)
+					r.write(history{state: next, at: h.at, broken: h.broken}, effects.Log, cost)
 				}
 			}
 		}
@@ -88,7 +97,19 @@ func (r *reference) shares() (shares map[string]match.Share, missing int) {
 	for property := range with {
 		shares[property] = map[[2]bool]match.Share{{true, false}: match.All, {true, true}: match.Some, {false, true}: match.None}[[2]bool{with[property], without[property]}]
 	}
-	return shares, missing - 1
+	return shares, least
+}
+
+// withoutSymptoms returns a report in which all lines cost the same.
+func withoutSymptoms(t *testing.T, id string) *engine.Scenario {
+	t.Helper()
+	plain := *engine.Find(scenarios.All(), id)
+	plain.Symptoms = symptom.Guide{}
+	s, err := plain.Ready()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
 }
 
 // TestEvery: what is said of every schedule that fits is so, and a schedule that is
@@ -96,7 +117,7 @@ func (r *reference) shares() (shares map[string]match.Share, missing int) {
 func TestEvery(t *testing.T) {
 	seen := map[match.Share]int{}
 	for id, writers := range map[string][2]string{"hdds-17458": {"om1", "om2"}, "hdds-16804": {"scm", "d1"}} {
-		s := engine.Find(scenarios.All(), id)
+		s := withoutSymptoms(t, id)
 		for seed := range *seeds {
 			c := &cluster{Rand: rand.New(rand.NewPCG(uint64(seed), 3)), skew: time.Hour, debug: seed%2 == 0, drop: seed % 3 / 2 * 20}
 			schedule := wander(c.Rand, s.Default().Machine(), 15+c.IntN(15))
@@ -129,9 +150,9 @@ func every(t *testing.T, setup engine.Setup, writers [2]string, c *cluster, sche
 	if r.Fit == nil || !r.Fit.Every {
 		t.Fatalf("%s: the search was not complete: %q", s.Codes(schedule), r.Bound)
 	}
-	want, missing := by.shares()
-	if r.Fit.Missing != missing {
-		t.Errorf("%s: the logs lack %d lines; by hand, %d", s.Codes(schedule), r.Fit.Missing, missing)
+	want, least := by.shares()
+	if cost := r.Fit.Missing + 2*len(r.Fit.SetAside); cost != least {
+		t.Errorf("%s: the best run costs %d; by hand, %d", s.Codes(schedule), cost, least)
 	}
 	for _, p := range r.Fit.Properties {
 		seen[p.Broken]++

@@ -34,6 +34,8 @@ type end struct {
 const (
 	mostFollowing = 100_000 // states that are looked at behind an end
 	mostAfter     = 400_000 // and behind all of them
+	mostAhead     = 1 << 30 // bytes of these states
+	chunk         = 256     // states that are expanded together
 )
 
 // future is what can follow an end.
@@ -47,7 +49,7 @@ type future struct {
 
 // Follow searches what can come after the schedules that fit. It ends soon after ctx.
 func (f *Fit) Follow(ctx context.Context) Ahead {
-	m := f.product.states.machine
+	m := f.search.states.machine
 	kept, found := f.kept(m), map[int]Danger{}
 	a := Ahead{Every: f.Every, Within: -1}
 	covered, left := make([]bool, len(f.ends)), mostAfter
@@ -63,7 +65,7 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 		left -= after.Len()
 		for p, events := range after.breaks(kept) {
 			if d, known := found[p]; !known || len(events) < d.Events {
-				found[p] = Danger{Name: kept[p].Property, Title: kept[p].Title, Events: len(events), Schedule: append(f.product.events(e.way), events...)}
+				found[p] = Danger{Name: kept[p].Property, Title: kept[p].Title, Events: len(events), Schedule: append(f.search.events(e.way), events...)}
 			}
 		}
 		a.within(after.within, after.complete)
@@ -148,20 +150,16 @@ func (f future) schedule(n int) engine.Schedule {
 	return schedule
 }
 
-// Sentence says what was looked at, and found or not.
+// Sentence introduces the dangers. Without any it promises nothing: a cluster can do what the
+// settings of the run leave out.
 func (a Ahead) Sentence() string {
-	after := map[bool]string{true: "after any run that fits", false: "after this run"}[a.Every]
-	if a.Dangers != nil {
-		return "What can happen " + after
+	switch {
+	case a.Dangers == nil:
+		return "The run ends at the last line that it explains. It says nothing about what came after"
+	case a.Every:
+		return "What can happen after a run that fits"
 	}
-	text := "Nothing else can break " + after
-	if a.Within >= 0 {
-		text = "Nothing else breaks in the next " + count(a.Within, "event") + " " + after
-	}
-	if a.Left > 0 {
-		text += ". There was no time to look behind " + count(a.Left, "other end")
-	}
-	return text
+	return "What can happen after this run"
 }
 
 // Sentence says when the property can break.

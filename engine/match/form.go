@@ -22,7 +22,8 @@ type form struct {
 // wording is the text of a form in some releases.
 type wording struct {
 	pattern *regexp.Regexp
-	values  []int // of each group, the place of its kind in the form; -1 for none
+	needle  string // its longest fixed part, in small letters: most lines fail on it much sooner
+	values  []int  // of each group, the place of its kind in the form; -1 for none
 	in      releases
 }
 
@@ -30,9 +31,6 @@ type wording struct {
 type kind struct {
 	name    string
 	ordered bool // as the terms and indexes of a log are
-	// alike is set where the model does not tell the values apart: what the names of
-	// its events put in front of one, as in c7 for the container 7.
-	alike string
 }
 
 // known are the forms of the lines that a scenario knows.
@@ -75,9 +73,15 @@ func formOf(loggers []string, level string, wordings []anchor.Wording) form {
 		if i == 0 {
 			f.kinds, f.constant = kinds, constant
 		}
-		f.wordings = append(f.wordings, wording{pattern, places(kinds, f.kinds), in})
+		f.wordings = append(f.wordings, wording{pattern, needleOf(w.Text), places(kinds, f.kinds), in})
 	}
 	return f
+}
+
+// needleOf returns the longest part of a text between its values, without spaces at its ends.
+func needleOf(text string) string {
+	longest := slices.MaxFunc(hole.Split(text, -1), func(a, b string) int { return len(a) - len(b) })
+	return strings.ToLower(strings.TrimSpace(quotes.Replace(longest)))
 }
 
 // places finds for each kind the next one of its name among others.
@@ -96,8 +100,9 @@ func places(kinds, among []kind) []int {
 	return all
 }
 
-// hole is a value in a form: {}, {om}, {index<}, {container=c}, or a term with its index.
-var hole = regexp.MustCompile(`\(t:\{term<\}, i:\{index<\}\)|\{([a-z-]*)(?:(<)|=([a-z]+))?\}|…`)
+// hole is a value in a form: {}, {om}, {index<}, or a term with its index. What follows an = in
+// {container=c} is ignored.
+var hole = regexp.MustCompile(`\(t:\{term<\}, i:\{index<\}\)|\{([a-z-]*)(?:(<)|=[a-z]+)?\}|…`)
 
 // quotes are left out of lines and forms: programs that copy a text replace them.
 var quotes = strings.NewReplacer("'", "", `"`, "", "`", "")
@@ -118,7 +123,7 @@ func compile(text string) (pattern *regexp.Regexp, kinds []kind, constant int) {
 			kinds = append(kinds, kind{name: "term", ordered: true}, kind{name: "index", ordered: true})
 			continue
 		}
-		k := kind{text[max(h[2], 0):max(h[3], 0)], h[4] < h[5], text[max(h[6], 0):max(h[7], 0)]}
+		k := kind{text[max(h[2], 0):max(h[3], 0)], h[4] < h[5]}
 		switch {
 		case k.name == "":
 			all += ".*?"
@@ -148,23 +153,21 @@ type said struct {
 	in     releases // that write the line so
 }
 
-// wants reports whether a line is known.
-func (k known) wants(e logs.Entry) bool {
-	_, ok := k.read(e.Class, e.Level, e.Text)
-	return ok
-}
-
 // read finds the form of a line that a cluster wrote: the one that says most.
 func (k known) read(class, level, text string) (said, bool) {
-	best, bare := said{form: -1}, ""
+	best, bare, lower := said{form: noForm}, "", ""
 	for i, f := range k {
 		if !f.by(class) || f.level != severity(level) || best.form >= 0 && f.constant <= k[best.form].constant {
 			continue
 		}
 		if bare == "" {
 			bare = quotes.Replace(text)
+			lower = strings.ToLower(bare)
 		}
 		for _, w := range f.wordings {
+			if !strings.Contains(lower, w.needle) {
+				continue
+			}
 			if m := w.pattern.FindStringSubmatch(bare); m != nil {
 				best = said{i, f.values(w, m[1:]), w.in}
 				break

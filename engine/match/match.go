@@ -1,33 +1,37 @@
-// Package match finds the schedules that fit a cluster's log.
+// Package match says whether the logs of a cluster show the bug of a report, and finds a run of
+// the report's model for them.
 //
-// A model's events write lines in Ozone's words, and the forms beside a
-// scenario's anchors say which of their values mean what. A schedule fits when it
-// writes every line that was read and known, each log's in its order, and
-// between logs in one that the clocks allow. Lines that it writes and no log has
-// are missing; the fewer the better. Values of a cluster stand for those of the
-// model by maps that are found on the way.
+// The answer comes from the lines alone: see package symptom. The run is an alignment, as in
+// conformance checking. A model's events write lines in Ozone's words, and the forms beside a
+// scenario's anchors say which of their values mean what. A run explains lines of each log in their
+// order, and between logs in an order that the clocks allow. A line that it does not explain is set
+// aside, and one that it writes and no log has is missing. Both have a cost, and the cheapest run is
+// the best. Values of a cluster stand for those of the model by maps that are found on the way.
 package match
 
 import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
-	"slices"
 
 	"interleave/engine"
 	"interleave/engine/logs"
+	"interleave/engine/symptom"
 )
 
 // Lines are those of some logs that a scenario knows.
 type Lines struct {
-	scenario *engine.Scenario
-	forms    known
-	tracks   []track
-	skew     int64 // milliseconds
-	numbers  map[string]int32
-	choices  []Choice
-	Yield    func() // called often during a search, so that others have their turn; nil: there are none
+	scenario  *engine.Scenario
+	forms     known
+	written   []Written
+	records   []record // the known lines about the chosen subjects, log by log
+	choices   []Choice
+	diagnosis symptom.Diagnosis
+	tracks    []track
+	beyond    []Placed // lines that are set aside before the search
+	skew      int64    // milliseconds
+	numbers   map[string]int32
+	Yield     func() // called often during a search, so that others have their turn; nil: there are none
 }
 
 // Written is a log and the component that wrote it.
@@ -36,44 +40,41 @@ type Written struct {
 	Log       logs.Log
 }
 
+// MostLogs is how many logs can be matched together. The audit log of a component counts as one more.
+const MostLogs = 8
+
 // CanMatch returns an error unless the anchors of a scenario describe log lines.
 func CanMatch(s *engine.Scenario) error {
-	forms, err := formsOf(s.Anchors)
-	if err == nil && len(forms) == 0 {
-		err = errors.New("the model of " + s.ID + " knows no log lines of its system, so no log can be matched")
-	}
+	_, err := newVocabulary(s)
 	return err
 }
 
 // Of reads the lines of logs, whose clocks differ by so many milliseconds at most. With about, it leaves out
-// lines about other buckets, containers, snapshots and keys. It fails when no line is known.
+// lines about other buckets, containers, snapshots and keys. Of several buckets or containers it
+// otherwise takes the most suspicious one.
 func Of(s *engine.Scenario, written []Written, skew int64, about ...string) (*Lines, error) {
-	forms, err := formsOf(s.Anchors)
-	if err != nil || len(forms) == 0 {
-		return nil, CanMatch(s)
+	words, err := newVocabulary(s)
+	if err != nil {
+		return nil, err
 	}
-	if len(written) > MostLogs {
-		return nil, fmt.Errorf("these are %d logs: give at most %d", len(written), MostLogs)
+	if len(written) == 0 {
+		return nil, errors.New("every log is empty")
 	}
-	l := &Lines{scenario: s, forms: forms, skew: skew, numbers: map[string]int32{}}
-	sum := 0
+	l := &Lines{scenario: s, forms: words.forms, written: written, skew: skew, numbers: map[string]int32{}}
 	for _, w := range written {
-		l.tracks = append(l.tracks, trackOf(w, forms))
-		sum += len(l.tracks[len(l.tracks)-1].lines)
+		for _, e := range w.Log.Entries {
+			if r, ok := words.read(e); ok {
+				r.component = w.Component
+				l.records = append(l.records, r)
+			}
+		}
 	}
-	if sum == 0 {
-		return nil, errors.New("no line is one that " + s.ID + " knows: viz anchors " + s.ID + " lists those")
-	}
+	l.completeBuckets()
 	if err := l.choose(about); err != nil {
 		return nil, err
 	}
-	for i := range l.tracks {
-		t := &l.tracks[i]
-		t.fold(l.number)
-		t.apart = l.apart(*t)
-		if len(t.lines) > math.MaxUint16 {
-			return nil, fmt.Errorf("the log of %s has %d lines that %s knows: cut out the time that matters, at most %d are matched", t.component, len(t.lines), s.ID, math.MaxUint16)
-		}
+	if l.layTracks(words); len(l.tracks) > MostLogs {
+		return nil, fmt.Errorf("these are %d logs: give at most %d", len(l.tracks), MostLogs)
 	}
 	return l, nil
 }
@@ -95,13 +96,20 @@ type Counts struct {
 	Component string `json:"component" says:"that logs it"`
 	Known     int    `json:"known" says:"lines that the scenario knows"`
 	Unknown   int    `json:"unknown" says:"entries that were left out"`
+
+	title string `json:"-"`
 }
 
 // Counts are those of each log.
 func (l *Lines) Counts() []Counts {
+	known := map[string]int{}
+	for _, r := range l.records {
+		known[r.component]++
+	}
 	var all []Counts
-	for _, t := range l.tracks {
-		all = append(all, Counts{t.component, t.known, t.unknown})
+	for _, w := range l.written {
+		n := known[w.Component]
+		all = append(all, Counts{w.Component, n, len(w.Log.Entries) + w.Log.Others - n, l.scenario.TitleOf(w.Component)})
 	}
 	return all
 }
@@ -132,53 +140,12 @@ type Result struct {
 	States int   // of the model that were looked at
 	Places int   // states together with how far the logs are read
 	Bound  Bound // what cut the search; NoBound: it is complete
-	Least  int   // lines that the logs lack for any schedule of this setup to fit, at least
-	Fit    *Fit  // nil: none was found
+	Least  int   // lines that the logs lack for any best schedule of this setup, at least
+	Fit    *Fit  // nil: none was found that explains the lines of the failure
 	Stops  []Stop
 }
 
-// Find searches a setup for the schedules that fit. Where a limit ends that before there
-// is one, it looks for any, as far again. It ends soon after ctx.
+// Find searches a setup for the schedules that fit best. It ends soon after ctx.
 func (l *Lines) Find(ctx context.Context, setup engine.Setup, limits Limits) Result {
-	p := l.product(setup, limits)
-	r := Result{Setup: setup, Bound: p.search(ctx)}
-	r.States, r.Places, r.Least = len(p.states.all), len(p.all), int(p.least)
-	switch {
-	case len(p.ends) > 0:
-		r.Fit = p.fit(r.Bound == NoBound)
-	case r.Bound != NoBound:
-		p = l.product(setup, limits)
-		p.hasty, p.queue.hasty = true, true
-		if p.search(ctx); len(p.ends) > 0 {
-			r.Fit = p.fit(false)
-		}
-	}
-	if r.Fit == nil {
-		r.Stops = p.stops()
-		return r
-	}
-	r.Fit.Fewest = r.Fit.Missing <= r.Least
-	return r
-}
-
-// product is a search that has not begun.
-func (l *Lines) product(setup engine.Setup, limits Limits) *product {
-	p := &product{Lines: l, limits: limits, maps: newMaps(l.forms), ids: map[place]int32{}}
-	p.states = newStates(setup.Machine(), l.forms, p.says)
-	p.far = furthest{writers: map[writer][]int{}, notes: map[blocked]note{}}
-	return p
-}
-
-// says reads a line of the model. It does not count where its component has no
-// log, or one without lines of its level or of a release that does not write it.
-func (p *product) says(l engine.LogLine) (line, bool) {
-	i := slices.IndexFunc(p.tracks, func(t track) bool { return t.component == l.Component })
-	if l.Level == engine.Note || i < 0 || logs.Rank(string(l.Level)) < p.tracks[i].least {
-		return line{}, false
-	}
-	s, ok := p.forms.model(l.Class, string(l.Level), l.Text)
-	if !ok || p.forms[s.form].written&p.tracks[i].in != p.tracks[i].in { // a release that may have written the log lacks it
-		return line{}, false
-	}
-	return line{said: s, id: p.number(s), track: i}, true
+	return l.Best(ctx, []engine.Setup{setup}, limits).Result
 }

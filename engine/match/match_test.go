@@ -17,16 +17,31 @@ import (
 var seeds = flag.Int("seeds", 3, "random schedules of each scenario that are matched")
 
 // small searches end soon where a setup is large.
-var small = match.Limits{States: 3_000, Places: 12_000}
+var small = match.Limits{States: 12_000, Places: 50_000}
+
+// wholeLines reads logs with the lines about all their buckets and containers.
+func wholeLines(t *testing.T, s *engine.Scenario, logs []match.Written, skew time.Duration) *match.Lines {
+	t.Helper()
+	lines, err := match.Of(s, logs, skew.Milliseconds())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var about []string
+	for _, choice := range lines.Choices() {
+		for _, subject := range choice.Values {
+			about = append(about, subject.Name)
+		}
+	}
+	if lines, err = match.Of(s, logs, skew.Milliseconds(), about...); err != nil {
+		t.Fatal(err)
+	}
+	return lines
+}
 
 // find matches logs in one setup.
 func find(t *testing.T, setup engine.Setup, c *cluster, logs []match.Written, limits match.Limits) match.Result {
 	t.Helper()
-	lines, err := match.Of(setup.Scenario(), logs, c.skew.Milliseconds())
-	if err != nil {
-		t.Fatal(err)
-	}
-	return lines.Find(t.Context(), setup, limits)
+	return wholeLines(t, setup.Scenario(), logs, c.skew).Find(t.Context(), setup, limits)
 }
 
 // values are what two runs that log the same may differ in.
@@ -50,7 +65,7 @@ func (c *cluster) told(schedule engine.Schedule, setup engine.Setup) map[string]
 func fitting(t *testing.T, setup engine.Setup, c *cluster, schedule engine.Schedule, r match.Result) {
 	t.Helper()
 	codes := setup.Scenario().Codes(schedule)
-	if r.Fit == nil || r.Fit.Missing > 0 {
+	if r.Fit == nil || r.Fit.Missing+len(r.Fit.SetAside) > 0 {
 		t.Fatalf("%s %s: the log of %s has fit %+v, stops %+v, bound %q", setup.Scenario().ID, setup.Words(), codes, r.Fit, r.Stops, r.Bound)
 	}
 	was, is := c.told(schedule, setup), c.told(r.Fit.Schedule, r.Setup)
@@ -116,7 +131,7 @@ func TestRandom(t *testing.T) {
 			if len(all) == 0 {
 				continue
 			}
-			if r := find(t, setup, c, logs, small); r.Fit == nil && r.Bound != match.NoBound {
+			if r := find(t, setup, c, logs, small); r.Fit != nil && !r.Fit.Fewest {
 				bounded++
 				continue
 			} else {
@@ -129,12 +144,12 @@ func TestRandom(t *testing.T) {
 			}
 			r := find(t, setup, c, logs, small)
 			switch {
-			case r.Fit == nil && r.Bound != match.NoBound:
+			case r.Fit != nil && !r.Fit.Fewest:
 				bounded++
 			case r.Fit == nil || r.Fit.Missing > c.dropped:
 				t.Errorf("%s %s: %d lines of the log of %s were dropped, and it has fit %+v", id, setup.Words(), c.dropped, s.Codes(schedule), r.Fit)
 			}
 		}
-		t.Logf("%s: %d of %d searches were cut before a schedule was found", id, bounded, 2**seeds)
+		t.Logf("%s: %d of %d searches were cut before the best schedule was found", id, bounded, 2**seeds)
 	}
 }

@@ -10,18 +10,22 @@ import (
 	"interleave/engine/logs"
 )
 
-// Choices are made where the logs name more than the model has.
+// Choices are made where the logs name several subjects.
 func (l *Lines) Choices() []Choice { return l.choices }
 
 // Notes are sentences about what is unusual in the logs. They are known before a search.
 func (l *Lines) Notes() []string {
 	var all []string
-	for i, t := range l.tracks {
-		all = append(all, t.notes...)
-		for j, other := range l.tracks[:i] {
-			if t.apart&(1<<j) != 0 {
-				all = append(all, fmt.Sprintf("%s and %s have no minute in common. Is one clock in another time zone? What came first is not used.", other.component, t.component))
+	title, plays := l.scenario.TitleOf, l.cast()
+	for i, w := range l.written {
+		all = append(all, w.Log.Notes(title(w.Component))...)
+		for _, other := range l.written[:i] {
+			if l.areApart(track{first: w.Log.First, last: w.Log.Last}, track{first: other.Log.First, last: other.Log.Last}) {
+				all = append(all, fmt.Sprintf("%s and %s have no minute in common. Is one clock in another time zone? What came first is not used.", title(other.Component), title(w.Component)))
 			}
+		}
+		if part := plays[w.Component]; part != "" && part != w.Component {
+			all = append(all, fmt.Sprintf("The %s of these logs is called %s in the run.", title(w.Component), title(part)))
 		}
 	}
 	for _, c := range l.choices {
@@ -45,7 +49,7 @@ func (c Choice) Sentence() string {
 	if len(others) > most {
 		others, rest = others[:most], fmt.Sprintf(" and %d more", len(others)-most)
 	}
-	text := fmt.Sprintf("These logs name %s. Only lines about %s are read.", count(len(c.Values), c.Kind), strings.Join(read, " and "))
+	text := fmt.Sprintf("These logs name %s. The run is about %s %s.", count(len(c.Values), c.Kind), c.Kind, strings.Join(read, " and "))
 	if others != nil {
 		text += " The others are " + strings.Join(others, ", ") + rest + "."
 	}
@@ -56,8 +60,8 @@ func (c Choice) Sentence() string {
 // writes them only when it is told to.
 func (l *Lines) Quiet() []string {
 	least := logs.Rank("INFO")
-	for _, t := range l.tracks {
-		least = min(least, t.least)
+	for _, w := range l.written {
+		least = min(least, w.Log.Least)
 	}
 	anchors, err := anchor.Of(l.scenario.Anchors)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"interleave/engine/logs"
+	"interleave/engine/symptom"
 )
 
 // Read reads all entries of a text without names in front.
@@ -14,3 +15,6 @@ func Read(text string) (logs.Log, error) {
 	}
 	return *parts[""], nil
 }
+
+// Diagnosis returns the answer for lines without a search.
+func Diagnosis(l *Lines) symptom.Diagnosis { return l.diagnosis }

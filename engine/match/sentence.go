@@ -1,48 +1,80 @@
 package match
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"interleave/engine/logs"
 	"interleave/engine/sentences"
+	"interleave/engine/symptom"
 )
+
+// Headline returns the answer in a line that begins with its word, without a full stop.
+func (f Found) Headline() string {
+	issue := f.Setup.Scenario().Issue
+	switch f.Diagnosis.Answer {
+	case symptom.Bug:
+		return "bug: these lines show the failure of " + issue
+	case symptom.Maybe:
+		return "maybe: these lines show a trigger of " + issue + ", but not how it ended"
+	case symptom.NoSign:
+		return "no-sign: these lines do not show " + issue + ", which is no promise about the cluster"
+	}
+	return "no answer: the search was stopped before it found a run"
+}
+
+// Quote returns a line on which an answer rests, with its place.
+func Quote(s symptom.Seen) string {
+	return at(s.Node, logs.Entry{File: s.File, Line: s.Number}) + " " + s.Text
+}
 
 // Sentence says how well a run fits, and what is known of others.
 func (f Fit) Sentence() string {
-	text := "This run writes every line that was read."
+	explained := len(f.Lines) - f.Missing
+	text := fmt.Sprintf("This run explains %d of %s.", explained, count(explained+len(f.SetAside), "line"))
 	if f.Missing > 0 {
 		text += " It writes " + count(f.Missing, "line") + " that the logs lack."
 	}
 	switch {
 	case f.Only:
-		return text + " No other run fits as well."
+		return text + " No other run with these settings fits as well."
 	case f.Every:
 		return text + " Other runs fit as well."
 	case !f.Fewest:
-		return text + " Another run may fit better: the search was stopped."
+		return text + " Another run may fit better."
 	}
-	return text + " Other runs may fit as well: the search was stopped."
+	return text + " Other runs may fit as well."
+}
+
+// Broken returns the properties that some or all of the schedules break. It leaves out the others:
+// they can break after the last line that a schedule explains.
+func (f Fit) Broken() []Judged {
+	return slices.DeleteFunc(slices.Clone(f.Properties), func(j Judged) bool { return j.Broken == None })
 }
 
 // Answer says whether a run writes the lines, without a full stop.
 func (f Found) Answer() string {
 	switch f.Verdict() {
 	case Fits:
-		return "This run writes these lines"
+		if len(f.Fit.Schedule) == 0 {
+			return "The model has no run to show for these lines"
+		}
+		return "A run that fits these lines"
 	case Unknown:
 		return "The search ended before a run was found"
 	}
-	return "No run of this model writes these lines"
+	return "No run that these settings allow writes the lines of the failure"
 }
 
 // Sentence says how far an answer goes. of is how many setups there were.
 func (f Found) Sentence(of int) string {
 	text := fmt.Sprintf("Searched: %d of %s, %s.", f.Searched, count(of, "setting"), count(f.States, "state"))
-	if f.Bound != NoBound {
-		text += " The search was stopped by its limit on " + string(f.Bound) + "."
-	}
-	if f.Fit != nil && f.Open > 0 {
-		text += " A better run is possible in " + count(f.Open, "setting") + " without a complete search."
+	switch {
+	case f.Bound == BoundTime:
+		text += " The search was stopped by its limit on time."
+	case f.Bound != NoBound || f.Open > 0:
+		text += " Not every run was tried."
 	}
 	return text
 }
@@ -50,32 +82,32 @@ func (f Found) Sentence(of int) string {
 // Sentence says where the log has a line, and how often.
 func (l Placed) Sentence() string {
 	if l.Entry == nil {
-		return fmt.Sprintf("missing in the log of %s: %s", l.Component, l.Words)
+		return fmt.Sprintf("missing in the log of %s: %s", cmp.Or(l.title, l.Component), l.Words)
 	}
 	times := ""
 	if l.Times > 1 {
 		times = fmt.Sprintf(" (%d times)", l.Times)
 	}
-	return fmt.Sprintf("%s%s %s", at(l.Component, *l.Entry), times, l.Entry.Text)
+	return fmt.Sprintf("%s%s %s", at(cmp.Or(l.title, l.Component), *l.Entry), times, l.Entry.Text)
 }
 
 // Sentence says what of the log is left out.
 func (c Counts) Sentence() string {
-	return fmt.Sprintf("%s: %s, %s left out", c.Component, count(c.Known, "known line"), count(c.Unknown, "other"))
+	return fmt.Sprintf("%s: %s, %s left out", cmp.Or(c.title, c.Component), count(c.Known, "known line"), count(c.Unknown, "other"))
 }
 
 // Sentence says how far a run comes.
 func (s Stop) Sentence() string {
-	text := "This run writes " + count(s.Read, "line") + " of the logs. No run writes more."
+	text := "The best run that was found explains " + count(s.Read, "other line") + "."
 	if s.Missing > 0 {
 		text += " It also writes " + count(s.Missing, "line") + " that the logs lack."
 	}
 	return text
 }
 
-// Sentence names the line that cannot follow.
+// Sentence names the line that is not explained.
 func (n Next) Sentence() string {
-	return fmt.Sprintf("%s cannot follow: %s", at(n.Component, n.Entry), n.Entry.Text)
+	return fmt.Sprintf("%s is not explained: %s", at(cmp.Or(n.title, n.Component), n.Entry), n.Entry.Text)
 }
 
 // at is the place of an entry, with its file where the component has several.
@@ -88,7 +120,9 @@ func at(component string, e logs.Entry) string {
 
 // Sentence says how many of the runs that fit break the property.
 func (j Judged) Sentence() string {
-	return "“" + j.Title + "” is broken in " + map[Share]string{All: "every run that fits", Some: "some runs that fit, but not in all", None: "no run that fits"}[j.Broken]
+	return "“" + j.Title + "” is broken in " + map[Share]string{
+		All: "every run with these settings that fits", Some: "some runs that fit, but not in all", None: "no run with these settings up to its last known line",
+	}[j.Broken]
 }
 
 // count returns n with a noun whose plural ends in s.

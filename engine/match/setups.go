@@ -1,10 +1,12 @@
 package match
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/symptom"
 )
 
 // Setups are those in which a log is looked for when none is named: the declared
@@ -28,19 +30,21 @@ func Setups(s *engine.Scenario) []engine.Setup {
 
 // Found is what a search of several setups has found.
 type Found struct {
-	Result       // the best: of those with as few missing lines and events, the first
-	Searched int // setups, the last one perhaps in part
+	Result       // the best: of equally good ones the first, and one with the shipped versions if there is one
+	Searched int // setups, some perhaps in part
 	Open     int // setups in which a better schedule is possible: their search was cut, or did not begin
+	// Diagnosis says whether the lines show the bug. It has no Answer if the verdict is Unknown.
+	Diagnosis symptom.Diagnosis
 }
 
-// Verdict is the answer of a search.
+// Verdict says whether a search has found a run.
 type Verdict string
 
 // The verdicts.
 const (
-	Fits        Verdict = "fits"
-	NothingFits Verdict = "none"
-	Unknown     Verdict = "unknown" // the search was stopped before anything was found
+	Fits        Verdict = "fits"    // perhaps with lines set aside
+	NothingFits Verdict = "none"    // no run explains a line of the failure
+	Unknown     Verdict = "unknown" // the search was stopped before a run was found
 )
 
 // Verdict says whether a schedule fits.
@@ -54,138 +58,159 @@ func (f Found) Verdict() Verdict {
 	return NothingFits
 }
 
-// soon ends the first search of a setup; each further one may take more times as much.
-// Which of many setups a log is from mostly shows after a few hundred states.
-var soon = Limits{States: 2_000, Places: 8_000}
+// The setups compete in rounds. Each round goes on with the best of them, and with a wider beam.
+const (
+	firstEffort = 300 // places that the search of a setup expands in the first round
+	growth      = 4   // of the effort, from round to round; the setups become fewer by as much
+	rounds      = 4
+)
 
-const more = 16
+// contest finds the setup with the best run.
+type contest struct {
+	*Lines
+	limits  Limits
+	entries []*entry
+	leader  *entry
+	best    *search // of the leader
+}
 
-// Best searches setups until the lines of one fit and none is missing, or ctx ends.
+// entry is a setup in a contest.
+type entry struct {
+	setup     engine.Setup
+	order     int // of two equally good ones, the lower wins
+	guides    []engine.Schedule
+	cost, cut int32 // of its last search
+	searched  bool
+}
+
+// Best returns the answer for the lines, and the run of the setups that fits them best. It ends soon
+// after ctx.
 func (l *Lines) Best(ctx context.Context, setups []engine.Setup, limits Limits) Found {
-	setups = l.roomy(setups)
-	now := soon.within(limits)
-	best := l.Find(ctx, setups[0], now)
-	all := []Result{best} // the last one of each setup
-	for i := 1; !best.whole() && ctx.Err() == nil; i++ {
-		if i == len(setups) {
-			if now == limits || !slices.ContainsFunc(all, func(r Result) bool { return r.open(best) }) {
-				break
-			}
-			i, now = 0, now.times(more).within(limits)
-		}
-		if i == len(all) {
-			all = append(all, Result{Bound: BoundStates})
-		}
-		if all[i].open(best) {
-			if all[i] = l.Find(ctx, setups[i], now); all[i].better(best) {
-				best = all[i]
+	c := &contest{Lines: l, limits: limits, entries: l.entriesOf(setups)}
+	field, effort := c.entries, firstEffort
+	for range rounds {
+		for _, e := range field {
+			if c.best == nil || ctx.Err() == nil && c.canGain(e) {
+				c.align(ctx, e, effort)
 			}
 		}
+		most := (len(field) + growth - 1) / growth
+		field = slices.DeleteFunc(slices.Clone(c.entries), func(e *entry) bool { return !c.canGain(e) })
+		slices.SortStableFunc(field, func(a, b *entry) int { return cmp.Compare(a.cost, b.cost) })
+		field, effort = field[:min(most, len(field))], effort*growth
 	}
-	if best.Fit != nil && best.Bound != NoBound && ctx.Err() == nil { // what holds in others, too
-		if r := l.Find(ctx, best.Setup, now.times(more).within(limits)); r.Fit != nil && !best.better(r) {
-			best = r
-		}
+	open := 0
+	if c.best.cost >= failureCost {
+		open = c.explainFailure(ctx)
 	}
-	return found(ctx, best, all, len(setups))
+	return c.found(ctx, open)
 }
 
-// found says how much the searches of the setups have left open.
-func found(ctx context.Context, best Result, all []Result, setups int) Found {
-	f := Found{Result: best, Searched: len(all)}
-	if best.whole() {
-		return f
-	}
-	f.Open = setups - len(all)
-	for _, r := range all {
-		if r.open(best) {
-			f.Open++
-		}
-	}
-	switch {
-	case best.Fit != nil:
-	case f.Open == 0:
-		f.Bound = NoBound
-	case ctx.Err() != nil:
-		f.Bound = BoundTime
-	default:
-		f.Bound = all[slices.IndexFunc(all, func(r Result) bool { return r.open(best) })].Bound
-	}
-	return f
-}
-
-// open says that further states of a setup could bring a better schedule.
-func (r Result) open(best Result) bool {
-	return r.Bound != NoBound && (best.Fit == nil || r.Least < best.Fit.Missing)
-}
-
-func (a Limits) times(n int) Limits { return Limits{a.States * n, a.Places * n} }
-
-func (a Limits) within(b Limits) Limits {
-	return Limits{min(a.States, b.States), min(a.Places, b.Places)}
-}
-
-// roomy leaves out the setups that have fewer values than the logs name, where the
-// model does not tell them apart, unless all have.
-func (l *Lines) roomy(setups []engine.Setup) []engine.Setup {
-	named := map[string]map[string]bool{} // by kind
-	for _, t := range l.tracks {
-		for _, o := range t.lines {
-			for i, k := range l.forms[o.form].kinds {
-				if k.alike == "" || o.values[i] == "" {
-					continue
-				}
-				if named[k.name] == nil {
-					named[k.name] = map[string]bool{}
-				}
-				named[k.name][o.values[i]] = true
-			}
-		}
-	}
-	var all []engine.Setup
+// entriesOf returns an entry for each setup, first those in which all components run as shipped.
+func (l *Lines) entriesOf(setups []engine.Setup) []*entry {
+	var shipped, others []*entry
 	for _, u := range setups {
-		has := map[string]int{}
-		for _, v := range alikeIn(l.forms, u.Machine().Events()).values {
-			has[v.Kind]++
+		e := &entry{setup: u, cost: never}
+		for _, p := range l.scenario.Presets {
+			if setup, schedule, err := l.scenario.Preset(p.Name); err == nil && setup == u {
+				e.guides = append(e.guides, schedule)
+			}
 		}
-		enough := true
-		for kind, values := range named {
-			enough = enough && len(values) <= has[kind]
-		}
-		if enough {
-			all = append(all, u)
+		if slices.ContainsFunc(l.scenario.Switches, func(sw engine.Switch) bool { return sw.Version && u.Get(sw.Key) != sw.Choices[0].Key }) {
+			others = append(others, e)
+		} else {
+			shipped = append(shipped, e)
 		}
 	}
-	if all == nil {
-		return setups
+	all := append(shipped, others...)
+	for i, e := range all {
+		e.order = i
 	}
 	return all
 }
 
-// whole says that a schedule writes every line, and none that the logs lack.
-func (r Result) whole() bool { return r.Fit != nil && r.Fit.Missing == 0 }
+// canGain reports whether a wider search of a setup can find a better run, or more of the best ones.
+func (c *contest) canGain(e *entry) bool { return c.beats(e, e.cut) }
 
-// better says that a result goes before one that was found earlier: fewer lines are
-// missing, all that fit are known, or it is shorter.
-func (r Result) better(than Result) bool {
-	a, b := r.Fit, than.Fit
-	switch {
-	case a == nil && b == nil:
-		return r.reads() > than.reads() || r.reads() == than.reads() && r.Setup == than.Setup && r.Bound == NoBound
-	case a == nil || b == nil:
-		return a != nil
-	case a.Missing != b.Missing:
-		return a.Missing < b.Missing
-	case a.Every != b.Every:
-		return a.Every
-	}
-	return len(a.Schedule) < len(b.Schedule)
+// beats reports whether a run of a setup with a cost would take the lead.
+func (c *contest) beats(e *entry, cost int32) bool {
+	return cost < c.best.cost || cost == c.best.cost && e.order <= c.leader.order
 }
 
-// reads is how many lines the furthest schedule accounts for.
-func (r Result) reads() int {
-	if len(r.Stops) == 0 {
-		return 0
+// align searches a setup.
+func (c *contest) align(ctx context.Context, e *entry, effort int) {
+	ceiling := int32(never)
+	if c.best != nil {
+		ceiling = c.best.cost
 	}
-	return r.Stops[0].Read
+	s := c.newSearch(e.setup, ceiling)
+	for _, schedule := range e.guides {
+		s.states.guide(schedule)
+	}
+	s.run(ctx, effort, c.limits)
+	e.cost, e.cut, e.searched = s.cost, s.cut, true
+	if c.best == nil || c.beats(e, s.cost) {
+		c.leader, c.best = e, s
+	}
+}
+
+// explainFailure looks for any run that writes the lines of the failure, and aligns the logs along
+// it. Without such a run it returns how many setups may still have one.
+func (c *contest) explainFailure(ctx context.Context) (open int) {
+	lines, left := c.failureOnly(), c.limits.States
+	field := slices.DeleteFunc(slices.Clone(c.entries), func(e *entry) bool { return e.cut >= failureCost })
+	for effort := firstEffort; len(field) > 0; effort *= growth {
+		for _, e := range slices.Clone(field) {
+			if left <= 0 || ctx.Err() != nil {
+				return len(field)
+			}
+			s := lines.newSearch(e.setup, 0)
+			s.missing = 0
+			s.run(ctx, effort, c.limits)
+			left -= s.expanded + 1
+			if s.cost == 0 {
+				e.guides = []engine.Schedule{s.events(s.way(s.ends[0]))}
+				c.align(ctx, e, firstEffort*growth)
+				return len(field)
+			}
+			if s.isComplete() {
+				field = slices.DeleteFunc(field, func(other *entry) bool { return other == e })
+			}
+		}
+	}
+	return 0
+}
+
+// found returns the result of the contest. open is the number of setups that may explain the
+// failure, if the best run does not.
+func (c *contest) found(ctx context.Context, open int) Found {
+	s := c.best
+	f := Found{Result: Result{Setup: s.setup, States: len(s.states.all), Places: len(s.all)}, Diagnosis: c.diagnosis}
+	for _, e := range c.entries {
+		if e.searched {
+			f.Searched++
+		}
+		if e.cut < s.cost {
+			f.Open++
+		}
+	}
+	if !s.isComplete() {
+		f.Bound = s.bound
+	}
+	if ctx.Err() != nil && (f.Open > 0 || f.Bound != NoBound) {
+		f.Bound = BoundTime
+	}
+	fit, unexplained := s.fit(), s.cost >= failureCost
+	switch {
+	case unexplained && open == 0:
+		f.Open, f.Bound, f.Stops = 0, NoBound, s.stopsOf(fit, "no run with these settings writes such a line")
+	case unexplained && c.diagnosis.Answer == symptom.Bug, f.Bound == BoundTime && len(fit.Schedule) == 0:
+		f.Open, f.Bound, f.Stops = max(f.Open, 1), cmp.Or(f.Bound, BoundPlaces), s.stopsOf(fit, "the search was stopped before it found a run that writes it")
+		f.Diagnosis = symptom.Diagnosis{}
+	default:
+		if f.Fit = fit; fit.Fewest {
+			f.Least = fit.Missing
+		}
+	}
+	return f
 }

@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/logs"
+	"interleave/engine/symptom"
 	"interleave/scenarios"
 )
 
@@ -67,20 +68,20 @@ func TestSource(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		f := lines.Best(t.Context(), Setups(s), Limits{States: 6_000, Places: 30_000})
-		if f.Fit == nil || f.Fit.Missing > 0 || versionsOf(f.Setup) != versionsOf(setup) {
-			t.Errorf("%s leads to %s, bound %q, stops %+v, want %s", s.ID, f.Setup.Words(), f.Bound, f.Stops, setup.Words())
+		f := lines.Best(t.Context(), Setups(s), Limits{States: 60_000, Places: 250_000})
+		if f.Fit == nil || len(f.Fit.SetAside) > 0 || f.Diagnosis.Answer == symptom.NoSign || versionsOf(f.Setup) != versionsOf(setup) {
+			t.Errorf("%s leads to %q in %s, with the fit %+v, want %s", s.ID, f.Diagnosis.Answer, f.Setup.Words(), f.Fit, setup.Words())
 		}
 		for _, c := range lines.Counts() {
-			if c.Unknown > 0 {
+			if c.Unknown > 0 && lines.Choices() == nil {
 				t.Errorf("%s: %s", s.ID, c.Sentence())
 			}
 		}
 	}
 }
 
-// seen is what the lines say, without the case of their letters.
-func (l *Lines) seen() string {
+// described returns what the lines say, without the case of their letters.
+func (l *Lines) described() string {
 	var b strings.Builder
 	for _, t := range l.tracks {
 		for _, o := range t.lines {
@@ -130,7 +131,7 @@ func TestSaved(t *testing.T) {
 						if err != nil || len(got.Notes()) > 0 {
 							continue
 						}
-						was, is := want.seen(), got.seen()
+						was, is := want.described(), got.described()
 						if end == "double" { // the numbers of the lines differ
 							was, is = fmt.Sprint(want.Counts()), fmt.Sprint(got.Counts())
 						}

@@ -1,36 +1,29 @@
 package match
 
-import "interleave/engine"
+import (
+	"slices"
+
+	"interleave/engine"
+)
 
 // states are those of a machine that a search has come to, numbered, with what
 // each event writes. Each event is tried once in each state.
 type states struct {
+	lines   *Lines
 	machine engine.Machine
-	exist   []int // events of this setup
+	cursor  engine.Cursor
 	all     []engine.State
-	used    []valueSet // of each state: those that events on a way to it have named
 	ids     map[engine.State]int32
-	steps   map[fresh][]step
-	says    func(engine.LogLine) (line, bool)
-	alike   alike
-
-	asked  int // states whose steps are known
-	met    int // those of them that the space had
-	space  engine.Space
-	worker engine.Worker
-	events []int
-}
-
-// fresh is a state, and the values that are alike and not new in it.
-type fresh struct {
-	state int32
-	used  valueSet
+	steps   [][]step // of each state; nil: it was not asked for
+	guided  map[int32][]step
+	read    map[engine.LogLine][]line
+	events  []int
 }
 
 // step is an event that can happen in a state.
 type step struct {
 	event int
-	next  engine.State
+	next  int32
 	lines []line // those that the logs would have
 }
 
@@ -39,84 +32,81 @@ type line struct {
 	said
 	id    int32
 	track int
+	text  string
 }
 
-func newStates(m engine.Machine, forms known, says func(engine.LogLine) (line, bool)) *states {
-	s := &states{machine: m, ids: map[engine.State]int32{}, steps: map[fresh][]step{}, says: says, alike: alikeIn(forms, m.Events())}
-	for i, e := range m.Events() {
-		if e.Absent == "" {
-			s.exist = append(s.exist, i)
-		}
+func newStates(l *Lines, m engine.Machine) *states {
+	s := &states{
+		lines: l, machine: m, cursor: engine.NewCursor(m),
+		ids: map[engine.State]int32{}, guided: map[int32][]step{}, read: map[engine.LogLine][]line{},
 	}
-	s.number(m.Start(), 0)
-	s.space = m.Space(m.Start(), engine.Limits{Bytes: mostAhead})
-	s.worker = s.space.Worker()
+	s.number(m.Start())
 	return s
 }
 
-const (
-	mostAhead = 1 << 30 // bytes of the space that is searched ahead
-	ahead     = 8       // states of it for each that is asked for
-	chunk     = 256     // states that are expanded together
-)
-
-// possible lists the events that may happen in a state. A space finds them fifty times faster than
-// trying each event, so it runs ahead while the search still meets its states. For other states it
-// lists all events.
-func (s *states) possible(state engine.State) []int {
-	meets := s.asked < chunk || 2*s.met > s.asked
-	for first := s.space.Expanded(); meets && first < min(s.space.Len(), ahead*s.asked) && s.space.Full() == engine.NotFull; first = s.space.Expanded() {
-		s.worker.Expand(first, min(first+chunk, s.space.Len()))
-		s.worker.Commit()
-	}
-	if n, found := s.space.Find(state); found {
-		s.met++
-		s.events = s.space.Enabled(n, s.events[:0])
-		return s.events
-	}
-	return s.exist
-}
-
-func (s *states) number(state engine.State, used valueSet) int32 {
+func (s *states) number(state engine.State) int32 {
 	n, known := s.ids[state]
 	if !known {
 		n = int32(len(s.all))
 		s.ids[state] = n
-		s.all, s.used = append(s.all, state), append(s.used, used)
+		s.all, s.steps = append(s.all, state), append(s.steps, nil)
 	}
 	return n
 }
 
-// from lists what can happen in a state, without what differs from it only in the
-// names of values that are new. mapped are values that are not.
-func (s *states) from(n int32, mapped valueSet) []step {
-	used := s.used[n] | mapped // the others are new
-	if found, known := s.steps[fresh{n, used}]; known {
-		return found
+// from returns what can happen in a state.
+func (s *states) from(n int32) []step {
+	if s.steps[n] == nil {
+		s.cursor.Reset(s.all[n])
+		s.events = s.cursor.Enabled(s.events[:0])
+		found := make([]step, len(s.events))
+		for i, event := range s.events {
+			found[i] = s.step(n, event)
+		}
+		s.steps[n] = found
 	}
-	s.asked++
-	var found []step
-	for _, e := range s.possible(s.all[n]) {
-		if !s.alike.first(e, used) {
-			continue
-		}
-		next, effects, reason := s.machine.Step(s.all[n], e)
-		if reason != "" {
-			continue
-		}
-		one := step{event: e, next: next}
-		for _, l := range effects.Log {
-			if said, counts := s.says(l); counts {
-				one.lines = append(one.lines, said)
-			}
-		}
-		found = append(found, one)
-	}
-	s.steps[fresh{n, used}] = found
-	return found
+	return s.steps[n]
 }
 
-// after is the state to which an event leads from another.
-func (s *states) after(n int32, one step) int32 {
-	return s.number(one.next, s.used[n]|s.alike.named[one.event])
+func (s *states) step(n int32, event int) step {
+	next, effects, _ := s.machine.Step(s.all[n], event)
+	one := step{event: event, next: s.number(next)}
+	for _, written := range effects.Log {
+		lines, known := s.read[written]
+		if !known {
+			lines = s.lines.expect(written)
+			s.read[written] = lines
+		}
+		one.lines = append(one.lines, lines...)
+	}
+	return one
+}
+
+// guide notes the steps of a schedule, all of whose events happen.
+func (s *states) guide(schedule engine.Schedule) {
+	var n int32
+	for _, name := range schedule {
+		event, _ := s.machine.Find(string(name))
+		one := s.step(n, event)
+		if !slices.ContainsFunc(s.guided[n], func(known step) bool { return known.event == event }) {
+			s.guided[n] = append(s.guided[n], one)
+		}
+		n = one.next
+	}
+}
+
+// expect returns a line of the model for each track that would have it. A track has none of a level
+// that its log lacks, or that its release does not write.
+func (l *Lines) expect(written engine.LogLine) []line {
+	if written.Level == engine.Note {
+		return nil
+	}
+	s, ok := l.forms.model(written.Class, string(written.Level), written.Text)
+	var all []line
+	for i, t := range l.tracks {
+		if ok && t.plays == written.Component && t.shows[s.form] {
+			all = append(all, line{said: s, id: l.number(s), track: i, text: written.Text})
+		}
+	}
+	return all
 }

@@ -1,131 +1,205 @@
 package match
 
 import (
+	"cmp"
 	"math"
+	"slices"
 
 	"interleave/engine/logs"
+	"interleave/engine/symptom"
 )
 
-// track is what a component's log has of lines that the scenario knows.
+// The costs of an alignment.
+const (
+	missingCost = 1       // of a line that a run writes and the log lacks
+	asideCost   = 2       // of a line that is set aside
+	quotedCost  = 20      // of one on which the answer rests
+	failureCost = 100_000 // of a line of the failure: more than all others together
+)
+
+const (
+	mostAligned = 60 // lines that a search aligns; a run of a model writes fewer
+	fewestTimes = 9  // of a line in one log, from which on only some are aligned
+	toldTimes   = 2  // of them
+)
+
+// track is a log as a search reads it. The audit log of a component is a track of its own.
 type track struct {
 	component   string
+	plays       string // the component of the model
 	lines       []observed
-	waits       []int64  // of each position, the earliest time of the lines from there on
-	least       int      // rank of the lowest level that the log has: below it nothing was written
-	known       int      // entries of some form
-	unknown     int      // and of none
-	first, last int64    // of all entries
-	in          releases // that can have written the log
-	apart       uint8    // tracks with another time, whose order says nothing
-	notes       []string
+	audit       bool
+	shows       []bool  // of each form, whether this log has such lines when they happen
+	first, last int64   // times of all entries
+	apart       uint8   // tracks with another time, whose order says nothing
+	waits       []int64 // of each position, the earliest time of the lines from there on
+	rest        []int32 // of each position, the cost of setting aside the lines from there on
 }
 
-// observed is a line that was read. One that ends a block can stand for more such
-// blocks behind it.
+// observed is a line of a track.
 type observed struct {
 	said
-	id          int32      // equal lines have equal ones
-	entry       logs.Entry // the first of those that it stands for
-	first, last int64
-	again       int // where the block begins that it ends, which may come again; -1: none
-	times       int // how often the block that it ends was written; 1 elsewhere
+	id          int32 // equal lines have equal ones
+	entry       logs.Entry
+	first, last int64 // when it can have been written
+	times       int   // how many equal lines it stands for
+	cost        int32 // of setting it aside
 }
 
-// trackOf reads the lines that are known.
-func trackOf(w Written, forms known) track {
-	l := w.Log
-	t := track{component: w.Component, least: l.Least, unknown: l.Others, first: l.First, last: l.Last, in: allReleases, notes: l.Notes(w.Component)}
-	for _, e := range l.Entries {
-		s, ok := forms.read(e.Class, e.Level, e.Text)
-		if !ok {
-			t.unknown++
+// layTracks prepares the lines for a search.
+func (l *Lines) layTracks(words *vocabulary) {
+	plays, costs := l.cast(), l.costs()
+	for _, w := range l.written {
+		own := track{component: w.Component, plays: cmp.Or(plays[w.Component], w.Component), first: w.Log.First, last: w.Log.Last}
+		audit := own
+		audit.audit = true
+		for i, r := range l.records {
+			if r.component != w.Component || r.form == noForm {
+				continue
+			}
+			o := observed{said: r.said, id: l.number(r.said), entry: r.entry, first: r.entry.At, last: r.entry.At, times: 1, cost: costs[i]}
+			if w.Log.Whole {
+				o.last += 999
+			}
+			if r.entry.IsAudit() {
+				audit.lines = append(audit.lines, o)
+			} else {
+				own.lines = append(own.lines, o)
+			}
+		}
+		in := releasesThatWrite(own.lines)
+		for i, f := range l.forms {
+			own.shows = append(own.shows, logs.Rank(f.level) >= w.Log.Least && f.written&in == in)
+			audit.shows = append(audit.shows, slices.Contains(words.audited, i))
+		}
+		if !w.Log.AuditOnly() {
+			l.tracks = append(l.tracks, own.folded())
+		}
+		if w.Log.Audit > 0 {
+			l.tracks = append(l.tracks, audit.folded())
+		}
+	}
+	l.trim()
+	l.measure()
+}
+
+// costs returns what it costs to set aside each record. The lines of the failure are those that an
+// answer "bug" quotes. With another answer, it is the first line that the failure writes too.
+func (l *Lines) costs() []int32 {
+	bug := l.diagnosis.Answer == symptom.Bug
+	costs, found := make([]int32, len(l.records)), bug
+	for i, r := range l.records {
+		switch {
+		case bug && l.isQuoted(r):
+			costs[i] = failureCost
+		case !found && r.symptom != nil && r.symptom.Failure && r.form != noForm:
+			costs[i], found = failureCost, true
+		case l.isQuoted(r):
+			costs[i] = quotedCost
+		default:
+			costs[i] = asideCost
+		}
+	}
+	return costs
+}
+
+// releasesThatWrite returns the releases that have the wording of the lines.
+func releasesThatWrite(lines []observed) releases {
+	in := allReleases
+	for _, o := range lines {
+		if both := in & o.in; both != 0 { // else the release was changed meanwhile
+			in = both
+		}
+	}
+	return in
+}
+
+// folded returns the track with only the first of many equal lines. A cluster tries the same again
+// for hours. A model is small, and what it does so often changes nothing in it.
+func (t track) folded() track {
+	total, copies := map[int32]int{}, map[int32][]int{}
+	for _, o := range t.lines {
+		total[o.id]++
+	}
+	var kept []observed
+	for _, o := range t.lines {
+		if at := copies[o.id]; total[o.id] >= fewestTimes && len(at) >= toldTimes && o.cost == asideCost {
+			kept[at[len(at)-1]].times++
 			continue
 		}
-		last := e.At
-		if l.Whole {
-			last += 999
-		}
-		if both := t.in & s.in; both != 0 { // else the release was changed meanwhile
-			t.in = both
-		}
-		t.lines = append(t.lines, observed{said: s, entry: e, first: e.At, last: last, again: -1, times: 1})
+		copies[o.id] = append(copies[o.id], len(kept))
+		kept = append(kept, o)
 	}
-	t.known = len(t.lines)
+	t.lines = kept
 	return t
 }
 
-// fold makes the track ready for a search.
-func (t *track) fold(number func(said) int32) {
-	for i := range t.lines {
-		t.lines[i].id = number(t.lines[i].said)
-	}
-	t.lines = folded(t.lines)
-	t.waits = make([]int64, len(t.lines)+1)
-	t.waits[len(t.lines)] = math.MaxInt64 / 2 // a skew is added
-	for i := len(t.lines) - 1; i >= 0; i-- {
-		t.waits[i] = min(t.lines[i].last, t.waits[i+1])
-	}
-}
-
-// apart returns the tracks that have no minute in common with one. Their clocks are perhaps in other time
-// zones, so nothing follows from their order.
-func (l *Lines) apart(t track) uint8 {
-	const minute = 60_000
-	var all uint8
-	for i, other := range l.tracks {
-		if t.first > other.last+l.skew+minute || other.first > t.last+l.skew+minute {
-			all |= 1 << i
-		}
-	}
-	return all
-}
-
-// earliest is the entry that waits has the time of.
-func (t track) earliest(position int) logs.Entry {
-	for t.lines[position].last != t.waits[position] {
-		position++
-	}
-	return t.lines[position].entry
-}
-
-const (
-	longestBlock = 12 // lines that repeat together
-	fewestTimes  = 9  // that are not told one by one
-	toldTimes    = 3  // of them
-)
-
-// folded tells of many equal blocks in a row a few. A cluster tries the same again
-// for hours; a model is small, and what it does so often changes nothing in it.
-func folded(lines []observed) []observed {
-	var all []observed
-	for i := 0; i < len(lines); {
-		size, times := block(lines[i:])
-		told := min(times, toldTimes)
-		all = append(all, lines[i:i+size*told]...)
-		if times > told {
-			first := len(all) - size // of the block that stands for the rest
-			for j := range size {
-				all[first+j].last = lines[i+size*(times-1)+j].last
+// trim sets aside the lines of a long log that are furthest in time from those that matter most.
+func (l *Lines) trim() {
+	type position struct{ track, line int }
+	var all []position
+	var center observed
+	for i, t := range l.tracks {
+		for j, o := range t.lines {
+			all = append(all, position{i, j})
+			if o.cost > center.cost || o.cost == center.cost && o.first > center.first {
+				center = o
 			}
-			end := &all[len(all)-1]
-			end.again, end.times = first, times-told+1
 		}
-		i += size * times
 	}
-	return all
+	if len(all) <= mostAligned {
+		return
+	}
+	distance := func(o observed) int64 { return max(o.first-center.first, center.first-o.first) }
+	slices.SortStableFunc(all, func(p, q position) int {
+		a, b := l.tracks[p.track].lines[p.line], l.tracks[q.track].lines[q.line]
+		return cmp.Or(cmp.Compare(b.cost, a.cost), cmp.Compare(distance(a), distance(b)))
+	})
+	for i, t := range l.tracks {
+		var kept []observed
+		for j, o := range t.lines {
+			if slices.Contains(all[:mostAligned], position{i, j}) {
+				kept = append(kept, o)
+			} else {
+				l.beyond = append(l.beyond, l.place(t, o))
+			}
+		}
+		l.tracks[i].lines = kept
+	}
 }
 
-// block is the shortest one that the lines begin with and that repeats at once, or
-// the first line.
-func block(lines []observed) (size, times int) {
-	for size = 1; size <= longestBlock && size*fewestTimes <= len(lines); size++ {
-		n := size
-		for n < len(lines) && lines[n].id == lines[n-size].id {
-			n++
+// measure works out what a search asks of each position of the tracks.
+func (l *Lines) measure() {
+	for i := range l.tracks {
+		t := &l.tracks[i]
+		n := len(t.lines)
+		t.waits, t.rest, t.apart = make([]int64, n+1), make([]int32, n+1), 0
+		t.waits[n] = math.MaxInt64 / 2 // a skew is added
+		for j, o := range slices.Backward(t.lines) {
+			t.waits[j], t.rest[j] = min(o.last, t.waits[j+1]), o.cost+t.rest[j+1]
 		}
-		if times = n / size; times >= fewestTimes {
-			return size, times
+		for j, other := range l.tracks {
+			if l.areApart(*t, other) {
+				t.apart |= 1 << j
+			}
 		}
 	}
-	return 1, 1
+}
+
+// areApart reports whether two tracks have no minute in common. Their clocks are perhaps in other time
+// zones, so nothing follows from their order.
+func (l *Lines) areApart(a, b track) bool {
+	const minute = 60_000
+	return a.first > b.last+l.skew+minute || b.first > a.last+l.skew+minute
+}
+
+// failureOnly returns the lines of the failure alone, in any order between the logs.
+func (l *Lines) failureOnly() *Lines {
+	only := *l
+	only.tracks, only.skew = slices.Clone(l.tracks), math.MaxInt64/4
+	for i, t := range only.tracks {
+		only.tracks[i].lines = slices.DeleteFunc(slices.Clone(t.lines), func(o observed) bool { return o.cost < failureCost })
+	}
+	only.measure()
+	return &only
 }

@@ -19,7 +19,6 @@ type Value struct {
 type valueMaps struct {
 	forms  known
 	all    [][]Value
-	alikes []valueSet // of each map; those that have not been asked for are not there
 	ids    map[string]int32
 	joined map[pairing]int32
 }
@@ -99,12 +98,4 @@ func (m *valueMaps) intern(values []Value, fits bool) int32 {
 		m.all, m.ids[b.String()] = append(m.all, values), id
 	}
 	return id
-}
-
-// alike are the values of a map that the model does not tell apart.
-func (m *valueMaps) alike(n int32, a alike) valueSet {
-	for i := len(m.alikes); i <= int(n); i++ {
-		m.alikes = append(m.alikes, a.of(m.all[i]))
-	}
-	return m.alikes[n]
 }

@@ -2,14 +2,12 @@ package match_test
 
 import (
 	"cmp"
-	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
 
 	"interleave/engine"
 	"interleave/engine/match"
-	"interleave/scenarios"
 )
 
 // way is an event of a small model: from one place to another, with a line.
@@ -47,7 +45,7 @@ func ways(t *testing.T, broken int8, all ...way) *engine.Scenario {
 		if w.line == "" {
 			continue
 		}
-		anchors += "\nozone Log." + name + "\n  log INFO Log: " + number.ReplaceAllString(w.line, "{}") + "\n  form " + number.ReplaceAllString(w.line, "{container=c}") + "\n"
+		anchors += "\nozone Log." + name + "\n  log INFO Log: " + number.ReplaceAllString(w.line, "{}") + "\n  form " + number.ReplaceAllString(w.line, "{container}") + "\n"
 	}
 	m := engine.Model[int8]{Actions: actions, View: func(*int8, engine.Tallies) engine.View { return engine.View{} }, Properties: []engine.Property[int8]{
 		engine.Always("passable", "It does not pass the broken place", func(s *int8) engine.Reason {
@@ -134,21 +132,5 @@ func TestOnly(t *testing.T) {
 	}
 	if f := fits(t, ways(t, 9, one, other), "took 7"); f.Only {
 		t.Errorf("there are two containers, and no other schedule fits: %+v", f)
-	}
-}
-
-// TestNew: values that the model does not tell apart are new until an event has named
-// them, also one that no log tells of. Both containers wait when the term changes.
-func TestNew(t *testing.T) {
-	s := engine.Find(scenarios.All(), "hdds-16804")
-	schedule, unknown := s.Schedule("s1-2-r.s1-1-r.dp1.dp1.fo2.hb1.p1.cl1-2-r-1.p1")
-	if unknown != nil {
-		t.Fatal(unknown)
-	}
-	c := &cluster{Rand: rand.New(rand.NewPCG(1, 2))}
-	logs, _ := c.logs(t, engine.Replay(s.Default().Machine(), schedule))
-	r := find(t, s.Default(), c, logs[1:], match.DefaultLimits)
-	if logs[1].Component != "d1" || r.Fit == nil || r.Fit.Missing > 0 {
-		t.Errorf("the log of %s has fit %+v", logs[1].Component, r.Fit)
 	}
 }

@@ -30,12 +30,8 @@ func TestWriters(t *testing.T) {
 			if len(all) == 0 {
 				continue
 			}
-			lines, err := match.Of(s, logs, 0)
-			if err != nil {
-				t.Fatal(err)
-			}
 			known := 0
-			for _, n := range lines.Counts() {
+			for _, n := range wholeLines(t, s, logs, 0).Counts() {
 				known += n.Known
 			}
 			if known != len(all) {

@@ -51,6 +51,7 @@ func Scenario() *engine.Scenario {
 		EventKinds: eventKinds,
 		Bounds:     func(engine.Setup) string { return "one container, two threads, three commands, one move" },
 		Anchors:    []string{datanode.Anchors()},
+		Symptoms:   symptoms(),
 		LeavesOut: []string{
 			"What two reconciliations do to one replica when both write to it. That they run at once is the bug here.",
 			"The reconciliation itself: d1 asks each peer that its command lists. One without a replica answers with an error, and each other one answers.",

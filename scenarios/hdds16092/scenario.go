@@ -61,6 +61,7 @@ func Scenario() *engine.Scenario {
 		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors()},
+		Symptoms:   symptoms(),
 		LeavesOut:  leftOut,
 	})
 }

@@ -55,6 +55,7 @@ func Scenario() *engine.Scenario {
 		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},
+		Symptoms:   symptoms(),
 		LeavesOut: []string{
 			"The work of a task: to reconcile, to reconstruct and to replicate are one event each, and each succeeds.",
 			"Answers to heartbeats from an old leader: they carry its older term.",

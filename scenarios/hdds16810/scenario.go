@@ -57,6 +57,7 @@ func Scenario() *engine.Scenario {
 		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{datanode.Anchors()},
+		Symptoms:   symptoms(),
 		LeavesOut: []string{
 			"Proof of what SCM does. The report read from the code how SCM closes, copies and deletes replicas, and nobody ran it.",
 			"The report does not speak of these cases, which only this model tries: missing bytes, a missing block file, BCSIDs that are too high before the upgrade, and writing the Merkle tree first.",

@@ -66,6 +66,7 @@ func Scenario() *engine.Scenario {
 		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{ha.Anchors(), raft.Anchors()},
+		Symptoms:   symptoms(),
 		LeavesOut:  leftOut,
 	})
 }

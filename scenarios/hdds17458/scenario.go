@@ -61,6 +61,7 @@ func Scenario() *engine.Scenario {
 		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors()},
+		Symptoms:   symptoms(),
 		LeavesOut: []string{
 			"The Raft protocol: the log is fixed and every OM has all of it (with guard=on all of it that the leader has submitted).",
 			"The background task that removes delete markers from the FULL caches of buckets and volumes; no lookup tells a marker there from an absent key.",

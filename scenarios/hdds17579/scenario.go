@@ -63,6 +63,7 @@ func Scenario() *engine.Scenario {
 		EventKinds: eventKinds,
 		Bounds:     bounds,
 		Anchors:    []string{om.Anchors(), raft.Anchors()},
+		Symptoms:   symptoms(),
 		LeavesOut:  leftOut,
 	})
 }

@@ -16,21 +16,26 @@ import (
 	"interleave/engine/match"
 )
 
-const matchLong = `Find the runs of a model that write the lines of a cluster's logs.
+const matchLong = `Say whether the logs of a cluster show the bug of a report, and find a run of its model for them.
+
+The first line is the answer:
+  bug      the quoted lines show the report's failure
+  maybe    a line shows the trigger, and none shows how it ended; the output says what would tell
+  no-sign  no line shows the trigger, or the lines show a harmless outcome; that is no promise
 
 Give the log files of one or more components, also rotated, packed with gzip, as JSON or as
-tables, or as docker, kubectl, journalctl and grep print them. The names in front of the lines
-say which component wrote them, or the name of the file does, as in om1.log. Else say it with
---as.
+tables, or as docker, kubectl, journalctl and grep print them. Add the audit log of each OM. The
+names in front of the lines say which component wrote them, or the name of the file does, as in
+om1.log. In the one file of a mini cluster, the threads do. Else say it with --as.
 
 The model knows some lines of its system: viz anchors lists them. All others are left out. Names,
-terms and indexes of the cluster stand for those of the model. A log of a day is about many
-buckets, and the model has few. Then one with an error is taken. Take another with --about.
+terms and indexes of the cluster stand for those of the model. Known lines that the run does not
+explain are set aside, and listed. Of many buckets or containers the most suspicious one is taken.
+Take another with --about.
 
-Some lines are only written at DEBUG. The output names their loggers.
-
-Without --setup, all settings of the report are searched until one fits. The exit code is 1 when
-no run fits. It is 3 when the search was stopped before one was found.`
+Without --setup, all settings of the report are searched. The exit code is 0 when a run fits, also
+with lines set aside. It is 1 when no run explains a line of the failure. It is 3 when the search
+was stopped without a run, and then there is no answer.`
 
 // matchOptions are the flags of match.
 type matchOptions struct {
@@ -45,9 +50,9 @@ func (p *program) matchCommand() *cobra.Command {
 	var o matchOptions
 	cmd := &cobra.Command{
 		Use:     "match REPORT FILE…",
-		Short:   "Find the runs that write a cluster's logs",
+		Short:   "Say whether a cluster's logs show a report's bug",
 		Long:    matchLong,
-		Example: "  viz match hdds-17458 om1.log om2.log\n  docker compose logs | viz match hdds-17458 -\n  viz match hdds-16832 --as a=om1.log,b=om2.log --skew 2s",
+		Example: "  viz match hdds-17458 om1.log om2.log om1-audit.log om2-audit.log\n  docker compose logs | viz match hdds-17458 -\n  viz match hdds-16832 --as a=om1.log,b=om2.log --skew 2s",
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			if len(args) > 0 {
 				return completeFiles(cmd, args, prefix)
@@ -104,7 +109,6 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	if m.lines, err = match.Of(s, logs, o.skew.Milliseconds(), o.about...); err != nil {
 		return err
 	}
-	p.printText(m.formatNotes()) // before a search that may take long
 	if m.found = m.lines.Best(searchCtx, setups, match.DefaultLimits); m.found.Fit != nil {
 		m.ahead = m.found.Fit.Follow(ctx)
 	}

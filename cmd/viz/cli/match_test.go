@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -40,7 +42,7 @@ func TestMatch(t *testing.T) {
 		"missing in the log of om2: Successfully executed snapshotPurgeRequest",
 		"/s/hdds-17458?m=1.",
 		"bucket    b   orders",
-		"What can happen after any run that fits\n✕ “The replicas agree” can break ",
+		"What can happen after a run that fits\n✕ “The replicas agree” can break ",
 	} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("it does not say %q:\n%s", want, r.stdout)
@@ -48,11 +50,33 @@ func TestMatch(t *testing.T) {
 	}
 }
 
-func TestMatchNone(t *testing.T) {
-	om2 := writeLogFile(t, "x.log", deleteFailedLog+strings.Replace(deleteFailedLog, "orders", "other", 1))
-	r := runViz("match", "hdds-17458", "--setup", "shipped", "--as", "om2="+om2)
-	if r.code != exitBroken || !strings.Contains(r.stdout, "✕ om2:4 cannot follow: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/other'") {
-		t.Errorf("exit %d\n%s", r.code, r.stdout)
+// TestMatchAnswers checks that the first line, JSON and the exit code agree, and that nothing reassures.
+func TestMatchAnswers(t *testing.T) {
+	const dir = "../../../engine/match/testdata/real/"
+	logs := []string{dir + "17458-report/om1.log", dir + "17458-report/om2.log"}
+	audits := []string{dir + "17458-report/om1-audit.log", dir + "17458-report/om2-audit.log"}
+	for _, c := range []struct {
+		args            []string
+		answer, verdict string
+		code            int
+		says            string
+	}{
+		{slices.Concat([]string{"hdds-17458"}, logs, audits), "bug", "fits", exitOK, "\n  om2 om2-audit.log:3 user="},
+		{slices.Concat([]string{"hdds-17458", "--setup", "patched"}, logs, audits), "bug", "none", exitBroken, "✕ om2 om2-audit.log:3 is not explained"},
+		{slices.Concat([]string{"hdds-17458", writeLogFile(t, "om3.log", "")}, logs), "maybe", "fits", exitOK, "What would tell: Give the audit log"},
+		{[]string{"hdds-17579", "--setup", "shipped", dir + "17579-report/joint.log.gz"}, "maybe", "fits", exitOK, "Set aside, because the run does not explain them\n  om1:"},
+		{[]string{"hdds-17458", dir + "17458-two-snapshots/om2.log"}, "no-sign", "fits", exitOK, "still had the snapshot snap2"},
+		{[]string{"hdds-13086", "--as", "scm=" + logs[0]}, "no-sign", "fits", exitOK, "No line is one that hdds-13086 knows"},
+	} {
+		text := runViz(append([]string{"match"}, c.args...)...)
+		if text.code != c.code || !strings.HasPrefix(text.stdout, c.answer+": ") || !strings.Contains(text.stdout, c.says) || strings.Contains(text.stdout, "✓") {
+			t.Errorf("%v: exit %d, want %d, %s and %q\n%s%s", c.args, text.code, c.code, c.answer, c.says, text.stdout, text.stderr)
+		}
+		var got struct{ Answer, Verdict string }
+		r := runViz(append([]string{"match", "--json"}, c.args...)...)
+		if err := json.Unmarshal([]byte(r.stdout), &got); err != nil || r.code != c.code || got.Answer != c.answer || got.Verdict != c.verdict {
+			t.Errorf("%v: exit %d, %+v, %v", c.args, r.code, got, err)
+		}
 	}
 }
 
@@ -68,7 +92,7 @@ func TestMatchErrors(t *testing.T) {
 		{[]string{"hdds-17458", "--as", "om1=" + log, "--about", "invoices"}, "no line that hdds-17458 knows is about \"invoices\": they are about sales/orders, nightly"},
 		{[]string{"hdds-17458", "--as", "om1=" + log, "--skew", "-1s"}, "--skew must not be negative"},
 		{[]string{"hdds-17458", "--as", "om1=" + writeLogFile(t, "a", "PK\x03\x04")}, "is no log: it is packed with zip"},
-		{[]string{"hdds-13086", "--as", "scm=" + log}, "no line is one that hdds-13086 knows"},
+		{[]string{"hdds-17458", writeLogFile(t, "om1.log", "")}, "every log is empty"},
 		{[]string{"hdds-17458", "--as", "om1=/no/such/file"}, "there is no file /no/such/file"},
 	} {
 		r := runViz(append([]string{"match"}, c.args...)...)
@@ -90,9 +114,9 @@ func TestMatchSelectsBucket(t *testing.T) {
 		about []string
 		want  []string
 	}{
-		{nil, []string{"! These logs name 5 buckets. Only lines about sales/orders are read. The others are sales/a, ", "om2:7 Delete bucket failed for bucket:orders"}},
+		{nil, []string{"! These logs name 5 buckets. The run is about bucket sales/orders. The others are sales/a, ", "om2:7 Delete bucket failed for bucket:orders"}},
 		{[]string{"--about", "sales/orders"}, []string{"om2:7 Delete bucket failed for bucket:orders"}},
-		{[]string{"--about", "c"}, []string{"Only lines about sales/c are read", "om1:3 Created snapshot 'nightly'"}},
+		{[]string{"--about", "c"}, []string{"The run is about bucket sales/c", "om1:3 Created snapshot 'nightly'"}},
 	} {
 		r := runViz(append([]string{"match", "hdds-17458", "--setup", "shipped", om1, om2}, c.about...)...)
 		for _, want := range c.want {
@@ -100,16 +124,5 @@ func TestMatchSelectsBucket(t *testing.T) {
 				t.Errorf("%v: exit %d, it does not say %q:\n%s", c.about, r.code, want, r.stdout)
 			}
 		}
-	}
-}
-
-// TestLargeMatchVerdicts checks that text, JSON and exit code give the same answer, also when
-// nothing fits after a search that was cut first.
-func TestLargeMatchVerdicts(t *testing.T) {
-	again := strings.NewReplacer("12:00:01", "12:00:05", "12:00:02", "12:00:06", "12:00:03", "12:00:07").Replace(deleteFailedLog)
-	file := writeLogFile(t, "om2.log", deleteFailedLog+again)
-	text, json := runViz("match", "hdds-17458", "--setup", "shipped", file), runViz("match", "--json", "hdds-17458", "--setup", "shipped", file)
-	if text.code != exitBroken || json.code != exitBroken || strings.Contains(text.stdout, "stopped") || !strings.Contains(json.stdout, `"verdict":"none"`) || !strings.Contains(json.stdout, `"bound":null`) {
-		t.Errorf("exit %d and %d\n%s\n%s", text.code, json.code, text.stdout, json.stdout)
 	}
 }

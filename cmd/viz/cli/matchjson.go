@@ -6,14 +6,19 @@ import (
 	"interleave/engine"
 	"interleave/engine/match"
 	"interleave/engine/runjson"
+	"interleave/engine/symptom"
 )
 
 // matchJSON is what match prints.
 type matchJSON struct {
+	Answer     symptom.Answer     `json:"answer,omitempty" says:"bug, maybe or no-sign; absent when the search was stopped without a run"`
+	Reason     string             `json:"reason,omitempty" says:"for the answer, in a sentence"`
+	Evidence   []matchQuoteJSON   `json:"evidence"`
+	Advice     string             `json:"advice,omitempty" says:"what would tell more; absent when nothing is needed"`
 	Scenario   string             `json:"scenario" says:"id of the report"`
 	Setup      runjson.Picks      `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name       *string            `json:"name" says:"name of the setup; null when it has none"`
-	Verdict    match.Verdict      `json:"verdict" says:"fits, none or unknown"`
+	Verdict    match.Verdict      `json:"verdict" says:"fits, also with lines set aside; none: no run explains a line of the failure; or unknown"`
 	Setups     int                `json:"setups" says:"that were searched"`
 	States     int                `json:"states" says:"of the model that were looked at"`
 	Bound      *match.Bound       `json:"bound" says:"the limit that cut a search: time, states or places; null for none"`
@@ -25,23 +30,32 @@ type matchJSON struct {
 	Every      bool               `json:"every" says:"whether all schedules that fit as well were found"`
 	Only       bool               `json:"only" says:"whether it is the only one"`
 	Lines      []matchLineJSON    `json:"lines"`
+	SetAside   []matchQuoteJSON   `json:"setAside"`
 	Values     []match.Value      `json:"values"`
 	Properties []matchVerdictJSON `json:"properties"`
 	Ahead      []matchDangerJSON  `json:"ahead"`
 	Stops      []matchStopJSON    `json:"stops"`
 }
 
+type matchQuoteJSON struct {
+	Component string `json:"component" says:"that logs it"`
+	File      string `json:"file,omitempty" says:"that has it; absent when the component has one file"`
+	Line      int    `json:"line" says:"in the log"`
+	Times     int    `json:"times" says:"how many equal lines it stands for"`
+	Text      string `json:"text" says:"of the line"`
+}
+
 type matchLineJSON struct {
 	Step      int    `json:"step" says:"of the schedule, from 1"`
 	Component string `json:"component" says:"that logs it"`
 	Line      *int   `json:"line" says:"in the log; null: the log lacks it"`
-	Times     int    `json:"times" says:"how often the log has it, one after the other"`
+	Times     int    `json:"times" says:"how many equal lines of the log it stands for"`
 	Text      string `json:"text" says:"of the line, as the model writes it"`
 }
 
 type matchVerdictJSON struct {
 	Name   string      `json:"name" says:"of an always-property"`
-	Broken match.Share `json:"broken" says:"all, some or none of the schedules that fit break it"`
+	Broken match.Share `json:"broken" says:"all or some of the schedules that fit break it; other properties are not listed"`
 	Link   *string     `json:"link" says:"of one that fits and differs from the first in this; null when there is none"`
 	Tells  *string     `json:"tells" says:"a line that only one of these two writes; null when there is none"`
 }
@@ -53,15 +67,15 @@ type matchDangerJSON struct {
 }
 
 type matchStopJSON struct {
-	Link    string          `json:"link" says:"of a schedule that comes so far"`
-	Read    int             `json:"read" says:"lines that this schedule accounts for, as many as any"`
+	Link    string          `json:"link" says:"of the best schedule that was found"`
+	Read    int             `json:"read" says:"lines that this schedule accounts for"`
 	Missing int             `json:"missing" says:"lines that it writes and the logs lack"`
 	Next    []matchNextJSON `json:"next"`
 }
 
 type matchNextJSON struct {
 	Component string   `json:"component" says:"that logs it"`
-	Line      int      `json:"line" says:"in the log, that cannot follow"`
+	Line      int      `json:"line" says:"in the log, of the failure and not explained"`
 	Text      string   `json:"text" says:"of the line"`
 	Why       []string `json:"why" says:"what keeps it from being written, a sentence each"`
 }
@@ -72,6 +86,11 @@ func (m matchResult) json() any {
 		Scenario: r.Setup.Scenario().ID, Setup: r.Setup.All(), Name: runjson.NameOf(r.Setup), Verdict: m.found.Verdict(),
 		Setups: m.found.Searched, States: r.States, Logs: m.lines.Counts(), Notes: runjson.Some(m.lines.Notes()),
 		Schedule: []string{}, Lines: []matchLineJSON{}, Values: []match.Value{}, Properties: []matchVerdictJSON{}, Ahead: []matchDangerJSON{}, Stops: []matchStopJSON{},
+	}
+	d := m.found.Diagnosis
+	j.Answer, j.Reason, j.Advice, j.Evidence, j.SetAside = d.Answer, d.Reason, d.Advice, []matchQuoteJSON{}, []matchQuoteJSON{}
+	for _, s := range d.Lines {
+		j.Evidence = append(j.Evidence, matchQuoteJSON{s.Component, s.File, s.Number, 1, s.Text})
 	}
 	if r.Bound != match.NoBound {
 		j.Bound = &r.Bound
@@ -106,7 +125,10 @@ func (m matchResult) addFit(j *matchJSON, f match.Fit) {
 		}
 		j.Lines = append(j.Lines, line)
 	}
-	for _, p := range f.Properties {
+	for _, l := range f.SetAside {
+		j.SetAside = append(j.SetAside, matchQuoteJSON{l.Component, l.Entry.File, l.Entry.Line, l.Times, l.Entry.Text})
+	}
+	for _, p := range f.Broken() {
 		v := matchVerdictJSON{Name: p.Name, Broken: p.Broken}
 		if p.Broken == match.Some {
 			v.Link = linkTo(p.Other)

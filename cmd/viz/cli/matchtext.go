@@ -18,35 +18,65 @@ type matchResult struct {
 	base   string      // prefix of links
 }
 
-// formatNotes returns how much of each log was read, and any warnings.
-func (m matchResult) formatNotes() string {
+// mostAside is how many of the lines that are set aside the terminal shows.
+const mostAside = 10
+
+// text formats the answer, and then the run beside the log lines.
+func (m matchResult) text() string {
 	var out textBuilder
+	m.writeAnswer(&out)
+	out.writeLine("\n", m.found.Answer(), " · ", m.found.Setup.Scenario().ID, " · setup ", m.found.Setup.Words())
+	if f := m.found.Fit; f != nil {
+		if len(f.Schedule) > 0 {
+			m.writeFit(&out, *f)
+		}
+		writeSetAside(&out, f.SetAside)
+	}
+	m.writeStops(&out)
+	out.writeLine()
 	for _, c := range m.lines.Counts() {
 		out.writeLine(c.Sentence())
 	}
-	for _, note := range m.lines.Notes() {
-		out.writeLine("! ", note)
-	}
-	return out.String() + "\n"
-}
-
-// text formats the run beside the log lines, or the point at which no run fits.
-func (m matchResult) text() string {
-	var out textBuilder
-	out.writeLine(m.found.Setup.Scenario().ID, " · setup ", m.found.Setup.Words(), "\n")
-	if m.found.Fit != nil {
-		m.writeFit(&out, *m.found.Fit)
-	} else {
-		m.writeStops(&out)
-	}
-	out.writeLine("\n", m.found.Sentence(m.setups))
+	out.writeLine(m.found.Sentence(m.setups))
 	if quiet := m.lines.Quiet(); quiet != nil {
 		out.writeLine("\nThese loggers write more lines that the model knows, at DEBUG:\n  ", strings.Join(quiet, "\n  "))
 	}
 	return out.String()
 }
 
-// writeFit prints a run that fits, what holds in all such runs, and what can follow.
+// writeAnswer prints the answer with its lines, and what is unusual in the logs.
+func (m matchResult) writeAnswer(out *textBuilder) {
+	out.writeLine(m.found.Headline(), ".")
+	d := m.found.Diagnosis
+	if d.Reason != "" {
+		out.writeLine(d.Reason)
+	}
+	for _, s := range d.Lines {
+		out.writeLine("  ", match.Quote(s))
+	}
+	if d.Advice != "" {
+		out.writeLine("What would tell: ", d.Advice)
+	}
+	for _, note := range m.lines.Notes() {
+		out.writeLine("! ", note)
+	}
+}
+
+// writeSetAside prints the first of the lines that a run does not explain.
+func writeSetAside(out *textBuilder, aside []match.Placed) {
+	if len(aside) == 0 {
+		return
+	}
+	out.writeLine("\nSet aside, because the run does not explain them")
+	for _, l := range aside[:min(len(aside), mostAside)] {
+		out.writeLine("  ", l.Sentence())
+	}
+	if len(aside) > mostAside {
+		out.writeLine(fmt.Sprintf("  and %d more, which --json lists", len(aside)-mostAside))
+	}
+}
+
+// writeFit prints a run that fits, the rules that such runs break, and what can follow.
 func (m matchResult) writeFit(out *textBuilder, f match.Fit) {
 	t := engine.Replay(m.found.Setup.Machine(), f.Schedule)
 	for n := 1; n <= t.Len(); n++ {
@@ -67,25 +97,21 @@ func (m matchResult) writeFit(out *textBuilder, f match.Fit) {
 		out.writeTable(rows)
 	}
 	out.writeLine("\n", f.Sentence())
-	for _, p := range f.Properties {
+	for _, p := range f.Broken() {
 		other := ""
 		if p.Broken == match.Some {
 			other = ": compare " + m.link(p.Other) + "\n    " + p.Tells()
 		}
-		out.writeLine(map[match.Share]string{match.All: "✕ ", match.Some: "? ", match.None: "✓ "}[p.Broken], p.Sentence(), other)
+		out.writeLine(map[match.Share]string{match.All: "✕ ", match.Some: "? "}[p.Broken], p.Sentence(), other)
 	}
-	out.writeLine("\n", m.ahead.Sentence())
+	out.writeLine("\n", m.ahead.Sentence(), map[bool]string{true: "."}[m.ahead.Dangers == nil])
 	for _, d := range m.ahead.Dangers {
 		out.writeLine("✕ ", d.Sentence(), ": ", m.link(d.Schedule))
 	}
 }
 
-// writeStops prints the runs that come furthest, and the lines that cannot follow.
+// writeStops prints the lines of the failure that no run explains.
 func (m matchResult) writeStops(out *textBuilder) {
-	out.writeLine(m.found.Answer(), ".")
-	if names := m.lines.Several(); names != nil {
-		out.writeLine("They are about ", strings.Join(names, " and "), ". Try one of them: --about ", names[0])
-	}
 	for _, s := range m.found.Stops {
 		out.writeLine("\n", m.link(s.Schedule), "\n  ", s.Sentence())
 		for _, n := range s.Next {

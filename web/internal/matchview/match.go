@@ -1,16 +1,17 @@
-// Package matchview has the page that finds the runs which fit a cluster's log.
+// Package matchview has the page that says whether a cluster's logs show a bug, and finds a run for them.
 package matchview
 
 import (
 	"net/url"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/match"
+	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
-	"interleave/web/internal/setupwords"
 )
 
 // View is what the page shows.
@@ -52,13 +53,17 @@ func (v View) hasText() bool {
 	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.logText(component) != "" })
 }
 
-// summary says how well the run fits, what was searched, and what was left out.
+// maxAside is how many of the lines that are set aside the page shows.
+const maxAside = 30
+
+// headline returns the answer as a heading.
+func (r Result) headline() string {
+	return sentences.Capitalize(strings.Replace(r.Found.Headline(), "no-sign:", "no sign:", 1))
+}
+
+// summary says what was searched, and what was left out.
 func (r Result) summary() []string {
-	var all []string
-	if r.Found.Fit != nil {
-		all = append(all, r.Found.Fit.Sentence())
-	}
-	all = append(all, "The run is "+setupwords.Whole(r.Found.Setup)+". "+r.Found.Sentence(r.Setups))
+	all := []string{r.Found.Sentence(r.Setups)}
 	for _, c := range r.Lines.Counts() {
 		all = append(all, c.Sentence()+".")
 	}

@@ -1,0 +1,214 @@
+package match
+
+import (
+	"container/heap"
+	"context"
+	"math"
+
+	"interleave/engine"
+	"interleave/engine/internal/yield"
+)
+
+// positions say how many lines of each track are explained or set aside.
+type positions [MostLogs]uint8
+
+// place is a state of the model together with how far each log is read and which
+// values have been mapped: what a search goes through.
+type place struct {
+	state, values int32
+	at            positions
+}
+
+// visit is what is known of a place: the best way to it.
+type visit struct {
+	place
+	cost, events int32
+	parent       int32 // -1: the first place
+	done         bool
+}
+
+// edge says that an event leads from a place to another, where the way then has a cost.
+type edge struct{ from, to, cost int32 }
+
+// never is more than any cost.
+const never = math.MaxInt32
+
+// search aligns the lines with the runs of one setup. It is a beam search: places at which equally
+// many lines are read form a layer, and of each layer it expands only the cheapest. So it always
+// gets to the end of the logs. Beyond the beam it follows only its guides, such as the presets,
+// because they know long ways on which nothing is logged.
+type search struct {
+	*Lines
+	setup   engine.Setup
+	states  *states
+	maps    *valueMaps
+	missing int32 // what a missing line costs; 0: any run that explains all lines will do
+	ceiling int32 // ways that cost more are not followed
+
+	all      []visit
+	ids      map[place]int32
+	layers   []queue
+	edges    []edge
+	expanded int
+
+	cost  int32   // of the best run
+	ends  []int32 // the places at which such runs end
+	cut   int32   // the least cost of a place that was not expanded
+	bound Bound   // why it was not
+}
+
+func (l *Lines) newSearch(setup engine.Setup, ceiling int32) *search {
+	s := &search{
+		Lines: l, setup: setup, states: newStates(l, setup.Machine()), maps: newMaps(l.forms),
+		missing: missingCost, ceiling: ceiling, ids: map[place]int32{}, cost: never, cut: never,
+	}
+	lines := 0
+	for _, t := range l.tracks {
+		lines += len(t.lines)
+	}
+	s.layers = make([]queue, lines) // nothing follows the last line
+	return s
+}
+
+const (
+	turn       = 256 // places that a search expands before others have their turn
+	mostGuided = 400 // places of a layer that are expanded beyond the beam
+)
+
+// run expands about so many places.
+func (s *search) run(ctx context.Context, effort int, limits Limits) {
+	s.end(s.reach(place{}, -1, 0, 0))
+	for n := range s.layers {
+		width, guided := (effort-s.expanded)/(len(s.layers)-n), mostGuided
+		for q := &s.layers[n]; q.Len() > 0; {
+			next := heap.Pop(q).(waiting)
+			v := &s.all[next.place]
+			if v.done || v.cost > s.ceiling {
+				continue
+			}
+			if s.stops(ctx, limits) {
+				return
+			}
+			v.done = true
+			if width > 0 {
+				width--
+				s.expanded++
+				s.expand(next.place, s.states.from(v.state))
+				continue
+			}
+			s.cut, s.bound = min(s.cut, v.cost), BoundPlaces
+			if steps := s.states.guided[v.state]; steps != nil && guided > 0 {
+				guided--
+				s.expand(next.place, steps)
+			}
+		}
+		s.layers[n] = nil
+	}
+}
+
+// stops reports whether the search must end now, and notes why.
+func (s *search) stops(ctx context.Context, limits Limits) bool {
+	switch {
+	case s.missing == 0 && s.cost == 0:
+		return true
+	case len(s.all) > limits.Places:
+		s.bound = BoundPlaces
+	case len(s.states.all) > limits.States:
+		s.bound = BoundStates
+	case s.expanded%turn == 0 && s.yields(ctx):
+		s.bound = BoundTime
+	default:
+		return false
+	}
+	s.cut = 0
+	return true
+}
+
+// yields lets others have their turn, and reports whether ctx has ended.
+func (s *search) yields(ctx context.Context) bool {
+	if s.Yield != nil {
+		s.Yield()
+	}
+	return yield.Stopped(ctx)
+}
+
+// isComplete reports whether all best runs were found.
+func (s *search) isComplete() bool { return s.cut > s.cost }
+
+// expand goes on from a place.
+func (s *search) expand(n int32, steps []step) {
+	from := s.all[n]
+	for _, one := range steps {
+		s.write(move{from.place, from.cost, nil}, one, func(m move) {
+			to := s.reach(m.place, n, m.cost, from.events+1)
+			if s.all[to].cost < m.cost {
+				return
+			}
+			s.edges = append(s.edges, edge{n, to, m.cost})
+			if m.at != from.at {
+				s.end(to)
+			}
+		})
+	}
+}
+
+// reach notes a way to a place, and returns the number of the place.
+func (s *search) reach(to place, parent, cost, events int32) int32 {
+	id, known := s.ids[to]
+	if !known {
+		id = int32(len(s.all))
+		s.ids[to] = id
+		s.all = append(s.all, visit{place: to, cost: cost, events: events, parent: parent})
+	} else if v := &s.all[id]; v.done || v.cost < cost || v.cost == cost && v.events <= events {
+		return id
+	} else {
+		v.cost, v.events, v.parent = cost, events, parent
+	}
+	layer := 0
+	for _, at := range to.at {
+		layer += int(at)
+	}
+	if layer < len(s.layers) {
+		heap.Push(&s.layers[layer], waiting{cost, events, id})
+	}
+	return id
+}
+
+// end notes the run that ends at a place, and sets aside all later lines.
+func (s *search) end(n int32) {
+	cost := s.all[n].cost
+	for i := range s.tracks {
+		cost += s.tracks[i].rest[s.all[n].at[i]]
+	}
+	if cost < s.cost {
+		s.cost, s.ceiling, s.ends = cost, min(s.ceiling, cost), nil
+	}
+	if cost == s.cost {
+		s.ends = append(s.ends, n)
+	}
+}
+
+// queue orders the places of a layer by cost, and then by the length of their way.
+type queue []waiting
+
+type waiting struct{ cost, events, place int32 }
+
+func (q queue) Len() int      { return len(q) }
+func (q queue) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
+func (q queue) Less(i, j int) bool {
+	a, b := q[i], q[j]
+	if a.cost != b.cost {
+		return a.cost < b.cost
+	}
+	if a.events != b.events {
+		return a.events < b.events
+	}
+	return a.place < b.place
+}
+func (q *queue) Push(x any) { *q = append(*q, x.(waiting)) }
+func (q *queue) Pop() any {
+	last := len(*q) - 1
+	x := (*q)[last]
+	*q = (*q)[:last]
+	return x
+}

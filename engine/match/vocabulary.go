@@ -1,0 +1,110 @@
+package match
+
+import (
+	"fmt"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/anchor"
+	"interleave/engine/logs"
+	"interleave/engine/symptom"
+)
+
+// vocabulary has the lines that a scenario knows: those that its model writes, and its symptoms.
+type vocabulary struct {
+	forms    known
+	symptoms known           // a form for each wording of each symptom
+	lines    []*symptom.Line // of each of these forms
+	audited  []int           // forms of the model that lines of an audit log stand for
+}
+
+// record is a known line of a log.
+type record struct {
+	component string
+	entry     logs.Entry
+	said                    // as a line of the model; its form is noForm if it is only a symptom
+	symptom   *symptom.Line // nil: it is none
+	named     []Value       // all that it names, without the model's values
+}
+
+const noForm = -1
+
+func newVocabulary(s *engine.Scenario) (*vocabulary, error) {
+	forms, err := formsOf(s.Anchors)
+	if err != nil {
+		return nil, err
+	}
+	if len(forms) == 0 {
+		return nil, fmt.Errorf("the model of %s knows no log lines of its system, so no log can be matched", s.ID)
+	}
+	v := &vocabulary{forms: forms}
+	for _, line := range s.Symptoms.Lines {
+		for _, text := range line.Forms {
+			v.symptoms = append(v.symptoms, formOf(strings.Fields(line.Loggers), line.Level, []anchor.Wording{{Text: text}}))
+			v.lines = append(v.lines, &line)
+		}
+		if line.Means == "" {
+			continue
+		}
+		meant, ok := v.meaning(&line, nil)
+		if !ok {
+			return nil, fmt.Errorf("the symptom %s of %s means %s, which is no line of its anchors", line.Name, s.ID, engine.Quote(line.Means))
+		}
+		v.audited = append(v.audited, meant.form)
+	}
+	return v, nil
+}
+
+// wants reports whether a line is known.
+func (v *vocabulary) wants(e logs.Entry) bool {
+	_, ok := v.read(e)
+	return ok
+}
+
+// read returns what a line says, and reports whether it is known.
+func (v *vocabulary) read(e logs.Entry) (record, bool) {
+	r := record{entry: e, said: said{form: noForm}}
+	if s, ok := v.symptoms.read(e.Class, e.Level, e.Text); ok {
+		r.symptom, r.named = v.lines[s.form], v.symptoms.named(s)
+	}
+	if r.symptom != nil && r.symptom.Means != "" {
+		r.said, _ = v.meaning(r.symptom, r.named)
+	} else if s, ok := v.forms.read(e.Class, e.Level, e.Text); ok {
+		r.said, r.named = s, append(r.named, v.forms.named(s)...)
+	}
+	return r, r.symptom != nil || r.form != noForm
+}
+
+// meaning returns the line of the model that a line of an audit log with these values stands for.
+func (v *vocabulary) meaning(line *symptom.Line, values []Value) (said, bool) {
+	level, rest, _ := strings.Cut(line.Means, " ")
+	class, text, _ := strings.Cut(rest, ": ")
+	for _, value := range values {
+		text = strings.ReplaceAll(text, "{"+value.Kind+"}", value.Log)
+	}
+	if logs.Rank(level) < 0 {
+		return said{form: noForm}, false
+	}
+	return v.forms.read(class, level, text)
+}
+
+// named returns the values that a line tells.
+func (k known) named(s said) []Value {
+	var all []Value
+	for i, kind := range k[s.form].kinds {
+		if s.values[i] != "" {
+			all = append(all, Value{Kind: kind.name, Log: s.values[i]})
+		}
+	}
+	return all
+}
+
+// value returns the first value of a kind that a line names, or "".
+func (r record) value(kind string) string {
+	for _, v := range r.named {
+		if v.Kind == kind {
+			return v.Log
+		}
+	}
+	return ""
+}

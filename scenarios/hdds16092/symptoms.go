@@ -1,0 +1,50 @@
+package hdds16092
+
+import (
+	"strings"
+
+	"interleave/engine/symptom"
+)
+
+// The names of the lines that tell something about the bug.
+const (
+	omRestarted  = "restarted"
+	omTerminated = "terminated"
+)
+
+// symptoms returns how logs show the bug.
+func symptoms() symptom.Guide {
+	const machine = "OzoneManagerStateMachine"
+	return symptom.Guide{Diagnose: diagnose, Lines: []symptom.Line{
+		{Name: omRestarted, Loggers: machine, Level: "INFO", Forms: []string{"LastAppliedIndex is set from TransactionInfo from OM DB as {}"}},
+		{Name: omTerminated, Loggers: machine, Level: "ERROR", Forms: []string{"Terminating with exit status {}: Request {}"}},
+	}}
+}
+
+// diagnose looks for an OM that applies an entry again after a restart.
+func diagnose(e symptom.Evidence) symptom.Diagnosis {
+	const cause = "Trying to set updateID"
+	d := symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No OM restarted from a stored transaction index."}
+	if restarts := e.Find(omRestarted); restarts != nil {
+		d = symptom.Diagnosis{
+			Answer: symptom.Maybe, Lines: restarts[:1],
+			Reason: restarts[0].Node + " restarted from its stored transaction index. If that was too low, it applied entries twice.",
+			Advice: "Compare this index with the last transaction in the OM's audit log before the shutdown. Transactions above it that appear twice were applied again.",
+		}
+	}
+	for _, s := range e.Find(omTerminated) {
+		restarts := e.Of(s.Component).Find(omRestarted)
+		switch {
+		case restarts == nil:
+		case strings.Contains(s.Cause, cause):
+			return symptom.Diagnosis{
+				Answer: symptom.Bug, Lines: []symptom.Seen{restarts[0], s},
+				Reason: s.Node + " terminated after a restart, on an entry that is older than its key: it had flushed that entry before.",
+			}
+		case s.Cause == "":
+			d.Lines, d.Reason = []symptom.Seen{restarts[0], s}, s.Node+" terminated on a request after a restart."
+			d.Advice = "Give the stack trace behind that line too. With this bug it says “" + cause + "”."
+		}
+	}
+	return d
+}

@@ -1,0 +1,64 @@
+package hdds16810
+
+import (
+	"fmt"
+
+	"interleave/engine/symptom"
+)
+
+// The names of the lines that tell something about the bug.
+const (
+	chunkLeft      = "chunk left" // a round did not get a chunk or a block
+	peerLost       = "peer lost"
+	replicaDamaged = "replica damaged"
+	dataPulled     = "data pulled"
+)
+
+// symptoms returns how logs show the bug. They show only its trigger: no line has the container BCSID
+// after a round. Releases 2.1 and 2.2 need no more than that trigger for the harm.
+func symptoms() symptom.Guide {
+	const handler = "KeyValueHandler"
+	return symptom.Guide{Subject: "container", Diagnose: diagnose, Lines: []symptom.Line{
+		{Name: chunkLeft, Loggers: handler + " ContainerChecksumTreeManager", Level: "WARN", Forms: []string{
+			"Skipping chunk at offset {} of container {container} {}since peer reported it as unhealthy.",
+			"Exiting reconciliation for block {} in container {container} at length {}",
+			"Partially reconciled block {} in container {container} with peer {}",
+			"Repaired all {} diff chunks for block {} in container {container} from peer {}",
+		}},
+		{Name: chunkLeft, Loggers: handler, Level: "ERROR", Forms: []string{
+			"Failed to ingest chunk at offset {} in container {container} from peer {}",
+			"Error while reconciling {} in container {container}",
+		}},
+		{Name: peerLost, Loggers: handler, Level: "ERROR", Forms: []string{"Failed to reconcile with peer {} for container #{container}. Skipping to next peer."}},
+		{
+			Name: replicaDamaged, Loggers: "OnDemandContainerScanner OnDemandContainerDataScanner BackgroundContainerDataScanner BackgroundContainerMetadataScanner",
+			Level: "ERROR", Forms: []string{"Corruption detected in container [{container}].{}"},
+		},
+		{Name: dataPulled, Loggers: handler, Level: "WARN", Forms: []string{"Container {container} reconciled with peer {}. Data checksum updated from {}"}},
+	}}
+}
+
+// diagnose judges the lines about one container.
+func diagnose(e symptom.Evidence) symptom.Diagnosis {
+	left, pulled, damaged := e.Find(chunkLeft), e.Find(dataPulled), e.Find(replicaDamaged)
+	d := symptom.Diagnosis{
+		Answer: symptom.Maybe,
+		Advice: "No line has the BCSID after a round. Look at the replicas in ozone admin container info --json " + e.Subject +
+			": two with the same sequenceId and different data checksums show the harm.",
+	}
+	if damaged != nil {
+		d.Roles = []symptom.Role{{Log: damaged[0].Component, Model: "d1"}}
+	}
+	switch faults := e.Find(replicaDamaged, peerLost); {
+	case left != nil:
+		d.Lines = append(left[:1:1], e.Of(left[0].Component).Find(dataPulled)...)
+		d.Lines = d.Lines[:min(2, len(d.Lines))]
+		d.Reason = fmt.Sprintf("%s could repair only a part of container %s. Its BCSID, or that of a replica which reconciles with it, may now cover a missing chunk.", left[0].Node, e.Subject)
+	case pulled != nil && faults != nil:
+		d.Lines, d.Weak = []symptom.Seen{faults[0], pulled[0]}, true
+		d.Reason = fmt.Sprintf("%s pulled data of container %s, which has a damaged or unreachable replica. Its BCSID may now cover a missing chunk.", pulled[0].Node, e.Subject)
+	default:
+		return symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No reconciliation in these logs had to leave out a chunk."}
+	}
+	return d
+}

@@ -55,7 +55,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	if throws := e.Find(installThrows); throws != nil {
 		return symptom.Diagnosis{
 			Answer: symptom.Maybe, Lines: throws[:1], Reason: "A checkpoint install ended in a NullPointerException, but no line says where.",
-			Advice: "Look at the stack trace: this bug fails in OmRatisSnapshotProvider.downloadSnapshot.",
+			Advice: "Look at the stack trace: with this bug it begins in the class OmRatisSnapshotProvider.",
 		}
 	}
 	if done != nil {
@@ -80,7 +80,7 @@ func findFailure(e symptom.Evidence) (symptom.Diagnosis, bool) {
 			return slices.ContainsFunc(own.Find(leaderFound), func(found symptom.Seen) bool { return found.Values["om"] == s.Values["om"] })
 		})
 		bare := strings.HasSuffix(strings.ToLower(thrown.Text), "nullpointerexception")
-		if !strings.Contains(thrown.Text, "OMNodeDetails.getOMDBCheckpoint") && (!bare || len(begun) == 0) {
+		if !strings.Contains(thrown.Text, "getOMDBCheckpoint") && (!bare || len(begun) == 0) {
 			continue
 		}
 		d := symptom.Diagnosis{

@@ -53,15 +53,16 @@ func WithVisitor(ctx context.Context, host netip.Prefix) context.Context {
 
 // Queue decides which searches run. It is safe for concurrent use.
 type Queue struct {
-	ctx     context.Context
-	cancel  context.CancelFunc
-	workers sync.WaitGroup
+	ctx    context.Context
+	cancel context.CancelFunc
+	closed <-chan struct{} // ctx.Done, made at once: a synctest bubble would own it if it asked first
 
-	mu       sync.Mutex
-	jobs     map[any]*job // those that somebody still wants
-	waiting  []*job       // in the order of their turns
-	running  map[netip.Prefix]bool
-	finished int
+	mu        sync.Mutex
+	slotFreed sync.Cond
+	jobs      map[any]*job // those that somebody still wants
+	waiting   []*job       // in the order of their turns
+	running   map[netip.Prefix]bool
+	finished  int
 }
 
 // job is one search and its callers. The queue's mutex guards its fields until done is closed.
@@ -81,15 +82,18 @@ type job struct {
 func New() *Queue {
 	q := &Queue{jobs: map[any]*job{}, running: map[netip.Prefix]bool{}}
 	q.ctx, q.cancel = context.WithCancel(context.Background())
+	q.closed, q.slotFreed.L = q.ctx.Done(), &q.mu
 	return q
 }
 
 // Close stops all searches, and waits until they have returned. Later ones fail with [ErrBusy].
 func (q *Queue) Close() {
 	q.mu.Lock()
+	defer q.mu.Unlock()
 	q.cancel()
-	q.mu.Unlock()
-	q.workers.Wait()
+	for len(q.running) > 0 {
+		q.slotFreed.Wait()
+	}
 }
 
 // Stats returns how many searches wait, run and have ended.
@@ -130,7 +134,7 @@ func (q *Queue) do(ctx context.Context, mode Mode, key any, search func(context.
 			return j.result()
 		case <-ctx.Done():
 			return nil, ctx.Err()
-		case <-q.ctx.Done():
+		case <-q.closed:
 			return nil, ErrBusy
 		case <-timeout.C:
 			if !q.hasBegun(j) {
@@ -219,11 +223,11 @@ func (q *Queue) dispatch() {
 func (q *Queue) start(j *job, visitor netip.Prefix) {
 	ctx, stop := context.WithCancel(context.WithValue(q.ctx, slotKey{}, q))
 	j.stop, q.running[visitor] = stop, true
-	q.workers.Go(func() {
-		defer stop()
+	go func() {
 		j.run(ctx)
+		stop()
 		q.finish(j, visitor)
-	})
+	}()
 }
 
 // finish frees the slot of a job. The visitor's other jobs go behind those of everybody else.
@@ -233,6 +237,7 @@ func (q *Queue) finish(j *job, visitor netip.Prefix) {
 	q.forget(j)
 	delete(q.running, visitor)
 	q.finished++
+	q.slotFreed.Broadcast()
 	close(j.done)
 	var others, own []*job
 	for _, w := range q.waiting {

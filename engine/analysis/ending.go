@@ -52,9 +52,10 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 // describeHarm names the first harm, and says so if that heals and another one follows.
 func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	e.Sign, e.Text = Bad, "every order of events does harm"
-	end := f.Trace.Len()
+	end, rule := f.Trace.Len(), ""
 	if f.Marks.Harm >= 0 {
 		step := f.worstHarm(f.Marks.Harm, end)
+		rule = f.harmRule(step)
 		if e.Text = f.broken(f.moment(step, step)); isPatched(f.Setup) {
 			e.Limit = f.knownLimit(f.moment(step, step))
 		}
@@ -66,10 +67,13 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	}
 	switch {
 	case !isPatched(f.Setup) || shipped == nil:
-	case shipped.End == Harm || shipped.End == Healed:
-		e.Text = "Not covered by the patch: " + e.Text
 	case shipped.Marks.Harm < 0:
 		e.Text = "No harm as shipped, but here " + e.Text
+	case shipped.End != Harm && shipped.End != Healed:
+	case rule != "" && shipped.firstBreak(shipped.ruleIndex(rule)) < 0:
+		e.Text = "Other harm than as shipped: " + e.Text
+	default:
+		e.Text = "Not covered by the patch: " + e.Text
 	}
 	e.Text = sentences.Capitalize(e.Text)
 }

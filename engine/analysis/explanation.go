@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/compare"
 	"interleave/engine/sentences"
 )
 
@@ -126,9 +127,9 @@ func (a *Account) explainReport() Explanation {
 
 // stepPoints returns the lines about the deciding step and the harm.
 func (f *Forecast) stepPoints(why Why) []Point {
-	version := sentences.Capitalize(versionName(f.Setup))
-	if len(version) > longestVersionName {
-		version = "With these versions"
+	version := "With these versions" // their keys are for the terminal
+	if shipped, _ := compare.WithRole(f.Setup, engine.SetupShipped); f.Setup == shipped || isPatched(f.Setup) {
+		version = sentences.Capitalize(versionName(f.Setup))
 	}
 	decided := Point{OfDecision, version + ", at ", why.Deciding, ", " + why.Held + "."}
 	harm := Point{OfHarm, version + ", at ", why.HarmStep, ". " + why.Harm}
@@ -159,7 +160,7 @@ func (a *Account) describePatch(why Why) string {
 	}
 	switch isBroken := f.firstBreak(f.ruleIndex(why.Rule)) >= 0; {
 	case isBroken && text != "":
-		return text + " This run still breaks the rule with it."
+		return text + " This run breaks the rule with the patch."
 	case isBroken:
 		return "This run breaks the rule with the patch."
 	}

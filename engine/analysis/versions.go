@@ -14,9 +14,6 @@ func isPatched(setup engine.Setup) bool {
 	return ok && patched == setup
 }
 
-// longestVersionName is the length up to which a line of an explanation names the versions one by one.
-const longestVersionName = 40
-
 // versionName begins a sentence about the versions of a setup: "as shipped".
 func versionName(setup engine.Setup) string {
 	switch shipped, ok := compare.WithRole(setup, engine.SetupShipped); {

@@ -1,0 +1,35 @@
+package analysis_test
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+)
+
+// TestHarmOfThePatchIsNotCalledOld has runs in which only the patch breaks a rule, and one in which
+// both versions do.
+func TestHarmOfThePatchIsNotCalledOld(t *testing.T) {
+	for _, c := range []struct {
+		id, query string
+		isOld     bool
+	}{
+		{"hdds-13086", "p=limit", false},
+		{"hdds-17458", "v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.p2.a2.a2.a2.a2", false},
+		{"hdds-17579", "p=limit", true},
+	} {
+		at, err := address.Parse(reports(), "/s/"+c.id, c.query)
+		if err != nil {
+			t.Fatal(err)
+		}
+		a := analysis.NewAccount(nil, at)
+		said := a.Ending().Text
+		for _, line := range a.Explain("").Lines {
+			said += " " + line.Text
+		}
+		if strings.Contains(said, "Not covered") != c.isOld || strings.Contains(said, "still breaks") {
+			t.Errorf("%s?%s: %s", c.id, c.query, said)
+		}
+	}
+}

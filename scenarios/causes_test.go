@@ -47,6 +47,7 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-16810?v=layout.suite.d1-start.4.failures.1&e=st2-1-3.f2-1.fr2-1-01", "no-read-of-hole", "committed at BCSID 0", "every version"},
 		{"hdds-16810?v=d1-start.4.damage.on&e=dm1-01-x", "bcsid-good", "damaged on disk", ""},
 		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 starts with the last block, so no order of its peers helps it. d3 pulled the last block from d2", "lowers"},
+		{"hdds-16810?p=never", "bcsid-converges", "sent no BCSID", "raises as shipped"},
 		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "om1 has paused", ""},
 		{"hdds-17458?v=crash.on.guard.on&e=cx1", "progress", "om1 is down", ""},
 		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},

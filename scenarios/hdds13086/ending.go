@@ -13,7 +13,7 @@ func ending(u engine.Setup) engine.Ending {
 		Broken: func(at engine.Moment) string { return "d1 does not ask its peer " + missedPeer(at) },
 		Threat: func(at engine.Moment) string { return "d1 will not ask " + missedPeer(at) },
 		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops the second command, and with it the peer that only it lists."),
-		Effect: kit.TextIf(stillHasReplica, "That replica may have chunks that d1 lacks, until somebody sends another command."),
+		Effect: missEffect,
 		Patch:  kit.Text("This comes with the fix, which compares only the container."),
 	}
 	if versions[u.Get("d1")].givesUp {
@@ -53,9 +53,10 @@ func missedPeer(at engine.Moment) string {
 	return fmt.Sprint("d", i+2)
 }
 
-// stillHasReplica reports whether the peer that d1 has missed has a replica.
-func stillHasReplica(at engine.Moment) bool {
-	return missedPeer(at) != "d3" || !engine.StateAt[state](at.Trace, at.Harm).moved
+func missEffect(at engine.Moment) string {
+	peer := missedPeer(at)
+	return kit.Only(peer != "d3" || !engine.StateAt[state](at.Trace, at.Harm).moved,
+		peer+" may have chunks that d1 lacks, until somebody sends another command.")
 }
 
 // hasGivenUp reports whether a task has ended at a peer without a replica before the harm.

@@ -2,6 +2,7 @@ package hdds16092
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
@@ -130,11 +131,18 @@ func (n narrator) indexIsLow(at engine.Moment) string {
 }
 
 func (n narrator) well(at engine.Moment) string {
-	s := stateAt(at, at.Step)
-	for x := range s.oms {
-		if s.oms[x].gone && s.oms[x].phase == up && kit.Keeps(at.Trace, "index-covers") && at.Acts >= 0 && at.Trace.Event(at.Acts).Component == omArgs[x].Name {
-			return omArgs[x].Name + " keeps its transaction index, and restarts cleanly"
+	var restarted []string
+	for x, o := range stateAt(at, at.Step).oms {
+		if o.gone && o.phase == up {
+			restarted = append(restarted, omArgs[x].Name)
 		}
+	}
+	switch {
+	case !kit.Keeps(at.Trace, "index-covers") || at.Acts < 0:
+	case len(restarted) > 1:
+		return "the OMs keep their transaction indexes, and restart cleanly"
+	case slices.Contains(restarted, at.Trace.Event(at.Acts).Component):
+		return restarted[0] + " keeps its transaction index, and restarts cleanly"
 	}
 	return "every transaction index covers what is flushed"
 }

@@ -118,16 +118,24 @@ func (n narrator) willStall(at engine.Moment) string {
 	return kit.Only(n.laggards(stateAt(at, at.Harm)) != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
 }
 
-// cappedBy returns the peer at whose container BCSID the patch has stopped a replica, when that
-// pulled the last block. It returns -1 if the replica has got that block in another way.
-func (n narrator) cappedBy(at engine.Moment, node int8) int8 {
-	step := kit.Onset(at.Harm, func(step int) bool {
+// lastBlockRound returns the round in which a replica has pulled the last block.
+func (n narrator) lastBlockRound(at engine.Moment, node int8) (peerRound, bool) {
+	return n.roundAt(at, kit.Onset(at.Harm, func(step int) bool {
 		return slices.Max(stateAt(at, step).nodes[node].replica.Blocks[:]) == n.layout.Last()
-	})
-	if r, ok := n.roundAt(at, step, node); ok && r.isSent && r.bcsid < n.layout.Last() {
-		return r.peer
-	}
-	return -1
+	}), node)
+}
+
+// isCapped reports whether a replica has got the last block from a peer that sent a lower BCSID.
+func (n narrator) isCapped(at engine.Moment, node int8) bool {
+	r, ok := n.lastBlockRound(at, node)
+	return ok && r.isSent && r.bcsid < n.layout.Last()
+}
+
+// neverRaises reports whether a replica has got the last block from a peer that sent no BCSID, while
+// its own version needs one.
+func (n narrator) neverRaises(at engine.Moment, node int8) bool {
+	r, ok := n.lastBlockRound(at, node)
+	return ok && !r.isSent && r.version.NeedsBCSID
 }
 
 func (n narrator) whyStalls(at engine.Moment) string {
@@ -138,16 +146,22 @@ func (n narrator) whyStalls(at engine.Moment) string {
 	}
 	cause := "A container BCSID rises only with the blocks that a round pulls. Once a replica has every chunk, later rounds pull nothing."
 	for _, i := range stuck {
-		if slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last() {
+		switch r, _ := n.lastBlockRound(at, i); {
+		case slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last():
 			cause += fmt.Sprintf(" %s starts with the last block, so no order of its peers helps it.", dn(i))
-		} else if peer := n.cappedBy(at, i); peer >= 0 {
-			cause += fmt.Sprintf(" %s pulled the last block from %s, and the patch capped it at that peer's lower BCSID.", dn(i), dn(peer))
+		case n.isCapped(at, i):
+			cause += fmt.Sprintf(" %s pulled the last block from %s, and was capped at that peer's lower BCSID.", dn(i), dn(r.peer))
+		case n.neverRaises(at, i):
+			cause += fmt.Sprintf(" %s pulled the last block from %s, which sent no BCSID. This version then raises nothing.", dn(i), dn(r.peer))
 		}
 	}
 	return cause
 }
 
 func (n narrator) patchOfStall(at engine.Moment) string {
+	if slices.ContainsFunc(n.laggards(stateAt(at, at.Harm)), func(i int8) bool { return n.neverRaises(at, i) }) {
+		return "If a peer sends no BCSID, the patch raises as shipped."
+	}
 	return kit.Only(n.whyStalls(at) != "", "The patch only ever lowers a BCSID. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")
 }
 
@@ -173,7 +187,7 @@ func (n narrator) limit(at engine.Moment) string {
 		if n.isOnHold(s) {
 			return "limit"
 		}
-		return kit.Only(slices.ContainsFunc(n.laggards(s), func(i int8) bool { return n.cappedBy(at, i) >= 0 }), "limit-order")
+		return kit.Only(slices.ContainsFunc(n.laggards(s), func(i int8) bool { return n.isCapped(at, i) }), "limit-order")
 	}
 	switch kind := n.claimOf(at).kind; {
 	case kind == byOlderTree:

@@ -2,6 +2,7 @@ package hdds17458
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
@@ -225,10 +226,12 @@ func waitsInVain(o *om.OM) bool { return o.Waiting && o.Paused }
 // stall says why an OM never answers a DeleteBucket, and what follows from that.
 func (n narrator) stall(at engine.Moment) (broken, cause, effect string) {
 	s := stateAt(at, at.Harm)
-	if name := n.name(s, waitsInVain); name != "" {
-		return name + " waits for ever for its paused flush thread",
-			"DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread.",
-			name + " applies no later entry until its flush thread resumes."
+	const paused = "DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread."
+	if k := slices.IndexFunc(s.oms[:n.n], func(o om.OM) bool { return waitsInVain(&o) }); k >= 0 {
+		if slices.ContainsFunc(s.oms[k+1:n.n], func(o om.OM) bool { return waitsInVain(&o) }) {
+			return "several OMs wait for ever for their paused flush threads", paused, "They apply no later entry until their flush threads resume."
+		}
+		return omArgs[k].Name + " waits for ever for its paused flush thread", paused, omArgs[k].Name + " applies no later entry until its flush thread resumes."
 	}
 	if int(s.last) == len(n.log) {
 		return "", "", ""

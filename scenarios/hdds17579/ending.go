@@ -155,7 +155,7 @@ func (n narrator) admits(at engine.Moment) string {
 }
 
 func (n narrator) neverReady(at engine.Moment) string {
-	return omNames[n.leader(stateAt(at, at.Step))] + " leads, but never becomes ready"
+	return "the leader " + omNames[n.leader(stateAt(at, at.Step))] + " never becomes ready"
 }
 
 func (n narrator) well(at engine.Moment) string {

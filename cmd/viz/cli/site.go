@@ -55,7 +55,7 @@ func (p *program) siteCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if _, err := checkSiteFolder(args[0], siteFiles{"index.html": nil, "404.html": nil, "worker.js": nil}); err != nil {
+			if _, err := checkSiteFolder(args[0], siteFiles{"index.html": nil, "404.html": nil, workerName: nil}); err != nil {
 				return err // before minutes of work
 			}
 			if traces, err = keepTraces(cmd.Context(), args[0], traces, remove); err != nil {
@@ -178,7 +178,7 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 		files[name[1:]], w.Assets = site.Assets[name], append(w.Assets, name[1:])
 	}
 	settings, err := json.Marshal(w)
-	files["worker.js"] = fmt.Appendf(nil, "%s\nself.site = %s;\n\n%s", loader, settings, static.Content("worker.js"))
+	files[workerName] = fmt.Appendf(nil, "%s\nself.site = %s;\n\n%s", loader, settings, static.Content("worker.js"))
 	return files, err
 }
 

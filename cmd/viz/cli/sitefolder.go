@@ -19,6 +19,15 @@ type siteFiles map[string][]byte
 // manifestName is the file that lists what viz site has written, in the format of sha256sum.
 const manifestName = ".viz-site"
 
+// unfinishedName is the name that each file has while it is written.
+const unfinishedName = manifestName + ".new"
+
+// workerName is the service worker, from which browsers learn of all other files.
+const workerName = "worker.js"
+
+// pendingLine precedes the files in the manifest that a run is about to write.
+var pendingLine = writtenFile{"#", "not yet written:"}
+
 // writtenFile is a line of the manifest. After a run that has failed, a name may have several.
 type writtenFile struct{ hash, name string }
 
@@ -28,9 +37,13 @@ func readManifest(dir string) ([]writtenFile, error) {
 		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, osCause(err))
 	}
 	var all []writtenFile
+	isPending := false
 	for line := range strings.Lines(string(text)) {
 		hash, name, _ := strings.Cut(strings.TrimSpace(line), "  ")
-		all = append(all, writtenFile{hash, name})
+		isPending = isPending || writtenFile{hash, name} == pendingLine
+		if _, err := fs.Lstat(os.DirFS(dir), name); !isPending || err == nil {
+			all = append(all, writtenFile{hash, name})
+		}
 	}
 	return all, nil
 }
@@ -40,10 +53,19 @@ func writeManifest(root *os.Root, files []writtenFile) error {
 	for _, f := range files {
 		text = fmt.Appendf(text, "%s  %s\n", f.hash, f.name)
 	}
-	if err := root.WriteFile(manifestName+".new", text, 0o644); err != nil {
+	return writeWhole(root, manifestName, text)
+}
+
+// writeWhole replaces a file in one step, so that a full disk or a kill leaves the old one.
+func writeWhole(root *os.Root, name string, content []byte) error {
+	if err := root.WriteFile(unfinishedName, content, 0o644); err != nil {
+		_ = root.Remove(unfinishedName) // to free the space; the next run replaces it anyway
 		return err
 	}
-	return root.Rename(manifestName+".new", manifestName)
+	if err := root.MkdirAll(path.Dir(name), 0o755); err != nil {
+		return err
+	}
+	return root.Rename(unfinishedName, name)
 }
 
 // checkSiteFolder returns an error if writing files would replace one that viz site did not write,
@@ -100,7 +122,10 @@ func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []str
 	}
 	// Where a file system takes s/HDDS-1 and s/hdds-1 for one folder, it must get the second name.
 	slices.SortFunc(all, func(a, b writtenFile) int { return cmp.Compare(b.name, a.name) })
-	if err := writeManifest(root, slices.Concat(old, all)); err != nil {
+	if i := slices.IndexFunc(all, func(f writtenFile) bool { return f.name == workerName }); i >= 0 {
+		all = slices.Concat(all[:i], all[i+1:], all[i:i+1]) // last, since it names the others
+	}
+	if err := writeManifest(root, slices.Concat(old, []writtenFile{pendingLine}, all)); err != nil {
 		return nil, err
 	}
 	isUnchanged := map[writtenFile]bool{}
@@ -111,7 +136,7 @@ func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []str
 		if isUnchanged[f] {
 			continue
 		}
-		if err := errors.Join(root.MkdirAll(path.Dir(f.name), 0o755), root.WriteFile(f.name, files[f.name], 0o644)); err != nil {
+		if err := writeWhole(root, f.name, files[f.name]); err != nil {
 			return nil, err
 		}
 	}

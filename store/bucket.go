@@ -30,6 +30,7 @@ type bucket struct {
 
 	reconnected signal
 	noFileSpace atomic.Bool // NATS has refused the last file for lack of space
+	isClosing   atomic.Bool // the end of the connection is no fault
 }
 
 // named is a key as NATS has it.
@@ -249,6 +250,7 @@ func (b *bucket) trouble() error {
 }
 
 func (b *bucket) close() error {
+	b.isClosing.Store(true)
 	b.conn.Close()
 	return nil
 }

@@ -49,7 +49,7 @@ func (f *folder) save(_ context.Context, id string, packed []byte, within int64)
 // write replaces a file of the folder, and makes the folder if necessary.
 func (f *folder) write(path string, content []byte) error {
 	if err := os.MkdirAll(f.dir, 0o700); err != nil {
-		return fmt.Errorf("the folder for files cannot be made: %w", err)
+		return fmt.Errorf("the folder for files cannot be made: %w", diskFull(err))
 	}
 	if err := replace(path, content); err != nil {
 		return fmt.Errorf("the file cannot be saved: %w", diskFull(err))

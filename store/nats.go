@@ -21,6 +21,7 @@ const (
 	answerTime = 3 * time.Second // in which NATS must answer
 
 	reconnectWait = 250 * time.Millisecond
+	pingInterval  = 3 * time.Second // a silent server counts as away after three of these
 )
 
 // Connect opens the store that servers share in NATS. The address is that of one or more
@@ -35,7 +36,14 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	b := &bucket{log: log, name: at.bucket, replicas: at.replicas, patience: answerTime}
 	b.conn, err = nats.Connect(at.urls(), nats.Name("interleave"), nats.Timeout(answerTime),
 		nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait), nats.ReconnectJitter(100*time.Millisecond, 100*time.Millisecond),
-		nats.ReconnectBufSize(-1), // a step that waits for a server is not said to be shown
+		nats.ReconnectBufSize(-1),   // a step that waits for a server is not said to be shown
+		nats.IgnoreAuthErrorAbort(), // a login may be refused while the server's accounts change
+		nats.PingInterval(pingInterval),
+		nats.ClosedHandler(func(c *nats.Conn) {
+			if !b.isClosing.Load() {
+				log.Error("the connection to the shared store has ended: start this server again", "err", c.LastError())
+			}
+		}),
 		nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
 			if err != nil {
 				log.Warn("the shared store is away: short links and rooms wait for it", "err", err)
@@ -52,7 +60,7 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*answerTime)
 	defer cancel()
 	if err := b.open(ctx, at.replicas); err != nil {
-		b.conn.Close()
+		_ = b.close() // it cannot fail
 		if lacksSpace(err) {
 			return nil, ErrNoSpace
 		}

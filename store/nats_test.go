@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
@@ -117,4 +118,42 @@ func TestRepairsLostChunks(t *testing.T) {
 		t.Errorf("the check reports %+v, %v", r, err)
 	}
 	wantSaved(t, s, someID, someFiles)
+}
+
+// TestOutlivesRefusedLogins lets the server refuse the login three times before it accepts it again.
+func TestOutlivesRefusedLogins(t *testing.T) {
+	server := storetest.StartWith(t, `authorization { token: "right" }`)
+	refusals := make(chan struct{}, 100)
+	log := slog.New(slog.NewTextHandler(writerFunc(func(line []byte) {
+		if strings.Contains(strings.ToLower(string(line)), "authorization") {
+			select {
+			case refusals <- struct{}{}:
+			default:
+			}
+		}
+	}), nil))
+	s, err := store.Connect(strings.Replace(server.URL, "//", "//right@", 1), log)
+	must(t, err)
+	defer s.Close()
+	server.Reconfigure(`authorization { token: "other" }`)
+	for range 3 {
+		select {
+		case <-refusals:
+		case <-time.After(time.Minute):
+			t.Fatal("the store has given up")
+		}
+	}
+	server.Reconfigure(`authorization { token: "right" }`)
+	for end := time.Now().Add(time.Minute); s.Err() != nil; time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(end) {
+			t.Fatal("the store does not come back")
+		}
+	}
+}
+
+type writerFunc func([]byte)
+
+func (f writerFunc) Write(b []byte) (int, error) {
+	f(b)
+	return len(b), nil
 }

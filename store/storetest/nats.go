@@ -192,6 +192,16 @@ func (s *Server) Again() {
 	}
 }
 
+// Reconfigure restarts a server of [StartWith] with another configuration.
+func (s *Server) Reconfigure(config string) {
+	s.t.Helper()
+	s.Stop()
+	if err := os.WriteFile(s.args[len(s.args)-1], []byte(config), 0o600); err != nil {
+		s.t.Fatal(err)
+	}
+	s.Again()
+}
+
 // Stop kills the server, as a crash would.
 func (s *Server) Stop() {
 	if s.cmd.ProcessState == nil {

@@ -277,13 +277,13 @@ func TestShortLinkRate(t *testing.T) {
 
 // TestShortLinksOff: without a store all else works, and the pages say why.
 func TestShortLinksOff(t *testing.T) {
-	h := start(t, web.Config{Scenarios: listed()[:1], StoreOff: errors.New("the data folder /x is in use by another process")})
+	h := start(t, web.Config{Scenarios: listed()[:1], StoreOff: fmt.Errorf("the data folder /x %w", store.ErrInUse)})
 	page := body(t, get(h, "/s/hdds-17458"))
-	if !strings.Contains(page, "There are no short links here: the data folder /x is in use by another process. Long links still work.") || strings.Contains(page, `id="shortlink"`) {
+	if !strings.Contains(page, "There are no short links here: another process uses the data folder of this server. Long links still work.") || strings.Contains(page, `id="shortlink"`) {
 		t.Error("the step page does not say that short links are off")
 	}
 	for _, r := range []*http.Response{get(h, "/l/0000000"), post(h, "/l", url.Values{"link": {"/s/hdds-17458"}}), get(h, "/room/abcdefgh"), post(h, "/room", nil)} {
-		if page := text(body(t, r)); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(page, "The data folder /x is in use") {
+		if page := text(body(t, r)); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(page, "Another process uses the data folder") {
 			t.Errorf("the answer is %d: %s", r.StatusCode, page)
 		}
 	}

@@ -69,6 +69,9 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	}), files)
 	if err == nil && r.id == "" && c.config.Store != nil {
 		err = c.config.Store.SaveFilesContext(ctx, strings.TrimPrefix(sc.ID, recorded.Prefix), convertFiles[store.File](files))
+		if err != nil && ctx.Err() == nil {
+			c.config.Log.Warn("an opened file cannot be stored", "err", err)
+		}
 	}
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)

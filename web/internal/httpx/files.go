@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io/fs"
 	"net/http"
+	"os"
 	"strings"
 	"time"
 
@@ -111,9 +112,13 @@ func FileError(err error) *Error {
 	status, sentence := http.StatusBadRequest, sentences.Sentence(err.Error())
 	_, tooLarge := errors.AsType[*catalog.TooLargeError](err)
 	switch {
+	case errors.Is(err, store.ErrDiskFull):
+		status, sentence = http.StatusInsufficientStorage, "The disk of this server is full."
+	case namesPath(err):
+		status, sentence = http.StatusInternalServerError, "This server cannot store the file. Its log says why."
 	case tooLarge, errors.Is(err, catalog.ErrTooSlow):
 		status = http.StatusRequestEntityTooLarge
-	case errors.Is(err, store.ErrFilesFull), errors.Is(err, store.ErrDiskFull), errors.Is(err, store.ErrNoSpace):
+	case errors.Is(err, store.ErrFilesFull), errors.Is(err, store.ErrNoSpace):
 		status = http.StatusInsufficientStorage
 	case errors.Is(err, catalog.ErrBusy), errors.Is(err, context.Canceled):
 		status = http.StatusServiceUnavailable
@@ -121,6 +126,13 @@ func FileError(err error) *Error {
 		status, sentence = http.StatusServiceUnavailable, "This server cannot reach the store of its files: try again in a moment."
 	}
 	return NewError(status, "This file cannot be opened now", sentence)
+}
+
+// namesPath reports whether an error has the name of a file of the server, which no visitor may learn.
+func namesPath(err error) bool {
+	_, isPath := errors.AsType[*fs.PathError](err)
+	_, isLink := errors.AsType[*os.LinkError](err)
+	return isPath || isLink
 }
 
 // SuggestRetry sets the Retry-After header if an error of FileError is likely to pass.

@@ -3,16 +3,23 @@ package httpx
 import (
 	"errors"
 	"net/http"
+	"strings"
 
 	"interleave/engine/sentences"
 	"interleave/store"
 	"interleave/web/internal/page"
 )
 
-// StoreOffReason says why there is no store.
+// StoreOffReason says why there is no store, without the name of its folder.
 func (e *Env) StoreOffReason() string {
 	why := "this server keeps nothing"
-	if e.StoreOff != nil {
+	switch {
+	case e.StoreOff == nil:
+	case errors.Is(e.StoreOff, store.ErrInUse):
+		why = "another process uses the data folder of this server"
+	case namesPath(e.StoreOff), strings.ContainsAny(e.StoreOff.Error(), `/\`):
+		why = "this server cannot use its data folder, and its log says why"
+	default:
 		why = e.StoreOff.Error()
 	}
 	return why + ". Long links still work."

@@ -68,10 +68,13 @@ type walkthrough struct {
 // noted is a note beside what the model says of its step.
 type noted struct {
 	notes.Stop
-	Where   string // "Step 14, patched"
-	Frame   frame
-	IsOnRun bool // of the saved page
-	trace   engine.Trace
+	Where string // "Step 14, patched"
+	Jump  string // how its run leaves that of the note before
+	Frame frame
+
+	trace engine.Trace
+	from  int                  // the last step that its run shares with the note before
+	draw  func(step int) frame // is valid until the next note is yielded
 }
 
 // maxSearchedRuns bounds the searches of one export. The verdicts on further runs rest on a replay alone.
@@ -98,28 +101,21 @@ func (w walkthrough) judged(yield func(int, noted) bool) {
 		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
 			where += " (the model has changed since this note was written)"
 		}
-		if !yield(i, noted{Stop: stop, Where: where, trace: r.Trace, Frame: newFrame(r, forecast, band, fmt.Sprintf("note%d-", i), at.Step)}) {
+		n := noted{Stop: stop, Where: where, trace: r.Trace}
+		n.draw = func(step int) frame { return newFrame(r, forecast, band, fmt.Sprintf("note%d-", i), step) }
+		n.Frame = n.draw(at.Step)
+		if i > 0 {
+			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), notes.SharedSteps(w.stops[i-1].State, at)
+		}
+		if !yield(i, n) {
 			return
 		}
 	}
 }
 
-// html returns the page of the first note's run, with the notes on it at their steps. A note on another
-// run has its own drawing.
-func (w walkthrough) html() string {
-	var all []noted
-	main := w.stops[0].State
-	for _, stop := range w.stops {
-		if len(stop.State.Schedule) > len(main.Schedule) && (notes.Stop{State: main.At(len(main.Schedule))}).IsOn(stop.State) {
-			main = stop.State
-		}
-	}
-	for _, n := range w.judged {
-		n.IsOnRun, n.trace = n.IsOn(main), engine.Trace{}
-		all = append(all, n)
-	}
-	w.source.At = main.At(w.stops[0].State.Step)
-	p := newOffline(replay(w.source))
-	p.Notes = all
-	return renderString(offlinePage(p))
+func (w walkthrough) title() string {
+	s := w.source.At.Scenario
+	return sentences.Escape("Notes on " + s.Issue + ": " + s.Title)
 }
+
+func setupPhrase(setup engine.Setup) string { return "with the setup " + setup.Words() }

@@ -37,9 +37,9 @@ func TestNotesStandAtTheirSteps(t *testing.T) {
 		{Title: "Evicted", Text: "first `a1`", At: noteSteps[0]}, {Title: "Refused", Text: "second", At: noteSteps[1]}, {Title: "Waits", Text: "third", At: noteSteps[2]},
 	}}
 	for format, inOrder := range map[string][]string{
-		"markdown": {notes.Credit, "Evicted", "| 10 |", "Step 10.", "> first `a1`", "Refused", "| 11 |", "| 15 |", "✕", "second", "Waits", "Step 15, patched.", "third"},
+		"markdown": {notes.Credit, "Evicted", "| 10 |", "Step 10.", "> first `a1`", "Refused", "| 11 |", "| 15 |", "✕", "second", "Waits", "Now with the setup patched.", "Step 15, patched.", "third"},
 		"jira":     {notes.Credit, "Evicted", "| 10 |", "first {{a1}}", "Refused", "| 15 |", "✕", "second", "Waits", "Step 15, patched.", "third"},
-		"html":     {notes.Credit, `data-note="10">`, "first <code>a1</code>", `data-note="15" hidden`, "second", `href="#15"`, "third", "Step 15, patched", "waits for"},
+		"html":     {notes.Credit, "first <code>a1</code>", "Step 10", "data-stage", "second", "Step 15", "✕", "data-stage", "Now with the setup patched.", "third", "data-stage", "waits for"},
 	} {
 		rest := writeNotes(t, format, d)
 		for _, part := range inOrder {
@@ -56,8 +56,9 @@ func TestNotesStandAtTheirSteps(t *testing.T) {
 func TestNotesStayText(t *testing.T) {
 	github := goldmark.New(goldmark.WithExtensions(extension.GFM), goldmark.WithRendererOptions(html.WithUnsafe()))
 	tags := regexp.MustCompile(`<[a-zA-Z]\w*`)
+	jiraCode := regexp.MustCompile(`(?s)\n\{noformat\}\n.*?\n\{noformat\}`)
 	elements := func(page string) []string {
-		return slices.DeleteFunc(tags.FindAllString(page, -1), func(tag string) bool { return tag == "<code" || tag == "<br" })
+		return slices.DeleteFunc(tags.FindAllString(page, -1), func(tag string) bool { return slices.Contains([]string{"<code", "<br", "<p", "<pre"}, tag) })
 	}
 	structure := func(d notes.Draft, withPage bool) (all []string) {
 		var b bytes.Buffer
@@ -68,7 +69,7 @@ func TestNotesStayText(t *testing.T) {
 			b.WriteString(writeNotes(t, "html", d))
 		}
 		jira := regexp.MustCompile(`(?m)(^|[^\\])[\[!]|://|mailto:|@|^(h\d\.|[-#]+ |\|)|\{quote\}|[^{\\]\{code\}`)
-		return append(elements(b.String()), jira.FindAllString(writeNotes(t, "jira", d), -1)...)
+		return append(elements(b.String()), jira.FindAllString(jiraCode.ReplaceAllString(writeNotes(t, "jira", d), ""), -1)...)
 	}
 	plain := notes.Draft{Notes: []notes.Note{{Title: "x", Text: "x", At: "e=a1"}}}
 	want := map[bool][]string{false: structure(plain, false), true: structure(plain, true)}
@@ -78,6 +79,24 @@ func TestNotesStayText(t *testing.T) {
 		d.Notes[0].Text += "\nx"
 		if got := structure(d, withPage); !slices.Equal(got, want[withPage]) {
 			t.Fatalf("%+v has the markup %q:\n%s\n%s", d, got, writeNotes(t, "markdown", d), writeNotes(t, "jira", d))
+		}
+	}
+}
+
+func TestNotesKeepTheirCode(t *testing.T) {
+	d := notes.Draft{Notes: []notes.Note{{Title: "`a`#12", Text: "one\n\n  two\n```\nif x {\n\n\ty\n```", At: "e=a1"}}}
+	var page bytes.Buffer
+	if err := goldmark.Convert([]byte(writeNotes(t, "markdown", d)), &page); err != nil {
+		t.Fatal(err)
+	}
+	for file, parts := range map[string][]string{
+		page.String():            {"<code>a#12</code>", "<p>one</p>\n<p>\u00a0\u00a0two</p>", "<pre><code>if x {\n\n\ty\n</code></pre>"},
+		writeNotes(t, "jira", d): {"{{a}}", "one\n\n&nbsp;&nbsp;two\n\n{noformat}\nif x {\n\n\ty\n{noformat}"},
+	} {
+		for _, part := range parts {
+			if !strings.Contains(file, part) {
+				t.Errorf("%q is missing in\n%s", part, file)
+			}
 		}
 	}
 }

@@ -3,7 +3,6 @@ package export
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"interleave/engine/address"
@@ -13,9 +12,9 @@ import (
 
 // noteMarkup is what a language has for the words of a reader.
 type noteMarkup struct {
-	heading     string
-	plain, code func(string) string
-	quote       func(lines []string) string // sets them apart from the model's words
+	heading string
+	title   func(string) string
+	quote   func([]notes.Block) string // sets them apart from the model's words
 }
 
 var (
@@ -25,34 +24,52 @@ var (
 	blockStart = regexp.MustCompile(`^(\d*)([-+=>.)])`)
 	// jiraStart does so in Jira.
 	jiraStart = regexp.MustCompile(`^(h\d|bq)\.`)
+	// jiraEnd would end a block of code in Jira, or the quote around it.
+	jiraEnd = regexp.MustCompile(`(?i)\{(noformat|quote)`)
+	// markedCode is code between the two control characters that no note has.
+	markedCode = regexp.MustCompile("\x01[^\x02]*\x02")
 )
 
-func markdownNotes() noteMarkup {
-	escape := escaped(markdownSigns, "_")
-	code := func(text string) string {
+// markdownSpans turns the marked code of a line into spans. Those that touch become one, since
+// Markdown would take their backticks for a longer mark.
+func markdownSpans(line string) string {
+	return markedCode.ReplaceAllStringFunc(strings.ReplaceAll(line, "\x02\x01", ""), func(marked string) string {
+		text := marked[1 : len(marked)-1]
 		if strings.Contains(text, "@") {
 			text = " " + text + " " // which is not shown; some parsers take the backtick for a part of a mail address
 		}
 		return "`" + text + "`"
+	})
+}
+
+func markdownNotes() noteMarkup {
+	escape := escaped(markdownSigns, "_")
+	code := func(text string) string { return "\x01" + text + "\x02" }
+	plain := func(text string) string {
+		var b strings.Builder
+		from := 0
+		for _, word := range linkLike.FindAllStringIndex(text, -1) {
+			b.WriteString(escape(text[from:word[0]]) + code(text[word[0]:word[1]]))
+			from = word[1]
+		}
+		return b.String() + escape(text[from:])
 	}
-	return noteMarkup{
-		heading: "#### ", code: code,
-		plain: func(text string) string {
-			var b strings.Builder
-			from := 0
-			for _, word := range linkLike.FindAllStringIndex(text, -1) {
-				b.WriteString(escape(text[from:word[0]]) + code(text[word[0]:word[1]]))
-				from = word[1]
+	title := func(text string) string { return markdownSpans(notes.Lines(text, plain, code)[0]) }
+	return noteMarkup{heading: "#### ", title: title, quote: func(blocks []notes.Block) string {
+		var all []string
+		for _, block := range blocks {
+			if block.IsCode {
+				all = append(all, strings.Join(block.Fenced(), "\n> "))
+				continue
 			}
-			return b.String() + escape(text[from:])
-		},
-		quote: func(lines []string) string {
+			lines := block.Lines(plain, code)
 			for i, line := range lines {
-				lines[i] = "> " + blockStart.ReplaceAllString(strings.TrimSpace(line), `$1\$2`)
+				lines[i] = blockStart.ReplaceAllString(markdownSpans(line), `$1\$2`)
 			}
-			return strings.Join(lines, "\\\n")
-		},
-	}
+			all = append(all, strings.Join(lines, "\\\n> "))
+		}
+		return "> " + strings.Join(all, "\n>\n> ")
+	}}
 }
 
 func jiraNotes() noteMarkup {
@@ -61,32 +78,38 @@ func jiraNotes() noteMarkup {
 		text = escape(strings.NewReplacer("&", "&#38;", "#", "&#35;", ":", "&#58;", "@", "&#64;", "<", "&#60;").Replace(text))
 		return strings.ReplaceAll(text, ";)", ";&#41;") // which would be a picture of a wink
 	}
-	return noteMarkup{
-		heading: "h4. ", plain: plain, code: func(text string) string { return "{{" + plain(text) + "}}" },
-		quote: func(lines []string) string {
+	code := func(text string) string { return "{{" + plain(text) + "}}" }
+	title := func(text string) string { return notes.Lines(text, plain, code)[0] }
+	return noteMarkup{heading: "h4. ", title: title, quote: func(blocks []notes.Block) string {
+		var all []string
+		for _, block := range blocks {
+			if block.IsCode { // Jira has no escape in there, so an invisible word joiner breaks the name
+				all = append(all, "{noformat}\n"+jiraEnd.ReplaceAllString(block.Text, "{\u2060$1")+"\n{noformat}")
+				continue
+			}
+			lines := block.Lines(plain, code)
 			for i, line := range lines {
-				lines[i] = jiraStart.ReplaceAllString(strings.TrimSpace(line), "$1&#46;")
-				if strings.HasPrefix(lines[i], "-") { // a list
-					lines[i] = `\` + lines[i]
+				if lines[i] = jiraStart.ReplaceAllString(line, "$1&#46;"); strings.HasPrefix(line, "-") { // a list
+					lines[i] = `\` + line
 				}
 			}
-			return "{quote}\n" + strings.Join(lines, "\n") + "\n{quote}"
-		},
-	}
+			all = append(all, strings.Join(lines, "\n"))
+		}
+		return "{quote}\n" + strings.Join(all, "\n\n") + "\n{quote}"
+	}}
 }
 
 // markup writes each note after the steps that lead to it from the note before.
 func (w walkthrough) markup(m markup, words noteMarkup) string {
 	var b strings.Builder
-	s := w.source.At.Scenario
-	fmt.Fprintf(&b, "%s\n\n%s\n", m.heading(m.escape(sentences.Escape("Notes on "+s.Issue+": "+s.Title))), m.escape(notes.Credit))
+	fmt.Fprintf(&b, "%s\n\n%s\n", m.heading(m.escape(w.title())), m.escape(notes.Credit))
 	for i, n := range w.judged {
-		stop, from := n.Stop, 0
-		if i > 0 {
-			from = notes.SharedSteps(w.stops[i-1].State, stop.State)
+		stop := n.Stop
+		fmt.Fprintf(&b, "\n%s%d. %s\n\n", words.heading, i+1, words.title(stop.Title))
+		if n.Jump != "" {
+			b.WriteString(m.escape(sentences.Escape(n.Jump)) + "\n\n")
 		}
-		fmt.Fprintf(&b, "\n%s%d. %s\n\n", words.heading, i+1, words.plain(stop.Title))
-		if from = max(from, stop.State.Step-address.MaxEvents); from < stop.State.Step {
+		if from := max(n.from, stop.State.Step-address.MaxEvents); from < stop.State.Step {
 			b.WriteString(m.head([]string{"step", "event", "what happens"}))
 			for step, t := from+1, n.trace; step <= stop.State.Step; step++ {
 				b.WriteString(m.row([]string{fmt.Sprint(step), m.code(t.Event(step).Code), m.escape(happening(t, step))}))
@@ -94,8 +117,8 @@ func (w walkthrough) markup(m markup, words noteMarkup) string {
 			b.WriteString("\n")
 		}
 		b.WriteString(m.strong(m.escape(sentences.Escape(n.Where+"."))) + " " + m.escape(sentences.Escape(n.Frame.Verdict)) + "\n")
-		if lines := slices.DeleteFunc(notes.Lines(stop.Text, words.plain, words.code), func(l string) bool { return strings.TrimSpace(l) == "" }); len(lines) > 0 {
-			b.WriteString("\n" + words.quote(lines) + "\n")
+		if blocks := notes.Blocks(stop.Text); len(blocks) > 0 {
+			b.WriteString("\n" + words.quote(blocks) + "\n")
 		}
 	}
 	if w.link != "" && w.source.Base != "" {

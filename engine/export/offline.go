@@ -24,7 +24,6 @@ type offline struct {
 	Lanes         []lane
 	Data          stepping
 	At, Len       int
-	Notes         []noted // of a reader
 }
 
 // lane is one run of the page: the only one, or one of two.

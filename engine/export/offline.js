@@ -63,7 +63,6 @@
     });
     $("n").textContent = `${n} / ${last}`;
     $("slider").value = n;
-    for (const note of document.querySelectorAll("[data-note]")) note.hidden = +note.dataset.note !== n;
     document.querySelector(".steps [aria-current]")?.removeAttribute("aria-current");
     $(`s${n}`).firstElementChild.setAttribute("aria-current", "step");
   }

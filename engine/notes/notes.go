@@ -5,8 +5,6 @@ package notes
 import (
 	"cmp"
 	"fmt"
-	"html"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -27,7 +25,7 @@ type Draft struct {
 // Note is what somebody says about one step.
 type Note struct {
 	Title  string  `json:"title"`
-	Text   string  `json:"text"` // with line breaks and `code`
+	Text   string  `json:"text"` // with line breaks, `code` and fenced blocks
 	At     string  `json:"at"`   // the query of the step's link, with the revision and the digest
 	Places []Place `json:"places,omitempty"`
 }
@@ -52,7 +50,7 @@ func (d Draft) Stops(s *engine.Scenario) []Stop {
 	all := make([]Stop, len(d.Notes))
 	for i, n := range d.Notes {
 		n.Title = cmp.Or(sentences.Escape(strings.Join(strings.Fields(n.Title), " ")), fmt.Sprint("Note ", i+1))
-		n.Text = sentences.EscapeDocument(strings.TrimSpace(strings.ReplaceAll(n.Text, "\r\n", "\n")))
+		n.Text = sentences.EscapeDocument(strings.Trim(strings.ReplaceAll(n.Text, "\r\n", "\n"), "\n"))
 		state, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, n.At)
 		all[i] = Stop{Note: n, State: state}
 		if err == nil && state.Compares() {
@@ -77,6 +75,23 @@ func SharedSteps(a, b address.Address) int {
 // IsOn reports whether the state of a stop lies on the run of an address.
 func (s Stop) IsOn(run address.Address) bool {
 	return s.State.Setup == run.Setup && SharedSteps(s.State, run.At(len(run.Schedule))) == s.State.Step
+}
+
+// Jump says how the run to a stop leaves that of the stop before. It is empty if the run just goes
+// on. name puts a setup into words.
+func (s Stop) Jump(before Stop, name func(engine.Setup) string) string {
+	var says []string
+	if s.State.Setup != before.State.Setup {
+		says = append(says, "Now "+name(s.State.Setup)+".")
+	}
+	switch shared := SharedSteps(before.State, s.State); {
+	case shared == before.State.Step:
+	case shared == s.State.Step:
+		says = append(says, fmt.Sprintf("Back to step %d.", shared))
+	default:
+		says = append(says, fmt.Sprintf("Back to step %d, and on in another order.", shared))
+	}
+	return strings.Join(says, " ")
 }
 
 // Version names the setup of a stop. It is empty for the default one.
@@ -129,27 +144,4 @@ func (n Note) Cells(drawing scene.Scene) []string {
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
-}
-
-var codeSpan = regexp.MustCompile("`[^`]+`")
-
-// Lines returns the lines of a text in a markup language. plain and code must escape what they get.
-func Lines(text string, plain, code func(string) string) []string {
-	var all []string
-	for line := range strings.SplitSeq(text, "\n") {
-		var b strings.Builder
-		from := 0
-		for _, span := range codeSpan.FindAllStringIndex(line, -1) {
-			b.WriteString(plain(line[from:span[0]]) + code(line[span[0]+1:span[1]-1]))
-			from = span[1]
-		}
-		all = append(all, b.String()+plain(line[from:]))
-	}
-	return all
-}
-
-// HTML returns the text of a note as a paragraph, whose only elements are line breaks and code.
-func HTML(text string) string {
-	code := func(text string) string { return "<code>" + html.EscapeString(text) + "</code>" }
-	return `<p dir="auto">` + strings.Join(Lines(text, html.EscapeString, code), "<br>\n") + "</p>"
 }

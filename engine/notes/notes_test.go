@@ -153,3 +153,25 @@ func TestPlacesOutliveTheirTitles(t *testing.T) {
 		}
 	}
 }
+
+func TestCodeKeepsItsShape(t *testing.T) {
+	const want = "<p dir=\"auto\">&nbsp;&nbsp;a</p><pre dir=\"ltr\"><code>if x {\n\n\t`y` &lt; 1\n}</code></pre><p dir=\"auto\"><code>bc</code></p>"
+	stop := notes.Draft{Notes: []notes.Note{{Title: "`a` <", Text: "  a\n```go\nif x {\n\n\t`y` < 1\n}\n```\n`b``c`"}}}.Stops(hdds17458.Scenario())[0]
+	if got := notes.HTML(stop.Text); got != want || stop.TitleHTML() != "<code>a</code> &lt;" || stop.PlainTitle() != "a <" {
+		t.Errorf("%q with the title %q, want %q", got, stop.TitleHTML(), want)
+	}
+}
+
+func TestJump(t *testing.T) {
+	for at, want := range map[string]string{
+		"e=a1.a1.a2":                  "",
+		"e=a1":                        "Back to step 1.",
+		"e=a1.a2":                     "Back to step 1, and on in another order.",
+		"v=om1.wait.om2.wait&e=a1.a1": "Now patched.",
+	} {
+		stops := notes.Draft{Notes: []notes.Note{{At: "e=a1.a1"}, {At: at}}}.Stops(hdds17458.Scenario())
+		if got := stops[1].Jump(stops[0], engine.Setup.Words); got != want {
+			t.Errorf("%s: %q, want %q", at, got, want)
+		}
+	}
+}

@@ -23,7 +23,7 @@ func Story(s *engine.Scenario, stops []Stop) (string, error) {
 		if cells := stop.Cells(drawn.Scene); cells != nil {
 			blocks = append(blocks, engine.Block{Command: "show", Args: strings.Join(cells, " ")})
 		}
-		blocks[0].Text = strings.TrimSpace(fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}\n\n%s", stop.Title, i+1, narration(stop.Text)))
+		blocks[0].Text = strings.TrimSpace(fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}\n\n%s", stop.PlainTitle(), i+1, narration(stop.Text)))
 		story.Blocks = append(story.Blocks, blocks...)
 	}
 	scenes, err := s.Play(story)
@@ -58,24 +58,31 @@ var (
 	lineStart  = regexp.MustCompile(`^(\d*)([-+=?.)])`)
 )
 
+// storyCode matches what a story would read inside of code, too.
+var storyCode = regexp.MustCompile(`(?m)[<>]|\{\{|\[\[|^[-?!~#]|\n\n\n`)
+
 // narration returns the text of a note as Markdown that has no marks, terms or commands.
 func narration(text string) string {
 	plain := func(text string) string {
 		return strings.NewReplacer("<", "&lt;", ">", "&gt;", `\\`, "&#92;").Replace(storySigns.ReplaceAllString(text, `\$0`))
 	}
 	code := func(text string) string {
-		if strings.ContainsAny(text, "<>") || strings.Contains(text, "{{") || strings.Contains(text, "[[") {
-			return plain(text) // a story would read these inside of code, too
+		if storyCode.MatchString("x" + text) { // it is never at the start of a line
+			return plain(text)
 		}
 		return "`" + text + "`"
 	}
-	lines := Lines(text, plain, code)
-	for i := range lines {
-		lines[i] = lineStart.ReplaceAllString(strings.TrimSpace(lines[i]), `$1\$2`)
-		if i > 0 && lines[i] != "" && lines[i-1] != "" {
-			lines[i-1] += `\`
+	var all []string
+	for _, block := range Blocks(text) {
+		if block.IsCode && !storyCode.MatchString(block.Text) {
+			all = append(all, strings.Join(block.Fenced(), "\n"))
+			continue
 		}
+		lines := slices.DeleteFunc(block.Lines(plain, code), func(line string) bool { return line == "" })
+		for i := range lines {
+			lines[i] = lineStart.ReplaceAllString(lines[i], `$1\$2`)
+		}
+		all = append(all, strings.Join(lines, "\\\n"))
 	}
-	lines = slices.CompactFunc(lines, func(a, b string) bool { return a == "" && b == "" })
-	return strings.Join(lines, "\n")
+	return strings.Join(all, "\n\n")
 }

@@ -21,7 +21,7 @@ import (
 
 // visible returns the characters of some HTML that a reader sees, without spaces and backticks.
 func visible(page string) string {
-	page = regexp.MustCompile(`</?(p|code|br)( dir="auto")?>`).ReplaceAllString(page, "")
+	page = regexp.MustCompile(`</?(p|pre|code|br)( dir="\w+")?>`).ReplaceAllString(page, "")
 	return strings.ReplaceAll(strings.Join(strings.Fields(html.UnescapeString(page)), ""), "`", "")
 }
 
@@ -53,7 +53,7 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 				t.Fatal(err)
 			}
 			cells, _ := c.Shown.Told()
-			if stop := stops[i]; c.Title != stop.Title || visible(b.String()) != visible(notes.HTML(stop.Text)) ||
+			if stop := stops[i]; c.Title != strings.TrimSpace(stop.PlainTitle()) || visible(b.String()) != visible(notes.HTML(stop.Text)) ||
 				!stop.IsOn(c.Shown.At) || c.Shown.At.Step != stop.State.Step || len(cells) > 0 != (len(stop.Places) > 0) {
 				t.Fatalf("chapter %d is %q at %s with %v:\n%s\nwant %+v", c.N, c.Title, c.Shown.At, cells, &b, stop.Note)
 			}

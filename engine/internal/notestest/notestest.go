@@ -10,7 +10,7 @@ import (
 // pieces are words of several scripts, and what HTML, Markdown, Jira and stories take for markup.
 var pieces = []string{
 	"om2", "flush", " ", " ", " ", "\n", "\n\n", "42", "Größe", "缓存", "кэш", "ذاكرة", "מטמון", "कैश", "👩‍💻", "é",
-	"`", "`code`", "`<i>`", "`{{x}}`", "*", "**bold**", "_it_", "~~", "~ ", "\\", "|", "&amp;", `"`, "'",
+	"`", "`code`", "`<i>`", "`{{x}}`", "\n```\n", "{noformat}", "#12", "*", "**bold**", "_it_", "~~", "~ ", "\\", "|", "&amp;", `"`, "'",
 	"<script>alert(1)</script>", "<img src=x>", "[text](page)", "![alt](x.png)", "[text|page]", "!x.png!", "{code}", "{quote}",
 	"https://example.com/a", "www.example.com", "who@example.com", "<https://example.com>", "mailto:x",
 	"# ", "## ", "> run a1", "? ", "! ", "- ", "1. ", "---", "===", "h1. ", "    ", "{{om1}}", "{{chapter x}}", "[[Flush]]",

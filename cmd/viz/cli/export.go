@@ -3,6 +3,7 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -40,7 +41,10 @@ func (p *program) exportCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			file := f.Write(export.Source{At: at, Base: p.base.String(), Made: time.Now().Format(time.RFC3339)})
+			file, err := p.exportRun(f, args, export.Source{At: at, Base: p.base.String(), Made: time.Now().Format(time.RFC3339)})
+			if err != nil {
+				return err
+			}
 			p.print(json.RawMessage(file.Content), file.Content)
 			return nil
 		},
@@ -49,4 +53,17 @@ func (p *program) exportCommand() *cobra.Command {
 	cmd.Flags().StringVar(&format, "format", "text", "`FORMAT` of the file: "+strings.Join(names, ", "))
 	mustRegisterCompletion(cmd, "format", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
+}
+
+// exportRun writes a run. For a link with notes it writes all of them, if the format has room for
+// notes and the arguments have not changed the run.
+func (p *program) exportRun(f export.Format, args []string, source export.Source) (export.File, error) {
+	hasRoom := slices.ContainsFunc(export.NoteFormats(source.At.Scenario), func(other export.Format) bool { return other.Name == f.Name })
+	if hasRoom && len(args) == 1 {
+		if start, err := p.parseLink(args[0]); err == nil && start.notes != nil && start.at.Setup == source.At.Setup && slices.Equal(start.at.Schedule, source.At.Schedule) {
+			_, file, err := export.WriteNotes(f.Name, start.notes.draft, source)
+			return file, err
+		}
+	}
+	return f.Write(source), nil
 }

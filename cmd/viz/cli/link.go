@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/notes"
 	"interleave/engine/sentences"
 	"interleave/engine/walk"
 	"interleave/store"
@@ -38,10 +39,14 @@ func (p *program) parseLink(text string) (startState, error) {
 		return startState{}, err
 	}
 	var at address.Address
+	var shared *sharedNotes
 	var err error
-	if strings.HasPrefix(page, "walk/") {
+	switch {
+	case strings.TrimSuffix(page, "/") == "walk/"+address.SharedNotes:
+		at, shared, err = p.noteAddress(l)
+	case strings.HasPrefix(page, "walk/"):
 		at, err = p.chapterAddress(l)
-	} else {
+	default:
 		at, err = l.State(p.scenarios)
 	}
 	if err != nil {
@@ -54,8 +59,40 @@ func (p *program) parseLink(text string) (startState, error) {
 		at = at.State() // a terminal shows states
 	}
 	view := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step)
-	notes := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))
-	return startState{at, slices.DeleteFunc(notes, func(note string) bool { return note == "" })}, nil
+	warnings := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))
+	return startState{at: at, warnings: slices.DeleteFunc(warnings, func(w string) bool { return w == "" }), notes: shared}, nil
+}
+
+// sharedNotes is a walkthrough that a link holds.
+type sharedNotes struct {
+	draft notes.Draft
+	link  string // its path and query
+}
+
+// noteAddress returns the state that a link with notes shows, and those notes.
+func (p *program) noteAddress(l address.Pasted) (at address.Address, shared *sharedNotes, err error) {
+	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
+	if err != nil {
+		return at, nil, err
+	}
+	shared = &sharedNotes{}
+	if shared.draft, c.Text, err = notes.Unpack(c.Text); err != nil {
+		return at, nil, err
+	}
+	shared.link = c.String()
+	for i, stop := range shared.draft.Stops(c.Scenario) {
+		if address.NoteName(i+1) != c.Name {
+			continue
+		}
+		if at = stop.State; c.Way && c.Step < at.Step {
+			at = at.At(c.Step)
+		}
+		if stop.Problem != "" {
+			at.Notes = append(at.Notes, stop.Problem)
+		}
+		return at, shared, nil
+	}
+	return at, nil, fmt.Errorf("the link has no note %s: its last one is number %d", c.Plain().NoteValue(), len(shared.draft.Notes))
 }
 
 // chapterAddress returns the state that a chapter of a walkthrough shows.

@@ -35,6 +35,9 @@ func (p *program) linkCommand() *cobra.Command {
 			}
 			start.printWarnings(cmd)
 			l.Address = replay(start.at.At(start.at.Step), "").link
+			if start.notes != nil {
+				l.Address = start.notes.link
+			}
 			if expires != 0 {
 				l.Expires = time.Now().Add(expires)
 			}

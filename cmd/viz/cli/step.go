@@ -102,6 +102,7 @@ func (r stepResult) json() any { return runjson.FromAccount(r.at, r.account, r.l
 type startState struct {
 	at       address.Address
 	warnings []string
+	notes    *sharedNotes // nil unless the link has some
 }
 
 // printWarnings prints the warnings to standard error.

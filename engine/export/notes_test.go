@@ -39,7 +39,7 @@ func TestNotesStandAtTheirSteps(t *testing.T) {
 	for format, inOrder := range map[string][]string{
 		"markdown": {notes.Credit, "Evicted", "| 10 |", "Step 10.", "> first `a1`", "Refused", "| 11 |", "| 15 |", "✕", "second", "Waits", "Now with the setup patched.", "Step 15, patched.", "third"},
 		"jira":     {notes.Credit, "Evicted", "| 10 |", "first {{a1}}", "Refused", "| 15 |", "✕", "second", "Waits", "Step 15, patched.", "third"},
-		"html":     {notes.Credit, "first <code>a1</code>", "Step 10", "data-stage", "second", "Step 15", "✕", "data-stage", "Now with the setup patched.", "third", "data-stage", "waits for"},
+		"html":     {"first <code>a1</code>", notes.Credit, "Step 10", "data-stage", "second", "Step 15", "✕", "data-stage", "Now with the setup patched.", "third", "data-stage", "waits for"},
 	} {
 		rest := writeNotes(t, format, d)
 		for _, part := range inOrder {

@@ -8,23 +8,20 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestOrders takes the harmless order and takes it back, with a script and without. The guess stays.
+// TestOrders takes the harmless order and takes it back, with a script and without.
 func TestOrders(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/s/hdds-17458/walk/om2-asked")
 		settled(tb, s)
-		tb.click("#ask li:nth-child(2) .choice")
-		tb.wait(".choice[aria-current]")
 		tb.click("#rival")
 		tb.wait("#outcome.o #take-back")
 		want(t, "whether the rival does harm", tb.exists(".stage .harm"), false)
 		tb.click("#take-back")
-		tb.wait(".choice[aria-current]")
 		tb.click("#move")
 		tb.wait("[data-node=om2] .harm")
-		says(t, tb, "#outcome", "Right.")
+		says(t, tb, "#outcome", "This order leads to the harm.")
 
 		tb.open(base + "/s/hdds-16810/walk/patch")
 		settled(tb, s)
@@ -72,8 +69,6 @@ func TestClassStaysTogether(t *testing.T) {
 	c.part("followers_vote_on_the_order", func(t *testing.T) {
 		goTo("om2-asked")
 		follower.click("#rival")
-		follower.click("#ask li:nth-child(1) .choice")
-		phone.click("#ask li:nth-child(2) .choice")
 		phone.click("#rival")
 		votes("#orders", "2 of 2, 0 of 2")
 		teacher.click("#rival")
@@ -83,13 +78,12 @@ func TestClassStaysTogether(t *testing.T) {
 		phone.click("#move")
 		votes("#orders", "1 of 2, 1 of 2")
 		teacher.click("#move")
-		follower.wait("#outcome.x")
-		phone.wait("#outcome.o")
-		votes("#tally", "1 of 2, 1 of 2, 0 of 2")
+		awaitText(follower, "#outcome", "Your vote was wrong.")
+		awaitText(phone, "#outcome", "Your vote was right.")
 	})
 	c.part("a_follower_goes_back_in_a_challenge", func(t *testing.T) {
 		goTo("summary")
-		teacher.click(`.more-ways a[href$="/challenge"]`)
+		teacher.click("#onward")
 		everybody(".posed")
 		for i, event := range strings.Fields("a1 a1 a1 a1 a2 a2 a2 a2") {
 			follower.press(follower.attr(`.ev[data-event="`+event+`"]`, "data-number"))
@@ -108,8 +102,30 @@ func TestClassStaysTogether(t *testing.T) {
 		teacher.click("#course li:nth-child(3) a")
 		everybody(`#view[data-chapter="lacks-a-key"]`)
 		goTo("summary")
-		teacher.click("#onward")
+		teacher.click(`.more-ways a[href*="/walk/"]`)
 		everybody(`#view[data-chapter="side-by-side"]`)
+	})
+	c.part("the_teacher_s_own_notes", func(t *testing.T) {
+		teacher.click("#look")
+		everybody(`#view[data-step="7"]:not([data-chapter])`)
+		openEditor(teacher)
+		writeNote(teacher, 1, "Mine", "Two threads.")
+		teacher.click("#note-read")
+		everybody(`#view[data-chapter="note-1"]`)
+		says(t, phone, ".tale", "Two threads.")
+		teacher.click("#look")
+		everybody(`#view:not([data-chapter])`)
+		teacher.click("#to-note")
+		everybody(`#view[data-chapter="note-1"]`)
+	})
+	c.part("a_draft_and_a_link_from_the_menu", func(t *testing.T) {
+		teacher.click("[popovertarget=course]")
+		teacher.fill("#course-link input", base+sharedLink(t, "Theirs"))
+		teacher.click("#course-link button")
+		awaitText(follower, "#chapter", "Theirs")
+		teacher.click("[popovertarget=course]")
+		teacher.click("#course-drafts button")
+		awaitText(follower, "#chapter", "Mine")
 	})
 	for _, tb := range []*tab{teacher, follower, phone} {
 		want(t, "the address of the page", path.Base(tb.location()), path.Base(room))

@@ -177,7 +177,7 @@ func TestClass(t *testing.T) {
 		c.all("17")
 	})
 	c.part("each_follower_is_judged_by_the_own_vote", func(t *testing.T) {
-		presenter.open(base + "/s/hdds-17458/walk/8")
+		presenter.open(base + "/s/hdds-17458/walk/simple-fix")
 		presenter.click("[popovertarget=share]")
 		presenter.unfold("teach")
 		presenter.click("#class")
@@ -185,15 +185,15 @@ func TestClass(t *testing.T) {
 		follower.open(room)
 		phone.open(c.line.base + "/open?link=" + path.Base(room))
 		follower.click("#ask li:nth-child(1) .choice")
-		phone.click("#ask li:nth-child(2) .choice")
+		phone.click("#ask li:nth-child(3) .choice")
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
 		follower.press("n") // leads to the next chapter elsewhere
 		follower.press("m") // only the teacher makes the move
 		presenter.click("#ask li:nth-child(1) .choice")
 		judged := func() {
-			follower.awaits("the wrong vote", func() bool { return strings.HasPrefix(follower.text("#outcome"), "✕ No.") })
+			follower.awaits("the wrong vote", func() bool { return strings.HasPrefix(follower.text("#outcome"), "✕ Wrong.") })
 			phone.awaits("the right vote", func() bool { return strings.HasPrefix(phone.text("#outcome"), "✓ Right.") })
-			presenter.awaits("the votes", func() bool { return strings.Join(presenter.texts(".votes"), ", ") == "1 of 2, 1 of 2, 0 of 2" })
+			presenter.awaits("the votes", func() bool { return strings.Join(presenter.texts(".votes"), ", ") == "1 of 2, 0 of 2, 1 of 2" })
 		}
 		judged()
 		for _, tb := range []*tab{presenter, follower, phone} {

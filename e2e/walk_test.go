@@ -57,7 +57,7 @@ func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scena
 			tb.wait(fmt.Sprintf(`#view[data-step="%d"] #take-back`, rival.At.Step))
 			announced(t, tb)
 			inSight(t, tb, fmt.Sprintf("%s-%02d-rival", s.ID, c.N))
-			tb.press("n")
+			tb.click("#take-back")
 			tb.wait("#orders")
 		}
 		if c.Waits() {
@@ -112,7 +112,7 @@ func announced(t *testing.T, tb *tab) {
 		return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), " ")
 	}
 	want(t, "whether the result has the focus", eval[bool](tb, `document.activeElement.matches("#outcome, .switch")`), true)
-	want(t, "what is announced", words(tb.heard().status), words(strings.Join(tb.texts(".outcome > p:not(.undo)"), " ")))
+	want(t, "what is announced", words(tb.heard().status), words(strings.Join(tb.texts(".outcome > p:not(.undo), .says#outcome"), " ")))
 }
 
 // TestNewHere follows "New here?" through its walkthrough without a script.
@@ -135,8 +135,8 @@ func TestNewHere(t *testing.T) {
 			turnPage(tb, w, c)
 		}
 	}
-	tb.click(".more-ways a")
-	tb.wait(`#view[data-step="0"]:not([data-chapter])`)
+	tb.click("#onward")
+	tb.wait(`#view[data-step="0"] .posed`)
 }
 
 // onChapter checks that a chapter is there, with its stage.
@@ -184,7 +184,10 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 		choose("m", "#move")
 	}
 	tb.wait(fmt.Sprintf(`#view[data-step="%d"] #outcome`, c.Shown.At.Step))
+	if c.Move.Rival() != nil {
+		says(t, tb, "#outcome", "leads to the harm")
+	}
 	if c.Ask != nil {
-		says(t, tb, "#outcome", map[bool]string{true: "Right.", false: "No."}[isRight])
+		says(t, tb, "#outcome", map[bool]string{true: "Right.", false: "Wrong."}[isRight])
 	}
 }

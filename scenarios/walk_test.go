@@ -13,7 +13,7 @@ import (
 
 // releasedChapters are the names of chapters to which people have links.
 var releasedChapters = map[string]string{
-	"hdds-13086": "side-by-side order moves again compare fix missed once-more summary turns gives-up",
+	"hdds-13086": "side-by-side order moves again compare both fix missed once-more summary turns gives-up",
 	"hdds-16092": "cannot-start number wrong-moment writes starts-again twice loses-data fix update summary half rolling",
 	"hdds-16804": "never-done order new-leader same-order old-order nothing-left counters ask-again patch summary tempting right-drop resent limit",
 	"hdds-16810": "missing-piece copies claims d2-repairs d3-claims scm-believes hole-copied patch summary damaged-disk other-order never-raise limit",

@@ -46,13 +46,22 @@ export function mark(vote) {
 // judge says whether a follower's own vote was right. The page of the class says only what the
 // answer is.
 export function judge(vote) {
+  judgeOrder(orderOf(vote));
   const mine = answers()[answerOf(vote) - 1], result = view().querySelector("#outcome:not(.o,.x)");
   if (!mine || !result) return;
   const right = mine.classList.contains("right");
   result.classList.add(right ? "o" : "x");
-  result.querySelector("b").textContent = right ? "✓ Right. The answer is:" : "✕ No. The answer is:";
+  result.querySelector("b").textContent = right ? "✓ Right. The answer is:" : "✕ Wrong. The answer is:";
   if (!right) result.append(line("You said: ", ...said(mine)), line(...mine.querySelector("small").cloneNode(true).childNodes));
   view().dataset.say = result.textContent.replace(/[✓✕]/g, "").replace(/\s+/g, " ").trim();
+}
+
+// judgeOrder says whether the order that has played is the one that a follower took for harmful.
+function judgeOrder(order) {
+  const result = view().querySelector("#outcome[data-order]:not(:has(.why))");
+  if (!order || !result) return;
+  const isRight = (order === +result.dataset.order) === result.classList.contains("x");
+  result.firstElementChild.after(line(isRight ? "Your vote was right." : "Your vote was wrong."));
 }
 
 function line(...parts) {

@@ -2,10 +2,12 @@ package web_test
 
 import (
 	"net/http"
+	"path"
 	"regexp"
 	"strings"
 	"testing"
 
+	"interleave/engine"
 	"interleave/engine/walk"
 	"interleave/web"
 )
@@ -15,19 +17,18 @@ func TestDetourPages(t *testing.T) {
 	const order, patch = "/s/hdds-17458/walk/om2-asked", "/s/hdds-16810/walk/patch"
 	h := reading()
 	for target, says := range map[string]string{
-		order:                              "You choose the order.",
-		order + "?answer=rival":            "This order does no harm.",
-		order + "?answer=rival&k=16":       "om2 flushes entry 1",
-		order + "?guess=5653&answer=rival": "Take it back",
-		order + "?answer=shown":            "Try the other order",
-		patch + "?answer=onlyf451":         "That is not enough. d3 runs the patch.",
+		order:                        "Which order does harm?",
+		order + "?answer=rival":      "This order does no harm.",
+		order + "?answer=rival&k=16": "om2 flushes entry 1",
+		order + "?answer=shown":      "This order leads to the harm. Try the other order",
+		patch + "?answer=onlyf451":   "That is not enough. d3 runs the patch.",
 	} {
 		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(text(body(t, r)), says) {
 			t.Errorf("%s answers %d, or does not say %q", target, r.StatusCode, says)
 		}
 	}
 	for target, want := range map[string]string{
-		order + "?guess=5653&answer=5653": order + "?answer=5653",
+		order + "?guess=5653&answer=5653": order + "?answer=shown", // the question of an older release
 		order + "?answer=rival&k=3":       order + "?answer=rival",
 		order + "?answer=onlyf451":        order,
 		patch + "?answer=rival":           patch,
@@ -38,12 +39,26 @@ func TestDetourPages(t *testing.T) {
 	}
 }
 
+// TestVerdictComesLast checks that no step on the way tells how an order or a question ends.
+func TestVerdictComesLast(t *testing.T) {
+	const walk = "/s/hdds-17458/walk/"
+	for chapter, result := range map[string]string{"om2-asked?answer=rival": "both delete the bucket", "after-wait?answer=shown": "finds no snapshot in RocksDB"} {
+		for step, isTold := range map[string]bool{"": true, "&k=17": false} {
+			page := body(t, get(reading(), walk+chapter+step))
+			if strings.Contains(page, result) != isTold || strings.Contains(page, `id="outcome"`) != isTold {
+				t.Errorf("%s%s tells its result: %v", chapter, step, !isTold)
+			}
+		}
+	}
+}
+
 var (
+	patchLink  = regexp.MustCompile(`id="try-patch"[^>]* href="([^"]*)"`)
 	onwardLink = regexp.MustCompile(`id="onward"[^>]* href="([^"]*)"`)
 	causeMark  = regexp.MustCompile(`class="(thing|index)[^"]* cause`)
 )
 
-// TestCoursePages checks that each summary leads to the next lesson, that the page for teachers has
+// TestCoursePages checks that each summary leads through its tasks to the next lesson, that the page for teachers has
 // the same order, and that no lesson begins with its cause.
 func TestCoursePages(t *testing.T) {
 	h, course := reading(), walk.Course(listed())
@@ -63,10 +78,34 @@ func TestCoursePages(t *testing.T) {
 				summary.Name = a.Name
 			}
 		}
-		if link := onwardLink.FindStringSubmatch(body(t, get(h, summary.String()))); i+1 < len(course) && (link == nil || link[1] != course[i+1].First.String()) {
+		page := body(t, get(h, summary.String()))
+		if !l.IsPrimer {
+			page = solveTasks(t, l.First.Scenario, page)
+		}
+		if link := onwardLink.FindStringSubmatch(page); i+1 < len(course) && (link == nil || link[1] != course[i+1].First.String()) {
 			t.Errorf("%s leads on to %v, want %s", summary, link, course[i+1].First)
 		}
 	}
+}
+
+// solveTasks follows a summary: it causes the bug, and says that nobody can with the patch. It returns the last page.
+func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
+	t.Helper()
+	follow := func(link *regexp.Regexp) (string, engine.Posed) {
+		m := link.FindStringSubmatch(page)
+		if m == nil {
+			t.Fatalf("%s has no link %s", s.ID, link)
+		}
+		posed, _ := s.Challenge(path.Base(m[1]))
+		return m[1], posed
+	}
+	at, bug := follow(onwardLink)
+	page = body(t, get(reading(), at+"?e="+bug.Solution))
+	at, patch := follow(patchLink)
+	if patch.Setup.Name() != "patched" {
+		t.Errorf("%s tries the patch in %s", s.ID, patch.Setup.Words())
+	}
+	return body(t, get(reading(), at+"?h=n"))
 }
 
 func TestPrimerPages(t *testing.T) {

@@ -104,16 +104,15 @@ func takeStills(b *browser) map[string]image.Image {
 	t.click(`.teach button[value^="` + report + `/"]`)
 	t.wait("html[data-live] #room")
 	t.click(`#chapters a[href$="` + question + `"]`)
-	t.wait("#ask")
-	votes := []int{1, 1, 2}
+	t.wait("#orders")
+	votes := []string{"#rival", "#rival", "#move"}
 	for _, choice := range votes {
 		follower := b.newTab()
-		follower.open(t.text("location.pathname"), live+" #ask")
-		follower.click(fmt.Sprintf("#ask li:nth-child(%d) .choice", choice))
+		follower.open(t.text("location.pathname"), live+" #orders")
+		follower.click(choice)
 	}
 	t.until(fmt.Sprintf("%s.textContent.startsWith('%d of')", query("#present-now"), len(votes)))
-	t.click("#move")
-	t.wait("#tally .votes")
+	t.wait("#orders .votes")
 	take("class")
 	return stills
 }

@@ -116,8 +116,10 @@ func (l *linter) size(w *walk.Walk) {
 		if len(c.Claims) > 0 {
 			claims++
 		}
-		if c.Ask != nil {
+		if c.Asks() {
 			asks++
+		}
+		if c.Ask != nil {
 			positions[slices.IndexFunc(c.Ask.Choices, func(o walk.Choice) bool { return o.Right })]++
 		}
 	}

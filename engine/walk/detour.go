@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
 )
 
 // detourPrefix begins a line that tells of another way than the move of its chapter.
@@ -75,6 +76,11 @@ func detourLines(b engine.Block) (lines []string) {
 	return lines
 }
 
+// hasRival reports whether a block has a line with the three parts of a rival.
+func hasRival(b engine.Block) bool {
+	return slices.ContainsFunc(detourLines(b), func(line string) bool { return strings.Count(line, " | ") >= 2 })
+}
+
 // detours plays the other ways of the move that a block has. before is the state of the turn.
 func detours(m *Move, b engine.Block, before Part) ([]Detour, error) {
 	lines := detourLines(b)
@@ -91,7 +97,8 @@ func detours(m *Move, b engine.Block, before Part) ([]Detour, error) {
 	return []Detour{d}, err
 }
 
-// rival reads "label | events | sentence", and plays the events to their ending.
+// rival reads "label | events | sentence", and plays the events. It stops after them, where
+// the sentence is true, but is judged by all that must follow.
 func rival(m *Move, line string, before Part) (Detour, error) {
 	fields := strings.SplitN(line, " | ", 3)
 	if len(fields) < 3 || slices.Contains(fields, "") {
@@ -106,9 +113,10 @@ func rival(m *Move, line string, before Part) (Detour, error) {
 		return Detour{}, fmt.Errorf("the rival begins with %s, as the move does: write another order", m.Event.Code)
 	}
 	d := Detour{Key: RivalKey, From: at.Step, Label: fields[0]}
-	d.Part, d.Ending = playOut(at.Setup, slices.Concat(at.Schedule[:at.Step], events))
-	d.Text = fields[2]
-	for n := d.From + 1; n <= min(d.At.Step, d.From+len(events)); n++ {
+	schedule := slices.Concat(at.Schedule[:at.Step], events)
+	_, d.Ending = playOut(at.Setup, schedule)
+	d.Part = NewPart(address.Of(at.Scenario, at.Setup, schedule), fields[2])
+	for n := d.From + 1; n <= d.At.Step; n++ {
 		if s := d.trace.Steps[n]; !s.Happened() {
 			return d, fmt.Errorf("the event %s of the rival cannot happen: %s", d.trace.Event(n).Code, s.Reason)
 		}

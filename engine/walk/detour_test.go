@@ -47,7 +47,7 @@ func TestRival(t *testing.T) {
 	if rival.From != 14 || !rival.Leads || rival.Label != "{{om2}} flushes first" || !rival.Ending.IsHarmless() || c.Before.Text != "Before." {
 		t.Errorf("the rival is %q from step %d, first: %v, and ends %+v", rival.Label, rival.From, rival.Leads, rival.Ending)
 	}
-	for key, want := range map[string]string{"om2/answer/4": "OK", "om1/bucket/b": "absent", "om2/bucket/b": "absent"} { // the tail flushes the deletion
+	for key, want := range map[string]string{"om2/answer/4": "OK", "om2/flushed": "3"} { // it stops before the tail flushes the deletion
 		if cell, _ := rival.Cell(key); cell.Value != want {
 			t.Errorf("the rival ends with %s = %s, want %s", key, cell.Value, want)
 		}

@@ -15,7 +15,7 @@ import (
 //	{{introduces Raft log, flushed, scm}}
 const introduceMark = "{{introduces "
 
-// omitMark begins a line of the first chapter that names places which the main part does without.
+// omitMark begins a line of the first chapter that names places and nodes which the main part does without.
 const omitMark = "{{omits "
 
 // placePrefix tells the key of a place from the name of a mark, which may be the same.
@@ -25,6 +25,9 @@ const placePrefix = "place "
 func (p Part) Omits(place scene.Place) bool {
 	return slices.Contains(p.omitted, placePrefix+place.ID())
 }
+
+// OmitsNode reports whether the stage leaves a node out, with its room.
+func (p Part) OmitsNode(n scene.Node) bool { return slices.Contains(p.omitted, n.Key) }
 
 // IsBlank reports whether a place of a node has not been introduced yet.
 func (p Part) IsBlank(n scene.Node, place scene.Place) bool {
@@ -144,7 +147,7 @@ func (p Part) Unseen() []string {
 	for _, n := range drawing.Nodes {
 		for _, place := range n.Places {
 			for _, key := range place.AllCells() {
-				isDrawn[key] = isDrawn[key] || !p.IsBlank(n, place) && !p.Omits(place)
+				isDrawn[key] = isDrawn[key] || !p.IsBlank(n, place) && !p.Omits(place) && !p.OmitsNode(n)
 			}
 		}
 	}

@@ -135,13 +135,13 @@ func (r reader) readTurn(c *Chapter, from, turn, to int) (err error) {
 		if c.Ask, err = r.question(turn, to); err != nil {
 			return r.fault(turn, turn+1, "? ", err)
 		}
-		if c.Move != nil && !c.Move.IsFlip() {
-			c.Move.Sentence = c.Move.Event.Label // the full sentence may tell the outcome that is asked for
-		}
 		before += "\n" + c.Ask.Text
 		for _, o := range c.Ask.Choices {
 			after += "\n" + o.Text + "\n" + o.Why
 		}
+	}
+	if c.Asks() && c.Move != nil && !c.Move.IsFlip() {
+		c.Move.Sentence = c.Move.Event.Label // the full sentence may tell the outcome that is asked for
 	}
 	return errors.Join(r.marks(c.Before, from, turn+1, before), r.marks(c.Shown, turn, to, after))
 }

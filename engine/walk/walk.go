@@ -39,7 +39,8 @@
 //	> under om2=wait
 //
 // A line that begins with "~ " stands next to such a move, and tells of a [Detour]. Beside an
-// event it is a rival: the label of another order, its events, and a sentence on how it ends.
+// event it is a rival: the label of another order, its events, and a sentence on where they end.
+// The reader is asked which of the two orders does harm.
 //
 //	~ {{om2}} flushes first | s2.f2.f2.f2.e2.e2.e2.a2 | Now it returns {{cell om2/answer/4}}.
 //	! {{om2}} applies DeleteBucket now
@@ -79,6 +80,9 @@ type Chapter struct {
 
 // Waits reports whether the chapter has a question or a move.
 func (c Chapter) Waits() bool { return c.Ask != nil || c.Move != nil }
+
+// Asks reports whether the reader predicts something: an answer, or which of two orders does harm.
+func (c Chapter) Asks() bool { return c.Ask != nil || c.Move.Rival() != nil }
 
 // First is the part with which a reader meets the chapter.
 func (c Chapter) First() Part {
@@ -163,7 +167,7 @@ func open(s *engine.Scenario, file string) (Contents, error) {
 		c.Chapters, c.Abouts = append(c.Chapters, title), append(c.Abouts, about)
 	}
 	for _, b := range r.blocks {
-		if b.Ask != "" {
+		if b.Ask != "" || hasRival(b) {
 			c.Questions++
 		}
 	}

@@ -68,7 +68,7 @@ func (m *model) node(name string, r *member, c scene.Context) scene.Node {
 	for e, key := range keys[:m.entries] {
 		entry := scene.Item{ID: name + "-wal-" + key, Text: fmt.Sprint(e + 1), Sub: "put " + key, Look: scene.Disk}
 		if e == int(r.passed) && r.phase != idle {
-			entry.Sub, entry.Look = entry.Sub+": "+r.activity(), scene.Held
+			entry.Sub += ": " + r.activity()
 		}
 		inMemory, onDisk := keyItem(name, "memory", "wal", key, r.memory.writes[e], scene.Memory), keyItem(name, "disk", "memory", key, r.disk.writes[e], scene.Disk)
 		isSkipped, isRepeated := c.IsBroken("no-skip") && r.hasSkipped(e), c.IsBroken("no-repeat") && r.hasRepeated(e)

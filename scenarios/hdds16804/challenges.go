@@ -27,5 +27,12 @@ func challenges() []engine.Challenge {
 				"The new command must outlive the old task.",
 				"Either the two are different tasks, or the new command is kept.",
 			}},
+		{Name: "with-the-patch", Setup: "patched", Property: "no-lost-command",
+			Goal: "The datanode has the patch. Make it lose a command of the new leader, or say that it is impossible.", Allows: free,
+			Hints: [3]string{
+				"Try the order that lost the command before. What becomes of the duplicate?",
+				"The datanode keeps the last duplicate of a task.",
+				"If it drops the task for its term, it queues a duplicate of a newer term.",
+			}},
 	}
 }

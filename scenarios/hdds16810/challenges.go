@@ -27,5 +27,12 @@ func challenges() []engine.Challenge {
 				"The patch needs the container BCSID of the peer.",
 				"d3 should not raise its BCSID if the peer sends none.",
 			}},
+		{Name: "with-the-patch", Setup: "patched", Property: "bcsid-held",
+			Goal: "All datanodes have the patch. Make one report a BCSID that covers a missing chunk, or say that it is impossible.", Allows: free,
+			Hints: [3]string{
+				"Try the order that worked before. How far does d3 raise its BCSID?",
+				"No raise goes above the container BCSID of the peer.",
+				"A peer that lacks a chunk has kept its own BCSID below that chunk.",
+			}},
 	}
 }

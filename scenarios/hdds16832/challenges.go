@@ -26,5 +26,12 @@ func challenges() []engine.Challenge {
 				"The providers of om2 and om3 are complete already.",
 				"om1 creates its provider while om2 is bootstrapped. It must add om2 to it.",
 			}},
+		{Name: "with-the-patch", Setup: "patched", Property: "provider-mirrors-peers",
+			Goal: "The OMs have the patch. Give one a peer that is missing from its snapshot provider, or say that it is impossible.", Allows: "The OMs start one after the other. Nothing fails.",
+			Hints: [3]string{
+				"Try the order that worked before. What does the new provider of om1 have?",
+				"A new provider still copies the peer list before the new OM is in it.",
+				"But the new OM is then added to the provider in every case.",
+			}},
 	}
 }

@@ -27,5 +27,12 @@ func challenges() []engine.Challenge {
 				"om1 is only the leader of the first term.",
 				"om2 must not be ready before it has flushed the writes of term 1.",
 			}},
+		{Name: "with-the-patch", Setup: "patched", Property: "fresh-default",
+			Goal: "The OMs have the patch. Make a read miss an acknowledged write, or say that it is impossible.", Allows: free,
+			Hints: [3]string{
+				"Try the order that worked before. When is the new leader ready?",
+				"It is ready when its last applied index is in its own term.",
+				"That index passes an entry only after all earlier writes are flushed.",
+			}},
 	}
 }

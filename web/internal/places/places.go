@@ -33,11 +33,13 @@ type Places struct {
 	harms  map[presetKey]address.Address // of known limits that do harm, with as much of the tail as that takes
 	runs   map[string][]page.MenuGroup   // by scenario id
 	walks  map[string]walk.Contents      // by scenario id; without chapters: its file cannot be read
+	course []walk.Lesson
 }
 
 // New works out where presets are opened. It calls note when a model fails on the way.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
 	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), starts: map[presetKey]address.Address{}, harms: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
+	p.course = walk.Course(scenarios)
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // Challenge is what there is to find on the page of a state, and how the player stands.
@@ -31,6 +32,9 @@ type challengeURLs struct {
 	solution         string // a state to which a best answer leads
 	wayBack          string // the last step before a dead end
 	hint, nobody     string
+
+	// A lesson ends with two challenges: to cause the bug, and to try that with the patch.
+	patchedRun, patchChallenge, nextLesson string
 }
 
 func newChallenge(u *Run, posed engine.Posed) *Challenge {
@@ -43,6 +47,7 @@ func newChallenge(u *Run, posed engine.Posed) *Challenge {
 	}
 	if c.Solved {
 		c.urls.solution = c.solution(u)
+		c.leadOn(u)
 		return c
 	}
 	if since, ok := challenge.DeadEnd(posed, u.trace, u.a.Step); ok {
@@ -55,6 +60,20 @@ func newChallenge(u *Run, posed engine.Posed) *Challenge {
 		c.urls.nobody = href(u.a.Having(taken.Hints, true))
 	}
 	return c
+}
+
+// leadOn offers what follows a solved challenge in its lesson.
+func (c *Challenge) leadOn(u *Run) {
+	s := u.a.Scenario
+	bug, _ := places.BugChallenge(s)
+	patch, hasPatch := places.PatchChallenge(s)
+	switch {
+	case c.Name == bug.Name && hasPatch:
+		c.urls.patchChallenge = begin(u.places, s, patch.Challenge)
+		c.urls.patchedRun = u.places.Href(address.Of(s, patch.Setup, u.a.Schedule))
+	case c.Name == bug.Name, c.Name == patch.Name:
+		c.urls.nextLesson = places.NextLesson(u.places, s)
+	}
 }
 
 // buildChallenge fills the page of a challenge. Nothing on it tells the answer. The player chooses

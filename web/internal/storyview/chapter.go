@@ -45,7 +45,7 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
 	p.Share.What, p.Share.State = "This chapter", link(v.Places.Href(alone))
-	p.Summary = strings.Join(strings.Fields(stripTags(l.render(l.part().Text, l.part()))), " ") // which previews have
+	p.Summary = l.plainNarration() // which previews have
 	if whole.IsPrimer {
 		p.Issue, p.Heading = primerLabel, whole.Title
 		p.Report = page.Report{Issue: primerLabel, Title: whole.Title}
@@ -55,16 +55,31 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	return p
 }
 
+// What a chapter says while the reader's choice plays, and after the order that does harm.
+const (
+	watchPrompt    = "Watch what happens."
+	harmfulVerdict = "This order leads to the harm."
+)
+
+// plainNarration returns the text above the stage without markup.
+func (l lesson) plainNarration() string {
+	return strings.Join(strings.Fields(stripTags(l.narration())), " ")
+}
+
 // announcement returns what a screen reader says when the page changes. It stays the same on the way.
 func (l lesson) announcement() string {
 	switch {
+	case l.isWatching():
+		return watchPrompt
 	case l.detour() != nil:
 		_, says, _ := l.detourVerdict()
 		return strings.TrimSpace(says + " " + l.detourReport())
 	case l.isDone() && l.Ask != nil:
 		return l.answerAnnouncement()
+	case l.isDone() && l.Move.Rival() != nil:
+		return harmfulVerdict
 	case l.isDone():
-		return "Your move: " + l.moveReport()
+		return l.plainNarration()
 	case l.at.Guess != "" && l.Move.Rival() != nil:
 		return "Now choose the order."
 	case l.at.Guess != "":
@@ -105,7 +120,7 @@ func (l lesson) verdict() string {
 	case address.Revealed:
 		return "The answer is:"
 	}
-	return "✕ No. The answer is:"
+	return "✕ Wrong. The answer is:"
 }
 
 // mistake returns the wrong answer that somebody has given. ok is false for a right one, or none.

@@ -3,10 +3,12 @@ package storyview
 import (
 	"slices"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/systems"
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // primerPath follows that of a scenario in the address of its primer's worksheet.
@@ -31,7 +33,7 @@ func (l lesson) nextLesson() (next walk.Lesson, ok bool) {
 
 // offeredPrimer returns the primer that the opening chapter of a lesson offers, if it does.
 func (l lesson) offeredPrimer() (primer walk.Lesson, ok bool) {
-	if l.i > 0 || l.Waits() || l.whole.IsPrimer || l.courseIndex() < 0 {
+	if l.i > 0 || l.Asks() || l.whole.IsPrimer || l.courseIndex() < 0 {
 		return primer, false
 	}
 	system := systems.Of(l.at.Scenario).Name
@@ -48,18 +50,31 @@ func (l lesson) practiceURL() string {
 	return l.Places.Href(last.Shown.At.At(0))
 }
 
+// task returns the challenge with which the lesson ends. A primer has no bug to cause.
+func (l lesson) task() (c engine.Posed, ok bool) {
+	c, ok = places.BugChallenge(l.at.Scenario)
+	return c, ok && !l.whole.IsPrimer && !l.isShared()
+}
+
+// onward returns where the main button leads after the last chapter.
+func (l lesson) onward() page.NavLink {
+	if c, ok := l.task(); ok {
+		return page.NavLink{Label: "Cause the bug", Href: l.Places.Href(address.Playing(l.at.Scenario, c))}
+	}
+	if next, ok := l.nextLesson(); ok {
+		return page.NavLink{Label: "Next lesson", Href: l.url(next.First)}
+	}
+	return page.NavLink{Label: "Try it yourself", Href: l.practiceURL()}
+}
+
 // exitLinks returns the links that follow the last chapter, besides that of the main button.
 func (l lesson) exitLinks() []page.NavLink {
-	sc := l.at.Scenario
 	var ways []page.NavLink
 	if l.at.Short {
 		ways = append(ways, l.otherVersionLink())
 	}
-	if _, hasNext := l.nextLesson(); hasNext {
-		ways = append(ways, page.NavLink{Label: "Try it yourself", Href: l.practiceURL()})
-	}
-	if len(sc.Challenges) > 0 && !l.whole.IsPrimer {
-		ways = append(ways, page.NavLink{Label: "Cause the bug yourself", Href: l.Places.Challenges(sc)})
+	if next, hasNext := l.nextLesson(); hasNext && l.onward().Href != l.url(next.First) {
+		ways = append(ways, page.NavLink{Label: "Skip to the next lesson", Href: l.url(next.First)})
 	}
 	return append(ways, page.NavLink{Label: "All reports", Href: l.Places.Path("/")})
 }

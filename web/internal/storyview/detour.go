@@ -61,6 +61,14 @@ func (l lesson) orders() []order {
 	return all
 }
 
+// shownOrder returns the position of the order that has played among the two, from 1.
+func (l lesson) shownOrder() string {
+	if l.isOnRival() == l.Move.Rival().Leads {
+		return "1"
+	}
+	return "2"
+}
+
 // flippedComponents returns the keys of those whose switches the reader has flipped.
 func (l lesson) flippedComponents() []string {
 	switch {
@@ -92,19 +100,23 @@ func (l lesson) detourVerdict() (sign analysis.Sign, says, tone string) {
 	switch {
 	case !end.IsHarmless():
 		return analysis.Bad, "That is not enough.", "x"
+	case l.isOnRival():
+		return analysis.Good, "This order does no harm.", "o"
 	case end.Outcome == analysis.Dormant:
 		return end.Sign, end.Says + ".", "dormant"
-	case l.isOnRival():
-		return end.Sign, "This order does no harm.", "o"
 	}
 	return end.Sign, "That is enough for this run.", "o"
 }
 
-// detourReport says which switches the reader has flipped, and how that ends. It is empty for a rival.
+// detourReport says which switches the reader has flipped, and how that ends. For a rival it
+// points to the other order.
 func (l lesson) detourReport() string {
 	d := l.detour()
-	if l.isOnRival() {
-		return ""
+	switch {
+	case l.isOnRival() && d.Ending.Outcome == analysis.Dormant:
+		return "The defect is there, but only the other order exposes it."
+	case l.isOnRival():
+		return "The other one does."
 	}
 	says := l.flipReport(d.Components)
 	if !d.Ending.IsHarmless() {

@@ -39,15 +39,42 @@ func (l lesson) newStage() *stage.Stage {
 	if forecast := analysis.NewAccount(l.Replays.Known(), at).Forecast; forecast != nil {
 		st.Judge(forecast.At(at.Step))
 	}
-	if l.isOpen() && l.Ask != nil || l.i == 0 && l.version.Chapters[max(0, l.version.Main()-1)].Summary {
+	if l.isOpening() {
+		st = st.Cut(l.withoutBlanks)
+	}
+	if l.isOpen() && l.Asks() || l.isOpening() {
 		return st.Cut(withoutCause) // the reader is still to find it
 	}
 	return st
 }
 
-// withoutOmitted takes the places off a scene that the walkthrough does without.
+// isOpening reports whether the chapter shows the harm with which a lesson begins.
+func (l lesson) isOpening() bool {
+	return l.i == 0 && l.version.Chapters[max(0, l.version.Main()-1)].Summary
+}
+
+// withoutBlanks closes the gaps that a scene keeps for what later chapters introduce.
+func (l lesson) withoutBlanks(drawing scene.Scene) scene.Scene {
+	var nodes []scene.Node
+	for _, node := range drawing.Nodes {
+		all := node.Places
+		node.Places = slices.DeleteFunc(slices.Clone(all), func(p scene.Place) bool { return l.Shown.IsBlank(node, p) })
+		for i := range node.Places {
+			if p := &node.Places[i]; len(node.Places) < len(all) {
+				p.Span, p.Flows = 0, false
+			}
+		}
+		if len(node.Places) > 0 || node.Size != scene.Outside {
+			nodes = append(nodes, node)
+		}
+	}
+	drawing.Nodes = nodes
+	return drawing
+}
+
+// withoutOmitted takes the nodes and places off a scene that the walkthrough does without.
 func (l lesson) withoutOmitted(drawing scene.Scene) scene.Scene {
-	drawing.Nodes = slices.Clone(drawing.Nodes)
+	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), l.part().OmitsNode)
 	for i, node := range drawing.Nodes {
 		drawing.Nodes[i].Places = slices.DeleteFunc(slices.Clone(node.Places), l.part().Omits)
 	}
@@ -120,12 +147,9 @@ func (l lesson) toldCells() []string {
 		later, _ := l.part().Told()
 		cells = append(cells, later...)
 	}
-	if l.isOnRival() { // its sentence is short, so all that it changes is in front
-		for _, v := range l.detour().Values() {
-			if v.Value != cellValue(l.Before, v.Key) {
-				cells = append(cells, v.Key)
-			}
-		}
+	if l.isOnRival() { // the same places as after the other order, so that one can compare
+		other, _ := l.Shown.Told()
+		cells = append(cells, other...)
 	}
 	return cells
 }
@@ -187,16 +211,13 @@ func sameRows(keys, others []string) []string {
 // hiddenCells returns the cells with which the opening chapter, which shows the harm, would give
 // away later answers. Those that it speaks of stay.
 func (l lesson) hiddenCells() []string {
-	if l.i > 0 || l.Waits() {
+	if l.i > 0 || l.Asks() {
 		return nil
 	}
 	told := l.toldCells()
 	var hidden []string
 	for _, c := range l.version.Chapters[1:max(1, l.version.Main())] {
-		if c.Ask == nil {
-			continue
-		}
-		for _, key := range c.Ask.Cells {
+		for _, key := range askedCells(c) {
 			now := cellValue(l.Shown, key)
 			if now == cellValue(c.Shown, key) && now != cellValue(c.Before, key) && !slices.Contains(told, key) {
 				hidden = append(hidden, key)
@@ -204,6 +225,17 @@ func (l lesson) hiddenCells() []string {
 		}
 	}
 	return hidden
+}
+
+// askedCells returns the cells that have the answer to what a chapter asks.
+func askedCells(c walk.Chapter) (cells []string) {
+	switch {
+	case c.Ask != nil:
+		cells = c.Ask.Cells
+	case c.Asks():
+		cells, _ = c.Shown.Told()
+	}
+	return cells
 }
 
 func cellValue(p walk.Part, key string) string {

@@ -50,6 +50,12 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	if l.isDone() {
 		l.at.Guess = "" // the form of the turn sends it along
 	}
+	if l.Ask == nil && l.Move.Rival() != nil { // an older link may answer a question that stood beside the orders
+		l.at.Guess = ""
+		if l.at.Answer != "" && !walk.IsDetourKey(l.at.Answer) {
+			l.at.Answer = address.Revealed
+		}
+	}
 	if !l.exists() {
 		l.at = l.end()
 	}
@@ -83,6 +89,18 @@ func (l lesson) isDone() bool { return l.Waits() && l.at.Answer != "" && l.detou
 
 // isOpen reports whether the reader's turn is still to come.
 func (l lesson) isOpen() bool { return l.Waits() && l.at.Answer == "" }
+
+// isWatching reports whether the steps that the reader has chosen are still playing. Their result is
+// told afterwards.
+func (l lesson) isWatching() bool { return l.Waits() && l.at.Answer != "" && l.at.Way }
+
+// narration returns the text that stands above the stage.
+func (l lesson) narration() string {
+	if l.isWatching() {
+		return l.render(l.Before.Text, l.Before)
+	}
+	return l.render(l.part().Text, l.part())
+}
 
 // canMove reports whether the stage waits for the reader.
 func (l lesson) canMove() bool { return l.isOpen() && !l.at.Way }
@@ -145,10 +163,10 @@ func (l lesson) chosen(key string) address.Chapter {
 // unseen. ok is false after the last chapter.
 func (l lesson) next() (at address.Chapter, label string, ok bool) {
 	switch {
-	case l.isOpen() && l.at.Way:
+	case l.Waits() && l.at.Way:
 		return l.end(), "Next", true
 	case l.isOnRival():
-		return l.takenBack(), "Take it back", true
+		return l.moved(), "Try the other", true
 	case l.isOpen(), l.detour() != nil:
 		return l.moved(), "Show me", true
 	case l.isEnd():

@@ -65,7 +65,7 @@ func (l lesson) arrivalAttrs(at address.Chapter) templ.Attributes {
 	switch w := next.way(); {
 	case w.isOptional || next.isOpen() && next.Name == l.Name:
 		return nil
-	case w.showsStart || next.isOnRival() && l.isDone():
+	case w.showsStart || next.Name == l.Name && (next.isOnRival() && l.isDone() || l.isOnRival() && next.isDone()):
 		return next.playAttrs(w.from)
 	default:
 		return next.playAttrs(w.from + 1)

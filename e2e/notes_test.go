@@ -1,15 +1,41 @@
 package e2e_test
 
 import (
+	"errors"
 	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"interleave/engine/notes"
 )
+
+func openEditor(tb *tab) {
+	tb.t.Helper()
+	tb.click("[popovertarget=share]")
+	tb.click(":root:not([data-drafted]) #share-write, [data-drafted] #share-notes [data-does=write]")
+}
+
+// sharedLink returns the path of a walkthrough with two notes, the second one long and on another run.
+func sharedLink(t *testing.T, title string) string {
+	t.Helper()
+	packed, err := notes.Draft{Notes: []notes.Note{
+		{Title: title, Text: "First.", At: "k=14&p=report"},
+		{Title: "`Second`", Text: "```\n" + strings.Repeat("  line\n", 12) + "```\nThe end.", At: "e=a1.a2.a2"},
+	}}.Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return "/s/hdds-17458/walk/shared-notes?text=" + packed
+}
 
 // writeNote types a note on the step that is shown, and waits until it is the nth of the list.
 func writeNote(tb *tab, n int, title, text string) {
 	tb.t.Helper()
-	tb.wait("#my-notes[open] #note-title:not([readonly])")
+	tb.wait("#my-notes:not([hidden]) #note-title:not([readonly])")
 	tb.fill("#note-title", title)
 	tb.fill("#note-text", text)
 	tb.wait(fmt.Sprintf("#note-list li:nth-child(%d) a[href][aria-current]", n))
@@ -30,7 +56,7 @@ const fourTitles = "Evicted, Catching up, Refused, Waits"
 // writeFourNotes writes on HDDS-17458, at last with the patch, and returns the link of the notes.
 func writeFourNotes(t *testing.T, tb *tab) string {
 	t.Helper()
-	tb.click("#my-notes>summary")
+	openEditor(tb)
 	writeNote(tb, 1, "Evicted", "om1 has evicted the `marker`.\n<b>缓存</b>")
 	stepAhead(tb, 10, 14)
 	writeNote(tb, 2, "Catching up", "om2 has flushed nothing.")
@@ -85,7 +111,7 @@ func TestNotes(t *testing.T) {
 	writer.wait("#note-list li:nth-child(3):last-child")
 	want(t, "the notes after a move and a deletion", noteTitles(writer), "Catching up, Evicted, Waits")
 	writer.reload()
-	writer.click("#my-notes>summary")
+	writer.wait("#note-list li")
 	writer.click("#note-undo")
 	writer.click("#note-undo")
 	want(t, "the link after a reload and two Undo", notesLink(writer), link)
@@ -104,7 +130,7 @@ func TestNotes(t *testing.T) {
 	reader.wait(`html[data-playing] #view[data-chapter="note-2"][data-step="12"]`)
 	reader.wait(`html:not([data-playing]) #view[data-step="14"]`)
 	reader.click("#edit-copy")
-	reader.wait("#my-notes[open] #note-list li:nth-child(2) a[aria-current]")
+	reader.wait("#my-notes:not([hidden]) #note-list li:nth-child(2) a[aria-current]")
 	want(t, "the notes of the copy", noteTitles(reader), fourTitles)
 }
 
@@ -116,7 +142,7 @@ func TestNotesOnAFile(t *testing.T) {
 		file = common(t) + file
 	}
 	openLive(writer, file+"?k=1")
-	writer.click("#my-notes>summary")
+	openEditor(writer)
 	for step := 1; step <= 4; step++ {
 		writeNote(writer, step, fmt.Sprint("State ", step), "Look here.")
 		stepAhead(writer, step, min(step+1, 4))
@@ -145,7 +171,7 @@ func TestNoteOnOwnRun(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
 	openLive(tb, at(common(t), "e=a2.a1.a2&k=2"))
-	tb.click("#my-notes>summary")
+	openEditor(tb)
 	writeNote(tb, 1, "Mine", "Both have applied one entry.")
 	const file = `new Promise((done) => addEventListener("submit", (e) => {
 		e.preventDefault();
@@ -155,4 +181,86 @@ func TestNoteOnOwnRun(t *testing.T) {
 	tb.click("#note-read")
 	tb.wait(`#view[data-chapter="note-1"][data-step="2"][data-length="3"]`)
 	want(t, "whether the page has a notice", tb.exists(".notices"), false)
+}
+
+// TestNoDraftIsLost writes a draft, edits a copy of somebody else's walkthrough, and still has both.
+func TestNoDraftIsLost(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	tb.size(1280, 720)
+	openLive(tb, at(base, "k=3&p=report"))
+	openEditor(tb)
+	writeNote(tb, 1, "Mine", "My own words.")
+	awaitText(tb, "#note-room", "% of what a link holds")
+	const isBeside = `document.querySelector(".stage").getBoundingClientRect().right <= document.getElementById("my-notes").getBoundingClientRect().left`
+	want(t, "whether the editor is beside the stage", eval[bool](tb, isBeside), true)
+	tb.click("[popovertarget=share]")
+	want(t, "what Share offers first", tb.text("#share button"), "Copy the walkthrough (1 note)")
+	tb.click("#share-walk")
+	tb.wait("#share-link:not([hidden])")
+	want(t, "whether it has the notes", strings.Contains(eval[string](tb, `document.getElementById("share-link").value`), "/walk/shared-notes?text="), true)
+
+	openLive(tb, base+sharedLink(t, "Theirs"))
+	tb.click("#edit-copy")
+	tb.click("#copy-question[open] #copy-replace")
+	tb.wait("#my-notes:not([hidden]) #note-list li:nth-child(2)")
+	want(t, "the copy", noteTitles(tb), "Theirs, `Second`")
+	tb.reload()
+	tb.click("#note-shelf [data-does=reopen]")
+	tb.wait("#note-list li:only-child")
+	want(t, "the draft that was replaced", noteTitles(tb), "Mine")
+	says(t, tb, "#note-shelf", "Theirs, 2 notes")
+
+	openLive(tb, base+sharedLink(t, "Added"))
+	tb.click("#edit-copy")
+	tb.click("#copy-question[open] #copy-add")
+	tb.wait("#my-notes:not([hidden]) #note-list li:nth-child(3)")
+	want(t, "the draft with the added notes", noteTitles(tb), "Mine, Added, `Second`")
+}
+
+// TestBackToTheNote takes over from a note on another run, steps, reloads and returns.
+func TestBackToTheNote(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1280, 720)
+	openLive(tb, common(t)+sharedLink(t, "Theirs"))
+	tb.click("#turn-next")
+	awaitText(tb, "#leap", "Back to step 1, and on in another order.")
+	want(t, "whether a long note leaves the stage in sight", eval[bool](tb, `document.querySelector(".stage").getBoundingClientRect().bottom < innerHeight`), true)
+	tb.click("#look")
+	tb.click("#go-back")
+	tb.shows("2")
+	tb.awaits("the address of the step", func() bool { return strings.Contains(tb.location(), "k=2") })
+	tb.reload()
+	awaitText(tb, "#to-note", "Back to note 2")
+	tb.click("#to-note")
+	tb.wait(`#view[data-chapter="note-2"] .says pre`)
+}
+
+// TestSavedNotes plays the HTML export to its last note, which is on another run.
+func TestSavedNotes(t *testing.T) {
+	t.Parallel()
+	_, query, _ := strings.Cut(sharedLink(t, "Theirs"), "?")
+	response, err := http.Get(common(t) + "/s/hdds-17458/draft/export?format=html&" + query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	page, err := io.ReadAll(response.Body)
+	file := filepath.Join(t.TempDir(), "notes.html")
+	if err := errors.Join(err, os.WriteFile(file, page, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	const shown = ".note:not([hidden]) "
+	tb := newTab(t, scriptOn)
+	tb.size(1280, 720)
+	tb.motion(true)
+	tb.open("file://" + file)
+	tb.wait("html[data-steps]")
+	says(t, tb, shown, "Theirs", "Step 14")
+	tb.click("#next")
+	says(t, tb, shown+".words", "Back to step 1", "The end.")
+	awaitText(tb, shown+".now", "Step 3")
+	want(t, "whether the note is cut", eval[bool](tb, `[...document.querySelectorAll(".words, .words *")].some((e) => e.scrollHeight > e.clientHeight + 2 && e.clientHeight > 0)`), false)
+	want(t, "whether there is another note", tb.exists("#next:enabled"), false)
 }

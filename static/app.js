@@ -19,7 +19,7 @@ import { found, guard, holds, outlast, seek } from "./lost.js";
 import { alive, along, gone, heard, inRoom, joined, room, unpack, vote } from "./room.js";
 import { closedParts, showsStale, watchParts } from "./parts.js";
 import { awaitEnding } from "./ending.js";
-import { showDraft } from "./draft.js";
+import { drafting, showDraft } from "./draft.js";
 import { morph } from "./morph.js";
 import { Relay } from "./relay.js";
 import "./copy.js";
@@ -78,6 +78,7 @@ function connect() {
     if (want) send();
     again();
     requestEndings();
+    showDraft();
   };
   s.binaryType = "arraybuffer";
   s.onmessage = ({ data }) => {
@@ -384,6 +385,10 @@ presenting((url) => url !== shown.url && (go(to(url), "replace") || location.rep
 watchParts(fill, () => shown.url, (html) => {
   morph(html, true);
   refresh();
+});
+drafting((url) => {
+  stop();
+  if (!go(to(url), "push", alone())) location.assign(url);
 });
 guard();
 refresh();

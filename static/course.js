@@ -7,10 +7,11 @@ const loaded = reportOf(document.documentElement.dataset.at ?? location.pathname
 
 /**
  * Reports whether an address needs a document of its own: the menus around a step page are those of
- * the report that was loaded. Chapters and challenges use none of them.
+ * the report that was loaded. Chapters and challenges use none of them, but a file has style
+ * sheets of its own.
  * @param {string} url
  */
-export const needsLoading = (url) => reportOf(url) !== loaded && !/\/s\/[^/?]+\/(walk|challenge)\//.test(url);
+export const needsLoading = (url) => reportOf(url) !== loaded && !/\/s\/(?!file-)[^/?]+\/(walk|challenge)\//.test(url);
 
 /**
  * Keeps links from taking a page out of its class. Those to lessons and challenges take the class

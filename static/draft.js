@@ -1,17 +1,16 @@
-// The tab "Notes": it edits the note on the step that is shown, and lists all notes of the draft.
-// Each key is saved at once, so leaving a step loses nothing.
-import { change, home, isSaved, load, review, runForm, takeBack } from "./drafts.js";
+// The editor of a walkthrough: it edits the note on the step that is shown, and lists all notes of
+// the draft. Each key is saved at once, so leaving a step loses nothing.
+import { change, countOf, discard, element, home, isSaved, load, part, replace, review, runForm, takeBack } from "./drafts.js";
+import { recall, remember, root } from "./page.js";
+import { offerWayBack, watchWalks } from "./walks.js";
 
 /** @import { Note, Place, Review, Stop } from "./drafts.js" */
 
 const typingPause = 300; // milliseconds
-const opensKey = "viz.draft.opens";
+const openKey = "viz.editor.open";
 
-/** @param {string} id */
-const part = (id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
-const writer = () => /** @type {HTMLElement | null} */ (document.querySelector(":not([data-stale])>#writer"));
 /** Returns the query of the step for a note, with the events from the page's form. */
-const here = () => writer()?.dataset.at?.replace("&e=", () => `&e=${runForm()?.querySelector("[name=e]")?.getAttribute("value")}`);
+const here = () => part("share-notes")?.dataset.at?.replace("&e=", () => `&e=${runForm()?.querySelector("[name=e]")?.getAttribute("value")}`);
 const step = () => Number(part("view").dataset.step);
 
 /** Where the notes are, by their `at`, seen from the run that was asked about. @type {Map<string, Stop>} */
@@ -20,6 +19,9 @@ let stops = new Map();
 let reviewed = null;
 let asked = "", seenRun = "", problem = "", timer = 0;
 let chosen = -1; // the position of the note that the reader has chosen, or the end for a new one
+let isOpen = recall(openKey, "sessionStorage") === true;
+/** @type {(url: string) => void} */
+let visit;
 let isTyping = false, isPointing = false, shownAt = "";
 
 /** Returns the query of the page's run, without the step. */
@@ -75,18 +77,6 @@ async function refresh() {
 }
 
 /**
- * @param {string} tag
- * @param {Record<string, string>} attributes
- * @param {(Node | string)[]} children
- */
-function element(tag, attributes, ...children) {
-  const made = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
-  made.append(...children);
-  return made;
-}
-
-/**
  * @param {Note} note
  * @param {number} i
  * @param {boolean} isCurrent
@@ -97,8 +87,8 @@ function row(note, i, isCurrent) {
   const button = (action, sign, label) => element("button", { type: "button", "data-note": `${i}`, "data-does": action, title: label, "aria-label": `${label}: ${title}` }, sign);
   const link = element("a", { "data-note": `${i}`, "data-does": "choose", ...(stop && { href: stop.href }), ...(isCurrent && { "aria-current": "true" }) },
     element("b", {}, `${i + 1}`), element("bdi", {}, title), element("small", {}, stop ? `step ${stop.step}${stop.version && ` · ${stop.version}`}` : ""));
-  const move = button("here", "move here", "Move here, to this step");
-  move.toggleAttribute("disabled", isHere(note));
+  const move = button("here", "⌖", "Move here, to this step");
+  move.toggleAttribute("disabled", isHere(note) || here() === undefined);
   return element("li", {}, link, move, button("up", "↑", "Earlier"), button("down", "↓", "Later"), button("delete", "✕", "Delete"));
 }
 
@@ -115,18 +105,27 @@ function drawTimeline(notes) {
   }
 }
 
+/**
+ * Returns the key of a place. In a draft of 0.5 the title stands for it.
+ * @param {Place} place
+ */
+const keyOf = (place) => place.key ?? (home().includes("/s/file-") ? place.title : place.title.toLowerCase().replaceAll(" ", "-"));
+
+/** @type {(a: Place, b: Place) => boolean} */
+const isSame = (a, b) => a.node === b.node && keyOf(a) === keyOf(b);
+
 /** @param {Place[]} places */
 function drawPlaces(places) {
-  const isOpen = !!writer()?.closest("details[open]");
+  const isShown = !part("my-notes").hidden && here() !== undefined;
   for (const old of document.querySelectorAll(".pointer")) old.remove();
   for (const box of document.querySelectorAll("#view .stage .place")) {
     const node = box.closest("[data-node]"), place = { node: node?.getAttribute("data-node") ?? "", title: box.querySelector(".caption>*")?.textContent ?? "", key: box.getAttribute("data-place") ?? "" };
-    const isChosen = places.some((p) => p.node === place.node && p.title === place.title);
-    box.classList.toggle("pointed", isOpen && isChosen);
+    const isChosen = places.some((p) => isSame(p, place));
+    box.classList.toggle("pointed", isShown && isChosen);
     const label = `${node?.getAttribute("aria-label")}: ${place.title}`;
-    if (isOpen && isPointing) box.append(element("button", { type: "button", class: "pointer", "data-does": "point", "data-note": JSON.stringify(place), "aria-pressed": `${isChosen}`, "aria-label": label }));
+    if (isShown && isPointing) box.append(element("button", { type: "button", class: "pointer", "data-does": "point", "data-note": JSON.stringify(place), "aria-pressed": `${isChosen}`, "aria-label": label }));
   }
-  part("note-places")?.replaceChildren(...places.map((place) => {
+  part("note-places").replaceChildren(...places.map((place) => {
     const label = `${document.querySelector(`[data-node="${CSS.escape(place.node)}"]`)?.getAttribute("aria-label") ?? place.node}: ${place.title}`;
     return element("li", {}, element("button", { type: "button", "data-does": "unpoint", "data-note": JSON.stringify(place), "aria-label": `Remove ${label}` }, `${label} ✕`));
   }));
@@ -135,30 +134,64 @@ function drawPlaces(places) {
 function roomSentence() {
   const kept = isSaved() ? "The draft is saved in this browser." : "This browser cannot save the draft: copy its link, or save it as a file.";
   if (problem || !reviewed) return `${kept} ${problem}`;
-  const count = Math.abs(reviewed.room).toLocaleString("en");
-  return reviewed.room < 0 ? `${kept} It is ${count} characters too long for a link: shorten it, or save it as a file.` : `${kept} Its link has room for ${count} more characters.`;
+  return `${kept} It takes ${reviewed.percent}% of what a link holds${reviewed.room < 0 ? ": shorten it, or save it as a file" : ""}.`;
 }
 
+/** @param {Note[]} notes */
+function drawRoom(notes) {
+  if (!reviewed && !problem && notes.length && part("note-room").textContent) return; // it stays until the answer
+  const isTooLong = (reviewed?.room ?? 0) < 0;
+  part("note-room").textContent = notes.length ? roomSentence() : "";
+  part("note-room").classList.toggle("x", !!problem || !isSaved() || isTooLong);
+  part("note-meter").hidden = !notes.length || !reviewed;
+  part("note-meter").setAttribute("value", `${reviewed?.percent ?? 0}`);
+  part("note-read").disabled = part("note-copy").disabled = isTooLong;
+}
+
+/** @param {Note[][]} shelf */
+function drawShelf(shelf) {
+  part("note-shelf").hidden = !shelf.length;
+  part("note-shelf").lastElementChild?.replaceChildren(...shelf.map((notes, i) => {
+    const name = `${notes[0].title || "(no title)"}, ${countOf(notes)}`;
+    return element("li", {}, element("bdi", {}, name),
+      element("button", { type: "button", "data-does": "reopen", "data-note": `${i}`, "aria-label": `Open ${name}` }, "Open"),
+      element("button", { type: "button", "data-does": "discard", "data-note": `${i}`, "aria-label": `Delete ${name}` }, "✕"));
+  }));
+}
+
+/** Puts the editor beside the stage, or under it: into the margin that draft.css gives the stage. */
+function dock() {
+  const { top, bottom, height } = part("board").getBoundingClientRect();
+  for (const [name, pixels] of Object.entries({ top, bottom, height })) part("my-notes").style.setProperty(`--board-${name}`, `${pixels}px`);
+}
+const docking = new ResizeObserver(dock);
+
 function draw() {
-  const { notes, undo } = load(), i = current(notes), focused = /** @type {HTMLElement | null} */ (document.activeElement)?.dataset;
+  const { notes, undo, shelf } = load(), i = current(notes), focused = /** @type {HTMLElement | null} */ (document.activeElement)?.dataset;
+  const canWrite = here() !== undefined;
+  part("my-notes").hidden = !isOpen || !part("share-notes");
+  root.toggleAttribute("data-writes", !part("my-notes").hidden);
+  root.toggleAttribute("data-drafted", notes.length > 0);
+  docking.disconnect();
+  if (!part("share-notes")) return;
+  part("share-walk").textContent = `Copy the walkthrough (${countOf(notes)})`;
   drawTimeline(notes);
   drawPlaces(notes[i]?.places ?? []);
-  if (!part("writer")) return;
+  if (!isOpen) return;
+  dock();
+  docking.observe(part("board"));
   for (const name of /** @type {const} */ (["title", "text"])) {
     const field = part(`note-${name}`), value = notes[i]?.[name] ?? "";
-    field.readOnly = !writer();
+    field.readOnly = !canWrite;
     if (field.value !== value) field.value = value;
   }
-  part("note-title").placeholder = `Title of a note on step ${step()}`;
+  part("note-title").placeholder = canWrite ? `Title of a note on step ${step()}` : "Show one run alone to write on it";
   part("note-list").replaceChildren(...notes.map((note, n) => row(note, n, n === i)));
   part("note-point").setAttribute("aria-pressed", `${isPointing}`);
   [part("note-empty").hidden, part("note-ways").hidden] = [notes.length > 0, !notes.length];
-  [part("note-undo").disabled, part("note-another").disabled] = [!undo.length, i < 0];
-  if (reviewed || problem || !notes.length || !part("note-room").textContent) {
-    part("note-room").textContent = notes.length ? roomSentence() : "";
-    part("note-room").classList.toggle("x", !!problem || !isSaved() || (reviewed?.room ?? 0) < 0);
-    part("note-read").disabled = part("note-copy").disabled = (reviewed?.room ?? 0) < 0;
-  }
+  [part("note-undo").disabled, part("note-another").disabled, part("note-point").disabled] = [!undo.length, i < 0, !canWrite];
+  drawRoom(notes);
+  drawShelf(shelf);
   if (focused?.does && document.activeElement === document.body) refocus(focused.does, focused.note ?? "");
 }
 
@@ -168,25 +201,42 @@ function refocus(action, note) {
   /** @type {HTMLElement} */ (same ?? part("note-undo")).focus({ preventScroll: true });
 }
 
-/** Shows the draft on a page that has just arrived. */
+/** Shows the draft on a page that has just arrived, or whose server is back. */
 export function showDraft() {
   if (!part("my-notes")) return;
   const at = `${run()} ${step()}`;
   if (at !== shownAt && chosen === load().notes.length) chosen = -1;
   [isTyping, shownAt] = [isTyping && at === shownAt, at];
-  if (recallOpening()) part("my-notes").setAttribute("open", "");
+  offerWayBack();
   draw();
-  refresh();
+  if (part("share-notes")) refresh();
 }
 
-function recallOpening() {
-  try {
-    const opens = sessionStorage.getItem(opensKey);
-    sessionStorage.removeItem(opensKey);
-    return opens !== null;
-  } catch {
-    return false;
-  }
+/** @param {boolean} opens */
+function setOpen(opens) {
+  [isOpen, isPointing] = [opens, false];
+  remember(openKey, opens, "sessionStorage");
+}
+
+function openEditor() {
+  part("share").hidePopover();
+  setOpen(true);
+  draw();
+  part("note-title").focus();
+}
+
+function closeEditor() {
+  setOpen(false);
+  /** @type {HTMLElement | null} */ (document.querySelector("[popovertarget=share]"))?.focus();
+}
+
+/**
+ * Lets the editor lead to other pages.
+ * @param {(url: string) => void} go shows an address, and takes a class along
+ */
+export function drafting(go) {
+  visit = go;
+  watchWalks({ visit, edit(note) { chosen = note; setOpen(true); } });
 }
 
 /** @type {(i: number, by: number) => void} */
@@ -201,35 +251,21 @@ function shift(i, by) {
 /** @param {string} json of a place */
 const togglePlace = (json) => editHere((note) => {
   const place = /** @type {Place} */ (JSON.parse(json)), all = note.places ?? [];
-  const others = all.filter((p) => p.node !== place.node || p.title !== place.title);
+  const others = all.filter((p) => !isSame(p, place));
   note.places = others.length < all.length ? others : [...all, place];
 });
 
-async function copyLink() {
-  const answer = await refresh(), field = part("note-link");
-  if (!answer || answer.room < 0) return;
+/** @param {string} place the beginning of the IDs of the link's field and its status */
+async function copyLink(place) {
+  const answer = await refresh(), field = part(`${place}-link`), status = part(`${place}-says`);
+  if (!answer || answer.room < 0) return void (status.textContent = roomSentence());
   [field.value, field.hidden] = [answer.link, false];
   field.select();
   const isCopied = await navigator.clipboard?.writeText(answer.link).then(() => true, () => false);
-  part("note-says").textContent = isCopied ? "Copied." : "The link is selected: press Ctrl+C or ⌘C.";
+  status.textContent = isCopied ? "Copied." : "The link is selected: press Ctrl+C or ⌘C.";
 }
 
-/**
- * Makes the notes of a link the draft. Undo brings back the draft that was there.
- * @param {HTMLElement} button
- */
-async function editCopy(button) {
-  try {
-    const answer = await review({ text: /** @type {HTMLInputElement} */ (document.querySelector("#turn [name=text]")).value });
-    change((notes) => notes.splice(0, notes.length, ...answer.notes));
-    sessionStorage.setItem(opensKey, "");
-    location.assign(answer.stops[Number(button.dataset.note)].href);
-  } catch (error) {
-    part("status").textContent = `No copy was made. ${/** @type {Error} */ (error).message}`;
-  }
-}
-
-/** @type {Record<string, (note: string, control: HTMLElement) => unknown>} */
+/** @type {Record<string, (note: string) => unknown>} */
 const actions = {
   choose: (i) => { chosen = Number(i); },
   here: (i) => change((notes) => { [notes[Number(i)].at, chosen] = [here() ?? notes[Number(i)].at, Number(i)]; }),
@@ -241,9 +277,13 @@ const actions = {
   "note-point": () => { isPointing = !isPointing; },
   "note-another": () => { chosen = load().notes.length; part("note-title").focus(); },
   "note-undo": () => { chosen = -1; takeBack(); },
-  "note-read": () => refresh().then((answer) => answer && answer.room >= 0 && location.assign(answer.path)),
-  "note-copy": copyLink,
-  "edit-copy": (_, button) => editCopy(button),
+  "note-read": () => refresh().then((answer) => answer && answer.room >= 0 && visit(answer.path)),
+  "note-copy": () => copyLink("note"),
+  "share-walk": () => copyLink("share"),
+  write: openEditor,
+  "note-close": closeEditor,
+  reopen: (i) => { chosen = -1; replace(load().shelf[Number(i)]); },
+  discard: (i) => confirm("Delete this earlier draft for good?") && discard(Number(i)),
 };
 
 addEventListener("click", ({ target }) => {
@@ -252,12 +292,14 @@ addEventListener("click", ({ target }) => {
   if (!control || !Object.hasOwn(actions, name)) return;
   isTyping = false;
   clearLink();
-  actions[name](control.dataset.note ?? "", control);
-  if (!["note-read", "note-copy", "edit-copy"].includes(name)) setTimeout(showDraft); // a link must first be followed
+  actions[name](control.dataset.note ?? "");
+  if (!["note-read", "note-copy", "share-walk"].includes(name)) setTimeout(showDraft); // a link must first be followed
 });
 
 function clearLink() {
-  if (part("note-link")) [part("note-link").hidden, part("note-says").textContent] = [true, ""];
+  for (const place of ["note", "share"]) {
+    if (part(`${place}-link`)) [part(`${place}-link`).hidden, part(`${place}-says`).textContent] = [true, ""];
+  }
 }
 
 addEventListener("input", ({ target }) => {
@@ -278,4 +320,3 @@ addEventListener("submit", ({ target }) => {
 });
 addEventListener("focusout", () => { isTyping = false; });
 addEventListener("storage", showDraft);
-addEventListener("toggle", ({ target }) => target instanceof Element && target.matches(".tab") && showDraft(), true);

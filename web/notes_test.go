@@ -27,7 +27,7 @@ func fourNotes() notes.Draft {
 
 type reviewed struct {
 	Path, Link, Text, Error string
-	Room                    int
+	Room, Percent           int
 	Stops                   []struct{ IsOnRun bool }
 }
 
@@ -59,8 +59,9 @@ func TestSharedNotes(t *testing.T) {
 	for at, wants := range map[string][]string{
 		r.Path:           {notes.Credit, "Chapter 1 of 4", `data-step="10"`, "<code>code</code> {{om1}} [[Flush]].", `data-first="11" data-last="15"`},
 		note(2, ""):      {"✕", `data-step="15"`, " front", " back"},
+		note(4, ""):      {"Back to step 14, and on in another order."},
 		note(2, "&k=12"): {"Refused", `data-step="12"`},
-		note(3, ""):      {"at step 15, with the patch", `data-first="14" data-last="16"`}, // the fourth note plays from where its run parts
+		note(3, ""):      {"at step 15, with the patch", "Now with the patch.", `data-first="14" data-last="16"`}, // the fourth note plays from where its run parts
 	} {
 		page := read(t, at)
 		for _, want := range wants {
@@ -111,6 +112,9 @@ func TestNotesAtTheLimit(t *testing.T) {
 		for range 1 + r.Room/60 {
 			d.Notes[0].Text += rand.Text()
 		}
+	}
+	if fits.Percent < 99 || fits.Percent > 100 {
+		t.Errorf("the last link that fits is %d%% full", fits.Percent)
 	}
 	if n := len(fits.Link); n >= notes.MaxLink || n < notes.MaxLink-100 {
 		t.Errorf("the longest link has %d characters", n)

@@ -14,11 +14,10 @@ func writeNotes(t tab) {
 	} {
 		t.open(fmt.Sprintf("%s?k=%d&p=report", report, n.step), live)
 		t.until(fmt.Sprintf(`document.querySelectorAll(".noted").length === %d`, i))
-		t.click("#my-notes>summary")
+		t.click("#share-write") // the editor opens, or stays open
 		for field, value := range map[string]string{"#note-title": n.title, "#note-text": n.text} {
 			t.text(fmt.Sprintf(`String((%[1]s.value = %[2]q, %[1]s.dispatchEvent(new Event("input", {bubbles: true}))))`, query(field), value))
 		}
 		t.wait("#note-list a[href][aria-current]")
 	}
-	t.text(`String(` + query("#note-room") + `.scrollIntoView({block: "end"}))`)
 }

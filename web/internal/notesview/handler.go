@@ -1,10 +1,11 @@
-// Package notesview has the tab in which readers write notes, and packs and exports their drafts.
+// Package notesview has the editor in which readers write notes, and packs and exports their drafts.
 // The draft itself is in the reader's browser. Package storyview plays it.
 package notesview
 
 import (
 	"errors"
 	"fmt"
+	"math"
 	"net/http"
 	"time"
 
@@ -26,7 +27,7 @@ const maxFormBytes = 3*notes.MaxBytes + 3*address.MaxLength
 // positionRoom is what the number of a note and of a step can add to a link.
 const positionRoom = len("note=99&&k=999999")
 
-// Handler answers the script of the tab. It stores nothing.
+// Handler answers the script of the editor. It stores nothing.
 type Handler struct {
 	*httpx.Env
 	Replays *replays.Cache
@@ -40,6 +41,8 @@ type review struct {
 	Path  string `json:"path"` // of the walkthrough on this server
 	Link  string `json:"link"` // for others
 	Room  int    `json:"room"` // characters that are left in the link; negative: it is too long
+
+	Percent int `json:"percent"` // of what a link holds, rounded up
 }
 
 // stop says where a note is.
@@ -65,6 +68,7 @@ func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
 	own := h.FullURL(r, answer.Path)
 	answer.Link = h.LinkForOthers(r, own)
 	answer.Room = notes.MaxLink - positionRoom - max(len(own), len(answer.Link))
+	answer.Percent = 100 + int(math.Ceil(-100*float64(answer.Room)/notes.MaxLink))
 	if f := analysis.NewAccount(h.Replays.Known(), run).Forecast; f != nil {
 		run.Schedule = f.Schedule // the timeline has the tail, too
 	}

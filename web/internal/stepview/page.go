@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/fix"
+	"interleave/web/internal/notesview"
 	"interleave/web/internal/page"
 )
 
@@ -72,10 +73,11 @@ func (u *Run) Page(link string, short page.ShortForm) *Page {
 		p.buildPair()
 	case u.a.Scenario.FromFile():
 		p.buildFile()
-		p.addNotesTab()
 	default:
 		p.buildModel()
-		p.addNotesTab()
+	}
+	if p.Share.HasDraft = p.Challenge == nil; p.Share.HasDraft && len(p.Runs) == 1 {
+		p.Share.NoteAt = notesview.NoteQuery(notedAddress(u))
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.addressedTab()
 	return p

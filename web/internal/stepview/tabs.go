@@ -4,8 +4,6 @@ import (
 	"cmp"
 
 	"github.com/a-h/templ"
-
-	"interleave/web/internal/notesview"
 )
 
 // queryFold is the ID of "Can this happen?" in the tab "Values".
@@ -52,11 +50,6 @@ func (p *Page) stepsTab(complete func(*Steps)) tab {
 		complete(&s)
 		return stepsTab(s)
 	}}
-}
-
-// addNotesTab lets a reader write a note on the step.
-func (p *Page) addNotesTab() {
-	p.Tabs.add(tab{"my-notes", "Notes", func() templ.Component { return notesview.Panel(notedAddress(p.Run)) }})
 }
 
 // addressedTab returns the ID of the tab that the address is about, or else the page's default.

@@ -22,7 +22,7 @@ func resolveShared(at address.Chapter) (resolvedChapter, error) {
 	whole, stops := &walk.Walk{Title: "The notes of this link"}, draft.Stops(at.Scenario)
 	for i, stop := range stops {
 		whole.Chapters = append(whole.Chapters, walk.Chapter{
-			About: walk.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.Title, Shown: walk.Part{At: stop.State},
+			About: walk.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.PlainTitle(), Shown: walk.Part{At: stop.State},
 		})
 	}
 	to, _, ok := Resolve(at, whole)

@@ -2,6 +2,7 @@ package storyview
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -12,6 +13,7 @@ import (
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
 	"interleave/web/internal/stepview"
 )
 
@@ -45,6 +47,9 @@ type sharedPage struct {
 	Page
 	stop    notes.Stop
 	verdict stepview.Verdict
+	jump    string // how the note leaves the run of the one before
+
+	hasLongNote bool // some note of the link would push the stage out of sight
 }
 
 func (v View) sharedChapter(c resolvedChapter, link func(string) string, short page.ShortForm) sharedPage {
@@ -60,10 +65,24 @@ func (v View) sharedChapter(c resolvedChapter, link func(string) string, short p
 	if stop.Problem != "" {
 		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})
 	}
+	if p.hasLongNote = slices.ContainsFunc(c.stops, isLong); i > 0 {
+		p.jump = stop.Jump(c.stops[i-1], setupwords.Whole)
+		p.Say = strings.TrimSpace(p.Say + " " + p.jump)
+	}
 	p.Share.What = fmt.Sprintf("All notes, beginning at number %d", i+1)
-	p.Title = fmt.Sprintf("%s · a reader’s note on %s · Interleave", stop.Title, p.Issue)
-	p.Summary = notes.Credit + " " + strings.Join(strings.Fields(stop.Title+": "+stop.Text), " ")
+	p.Title = fmt.Sprintf("%s · a reader’s note on %s · Interleave", stop.PlainTitle(), p.Issue)
+	p.Summary = notes.Credit + " " + strings.Join(strings.Fields(stop.PlainTitle()+": "+stop.Text), " ")
 	return p
+}
+
+// isLong reports whether a note needs more lines than there are above the stage.
+func isLong(stop notes.Stop) bool {
+	const mostLines, lineLength = 4, 70
+	lines := 0
+	for line := range strings.Lines(stop.Text) {
+		lines += 1 + len(line)/lineLength
+	}
+	return lines > mostLines
 }
 
 // legend explains the stage.
@@ -74,7 +93,8 @@ func (p sharedPage) legend() templ.Component {
 	return p.stage.UsedLegend(p.lesson.stageOptions(p.stage, ""))
 }
 
-// wayBack returns the chapter to which a step page leads back. Its links have no room for notes.
+// wayBack returns the chapter to which a step page leads back. Its links have no room for notes,
+// so static/walks.js keeps the way back to those.
 func (l lesson) wayBack() address.Chapter {
 	if l.isShared() {
 		return address.Chapter{}

@@ -1,0 +1,113 @@
+// Ways between a walkthrough in a link and the other pages: back to the note that the reader has
+// left, into a copy of the notes, and with a class to any walkthrough.
+import { change, countOf, draftHomes, element, home, load, part, replace, review } from "./drafts.js";
+import { recall, remember, say } from "./page.js";
+
+/** @typedef {{visit: (url: string) => void, edit: (note: number) => void}} Page */
+
+const leftKey = "viz.note.left";
+
+/** @type {Page} */
+let page;
+
+const packedNotes = () => /** @type {HTMLInputElement | null} */ (document.querySelector("#turn [name=text]"))?.value;
+
+/** Returns the number of the note that is shown. */
+const shownNote = () => Number(part("view").dataset.chapter?.replace("note-", ""));
+
+/** Keeps the note that is shown, and offers the way back to it on the step pages that follow. */
+export function offerWayBack() {
+  const text = packedNotes();
+  if (part("view").dataset.chapter) {
+    const url = `${part("turn").getAttribute("action")}?note=${shownNote()}&text=${text}`;
+    return remember(leftKey, text ? { home: home(), note: shownNote(), url } : null, "sessionStorage");
+  }
+  const left = recall(leftKey, "sessionStorage");
+  if (left?.home !== home() || part("to-note")) return;
+  const link = element("a", { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" }, `↩ Back to note ${left.note}`);
+  part("verdict")?.before(link);
+}
+
+/**
+ * Makes the notes of the link the draft, or adds them to it.
+ * @param {boolean} adds
+ */
+async function copyNotes(adds) {
+  try {
+    const shown = shownNote() - 1, before = adds ? load().notes.length : 0, answer = await review({ text: packedNotes() ?? "" });
+    if (adds) change((notes) => notes.push(...answer.notes));
+    else replace(answer.notes);
+    remember(leftKey, null, "sessionStorage");
+    page.edit(before + shown);
+    page.visit(answer.stops[shown].href);
+  } catch (error) {
+    say(`No copy was made. ${/** @type {Error} */ (error).message}`);
+  }
+}
+
+/** Asks before it touches a draft, unless these notes are that draft. */
+async function editCopy() {
+  const { notes } = load();
+  const own = notes.length ? await review({ draft: JSON.stringify({ notes }) }).catch(() => null) : null;
+  if (!notes.length || own?.text === packedNotes()) return copyNotes(false);
+  part("copy-count").textContent = countOf(notes);
+  /** @type {HTMLDialogElement | null} */ (document.querySelector("#copy-question"))?.showModal();
+}
+
+function listDrafts() {
+  part("course-drafts")?.replaceChildren(...draftHomes().map((at) => {
+    const { notes } = load(at);
+    return element("button", { type: "button", class: "btn", "data-home": at }, `${notes[0].title || at.split("/").pop()} (${countOf(notes)})`);
+  }));
+}
+
+/**
+ * Returns the path of a draft's walkthrough.
+ * @param {string} at the path of its report
+ */
+async function draftPath(at) {
+  const answer = await review({ draft: JSON.stringify({ notes: load(at).notes }) }, at);
+  if (answer.room < 0) throw new Error("This walkthrough is too long for a link.");
+  return answer.path;
+}
+
+/**
+ * Returns the path on this server to which a pasted link leads.
+ * @param {HTMLFormElement} form
+ */
+async function pastedPath(form) {
+  const link = form.querySelector("input")?.value ?? "";
+  const answer = await fetch(`${home().replace(/\/s\/[^/]+$/, "")}/open?${new URLSearchParams({ link })}`);
+  const { pathname, search } = new URL(answer.url);
+  // A short link with a title has a page of its own, which leads on.
+  const path = pathname.includes("/l/") ? (await answer.text()).match(/href="([^"]*\/s\/[^"]*)"/)?.[1].replaceAll("&amp;", "&") : pathname + search;
+  if (!answer.ok || !path || !/\/s\/[^/?]+(\/(walk|challenge)\/[^?]+)?(\?|$)/.test(path)) throw new Error("This is no whole link of a walkthrough or a step.");
+  return path;
+}
+
+/** @param {Promise<string>} path */
+async function takeClass(path) {
+  part("course-says").textContent = "";
+  try {
+    page.visit(await path);
+  } catch (error) {
+    part("course-says").textContent = /** @type {Error} */ (error).message;
+  }
+}
+
+/** @param {Page} can */
+export function watchWalks(can) {
+  page = can;
+  addEventListener("click", ({ target }) => {
+    const button = target instanceof Element ? target.closest("button") : null;
+    if (button?.id === "edit-copy") editCopy();
+    else if (button?.id === "copy-add" || button?.id === "copy-replace") copyNotes(button.id === "copy-add");
+    else if (button?.dataset.home) takeClass(draftPath(button.dataset.home));
+    else if (button?.getAttribute("popovertarget") === "course") listDrafts();
+  });
+  addEventListener("submit", (e) => {
+    if (!(e.target instanceof HTMLFormElement) || e.target.id !== "course-link") return;
+    e.preventDefault();
+    takeClass(pastedPath(e.target));
+  });
+}

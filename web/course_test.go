@@ -20,7 +20,7 @@ func TestDetourPages(t *testing.T) {
 		order:                        "Which order does harm?",
 		order + "?answer=rival":      "This order does no harm.",
 		order + "?answer=rival&k=16": "om2 flushes entry 1",
-		order + "?answer=shown":      "This order leads to the harm. Try the other order",
+		order + "?answer=shown":      "This order leads to the harm.",
 		patch + "?answer=onlyf451":   "That is not enough. d3 runs the patch.",
 	} {
 		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(text(body(t, r)), says) {
@@ -42,7 +42,7 @@ func TestDetourPages(t *testing.T) {
 // TestVerdictComesLast checks that no step on the way tells how an order or a question ends.
 func TestVerdictComesLast(t *testing.T) {
 	const walk = "/s/hdds-17458/walk/"
-	for chapter, result := range map[string]string{"om2-asked?answer=rival": "both delete the bucket", "after-wait?answer=shown": "finds no snapshot in RocksDB"} {
+	for chapter, result := range map[string]string{"om2-asked?answer=rival": "gone before DeleteBucket looks", "after-wait?answer=shown": "finds no snapshot in RocksDB"} {
 		for step, isTold := range map[string]bool{"": true, "&k=17": false} {
 			page := body(t, get(reading(), walk+chapter+step))
 			if strings.Contains(page, result) != isTold || strings.Contains(page, `id="outcome"`) != isTold {

@@ -58,7 +58,7 @@ func shared(t *testing.T, h http.Handler, target string) string {
 // TestShortChapter: a chapter shares itself, and a short link leads to it.
 func TestShortChapter(t *testing.T) {
 	h, _, _ := keeping(t, "")
-	chapter := "/s/hdds-17458/walk/om2-asked?answer=5653"
+	chapter := "/s/hdds-17458/walk/om2-asked?answer=rival"
 	link := shared(t, h, chapter)
 	if link != "http://example.com"+chapter {
 		t.Fatalf("the chapter shares %s", link)

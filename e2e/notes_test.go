@@ -206,6 +206,7 @@ func TestNoDraftIsLost(t *testing.T) {
 	tb.wait("#my-notes:not([hidden]) #note-list li:nth-child(2)")
 	want(t, "the copy", noteTitles(tb), "Theirs, `Second`")
 	tb.reload()
+	tb.wait("#note-list a[href]") // the server has answered, so nothing moves any more
 	tb.click("#note-shelf [data-does=reopen]")
 	tb.wait("#note-list li:only-child")
 	want(t, "the draft that was replaced", noteTitles(tb), "Mine")

@@ -92,6 +92,15 @@ function row(note, i, isCurrent) {
   return element("li", {}, link, move, button("up", "↑", "Earlier"), button("down", "↓", "Later"), button("delete", "✕", "Delete"));
 }
 
+/**
+ * Gives a list its items. An unchanged list stays, so that a press on it is not lost.
+ * @param {Element | null} list
+ * @param {HTMLElement[]} items
+ */
+function fill(list, items) {
+  if (list?.children.length !== items.length || items.some((item, i) => !item.isEqualNode(list.children[i]))) list?.replaceChildren(...items);
+}
+
 /** @param {Note[]} notes */
 function drawTimeline(notes) {
   const slider = part("slider"), steps = notes.map(stepOnRun);
@@ -125,7 +134,7 @@ function drawPlaces(places) {
     const label = `${node?.getAttribute("aria-label")}: ${place.title}`;
     if (isShown && isPointing) box.append(element("button", { type: "button", class: "pointer", "data-does": "point", "data-note": JSON.stringify(place), "aria-pressed": `${isChosen}`, "aria-label": label }));
   }
-  part("note-places").replaceChildren(...places.map((place) => {
+  fill(part("note-places"), places.map((place) => {
     const label = `${document.querySelector(`[data-node="${CSS.escape(place.node)}"]`)?.getAttribute("aria-label") ?? place.node}: ${place.title}`;
     return element("li", {}, element("button", { type: "button", "data-does": "unpoint", "data-note": JSON.stringify(place), "aria-label": `Remove ${label}` }, `${label} ✕`));
   }));
@@ -151,7 +160,7 @@ function drawRoom(notes) {
 /** @param {Note[][]} shelf */
 function drawShelf(shelf) {
   part("note-shelf").hidden = !shelf.length;
-  part("note-shelf").lastElementChild?.replaceChildren(...shelf.map((notes, i) => {
+  fill(part("note-shelf").lastElementChild, shelf.map((notes, i) => {
     const name = `${notes[0].title || "(no title)"}, ${countOf(notes)}`;
     return element("li", {}, element("bdi", {}, name),
       element("button", { type: "button", "data-does": "reopen", "data-note": `${i}`, "aria-label": `Open ${name}` }, "Open"),
@@ -186,7 +195,7 @@ function draw() {
     if (field.value !== value) field.value = value;
   }
   part("note-title").placeholder = canWrite ? `Title of a note on step ${step()}` : "Show one run alone to write on it";
-  part("note-list").replaceChildren(...notes.map((note, n) => row(note, n, n === i)));
+  fill(part("note-list"), notes.map((note, n) => row(note, n, n === i)));
   part("note-point").setAttribute("aria-pressed", `${isPointing}`);
   [part("note-empty").hidden, part("note-ways").hidden] = [notes.length > 0, !notes.length];
   [part("note-undo").disabled, part("note-another").disabled, part("note-point").disabled] = [!undo.length, i < 0, !canWrite];
@@ -258,7 +267,7 @@ const togglePlace = (json) => editHere((note) => {
 /** @param {string} place the beginning of the IDs of the link's field and its status */
 async function copyLink(place) {
   const answer = await refresh(), field = part(`${place}-link`), status = part(`${place}-says`);
-  if (!answer || answer.room < 0) return void (status.textContent = roomSentence());
+  if (!answer || answer.room < 0) return status.replaceChildren(roomSentence());
   [field.value, field.hidden] = [answer.link, false];
   field.select();
   const isCopied = await navigator.clipboard?.writeText(answer.link).then(() => true, () => false);

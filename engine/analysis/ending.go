@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -70,12 +71,19 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	case shipped.Marks.Harm < 0:
 		e.Text = "No harm as shipped, but here " + e.Text
 	case shipped.End != Harm && shipped.End != Healed:
-	case rule != "" && shipped.firstBreak(shipped.ruleIndex(rule)) < 0:
+	case rule == "":
+	case shipped.firstBreak(shipped.ruleIndex(rule)) < 0:
 		e.Text = "Other harm than as shipped: " + e.Text
-	default:
+	case slices.Equal(f.wrongCells(rule), shipped.wrongCells(rule)): // or else the patch may have added to it
 		e.Text = "Not covered by the patch: " + e.Text
 	}
 	e.Text = sentences.Capitalize(e.Text)
+}
+
+// wrongCells returns the cells that a rule points to where the run first breaks it.
+func (f *Forecast) wrongCells(rule string) []string {
+	i := f.ruleIndex(rule)
+	return f.Trace.Steps[f.firstBreak(i)].Verdicts[i].Cells
 }
 
 func (f *Forecast) describeRisk(e *Ending) {

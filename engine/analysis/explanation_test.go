@@ -8,8 +8,8 @@ import (
 	"interleave/engine/analysis"
 )
 
-// TestHarmOfThePatchIsNotCalledOld has runs in which only the patch breaks a rule, and one in which
-// both versions do.
+// TestHarmOfThePatchIsNotCalledOld has runs in which the patch does a harm of its own, and one in which
+// both versions do the same.
 func TestHarmOfThePatchIsNotCalledOld(t *testing.T) {
 	for _, c := range []struct {
 		id, query string
@@ -17,6 +17,8 @@ func TestHarmOfThePatchIsNotCalledOld(t *testing.T) {
 	}{
 		{"hdds-13086", "p=limit", false},
 		{"hdds-17458", "v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.p2.a2.a2.a2.a2", false},
+		{"hdds-13086", "v=d1.container-key&e=rq1.dp1.mv4.p1.x3.rq1.rq1.dp1.dp1.p1.f4", false}, // as shipped it misses another peer
+		{"hdds-16810", "p=limit", false}, // as shipped SCM can close
 		{"hdds-17579", "p=limit", true},
 	} {
 		at, err := address.Parse(reports(), "/s/"+c.id, c.query)

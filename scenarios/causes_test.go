@@ -135,3 +135,11 @@ func TestTaskWaitsForAThreadOnlyIfAllAreBusy(t *testing.T) {
 		}
 	}
 }
+
+// TestPatchActsAtTheEndOfItsRound has a datanode that writes its tree before it would raise its BCSID.
+func TestPatchActsAtTheEndOfItsRound(t *testing.T) {
+	f := forecastOf(t, scenarios.All(), patched16810+".d3-raise.tree-first&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.st3-2-1.f3-2.rp3-2-0.rp3-2-1.wt3")
+	if f.Marks.Acts != f.Own {
+		t.Errorf("it acts at step %d, want %d: %s", f.Marks.Acts, f.Own, f.ActsLine())
+	}
+}

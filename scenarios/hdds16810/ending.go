@@ -232,8 +232,8 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 	before, s, other := stateAt(at, at.Step-1), stateAt(at, at.Step), ownState(shipped.Steps[at.Step].State)
 	for i := range int8(n.n) {
 		was, here, there := before.nodes[i].replica.BCSID, s.nodes[i].replica.BCSID, other.nodes[i].replica.BCSID
-		// As shipped, a datanode does not write its tree while a raise is due.
-		if event := at.Trace.Event(at.Step); event.Action == "write-tree" && event.Component == dn(i) && at.Trace.Steps[at.Step].Happened() && !shipped.Steps[at.Step].Happened() {
+		// This step ends a round in which a raise is still due as shipped.
+		if kit.Happens(at.Trace, at.Step, "write-tree") && at.Trace.Event(at.Step).Component == dn(i) && s.nodes[i].task.Phase != datanode.ReconcileWritten {
 			if due, why := other.nodes[i].task.Raises(&datanode.ReconcileVersion{}, &other.nodes[i].replica); why.Well() {
 				there = due
 			}

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"regexp"
 	"strings"
 )
 
@@ -37,6 +38,9 @@ const (
 	mostThreads = 100_000
 )
 
+// namesException matches the first line of a stack trace, and not the end of a message that says "with exception".
+var namesException = regexp.MustCompile(`(?i)\wexception\b`)
+
 // line reads the next line.
 func (f *file) line(text string) {
 	f.n++
@@ -63,7 +67,7 @@ func (f *file) line(text string) {
 	if f.now != nil {
 		f.now.Folded++
 	}
-	if f.unexplained && strings.Contains(strings.ToLower(text), "exception") {
+	if f.unexplained && namesException.MatchString(text) {
 		cause := strings.ToValidUTF8(text[:min(len(text), mostCause)], "")
 		f.now.Entries[len(f.now.Entries)-1].Cause, f.unexplained = strings.TrimSpace(cause), false
 	}

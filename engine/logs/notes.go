@@ -1,7 +1,9 @@
 package logs
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 )
@@ -52,7 +54,11 @@ func (l Log) String() string {
 		class = "LogAudit"
 	}
 	write(Entry{At: l.First, Level: Levels[l.Least], Class: class, Text: "begins"})
-	for _, e := range l.Entries {
+	entries := slices.Clone(l.Entries)
+	if l.Audit > 0 { // its entries stand before or behind the others
+		slices.SortStableFunc(entries, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
+	}
+	for _, e := range entries {
 		write(e)
 	}
 	write(Entry{At: l.Last, Level: Levels[l.Least], Class: class, Text: "ends"})

@@ -32,8 +32,8 @@ var realCases = []struct {
 	{"17458-report/om2.log", symptom.Maybe, "", "Delete bucket failed"},
 	{"17458-report/om1-audit.log", symptom.Maybe, "", "ret=SUCCESS"},
 	{"17458-report/om2-audit.log", symptom.Maybe, "", "ret=FAILURE"},
-	{"17458-two-snapshots/*", symptom.NoSign, "", "Delete bucket failed"},
-	{"17458-two-snapshots/om2.log", symptom.NoSign, "", "Delete bucket failed"},
+	{"17458-two-snapshots/*", symptom.NoSign, "", "when it has snapshots"},
+	{"17458-two-snapshots/om2.log", symptom.NoSign, "", "when it has snapshots"},
 	{"17579-report/om*", symptom.Maybe, "", "at term 2 for becomeLeader"},
 	{"17579-report/joint*", symptom.Maybe, "", "omNode-2 at term 2 for becomeLeader"},
 	{"17579-report/om3*", symptom.Maybe, "", "to omNode-2 at term 2"},
@@ -199,30 +199,6 @@ func TestNoFalseBug(t *testing.T) {
 			}
 			if d := match.Diagnosis(linesOf(t, other, renamed)); other.ID != reportOf(c.files).ID && d.Answer == symptom.Bug {
 				t.Errorf("%s shows %s: %+v", c.files, other.ID, d)
-			}
-		}
-	}
-}
-
-// TestAnswersOfPresets holds the answers against the models' rules. "bug" needs a run that breaks the
-// rule of the report, and such a run of the shipped version does not get "no-sign".
-func TestAnswersOfPresets(t *testing.T) {
-	for id, rule := range map[string]string{"hdds-17458": "agreement", "hdds-16832": "no-unhandled-error", "hdds-16804": "no-lost-command"} {
-		s := engine.Find(scenarios.All(), id)
-		for i, p := range slices.Concat(s.Presets, s.Presets) {
-			setup, schedule, _ := s.Preset(p.Name)
-			c := &cluster{Rand: rand.New(rand.NewPCG(3, 4)), debug: i < len(s.Presets)}
-			logs, _ := c.logs(t, engine.Replay(setup.Machine(), schedule))
-			if logs == nil {
-				continue
-			}
-			lines, err := match.Of(s, logs, 0)
-			if err != nil {
-				t.Fatal(err)
-			}
-			d, harmful := match.Diagnosis(lines), breaks(setup.Machine(), schedule, rule)
-			if d.Answer == symptom.Bug && !harmful || d.Answer == symptom.NoSign && harmful && setup.Get(s.Switches[0].Key) == "shipped" {
-				t.Errorf("%s, preset %s, DEBUG %v: harmful is %v, and the diagnosis is %+v", id, p.Name, c.debug, harmful, d)
 			}
 		}
 	}

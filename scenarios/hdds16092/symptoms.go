@@ -25,25 +25,30 @@ func symptoms() symptom.Guide {
 func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	const cause = "Trying to set updateID"
 	d := symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No OM restarted from a stored transaction index."}
-	if restarts := e.Find(omRestarted); restarts != nil {
-		d = symptom.Diagnosis{
-			Answer: symptom.Maybe, Lines: restarts[:1],
-			Reason: restarts[0].Node + " restarted from its stored transaction index. If that was too low, it applied entries twice.",
-			Advice: "Compare this index with the last transaction in the OM's audit log before the shutdown. Transactions above it that appear twice were applied again.",
+	for _, om := range e.Logs {
+		own := e.Of(om)
+		restarts := own.Find(omRestarted)
+		if restarts == nil {
+			continue
 		}
-	}
-	for _, s := range e.Find(omTerminated) {
-		restarts := e.Of(s.Component).Find(omRestarted)
-		switch {
-		case restarts == nil:
-		case strings.Contains(s.Cause, cause):
-			return symptom.Diagnosis{
-				Answer: symptom.Bug, Lines: []symptom.Seen{restarts[0], s},
-				Reason: s.Node + " terminated after a restart, on an entry that is older than its key: it had flushed that entry before.",
+		if d.Answer == symptom.NoSign {
+			d = symptom.Diagnosis{
+				Answer: symptom.Maybe, Lines: restarts[:1],
+				Reason: restarts[0].Node + " restarted from its stored transaction index. If that was too low, it applied entries twice.",
+				Advice: "Compare this index with the OM's audit log. A transaction above it that was audited before the shutdown too was applied twice.",
 			}
-		case s.Cause == "":
-			d.Lines, d.Reason = []symptom.Seen{restarts[0], s}, s.Node+" terminated on a request after a restart."
-			d.Advice = "Give the stack trace behind that line too. With this bug it says “" + cause + "”."
+		}
+		for _, s := range own.Find(omTerminated) {
+			if strings.Contains(s.Cause, cause) {
+				return symptom.Diagnosis{
+					Answer: symptom.Bug, Lines: []symptom.Seen{restarts[0], s},
+					Reason: s.Node + " terminated after a restart, on an entry that is older than its key: it had flushed that entry before.",
+				}
+			}
+			if s.Cause == "" {
+				d.Lines, d.Reason = []symptom.Seen{restarts[0], s}, s.Node+" terminated on a request after a restart."
+				d.Advice = "Give the stack trace behind that line too. With this bug it says “" + cause + "”."
+			}
 		}
 	}
 	return d

@@ -41,11 +41,13 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	}
 	const advice = "Give the log of the OM that started alone. With this bug it has a NullPointerException from SnapshotInstallationHandler, at ERROR."
 	done := e.Find(installDone)
+	reached := map[string]int{} // the index behind the last checkpoint of each OM; "" stands for any OM
+	for _, s := range done {
+		reached[s.Component], reached[""] = max(reached[s.Component], indexOf(s)+1), max(reached[""], indexOf(s)+1)
+	}
 	for _, s := range append(e.Find(installAsked), e.Find(leaderAsks)...) {
 		// Ratis notifies each new OM at index 0. It installs nothing then.
-		if indexOf(s) > 0 && !slices.ContainsFunc(done, func(d symptom.Seen) bool {
-			return indexOf(d)+1 >= indexOf(s) && (s.Name == leaderAsks || d.Component == s.Component)
-		}) {
+		if s.Name == leaderAsks && indexOf(s) > reached[""] || s.Name == installAsked && indexOf(s) > reached[s.Component] {
 			return symptom.Diagnosis{
 				Answer: symptom.Maybe, Lines: []symptom.Seen{s}, Advice: advice,
 				Reason: fmt.Sprintf("%s told an OM to install a checkpoint, and no line shows that the install finished.", s.Values["om"]),
@@ -74,15 +76,20 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 // findFailure returns the diagnosis for an exception in the lookup of the leader. Since Java 15 its
 // message says so. Without a message, the OM began a download that never got to that leader.
 func findFailure(e symptom.Evidence) (symptom.Diagnosis, bool) {
-	for _, thrown := range e.Find(installThrows) {
-		own := e.Of(thrown.Component)
-		begun := slices.DeleteFunc(own.Find(installBegun), func(s symptom.Seen) bool {
-			return slices.ContainsFunc(own.Find(leaderFound), func(found symptom.Seen) bool { return found.Values["om"] == s.Values["om"] })
+	for _, om := range e.Logs {
+		own, found := e.Of(om), map[string]bool{}
+		for _, s := range own.Find(leaderFound) {
+			found[s.Values["om"]] = true
+		}
+		begun := slices.DeleteFunc(own.Find(installBegun), func(s symptom.Seen) bool { return found[s.Values["om"]] })
+		throws := own.Find(installThrows)
+		i := slices.IndexFunc(throws, func(s symptom.Seen) bool {
+			return strings.Contains(s.Text, "getOMDBCheckpoint") || len(begun) > 0 && strings.HasSuffix(strings.ToLower(s.Text), "nullpointerexception")
 		})
-		bare := strings.HasSuffix(strings.ToLower(thrown.Text), "nullpointerexception")
-		if !strings.Contains(thrown.Text, "getOMDBCheckpoint") && (!bare || len(begun) == 0) {
+		if i < 0 {
 			continue
 		}
+		thrown := throws[i]
 		d := symptom.Diagnosis{
 			Answer: symptom.Bug, Lines: []symptom.Seen{thrown}, Roles: []symptom.Role{{Log: thrown.Component, Model: omNames[0]}},
 			Reason: fmt.Sprintf("%s cannot install a checkpoint: its snapshot provider does not know the leader.", thrown.Node),

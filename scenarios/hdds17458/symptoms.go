@@ -3,6 +3,7 @@ package hdds17458
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -56,34 +57,36 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		}
 	}
 	const advice = "Give the audit log of each OM: it has ret=SUCCESS or ret=FAILURE for each DELETE_BUCKET, with the number of the transaction."
-	const ratisSize = 3 // OMs of a usual cluster
-	purges, all := e.Find(snapshotPurged), refusals(e)
+	const usualOMs = 3
+	purges := e.Find(snapshotPurged)
 	agreed := len(e.Logs) > 1 && !slices.ContainsFunc(e.Logs, func(om string) bool {
 		return countRefusals(e.Of(om)) != countRefusals(e.Of(e.Logs[0]))
 	})
-	for _, r := range all {
-		if len(snapshotsAt(e.Of(r.Component), r.At)) == 0 && (!agreed || purges != nil && len(e.Logs) < ratisSize) {
+	d := symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No OM refused to delete a bucket because of a snapshot."}
+	for _, om := range e.Logs {
+		refused, snapshot, _ := replaySnapshots(e.Of(om))
+		switch {
+		case refused == nil:
+		case snapshot != "":
+			d.Lines, d.Reason = refused, fmt.Sprintf("The bucket %s still had the snapshot %s, so it was right not to delete it.", e.Subject, snapshot)
+		case agreed && (purges == nil || len(e.Logs) >= usualOMs):
+			d.Lines, d.Reason = refused, fmt.Sprintf("Each OM refused to delete the bucket %s, and equally often.", e.Subject)
+		default:
 			return symptom.Diagnosis{
-				Answer: symptom.Maybe, Lines: append(last(e.Of(r.Component).Find(snapshotPurged)), r), Advice: advice,
-				Reason: fmt.Sprintf("%s refused to delete the bucket %s, though its log shows no snapshot that was still in use. Another OM may have deleted it.", r.Node, e.Subject),
+				Answer: symptom.Maybe, Lines: append(last(e.Of(om).Find(snapshotPurged)), refused...), Advice: advice,
+				Reason: fmt.Sprintf("%s refused to delete the bucket %s, though its log shows no snapshot that was still in use. Another OM may have deleted it.", refused[0].Node, e.Subject),
 			}
 		}
 	}
-	audited := slices.ContainsFunc(e.Lines, func(s symptom.Seen) bool { return s.Audit })
-	ended := last(e.Find(snapshotDeleted, snapshotPurged))
-	if deleted := last(e.Find(bucketDeleted)); len(e.Logs) == 1 && ended != nil && (deleted != nil || !audited && purges != nil && len(snapshotsAt(e, ended[0].At)) == 0) {
+	if len(e.Logs) > 1 {
+		return d
+	}
+	_, _, emptied := replaySnapshots(e)
+	if deleted := last(e.Find(bucketDeleted)); emptied != nil && (deleted != nil || !hasAudit(e) && purges != nil) {
 		return symptom.Diagnosis{
-			Answer: symptom.Maybe, Lines: append(ended, deleted...), Weak: deleted == nil,
+			Answer: symptom.Maybe, Lines: append(emptied, deleted...), Weak: deleted == nil,
 			Reason: fmt.Sprintf("The last snapshot of the bucket %s was removed. The log of one OM does not show whether another then refused to delete the bucket.", e.Subject),
 			Advice: "Give the logs of the other OMs. " + advice,
-		}
-	}
-	d := symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No OM refused to delete a bucket because of a snapshot."}
-	if all != nil {
-		d.Lines = last(all)
-		d.Reason = fmt.Sprintf("Each OM gave the same answers for the bucket %s.", e.Subject)
-		if held := snapshotsAt(e.Of(d.Lines[0].Component), d.Lines[0].At); len(held) > 0 {
-			d.Reason = fmt.Sprintf("The bucket %s still had the snapshot %s, so it was right not to delete it.", e.Subject, held[0])
 		}
 	}
 	return d
@@ -93,23 +96,51 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 // Audit logs number the requests. Without numbers, the first OM must have refused none, and both
 // must have purged the same snapshots.
 func twoAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, found bool) {
-	certain := slices.DeleteFunc(refusals(e), func(s symptom.Seen) bool { return s.Name == bucketFailed && s.Cause == "" })
-	for _, numbered := range []bool{true, false} {
-		for _, deleted := range e.Find(bucketDeleted) {
-			for _, refused := range certain {
-				if deleted.Component == refused.Component || numbered != (deleted.Audit && refused.Audit) {
-					continue
+	for _, deleter := range e.Logs {
+		a := e.Of(deleter)
+		deletions := a.Find(bucketDeleted)
+		byNumber := map[string]symptom.Seen{}
+		for _, s := range deletions {
+			byNumber[s.Values["transaction"]] = s
+		}
+		for _, refuser := range e.Logs {
+			b := e.Of(refuser)
+			certain := slices.DeleteFunc(refusals(b), func(s symptom.Seen) bool { return !hasSnapshotCause(s) })
+			if refuser == deleter || deletions == nil || len(certain) == 0 || hasReplayed(a) || hasReplayed(b) {
+				continue
+			}
+			for _, s := range certain {
+				if same, ok := byNumber[s.Values["transaction"]]; ok && s.Audit {
+					return same, s, true
 				}
-				if numbered && deleted.Values["transaction"] == refused.Values["transaction"] {
-					return deleted, refused, true
-				}
-				if !numbered && refusals(e.Of(deleted.Component)) == nil && purgedAlike(e.Of(deleted.Component), e.Of(refused.Component)) {
-					return deleted, refused, true
-				}
+			}
+			if (!hasAudit(a) || !hasAudit(b)) && refusals(a) == nil && purgedAlike(a, b) {
+				return deletions[0], certain[0], true
 			}
 		}
 	}
 	return symptom.Seen{}, symptom.Seen{}, false
+}
+
+// hasReplayed reports whether an OM has applied an entry twice. It has restarted then, and its earlier
+// answers may never have reached its database.
+func hasReplayed(e symptom.Evidence) bool {
+	seen := map[string]bool{}
+	for _, s := range e.Lines {
+		if !s.Audit && s.Name != snapshotCreated {
+			continue // it has neither the number of a transaction nor the ID of a snapshot
+		}
+		key := cmp.Or(s.Values["transaction"], s.Text)
+		if seen[key] {
+			return true
+		}
+		seen[key] = true
+	}
+	return false
+}
+
+func hasAudit(e symptom.Evidence) bool {
+	return slices.ContainsFunc(e.Lines, func(s symptom.Seen) bool { return s.Audit })
 }
 
 // purgedAlike reports whether two OMs have purged the same snapshots, and all that they created.
@@ -132,11 +163,16 @@ func snapshotNames(lines []symptom.Seen) []string {
 func refusals(e symptom.Evidence) []symptom.Seen {
 	var all []symptom.Seen
 	for _, s := range e.Find(bucketRefused, bucketFailed) {
-		if s.Name == bucketRefused || s.Cause == "" || strings.Contains(s.Cause, "CONTAINS_SNAPSHOT") {
+		if hasSnapshotCause(s) || !strings.Contains(s.Cause, "OMException") {
 			all = append(all, s)
 		}
 	}
 	return all
+}
+
+// hasSnapshotCause reports whether a refusal says that a snapshot is its reason.
+func hasSnapshotCause(s symptom.Seen) bool {
+	return s.Name == bucketRefused || strings.Contains(s.Cause, "CONTAINS_SNAPSHOT")
 }
 
 // countRefusals returns how many requests an OM refused. Each has a line in its log, and one in its audit log.
@@ -152,24 +188,32 @@ func countRefusals(e symptom.Evidence) int {
 	return max(logged, audited)
 }
 
-// snapshotsAt returns the snapshots that an OM has created by a time, and not deleted.
-func snapshotsAt(e symptom.Evidence, at int64) []string {
+// replaySnapshots follows the snapshots of the bucket on one OM. It returns the first refusal without a
+// snapshot in use, or else the first refusal and such a snapshot. emptied is the last line that
+// left the bucket without one. Both lists have one line or none.
+func replaySnapshots(e symptom.Evidence) (refused []symptom.Seen, snapshot string, emptied []symptom.Seen) {
 	lines := e.Find(snapshotCreated, snapshotDeleted, snapshotPurged)
 	if logged := slices.DeleteFunc(slices.Clone(lines), func(s symptom.Seen) bool { return s.Audit }); len(logged) > 0 {
 		lines = logged
 	}
+	lines = append(lines, refusals(e)...)
 	slices.SortStableFunc(lines, func(a, b symptom.Seen) int { return cmp.Compare(a.At, b.At) })
-	var held []string
+	inUse := map[string]bool{}
 	for _, s := range lines {
-		if s.At > at {
-			break
-		}
-		held = slices.DeleteFunc(held, func(name string) bool { return name == s.Values["snapshot"] })
-		if s.Name == snapshotCreated {
-			held = append(held, s.Values["snapshot"])
+		switch {
+		case s.Name == snapshotCreated:
+			inUse[s.Values["snapshot"]] = true
+		case s.Name == snapshotDeleted, s.Name == snapshotPurged:
+			if delete(inUse, s.Values["snapshot"]); len(inUse) == 0 {
+				emptied = []symptom.Seen{s}
+			}
+		case len(inUse) == 0:
+			return []symptom.Seen{s}, "", emptied
+		case refused == nil:
+			refused, snapshot = []symptom.Seen{s}, slices.Min(slices.Collect(maps.Keys(inUse)))
 		}
 	}
-	return held
+	return refused, snapshot, emptied
 }
 
 // last returns the last line as a list, which is empty if there is none.

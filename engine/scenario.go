@@ -69,6 +69,10 @@ type Scenario struct {
 	// the patch, if that is none of Setups. Where a search does not finish, it has random runs.
 	ReportVerdicts string
 
+	// Compared says how the model was compared with the running system, in a paragraph on each line.
+	// It is empty if nobody has done that.
+	Compared string
+
 	// Ending says how the runs of a setup are judged and worded. It may be nil: see [Ending].
 	Ending func(Setup) Ending
 	// EventKinds are the slots for events on each node, from left to right. An action that is in none

@@ -94,7 +94,7 @@ func TestNewRow(t *testing.T) {
 	for link, stale := range map[string]bool{
 		"/s/hdds-17579?m=2&d=4a07&p=linearizable": false,
 		"/s/hdds-17579?m=2&d=0000&p=linearizable": true,
-		"/s/hdds-17579?m=3&d=4a07&p=linearizable": true,
+		"/s/hdds-17579?m=4&d=4a07&p=linearizable": true,
 	} {
 		page := text(follow(t, reading(), link))
 		if strings.Contains(page, "was made for another state") != stale {

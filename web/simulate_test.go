@@ -24,20 +24,17 @@ func section(page, id string) string {
 
 func TestReportSetupOnPages(t *testing.T) {
 	h := serve(t, "")
-	for id, c := range map[string]struct {
-		harm       string
-		isSearched bool // with the patch
-	}{"hdds-16804": {"no-lost-command", false}, "hdds-16832": {"catch-up", false}, "hdds-17579": {"fresh-default", true}} {
+	for id, harm := range map[string]string{"hdds-16804": "no-lost-command", "hdds-16832": "catch-up", "hdds-17579": "fresh-default"} {
 		var title string
 		for _, rule := range engine.Find(scenarios.All(), id).Rules() {
-			if rule.Property == c.harm {
+			if rule.Property == harm {
 				title = rule.Title
 			}
 		}
 		for _, page := range []string{"/about", "/check"} {
 			got := section(body(t, get(h, "/s/"+id+page)), "report-setup")
 			if !strings.Contains(got, "of 20,000 random runs: “"+title+"”") || !strings.Contains(got, explore.NoProof) ||
-				strings.Contains(got, "✓") != c.isSearched || strings.Contains(got, "too large to search") == c.isSearched {
+				strings.Contains(got, "✓") || !strings.Contains(got, "too large to search") {
 				t.Errorf("%s%s says: %s", id, page, got)
 			}
 		}

@@ -102,7 +102,7 @@ func TestEndingsOfTheReports(t *testing.T) {
 		shipped, patched    string
 	}{
 		{"hdds-17458", -1, 15, 15, "✕ om2 keeps a bucket that om1 has deleted", "✓ om2 waits for its flush, then deletes it too"},
-		{"hdds-17579", -1, 23, 22, "✕ A read misses two acknowledged writes, healed later", "✓ om2 refuses the read until it has applied and flushed both"},
+		{"hdds-17579", -1, 23, 22, "✕ A read misses an acknowledged write, healed later", "✓ om2 refuses the read until it has applied and flushed both"},
 		{"hdds-16832", 50, 52, 7, "✕ om1 fails every install, and stays behind", "✓ om1 installs the checkpoint, and catches up"},
 		{"hdds-16804", 55, 67, 55, "✕ c11 is requested twice, and never reconciled", "✓ d1 keeps the command, and reconciles c11"},
 		{"hdds-16810", 8, 12, 12, "✕ d3 claims BCSID 4 without chunk 2", "✓ No healthy replica's BCSID covers the chunk that is lost"},

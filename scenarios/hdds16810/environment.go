@@ -111,6 +111,7 @@ func (m *model) fails(s *state, at engine.At, r *engine.Recorder) {
 	switch call := at[2]; {
 	case call == callInfo && m.grain == grainRound:
 		datanode.Tell(at[0]+1, r).Unreached(at[1] + 1)
+		s.nodes[at[0]].replica.Scan(dn(at[0]), r)
 	case call == callInfo:
 		s.unreached(at[0], at[1], r)
 	case m.grain == grainRound:

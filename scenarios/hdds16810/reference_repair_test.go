@@ -52,7 +52,8 @@ func (r *reference) readChunk(i, peer int, fails bool) {
 	b := t.item.block
 	t.item.chunks = t.item.chunks[1:]
 	source := r.nodes[peer].blocks[b]
-	if fails || source == nil || source.chunks[c] != "good" {
+	short := n.blocks[b] != nil && n.blocks[b].chunks[c-1] == "missing" // the file ends before the offset
+	if fails || short || source == nil || source.chunks[c] != "good" {
 		t.failed, t.item.chunks = true, nil
 		return
 	}
@@ -117,6 +118,7 @@ func (r *reference) fail(i, peer int, call string) {
 	r.failures--
 	switch grain := r.set["grain"]; {
 	case call == "info" && grain == "round":
+		r.nodes[i].scan(i)
 	case call == "info":
 		r.endRound(i)
 	case grain == "round":

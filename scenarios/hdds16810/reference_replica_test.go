@@ -67,6 +67,11 @@ func (p *refReplica) harm(part, harm string) {
 		return
 	}
 	block.chunks[int(part[3]-'0')] = harm
+	for c := range block.chunks {
+		if harm == "missing" && c > int(part[3]-'0') { // the file is cut there
+			block.chunks[c] = harm
+		}
+	}
 }
 
 // scan rebuilds the tree from disk. Whatever is wrong makes the replica UNHEALTHY.

@@ -19,7 +19,7 @@ var files embed.FS
 // Scenario is the report as data.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
-		ID: "hdds-16810", Issue: "HDDS-16810", Revision: 2,
+		ID: "hdds-16810", Issue: "HDDS-16810", Revision: 3,
 		System:   systems.Ozone(),
 		Area:     "Datanode",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
@@ -62,7 +62,10 @@ func Scenario() *engine.Scenario {
 			"Proof of what SCM does. The report read from the code how SCM closes, copies and deletes replicas, and nobody ran it.",
 			"The report does not speak of these cases, which only this model tries: missing bytes, a missing block file, BCSIDs that are too high before the upgrade, and writing the Merkle tree first.",
 			"Checksums. Two Merkle trees are equal if they list the same chunks, and none of them is corrupt.",
-			"A round with nothing to pull. Ozone writes the Merkle tree once more. Here the round ends at once.",
+			"A round with nothing to pull. Ozone writes the Merkle tree once more, even over that of a later scan. Here the round ends at once.",
+			"The moment at which a pulled chunk is listed, with grain=chunk. Ozone lists it when it stores the metadata of its block. Here it counts at once.",
+			"The scan that a peer schedules when it cannot read a chunk that it is asked for. With scanner=on a scan can happen at any time.",
+			"The order in which Ozone repairs blocks that both replicas have. It follows a hash of their IDs, and here their numbers.",
 			"The way of the administrator's command. A datanode starts to reconcile at any time, with the replicas of that moment as its peers.",
 			"Writes, pipelines and the Ratis log. The container is QUASI_CLOSED before the first step.",
 			"Where a replica comes from. SCM wants three different origins to close a container, and a copied replica keeps its origin.",

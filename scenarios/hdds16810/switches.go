@@ -11,7 +11,7 @@ import (
 func versions() []engine.Option {
 	return []engine.Option{
 		{Key: "shipped", Title: "as shipped", Note: "after a clean round the container BCSID rises to the highest adopted block BCSID (since HDDS-15542)"},
-		{Key: "release", Title: "releases 2.1 and 2.2", Note: "the container BCSID rises with each block, even if a chunk is missing (read from the code)"},
+		{Key: "release", Title: "releases 2.1 and 2.2", Note: "the container BCSID rises with each block, even if a chunk is missing (run on release 2.2.0)"},
 		{Key: "release-strict", Title: "releases 2.1 and 2.2, as reported", Note: "the container BCSID rises with each fully pulled block, as the report says"},
 		{Key: "cap", Title: "cap at the peer's BCSID", Note: "the proposed patch. The peer sends its container BCSID, and no raise goes above it. A peer without the patch is handled as shipped"},
 		{Key: "cap-never", Title: "cap, or never raise", Note: "an idea that the report rejects. If the peer sends no container BCSID, nothing is raised",

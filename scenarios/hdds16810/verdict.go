@@ -9,7 +9,7 @@ const (
 		"If a healthy replica has the chunk, a client's read fails over to it, and a later reconcile repairs the hole, but only an " +
 		"administrator starts one. The report ran the wrong BCSID and the datanode's close, and read the rest from the code."
 	releases = "None has this logic: it came with HDDS-15542 and is on master only. Releases 2.1 and 2.2 have an older one, which raises the BCSID" +
-		" after every fully pulled block (read from the release code, not run). In this model it can raise the BCSID too far as well."
+		" after every pulled block. Run on release 2.2.0, it raises the BCSID too far as well, and the datanode then serves a block that lacks a chunk."
 )
 
 // scope returns which cases a search of a setup covers.

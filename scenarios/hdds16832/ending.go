@@ -32,8 +32,9 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: kit.TextIf(isRingOfThree, "That OM no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.patch},
 			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.lacksPeer,
 				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
-				Held:   kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
-				Effect: kit.TextIf(isFirstPeerLeftOut, "Nobody is harmed until the missing peer leads, and this OM needs its checkpoint.")},
+				Held: kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
+				Effect: kit.TextIf(isFirstPeerLeftOut, "Nobody is harmed until the missing peer leads, and this OM needs its checkpoint."+
+					kit.Only(n.minCommit, " Even with this purge it needs one if the leader's log begins exactly at its next entry."))},
 		},
 		IsRestored: n.isRestored, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
 	}

@@ -40,7 +40,7 @@ func presets() []engine.Preset {
 			Events: "st1.st2.st3.el1.r1-2.r1-3.c1.l2.l3.cf1.cf2.cf3." + leadB + "ct1." + write5 + "sn2.hl1.n2-1.in1.rl1",
 			Title:  "all three start together, and every snapshot provider is complete"},
 		{Name: "control-min-commit", Headline: "catch-up", Setup: "shipped-min-commit cut=on", Events: behind + "r2-1.r2-1.r2-1.r2-1.r2-1.l1.a1.a1.a1.a1.a1",
-			Title: "om2 purges only what all have committed, so om1 needs no checkpoint"},
+			Title: "om2 purges only what all have committed, so om1 needs no checkpoint. With Ratis 3.2.1 that holds only if the log of om2 begins before the next entry of om1"},
 		{Name: "rebootstrap", Headline: "catch-up", Setup: "shipped-rebootstrap",
 			Events: ring + "dc2.r1-3.c1.l3.cf1.cf3.bs2.r1-3.r1-2.r1-2.r1-2.r1-2.r1-2.c1.l2.l3.cf1.cf3.cf2.cf2.cf2.cf2.cf2." +
 				"el2.r2-3.c2.cf2.sn2.n2-1.in1.rl1",

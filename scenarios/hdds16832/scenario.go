@@ -80,8 +80,9 @@ var leftOut = []string{
 	"Bootstrapping and decommissioning at the same time as anything else. Each ends before the next one, and before an election. " +
 		"If om1 lost the lead before it had committed the entry that adds om2, it would never create a snapshot provider, also with the patch. The report does not have this.",
 	"The storage of a decommissioned OM: it is gone at once.",
-	"The first checkpoint of a bootstrapped OM. Ratis always notifies it to install one. Here it gets what it needs, as any other.",
-	"An error of Ratis 3.2.1. A leader that has purged the entry before the next one fails at each try (RATIS-2487). Here it sends the entry.",
+	"The first checkpoint of a bootstrapped OM. Ratis always notifies it to install one, and release 2.2.0 refuses that install (HDDS-16057). Here it gets what it needs, as any other.",
+	"An error of Ratis 3.2.1. A leader that has purged the entry before the next one fails at each try (RATIS-2487), and then notifies the OM to install a checkpoint. " +
+		"Here it sends the entry. So on release 2.2.0 om1 can stay behind even with purge=min-commit.",
 	"A notification that is older than the install in progress. Ratis refuses it. Here any notification completes an install.",
 	"An install that ends at once. Here its result waits for the leader's next notification.",
 	"A checkpoint that brings an OM nothing new. Ozone refuses it, and here no leader offers one.",

@@ -46,7 +46,7 @@ func settings() []engine.Switch {
 		{Key: "purge", Title: "log purge", Choices: []engine.Option{
 			{Key: "snapshot", Title: "up to the Ratis snapshot", Note: "ozone.om.ratis.log.purge.upto.snapshot.index=true, the default"},
 			{Key: "min-commit", Title: "what all members have committed", Note: "ozone.om.ratis.log.purge.upto.snapshot.index=false",
-				Closes: "with Ratis 3.2.1 no OM needs a checkpoint, because the leader keeps what others lack",
+				Closes: "with Ratis 3.2.1 no OM needs a checkpoint, unless the leader's log begins exactly at its next entry. In that case om1 stayed behind on release 2.2.0",
 				Leaves: "the snapshot provider still lacks the peer, and the log grows while a member is away. With Ratis master a member may still need a checkpoint"},
 		}},
 		{Key: "ratis", Title: "Ratis", Choices: []engine.Option{

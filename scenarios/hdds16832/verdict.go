@@ -11,7 +11,7 @@ const (
 		"original OM's log: “Failed to notify StateMachine to InstallSnapshot”, 100 to 200 ERROR lines a second. It lasts while the" +
 		" first bootstrapped OM leads, and a restart of the original OM ends it. The report's test took a snapshot every 50 entries. The " +
 		"default is 400,000, so a real OM must miss far more."
-	releases = "1.2.0 to 2.2.1 have this code (read from the tagged source, not run there). It came with HDDS-4330."
+	releases = "1.2.0 to 2.2.1 have this code (read from the tagged source, and run on 2.2.0). It came with HDDS-4330."
 )
 
 // scope returns which cases a search of a setup covers.

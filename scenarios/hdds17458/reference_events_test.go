@@ -70,7 +70,7 @@ func (r *reference) Can(code string) bool {
 		return !o.paused && len(o.current) > 0 && len(o.ready) == 0
 	case "f": // the purge needs the lock that a reader of the snapshot holds
 		purges := func(index int) bool { return r.log[index-1].op == "SnapshotPurge" }
-		return !o.paused && len(o.ready) > 0 && !(o.reader && slices.ContainsFunc(o.ready[0], purges))
+		return len(o.ready) > 0 && !(o.reader && slices.ContainsFunc(o.ready[0], purges))
 	case "e":
 		return len(o.evictQueue) > 0
 	case "i": // the idle loop matters only to a waiter that still counts

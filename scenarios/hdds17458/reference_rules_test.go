@@ -110,6 +110,9 @@ func (r *reference) finish(o *refOM, index int, answer string) {
 		o.snapshotCache[entry.snapshot] = refCached{"deleted", index}
 	case "SnapshotPurge":
 		o.snapshotCache[entry.snapshot] = refCached{"marker", index}
+		if r.set["log"] == "two" { // rule: the next snapshot of the chain is written again
+			o.snapshotCache["s2"] = refCached{"active", index}
+		}
 	case "CreateBucket":
 		o.bucketCache[entry.bucket], o.volumeCache = "present", strconv.Itoa(used+1)
 		o.volumeOf[index] = o.volumeCache

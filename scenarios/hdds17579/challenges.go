@@ -21,7 +21,7 @@ func challenges() []engine.Challenge {
 				"Can a read come after the leader is ready, but before it has applied the write?",
 			}},
 		{Name: "fewest", Setup: "stall=on", Events: "st2-2." + held + "rd2-d.rl2-2.a2.a2.rd2-d.s2.f2.rd2-d", Completes: "fresh-answer", Solution: "om2=term-check",
-			Goal: "In this run a client misses two keys. Give as few OMs as possible another version, so that it finds them in the end.", Allows: "The order of events stays. An event that cannot happen is left out.",
+			Goal: "In this run a client misses a key. Give as few OMs as possible another version, so that it finds both keys in the end.", Allows: "The order of events stays. An event that cannot happen is left out.",
 			Hints: [3]string{
 				"Only one OM reports ready too early.",
 				"om1 is only the leader of the first term.",

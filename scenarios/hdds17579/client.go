@@ -42,11 +42,17 @@ type read struct {
 	passed bool // EDGE: something has woken it
 	asked  int8 // last acknowledged index when it arrived; kept in an answer that lacks it
 	found  int8 // answered: everything through this index is found
+	// locked has the buckets that were locked at the answer, one bit each. The read of their keys is
+	// blocked, and the client does not wait for it.
+	locked uint8
 	why    fault
 }
 
 // isOpen reports whether the client waits for the read.
 func (r *read) isOpen() bool { return r.phase == routed || r.phase == starting || r.phase == waiting }
+
+// isBlocked reports whether a lock has blocked the read of a write's key.
+func (r *read) isBlocked(write int8) bool { return r.locked&(1<<bucket(write)) != 0 }
 
 // fault is why a read was not answered.
 type fault int8

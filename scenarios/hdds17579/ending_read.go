@@ -15,14 +15,15 @@ func (c *client) countAcked(after, through int8) int {
 }
 
 func (n narrator) misses(at engine.Moment) string {
-	c, kind := &stateAt(at, at.Step).client, "a read"
-	switch r := &c.read; {
+	s, kind := stateAt(at, at.Step), "a read"
+	r := &s.client.read
+	switch {
 	case !r.leader:
 		kind = "a follower's read"
 	case r.mode != om.DefaultRead && r.mode != om.NoHint:
 		kind = modeArgs[r.mode].Title
 	}
-	return kind + " misses " + countWrites(c.countAcked(c.read.found, c.read.asked), "acknowledged")
+	return kind + " misses " + countWrites(bits.OnesCount16(n.answeredWrites(s, r, r.found, r.asked)), "acknowledged")
 }
 
 func staleEffect(at engine.Moment) string {

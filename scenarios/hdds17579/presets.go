@@ -17,7 +17,7 @@ const (
 	held     = both + "l2.h2." + both + "l2.h2.el2.r2-1.r2-3.c2.cf2."
 	alone    = "w1.c1.h1.a1." // one write of a single OM
 	restart  = "p1." + alone + alone + "cx1.rs1.el1.c1.cf1.h1.h1.cf1.rd1-d"
-	lagging  = "st3-2." + both + "rd3-f.ix3.el2.r2-3.c2.l3.h3.cf3.sv3"
+	lagging  = "rd3-l." + both + "rd3-f.ix3.el2.r2-3.c2.l3.h3.cf3.sv3"
 	regain   = "el2.r2-1.c2.el1.r1-2.c1.cf1.cf1.sb1"
 )
 
@@ -30,7 +30,7 @@ func presets() []engine.Preset {
 func defaultReads() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "fresh-default", Setup: "stall=on", Events: "st2-2." + held + "rd2-d.rl2-2.a2.a2.rd2-d",
-			Title: "a new leader misses two acknowledged writes until its apply queue is empty"},
+			Title: "a new leader misses an acknowledged write until its apply queue is empty"},
 		{Name: "minimal", Headline: "fresh-default", Setup: "before=1", Events: window + "rd2-d",
 			Title: "the shortest run, in which a new leader misses one acknowledged write"},
 		{Name: "minimal-no-backlog", Headline: "fresh-default", Setup: "before=1", Events: caughtUp + "rd2-d",

@@ -2,6 +2,7 @@ package hdds17579
 
 import (
 	"fmt"
+	"math/bits"
 	"slices"
 
 	"interleave/engine"
@@ -78,31 +79,36 @@ func (m *model) staleFollower(s *state) engine.Reason {
 // lacks names the answers about all keys that were not found.
 func (m *model) lacks(s *state) engine.Reason {
 	r := &s.client.read
-	first := r.found + 1
-	for s.client.acked&(1<<first) == 0 {
-		first++
+	missed := m.answeredWrites(s, r, r.found, r.asked)
+	from, to := bits.TrailingZeros16(missed), bits.Len16(missed)-1
+	cells := from*raft.MaxLog + to
+	if r.locked != 0 {
+		cells += raft.MaxLog * raft.MaxLog
 	}
-	n := &s.ring[r.om]
-	from, to := int(m.write(n, first)), int(m.write(n, r.asked))
 	text := "Stale read: {0:om} returns KEY_NOT_FOUND for the acknowledged writes w{2} to w{3} @ {1:answers} {0:om}/executed"
-	switch to - from {
-	case 0:
+	switch count := bits.OnesCount16(missed); {
+	case count <= 1:
 		text = "Stale read: {0:om} returns KEY_NOT_FOUND for the acknowledged write w{2} @ {1:answers} {0:om}/executed"
-	case 1:
+	case count == 2:
 		text = "Stale read: {0:om} returns KEY_NOT_FOUND for the acknowledged writes w{2} and w{3} @ {1:answers} {0:om}/executed"
+	case r.locked != 0:
+		text = "Stale read: {0:om} returns KEY_NOT_FOUND for every second acknowledged write from w{2} to w{3} @ {1:answers} {0:om}/executed"
 	}
-	return engine.Because(text, int(r.om), from*raft.MaxLog+to, from, to)
+	return engine.Because(text, int(r.om), cells, from, to)
 }
 
 // answers are the cells of answers about several keys: those from write i to write k are at
-// i*raft.MaxLog + k.
+// i*raft.MaxLog + k. The second half has only the keys that share the bucket of write i.
 var answers = func() []string {
-	all := make([]string, raft.MaxLog*raft.MaxLog)
-	for i := 1; i < raft.MaxLog; i++ {
-		cells := ""
-		for k := i; k < raft.MaxLog; k++ {
-			cells += fmt.Sprintf("client/answer/w%d ", k)
-			all[i*raft.MaxLog+k] = cells
+	const half = raft.MaxLog * raft.MaxLog
+	all := make([]string, 2*half)
+	for stride := 1; stride <= 2; stride++ {
+		for i := 1; i < raft.MaxLog; i++ {
+			cells := ""
+			for k := i; k < raft.MaxLog; k += stride {
+				cells += fmt.Sprintf("client/answer/w%d ", k)
+				all[(stride-1)*half+i*raft.MaxLog+k] = cells
+			}
 		}
 	}
 	return all
@@ -208,8 +214,12 @@ func (m *model) unanswered(s *state) engine.Reason {
 }
 
 func (m *model) nothingFound(s *state) engine.Reason {
-	if r := &s.client.read; r.phase == answered && r.asked == 0 && s.client.acked&(1<<(r.found+1)-1) != 0 {
-		return engine.Reason{}
+	if r := &s.client.read; r.phase == answered && r.asked == 0 {
+		for i := r.found; i > 1; i-- {
+			if s.client.acked&(1<<i) != 0 && (r.locked == 0 || m.answeredWrites(s, r, i-1, i) != 0) {
+				return engine.Reason{}
+			}
+		}
 	}
 	return engine.Because("no read has found an acknowledged write yet")
 }

@@ -142,6 +142,8 @@ func (r *reference) clientCells(c map[string]string) {
 		switch {
 		case q.step == "rejected":
 			answer = q.why
+		case q.step == "answered" && r.blocked(k):
+			answer = "BLOCKED"
 		case q.step == "answered" && slices.Contains(q.found, k):
 			answer = "FOUND"
 			listed++
@@ -152,6 +154,9 @@ func (r *reference) clientCells(c map[string]string) {
 	}
 	c["client/answer/list"] = map[string]string{"rejected": q.why, "answered": fmt.Sprint(listed)}[q.step]
 	c["client/answer/list"] = none(c["client/answer/list"], "-")
+	if q.step == "answered" && r.blocked(1) && r.blocked(2) {
+		c["client/answer/list"] = "BLOCKED"
+	}
 	at := fmt.Sprintf("%s at om%d", q.mode, q.at)
 	c["client/read"] = map[string]string{
 		"idle": "idle", "routed": at + ", in Ratis", "answered": at + ", answered", "rejected": at + ", to be sent again",

@@ -128,7 +128,7 @@ func (r *reference) Fails() map[string]bool {
 	}
 	f["fresh-answer"] = true
 	for _, k := range r.read.found {
-		if r.acked[k] && !r.stale() {
+		if r.acked[k] && !r.blocked(k) && !r.stale() {
 			f["fresh-answer"] = false
 		}
 	}

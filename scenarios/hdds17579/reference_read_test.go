@@ -1,6 +1,7 @@
 package hdds17579_test
 
 import (
+	"maps"
 	"slices"
 	"strings"
 )
@@ -77,14 +78,18 @@ func (r *reference) arrive(x int, mode string, do bool) bool {
 func (r *reference) answer() {
 	o := r.oms[r.read.at]
 	r.read.step, r.read.found, r.read.through = "answered", o.visible(), most(o.executed())
+	r.read.locked = maps.Clone(o.held)
 }
+
+// blocked reports whether the key's bucket was locked when the read was answered.
+func (r *reference) blocked(key int) bool { return r.read.locked[key%2+1] }
 
 func (r *reference) reject(why string) { r.read.step, r.read.why = "rejected", why }
 
 // stale reports whether the answer lacks what was acknowledged before.
 func (r *reference) stale() bool {
 	return r.read.step == "answered" && r.read.judged &&
-		slices.ContainsFunc(r.read.want, func(k int) bool { return !slices.Contains(r.read.found, k) })
+		slices.ContainsFunc(r.read.want, func(k int) bool { return !r.blocked(k) && !slices.Contains(r.read.found, k) })
 }
 
 func (r *reference) throughRatis() bool {
@@ -158,7 +163,7 @@ func (r *reference) timeout(x int, do bool) bool {
 	if !r.detailed(x) || !r.throughRatis() || calm && !r.edge(x) || r.read.at != x || !r.inFlight() {
 		return false
 	}
-	if r.servable() || r.takeIndex(x, false) {
+	if r.servable() || r.takeIndex(x, false) || r.edge(x) && r.read.step == "starting" && r.read.source == x {
 		return false
 	}
 	if do {

@@ -64,6 +64,7 @@ type refRead struct {
 	want    []int // keys
 	found   []int
 	through int
+	locked  map[int]bool // by bucket, when the read was answered
 	why     string
 	judged  bool
 }

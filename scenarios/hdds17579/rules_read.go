@@ -44,16 +44,27 @@ func (m *model) highest(s *state) int8 {
 	return max(s.ring[om1].Term, s.ring[om2].Term, s.ring[om3].Term)
 }
 
-// answer looks the keys up: caches, then RocksDB. What the answer lacks stays in
-// the state; of one that lacks nothing only what it has.
+// answer looks the keys up: caches, then RocksDB. It needs the lock of a key's bucket for that.
+// What the answer lacks stays in the state; of one that lacks nothing only what it has.
 func (m *model) answer(s *state, r read, rec *engine.Recorder) {
-	found := s.oms[r.om].Executed
-	a := read{phase: answered, mode: r.mode, om: r.om, found: found}
-	if found < r.asked {
+	o := &s.oms[r.om]
+	a := read{phase: answered, mode: r.mode, om: r.om, found: o.Executed, locked: o.stalled}
+	if a.found < r.asked && (a.locked == 0 || m.answeredWrites(s, &a, a.found, r.asked) != 0) {
 		a.asked, a.leader = r.asked, r.leader
 	}
 	s.client.read = a
 	rec.Message(omNames[r.om], "client", "answer")
+}
+
+// answeredWrites returns the acknowledged writes at the indexes in (after, through] whose keys a read
+// has an answer for. Bit w stands for write w.
+func (m *model) answeredWrites(s *state, r *read, after, through int8) (writes uint16) {
+	for i := after + 1; i <= through; i++ {
+		if w := m.write(&s.ring[r.om], i); w > 0 && s.client.acked&(1<<i) != 0 && !r.isBlocked(w) {
+			writes |= 1 << w
+		}
+	}
+	return writes
 }
 
 func (m *model) reject(s *state, x int8, mode om.Mode, why fault, rec *engine.Recorder) {
@@ -166,7 +177,8 @@ func (m *model) blocksServe(s *state, at engine.At) engine.Reason {
 func (m *model) serve(s *state, _ engine.At, rec *engine.Recorder) { m.answer(s, s.client.read, rec) }
 
 // blocksTimeout: ten seconds are over for a read that waits and cannot be
-// served.
+// served. Ratis 3.2.1 starts that clock only when a leader has the read index, so
+// a read that waits for the leader's own startup entry has no limit.
 func (m *model) blocksTimeout(s *state, at engine.At) engine.Reason {
 	x, r := at[0], &s.client.read
 	if r.om != x || r.phase != routed && r.phase != starting && r.phase != waiting {
@@ -174,6 +186,9 @@ func (m *model) blocksTimeout(s *state, at engine.At) engine.Reason {
 	}
 	if r.phase == routed && m.blocksIndex(s, at).Well() || m.blocksServe(s, at).Well() {
 		return engine.Because("the read on {0:om} can go on", int(x))
+	}
+	if m.edge[x] && r.phase == starting && r.source == x {
+		return engine.Because("the read waits without a time limit until {0:om} reaches its startup entry", int(x))
 	}
 	return engine.Reason{}
 }

@@ -1,6 +1,7 @@
 package hdds17579
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -99,29 +100,40 @@ func writeList(writes []int8) string {
 	return joinWrites(writes, ", ")
 }
 
-// lookupKeys returns the keys that an OM has after it has applied an entry, and the acknowledged
-// ones that it lacks.
-func (m *model) lookupKeys(s *state, x, applied int8) (found, missed []int8) {
+// lookupKeys sorts the keys by what a read gets for them: those that it finds, the acknowledged ones
+// that it misses, and the written ones that a lock keeps it from.
+func (m *model) lookupKeys(s *state, r *read) (found, missed, locked []int8) {
 	for w := int8(1); w <= m.writes(); w++ {
 		switch i := m.placeAnywhere(s, w); {
-		case i > 0 && i <= applied && m.write(&s.ring[x], i) == w:
+		case i == 0:
+		case r.isBlocked(w):
+			locked = append(locked, w)
+		case i <= r.found && m.write(&s.ring[r.om], i) == w:
 			found = append(found, w)
-		case i > 0 && s.client.acked&(1<<i) != 0:
+		case s.client.acked&(1<<i) != 0:
 			missed = append(missed, w)
 		}
 	}
-	return found, missed
+	return found, missed, locked
+}
+
+// localRead returns the read that an OM would answer from its own state now.
+func (s *state) localRead(x int8) *read {
+	return &read{om: x, found: s.oms[x].Executed, locked: s.oms[x].stalled}
 }
 
 // lookup returns what an OM would answer from its own state, as the value of a cell.
 func (m *model) lookup(s *state, x int8) string {
-	found, missed := m.lookupKeys(s, x, s.oms[x].Executed)
+	found, missed, locked := m.lookupKeys(s, s.localRead(x))
 	var parts []string
 	if found != nil {
 		parts = append(parts, joinWrites(found, " ")+" FOUND")
 	}
 	if missed != nil {
 		parts = append(parts, joinWrites(missed, " ")+" KEY_NOT_FOUND")
+	}
+	if locked != nil {
+		parts = append(parts, joinWrites(locked, " ")+" "+blocked)
 	}
 	if parts == nil {
 		return "KEY_NOT_FOUND, and nothing was acknowledged"
@@ -131,16 +143,20 @@ func (m *model) lookup(s *state, x int8) string {
 
 // found returns the same in words: "w1 found, but not w2".
 func (m *model) found(s *state, x int8) string {
-	switch found, missed := m.lookupKeys(s, x, s.oms[x].Executed); {
-	case found == nil && missed == nil:
-		return "nothing to find yet"
-	case missed == nil:
-		return writeList(found) + " found"
-	case found == nil:
-		return writeList(missed) + " not found"
-	default:
-		return writeList(found) + " found, but not " + writeList(missed)
+	found, missed, locked := m.lookupKeys(s, s.localRead(x))
+	var parts []string
+	switch {
+	case found != nil && missed != nil:
+		parts = append(parts, writeList(found)+" found, but not "+writeList(missed))
+	case found != nil:
+		parts = append(parts, writeList(found)+" found")
+	case missed != nil:
+		parts = append(parts, writeList(missed)+" not found")
 	}
+	if locked != nil {
+		parts = append(parts, writeList(locked)+" blocked")
+	}
+	return cmp.Or(strings.Join(parts, ", "), "nothing to find yet")
 }
 
 // waySays is what an OM does with a read, in words.

@@ -20,7 +20,7 @@ var files embed.FS
 // Scenario is the report as data.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
-		ID: "hdds-17579", Issue: "HDDS-17579", Revision: 3,
+		ID: "hdds-17579", Issue: "HDDS-17579", Revision: 4,
 		System:   systems.Ozone(),
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
@@ -78,6 +78,7 @@ var leftOut = []string{
 	"The leader's lease. A read asks all members in one event.",
 	"Metadata entries of Ratis. OMs switch them off since HDDS-13281.",
 	"Requests other than creating a key or its bucket. A read asks for every key at once.",
+	"The end of a read that a bucket lock blocks. Ozone answers it after the unlock. Here the client does not wait for that, and lists only the other bucket.",
 	"Eviction. A key leaves the table cache when it is flushed, and no read notices.",
 	"What a background service finds. The model only has the state that it sees.",
 	"The limits of local-lease reads, 10,000 entries and 5 s behind. They are kept.",

@@ -99,11 +99,13 @@ func (m *model) readResult(s *state) (result, about string) {
 	case waiting:
 		return fmt.Sprintf("waits for index %d", r.index), where
 	}
-	switch found, missed := m.lookupKeys(s, r.om, r.found); {
+	switch found, missed, locked := m.lookupKeys(s, r); {
 	case missed != nil:
 		return "KEY_NOT_FOUND", "of " + writeList(missed)
 	case found != nil:
 		return "found", "of " + writeList(found)
+	case locked != nil:
+		return "blocked by the lock", "of " + writeList(locked)
 	}
 	return "no keys yet", where
 }
@@ -129,7 +131,7 @@ func (m *model) outlook(s *state) string {
 		return fmt.Sprintf("%s is not ready until it has %s.", omNames[l], waitsFor)
 	}
 	if r := &s.client.read; r.phase == answered {
-		if found, missed := m.lookupKeys(s, r.om, r.found); found != nil && missed == nil {
+		if found, missed, locked := m.lookupKeys(s, r); found != nil && missed == nil && locked == nil {
 			return fmt.Sprintf("The read on %s has found every acknowledged write.", omNames[r.om])
 		}
 	}

@@ -206,7 +206,7 @@ func (d omDrawing) keys(cell string, after, through int8, look scene.Look) []sce
 		item := scene.Item{Text: writeName(w), Sub: "absent", Look: scene.Absent, Cells: []string{key}}
 		if i := d.place(d.log, w); i > after && i <= through {
 			item.ID, item.From, item.Sub, item.Look = key, d.key+"/"+writeName(w), "present", look
-		} else if i > d.om.Executed && i <= d.missedThrough() {
+		} else if i > d.om.Executed && i <= d.missedThrough() && !d.s.client.read.isBlocked(w) {
 			item.Flag = scene.Harm
 		}
 		if int(d.writes())*d.whole.Len() > 7 { // no room for a second line

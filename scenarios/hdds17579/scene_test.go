@@ -86,7 +86,7 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"report", 21, nil, nil},
 		{"report", 22, []string{ready}, backlog},
-		{"report", 23, []string{"client Read: KEY_NOT_FOUND", cache + "w1, absent", cache + "w2, absent", db + "w1, absent", db + "w2, absent", ready}, backlog},
+		{"report", 23, []string{"client Read: KEY_NOT_FOUND", cache + "w2, absent", db + "w2, absent", ready}, backlog},
 		{"patched", 23, nil, nil},
 		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND", ready}, []string{"om2 Raft log: Ratis applied 3", queued}},
 		{"service", 11, []string{ready, "om2 Background service: running, sees no write"}, []string{"om2 Raft log: Ratis applied 3", queued}},

@@ -107,7 +107,7 @@ func settings() []engine.Switch {
 			{Key: "key", Title: "keys", Note: "every write creates a key"},
 			{Key: "bucket", Title: "a bucket, then keys", Note: "the first write creates the bucket that the others need"},
 			{Key: "layout", Title: "a bucket again, then keys", Note: "the first write creates the bucket again, with another layout"}}},
-		kit.OnOff("stall", "locks", "an OM may lock a bucket. Then it cannot apply writes to that bucket"),
+		kit.OnOff("stall", "locks", "an OM may lock a bucket. Then it can neither apply writes to that bucket, nor read from it"),
 		kit.OnOff("pause", "pauses", "an OM may pause its flush thread"),
 		kit.OnOff("cut", "partitions", "an OM may be partitioned from the others"),
 		kit.OnOff("crash", "crashes", "an OM may crash and restart"),

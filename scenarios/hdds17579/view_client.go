@@ -114,9 +114,12 @@ func (m *model) readSays(s *state) string {
 	return what + ", waits"
 }
 
+// blocked is the answer about a key whose bucket was locked.
+const blocked = "BLOCKED"
+
 // answerSays are values of an answer in words.
 var answerSays = map[string]string{
-	"-": "nothing yet", "FOUND": "found", "KEY_NOT_FOUND": "key not found",
+	"-": "nothing yet", "FOUND": "found", "KEY_NOT_FOUND": "key not found", blocked: "none, its bucket was locked",
 	faultNames[notLeader]: "not the leader", faultNames[notReady]: "not ready, retry", faultNames[readFailed]: "the read failed, retry",
 }
 
@@ -128,6 +131,9 @@ func (m *model) answerCells(s *state) []engine.Cell {
 		case rejected:
 			return faultNames[r.why]
 		case answered:
+			if r.isBlocked(w) {
+				return blocked
+			}
 			if i := m.place(&s.ring[r.om], w); i > 0 && i <= r.found {
 				return "FOUND"
 			}
@@ -149,7 +155,10 @@ func (m *model) answerCells(s *state) []engine.Cell {
 	case rejected:
 		size = faultNames[r.why]
 	case answered:
-		size = strconv.Itoa(listed)
+		size = strconv.Itoa(listed) // in the buckets that are not locked
+		if r.isBlocked(1) && r.isBlocked(2) {
+			size = blocked
+		}
 	}
 	return append(cells, engine.Cell{Key: "list", Label: "number of keys", Value: size, Says: answerSays[size]})
 }

@@ -83,11 +83,12 @@ func (t *Reconciliation) pass(own *Replica, say *Teller) {
 }
 
 // ReadChunk reads the next chunk from the peer and writes it. The client checks
-// the checksum, so what is not good at the peer cannot be read.
+// the checksum, so what is not good at the peer cannot be read. A datanode
+// refuses to write beyond the end of a block's file.
 func (t *Reconciliation) ReadChunk(own, peer *Replica, fails bool, say *Teller) {
 	i := t.Repair.Left.first()
 	t.Repair.Left.drop(i)
-	if fails || peer.Chunks[i] != ChunkGood {
+	if fails || peer.Chunks[i] != ChunkGood || own.endsBefore(i) {
 		t.Skip &^= t.Repair.Left
 		t.Repair.Left, t.Repair.Failed = 0, true
 		say.readFailed(i, t.Peer())

@@ -59,8 +59,21 @@ func OneBlock(l Layout, block int8, state ReplicaState, origin int8) Replica {
 	return r
 }
 
-// Damage changes what is on disk; the metadata stays.
-func (r *Replica) Damage(chunk int8, to Chunk) { r.Chunks[chunk] = to }
+// Damage changes what is on disk; the metadata stays. A chunk goes missing because the file of its
+// block is cut short, so the chunks behind it go with it.
+func (r *Replica) Damage(chunk int8, to Chunk) {
+	r.Chunks[chunk] = to
+	for i := chunk + 1; to == ChunkMissing && i%ChunksPerBlock != 0; i++ {
+		if r.Chunks[i].Listed() {
+			r.Chunks[i] = ChunkMissing
+		}
+	}
+}
+
+// endsBefore reports whether the file of a block ends before the offset of a chunk.
+func (r *Replica) endsBefore(chunk int8) bool {
+	return chunk%ChunksPerBlock > 0 && (r.Chunks[chunk-1] == ChunkMissing || r.Chunks[chunk-1] == ChunkGone)
+}
 
 // LoseFile deletes the file of a block; its metadata stays.
 func (r *Replica) LoseFile(block int8) {

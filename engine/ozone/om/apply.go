@@ -80,7 +80,7 @@ func (o *OM) execute(r *Rules, e Entry, i int8) Answer {
 	case DeleteSnapshot:
 		o.Snapshot.put(e.Snapshot, Deleted, i)
 	case SnapshotPurge:
-		o.Snapshot.mark(e.Snapshot, i)
+		o.purge(e.Snapshot, i)
 	case CreateKey:
 		o.Key.put(0, Present, i)
 	case CreateBucket:
@@ -94,6 +94,18 @@ func (o *OM) execute(r *Rules, e Entry, i int8) Answer {
 		return o.deleteBucket(e, i, o.check(r, e.Bucket).contains)
 	}
 	return OK
+}
+
+// purge marks a snapshot as deleted in the cache. It also rewrites the next snapshot of the chain,
+// which pointed to this one.
+func (o *OM) purge(snapshot, i int8) {
+	o.Snapshot.mark(snapshot, i)
+	for next := snapshot + 1; next < MaxKeys; next++ {
+		if row := o.Snapshot.partial(next); row != None {
+			o.Snapshot.put(next, row, i)
+			return
+		}
+	}
 }
 
 func (o *OM) deleteBucket(e Entry, i int8, contains bool) Answer {

@@ -21,16 +21,13 @@ func (o *OM) BlocksSwap(r *Rules) engine.Reason {
 func (o *OM) Swap() { o.Swapped = o.Applied }
 
 // BlocksFlush: there must be a ready batch. The flush of a SnapshotPurge takes
-// the snapshot's lock, which its readers hold.
+// the snapshot's lock, which its readers hold. A pause does not stop a flush that has begun.
 func (o *OM) BlocksFlush(r *Rules) engine.Reason {
 	if why := o.blocksWork(r); !why.Well() {
 		return why
 	}
 	if o.Swapped == o.Flushed {
 		return engine.Because("om{0} has not started a flush", int(r.Number))
-	}
-	if o.Paused {
-		return engine.Because("the flush thread of om{0} is paused", int(r.Number))
 	}
 	from, to := o.Head(r)
 	for i := from; i <= to; i++ {

@@ -86,7 +86,7 @@ func (o *OM) flushObstacle(r *Rules) string {
 	switch {
 	case o.Process == Terminated:
 		return "failed"
-	case o.Paused:
+	case o.Paused && o.Swapped == o.Flushed:
 		return "paused"
 	case o.Swapped > o.Flushed && !o.BlocksFlush(r).Well():
 		return "blocked"

@@ -120,7 +120,7 @@ func (l *Lines) subjects(kind string) []Subject {
 		all = append(all, *found[name])
 	}
 	slices.SortStableFunc(all, func(a, b Subject) int {
-		return cmp.Or(cmp.Compare(b.Errors, a.Errors), cmp.Compare(b.Lines, a.Lines))
+		return cmp.Or(cmp.Compare(b.Errors, a.Errors), cmp.Compare(b.Lines, a.Lines), cmp.Compare(len(a.Name), len(b.Name))) // 2 before 10
 	})
 	return all
 }

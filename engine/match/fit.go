@@ -105,6 +105,9 @@ func (s *search) stopsOf(f *Fit, why string) []Stop {
 			stop.Next = append(stop.Next, Next{l.Component, *l.Entry, []string{why}, l.title})
 		}
 	}
+	if stop.Next == nil {
+		return nil
+	}
 	return []Stop{stop}
 }
 

@@ -41,7 +41,7 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	case Open:
 		f.describeRisk(&e)
 	case Dormant:
-		e.Text = "No harm yet: " + f.broken(f.dormantMoment(f.Trace.Len()))
+		e.Text = f.describeDefect()
 	case Unfit:
 		e.Text, e.Fitting = doesNotFit, nearestPreset(f.Setup, func(engine.Preset) bool { return true })
 	default:
@@ -84,6 +84,15 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 func (f *Forecast) wrongCells(rule string) []string {
 	i := f.ruleIndex(rule)
 	return f.Trace.Steps[f.firstBreak(i)].Verdicts[i].Cells
+}
+
+// describeDefect says what is wrong at the end of the tail, and whether that is so already.
+func (f *Forecast) describeDefect() string {
+	atEnd := f.broken(f.dormantMoment(f.Trace.Len()))
+	if f.At(f.Own) == Dormant && f.broken(f.dormantMoment(f.Own)) == atEnd {
+		return "No harm yet: " + atEnd
+	}
+	return "Left alone, " + atEnd
 }
 
 func (f *Forecast) describeRisk(e *Ending) {

@@ -11,10 +11,11 @@ import (
 
 // Bounds of the search behind an outlook. None is a time, so a link always gets the same answer.
 const (
-	maxOutlookStates = 20_000 // of the search from the step
-	maxOutlookRuns   = 1_000  // random runs after that
-	maxLabelStates   = 10_000 // to find the next events that decide harm
-	maxGuides        = 4      // known runs that are tried before the random ones
+	maxOutlookStates = 20_000  // of the search from the step
+	maxOutlookRuns   = 1_000   // random runs after that
+	maxLastStates    = 200_000 // of a last search, as shipped
+	maxLabelStates   = 10_000  // to find the next events that decide harm
+	maxGuides        = 4       // known runs that are tried before the random ones
 )
 
 // Lookout is the search behind an outlook. It is comparable, and equal lookouts have equal results.
@@ -57,7 +58,7 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 		return &Sighting{}
 	}
 	s := newSearch(ctx, f, maxLabelStates)
-	q := explore.HarmQuery{From: l.from.state, MaxStates: maxOutlookStates, IsExcused: func(state engine.State) bool { return s.budget(state) != "" }}
+	q := explore.HarmQuery{From: l.from.state, MaxStates: maxOutlookStates, UsedUp: f.budget, HasWay: l.hasWay}
 	for i := range f.roles {
 		if (s.harmful|s.needed&^l.from.met)&(1<<i) != 0 {
 			q.Rules = append(q.Rules, i)
@@ -67,6 +68,10 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 	if !l.hasWay {
 		if q.Guides = f.guides(stored); !f.isProvenSafe(stored) {
 			q.Runs = maxOutlookRuns
+		}
+		// A patch usually leaves no harm to find, and each step would pay for the last search in vain.
+		if q.Runs > 0 && isShipped(l.setup) {
+			q.LastStates = maxLastStates
 		}
 	}
 	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)

@@ -14,6 +14,12 @@ func isPatched(setup engine.Setup) bool {
 	return ok && patched == setup
 }
 
+// isShipped reports whether no component runs another version than the shipped one.
+func isShipped(setup engine.Setup) bool {
+	shipped, ok := compare.WithRole(setup, engine.SetupShipped)
+	return !ok || shipped == setup
+}
+
 // versionName begins a sentence about the versions of a setup: "as shipped".
 func versionName(setup engine.Setup) string {
 	switch shipped, ok := compare.WithRole(setup, engine.SetupShipped); {

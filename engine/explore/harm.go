@@ -2,6 +2,7 @@ package explore
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"interleave/engine"
@@ -12,14 +13,16 @@ import (
 type HarmQuery struct {
 	From  engine.State
 	Rules []int // positions in [engine.Machine.Check]; From must break none of them
-	// IsExcused reports whether a state may miss an eventually-rule without harm.
-	IsExcused func(engine.State) bool
+	// UsedUp names a budget of the model that excuses a state from the eventually-rules, or returns "".
+	UsedUp    func(engine.State) string
 	MaxStates int
-	// Runs is the number of random runs that follow a search which has decided nothing.
-	Runs int
-	// Guides are schedules that do harm from some other state. Their ends are tried before the random
-	// runs.
-	Guides []engine.Schedule
+	// HasWay is true if the caller knows a way. Then nothing follows the search.
+	HasWay bool
+
+	// If the search decides nothing, these follow in turn until one does:
+	Guides     []engine.Schedule // that do harm from some other state; each of their ends is tried
+	Runs       int               // random runs
+	LastStates int               // the bound of a last search, if the first one has seen most of its states through
 }
 
 // HarmResult is the answer to a [HarmQuery]. It depends on the machine and the query alone.
@@ -37,59 +40,82 @@ type HarmResult struct {
 // FindHarm answers a query on one thread. The only error is that of ctx. It panics with an
 // [engine.Failure] if the model does.
 func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, error) {
+	h := &harmSearch{query: q}
+	defer h.close()
 	// Where harm is near after every event, a larger search would add nothing.
-	r, isSettled := searchHarm(ctx, m, q, q.MaxStates/8)
-	if !isSettled {
-		r, _ = searchHarm(ctx, m, q, q.MaxStates)
+	r := h.run(ctx, m, q.MaxStates/16)
+	if !h.found.Complete && (!r.IsShortest || slices.Contains(h.harmAfter(ctx), false)) {
+		r = h.run(ctx, m, q.MaxStates)
 	}
-	if r.Way == nil && !r.IsSafe && (q.Runs > 0 || q.Guides != nil) {
+	if r.Way == nil && !r.IsSafe && !q.HasWay {
 		newHarmWalker(m, q).find(ctx, &r)
+		if runs := r.Runs; r.Way == nil && q.LastStates > 0 && h.found.States < 2*h.space.Expanded() {
+			r = h.run(ctx, m, q.LastStates)
+			r.Runs = runs
+		}
+	}
+	if r.Way != nil || q.HasWay {
+		r.SafeAfter = h.safeEvents(ctx)
 	}
 	return r, ctx.Err()
 }
 
-// harmSearch looks for harm among the states of a finished search.
+// harmSearch looks for harm among the states of a search.
 type harmSearch struct {
 	*search
 	query    HarmQuery
-	back     reversed
-	harmful  []bool // by state: some order from it does harm
+	found    Result
+	targets  []harmfulStates
 	way      []int
 	rule     int
 	mayMatch int // no way that the search has passed over is shorter than this
 }
 
-// searchHarm searches up to a number of states. isSettled is true if more states would change nothing.
-func searchHarm(ctx context.Context, m engine.Machine, q HarmQuery, maxStates int) (r HarmResult, isSettled bool) {
-	o := Options{From: q.From, MaxStates: maxStates, Threads: 1, Distances: true} // for the edges
-	s := newSearch(m, o)
-	defer func() {
-		if f := engine.Failed(recover()); f != nil {
-			panic(s.failed(f, m, o).Failure)
-		}
-		s.space.Free()
-	}()
-	found := s.states(ctx)
-	back, ok := s.backwards(ctx)
-	if !ok || ctx.Err() != nil || s.space.Expanded() == 0 {
-		return r, false
+// harmfulStates are those of one rule. If isOnWay is not nil, only paths through the states that it allows
+// lead to harm there.
+type harmfulStates struct {
+	states  []uint32
+	isOnWay func(n uint32) bool
+}
+
+// run searches anew, up to a number of states.
+func (h *harmSearch) run(ctx context.Context, m engine.Machine, maxStates int) (r HarmResult) {
+	if h.search != nil {
+		h.space.Free()
 	}
-	h := &harmSearch{search: s, query: q, back: back, harmful: make([]bool, found.States+1), mayMatch: found.States + 1}
-	for _, rule := range q.Rules {
-		if s.properties[rule].Kind == engine.KindAlways {
+	*h = harmSearch{query: h.query, mayMatch: math.MaxInt}
+	h.search = newSearch(m, Options{From: h.query.From, MaxStates: maxStates, Threads: 1, Distances: true}) // for the edges
+	if h.found = h.states(ctx); ctx.Err() != nil {
+		return r
+	}
+	for _, rule := range h.query.Rules {
+		if h.properties[rule].Kind == engine.KindAlways {
 			h.addBroken(rule)
 			continue
 		}
-		if h.addStuck(ctx, rule); !found.Complete {
-			h.mayMatch = min(h.mayMatch, found.Within) // it is not known which of the last states rest
+		if h.addStuck(ctx, rule); !h.found.Complete {
+			h.mayMatch = min(h.mayMatch, h.found.Within) // it is not known which of the last states rest
 		}
 	}
 	if h.way != nil {
-		r.Way, r.Rule, r.IsShortest = s.schedule(h.way), h.rule, len(h.way) <= h.mayMatch
+		r.Way, r.Rule, r.IsShortest = h.schedule(h.way), h.rule, len(h.way) <= h.mayMatch
 	}
-	r.IsSafe, r.SafeAfter = found.Complete && h.way == nil, h.safeEvents()
-	isHarmless := func(n uint32) bool { return !h.harmful[n] }
-	return r, found.Complete || r.IsShortest && !slices.ContainsFunc(s.space.Targets(0), isHarmless)
+	r.IsSafe = h.found.Complete && h.way == nil
+	return r
+}
+
+// close frees the states. It must be deferred: to a panic of the model it adds the events that lead there.
+func (h *harmSearch) close() {
+	failure := engine.Failed(recover())
+	if h.search != nil {
+		if failure != nil {
+			h.failed(failure, h.machine, h.options)
+		}
+		h.space.Free()
+	}
+	if failure != nil {
+		panic(failure)
+	}
 }
 
 // offer keeps a way if it is the shortest so far.
@@ -112,7 +138,7 @@ func (h *harmSearch) addBroken(rule int) {
 		}
 	}
 	h.offer((&unmet{space: h.space, again: true}).way(count.First), rule)
-	h.markAncestors(h.harmful, broken, nil)
+	h.targets = append(h.targets, harmfulStates{states: broken})
 }
 
 // addStuck notes the states in which the system can stay without meeting an eventually-rule.
@@ -121,7 +147,7 @@ func (h *harmSearch) addStuck(ctx context.Context, rule int) {
 	if _, ok := u.reach(ctx); !ok {
 		return
 	}
-	isBlamed := func(at uint32) bool { return !h.query.IsExcused(h.space.State(int(u.order[at]))) }
+	isBlamed := func(at uint32) bool { return h.query.UsedUp(h.space.State(int(u.order[at]))) == "" }
 	var stuck []uint32
 	for at, n := range u.order {
 		if u.known(int(n)) && h.space.Idle(int(n)) && isBlamed(uint32(at)) {
@@ -146,41 +172,51 @@ func (h *harmSearch) addStuck(ctx context.Context, rule int) {
 		h.mayMatch = min(h.mayMatch, len(way)+1)
 		h.offer(append(way, nearest.loop()...), rule)
 	}
-	if u.again {
-		h.markAncestors(h.harmful, stuck, nil)
-	} else { // an order that has met the rule on its way is in no danger from it
-		h.markAncestors(h.harmful, stuck, func(n uint32) bool { return u.position[n] < outside })
+	found := harmfulStates{states: stuck}
+	if !u.again { // an order that has met the rule on its way is in no danger from it
+		found.isOnWay = func(n uint32) bool { return u.position[n] < outside }
 	}
+	h.targets = append(h.targets, found)
 }
 
-// markAncestors marks some states, and those from which one of them can be reached. If isAllowed is not
-// nil, only paths through the states that it allows count.
-func (h *harmSearch) markAncestors(marks []bool, queue []uint32, isAllowed func(n uint32) bool) {
-	seen := make([]bool, len(marks))
-	for _, n := range queue {
-		seen[n] = true
+// harmAfter reports for each first event whether harm can follow it. States that were not expanded count
+// as harmless, unless they are among more.
+func (h *harmSearch) harmAfter(ctx context.Context, more ...harmfulStates) []bool {
+	back, ok := h.backwards(ctx)
+	if !ok || h.space.Expanded() == 0 {
+		return nil
 	}
-	for i := 0; i < len(queue); i++ {
-		marks[queue[i]] = true
-		for _, from := range h.back.of(queue[i]) {
-			if !seen[from] && (isAllowed == nil || isAllowed(from)) {
-				seen[from], queue = true, append(queue, from)
+	first := h.space.Targets(0)
+	follows := make([]bool, len(first))
+	for _, target := range slices.Concat(h.targets, more) {
+		reaches, queue := make([]bool, h.space.Len()), slices.Clone(target.states)
+		for _, n := range queue {
+			reaches[n] = true
+		}
+		for i := 0; i < len(queue); i++ {
+			for _, from := range back.of(queue[i]) {
+				if !reaches[from] && (target.isOnWay == nil || target.isOnWay(from)) {
+					reaches[from], queue = true, append(queue, from)
+				}
 			}
 		}
+		for i, n := range first {
+			follows[i] = follows[i] || reaches[n]
+		}
 	}
+	return follows
 }
 
 // safeEvents returns the first events after which neither harm nor an unexpanded state can be reached.
-func (h *harmSearch) safeEvents() (events []int) {
-	var frontier []uint32
+func (h *harmSearch) safeEvents(ctx context.Context) (events []int) {
+	var unexpanded harmfulStates
 	for n := h.space.Expanded(); n < h.space.Len(); n++ {
-		frontier = append(frontier, uint32(n))
+		unexpanded.states = append(unexpanded.states, uint32(n))
 	}
-	mayHarm := slices.Clone(h.harmful)
-	h.markAncestors(mayHarm, frontier, nil)
-	for i, event := range h.space.Enabled(0, nil) {
-		if !mayHarm[h.space.Targets(0)[i]] {
-			events = append(events, event)
+	enabled := h.space.Enabled(0, nil)
+	for i, mayHarm := range h.harmAfter(ctx, unexpanded) {
+		if !mayHarm {
+			events = append(events, enabled[i])
 		}
 	}
 	return events

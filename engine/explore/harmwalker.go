@@ -11,7 +11,7 @@ import (
 // Bounds of the runs that look for harm.
 const (
 	harmSeed     = 1
-	harmRunDepth = 60     // random events before the tail
+	harmRunDepth = 48     // random events before the tail
 	harmTrimming = 20_000 // events that shortening one way may replay
 	harmSamples  = 3      // ways that are shortened, of which the shortest is kept
 )
@@ -31,7 +31,7 @@ type harmfulRun struct {
 
 func newHarmWalker(m engine.Machine, q HarmQuery) *harmWalker {
 	w := newWalker(m, m.Check(q.From))
-	w.start, w.judged = q.From, q.Rules
+	w.start, w.judged, w.usedUp = q.From, q.Rules, q.UsedUp
 	return &harmWalker{w, m, q}
 }
 
@@ -101,11 +101,10 @@ func (w *harmWalker) harm() (run harmfulRun, ok bool) {
 		if step == undecided || first != undecided && step >= first {
 			continue
 		}
-		if w.rules[rule].Kind == engine.KindAlways {
-			first, run = step, harmfulRun{slices.Clone(w.events[:step]), rule}
-		} else if !w.query.IsExcused(w.cursor.State()) {
-			first, run = step, harmfulRun{slices.Clone(w.events[:w.random]), rule}
+		if first = step; w.rules[rule].Kind == engine.KindEventually {
+			step = w.random
 		}
+		run = harmfulRun{slices.Clone(w.events[:step]), rule}
 	}
 	return run, first != undecided
 }

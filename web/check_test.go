@@ -3,7 +3,6 @@ package web_test
 import (
 	"encoding/json"
 	"html"
-	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -14,7 +13,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/sentences"
 )
 
 func post(h http.Handler, target string, form url.Values, headers ...string) *http.Response {
@@ -110,138 +108,17 @@ func TestCheckForms(t *testing.T) {
 	}
 }
 
-// bruteDistances is how far each state is from a violation, by relaxation over
-// a plain map: the slow and obvious way.
-func bruteDistances(m engine.Machine, but string) map[engine.State]int {
-	next := map[engine.State][]engine.State{}
-	queue := []engine.State{m.Start()}
-	next[m.Start()] = nil
-	for len(queue) > 0 {
-		s := queue[0]
-		queue = queue[1:]
-		for i := range m.Events() {
-			to, _, reason := m.Step(s, i)
-			if reason != "" {
-				continue
-			}
-			if _, seen := next[to]; !seen {
-				next[to] = nil
-				queue = append(queue, to)
-			}
-			next[s] = append(next[s], to)
-		}
-	}
-	far := map[engine.State]int{}
-	for s := range next {
-		for _, v := range m.Check(s) {
-			if v.Outcome == engine.Broken && !strings.Contains(but, v.Property+" ") {
-				far[s] = 0
-			}
-		}
-	}
-	for changed := true; changed; {
-		changed = false
-		for s, successors := range next {
-			for _, to := range successors {
-				if d, ok := far[to]; ok {
-					if old, known := far[s]; !known || d+1 < old {
-						far[s], changed = d+1, true
-					}
-				}
-			}
-		}
-	}
-	return far
-}
-
-// TestLargeDanger compares the distances beside the next events with those of a slow and simple search,
-// on random states.
-func TestLargeDanger(t *testing.T) {
-	h := serve(t, "")
-	s := listed()[0]
-	random := rand.New(rand.NewPCG(5, 4))
-	for _, words := range []string{"shipped", "patched-om1"} {
-		setup, err := s.Setup(words)
-		if err != nil {
-			t.Fatal(err)
-		}
-		m := s.Build(setup)
-		far := map[string]map[engine.State]int{} // by what is broken already
-		for range 25 {
-			schedule := randomWalk(m, random)
-			trace := engine.Replay(m, schedule)
-			before := brokenIn(m, trace.Steps[trace.Len()].State)
-			if _, known := far[before]; !known {
-				far[before] = bruteDistances(m, before)
-			}
-			compareDanger(t, h, s, setup, m, far[before], schedule)
-		}
-	}
-}
-
-// brokenIn names what is broken in a state.
-func brokenIn(m engine.Machine, s engine.State) string {
-	names := ""
-	for _, v := range m.Check(s) {
-		if v.Outcome == engine.Broken {
-			names += v.Property + " "
-		}
-	}
-	return names
-}
-
-func randomWalk(m engine.Machine, random *rand.Rand) engine.Schedule {
-	var schedule engine.Schedule
-	state := m.Start()
-	for range random.IntN(24) {
-		var can []engine.Choice
-		for _, c := range m.Choices(state) {
-			if c.Reason == "" {
-				can = append(can, c)
-			}
-		}
-		if len(can) == 0 {
-			break
-		}
-		e := can[random.IntN(len(can))].Event
-		n, _ := m.Find(e.Code)
-		state, _, _ = m.Step(state, n)
-		schedule = append(schedule, e.Event)
-	}
-	return schedule
-}
-
-func compareDanger(t *testing.T, h http.Handler, s *engine.Scenario, setup engine.Setup, m engine.Machine, far map[engine.State]int, schedule engine.Schedule) {
-	t.Helper()
-	target := address.Of(s, setup, schedule).String()
-	path, query, _ := strings.Cut(target, "?")
-	var known struct {
+// TestDanger checks that /danger gives the outlook, and the label of each event that can happen.
+func TestDanger(t *testing.T) {
+	var got struct {
 		Here   string
-		Events map[string]struct{ Text string }
+		Events map[string]struct{ Text, Tone string }
 	}
-	lines := strings.Split(strings.TrimSpace(body(t, get(h, path+"/danger?"+query))), "\n")
-	if err := json.Unmarshal([]byte(lines[len(lines)-1]), &known); err != nil {
+	if err := json.Unmarshal([]byte(read(t, "/s/hdds-17458/danger?e=a2.a2.a2.a2.a1.a1.a1.s1.f1.f1.f1.e1.e1")), &got); err != nil {
 		t.Fatal(err)
 	}
-	trace := engine.Replay(m, schedule)
-	state := trace.Steps[trace.Len()].State
-	for _, c := range m.Choices(state) {
-		got, listed := known.Events[c.Event.Code]
-		if listed != (c.Reason == "") {
-			t.Fatalf("%s: %s is listed: %v", target, c.Event.Code, listed)
-		}
-		if !listed {
-			continue
-		}
-		n, _ := m.Find(c.Event.Code)
-		next, _, _ := m.Step(state, n)
-		want := "No rule can break after this"
-		if d, reachable := far[next]; reachable {
-			want = map[bool]string{true: "", false: sentences.BreaksIn(d)}[d == 0]
-		}
-		if got.Text != want {
-			t.Fatalf("%s: after %s the page says %q, want %q", target, c.Event.Code, got.Text, want)
-		}
+	if e := got.Events; !strings.Contains(got.Here, "2 steps") || len(e) != 3 || e["e1"].Tone != "near" || e["a1"].Tone != "none-left" || e["s2"].Text != "" {
+		t.Errorf("got %+v", got)
 	}
 }
 

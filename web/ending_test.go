@@ -27,7 +27,7 @@ func hrefOf(page, id string) string {
 func TestEndingsOnPage(t *testing.T) {
 	const rejected = "17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.a2.a2.a2.a2"
 	for _, c := range []struct{ at, tone, endings, signs, landmarks string }{
-		{"17458", "", "well well", "", "agree"},
+		{"17458", "", "well well", "✓", "agree"},
 		{"17458?k=14&p=report", "", "harm well", "✕ ✓", "harm"},
 		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "harm"},
 		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "acts agree"},
@@ -127,12 +127,38 @@ func TestStepDoesNotWait(t *testing.T) {
 	}
 }
 
+// TestOutlookStandsInOnePlace checks where the page gives the outlook of its own version, and its way.
+func TestOutlookStandsInOnePlace(t *testing.T) {
+	for _, c := range []struct{ at, places, way string }{
+		{"17458", "ending-first possible, ending-second impossible", "ending-first-show"},
+		{"17458?p=control", "ending-first impossible, ending-second impossible", ""},
+		{"17458?k=14&p=report", "outlook possible", "show-me"},
+		{"17458?k=15&p=report", "", ""},
+		{"17458?v=om1.wait.om2.wait&k=15&p=report", "outlook impossible", ""},
+		{"17458?e=a2.a2.a2.a2.a1.a1", "outlook possible", "show-me"},
+		{"17579?v=stall.on&e=w1.r1-2.c1.h1.a1.el2.r2-1.r2-3.c2.r2-3.h2.cf2", "ending-first possible, ending-second impossible", "ending-first-show"},
+		{"16804?v=kinds.ec&p=report", "", ""},
+	} {
+		page := read(t, "/s/hdds-"+c.at)
+		var places []string
+		for _, tag := range captures(page, `(<[^>]* data-outlook=[^>]*>)`) {
+			places = append(places, captures(tag, ` id="([^"]*)"`)[0]+" "+captures(tag, `data-outlook="(\w+)"`)[0])
+		}
+		if got := strings.Join(places, ", "); got != c.places {
+			t.Errorf("%s has outlooks in %q, want %q", c.at, got, c.places)
+		}
+		if c.way != "" && !strings.Contains(read(t, hrefOf(page, c.way)), `class="verdict bad`) {
+			t.Errorf("%s: %s leads to no harm", c.at, c.way)
+		}
+	}
+}
+
 // TestChallengeKeepsEndings checks that a player is not told how the run ends.
 func TestChallengeKeepsEndings(t *testing.T) {
 	for _, s := range listed() {
 		for _, c := range s.Challenges {
 			page := read(t, "/s/"+s.ID+"/challenge/"+c.Name)
-			if told := captures(page, `(data-outcome|data-tail|id="mark-|id="why"|class="decided")`); told != nil {
+			if told := captures(page, `(data-outcome|data-tail|id="mark-|id="why"|data-outlook|data-plays-to|class="decided")`); told != nil {
 				t.Errorf("%s, %s has %q", s.ID, c.Name, told)
 			}
 		}

@@ -138,3 +138,11 @@ func (e ending) lengthClass() string {
 	}
 	return lengthClass(characters)
 }
+
+// waitClass returns the class of words that only stand in for the answer of a search.
+func (e ending) waitClass() string {
+	if e.IsPending {
+		return "pending"
+	}
+	return ""
+}

@@ -61,6 +61,9 @@ func (h Headline) leadClass() string {
 	for _, b := range h.ways {
 		characters += len(b.label)
 	}
+	if h.outlook != nil {
+		characters += outlookRoom
+	}
 	return lengthClass(characters / 2)
 }
 

@@ -1,0 +1,56 @@
+package main
+
+import (
+	"go/ast"
+	"slices"
+	"testing"
+)
+
+// judging are the functions and methods of package analysis that judge a run by themselves.
+var judging = []string{"Predict", "Counterpart", "PatchedCounterpart", "Searched", "Forecast", "Why", "Continue"}
+
+// mayJudge lists who else may call one of them, and why.
+var mayJudge = map[string]string{
+	"web/internal/replays/forecasts.go Predict": "it caches the forecasts behind accounts",
+	"engine/enginetest/ending.go Why":           "the lint calls each function of a scenario",
+	"engine/fix/run.go Continue":                "its exported function gets a trace without a setup",
+}
+
+// TestOutputsOnlyPrintTheAccount keeps the judging of runs in package analysis.
+func TestOutputsOnlyPrintTheAccount(t *testing.T) {
+	used := map[string]bool{}
+	check := func(file, folder string, source *ast.File) {
+		importsAnalysis := slices.ContainsFunc(source.Imports, func(i *ast.ImportSpec) bool { return importPath(i) == "interleave/engine/analysis" })
+		if !importsAnalysis && !within(folder, "web") && !within(folder, "cmd") && !within(folder, "engine/export") {
+			return
+		}
+		ast.Inspect(source, func(n ast.Node) bool {
+			if name := calledName(n); slices.Contains(judging, name) {
+				if used[file+" "+name] = true; mayJudge[file+" "+name] == "" {
+					t.Errorf("%s calls %s: print an analysis.Account instead", file, name)
+				}
+			}
+			return true
+		})
+	}
+	for _, folder := range []string{"cmd", "engine", "web"} {
+		eachSource(t, folder, 0, check)
+	}
+	for call := range mayJudge {
+		if !used[call] {
+			t.Errorf("nothing needs the exception for %s", call)
+		}
+	}
+}
+
+// calledName returns the name behind the dot of a call, or "".
+func calledName(n ast.Node) string {
+	call, ok := n.(*ast.CallExpr)
+	if !ok {
+		return ""
+	}
+	if selector, ok := call.Fun.(*ast.SelectorExpr); ok {
+		return selector.Sel.Name
+	}
+	return ""
+}

@@ -70,8 +70,11 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	case !isPatched(f.Setup) || shipped == nil:
 	case shipped.Marks.Harm < 0:
 		e.Text = "No harm as shipped, but here " + e.Text
-	case shipped.End != Harm && shipped.End != Healed:
 	case rule == "":
+	case shipped.End != Harm && shipped.End != Healed:
+		if shipped.firstBreak(shipped.ruleIndex(rule)) < 0 { // only its tail does harm, and another one
+			e.Text = "No harm yet as shipped, but here " + e.Text
+		}
 	case shipped.firstBreak(shipped.ruleIndex(rule)) < 0:
 		e.Text = "Other harm than as shipped: " + e.Text
 	case slices.Equal(f.wrongCells(rule), shipped.wrongCells(rule)): // or else the patch may have added to it

@@ -84,8 +84,9 @@ func (a *Account) findOutlook() *Outlook {
 	switch {
 	case seen == nil:
 		return &Outlook{Harm: HarmUnknown, IsPending: true, Text: lookingAhead}
-	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events)):
-		own.isShortest = seen.way.isShortest
+	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events) || f.roles[seen.way.rule] == progress):
+		// A shorter way to get stuck has no count to show, and often only adds a fault.
+		own.isShortest = seen.way.isShortest && len(own.events) == len(seen.way.events)
 		return f.possible(step, own, seen.labels)
 	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
 		return f.possible(step, seen.way, seen.labels)

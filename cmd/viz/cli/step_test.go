@@ -15,6 +15,7 @@ import (
 type stepOutput struct {
 	Status   string
 	Outcome  struct{ Now, End string }
+	Outlook  map[string]any
 	Scenario string
 	Setup    map[string]string
 	Name     *string
@@ -228,7 +229,7 @@ func TestStepKeyOrder(t *testing.T) {
 	}
 	at := 0
 	for _, key := range []string{"name\":null", "steps", "view", "enabled", "blocked", "link", "digest"} {
-		next := strings.Index(out, fmt.Sprintf(",%q:", key))
+		next := strings.LastIndex(out, fmt.Sprintf(",%q:", key)) // the outlook has steps and a link, too
 		if strings.Contains(key, "null") {
 			next = strings.Index(out, `,"`+key)
 		}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"go/ast"
+	"go/types"
 	"slices"
 	"testing"
 )
@@ -43,13 +44,13 @@ func TestOutputsOnlyPrintTheAccount(t *testing.T) {
 	}
 }
 
-// calledName returns the name behind the dot of a call, or "".
+// calledName returns the name behind the dot of a call, or "". Package compare only picks setups.
 func calledName(n ast.Node) string {
 	call, ok := n.(*ast.CallExpr)
 	if !ok {
 		return ""
 	}
-	if selector, ok := call.Fun.(*ast.SelectorExpr); ok {
+	if selector, ok := call.Fun.(*ast.SelectorExpr); ok && types.ExprString(selector.X) != "compare" {
 		return selector.Sel.Name
 	}
 	return ""

@@ -79,7 +79,7 @@ func (a *Account) Explain(rule string) Explanation {
 // explained returns the run that an explanation speaks of, or nil.
 func (a *Account) explained(rule string) *Account {
 	switch {
-	case len(a.At.Schedule) == 0 && a.Forecast.At(0) == Well:
+	case rule == "" && len(a.At.Schedule) == 0 && a.Forecast.At(0) == Well:
 		return nil
 	case cmp.Or(rule, a.Forecast.RuleAt(a.step())) != "":
 		return a

@@ -110,7 +110,7 @@ func replay(s Source) *run {
 		at = at.Alone(alone == "b")
 	}
 	r := &run{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made}
-	r.account = analysis.NewAccount(s.Searches, at.InTail(0))
+	r.account = analysis.NewAccount(s.Searches, at.InTail(0).At(at.Step))
 	r.forecast = r.account.Forecast
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()
 	r.link = s.Base + at.Stamped(at.DigestOf(r.Trace.View(at.Step))).String()

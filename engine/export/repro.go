@@ -162,7 +162,7 @@ func (r *run) asserts(end int) string {
 	case analysis.Clean:
 		if f := r.forecast; f != nil && f.Marks.Harm > f.Own {
 			return fmt.Sprintf("assert: nothing is broken yet. Release all holds: after %s the rule “%s” breaks\n",
-				r.at.Scenario.Codes(f.Schedule[f.Own:f.Marks.Harm]), f.Why(f.RuleAt(f.Marks.Harm)).Title)
+				r.at.Scenario.Codes(f.Schedule[f.Own:f.Marks.Harm]), r.account.Explain(f.RuleAt(f.Marks.Harm)).Title)
 		}
 		return "assert: nothing is broken after this order, and it must stay so\n"
 	case analysis.Unchecked:

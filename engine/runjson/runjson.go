@@ -115,7 +115,7 @@ type Blocked struct {
 // New returns the JSON of a run up to the step that its address shows. link is the full URL of
 // that step. It searches for the outcome and the outlook: see [FromAccount].
 func New(at address.Address, _ *analysis.Run, link string) Run {
-	return FromAccount(at, analysis.NewAccount(nil, at.InTail(0)), link)
+	return FromAccount(at, analysis.NewAccount(nil, at.InTail(0).At(at.Step)), link)
 }
 
 // FromAccount is like [New] for a caller that has the account of the address.

@@ -90,7 +90,7 @@ type stepResult struct {
 }
 
 func replay(at address.Address, base string) stepResult {
-	r := stepResult{at: at, account: analysis.NewAccount(nil, at.InTail(0)), run: analysis.Replay(at)}
+	r := stepResult{at: at, account: analysis.NewAccount(nil, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
 	r.view = r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
 	return r

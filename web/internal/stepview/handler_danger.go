@@ -37,7 +37,7 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	var line []byte
 	if !a.Scenario.FromFile() {
 		source := h.Replays.Searching(r.Context(), queue.Wait)
-		u := h.newRun(source, a.InTail(0))
+		u := h.newRun(source, a.InTail(0).At(a.Step))
 		u.lookAhead()
 		if line, err = json.Marshal(newDanger(u)); err != nil {
 			return err

@@ -32,6 +32,7 @@ type challengeURLs struct {
 	solution         string // a state to which a best answer leads
 	wayBack          string // the last step before a dead end
 	hint, nobody     string
+	outlook          string // the step page, which looks ahead; it is the hint after the last one
 
 	// A lesson ends with two challenges: to cause the bug, and to try that with the patch.
 	patchedRun, patchChallenge, nextLesson string
@@ -55,6 +56,8 @@ func newChallenge(u *Run, posed engine.Posed) *Challenge {
 	}
 	if taken.Hints < challenge.Hints {
 		c.urls.hint = href(u.a.Having(taken.Hints+1, taken.None))
+	} else if !c.Mends() {
+		c.urls.outlook = c.urls.stepPage
 	}
 	if !c.Mends() && !taken.None {
 		c.urls.nobody = href(u.a.Having(taken.Hints, true))

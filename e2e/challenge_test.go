@@ -24,8 +24,8 @@ func TestNewcomer(t *testing.T) {
 		tb.press("n")
 		tb.awaits("the next chapter", func() bool { return tb.location() != at })
 	}
-	tb.click(`.more-ways a[href$="/challenge"]`)
-	tb.click(`.challenges li:first-child .btn`)
+	tb.click("#task")
+	tb.wait(".posed")
 	settled(tb, scriptOn)
 	says(t, tb, ".verdict", s.Challenges[0].Goal, "0 events so far")
 	tb.click("#hint")

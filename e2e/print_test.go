@@ -57,8 +57,8 @@ func TestPrint(t *testing.T) {
 		{"handout", "/s/hdds-17458/walk"},
 		{"handout of another", "/s/hdds-16810/walk"},
 		{"chapter", "/s/hdds-17458/walk/is-back"},
-		{"question", "/s/hdds-17458/walk/om2-asked"},
-		{"revealed", "/s/hdds-17458/walk/om2-asked?answer=shown"},
+		{"question", "/s/hdds-17458/walk/after-wait"},
+		{"revealed", "/s/hdds-17458/walk/after-wait?answer=shown"},
 	}
 	for _, s := range scenarios.All() {
 		paths = append(paths, struct{ name, path string }{s.ID, "/s/" + s.ID + "?p=report"})

@@ -152,7 +152,7 @@ func TestChallengeDeadEnd(t *testing.T) {
 func TestOutlookFollowsTheHints(t *testing.T) {
 	const link = `id="look-ahead" href="/s/hdds-17458?e=a1"`
 	for hints, want := range map[string]bool{"2": false, "3": true} {
-		if page := read(t, "/s/hdds-17458/challenge/two-answers?h="+hints+"&e=a1"); strings.Contains(page, link) != want {
+		if page := read(t, "/s/hdds-17458/challenge/two-answers?e=a1&h="+hints); strings.Contains(page, link) != want {
 			t.Errorf("after %s hints it leads there: %v", hints, !want)
 		}
 	}

@@ -9,13 +9,13 @@ import (
 const stageFaults = `(() => {
 	const out = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility() && e.getBoundingClientRect().height > 1.5);
 	const text = (e) => e.innerText.trim();
-	for (const e of all(".stage :is(.thing>b, .thing>small, .role, .name, .ver>span, .events>.event>span):not(.sr)")) {
+	for (const e of all(".stage :is(.thing>b, .thing>small, .role, .name, .ver>span, .wording, .idle>span):not(.sr)")) {
 		if (e.scrollWidth > e.clientWidth + 1 || e.scrollHeight > e.clientHeight + 3) out.push("cut: " + text(e));
 		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text(e));
 	}
 	for (const node of all(".stage .node")) {
-		for (const e of all(".thing, .head>*, .events>*", node)) if (e.getBoundingClientRect().right > node.getBoundingClientRect().right + 1) out.push("outside its node: " + text(e));
-		const labels = all(".events>.event", node).map(text);
+		for (const e of all(".thing, .head>*, .event-slot, .events>.more", node)) if (e.getBoundingClientRect().right > node.getBoundingClientRect().right + 1) out.push("outside its node: " + text(e));
+		const labels = all(".event-slot>.event", node).map(text);
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
 	for (const e of all(".stage .value :is(.apart, .harm, .cause)")) if (getComputedStyle(e, "::after").position !== "static") out.push("a badge lies on " + text(e));

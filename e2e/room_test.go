@@ -94,16 +94,16 @@ func TestClass(t *testing.T) {
 	})
 	c.part("votes", func(t *testing.T) {
 		follower.press("2")
-		phone.click("[data-node=om1] .events > .event")
-		phone.click("[data-node=om2] .events > .event") // in the place of the first
+		phone.click("[data-node=om1] .event-slot > .event")
+		phone.click("[data-node=om2] .event-slot > .event") // in the place of the first
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
 		want(t, "the votes before they are shown", len(presenter.texts(".votes")), 0)
 		presenter.click("#show-votes")
 		presenter.awaits("the votes", func() bool {
-			return strings.Join(presenter.texts(".events > .event .votes"), ", ") == "0 of 2, 2 of 2"
+			return strings.Join(presenter.texts(".event-slot > .event .votes"), ", ") == "0 of 2, 2 of 2"
 		})
 		phone.reload()
-		phone.wait("[data-node=om2] .events > .voted")
+		phone.wait("[data-node=om2] .event-slot > .voted")
 	})
 	c.part("looking_around_and_back_with_one_key", func(t *testing.T) {
 		follower.press(kb.ArrowLeft)

@@ -88,7 +88,7 @@ func TestHarmOnAPhone(t *testing.T) {
 	tb.size(390, 844)
 	for _, s := range scenarios.All() {
 		tb.open(base + "/s/" + s.ID + "?k=0&p=report")
-		if !onScreen(tb, ".stage .events>*:is(a,button)") {
+		if !onScreen(tb, ".stage .event-slot>.event") {
 			t.Errorf("%s: no event can be chosen at the start", s.ID)
 		}
 		tb.open(base + tb.attr("#presets a[href*='p=report']", "href"))
@@ -132,11 +132,9 @@ func TestEventsOnNodes(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(at(base, "v=crash.on"))
 		settled(tb, s)
-		tb.click("[data-node=om2] .events>.event")
+		tb.click("[data-node=om2] .event-slot>.event")
 		tb.awaitsAddress(at(base, "v=crash.on&e=a2"))
-		want(t, "whether a crash is among the regular events", tb.exists(".events>[data-event^=cx]"), false)
-		tb.click("[data-node=om1] .faults")
-		tb.click("#faults-om1 [data-event=cx1]")
+		tb.click("[data-node=om1] .event-slot>.fault[data-event=cx1]")
 		want(t, "what om1 says", tb.text("[data-node=om1].down .condition"), "crashed")
 		if s == scriptOn {
 			want(t, "the node that has the keyboard", eval[string](tb, `document.activeElement.closest(".node")?.dataset.node ?? ""`), "om1")

@@ -50,6 +50,7 @@ export function morph(html, fills) {
   template.innerHTML = policy.createHTML(html);
   unpreview();
   const focus = focused();
+  const slot = focus.closest(".event-slot")?.id;
   const node = focus.closest("[data-node]")?.getAttribute("data-node");
   const chapter = shown().dataset.chapter;
   const wasAnswered = find("#outcome");
@@ -66,6 +67,7 @@ export function morph(html, fills) {
     find("#chapter")?.focus({ preventScroll: true });
   } else if (answer && !wasAnswered) (focus.matches(".your-move.switch") ? focus : answer).focus();
   else if (focus.matches("a.choice") && find(".due")) find(".due")?.focus(); // after a guess
+  else if (slot && document.getElementById(slot)) find(`#${CSS.escape(slot)}>*`)?.focus({ preventScroll: true });
   else refocus(focus, node);
 }
 
@@ -76,7 +78,7 @@ export function morph(html, fills) {
  */
 function refocus(was, node) {
   if ((focused() !== document.body && focused().offsetWidth) || was === document.body) return;
-  const own = node ? find(`.stage [data-node="${CSS.escape(node)}"] .events>.event`) : null;
-  const near = was.classList.contains("event") ? ".stage .events>.event" : "#go-forward";
+  const own = node ? find(`.stage [data-node="${CSS.escape(node)}"] .event-slot>*`) : null;
+  const near = was.classList.contains("event") ? ".stage .event-slot>.event" : "#go-forward";
   (own ?? find(near) ?? find("#go-forward"))?.focus({ preventScroll: true });
 }

@@ -18,7 +18,7 @@ func TestOpenGraphs(t *testing.T) {
 	}
 	for _, c := range []struct{ query, says string }{
 		{"", "TLC wrote states and the steps between them, and no rules."},
-		{"", "7 events cannot happen now"},
+		{"", "what cannot happen now"},
 		{"?e=s2.s3.s5.s7.s9.s1.s6", "In patched, n2's state is committed, not aborted."},
 		{"?e=s2.s3.s5.s7.s9.s1.s6&w=version.v2", "With “patched”, n2's state is committed, not aborted."},
 	} {

@@ -19,7 +19,7 @@ func TestRoomOffersAlike(t *testing.T) {
 	h := reading()
 	from := httptest.NewRequest(http.MethodGet, "/ws", nil)
 	offered := func(a address.Address) (events []string) {
-		_, next, _ := strings.Cut(string(h.Answer(from, a.String()).HTML), `class="next`)
+		_, next, _ := strings.Cut(string(h.Answer(from, a.String()).HTML), `id="numbered"`)
 		for _, found := range offeredOf.FindAllStringSubmatch(next, -1) {
 			events = append(events, found[1])
 		}

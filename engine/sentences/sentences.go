@@ -136,6 +136,8 @@ func More(n int, equal bool) string {
 }
 
 // Blocked is the label of the events that cannot happen.
+//
+// Deprecated: No output uses this wording.
 func Blocked(n int) string { return Count(n, "event cannot happen now", "events cannot happen now") }
 
 // Nothing says that no event is left, and which rules stay broken for that.

@@ -8,6 +8,5 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"move"}, Idle: "no replica to move"},
 	{Actions: []string{"dispatch"}, Idle: "nothing to dispatch"},
 	{Actions: []string{"pick"}, Idle: "no task to take"},
-	{Actions: []string{"finish"}, Idle: "no task to finish"},
-	{Actions: []string{"give-up"}, Idle: "no task to give up"},
+	{Actions: []string{"finish", "give-up"}, Idle: "no task to finish"},
 }

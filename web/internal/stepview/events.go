@@ -11,6 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
@@ -22,6 +23,7 @@ type Event struct {
 	Hint     string // the first thing that it would change
 	Breaks   string // "breaks 2 properties"; empty when it breaks none
 	Breaking string // their titles
+	label    analysis.Label
 	Ahead    bool   // the schedule has it next anyway
 	isDue    bool   // the tail begins with it
 	Leaves   string // what happens to the steps ahead when it is chosen; empty: there are none
@@ -59,15 +61,46 @@ func (e Event) numberedAttributes(prefix string) templ.Attributes {
 // stageAttributes returns those of the event on its node.
 func (e Event) stageAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
-	lines := slices.DeleteFunc([]string{e.Words.Sentence, e.Hint, e.Breaks, e.Leaves}, func(line string) bool { return line == "" })
-	a["data-preview"], a["title"] = e.Preview, strings.Join(lines, "\n")
+	breaks, key := e.Breaks, ""
+	if e.Breaking != "" {
+		breaks += ": " + e.Breaking
+	}
+	if e.Number <= 9 {
+		key = fmt.Sprint("Key ", e.Number)
+	}
+	a["data-preview"], a["title"] = e.Preview, joinFilled("\n", e.Words.Sentence, e.label.String(), e.Hint, breaks, e.Leaves, key)
 	return a
 }
 
+// spoken returns the name of an event's button for a screen reader.
+func (e Event) spoken() string {
+	warning := ""
+	if e.Lost {
+		warning = e.Leaves
+	}
+	return joinFilled(", ", e.Words.Sentence, e.label.String(), e.Breaks, warning)
+}
+
+// note returns what a menu says under an event.
+func (e Event) note() string { return joinFilled(" · ", e.Hint, e.Breaks) }
+
+// joinFilled joins the texts that are not empty.
+func joinFilled(separator string, texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
+}
+
+// isPlanned reports whether the run or its tail goes on with an event.
+func (e Event) isPlanned() bool { return e.Ahead || e.isDue }
+
+func (e Event) isFault() bool { return e.Event.Sign == engine.Fault }
+
 func (e Event) class() string {
 	class := "event"
-	if e.Ahead || e.isDue {
+	if e.isPlanned() {
 		class += " planned"
+	}
+	if e.isFault() {
+		class += " fault"
 	}
 	if e.Breaks != "" {
 		class += " harmful"
@@ -75,16 +108,10 @@ func (e Event) class() string {
 	return class
 }
 
-// NextEvents is what can happen after the step shown, and what cannot.
-type NextEvents struct {
-	Can    []Event
-	cannot []engine.Choice
-}
-
-// newNextEvents returns those of a run that is shown alone.
-func newNextEvents(u *Run, describe describer) NextEvents {
-	can, cannot := u.trace.Next(u.a.Step)
-	return NextEvents{Can: newEvents(u, can, describe), cannot: cannot}
+// newNextEvents returns what can happen after the step shown of a run that is shown alone.
+func newNextEvents(u *Run, describe describer) []Event {
+	can, _ := u.trace.Next(u.a.Step)
+	return newEvents(u, can, describe)
 }
 
 // describer adds to an event what choosing it would do. to is the address that it leads to.
@@ -126,6 +153,7 @@ func describe(u *Run, e *Event, to address.Address) {
 	if f := u.forecast; f != nil && u.a.Step == u.trace.Len() && u.a.Step < f.Trace.Len() {
 		e.isDue = f.Schedule[u.a.Step] == e.Event.Event
 	}
+	e.label = u.eventLabel(e.Event.Event)
 	if !e.Ahead {
 		e.Leaves, e.Lost = leaving(u, to)
 		if len(to.Schedule) > to.Step {
@@ -207,8 +235,6 @@ func grouped[T any](all []T, key func(T) string) [][]T {
 	}
 	return groups
 }
-
-func reason(c engine.Choice) string { return c.Reason }
 
 // stopped names events that cannot happen for one reason: those of one action in one line, or, where these
 // are many, the actions of each component.

@@ -23,5 +23,5 @@ func legend(runs []*Run, next []Event) templ.Component {
 	if len(runs) > 1 {
 		signs |= stage.SignApart
 	}
-	return signs.Legend()
+	return templ.Join(signs.Legend(), labelLegend())
 }

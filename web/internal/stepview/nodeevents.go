@@ -1,33 +1,49 @@
 package stepview
 
 import (
+	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
+	"interleave/web/internal/setupwords"
 )
 
 // otherNode is the key of the node that lists the events of components without a node.
 const otherNode = "other-events"
 
-// inlineEvents is the number of events that a node shows without a menu.
-const inlineEvents = 2
+// maxReasons is the number of reasons that a node gives for events that cannot happen.
+const maxReasons = 30
 
 // addEvents puts the next events of a run on the nodes of its stage.
 func addEvents(u *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
-	if hasEvents(u, otherNode) {
+	byNode := map[string][]engine.EventInfo{}
+	for _, e := range u.m.Events() {
+		if e.Absent == "" {
+			node := nodeOf(u, e)
+			byNode[node] = append(byNode[node], e)
+		}
+	}
+	if len(byNode[otherNode]) > 0 {
 		drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), scene.Node{Key: otherNode, Title: "Other events", Size: scene.Outside})
 	}
-	first := slices.IndexFunc(drawn.Scene.Nodes, func(n scene.Node) bool { return hasEvents(u, n.Key) })
+	first := slices.IndexFunc(drawn.Scene.Nodes, func(n scene.Node) bool { return len(byNode[n.Key]) > 0 })
 	o.Foot = func(n scene.Node) templ.Component {
-		if !hasEvents(u, n.Key) {
+		if len(byNode[n.Key]) == 0 {
 			return nil
 		}
-		return nodeFoot(eventsOf(u, next, n, o.ID), !u.second && n.Key == drawn.Scene.Nodes[first].Key)
+		own := nodeEvents{id: o.ID, key: n.Key, title: u.a.Scenario.TitleOf(n.Key), can: eventsAt(u, next, n.Key)}
+		if n.Key == otherNode {
+			own.title = n.Title
+		}
+		own.isFirst = !u.second && n.Key == drawn.Scene.Nodes[first].Key
+		own.blocked = func() []blockedEvents { return blockedAt(u, n.Key) }
+		own.fill(planSlots(u.a.Scenario.EventKinds, byNode[n.Key], own.title), !u.a.Scenario.FromFile())
+		return nodeFoot(own)
 	}
 }
 
@@ -39,9 +55,38 @@ func nodeOf(u *Run, e engine.EventInfo) string {
 	return otherNode
 }
 
-// hasEvents reports whether a node has events in any state of the setup.
-func hasEvents(u *Run, node string) bool {
-	return slices.ContainsFunc(u.m.Events(), func(e engine.EventInfo) bool { return e.Absent == "" && nodeOf(u, e) == node })
+// eventsAt returns those of a page's events that can happen at a node of one of its runs.
+func eventsAt(u *Run, next []Event, node string) (own []Event) {
+	for _, e := range next {
+		if u.second && e.Second != nil {
+			e = *e.Second
+		}
+		if nodeOf(u, e.Event) == node && (e.Only == nil || e.Only == u) {
+			own = append(own, e)
+		}
+	}
+	return own
+}
+
+// blockedEvents are those that cannot happen for one reason.
+type blockedEvents struct {
+	lines  []string
+	reason string
+}
+
+// blockedAt returns the events of a node that cannot happen now. Those that the setup lacks are last.
+func blockedAt(u *Run, node string) (all []blockedEvents) {
+	_, cannot := u.trace.Next(u.a.Step)
+	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeOf(u, c.Event) != node })
+	cannot = withLast(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
+	groups := grouped(cannot, func(c engine.Choice) string { return c.Reason })
+	for _, group := range groups[:min(len(groups), maxReasons)] {
+		all = append(all, blockedEvents{stopped(u, group), setupwords.Spell(u.a.Scenario, group[0].Reason)})
+	}
+	if len(groups) > maxReasons {
+		all = append(all, blockedEvents{reason: "Further events are not listed."})
+	}
+	return all
 }
 
 // nodeEvents is what can happen next at one node.
@@ -49,67 +94,120 @@ type nodeEvents struct {
 	id      string // the prefix of the IDs of its elements
 	key     string
 	title   string
-	regular []Event // the one that the run has next comes first
-	faults  []Event
-	inFile  bool // the events are those of a state graph, which may lack some
+	isFirst bool // the link "To the next events" leads here
+	can     []Event
+	blocked func() []blockedEvents // lazy, since a step leaves closed menus out
+
+	slots         []eventSlot
+	hasMenuButton bool
+	folded        []Event // those that the slot of their kind does not show
 }
 
-func eventsOf(u *Run, next []Event, n scene.Node, id string) nodeEvents {
-	own := nodeEvents{id: id, key: n.Key, title: u.a.Scenario.TitleOf(n.Key), inFile: u.a.Scenario.FromFile()}
-	if n.Key == otherNode {
-		own.title = n.Title
-	}
-	for _, e := range next {
-		if u.second && e.Second != nil {
-			e = *e.Second
+// eventSlot is a fixed place for one event.
+type eventSlot struct {
+	event   *Event // nil: the slot is empty
+	idle    string
+	folds   bool // other events of its kind can happen too
+	isSpare bool
+}
+
+// fill puts the events into their slots. Labels come later than the step, so they only decide what
+// the spare slot shows, and never replace an event there.
+func (n *nodeEvents) fill(plan slotPlan, hasSpare bool) {
+	n.folded = slices.Clone(n.can)
+	for _, planned := range plan.slots {
+		slot, own := eventSlot{idle: planned.idle}, planned.among(n.can)
+		if len(own) > 0 {
+			slot.event, slot.folds = &own[max(0, slices.IndexFunc(own, Event.isPlanned))], len(own) > 1
+			n.folded = slices.DeleteFunc(n.folded, func(e Event) bool { return e.Event.Code == slot.event.Event.Code })
 		}
-		switch {
-		case nodeOf(u, e.Event) != n.Key || e.Only != nil && e.Only != u:
-		case e.Event.Sign == engine.Fault:
-			own.faults = append(own.faults, e)
-		case e.Ahead || e.isDue:
-			own.regular = slices.Insert(own.regular, 0, e)
-		default:
-			own.regular = append(own.regular, e)
+		n.slots = append(n.slots, slot)
+	}
+	if plan.hasFaults || hasSpare && plan.mayFold() {
+		n.slots = append(n.slots, eventSlot{event: mostUrgent(n.folded), isSpare: true})
+	}
+	n.hasMenuButton = plan.mayFold() || len(n.folded) > 0
+}
+
+// among returns those of some events that belong into a slot, in the slot's order.
+func (s plannedSlot) among(can []Event) (own []Event) {
+	for _, info := range s.events {
+		if i := slices.IndexFunc(can, func(e Event) bool { return e.Event.Code == info.Code }); i >= 0 {
+			own = append(own, can[i])
 		}
 	}
 	return own
 }
 
-func (n nodeEvents) inline() []Event { return n.regular[:min(len(n.regular), inlineEvents)] }
-
-// width returns how wide the foot of the node must be for its inline events, in two lines each.
-func (n nodeEvents) width() stage.Em {
-	const button, menu, faults, longWord = 3, 4.5, 5.5, 1.8
-	var width stage.Em
-	for _, e := range n.inline() {
-		width += 0.9*stage.TextWidth(n.label(e))/2 + longWord + button
+// mostUrgent returns the folded event that has to be in sight, or nil.
+func mostUrgent(folded []Event) *Event {
+	if i := slices.IndexFunc(folded, Event.isPlanned); i >= 0 {
+		return &folded[i]
 	}
-	if len(n.regular) > inlineEvents {
-		width += menu
+	for _, label := range labelsByUrgency {
+		if i := slices.IndexFunc(folded, func(e Event) bool { return e.label == label }); i >= 0 {
+			return &folded[i]
+		}
 	}
-	if len(n.faults) > 0 {
-		width += faults
-	}
-	return width
+	return nil
 }
 
-// inlineClass hides the second event where both do not fit.
-func (n nodeEvents) inlineClass(i int) string {
-	if i == 0 {
-		return ""
+func (n nodeEvents) menuID() string { return n.id + "events-" + n.key }
+
+func (n nodeEvents) slotID(i int) string { return fmt.Sprintf("%sslot-%s-%d", n.id, n.key, i+1) }
+
+// class tells controls.css how many slots share the row.
+func (n nodeEvents) class() string { return fmt.Sprint("events slots", len(n.slots)) }
+
+// foldedCounts returns how many regular events and how many faults have no slot.
+func (n nodeEvents) foldedCounts() (regular, faults int) {
+	for _, e := range n.folded {
+		if e.isFault() {
+			faults++
+		}
 	}
-	return n.width().From()
+	return len(n.folded) - faults, faults
 }
 
-func (n nodeEvents) plansFault() bool {
-	return slices.ContainsFunc(n.faults, func(e Event) bool { return e.Ahead })
+// texts returns the wordings of an event for a slot. A brief that two events share tells nothing.
+func (n nodeEvents) texts(e Event) []slotText {
+	brief := e.Words.Brief
+	if slices.ContainsFunc(n.slots, func(s eventSlot) bool {
+		return s.event != nil && !s.isSpare && s.event.Event.Code != e.Event.Code && s.event.Words.Brief == brief
+	}) {
+		brief = ""
+	}
+	return slotTexts(withoutSubject(e.Words.Sentence, n.title), brief)
 }
 
-// label returns an event's sentence without the node's name in front.
-func (n nodeEvents) label(e Event) string {
-	if rest, ok := strings.CutPrefix(strings.TrimPrefix(e.Words.Sentence, "a "), n.title+" "); ok {
-		return rest
+// menuEvents returns the events that the menu lists: none where all have a slot, and faults last.
+func (n nodeEvents) menuEvents() []Event {
+	if !n.hasMenuButton {
+		return nil
 	}
-	return e.Words.Sentence
+	return withLast(n.can, Event.isFault)
+}
+
+// withLast returns a copy of a list in which the items that match come last.
+func withLast[T any](all []T, matches func(T) bool) []T {
+	var first, last []T
+	for _, item := range all {
+		if matches(item) {
+			last = append(last, item)
+		} else {
+			first = append(first, item)
+		}
+	}
+	return append(first, last...)
+}
+
+var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay, analysis.PreventsHarm, analysis.EndsWell}
+
+// labelLooks has the class of each label, its words for a narrow slot, and what it means.
+var labelLooks = map[analysis.Label]struct{ class, short, means string }{
+	analysis.DoesHarm:     {"harms", "does harm", "this event does the harm"},
+	analysis.DecidesHarm:  {"decides", "harm follows", "left alone after it, every order does harm"},
+	analysis.PreventsHarm: {"prevents", "no harm then", "no order does harm after it"},
+	analysis.EndsWell:     {"ends-well", "no harm then", "no order does, and the run ends well"},
+	analysis.BeginsWay:    {"begins-way", "to the harm", "it begins a way to the harm"},
 }

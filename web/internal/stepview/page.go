@@ -36,7 +36,7 @@ type Page struct {
 	File      *File // stands around the stage and the tabs; nil: it is no file, or shows two runs
 	Tabs      Tabs
 	Timeline  Timeline
-	Next      NextEvents
+	Next      []Event
 	Why       *Answer // nil: it is no model
 	Query     *Query  // what a reader can ask of the state; nil: nothing
 

@@ -102,7 +102,7 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	}
 	if !c.Mends() {
 		o.Head, p.Next = nil, newNextEvents(u, describeBlind)
-		addEvents(u, p.Next.Can, &drawn, &o)
+		addEvents(u, p.Next, &drawn, &o)
 	}
 	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(u) }), p.logTab())
 	p.Tabs.open = "log"

@@ -26,7 +26,7 @@ func (p *Page) buildFile() {
 	drawn, o := controlledStage(u)
 	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return sinceLink(u.a.Step, n) }
 	if s.Origin == engine.OriginGraph {
-		addEvents(u, p.Next.Can, &drawn, &o)
+		addEvents(u, p.Next, &drawn, &o)
 		p.buildGraph()
 	} else {
 		p.buildRecording()

@@ -18,8 +18,8 @@ func (p *Page) buildModel() {
 	p.Query, p.Next = newQuery(u), newNextEvents(u, describe)
 
 	drawn, o := controlledStage(u)
-	addEvents(u, p.Next.Can, &drawn, &o)
-	p.Stage = singleStage(drawn.Render(o), legend(p.Runs, p.Next.Can))
+	addEvents(u, p.Next, &drawn, &o)
+	p.Stage = singleStage(drawn.Render(o), legend(p.Runs, p.Next))
 	p.Tabs.add(p.whyTab(), p.valuesTab(), p.stepsTab(func(s *Steps) {
 		s.branches, s.effects, s.edits = newBranchList(u), newEffects(u), stepEdits(u)
 	}), p.logTab())

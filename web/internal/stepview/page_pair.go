@@ -32,8 +32,8 @@ func (p *Page) buildPair() {
 		p.compareModels()
 	}
 	two := pair{p.Runs[0], p.Runs[1]}
-	p.Next.Can, p.Next.cannot = two.events()
-	p.Stage.sides = []stageSide{two.side(0, p.Next.Can, first), two.side(1, p.Next.Can, first)}
+	p.Next = two.events()
+	p.Stage.sides = []stageSide{two.side(0, p.Next, first), two.side(1, p.Next, first)}
 	steps := p.stepsTab(func(s *Steps) { s.branches = newBranchList(two.a) })
 	switch {
 	case !s.FromFile():
@@ -134,18 +134,18 @@ func (two pair) firstDifference() (compare.Difference, bool) {
 }
 
 // events returns those that can happen in at least one of the runs, and those that cannot.
-func (two pair) events() (next []Event, cannot []engine.Choice) {
-	inA, cannot := two.a.trace.Next(two.a.a.Step)
+func (two pair) events() []Event {
+	inA, _ := two.a.trace.Next(two.a.a.Step)
 	inB, _ := two.b.trace.Next(two.b.a.Step)
 	if !slices.Equal(two.a.a.Schedule, two.b.a.Schedule) { // each is in its own tail
-		return slices.Concat(ownEvents(two.a, inA, 0), ownEvents(two.b, inB, len(inA))), nil
+		return slices.Concat(ownEvents(two.a, inA, 0), ownEvents(two.b, inB, len(inA)))
 	}
 	among := func(all []engine.Choice) func(engine.Choice) bool {
 		return func(c engine.Choice) bool {
 			return slices.ContainsFunc(all, func(o engine.Choice) bool { return o.Event.Code == c.Event.Code })
 		}
 	}
-	next = newEvents(two.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), describe)
+	next := newEvents(two.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), describe)
 	for i, e := range next {
 		at := slices.IndexFunc(inB, among([]engine.Choice{e.Choice}))
 		if at < 0 {
@@ -161,7 +161,7 @@ func (two pair) events() (next []Event, cannot []engine.Choice) {
 			next[i] = second
 		}
 	}
-	return next, slices.DeleteFunc(cannot, among(inB))
+	return next
 }
 
 // ownEvents returns events of one of two runs, numbered after so many others.

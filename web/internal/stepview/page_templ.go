@@ -354,7 +354,7 @@ func View(p *Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = numberedEvents(p.Next.Can).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = numberedEvents(p.Next).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

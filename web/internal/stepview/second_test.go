@@ -64,7 +64,7 @@ func possible(t *testing.T, name string, v *stepview.Page, a, b engine.Trace) {
 	t.Helper()
 	inA, inB := can(a), can(b)
 	listed := map[string]bool{}
-	for _, e := range v.Next.Can {
+	for _, e := range v.Next {
 		code := e.Event.Code
 		listed[code] = true
 		if (e.Only == nil) != (inA[code] && inB[code]) {
@@ -72,8 +72,8 @@ func possible(t *testing.T, name string, v *stepview.Page, a, b engine.Trace) {
 		}
 	}
 	for _, c := range b.Choices(b.Len()) {
-		at := slices.IndexFunc(v.Next.Can, func(e stepview.Event) bool { return e.Event.Code == c.Event.Code })
-		if c.Reason == "" && at >= 0 && cmp.Or(v.Next.Can[at].Second, &v.Next.Can[at]).Words.Sentence != c.Words.Sentence {
+		at := slices.IndexFunc(v.Next, func(e stepview.Event) bool { return e.Event.Code == c.Event.Code })
+		if c.Reason == "" && at >= 0 && cmp.Or(v.Next[at].Second, &v.Next[at]).Words.Sentence != c.Words.Sentence {
 			t.Errorf("%s: the second run does not offer %q", name, c.Words.Sentence)
 		}
 	}

@@ -7,7 +7,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/sentences"
-	"interleave/web/internal/setupwords"
 )
 
 // Steps is the tab with the whole run.
@@ -16,8 +15,7 @@ type Steps struct {
 	forget     button   // the steps ahead
 	diagram    *diagram // nil: the run is long, and nobody has asked for it
 	missed     []string // the events that did not happen, in a sentence for each run
-	blocked    blockedList
-	recorder   string // who has recorded the run, where that is all that is known
+	recorder   string   // who has recorded the run, where that is all that is known
 
 	// By the kind of page:
 	branches *branchList
@@ -26,7 +24,7 @@ type Steps struct {
 	action   *string // of the step of a file, as its specification has it; nil: it is the start
 }
 
-func newSteps(runs []*Run, at position, next NextEvents) Steps {
+func newSteps(runs []*Run, at position) Steps {
 	u, sc := runs[0], runs[0].a.Scenario
 	s := Steps{start: at.control(0), end: at.control(at.last)}
 	if ahead := u.trace.Len() - u.a.Step; ahead > 0 && !u.hidesAhead && sc.Origin.CanBranch() {
@@ -40,32 +38,10 @@ func newSteps(runs []*Run, at position, next NextEvents) Steps {
 			s.missed = append(s.missed, sentence)
 		}
 	}
-	if sc.Origin.CanBranch() {
-		s.blocked = newBlockedList(u, next.cannot)
-	} else {
+	if !sc.Origin.CanBranch() {
 		s.recorder = strings.TrimSpace(fmt.Sprintf("Recorded by %s: other orders are not in this file. %s", sc.Recorded, sc.Mechanic))
 	}
 	return s
-}
-
-// blockedList is the events that cannot happen after the step shown.
-type blockedList struct {
-	count  int
-	groups []blockedGroup
-}
-
-// blockedGroup is those that cannot for one reason.
-type blockedGroup struct {
-	lines  []string
-	reason string
-}
-
-func newBlockedList(u *Run, cannot []engine.Choice) blockedList {
-	list := blockedList{count: len(cannot)}
-	for _, group := range grouped(cannot, reason) {
-		list.groups = append(list.groups, blockedGroup{stopped(u, group), setupwords.Spell(u.a.Scenario, group[0].Reason)})
-	}
-	return list
 }
 
 // missedSentence says which events of the run did not happen, or is empty.

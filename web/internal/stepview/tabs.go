@@ -46,7 +46,7 @@ func (p *Page) rulesTab() tab {
 // stepsTab returns the tab with the whole run. complete adds what the kind of page has there.
 func (p *Page) stepsTab(complete func(*Steps)) tab {
 	return tab{"steps", "Steps", func() templ.Component {
-		s := newSteps(p.Runs, p.position, p.Next)
+		s := newSteps(p.Runs, p.position)
 		complete(&s)
 		return stepsTab(s)
 	}}

@@ -1,0 +1,75 @@
+package e2e_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"interleave/scenarios"
+)
+
+// slotBoxes lists where each slot and each menu button stands in its node.
+const slotBoxes = `[...document.querySelectorAll(".stage :is(.event-slot, .event-slot>*, .events>.more)")].map((e) => {
+	const box = e.getBoundingClientRect(), foot = e.closest(".events").getBoundingClientRect(), node = e.closest(".node").getBoundingClientRect();
+	return [box.left - node.left, box.top - foot.top, box.width, box.height].map(Math.round).join(" ");
+}).join("; ")`
+
+// TestSlotsHoldStill checks that the slots have the same boxes all along the run of each report.
+func TestSlotsHoldStill(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	for _, s := range scenarios.All() {
+		_, schedule, _ := s.Preset("report")
+		first := map[[2]int]string{}
+		for _, step := range []int{0, len(schedule) / 2, len(schedule) - 1} {
+			tb.open(fmt.Sprintf("%s/s/%s?k=%d&p=report", base, s.ID, step))
+			tb.wait(".event-slot>.planned")
+			for _, size := range [][2]int{{1280, 720}, {390, 844}} {
+				tb.size(size[0], size[1])
+				if boxes := eval[string](tb, slotBoxes); step == 0 {
+					first[size] = boxes
+				} else if boxes != first[size] {
+					t.Errorf("%s at %v: the slots have moved at step %d:\n%s\n%s", s.ID, size, step, first[size], boxes)
+				}
+			}
+		}
+	}
+}
+
+// TestSlotKeepsItsKind presses one slot until it is empty, by mouse and by keyboard.
+func TestSlotKeepsItsKind(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		base, tb := common(t), newTab(t, s)
+		tb.open(base + "/s/hdds-17458")
+		settled(tb, s)
+		for n := 1; n <= 4; n++ {
+			if s == scriptOn && n > 1 {
+				tb.press(kb.Enter)
+			} else {
+				tb.click("#slot-om2-1>.event")
+			}
+			tb.wait(fmt.Sprintf(`#view[data-step="%d"]`, n))
+		}
+		tb.awaitsAddress(at(base, "e=a2.a2.a2.a2"))
+		if s == scriptOn {
+			want(t, "the slot that has the keyboard", eval[string](tb, `document.activeElement.parentElement.id`), "slot-om2-1")
+		}
+		tb.click("#slot-om2-1>.idle")
+		tb.wait("#events-om2:popover-open .off")
+		says(t, tb, "#events-om2 .off", "om2 applies the next entry")
+	})
+}
+
+// TestLabelMovesNothing checks that a label, which comes after its step, leaves all wordings where they are.
+func TestLabelMovesNothing(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	openLive(tb, at(base, "k=14&p=report"))
+	tb.wait("#on-a2 .event-label.harms")
+	const wordings = `JSON.stringify([...document.querySelectorAll(".wording")].map((e) => e.getBoundingClientRect()))`
+	labelled := eval[string](tb, slotBoxes+"+"+wordings)
+	eval[int](tb, `(document.querySelectorAll(".event-label").forEach((e) => e.remove()), 0)`)
+	want(t, "the boxes without labels", eval[string](tb, slotBoxes+"+"+wordings), labelled)
+}

@@ -1,0 +1,114 @@
+package stepview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+)
+
+const (
+	// maxSlots bounds the slots of a node for kinds of events. The last one takes all further kinds.
+	maxSlots = 7
+	// fewSlots is the number of slots that fit one row of almost every node.
+	fewSlots = 4
+)
+
+// slotPlan says where the events of one node stand. It is the same in all states of a setup.
+type slotPlan struct {
+	slots     []plannedSlot
+	hasFaults bool // that have no slot
+}
+
+// plannedSlot is the place of one kind of event.
+type plannedSlot struct {
+	events     []engine.EventInfo // it shows the first that can happen
+	idle       string
+	oneAtATime bool
+}
+
+// planSlots assigns the events of a node to slots. Where that takes no more room than a slot for
+// each kind, or little, each event gets its own.
+func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle string) slotPlan {
+	var plan slotPlan
+	rest := slices.Clone(events)
+	for _, kind := range kinds {
+		slot := plannedSlot{idle: kind.Idle, oneAtATime: kind.OneAtATime}
+		for _, action := range kind.Actions {
+			slot.events = append(slot.events, takeEvents(&rest, func(e engine.EventInfo) bool { return e.Action == action })...)
+		}
+		if len(slot.events) > 0 {
+			slot.idle = cmp.Or(slot.idle, spaced(slot.events[0].Action))
+			plan.slots = append(plan.slots, slot)
+		}
+	}
+	plan.hasFaults = len(takeEvents(&rest, func(e engine.EventInfo) bool { return e.Sign == engine.Fault })) > 0
+	for _, same := range grouped(rest, func(e engine.EventInfo) string { return e.Action }) {
+		plan.slots = append(plan.slots, plannedSlot{events: same, idle: spaced(same[0].Action)})
+	}
+	if len(plan.slots) > maxSlots {
+		last := plannedSlot{idle: "nothing else"}
+		for _, slot := range plan.slots[maxSlots-1:] {
+			last.events = append(last.events, slot.events...)
+		}
+		plan.slots = append(plan.slots[:maxSlots-1], last)
+	}
+	if apart := plan.withEventsApart(nodeTitle); apart.size() <= max(fewSlots, plan.size()) {
+		return apart
+	}
+	return plan
+}
+
+// withEventsApart returns a plan in which no slot folds an event.
+func (p slotPlan) withEventsApart(nodeTitle string) slotPlan {
+	apart := slotPlan{hasFaults: p.hasFaults}
+	for _, slot := range p.slots {
+		if !slot.mayFold() {
+			apart.slots = append(apart.slots, slot)
+			continue
+		}
+		for i, e := range slot.events {
+			apart.slots = append(apart.slots, plannedSlot{events: slot.events[i : i+1], idle: withoutSubject(e.Label, nodeTitle)})
+		}
+	}
+	return apart
+}
+
+func (s plannedSlot) mayFold() bool { return len(s.events) > 1 && !s.oneAtATime }
+
+// mayFold reports whether an event that can happen may lack a slot.
+func (p slotPlan) mayFold() bool {
+	return p.hasFaults || slices.ContainsFunc(p.slots, plannedSlot.mayFold)
+}
+
+// size returns the number of slots, with the spare one.
+func (p slotPlan) size() int {
+	if p.mayFold() {
+		return len(p.slots) + 1
+	}
+	return len(p.slots)
+}
+
+// takeEvents removes the events that match from a list, and returns them.
+func takeEvents(all *[]engine.EventInfo, matches func(engine.EventInfo) bool) (taken []engine.EventInfo) {
+	*all = slices.DeleteFunc(*all, func(e engine.EventInfo) bool {
+		if !matches(e) {
+			return false
+		}
+		taken = append(taken, e)
+		return true
+	})
+	return taken
+}
+
+// spaced returns the name of an action as words.
+func spaced(action string) string { return strings.ReplaceAll(action, "-", " ") }
+
+// withoutSubject returns a sentence without the node's name in front.
+func withoutSubject(sentence, nodeTitle string) string {
+	if rest, ok := strings.CutPrefix(strings.TrimPrefix(sentence, "a "), nodeTitle+" "); ok {
+		return rest
+	}
+	return sentence
+}

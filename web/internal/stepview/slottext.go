@@ -1,0 +1,60 @@
+package stepview
+
+import (
+	"strings"
+
+	"interleave/engine/stage"
+)
+
+// slotText is one wording on a button. Its class shows it only in slots of the widths that it suits.
+type slotText struct{ text, class string }
+
+// slotTexts returns the wordings of an event from the longest to the shortest: its sentence, the
+// first clause of that, and its brief. A slot shows the longest that fits.
+func slotTexts(sentence, brief string) []slotText {
+	clause := sentence
+	for _, mark := range []string{": ", ", ", " ("} {
+		if at := strings.Index(clause, mark); at > 0 && strings.Count(clause[:at], "(") == strings.Count(clause[:at], ")") {
+			clause = clause[:at]
+		}
+	}
+	texts, width := []slotText{{text: sentence}}, twoLineWidth(sentence)
+	shorten := func(text string, below stage.Em) {
+		if w := twoLineWidth(text); text != "" && below > narrowestSlot && w < below {
+			last := &texts[len(texts)-1]
+			last.class = strings.TrimSpace(last.class + " " + below.From())
+			texts, width = append(texts, slotText{text, below.Below()}), w
+		}
+	}
+	shorten(clause, width)
+	shorten(brief, briefBelow*width)
+	return texts
+}
+
+const (
+	// narrowestSlot is the width below which controls.css lets slots wrap.
+	narrowestSlot stage.Em = 6
+	// briefBelow is the share of its width down to which a clause stays. A brief says much less, so
+	// a third line is better.
+	briefBelow = 0.78
+)
+
+// twoLineWidth estimates the width of a slot in which a text takes two lines.
+func twoLineWidth(text string) stage.Em {
+	const (
+		padding   = 0.7
+		arrow     = 1.6 // with more padding, in a slot of at least arrowFrom
+		arrowFrom = 11
+		tightness = 0.86 // TextWidth errs on the wide side, and a slot has room for a third line
+	)
+	width := stage.TextWidth(text)
+	for at, r := range text {
+		if r == ' ' {
+			width = min(width, max(stage.TextWidth(text[:at]), stage.TextWidth(text[at+1:])))
+		}
+	}
+	if width = tightness*width + padding; width+arrow > arrowFrom {
+		width += arrow
+	}
+	return width
+}

@@ -1,0 +1,46 @@
+package web_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/engine/address"
+)
+
+// slotButton matches the link in a slot: its classes, its target and its content.
+var slotButton = regexp.MustCompile(`(?s)class="event-slot[ a-z]*"><a class="([^"]*)" href="([^"]*)"(.*?)</a>`)
+
+// advisedPress returns where the slot leads that a reader would press to cause the harm.
+func advisedPress(page string) string {
+	buttons := slotButton.FindAllStringSubmatch(page, -1)
+	for _, sign := range []string{"event-label harms", "event-label decides", "event-label begins-way", "planned"} {
+		for _, b := range buttons {
+			if strings.Contains(b[1]+b[3], sign) {
+				return b[2]
+			}
+		}
+	}
+	return ""
+}
+
+// TestLabelsLeadToHarm begins with the empty run in the settings of each report, and opens no menu.
+func TestLabelsLeadToHarm(t *testing.T) {
+	const maxPresses = 100
+	for _, s := range listed() {
+		if testing.Short() && s.ID != "hdds-17579" {
+			continue
+		}
+		setup, _, _ := s.Preset("report")
+		at, presses := address.Of(s, setup, nil).String(), 0
+		for page := read(t, at); !strings.Contains(page, `class="verdict bad`); page = read(t, at) {
+			next := advisedPress(page)
+			if presses++; next == "" || presses > maxPresses {
+				t.Errorf("%s: no slot leads to the harm after %d presses", at, presses)
+				break
+			}
+			at = next
+		}
+		t.Logf("%s: %d presses", s.ID, presses)
+	}
+}

@@ -68,3 +68,17 @@ func TestDecidedFollows(t *testing.T) {
 	tb.wait("#view[data-step='5']:not([data-pending]) .verdict.warn")
 	tb.wait("#mark-decided")
 }
+
+// TestShowMe plays the way to the harm from a reader's own run, and takes it back.
+func TestShowMe(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	own := at(base, "e=a2.a2.a2.a2.a1.a1.a1.s1.f1.f1.f1.e1.e1")
+	openLive(tb, own)
+	tb.motion(true)
+	tb.click("#view:not([data-pending]) #show-me")
+	tb.wait("#view[data-step='15'] .verdict.bad")
+	tb.click("#take-back:not([hidden])")
+	tb.awaitsAddress(own)
+	tb.wait("#take-back[hidden]")
+}

@@ -78,7 +78,7 @@ func TestLongRun(t *testing.T) {
 	if nodes := eval[int](long.tab, `document.querySelectorAll("*").length`); nodes > 5000 {
 		t.Errorf("the page has %d elements, at most 5000", nodes)
 	}
-	const loaded = `performance.getEntries().filter(e => "transferSize" in e && !e.name.includes("/danger")).reduce((sum, e) => sum + e.transferSize, 0)`
+	const loaded = `performance.getEntries().filter(e => "transferSize" in e && !e.name.includes("/ending")).reduce((sum, e) => sum + e.transferSize, 0)`
 	if bytes := eval[int](long.tab, loaded); bytes < 20_000 || bytes > 150_000 {
 		t.Errorf("the first page takes %d bytes, at most 150,000", bytes)
 	}

@@ -30,17 +30,21 @@ func TestBarNamesTheRun(t *testing.T) {
 	}
 }
 
-func TestLegendOfASetup(t *testing.T) {
+func TestLegendOfAStep(t *testing.T) {
 	for _, c := range []struct {
 		target, sign string
 		want         bool
 	}{
-		{"/s/hdds-17458?k=0&p=report", "deleted", true},
-		{"/s/hdds-17458?k=0&p=report", "its cause", true},
+		{"/s/hdds-17458?k=0&p=report", "its cause", false},
+		{"/s/hdds-17458?k=15&p=report", "its cause", true},
+		{"/s/hdds-17458?k=15&p=report", "deleted", true},
+		{"/s/hdds-17458?k=15&p=report", "harm is done", true},
+		{"/s/hdds-17458?k=15&p=report", "has healed", false},
+		{"/s/hdds-17579?k=0&p=report", "has healed", true},
 		{"/s/hdds-17458?k=0&p=report", "damaged", false},
 		{"/s/hdds-16810?k=0&p=report", "damaged", true},
-		{"/s/hdds-16810?k=0&p=report", "differs in the other run", false},
-		{"/s/hdds-16810?k=0&w=patched&p=report", "differs in the other run", true},
+		{"/s/hdds-16810?k=12&p=report", "differs in the other run", false},
+		{"/s/hdds-16810?k=12&w=patched&p=report", "differs in the other run", true},
 	} {
 		if legend := between(read(t, c.target), `class="legend"`, "</ul>"); strings.Contains(legend, c.sign) != c.want {
 			t.Errorf("the legend of %s is %q; want %q in it: %v", c.target, legend, c.sign, c.want)

@@ -23,15 +23,28 @@ type frame struct {
 	Stage   templ.Component
 	Tone    string // "ok", "warn", "bad" or ""
 	Verdict string
+	signs   stage.Signs
 }
 
-// newFrame draws a step. forecast is nil for an opened file.
-func newFrame(r *analysis.Run, forecast *analysis.Forecast, band *stage.Band, id string, step int) frame {
+// framer draws the steps of one run.
+type framer struct {
+	run       *analysis.Run
+	forecast  *analysis.Forecast // nil for an opened file
+	band      *stage.Band
+	annotator *stage.Annotator
+}
+
+func newFramer(account *analysis.Account, band *stage.Band) framer {
+	return framer{account.Run(), account.Forecast, band, stage.NewAnnotator(account)}
+}
+
+// frame draws a step.
+func (fr framer) frame(id string, step int) frame {
+	r, forecast, band := fr.run, fr.forecast, fr.band
 	drawn := stage.New(r.Setup.Scenario(), r.Trace, step, max(0, step-1))
-	if forecast != nil {
-		drawn.Judge(forecast.At(step))
-	}
-	f := frame{Stage: drawn.Render(stage.Options{ID: id, Label: "the system: " + r.Setup.Words()})}
+	fr.annotator.Annotate(drawn, step)
+	o := stage.Options{ID: id, Label: "the system: " + r.Setup.Words()}
+	f := frame{Stage: drawn.Render(o), signs: drawn.UsedSigns(o)}
 	v, isBroken := r.ViolationAt(step)
 	switch {
 	case forecast != nil && r.Status() != analysis.Unchecked:

@@ -83,8 +83,7 @@ const maxSearchedRuns = 8
 // judged yields each note with the model's verdict. Notes that follow each other on a run share its replay.
 func (w walkthrough) judged(yield func(int, noted) bool) {
 	var r *analysis.Run
-	var forecast *analysis.Forecast
-	var band *stage.Band
+	var frames framer
 	runs := 0
 	for i, stop := range w.stops {
 		at := stop.State
@@ -94,15 +93,16 @@ func (w walkthrough) judged(yield func(int, noted) bool) {
 				source = analysis.Replaying()
 			}
 			account := analysis.NewAccount(source, at)
-			r, forecast = account.Run(), account.Forecast
-			band = stage.NewBand(at.Scenario, r.Trace)
+			r = account.Run()
+			frames = newFramer(account, stage.NewBand(at.Scenario, r.Trace))
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, stop.Version()), ", ")
 		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
 			where += " (the model has changed since this note was written)"
 		}
 		n := noted{Stop: stop, Where: where, trace: r.Trace}
-		n.draw = func(step int) frame { return newFrame(r, forecast, band, fmt.Sprintf("note%d-", i), step) }
+		own := frames
+		n.draw = func(step int) frame { return own.frame(fmt.Sprintf("note%d-", i), step) }
 		n.Frame = n.draw(at.Step)
 		if i > 0 {
 			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), notes.SharedSteps(w.stops[i-1].State, at)

@@ -103,9 +103,9 @@ func newOffline(r *run) offline {
 	}
 	p.Policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", sum(p.Style), sum(p.Script))
 	texts := texts{&p.Data, map[word]int{}}
-	p.add(texts, r.Run, r.forecast)
+	p.add(texts, r.account)
 	if r.Second != nil {
-		p.add(texts, r.Second, r.account.Second.Forecast)
+		p.add(texts, r.account.Second)
 	}
 	return p
 }
@@ -143,16 +143,19 @@ func (t texts) all(lines []string) []int {
 }
 
 // add puts a run on the page. A model's view has the same cells at every step.
-func (p *offline) add(t texts, r *analysis.Run, forecast *analysis.Forecast) {
+func (p *offline) add(t texts, account *analysis.Account) {
+	r, forecast := account.Run(), account.Forecast
 	s, trace := r.Setup.Scenario(), r.Trace
 	k, band, id := track{}, stage.NewBand(s, trace), fmt.Sprint("run", len(p.Lanes), "-")
 	if forecast != nil {
 		band = stage.NewOutcomeBand(forecast, trace.Len())
 	}
 	var now, pieces []int
+	frames, signs := newFramer(account, band), band.Signs()
 	for n := range trace.Steps {
 		m := mark{Says: t.number(word{Text: headline(trace, forecast, n)}), Wrong: t.all(violationLines(r, n)), Log: t.all(heard(s, trace, n))}
-		f := newFrame(r, forecast, band, id, n)
+		f := frames.frame(id, n)
+		signs |= f.signs
 		next := t.all(f.pieces())
 		m.Stage, m.Verdict, m.Tone, pieces = splices(pieces, next), t.number(word{Text: f.Verdict}), f.Tone, next
 		for i, w := range wordsOf(trace.View(n)) {
@@ -170,11 +173,11 @@ func (p *offline) add(t texts, r *analysis.Run, forecast *analysis.Forecast) {
 		k.Steps = append(k.Steps, m)
 	}
 	p.Data.Runs = append(p.Data.Runs, k)
-	legend := stage.Legend()
+	legend := signs.Legend()
 	if s.FromFile() {
 		legend = stage.TreeLegend(false)
 	}
-	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), headline(trace, forecast, p.At), newFrame(r, forecast, band, id, p.At), band, legend, parts(trace.View(p.At))})
+	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), headline(trace, forecast, p.At), frames.frame(id, p.At), band, legend, parts(trace.View(p.At))})
 }
 
 // headline is like happening, but says what a model does instead of an event that cannot happen.

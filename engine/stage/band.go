@@ -16,7 +16,8 @@ type mood string
 
 const (
 	moodUnknown mood = ""
-	moodAgree   mood = "agree" // or, without replicas to compare: no rule is broken
+	moodAgree   mood = "agree"   // or, without replicas to compare: no rule is broken
+	moodRightly mood = "rightly" // the replicas differ, and that is no reason for a warning
 	moodDiffer  mood = "differ"
 	moodDormant mood = "dormant"
 	moodDecided mood = "decided"
@@ -25,7 +26,7 @@ const (
 )
 
 // moods are those that are drawn. Later ones lie over the others.
-var moods = []mood{moodAgree, moodDiffer, moodDormant, moodDecided, moodHealed, moodBroken}
+var moods = []mood{moodAgree, moodRightly, moodDiffer, moodDormant, moodDecided, moodHealed, moodBroken}
 
 // stretch is consecutive steps with the same mood.
 type stretch struct {
@@ -38,6 +39,7 @@ type Band struct {
 	trace     engine.Trace
 	stretches []stretch
 	width     int  // the step at the right end
+	own       int  // the steps before the tail
 	hasTail   bool // the trace goes on as the system does if it is left alone
 }
 
@@ -63,7 +65,7 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 // NewOutcomeBand shows the outcome of each step of a run and its tail, up to the step last. That
 // may lie behind the tail, for a band beside a longer one. A step is good only if that is known.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
-	b := &Band{trace: f.Trace, width: last, hasTail: true}
+	b := &Band{trace: f.Trace, width: last, hasTail: true, own: f.Own}
 	isChecked := f.Trace.ComparesReplicas() || analysis.IsChecked(f.Setup.Scenario(), f.Trace)
 	for n := range min(last, f.Trace.Len()) + 1 {
 		m := moodUnknown
@@ -72,6 +74,8 @@ func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 			m = outcomeMoods[outcome]
 		case f.Trace.ReplicasDiffer(n) && !f.DiffersRightly(n):
 			m = moodDiffer
+		case f.Trace.ReplicasDiffer(n):
+			m = moodRightly
 		case isChecked && f.IsKnown(n):
 			m = moodAgree
 		}
@@ -116,6 +120,20 @@ func (b *Band) Label() string {
 	return ""
 }
 
+// Signs returns the patterns that the band shows, and the sign of a tail that it covers.
+func (b *Band) Signs() Signs {
+	byMood := map[mood]Signs{moodAgree: signUnbroken, moodRightly: signRightly, moodDiffer: signDiffer,
+		moodDormant: signDormant, moodDecided: signDecided, moodHealed: signHealed, moodBroken: signBroken}
+	if b.trace.ComparesReplicas() {
+		byMood[moodAgree] = signInSync
+	}
+	signs := signTail.when(b.hasTail && b.own < b.width)
+	for _, s := range b.stretches {
+		signs |= byMood[s.mood]
+	}
+	return signs
+}
+
 // X returns the position of a step in the band.
 func (b *Band) X(step int) int { return b.halfStepX(2 * step) }
 
@@ -141,11 +159,13 @@ func (b *Band) path(m mood) string {
 // summary returns the beginning of the band in words.
 func (b *Band) summary() string {
 	const maxStretches = 8
-	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no rule is broken", moodDiffer: "the replicas differ", moodBroken: "a rule is broken"}
+	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no rule is broken", moodDiffer: "the replicas differ",
+		moodRightly: "the replicas differ, and rightly so", moodBroken: "a rule is broken"}
 	if b.hasTail {
 		words[moodUnknown], words[moodBroken] = "nothing is claimed", "harm is done"
 		words[moodDormant], words[moodDecided], words[moodHealed] = "a defect lies dormant", "harm is certain", "the harm has healed"
-	} else if b.trace.ComparesReplicas() {
+	}
+	if b.trace.ComparesReplicas() {
 		words[moodAgree] = "the replicas agree"
 	}
 	summary := ""

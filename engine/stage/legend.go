@@ -4,27 +4,77 @@ import (
 	"slices"
 
 	"github.com/a-h/templ"
+
+	"interleave/engine/scene"
 )
 
+// legendEntry is a look or a sign: its class, its name and what it means.
+type legendEntry struct {
+	sign                Signs
+	class, words, means string
+}
+
+func lookEntry(look scene.Look, means string) legendEntry {
+	return legendEntry{1 << look, looks[look].class, looks[look].words, means}
+}
+
+// legend has the keys of items. A flushed log entry looks like all else on disk, and has no key of its own.
+var legend = []legendEntry{
+	lookEntry(scene.Applied, "a log entry that is carried out. The log is on disk, but the entry’s changes are not in the database yet"),
+	{1<<scene.Disk | 1<<scene.Flushed, looks[scene.Disk].class, looks[scene.Disk].words, "it survives a crash. Of a log entry: its changes are flushed to the database"},
+	lookEntry(scene.Memory, "cached or queued, and lost in a crash"),
+	{1 << scene.Plain, "plain", "present", "it is there, and the picture does not say more"},
+	lookEntry(scene.Absent, "this place does not have it"),
+	lookEntry(scene.Deleted, "deleted, purged or dropped"),
+	lookEntry(scene.Held, "it waits, or is blocked"),
+	lookEntry(scene.Corrupt, "there, but corrupt"),
+	{signChanged, "changed", "just changed", "this step changed it"},
+	{SignHarm, "harm badged", "harm", "it shows the broken rule"},
+	{SignCause, "cause badged", "its cause", "it has led to the harm"},
+	{signInvolved, "harm", "also involved", "a further value that is wrong, or has led to the harm"},
+	{signPatch, "patch", "saved by the patch", "as shipped, the harm or its cause would be here"},
+	{signAgrees, "agrees", "agrees again", "the run ends well, and the replicas with this mark have the same value"},
+}
+
+// wordsIn returns the name of a key in a legend of some signs.
+func (e legendEntry) wordsIn(s Signs) string {
+	if e.sign&s&(1<<scene.Flushed) != 0 {
+		return e.words + ", flushed"
+	}
+	return e.words
+}
+
+// bandLegend has the keys of the band. Their classes are moods.
+var bandLegend = []legendEntry{
+	{sign: signInSync, class: string(moodAgree), words: "in sync"},
+	{sign: signUnbroken, class: string(moodAgree), words: "no rule is broken"},
+	{sign: signRightly, class: string(moodRightly), words: "the replicas differ, and rightly so"},
+	{sign: signDiffer, class: string(moodDiffer), words: "the replicas differ"},
+	{sign: signDormant, class: string(moodDormant), words: "a defect lies dormant"},
+	{sign: signDecided, class: string(moodDecided), words: "harm is certain"},
+	{sign: signBroken, class: string(moodBroken), words: "harm is done"},
+	{sign: signHealed, class: string(moodHealed), words: "the harm has healed"},
+}
+
 // UsedLegend explains only the looks and signs that the stage shows with some options.
-func (s *Stage) UsedLegend(o Options) templ.Component {
-	r := &renderer{Stage: s, Options: o}
-	var used []string
+func (s *Stage) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Legend() }
+
+// UsedSigns returns the looks and signs that the stage shows with some options.
+func (s *Stage) UsedSigns(o Options) (signs Signs) {
+	r := newRenderer(s, o)
 	for _, n := range s.Scene.Nodes {
 		for _, p := range r.places(n) {
 			if r.isBlank(n, p.Place) {
 				continue
 			}
+			signs |= p.signs
 			for _, item := range slices.Concat(p.rows...) {
-				used = append(used, looks[item.Look].class, flagClasses[item.Flag], when(item.isNew, "changed"))
+				signs |= item.signs
+			}
+			for _, mark := range p.marks {
+				signs |= mark.signs
 			}
 		}
 	}
-	var signs Signs
-	for _, e := range legend {
-		if slices.Contains(used, e.class) {
-			signs |= e.sign
-		}
-	}
-	return signs.Legend()
+	return signs
 }

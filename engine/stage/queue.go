@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"interleave/engine/scene"
 )
@@ -13,7 +12,8 @@ import (
 const (
 	leastQueued  Em = 2.2
 	queuedChrome Em = 0.55 // the border of an item, and the gap beside it
-	restWidth    Em = 2.6  // of "+10"
+	senderEdge   Em = 0.3
+	restWidth    Em = 2.6 // of "+10"
 )
 
 // fitQueue returns the items of a queue for every width at once. Where they do not all fit, the
@@ -33,9 +33,8 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 		if least, most := needs[shown-1], needs[shown]; least < most {
 			at := slices.Min(order[shown:])
 			counts[at] = append(counts[at], shownItem{
-				Item:  scene.Item{Text: "+" + strconv.Itoa(len(items)-shown)},
-				class: classes("thing rest", when(least > 0, least.From()), when(most <= widest, most.Below())),
-				note:  "more",
+				Item:    scene.Item{Text: "+" + strconv.Itoa(len(items)-shown)},
+				marking: marking{class: classes("thing rest", when(least > 0, least.From()), when(most <= widest, most.Below())), note: "more"},
 			})
 		}
 	}
@@ -53,7 +52,7 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 // byImportance returns the positions of a queue's items in the order in which they get room.
 func byImportance(items []shownItem) []int {
 	rank := func(i int) int {
-		return slices.Index([]bool{items[i].Flag != scene.NoFlag, i == len(items)-1, i == 0, strings.Contains(items[i].class, "changed"), true}, true)
+		return slices.Index([]bool{items[i].isBadge, items[i].Flag != scene.NoFlag || items[i].instead != "", i == len(items)-1, i == 0, items[i].signs&signChanged != 0, true}, true)
 	}
 	order := make([]int, len(items))
 	for i := range order {
@@ -70,6 +69,9 @@ func queueWidths(items []shownItem, order []int, rows int) []Em {
 	var sum, longest Em
 	for rank, i := range order {
 		width := max(leastQueued, TextWidth(items[i].Text)+0.3, smallText*(TextWidth(items[i].Sub)+0.6)) + queuedChrome
+		if items[i].Sender > 0 {
+			width += senderEdge
+		}
 		sum, longest = sum+width, max(longest, width)
 		need := sum
 		if rank < len(order)-1 {

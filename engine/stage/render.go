@@ -38,6 +38,13 @@ type renderer struct {
 	*Stage
 	Options
 	explained map[string]bool // the terms that already have a tab stop
+	badges    []spot          // of one harm, one cause and one value of the patch
+}
+
+func newRenderer(s *Stage, o Options) *renderer {
+	r := &renderer{Stage: s, Options: o, explained: map[string]bool{}}
+	r.chooseBadges()
+	return r
 }
 
 // classes joins the names that are not empty.
@@ -58,8 +65,17 @@ func (r *renderer) titleOf(key string) string {
 
 func (r *renderer) nodeClass(n scene.Node) string {
 	isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
-	return classes("node", sizeClasses[n.Size], when(n.Size == scene.Outside && len(n.Places) > 2, "full"), when(n.Key == r.actor, "acting"), when(n.Key == r.First, "first"),
+	return classes("node", sizeClasses[n.Size], when(n.Size == scene.Outside && len(n.Places) > 2, "full"), when(n.Key == r.actor, "acting"),
+		when(n.Key == cmp.Or(r.First, r.firstNode), "first"), when(n.Key == r.foremostNode(), "foremost"),
 		when(isDown, "down"), when(n.Condition == scene.Partitioned, "cut-off"))
+}
+
+// foremostNode returns the key of the node that a phone shows next to its twin of a second run.
+func (r *renderer) foremostNode() string {
+	if len(r.urgent) > 0 {
+		return r.urgent[0].node
+	}
+	return r.First
 }
 
 // control returns the controls of a node, or nothing.
@@ -74,7 +90,11 @@ func control(of func(scene.Node) templ.Component, n scene.Node) templ.Component 
 
 // canUnfold reports whether a small screen hides places of a node.
 func (r *renderer) canUnfold(n scene.Node) bool {
-	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) })
+	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isUrgent(n, p) })
+}
+
+func (r *renderer) isUrgent(n scene.Node, p scene.Place) bool {
+	return slices.Contains(r.urgent, keyOf(n, p))
 }
 
 // isEssential reports whether a small screen shows a place. An outside node that marks none of its
@@ -89,19 +109,7 @@ type shownPlace struct {
 	class string
 	rows  [][]shownItem
 	marks []shownMark
-}
-
-type shownItem struct {
-	scene.Item
-	class string
-	note  string // what only the look says, for a screen reader
-	isNew bool
-}
-
-type shownMark struct {
-	scene.Mark
-	class string
-	width float64 // in percent of the slots
+	signs Signs // of the place as a whole
 }
 
 // places returns the places of a node that are shown.
@@ -124,7 +132,7 @@ func (r *renderer) places(n scene.Node) []shownPlace {
 func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 	rows := min(max(1, p.Rows), maxRows)
 	shown := shownPlace{Place: p}
-	items := r.newItems(p, old)
+	items := r.newItems(n, p, old)
 	if p.Shape == scene.Queue {
 		items = fitQueue(items, rows)
 	}
@@ -133,9 +141,11 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 	} else {
 		shown.rows = [][]shownItem{items}
 	}
-	for i, m := range p.Marks {
-		shown.marks = append(shown.marks, r.newMark(m, i < len(old.Marks) && old.Marks[i].Label != m.Label, len(p.Items)))
+	for i := range p.Marks {
+		shown.marks = append(shown.marks, r.newMark(n, p, old, i))
 	}
+	agrees, isApart := slices.Contains(r.agreeing, keyOf(n, p)) && !selects(r.Hide, p.AllCells()), r.isApart(n, p)
+	shown.signs = signAgrees.when(agrees) | SignApart.when(isApart)
 	focus := ""
 	if r.Focus != nil {
 		focus = "back"
@@ -150,8 +160,8 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 	}
 	shown.class = classes("place", shapeClasses[p.Shape], when(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
 		when(rows > 1, "rows"+strconv.Itoa(rows)), when(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, manyClass(p)),
-		when(p.Flows, "flows"), when(p.Essential, "essential"), focus, when(r.isBlank(n, p), "unseen"),
-		when(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), when(selects(r.Apart, p.Cells), "apart"))
+		when(p.Flows, "flows"), when(p.Descends, "descends"), when(p.Essential || r.isUrgent(n, p), "essential"), focus, when(r.isBlank(n, p), "unseen"),
+		when(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), when(isApart, "apart"), when(agrees, "agrees"))
 	return shown
 }
 
@@ -163,50 +173,6 @@ func manyClass(p scene.Place) string {
 		return "long"
 	}
 	return "many"
-}
-
-func (r *renderer) newItems(p, old scene.Place) []shownItem {
-	items := p.Items
-	hidesAll := selects(r.Hide, p.Cells)
-	if hidesAll && p.Shape == scene.Queue {
-		items = []scene.Item{{}}
-	}
-	shown := make([]shownItem, len(items))
-	for i, item := range items {
-		if hidesAll || selects(r.Hide, item.Cells) {
-			shown[i] = shownItem{Item: scene.Item{Text: "?"}, class: "thing unknown", note: "hidden until you answer"}
-			continue
-		}
-		isSame := func(o scene.Item) bool { return o.Text == item.Text && o.Sub == item.Sub && o.Look == item.Look }
-		isNew := i >= len(old.Items) || !isSame(old.Items[i])
-		if p.Shape == scene.Queue {
-			isNew = !slices.ContainsFunc(old.Items, isSame)
-		}
-		isApart := selects(r.Apart, item.Cells)
-		shown[i] = shownItem{
-			Item:  item,
-			isNew: isNew,
-			class: classes("thing", looks[item.Look].class, flagClasses[item.Flag], when(isNew, "changed"), when(isApart, "apart")),
-			note:  joinNotes(looks[item.Look].words, flagClasses[item.Flag], when(isNew, "just changed"), when(isApart, "differs in the other run")),
-		}
-	}
-	return shown
-}
-
-func joinNotes(notes ...string) string {
-	return strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), ", ")
-}
-
-func (r *renderer) newMark(m scene.Mark, isNew bool, slots int) shownMark {
-	if r.BlankMark != nil && r.BlankMark(m) {
-		return shownMark{class: "index unseen"}
-	}
-	if selects(r.Hide, m.Cells) {
-		return shownMark{Mark: scene.Mark{Label: "?"}, class: "index short"}
-	}
-	const shortest = 50 // percent; a shorter line has its label behind it
-	width := 100 * float64(min(m.Through, slots)) / float64(max(1, slots))
-	return shownMark{Mark: m, width: width, class: classes("index", when(width < shortest, "short"), flagClasses[m.Flag], when(isNew, "changed"), when(selects(r.Apart, m.Cells), "apart"))}
 }
 
 func (r *renderer) itemAttrs(item scene.Item) templ.Attributes {

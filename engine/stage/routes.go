@@ -22,6 +22,7 @@ type route struct {
 	from, to string
 	texts    []string
 	fate     fate // of the one that gets the farthest
+	fails    bool
 }
 
 func groupRoutes(passages []engine.Passage) []route {

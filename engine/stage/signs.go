@@ -15,22 +15,48 @@ const (
 	SignApart                                     // a value that differs in a second run
 	SignBreaking                                  // an event that breaks a rule
 	signChanged
+	signInvolved
+	signPatch
+	signAgrees
+
+	// Those of a band:
+	signInSync
+	signUnbroken
+	signRightly
+	signDiffer
+	signDormant
+	signDecided
+	signBroken
+	signHealed
+	signTail
 )
 
+// when returns the signs if the condition holds, and else none.
+func (s Signs) when(condition bool) Signs {
+	if condition {
+		return s
+	}
+	return 0
+}
+
 // allSigns are those of a drawing without controls, whatever its setup.
-const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged
+const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved | signPatch | signAgrees
 
 // Signs returns those that the drawing shows, and the mark of a change.
+//
+// Deprecated: Use [Stage.UsedSigns], which knows the badges and what the options leave out.
 func (s *Stage) Signs() Signs { return signsOf(s.Scene) | signChanged }
+
+// lookSign returns the sign of an item's look. A plain or absent value is only text, and has none.
+func lookSign(p scene.Place, item scene.Item) Signs {
+	return Signs(1 << item.Look).when(!isValue(p) || item.Look != scene.Plain && item.Look != scene.Absent)
+}
 
 func signsOf(drawing scene.Scene) (signs Signs) {
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
-			isBox := place.Shape == scene.Slots || place.Shape == scene.Queue
 			for _, item := range place.Items {
-				if isBox || item.Look != scene.Plain && item.Look != scene.Absent {
-					signs |= 1 << item.Look
-				}
+				signs |= lookSign(place, item)
 			}
 		}
 	}
@@ -45,6 +71,8 @@ func signsOf(drawing scene.Scene) (signs Signs) {
 
 // SurveySigns returns the signs that a setup shows in the run of its report and in a few seeded
 // random runs. It may miss a rare one, so a legend should add those of the drawing beside it.
+//
+// Deprecated: Use [Stage.UsedSigns]. A legend lists what its stage shows.
 func SurveySigns(setup engine.Setup) (signs Signs) {
 	const walks, steps = 4, 40
 	m := setup.Machine()

@@ -22,6 +22,11 @@ type Stage struct {
 	first    scene.Scene // of the run's start, whose texts decide the widths at every step
 	actor    string      // the component of the step's event
 	routes   []route
+
+	// Set by an Annotator:
+	saved    []savedValue // the most telling one first
+	agreeing []placeKey
+	opening
 }
 
 // Options say how a stage is rendered. The zero value gives the whole drawing without controls.
@@ -39,10 +44,13 @@ type Options struct {
 	// Blank and BlankMark select what is not drawn, but keeps its room.
 	Blank     func(scene.Node, scene.Place) bool
 	BlankMark func(scene.Mark) bool
-	// First is the key of the node that a small screen shows before the others.
+	// First is the key of the node that a small screen shows before the others. Without one, that
+	// is the node with the harm. See [Annotator].
 	First string
 	// Apart selects the cells that have another value in a second run.
 	Apart func(key string) bool
+	// Twin is the drawing of that run. A place that it has is apart only if it looks different there.
+	Twin scene.Scene
 
 	// Head and Foot return the controls at the top and the bottom of a node. They may return nil.
 	Head, Foot func(scene.Node) templ.Component
@@ -60,7 +68,7 @@ type Options struct {
 // New draws a step of a run, and marks what has changed since an earlier step. The trace should be
 // that of [interleave/engine/analysis], so that the harm is marked where the verdict says so.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
-	st := &Stage{Scene: draw(t, step), scenario: s}
+	st := &Stage{Scene: drawFlagged(t, step), scenario: s}
 	st.before = st.Scene
 	if since != step {
 		st.before = draw(t, since)
@@ -72,9 +80,6 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 		st.actor, st.routes = t.Event(step).Component, groupRoutes(t.Passages(step))
 	}
 	st.addArrows()
-	if !st.Scene.HasFlag(scene.Harm) {
-		flagCells(st.Scene, t.Steps[step].Verdicts)
-	}
 	return st
 }
 
@@ -89,6 +94,15 @@ func draw(t engine.Trace, step int) scene.Scene {
 		return declared
 	}
 	return fromView(t.View(step))
+}
+
+// drawFlagged is like draw, but marks the harm where the model does not.
+func drawFlagged(t engine.Trace, step int) scene.Scene {
+	drawing := draw(t, step)
+	if !drawing.HasFlag(scene.Harm) {
+		flagCells(drawing, t.Steps[step].Verdicts)
+	}
+	return drawing
 }
 
 // flagCells marks as the harm whatever shows a cell of a broken rule.
@@ -130,8 +144,7 @@ func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
 
 // Render returns the drawing.
 func (s *Stage) Render(o Options) templ.Component {
-	r := &renderer{Stage: s, Options: o, explained: map[string]bool{}}
-	return r.stage(newLayout(s.Scene.Nodes))
+	return newRenderer(s, o).stage(newLayout(s.Scene.Nodes))
 }
 
 // Define returns the glossary's sentence for a term of a scenario, or "".

@@ -108,7 +108,7 @@ func TestDefaultScene(t *testing.T) {
 		{"start", nil, stage.Options{}, "1 absent; 1 absent"},
 		{"a change", []engine.Event{"send:a"}, stage.Options{}, "1 on-disk changed; 1 absent; e1 changed"},
 		{"an event that cannot happen", []engine.Event{"send:a", "send:a"}, stage.Options{}, "1 on-disk; 1 absent; e1"},
-		{"the cell of a broken rule", []engine.Event{"send:a", "lose:b"}, stage.Options{}, "1 on-disk; 1 absent harm"},
+		{"the cell of a broken rule", []engine.Event{"send:a", "lose:b"}, stage.Options{}, "1 on-disk; 1 absent harm badged"},
 		{"hidden cells", []engine.Event{"send:a", "lose:b"}, stage.Options{Hide: isB}, "1 on-disk; ? unknown; ? unknown"},
 		{"another run", nil, stage.Options{Apart: isB}, "1 absent; 1 absent apart"},
 	} {

@@ -23,6 +23,7 @@ type wire struct {
 	label                string
 	anchor               string // of the label: "start", "middle" or "end"
 	fate                 fate
+	fails                bool
 }
 
 // wires returns the arrows in the gutter above a tier. A message between two tiers leaves one
@@ -49,7 +50,7 @@ func (r *renderer) wires(l layout, tier int) []wire {
 			all = append(all, straight(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text).inward())
 		}
 		if len(all) > drawn {
-			all[drawn].fate = route.fate
+			all[drawn].fate, all[drawn].fails = route.fate, r.isHarmful(route)
 		}
 	}
 	return all

@@ -9,7 +9,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/stage"
 	"interleave/web/internal/queue"
 )
 
@@ -33,7 +32,6 @@ type Cache struct {
 
 	mu        sync.Mutex
 	machines  map[engine.Setup]engine.Machine
-	signs     map[engine.Setup]stage.Signs
 	summaries []summary // the newest last
 }
 

@@ -8,20 +8,14 @@ import (
 	"interleave/engine/stage"
 )
 
-// legend lists the signs that the setups of the page can show.
-func legend(runs []*Run, next []Event) templ.Component {
-	var signs stage.Signs
-	for _, u := range runs {
-		u.try(func() { signs |= u.replays.Signs(u.setup) })
-		if signs |= u.Stage().Signs(); u.firstViolationStep() >= 0 {
-			signs |= stage.SignHarm | stage.SignCause
-		}
+// legend lists the signs of the page's drawings, and those of its bands and events.
+func (p *Page) legend(drawn stage.Signs) templ.Component {
+	signs := drawn
+	for _, u := range p.Runs {
+		signs |= u.bandTo(p.position.last).Signs()
 	}
-	if signs&stage.SignHarm != 0 || slices.ContainsFunc(next, func(e Event) bool { return e.Breaks != "" }) {
+	if slices.ContainsFunc(p.Next, func(e Event) bool { return e.Breaks != "" }) {
 		signs |= stage.SignBreaking
-	}
-	if len(runs) > 1 {
-		signs |= stage.SignApart
 	}
 	return templ.Join(signs.Legend(), labelLegend())
 }

@@ -8,7 +8,6 @@ import (
 	"interleave/engine/challenge"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
-	"interleave/engine/stage"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -106,7 +105,7 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	}
 	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(u) }), p.logTab())
 	p.Tabs.open = "log"
-	p.Stage = singleStage(drawn.Render(o), stage.Legend())
+	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 }
 
 // describeBlind says what choosing an event takes back, but not what it would do.

@@ -19,7 +19,7 @@ func (p *Page) buildModel() {
 
 	drawn, o := controlledStage(u)
 	addEvents(u, p.Next, &drawn, &o)
-	p.Stage = singleStage(drawn.Render(o), legend(p.Runs, p.Next))
+	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 	p.Tabs.add(p.whyTab(), p.valuesTab(), p.stepsTab(func(s *Steps) {
 		s.branches, s.effects, s.edits = newBranchList(u), newEffects(u), stepEdits(u)
 	}), p.logTab())

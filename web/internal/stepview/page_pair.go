@@ -28,12 +28,14 @@ func (p *Page) buildPair() {
 		p.frameFile(s.Choosable())
 		p.setHeadline(fileHeadline(a), pair{a, b}.verdict())
 	} else {
-		p.Stage.legend = legend(p.Runs, nil)
 		p.compareModels()
 	}
 	two := pair{p.Runs[0], p.Runs[1]}
 	p.Next = two.events()
 	p.Stage.sides = []stageSide{two.side(0, p.Next, first), two.side(1, p.Next, first)}
+	if !s.FromFile() {
+		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
+	}
 	steps := p.stepsTab(func(s *Steps) { s.branches = newBranchList(two.a) })
 	switch {
 	case !s.FromFile():
@@ -67,9 +69,10 @@ func (p *Page) compareModels() {
 // side returns the stage of run i, on which the differences are marked. Where its nodes stand under
 // each other, first is on top.
 func (two pair) side(i int, next []Event, first string) stageSide {
-	u := []*Run{two.a, two.b}[i]
+	runs := []*Run{two.a, two.b}
+	u := runs[i]
 	drawn, o := controlledStage(u)
-	o.First = first
+	o.First, o.Twin = first, runs[1-i].Stage().Scene
 	apart := compare.Cells(two.a.after, two.b.after)
 	o.Label, o.Apart = "the system "+u.caption, func(key string) bool { return slices.Contains(apart, key) }
 	if u.a.Scenario.Origin.CanBranch() {
@@ -78,7 +81,7 @@ func (two pair) side(i int, next []Event, first string) stageSide {
 	if u.a.Scenario.FromFile() {
 		siftVariables(u, &drawn)
 	}
-	side := stageSide{drawing: drawn.Render(o), caption: button{label: sentences.Capitalize(u.caption), link: u.look(sides[i])}}
+	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(u.caption), link: u.look(sides[i])}}
 	side.tone, side.status = statusWords(u)
 	return side
 }

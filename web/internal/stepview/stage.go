@@ -19,6 +19,7 @@ type Stage struct {
 // stageSide is the drawing of one run. Of two, each has a head.
 type stageSide struct {
 	drawing templ.Component
+	signs   stage.Signs
 	caption button // leads to this run alone
 	status  string
 	tone    fix.Tone

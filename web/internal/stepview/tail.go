@@ -3,13 +3,23 @@ package stepview
 import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/stage"
 )
 
 // lookAhead gives the run of a model its account.
 func (u *Run) lookAhead() {
 	u.account = analysis.NewAccount(u.source, u.a.Alone(u.second))
 	u.forecast = u.account.Forecast
-	u.Stage().Judge(u.forecast.At(u.a.Step))
+	annotate(u)
+}
+
+// annotate marks on the stage what the account tells. A challenge gives away nothing beyond the step.
+func annotate(u *Run) {
+	if u.hidesAhead {
+		u.Stage().Judge(u.forecast.At(u.a.Step))
+		return
+	}
+	u.try(func() { stage.NewAnnotator(u.account).Annotate(u.Stage(), u.a.Step) })
 }
 
 // lastStep returns the last step of the tail, as far as an address can hold it.
@@ -22,7 +32,7 @@ func (u *Run) inTail(n int) *Run {
 	if r.a.Step < u.a.Step+n {
 		r.from, r.before = r.a.Step, r.after // it has ended, so nothing has just changed
 	}
-	r.Stage().Judge(r.forecast.At(r.a.Step))
+	annotate(r)
 	return r
 }
 

@@ -36,8 +36,10 @@ func (l lesson) newStage() *stage.Stage {
 		run = d.Trace() // the verdict of a run would mark what only the model's budget leaves undone
 	}
 	st := stage.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmitted)
-	if forecast := analysis.NewAccount(l.Replays.Known(), at).Forecast; forecast != nil {
-		st.Judge(forecast.At(at.Step))
+	if account := analysis.NewAccount(l.Replays.Known(), at); !l.isOpen() || !l.Asks() {
+		stage.NewAnnotator(account).Annotate(st, at.Step)
+	} else if account.Forecast != nil {
+		st.Judge(account.Forecast.At(at.Step)) // a mark of the patch might give the answer away
 	}
 	if l.isOpening() {
 		st = st.Cut(l.withoutBlanks)

@@ -1,0 +1,114 @@
+package stage
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/scene"
+)
+
+// Annotator adds to the stages of a run what only the whole run tells. It is not safe for concurrent use.
+type Annotator struct {
+	own     *analysis.Forecast
+	shipped *analysis.Forecast // of the same schedule; nil unless the run has the patch
+	opening opening
+	earlier []scene.Scene // see earlierScenes
+}
+
+// opening is what a small screen shows first. It is the same at every step, so that nothing moves.
+type opening struct {
+	urgent    []placeKey // of the harm and its cause
+	firstNode string     // the key of the replica with the harm
+}
+
+// NewAnnotator returns the annotator of a run. It starts no search. That of an opened file does nothing.
+func NewAnnotator(account *analysis.Account) *Annotator {
+	a := &Annotator{own: account.Forecast}
+	if a.own == nil {
+		return a
+	}
+	if hasPatch(a.own.Setup) {
+		if shipped := account.UnderRole(engine.SetupShipped); shipped != nil {
+			a.shipped = shipped.Forecast
+		}
+	}
+	if a.opening = newOpening(a.own); a.opening.urgent == nil && a.shipped != nil {
+		a.opening = newOpening(a.shipped)
+	}
+	return a
+}
+
+// Annotate calls [Stage.Judge] on the stage of a step, and lets a small screen begin with the harm.
+// If the run ends well, it marks the values that the patch has saved, and those that agree again.
+func (a *Annotator) Annotate(s *Stage, step int) {
+	if a.own == nil {
+		return
+	}
+	s.Judge(a.own.At(step))
+	s.opening = a.opening
+	if a.own.End != analysis.Well || a.own.Sign(a.own.Trace.Len()) != analysis.Good {
+		return
+	}
+	if a.shipped != nil {
+		then, blamed := shippedScenes(a.own, a.shipped, step)
+		s.saved = savedValues(s.Scene, then, blamed)
+	}
+	if from := agreementStep(a.own); from >= 0 && step >= from {
+		s.agreeing = agreeingPlaces(s.Scene, a.earlierScenes(from), a.own.DiffersRightly(step))
+	}
+}
+
+// hasPatch reports whether a component runs the patch, and all others run it or the shipped code.
+func hasPatch(setup engine.Setup) bool {
+	shipped, isShipped := compare.WithRole(setup, engine.SetupShipped)
+	patched, isPatched := compare.WithRole(setup, engine.SetupPatched)
+	changed := setup.Against(shipped)
+	return isShipped && isPatched && len(changed) > 0 &&
+		!slices.ContainsFunc(changed, func(a engine.Assignment) bool { return patched.Get(a.Key) != a.Choice })
+}
+
+// judgedScene returns the drawing of a step with the flags that its stage has.
+func judgedScene(f *analysis.Forecast, step int) scene.Scene {
+	drawing := drawFlagged(f.Trace, step)
+	judge(drawing, f.At(step))
+	return drawing
+}
+
+// shippedScenes returns the shipped scene that stands beside a step of a patched run, and the one
+// whose flags say where to look. A run at its end stands beside all later steps of the other one.
+// Between the step at which the patch acts and the harm, the flags are those of the harm.
+func shippedScenes(own, shipped *analysis.Forecast, step int) (then, blamed scene.Scene) {
+	end := shipped.Trace.Len()
+	then = judgedScene(shipped, min(step, end))
+	switch acts, harm := own.Marks.Acts, shipped.Marks.Harm; {
+	case then.HasFlag(scene.Harm) || then.HasFlag(scene.Cause):
+	case step == own.Trace.Len():
+		then = judgedScene(shipped, end)
+	case acts >= 0 && acts <= step && step < harm:
+		return then, judgedScene(shipped, harm)
+	}
+	return then, then
+}
+
+// newOpening returns where a run does its harm. The harm of a tail does not count, as it may change
+// with each event that a reader chooses.
+func newOpening(f *analysis.Forecast) (o opening) {
+	step := f.Marks.Harm
+	if step < 0 || step > f.Own {
+		return o
+	}
+	drawing := judgedScene(f, step)
+	harms, causes := flaggedSpots(drawing, scene.Harm), flaggedSpots(drawing, scene.Cause)
+	for _, at := range slices.Concat(harms[:min(1, len(harms))], causes[:min(1, len(causes))]) {
+		o.urgent = append(o.urgent, at.placeKey)
+	}
+	for _, at := range slices.Concat(harms, causes) {
+		if drawing.Node(at.node).Size != scene.Outside {
+			o.firstNode = at.node
+			break
+		}
+	}
+	return o
+}

@@ -1,0 +1,150 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/scene"
+)
+
+// marking is how an item or a mark stands out.
+type marking struct {
+	class   string
+	note    string // what only the look says, for a screen reader
+	signs   Signs
+	instead string // what it would have been without the patch
+	isBadge bool
+}
+
+type shownItem struct {
+	scene.Item
+	marking
+	room Em // the width from which its node has room for instead beside a value; 0: it never has
+}
+
+type shownMark struct {
+	scene.Mark
+	marking
+	width float64 // in percent of the slots
+}
+
+// newMarking returns the marking of what stands at a spot.
+func (r *renderer) newMarking(at spot, flag scene.Flag, isNew, isApart bool) marking {
+	m := marking{isBadge: r.hasBadge(at)}
+	if flag == scene.NoFlag {
+		m.instead = r.insteadAt(at)
+	}
+	isSaved := m.instead != ""
+	m.class = classes(flagClasses[flag], when(isSaved, "patch"), when(m.isBadge, "badged"), when(isNew, "changed"), when(isApart, "apart"))
+	m.note = joinNotes(flagClasses[flag], when(isSaved, "saved by the patch, "+m.instead), when(isNew, "just changed"), when(isApart, "differs in the other run"))
+	m.signs = SignHarm.when(m.isBadge && flag == scene.Harm) | SignCause.when(m.isBadge && flag == scene.Cause) |
+		signInvolved.when(!m.isBadge && flag != scene.NoFlag) | signPatch.when(isSaved) | signChanged.when(isNew) | SignApart.when(isApart)
+	return m
+}
+
+func looksSame(a, b scene.Item) bool { return a.Text == b.Text && a.Sub == b.Sub && a.Look == b.Look }
+
+// holdsSame reports whether a place has something like the i-th item of another: in the same slot,
+// or anywhere in a queue.
+func holdsSame(p scene.Place, i int, item scene.Item) bool {
+	if p.Shape == scene.Queue {
+		return slices.ContainsFunc(p.Items, func(other scene.Item) bool { return looksSame(other, item) })
+	}
+	return i < len(p.Items) && looksSame(p.Items[i], item)
+}
+
+func (r *renderer) newItems(n scene.Node, p, old scene.Place) []shownItem {
+	items := p.Items
+	hidesAll := selects(r.Hide, p.Cells)
+	if hidesAll && p.Shape == scene.Queue {
+		items = []scene.Item{{}}
+	}
+	twin, hasTwin := r.twinOf(n, p)
+	shown := make([]shownItem, len(items))
+	for i, item := range items {
+		if hidesAll || selects(r.Hide, item.Cells) {
+			shown[i] = shownItem{Item: scene.Item{Text: "?"}, marking: marking{class: "thing unknown", note: "hidden until you answer"}}
+			continue
+		}
+		isApart := hasTwin && !holdsSame(twin, i, item) || !hasTwin && selects(r.Apart, item.Cells)
+		m := r.newMarking(spot{keyOf(n, p), i, false}, item.Flag, !holdsSame(old, i, item), isApart)
+		m.class = classes("thing", looks[item.Look].class, m.class, when(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
+		m.note = joinNotes(looks[item.Look].words, m.note)
+		m.signs |= lookSign(p, item)
+		shown[i] = shownItem{Item: item, marking: m}
+		if m.instead != "" && isValue(p) {
+			shown[i].room = insteadRoom(n, p, m)
+		}
+	}
+	return shown
+}
+
+func isValue(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
+
+// twinOf returns the same place in the second run, or false if the options have none.
+func (r *renderer) twinOf(n scene.Node, p scene.Place) (scene.Place, bool) {
+	if twin, ok := placeAt(r.Twin, keyOf(n, p)); ok && p.Tree == nil {
+		return twin, true
+	}
+	return scene.Place{}, false
+}
+
+// isApart reports whether a place shows something else in the second run.
+func (r *renderer) isApart(n scene.Node, p scene.Place) bool {
+	twin, ok := r.twinOf(n, p)
+	if !ok {
+		return selects(r.Apart, p.AllCells())
+	}
+	return !slices.EqualFunc(p.Items, twin.Items, looksSame) ||
+		!slices.EqualFunc(p.Marks, twin.Marks, func(a, b scene.Mark) bool { return a.Label == b.Label })
+}
+
+func (r *renderer) newMark(n scene.Node, p, old scene.Place, i int) shownMark {
+	mark := p.Marks[i]
+	if r.BlankMark != nil && r.BlankMark(mark) {
+		return shownMark{marking: marking{class: "index unseen"}}
+	}
+	if selects(r.Hide, mark.Cells) {
+		return shownMark{Mark: scene.Mark{Label: "?"}, marking: marking{class: "index short"}}
+	}
+	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && other.Marks[i].Label != mark.Label }
+	twin, hasTwin := r.twinOf(n, p)
+	m := r.newMarking(spot{keyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selects(r.Apart, mark.Cells))
+	const shortest = 50 // percent; a shorter line has its label behind it
+	width := 100 * float64(min(mark.Through, len(p.Items))) / float64(max(1, len(p.Items)))
+	m.class = classes("index", when(width < shortest, "short"), m.class)
+	return shownMark{Mark: mark, marking: m, width: width}
+}
+
+// tooltip returns the whole text of an item that may be cut, with what it would have been.
+func (item shownItem) tooltip() string {
+	if item.instead != "" || mayBeCut(item.Text) || mayBeCut(item.Sub) && item.Term == "" {
+		return joinNotes(item.Text, item.Sub, item.instead)
+	}
+	return ""
+}
+
+// insteadRoom returns the width that a node needs to show a value with what it would have been.
+func insteadRoom(n scene.Node, p scene.Place, m marking) Em {
+	const monoLetter, chrome, badge, big = 0.58, 2.2, 3.2, 1.9
+	value := monoLetter * Em(len([]rune(p.Items[0].Text)))
+	caption := TextWidth(p.Title + " " + p.Hint)
+	if p.Shape == scene.BigValue {
+		value, caption = big*value, max(TextWidth(p.Title), TextWidth(p.Hint))
+	}
+	width := value + smallText*TextWidth(m.instead) + chrome
+	if m.isBadge {
+		width += badge
+	}
+	if n.Size == scene.Outside {
+		return stripChrome + (width+1)*Em(len(n.Places))
+	}
+	share := Em(cmp.Or(p.Span, scene.Columns)) / scene.Columns
+	return (width+smallText*caption+placeGap)/share - placeGap + nodePadding
+}
+
+func joinNotes(notes ...string) string {
+	return strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), ", ")
+}

@@ -1,0 +1,124 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"interleave/engine/scene"
+)
+
+// savedValue is a value of a patched run, where the shipped run has its harm or cause.
+type savedValue struct {
+	spot
+	instead string // what it would have been: "not 4"
+}
+
+// savedValues compares two scenes of one step at the spots that blamed flags. blamed is the shipped
+// scene itself, or that of the step at which it will do harm. The most telling value comes first.
+func savedValues(patched, shipped, blamed scene.Scene) []savedValue {
+	var all []savedValue
+	for _, at := range slices.Concat(flaggedSpots(blamed, scene.Harm), flaggedSpots(blamed, scene.Cause)) {
+		p, _ := placeAt(blamed, at.placeKey)
+		var v savedValue
+		if p.Shape == scene.Queue {
+			v = savedInQueue(patched, shipped, p.Items[at.index].ID)
+		} else {
+			v = savedInSlot(patched, shipped, at)
+		}
+		if v.instead != "" && !slices.ContainsFunc(all, func(other savedValue) bool { return other.spot == v.spot }) {
+			all = append(all, v)
+		}
+	}
+	return all
+}
+
+// savedInSlot compares what stands at a spot. It returns the zero value if that is the same, or if
+// the patched scene has a flag of its own there.
+func savedInSlot(patched, shipped scene.Scene, at spot) savedValue {
+	here, _ := placeAt(patched, at.placeKey)
+	there, _ := placeAt(shipped, at.placeKey)
+	if at.isMark {
+		if at.index >= min(len(here.Marks), len(there.Marks)) {
+			return savedValue{}
+		}
+		if is, was := here.Marks[at.index], there.Marks[at.index]; is.Flag == scene.NoFlag && is.Label != was.Label {
+			return savedValue{at, insteadOf(withoutCommonWords(was.Label, is.Label), "")}
+		}
+		return savedValue{}
+	}
+	if at.index >= min(len(here.Items), len(there.Items)) || here.Items[at.index].Flag != scene.NoFlag {
+		return savedValue{}
+	}
+	return savedValue{at, itemDifference(here.Items[at.index], there.Items[at.index])}
+}
+
+// savedInQueue follows an item by its ID, since it may stand in another queue with the patch.
+func savedInQueue(patched, shipped scene.Scene, id string) savedValue {
+	at, _, is := findItem(patched, id)
+	wasAt, wasIn, was := findItem(shipped, id)
+	switch {
+	case is.ID == "" || was.ID == "" || is.Flag != scene.NoFlag:
+		return savedValue{}
+	case was.Look == scene.Deleted && is.Look != scene.Deleted:
+		return savedValue{at, "not dropped"}
+	case was.Look != scene.Deleted && at.placeKey != wasAt.placeKey:
+		return savedValue{at, shippedHas + wasIn.Title}
+	}
+	return savedValue{at, itemDifference(is, was)}
+}
+
+// findItem returns the item with an ID and where it stands, or zero values.
+func findItem(drawing scene.Scene, id string) (spot, scene.Place, scene.Item) {
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			if i := slices.IndexFunc(p.Items, func(item scene.Item) bool { return item.ID == id }); i >= 0 && id != "" {
+				return spot{keyOf(n, p), i, false}, p, p.Items[i]
+			}
+		}
+	}
+	return spot{}, scene.Place{}, scene.Item{}
+}
+
+// itemDifference says what an item would have been, or returns "" if it is the same.
+func itemDifference(is, was scene.Item) string {
+	switch {
+	case is.Text != was.Text && was.Text != "":
+		return insteadOf(was.Text, is.Text)
+	case is.Sub != was.Sub && was.Sub != "":
+		return insteadOf(was.Sub, is.Sub)
+	case is.Look != was.Look:
+		return shippedHas + cmp.Or(looks[was.Look].words, "not "+looks[is.Look].words)
+	}
+	return ""
+}
+
+const shippedHas = "as shipped: "
+
+// insteadOf words the value of the shipped run. "Not" suits only a number or a name, and none that
+// the patched value includes.
+func insteadOf(was, is string) string {
+	isName := !strings.Contains(was, " ") && strings.ContainsFunc(was, func(r rune) bool { return unicode.IsDigit(r) || unicode.IsUpper(r) })
+	if isName && !slices.Contains(strings.Fields(is), was) {
+		return "not " + was
+	}
+	return shippedHas + was
+}
+
+// withoutCommonWords returns a label without the words with which another one begins, too.
+func withoutCommonWords(label, other string) string {
+	words, others := strings.Fields(label), strings.Fields(other)
+	for len(words) > 1 && len(others) > 1 && words[0] == others[0] {
+		words, others = words[1:], others[1:]
+	}
+	return strings.Join(words, " ")
+}
+
+// insteadAt returns what the value at a spot would have been without the patch, or "".
+func (s *Stage) insteadAt(at spot) string {
+	if i := slices.IndexFunc(s.saved, func(v savedValue) bool { return v.spot == at }); i >= 0 {
+		return s.saved[i].instead
+	}
+	return ""
+}

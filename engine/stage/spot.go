@@ -1,0 +1,89 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine/scene"
+)
+
+// placeKey names a place of a scene, also after [Stage.Cut] has taken others away.
+type placeKey struct{ node, place string }
+
+// spot names an item or a mark of a scene.
+type spot struct {
+	placeKey
+	index  int
+	isMark bool
+}
+
+func keyOf(n scene.Node, p scene.Place) placeKey { return placeKey{n.Key, p.ID()} }
+
+// placeAt returns the place with a key, or false if the scene has none.
+func placeAt(drawing scene.Scene, key placeKey) (scene.Place, bool) {
+	places := drawing.Node(key.node).Places
+	if i := slices.IndexFunc(places, func(p scene.Place) bool { return p.ID() == key.place }); i >= 0 {
+		return places[i], true
+	}
+	return scene.Place{}, false
+}
+
+// flaggedSpots returns the items and marks that have a flag, the most telling one first: that of a
+// main place, then a large value, a value, another item and a mark.
+func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
+	type ranked struct {
+		spot
+		rank int
+	}
+	var all []ranked
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			rank := slices.Index([]bool{p.Main, p.Shape == scene.BigValue, p.Shape == scene.Value, true}, true)
+			for i, item := range p.Items {
+				if item.Flag == flag {
+					all = append(all, ranked{spot{keyOf(n, p), i, false}, rank})
+				}
+			}
+			for i, mark := range p.Marks {
+				if mark.Flag == flag {
+					all = append(all, ranked{spot{keyOf(n, p), i, true}, 2 * rank})
+				}
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b ranked) int { return cmp.Compare(a.rank, b.rank) })
+	spots := make([]spot, len(all))
+	for i, r := range all {
+		spots[i] = r.spot
+	}
+	return spots
+}
+
+// chooseBadges picks one harm, one cause and one value of the patch among those that a reader sees.
+func (r *renderer) chooseBadges() {
+	patched := make([]spot, len(r.saved))
+	for i, v := range r.saved {
+		patched[i] = v.spot
+	}
+	for _, spots := range [][]spot{flaggedSpots(r.Scene, scene.Harm), flaggedSpots(r.Scene, scene.Cause), patched} {
+		if i := slices.IndexFunc(spots, r.isSeen); i >= 0 {
+			r.badges = append(r.badges, spots[i])
+		}
+	}
+}
+
+// isSeen reports whether the options let a reader see what stands at a spot.
+func (r *renderer) isSeen(at spot) bool {
+	n := r.Scene.Node(at.node)
+	p, ok := placeAt(r.Scene, at.placeKey)
+	switch {
+	case !ok || r.isBlank(n, p) || r.Compact && !isEssential(n, p):
+		return false
+	case at.isMark:
+		mark := p.Marks[at.index]
+		return !selects(r.Hide, mark.Cells) && (r.BlankMark == nil || !r.BlankMark(mark))
+	}
+	return !selects(r.Hide, p.Cells) && !selects(r.Hide, p.Items[at.index].Cells)
+}
+
+func (r *renderer) hasBadge(at spot) bool { return slices.Contains(r.badges, at) }

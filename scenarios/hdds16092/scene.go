@@ -151,7 +151,9 @@ func (v omScene) indexes() []scene.Place {
 	place := func(title string, item scene.Item, flows bool) scene.Place {
 		return scene.Place{Title: title, Term: title, Span: scene.Columns / 3, Flows: flows, Essential: true, Items: []scene.Item{item}}
 	}
-	return []scene.Place{place("Applied index", applied, true), place("Ratis snapshot", taken, true), place("Transaction index", stored, false)}
+	index := place("Transaction index", stored, false)
+	index.Main = stored.Flag == scene.Cause // the row that it misses is only involved
+	return []scene.Place{place("Applied index", applied, true), place("Ratis snapshot", taken, true), index}
 }
 
 // keys draws the keys that the log names, as RocksDB has them or as a lookup finds them.

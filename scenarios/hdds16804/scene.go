@@ -3,7 +3,6 @@ package hdds16804
 import (
 	"fmt"
 	"slices"
-	"sort"
 	"strconv"
 	"strings"
 
@@ -15,7 +14,8 @@ import (
 // fewContainers is the number of containers up to which a command has room for its verb.
 const fewContainers = 3
 
-// scene draws SCM above the datanodes. Commands move down on the left, and are dropped to the right.
+// scene draws the leaders of SCM beside the datanodes. There commands move down on the left, and end
+// on the right: dropped as a duplicate, dropped for their term, or done.
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
 	nodes := []scene.Node{m.scmNode(s, c)}
 	if m.time {
@@ -26,47 +26,6 @@ func (m *model) scene(s *state, c scene.Context) scene.Scene {
 		nodes = append(nodes, m.datanodeNode(s, n, c))
 	}
 	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
-}
-
-// scmNode shows the leader of each term, and the commands that they have sent.
-func (m *model) scmNode(s *state, c scene.Context) scene.Node {
-	node := scene.Node{Key: "scm", Size: scene.Outside}
-	for term := int8(1); int(term) <= m.terms; term++ {
-		node.Places = append(node.Places, m.leaderPlace(s, term, c))
-	}
-	sent := scene.Item{Text: fmt.Sprintf("%d of %d", m.sends-int(s.left), m.sends), Cells: []string{"scm/left"}}
-	node.Places = append(node.Places, scene.ValuePlace("Commands sent", sent))
-	if m.managed() {
-		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.begins()), Cells: []string{"scm/manager"}})
-		manager.Term = "Replication manager"
-		node.Places = append(node.Places, manager)
-	}
-	return node
-}
-
-// leaderPlace shows whether the leader of a term is in office. The lead slides on at an election.
-func (m *model) leaderPlace(s *state, term int8, c scene.Context) scene.Place {
-	item := scene.Item{ID: "scm-lead", Text: "LEADER", Look: scene.Memory, Cells: []string{"scm/term"}}
-	switch {
-	case term < s.term:
-		item.ID, item.Text, item.Look = "", "old leader", scene.Deleted
-	case term > s.term:
-		item.ID, item.Text, item.Look = "", "no leader yet", scene.Absent
-	}
-	place := scene.ValuePlace(fmt.Sprintf("Term %d", term), item)
-	place.Term, place.Essential = "Term", true
-	// A stale leader also sends after its term, and then the steps do not tell whose a command was.
-	if term <= s.term && c.StateAt != nil && m.setup.Is("stale-leader", "off") {
-		place.Hint = fmt.Sprintf("· %d sent", unsentBefore(term, c)-unsentBefore(term+1, c))
-	}
-	return place
-}
-
-// unsentBefore returns the number of commands that were left when a term began, or that are left now
-// if it has not begun.
-func unsentBefore(term int8, c scene.Context) int8 {
-	step := sort.Search(c.Step, func(n int) bool { return c.StateAt(n).(state).term >= term })
-	return c.StateAt(step).(state).left
 }
 
 // nodeDrawing draws one datanode in one state.
@@ -82,17 +41,22 @@ type nodeDrawing struct {
 func (m *model) datanodeNode(s *state, n int, c scene.Context) scene.Node {
 	d, rules := &s.nodes[n], &m.rules[n]
 	w := &nodeDrawing{model: m, s: s, node: n, name: rules.Name(), context: c}
-	w.commands = d.Draw(rules, m.commandLabel, w.taskFlag)
+	w.commands = d.DrawByTerm(rules, m.commandLabel, w.taskFlag)
 	var places []scene.Place
 	if m.queued {
 		places = append(places, scene.Place{Title: "On the way", Hint: "in heartbeat responses", Term: "Heartbeat", Shape: scene.Queue,
-			Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
+			Descends: true, Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
 	}
 	arrived, waiting := w.commands.CommandQueue(), w.commands.SupervisorQueue()
-	arrived.Span, arrived.Flows, arrived.Essential = scene.Columns/2, true, true
-	waiting.Span, waiting.Flows, waiting.Essential = scene.Columns/2, true, true
+	waiting.Hint = ""
+	for _, p := range []*scene.Place{&arrived, &waiting} {
+		p.Span, p.Flows, p.Descends, p.Essential = scene.Columns/2, true, true, true
+	}
 	running := w.commands.RunningTasks()
-	running.Essential = true
+	running.Essential, running.Descends = true, !m.hasShortRow()
+	if m.hasShortRow() {
+		running.Span, running.Flows, running.Hint = scene.Columns/2, true, strings.TrimPrefix(running.Hint, "the only ")
+	}
 	places = append(places, arrived, w.duplicates(), waiting, w.droppedTasks(), running)
 	for _, work := range m.works() {
 		places = append(places, w.containerRow(work))
@@ -103,6 +67,9 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context) scene.Node {
 	}
 	return scene.Node{Key: w.name, Role: role, Places: places}
 }
+
+// hasShortRow reports whether the containers fit beside the running tasks.
+func (m *model) hasShortRow() bool { return m.containers < fewContainers && len(m.works()) == 1 }
 
 // commandLabel names a command by its container, its term and its deadline.
 func (m *model) commandLabel(c datanode.Command) (text, sub string) {
@@ -163,7 +130,7 @@ func (w *nodeDrawing) taskKey(container int8, work datanode.Kind) string {
 // while that task is in flight, and after that if it is lost.
 func (w *nodeDrawing) duplicates() scene.Place {
 	place := scene.Place{Title: "Dropped as a duplicate", Hint: w.countHint(w.name + "/silent/merged"), Term: "Duplicate", Shape: scene.Queue, Span: scene.Columns / 2,
-		Essential: true, Cells: []string{w.name + "/lost"}}
+		Essential: true, Main: true, Cells: []string{w.name + "/lost"}}
 	keeps := w.rules[w.node].Version.KeepsEqual
 	if keeps {
 		place.Title, place.Hint = "Duplicates", "the patch keeps one of a newer term"
@@ -194,7 +161,7 @@ func (w *nodeDrawing) droppedTasks() scene.Place {
 	if w.managed() {
 		place.Title = "Dropped for its old term or deadline"
 	}
-	if len(place.Items) > 0 {
+	if len(place.Items) > 0 && !w.managed() {
 		place.Hint = "still holds its thread"
 	}
 	w.eachFate(func(c datanode.Command, f fate, cell string) {
@@ -237,11 +204,19 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 		Cells: []string{w.name + "/counter/success", w.name + "/counter/failed"}}
 	if len(w.works()) > 1 {
 		place.Title = "To " + taskTitles[work]
-		if w.containers <= fewContainers {
-			place.Span = scene.Columns / 2
-		}
 	} else if counter := w.name + "/counter/"; w.context.Tallies[counter+"requests"] > 0 {
-		place.Hint = fmt.Sprintf("the counters say: %d succeeded, %d failed", w.context.Tallies[counter+"success"], w.context.Tallies[counter+"failed"])
+		format := "counted: %d succeeded, %d failed"
+		if w.hasShortRow() {
+			format = "%d done, %d failed"
+		}
+		place.Hint = fmt.Sprintf(format, w.context.Tallies[counter+"success"], w.context.Tallies[counter+"failed"])
+	}
+	if w.hasShortRow() || len(w.works()) > 1 && w.containers <= fewContainers {
+		place.Span = scene.Columns / 2
+	}
+	result := workResults[work]
+	if work == datanode.EC && w.containers > fewContainers { // no room for the word
+		result = "done"
 	}
 	for container := int8(1); int(container) <= w.containers; container++ {
 		f := w.s.fateOf(w.node, container, work)
@@ -255,9 +230,9 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 		case running:
 			item.Sub, item.Look = "running", scene.Memory
 		case done:
-			item.Sub, item.Look = workResults[work], scene.Disk
+			item.Sub, item.Look = result, scene.Disk
 		default:
-			item.Sub = "not " + workResults[work]
+			item.Sub = "not " + result
 		}
 		place.Items = append(place.Items, item)
 	}

@@ -48,7 +48,7 @@ func itemTexts(items []scene.Item) []string {
 // agreesWithCells compares each datanode's queues with its cells, and looks for its lost commands.
 func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) error {
 	for _, node := range drawing.Nodes {
-		if node.Size == scene.Outside {
+		if node.Size != scene.Regular {
 			continue
 		}
 		inCell := func(key string) []string {
@@ -148,16 +148,30 @@ func TestDuplicateSlides(t *testing.T) {
 	}
 }
 
-func TestSceneDrawsBothLeaders(t *testing.T) {
-	for step, want := range map[int][2]string{
-		32: {"LEADER · 11 sent", "no leader yet "},
-		33: {"old leader · 11 sent", "LEADER · 0 sent"},
-		-1: {"old leader · 11 sent", "LEADER · 11 sent"},
+// TestSceneFollowsBothLeaders checks each leader, the number of its commands, and the fate of its last one.
+func TestSceneFollowsBothLeaders(t *testing.T) {
+	for _, c := range []struct {
+		preset string
+		step   int
+		want   [2]string
+	}{
+		{"report", 32, [2]string{"LEADER, 11: c11 queued", "no leader, 0"}},
+		{"report", 33, [2]string{"old leader, 11: c11 queued", "LEADER, 0"}},
+		{"report", 54, [2]string{"old leader, 11: c11 queued", "LEADER, 11: c11 arrived"}},
+		{"report", -1, [2]string{"old leader, 11: c11 dropped", "LEADER, 11: c11 dropped"}},
+		{"patched", 55, [2]string{"old leader, 11: c11 queued", "LEADER, 11: c11 kept"}},
+		{"patched", -1, [2]string{"old leader, 11: c11 dropped", "LEADER, 11: c11 done"}},
+		{"control-running", -1, [2]string{"old leader, 1: reconcile c1 done", "LEADER, 1: reconcile c1 dropped"}},
 	} {
-		scm := sceneAt(t, "report", step).Node("scm")
-		for i := range want {
-			if p := scm.Place(fmt.Sprint("Term ", i+1)); p.Items[0].Text+" "+p.Hint != want[i] {
-				t.Errorf("step %d: %s is %q, %q, want %q", step, p.Title, p.Items[0].Text, p.Hint, want[i])
+		scm := sceneAt(t, c.preset, c.step).Node("scm")
+		for i, want := range c.want {
+			commands := scm.Place(fmt.Sprint("Commands of term ", i+1)).Items
+			got := fmt.Sprint(scm.Place(fmt.Sprint("Term ", i+1)).Items[0].Text, ", ", len(commands))
+			if len(commands) > 0 {
+				got += ": " + itemTexts(commands)[len(commands)-1]
+			}
+			if got != want {
+				t.Errorf("%s at %d: term %d has %q, want %q", c.preset, c.step, i+1, got, want)
 			}
 		}
 	}

@@ -85,7 +85,7 @@ func (b *blame) traceClaim(i, hole int8) {
 		b.replicas[round.peer].tree = scene.Cause.If(b.now.nodes[round.peer].replica.Tree.Leaf(hole) == "absent")
 	}
 	if step == b.context.Step {
-		b.arrows = append(b.arrows, scene.Arrow{From: peer, To: dn(i), Text: fmt.Sprintf("BCSID %d without chunk %d", raised.BCSID, datanode.ChunkNumber(hole))})
+		b.arrows = append(b.arrows, scene.Arrow{From: peer, To: dn(i), Text: fmt.Sprintf("BCSID %d without chunk %d", raised.BCSID, datanode.ChunkNumber(hole)), Fails: true})
 	}
 }
 

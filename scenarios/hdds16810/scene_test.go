@@ -120,7 +120,7 @@ func TestSceneMarksCause(t *testing.T) {
 
 func TestSceneDrawsSourceOfFalseClaim(t *testing.T) {
 	run := replay(t, "report")
-	for step, want := range map[int][]scene.Arrow{11: nil, 12: {{From: "d2", To: "d3", Text: "BCSID 4 without chunk 2"}}, 13: nil} {
+	for step, want := range map[int][]scene.Arrow{11: nil, 12: {{From: "d2", To: "d3", Text: "BCSID 4 without chunk 2", Fails: true}}, 13: nil} {
 		if drawing, _ := run.Scene(step); !slices.Equal(drawing.Arrows, want) {
 			t.Errorf("step %d: the arrows are %v, want %v", step, drawing.Arrows, want)
 		}

@@ -37,7 +37,7 @@ func failedDownloads(s *state, c scene.Context) []scene.Arrow {
 		if !o.members.Provider.Has(tried.From) {
 			text += ": no address for " + omTitles[tried.From]
 		}
-		arrows = append(arrows, scene.Arrow{From: omNames[x], To: omNames[tried.From], Text: text})
+		arrows = append(arrows, scene.Arrow{From: omNames[x], To: omNames[tried.From], Text: text, Fails: true})
 	}
 	return arrows
 }
@@ -98,6 +98,9 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	peers.Essential, provider.Essential, install.Essential = x == omA, x == omA, x == omA
 	log := m.drawLog(s, x, blame)
 	writes := drawWrites(s, x, log, blame.applied)
+	for _, other := range omNames { // they decide how a purged entry looks
+		log.Cells = append(log.Cells, other+"/last", other+"/state")
+	}
 	writes.Span, errors.Span = scene.Columns/2, scene.Columns/2
 	node.Places = []scene.Place{log, peers, provider, install, writes, errors}
 	return node
@@ -186,8 +189,8 @@ func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
 		item.Text, item.Sub = strconv.Itoa(m.index(n, i)), s.entryLabel(x, i)
 		item.Cells = append(item.Cells, "log/"+strconv.Itoa(int(i)))
 		switch {
-		case i <= n.Purged:
-		case i <= o.database:
+		case i <= n.Purged && s.missesPurged(x):
+		case i <= max(o.database, n.Purged):
 			item.Look = scene.Flushed
 		case i <= o.applied:
 			item.Look = scene.Applied
@@ -200,6 +203,17 @@ func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
 		{Label: "applied " + m.held(s, o.applied), Term: "Apply", Through: int(o.applied), Flag: b.applied, Cells: []string{key + "/applied"}},
 	}
 	return log
+}
+
+// missesPurged reports whether an OM that has started lacks an entry that x has purged. Only then
+// does the purge matter, and else a purged entry is drawn like any other that is flushed.
+func (s *state) missesPurged(x int8) bool {
+	for y := range int8(oms) {
+		if s.oms[y].process != absent && s.ring[y].Last < s.ring[x].Purged {
+			return true
+		}
+	}
+	return false
 }
 
 // entryLabel says what an entry of an OM's log is. One that the leader will overwrite is stale.

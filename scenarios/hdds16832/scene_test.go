@@ -41,7 +41,7 @@ func compareOM(view engine.View, node scene.Node) error {
 		return fmt.Errorf("drawn: %q, cells: %q", got, want)
 	}
 	looks := map[string][]scene.Look{
-		"-": {scene.Absent}, "purged": {scene.Deleted}, "appended": {scene.Plain}, "committed": {scene.Plain},
+		"-": {scene.Absent}, "purged": {scene.Deleted, scene.Flushed}, "appended": {scene.Plain}, "committed": {scene.Plain},
 		"applied": {scene.Applied, scene.Flushed, scene.Absent}, // a checkpoint is ahead of the log
 	}
 	for i, item := range log.Items {
@@ -157,8 +157,27 @@ func TestSceneShowsWhoHasTheWrites(t *testing.T) {
 	}
 }
 
+// TestSceneStrikesOutOnlyMissedEntries checks the first entry of each log: om1 and om2 have purged it
+// in the end, and om3 has not.
+func TestSceneStrikesOutOnlyMissedEntries(t *testing.T) {
+	looks := func(run engine.Trace, step int) (all []scene.Look) {
+		drawing, _ := run.Scene(step)
+		for _, key := range []string{"a", "b", "c"} {
+			all = append(all, drawing.Node(key).Place("Raft log").Items[0].Look)
+		}
+		return all
+	}
+	if got := looks(replayPreset(t, "report"), 52); got[1] != scene.Deleted {
+		t.Errorf("while om1 lacks what om2 has purged, the looks are %v", got)
+	}
+	patched := replayPreset(t, "patched")
+	if got := looks(patched, patched.Len()); slices.Contains(got, scene.Deleted) || got[0] != got[1] {
+		t.Errorf("after the logs have converged, the looks are %v", got)
+	}
+}
+
 func TestSceneDrawsFailedDownload(t *testing.T) {
-	failed := []scene.Arrow{{From: "a", To: "b", Text: "✕ download fails: no address for om2"}}
+	failed := []scene.Arrow{{From: "a", To: "b", Text: "✕ download fails: no address for om2", Fails: true}}
 	for _, test := range []struct {
 		preset string
 		step   int

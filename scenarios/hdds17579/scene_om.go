@@ -141,7 +141,7 @@ func (d omDrawing) queues() []scene.Place {
 	flushing := d.queue("Flushing", "Flush", "buffer/ready", o.Flushed, o.Swapped)
 	apply.Cells = append(apply.Cells, d.places.Cells("stalled")...)
 	buffer.Cells = append(buffer.Cells, d.places.Cells("buffer/paused")...)
-	apply.Flows, buffer.Flows = true, true
+	apply.Flows, buffer.Flows, apply.Main = true, true, true
 
 	owed := d.owedThrough()
 	blocked := len(apply.Items) > 0 && d.holds(d.s, d.x)

@@ -16,12 +16,22 @@ type CommandDrawing struct {
 	rules    *Rules
 	label    CommandLabel
 	items    [places][]scene.Item
+	byTerm   bool
 	seen     map[string]int // how many items have each ID, before it is numbered
 }
 
 // Draw returns the drawing of the datanode's commands. flag says which of them are a harm or a cause.
 func (d *Datanode) Draw(r *Rules, label CommandLabel, flag func(Place, Command) scene.Flag) *CommandDrawing {
-	w := &CommandDrawing{datanode: d, rules: r, label: label, seen: map[string]int{}}
+	return d.draw(r, label, flag, false)
+}
+
+// DrawByTerm is like [Datanode.Draw], but gives the commands of each term a colour of their own.
+func (d *Datanode) DrawByTerm(r *Rules, label CommandLabel, flag func(Place, Command) scene.Flag) *CommandDrawing {
+	return d.draw(r, label, flag, true)
+}
+
+func (d *Datanode) draw(r *Rules, label CommandLabel, flag func(Place, Command) scene.Flag, byTerm bool) *CommandDrawing {
+	w := &CommandDrawing{datanode: d, rules: r, label: label, byTerm: byTerm, seen: map[string]int{}}
 	// Equal commands are numbered from the oldest, which keeps its ID when another one arrives.
 	for _, p := range [...]Place{Running, Dropping, Waiting, Commands, OnTheWay} {
 		for _, c := range d.In(p) {
@@ -46,7 +56,11 @@ func (w *CommandDrawing) Item(c Command, look scene.Look) scene.Item {
 	id := fmt.Sprintf("%s-c%d-%s-t%d", w.rules.Name(), c.Container, c.Kind, c.Term)
 	w.seen[id]++
 	text, sub := w.label(c)
-	return scene.Item{ID: fmt.Sprint(id, "-", w.seen[id]), Text: text, Sub: sub, Look: look}
+	item := scene.Item{ID: fmt.Sprint(id, "-", w.seen[id]), Text: text, Sub: sub, Look: look}
+	if w.byTerm {
+		item.Sender = c.Term
+	}
+	return item
 }
 
 // Items returns the drawn commands of a place.

@@ -101,7 +101,11 @@ func (o *OM) TablePlaces(r *Rules) (cache, db scene.Place) {
 	cache, db = d.Cache(), d.DB()
 	add := func(key tableKey, t *Table, position int) {
 		cache.Items = append(cache.Items, key.cached(d, t.Cache[position]))
-		db.Items = append(db.Items, key.stored(d, t.DB[position]))
+		stored := key.stored(d, t.DB[position])
+		if t.Cache[position].Marker() && stored.Look == scene.Disk {
+			stored.Sub, stored.Cells = "to be deleted", append(stored.Cells, cache.Items[len(cache.Items)-1].Cells...)
+		}
+		db.Items = append(db.Items, stored)
 	}
 	for s, name := range Snapshots {
 		if r.Log.names(CreateSnapshot, int8(s)) {

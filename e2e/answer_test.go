@@ -28,7 +28,7 @@ func TestStartControls(t *testing.T) {
 	tb.open(base + "/")
 	tb.click("#hdds-17458 .more summary")
 	for name, link := range map[string]string{
-		"the failure": ".btn[href$='k=15&p=report#watch']", "the answer": ".signs", "the walkthrough": ".btn[href*='/walk/']", "challenges": ".more a[href$='/challenge']",
+		"the failure": ".btn[href$='k=15&p=report#watch']", "the answer": ".signs", "the walkthrough": ".btn[href*='/walk/']", "challenges": ".btn[href$='/challenge']",
 		"the stepper": ".btn[href$='k=0&p=report']", "the start of a run": ".more a[href$='/s/hdds-17458']", "comparing": ".more a[href*='w=']", "the patched run": ".more a[href$='p=patched']",
 		"a run without harm": ".more a[href$='p=control']", "the limit": ".more a[href*='p=limit']", "the handout": ".more a[href$='/walk']", "the report": ".more a[href$='/about']",
 	} {

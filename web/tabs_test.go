@@ -9,6 +9,13 @@ import (
 	"interleave/scenarios"
 )
 
+// htmlBetween returns the HTML of a page between two texts.
+func htmlBetween(page, from, to string) string {
+	_, rest, _ := strings.Cut(page, from)
+	rest, _, _ = strings.Cut(rest, to)
+	return rest
+}
+
 // TestTabs checks which tabs each kind of page has, and that an address opens the one it is about.
 func TestTabs(t *testing.T) {
 	for _, c := range []struct{ at, tabs, open string }{
@@ -32,7 +39,7 @@ func TestTabs(t *testing.T) {
 // TestRunsMenu checks that the menu is short, and still leads to each preset once.
 func TestRunsMenu(t *testing.T) {
 	for _, s := range scenarios.All() {
-		menu := between(read(t, "/s/"+s.ID), `<nav id="presets"`, "</nav>")
+		menu := htmlBetween(read(t, "/s/"+s.ID), `<nav id="presets"`, "</nav>")
 		first, _, _ := strings.Cut(menu, "<details")
 		if shown := captures(first, `p=([\w-]+)"`); len(shown) > 5 || shown[0] != "report" {
 			t.Errorf("%s shows the runs %q", s.ID, shown)
@@ -53,7 +60,7 @@ func TestVersionMenu(t *testing.T) {
 			if !sw.Version || !strings.Contains(page, `id="switch-`+sw.Component+`"`) {
 				continue
 			}
-			first, folded, _ := strings.Cut(between(page, `id="switch-`+sw.Component+`"`, "</section>"), "<details")
+			first, folded, _ := strings.Cut(htmlBetween(page, `id="switch-`+sw.Component+`"`, "</section>"), "<details")
 			for _, o := range sw.Choices[1:] {
 				part := folded
 				if o.Rejected != "" || patched.Is(sw.Key, o.Key) {
@@ -75,7 +82,7 @@ func TestPairHeadline(t *testing.T) {
 		"17458?k=20&w=patched&p=report": "With the patch: no harm so far. They first differ at step 15",
 		"17458?w=patched-om1&p=report":  "In both runs: OMs diverge.",
 	} {
-		if said := between(read(t, "/s/hdds-"+at), `data-say="`, `" data-`); !strings.Contains(said, want) {
+		if said := captures(read(t, "/s/hdds-"+at), `data-say="([^"]*)"`)[0]; !strings.Contains(said, want) {
 			t.Errorf("%s says %q, want %q", at, said, want)
 		}
 	}

@@ -30,6 +30,14 @@ func TestBarNamesTheRun(t *testing.T) {
 	}
 }
 
+func TestSettingsKeepTheirName(t *testing.T) {
+	for target, want := range map[string]string{"/s/hdds-17458?p=report": "Settings", "/s/hdds-17579?p=report": "Settings · locks 1"} {
+		if got := strings.Join(strings.Fields(between(read(t, target), `id="settings"`, "</button>")), " "); got != want {
+			t.Errorf("the button of %s says %q, want %q", target, got, want)
+		}
+	}
+}
+
 func TestLegendOfAStep(t *testing.T) {
 	for _, c := range []struct {
 		target, sign string

@@ -78,7 +78,7 @@ func TestVersionMenu(t *testing.T) {
 func TestPairHeadline(t *testing.T) {
 	for at, want := range map[string]string{
 		"16810?a=4&w=patched&p=report":  "As shipped: false BCSID. With the patch: no harm. With the patch, d3's container BCSID is 0, not 4.",
-		"17458?a=2&w=patched&p=report":  "As shipped: OMs diverge. With the patch: no harm.",
+		"17458?a=5&w=patched&p=report":  "As shipped: OMs diverge. With the patch: no harm.",
 		"17458?k=20&w=patched&p=report": "With the patch: no harm so far. They first differ at step 15",
 		"17458?w=patched-om1&p=report":  "In both runs: OMs diverge.",
 	} {
@@ -91,7 +91,7 @@ func TestPairHeadline(t *testing.T) {
 // TestWayBackToTheReport leaves runs whose rest has no room in the link.
 func TestWayBackToTheReport(t *testing.T) {
 	for _, at := range []string{"/s/hdds-16832?k=1&p=report", "/s/hdds-17579?k=0&p=report"} {
-		others := captures(read(t, at), `href="([^"]*)" class="ev" data-event=`) // the next one has data-ahead
+		others := captures(read(t, at), `href="([^"]*)" data-event="[^"]*" data-leaves[^>]* id="ev-`)
 		if len(others) == 0 {
 			t.Errorf("%s offers no other event", at)
 		}
@@ -118,7 +118,7 @@ func TestWalkthroughLeadsBack(t *testing.T) {
 // TestChoicesInWords checks that the headline and the settings name choices as the menus do.
 func TestChoicesInWords(t *testing.T) {
 	page := read(t, "/s/hdds-16804?v=kinds.ec&p=report")
-	for _, part := range []string{between(page, `<section class="verdict`, "</section>"), between(page, `id="setup"`, "</section>"), between(page, `id="blocked"`, "</details>")} {
+	for _, part := range []string{between(page, `<section class="verdict`, "</section>"), between(page, `id="setup"`, "</section>"), between(page, `id="events-d1"`, "</section>")} {
 		if part == "" || strings.Contains(part, "kinds=ec") || strings.Contains(part, "datanodes=1") {
 			t.Errorf("the page says %q", part)
 		}

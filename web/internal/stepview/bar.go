@@ -11,6 +11,7 @@ import (
 	"interleave/engine/compare"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
 )
 
 // Bar is the top of a page, with its menus.
@@ -19,13 +20,26 @@ type Bar struct {
 
 	runName         string // empty: there are no other runs to choose
 	hasSettings     bool
-	changedSettings string // those that differ from the default
+	changedSettings []string // those that differ from the default
 	canPresent      bool
 	canBranch       bool
 	canFollow       bool   // some name
 	compare         button // to two runs side by side
 	causeURL        string // where a reader causes the bug; empty: it is a file
 	menus           []menu
+}
+
+// settingsClass returns the classes of the button "Settings". Where the changed ones would crowd the
+// bar, it only counts them.
+func (b Bar) settingsClass() string {
+	const room = 50 // characters, for them and the name of the run
+	switch {
+	case len(b.changedSettings) == 0:
+		return "short"
+	case len(b.runName)+len(setupwords.Line(b.changedSettings)) > room:
+		return "changed crowded"
+	}
+	return "changed"
 }
 
 // menu is a popover. Its content is built only when it is sent.
@@ -53,7 +67,7 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	}
 	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return namesMenu(names, u.a.Look.Key) }})
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
-		b.changedSettings = changedSettings(u)
+		b.changedSettings = setupwords.Settings(u.setup, s.Default())
 		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(u, settings)) }})
 	}
 	return b

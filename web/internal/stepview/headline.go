@@ -57,12 +57,13 @@ func onwardButtons(u *Run, at position) []button {
 // leadClass returns the class that fits the line under the headline into its box.
 func (h Headline) leadClass() string {
 	v := h.Verdict
-	characters := len(h.SkipReason) + len(v.Key) + len(v.Hint) + len(v.More) + len(v.Next.label)
+	characters := len(h.SkipReason) + len(v.Key) + len(v.Hint) + len(v.More)
+	if h.outlook != nil { // it takes a line, which also has the links
+		return lengthClass(characters/2 + 15)
+	}
+	characters += len(v.Next.label)
 	for _, b := range h.ways {
 		characters += len(b.label)
-	}
-	if h.outlook != nil {
-		characters += outlookRoom
 	}
 	return lengthClass(characters / 2)
 }

@@ -44,6 +44,11 @@ func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
 	for i, m := range t.marks {
 		t.marks[i].x = band.X(m.step)
 	}
+	for _, minor := range []string{"healed", "decided", "agree"} { // two runs may have more than there is room for
+		if len(runs) > 1 && overflow(placeLabels(t.marks)) > 0 {
+			t.marks = slices.DeleteFunc(t.marks, func(m landmark) bool { return m.kind == minor })
+		}
+	}
 	return t.marks
 }
 

@@ -10,10 +10,6 @@ import (
 	"interleave/web/internal/page"
 )
 
-// outlookRoom is the number of characters kept for an outlook under the headline. It is the same before
-// and after the search, so that nothing moves when the answer arrives.
-const outlookRoom = 56
-
 // outlookLine is the outlook under the headline. It stands there if the ending has a sentence of its own.
 type outlookLine struct {
 	*analysis.Outlook

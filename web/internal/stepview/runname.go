@@ -8,7 +8,6 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
-	"interleave/web/internal/setupwords"
 )
 
 // runName returns what the bar calls the run: that of the report, another preset, or the reader's.
@@ -59,11 +58,6 @@ func isFairAfter(u *Run, step int) bool {
 		}
 	}
 	return true
-}
-
-// changedSettings names the settings that differ from the default, or is empty.
-func changedSettings(u *Run) string {
-	return setupwords.Line(setupwords.Settings(u.setup, u.a.Scenario.Default()))
 }
 
 // firstPresets name the runs that most readers want, in the order of the menu.

@@ -24,6 +24,8 @@ type wire struct {
 	anchor               string // of the label: "start", "middle" or "end"
 	fate                 fate
 	fails                bool
+	sender               string   // its title
+	shared               *caption // in place of the label, on a lane with other arrows
 }
 
 // wires returns the arrows in the gutter above a tier. A message between two tiers leaves one
@@ -40,6 +42,7 @@ func (r *renderer) wires(l layout, tier int) []wire {
 		case route.from == route.to:
 		case leaves && enters:
 			w := connect(from, to, text)
+			w.sender = r.titleOf(route.from)
 			if w.x1 != w.x2 {
 				w.lane, lanes = laneHeights[lanes%len(laneHeights)], lanes+1
 			}
@@ -52,6 +55,9 @@ func (r *renderer) wires(l layout, tier int) []wire {
 		if len(all) > drawn {
 			all[drawn].fate, all[drawn].fails = route.fate, r.isHarmful(route)
 		}
+	}
+	if lanes > len(laneHeights) {
+		shareLanes(all)
 	}
 	return all
 }
@@ -102,14 +108,17 @@ func connect(from, to span, label string) wire {
 }
 
 func (w wire) shortLabel() string {
-	if runes := []rune(w.label); len(runes) > maxLabel {
-		return string(runes[:maxLabel-1]) + "…"
+	if w.shared != nil {
+		return w.shared.text
 	}
-	return w.label
+	return shorten(w.label, maxLabel)
 }
 
-// labelShift is the distance of the label from a vertical arrow, in pixels.
+// labelShift is the distance of the label from the middle of its arrow: in pixels beside a vertical one.
 func (w wire) labelShift() string {
+	if w.shared != nil {
+		return percent(w.shared.x - (w.x1+w.x2)/2)
+	}
 	return map[string]string{"start": "9", "middle": "0", "end": "-9"}[w.anchor]
 }
 

@@ -1,0 +1,59 @@
+package stage
+
+import (
+	"math"
+	"slices"
+	"strings"
+)
+
+// caption is the label of all arrows that reach one node along one lane.
+type caption struct {
+	x    float64
+	text string
+}
+
+// shareLanes lays out more horizontal arrows than there are lanes. Those to the right share one
+// lane, and those to the left the other. A label stands on the last stretch before its head, which
+// no other label has.
+func shareLanes(wires []wire) {
+	for i, lane := range laneHeights {
+		direction := float64(1 - 2*i)
+		var onLane []*wire
+		for n := range wires {
+			if w := &wires[n]; (w.x2-w.x1)*direction > 0 {
+				w.lane, w.shared, onLane = lane, &caption{}, append(onLane, w)
+			}
+		}
+		for n, w := range onLane {
+			if !slices.ContainsFunc(onLane[:n], func(earlier *wire) bool { return earlier.x2 == w.x2 }) {
+				*w.shared = newCaption(onLane, w.x2, direction)
+			}
+		}
+	}
+}
+
+// newCaption labels the arrows of a lane that end at head. It names their senders if the lane has several.
+func newCaption(onLane []*wire, head, direction float64) caption {
+	const lettersPerPercent = 1.2 // on a stage that is just wide enough for its arrows
+	hasOneSender := !slices.ContainsFunc(onLane, func(w *wire) bool { return w.x1 != onLane[0].x1 })
+	var texts []string
+	room := math.Inf(1)
+	for _, w := range onLane {
+		switch before := (head - w.x2) * direction; {
+		case before > 0:
+			room = min(room, before)
+		case before == 0 && hasOneSender:
+			room, texts = min(room, math.Abs(head-w.x1)), append(texts, w.label)
+		case before == 0:
+			room, texts = min(room, math.Abs(head-w.x1)), append(texts, w.sender+": "+w.label)
+		}
+	}
+	return caption{head - direction*room/2, shorten(strings.Join(texts, "; "), min(maxLabel, int(room*lettersPerPercent)))}
+}
+
+func shorten(text string, limit int) string {
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:max(0, limit-1)]) + "…"
+	}
+	return text
+}

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/scene"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 )
@@ -72,7 +73,11 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 	case !hasRun:
 		return nil
 	}
-	st := stage.New(sc, trace, at.Step, at.Step).Cut(excerpt)
+	actor := ""
+	if at.Step > 0 {
+		actor = trace.Event(at.Step).Component
+	}
+	st := stage.New(sc, trace, at.Step, at.Step).Cut(func(drawing scene.Scene) scene.Scene { return excerpt(drawing, actor) })
 	return prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true}))
 }
 

@@ -16,11 +16,12 @@ const (
 
 // excerpt cuts a scene down to its failure: the places with the harm and its cause, beside the
 // same places of a replica without them. Essential places fill the room that is left.
-func excerpt(drawing scene.Scene) scene.Scene {
+// If only an outside component shows the harm, the node whose step has done it comes first.
+func excerpt(drawing scene.Scene, actor string) scene.Scene {
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
 	keys := flaggedNodes(inside)
 	if len(keys) == 0 && len(inside) > 0 {
-		keys = []string{inside[0].Key}
+		keys = []string{inside[max(0, slices.IndexFunc(inside, func(n scene.Node) bool { return n.Key == actor }))].Key}
 	}
 	var titles []string
 	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}

@@ -120,3 +120,24 @@ func stuck() engine.Machine {
 	}
 	return engine.Compile(model)
 }
+
+// TestStoppedSearchIsNoFault has a rule that breaks only beyond the states that the lint searches.
+func TestStoppedSearchIsNoFault(t *testing.T) {
+	const far = 30_000
+	model := engine.Model[int32]{
+		Actions: []engine.Action[int32]{{
+			Name: "count", Key: "c", Label: "{0} counts", Each: engine.Each(kit.Replicas("n", 1)),
+			Unless: func(n *int32, _ engine.At) engine.Reason { return kit.Require(*n < far, "it is done") },
+			Do:     func(n *int32, _ engine.At, _ *engine.Recorder) { *n++ },
+		}},
+		Properties: []engine.Property[int32]{engine.Always("near", "It stays near", func(n *int32) engine.Reason { return kit.Require(*n < far, "it is far") })},
+		View:       func(*int32, engine.Tallies) engine.View { return engine.View{} },
+	}
+	s := kit.Ready(engine.Scenario{
+		ID: "far", Issue: "far", Title: "Far", Draft: true, LeavesOut: []string{"Everything else."}, Setups: []engine.NamedSetup{{Name: "shipped"}},
+		Presets: []engine.Preset{{Name: "report", Headline: "near", Events: "c1"}}, Build: func(engine.Setup) engine.Machine { return engine.Compile(model) },
+	})
+	if faults := enginetest.ModelFaults(s); len(faults) > 0 {
+		t.Errorf("the lint says %q", faults)
+	}
+}

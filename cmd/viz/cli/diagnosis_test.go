@@ -53,6 +53,11 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		{"key", "", exitBroken, `(?s)warning: The preset report is left out: no event is called "x1".*e=w1.c1`},
 		{"preset", "", exitBroken, `warning: The preset report does not break its rule "durable"`},
 		{"noinit", "", exitOK, `warning: In the preset report, step 1 \(w1\) cannot happen`},
+		{"noinit", "", exitOK, `warning: The actions? .*write.* never happens?`},
+		{"noinit", "--all", exitOK, `warning: In the preset report, step 1 .*\nwarning in shipped and patched: The actions? .*write.* never happens?`},
+		{"noinit", "--json", exitOK, `"warnings":\["In the preset report.*never happens?`},
+		{"wrap", "--all", exitBroken, "warning in shipped.*: The field sequence takes nearly all 256 values"},
+		{"key", "--all", exitBroken, `warning: The preset report is left out`},
 		{"copydo", "", exitOK, `warning: The preset report does not break its rule "durable"`},
 	} {
 		s := sliptest.Scenario(c.slip)
@@ -81,5 +86,31 @@ func TestProgressNamesTheWidestField(t *testing.T) {
 	p.print(explore.Progress{Left: -1, Widest: engine.Spread{Field: "nodes[].requests", Values: 1500}})
 	if want := "most values: nodes[].requests, 1,500"; !strings.Contains(out.String(), want) {
 		t.Errorf("the terminal shows %q, want %q", &out, want)
+	}
+}
+
+func TestMistakesStopOnlyTheirReport(t *testing.T) {
+	broken := sliptest.Scenario("noeach")
+	broken.ID, broken.Title, broken.Area, broken.Draft = "broken", "", "", true
+	broken.Setups = append(broken.Setups, engine.NamedSetup{Name: "other", Set: "colour=red"})
+	load := func() []*engine.Scenario {
+		return []*engine.Scenario{kit.Ready(broken), kit.Ready(sliptest.Scenario(""))}
+	}
+	const mistakes = `(?s)broken: Title is empty.*\n.*the action crash has no events.*\n.*setup other: `
+	for _, c := range []struct {
+		args           string
+		code           int
+		stdout, stderr string // regular expressions
+	}{
+		{"check slip --setup patched", exitOK, "nothing is broken", "^$"},
+		{"list", exitOK, "^slip ", mistakes},
+		{"check broken", exitPanic, "^$", mistakes},
+		{"step /s/broken?e=w1", exitPanic, "^$", mistakes},
+	} {
+		var stdout, stderr strings.Builder
+		code := Main(t.Context(), load, strings.Fields(c.args), strings.NewReader(""), &stdout, &stderr)
+		if code != c.code || !regexp.MustCompile(c.stdout).MatchString(stdout.String()) || !regexp.MustCompile(c.stderr).MatchString(stderr.String()) || strings.Contains(stderr.String(), "Area") {
+			t.Errorf("viz %s ends with %d:\n%s%s", c.args, code, &stdout, &stderr)
+		}
 	}
 }

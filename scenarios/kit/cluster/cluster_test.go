@@ -276,3 +276,47 @@ func wantAscending[T uint16 | uint32 | uint64 | uint](t *testing.T) {
 		t.Errorf("the members of a set of %T are %v", T(0), set.Members())
 	}
 }
+
+func TestStepWithPeer(t *testing.T) {
+	u := talkSetup(t, "", func(s *talkSpec) {
+		s.Steps = []talkStep{{Name: "greet", Key: "g", Label: "{0} greets {1}", WithPeer: true, Do: func(t talkTurn) { t.Send(t.Arg, 9) }}}
+	})
+	var codes []string
+	for _, e := range u.Machine().Events() {
+		if e.Action == "greet" && e.Absent == "" {
+			codes = append(codes, e.Code)
+		}
+	}
+	if want := []string{"g1-2", "g2-1"}; !slices.Equal(codes, want) {
+		t.Errorf("two of three nodes have the events %q, want %q", codes, want)
+	}
+}
+
+func TestMessagesOfInitAreInFlight(t *testing.T) {
+	run := replay(talkSetup(t, "", nil), "d2-1")
+	if before, after := run.InFlight(0), run.InFlight(1); len(before) != 3 || len(after) != 2 || after[0].Text != "2" {
+		t.Errorf("in flight are %v, and then %v", before, after)
+	}
+}
+
+func TestOnlyReceiversHaveAnInbox(t *testing.T) {
+	drawing, _ := replay(talkSetup(t, "", nil), "d2-1.d2-1.d2-1").Scene(3)
+	for node, want := range map[string]bool{"n1": false, "n2": true} {
+		if got := drawing.Node(node).Place("On its way here").Title != ""; got != want {
+			t.Errorf("%s has an inbox: %v, want %v", node, got, want)
+		}
+	}
+}
+
+func TestSlotsOutsideAreOneValue(t *testing.T) {
+	u := talkSetup(t, "", func(s *talkSpec) {
+		s.Outside = []cluster.Outside[listener, int8, tally]{{Key: "client", Show: func(s *talkState, c *cluster.Card) {
+			c.Slots("heard", "Heard", s.Node(1).heard, scene.Disk).Mark("count", "count", s.Node(1).heard.Len())
+		}}}
+	})
+	drawing, _ := replay(u, "d2-1.d2-1").Scene(2)
+	if place := drawing.Node("client").Place("Heard"); place.Shape != scene.Value || place.Items[0].Text != "1, 2; count 2" {
+		t.Errorf("the client has %+v", place)
+	}
+	enginetest.Scenes(t, u.Scenario(), nil)
+}

@@ -95,6 +95,17 @@ func (r *run) lanes() []string {
 			used = append(used, p.From, p.To)
 		}
 	}
+	for _, f := range r.Trace.InFlight(0) {
+		used = append(used, f.From, f.To)
+	}
+	const maxIdle = 24 // processes of a file, beyond which only those that take part have a lane
+	if panels := r.Trace.View(0).Panels; r.at.Scenario.FromFile() && len(panels) <= maxIdle {
+		for _, p := range panels {
+			if p.Kind != p.Key || len(used) == 0 { // the shared variables are no process
+				used = append(used, p.Key)
+			}
+		}
+	}
 	used = slices.DeleteFunc(used, func(component string) bool { return component == "" })
 	var lanes []string
 	for _, c := range r.at.Scenario.Components {

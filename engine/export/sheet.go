@@ -66,11 +66,42 @@ func (r *run) sheet() sheet {
 	}
 	s.facts = append(s.facts, fact{keyLink, r.link}, fact{keyDigest, r.digest}, fact{"made", r.made})
 	for n := 1; n <= r.Trace.Len(); n++ {
-		s.steps = append(s.steps, told{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence, remarks(r.Trace, n)})
+		s.steps = append(s.steps, told{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence + r.changesInBrief(n), remarks(r.Trace, n)})
 	}
 	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len()), differing(r.Trace.View(r.at.Step))
 	s.escape()
 	return s
+}
+
+// changesInBrief returns the first changes of step n of an opened file, whose actions have names
+// and no sentences. For a model it returns "".
+func (r *run) changesInBrief(n int) string {
+	const maxChanges, maxLetters = 4, 40
+	if !r.at.Scenario.FromFile() {
+		return ""
+	}
+	short := func(value string) string {
+		if runes := []rune(value); len(runes) > maxLetters {
+			return string(runes[:maxLetters-1]) + "…"
+		}
+		return value
+	}
+	changes, text, separator := r.Trace.Details(n), "", ": "
+	for _, c := range changes[:min(len(changes), maxChanges)] {
+		switch text += separator + c.Key; c.Mark() {
+		case engine.Added:
+			text += " + " + short(c.After)
+		case engine.Removed:
+			text += " − " + short(c.Before)
+		default:
+			text += " → " + short(c.After)
+		}
+		separator = "; "
+	}
+	if more := len(changes) - maxChanges; more > 0 {
+		text += fmt.Sprintf("; %d more", more)
+	}
+	return text
 }
 
 // escape makes one line of each text, since a file may have put anything into it.

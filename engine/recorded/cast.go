@@ -19,12 +19,15 @@ const (
 )
 
 // cast is the best guess at the processes of a file and at the variables that carry their
-// messages. It decides the drawing and the messages. Cells and events are named by [lanesOf].
+// messages. It decides the cells, the drawing and the messages of every output.
 type cast struct {
 	lanes
 	*naming
 	trace    *Trace // with wrappers unpacked
 	wrappers wrappers
+	ends     endNames
+	former   lanes                   // the processes of the cells in revisions 1 and 2
+	frame    func() string           // see measureFrame
 	parts    map[spot]bool           // the variables that each process has; empty for a log with processes
 	owners   map[string]bool         // the processes that have any
 	indexes  map[string]bool         // the variables whose keys are slots or rounds
@@ -35,7 +38,7 @@ type cast struct {
 // newCast finds the processes of a trace. chosen is the variable whose keys a reader has made the
 // processes, "none", or empty.
 func newCast(t *Trace, chosen string) *cast {
-	c := &cast{wrappers: findWrappers(t, chosen), channels: map[string]*channel{}}
+	c := &cast{wrappers: findWrappers(t, chosen), ends: t.endNames(), channels: map[string]*channel{}}
 	c.trace = c.wrappers.unpackTrace(t)
 	switch {
 	case chosen == "none" || t.namesProcesses():
@@ -49,10 +52,13 @@ func newCast(t *Trace, chosen string) *cast {
 		c.lanes = c.trace.placeVariables(c.trace.guessProcesses(c.indexes))
 	}
 	if len(c.names) > 0 && !t.namesProcesses() {
-		c.findParts()
+		if c.findParts(); !c.ends.isNamed {
+			c.guessEnds()
+		}
 		c.findChannels()
 	}
-	c.forms = sync.OnceValue(c.measureForms)
+	c.former = c.formerLanes(t, chosen)
+	c.forms, c.frame = sync.OnceValue(c.measureForms), sync.OnceValue(c.trace.measureFrame)
 	return c
 }
 

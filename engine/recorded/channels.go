@@ -80,7 +80,7 @@ func fieldOf(message value.Value, names []string) (value.Value, bool) {
 
 // messageEnds returns the names that occur as the sender or the receiver of a message.
 func (t *Trace) messageEnds() map[string]bool {
-	ends := map[string]bool{}
+	ends, names := map[string]bool{}, t.endNames()
 	for i, v := range t.States[0].Vars {
 		isNamed := networkName.MatchString(v.Name) || queueName.MatchString(v.Name)
 		t.eachValue(i, func(now value.Value) {
@@ -88,8 +88,8 @@ func (t *Trace) messageEnds() map[string]bool {
 				return
 			}
 			eachMember(now, 3, func(member value.Value) {
-				from, hasSender := fieldOf(member, senderFields)
-				to, hasReceiver := fieldOf(member, receiverFields)
+				from, hasSender := fieldOf(member, names.senders)
+				to, hasReceiver := fieldOf(member, names.receivers)
 				for _, end := range []value.Value{from, to} {
 					if (isNamed || hasSender && hasReceiver) && end.Kind != value.None && !end.HasMembers() {
 						ends[end.Text] = true
@@ -148,7 +148,7 @@ func (c *cast) survey(ch *channel, variable int) bool {
 		}
 		for _, l := range letters {
 			_, hasType := fieldOf(l.body, typeFields)
-			hasEnd := len(c.endsOf(l.body, receiverFields)) > 0 || ch.keys > 0 && len(c.endsOf(l.body, senderFields)) > 0
+			hasEnd := len(c.endsOf(l.body, c.ends.receivers)) > 0 || ch.keys > 0 && len(c.endsOf(l.body, c.ends.senders)) > 0
 			holdsMessages = holdsMessages || isNamed || hasEnd || hasType && ch.keys == 2
 			ch.holders[ch.holder(l)], ch.marksLosses = true, ch.marksLosses || l.mark == lostMark
 		}
@@ -261,10 +261,10 @@ func (c *cast) collectMembers(ch *channel, v value.Value, route letter, all *[]l
 				l.mark, l.copies = spentMark, 1
 			}
 		}
-		if from := c.endsOf(l.body, senderFields); len(from) == 1 {
+		if from := c.endsOf(l.body, c.ends.senders); len(from) == 1 {
 			l.from = from[0]
 		}
-		receivers := c.endsOf(l.body, receiverFields)
+		receivers := c.endsOf(l.body, c.ends.receivers)
 		if len(receivers) == 0 || len(receivers) > 1 && l.to != "" {
 			receivers = []string{l.to}
 		}

@@ -19,7 +19,6 @@ const (
 // drawing is a step of an opened file that is being drawn.
 type drawing struct {
 	*cast
-	cells         lanes // that name the cells
 	hidden        map[string]bool
 	before, after []Var // unpacked
 	step          int
@@ -153,7 +152,7 @@ func (d *drawing) addChannel(name string, before, after map[string][]letter) {
 		d.addPlace(node, spot{variable: name, process: receiver}, tree)
 		place := &node.Places[len(node.Places)-1]
 		if place.Hint = hint; ch.keys == 2 || ch.reversed && ch.role != inBuffer { // cells have the messages by their sender
-			place.Cells = d.cellsOf(place.Tree.Key, "")
+			place.Cells = d.cellsOf(name, "")
 		}
 	}
 	hint, isAddressed := ch.hint(), len(ch.holders) > 1 || !ch.holders[""]
@@ -179,7 +178,7 @@ func (d *drawing) addPlace(node *scene.Node, s spot, tree scene.Tree) {
 		}
 	}
 	node.Places = append(node.Places, scene.Place{
-		Title: s.variable, Tree: &tree, Cells: d.cellsOf(variable, s.process),
+		Title: s.variable, Tree: &tree, Cells: d.cellsOf(s.variable, s.process),
 		Essential: tree.Change != scene.Unchanged || isEssential(node.Places, tree.Layout),
 	})
 }
@@ -197,10 +196,11 @@ func isEssential(before []scene.Place, layout scene.Layout) bool {
 // cellsOf returns the keys of the cells that have the part of a variable at one node.
 func (d *drawing) cellsOf(variable, process string) []string {
 	owners := []string{noProcess}
-	if d.cells.of[variable] {
-		if owners = d.cells.names; d.cells.has(process) {
-			owners = []string{process}
-		}
+	switch {
+	case d.of[variable] && d.has(process) && d.hasCell(variable, process):
+		owners = []string{process}
+	case d.of[variable]:
+		owners = slices.DeleteFunc(slices.Clone(d.names), func(name string) bool { return !d.hasCell(variable, name) })
 	}
 	keys := make([]string, len(owners))
 	for i, owner := range owners {

@@ -65,17 +65,20 @@ func TestProcesses(t *testing.T) {
 	}
 }
 
-// TestGuessesKeepCellsAndEvents pins what links and questions use, where the drawing differs from it.
-func TestGuessesKeepCellsAndEvents(t *testing.T) {
+// TestBetterCellsKeepCodesAndKeys has files whose cells were not those of their drawing in revision 1.
+// The fields of a record were misread as processes. The other keys stay as aliases.
+func TestBetterCellsKeepCodesAndKeys(t *testing.T) {
 	for name, want := range map[string]string{
-		"drawn/shop.out":            "b1/pc b2/pc till/pc shared/bag shared/cash s1.s2",
-		"drawn/gates.out":           "open/back open/front visits/back visits/front s1.s1",
-		"drawn/till-plain.itf.json": "shared/desks s1.s1",
+		"drawn/shop.out":            "b1/bag b1/cash b1/pc b2/bag b2/cash b2/pc till/pc shared/bag shared/cash s1.s2",
+		"drawn/gates.out":           "shared/back shared/front s1.s1",
+		"drawn/till-plain.itf.json": "left/desks right/desks shared/desks s1.s1",
+		"misread/pairs.out":         "shared/wanted shared/shown s1.s2",
+		"misread/nested.itf.json":   "n1/world.nodes n2/world.nodes n3/world.nodes shared/world.tick shared/world s1.s1",
 	} {
 		s := opened(t, name)
-		values := replayed(s).View(0).Values()
-		if got := repeat(len(values), " ", func(i int) string { return values[i].Key }) + " " + s.Codes(s.Run); got != want {
-			t.Errorf("%s has %s, want %s", name, got, want)
+		values := replayed(s).View(0).WithAliases().Values()
+		if got := repeat(len(values), " ", func(i int) string { return values[i].Key }) + " " + s.Codes(s.Run); got != want || s.Revision != 3 {
+			t.Errorf("%s has %s in revision %d, want %s", name, got, s.Revision, want)
 		}
 	}
 }

@@ -14,7 +14,15 @@ import (
 type Fields struct {
 	Process string `json:"process,omitempty"`
 	Event   string `json:"event,omitempty"`
+	// Time has a time or a clock, by which the lines are sorted. "none" keeps their order.
+	Time string `json:"time,omitempty"`
+	// Sender and Receiver have the ends of a message, also in a trace or a state graph.
+	Sender   string `json:"sender,omitempty"`
+	Receiver string `json:"receiver,omitempty"`
 }
+
+// areOfLog reports whether a field is given that only a log has.
+func (f Fields) areOfLog() bool { return f.Process != "" || f.Event != "" || f.Time != "" }
 
 // fieldsName is the file beside a log that has them: so links and kept files do, too.
 const fieldsName = "fields.interleave.json"
@@ -23,7 +31,7 @@ const fieldsName = "fields.interleave.json"
 func (f Fields) File() File {
 	content, err := json.Marshal(f)
 	if err != nil {
-		panic(err) // two texts are always JSON
+		panic(err) // texts are always JSON
 	}
 	return File{Name: fieldsName, Content: content}
 }
@@ -64,6 +72,15 @@ func (f Fields) among(lines []logLine) (best, first logLayout, err error) {
 		if given.path != "" && count[given.path] == 0 {
 			return best, first, &FieldError{given.flag, given.path, known}
 		}
+	}
+	for _, given := range []struct{ flag, name string }{{"sender", f.Sender}, {"receiver", f.Receiver}} {
+		if given.name != "" && !slices.ContainsFunc(lines, func(l logLine) bool { return hasField(l.object, lastName(given.name), deepField) }) {
+			return best, first, &FieldError{given.flag, given.name, known}
+		}
+	}
+	hasTime := func(l logLine) bool { _, ok := found(l.object, f.Time); return ok }
+	if f.Time != "" && f.Time != noTime && !slices.ContainsFunc(lines, hasTime) {
+		return best, first, &FieldError{"time", f.Time, known}
 	}
 	return f.layout(lines, known, count), logLayout{Fields: f.guess(lines, known, count)}, nil
 }

@@ -14,7 +14,7 @@ var (
 )
 
 func refusedFormat(is func(string) bool, reason string) *format {
-	return &format{is: is, read: func(context.Context, string) ([]*Trace, error) { return nil, errors.New(reason) }}
+	return &format{is: is, read: func(context.Context, source) ([]*Trace, error) { return nil, errors.New(reason) }}
 }
 
 var (

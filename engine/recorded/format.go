@@ -14,11 +14,11 @@ type format struct {
 	// is recognizes the kind by content: people rename files and paste parts of them.
 	is func(text string) bool
 	// read returns at least one trace, or an error. The states need not have the same variables.
-	read func(ctx context.Context, text string) ([]*Trace, error)
+	read func(ctx context.Context, in source) ([]*Trace, error)
 }
 
 // formats are tried in order. A log comes last, because it asks the least of a file.
-var formats = []*format{tlcText, quintConsole, tlaModule, toolboxCopy, stateGraph, tlcJSON, itf, tlcNoTrace, fizzBee, shiViz, programLog}
+var formats = []*format{tlcText, quintConsole, tlaModule, traceSpec, toolboxCopy, stateGraph, tlcJSON, itf, tlcNoTrace, fizzBee, shiViz, programLog}
 
 // ErrOther is the error about a file of no known kind.
 var ErrOther = errors.New("this is no trace of TLC, Apalache or Quint, and no log with one JSON object a line")
@@ -43,37 +43,39 @@ func ReadContext(ctx context.Context, content []byte) (*Trace, error) {
 	if err != nil {
 		return nil, err
 	}
-	traces, err := d.read(ctx, formatOf(d.text))
+	in := source{d, readOptions{checkMemory: memoryCheckOf(ctx)}}
+	traces, err := in.read(ctx, formatOf(d.text))
 	if err != nil {
 		return nil, err
 	}
-	return traces[0].expand(ctx)
+	return traces[0].expand(in.readOptions)
 }
 
-// read returns the traces of a document in a format, which may be nil.
-func (d document) read(ctx context.Context, f *format) ([]*Trace, error) {
+// read returns the traces of a source in a format, which may be nil.
+func (in source) read(ctx context.Context, f *format) ([]*Trace, error) {
 	switch {
-	case strings.TrimSpace(d.text) == "":
+	case strings.TrimSpace(in.text) == "":
 		return nil, errors.New("this file is empty: save the output of the checker into it, and open it again")
 	case f == nil:
 		return nil, ErrOther
 	}
-	traces, err := f.read(ctx, d.text)
+	traces, err := f.read(ctx, in)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
 	if err != nil {
 		return nil, err
 	}
+	o := in.readOptions
 	var kept []*Trace
 	var leftOut tally
 	for i, t := range traces {
 		if t.journal == nil { // a log shares the values of its states
-			if err := askToFill(ctx, t.missingValues(ctx)); err != nil {
+			if err := o.askToFill(t.missingValues(o)); err != nil {
 				return nil, err
 			}
 		}
-		if t, err = t.whole(ctx); err == nil {
+		if t, err = t.whole(o); err == nil {
 			kept = append(kept, t)
 		} else if i == 0 {
 			return nil, err
@@ -83,7 +85,7 @@ func (d document) read(ctx context.Context, f *format) ([]*Trace, error) {
 	}
 	for i, t := range kept {
 		t.More = len(kept) - 1 - i
-		t.warn(d.warnings...)
+		t.warn(in.warnings...)
 		t.warn(leftOut.warning("Trace %s of the file is left out: it has no variables, or too many.", "Traces %s of the file are left out: they have no variables, or too many.")...)
 	}
 	return kept, nil
@@ -100,12 +102,12 @@ func Known(content []byte) bool {
 }
 
 // whole is the trace with the same variables in each state.
-func (t *Trace) whole(ctx context.Context) (*Trace, error) {
+func (t *Trace) whole(o readOptions) (*Trace, error) {
 	if len(t.States) == 0 {
 		return nil, fmt.Errorf("this file of %s has no states: let the checker print the whole trace", t.Tool)
 	}
 	if t.journal != nil {
-		return t.finishLog(ctx)
+		return t.finishLog(o)
 	}
 	at := map[string]int{}
 	var names []string
@@ -117,7 +119,7 @@ func (t *Trace) whole(ctx context.Context) (*Trace, error) {
 			}
 		}
 	}
-	if err := checkSize(ctx, len(t.States), len(names)); err != nil {
+	if err := o.checkSize(len(t.States), len(names)); err != nil {
 		return nil, err
 	}
 	if len(names) == 0 {

@@ -9,15 +9,8 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/stategraph"
 	"interleave/engine/value"
 )
-
-// GraphFile is a state graph with the name of its file.
-type GraphFile struct {
-	Name  string
-	Graph *stategraph.Graph
-}
 
 // atlas is a specification with its state graphs: each is a version.
 type atlas struct {
@@ -57,14 +50,14 @@ type happening struct {
 
 // newAtlas makes a version of each state graph. run is the first trace that will be shown in them,
 // or nil. searches are those of TLC's outputs without a trace.
-func newAtlas(ctx context.Context, graphs []GraphFile, run *Trace, searches []*tlcSearch) (*atlas, error) {
+func newAtlas(ctx context.Context, graphs []GraphFile, run *Trace, searches []*tlcSearch, fields Fields) (*atlas, error) {
 	name, all := titles(graphs)
 	a := &atlas{title: name}
 	for i, title := range all {
 		a.versions = append(a.versions, version{GraphFile: graphs[i], key: fmt.Sprintf("v%d", i+1), title: title})
 		a.before = a.before || len(graphs[i].Graph.First) > 1
 	}
-	if err := a.look(); err != nil {
+	if err := a.look(fields); err != nil {
 		return nil, err
 	}
 	a.assess(run, searches)
@@ -89,6 +82,11 @@ func titles(graphs []GraphFile) (common string, all []string) {
 		}
 		all = append(all, name)
 	}
+	return splitCommon(all)
+}
+
+// splitCommon cuts off the words with which all names begin, and numbers names that are then equal.
+func splitCommon(all []string) (common string, rests []string) {
 	common = all[0]
 	if len(all) == 1 {
 		return common, all
@@ -114,7 +112,7 @@ func titles(graphs []GraphFile) (common string, all []string) {
 const mostSampled = 200
 
 // look finds the variables and the processes.
-func (a *atlas) look() error {
+func (a *atlas) look(fields Fields) error {
 	t := &Trace{Tool: "TLC", Loop: -1}
 	for _, v := range a.versions {
 		var args []string
@@ -134,7 +132,10 @@ func (a *atlas) look() error {
 			args = nil
 		}
 	}
-	t, err := t.whole(context.Background()) // a sample is within all limits
+	t, err := t.whole(readOptions{}) // a sample is within all limits
+	if err == nil {
+		err = t.nameEnds(fields)
+	}
 	if err != nil {
 		return err
 	}

@@ -19,7 +19,6 @@ const (
 type stroll struct {
 	*atlas
 	in     *version
-	lanes  lanes
 	cast   *cast
 	hidden map[string]bool
 }
@@ -27,13 +26,13 @@ type stroll struct {
 // machine makes the machine of a version.
 func (a *atlas) machine(in *version, chosen string, hidden map[string]bool) engine.Machine {
 	s := &stroll{atlas: a, in: in, cast: a.casts(chosen), hidden: hidden}
-	s.lanes, _ = s.cast.cellLanes(a.sample, chosen)
 	start := position{-1}
 	if !a.before {
 		start.At = int32(in.Graph.First[0])
 	}
 	return engine.Compile(engine.Model[position]{
 		Init: start, Before: a.before, Actions: s.actions(), Properties: s.properties(), View: s.view, Scene: s.scene,
+		InFlight: func(p *position) []engine.Transit { return s.cast.inFlight(s.unpacked(int(p.At))) },
 	})
 }
 
@@ -125,7 +124,7 @@ func (s *stroll) says(p *position, h *happening) engine.Words {
 }
 
 func (s *stroll) view(p *position, _ engine.Tallies) engine.View {
-	return s.lanes.view(s.cast.naming, s.state(s.in, int(p.At)).Vars, s.hidden)
+	return s.cast.view(s.state(s.in, int(p.At)).Vars, s.hidden)
 }
 
 // properties are states that a search looks for. That one is found or not says nothing of rules.

@@ -167,7 +167,7 @@ func (a *atlas) find(t *Trace, last int) {
 
 // schedule are the events of a way.
 func (a *atlas) schedule(v *version, way []stride) engine.Schedule {
-	s := &stroll{atlas: a, in: v, lanes: a.lanes}
+	s := &stroll{atlas: a, in: v}
 	events := a.machine(v, "", nil).Events()
 	at := position{-1}
 	if !a.before {

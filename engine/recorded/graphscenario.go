@@ -15,8 +15,7 @@ import (
 func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
 	own := *a
 	a, own.versions = &own, slices.Clone(a.versions)
-	_, isCorrected := a.casts("").cellLanes(a.sample, "")
-	s := engine.Scenario{ID: Prefix + id, Revision: revision(isCorrected), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting, Warnings: slices.Clone(a.warnings)}
+	s := engine.Scenario{ID: Prefix + id, Revision: a.casts("").revision(a.sample), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting, Warnings: slices.Clone(a.warnings)}
 	if run != nil {
 		if err := a.addRun(&s, *run); err != nil {
 			return nil, err

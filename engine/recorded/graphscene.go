@@ -33,7 +33,7 @@ func (s *stroll) nodeOf(h *happening) string {
 }
 
 func (s *stroll) scene(p *position, c scene.Context) scene.Scene {
-	d := drawing{cast: s.cast, cells: s.lanes, hidden: s.hidden, after: s.unpacked(int(p.At)), step: c.Step, log: logChanges(s.cast, c, s.changes)}
+	d := drawing{cast: s.cast, hidden: s.hidden, after: s.unpacked(int(p.At)), step: c.Step, log: logChanges(s.cast, c, s.changes)}
 	d.before = d.after
 	if from := stateBefore(p, c); from >= 0 && from != int(p.At) {
 		d.before = s.unpacked(from)

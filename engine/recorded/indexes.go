@@ -37,16 +37,3 @@ func (c *candidate) isIndexedBy(index *candidate) bool {
 		return !slices.ContainsFunc(v.Value.Items, func(part value.Value) bool { return !part.HasKeysOf(index.variables[0].Value) })
 	})
 }
-
-// cellLanes returns the processes that name cells. They are those of [lanesOf], unless that has
-// taken an index for a process, which isCorrected then reports.
-func (c *cast) cellLanes(t *Trace, chosen string) (l lanes, isCorrected bool) {
-	l = lanesOf(t, chosen)
-	if chosen != "" || !c.indexes[l.pick] {
-		return l, false
-	}
-	if slices.ContainsFunc(t.States[0].Vars, func(v Var) bool { return v.Name == c.pick }) {
-		return lanesOf(t, c.pick), true
-	}
-	return lanesOf(t, "none"), true
-}

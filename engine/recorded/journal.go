@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"sort"
@@ -42,8 +41,8 @@ func newJournal(processes []value.Value) *journal {
 }
 
 // addLine begins the next state.
-func (j *journal) addLine(process int) {
-	j.statesOf[process], j.lines = append(j.statesOf[process], len(j.lines)), append(j.lines, journalLine{process: process})
+func (j *journal) addLine(process int, messages []loggedMessage) {
+	j.statesOf[process], j.lines = append(j.statesOf[process], len(j.lines)), append(j.lines, journalLine{process: process, messages: messages})
 }
 
 // write sets a field of the process of the last line.
@@ -135,12 +134,12 @@ func (j *journal) changes(state int) []change {
 }
 
 // finishLog checks the size of a log that has been read, and fills in its first state.
-func (t *Trace) finishLog(ctx context.Context) (*Trace, error) {
+func (t *Trace) finishLog(o readOptions) (*Trace, error) {
 	j := t.journal
-	if err := checkSize(ctx, 1, len(j.fields)); err != nil {
+	if err := o.checkSize(1, len(j.fields)); err != nil {
 		return nil, err
 	}
-	if len(j.fields)*len(j.processes) > maxLogCells && !isLenient(ctx) {
+	if len(j.fields)*len(j.processes) > maxLogCells && !o.isLenient {
 		return nil, fmt.Errorf("this log has %d fields for each of %d processes, and at most %d values can be shown at once: leave out fields, or choose another field with --process",
 			len(j.fields), len(j.processes), maxLogCells)
 	}
@@ -150,12 +149,12 @@ func (t *Trace) finishLog(ctx context.Context) (*Trace, error) {
 }
 
 // expand gives every state of a log its variables, as callers outside this package expect.
-func (t *Trace) expand(ctx context.Context) (*Trace, error) {
+func (t *Trace) expand(o readOptions) (*Trace, error) {
 	j := t.journal
 	if j == nil {
 		return t, nil
 	}
-	if err := checkSize(ctx, len(t.States), len(j.fields)); err != nil {
+	if err := o.checkSize(len(t.States), len(j.fields)); err != nil {
 		return nil, err
 	}
 	for i := 1; i < len(t.States); i++ {

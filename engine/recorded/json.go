@@ -58,14 +58,15 @@ func topLevelFields(text string) map[string]string {
 // jsonFormat returns a format whose traces are JSON objects. A file may have several.
 func jsonFormat(name string, is func(fields map[string]string) bool, read func(value.Value) (*Trace, error)) *format {
 	isFormat := func(text string) bool { return is(topLevelFields(text)) }
-	return &format{is: isFormat, read: func(ctx context.Context, text string) ([]*Trace, error) {
+	return &format{is: isFormat, read: func(ctx context.Context, in source) ([]*Trace, error) {
+		text := in.text
 		var traces []*Trace
 		for rest := text; objectLine.in(rest); {
 			rest = rest[objectLine.index(rest):]
 			document, after, err := cutJSON(ctx, rest)
 			var t *Trace
 			if err == nil { // each state of ITF gets the constants
-				err = askToFill(ctx, min(len(at(document, "params").Items)*len(at(document, "states").Items), maxTraceValues))
+				err = in.askToFill(min(len(at(document, "params").Items)*len(at(document, "states").Items), maxTraceValues))
 			}
 			if err == nil {
 				t, err = read(document)

@@ -31,9 +31,9 @@ func (l lanes) has(name string) bool {
 	return ok
 }
 
-// lanesOf finds the processes that name events, and nearly always cells: the keys of the variable
-// that a reader has chosen, or those of PlusCal's pc, or those that most variables have. Links depend
-// on its result, so it must not change.
+// lanesOf finds the keys by which events are told apart: those of the variable that a reader has
+// chosen, or of PlusCal's pc, or those that most variables have. The codes in links depend on its
+// result, so it must not change.
 func lanesOf(t *Trace, chosen string) lanes {
 	if chosen == "none" {
 		return newLanes(nil, "")

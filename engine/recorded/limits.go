@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"context"
 	"fmt"
 	"math"
 )
@@ -19,9 +18,9 @@ const (
 )
 
 // checkSize returns an error if a trace is too large to have every variable in every state.
-func checkSize(ctx context.Context, states, variables int) error {
+func (o readOptions) checkSize(states, variables int) error {
 	switch {
-	case isLenient(ctx):
+	case o.isLenient:
 		return nil
 	case variables > maxVariables:
 		return fmt.Errorf("this file has %d variables or fields, and at most %d can be shown: leave some out", variables, maxVariables)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"interleave/engine/value"
 )
@@ -16,36 +17,27 @@ const (
 	deepField = 4 // objects in objects, in which names of fields are looked for
 )
 
-// readLog reads a log. It guesses the fields that are not given.
-func readLog(ctx context.Context, text string, fields Fields) (*Trace, error) {
-	scan := scanLog(ctx, text, mostLines+1)
-	switch {
-	case ctx.Err() != nil:
-		return nil, ctx.Err()
-	case scan.tooDeep:
-		return nil, fmt.Errorf("this JSON cannot be read: %w", errTooDeep)
-	case len(scan.lines) > mostLines:
-		return nil, fmt.Errorf("this log has more than %d events: open a part of it", mostLines)
-	case len(scan.lines) == 0:
-		return nil, errors.New("this log has no JSON objects: write one object a line")
+// readLogs reads logs as one run. It guesses the fields that are not given.
+func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, error) {
+	r := &logReader{
+		readOptions: o, trace: &Trace{Tool: "your program", Loop: -1, Log: true},
+		at: map[string]int{}, paths: map[string]string{}, passing: map[int][]string{},
 	}
-	best, first, err := fields.among(scan.lines)
+	lines, err := r.readEvents(ctx, files)
 	if err != nil {
 		return nil, err
 	}
-	r := newLogReader()
-	lines, warnings := r.chooseLayout(scan.lines, best, first, wantsFirstReading(ctx))
-	isGuessed := fields.Process == "" || fields.Event == ""
-	fields = r.layout.Fields
-	if len(lines) == 0 {
-		return nil, fmt.Errorf("no line of this log has both %s and %s: choose other fields with --process and --event", fields.Process, fields.Event)
+	finder := findMessages(lines, r.layout)
+	if n := len(finder.processes); n > maxLogProcesses && !o.isLenient {
+		return nil, tooManyProcesses(r.layout.Process, n)
 	}
-	r.trace.warn(append(scan.warnings(), warnings...)...)
+	r.trace.Note = r.layout.sentence(o.fields.Process == "" || o.fields.Event == "") + finder.note
+	if lines, err = r.order(ctx, lines); err != nil {
+		return nil, err
+	}
+	r.trace.warn(pairMessages(lines)...)
 	for _, l := range lines {
-		r.processes(l)
-	}
-	if len(r.names) > maxLogProcesses && !isLenient(ctx) {
-		return nil, tooManyProcesses(fields.Process, len(r.names))
+		r.learnNames(l)
 	}
 	r.trace.journal, r.trace.States = newJournal(r.names), []State{{}}
 	for _, l := range lines {
@@ -54,36 +46,116 @@ func readLog(ctx context.Context, text string, fields Fields) (*Trace, error) {
 		}
 		r.line(l)
 	}
-	r.trace.Note = r.layout.sentence(isGuessed)
 	return r.trace, nil
 }
 
 // logReader makes a run of a log.
 type logReader struct {
+	readOptions
 	layout logLayout
 	trace  *Trace
 	names  []value.Value     // of the processes
 	at     map[string]int    // place of each
 	paths  map[string]string // of variables, by name; empty: several fields have the name
 
-	fieldNames distinctNames // links have the numbered names, in the settings that hide variables
-
-	isState map[string]bool  // the paths of the fields of lines that name no sender or receiver
-	passing map[int][]string // by process: the variables that were only about its last line
-	post    postOffice
+	fieldNames distinctNames    // links have the numbered names, in the settings that hide variables
+	passing    map[int][]string // by process: the variables that were only about its last line
 }
 
-func newLogReader() *logReader {
-	return &logReader{
-		trace: &Trace{Tool: "your program", Loop: -1, Log: true},
-		at:    map[string]int{}, paths: map[string]string{}, isState: map[string]bool{}, passing: map[int][]string{},
-		post: postOffice{waiting: map[[2]string][]*loggedMessage{}, labels: map[string]bool{}},
+// readEvents returns the lines of the files that are events, each with its process.
+func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine, error) {
+	all, err := r.scan(ctx, files)
+	if err != nil {
+		return nil, err
 	}
+	best, first, err := r.fields.among(all)
+	if len(files) > 1 && (err == nil && best.Process == "" || err != nil && r.fields.Process == fileField) {
+		r.trace.reading = nameProcessesByFile(all)
+		fields := r.fields
+		fields.Process = fileField
+		best, first, err = fields.among(all)
+	}
+	if err != nil {
+		return nil, err
+	}
+	lines, warnings := r.chooseLayout(all, best, first)
+	if len(lines) == 0 {
+		return nil, fmt.Errorf("no line of this log has both %s and %s: choose other fields with --process and --event", r.layout.Process, r.layout.Event)
+	}
+	r.trace.warn(warnings...)
+	for i, l := range lines {
+		process, _ := found(l.object, r.layout.fieldsOf(l).Process)
+		lines[i].process = process.Name()
+	}
+	return lines, nil
+}
+
+// scan returns the objects of all files. Their order does not depend on that of the files, which
+// is no part of the ID.
+func (r *logReader) scan(ctx context.Context, files []logFile) (all []logLine, err error) {
+	files = slices.SortedFunc(slices.Values(files), func(a, b logFile) int { return strings.Compare(a.decoded, b.decoded) })
+	for i, f := range files {
+		scan := scanLog(ctx, f.text, mostLines+1-len(all))
+		warnings := scan.warnings()
+		switch {
+		case ctx.Err() != nil:
+			return nil, ctx.Err()
+		case len(all)+len(scan.lines) > mostLines:
+			return nil, fmt.Errorf("this log has more than %d events: open a part of it", mostLines)
+		case scan.tooDeep:
+			err = fmt.Errorf("this JSON cannot be read: %w", errTooDeep)
+		case len(scan.lines) == 0:
+			err = errors.New("this log has no JSON objects: write one object a line")
+		}
+		if len(files) > 1 {
+			if f.name == "" {
+				files[i].name = fmt.Sprint("log ", i+1)
+			}
+			if err != nil {
+				err = fmt.Errorf("%s: %w", files[i].name, err)
+			}
+			warnings = slices.Concat(warnings, f.warnings)
+			for n := range warnings {
+				warnings[n] = files[i].name + ": " + warnings[n]
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+		for n := range scan.lines {
+			scan.lines[n].file = &files[i]
+		}
+		all = append(all, scan.lines...)
+		r.trace.warn(warnings...)
+	}
+	return all, nil
+}
+
+// fileField is the field that lines get if only the name of their file tells their process.
+const fileField = "file"
+
+// nameProcessesByFile adds that field to each line. It returns the names, which belong into the ID.
+func nameProcessesByFile(lines []logLine) string {
+	var files []*logFile
+	var stems []string
+	for _, l := range lines {
+		if !slices.Contains(files, l.file) {
+			stem, _, _ := strings.Cut(l.file.name, ".")
+			files, stems = append(files, l.file), append(stems, stem)
+		}
+	}
+	_, names := splitCommon(stems)
+	for i, l := range lines {
+		name := value.Of(value.Text, names[slices.Index(files, l.file)])
+		lines[i].object.Keys = slices.Concat([]value.Value{value.Of(value.Text, fileField)}, l.object.Keys)
+		lines[i].object.Items = slices.Concat([]value.Value{name}, l.object.Items)
+	}
+	return fmt.Sprintf("the processes %q, ", names)
 }
 
 // chooseLayout takes the best layout, unless a stored link needs the lines of the first one. It
 // returns the lines that are events, and warnings about the others.
-func (r *logReader) chooseLayout(all []logLine, best, first logLayout, wantsFirst bool) (lines []logLine, warnings []string) {
+func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []logLine, warnings []string) {
 	r.layout = best
 	lines, warnings = best.filter(all)
 	if best.Fields == first.Fields {
@@ -93,34 +165,27 @@ func (r *logReader) chooseLayout(all []logLine, best, first logLayout, wantsFirs
 	switch {
 	case slices.EqualFunc(lines, firstLines, func(a, b logLine) bool { return &a.object.Items[0] == &b.object.Items[0] }):
 		r.trace.isRevised = true
-	case wantsFirst:
+	case r.edition == firstEdition:
 		r.layout = first
 		return firstLines, append(firstWarnings, "This log is read as when it was stored, so that its links stay. Open the file again for a better guess at its fields.")
 	default:
-		r.trace.reading = "the lines with " + best.Process + " and " + best.Event
+		r.trace.reading += "the lines with " + best.Process + " and " + best.Event
 	}
 	return lines, warnings
 }
 
-// processes collects the names of all processes, so that each state has the same, and those of
+// learnNames collects the names of all processes, so that each state has the same, and those of
 // the fields.
-func (r *logReader) processes(l logLine) {
-	fields := r.layout.fieldsOf(l)
-	name, ok := found(l.object, fields.Process)
-	if _, known := r.at[name.Name()]; ok && !known {
-		r.at[name.Name()] = len(r.names)
-		r.names = append(r.names, value.Of(value.Text, name.Name()))
+func (r *logReader) learnNames(l logLine) {
+	if _, known := r.at[l.process]; !known && r.layout.Process != "" {
+		r.at[l.process] = len(r.names)
+		r.names = append(r.names, value.Of(value.Text, l.process))
 	}
-	rest := fields.rest(l.object)
-	hasEnd := slices.ContainsFunc(rest, isEndField)
-	for _, f := range rest {
+	for _, f := range r.layout.fieldsOf(l).rest(l.object) {
 		if path, known := r.paths[f.Name]; !known {
 			r.paths[f.Name] = f.path
 		} else if path != f.path {
 			r.paths[f.Name] = ""
-		}
-		if !hasEnd {
-			r.isState[f.path] = true
 		}
 	}
 }
@@ -129,22 +194,23 @@ func (r *logReader) processes(l logLine) {
 func (r *logReader) line(l logLine) {
 	fields, j := r.layout.fieldsOf(l), r.trace.journal
 	event, ok := found(l.object, fields.Event)
-	process, named := found(l.object, fields.Process)
-	action, rest := Action{Name: event.Name()}, fields.rest(l.object)
+	action := Action{Name: event.Name()}
 	if !ok {
 		action.Name = "line"
 	}
-	j.addLine(r.at[process.Name()])
-	if named {
-		action.Args = []string{process.Name()}
-		messages := r.messages(l, process.Name(), event.Name(), rest)
-		for i := range messages {
-			r.post.post(&messages[i])
+	if fields.Process != "" {
+		action.Args = []string{l.process}
+	}
+	j.addLine(r.at[l.process], l.messages)
+	for _, m := range l.messages {
+		for _, end := range []string{m.from, m.to} {
+			if _, ok := r.at[end]; !ok && !slices.Contains(j.silent, end) {
+				j.silent = append(j.silent, end)
+			}
 		}
-		j.lines[len(j.lines)-1].messages = messages
 	}
 	r.trace.States = append(r.trace.States, State{Number: l.number, Action: action})
-	r.write(r.at[process.Name()], rest, r.layout.isMessage(l))
+	r.write(r.at[l.process], fields.rest(l.object), r.layout.isMessage(l))
 }
 
 // outcomeField matches the fields that say how one event has ended, and are no state of its process.
@@ -153,10 +219,10 @@ var outcomeField = regexp.MustCompile(`(?i)^(?:err|error|exception|failure|reaso
 // write sets the fields of a line. Most keep their value while later lines lack them, but not those
 // that are about one event: its outcome, or its message.
 func (r *logReader) write(process int, rest []field, isMessage bool) {
-	j := r.trace.journal
+	j, ends := r.trace.journal, r.fields.ends()
 	var passing []string
 	for _, f := range rest {
-		isPassing := isMessage || isEndField(f) || outcomeField.MatchString(f.Name)
+		isPassing := isMessage || ends.has(f) || outcomeField.MatchString(f.Name)
 		if r.paths[f.Name] == "" {
 			f.Name = f.path
 		}

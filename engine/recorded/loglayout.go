@@ -57,9 +57,9 @@ func (y logLayout) filter(lines []logLine) (kept []logLine, warnings []string) {
 		_, hasEvent := found(l.object, f.Event)
 		switch {
 		case !hasProcess && f.Process != "":
-			noProcess.add(l.number)
+			noProcess.addName(l.place())
 		case !hasEvent && f.Event != "":
-			noEvent.add(l.number)
+			noEvent.addName(l.place())
 		default:
 			kept = append(kept, l)
 		}
@@ -76,7 +76,7 @@ func (f Fields) layout(lines []logLine, known []string, count map[string]int) lo
 	if y.isGuessed {
 		y.Process = guessProcess(lines, candidates(processNames, known, count, f.Event), count)
 	}
-	switch sender, receiver := findRoute(known, count); {
+	switch sender, receiver := f.ends().findRoute(known, count); {
 	case sender == "":
 	case y.Process == sender:
 		y.receiver = receiver
@@ -115,18 +115,18 @@ func guessEvent(lines []logLine, paths []string) string {
 }
 
 // findRoute returns the fields of one object that name a sender and a receiver in the most lines.
-func findRoute(known []string, count map[string]int) (sender, receiver string) {
+func (e endNames) findRoute(known []string, count map[string]int) (sender, receiver string) {
 	parent := func(path string) string { return strings.TrimSuffix(path, lastName(path)) }
 	receivers := map[string]string{}
 	for _, path := range known {
-		if namesEnd(lastName(path), receiverFields) && count[path] > count[receivers[parent(path)]] {
+		if namesEnd(lastName(path), e.receivers) && count[path] > count[receivers[parent(path)]] {
 			receivers[parent(path)] = path
 		}
 	}
 	most := 0
 	for _, path := range known {
 		to := receivers[parent(path)]
-		if n := min(count[path], count[to]); n > most && namesEnd(lastName(path), senderFields) {
+		if n := min(count[path], count[to]); n > most && path != to && namesEnd(lastName(path), e.senders) {
 			sender, receiver, most = path, to, n
 		}
 	}

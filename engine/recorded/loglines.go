@@ -8,6 +8,7 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/engine/value"
@@ -15,30 +16,51 @@ import (
 
 // programLog is the log of somebody's own program. Each JSON object is an event of a process,
 // with the values that the process has then.
-var programLog = Fields{}.format()
+var programLog = &format{is: isLog, read: func(ctx context.Context, in source) ([]*Trace, error) {
+	t, err := readLogs(ctx, []logFile{{document: in.document}}, in.readOptions)
+	return []*Trace{t}, err
+}}
 
-// format returns the format of a log with these fields.
-func (f Fields) format() *format {
-	return &format{is: isLog, read: func(ctx context.Context, text string) ([]*Trace, error) {
-		t, err := readLog(ctx, text, f)
-		return []*Trace{t}, err
-	}}
-}
-
-// isLog reports whether text has two objects, and is no run that Interleave has saved.
+// isLog reports whether text has two objects or one event, and is no run that Interleave has saved.
 func isLog(text string) bool {
 	s := scanLog(context.Background(), text, 2)
-	if len(s.lines) < 2 {
+	if len(s.lines) == 0 || len(s.lines) == 1 && !isEvent(s.lines[0].object) {
 		return s.tooDeep
 	}
 	has := func(field string) bool { return at(s.lines[0].object, field).Kind != value.None }
 	return !has("scenario") || !has("setup") || !has("digest")
 }
 
+// isEvent reports whether an object names an event, and its process or its time.
+func isEvent(object value.Value) bool {
+	has := func(names []string) bool {
+		return slices.ContainsFunc(paths(object, "", 2), func(path string) bool { return hasName(names, lastName(path)) })
+	}
+	return at(object, "scenario").Kind == value.None && has(eventNames) && (has(processNames[:len(processNames)-1]) || has(timeNames))
+}
+
+// logFile is the log of some or all processes of a run.
+type logFile struct {
+	name string // empty if it is the only one
+	document
+}
+
 // logLine is an object of a log, with the number of the line in which it begins.
 type logLine struct {
 	number int
 	object value.Value
+	file   *logFile
+
+	process  string
+	messages []loggedMessage
+}
+
+// place returns the number of a line, with its file if there are several.
+func (l logLine) place() string {
+	if l.file.name == "" {
+		return strconv.Itoa(l.number)
+	}
+	return fmt.Sprintf("%d of %s", l.number, l.file.name)
 }
 
 // logScan is the objects of a log, and what else the file has.
@@ -116,7 +138,7 @@ func (s *logScan) readLine(ctx context.Context, line string, number int) {
 	case err != nil || rest != "" && rest != ",":
 		s.broken.add(number)
 	default:
-		if s.lines = append(s.lines, logLine{number, object}); repaired {
+		if s.lines = append(s.lines, logLine{number: number, object: object}); repaired {
 			s.repaired.add(number)
 		}
 	}
@@ -188,7 +210,7 @@ func (s *logScan) decodeStream(ctx context.Context, text string, number, limit i
 		default:
 			var v value.Value
 			if v, err = element(d, 0); err == nil && len(v.Keys) > 0 {
-				s.lines = append(s.lines, logLine{number, v})
+				s.lines = append(s.lines, logLine{number: number, object: v})
 			} else if err == nil {
 				s.other.add(number)
 			}

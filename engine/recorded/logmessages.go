@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -26,6 +27,7 @@ type loggedMessage struct {
 	label   string
 	isLoose bool           // its body is made of the line's own fields, which need not be the message's
 	sending *loggedMessage // of a receipt or a loss, if an earlier line fits
+	line    int            // its position among the lines, while they are paired
 }
 
 func (m *loggedMessage) text() string {
@@ -48,7 +50,7 @@ var (
 	// payloadFields hold the message of a line that names its ends itself.
 	payloadFields = []string{"packet", "msg", "message", "payload", "body", "request", "response"}
 	// stampFields differ between the line of a sender and that of a receiver.
-	stampFields = []string{"ts", "h_ts", "time", "timestamp", "@timestamp", "clock", "level", "dir", "direction"}
+	stampFields = []string{"ts", "h_ts", "time", "timestamp", "@timestamp", "clock", "level", "dir", "direction", "vc", "vclock", "vector_clock", "vectorclock", "lamport"}
 	// identityFields are equal in both lines.
 	identityFields = []string{"msg_id", "msgid", "message_id", "messageid", "mid"}
 
@@ -61,8 +63,61 @@ func hasName(names []string, field string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(name, field) })
 }
 
+// messageFinder finds what the lines of a log say of messages. Their order does not matter to it.
+type messageFinder struct {
+	layout    logLayout
+	ends      endNames
+	processes map[string]bool
+	silent    []string        // processes that have no line
+	isState   map[string]bool // the paths of the fields of lines that name no sender or receiver
+	note      string          // about ends that were guessed
+}
+
+// findMessages gives each line its messages. If the usual names of ends give none, it looks for
+// fields whose values are processes.
+func findMessages(lines []logLine, layout logLayout) *messageFinder {
+	r := &messageFinder{layout: layout, ends: layout.ends(), processes: map[string]bool{}}
+	if layout.Process == "" {
+		return r
+	}
+	for _, l := range lines {
+		r.processes[l.process] = true
+	}
+	if r.fill(lines) || layout.Sender != "" || layout.Receiver != "" {
+		return r
+	}
+	switch pair, isDirected := r.guessEnds(lines); {
+	case isDirected:
+		r.ends = Fields{Sender: pair.first, Receiver: pair.second}.ends()
+		r.fill(lines)
+		r.note = fmt.Sprintf(" Messages seem to go from %s to %s: choose other fields with --sender and --receiver.", pair.first, pair.second)
+	case pair.first != "":
+		r.note = fmt.Sprintf(" If %s and %s are the ends of messages, say which is which with --sender and --receiver.", pair.first, pair.second)
+	}
+	return r
+}
+
+// fill sets the messages of all lines, and reports whether there are any.
+func (r *messageFinder) fill(lines []logLine) (hasMessages bool) {
+	r.isState = map[string]bool{}
+	for _, l := range lines {
+		if rest := r.layout.fieldsOf(l).rest(l.object); !slices.ContainsFunc(rest, r.ends.has) {
+			for _, f := range rest {
+				r.isState[f.path] = true
+			}
+		}
+	}
+	for i, l := range lines {
+		fields := r.layout.fieldsOf(l)
+		event, _ := found(l.object, fields.Event)
+		lines[i].messages = r.messages(l, l.process, event.Name(), fields.rest(l.object))
+		hasMessages = hasMessages || len(lines[i].messages) > 0
+	}
+	return hasMessages
+}
+
 // messages returns the messages of a line: its records that have both ends, and else the line itself.
-func (r *logReader) messages(l logLine, process, event string, rest []field) []loggedMessage {
+func (r *messageFinder) messages(l logLine, process, event string, rest []field) []loggedMessage {
 	var all []loggedMessage
 	own, hasOwn := r.ownMessage(l, process, event, rest)
 	for _, f := range rest {
@@ -74,9 +129,9 @@ func (r *logReader) messages(l logLine, process, event string, rest []field) []l
 			if body.Kind != value.Record {
 				continue
 			}
-			m := loggedMessage{letter: letter{from: endIn(body, senderFields), to: endIn(body, receiverFields), body: body}}
+			m := loggedMessage{letter: letter{from: endIn(body, r.ends.senders), to: endIn(body, r.ends.receivers), body: body}}
 			if r.classify(&m, process, event) {
-				m.label = labelOf(body)
+				m.label = labelOf(r.ends.without(body))
 				all = append(all, m)
 			}
 		}
@@ -89,8 +144,8 @@ func (r *logReader) messages(l logLine, process, event string, rest []field) []l
 
 // ownMessage returns the message whose ends stand among the fields of a line. One end is enough if
 // it is another process.
-func (r *logReader) ownMessage(l logLine, process, event string, rest []field) (m loggedMessage, ok bool) {
-	if m.from, m.to = r.ownEnds(l, rest); m.from == "" && m.to == "" {
+func (r *messageFinder) ownMessage(l logLine, process, event string, rest []field) (m loggedMessage, ok bool) {
+	if m.from, m.to = r.ownEnds(l, event, rest); m.from == "" && m.to == "" {
 		return m, false
 	}
 	m.body, m.isLoose = value.Value{Kind: value.Record}, true
@@ -99,7 +154,7 @@ func (r *logReader) ownMessage(l logLine, process, event string, rest []field) (
 			m.body, m.isLoose = f.Value, false
 			break
 		}
-		if !isEndField(f) && !hasName(stampFields, f.Name) && !r.isState[f.path] {
+		if !r.ends.has(f) && !hasName(stampFields, f.Name) && !r.isState[f.path] {
 			m.body.Keys, m.body.Items = append(m.body.Keys, value.Of(value.Text, f.Name)), append(m.body.Items, f.Value)
 		}
 	}
@@ -114,8 +169,8 @@ func (r *logReader) ownMessage(l logLine, process, event string, rest []field) (
 		return m, r.meet(m.to)
 	}
 	if m.from == "" || m.to == "" {
-		_, isPeer := r.at[m.from+m.to]
-		isTold := !m.isLoose || directionWord.MatchString(event)
+		isPeer := r.processes[m.from+m.to]
+		isTold := !m.isLoose || r.ends.isNamed || directionWord.MatchString(event)
 		if m.from, m.to = cmp.Or(m.from, process), cmp.Or(m.to, process); !isPeer || !isTold {
 			return m, false
 		}
@@ -127,14 +182,14 @@ func (r *logReader) ownMessage(l logLine, process, event string, rest []field) (
 }
 
 // ownEnds returns the sender and the receiver that a line names in its own fields, or "".
-func (r *logReader) ownEnds(l logLine, rest []field) (from, to string) {
+func (r *messageFinder) ownEnds(l logLine, event string, rest []field) (from, to string) {
 	if r.layout.isMessage(l) {
 		return plainAt(l, r.layout.Process), plainAt(l, r.layout.receiver)
 	}
 	for _, f := range rest {
 		switch {
-		case !isEndField(f):
-		case namesEnd(f.Name, senderFields):
+		case !r.ends.has(f):
+		case namesEnd(f.Name, r.ends.senders) && (!namesEnd(f.Name, r.ends.receivers) || receivingEvent.MatchString(event)):
 			from = cmp.Or(from, f.Value.Text)
 		default:
 			to = cmp.Or(to, f.Value.Text)
@@ -143,12 +198,8 @@ func (r *logReader) ownEnds(l logLine, rest []field) (from, to string) {
 	return from, to
 }
 
-func isEndField(f field) bool {
-	return !f.Value.HasMembers() && (namesEnd(f.Name, senderFields) || namesEnd(f.Name, receiverFields))
-}
-
 // classify sets what the line of a process says of a message. It reports whether that is anything.
-func (r *logReader) classify(m *loggedMessage, process, event string) bool {
+func (r *messageFinder) classify(m *loggedMessage, process, event string) bool {
 	switch {
 	case m.from == m.to:
 		return false
@@ -165,9 +216,8 @@ func (r *logReader) classify(m *loggedMessage, process, event string) bool {
 }
 
 // meet reports whether a name is that of a process. It adds one that has no line, such as a client.
-func (r *logReader) meet(name string) bool {
-	j := r.trace.journal
-	if _, ok := r.at[name]; ok || slices.Contains(j.silent, name) {
+func (r *messageFinder) meet(name string) bool {
+	if r.processes[name] || slices.Contains(r.silent, name) {
 		return true
 	}
 	limit := maxSilentProcesses
@@ -176,90 +226,9 @@ func (r *logReader) meet(name string) bool {
 	} else if isNumber(name) { // as etcd has 0 for nobody
 		return false
 	}
-	if isNobody(name) || len(j.silent) >= limit {
+	if isNobody(name) || len(r.silent) >= limit {
 		return false
 	}
-	j.silent = append(j.silent, name)
-	return true
-}
-
-// postOffice pairs the receipts of a log with earlier sendings.
-type postOffice struct {
-	waiting map[[2]string][]*loggedMessage // by their ends, the oldest first
-	labels  map[string]bool                // of all sendings so far
-}
-
-// A receipt is compared with so many of the oldest and of the newest sendings that wait. Beyond
-// them, only an equal one is found, when the run is replayed.
-const (
-	oldestCompared = 32
-	newestCompared = 128
-)
-
-// post notes a sending, or finds the sending of a message that is received or lost.
-func (p *postOffice) post(m *loggedMessage) {
-	ends := [2]string{m.from, m.to}
-	queue := p.waiting[ends]
-	if m.logs == logsSending {
-		p.waiting[ends], p.labels[m.label] = append(queue, m), true
-	}
-	if m.logs == logsSending || m.logs == logsDelivery {
-		return
-	}
-	best, fewest := -1, 0
-	for i := 0; i < len(queue) && (best < 0 || fewest > 0); i++ {
-		if i == oldestCompared {
-			i = max(i, len(queue)-newestCompared)
-		}
-		if n, ok := p.differences(queue[i], m); ok && (best < 0 || n < fewest) {
-			best, fewest = i, n
-		}
-	}
-	switch {
-	case best < 0:
-	case best < oldestCompared: // moving the head is cheaper
-		m.sending = queue[best]
-		copy(queue[1:], queue[:best])
-		p.waiting[ends] = queue[1:]
-	default:
-		m.sending = queue[best]
-		p.waiting[ends] = slices.Delete(queue, best, best+1)
-	}
-}
-
-// differences counts the common fields in which two lines disagree, and reports whether they can
-// still be about one message.
-func (p *postOffice) differences(sent, got *loggedMessage) (n int, ok bool) {
-	if !sent.isLoose && !got.isLoose {
-		return 0, agree(sent.body, got.body)
-	}
-	if sent.label != got.label && p.labels[got.label] {
-		return 0, false
-	}
-	for i, key := range got.body.Keys {
-		if other, has := sent.body.Part(key.Text); has && !agree(other, got.body.Items[i]) {
-			if n++; hasName(identityFields, key.Text) || hasName(typeFields, key.Text) {
-				return 0, false
-			}
-		}
-	}
-	return n, true
-}
-
-// agree reports whether two values are equal in all fields that both have, except for time stamps.
-func agree(a, b value.Value) bool {
-	if a.Kind != value.Record || b.Kind != value.Record {
-		return !a.HasMembers() && !b.HasMembers() && a.Text == b.Text || a.Equal(b)
-	}
-	keys := value.NewIndex(b.Keys)
-	for i := range a.Keys {
-		key, at := &a.Keys[i], i
-		if i >= len(b.Keys) || b.Keys[i].Text != key.Text { // most lines have their fields in one order
-			at = keys.Find(*key, i)
-		}
-		if at >= 0 && !agree(a.Items[i], b.Items[at]) && !hasName(stampFields, key.Text) {
-			return false
-		}
-	}
+	r.silent = append(r.silent, name)
 	return true
 }

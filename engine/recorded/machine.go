@@ -85,7 +85,6 @@ func (s *script) schedule(m engine.Machine) engine.Schedule {
 type run struct {
 	*script
 	trace  *Trace
-	lanes  lanes
 	hidden map[string]bool
 	cast   *cast
 	source *nameSource      // of the names of steps, or nil
@@ -103,9 +102,11 @@ func (r *run) machine() engine.Machine {
 		}
 		return log
 	})
+	initial := sync.OnceValue(func() []engine.Transit { return c.inFlight(c.trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
 		Actions: r.events(), Properties: t.properties(), View: r.view, Changed: r.changedViews, Scene: r.scene,
-		Names: engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
+		InFlight: func(*position) []engine.Transit { return initial() },
+		Names:    engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
 	})
 }
 
@@ -170,7 +171,7 @@ func (r *run) interpret(from int) (actor string, transits []engine.Transit) {
 
 func (r *run) scene(s *position, c scene.Context) scene.Scene {
 	t, from := r.cast.trace, stateBefore(s, c)
-	d := drawing{cast: r.cast, cells: r.lanes, hidden: r.hidden, before: t.vars(from), after: t.vars(int(s.At)), step: c.Step, log: r.log()}
+	d := drawing{cast: r.cast, hidden: r.hidden, before: t.vars(from), after: t.vars(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
 	if r.source != nil {
 		d.namesSteps = r.source.name()
@@ -215,16 +216,25 @@ func (t *Trace) Rule() string {
 }
 
 func (r *run) view(s *position, _ engine.Tallies) engine.View {
-	return r.lanes.view(r.cast.naming, r.trace.vars(int(s.At)), r.hidden)
+	return r.cast.view(r.trace.vars(int(s.At)), r.hidden)
 }
 
 func (r *run) changedViews(before, after *position) (was, is engine.View) {
 	from, to := int(before.At), int(after.At)
-	changes := r.trace.changes(from, to)
+	changes := r.cast.trace.changes(from, to)
 	for i, c := range changes {
-		if j := r.trace.journal; j != nil && !r.lanes.of[c.name] { // one cell shows the values of all processes
+		if j := r.trace.journal; j != nil && !r.cast.of[c.name] { // one cell shows the values of all processes
 			changes[i].before, changes[i].after = j.variable(j.fieldAt[c.name], from), j.variable(j.fieldAt[c.name], to)
 		}
 	}
-	return r.lanes.changedViews(r.cast.naming, changes, r.hidden)
+	was, is = r.cast.changedViews(changes, r.hidden)
+	if len(r.cast.wrappers) > 0 {
+		changes = r.trace.changes(from, to)
+	}
+	var old, now []Var
+	for _, c := range changes {
+		old, now = append(old, Var{c.name, c.before}), append(now, Var{c.name, c.after})
+	}
+	was.Aliases, is.Aliases = r.cast.aliases(old, r.hidden), r.cast.aliases(now, r.hidden)
+	return was, is
 }

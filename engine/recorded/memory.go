@@ -33,8 +33,8 @@ func (m *Memory) add(each Memory, n int) {
 	m.Kept += each.Kept * int64(n)
 }
 
-// EstimateMemory returns an upper bound of what [OpenContext] takes, without parsing the files.
-// It leaves out what is asked for through [WithMemoryCheck]. It may stop counting when Reading
+// EstimateMemory returns an upper bound of what [OpenWith] takes, without parsing the files.
+// It leaves out what is asked for through [Options.CheckMemory]. It may stop counting when Reading
 // exceeds limit, and its only error is that of ctx.
 //
 // The memory follows the number of values more than that of bytes: "0," becomes 72 bytes.
@@ -100,27 +100,32 @@ func (c *census) Write(text []byte) (int, error) {
 
 type memoryCheckKey struct{}
 
-// WithMemoryCheck returns a context for [OpenContext] that asks check before it takes memory that
-// the size of a file does not show. A state that names one variable gets all the others, too.
-// Reading ends with the error of check.
+// WithMemoryCheck returns a context from which [OpenContext] takes [Options.CheckMemory].
+//
+// Deprecated: Use [OpenWith].
 func WithMemoryCheck(ctx context.Context, check func(more Memory) error) context.Context {
 	return context.WithValue(ctx, memoryCheckKey{}, check)
 }
 
-// askToFill asks the check of ctx, if there is one, for the memory of some values.
-func askToFill(ctx context.Context, values int) error {
-	check, ok := ctx.Value(memoryCheckKey{}).(func(Memory) error)
-	if !ok || values <= 0 {
+// memoryCheckOf returns the check of [WithMemoryCheck], or nil.
+func memoryCheckOf(ctx context.Context) func(Memory) error {
+	check, _ := ctx.Value(memoryCheckKey{}).(func(Memory) error)
+	return check
+}
+
+// askToFill asks for the memory of some values.
+func (o readOptions) askToFill(values int) error {
+	if o.checkMemory == nil || values <= 0 {
 		return nil
 	}
 	var more Memory
 	more.add(perFilledValue, values)
-	return check(more)
+	return o.checkMemory(more)
 }
 
 // missingValues counts the variables that the states lack of all that any state has. It is 0 for
 // a trace that checkSize refuses anyway.
-func (t *Trace) missingValues(ctx context.Context) int {
+func (t *Trace) missingValues(o readOptions) int {
 	names, given := map[string]bool{}, 0
 	for _, s := range t.States {
 		given += len(s.Vars)
@@ -128,7 +133,7 @@ func (t *Trace) missingValues(ctx context.Context) int {
 			names[v.Name] = true
 		}
 	}
-	if checkSize(ctx, len(t.States), len(names)) != nil {
+	if o.checkSize(len(t.States), len(names)) != nil {
 		return 0
 	}
 	return len(t.States)*len(names) - given

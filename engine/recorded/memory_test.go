@@ -55,10 +55,10 @@ func TestEstimateMemory(t *testing.T) {
 		before := liveHeap()
 		files := []recorded.File{{Name: "f", Content: []byte(text)}}
 		want := estimate(t, files[0].Content)
-		sc, err := recorded.OpenContext(recorded.WithMemoryCheck(t.Context(), func(more recorded.Memory) error {
+		sc, err := recorded.OpenWith(t.Context(), files, recorded.Options{CheckMemory: func(more recorded.Memory) error {
 			want.Kept += more.Kept
 			return nil
-		}), nil, files)
+		}})
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue

@@ -43,6 +43,16 @@ func TestFlights(t *testing.T) {
 		{"pairs as keys", tlcTrace(start+"chan = (<<a, b>> :> <<>>)", "S(a): chan = (<<a, b>> :> <<7>>)", "R(b): chan = (<<a, b>> :> <<>>)"), "a>b 7 1-2"},
 		{"through two channels", tlcTrace(start+"out = {}; s = {}", "S(a): out = {"+ping+"}", "Ready(a): out = {}; s = {"+ping+"}", "Recv: s = {}"), "a>b ping 2-3"},
 		{"a log is no mailbox", tlcTrace(start+"log = (a :> <<>> @@ b :> <<>>)", `Copy(a): log = (a :> <<>> @@ b :> <<[type |-> "entry"]>>)`), ""},
+		{"a round of broadcasts", "misread/broadcast.out", "p1>p1 amount: 4 1-2; p2>p1 amount: 7 1-2; p1>p2 amount: 4 1-2; p1>p3 amount: 4 1-2; p2>p2 amount: 7 1-2; p2>p3 amount: 7 1-2"},
+		{"a round that takes in one of two", tlcTrace(start+"msgs = {}", `Next: msgs = {[src |-> a, v |-> 5], [src |-> b, v |-> 6]}`, "Next: n = (a :> 0 @@ b :> 5 @@ c :> 5); msgs = {}"), "a>b v: 5 1-2; b> v: 6 1?2; a>c v: 5 1-2"},
+		{"a round for all receivers", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "Next: "+bMoves+"; s = {}"), "a>b ping 1-2"},
+		{"there from the start", "misread/at-start.out", "a>b Stale 0; b>a Hello 1"},
+		{"from the start, and received", tlcTrace(start+"s = {"+ping+"}", "S(a): s = {"+ping+", "+pong+"}", "Recv: s = {"+pong+"}"), "a>b ping 0-2; a>b pong 1"},
+		{"short ends", "misread/short-ends.ndjson", "0>1 body: baton 1-2; 1>2 body: baton 3-4"},
+		{"short ends in a trace", tlcTrace(start+"msgs = {}", `S: msgs = {[type |-> "hi", snd |-> b, rcv |-> a]}`), "b>a hi 1"},
+		{"ends that only the actor tells", tlcTrace(start+"msgs = {}", `S(b): msgs = {[type |-> "hi", an |-> a, von |-> b]}`), "b>a hi 1"},
+		{"ends that only the order tells", `{"node":"b","event":"x","m":{"an":"a","von":"b","type":"hi"}}` + "\n" + `{"node":"a","event":"y","m":{"an":"a","von":"b","type":"hi"}}`, "b>a hi 1-2"},
+		{"two roles are no ends", `{"node":"a","event":"tick","leader":"a","backup":"b"}` + "\n" + `{"node":"b","event":"tick","leader":"a","backup":"b"}`, ""},
 		{"log", fmt.Sprintf(logged+logged+logged, "a", "a", "b"), "a>b beat 1-3; a>b beat 2"},
 	} {
 		if got := flights(replayed(openInput(t, c.input))); got != c.want {

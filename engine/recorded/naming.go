@@ -37,12 +37,8 @@ func newNaming(t *Trace, guess *cast) *naming {
 			listed[name], n.components = true, append(n.components, engine.Component{Key: n.processKey(name), Title: name})
 		}
 	}
-	title := cells.sharedTitle()
-	if title == shared {
-		title = guess.sharedTitle()
-	}
-	n.components = append(n.components, engine.Component{Key: shared, Title: title})
-	for _, v := range t.States[0].Vars {
+	n.components = append(n.components, engine.Component{Key: shared, Title: guess.sharedTitle()})
+	for _, v := range slices.Concat(t.States[0].Vars, guess.trace.States[0].Vars) {
 		if shown := variables.get(v.Name); shown != v.Name {
 			n.variables[v.Name] = key(shown)
 		}

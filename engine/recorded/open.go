@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,51 +28,43 @@ const Prefix = "file-"
 
 var errSpecAlone = errors.New("this is a specification without a run: open the output of its checker, and the specification beside it")
 
-// Open makes a scenario of a trace or of state graphs, and of the specification beside them.
+// Open makes a scenario of a trace, of logs or of state graphs, and of the specification beside them.
 func Open(files []File) (*engine.Scenario, error) { return OpenLarge(nil, files) }
 
 // OpenLarge is Open with state graphs that were read from files too large to be kept.
 func OpenLarge(large []GraphFile, files []File) (*engine.Scenario, error) {
-	return OpenContext(context.Background(), large, files)
+	return OpenWith(context.Background(), files, Options{Large: large})
 }
 
 // OpenContext is like [OpenLarge], but stops with the error of ctx when ctx is done.
 func OpenContext(ctx context.Context, large []GraphFile, files []File) (*engine.Scenario, error) {
-	c := collection{graphs: slices.Clone(large), several: len(files) > 1}
-	if err := c.read(ctx, files); err != nil {
+	return OpenWith(ctx, files, Options{Large: large, CheckMemory: memoryCheckOf(ctx)})
+}
+
+// OpenWith is like [Open] with options. It stops with the error of ctx when ctx is done.
+func OpenWith(ctx context.Context, files []File, o Options) (*engine.Scenario, error) {
+	if o.StoredAs != "" {
+		return openStored(ctx, files, o)
+	}
+	c, err := collect(ctx, files, o.Large, readOptions{checkMemory: o.CheckMemory})
+	if err != nil {
 		return nil, err
 	}
-	if !wantsFirstReading(ctx) {
-		c.judgeByName()
-	}
-	c.hash = hashLarge(large, c.identity(files))
-	if len(c.graphs) > 0 {
-		var first *Trace
-		if len(c.traces) > 0 {
-			first = c.traces[0]
-		}
-		var err error
-		if c.atlas, err = newAtlas(ctx, c.graphs, first, c.searches); err != nil {
-			return nil, err
-		}
-		c.atlas.texts, c.atlas.fleeting = c.texts, len(large) > 0
-	}
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
-	return c.open()
+	return c.open(ctx)
 }
 
 // collection is files that are opened together.
 type collection struct {
-	hash    string
-	several bool
-	fields  Fields
+	readOptions
+	hash     string
+	several  bool
+	fleeting bool // a graph is too large to be kept
 
 	texts    spec
 	graphs   []GraphFile
 	atlas    *atlas
-	traces   []*Trace     // of one file
+	logs     []logFile    // that wait to be read as one
+	traces   []*Trace     // of one file, or the one of all logs
 	name     string       // of that file
 	searches []*tlcSearch // of outputs without a trace
 	warnings []string
@@ -79,6 +72,19 @@ type collection struct {
 	// fallback is tried if there is neither a trace nor a graph: it reads the trace inside a
 	// module, or returns why an output has none.
 	fallback func() error
+}
+
+// collect reads files, and works out their ID.
+func collect(ctx context.Context, files []File, large []GraphFile, o readOptions) (*collection, error) {
+	c := &collection{readOptions: o, graphs: slices.Clone(large), several: len(files) > 1, fleeting: len(large) > 0}
+	if err := c.read(ctx, files); err != nil {
+		return nil, err
+	}
+	if o.edition != firstEdition {
+		c.judgeByName()
+	}
+	c.hash = hashLarge(large, c.identity(files))
+	return c, nil
 }
 
 func (c *collection) read(ctx context.Context, files []File) error {
@@ -94,6 +100,9 @@ func (c *collection) read(ctx context.Context, files []File) error {
 		if err := c.add(ctx, f); err != nil {
 			return err
 		}
+	}
+	if err := c.addLogs(ctx); err != nil {
+		return err
 	}
 	if c.traces == nil && len(c.graphs) == 0 && c.fallback != nil {
 		return c.fallback()
@@ -111,24 +120,30 @@ func (c *collection) read(ctx context.Context, files []File) error {
 func (c *collection) add(ctx context.Context, f File) error {
 	d, err := clean(ctx, f.Content)
 	if err != nil {
-		return c.nameError(f, err)
+		return c.nameError(f.Name, err)
 	}
 	kind := formatOf(d.text)
 	switch {
 	case isSpec(d.decoded) && !isTLCOutput(d.text) && !initialState.in(d.text) && graphStart(d.decoded) != 0:
 		c.texts.add(d.decoded)
-		if c.fallback == nil && slices.Contains([]*format{tlcText, quintConsole, tlaModule, toolboxCopy, itf}, kind) {
-			c.fallback = func() error { return c.addTraces(ctx, f, d, kind) }
+		if c.fallback == nil && slices.Contains([]*format{tlcText, quintConsole, tlaModule, traceSpec, toolboxCopy, itf}, kind) {
+			c.fallback = func() error { return c.addFile(ctx, f.Name, d, kind) }
 		}
 		return nil
 	case kind == stateGraph:
 		g, err := readGraph(ctx, d.text)
 		c.graphs, c.warnings = append(c.graphs, GraphFile{f.Name, g}), append(c.warnings, d.warnings...)
-		return c.nameError(f, err)
-	case c.fields != Fields{}:
-		kind = c.fields.format()
+		return c.nameError(f.Name, err)
+	case c.fields.areOfLog():
+		kind = programLog
 	}
-	err = c.addTraces(ctx, f, d, kind)
+	if kind == programLog && c.edition == currentEdition {
+		if !slices.ContainsFunc(c.logs, func(other logFile) bool { return other.decoded == d.decoded }) {
+			c.logs = append(c.logs, logFile{f.Name, d})
+		}
+		return nil
+	}
+	err = c.addFile(ctx, f.Name, d, kind)
 	if empty, ok := errors.AsType[*noTraceError](err); ok {
 		c.searches, c.fallback = append(c.searches, empty.search), func() error { return err }
 		return nil
@@ -136,44 +151,68 @@ func (c *collection) add(ctx context.Context, f File) error {
 	return err
 }
 
-// addTraces reads the traces of a file. Two files may have the same run, and then the one that
-// names the violation counts.
-func (c *collection) addTraces(ctx context.Context, f File, d document, kind *format) error {
-	traces, err := d.read(ctx, kind)
-	if err != nil && isLenient(ctx) {
-		traces, err = d.readAsAny(ctx, c.fields, err)
+// addFile reads the traces of a file.
+func (c *collection) addFile(ctx context.Context, name string, d document, kind *format) error {
+	in := source{d, c.readOptions}
+	traces, err := in.read(ctx, kind)
+	if err != nil && c.isLenient {
+		traces, err = in.readAsAny(ctx, err)
 	}
-	switch {
-	case err != nil:
-		return c.nameError(f, err)
-	case c.traces == nil:
-		c.traces, c.name = traces, f.Name
-	case !c.traces[0].resembles(traces[0]):
-		return errors.New("these files have different runs: open them one by one")
-	case c.traces[0].Finding.Kind == Unsaid:
-		c.traces = traces
+	if err != nil {
+		return c.nameError(name, err)
 	}
-	return nil
+	return c.addTraces(ctx, name, traces)
+}
+
+// addLogs reads all logs as one run.
+func (c *collection) addLogs(ctx context.Context) error {
+	switch len(c.logs) {
+	case 0:
+		return nil
+	case 1:
+		return c.addFile(ctx, c.logs[0].name, c.logs[0].document, programLog)
+	}
+	var names tally
+	for _, f := range slices.SortedFunc(slices.Values(c.logs), func(a, b logFile) int { return strings.Compare(a.name, b.name) }) {
+		names.addName(cmp.Or(f.name, "a log"))
+	}
+	t, err := readLogs(ctx, c.logs, c.readOptions)
+	if err == nil {
+		t, err = t.whole(c.readOptions)
+	}
+	if err != nil {
+		return err
+	}
+	c.logs = nil
+	return c.addTraces(ctx, names.list(), []*Trace{t})
 }
 
 // nameError says which file an error is about, if there are several.
-func (c *collection) nameError(f File, err error) error {
-	if err != nil && c.several && f.Name != "" {
-		return fmt.Errorf("%s: %w", f.Name, err)
+func (c *collection) nameError(name string, err error) error {
+	if err != nil && c.several && name != "" {
+		return fmt.Errorf("%s: %w", name, err)
 	}
 	return err
 }
 
-// resembles reports whether two traces can be the same run.
-func (t *Trace) resembles(other *Trace) bool {
-	isShared := func(v Var) bool {
-		return slices.ContainsFunc(other.States[0].Vars, func(o Var) bool { return o.Name == v.Name })
-	}
-	return len(t.States) == len(other.States) && t.Ends == other.Ends && slices.ContainsFunc(t.States[0].Vars, isShared)
-}
-
 // open returns the scenario of the first trace. Those of the others are built on demand.
-func (c *collection) open() (*engine.Scenario, error) {
+func (c *collection) open(ctx context.Context) (s *engine.Scenario, err error) {
+	var first *Trace
+	for _, t := range slices.Backward(c.traces) {
+		first, err = t, t.nameEnds(c.fields)
+	}
+	if err != nil { // of the first trace: a later one may have no messages
+		return nil, err
+	}
+	if c.logs = nil; len(c.graphs) > 0 {
+		if c.atlas, err = newAtlas(ctx, c.graphs, first, c.searches, c.fields); err != nil {
+			return nil, err
+		}
+		c.atlas.texts, c.atlas.fleeting = c.texts, c.fleeting
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
 	if len(c.traces) < 2 {
 		return c.scenario(c.hash, 0, nil)
 	}

@@ -1,6 +1,10 @@
 package recorded
 
 import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/engine/value"
@@ -9,21 +13,99 @@ import (
 // namespace is what an SVG needs to be an image of its own. TLC's module does not write it.
 const namespace = ` xmlns="http://www.w3.org/2000/svg"`
 
+var (
+	fragmentStart = regexp.MustCompile(`^<(?:g|circle|ellipse|rect|line|polyline|polygon|path|text|defs|image)[\s>]`)
+	svgTag        = regexp.MustCompile(`<(/?)\w+([^<>]*)>([^<]*)`)
+	svgAttribute  = regexp.MustCompile(`([\w-]+)=["']([^"']*)["']`)
+	translation   = regexp.MustCompile(`translate\(\s*(-?[\d.]+)[\s,]*(-?[\d.]*)`)
+)
+
 // isPicture reports whether a value is a drawing, as the community's SVG module makes it.
 func isPicture(v value.Value) bool {
-	return v.Kind == value.Text && strings.HasPrefix(strings.TrimSpace(v.Text), "<svg")
+	return v.Kind == value.Text && strings.HasPrefix(strings.TrimSpace(v.Text), "<svg") || isFragment(v)
 }
 
-// picture is the drawing of a state; empty: it has none, or it is hidden.
-func picture(vars []Var, hidden map[string]bool) string {
-	for _, v := range vars {
-		if isPicture(v.Value) && !hidden[v.Name] {
-			text := strings.TrimSpace(v.Value.Text)
-			if head, _, _ := strings.Cut(text, ">"); !strings.Contains(head, "xmlns") {
-				text = "<svg" + namespace + text[len("<svg"):]
+// isFragment reports whether a value has elements of SVG without the document around them.
+func isFragment(v value.Value) bool {
+	text := strings.TrimSpace(v.Text)
+	return v.Kind == value.Text && strings.HasSuffix(text, ">") && strings.Contains(text, "=") && fragmentStart.MatchString(lineHead(text))
+}
+
+// picture returns the drawing of a state, or "".
+func (c *cast) picture(vars []Var) string {
+	i := slices.IndexFunc(vars, func(v Var) bool { return isPicture(v.Value) })
+	if i < 0 {
+		return ""
+	}
+	text := strings.TrimSpace(vars[i].Value.Text)
+	if isFragment(vars[i].Value) {
+		return "<svg" + namespace + c.frame() + ">" + text + "</svg>"
+	}
+	if head, _, _ := strings.Cut(text, ">"); !strings.Contains(head, "xmlns") {
+		text = "<svg" + namespace + text[len("<svg"):]
+	}
+	return text
+}
+
+// measureFrame returns the attributes of a document that has room for the fragments of all states,
+// so that the picture stands still.
+func (t *Trace) measureFrame() string {
+	const margin, maxMeasured = 10, 4 << 20 // pixels, and bytes
+	var b bounds
+	measured := 0
+	for i := range t.States[0].Vars {
+		t.eachValue(i, func(v value.Value) {
+			if measured < maxMeasured && isFragment(v) {
+				b.addFragment(v.Text)
+				measured += len(v.Text)
 			}
-			return text
+		})
+	}
+	if b == (bounds{}) { // paths are not measured
+		b.right, b.bottom = 600, 400
+	}
+	width, height := b.right-b.left+2*margin, b.bottom-b.top+2*margin
+	return fmt.Sprintf(` viewBox="%.0f %.0f %.0f %.0f" width="%.0[3]f" height="%.0[4]f"`, b.left-margin, b.top-margin, width, height)
+}
+
+// bounds is a rectangle around the origin.
+type bounds struct{ left, top, right, bottom float64 }
+
+func (b *bounds) add(x, y float64) {
+	*b = bounds{min(b.left, x), min(b.top, y), max(b.right, x), max(b.bottom, y)}
+}
+
+// addFragment adds the positions and sizes of elements, as their groups translate them.
+func (b *bounds) addFragment(text string) {
+	const letterWidth = 9
+	origins := [][2]float64{{}}
+	for _, tag := range svgTag.FindAllStringSubmatch(text, -1) {
+		if tag[1] == "/" {
+			origins = origins[:max(1, len(origins)-1)]
+			continue
+		}
+		n, o := map[string]float64{}, origins[len(origins)-1]
+		for _, attribute := range svgAttribute.FindAllStringSubmatch(tag[2], -1) {
+			n[attribute[1]] = pixels(attribute[2])
+		}
+		if m := translation.FindStringSubmatch(tag[2]); m != nil {
+			o = [2]float64{o[0] + pixels(m[1]), o[1] + pixels(m[2])}
+		}
+		x, y, radius := o[0]+n["x"]+n["cx"]+n["x1"], o[1]+n["y"]+n["cy"]+n["y1"], max(n["r"], n["rx"], n["ry"])
+		b.add(x-radius, y-radius)
+		b.add(x+radius+n["width"]+letterWidth*float64(len(strings.TrimSpace(tag[3]))), y+radius+n["height"])
+		b.add(o[0]+n["x2"], o[1]+n["y2"])
+		if !strings.HasSuffix(tag[2], "/") {
+			origins = append(origins, o)
 		}
 	}
-	return ""
+}
+
+// pixels returns a coordinate, or 0 for any other text.
+func pixels(text string) float64 {
+	const limit = 1e5
+	if n, err := strconv.ParseFloat(strings.TrimSuffix(text, "px"), 64); err == nil && n > -limit && n < limit {
+		return n
+	}
+	return 0
 }

@@ -15,7 +15,8 @@ var quintConsole = &format{is: quintState.in, read: readQuintConsole}
 
 var quintState = newMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
 
-func readQuintConsole(ctx context.Context, text string) ([]*Trace, error) {
+func readQuintConsole(ctx context.Context, in source) ([]*Trace, error) {
+	text := in.text
 	var traces []*Trace
 	for rest := text; quintState.in(rest) && ctx.Err() == nil; {
 		rest = rest[quintState.index(rest):]

@@ -1,26 +1,23 @@
 package recorded
 
 import (
-	"context"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// A stored link must show the same line with the same status for ever, while the readers improve.
-// Where a better reading has other lines or another status, a new upload gets an ID of its own,
-// and files that are stored under the hash of their bytes alone keep the first reading. Where only
-// cells or names differ, the scenario has revision 2, and an older link says so.
+// edition is a way to read files. A stored link must show the same step with the same status for
+// ever, while the readers improve. Where a later edition has other steps or another status, a new
+// upload gets an ID of its own, and stored files keep the edition that gave them theirs. Where only
+// cells differ, the scenario has a higher revision, and an older link says so.
+type edition int8
 
-type firstReadingKey struct{}
-
-// withFirstReading returns a context in which files are read with the lines and the status that
-// belong to the hash of their bytes.
-func withFirstReading(ctx context.Context) context.Context {
-	return context.WithValue(ctx, firstReadingKey{}, true)
-}
-
-func wantsFirstReading(ctx context.Context) bool { return ctx.Value(firstReadingKey{}) != nil }
+// The editions, the newest first.
+const (
+	currentEdition  edition = iota // logs are merged and put in order, and traces must agree in their values
+	unsortedEdition                // the name of a file may decide its status, and no single line the fields of a log
+	firstEdition                   // only the bytes of the files count
+)
 
 // identity returns the files whose hash is the ID: those given, and what else has decided their reading.
 func (c *collection) identity(files []File) []File {
@@ -46,12 +43,4 @@ func (c *collection) judgeByName() {
 			t.Note = "Apalache gives this name to a run without a violation."
 		}
 	}
-}
-
-// revision returns the revision of a scenario.
-func revision(hasChanged bool) int {
-	if hasChanged {
-		return 2
-	}
-	return 1
 }

@@ -16,16 +16,14 @@ func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error
 	last, events := t.States[len(t.States)-1], newScript(t, texts)
 	casts := castsOf(t)
 	sources := casts("").findNameSources()
-	_, isCorrected := casts("").cellLanes(t, "")
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.chosen(u)
 		r := &run{script: events, trace: t, hidden: hidden, cast: casts(chosen), source: sources.chosen(u)}
-		r.lanes, _ = r.cast.cellLanes(t, chosen)
 		return r.machine()
 	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
-		ID: Prefix + hash, Issue: title, Revision: revision(t.isRevised || isCorrected), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
+		ID: Prefix + hash, Issue: title, Revision: casts("").revision(t), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
 		Impact:   fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
 		Origin:   engine.OriginTrace,
 		Mechanic: strings.TrimSpace(t.Note + " " + sources.note()),

@@ -15,7 +15,7 @@ import (
 // scenarios of them.
 var stateGraph = &format{
 	is: func(text string) bool { return graphStart(text) >= 0 },
-	read: func(context.Context, string) ([]*Trace, error) {
+	read: func(context.Context, source) ([]*Trace, error) {
 		return nil, errors.New("this is a state graph, with no run in it: open it by itself, or beside the output that TLC prints")
 	},
 }

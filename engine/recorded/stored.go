@@ -9,35 +9,48 @@ import (
 
 var errOtherHash = errors.New("the stored file has the content of another link")
 
-// OpenStored opens files that a store has under the hash in their ID. An earlier release may have taken
-// what [OpenContext] refuses, so it then tries again without the limits on size, in each format
-// that fits.
+// OpenStored is like [OpenWith] with [Options.StoredAs].
 func OpenStored(ctx context.Context, hash string, files []File) (*engine.Scenario, error) {
-	if hash == Hash(files) {
-		ctx = withFirstReading(ctx)
-	}
-	s, err := OpenContext(ctx, nil, files)
-	if err != nil && ctx.Err() == nil {
-		s, err = OpenContext(context.WithValue(ctx, lenientKey{}, true), nil, files)
-	}
+	s, err := OpenWith(ctx, files, Options{StoredAs: hash, CheckMemory: memoryCheckOf(ctx)})
 	if err == nil && s.ID != Prefix+hash {
 		return nil, errOtherHash
 	}
 	return s, err
 }
 
-type lenientKey struct{}
+// openStored finds the edition in which files have their stored ID. An earlier release may have
+// taken what is refused today, so it also tries without the limits on size, in each format that fits.
+func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario, error) {
+	editions := []edition{currentEdition, unsortedEdition}
+	if o.StoredAs == Hash(files) {
+		editions = []edition{firstEdition}
+	}
+	var err error
+	for _, e := range editions {
+		for _, isLenient := range []bool{false, true} {
+			var c *collection
+			if c, err = collect(ctx, files, o.Large, readOptions{edition: e, isLenient: isLenient, checkMemory: o.CheckMemory}); ctx.Err() != nil {
+				return nil, ctx.Err()
+			}
+			if err == nil && c.hash != o.StoredAs {
+				err = errOtherHash
+				break
+			}
+			if err == nil {
+				return c.open(ctx)
+			}
+		}
+	}
+	return nil, err
+}
 
-// isLenient reports whether ctx is that of the second try of [OpenStored].
-func isLenient(ctx context.Context) bool { return ctx.Value(lenientKey{}) != nil }
-
-// readAsAny returns the traces of the first format that can read a document, or else refusal.
-func (d document) readAsAny(ctx context.Context, fields Fields, refusal error) ([]*Trace, error) {
-	for _, f := range []*format{itf, tlcJSON, tlcText, fields.format()} {
-		if !f.is(d.text) {
+// readAsAny returns the traces of the first format that can read a source, or else refusal.
+func (in source) readAsAny(ctx context.Context, refusal error) ([]*Trace, error) {
+	for _, f := range []*format{itf, tlcJSON, tlcText, programLog} {
+		if !f.is(in.text) {
 			continue
 		}
-		if traces, err := d.read(ctx, f); err == nil {
+		if traces, err := in.read(ctx, f); err == nil {
 			traces[0].warn("This file opens because it was stored earlier. A new one would be refused: " + refusal.Error() + ".")
 			return traces, nil
 		}

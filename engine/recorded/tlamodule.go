@@ -122,7 +122,8 @@ func (s *definitionScanner) removeComments(line string) string {
 	return code.String()
 }
 
-func readTraceModule(ctx context.Context, text string) ([]*Trace, error) {
+func readTraceModule(ctx context.Context, in source) ([]*Trace, error) {
+	text := in.text
 	var s definitionScanner
 	number := 0
 	for line := range strings.SplitSeq(text, "\n") {

@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"context"
 	"fmt"
 	"slices"
 )
@@ -159,7 +158,7 @@ func (r *tlcReader) closeRun() {
 }
 
 // finish returns the traces. A later trace that cannot be read is left out with a warning.
-func (r *tlcReader) finish(ctx context.Context) ([]*Trace, error) {
+func (r *tlcReader) finish(o readOptions) ([]*Trace, error) {
 	r.endBlock()
 	r.endHeading()
 	r.adoptTrailingOrphans()
@@ -170,10 +169,10 @@ func (r *tlcReader) finish(ctx context.Context) ([]*Trace, error) {
 	var unread tally
 	for i, run := range r.runs {
 		if run.err == nil {
-			if err := askToFill(ctx, run.missingValues(ctx)); err != nil {
+			if err := o.askToFill(run.missingValues(o)); err != nil {
 				return nil, err
 			}
-			run.err = run.finish(ctx, r.messages.opened)
+			run.err = run.finish(o, r.messages.opened)
 		}
 		switch {
 		case run.err == nil:
@@ -206,9 +205,9 @@ func (r *tlcReader) finish(ctx context.Context) ([]*Trace, error) {
 
 // finish checks the run for signs of missing parts, and gives each state all variables. opened
 // says that the output has TLC's opening lines, and so should have its closing lines.
-func (run *tlcRun) finish(ctx context.Context, opened bool) error {
+func (run *tlcRun) finish(o readOptions, opened bool) error {
 	states, variables := run.States, len(run.printed)
-	if err := checkSize(ctx, len(states), variables); err != nil {
+	if err := o.checkSize(len(states), variables); err != nil {
 		return err
 	}
 	isPartial := func(s State) bool { return len(s.Vars) < variables }

@@ -48,15 +48,15 @@ func isTLCOutput(text string) bool {
 	return actionHeading.in(text) || slices.ContainsFunc(tlcMarkers, func(m marker) bool { return m.in(text) })
 }
 
-func readTLCText(ctx context.Context, text string) ([]*Trace, error) {
+func readTLCText(ctx context.Context, in source) ([]*Trace, error) {
 	r := tlcReader{values: map[string]value.Value{}, blockOf: map[string]int{}}
-	for line := range strings.SplitSeq(text, "\n") {
+	for line := range strings.SplitSeq(in.text, "\n") {
 		if r.line++; r.line%1024 == 0 && ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
 		r.read(strings.TrimSpace(line))
 	}
-	return r.finish(ctx)
+	return r.finish(in.readOptions)
 }
 
 // block is the assignments of one state, as the file has them.

@@ -32,7 +32,8 @@ func toolboxStart(text string) int {
 	return -1
 }
 
-func readToolboxCopy(ctx context.Context, text string) ([]*Trace, error) {
+func readToolboxCopy(ctx context.Context, in source) ([]*Trace, error) {
+	text := in.text
 	var traces []*Trace
 	for start := toolboxStart(text); start >= 0; start = toolboxStart(text) {
 		var messages tlcMessages
@@ -57,16 +58,10 @@ func readToolboxCopy(ctx context.Context, text string) ([]*Trace, error) {
 func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err error) {
 	var comments tally
 	for strings.HasPrefix(text, "[") && ctx.Err() == nil {
-		length := bracketedLength(text)
-		if length < 0 {
-			length = len(text)
+		if text, err = t.cutRecord(text); err != nil {
+			return "", err
 		}
-		record, err := value.Parse(text[:length])
-		if err != nil || record.Kind != value.Record {
-			return "", fmt.Errorf("record %d of this trace of the Toolbox is cut or cannot be read: copy the trace again", len(t.States)+1)
-		}
-		t.addRecord(record)
-		text = strings.TrimLeft(text[length:], ", \t\n")
+		text = strings.TrimLeft(text, ", \t\n")
 		// Somebody may have written between two records.
 		if !hasAnyPrefix(text, []string{"[", ">>"}) {
 			if next := toolboxStart(text); next > 0 && !strings.Contains(text[:next], "<<") {
@@ -89,6 +84,20 @@ func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err 
 	}
 	t.Module = t.module()
 	return text, nil
+}
+
+// cutRecord adds the record with which text begins as a state, and returns the text after it.
+func (t *Trace) cutRecord(text string) (rest string, err error) {
+	length := bracketedLength(text)
+	if length < 0 {
+		length = len(text)
+	}
+	record, err := value.Parse(text[:length])
+	if err != nil || record.Kind != value.Record {
+		return "", fmt.Errorf("record %d of this trace of the Toolbox is cut or cannot be read: copy the trace again", len(t.States)+1)
+	}
+	t.addRecord(record)
+	return text[length:], nil
 }
 
 func (t *Trace) addRecord(record value.Value) {

@@ -2,7 +2,8 @@
 // graphs of TLC, and logs of programs. A reader never drops a part of a file without a warning.
 //
 // The package has three parts. Readers turn the text of each format into a [Trace], and use neither
-// package engine nor scene. The cast guesses processes and messages, and the drawing lays them out.
+// package engine nor scene. The cast finds its processes and messages, for the cells and the drawing
+// alike. Only a log has its messages found earlier, because they decide the order of its lines.
 // Machines make a trace or a graph steppable.
 package recorded
 
@@ -37,9 +38,10 @@ type Trace struct {
 	cut     bool            // states may be missing at the end
 	search  *tlcSearch      // what TLC says of the search that found the run, or nil
 
-	lacksStatus bool   // it is ITF of Apalache, which says only in the name of the file whether a rule is broken
-	reading     string // what goes into the ID beside the bytes; see withFirstReading
-	isRevised   bool   // its cells or events are not those of revision 1
+	lacksStatus bool     // it is ITF of Apalache, which says only in the name of the file whether a rule is broken
+	reading     string   // what goes into the ID beside the bytes; see edition
+	isRevised   bool     // its cells or events are not those of revision 1
+	ends        endNames // of its messages, as the user has named them
 
 	fullNames map[string]string // of variables whose file has modules in front of them
 	toolVars  [][]Var           // by state: those of Quint that have become its action

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/value"
@@ -108,13 +109,16 @@ func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
 		transit.ID = id
 		transits = append(transits, slices.Repeat([]engine.Transit{transit}, min(l.copies, maxCopies))...)
 	}
-	noted := slices.Concat(t.lost, t.read)
+	noted, receipts := slices.Concat(t.lost, t.read), sync.OnceValue(func() receipts { return c.newReceipts(m, actor) })
 	for _, l := range slices.Concat(subtractLetters(t.went, noted), c.lettersRead(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
 		id, phase := l.id(), endOf(l, actor, m.action.Name)
-		if phase == engine.Received {
-			l.to = actor
+		takers := receipts().takers(l, phase == engine.Received)
+		if len(takers) == 0 {
+			add(l, phase, id)
 		}
-		add(l, phase, id)
+		for _, l.to = range takers {
+			add(l, engine.Received, id)
+		}
 	}
 	for _, l := range t.came {
 		id, phase := l.id(), engine.Sent
@@ -148,6 +152,21 @@ func endOf(l letter, actor, action string) engine.Phase {
 		return engine.Received
 	}
 	return engine.Discarded
+}
+
+// inFlight returns the messages in the network of a state.
+func (c *cast) inFlight(vars []Var) (all []engine.Transit) {
+	for _, v := range vars {
+		if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
+			letters, _ := c.letters(ch, v.Value)
+			for _, l := range letters {
+				t := newTransit(l, engine.Sent)
+				t.From, t.To, t.ID = c.processKey(t.From), c.processKey(t.To), l.id()
+				all = append(all, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
+			}
+		}
+	}
+	return all
 }
 
 // findInNetwork returns a function that finds a message in the network of a state, also as a broadcast.

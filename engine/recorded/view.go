@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 
@@ -8,52 +9,97 @@ import (
 	"interleave/engine/value"
 )
 
-// view returns a panel for each process and one for what they share.
-func (l lanes) view(n *naming, vars []Var, hidden map[string]bool) engine.View {
-	v := engine.View{Picture: picture(vars, hidden)}
-	for _, name := range l.names {
-		v.Panels = append(v.Panels, l.newPanel(n, name))
+// view returns a panel for each process that has values, and one for what they share. vars are
+// the variables as the file has them.
+func (c *cast) view(vars []Var, hidden map[string]bool) engine.View {
+	unpacked := slices.DeleteFunc(slices.Clone(c.wrappers.unpack(vars)), func(v Var) bool { return hidden[c.wrappers.variableOf(v.Name)] })
+	view := engine.View{Picture: c.picture(unpacked), Aliases: c.aliases(vars, hidden)}
+	for _, name := range c.names {
+		view.Panels = append(view.Panels, c.newPanel(name))
 	}
-	rest := l.newPanel(n, noProcess)
-	for _, variable := range vars {
+	rest := c.newPanel(noProcess)
+	for _, v := range unpacked {
 		switch {
-		case hidden[variable.Name]:
-		case l.of[variable.Name]:
-			for i, part := range l.split(variable.Value) {
-				n.addCell(v.Panels[i], variable.Name, part)
+		case c.of[v.Name]:
+			for i, part := range c.split(v.Value) {
+				if c.hasCell(v.Name, c.names[i]) {
+					c.addCell(view.Panels[i], v.Name, part)
+				}
 			}
-		case !isPicture(variable.Value):
-			n.addCell(rest, variable.Name, variable.Value)
+		case !isPicture(v.Value):
+			c.addCell(rest, v.Name, v.Value)
 		}
 	}
-	if len(rest.Tables[0].Cells) > 0 || len(v.Panels) == 0 {
-		v.Panels = append(v.Panels, rest)
+	view.Panels = slices.DeleteFunc(view.Panels, func(p engine.Panel) bool { return c.isSilent(p.Title) })
+	if !c.trace.namesProcesses() {
+		assignKinds(view.Panels)
 	}
-	return v
+	if len(rest.Tables[0].Cells) > 0 || len(view.Panels) == 0 {
+		view.Panels = append(view.Panels, rest)
+	}
+	return view
 }
 
-// changedViews returns the views before and after a step with only the cells that it changes.
-func (l lanes) changedViews(n *naming, changes []change, hidden map[string]bool) (before, after engine.View) {
+// hasCell reports whether a process has a part of a variable. In a log all have the same cells.
+func (c *cast) hasCell(variable, process string) bool {
+	if c.trace.namesProcesses() {
+		return !c.isSilent(process)
+	}
+	return c.parts[spot{variable: variable, process: process}]
+}
+
+// assignKinds gives processes with other variables another kind, since each kind is one table.
+func assignKinds(panels []engine.Panel) {
+	var kinds [][]engine.Cell
+	for i, p := range panels {
+		n := slices.IndexFunc(kinds, func(cells []engine.Cell) bool {
+			return slices.EqualFunc(cells, p.Tables[0].Cells, func(a, b engine.Cell) bool { return a.Key == b.Key })
+		})
+		if n < 0 {
+			n, kinds = len(kinds), append(kinds, p.Tables[0].Cells)
+		}
+		if n > 0 {
+			panels[i].Kind = fmt.Sprintf("%s (%d)", p.Kind, n+1)
+		}
+	}
+}
+
+// aliases returns the variables that have one, each as a whole.
+func (c *cast) aliases(vars []Var, hidden map[string]bool) []engine.Panel {
+	p := c.newPanel(noProcess)
+	for _, v := range vars {
+		if !hidden[v.Name] && c.hasAlias(v) {
+			c.addCell(p, v.Name, v.Value)
+		}
+	}
+	if len(p.Tables[0].Cells) == 0 {
+		return nil
+	}
+	return []engine.Panel{p}
+}
+
+// changedViews returns the views before and after a step with only the cells that unpacked changes affect.
+func (c *cast) changedViews(changes []change, hidden map[string]bool) (before, after engine.View) {
 	panels := map[int][2]engine.Panel{}
 	pair := func(at int, name string) [2]engine.Panel {
 		if _, ok := panels[at]; !ok {
-			panels[at] = [2]engine.Panel{l.newPanel(n, name), l.newPanel(n, name)}
+			panels[at] = [2]engine.Panel{c.newPanel(name), c.newPanel(name)}
 		}
 		return panels[at]
 	}
-	for _, c := range changes {
+	for _, change := range changes {
 		switch {
-		case hidden[c.name]:
-		case l.of[c.name]:
-			for _, part := range changedParts(c.before, c.after) {
-				p := pair(l.at[part.name], part.name)
-				n.addCell(p[0], c.name, part.before)
-				n.addCell(p[1], c.name, part.after)
+		case hidden[c.wrappers.variableOf(change.name)]:
+		case c.of[change.name]:
+			for _, part := range changedParts(change.before, change.after) {
+				p := pair(c.at[part.name], part.name)
+				c.addCell(p[0], change.name, part.before)
+				c.addCell(p[1], change.name, part.after)
 			}
 		default:
-			for i, v := range []value.Value{c.before, c.after} {
+			for i, v := range []value.Value{change.before, change.after} {
 				if !isPicture(v) {
-					n.addCell(pair(len(l.names), noProcess)[i], c.name, v)
+					c.addCell(pair(len(c.names), noProcess)[i], change.name, v)
 				}
 			}
 		}
@@ -64,11 +110,11 @@ func (l lanes) changedViews(n *naming, changes []change, hidden map[string]bool)
 	return before, after
 }
 
-func (l lanes) newPanel(n *naming, process string) engine.Panel {
+func (c *cast) newPanel(process string) engine.Panel {
 	if process == noProcess {
-		return engine.Panel{Key: shared, Kind: shared, Title: l.sharedTitle(), Tables: []engine.Table{{}}}
+		return engine.Panel{Key: shared, Kind: shared, Title: c.sharedTitle(), Tables: []engine.Table{{}}}
 	}
-	return engine.Panel{Key: n.processKey(process), Kind: "process", Title: process, Tables: []engine.Table{{}}}
+	return engine.Panel{Key: c.processKey(process), Kind: "process", Title: process, Tables: []engine.Table{{}}}
 }
 
 func (n *naming) addCell(p engine.Panel, name string, v value.Value) {

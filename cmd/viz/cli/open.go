@@ -34,7 +34,8 @@ With a trace beside its graph, you can leave the trace at any step.
 
 A log of your own program has one JSON object a line, or is one array of objects. Each is an
 event of a process, and its other fields are the values of that process. A line with a sender
-and a receiver, such as src and dest, is a message.
+and a receiver, such as src and dest, is a message. Logs of several nodes open as one run,
+merged by their times or clocks.
 
 Whatever is skipped or missing in a file is named in a warning.`
 
@@ -43,7 +44,8 @@ const openExample = `  java -cp tla2tools.jar tlc2.TLC MC.tla > MC.out;  viz ope
   quint run --mbt --invariant=agreement --out-itf t.itf.json spec.qnt;  viz open t.itf.json
   java -cp tla2tools.jar tlc2.TLC -continue -dump dot,actionlabels MC.dot MC.tla > MC.out;  viz open MC.dot MC.out
   viz open shipped.dot patched.dot
-  viz open run.ndjson --process event.nid --event event.name`
+  viz open run.ndjson --process event.nid --event event.name
+  viz open node1.ndjson node2.ndjson --sender snd --receiver rcv`
 
 func (p *program) openCommand() *cobra.Command {
 	o := serveOptions{sockets: web.UsualSockets}

@@ -22,13 +22,16 @@ import (
 
 // fileOptions are the flags that say how files of other tools are read.
 type fileOptions struct {
-	fields recorded.Fields // used only for logs
-	trace  int             // counts from 1; 0: not given
+	fields recorded.Fields
+	trace  int // counts from 1; 0: not given
 }
 
 func addFileFlags(cmd *cobra.Command, o *fileOptions) {
 	cmd.Flags().StringVar(&o.fields.Process, "process", "", "`field` of a log that names the process, like event.nid; by default the likeliest")
 	cmd.Flags().StringVar(&o.fields.Event, "event", "", "`field` of a log that names the event, like event.name; by default the likeliest")
+	cmd.Flags().StringVar(&o.fields.Time, "time", "", "`field` of a log with the time or the clock that sorts its lines; none keeps their order")
+	cmd.Flags().StringVar(&o.fields.Sender, "sender", "", "`field` of a message that names its sender, like snd; by default the likeliest")
+	cmd.Flags().StringVar(&o.fields.Receiver, "receiver", "", "`field` of a message that names its receiver, like rcv; by default the likeliest")
 	cmd.Flags().IntVar(&o.trace, "trace", 0, "take trace `N` of a file that has several, as TLC writes with -continue")
 }
 
@@ -57,7 +60,7 @@ func (p *program) parseSource(ctx context.Context, args []string, preset string,
 	if n == 0 {
 		start, err = p.parseStart(args[0], preset)
 		if err == nil && o != (fileOptions{}) {
-			err = fmt.Errorf("--process, --event and --trace are for files, and %.40q is none: leave them out", args[0])
+			err = fmt.Errorf("--process, --event, --time, --sender, --receiver and --trace are for files, and %.40q is none: leave them out", args[0])
 		}
 		return start, args[1:], err
 	}

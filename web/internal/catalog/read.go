@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/recorded"
 	"interleave/engine/sentences"
 	"interleave/store"
@@ -38,13 +37,6 @@ type request struct {
 	mayExceed bool   // neither MaxWork nor the budget refuses the files: they may take all of it
 }
 
-func (r request) open(ctx context.Context, files []recorded.File) (*engine.Scenario, error) {
-	if r.id == "" {
-		return recorded.OpenContext(ctx, nil, files)
-	}
-	return recorded.OpenStored(ctx, strings.TrimPrefix(r.id, recorded.Prefix), files)
-}
-
 // read reads files within the budget. The caller must release the entry.
 func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	defer c.config.Memory.Busy()()
@@ -60,13 +52,14 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	}
 	ctx, refuse := context.WithCancelCause(ctx) // a reader may go on after an error in a part of a file
 	defer refuse(nil)
-	sc, err := r.open(recorded.WithMemoryCheck(ctx, func(more recorded.Memory) error {
+	checkMemory := func(more recorded.Memory) error {
 		err := c.extend(r, &needs, more)
 		if err != nil {
 			refuse(err)
 		}
 		return err
-	}), files)
+	}
+	sc, err := recorded.OpenWith(ctx, files, recorded.Options{StoredAs: strings.TrimPrefix(r.id, recorded.Prefix), CheckMemory: checkMemory})
 	if err == nil && r.id == "" && c.config.Store != nil {
 		err = c.config.Store.SaveFilesContext(ctx, strings.TrimPrefix(sc.ID, recorded.Prefix), convertFiles[store.File](files))
 		if err != nil && ctx.Err() == nil {

@@ -1,0 +1,243 @@
+package recorded
+
+import (
+	"cmp"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"interleave/engine/value"
+)
+
+// Names that programs give their times and clocks, the likeliest first.
+var (
+	timeNames   = []string{"@timestamp", "timestamp", "time", "ts", "h_ts", "datetime", "asctime", "date", "@t", "t", "at", "when", "time_ns", "time_us", "time_ms", "ts_ns", "ts_us", "ts_ms", "timestamp_ns", "timestamp_us", "timestamp_ms", "timemillis"}
+	clockNames  = []string{"clock", "lamport", "lamport_clock", "logical_time", "lc", "hlc"}
+	vectorNames = []string{"vc", "vclock", "vector_clock", "vectorclock", "clock", "clocks"}
+)
+
+// noTime is the value of [Fields.Time] that keeps the order of the lines.
+const noTime = "none"
+
+// clockKind says how much the stamps of a clock tell about the order of lines.
+type clockKind int8
+
+const (
+	wallTime    clockKind = iota // dates, or numbers as large as those since 1970
+	vectorClock                  // the stamp is the sum of its entries
+	smallTime                    // numbers that may as well be a value of the protocol
+	logicalTime                  // as Lamport's: that of one process may well be behind another's
+)
+
+// stamp is a point in time, or the reading of a clock.
+type stamp struct {
+	whole    int64
+	fraction float64
+}
+
+func (s stamp) compare(other stamp) int {
+	return cmp.Or(cmp.Compare(s.whole, other.whole), cmp.Compare(s.fraction, other.fraction))
+}
+
+// logClock has a stamp for each line of a log.
+type logClock struct {
+	name   string // of its field
+	kind   clockKind
+	stamps []stamp
+}
+
+// title names the clock in a sentence.
+func (c *logClock) title() string {
+	if c.name == "" {
+		return "the time before each object"
+	}
+	return "the field " + c.name
+}
+
+// findClocks returns the clocks that a log has, the likeliest first, or only the one that is given.
+func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*logClock) {
+	for _, path := range clockFields(lines, layout) {
+		if c := readClock(path, lines, streams, func(l logLine) value.Value { v, _ := found(l.object, path); return v }); c != nil {
+			clocks = append(clocks, c)
+		}
+	}
+	if layout.Time != "" {
+		return clocks
+	}
+	if !slices.ContainsFunc(clocks, func(c *logClock) bool { return c.kind == wallTime }) {
+		if c := readClock("", lines, streams, newPrefixReader()); c != nil {
+			clocks = append(clocks, c)
+		}
+	}
+	clocks = slices.DeleteFunc(clocks, func(c *logClock) bool { // a duration, or the stamp of a message
+		n := len(c.backSteps(streams))
+		return c.kind != wallTime && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
+	})
+	slices.SortStableFunc(clocks, func(a, b *logClock) int { return int(a.kind - b.kind) })
+	return clocks
+}
+
+// clockFields returns the paths of the fields that are named like times or clocks.
+func clockFields(lines []logLine, layout logLayout) []string {
+	if layout.Time != "" {
+		return []string{layout.Time}
+	}
+	names, ranks := slices.Concat(timeNames, clockNames, vectorNames), map[string]int{}
+	rankOf := func(path, name string) {
+		if _, known := ranks[path]; !known {
+			ranks[path] = slices.Index(names, strings.ToLower(name))
+		}
+	}
+	for _, l := range lines {
+		for _, f := range layout.fieldsOf(l).rest(l.object) {
+			rankOf(f.path, f.Name)
+			for i, key := range f.Value.Keys {
+				if f.Value.Items[i].HasMembers() && hasName(vectorNames, key.Text) {
+					rankOf(f.path+"."+key.Text, key.Text)
+				}
+			}
+		}
+	}
+	var all []string
+	for path, rank := range ranks {
+		if rank >= 0 {
+			all = append(all, path)
+		}
+	}
+	slices.SortFunc(all, func(a, b string) int { return cmp.Or(ranks[a]-ranks[b], strings.Compare(a, b)) })
+	const maxClocks = 8
+	return all[:min(len(all), maxClocks)]
+}
+
+// readClock returns nil unless most lines have a stamp, and each process has some. A line without
+// one gets that of its neighbour.
+func readClock(name string, lines []logLine, streams [][]int, read func(logLine) value.Value) *logClock {
+	c := &logClock{name: name, kind: wallTime, stamps: make([]stamp, len(lines))}
+	stamped := 0
+	for _, stream := range streams {
+		first := -1
+		for i, n := range stream {
+			s, kind, ok := parseStamp(read(lines[n]))
+			switch {
+			case ok:
+				c.stamps[n], c.kind, stamped = s, max(c.kind, kind), stamped+1
+				if first < 0 {
+					first = i
+				}
+			case i > 0:
+				c.stamps[n] = c.stamps[stream[i-1]]
+			}
+		}
+		if first < 0 {
+			return nil
+		}
+		for _, n := range stream[:first] {
+			c.stamps[n] = c.stamps[stream[first]]
+		}
+	}
+	if 2*stamped <= len(lines) {
+		return nil
+	}
+	if c.kind == smallTime && hasName(clockNames, lastName(name)) {
+		c.kind = logicalTime
+	}
+	return c
+}
+
+// newPrefixReader returns a function that reads the text in front of the object of a line.
+func newPrefixReader() func(logLine) value.Value {
+	texts := map[*logFile][]string{}
+	return func(l logLine) value.Value {
+		if texts[l.file] == nil {
+			texts[l.file] = strings.Split(l.file.decoded, "\n")
+		}
+		prefix, _, _ := strings.Cut(lineHead(texts[l.file][l.number-1]), "{")
+		return value.Of(value.Text, dateTime.FindString(prefix))
+	}
+}
+
+// dateTime matches a time of day with its fraction, and its date and zone if it has them.
+var dateTime = regexp.MustCompile(`(?:(\d{4})[-/](\d\d)[-/](\d\d)[T _])?(\d\d:\d\d:\d\d(?:[.,]\d+)?)(?: ?([+-]\d\d):?(\d\d))?`)
+
+// parseStamp reads a date, a number or a vector clock.
+func parseStamp(v value.Value) (s stamp, kind clockKind, ok bool) {
+	if v.HasMembers() {
+		for _, entry := range v.Items {
+			n, err := strconv.ParseInt(entry.Text, 10, 64)
+			if s.whole += n; err != nil {
+				return s, 0, false
+			}
+		}
+		return s, vectorClock, len(v.Items) > 0
+	}
+	if strings.Contains(v.Text, ":") {
+		t, err := time.Parse(time.RFC3339Nano, v.Text)
+		if err != nil {
+			m := dateTime.FindStringSubmatch(lineHead(v.Text))
+			if m == nil || m[1] == "" && !strings.HasPrefix(v.Text, m[0]) {
+				return s, 0, false
+			}
+			date := cmp.Or(m[1], "1970") + "-" + cmp.Or(m[2], "01") + "-" + cmp.Or(m[3], "01")
+			t, err = time.Parse(time.RFC3339Nano, date+"T"+m[4]+cmp.Or(m[5], "+00")+":"+cmp.Or(m[6], "00"))
+		}
+		return stamp{t.Unix(), float64(t.Nanosecond()) / 1e9}, wallTime, err == nil
+	}
+	return parseNumber(v.Text)
+}
+
+// parseNumber keeps all digits of a time in nanoseconds, which a float64 would round.
+func parseNumber(text string) (s stamp, kind clockKind, ok bool) {
+	const year2001 = 1e9 // in seconds
+	whole, fraction, _ := strings.Cut(text, ".")
+	var err, fractionErr error
+	s.whole, err = strconv.ParseInt(whole, 10, 64)
+	s.fraction, fractionErr = strconv.ParseFloat("0."+fraction, 64)
+	if err != nil || fractionErr != nil || strings.ContainsAny(text, "-eE") {
+		f, err := strconv.ParseFloat(text, 64)
+		if err != nil || !(math.Abs(f) < math.MaxInt64) {
+			return s, 0, false
+		}
+		s = stamp{int64(math.Floor(f)), f - math.Floor(f)}
+	}
+	if s.whole < year2001 {
+		return s, smallTime, true
+	}
+	return s, wallTime, true
+}
+
+// backSteps returns the lines whose stamp is less than that of the line before them in their stream.
+func (c *logClock) backSteps(streams [][]int) (back []int) {
+	for _, stream := range streams {
+		for i := 1; i < len(stream); i++ {
+			if c.stamps[stream[i]].compare(c.stamps[stream[i-1]]) < 0 {
+				back = append(back, stream[i])
+			}
+		}
+	}
+	slices.Sort(back)
+	return back
+}
+
+// goesBack returns the lines that, in an order, come after one which the clock puts after them.
+func (c *logClock) goesBack(lines []logLine, order []int) (back []int) {
+	if c.kind != vectorClock {
+		return c.backSteps([][]int{order})
+	}
+	known, seen := map[string]int64{}, map[string]bool{}
+	for _, n := range order {
+		v, _ := found(lines[n].object, c.name)
+		isNews := len(v.Items) == 0 || seen[v.String()] || c.stamps[n] == stamp{}
+		for i, entry := range v.Items {
+			if count, _ := strconv.ParseInt(entry.Text, 10, 64); count > known[v.PartName(i)] {
+				known[v.PartName(i)], isNews = count, true
+			}
+		}
+		if seen[v.String()] = true; !isNews {
+			back = append(back, n)
+		}
+	}
+	return back
+}

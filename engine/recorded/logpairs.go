@@ -1,0 +1,155 @@
+package recorded
+
+import (
+	"iter"
+	"slices"
+
+	"interleave/engine/value"
+)
+
+// eachMessage yields the messages of lines, and gives each the position of its line.
+func eachMessage(lines []logLine) iter.Seq[*loggedMessage] {
+	return func(yield func(*loggedMessage) bool) {
+		for n, l := range lines {
+			for i := range l.messages {
+				if l.messages[i].line = n; !yield(&l.messages[i]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// pairMessages pairs each receipt or loss with an earlier sending. It returns a warning about those
+// whose sending only comes later.
+func pairMessages(lines []logLine) []string {
+	p := newPostOffice()
+	for m := range eachMessage(lines) {
+		m.sending = nil
+		p.post(m)
+	}
+	var early tally
+	for m := range eachMessage(lines) {
+		if m.sending != nil || m.logs == logsSending {
+			continue
+		}
+		trial := *m
+		if p.post(&trial); trial.sending != nil && trial.sending.line > m.line {
+			early.addName(lines[m.line].place())
+		}
+	}
+	const effect = ", so the lines may be out of order. Such a sending is shown as still in flight."
+	return early.warning("Line %s receives a message that only a later line sends"+effect, "Lines %s receive messages that only later lines send"+effect)
+}
+
+// cause is the line that sends what another one receives.
+type cause struct {
+	line     int
+	isUnique bool // no other line sends an equal message
+}
+
+// findCauses returns the causes of each line, wherever they stand.
+func findCauses(lines []logLine) [][]cause {
+	p, copies := newPostOffice(), map[string]int{}
+	for m := range eachMessage(lines) {
+		if m.sending = nil; m.logs == logsSending {
+			p.post(m)
+			copies[m.pairID()]++
+		}
+	}
+	causes := make([][]cause, len(lines))
+	for m := range eachMessage(lines) {
+		if m.logs == logsSending {
+			continue
+		}
+		if p.post(m); m.sending != nil && m.sending.line != m.line {
+			causes[m.line] = append(causes[m.line], cause{m.sending.line, copies[m.pairID()] == 1})
+		}
+	}
+	return causes
+}
+
+// postOffice pairs the receipts of a log with earlier sendings.
+type postOffice struct {
+	waiting map[[2]string][]*loggedMessage // by their ends, the oldest first
+	labels  map[string]bool                // of all sendings so far
+}
+
+func newPostOffice() *postOffice {
+	return &postOffice{waiting: map[[2]string][]*loggedMessage{}, labels: map[string]bool{}}
+}
+
+// A receipt is compared with so many of the oldest and of the newest sendings that wait. Beyond
+// them, only an equal one is found, when the run is replayed.
+const (
+	oldestCompared = 32
+	newestCompared = 128
+)
+
+// post notes a sending, or finds the sending of a message that is received or lost.
+func (p *postOffice) post(m *loggedMessage) {
+	ends := [2]string{m.from, m.to}
+	queue := p.waiting[ends]
+	if m.logs == logsSending {
+		p.waiting[ends], p.labels[m.label] = append(queue, m), true
+	}
+	if m.logs == logsSending || m.logs == logsDelivery {
+		return
+	}
+	best, fewest := -1, 0
+	for i := 0; i < len(queue) && (best < 0 || fewest > 0); i++ {
+		if i == oldestCompared {
+			i = max(i, len(queue)-newestCompared)
+		}
+		if n, ok := p.differences(queue[i], m); ok && (best < 0 || n < fewest) {
+			best, fewest = i, n
+		}
+	}
+	switch {
+	case best < 0:
+	case best < oldestCompared: // moving the head is cheaper
+		m.sending = queue[best]
+		copy(queue[1:], queue[:best])
+		p.waiting[ends] = queue[1:]
+	default:
+		m.sending = queue[best]
+		p.waiting[ends] = slices.Delete(queue, best, best+1)
+	}
+}
+
+// differences counts the common fields in which two lines disagree, and reports whether they can
+// still be about one message.
+func (p *postOffice) differences(sent, got *loggedMessage) (n int, ok bool) {
+	if !sent.isLoose && !got.isLoose {
+		return 0, agree(sent.body, got.body)
+	}
+	if sent.label != got.label && p.labels[got.label] {
+		return 0, false
+	}
+	for i, key := range got.body.Keys {
+		if other, has := sent.body.Part(key.Text); has && !agree(other, got.body.Items[i]) {
+			if n++; hasName(identityFields, key.Text) || hasName(typeFields, key.Text) {
+				return 0, false
+			}
+		}
+	}
+	return n, true
+}
+
+// agree reports whether two values are equal in all fields that both have, except for time stamps.
+func agree(a, b value.Value) bool {
+	if a.Kind != value.Record || b.Kind != value.Record {
+		return !a.HasMembers() && !b.HasMembers() && a.Text == b.Text || a.Equal(b)
+	}
+	keys := value.NewIndex(b.Keys)
+	for i := range a.Keys {
+		key, at := &a.Keys[i], i
+		if i >= len(b.Keys) || b.Keys[i].Text != key.Text { // most lines have their fields in one order
+			at = keys.Find(*key, i)
+		}
+		if at >= 0 && !agree(a.Items[i], b.Items[at]) && !hasName(stampFields, key.Text) {
+			return false
+		}
+	}
+	return true
+}

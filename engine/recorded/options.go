@@ -1,0 +1,35 @@
+package recorded
+
+import "interleave/engine/stategraph"
+
+// Options are what [OpenWith] needs beside the files. The zero value opens them as new ones.
+type Options struct {
+	// Large are state graphs that were read from files too large to be kept.
+	Large []GraphFile
+	// StoredAs is the hash in the ID under which a store has the files. They are then read with the
+	// steps and the status that belong to that ID, even if they would be refused as new ones.
+	StoredAs string
+	// CheckMemory is asked before memory is taken that the size of a file does not show: a state that
+	// names one variable gets all the others, too. Reading ends with its error. It may be nil.
+	CheckMemory func(more Memory) error
+}
+
+// GraphFile is a state graph with the name of its file.
+type GraphFile struct {
+	Name  string
+	Graph *stategraph.Graph
+}
+
+// readOptions say how one attempt reads files.
+type readOptions struct {
+	edition     edition
+	isLenient   bool // the limits on size do not apply
+	fields      Fields
+	checkMemory func(more Memory) error
+}
+
+// source is what a reader gets.
+type source struct {
+	document
+	readOptions
+}

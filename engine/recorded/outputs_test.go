@@ -1,0 +1,143 @@
+package recorded_test
+
+import (
+	"encoding/json"
+	"io/fs"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/ask"
+	"interleave/engine/recorded"
+	"interleave/engine/runjson"
+	"interleave/engine/scene"
+)
+
+// TestOutputsHaveTheProcessesOfThePage compares the drawing of each sample file with its cells, which
+// the terminal prints, and with questions, JSON and Mermaid.
+func TestOutputsHaveTheProcessesOfThePage(t *testing.T) {
+	compared := 0
+	err := fs.WalkDir(os.DirFS("testdata"), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		if s, refusal := recorded.Open([]recorded.File{file(t, name)}); refusal == nil {
+			compared++
+			t.Run(name, func(t *testing.T) { compareOutputs(t, s) })
+		}
+		return nil
+	})
+	if err != nil || compared < 80 {
+		t.Errorf("%d files were compared: %v", compared, err)
+	}
+}
+
+var participantLine = regexp.MustCompile(`(?m)^  participant \S+ as (.+)$`)
+
+func compareOutputs(t *testing.T, s *engine.Scenario) {
+	run := replayed(s)
+	view, drawn := run.View(run.Len()), sceneAt(t, run, run.Len())
+	var onPage, withValues, inCells []string
+	for _, node := range drawn.Nodes {
+		if node.Size != scene.Wide {
+			onPage = append(onPage, node.Title)
+		}
+		for _, place := range node.Places {
+			if place.Tree.Layout == scene.Mail { // it waits at its receiver, whoever has the variable
+				continue
+			}
+			if node.Size != scene.Wide && !slices.Contains(withValues, node.Title) {
+				withValues = append(withValues, node.Title)
+			}
+			key := node.Key + "/" + strings.NewReplacer(" ", "-", "/", "-").Replace(place.Title)
+			if _, err := ask.Bind(ask.Question{{Key: key, Is: ask.Is, Value: "0"}}, view); err != nil || !slices.Equal(place.Cells, []string{key}) {
+				t.Errorf("%s has the cells %q, and a question gets %v", key, place.Cells, err)
+			}
+		}
+	}
+	for _, p := range view.Panels {
+		if p.Kind != "shared" {
+			inCells = append(inCells, p.Title)
+		}
+	}
+	inMermaid := []string{"shared"}
+	for _, m := range participantLine.FindAllStringSubmatch(exported(t, "mermaid", s), -1) {
+		inMermaid = append(inMermaid, strings.ReplaceAll(m[1], `\u001b`, "\x1b"))
+	}
+	for output, names := range map[string][]string{"the cells": inCells, "Mermaid": inMermaid} {
+		isMissing := func(name string) bool { return !slices.Contains(names, name) }
+		isInvented := func(name string) bool { return name != "shared" && !slices.Contains(onPage, name) }
+		if slices.ContainsFunc(withValues, isMissing) || slices.ContainsFunc(names, isInvented) {
+			t.Errorf("the page has %q, and %s %q", onPage, output, names)
+		}
+	}
+	var document struct{ View runjson.View }
+	if err := json.Unmarshal([]byte(exported(t, "json", s)), &document); err != nil || !slices.Equal(document.View.Cells, view.WithAliases().Values()) {
+		t.Errorf("JSON has the cells %v: %v", document.View.Cells, err)
+	}
+}
+
+func TestQuestionsTakeNewAndOldKeys(t *testing.T) {
+	for _, c := range []struct {
+		file, question string
+		step           int
+	}{
+		{"misread/nested.itf.json", "world.nodes differs", 1},
+		{"misread/nested.itf.json", "world.tick=2", 2},
+		{"drawn/shop.out", "pc differs", 1},
+		{"misread/at-start.out", `shared/phase='(a :> "up" @@ b :> "up")'`, 1},
+		{"misread/at-start.out", `phase='(a :> "up" @@ b :> "up")' b/phase=up`, 1},
+	} {
+		run := replayed(opened(t, c.file))
+		q, err := ask.Parse(c.question)
+		if err != nil {
+			t.Fatal(err)
+		}
+		view := run.View(0)
+		if bound, err := ask.Bind(q, view); err != nil || bound.Step(run, 0) != c.step || bound.Words(view) == "" {
+			t.Errorf("%s is not true from step %d on: %v", c.question, c.step, err)
+		}
+	}
+}
+
+func TestExportsOfNestedProcesses(t *testing.T) {
+	s := opened(t, "misread/nested.itf.json")
+	for format, want := range map[string]string{"markdown": "step: n2/world.nodes.role → boss", "json": `{"key":"shared/world","before":`} {
+		if got := exported(t, format, s); !strings.Contains(strings.ReplaceAll(got, `": `, `":`), want) {
+			t.Errorf("%s lacks %s:\n%s", format, want, got)
+		}
+	}
+}
+
+func TestFragmentOfAPicture(t *testing.T) {
+	run := replayed(opened(t, "misread/fragment.out"))
+	const frame = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-10 -10 98 48" width="98" height="48"><g><circle cx='`
+	for step, x := range []string{"10", "40", "70"} {
+		if got := run.View(step).Picture; !strings.HasPrefix(got, frame+x) {
+			t.Errorf("step %d has the picture %s", step, got)
+		}
+	}
+	if got := outline(sceneAt(t, run, 0)); got != "shared(x)" {
+		t.Errorf("the stage has %s", got)
+	}
+}
+
+func TestTraceSpecification(t *testing.T) {
+	text := string(file(t, "misread/Kettle_TTrace_1770000000.tla").Content)
+	s := openText(t, text)
+	if got := valuesAt(t, s, len(s.Run)); len(s.Run) != 2 || got != "water = 0; heating = TRUE" || s.Issue != "Kettle" {
+		t.Errorf("%s has %d steps, and ends with %s", s.Issue, len(s.Run), got)
+	}
+	for want, changed := range map[string]string{
+		"Steps 2 to 3 repeat for ever.":      strings.Replace(text, "INVARIANT", "CONSTANTS\n_TTraceLassoStart = 2\n_TTraceLassoEnd = 3\nPROPERTY", 1),
+		"After step 2 nothing has to happen": strings.ReplaceAll(text, "_inv", "_prop"),
+		"The file is cut after step 1.":      text[:strings.Index(text, "|-> 0,heating")],
+	} {
+		if got := openText(t, changed).Title; !strings.HasPrefix(got, want) {
+			t.Errorf("it says %q, want %q", got, want)
+		}
+	}
+}

@@ -28,7 +28,7 @@ var mayHave = map[string][]string{
 	"engine/logs":           {"context", "time"},                                        // to stop reading, and to read the times in a log
 	"engine/stategraph":     {"context"},                                                // to stop reading
 	"engine/internal/input": {"context"},                                                // to stop reading
-	"engine/recorded":       {"context"},                                                // to stop reading
+	"engine/recorded":       {"context", "time"},                                        // to stop reading, and to read the times in a log
 	"engine/export":         {"context"},                                                // because a template needs one
 	"engine/enginetest":     {"context", "math/rand/v2", "os"},                          // helps tests
 	"web/internal/replays":  {"context"},                                                // to stop waiting for a search

@@ -18,7 +18,7 @@ type format struct {
 }
 
 // formats are tried in order. A log comes last, because it asks the least of a file.
-var formats = []*format{tlcText, quintConsole, tlaModule, traceSpec, toolboxCopy, stateGraph, tlcJSON, itf, tlcNoTrace, fizzBee, shiViz, programLog}
+var formats = []*format{tlcText, quintConsole, tlaModule, toolboxCopy, traceSpec, stateGraph, tlcJSON, itf, tlcNoTrace, fizzBee, shiViz, programLog}
 
 // ErrOther is the error about a file of no known kind.
 var ErrOther = errors.New("this is no trace of TLC, Apalache or Quint, and no log with one JSON object a line")

@@ -47,6 +47,8 @@ type logClock struct {
 	name   string // of its field
 	kind   clockKind
 	stamps []stamp
+	// isExact is set for a vector clock that numbers the lines of each process, however they are shuffled.
+	isExact bool
 }
 
 // title names the clock in a sentence.
@@ -74,7 +76,7 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 	}
 	clocks = slices.DeleteFunc(clocks, func(c *logClock) bool { // a duration, or the stamp of a message
 		n := len(c.backSteps(streams))
-		return c.kind != wallTime && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
+		return c.kind != wallTime && !c.isExact && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
 	})
 	slices.SortStableFunc(clocks, func(a, b *logClock) int { return int(a.kind - b.kind) })
 	return clocks
@@ -144,7 +146,24 @@ func readClock(name string, lines []logLine, streams [][]int, read func(logLine)
 	if c.kind == smallTime && hasName(clockNames, lastName(name)) {
 		c.kind = logicalTime
 	}
+	c.isExact = c.kind == vectorClock && stamped == len(lines) && countsOwnLines(lines, streams, read)
 	return c
+}
+
+// countsOwnLines reports whether each line of a process has another count for it in its vector
+// clock. A clock that was reset, or that of a message, repeats some.
+func countsOwnLines(lines []logLine, streams [][]int, read func(logLine) value.Value) bool {
+	for _, stream := range streams {
+		seen := map[string]bool{"": true, "0": true}
+		for _, n := range stream {
+			own, _ := read(lines[n]).Part(lines[n].process)
+			if seen[own.Text] {
+				return false
+			}
+			seen[own.Text] = true
+		}
+	}
+	return true
 }
 
 // newPrefixReader returns a function that reads the text in front of the object of a line.

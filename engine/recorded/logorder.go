@@ -131,7 +131,8 @@ func (o *logOrder) isJoined() bool {
 	return len(o.streams) > 1 && !slices.ContainsFunc(o.streams, func(stream []int) bool { return stream[len(stream)-1]-stream[0] >= len(stream) })
 }
 
-// sort merges the streams. Each keeps its own order, unless it is reversed or isForced is set.
+// sort merges the streams. Each keeps its own order, unless it is reversed, the clock is exact or
+// isForced is set.
 func (o *logOrder) sort(ctx context.Context, isForced bool) (order []int, warnings []string, err error) {
 	if c := o.clock; c != nil {
 		byStamp := func(a, b int) int { return c.stamps[a].compare(c.stamps[b]) }
@@ -141,7 +142,7 @@ func (o *logOrder) sort(ctx context.Context, isForced bool) (order []int, warnin
 		for _, stream := range o.streams {
 			if isReversed {
 				slices.Reverse(stream)
-			} else if isForced {
+			} else if isForced || c.isExact {
 				slices.SortStableFunc(stream, byStamp)
 			}
 		}

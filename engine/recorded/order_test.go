@@ -109,6 +109,7 @@ func TestOrderOfLogs(t *testing.T) {
 		"sorted on request":              {with(recorded.Fields{Time: "ts"}, one(`a x @3Z"`, `b y @4Z"`, `a z @1Z"`, `b w @5Z"`)), "z(a) x(a) y(b) w(b)", []string{"put in order"}},
 		"kept on request":                {with(recorded.Fields{Time: "none"}, one(`b recv @2Z"`, `a send @1Z"`)), "recv(b) send(a)", []string{"Line 1 receives a message that only a later line sends"}},
 		"vector clocks":                  {one(`b y "vc":{"a":1,"b":1}`, `c w "vc":{"c":3}`, `a x "vc":{"a":1}`, `b z "vc":{"a":1,"b":3}`), "x(a) y(b) w(c) z(b)", []string{"vc goes back in line 3"}},
+		"shuffled, with clocks":          {one(`a z "p":{"vc":{"a":3,"b":1}}`, `b y "p":{"vc":{"a":1,"b":1}}`, `a x "p":{"vc":{"a":1}}`), "x(a) y(b) z(a)", []string{"p.vc goes back in lines 2 and 3"}},
 		"concurrent clocks":              {one(`b y "vc":{"b":5}`, `a x "vc":{"a":1}`), "y(b) x(a)", nil},
 		"a Lamport clock lags":           {one(`a x "clock":5`, `b y "clock":1`, `a z "clock":6`), "x(a) y(b) z(a)", nil},
 		"no times":                       {one("b recv", "a send"), "recv(b) send(a)", []string{"Line 1 receives a message that only a later line sends"}},

@@ -53,6 +53,9 @@ func chdirToManualFiles(t *testing.T) {
 		write(name, text)
 	}
 	write("run.ndjson", []byte(strings.Repeat(`{"nid":"n1","name":"vote","term":1}`+"\n", 3)))
+	for _, node := range []string{"n1", "n2", "n3"} {
+		write(node+".ndjson", []byte(`{"ts":1,"nid":"`+node+`","name":"vote"}`))
+	}
 	write("om1.log", []byte(snapshotCreatedLog))
 	write("om2.log", []byte(deleteFailedLog))
 	t.Chdir(dir)

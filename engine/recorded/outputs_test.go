@@ -114,7 +114,7 @@ func TestExportsOfNestedProcesses(t *testing.T) {
 
 func TestFragmentOfAPicture(t *testing.T) {
 	run := replayed(opened(t, "misread/fragment.out"))
-	const frame = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-10 -10 98 48" width="98" height="48"><g><circle cx='`
+	const frame = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-18 -8 116 56" width="116" height="56"><g><circle cx='`
 	for step, x := range []string{"10", "40", "70"} {
 		if got := run.View(step).Picture; !strings.HasPrefix(got, frame+x) {
 			t.Errorf("step %d has the picture %s", step, got)

@@ -50,7 +50,7 @@ func (c *cast) picture(vars []Var) string {
 // measureFrame returns the attributes of a document that has room for the fragments of all states,
 // so that the picture stands still.
 func (t *Trace) measureFrame() string {
-	const margin, maxMeasured = 10, 4 << 20 // pixels, and bytes
+	const margin, maxMeasured = 20, 4 << 20 // pixels, and bytes
 	var b bounds
 	measured := 0
 	for i := range t.States[0].Vars {
@@ -61,18 +61,24 @@ func (t *Trace) measureFrame() string {
 			}
 		})
 	}
-	if b == (bounds{}) { // paths are not measured
+	if !b.isSet { // paths are not measured
 		b.right, b.bottom = 600, 400
 	}
 	width, height := b.right-b.left+2*margin, b.bottom-b.top+2*margin
 	return fmt.Sprintf(` viewBox="%.0f %.0f %.0f %.0f" width="%.0[3]f" height="%.0[4]f"`, b.left-margin, b.top-margin, width, height)
 }
 
-// bounds is a rectangle around the origin.
-type bounds struct{ left, top, right, bottom float64 }
+// bounds is the rectangle around some points.
+type bounds struct {
+	left, top, right, bottom float64
+	isSet                    bool
+}
 
 func (b *bounds) add(x, y float64) {
-	*b = bounds{min(b.left, x), min(b.top, y), max(b.right, x), max(b.bottom, y)}
+	if !b.isSet {
+		*b = bounds{x, y, x, y, true}
+	}
+	*b = bounds{min(b.left, x), min(b.top, y), max(b.right, x), max(b.bottom, y), true}
 }
 
 // addFragment adds the positions and sizes of elements, as their groups translate them.
@@ -92,9 +98,14 @@ func (b *bounds) addFragment(text string) {
 			o = [2]float64{o[0] + pixels(m[1]), o[1] + pixels(m[2])}
 		}
 		x, y, radius := o[0]+n["x"]+n["cx"]+n["x1"], o[1]+n["y"]+n["cy"]+n["y1"], max(n["r"], n["rx"], n["ry"])
-		b.add(x-radius, y-radius)
-		b.add(x+radius+n["width"]+letterWidth*float64(len(strings.TrimSpace(tag[3]))), y+radius+n["height"])
-		b.add(o[0]+n["x2"], o[1]+n["y2"])
+		width := n["width"] + letterWidth*float64(len(strings.TrimSpace(tag[3])))
+		if _, isLine := n["x2"]; isLine {
+			b.add(x, y)
+			b.add(o[0]+n["x2"], o[1]+n["y2"])
+		} else if radius+width > 0 {
+			b.add(x-radius, y-radius)
+			b.add(x+radius+width, y+radius+n["height"])
+		}
 		if !strings.HasSuffix(tag[2], "/") {
 			origins = append(origins, o)
 		}

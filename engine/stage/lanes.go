@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -16,6 +17,8 @@ type caption struct {
 // lane, and those to the left the other. A label stands on the last stretch before its head, which
 // no other label has.
 func shareLanes(wires []wire) {
+	reach := func(w wire) float64 { return math.Copysign(w.x2, w.x2-w.x1) }
+	slices.SortStableFunc(wires, func(a, b wire) int { return cmp.Compare(reach(b), reach(a)) }) // no later line crosses a label
 	for i, lane := range laneHeights {
 		direction := float64(1 - 2*i)
 		var onLane []*wire
@@ -25,7 +28,7 @@ func shareLanes(wires []wire) {
 			}
 		}
 		for n, w := range onLane {
-			if !slices.ContainsFunc(onLane[:n], func(earlier *wire) bool { return earlier.x2 == w.x2 }) {
+			if !slices.ContainsFunc(onLane[n+1:], func(later *wire) bool { return later.x2 == w.x2 }) {
 				*w.shared = newCaption(onLane, w.x2, direction)
 			}
 		}

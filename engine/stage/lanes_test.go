@@ -18,7 +18,7 @@ func TestArrowsShareLanesWithoutOverlap(t *testing.T) {
 	for _, w := range wires {
 		got = append(got, fmt.Sprintf("%.0f %.0f %s", w.lane, w.shared.x, w.shortLabel()))
 	}
-	if want := []string{"22 35 n3: vote; n2: no", "60 65 append", "60 35 beat", "22 0 "}; !slices.Equal(got, want) {
+	if want := []string{"60 65 append", "60 35 beat", "22 0 ", "22 35 n3: vote; n2: no"}; !slices.Equal(got, want) {
 		t.Errorf("lane, middle and text of the labels are %q, want %q", got, want)
 	}
 }

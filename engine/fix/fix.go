@@ -55,7 +55,10 @@ type Judgement struct {
 // if the model does.
 func New(s *engine.Scenario) *Case {
 	c := &Case{rule: s.FixRule, merged: s.Standing.Fixed || s.Standing.Later != ""}
-	c.shipped, _ = s.Shipped()
+	c.shipped = s.Default() // a draft may declare no setups
+	if shipped, ok := s.Shipped(); ok {
+		c.shipped = shipped
+	}
 	c.patched, c.hasPatch = s.Patched()
 	for _, p := range s.Presets {
 		if !p.IsReport() && !p.IsLimit() {

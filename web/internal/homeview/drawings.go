@@ -59,6 +59,9 @@ func (h *Handler) draw() drawings {
 
 // drawCard draws an excerpt of the stage. A model without a scene may declare boxes of words instead.
 func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
+	if sc.Mistakes != nil {
+		panic(new(*sc.Mistakes)) // the card shows it like any failure of a model
+	}
 	at, hasRun := h.ReportRun(sc)
 	var trace engine.Trace
 	if hasRun {

@@ -224,9 +224,10 @@ func TestCheckBeginsWithThePatch(t *testing.T) {
 // TestCheckBlamesNoVersionForABudget uses schedule B, in which one command is too few for any version.
 func TestCheckBlamesNoVersionForABudget(t *testing.T) {
 	const budget, never = "may need more than the model's budget", "may never happen"
-	_, rules, _ := strings.Cut(text(body(t, get(reading(), "/s/hdds-16810/check?v=d1.cap.d2.cap.d3.cap.d1-start.4.d3-start.1.failures.1"))), "The rules of this case")
-	if !strings.Contains(rules, budget) || strings.Contains(rules, never) {
-		t.Errorf("schedule B has: %s", rules)
+	page := body(t, get(reading(), "/s/hdds-16810/check?v=d1.cap.d2.cap.d3.cap.d1-start.4.d3-start.1.failures.1"))
+	_, rules, _ := strings.Cut(text(page), "The rules of this case")
+	if !strings.Contains(section(page, "answer"), budget) || !strings.Contains(rules, budget) || strings.Contains(rules, never) {
+		t.Errorf("schedule B has: %s", text(page))
 	}
 	if page := text(body(t, get(reading(), "/s/hdds-17458/check?v=om1.wait.om2.wait.pause.on"))); strings.Contains(page, budget) || !strings.Contains(page, never) {
 		t.Errorf("a wait for ever has: %s", page)

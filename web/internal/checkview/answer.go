@@ -43,7 +43,7 @@ func (v View) patchLinkLabel() string {
 	if len(v.Judgement.Open) == 0 {
 		return "See the evidence"
 	}
-	return "See the evidence, and " + v.Judgement.CountLimits()
+	return "Evidence and " + sentences.Count(len(v.Judgement.Open), "known limit", "known limits")
 }
 
 // answer returns the two sentences about the page's own case.
@@ -129,7 +129,11 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	failed, undecided := fix.CountFailures(r)
 	states := explore.States(r.States)
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
+	isReal := func(a explore.Answer) bool { return a.Failed() && !a.Unpromised && !v.needsBudget(v.Setup, a) }
 	switch {
+	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal):
+		return fix.Sign{Tone: fix.Neutral, Says: "This case may need more than the model's budget."},
+			fmt.Sprintf("The search misses %s about progress, but in the shortest such run %s. A longer one may have another reason.", sentences.Count(failed, "rule", "rules"), v.usedUp(v.Setup, r.Answers[first]))
 	case failed > 0:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this case."}, v.nameFailures(r)
 	case undecided > 0:
@@ -192,6 +196,13 @@ func (v View) usedUp(setup engine.Setup, a explore.Answer) (budget string) {
 		v.contain(func() { budget = v.UsedUp(setup, a.Schedule) })
 	}
 	return budget
+}
+
+// needsBudget reports whether all that is known against a rule is a run that uses up a budget. A longer
+// run may still miss the rule for a better reason.
+func (v View) needsBudget(setup engine.Setup, a explore.Answer) bool {
+	isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
+	return !isLimit && v.usedUp(setup, a) != ""
 }
 
 // lookup returns the result that the page has for a setup.

@@ -69,8 +69,7 @@ func (v View) resultCell(setup engine.Setup, r explore.Result, a explore.Answer)
 	}[a.Verdict]
 	if a.Verdict == engine.Broken && a.Kind == engine.KindEventually {
 		c.word, c.more = "may never happen", ""
-		isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
-		if !isLimit && v.usedUp(setup, a) != "" { // a longer run may miss the rule for a better reason
+		if v.needsBudget(setup, a) {
 			c = cell{mark: "?", tone: "q", word: "may need more than the model's budget"}
 		}
 	}

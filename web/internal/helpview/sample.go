@@ -9,12 +9,12 @@ import (
 type part struct{ name, says string }
 
 var sampleParts = []part{
-	{"A node", "is a component, with its role. A frame in blue means that it has just acted. On the step page it has its patch switch at the top, and its next events at the bottom."},
+	{"A node", "is a component, with its role. A frame in blue means that it has just acted. On the step page it has its patch switch at the top, and at the bottom a slot for each kind of event."},
 	{"A place", "holds items: a log, a cache or a disk. Their look says where they are, as in the legend."},
 	{"An index", "says how far the node has come in its log."},
 	{"A queue", "has its oldest item on the left. A dot marks what the step has changed."},
 	{"The cause", "of a broken rule has a red frame."},
-	{"The harm", "is red. Here two replicas give different answers to one request."},
+	{"The harm", "is red. Here two replicas give different answers to one request. With the patch, a green mark shows the value that it has saved."},
 }
 
 // sampleStage returns a small drawing with each part that the reports use.

@@ -19,7 +19,7 @@ let asking = new AbortController();
 async function search(address, signal) {
   const [path, query = ""] = address.split("?");
   if (root.dataset.site) await engineReady();
-  await fetch(`${path}/ending?${query}`, { signal, redirect: "manual" });
+  await fetch(`${path}/ending?${query}`, { signal, redirect: "manual", headers: { Prefer: "return=minimal" } });
 }
 
 /** Searches for the next step of the run ahead of time, so that its outlook comes with it. */

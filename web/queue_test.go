@@ -54,3 +54,12 @@ func TestOneSlotForEachVisitor(t *testing.T) {
 		}
 	})
 }
+
+func TestScriptIsNotRedirectedFromEnding(t *testing.T) {
+	r, w := httptest.NewRequest(http.MethodGet, "/s/hdds-17458/ending?e=a1", nil), httptest.NewRecorder()
+	r.Header.Set("Prefer", "return=minimal")
+	reading().ServeHTTP(w, r)
+	if w.Code != http.StatusOK || w.Body.Len() > 0 {
+		t.Errorf("got %d and %.100q", w.Code, w.Body)
+	}
+}

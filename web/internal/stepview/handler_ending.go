@@ -16,6 +16,7 @@ import (
 const pageSearchWait = 3 * time.Second
 
 // HandleEnding waits for the searches that the page of an address still owes, and redirects to it.
+// A script prefers an empty answer: Chromium reports an error if it aborts a fetch during a redirect.
 func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	a, err := h.ParseAddress(r, r.URL.RawQuery)
 	if err != nil {
@@ -26,7 +27,11 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	if h.newPage(r, source, a); source.Err() != nil { // the cache keeps what building it has searched
 		return source.Err()
 	}
-	httpx.Redirect(w, r, h.Href(a))
+	if w.Header().Add("Vary", "Prefer"); r.Header.Get("Prefer") == "return=minimal" {
+		h.Send(w, r, http.StatusOK, "text/plain; charset=utf-8", nil)
+	} else {
+		httpx.Redirect(w, r, h.Href(a))
+	}
 	return nil
 }
 

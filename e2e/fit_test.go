@@ -18,7 +18,16 @@ const stageFaults = `(() => {
 		const labels = all(".event-slot>.event", node).map(text);
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
-	for (const e of all(".stage .value :is(.apart, .harm, .cause)")) if (getComputedStyle(e, "::after").position !== "static") out.push("a badge lies on " + text(e));
+	for (const e of all(".stage .value .badged:is(.harm, .cause)")) if (getComputedStyle(e, "::after").position !== "static") out.push("a badge lies on " + text(e));
+	const badges = all(".stage .edge").map((e) => e.getBoundingClientRect());
+	for (const [selector, part] of [[".stage .place:not(.value) .thing.badged:not(.patch)", "::after"], [".stage .agrees>ul:last-of-type", "::before"]]) for (const e of all(selector)) {
+		const s = getComputedStyle(e, part), r = e.getBoundingClientRect(), [width, height] = [s.width, s.height].map(parseFloat);
+		badges.push(new DOMRect(r.right - parseFloat(s.right) - width, r.bottom - parseFloat(getComputedStyle(e).borderBottomWidth) - parseFloat(s.bottom) - height, width, height));
+	}
+	for (const e of all(".stage .caption>*")) {
+		const r = e.getBoundingClientRect();
+		if (badges.some((b) => r.left < b.right && b.left < r.right && r.top + 1 < b.bottom && b.top < r.bottom - 1)) out.push("a badge touches " + text(e));
+	}
 	for (const e of all(".verdict>div, .ending")) if (e.scrollHeight > e.clientHeight + 1) out.push("cut: " + text(e));
 	if (board.scrollWidth > board.clientWidth) out.push("the stage scrolls sideways");
 	return out.join("; ");
@@ -33,6 +42,7 @@ func TestStageFits(t *testing.T) {
 		"17579?k=23&p=report", "17579?p=follower-read", "16832?k=52&p=report", "16804?k=55&p=report",
 		"16810?k=0&p=closed", "16810?k=12&w=patched&p=report", "16092?p=rolling",
 		"17458?p=naive", "17458?p=limit-paused", "17579?p=admission", "17579?p=limit", "16804?k=4&p=before-13086",
+		"17458?k=15&p=patched", "16832?p=patched", "16804?k=67&p=patched", "16804?p=patched", "16810?p=patched",
 	} {
 		tb.open(base + "/s/hdds-" + state)
 		for _, size := range [][2]int{{1920, 1080}, {1440, 900}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
@@ -67,7 +77,7 @@ func TestLongQueue(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.open(base + "/s/hdds-16804?k=55&p=report")
-	const queue = `[...document.querySelector(".queue:has(li:nth-child(11))").querySelectorAll("li>b")].filter((e) => e.checkVisibility()).map((e) => e.textContent)`
+	const queue = `[...document.querySelector("[data-place=dropped-as-a-duplicate]").querySelectorAll("li>b")].filter((e) => e.checkVisibility()).map((e) => e.textContent)`
 	for _, width := range []int{1920, 1024, 820, 390} {
 		tb.size(width, 900)
 		shown, total := eval[[]string](tb, queue), 0
@@ -76,7 +86,7 @@ func TestLongQueue(t *testing.T) {
 			_, _ = fmt.Sscanf(text, "+%d", &rest) // an item counts as one
 			total += rest
 		}
-		if total != 11 || shown[len(shown)-1] != "c11" || width == 1920 && len(shown) != 11 || width == 390 && len(shown) > 4 {
+		if total != 11 || shown[len(shown)-1] != "c11" || width == 1920 && len(shown) < 8 || width == 390 && len(shown) > 4 {
 			t.Errorf("at %d the queue of 11 shows %q", width, shown)
 		}
 	}

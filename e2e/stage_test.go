@@ -92,11 +92,22 @@ func TestHarmOnAPhone(t *testing.T) {
 			t.Errorf("%s: no event can be chosen at the start", s.ID)
 		}
 		tb.open(base + tb.attr("#presets a[href*='p=report']", "href"))
-		for _, selector := range []string{".verdict.bad #verdict", ".stage .harm"} {
+		for _, selector := range []string{".verdict.bad #verdict", ".stage .harm.badged"} {
 			if !onScreen(tb, selector) {
 				t.Errorf("%s: %s is not on the screen", tb.location(), selector)
 			}
 		}
+	}
+}
+
+// TestTwinsOnAPhone checks that the harm and what the patch makes of it share the first screen.
+func TestTwinsOnAPhone(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	tb.size(390, 844)
+	tb.open(base + "/s/hdds-16810?k=12&w=patched&p=report")
+	for _, selector := range []string{"[data-node=d3] .harm.badged", "[data-node=d3] .patch.badged"} {
+		want(t, "whether "+selector+" is on the screen", onScreen(tb, selector), true)
 	}
 }
 
@@ -115,8 +126,10 @@ func TestPatchSwitch(t *testing.T) {
 		tb.wait("#patch-om2[aria-checked=true]")
 		tb.wait("#mark-acts[data-step='15']")
 		want(t, "whether anything is marked", tb.exists(".stage :is(.harm,.cause), .band .broken"), false)
+		says(t, tb, "[data-node=om2] .patch.badged", "waits for 2 flushes", "not CONTAINS_SNAPSHOT")
 		tb.click("#main-button")
 		says(t, tb, ".verdict.ok #verdict", "agree again")
+		tb.wait("[data-node=om1] [data-place=rocksdb].agrees")
 		tb.click("#ending-second")
 		tb.wait("#patch-om1[aria-checked=true]")
 		tb.click("#ending-first")

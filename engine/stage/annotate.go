@@ -52,8 +52,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		return
 	}
 	if a.shipped != nil {
-		then, blamed := shippedScenes(a.own, a.shipped, step)
-		s.saved = savedValues(s.Scene, then, blamed)
+		s.saved = a.savedAt(s.Scene, step)
 	}
 	if from := agreementStep(a.own); from >= 0 && step >= from {
 		s.agreeing = agreeingPlaces(s.Scene, a.earlierScenes(from), a.own.DiffersRightly(step))
@@ -76,20 +75,22 @@ func judgedScene(f *analysis.Forecast, step int) scene.Scene {
 	return drawing
 }
 
-// shippedScenes returns the shipped scene that stands beside a step of a patched run, and the one
-// whose flags say where to look. A run at its end stands beside all later steps of the other one.
-// Between the step at which the patch acts and the harm, the flags are those of the harm.
-func shippedScenes(own, shipped *analysis.Forecast, step int) (then, blamed scene.Scene) {
-	end := shipped.Trace.Len()
-	then = judgedScene(shipped, min(step, end))
-	switch acts, harm := own.Marks.Acts, shipped.Marks.Harm; {
-	case then.HasFlag(scene.Harm) || then.HasFlag(scene.Cause):
-	case step == own.Trace.Len():
-		then = judgedScene(shipped, end)
-	case acts >= 0 && acts <= step && step < harm:
-		return then, judgedScene(shipped, harm)
+// savedAt compares the scene of a step with the shipped one that stands beside it.
+func (a *Annotator) savedAt(patched scene.Scene, step int) []savedValue {
+	end, acts, harm := a.shipped.Trace.Len(), a.own.Marks.Acts, a.shipped.Marks.Harm
+	beside := judgedScene(a.shipped, min(step, end))
+	switch {
+	case beside.HasFlag(scene.Harm) || beside.HasFlag(scene.Cause):
+	case step == a.own.Trace.Len(): // a run at its end stands beside all later steps of the other one
+		beside = judgedScene(a.shipped, end)
+	case acts >= 0 && acts <= step && step < harm: // the harm to come says where to look
+		harmed := judgedScene(a.shipped, harm)
+		if saved := savedValues(patched, beside, harmed); saved != nil || harm <= a.shipped.Own {
+			return saved
+		}
+		beside = harmed // the shipped code skips events of this run, and does the harm in its tail
 	}
-	return then, then
+	return savedValues(patched, beside, beside)
 }
 
 // newOpening returns where a run does its harm. The harm of a tail does not count, as it may change

@@ -128,12 +128,11 @@ func (item shownItem) tooltip() string {
 
 // insteadRoom returns the width that a node needs to show a value with what it would have been.
 func insteadRoom(n scene.Node, p scene.Place, m marking) Em {
-	const monoLetter, chrome, badge, big = 0.58, 2.2, 3.2, 1.9
-	value := monoLetter * Em(len([]rune(p.Items[0].Text)))
-	caption := TextWidth(p.Title + " " + p.Hint)
-	if p.Shape == scene.BigValue {
-		value, caption = big*value, max(TextWidth(p.Title), TextWidth(p.Hint))
+	const monoLetter, chrome, badge = 0.58, 2.2, 3.2
+	if p.Shape == scene.BigValue { // the words stand under the badge
+		return badge
 	}
+	value, caption := monoLetter*Em(len([]rune(p.Items[0].Text))), TextWidth(p.Title+" "+p.Hint)
 	width := value + smallText*TextWidth(m.instead) + chrome
 	if m.isBadge {
 		width += badge

@@ -104,6 +104,7 @@ func TestPatchMark(t *testing.T) {
 		{"hdds-16804?p=report", 67, "d1/supervisor-queue", "not dropped"},
 		{"hdds-16804?p=shortest", end, "d1/containers", "as shipped: not reconciled"},
 		{"hdds-16810?p=report", 12, "d3/container-bcsid", "not 4"},
+		{"hdds-16810?p=patched", 12, "d3/container-bcsid", "not 4"},
 		{"etcd-13766?p=report", 13, "m2/backend-on-disk", "not 2"},
 		{"kafka-kip-101?p=report", 10, "b2/log", "as shipped: empty"},
 	} {

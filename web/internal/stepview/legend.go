@@ -5,6 +5,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"interleave/engine/analysis"
 	"interleave/engine/stage"
 )
 
@@ -17,5 +18,11 @@ func (p *Page) legend(drawn stage.Signs) templ.Component {
 	if slices.ContainsFunc(p.Next, func(e Event) bool { return e.Breaks != "" }) {
 		signs |= stage.SignBreaking
 	}
-	return templ.Join(signs.Legend(), labelLegend())
+	labels := slices.DeleteFunc(slices.Clone(labelsByUrgency), func(label analysis.Label) bool {
+		return !slices.ContainsFunc(p.Next, func(e Event) bool { return e.label == label || e.Second != nil && e.Second.label == label })
+	})
+	if len(labels) == 0 {
+		return signs.Legend()
+	}
+	return templ.Join(signs.Legend(), labelLegend(labels))
 }

@@ -105,6 +105,15 @@ func TestClassStaysTogether(t *testing.T) {
 		teacher.click(`.more-ways a[href*="/walk/"]`)
 		everybody(`#view[data-chapter="side-by-side"]`)
 	})
+	c.goOnToOwnNotes(base, everybody)
+	for _, tb := range []*tab{teacher, follower, phone} {
+		want(t, "the address of the page", path.Base(tb.location()), path.Base(room))
+	}
+}
+
+// goOnToOwnNotes takes a class from a chapter to notes that the teacher writes, and to those of a link.
+func (c *class) goOnToOwnNotes(base string, everybody func(selector string)) {
+	teacher, follower, phone := c.presenter, c.follower, c.phone
 	c.part("the_teacher_s_own_notes", func(t *testing.T) {
 		teacher.click("#look")
 		everybody(`#view[data-step="7"]:not([data-chapter])`)
@@ -127,7 +136,4 @@ func TestClassStaysTogether(t *testing.T) {
 		teacher.click("#course-drafts button")
 		awaitText(follower, "#chapter", "Mine")
 	})
-	for _, tb := range []*tab{teacher, follower, phone} {
-		want(t, "the address of the page", path.Base(tb.location()), path.Base(room))
-	}
 }

@@ -66,3 +66,20 @@ func chapterForNumber(t *testing.T, id, number string) (name string, exact bool)
 	}
 	return "", false
 }
+
+// chapterForName returns the chapter that declares itself the successor of one that a link has shown,
+// or else the same name.
+func chapterForName(t *testing.T, link, name string) string {
+	t.Helper()
+	id, _, _ := strings.Cut(strings.TrimPrefix(link, "/s/"), "/")
+	if s := engine.Find(testScenarios(), id); s != nil {
+		contents, err := walk.Open(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if i := slices.IndexFunc(contents.Abouts, func(a walk.About) bool { return slices.Contains(a.WasNamed, name) }); i >= 0 {
+			return contents.Abouts[i].Name
+		}
+	}
+	return name
+}

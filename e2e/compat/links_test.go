@@ -40,7 +40,7 @@ func TestLinks(t *testing.T) {
 				t.Errorf("%s answers %d with %s, it was 200 with %s", l.Link, status, mediaType, l.Type)
 				continue
 			}
-			if m := chapterAttribute.FindStringSubmatch(page); l.Chapter != "" && (m == nil || m[1] != l.Chapter) {
+			if m := chapterAttribute.FindStringSubmatch(page); l.Chapter != "" && (m == nil || m[1] != chapterForName(t, l.Link, l.Chapter)) {
 				t.Errorf("%s does not show the chapter %s", l.Link, l.Chapter)
 			}
 			if l.Question != "" && !strings.Contains(html.UnescapeString(page), `value="`+l.Question+`"`) {

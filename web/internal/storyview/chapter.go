@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
@@ -103,6 +104,12 @@ func (l lesson) stepSentence(step int) string {
 		return "Skipped: " + run.Words(step).Sentence + ". " + reason
 	}
 	return run.Words(step).Sentence
+}
+
+// showsEvent reports whether the stage draws the node on which the last event has happened.
+func (l lesson) showsEvent() bool {
+	step := l.state().Step
+	return !l.Overview && (step == 0 || !l.part().OmitsNode(scene.Node{Key: l.part().Trace().Event(step).Component}))
 }
 
 // stepURL returns the address of a step of the chapter's run on the step page.

@@ -767,7 +767,7 @@ func (l lesson) controls(stepping string) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if !l.Overview {
+		if l.showsEvent() {
 			var templ_7745c5c3_Var33 string
 			templ_7745c5c3_Var33, templ_7745c5c3_Err = templ.JoinStringErrs(l.stepSentence(l.state().Step))
 			if templ_7745c5c3_Err != nil {

@@ -66,7 +66,7 @@ func (l lesson) withoutBlanks(drawing scene.Scene) scene.Scene {
 				p.Span, p.Flows = 0, false
 			}
 		}
-		if len(node.Places) > 0 || node.Size != scene.Outside {
+		if len(node.Places) > 0 || len(all) == 0 {
 			nodes = append(nodes, node)
 		}
 	}

@@ -45,18 +45,9 @@ func TestClassStaysTogether(t *testing.T) {
 	base := startViz(t)
 	c := &class{t: t, presenter: newTab(t, scriptOn), follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
 	teacher, follower, phone := c.presenter, c.follower, c.phone
-	everybody := func(selector string) {
-		for _, tb := range []*tab{teacher, follower, phone} {
-			tb.wait("html[data-live] " + selector)
-		}
-	}
+	everybody, goTo := c.everybody, c.goToChapter
 	votes := func(selector, all string) {
 		teacher.awaits("the votes", func() bool { return strings.Join(teacher.texts(selector+" .votes"), ", ") == all })
-	}
-	goTo := func(chapter string) {
-		teacher.click(".progress")
-		teacher.click(`#chapters a[href$="/` + chapter + `"]`)
-		everybody(`#view[data-chapter="` + chapter + `"]`)
 	}
 	teacher.open(base + "/teach")
 	teacher.click(".teach button:nth-child(2)")
@@ -105,15 +96,28 @@ func TestClassStaysTogether(t *testing.T) {
 		teacher.click(`.more-ways a[href*="/walk/"]`)
 		everybody(`#view[data-chapter="side-by-side"]`)
 	})
-	c.goOnToOwnNotes(base, everybody)
+	c.goOnToOwnNotes(base)
 	for _, tb := range []*tab{teacher, follower, phone} {
 		want(t, "the address of the page", path.Base(tb.location()), path.Base(room))
 	}
 }
 
+// everybody waits until each page of the class is connected and has an element.
+func (c *class) everybody(selector string) {
+	for _, tb := range []*tab{c.presenter, c.follower, c.phone} {
+		tb.wait("html[data-live] " + selector)
+	}
+}
+
+func (c *class) goToChapter(name string) {
+	c.presenter.click(".progress")
+	c.presenter.click(`#chapters a[href$="/` + name + `"]`)
+	c.everybody(`#view[data-chapter="` + name + `"]`)
+}
+
 // goOnToOwnNotes takes a class from a chapter to notes that the teacher writes, and to those of a link.
-func (c *class) goOnToOwnNotes(base string, everybody func(selector string)) {
-	teacher, follower, phone := c.presenter, c.follower, c.phone
+func (c *class) goOnToOwnNotes(base string) {
+	teacher, follower, phone, everybody := c.presenter, c.follower, c.phone, c.everybody
 	c.part("the_teacher_s_own_notes", func(t *testing.T) {
 		teacher.click("#look")
 		everybody(`#view[data-step="7"]:not([data-chapter])`)

@@ -65,7 +65,7 @@ export function morph(html, fills) {
     // A new chapter is read from its beginning.
     for (const box of [shown(), window]) box.scrollTo(0, 0);
     find("#chapter")?.focus({ preventScroll: true });
-  } else if (answer && !wasAnswered) (focus.matches(".your-move.switch") ? focus : answer).focus();
+  } else if (answer && (!wasAnswered || focus === wasAnswered)) (focus.matches(".your-move.switch") ? focus : answer).focus();
   else if (focus.matches("a.choice") && find(".due")) find(".due")?.focus(); // after a guess
   else if (slot && document.getElementById(slot)) find(`#${CSS.escape(slot)}>*`)?.focus({ preventScroll: true });
   else refocus(focus, node);

@@ -42,7 +42,7 @@ func TestNewcomer(t *testing.T) {
 	axe(t, tb, "color-contrast")
 	tb.press(kb.ArrowLeft) // and whoever goes back has solved it all the same
 	tb.wait(`#view[data-step="9"]`)
-	link := tb.attr("#share .copy", "value")
+	link := tb.attr("#share .copy[value]", "value")
 	other := newTab(t, scriptOff)
 	other.open(link)
 	says(t, other, ".verdict", solved)

@@ -50,7 +50,7 @@ var controls = []struct {
 	{"rare settings", "#set-crash", []string{"#settings", "#more-settings>summary"}},
 	{"marks and keys", "#keys .marks", []string{more, "#more [popovertarget=keys]"}},
 	{"help page", "#keys a[href$='/help']", []string{more, "#more [popovertarget=keys]"}},
-	{"link to share", "#share .copy", []string{"[popovertarget=share]"}},
+	{"link to share", "#share .copy[value]", []string{"[popovertarget=share]"}},
 	{"file", "#save", []string{"[popovertarget=share]", "#file>summary"}},
 	{"short link", "#share .shortlink .btn", []string{"[popovertarget=share]", "#short>summary"}},
 	{"class", "#class", []string{"[popovertarget=share]", "#teach>summary"}},

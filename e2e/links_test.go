@@ -25,7 +25,7 @@ func TestPastedLink(t *testing.T) {
 		tb.wait(`#view[data-step="15"]`)
 		want(t, "the address of the next step", tb.location(), base+"/s/hdds-17458?k=15&p=report")
 		want(t, "whether there is a notice", tb.exists(".notices"), false)
-		shared := tb.attr("#share .copy", "value")
+		shared := tb.attr("#share .copy[value]", "value")
 		cut, _, _ := strings.Cut(shared, "&k=")
 		tb.open(cut)
 		says(t, tb, ".notices", "Part of this link is missing: its end had 13 characters, and now has 0")

@@ -191,7 +191,7 @@ func TestWhatSurvives(t *testing.T) {
 		"the slider has followed":        `document.getElementById("slider").value === "20"`,
 		"the title has followed":         `document.title.includes("step 20 of 27")`,
 		"the step was announced":         `document.getElementById("say").textContent.startsWith("Step 20 of 27.")`,
-		"the link to share has followed": `document.querySelector("#share .copy").value.includes("k=20&p=report")`,
+		"the link to share has followed": `document.querySelector("#share .copy[value]").value.includes("k=20&p=report")`,
 	} {
 		if !eval[bool](tb, source) {
 			t.Errorf("not so: %s", what)

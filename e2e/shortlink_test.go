@@ -85,7 +85,7 @@ func TestCopy(t *testing.T) {
 		tb.wait("#share small:not(:empty)")
 		says(t, tb, "#share small", said)
 		selected := eval[string](tb, "document.activeElement.value.slice(document.activeElement.selectionStart, document.activeElement.selectionEnd)")
-		want(t, "what is selected", selected, tb.attr("#share .copy", "value"))
+		want(t, "what is selected", selected, tb.attr("#share .copy[value]", "value"))
 		tb.unfold("short")
 		tb.click("#shortlink button") // which over plain http the browser tells by its origin alone
 		tb.click("[data-copy]")

@@ -169,7 +169,7 @@ func (s *staticSite) testWrittenPages(t *testing.T) {
 func (s *staticSite) testStepping(t *testing.T, tb *tab) {
 	want(t, "address", tb.location(), at(s.base, "e=a1.a2&k=1"))
 	s.wantServerState(t, tb)
-	want(t, "link to share", strings.HasPrefix(tb.attr("#share .copy", "value"), at(s.base, "")), true)
+	want(t, "link to share", strings.HasPrefix(tb.attr("#share .copy[value]", "value"), at(s.base, "")), true)
 	want(t, "whether short links are offered", strings.Contains(eval[string](tb, `document.getElementById("share").textContent`), "short link"), false)
 	clickToChange(tb, `.stage .event[data-event="a1"]`)
 	want(t, "whether the event has replaced the second one", strings.HasPrefix(tb.location(), at(s.base, "e=a1.a1")), true)

@@ -177,7 +177,7 @@ func (n nodeEvents) texts(e Event) []slotText {
 	}) {
 		brief = ""
 	}
-	return slotTexts(withoutSubject(e.Words.Sentence, n.title), brief)
+	return slotTexts(withoutSubject(e.Words.Sentence, n.title), brief, len(n.slots) != lowSlots)
 }
 
 // menuEvents returns the events that the menu lists: none where all have a slot, and faults last.

@@ -91,7 +91,7 @@ func TestSlotTexts(t *testing.T) {
 		"ReceiveAppendEntries(n1, n2)":                                        "ReceiveAppendEntries(n1, n2) | brief",
 	} {
 		var got []string
-		for _, wording := range slotTexts(sentence, "brief") {
+		for _, wording := range slotTexts(sentence, "brief", true) {
 			got = append(got, wording.text)
 		}
 		if strings.Join(got, " | ") != want {

@@ -11,7 +11,7 @@ type slotText struct{ text, class string }
 
 // slotTexts returns the wordings of an event from the longest to the shortest: its sentence, the
 // first clause of that, and its brief. A slot shows the longest that fits.
-func slotTexts(sentence, brief string) []slotText {
+func slotTexts(sentence, brief string, hasThirdLine bool) []slotText {
 	clause := sentence
 	for _, mark := range []string{": ", ", ", " ("} {
 		if at := strings.Index(clause, mark); at > 0 && strings.Count(clause[:at], "(") == strings.Count(clause[:at], ")") {
@@ -27,13 +27,18 @@ func slotTexts(sentence, brief string) []slotText {
 		}
 	}
 	shorten(clause, width)
-	shorten(brief, briefBelow*width)
+	if hasThirdLine {
+		width *= briefBelow
+	}
+	shorten(brief, width)
 	return texts
 }
 
 const (
 	// narrowestSlot is the width below which controls.css lets slots wrap.
 	narrowestSlot stage.Em = 6
+	// lowSlots is the number of slots for which controls.css has two low rows on a laptop.
+	lowSlots = 6
 	// briefBelow is the share of its width down to which a clause stays. A brief says much less, so
 	// a third line is better.
 	briefBelow = 0.78

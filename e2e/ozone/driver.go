@@ -1,0 +1,171 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"interleave/engine"
+)
+
+// errNotStarted marks a failure before the first event of a run has ended.
+var errNotStarted = errors.New("the cluster did not start")
+
+// driver is a JVM that runs a part of Ozone. Main.java describes what it reads and prints.
+type driver struct {
+	process *exec.Cmd
+	in      io.Writer
+	out     *json.Decoder
+	folder  string // for its data and its standard error
+	version string // of Ozone
+}
+
+type request struct {
+	Setup map[string]string `json:"setup,omitempty"`
+	Event []string          `json:"event,omitempty"`
+}
+
+type answer struct {
+	Happened bool
+	Cells    cells
+	Error    string
+}
+
+func startDriver(ctx context.Context, id, logs string) (*driver, error) {
+	target, err := filepath.Abs(filepath.Join(module, "target"))
+	if err != nil {
+		return nil, err
+	}
+	jars, err := os.ReadFile(filepath.Join(target, "classpath.txt"))
+	if err != nil {
+		return nil, err
+	}
+	agent := regexp.MustCompile(`[^:]*/byte-buddy-agent-[^/]*\.jar`).Find(jars)
+	version := regexp.MustCompile(`/ozone-manager-([^/]*)\.jar`).FindSubmatch(jars)
+	if agent == nil || version == nil {
+		return nil, errors.New("the class path lacks Ozone or Byte Buddy's agent")
+	}
+	d := &driver{version: string(version[1])}
+	if d.folder, err = os.MkdirTemp("", "ozone-"); err != nil {
+		return nil, err
+	}
+	args := []string{
+		"-Xmx3g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-javaagent:" + string(agent), "-Djava.io.tmpdir=" + d.folder,
+		"-Dlog4j2.level=OFF", "-Djava.net.preferIPv4Stack=true",
+		"-Dorg.apache.ratis.thirdparty.io.netty.transport.noNative=true", // Native sockets would pass the hook that binds to loopback.
+		"--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.nio=ALL-UNNAMED", "--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
+		"-cp", filepath.Join(target, "classes") + ":" + strings.TrimSpace(string(jars)), "interleave.ozone.Main", id, d.folder,
+	}
+	if logs != "" {
+		if logs, err = filepath.Abs(logs); err != nil {
+			return nil, err
+		}
+		args = append(args, filepath.Join(logs, id))
+	}
+	if err := d.start(exec.CommandContext(ctx, "java", args...)); err != nil {
+		return nil, errors.Join(err, os.RemoveAll(d.folder))
+	}
+	return d, nil
+}
+
+func (d *driver) start(process *exec.Cmd) error {
+	stderr, err := os.Create(filepath.Join(d.folder, "stderr"))
+	if err != nil {
+		return err
+	}
+	defer stderr.Close()
+	d.process, process.Dir, process.Stderr = process, d.folder, stderr
+	if d.in, err = process.StdinPipe(); err != nil {
+		return err
+	}
+	out, err := process.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	d.out = json.NewDecoder(out)
+	return process.Start()
+}
+
+// close ends the JVM and deletes its data. It does nothing for nil.
+func (d *driver) close() {
+	if d != nil {
+		_ = d.process.Process.Kill() // It may have ended by itself.
+		_ = d.process.Wait()
+		_ = os.RemoveAll(d.folder)
+	}
+}
+
+func (d *driver) ask(q request) (a answer, err error) {
+	if err = json.NewEncoder(d.in).Encode(q); err == nil {
+		err = d.out.Decode(&a)
+	}
+	if err == nil && a.Error != "" {
+		err = errors.New(a.Error)
+	}
+	if err != nil {
+		const most = 6000
+		text, _ := os.ReadFile(filepath.Join(d.folder, "stderr"))
+		return a, fmt.Errorf("%w; the driver's last output:\n%s", err, text[max(0, len(text)-most):])
+	}
+	return a, nil
+}
+
+// play lets Ozone go through a run, and returns what it did, as far as it came. The driver gets the
+// setup and the events, and nothing of what the model makes of them.
+func (d *driver) play(r *report, planned run) (run, error) {
+	seen := run{name: planned.name, setup: planned.setup}
+	setup, err := r.scenario.Setup(planned.setup)
+	if err != nil {
+		return seen, err
+	}
+	choices := map[string]string{"run": planned.name}
+	for _, a := range setup.All() {
+		choices[a.Key] = a.Choice
+	}
+	if r.inputs != nil {
+		maps.Copy(choices, r.inputs(setup))
+	}
+	if _, err := d.ask(request{Setup: choices}); err != nil {
+		return seen, fmt.Errorf("%w: %w", errNotStarted, err)
+	}
+	model := newWalker(r, setup)
+	for i, s := range planned.steps {
+		model.follow(s.codes)
+		if s, err = d.take(model, s); err != nil && i == 0 && r.startsInFirstStep {
+			err = fmt.Errorf("%w: %w", errNotStarted, err)
+		}
+		if err == nil && (i == 0 || i == len(planned.steps)-1 || r.startsInFirstStep) {
+			err = checkLoopback(d.process.Process.Pid)
+		}
+		if seen.steps = append(seen.steps, s); err != nil {
+			return seen, err
+		}
+	}
+	return seen, nil
+}
+
+// take lets the first event of a step happen, and returns the step with what Ozone holds then.
+func (d *driver) take(model *walker, s step) (step, error) {
+	event := strings.Split(string(model.event(s.codes[0]).Event), ":")
+	if event[0] == "tick" { // The clock is an input.
+		event = append(event, model.cells()["clock/now"])
+	}
+	outcome, err := d.ask(request{Event: event})
+	if err != nil {
+		return s, err
+	}
+	look, err := d.ask(request{})
+	s.isRefused, s.cells = !outcome.Happened, look.Cells
+	return s, err
+}
+
+// asRecorded compares a run in its own setup.
+func asRecorded(u engine.Setup) (engine.Machine, error) { return u.Machine(), nil }

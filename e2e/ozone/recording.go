@@ -1,0 +1,102 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// cells are values by the key of their cell.
+type cells map[string]string
+
+// recording is what a release of Ozone did in some runs.
+type recording struct {
+	version string
+	runs    []run
+}
+
+// run is a setup with its steps. A planned run has only their codes.
+type run struct {
+	name, setup string
+	steps       []step
+}
+
+// step is an event that the driver tries, and then the events that Ozone takes by itself.
+type step struct {
+	codes     []string
+	isRefused bool
+	cells     cells // all that Ozone holds afterwards
+}
+
+// codes returns the events that were not refused, as links have them.
+func (r run) codes() string {
+	var all []string
+	for _, s := range r.steps {
+		if !s.isRefused {
+			all = append(all, s.codes...)
+		}
+	}
+	return strings.Join(all, ".")
+}
+
+const recordingHead = `# What Ozone did. Written by: go run ./e2e/ozone record
+# A step has its events, with ! if Ozone refused, and the values that changed. A value that is gone is empty.
+`
+
+// String returns the text of a file of testdata.
+func (rec recording) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%sozone\t%s\n", recordingHead, rec.version)
+	for _, r := range rec.runs {
+		fmt.Fprintf(&b, "\nrun\t%s\t%s\n", r.name, r.setup)
+		before := cells{}
+		for _, s := range r.steps {
+			if s.isRefused {
+				b.WriteString("!")
+			}
+			b.WriteString(strings.Join(s.codes, "."))
+			both := maps.Clone(before)
+			maps.Copy(both, s.cells)
+			for _, key := range slices.Sorted(maps.Keys(both)) {
+				if s.cells[key] != before[key] {
+					fmt.Fprintf(&b, "\t%s=%s", key, s.cells[key])
+				}
+			}
+			b.WriteString("\n")
+			before = s.cells
+		}
+	}
+	return b.String()
+}
+
+// parseRecording reads what String has written.
+func parseRecording(text string) (rec recording, err error) {
+	var now cells
+	for n, line := range strings.Split(text, "\n") {
+		switch f := strings.Split(line, "\t"); {
+		case line == "" || line[0] == '#':
+		case f[0] == "ozone" && len(f) == 2:
+			rec.version = f[1]
+		case f[0] == "run" && len(f) == 3:
+			rec.runs, now = append(rec.runs, run{name: f[1], setup: f[2]}), cells{}
+		case len(rec.runs) == 0:
+			return rec, fmt.Errorf("line %d is a step without a run", n+1)
+		default:
+			now = maps.Clone(now)
+			for _, change := range f[1:] {
+				key, value, ok := strings.Cut(change, "=")
+				if !ok {
+					return rec, fmt.Errorf("line %d: %q is not key=value", n+1, change)
+				}
+				if now[key] = value; value == "" {
+					delete(now, key)
+				}
+			}
+			codes, isRefused := strings.CutPrefix(f[0], "!")
+			last := &rec.runs[len(rec.runs)-1]
+			last.steps = append(last.steps, step{strings.Split(codes, "."), isRefused, now})
+		}
+	}
+	return rec, nil
+}

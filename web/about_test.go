@@ -206,3 +206,19 @@ func TestOmissionsNameSettingsByTheirTitles(t *testing.T) {
 		t.Errorf("the page says: %s", omissions)
 	}
 }
+
+// TestAboutComparison checks that a report says what was compared with running code, or that nothing was.
+func TestAboutComparison(t *testing.T) {
+	s := *listed()[0]
+	s.Claims = nil
+	for compared, want := range map[string]string{
+		"":                             "not compared with running code",
+		"Three runs.\nMocked: a: b.\n": "Three runs.Mocked: a: b.",
+	} {
+		s.Compared = compared
+		site := searching(t, web.Config{Scenarios: []*engine.Scenario{&s}})
+		if got := section(body(t, get(site, aboutPath)), "compared"); !strings.Contains(got, want) {
+			t.Errorf("with %q the page says %q, want %q", compared, got, want)
+		}
+	}
+}

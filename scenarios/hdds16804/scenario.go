@@ -57,6 +57,7 @@ func Scenario() *engine.Scenario {
 		Anchors:    []string{datanode.Anchors()},
 		Symptoms:   symptoms(),
 		LeavesOut: []string{
+			"Tasks that are made in the same millisecond. Ozone keeps no order among them, and here the older one runs first.",
 			"The work of a task: to reconcile, to reconstruct and to replicate are one event each, and each succeeds.",
 			"Answers to heartbeats from an old leader: they carry its older term.",
 			"The time between the election of a leader and the moment at which it is ready. Here a new leader is ready at once.",

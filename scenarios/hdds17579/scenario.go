@@ -72,7 +72,7 @@ func Scenario() *engine.Scenario {
 var leftOut = []string{
 	"Slow messages. A message and its answer are one event, and a leader knows at once how far another log agrees with its own.",
 	"Votes. An election is one event with one voter, who takes the new term and hears of the leader later. The third OM hears of the term later, too. " +
-		"An old leader steps down when it hears from the new one.",
+		"An old leader steps down when it hears from the new one. Any leader may hand over here, and in Ratis only one that is ready.",
 	"om3 as the leader. In most setups it only votes.",
 	"Time. A read that waits for ten seconds fails by an event, and nobody counts how often a client asks again.",
 	"The leader's lease. A read asks all members in one event.",

@@ -57,6 +57,19 @@ func (v View) shortRun() (short address.Address, ok bool) {
 	return short, false
 }
 
+// note is a paragraph such as "Mocked: SCM."
+type note struct{ label, text string }
+
+// splitComparison returns the first line of [engine.Scenario.Compared], and the others as notes.
+func splitComparison(compared string) (summary string, notes []note) {
+	summary, rest, _ := strings.Cut(compared, "\n")
+	for line := range strings.Lines(rest) {
+		label, text, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		notes = append(notes, note{label, text})
+	}
+	return summary, notes
+}
+
 // anchors returns the places in the source of Ozone that the model names.
 func (v View) anchors() []anchor.Anchor {
 	all, err := anchor.Of(v.Scenario.Anchors)

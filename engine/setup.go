@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/internal/spelling"
+	"interleave/engine/spelling"
 )
 
 // Setup is one choice for every switch and setting of a scenario. Setups are

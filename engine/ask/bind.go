@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/internal/spelling"
+	"interleave/engine/spelling"
 )
 
 // Bind finds the cells of a question in a view of the setup. The error is a *Fault with the

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/internal/sliptest"
 	"interleave/scenarios/kit"
+	"interleave/scenarios/sliptest"
 )
 
 func TestEventKindFaults(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/internal/sliptest"
 	"interleave/scenarios/kit"
+	"interleave/scenarios/sliptest"
 )
 
 // TestSlipsAreNamedOnce checks what Lint and Scenes say of a model with one mistake. Its scene also

@@ -7,8 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/internal/sliptest"
 	"interleave/scenarios/kit"
+	"interleave/scenarios/sliptest"
 )
 
 func checkSlip(t *testing.T, s engine.Scenario, args string) (code int, output string) {

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"interleave/engine"
-	"interleave/internal/spelling"
+	"interleave/engine/spelling"
 )
 
 // flagTypeHints describes the values of each pflag type. Custom flag types return their own

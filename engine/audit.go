@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"reflect"
 	"slices"
+	"sync/atomic"
 )
 
 // Audit expands a sample of a space's states again, and compares the results with those of the
@@ -19,19 +20,21 @@ func Audit(space Space) *Failure {
 	return nil
 }
 
-// witness is what a search has seen in one state: where an event led, or what the rules said.
-type witness struct {
+// An observation records what a search saw in one state: where an event led, or which properties
+// marked the state. The audit repeats it.
+type observation struct {
 	state   int
-	step    int    // its position in the space's steps, or ofRules
+	step    int    // its position in the space's steps, or rulesStep
 	result  uint64 // the hash of the successor, or the marks of the rules
 	isFirst bool   // the worker had not seen this event happen before
 }
 
-const ofRules = -1
+// rulesStep is the step of an observation that is about the properties and not about an event.
+const rulesStep = -1
 
-// retries is how often the first occurrence of an event is repeated. An effect that ranges over a
-// small map has its usual result seven times of eight.
-const retries = 48
+// auditRetries is how often the first occurrence of an event is repeated. An effect that ranges
+// over a small map has its usual result seven times of eight.
+const auditRetries = 48
 
 // isSampled reports whether all that a search sees in state n is kept for the audit. The sample has
 // the first states, which were expanded before anything outside could change, and then one in 64,
@@ -40,22 +43,23 @@ func isSampled(n int) bool {
 	return n < 16 || n&63 == 0 && n&(1<<max(0, bits.Len(uint(n))-9)-1) == 0
 }
 
-func (s *space[S]) witness(w witness) {
+func (s *space[S]) recordObservation(w observation) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.witnesses = append(s.witnesses, w)
+	s.observations = append(s.observations, w)
 }
 
-// compare checks all witnesses, and returns the failure in the earliest state.
-func (s *space[S]) compare() *Failure {
-	slices.SortStableFunc(s.witnesses, func(a, b witness) int { return a.state - b.state })
+// checkObservations repeats all observations, and returns the failure in the earliest state, or
+// nil.
+func (s *space[S]) checkObservations() *Failure {
+	slices.SortStableFunc(s.observations, func(a, b observation) int { return a.state - b.state })
 	a := auditor[S]{space: s, candidates: make([]uint16, len(s.steps))}
-	for rest := s.witnesses; len(rest) > 0; {
+	for rest := s.observations; len(rest) > 0; {
 		n := 1
 		for n < len(rest) && rest[n].state == rest[0].state {
 			n++
 		}
-		if f := a.check(rest[:n]); f != nil {
+		if f := a.checkState(rest[:n]); f != nil {
 			return f
 		}
 		rest = rest[n:]
@@ -63,45 +67,45 @@ func (s *space[S]) compare() *Failure {
 	return nil
 }
 
-// auditor has the room that an audit needs.
+// An auditor holds the scratch space of an audit.
 type auditor[S comparable] struct {
 	*space[S]
 	state, next S
 	candidates  []uint16
 }
 
-// check compares the witnesses of one state with what the model does there now.
-func (a *auditor[S]) check(seen []witness) *Failure {
+// checkState compares the observations of one state with what the model does there now.
+func (a *auditor[S]) checkState(seen []observation) *Failure {
 	n := seen[0].state
 	a.state = *a.found.states.at(n)
 	for _, w := range seen {
-		if w.step != ofRules {
-			if how := a.repeat(w); how != "" {
-				return a.impureEvent(n, w.step, how)
+		if w.step != rulesStep {
+			if how := a.repeatEvent(w); how != "" {
+				return a.impureEventFailure(n, w.step, how)
 			}
 			continue
 		}
-		for _, j := range a.judged {
-			if isMarked := j.fails(&a.state).Well() != j.usual; j.mark != 0 && isMarked != (gist(w.result)&j.mark != 0) {
+		for _, j := range a.checks {
+			if isMarked := j.fails(&a.state).Well() != j.usual; j.mark != 0 && isMarked != (stateSummary(w.result)&j.mark != 0) {
 				name := a.machine.model.Properties[j.property].Name
-				return a.failure(n, a.machine.propertyOf(j.property), name+outside+"it now has another result in the same state"+keepInState)
+				return a.newFailure(n, a.machine.propertyName(j.property), name+impureText+"it now has another result in the same state"+impureAdvice)
 			}
 		}
-		for _, i := range a.space.candidates(&a.state, a.candidates) {
-			happened := slices.ContainsFunc(seen, func(w witness) bool { return w.step == int(i) })
+		for _, i := range a.space.filterSteps(&a.state, a.candidates) {
+			happened := slices.ContainsFunc(seen, func(w observation) bool { return w.step == int(i) })
 			if step := &a.steps[i]; !happened && step.unless(&a.state, step.at).Well() {
-				return a.impureEvent(n, int(i), "it could not happen at first, and now it can")
+				return a.impureEventFailure(n, int(i), "it could not happen at first, and now it can")
 			}
 		}
 	}
 	return nil
 }
 
-// repeat lets an event happen again. It says how the result differs, or returns "".
-func (a *auditor[S]) repeat(w witness) string {
+// repeatEvent runs an observed event again. It returns how the result differs, or "".
+func (a *auditor[S]) repeatEvent(w observation) string {
 	step, times := &a.steps[w.step], 1
 	if w.isFirst {
-		times = retries
+		times = auditRetries
 	}
 	for range times {
 		if !step.unless(&a.state, step.at).Well() {
@@ -109,18 +113,19 @@ func (a *auditor[S]) repeat(w witness) string {
 		}
 		a.next = a.state
 		if step.do(&a.next, step.at, nil); a.hash.sum(&a.next) != w.result {
-			return a.unstableField(step)
+			return a.describeUnstableField(step)
 		}
 	}
 	return ""
 }
 
-// unstableField says which field an effect sets to something else each time.
-func (a *auditor[S]) unstableField(step *spaceStep[S]) string {
-	for range retries {
+// describeUnstableField returns a clause that names the field to which an effect gives a new value
+// each time.
+func (a *auditor[S]) describeUnstableField(step *spaceStep[S]) string {
+	for range auditRetries {
 		other := a.state
 		step.do(&other, step.at, nil)
-		switch field, kind := changedField(reflect.ValueOf(a.next), reflect.ValueOf(other), ""); {
+		switch field, kind := firstChangedField(reflect.ValueOf(a.next), reflect.ValueOf(other), ""); {
 		case kind == reflect.Pointer:
 			return field + " is a pointer, and gets another address each time"
 		case kind != reflect.Invalid:
@@ -130,20 +135,20 @@ func (a *auditor[S]) unstableField(step *spaceStep[S]) string {
 	return "it now leads to another state than at first"
 }
 
-// changedField returns the path and the kind of the first field in which two values differ.
-func changedField(a, b reflect.Value, path string) (string, reflect.Kind) {
+// firstChangedField returns the path and the kind of the first field in which two values differ.
+func firstChangedField(a, b reflect.Value, path string) (string, reflect.Kind) {
 	switch {
 	case a.Equal(b):
 		return "", reflect.Invalid
 	case a.Kind() == reflect.Struct:
 		for i := range a.NumField() {
-			if field, kind := changedField(a.Field(i), b.Field(i), path+"."+a.Type().Field(i).Name); kind != reflect.Invalid {
+			if field, kind := firstChangedField(a.Field(i), b.Field(i), path+"."+a.Type().Field(i).Name); kind != reflect.Invalid {
 				return field, kind
 			}
 		}
 	case a.Kind() == reflect.Array:
 		for i := range a.Len() {
-			if field, kind := changedField(a.Index(i), b.Index(i), fmt.Sprintf("%s[%d]", path, i)); kind != reflect.Invalid {
+			if field, kind := firstChangedField(a.Index(i), b.Index(i), fmt.Sprintf("%s[%d]", path, i)); kind != reflect.Invalid {
 				return field, kind
 			}
 		}
@@ -152,36 +157,37 @@ func changedField(a, b reflect.Value, path string) (string, reflect.Kind) {
 }
 
 const (
-	outside     = " reads or changes something outside the state: "
-	keepInState = ". Keep all that changes in a run in the state, as plain values"
+	impureText   = " reads or changes something outside the state: "
+	impureAdvice = ". Keep all that changes in a run in the state, as plain values"
 )
 
-func (s *space[S]) impureEvent(n, step int, how string) *Failure {
+func (s *space[S]) impureEventFailure(n, step int, how string) *Failure {
 	e := s.machine.events[s.steps[step].event]
-	return s.failure(n, "the event "+e.Code, e.Action+outside+how+keepInState)
+	return s.newFailure(n, "the event "+e.Code, e.Action+impureText+how+impureAdvice)
 }
 
-// stateWritten is what a worker panics with if the state has changed although no effect got it.
+// stateWritten is the panic value of a worker that finds a state changed by something other than an
+// effect.
 type stateWritten struct{}
 
-// writer returns the failure of the rule, filter or guard that changes state n.
-func (s *space[S]) writer(n int) *Failure {
+// stateWriteFailure returns the failure of the rule, filter or guard that changes state n.
+func (s *space[S]) stateWriteFailure(n int) *Failure {
 	changes := func(call func(*S)) string {
 		state := *s.stateAt(n)
 		call(&state)
-		field, _ := changedField(reflect.ValueOf(*s.stateAt(n)), reflect.ValueOf(state), "")
+		field, _ := firstChangedField(reflect.ValueOf(*s.stateAt(n)), reflect.ValueOf(state), "")
 		return field
 	}
 	const remedy = ", but only Do may change the state"
-	for _, j := range s.judged {
+	for _, j := range s.checks {
 		if field := changes(func(state *S) { j.fails(state) }); field != "" {
-			return &Failure{What: s.machine.propertyOf(j.property), Number: n, Cause: "it changes " + field + remedy}
+			return &Failure{What: s.machine.propertyName(j.property), Number: n, Cause: "it changes " + field + remedy}
 		}
 	}
 	for _, step := range s.steps {
 		if field := changes(func(state *S) { step.unless(state, step.at) }); field != "" {
 			action := s.machine.events[step.event].Action
-			return &Failure{What: s.machine.guardOf(step.event), Number: n, Cause: "the guard of " + action + " changes " + field + remedy}
+			return &Failure{What: s.machine.guardName(step.event), Number: n, Cause: "the guard of " + action + " changes " + field + remedy}
 		}
 	}
 	return &Failure{What: "the filter", Number: n, Cause: "it changes the state" + remedy}
@@ -189,19 +195,88 @@ func (s *space[S]) writer(n int) *Failure {
 
 // stateAt returns a state while workers may be running.
 func (s *space[S]) stateAt(n int) *S {
-	f := s.published()
+	f := s.snapshot()
 	return f.states.at(n)
 }
 
-// failure returns a failure in state n. It names that state only if the events that lead there can
-// still be found, which an impure model may prevent.
-func (s *space[S]) failure(n int, what, cause string) *Failure {
+// newFailure returns a failure in state n. It names that state only if the events that lead there
+// can still be found, which an impure model may prevent.
+func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 	f := &Failure{What: what, Number: n, Cause: cause}
 	for at, ok := n, true; at > 0; {
-		if at, _, ok = s.parent(at); !ok {
+		if at, _, ok = s.findParent(at); !ok {
 			f.Number = -1
 			break
 		}
 	}
 	return f
+}
+
+// A taint holds the failure of an audit, shared by all machines of a scenario. A variable of a
+// package outlives the search that has changed it, and later searches would find the model
+// consistent.
+type taint = atomic.Pointer[Failure]
+
+// attachTaint makes m share the scenario's taint, and returns m.
+func (s *Scenario) attachTaint(m Machine) Machine {
+	if c, ok := m.(interface{ setTaint(*taint) }); ok && s.ready != nil && s.Origin == OriginModel {
+		c.setTaint(&s.ready.taint)
+	}
+	return m
+}
+
+func (c *compiled[S]) setTaint(t *taint) { c.taint.Store(t) }
+
+// audit returns the failure of an earlier audit of the scenario, or else that of this space.
+func (s *space[S]) audit() *Failure {
+	t := s.machine.taint.Load()
+	if t == nil {
+		return s.checkObservations()
+	}
+	if earlier := t.Load(); earlier != nil {
+		return new(*earlier)
+	}
+	f := s.checkObservations()
+	if f != nil {
+		lasting := *f
+		if f.Number >= 0 && *s.found.states.at(0) == s.machine.model.Init {
+			lasting.Codes, lasting.Known = s.codesTo(f.Number), true
+		}
+		t.Store(&Failure{What: lasting.whatAndWhen(), Number: -1, Cause: f.Cause})
+	}
+	return f
+}
+
+// codesTo returns the codes of the events that lead to state n.
+func (s *space[S]) codesTo(n int) (codes []string) {
+	for event := 0; n > 0; {
+		n, event, _ = s.findParent(n)
+		codes = append(codes, s.machine.events[event].Code)
+	}
+	slices.Reverse(codes)
+	return codes
+}
+
+// auditDraft audits a short search of a draft, before a replay can change what it keeps outside its
+// state. Later searches report the result, and any other failure.
+func auditDraft(m Machine) {
+	const maxStates = 2000
+	c, ok := m.(interface{ searchFirstStates(int) Space })
+	if ok {
+		_ = Contain(func() {
+			space := c.searchFirstStates(maxStates)
+			_ = Audit(space)
+			space.Free()
+		})
+	}
+}
+
+// searchFirstStates returns a space with up to n states, which are found breadth first.
+func (c *compiled[S]) searchFirstStates(n int) Space {
+	space := c.Space(c.Start(), Limits{States: n})
+	for w, fits := space.Worker(), true; fits && space.Expanded() < space.Len(); {
+		w.Expand(space.Expanded(), min(space.Len(), space.Expanded()+batchSize))
+		_, fits = w.Commit()
+	}
+	return space
 }

@@ -1,9 +1,11 @@
 package engine
 
-import "fmt"
+import (
+	"fmt"
+)
 
-// Challenge is something that is found by playing: a schedule that breaks a property,
-// that none does, or the components that must change for a schedule to do no harm.
+// Challenge is a task for the reader: to find a schedule that breaks a property, to see that none
+// does, or to pick the components that must change for a schedule to do no harm.
 type Challenge struct {
 	Name   string    // in its address, "stale-read"; it does not tell the answer
 	Goal   string    // what to bring about, in a sentence
@@ -21,38 +23,47 @@ type Challenge struct {
 	Events, Completes string
 }
 
-// Mends reports whether components are to be changed, and no schedule to be found.
+// Mends reports whether the reader has to change versions rather than find a schedule.
 func (c Challenge) Mends() bool { return c.Events != "" }
 
-// Posed is a challenge as it begins.
+// Posed is a challenge with its setup and events parsed.
 type Posed struct {
 	Challenge
 	Setup  Setup
-	Events Schedule // of one that Mends
+	Events Schedule // the schedule to make harmless, if [Challenge.Mends]
 	Number int      // from 1, in the scenario's order
 }
 
-// Challenge finds a challenge by its name.
+// Challenge returns the challenge with the given name, and whether it exists.
 func (s *Scenario) Challenge(name string) (Posed, bool) {
 	p, ok := s.ready.challenges[name]
 	return p, ok
 }
 
-// pose reads the scenario's challenges.
-func (s *Scenario) pose() (map[string]Posed, error) {
+// parseChallenges returns the challenges by name. A draft drops those that do not parse, with a
+// warning.
+func (s *Scenario) parseChallenges() (map[string]Posed, error) {
 	all := map[string]Posed{}
 	var kept []Challenge
 	for _, c := range s.Challenges {
-		switch o, err := s.open(c.Setup, c.Events); {
+		switch o, err := s.parseRun(c.Setup, c.Events); {
 		case err == nil:
 			kept = append(kept, c)
 			all[c.Name] = Posed{c, o.setup, o.schedule, len(kept)}
 		case s.Draft:
-			s.warn("challenge "+c.Name, err)
+			s.warnDropped("challenge "+c.Name, err)
 		default:
 			return nil, fmt.Errorf("%s, challenge %s: %w", s.ID, c.Name, err)
 		}
 	}
 	s.Challenges = kept
 	return all, nil
+}
+
+// Question is something that a reader may want to know about a report: "Can om1 lose the
+// bucket while om2 keeps it?"
+type Question struct {
+	Words string // the question, as a person asks it
+	Ask   string // its conditions, as package ask reads them: "om1/bucket/b=absent om2/bucket/b=present"
+	Setup string // in which it is asked, in the words that Scenario.Setup reads; empty: the default
 }

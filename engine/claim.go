@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Label is the evidence that a report gives for one of its claims, or that there is
-// none but the model's own. What a model shows stands beside it and never changes it.
+// Label is the kind of evidence that a report gives for a claim. What the model shows never changes
+// it.
 type Label string
 
 // The labels, the strongest first.
@@ -46,35 +46,34 @@ type Claim struct {
 	Counter string
 }
 
-// Labels lists them in this order.
+// Labels returns all labels, the strongest first.
 func Labels() []Label { return []Label{LabelRun, LabelRead, LabelArgued, LabelModel, LabelContext} }
 
-// Context reports whether the claim is told and not executed.
+// Context reports whether the claim is background that the model does not check.
 func (c Claim) Context() bool { return c.Label == LabelContext }
 
-// moves are the commands whose output says what happens and not what is.
-var moves = map[string]bool{"setup": true, "preset": true, "run": true, "under": true}
+// moveCommands is the set of story commands that change the run. The others only inspect it.
+var moveCommands = map[string]bool{"setup": true, "preset": true, "run": true, "under": true}
 
-// Look carries out commands of a story, "; " between them, from the start of
-// the default setup on. The output of the scene that it ends with has the lines
-// of those commands that look at a state.
+// Look runs story commands, separated by semicolons, from the start of the default setup. It
+// returns the last scene, with the output of the commands that inspect a state.
 func (s *Scenario) Look(text string) (Scene, error) {
-	var t teller
-	t.begin(s, s.Default(), nil)
+	var t storyRunner
+	t.startRun(s, s.Default(), nil)
 	var seen []string
 	for call := range strings.SplitSeq(text, ";") {
 		name, args, _ := strings.Cut(strings.TrimSpace(call), " ")
-		command, known := commands[name]
+		command, known := storyCommands[name]
 		if !known {
-			return Scene{}, fmt.Errorf("there is no command %s: %s", Quote(name), commandList())
+			return Scene{}, fmt.Errorf("there is no command %s: %s", Quote(name), commandListText())
 		}
 		lines, err := command(&t, strings.Fields(args))
 		if err != nil {
 			return Scene{}, fmt.Errorf("%s: %w", strings.TrimSpace(call), err)
 		}
-		if !moves[name] {
+		if !moveCommands[name] {
 			seen = append(seen, lines...)
 		}
 	}
-	return t.scene(seen), nil
+	return t.currentScene(seen), nil
 }

@@ -34,81 +34,81 @@ func ParseClaims(name, text string) ([]Claim, error) {
 	p := claimParser{name: name, seen: map[string]bool{}}
 	for i, line := range strings.Split(text, "\n") {
 		p.line = i + 1
-		if err := p.read(strings.TrimSpace(line)); err != nil {
+		if err := p.parseLine(strings.TrimSpace(line)); err != nil {
 			return nil, err
 		}
 	}
-	if err := p.end(); err != nil {
+	if err := p.endClaim(); err != nil {
 		return nil, err
 	}
 	return p.claims, nil
 }
 
-// claimParser has read claims up to a line.
+// A claimParser holds the state of [ParseClaims].
 type claimParser struct {
-	name    string
-	line    int
-	claims  []Claim
-	seen    map[string]bool // ids
-	heading string
-	open    bool     // a claim has begun: it is the last one
-	begun   int      // the line on which it did
-	text    []string // of the paragraph
-	told    int      // paragraphs of the claim
-	run     lines
+	name       string
+	line       int
+	claims     []Claim
+	seen       map[string]bool // ids
+	heading    string
+	inClaim    bool     // the last claim is not finished
+	firstLine  int      // the line on which that claim began
+	text       []string // the lines of the current paragraph
+	paragraphs int      // how many paragraphs it has so far
+	run        claimLines
 }
 
-// lines are those of a claim that begin with a mark, and its answer.
-type lines struct{ run, ask, expected, counter []string }
+// claimLines holds the commands of a claim and its expected answer.
+type claimLines struct{ run, ask, expected, counter []string }
 
-func (p *claimParser) fail(line int, format string, args ...any) error {
+func (p *claimParser) errorAt(line int, format string, args ...any) error {
 	return fmt.Errorf("%s:%d: %s", p.name, line, fmt.Sprintf(format, args...))
 }
 
-func (p *claimParser) read(line string) error {
+func (p *claimParser) parseLine(line string) error {
 	mark, rest := line, ""
 	if i := strings.IndexFunc(line, unicode.IsSpace); i >= 0 {
 		mark, rest = line[:i], strings.TrimSpace(line[i:])
 	}
 	switch {
 	case mark == "#":
-		return p.head(rest)
+		return p.parseHeading(rest)
 	case mark == "##":
-		return p.begin(rest)
+		return p.beginClaim(rest)
 	case line == "":
-		return p.paragraph()
-	case !p.open:
-		return p.fail(p.line, `a claim begins with "## ", its id and its label`)
+		return p.endParagraph()
+	case !p.inClaim:
+		return p.errorAt(p.line, `a claim begins with "## ", its id and its label`)
 	case mark == ">" || mark == "?" || mark == "!":
-		return p.command(mark, rest)
+		return p.parseCommand(mark, rest)
 	case len(p.run.ask) > 0 && p.run.counter == nil:
 		p.run.expected = append(p.run.expected, line)
 	case len(p.run.run) > 0:
-		return p.fail(p.line, `an answer stands behind "? " and a question, and before "! " and the counter`)
+		return p.errorAt(p.line, `an answer stands behind "? " and a question, and before "! " and the counter`)
 	default:
 		p.text = append(p.text, line)
 	}
 	return nil
 }
 
-// head is a heading, under which the claims after it stand.
-func (p *claimParser) head(heading string) error {
-	if err := p.end(); err != nil {
+// parseHeading ends the current claim and starts a new section.
+func (p *claimParser) parseHeading(heading string) error {
+	if err := p.endClaim(); err != nil {
 		return err
 	}
 	if heading == "" {
-		return p.fail(p.line, `a heading is missing behind "# "`)
+		return p.errorAt(p.line, `a heading is missing behind "# "`)
 	}
 	p.heading = heading
 	return nil
 }
 
-// command takes a line with a mark. They come in their order.
-func (p *claimParser) command(mark, rest string) error {
-	if err := p.paragraph(); err != nil {
+// parseCommand adds a line that begins with ">", "?" or "!". The marks must come in that order.
+func (p *claimParser) parseCommand(mark, rest string) error {
+	if err := p.endParagraph(); err != nil {
 		return err
 	}
-	if err := p.known(rest); err != nil {
+	if err := p.checkCommands(rest); err != nil {
 		return err
 	}
 	r := &p.run
@@ -117,7 +117,7 @@ func (p *claimParser) command(mark, rest string) error {
 	case mark == "!" && r.expected != nil:
 		r.counter = append(r.counter, rest)
 	case late || mark == "!":
-		return p.fail(p.line, `the run (">") comes before the questions ("?"), then comes the answer, and the counter ("!") is last`)
+		return p.errorAt(p.line, `the run (">") comes before the questions ("?"), then comes the answer, and the counter ("!") is last`)
 	case mark == ">":
 		r.run = append(r.run, rest)
 	default:
@@ -126,46 +126,47 @@ func (p *claimParser) command(mark, rest string) error {
 	return nil
 }
 
-// known refuses a line with a command that no story has. One more is known to
-// claims alone: search.
-func (p *claimParser) known(line string) error {
+// checkCommands returns an error if the line has a command that is neither a story command nor
+// "search".
+func (p *claimParser) checkCommands(line string) error {
 	for call := range strings.SplitSeq(line, ";") {
 		name, _, _ := strings.Cut(strings.TrimSpace(call), " ")
-		switch _, told := commands[name]; {
+		switch _, told := storyCommands[name]; {
 		case name == "":
-			return p.fail(p.line, "a command is missing: %s, search", commandList())
+			return p.errorAt(p.line, "a command is missing: %s, search", commandListText())
 		case !told && name != "search":
-			return p.fail(p.line, "there is no command %s: %s, search", Quote(name), commandList())
+			return p.errorAt(p.line, "there is no command %s: %s, search", Quote(name), commandListText())
 		}
 	}
 	return nil
 }
 
-// begin is the first line of a claim: "17458-10 run (on r2)".
-func (p *claimParser) begin(line string) error {
-	if err := p.end(); err != nil {
+// beginClaim starts a claim from its first line, such as "17458-10 run (on r2)".
+func (p *claimParser) beginClaim(line string) error {
+	if err := p.endClaim(); err != nil {
 		return err
 	}
 	id, label, _ := strings.Cut(line, " ")
 	label, note, noted := strings.Cut(label, " (")
 	switch {
 	case p.seen[id]:
-		return p.fail(p.line, "there is a claim %s already", Quote(id))
+		return p.errorAt(p.line, "there is a claim %s already", Quote(id))
 	case noted && !strings.HasSuffix(note, ")"):
-		return p.fail(p.line, "the note on the label ends with a parenthesis")
+		return p.errorAt(p.line, "the note on the label ends with a parenthesis")
 	case noted && note == ")":
-		return p.fail(p.line, "the note on the label is empty")
+		return p.errorAt(p.line, "the note on the label is empty")
 	case !slices.Contains(Labels(), Label(label)):
-		return p.fail(p.line, "there is no label %s: run, read, argued, model or context", Quote(label))
+		return p.errorAt(p.line, "there is no label %s: run, read, argued, model or context", Quote(label))
 	}
 	p.seen[id] = true
 	p.claims = append(p.claims, Claim{ID: id, Heading: p.heading, Label: Label(label), Note: strings.TrimSuffix(note, ")")})
-	p.open, p.begun, p.told, p.run = true, p.line, 0, lines{}
+	p.inClaim, p.firstLine, p.paragraphs, p.run = true, p.line, 0, claimLines{}
 	return nil
 }
 
-// paragraph ends one: the first is the claim, the second how it is shown.
-func (p *claimParser) paragraph() error {
+// endParagraph stores the current paragraph. The first one states the claim, and the second says
+// how it is shown.
+func (p *claimParser) endParagraph() error {
 	if len(p.text) == 0 {
 		return nil
 	}
@@ -175,48 +176,48 @@ func (p *claimParser) paragraph() error {
 	why, isWhy := strings.CutPrefix(strings.Join(strings.Fields(text), " "), "why: ")
 	switch {
 	case isWhy && c.Why != "":
-		return p.fail(p.line, `claim %s has a "why: " already`, c.ID)
+		return p.errorAt(p.line, `claim %s has a "why: " already`, c.ID)
 	case isWhy:
 		c.Why = why
 		return nil
-	case p.told == 0:
+	case p.paragraphs == 0:
 		c.Text = text
-	case p.told == 1:
+	case p.paragraphs == 1:
 		c.How = text
 	default:
-		return p.fail(p.line, "a claim has two paragraphs, what is claimed and how it is shown: this is another one")
+		return p.errorAt(p.line, "a claim has two paragraphs, what is claimed and how it is shown: this is another one")
 	}
-	p.told++
+	p.paragraphs++
 	return nil
 }
 
-// end ends a claim, which must be whole.
-func (p *claimParser) end() error {
-	if !p.open {
+// endClaim finishes the current claim, and returns an error if a part is missing.
+func (p *claimParser) endClaim() error {
+	if !p.inClaim {
 		return nil
 	}
-	if err := p.paragraph(); err != nil {
+	if err := p.endParagraph(); err != nil {
 		return err
 	}
-	p.open = false
+	p.inClaim = false
 	c, r := &p.claims[len(p.claims)-1], p.run
 	c.Run, c.Ask = strings.Join(r.run, "; "), strings.Join(r.ask, "; ")
 	c.Expected, c.Counter = strings.Join(r.expected, "; "), strings.Join(r.counter, "; ")
 	whole := r.run != nil && r.ask != nil && r.expected != nil && r.counter != nil
 	switch {
 	case c.Text == "" || c.How == "":
-		return p.fail(p.begun, "claim %s needs two paragraphs: what is claimed, and how it is shown", c.ID)
+		return p.errorAt(p.firstLine, "claim %s needs two paragraphs: what is claimed, and how it is shown", c.ID)
 	case c.Context() && (r.ask != nil || r.expected != nil || r.counter != nil):
-		return p.fail(p.begun, "claim %s is context: it asks nothing", c.ID)
+		return p.errorAt(p.firstLine, "claim %s is context: it asks nothing", c.ID)
 	case !c.Context() && !whole:
-		return p.fail(p.begun, `claim %s needs a run (">"), a question ("?"), its answer and a counter ("!")`, c.ID)
+		return p.errorAt(p.firstLine, `claim %s needs a run (">"), a question ("?"), its answer and a counter ("!")`, c.ID)
 	case !c.Context() && c.Run == c.Counter:
-		return p.fail(p.begun, "the counter of claim %s is its own run", c.ID)
+		return p.errorAt(p.firstLine, "the counter of claim %s is its own run", c.ID)
 	}
 	return nil
 }
 
-// PrintClaims writes claims as ParseClaims reads them.
+// PrintClaims formats claims as text that [ParseClaims] accepts.
 func PrintClaims(claims []Claim) string {
 	var b strings.Builder
 	heading := ""
@@ -232,15 +233,15 @@ func PrintClaims(claims []Claim) string {
 		if c.Note != "" {
 			fmt.Fprintf(&b, " (%s)", c.Note)
 		}
-		b.WriteString("\n" + wrapped(c.Text) + "\n" + wrapped(c.How))
+		b.WriteString("\n" + wrapParagraph(c.Text) + "\n" + wrapParagraph(c.How))
 		if c.Why != "" {
-			b.WriteString("\n" + wrapped("why: "+c.Why))
+			b.WriteString("\n" + wrapParagraph("why: "+c.Why))
 		}
 		if c.Run != "" {
-			b.WriteString("\n" + marked("> ", c.Run))
+			b.WriteString("\n" + formatMarkedLines("> ", c.Run))
 		}
 		if !c.Context() {
-			b.WriteString(marked("? ", c.Ask) + marked("", c.Expected) + marked("! ", c.Counter))
+			b.WriteString(formatMarkedLines("? ", c.Ask) + formatMarkedLines("", c.Expected) + formatMarkedLines("! ", c.Counter))
 		}
 	}
 	return b.String()
@@ -249,9 +250,9 @@ func PrintClaims(claims []Claim) string {
 // isMark reports whether a word has a meaning at the start of a line.
 func isMark(word string) bool { return slices.Contains([]string{"#", "##", ">", "?", "!"}, word) }
 
-// marked returns commands or answers, a line for each. They share one line if one of them would
-// be read differently alone.
-func marked(mark, text string) string {
+// formatMarkedLines returns each command or answer on its own line, after mark. They share one line
+// if one of them would be read differently alone.
+func formatMarkedLines(mark, text string) string {
 	for part := range strings.SplitSeq(text, "; ") {
 		if part == "" || part != strings.TrimSpace(part) || isMark(strings.Fields(part)[0]) {
 			return mark + text + "\n"
@@ -260,9 +261,9 @@ func marked(mark, text string) string {
 	return mark + strings.ReplaceAll(text, "; ", "\n"+mark) + "\n"
 }
 
-// wrapped is a paragraph in lines of at most a hundred characters, where its
-// words allow that: a line does not begin with a mark.
-func wrapped(text string) string {
+// wrapParagraph breaks text into lines of at most 100 characters where it can. No line begins with
+// a mark.
+func wrapParagraph(text string) string {
 	const most = 100
 	var b strings.Builder
 	width := 0

@@ -1,40 +1,40 @@
 package engine
 
-// Commit ends the turn of the worker.
+// Commit implements [Worker].
 func (w *worker[S]) Commit() (Totals, bool) {
 	s := w.space
-	w.look()
+	w.refreshSnapshot()
 	if s.limits.Edges {
 		w.end = w.commitEdges(w.end)
 	}
-	if !w.fits() {
-		w.recount()
+	if !w.hasRoom() {
+		w.recountTotals()
 	}
 	w.totals.Found, w.totals.Expanded = s.found.states.n, w.end
 	w.totals.Bytes = s.Bytes()
 	s.publish()
 	s.expanded.Store(int64(w.end))
-	return w.totals, w.fits()
+	return w.totals, w.hasRoom()
 }
 
-// fits reports whether there was room for everything that was found so far.
-func (w *worker[S]) fits() bool { return w.end == w.last }
+// hasRoom reports whether the space has had room for all states found so far.
+func (w *worker[S]) hasRoom() bool { return w.end == w.last }
 
-// settle adds the states that were kept while it was the turn of others.
-func (w *worker[S]) settle() {
-	for i := 0; i < len(w.fresh) && w.fits(); i += batchSize {
-		end := min(i+batchSize, len(w.fresh))
-		w.resolve(&w.space.found, w.fresh[i:end], w.about[i:end])
+// addDeferred adds the states that were found during the turns of other workers.
+func (w *worker[S]) addDeferred() {
+	for i := 0; i < len(w.deferred) && w.hasRoom(); i += batchSize {
+		end := min(i+batchSize, len(w.deferred))
+		w.resolveBatch(&w.space.found, w.deferred[i:end], w.deferredOrigins[i:end])
 	}
 }
 
-// enter finds the number of a successor, or gives it one. If there is no room for
-// it, the range ends before the state that it came from.
-func (w *worker[S]) enter(state *S, about *successor, at int) {
+// addSuccessor looks up a successor, and adds it to the space if it is new. If the space is full,
+// the worker's range ends before the successor's parent.
+func (w *worker[S]) addSuccessor(state *S, about *successor, at int) {
 	s := w.space
 	n, known := s.found.find(state, about.hash, at)
 	if !known {
-		if n, known = s.add(state, about.hash, about.parent, n); !known {
+		if n, known = s.addState(state, about.hash, about.parent, n); !known {
 			w.end = int(about.parent)
 			return
 		}
@@ -44,79 +44,80 @@ func (w *worker[S]) enter(state *S, about *successor, at int) {
 	}
 }
 
-// recount makes the totals those of the states that fit.
-func (w *worker[S]) recount() {
+// recountTotals recomputes the totals for only those states that fit into the space.
+func (w *worker[S]) recountTotals() {
 	w.Judge(w.first, w.end)
-	for _, g := range w.gists[:w.end-w.first] {
-		w.totals.Transitions += g.events()
-		if g.events() == 0 {
+	for _, g := range w.summaries[:w.end-w.first] {
+		w.totals.Transitions += g.eventCount()
+		if g.eventCount() == 0 {
 			w.totals.Ends++
 		}
 	}
 }
 
-// commitEdges keeps the edges of the states of the range before one, or of as
-// many as fit.
+// commitEdges stores the edges of the worker's states before end. It returns the first state whose
+// edges were not stored.
 func (w *worker[S]) commitEdges(end int) int {
 	s, targets := w.space, w.targets
 	for n := w.first; n < end; n++ {
-		g := w.gists[n-w.first]
-		s.edges.together(g.events() + 1)
-		if !s.roomForEdges(g.events() + 1) {
+		g := w.summaries[n-w.first]
+		s.edges.reserveContiguous(g.eventCount() + 1)
+		if !s.hasRoomForEdges(g.eventCount() + 1) {
 			return n
 		}
-		*s.starts.next() = uint32(s.edges.n)
-		edges := s.edges.add(g.events() + 1)
+		*s.starts.addOne() = uint32(s.edges.n)
+		edges := s.edges.add(g.eventCount() + 1)
 		edges[0] = uint32(g)
 		copy(edges[1:], targets)
-		targets = targets[g.events():]
+		targets = targets[g.eventCount():]
 	}
 	return end
 }
 
-// add numbers a state, if there is room. The search for it ended at a slot.
-func (s *space[S]) add(state *S, hash uint64, parent uint32, at int) (n int, added bool) {
-	if !s.roomForState() {
+// addState stores a new state and returns its number, or false if the space is full. at is the
+// index slot where the lookup of the state ended.
+func (s *space[S]) addState(state *S, hash uint64, parent uint32, at int) (n int, added bool) {
+	if !s.hasRoomForState() {
 		return 0, false
 	}
 	n = s.found.states.n
-	if s.found.index.crowded(n) {
-		s.found.index = s.found.index.grown(s.limits.Together)
-		at = s.found.index.begin(hash)
+	if s.found.index.needsGrowth(n) {
+		s.found.index = s.found.index.grow(s.limits.Together)
+		at = s.found.index.firstSlot(hash)
 	}
-	*s.found.states.next() = *state
-	*s.parents.next() = parent
+	*s.found.states.addOne() = *state
+	*s.parents.addOne() = parent
 	s.found.index.put(at, hash, n)
 	return n, true
 }
 
-// roomForState reports whether one more state is within the limits. While the
-// index grows there are two of them.
-func (s *space[S]) roomForState() bool {
+// hasRoomForState reports whether one more state is within the limits. It counts both the old and
+// the new index if the index has to grow.
+func (s *space[S]) hasRoomForState() bool {
 	n := s.found.states.n
-	if n == mostStates || s.limits.States > 0 && n >= s.limits.States {
+	if n == maxSpaceStates || s.limits.States > 0 && n >= s.limits.States {
 		s.full = FullOfStates
 		return false
 	}
 	if s.limits.Bytes == 0 {
 		return true
 	}
-	more := s.found.states.bytesOf(s.found.states.growth(1)) + s.parents.bytesOf(s.parents.growth(1))
-	if s.found.index.crowded(n) {
-		more += 8 << s.found.index.grownBits()
+	more := s.found.states.bytesOf(s.found.states.growthFor(1)) + s.parents.bytesOf(s.parents.growthFor(1))
+	if s.found.index.needsGrowth(n) {
+		more += 8 << s.found.index.nextSizeBits()
 	}
-	return s.roomFor(more)
+	return s.hasRoomForBytes(more)
 }
 
-func (s *space[S]) roomForEdges(many int) bool {
-	if s.edges.n+many > mostEdgeSlots {
+func (s *space[S]) hasRoomForEdges(many int) bool {
+	if s.edges.n+many > maxEdgeSlots {
 		s.full = FullOfMemory
 		return false
 	}
-	return s.roomFor(s.edges.bytesOf(s.edges.growth(many)) + s.starts.bytesOf(s.starts.growth(1)))
+	return s.hasRoomForBytes(s.edges.bytesOf(s.edges.growthFor(many)) + s.starts.bytesOf(s.starts.growthFor(1)))
 }
 
-func (s *space[S]) roomFor(more int64) bool {
+func (s *space[S]) hasRoomForBytes(more int64) bool {
 	if more > 0 && s.limits.Bytes > 0 && s.Bytes()+more > s.limits.Bytes {
 		s.full = FullOfMemory
 		return false

@@ -1,10 +1,11 @@
 package engine
 
 // Cursor is one state of a machine, which events change in place. It calls guards, effects and
-// properties as a search does: without words, and without allocation. It is for one goroutine.
+// properties as a search does: without building text, and without allocation. It is not safe for
+// concurrent use.
 //
-// Events are numbered as in [Machine.Events], and properties as in [Machine.Check]. A panic of
-// the model is passed on as it is.
+// Events are numbered as in [Machine.Events], and properties as in [Machine.Check]. A panic of the
+// model is passed on as it is.
 type Cursor interface {
 	// Reset moves the cursor to a state.
 	Reset(State)
@@ -56,7 +57,7 @@ func (c *cursor[S]) Mark()         { c.mark = c.state }
 func (c *cursor[S]) AtMark() bool  { return c.state == c.mark }
 
 func (c *cursor[S]) Enabled(events []int) []int {
-	for _, i := range c.space.candidates(&c.state, c.candidates) {
+	for _, i := range c.space.filterSteps(&c.state, c.candidates) {
 		if step := &c.space.steps[i]; step.unless(&c.state, step.at).Well() {
 			events = append(events, step.event)
 		}

@@ -1,5 +1,9 @@
 package engine
 
+import (
+	"io/fs"
+)
+
 // Tally is the former name of Totals.
 //
 // Deprecated: use Totals.
@@ -16,3 +20,16 @@ func (t Trace) FirstBroken(last int) int {
 	}
 	return -1
 }
+
+// Source named a package that a model is built from.
+//
+// Deprecated: no source is read any more. Older scenarios still name it.
+type Source struct {
+	Package string
+	Files   fs.FS
+}
+
+// Code returns nothing.
+//
+// Deprecated: no source is read any more.
+func Code() []Source { return nil }

@@ -2,7 +2,7 @@ package engine
 
 import "interleave/engine/value"
 
-// Mark says what kind of change in time a cell has seen.
+// Mark says how a step has changed a cell.
 type Mark string
 
 // The marks. Every value has a text mark, so colour is never the only sign.
@@ -20,7 +20,7 @@ type Change struct {
 	After  string `json:"after" says:"value after; empty: there is none any more"`
 }
 
-// Mark tells an added value from a changed and from a removed one.
+// Mark returns whether the value was added, changed or removed.
 func (c Change) Mark() Mark {
 	switch {
 	case c.Before == "" || Bare(c.Before):
@@ -31,8 +31,8 @@ func (c Change) Mark() Mark {
 	return Changed
 }
 
-// Diff lists the cells that differ, in the order of the later view; cells
-// that only the earlier one has come last.
+// Diff returns the cells that differ, in the order of the later view; cells that only the earlier
+// one has come last.
 func Diff(before, after View) []Change {
 	old := map[string]string{}
 	for c := range before.Cells() {
@@ -55,8 +55,8 @@ func Diff(before, after View) []Change {
 	return changes
 }
 
-// inside is Diff with the changes inside a value that has members, each by itself.
-func inside(before, after View) []Change {
+// diffMembers is like [Diff], but returns one change for each changed member of a structured value.
+func diffMembers(before, after View) []Change {
 	old, now := map[string]Cell{}, map[string]Cell{}
 	for c := range before.Cells() {
 		old[c.Full()] = *c.Cell
@@ -72,14 +72,14 @@ func inside(before, after View) []Change {
 			continue
 		}
 		for _, d := range value.Inside(*was, *is) {
-			all = append(all, Change{c.Key + d.Path, said(d.Old), said(d.Now)})
+			all = append(all, Change{c.Key + d.Path, formatValue(d.Old), formatValue(d.Now)})
 		}
 	}
 	return all
 }
 
-// said is a value on its own: a text has no quotes, unless it is empty.
-func said(v value.Value) string {
+// formatValue returns v as text. A string has no quotes unless it is empty.
+func formatValue(v value.Value) string {
 	if v.Kind == value.Text && v.Text != "" {
 		return v.Text
 	}

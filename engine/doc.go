@@ -1,9 +1,14 @@
-// Package engine has the words and the stepping of Interleave: a scenario is a
-// transition system written as data, a state is a comparable value, and
-// everything that is shown is recomputed from a setup and a schedule.
+// Package engine defines the models of Interleave and replays runs of them.
 //
-// Everything here is pure: no clock, randomness, goroutine, input, output or
-// map order reaches a result.
+// A [Scenario] describes a bug report. A [Setup] picks a version for each of its components, and
+// builds a [Machine], which is a transition system over comparable states. [Replay] applies a
+// [Schedule] of events to a machine and returns a [Trace], with the state and the verdicts of each
+// step. To read the package, follow that order: scenario.go, setup.go, machine.go, trace.go.
+//
+// [Space] stores the states of a search. Package [interleave/engine/explore] runs the search, and
+// package [interleave/engine/analysis] judges a run.
+//
+// The package is pure: no clock, randomness, goroutine, input, output or map order affects a result.
 //
 // # For the author of a model
 //

@@ -17,7 +17,8 @@ const (
 	Standstill Finish = "standstill" // only events can happen that nobody has to do
 )
 
-// Says is the reason in words, without a full stop. The steps from first to last repeat.
+// Says returns the reason as a sentence without a full stop. For [Loop], first and last are the
+// steps that repeat.
 func (f Finish) Says(first, last int) string {
 	switch {
 	case f == DeadEnd:
@@ -32,7 +33,8 @@ func (f Finish) Says(first, last int) string {
 	return ""
 }
 
-// Fair lists the events that cannot be left out for ever.
+// Fair returns the numbers of the fair events that exist in the setup. A fair event must happen
+// eventually if it stays possible.
 func Fair(events []EventInfo) []int {
 	var fair []int
 	for n, e := range events {
@@ -43,9 +45,9 @@ func Fair(events []EventInfo) []int {
 	return fair
 }
 
-// Ended judges the run as a whole: nobody adds events to it. If it is over, its last step
-// breaks each rule that must happen in the end and has not happened. A search judges in the
-// same way. The trace itself stays as it is.
+// Ended returns the trace judged as a complete run, to which no event will be added. If the run is
+// over, its last step breaks each eventually-property that was not met, as in a search. It does not
+// modify t.
 func (t Trace) Ended() Trace {
 	verdicts := slices.Clone(t.Steps[t.Len()].Verdicts)
 	var finish Finish
@@ -55,12 +57,12 @@ func (t Trace) Ended() Trace {
 		if v.Kind != KindEventually || v.Outcome == Broken || v.Reason == "" {
 			continue
 		}
-		since := t.unmet(i)
+		since := t.unmetSince(i)
 		if since > 0 && !v.Again {
 			continue // it has happened once
 		}
 		if finish == NoFinish {
-			if finish, first, last = t.finish(); finish == NoFinish {
+			if finish, first, last = t.findFinish(); finish == NoFinish {
 				return t
 			}
 		}
@@ -80,8 +82,8 @@ func (t Trace) Ended() Trace {
 	return t
 }
 
-// unmet is the step since which a property has failed, up to the last step.
-func (t Trace) unmet(property int) int {
+// unmetSince returns the step from which a property has failed without a break up to the last step.
+func (t Trace) unmetSince(property int) int {
 	n := t.Len()
 	for n > 0 && t.Steps[n-1].Verdicts[property].Reason != "" {
 		n--
@@ -89,30 +91,31 @@ func (t Trace) unmet(property int) int {
 	return n
 }
 
-// finish says whether the run is over. With Loop, the steps from first to last repeat.
-func (t Trace) finish() (f Finish, first, last int) {
+// findFinish returns why the run is over, or NoFinish. With Loop, the steps from first to last
+// repeat.
+func (t Trace) findFinish() (f Finish, first, last int) {
 	events, state := t.Machine.Events(), t.Steps[t.Len()].State
-	defer behind(t.behind(t.Len()))
+	defer repanicWithEvents(t.lazyCodesTo(t.Len()))
 	fair := Fair(events)
-	if slices.ContainsFunc(fair, func(e int) bool { return t.possible(state, e) }) {
-		return t.loop(fair)
+	if slices.ContainsFunc(fair, func(e int) bool { return t.isEnabled(state, e) }) {
+		return t.findFairLoop(fair)
 	}
 	for e := range events {
-		if t.possible(state, e) {
+		if t.isEnabled(state, e) {
 			return Standstill, 0, 0
 		}
 	}
 	return DeadEnd, 0, 0
 }
 
-func (t Trace) possible(s State, event int) bool {
+func (t Trace) isEnabled(s State, event int) bool {
 	_, _, reason := t.Machine.Step(s, event)
 	return reason == ""
 }
 
-// loop finds the shortest round at the end of the run in which each fair event happens or is
-// impossible at some place. Events that could not happen behind it are no part of it.
-func (t Trace) loop(fair []int) (f Finish, first, last int) {
+// findFairLoop returns the shortest cycle at the end of the run in which each fair event happens or
+// is disabled somewhere. Trailing events that did not happen are ignored.
+func (t Trace) findFairLoop(fair []int) (f Finish, first, last int) {
 	last = t.Len()
 	for last > 0 && !t.Steps[last].Happened() {
 		last--
@@ -125,7 +128,7 @@ func (t Trace) loop(fair []int) (f Finish, first, last int) {
 	for n := last; n > earliest; n-- {
 		step, before := t.Steps[n], t.Steps[n-1].State
 		fair = slices.DeleteFunc(fair, func(e int) bool {
-			return step.Happened() && step.Event == e || !t.possible(before, e)
+			return step.Happened() && step.Event == e || !t.isEnabled(before, e)
 		})
 		if len(fair) == 0 && before == end {
 			return Loop, n, last
@@ -134,9 +137,9 @@ func (t Trace) loop(fair []int) (f Finish, first, last int) {
 	return NoFinish, 0, 0
 }
 
-// Finish says whether the run is over. With Loop, its last step leads back to the step loop.
-// Otherwise loop is -1.
+// Finish returns why the run is over, or [NoFinish]. With Loop, its last step leads back to the
+// step loop. Otherwise loop is -1.
 func (t Trace) Finish() (f Finish, loop int) {
-	f, first, _ := t.finish()
+	f, first, _ := t.findFinish()
 	return f, first - 1
 }

@@ -1,7 +1,7 @@
 package engine
 
-// Ending is what a scenario declares about how the runs of one setup end. Package analysis reads
-// it. Every field is optional, and every function may return "" to get the plain words.
+// Ending declares how the runs of one setup are judged and described. Package analysis reads it.
+// Every field is optional, and every function may return "" to get the plain words.
 //
 // A clause has no full stop, and begins in lower case unless it begins with a name like SCM.
 type Ending struct {
@@ -60,7 +60,7 @@ type RuleEnding struct {
 	Effect func(Moment) string
 }
 
-// Moment is a step of a run, as the functions of an [Ending] see it.
+// Moment is a step of a run, as passed to the functions of an [Ending].
 type Moment struct {
 	Trace Trace // the whole run, with what follows if the system is left alone
 	Step  int

@@ -21,7 +21,7 @@ const (
 	GroupEnvironment Group = "environment" // crashes, restarts and the like
 )
 
-// Sign says what kind of turn an event is for the whole run, where it is one.
+// Sign marks an event that diagrams highlight, such as an election or a fault.
 type Sign string
 
 // The signs.
@@ -58,7 +58,7 @@ type EventInfo struct {
 	Absent    string `json:"-"` // why it does not exist in this setup; empty when it does
 }
 
-// Each makes one event for each argument.
+// Each returns a value for [Action.Each] with one event for each argument.
 func Each(args []Arg) [][]Arg {
 	each := make([][]Arg, 0, len(args))
 	for _, a := range args {
@@ -67,7 +67,8 @@ func Each(args []Arg) [][]Arg {
 	return each
 }
 
-// Pairs makes one event for each ordered pair of two different arguments.
+// Pairs returns a value for [Action.Each] with one event for each ordered pair of different
+// arguments.
 func Pairs(args []Arg) [][]Arg {
 	pairs := [][]Arg{} // nil would be a forgotten Action.Each
 	for i, a := range args {
@@ -80,20 +81,20 @@ func Pairs(args []Arg) [][]Arg {
 	return pairs
 }
 
-// usualText is room for most names and labels of events. A buffer of a constant size needs
+// nameBufferSize is enough for most names and labels of events. A buffer of a constant size needs
 // no allocation, and each machine names thousands of events.
-const usualText = 128
+const nameBufferSize = 128
 
-func longName(action string, args []Arg) Event {
-	name := append(make([]byte, 0, usualText), action...)
+func eventName(action string, args []Arg) Event {
+	name := append(make([]byte, 0, nameBufferSize), action...)
 	for _, a := range args {
 		name = append(append(name, ':'), a.Name...)
 	}
 	return Event(name)
 }
 
-func code(key string, args []Arg) string {
-	short := append(make([]byte, 0, usualText), key...)
+func eventCode(key string, args []Arg) string {
+	short := append(make([]byte, 0, nameBufferSize), key...)
 	for i, a := range args {
 		if i > 0 {
 			short = append(short, '-')
@@ -101,4 +102,14 @@ func code(key string, args []Arg) string {
 		short = append(short, a.Short...)
 	}
 	return string(short)
+}
+
+// EventKind is a group of actions whose events share one slot on their node. The slot shows one of
+// them, and folds the others into the node's menu.
+type EventKind struct {
+	Actions []string // by name; the slot shows an event of the first one that can happen
+	Idle    string   // what the slot says while it has no event: "nothing to flush"
+	// OneAtATime promises that no node ever has two events of the kind to choose from. A node that
+	// has only such kinds needs no room for folded events.
+	OneAtATime bool
 }

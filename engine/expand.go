@@ -6,36 +6,37 @@ import "slices"
 // for memory overlap.
 const batchSize = 256
 
-// worker is a Worker of a space. It keeps new states until its turn comes, and then adds them.
+// A worker is the [Worker] of a space. It keeps new states until its turn comes, and then adds
+// them.
 type worker[S comparable] struct {
 	space *space[S]
-	seen  found[S] // what was published when it was not its turn
+	seen  stateSet[S] // a snapshot of the space, for lookups outside the worker's turn
 
 	first, last int
-	end         int      // the states of the range before it fit into the space
-	turn        bool     // all states before the range are committed
-	gists       []gist   // of each state of the range
-	targets     []uint32 // with Limits.Edges, of all events that can happen
+	end         int            // the states from first up to here fit into the space
+	hasTurn     bool           // all states before the range are committed
+	summaries   []stateSummary // of each state of the range
+	targets     []uint32       // with Limits.Edges, of all events that can happen
 	totals      Totals
 
-	now       int // the state that is judged or expanded
-	parent    S   // a copy of the state that is expanded: a guard that writes is found out
+	current   int // the state that is judged or expanded
+	parent    S   // a copy of the state being expanded, to detect a guard that writes
 	waiting   int // successors that are not looked up yet
 	states    [batchSize]S
 	successor [batchSize]successor
 	slots     [batchSize]uint32 // of each successor: the first that is empty or has such a hash
 	numbers   [batchSize]uint32 // and the number there plus one
-	open      [batchSize]uint16 // successors that are not there
+	missing   [batchSize]uint16 // positions of the successors that were not found at once
 	touched   byte
 
 	candidates []uint16 // room for the events that pass the filter
-	happened   []bool   // of each event: the audit has a witness of it
+	happened   []bool   // for each event, whether the audit has an observation of it
 
-	fresh []S         // what was not found: new, unless somebody adds it before
-	about []successor // of each fresh state
+	deferred        []S         // successors that were not found, kept until the worker's turn
+	deferredOrigins []successor // the origin of each deferred state
 }
 
-// successor is where a state came from.
+// A successor holds the hash and the origin of a state that an event has led to.
 type successor struct {
 	hash   uint64
 	parent uint32
@@ -49,16 +50,16 @@ func (s *space[S]) Worker() Worker {
 }
 
 func (w *worker[S]) Judge(first, end int) Totals {
-	w.clear()
-	defer w.contain()
+	w.resetTotals()
+	defer w.repanicWithCulprit()
 	for n := first; n < end; n++ {
-		w.now, w.parent = n, *w.space.found.states.at(n)
-		w.judge(n, &w.parent)
+		w.current, w.parent = n, *w.space.found.states.at(n)
+		w.checkProperties(n, &w.parent)
 	}
 	return w.totals
 }
 
-func (w *worker[S]) clear() {
+func (w *worker[S]) resetTotals() {
 	counts := w.totals.Properties
 	for i := range counts {
 		counts[i] = Count{First: -1}
@@ -66,9 +67,10 @@ func (w *worker[S]) clear() {
 	w.totals = Totals{Properties: counts}
 }
 
-// judge evaluates the properties in state n, and gives the marks of it.
-func (w *worker[S]) judge(n int, s *S) (g gist) {
-	judged := w.space.judged
+// checkProperties evaluates the properties in state n, counts the results, and returns the state's
+// marks.
+func (w *worker[S]) checkProperties(n int, s *S) (g stateSummary) {
+	judged := w.space.checks
 	for i := range judged {
 		j := &judged[i]
 		if j.fails(s).Well() == j.usual {
@@ -87,26 +89,26 @@ func (w *worker[S]) judge(n int, s *S) (g gist) {
 }
 
 func (w *worker[S]) Expand(first, end int) {
-	w.first, w.last, w.end, w.turn = first, end, end, false
-	w.gists, w.targets, w.fresh, w.about, w.waiting = w.gists[:0], w.targets[:0], w.fresh[:0], w.about[:0], 0
-	w.clear()
-	w.look()
-	defer w.contain()
+	w.first, w.last, w.end, w.hasTurn = first, end, end, false
+	w.summaries, w.targets, w.deferred, w.deferredOrigins, w.waiting = w.summaries[:0], w.targets[:0], w.deferred[:0], w.deferredOrigins[:0], 0
+	w.resetTotals()
+	w.refreshSnapshot()
+	defer w.repanicWithCulprit()
 	for n := first; n < w.end; n++ {
-		w.now = n
-		w.expand(n)
+		w.current = n
+		w.expandState(n)
 	}
-	w.lookUp()
+	w.flushBatch()
 }
 
-// expand makes the successors of state n. It calls all guards for one state, then for the next.
-// To call one guard for 64 states was no faster. A cache of their results would not be either:
-// guards read too many different values.
-func (w *worker[S]) expand(n int) {
+// expandState computes the successors of state n. It calls all guards for one state, then for the
+// next. To call one guard for 64 states was no faster. A cache of their results would not be
+// either: guards read too many different values.
+func (w *worker[S]) expandState(n int) {
 	parent, stored, sampled := &w.parent, w.seen.states.at(n), isSampled(n)
 	*parent = *stored
-	g := w.judge(n, parent)
-	for _, i := range w.space.candidates(parent, w.candidates) {
+	g := w.checkProperties(n, parent)
+	for _, i := range w.space.filterSteps(parent, w.candidates) {
 		step := &w.space.steps[i]
 		if !step.unless(parent, step.at).Well() {
 			continue
@@ -115,46 +117,45 @@ func (w *worker[S]) expand(n int) {
 		*next = *parent
 		step.do(next, step.at, nil)
 		if sampled || !w.happened[i] {
-			w.space.witness(witness{state: n, step: int(i), result: w.space.hash.sum(next), isFirst: !w.happened[i]})
+			w.space.recordObservation(observation{state: n, step: int(i), result: w.space.hash.sum(next), isFirst: !w.happened[i]})
 			w.happened[i] = true
 		}
 		w.successor[w.waiting] = successor{parent: uint32(n), edge: uint32(w.totals.Transitions)}
 		w.totals.Transitions++
 		g = (g + 2) | step.fair
 		if w.waiting++; w.waiting == batchSize {
-			w.lookUp()
+			w.flushBatch()
 		}
 	}
 	if *parent != *stored {
 		panic(stateWritten{})
 	}
 	if sampled {
-		w.space.witness(witness{state: n, step: ofRules, result: uint64(g)})
+		w.space.recordObservation(observation{state: n, step: rulesStep, result: uint64(g)})
 	}
-	w.gists = append(w.gists, g)
-	if g.events() == 0 {
+	w.summaries = append(w.summaries, g)
+	if g.eventCount() == 0 {
 		w.totals.Ends++
 	}
 }
 
-// look brings what the worker sees up to date, and begins its turn if that has
-// come.
-func (w *worker[S]) look() {
-	if w.turn {
+// refreshSnapshot updates the worker's snapshot of the space, and begins its turn if that has come.
+func (w *worker[S]) refreshSnapshot() {
+	if w.hasTurn {
 		return
 	}
-	w.turn = w.space.Expanded() == w.first
-	w.seen = w.space.published()
-	if w.turn {
-		w.settle()
+	w.hasTurn = w.space.Expanded() == w.first
+	w.seen = w.space.snapshot()
+	if w.hasTurn {
+		w.addDeferred()
 	}
 }
 
-// lookUp finds the successors that wait, or adds them.
-func (w *worker[S]) lookUp() {
-	w.look()
+// flushBatch hashes the waiting successors and resolves them.
+func (w *worker[S]) flushBatch() {
+	w.refreshSnapshot()
 	f := &w.seen
-	if w.turn {
+	if w.hasTurn {
 		f = &w.space.found
 	}
 	if w.space.limits.Edges {
@@ -163,51 +164,52 @@ func (w *worker[S]) lookUp() {
 	for i := range w.waiting {
 		w.successor[i].hash = w.space.hash.sum(&w.states[i])
 	}
-	w.resolve(f, w.states[:w.waiting], w.successor[:w.waiting])
-	if w.turn {
+	w.resolveBatch(f, w.states[:w.waiting], w.successor[:w.waiting])
+	if w.hasTurn {
 		w.space.publish()
 	}
 	w.waiting = 0
 }
 
-// resolve finds up to batchSize successors, and adds or keeps what is not there.
-func (w *worker[S]) resolve(f *found[S], states []S, about []successor) {
-	w.readAhead(f, about)
+// resolveBatch looks up at most batchSize successors. It adds the new ones in the worker's turn,
+// and defers them otherwise.
+func (w *worker[S]) resolveBatch(f *stateSet[S], states []S, about []successor) {
+	w.prefetch(f, about)
 	size := len(f.index.slots)
-	for _, i := range w.open[:w.recognize(f, states, about)] {
+	for _, i := range w.missing[:w.matchFirstCandidates(f, states, about)] {
 		at := int(w.slots[i])
 		if len(f.index.slots) != size { // it has grown
-			at = f.index.begin(about[i].hash)
+			at = f.index.firstSlot(about[i].hash)
 		}
-		if w.turn && w.fits() {
-			w.enter(&states[i], &about[i], at)
-		} else if !w.turn {
-			w.keep(&states[i], &about[i], at)
+		if w.hasTurn && w.hasRoom() {
+			w.addSuccessor(&states[i], &about[i], at)
+		} else if !w.hasTurn {
+			w.deferSuccessor(&states[i], &about[i], at)
 		}
 	}
 }
 
-// readAhead reads what the search for each successor will read. No read depends on
-// that for another one, so the processor overlaps them: the more, the shorter the loops.
-func (w *worker[S]) readAhead(f *found[S], about []successor) {
-	w.touched += f.index.touch(about)
+// prefetch loads the memory that the lookup of each successor will read. The loads are independent
+// and the loops short, so the processor overlaps them.
+func (w *worker[S]) prefetch(f *stateSet[S], about []successor) {
+	w.touched += f.index.prefetch(about)
 	for i := range about {
-		at, slot := f.index.candidate(f.index.begin(about[i].hash), about[i].hash)
+		at, slot := f.index.findCandidate(f.index.firstSlot(about[i].hash), about[i].hash)
 		w.slots[i], w.numbers[i] = uint32(at), uint32(slot)
 	}
-	w.touched += f.states.touch(w.numbers[:len(about)])
+	w.touched += f.states.prefetch(w.numbers[:len(about)])
 }
 
-// recognize finds the successors that are the first state with their hash, as most are.
-// It puts the others into open, in order, and gives their number.
-func (w *worker[S]) recognize(f *found[S], states []S, about []successor) (open int) {
+// matchFirstCandidates resolves the successors that equal the first stored state with their hash,
+// as most do. It lists the others in w.missing, and returns their number.
+func (w *worker[S]) matchFirstCandidates(f *stateSet[S], states []S, about []successor) (open int) {
 	for i := range about {
 		n := int(w.numbers[i]) - 1
 		known := uint(n) < uint(f.states.n) && *f.states.at(n) == states[i]
 		if known && w.space.limits.Edges {
 			w.targets[about[i].edge] = uint32(n)
 		}
-		w.open[open] = uint16(i)
+		w.missing[open] = uint16(i)
 		more := 1
 		if known {
 			more = 0
@@ -217,37 +219,38 @@ func (w *worker[S]) recognize(f *found[S], states []S, about []successor) (open 
 	return open
 }
 
-// keep keeps a successor for the worker's turn, if it is not found from a slot on.
-func (w *worker[S]) keep(state *S, about *successor, at int) {
+// deferSuccessor saves a successor for the worker's turn, unless a lookup from slot at finds it.
+func (w *worker[S]) deferSuccessor(state *S, about *successor, at int) {
 	n, known := w.seen.find(state, about.hash, at)
 	if !known {
-		w.fresh, w.about = append(w.fresh, *state), append(w.about, *about)
+		w.deferred, w.deferredOrigins = append(w.deferred, *state), append(w.deferredOrigins, *about)
 	} else if w.space.limits.Edges {
 		w.targets[about.edge] = uint32(n)
 	}
 }
 
-// contain is deferred around many calls of the model's functions. After a panic it calls each again
-// in the same state, to find out which one failed.
-func (w *worker[S]) contain() {
+// repanicWithCulprit must be deferred around calls of the model's functions. It turns a panic into
+// a [Failure] that names the function at fault.
+func (w *worker[S]) repanicWithCulprit() {
 	cause := recover()
 	if cause == nil {
 		return
 	}
 	if _, ok := cause.(stateWritten); ok {
-		panic(w.space.writer(w.now))
+		panic(w.space.stateWriteFailure(w.current))
 	}
 	f := Failed(cause)
-	f.What, f.Number = w.culprit(), w.now
+	f.What, f.Number = w.findCulprit(), w.current
 	panic(f)
 }
 
-// culprit is the function that panics in the state; empty: none does.
-func (w *worker[S]) culprit() string {
+// findCulprit calls each function of the model in the current state, and returns the name of the
+// first that panics, or "".
+func (w *worker[S]) findCulprit() string {
 	c := w.space.machine
-	for _, j := range w.space.judged {
+	for _, j := range w.space.checks {
 		if panics(w.parent, func(s *S) { j.fails(s) }) {
-			return c.propertyOf(j.property)
+			return c.propertyName(j.property)
 		}
 	}
 	if facts := c.model.Filter.Facts; facts != nil && panics(w.parent, func(s *S) { facts(s) }) {
@@ -256,10 +259,10 @@ func (w *worker[S]) culprit() string {
 	for _, step := range w.space.steps {
 		blocked := true
 		if panics(w.parent, func(s *S) { blocked = !step.unless(s, step.at).Well() }) {
-			return c.guardOf(step.event)
+			return c.guardName(step.event)
 		}
 		if !blocked && panics(w.parent, func(s *S) { step.do(s, step.at, nil) }) {
-			return c.effectOf(step.event)
+			return c.effectName(step.event)
 		}
 	}
 	return ""

@@ -20,10 +20,10 @@ type ruled interface{ rulesAlone(edges Space) int }
 
 func (s *space[S]) rulesAlone(edges Space) (transitions int) {
 	w := s.Worker().(*worker[S])
-	w.clear()
+	w.resetTotals()
 	for n := range s.Len() {
 		w.parent = *s.found.states.at(n)
-		w.judge(n, &w.parent)
+		w.checkProperties(n, &w.parent)
 		if edges != nil {
 			copy(w.numbers[w.waiting:], edges.Targets(n))
 		}
@@ -102,11 +102,11 @@ type weak[S comparable] struct{ *compiled[S] }
 
 func (m weak[S]) Space(start State, limits Limits) Space {
 	s := m.compiled.Space(start, limits).(*space[S])
-	s.hash = hasher[S]{runs: []run{{0, 1}}}
+	s.hash = hasher[S]{ranges: []byteRange{{0, 1}}}
 	s.found.index = newIndex(firstIndexBits)
 	first := start.(S)
 	hash := s.hash.sum(&first)
-	s.found.index.put(s.found.index.begin(hash), hash, 0)
+	s.found.index.put(s.found.index.firstSlot(hash), hash, 0)
 	s.publish()
 	return s
 }

@@ -2,7 +2,10 @@ package engine
 
 import (
 	"fmt"
+	"path"
 	"runtime/debug"
+	"slices"
+	"strings"
 )
 
 // Failure is a panic of a model's function, with the schedule that leads there. A machine panics
@@ -17,7 +20,7 @@ type Failure struct {
 	Stack    []byte
 }
 
-// Failed makes a failure of what recover gives; nil of nil.
+// Failed converts the result of recover to a Failure. It returns nil for nil.
 func Failed(cause any) *Failure {
 	if cause == nil {
 		return nil
@@ -28,14 +31,14 @@ func Failed(cause any) *Failure {
 	return &Failure{Cause: cause, Stack: debug.Stack(), Number: -1}
 }
 
-// Contain makes a call and gives its panic as a failure; nil: there was none.
+// Contain calls a function and returns its panic as a Failure, or nil if it does not panic.
 func Contain(call func()) (f *Failure) {
 	defer func() { f = Failed(recover()) }()
 	call()
 	return nil
 }
 
-// In names the scenario, where that is not known yet.
+// In sets the scenario's ID unless it is set already, and returns f.
 func (f *Failure) In(scenario string) *Failure {
 	if f.Scenario == "" {
 		f.Scenario = scenario
@@ -45,8 +48,8 @@ func (f *Failure) In(scenario string) *Failure {
 
 const failurePrefix = "this model failed: "
 
-// Error is one sentence: "this model failed: hdds-17458, the effect of a2 behind
-// the events a1.a1: index out of range".
+// Error returns one sentence, such as "this model failed: hdds-17458, the effect of a2 after the
+// events a1.a1: index out of range".
 func (f *Failure) Error() string {
 	text := failurePrefix
 	if f.Scenario != "" {
@@ -63,13 +66,13 @@ func (f *Failure) whatAndWhen() string {
 	case f.Known && len(f.Codes) == 0:
 		return f.What + " at the start"
 	case f.Known:
-		return f.What + " after the events " + join(f.Codes)
+		return f.What + " after the events " + joinCodes(f.Codes)
 	}
 	return f.What
 }
 
-// join is a schedule as links have it; of a long one its end.
-func join(codes []string) string {
+// joinCodes joins event codes with dots, as in links. Of a long schedule it keeps only the end.
+func joinCodes(codes []string) string {
 	const most = 60
 	text := ""
 	if len(codes) > most {
@@ -85,8 +88,8 @@ func join(codes []string) string {
 	return text
 }
 
-// Behind puts events in front of those that lead to the state: where a search
-// began with the state that they lead to.
+// Behind prepends codes to the events that lead to the failure, and returns f. Use it when a search
+// did not begin at the start.
 func (f *Failure) Behind(codes []string) *Failure {
 	if f.Known {
 		f.Codes = append(append([]string{}, codes...), f.Codes...)
@@ -94,9 +97,9 @@ func (f *Failure) Behind(codes []string) *Failure {
 	return f
 }
 
-// about is deferred by what calls a function of a model: a panic goes on as a
-// failure that says which function it was.
-func about(what func() string) {
+// repanicWithName must be deferred around a call of a model's function. It turns a panic into a
+// [Failure] with the name that what returns.
+func repanicWithName(what func() string) {
 	cause := recover()
 	if cause == nil {
 		return
@@ -108,9 +111,9 @@ func about(what func() string) {
 	panic(f)
 }
 
-// behind is deferred by what asks a machine about a state: a failure goes on
-// with the events that lead there.
-func behind(codes func() []string) {
+// repanicWithEvents must be deferred around a call of a machine. It adds to a [Failure] the codes
+// of the events that lead to the state.
+func repanicWithEvents(codes func() []string) {
 	cause := recover()
 	if cause == nil {
 		return
@@ -122,10 +125,39 @@ func behind(codes func() []string) {
 	panic(f)
 }
 
-// guardOf, effectOf, wordsOf and propertyOf name functions of a model.
-func (c *compiled[S]) guardOf(event int) string  { return "the guard of " + c.events[event].Code }
-func (c *compiled[S]) effectOf(event int) string { return "the effect of " + c.events[event].Code }
-func (c *compiled[S]) wordsOf(event int) string  { return "the words of " + c.events[event].Code }
-func (c *compiled[S]) propertyOf(i int) string {
+// guardName returns the name of an event's guard, for a [Failure].
+func (c *compiled[S]) guardName(event int) string  { return "the guard of " + c.events[event].Code }
+func (c *compiled[S]) effectName(event int) string { return "the effect of " + c.events[event].Code }
+func (c *compiled[S]) wordsName(event int) string  { return "the words of " + c.events[event].Code }
+func (c *compiled[S]) propertyName(i int) string {
 	return "the property " + c.model.Properties[i].Name
+}
+
+// libraryPrefixes are the packages in which a model's mistake may surface, but never lies.
+var libraryPrefixes = []string{"panic(", "runtime.", "runtime/", "internal/", "fmt.", "reflect.", "slices.", "strconv.", "strings.", "interleave/engine.", "interleave/scenarios/kit"}
+
+// callerPrefixes are the packages that call a model. A stack that reaches them first has no line of
+// it.
+var callerPrefixes = []string{"interleave/cmd/", "interleave/engine/analysis.", "interleave/engine/explore.", "interleave/web", "testing."}
+
+// Where returns the file and line of the model at which it failed, such as "model.go:276". It
+// returns "" if no function of the model was running.
+func (f *Failure) Where() string {
+	stack := string(f.Stack)
+	first := strings.LastIndex(stack, "\npanic(") // deferred functions may have panicked again
+	if first < 0 {
+		return ""
+	}
+	lines := strings.Split(stack[first+1:], "\n")
+	for ; len(lines) >= 2; lines = lines[2:] { // a frame is a function and its position
+		isIn := func(prefix string) bool { return strings.HasPrefix(lines[0], prefix) }
+		position, _, _ := strings.Cut(strings.TrimSpace(lines[1]), " +0x")
+		switch {
+		case slices.ContainsFunc(callerPrefixes, isIn):
+			return ""
+		case !slices.ContainsFunc(libraryPrefixes, isIn) && !strings.Contains(position, "scenarios/kit/"):
+			return path.Base(position)
+		}
+	}
+	return ""
 }

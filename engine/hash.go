@@ -8,41 +8,39 @@ import (
 	"unsafe"
 )
 
-// hasher gives equal states equal hashes. States that are made of integers and
-// booleans are hashed as memory, without the bytes that == does not look at;
-// others, which a model should not have, by the runtime's slower way.
+// A hasher hashes states. It hashes a state of integers and booleans as raw memory, without the
+// padding. For any other state it falls back to the slower package maphash.
 type hasher[S comparable] struct {
-	runs   []run // that decide equality; nil: use seed
+	ranges []byteRange // the bytes that decide equality; nil means to use seed
 	seed   maphash.Seed
-	packed bool // every byte decides
+	packed bool // the state has no padding
 }
 
-// run is a part of a state's memory.
-type run struct{ from, to uintptr }
+// A byteRange is a part of a state's memory.
+type byteRange struct{ from, to uintptr }
 
 func newHasher[S comparable]() hasher[S] {
 	t := reflect.TypeFor[S]()
-	runs, ok := runsOf(t, 0, nil)
+	runs, ok := appendByteRanges(t, 0, nil)
 	if !ok {
 		return hasher[S]{seed: maphash.MakeSeed()}
 	}
-	return hasher[S]{runs: runs, packed: len(runs) == 1 && runs[0] == run{0, t.Size()}}
+	return hasher[S]{ranges: runs, packed: len(runs) == 1 && runs[0] == byteRange{0, t.Size()}}
 }
 
-// runsOf appends the parts of a value at an offset that decide whether it is
-// equal to another one. ok is false where memory does not decide, as with
-// floats and strings.
-func runsOf(t reflect.Type, at uintptr, runs []run) (_ []run, ok bool) {
+// appendByteRanges appends the bytes that decide the equality of a value of type t at offset at. ok
+// is false where memory does not decide, as with floats and strings.
+func appendByteRanges(t reflect.Type, at uintptr, runs []byteRange) (_ []byteRange, ok bool) {
 	switch k := t.Kind(); {
 	case k >= reflect.Bool && k <= reflect.Uintptr:
 		if last := len(runs) - 1; last >= 0 && runs[last].to == at {
 			runs[last].to += t.Size()
 			return runs, true
 		}
-		return append(runs, run{at, at + t.Size()}), true
+		return append(runs, byteRange{at, at + t.Size()}), true
 	case k == reflect.Array:
 		for i := range t.Len() {
-			if runs, ok = runsOf(t.Elem(), at+uintptr(i)*t.Elem().Size(), runs); !ok {
+			if runs, ok = appendByteRanges(t.Elem(), at+uintptr(i)*t.Elem().Size(), runs); !ok {
 				return nil, false
 			}
 		}
@@ -52,7 +50,7 @@ func runsOf(t reflect.Type, at uintptr, runs []run) (_ []run, ok bool) {
 			if f.Name == "_" {
 				continue // == does not look at it
 			}
-			if runs, ok = runsOf(f.Type, at+f.Offset, runs); !ok {
+			if runs, ok = appendByteRanges(f.Type, at+f.Offset, runs); !ok {
 				return nil, false
 			}
 		}
@@ -61,18 +59,18 @@ func runsOf(t reflect.Type, at uintptr, runs []run) (_ []run, ok bool) {
 	return nil, false
 }
 
-// sum is the hash of a state.
+// sum returns the hash of a state.
 func (h *hasher[S]) sum(s *S) uint64 {
-	if h.runs == nil {
+	if h.ranges == nil {
 		return maphash.Comparable(h.seed, *s)
 	}
 	memory := unsafe.Slice((*byte)(unsafe.Pointer(s)), unsafe.Sizeof(*s))
 	if h.packed {
-		return hashOf(memory, 0)
+		return hashBytes(memory, 0)
 	}
 	var sum uint64
-	for _, r := range h.runs {
-		sum = hashOf(memory[r.from:r.to], sum)
+	for _, r := range h.ranges {
+		sum = hashBytes(memory[r.from:r.to], sum)
 	}
 	return sum
 }
@@ -84,9 +82,9 @@ const (
 	hash2 = 0x8ebc6af09c88c6e3
 )
 
-// hashOf is a hash of bytes in the manner of wyhash: 16 bytes a multiplication.
-// The last two words of many bytes overlap with those before.
-func hashOf(b []byte, sum uint64) uint64 {
+// hashBytes hashes b in the manner of wyhash, with one multiplication for every 16 bytes. The last
+// 16 bytes may overlap with those before.
+func hashBytes(b []byte, sum uint64) uint64 {
 	n := len(b)
 	sum = mix(sum^hash0, uint64(n)^hash1)
 	var low, high uint64

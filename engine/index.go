@@ -6,12 +6,11 @@ import (
 	"interleave/engine/pages"
 )
 
-// index finds the numbers of states by their hashes: open addressing with
-// linear probing. A slot has the upper half of a hash in its upper half and a
-// number plus one in its lower half; 0 is empty. What it finds are candidates:
-// only the states themselves tell.
+// An index maps hashes to state numbers, by open addressing with linear probing. A slot holds the
+// upper half of a hash and the state's number plus one; 0 is empty. A match is only a candidate, so
+// the caller must compare the states.
 //
-// One goroutine may put while others look.
+// One goroutine may put while others read.
 type index struct {
 	slots []uint64
 	shift uint // a hash begins at the slot of its upper 64-shift bits
@@ -31,16 +30,16 @@ func (x *index) free() {
 
 func (x *index) bytes() int64 { return int64(len(x.slots)) * 8 }
 
-// begin is the slot at which the probing of a hash begins.
-func (x *index) begin(hash uint64) int { return int(hash >> x.shift) }
+// firstSlot returns the slot at which probing for a hash begins.
+func (x *index) firstSlot(hash uint64) int { return int(hash >> x.shift) }
 
-// after is the slot after a slot.
-func (x *index) after(i int) int { return (i + 1) & (len(x.slots) - 1) }
+// nextSlot returns the slot after i, wrapping around at the end.
+func (x *index) nextSlot(i int) int { return (i + 1) & (len(x.slots) - 1) }
 
-func (x *index) slot(i int) uint64 { return atomic.LoadUint64(&x.slots[i]) }
+func (x *index) loadSlot(i int) uint64 { return atomic.LoadUint64(&x.slots[i]) }
 
-// touch reads the slot at which the probing of each hash begins.
-func (x *index) touch(about []successor) (sum byte) {
+// prefetch loads the first slot of each hash into the processor's cache.
+func (x *index) prefetch(about []successor) (sum byte) {
 	slots, shift := x.slots, x.shift&63 // in registers
 	for i := range about {
 		sum += byte(atomic.LoadUint64(&slots[about[i].hash>>shift]))
@@ -48,35 +47,32 @@ func (x *index) touch(about []successor) (sum byte) {
 	return sum
 }
 
-// numbered reports whether a slot has a state with the upper half of a hash,
-// and which.
-func numbered(slot, hash uint64) (n int, same bool) {
+// decodeSlot returns the state number in a slot, and whether the slot matches hash.
+func decodeSlot(slot, hash uint64) (n int, same bool) {
 	return int(slot&(1<<32-1)) - 1, slot>>32 == hash>>32
 }
 
-// candidate is the first slot, from slot i on, that is empty or may be that of a state
-// with a hash.
-func (x *index) candidate(i int, hash uint64) (at int, slot uint64) {
-	for slot = x.slot(i); slot != 0 && slot>>32 != hash>>32; slot = x.slot(i) {
-		i = x.after(i)
+// findCandidate returns the first slot from i on that is empty or matches hash.
+func (x *index) findCandidate(i int, hash uint64) (at int, slot uint64) {
+	for slot = x.loadSlot(i); slot != 0 && slot>>32 != hash>>32; slot = x.loadSlot(i) {
+		i = x.nextSlot(i)
 	}
 	return i, slot
 }
 
-// put adds a number whose state is not there. The slots between where its hash begins and
-// slot i are taken.
+// put stores the number of a new state in the first empty slot from i on.
 func (x *index) put(i int, hash uint64, n int) {
 	for x.slots[i] != 0 {
-		i = x.after(i)
+		i = x.nextSlot(i)
 	}
 	storeSlot(&x.slots[i], hash&^(1<<32-1)|uint64(n+1))
 }
 
-// crowded reports whether an index with n numbers must grow before the next.
-func (x *index) crowded(n int) bool { return (n+1)*3 > len(x.slots)*2 }
+// needsGrowth reports whether an index with n entries must grow before it takes another one.
+func (x *index) needsGrowth(n int) bool { return (n+1)*3 > len(x.slots)*2 }
 
-// grownBits is the size of the next index.
-func (x *index) grownBits() uint {
+// nextSizeBits returns the base-2 logarithm of the size to grow to.
+func (x *index) nextSizeBits() uint {
 	bits := 64 - x.shift
 	if bits < largeIndexBits {
 		return bits + 2
@@ -84,11 +80,13 @@ func (x *index) grownBits() uint {
 	return bits + 1
 }
 
-// grown returns a larger index with the same numbers. Each call of together moves a part, and parts
-// end at empty slots, so they cannot meet. To keep two tables for a while made each lookup slower.
-func (x *index) grown(together Together) index {
-	y := newIndex(x.grownBits())
-	move := func(i, n int) { y.take(x, x.gap(i*len(x.slots)/n), x.gap((i+1)*len(x.slots)/n)) }
+// grow returns a larger index with the same entries. It copies parts in parallel. They end at empty
+// slots, so they cannot overlap.
+func (x *index) grow(together Together) index {
+	y := newIndex(x.nextSizeBits())
+	move := func(i, n int) {
+		y.copySlots(x, x.nextEmptySlot(i*len(x.slots)/n), x.nextEmptySlot((i+1)*len(x.slots)/n))
+	}
 	if together == nil {
 		move(0, 1)
 	} else {
@@ -97,17 +95,17 @@ func (x *index) grown(together Together) index {
 	return y
 }
 
-// gap is the first empty slot from slot i on.
-func (x *index) gap(i int) int {
+// nextEmptySlot returns the first empty slot from slot i on.
+func (x *index) nextEmptySlot(i int) int {
 	for x.slots[i&(len(x.slots)-1)] != 0 {
 		i++
 	}
 	return i
 }
 
-// take adds some slots of a smaller index, which may go on at its first slot. It collects the full
-// ones before: a wrong guess of the processor costs more than a move.
-func (x *index) take(smaller *index, from, to int) {
+// copySlots inserts the slots of a smaller index between from and to, which may wrap around. It
+// collects the full slots first, because a mispredicted branch costs more than a copy.
+func (x *index) copySlots(smaller *index, from, to int) {
 	var full [256]uint64
 	for ; from < to; from += len(full) {
 		n := 0
@@ -120,26 +118,26 @@ func (x *index) take(smaller *index, from, to int) {
 			n += more
 		}
 		for _, slot := range full[:n] {
-			i := x.begin(slot)
+			i := x.firstSlot(slot)
 			for x.slots[i] != 0 {
-				i = x.after(i)
+				i = x.nextSlot(i)
 			}
 			x.slots[i] = slot
 		}
 	}
 }
 
-// find gives the number of a state that does not stand before slot i, or the slot where
-// the search for it ends.
-func (f *found[S]) find(s *S, hash uint64, i int) (n int, known bool) {
-	for ; ; i = f.index.after(i) {
-		slot := f.index.slot(i)
+// find looks for a state, probing from slot i. It returns the state's number and true, or the empty
+// slot that ended the lookup and false.
+func (f *stateSet[S]) find(s *S, hash uint64, i int) (n int, known bool) {
+	for ; ; i = f.index.nextSlot(i) {
+		slot := f.index.loadSlot(i)
 		if slot == 0 {
 			return i, false
 		}
 		// A number that this copy of the list does not have yet is not known to be
 		// the state: Commit looks again.
-		if n, same := numbered(slot, hash); same && n < f.states.n && *f.states.at(n) == *s {
+		if n, same := decodeSlot(slot, hash); same && n < f.states.n && *f.states.at(n) == *s {
 			return n, true
 		}
 	}

@@ -14,19 +14,19 @@ const (
 	firstBlock = 64
 )
 
-// list is a sequence that grows without changing what it has: a copy of its
-// header goes on reading the elements that it had, while the list grows.
-type list[T any] struct {
+// A blockList is an append-only list whose elements stay valid: a copy of it can read the elements
+// that it had while the original grows.
+type blockList[T any] struct {
 	blocks [][]T
 	n      int
 }
 
-// at is the element with a number below n.
-func (l *list[T]) at(i int) *T { return &l.blocks[i>>blockBits][i&(blockSize-1)] }
+// at returns a pointer to element i.
+func (l *blockList[T]) at(i int) *T { return &l.blocks[i>>blockBits][i&(blockSize-1)] }
 
-// touch reads the first byte of each element whose number plus one is given. Zeros, and
-// numbers that there are not yet, are passed over.
-func (l *list[T]) touch(numbers []uint32) (sum byte) {
+// prefetch loads elements into the processor's cache. numbers holds their positions plus one. Zeros
+// and positions past the end are skipped.
+func (l *blockList[T]) prefetch(numbers []uint32) (sum byte) {
 	blocks, end := l.blocks, uint(l.n)
 	for _, number := range numbers {
 		if n := uint(number) - 1; n < end {
@@ -36,35 +36,34 @@ func (l *list[T]) touch(numbers []uint32) (sum byte) {
 	return sum
 }
 
-// next is the place of element n, which is added.
-func (l *list[T]) next() *T { return &l.add(1)[0] }
+// addOne appends an element and returns a pointer to it.
+func (l *blockList[T]) addOne() *T { return &l.add(1)[0] }
 
-// add is the places of many elements, at least one, which are added. They have to
-// stand together (see together).
-func (l *list[T]) add(many int) []T {
+// add appends many elements, at least one, and returns them. They must be contiguous: see
+// reserveContiguous.
+func (l *blockList[T]) add(many int) []T {
 	if last := l.n >> blockBits; last == len(l.blocks) || l.n&(blockSize-1)+many > len(l.blocks[last]) {
 		l.grow(many)
 	}
 	l.n += many
-	return l.run(l.n-many, many)
+	return l.slice(l.n-many, many)
 }
 
-// together moves on to the next block if many elements do not fit into this
-// one, so that the next many stand in one piece of memory.
-func (l *list[T]) together(many int) {
+// reserveContiguous skips to the next block unless the next many elements fit into the current one.
+func (l *blockList[T]) reserveContiguous(many int) {
 	if l.n&(blockSize-1)+many > blockSize {
 		l.n = (l.n + blockSize - 1) &^ (blockSize - 1)
 	}
 }
 
-// run are many elements that were added together, at least one, from number i on.
-func (l *list[T]) run(i, many int) []T {
+// slice returns many elements from position i on. They must have been added in one call.
+func (l *blockList[T]) slice(i, many int) []T {
 	at := i & (blockSize - 1)
 	return l.blocks[i>>blockBits][at : at+many : at+many]
 }
 
-// growth is how many elements are made room for before many are added.
-func (l *list[T]) growth(many int) int {
+// growthFor returns how many elements must be allocated before many can be added.
+func (l *blockList[T]) growthFor(many int) int {
 	last, end := l.n>>blockBits, l.n&(blockSize-1)+many
 	switch {
 	case many > blockSize: // of blocks in one piece
@@ -79,8 +78,8 @@ func (l *list[T]) growth(many int) int {
 	return min(blockSize, max(2*len(l.blocks[last]), end)) // it is the first one
 }
 
-func (l *list[T]) grow(many int) {
-	block := pages.Make[T](l.growth(many))
+func (l *blockList[T]) grow(many int) {
+	block := pages.Make[T](l.growthFor(many))
 	if l.n>>blockBits < len(l.blocks) {
 		copy(block, l.blocks[0])
 		l.blocks = [][]T{block} // copies of the header keep the old one
@@ -92,22 +91,22 @@ func (l *list[T]) grow(many int) {
 	l.blocks = append(l.blocks, block)
 }
 
-// free gives the blocks to other lists.
-func (l *list[T]) free() {
+// free releases the blocks for reuse.
+func (l *blockList[T]) free() {
 	for _, block := range l.blocks {
 		pages.Free(block)
 	}
-	*l = list[T]{}
+	*l = blockList[T]{}
 }
 
-func (l *list[T]) bytes() int64 {
+func (l *blockList[T]) bytes() int64 {
 	if len(l.blocks) == 0 {
 		return 0
 	}
 	return l.bytesOf((len(l.blocks)-1)*blockSize + len(l.blocks[len(l.blocks)-1]))
 }
 
-func (l *list[T]) bytesOf(elements int) int64 {
+func (l *blockList[T]) bytesOf(elements int) int64 {
 	var t T
 	return int64(elements) * int64(unsafe.Sizeof(t))
 }

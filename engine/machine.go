@@ -20,33 +20,32 @@ type Choice struct {
 	Reason string // empty when the event can happen
 }
 
-// Words are an event in words.
+// Words describes an event, at two lengths.
 type Words struct {
 	Sentence string // "om2 applies entry 4, DeleteBucket b"
 	Brief    string // "apply 4": where the component is clear and room is short
 }
 
-// Machine steps one setup of a scenario. All its methods are pure.
+// Machine is a compiled model for one setup of a scenario. All its methods are pure.
 type Machine interface {
-	// Start is the first state.
+	// Start returns the initial state.
 	Start() State
-	// Events lists every event of the scenario in declaration order, also those
-	// that do not exist in this setup (Absent). Position is the event's number.
+	// Events returns every event of the scenario in declaration order, also those that do not exist
+	// in this setup (Absent). Position is the event's number.
 	Events() []EventInfo
-	// Find gives the number of an event by its code or its long name.
+	// Find returns the number of an event by its code or its long name.
 	Find(name string) (int, bool)
-	// Choices lists the events that exist in this setup, in declaration order.
+	// Choices returns the events that exist in this setup, in declaration order.
 	Choices(State) []Choice
-	// Words are an event in words, with the values of the state before it.
+	// Words describes an event, using the values of the state before it.
 	Words(s State, event int) Words
-	// Step lets an event happen. When it cannot, the state comes back unchanged
-	// with the reason in words.
+	// Step applies an event. If the event cannot happen, it returns the same state and the reason.
 	Step(s State, event int) (next State, effects Effects, reason string)
 	// Check evaluates every property in one state.
 	Check(State) []Verdict
-	// View shows a state.
+	// View returns the values of a state as named cells.
 	View(State, Tallies) View
-	// Space is where a search that begins with a state keeps what it finds.
+	// Space returns a new store for the states of a search from start.
 	Space(start State, limits Limits) Space
 }
 
@@ -79,8 +78,8 @@ type Model[S comparable] struct {
 	Parameters any
 }
 
-// Action is a family of events that differ in their arguments. Its guard and
-// its effect stand side by side.
+// Action is a family of events that differ only in their arguments. They share a guard, Unless, and
+// an effect, Do.
 type Action[S comparable] struct {
 	Name  string // "flush"; the first part of the long name
 	Key   string // "f"; one or two letters, unique in the scenario
@@ -99,37 +98,37 @@ type Action[S comparable] struct {
 	// Component is where the events are shown; empty: at their first argument.
 	Component string
 
-	// Absent says why an event does not exist in this setup; nil: it always does.
+	// Absent returns why an event does not exist in this setup, or "". It may be nil.
 	Absent func(at At) string
-	// Unless says why an event cannot happen now.
+	// Unless is the guard. It returns why the event cannot happen, or the zero Reason if it can.
 	Unless func(s *S, at At) Reason
-	// Do is what the event changes. r is nil while a search runs.
+	// Do is the effect. It changes the state in place. r is nil during a search.
 	Do func(s *S, at At, r *Recorder)
-	// Says is the event with the values of the state before it. It is asked only
-	// when the event can happen; nil: Label and Name.
+	// Says describes the event, using the values of the state before it. It is called only if the
+	// event can happen. If it is nil, Label and Name are used.
 	Says func(s *S, at At) Words
 }
 
-// Before reports whether the start of a machine is no state of the system: its events choose
-// the first one. A search does not count it.
+// Before reports whether a machine starts in a placeholder state, whose events choose the real
+// initial state. A search does not count the placeholder.
 func Before(m Machine) bool {
-	c, ok := m.(interface{ before() bool })
-	return ok && c.before()
+	c, ok := m.(interface{ startsInPlaceholder() bool })
+	return ok && c.startsInPlaceholder()
 }
 
-func (c *compiled[S]) before() bool { return c.model.Before }
+func (c *compiled[S]) startsInPlaceholder() bool { return c.model.Before }
 
-// compiled is a model behind the Machine interface.
+// compiled implements [Machine] for a [Model].
 type compiled[S comparable] struct {
 	model  Model[S]
 	events []EventInfo
-	steps  []step[S]
+	steps  []boundAction[S]
 	byName map[string]int
 	taint  atomic.Pointer[taint] // of its scenario; a Build may return one machine to several threads
 }
 
-// step is one event ready to run.
-type step[S comparable] struct {
+// A boundAction is an action with the arguments of one event.
+type boundAction[S comparable] struct {
 	action *Action[S]
 	at     At
 }
@@ -139,7 +138,7 @@ type step[S comparable] struct {
 // a scenario with such a fault must not start (the lint names it).
 func Compile[S comparable](m Model[S]) Machine {
 	if m.Panels != nil {
-		m.View = viewOf(m.Panels)
+		m.View = viewFromPanels(m.Panels)
 	}
 	var mistakes []string
 	for _, p := range m.Properties {
@@ -151,17 +150,17 @@ func Compile[S comparable](m Model[S]) Machine {
 	for _, a := range m.Actions {
 		events += len(a.Each)
 	}
-	if events > mostEvents {
-		panic(fmt.Sprintf("compile: %d events, and there may be %d", events, mostEvents))
+	if events > maxEvents {
+		panic(fmt.Sprintf("compile: %d events, and there may be %d", events, maxEvents))
 	}
-	c := &compiled[S]{model: m, events: make([]EventInfo, 0, events), steps: make([]step[S], 0, events), byName: make(map[string]int, 2*events)}
+	c := &compiled[S]{model: m, events: make([]EventInfo, 0, events), steps: make([]boundAction[S], 0, events), byName: make(map[string]int, 2*events)}
 	for i := range m.Actions {
 		a := &m.Actions[i]
 		if a.Unless == nil || a.Do == nil {
 			mistakes = append(mistakes, fmt.Sprintf("compile: the action %s needs a guard, Unless, and an effect, Do", a.Name))
 		}
 		for _, args := range a.Each {
-			if taken := c.add(a, args); taken != "" {
+			if taken := c.addEvent(a, args); taken != "" {
 				mistakes = append(mistakes, fmt.Sprintf("compile: two events are called %q", taken))
 				break
 			}
@@ -186,15 +185,15 @@ func (c *compiled[S]) omissions() (all []string) {
 	return all
 }
 
-// add adds an event. If another one has its name or its code, it returns that instead.
-func (c *compiled[S]) add(a *Action[S], args []Arg) (taken string) {
+// addEvent registers an event. If its name or code is taken, it returns that name or code.
+func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (taken string) {
 	var at At
 	for i, arg := range args {
 		at[i] = arg.N
 	}
 	info := EventInfo{
-		Event: longName(a.Name, args), Code: code(a.Key, args), Action: a.Name,
-		Group: a.Group, Sign: a.Sign, Component: args[0].Name, Label: fill(a.Label, args), Fair: a.Fair,
+		Event: eventName(a.Name, args), Code: eventCode(a.Key, args), Action: a.Name,
+		Group: a.Group, Sign: a.Sign, Component: args[0].Name, Label: expandLabel(a.Label, args), Fair: a.Fair,
 		Function: cmp.Or(a.Function, a.Ozone), Ozone: a.Ozone, Source: a.Source,
 	}
 	if a.Component != "" {
@@ -210,13 +209,13 @@ func (c *compiled[S]) add(a *Action[S], args []Arg) (taken string) {
 		c.byName[name] = len(c.events)
 	}
 	c.events = append(c.events, info)
-	c.steps = append(c.steps, step[S]{a, at})
+	c.steps = append(c.steps, boundAction[S]{a, at})
 	return ""
 }
 
-// fill puts the titles of the arguments into a label.
-func fill(label string, args []Arg) string {
-	out := make([]byte, 0, usualText)
+// expandLabel replaces {0}, {1} and so on in a label with the titles of the arguments.
+func expandLabel(label string, args []Arg) string {
+	out := make([]byte, 0, nameBufferSize)
 	for i := 0; i < len(label); i++ {
 		if label[i] == '{' && i+2 < len(label) && label[i+2] == '}' {
 			arg := args[label[i+1]-'0']
@@ -241,10 +240,10 @@ func (c *compiled[S]) Choices(state State) []Choice {
 	s := state.(S)
 	var choices []Choice
 	var i int
-	defer about(func() string { return c.wordsOf(i) })
+	defer repanicWithName(func() string { return c.wordsName(i) })
 	for n, e := range c.events {
 		if i = n; e.Absent == "" {
-			choices = append(choices, Choice{Event: e, Words: c.words(&s, i), Reason: c.blocked(&s, i)})
+			choices = append(choices, Choice{Event: e, Words: c.eventWords(&s, i), Reason: c.blockedReason(&s, i)})
 		}
 	}
 	return choices
@@ -252,41 +251,41 @@ func (c *compiled[S]) Choices(state State) []Choice {
 
 func (c *compiled[S]) Words(state State, event int) Words {
 	s := state.(S)
-	defer about(func() string { return c.wordsOf(event) })
-	return c.words(&s, event)
+	defer repanicWithName(func() string { return c.wordsName(event) })
+	return c.eventWords(&s, event)
 }
 
-func (c *compiled[S]) words(s *S, event int) Words {
+func (c *compiled[S]) eventWords(s *S, event int) Words {
 	step := c.steps[event]
-	if step.action.Says != nil && c.events[event].Absent == "" && c.allows(s, event) {
+	if step.action.Says != nil && c.events[event].Absent == "" && c.isEnabled(s, event) {
 		return step.action.Says(s, step.at)
 	}
 	return Words{c.events[event].Label, c.events[event].Action}
 }
 
-func (c *compiled[S]) blocked(s *S, event int) string {
+func (c *compiled[S]) blockedReason(s *S, event int) string {
 	if absent := c.events[event].Absent; absent != "" {
 		return absent
 	}
 	step := c.steps[event]
-	defer about(func() string { return c.guardOf(event) })
+	defer repanicWithName(func() string { return c.guardName(event) })
 	return step.action.Unless(s, step.at).Say(c.model.Names)
 }
 
-func (c *compiled[S]) allows(s *S, event int) bool {
+func (c *compiled[S]) isEnabled(s *S, event int) bool {
 	step := c.steps[event]
-	defer about(func() string { return c.guardOf(event) })
+	defer repanicWithName(func() string { return c.guardName(event) })
 	return step.action.Unless(s, step.at).Well()
 }
 
 func (c *compiled[S]) Step(state State, event int) (State, Effects, string) {
 	s := state.(S)
-	if reason := c.blocked(&s, event); reason != "" {
+	if reason := c.blockedReason(&s, event); reason != "" {
 		return state, Effects{}, reason
 	}
 	var r Recorder
 	step := c.steps[event]
-	defer about(func() string { return c.effectOf(event) })
+	defer repanicWithName(func() string { return c.effectName(event) })
 	step.action.Do(&s, step.at, &r)
 	return s, r.effects, ""
 }
@@ -295,16 +294,16 @@ func (c *compiled[S]) Check(state State) []Verdict {
 	s := state.(S)
 	verdicts := make([]Verdict, len(c.model.Properties))
 	i := 0
-	defer about(func() string { return c.propertyOf(i) })
+	defer repanicWithName(func() string { return c.propertyName(i) })
 	for n, p := range c.model.Properties {
 		i = n
-		verdicts[i] = p.verdict(&s, c.model.Names)
+		verdicts[i] = p.evaluate(&s, c.model.Names)
 	}
 	return verdicts
 }
 
 func (c *compiled[S]) View(state State, t Tallies) View {
 	s := state.(S)
-	defer about(func() string { return "the view" })
+	defer repanicWithName(func() string { return "the view" })
 	return c.model.View(&s, t)
 }

@@ -19,8 +19,8 @@ const (
 	Doubled   MutationKind = "double" // an effect happens twice
 )
 
-// Mutation is one small change of a model. If nothing that a scenario says
-// notices it, nothing depends on what was changed.
+// Mutation is one small change of a model. If no claim of the scenario fails with it, no claim
+// depends on the changed part.
 type Mutation struct {
 	Kind   MutationKind
 	Action string
@@ -40,20 +40,18 @@ type mutable interface {
 	mutate(Mutation, *atomic.Bool) Machine
 }
 
-// Mutations lists what can be changed in a machine, by what is seen in some
-// states: each reason that blocks an event there, and each field that an effect
-// changes, action by action.
+// Mutations returns the possible mutations of a machine, as seen in the given states: one for each
+// reason that blocks an event, each field that an effect changes, and each effect.
 func Mutations(m Machine, states []State) []Mutation { return m.(mutable).mutations(states) }
 
-// Mutate gives a machine with one mutation. Where a function of it panics, which
-// the mutation may have kept it from, panics is set, an event cannot happen, a
-// property fails and a view is empty.
+// Mutate returns a machine with one mutation. If a function of that machine panics, panics is set,
+// and the event is blocked, the property fails or the view is empty.
 func Mutate(m Machine, mutation Mutation, panics *atomic.Bool) Machine {
 	return m.(mutable).mutate(mutation, panics)
 }
 
 func (c *compiled[S]) mutations(states []State) []Mutation {
-	leaves := leavesOf(reflect.TypeFor[S](), "", 0, isCollection, nil)
+	leaves := appendLeafFields(reflect.TypeFor[S](), "", 0, isCollection, nil)
 	seen := map[Mutation]bool{}
 	for _, state := range states {
 		for i, step := range c.steps {
@@ -70,17 +68,17 @@ func (c *compiled[S]) mutations(states []State) []Mutation {
 			a.Do(&after, step.at, nil)
 			seen[Mutation{Doubled, a.Name, ""}] = true
 			for _, l := range leaves {
-				if !l.same(memory(&before), memory(&after)) {
+				if !l.equalIn(stateBytes(&before), stateBytes(&after)) {
 					seen[Mutation{Dropped, a.Name, l.path}] = true
 				}
 			}
 		}
 	}
-	return c.sorted(seen)
+	return c.sortMutations(seen)
 }
 
-// sorted has mutations in the order of the actions, and of their texts.
-func (c *compiled[S]) sorted(seen map[Mutation]bool) []Mutation {
+// sortMutations returns the mutations ordered by action, and then by text.
+func (c *compiled[S]) sortMutations(seen map[Mutation]bool) []Mutation {
 	place := map[string]int{}
 	for i, a := range c.model.Actions {
 		place[a.Name] = i
@@ -102,13 +100,13 @@ func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	model := c.model
 	model.Filter, model.Parameters = Filter[S]{}, nil // both describe the model as it was
 	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
-	leaves := leavesOf(reflect.TypeFor[S](), "", 0, isCollection, nil)
+	leaves := appendLeafFields(reflect.TypeFor[S](), "", 0, isCollection, nil)
 	for i := range model.Actions {
 		a := &model.Actions[i]
 		if a.Name == m.Action {
-			a.change(m, leaves)
+			a.applyMutation(m, leaves)
 		}
-		a.contain(panics)
+		a.recoverPanics(panics)
 	}
 	for i := range model.Properties {
 		fails := model.Properties[i].Fails
@@ -137,8 +135,8 @@ func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	return Compile(model)
 }
 
-// change is the mutation of an action.
-func (a *Action[S]) change(m Mutation, leaves []leaf) {
+// applyMutation replaces the guard or the effect of the action with a mutated one.
+func (a *Action[S]) applyMutation(m Mutation, leaves []leafField) {
 	unless, do := a.Unless, a.Do
 	switch m.Kind {
 	case Unguarded:
@@ -154,19 +152,20 @@ func (a *Action[S]) change(m Mutation, leaves []leaf) {
 			do(s, at, r)
 		}
 	case Dropped:
-		leaves = slices.DeleteFunc(slices.Clone(leaves), func(l leaf) bool { return l.path != m.What })
+		leaves = slices.DeleteFunc(slices.Clone(leaves), func(l leafField) bool { return l.path != m.What })
 		a.Do = func(s *S, at At, r *Recorder) {
 			before := *s
 			do(s, at, r)
 			for _, l := range leaves {
-				copy(memory(s)[l.from:l.to], memory(&before)[l.from:l.to])
+				copy(stateBytes(s)[l.from:l.to], stateBytes(&before)[l.from:l.to])
 			}
 		}
 	}
 }
 
-// contain keeps a panic of an action from its caller: the event cannot happen.
-func (a *Action[S]) contain(panics *atomic.Bool) {
+// recoverPanics wraps the functions of the action, so that a panic sets panics and leaves the state
+// unchanged.
+func (a *Action[S]) recoverPanics(panics *atomic.Bool) {
 	unless, do, says := a.Unless, a.Do, a.Says
 	a.Unless = func(s *S, at At) (why Reason) {
 		defer func() {
@@ -201,18 +200,18 @@ func (a *Action[S]) contain(panics *atomic.Bool) {
 	}
 }
 
-// leaf is a field of a state that has no fields of its own. Elements of an array
-// have one path.
-type leaf struct {
+// A leafField is a field of a state that has no fields of its own. Elements of an array have one
+// path.
+type leafField struct {
 	path     string
 	kind     reflect.Kind
 	from, to uintptr
 }
 
-func (l leaf) same(x, y []byte) bool { return string(x[l.from:l.to]) == string(y[l.from:l.to]) }
+func (l leafField) equalIn(x, y []byte) bool { return string(x[l.from:l.to]) == string(y[l.from:l.to]) }
 
-// memory is a state as bytes.
-func memory[S comparable](s *S) []byte {
+// stateBytes returns the memory of a state, without copying it.
+func stateBytes[S comparable](s *S) []byte {
 	return unsafe.Slice((*byte)(unsafe.Pointer(s)), unsafe.Sizeof(*s))
 }
 
@@ -222,19 +221,20 @@ func isCollection(t reflect.Type) bool {
 	return t.NumField() > 0 && t.Field(0).Tag.Get("mutate") == "whole"
 }
 
-// leavesOf appends the leaves of a type. isWhole, which may be nil, selects structs that are one leaf.
-func leavesOf(t reflect.Type, path string, at uintptr, isWhole func(reflect.Type) bool, leaves []leaf) []leaf {
+// appendLeafFields appends the leaves of a type. isWhole, which may be nil, selects structs that
+// are one leaf.
+func appendLeafFields(t reflect.Type, path string, at uintptr, isWhole func(reflect.Type) bool, leaves []leafField) []leafField {
 	switch k := t.Kind(); {
 	case k == reflect.Struct && (isWhole == nil || !isWhole(t)):
 		for f := range t.Fields() {
-			leaves = leavesOf(f.Type, strings.TrimPrefix(path+"."+f.Name, "."), at+f.Offset, isWhole, leaves)
+			leaves = appendLeafFields(f.Type, strings.TrimPrefix(path+"."+f.Name, "."), at+f.Offset, isWhole, leaves)
 		}
 	case k == reflect.Array:
 		for i := range t.Len() {
-			leaves = leavesOf(t.Elem(), path+"[]", at+uintptr(i)*t.Elem().Size(), isWhole, leaves)
+			leaves = appendLeafFields(t.Elem(), path+"[]", at+uintptr(i)*t.Elem().Size(), isWhole, leaves)
 		}
 	default:
-		leaves = append(leaves, leaf{path, t.Kind(), at, at + t.Size()})
+		leaves = append(leaves, leafField{path, t.Kind(), at, at + t.Size()})
 	}
 	return leaves
 }

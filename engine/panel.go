@@ -13,8 +13,8 @@ type PanelView[S comparable] struct {
 	Build func(part *S, t Tallies) Panel
 }
 
-// take makes part what the panel shows of a state.
-func (p *PanelView[S]) take(part, s *S) {
+// extractPart sets part to those fields of s that the panel shows.
+func (p *PanelView[S]) extractPart(part, s *S) {
 	if p.Reads == nil {
 		*part = *s
 		return
@@ -23,13 +23,13 @@ func (p *PanelView[S]) take(part, s *S) {
 	p.Reads(part, s)
 }
 
-// viewOf returns a function that builds all panels.
-func viewOf[S comparable](panels []PanelView[S]) func(*S, Tallies) View {
+// viewFromPanels returns a function that builds all panels.
+func viewFromPanels[S comparable](panels []PanelView[S]) func(*S, Tallies) View {
 	return func(s *S, t Tallies) View {
 		v := View{Panels: make([]Panel, len(panels))}
 		for i := range panels {
 			var part S
-			panels[i].take(&part, s)
+			panels[i].extractPart(&part, s)
 			v.Panels[i] = panels[i].Build(&part, t)
 		}
 		return v
@@ -42,7 +42,7 @@ type CellPlace struct {
 	Key                string // full: "om1/bucket/b"
 }
 
-// In returns the cell of a view.
+// In returns the cell of v at this place.
 func (p CellPlace) In(v *View) Cell {
 	if p.Panel < len(v.Panels) && p.Table < len(v.Panels[p.Panel].Tables) {
 		if cells := v.Panels[p.Panel].Tables[p.Table].Cells; p.Cell < len(cells) && strings.HasSuffix(p.Key, "/"+cells[p.Cell].Key) {
@@ -72,11 +72,11 @@ func cellsIn(v View, places []CellPlace) []Cell {
 	return cells
 }
 
-// mostParts is the number of parts of states for which a reader remembers cells.
-const mostParts = 1 << 13
+// maxCachedParts bounds the entries of a panelCache.
+const maxCachedParts = 1 << 13
 
-// remembered are cells of one panel, for each part of a state that it has shown.
-type remembered[S comparable] struct {
+// A panelCache holds some cells of one panel, keyed by the part of the state that the panel reads.
+type panelCache[S comparable] struct {
 	panel  *PanelView[S]
 	places []CellPlace // in a view with that panel alone
 	at     []int       // positions in the result of the reader
@@ -84,17 +84,18 @@ type remembered[S comparable] struct {
 	cells  map[S][]Cell
 }
 
-// cellReader builds a panel only for new parts of states. They are far fewer than the states.
+// cellReader implements [CellReader]. It builds a panel only when the part of the state that it
+// reads is new, which is rare.
 func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 	if c.model.Panels == nil {
 		return func(s State) []Cell { return cellsIn(c.View(s, nil), places) }
 	}
-	var all []remembered[S]
+	var all []panelCache[S]
 	for i, p := range places {
 		panel := &c.model.Panels[p.Panel]
-		n := slices.IndexFunc(all, func(r remembered[S]) bool { return r.panel == panel })
+		n := slices.IndexFunc(all, func(r panelCache[S]) bool { return r.panel == panel })
 		if n < 0 {
-			n, all = len(all), append(all, remembered[S]{panel: panel, cells: map[S][]Cell{}})
+			n, all = len(all), append(all, panelCache[S]{panel: panel, cells: map[S][]Cell{}})
 		}
 		p.Panel = 0
 		all[n].places, all[n].at = append(all[n].places, p), append(all[n].at, i)
@@ -102,9 +103,9 @@ func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 	cells, s := make([]Cell, len(places)), *new(S)
 	return func(state State) []Cell {
 		s = state.(S)
-		defer about(func() string { return "the view" })
+		defer repanicWithName(func() string { return "the view" })
 		for i := range all {
-			for n, c := range all[i].in(&s) {
+			for n, c := range all[i].cellsFor(&s) {
 				cells[all[i].at[n]] = c
 			}
 		}
@@ -112,12 +113,12 @@ func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 	}
 }
 
-// in returns the cells of the panel in a state.
-func (r *remembered[S]) in(s *S) []Cell {
-	r.panel.take(&r.part, s)
+// cellsFor returns the cells of the panel in a state.
+func (r *panelCache[S]) cellsFor(s *S) []Cell {
+	r.panel.extractPart(&r.part, s)
 	cells, known := r.cells[r.part]
 	if !known {
-		if len(r.cells) == mostParts {
+		if len(r.cells) == maxCachedParts {
 			clear(r.cells)
 		}
 		part := r.part

@@ -18,34 +18,33 @@ type Property[S comparable] struct {
 	Title string // a sentence, "Replicas agree on every entry"
 	Kind  Kind
 	Fails func(*S) Reason
-	// Unpromised: nobody says that it holds in this setup. It is looked at all the
-	// same, and where it fails that is no defect.
+	// Unpromised means that the system does not promise the property in this setup. It is still
+	// checked, but a failure is no defect.
 	Unpromised bool
-	// Again: a fair schedule must come to an eventually-property again and again,
-	// so the failure that breaks it may begin at any place.
+	// Again means that an eventually-property must hold again and again, not just once.
 	Again bool
 	// Inapplicable says why the property cannot fail in this setup, such as "no OM can crash".
 	// It stays in the list, so that its position is the same in all setups.
 	Inapplicable string
 }
 
-// Always is a property of every reachable state.
+// Always returns an invariant: a property that must hold in every reachable state.
 func Always[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindAlways, Fails: fails}
 }
 
-// Eventually is a property that every fair schedule must come to.
+// Eventually returns a liveness property: every fair schedule must reach a state in which it holds.
 func Eventually[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindEventually, Fails: fails}
 }
 
-// AlwaysEventually is a property that every fair schedule must come to again,
-// whatever has been before: "if it fails, it will hold again".
+// AlwaysEventually returns a liveness property that must hold again and again on every fair
+// schedule: whenever it fails, it will hold later.
 func AlwaysEventually[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindEventually, Fails: fails, Again: true}
 }
 
-// Reachable is a property that some schedule must come to.
+// Reachable returns a property that must hold in at least one reachable state.
 func Reachable[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindReachable, Fails: fails}
 }
@@ -78,10 +77,10 @@ type Verdict struct {
 	Inapplicable string // why it cannot fail in this setup; Title then says so too
 }
 
-// Defect reports whether something that is promised does not hold.
+// Defect reports whether a promised property is broken.
 func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Unpromised }
 
-func (p Property[S]) verdict(s *S, names Names) Verdict {
+func (p Property[S]) evaluate(s *S, names Names) Verdict {
 	v := Verdict{Property: p.Name, Title: p.Title, Kind: p.Kind, Again: p.Again, Unpromised: p.Unpromised, Inapplicable: p.Inapplicable}
 	if p.Inapplicable != "" {
 		v.Title += " (does not apply: " + p.Inapplicable + ")"

@@ -14,19 +14,20 @@ type Quiet interface {
 
 // NewQuiet returns a Quiet for a machine.
 func NewQuiet(m Machine) Quiet {
-	if c, ok := m.(interface{ quiet() Quiet }); ok {
-		return c.quiet()
+	if c, ok := m.(interface{ newQuiet() Quiet }); ok {
+		return c.newQuiet()
 	}
-	return wordyQuiet{m}
+	return fallbackQuiet{m}
 }
 
-// compiledQuiet has room for the states that it passes to the model, so that they are not allocated.
+// compiledQuiet is the [Quiet] of a compiled model. It reuses the states that it passes to the
+// model, to avoid allocations.
 type compiledQuiet[S comparable] struct {
 	*compiled[S]
 	from, to S
 }
 
-func (c *compiled[S]) quiet() Quiet { return &compiledQuiet[S]{compiled: c} }
+func (c *compiled[S]) newQuiet() Quiet { return &compiledQuiet[S]{compiled: c} }
 
 func (q *compiledQuiet[S]) Next(s State, event int) (next State, ok bool) {
 	next = s
@@ -61,15 +62,15 @@ func (q *compiledQuiet[S]) Failing(s State) (failing uint64) {
 	return failing
 }
 
-// wordyQuiet serves machines that are not compiled from a [Model].
-type wordyQuiet struct{ Machine }
+// fallbackQuiet serves machines that are not compiled from a [Model].
+type fallbackQuiet struct{ Machine }
 
-func (q wordyQuiet) Next(s State, event int) (State, bool) {
+func (q fallbackQuiet) Next(s State, event int) (State, bool) {
 	next, _, reason := q.Step(s, event)
 	return next, reason == ""
 }
 
-func (q wordyQuiet) Successors(s State, events []int, yield func(int, State) bool) {
+func (q fallbackQuiet) Successors(s State, events []int, yield func(int, State) bool) {
 	for _, e := range events {
 		if next, ok := q.Next(s, e); ok && !yield(e, next) {
 			return
@@ -77,7 +78,7 @@ func (q wordyQuiet) Successors(s State, events []int, yield func(int, State) boo
 	}
 }
 
-func (q wordyQuiet) Failing(s State) (failing uint64) {
+func (q fallbackQuiet) Failing(s State) (failing uint64) {
 	for i, v := range q.Check(s) {
 		if v.Reason != "" {
 			failing |= 1 << i

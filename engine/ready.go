@@ -8,27 +8,27 @@ import (
 	"strings"
 )
 
-// ready is what follows from a scenario's data, worked out once.
-type ready struct {
+// preparedData holds what [Scenario.Ready] derives from a scenario's fields.
+type preparedData struct {
 	events    []EventInfo
 	byName    map[string]int
 	setups    []Setup // of Setups, by position
 	choosable []Switch
 	positions map[string]int // in choosable, by key
-	presets   map[string]opened
+	presets   map[string]parsedRun
 
 	challenges map[string]Posed
 	taint      taint
 }
 
-// opened is a preset as a setup and a schedule.
-type opened struct {
+// A parsedRun is the setup and the schedule of a preset or a challenge.
+type parsedRun struct {
 	setup    Setup
 	schedule Schedule
 }
 
-// Ready checks that a scenario's setups and presets can be read, and works out once what its pages
-// ask for again and again. A scenario is used only after it. The error has a line for each mistake.
+// Ready validates a scenario and returns a copy that is prepared for use. Only that copy may be
+// stepped or shown. The error has a line for each mistake.
 func (s Scenario) Ready() (*Scenario, error) {
 	s.ready = nil // that of the scenario which it was copied from
 	s.Origin = s.inferOrigin()
@@ -38,7 +38,7 @@ func (s Scenario) Ready() (*Scenario, error) {
 	if s.Draft && s.Area == "" {
 		s.Area = cmp.Or(s.System.Name, "Draft")
 	}
-	if err := errors.Join(s.checkFields(), s.prepare(), s.readClaims()); err != nil {
+	if err := errors.Join(s.checkFields(), s.prepare(), s.parseLedger()); err != nil {
 		return nil, err
 	}
 	return &s, nil
@@ -54,19 +54,19 @@ func (s Scenario) StandIn(mistakes error) *Scenario {
 	}
 	return &Scenario{
 		ID: id, Issue: cmp.Or(s.Issue, id), Title: cmp.Or(s.Title, id), Area: cmp.Or(s.Area, "Draft"), System: s.System, Draft: true,
-		Mistakes: &failure, Build: func(Setup) Machine { panic(new(failure)) }, ready: &ready{},
+		Mistakes: &failure, Build: func(Setup) Machine { panic(new(failure)) }, ready: &preparedData{},
 	}
 }
 
-// name returns the ID, for errors.
-func (s *Scenario) name() string { return cmp.Or(s.ID, "a scenario without an ID") }
+// idForErrors returns the ID, or a placeholder if there is none.
+func (s *Scenario) idForErrors() string { return cmp.Or(s.ID, "a scenario without an ID") }
 
 // checkFields returns an error for each missing text that every page needs.
 func (s *Scenario) checkFields() error {
 	var errs []error
 	for _, field := range []struct{ name, value string }{{"ID", s.ID}, {"Issue", s.Issue}, {"Title", s.Title}, {"Area", s.Area}} {
 		if field.value == "" {
-			errs = append(errs, fmt.Errorf("%s: %s is empty, and every page of it says that", s.name(), field.name))
+			errs = append(errs, fmt.Errorf("%s: %s is empty, and every page of it says that", s.idForErrors(), field.name))
 		}
 	}
 	return errors.Join(errs...)
@@ -76,11 +76,11 @@ func (s *Scenario) checkFields() error {
 func (s *Scenario) checkBuild() error {
 	var errs []error
 	if s.Build == nil {
-		errs = append(errs, fmt.Errorf("%s: Build is nil, and without a machine there is nothing to step", s.name()))
+		errs = append(errs, fmt.Errorf("%s: Build is nil, and without a machine there is nothing to step", s.idForErrors()))
 	}
 	for _, c := range s.Choosable() {
 		if len(c.Choices) == 0 {
-			errs = append(errs, fmt.Errorf("%s: %s has no choice, and the first one is its default", s.name(), Quote(c.Key)))
+			errs = append(errs, fmt.Errorf("%s: %s has no choice, and the first one is its default", s.idForErrors(), Quote(c.Key)))
 		}
 	}
 	return errors.Join(errs...)
@@ -91,17 +91,17 @@ func (s *Scenario) prepare() error {
 	if err := s.checkBuild(); err != nil {
 		return err
 	}
-	r := &ready{byName: map[string]int{}, presets: map[string]opened{}, choosable: s.Choosable(), positions: map[string]int{}}
+	r := &preparedData{byName: map[string]int{}, presets: map[string]parsedRun{}, choosable: s.Choosable(), positions: map[string]int{}}
 	s.ready = r
 	for i, sw := range slices.Backward(r.choosable) { // of two equal keys the first counts
 		r.positions[sw.Key] = i
 	}
 	var m Machine
 	if f := Contain(func() { m = s.Default().Machine() }); f != nil {
-		return errors.Join(f.In(s.ID), s.readSetups())
+		return errors.Join(f.In(s.ID), s.parseSetups())
 	}
 	if err := s.checkStart(m); err != nil {
-		return errors.Join(err, s.readSetups())
+		return errors.Join(err, s.parseSetups())
 	}
 	if s.Draft && s.Origin == OriginModel {
 		auditDraft(m)
@@ -110,14 +110,14 @@ func (s *Scenario) prepare() error {
 	for i, e := range r.events {
 		r.byName[e.Code], r.byName[string(e.Event)] = i, i
 	}
-	err := errors.Join(s.readSetups(), s.readPresets())
+	err := errors.Join(s.parseSetups(), s.parsePresets())
 	if err == nil {
-		r.challenges, err = s.pose()
+		r.challenges, err = s.parseChallenges()
 	}
 	return err
 }
 
-func (s *Scenario) readSetups() error {
+func (s *Scenario) parseSetups() error {
 	var errs []error
 	for _, n := range s.Setups {
 		setup, err := s.Setup(n.Set)
@@ -130,7 +130,7 @@ func (s *Scenario) readSetups() error {
 	return errors.Join(errs...)
 }
 
-func (s *Scenario) readClaims() (err error) {
+func (s *Scenario) parseLedger() (err error) {
 	if s.Ledger == "" {
 		return nil
 	}
@@ -164,15 +164,15 @@ func (s *Scenario) checkStart(m Machine) error {
 	for _, p := range v.Panels {
 		if one, ok := columns[p.Kind]; !ok {
 			columns[p.Kind] = p
-		} else if rows := one.rows(); rows != p.rows() {
+		} else if rows := one.rowKeys(); rows != p.rowKeys() {
 			errs = append(errs, fmt.Errorf("%s: the panels %s and %s are both of the kind %s and have different rows: give them the same, or kinds of their own", s.ID, one.Key, p.Key, p.Kind))
 		}
 	}
 	return errors.Join(errs...)
 }
 
-// rows are the keys of a panel's cells, table by table.
-func (p Panel) rows() string {
+// rowKeys returns the keys of the panel's tables and cells as one string, for comparison.
+func (p Panel) rowKeys() string {
 	var b strings.Builder
 	for _, t := range p.Tables {
 		b.WriteString(t.Key + "\n")
@@ -181,4 +181,63 @@ func (p Panel) rows() string {
 		}
 	}
 	return b.String()
+}
+
+// parsePresets parses the setups and events of the presets. A draft drops those that no longer
+// parse, since only a search of its model can supply new ones.
+func (s *Scenario) parsePresets() error {
+	var kept []Preset
+	var errs []error
+	for _, p := range s.Presets {
+		o, err := s.parseRun(p.Setup, p.Events)
+		switch {
+		case err == nil:
+			s.ready.presets[p.Name], kept = o, append(kept, p)
+		case !s.Draft:
+			errs = append(errs, fmt.Errorf("%s, preset %s: %w", s.ID, p.Name, err))
+		default:
+			s.warnDropped("preset "+p.Name, err)
+			if p.IsReport() && s.FixRule == "" {
+				s.FixRule = p.Headline
+			}
+		}
+	}
+	s.Presets = kept
+	return errors.Join(errs...)
+}
+
+// parseRun parses a setup and a schedule.
+func (s *Scenario) parseRun(words, events string) (parsedRun, error) {
+	setup, err := s.Setup(words)
+	if err != nil {
+		return parsedRun{}, err
+	}
+	schedule, unknown := s.Schedule(events)
+	if unknown != nil {
+		return parsedRun{}, fmt.Errorf("no event is called %s", Quote(unknown[0]))
+	}
+	return parsedRun{setup, schedule}, nil
+}
+
+func (s *Scenario) warnDropped(what string, err error) {
+	s.Warnings = append(slices.Clip(s.Warnings), fmt.Sprintf("The %s is left out: %v. Give it the events of a run that check prints.", what, err))
+}
+
+// StalePresets describes each preset that the model has outdated: one of its events cannot happen,
+// or it is the preset "report" and does not break its rule. It panics if the model does.
+func (s *Scenario) StalePresets() []string {
+	var stale []string
+	for _, p := range s.Presets {
+		o := s.ready.presets[p.Name]
+		run := Replay(o.setup.Machine(), o.schedule).Ended()
+		breaks := func(step Step) bool {
+			return slices.ContainsFunc(step.Verdicts, func(v Verdict) bool { return v.Property == p.Headline && v.Defect() })
+		}
+		if n := slices.IndexFunc(run.Steps, func(step Step) bool { return !step.Happened() }); n >= 0 {
+			stale = append(stale, fmt.Sprintf("In the preset %s, step %d (%s) cannot happen: %s.", p.Name, n, run.Event(n).Code, run.Steps[n].Reason))
+		} else if p.IsReport() && !slices.ContainsFunc(run.Steps, breaks) {
+			stale = append(stale, fmt.Sprintf("The preset report does not break its rule %s: correct the model, or give it the events of a run that check prints.", Quote(p.Headline)))
+		}
+	}
+	return stale
 }

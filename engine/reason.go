@@ -25,29 +25,28 @@ type Reason struct {
 	first, more uint64
 }
 
-const given = 1 << 15
+const numberPresentBit = 1 << 15
 
-// Because makes a Reason. The text may refer to the numbers: {0} prints the
-// first one, {1|flush|flushes} prints "1 flush" or "2 flushes", {2:answer}
-// prints its name in the model's list "answer". It is a failure of the model to
-// show a Reason that lacks one of them.
+// Because returns a Reason. The text may refer to the numbers: {0} prints the first one,
+// {1|flush|flushes} prints "1 flush" or "2 flushes", {2:answer} prints its name in the model's list
+// "answer". It is a failure of the model to show a Reason that lacks one of them.
 func Because(text string, n ...int) Reason {
 	r := Reason{Text: text}
 	if len(n) > 0 { // as most have: how many there are is known where this is inlined
-		r.first = uint64(uint16(n[0]) ^ given)
+		r.first = uint64(uint16(n[0]) ^ numberPresentBit)
 	}
 	for i := 1; i < len(n); i++ {
 		at := 16 * uint(i)
-		r.first |= uint64(uint16(n[i])^given) << at // nothing from 64 on
-		r.more |= uint64(uint16(n[i])^given) << (at - 64)
+		r.first |= uint64(uint16(n[i])^numberPresentBit) << at // nothing from 64 on
+		r.more |= uint64(uint16(n[i])^numberPresentBit) << (at - 64)
 	}
 	return r
 }
 
-// Well reports whether the reason is empty: nothing stands against it.
+// Well reports whether r is the zero Reason: the event can happen, or the property holds.
 func (r Reason) Well() bool { return r.Text == "" }
 
-func (r Reason) number(i uint) int {
+func (r Reason) numberAt(i uint) int {
 	bits := uint16(r.first >> (16 * i))
 	if i >= 4 {
 		bits = uint16(r.more >> (16 * (i - 4)))
@@ -55,43 +54,43 @@ func (r Reason) number(i uint) int {
 	if bits == 0 {
 		panic(fmt.Sprintf("the reason %q has {%d}, but Because got no number for it: they count from {0}", r.Text, i))
 	}
-	return int(int16(bits ^ given))
+	return int(int16(bits ^ numberPresentBit))
 }
 
-// Names are a model's lists of words for numbers: Names["answer"][2].
+// Names holds a model's lists of words for numbers, such as Names["answer"][2].
 type Names map[string][]string
 
-// Say puts the reason into words.
+// Say returns the text of the reason, with its numbers filled in.
 func (r Reason) Say(names Names) string {
-	text, _, _ := strings.Cut(r.Text, showsAt)
-	text, _, _ = strings.Cut(text, neverAt)
-	return r.fill(text, names)
+	text, _, _ := strings.Cut(r.Text, cellsSeparator)
+	text, _, _ = strings.Cut(text, neverSeparator)
+	return r.expandPlaceholders(text, names)
 }
 
-// neverAt stands between the words of a reason and what never happens.
-const neverAt = " ~ "
+// neverSeparator stands between the words of a reason and what never happens.
+const neverSeparator = " ~ "
 
-// Never says what never happens if the reason stays. A reason without these words says
-// what is so now.
+// Never returns the part of the text that says what never happens if the reason stays. Without such
+// a part, it returns the same as [Reason.Say].
 func (r Reason) Never(names Names) string {
-	text, _, _ := strings.Cut(r.Text, showsAt)
-	if _, never, ok := strings.Cut(text, neverAt); ok {
+	text, _, _ := strings.Cut(r.Text, cellsSeparator)
+	if _, never, ok := strings.Cut(text, neverSeparator); ok {
 		text = never
 	}
-	return r.fill(text, names)
+	return r.expandPlaceholders(text, names)
 }
 
-// showsAt stands between the words of a reason and the cells that show it.
-const showsAt = " @ "
+// cellsSeparator stands between the words of a reason and the cells that show it.
+const cellsSeparator = " @ "
 
-// Cells are the keys of the cells that show the reason; none for most.
+// Cells returns the keys of the cells that show the reason. Most reasons have none.
 func (r Reason) Cells(names Names) []string {
-	_, keys, _ := strings.Cut(r.Text, showsAt)
-	return strings.Fields(r.fill(keys, names))
+	_, keys, _ := strings.Cut(r.Text, cellsSeparator)
+	return strings.Fields(r.expandPlaceholders(keys, names))
 }
 
-// fill puts the numbers in place of the marks of a text.
-func (r Reason) fill(text string, names Names) string {
+// expandPlaceholders replaces the placeholders in text with the numbers of the reason.
+func (r Reason) expandPlaceholders(text string, names Names) string {
 	var b strings.Builder
 	for {
 		open := strings.IndexByte(text, '{')
@@ -104,14 +103,14 @@ func (r Reason) fill(text string, names Names) string {
 			panic(fmt.Sprintf("the reason %q has a brace that begins none of {0} to {7}", r.Text))
 		}
 		b.WriteString(text[:open])
-		b.WriteString(r.word(text[open+1:end], names))
+		b.WriteString(r.formatPlaceholder(text[open+1:end], names))
 		text = text[end+1:]
 	}
 }
 
-// word is the text for one mark: "0", "1|flush|flushes" or "2:answer".
-func (r Reason) word(mark string, names Names) string {
-	n := r.number(uint(mark[0] - '0'))
+// formatPlaceholder returns the text for one placeholder: "0", "1|flush|flushes" or "2:answer".
+func (r Reason) formatPlaceholder(mark string, names Names) string {
+	n := r.numberAt(uint(mark[0] - '0'))
 	if one, many, ok := strings.Cut(mark[1:], "|"); ok && one == "" {
 		one, many, _ = strings.Cut(many, "|")
 		if n == 1 {
@@ -126,4 +125,20 @@ func (r Reason) word(mark string, names Names) string {
 		return names[list][n]
 	}
 	return strconv.Itoa(n)
+}
+
+// Entries returns a range of log entries in words: "entry 4", "entries 1 to 3".
+func Entries(from, to int) string {
+	if from == to {
+		return fmt.Sprintf("entry %d", from)
+	}
+	return fmt.Sprintf("entries %d to %d", from, to)
+}
+
+// Through returns the log up to an entry in words: "entries 1 to 3", or "nothing yet" for 0.
+func Through(entry int) string {
+	if entry == 0 {
+		return "nothing yet"
+	}
+	return Entries(1, entry)
 }

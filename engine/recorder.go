@@ -26,8 +26,8 @@ type LogLine struct {
 	Text      string `json:"text" says:"of the line"`
 }
 
-// String is "om2 ERROR OMBucketDeleteRequest: Delete bucket failed …", or "om2,
-// a note of the model: …".
+// String returns text such as "om2 ERROR OMBucketDeleteRequest: Delete bucket failed …", or "om2, a
+// note of the model: …".
 func (l LogLine) String() string {
 	if l.Level == Note {
 		return l.Component + ", a note of the model: " + l.Text
@@ -59,8 +59,8 @@ type Effects struct {
 	Transits []Transit
 }
 
-// Recorder takes the effects of a step. All methods of a nil Recorder do
-// nothing: a search passes nil.
+// Recorder collects the effects of a step. All methods of a nil Recorder do nothing: a search
+// passes nil.
 type Recorder struct{ effects Effects }
 
 // Log records a log line of a component, in the system's words. For a report of Ozone, a lint

@@ -11,113 +11,123 @@ import (
 	"interleave/engine/value"
 )
 
-// Scenario is one report made steppable. It is data; nothing in it is generic.
+// Scenario describes one bug report and its model, or a file that was opened from another tool.
+// Only the first five fields are required. Call [Scenario.Ready] before using it.
 type Scenario struct {
-	ID       string   // "hdds-17458"
-	Issue    string   // "HDDS-17458"
-	URL      string   // where the report is; empty: in the tracker of its system
-	Title    string   // "One log, two answers to DeleteBucket"
-	Impact   string   // one sentence: what it does to a user
-	Rests    []string // numbers of the claims that Impact rests on: they say how it is known
-	Mechanic string   // two or three sentences: how it comes about
-	Trigger  []string // what has to happen, in order, a sentence each
-	Effects  []string // what follows from it, a sentence each: impact in full
-	System   System   // the software that has the bug; a model without one is of Ozone
-	Area     string   // the part of the system: "Ozone Manager"; a draft needs none
-	Standing Standing // whether it is open or fixed
-	// Severity answers "How bad is it?" in a few sentences: what is harmed, what is not, and the way out.
-	Severity string
-	// Releases answers "Which releases?", and says how that is known.
-	Releases string
+	// Required.
+
+	ID    string              // in links and commands: "hdds-17458"
+	Issue string              // in the system's tracker: "HDDS-17458"
+	Title string              // "A deleted bucket comes back"
+	Area  string              // the part of the system: "Ozone Manager"; a draft may omit it
+	Build func(Setup) Machine // must be pure, and declare the same events in every setup
+
+	// The report.
+
+	System    System   // the software that has the bug; for a model, the default is Ozone
+	URL       string   // of the report; the default comes from System.Tracker
+	Standing  Standing // whether the bug is open or fixed
+	Impact    string   // what the bug does to a user, in one sentence
+	Rests     []string // the numbers of the claims that support Impact
+	Mechanic  string   // how the bug comes about, in two or three sentences
+	Trigger   []string // what has to happen, in order, one sentence each
+	Effects   []string // what follows from it, one sentence each
+	Severity  string   // answers "How bad is it?": what is harmed, what is not, and the way out
+	Releases  string   // answers "Which releases?", and says how that is known
+	LeavesOut []string // what the model omits, one sentence each
+
+	// The model and its setups.
+
+	Components []Component
+	Switches   []Switch     // grouped by component, each one's version first
+	Settings   []Switch     // the switches that belong to no component
+	Setups     []NamedSetup // the rows of the patch matrix, in order
+	Presets    []Preset     // the runs worth looking at
+	Revision   int          // must change whenever an old link would show another state
+	// Draft marks a scenario that may still lack a walkthrough, claims or mutants.
+	Draft bool
+
+	// Judging runs and the patch.
+
+	// Ending declares how the runs of a setup are judged and described. It may be nil.
+	Ending func(Setup) Ending
 	// FixRule is the property by which the patch is judged. If it is empty, that is the Headline
 	// of the preset "report".
 	FixRule string
 	// Safeguards are further rules that the patch must keep to be called a fix.
 	Safeguards []Safeguard
+	// Bounds returns the size of a setup for a verdict: "two replicas, four log entries". It may be nil.
+	Bounds func(Setup) string
 	// Scope returns in a few words which cases a search of a setup covers, such as "default reads
 	// only". A good result is shown with it. If it is nil, Bounds is used.
 	Scope func(Setup) string
-	// Draft is a scenario that may yet lack what a report must have: a
-	// walkthrough, claims, mutants. Its card says so.
-	Draft bool
-	// Mistakes is why [Scenario.Ready] refused the scenario, in what [Scenario.StandIn] returns.
-	Mistakes *Failure
-	// Revision changes whenever an old link would show another state.
-	Revision int
 
-	Components []Component
-	Switches   []Switch // component by component, the version first
-	Settings   []Switch
-	Setups     []NamedSetup // the rows of the patch matrix, in order
-	Presets    []Preset
-	Challenges []Challenge         // what there is to find by playing
-	Questions  []Question          // that stand ready on the report's page
-	Build      func(Setup) Machine // pure; the events are the same in every setup
-	Bounds     func(Setup) string  // what a setup has, as part of a verdict: "two replicas, four log entries"; may be nil
-	Stories    fs.FS               // stories/*.txt
-	LeavesOut  []string            // what the model does not have, a sentence each
-	Ledger     string              // the claims of the report, as ParseClaims reads them
-	Claims     []Claim             // the same, in the report's order, once the scenario is ready
-	Anchors    []string            // what of Ozone's source it names: data files, its own first, in the form of engine/anchor
-	Mutants    string              // notes on what a change of the model goes unnoticed: see package mutants
-	Verdicts   string              // results of earlier searches of Setups, as package verdicts reads them; empty: there are none
-	Code       []Source            // Deprecated: nothing reads it
-	Picture    []Holding           // who has what: the start page draws it for a model without a scene
-	Essence    Essence             // the drawing on the start page for a model with neither a scene nor a Picture
+	// Pages and lessons.
 
+	// EventKinds are the slots for events on each node, from left to right. An action that is in none
+	// gets a slot of its own behind them, or a place in the node's menu if it is a fault.
+	EventKinds []EventKind
+	Stories    fs.FS         // the files stories/*.txt
+	Challenges []Challenge   // tasks for the reader
+	Questions  []Question    // offered on the page about the report
+	Symptoms   symptom.Guide // which log lines of a cluster show the bug or its trigger
+	Picture    []Holding     // drawn on the start page for a model without a scene
+	Essence    Essence       // drawn there for a model with neither a scene nor a Picture
+
+	// Evidence.
+
+	Ledger   string   // the claims of the report, as text for [ParseClaims]
+	Anchors  []string // the Ozone code that the model names: texts for package anchor, its own first
+	Mutants  string   // notes on the mutations that no claim notices: see package mutants
+	Verdicts string   // stored results of searches of Setups, as text for package verdicts
 	// ReportVerdicts has the same as Verdicts for the setup of the preset "report", without and with
 	// the patch, if that is none of Setups. Where a search does not finish, it has random runs.
 	ReportVerdicts string
-
 	// Compared says how the model was compared with the running system, in a paragraph on each line.
 	// It is empty if nobody has done that.
 	Compared string
 
-	// Ending says how the runs of a setup are judged and worded. It may be nil: see [Ending].
-	Ending func(Setup) Ending
-	// EventKinds are the slots for events on each node, from left to right. An action that is in none
-	// gets a slot of its own behind them, or a place in the node's menu if it is a fault.
-	EventKinds []EventKind
-	// Symptoms say which log lines of a cluster show the bug or its trigger. They may be empty.
-	Symptoms symptom.Guide
+	// Opened files. A model sets none of these.
 
-	// Run is what an address without events shows: the recorded run of a file.
-	Run Schedule
-	// Origin says whether the scenario is a model, or which kind of file it was opened from.
-	Origin Origin
-	// Recorded names the tool that wrote a trace or a log, such as "TLC".
-	Recorded string
-	// Graph names the tool that wrote a state graph.
-	Graph string
-	// Finding is the verdict of the counterexample that came with a state graph, or nil.
-	Finding *Finding
-	// Truncated is true if the file of a trace or a state graph ends early.
-	Truncated bool
+	Origin    Origin      // the kind of file, or OriginModel
+	Run       Schedule    // the recorded run, which an address without events shows
+	Recorded  string      // the tool that wrote a trace or a log, such as "TLC"
+	Graph     string      // the tool that wrote a state graph
+	Finding   *Finding    // the verdict of the counterexample that came with a state graph, or nil
+	Traces    []FileTrace // all traces of a file that has several, including this one
+	Numbers   []int       // for each step, the number that the file gives its state
+	Truncated bool        // the file of a trace or a state graph ends early
+	Ends      bool        // nothing can follow the recorded run; false means that this is not known
+	Fleeting  bool        // the file is too large to be stored, so its links end with the server
+	// Coverage returns how much of its model the state graph of a setup has. It may be nil.
+	Coverage func(Setup) Coverage
+	// Variables returns a state as its file has it: a record with a field for each variable.
+	Variables func(Setup, State) value.Value
+
+	// Results of reading the scenario.
+
+	// Claims is Ledger as [Scenario.Ready] has parsed it, in the report's order.
+	Claims []Claim
 	// Warnings say what the reader of a file has skipped or found missing, or which presets a draft
 	// has lost, in a sentence each.
 	Warnings []string
-	// Coverage says how much of its model the state graph of a setup has. It may be nil.
-	Coverage func(Setup) Coverage
-	// Variables returns a state as its file has it: a record with a field for each variable. It
-	// is nil for a model.
-	Variables func(Setup, State) value.Value
-	// Traces lists all traces of a file that has several, including this one.
-	Traces []FileTrace
-	// Fleeting: links to it end with the server, since its file is too large to be kept.
-	Fleeting bool
-	Numbers  []int // of its states in the file, by step
-	Further  int   // Deprecated: Traces lists them
-	Ends     bool  // nothing can follow the recorded run; false: nobody has looked
+	// Mistakes is why [Scenario.Ready] refused the scenario, in what [Scenario.StandIn] returns.
+	Mistakes *Failure
 
-	ready *ready
+	// No longer used.
+
+	Code    []Source // Deprecated: nothing reads it
+	Further int      // Deprecated: Traces lists them
+
+	ready *preparedData
 }
 
-// Events lists every event of the scenario in declaration order. Whether one
-// exists in a setup (Absent) is the machine's to say.
+// Events returns every event of the scenario in declaration order. Ask the machine of a setup
+// whether an event exists there.
 func (s *Scenario) Events() []EventInfo { return s.ready.events }
 
-// Schedule reads events separated by dots, commas or white space, by code or
-// long name. At the first unknown one it stops and gives the rest back.
+// Schedule parses event codes or long names, separated by dots, commas or white space. It stops at
+// the first unknown name, and returns the names from there on.
 func (s *Scenario) Schedule(text string) (schedule Schedule, unknown []string) {
 	names := strings.FieldsFunc(text, func(r rune) bool {
 		return r == '.' || r == ',' || unicode.IsSpace(r)
@@ -132,7 +142,7 @@ func (s *Scenario) Schedule(text string) (schedule Schedule, unknown []string) {
 	return schedule, nil
 }
 
-// Codes prints a schedule as links have it: codes joined by dots.
+// Codes formats a schedule as in links: codes joined by dots.
 func (s *Scenario) Codes(schedule Schedule) string {
 	codes := make([]string, len(schedule))
 	for i, e := range schedule {
@@ -141,7 +151,7 @@ func (s *Scenario) Codes(schedule Schedule) string {
 	return strings.Join(codes, ".")
 }
 
-// Named gives the setup of a name that the scenario declares.
+// Named returns the declared setup with the given name, and whether it exists.
 func (s *Scenario) Named(name string) (Setup, bool) {
 	for i, n := range s.Setups {
 		if n.Name == name && i < len(s.ready.setups) {
@@ -151,8 +161,8 @@ func (s *Scenario) Named(name string) (Setup, bool) {
 	return Setup{}, false
 }
 
-// Rules lists the rules that a declared setup has, each once, as its start keeps them. A rule
-// comes from a setup in which it applies, if there is one.
+// Rules returns each rule of the declared setups once, with its verdict in the initial state. A
+// rule comes from a setup in which it applies, if there is one.
 func (s *Scenario) Rules() []Verdict {
 	var all []Verdict
 	for _, setup := range s.ready.setups {
@@ -199,10 +209,10 @@ type Preset struct {
 	CostAt int
 }
 
-// OursWords say of a preset that it is Ours, wherever presets are listed.
+// OursWords is the badge of a preset for which Ours is set.
 const OursWords = "this model's finding"
 
-// Tag is the badge of a preset; empty: it is the report's.
+// Tag returns the badge of the preset, or "" if the preset comes from the report.
 func (p Preset) Tag() string {
 	if p.Ours {
 		return OursWords
@@ -210,7 +220,7 @@ func (p Preset) Tag() string {
 	return ""
 }
 
-// Choosable lists the switches and then the settings.
+// Choosable returns the switches, followed by the settings.
 func (s *Scenario) Choosable() []Switch {
 	if s.ready != nil && s.ready.choosable != nil {
 		return s.ready.choosable
@@ -218,8 +228,8 @@ func (s *Scenario) Choosable() []Switch {
 	return append(s.Switches[:len(s.Switches):len(s.Switches)], s.Settings...)
 }
 
-// position finds a switch or setting; -1 when there is none.
-func (s *Scenario) position(key string) int {
+// switchIndex returns the index of a switch or setting in [Scenario.Choosable], or -1.
+func (s *Scenario) switchIndex(key string) int {
 	if s.ready != nil {
 		if i, ok := s.ready.positions[key]; ok {
 			return i
@@ -233,8 +243,8 @@ func (s *Scenario) position(key string) int {
 	return -1
 }
 
-// Preset finds a preset by its name and gives its setup and schedule. The
-// schedule must not be appended to in place.
+// Preset returns the setup and the schedule of the named preset. The caller must not modify the
+// schedule.
 func (s *Scenario) Preset(name string) (Setup, Schedule, error) {
 	p, ok := s.ready.presets[name]
 	if !ok {
@@ -243,7 +253,7 @@ func (s *Scenario) Preset(name string) (Setup, Schedule, error) {
 	return p.setup, slices.Clip(p.schedule), nil
 }
 
-// TitleOf names a component in words: its title, or the key where it has none.
+// TitleOf returns the title of a component, or its key if it has none.
 func (s *Scenario) TitleOf(component string) string {
 	for _, c := range s.Components {
 		if c.Key == component && c.Title != "" {
@@ -253,18 +263,18 @@ func (s *Scenario) TitleOf(component string) string {
 	return component
 }
 
-// Written is a log line with the title of its component: "om2 ERROR OMBucketDeleteRequest: …".
+// Written formats a log line with the title of its component: "om2 ERROR OMBucketDeleteRequest: …".
 func (s *Scenario) Written(l LogLine) string {
 	l.Component = s.TitleOf(l.Component)
 	return l.String()
 }
 
-// Sent is a message with the titles of both components: "om1 to om2: appendEntries".
+// Sent formats a message with the titles of both components: "om1 to om2: appendEntries".
 func (s *Scenario) Sent(m Message) string {
 	return s.TitleOf(m.From) + " to " + s.TitleOf(m.To) + ": " + m.Text
 }
 
-// Find gives the scenario with an id, or nil.
+// Find returns the scenario with an id, or nil.
 func Find(all []*Scenario, id string) *Scenario {
 	for _, s := range all {
 		if s.ID == id {

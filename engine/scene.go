@@ -13,7 +13,7 @@ func (c *compiled[S]) Scene(state State, context scene.Context) (scene.Scene, bo
 		return scene.Scene{}, false
 	}
 	s := state.(S)
-	defer about(func() string { return "the scene" })
+	defer repanicWithName(func() string { return "the scene" })
 	return c.model.Scene(&s, context), true
 }
 
@@ -29,7 +29,7 @@ func (t Trace) Scene(n int) (scene.Scene, bool) {
 			context.Broken = append(context.Broken, v.Property)
 		}
 	}
-	defer behind(t.behind(n))
+	defer repanicWithEvents(t.lazyCodesTo(n))
 	return drawer.Scene(t.Steps[n].State, context)
 }
 
@@ -43,7 +43,7 @@ func (c *compiled[S]) comparesReplicas() bool { return c.model.Differs != nil }
 
 func (c *compiled[S]) difference(state State) (Reason, Names) {
 	s := state.(S)
-	defer about(func() string { return "the comparison of the replicas" })
+	defer repanicWithName(func() string { return "the comparison of the replicas" })
 	return c.model.Differs(&s), c.model.Names
 }
 
@@ -55,17 +55,17 @@ func (t Trace) ComparesReplicas() bool {
 
 // ReplicasDiffer reports whether the replicas differ at step n.
 func (t Trace) ReplicasDiffer(n int) bool {
-	reason, _ := t.difference(n)
+	reason, _ := t.replicaDifferenceAt(n)
 	return !reason.Well()
 }
 
 // ReplicaDifference says in what the replicas differ at step n. It is empty if they agree.
 func (t Trace) ReplicaDifference(n int) string {
-	reason, names := t.difference(n)
+	reason, names := t.replicaDifferenceAt(n)
 	return reason.Say(names)
 }
 
-func (t Trace) difference(n int) (Reason, Names) {
+func (t Trace) replicaDifferenceAt(n int) (Reason, Names) {
 	if !t.ComparesReplicas() {
 		return Reason{}, nil
 	}

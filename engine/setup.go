@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,29 +20,29 @@ type Setup struct {
 // Assignment is one choice in a setup.
 type Assignment struct{ Key, Choice string }
 
-// Default is the setup in which every switch and setting is at its default.
+// Default returns the setup in which every switch and setting is at its default.
 func (s *Scenario) Default() Setup {
 	return Setup{s, string(make([]byte, len(s.Choosable())))}
 }
 
 // Machine builds the setup's machine.
 func (u Setup) Machine() Machine {
-	defer about(func() string {
+	defer repanicWithName(func() string {
 		if words := u.Words(); words != "" {
 			return "the model of the setup " + words
 		}
 		return "the model"
 	})
-	return u.scenario.adopt(u.scenario.Build(u))
+	return u.scenario.attachTaint(u.scenario.Build(u))
 }
 
-// Scenario is the one that the setup belongs to.
+// Scenario returns the scenario that the setup belongs to.
 func (u Setup) Scenario() *Scenario { return u.scenario }
 
-// Get is the choice of a switch or setting. It panics on a key that the
-// scenario does not have.
+// Get returns the choice of a switch or setting. It panics on a key that the scenario does not
+// have.
 func (u Setup) Get(key string) string {
-	i := u.scenario.position(key)
+	i := u.scenario.switchIndex(key)
 	if i < 0 {
 		var keys []string
 		for _, sw := range u.scenario.Choosable() {
@@ -58,19 +59,19 @@ func (u Setup) Is(key, choice string) bool {
 	if u.Get(key) == choice {
 		return true
 	}
-	i, switches := u.scenario.position(key), u.scenario.Switches
+	i, switches := u.scenario.switchIndex(key), u.scenario.Switches
 	offers := func(sw Switch) bool {
-		_, ok := sw.option(choice)
+		_, ok := sw.choiceIndex(choice)
 		return ok
 	}
 	// A model may ask all its components for a version that only some of them have.
 	if sw := u.scenario.Choosable()[i]; !offers(sw) && (i >= len(switches) || !slices.ContainsFunc(switches, offers)) {
-		panic(fmt.Sprintf("%s has no choice %s: %s", key, Quote(choice), oneOf(sw.Choices)))
+		panic(fmt.Sprintf("%s has no choice %s: %s", key, Quote(choice), describeChoices(sw.Choices)))
 	}
 	return false
 }
 
-// All lists every choice in declaration order.
+// All returns every choice in declaration order.
 func (u Setup) All() []Assignment {
 	var all []Assignment
 	for i, s := range u.scenario.Choosable() {
@@ -79,7 +80,7 @@ func (u Setup) All() []Assignment {
 	return all
 }
 
-// Against lists the choices that differ from a base, in declaration order.
+// Against returns the choices that differ from a base, in declaration order.
 func (u Setup) Against(base Setup) []Assignment {
 	var differ []Assignment
 	switches := u.scenario.Choosable()
@@ -91,7 +92,7 @@ func (u Setup) Against(base Setup) []Assignment {
 	return differ
 }
 
-// Name is the first declared name of the setup; empty when it has none.
+// Name returns the first declared name of the setup, or "".
 func (u Setup) Name() string {
 	for i, named := range u.scenario.ready.setups {
 		if named == u {
@@ -101,7 +102,7 @@ func (u Setup) Name() string {
 	return ""
 }
 
-// Words name the setup: by its name, or by what differs from the default.
+// Words returns the name of the setup, or else the choices that differ from the default.
 func (u Setup) Words() string {
 	if name := u.Name(); name != "" {
 		return name
@@ -113,16 +114,15 @@ func (u Setup) Words() string {
 	return strings.Join(pairs, " ")
 }
 
-// With changes choices. A key may end its component's name with a star:
-// "om*" is every om that exists in the setup. Settings are taken before
-// switches, so the order does not matter. The error is one sentence that says
-// what to change.
+// With returns a copy of the setup with the given choices. A key may end its component's name with
+// a star: "om*" is every om that exists in the setup. Settings are taken before switches, so the
+// order does not matter. The error is one sentence that says what to change.
 func (u Setup) With(assignments ...Assignment) (Setup, error) {
 	picks := []byte(u.picks)
 	first := len(u.scenario.Switches)
 	for _, settings := range []bool{true, false} {
 		for _, a := range assignments {
-			keys, err := u.scenario.keys(a.Key, Setup{u.scenario, string(picks)})
+			keys, err := u.scenario.expandKey(a.Key, Setup{u.scenario, string(picks)})
 			if err != nil {
 				return u, err
 			}
@@ -131,20 +131,20 @@ func (u Setup) With(assignments ...Assignment) (Setup, error) {
 					continue
 				}
 				sw := u.scenario.Choosable()[i]
-				pick, ok := sw.option(a.Choice)
+				pick, ok := sw.choiceIndex(a.Choice)
 				if !ok {
-					return u, fmt.Errorf("%s has no choice %s: %s", sw.Key, Quote(a.Choice), oneOf(sw.Choices))
+					return u, fmt.Errorf("%s has no choice %s: %s", sw.Key, Quote(a.Choice), describeChoices(sw.Choices))
 				}
 				picks[i] = byte(pick)
 			}
 		}
 	}
 	changed := Setup{u.scenario, string(picks)}
-	return changed, changed.allowed()
+	return changed, changed.validate()
 }
 
-// allowed is the error of a choice about something that the setup leaves out.
-func (u Setup) allowed() error {
+// validate returns an error if the setup changes a switch that does not exist in it.
+func (u Setup) validate() error {
 	for i, s := range u.scenario.Choosable() {
 		if u.picks[i] == 0 || s.Absent == nil {
 			continue
@@ -156,11 +156,11 @@ func (u Setup) allowed() error {
 	return nil
 }
 
-// Setup reads a setup in words: names of setups and key=choice pairs, split by
-// spaces or commas: "shipped-guard", "wait reader=on entry5=other-bucket".
+// Setup parses a setup from names of setups and key=choice pairs, split by spaces or commas:
+// "shipped-guard", "wait reader=on entry5=other-bucket".
 func (s *Scenario) Setup(text string) (Setup, error) { return s.Default().Read(text) }
 
-// Read changes a setup by the same words. A name takes all its choices over.
+// Read is like [Scenario.Setup], but starts from u. The name of a setup replaces all choices.
 func (u Setup) Read(text string) (Setup, error) {
 	var pairs []Assignment
 	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == ',' }) {
@@ -178,11 +178,11 @@ func (u Setup) Read(text string) (Setup, error) {
 	return u.With(pairs...)
 }
 
-// keys are the positions that a key, possibly with a star, stands for.
-func (s *Scenario) keys(key string, u Setup) ([]int, error) {
+// expandKey returns the indexes of the switches that a key, possibly with a star, stands for.
+func (s *Scenario) expandKey(key string, u Setup) ([]int, error) {
 	before, after, star := strings.Cut(key, "*")
 	if !star {
-		if i := s.position(key); i >= 0 {
+		if i := s.switchIndex(key); i >= 0 {
 			return []int{i}, nil
 		}
 		return nil, fmt.Errorf("%s has no switch or setting %s: viz list %s prints them", s.ID, Quote(key), s.ID)
@@ -214,7 +214,7 @@ func didYouMean(key string, keys []string) string {
 	return ""
 }
 
-func oneOf(choices []Option) string {
+func describeChoices(choices []Option) string {
 	keys := make([]string, len(choices))
 	for i, c := range choices {
 		keys[i] = c.Key
@@ -222,12 +222,68 @@ func oneOf(choices []Option) string {
 	return "it is one of " + strings.Join(keys, ", ")
 }
 
-// Quote shows what somebody wrote, cut when it is long, with nothing that a
-// terminal or a page could take for more than text.
+// Quote quotes user input for an error message. It shortens long input and escapes control
+// characters.
 func Quote(s string) string {
 	const longest = 40
 	if r := []rune(s); len(r) > longest {
 		s = string(r[:longest]) + "…"
 	}
 	return strconv.Quote(s)
+}
+
+// Switch is something that can be chosen: of a component (its version, or one
+// of its rules) or, without a component, of the whole scenario (a setting).
+// The first choice is the default.
+type Switch struct {
+	Key       string   `json:"key" says:"of the switch or setting"`
+	Component string   `json:"component" says:"whose switch it is; empty for a setting"`
+	Title     string   `json:"title" says:"in words"`
+	Choices   []Option `json:"choices"`
+	Version   bool     `json:"version" says:"whether it is a component's first switch: what code it runs"`
+	// Hides names the variable of an opened file that this setting hides. It is empty for any other.
+	Hides string `json:"-"`
+	// Absent says in words why only the default may be chosen in a setup, for
+	// example because the component is not there; nil or "": free.
+	Absent func(Setup) string `json:"-"`
+}
+
+// Option is one choice of a switch.
+type Option struct {
+	Key   string `json:"key" says:"of the choice; the first is the default"`
+	Title string `json:"title" says:"in words"`             // short, as shown: "wait for the flush"
+	Note  string `json:"note" says:"what the choice means"` // one sentence: which mechanism it changes
+	// Closes and Leaves say, of a version or a rule, what it closes of the
+	// defect and what it does not; empty: nothing is said.
+	Closes, Leaves string `json:"-"`
+	// Rejected says in a clause why the report rejects this version. It is empty for all others.
+	Rejected string `json:"-"`
+}
+
+// choiceIndex returns the position of a choice.
+func (s Switch) choiceIndex(key string) (int, bool) {
+	for i, o := range s.Choices {
+		if o.Key == key {
+			return i, true
+		}
+	}
+	return 0, false
+}
+
+// Suggest returns the end of an error message that names keys similar to an unknown one: those of
+// the same table, or else of the same component. It is empty if there are none.
+func Suggest(unknown string, keys []string) string {
+	const most = 4
+	var near []string
+	for prefix := path.Dir(unknown); strings.Trim(prefix, "./*") != "" && near == nil; prefix = path.Dir(prefix) {
+		for _, key := range keys {
+			if strings.HasPrefix(key, prefix+"/") {
+				near = append(near, key)
+			}
+		}
+	}
+	if near == nil {
+		return ""
+	}
+	return ": write one such as " + strings.Join(near[:min(most, len(near))], ", ")
 }

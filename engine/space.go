@@ -13,38 +13,37 @@ import (
 // states: by the number of the first state that leads there, then by the
 // declaration order of the events.
 type Space interface {
-	// Len is the number of states that are found.
+	// Len returns the number of states that are found.
 	Len() int
-	// Expanded is the number of states whose successors are found too: those of
-	// the states 0 to Expanded-1.
+	// Expanded returns how many states have had their successors computed. They are the states 0 to
+	// Expanded-1.
 	Expanded() int
-	// Bytes is the memory that states, index and edges take.
+	// Bytes returns the memory that states, index and edges take.
 	Bytes() int64
-	// Full says which limit stopped the last Commit; NotFull: none.
+	// Full returns the limit that stopped the last Commit, or NotFull.
 	Full() Fullness
-	// Worker makes a worker, which can be used again and again.
+	// Worker returns a new, reusable worker.
 	Worker() Worker
-	// State gives a state by its number.
+	// State returns state n.
 	State(n int) State
-	// Find gives the number of a state.
+	// Find returns the number of a state.
 	Find(s State) (n int, found bool)
-	// Parent is the first state from which state n ≥ 1 was reached, and the first
-	// event that leads from there to it. Going on to the parent's parent gives a
-	// shortest way from state 0.
+	// Parent returns the state from which state n ≥ 1 was first reached, and the event between
+	// them. Following parents gives a shortest path from state 0.
 	Parent(n int) (parent, event int)
 	// Fails reports whether the function of a property, by its position in
 	// Machine.Check, gives a reason in a state.
 	Fails(n, property int) bool
 	// Enabled appends the numbers of the events that can happen in a state.
 	Enabled(n int, events []int) []int
-	// Targets are the states that the enabled events of an expanded state lead
-	// to, in the same order. They are there only with Limits.Edges, and are not
-	// to be changed.
+	// Targets returns the states that the enabled events of an expanded state lead to, in the same
+	// order. It requires Limits.Edges. The caller must not modify the result.
 	Targets(n int) []uint32
 	// Idle reports whether no fair event can happen in an expanded state. It is
 	// known only with Limits.Edges.
 	Idle(n int) bool
-	// Free reuses the memory for the next spaces. Only a State may be used after it.
+	// Free releases the memory for reuse. Afterwards only values that State has returned may be
+	// used.
 	Free()
 }
 
@@ -64,12 +63,12 @@ type Worker interface {
 	Commit() (Totals, bool)
 }
 
-// Totals is what was seen in a range of states.
+// Totals holds the counts for a range of states.
 type Totals struct {
 	Transitions int     // events that can happen
 	Ends        int     // states in which none can
-	Found       int     // by Commit: as many states does the space have then,
-	Expanded    int     // and so many of them are expanded
+	Found       int     // set by Commit: the number of states in the space
+	Expanded    int     // set by Commit: how many of them are expanded
 	Bytes       int64   // by Commit: the memory of the space then
 	Properties  []Count // by the property's position; the worker's own, valid until its next call
 }
@@ -81,7 +80,7 @@ type Count struct {
 	First  int // the lowest number of such a state, or -1
 }
 
-// Limits bound a space. The zero value has none but that numbers have 32 bits.
+// Limits bounds a space. With the zero value, only the 32 bits of a state number do.
 type Limits struct {
 	States   int      // 0: no limit
 	Bytes    int64    // of states, index and edges; 0: no limit
@@ -89,8 +88,8 @@ type Limits struct {
 	Together Together // moves the index when it grows; nil: that is done in one part
 }
 
-// Together calls work for each i below some n, all at once if it can, and returns when
-// they have: who has threads lends them so.
+// Together calls work(i, n) for each i below an n of its choice, in parallel if it can, and waits
+// for all calls. It lets a space use the threads of a search.
 type Together func(work func(i, n int))
 
 // Fullness says which limit a space has reached.
@@ -98,11 +97,11 @@ type Fullness string
 
 // The limits.
 const (
-	NotFull       Fullness = ""
-	FullOfStates  Fullness = "states"
-	FullOfMemory  Fullness = "memory"
-	mostStates             = 1 << 31 // the slots of an index are 1<<32 at most
-	mostEdgeSlots          = 1<<32 - 1
+	NotFull        Fullness = ""
+	FullOfStates   Fullness = "states"
+	FullOfMemory   Fullness = "memory"
+	maxSpaceStates          = 1 << 31 // the slots of an index are 1<<32 at most
+	maxEdgeSlots            = 1<<32 - 1
 )
 
 // space is the Space of a model. It stores whole states. To store equal parts once, as SPIN's
@@ -113,35 +112,35 @@ type space[S comparable] struct {
 	machine *compiled[S]
 	hash    hasher[S]
 	limits  Limits
-	steps   []spaceStep[S] // the events that exist in this setup
-	judged  []judgement[S] // the always- and reachable-properties
+	steps   []spaceStep[S]     // the events that exist in this setup
+	checks  []propertyCheck[S] // the always- and reachable-properties
 
 	needs    []Facts  // of each step
 	allSteps []uint16 // the positions in steps
 
-	found    found[S]     // of the worker whose turn it is
-	parents  list[uint32] // of each state but the first, at its number
-	starts   list[uint32] // where the edges of an expanded state begin
-	edges    list[uint32] // of each expanded state: its gist, then the targets
+	found    stateSet[S]       // of the worker whose turn it is
+	parents  blockList[uint32] // of each state but the first, at its number
+	starts   blockList[uint32] // where the edges of an expanded state begin
+	edges    blockList[uint32] // for each expanded state: its summary, then its targets
 	expanded atomic.Int64
 	full     Fullness
 	scratch  sync.Pool // *scratch[S]: states are asked about side by side
 
 	mu     sync.Mutex
-	shared found[S] // what Expand may read: it does not change any more, but for slots
+	shared stateSet[S] // the snapshot that Expand may read; only its index slots still change
 
-	witnesses []witness // for the audit; workers add to them under mu
+	observations []observation // for the audit; workers add to them under mu
 }
 
-// scratch is room for the questions about one state.
+// scratch holds reusable buffers for queries about one state.
 type scratch[S comparable] struct {
 	state      S
 	candidates []uint16
 }
 
-// found is the part of a space that tells whether a state is new.
-type found[S comparable] struct {
-	states list[S]
+// A stateSet holds the states found so far, with their index.
+type stateSet[S comparable] struct {
+	states blockList[S]
 	index  index
 }
 
@@ -150,29 +149,30 @@ type spaceStep[S comparable] struct {
 	unless func(*S, At) Reason
 	do     func(*S, At, *Recorder)
 	at     At
-	event  int  // its number in Machine.Events
-	fair   gist // 1 if it is
+	event  int          // its number in Machine.Events
+	fair   stateSummary // 1 if it is
 }
 
-// gist is what is kept of an expanded state beside where its events lead: whether a fair one
-// can happen, how many can, and from bit firstMark on the properties that the state is marked by.
-type gist uint32
+// A stateSummary packs facts about an expanded state. Bit 0 says whether a fair event is enabled,
+// the next bits count the enabled events, and the bits from firstMark on are its marks: see
+// propertyCheck.
+type stateSummary uint32
 
 const (
-	firstMark  = 16
-	mostEvents = 1<<(firstMark-1) - 1
+	firstMark = 16
+	maxEvents = 1<<(firstMark-1) - 1
 )
 
-func (g gist) fair() bool  { return g&1 == 1 }
-func (g gist) events() int { return int(g>>1) & mostEvents }
+func (g stateSummary) hasFairEvent() bool { return g&1 == 1 }
+func (g stateSummary) eventCount() int    { return int(g>>1) & maxEvents }
 
-// judgement is a property as the search evaluates it. Few states are marked by one: those that
-// break an always-property, reach a reachable one, or do not meet an eventually-property.
-type judgement[S comparable] struct {
+// A propertyCheck is a property as the search evaluates it. It marks the few states that break an
+// always-property, meet a reachable one, or do not meet an eventually-property.
+type propertyCheck[S comparable] struct {
 	fails    func(*S) Reason
 	usual    bool // what Well says of its reason in a state that is not marked
 	counted  bool
-	mark     gist // 0: there are more properties than bits
+	mark     stateSummary // 0: there are more properties than bits
 	property int
 }
 
@@ -181,7 +181,7 @@ func (c *compiled[S]) Space(start State, limits Limits) Space {
 	s.scratch.New = func() any { return &scratch[S]{candidates: make([]uint16, len(s.steps))} }
 	for i, step := range c.steps {
 		if c.events[i].Absent == "" {
-			fair := gist(0)
+			fair := stateSummary(0)
 			if c.events[i].Fair {
 				fair = 1
 			}
@@ -196,26 +196,26 @@ func (c *compiled[S]) Space(start State, limits Limits) Space {
 	}
 	for i := range c.model.Properties {
 		if p := &c.model.Properties[i]; p.Kind != KindEventually || limits.Edges {
-			s.judged = append(s.judged, judgement[S]{p.Fails, p.Kind != KindReachable, p.Kind != KindEventually, 1 << (firstMark + i), i})
+			s.checks = append(s.checks, propertyCheck[S]{p.Fails, p.Kind != KindReachable, p.Kind != KindEventually, 1 << (firstMark + i), i})
 		}
 	}
 	first := start.(S)
 	s.found.index = newIndex(firstIndexBits)
 	hash := s.hash.sum(&first)
-	s.add(&first, hash, 0, s.found.index.begin(hash))
+	s.addState(&first, hash, 0, s.found.index.firstSlot(hash))
 	s.limits = limits // the first state is there in any case
 	s.publish()
 	return s
 }
 
-// publish lets all workers see what the one whose turn it is has done.
+// publish makes the states added in the current turn visible to all workers.
 func (s *space[S]) publish() {
 	s.mu.Lock()
 	s.shared = s.found
 	s.mu.Unlock()
 }
 
-func (s *space[S]) published() found[S] {
+func (s *space[S]) snapshot() stateSet[S] {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.shared
@@ -234,19 +234,19 @@ func (s *space[S]) State(n int) State { return *s.found.states.at(n) }
 func (s *space[S]) Find(state State) (int, bool) {
 	v := state.(S)
 	hash := s.hash.sum(&v)
-	n, known := s.found.find(&v, hash, s.found.index.begin(hash))
+	n, known := s.found.find(&v, hash, s.found.index.firstSlot(hash))
 	return n, known
 }
 
 func (s *space[S]) Parent(n int) (parent, event int) {
-	parent, event, ok := s.parent(n)
+	parent, event, ok := s.findParent(n)
 	if !ok {
-		panic(cmp.Or(s.audit(), &Failure{Number: -1, Cause: "an action" + outside + "no event leads to a state from its parent any more" + keepInState}))
+		panic(cmp.Or(s.audit(), &Failure{Number: -1, Cause: "an action" + impureText + "no event leads to a state from its parent any more" + impureAdvice}))
 	}
 	return parent, event
 }
 
-func (s *space[S]) parent(n int) (parent, event int, ok bool) {
+func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 	parent = int(*s.parents.at(n))
 	from, to := s.found.states.at(parent), s.found.states.at(n)
 	room := s.scratch.Get().(*scratch[S])
@@ -266,11 +266,11 @@ func (s *space[S]) parent(n int) (parent, event int, ok bool) {
 
 func (s *space[S]) Fails(n, property int) bool {
 	if n < s.starts.n { // with edges every property is judged
-		if j := &s.judged[property]; j.mark != 0 {
-			return (s.gist(n)&j.mark != 0) == j.usual
+		if j := &s.checks[property]; j.mark != 0 {
+			return (s.summaryOf(n)&j.mark != 0) == j.usual
 		}
 	}
-	defer s.at(n, func() string { return s.machine.propertyOf(property) })
+	defer s.repanicInState(n, func() string { return s.machine.propertyName(property) })
 	return !s.machine.model.Properties[property].Fails(s.found.states.at(n)).Well()
 }
 
@@ -279,7 +279,7 @@ func (s *space[S]) Enabled(n int, events []int) []int {
 	defer s.scratch.Put(room)
 	state := &room.state
 	*state = *s.found.states.at(n)
-	for _, i := range s.candidates(state, room.candidates) {
+	for _, i := range s.filterSteps(state, room.candidates) {
 		if step := &s.steps[i]; step.unless(state, step.at).Well() {
 			events = append(events, step.event)
 		}
@@ -287,8 +287,9 @@ func (s *space[S]) Enabled(n int, events []int) []int {
 	return events
 }
 
-// at is deferred where a function of the model is asked about state n.
-func (s *space[S]) at(n int, what func() string) {
+// repanicInState must be deferred around a call of the model in state n. It turns a panic into a
+// [Failure] in that state.
+func (s *space[S]) repanicInState(n int, what func() string) {
 	cause := recover()
 	if cause == nil {
 		return
@@ -300,10 +301,10 @@ func (s *space[S]) at(n int, what func() string) {
 
 func (s *space[S]) Targets(n int) []uint32 {
 	at := int(*s.starts.at(n))
-	return s.edges.run(at, 1+gist(*s.edges.at(at)).events())[1:]
+	return s.edges.slice(at, 1+stateSummary(*s.edges.at(at)).eventCount())[1:]
 }
 
-func (s *space[S]) Idle(n int) bool { return !s.gist(n).fair() }
+func (s *space[S]) Idle(n int) bool { return !s.summaryOf(n).hasFairEvent() }
 
 func (s *space[S]) Free() {
 	s.found.states.free()
@@ -311,8 +312,10 @@ func (s *space[S]) Free() {
 	s.parents.free()
 	s.starts.free()
 	s.edges.free()
-	s.shared = found[S]{}
+	s.shared = stateSet[S]{}
 }
 
-// gist is that of an expanded state of a space with edges.
-func (s *space[S]) gist(n int) gist { return gist(*s.edges.at(int(*s.starts.at(n)))) }
+// summaryOf returns the summary of an expanded state. The space must store edges.
+func (s *space[S]) summaryOf(n int) stateSummary {
+	return stateSummary(*s.edges.at(int(*s.starts.at(n))))
+}

@@ -79,11 +79,11 @@ func TestHashOfUnusualStates(t *testing.T) {
 func TestHashOfEveryLength(t *testing.T) {
 	for n := range 130 {
 		b := make([]byte, n)
-		seen := map[uint64]bool{hashOf(b, 0): true}
+		seen := map[uint64]bool{hashBytes(b, 0): true}
 		for i := range b {
 			for bit := range 8 {
 				b[i] = 1 << bit
-				seen[hashOf(b, 0)] = true
+				seen[hashBytes(b, 0)] = true
 			}
 			b[i] = 0
 		}
@@ -96,21 +96,21 @@ func TestHashOfEveryLength(t *testing.T) {
 // TestNoHashMerges: states that all have one hash keep numbers of their own.
 func TestNoHashMerges(t *testing.T) {
 	const states, hash = 400, 0xfedcba9876543210
-	f := found[[2]uint16]{index: newIndex(firstIndexBits)}
+	f := stateSet[[2]uint16]{index: newIndex(firstIndexBits)}
 	for n := range states {
 		s := [2]uint16{uint16(n), uint16(n % 7)}
-		if got, known := f.find(&s, hash, f.index.begin(hash)); known {
+		if got, known := f.find(&s, hash, f.index.firstSlot(hash)); known {
 			t.Fatalf("state %d is taken for %d", n, got)
 		}
-		if f.index.crowded(n) {
-			f.index = f.index.grown(nil)
+		if f.index.needsGrowth(n) {
+			f.index = f.index.grow(nil)
 		}
-		*f.states.next() = s
-		f.index.put(f.index.begin(hash), hash, n)
+		*f.states.addOne() = s
+		f.index.put(f.index.firstSlot(hash), hash, n)
 	}
 	for n := range states {
 		s := [2]uint16{uint16(n), uint16(n % 7)}
-		if got, known := f.find(&s, hash, f.index.begin(hash)); !known || got != n {
+		if got, known := f.find(&s, hash, f.index.firstSlot(hash)); !known || got != n {
 			t.Fatalf("state %d is found as %d, %v", n, got, known)
 		}
 	}
@@ -131,15 +131,15 @@ func TestIndexGrows(t *testing.T) {
 		}
 		x := newIndex(2)
 		for n, hash := range hashes {
-			if x.crowded(n) {
-				x = x.grown(together)
+			if x.needsGrowth(n) {
+				x = x.grow(together)
 			}
-			x.put(x.begin(hash), hash, n)
+			x.put(x.firstSlot(hash), hash, n)
 		}
 		for n, hash := range hashes {
 			found := false
-			for i := x.begin(hash); x.slot(i) != 0; i = x.after(i) {
-				m, same := numbered(x.slot(i), hash)
+			for i := x.firstSlot(hash); x.loadSlot(i) != 0; i = x.nextSlot(i) {
+				m, same := decodeSlot(x.loadSlot(i), hash)
 				found = found || same && m == n
 			}
 			if !found {
@@ -152,20 +152,20 @@ func TestIndexGrows(t *testing.T) {
 // TestList: runs stay in one block, and a copy of a list goes on seeing what it
 // had.
 func TestList(t *testing.T) {
-	var l list[int]
-	var copies []list[int]
+	var l blockList[int]
+	var copies []blockList[int]
 	var begin []int
 	for n := range 3000 {
-		l.together(n%5 + 1)
+		l.reserveContiguous(n%5 + 1)
 		begin = append(begin, l.n)
 		for range n%5 + 1 {
-			*l.next() = n
+			*l.addOne() = n
 		}
 		copies = append(copies, l)
 	}
 	for n, at := range begin {
-		for _, old := range []list[int]{copies[n], l} {
-			if got := old.run(at, n%5+1); got[0] != n || got[n%5] != n {
+		for _, old := range []blockList[int]{copies[n], l} {
+			if got := old.slice(at, n%5+1); got[0] != n || got[n%5] != n {
 				t.Fatalf("run %d is %v", n, got)
 			}
 		}

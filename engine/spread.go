@@ -24,15 +24,15 @@ func Widest(space Space) Spread {
 
 func (s *space[S]) widest() (widest Spread) {
 	const maxSample, nearlyAll = 2048, 240
-	states := s.published().states
+	states := s.snapshot().states
 	size := min(states.n, maxSample)
 	values := map[uint64]bool{}
-	for _, l := range leavesOf(reflect.TypeFor[S](), "", 0, nil, nil) {
+	for _, l := range appendLeafFields(reflect.TypeFor[S](), "", 0, nil, nil) {
 		clear(values)
 		var last uint64
 		for i := range size {
 			var word [8]byte // of a string or an interface it has only a pointer, which is good enough
-			copy(word[:], memory(states.at(int(int64(i) * int64(states.n) / int64(size))))[l.from:l.to])
+			copy(word[:], stateBytes(states.at(int(int64(i) * int64(states.n) / int64(size))))[l.from:l.to])
 			if v := binary.LittleEndian.Uint64(word[:]); i == 0 || v != last {
 				values[v], last = true, v
 			}
@@ -55,7 +55,7 @@ func UnusedActions(space Space) []string {
 
 func (s *space[S]) unusedActions() (unused []string) {
 	used := map[string]bool{}
-	for _, w := range s.witnesses {
+	for _, w := range s.observations {
 		if w.isFirst {
 			used[s.machine.events[s.steps[w.step].event].Action] = true
 		}

@@ -29,8 +29,8 @@ type Story struct {
 	Blocks []Block
 }
 
-// Block is some narration, a command and what the command must print. Only the
-// command is never empty.
+// Block is one part of a story: narration, a command, and the output that the command must print.
+// Only the command is required.
 type Block struct {
 	Text    string   // paragraphs of Markdown, an empty line between them
 	Ask     string   // one line: what a reader is asked to predict
@@ -41,8 +41,7 @@ type Block struct {
 	Want    string   // lines without an empty one
 }
 
-// Tell reads the stories of a scenario, in the order of their names. It may have
-// none.
+// Tell parses and returns the scenario's stories, sorted by name. It may have none.
 func (s *Scenario) Tell() ([]Story, error) {
 	if s.Stories == nil {
 		return nil, nil
@@ -73,14 +72,14 @@ func ParseStory(name, text string) (Story, error) {
 	p := storyParser{story: Story{Name: name}}
 	for i, line := range strings.Split(text, "\n") {
 		p.line = i + 1
-		if err := p.read(strings.TrimRight(line, " \t\r")); err != nil {
+		if err := p.parseLine(strings.TrimRight(line, " \t\r")); err != nil {
 			return Story{}, err
 		}
 	}
-	return p.story, p.end()
+	return p.story, p.checkComplete()
 }
 
-// storyParser has read a story up to a line.
+// A storyParser holds the state of [ParseStory].
 type storyParser struct {
 	story   Story
 	line    int
@@ -89,19 +88,19 @@ type storyParser struct {
 	printed bool     // the line is one that the last block's command prints
 }
 
-func (p *storyParser) fail(format string, args ...any) error {
+func (p *storyParser) errorf(format string, args ...any) error {
 	return fmt.Errorf("%s.txt:%d: %s", p.story.Name, p.line, fmt.Sprintf(format, args...))
 }
 
-func (p *storyParser) read(line string) error {
+func (p *storyParser) parseLine(line string) error {
 	offer, offers := strings.CutPrefix(line, "- ")
 	switch ask, asks := strings.CutPrefix(line, "? "); {
 	case p.story.Title == "":
-		return p.title(line)
+		return p.parseTitle(line)
 	case strings.HasPrefix(line, ">") && p.printed:
-		return p.fail("an empty line must come before a command")
+		return p.errorf("an empty line must come before a command")
 	case strings.HasPrefix(line, ">"):
-		return p.command(line[1:])
+		return p.parseCommand(line[1:])
 	case p.printed && line != "":
 		last := &p.story.Blocks[len(p.story.Blocks)-1]
 		last.Want = strings.TrimPrefix(last.Want+"\n"+line, "\n")
@@ -110,39 +109,39 @@ func (p *storyParser) read(line string) error {
 	case p.block.Ask != "" && offers:
 		p.block.Offers = append(p.block.Offers, offer)
 	case p.block.Ask != "" && line != "":
-		return p.fail("a command must follow the question")
+		return p.errorf("a command must follow the question")
 	case asks:
 		p.block.Ask = strings.TrimSpace(ask)
 	default:
-		p.narrate(line)
+		p.addNarration(line)
 	}
 	return nil
 }
 
-func (p *storyParser) title(line string) error {
+func (p *storyParser) parseTitle(line string) error {
 	title, ok := strings.CutPrefix(line, "# ")
 	if line != "" && !ok {
-		return p.fail(`a story begins with "# " and its title`)
+		return p.errorf(`a story begins with "# " and its title`)
 	}
 	p.story.Title = strings.TrimSpace(title)
 	return nil
 }
 
-// narrate takes a line of the narration; of several empty ones it keeps one.
-func (p *storyParser) narrate(line string) {
+// addNarration appends a line of narration. Consecutive empty lines count as one.
+func (p *storyParser) addNarration(line string) {
 	if line == "" && (len(p.text) == 0 || p.text[len(p.text)-1] == "") {
 		return
 	}
 	p.text = append(p.text, line)
 }
 
-func (p *storyParser) command(line string) error {
+func (p *storyParser) parseCommand(line string) error {
 	words := strings.Fields(line)
 	if len(words) == 0 {
-		return p.fail("a command is missing: %s", commandList())
+		return p.errorf("a command is missing: %s", commandListText())
 	}
-	if _, known := commands[words[0]]; !known {
-		return p.fail("there is no command %s: %s", Quote(words[0]), commandList())
+	if _, known := storyCommands[words[0]]; !known {
+		return p.errorf("there is no command %s: %s", Quote(words[0]), commandListText())
 	}
 	p.block.Text = strings.TrimSuffix(strings.Join(p.text, "\n"), "\n")
 	p.block.Command, p.block.Args, p.block.Line = words[0], strings.Join(words[1:], " "), p.line
@@ -151,21 +150,20 @@ func (p *storyParser) command(line string) error {
 	return nil
 }
 
-// end refuses words that no command checks.
-func (p *storyParser) end() error {
+// checkComplete returns an error if the story lacks a title or a command, or ends in narration.
+func (p *storyParser) checkComplete() error {
 	switch {
 	case p.story.Title == "":
-		return p.fail(`a story begins with "# " and its title`)
+		return p.errorf(`a story begins with "# " and its title`)
 	case len(p.text) > 0 || p.block.Ask != "":
-		return p.fail("a command must follow the narration")
+		return p.errorf("a command must follow the narration")
 	case len(p.story.Blocks) == 0:
-		return p.fail("the story has no command")
+		return p.errorf("the story has no command")
 	}
 	return nil
 }
 
-// Format prints a story in the one form that its file has: what ParseStory
-// reads from it is the story again.
+// Format returns the canonical text of the story, which [ParseStory] parses to an equal story.
 func (s Story) Format() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s\n", s.Title)
@@ -187,5 +185,5 @@ func (s Story) Format() string {
 	return b.String()
 }
 
-// Call is the command as the file has it: "preset report to 15".
+// Call returns the command line, such as "preset report to 15".
 func (b Block) Call() string { return strings.TrimSuffix(b.Command+" "+b.Args, " ") }

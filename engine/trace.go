@@ -35,28 +35,28 @@ func (s Step) HasDefect() bool {
 // known to the machine (see Scenario.Schedule).
 func Replay(m Machine, schedule Schedule) Trace {
 	t := Trace{m, make([]Step, 0, len(schedule)+1)}
-	t.add(Step{Event: -1, State: m.Start()})
+	t.appendStep(Step{Event: -1, State: m.Start()})
 	for _, e := range schedule {
-		t.follow(e)
+		t.applyEvent(e)
 	}
 	t.pairTransits(0)
 	return t
 }
 
-// Further is the trace with more events behind its own, as Replay gives it from the start.
+// Further returns a copy of the trace extended by more events, as [Replay] would from the start.
 func (t Trace) Further(more Schedule) Trace {
 	t.Steps = append(make([]Step, 0, len(t.Steps)+len(more)), t.Steps...)
-	t.check() // it may have Ended there
+	t.judgeLastStep() // it may have Ended there
 	for _, e := range more {
-		t.follow(e)
+		t.applyEvent(e)
 	}
 	t.pairTransits(len(t.Steps) - len(more))
 	return t
 }
 
-// follow takes one step more.
-func (t *Trace) follow(e Event) {
-	defer behind(t.behind(t.Len()))
+// applyEvent appends the step that an event leads to.
+func (t *Trace) applyEvent(e Event) {
+	defer repanicWithEvents(t.lazyCodesTo(t.Len()))
 	last := t.Steps[t.Len()]
 	n, _ := t.Machine.Find(string(e))
 	next := Step{Event: n, Tallies: last.Tallies}
@@ -70,17 +70,17 @@ func (t *Trace) follow(e Event) {
 			next.Tallies[cell] += count
 		}
 	}
-	t.add(next)
+	t.appendStep(next)
 }
 
-func (t *Trace) add(next Step) {
+func (t *Trace) appendStep(next Step) {
 	t.Steps = append(t.Steps, next)
-	t.check()
+	t.judgeLastStep()
 }
 
-// check judges the last step as one on the way.
-func (t *Trace) check() {
-	defer behind(t.behind(t.Len()))
+// judgeLastStep sets the verdicts of the last step, assuming that the run may go on.
+func (t *Trace) judgeLastStep() {
+	defer repanicWithEvents(t.lazyCodesTo(t.Len()))
 	now := &t.Steps[t.Len()]
 	now.Verdicts = t.Machine.Check(now.State)
 	if t.Len() == 0 {
@@ -93,8 +93,8 @@ func (t *Trace) check() {
 	}
 }
 
-// codes are the events that happened.
-func codes(m Machine, steps []Step) []string {
+// happenedCodes returns the codes of the events that happened in steps.
+func happenedCodes(m Machine, steps []Step) []string {
 	var all []string
 	for _, s := range steps {
 		if s.Event >= 0 && s.Happened() {
@@ -104,21 +104,21 @@ func codes(m Machine, steps []Step) []string {
 	return all
 }
 
-// behind names the events that lead to step n, where the model fails.
-func (t Trace) behind(n int) func() []string {
-	return func() []string { return codes(t.Machine, t.Steps[:n+1]) }
+// lazyCodesTo returns a function that lists the events up to step n, for repanicWithEvents.
+func (t Trace) lazyCodesTo(n int) func() []string {
+	return func() []string { return happenedCodes(t.Machine, t.Steps[:n+1]) }
 }
 
-// Len is the number of events.
+// Len returns the number of events.
 func (t Trace) Len() int { return len(t.Steps) - 1 }
 
-// View shows the state at step n.
+// View returns the values of the state at step n.
 func (t Trace) View(n int) View {
-	defer behind(t.behind(n))
+	defer repanicWithEvents(t.lazyCodesTo(n))
 	return t.Machine.View(t.Steps[n].State, t.Steps[n].Tallies)
 }
 
-// Changes lists the cells that step n changed; none at the start.
+// Changes returns the cells that step n changed, or nil for the start.
 func (t Trace) Changes(n int) []Change {
 	if n == 0 {
 		return nil
@@ -135,13 +135,13 @@ func (t Trace) ChangesWithAliases(n int) []Change {
 	return Diff(before.WithAliases(), after.WithAliases())
 }
 
-// Details lists what step n changed. For a value with members it names those that changed,
-// like "shared/coord.votes". Other values are as in Changes.
+// Details returns what step n changed. For a value with members it names those that changed, like
+// "shared/coord.votes". Other values are as in Changes.
 func (t Trace) Details(n int) []Change {
 	if n == 0 {
 		return nil
 	}
-	return inside(t.changedViews(n))
+	return diffMembers(t.changedViews(n))
 }
 
 // viewReducer is a machine that may know which cells a step changes. See [Model.Changed].
@@ -154,7 +154,7 @@ func (c *compiled[S]) changedViews(before, after State) (was, is View, ok bool) 
 		return View{}, View{}, false
 	}
 	from, to := before.(S), after.(S)
-	defer about(func() string { return "the view" })
+	defer repanicWithName(func() string { return "the view" })
 	was, is = c.model.Changed(&from, &to)
 	return was, is, true
 }
@@ -169,14 +169,13 @@ func (t Trace) changedViews(n int) (before, after View) {
 	return t.View(n - 1), t.View(n)
 }
 
-// Choices lists the events that exist in this setup, as they are at step n.
+// Choices returns the events that exist in this setup, as they are at step n.
 func (t Trace) Choices(n int) []Choice {
-	defer behind(t.behind(n))
+	defer repanicWithEvents(t.lazyCodesTo(n))
 	return t.Machine.Choices(t.Steps[n].State)
 }
 
-// Next decides what can happen after step n. The others of the setup's events cannot, each
-// with its reason.
+// Next returns the events that can happen after step n, and those that cannot, with their reasons.
 func (t Trace) Next(n int) (can, cannot []Choice) {
 	for _, c := range t.Choices(n) {
 		if c.Reason == "" {
@@ -197,13 +196,13 @@ func (t Trace) Event(n int) EventInfo {
 	return info
 }
 
-// Words are the event of step n ≥ 1 in words.
+// Words describes the event of step n ≥ 1.
 func (t Trace) Words(n int) Words {
-	defer behind(t.behind(n - 1))
+	defer repanicWithEvents(t.lazyCodesTo(n - 1))
 	return t.Machine.Words(t.Steps[n-1].State, t.Steps[n].Event)
 }
 
-// Breaks lists the properties that are broken at step n and not at step n-1.
+// Breaks returns the properties that are broken at step n and not at step n-1.
 func (t Trace) Breaks(n int) []Verdict {
 	var breaks []Verdict
 	for i, v := range t.Steps[n].Verdicts {
@@ -214,7 +213,7 @@ func (t Trace) Breaks(n int) []Verdict {
 	return breaks
 }
 
-// Broken lists the properties that are broken at step n.
+// Broken returns the properties that are broken at step n.
 func (t Trace) Broken(n int) []Verdict {
 	var broken []Verdict
 	for _, v := range t.Steps[n].Verdicts {

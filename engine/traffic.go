@@ -27,10 +27,11 @@ func (p Passage) Fate() string {
 	return fmt.Sprintf("%s, sent in step %d", p.Phase, p.Start)
 }
 
-// Passages lists what step n does with messages, in the order in which the model has recorded it.
+// Passages returns what step n does with messages, in the order in which the model has recorded it.
 // Every output takes its messages from here or from [Trace.Flights].
 //
-// A message that is sent and ends in the same step has one passage: [Delivered], [Lost] or [Discarded].
+// A message that is sent and ends in the same step has one passage: [Delivered], [Lost] or
+// [Discarded].
 func (t Trace) Passages(n int) []Passage {
 	effects := t.Steps[n].Effects
 	var all []Passage
@@ -67,7 +68,7 @@ func isSentIn(transits []Transit, m Message) bool {
 	return slices.ContainsFunc(transits, func(t Transit) bool { return t.Phase == Sent && t.Message == m })
 }
 
-// Flight is the way of a message through a run.
+// Flight is the path of one message through a run.
 type Flight struct {
 	Transit        // its last one; the phase is [Sent] while it is in flight
 	Start, End int // the steps in which it was sent and in which it arrived or vanished; 0: none of the run
@@ -81,7 +82,7 @@ func (f Flight) Since() string {
 	return fmt.Sprintf("sent in step %d", f.Start)
 }
 
-// Flights lists the messages of the first state and of the run, each with the step that ends it.
+// Flights returns the messages of the first state and of the run, each with the step that ends it.
 // A duplicate has a flight of its own, from the step that has sent the original. A message that is
 // read without being taken has a flight for each reader.
 func (t Trace) Flights() []Flight {
@@ -106,7 +107,7 @@ func (t Trace) Flights() []Flight {
 	return all
 }
 
-// InFlight lists the messages that are in the network after step n.
+// InFlight returns the messages that are in the network after step n.
 func (t Trace) InFlight(n int) []Flight {
 	t.Steps = t.Steps[:n+1]
 	return slices.DeleteFunc(t.Flights(), func(f Flight) bool { return f.End > 0 })

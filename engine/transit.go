@@ -75,12 +75,12 @@ func (t Trace) pairTransits(first int) {
 	}
 	net := network{}
 	for _, transit := range t.initialTransits() {
-		net.pair(transit, transit.copy)
+		net.matchTransit(transit, transit.copy)
 	}
 	for n := range t.Steps {
 		transits := t.Steps[n].Effects.Transits
 		for i := range transits {
-			if paired := net.pair(transits[i], copyID{int32(n), int32(i)}); n >= first {
+			if paired := net.matchTransit(transits[i], copyID{int32(n), int32(i)}); n >= first {
 				transits[i] = paired
 			}
 		}
@@ -111,26 +111,26 @@ func (c *compiled[S]) inFlight(state State) []Transit {
 		return nil
 	}
 	s := state.(S)
-	defer about(func() string { return "the messages in flight" })
+	defer repanicWithName(func() string { return "the messages in flight" })
 	return c.model.InFlight(&s)
 }
 
-// network has the copies of each message that are in flight.
-type network map[Message]*copies
+// A network holds the copies of each message that are in flight.
+type network map[Message]*messageCopies
 
-type copies struct {
-	waiting []sending // the oldest first
-	last    sending   // for a message that is read again
+type messageCopies struct {
+	waiting []sentCopy // the oldest first
+	last    sentCopy   // for a message that is read again
 }
 
-type sending struct {
+type sentCopy struct {
 	copy  copyID
 	start int32
 	from  string
 }
 
-// pair applies a transit to the network, and returns it with what is known of its sending.
-func (net network) pair(t Transit, at copyID) Transit {
+// matchTransit applies a transit to the network, and returns it with what is known of its sending.
+func (net network) matchTransit(t Transit, at copyID) Transit {
 	if t.Phase == Delivered {
 		t.start = at.step
 		return t
@@ -141,13 +141,13 @@ func (net network) pair(t Transit, at copyID) Transit {
 	}
 	c := net[id]
 	if c == nil {
-		c = &copies{}
+		c = &messageCopies{}
 		net[id] = c
 	}
-	s := sending{start: c.last.start, from: c.last.from}
+	s := sentCopy{start: c.last.start, from: c.last.from}
 	switch {
 	case t.Phase == Sent:
-		s = sending{at, at.step, t.From}
+		s = sentCopy{at, at.step, t.From}
 		c.waiting, c.last = append(c.waiting, s), s
 	case t.Phase == Duplicated:
 		s.copy = at

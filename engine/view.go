@@ -105,10 +105,10 @@ const (
 	Absent  = "absent" // what the cell is about is not there
 )
 
-// Bare reports whether a value, or a member of a list, stands for no value.
+// Bare reports whether a value, or a member of a list, is [Nothing], [Empty] or [Absent].
 func Bare(value string) bool { return value == Nothing || value == Empty || value == Absent }
 
-// Said is the value as a reader is shown it.
+// Said returns the value as it is displayed.
 func (c Cell) Said() string {
 	switch {
 	case c.Says != "":
@@ -125,7 +125,7 @@ type Value struct {
 	Value string `json:"value" says:"its value; - is nothing, empty an empty list"`
 }
 
-// Values lists the view's cells in order.
+// Values returns the view's cells in order.
 func (v View) Values() []Value {
 	var all []Value
 	for c := range v.Cells() {
@@ -134,7 +134,7 @@ func (v View) Values() []Value {
 	return all
 }
 
-// Cell finds a cell or an alias by its full key.
+// Cell returns the cell or alias with a full key, and whether it exists.
 func (v View) Cell(key string) (Cell, bool) {
 	for _, p := range v.WithAliases().Panels {
 		rest, ok := strings.CutPrefix(key, p.Key)
@@ -167,7 +167,7 @@ type Placed struct {
 	Table *Table
 }
 
-// Row is the cell's key within its panel: "snapshot-info/s1".
+// Row returns the cell's key within its panel: "snapshot-info/s1".
 func (c Placed) Row() string {
 	if c.Table.Key == "" {
 		return c.Key
@@ -175,10 +175,10 @@ func (c Placed) Row() string {
 	return c.Table.Key + "/" + c.Key
 }
 
-// Full is its full key: "om1/snapshot-info/s1".
+// Full returns the cell's full key: "om1/snapshot-info/s1".
 func (c Placed) Full() string { return c.Panel.Key + "/" + c.Row() }
 
-// Cells are the view's cells in order, which is the same in every state of a setup.
+// Cells iterates over the cells, in an order that is the same in every state of a setup.
 func (v View) Cells() iter.Seq[Placed] {
 	return func(yield func(Placed) bool) {
 		for p := range v.Panels {
@@ -195,8 +195,8 @@ func (v View) Cells() iter.Seq[Placed] {
 	}
 }
 
-// Digest is the first four hex digits of SHA-256 over the view's key=value
-// lines. It tells whether two people look at the same state.
+// Digest returns the first four hex digits of SHA-256 over the view's key=value lines. It tells
+// whether two people look at the same state.
 func (v View) Digest() string {
 	h := sha256.New()
 	for c := range v.Cells() {
@@ -214,11 +214,11 @@ type Row struct {
 	Differs bool   // the panels do not all have the same value
 }
 
-// Label is the row's name in words.
+// Label returns the row's name in words.
 func (r Row) Label() string { return r.Cells[0].Label }
 
-// Aligned gives the panels of a kind and their common rows. All panels of a
-// kind have the same tables and cells (the lint checks it).
+// Aligned returns the panels of a kind and their common rows. All panels of a kind have the same
+// tables and cells (the lint checks it).
 func (v View) Aligned(kind string) ([]Panel, []Row) {
 	var panels []Panel
 	for _, p := range v.Panels {
@@ -244,7 +244,7 @@ func (v View) Aligned(kind string) ([]Panel, []Row) {
 	return panels, rows
 }
 
-// Kinds lists the kinds of the view's panels in the order of their first one.
+// Kinds returns the kinds of the view's panels, in order of first appearance.
 func (v View) Kinds() []string {
 	var kinds []string
 	seen := map[string]bool{}

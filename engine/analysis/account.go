@@ -9,8 +9,8 @@ import (
 	"interleave/engine/compare"
 )
 
-// Account is all that can be said of one run at the step shown: its status, the outcomes and landmarks,
-// the endings, the outlook, the missing patch and the explanation. Pages, the terminal, JSON, exports
+// Account is everything that can be said about one run at the step shown: its status, outcomes and
+// landmarks, endings, outlook, missing patches and explanation. Pages, the terminal, JSON, exports
 // and lessons print it, and judge nothing themselves.
 //
 // Its methods ask the [Source] for the searches that they need, so an output pays only for what it
@@ -24,13 +24,13 @@ type Account struct {
 	// Second is the account of the other run if the address compares two, or nil.
 	Second *Account
 
-	*ledger
+	*accountCache
 	run     *Run
 	outlook *Outlook
 }
 
-// ledger is what the accounts of one address share.
-type ledger struct {
+// An accountCache is shared by the accounts of one run under different versions.
+type accountCache struct {
 	source    Source
 	accounts  []*Account
 	isPending bool
@@ -41,22 +41,22 @@ func NewAccount(source Source, at address.Address) *Account {
 	if source == nil {
 		source = Searching(context.Background())
 	}
-	l := &ledger{source: source}
-	a := l.open(at.Alone(false)).decide()
+	l := &accountCache{source: source}
+	a := l.accountFor(at.Alone(false)).withDecisions()
 	if at.Compares() {
-		a.Second = l.open(at.Alone(true)).decide()
+		a.Second = l.accountFor(at.Alone(true)).withDecisions()
 	}
 	return a
 }
 
-// open returns the account of an address of the same run, without a search.
-func (l *ledger) open(at address.Address) *Account {
+// accountFor returns the account of an address of the same run, without a search.
+func (l *accountCache) accountFor(at address.Address) *Account {
 	for _, a := range l.accounts {
 		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail {
 			return a
 		}
 	}
-	a := &Account{At: at, ledger: l}
+	a := &Account{At: at, accountCache: l}
 	if !at.Scenario.FromFile() {
 		a.Forecast = l.source.Predict(at.Setup, at.Schedule)
 	}
@@ -64,8 +64,8 @@ func (l *ledger) open(at address.Address) *Account {
 	return a
 }
 
-// decide adds the decided steps to the forecast, if the source has them. It returns a.
-func (a *Account) decide() *Account {
+// withDecisions adds the decided steps to the forecast, if the source has them. It returns a.
+func (a *Account) withDecisions() *Account {
 	if a.Forecast != nil && a.Forecast.IsPending {
 		a.Forecast = a.source.Decide(a.Forecast)
 		a.isPending = a.isPending || a.Forecast.IsPending
@@ -77,8 +77,8 @@ func (a *Account) decide() *Account {
 // account or for that of another version.
 func (a *Account) IsPending() bool { return a.isPending }
 
-// step returns the step shown, which may lie in the tail.
-func (a *Account) step() int { return min(a.At.Step+a.At.Tail, a.Forecast.Trace.Len()) }
+// shownStep returns the step shown, which may lie in the tail.
+func (a *Account) shownStep() int { return min(a.At.Step+a.At.Tail, a.Forecast.Trace.Len()) }
 
 // Run returns the run's own steps, with their status and violations.
 func (a *Account) Run() *Run {
@@ -98,7 +98,7 @@ func (a *Account) Under(setup engine.Setup) *Account {
 	if entered := a.At.Step + a.At.Tail - at.Step; entered > 0 {
 		at = at.InTail(entered)
 	}
-	return a.open(at.Under(setup))
+	return a.accountFor(at.Under(setup))
 }
 
 // UnderRole is like [Account.Under] for the shipped or the patched versions. It returns nil if the
@@ -108,7 +108,7 @@ func (a *Account) UnderRole(role engine.SetupRole) *Account {
 	if !ok {
 		return nil
 	}
-	return contained(func() *Account { return a.Under(setup) })
+	return resultOrZero(func() *Account { return a.Under(setup) })
 }
 
 // WithoutTail returns the address without the steps that a reader has taken into the tail of a preset.
@@ -149,12 +149,12 @@ func (a *Account) Ending() Ending {
 // RunEnding is like [Account.Ending], but speaks only of the run and its tail, and never of the outlook.
 func (a *Account) RunEnding() Ending {
 	if a.Forecast.End == Open {
-		a.decide()
+		a.withDecisions()
 	}
 	if a.Forecast.End != Well && !isPatched(a.At.Setup) {
 		return a.Forecast.Ending(nil)
 	}
-	baseline := a.baseline()
+	baseline := a.baselineForecast()
 	e := a.Forecast.Ending(baseline)
 	if baseline == nil && e.Outcome == Well {
 		e.MissesBug = a.Forecast.isFinished()
@@ -162,21 +162,22 @@ func (a *Account) RunEnding() Ending {
 	return e
 }
 
-// baseline returns the forecast against which the ending is judged, or nil. It is that of the shipped
-// versions. A third version that ends well is also judged against the patch, whose harm it may mend.
-func (a *Account) baseline() *Forecast {
+// baselineForecast returns the forecast against which the ending is judged, or nil. It is that of
+// the shipped versions. A third version that ends well is also judged against the patch, whose harm
+// it may mend.
+func (a *Account) baselineForecast() *Forecast {
 	settled := func(role engine.SetupRole) *Forecast {
 		other := a.UnderRole(role)
 		if other == nil || other.At.Setup == a.At.Setup {
 			return nil
 		}
 		if other.Forecast.End == Open {
-			other.decide()
+			other.withDecisions()
 		}
 		return other.Forecast
 	}
 	shipped := settled(engine.SetupShipped)
-	if shipped == nil || a.Forecast.End != Well || shipped.endsBadly() || shipped.End == Open || a.Forecast.repeatsRun(shipped) {
+	if shipped == nil || a.Forecast.End != Well || shipped.endsBadly() || shipped.End == Open || a.Forecast.hasSameStates(shipped) {
 		return shipped
 	}
 	if patched := settled(engine.SetupPatched); patched != nil && (patched.endsBadly() || patched.End == Open) {
@@ -185,8 +186,8 @@ func (a *Account) baseline() *Forecast {
 	return shipped
 }
 
-// repeatsRun reports whether a run and its tail have the states of another one.
-func (f *Forecast) repeatsRun(other *Forecast) bool {
+// hasSameStates reports whether a run and its tail have the states of another one.
+func (f *Forecast) hasSameStates(other *Forecast) bool {
 	return slices.EqualFunc(f.Trace.Steps, other.Trace.Steps, func(a, b engine.Step) bool { return a.State == b.State })
 }
 

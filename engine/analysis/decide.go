@@ -19,9 +19,9 @@ const (
 	checkEvery    = 256     // between two looks at the context
 )
 
-// Search returns a copy of f in which the steps are decided from which every order of fair events
-// does harm, and which has an order that ends well. A step whose search reaches its bound keeps its
-// outcome. The only error is that of ctx.
+// Search returns a copy of f that marks as [Decided] each step from which every order of fair
+// events does harm, and that has an [Escape] if one exists. A step whose search reaches its bound
+// keeps its outcome. The only error is that of ctx.
 func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	if !f.IsPending {
 		return f, nil
@@ -31,21 +31,22 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	if len(f.roles) <= maxRules {
 		_ = engine.Contain(func() { // a model that fails has shown nothing more
 			s := newSearch(ctx, f, maxRunStates)
-			searched.decide(s)
+			searched.markDecidedSteps(s)
 			searched.Escape = searched.findEscape(s)
-			searched.decideRules(ctx)
+			searched.findRuleDecisions(ctx)
 		})
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	searched.conclude()
+	searched.setEndOutcome()
 	return &searched, nil
 }
 
-// decide goes backwards, because a fair step to a safe one needs no search.
-func (f *Forecast) decide(s *search) {
-	met := s.metAlong(f.Trace.Steps)
+// markDecidedSteps finds the fate of each step. It works backwards, because a fair step into a safe
+// one needs no search.
+func (f *Forecast) markDecidedSteps(s *search) {
+	met := s.metAtEachStep(f.Trace.Steps)
 	for n := f.Trace.Len(); n >= 0; n-- {
 		step := &f.steps[n]
 		if step.fate == unknown && n < f.Trace.Len() {
@@ -71,22 +72,24 @@ type decision struct {
 	mayBeEarlier bool // the search of the step before it has reached its bound
 }
 
-// decideRules finds the decision of each rule that does harm. A decided step may be so for another rule.
-func (f *Forecast) decideRules(ctx context.Context) {
+// findRuleDecisions finds the decision of each rule that does harm. A decided step may be so for
+// another rule.
+func (f *Forecast) findRuleDecisions(ctx context.Context) {
 	f.decisions = map[int]decision{}
 	for i, r := range f.roles {
 		if step := f.firstBreak(i); r >= harmful && step >= 0 {
-			f.decisions[i] = f.decideRule(ctx, i, step)
+			f.decisions[i] = f.findRuleDecision(ctx, i, step)
 		}
 	}
 }
 
-// decideRule goes back from the step that breaks rule i, as long as no order keeps it.
-func (f *Forecast) decideRule(ctx context.Context, i, step int) decision {
+// findRuleDecision returns the earliest step before the violation of rule i from which no order
+// keeps the rule.
+func (f *Forecast) findRuleDecision(ctx context.Context, i, step int) decision {
 	s, rule := newSearch(ctx, f, maxRuleStates), uint64(1)<<i
 	isOnlyRule := s.harmful|s.needed == rule
 	s.harmful, s.needed, s.once = s.harmful&rule, s.needed&rule, s.once&rule
-	met := s.metAlong(f.Trace.Steps)
+	met := s.metAtEachStep(f.Trace.Steps)
 	for ; step > 0; step-- {
 		before, fate := &f.Trace.Steps[step-1], f.steps[step-1].fate
 		if fate == doomed && f.steps[step-1].certain&rule == 0 || fate == unknown && !isOnlyRule {
@@ -160,8 +163,8 @@ func (f *Forecast) ruleSets() (s ruleSets) {
 	return s
 }
 
-// metAlong returns node.met for each step of a trace.
-func (s ruleSets) metAlong(steps []engine.Step) []uint64 {
+// metAtEachStep returns node.met for each step of a trace.
+func (s ruleSets) metAtEachStep(steps []engine.Step) []uint64 {
 	all, met := make([]uint64, len(steps)), uint64(0)
 	for n := range steps {
 		for i := range steps[n].Verdicts {
@@ -175,16 +178,17 @@ func (s ruleSets) metAlong(steps []engine.Step) []uint64 {
 }
 
 func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
-	return &search{walker: newWalker(f.Trace.Machine), ruleSets: f.ruleSets(), ctx: ctx, budget: f.budget, maxStates: maxStates, visits: map[node]visit{}}
+	return &search{walker: newWalker(f.Trace.Machine), ruleSets: f.ruleSets(), ctx: ctx, budget: f.usedUpBudget, maxStates: maxStates, visits: map[node]visit{}}
 }
 
-// follow returns the node that a move leads to, and false if the move does harm.
-func (s *search) follow(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
+// followMove returns the node that a move leads to, and false if the move does harm.
+func (s *search) followMove(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
 	failing = s.quiet.Failing(m.state)
 	return node{m.state, from.met | s.once&^failing}, failing, failing&s.harmful&^failed == 0
 }
 
-// fateOf searches from a node that an event has led to.
+// fateOf returns whether some order of fair events from n avoids harm. event is the one that led to
+// n.
 func (s *search) fateOf(n node, event int) fate {
 	if v, ok := s.visits[n]; ok {
 		return v.fate
@@ -193,7 +197,7 @@ func (s *search) fateOf(n node, event int) fate {
 		clear(s.visits)
 	}
 	s.stepLeft = min(maxStepStates, s.maxStates-s.spent)
-	found := s.explore(n, s.quiet.Failing(n.state), event)
+	found := s.exploreNode(n, s.quiet.Failing(n.state), event)
 	for _, l := range s.live { // each of them can reach the node at which the search has stopped
 		if found == safe {
 			s.visits[l] = visit{fate: safe}
@@ -205,8 +209,9 @@ func (s *search) fateOf(n node, event int) fate {
 	return found
 }
 
-// explore returns safe or unknown to stop the search, and doomed if it has found nothing so far.
-func (s *search) explore(n node, failing uint64, entry int) fate {
+// exploreNode searches depth first from n. It returns safe or unknown to stop the search, and
+// doomed if it has found nothing so far.
+func (s *search) exploreNode(n node, failing uint64, entry int) fate {
 	if s.stepLeft <= 0 || s.isStopped() {
 		return unknown
 	}
@@ -218,7 +223,7 @@ func (s *search) explore(n node, failing uint64, entry int) fate {
 		c.waiting = append(c.waiting, m.event)
 	}
 	s.visits[n], s.live, s.components = visit{place: place}, append(s.live, n), append(s.components, c)
-	if s.accepts(&c, n) {
+	if s.canStayIn(&c, n) {
 		return safe
 	}
 	for _, m := range moves {
@@ -226,17 +231,18 @@ func (s *search) explore(n node, failing uint64, entry int) fate {
 			return found
 		}
 	}
-	if s.top().first == place {
-		s.complete()
+	if s.topComponent().first == place {
+		s.popDoomedComponent()
 	}
 	return doomed
 }
 
-func (s *search) top() *component { return &s.components[len(s.components)-1] }
+func (s *search) topComponent() *component { return &s.components[len(s.components)-1] }
 
-// complete dooms the newest component, from which nothing more can be reached.
-func (s *search) complete() {
-	c := *s.top()
+// popDoomedComponent marks the newest component as doomed and removes it. Nothing new is reachable
+// from it.
+func (s *search) popDoomedComponent() {
+	c := *s.topComponent()
 	if len(c.waiting) == 0 {
 		c.certain &= c.unmet
 	}
@@ -244,30 +250,30 @@ func (s *search) complete() {
 		s.visits[l] = visit{fate: doomed, certain: c.certain}
 	}
 	if s.live, s.components = s.live[:c.first], s.components[:len(s.components)-1]; len(s.components) > 0 {
-		s.top().certain &= c.certain
+		s.topComponent().certain &= c.certain
 	}
 }
 
 func (s *search) exploreMove(from node, failed uint64, m move) fate {
-	to, failing, isHarmless := s.follow(from, failed, m)
+	to, failing, isHarmless := s.followMove(from, failed, m)
 	if !isHarmless {
-		s.top().certain &= failing &^ failed
+		s.topComponent().certain &= failing &^ failed
 		return doomed
 	}
 	switch v, ok := s.visits[to]; {
 	case !ok:
-		return s.explore(to, failing, m.event)
+		return s.exploreNode(to, failing, m.event)
 	case v.fate != unknown:
-		s.top().certain &= v.certain
+		s.topComponent().certain &= v.certain
 		return v.fate
-	case s.accepts(s.merge(v.place, m.event), from):
+	case s.canStayIn(s.mergeCycle(v.place, m.event), from):
 		return safe
 	}
 	return doomed
 }
 
-// merge joins the components of the cycle that an event closes by leading back to a live node.
-func (s *search) merge(place, event int) *component {
+// mergeCycle joins the components of the cycle that an event closes by leading back to a live node.
+func (s *search) mergeCycle(place, event int) *component {
 	top := len(s.components) - 1
 	for ; s.components[top].first > place; top-- {
 		inner, outer := &s.components[top], &s.components[top-1]
@@ -281,8 +287,8 @@ func (s *search) merge(place, event int) *component {
 	return c
 }
 
-// accepts reports whether an order may stay in a component for ever. n is one of its nodes.
-func (s *search) accepts(c *component, n node) bool {
+// canStayIn reports whether an order may stay in a component for ever. n is one of its nodes.
+func (s *search) canStayIn(c *component, n node) bool {
 	return len(c.waiting) == 0 && (c.unmet == 0 || s.budget(n.state) != "")
 }
 

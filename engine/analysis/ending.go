@@ -14,7 +14,8 @@ const (
 	noHarmYet  = "No harm in this order"
 )
 
-// Ending says how a run ends.
+// Ending says how a run ends, as a sign and a text. Not to be confused with [engine.Ending], in
+// which a scenario declares the words for it.
 type Ending struct {
 	Outcome   Outcome
 	Sign      Sign
@@ -31,8 +32,9 @@ type Ending struct {
 // String returns the sign and the text.
 func (e Ending) String() string { return strings.TrimSpace(string(e.Sign) + " " + e.Text) }
 
-// Ending words the end of the run. other is the forecast of the same schedule that it is judged against,
-// or nil. A run that ends well is good only if the other one ends worse. [Account.Ending] chooses other.
+// Ending describes the end of the run. other is the forecast of the same schedule that it is judged
+// against, or nil. A run that ends well is good only if the other one ends worse. [Account.Ending]
+// chooses other.
 func (f *Forecast) Ending(other *Forecast) Ending {
 	e := Ending{Outcome: f.End, Rejected: f.Setup.Rejected()}
 	switch f.End {
@@ -55,10 +57,10 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	e.Sign, e.Text = Bad, "every order of events does harm"
 	end, rule := f.Trace.Len(), ""
 	if f.Marks.Harm >= 0 {
-		step := f.worstHarm(f.Marks.Harm, end)
+		step := f.worstHarmStep(f.Marks.Harm, end)
 		rule = f.harmRule(step)
-		if e.Text = f.broken(f.moment(step, step)); isPatched(f.Setup) {
-			e.Limit = f.knownLimit(f.moment(step, step))
+		if e.Text = f.describeBroken(f.momentAt(step, step)); isPatched(f.Setup) {
+			e.Limit = f.knownLimit(f.momentAt(step, step))
 		}
 	}
 	if f.End == Healed {
@@ -77,22 +79,22 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 		}
 	case shipped.firstBreak(shipped.ruleIndex(rule)) < 0:
 		e.Text = "Other harm than as shipped: " + e.Text
-	case slices.Equal(f.wrongCells(rule), shipped.wrongCells(rule)): // or else the patch may have added to it
+	case slices.Equal(f.violatingCells(rule), shipped.violatingCells(rule)): // or else the patch may have added to it
 		e.Text = "Not covered by the patch: " + e.Text
 	}
 	e.Text = sentences.Capitalize(e.Text)
 }
 
-// wrongCells returns the cells that a rule points to where the run first breaks it.
-func (f *Forecast) wrongCells(rule string) []string {
+// violatingCells returns the cells that a rule points to where the run first breaks it.
+func (f *Forecast) violatingCells(rule string) []string {
 	i := f.ruleIndex(rule)
 	return f.Trace.Steps[f.firstBreak(i)].Verdicts[i].Cells
 }
 
 // describeDefect says what is wrong at the end of the tail, and whether that is so already.
 func (f *Forecast) describeDefect() string {
-	atEnd := f.broken(f.dormantMoment(f.Trace.Len()))
-	if f.At(f.Own) == Dormant && f.broken(f.dormantMoment(f.Own)) == atEnd {
+	atEnd := f.describeBroken(f.dormantMoment(f.Trace.Len()))
+	if f.At(f.Own) == Dormant && f.describeBroken(f.dormantMoment(f.Own)) == atEnd {
 		return "No harm yet: " + atEnd
 	}
 	return "Left alone, " + atEnd
@@ -101,7 +103,7 @@ func (f *Forecast) describeDefect() string {
 func (f *Forecast) describeRisk(e *Ending) {
 	risk := "a rule breaks"
 	if step := f.Marks.Harm; step >= 0 {
-		risk = f.broken(f.moment(step, step))
+		risk = f.describeBroken(f.momentAt(step, step))
 	}
 	e.Text, e.IsPending = "In one order, "+risk, f.IsPending && !f.IsKnown(f.Own)
 }
@@ -121,9 +123,9 @@ func (f *Forecast) describeWell(e *Ending, other *Forecast) {
 	case e.Rejected != "":
 		e.Text = "No harm in this run, but the report rejects this fix"
 	default:
-		at := f.moment(f.Trace.Len(), -1)
+		at := f.momentAt(f.Trace.Len(), -1)
 		at.Rule = other.mainRule()
-		e.Sign, e.Text = Good, sentences.Capitalize(cmp.Or(say(f.declared.Well, at), f.plainWell(at.Rule)))
+		e.Sign, e.Text = Good, sentences.Capitalize(cmp.Or(declaredText(f.declared.Well, at), f.defaultWellText(at.Rule)))
 	}
 }
 
@@ -132,7 +134,7 @@ func (f *Forecast) endsBadly() bool {
 	return f.End == Harm || f.End == Healed || f.End == Dormant && f.Marks.Dormant <= f.Own
 }
 
-func (f *Forecast) plainWell(rule string) string {
+func (f *Forecast) defaultWellText(rule string) string {
 	if i := f.ruleIndex(rule); i >= 0 {
 		return "the rule holds: “" + f.Trace.Steps[0].Verdicts[i].Title + "”"
 	}

@@ -28,8 +28,8 @@ type detour struct {
 	moves   []move // from the last shared step, which comes first
 }
 
-// deciding returns the step after which the first harm could not be avoided, or -1.
-func (f *Forecast) deciding() int {
+// decidingStep returns the step after which the first harm could not be avoided, or -1.
+func (f *Forecast) decidingStep() int {
 	if f.Marks.Decided >= 0 {
 		return f.Marks.Decided
 	}
@@ -39,7 +39,7 @@ func (f *Forecast) deciding() int {
 // findEscape returns an order without harm, and one that ends well if it can. That may have to leave the
 // run before its defect.
 func (f *Forecast) findEscape(s *search) Escape {
-	deciding := f.deciding()
+	deciding := f.decidingStep()
 	if e := f.escapeBefore(s, deciding, true); e.Schedule != nil {
 		return e
 	}
@@ -59,11 +59,11 @@ func (f *Forecast) escapeBefore(s *search, step int, mustEndWell bool) Escape {
 		return Escape{}
 	}
 	accepts := func(d detour) bool {
-		end := s.tailEnding(d)
+		end := s.tailOutcome(d)
 		return end == Well || end == Dormant && !mustEndWell
 	}
 	shared := &f.Trace.Steps[from]
-	start := detour{node{shared.State, s.metAlong(f.Trace.Steps)[from]}, s.quiet.Failing(shared.State), []move{{shared.Event, shared.State}}}
+	start := detour{node{shared.State, s.metAtEachStep(f.Trace.Steps)[from]}, s.quiet.Failing(shared.State), []move{{shared.Event, shared.State}}}
 	var moves []move
 	found := false
 	if event := f.Trace.Steps[step].Event; !s.events[event].Fair {
@@ -73,12 +73,12 @@ func (f *Forecast) escapeBefore(s *search, step int, mustEndWell bool) Escape {
 		moves, found = s.findDetour(start, s.order.After(-1), nil, accepts)
 	}
 	if !found {
-		moves, found = s.postpone(start, s.events[f.Trace.Steps[step].Event].Action, accepts)
+		moves, found = s.postponeAction(start, s.events[f.Trace.Steps[step].Event].Action, accepts)
 	}
 	if !found || from+len(moves) > address.MaxEvents {
 		return Escape{}
 	}
-	schedule := slices.Concat(f.Schedule[:from], s.schedule(moves))
+	schedule := slices.Concat(f.Schedule[:from], s.toSchedule(moves))
 	ended := newForecast(f.Setup, engine.Replay(f.Trace.Machine, schedule), schedule)
 	if ended.Marks.Harm >= 0 || ended.Trace.Len() > address.MaxEvents {
 		return Escape{}
@@ -105,12 +105,12 @@ func (s *search) findDetour(start detour, events, last []int, accepts func(detou
 	for i := 0; i < len(queue) && i < maxDetours && !yield.Stopped(s.ctx); i++ {
 		ends := queue[i : i+1]
 		if last != nil {
-			ends = s.extend(queue[i], last)
+			ends = s.extendDetour(queue[i], last)
 		}
 		if len(ends) > 0 && accepts(ends[0]) {
 			return ends[0].moves[1:], true
 		}
-		for _, next := range s.extend(queue[i], events) {
+		for _, next := range s.extendDetour(queue[i], events) {
 			if !seen[next.node] && (last != nil || s.visits[next.node].fate != doomed) {
 				seen[next.node], queue = true, append(queue, next)
 			}
@@ -119,11 +119,12 @@ func (s *search) findDetour(start detour, events, last []int, accepts func(detou
 	return nil, false
 }
 
-// postpone takes fair events, and those of one action only when no other can happen, until the detour is
-// accepted. That finds long detours, such as a flush of everything before the next entry is applied.
-func (s *search) postpone(d detour, action string, accepts func(detour) bool) ([]move, bool) {
+// postponeAction takes fair events, and those of one action only when no other can happen, until
+// the detour is accepted. That finds long detours, such as a flush of everything before the next
+// entry is applied.
+func (s *search) postponeAction(d detour, action string, accepts func(detour) bool) ([]move, bool) {
 	for len(d.moves) <= maxPostponed && !yield.Stopped(s.ctx) {
-		next := s.extend(d, s.order.After(d.moves[len(d.moves)-1].event))
+		next := s.extendDetour(d, s.order.After(d.moves[len(d.moves)-1].event))
 		if len(next) == 0 {
 			break
 		}
@@ -135,24 +136,25 @@ func (s *search) postpone(d detour, action string, accepts func(detour) bool) ([
 	return nil, false
 }
 
-// extend returns a longer detour for each of the events that can happen and does no harm.
-func (s *search) extend(d detour, events []int) (all []detour) {
+// extendDetour returns a longer detour for each of the events that can happen and does no harm.
+func (s *search) extendDetour(d detour, events []int) (all []detour) {
 	for _, m := range s.successors(d.state, events) {
-		if to, failing, isHarmless := s.follow(d.node, d.failing, m); isHarmless {
+		if to, failing, isHarmless := s.followMove(d.node, d.failing, m); isHarmless {
 			all = append(all, detour{to, failing, append(slices.Clip(d.moves), m)})
 		}
 	}
 	return all
 }
 
-// tailEnding returns Harm if the tail after a detour does harm or has no end, and Dormant if it only
-// leaves a rule about a cause broken, or a progress rule that a budget excuses. Otherwise it returns Well.
-func (s *search) tailEnding(d detour) Outcome {
-	tail, stop, loop := s.walk(slices.Clone(d.moves[len(d.moves)-1:]))
+// tailOutcome returns Harm if the tail after a detour does harm or has no end, and Dormant if it
+// only leaves a rule about a cause broken, or a progress rule that a budget excuses. Otherwise it
+// returns Well.
+func (s *search) tailOutcome(d detour) Outcome {
+	tail, stop, loop := s.extendFairly(slices.Clone(d.moves[len(d.moves)-1:]))
 	unmet := d.failing
 	for i, m := range tail {
 		var isHarmless bool
-		if d.node, d.failing, isHarmless = s.follow(d.node, d.failing, m); !isHarmless {
+		if d.node, d.failing, isHarmless = s.followMove(d.node, d.failing, m); !isHarmless {
 			return Harm
 		}
 		if i < len(tail)-loop {
@@ -161,7 +163,7 @@ func (s *search) tailEnding(d detour) Outcome {
 		unmet &= d.failing
 	}
 	switch unmet &= s.needed &^ d.met; {
-	case stop == AtBound || !s.accepts(&component{unmet: unmet}, d.node):
+	case stop == AtBound || !s.canStayIn(&component{unmet: unmet}, d.node):
 		return Harm
 	case unmet != 0 || d.failing&s.causes != 0:
 		return Dormant

@@ -44,18 +44,18 @@ type Point struct {
 // Explain returns why a rule breaks in the run, or for "" the rule at hand. If the run breaks none, it
 // explains the same run as shipped, or with the patch if only that does harm. The account must have a forecast.
 func (a *Account) Explain(rule string) Explanation {
-	of := a.explained(rule)
+	of := a.accountToExplain(rule)
 	if of == nil {
 		return a.explainReport()
 	}
-	f := of.decide().Forecast
-	e := Explanation{Of: of, Why: f.Why(cmp.Or(rule, f.RuleAt(of.step())))}
+	f := of.withDecisions().Forecast
+	e := Explanation{Of: of, Why: f.Why(cmp.Or(rule, f.RuleAt(of.shownStep())))}
 	if e.Rule == "" {
 		return a.explainReport()
 	}
 	cause := e.Cause
-	if f.rule(e.Rule).Cause == nil { // one that returns "" has found that its words do not fit this run
-		cause = a.mechanicOf(e.Rule)
+	if f.ruleEnding(e.Rule).Cause == nil { // one that returns "" has found that its words do not fit this run
+		cause = a.mechanicText(e.Rule)
 	}
 	if cause == "" {
 		cause = "The run breaks the rule “" + e.Title + "”."
@@ -76,12 +76,12 @@ func (a *Account) Explain(rule string) Explanation {
 	return e
 }
 
-// explained returns the run that an explanation speaks of, or nil.
-func (a *Account) explained(rule string) *Account {
+// accountToExplain returns the run that an explanation speaks of, or nil.
+func (a *Account) accountToExplain(rule string) *Account {
 	switch {
 	case rule == "" && len(a.At.Schedule) == 0 && a.Forecast.At(0) == Well:
 		return nil
-	case cmp.Or(rule, a.Forecast.RuleAt(a.step())) != "":
+	case cmp.Or(rule, a.Forecast.RuleAt(a.shownStep())) != "":
 		return a
 	}
 	if shipped := a.UnderRole(engine.SetupShipped); shipped != nil && shipped.Forecast.mainRule() != "" {
@@ -93,28 +93,29 @@ func (a *Account) explained(rule string) *Account {
 	return nil
 }
 
-// reportRun returns the forecast of the report's own run, or nil.
-func (a *Account) reportRun() *Forecast {
+// reportForecast returns the forecast of the report's own run, or nil.
+func (a *Account) reportForecast() *Forecast {
 	setup, schedule, err := a.At.Scenario.Preset(engine.ReportPresetName)
 	if err != nil {
 		return nil
 	}
-	return contained(func() *Forecast { return a.source.Predict(setup, schedule) })
+	return resultOrZero(func() *Forecast { return a.source.Predict(setup, schedule) })
 }
 
-// mechanicOf returns the scenario's account of its bug, if that bug is about a rule.
-func (a *Account) mechanicOf(rule string) string {
-	if report := a.reportRun(); report != nil && report.RuleAt(report.Trace.Len()) == rule {
+// mechanicText returns Scenario.Mechanic if the report's bug is about the given rule, and ""
+// otherwise.
+func (a *Account) mechanicText(rule string) string {
+	if report := a.reportForecast(); report != nil && report.RuleAt(report.Trace.Len()) == rule {
 		return a.At.Scenario.Mechanic
 	}
 	return ""
 }
 
-// explainReport gives the cause of the report's bug and its patch, without steps.
+// explainReport returns the cause of the report's bug and its patch, without steps.
 func (a *Account) explainReport() Explanation {
 	e := Explanation{Why: Why{Deciding: -1, HarmStep: -1}}
 	var why Why
-	if report := a.reportRun(); report != nil {
+	if report := a.reportForecast(); report != nil {
 		why = report.Why(report.RuleAt(max(report.Marks.Harm, 0)))
 	}
 	for _, p := range []Point{{OfCause, "", -1, cmp.Or(why.Cause, a.At.Scenario.Mechanic)}, {OfPatch, "", -1, why.Patch}} {
@@ -170,7 +171,7 @@ func (a *Account) describePatch(why Why) string {
 // EscapeLink returns the address of an order without harm, at the step where it leaves the run, and
 // false if none is known.
 func (a *Account) EscapeLink() (address.Address, bool) {
-	e := a.decide().Forecast.Escape
+	e := a.withDecisions().Forecast.Escape
 	if e.Schedule == nil {
 		return address.Address{}, false
 	}

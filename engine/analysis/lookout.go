@@ -18,7 +18,8 @@ const (
 	maxGuides        = 4       // known runs that are tried before the random ones
 )
 
-// Lookout is the search behind an outlook. It is comparable, and equal lookouts have equal results.
+// Lookout identifies the search that an [Outlook] needs. It is comparable, and equal lookouts have
+// equal results.
 type Lookout struct {
 	setup  engine.Setup
 	from   node
@@ -27,15 +28,15 @@ type Lookout struct {
 
 // Sighting is the result of a [Lookout].
 type Sighting struct {
-	way     way
+	way     harmPath
 	isSafe  bool
 	runs    int
 	failure *engine.Failure
 	labels  map[engine.Event]Label
 }
 
-func (f *Forecast) lookout(step int, hasWay bool) Lookout {
-	met := f.ruleSets().metAlong(f.Trace.Steps[:step+1])[step]
+func (f *Forecast) lookoutAt(step int, hasWay bool) Lookout {
+	met := f.ruleSets().metAtEachStep(f.Trace.Steps[:step+1])[step]
 	return Lookout{f.Setup, node{f.Trace.Steps[step].State, met}, hasWay}
 }
 
@@ -53,12 +54,12 @@ func (l Lookout) Search(ctx context.Context) (*Sighting, error) {
 }
 
 func (l Lookout) search(ctx context.Context) *Sighting {
-	f := newRules(l.setup, replayAfresh(l.setup, nil))
+	f := newBareForecast(l.setup, replayUncached(l.setup, nil))
 	if len(f.roles) > maxRules {
 		return &Sighting{}
 	}
 	s := newSearch(ctx, f, maxLabelStates)
-	q := explore.HarmQuery{From: l.from.state, MaxStates: maxOutlookStates, UsedUp: f.budget, HasWay: l.hasWay}
+	q := explore.HarmQuery{From: l.from.state, MaxStates: maxOutlookStates, UsedUp: f.usedUpBudget, HasWay: l.hasWay}
 	for i := range f.roles {
 		if (s.harmful|s.needed&^l.from.met)&(1<<i) != 0 {
 			q.Rules = append(q.Rules, i)
@@ -66,7 +67,7 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 	}
 	stored, _ := verdicts.Find(l.setup)
 	if !l.hasWay {
-		if q.Guides = f.guides(stored); !f.isProvenSafe(stored) {
+		if q.Guides = f.guideRuns(stored); !f.isProvenSafe(stored) {
 			q.Runs = maxOutlookRuns
 		}
 		// A patch usually leaves no harm to find, and each step would pay for the last search in vain.
@@ -75,7 +76,7 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 		}
 	}
 	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)
-	seen := &Sighting{way: way{found.Way, found.Rule, found.IsShortest}, isSafe: found.IsSafe || found.Way == nil && !l.hasWay && f.isProvenSafe(stored), runs: found.Runs}
+	seen := &Sighting{way: harmPath{found.Way, found.Rule, found.IsShortest}, isSafe: found.IsSafe || found.Way == nil && !l.hasWay && f.isProvenSafe(stored), runs: found.Runs}
 	if err != nil || found.Way == nil && !l.hasWay {
 		return seen
 	}
@@ -98,9 +99,9 @@ func (f *Forecast) isProvenSafe(stored explore.Result) bool {
 	return stored.Complete && !f.Setup.Scenario().Draft
 }
 
-// guides returns runs that are likely to do harm in the setup: its stored counterexamples, the report's
-// run, and presets with the same setup.
-func (f *Forecast) guides(stored explore.Result) (all []engine.Schedule) {
+// guideRuns returns runs that are likely to do harm in the setup: its stored counterexamples, the
+// report's run, and presets with the same setup.
+func (f *Forecast) guideRuns(stored explore.Result) (all []engine.Schedule) {
 	s := f.Setup.Scenario()
 	for i, a := range stored.Answers {
 		if f.roles[i] >= harmful && a.Found() {
@@ -123,8 +124,8 @@ func (w *walker) withTail(m engine.Machine, from engine.State, events engine.Sch
 		from, _ = w.quiet.Next(from, n)
 		steps = append(steps, engine.Step{Event: n, State: from})
 	}
-	tail, _, _ := w.walk(w.fairSuffix(steps))
-	return append(events, w.schedule(tail)...)
+	tail, _, _ := w.extendFairly(w.fairSuffix(steps))
+	return append(events, w.toSchedule(tail)...)
 }
 
 // labelEvents labels the events that can happen at a node from which harm is possible. safe has those
@@ -136,7 +137,7 @@ func (s *search) labelEvents(from node, safe []int, mayEndWell bool) map[engine.
 	}
 	labels, isDecided := map[engine.Event]Label{}, s.fateOf(from, -1) == doomed
 	for _, m := range s.successors(from.state, all) {
-		to, failing, isHarmless := s.follow(from, 0, m)
+		to, failing, isHarmless := s.followMove(from, 0, m)
 		switch event := s.events[m.event].Event; {
 		case !isHarmless || s.isStuck(to, failing):
 			labels[event] = DoesHarm
@@ -144,7 +145,7 @@ func (s *search) labelEvents(from node, safe []int, mayEndWell bool) map[engine.
 			if !isDecided && s.fateOf(to, m.event) == doomed {
 				labels[event] = DecidesHarm
 			}
-		case mayEndWell && s.tailEnding(detour{to, failing, []move{m}}) == Well:
+		case mayEndWell && s.tailOutcome(detour{to, failing, []move{m}}) == Well:
 			labels[event] = EndsWell
 		default:
 			labels[event] = PreventsHarm

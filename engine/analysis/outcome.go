@@ -21,7 +21,7 @@ const (
 	Open    Outcome = "open"    // only the tail does harm, and another order may not; never a step
 )
 
-// Sign is the mark of a step or an ending.
+// Sign is the symbol shown with a step or an ending.
 type Sign string
 
 // The signs.
@@ -58,8 +58,8 @@ type Forecast struct {
 	Escape    Escape // set by Search
 
 	declared engine.Ending
-	roles    []role // of the rules, in the order of the verdicts
-	steps    []standing
+	roles    []ruleRole // of the rules, in the order of the verdicts
+	steps    []stepState
 	repeats  int    // the first step of the loop, if Stop is InLoop and the trace has all of it
 	usedUp   string // if Stop is OutOfBudget
 	acts     string
@@ -67,14 +67,14 @@ type Forecast struct {
 	decisions map[int]decision
 }
 
-// role is what a broken rule means.
-type role int8
+// A ruleRole says what it means that a rule is broken.
+type ruleRole int8
 
 const (
-	ignored  role = iota // nobody promises it, or it only has to be reachable
-	cause                // nobody is harmed yet
-	harmful              // wherever it is broken
-	progress             // harm where an order rests or loops without it
+	ignored  ruleRole = iota // nobody promises it, or it only has to be reachable
+	cause                    // nobody is harmed yet
+	harmful                  // wherever it is broken
+	progress                 // harm where an order rests or loops without it
 )
 
 // fate is what is known about the orders of fair events from a step.
@@ -86,8 +86,8 @@ const (
 	doomed       // each of them does harm
 )
 
-// standing is what is known about one step.
-type standing struct {
+// A stepState is what a forecast knows about one step.
+type stepState struct {
 	outcome Outcome
 	fate    fate
 	harm    int    // the step that began the latest harm, or -1
@@ -101,14 +101,14 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 		return nil
 	}
 	if replay == nil {
-		replay = replayAfresh
+		replay = replayUncached
 	}
 	f := newForecast(setup, replay(setup, schedule), schedule)
 	f.markUnfit(replay)
-	f.markActs(replay)
+	f.markFirstDifference(replay)
 	f.markAgreement()
-	f.conclude()
-	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s standing) bool { return !s.isKnown() })
+	f.setEndOutcome()
+	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isKnown() })
 	return f
 }
 
@@ -121,23 +121,23 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	}
 	entered := *f
 	entered.Own = own
-	entered.conclude()
+	entered.setEndOutcome()
 	return &entered
 }
 
 // newForecast adds the tail to a run and judges its steps, without a look at other versions.
 func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule) *Forecast {
-	f := newRules(setup, own)
+	f := newBareForecast(setup, own)
 	f.addTail(own, schedule)
 	f.judgeSteps()
 	return f
 }
 
-// newRules returns a forecast that knows only what the rules of its setup mean.
-func newRules(setup engine.Setup, own engine.Trace) *Forecast {
+// newBareForecast returns a forecast that has the roles of its rules, but no tail and no outcomes.
+func newBareForecast(setup engine.Setup, own engine.Trace) *Forecast {
 	f := &Forecast{Setup: setup, Trace: own, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1}}
 	if declare := setup.Scenario().Ending; declare != nil {
-		f.declared = contained(func() engine.Ending { return declare(setup) })
+		f.declared = resultOrZero(func() engine.Ending { return declare(setup) })
 	}
 	for _, v := range own.Steps[0].Verdicts {
 		f.roles = append(f.roles, f.roleOf(v))
@@ -145,26 +145,26 @@ func newRules(setup engine.Setup, own engine.Trace) *Forecast {
 	return f
 }
 
-// cutAt returns the forecast of the run if the system is left alone from a step on.
-func (f *Forecast) cutAt(step int) *Forecast {
+// forecastFrom returns the forecast of the run if the system is left alone from a step on.
+func (f *Forecast) forecastFrom(step int) *Forecast {
 	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
 	return newForecast(f.Setup, own.Further(nil), f.Schedule[:step])
 }
 
-// contained returns the zero value if a function of the scenario panics. A page then has plainer
+// resultOrZero returns the result of call, or the zero value if it panics. A page then has plainer
 // words, and the lint of the scenario reports the panic.
-func contained[T any](call func() T) (result T) {
+func resultOrZero[T any](call func() T) (result T) {
 	_ = engine.Contain(func() { result = call() })
 	return result
 }
 
-func (f *Forecast) roleOf(v engine.Verdict) role {
+func (f *Forecast) roleOf(v engine.Verdict) ruleRole {
 	switch {
 	case v.Unpromised || v.Kind == engine.KindReachable:
 		return ignored
 	case v.Kind == engine.KindEventually:
 		return progress
-	case f.rule(v.Property).IsCause:
+	case f.ruleEnding(v.Property).IsCause:
 		return cause
 	}
 	return harmful
@@ -176,8 +176,8 @@ func (f *Forecast) IsCause(rule string) bool {
 	return i >= 0 && f.roles[i] == cause
 }
 
-// rule returns what the scenario declares about a rule.
-func (f *Forecast) rule(name string) engine.RuleEnding {
+// ruleEnding returns what the scenario declares about a rule.
+func (f *Forecast) ruleEnding(name string) engine.RuleEnding {
 	for _, r := range f.declared.Rules {
 		if r.Name == name {
 			return r
@@ -201,8 +201,9 @@ func (f *Forecast) firstBreak(i int) int {
 	return -1
 }
 
-// brokenAt reports which kinds of rule are broken at a step, and whether the step does new harm.
-func (f *Forecast) brokenAt(step int) (hasCause, hasHarm, doesHarm bool) {
+// brokenKindsAt reports which kinds of rule are broken at a step, and whether the step does new
+// harm.
+func (f *Forecast) brokenKindsAt(step int) (hasCause, hasHarm, doesHarm bool) {
 	for i, r := range f.roles {
 		switch {
 		case r == ignored || !f.isBroken(step, i):
@@ -216,28 +217,28 @@ func (f *Forecast) brokenAt(step int) (hasCause, hasHarm, doesHarm bool) {
 }
 
 func (f *Forecast) doesHarm(step int) bool {
-	_, _, does := f.brokenAt(step)
+	_, _, does := f.brokenKindsAt(step)
 	return does
 }
 
-// judgeSteps gives each step the outcome that its own past shows, and calls it safe if the rest of
-// the trace is an order without harm.
+// judgeSteps sets the outcome of each step from the steps before it. It marks a step as safe if the
+// rest of the trace is an order without harm.
 func (f *Forecast) judgeSteps() {
-	f.steps = make([]standing, len(f.Trace.Steps))
-	now := standing{outcome: Well, harm: -1}
+	f.steps = make([]stepState, len(f.Trace.Steps))
+	now := stepState{outcome: Well, harm: -1}
 	for n := range f.steps {
-		hasCause, hasHarm, doesHarm := f.brokenAt(n)
+		hasCause, hasHarm, doesHarm := f.brokenKindsAt(n)
 		switch {
 		case doesHarm && now.outcome != Harm:
 			now.outcome, now.harm = Harm, n
-			markFirst(&f.Marks.Harm, n)
+			setIfUnset(&f.Marks.Harm, n)
 		case now.outcome == Harm && !doesHarm && f.isRestored(n, now.harm, hasHarm):
 			now.outcome = Healed
-			markFirst(&f.Marks.Healed, n)
+			setIfUnset(&f.Marks.Healed, n)
 		case now.harm >= 0:
 		case hasCause:
 			now.outcome = Dormant
-			markFirst(&f.Marks.Dormant, n)
+			setIfUnset(&f.Marks.Dormant, n)
 		default:
 			now.outcome = Well
 		}
@@ -251,7 +252,7 @@ func (f *Forecast) judgeSteps() {
 	}
 }
 
-func markFirst(mark *int, step int) {
+func setIfUnset(mark *int, step int) {
 	if *mark < 0 {
 		*mark = step
 	}
@@ -261,7 +262,7 @@ func (f *Forecast) isRestored(step, harm int, hasHarm bool) bool {
 	if f.declared.IsRestored == nil {
 		return !hasHarm
 	}
-	return contained(func() bool { return f.declared.IsRestored(f.moment(step, harm)) })
+	return resultOrZero(func() bool { return f.declared.IsRestored(f.momentAt(step, harm)) })
 }
 
 // inheritedFate returns what the fate of the next step shows about a step.
@@ -276,8 +277,8 @@ func (f *Forecast) inheritedFate(step int) fate {
 	return unknown
 }
 
-// conclude sets End. The tail is only one order, so its harm alone decides nothing.
-func (f *Forecast) conclude() {
+// setEndOutcome sets End. The tail is only one order, so its harm alone decides nothing.
+func (f *Forecast) setEndOutcome() {
 	own, last := f.steps[f.Own], f.steps[f.Trace.Len()]
 	switch isHarmed := own.harm >= 0 || own.outcome == Decided; {
 	case isHarmed && last.outcome == Healed && !f.loopDoesHarm():
@@ -291,7 +292,7 @@ func (f *Forecast) conclude() {
 	}
 }
 
-func (s standing) isKnown() bool { return s.outcome == Harm || s.fate != unknown }
+func (s stepState) isKnown() bool { return s.outcome == Harm || s.fate != unknown }
 
 // At returns the outcome of a step of the run or of its tail.
 func (f *Forecast) At(step int) Outcome { return f.steps[step].outcome }
@@ -300,7 +301,7 @@ func (f *Forecast) At(step int) Outcome { return f.steps[step].outcome }
 // search is pending, or has reached its bound.
 func (f *Forecast) IsKnown(step int) bool { return f.steps[step].isKnown() }
 
-// Sign returns the mark of a step. A step is good only where the system has come to rest.
+// Sign returns the symbol of a step. A step is good only where the system has come to rest.
 func (f *Forecast) Sign(step int) Sign {
 	switch outcome := f.At(step); {
 	case outcome == Harm:
@@ -321,8 +322,8 @@ func (f *Forecast) isFinished() bool { return f.Stop == AtRest || f.Stop == InLo
 // isHarmless reports whether the run and its tail do no harm.
 func (f *Forecast) isHarmless() bool { return f.Marks.Harm < 0 && f.End != Unfit }
 
-// StepInto returns an address of the run at one of its steps or of its tail, as far as an address can
-// hold it. The tail becomes a part of the run as far as it is entered.
+// StepInto returns the address of a step of the run or its tail, up to the longest run that an
+// address can hold. The entered part of the tail becomes part of the run.
 func (f *Forecast) StepInto(at address.Address, step int) address.Address {
 	at.Tail = 0
 	if step = min(step, f.Trace.Len(), address.MaxEvents); step > len(at.Schedule) {

@@ -13,7 +13,7 @@ import (
 
 const lookingAhead = "Looking ahead…"
 
-// Prospect says whether harm can follow a step.
+// Prospect says whether harm can follow a step. It is the short answer of an [Outlook].
 type Prospect string
 
 // The prospects, spelled as in JSON.
@@ -60,7 +60,7 @@ func (l Label) String() string {
 
 // Outlook returns the outlook of the step shown, or nil for an opened file and an unfit run.
 func (a *Account) Outlook() *Outlook {
-	if f := a.Forecast; f == nil || f.End == Unfit || f.At(a.step()) == Unfit {
+	if f := a.Forecast; f == nil || f.End == Unfit || f.At(a.shownStep()) == Unfit {
 		return nil
 	}
 	if a.outlook == nil {
@@ -71,52 +71,53 @@ func (a *Account) Outlook() *Outlook {
 }
 
 func (a *Account) findOutlook() *Outlook {
-	step := a.step()
+	step := a.shownStep()
 	if a.Forecast.steps[step].harm >= 0 {
-		if a.decide().Forecast.At(step) != Decided {
+		if a.withDecisions().Forecast.At(step) != Decided {
 			return &Outlook{Harm: HarmDone}
 		}
-		return a.Forecast.possible(step, a.Forecast.wayLeftAlone(step), nil) // the data is right again, but not for long
+		return a.Forecast.riskOutlook(step, a.Forecast.tailPathToHarm(step), nil) // the data is right again, but not for long
 	}
 	f := a.Forecast
-	own := f.ownWay(step)
-	seen := a.source.LookAhead(f.lookout(step, own.events != nil && f.Marks.Harm <= f.Own))
+	own := f.ownPathToHarm(step)
+	seen := a.source.LookAhead(f.lookoutAt(step, own.events != nil && f.Marks.Harm <= f.Own))
 	switch {
 	case seen == nil:
 		return &Outlook{Harm: HarmUnknown, IsPending: true, Text: lookingAhead}
 	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events) || f.roles[seen.way.rule] == progress):
 		// A shorter way to get stuck has no count to show, and often only adds a fault.
 		own.isShortest = seen.way.isShortest && len(own.events) == len(seen.way.events)
-		return f.possible(step, own, seen.labels)
+		return f.riskOutlook(step, own, seen.labels)
 	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
-		return f.possible(step, seen.way, seen.labels)
+		return f.riskOutlook(step, seen.way, seen.labels)
 	case seen.isSafe:
-		return f.impossible()
+		return f.safeOutlook()
 	case seen.failure != nil:
-		return &Outlook{Harm: HarmUnknown, Text: "In some order from here, the model fails", Failure: f.locate(*seen.failure, step)}
+		return &Outlook{Harm: HarmUnknown, Text: "In some order from here, the model fails", Failure: f.failureFromStep(*seen.failure, step)}
 	case seen.runs > 0 && seen.way.events == nil:
 		return &Outlook{Harm: HarmUnknown, Text: "No harm so far, and none in " + explore.Number(seen.runs) + " random runs from here"}
 	}
 	return &Outlook{Harm: HarmUnknown, Text: "No harm so far"}
 }
 
-// way is a run from a step to harm.
-type way struct {
+// A harmPath is a run from a step to harm.
+type harmPath struct {
 	events     engine.Schedule // nil: there is none
 	rule       int
 	isShortest bool
 }
 
-// ownWay returns the events of the run and its tail that happen between a step and the first harm.
-func (f *Forecast) ownWay(step int) way {
+// ownPathToHarm returns the events of the run and its tail that happen between a step and the first
+// harm.
+func (f *Forecast) ownPathToHarm(step int) harmPath {
 	if f.Marks.Harm < step || f.Marks.Harm > address.MaxEvents {
-		return way{}
+		return harmPath{}
 	}
-	return f.wayBetween(step, f.Marks.Harm)
+	return f.pathBetween(step, f.Marks.Harm)
 }
 
-func (f *Forecast) wayBetween(step, harm int) way {
-	w := way{events: engine.Schedule{}, rule: f.ruleIndex(f.harmRule(harm))}
+func (f *Forecast) pathBetween(step, harm int) harmPath {
+	w := harmPath{events: engine.Schedule{}, rule: f.ruleIndex(f.harmRule(harm))}
 	for n := step + 1; n <= harm; n++ {
 		if f.Trace.Steps[n].Happened() {
 			w.events = append(w.events, f.Schedule[n-1])
@@ -125,23 +126,23 @@ func (f *Forecast) wayBetween(step, harm int) way {
 	return w
 }
 
-// wayLeftAlone returns the tail of a decided step, up to its harm.
-func (f *Forecast) wayLeftAlone(step int) way {
-	alone := f.cutAt(step)
+// tailPathToHarm returns the tail of a decided step, up to its harm.
+func (f *Forecast) tailPathToHarm(step int) harmPath {
+	alone := f.forecastFrom(step)
 	if alone.repeats > 0 { // the harm may come with the next round
 		again := slices.Concat(alone.Schedule, alone.Schedule[alone.repeats-1:])
 		alone = newForecast(f.Setup, engine.Replay(f.Trace.Machine, again), again)
 	}
 	for n := step + 1; n <= alone.Trace.Len(); n++ {
 		if alone.doesHarm(n) {
-			return alone.wayBetween(step, n)
+			return alone.pathBetween(step, n)
 		}
 	}
-	return way{events: engine.Schedule{}, rule: f.ruleIndex(alone.harmRule(alone.Trace.Len()))}
+	return harmPath{events: engine.Schedule{}, rule: f.ruleIndex(alone.harmRule(alone.Trace.Len()))}
 }
 
-// locate returns the failure of a search from a step, with the events that lead there.
-func (f *Forecast) locate(failure engine.Failure, step int) *engine.Failure {
+// failureFromStep returns the failure of a search from a step, with the events that lead there.
+func (f *Forecast) failureFromStep(failure engine.Failure, step int) *engine.Failure {
 	var codes []string
 	for n := 1; n <= step; n++ {
 		codes = append(codes, f.Trace.Event(n).Code)
@@ -149,7 +150,7 @@ func (f *Forecast) locate(failure engine.Failure, step int) *engine.Failure {
 	return failure.In(f.Setup.Scenario().ID).Behind(codes)
 }
 
-func (f *Forecast) impossible() *Outlook {
+func (f *Forecast) safeOutlook() *Outlook {
 	o := &Outlook{Harm: HarmImpossible, Text: "No order does harm from here"}
 	if f.End == Well && f.isFinished() && f.Setup.Rejected() == "" {
 		o.Sign = Good
@@ -157,32 +158,32 @@ func (f *Forecast) impossible() *Outlook {
 	return o
 }
 
-// possible words a way from a step.
-func (f *Forecast) possible(step int, w way, labels map[engine.Event]Label) *Outlook {
+// riskOutlook returns the outlook of a step from which w leads to harm.
+func (f *Forecast) riskOutlook(step int, w harmPath, labels map[engine.Event]Label) *Outlook {
 	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: w.events, IsShortest: w.isShortest, Labels: labels}
 	var rule engine.Verdict
 	if w.rule >= 0 {
 		rule = f.Trace.Steps[step].Verdicts[w.rule]
 	}
 	o.Rule, o.IsStuck = rule.Property, rule.Kind != engine.KindAlways
-	risk, steps := f.rule(rule.Property).Risk, sentences.Count(len(w.events), "step", "steps")
+	risk, steps := f.ruleEnding(rule.Property).Risk, sentences.Count(len(w.events), "step", "steps")
 	switch {
 	case o.IsStuck:
 		o.Text = cmp.Or(risk, "the system can get stuck")
 	case w.isShortest || len(w.events) == 1:
-		o.Text = fmt.Sprintf("%s, %s from here", cmp.Or(risk, plainRisk(rule)), steps)
+		o.Text = fmt.Sprintf("%s, %s from here", cmp.Or(risk, defaultRiskText(rule)), steps)
 	default:
-		o.Text = fmt.Sprintf("%s within %s", cmp.Or(risk, plainRisk(rule)), steps)
+		o.Text = fmt.Sprintf("%s within %s", cmp.Or(risk, defaultRiskText(rule)), steps)
 	}
 	o.Text = sentences.Capitalize(o.Text)
 	if len(w.events) > 0 {
-		o.Labels = withFirstEvent(labels, w.events)
+		o.Labels = labelFirstEvent(labels, w.events)
 	}
 	return o
 }
 
-// withFirstEvent returns labels in which some event shows the way to the harm.
-func withFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
+// labelFirstEvent returns a copy of labels in which at least one event points towards the harm.
+func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
 	all, showsWay := map[engine.Event]Label{}, false
 	for event, label := range labels {
 		all[event], showsWay = label, showsWay || label == DoesHarm || label == DecidesHarm
@@ -195,8 +196,8 @@ func withFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engi
 	return all
 }
 
-// plainRisk says that a rule can break, in the room that an ending has.
-func plainRisk(rule engine.Verdict) string {
+// defaultRiskText returns a short clause that says that a rule can break.
+func defaultRiskText(rule engine.Verdict) string {
 	const longestTitle = 32
 	if len(rule.Title) > longestTitle {
 		return "a rule can break"
@@ -211,7 +212,7 @@ func (a *Account) WayToHarm() (address.Address, bool) {
 	if o == nil || o.Harm != HarmPossible {
 		return address.Address{}, false
 	}
-	whole := slices.Concat(a.Forecast.Schedule[:a.step()], o.Way)
+	whole := slices.Concat(a.Forecast.Schedule[:a.shownStep()], o.Way)
 	if isPrefix(whole, a.At.Schedule) {
 		return a.At.InTail(0).At(len(whole)), true
 	}

@@ -1,7 +1,15 @@
-// Package analysis judges runs. Begin with [NewAccount]: pages, the terminal, JSON, exports and lessons
-// all print an [Account].
+// Package analysis judges a run: which rules it breaks, how it ends, whether harm can still follow,
+// and why.
 //
-// Its functions panic with an [engine.Failure] if the model does. See [engine.Contain].
+// Begin with [NewAccount]. Pages, the terminal, JSON, exports and lessons all print an [Account],
+// which has three parts:
+//
+//   - [Run] is the run's own steps, with their [Status].
+//   - [Forecast] adds the tail, which is what follows if the system is left alone, and gives each
+//     step an [Outcome]. Its [Ending] describes the result.
+//   - [Outlook] says whether any events at all can still lead to harm.
+//
+// The functions of this package panic with an [engine.Failure] if the model does. See [engine.Contain].
 package analysis
 
 import (
@@ -29,9 +37,9 @@ type Run struct {
 type Replayer func(engine.Setup, engine.Schedule) engine.Trace
 
 // Replay replays the whole schedule of an address, in both setups if it compares two.
-func Replay(a address.Address) *Run { return ReplayWith(replayAfresh, a) }
+func Replay(a address.Address) *Run { return ReplayWith(replayUncached, a) }
 
-func replayAfresh(setup engine.Setup, schedule engine.Schedule) engine.Trace {
+func replayUncached(setup engine.Setup, schedule engine.Schedule) engine.Trace {
 	return engine.Replay(setup.Machine(), schedule)
 }
 
@@ -43,9 +51,9 @@ func ReplayWith(replay Replayer, a address.Address) *Run {
 			base.headline = p.Headline
 		}
 	}
-	r := base.judge(a.Setup, replay(a.Setup, a.Schedule))
+	r := base.judgedRun(a.Setup, replay(a.Setup, a.Schedule))
 	if a.Compares() {
-		r.Second = base.judge(a.Second, replay(a.Second, a.Schedule))
+		r.Second = base.judgedRun(a.Second, replay(a.Second, a.Schedule))
 	}
 	return r
 }
@@ -59,7 +67,7 @@ func (r *Run) Variant(setup engine.Setup, schedule engine.Schedule) *Run {
 	if slices.ContainsFunc(r.Violations(r.Trace.Len()), isLiveness) {
 		trace, _ = Continue(trace)
 	}
-	return r.judge(setup, trace)
+	return r.judgedRun(setup, trace)
 }
 
 // Peek returns the step to which an event would lead after step n, judged as the end of a run.
@@ -68,8 +76,9 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 	return judgeStep(r.Setup, prefix.Further(engine.Schedule{event}).Ended(), n+1)
 }
 
-// judge returns a trace as a run with r's preset and replayer. No event will be added to the trace.
-func (r *Run) judge(setup engine.Setup, trace engine.Trace) *Run {
+// judgedRun returns a trace as a run with r's preset and replayer. No event will be added to the
+// trace.
+func (r *Run) judgedRun(setup engine.Setup, trace engine.Trace) *Run {
 	judged := markFinding(setup, trace.Ended())
 	return &Run{Setup: setup, Trace: judged, raw: trace, headline: r.headline, replay: r.replay, firstBroken: compare.Breaks(judged, "")}
 }

@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 )
 
-// Source makes the parts of an [Account] that cost time. That of a server caches them, and decides
+// Source computes the expensive parts of an [Account]. A server's source caches them, and decides
 // whether a request may wait for a search.
 type Source interface {
 	// Replay returns what [engine.Replay] returns for the machine of a setup.
@@ -20,31 +20,35 @@ type Source interface {
 }
 
 // Searching returns a source that searches at once, until ctx ends. It keeps nothing.
-func Searching(ctx context.Context) Source { return searching{ctx: ctx} }
+func Searching(ctx context.Context) Source { return searchingSource{ctx: ctx} }
 
 // Replaying returns a source that never searches. Its accounts stay pending where they need a search.
-func Replaying() Source { return replaying{} }
+func Replaying() Source { return replayingSource{} }
 
-type replaying struct{}
+type replayingSource struct{}
 
-func (replaying) Replay(u engine.Setup, s engine.Schedule) engine.Trace { return replayAfresh(u, s) }
-func (replaying) Predict(u engine.Setup, s engine.Schedule) *Forecast   { return Predict(nil, u, s) }
-func (replaying) Decide(f *Forecast) *Forecast                          { return f }
-func (replaying) LookAhead(Lookout) *Sighting                           { return nil }
+func (replayingSource) Replay(u engine.Setup, s engine.Schedule) engine.Trace {
+	return replayUncached(u, s)
+}
+func (replayingSource) Predict(u engine.Setup, s engine.Schedule) *Forecast {
+	return Predict(nil, u, s)
+}
+func (replayingSource) Decide(f *Forecast) *Forecast { return f }
+func (replayingSource) LookAhead(Lookout) *Sighting  { return nil }
 
-type searching struct {
-	replaying
+type searchingSource struct {
+	replayingSource
 	ctx context.Context
 }
 
-func (s searching) Decide(f *Forecast) *Forecast {
+func (s searchingSource) Decide(f *Forecast) *Forecast {
 	if searched, err := f.Search(s.ctx); err == nil {
 		return searched
 	}
 	return f
 }
 
-func (s searching) LookAhead(l Lookout) *Sighting {
+func (s searchingSource) LookAhead(l Lookout) *Sighting {
 	sighting, _ := l.Search(s.ctx) // nil once ctx has ended
 	return sighting
 }

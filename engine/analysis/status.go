@@ -68,12 +68,12 @@ func (r *Run) Summary() string {
 }
 
 // Violations returns the promised rules that are broken at a step.
-func (r *Run) Violations(step int) []engine.Verdict { return keepPromised(r.Trace.Broken(step)) }
+func (r *Run) Violations(step int) []engine.Verdict { return onlyPromised(r.Trace.Broken(step)) }
 
 // NewViolations returns the promised rules that are broken at a step, but not at the one before.
-func (r *Run) NewViolations(step int) []engine.Verdict { return keepPromised(r.Trace.Breaks(step)) }
+func (r *Run) NewViolations(step int) []engine.Verdict { return onlyPromised(r.Trace.Breaks(step)) }
 
-func keepPromised(broken []engine.Verdict) []engine.Verdict {
+func onlyPromised(broken []engine.Verdict) []engine.Verdict {
 	return slices.DeleteFunc(broken, func(v engine.Verdict) bool { return !v.Defect() })
 }
 

@@ -43,15 +43,15 @@ func newWalker(m engine.Machine) *walker {
 // itself. settled is -1 if that does not happen within the bound of a tail.
 func Continue(trace engine.Trace) (continued engine.Trace, settled int) {
 	w := newWalker(trace.Machine)
-	tail, stop, loop := w.walk(w.fairSuffix(trace.Steps))
-	if continued = trace.Further(w.schedule(tail)); stop == AtBound {
+	tail, stop, loop := w.extendFairly(w.fairSuffix(trace.Steps))
+	if continued = trace.Further(w.toSchedule(tail)); stop == AtBound {
 		return continued, -1
 	}
 	return continued, loopStart(continued, loop) - 1
 }
 
-// loopStart returns the first of the last steps of a trace in which a number of events happen. For
-// none, that is the step after its end.
+// loopStart returns the first step of a loop that ends the trace and has the given number of
+// events. For 0 events it returns the step after the end.
 func loopStart(t engine.Trace, events int) int {
 	n := t.Len() + 1
 	for events > 0 {
@@ -62,8 +62,8 @@ func loopStart(t engine.Trace, events int) int {
 	return n
 }
 
-// schedule returns the events of some moves.
-func (w *walker) schedule(moves []move) (events engine.Schedule) {
+// toSchedule returns the events of some moves.
+func (w *walker) toSchedule(moves []move) (events engine.Schedule) {
 	for _, m := range moves {
 		events = append(events, w.events[m.event].Event)
 	}
@@ -93,8 +93,9 @@ func (w *walker) fairSuffix(steps []engine.Step) []move {
 	return path
 }
 
-// walk extends a path until it rests or has looped. loop is the number of moves that repeat.
-func (w *walker) walk(path []move) (tail []move, stop Stop, loop int) {
+// extendFairly extends a path until it rests or has looped. loop is the number of moves that
+// repeat.
+func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 	for own := len(path); ; {
 		last := path[len(path)-1]
 		next := w.successors(last.state, w.order.After(last.event))
@@ -133,20 +134,22 @@ func (w *walker) loopLength(path, enabled []move) int {
 	return 0
 }
 
-// addTail sets the trace and the schedule, and says why they end.
+// addTail extends the run by its tail, and sets f.Trace, f.Schedule and f.Stop. If the model
+// panics, there is no tail.
 func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
 	if engine.Contain(func() { f.walkTail(own, schedule) }) != nil {
 		f.Trace, f.Schedule, f.Stop, f.repeats = own, slices.Clip(schedule), ModelFailed, 0
 	}
 }
 
-// walkTail judges progress only at the end of the tail, so a fault and its undoing are no endless loop.
+// walkTail does the work of addTail. It judges progress only at the end of the tail, so that a
+// fault and its undoing do not count as an endless loop.
 func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
-	tail, stop, loop := w.walk(w.fairSuffix(own.Steps))
+	tail, stop, loop := w.extendFairly(w.fairSuffix(own.Steps))
 	whole := own
 	if f.Schedule, f.Stop = slices.Clip(schedule), stop; len(tail) > 0 {
-		f.Schedule = slices.Clip(append(f.Schedule, w.schedule(tail)...))
+		f.Schedule = slices.Clip(append(f.Schedule, w.toSchedule(tail)...))
 		whole = own.Further(f.Schedule[f.Own:])
 	}
 	if f.Trace = whole; stop != AtBound {
@@ -156,22 +159,22 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 		f.repeats = loopStart(whole, loop)
 	}
 	if !f.missesProgress() {
-		f.cutLoop()
-	} else if f.usedUp = f.budget(whole.Steps[whole.Len()].State); f.usedUp != "" {
+		f.cutHarmlessLoop()
+	} else if f.usedUp = f.usedUpBudget(whole.Steps[whole.Len()].State); f.usedUp != "" {
 		f.Trace, f.Stop, f.repeats = whole, OutOfBudget, 0
 	}
 }
 
-// budget says which budget of the model is used up in a state, or "".
-func (f *Forecast) budget(state engine.State) string {
+// usedUpBudget returns the budget of the model that is used up in a state, or "".
+func (f *Forecast) usedUpBudget(state engine.State) string {
 	if f.declared.UsedUp == nil {
 		return ""
 	}
 	return f.declared.UsedUp(state)
 }
 
-// cutLoop ends a harmless loop where the scenario wants to leave it.
-func (f *Forecast) cutLoop() {
+// cutHarmlessLoop ends a harmless loop where the scenario wants to leave it.
+func (f *Forecast) cutHarmlessLoop() {
 	if f.repeats == 0 || f.declared.IsRestingPlace == nil || f.loopDoesHarm() {
 		return
 	}

@@ -20,7 +20,7 @@ func isShipped(setup engine.Setup) bool {
 	return !ok || shipped == setup
 }
 
-// versionName begins a sentence about the versions of a setup: "as shipped".
+// versionName returns a phrase for the versions of a setup, such as "as shipped".
 func versionName(setup engine.Setup) string {
 	switch shipped, ok := compare.WithRole(setup, engine.SetupShipped); {
 	case ok && shipped == setup:
@@ -73,7 +73,7 @@ func (f *Forecast) markUnfit(replay Replayer) {
 		return
 	}
 	for _, other := range otherVersions(f.Setup) {
-		_ = engine.Contain(func() { skipped = f.alsoSkipped(replay(other, nil).Machine, skipped) })
+		_ = engine.Contain(func() { skipped = f.stepsAlsoSkipped(replay(other, nil).Machine, skipped) })
 		if len(skipped) == 0 {
 			return
 		}
@@ -86,8 +86,8 @@ func (f *Forecast) markUnfit(replay Replayer) {
 	}
 }
 
-// alsoSkipped returns those of some steps that another machine cannot take either.
-func (f *Forecast) alsoSkipped(m engine.Machine, steps []int) (skipped []int) {
+// stepsAlsoSkipped returns those of some steps that another machine cannot take either.
+func (f *Forecast) stepsAlsoSkipped(m engine.Machine, steps []int) (skipped []int) {
 	quiet, state := engine.NewQuiet(m), m.Start()
 	for n := 1; len(steps) > 0; n++ {
 		var happens bool
@@ -101,8 +101,8 @@ func (f *Forecast) alsoSkipped(m engine.Machine, steps []int) (skipped []int) {
 	return skipped
 }
 
-// markActs finds the first step at which this version does something else than shipped.
-func (f *Forecast) markActs(replay Replayer) {
+// markFirstDifference finds the first step at which this version does something else than shipped.
+func (f *Forecast) markFirstDifference(replay Replayer) {
 	setup, ok := compare.WithRole(f.Setup, engine.SetupShipped)
 	if !ok || setup == f.Setup {
 		return
@@ -110,17 +110,18 @@ func (f *Forecast) markActs(replay Replayer) {
 	_ = engine.Contain(func() { // the ending of the shipped version reports its failure
 		shipped := replay(setup, f.Schedule)
 		for n := 1; n <= f.Trace.Len() && f.acts == ""; n++ {
-			if f.acts = f.difference(n, shipped); f.acts != "" {
+			if f.acts = f.describeDifference(n, shipped); f.acts != "" {
 				f.Marks.Acts = n
 			}
 		}
 	})
 }
 
-// difference says what this version does at a step, if the shipped one does something else.
-func (f *Forecast) difference(step int, shipped engine.Trace) string {
+// describeDifference returns what this version does at a step if the shipped one does something
+// else, and "" otherwise.
+func (f *Forecast) describeDifference(step int, shipped engine.Trace) string {
 	if f.declared.Acts != nil {
-		return f.declared.Acts(f.moment(step, -1), shipped)
+		return f.declared.Acts(f.momentAt(step, -1), shipped)
 	}
 	here, there := &f.Trace.Steps[step], &shipped.Steps[step]
 	switch {
@@ -183,7 +184,7 @@ func (f *Forecast) knownLimit(at engine.Moment) string {
 		return i >= 0 && (f.isBroken(at.Harm, i) || f.isBroken(f.Trace.Len(), i))
 	}
 	if f.declared.Limit != nil {
-		name := say(f.declared.Limit, at)
+		name := declaredText(f.declared.Limit, at)
 		accepts = func(p engine.Preset) bool { return p.Name == name }
 	}
 	return nearestPreset(f.Setup, func(p engine.Preset) bool { return p.IsLimit() && accepts(p) })

@@ -37,7 +37,7 @@ func (f *Forecast) mainRule() string {
 // to come, or else a broken rule about a cause. It is "" if the run breaks none.
 func (f *Forecast) RuleAt(step int) string {
 	if harm := f.steps[step].harm; harm >= 0 {
-		return f.harmRule(f.worstHarm(harm, step))
+		return f.harmRule(f.worstHarmStep(harm, step))
 	}
 	return f.mainRule()
 }
@@ -49,17 +49,17 @@ func (f *Forecast) Why(rule string) Why {
 	if step < 0 || f.roles[i] == ignored {
 		return why
 	}
-	declared := f.rule(rule)
+	declared := f.ruleEnding(rule)
 	at := engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts}
-	v := f.verdict(at)
+	v := f.verdictAt(at)
 	why.Rule, why.Title, why.Deciding = rule, v.Title, step
-	why.Cause, why.Patch, why.Harm = say(declared.Cause, at), say(declared.Patch, at), say(declared.Effect, at)
+	why.Cause, why.Patch, why.Harm = declaredText(declared.Cause, at), declaredText(declared.Patch, at), declaredText(declared.Effect, at)
 	if f.roles[i] == cause {
 		why.Harm = cmp.Or(why.Harm, "This alone harms nobody.")
 	} else {
 		why.HarmStep = step
 		if why.Harm == "" {
-			why.Harm = sentences.Headline(v.Reason, v.Title) + contained(func() string { return f.missingEvent(i) })
+			why.Harm = sentences.Headline(v.Reason, v.Title) + resultOrZero(func() string { return f.missingEventText(i) })
 		}
 		if d, ok := f.decisions[i]; ok {
 			why.Deciding, why.MayBeEarlier = d.step, d.mayBeEarlier
@@ -71,21 +71,21 @@ func (f *Forecast) Why(rule string) Why {
 	case at.Step == 0:
 		why.Held = "before any event: left alone, no order keeps this rule"
 	default:
-		why.Held = cmp.Or(say(declared.Held, at), "when "+sentences.Uncapitalize(f.Headline(at.Step)))
+		why.Held = cmp.Or(declaredText(declared.Held, at), "when "+sentences.Uncapitalize(f.Headline(at.Step)))
 	}
 	return why
 }
 
-// missingEvent names an event after which the system would meet the progress rule i that it misses.
-// It returns a sentence with a space before it, or "".
-func (f *Forecast) missingEvent(i int) string {
+// missingEventText names an event after which the system would meet the progress rule i that it
+// misses. It returns a sentence with a space before it, or "".
+func (f *Forecast) missingEventText(i int) string {
 	if f.roles[i] != progress || i >= maxRules {
 		return ""
 	}
 	w, end := newWalker(f.Trace.Machine), f.Trace.Steps[f.Trace.Len()].State
 	meets := func(m move) bool { return w.quiet.Failing(m.state)&(1<<i) == 0 }
 	for _, m := range w.successors(end, w.eventsWithoutFaults()) {
-		if tail, _, _ := w.walk([]move{m}); !w.events[m.event].Fair && (meets(m) || slices.ContainsFunc(tail, meets)) {
+		if tail, _, _ := w.extendFairly([]move{m}); !w.events[m.event].Fair && (meets(m) || slices.ContainsFunc(tail, meets)) {
 			return " It takes an event that nobody owes: " + sentences.Uncapitalize(f.Trace.Machine.Words(end, m.event).Sentence) + "."
 		}
 	}

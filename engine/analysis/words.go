@@ -10,12 +10,13 @@ import (
 	"interleave/engine/sentences"
 )
 
-// say returns the words of a function that a scenario may have declared, or "".
-func say(words func(engine.Moment) string, at engine.Moment) string {
+// declaredText returns the result of an optional function of the scenario, or "" if it is nil or
+// panics.
+func declaredText(words func(engine.Moment) string, at engine.Moment) string {
 	if words == nil {
 		return ""
 	}
-	return contained(func() string { return words(at) })
+	return resultOrZero(func() string { return words(at) })
 }
 
 // ruleIndex returns the position of a rule among the verdicts, or -1.
@@ -38,15 +39,16 @@ func (f *Forecast) firstRule(passes func(i int) bool) string {
 	return ""
 }
 
-// harmRule returns the broken rule about harm to name at a step, one that the step breaks if it can.
+// harmRule returns the name of a harm rule that is broken at a step. It prefers one that the step
+// itself breaks.
 func (f *Forecast) harmRule(step int) string {
 	isHarm := func(i int) bool { return f.roles[i] >= harmful && f.isBroken(step, i) }
 	return cmp.Or(f.firstRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstRule(isHarm))
 }
 
-// worstHarm returns the step that breaks the most important rule, among those from the beginning of a
-// harm up to a step or until it heals.
-func (f *Forecast) worstHarm(begin, last int) int {
+// worstHarmStep returns the step that breaks the most important rule, among those from the
+// beginning of a harm up to a step or until it heals.
+func (f *Forecast) worstHarmStep(begin, last int) int {
 	rank := func(step int) int {
 		rule := f.harmRule(step)
 		return slices.IndexFunc(f.declared.Rules, func(r engine.RuleEnding) bool { return r.Name == rule })
@@ -64,8 +66,8 @@ func (f *Forecast) causeRule(step int) string {
 	return f.firstRule(func(i int) bool { return f.roles[i] == cause && f.isBroken(step, i) })
 }
 
-// moment returns a step together with a harm, which may be -1.
-func (f *Forecast) moment(step, harm int) engine.Moment {
+// momentAt returns the [engine.Moment] of a step. harm is the step of the harm, or -1.
+func (f *Forecast) momentAt(step, harm int) engine.Moment {
 	at := engine.Moment{Trace: f.Trace, Step: step, Harm: harm, Acts: f.Marks.Acts}
 	if harm >= 0 {
 		at.Rule = f.harmRule(harm)
@@ -75,45 +77,46 @@ func (f *Forecast) moment(step, harm int) engine.Moment {
 
 // dormantMoment returns a step at which a rule about a cause is broken.
 func (f *Forecast) dormantMoment(step int) engine.Moment {
-	at := f.moment(step, -1)
+	at := f.momentAt(step, -1)
 	at.Rule = f.causeRule(step)
 	return at
 }
 
-// verdict returns the verdict on the rule of a moment.
-func (f *Forecast) verdict(at engine.Moment) engine.Verdict {
+// verdictAt returns the verdict on the rule of a moment.
+func (f *Forecast) verdictAt(at engine.Moment) engine.Verdict {
 	return at.Trace.Steps[at.Step].Verdicts[f.ruleIndex(at.Rule)]
 }
 
-// broken says in a clause what is wrong at a moment.
-func (f *Forecast) broken(at engine.Moment) string {
-	if words := say(f.rule(at.Rule).Broken, at); words != "" {
+// describeBroken returns a clause that says what is wrong at a moment.
+func (f *Forecast) describeBroken(at engine.Moment) string {
+	if words := declaredText(f.ruleEnding(at.Rule).Broken, at); words != "" {
 		return words
 	}
-	v := f.verdict(at)
+	v := f.verdictAt(at)
 	if v.Never != "" {
 		v.Reason = v.Never
 	}
 	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
 }
 
-// comingHarm returns a decided step with the harm that follows if the system is left alone there.
-func (f *Forecast) comingHarm(step int) engine.Moment {
+// comingHarmMoment returns a decided step with the harm that follows if the system is left alone
+// there.
+func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	leftAlone := f
 	n := step
 	for n < f.Trace.Len() && f.At(n) == Decided && (f.Trace.Event(n+1).Fair || !f.Trace.Steps[n+1].Happened()) {
 		n++
 	}
 	if f.At(n) != Harm { // an event from outside comes first
-		leftAlone = f.cutAt(step)
+		leftAlone = f.forecastFrom(step)
 		for n = step; n < leftAlone.Trace.Len() && leftAlone.At(n) != Harm; {
 			n++
 		}
 	}
 	if leftAlone.At(n) != Harm {
-		return f.moment(step, -1)
+		return f.momentAt(step, -1)
 	}
-	return leftAlone.moment(step, n)
+	return leftAlone.momentAt(step, n)
 }
 
 // Line returns the verdict on a step in whole sentences. It is empty for a step that is well, unless
@@ -126,10 +129,10 @@ func (f *Forecast) Line(step int) string {
 	case Decided:
 		return f.decidedLine(step)
 	case Healed:
-		at := f.moment(harm, harm)
-		return cmp.Or(say(f.declared.Healed, f.moment(step, harm)), fmt.Sprintf("At step %d %s. That has healed.", harm, f.broken(at)))
+		at := f.momentAt(harm, harm)
+		return cmp.Or(declaredText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf("At step %d %s. That has healed.", harm, f.describeBroken(at)))
 	case Dormant:
-		return sentences.Sentence(f.broken(f.dormantMoment(step))) + " Nobody is harmed yet."
+		return sentences.Sentence(f.describeBroken(f.dormantMoment(step))) + " Nobody is harmed yet."
 	case Unfit:
 		n := f.Marks.Unfit
 		return fmt.Sprintf("%s. Step %d cannot happen: %s.", doesNotFit, n, f.Trace.Steps[n].Reason)
@@ -137,7 +140,7 @@ func (f *Forecast) Line(step int) string {
 	if step == f.Trace.Len() && f.Stop == OutOfBudget {
 		return f.StopLine() + "."
 	}
-	return cmp.Or(f.faultLoopLine(step), f.rightDifference(step))
+	return cmp.Or(f.faultLoopLine(step), f.harmlessDifferenceText(step))
 }
 
 // faultLoopLine explains a run that ends where it was before a fault. A checker takes that for an endless
@@ -147,32 +150,32 @@ func (f *Forecast) faultLoopLine(step int) string {
 		return ""
 	}
 	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
-	if !contained(func() bool { return own.Ended().Steps[step].HasDefect() }) {
+	if !resultOrZero(func() bool { return own.Ended().Steps[step].HasDefect() }) {
 		return ""
 	}
 	return "The run is back in an earlier state. Only if it repeated that for ever would a rule about progress break."
 }
 
 func (f *Forecast) harmLine(step int) string {
-	if at := f.moment(step, step); at.Rule != "" {
-		v := f.verdict(at)
+	if at := f.momentAt(step, step); at.Rule != "" {
+		v := f.verdictAt(at)
 		return sentences.Headline(v.Reason, v.Title)
 	}
 	harm := f.steps[step].harm
-	return fmt.Sprintf("Step %d did harm: %s.", harm, f.broken(f.moment(harm, harm)))
+	return fmt.Sprintf("Step %d did harm: %s.", harm, f.describeBroken(f.momentAt(harm, harm)))
 }
 
 func (f *Forecast) decidedLine(step int) string {
-	at, threat := f.comingHarm(step), "every order of events does harm"
+	at, threat := f.comingHarmMoment(step), "every order of events does harm"
 	if at.Rule != "" {
-		words := cmp.Or(say(f.rule(at.Rule).Threat, at), "the rule “"+f.verdict(at).Title+"” will break")
+		words := cmp.Or(declaredText(f.ruleEnding(at.Rule).Threat, at), "the rule “"+f.verdictAt(at).Title+"” will break")
 		if f.steps[step].certain&(1<<f.ruleIndex(at.Rule)) != 0 {
 			threat = words
 		} else {
 			threat += ". In one, " + words
 		}
 	}
-	switch hasCause, _, _ := f.brokenAt(step); {
+	switch hasCause, _, _ := f.brokenKindsAt(step); {
 	case f.steps[step].harm >= 0:
 		return "The data is right again, but left alone, " + threat + "."
 	case hasCause:
@@ -183,17 +186,18 @@ func (f *Forecast) decidedLine(step int) string {
 
 // DiffersRightly reports whether the replicas differ at a step, and that is no reason for a warning.
 func (f *Forecast) DiffersRightly(step int) bool {
-	return f.At(step) == Well && f.rightDifference(step) != ""
+	return f.At(step) == Well && f.harmlessDifferenceText(step) != ""
 }
 
-func (f *Forecast) rightDifference(step int) string {
-	if f.declared.RightlyDiffers == nil || !contained(func() bool { return f.Trace.ReplicasDiffer(step) }) {
+func (f *Forecast) harmlessDifferenceText(step int) string {
+	if f.declared.RightlyDiffers == nil || !resultOrZero(func() bool { return f.Trace.ReplicasDiffer(step) }) {
 		return ""
 	}
-	return say(f.declared.RightlyDiffers, f.moment(step, -1))
+	return declaredText(f.declared.RightlyDiffers, f.momentAt(step, -1))
 }
 
-// ActsLine says in a clause what this version does at Marks.Acts, or "" if there is no such step.
+// ActsLine returns a clause that says what this version does at Marks.Acts, or "" if there is no
+// such step.
 func (f *Forecast) ActsLine() string { return f.acts }
 
 // Headline returns the event of a step from 1 on in words. If the event cannot happen, it says what
@@ -203,7 +207,7 @@ func (f *Forecast) Headline(step int) string {
 	if reason == "" {
 		return f.Trace.Words(step).Sentence
 	}
-	if words := say(f.declared.Instead, f.moment(step, -1)); words != "" {
+	if words := declaredText(f.declared.Instead, f.momentAt(step, -1)); words != "" {
 		return words
 	}
 	actor := f.Setup.Scenario().TitleOf(f.Trace.Event(step).Component)
@@ -218,10 +222,10 @@ func (f *Forecast) HarmLabel() string {
 	if f.Marks.Harm < 0 {
 		return ""
 	}
-	return cmp.Or(f.rule(f.harmRule(f.Marks.Harm)).Label, "harm")
+	return cmp.Or(f.ruleEnding(f.harmRule(f.Marks.Harm)).Label, "harm")
 }
 
-// StopLine says why the tail ends, without a full stop.
+// StopLine returns why the tail ends, without a full stop.
 func (f *Forecast) StopLine() string {
 	switch {
 	case f.Stop == AtRest:

@@ -7,8 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// Ahead is what a search from a state knows so far about later violations of promised
-// always-properties. Those that the state itself breaks do not count.
+// Ahead is what [LookAhead] knows so far about later violations of promised always-properties.
+// Those that the state itself breaks do not count.
 type Ahead struct {
 	Within   int         // every schedule of so many events is judged
 	States   int         // on them
@@ -26,35 +26,35 @@ type Ahead struct {
 func LookAhead(ctx context.Context, m engine.Machine, o Options, tell func(Ahead)) (now Ahead) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTime)
+		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
 		defer cancel()
 	}
 	var l lookAhead
 	defer func() {
 		if f := engine.Failed(recover()); f != nil {
-			now = Ahead{Nearest: -1, Ended: Failed, Failure: l.failed(f, m, o).Failure}
+			now = Ahead{Nearest: -1, Ended: Failed, Failure: l.failedResult(f, m, o).Failure}
 		} else {
 			l.space.Free()
 		}
 	}()
 	o.Distances = true // for the edges
 	l.search = newSearch(m, o)
-	l.watched()
+	l.selectProperties()
 	now = Ahead{Nearest: -1, After: map[int]int{}}
 	first, end := 0, 1
 	for {
-		if !l.level(ctx, first, end) {
-			return l.ended(ctx, now)
+		if !l.expandLevel(ctx, first, end) {
+			return l.withStopReason(ctx, now)
 		}
 		if l.depth == 0 {
 			l.events = l.space.Enabled(0, nil)
 		}
 		first, end = end, l.space.Len()
-		next, ok := l.look(ctx, first == end)
+		next, ok := l.summarizeLevel(ctx, first == end)
 		if !ok {
-			return l.ended(ctx, now)
+			return l.withStopReason(ctx, now)
 		}
-		if now = next; now.Complete || l.nearestOfAll(now) {
+		if now = next; now.Complete || l.hasAllDistances(now) {
 			now.Ended = Exhausted
 			return now
 		}
@@ -76,8 +76,8 @@ type lookAhead struct {
 	events     []int // that can happen in the first state
 }
 
-// watched chooses the properties: what is broken already can not be broken again.
-func (l *lookAhead) watched() {
+// selectProperties picks the promised always-properties that hold in the first state.
+func (l *lookAhead) selectProperties() {
 	for i, v := range l.search.properties {
 		if v.Kind == engine.KindAlways && !v.Unpromised && v.Outcome == engine.Holds {
 			l.properties = append(l.properties, i)
@@ -86,9 +86,9 @@ func (l *lookAhead) watched() {
 	l.counted = make([]int, len(l.properties))
 }
 
-// look is what is known when every state that was found up to the last level is
-// expanded. It reports false when ctx ended before.
-func (l *lookAhead) look(ctx context.Context, complete bool) (now Ahead, ok bool) {
+// summarizeLevel returns what is known once a level is fully expanded. It returns false if ctx ends
+// first.
+func (l *lookAhead) summarizeLevel(ctx context.Context, complete bool) (now Ahead, ok bool) {
 	expanded := l.space.Expanded()
 	fresh := false
 	for i, p := range l.properties {
@@ -97,7 +97,7 @@ func (l *lookAhead) look(ctx context.Context, complete bool) (now Ahead, ok bool
 		l.counted[i] = n
 	}
 	for ; fresh && l.judged < expanded; l.judged++ {
-		if l.breaks(l.judged) {
+		if l.isViolation(l.judged) {
 			l.bad = append(l.bad, l.judged)
 		}
 	}
@@ -105,11 +105,11 @@ func (l *lookAhead) look(ctx context.Context, complete bool) (now Ahead, ok bool
 	now = Ahead{Within: l.depth, States: expanded, Complete: complete, Nearest: -1, After: map[int]int{}}
 	var steps []int32 // from each expanded state to the nearest that breaks a property; nil: none does
 	if len(l.bad) > 0 {
-		back, ok := l.backwards(ctx)
+		back, ok := l.reverseEdges(ctx)
 		if !ok {
 			return now, false
 		}
-		steps = back.steps(l.bad)
+		steps = back.distancesTo(l.bad)
 	}
 	known := func(n, horizon int) int {
 		if steps == nil || steps[n] < 0 || !complete && int(steps[n]) > horizon {
@@ -124,7 +124,7 @@ func (l *lookAhead) look(ctx context.Context, complete bool) (now Ahead, ok bool
 	return now, true
 }
 
-func (l *lookAhead) breaks(n int) bool {
+func (l *lookAhead) isViolation(n int) bool {
 	for _, p := range l.properties {
 		if l.space.Fails(n, p) {
 			return true
@@ -133,8 +133,9 @@ func (l *lookAhead) breaks(n int) bool {
 	return false
 }
 
-// nearestOfAll reports whether nothing remains to be found.
-func (l *lookAhead) nearestOfAll(now Ahead) bool {
+// hasAllDistances reports whether a violation is known from the first state and after each of its
+// events.
+func (l *lookAhead) hasAllDistances(now Ahead) bool {
 	for _, n := range now.After {
 		if n < 0 {
 			return false
@@ -143,13 +144,14 @@ func (l *lookAhead) nearestOfAll(now Ahead) bool {
 	return now.Nearest >= 0
 }
 
-// ended says why a level could not be made whole; what was known before stays.
-func (l *lookAhead) ended(ctx context.Context, now Ahead) Ahead {
+// withStopReason returns now with the reason why the current level was cut short.
+func (l *lookAhead) withStopReason(ctx context.Context, now Ahead) Ahead {
 	var r Result
-	l.cutBy(ctx, &r)
+	l.recordStopReason(ctx, &r)
 	now.Ended, now.Bound = r.Ended, r.Bound
 	return now
 }
 
-// Half is the number of threads that leaves room for other work.
+// Half returns half the number of processors, at least 1, for searches that leave room for other
+// work.
 func Half() int { return max(1, runtime.GOMAXPROCS(0)/2) }

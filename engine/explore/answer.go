@@ -8,8 +8,8 @@ import (
 	"interleave/engine"
 )
 
-// answers judges every property, in declaration order.
-func (s *search) answers(ctx context.Context, r *Result) []Answer {
+// answerAll returns an answer for every property, in declaration order.
+func (s *search) answerAll(ctx context.Context, r *Result) []Answer {
 	answers := make([]Answer, len(s.properties))
 	var eventually []int
 	for i, v := range s.properties {
@@ -17,22 +17,21 @@ func (s *search) answers(ctx context.Context, r *Result) []Answer {
 		if v.Kind == engine.KindEventually {
 			eventually = append(eventually, i)
 		} else {
-			s.counted(r, i, &answers[i])
+			s.answerFromCounts(r, i, &answers[i])
 		}
 	}
-	s.beside(r, eventually, func(r *Result, property int) { s.eventually(ctx, r, property, &answers[property]) })
+	s.answerInParallel(r, eventually, func(r *Result, property int) { s.answerEventually(ctx, r, property, &answers[property]) })
 	return answers
 }
 
-// beside answers properties on the search's threads, as many at a time as its memory has
-// room for. Each has a result of its own; what ends the first one, in their order, ends the
-// search.
-func (s *search) beside(r *Result, properties []int, answer func(r *Result, property int)) {
-	room := (s.options.MaxMemory - s.space.Bytes()) / (unmetBytes * int64(max(1, r.States)))
+// answerInParallel calls answer for each property, on as many threads as the memory limit allows.
+// Each call gets its own copy of r. The first one that was cut short sets r.Ended and r.Bound.
+func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Result, property int)) {
+	room := (s.options.MaxMemory - s.space.Bytes()) / (livenessBytesPerState * int64(max(1, r.States)))
 	threads := max(1, min(s.threads, len(properties), int(room)))
 	results, failures := make([]Result, len(properties)), make([]*engine.Failure, len(properties))
 	var next atomic.Int64
-	together(threads, func(int, int) {
+	inParallel(threads, func(int, int) {
 		for i := int(next.Add(1)) - 1; i < len(properties); i = int(next.Add(1)) - 1 {
 			results[i] = *r
 			failures[i] = engine.Contain(func() { answer(&results[i], properties[i]) })
@@ -49,9 +48,8 @@ func (s *search) beside(r *Result, properties []int, answer func(r *Result, prop
 	}
 }
 
-// counted answers an always- or a reachable-property by the first state that
-// decides it.
-func (s *search) counted(r *Result, property int, a *Answer) {
+// answerFromCounts answers an always- or a reachable-property by the first state that decides it.
+func (s *search) answerFromCounts(r *Result, property int, a *Answer) {
 	count := s.total.Properties[property]
 	a.States = count.States
 	found, none := engine.Broken, engine.Holds
@@ -60,15 +58,15 @@ func (s *search) counted(r *Result, property int, a *Answer) {
 	}
 	switch {
 	case count.First >= 0:
-		a.Verdict, a.Schedule = found, s.way(count.First)
-		a.Reason = s.reason(count.First, property)
+		a.Verdict, a.Schedule = found, s.scheduleTo(count.First)
+		a.Reason = s.reasonAt(count.First, property)
 	case r.Complete:
 		a.Verdict = none
 	}
 }
 
-// reason is what a property says of a state.
-func (s *search) reason(n, property int) string {
+// reasonAt returns why a property fails in state n.
+func (s *search) reasonAt(n, property int) string {
 	defer func() { // a reason is worded only here, so it may fail where its property did not
 		if f := engine.Failed(recover()); f != nil {
 			f.Number = n
@@ -78,8 +76,8 @@ func (s *search) reason(n, property int) string {
 	return s.machine.Check(s.space.State(n))[property].Reason
 }
 
-// way is a shortest schedule to a state.
-func (s *search) way(n int) engine.Schedule {
+// scheduleTo returns a shortest schedule from the first state to state n.
+func (s *search) scheduleTo(n int) engine.Schedule {
 	events := []int{}
 	for n > 0 {
 		var event int
@@ -87,10 +85,10 @@ func (s *search) way(n int) engine.Schedule {
 		events = append(events, event)
 	}
 	slices.Reverse(events)
-	return s.schedule(events)
+	return s.toSchedule(events)
 }
 
-func (s *search) schedule(events []int) engine.Schedule {
+func (s *search) toSchedule(events []int) engine.Schedule {
 	schedule := make(engine.Schedule, len(events))
 	for i, e := range events {
 		schedule[i] = s.machine.Events()[e].Event

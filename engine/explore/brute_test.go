@@ -14,8 +14,8 @@ type brute struct {
 	number  map[engine.State]int
 	states  []engine.State
 	depth   []int
-	edges   [][]stride // of each state
-	broken  [][]bool   // of each state, by property: its function gives a reason
+	edges   [][]edge // of each state
+	broken  [][]bool // of each state, by property: its function gives a reason
 }
 
 func bruteForce(m engine.Machine) *brute {
@@ -26,7 +26,7 @@ func bruteForce(m engine.Machine) *brute {
 		}
 	}
 	for n := 0; n < len(b.states); n++ {
-		var edges []stride
+		var edges []edge
 		for _, e := range b.events {
 			next, _, reason := m.Step(b.states[n], e)
 			if reason != "" {
@@ -36,7 +36,7 @@ func bruteForce(m engine.Machine) *brute {
 				b.number[next] = len(b.states)
 				b.states, b.depth = append(b.states, next), append(b.depth, b.depth[n]+1)
 			}
-			edges = append(edges, stride{e, uint32(b.number[next])})
+			edges = append(edges, edge{e, uint32(b.number[next])})
 		}
 		b.edges = append(b.edges, edges)
 		var broken []bool
@@ -125,7 +125,7 @@ func (b *brute) fair(part map[int]bool) bool {
 		}
 		always, stays := true, false
 		for n := range part {
-			i := slices.IndexFunc(b.edges[n], func(s stride) bool { return s.event == e })
+			i := slices.IndexFunc(b.edges[n], func(s edge) bool { return s.event == e })
 			always = always && i >= 0
 			stays = stays || i >= 0 && part[int(b.edges[n][i].to)]
 		}

@@ -9,49 +9,49 @@ import (
 	"interleave/engine/pages"
 )
 
-// components finds strongly connected components by Pearce's variant of Tarjan's
-// algorithm (A space-efficient algorithm for finding strongly connected components, 2016),
-// with its own stack in place of recursion: what is looked at for each edge is one number.
-type components struct {
-	*unmet
+// sccFinder finds strongly connected components by Pearce's variant of Tarjan's algorithm (A
+// space-efficient algorithm for finding strongly connected components, 2016), with its own stack in
+// place of recursion: it reads only one number for each edge.
+type sccFinder struct {
+	*subgraph
 	// rank of a position: 0 before it is visited. Then it is the time, from 1, of the earliest
 	// visit to which it leads back. In a finished component it is the component's number. These
 	// fall from the highest one, so the two never meet.
 	rank   []uint32
 	clock  uint32
 	stack  []uint32 // positions that are left, and whose component is not finished
-	frames []frame
+	frames []dfsFrame
 	lowest uint32 // the number of the next component
 }
 
-// frame is a state whose edges are being followed.
-type frame struct {
-	at    uint32   // position
-	first bool     // nothing that was come to before is in its component, as far as is known
-	turns bool     // an edge leads back to it
-	edges []uint32 // that are not followed yet
+// A dfsFrame is a state on the depth-first stack, with the edges that remain to be followed.
+type dfsFrame struct {
+	at          uint32   // position
+	isRoot      bool     // no state visited earlier is known to be in its component
+	hasSelfLoop bool     // an edge leads from it to itself
+	edges       []uint32 // that are not followed yet
 }
 
-// component is a set of states.
+// A component is a strongly connected set of states.
 type component struct {
-	*components
+	*sccFinder
 	number uint32
 	entry  uint32 // the state that is nearest to the start, once that is known
 }
 
-// has reports whether a state is a member.
-func (c *component) has(n uint32) bool {
+// contains reports whether a state is a member.
+func (c *component) contains(n uint32) bool {
 	at := c.position[n]
-	return at < outside && c.rank[at] == c.number
+	return at < excluded && c.rank[at] == c.number
 }
 
-// fairComponent finds, among the components in which every fair event is
-// impossible somewhere or happens, the one whose entry is nearest to the start;
-// nil when there is none before a position. It reports false when ctx ended before.
-func (u *unmet) fairComponent(ctx context.Context, before uint32) (*component, bool) {
+// findFairComponent returns the component nearest to the start in which every fair event happens or
+// is disabled somewhere. It returns nil if none begins before the given position, and false if ctx
+// ends first.
+func (u *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
 	var best *component
-	ok := u.rounds(ctx, &before, func(c component, members []uint32) {
-		if first := slices.Min(members); first < before && c.fair(members) {
+	ok := u.forEachCycle(ctx, &before, func(c component, members []uint32) {
+		if first := slices.Min(members); first < before && c.isFair(members) {
 			found := c // apart, so that only those are kept that are the best so far
 			before, best = first, &found
 		}
@@ -62,11 +62,14 @@ func (u *unmet) fairComponent(ctx context.Context, before uint32) (*component, b
 	return best, ok
 }
 
-// rounds calls each for the components in which a schedule can repeat, at least for those that begin
-// before a position. The members are positions, valid during the call. It reports false when ctx ended
-// before. A repetition has an edge to the same or a lower position, so it begins at those alone.
-func (u *unmet) rounds(ctx context.Context, before *uint32, each func(c component, members []uint32)) bool {
-	var c *components
+// forEachCycle calls each for the components that contain a cycle, at least for those that begin
+// before the given position. members holds positions, and is valid only during the call. It returns
+// false if ctx ends first.
+//
+// Every cycle has an edge to the same or a lower position, so only the targets of such edges are
+// roots.
+func (u *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c component, members []uint32)) bool {
+	var c *sccFinder
 	for word, roots := range u.back {
 		for ; roots != 0; roots &= roots - 1 {
 			root := uint32(word*64 + bits.TrailingZeros64(roots))
@@ -74,9 +77,9 @@ func (u *unmet) rounds(ctx context.Context, before *uint32, each func(c componen
 				return true
 			}
 			if c == nil {
-				c = &components{unmet: u, rank: pages.Make[uint32](len(u.order)), lowest: nowhere}
+				c = &sccFinder{subgraph: u, rank: pages.Make[uint32](len(u.order)), lowest: noPosition}
 			}
-			if c.rank[root] == 0 && !c.from(ctx, root, each) {
+			if c.rank[root] == 0 && !c.searchFrom(ctx, root, each) {
 				return false
 			}
 		}
@@ -84,73 +87,72 @@ func (u *unmet) rounds(ctx context.Context, before *uint32, each func(c componen
 	return true
 }
 
-// from finds the components of what a position leads to, and tells of those in which a
-// schedule can go round.
-func (c *components) from(ctx context.Context, root uint32, each func(c component, members []uint32)) bool {
-	c.enter(root)
+// searchFrom finds the components reachable from root, and calls each for those with a cycle. It
+// returns false if ctx ends first.
+func (c *sccFinder) searchFrom(ctx context.Context, root uint32, each func(c component, members []uint32)) bool {
+	c.pushFrame(root)
 	for steps := 1; len(c.frames) > 0; steps++ {
-		if steps%patience == 0 && yield.Stopped(ctx) {
+		if steps%contextCheckInterval == 0 && yield.Stopped(ctx) {
 			return false
 		}
 		f := &c.frames[len(c.frames)-1]
-		if to, more := c.next(f); !more {
-			c.leave(each)
+		if to, more := c.nextEdge(f); !more {
+			c.popFrame(each)
 		} else if c.rank[to] == 0 {
-			c.enter(to)
+			c.pushFrame(to)
 		} else {
-			c.leads(f, to)
+			c.lowerRank(f, to)
 		}
 	}
 	return true
 }
 
-func (c *components) enter(at uint32) {
+func (c *sccFinder) pushFrame(at uint32) {
 	c.clock++
 	c.rank[at] = c.clock
-	f := frame{at: at, first: true}
-	if n := int(c.order[at]); c.known(n) {
+	f := dfsFrame{at: at, isRoot: true}
+	if n := int(c.order[at]); c.isExpanded(n) {
 		f.edges = c.space.Targets(n)
 	}
 	c.frames = append(c.frames, f)
 }
 
-// next follows the next edge that stays in this part of the graph.
-func (c *components) next(f *frame) (to uint32, more bool) {
+// nextEdge returns the target of the next edge of f that stays in the subgraph.
+func (c *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
 	for len(f.edges) > 0 {
 		to = c.position[f.edges[0]]
 		f.edges = f.edges[1:]
-		if to < outside {
+		if to < excluded {
 			return to, true
 		}
 	}
 	return 0, false
 }
 
-// leads notes that a state leads to a position that was come to.
-func (c *components) leads(f *frame, to uint32) {
-	f.turns = f.turns || to == f.at
+// lowerRank records an edge from f to a visited position.
+func (c *sccFinder) lowerRank(f *dfsFrame, to uint32) {
+	f.hasSelfLoop = f.hasSelfLoop || to == f.at
 	if c.rank[to] < c.rank[f.at] {
-		c.rank[f.at], f.first = c.rank[to], false
+		c.rank[f.at], f.isRoot = c.rank[to], false
 	}
 }
 
-// leave ends a state whose edges are all followed, and with the first of a
-// component the component.
-func (c *components) leave(each func(c component, members []uint32)) {
+// popFrame finishes the top frame, and its component if the frame is the root.
+func (c *sccFinder) popFrame(each func(c component, members []uint32)) {
 	f := c.frames[len(c.frames)-1]
 	c.frames = c.frames[:len(c.frames)-1]
-	if f.first {
-		c.complete(&f, each)
+	if f.isRoot {
+		c.finishComponent(&f, each)
 	} else {
 		c.stack = append(c.stack, f.at)
 	}
 	if len(c.frames) > 0 {
-		c.leads(&c.frames[len(c.frames)-1], f.at)
+		c.lowerRank(&c.frames[len(c.frames)-1], f.at)
 	}
 }
 
-// complete numbers the component whose first state is left.
-func (c *components) complete(f *frame, each func(c component, members []uint32)) {
+// finishComponent numbers the component whose root is f, and calls each if it contains a cycle.
+func (c *sccFinder) finishComponent(f *dfsFrame, each func(c component, members []uint32)) {
 	begin := len(c.stack)
 	for begin > 0 && c.rank[c.stack[begin-1]] >= c.rank[f.at] {
 		begin--
@@ -160,21 +162,21 @@ func (c *components) complete(f *frame, each func(c component, members []uint32)
 	for _, at := range members {
 		c.rank[at] = c.lowest
 	}
-	if len(members) > 1 || f.turns {
-		each(component{components: c, number: c.lowest}, members)
+	if len(members) > 1 || f.hasSelfLoop {
+		each(component{sccFinder: c, number: c.lowest}, members)
 	}
 	c.stack = c.stack[:begin]
 	c.clock -= uint32(len(members))
 	c.lowest--
 }
 
-// fair reports whether a schedule can stay in the component for ever without
-// passing over a fair event that stays possible.
-func (c *component) fair(members []uint32) bool {
-	if slices.ContainsFunc(members, func(at uint32) bool { return !c.known(int(c.order[at])) }) {
+// isFair reports whether a schedule can stay in the component for ever without starving a fair
+// event.
+func (c *component) isFair(members []uint32) bool {
+	if slices.ContainsFunc(members, func(at uint32) bool { return !c.isExpanded(int(c.order[at])) }) {
 		return false
 	}
-	if slices.ContainsFunc(members, c.stays) {
+	if slices.ContainsFunc(members, c.hasNoExit) {
 		return true
 	}
 	owed := append(c.owed[:0], c.fairs...) // possible in each state so far, and never followed
@@ -185,7 +187,7 @@ func (c *component) fair(members []uint32) bool {
 		targets := c.space.Targets(n)
 		owed = slices.DeleteFunc(owed, func(e int) bool {
 			i, possible := slices.BinarySearch(c.enabled, e)
-			return !possible || c.has(targets[i])
+			return !possible || c.contains(targets[i])
 		})
 		if len(owed) == 0 {
 			return true
@@ -194,9 +196,8 @@ func (c *component) fair(members []uint32) bool {
 	return false
 }
 
-// stays reports whether no event leads from a member out of the component: there each event is
-// impossible or followed. Most fair components have such a member, and it is found without
-// asking what can happen.
-func (c *component) stays(at uint32) bool {
-	return !slices.ContainsFunc(c.space.Targets(int(c.order[at])), func(n uint32) bool { return !c.has(n) })
+// hasNoExit reports whether every event from a member stays in the component. That proves the
+// component fair without computing the enabled events, and is the common case.
+func (c *component) hasNoExit(at uint32) bool {
+	return !slices.ContainsFunc(c.space.Targets(int(c.order[at])), func(n uint32) bool { return !c.contains(n) })
 }

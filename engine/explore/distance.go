@@ -14,9 +14,8 @@ type Distances struct {
 	steps []int32 // of a state, by number; -1: no violation is reachable
 }
 
-// Of is the number of events to the nearest violation: 0 in a state that is
-// one, -1 when none is reachable. known is false for a state that the search
-// did not come to.
+// Of returns the number of events from s to the nearest violation, or -1 if none is reachable.
+// known is false if the search did not reach s.
 func (d *Distances) Of(s engine.State) (steps int, known bool) {
 	n, known := d.space.Find(s)
 	if !known {
@@ -25,33 +24,33 @@ func (d *Distances) Of(s engine.State) (steps int, known bool) {
 	return int(d.steps[n]), true
 }
 
-// Bytes is the memory that the distances and their states take.
+// Bytes returns the memory that the distances and their states take.
 func (d *Distances) Bytes() int64 { return d.space.Bytes() + 4*int64(len(d.steps)) }
 
-// distances follows the edges backwards from the violations. It gives nil when
-// ctx ends or memory does not suffice.
-func (s *search) distances(ctx context.Context, r *Result) *Distances {
+// computeDistances follows the edges backwards from the violations. It returns nil when ctx ends or
+// memory does not suffice.
+func (s *search) computeDistances(ctx context.Context, r *Result) *Distances {
 	const perState = 4 * 3 // bytes: distance, queue, where the edges begin
 	if s.space.Bytes()+perState*int64(r.States)+4*int64(r.Transitions) > s.options.MaxMemory {
 		r.Ended, r.Bound = Bounded, BoundMemory
 		return nil
 	}
-	back, ok := s.backwards(ctx)
+	back, ok := s.reverseEdges(ctx)
 	if !ok {
-		s.interrupted(ctx, r)
+		s.checkInterrupted(ctx, r)
 		return nil
 	}
 	var bad []int
 	for n := range s.space.Len() {
-		if s.violates(n) {
+		if s.isViolation(n) {
 			bad = append(bad, n)
 		}
 	}
-	return &Distances{s.space, back.steps(bad)}
+	return &Distances{s.space, back.distancesTo(bad)}
 }
 
-// violates reports whether a state breaks an always-property that is promised.
-func (s *search) violates(n int) bool {
+// isViolation reports whether a state breaks an always-property that is promised.
+func (s *search) isViolation(n int) bool {
 	for i, p := range s.properties {
 		if p.Kind == engine.KindAlways && !p.Unpromised && s.space.Fails(n, i) {
 			return true
@@ -60,17 +59,17 @@ func (s *search) violates(n int) bool {
 	return false
 }
 
-// reversed is the edges by the state that they lead to.
-type reversed struct {
+// A reverseGraph holds the edges of a search, grouped by their target.
+type reverseGraph struct {
 	begin []uint32 // of a state: where its edges begin in from
 	from  []uint32
 }
 
-func (b reversed) of(n uint32) []uint32 { return b.from[b.begin[n]:b.begin[n+1]] }
+func (b reverseGraph) predecessors(n uint32) []uint32 { return b.from[b.begin[n]:b.begin[n+1]] }
 
-// steps are the numbers of edges from each state to the nearest of some; -1: no way
-// leads there.
-func (b reversed) steps(to []int) []int32 {
+// distancesTo returns the number of edges from each state to the nearest of the given ones, or -1
+// if there is no path.
+func (b reverseGraph) distancesTo(to []int) []int32 {
 	steps := make([]int32, len(b.begin)-1)
 	for n := range steps {
 		steps[n] = -1
@@ -82,7 +81,7 @@ func (b reversed) steps(to []int) []int32 {
 	}
 	for i := 0; i < len(queue); i++ {
 		n := queue[i]
-		for _, from := range b.of(n) {
+		for _, from := range b.predecessors(n) {
 			if steps[from] < 0 {
 				steps[from] = steps[n] + 1
 				queue = append(queue, from)
@@ -92,12 +91,12 @@ func (b reversed) steps(to []int) []int32 {
 	return steps
 }
 
-// backwards turns the edges of the expanded states round.
-func (s *search) backwards(ctx context.Context) (b reversed, ok bool) {
+// reverseEdges returns the reversed edges of the expanded states, or false if ctx ends first.
+func (s *search) reverseEdges(ctx context.Context) (b reverseGraph, ok bool) {
 	states := s.space.Len()
-	b = reversed{make([]uint32, states+1), make([]uint32, s.total.Transitions)}
+	b = reverseGraph{make([]uint32, states+1), make([]uint32, s.total.Transitions)}
 	for n := range s.space.Expanded() {
-		if n%patience == 0 && yield.Stopped(ctx) {
+		if n%contextCheckInterval == 0 && yield.Stopped(ctx) {
 			return b, false
 		}
 		for _, to := range s.space.Targets(n) {
@@ -110,7 +109,7 @@ func (s *search) backwards(ctx context.Context) (b reversed, ok bool) {
 		b.begin[n] = sum
 	}
 	for n := range s.space.Expanded() {
-		if n%patience == 0 && yield.Stopped(ctx) {
+		if n%contextCheckInterval == 0 && yield.Stopped(ctx) {
 			return b, false
 		}
 		for _, to := range s.space.Targets(n) {

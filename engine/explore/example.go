@@ -9,8 +9,9 @@ import (
 // shorteningSteps bounds the work on one example, so that Ctrl-C has a result soon.
 const shorteningSteps = 400_000
 
-// answer gives a rule the shortest schedule that is left of its examples, if it has any.
-func (s *simulation) answer(rule int, a *Answer) {
+// answerFromExamples shortens the runs that decide a rule, and sets a from the shortest. It does
+// nothing if there are none.
+func (s *simulation) answerFromExamples(rule int, a *Answer) {
 	found := s.total.rules[rule]
 	if a.Runs = found.runs; a.Runs == 0 {
 		return
@@ -20,19 +21,19 @@ func (s *simulation) answer(rule int, a *Answer) {
 	w := s.newWalker()
 	w.judged = []int{rule}
 	for i, e := range found.examples {
-		w.walk(s.options.Seed, e.run, s.options.MaxDepth)
+		w.randomRun(s.options.Seed, e.run, s.options.MaxDepth)
 		if w.decidedAt[rule] != e.steps {
-			panic(unrepeatable())
+			panic(unrepeatableFailure())
 		}
 		if f := engine.Contain(func() { w.shorten(rule) }); f != nil { // in a run that only shortening has tried
-			panic(s.locate(f, w.events))
+			panic(s.failureAfterEvents(f, w.events))
 		}
 		if i == 0 || len(w.events) < len(best) {
 			best, tail = slices.Clone(w.events), w.random
 		}
 	}
-	s.probeRun(best, map[int]bool{})
-	s.confirm(s.schedule(best), tail, rule, a)
+	s.replayAndAudit(best, map[int]bool{})
+	s.confirmByReplay(s.toSchedule(best), tail, rule, a)
 }
 
 // shorten takes events out of the walker's run as long as it still decides a rule, and leaves the
@@ -44,33 +45,33 @@ func (w *walker) shorten(rule int) {
 	}
 	t := trimmer{budget: shorteningSteps}
 	t.try = func(events []int) ([]int, bool) {
-		w.follow(events, rule)
+		w.replayUntilDecided(events, rule)
 		t.budget -= len(w.events) - w.random
 		return slices.Clone(w.events[:w.random]), w.decidedAt[rule] != undecided
 	}
-	w.follow(t.withoutPairs(t.minimal(slices.Clone(w.events[:needed]))), rule)
+	w.replayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.events[:needed]))), rule)
 }
 
-// follow makes a run of those events that can happen, until a rule is decided. It adds the tail if
-// the rule needs one.
-func (w *walker) follow(events []int, rule int) {
-	w.begin()
+// replayUntilDecided replays the events that can happen, until the rule is decided. It adds the
+// tail if the rule needs one.
+func (w *walker) replayUntilDecided(events []int, rule int) {
+	w.reset()
 	for _, event := range events {
 		if w.decidedAt[rule] != undecided {
 			break
 		}
 		if w.cursor.Allows(event) {
-			w.step(event)
+			w.applyEvent(event)
 		}
 	}
 	if w.random = len(w.events); w.rules[rule].Kind == engine.KindEventually {
-		w.tail()
+		w.runTail()
 	}
 }
 
-// confirm replays a schedule as a page does, and answers a rule by what that shows. It cuts the
-// tail, which begins at a step, where its loop first closes.
-func (s *simulation) confirm(schedule engine.Schedule, tail, rule int, a *Answer) {
+// confirmByReplay replays a schedule as a page does, and sets a from the result. The tail, which
+// begins at step tail, is cut where its loop first closes.
+func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, rule int, a *Answer) {
 	trace := engine.Replay(s.machine, schedule)
 	seen := map[engine.State]bool{}
 	for n, step := range trace.Steps {
@@ -90,10 +91,10 @@ func (s *simulation) confirm(schedule engine.Schedule, tail, rule int, a *Answer
 			return
 		}
 	}
-	panic(unrepeatable())
+	panic(unrepeatableFailure())
 }
 
-func (s *simulation) schedule(events []int) engine.Schedule {
+func (s *simulation) toSchedule(events []int) engine.Schedule {
 	schedule := make(engine.Schedule, len(events))
 	for i, e := range events {
 		schedule[i] = s.machine.Events()[e].Event

@@ -10,84 +10,86 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// lookedAt is how many states a thread looks at before it takes the next ones.
-const lookedAt = 64
+// matchChunk is how many states a thread tests at a time.
+const matchChunk = 64
 
-// Find searches breadth first for the nearest state that match accepts, with all threads.
-// Result.Answers has one answer, as that of a reachable-property: its schedule is a shortest
-// one. Threads call match side by side.
+// Find searches breadth first for the nearest state that match accepts, with all threads. The
+// result has one answer, like that of a reachable-property, with a shortest schedule. match must be
+// safe for concurrent use.
 func Find(ctx context.Context, m engine.Machine, o Options, match func(engine.State) bool) Result {
 	return FindEach(ctx, m, o, func() func(engine.State) bool { return match })
 }
 
-// FindEach is Find with a function match for each thread. newMatch makes them.
+// FindEach is like [Find], but calls newMatch to get a separate match function for each thread.
 //
-// A level is looked at before anything behind it is searched. So the states that Find looks
-// at, and its answer, do not depend on the threads.
+// Each level is tested before the next is expanded, so the answer does not depend on the number of
+// threads.
 func FindEach(ctx context.Context, m engine.Machine, o Options, newMatch func() func(engine.State) bool) (r Result) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTime)
+		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
 		defer cancel()
 	}
-	f := finder{newMatch: newMatch, tell: o.Progress, began: time.Now()}
+	f := finder{newMatch: newMatch, onProgress: o.Progress, began: time.Now()}
 	o.Progress = nil
 	defer func() {
 		if failure := engine.Failed(recover()); failure != nil {
-			r = f.search.failed(failure, m, o)
-			r.Answers = []Answer{open()}
+			r = f.search.failedResult(failure, m, o)
+			r.Answers = []Answer{unknownFindAnswer()}
 		} else {
 			f.space.Free()
 		}
 	}()
-	if f.search = newFind(m, o); engine.Before(m) && f.options.From == m.Start() {
+	if f.search = newSearchWithoutEdges(m, o); engine.Before(m) && f.options.From == m.Start() {
 		f.before = 1
 	}
-	r = f.find(ctx)
+	r = f.searchLevels(ctx)
 	f.audit()
 	return r
 }
 
-// newFind is newSearch without the edges, which only other questions need.
-func newFind(m engine.Machine, o Options) *search {
-	o = o.complete(m)
-	limits := o.limits()
-	return &search{m, o, nil, newSweep(m.Space(o.From, limits), o.Threads, len(m.Check(o.From)), nil)}
+// newSearchWithoutEdges is like newSearch, but stores no edges.
+func newSearchWithoutEdges(m engine.Machine, o Options) *search {
+	o = o.withDefaults(m)
+	limits := o.spaceLimits()
+	return &search{m, o, nil, newBreadthFirst(m.Space(o.From, limits), o.Threads, len(m.Check(o.From)), nil)}
 }
 
-// open is an answer that nobody knows yet.
-func open() Answer { return Answer{Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1} }
+// unknownFindAnswer returns the answer of [Find] while nothing is known.
+func unknownFindAnswer() Answer {
+	return Answer{Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1}
+}
 
-// finder is a search for one state.
+// A finder holds the state of [FindEach].
 type finder struct {
 	*search
-	newMatch func() func(engine.State) bool
-	matches  []func(engine.State) bool // by thread
-	tell     func(Progress)
-	began    time.Time
-	before   int // 1: events choose the first state, and the one before it is none
+	newMatch   func() func(engine.State) bool
+	matches    []func(engine.State) bool // by thread
+	onProgress func(Progress)
+	began      time.Time
+	before     int // 1 if state 0 is a placeholder that must not be tested: see engine.Before
 
 	mu       sync.Mutex
-	looked   int // states
+	tested   int // states
 	reported time.Time
 }
 
-// find looks at level after level.
-func (f *finder) find(ctx context.Context) Result {
+// searchLevels tests and expands one level after another, until a state matches or the search ends.
+func (f *finder) searchLevels(ctx context.Context) Result {
 	for first, end := 0, 1; ; {
-		if n := f.look(ctx, first, end); n >= 0 {
-			return f.found(n)
+		if n := f.firstMatch(ctx, first, end); n >= 0 {
+			return f.foundResult(n)
 		}
 		if ctx.Err() != nil {
-			return f.bounded(ctx, f.depth-1)
+			return f.boundedResult(ctx, f.depth-1)
 		}
 		if f.options.MaxDepth > 0 && f.depth == f.options.MaxDepth {
-			return f.bounded(ctx, f.depth)
+			return f.boundedResult(ctx, f.depth)
 		}
-		whole := f.level(ctx, first, end)
+		whole := f.expandLevel(ctx, first, end)
 		first, end = end, f.space.Len()
 		if first == end && whole {
-			r := f.result(Exhausted)
+			r := f.baseResult(Exhausted)
 			r.Complete, r.Answers[0].Verdict = true, engine.NotReached
 			return r
 		}
@@ -95,66 +97,66 @@ func (f *finder) find(ctx context.Context) Result {
 			f.depth++
 		}
 		if !whole { // the states that were found last are looked at as well
-			if n := f.look(ctx, first, end); n >= 0 {
-				return f.found(n)
+			if n := f.firstMatch(ctx, first, end); n >= 0 {
+				return f.foundResult(n)
 			}
-			return f.bounded(ctx, f.depth-1)
+			return f.boundedResult(ctx, f.depth-1)
 		}
 	}
 }
 
-// result is what was looked at, with an open answer.
-func (f *finder) result(ended Ending) Result {
-	return Result{Step: f.options.Step, States: f.looked, Transitions: f.total.Transitions, Depth: f.depth, Within: f.depth, Ends: f.total.Ends, Ended: ended, Answers: []Answer{open()}}
+// baseResult returns the counts so far, with an unknown answer.
+func (f *finder) baseResult(ended Ending) Result {
+	return Result{Step: f.options.Step, States: f.tested, Transitions: f.total.Transitions, Depth: f.depth, Within: f.depth, Ends: f.total.Ends, Ended: ended, Answers: []Answer{unknownFindAnswer()}}
 }
 
-// found is the answer with a schedule to state n. All states before it were looked at.
-func (f *finder) found(n int) Result {
-	r := f.result(Exhausted)
+// foundResult returns the result for a match in state n.
+func (f *finder) foundResult(n int) Result {
+	r := f.baseResult(Exhausted)
 	r.States = n + 1 - f.before
-	r.Answers[0].Verdict, r.Answers[0].Schedule, r.Answers[0].States = engine.Reached, f.way(n), 1
+	r.Answers[0].Verdict, r.Answers[0].Schedule, r.Answers[0].States = engine.Reached, f.scheduleTo(n), 1
 	return r
 }
 
-// bounded is the answer of a search that a limit has ended. All states that are at most
-// within events away were looked at.
-func (f *finder) bounded(ctx context.Context, within int) Result {
-	r := f.result(Bounded)
+// boundedResult returns the result of a search that a limit has ended. All states at most within
+// events from the start were tested.
+func (f *finder) boundedResult(ctx context.Context, within int) Result {
+	r := f.baseResult(Bounded)
 	r.Within = within
-	f.cutBy(ctx, &r)
+	f.recordStopReason(ctx, &r)
 	return r
 }
 
-// look gives the lowest state from first to end-1 that match accepts; -1: it accepts none.
-// When ctx ends before, it may be another one of the same level.
-func (f *finder) look(ctx context.Context, first, end int) int {
+// firstMatch returns the lowest matching state from first to end-1, or -1. If ctx ends first, it
+// may return another match of that range.
+func (f *finder) firstMatch(ctx context.Context, first, end int) int {
 	if first = max(first, f.before); first >= end {
 		return -1
 	}
 	var next, nearest atomic.Int64
 	next.Store(int64(first))
 	nearest.Store(int64(end))
-	threads := min(f.threads, (end-first+lookedAt-1)/lookedAt)
+	threads := min(f.threads, (end-first+matchChunk-1)/matchChunk)
 	for len(f.matches) < threads {
 		f.matches = append(f.matches, f.newMatch())
 	}
 	failures := make([]*engine.Failure, threads)
-	together(threads, func(i, _ int) {
+	inParallel(threads, func(i, _ int) {
 		at := 0
 		failures[i] = engine.Contain(func() {
 			for !yield.Stopped(ctx) {
-				from := int(next.Add(lookedAt)) - lookedAt
-				to := min(from+lookedAt, int(nearest.Load()))
+				from := int(next.Add(matchChunk)) - matchChunk
+				to := min(from+matchChunk, int(nearest.Load()))
 				if from >= to {
 					return
 				}
 				for at = from; at < to; at++ {
 					if f.matches[i](f.space.State(at)) {
-						lower(&nearest, int64(at))
+						storeMin(&nearest, int64(at))
 						break
 					}
 				}
-				f.count(at - from)
+				f.addProgress(at - from)
 			}
 		})
 		if failures[i] != nil {
@@ -162,7 +164,7 @@ func (f *finder) look(ctx context.Context, first, end int) int {
 			next.Store(int64(end)) // the others need not go on
 		}
 	})
-	if worst := firstOf(failures); worst != nil && worst.Number < int(nearest.Load()) {
+	if worst := earliestFailure(failures); worst != nil && worst.Number < int(nearest.Load()) {
 		panic(worst)
 	}
 	if n := int(nearest.Load()); n < end {
@@ -171,14 +173,14 @@ func (f *finder) look(ctx context.Context, first, end int) int {
 	return -1
 }
 
-// lower makes a number the smaller one of itself and another.
-func lower(n *atomic.Int64, to int64) {
+// storeMin atomically lowers n to the given value, unless n is smaller.
+func storeMin(n *atomic.Int64, to int64) {
 	for now := n.Load(); to < now && !n.CompareAndSwap(now, to); now = n.Load() {
 	}
 }
 
-// firstOf is the failure in the lowest state, or nil.
-func firstOf(all []*engine.Failure) (first *engine.Failure) {
+// earliestFailure returns the failure in the lowest state, or nil.
+func earliestFailure(all []*engine.Failure) (first *engine.Failure) {
 	for _, f := range all {
 		if f != nil && (first == nil || f.Number < first.Number) {
 			first = f
@@ -187,19 +189,19 @@ func firstOf(all []*engine.Failure) (first *engine.Failure) {
 	return first
 }
 
-// count adds states that were looked at, and reports now and then.
-func (f *finder) count(states int) {
+// addProgress counts tested states, and reports progress at most once in [ProgressEvery].
+func (f *finder) addProgress(states int) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.looked += states
+	f.tested += states
 	now := time.Now()
-	if f.tell == nil || now.Sub(f.reported) < ProgressEvery {
+	if f.onProgress == nil || now.Sub(f.reported) < ProgressEvery {
 		return
 	}
 	f.reported = now
-	found, left := f.space.Len(), later(f.last, f.space.Len()-f.end)
+	found, left := f.space.Len(), estimateRemaining(f.levelSize, f.space.Len()-f.levelEnd)
 	if left >= 0 {
-		left += found - f.looked
+		left += found - f.tested
 	}
-	f.tell(Progress{Depth: f.depth, States: f.looked, Frontier: found - f.looked, Left: left, Elapsed: now.Sub(f.began), Bytes: f.total.Bytes})
+	f.onProgress(Progress{Depth: f.depth, States: f.tested, Frontier: found - f.tested, Left: left, Elapsed: now.Sub(f.began), Bytes: f.total.Bytes})
 }

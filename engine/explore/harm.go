@@ -43,14 +43,14 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 	h := &harmSearch{query: q}
 	defer h.close()
 	// Where harm is near after every event, a larger search would add nothing.
-	r := h.run(ctx, m, q.MaxStates/16)
-	if !h.found.Complete && (!r.IsShortest || slices.Contains(h.harmAfter(ctx), false)) {
-		r = h.run(ctx, m, q.MaxStates)
+	r := h.searchUpTo(ctx, m, q.MaxStates/16)
+	if !h.found.Complete && (!r.IsShortest || slices.Contains(h.harmByFirstEvent(ctx), false)) {
+		r = h.searchUpTo(ctx, m, q.MaxStates)
 	}
 	if r.Way == nil && !r.IsSafe && !q.HasWay {
-		newHarmWalker(m, q).find(ctx, &r)
+		newHarmWalker(m, q).findWay(ctx, &r)
 		if runs := r.Runs; r.Way == nil && q.LastStates > 0 && h.found.States < 2*h.space.Expanded() {
-			r = h.run(ctx, m, q.LastStates)
+			r = h.searchUpTo(ctx, m, q.LastStates)
 			r.Runs = runs
 		}
 	}
@@ -63,42 +63,42 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 // harmSearch looks for harm among the states of a search.
 type harmSearch struct {
 	*search
-	query    HarmQuery
-	found    Result
-	targets  []harmfulStates
-	way      []int
-	rule     int
-	mayMatch int // no way that the search has passed over is shorter than this
+	query      HarmQuery
+	found      Result
+	targets    []harmfulStates
+	way        []int
+	rule       int
+	lowerBound int // no path that the search has missed is shorter than this
 }
 
-// harmfulStates are those of one rule. If isOnWay is not nil, only paths through the states that it allows
-// lead to harm there.
+// harmfulStates holds the states that break one rule. If isOnWay is not nil, only paths through
+// states that it accepts count.
 type harmfulStates struct {
 	states  []uint32
 	isOnWay func(n uint32) bool
 }
 
-// run searches anew, up to a number of states.
-func (h *harmSearch) run(ctx context.Context, m engine.Machine, maxStates int) (r HarmResult) {
+// searchUpTo starts a new search of at most maxStates states.
+func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates int) (r HarmResult) {
 	if h.search != nil {
 		h.space.Free()
 	}
-	*h = harmSearch{query: h.query, mayMatch: math.MaxInt}
+	*h = harmSearch{query: h.query, lowerBound: math.MaxInt}
 	h.search = newSearch(m, Options{From: h.query.From, MaxStates: maxStates, Threads: 1, Distances: true}) // for the edges
-	if h.found = h.states(ctx); ctx.Err() != nil {
+	if h.found = h.findStates(ctx); ctx.Err() != nil {
 		return r
 	}
 	for _, rule := range h.query.Rules {
 		if h.properties[rule].Kind == engine.KindAlways {
-			h.addBroken(rule)
+			h.addBrokenStates(rule)
 			continue
 		}
-		if h.addStuck(ctx, rule); !h.found.Complete {
-			h.mayMatch = min(h.mayMatch, h.found.Within) // it is not known which of the last states rest
+		if h.addStuckStates(ctx, rule); !h.found.Complete {
+			h.lowerBound = min(h.lowerBound, h.found.Within) // it is not known which of the last states rest
 		}
 	}
 	if h.way != nil {
-		r.Way, r.Rule, r.IsShortest = h.schedule(h.way), h.rule, len(h.way) <= h.mayMatch
+		r.Way, r.Rule, r.IsShortest = h.toSchedule(h.way), h.rule, len(h.way) <= h.lowerBound
 	}
 	r.IsSafe = h.found.Complete && h.way == nil
 	return r
@@ -109,7 +109,7 @@ func (h *harmSearch) close() {
 	failure := engine.Failed(recover())
 	if h.search != nil {
 		if failure != nil {
-			h.failed(failure, h.machine, h.options)
+			h.failedResult(failure, h.machine, h.options)
 		}
 		h.space.Free()
 	}
@@ -118,15 +118,15 @@ func (h *harmSearch) close() {
 	}
 }
 
-// offer keeps a way if it is the shortest so far.
-func (h *harmSearch) offer(way []int, rule int) {
+// keepIfShorter keeps a way if it is the shortest so far.
+func (h *harmSearch) keepIfShorter(way []int, rule int) {
 	if h.way == nil || len(way) < len(h.way) {
 		h.way, h.rule = way, rule
 	}
 }
 
-// addBroken notes the states that break an always-rule.
-func (h *harmSearch) addBroken(rule int) {
+// addBrokenStates records the states that break an always-rule.
+func (h *harmSearch) addBrokenStates(rule int) {
 	count := h.total.Properties[rule]
 	if count.States == 0 {
 		return
@@ -137,30 +137,31 @@ func (h *harmSearch) addBroken(rule int) {
 			broken = append(broken, uint32(n))
 		}
 	}
-	h.offer((&unmet{space: h.space, again: true}).way(count.First), rule)
+	h.keepIfShorter((&subgraph{space: h.space, again: true}).pathTo(count.First), rule)
 	h.targets = append(h.targets, harmfulStates{states: broken})
 }
 
-// addStuck notes the states in which the system can stay without meeting an eventually-rule.
-func (h *harmSearch) addStuck(ctx context.Context, rule int) {
-	u := newUnmet(h.search, rule)
-	if _, ok := u.reach(ctx); !ok {
+// addStuckStates records the states in which the system can stay without meeting an
+// eventually-rule.
+func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
+	u := newUnmetSubgraph(h.search, rule)
+	if _, ok := u.collectStates(ctx); !ok {
 		return
 	}
 	isBlamed := func(at uint32) bool { return h.query.UsedUp(h.space.State(int(u.order[at]))) == "" }
 	var stuck []uint32
 	for at, n := range u.order {
-		if u.known(int(n)) && h.space.Idle(int(n)) && isBlamed(uint32(at)) {
+		if u.isExpanded(int(n)) && h.space.Idle(int(n)) && isBlamed(uint32(at)) {
 			if stuck = append(stuck, n); len(stuck) == 1 {
-				h.offer(u.way(int(n)), rule)
+				h.keepIfShorter(u.pathTo(int(n)), rule)
 			}
 		}
 	}
-	alone, before := *u, nowhere
+	alone, before := *u, noPosition
 	alone.space = newFairSpace(h.space, h.machine)
 	var nearest *component
-	alone.rounds(ctx, &before, func(c component, members []uint32) {
-		if first := slices.Min(members); c.fair(members) && isBlamed(first) {
+	alone.forEachCycle(ctx, &before, func(c component, members []uint32) {
+		if first := slices.Min(members); c.isFair(members) && isBlamed(first) {
 			c.entry = u.order[first]
 			if stuck = append(stuck, c.entry); nearest == nil || first < u.position[nearest.entry] {
 				nearest = &c
@@ -168,21 +169,21 @@ func (h *harmSearch) addStuck(ctx context.Context, rule int) {
 		}
 	})
 	if nearest != nil {
-		way := u.way(int(nearest.entry))
-		h.mayMatch = min(h.mayMatch, len(way)+1)
-		h.offer(append(way, nearest.loop()...), rule)
+		way := u.pathTo(int(nearest.entry))
+		h.lowerBound = min(h.lowerBound, len(way)+1)
+		h.keepIfShorter(append(way, nearest.fairCycle()...), rule)
 	}
 	found := harmfulStates{states: stuck}
 	if !u.again { // an order that has met the rule on its way is in no danger from it
-		found.isOnWay = func(n uint32) bool { return u.position[n] < outside }
+		found.isOnWay = func(n uint32) bool { return u.position[n] < excluded }
 	}
 	h.targets = append(h.targets, found)
 }
 
-// harmAfter reports for each first event whether harm can follow it. States that were not expanded count
-// as harmless, unless they are among more.
-func (h *harmSearch) harmAfter(ctx context.Context, more ...harmfulStates) []bool {
-	back, ok := h.backwards(ctx)
+// harmByFirstEvent reports for each first event whether harm can follow it. States that were not
+// expanded count as harmless, unless they are among more.
+func (h *harmSearch) harmByFirstEvent(ctx context.Context, more ...harmfulStates) []bool {
+	back, ok := h.reverseEdges(ctx)
 	if !ok || h.space.Expanded() == 0 {
 		return nil
 	}
@@ -194,7 +195,7 @@ func (h *harmSearch) harmAfter(ctx context.Context, more ...harmfulStates) []boo
 			reaches[n] = true
 		}
 		for i := 0; i < len(queue); i++ {
-			for _, from := range back.of(queue[i]) {
+			for _, from := range back.predecessors(queue[i]) {
 				if !reaches[from] && (target.isOnWay == nil || target.isOnWay(from)) {
 					reaches[from], queue = true, append(queue, from)
 				}
@@ -214,7 +215,7 @@ func (h *harmSearch) safeEvents(ctx context.Context) (events []int) {
 		unexpanded.states = append(unexpanded.states, uint32(n))
 	}
 	enabled := h.space.Enabled(0, nil)
-	for i, mayHarm := range h.harmAfter(ctx, unexpanded) {
+	for i, mayHarm := range h.harmByFirstEvent(ctx, unexpanded) {
 		if !mayHarm {
 			events = append(events, enabled[i])
 		}

@@ -35,18 +35,18 @@ func newHarmWalker(m engine.Machine, q HarmQuery) *harmWalker {
 	return &harmWalker{w, m, q}
 }
 
-// find adds a short way to the result, if a guide or a random run has one.
-func (w *harmWalker) find(ctx context.Context, r *HarmResult) {
+// findWay adds a short way to the result, if a guide or a random run has one.
+func (w *harmWalker) findWay(ctx context.Context, r *HarmResult) {
 	found := w.followGuides(ctx)
 	for ; found == nil && r.Runs < w.query.Runs && !yield.Stopped(ctx); r.Runs++ {
-		w.walk(harmSeed, r.Runs, harmRunDepth)
-		if run, ok := w.harm(); ok {
+		w.randomRun(harmSeed, r.Runs, harmRunDepth)
+		if run, ok := w.firstHarm(); ok {
 			found = append(found, run)
 		}
 	}
 	slices.SortStableFunc(found, func(a, b harmfulRun) int { return len(a.events) - len(b.events) })
 	for _, run := range found[:min(len(found), harmSamples)] {
-		if way := w.trim(run); r.Way == nil || len(way) < len(r.Way) {
+		if way := w.shortenRun(run); r.Way == nil || len(way) < len(r.Way) {
 			r.Way, r.Rule = way, run.rule
 		}
 	}
@@ -56,12 +56,12 @@ func (w *harmWalker) find(ctx context.Context, r *HarmResult) {
 // The state may lie anywhere along a guide, so every end is tried.
 func (w *harmWalker) followGuides(ctx context.Context) (found []harmfulRun) {
 	try := func(events []int) {
-		w.play(events)
+		w.replayEnabled(events)
 		if len(w.events) == 0 && len(events) > 0 {
 			return
 		}
-		w.tail()
-		run, ok := w.harm()
+		w.runTail()
+		run, ok := w.firstHarm()
 		if ok && !slices.ContainsFunc(found, func(other harmfulRun) bool { return slices.Equal(other.events, run.events) }) {
 			found = append(found, run)
 		}
@@ -75,7 +75,7 @@ func (w *harmWalker) followGuides(ctx context.Context) (found []harmfulRun) {
 			}
 		}
 		for i := 0; i < len(events) && !yield.Stopped(ctx); i++ {
-			if w.begin(); w.cursor.Allows(events[i]) {
+			if w.reset(); w.cursor.Allows(events[i]) {
 				try(events[i:])
 			}
 		}
@@ -83,18 +83,18 @@ func (w *harmWalker) followGuides(ctx context.Context) (found []harmfulRun) {
 	return found
 }
 
-// play makes a run of those events that can happen, without a tail.
-func (w *harmWalker) play(events []int) {
-	w.begin()
+// replayEnabled replays the events that can happen, without a tail.
+func (w *harmWalker) replayEnabled(events []int) {
+	w.reset()
 	for _, event := range events {
 		if w.cursor.Allows(event) {
-			w.step(event)
+			w.applyEvent(event)
 		}
 	}
 }
 
-// harm returns the walker's run up to its first harm, and false if it does none.
-func (w *harmWalker) harm() (run harmfulRun, ok bool) {
+// firstHarm returns the walker's run up to its first harm, and false if it does none.
+func (w *harmWalker) firstHarm() (run harmfulRun, ok bool) {
 	first := undecided
 	for _, rule := range w.judged {
 		step := w.decidedAt[rule]
@@ -109,19 +109,19 @@ func (w *harmWalker) harm() (run harmfulRun, ok bool) {
 	return run, first != undecided
 }
 
-// trim takes events out of a run as long as its first harm stays one of the same rule.
-func (w *harmWalker) trim(run harmfulRun) engine.Schedule {
+// shortenRun takes events out of a run as long as its first harm stays one of the same rule.
+func (w *harmWalker) shortenRun(run harmfulRun) engine.Schedule {
 	t := trimmer{budget: harmTrimming}
 	t.try = func(events []int) ([]int, bool) {
-		if w.play(events); w.rules[run.rule].Kind == engine.KindEventually {
-			w.tail()
+		if w.replayEnabled(events); w.rules[run.rule].Kind == engine.KindEventually {
+			w.runTail()
 			t.budget -= len(w.events) - w.random
 		}
-		shorter, ok := w.harm()
+		shorter, ok := w.firstHarm()
 		return shorter.events, ok && shorter.rule == run.rule
 	}
 	way := engine.Schedule{}
-	for _, event := range t.withoutPairs(t.minimal(run.events)) {
+	for _, event := range t.removePairs(t.minimize(run.events)) {
 		way = append(way, w.machine.Events()[event].Event)
 	}
 	return way

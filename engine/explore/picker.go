@@ -47,11 +47,11 @@ func newPicker(events []engine.EventInfo) picker {
 	return p
 }
 
-// begin draws the weights of a run, and returns how many random events it may have. Half of the
+// beginRun draws the weights of a run, and returns how many random events it may have. Half of the
 // runs stop early: later faults and requests may heal what their tail would show.
-func (p *picker) begin(seed uint64, run, maxDepth int) (depth int) {
+func (p *picker) beginRun(seed uint64, run, maxDepth int) (depth int) {
 	p.random.Seed(seed, uint64(run))
-	weighing := p.below(weighings)
+	weighing := p.randomBelow(weighings)
 	for i, event := range p.events {
 		switch first := p.actions[i]; {
 		case weighing&weighActions == 0:
@@ -67,13 +67,13 @@ func (p *picker) begin(seed uint64, run, maxDepth int) (depth int) {
 			p.weights[event] *= p.drawWeight()
 		}
 	}
-	if p.below(2) == 0 {
+	if p.randomBelow(2) == 0 {
 		return maxDepth
 	}
-	return int(p.below(uint64(maxDepth) + 1))
+	return int(p.randomBelow(uint64(maxDepth) + 1))
 }
 
-func (p *picker) drawWeight() uint64 { return drawnWeights[p.below(uint64(len(drawnWeights)))] }
+func (p *picker) drawWeight() uint64 { return drawnWeights[p.randomBelow(uint64(len(drawnWeights)))] }
 
 // pick chooses one of the events that can happen, by their weights. ok is false if there is none.
 func (p *picker) pick(c engine.Cursor) (event int, ok bool) {
@@ -82,7 +82,7 @@ func (p *picker) pick(c engine.Cursor) (event int, ok bool) {
 	for _, e := range p.enabled {
 		sum += p.weights[e]
 	}
-	lot := p.below(sum)
+	lot := p.randomBelow(sum)
 	for _, e := range p.enabled {
 		if lot < p.weights[e] {
 			return e, true
@@ -92,9 +92,9 @@ func (p *picker) pick(c engine.Cursor) (event int, ok bool) {
 	return 0, false
 }
 
-// below returns a random number less than n. It is the same on every platform and with every
+// randomBelow returns a random number less than n. It is the same on every platform and with every
 // release of Go, which stored results rely on.
-func (p *picker) below(n uint64) uint64 {
+func (p *picker) randomBelow(n uint64) uint64 {
 	high, _ := bits.Mul64(p.random.Uint64(), n)
 	return high
 }

@@ -14,15 +14,15 @@ const (
 	auditedSteps = 1000
 )
 
-// probe searches the first states. It panics with what a search finds wrong with the model itself.
-func (s *simulation) probe() {
+// auditFirstStates searches the first states, and panics if that finds a mistake in the model.
+func (s *simulation) auditFirstStates() {
 	if r := Search(context.Background(), s.machine, Options{MaxStates: probedStates, Threads: 1}); r.Failure != nil {
 		panic(r.Failure)
 	}
 }
 
-// probeState is probe for the one state that some events lead to.
-func (s *simulation) probeState(state engine.State, events []int) {
+// auditState is like auditFirstStates, for the one state that events lead to.
+func (s *simulation) auditState(state engine.State, events []int) {
 	r := Search(context.Background(), s.machine, Options{From: state, MaxDepth: 1, Threads: 1})
 	if r.Failure == nil {
 		return
@@ -34,18 +34,18 @@ func (s *simulation) probeState(state engine.State, events []int) {
 	panic(r.Failure.Behind(codes))
 }
 
-// probeRun replays events, and returns the last state. It probes that, the one before it, and each
-// state in which an event happens that is not among those seen.
-func (s *simulation) probeRun(events []int, seen map[int]bool) engine.State {
+// replayAndAudit replays events and returns the last state. It audits the last two states, and each
+// state in which an event happens for the first time.
+func (s *simulation) replayAndAudit(events []int, seen map[int]bool) engine.State {
 	state := s.machine.Start()
 	for n, event := range events {
 		if !seen[event] || n == len(events)-1 {
 			seen[event] = true
-			s.probeState(state, events[:n])
+			s.auditState(state, events[:n])
 		}
 		state, _, _ = s.machine.Step(state, event)
 	}
-	s.probeState(state, events)
+	s.auditState(state, events)
 	return state
 }
 
@@ -53,34 +53,35 @@ func (s *simulation) probeRun(events []int, seen map[int]bool) engine.State {
 func (s *simulation) auditRuns() {
 	w, seen := s.newWalker(), map[int]bool{}
 	for run, steps := 0, 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
-		w.walk(s.options.Seed, run, s.options.MaxDepth)
-		if s.probeRun(w.events, seen) != w.cursor.State() {
-			panic(unrepeatable())
+		w.randomRun(s.options.Seed, run, s.options.MaxDepth)
+		if s.replayAndAudit(w.events, seen) != w.cursor.State() {
+			panic(unrepeatableFailure())
 		}
 		steps += len(w.events)
 	}
 }
 
-// unrepeatable is the failure of a model whose runs do not depend on their events alone.
-func unrepeatable() *engine.Failure {
+// unrepeatableFailure returns the failure of a model whose runs do not depend on their events
+// alone.
+func unrepeatableFailure() *engine.Failure {
 	return engine.Failed("a random run ends differently when it is repeated: let guards, effects and rules read only the state, and let only effects change it")
 }
 
 // locateFailure makes the run again in which the model panicked, to say where it did.
 func (s *simulation) locateFailure() *engine.Failure {
 	w := s.newWalker()
-	if engine.Contain(func() { w.walk(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
+	if engine.Contain(func() { w.randomRun(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
 		return s.total.failure
 	}
-	return s.locate(s.total.failure, w.events)
+	return s.failureAfterEvents(s.total.failure, w.events)
 }
 
-// locate returns a failure that names the function which panics in or after the last of some
-// events, and those events. It returns f if none does.
-func (s *simulation) locate(f *engine.Failure, events []int) *engine.Failure {
+// failureAfterEvents returns a failure that names the function which panics in or after the last of
+// some events, and those events. It returns f if none does.
+func (s *simulation) failureAfterEvents(f *engine.Failure, events []int) *engine.Failure {
 	located := engine.Contain(func() {
-		trace := engine.Replay(s.machine, s.schedule(events))
-		s.probeState(trace.Steps[trace.Len()].State, events)
+		trace := engine.Replay(s.machine, s.toSchedule(events))
+		s.auditState(trace.Steps[trace.Len()].State, events)
 	})
 	return cmp.Or(located, f)
 }

@@ -27,12 +27,11 @@ type Progress struct {
 	RunsLeft    int
 }
 
-// Rate is the number of states that were found in a second, or of the steps of a simulation.
+// Rate returns the states found per second, or the steps per second of a simulation.
 func (p Progress) Rate() float64 { return float64(p.States+p.Steps) / max(p.Elapsed.Seconds(), 1e-6) }
 
-// Outlook says what is known of how long the search goes on. Levels shrink faster and
-// faster once they do, so what the last one lets expect is too long rather than too
-// short. While they grow nothing is known.
+// Outlook returns an estimate of the remaining time, in words. It errs on the long side, since
+// levels shrink ever faster. While they grow, it gives no estimate.
 func (p Progress) Outlook() string {
 	if p.Runs > 0 {
 		const longest = 1e6 * float64(time.Hour) // a Duration holds little more
@@ -47,9 +46,9 @@ func (p Progress) Outlook() string {
 	return fmt.Sprintf("at most about %s to go", max(left, time.Second).Round(time.Second))
 }
 
-// later is how many states all later levels have together, if each is as much smaller
-// than the one before as the last one is; -1: it is not.
-func later(before, last int) int {
+// estimateRemaining returns the total size of all later levels if they keep shrinking at the rate
+// of the last two, or -1 if the last one did not shrink.
+func estimateRemaining(before, last int) int {
 	if last >= before {
 		return -1
 	}

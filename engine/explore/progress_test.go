@@ -25,7 +25,7 @@ func TestLater(t *testing.T) {
 		if i == 0 {
 			continue
 		}
-		got := later(levels[i-1], n)
+		got := estimateRemaining(levels[i-1], n)
 		switch {
 		case 2*i <= 3*most && got >= 0:
 			t.Errorf("level %d is no smaller than the one before, and %d states are said to follow", i, got)

@@ -57,7 +57,7 @@ type Answer struct {
 	Title string
 	Kind  engine.Kind
 	Again bool // of an eventually-property: it must be met again and again
-	// Unpromised: nobody says that the property holds in this setup.
+	// Unpromised means that the system does not promise the property in this setup.
 	Unpromised bool
 	// Inapplicable says why the property cannot fail in this setup.
 	Inapplicable string
@@ -94,13 +94,13 @@ const (
 // Found reports whether the answer has a schedule.
 func (a Answer) Found() bool { return a.Schedule != nil }
 
-// Failed reports whether something that must be so is not: a broken property,
-// or one that no schedule reaches.
+// Failed reports whether the property is broken, or is a reachable-property that no schedule
+// reaches.
 func (a Answer) Failed() bool {
 	return a.Verdict == engine.Broken || a.Verdict == engine.NotReached
 }
 
-// Failed reports whether an answer has failed.
+// Failed reports whether any answer has failed.
 func (r Result) Failed() bool {
 	for _, a := range r.Answers {
 		if a.Failed() {
@@ -110,7 +110,7 @@ func (r Result) Failed() bool {
 	return false
 }
 
-// Unknown reports whether an answer is open.
+// Unknown reports whether any answer is unknown.
 func (r Result) Unknown() bool {
 	for _, a := range r.Answers {
 		if a.Verdict == engine.Unknown {
@@ -120,7 +120,7 @@ func (r Result) Unknown() bool {
 	return false
 }
 
-// Answer gives the answer about a property by its name.
+// Answer returns the answer for the named property, and whether there is one.
 func (r Result) Answer(property string) (Answer, bool) {
 	for _, a := range r.Answers {
 		if a.Name == property {

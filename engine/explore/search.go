@@ -1,10 +1,12 @@
-// Package explore searches the states of a machine: every schedule, or as many
-// as its limits allow. It works with the numbers of states and never with the
-// states (see engine.Space).
+// Package explore is the model checker: it searches the states of an [engine.Machine].
 //
-// A result depends on the machine and the limits on states, depth and memory
-// alone: not on the number of threads, and of the clock only when the search is
-// cut by time or cancelled.
+// Begin with [Search], which tries every schedule breadth first and answers every property. [Find]
+// looks for one state, [FindHarm] for a path to harm, [Simulate] makes random runs of a model that
+// is too large to search, and [Shorten] minimizes a counterexample.
+//
+// A search handles states by their numbers in an [engine.Space]. Its result depends only on the
+// machine and on the limits for states, depth and memory, unless it times out or is cancelled. It
+// never depends on the number of threads.
 package explore
 
 import (
@@ -21,8 +23,8 @@ import (
 // slow: each event needs a lookup at a place of its own.
 const DefaultMaxMemory = 4 << 30
 
-// Options are where a search begins and what ends it. The zero value searches
-// everything from the start of the machine.
+// Options says where a search begins and what limits it. The zero value searches everything from
+// the start of the machine.
 type Options struct {
 	From      engine.State  // nil: the machine's start
 	Step      int           // that From is of, in a longer run: for the numbers of steps in sentences
@@ -38,15 +40,15 @@ type Options struct {
 	Progress func(Progress)
 }
 
-// errTime is the cause of the end of a search's context when its time is up.
-var errTime = errors.New("the time of the search is up")
+// errTimeout is the cause with which a search's context ends at Options.Timeout.
+var errTimeout = errors.New("the time of the search is up")
 
-// search is a search under way.
+// A search holds the state of [Search].
 type search struct {
 	machine    engine.Machine
 	options    Options
 	properties []engine.Verdict // in the first state
-	sweep
+	breadthFirst
 }
 
 // Search finds the states of a machine breadth first and answers every
@@ -57,22 +59,22 @@ type search struct {
 func Search(ctx context.Context, m engine.Machine, o Options) (r Result) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTime)
+		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
 		defer cancel()
 	}
 	var s *search
 	defer func() {
 		if f := engine.Failed(recover()); f != nil {
-			r = s.failed(f, m, o)
+			r = s.failedResult(f, m, o)
 		}
 	}()
 	s = newSearch(m, o)
-	r = s.states(ctx)
+	r = s.findStates(ctx)
 	s.audit()
 	s.diagnose(&r)
-	r.Answers = s.answers(ctx, &r)
+	r.Answers = s.answerAll(ctx, &r)
 	if o.Distances && r.Complete {
-		r.Distances = s.distances(ctx, &r)
+		r.Distances = s.computeDistances(ctx, &r)
 	}
 	if r.Distances == nil {
 		s.space.Free()
@@ -80,9 +82,9 @@ func Search(ctx context.Context, m engine.Machine, o Options) (r Result) {
 	return r
 }
 
-// failed is the result of a search in which a function of the model panicked, or
-// none at all if s is nil: that was before the first state was judged.
-func (s *search) failed(f *engine.Failure, m engine.Machine, o Options) Result {
+// failedResult returns the result of a search in which the model panicked, and adds the events that
+// lead there to f. s is nil if that happened before the search began.
+func (s *search) failedResult(f *engine.Failure, m engine.Machine, o Options) Result {
 	r := Result{Step: o.Step, Ended: Failed, Within: -1, Failure: f}
 	if s == nil {
 		f.Known = f.What != ""
@@ -93,7 +95,7 @@ func (s *search) failed(f *engine.Failure, m engine.Machine, o Options) Result {
 		r.Answers = append(r.Answers, unknownAnswer(k))
 	}
 	if f.Number >= 0 {
-		for _, e := range s.way(f.Number) {
+		for _, e := range s.scheduleTo(f.Number) {
 			n, _ := m.Find(string(e))
 			f.Codes = append(f.Codes, m.Events()[n].Code)
 		}
@@ -103,17 +105,17 @@ func (s *search) failed(f *engine.Failure, m engine.Machine, o Options) Result {
 }
 
 func newSearch(m engine.Machine, o Options) *search {
-	o = o.complete(m)
+	o = o.withDefaults(m)
 	properties := m.Check(o.From)
-	limits := o.limits()
+	limits := o.spaceLimits()
 	limits.Edges = o.Distances || slices.ContainsFunc(properties, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually })
-	s := &search{m, o, properties, newSweep(m.Space(o.From, limits), o.Threads, len(properties), o.Progress)}
+	s := &search{m, o, properties, newBreadthFirst(m.Space(o.From, limits), o.Threads, len(properties), o.Progress)}
 	s.rules, s.surveys = properties, o.Survey
 	return s
 }
 
-// complete has the values that zeros stand for.
-func (o Options) complete(m engine.Machine) Options {
+// withDefaults returns the options with defaults in place of zero values.
+func (o Options) withDefaults(m engine.Machine) Options {
 	if o.From == nil {
 		o.From = m.Start()
 	}
@@ -126,16 +128,15 @@ func (o Options) complete(m engine.Machine) Options {
 	return o
 }
 
-// limits are those of the space.
-func (o Options) limits() engine.Limits {
-	return engine.Limits{States: o.MaxStates, Bytes: o.MaxMemory, Together: func(work func(i, n int)) { together(o.Threads, work) }}
+func (o Options) spaceLimits() engine.Limits {
+	return engine.Limits{States: o.MaxStates, Bytes: o.MaxMemory, Together: func(work func(i, n int)) { inParallel(o.Threads, work) }}
 }
 
-// states walks level by level, and judges what is left when a limit cuts that.
-func (s *search) states(ctx context.Context) Result {
+// findStates expands level after level, until no new state is found or a limit is reached.
+func (s *search) findStates(ctx context.Context) Result {
 	first, end := 0, 1
 	for first < end && !(s.options.MaxDepth > 0 && s.depth == s.options.MaxDepth) {
-		if !s.level(ctx, first, end) {
+		if !s.expandLevel(ctx, first, end) {
 			break
 		}
 		first, end = end, s.space.Len()
@@ -145,7 +146,7 @@ func (s *search) states(ctx context.Context) Result {
 	}
 	r := Result{Step: s.options.Step, Ended: Exhausted, Complete: s.space.Expanded() == s.space.Len(), Within: s.depth}
 	if !r.Complete {
-		s.cut(ctx, &r)
+		s.finishIncomplete(ctx, &r)
 	}
 	r.States, r.Transitions, r.Ends = s.space.Len(), s.total.Transitions, s.total.Ends
 	r.Depth = s.depth
@@ -159,24 +160,23 @@ func (s *search) states(ctx context.Context) Result {
 	return r
 }
 
-// cut says what ended an incomplete search. When its limits did, the states
-// that it found last are judged as well: a schedule of as many events as the
-// limit allows is not left out.
-func (s *search) cut(ctx context.Context, r *Result) {
-	s.cutBy(ctx, r)
-	for n := s.space.Expanded(); n < s.space.Len(); n += chunk {
-		if s.interrupted(ctx, r) {
+// finishIncomplete records what ended an incomplete search. It also judges the states that were
+// found but not expanded, so that the longest schedules within the limit are covered.
+func (s *search) finishIncomplete(ctx context.Context, r *Result) {
+	s.recordStopReason(ctx, r)
+	for n := s.space.Expanded(); n < s.space.Len(); n += chunkSize {
+		if s.checkInterrupted(ctx, r) {
 			r.Within--
 			return
 		}
-		s.add(s.team(1)[0].Judge(n, min(n+chunk, s.space.Len())))
+		s.addTotals(s.getWorkers(1)[0].Judge(n, min(n+chunkSize, s.space.Len())))
 	}
 }
 
-// cutBy notes what ended an incomplete search.
-func (s *search) cutBy(ctx context.Context, r *Result) {
+// recordStopReason sets r.Ended and r.Bound for an incomplete search.
+func (s *search) recordStopReason(ctx context.Context, r *Result) {
 	switch {
-	case s.interrupted(ctx, r):
+	case s.checkInterrupted(ctx, r):
 	case s.space.Full() == engine.FullOfStates:
 		r.Ended, r.Bound = Bounded, BoundStates
 	case s.space.Full() == engine.FullOfMemory:
@@ -186,15 +186,46 @@ func (s *search) cutBy(ctx context.Context, r *Result) {
 	}
 }
 
-// interrupted reports whether ctx has ended, and notes why.
-func (s *search) interrupted(ctx context.Context, r *Result) bool {
+// checkInterrupted reports whether ctx has ended, and if so records the reason in r.
+func (s *search) checkInterrupted(ctx context.Context, r *Result) bool {
 	switch {
 	case ctx.Err() == nil:
 		return false
-	case errors.Is(context.Cause(ctx), errTime):
+	case errors.Is(context.Cause(ctx), errTimeout):
 		r.Ended, r.Bound = Bounded, BoundTime
 	default:
 		r.Ended, r.Bound = Cancelled, NoBound
 	}
 	return true
+}
+
+// audit panics with a failure if the model depends on anything but its state.
+func (s *search) audit() {
+	if f := engine.Audit(s.space); f != nil {
+		panic(f)
+	}
+}
+
+// widestField returns the field with the most values, if the options ask for it. That takes some
+// milliseconds, so it waits for a second of search, and then until the space has grown by half.
+func (w *breadthFirst) widestField(states int) engine.Spread {
+	if w.surveys && 2*states > 3*w.surveyed && time.Since(w.began) > time.Second {
+		w.widest, w.surveyed = engine.Widest(w.space), states
+	}
+	return w.widest
+}
+
+// diagnose lists the unused actions of a complete search. It names the field with the most values
+// if that may explain the size of a search: one that was stopped, or in which a counter has wrapped.
+func (s *search) diagnose(r *Result) {
+	const int8Values = 256
+	if s.surveys && r.Complete {
+		r.Unused = engine.UnusedActions(s.space)
+	}
+	if !s.surveys || r.Complete && r.Depth < int8Values {
+		return
+	}
+	if widest := engine.Widest(s.space); !r.Complete || widest.Wraps {
+		r.Widest = widest
+	}
 }

@@ -46,8 +46,8 @@ func compareAll(t reporter, name string, m engine.Machine) {
 	var one Result
 	for _, threads := range []int{1, 2} {
 		s := newSearch(m, Options{Threads: threads})
-		r := s.states(context.Background())
-		r.Answers = s.answers(context.Background(), &r)
+		r := s.findStates(context.Background())
+		r.Answers = s.answerAll(context.Background(), &r)
 		if threads == 1 {
 			b.compare(t, name, s, r)
 			one = r

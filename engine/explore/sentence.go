@@ -7,7 +7,7 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Summary is how much was searched, in words.
+// Summary returns a line that says how much was searched.
 func (r Result) Summary() string {
 	found := fmt.Sprintf("%s, %s, at most %s away", States(r.States), sentences.Count(r.Transitions, "transition", "transitions"), sentences.Count(r.Depth, "event", "events"))
 	switch {
@@ -25,8 +25,8 @@ func (r Result) Summary() string {
 	return found + "; stopped by the limit on " + string(r.Bound) + ", not complete"
 }
 
-// Sentence says of an answer, beside its verdict, how much of what can happen
-// it speaks for, or how it comes about.
+// Sentence returns the text shown beside the verdict of an answer: how much was searched, or how
+// the violation comes about.
 func (r Result) Sentence(a Answer) string {
 	if r.Simulation != nil {
 		return r.simulationSentence(a)
@@ -37,37 +37,37 @@ func (r Result) Sentence(a Answer) string {
 			return "does not apply: " + a.Inapplicable
 		}
 		if a.Kind == engine.KindEventually {
-			return "always happens in the end" + a.again(", again and again") + r.all()
+			return "always happens in the end" + a.textIfRecurring(", again and again") + r.checkedStatesText()
 		}
-		return "always true" + r.all()
+		return "always true" + r.checkedStatesText()
 	case engine.NotReached:
-		return "can never happen" + r.all()
+		return "can never happen" + r.checkedStatesText()
 	case engine.Reached:
-		return after(len(a.Schedule))
+		return afterStepsText(len(a.Schedule))
 	case engine.Broken:
-		return a.broken(r.Step) + ": " + a.Reason
+		return a.describeViolation(r.Step) + ": " + a.Reason
 	}
-	return r.open(a.Kind)
+	return r.describeUnknown(a.Kind)
 }
 
-// all is how many states a complete search has seen.
-func (r Result) all() string {
+// checkedStatesText says in parentheses how many states a complete search has checked.
+func (r Result) checkedStatesText() string {
 	if r.States == 1 {
 		return " (the only state was checked)"
 	}
 	return " (all " + States(r.States) + " were checked)"
 }
 
-// again is a text for a property that must be met again and again.
-func (a Answer) again(text string) string {
+// textIfRecurring returns text if the property must be met again and again, and "" otherwise.
+func (a Answer) textIfRecurring(text string) string {
 	if a.Again {
 		return text
 	}
 	return ""
 }
 
-// broken says how a property is broken. Steps are counted on from one.
-func (a Answer) broken(from int) string {
+// describeViolation says when the property breaks. The search began at step from.
+func (a Answer) describeViolation(from int) string {
 	n := len(a.Schedule)
 	switch a.Finish {
 	case Loop:
@@ -75,17 +75,17 @@ func (a Answer) broken(from int) string {
 		if a.Loop+1 == n {
 			round = fmt.Sprintf("step %d", from+n)
 		}
-		return round + " can repeat for ever, and it never happens" + a.again(" again")
+		return round + " can repeat for ever, and it never happens" + a.textIfRecurring(" again")
 	case DeadEnd:
-		return "nothing more can happen " + after(n)
+		return "nothing more can happen " + afterStepsText(n)
 	case Standstill:
-		return "nothing more has to happen " + after(n)
+		return "nothing more has to happen " + afterStepsText(n)
 	}
-	return after(n)
+	return afterStepsText(n)
 }
 
-// open says how far a question is from its answer.
-func (r Result) open(kind engine.Kind) string {
+// describeUnknown says how far the search got without an answer.
+func (r Result) describeUnknown(kind engine.Kind) string {
 	found := "not found"
 	if kind == engine.KindReachable {
 		found = "not reached"
@@ -93,12 +93,12 @@ func (r Result) open(kind engine.Kind) string {
 	if kind == engine.KindEventually && r.Complete {
 		found = "not decided"
 	}
-	return found + " " + r.bound() + r.coverage(kind) + "; not complete"
+	return found + " " + r.limitText() + r.coverageText(kind) + "; not complete"
 }
 
-// coverage says up to which depth a search that time, memory or its user stopped has tried every
-// order. A depth says nothing about what must happen in the end.
-func (r Result) coverage(kind engine.Kind) string {
+// coverageText says up to which depth a search that time, memory or its user stopped has tried
+// every order. A depth says nothing about what must happen in the end.
+func (r Result) coverageText(kind engine.Kind) string {
 	stopped := r.Bound == BoundTime || r.Bound == BoundMemory || r.Ended == Cancelled
 	if !stopped || kind == engine.KindEventually || r.Within < 1 {
 		return ""
@@ -106,8 +106,8 @@ func (r Result) coverage(kind engine.Kind) string {
 	return ", which covers every run of " + Steps(r.Within)
 }
 
-// bound says how much was searched.
-func (r Result) bound() string {
+// limitText says which limit ended the search, and how far it got.
+func (r Result) limitText() string {
 	states := States(r.States)
 	switch {
 	case r.Bound == BoundDepth:
@@ -124,18 +124,18 @@ func (r Result) bound() string {
 	return "in " + states + ", which covers every run of " + Steps(r.Within)
 }
 
-// States is a number of them in words.
+// States returns a count such as "1 state" or "1,024 states".
 func States(n int) string { return sentences.Count(n, "state", "states") }
 
-// Steps is a number of them in words.
+// Steps returns a count such as "1 step" or "12 steps".
 func Steps(n int) string { return sentences.Count(n, "step", "steps") }
 
-func after(n int) string {
+func afterStepsText(n int) string {
 	if n == 0 {
 		return "at the start"
 	}
 	return "after " + Steps(n)
 }
 
-// Number prints a number with a comma before each three digits.
+// Number formats n with commas between thousands.
 func Number(n int) string { return sentences.Number(n) }

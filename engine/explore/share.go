@@ -10,7 +10,7 @@ import (
 // NoProof says how to read the result of random runs.
 const NoProof = "Random runs prove nothing, and a share of them is no probability in production."
 
-// RandomRuns is a number of them in words.
+// RandomRuns returns a count such as "1,000 random runs".
 func RandomRuns(n int) string { return sentences.Count(n, "random run", "random runs") }
 
 // Share returns a part of the runs in words: "7%". A part that would be rounded to none or to
@@ -46,11 +46,11 @@ func (r Result) simulationSentence(a Answer) string {
 	share := "in " + s.Share(a.Runs) + " of the runs"
 	switch {
 	case a.Verdict == engine.Reached:
-		return share + ", for example " + after(len(a.Schedule))
+		return share + ", for example " + afterStepsText(len(a.Schedule))
 	case a.Verdict == engine.Broken && a.Finish != NoFinish:
-		return share + "; for example, " + a.broken(r.Step) + ": " + a.Reason
+		return share + "; for example, " + a.describeViolation(r.Step) + ": " + a.Reason
 	case a.Verdict == engine.Broken:
-		return share + ", for example " + a.broken(r.Step) + ": " + a.Reason
+		return share + ", for example " + a.describeViolation(r.Step) + ": " + a.Reason
 	case r.Failure != nil:
 		return "not decided before the model failed"
 	case a.Inapplicable != "":

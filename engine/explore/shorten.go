@@ -8,7 +8,7 @@ import (
 	"interleave/engine"
 )
 
-// Shortened is what is left of a schedule.
+// Shortened is the result of [Shorten].
 type Shortened struct {
 	// Schedule still breaks the property, with its last event; without any one of
 	// its events it does not.
@@ -26,7 +26,7 @@ type Shortened struct {
 // shorter still. Events that do not happen are left out first. The error says
 // that the schedule does no such thing.
 func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, property string, o Options) (Shortened, error) {
-	c, err := newCutter(m, property)
+	c, err := newScheduleTester(m, property)
 	if err != nil {
 		return Shortened{}, err
 	}
@@ -38,11 +38,11 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 		}
 		events = append(events, n)
 	}
-	events, ok := c.run(events)
+	events, ok := c.replayUntilDecided(events)
 	if !ok {
 		return Shortened{}, fmt.Errorf("the run does not decide %s", property)
 	}
-	events = (&trimmer{c.run, math.MaxInt}).minimal(events)
+	events = (&trimmer{c.replayUntilDecided, math.MaxInt}).minimize(events)
 	short := Shortened{Schedule: make(engine.Schedule, len(events))}
 	for i, e := range events {
 		short.Schedule[i] = m.Events()[e].Event
@@ -52,7 +52,7 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 		return short, nil
 	}
 	o.From, o.MaxDepth = nil, len(events)-1
-	if c.ended { // a cut search does not know where schedules end
+	if c.isLiveness { // a cut search does not know where schedules end
 		o.MaxDepth = 0
 	}
 	r := Search(ctx, m, o)
@@ -67,31 +67,31 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 	return short, nil
 }
 
-// cutter tries schedules.
-type cutter struct {
-	machine  engine.Machine
-	property int
-	ended    bool // the whole schedule decides it, and no one state
+// A scheduleTester replays schedules to see whether they still decide a property.
+type scheduleTester struct {
+	machine    engine.Machine
+	property   int
+	isLiveness bool // only a whole run decides the property, not a single state
 }
 
-func newCutter(m engine.Machine, property string) (cutter, error) {
+func newScheduleTester(m engine.Machine, property string) (scheduleTester, error) {
 	for i, v := range m.Check(m.Start()) {
 		if v.Property == property {
-			return cutter{m, i, v.Kind == engine.KindEventually}, nil
+			return scheduleTester{m, i, v.Kind == engine.KindEventually}, nil
 		}
 	}
-	return cutter{}, fmt.Errorf("there is no property %q in this setup", property)
+	return scheduleTester{}, fmt.Errorf("there is no property %q in this setup", property)
 }
 
-// run replays events and gives those that happened, up to the first state that
-// decides the property. It reports false when there is none.
-func (c cutter) run(events []int) (happened []int, ok bool) {
-	if c.ended {
-		return c.whole(events)
+// replayUntilDecided replays events and returns those that happened, up to the first state that
+// decides the property. It returns false when there is none.
+func (c scheduleTester) replayUntilDecided(events []int) (happened []int, ok bool) {
+	if c.isLiveness {
+		return c.replayWhole(events)
 	}
 	happened = []int{}
 	s := c.machine.Start()
-	if c.decides(s) {
+	if c.isDecidedIn(s) {
 		return happened, true
 	}
 	for _, e := range events {
@@ -100,15 +100,15 @@ func (c cutter) run(events []int) (happened []int, ok bool) {
 			continue
 		}
 		s, happened = next, append(happened, e)
-		if c.decides(s) {
+		if c.isDecidedIn(s) {
 			return happened, true
 		}
 	}
 	return nil, false
 }
 
-// whole is run for a property that must happen in the end.
-func (c cutter) whole(events []int) (happened []int, ok bool) {
+// replayWhole is like replayUntilDecided, for an eventually-property.
+func (c scheduleTester) replayWhole(events []int) (happened []int, ok bool) {
 	schedule := make(engine.Schedule, len(events))
 	for i, e := range events {
 		schedule[i] = c.machine.Events()[e].Event
@@ -123,7 +123,7 @@ func (c cutter) whole(events []int) (happened []int, ok bool) {
 	return happened, t.Steps[t.Len()].Verdicts[c.property].Outcome == engine.Broken
 }
 
-func (c cutter) decides(s engine.State) bool {
+func (c scheduleTester) isDecidedIn(s engine.State) bool {
 	o := c.machine.Check(s)[c.property].Outcome
 	return o == engine.Broken || o == engine.Reached
 }

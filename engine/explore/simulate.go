@@ -70,7 +70,7 @@ type Simulation struct {
 func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Result) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTime)
+		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
 		defer cancel()
 	}
 	o.MaxDepth = min(cmp.Or(max(o.MaxDepth, 0), DefaultRunDepth), MaxRunDepth)
@@ -79,13 +79,13 @@ func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Res
 	}
 	s := &simulation{machine: m, options: o, began: time.Now()}
 	if f := engine.Contain(func() { r = s.run(ctx) }); f != nil {
-		r = s.result(Failed, NoBound)
+		r = s.baseResult(Failed, NoBound)
 		r.Failure = f
 	}
 	return r
 }
 
-// simulation is a simulation under way.
+// A simulation holds the state of [Simulate].
 type simulation struct {
 	machine engine.Machine // starts where the runs do
 	options SimulationOptions
@@ -98,36 +98,36 @@ type simulation struct {
 	reported time.Time
 }
 
-// startingAt is a machine with another first state.
-type startingAt struct {
+// machineWithStart is a machine with another first state.
+type machineWithStart struct {
 	engine.Machine
 	start engine.State
 }
 
-func (m startingAt) Start() engine.State { return m.start }
+func (m machineWithStart) Start() engine.State { return m.start }
 
 // run makes the runs and judges them. It panics with the failure of a model.
 func (s *simulation) run(ctx context.Context) Result {
 	if s.options.From != nil {
-		s.machine = startingAt{s.machine, s.options.From}
+		s.machine = machineWithStart{s.machine, s.options.From}
 	}
 	s.rules = engine.Replay(s.machine, nil).Steps[0].Verdicts
 	s.total, s.reported = newTally(len(s.rules)), s.began
-	s.probe()
-	together(s.options.Threads, func(int, int) { s.work(ctx) })
+	s.auditFirstStates()
+	inParallel(s.options.Threads, func(int, int) { s.runBatches(ctx) })
 	if s.total.failure != nil {
 		panic(s.locateFailure())
 	}
-	r := s.result(Bounded, BoundRuns)
+	r := s.baseResult(Bounded, BoundRuns)
 	if s.total.runs < s.options.Runs {
 		r.Ended, r.Bound = Cancelled, NoBound
-		if errors.Is(context.Cause(ctx), errTime) {
+		if errors.Is(context.Cause(ctx), errTimeout) {
 			r.Ended, r.Bound = Bounded, BoundTime
 		}
 	}
 	s.auditRuns()
 	for i := range r.Answers {
-		s.answer(i, &r.Answers[i])
+		s.answerFromExamples(i, &r.Answers[i])
 	}
 	return r
 }
@@ -138,13 +138,13 @@ func (s *simulation) newWalker() *walker {
 	return w
 }
 
-// work makes batches of runs. It finishes each that it begins, so the runs that were made are
+// runBatches makes batches of runs. It finishes each that it begins, so the runs that were made are
 // always the first ones.
-func (s *simulation) work(ctx context.Context) {
+func (s *simulation) runBatches(ctx context.Context) {
 	var w *walker
 	batch := newTally(len(s.rules))
 	for !yield.Stopped(ctx) {
-		first, end := s.take()
+		first, end := s.nextBatch()
 		if first == end {
 			return
 		}
@@ -155,17 +155,17 @@ func (s *simulation) work(ctx context.Context) {
 				w = s.newWalker()
 			}
 			for ; n < end; n++ {
-				w.walk(s.options.Seed, n, s.options.MaxDepth)
-				batch.count(n, w)
+				w.randomRun(s.options.Seed, n, s.options.MaxDepth)
+				batch.addRun(n, w)
 			}
 		})
 		batch.failedRun = n
-		s.add(&batch)
+		s.mergeBatch(&batch)
 	}
 }
 
-// take returns the numbers of the next runs: none, if all are taken or one has failed.
-func (s *simulation) take() (first, end int) {
+// nextBatch returns the numbers of the next runs: none, if all are taken or one has failed.
+func (s *simulation) nextBatch() (first, end int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	first = s.next
@@ -175,11 +175,11 @@ func (s *simulation) take() (first, end int) {
 	return first, s.next
 }
 
-// add adds a batch to the total, and reports the progress now and then.
-func (s *simulation) add(batch *tally) {
+// mergeBatch adds a batch to the total, and reports the progress now and then.
+func (s *simulation) mergeBatch(batch *tally) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.total.add(batch)
+	s.total.merge(batch)
 	if s.options.Progress == nil || time.Since(s.reported) < ProgressEvery {
 		return
 	}
@@ -196,8 +196,8 @@ func (s *simulation) add(batch *tally) {
 	})
 }
 
-// result returns the counts, with every answer unknown.
-func (s *simulation) result(ended Ending, bound Bound) Result {
+// baseResult returns the counts, with every answer unknown.
+func (s *simulation) baseResult(ended Ending, bound Bound) Result {
 	r := Result{Step: s.options.Step, Within: -1, Ended: ended, Bound: bound, Simulation: &Simulation{Seed: s.options.Seed, MaxDepth: s.options.MaxDepth}}
 	if ended != Failed { // how far other threads came before a failure is chance
 		r.Depth, r.Simulation.Runs, r.Simulation.Steps, r.Simulation.Unsettled = s.total.longest, s.total.runs, s.total.steps, s.total.unsettled

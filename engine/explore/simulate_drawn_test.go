@@ -38,8 +38,8 @@ func TestTailMissesNothing(t *testing.T) {
 		m := drawn(t)
 		s := simulation{machine: m, rules: m.Check(m.Start())}
 		w := newWalker(m, s.rules)
-		w.walk(rapid.Uint64().Draw(t, "seed"), 0, 10)
-		trace, settled := analysis.Continue(engine.Replay(m, s.schedule(w.events[:w.random])))
+		w.randomRun(rapid.Uint64().Draw(t, "seed"), 0, 10)
+		trace, settled := analysis.Continue(engine.Replay(m, s.toSchedule(w.events[:w.random])))
 		for i, rule := range s.rules {
 			steps, never := trace.Steps, true
 			if rule.Again {

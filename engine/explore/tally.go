@@ -39,8 +39,8 @@ func (t *tally) clear() {
 	*t = tally{rules: t.rules}
 }
 
-// count adds the run that a walker has just made.
-func (t *tally) count(run int, w *walker) {
+// addRun adds the run that a walker has just made.
+func (t *tally) addRun(run int, w *walker) {
 	t.runs++
 	t.steps += len(w.events)
 	t.longest = max(t.longest, len(w.events))
@@ -53,12 +53,12 @@ func (t *tally) count(run int, w *walker) {
 	for i, step := range w.decidedAt {
 		if step != undecided {
 			t.rules[i].runs++
-			t.rules[i].offer(example{step, run})
+			t.rules[i].keepIfShort(example{step, run})
 		}
 	}
 }
 
-func (t *tally) add(other *tally) {
+func (t *tally) merge(other *tally) {
 	t.runs += other.runs
 	t.steps += other.steps
 	t.unsettled += other.unsettled
@@ -67,7 +67,7 @@ func (t *tally) add(other *tally) {
 	for i, rule := range other.rules {
 		t.rules[i].runs += rule.runs
 		for _, e := range rule.examples {
-			t.rules[i].offer(e)
+			t.rules[i].keepIfShort(e)
 		}
 	}
 	if other.failure != nil && (t.failure == nil || other.failedRun < t.failedRun) {
@@ -75,8 +75,8 @@ func (t *tally) add(other *tally) {
 	}
 }
 
-// offer keeps an example if it is among the shortest.
-func (r *ruleTally) offer(e example) {
+// keepIfShort keeps an example if it is among the shortest.
+func (r *ruleTally) keepIfShort(e example) {
 	at, _ := slices.BinarySearchFunc(r.examples, e, func(a, b example) int {
 		return cmp.Or(cmp.Compare(a.steps, b.steps), cmp.Compare(a.run, b.run))
 	})

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// Turn is the last step from which a run can still avoid to break an always-property. From there
-// a fair schedule stops or repeats without breaking it, and reaches what was still to be reached.
+// Turn is the last step from which a run can still avoid breaking an always-property. From there a
+// fair schedule stops or repeats without breaking it, and reaches what was still to be reached.
 type Turn struct {
 	Step      int             // -1: none is known
 	Schedule  engine.Schedule // from there, a shortest that does so, up to where it stops or goes round
@@ -29,12 +29,12 @@ type Turn struct {
 func PointOfNoReturn(ctx context.Context, t engine.Trace, broken int, property string, o Options) (turn Turn) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTime)
+		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
 		defer cancel()
 	}
 	turn.Step = -1
 	for n := broken - 1; n >= 0; n-- {
-		way, round, ok, r := goesOn(ctx, t, n, property, o)
+		way, round, ok, r := findSafeContinuation(ctx, t, n, property, o)
 		turn.States = max(turn.States, r.States)
 		switch {
 		case r.Failure != nil:
@@ -53,19 +53,19 @@ func PointOfNoReturn(ctx context.Context, t engine.Trace, broken int, property s
 	return turn
 }
 
-// goesOn finds out whether a run can go on from a step for good without breaking a
-// property, having met what is open. r says how much was searched.
-func goesOn(ctx context.Context, t engine.Trace, n int, property string, o Options) (way engine.Schedule, round, ok bool, r Result) {
+// findSafeContinuation looks for a way to continue the run from step n that never breaks the
+// property, and meets the remaining reachable-properties. r says how much was searched.
+func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property string, o Options) (way engine.Schedule, round, ok bool, r Result) {
 	o.From, o.Distances = t.Steps[n].State, true // for the edges
 	var s *search
 	defer func() {
 		if f := engine.Failed(recover()); f != nil {
-			r = s.failed(f, t.Machine, o)
+			r = s.failedResult(f, t.Machine, o)
 		}
 	}()
 	s = newSearch(t.Machine, o)
-	r = s.states(ctx)
-	w := waysOn{search: s, broken: -1}
+	r = s.findStates(ctx)
+	w := continuationSearch{search: s, broken: -1}
 	for i, v := range t.Steps[n].Verdicts {
 		switch {
 		case v.Property == property:
@@ -74,7 +74,7 @@ func goesOn(ctx context.Context, t engine.Trace, n int, property string, o Optio
 			w.open = append(w.open, i)
 		}
 	}
-	if way, round, ok = w.find(ctx); !ok && s.interrupted(ctx, &r) {
+	if way, round, ok = w.find(ctx); !ok && s.checkInterrupted(ctx, &r) {
 		r.Complete = false // there may be a way
 	}
 	s.space.Free()
@@ -85,9 +85,9 @@ func goesOn(ctx context.Context, t engine.Trace, n int, property string, o Optio
 // scenarios lets none have more.
 const MostOpen = 4
 
-// waysOn are the schedules from the first state of a search on which a property is not
-// broken, each with what it has met of the properties that are open.
-type waysOn struct {
+// A continuationSearch explores the schedules that keep a property, and tracks which
+// reachable-properties each has met.
+type continuationSearch struct {
 	*search
 	broken int   // property that must hold
 	open   []int // properties that must be met
@@ -96,22 +96,22 @@ type waysOn struct {
 }
 
 // find returns a shortest schedule that can stop, or else one that can repeat.
-func (w *waysOn) find(ctx context.Context) (way engine.Schedule, repeats, ok bool) {
+func (w *continuationSearch) find(ctx context.Context) (way engine.Schedule, repeats, ok bool) {
 	if w.space.Fails(0, w.broken) {
 		return nil, false, false
 	}
-	if way, ok = w.shortest(ctx, w.space.Idle); ok {
+	if way, ok = w.shortestTo(ctx, w.space.Idle); ok {
 		return way, false, true
 	}
-	u := newUnmet(w.search, w.broken)
+	u := newUnmetSubgraph(w.search, w.broken)
 	u.again, u.holding = false, true
-	if _, ok = u.reach(ctx); !ok {
+	if _, ok = u.collectStates(ctx); !ok {
 		return nil, false, false
 	}
 	round := map[uint32]bool{}
-	all := nowhere
-	ok = u.rounds(ctx, &all, func(c component, members []uint32) {
-		if !c.fair(members) {
+	all := noPosition
+	ok = u.forEachCycle(ctx, &all, func(c component, members []uint32) {
+		if !c.isFair(members) {
 			return
 		}
 		for _, at := range members {
@@ -121,21 +121,22 @@ func (w *waysOn) find(ctx context.Context) (way engine.Schedule, repeats, ok boo
 	if !ok || len(round) == 0 {
 		return nil, false, false
 	}
-	way, ok = w.shortest(ctx, func(n int) bool { return round[uint32(n)] })
+	way, ok = w.shortestTo(ctx, func(n int) bool { return round[uint32(n)] })
 	return way, true, ok
 }
 
-// shortest leads to the nearest state that is an end, with all met that is open.
-func (w *waysOn) shortest(ctx context.Context, end func(n int) bool) (engine.Schedule, bool) {
+// shortestTo returns a shortest schedule that meets all open properties and ends in a state that
+// end accepts.
+func (w *continuationSearch) shortestTo(ctx context.Context, end func(n int) bool) (engine.Schedule, bool) {
 	bits := len(w.open)
 	all := int32(1)<<bits - 1
 	w.from = slices.Repeat([]int32{-1}, w.space.Len()<<bits)
 	w.queue = w.queue[:0]
-	start := w.met(0, 0)
+	start := w.encodeNode(0, 0)
 	w.from[start] = start
 	w.queue = append(w.queue, start)
 	for i := 0; i < len(w.queue); i++ {
-		if i%patience == 0 && yield.Stopped(ctx) {
+		if i%contextCheckInterval == 0 && yield.Stopped(ctx) {
 			return nil, false
 		}
 		at := w.queue[i]
@@ -144,13 +145,13 @@ func (w *waysOn) shortest(ctx context.Context, end func(n int) bool) (engine.Sch
 			continue // what follows it is not known
 		}
 		if at&all == all && end(n) {
-			return w.way(at), true
+			return w.scheduleToNode(at), true
 		}
 		for _, to := range w.space.Targets(n) {
 			if w.space.Fails(int(to), w.broken) {
 				continue
 			}
-			if next := w.met(int(to), at&all); w.from[next] < 0 {
+			if next := w.encodeNode(int(to), at&all); w.from[next] < 0 {
 				w.from[next] = at
 				w.queue = append(w.queue, next)
 			}
@@ -159,8 +160,8 @@ func (w *waysOn) shortest(ctx context.Context, end func(n int) bool) (engine.Sch
 	return nil, false
 }
 
-// met is a state together with what was met before it and in it.
-func (w *waysOn) met(n int, before int32) int32 {
+// encodeNode packs state n and the set of properties met up to and in it into one number.
+func (w *continuationSearch) encodeNode(n int, before int32) int32 {
 	for i, p := range w.open {
 		if before&(1<<i) == 0 && !w.space.Fails(n, p) {
 			before |= 1 << i
@@ -169,8 +170,8 @@ func (w *waysOn) met(n int, before int32) int32 {
 	return int32(n)<<len(w.open) | before
 }
 
-// way is the events that lead to a state.
-func (w *waysOn) way(at int32) engine.Schedule {
+// scheduleToNode returns the events that lead to a node.
+func (w *continuationSearch) scheduleToNode(at int32) engine.Schedule {
 	bits := len(w.open)
 	var events engine.Schedule
 	for w.from[at] != at {

@@ -11,7 +11,7 @@ import (
 // close it, and a page follows a tail for 500.
 const maxTail = 1500
 
-// undecided stands for no step.
+// undecided is the value of walker.decidedAt for a rule that no step has decided.
 const undecided = -1
 
 // walker makes one run at a time, and judges rules on the way.
@@ -45,20 +45,20 @@ func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
 	return w
 }
 
-// walk makes the random run with a number, and its tail.
-func (w *walker) walk(seed uint64, run, maxDepth int) {
-	w.begin()
-	for range w.picker.begin(seed, run, maxDepth) {
+// randomRun makes the random run with the given number, followed by its tail.
+func (w *walker) randomRun(seed uint64, run, maxDepth int) {
+	w.reset()
+	for range w.picker.beginRun(seed, run, maxDepth) {
 		event, ok := w.picker.pick(w.cursor)
 		if !ok {
 			break
 		}
-		w.step(event)
+		w.applyEvent(event)
 	}
-	w.tail()
+	w.runTail()
 }
 
-func (w *walker) begin() {
+func (w *walker) reset() {
 	w.cursor.Reset(w.start)
 	w.events, w.open, w.repeat = w.events[:0], w.open[:0], w.repeat[:0]
 	for _, i := range w.judged {
@@ -67,18 +67,19 @@ func (w *walker) begin() {
 			w.open = append(w.open, i)
 		}
 	}
-	w.judge()
+	w.checkOpenRules()
 }
 
-// step lets an event happen. It is noted first, so that the events lead to a panic of its effect.
-func (w *walker) step(event int) {
+// applyEvent applies an event and judges the new state. It records the event first, so that
+// w.events leads to a panic in its effect.
+func (w *walker) applyEvent(event int) {
 	w.events = append(w.events, event)
 	w.cursor.Do(event)
-	w.judge()
+	w.checkOpenRules()
 }
 
-// judge closes the open rules that the current state breaks or meets.
-func (w *walker) judge() {
+// checkOpenRules closes the open rules that the current state breaks or meets.
+func (w *walker) checkOpenRules() {
 	for k := len(w.open) - 1; k >= 0; k-- {
 		i := w.open[k]
 		kind := w.rules[i].Kind
@@ -92,36 +93,36 @@ func (w *walker) judge() {
 	}
 }
 
-// tail adds rounds in which each fair event happens if it can, until a round begins in the same
+// runTail adds rounds in which each fair event happens if it can, until a round begins in the same
 // state as an earlier one. The rounds between them are a fair loop, or have no event. It keeps one
-// state to compare with, and moves that ever more seldom (Brent).
-func (w *walker) tail() {
+// state to compare with, as in Brent's cycle detection.
+func (w *walker) runTail() {
 	w.random, w.settled, w.isExcused = len(w.events), false, false
 	fair := w.order.After(-1)
 	if w.random > 0 {
 		fair = w.order.After(w.events[w.random-1])
 	}
 	for rounds := 1; len(w.events)-w.random <= maxTail; rounds *= 2 {
-		w.mark()
+		w.markLoopStart()
 		for n := 0; n < rounds && len(w.events)-w.random <= maxTail; n++ {
-			if !w.round(fair) {
-				w.mark() // at rest only the last state counts
+			if !w.runFairRound(fair) {
+				w.markLoopStart() // at rest only the last state counts
 			}
 			if w.cursor.AtMark() {
-				w.settle()
+				w.finishRun()
 				return
 			}
 		}
 	}
 }
 
-// round gives each fair event its turn, and reports whether one happened.
-func (w *walker) round(fair []int) (moved bool) {
+// runFairRound gives each fair event its turn, and reports whether one happened.
+func (w *walker) runFairRound(fair []int) (moved bool) {
 	for _, event := range fair {
 		if !w.cursor.Allows(event) {
 			continue
 		}
-		w.step(event)
+		w.applyEvent(event)
 		moved = true
 		for k := len(w.repeat) - 1; k >= 0; k-- {
 			if !w.cursor.Fails(w.repeat[k]) {
@@ -132,8 +133,8 @@ func (w *walker) round(fair []int) (moved bool) {
 	return moved
 }
 
-// mark takes the current state for the beginning of a loop.
-func (w *walker) mark() {
+// markLoopStart remembers the current state as the possible start of a loop.
+func (w *walker) markLoopStart() {
 	w.cursor.Mark()
 	w.repeat = w.repeat[:0]
 	for _, i := range w.judged {
@@ -143,8 +144,8 @@ func (w *walker) mark() {
 	}
 }
 
-// settle ends a run that is over. What must happen in the end and has not, never will.
-func (w *walker) settle() {
+// finishRun judges a run that is over: an eventually-property that is not met now never will be.
+func (w *walker) finishRun() {
 	w.settled = true
 	isMissed := len(w.repeat) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.rules[i].Kind == engine.KindEventually })
 	if w.isExcused = isMissed && w.usedUp != nil && w.usedUp(w.cursor.State()) != ""; w.isExcused {

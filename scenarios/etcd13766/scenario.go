@@ -109,3 +109,11 @@ var challenges = []engine.Challenge{
 		Goal: "In this run m2 writes entry 1 twice. Change as few members as you can, so that it does not.", Allows: "The order of events stays. An event that cannot happen is left out.",
 		Hints: [3]string{"Look at the disk of m2 after the defragmentation.", "The write is there, but the index is not.", "One version stores the index in a defragmentation."}},
 }
+
+// eventKinds are the slots for events on a node.
+var eventKinds = []engine.EventKind{
+	{Actions: []string{"begin", "skip", "write", "raise"}, Idle: "nothing to apply", OneAtATime: true},
+	{Actions: []string{"commit"}, Idle: "nothing to commit"},
+	{Actions: []string{"defragment"}, Idle: "nothing to defragment"},
+	{Actions: []string{"crash", "restart"}, Idle: "no crash", OneAtATime: true},
+}

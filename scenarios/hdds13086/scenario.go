@@ -60,3 +60,28 @@ func Scenario() *engine.Scenario {
 		},
 	})
 }
+
+// The answers to "How bad is it?" and "Which releases?".
+const (
+	severity = "The report speaks only of duplicate tasks in the queue. In this model two threads also reconcile one container at the same time. " +
+		"What that does to the replica is not modelled."
+	releases = "None. It was fixed on master before reconciliation was released, and 2.1.0 has the fix."
+)
+
+// questions are offered on the page about the report.
+func questions() []engine.Question {
+	return []engine.Question{
+		{Words: "Can d1 reconcile the same container twice at once?", Ask: `d1/running="d2+d3 d2+d4"`},
+		{Words: "With the patch, can d1 still reconcile it twice at once?", Ask: `d1/running="d2+d3 d2+d4"`, Setup: "patched"},
+		{Words: "With the patch, can d1 forget to ask d4?", Ask: "d1/peer/d4=lost", Setup: "patched"},
+	}
+}
+
+// eventKinds are the slots for events on a node.
+var eventKinds = []engine.EventKind{
+	{Actions: []string{"request"}, Idle: "nothing to request"},
+	{Actions: []string{"move"}, Idle: "no replica to move"},
+	{Actions: []string{"dispatch"}, Idle: "nothing to dispatch"},
+	{Actions: []string{"pick"}, Idle: "no task to take"},
+	{Actions: []string{"finish", "give-up"}, Idle: "no task to finish"},
+}

@@ -92,3 +92,34 @@ func bounds(u engine.Setup) string {
 	}
 	return "three OMs, " + numbers[len(log)] + " log entries, " + stops
 }
+
+// The answers to "How bad is it?" and "Which releases?".
+const (
+	severity = "The window is a few statements long, and the last flush before a shutdown must fall into it. The OM then applies flushed entries " +
+		"again. In this model it terminates at every start, or its database differs from the others'; no Ozone was run for that. The way " +
+		"out is ozone repair om update-transaction."
+	releases = "A shutdown can cause it since 2.1.0, when HDDS-13281 switched off the metadata entries of Ratis (read from the source, not run). " +
+		"The fix is apache/ozone#10953."
+)
+
+// scope returns which cases a search of a setup covers.
+func scope(u engine.Setup) string {
+	return bounds(u) + kit.Only(u.Is("crash", "off"), ", no crash")
+}
+
+// questions are offered on the page about the report.
+func questions() []engine.Question {
+	return []engine.Question{
+		{Words: "Can om1 have flushed more than its transaction index says?", Ask: "om1/index=2 om1/rows=3"},
+		{Words: "Can om1 terminate when it restarts?", Ask: "om1/state=TERMINATED"},
+		{Words: "With the patch, can om1 still terminate?", Ask: "om1/state=TERMINATED", Setup: "patched"},
+	}
+}
+
+// eventKinds are the slots for events on a node.
+var eventKinds = []engine.EventKind{
+	{Actions: []string{"apply"}, Idle: "nothing to apply"},
+	{Actions: []string{"commit", "advance"}, Idle: "nothing to flush", OneAtATime: true},
+	{Actions: []string{"snapshot", "write"}, Idle: "no snapshot", OneAtATime: true},
+	{Actions: []string{"stop", "end", "restart"}, Idle: "no shutdown", OneAtATime: true},
+}

@@ -92,3 +92,46 @@ func bounds(u engine.Setup) string {
 	return count("datanodes", "datanode") + ", " + count("containers", "container") + ", " + count("threads", "thread") + ", " +
 		count("terms", "term") + ", " + count("sends", "command")
 }
+
+// The answers to "How bad is it?" and "Which releases?".
+const (
+	severity = "No data is harmed, but requested work is left undone. A lost reconcile command stays lost until an administrator repeats it, and the " +
+		"only trace is an INFO line on the datanode. SCM sends a lost replication or EC reconstruction command again after its timeout, 12 " +
+		"minutes by default (read from the code, not run)."
+	releases = "The report names no release. It found the bug on master, at commit 1e528b97."
+)
+
+// scope returns which cases a search of a setup covers.
+func scope(u engine.Setup) string {
+	commands := map[string]string{
+		"reconcile": "reconcile commands only", "peers": "reconcile commands only", "ec": "EC reconstruction commands only",
+		"replication": "replication commands only", "targets": "replication commands only", "mixed": "all three kinds of command",
+	}[u.Get("kinds")]
+	threads := u.Get("threads") + " threads"
+	if u.Is("threads", "1") {
+		threads = "1 thread"
+	}
+	return commands + ", " + threads + kit.Only(u.Is("time", "off"), ", no deadlines")
+}
+
+// questions are offered on the page about the report.
+func questions() []engine.Question {
+	return []engine.Question{
+		{Words: "Can d1 lose a command of the new leader?", Ask: "d1/lost≠empty"},
+		{Words: "Can d1 be running a task of term 1 when it knows term 2?", Ask: `d1/term=2 d1/running="c1 reconcile t1"`},
+		{Words: "With the patch, can d1 still lose a command?", Ask: "d1/lost≠empty", Setup: "patched"},
+	}
+}
+
+// eventKinds are the slots for events on a node.
+var eventKinds = []engine.EventKind{
+	{Actions: []string{"send"}, Idle: "nothing to send"},
+	{Actions: []string{"failover"}, Idle: "no election"},
+	{Actions: []string{"send-old"}, Idle: "no old leader"},
+	{Actions: []string{"deliver"}, Idle: "nothing to receive"},
+	{Actions: []string{"heartbeat", "init-term"}, Idle: "no new term"},
+	{Actions: []string{"dispatch"}, Idle: "nothing to dispatch"},
+	{Actions: []string{"pick", "pick-volume"}, Idle: "no task to take"},
+	{Actions: []string{"cleanup"}, Idle: "no task to remove"},
+	{Actions: []string{"finish"}, Idle: "no task to finish"},
+}

@@ -73,3 +73,42 @@ func Scenario() *engine.Scenario {
 		},
 	})
 }
+
+// The answers to "How bad is it?" and "Which releases?".
+const (
+	severity = "A replica that lacks a committed chunk has the same BCSID as a complete one, so SCM can close the container on it and copy from it. " +
+		"In the run shown here no replica has that chunk intact, and the bug hides the loss: SCM no longer keeps the container QUASI_CLOSED. " +
+		"If a healthy replica has the chunk, a client's read fails over to it, and a later reconcile repairs the hole, but only an " +
+		"administrator starts one. The report ran the wrong BCSID and the datanode's close, and read the rest from the code."
+	releases = "None has this logic: it came with HDDS-15542 and is on master only. Releases 2.1 and 2.2 have an older one, which raises the BCSID" +
+		" after every pulled block. Run on release 2.2.0, it raises the BCSID too far as well, and the datanode then serves a block that lacks a chunk."
+)
+
+// scope returns which cases a search of a setup covers.
+func scope(u engine.Setup) string {
+	commands := map[string]string{"1": "one reconcile", "2": "two reconciles", "3": "three reconciles", "4": "four reconciles"}[u.Get("commands")] + " per datanode"
+	if u.Is("grain", "round") {
+		commands = "reconciles that do not overlap"
+	}
+	failures := map[string]string{"0": "no failed call", "1": "up to one failed call", "2": "up to two failed calls"}[u.Get("failures")]
+	return "one initial state of the replicas, " + commands + ", " + failures
+}
+
+// questions are offered on the page about the report.
+func questions() []engine.Question {
+	return []engine.Question{
+		{Words: "Can d2 report BCSID 4 and lack a chunk?", Ask: "d2/container/bcsid=4 d2/container/held≠4"},
+		{Words: "Can SCM force close the replica on d2?", Ask: "scm/force-close=d2"},
+		{Words: "With the patch, can SCM still force close the replica on d2?", Ask: "scm/force-close=d2", Setup: "patched"},
+	}
+}
+
+// eventKinds are the slots for events on a node.
+var eventKinds = []engine.EventKind{
+	{Actions: []string{"start", "round", "fetch", "repair", "read-chunk", "put-block", "raise", "write-tree"}, Idle: "nothing to reconcile"},
+	{Actions: []string{"serve"}, Idle: "no peer to answer"},
+	{Actions: []string{"scan"}, Idle: "nothing to scan"},
+	{Actions: []string{"report", "close"}, Idle: "nothing to report"},
+	{Actions: []string{"force-close", "close-mismatched", "place", "copy", "delete-stale"}, Idle: "no command of SCM"},
+	{Actions: []string{"upgrade"}, Idle: "no upgrade"},
+}

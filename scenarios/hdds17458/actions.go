@@ -14,27 +14,29 @@ var omArgs = kit.Replicas("om", 3)
 
 // actions returns all actions, in the order of the list of events.
 func (m *model) actions() []action {
-	all := append(m.applies(), m.flushes()...)
-	all = append(all, m.pauses()...)
-	all = append(all, m.readers()...)
-	all = append(all, m.crashes()...)
-	return append(all, m.leaders()...)
+	all := append(m.applyActions(), m.flushActions()...)
+	all = append(all, m.pauseActions()...)
+	all = append(all, m.readerActions()...)
+	all = append(all, m.crashActions()...)
+	return append(all, m.leaderActions()...)
 }
 
-// one completes an action of a single OM with the rules of package om.
-func (m *model) one(a action, blocks func(*om.OM, *om.Rules) engine.Reason, do func(*om.OM, *om.Rules, *engine.Recorder)) action {
+// omAction completes an action that involves a single OM, with a guard and an effect from package
+// om.
+func (m *model) omAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason, do func(*om.OM, *om.Rules, *engine.Recorder)) action {
 	a.Each = engine.Each(omArgs)
-	a.Absent = m.absent(a.Absent)
+	a.Absent = m.absentIfNoOM(a.Absent)
 	a.Unless = func(s *state, at engine.At) engine.Reason { return blocks(&s.oms[at[0]], &m.rules[at[0]]) }
 	a.Do = func(s *state, at engine.At, r *engine.Recorder) {
 		do(&s.oms[at[0]], &m.rules[at[0]], r)
-		m.submit(s)
+		m.submitPurgeIfFlushed(s)
 	}
 	return a
 }
 
-// absent returns why an event does not exist: the OM is missing, or a setting is off.
-func (m *model) absent(unless func(engine.At) string) func(engine.At) string {
+// absentIfNoOM returns an Action.Absent function that rejects events of OMs that the setup lacks,
+// and then asks unless.
+func (m *model) absentIfNoOM(unless func(engine.At) string) func(engine.At) string {
 	return func(at engine.At) string {
 		for _, i := range at {
 			if int(i) >= m.n {
@@ -48,17 +50,18 @@ func (m *model) absent(unless func(engine.At) string) func(engine.At) string {
 	}
 }
 
-// needs returns why an event does not exist if its setting is off.
-func (m *model) needs(setting string) func(engine.At) string {
+// absentIfOff returns an Action.Absent function that rejects events while a setting is off.
+func (m *model) absentIfOff(setting string) func(engine.At) string {
 	return func(engine.At) string { return kit.NotOff(m.setup, setting) }
 }
 
-func quiet(do func(*om.OM)) func(*om.OM, *om.Rules, *engine.Recorder) {
+// withoutRecorder adapts an effect that needs no rules and records nothing.
+func withoutRecorder(do func(*om.OM)) func(*om.OM, *om.Rules, *engine.Recorder) {
 	return func(o *om.OM, _ *om.Rules, _ *engine.Recorder) { do(o) }
 }
 
-func (m *model) applies() []action {
-	apply := m.one(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true,
+func (m *model) applyActions() []action {
+	apply := m.omAction(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true,
 		Label: "{0} applies the next entry", Ozone: "OzoneManagerStateMachine.applyTransaction"},
 		nil, (*om.OM).Apply)
 	apply.Unless = func(s *state, at engine.At) engine.Reason { return m.blocksApply(s, at) }
@@ -66,21 +69,22 @@ func (m *model) applies() []action {
 		o := &s.oms[at[0]]
 		i := o.Applied + 1
 		if o.Waits(&m.rules[at[0]]) {
-			return words("wait", "om%d starts %s and waits for a flush", i, i, at)
+			return entryWords("wait", "om%d starts %s and waits for a flush", i, i, at)
 		}
-		return m.asked("apply", "om%d applies %s", i, i, at)
+		return m.entryWordsWithRequest("apply", "om%d applies %s", i, i, at)
 	}
-	resume := m.one(action{Name: "resume", Key: "r", Group: engine.GroupApply, Fair: true,
+	resume := m.omAction(action{Name: "resume", Key: "r", Group: engine.GroupApply, Fair: true,
 		Label: "{0} stops waiting", Ozone: "OMBucketDeleteRequest.bucketContainsSnapshot"},
 		(*om.OM).BlocksResume, (*om.OM).Resume)
 	resume.Says = func(s *state, at engine.At) engine.Words {
 		i := s.oms[at[0]].Applied + 1
-		return m.asked("finish", "om%d stops waiting and finishes %s", i, i, at)
+		return m.entryWordsWithRequest("finish", "om%d stops waiting and finishes %s", i, i, at)
 	}
 	return []action{apply, resume}
 }
 
-// blocksApply also blocks an OM that waits for the leader to submit the next entry.
+// blocksApply is the guard of apply. It also blocks an OM that waits for the leader to submit the
+// next entry.
 func (m *model) blocksApply(s *state, at engine.At) engine.Reason {
 	o := &s.oms[at[0]]
 	if o.Process == om.Up && !o.Waiting && o.Applied == s.last && int(s.last) < len(m.log) {
@@ -89,46 +93,46 @@ func (m *model) blocksApply(s *state, at engine.At) engine.Reason {
 	return o.BlocksApply(&m.rules[at[0]], s.last)
 }
 
-func (m *model) flushes() []action {
-	swap := m.one(action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true,
+func (m *model) flushActions() []action {
+	swap := m.omAction(action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true,
 		Label: "{0} starts to flush", Ozone: "OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer"},
-		(*om.OM).BlocksSwap, quiet((*om.OM).Swap))
+		(*om.OM).BlocksSwap, withoutRecorder((*om.OM).Swap))
 	swap.Says = func(s *state, at engine.At) engine.Words {
 		o := &s.oms[at[0]]
-		return words("start", "om%d starts to flush %s", o.Swapped+1, o.Applied, at)
+		return entryWords("start", "om%d starts to flush %s", o.Swapped+1, o.Applied, at)
 	}
-	flush := m.one(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true,
+	flush := m.omAction(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true,
 		Label: "{0} flushes its next batch", Ozone: "OzoneManagerDoubleBuffer.flushBatch"},
 		(*om.OM).BlocksFlush, (*om.OM).Flush)
 	flush.Says = func(s *state, at engine.At) engine.Words {
 		from, to := s.oms[at[0]].Head(&m.rules[at[0]])
-		return m.asked("flush", "om%d flushes %s", from, to, at)
+		return m.entryWordsWithRequest("flush", "om%d flushes %s", from, to, at)
 	}
-	evict := m.one(action{Name: "evict", Key: "e", Group: engine.GroupFlush, Fair: true,
+	evict := m.omAction(action{Name: "evict", Key: "e", Group: engine.GroupFlush, Fair: true,
 		Label: "{0} evicts a flushed batch from its cache", Ozone: "PartialTableCache.evictCache"},
 		(*om.OM).BlocksEvict, (*om.OM).Evict)
 	evict.Says = func(s *state, at engine.At) engine.Words {
 		from, to := s.oms[at[0]].Oldest()
-		return words("evict", "om%d evicts %s from its cache", from, to, at)
+		return entryWords("evict", "om%d evicts %s from its cache", from, to, at)
 	}
-	idle := m.one(action{Name: "idle", Key: "i", Group: engine.GroupFlush, Fair: true,
+	idle := m.omAction(action{Name: "idle", Key: "i", Group: engine.GroupFlush, Fair: true,
 		Label: "{0} finds nothing more to flush", Ozone: "OzoneManagerDoubleBuffer.flushTransactions"},
-		(*om.OM).BlocksIdle, quiet((*om.OM).Idle))
+		(*om.OM).BlocksIdle, withoutRecorder((*om.OM).Idle))
 	return []action{swap, flush, evict, idle}
 }
 
-// asked returns the words of an event about entries. For a single one it adds the request: "om1
-// flushes entry 3: SnapshotPurge s1", but "om1 flushes entries 4 to 5".
-func (m *model) asked(brief, sentence string, from, to int8, at engine.At) engine.Words {
-	w := words(brief, sentence, from, to, at)
+// entryWordsWithRequest returns the words of an event about entries. For a single one it adds the
+// request: "om1 flushes entry 3: SnapshotPurge s1", but "om1 flushes entries 4 to 5".
+func (m *model) entryWordsWithRequest(brief, sentence string, from, to int8, at engine.At) engine.Words {
+	w := entryWords(brief, sentence, from, to, at)
 	if from == to {
 		w.Sentence += ": " + m.log.At(from).String()
 	}
 	return w
 }
 
-// words returns the words of an event about entries, without the requests.
-func words(brief, sentence string, from, to int8, at engine.At) engine.Words {
+// entryWords returns the words of an event about entries, without the requests.
+func entryWords(brief, sentence string, from, to int8, at engine.At) engine.Words {
 	numbers := fmt.Sprint(from)
 	if from != to {
 		numbers = fmt.Sprintf("%d–%d", from, to)
@@ -139,56 +143,56 @@ func words(brief, sentence string, from, to int8, at engine.At) engine.Words {
 	}
 }
 
-func (m *model) pauses() []action {
+func (m *model) pauseActions() []action {
 	return []action{
-		m.one(action{Name: "pause", Key: "p", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} pauses its flush thread",
-			Ozone: "OzoneManagerDoubleBuffer.pause", Absent: m.needs("pause")},
-			(*om.OM).BlocksPause, quiet((*om.OM).Pause)),
-		m.one(action{Name: "unpause", Key: "u", Group: engine.GroupEnvironment, Label: "{0} resumes its flush thread",
-			Ozone: "OzoneManagerDoubleBuffer.unpause", Absent: m.needs("pause")},
-			(*om.OM).BlocksUnpause, quiet((*om.OM).Unpause)),
+		m.omAction(action{Name: "pause", Key: "p", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} pauses its flush thread",
+			Ozone: "OzoneManagerDoubleBuffer.pause", Absent: m.absentIfOff("pause")},
+			(*om.OM).BlocksPause, withoutRecorder((*om.OM).Pause)),
+		m.omAction(action{Name: "unpause", Key: "u", Group: engine.GroupEnvironment, Label: "{0} resumes its flush thread",
+			Ozone: "OzoneManagerDoubleBuffer.unpause", Absent: m.absentIfOff("pause")},
+			(*om.OM).BlocksUnpause, withoutRecorder((*om.OM).Unpause)),
 	}
 }
 
-func (m *model) readers() []action {
+func (m *model) readerActions() []action {
 	const snapshot = 0 // s1, the one that is purged
 	return []action{
-		m.one(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment, Label: "{0} opens snapshot s1 for a reader",
-			Ozone: "OmSnapshotManager.getActiveSnapshot", Absent: m.needs("reader")},
+		m.omAction(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment, Label: "{0} opens snapshot s1 for a reader",
+			Ozone: "OmSnapshotManager.getActiveSnapshot", Absent: m.absentIfOff("reader")},
 			func(o *om.OM, r *om.Rules) engine.Reason { return o.BlocksOpen(r, snapshot) },
-			quiet(func(o *om.OM) { o.Open(snapshot) })),
-		m.one(action{Name: "close-reader", Key: "cr", Group: engine.GroupEnvironment, Fair: true, Label: "{0} closes snapshot s1 for its reader",
-			Ozone: "ReferenceCounted.decrementRefCount", Absent: m.needs("reader")},
-			(*om.OM).BlocksClose, quiet((*om.OM).Close)),
+			withoutRecorder(func(o *om.OM) { o.Open(snapshot) })),
+		m.omAction(action{Name: "close-reader", Key: "cr", Group: engine.GroupEnvironment, Fair: true, Label: "{0} closes snapshot s1 for its reader",
+			Ozone: "ReferenceCounted.decrementRefCount", Absent: m.absentIfOff("reader")},
+			(*om.OM).BlocksClose, withoutRecorder((*om.OM).Close)),
 	}
 }
 
-func (m *model) crashes() []action {
+func (m *model) crashActions() []action {
 	return []action{
-		m.one(action{Name: "crash", Key: "cx", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} crashes", Absent: m.needs("crash")},
-			(*om.OM).BlocksCrash, quiet((*om.OM).Crash)),
-		m.one(action{Name: "restart", Key: "rs", Group: engine.GroupEnvironment, Label: "{0} restarts", Absent: m.needs("crash")},
-			(*om.OM).BlocksRestart, quiet((*om.OM).Restart)),
+		m.omAction(action{Name: "crash", Key: "cx", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} crashes", Absent: m.absentIfOff("crash")},
+			(*om.OM).BlocksCrash, withoutRecorder((*om.OM).Crash)),
+		m.omAction(action{Name: "restart", Key: "rs", Group: engine.GroupEnvironment, Label: "{0} restarts", Absent: m.absentIfOff("crash")},
+			(*om.OM).BlocksRestart, withoutRecorder((*om.OM).Restart)),
 	}
 }
 
-func (m *model) leaders() []action {
-	elect := m.one(action{Name: "elect", Key: "el", Group: engine.GroupEnvironment, Sign: engine.Election, Label: "{0} becomes the leader",
-		Ozone: "OzoneManagerStateMachine.notifyLeaderChanged", Absent: m.needs("leader-change")},
+func (m *model) leaderActions() []action {
+	elect := m.omAction(action{Name: "elect", Key: "el", Group: engine.GroupEnvironment, Sign: engine.Election, Label: "{0} becomes the leader",
+		Ozone: "OzoneManagerStateMachine.notifyLeaderChanged", Absent: m.absentIfOff("leader-change")},
 		(*om.OM).BlocksCrash, nil)
 	elect.Unless = m.blocksElect
 	elect.Do = func(s *state, at engine.At, _ *engine.Recorder) {
 		s.leader = at[0]
-		m.submit(s)
+		m.submitPurgeIfFlushed(s)
 	}
-	read := m.one(action{Name: "read", Key: "rd", Group: engine.GroupEnvironment, Label: "{0} answers a client that asks for bucket b",
-		Ozone: "OzoneManager.getBucketInfo", Absent: m.needs("leader-change")},
+	read := m.omAction(action{Name: "read", Key: "rd", Group: engine.GroupEnvironment, Label: "{0} answers a client that asks for bucket b",
+		Ozone: "OzoneManager.getBucketInfo", Absent: m.absentIfOff("leader-change")},
 		(*om.OM).BlocksCrash, nil)
 	read.Unless = m.blocksRead
-	read.Do = m.read
+	read.Do = m.readBucket
 	install := action{Name: "install", Key: "in", Group: engine.GroupEnvironment, Each: engine.Pairs(omArgs),
 		Label: "{1} installs a checkpoint from {0}", Ozone: "OzoneManager.installCheckpoint",
-		Absent: m.absent(m.needs("install")), Unless: m.blocksInstall, Do: m.install}
+		Absent: m.absentIfNoOM(m.absentIfOff("install")), Unless: m.blocksInstall, Do: m.installCheckpoint}
 	return []action{elect, read, install}
 }
 
@@ -206,8 +210,8 @@ func (m *model) blocksRead(s *state, at engine.At) engine.Reason {
 	return s.oms[at[0]].BlocksCrash(&m.rules[at[0]])
 }
 
-// read looks the bucket up as a client's request does: in the FULL cache.
-func (m *model) read(s *state, at engine.At, r *engine.Recorder) {
+// readBucket looks the bucket up as a client's request does: in the FULL cache.
+func (m *model) readBucket(s *state, at engine.At, r *engine.Recorder) {
 	s.reads[at[0]] = bucketNotFound
 	if s.oms[at[0]].HasBucket(om.BucketB) {
 		s.reads[at[0]] = bucketFound
@@ -220,9 +224,9 @@ func (m *model) blocksInstall(s *state, at engine.At) engine.Reason {
 	return s.oms[to].BlocksInstall(&m.rules[to], &s.oms[from], &m.rules[from])
 }
 
-func (m *model) install(s *state, at engine.At, r *engine.Recorder) {
+func (m *model) installCheckpoint(s *state, at engine.At, r *engine.Recorder) {
 	from := s.oms[at[0]]
 	s.oms[at[1]].Install(&from)
 	r.Message(omArgs[at[0]].Name, omArgs[at[1]].Name, "checkpoint")
-	m.submit(s)
+	m.submitPurgeIfFlushed(s)
 }

@@ -2,7 +2,7 @@ package hdds17458
 
 import "interleave/engine"
 
-// challenges are tasks for the reader.
+// challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
 	const free = "The OMs apply, flush and evict at any pace. Nothing fails."
 	return []engine.Challenge{

@@ -9,38 +9,38 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// narrator words how the runs of a setup end.
+// A narrator describes how the runs of a setup end. Its methods fill an [engine.Ending].
 type narrator struct{ *model }
 
-func ending(u engine.Setup) engine.Ending {
+func newEnding(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
-	patch := kit.TextIf(n.hasRefuser, "An OM that finds a delete marker waits for its flush, and then reads RocksDB. So the response depends only on the log.")
+	patch := kit.TextIf(n.isCausedByRefusal, "An OM that finds a delete marker waits for its flush, and then reads RocksDB. So the response depends only on the log.")
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
 			{Name: "no-termination", Label: "OM terminates", Risk: "an OM can terminate",
-				Cause: n.whyTerminates, Broken: n.terminates, Threat: n.willTerminate, Held: n.heldBeforeTermination,
+				Cause: n.terminationCause, Broken: n.terminationText, Threat: n.terminationThreat, Held: n.terminationCondition,
 				Effect: kit.Text("The flush cannot find the bucket, and the OM's process ends."),
 				Patch:  kit.TextIf(n.deletesTooEarly, "An OM that finds a delete marker waits until CreateSnapshot is flushed, and only then deletes the bucket.")},
 			{Name: "no-false-delete", Label: "snapshot orphaned", Risk: "a snapshot can lose its bucket",
 				Broken: kit.Text("an OM deletes a bucket that has a snapshot"), Threat: kit.Text("an OM will delete a bucket that has a snapshot")},
-			{Name: "agreement", Label: "OMs diverge", Risk: "the OMs can diverge", Cause: n.whyDiverges, Broken: n.diverges,
-				Threat: kit.Text("two OMs will respond differently to one entry"), Held: n.heldBeforeRefusal, Effect: n.divergenceEffect, Patch: patch},
-			{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge", Cause: n.whyDiverges,
+			{Name: "agreement", Label: "OMs diverge", Risk: "the OMs can diverge", Cause: n.divergenceCause, Broken: n.divergenceText,
+				Threat: kit.Text("two OMs will respond differently to one entry"), Held: n.refusalCondition, Effect: n.divergenceEffect, Patch: patch},
+			{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge", Cause: n.divergenceCause,
 				Broken: kit.TextIf(n.noneTerminates, "the OMs have flushed the same entries, but different data"),
-				Threat: kit.TextIf(n.noneTerminates, "the OMs will flush different data"), Held: n.heldBeforeRefusal, Effect: n.divergenceEffect, Patch: patch},
-			n.progress(),
-			{Name: "log-function", IsCause: true, Cause: n.whyDiverges, Broken: n.answersWrongly, Held: n.heldBeforeRefusal, Patch: patch,
-				Effect: kit.TextIf(n.hasRefuser, "While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
+				Threat: kit.TextIf(n.noneTerminates, "the OMs will flush different data"), Held: n.refusalCondition, Effect: n.divergenceEffect, Patch: patch},
+			n.progressEnding(),
+			{Name: "log-function", IsCause: true, Cause: n.divergenceCause, Broken: n.wrongRefusalText, Held: n.refusalCondition, Patch: patch,
+				Effect: kit.TextIf(n.isCausedByRefusal, "While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
 		},
-		IsRestored: n.isRestored, Well: n.well, Acts: n.acts, Instead: n.instead, Limit: n.limit,
+		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeVersionDifference, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
 		Healed: kit.TextIf(n.agreesAgain, "The OMs answered differently, and have the same data again."),
 	}
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// name returns the name of the first OM that passes a test, or "".
-func (n narrator) name(s *state, passes func(*om.OM) bool) string {
+// firstOMWhere returns the name of the first OM that passes a test, or "".
+func (n narrator) firstOMWhere(s *state, passes func(*om.OM) bool) string {
 	for k := range n.n {
 		if passes(&s.oms[k]) {
 			return omArgs[k].Name
@@ -53,7 +53,7 @@ func isTerminated(o *om.OM) bool { return o.Process == om.Terminated }
 
 func (n narrator) isRestored(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
-	return n.difference(s).Well() && n.termination(s).Well() && n.falseDelete(s).Well() && !n.hasRecreated(s)
+	return n.compareReplicas(s).Well() && n.checkNoTermination(s).Well() && n.checkNoFalseDelete(s).Well() && !n.hasRecreated(s)
 }
 
 func (n narrator) agreesAgain(at engine.Moment) bool {
@@ -61,7 +61,7 @@ func (n narrator) agreesAgain(at engine.Moment) bool {
 }
 
 func (n narrator) noneTerminates(at engine.Moment) bool {
-	return n.termination(stateAt(at, at.Harm)).Well()
+	return n.checkNoTermination(stateAt(at, at.Harm)).Well()
 }
 
 // hasRecreated reports whether only some OMs have created the bucket anew. All then have a bucket b,
@@ -70,28 +70,29 @@ func (n narrator) hasRecreated(s *state) bool {
 	for i := 1; i <= len(n.log); i++ {
 		answered := func(a om.Answer) func(*om.OM) bool { return func(o *om.OM) bool { return o.Answers[i] == a } }
 		refused := func(o *om.OM) bool { return o.Answers[i] != om.OK && o.Answers[i] != om.NoAnswer }
-		if n.log.At(int8(i)).Op == om.CreateBucket && n.name(s, answered(om.OK)) != "" && n.name(s, refused) != "" {
+		if n.log.At(int8(i)).Op == om.CreateBucket && n.firstOMWhere(s, answered(om.OK)) != "" && n.firstOMWhere(s, refused) != "" {
 			return true
 		}
 	}
 	return false
 }
 
-func (n narrator) terminates(at engine.Moment) string {
-	return n.name(stateAt(at, at.Step), isTerminated) + " terminates when it flushes CreateSnapshot"
+func (n narrator) terminationText(at engine.Moment) string {
+	return n.firstOMWhere(stateAt(at, at.Step), isTerminated) + " terminates when it flushes CreateSnapshot"
 }
 
-// willTerminate names the OM only if it has deleted the bucket already. Otherwise it may be another one.
-func (n narrator) willTerminate(at engine.Moment) string {
+// terminationThreat says that an OM will terminate. It names the OM only if it has deleted the
+// bucket already. Otherwise it may be another one.
+func (n narrator) terminationThreat(at engine.Moment) string {
 	name := "an OM"
-	if k := n.terminated(at); n.hasDeleted(&stateAt(at, at.Step).oms[k]) {
+	if k := n.terminatedOM(at); n.hasDeleted(&stateAt(at, at.Step).oms[k]) {
 		name = omArgs[k].Name
 	}
 	return name + " will terminate when it flushes CreateSnapshot"
 }
 
-// terminated returns the first OM that the harm terminates.
-func (n narrator) terminated(at engine.Moment) int {
+// terminatedOM returns the first OM that the harm terminates.
+func (n narrator) terminatedOM(at engine.Moment) int {
 	harmed := stateAt(at, at.Harm)
 	k := 0
 	for k < n.n-1 && !isTerminated(&harmed.oms[k]) {
@@ -102,13 +103,13 @@ func (n narrator) terminated(at engine.Moment) int {
 
 // deletesTooEarly reports whether the OM that terminates misses the bucket in its cache, having deleted it.
 func (n narrator) deletesTooEarly(at engine.Moment) bool {
-	k := n.terminated(at)
+	k := n.terminatedOM(at)
 	o := &stateAt(at, at.Harm-1).oms[k]
 	return !n.rules[k].Version.IDsFromDB && n.hasDeleted(o) && !o.HasBucket(om.BucketB)
 }
 
-func (n narrator) whyTerminates(at engine.Moment) string {
-	k := n.terminated(at)
+func (n narrator) terminationCause(at engine.Moment) string {
+	k := n.terminatedOM(at)
 	if n.deletesTooEarly(at) {
 		return omArgs[k].Name + " deletes the bucket before it has flushed CreateSnapshot, and that flush looks the bucket up in the cache."
 	}
@@ -116,18 +117,18 @@ func (n narrator) whyTerminates(at engine.Moment) string {
 		"The flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
 }
 
-func (n narrator) heldBeforeTermination(at engine.Moment) string {
-	k := n.terminated(at)
+func (n narrator) terminationCondition(at engine.Moment) string {
+	k := n.terminatedOM(at)
 	o := &stateAt(at, at.Step).oms[k]
 	return kit.Only(n.deletesTooEarly(at) && o.Process == om.Up && n.hasDeleted(o), "when "+omArgs[k].Name+" had deleted the bucket, but not flushed CreateSnapshot")
 }
 
-// split returns an OM that has refused a DeleteBucket and still has the bucket, and one that has
-// carried it out and no longer has it.
-func (n narrator) split(s *state) (keeper, deleter string) {
+// keeperAndDeleter returns an OM that has refused a DeleteBucket and still has the bucket, and one
+// that has carried it out and no longer has it.
+func (n narrator) keeperAndDeleter(s *state) (keeper, deleter string) {
 	for _, i := range n.deletes {
-		keeper = n.name(s, func(o *om.OM) bool { return o.Answers[i] == om.ContainsSnapshot && o.HasBucket(om.BucketB) })
-		deleter = n.name(s, func(o *om.OM) bool { return o.Answers[i] == om.OK && !o.HasBucket(om.BucketB) })
+		keeper = n.firstOMWhere(s, func(o *om.OM) bool { return o.Answers[i] == om.ContainsSnapshot && o.HasBucket(om.BucketB) })
+		deleter = n.firstOMWhere(s, func(o *om.OM) bool { return o.Answers[i] == om.OK && !o.HasBucket(om.BucketB) })
 		if keeper != "" && deleter != "" {
 			return keeper, deleter
 		}
@@ -135,15 +136,16 @@ func (n narrator) split(s *state) (keeper, deleter string) {
 	return "", ""
 }
 
-func (n narrator) diverges(at engine.Moment) string {
-	if keeper, deleter := n.split(stateAt(at, at.Step)); keeper != "" {
+func (n narrator) divergenceText(at engine.Moment) string {
+	if keeper, deleter := n.keeperAndDeleter(stateAt(at, at.Step)); keeper != "" {
 		return keeper + " keeps a bucket that " + deleter + " has deleted"
 	}
 	return "the OMs give different responses to one entry"
 }
 
-// refuser returns the first OM that refuses a DeleteBucket which the log lets pass, or -1.
-func (n narrator) refuser(s *state) (k, entry int) {
+// findWrongRefusal returns the first OM that refuses a DeleteBucket which the log allows, and that
+// entry. k is -1 if there is none.
+func (n narrator) findWrongRefusal(s *state) (k, entry int) {
 	for _, i := range n.deletes {
 		for k := range n.n {
 			if n.due[i] == om.OK && s.oms[k].Answers[i] == om.ContainsSnapshot {
@@ -154,29 +156,29 @@ func (n narrator) refuser(s *state) (k, entry int) {
 	return -1, 0
 }
 
-// hasRefuser reports whether the broken rule goes back to an OM that has wrongly refused.
-func (n narrator) hasRefuser(at engine.Moment) bool {
-	k, _ := n.refuser(stateAt(at, at.Harm))
+// isCausedByRefusal reports whether the broken rule goes back to an OM that has wrongly refused.
+func (n narrator) isCausedByRefusal(at engine.Moment) bool {
+	k, _ := n.findWrongRefusal(stateAt(at, at.Harm))
 	return k >= 0 && (at.Rule != "state-agreement" || n.noneTerminates(at))
 }
 
-func (n narrator) answersWrongly(at engine.Moment) string {
+func (n narrator) wrongRefusalText(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	switch k, i := n.refuser(s); {
+	switch k, i := n.findWrongRefusal(s); {
 	case k < 0:
 		return ""
-	case n.name(s, func(o *om.OM) bool { return o.Answers[i] != om.ContainsSnapshot }) == "":
+	case n.firstOMWhere(s, func(o *om.OM) bool { return o.Answers[i] != om.ContainsSnapshot }) == "":
 		return "every OM refuses, although the last snapshot is purged"
 	default:
 		return omArgs[k].Name + " refuses, although the last snapshot is purged"
 	}
 }
 
-func (n narrator) whyDiverges(at engine.Moment) string {
-	if !n.hasRefuser(at) {
+func (n narrator) divergenceCause(at engine.Moment) string {
+	if !n.isCausedByRefusal(at) {
 		return ""
 	}
-	k, _ := n.refuser(stateAt(at, at.Harm))
+	k, _ := n.findWrongRefusal(stateAt(at, at.Harm))
 	switch v := n.rules[k].Version; {
 	case v.CountsMarkers:
 		return "DeleteBucket takes a purged snapshot for a live one until this OM has flushed and evicted the purge. Each OM flushes when it likes."
@@ -188,9 +190,9 @@ func (n narrator) whyDiverges(at engine.Moment) string {
 	return ""
 }
 
-func (n narrator) heldBeforeRefusal(at engine.Moment) string {
-	k, entry := n.refuser(stateAt(at, at.Harm))
-	if !n.hasRefuser(at) || at.Step == 0 {
+func (n narrator) refusalCondition(at engine.Moment) string {
+	k, entry := n.findWrongRefusal(stateAt(at, at.Harm))
+	if !n.isCausedByRefusal(at) || at.Step == 0 {
 		return ""
 	}
 	before, after := &stateAt(at, at.Step-1).oms[k], &stateAt(at, at.Step).oms[k]
@@ -210,7 +212,7 @@ func (n narrator) heldBeforeRefusal(at engine.Moment) string {
 
 func (n narrator) divergenceEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	keeper, _ := n.split(s)
+	keeper, _ := n.keeperAndDeleter(s)
 	change := kit.FirstStep(at.Trace, func(earlier *state) bool { return earlier.leader != s.leader })
 	switch {
 	case keeper == "":
@@ -221,14 +223,15 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	return kit.Only(n.hasDeleted(&s.oms[s.leader]), "If "+keeper+" becomes the leader, clients see the deleted bucket again.")
 }
 
-func waitsInVain(o *om.OM) bool { return o.Waiting && o.Paused }
+func waitsForPausedFlush(o *om.OM) bool { return o.Waiting && o.Paused }
 
-// stall says why an OM never answers a DeleteBucket, and what follows from that.
-func (n narrator) stall(at engine.Moment) (broken, cause, effect string) {
+// describeStall returns the texts for an OM that never answers a DeleteBucket: what is wrong, why,
+// and the effect.
+func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string) {
 	s := stateAt(at, at.Harm)
 	const paused = "DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread."
-	if k := slices.IndexFunc(s.oms[:n.n], func(o om.OM) bool { return waitsInVain(&o) }); k >= 0 {
-		if slices.ContainsFunc(s.oms[k+1:n.n], func(o om.OM) bool { return waitsInVain(&o) }) {
+	if k := slices.IndexFunc(s.oms[:n.n], func(o om.OM) bool { return waitsForPausedFlush(&o) }); k >= 0 {
+		if slices.ContainsFunc(s.oms[k+1:n.n], func(o om.OM) bool { return waitsForPausedFlush(&o) }) {
 			return "several OMs wait for ever for their paused flush threads", paused, "They apply no later entry until their flush threads resume."
 		}
 		return omArgs[k].Name + " waits for ever for its paused flush thread", paused, omArgs[k].Name + " applies no later entry until its flush thread resumes."
@@ -248,20 +251,20 @@ func (n narrator) stall(at engine.Moment) (broken, cause, effect string) {
 	return "DeleteBucket never enters the log", cause, ""
 }
 
-// progress describes the rule that every DeleteBucket returns.
-func (n narrator) progress() engine.RuleEnding {
+// progressEnding describes the rule that every DeleteBucket returns.
+func (n narrator) progressEnding() engine.RuleEnding {
 	return engine.RuleEnding{Name: "progress", Label: "no answer", Risk: "a DeleteBucket can get stuck", Threat: kit.Text("an OM will never answer DeleteBucket"),
-		Broken: func(at engine.Moment) string { broken, _, _ := n.stall(at); return broken },
-		Cause:  func(at engine.Moment) string { _, cause, _ := n.stall(at); return cause },
-		Effect: func(at engine.Moment) string { _, _, effect := n.stall(at); return effect },
+		Broken: func(at engine.Moment) string { broken, _, _ := n.describeStall(at); return broken },
+		Cause:  func(at engine.Moment) string { _, cause, _ := n.describeStall(at); return cause },
+		Effect: func(at engine.Moment) string { _, _, effect := n.describeStall(at); return effect },
 	}
 }
 
-func (n narrator) limit(at engine.Moment) string {
-	return kit.Only(n.name(stateAt(at, at.Harm), waitsInVain) != "", "limit-paused")
+func (n narrator) knownLimitPreset(at engine.Moment) string {
+	return kit.Only(n.firstOMWhere(stateAt(at, at.Harm), waitsForPausedFlush) != "", "limit-paused")
 }
 
-func (n narrator) well(at engine.Moment) string {
+func (n narrator) goodEndingText(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	var waited []string
 	for k := range n.n {
@@ -269,7 +272,7 @@ func (n narrator) well(at engine.Moment) string {
 			waited = append(waited, omArgs[k].Name)
 		}
 	}
-	switch isEverywhere := n.name(s, func(o *om.OM) bool { return !n.hasDeleted(o) }) == ""; {
+	switch isEverywhere := n.firstOMWhere(s, func(o *om.OM) bool { return !n.hasDeleted(o) }) == ""; {
 	case !isEverywhere:
 		return kit.Only(kit.Keeps(at.Trace, "log-function"), "no OM gives a response that the log does not imply")
 	case len(waited) == 1:
@@ -290,7 +293,7 @@ func (n narrator) hasDeleted(o *om.OM) bool {
 	return false
 }
 
-func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) describeVersionDifference(at engine.Moment, shipped engine.Trace) string {
 	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
 	for k := range n.n {
 		for _, i := range n.deletes {
@@ -306,7 +309,7 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 	return ""
 }
 
-func (n narrator) instead(at engine.Moment) string {
+func (n narrator) describeBlockedEvent(at engine.Moment) string {
 	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
 	for k := range n.n {
 		switch o := &s.oms[k]; {

@@ -13,23 +13,23 @@ const maxOMs = 3
 // state is the whole system: the OMs over one log.
 type state struct {
 	oms    [maxOMs]om.OM
-	last   int8          // last entry that is in the log
-	leader int8          // which OM leads
-	reads  [maxOMs]found // what the client's last read of the bucket found, per OM
+	last   int8               // last entry that is in the log
+	leader int8               // which OM leads
+	reads  [maxOMs]readResult // what the client's last read of the bucket found, per OM
 }
 
-// found is what a client sees of the bucket.
-type found int8
+// A readResult is what a client saw of the bucket.
+type readResult int8
 
 const (
-	notRead found = iota
+	notRead readResult = iota
 	bucketFound
 	bucketNotFound
 )
 
 var (
-	foundNames = [...]string{"-", "found", "BUCKET_NOT_FOUND"}
-	foundSays  = [...]string{"not asked yet", "the bucket exists", "no such bucket"}
+	readResultNames = [...]string{"-", "found", "BUCKET_NOT_FOUND"}
+	readResultTexts = [...]string{"not asked yet", "the bucket exists", "no such bucket"}
 )
 
 // model has the parts of a setup that do not change in a run.
@@ -45,9 +45,9 @@ type model struct {
 	guarded [om.MaxLog]bool // those of deletes that must not delete their bucket
 }
 
-// gate is the leader's condition for submitting SnapshotPurge: it has
-// flushed the DeleteSnapshot
-// (OmSnapshotManager.areSnapshotChangesFlushedToDB). open: there is none.
+// A gate is the leader's condition for submitting SnapshotPurge: it must have flushed the
+// DeleteSnapshot (OmSnapshotManager.areSnapshotChangesFlushedToDB). If open is set, there is no
+// condition.
 type gate struct {
 	open  bool
 	purge int8 // the entry that waits for it
@@ -55,14 +55,14 @@ type gate struct {
 }
 
 func newModel(u engine.Setup) *model {
-	m := &model{setup: u, n: 2, log: logOf(u)}
+	m := &model{setup: u, n: 2, log: logForSetup(u)}
 	if u.Is("oms", "3") {
 		m.n = 3
 	}
-	m.buckets = bucketsOf(u)
-	m.gate = gateOf(u, m.log)
+	m.buckets = initialBuckets(u)
+	m.gate = newGate(u, m.log)
 	for i := range m.rules {
-		m.rules[i] = om.Rules{Number: int8(i + 1), Log: m.log, Split: splitOf(u), Version: versionOf(u, fmt.Sprintf("om%d", i+1))}
+		m.rules[i] = om.Rules{Number: int8(i + 1), Log: m.log, Split: batchSplitting(u), Version: omVersion(u, fmt.Sprintf("om%d", i+1))}
 	}
 	m.due = make([]om.Answer, len(m.log)+1)
 	for i := int8(1); int(i) <= len(m.log); i++ {
@@ -75,7 +75,7 @@ func newModel(u engine.Setup) *model {
 	return m
 }
 
-func (m *model) start() state {
+func (m *model) initialState() state {
 	s := state{last: int8(len(m.log))}
 	for i := range m.n {
 		s.oms[i] = om.New(m.buckets...)
@@ -86,32 +86,32 @@ func (m *model) start() state {
 	return s
 }
 
-// submit puts SnapshotPurge and what follows it into the log once the leader
-// has flushed the DeleteSnapshot.
-func (m *model) submit(s *state) {
+// submitPurgeIfFlushed puts SnapshotPurge and what follows it into the log once the leader has
+// flushed the DeleteSnapshot.
+func (m *model) submitPurgeIfFlushed(s *state) {
 	if s.last < int8(len(m.log)) && s.oms[s.leader].Flushed >= m.gate.after {
 		s.last = int8(len(m.log))
 	}
 }
 
-// machine is the scenario's machine for a setup.
-func machine(u engine.Setup) engine.Machine { return engine.Compile(newModel(u).system()) }
+// buildMachine compiles the model of a setup.
+func buildMachine(u engine.Setup) engine.Machine { return engine.Compile(newModel(u).engineModel()) }
 
-// system is the model as data.
-func (m *model) system() engine.Model[state] {
+// engineModel returns the model in the form that [engine.Compile] takes.
+func (m *model) engineModel() engine.Model[state] {
 	return engine.Model[state]{
-		Init:       m.start(),
+		Init:       m.initialState(),
 		Actions:    m.actions(),
 		Properties: m.properties(),
 		Panels:     m.panels(),
-		Scene:      m.scene,
-		Differs:    m.difference,
+		Scene:      m.drawScene,
+		Differs:    m.compareReplicas,
 		Names:      engine.Names{"answer": om.AnswerNames()},
 	}
 }
 
-// logOf builds the log of a setup.
-func logOf(u engine.Setup) om.Log {
+// logForSetup builds the log of a setup.
+func logForSetup(u engine.Setup) om.Log {
 	create, remove, purge := om.Entry{Op: om.CreateSnapshot}, om.Entry{Op: om.DeleteSnapshot}, om.Entry{Op: om.SnapshotPurge}
 	deleteB := om.Entry{Op: om.DeleteBucket}
 	var log om.Log
@@ -147,7 +147,7 @@ func logOf(u engine.Setup) om.Log {
 	return log
 }
 
-func bucketsOf(u engine.Setup) []int8 {
+func initialBuckets(u engine.Setup) []int8 {
 	var buckets []int8
 	if !u.Is("log", "new-bucket") {
 		buckets = append(buckets, om.BucketB)
@@ -158,7 +158,7 @@ func bucketsOf(u engine.Setup) []int8 {
 	return buckets
 }
 
-func gateOf(u engine.Setup, log om.Log) gate {
+func newGate(u engine.Setup, log om.Log) gate {
 	g := gate{open: true}
 	for i := int8(1); int(i) <= len(log); i++ {
 		switch log.At(i).Op {
@@ -171,12 +171,13 @@ func gateOf(u engine.Setup, log om.Log) gate {
 	return g
 }
 
-func splitOf(u engine.Setup) om.Split {
+func batchSplitting(u engine.Setup) om.Split {
 	return map[string]om.Split{"both": om.SplitBoth, "create": om.SplitCreate, "none": om.SplitNone}[u.Get("split")]
 }
 
-// versionOf returns the mechanisms of an OM, with its own switch for lookups.
-func versionOf(u engine.Setup, name string) om.Version {
+// omVersion returns how the named OM behaves in a setup: its version, and its switch for bucket
+// lookups.
+func omVersion(u engine.Setup, name string) om.Version {
 	v := map[string]om.Version{
 		"shipped":           {CountsMarkers: true, ReadsRawRows: true},
 		"skip-marker":       {ReadsRawRows: true},

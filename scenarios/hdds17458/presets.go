@@ -11,7 +11,7 @@ const (
 	report = early + late + settle
 )
 
-// presets are runs to look at. All their events happen.
+// presets returns the runs worth looking at. Every event of each can happen.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "agreement", Setup: "shipped", Events: report,

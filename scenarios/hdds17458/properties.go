@@ -11,21 +11,21 @@ import (
 // bucket. With a live snapshot that would be an error.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
-		engine.Always("agreement", "The replicas agree", m.disagreement),
-		engine.Always("state-agreement", "The replicas flush the same data", m.divergence),
-		engine.Always("log-function", "A response depends only on the log", m.strayAnswer),
-		engine.Always("no-termination", "No OM terminates", m.termination),
-		engine.Always("no-false-delete", "A snapshot protects its bucket", m.falseDelete),
-		engine.Eventually("progress", "Every DeleteBucket returns, unless its OM is down", m.unanswered),
+		engine.Always("agreement", "The replicas agree", m.checkAgreement),
+		engine.Always("state-agreement", "The replicas flush the same data", m.checkStateAgreement),
+		engine.Always("log-function", "A response depends only on the log", m.checkAnswersFollowLog),
+		engine.Always("no-termination", "No OM terminates", m.checkNoTermination),
+		engine.Always("no-false-delete", "A snapshot protects its bucket", m.checkNoFalseDelete),
+		engine.Eventually("progress", "Every DeleteBucket returns, unless its OM is down", m.checkAllAnswered),
 	}
 	if slices.ContainsFunc(m.deletes, func(i int) bool { return m.due[i] == om.OK }) {
-		all = append(all, engine.Reachable("delete-succeeds", "The bucket can be deleted", m.neverDeleted))
+		all = append(all, engine.Reachable("delete-succeeds", "The bucket can be deleted", m.checkBucketDeleted))
 	}
 	return all
 }
 
-// disagreement: two OMs that ran an entry gave different answers.
-func (m *model) disagreement(s *state) engine.Reason {
+// checkAgreement fails if two OMs have answered the same entry differently.
+func (m *model) checkAgreement(s *state) engine.Reason {
 	for i := 1; i <= len(m.log); i++ {
 		first := -1
 		for k := range m.n {
@@ -35,15 +35,15 @@ func (m *model) disagreement(s *state) engine.Reason {
 			case first < 0:
 				first = k
 			case a != s.oms[first].Answers[i]:
-				return m.differently(i, first, k, s.oms[first].Answers[i], a)
+				return m.disagreementReason(i, first, k, s.oms[first].Answers[i], a)
 			}
 		}
 	}
 	return engine.Reason{}
 }
 
-// differently explains two different answers to entry i. It points to the wrong one.
-func (m *model) differently(i, x, y int, first, second om.Answer) engine.Reason {
+// disagreementReason explains two different answers to entry i. It points to the wrong one.
+func (m *model) disagreementReason(i, x, y int, first, second om.Answer) engine.Reason {
 	wrong := y
 	if first != m.due[i] {
 		wrong = x
@@ -59,9 +59,9 @@ func (m *model) differently(i, x, y int, first, second om.Answer) engine.Reason 
 		i, x+1, int(first), y+1, int(second), wrong+1)
 }
 
-// divergence: two settled OMs at the same flushed entry have different rows. An
-// OM that has terminated cannot come to agree, so it counts as diverged.
-func (m *model) divergence(s *state) engine.Reason {
+// checkStateAgreement fails if two settled OMs have flushed the same entries but have different
+// rows. An OM that has terminated cannot come to agree, so it counts as diverged.
+func (m *model) checkStateAgreement(s *state) engine.Reason {
 	for k := range m.n {
 		if s.oms[k].Process == om.Terminated {
 			return engine.Because("om{0} has terminated, so its RocksDB never catches up with the other replicas @ om{0}/state", k+1)
@@ -69,7 +69,7 @@ func (m *model) divergence(s *state) engine.Reason {
 	}
 	for a := range m.n {
 		for b := a + 1; b < m.n; b++ {
-			if why := differ(&s.oms[a], &s.oms[b], a, b); !why.Well() {
+			if why := compareFlushedRows(&s.oms[a], &s.oms[b], a, b); !why.Well() {
 				return why
 			}
 		}
@@ -77,7 +77,7 @@ func (m *model) divergence(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-func differ(x, y *om.OM, a, b int) engine.Reason {
+func compareFlushedRows(x, y *om.OM, a, b int) engine.Reason {
 	if !x.Settled() || !y.Settled() || x.Flushed != y.Flushed {
 		return engine.Reason{}
 	}
@@ -96,20 +96,20 @@ func differ(x, y *om.OM, a, b int) engine.Reason {
 	return engine.Reason{}
 }
 
-// strayAnswer: an OM answered a DeleteBucket otherwise than the log implies.
-func (m *model) strayAnswer(s *state) engine.Reason {
+// checkAnswersFollowLog fails if an OM has answered a DeleteBucket otherwise than the log implies.
+func (m *model) checkAnswersFollowLog(s *state) engine.Reason {
 	for _, i := range m.deletes {
 		for k := range m.n {
 			if a := s.oms[k].Answers[i]; a != om.NoAnswer && a != m.due[i] {
-				return stray(i, k, m.due[i], a)
+				return wrongAnswerReason(i, k, m.due[i], a)
 			}
 		}
 	}
 	return engine.Reason{}
 }
 
-// stray explains a wrong answer to the DeleteBucket at entry i.
-func stray(i, k int, due, a om.Answer) engine.Reason {
+// wrongAnswerReason explains a wrong answer to the DeleteBucket at entry i.
+func wrongAnswerReason(i, k int, due, a om.Answer) engine.Reason {
 	switch {
 	case due == om.OK && a == om.ContainsSnapshot:
 		return engine.Because("om{1} returned CONTAINS_SNAPSHOT, although the last snapshot is purged @ om{1}/answer/{0}", i, k+1)
@@ -119,8 +119,8 @@ func stray(i, k int, due, a om.Answer) engine.Reason {
 	return engine.Because("om{1} returned {2:answer} for entry {0}, where the log implies {3:answer} @ om{1}/answer/{0}", i, k+1, int(a), int(due))
 }
 
-// termination: the flush thread of an OM has ended its process.
-func (m *model) termination(s *state) engine.Reason {
+// checkNoTermination fails if the flush thread of an OM has ended its process.
+func (m *model) checkNoTermination(s *state) engine.Reason {
 	for k := range m.n {
 		if s.oms[k].Process == om.Terminated {
 			return engine.Because("om{0} terminated, because its flush of CreateSnapshot could not look up the bucket @ om{0}/state", k+1)
@@ -129,8 +129,8 @@ func (m *model) termination(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// falseDelete: a bucket was deleted under a snapshot that is not purged.
-func (m *model) falseDelete(s *state) engine.Reason {
+// checkNoFalseDelete fails if an OM has deleted a bucket with a snapshot that is not purged.
+func (m *model) checkNoFalseDelete(s *state) engine.Reason {
 	for _, i := range m.deletes {
 		for k := range m.n {
 			if m.guarded[i] && s.oms[k].Answers[i] == om.OK {
@@ -141,9 +141,9 @@ func (m *model) falseDelete(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// unanswered: an OM that is up has not answered a DeleteBucket yet. One that has installed a
-// checkpoint past that entry never applies it, and owes no answer.
-func (m *model) unanswered(s *state) engine.Reason {
+// checkAllAnswered fails while an OM that is up has not answered a DeleteBucket. One that has
+// installed a checkpoint past that entry never applies it, and owes no answer.
+func (m *model) checkAllAnswered(s *state) engine.Reason {
 	for _, i := range m.deletes {
 		for k := range m.n {
 			if s.oms[k].Process == om.Up && s.oms[k].Answers[i] == om.NoAnswer && int(s.oms[k].Applied) < i {
@@ -154,8 +154,8 @@ func (m *model) unanswered(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// neverDeleted: no OM has answered OK to a DeleteBucket and flushed it.
-func (m *model) neverDeleted(s *state) engine.Reason {
+// checkBucketDeleted fails until an OM has answered OK to a DeleteBucket and flushed it.
+func (m *model) checkBucketDeleted(s *state) engine.Reason {
 	for _, i := range m.deletes {
 		for k := range m.n {
 			if s.oms[k].Answers[i] == om.OK && int(s.oms[k].Flushed) >= i {

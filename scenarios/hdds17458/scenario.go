@@ -2,6 +2,10 @@
 // OM deletes the bucket only if it has flushed the purge. So the replicas differ.
 //
 // om1 is r1 of the report. It flushes early, and leads at the start. om2 is r2.
+//
+// Begin with model.go for the state, actions.go for the events and properties.go for the rules.
+// What one OM does is in package [interleave/engine/ozone/om]. The other files describe the report
+// and draw it.
 package hdds17458
 
 import (
@@ -16,7 +20,7 @@ import (
 //go:embed *.txt stories
 var files embed.FS
 
-// Scenario is the report as data.
+// Scenario returns the scenario of HDDS-17458.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-17458", Issue: "HDDS-17458", Revision: 2,
@@ -54,12 +58,12 @@ func Scenario() *engine.Scenario {
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
-		Scope:      scope,
+		Scope:      scopeText,
 		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // which the fix that the report rejects breaks
-		Build:      machine,
-		Ending:     ending,
+		Build:      buildMachine,
+		Ending:     newEnding,
 		EventKinds: eventKinds,
-		Bounds:     bounds,
+		Bounds:     boundsText,
 		Anchors:    []string{om.Anchors()},
 		Symptoms:   symptoms(),
 		LeavesOut: []string{
@@ -75,12 +79,47 @@ func Scenario() *engine.Scenario {
 	})
 }
 
-// bounds returns the size of a setup in words.
-func bounds(u engine.Setup) string {
+// boundsText returns the size of a setup in words.
+func boundsText(u engine.Setup) string {
 	numbers := []string{"no", "one", "two", "three", "four", "five", "six", "seven"}
-	log := numbers[len(logOf(u))] + " log entries"
-	if len(logOf(u)) == 1 {
+	log := numbers[len(logForSetup(u))] + " log entries"
+	if len(logForSetup(u)) == 1 {
 		log = "one log entry"
 	}
 	return map[string]string{"2": "two", "3": "three"}[u.Get("oms")] + " OMs, " + log
+}
+
+// The answers to "How bad is it?" and "Which releases?".
+const (
+	severity = "The OMs' databases diverge, and no fault is needed. After a leader change, clients can see a bucket that they were told is " +
+		"deleted. Only a checkpoint install repairs that. If the leader is the one that refuses, the client's retry makes the OMs agree " +
+		"again. With the patch, a DeleteBucket that finds a purged snapshot in the cache waits for a flush, and so do all later writes: " +
+		"normally milliseconds, up to about a second on an idle OM, and longer if the flush itself waits."
+	releases = "The report names no release. It found the bug on master, at commit a5814528."
+)
+
+// scopeText returns which cases a search of a setup covers.
+func scopeText(u engine.Setup) string {
+	return boundsText(u) + kit.Only(u.Is("pause", "off"), ", every flush finishes") + kit.Only(u.Is("crash", "off"), ", no crash")
+}
+
+// questions returns the questions that the page about the report offers.
+func questions() []engine.Question {
+	return []engine.Question{
+		{Words: "Can om2 delete the bucket while om1 refuses to?", Ask: "om1/answer/4=CONTAINS_SNAPSHOT om2/answer/4=OK"},
+		{Words: "Can the bucket stay in only one RocksDB, after both OMs have flushed everything?", Ask: "om1/flushed=4 om2/flushed=4 bucket/b differs"},
+		{Words: "With the patch, can the bucket still stay in only one RocksDB?", Ask: "om1/flushed=4 om2/flushed=4 bucket/b differs", Setup: "patched"},
+	}
+}
+
+// eventKinds are the slots for events on a node.
+var eventKinds = []engine.EventKind{
+	{Actions: []string{"apply", "resume"}, Idle: "nothing to apply", OneAtATime: true},
+	{Actions: []string{"swap", "flush", "idle"}, Idle: "nothing to flush", OneAtATime: true},
+	{Actions: []string{"evict"}, Idle: "nothing to evict"},
+	{Actions: []string{"pause", "unpause"}, Idle: "no pause", OneAtATime: true},
+	{Actions: []string{"open-reader", "close-reader"}, Idle: "no reader", OneAtATime: true},
+	{Actions: []string{"crash", "restart"}, Idle: "no crash", OneAtATime: true},
+	{Actions: []string{"elect"}, Idle: "no election"},
+	{Actions: []string{"install"}, Idle: "no checkpoint"},
 }

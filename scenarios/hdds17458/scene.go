@@ -9,9 +9,9 @@ import (
 	"interleave/engine/scene"
 )
 
-// scene draws the OMs side by side, and above them the client if it can read.
-func (m *model) scene(s *state, c scene.Context) scene.Scene {
-	drawing := scene.Scene{Outlook: m.outlook(s)}
+// drawScene draws the OMs side by side, and above them the client if it can read.
+func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
+	drawing := scene.Scene{Outlook: m.waitingText(s)}
 	if m.setup.Is("leader-change", "on") {
 		drawing.Nodes = append(drawing.Nodes, m.clientNode(s, c))
 	}
@@ -43,16 +43,16 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 		cache.Span, db.Span = 0, 0
 	}
 	node.Places = slices.Concat([]scene.Place{log}, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), []scene.Place{cache, db})
-	node.Places = append(node.Places, m.obstacles(o, r)...)
-	for _, i := range m.contested() {
+	node.Places = append(node.Places, m.flushObstaclePlaces(o, r)...)
+	for _, i := range m.contestedEntries() {
 		node.Places = append(node.Places, o.ResponsePlace(r, i))
 	}
 	m.markViolation(node, s, k, c)
 	return node
 }
 
-// contested returns the entries whose response can differ from OM to OM.
-func (m *model) contested() []int8 {
+// contestedEntries returns the entries whose response can differ from OM to OM.
+func (m *model) contestedEntries() []int8 {
 	var entries []int8
 	for i := int8(m.deletes[0]); int(i) <= len(m.log); i++ {
 		if op := m.log.At(i).Op; op == om.DeleteBucket || op == om.CreateBucket || op == om.DeleteVolume {
@@ -62,8 +62,8 @@ func (m *model) contested() []int8 {
 	return entries
 }
 
-// obstacles draws what can hold up a flush in this setup.
-func (m *model) obstacles(o *om.OM, r *om.Rules) []scene.Place {
+// flushObstaclePlaces draws what can hold up a flush in this setup.
+func (m *model) flushObstaclePlaces(o *om.OM, r *om.Rules) []scene.Place {
 	var places []scene.Place
 	add := func(title, cell string, holds bool, holding, free string) {
 		item := scene.Item{Text: free, Cells: om.Drawing(r.Name()).Cells(cell)}
@@ -103,8 +103,8 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 
 var readTexts = [...]string{notRead: "–", bucketFound: "b exists", bucketNotFound: "b not found"}
 
-// outlook says who waits for a flush, which is what the patch adds.
-func (m *model) outlook(s *state) string {
+// waitingText returns a sentence about the OM that waits for a flush, or "". Only the patch waits.
+func (m *model) waitingText(s *state) string {
 	for k := range m.n {
 		switch o, name := &s.oms[k], omArgs[k].Name; {
 		case !o.Waiting:
@@ -121,9 +121,9 @@ func (m *model) outlook(s *state) string {
 	return ""
 }
 
-// difference compares each OM with om1: how far it has applied and flushed, and its rows. What is
-// left to evict counts only while an entry is left that could find it.
-func (m *model) difference(s *state) engine.Reason {
+// compareReplicas compares each OM with om1: how far it has applied and flushed, and its rows. What
+// is left to evict counts only while an entry is left that could find it.
+func (m *model) compareReplicas(s *state) engine.Reason {
 	first := &s.oms[0]
 	for k := 1; k < m.n; k++ {
 		switch o := &s.oms[k]; {

@@ -7,7 +7,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// versions are the versions of an OM.
+// versions returns the versions that an OM can run.
 func versions() []engine.Option {
 	return []engine.Option{
 		{Key: "shipped", Title: "as shipped", Note: "a delete marker in the cache counts as a snapshot, and so does a row in RocksDB",

@@ -50,7 +50,7 @@ func symptoms() symptom.Guide {
 
 // diagnose judges the lines about one bucket.
 func diagnose(e symptom.Evidence) symptom.Diagnosis {
-	if deleted, refused, ok := twoAnswers(e); ok {
+	if deleted, refused, ok := findConflictingAnswers(e); ok {
 		return symptom.Diagnosis{
 			Answer: symptom.Bug, Lines: []symptom.Seen{deleted, refused},
 			Reason: fmt.Sprintf("%s deleted the bucket %s, and %s refused the same request because of a snapshot.", deleted.Node, e.Subject, refused.Node),
@@ -73,7 +73,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 			d.Lines, d.Reason = refused, fmt.Sprintf("Each OM refused to delete the bucket %s, and equally often.", e.Subject)
 		default:
 			return symptom.Diagnosis{
-				Answer: symptom.Maybe, Lines: append(last(e.Of(om).Find(snapshotPurged)), refused...), Advice: advice,
+				Answer: symptom.Maybe, Lines: append(lastLine(e.Of(om).Find(snapshotPurged)), refused...), Advice: advice,
 				Reason: fmt.Sprintf("%s refused to delete the bucket %s, though its log shows no snapshot that was still in use. Another OM may have deleted it.", refused[0].Node, e.Subject),
 			}
 		}
@@ -82,7 +82,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		return d
 	}
 	_, _, emptied := replaySnapshots(e)
-	if deleted := last(e.Find(bucketDeleted)); emptied != nil && (deleted != nil || !hasAudit(e) && purges != nil) {
+	if deleted := lastLine(e.Find(bucketDeleted)); emptied != nil && (deleted != nil || !hasAudit(e) && purges != nil) {
 		return symptom.Diagnosis{
 			Answer: symptom.Maybe, Lines: append(emptied, deleted...), Weak: deleted == nil,
 			Reason: fmt.Sprintf("The last snapshot of the bucket %s was removed. The log of one OM does not show whether another then refused to delete the bucket.", e.Subject),
@@ -92,10 +92,10 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	return d
 }
 
-// twoAnswers returns the lines in which one OM deletes the bucket and another refuses the same request.
-// Audit logs number the requests. Without numbers, the first OM must have refused none, and both
-// must have purged the same snapshots.
-func twoAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, found bool) {
+// findConflictingAnswers returns the lines in which one OM deletes the bucket and another refuses
+// the same request. Audit logs number the requests. Without numbers, the first OM must have refused
+// none, and both must have purged the same snapshots.
+func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, found bool) {
 	for _, deleter := range e.Logs {
 		a := e.Of(deleter)
 		deletions := a.Find(bucketDeleted)
@@ -105,7 +105,7 @@ func twoAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, found bool) 
 		}
 		for _, refuser := range e.Logs {
 			b := e.Of(refuser)
-			certain := slices.DeleteFunc(refusals(b), func(s symptom.Seen) bool { return !hasSnapshotCause(s) })
+			certain := slices.DeleteFunc(refusalLines(b), func(s symptom.Seen) bool { return !hasSnapshotCause(s) })
 			if refuser == deleter || deletions == nil || len(certain) == 0 || hasReplayed(a) || hasReplayed(b) {
 				continue
 			}
@@ -114,7 +114,7 @@ func twoAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, found bool) 
 					return same, s, true
 				}
 			}
-			if (!hasAudit(a) || !hasAudit(b)) && refusals(a) == nil && purgedAlike(a, b) {
+			if (!hasAudit(a) || !hasAudit(b)) && refusalLines(a) == nil && purgedSameSnapshots(a, b) {
 				return deletions[0], certain[0], true
 			}
 		}
@@ -143,8 +143,9 @@ func hasAudit(e symptom.Evidence) bool {
 	return slices.ContainsFunc(e.Lines, func(s symptom.Seen) bool { return s.Audit })
 }
 
-// purgedAlike reports whether two OMs have purged the same snapshots, and all that they created.
-func purgedAlike(a, b symptom.Evidence) bool {
+// purgedSameSnapshots reports whether two OMs have purged the same snapshots, and all that they
+// created.
+func purgedSameSnapshots(a, b symptom.Evidence) bool {
 	purged := snapshotNames(a.Find(snapshotPurged))
 	return purged != nil && slices.Equal(purged, snapshotNames(b.Find(snapshotPurged))) &&
 		slices.Equal(purged, snapshotNames(append(a.Find(snapshotCreated, snapshotPurged), b.Find(snapshotCreated)...)))
@@ -159,8 +160,9 @@ func snapshotNames(lines []symptom.Seen) []string {
 	return slices.Compact(names)
 }
 
-// refusals returns the lines in which an OM refuses to delete the bucket, unless they give another reason than a snapshot.
-func refusals(e symptom.Evidence) []symptom.Seen {
+// refusalLines returns the lines in which an OM refuses to delete the bucket, unless they give
+// another reason than a snapshot.
+func refusalLines(e symptom.Evidence) []symptom.Seen {
 	var all []symptom.Seen
 	for _, s := range e.Find(bucketRefused, bucketFailed) {
 		if hasSnapshotCause(s) || !strings.Contains(s.Cause, "OMException") {
@@ -178,7 +180,7 @@ func hasSnapshotCause(s symptom.Seen) bool {
 // countRefusals returns how many requests an OM refused. Each has a line in its log, and one in its audit log.
 func countRefusals(e symptom.Evidence) int {
 	logged, audited := 0, 0
-	for _, s := range refusals(e) {
+	for _, s := range refusalLines(e) {
 		if s.Audit {
 			audited++
 		} else if s.Name == bucketFailed {
@@ -196,7 +198,7 @@ func replaySnapshots(e symptom.Evidence) (refused []symptom.Seen, snapshot strin
 	if logged := slices.DeleteFunc(slices.Clone(lines), func(s symptom.Seen) bool { return s.Audit }); len(logged) > 0 {
 		lines = logged
 	}
-	lines = append(lines, refusals(e)...)
+	lines = append(lines, refusalLines(e)...)
 	slices.SortStableFunc(lines, func(a, b symptom.Seen) int { return cmp.Compare(a.At, b.At) })
 	inUse := map[string]bool{}
 	for _, s := range lines {
@@ -216,8 +218,8 @@ func replaySnapshots(e symptom.Evidence) (refused []symptom.Seen, snapshot strin
 	return refused, snapshot, emptied
 }
 
-// last returns the last line as a list, which is empty if there is none.
-func last(lines []symptom.Seen) []symptom.Seen {
+// lastLine returns the last line as a list, which is empty if there is none.
+func lastLine(lines []symptom.Seen) []symptom.Seen {
 	if len(lines) == 0 {
 		return nil
 	}

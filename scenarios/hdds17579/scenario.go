@@ -85,3 +85,46 @@ var leftOut = []string{
 	"Details of HDDS-17550, HDDS-16795 and RATIS-2313. The report names them, and does not say what they change.",
 	"Longer runs. There are 12 entries, two or three terms, and one crash in a term.",
 }
+
+// The answers to "How bad is it?" and "Which releases?".
+const (
+	severity = "A client can get KEY_NOT_FOUND or an empty listing for an acknowledged write, and nothing corrects that answer. The write itself " +
+		"is not lost: it appears once the new leader has applied its backlog of at most 10,000 entries. Background services can act on the " +
+		"same stale state. With the patch the leader rejects writes as well as reads until then, and clients retry."
+	releases = "1.4.0 to 2.2.1, as the report lists them. The window opened with the move to Ratis 3 (HDDS-9192)."
+)
+
+// scope returns which cases a search of a setup covers.
+func scope(u engine.Setup) string {
+	reads := map[string]string{
+		"none": "no reads", "no-hint": "reads without a hint only", "linearizable": "linearizable reads only", "any": "all kinds of reads",
+	}[u.Get("reads")]
+	if reads == "" {
+		reads = u.Get("reads") + " reads only"
+	}
+	return reads + ", " + u.Get("terms") + " terms" + kit.Only(u.Is("oms", "1"), ", one OM") +
+		kit.Only(u.Is("service", "off"), ", no background service") + kit.Only(u.Is("crash", "off"), ", no crash")
+}
+
+// questions are offered on the page about the report.
+func questions() []engine.Question {
+	return []engine.Question{
+		{Words: "Can om2 report ready with two writes of term 1 in its apply queue?", Ask: `om2/status=LEADER_AND_READY om2/execution-queue="2 3"`},
+		{Words: "Can om2 return KEY_NOT_FOUND for an acknowledged write?", Ask: `om2/would/default="w1 KEY_NOT_FOUND"`},
+		{Words: "With the patch, can om2 still return KEY_NOT_FOUND for an acknowledged write?", Ask: `om2/would/default="w1 KEY_NOT_FOUND"`, Setup: "patched"},
+	}
+}
+
+// eventKinds are the slots for events on a node.
+var eventKinds = []engine.EventKind{
+	{Actions: []string{"write"}, Idle: "no write"},
+	{Actions: []string{"read"}, Idle: "no read"},
+	{Actions: []string{"replicate", "commit", "learn"}, Idle: "no Raft message"},
+	{Actions: []string{"elect"}, Idle: "no election"},
+	{Actions: []string{"apply", "conf-end", "hand", "conf"}, Idle: "nothing to apply"},
+	{Actions: []string{"swap", "flush"}, Idle: "nothing to flush", OneAtATime: true},
+	{Actions: []string{"serve", "index", "timeout"}, Idle: "no read to serve"},
+	{Actions: []string{"service-start", "service-submit"}, Idle: "no service"},
+	{Actions: []string{"release", "stall"}, Idle: "no lock"},
+	{Actions: []string{"restart", "heal", "unpause", "crash", "cut", "pause"}, Idle: "no fault"},
+}

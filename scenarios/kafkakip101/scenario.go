@@ -120,3 +120,12 @@ var challenges = []engine.Challenge{
 		Goal: "In this run m2 is lost. Change as few brokers as you can, so that it is not.", Allows: "The order of events stays. An event that cannot happen is left out.",
 		Hints: [3]string{"Find the step in which m2 leaves a log.", "The leader does nothing wrong.", "Only the broker that restarts needs the patch."}},
 }
+
+// eventKinds are the slots for events on a node.
+var eventKinds = []engine.EventKind{
+	{Actions: []string{"produce"}, Idle: "no record to append"},
+	{Actions: []string{"request"}, Idle: "nothing to request"},
+	{Actions: []string{"receive"}, Idle: "nothing to receive"},
+	{Actions: []string{"elect", "shrink"}, Idle: "no change of ISR or leader", OneAtATime: true},
+	{Actions: []string{"crash", "restart"}, Idle: "no crash", OneAtATime: true},
+}

@@ -9,23 +9,23 @@ import (
 
 // The commands of a story that look at the step that is shown.
 
-func (t *teller) view() View { return t.trace.View(t.trace.Len()) }
+func (t *storyRunner) currentView() View { return t.trace.View(t.trace.Len()) }
 
-// show prints "om2/answer/4 = OK" for each cell that a pattern matches.
-func (t *teller) show(patterns []string) ([]string, error) {
+// printCells prints "om2/answer/4 = OK" for each cell that a pattern matches.
+func (t *storyRunner) printCells(patterns []string) ([]string, error) {
 	if len(patterns) == 0 {
 		return nil, fmt.Errorf("a cell is missing: component/table/row")
 	}
-	values := t.view().Values()
-	return t.matching("cell", patterns, len(values), func(i int) (string, string) {
+	values := t.currentView().Values()
+	return t.matchingLines("cell", patterns, len(values), func(i int) (string, string) {
 		return values[i].Key, values[i].Key + " = " + values[i].Value
 	})
 }
 
-// differ prints "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT" for each row that
-// is not the same on all replicas.
-func (t *teller) differ(patterns []string) ([]string, error) {
-	view := t.view()
+// printDifferences prints "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT" for each row that is not the
+// same on all replicas.
+func (t *storyRunner) printDifferences(patterns []string) ([]string, error) {
+	view := t.currentView()
 	var keys, told []string
 	for _, kind := range view.Kinds() {
 		panels, rows := view.Aligned(kind)
@@ -33,10 +33,10 @@ func (t *teller) differ(patterns []string) ([]string, error) {
 			if len(panels) == 1 {
 				continue
 			}
-			keys, told = append(keys, row.Key), append(told, difference(panels, row))
+			keys, told = append(keys, row.Key), append(told, describeRowDifference(panels, row))
 		}
 	}
-	lines, err := t.matching("row", patterns, len(keys), func(i int) (string, string) { return keys[i], told[i] })
+	lines, err := t.matchingLines("row", patterns, len(keys), func(i int) (string, string) { return keys[i], told[i] })
 	lines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 	if err == nil && len(lines) == 0 {
 		lines = []string{"no difference"}
@@ -44,9 +44,9 @@ func (t *teller) differ(patterns []string) ([]string, error) {
 	return lines, err
 }
 
-// difference is empty when all have the same value. Replicas with the same
-// value stand together: "om1 om3 OK ≠ om2 CONTAINS_SNAPSHOT".
-func difference(panels []Panel, row Row) string {
+// describeRowDifference returns the values of a row with the replicas that have them, such as "om1
+// om3 OK ≠ om2 CONTAINS_SNAPSHOT". It returns "" if all agree.
+func describeRowDifference(panels []Panel, row Row) string {
 	if !row.Differs {
 		return ""
 	}
@@ -65,18 +65,17 @@ func difference(panels []Panel, row Row) string {
 	return row.Key + ": " + strings.Join(groups, " ≠ ")
 }
 
-// verdict prints "agreement holds" for each property.
-func (t *teller) verdict(patterns []string) ([]string, error) {
+// printVerdicts prints "agreement holds" for each property.
+func (t *storyRunner) printVerdicts(patterns []string) ([]string, error) {
 	verdicts := t.trace.Steps[t.trace.Len()].Verdicts
-	return t.matching("property", patterns, len(verdicts), func(i int) (string, string) {
-		return verdicts[i].Property, verdicts[i].line()
+	return t.matchingLines("property", patterns, len(verdicts), func(i int) (string, string) {
+		return verdicts[i].Property, verdicts[i].formatLine()
 	})
 }
 
-// matching gives the lines of the keys that a pattern matches, pattern by
-// pattern; without patterns all of them. A pattern that matches nothing is an
-// error.
-func (t *teller) matching(what string, patterns []string, n int, at func(i int) (key, line string)) ([]string, error) {
+// matchingLines returns the line of each key that a pattern matches, or all lines if there is no
+// pattern. A pattern that matches nothing is an error.
+func (t *storyRunner) matchingLines(what string, patterns []string, n int, at func(i int) (key, line string)) ([]string, error) {
 	var lines []string
 	if len(patterns) == 0 {
 		for i := range n {
@@ -103,9 +102,8 @@ func (t *teller) matching(what string, patterns []string, n int, at func(i int) 
 	return lines, nil
 }
 
-// next prints "f2 om2 flushes entry 1, CreateSnapshot s1" for each event that
-// can happen.
-func (t *teller) next(args []string) ([]string, error) {
+// printEnabled prints "f2 om2 flushes entry 1, CreateSnapshot s1" for each event that can happen.
+func (t *storyRunner) printEnabled(args []string) ([]string, error) {
 	if len(args) > 0 {
 		return nil, fmt.Errorf("next takes no words")
 	}
@@ -120,9 +118,9 @@ func (t *teller) next(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// can prints "r2 can happen: om2 goes on with entry 4, DeleteBucket b", or
-// "r2 cannot happen:" and the reason, for each event.
-func (t *teller) can(args []string) ([]string, error) {
+// printCanHappen prints "r2 can happen: om2 goes on with entry 4, DeleteBucket b", or "r2 cannot
+// happen:" and the reason, for each event.
+func (t *storyRunner) printCanHappen(args []string) ([]string, error) {
 	events, unknown := t.scenario.Schedule(strings.Join(args, " "))
 	switch {
 	case unknown != nil:
@@ -144,9 +142,9 @@ func (t *teller) can(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// log prints "om2 ERROR OMBucketDeleteRequest: Delete bucket failed …" for each
-// line that the step that is shown logs, of one component or of all.
-func (t *teller) log(args []string) ([]string, error) {
+// printLog prints "om2 ERROR OMBucketDeleteRequest: Delete bucket failed …" for each line that the
+// step that is shown logs, of one component or of all.
+func (t *storyRunner) printLog(args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, fmt.Errorf("log takes one component")
 	}
@@ -162,9 +160,9 @@ func (t *teller) log(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// blocked prints "r2 DeleteBucket waits for om2's double buffer: 2 flushes to
-// go" for each event that cannot happen, of one component or of all.
-func (t *teller) blocked(args []string) ([]string, error) {
+// printBlocked prints "r2 DeleteBucket waits for om2's double buffer: 2 flushes to go" for each
+// event that cannot happen, of one component or of all.
+func (t *storyRunner) printBlocked(args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, fmt.Errorf("blocked takes one component")
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Scene is where the run of a story stands after a block's command.
+// Scene is the position of a story's run after a command, with the command's output.
 type Scene struct {
 	Setup    Setup
 	Preset   string   // with which the run began; empty: with a setup
@@ -17,9 +17,8 @@ type Scene struct {
 	Output   string   // what the command printed, lines without an empty one
 }
 
-// Play carries out the commands of a story, from the start of the default
-// setup on. It gives a scene a block; with an error, which names the line,
-// those before it.
+// Play executes the commands of a story, from the start of the default setup on. It returns one
+// scene for each block. An error names the line, and comes with the scenes before it.
 //
 //	setup WORDS               starts a run; prints the choices that are not the default
 //	preset NAME [to K | at K] starts a preset's run and takes its steps, or those to step K
@@ -36,21 +35,21 @@ type Scene struct {
 //
 // "at K" goes to a step of the run, ahead or back, and prints that one only.
 func (s *Scenario) Play(story Story) ([]Scene, error) {
-	var t teller
-	t.begin(s, s.Default(), nil)
+	var t storyRunner
+	t.startRun(s, s.Default(), nil)
 	var scenes []Scene
 	for _, b := range story.Blocks {
-		lines, err := commands[b.Command](&t, strings.Fields(b.Args))
+		lines, err := storyCommands[b.Command](&t, strings.Fields(b.Args))
 		if err != nil {
 			return scenes, fmt.Errorf("%s.txt:%d: %s: %w", story.Name, b.Line, b.Call(), err)
 		}
-		scenes = append(scenes, t.scene(lines))
+		scenes = append(scenes, t.currentScene(lines))
 	}
 	return scenes, nil
 }
 
-// teller is a run in the middle of a story.
-type teller struct {
+// A storyRunner executes the commands of a story, and holds the run between them.
+type storyRunner struct {
 	scenario *Scenario
 	preset   string
 	setup    Setup
@@ -58,43 +57,43 @@ type teller struct {
 	trace    Trace    // through the step that is shown
 }
 
-var commands = map[string]func(t *teller, args []string) ([]string, error){
-	"setup":   (*teller).toSetup,
-	"preset":  (*teller).toPreset,
-	"run":     (*teller).run,
-	"under":   (*teller).under,
-	"show":    (*teller).show,
-	"differ":  (*teller).differ,
-	"verdict": (*teller).verdict,
-	"next":    (*teller).next,
-	"blocked": (*teller).blocked,
-	"can":     (*teller).can,
-	"log":     (*teller).log,
+var storyCommands = map[string]func(t *storyRunner, args []string) ([]string, error){
+	"setup":   (*storyRunner).startSetup,
+	"preset":  (*storyRunner).startPreset,
+	"run":     (*storyRunner).runEvents,
+	"under":   (*storyRunner).replayUnder,
+	"show":    (*storyRunner).printCells,
+	"differ":  (*storyRunner).printDifferences,
+	"verdict": (*storyRunner).printVerdicts,
+	"next":    (*storyRunner).printEnabled,
+	"blocked": (*storyRunner).printBlocked,
+	"can":     (*storyRunner).printCanHappen,
+	"log":     (*storyRunner).printLog,
 }
 
-func commandList() string {
-	return "the commands are " + strings.Join(slices.Sorted(maps.Keys(commands)), ", ")
+func commandListText() string {
+	return "the commands are " + strings.Join(slices.Sorted(maps.Keys(storyCommands)), ", ")
 }
 
-func (t *teller) begin(s *Scenario, setup Setup, schedule Schedule) {
-	*t = teller{s, "", setup, schedule, Replay(setup.Machine(), nil)}
+func (t *storyRunner) startRun(s *Scenario, setup Setup, schedule Schedule) {
+	*t = storyRunner{s, "", setup, schedule, Replay(setup.Machine(), nil)}
 }
 
-func (t *teller) scene(lines []string) Scene {
+func (t *storyRunner) currentScene(lines []string) Scene {
 	return Scene{t.setup, t.preset, t.schedule, t.trace.Len(), strings.Join(lines, "\n")}
 }
 
-func (t *teller) toSetup(words []string) ([]string, error) {
+func (t *storyRunner) startSetup(words []string) ([]string, error) {
 	setup, err := t.scenario.Setup(strings.Join(words, " "))
 	if err != nil {
 		return nil, err
 	}
-	t.begin(t.scenario, setup, nil)
-	return t.choices(), nil
+	t.startRun(t.scenario, setup, nil)
+	return t.changedChoices(), nil
 }
 
-// choices are those that differ from the default setup, in one line or none.
-func (t *teller) choices() []string {
+// changedChoices returns a line with the choices that differ from the default setup, or nil.
+func (t *storyRunner) changedChoices() []string {
 	var words []string
 	for _, a := range t.setup.Against(t.scenario.Default()) {
 		words = append(words, a.Key+"="+a.Choice)
@@ -105,7 +104,7 @@ func (t *teller) choices() []string {
 	return []string{strings.Join(words, " ")}
 }
 
-func (t *teller) toPreset(args []string) ([]string, error) {
+func (t *storyRunner) startPreset(args []string) ([]string, error) {
 	if len(args) == 0 {
 		return nil, fmt.Errorf("a name is missing: viz list %s prints them", t.scenario.ID)
 	}
@@ -113,19 +112,19 @@ func (t *teller) toPreset(args []string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.begin(t.scenario, setup, schedule)
+	t.startRun(t.scenario, setup, schedule)
 	t.preset = args[0]
-	lines, err := t.move(args[1:], false)
-	return append(t.choices(), lines...), err
+	lines, err := t.moveAlongSchedule(args[1:], false)
+	return append(t.changedChoices(), lines...), err
 }
 
-func (t *teller) run(args []string) ([]string, error) {
+func (t *storyRunner) runEvents(args []string) ([]string, error) {
 	verbose := len(args) > 0 && args[0] == "-v"
 	if verbose {
 		args = args[1:]
 	}
 	if len(args) == 0 || args[0] == "to" || args[0] == "at" {
-		return t.move(args, verbose)
+		return t.moveAlongSchedule(args, verbose)
 	}
 	events, unknown := t.scenario.Schedule(strings.Join(args, " "))
 	if unknown != nil {
@@ -133,59 +132,58 @@ func (t *teller) run(args []string) ([]string, error) {
 	}
 	var lines []string
 	for _, e := range events {
-		lines = append(lines, t.step(e, verbose)...)
+		lines = append(lines, t.takeStep(e, verbose)...)
 	}
 	return lines, nil
 }
 
-// move takes the steps that lie ahead, all of them or "to" one, or it goes "at"
-// one.
-func (t *teller) move(args []string, verbose bool) ([]string, error) {
+// moveAlongSchedule executes "to K" or "at K". Without arguments it takes all remaining steps.
+func (t *storyRunner) moveAlongSchedule(args []string, verbose bool) ([]string, error) {
 	if len(args) == 0 {
-		return t.to(len(t.schedule), verbose)
+		return t.advanceTo(len(t.schedule), verbose)
 	}
 	k, err := strconv.Atoi(strings.Join(args[1:], " "))
 	switch {
 	case err == nil && args[0] == "to":
-		return t.to(k, verbose)
+		return t.advanceTo(k, verbose)
 	case err == nil && args[0] == "at":
-		return t.at(k, verbose)
+		return t.jumpTo(k, verbose)
 	}
 	return nil, fmt.Errorf(`%s is not "to" or "at" and the number of a step`, Quote(strings.Join(args, " ")))
 }
 
-func (t *teller) to(k int, verbose bool) ([]string, error) {
+func (t *storyRunner) advanceTo(k int, verbose bool) ([]string, error) {
 	from := t.trace.Len()
 	if k <= from || k > len(t.schedule) {
 		return nil, fmt.Errorf("the run stands at step %d of %d", from, len(t.schedule))
 	}
 	var lines []string
 	for _, e := range t.schedule[from:k] {
-		lines = append(lines, t.step(e, verbose)...)
+		lines = append(lines, t.takeStep(e, verbose)...)
 	}
 	return lines, nil
 }
 
-func (t *teller) at(k int, verbose bool) ([]string, error) {
+func (t *storyRunner) jumpTo(k int, verbose bool) ([]string, error) {
 	if k < 0 || k > len(t.schedule) {
 		return nil, fmt.Errorf("the run has the steps 0 to %d", len(t.schedule))
 	}
 	t.trace = Replay(t.trace.Machine, t.schedule[:k])
-	return t.lines(k, verbose), nil
+	return t.stepOutput(k, verbose), nil
 }
 
-// step takes one step. When another event lies ahead, all that does is dropped.
-func (t *teller) step(e Event, verbose bool) []string {
+// takeStep applies an event. If the schedule continues with another one, its rest is dropped.
+func (t *storyRunner) takeStep(e Event, verbose bool) []string {
 	n := t.trace.Len()
 	if n == len(t.schedule) || t.schedule[n] != e {
 		t.schedule = append(t.schedule[:n:n], e)
 	}
-	t.trace.follow(e)
-	return t.lines(n+1, verbose)
+	t.trace.applyEvent(e)
+	return t.stepOutput(n+1, verbose)
 }
 
-// under is what changing a version does: the same schedule, replayed.
-func (t *teller) under(words []string) ([]string, error) {
+// replayUnder changes the setup, replays the steps so far, and prints how the run differs.
+func (t *storyRunner) replayUnder(words []string) ([]string, error) {
 	setup, err := t.setup.Read(strings.Join(words, " "))
 	if err != nil {
 		return nil, err
@@ -193,5 +191,5 @@ func (t *teller) under(words []string) ([]string, error) {
 	before := t.trace
 	t.setup = setup
 	t.trace = Replay(setup.Machine(), t.schedule[:before.Len()])
-	return append(t.choices(), t.trace.against(before)...), nil
+	return append(t.changedChoices(), t.trace.comparisonLines(before)...), nil
 }

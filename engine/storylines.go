@@ -5,27 +5,27 @@ import (
 	"slices"
 )
 
-// lines are step n in words; none at the start.
-func (t *teller) lines(n int, verbose bool) []string {
+// stepOutput returns the lines that a story prints for step n. It returns nil for the start.
+func (t *storyRunner) stepOutput(n int, verbose bool) []string {
 	switch {
 	case n == 0:
 		return nil
 	case verbose:
-		lines := t.trace.told(n)
+		lines := t.trace.stepLines(n)
 		for _, line := range t.scenario.Details(t.trace, n) {
 			lines = append(lines, "   "+line)
 		}
 		return lines
 	}
-	return t.trace.told(n)
+	return t.trace.stepLines(n)
 }
 
-// told is step n ≥ 1 as a line, with what it did to the properties indented
-// under it:
+// stepLines formats step n ≥ 1 as a line, followed by an indented line for each property that it
+// changed:
 //
 //	15 a2 om2 applies entry 4, DeleteBucket b
 //	   ✕ agreement: entry 4: om1 answered OK, om2 answered CONTAINS_SNAPSHOT
-func (t Trace) told(n int) []string {
+func (t Trace) stepLines(n int) []string {
 	step := t.Steps[n]
 	lines := []string{fmt.Sprintf("%d %s %s", n, t.Event(n).Code, t.Words(n).Sentence)}
 	if !step.Happened() {
@@ -40,7 +40,7 @@ func (t Trace) told(n int) []string {
 	return lines
 }
 
-// Turned is a rule whose result a step has changed.
+// Turned describes a rule whose result a step has changed.
 type Turned struct {
 	Sign       string // "✕": it is broken, "✓": it holds again or is reached, "○": nobody promises it
 	Property   string
@@ -50,7 +50,7 @@ type Turned struct {
 
 func (r Turned) String() string { return r.Sign + " " + r.Property + r.Says }
 
-// Turned are the rules whose results step n has changed. At the start only a broken one counts.
+// Turned returns the rules whose results step n has changed. At the start only a broken one counts.
 func (t Trace) Turned(n int) []Turned {
 	var all []Turned
 	for i, v := range t.Steps[n].Verdicts {
@@ -77,7 +77,7 @@ func (t Trace) Turned(n int) []Turned {
 	return all
 }
 
-// Details lists what step n changed, sent and logged, a line each: "→ om1/applied 0 → 1".
+// Details returns what step n changed, sent and logged, a line each: "→ om1/applied 0 → 1".
 func (s *Scenario) Details(t Trace, n int) []string {
 	var lines []string
 	for _, c := range t.Details(n) {
@@ -99,70 +99,68 @@ func (s *Scenario) Details(t Trace, n int) []string {
 	return lines
 }
 
-// against compares a run with the same schedule in another setup, before: up
-// to where they are the same, the cells of the first difference, the steps
-// that stand out from there on, and in the end the properties that are broken
-// here or were before.
-func (t Trace) against(before Trace) []string {
+// comparisonLines compares t with before, which is the same schedule in another setup. It returns
+// lines on the first difference, on the later steps that differ, and on the properties that are
+// broken in either run.
+func (t Trace) comparisonLines(before Trace) []string {
 	first := t.firstDifference(before)
 	switch {
 	case first < 0:
-		return append([]string{fmt.Sprintf("the same through step %d", t.Len())}, t.verdicts(before)...)
+		return append([]string{fmt.Sprintf("the same through step %d", t.Len())}, t.brokenPropertyLines(before)...)
 	case first == 0:
-		return append(append([]string{"different from the start"}, t.differs(0, before)...), t.later(1, before)...)
+		return append(append([]string{"different from the start"}, t.cellDifferenceLines(0, before)...), t.laterDifferenceLines(1, before)...)
 	}
 	lines := []string{fmt.Sprintf("the same through step %d", first-1)}
-	lines = append(append(lines, t.told(first)...), t.differs(first, before)...)
-	return append(lines, t.later(first+1, before)...)
+	lines = append(append(lines, t.stepLines(first)...), t.cellDifferenceLines(first, before)...)
+	return append(lines, t.laterDifferenceLines(first+1, before)...)
 }
 
-// later are the steps from n on that do not happen or change a property, and
-// did not so before; then the properties.
-func (t Trace) later(n int, before Trace) []string {
+// laterDifferenceLines describes the steps from n on that are blocked or change a property, unlike
+// in before. It ends with the broken properties.
+func (t Trace) laterDifferenceLines(n int, before Trace) []string {
 	var lines []string
 	for ; n <= t.Len(); n++ {
-		if told := t.told(n); len(told) > 1 && !slices.Equal(told[1:], before.told(n)[1:]) {
+		if told := t.stepLines(n); len(told) > 1 && !slices.Equal(told[1:], before.stepLines(n)[1:]) {
 			lines = append(lines, told...)
 		}
 	}
-	return append(lines, t.verdicts(before)...)
+	return append(lines, t.brokenPropertyLines(before)...)
 }
 
 func (t Trace) firstDifference(before Trace) int {
 	for n := range t.Steps {
-		if t.Steps[n].Reason != before.Steps[n].Reason || len(t.differs(n, before)) > 0 {
+		if t.Steps[n].Reason != before.Steps[n].Reason || len(t.cellDifferenceLines(n, before)) > 0 {
 			return n
 		}
 	}
 	return -1
 }
 
-// differs are the cells of step n that have another value than before. Cells
-// that follow from others are left out: they may say what would be, and that
-// can differ while nothing has happened.
-func (t Trace) differs(n int, before Trace) []string {
+// cellDifferenceLines describes the cells of step n whose value differs from that in before. It
+// skips derived cells, which may differ although nothing else does.
+func (t Trace) cellDifferenceLines(n int, before Trace) []string {
 	was, is := before.View(n), t.View(n)
 	var lines []string
 	for _, c := range Diff(was, is) {
 		old, _ := was.Cell(c.Key)
 		if cell, _ := is.Cell(c.Key); !old.Derived && !cell.Derived {
-			lines = append(lines, fmt.Sprintf("   %s = %s, was %s", c.Key, orAbsent(c.After), orAbsent(c.Before)))
+			lines = append(lines, fmt.Sprintf("   %s = %s, was %s", c.Key, valueOrAbsent(c.After), valueOrAbsent(c.Before)))
 		}
 	}
 	return lines
 }
 
-// orAbsent names the value of a cell that the view does not have.
-func orAbsent(value string) string {
+// valueOrAbsent returns value, or "no such cell" if it is empty.
+func valueOrAbsent(value string) string {
 	if value == "" {
 		return "no such cell"
 	}
 	return value
 }
 
-// verdicts are the properties that are broken in the last step, here or before.
+// brokenPropertyLines describes the properties that are broken at the last step of t or of before.
 // A setup need not have all the properties of another one.
-func (t Trace) verdicts(before Trace) []string {
+func (t Trace) brokenPropertyLines(before Trace) []string {
 	was := map[string]Outcome{}
 	for _, v := range before.Steps[t.Len()].Verdicts {
 		was[v.Property] = v.Outcome
@@ -170,14 +168,14 @@ func (t Trace) verdicts(before Trace) []string {
 	var lines []string
 	for _, v := range t.Steps[t.Len()].Verdicts {
 		if v.Outcome == Broken || was[v.Property] == Broken {
-			lines = append(lines, v.line())
+			lines = append(lines, v.formatLine())
 		}
 	}
 	return lines
 }
 
-// line is "agreement broken: the clause that fails" or "agreement holds".
-func (v Verdict) line() string {
+// formatLine returns text such as "agreement holds", or "agreement broken: " and the reason.
+func (v Verdict) formatLine() string {
 	line := fmt.Sprintf("%s %s", v.Property, v.Outcome)
 	if v.Reason != "" {
 		line += ": " + v.Reason

@@ -7,7 +7,6 @@ import (
 	"pgregory.net/rapid"
 
 	"interleave/engine"
-	"interleave/engine/analysis"
 )
 
 // TestSimulateDrawnModels holds random runs against the search and against replays, on small
@@ -31,26 +30,15 @@ func TestSimulateDrawnModels(t *testing.T) {
 	})
 }
 
-// TestTailMissesNothing checks that a walker finds each rule broken that is never met again on the
-// continuation of its run, and no other.
-func TestTailMissesNothing(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		m := drawn(t)
-		s := simulation{machine: m, rules: m.Check(m.Start())}
-		w := newWalker(m, s.rules)
-		w.randomRun(rapid.Uint64().Draw(t, "seed"), 0, 10)
-		trace, settled := analysis.Continue(engine.Replay(m, s.toSchedule(w.events[:w.random])))
-		for i, rule := range s.rules {
-			steps, never := trace.Steps, true
-			if rule.Again {
-				steps = steps[settled:]
-			}
-			for _, step := range steps {
-				never = never && step.Verdicts[i].Reason != ""
-			}
-			if broken := w.decidedAt[i] != undecided; rule.Kind == engine.KindEventually && broken != never {
-				t.Fatalf("after %v, %s is broken: %v, want %v", w.events, rule.Property, broken, never)
-			}
-		}
-	})
+// DrawWalk draws a machine and makes a random run of it. It returns the events before the tail, and
+// for each rule whether the walker has found it decided. It serves tests that import package analysis.
+func DrawWalk(t *rapid.T) (m engine.Machine, events engine.Schedule, decided []bool) {
+	m = drawn(t)
+	s := simulation{machine: m, rules: m.Check(m.Start())}
+	w := newWalker(m, s.rules)
+	w.randomRun(rapid.Uint64().Draw(t, "seed"), 0, 10)
+	for _, step := range w.decidedAt {
+		decided = append(decided, step != undecided)
+	}
+	return m, s.toSchedule(w.events[:w.random]), decided
 }

@@ -112,7 +112,7 @@ func (a *auditor[S]) repeatEvent(w observation) string {
 			return "it could happen at first, and now it cannot"
 		}
 		a.next = a.state
-		if step.do(&a.next, step.at, nil); a.hash.sum(&a.next) != w.result {
+		if step.do(&a.next, step.at, nil); a.hash.hashState(&a.next) != w.result {
 			return a.describeUnstableField(step)
 		}
 	}

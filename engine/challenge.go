@@ -7,10 +7,10 @@ import (
 // Challenge is a task for the reader: to find a schedule that breaks a property, to see that none
 // does, or to pick the components that must change for a schedule to do no harm.
 type Challenge struct {
-	Name   string    // in its address, "stale-read"; it does not tell the answer
+	Name   string    // its name in links, such as "stale-read"; it must not give away the answer
 	Goal   string    // what to bring about, in a sentence
 	Allows string    // what may happen from outside, in a sentence
-	Setup  string    // in the words that Scenario.Setup reads
+	Setup  string    // text for [Scenario.Setup]
 	Hints  [3]string // each tells more than the one before
 
 	// Property is the one to be broken, and Solution a shortest schedule that does, codes
@@ -65,5 +65,5 @@ func (s *Scenario) parseChallenges() (map[string]Posed, error) {
 type Question struct {
 	Words string // the question, as a person asks it
 	Ask   string // its conditions, as package ask reads them: "om1/bucket/b=absent om2/bucket/b=present"
-	Setup string // in which it is asked, in the words that Scenario.Setup reads; empty: the default
+	Setup string // text for [Scenario.Setup]; empty means the default setup
 }

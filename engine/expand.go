@@ -15,8 +15,8 @@ type worker[S comparable] struct {
 	first, last int
 	end         int            // the states from first up to here fit into the space
 	hasTurn     bool           // all states before the range are committed
-	summaries   []stateSummary // of each state of the range
-	targets     []uint32       // with Limits.Edges, of all events that can happen
+	summaries   []stateSummary // one for each state of the range
+	targets     []uint32       // with Limits.Edges, the target of each transition
 	totals      Totals
 
 	current   int // the state that is judged or expanded
@@ -24,8 +24,8 @@ type worker[S comparable] struct {
 	waiting   int // successors that are not looked up yet
 	states    [batchSize]S
 	successor [batchSize]successor
-	slots     [batchSize]uint32 // of each successor: the first that is empty or has such a hash
-	numbers   [batchSize]uint32 // and the number there plus one
+	slots     [batchSize]uint32 // for each successor, the first slot that is empty or matches its hash
+	numbers   [batchSize]uint32 // the state number in that slot, plus one
 	missing   [batchSize]uint16 // positions of the successors that were not found at once
 	touched   byte
 
@@ -117,7 +117,7 @@ func (w *worker[S]) expandState(n int) {
 		*next = *parent
 		step.do(next, step.at, nil)
 		if sampled || !w.happened[i] {
-			w.space.recordObservation(observation{state: n, step: int(i), result: w.space.hash.sum(next), isFirst: !w.happened[i]})
+			w.space.recordObservation(observation{state: n, step: int(i), result: w.space.hash.hashState(next), isFirst: !w.happened[i]})
 			w.happened[i] = true
 		}
 		w.successor[w.waiting] = successor{parent: uint32(n), edge: uint32(w.totals.Transitions)}
@@ -162,7 +162,7 @@ func (w *worker[S]) flushBatch() {
 		w.targets = slices.Grow(w.targets, w.waiting)[:len(w.targets)+w.waiting]
 	}
 	for i := range w.waiting {
-		w.successor[i].hash = w.space.hash.sum(&w.states[i])
+		w.successor[i].hash = w.space.hash.hashState(&w.states[i])
 	}
 	w.resolveBatch(f, w.states[:w.waiting], w.successor[:w.waiting])
 	if w.hasTurn {
@@ -249,27 +249,27 @@ func (w *worker[S]) repanicWithCulprit() {
 func (w *worker[S]) findCulprit() string {
 	c := w.space.machine
 	for _, j := range w.space.checks {
-		if panics(w.parent, func(s *S) { j.fails(s) }) {
+		if panicsOnCopy(w.parent, func(s *S) { j.fails(s) }) {
 			return c.propertyName(j.property)
 		}
 	}
-	if facts := c.model.Filter.Facts; facts != nil && panics(w.parent, func(s *S) { facts(s) }) {
+	if facts := c.model.Filter.Facts; facts != nil && panicsOnCopy(w.parent, func(s *S) { facts(s) }) {
 		return "the filter"
 	}
 	for _, step := range w.space.steps {
 		blocked := true
-		if panics(w.parent, func(s *S) { blocked = !step.unless(s, step.at).Well() }) {
+		if panicsOnCopy(w.parent, func(s *S) { blocked = !step.unless(s, step.at).Well() }) {
 			return c.guardName(step.event)
 		}
-		if !blocked && panics(w.parent, func(s *S) { step.do(s, step.at, nil) }) {
+		if !blocked && panicsOnCopy(w.parent, func(s *S) { step.do(s, step.at, nil) }) {
 			return c.effectName(step.event)
 		}
 	}
 	return ""
 }
 
-// panics reports whether a function panics with a copy of a state.
-func panics[S comparable](s S, call func(*S)) (panicked bool) {
+// panicsOnCopy reports whether a function panics with a copy of a state.
+func panicsOnCopy[S comparable](s S, call func(*S)) (panicked bool) {
 	defer func() { panicked = recover() != nil }()
 	call(&s)
 	return false

@@ -50,7 +50,7 @@ func (s *space[S]) rulesAlone(edges Space) (transitions int) {
 func (w *worker[S]) meet() {
 	states := &w.space.found.states
 	for i := range w.waiting {
-		w.successor[i].hash = w.space.hash.sum(&w.states[i])
+		w.successor[i].hash = w.space.hash.hashState(&w.states[i])
 		w.touched += *(*byte)(unsafe.Pointer(states.at(int(w.numbers[i]))))
 	}
 	for i := range w.waiting {
@@ -105,7 +105,7 @@ func (m weak[S]) Space(start State, limits Limits) Space {
 	s.hash = hasher[S]{ranges: []byteRange{{0, 1}}}
 	s.found.index = newIndex(firstIndexBits)
 	first := start.(S)
-	hash := s.hash.sum(&first)
+	hash := s.hash.hashState(&first)
 	s.found.index.put(s.found.index.firstSlot(hash), hash, 0)
 	s.publish()
 	return s

@@ -14,8 +14,8 @@ type Failure struct {
 	Scenario string   // id; empty where it was not known
 	What     string   // "the guard of a2", "the property agreement", "the view"; empty: something else failed
 	Codes    []string // events that lead to the state
-	Known    bool     // whether they are
-	Number   int      // of the state, in the space of a search
+	Known    bool     // whether Codes is valid
+	Number   int      // the state's number in a search, or -1
 	Cause    any      // what the function panicked with
 	Stack    []byte
 }

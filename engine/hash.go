@@ -59,8 +59,8 @@ func appendByteRanges(t reflect.Type, at uintptr, runs []byteRange) (_ []byteRan
 	return nil, false
 }
 
-// sum returns the hash of a state.
-func (h *hasher[S]) sum(s *S) uint64 {
+// hashState returns the hash of a state.
+func (h *hasher[S]) hashState(s *S) uint64 {
 	if h.ranges == nil {
 		return maphash.Comparable(h.seed, *s)
 	}
@@ -86,7 +86,7 @@ const (
 // 16 bytes may overlap with those before.
 func hashBytes(b []byte, sum uint64) uint64 {
 	n := len(b)
-	sum = mix(sum^hash0, uint64(n)^hash1)
+	sum = mixBits(sum^hash0, uint64(n)^hash1)
 	var low, high uint64
 	switch {
 	case n >= 16:
@@ -94,13 +94,13 @@ func hashBytes(b []byte, sum uint64) uint64 {
 		if n > 48 { // in two lanes: a multiplication need not wait for the one before
 			other := sum
 			for ; len(b) > 32; b = b[32:] {
-				sum = mix(binary.LittleEndian.Uint64(b)^hash1, binary.LittleEndian.Uint64(b[8:])^sum)
-				other = mix(binary.LittleEndian.Uint64(b[16:])^hash2, binary.LittleEndian.Uint64(b[24:])^other)
+				sum = mixBits(binary.LittleEndian.Uint64(b)^hash1, binary.LittleEndian.Uint64(b[8:])^sum)
+				other = mixBits(binary.LittleEndian.Uint64(b[16:])^hash2, binary.LittleEndian.Uint64(b[24:])^other)
 			}
 			sum ^= other
 		}
 		for ; len(b) > 16; b = b[16:] {
-			sum = mix(binary.LittleEndian.Uint64(b)^hash1, binary.LittleEndian.Uint64(b[8:])^sum)
+			sum = mixBits(binary.LittleEndian.Uint64(b)^hash1, binary.LittleEndian.Uint64(b[8:])^sum)
 		}
 	case n >= 8:
 		low, high = binary.LittleEndian.Uint64(b), binary.LittleEndian.Uint64(b[n-8:])
@@ -109,10 +109,10 @@ func hashBytes(b []byte, sum uint64) uint64 {
 			low |= uint64(c) << (8 * i)
 		}
 	}
-	return mix(low^hash2, high^sum)
+	return mixBits(low^hash2, high^sum)
 }
 
-func mix(a, b uint64) uint64 {
+func mixBits(a, b uint64) uint64 {
 	high, low := bits.Mul64(a, b)
 	return high ^ low
 }

@@ -16,7 +16,7 @@ type State any
 // Choice is an event together with why it cannot happen now.
 type Choice struct {
 	Event  EventInfo
-	Words  Words  // with the current values
+	Words  Words  // the event, described with the current values
 	Reason string // empty when the event can happen
 }
 
@@ -124,7 +124,7 @@ type compiled[S comparable] struct {
 	events []EventInfo
 	steps  []boundAction[S]
 	byName map[string]int
-	taint  atomic.Pointer[taint] // of its scenario; a Build may return one machine to several threads
+	taint  atomic.Pointer[taint] // shared with the scenario; atomic, since Build may return one machine to several threads
 }
 
 // A boundAction is an action with the arguments of one event.

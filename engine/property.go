@@ -67,10 +67,10 @@ type Verdict struct {
 	Property   string
 	Title      string
 	Kind       Kind
-	Again      bool // of an eventually-property: again and again
+	Again      bool // an eventually-property must hold again and again
 	Outcome    Outcome
 	Reason     string   // the failing clause in words; empty when it holds or was reached
-	Never      string   // of an eventually-property that fails: what never happens if the run is over
+	Never      string   // for a failing eventually-property, what never happens if the run is over
 	Cells      []string // keys of the cells that show the failing clause; empty when it holds
 	Unpromised bool     // nobody says that it holds in this setup
 

@@ -196,7 +196,7 @@ type NamedSetup struct{ Name, Set string }
 type Preset struct {
 	Name   string
 	Title  string // what one sees, in a sentence
-	Setup  string // in the words that Scenario.Setup reads
+	Setup  string // text for [Scenario.Setup]
 	Events string // codes joined by dots
 	Ours   bool   // the model's finding: the report does not have it
 	// Headline is the property that the preset is about: the one that its schedule

@@ -59,7 +59,7 @@ func (t Trace) ReplicasDiffer(n int) bool {
 	return !reason.Well()
 }
 
-// ReplicaDifference says in what the replicas differ at step n. It is empty if they agree.
+// ReplicaDifference returns how the replicas differ at step n, or "" if they agree.
 func (t Trace) ReplicaDifference(n int) string {
 	reason, names := t.replicaDifferenceAt(n)
 	return reason.Say(names)

@@ -69,8 +69,8 @@ type Totals struct {
 	Ends        int     // states in which none can
 	Found       int     // set by Commit: the number of states in the space
 	Expanded    int     // set by Commit: how many of them are expanded
-	Bytes       int64   // by Commit: the memory of the space then
-	Properties  []Count // by the property's position; the worker's own, valid until its next call
+	Bytes       int64   // set by Commit: the memory that the space takes
+	Properties  []Count // one for each property; valid until the worker's next call
 }
 
 // Count is how often a property was decided by a state: an always-property
@@ -83,7 +83,7 @@ type Count struct {
 // Limits bounds a space. With the zero value, only the 32 bits of a state number do.
 type Limits struct {
 	States   int      // 0: no limit
-	Bytes    int64    // of states, index and edges; 0: no limit
+	Bytes    int64    // memory for states, index and edges; 0: no limit
 	Edges    bool     // keep the edges, for Targets
 	Together Together // moves the index when it grows; nil: that is done in one part
 }
@@ -115,11 +115,11 @@ type space[S comparable] struct {
 	steps   []spaceStep[S]     // the events that exist in this setup
 	checks  []propertyCheck[S] // the always- and reachable-properties
 
-	needs    []Facts  // of each step
+	needs    []Facts  // the facts that each step needs
 	allSteps []uint16 // the positions in steps
 
-	found    stateSet[S]       // of the worker whose turn it is
-	parents  blockList[uint32] // of each state but the first, at its number
+	found    stateSet[S]       // only the worker whose turn it is may use it
+	parents  blockList[uint32] // the parent of each state but the first
 	starts   blockList[uint32] // where the edges of an expanded state begin
 	edges    blockList[uint32] // for each expanded state: its summary, then its targets
 	expanded atomic.Int64
@@ -201,7 +201,7 @@ func (c *compiled[S]) Space(start State, limits Limits) Space {
 	}
 	first := start.(S)
 	s.found.index = newIndex(firstIndexBits)
-	hash := s.hash.sum(&first)
+	hash := s.hash.hashState(&first)
 	s.addState(&first, hash, 0, s.found.index.firstSlot(hash))
 	s.limits = limits // the first state is there in any case
 	s.publish()
@@ -233,7 +233,7 @@ func (s *space[S]) State(n int) State { return *s.found.states.at(n) }
 
 func (s *space[S]) Find(state State) (int, bool) {
 	v := state.(S)
-	hash := s.hash.sum(&v)
+	hash := s.hash.hashState(&v)
 	n, known := s.found.find(&v, hash, s.found.index.firstSlot(hash))
 	return n, known
 }

@@ -37,8 +37,8 @@ func TestHashFollowsEquality(t *testing.T) {
 			clean.c[i].d, clean.c[i].e = c.d, c.e
 		}
 		h := newHasher[gappy]()
-		if x != clean || h.sum(&x) != h.sum(&clean) {
-			t.Fatalf("%v and %v are equal: %v, and have the hashes %x and %x", x, clean, x == clean, h.sum(&x), h.sum(&clean))
+		if x != clean || h.hashState(&x) != h.hashState(&clean) {
+			t.Fatalf("%v and %v are equal: %v, and have the hashes %x and %x", x, clean, x == clean, h.hashState(&x), h.hashState(&clean))
 		}
 		other := clean
 		switch rapid.IntRange(0, 4).Draw(t, "field") {
@@ -53,7 +53,7 @@ func TestHashFollowsEquality(t *testing.T) {
 		case 4:
 			other.f = !other.f
 		}
-		if h.sum(&other) == h.sum(&clean) {
+		if h.hashState(&other) == h.hashState(&clean) {
 			t.Fatalf("%v and %v have one hash", other, clean)
 		}
 	})
@@ -64,12 +64,12 @@ func TestHashOfUnusualStates(t *testing.T) {
 	words := newHasher[[2]string]()
 	long, short := [2]string{"ab", "c"}, [2]string{"a", "bc"}
 	same := [2]string{string([]byte("ab")), string([]byte("c"))}
-	if words.sum(&long) == words.sum(&short) || words.sum(&long) != words.sum(&same) {
+	if words.hashState(&long) == words.hashState(&short) || words.hashState(&long) != words.hashState(&same) {
 		t.Error("strings are not hashed by their texts, apart from each other")
 	}
 	floats := newHasher[float64]()
 	zero, negative := 0.0, math.Copysign(0, -1)
-	if floats.sum(&zero) != floats.sum(&negative) {
+	if floats.hashState(&zero) != floats.hashState(&negative) {
 		t.Error("0 and -0 are equal and have different hashes")
 	}
 }

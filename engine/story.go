@@ -83,8 +83,8 @@ func ParseStory(name, text string) (Story, error) {
 type storyParser struct {
 	story   Story
 	line    int
-	block   Block    // that the next command ends
-	text    []string // of the narration
+	block   Block    // the block being read, which the next command ends
+	text    []string // the lines of its narration
 	printed bool     // the line is one that the last block's command prints
 }
 

@@ -11,9 +11,9 @@ import (
 // Scene is the position of a story's run after a command, with the command's output.
 type Scene struct {
 	Setup    Setup
-	Preset   string   // with which the run began; empty: with a setup
+	Preset   string   // the preset that the run began with, or ""
 	Schedule Schedule // whole, with the events that lie ahead
-	Step     int      // that is shown; 0 is the start
+	Step     int      // the step shown; 0 is the start
 	Output   string   // what the command printed, lines without an empty one
 }
 

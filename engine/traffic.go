@@ -9,7 +9,7 @@ import (
 // Passage is what one step does with one message.
 type Passage struct {
 	Transit     // its Label is never empty
-	Step    int // in which it happens
+	Step    int // the step in which it happens
 	Start   int // the step that has sent the message; 0: none of the run
 }
 

@@ -87,9 +87,9 @@ type Cell struct {
 	Value   string       // canonical: Nothing, Empty and Absent stand for no value
 	Says    string       // what a reader is shown in its place, when the value needs words
 	Compare string       // Deprecated: use Model.Differs
-	Data    *value.Value // of a recorded run: the value with its members
+	Data    *value.Value // the structured value, for a recorded run
 	List    bool         // members joined by one space, groups of them by " / "
-	Phrases bool         // of a List: a member has several words, and " / " stands between two
+	Phrases bool         // the members of a List have several words, and " / " separates them
 	Slot    Slot         // in a Strip
 	Derived bool         // follows from other cells; shown as an explanation
 	Ahead   bool         // what would come of an event now; a challenge does not show it

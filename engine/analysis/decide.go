@@ -111,7 +111,7 @@ type node struct {
 // visit is what the search knows of a node.
 type visit struct {
 	fate    fate
-	place   int    // in search.live, while the fate is unknown
+	place   int    // its index in search.live, while its fate is unknown
 	certain uint64 // of a doomed node: the rules that the first harm of every order breaks
 }
 

@@ -91,7 +91,7 @@ func (f *Forecast) violatingCells(rule string) []string {
 	return f.Trace.Steps[f.firstBreak(i)].Verdicts[i].Cells
 }
 
-// describeDefect says what is wrong at the end of the tail, and whether that is so already.
+// describeDefect returns what is wrong at the end of the tail, and whether that is so already.
 func (f *Forecast) describeDefect() string {
 	atEnd := f.describeBroken(f.dormantMoment(f.Trace.Len()))
 	if f.At(f.Own) == Dormant && f.describeBroken(f.dormantMoment(f.Own)) == atEnd {

@@ -153,7 +153,7 @@ func (f *Forecast) stepPoints(why Why) []Point {
 	return []Point{decided, harm}
 }
 
-// describePatch says what the patch does about a rule. a is the patched run.
+// describePatch returns what the patch does about a rule. a is the patched run.
 func (a *Account) describePatch(why Why) string {
 	f, text := a.Forecast, why.Patch
 	if text == "" && f.Marks.Acts >= 0 {

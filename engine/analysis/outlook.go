@@ -30,11 +30,11 @@ type Outlook struct {
 	IsPending bool // the source has withheld the search; Harm is unknown so far
 	Sign      Sign
 	Text      string          // without a full stop; empty if harm is done
-	Failure   *engine.Failure // of the model, if that has ended the search
+	Failure   *engine.Failure // set if a failure of the model ended the search
 
 	// If harm is possible:
 	Way        engine.Schedule // from the step up to the harm
-	Rule       string          // that the way breaks
+	Rule       string          // the rule that Way breaks
 	IsShortest bool            // a search has shown that no way is shorter
 	IsStuck    bool            // the harm is a missed progress rule
 	// Labels has the next events that change something. It is nil for most steps.

@@ -69,11 +69,11 @@ func LookAhead(ctx context.Context, m engine.Machine, o Options, tell func(Ahead
 
 type lookAhead struct {
 	*search
-	properties []int // that are watched
-	counted    []int // of the states that break each, when the last level was whole
+	properties []int // the properties that are watched
+	counted    []int // how many states broke each of them after the last whole level
 	bad        []int // numbers of the states that break one
 	judged     int   // states that bad speaks of
-	events     []int // that can happen in the first state
+	events     []int // the events that can happen in the first state
 }
 
 // selectProperties picks the promised always-properties that hold in the first state.

@@ -11,7 +11,7 @@ import (
 // violation of an always-property.
 type Distances struct {
 	space engine.Space
-	steps []int32 // of a state, by number; -1: no violation is reachable
+	steps []int32 // the distance of each state; -1: no violation is reachable
 }
 
 // Of returns the number of events from s to the nearest violation, or -1 if none is reachable.
@@ -61,7 +61,7 @@ func (s *search) isViolation(n int) bool {
 
 // A reverseGraph holds the edges of a search, grouped by their target.
 type reverseGraph struct {
-	begin []uint32 // of a state: where its edges begin in from
+	begin []uint32 // for each state, where its predecessors begin in from
 	from  []uint32
 }
 

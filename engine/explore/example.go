@@ -25,7 +25,7 @@ func (s *simulation) answerFromExamples(rule int, a *Answer) {
 		if w.decidedAt[rule] != e.steps {
 			panic(unrepeatableFailure())
 		}
-		if f := engine.Contain(func() { w.shorten(rule) }); f != nil { // in a run that only shortening has tried
+		if f := engine.Contain(func() { w.shortenRun(rule) }); f != nil { // in a run that only shortening has tried
 			panic(s.failureAfterEvents(f, w.events))
 		}
 		if i == 0 || len(w.events) < len(best) {
@@ -36,9 +36,10 @@ func (s *simulation) answerFromExamples(rule int, a *Answer) {
 	s.confirmByReplay(s.toSchedule(best), tail, rule, a)
 }
 
-// shorten takes events out of the walker's run as long as it still decides a rule, and leaves the
-// walker with what remains. If the rule is about the end of a run, each attempt gets its own tail.
-func (w *walker) shorten(rule int) {
+// shortenRun takes events out of the walker's run as long as it still decides a rule, and leaves
+// the walker with what remains. If the rule is about the end of a run, each attempt gets its own
+// tail.
+func (w *walker) shortenRun(rule int) {
 	needed := w.decidedAt[rule]
 	if w.rules[rule].Kind == engine.KindEventually {
 		needed = w.random

@@ -17,9 +17,9 @@ type level struct {
 
 	mu         sync.Mutex
 	next       int             // state that is expanded next
-	free       []engine.Worker // that have no part
+	free       []engine.Worker // idle workers
 	freed      sync.Cond       // there is one, or the level is stopped
-	expanded   []levelPart     // that are not committed
+	expanded   []levelPart     // parts that wait to be committed
 	committing bool
 	stopped    bool
 	failure    *engine.Failure // a panic of the model, of those that were seen the one in the lowest state

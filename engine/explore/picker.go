@@ -14,7 +14,7 @@ import (
 // kinds of event. So runs take turns between several kinds of weights.
 type picker struct {
 	random  rand.PCG
-	events  []int    // that exist in the setup
+	events  []int    // the events that exist in the setup
 	actions []int    // for each of them, the position of the first with the same action
 	weights []uint64 // by the number of the event
 	enabled []int

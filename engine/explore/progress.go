@@ -14,7 +14,7 @@ const ProgressEvery = 100 * time.Millisecond
 type Progress struct {
 	Depth    int // events to the states that are being expanded
 	States   int // found
-	Frontier int // of them not expanded
+	Frontier int // states that are found but not expanded
 	Left     int // states that are still to be expanded, if levels go on shrinking as the last one did; -1: it did not
 	Elapsed  time.Duration
 	Bytes    int64  // memory of the states, their index and their edges

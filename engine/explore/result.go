@@ -4,10 +4,10 @@ import "interleave/engine"
 
 // Result is what a search has found out about one setup.
 type Result struct {
-	States      int // that were found, the first one included
-	Transitions int // from a state that was expanded, self-loops included
+	States      int // states found, including the first
+	Transitions int // edges from expanded states, including self-loops
 	Depth       int // events to the farthest state that was found
-	Step        int // that the first state is of, as the options say
+	Step        int // a copy of Options.Step
 	Within      int // every schedule of so many events was judged; -1: not even the first state
 	Ends        int // states in which no event can happen, proper ends and dead ends
 	Ended       Ending
@@ -56,15 +56,15 @@ type Answer struct {
 	Name  string
 	Title string
 	Kind  engine.Kind
-	Again bool // of an eventually-property: it must be met again and again
+	Again bool // an eventually-property must be met again and again
 	// Unpromised means that the system does not promise the property in this setup.
 	Unpromised bool
 	// Inapplicable says why the property cannot fail in this setup.
 	Inapplicable string
 	Verdict      engine.Outcome
 	Reason       string // the clause that fails at the end of the schedule; empty without one, or when it was reached
-	States       int    // found so far that break an always-property or meet a reachable one
-	Runs         int    // of a simulation that break the property, or meet a reachable one
+	States       int    // states found that break an always-property or meet a reachable one
+	Runs         int    // random runs that break the property, or meet a reachable one
 	// Schedule begins where the search began: a shortest counterexample of an
 	// always-property, a shortest witness of a reachable one, for an eventually-
 	// property a way on which it is never met. It is nil when there is none, and

@@ -27,7 +27,7 @@ const DefaultMaxMemory = 4 << 30
 // the start of the machine.
 type Options struct {
 	From      engine.State  // nil: the machine's start
-	Step      int           // that From is of, in a longer run: for the numbers of steps in sentences
+	Step      int           // the step of From in a longer run, so that sentences number steps from there
 	MaxStates int           // 0: no limit
 	MaxDepth  int           // events in a schedule; 0: no limit
 	MaxMemory int64         // bytes, for states, index, edges and what is worked out from them; 0: DefaultMaxMemory
@@ -47,7 +47,7 @@ var errTimeout = errors.New("the time of the search is up")
 type search struct {
 	machine    engine.Machine
 	options    Options
-	properties []engine.Verdict // in the first state
+	properties []engine.Verdict // the verdicts in the first state
 	breadthFirst
 }
 
@@ -71,7 +71,7 @@ func Search(ctx context.Context, m engine.Machine, o Options) (r Result) {
 	s = newSearch(m, o)
 	r = s.findStates(ctx)
 	s.audit()
-	s.diagnose(&r)
+	s.addDiagnostics(&r)
 	r.Answers = s.answerAll(ctx, &r)
 	if o.Distances && r.Complete {
 		r.Distances = s.computeDistances(ctx, &r)
@@ -215,9 +215,10 @@ func (w *breadthFirst) widestField(states int) engine.Spread {
 	return w.widest
 }
 
-// diagnose lists the unused actions of a complete search. It names the field with the most values
-// if that may explain the size of a search: one that was stopped, or in which a counter has wrapped.
-func (s *search) diagnose(r *Result) {
+// addDiagnostics lists the unused actions of a complete search. It names the field with the most
+// values if that may explain the size of a search: one that was stopped, or in which a counter has
+// wrapped.
+func (s *search) addDiagnostics(r *Result) {
 	const int8Values = 256
 	if s.surveys && r.Complete {
 		r.Unused = engine.UnusedActions(s.space)

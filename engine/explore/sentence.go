@@ -50,7 +50,7 @@ func (r Result) Sentence(a Answer) string {
 	return r.describeUnknown(a.Kind)
 }
 
-// checkedStatesText says in parentheses how many states a complete search has checked.
+// checkedStatesText returns, in parentheses, how many states a complete search has checked.
 func (r Result) checkedStatesText() string {
 	if r.States == 1 {
 		return " (the only state was checked)"
@@ -66,7 +66,7 @@ func (a Answer) textIfRecurring(text string) string {
 	return ""
 }
 
-// describeViolation says when the property breaks. The search began at step from.
+// describeViolation returns when the property breaks. The search began at step from.
 func (a Answer) describeViolation(from int) string {
 	n := len(a.Schedule)
 	switch a.Finish {
@@ -84,7 +84,7 @@ func (a Answer) describeViolation(from int) string {
 	return afterStepsText(n)
 }
 
-// describeUnknown says how far the search got without an answer.
+// describeUnknown returns how far the search got without an answer.
 func (r Result) describeUnknown(kind engine.Kind) string {
 	found := "not found"
 	if kind == engine.KindReachable {
@@ -96,8 +96,8 @@ func (r Result) describeUnknown(kind engine.Kind) string {
 	return found + " " + r.limitText() + r.coverageText(kind) + "; not complete"
 }
 
-// coverageText says up to which depth a search that time, memory or its user stopped has tried
-// every order. A depth says nothing about what must happen in the end.
+// coverageText returns up to which depth every order was tried, if time, memory or the user stopped
+// the search. A depth says nothing about what must happen in the end.
 func (r Result) coverageText(kind engine.Kind) string {
 	stopped := r.Bound == BoundTime || r.Bound == BoundMemory || r.Ended == Cancelled
 	if !stopped || kind == engine.KindEventually || r.Within < 1 {
@@ -106,7 +106,7 @@ func (r Result) coverageText(kind engine.Kind) string {
 	return ", which covers every run of " + Steps(r.Within)
 }
 
-// limitText says which limit ended the search, and how far it got.
+// limitText returns which limit ended the search, and how far it got.
 func (r Result) limitText() string {
 	states := States(r.States)
 	switch {

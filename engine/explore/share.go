@@ -40,7 +40,7 @@ func (r Result) simulationSummary() string {
 	return text
 }
 
-// simulationSentence says in how many runs an answer was found, and how it comes about.
+// simulationSentence returns in how many runs an answer was found, and how it comes about.
 func (r Result) simulationSentence(a Answer) string {
 	s := r.Simulation
 	share := "in " + s.Share(a.Runs) + " of the runs"

@@ -27,7 +27,7 @@ type SimulationOptions struct {
 	Runs     int
 	Seed     uint64
 	From     engine.State  // nil: the machine's start
-	Step     int           // that From is of, in a longer run: for the numbers of steps in sentences
+	Step     int           // the step of From in a longer run, so that sentences number steps from there
 	MaxDepth int           // random events in a run, before its tail; 0: DefaultRunDepth
 	Timeout  time.Duration // 0: no limit
 	Threads  int           // 0: one for each processor
@@ -89,7 +89,7 @@ func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Res
 type simulation struct {
 	machine engine.Machine // starts where the runs do
 	options SimulationOptions
-	rules   []engine.Verdict // in the first state
+	rules   []engine.Verdict // the verdicts in the first state
 	began   time.Time
 
 	mu       sync.Mutex

@@ -28,9 +28,9 @@ type subgraph struct {
 	holding  bool     // it is the part in which the property holds, and not the one that has not met it
 	fairs    []int    // the events that cannot be left out for ever
 	order    []uint32 // its states, as a breadth-first search comes to them
-	position []uint32 // of a state in order; from outside on: it is no part of it
+	position []uint32 // for each state, its index in order, or excluded or noPosition
 	back     []uint64 // a bit for each position to which an edge leads from the same or a higher one
-	from     []uint32 // of the state at a position: the position that it was reached from
+	from     []uint32 // for each position, the position that it was reached from
 	enabled  []int    // scratch
 	owed     []int    // scratch
 }

@@ -15,7 +15,7 @@ type Turn struct {
 	Schedule  engine.Schedule // from there, a shortest that does so, up to where it stops or goes round
 	Round     bool            // it goes round
 	Undecided []int           // later steps of which a search that was cut does not tell
-	States    int             // that the largest search found
+	States    int             // the size of the largest search
 	Bound     Bound           // what cut it; NoBound: nothing
 	Cancelled bool            // the context ended before all steps were looked at
 	Failure   *engine.Failure
@@ -74,7 +74,7 @@ func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property s
 			w.open = append(w.open, i)
 		}
 	}
-	if way, round, ok = w.find(ctx); !ok && s.checkInterrupted(ctx, &r) {
+	if way, round, ok = w.findContinuation(ctx); !ok && s.checkInterrupted(ctx, &r) {
 		r.Complete = false // there may be a way
 	}
 	s.space.Free()
@@ -95,8 +95,8 @@ type continuationSearch struct {
 	queue  []int32
 }
 
-// find returns a shortest schedule that can stop, or else one that can repeat.
-func (w *continuationSearch) find(ctx context.Context) (way engine.Schedule, repeats, ok bool) {
+// findContinuation returns a shortest schedule that can stop, or else one that can repeat.
+func (w *continuationSearch) findContinuation(ctx context.Context) (way engine.Schedule, repeats, ok bool) {
 	if w.space.Fails(0, w.broken) {
 		return nil, false, false
 	}

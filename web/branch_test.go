@@ -132,4 +132,7 @@ func TestEdits(t *testing.T) {
 	if page := read(t, "/s/hdds-17458?e=a1.a1.a1.s1.f1.a2&k=3&b=3.a2.a2"); !strings.Contains(page, "This goes on with a kept run of 2 steps.") {
 		t.Error("no event says that it goes on with the kept run")
 	}
+	if page := read(t, "/s/hdds-17458?k=8&p=report"); !strings.Contains(page, "Your next 19 steps are kept as a second run.") {
+		t.Error("no event says that the steps ahead are kept")
+	}
 }

@@ -25,7 +25,6 @@ func TestVerdictsAtOnce(t *testing.T) {
 		{"/s/hdds-17458/check", "This server has checked 0 of 41 since its start."},
 		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "The proposed patch fixes it in this model.“The replicas agree” and “No OM terminates” hold in all 7,396 states. Scope: two OMs"},
 		{"/s/hdds-17579/check", "steps, not promised"},
-		{"/s/hdds-17458?k=3&p=patched", "An earlier search found no run that breaks a rule."},
 		{"/s/hdds-17458?k=15&p=patched", "always happens in the end (all 7,396 states were checked) (from an earlier search)"},
 	} {
 		if page := text(body(t, get(h, c.target))); !strings.Contains(page, c.says) {

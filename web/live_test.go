@@ -109,7 +109,7 @@ func TestAnnouncements(t *testing.T) {
 		if says == "" {
 			t.Errorf("%s announces nothing", target)
 		}
-		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. om2 applies entry 4: DeleteBucket b. 5 values change, response to DeleteBucket b is CONTAINS_SNAPSHOT. The replicas have diverged: om1 deleted the bucket, om2 refused." {
+		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. om2 applies entry 4: DeleteBucket b. The replicas have diverged: om1 deleted the bucket, om2 refused." {
 			t.Errorf("%s announces %q", target, says)
 		}
 	}

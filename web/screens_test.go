@@ -92,7 +92,7 @@ func TestWayBack(t *testing.T) {
 func TestPairWordsEachSide(t *testing.T) {
 	page := read(t, "/s/hdds-17579?k=23&w=om1.term-check.om2.term-check&p=report")
 	shipped, patched, _ := strings.Cut(page, "the system with the patch")
-	patched, _, _ = strings.Cut(patched, `class="legend"`)
+	patched, _, _ = strings.Cut(patched, `class="tabs"`)
 	const stale, refused = "a default read: w2 not found, w1 blocked", "a default read: not ready, retry"
 	if strings.Contains(shipped, refused) || !strings.Contains(patched, refused) || strings.Contains(patched, stale) || strings.Contains(patched, "harmful") {
 		t.Errorf("the patched side does not offer %q alone", refused)

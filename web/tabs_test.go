@@ -88,10 +88,10 @@ func TestPairHeadline(t *testing.T) {
 	}
 }
 
-// TestWayBackToTheReport leaves runs whose rest has no room in the link.
+// TestWayBackToTheReport leaves the report's run, also where its rest has no room in the link.
 func TestWayBackToTheReport(t *testing.T) {
 	for _, at := range []string{"/s/hdds-16832?k=1&p=report", "/s/hdds-17579?k=0&p=report"} {
-		others := captures(read(t, at), `href="([^"]*)" data-event="[^"]*" data-leaves[^>]* id="ev-`)
+		others := captures(read(t, at), `class="ev" href="([^"]*)" data-event=`) // the run's next event has data-ahead
 		if len(others) == 0 {
 			t.Errorf("%s offers no other event", at)
 		}

@@ -34,7 +34,7 @@ func (p *Page) frameModel() {
 		here[page.SectionWalk] = walkthrough(u)
 	}
 	leading := []page.Section{page.SectionCheck, page.SectionReport}
-	if u.a.Left.Name == "" && u.a.Query() != "" { // otherwise the chapter's own state is the one to return to
+	if u.a.Left.Name == "" && u.a.Query() != "" && !u.long() { // who comes from a chapter returns to its state
 		leading = append(leading, page.SectionWalk)
 	}
 	report := places.Report(u.places, u.setup, page.SectionStep, here).Leaving(page.Return{Href: u.places.Href(u.a), Query: u.a.Query()}, leading...)

@@ -43,7 +43,7 @@ func (m *model) datanodeNode(s *state, c scene.Context) scene.Node {
 // ownReplica shows the replica of d1, and how many tasks write to it.
 func ownReplica(s *state, twice bool) scene.Place {
 	writers := []string{"on disk", "1 task writes", "2 tasks write"}[len(s.d1.In(datanode.Running))]
-	return scene.Place{Title: "Replica", Term: "Container replica", Span: 2, Essential: true,
+	return scene.Place{Title: "Replica", Term: "Container replica", Span: 2, Essential: true, Main: true,
 		Items: []scene.Item{{Text: "c1", Sub: writers, Look: scene.Disk, Flag: scene.Harm.If(twice), Cells: []string{"d1/running"}}}}
 }
 

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// marker flags an item of one OM, which it finds by the cell that the item shows.
+// marker flags an item of one OM, which it finds by the first cell that the item shows.
 type marker func(flag scene.Flag, cell string)
 
 // markViolation flags the harm and its cause on the node of OM k.
@@ -16,7 +16,7 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 	mark := func(flag scene.Flag, cell string) {
 		for _, place := range node.Places {
 			for i, item := range place.Items {
-				if slices.Contains(item.Cells, node.Key+"/"+cell) {
+				if slices.Index(item.Cells, node.Key+"/"+cell) == 0 {
 					place.Items[i].Flag = flag
 				}
 			}

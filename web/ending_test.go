@@ -153,6 +153,18 @@ func TestOutlookStandsInOnePlace(t *testing.T) {
 	}
 }
 
+// TestWayToHarmInALongRun uses the button of the form, which takes the place of a link there.
+func TestWayToHarmInALongRun(t *testing.T) {
+	query := "?v=om1.wait.om2.wait.pause.on&e=a2.a2.a2" + strings.Repeat(".p1.u1", 120)
+	if page := read(t, "/s/hdds-17458"+query); !strings.Contains(page, `value="harm.shipped"`) {
+		t.Fatal("the shipped ending has no button")
+	}
+	to := get(reading(), "/s/hdds-17458/go"+query+"&to=harm.shipped").Header.Get("Location")
+	if strings.Contains(to, "wait") || !strings.Contains(read(t, to), `class="verdict bad`) {
+		t.Errorf("it leads to %s", to)
+	}
+}
+
 // TestChallengeKeepsEndings checks that a player is not told how the run ends.
 func TestChallengeKeepsEndings(t *testing.T) {
 	for _, s := range listed() {

@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -10,8 +11,10 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/web/internal/httpx"
+	"interleave/web/internal/queue"
 )
 
 // HandleNavigationForm redirects to where a form leads. Its fields hold an address, and the field
@@ -31,6 +34,8 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 	case verb == "k" && h.isInTail(a, rest):
 		n, _ := strconv.Atoi(rest)
 		a = h.resolveTail(a.InTail(n - len(a.Schedule)))
+	case verb == "harm":
+		a, err = h.wayToHarm(r.Context(), a, rest)
 	case form.Get("to") == "until":
 		a, err = nextChange(a, form.Get("cell"))
 	default:
@@ -40,6 +45,20 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 		httpx.Redirect(w, r, address.With(h.Href(a), note))
 	}
 	return err
+}
+
+// wayToHarm returns where "Show me" leads in a long run. key is that of runKey. Without a way, it
+// returns the address itself.
+func (h *Handler) wayToHarm(ctx context.Context, a address.Address, key string) (address.Address, error) {
+	source := h.Replays.Searching(ctx, queue.Wait)
+	account := analysis.NewAccount(source, a.Alone(a.Compares() && (key == "b" || a.Look.Run == "b")))
+	if other := account.UnderRole(engine.SetupRole(key)); other != nil {
+		account = other
+	}
+	if harm, ok := account.WayToHarm(); ok {
+		a = harm
+	}
+	return a, source.Err()
 }
 
 // isInTail reports whether a text is the number of a step in the tail of an address.

@@ -51,7 +51,24 @@ func showButton(u *Run, of *analysis.Account, id string) button {
 	if !ok {
 		return button{}
 	}
+	if u.long() {
+		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + runKey(u, of)}}
+	}
 	return button{id: id, label: "Show me", link: page.Link{Href: u.places.Href(harm)}, attributes: templ.Attributes{
 		"data-plays-from": fmt.Sprint(harm.Step - len(of.Outlook().Way)), "data-plays-to": fmt.Sprint(harm.Step),
 	}}
+}
+
+// runKey names an account of a page for its form: "" is the run shown, and "b" the second of two.
+// Any other is named by the role of its versions.
+func runKey(u *Run, of *analysis.Account) string {
+	switch {
+	case of == u.account:
+		return ""
+	case u.caption != "":
+		return "b"
+	case of == u.account.UnderRole(engine.SetupShipped):
+		return string(engine.SetupShipped)
+	}
+	return string(engine.SetupPatched)
 }

@@ -29,7 +29,7 @@ func replicaRows(drawing scene.Scene) map[string]replicaRow {
 				continue
 			}
 			row := rows[p.ID()]
-			rows[p.ID()] = replicaRow{append(row.keys, keyOf(n, p)), append(row.contents, contentsOf(p))}
+			rows[p.ID()] = replicaRow{append(row.keys, placeKeyOf(n, p)), append(row.contents, contentsOf(p))}
 			isEssential[p.ID()] = isEssential[p.ID()] || p.Essential
 		}
 	}
@@ -54,8 +54,8 @@ func contentsOf(p scene.Place) string {
 	return b.String()
 }
 
-// alike returns the places of a row that hold the same as the i-th.
-func (row replicaRow) alike(i int) []placeKey {
+// placesEqualTo returns the places of a row that hold the same as the i-th.
+func (row replicaRow) placesEqualTo(i int) []placeKey {
 	var keys []placeKey
 	for j, contents := range row.contents {
 		if contents == row.contents[i] {
@@ -78,7 +78,7 @@ func agreementStep(f *analysis.Forecast) int {
 func (a *Annotator) earlierScenes(agreement int) []scene.Scene {
 	if a.earlier == nil {
 		for n := agreement - 1; n >= 0; n -= ceilDiv(agreement, agreementSamples) {
-			a.earlier = append(a.earlier, draw(a.own.Trace, n))
+			a.earlier = append(a.earlier, sceneAt(a.own.Trace, n))
 		}
 	}
 	return a.earlier
@@ -89,9 +89,9 @@ func (a *Annotator) earlierScenes(agreement int) []scene.Scene {
 func agreeingPlaces(now scene.Scene, earlier []scene.Scene, byMajority bool) (agreeing []placeKey) {
 	for _, row := range replicaRows(now) {
 		for i := range row.keys {
-			keys := row.alike(i)
+			keys := row.placesEqualTo(i)
 			isEnough := len(keys) == len(row.keys) || byMajority && 2*len(keys) > len(row.keys)
-			if isEnough && slices.ContainsFunc(earlier, func(drawing scene.Scene) bool { return differ(drawing, keys) }) {
+			if isEnough && slices.ContainsFunc(earlier, func(drawing scene.Scene) bool { return placesDiffer(drawing, keys) }) {
 				agreeing = append(agreeing, row.keys[i])
 			}
 		}
@@ -99,8 +99,8 @@ func agreeingPlaces(now scene.Scene, earlier []scene.Scene, byMajority bool) (ag
 	return agreeing
 }
 
-// differ reports whether some places of a scene hold different things.
-func differ(drawing scene.Scene, keys []placeKey) bool {
+// placesDiffer reports whether some places of a scene hold different things.
+func placesDiffer(drawing scene.Scene, keys []placeKey) bool {
 	first, _ := placeAt(drawing, keys[0])
 	return slices.ContainsFunc(keys[1:], func(key placeKey) bool {
 		p, _ := placeAt(drawing, key)

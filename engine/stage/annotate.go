@@ -12,14 +12,15 @@ import (
 // Annotator adds to the stages of a run what only the whole run tells. It is not safe for concurrent use.
 type Annotator struct {
 	own     *analysis.Forecast
-	shipped *analysis.Forecast // of the same schedule; nil unless the run has the patch
-	opening opening
+	shipped *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
+	opening initialFocus
 	earlier []scene.Scene // see earlierScenes
 }
 
-// opening is what a small screen shows first. It is the same at every step, so that nothing moves.
-type opening struct {
-	urgent    []placeKey // of the harm and its cause
+// initialFocus is what a small screen shows first. It is the same at every step, so that nothing
+// moves.
+type initialFocus struct {
+	urgent    []placeKey // the places of the harm and its cause
 	firstNode string     // the key of the replica with the harm
 }
 
@@ -34,8 +35,8 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 			a.shipped = shipped.Forecast
 		}
 	}
-	if a.opening = newOpening(a.own); a.opening.urgent == nil && a.shipped != nil {
-		a.opening = newOpening(a.shipped)
+	if a.opening = newInitialFocus(a.own); a.opening.urgent == nil && a.shipped != nil {
+		a.opening = newInitialFocus(a.shipped)
 	}
 	return a
 }
@@ -47,7 +48,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		return
 	}
 	s.Judge(a.own.At(step))
-	s.opening = a.opening
+	s.initialFocus = a.opening
 	if a.own.End != analysis.Well || a.own.Sign(a.own.Trace.Len()) != analysis.Good {
 		return
 	}
@@ -70,8 +71,8 @@ func hasPatch(setup engine.Setup) bool {
 
 // judgedScene returns the drawing of a step with the flags that its stage has.
 func judgedScene(f *analysis.Forecast, step int) scene.Scene {
-	drawing := drawFlagged(f.Trace, step)
-	judge(drawing, f.At(step))
+	drawing := flaggedSceneAt(f.Trace, step)
+	adjustFlags(drawing, f.At(step))
 	return drawing
 }
 
@@ -93,9 +94,9 @@ func (a *Annotator) savedAt(patched scene.Scene, step int) []savedValue {
 	return savedValues(patched, beside, beside)
 }
 
-// newOpening returns where a run does its harm. The harm of a tail does not count, as it may change
-// with each event that a reader chooses.
-func newOpening(f *analysis.Forecast) (o opening) {
+// newInitialFocus returns where a run does its harm. The harm of a tail does not count, as it may
+// change with each event that a reader chooses.
+func newInitialFocus(f *analysis.Forecast) (o initialFocus) {
 	step := f.Marks.Harm
 	if step < 0 || step > f.Own {
 		return o
@@ -112,4 +113,27 @@ func newOpening(f *analysis.Forecast) (o opening) {
 		}
 	}
 	return o
+}
+
+// Judge adjusts the flags of the scene to the outcome of the step. A scene flags whatever breaks a
+// rule. Before anybody is harmed that is only a cause, and once it has healed it needs no flag.
+func (s *Stage) Judge(outcome analysis.Outcome) { adjustFlags(s.Scene, outcome) }
+
+func adjustFlags(drawing scene.Scene, outcome analysis.Outcome) {
+	if outcome == analysis.Harm {
+		return
+	}
+	soften := func(flag *scene.Flag) {
+		*flag = scene.Cause.If(*flag != scene.NoFlag && outcome != analysis.Healed)
+	}
+	for _, node := range drawing.Nodes {
+		for _, place := range node.Places {
+			for i := range place.Items {
+				soften(&place.Items[i].Flag)
+			}
+			for i := range place.Marks {
+				soften(&place.Marks[i].Flag)
+			}
+		}
+	}
 }

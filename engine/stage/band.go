@@ -11,7 +11,7 @@ import (
 // TimelineWidth is the width of the band's drawing, which the browser stretches.
 const TimelineWidth = 1000
 
-// mood is what the band says of a step. It is also a class.
+// A mood is the state that the band shows for a step. It is also a CSS class.
 type mood string
 
 const (
@@ -25,16 +25,17 @@ const (
 	moodBroken  mood = "broken"
 )
 
-// moods are those that are drawn. Later ones lie over the others.
-var moods = []mood{moodAgree, moodRightly, moodDiffer, moodDormant, moodDecided, moodHealed, moodBroken}
+// drawnMoods lists the moods that are drawn. Later ones are drawn over earlier ones.
+var drawnMoods = []mood{moodAgree, moodRightly, moodDiffer, moodDormant, moodDecided, moodHealed, moodBroken}
 
-// stretch is consecutive steps with the same mood.
+// A stretch is a range of consecutive steps with the same mood.
 type stretch struct {
 	mood        mood
 	first, last int
 }
 
-// Band says for each step of a run whether the replicas agree, they differ, or a rule is broken.
+// Band is the coloured strip of a timeline. For each step it shows whether the replicas agree,
+// differ, or a rule is broken.
 type Band struct {
 	trace     engine.Trace
 	stretches []stretch
@@ -43,7 +44,8 @@ type Band struct {
 	hasTail   bool // the trace goes on as the system does if it is left alone
 }
 
-// NewBand judges each step of a run. Without rules or replicas, a step is never called good.
+// NewBand returns the band of a run without a tail. Without rules or replicas, a step is never
+// called good.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	isChecked := t.ComparesReplicas() || analysis.IsChecked(s, t)
 	b := &Band{trace: t, width: t.Len()}
@@ -57,13 +59,14 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 		case isChecked:
 			m = moodAgree
 		}
-		b.add(n, m)
+		b.addStep(n, m)
 	}
 	return b
 }
 
-// NewOutcomeBand shows the outcome of each step of a run and its tail, up to the step last. That
-// may lie behind the tail, for a band beside a longer one. A step is good only if that is known.
+// NewOutcomeBand returns a band with the outcome of each step of a run and its tail, up to step
+// last. That may lie beyond the tail, for a band beside a longer one. A step is shown as good only
+// if that is known.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	b := &Band{trace: f.Trace, width: last, hasTail: true, own: f.Own}
 	isChecked := f.Trace.ComparesReplicas() || analysis.IsChecked(f.Setup.Scenario(), f.Trace)
@@ -79,7 +82,7 @@ func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 		case isChecked && f.IsKnown(n):
 			m = moodAgree
 		}
-		b.add(n, m)
+		b.addStep(n, m)
 	}
 	b.stretches[len(b.stretches)-1].last = last // after its tail a run stays as it is
 	return b
@@ -101,7 +104,7 @@ func (b *Band) Blind() *Band {
 	return &blind
 }
 
-func (b *Band) add(step int, m mood) {
+func (b *Band) addStep(step int, m mood) {
 	if end := len(b.stretches) - 1; end >= 0 && b.stretches[end].mood == m {
 		b.stretches[end].last = step
 	} else {
@@ -109,7 +112,7 @@ func (b *Band) add(step int, m mood) {
 	}
 }
 
-// Label names what the band shows. It is empty if the band is.
+// Label returns the caption of the band, or "" if the band shows nothing.
 func (b *Band) Label() string {
 	switch {
 	case b.trace.ComparesReplicas():
@@ -127,7 +130,7 @@ func (b *Band) Signs() Signs {
 	if b.trace.ComparesReplicas() {
 		byMood[moodAgree] = signInSync
 	}
-	signs := signTail.when(b.hasTail && b.own < b.width)
+	signs := signTail.onlyIf(b.hasTail && b.own < b.width)
 	for _, s := range b.stretches {
 		signs |= byMood[s.mood]
 	}
@@ -141,8 +144,8 @@ func (b *Band) halfStepX(halves int) int {
 	return min(max(0, halves*TimelineWidth/max(1, 2*b.width)), TimelineWidth)
 }
 
-// path returns all stretches of a mood as one path, so that a long run takes few bytes.
-func (b *Band) path(m mood) string {
+// svgPath returns all stretches of a mood as one path, so that a long run takes few bytes.
+func (b *Band) svgPath(m mood) string {
 	var path []byte
 	for _, s := range b.stretches {
 		left, right := b.halfStepX(2*s.first-1), b.halfStepX(2*s.last+1)
@@ -156,8 +159,8 @@ func (b *Band) path(m mood) string {
 	return string(path)
 }
 
-// summary returns the beginning of the band in words.
-func (b *Band) summary() string {
+// screenReaderText returns the beginning of the band in words.
+func (b *Band) screenReaderText() string {
 	const maxStretches = 8
 	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no rule is broken", moodDiffer: "the replicas differ",
 		moodRightly: "the replicas differ, and rightly so", moodBroken: "a rule is broken"}

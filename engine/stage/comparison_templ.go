@@ -15,8 +15,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// comparison is a table of what the step changes, with a column for each process.
-func comparison(c *scene.Comparison) templ.Component {
+// comparisonTable is a table of what the step changes, with a column for each process.
+func comparisonTable(c *scene.Comparison) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -41,7 +41,7 @@ func comparison(c *scene.Comparison) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var2 = []any{classes("across", when(c.Grows, "grows"))}
+			var templ_7745c5c3_Var2 = []any{joinClasses("across", textIf(c.Grows, "grows"))}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var2...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -101,7 +101,7 @@ func comparison(c *scene.Comparison) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = path(row.Path).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = breakablePath(row.Path).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

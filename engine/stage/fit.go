@@ -66,8 +66,8 @@ func TextWidth(text string) Em {
 	return width
 }
 
-// rounded returns the next width for which stage.css has a query.
-func (w Em) rounded() Em {
+// roundUpToBreakpoint returns the next width for which stage.css has a query.
+func (w Em) roundUpToBreakpoint() Em {
 	step := 1
 	if w > 64 {
 		step = 4
@@ -77,7 +77,7 @@ func (w Em) rounded() Em {
 	return min(widest, max(5, Em(ceilDiv(int(w+0.99), step)*step)))
 }
 
-func (w Em) class(prefix string) string { return prefix + strconv.Itoa(int(w.rounded())) }
+func (w Em) class(prefix string) string { return prefix + strconv.Itoa(int(w.roundUpToBreakpoint())) }
 
 // From returns the class of an element that is shown only if its container has this width.
 func (w Em) From() string { return w.class("from") }
@@ -85,7 +85,8 @@ func (w Em) From() string { return w.class("from") }
 // Below returns the class of an element that is shown only if its container lacks this width.
 func (w Em) Below() string { return w.class("below") }
 
-// wrapping has the classes by which the nodes of a stage wrap. It is empty if they never do.
+// A wrapping holds the widths below which the nodes of a stage wrap. It is the zero value if they
+// never do.
 type wrapping struct {
 	row     Em // the width that the widest tier needs
 	pairs   Em // the width that two nodes need
@@ -93,7 +94,8 @@ type wrapping struct {
 	outside Em // the width that one of them needs for a single line
 }
 
-// newWrapping reads only what is the same at every step, so that the nodes stay where they are.
+// newWrapping computes the wrapping of a layout. It uses only what is the same at every step, so
+// that nodes do not move.
 func (r *renderer) newWrapping(l layout) wrapping {
 	var w wrapping
 	if r.Compact || hasTrees(r.Scene) {
@@ -106,8 +108,8 @@ func (r *renderer) newWrapping(l layout) wrapping {
 		var unit Em // of a regular node; a narrow one has half of it
 		shares := Em(t.blanks)
 		for _, n := range t.nodes {
-			unit = max(unit, r.nodeWidth(n)/Em(weight(n)))
-			shares += Em(weight(n))
+			unit = max(unit, r.nodeWidth(n)/Em(widthShare(n)))
+			shares += Em(widthShare(n))
 		}
 		w.row = max(w.row, unit*shares+nodeGap*Em(len(t.nodes)+t.blanks-1))
 		w.pairs = max(w.pairs, 2*unit+nodeGap)
@@ -122,20 +124,21 @@ func (r *renderer) newWrapping(l layout) wrapping {
 	return w
 }
 
-// tierClass is that of the tiers, and of what stands between them.
+// tierClass returns the CSS classes of the tiers and of the gutters between them.
 func (w wrapping) tierClass() string {
-	return when(w.row > 0, w.row.class("wrap")+" "+min(w.row, w.pairs).class("stack"))
+	return textIf(w.row > 0, w.row.class("wrap")+" "+min(w.row, w.pairs).class("stack"))
 }
 
-// stripClass stacks the outside nodes, and then puts their values on a line of their own.
+// stripClass returns the CSS classes that stack the outside nodes, and then put their values on a
+// line of their own.
 func (w wrapping) stripClass() string {
-	return when(w.strip > 0, max(w.strip, narrowest).class("stack")+" "+max(w.outside, narrowest).class("wrap"))
+	return textIf(w.strip > 0, max(w.strip, narrowest).class("stack")+" "+max(w.outside, narrowest).class("wrap"))
 }
 
-// fillerClass is that of the blank which keeps the last of an odd number of nodes as wide as the
-// others, while they stand in pairs.
+// fillerClass returns the CSS classes of the blank that keeps the last of an odd number of nodes as
+// wide as the others while they stand in pairs.
 func (w wrapping) fillerClass(t tier) string {
-	return when(w.row > 0 && len(t.nodes) > 1 && (len(t.nodes)+t.blanks)%2 == 1, "blank odd "+w.row.Below()+" "+w.pairs.From())
+	return textIf(w.row > 0 && len(t.nodes) > 1 && (len(t.nodes)+t.blanks)%2 == 1, "blank odd "+w.row.Below()+" "+w.pairs.From())
 }
 
 // nodeWidth returns the width that a node needs for the texts of the first state.
@@ -163,21 +166,21 @@ func slotsWidth(p scene.Place, size scene.Size) Em {
 		slot = leastSlot
 	}
 	for _, item := range p.Items {
-		slot = max(slot, longestWord(item.Text)+slotChrome, smallText*longestPiece(item.Sub)+slotChrome)
+		slot = max(slot, longestWordWidth(item.Text)+slotChrome, smallText*unbreakableWidth(item.Sub)+slotChrome)
 	}
 	return slot * Em(count)
 }
 
-// longestPiece returns the width of the longest part of a text that no line break can divide.
-func longestPiece(text string) Em {
+// unbreakableWidth returns the width of the longest part of a text that no line break can divide.
+func unbreakableWidth(text string) Em {
 	var longest Em
-	for _, piece := range splitNames(text) {
-		longest = max(longest, longestWord(piece))
+	for _, piece := range splitAtNameBreaks(text) {
+		longest = max(longest, longestWordWidth(piece))
 	}
 	return longest
 }
 
-func longestWord(text string) Em {
+func longestWordWidth(text string) Em {
 	var longest Em
 	for word := range strings.FieldsSeq(text) {
 		longest = max(longest, TextWidth(word))
@@ -185,9 +188,9 @@ func longestWord(text string) Em {
 	return longest
 }
 
-// splitNames cuts a text where a line may break inside a name: after an underscore, and before a
-// capital letter that follows a small one.
-func splitNames(text string) []string {
+// splitAtNameBreaks cuts a text where a line may break inside a name: after an underscore, and
+// before a capital letter that follows a small one.
+func splitAtNameBreaks(text string) []string {
 	var pieces []string
 	from, last := 0, rune(0)
 	for i, r := range text {

@@ -24,9 +24,9 @@ var slotLooks = map[engine.Slot]scene.Look{
 	engine.SlotWaiting: scene.Held,
 }
 
-// fromView derives a scene for a model that declares none. Each panel is a node, each strip a row
-// of slots, each list a queue, and every other cell a value.
-func fromView(v engine.View) scene.Scene {
+// sceneFromView derives a scene for a model that declares none. Each panel is a node, each strip a
+// row of slots, each list a queue, and every other cell a value.
+func sceneFromView(v engine.View) scene.Scene {
 	var drawing scene.Scene
 	for _, panel := range v.Panels {
 		node := scene.Node{Key: panel.Key, Title: panel.Title, Role: strings.Join(panel.Tags, " · ")}

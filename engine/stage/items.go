@@ -9,7 +9,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// marking is how an item or a mark stands out.
+// A marking says how an item or a mark is highlighted.
 type marking struct {
 	class   string
 	note    string // what only the look says, for a screen reader
@@ -34,21 +34,21 @@ type shownMark struct {
 func (r *renderer) newMarking(at spot, flag scene.Flag, isNew, isApart bool) marking {
 	m := marking{isBadge: r.hasBadge(at)}
 	if flag == scene.NoFlag {
-		m.instead = r.insteadAt(at)
+		m.instead = r.shippedValueAt(at)
 	}
 	isSaved := m.instead != ""
-	m.class = classes(flagClasses[flag], when(isSaved, "patch"), when(m.isBadge, "badged"), when(isNew, "changed"), when(isApart, "apart"))
-	m.note = joinNotes(flagClasses[flag], when(isSaved, "saved by the patch, "+m.instead), when(isNew, "just changed"), when(isApart, "differs in the other run"))
-	m.signs = SignHarm.when(m.isBadge && flag == scene.Harm) | SignCause.when(m.isBadge && flag == scene.Cause) |
-		signInvolved.when(!m.isBadge && flag != scene.NoFlag) | signPatch.when(isSaved) | signChanged.when(isNew) | SignApart.when(isApart)
+	m.class = joinClasses(flagClasses[flag], textIf(isSaved, "patch"), textIf(m.isBadge, "badged"), textIf(isNew, "changed"), textIf(isApart, "apart"))
+	m.note = joinNotes(flagClasses[flag], textIf(isSaved, "saved by the patch, "+m.instead), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
+	m.signs = SignHarm.onlyIf(m.isBadge && flag == scene.Harm) | SignCause.onlyIf(m.isBadge && flag == scene.Cause) |
+		signInvolved.onlyIf(!m.isBadge && flag != scene.NoFlag) | signPatch.onlyIf(isSaved) | signChanged.onlyIf(isNew) | SignApart.onlyIf(isApart)
 	return m
 }
 
 func looksSame(a, b scene.Item) bool { return a.Text == b.Text && a.Sub == b.Sub && a.Look == b.Look }
 
-// holdsSame reports whether a place has something like the i-th item of another: in the same slot,
-// or anywhere in a queue.
-func holdsSame(p scene.Place, i int, item scene.Item) bool {
+// holdsSameItem reports whether a place has something like the i-th item of another: in the same
+// slot, or anywhere in a queue.
+func holdsSameItem(p scene.Place, i int, item scene.Item) bool {
 	if p.Shape == scene.Queue {
 		return slices.ContainsFunc(p.Items, func(other scene.Item) bool { return looksSame(other, item) })
 	}
@@ -57,25 +57,25 @@ func holdsSame(p scene.Place, i int, item scene.Item) bool {
 
 func (r *renderer) newItems(n scene.Node, p, old scene.Place) []shownItem {
 	items := p.Items
-	hidesAll := selects(r.Hide, p.Cells)
+	hidesAll := selectsAny(r.Hide, p.Cells)
 	if hidesAll && p.Shape == scene.Queue {
 		items = []scene.Item{{}}
 	}
-	twin, hasTwin := r.twinOf(n, p)
+	twin, hasTwin := r.twinPlace(n, p)
 	shown := make([]shownItem, len(items))
 	for i, item := range items {
-		if hidesAll || selects(r.Hide, item.Cells) {
+		if hidesAll || selectsAny(r.Hide, item.Cells) {
 			shown[i] = shownItem{Item: scene.Item{Text: "?"}, marking: marking{class: "thing unknown", note: "hidden until you answer"}}
 			continue
 		}
-		isApart := hasTwin && !holdsSame(twin, i, item) || !hasTwin && selects(r.Apart, item.Cells)
-		m := r.newMarking(spot{keyOf(n, p), i, false}, item.Flag, !holdsSame(old, i, item), isApart)
-		m.class = classes("thing", looks[item.Look].class, m.class, when(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
+		isApart := hasTwin && !holdsSameItem(twin, i, item) || !hasTwin && selectsAny(r.Apart, item.Cells)
+		m := r.newMarking(spot{placeKeyOf(n, p), i, false}, item.Flag, !holdsSameItem(old, i, item), isApart)
+		m.class = joinClasses("thing", looks[item.Look].class, m.class, textIf(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
 		m.note = joinNotes(looks[item.Look].words, m.note)
 		m.signs |= lookSign(p, item)
 		shown[i] = shownItem{Item: item, marking: m}
 		if m.instead != "" && isValue(p) {
-			shown[i].room = insteadRoom(n, p, m)
+			shown[i].room = widthWithShippedValue(n, p, m)
 		}
 	}
 	return shown
@@ -83,19 +83,19 @@ func (r *renderer) newItems(n scene.Node, p, old scene.Place) []shownItem {
 
 func isValue(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
 
-// twinOf returns the same place in the second run, or false if the options have none.
-func (r *renderer) twinOf(n scene.Node, p scene.Place) (scene.Place, bool) {
-	if twin, ok := placeAt(r.Twin, keyOf(n, p)); ok && p.Tree == nil {
+// twinPlace returns the same place in the second run, or false if the options have none.
+func (r *renderer) twinPlace(n scene.Node, p scene.Place) (scene.Place, bool) {
+	if twin, ok := placeAt(r.Twin, placeKeyOf(n, p)); ok && p.Tree == nil {
 		return twin, true
 	}
 	return scene.Place{}, false
 }
 
-// isApart reports whether a place shows something else in the second run.
-func (r *renderer) isApart(n scene.Node, p scene.Place) bool {
-	twin, ok := r.twinOf(n, p)
+// differsFromTwin reports whether a place shows something else in the second run.
+func (r *renderer) differsFromTwin(n scene.Node, p scene.Place) bool {
+	twin, ok := r.twinPlace(n, p)
 	if !ok {
-		return selects(r.Apart, p.AllCells())
+		return selectsAny(r.Apart, p.AllCells())
 	}
 	return !slices.EqualFunc(p.Items, twin.Items, looksSame) ||
 		!slices.EqualFunc(p.Marks, twin.Marks, func(a, b scene.Mark) bool { return a.Label == b.Label })
@@ -106,15 +106,15 @@ func (r *renderer) newMark(n scene.Node, p, old scene.Place, i int) shownMark {
 	if r.BlankMark != nil && r.BlankMark(mark) {
 		return shownMark{marking: marking{class: "index unseen"}}
 	}
-	if selects(r.Hide, mark.Cells) {
+	if selectsAny(r.Hide, mark.Cells) {
 		return shownMark{Mark: scene.Mark{Label: "?"}, marking: marking{class: "index short"}}
 	}
 	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && other.Marks[i].Label != mark.Label }
-	twin, hasTwin := r.twinOf(n, p)
-	m := r.newMarking(spot{keyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selects(r.Apart, mark.Cells))
+	twin, hasTwin := r.twinPlace(n, p)
+	m := r.newMarking(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
 	const shortest = 50 // percent; a shorter line has its label behind it
 	width := 100 * float64(min(mark.Through, len(p.Items))) / float64(max(1, len(p.Items)))
-	m.class = classes("index", when(width < shortest, "short"), m.class)
+	m.class = joinClasses("index", textIf(width < shortest, "short"), m.class)
 	return shownMark{Mark: mark, marking: m, width: width}
 }
 
@@ -126,8 +126,9 @@ func (item shownItem) tooltip() string {
 	return ""
 }
 
-// insteadRoom returns the width that a node needs to show a value with what it would have been.
-func insteadRoom(n scene.Node, p scene.Place, m marking) Em {
+// widthWithShippedValue returns the width that a node needs to show a value with what it would have
+// been.
+func widthWithShippedValue(n scene.Node, p scene.Place, m marking) Em {
 	const monoLetter, chrome, badge = 0.58, 2.2, 3.2
 	if p.Shape == scene.BigValue { // the words stand under the badge
 		return badge

@@ -13,9 +13,9 @@ type caption struct {
 	text string
 }
 
-// shareLanes lays out more horizontal arrows than there are lanes. Those to the right share one
-// lane, and those to the left the other. A label stands on the last stretch before its head, which
-// no other label has.
+// shareLanes lays out horizontal arrows when there are more of them than lanes. Those that point
+// right share one lane, and those that point left the other. Each label stands on the last segment
+// before its arrowhead.
 func shareLanes(wires []wire) {
 	reach := func(w wire) float64 { return math.Copysign(w.x2, w.x2-w.x1) }
 	slices.SortStableFunc(wires, func(a, b wire) int { return cmp.Compare(reach(b), reach(a)) }) // no later line crosses a label
@@ -51,10 +51,10 @@ func newCaption(onLane []*wire, head, direction float64) caption {
 			room, texts = min(room, math.Abs(head-w.x1)), append(texts, w.sender+": "+w.label)
 		}
 	}
-	return caption{head - direction*room/2, shorten(strings.Join(texts, "; "), min(maxLabel, int(room*lettersPerPercent)))}
+	return caption{head - direction*room/2, truncate(strings.Join(texts, "; "), min(maxLabel, int(room*lettersPerPercent)))}
 }
 
-func shorten(text string, limit int) string {
+func truncate(text string, limit int) string {
 	if runes := []rune(text); len(runes) > limit {
 		return string(runes[:max(0, limit-1)]) + "…"
 	}

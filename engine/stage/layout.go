@@ -9,7 +9,7 @@ import (
 // maxTierNodes is the number of nodes that stand side by side.
 const maxTierNodes = 4
 
-// layout is where the nodes of a scene stand. It depends only on their keys and sizes.
+// A layout says where the nodes of a scene stand. It depends only on their keys and sizes.
 type layout struct {
 	strip []scene.Node // the outside nodes, above all tiers
 	tiers []tier
@@ -45,7 +45,7 @@ func newLayout(nodes []scene.Node) layout {
 			inside = append(inside, node)
 		}
 	}
-	l.measure(stripTier, tier{nodes: l.strip})
+	l.recordSpans(stripTier, tier{nodes: l.strip})
 	if len(inside) > 0 {
 		l.addTiers(inside, ceilDiv(len(inside), ceilDiv(len(inside), maxTierNodes)))
 	}
@@ -56,27 +56,27 @@ func newLayout(nodes []scene.Node) layout {
 func (l *layout) addTiers(nodes []scene.Node, perTier int) {
 	for row := range slices.Chunk(nodes, perTier) {
 		t := tier{nodes: row, blanks: perTier - len(row)}
-		l.measure(len(l.tiers), t)
+		l.recordSpans(len(l.tiers), t)
 		l.tiers = append(l.tiers, t)
 	}
 }
 
-// weight returns the share of a node in its tier, as stage.css has it.
-func weight(n scene.Node) float64 {
+// widthShare returns the share of a node in its tier, as stage.css has it.
+func widthShare(n scene.Node) float64 {
 	if n.Size == scene.Narrow {
 		return 0.5
 	}
 	return 1
 }
 
-// measure records the spans of a tier's nodes.
-func (l layout) measure(index int, t tier) {
+// recordSpans records the spans of a tier's nodes.
+func (l layout) recordSpans(index int, t tier) {
 	total, left := float64(t.blanks), 0.0
 	for _, node := range t.nodes {
-		total += weight(node)
+		total += widthShare(node)
 	}
 	for _, node := range t.nodes {
-		right := left + 100*weight(node)/total
+		right := left + 100*widthShare(node)/total
 		l.spans[node.Key], left = span{index, left, right}, right
 	}
 }

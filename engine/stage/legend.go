@@ -36,8 +36,8 @@ var legend = []legendEntry{
 	{signAgrees, "agrees", "agrees again", "the run ends well, and the replicas with this mark have the same value"},
 }
 
-// wordsIn returns the name of a key in a legend of some signs.
-func (e legendEntry) wordsIn(s Signs) string {
+// labelFor returns the label of the entry in a legend that shows the signs s.
+func (e legendEntry) labelFor(s Signs) string {
 	if e.sign&s&(1<<scene.Flushed) != 0 {
 		return e.words + ", flushed"
 	}
@@ -56,14 +56,15 @@ var bandLegend = []legendEntry{
 	{sign: signHealed, class: string(moodHealed), words: "the harm has healed"},
 }
 
-// UsedLegend explains only the looks and signs that the stage shows with some options.
+// UsedLegend returns a legend of only those looks and signs that the stage shows with the given
+// options.
 func (s *Stage) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Legend() }
 
 // UsedSigns returns the looks and signs that the stage shows with some options.
 func (s *Stage) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
 	for _, n := range s.Scene.Nodes {
-		for _, p := range r.places(n) {
+		for _, p := range r.shownPlaces(n) {
 			if r.isBlank(n, p.Place) {
 				continue
 			}

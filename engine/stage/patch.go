@@ -15,8 +15,9 @@ type savedValue struct {
 	instead string // what it would have been: "not 4"
 }
 
-// savedValues compares two scenes of one step at the spots that blamed flags. blamed is the shipped
-// scene itself, or that of the step at which it will do harm. The most telling value comes first.
+// savedValues returns the values that the patch has saved, the most telling one first. It compares
+// the patched and the shipped scene of one step at the spots that are flagged in blamed, which is
+// the shipped scene of this step or of the harm.
 func savedValues(patched, shipped, blamed scene.Scene) []savedValue {
 	var all []savedValue
 	for _, at := range slices.Concat(flaggedSpots(blamed, scene.Harm), flaggedSpots(blamed, scene.Cause)) {
@@ -44,14 +45,14 @@ func savedInSlot(patched, shipped scene.Scene, at spot) savedValue {
 			return savedValue{}
 		}
 		if is, was := here.Marks[at.index], there.Marks[at.index]; is.Flag == scene.NoFlag && is.Label != was.Label {
-			return savedValue{at, insteadOf(withoutCommonWords(was.Label, is.Label), "")}
+			return savedValue{at, describeShippedValue(withoutCommonWords(was.Label, is.Label), "")}
 		}
 		return savedValue{}
 	}
 	if at.index >= min(len(here.Items), len(there.Items)) || here.Items[at.index].Flag != scene.NoFlag {
 		return savedValue{}
 	}
-	return savedValue{at, itemDifference(here.Items[at.index], there.Items[at.index])}
+	return savedValue{at, describeItemDifference(here.Items[at.index], there.Items[at.index])}
 }
 
 // savedInQueue follows an item by its ID, since it may stand in another queue with the patch.
@@ -64,9 +65,9 @@ func savedInQueue(patched, shipped scene.Scene, id string) savedValue {
 	case was.Look == scene.Deleted && is.Look != scene.Deleted:
 		return savedValue{at, "not dropped"}
 	case was.Look != scene.Deleted && at.placeKey != wasAt.placeKey:
-		return savedValue{at, shippedHas + wasIn.Title}
+		return savedValue{at, shippedPrefix + wasIn.Title}
 	}
-	return savedValue{at, itemDifference(is, was)}
+	return savedValue{at, describeItemDifference(is, was)}
 }
 
 // findItem returns the item with an ID and where it stands, or zero values.
@@ -74,36 +75,37 @@ func findItem(drawing scene.Scene, id string) (spot, scene.Place, scene.Item) {
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {
 			if i := slices.IndexFunc(p.Items, func(item scene.Item) bool { return item.ID == id }); i >= 0 && id != "" {
-				return spot{keyOf(n, p), i, false}, p, p.Items[i]
+				return spot{placeKeyOf(n, p), i, false}, p, p.Items[i]
 			}
 		}
 	}
 	return spot{}, scene.Place{}, scene.Item{}
 }
 
-// itemDifference says what an item would have been, or returns "" if it is the same.
-func itemDifference(is, was scene.Item) string {
+// describeItemDifference returns a phrase for what an item would have been, or "" if it is the
+// same.
+func describeItemDifference(is, was scene.Item) string {
 	switch {
 	case is.Text != was.Text && was.Text != "":
-		return insteadOf(was.Text, is.Text)
+		return describeShippedValue(was.Text, is.Text)
 	case is.Sub != was.Sub && was.Sub != "":
-		return insteadOf(was.Sub, is.Sub)
+		return describeShippedValue(was.Sub, is.Sub)
 	case is.Look != was.Look:
-		return shippedHas + cmp.Or(looks[was.Look].words, "not "+looks[is.Look].words)
+		return shippedPrefix + cmp.Or(looks[was.Look].words, "not "+looks[is.Look].words)
 	}
 	return ""
 }
 
-const shippedHas = "as shipped: "
+const shippedPrefix = "as shipped: "
 
-// insteadOf words the value of the shipped run. "Not" suits only a number or a name, and none that
-// the patched value includes.
-func insteadOf(was, is string) string {
+// describeShippedValue returns a phrase for the value of the shipped run. It says "not X" only of a
+// number or a name that the patched value does not include.
+func describeShippedValue(was, is string) string {
 	isName := !strings.Contains(was, " ") && strings.ContainsFunc(was, func(r rune) bool { return unicode.IsDigit(r) || unicode.IsUpper(r) })
 	if isName && !slices.Contains(strings.Fields(is), was) {
 		return "not " + was
 	}
-	return shippedHas + was
+	return shippedPrefix + was
 }
 
 // withoutCommonWords returns a label without the words with which another one begins, too.
@@ -115,8 +117,8 @@ func withoutCommonWords(label, other string) string {
 	return strings.Join(words, " ")
 }
 
-// insteadAt returns what the value at a spot would have been without the patch, or "".
-func (s *Stage) insteadAt(at spot) string {
+// shippedValueAt returns what the value at a spot would have been without the patch, or "".
+func (s *Stage) shippedValueAt(at spot) string {
 	if i := slices.IndexFunc(s.saved, func(v savedValue) bool { return v.spot == at }); i >= 0 {
 		return s.saved[i].instead
 	}

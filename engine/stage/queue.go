@@ -22,7 +22,7 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	if len(items) < 2 {
 		return items
 	}
-	order := byImportance(items)
+	order := orderByImportance(items)
 	needs := queueWidths(items, order, rows)
 	from := make([]Em, len(items)) // by position; 0: always shown
 	for rank, i := range order {
@@ -34,7 +34,7 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 			at := slices.Min(order[shown:])
 			counts[at] = append(counts[at], shownItem{
 				Item:    scene.Item{Text: "+" + strconv.Itoa(len(items)-shown)},
-				marking: marking{class: classes("thing rest", when(least > 0, least.From()), when(most <= widest, most.Below())), note: "more"},
+				marking: marking{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below())), note: "more"},
 			})
 		}
 	}
@@ -42,15 +42,15 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	for i, item := range items {
 		all = append(all, counts[i]...)
 		if from[i] <= widest {
-			item.class = classes(item.class, when(from[i] > 0, from[i].From()))
+			item.class = joinClasses(item.class, textIf(from[i] > 0, from[i].From()))
 			all = append(all, item)
 		}
 	}
 	return all
 }
 
-// byImportance returns the positions of a queue's items in the order in which they get room.
-func byImportance(items []shownItem) []int {
+// orderByImportance returns the positions of a queue's items in the order in which they get room.
+func orderByImportance(items []shownItem) []int {
 	rank := func(i int) int {
 		return slices.Index([]bool{items[i].isBadge, items[i].Flag != scene.NoFlag || items[i].instead != "", i == len(items)-1, i == 0, items[i].signs&signChanged != 0, true}, true)
 	}
@@ -81,7 +81,7 @@ func queueWidths(items []shownItem, order []int, rows int) []Em {
 			need = max(longest, (need+longest*Em(rows-1))/Em(rows))
 		}
 		if needs[rank] = need; need <= widest {
-			needs[rank] = need.rounded()
+			needs[rank] = need.roundUpToBreakpoint()
 		}
 	}
 	for rank := len(needs) - 2; rank > 0; rank-- { // the last item may be narrower than its count

@@ -38,7 +38,7 @@ type renderer struct {
 	*Stage
 	Options
 	explained map[string]bool // the terms that already have a tab stop
-	badges    []spot          // of one harm, one cause and one value of the patch
+	badges    []spot          // where the badges go: one harm, one cause and one value of the patch
 }
 
 func newRenderer(s *Stage, o Options) *renderer {
@@ -47,12 +47,12 @@ func newRenderer(s *Stage, o Options) *renderer {
 	return r
 }
 
-// classes joins the names that are not empty.
-func classes(names ...string) string {
+// joinClasses joins the names that are not empty.
+func joinClasses(names ...string) string {
 	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " ")
 }
 
-func when(condition bool, class string) string {
+func textIf(condition bool, class string) string {
 	if condition {
 		return class
 	}
@@ -65,9 +65,9 @@ func (r *renderer) titleOf(key string) string {
 
 func (r *renderer) nodeClass(n scene.Node) string {
 	isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
-	return classes("node", sizeClasses[n.Size], when(n.Size == scene.Outside && len(n.Places) > 2, "full"), when(n.Key == r.actor, "acting"),
-		when(n.Key == cmp.Or(r.First, r.firstNode), "first"), when(n.Key == r.foremostNode(), "foremost"),
-		when(isDown, "down"), when(n.Condition == scene.Partitioned, "cut-off"))
+	return joinClasses("node", sizeClasses[n.Size], textIf(n.Size == scene.Outside && len(n.Places) > 2, "full"), textIf(n.Key == r.actor, "acting"),
+		textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), textIf(n.Key == r.foremostNode(), "foremost"),
+		textIf(isDown, "down"), textIf(n.Condition == scene.Partitioned, "cut-off"))
 }
 
 // foremostNode returns the key of the node that a phone shows next to its twin of a second run.
@@ -78,8 +78,8 @@ func (r *renderer) foremostNode() string {
 	return r.First
 }
 
-// control returns the controls of a node, or nothing.
-func control(of func(scene.Node) templ.Component, n scene.Node) templ.Component {
+// renderControl returns the component that of gives for a node, or an empty one if there is none.
+func renderControl(of func(scene.Node) templ.Component, n scene.Node) templ.Component {
 	if of != nil {
 		if c := of(n); c != nil {
 			return c
@@ -94,7 +94,7 @@ func (r *renderer) canUnfold(n scene.Node) bool {
 }
 
 func (r *renderer) isUrgent(n scene.Node, p scene.Place) bool {
-	return slices.Contains(r.urgent, keyOf(n, p))
+	return slices.Contains(r.urgent, placeKeyOf(n, p))
 }
 
 // isEssential reports whether a small screen shows a place. An outside node that marks none of its
@@ -112,8 +112,8 @@ type shownPlace struct {
 	signs Signs // of the place as a whole
 }
 
-// places returns the places of a node that are shown.
-func (r *renderer) places(n scene.Node) []shownPlace {
+// shownPlaces returns the places of a node that are shown.
+func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
 	var all []shownPlace
 	before := r.before.Node(n.Key).Places
 	for i, p := range n.Places {
@@ -144,31 +144,32 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 	for i := range p.Marks {
 		shown.marks = append(shown.marks, r.newMark(n, p, old, i))
 	}
-	agrees, isApart := slices.Contains(r.agreeing, keyOf(n, p)) && !selects(r.Hide, p.AllCells()), r.isApart(n, p)
-	shown.signs = signAgrees.when(agrees) | SignApart.when(isApart)
+	agrees, isApart := slices.Contains(r.agreeing, placeKeyOf(n, p)) && !selectsAny(r.Hide, p.AllCells()), r.differsFromTwin(n, p)
+	shown.signs = signAgrees.onlyIf(agrees) | SignApart.onlyIf(isApart)
 	focus := ""
 	if r.Focus != nil {
 		focus = "back"
-		if r.Focus(n.Key) || selects(r.Focus, p.AllCells()) {
+		if r.Focus(n.Key) || selectsAny(r.Focus, p.AllCells()) {
 			focus = "front"
-		} else if selects(r.Beside, p.AllCells()) {
+		} else if selectsAny(r.Beside, p.AllCells()) {
 			focus = "peer"
 		}
 	}
-	if selects(r.Hide, p.Cells) {
+	if selectsAny(r.Hide, p.Cells) {
 		shown.Hint = ""
 	}
-	shown.class = classes("place", shapeClasses[p.Shape], when(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
-		when(rows > 1, "rows"+strconv.Itoa(rows)), when(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, manyClass(p)),
-		when(p.Flows, "flows"), when(p.Descends, "descends"), when(p.Essential || r.isUrgent(n, p), "essential"), focus, when(r.isBlank(n, p), "unseen"),
-		when(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), when(isApart, "apart"), when(agrees, "agrees"))
+	shown.class = joinClasses("place", shapeClasses[p.Shape], textIf(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
+		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, longRowClass(p)),
+		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Essential || r.isUrgent(n, p), "essential"), focus, textIf(r.isBlank(n, p), "unseen"),
+		textIf(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), textIf(isApart, "apart"), textIf(agrees, "agrees"))
 	return shown
 }
 
 func (r *renderer) isBlank(n scene.Node, p scene.Place) bool { return r.Blank != nil && r.Blank(n, p) }
 
-// manyClass says what a long row of slots does in little room. Marks need it in one line.
-func manyClass(p scene.Place) string {
+// longRowClass returns the CSS class that says whether a long row of slots may wrap. A row with
+// marks must not.
+func longRowClass(p scene.Place) string {
 	if len(p.Marks) > 0 {
 		return "long"
 	}
@@ -191,16 +192,17 @@ func (r *renderer) tabIndex(term string) string {
 	return "0"
 }
 
-// definition returns what a term means. A compact stage explains nothing, as it may be inside a link.
-func (r *renderer) definition(term string) string {
+// termDefinition returns what a term means. A compact stage explains nothing, as it may be inside a
+// link.
+func (r *renderer) termDefinition(term string) string {
 	if r.Compact {
 		return ""
 	}
 	return Define(r.scenario, term)
 }
 
-// messageList returns the messages of the step in words.
-func (r *renderer) messageList() string {
+// messagesText returns the messages of the step in words.
+func (r *renderer) messagesText() string {
 	var all []string
 	for _, route := range r.routes {
 		all = append(all, r.titleOf(route.from)+" → "+r.titleOf(route.to)+": "+strings.Join(route.texts, ", "))
@@ -208,9 +210,9 @@ func (r *renderer) messageList() string {
 	return strings.Join(all, "; ")
 }
 
-// breakable renders a text that may wrap inside its names.
-func breakable(text string) templ.Component {
-	pieces := splitNames(text)
+// withBreakPoints renders a text that may wrap inside its names.
+func withBreakPoints(text string) templ.Component {
+	pieces := splitAtNameBreaks(text)
 	for i, piece := range pieces {
 		pieces[i] = templ.EscapeString(piece)
 	}

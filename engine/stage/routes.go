@@ -4,24 +4,25 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/scene"
 )
 
-// fate is how far the messages of an arrow get in a step.
-type fate int8
+// A deliveryState says how far the messages of an arrow get in a step.
+type deliveryState int8
 
 const (
-	arrived fate = iota
+	arrived deliveryState = iota
 	pending
 	vanished
 )
 
-var fateClasses = [...]string{pending: "pending", vanished: "pending lost"}
+var deliveryClasses = [...]string{pending: "pending", vanished: "pending lost"}
 
 // route is all messages of a step from one node to another.
 type route struct {
 	from, to string
 	texts    []string
-	fate     fate // of the one that gets the farthest
+	fate     deliveryState // the state of the message that gets the farthest
 	fails    bool
 }
 
@@ -47,4 +48,23 @@ func groupRoutes(passages []engine.Passage) []route {
 		}
 	}
 	return routes
+}
+
+// addSceneArrows draws the arrows of the scene like messages that have not arrived.
+func (s *Stage) addSceneArrows() {
+	for _, a := range s.Scene.Arrows {
+		if i := slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To }); i >= 0 {
+			s.routes[i].fails = s.routes[i].fails || a.Fails
+		} else {
+			s.routes = append(s.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, fate: pending, fails: a.Fails})
+		}
+	}
+}
+
+// isHarmful reports whether an arrow fails, or brings its receiver a value that is the harm.
+func (s *Stage) isHarmful(r route) bool {
+	return r.fails || slices.ContainsFunc(s.Scene.Node(r.to).Places, func(p scene.Place) bool {
+		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})
+		return r.fate == arrived && isValue(p) && len(p.Items) > 0 && p.Items[0].Flag == scene.Harm && !holdsSameItem(old, 0, p.Items[0])
+	})
 }

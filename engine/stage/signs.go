@@ -5,7 +5,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// Signs is a set of what a legend explains.
+// Signs is a set of the looks and symbols that a legend explains.
 type Signs uint32
 
 // The signs besides the looks, each of which has the bit of its number.
@@ -31,8 +31,8 @@ const (
 	signTail
 )
 
-// when returns the signs if the condition holds, and else none.
-func (s Signs) when(condition bool) Signs {
+// onlyIf returns the signs if the condition holds, and else none.
+func (s Signs) onlyIf(condition bool) Signs {
 	if condition {
 		return s
 	}
@@ -49,7 +49,7 @@ func (s *Stage) Signs() Signs { return signsOf(s.Scene) | signChanged }
 
 // lookSign returns the sign of an item's look. A plain or absent value is only text, and has none.
 func lookSign(p scene.Place, item scene.Item) Signs {
-	return Signs(1 << item.Look).when(!isValue(p) || item.Look != scene.Plain && item.Look != scene.Absent)
+	return Signs(1 << item.Look).onlyIf(!isValue(p) || item.Look != scene.Plain && item.Look != scene.Absent)
 }
 
 func signsOf(drawing scene.Scene) (signs Signs) {
@@ -94,7 +94,7 @@ func SurveySigns(setup engine.Setup) (signs Signs) {
 	}
 	for _, t := range traces {
 		for step := 0; step <= t.Len(); step++ {
-			signs |= signsOf(draw(t, step))
+			signs |= signsOf(sceneAt(t, step))
 		}
 	}
 	return signs

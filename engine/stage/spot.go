@@ -17,7 +17,7 @@ type spot struct {
 	isMark bool
 }
 
-func keyOf(n scene.Node, p scene.Place) placeKey { return placeKey{n.Key, p.ID()} }
+func placeKeyOf(n scene.Node, p scene.Place) placeKey { return placeKey{n.Key, p.ID()} }
 
 // placeAt returns the place with a key, or false if the scene has none.
 func placeAt(drawing scene.Scene, key placeKey) (scene.Place, bool) {
@@ -41,12 +41,12 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 			rank := slices.Index([]bool{p.Main, p.Shape == scene.BigValue, p.Shape == scene.Value, true}, true)
 			for i, item := range p.Items {
 				if item.Flag == flag {
-					all = append(all, ranked{spot{keyOf(n, p), i, false}, rank})
+					all = append(all, ranked{spot{placeKeyOf(n, p), i, false}, rank})
 				}
 			}
 			for i, mark := range p.Marks {
 				if mark.Flag == flag {
-					all = append(all, ranked{spot{keyOf(n, p), i, true}, 2 * rank})
+					all = append(all, ranked{spot{placeKeyOf(n, p), i, true}, 2 * rank})
 				}
 			}
 		}
@@ -66,14 +66,14 @@ func (r *renderer) chooseBadges() {
 		patched[i] = v.spot
 	}
 	for _, spots := range [][]spot{flaggedSpots(r.Scene, scene.Harm), flaggedSpots(r.Scene, scene.Cause), patched} {
-		if i := slices.IndexFunc(spots, r.isSeen); i >= 0 {
+		if i := slices.IndexFunc(spots, r.isVisible); i >= 0 {
 			r.badges = append(r.badges, spots[i])
 		}
 	}
 }
 
-// isSeen reports whether the options let a reader see what stands at a spot.
-func (r *renderer) isSeen(at spot) bool {
+// isVisible reports whether the options let a reader see what stands at a spot.
+func (r *renderer) isVisible(at spot) bool {
 	n := r.Scene.Node(at.node)
 	p, ok := placeAt(r.Scene, at.placeKey)
 	switch {
@@ -81,9 +81,9 @@ func (r *renderer) isSeen(at spot) bool {
 		return false
 	case at.isMark:
 		mark := p.Marks[at.index]
-		return !selects(r.Hide, mark.Cells) && (r.BlankMark == nil || !r.BlankMark(mark))
+		return !selectsAny(r.Hide, mark.Cells) && (r.BlankMark == nil || !r.BlankMark(mark))
 	}
-	return !selects(r.Hide, p.Cells) && !selects(r.Hide, p.Items[at.index].Cells)
+	return !selectsAny(r.Hide, p.Cells) && !selectsAny(r.Hide, p.Items[at.index].Cells)
 }
 
 func (r *renderer) hasBadge(at spot) bool { return slices.Contains(r.badges, at) }

@@ -1,5 +1,10 @@
-// Package stage renders the drawing of a state as HTML. Pages, lessons and exports all use it, with
-// the style sheet stage.css of package static. The markup has no inline styles and needs no script.
+// Package stage renders the drawing of a state as HTML, for pages, lessons and exports.
+//
+// Begin with [New], which takes the [scene.Scene] that a model declares for one step of a run, and
+// [Stage.Render], which turns it into markup. An [Annotator] adds the marks that need the whole run,
+// and a [Band] is the coloured strip of a timeline.
+//
+// The markup goes with stage.css of package static. It has no inline styles and needs no script.
 package stage
 
 import (
@@ -19,17 +24,17 @@ type Stage struct {
 
 	scenario *engine.Scenario
 	before   scene.Scene // against which changes are marked
-	first    scene.Scene // of the run's start, whose texts decide the widths at every step
+	first    scene.Scene // the scene at the start, whose texts decide the widths at every step
 	actor    string      // the component of the step's event
 	routes   []route
 
 	// Set by an Annotator:
 	saved    []savedValue // the most telling one first
 	agreeing []placeKey
-	opening
+	initialFocus
 }
 
-// Options say how a stage is rendered. The zero value gives the whole drawing without controls.
+// Options says how a stage is rendered. The zero value gives the whole drawing without controls.
 type Options struct {
 	ID      string // the prefix of element IDs; each stage of a page needs its own
 	Label   string // its name for a screen reader; empty: "the system"
@@ -65,21 +70,22 @@ type Options struct {
 	OmitsEdits bool
 }
 
-// New draws a step of a run, and marks what has changed since an earlier step. The trace should be
-// that of [interleave/engine/analysis], so that the harm is marked where the verdict says so.
+// New returns the stage of a step of a run, with what has changed since an earlier step marked. The
+// trace should be that of [interleave/engine/analysis], so that the harm is marked where the
+// verdict says so.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
-	st := &Stage{Scene: drawFlagged(t, step), scenario: s}
+	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s}
 	st.before = st.Scene
 	if since != step {
-		st.before = draw(t, since)
+		st.before = sceneAt(t, since)
 	}
 	if st.first = st.before; since > 0 && !hasTrees(st.Scene) {
-		st.first = draw(t, 0)
+		st.first = sceneAt(t, 0)
 	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
 		st.actor, st.routes = t.Event(step).Component, groupRoutes(t.Passages(step))
 	}
-	st.addArrows()
+	st.addSceneArrows()
 	return st
 }
 
@@ -88,25 +94,25 @@ func Sample(before, after scene.Scene, actor string) *Stage {
 	return &Stage{Scene: after, before: before, first: before, actor: actor, scenario: &engine.Scenario{}}
 }
 
-// draw returns the scene that the model declares, or else one derived from its panels.
-func draw(t engine.Trace, step int) scene.Scene {
+// sceneAt returns the scene that the model declares, or else one derived from its panels.
+func sceneAt(t engine.Trace, step int) scene.Scene {
 	if declared, ok := t.Scene(step); ok {
 		return declared
 	}
-	return fromView(t.View(step))
+	return sceneFromView(t.View(step))
 }
 
-// drawFlagged is like draw, but marks the harm where the model does not.
-func drawFlagged(t engine.Trace, step int) scene.Scene {
-	drawing := draw(t, step)
+// flaggedSceneAt is like sceneAt, but flags the harm if the model does not.
+func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
+	drawing := sceneAt(t, step)
 	if !drawing.HasFlag(scene.Harm) {
-		flagCells(drawing, t.Steps[step].Verdicts)
+		flagBrokenCells(drawing, t.Steps[step].Verdicts)
 	}
 	return drawing
 }
 
-// flagCells marks as the harm whatever shows a cell of a broken rule.
-func flagCells(drawing scene.Scene, verdicts []engine.Verdict) {
+// flagBrokenCells marks as the harm whatever shows a cell of a broken rule.
+func flagBrokenCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	var cells []string
 	for _, v := range verdicts {
 		if v.Defect() {
@@ -120,17 +126,17 @@ func flagCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
 			for i, item := range place.Items {
-				place.Items[i].Flag = cmp.Or(item.Flag, scene.Harm.If(selects(isHarmed, place.Cells) || selects(isHarmed, item.Cells)))
+				place.Items[i].Flag = cmp.Or(item.Flag, scene.Harm.If(selectsAny(isHarmed, place.Cells) || selectsAny(isHarmed, item.Cells)))
 			}
 			for i, mark := range place.Marks {
-				place.Marks[i].Flag = cmp.Or(mark.Flag, scene.Harm.If(selects(isHarmed, mark.Cells)))
+				place.Marks[i].Flag = cmp.Or(mark.Flag, scene.Harm.If(selectsAny(isHarmed, mark.Cells)))
 			}
 		}
 	}
 }
 
-// selects reports whether a selector, which may be nil, selects one of the keys.
-func selects(selector func(string) bool, keys []string) bool {
+// selectsAny reports whether a selector, which may be nil, selects one of the keys.
+func selectsAny(selector func(string) bool, keys []string) bool {
 	return selector != nil && slices.ContainsFunc(keys, selector)
 }
 

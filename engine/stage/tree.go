@@ -37,8 +37,8 @@ func isInline(t scene.Tree) bool {
 }
 
 func (r *renderer) treePlaceClass(p scene.Place) string {
-	return classes("place var", when(isInline(*p.Tree), "inline"), when(p.Essential, "essential"), when(p.Tree.Stale, "earlier"), changeMarks[p.Tree.Change].class,
-		when(selects(r.Apart, p.Cells), "apart"), when(r.Focus != nil && !selects(r.Focus, p.Cells), "back"))
+	return joinClasses("place var", textIf(isInline(*p.Tree), "inline"), textIf(p.Essential, "essential"), textIf(p.Tree.Stale, "earlier"), changeMarks[p.Tree.Change].class,
+		textIf(selectsAny(r.Apart, p.Cells), "apart"), textIf(r.Focus != nil && !selectsAny(r.Focus, p.Cells), "back"))
 }
 
 // membersClass returns the classes of the list of a tree's members. tree.css has a few sizes.
@@ -48,17 +48,18 @@ func membersClass(t scene.Tree) string {
 		size, _ := slices.BinarySearch([]int{2, 5, 9, 13, 18}, t.Width)
 		class += " w" + strconv.Itoa(size)
 	}
-	return classes(class, when(t.Lines > 1, "h"+strconv.Itoa(t.Lines)))
+	return joinClasses(class, textIf(t.Lines > 1, "h"+strconv.Itoa(t.Lines)))
 }
 
 // memberClass returns the classes of a member. One that is a box looks and slides like an item.
 func memberClass(parent scene.Layout, t scene.Tree) string {
 	isBox, isNew := parent != scene.Fields, t.Change != scene.Unchanged && t.Change != scene.Removed
-	return classes(when(isBox, "thing"), when(isBox && isNew, "changed"), when(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
+	return joinClasses(textIf(isBox, "thing"), textIf(isBox && isNew, "changed"), textIf(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
 }
 
-// path renders a path. A long one may break before a field or a key, and so not within a word.
-func path(text string) templ.Component {
+// breakablePath renders a path. A long one may break before a field or a key, and so not within a
+// word.
+func breakablePath(text string) templ.Component {
 	const surelyFits = 28
 	html := templ.EscapeString(text)
 	if len(text) > surelyFits {
@@ -67,8 +68,9 @@ func path(text string) templ.Component {
 	return templ.Raw(html)
 }
 
-// hasOwnLink reports whether a value needs a link to its last change: none of its fields has that one.
-func hasOwnLink(t scene.Tree) bool {
+// needsChangeLink reports whether a value needs a link to its last change: none of its fields has
+// that one.
+func needsChangeLink(t scene.Tree) bool {
 	return t.Since > 0 && (t.Folds || !slices.ContainsFunc(t.Members, func(m scene.Tree) bool { return m.Since == t.Since }))
 }
 
@@ -83,26 +85,26 @@ func (r *renderer) placeAttrs(p scene.Place) templ.Attributes {
 	return r.itemAttrs(scene.Item{Cells: p.Cells})
 }
 
-// memberRun is members of a tree that follow each other, and are all shown or all folded.
-type memberRun struct {
+// A memberGroup is consecutive members of a tree that are all shown or all folded.
+type memberGroup struct {
 	members  []scene.Tree
 	isTucked bool
 	more     int // members behind them that are left out
 }
 
-func (r memberRun) count() int { return len(r.members) + r.members[0].Skipped + r.more }
+func (r memberGroup) memberCount() int { return len(r.members) + r.members[0].Skipped + r.more }
 
-// memberRuns groups the members of a tree. Only a sequence has more than one fold, since the order
-// of other members means nothing.
-func memberRuns(t scene.Tree) []memberRun {
-	var runs []memberRun
+// groupMembers groups the members of a tree. Only a sequence has more than one fold, since the
+// order of other members means nothing.
+func groupMembers(t scene.Tree) []memberGroup {
+	var runs []memberGroup
 	for _, m := range t.Members {
 		i := len(runs) - 1
 		if t.Layout != scene.Sequence {
-			i = slices.IndexFunc(runs, func(r memberRun) bool { return r.isTucked == m.Tucked })
+			i = slices.IndexFunc(runs, func(r memberGroup) bool { return r.isTucked == m.Tucked })
 		}
 		if i < 0 || runs[i].isTucked != m.Tucked {
-			i, runs = len(runs), append(runs, memberRun{isTucked: m.Tucked})
+			i, runs = len(runs), append(runs, memberGroup{isTucked: m.Tucked})
 		}
 		runs[i].members = append(runs[i].members, m)
 	}

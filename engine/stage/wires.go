@@ -22,15 +22,15 @@ type wire struct {
 	x1, y1, lane, x2, y2 float64
 	label                string
 	anchor               string // of the label: "start", "middle" or "end"
-	fate                 fate
+	fate                 deliveryState
 	fails                bool
 	sender               string   // its title
-	shared               *caption // in place of the label, on a lane with other arrows
+	shared               *caption // replaces the label on a lane with other arrows
 }
 
-// wires returns the arrows in the gutter above a tier. A message between two tiers leaves one
-// and enters the other as a short arrow that names the far end.
-func (r *renderer) wires(l layout, tier int) []wire {
+// wiresAboveTier returns the arrows in the gutter above a tier. A message between two tiers leaves
+// one and enters the other as a short arrow that names the far end.
+func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 	var all []wire
 	lanes := 0
 	for _, route := range r.routes {
@@ -41,16 +41,16 @@ func (r *renderer) wires(l layout, tier int) []wire {
 		switch leaves, enters := touches(from, hasSender), touches(to, hasReceiver); {
 		case route.from == route.to:
 		case leaves && enters:
-			w := connect(from, to, text)
+			w := wireBetween(from, to, text)
 			w.sender = r.titleOf(route.from)
 			if w.x1 != w.x2 {
 				w.lane, lanes = laneHeights[lanes%len(laneHeights)], lanes+1
 			}
 			all = append(all, w)
 		case leaves && from.tier != stripTier:
-			all = append(all, straight(from.center()+wireShift, gutterBottom, "to "+r.titleOf(route.to)+": "+text).inward())
+			all = append(all, verticalWire(from.center()+wireShift, gutterBottom, "to "+r.titleOf(route.to)+": "+text).withLabelInward())
 		case enters && to.tier != stripTier:
-			all = append(all, straight(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text).inward())
+			all = append(all, verticalWire(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text).withLabelInward())
 		}
 		if len(all) > drawn {
 			all[drawn].fate, all[drawn].fails = route.fate, r.isHarmful(route)
@@ -62,8 +62,8 @@ func (r *renderer) wires(l layout, tier int) []wire {
 	return all
 }
 
-// straight returns a vertical arrow that begins at the top or the bottom of the gutter.
-func straight(x, tail float64, label string) wire {
+// verticalWire returns a vertical arrow that begins at the top or the bottom of the gutter.
+func verticalWire(x, tail float64, label string) wire {
 	w := wire{x1: x, x2: x, y1: tail, y2: gutterBottom - tail, lane: gutterBottom / 2, label: label, anchor: "start"}
 	if tail == gutterTop {
 		w.anchor = "end"
@@ -71,8 +71,9 @@ func straight(x, tail float64, label string) wire {
 	return w
 }
 
-// inward turns the label of a vertical arrow away from an edge of the stage that would cut it.
-func (w wire) inward() wire {
+// withLabelInward turns the label of a vertical arrow away from an edge of the stage that would cut
+// it.
+func (w wire) withLabelInward() wire {
 	const room = 26 // percent
 	switch {
 	case w.x1 < room:
@@ -84,8 +85,8 @@ func (w wire) inward() wire {
 	return w
 }
 
-// connect returns the arrow between two nodes that touch the same gutter.
-func connect(from, to span, label string) wire {
+// wireBetween returns the arrow between two nodes that touch the same gutter.
+func wireBetween(from, to span, label string) wire {
 	edge := func(s span) float64 {
 		if s.tier == stripTier {
 			return gutterTop
@@ -98,9 +99,9 @@ func connect(from, to span, label string) wire {
 	tail, head := from.center()+wireShift, to.center()-wireShift
 	switch {
 	case to.tier != stripTier && covers(from, head):
-		return straight(head, gutterTop, label)
+		return verticalWire(head, gutterTop, label)
 	case from.tier != stripTier && covers(to, tail):
-		return straight(tail, gutterBottom, label)
+		return verticalWire(tail, gutterBottom, label)
 	case tail > head: // the answer runs around the request
 		tail, head = from.center()+2*wireShift, to.center()-2*wireShift
 	}
@@ -111,19 +112,21 @@ func (w wire) shortLabel() string {
 	if w.shared != nil {
 		return w.shared.text
 	}
-	return shorten(w.label, maxLabel)
+	return truncate(w.label, maxLabel)
 }
 
-// labelShift is the distance of the label from the middle of its arrow: in pixels beside a vertical one.
+// labelShift returns the offset of the label from the middle of its arrow. Beside a vertical arrow
+// it is in pixels.
 func (w wire) labelShift() string {
 	if w.shared != nil {
-		return percent(w.shared.x - (w.x1+w.x2)/2)
+		return formatPercent(w.shared.x - (w.x1+w.x2)/2)
 	}
 	return map[string]string{"start": "9", "middle": "0", "end": "-9"}[w.anchor]
 }
 
-// tip is the path of the arrowhead, whose point is the origin. A message that vanishes has a cross.
-func (w wire) tip() string {
+// arrowheadPath returns the SVG path of the arrowhead, with its point at the origin. A message that
+// vanishes has a cross.
+func (w wire) arrowheadPath() string {
 	switch {
 	case w.fate == vanished && w.y2 == gutterTop:
 		return "M-5 2 5 12M5 2-5 12"
@@ -135,4 +138,4 @@ func (w wire) tip() string {
 	return "M0 0 5-8H-5z"
 }
 
-func percent(x float64) string { return strconv.FormatFloat(x, 'f', 1, 64) + "%" }
+func formatPercent(x float64) string { return strconv.FormatFloat(x, 'f', 1, 64) + "%" }

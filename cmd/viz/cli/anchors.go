@@ -36,14 +36,14 @@ func (p *program) anchorsCommand() *cobra.Command {
 		Long:              anchorsLong,
 		Example:           "  viz anchors hdds-17458\n  viz anchors --ozone ~/ozone --ratis ~/ratis",
 		ValidArgsFunction: p.completeReport,
-		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			selected, err := p.selectScenarios(cmd, args)
 			if err != nil {
 				return err
 			}
 			trees := checkouts{byKey: map[string]*anchor.Tree{}}
 			for _, r := range anchor.Repositories() {
-				if err := trees.open(cmd.Context(), r, *dirs[r.Key]); err != nil {
+				if err := trees.addCheckout(cmd.Context(), r, *dirs[r.Key]); err != nil {
 					return err
 				}
 			}
@@ -143,9 +143,9 @@ type checkouts struct {
 	revisions []string                // such as "Ozone 78d5650c313f"; only for git checkouts
 }
 
-// open adds a folder of sources. For a git directory without files it adds the
-// sources of its HEAD.
-func (c *checkouts) open(ctx context.Context, r anchor.Repository, dir string) error {
+// addCheckout adds a folder of sources. For a git directory without files it adds the sources of
+// its HEAD.
+func (c *checkouts) addCheckout(ctx context.Context, r anchor.Repository, dir string) error {
 	if dir == "" {
 		return nil
 	}

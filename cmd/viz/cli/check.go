@@ -17,7 +17,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// checkOptions are the flags of check.
+// checkOptions holds the flags of check.
 type checkOptions struct {
 	setupOptions
 	fileOptions
@@ -74,7 +74,7 @@ func (p *program) checkCommand() *cobra.Command {
 		Long:              checkLong,
 		Example:           checkExample,
 		ValidArgsFunction: p.completeReport,
-		RunE:              interruptible(func(cmd *cobra.Command, args []string) error { return p.runCheck(cmd, o, args) }),
+		RunE:              cancelOnInterrupt(func(cmd *cobra.Command, args []string) error { return p.runCheck(cmd, o, args) }),
 	}
 	p.addSetupFlags(cmd, &o.setupOptions)
 	addFileFlags(cmd, &o.fileOptions)
@@ -136,7 +136,7 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	if len(rest) > 0 {
 		return extraArgumentError(start.at.Scenario, rest[0])
 	}
-	setup, err := o.override(start.at)
+	setup, err := o.applyTo(start.at)
 	if err != nil {
 		return err
 	}
@@ -160,7 +160,7 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 		steps := len(at.Scenario.Run)
 		c = checkResult{at: at.At(0).Dropped(), result: explore.Result{States: steps + 1, Transitions: steps, Depth: steps, Ended: explore.Exhausted, Complete: true}}
 	default:
-		c = p.search(cmd, o, at, nil)
+		c = p.searchSetup(cmd, o, at, nil)
 	}
 	failure := c.result.Failure
 	if failure == nil || p.json {
@@ -186,7 +186,7 @@ func (c checkResult) exitError() error {
 	if c.isBeyondFile() {
 		return exitError(exitUnknown)
 	}
-	_, hasFinding := c.finding()
+	_, hasFinding := c.graphFinding()
 	return exitErrorFor(hasFinding || slices.ContainsFunc(c.result.Answers, isDefect), c.result.Unknown() || c.result.Simulation != nil)
 }
 
@@ -195,9 +195,9 @@ func (c checkResult) isBeyondFile() bool {
 	return c.question != nil && c.at.Setup.Coverage() == engine.CoveragePartial && !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
 }
 
-// finding returns the status of the counterexample that came with a state graph, if that is a
+// graphFinding returns the status of the counterexample that came with a state graph, if that is a
 // violation in this setup.
-func (c checkResult) finding() (status string, ok bool) {
+func (c checkResult) graphFinding() (status string, ok bool) {
 	s := c.at.Scenario
 	if s.Finding == nil || c.question != nil {
 		return "", false
@@ -221,9 +221,9 @@ type checkResult struct {
 	question *ask.Bound // nil if all rules were checked
 }
 
-// search searches a setup, from its start or from the state shown, for a way to
-// break a rule or to answer a question.
-func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {
+// searchSetup searches a setup, from its start or from the state shown, for a way to break a rule
+// or to answer a question.
+func (p *program) searchSetup(cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {
 	if !o.from {
 		at = at.At(0)
 	}
@@ -233,7 +233,7 @@ func (p *program) search(cmd *cobra.Command, o checkOptions, at address.Address,
 		search = question.Search
 	}
 	if o.runs > 0 {
-		search = o.simulator(at.Setup)
+		search = o.simulateFunc(at.Setup)
 	}
 	m := at.Setup.Machine()
 	trace := engine.Replay(m, at.Schedule)
@@ -262,7 +262,7 @@ func (p *program) answerQuestion(cmd *cobra.Command, o checkOptions, at address.
 		return c, err
 	}
 	if at.Scenario.Origin.CanBranch() {
-		return p.search(cmd, o, at, question), nil
+		return p.searchSetup(cmd, o, at, question), nil
 	}
 	// Another tool has recorded one run. Nobody knows what other orders of its events do.
 	run := at.Scenario.Run

@@ -82,7 +82,7 @@ func (p *program) searchOnce(cmd *cobra.Command, o checkOptions, at address.Addr
 			return checkResult{at: at.At(0).Dropped(), base: p.base.String(), result: earlier.result}
 		}
 	}
-	c := p.search(cmd, o, at, nil)
+	c := p.searchSetup(cmd, o, at, nil)
 	if c.result.Ended == explore.Exhausted {
 		*done = append((*done)[max(0, len(*done)+1-maxSharedSearches):], finishedSearch{m, c.result})
 	}

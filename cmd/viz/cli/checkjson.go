@@ -110,6 +110,6 @@ func (c checkResult) endAddress(a explore.Answer) address.Address {
 // link returns the link to an answer's run. ok is false if it exceeds the limits of a link.
 func (c checkResult) link(a explore.Answer) (link string, ok bool) {
 	at := c.endAddress(a)
-	r := replay(at, "")
+	r := newStepResult(at, "")
 	return c.base + r.link, (len(at.Schedule) <= address.MaxEvents || slices.Equal(at.Schedule, at.Scenario.Run)) && len(r.link) <= address.MaxLength
 }

@@ -13,7 +13,7 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// simulateOptions are the flags of check that ask for random runs.
+// simulateOptions holds the flags of check that ask for random runs.
 type simulateOptions struct {
 	runs int // 0: search
 	seed uint64
@@ -45,8 +45,8 @@ func (o checkOptions) validateSimulation(cmd *cobra.Command) error {
 	return nil
 }
 
-// simulator returns a function that makes random runs of a setup with the options of a search.
-func (o simulateOptions) simulator(setup engine.Setup) func(context.Context, engine.Machine, explore.Options) explore.Result {
+// simulateFunc returns a function that makes random runs of a setup with the options of a search.
+func (o simulateOptions) simulateFunc(setup engine.Setup) func(context.Context, engine.Machine, explore.Options) explore.Result {
 	return func(ctx context.Context, m engine.Machine, search explore.Options) explore.Result {
 		return explore.Simulate(ctx, m, explore.SimulationOptions{
 			Runs: o.runs, Seed: o.seed, From: search.From, Step: search.Step, MaxDepth: search.MaxDepth,
@@ -55,7 +55,7 @@ func (o simulateOptions) simulator(setup engine.Setup) func(context.Context, eng
 	}
 }
 
-// writeSimulationNote says what random runs are worth, or suggests them after a search that was
+// writeSimulationNote writes what random runs are worth, or suggests them after a search that was
 // stopped without an answer.
 func (c checkResult) writeSimulationNote(out *textBuilder) {
 	switch {
@@ -72,7 +72,7 @@ func (c checkResult) simulateCommand() string {
 	source := s.ID
 	switch {
 	case len(c.at.Schedule) > 0:
-		source = "'" + replay(c.at, "").link + "' --from"
+		source = "'" + newStepResult(c.at, "").link + "' --from"
 	case setup == s.Default():
 	case setup.Name() != "":
 		source += " --setup " + setup.Name()

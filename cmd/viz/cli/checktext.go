@@ -78,7 +78,7 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 	return groups
 }
 
-// writeScope says what a search without a defect has covered, and in which declared setups the
+// writeScope writes what a search without a defect has covered, and in which declared setups the
 // same version fails according to the stored results.
 func (c checkResult) writeScope(out *textBuilder) {
 	scope := fix.Scope(c.at.Setup)
@@ -100,7 +100,7 @@ func (c checkResult) writeScope(out *textBuilder) {
 	}
 }
 
-// describeAnswer says what the run of an answer shows about its rule.
+// describeAnswer returns what the run of an answer shows about its rule.
 func (c checkResult) describeAnswer(a explore.Answer) string {
 	switch {
 	case a.Verdict == engine.Reached:
@@ -144,7 +144,7 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...e
 		if a.Loop >= 0 && n >= first+a.Loop {
 			mark = "↻ "
 		}
-		out.writeEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, withCode(at.Scenario, trace.Event(n), trace.Words(n).Sentence)))
+		out.writeEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, withEventCode(at.Scenario, trace.Event(n), trace.Words(n).Sentence)))
 	}
 	indent := strings.Repeat(" ", width+4)
 	switch a.Finish {
@@ -226,7 +226,7 @@ func (c checkResult) writeGraphSummary(out *textBuilder) {
 		out.writeLine("\n", title, " after ", explore.Steps(len(a.Schedule)), ":")
 		c.writeSteps(out, a, a)
 	}
-	if status, ok := c.finding(); ok {
+	if status, ok := c.graphFinding(); ok {
 		out.writeLine("\nstatus: ", sentences.Escape(status))
 	}
 }

@@ -24,7 +24,7 @@ func (p *program) claimsCommand() *cobra.Command {
 		Long:              claimsLong,
 		Example:           "  viz claims\n  viz claims hdds-17458 --json",
 		ValidArgsFunction: p.completeReport,
-		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			selected, err := p.selectScenarios(cmd, args)
 			if err != nil {
 				return err
@@ -81,7 +81,7 @@ func (r claimResult) json() any {
 	if r.Seen.Is() {
 		link := r.base + r.Seen.At.Check()
 		if !r.Seen.Every {
-			link = replay(r.Seen.At, r.base).link
+			link = newStepResult(r.Seen.At, r.base).link
 		}
 		j.Link = &link
 	}

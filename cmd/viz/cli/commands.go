@@ -66,7 +66,7 @@ func rejectUnknownCommand(cmd *cobra.Command, args []string) error {
 		names = append(names, c.Name())
 	}
 	hint := cmd.CommandPath() + " --help lists them"
-	return fmt.Errorf("%s has no command %.40q: %s", cmd.CommandPath(), args[0], suggestion(args[0], names, hint))
+	return fmt.Errorf("%s has no command %.40q: %s", cmd.CommandPath(), args[0], didYouMean(args[0], names, hint))
 }
 
 // noArguments returns a validator that rejects any argument, with advice on what to do instead.
@@ -89,9 +89,9 @@ func oneArgument(message string) cobra.PositionalArgs {
 	}
 }
 
-// interruptible wraps run so that an interrupt cancels the command's context. A second interrupt
-// ends the program at once.
-func interruptible(run func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
+// cancelOnInterrupt wraps run so that an interrupt cancels the command's context. A second
+// interrupt ends the program at once.
+func cancelOnInterrupt(run func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		ctx, stop := signal.NotifyContext(cmd.Context(), os.Interrupt, syscall.SIGTERM)
 		defer stop()
@@ -104,16 +104,16 @@ func interruptible(run func(*cobra.Command, []string) error) func(*cobra.Command
 // findScenario finds a report by its id, or by the number of its issue.
 func (p *program) findScenario(id string) (*engine.Scenario, error) {
 	if s := engine.Find(p.scenarios, strings.ToLower(id)); s != nil {
-		return s, mistakesOf(s)
+		return s, scenarioMistakes(s)
 	}
 	var ids []string
 	for _, s := range p.scenarios {
 		if _, number, _ := strings.Cut(s.ID, "-"); number == id {
-			return s, mistakesOf(s)
+			return s, scenarioMistakes(s)
 		}
 		ids = append(ids, s.ID)
 	}
-	return nil, fmt.Errorf("there is no report %.40q: %s", id, suggestion(id, ids, "viz list prints them"))
+	return nil, fmt.Errorf("there is no report %.40q: %s", id, didYouMean(id, ids, "viz list prints them"))
 }
 
 // selectScenarios returns the report that a command was given, or all of them.

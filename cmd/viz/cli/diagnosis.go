@@ -11,7 +11,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// describeWidest says which field of the state may have made a search so large, or returns "".
+// describeWidest returns a sentence on the field of the state that may have made a search so large,
+// or "".
 func describeWidest(w engine.Spread) string {
 	switch {
 	case w.Field == "":
@@ -22,8 +23,8 @@ func describeWidest(w engine.Spread) string {
 	return fmt.Sprintf("The field with the most values is %s, with at least %s.", w.Field, explore.Number(w.Values))
 }
 
-// widestInBrief returns the same for the line of progress.
-func widestInBrief(w engine.Spread) string {
+// describeWidestBriefly is like describeWidest, for the line of progress.
+func describeWidestBriefly(w engine.Spread) string {
 	if w.Field == "" {
 		return ""
 	}
@@ -35,7 +36,7 @@ func (c checkResult) writeDiagnosis(out *textBuilder) {
 	if text := describeWidest(c.result.Widest); text != "" {
 		out.writeLine("\n", text)
 	}
-	for _, w := range append(stalePresets(c.at.Scenario), c.unusedActions()...) {
+	for _, w := range append(stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings()...) {
 		out.writeEscaped("warning: ", w)
 	}
 }
@@ -49,19 +50,20 @@ func (c checkResult) warnings() []string {
 	if c.result.Widest.Wraps {
 		all = append(slices.Clip(all), describeWidest(c.result.Widest))
 	}
-	return slices.Concat(all, stalePresets(c.at.Scenario), c.unusedActions())
+	return slices.Concat(all, stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings())
 }
 
-// stalePresets describes the presets that a draft has outdated.
-func stalePresets(s *engine.Scenario) []string {
+// stalePresetWarnings describes the presets that a draft has outdated.
+func stalePresetWarnings(s *engine.Scenario) []string {
 	if !s.Draft {
 		return nil
 	}
 	return s.StalePresets()
 }
 
-// unusedActions returns a warning if a search of a draft has shown that some actions never happen.
-func (c checkResult) unusedActions() []string {
+// unusedActionWarnings returns a warning if a search of a draft has shown that some actions never
+// happen.
+func (c checkResult) unusedActionWarnings() []string {
 	unused := c.result.Unused
 	switch {
 	case !c.at.Scenario.Draft || len(unused) == 0 || len(c.at.Schedule) > 0:
@@ -90,7 +92,7 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 	if w.setups == nil {
 		w.setups = map[string][]string{}
 	}
-	for _, text := range append(c.unusedActions(), describeWidest(c.result.Widest)) {
+	for _, text := range append(c.unusedActionWarnings(), describeWidest(c.result.Widest)) {
 		if text == "" {
 			continue
 		}
@@ -104,7 +106,7 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 func (w *setupWarnings) text(s *engine.Scenario) string {
 	const maxNamed = 4
 	var out textBuilder
-	for _, text := range slices.Concat(s.Warnings, stalePresets(s)) {
+	for _, text := range slices.Concat(s.Warnings, stalePresetWarnings(s)) {
 		out.writeEscaped("warning: ", text)
 	}
 	for _, text := range w.texts {
@@ -117,8 +119,8 @@ func (w *setupWarnings) text(s *engine.Scenario) string {
 	return out.String()
 }
 
-// mistakesOf returns the failure of a report that could not be made ready, or nil.
-func mistakesOf(s *engine.Scenario) error {
+// scenarioMistakes returns the failure of a report that could not be made ready, or nil.
+func scenarioMistakes(s *engine.Scenario) error {
 	if s.Mistakes == nil {
 		return nil
 	}

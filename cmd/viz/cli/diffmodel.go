@@ -32,7 +32,7 @@ func (p *program) diffModelCommand() *cobra.Command {
 		Long:              diffModelLong,
 		Example:           "  viz diff-model --write old.jsonl\n  viz diff-model --write new.jsonl   # by the other build\n  viz diff-model old.jsonl new.jsonl",
 		ValidArgsFunction: completeFiles,
-		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			switch {
 			case file != "":
 				return p.writeModel(cmd, file, args)
@@ -89,11 +89,12 @@ func (p *program) writeModel(cmd *cobra.Command, file string, ids []string) erro
 	return nil
 }
 
-// collectFacts adds the facts about a report: its setups, and then its presets.
+// collectFacts calls add with each fact about a report: first about its setups, and then about its
+// presets.
 func (p *program) collectFacts(cmd *cobra.Command, s *engine.Scenario, add func(what, of, is string)) error {
 	for _, n := range s.Setups {
 		u, _ := s.Named(n.Name)
-		r := p.search(cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, u, nil), nil).result
+		r := p.searchSetup(cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, u, nil), nil).result
 		switch {
 		case r.Failure != nil:
 			return r.Failure

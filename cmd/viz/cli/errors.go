@@ -74,9 +74,9 @@ func osCause(err error) error {
 	return err
 }
 
-// suggestion returns "did you mean …?" with the known names that resemble input, or hint if
-// there are none.
-func suggestion(input string, known []string, hint string) string {
+// didYouMean returns "did you mean …?" with the known names that resemble input, or hint if there
+// are none.
+func didYouMean(input string, known []string, hint string) string {
 	const limit = 3
 	found := similarNames(input, known)
 	if len(found) == 0 || input == "" { // "" is a prefix of every name
@@ -100,7 +100,7 @@ func withSuggestions(err error, s *engine.Scenario, what, input string, known []
 	if len(similarNames(input, known)) == 0 {
 		return err
 	}
-	return fmt.Errorf("%s has no %s %s: %s", s.ID, what, engine.Quote(input), suggestion(input, known, ""))
+	return fmt.Errorf("%s has no %s %s: %s", s.ID, what, engine.Quote(input), didYouMean(input, known, ""))
 }
 
 // unknownEventError returns the error for an event that s lacks. Codes are so short that all look
@@ -120,5 +120,22 @@ func unknownEventError(s *engine.Scenario, input string) error {
 			codes = append(codes, e.Code)
 		}
 	}
-	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, suggestion(input, append(codes, names...), "viz list "+s.ID+" prints them"))
+	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, didYouMean(input, append(codes, names...), "viz list "+s.ID+" prints them"))
+}
+
+// hideSecrets removes from a message the password or token of each URL among the arguments. An
+// error about an argument quotes it, perhaps cut short.
+func hideSecrets(message string, args []string) string {
+	for _, arg := range args {
+		_, rest, _ := strings.Cut(arg, "://")
+		at := strings.LastIndex(rest, "@")
+		if at <= 0 {
+			continue
+		}
+		message = strings.ReplaceAll(message, "://"+rest[:at+1], "://xxxxx@")
+		for n := at; n > 0; n-- {
+			message = strings.ReplaceAll(message, "://"+rest[:n]+`"`, `://xxxxx"`)
+		}
+	}
+	return message
 }

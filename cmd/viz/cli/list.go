@@ -168,7 +168,7 @@ func (l scenarioListing) text() string {
 	return out.String()
 }
 
-// writeSwitches lists switches with their choices. The first is the default.
+// writeSwitches writes switches with their choices. The first is the default.
 func (l scenarioListing) writeSwitches(out *textBuilder, title string, switches []engine.Switch) {
 	out.writeLine("\n", title)
 	for _, sw := range switches {

@@ -34,7 +34,7 @@ func (p *program) loadCommand() *cobra.Command {
 		Example: `  viz load --followers 5000
   viz load --followers 1000 --every 1s --for 20s   # as a teacher steps`,
 		Args: noArguments("give the address of a server with --server"),
-		RunE: interruptible(func(cmd *cobra.Command, _ []string) error {
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, _ []string) error {
 			if err := validatePlan(plan); err != nil {
 				return err
 			}

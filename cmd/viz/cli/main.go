@@ -5,6 +5,9 @@
 //		load := func() []*engine.Scenario { return []*engine.Scenario{mymodel.Scenario()} }
 //		os.Exit(cli.Main(context.Background(), load, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 //	}
+//
+// To read the package, begin with Main and then rootCommand in commands.go, which lists the commands.
+// Most have a file of their name, and files such as checktext.go and checkjson.go for their output.
 package cli
 
 import (
@@ -98,7 +101,7 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	case errors.As(err, &exit):
 		return int(exit)
 	}
-	fmt.Fprintln(stderr, "viz: "+p.rename(oneLine(hideSecrets(err.Error(), args))))
+	fmt.Fprintln(stderr, "viz: "+p.withProgramName(oneLine(hideSecrets(err.Error(), args))))
 	return exitUsage
 }
 

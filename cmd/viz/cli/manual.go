@@ -35,8 +35,8 @@ func (p *program) manCommand() *cobra.Command {
 	}
 }
 
-// manual returns the command-line reference, which the server shows.
-func (p *program) manual() web.Manual {
+// buildManual returns the command-line reference, which the server shows.
+func (p *program) buildManual() web.Manual {
 	root := (&program{scenarios: p.scenarios, name: p.name}).rootCommand() // p.rootCommand would reset the flags of p
 	m := web.Manual{JSON: jsonKeys()}
 	for _, c := range append([]*cobra.Command{root}, root.Commands()...) {

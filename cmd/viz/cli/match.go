@@ -37,7 +37,7 @@ Without --setup, all settings of the report are searched. The exit code is 0 whe
 with lines set aside. It is 1 when no run explains a line of the failure. It is 3 when the search
 was stopped without a run, and then there is no answer.`
 
-// matchOptions are the flags of match.
+// matchOptions holds the flags of match.
 type matchOptions struct {
 	setupOptions
 	as      []string // component=file
@@ -59,7 +59,7 @@ func (p *program) matchCommand() *cobra.Command {
 			}
 			return p.completeReport(cmd, args, prefix)
 		},
-		RunE: interruptible(func(cmd *cobra.Command, args []string) error { return p.runMatch(cmd, o, args) }),
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error { return p.runMatch(cmd, o, args) }),
 	}
 	p.addSetupFlags(cmd, &o.setupOptions)
 	cmd.Flags().StringSliceVar(&o.as, "as", nil, "say which component wrote a log: `COMPONENT=FILE,…`")
@@ -70,7 +70,7 @@ func (p *program) matchCommand() *cobra.Command {
 	return cmd
 }
 
-// runMatch reads logs, searches and prints.
+// runMatch reads the logs, searches for a run that fits them, and prints the result.
 func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) error {
 	if len(args) == 0 || len(args) == 1 && o.as == nil {
 		return errors.New("match needs a report and the logs of its components: viz list prints the reports")
@@ -87,7 +87,7 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	}
 	setups := match.Setups(s)
 	if o.setup != "" || o.set != nil {
-		setup, err := o.override(address.Of(s, s.Default(), nil))
+		setup, err := o.applyTo(address.Of(s, s.Default(), nil))
 		if err != nil {
 			return err
 		}

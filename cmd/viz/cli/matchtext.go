@@ -18,8 +18,8 @@ type matchResult struct {
 	base   string      // prefix of links
 }
 
-// mostAside is how many of the lines that are set aside the terminal shows.
-const mostAside = 10
+// maxSetAsideLines is how many of the lines that are set aside the terminal shows.
+const maxSetAsideLines = 10
 
 // text formats the answer, and then the run beside the log lines.
 func (m matchResult) text() string {
@@ -68,11 +68,11 @@ func writeSetAside(out *textBuilder, aside []match.Placed) {
 		return
 	}
 	out.writeLine("\nSet aside, because the run does not explain them")
-	for _, l := range aside[:min(len(aside), mostAside)] {
+	for _, l := range aside[:min(len(aside), maxSetAsideLines)] {
 		out.writeLine("  ", l.Sentence())
 	}
-	if len(aside) > mostAside {
-		out.writeLine(fmt.Sprintf("  and %d more, which --json lists", len(aside)-mostAside))
+	if len(aside) > maxSetAsideLines {
+		out.writeLine(fmt.Sprintf("  and %d more, which --json lists", len(aside)-maxSetAsideLines))
 	}
 }
 
@@ -126,5 +126,5 @@ func (m matchResult) link(schedule engine.Schedule) string {
 	if len(schedule) > address.MaxEvents || len(at.Stamped("0000").String()) > address.MaxLength {
 		return "this run is too long for a link"
 	}
-	return replay(at, m.base).link
+	return newStepResult(at, m.base).link
 }

@@ -110,7 +110,7 @@ func createModule(dir, source string, d draftNames) (string, error) {
 	}
 	path := "example.com/" + d.id
 	from := relativePath(dir, clone.root)
-	files, err := requirements(path, clone, from)
+	files, err := moduleFiles(path, clone, from)
 	if err != nil {
 		return "", fmt.Errorf("read the requirements of %s: %w", clone.root, err)
 	}
@@ -162,9 +162,9 @@ func realPath(path string) string {
 	return path
 }
 
-// requirements returns go.mod and go.sum of a new module. They repeat those of the clone, so that
+// moduleFiles returns go.mod and go.sum of a new module. They repeat those of the clone, so that
 // the go command has nothing to resolve or download. from is the folder of the clone.
-func requirements(path string, clone module, from string) ([]newFile, error) {
+func moduleFiles(path string, clone module, from string) ([]newFile, error) {
 	sums, err := os.ReadFile(filepath.Join(clone.root, "go.sum"))
 	if err != nil {
 		return nil, err

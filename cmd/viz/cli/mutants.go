@@ -29,7 +29,7 @@ func (p *program) mutantsCommand() *cobra.Command {
 		Long:              mutantsLong,
 		Example:           "  viz mutants hdds-17458",
 		ValidArgsFunction: p.completeReport,
-		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			selected, err := p.selectScenarios(cmd, args)
 			if err = cmp.Or(err, validateThreads(threads)); err != nil {
 				return err

@@ -147,7 +147,7 @@ func writeNewFiles(root string, files []newFile) error {
 	return nil
 }
 
-// describeDraft says which files the folder of a report has.
+// describeDraft returns two lines that list the files of a new report.
 func describeDraft(d draftNames, files []newFile) string {
 	var names []string
 	for _, f := range files {

@@ -57,7 +57,7 @@ func (p *program) openCommand() *cobra.Command {
 		Long:              openLong,
 		Example:           openExample,
 		ValidArgsFunction: completeFiles,
-		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
@@ -65,7 +65,7 @@ func (p *program) openCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			chosen, err := files.choose(t.scenario)
+			chosen, err := files.chooseTrace(t.scenario)
 			if err != nil {
 				return err
 			}
@@ -82,7 +82,7 @@ func (p *program) openCommand() *cobra.Command {
 	return cmd
 }
 
-// printReadingNotes says on standard error what was guessed, skipped or read in addition.
+// printReadingNotes prints to standard error what was guessed, skipped or read in addition.
 func printReadingNotes(cmd *cobra.Command, s *engine.Scenario, modules []string) {
 	if s.Mechanic != "" {
 		cmd.PrintErrln("viz: " + oneLine(s.Mechanic))

@@ -35,16 +35,17 @@ func programName() string {
 // commandOnReports matches the calls that need the reports of this program, which viz may lack.
 var commandOnReports = regexp.MustCompile(`\bviz (list|step|check|claims|export|mutants|new)\b`)
 
-// rename puts the name of this program into the commands that a text suggests.
-func (p *program) rename(text string) string {
+// withProgramName returns text with the name of this program in place of "viz" in the commands that
+// it suggests.
+func (p *program) withProgramName(text string) string {
 	if p.name == "" {
 		return text
 	}
 	return commandOnReports.ReplaceAllStringFunc(text, func(call string) string { return p.name + strings.TrimPrefix(call, "viz") })
 }
 
-// plainExamples have the arguments that suit every report, by command.
-var plainExamples = map[string]string{"step": " -p report", "check": " --all", "claims": "", "mutants": "", "export": " -p report --format markdown"}
+// genericExampleArgs have the arguments that suit every report, by command.
+var genericExampleArgs = map[string]string{"step": " -p report", "check": " --all", "claims": "", "mutants": "", "export": " -p report --format markdown"}
 
 // adaptHelp fits the help to the program. One without reports of Ozone does not list the commands
 // for Ozone's source and logs, and its examples name its own first report.
@@ -57,8 +58,8 @@ func (p *program) adaptHelp(root *cobra.Command) {
 	}
 	for _, c := range root.Commands() {
 		c.Hidden = c.Hidden || c.Name() == "anchors" || c.Name() == "match"
-		if args, ok := plainExamples[c.Name()]; ok {
-			c.Example = p.rename("  viz " + c.Name() + " " + p.scenarios[0].ID + args)
+		if args, ok := genericExampleArgs[c.Name()]; ok {
+			c.Example = p.withProgramName("  viz " + c.Name() + " " + p.scenarios[0].ID + args)
 		} else if strings.Contains(c.Example, "hdds-") {
 			c.Example = ""
 		}

@@ -65,7 +65,7 @@ func formatProgress(now explore.Progress) string {
 	if now.Runs > 0 {
 		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.Number(now.Runs), explore.RandomRuns(now.Runs+now.RunsLeft), now.Outlook(), explore.Number(int(now.Rate())))
 	}
-	return fmt.Sprintf("depth %d · %s · %d MiB%s · %s · %s states/s", now.Depth, explore.States(now.States), now.Bytes>>20, widestInBrief(now.Widest),
+	return fmt.Sprintf("depth %d · %s · %d MiB%s · %s · %s states/s", now.Depth, explore.States(now.States), now.Bytes>>20, describeWidestBriefly(now.Widest),
 		now.Outlook(), explore.Number(int(now.Rate())))
 }
 

@@ -17,7 +17,7 @@ import (
 	"interleave/web"
 )
 
-// serveOptions are the flags of serve.
+// serveOptions holds the flags of serve.
 type serveOptions struct {
 	addr    string
 	storage storageOptions
@@ -48,7 +48,7 @@ func (p *program) serveCommand() *cobra.Command {
 		Use:   "serve",
 		Short: "Start the web server",
 		Args:  noArguments("give the address with --addr"),
-		RunE: interruptible(func(cmd *cobra.Command, _ []string) error {
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, _ []string) error {
 			if o.sockets < 1 || o.sockets > maxSockets {
 				return fmt.Errorf("--sockets %d: a server has 1 to %d live pages at once", o.sockets, maxSockets)
 			}
@@ -167,7 +167,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 
 // siteConfig returns c with the settings that all servers of this program share.
 func (p *program) siteConfig(c web.Config) web.Config {
-	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.manual()
+	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.buildManual()
 	c.Scenarios, c.Base, c.Program = p.scenarios, p.base.url, p.name
 	c.TrustVerdicts = verdictsConfirmed != ""
 	return c

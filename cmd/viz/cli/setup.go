@@ -10,7 +10,7 @@ import (
 	"interleave/engine/address"
 )
 
-// setupOptions are the flags that choose a setup.
+// setupOptions holds the flags that choose a setup.
 type setupOptions struct {
 	setup string   // name or words
 	set   []string // key=choice, several joined by commas
@@ -37,8 +37,8 @@ func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
 	})
 }
 
-// override returns the setup of a run, changed by --setup and --set.
-func (o setupOptions) override(at address.Address) (engine.Setup, error) {
+// applyTo returns the setup of a run, changed by --setup and --set.
+func (o setupOptions) applyTo(at address.Address) (engine.Setup, error) {
 	s, setup := at.Scenario, at.Setup
 	if o.setup != "" {
 		var err error

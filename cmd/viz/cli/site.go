@@ -44,7 +44,7 @@ func (p *program) siteCommand() *cobra.Command {
 		Long:              siteLong,
 		Example:           siteExample,
 		ValidArgsFunction: completeFiles,
-		RunE: interruptible(func(cmd *cobra.Command, args []string) error {
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return errors.New("site needs the folder to write, as in: viz site public --base https://example.org/bugs/")
 			}
@@ -58,7 +58,7 @@ func (p *program) siteCommand() *cobra.Command {
 			if _, err := checkSiteFolder(args[0], siteFiles{"index.html": nil, "404.html": nil, workerName: nil}); err != nil {
 				return err // before minutes of work
 			}
-			if traces, err = keepTraces(cmd.Context(), args[0], traces, remove); err != nil {
+			if traces, err = mergePublishedTraces(cmd.Context(), args[0], traces, remove); err != nil {
 				return err
 			}
 			src, err := findSource(cmd.Context(), source, cmd.ErrOrStderr())
@@ -66,14 +66,14 @@ func (p *program) siteCommand() *cobra.Command {
 				return err
 			}
 			if isFresh {
-				return p.publish(cmd, src, args[0], traces)
+				return p.publishSite(cmd, src, args[0], traces)
 			}
 			// Pages and engine must come from the same source, and this program may be older.
 			flags := []string{"site", "--fresh", "--source", src.root, "--base", p.base.String(), fmt.Sprint("--json=", p.json)}
 			for _, name := range remove {
 				flags = append(flags, "--remove="+name)
 			}
-			return src.run(cmd.Context(), slices.Concat(flags, []string{"--"}, args), &p.out)
+			return src.buildAndRun(cmd.Context(), slices.Concat(flags, []string{"--"}, args), &p.out)
 		}),
 	}
 	cmd.Flags().StringVar(&source, "source", "", "`DIR` of the clone or module to build from; by default the current one")
@@ -97,8 +97,8 @@ func checkSiteBase(base baseURL) error {
 	return nil
 }
 
-// publish builds the engine, and writes the site into dir.
-func (p *program) publish(cmd *cobra.Command, src source, dir string, traces []siteTrace) error {
+// publishSite builds the engine, and writes the site into dir.
+func (p *program) publishSite(cmd *cobra.Command, src sourceModule, dir string, traces []siteTrace) error {
 	wasm, loader, err := src.buildEngine(cmd.Context())
 	if err != nil {
 		return err
@@ -130,7 +130,7 @@ type sitePart struct {
 
 func (files siteFiles) addPart(name string, content []byte) sitePart {
 	files[name] = content
-	return sitePart{name, hashOf(content), len(content)}
+	return sitePart{name, sha256Hex(content), len(content)}
 }
 
 // workerSettings is the type Settings of static/worker.js.
@@ -150,15 +150,15 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	files := siteFiles{}
 	for part := range slices.Chunk(wasm, enginePartSize) {
 		// Not .gz: some hosts would declare that as an encoding, and others would not.
-		w.Engine = append(w.Engine, files.addPart("static/engine."+hashOf(part)[:12]+".bin", part))
+		w.Engine = append(w.Engine, files.addPart("static/engine."+sha256Hex(part)[:12]+".bin", part))
 	}
 	var opened []*engine.Scenario
 	for _, t := range traces {
 		w.Traces[t.scenario.ID], opened = files.addPart(tracePath(t.scenario.ID), t.form), append(opened, t.scenario)
 	}
-	w.Build = hashOf(fmt.Append(nil, w))[:12]
+	w.Build = sha256Hex(fmt.Append(nil, w))[:12]
 	c := browser.Config(p.scenarios, p.base.url, w.Build, log)
-	c.Manual = p.manual()
+	c.Manual = p.buildManual()
 	site, err := web.RenderStaticTraces(ctx, c, opened, progress)
 	if err != nil {
 		return nil, fmt.Errorf("cannot render the site: %w", err)
@@ -182,4 +182,4 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	return files, err
 }
 
-func hashOf(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
+func sha256Hex(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }

@@ -18,8 +18,8 @@ import (
 	"strings"
 )
 
-// source is a Go module with a program that calls Main.
-type source struct {
+// sourceModule is a Go module with a program that calls Main.
+type sourceModule struct {
 	root, goroot string
 	program      string // import path
 	progress     io.Writer
@@ -32,16 +32,16 @@ const vizProgram = ownModulePath + "/cmd/viz"
 const listPrograms = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . "interleave/cmd/viz/cli"}}{{$.ImportPath}}{{end}}{{end}}{{end}}`
 
 // findSource returns the module that dir is in. An empty dir is the current folder.
-func findSource(ctx context.Context, dir string, progress io.Writer) (source, error) {
+func findSource(ctx context.Context, dir string, progress io.Writer) (sourceModule, error) {
 	if _, err := exec.LookPath("go"); err != nil {
-		return source{}, errors.New("site needs Go to build the engine: install it as https://go.dev/doc/install says")
+		return sourceModule{}, errors.New("site needs Go to build the engine: install it as https://go.dev/doc/install says")
 	}
 	missing := fmt.Errorf("site needs the source, and %s is in no clone of Interleave or module that uses it: name one with --source DIR", cmp.Or(dir, "this folder"))
 	if info, err := os.Stat(cmp.Or(dir, ".")); err != nil || !info.IsDir() {
-		return source{}, missing
+		return sourceModule{}, missing
 	}
-	s := source{root: dir, progress: progress}
-	places, err := s.query(ctx, "env", "GOMOD", "GOROOT")
+	s := sourceModule{root: dir, progress: progress}
+	places, err := s.runGo(ctx, "env", "GOMOD", "GOROOT")
 	if err != nil {
 		return s, err
 	}
@@ -49,7 +49,7 @@ func findSource(ctx context.Context, dir string, progress io.Writer) (source, er
 		return s, missing
 	}
 	s.root, s.goroot = filepath.Dir(places[0]), places[1]
-	programs, err := s.query(ctx, "list", "-e", "-f", listPrograms, "./...")
+	programs, err := s.runGo(ctx, "list", "-e", "-f", listPrograms, "./...")
 	switch info, _ := debug.ReadBuildInfo(); {
 	case err != nil:
 		return s, err
@@ -67,8 +67,8 @@ func findSource(ctx context.Context, dir string, progress io.Writer) (source, er
 	return s, nil
 }
 
-// query runs the go command and returns the lines that it prints.
-func (s source) query(ctx context.Context, args ...string) ([]string, error) {
+// runGo runs the go command and returns the lines that it prints.
+func (s sourceModule) runGo(ctx context.Context, args ...string) ([]string, error) {
 	var complaint bytes.Buffer
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir, cmd.Stderr = s.root, &complaint
@@ -80,7 +80,7 @@ func (s source) query(ctx context.Context, args ...string) ([]string, error) {
 }
 
 // build compiles the program into a temporary file, and calls use with its name.
-func (s source) build(ctx context.Context, goos, goarch string, flags []string, use func(file string) error) error {
+func (s sourceModule) build(ctx context.Context, goos, goarch string, flags []string, use func(file string) error) error {
 	const reportEvery = 50 // packages
 	folder, err := os.MkdirTemp("", "viz-site")
 	if err != nil {
@@ -115,8 +115,8 @@ func (s source) build(ctx context.Context, goos, goarch string, flags []string, 
 	return use(file)
 }
 
-// run builds the program for this machine and runs it. The program prints its own errors.
-func (s source) run(ctx context.Context, args []string, stdout io.Writer) error {
+// buildAndRun builds the program for this machine and runs it. The program prints its own errors.
+func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.Writer) error {
 	fmt.Fprintln(s.progress, "Building from "+s.root)
 	return s.build(ctx, runtime.GOOS, runtime.GOARCH, nil, func(file string) error {
 		cmd := exec.CommandContext(ctx, file, args...)
@@ -134,7 +134,7 @@ func (s source) run(ctx context.Context, args []string, stdout io.Writer) error 
 const noInlinedPages = "-gcflags=" + ownModulePath + "/web/...=-l"
 
 // buildEngine returns the program as compressed WebAssembly, and the script of Go that runs it.
-func (s source) buildEngine(ctx context.Context) (wasm, loader []byte, err error) {
+func (s sourceModule) buildEngine(ctx context.Context) (wasm, loader []byte, err error) {
 	if loader, err = os.ReadFile(filepath.Join(s.goroot, "lib", "wasm", "wasm_exec.js")); err != nil {
 		return nil, nil, fmt.Errorf("this installation of Go lacks its WebAssembly loader: %w", err)
 	}

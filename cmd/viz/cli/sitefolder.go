@@ -53,11 +53,11 @@ func writeManifest(root *os.Root, files []writtenFile) error {
 	for _, f := range files {
 		text = fmt.Appendf(text, "%s  %s\n", f.hash, f.name)
 	}
-	return writeWhole(root, manifestName, text)
+	return writeAtomically(root, manifestName, text)
 }
 
-// writeWhole replaces a file in one step, so that a full disk or a kill leaves the old one.
-func writeWhole(root *os.Root, name string, content []byte) error {
+// writeAtomically replaces a file in one step, so that a full disk or a kill leaves the old one.
+func writeAtomically(root *os.Root, name string, content []byte) error {
 	if err := root.WriteFile(unfinishedName, content, 0o644); err != nil {
 		_ = root.Remove(unfinishedName) // to free the space; the next run replaces it anyway
 		return err
@@ -77,7 +77,7 @@ func checkSiteFolder(dir string, files siteFiles) (own []writtenFile, err error)
 	}
 	folder, isOwn := os.DirFS(dir), map[writtenFile]bool{} // names in lower case: some file systems ignore it
 	for _, f := range written {
-		if content, err := fs.ReadFile(folder, f.name); err == nil && hashOf(content) == f.hash {
+		if content, err := fs.ReadFile(folder, f.name); err == nil && sha256Hex(content) == f.hash {
 			own, isOwn[writtenFile{f.hash, strings.ToLower(f.name)}] = append(own, f), true
 		}
 	}
@@ -85,7 +85,7 @@ func checkSiteFolder(dir string, files siteFiles) (own []writtenFile, err error)
 		if _, err := fs.Lstat(folder, name); errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
-		if content, err := fs.ReadFile(folder, name); err != nil || !isOwn[writtenFile{hashOf(content), strings.ToLower(name)}] {
+		if content, err := fs.ReadFile(folder, name); err != nil || !isOwn[writtenFile{sha256Hex(content), strings.ToLower(name)}] {
 			return nil, fmt.Errorf("%s is not as viz site wrote it, and stays: move it away, or choose another folder", filepath.Join(dir, name))
 		}
 	}
@@ -118,7 +118,7 @@ func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []str
 	defer root.Close()
 	var all []writtenFile
 	for name, content := range files {
-		all = append(all, writtenFile{hashOf(content), name})
+		all = append(all, writtenFile{sha256Hex(content), name})
 	}
 	// Where a file system takes s/HDDS-1 and s/hdds-1 for one folder, it must get the second name.
 	slices.SortFunc(all, func(a, b writtenFile) int { return cmp.Compare(b.name, a.name) })
@@ -136,7 +136,7 @@ func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []str
 		if isUnchanged[f] {
 			continue
 		}
-		if err := writeWhole(root, f.name, files[f.name]); err != nil {
+		if err := writeAtomically(root, f.name, files[f.name]); err != nil {
 			return nil, err
 		}
 	}

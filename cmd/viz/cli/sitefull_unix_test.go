@@ -29,7 +29,7 @@ func TestSiteAfterFullDisk(t *testing.T) {
 	}
 	wantSiteFolder(t, dir, map[string]string{"z": "2", workerName: "1"})
 
-	if kept, err := keepTraces(t.Context(), dir, nil, nil); err != nil || len(kept) > 0 {
+	if kept, err := mergePublishedTraces(t.Context(), dir, nil, nil); err != nil || len(kept) > 0 {
 		t.Errorf("a trace that was never written is kept as %v: %v", kept, err)
 	}
 	putFiles(t, dir, map[string]string{unfinishedName: "left by a kill"})

@@ -20,8 +20,8 @@ const (
 
 // writeOverlay writes into dir an overlay for go build, in which the program imports package
 // browser in the place of cli. The linker alone would keep all that the commands initialize.
-func (s source) writeOverlay(ctx context.Context, dir string) (file string, err error) {
-	names, err := s.query(ctx, "list", "-f", `{{range .GoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}`, s.program)
+func (s sourceModule) writeOverlay(ctx context.Context, dir string) (file string, err error) {
+	names, err := s.runGo(ctx, "list", "-f", `{{range .GoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}`, s.program)
 	if err != nil {
 		return "", err
 	}
@@ -31,7 +31,7 @@ func (s source) writeOverlay(ctx context.Context, dir string) (file string, err 
 		if err != nil {
 			return "", err
 		}
-		if changed := importBrowser(text); changed != nil {
+		if changed := swapImportForBrowser(text); changed != nil {
 			copied := filepath.Join(dir, fmt.Sprint(i, ".go"))
 			if err := os.WriteFile(copied, changed, 0o600); err != nil {
 				return "", err
@@ -44,9 +44,9 @@ func (s source) writeOverlay(ctx context.Context, dir string) (file string, err 
 	return file, os.WriteFile(file, overlay, 0o600)
 }
 
-// importBrowser returns a Go file with package browser under the name of cli. It returns nil if the
-// file does not import cli, or uses more of it than Main.
-func importBrowser(text []byte) []byte {
+// swapImportForBrowser returns a Go file with package browser under the name of cli. It returns nil
+// if the file does not import cli, or uses more of it than Main.
+func swapImportForBrowser(text []byte) []byte {
 	positions := token.NewFileSet()
 	file, err := parser.ParseFile(positions, "", text, parser.SkipObjectResolution)
 	if err != nil {

@@ -62,9 +62,9 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 	return all, nil
 }
 
-// keepTraces returns the given traces and those that the site in dir already has, except the ones
-// that remove names. It fails rather than lose one.
-func keepTraces(ctx context.Context, dir string, traces []siteTrace, remove []string) ([]siteTrace, error) {
+// mergePublishedTraces returns the given traces and those that the site in dir already has, except
+// the ones that remove names. It fails rather than lose one.
+func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, remove []string) ([]siteTrace, error) {
 	written, err := readManifest(dir)
 	if err != nil {
 		return nil, err
@@ -95,7 +95,7 @@ func keepTraces(ctx context.Context, dir string, traces []siteTrace, remove []st
 		}
 		id := recorded.Prefix + hash
 		file := filepath.Join(dir, tracePath(id))
-		t, err := readPublished(ctx, file, hash)
+		t, err := readPublishedTrace(ctx, file, hash)
 		if err != nil {
 			return nil, fmt.Errorf("the published trace %s cannot be kept (%w): restore it, or end its links with --remove %s", file, osCause(err), id)
 		}
@@ -104,8 +104,8 @@ func keepTraces(ctx context.Context, dir string, traces []siteTrace, remove []st
 	return traces, nil
 }
 
-// readPublished reads the form of a trace that an earlier run has written.
-func readPublished(ctx context.Context, file, hash string) (t siteTrace, err error) {
+// readPublishedTrace reads the form of a trace that an earlier run has written.
+func readPublishedTrace(ctx context.Context, file, hash string) (t siteTrace, err error) {
 	if t.form, err = os.ReadFile(file); err != nil {
 		return t, err
 	}

@@ -19,7 +19,7 @@ func publishTraces(t *testing.T, dir string, args []string, remove ...string) (s
 	if err != nil {
 		t.Fatal(err)
 	}
-	if traces, err = keepTraces(t.Context(), dir, traces, remove); err != nil {
+	if traces, err = mergePublishedTraces(t.Context(), dir, traces, remove); err != nil {
 		return siteReport{}, err
 	}
 	files, err := new(program).renderSite(t.Context(), []byte("engine"), nil, traces, slog.New(slog.DiscardHandler), nil)
@@ -86,7 +86,7 @@ func TestEngineImportsNoCommands(t *testing.T) {
 		if want != "" {
 			want = head + want + rest
 		}
-		if got := string(importBrowser([]byte(head + spec + rest))); got != want {
+		if got := string(swapImportForBrowser([]byte(head + spec + rest))); got != want {
 			t.Errorf("%s becomes %q", imports, got)
 		}
 	}

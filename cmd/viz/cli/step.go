@@ -16,7 +16,7 @@ import (
 	"interleave/engine/runjson"
 )
 
-// stepOptions are the flags that choose a run.
+// stepOptions holds the flags that choose a run.
 type stepOptions struct {
 	setupOptions
 	fileOptions
@@ -49,9 +49,9 @@ func (p *program) stepCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r := replay(at, p.base.String())
+			r := newStepResult(at, p.base.String())
 			if !p.json {
-				r.liveness = findLiveness(cmd.Context(), at.Setup)
+				r.liveness = findLivenessResult(cmd.Context(), at.Setup)
 			}
 			p.printResult(r)
 			first, violated := r.run.FirstViolation()
@@ -86,10 +86,10 @@ type stepResult struct {
 	view    engine.View
 	link    string
 
-	liveness liveness // only the text shows it
+	liveness livenessResult // only the text shows it
 }
 
-func replay(at address.Address, base string) stepResult {
+func newStepResult(at address.Address, base string) stepResult {
 	r := stepResult{at: at, account: analysis.NewAccount(nil, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
 	r.view = r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
@@ -140,11 +140,11 @@ func (p *program) parseRun(cmd *cobra.Command, o stepOptions, args []string) (at
 			}
 		}
 	}
-	setup, err := o.override(start.at)
+	setup, err := o.applyTo(start.at)
 	if err != nil {
 		return at, err
 	}
-	if at, err = addEvents(start.at.Under(setup), words); err == nil {
+	if at, err = appendEvents(start.at.Under(setup), words); err == nil {
 		start.printWarnings(cmd)
 	}
 	return at, err
@@ -205,8 +205,8 @@ func presetAddress(s *engine.Scenario, name string) (address.Address, error) {
 	return at, nil
 }
 
-// addEvents appends events after the step that at shows.
-func addEvents(at address.Address, words string) (address.Address, error) {
+// appendEvents appends events after the step that at shows.
+func appendEvents(at address.Address, words string) (address.Address, error) {
 	events, unknown := at.Scenario.Schedule(words)
 	if unknown != nil {
 		return at, unknownEventError(at.Scenario, unknown[0])

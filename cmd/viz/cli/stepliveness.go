@@ -14,27 +14,27 @@ import (
 // the machine.
 const maxLivenessStates = 500_000
 
-// liveness is what a search has found for the rules that no single run decides.
-type liveness struct {
+// livenessResult is what a search has found for the rules that no single run decides.
+type livenessResult struct {
 	explore.Result
 	isStored bool
 }
 
-// findLiveness returns the stored result of a setup, or else searches it. It does neither if the
-// setup has no liveness rule.
-func findLiveness(ctx context.Context, setup engine.Setup) liveness {
+// findLivenessResult returns the stored result of a setup, or else searches it. It does neither if
+// the setup has no liveness rule.
+func findLivenessResult(ctx context.Context, setup engine.Setup) livenessResult {
 	m := setup.Machine()
 	if !slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
-		return liveness{}
+		return livenessResult{}
 	}
 	if stored, ok := verdicts.Read(setup.Scenario())[setup]; ok {
-		return liveness{stored, true}
+		return livenessResult{stored, true}
 	}
-	return liveness{Result: explore.Search(ctx, m, explore.Options{MaxStates: maxLivenessStates})}
+	return livenessResult{Result: explore.Search(ctx, m, explore.Options{MaxStates: maxLivenessStates})}
 }
 
 // outcome returns the result of a liveness rule, and its reason.
-func (l liveness) outcome(v engine.Verdict) (engine.Outcome, string) {
+func (l livenessResult) outcome(v engine.Verdict) (engine.Outcome, string) {
 	why := sentences.OnlySearch + ": viz check"
 	switch a, _ := l.Answer(v.Property); {
 	case v.Inapplicable != "":

@@ -14,14 +14,14 @@ func TestLivenessOfDeclaredSetupNeedsNoSearch(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	patched, _ := hdds16832.Scenario().Named("patched")
-	if a, _ := findLiveness(ctx, patched).Answer("catch-up"); a.Verdict != engine.Holds {
+	if a, _ := findLivenessResult(ctx, patched).Answer("catch-up"); a.Verdict != engine.Holds {
 		t.Errorf("catch-up is %q in the patched setup", a.Verdict)
 	}
 	other, err := hdds16832.Scenario().Setup("patched cut=on")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if l := findLiveness(ctx, other); l.isStored || l.Complete || l.States >= maxLivenessStates {
+	if l := findLivenessResult(ctx, other); l.isStored || l.Complete || l.States >= maxLivenessStates {
 		t.Errorf("a cancelled search has seen %d states", l.States)
 	}
 }

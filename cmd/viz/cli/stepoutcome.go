@@ -7,8 +7,8 @@ import (
 	"interleave/engine/analysis"
 )
 
-// writeOutcome says where the step stands, what follows the run, and how it ends with and without the
-// patch. It writes nothing for an opened file.
+// writeOutcome writes the outcome of the step, the tail of the run, and how it ends with and
+// without the patch. It writes nothing for an opened file.
 func (r stepResult) writeOutcome(out *textBuilder) {
 	f := r.account.Forecast
 	if f == nil {
@@ -17,7 +17,7 @@ func (r stepResult) writeOutcome(out *textBuilder) {
 	step := r.at.Step
 	out.writeLine()
 	out.writeEscaped(strings.TrimSpace(fmt.Sprintf("outcome at step %d: %s. %s", step, f.At(step), f.Line(step))))
-	if marks := landmarks(f); marks != "" {
+	if marks := formatLandmarks(f); marks != "" {
 		out.writeEscaped("landmarks: ", marks)
 	}
 	if tail := f.Schedule[f.Own:]; len(tail) > 0 {
@@ -28,7 +28,7 @@ func (r stepResult) writeOutcome(out *textBuilder) {
 	}
 }
 
-// writeOutlook says whether the run can still go wrong after the step, and by which events.
+// writeOutlook writes whether the run can still go wrong after the step, and by which events.
 func (r stepResult) writeOutlook(out *textBuilder) {
 	o := r.account.Outlook()
 	if o == nil {
@@ -44,8 +44,8 @@ func (r stepResult) writeOutlook(out *textBuilder) {
 	out.writeEscaped(line)
 }
 
-// landmarks lists the steps that tell the story of a run.
-func landmarks(f *analysis.Forecast) string {
+// formatLandmarks returns the key steps of a run as one line.
+func formatLandmarks(f *analysis.Forecast) string {
 	names := map[int][]string{}
 	for _, m := range []struct {
 		step int

@@ -30,14 +30,14 @@ func (r stepResult) text() string {
 		if reason := r.run.Trace.Steps[n].Reason; reason != "" {
 			message = "did not happen: " + reason
 		}
-		out.writeEscaped(fmt.Sprintf("%*d  %s", width, n, withCode(s, r.run.Trace.Event(n), message)))
+		out.writeEscaped(fmt.Sprintf("%*d  %s", width, n, withEventCode(s, r.run.Trace.Event(n), message)))
 		for _, line := range s.Details(r.run.Trace, n) {
 			out.writeEscaped(indent, "  ", line)
 		}
 		r.writeChangedRules(&out, indent+"  ", n)
 	}
 	r.writeInFlight(&out)
-	r.writeBoard(&out)
+	r.writeState(&out)
 	r.writeProperties(&out)
 	r.writeNextEvents(&out)
 	if ahead := runjson.Codes(r.at, r.at.Step); len(ahead) > 0 {
@@ -56,9 +56,9 @@ func (r stepResult) text() string {
 	return out.String()
 }
 
-// withCode puts the code of an event before its text. A recorded run has no choices, and a code
-// like s2 could be taken for one of its processes.
-func withCode(s *engine.Scenario, e engine.EventInfo, text string) string {
+// withEventCode puts the code of an event before its text. A recorded run has no choices, and a
+// code like s2 could be taken for one of its processes.
+func withEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
 	if !s.Origin.CanBranch() {
 		return text
 	}
@@ -100,9 +100,9 @@ func (r stepResult) writeComparison(out *textBuilder) {
 	out.writeLine("\n", j.Link)
 }
 
-// writeBoard writes the state. Components of one kind get a column each, and rows in which they
+// writeState writes the state. Components of one kind get a column each, and rows in which they
 // differ are marked.
-func (r stepResult) writeBoard(out *textBuilder) {
+func (r stepResult) writeState(out *textBuilder) {
 	for _, kind := range r.view.Kinds() {
 		out.writeLine()
 		panels, rows := r.view.Aligned(kind)
@@ -184,5 +184,22 @@ func (r stepResult) writeNextEvents(out *textBuilder) {
 	if blocked != nil {
 		out.writeLine("\ncannot happen now")
 		out.writeTable(blocked)
+	}
+}
+
+// writeInFlight lists the newest messages that are still in the network.
+func (r stepResult) writeInFlight(out *textBuilder) {
+	const maxListed = 20
+	flights := r.run.Trace.InFlight(r.at.Step)
+	if len(flights) == 0 {
+		return
+	}
+	out.writeLine("\n", sentences.Count(len(flights), "message is", "messages are"), " still in flight:")
+	if older := len(flights) - maxListed; older > 0 {
+		out.writeLine("  ", sentences.Count(older, "older one", "older ones"), ", and")
+		flights = flights[older:]
+	}
+	for _, f := range flights {
+		out.writeEscaped("  ", r.at.Scenario.Sent(f.Named()), " (", f.Since(), ")")
 	}
 }

@@ -47,7 +47,7 @@ func (p *program) storeCheckCommand() *cobra.Command {
 		Args:  noArguments("name the folder with --data"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if at.shared == "" && (at.data != "" || at.sharedURL() == "") {
-				return p.reportFolder(cmd.Context(), at.data, "", store.Check)
+				return p.printFolderReport(cmd.Context(), at.data, "", store.Check)
 			}
 			log := newLogger(cmd, slog.LevelInfo)
 			shared, err := at.open(log)
@@ -66,7 +66,7 @@ func (p *program) storeCheckCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := r.addUnreadable(cmd.Context(), all, shared.FilesContext); err != nil {
+			if err := r.addUnreadableFiles(cmd.Context(), all, shared.FilesContext); err != nil {
 				return err
 			}
 			return p.printStoreReport(r)
@@ -87,15 +87,15 @@ func (p *program) storeBackupCommand() *cobra.Command {
 			if at.data == "" && at.sharedURL() != "" {
 				return errors.New("VIZ_STORE names a store in NATS, and this command copies only folders: use `nats account backup`, or name a folder with --data")
 			}
-			return p.reportFolder(cmd.Context(), at.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
+			return p.printFolderReport(cmd.Context(), at.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
 		},
 	}
 	addDataFlag(cmd, &at.data)
 	return cmd
 }
 
-// reportFolder prints what read finds in the store of a folder.
-func (p *program) reportFolder(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
+// printFolderReport prints what read finds in the store of a folder.
+func (p *program) printFolderReport(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
 	r := storeReport{File: backup}
 	if r.Folder, err = dataDir(data); err != nil {
 		return err
@@ -111,7 +111,7 @@ func (p *program) reportFolder(ctx context.Context, data, backup string, read fu
 		return err
 	}
 	load := func(ctx context.Context, id string) ([]store.File, error) { return store.ReadFiles(ctx, r.Folder, id) }
-	if err := r.addUnreadable(ctx, all, load); err != nil {
+	if err := r.addUnreadableFiles(ctx, all, load); err != nil {
 		return err
 	}
 	return p.printStoreReport(r)

@@ -18,13 +18,13 @@ type unreadableFile struct {
 	Reason string   `json:"reason" says:"why it cannot be opened"`
 }
 
-// addUnreadable opens each stored file as a server would, and lists those that fail. The store has
-// counted only those whose archive is damaged.
-func (r *storeReport) addUnreadable(ctx context.Context, all []store.Kept, load func(context.Context, string) ([]store.File, error)) error {
+// addUnreadableFiles opens each stored file as a server would, and lists those that fail. The store
+// has counted only those whose archive is damaged.
+func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, load func(context.Context, string) ([]store.File, error)) error {
 	for _, k := range all {
 		files, err := load(ctx, k.ID)
 		if err == nil {
-			if err = openStored(ctx, k.ID, files); err != nil {
+			if err = checkStoredFilesOpen(ctx, k.ID, files); err != nil {
 				r.Files, r.DamagedFiles = r.Files-1, r.DamagedFiles+1
 			}
 		}
@@ -40,7 +40,7 @@ func (r *storeReport) addUnreadable(ctx context.Context, all []store.Kept, load 
 	return nil
 }
 
-func openStored(ctx context.Context, hash string, stored []store.File) (err error) {
+func checkStoredFilesOpen(ctx context.Context, hash string, stored []store.File) (err error) {
 	files := make([]recorded.File, len(stored))
 	for i, f := range stored {
 		files[i] = recorded.File(f)

@@ -20,7 +20,7 @@ import (
 	"interleave/engine/stategraph"
 )
 
-// fileOptions are the flags that say how files of other tools are read.
+// fileOptions holds the flags that say how files of other tools are read.
 type fileOptions struct {
 	fields recorded.Fields
 	trace  int // counts from 1; 0: not given
@@ -43,8 +43,8 @@ type traceFiles struct {
 	suffix   string           // turns the link of the first trace into that of the chosen one
 }
 
-// countFiles returns how many of the first arguments are files. The name of a report is none.
-func (p *program) countFiles(args []string) int {
+// countFileArgs returns how many of the first arguments are files. The name of a report is none.
+func (p *program) countFileArgs(args []string) int {
 	for n, arg := range args {
 		if info, err := os.Stat(arg); err != nil || info.IsDir() || n == 0 && engine.Find(p.scenarios, strings.ToLower(arg)) != nil {
 			return n
@@ -56,7 +56,7 @@ func (p *program) countFiles(args []string) int {
 // parseSource reads what the arguments begin with: files, a link or a report. It returns the
 // other arguments.
 func (p *program) parseSource(ctx context.Context, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
-	n := p.countFiles(args)
+	n := p.countFileArgs(args)
 	if n == 0 {
 		start, err = p.parseStart(args[0], preset)
 		if err == nil && o != (fileOptions{}) {
@@ -68,7 +68,7 @@ func (p *program) parseSource(ctx context.Context, args []string, preset string,
 	if err != nil {
 		return start, nil, err
 	}
-	s, err := o.choose(t.scenario)
+	s, err := o.chooseTrace(t.scenario)
 	if err != nil {
 		return start, nil, err
 	}
@@ -80,8 +80,8 @@ func (p *program) parseSource(ctx context.Context, args []string, preset string,
 	return start, args[n:], nil
 }
 
-// choose returns the scenario of the trace that --trace names.
-func (o fileOptions) choose(first *engine.Scenario) (*engine.Scenario, error) {
+// chooseTrace returns the scenario of the trace that --trace names.
+func (o fileOptions) chooseTrace(first *engine.Scenario) (*engine.Scenario, error) {
 	switch count := max(1, len(first.Traces)); {
 	case o.trace < 0 || o.trace > count:
 		return nil, fmt.Errorf("there is no trace %d for --trace: the file has %s", o.trace, sentences.Count(count, "trace", "traces"))
@@ -116,20 +116,20 @@ func readTraces(ctx context.Context, paths []string, fields recorded.Fields) (t 
 		return t, err
 	}
 	if !t.scenario.Fleeting {
-		t.addModules(ctx, filepath.Dir(paths[0]))
+		t.addSpecifications(ctx, filepath.Dir(paths[0]))
 	}
 	return t, nil
 }
 
-// addModules adds the specifications that the run names, if they are in dir. The names come from
-// the file, so neither a path nor a symbolic link may lead out of dir.
-func (t *traceFiles) addModules(ctx context.Context, dir string) {
+// addSpecifications adds the specifications that the run names, if they are in dir. The names come
+// from the file, so neither a path nor a symbolic link may lead out of dir.
+func (t *traceFiles) addSpecifications(ctx context.Context, dir string) {
 	for _, module := range recorded.Modules(t.scenario) {
 		name := module + ".tla"
 		if slices.ContainsFunc(t.files, func(f recorded.File) bool { return f.Name == name }) {
 			continue
 		}
-		content, err := readInside(dir, name)
+		content, err := readFileInDir(dir, name)
 		if err != nil {
 			continue
 		}
@@ -140,7 +140,7 @@ func (t *traceFiles) addModules(ctx context.Context, dir string) {
 	}
 }
 
-func readInside(dir, name string) ([]byte, error) {
+func readFileInDir(dir, name string) ([]byte, error) {
 	file, err := os.OpenInRoot(dir, name)
 	if err != nil {
 		return nil, err
@@ -187,7 +187,7 @@ func withFieldSuggestions(err error) error {
 	if !errors.As(err, &fieldErr) || len(similarNames(fieldErr.Wrong, fieldErr.Known)) == 0 {
 		return err
 	}
-	return fmt.Errorf("no line of this log has the field %s for --%s: %s", fieldErr.Wrong, fieldErr.Flag, suggestion(fieldErr.Wrong, fieldErr.Known, ""))
+	return fmt.Errorf("no line of this log has the field %s for --%s: %s", fieldErr.Wrong, fieldErr.Flag, didYouMean(fieldErr.Wrong, fieldErr.Known, ""))
 }
 
 // freeMemory returns how many bytes this program may still take, as Linux reports

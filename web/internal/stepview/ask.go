@@ -18,7 +18,7 @@ import (
 type QueryStatus struct {
 	Result explore.Result
 	Known  bool // there is a result
-	States int  // that were looked at so far
+	States int  // the number of states tested so far
 	Full   bool // too many searches wait
 }
 
@@ -39,31 +39,32 @@ type Query struct {
 	Offers []Offer
 }
 
-// Offer are the values of one component, for who has no script.
+// Offer holds the values of one component that a reader without JavaScript can pick for a question.
 type Offer struct {
 	Title  string
 	Values []page.Option
 }
 
-// form returns the one that has the address, where it is not the form around a field.
-func (a *Query) form() templ.Attributes {
+// formAttributes returns the attributes that attach a field to the page's address form, which only
+// a long run needs.
+func (a *Query) formAttributes() templ.Attributes {
 	if !a.Long {
 		return nil
 	}
 	return templ.Attributes{"form": "run"}
 }
 
-// asking marks a value that a reader can ask for.
-func asking(condition string) templ.Attributes {
+// conditionAttributes returns the attributes of a value that a reader can add to a question.
+func conditionAttributes(condition string) templ.Attributes {
 	if condition == "" {
 		return nil
 	}
 	return templ.Attributes{"data-ask": condition}
 }
 
-// Question returns the one of the address. The error is what is wrong with it.
+// Question parses the question of the address, and binds it to the state shown.
 func (u *Run) Question() (*ask.Bound, error) {
-	q, err := ask.Parse(u.a.Question)
+	q, err := ask.Parse(u.addr.Question)
 	if err != nil {
 		return nil, err
 	}
@@ -75,40 +76,40 @@ func newQuery(u *Run) *Query {
 	if !u.isAskable {
 		return nil
 	}
-	a := &Query{Action: u.form().Action, Text: u.a.Question, Long: u.long()}
+	a := &Query{Action: u.addressForm().Action, Text: u.addr.Question, Long: u.isLong()}
 	for c := range u.after.Cells() {
-		if a.Sample = u.isCondition(c.Full(), *c.Cell); a.Sample != "" {
+		if a.Sample = u.equalsCondition(c.Full(), *c.Cell); a.Sample != "" {
 			break
 		}
 	}
 	if a.Long {
 		return a
 	}
-	a.Fields = slices.DeleteFunc(u.form().Fields(), func(f page.Field) bool { return f.Name == "q" || f.Name == "f" })
-	if u.a.Step > 0 && u.a.Scenario.Origin.CanBranch() {
-		a.From = u.a.Step
+	a.Fields = slices.DeleteFunc(u.addressForm().Fields(), func(f page.Field) bool { return f.Name == "q" || f.Name == "f" })
+	if u.addr.Step > 0 && u.addr.Scenario.Origin.CanBranch() {
+		a.From = u.addr.Step
 	}
 	return a
 }
 
-// answer adds the question of the address, with its answer. look says what a search
-// knows. Where this run does not show it, look is to start one.
-func (a *Query) answer(u *Run, look func(b *ask.Bound, start bool) QueryStatus) {
+// fillAnswer adds the question of the address and its answer. look returns the status of the
+// search, and starts one if start is set.
+func (a *Query) fillAnswer(u *Run, look func(b *ask.Bound, start bool) QueryStatus) {
 	if a == nil || a.Text == "" {
 		return
 	}
-	a.Forget = page.NavLink{Label: "Close", Href: u.places.Href(u.a.Asking("", 0))}
+	a.Forget = page.NavLink{Label: "Close", Href: u.places.Href(u.addr.Asking("", 0))}
 	b, err := u.Question()
 	if err != nil {
 		a.Answer = err.Error()
 		return
 	}
 	a.Words = questionWords(u, b)
-	n := b.Step(u.trace, u.a.AskFrom)
-	if n >= 0 && n != u.a.Step {
-		a.Link = page.NavLink{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.a.At(n))}
+	n := b.Step(u.trace, u.addr.AskFrom)
+	if n >= 0 && n != u.addr.Step {
+		a.Link = page.NavLink{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.addr.At(n))}
 	}
-	if !u.a.Scenario.Origin.CanBranch() {
+	if !u.addr.Scenario.Origin.CanBranch() {
 		a.Answer = b.AnswerRun(u.trace, n)
 		return
 	}
@@ -125,13 +126,13 @@ func (a *Query) answer(u *Run, look func(b *ask.Bound, start bool) QueryStatus) 
 		if known.States > 0 {
 			a.Answer = fmt.Sprintf("Searching: %s so far.", explore.States(known.States))
 		}
-		a.Again = u.places.Asking(u.a, u.a.Question)
+		a.Again = u.places.Asking(u.addr, u.addr.Question)
 	}
 }
 
 // setResult adds what a search has found. n is the step of this run that shows it, or -1.
 func (a *Query) setResult(u *Run, n int, r explore.Result) {
-	r.Step = u.a.AskFrom
+	r.Step = u.addr.AskFrom
 	a.Answer = ask.SaysIn(u.setup, r)
 	if r.Failure != nil {
 		return
@@ -140,17 +141,17 @@ func (a *Query) setResult(u *Run, n int, r explore.Result) {
 	if !found.Found() {
 		return
 	}
-	way := slices.Concat(u.a.Schedule[:r.Step], found.Schedule)
+	way := slices.Concat(u.addr.Schedule[:r.Step], found.Schedule)
 	if n == len(way) {
 		a.More = "No run is shorter."
 		return
 	}
-	a.Link = page.NavLink{Label: "Show the run", Href: u.places.Href(u.a.Onto(way, len(way)))}
+	a.Link = page.NavLink{Label: "Show the run", Href: u.places.Href(u.addr.Onto(way, len(way)))}
 }
 
-// questionWords is a question in words: those of the report's page, if it has the question.
+// questionWords returns a question in words. It prefers the wording of the report's page.
 func questionWords(u *Run, b *ask.Bound) string {
-	for _, q := range u.a.Scenario.Questions {
+	for _, q := range u.addr.Scenario.Questions {
 		if known, err := ask.Parse(q.Ask); err == nil && known.Sorted().String() == b.Question.Sorted().String() {
 			return strings.TrimSuffix(q.Words, "?")
 		}
@@ -158,17 +159,16 @@ func questionWords(u *Run, b *ask.Bound) string {
 	return b.Words(u.after)
 }
 
-// addOffers lists the values of this run and of the report, for who has no script to
-// mark them.
+// addOffers lists the values of this run and of the report's, for readers without JavaScript.
 func (a *Query) addOffers(u *Run) {
 	if a == nil {
 		return
 	}
 	values, seen := map[string][]page.Option{}, map[string]bool{}
-	for _, v := range optionViews(u) {
+	for _, v := range offeredViews(u) {
 		for c := range v.Cells() {
 			key := c.Full()
-			if is := u.isCondition(key, *c.Cell); is != "" && !seen[is] {
+			if is := u.equalsCondition(key, *c.Cell); is != "" && !seen[is] {
 				seen[is] = true
 				values[key] = append(values[key], page.Option{Value: is, Label: c.Label + ": " + c.Said()})
 			}
@@ -195,18 +195,18 @@ func (a *Query) addOffers(u *Run) {
 	}
 }
 
-// optionViews returns the views whose values are listed.
-func optionViews(u *Run) []engine.View {
+// offeredViews returns the views whose values are listed.
+func offeredViews(u *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
-	if u.long() {
+	if u.isLong() {
 		return []engine.View{u.after} // the page is long enough
 	}
 	most := min(mostSteps, mostCells/max(1, len(u.after.Values())))
 	var all []engine.View
-	for n := max(0, u.a.Step-most); n <= min(u.trace.Len(), u.a.Step+most); n++ {
+	for n := max(0, u.addr.Step-most); n <= min(u.trace.Len(), u.addr.Step+most); n++ {
 		all = append(all, u.trace.View(n))
 	}
-	if report, ok := u.places.ReportRun(u.a.Scenario); ok {
+	if report, ok := u.places.ReportRun(u.addr.Scenario); ok {
 		t := u.replays.Replay(u.setup, report.Schedule)
 		for n := range t.Steps {
 			all = append(all, t.View(n))
@@ -215,8 +215,9 @@ func optionViews(u *Run) []engine.View {
 	return all
 }
 
-// isCondition returns the condition that a cell has its value; empty for what no search can find.
-func (u *Run) isCondition(key string, c engine.Cell) string {
+// equalsCondition returns the condition that a cell has its current value, or "" if no search can
+// ask for that.
+func (u *Run) equalsCondition(key string, c engine.Cell) string {
 	if !u.isAskable || c.Tally {
 		return ""
 	}
@@ -225,7 +226,7 @@ func (u *Run) isCondition(key string, c engine.Cell) string {
 
 // differsCondition returns the condition that a row differs between replicas; empty where there is one.
 func differsCondition(u *Run, row string, cells []engine.Cell) string {
-	if len(cells) < 2 || u.isCondition(row, cells[0]) == "" {
+	if len(cells) < 2 || u.equalsCondition(row, cells[0]) == "" {
 		return ""
 	}
 	return ask.Condition{Key: row, Is: ask.Differs}.String()

@@ -50,13 +50,13 @@ type menu struct {
 
 // newBar returns the bar of one run or of two, which offers those of the settings that no node has.
 func newBar(runs []*Run, at position, report page.Report, settings []engine.Switch) Bar {
-	u, s := runs[0], runs[0].a.Scenario
-	names, settings := namesIn(u.after), panelSettings(u, settings)
+	u, s := runs[0], runs[0].addr.Scenario
+	names, settings := followableNamesIn(u.after), panelSettings(u, settings)
 	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch(), canFollow: len(names) > 0}
-	if link := comparing(u); link.IsSet() && s.FromFile() {
+	if link := compareLink(u); link.IsSet() && s.FromFile() {
 		b.compare = button{label: "Compare two versions", link: link}
-	} else if u.a.Compares() && len(runs) == 1 {
-		b.compare = button{label: "Show both versions again", link: u.look("")}
+	} else if u.addr.Compares() && len(runs) == 1 {
+		b.compare = button{label: "Show both versions again", link: u.lookLink("")}
 	}
 	if !s.FromFile() {
 		b.causeURL = places.CauseURL(u.places, s)
@@ -65,7 +65,7 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	if b.canBranch {
 		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomMenu(valueChoices(u)) }})
 	}
-	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return namesMenu(names, u.a.Look.Key) }})
+	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return namesMenu(names, u.addr.Look.Key) }})
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
 		b.changedSettings = setupwords.Settings(u.setup, s.Default())
 		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(u, settings)) }})
@@ -81,11 +81,11 @@ type playTargets struct {
 
 func newPlayTargets(u *Run, at position) playTargets {
 	t := playTargets{values: valueChoices(u)}
-	if n := nextBreak(u); n > 0 {
+	if n := nextBreakingStep(u); n > 0 {
 		t.nextBreak = button{label: fmt.Sprintf("step %d, which breaks a rule", n), link: at.link(n)}
 	}
 	if at.last > at.own && at.step < at.last {
-		t.end = button{label: "the end, if the system is left alone", link: at.link(at.last), attributes: step(at.last)}
+		t.end = button{label: "the end, if the system is left alone", link: at.link(at.last), attributes: stepAttributes(at.last)}
 	}
 	return t
 }
@@ -99,19 +99,19 @@ func valueChoices(u *Run) []page.Option {
 	return all
 }
 
-// valueLabel names a cell by its component and its label.
+// valueLabel returns the component and the label of a cell.
 func valueLabel(u *Run, key string) string {
 	component, _, _ := strings.Cut(key, "/")
 	cell, _ := u.cellAfter(key)
-	return u.a.Scenario.TitleOf(component) + " · " + cmp.Or(cell.Label, cell.Key)
+	return u.addr.Scenario.TitleOf(component) + " · " + cmp.Or(cell.Label, cell.Key)
 }
 
-// comparing leads to this run beside the same schedule with the patch, or as shipped. It leads
-// nowhere if there is no other version, or two runs are compared already.
-func comparing(u *Run) page.Link {
+// compareLink returns the link to this run beside the same schedule with the patch, or as shipped.
+// The link is unset if there is no other version, or if two runs are compared already.
+func compareLink(u *Run) page.Link {
 	other := compare.Counterpart(u.setup)
-	if u.a.Compares() || !other.Exists() || !u.a.Scenario.Origin.CanBranch() {
+	if u.addr.Compares() || !other.Exists() || !u.addr.Scenario.Origin.CanBranch() {
 		return page.Link{}
 	}
-	return u.link(u.a.Beside(other.Setup), "pair")
+	return u.link(u.addr.Beside(other.Setup), "pair")
 }

@@ -61,7 +61,7 @@ func bar(f page.Frame, b Bar) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = more(b).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = moreMenu(b).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -307,8 +307,8 @@ func runButtons(b Bar) templ.Component {
 	})
 }
 
-// more leads to what few readers need.
-func more(b Bar) templ.Component {
+// moreMenu lists the controls that few readers need.
+func moreMenu(b Bar) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

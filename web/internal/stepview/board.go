@@ -21,30 +21,30 @@ type Values struct {
 func NewValues(runs ...*Run) Values {
 	u := runs[0]
 	if len(runs) == 1 {
-		return Values{Boards: boards(u, valuesOf(u))}
+		return Values{Boards: newBoards(u, newStepValues(u))}
 	}
-	v := Values{Boards: boards(u, joinValues(valuesOf(u), valuesOf(runs[1])))}
+	v := Values{Boards: newBoards(u, joinValues(newStepValues(u), newStepValues(runs[1])))}
 	for i := range v.Boards {
 		v.Boards[i].Captions = []string{u.caption, runs[1].caption}
 	}
-	v.filter = button{id: "differences", label: "Show only the values that differ", link: u.look("diff")}
-	if u.a.Look.Run == "diff" {
-		v.filter.label, v.filter.link = "Show all values", u.look("")
+	v.filter = button{id: "differences", label: "Show only the values that differ", link: u.lookLink("diff")}
+	if u.addr.Look.Run == "diff" {
+		v.filter.label, v.filter.link = "Show all values", u.lookLink("")
 	}
 	return v
 }
 
-// Board is the components of one kind, a column each.
+// Board is a table of the components of one kind, with a column for each.
 type Board struct {
 	Panels   []engine.Panel
 	Rows     []Row
 	Captions []string // of two runs, over their columns
 }
 
-func (b Board) several() bool { return len(b.Panels) > 1 }
+func (b Board) hasSeveralPanels() bool { return len(b.Panels) > 1 }
 
-// label names the board for a screen reader.
-func (b Board) label() string {
+// ariaLabel returns the name of the board for a screen reader.
+func (b Board) ariaLabel() string {
 	var names []string
 	for _, p := range b.Panels {
 		names = append(names, p.Title)
@@ -52,11 +52,11 @@ func (b Board) label() string {
 	return "values of " + strings.Join(names, ", ")
 }
 
-// span returns how many columns of a table a run has, with those between replicas.
-func (b Board) span(run int) int {
+// columnSpan returns how many columns of a table a run has, with those between replicas.
+func (b Board) columnSpan(run int) int {
 	n := 0
 	for i, p := range b.Panels {
-		if side(p) == run {
+		if runIndexOf(p) == run {
 			n += 2
 			if i == len(b.Panels)-1 {
 				n--
@@ -66,23 +66,23 @@ func (b Board) span(run int) int {
 	return n
 }
 
-// side is 1 for a component of the second run.
-func side(p engine.Panel) int {
+// runIndexOf returns 0 for a panel of the first run, and 1 for one of the second.
+func runIndexOf(p engine.Panel) int {
 	if strings.HasPrefix(p.Key, compare.Second) {
 		return 1
 	}
 	return 0
 }
 
-// columns returns the number of columns of the table, with those between replicas.
-func (b Board) columns() int { return 2 * len(b.Panels) }
+// columnCount returns the number of columns of the table, with those between replicas.
+func (b Board) columnCount() int { return 2 * len(b.Panels) }
 
 var (
 	markClasses = map[engine.Mark]string{engine.Added: "add", engine.Changed: "chg", engine.Removed: "del"}
 	markWords   = map[engine.Mark]string{engine.Added: "added", engine.Changed: "changed", engine.Removed: "removed"}
 )
 
-// Row is one value of each component. Of two runs it differs if the runs do.
+// Row is one value of each component. With two runs, Differs says whether the runs differ.
 type Row struct {
 	engine.Row
 	Shown []Cell
@@ -95,9 +95,9 @@ type Cell struct {
 	Parts  []Piece
 	Broken bool      // it shows what is broken
 	Last   int       // the step that last changed it, when that is another one
-	Since  page.Link // to that step
+	Since  page.Link // leads to that step
 	Nested bool      // the parts are pieces of one value
-	Ask    string    // that it is so, as a question has it; empty: nobody can ask
+	Ask    string    // the condition that the cell has this value; empty if nobody can ask
 }
 
 // Piece is a part of a cell: a value, or a member of a list.
@@ -108,39 +108,40 @@ type Piece struct {
 	Gap  bool        // the bar between two batches
 }
 
-// values are the cells of a step, of one run or of two.
-type values struct {
+// stepValues holds the cells of a step, of one run or of two.
+type stepValues struct {
 	before, after engine.View
-	red           map[string]bool // cells that show what is broken
+	broken        map[string]bool // cells that show what is broken
 	last          map[string]int  // cell → the last step up to the one shown that changed it
 	apart         map[string]bool // cells that two runs show differently; nil: there is one run
 }
 
-func valuesOf(u *Run) values {
-	all := values{before: u.before, after: u.after, red: map[string]bool{}, last: lastChanges(u)}
-	for _, v := range u.analysis.Violations(u.a.Step) {
+func newStepValues(u *Run) stepValues {
+	all := stepValues{before: u.before, after: u.after, broken: map[string]bool{}, last: lastChangeSteps(u)}
+	for _, v := range u.analysis.Violations(u.addr.Step) {
 		for _, key := range v.Cells {
-			all.red[key] = true
+			all.broken[key] = true
 		}
 	}
 	return all
 }
 
-// boards returns the components with their values: first those of which there are several, side by side.
-func boards(u *Run, v values) []Board {
+// newBoards returns the components with their values: first those of which there are several, side
+// by side.
+func newBoards(u *Run, v stepValues) []Board {
 	var several, alone []Board
 	before := cellsByKey(v.before)
 	for _, kind := range v.after.Kinds() {
 		panels, rows := v.after.Aligned(kind)
 		b := Board{Panels: panels}
 		for _, r := range rows {
-			if row := newRow(u, v, panels, r, before); !u.foretells(r.Cells[0]) && isListed(u, row) {
+			if row := newRow(u, v, panels, r, before); !u.isSpoiler(r.Cells[0]) && isRowListed(u, row) {
 				b.Rows = append(b.Rows, row)
 			}
 		}
 		switch {
 		case len(b.Rows) == 0:
-		case b.several():
+		case b.hasSeveralPanels():
 			several = append(several, b)
 		default:
 			alone = append(alone, b)
@@ -157,19 +158,19 @@ func cellsByKey(v engine.View) map[string]engine.Cell {
 	return cells
 }
 
-// isListed reports whether the address asks for a row. It may ask only for those of a name that is
-// followed, or for those in which two runs differ.
-func isListed(u *Run, r Row) bool {
+// isRowListed reports whether the address asks for a row. It may ask only for those of a name that
+// is followed, or for those in which two runs differ.
+func isRowListed(u *Run, r Row) bool {
 	switch {
-	case u.a.Look.Key != "":
-		return mentioned(u, r.Row)
-	case u.a.Look.Run == "diff":
+	case u.addr.Look.Key != "":
+		return isRowFollowed(u, r.Row)
+	case u.addr.Look.Run == "diff":
 		return r.Differs
 	}
 	return true
 }
 
-func newRow(u *Run, v values, panels []engine.Panel, r engine.Row, before map[string]engine.Cell) Row {
+func newRow(u *Run, v stepValues, panels []engine.Panel, r engine.Row, before map[string]engine.Cell) Row {
 	row := Row{Row: r}
 	for i, c := range r.Cells {
 		key := panels[i].Key + "/" + r.Key
@@ -182,10 +183,10 @@ func newRow(u *Run, v values, panels []engine.Panel, r engine.Row, before map[st
 }
 
 // newCell returns one value, with what this step did to it.
-func newCell(u *Run, v values, key string, c engine.Cell, before map[string]engine.Cell) Cell {
-	p := Cell{Key: key, Ask: u.isCondition(key, c), Broken: v.red[key]}
+func newCell(u *Run, v stepValues, key string, c engine.Cell, before map[string]engine.Cell) Cell {
+	p := Cell{Key: key, Ask: u.equalsCondition(key, c), Broken: v.broken[key]}
 	if n := v.last[key]; n > 0 && n <= u.from {
-		p.Last, p.Since = n, u.to(n)
+		p.Last, p.Since = n, u.stepLink(n)
 	}
 	old, was := before[key]
 	if !was {
@@ -200,7 +201,7 @@ func newCell(u *Run, v values, key string, c engine.Cell, before map[string]engi
 			p.Parts = append(p.Parts, Piece{Text: part.Text, Mark: mark})
 		}
 	case c.List:
-		p.Parts = members(old, c)
+		p.Parts = diffMembers(old, c)
 	case change.Before == change.After:
 		p.Parts = []Piece{{Text: c.Said(), None: engine.Bare(c.Value)}}
 	case change.Mark() == engine.Added:
@@ -213,18 +214,19 @@ func newCell(u *Run, v values, key string, c engine.Cell, before map[string]engi
 	return p
 }
 
-// split cuts a list into its members. One of single words may have groups, with
-// "/" between them; in one of phrases that is what stands between members.
-func split(c engine.Cell) []string {
+// splitMembers returns the members of a list cell. In a list of words, "/" separates groups and is
+// returned too. In a list of phrases it separates the members.
+func splitMembers(c engine.Cell) []string {
 	if c.Phrases {
 		return strings.Split(c.Value, " / ")
 	}
 	return strings.Fields(c.Value)
 }
 
-// named gives the words for each member of a list: those of Says, where it has as many.
-func named(c engine.Cell) map[string]string {
-	words, members := split(engine.Cell{Value: c.Says, Phrases: c.Phrases}), split(c)
+// memberLabels returns the label of each member of a list. The labels come from c.Says if that has
+// as many members.
+func memberLabels(c engine.Cell) map[string]string {
+	words, members := splitMembers(engine.Cell{Value: c.Says, Phrases: c.Phrases}), splitMembers(c)
 	if len(words) != len(members) { // a word may stand for a phrase
 		words = strings.Split(c.Says, " / ")
 	}
@@ -238,15 +240,15 @@ func named(c engine.Cell) map[string]string {
 	return names
 }
 
-// members marks each member of a list by itself: added, removed or neither. What was
-// no list had none.
-func members(old, now engine.Cell) []Piece {
+// diffMembers returns the members of a list, each marked as added, removed or unchanged. A value
+// that was no list had no members.
+func diffMembers(old, now engine.Cell) []Piece {
 	if !old.List {
 		old = engine.Cell{}
 	}
-	names := named(old)
-	maps.Copy(names, named(now))
-	had, has := split(old), split(now)
+	names := memberLabels(old)
+	maps.Copy(names, memberLabels(now))
+	had, has := splitMembers(old), splitMembers(now)
 	var parts []Piece
 	for _, m := range has {
 		if len(parts) > 0 && !now.Phrases && strings.Contains(names[m], " ") {
@@ -272,13 +274,13 @@ func members(old, now engine.Cell) []Piece {
 }
 
 // joinValues returns the values of both runs for one table.
-func joinValues(a, b values) values {
-	both := values{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), red: a.red, last: a.last, apart: map[string]bool{}}
+func joinValues(a, b stepValues) stepValues {
+	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, last: a.last, apart: map[string]bool{}}
 	for _, key := range compare.Cells(a.after, b.after) {
 		both.apart[key] = true
 	}
-	for key := range b.red {
-		both.red[compare.Second+key] = true
+	for key := range b.broken {
+		both.broken[compare.Second+key] = true
 	}
 	for key, n := range b.last {
 		both.last[compare.Second+key] = n
@@ -286,17 +288,17 @@ func joinValues(a, b values) values {
 	return both
 }
 
-// lastChanges returns, by cell, the step that last changed it.
-func lastChanges(u *Run) map[string]int {
-	if u.a.Scenario.FromFile() {
-		return lastChangesOnStage(u)
+// lastChangeSteps returns, by cell, the step that last changed it.
+func lastChangeSteps(u *Run) map[string]int {
+	if u.addr.Scenario.FromFile() {
+		return lastChangeStepsOnStage(u)
 	}
-	return u.replays.LastChanges(u.setup, u.a.Schedule, u.a.Step)
+	return u.replays.LastChanges(u.setup, u.addr.Schedule, u.addr.Step)
 }
 
-// lastChangesOnStage returns, by cell, the step that last changed it. The stage of a file knows
+// lastChangeStepsOnStage returns, by cell, the step that last changed it. The stage of a file knows
 // that without comparing the views of all steps.
-func lastChangesOnStage(u *Run) map[string]int {
+func lastChangeStepsOnStage(u *Run) map[string]int {
 	last := map[string]int{}
 	for _, node := range u.Stage().Scene.Nodes {
 		for _, place := range node.Places {

@@ -25,7 +25,7 @@ func TestMembers(t *testing.T) {
 		{cell("c1 t1", true), cell("c1 t1 / c2 t1", true), []Piece{{Text: "c1 t1"}, {Text: "c2 t1", Mark: engine.Added}}},
 		{cell("1", false), engine.Cell{Value: "1 2", Says: "the first / the second", List: true}, []Piece{{Text: "the first"}, {Gap: true}, {Text: "the second", Mark: engine.Added}}},
 	} {
-		got := members(c.old, c.now)
+		got := diffMembers(c.old, c.now)
 		if diff := cmp.Diff(c.want, got); diff != "" {
 			t.Errorf("%q to %q (- want, + got)\n%s", c.old.Value, c.now.Value, diff)
 		}

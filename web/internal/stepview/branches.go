@@ -14,13 +14,13 @@ import (
 	"interleave/web/internal/page"
 )
 
-// branchList is the runs that leave the one shown.
+// branchList holds the runs that branch off the one shown.
 type branchList struct {
 	length int // of the run shown
 	rows   []branch
 }
 
-// branch is a run that leaves this one, in words.
+// branch describes a run that branches off the one shown.
 type branch struct {
 	step, events int    // where it leaves, and its length from there
 	Begins       string // its first events
@@ -31,10 +31,10 @@ type branch struct {
 
 func newBranchList(u *Run) *branchList {
 	list := &branchList{length: u.trace.Len()}
-	for i, b := range u.a.Branches {
+	for i, b := range u.addr.Branches {
 		row := newBranch(u, b)
 		row.step, row.events = b.Step, len(b.Events)
-		row.turn, row.forget = u.link(u.a.Turn(b), fmt.Sprint("b.", i)), u.link(u.a.Without(b), fmt.Sprint("forget.", i))
+		row.turn, row.forget = u.link(u.addr.Turn(b), fmt.Sprint("b.", i)), u.link(u.addr.Without(b), fmt.Sprint("forget.", i))
 		list.rows = append(list.rows, row)
 	}
 	return list
@@ -42,13 +42,13 @@ func newBranchList(u *Run) *branchList {
 
 // newBranch replays a run that leaves this one.
 func newBranch(u *Run, b address.Branch) (row branch) {
-	ok := u.try(func() {
-		run := analysis.ReplayWith(u.replays.Replay, address.Of(u.a.Scenario, u.setup, u.a.Path(b)))
+	ok := u.tryPart(func() {
+		run := analysis.ReplayWith(u.replays.Replay, address.Of(u.addr.Scenario, u.setup, u.addr.Path(b)))
 		t := run.Trace
 		const most = 3 // events that are named
 		var names []string
 		for n := b.Step + 1; n <= min(t.Len(), b.Step+most); n++ {
-			names = append(names, u.a.Scenario.TitleOf(t.Event(n).Component)+" "+t.Words(n).Brief)
+			names = append(names, u.addr.Scenario.TitleOf(t.Event(n).Component)+" "+t.Words(n).Brief)
 		}
 		row.Begins = strings.Join(names, ", ")
 		if len(b.Events) > most {
@@ -62,27 +62,27 @@ func newBranch(u *Run, b address.Branch) (row branch) {
 	return row
 }
 
-// forks returns the steps that branches leave.
-func forks(u *Run) map[int]int {
+// branchCountsByStep returns how many branches leave the run at each step.
+func branchCountsByStep(u *Run) map[int]int {
 	all := map[int]int{}
-	for _, b := range u.a.Branches {
+	for _, b := range u.addr.Branches {
 		all[b.Step]++
 	}
 	return all
 }
 
-// leaving says what becomes of what lies ahead when another address is chosen. lost
-// reports whether that has no room for all of it.
-func leaving(u *Run, to address.Address) (says string, lost bool) {
-	ahead := u.trace.Len() - u.a.Step
-	all := u.a.Loses(to)
+// describeStepsAhead returns what becomes of the steps ahead if the reader goes to another address.
+// lost is true if that address has no room for all of them.
+func describeStepsAhead(u *Run, to address.Address) (says string, lost bool) {
+	ahead := u.trace.Len() - u.addr.Step
+	all := u.addr.Loses(to)
 	switch {
-	case len(all) > 0 && slices.ContainsFunc(all, func(p engine.Schedule) bool { return slices.Equal(p, u.a.Schedule) }):
+	case len(all) > 0 && slices.ContainsFunc(all, func(p engine.Schedule) bool { return slices.Equal(p, u.addr.Schedule) }):
 		return sentences.NoRoom(ahead), true
 	case len(all) > 0:
 		return sentences.NoRoomForBranch(len(all[0])), true
-	case len(to.Schedule) > to.Step && to.Step > u.a.Step:
-		return sentences.GoesOn(len(to.Schedule) - u.a.Step), false
+	case len(to.Schedule) > to.Step && to.Step > u.addr.Step:
+		return sentences.GoesOn(len(to.Schedule) - u.addr.Step), false
 	case ahead > 0:
 		return sentences.Kept(ahead), false
 	}
@@ -97,8 +97,8 @@ type edit struct {
 	Link  page.Link
 }
 
-// stepEdits changes one step of the schedule and replays the rest: without it, one earlier, one
-// later.
+// stepEdits returns the ways to change the step shown, each with its result: to leave it out, or to
+// move it one step earlier or later.
 func stepEdits(u *Run) []edit {
 	if u.trace.Len() > maxVariantEvents {
 		return nil
@@ -106,16 +106,16 @@ func stepEdits(u *Run) []edit {
 	var all []edit
 	labels := map[string]string{"mute": "Leave out", "earlier": "Earlier", "later": "Later"}
 	for _, verb := range []string{"mute", "earlier", "later"} {
-		to, ok := editStep(u.a, verb)
-		if !ok || slices.Equal(to.Schedule, u.a.Schedule) { // its neighbour is the same event
+		to, ok := editStep(u.addr, verb)
+		if !ok || slices.Equal(to.Schedule, u.addr.Schedule) { // its neighbour is the same event
 			continue
 		}
 		before := u.trace
 		if verb == "mute" { // what is taken out is not lost
-			before.Steps = slices.Concat(before.Steps[:u.a.Step], before.Steps[u.a.Step+1:])
+			before.Steps = slices.Concat(before.Steps[:u.addr.Step], before.Steps[u.addr.Step+1:])
 		}
 		e := edit{Label: labels[verb], Link: u.link(to, verb)}
-		if !u.try(func() { e.Tone, e.Says = describeEdit(u, before, to.Schedule) }) {
+		if !u.tryPart(func() { e.Tone, e.Says = describeEdit(u, before, to.Schedule) }) {
 			e.Says, e.Tone = sentences.Fails, fix.Neutral
 		}
 		all = append(all, e)
@@ -146,8 +146,8 @@ func swapSteps(s engine.Schedule, n int) engine.Schedule {
 	return all
 }
 
-// describeEdit says whether a changed schedule still breaks what this one does, and which
-// steps no longer happen that did before.
+// describeEdit returns a sentence on whether a changed schedule still breaks the same rule, and on
+// the steps that no longer happen.
 func describeEdit(u *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
 	run := u.analysis.Variant(u.setup, events)
 	t := run.Trace
@@ -166,7 +166,7 @@ func describeEdit(u *Run, before engine.Trace, events engine.Schedule) (tone fix
 	}
 	if len(lost) > 0 {
 		const most = 4
-		says += " " + sentences.Lost(cut(lost, most))
+		says += " " + sentences.Lost(truncateList(lost, most))
 	}
 	return tone, says
 }

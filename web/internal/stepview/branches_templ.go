@@ -229,8 +229,8 @@ func branches(list *branchList) templ.Component {
 	})
 }
 
-// changedStep has the ways to change the step that is shown.
-func changedStep(edits []edit) templ.Component {
+// stepEditButtons offers the ways to change the step shown.
+func stepEditButtons(edits []edit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -9,12 +9,12 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// changeSummary says how many values the step changed.
+// changeSummary returns a sentence that counts the values that the step changed.
 func changeSummary(u *Run) string {
-	if !u.trace.Steps[u.a.Step].Happened() {
+	if !u.trace.Steps[u.addr.Step].Happened() {
 		return "It did not happen."
 	}
-	changes := u.trace.Changes(u.a.Step)
+	changes := u.trace.Changes(u.addr.Step)
 	if len(changes) == 0 {
 		return "Nothing that is shown changes."
 	}
@@ -28,20 +28,21 @@ type change struct {
 	Before, After string // Before is empty when it was nothing
 }
 
-// changedCells returns those that the step has changed. A player is not told what lies ahead.
+// changedCells returns the cells that the step has changed. In a challenge it omits those that
+// would give away what lies ahead.
 func changedCells(u *Run) []change {
 	var all []change
 	for _, c := range engine.Diff(u.before, u.after) {
 		cell, is := u.cellAfter(c.Key)
 		old, was := u.cellBefore(c.Key)
-		if u.foretells(cell) {
+		if u.isSpoiler(cell) {
 			continue
 		}
 		if !is {
 			cell = old
 		}
 		component, _, _ := strings.Cut(c.Key, "/")
-		one := change{Mark: c.Mark(), Where: u.a.Scenario.TitleOf(component) + " · " + cell.Label, Before: c.Before, After: c.After}
+		one := change{Mark: c.Mark(), Where: u.addr.Scenario.TitleOf(component) + " · " + cell.Label, Before: c.Before, After: c.After}
 		if is && was {
 			one.Before, one.After = old.Said(), cell.Said()
 		}
@@ -66,19 +67,19 @@ type effects struct {
 	system, function string // the code behind it
 }
 
-// message is one that a step sends or receives.
+// message is a message that a step sends or receives.
 type message struct{ from, to, text string }
 
-// newEffects returns those of the step shown, or nil at the start.
+// newEffects returns the effects of the step shown, or nil at the start.
 func newEffects(u *Run) *effects {
-	n, s := u.a.Step, u.a.Scenario
+	n, s := u.addr.Step, u.addr.Scenario
 	if n == 0 {
 		return nil
 	}
 	event := u.trace.Event(n)
 	e := &effects{step: n, skipReason: setupwords.Spell(s, u.trace.Steps[n].Reason), changes: changedCells(u), source: event.Source, system: systems.Of(s).Name, function: event.Function}
 	for _, m := range u.trace.Passages(n) {
-		e.messages = append(e.messages, message{s.TitleOf(m.Named().From), s.TitleOf(m.Named().To), m.Text + fateNote(m)})
+		e.messages = append(e.messages, message{s.TitleOf(m.Named().From), s.TitleOf(m.Named().To), m.Text + deliveryNote(m)})
 	}
 	return e
 }

@@ -51,7 +51,7 @@ type runPart struct {
 
 func newDiagram(u *Run) *diagram {
 	from, to := drawnRange(u)
-	layout, d := spacetime.Of(u.a.Scenario.Components, u.trace, u.a.Step, from, to, forks(u)), &diagram{}
+	layout, d := spacetime.Of(u.addr.Scenario.Components, u.trace, u.addr.Step, from, to, branchCountsByStep(u)), &diagram{}
 	if len(layout.Steps) > 0 {
 		picture := layout.Draw()
 		d.names, d.steps = picture.Names, picture.Steps
@@ -59,18 +59,18 @@ func newDiagram(u *Run) *diagram {
 	for _, s := range layout.Steps {
 		d.columns = append(d.columns, newColumn(u, layout.Lanes, s))
 	}
-	if u.trace.Len() >= 2*leastPart {
-		d.overview = spacetime.Overview(u.a.Scenario.Components, u.trace, u.a.Step, from, to)
-		starts := runParts(u)
+	if u.trace.Len() >= 2*minPartSteps {
+		d.overview = spacetime.Overview(u.addr.Scenario.Components, u.trace, u.addr.Step, from, to)
+		starts := overviewPartStarts(u)
 		for i, next := range starts[1:] {
-			d.parts = append(d.parts, runPart{starts[i], next - 1, u.to(starts[i]), breaksWithin(u, starts[i], next-1)})
+			d.parts = append(d.parts, runPart{starts[i], next - 1, u.stepLink(starts[i]), breaksWithin(u, starts[i], next-1)})
 		}
 	}
 	return d
 }
 
 func newColumn(u *Run, lanes []string, s spacetime.Step) column {
-	c := column{step: s.N, isShown: s.N == u.a.Step, link: u.to(s.N), sentence: u.trace.Words(s.N).Sentence, skipReason: setupwords.Spell(u.a.Scenario, u.trace.Steps[s.N].Reason), forks: s.Forks}
+	c := column{step: s.N, isShown: s.N == u.addr.Step, link: u.stepLink(s.N), sentence: u.trace.Words(s.N).Sentence, skipReason: setupwords.Spell(u.addr.Scenario, u.trace.Steps[s.N].Reason), forks: s.Forks}
 	for _, a := range s.Arrows {
 		c.messages = append(c.messages, fmt.Sprintf("%s → %s: %s", lanes[a.From], lanes[a.To], strings.Join(a.Texts, ", ")))
 	}
@@ -84,21 +84,22 @@ func newColumn(u *Run, lanes []string, s spacetime.Step) column {
 // drawnRange returns the part of the run that a diagram shows, first and last step.
 func drawnRange(u *Run) (from, to int) {
 	stretch := drawnSteps
-	if u.trace.Len() > shortRun && !u.a.Look.Diagram {
+	if u.trace.Len() > shortRun && !u.addr.Look.Diagram {
 		stretch = shortStretch
 	}
-	begin := max(0, u.a.Step-1) / stretch * stretch
+	begin := max(0, u.addr.Step-1) / stretch * stretch
 	return max(1, begin+1-drawnAround), min(u.trace.Len(), begin+stretch+drawnAround)
 }
 
-// leastPart is how many steps a part of a run has at least.
-const leastPart = 5
+// minPartSteps is how many steps a part of a run has at least.
+const minPartSteps = 5
 
-// runParts returns the first steps of the parts of the run, and behind them the step after the last one.
-func runParts(u *Run) []int {
+// overviewPartStarts returns the first steps of the parts of the run, and behind them the step
+// after the last one.
+func overviewPartStarts(u *Run) []int {
 	const most = 20
 	last := u.trace.Len()
-	n := min(most, last/leastPart)
+	n := min(most, last/minPartSteps)
 	parts := []int{1}
 	for i := range n {
 		parts = append(parts, (i+1)*last/n+1)
@@ -116,9 +117,10 @@ func breaksWithin(u *Run, first, last int) bool {
 	return false
 }
 
-// attributes mark a column for the page's module, and the one that is shown for a screen reader.
+// attributes returns the attributes by which the script finds a column, and a screen reader the
+// current one.
 func (c column) attributes() templ.Attributes {
-	a := step(c.step)
+	a := stepAttributes(c.step)
 	a["id"] = fmt.Sprintf("column-%d", c.step)
 	if c.isShown {
 		a["aria-current"] = "step"
@@ -126,13 +128,14 @@ func (c column) attributes() templ.Attributes {
 	return a
 }
 
-// transitLines says what step n does with the first few messages that take time.
+// transitLines returns lines for the first few messages that step n sends into or takes from the
+// network.
 func transitLines(u *Run, n int) []string {
 	const maxLines = 4
 	var lines []string
 	for _, p := range u.trace.Passages(n) {
-		if ends, title := p.Named(), u.a.Scenario.TitleOf; p.Phase != engine.Delivered {
-			lines = append(lines, title(ends.From)+" → "+title(ends.To)+": "+p.Label+fateNote(p))
+		if ends, title := p.Named(), u.addr.Scenario.TitleOf; p.Phase != engine.Delivered {
+			lines = append(lines, title(ends.From)+" → "+title(ends.To)+": "+p.Label+deliveryNote(p))
 		}
 	}
 	if more := len(lines) - maxLines; more > 1 {
@@ -141,8 +144,9 @@ func transitLines(u *Run, n int) []string {
 	return lines
 }
 
-// fateNote returns what stands behind a message, unless it arrives in the step that sends it.
-func fateNote(p engine.Passage) string {
+// deliveryNote returns the note after a message, such as " (lost)". It is "" for a message that
+// arrives in the step that sends it.
+func deliveryNote(p engine.Passage) string {
 	if p.Phase == engine.Delivered {
 		return ""
 	}

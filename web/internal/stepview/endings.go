@@ -15,7 +15,8 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// Endings are the two ways in which a run ends. They are also the switch for all components.
+// Endings holds the two endings of a run that the page shows. Their buttons also switch the version
+// of all components.
 type Endings struct {
 	both   []ending
 	beside []button // to both runs side by side or back, and to the shipped code if that has no ending
@@ -30,7 +31,7 @@ type ending struct {
 	more      button // the known limit, a run that fits, or the way to the harm
 }
 
-// versionTitle names the versions of a setup in the room that an ending has.
+// versionTitle returns the versions of a setup as a title that is short enough for an ending.
 func versionTitle(setup engine.Setup) string {
 	const longest = 60
 	if words := setupwords.Versions(setup); len(words) <= longest {
@@ -44,11 +45,11 @@ func (p *narrator) newEnding(id, title string, of *analysis.Account) ending {
 	e := ending{Ending: of.Ending(), id: id, title: title}
 	switch {
 	case e.Limit != "":
-		e.more = button{label: "known limit", link: page.Link{Href: p.run.places.About(p.run.a.Scenario) + "#limits"}}
+		e.more = button{label: "known limit", link: page.Link{Href: p.run.places.About(p.run.addr.Scenario) + "#limits"}}
 	case e.Fitting != "":
 		e.more = p.run.presetButton("a run that fits", e.Fitting)
 	case e.Outlook != nil:
-		e.more = showButton(p.run, of, id+"-show")
+		e.more = showMeButton(p.run, of, id+"-show")
 	}
 	return e
 }
@@ -72,7 +73,7 @@ func (p *narrator) modelEndings() *Endings {
 		e.both = []ending{own, p.otherEnding("ending-second", base, engine.SetupPatched)}
 	}
 	if len(e.both) == 2 {
-		e.beside = []button{{id: "side-by-side", label: "side by side", link: p.sideBySide(base, first, patched)}}
+		e.beside = []button{{id: "side-by-side", label: "side by side", link: p.sideBySideLink(base, first, patched)}}
 	}
 	if first != shipped {
 		e.beside = append(e.beside, button{id: "as-shipped", label: "as shipped", link: p.otherEnding("", base, engine.SetupShipped).link})
@@ -86,21 +87,21 @@ func (p *narrator) otherEnding(id string, base address.Address, role engine.Setu
 	setup, _ := compare.WithRole(p.run.setup, role)
 	to := base.Under(setup)
 	e = ending{id: id, title: versionTitle(setup), Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
-	p.run.try(func() {
+	p.run.tryPart(func() {
 		other := p.run.account.Under(setup)
-		e, to = p.newEnding(id, e.title, other), other.Forecast.StepInto(to, p.run.a.Step)
+		e, to = p.newEnding(id, e.title, other), other.Forecast.StepInto(to, p.run.addr.Step)
 	})
-	e.link = p.run.link(to, fmt.Sprintf("as.%s.%d", role, p.run.a.Step))
+	e.link = p.run.link(to, fmt.Sprintf("as.%s.%d", role, p.run.addr.Step))
 	return e
 }
 
-// sideBySide leads to the step shown in two setups.
-func (p *narrator) sideBySide(base address.Address, first, second engine.Setup) page.Link {
-	if p.run.a.Compares() {
-		return p.run.look("")
+// sideBySideLink returns the link to the step shown in two setups.
+func (p *narrator) sideBySideLink(base address.Address, first, second engine.Setup) page.Link {
+	if p.run.addr.Compares() {
+		return p.run.lookLink("")
 	}
 	both := base.Under(first).Beside(second)
-	if entered := p.run.a.Step - len(base.Schedule); entered > 0 {
+	if entered := p.run.addr.Step - len(base.Schedule); entered > 0 {
 		both = both.InTail(entered)
 	}
 	return p.run.link(both, "pair")
@@ -111,7 +112,7 @@ func (p *narrator) pairEndings() *Endings {
 	e := &Endings{}
 	for i, r := range p.runs {
 		side := p.newEnding([]string{"ending-first", "ending-second"}[i], sentences.Capitalize(r.caption), r.account)
-		side.isShown, side.link = true, r.link(r.a.Alone(r.second), "alone."+[]string{"a", "b"}[i])
+		side.isShown, side.link = true, r.link(r.addr.Alone(r.second), "alone."+[]string{"a", "b"}[i])
 		e.both = append(e.both, side)
 	}
 	e.beside = []button{{id: "side-by-side", label: "one at a time", link: e.both[0].link}}
@@ -139,10 +140,21 @@ func (e ending) lengthClass() string {
 	return lengthClass(characters)
 }
 
-// waitClass returns the class of words that only stand in for the answer of a search.
-func (e ending) waitClass() string {
+// pendingClass returns the CSS class of a placeholder for the result of a search, or "".
+func (e ending) pendingClass() string {
 	if e.IsPending {
 		return "pending"
 	}
 	return ""
+}
+
+// narrator turns the accounts of a model's runs into the verdict, the endings and "Why?".
+type narrator struct {
+	run      *Run   // the first of runs
+	runs     []*Run // one, or two side by side
+	position position
+}
+
+func newNarrator(at position, runs ...*Run) *narrator {
+	return &narrator{run: runs[0], runs: runs, position: at}
 }

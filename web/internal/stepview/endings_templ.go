@@ -123,7 +123,7 @@ func endings(all *Endings) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "span", page.ClassAttr(e.waitClass()))
+					templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "span", page.ClassAttr(e.pendingClass()))
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

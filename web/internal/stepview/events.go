@@ -28,15 +28,15 @@ type Event struct {
 	isDue    bool   // the tail begins with it
 	Leaves   string // what happens to the steps ahead when it is chosen; empty: there are none
 	Lost     bool   // the link has no room for them
-	Length   int    // of the run after it, where a branch goes on with it; 0: it is the last event, or ahead
+	Length   int    // the length of the branch that continues with it; 0 if none does
 	Preview  string // what it would change, as JSON: pairs of a cell's key and its value
 	Link     page.Link
 	Only     *Run   // the run in which alone it can happen; nil: in all that are shown
 	Second   *Event // what it does in the second of two runs, if it can happen in both
 }
 
-// attributes mark a control that lets an event happen. The id, of the event and
-// not of its place, keeps the keyboard on it from step to step.
+// attributes returns the attributes of a control that triggers the event. Its ID comes from the
+// event and not from its position, so the keyboard focus stays on it from step to step.
 func (e Event) attributes(prefix string) templ.Attributes {
 	a := templ.Attributes{"id": prefix + e.Event.Code, "data-event": e.Event.Code}
 	if e.Ahead {
@@ -51,14 +51,15 @@ func (e Event) attributes(prefix string) templ.Attributes {
 	return a
 }
 
-// numberedAttributes returns those of the event in a list of all, where a key selects it by its number.
+// numberedAttributes returns the attributes of the event in the list from which a digit key selects
+// it.
 func (e Event) numberedAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	a["data-number"] = fmt.Sprint(e.Number)
 	return a
 }
 
-// stageAttributes returns those of the event on its node.
+// stageAttributes returns the attributes of the event's button on its node.
 func (e Event) stageAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	breaks, key := e.Breaks, ""
@@ -68,24 +69,24 @@ func (e Event) stageAttributes(prefix string) templ.Attributes {
 	if e.Number <= 9 {
 		key = fmt.Sprint("Key ", e.Number)
 	}
-	a["data-preview"], a["title"] = e.Preview, joinFilled("\n", e.Words.Sentence, e.label.String(), e.Hint, breaks, e.Leaves, key)
+	a["data-preview"], a["title"] = e.Preview, joinNonEmpty("\n", e.Words.Sentence, e.label.String(), e.Hint, breaks, e.Leaves, key)
 	return a
 }
 
-// spoken returns the name of an event's button for a screen reader.
-func (e Event) spoken() string {
+// ariaLabel returns the name of an event's button for a screen reader.
+func (e Event) ariaLabel() string {
 	warning := ""
 	if e.Lost {
 		warning = e.Leaves
 	}
-	return joinFilled(", ", e.Words.Sentence, e.label.String(), e.Breaks, warning)
+	return joinNonEmpty(", ", e.Words.Sentence, e.label.String(), e.Breaks, warning)
 }
 
-// note returns what a menu says under an event.
-func (e Event) note() string { return joinFilled(" · ", e.Hint, e.Breaks) }
+// menuNote returns what a menu says under an event.
+func (e Event) menuNote() string { return joinNonEmpty(" · ", e.Hint, e.Breaks) }
 
-// joinFilled joins the texts that are not empty.
-func joinFilled(separator string, texts ...string) string {
+// joinNonEmpty joins the texts that are not empty.
+func joinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }
 
@@ -109,18 +110,19 @@ func (e Event) class() string {
 }
 
 // newNextEvents returns what can happen after the step shown of a run that is shown alone.
-func newNextEvents(u *Run, describe describer) []Event {
-	can, _ := u.trace.Next(u.a.Step)
+func newNextEvents(u *Run, describe eventDescriber) []Event {
+	can, _ := u.trace.Next(u.addr.Step)
 	return newEvents(u, can, describe)
 }
 
-// describer adds to an event what choosing it would do. to is the address that it leads to.
-type describer func(u *Run, e *Event, to address.Address)
+// eventDescriber adds to an event what choosing it would do. to is the address that it leads to.
+type eventDescriber func(u *Run, e *Event, to address.Address)
 
-// newEvents returns those that can happen, in the order of their components. Those from outside are last.
-func newEvents(u *Run, can []engine.Choice, describe describer) []Event {
+// newEvents returns the events that can happen, ordered by component. Those of the environment come
+// last.
+func newEvents(u *Run, can []engine.Choice, describe eventDescriber) []Event {
 	place := func(e engine.EventInfo) int {
-		i := slices.IndexFunc(u.a.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
+		i := slices.IndexFunc(u.addr.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
 		if e.Group == engine.GroupEnvironment {
 			return math.MaxInt
 		} else if i < 0 {
@@ -137,32 +139,32 @@ func newEvents(u *Run, can []engine.Choice, describe describer) []Event {
 }
 
 // newEvent returns one choice and what it would do: one step of lookahead.
-func newEvent(u *Run, number int, c engine.Choice, describe describer) Event {
-	to := u.a.Then(c.Event.Event)
+func newEvent(u *Run, number int, c engine.Choice, describe eventDescriber) Event {
+	to := u.addr.Then(c.Event.Event)
 	e := Event{Choice: c, Number: number, Preview: "[]", Link: u.link(to, "e."+c.Event.Code)}
-	e.Ahead = u.a.Step < u.trace.Len() && u.a.Schedule[u.a.Step] == c.Event.Event
+	e.Ahead = u.addr.Step < u.trace.Len() && u.addr.Schedule[u.addr.Step] == c.Event.Event
 	if f := engine.Contain(func() { describe(u, &e, to) }); f != nil {
-		u.onFailure(f.In(u.a.Scenario.ID))
+		u.onFailure(f.In(u.addr.Scenario.ID))
 		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), "fails"
 	}
 	return e
 }
 
-// describe adds what an event would change and break, and what becomes of the steps ahead.
-func describe(u *Run, e *Event, to address.Address) {
-	if f := u.forecast; f != nil && u.a.Step == u.trace.Len() && u.a.Step < f.Trace.Len() {
-		e.isDue = f.Schedule[u.a.Step] == e.Event.Event
+// describeEvent adds what an event would change and break, and what becomes of the steps ahead.
+func describeEvent(u *Run, e *Event, to address.Address) {
+	if f := u.forecast; f != nil && u.addr.Step == u.trace.Len() && u.addr.Step < f.Trace.Len() {
+		e.isDue = f.Schedule[u.addr.Step] == e.Event.Event
 	}
 	e.label = u.eventLabel(e.Event.Event)
 	if !e.Ahead {
-		e.Leaves, e.Lost = leaving(u, to)
+		e.Leaves, e.Lost = describeStepsAhead(u, to)
 		if len(to.Schedule) > to.Step {
 			e.Length = len(to.Schedule)
 		}
 	}
-	now := u.trace.Steps[u.a.Step]
-	next := u.analysis.Peek(u.a.Step, e.Event.Event)
-	then := u.m.View(next.State, now.Tallies)
+	now := u.trace.Steps[u.addr.Step]
+	next := u.analysis.Peek(u.addr.Step, e.Event.Event)
+	then := u.machine.View(next.State, now.Tallies)
 	changes := engine.Diff(u.after, then)
 	pairs := make([][2]string, len(changes))
 	for i, c := range changes {
@@ -173,7 +175,7 @@ func describe(u *Run, e *Event, to address.Address) {
 	if err != nil {
 		panic(err) // strings alone
 	}
-	e.Hint, e.Preview = hint(changes, then), string(text)
+	e.Hint, e.Preview = mainChangeText(changes, then), string(text)
 	var titles []string
 	for i, v := range next.Verdicts {
 		if v.Defect() && now.Verdicts[i].Outcome != engine.Broken {
@@ -185,15 +187,15 @@ func describe(u *Run, e *Event, to address.Address) {
 	}
 }
 
-// hint returns the first change of a pinned cell, or else of one that is neither a position nor an
-// explanation.
-func hint(changes []engine.Change, then engine.View) string {
+// mainChangeText returns the first change of a pinned cell, or else of one that is neither a
+// position nor an explanation.
+func mainChangeText(changes []engine.Change, then engine.View) string {
 	hint := ""
 	for _, c := range changes {
 		cell, _ := then.Cell(c.Key)
 		value := cell.Said()
 		if cell.Phrases {
-			if value = added(c, cell); value == "" {
+			if value = addedMembers(c, cell); value == "" {
 				continue
 			}
 		}
@@ -208,9 +210,9 @@ func hint(changes []engine.Change, then engine.View) string {
 	return hint
 }
 
-// added returns the members that a change brings into a list of phrases.
-func added(c engine.Change, cell engine.Cell) string {
-	before, names := strings.Split(c.Before, " / "), named(cell)
+// addedMembers returns the members that a change brings into a list of phrases.
+func addedMembers(c engine.Change, cell engine.Cell) string {
+	before, names := strings.Split(c.Before, " / "), memberLabels(cell)
 	var new []string
 	for _, m := range strings.Split(c.After, " / ") {
 		if !slices.Contains(before, m) && !engine.Bare(m) {
@@ -220,8 +222,8 @@ func added(c engine.Change, cell engine.Cell) string {
 	return strings.Join(new, ", ")
 }
 
-// grouped puts together what has the same key, in the order of the first ones.
-func grouped[T any](all []T, key func(T) string) [][]T {
+// groupBy groups the items that have the same key, in order of first appearance.
+func groupBy[T any](all []T, key func(T) string) [][]T {
 	var groups [][]T
 	index := map[string]int{}
 	for _, x := range all {
@@ -236,34 +238,34 @@ func grouped[T any](all []T, key func(T) string) [][]T {
 	return groups
 }
 
-// stopped names events that cannot happen for one reason: those of one action in one line, or, where these
-// are many, the actions of each component.
-func stopped(u *Run, all []engine.Choice) []string {
+// blockedEventLines returns lines that name events which are blocked for the same reason: one for
+// each action, or one for each component if that would be too many.
+func blockedEventLines(u *Run, all []engine.Choice) []string {
 	const most = 3 // lines
 	var lines []string
-	for _, same := range grouped(all, func(c engine.Choice) string { return c.Event.Action }) {
-		lines = append(lines, together(u, same)...)
+	for _, same := range groupBy(all, func(c engine.Choice) string { return c.Event.Action }) {
+		lines = append(lines, mergeEventLabels(u, same)...)
 	}
 	if len(lines) <= most {
 		return lines
 	}
 	lines = nil
-	for _, own := range grouped(all, func(c engine.Choice) string { return c.Event.Component }) {
+	for _, own := range groupBy(all, func(c engine.Choice) string { return c.Event.Component }) {
 		var actions []string
 		for _, c := range own {
 			actions = append(actions, c.Event.Action)
 		}
-		lines = append(lines, u.a.Scenario.TitleOf(own[0].Event.Component)+": "+strings.Join(slices.Compact(actions), ", "))
+		lines = append(lines, u.addr.Scenario.TitleOf(own[0].Event.Component)+": "+strings.Join(slices.Compact(actions), ", "))
 	}
 	return lines
 }
 
-// together says of several components what they cannot do, in one line when
-// the sentence begins with the component.
-func together(u *Run, all []engine.Choice) []string {
+// mergeEventLabels joins the labels of events into one line, such as "om1 or om2 flushes", if they
+// differ only in the component. Otherwise it returns them all.
+func mergeEventLabels(u *Run, all []engine.Choice) []string {
 	var labels, names, rests []string
 	for _, c := range all {
-		name := u.a.Scenario.TitleOf(c.Event.Component)
+		name := u.addr.Scenario.TitleOf(c.Event.Component)
 		labels, names = append(labels, c.Event.Label), append(names, name)
 		if rest, ok := strings.CutPrefix(c.Event.Label, name); ok {
 			rests = append(rests, rest)
@@ -275,8 +277,8 @@ func together(u *Run, all []engine.Choice) []string {
 	return []string{strings.Join(names, " or ") + rests[0]}
 }
 
-// side tells an event of the second run from the same one of the first, in a list of both.
-func (e Event) side() string {
+// idPrefix returns the prefix that tells an event of the second run from the same one of the first.
+func (e Event) idPrefix() string {
 	if e.Only != nil && e.Only.second {
 		return "w-"
 	}

@@ -34,7 +34,7 @@ func numberedEvents(all []Event) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		for _, e := range all {
-			templ_7745c5c3_Err = page.Control(e.Link, "ev", e.numberedAttributes("ev-"+e.side())).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(e.Link, "ev", e.numberedAttributes("ev-"+e.idPrefix())).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

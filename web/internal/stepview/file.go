@@ -11,7 +11,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// File is what stands around the stage of an opened file.
+// File holds the parts around the stage of an opened file.
 type File struct {
 	step      int
 	violates  bool            // the step breaks a rule
@@ -22,7 +22,7 @@ type File struct {
 }
 
 func newFile(u *Run) *File {
-	f := &File{step: u.a.Step, violates: len(u.analysis.NewViolations(u.a.Step)) > 0, edits: stage.Edits(u.Stage().Scene.Edits), steps: newStepList(u), variables: newVariableBar(u)}
+	f := &File{step: u.addr.Step, violates: len(u.analysis.NewViolations(u.addr.Step)) > 0, edits: stage.Edits(u.Stage().Scene.Edits), steps: newStepList(u), variables: newVariableBar(u)}
 	if u.after.Picture != "" { // as an image, in which nothing can run
 		f.picture = "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(u.after.Picture))
 	}
@@ -46,19 +46,19 @@ type stepList struct {
 func newStepList(u *Run) stepList {
 	var list stepList
 	last := u.trace.Len()
-	from := max(0, min(u.a.Step/listedStride*listedStride-listedStride, last-listedSteps))
+	from := max(0, min(u.addr.Step/listedStride*listedStride-listedStride, last-listedSteps))
 	to := min(last, from+listedSteps)
 	if n := max(0, from-listedStride); from > 0 {
-		list.earlier = button{label: "earlier steps", link: u.to(n), attributes: step(n)}
+		list.earlier = button{label: "earlier steps", link: u.stepLink(n), attributes: stepAttributes(n)}
 	}
 	for n := from; n <= to; n++ {
 		list.steps = append(list.steps, newListedStep(u, n))
 	}
 	if n := min(last, to+listedStride); to < last {
-		list.later = button{label: "later steps", link: u.to(n), attributes: step(n)}
+		list.later = button{label: "later steps", link: u.stepLink(n), attributes: stepAttributes(n)}
 	}
 	if choices, current := nameChoices(u); len(choices) > 0 {
-		list.namesLabel, list.names = namesLabel(choices, current), settingItems(recorded.NamesSetting, choices, current)
+		list.namesLabel, list.names = stepNamesLabel(choices, current), settingItems(recorded.NamesSetting, choices, current)
 	}
 	return list
 }
@@ -75,7 +75,7 @@ type listedStep struct {
 }
 
 func newListedStep(u *Run, n int) listedStep {
-	s := listedStep{number: n, isShown: n == u.a.Step, link: u.to(n), action: "the start", class: stepClass(u, n)}
+	s := listedStep{number: n, isShown: n == u.addr.Step, link: u.stepLink(n), action: "the start", class: stepClass(u, n)}
 	if n > 0 {
 		s.action, s.actor = u.trace.Words(n).Sentence, recorded.Actor(u.trace, n)
 	}
@@ -88,23 +88,23 @@ func newListedStep(u *Run, n int) listedStep {
 	return s
 }
 
-// attributes mark a step of the list. Only the one that is shown is a tab stop, since Back and
-// Next reach the others.
+// attributes returns the attributes of a step in the list. Only the one that is shown is a tab
+// stop, since Back and Next reach the others.
 func (s listedStep) attributes() templ.Attributes {
-	a := step(s.number)
+	a := stepAttributes(s.number)
 	if a["tabindex"] = "-1"; s.isShown {
 		a["tabindex"], a["aria-current"] = "0", "step"
 	}
 	return a
 }
 
-// stepClass says how a step is drawn.
+// stepClass returns the CSS classes of a step in the list.
 func stepClass(u *Run, n int) string {
 	var classes []string
-	if n == u.a.Step {
+	if n == u.addr.Step {
 		classes = append(classes, "cur")
 	}
-	if n > u.a.Step {
+	if n > u.addr.Step {
 		classes = append(classes, "fut")
 	}
 	if !u.trace.Steps[n].Happened() {

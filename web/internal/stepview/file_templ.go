@@ -402,7 +402,7 @@ func choiceMenu(id, question string, items []menuItem) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = item(i).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = menuItemView(i).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -10,21 +10,22 @@ import (
 	"interleave/web/internal/page"
 )
 
-// following says which name is followed. The zero value follows none.
-type following struct {
+// A followedName is the name that the reader follows. The zero value follows none.
+type followedName struct {
 	name, found string
 	stop        page.Link
 }
 
-func newFollowing(u *Run) following {
-	if u.a.Look.Key == "" {
-		return following{}
+func newFollowedName(u *Run) followedName {
+	if u.addr.Look.Key == "" {
+		return followedName{}
 	}
-	return following{u.a.Look.Key, followed(u), unfollowed(u)}
+	return followedName{u.addr.Look.Key, followedCountText(u), unfollowLink(u)}
 }
 
-// namesIn returns the names that can be followed: each is a row or a position in several tables.
-func namesIn(v engine.View) []string {
+// followableNamesIn returns the names that can be followed: each is a row or a position in several
+// tables.
+func followableNamesIn(v engine.View) []string {
 	tables := map[string][]string{}
 	var order []string
 	for c := range v.Cells() {
@@ -39,49 +40,50 @@ func namesIn(v engine.View) []string {
 	return slices.DeleteFunc(order, func(name string) bool { return len(tables[name]) < 2 })
 }
 
-// followableNames returns those that can be followed where an address leads.
+// followableNames returns the names that can be followed at an address.
 func followableNames(a address.Address) []string {
 	m := a.Shown().Machine()
-	return namesIn(m.View(m.Start(), nil)) // every state has the same rows
+	return followableNamesIn(m.View(m.Start(), nil)) // every state has the same rows
 }
 
-// mentions reports whether a cell is about a name, by the last part of its key or in its
-// value.
-func mentions(c engine.Cell, name string) bool {
-	if isOf(c.Key, name) {
+// cellMentions reports whether a cell is about a name, by the last part of its key or in its value.
+func cellMentions(c engine.Cell, name string) bool {
+	if belongsToName(c.Key, name) {
 		return true
 	}
 	words := strings.FieldsFunc(c.Value+" "+c.Says, func(r rune) bool {
 		return r != '-' && (r < '0' || r > '9') && (r < 'a' || r > 'z') && (r < 'A' || r > 'Z')
 	})
-	return slices.ContainsFunc(words, func(w string) bool { return isOf(w, name) && !number(name) })
+	return slices.ContainsFunc(words, func(w string) bool { return belongsToName(w, name) && !isNumeric(name) })
 }
 
-// isOf reports whether something is what a name means, or a part of it: b0c1 is of b0, and
-// c11 is not of c1.
-func isOf(part, name string) bool {
+// belongsToName reports whether part is the name or a part of it: b0c1 belongs to b0, but c11 does
+// not belong to c1.
+func belongsToName(part, name string) bool {
 	rest, ok := strings.CutPrefix(part, name)
-	return ok && (rest == "" || rest[0] < '0' || rest[0] > '9') && (rest == "" || !number(name))
+	return ok && (rest == "" || rest[0] < '0' || rest[0] > '9') && (rest == "" || !isNumeric(name))
 }
 
-// number reports whether a name is a number: as a value that means something else.
-func number(name string) bool { return strings.Trim(name, "0123456789") == "" }
+// isNumeric reports whether a name has only digits. In a value, such a name means something else.
+func isNumeric(name string) bool { return strings.Trim(name, "0123456789") == "" }
 
-// mentioned reports whether a row is about the name that is followed.
-func mentioned(u *Run, r engine.Row) bool {
-	return slices.ContainsFunc(r.Cells, u.follows)
+// isRowFollowed reports whether a row is about the name that is followed.
+func isRowFollowed(u *Run, r engine.Row) bool {
+	return slices.ContainsFunc(r.Cells, u.isCellFollowed)
 }
 
-// follows reports whether a cell is about the name that is followed.
-func (u *Run) follows(c engine.Cell) bool { return u.a.Look.Key != "" && mentions(c, u.a.Look.Key) }
+// isCellFollowed reports whether a cell is about the name that is followed.
+func (u *Run) isCellFollowed(c engine.Cell) bool {
+	return u.addr.Look.Key != "" && cellMentions(c, u.addr.Look.Key)
+}
 
-// followed says how many rows are about the name that is followed.
-func followed(u *Run) string {
+// followedCountText returns a phrase that counts the rows about the followed name.
+func followedCountText(u *Run) string {
 	n := 0
 	for _, kind := range u.after.Kinds() {
 		_, rows := u.after.Aligned(kind)
 		for _, r := range rows {
-			if mentioned(u, r) {
+			if isRowFollowed(u, r) {
 				n++
 			}
 		}
@@ -92,9 +94,9 @@ func followed(u *Run) string {
 	return sentences.Count(n, "value has it", "values have it")
 }
 
-// unfollowed leads to the page that follows no name.
-func unfollowed(u *Run) page.Link {
-	look := u.a.Look
+// unfollowLink returns the link to the same page without a followed name.
+func unfollowLink(u *Run) page.Link {
+	look := u.addr.Look
 	look.Key = ""
-	return u.link(u.a.Looking(look), "key.")
+	return u.link(u.addr.Looking(look), "key.")
 }

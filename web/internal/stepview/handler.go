@@ -77,7 +77,7 @@ func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Add
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
 	p.passing = httpx.RequestNotices(r)
-	p.Query.answer(run, h.answerLookup(a))
+	p.Query.fillAnswer(run, h.answerLookup(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
 	if a.Play.Name == "" {
 		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Headline.Verdict.Key+" "+p.Headline.Verdict.More, h.Href(a))
@@ -87,13 +87,13 @@ func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Add
 
 func (h *Handler) newRun(source analysis.Source, a address.Address) *Run {
 	u := NewRun(h.Places, h.Replays, a, h.Failures.Record)
-	u.source, u.searches = source, searches{h.summaries(), h.Results.LatestAndRefresh}
+	u.source, u.searches = source, searchResults{h.summaryLookup(), h.Results.LatestAndRefresh}
 	return u
 }
 
-// summaries returns a function that words the newest result of a setup in a line. It remembers
-// its answers, because the menus of one page ask for the same setups.
-func (h *Handler) summaries() func(engine.Setup) page.SearchSummary {
+// summaryLookup returns a function that returns the newest result of a setup as one line. It
+// remembers its answers, because the menus of one page ask for the same setups.
+func (h *Handler) summaryLookup() func(engine.Setup) page.SearchSummary {
 	known := map[engine.Setup]page.SearchSummary{}
 	return func(setup engine.Setup) page.SearchSummary {
 		if _, ok := known[setup]; !ok {

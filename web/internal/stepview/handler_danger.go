@@ -9,15 +9,15 @@ import (
 	"interleave/web/internal/queue"
 )
 
-// danger is the outlook of a step, in the form that /danger has always had.
-type danger struct {
-	Here   string                 `json:"here"`   // the outlook; empty once harm is done
-	Note   string                 `json:"note"`   // how the model has failed, if it has
-	Events map[string]eventDanger `json:"events"` // by code, of those that can happen
+// dangerJSON is the outlook of a step, as /danger returns it.
+type dangerJSON struct {
+	Here   string                     `json:"here"`   // the outlook; empty once harm is done
+	Note   string                     `json:"note"`   // how the model has failed, if it has
+	Events map[string]eventDangerJSON `json:"events"` // by code, of those that can happen
 }
 
-// eventDanger is the label of an event.
-type eventDanger struct {
+// eventDangerJSON is the label of an event.
+type eventDangerJSON struct {
 	Text string `json:"text"`
 	Tone string `json:"tone"` // "near", "none-left" or empty
 }
@@ -38,8 +38,8 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	if !a.Scenario.FromFile() {
 		source := h.Replays.Searching(r.Context(), queue.Wait)
 		u := h.newRun(source, a.InTail(0).At(a.Step))
-		u.lookAhead()
-		if line, err = json.Marshal(newDanger(u)); err != nil {
+		u.loadAccount()
+		if line, err = json.Marshal(newDangerJSON(u)); err != nil {
 			return err
 		}
 		if err := source.Err(); err != nil {
@@ -52,17 +52,17 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-func newDanger(u *Run) danger {
-	d := danger{Events: map[string]eventDanger{}}
+func newDangerJSON(u *Run) dangerJSON {
+	d := dangerJSON{Events: map[string]eventDangerJSON{}}
 	if o := u.outlook(); o != nil && o.Text != "" {
 		if d.Here = sentences.Sentence(o.Text); o.Failure != nil {
 			d.Note = o.Failure.Error() + "."
 		}
 	}
-	can, _ := u.trace.Next(u.a.Step)
+	can, _ := u.trace.Next(u.addr.Step)
 	for _, c := range can {
 		label := u.eventLabel(c.Event.Event)
-		d.Events[c.Event.Code] = eventDanger{label.String(), dangerTones[label]}
+		d.Events[c.Event.Code] = eventDangerJSON{label.String(), dangerTones[label]}
 	}
 	return d
 }

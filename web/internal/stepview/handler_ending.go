@@ -15,8 +15,8 @@ import (
 // without a script, which would ask for them later.
 const pageSearchWait = 3 * time.Second
 
-// HandleEnding waits for the searches that the page of an address still owes, and redirects to it.
-// A script prefers an empty answer: Chromium reports an error if it aborts a fetch during a redirect.
+// HandleEnding waits for the pending searches of an address's page, and redirects to the page. A
+// script prefers an empty answer: Chromium reports an error if it aborts a fetch during a redirect.
 func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	a, err := h.ParseAddress(r, r.URL.RawQuery)
 	if err != nil {

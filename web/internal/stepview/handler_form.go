@@ -37,7 +37,7 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 	case verb == "harm":
 		a, err = h.wayToHarm(r.Context(), a, rest)
 	case form.Get("to") == "until":
-		a, err = nextChange(a, form.Get("cell"))
+		a, err = nextChangeAddress(a, form.Get("cell"))
 	default:
 		a, err = applyMove(a, form)
 	}
@@ -77,8 +77,8 @@ func (h *Handler) parseFormAddress(r *http.Request) (address.Address, error) {
 	return h.ParseAddress(r, ours)
 }
 
-// applyMove returns where the field "to" leads from an address. These lead to other versions, and
-// with "w." before them to those of the second run:
+// applyMove returns the address to which the form's field "to" leads. The following moves change
+// versions, with the prefix "w." those of the second run:
 //
 //	v.KEY.CHOICE  u.SETUP  all.VERSION  set (the choices are in fields of their own)
 //	as.ROLE.STEP (shipped or patched, at a step)
@@ -128,7 +128,8 @@ func applyMove(a address.Address, form url.Values) (address.Address, error) {
 	return a.With(second, setup), nil
 }
 
-// applyStepMove returns where these lead. ok is false if they lead nowhere from here.
+// applyStepMove returns the address to which one of the following moves leads. ok is false if the
+// move is not possible.
 //
 //	k.STEP  e.EVENT  drop (what is ahead)  mute, earlier, later (the step shown)
 //	b.BRANCH  forget.BRANCH

@@ -65,8 +65,8 @@ func changesCell(t engine.Trace, n int, cell string) bool {
 	return slices.ContainsFunc(t.Changes(n), func(c engine.Change) bool { return c.Key == cell })
 }
 
-// nextChange returns the address of the next step that changes a cell.
-func nextChange(a address.Address, cell string) (address.Address, error) {
+// nextChangeAddress returns the address of the next step that changes a cell.
+func nextChangeAddress(a address.Address, cell string) (address.Address, error) {
 	t := engine.Replay(a.Shown().Machine(), a.Schedule)
 	if _, there := t.View(a.Step).Cell(cell); !there {
 		return a, fieldError(a, "No value is called %s. Choose one from the list.", cell)

@@ -111,14 +111,14 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 	if p.Why != nil {
 		details := NewWhatElse(v.run, v.property)
 		details.Preventions = h.findPreventions(r.Context(), v.run, v.property)
-		p.Why, p.Tabs.open, p.StepURL = p.narrator.answerWhy(v.property), "why", h.Href(p.Run.a)
+		p.Why, p.Tabs.open, p.StepURL = p.narrator.answerWhy(v.property), "why", h.Href(p.Run.addr)
 		p.Why.details = details.Details()
 	}
 	h.Render(w, r, http.StatusOK, Document(p))
 }
 
-// findPreventions tries what would have prevented the failure: the smallest changes of the order and of
-// the versions. It returns nil if nobody promises the rule, or a change shows nothing before the run is over.
+// findPreventions searches for the smallest changes of the order and of the versions that prevent a
+// violation. It returns nil if the rule is not promised, or is a liveness rule.
 func (h *Handler) findPreventions(ctx context.Context, u *Run, property string) *Preventions {
 	t := u.Trace()
 	c := &Preventions{}

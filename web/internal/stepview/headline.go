@@ -14,7 +14,7 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// Headline says what has just happened, and under that gives the verdict.
+// Headline holds the sentence about what has just happened, and the verdict under it.
 type Headline struct {
 	outlook    *outlookLine // nil: an ending has it, or there is none
 	Text       string
@@ -30,13 +30,13 @@ type Headline struct {
 }
 
 func newHeadline(u *Run, at position, text string, v Verdict) Headline {
-	v.Key = setupwords.Spell(u.a.Scenario, v.Key)
-	h := Headline{Text: setupwords.Spell(u.a.Scenario, text), Verdict: v, terms: glossary{u.a.Scenario, stageTerms(u)}}
+	v.Key = setupwords.Spell(u.addr.Scenario, v.Key)
+	h := Headline{Text: setupwords.Spell(u.addr.Scenario, text), Verdict: v, terms: glossary{u.addr.Scenario, stageTerms(u)}}
 	if v.Step >= 0 {
 		h.jump = at.link(v.Step)
 	}
-	if u.a.Left.Name != "" && u.places.HasWalk(u.a.Scenario) {
-		h.walkthrough = walkthrough(u)
+	if u.addr.Left.Name != "" && u.places.HasWalk(u.addr.Scenario) {
+		h.walkthrough = walkthroughURL(u)
 	}
 	return h
 }
@@ -45,11 +45,11 @@ func newHeadline(u *Run, at position, text string, v Verdict) Headline {
 // the step at which its version acts, or at the end of the report's run to a run of their own.
 func onwardButtons(u *Run, at position) []button {
 	if n := u.forecast.Marks.Acts; n > 0 && n != at.step && n <= at.last {
-		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: step(n)}}
+		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: stepAttributes(n)}}
 	}
-	report, ok := u.places.ReportRun(u.a.Scenario)
+	report, ok := u.places.ReportRun(u.addr.Scenario)
 	if preset, _ := followedPreset(u); ok && preset.IsReport() && u.setup == report.Setup && at.step >= len(report.Schedule) {
-		return []button{{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(u.places, u.a.Scenario)}}}
+		return []button{{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(u.places, u.addr.Scenario)}}}
 	}
 	return nil
 }
@@ -73,24 +73,24 @@ func (h *Headline) addButton(id, label string, link page.Link) {
 	h.Buttons = append(h.Buttons, button{id: id, label: label, link: link})
 }
 
-// announce returns the step in words, for a screen reader: the event and the verdict. Of an
+// announcement returns the step in words, for a screen reader: the event and the verdict. Of an
 // opened file, whose events have only names, it also counts the changes.
-func (h Headline) announce(u *Run, at position) string {
+func (h Headline) announcement(u *Run, at position) string {
 	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, at.last)
-	if u.a.Step == 0 {
+	if u.addr.Step == 0 {
 		return page.Announcement(step, v.Key, v.More)
 	}
 	changes := ""
-	if u.a.Scenario.FromFile() {
+	if u.addr.Scenario.FromFile() {
 		changes = changeSummary(u)
 	}
 	return page.Announcement(step+" "+h.Text+". "+v.Key, v.Hint, v.More, changes)
 }
 
-// eventHeadline says what has just happened.
+// eventHeadline returns the headline for the event of the step shown.
 func eventHeadline(u *Run) string {
-	switch n := u.a.Step; {
-	case u.trace.Len() == 0 && u.a.Scenario.Origin.CanBranch():
+	switch n := u.addr.Step; {
+	case u.trace.Len() == 0 && u.addr.Scenario.Origin.CanBranch():
 		return "Choose what happens first"
 	case n == 0:
 		return "The start: nothing has happened yet"
@@ -100,16 +100,16 @@ func eventHeadline(u *Run) string {
 
 // capitalize begins a sentence with a capital, unless it begins with the name of a component.
 func (u *Run) capitalize(sentence string) string {
-	s := u.a.Scenario
+	s := u.addr.Scenario
 	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(sentence, s.TitleOf(c.Key)) }) {
 		return sentence
 	}
 	return sentences.Capitalize(sentence)
 }
 
-// skipReason says why the event of the step that is shown did not happen, or is empty.
+// skipReason returns why the event of the step shown did not happen, or "".
 func skipReason(u *Run) string {
-	if step := u.trace.Steps[u.a.Step]; !step.Happened() {
+	if step := u.trace.Steps[u.addr.Step]; !step.Happened() {
 		return "It cannot happen here: " + step.Reason + "."
 	}
 	return ""
@@ -118,14 +118,14 @@ func skipReason(u *Run) string {
 // phrase is a part of a sentence. If it is a term, means is its definition.
 type phrase struct{ text, means string }
 
-// glossary is the terms that a stage explains, the longest first.
+// glossary holds the terms that a stage explains, the longest first.
 type glossary struct {
 	scenario *engine.Scenario
 	terms    []string
 }
 
-// explain splits a sentence at the first use of each term that the stage explains.
-func (g glossary) explain(sentence string) []phrase {
+// splitAtTerms splits a sentence at the first use of each term that the stage explains.
+func (g glossary) splitAtTerms(sentence string) []phrase {
 	terms := slices.Clone(g.terms)
 	var all []phrase
 	start := 0
@@ -180,10 +180,11 @@ func termLength(text, term string) int {
 	return 0
 }
 
-// walkthrough returns the address of the chapter from which a reader has come, or of the first one.
-func walkthrough(u *Run) string {
-	if u.a.Left.Name != "" {
-		return u.places.Path(u.a.Left.String())
+// walkthroughURL returns the address of the chapter from which a reader has come, or of the first
+// one.
+func walkthroughURL(u *Run) string {
+	if u.addr.Left.Name != "" {
+		return u.places.Path(u.addr.Left.String())
 	}
-	return u.places.Tour(u.a.Scenario, false)
+	return u.places.Tour(u.addr.Scenario, false)
 }

@@ -101,7 +101,7 @@ func headline(h Headline) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = phrases(h.terms.explain(h.Text)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = phrasesWithTerms(h.terms.splitAtTerms(h.Text)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -197,7 +197,7 @@ func headline(h Headline) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = phrases(h.terms.explain(v.Key)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = phrasesWithTerms(h.terms.splitAtTerms(v.Key)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -557,7 +557,7 @@ func onwardLinks(h Headline) templ.Component {
 	})
 }
 
-func phrases(all []phrase) templ.Component {
+func phrasesWithTerms(all []phrase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -26,14 +26,14 @@ type landmark struct {
 	x       int  // in the band
 }
 
-// landmarks are those of a timeline, in the order of their steps.
-type landmarks struct {
+// A landmarkBuilder collects the landmarks of a timeline.
+type landmarkBuilder struct {
 	position
 	marks []landmark
 }
 
 func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
-	t := landmarks{position: at}
+	t := landmarkBuilder{position: at}
 	for _, r := range runs {
 		if r.showsTail() {
 			t.addLandmarks(r.forecast)
@@ -45,7 +45,7 @@ func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
 		t.marks[i].x = band.X(m.step)
 	}
 	for _, minor := range []string{"healed", "decided", "agree"} { // two runs may have more than there is room for
-		if len(runs) > 1 && overflow(placeLabels(t.marks)) > 0 {
+		if len(runs) > 1 && labelOverflow(placeLabels(t.marks)) > 0 {
 			t.marks = slices.DeleteFunc(t.marks, func(m landmark) bool { return m.kind == minor })
 		}
 	}
@@ -79,15 +79,15 @@ func placeLabels(marks []landmark) []labelGap {
 			gaps[i].share, before = float64(m.x-before)*100/stage.TimelineWidth, m.x
 		}
 		gaps[len(marks)].share = float64(stage.TimelineWidth-before) * 100 / stage.TimelineWidth
-		if over := overflow(gaps); over < least {
+		if over := labelOverflow(gaps); over < least {
 			best, least = gaps, over
 		}
 	}
 	return best
 }
 
-// overflow returns by how many percent of a narrow timeline the labels exceed their gaps.
-func overflow(gaps []labelGap) (sum float64) {
+// labelOverflow returns by how many percent of a narrow timeline the labels exceed their gaps.
+func labelOverflow(gaps []labelGap) (sum float64) {
 	const width = 32 // em
 	for _, gap := range gaps {
 		need := 0.0
@@ -99,20 +99,20 @@ func overflow(gaps []labelGap) (sum float64) {
 	return sum
 }
 
-// addLandmarks names the steps that tell the story of a run. Of two runs, the first to have a
-// kind of landmark names it.
-func (t *landmarks) addLandmarks(f *analysis.Forecast) {
+// addLandmarks adds the key steps of a run. With two runs, the first that has a kind of landmark
+// supplies it.
+func (t *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 	add := func(kind, label string, n int) {
 		if n < 0 || n > t.last || slices.ContainsFunc(t.marks, func(m landmark) bool { return m.kind == kind }) {
 			return
 		}
-		m := landmark{button: button{id: "mark-" + kind, label: label, link: t.link(n), attributes: step(n)}, kind: kind, step: n}
+		m := landmark{button: button{id: "mark-" + kind, label: label, link: t.link(n), attributes: stepAttributes(n)}, kind: kind, step: n}
 		if m.attributes["title"] = fmt.Sprint("step ", n); kind == "harm" {
 			m.attributes["aria-keyshortcuts"] = "v"
 		}
 		t.marks = append(t.marks, m)
 	}
-	add("acts", actor(f.Setup)+" acts", f.Marks.Acts)
+	add("acts", versionSubject(f.Setup)+" acts", f.Marks.Acts)
 	add("decided", "decided", f.Marks.Decided)
 	add("harm", f.HarmLabel(), f.Marks.Harm)
 	if f.Marks.Healed >= 0 {
@@ -122,18 +122,18 @@ func (t *landmarks) addLandmarks(f *analysis.Forecast) {
 	}
 }
 
-// addFork names the step at which the reader has left another run, and leads back to that one. Of
-// several it takes a preset, or else the longest.
-func (t *landmarks) addFork() {
-	u, s := t.run, t.run.a.Scenario
+// addFork adds the step at which the reader left another run, with a link back to that run. Of
+// several it prefers a preset, and then the longest.
+func (t *landmarkBuilder) addFork() {
+	u, s := t.run, t.run.addr.Scenario
 	var fork landmark
 	best := 0
-	for i, b := range u.a.Branches {
-		path := u.a.Path(b)
-		back, label, rank := u.a.Onto(path, b.Step), "↩ other run", len(path)
+	for i, b := range u.addr.Branches {
+		path := u.addr.Path(b)
+		back, label, rank := u.addr.Onto(path, b.Step), "↩ other run", len(path)
 		for _, preset := range s.Presets {
 			at, _ := u.places.Preset(s, preset.Name)
-			if n := len(at.Schedule); n > b.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n]) && (preset.IsReport() || back.Preset == "" && at.Setup == u.a.Setup) {
+			if n := len(at.Schedule); n > b.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n]) && (preset.IsReport() || back.Preset == "" && at.Setup == u.addr.Setup) {
 				back.Preset, rank = preset.Name, rank+address.MaxEvents
 			}
 		}
@@ -155,15 +155,15 @@ func (t *landmarks) addFork() {
 // reportFork returns the step at which a reader's run leaves that of the report. The link may have
 // had no room for that as a branch. The zero value means that the run has other settings, or is a preset.
 func reportFork(u *Run) landmark {
-	report, ok := u.places.ReportRun(u.a.Scenario)
-	if _, isPreset := followedPreset(u); !ok || isPreset || u.hidesAhead || u.a.Compares() || fix.Settings(report.Setup, u.setup) != "" {
+	report, ok := u.places.ReportRun(u.addr.Scenario)
+	if _, isPreset := followedPreset(u); !ok || isPreset || u.hidesAhead || u.addr.Compares() || fix.Settings(report.Setup, u.setup) != "" {
 		return landmark{}
 	}
 	n := 0
-	for n < min(len(report.Schedule), len(u.a.Schedule)) && report.Schedule[n] == u.a.Schedule[n] {
+	for n < min(len(report.Schedule), len(u.addr.Schedule)) && report.Schedule[n] == u.addr.Schedule[n] {
 		n++
 	}
-	if n == len(report.Schedule) || n == len(u.a.Schedule) {
+	if n == len(report.Schedule) || n == len(u.addr.Schedule) {
 		return landmark{}
 	}
 	return newFork("↩ report’s run", page.Link{Href: u.places.Href(report.Under(u.setup).At(n))}, n)
@@ -174,8 +174,8 @@ func newFork(label string, back page.Link, n int) landmark {
 	return landmark{button: button{"mark-fork", label, back, title}, kind: "fork", step: n}
 }
 
-// stops lists the steps at which Play lingers.
-func stops(marks []landmark) string {
+// pauseSteps returns the steps at which Play pauses, separated by spaces.
+func pauseSteps(marks []landmark) string {
 	var steps []string
 	for _, m := range marks {
 		if m.kind != "fork" {

@@ -56,13 +56,14 @@ func newChoiceGroup(u *Run, title string, sw engine.Switch) choiceGroup {
 // isMinorVersion reports whether a version is folded in its menu. A challenge folds none, since
 // that would tell the patch.
 func isMinorVersion(u *Run, sw engine.Switch, o engine.Option) bool {
-	patched, hasPatch := u.a.Scenario.Patched()
+	patched, hasPatch := u.addr.Scenario.Patched()
 	return sw.Version && hasPatch && !u.hidesAhead && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !u.setup.Is(sw.Key, o.Key)
 }
 
-// newVersionControls returns those of a component. A challenge has no switch, which would tell the patch.
+// newVersionControls returns the version controls of a component. A challenge gets no patch switch,
+// which would give away the answer.
 func newVersionControls(u *Run, component string) versionControls {
-	c := versionControls{id: u.button() + component, name: u.a.Scenario.TitleOf(component)}
+	c := versionControls{id: u.movePrefix() + component, name: u.addr.Scenario.TitleOf(component)}
 	if s, ok := newPatchSwitch(u, component); ok && !u.hidesAhead {
 		c.patch = &s
 	}
@@ -83,8 +84,8 @@ func newVersionControls(u *Run, component string) versionControls {
 // found in the menu of all settings.
 func switchesOf(u *Run, component string) []engine.Switch {
 	var all []engine.Switch
-	for _, sw := range u.a.Scenario.Switches {
-		if sw.Component == component && absent(u, sw) == "" && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
+	for _, sw := range u.addr.Scenario.Switches {
+		if sw.Component == component && absenceReason(u, sw) == "" && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
 			all = append(all, sw)
 		}
 	}
@@ -112,31 +113,32 @@ func switchItems(u *Run, sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, isMinor: isMinorVersion(u, sw, o), Link: page.Link{Go: u.button() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
-		if says := versionResults(u, sw, versions, o.Key, setup); says != "" {
+		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, isMinor: isMinorVersion(u, sw, o), Link: page.Link{Go: u.movePrefix() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
+		if says := versionResultsText(u, sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
-		if sw.Version && u.a.Play.Name == "" {
-			item.OnAll, item.Rejected = onAll(u, versions, o.Key, setup), o.Rejected
+		if sw.Version && u.addr.Play.Name == "" {
+			item.OnAll, item.Rejected = allComponentsLink(u, versions, o.Key, setup), o.Rejected
 		}
 		all = append(all, item)
 	}
 	return all
 }
 
-// onAll leads to the run with a version on every component, if that differs from having it on one.
-func onAll(u *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
+// allComponentsLink returns the link to the run with a version on every component. It is unset if
+// that is the same as on one component.
+func allComponentsLink(u *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := u.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
-			return page.Link{Go: u.button() + "all." + version}
+			return page.Link{Go: u.movePrefix() + "all." + version}
 		}
 	}
 	return page.Link{}
 }
 
-// versionResults says what searches have found about a version: on this component alone, and on all. It
-// is empty for a setting, and where one of the two was never searched.
-func versionResults(u *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
+// versionResultsText returns what searches have found about a version: on this component alone, and
+// on all. It is empty for a setting, and where one of the two was never searched.
+func versionResultsText(u *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
 	if !sw.Version {
 		return ""
 	}
@@ -149,13 +151,13 @@ func versionResults(u *Run, sw engine.Switch, versions []compare.Version, versio
 		if err != nil || all == alone || one == "" || every == "" {
 			return ""
 		}
-		return sentences.Versions(u.a.Scenario.TitleOf(sw.Component), one, every)
+		return sentences.Versions(u.addr.Scenario.TitleOf(sw.Component), one, every)
 	}
 	return ""
 }
 
-// absent says why only the default of a switch may be chosen; empty: all may.
-func absent(u *Run, sw engine.Switch) string {
+// absenceReason returns why only the default of a switch may be chosen, or "" if any choice may.
+func absenceReason(u *Run, sw engine.Switch) string {
 	if sw.Absent == nil {
 		return ""
 	}

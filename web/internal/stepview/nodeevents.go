@@ -19,10 +19,10 @@ const otherNode = "other-events"
 // maxReasons is the number of reasons that a node gives for events that cannot happen.
 const maxReasons = 30
 
-// addEvents puts the next events of a run on the nodes of its stage.
-func addEvents(u *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
+// addEventButtons puts the next events of a run on the nodes of its stage.
+func addEventButtons(u *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 	byNode := map[string][]engine.EventInfo{}
-	for _, e := range u.m.Events() {
+	for _, e := range u.machine.Events() {
 		if e.Absent == "" {
 			node := nodeOf(u, e)
 			byNode[node] = append(byNode[node], e)
@@ -36,13 +36,13 @@ func addEvents(u *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 		if len(byNode[n.Key]) == 0 {
 			return nil
 		}
-		own := nodeEvents{id: o.ID, key: n.Key, title: u.a.Scenario.TitleOf(n.Key), can: eventsAt(u, next, n.Key)}
+		own := nodeEvents{id: o.ID, key: n.Key, title: u.addr.Scenario.TitleOf(n.Key), can: eventsAtNode(u, next, n.Key)}
 		if n.Key == otherNode {
 			own.title = n.Title
 		}
 		own.isFirst = !u.second && n.Key == drawn.Scene.Nodes[first].Key
-		own.blocked = func() []blockedEvents { return blockedAt(u, n.Key) }
-		own.fill(planSlots(u.a.Scenario.EventKinds, byNode[n.Key], own.title), !u.a.Scenario.FromFile())
+		own.blocked = func() []blockedEvents { return blockedEventsAtNode(u, n.Key) }
+		own.fillSlots(planSlots(u.addr.Scenario.EventKinds, byNode[n.Key], own.title), !u.addr.Scenario.FromFile())
 		return nodeFoot(own)
 	}
 }
@@ -55,8 +55,8 @@ func nodeOf(u *Run, e engine.EventInfo) string {
 	return otherNode
 }
 
-// eventsAt returns those of a page's events that can happen at a node of one of its runs.
-func eventsAt(u *Run, next []Event, node string) (own []Event) {
+// eventsAtNode returns those of a page's events that can happen at a node of one of its runs.
+func eventsAtNode(u *Run, next []Event, node string) (own []Event) {
 	for _, e := range next {
 		if u.second && e.Second != nil {
 			e = *e.Second
@@ -68,20 +68,21 @@ func eventsAt(u *Run, next []Event, node string) (own []Event) {
 	return own
 }
 
-// blockedEvents are those that cannot happen for one reason.
+// blockedEvents holds the events that cannot happen for one reason.
 type blockedEvents struct {
 	lines  []string
 	reason string
 }
 
-// blockedAt returns the events of a node that cannot happen now. Those that the setup lacks are last.
-func blockedAt(u *Run, node string) (all []blockedEvents) {
-	_, cannot := u.trace.Next(u.a.Step)
+// blockedEventsAtNode returns the events of a node that cannot happen now. Those that the setup
+// lacks are last.
+func blockedEventsAtNode(u *Run, node string) (all []blockedEvents) {
+	_, cannot := u.trace.Next(u.addr.Step)
 	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeOf(u, c.Event) != node })
-	cannot = withLast(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
-	groups := grouped(cannot, func(c engine.Choice) string { return c.Reason })
+	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
+	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
 	for _, group := range groups[:min(len(groups), maxReasons)] {
-		all = append(all, blockedEvents{stopped(u, group), setupwords.Spell(u.a.Scenario, group[0].Reason)})
+		all = append(all, blockedEvents{blockedEventLines(u, group), setupwords.Spell(u.addr.Scenario, group[0].Reason)})
 	}
 	if len(groups) > maxReasons {
 		all = append(all, blockedEvents{reason: "Further events are not listed."})
@@ -111,12 +112,12 @@ type eventSlot struct {
 	isSpare bool
 }
 
-// fill puts the events into their slots. Labels come later than the step, so they only decide what
-// the spare slot shows, and never replace an event there.
-func (n *nodeEvents) fill(plan slotPlan, hasSpare bool) {
+// fillSlots puts the events into their slots. Labels come later than the step, so they only decide
+// what the spare slot shows, and never replace an event there.
+func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
 	n.folded = slices.Clone(n.can)
 	for _, planned := range plan.slots {
-		slot, own := eventSlot{idle: planned.idle}, planned.among(n.can)
+		slot, own := eventSlot{idle: planned.idle}, planned.matchingEvents(n.can)
 		if len(own) > 0 {
 			slot.event, slot.folds = &own[max(0, slices.IndexFunc(own, Event.isPlanned))], len(own) > 1
 			n.folded = slices.DeleteFunc(n.folded, func(e Event) bool { return e.Event.Code == slot.event.Event.Code })
@@ -124,13 +125,13 @@ func (n *nodeEvents) fill(plan slotPlan, hasSpare bool) {
 		n.slots = append(n.slots, slot)
 	}
 	if plan.hasFaults || hasSpare && plan.mayFold() {
-		n.slots = append(n.slots, eventSlot{event: mostUrgent(n.folded), isSpare: true})
+		n.slots = append(n.slots, eventSlot{event: mostUrgentEvent(n.folded), isSpare: true})
 	}
 	n.hasMenuButton = plan.mayFold() || len(n.folded) > 0
 }
 
-// among returns those of some events that belong into a slot, in the slot's order.
-func (s plannedSlot) among(can []Event) (own []Event) {
+// matchingEvents returns the events of can that belong in the slot, in the slot's order.
+func (s plannedSlot) matchingEvents(can []Event) (own []Event) {
 	for _, info := range s.events {
 		if i := slices.IndexFunc(can, func(e Event) bool { return e.Event.Code == info.Code }); i >= 0 {
 			own = append(own, can[i])
@@ -139,8 +140,8 @@ func (s plannedSlot) among(can []Event) (own []Event) {
 	return own
 }
 
-// mostUrgent returns the folded event that has to be in sight, or nil.
-func mostUrgent(folded []Event) *Event {
+// mostUrgentEvent returns the folded event that has to be in sight, or nil.
+func mostUrgentEvent(folded []Event) *Event {
 	if i := slices.IndexFunc(folded, Event.isPlanned); i >= 0 {
 		return &folded[i]
 	}
@@ -156,7 +157,7 @@ func (n nodeEvents) menuID() string { return n.id + "events-" + n.key }
 
 func (n nodeEvents) slotID(i int) string { return fmt.Sprintf("%sslot-%s-%d", n.id, n.key, i+1) }
 
-// class tells controls.css how many slots share the row.
+// class returns the CSS class that tells controls.css how many slots share the row.
 func (n nodeEvents) class() string { return fmt.Sprint("events slots", len(n.slots)) }
 
 // foldedCounts returns how many regular events and how many faults have no slot.
@@ -169,8 +170,8 @@ func (n nodeEvents) foldedCounts() (regular, faults int) {
 	return len(n.folded) - faults, faults
 }
 
-// texts returns the wordings of an event for a slot. A brief that two events share tells nothing.
-func (n nodeEvents) texts(e Event) []slotText {
+// buttonTexts returns the wordings of an event for a slot. It omits a brief that two events share.
+func (n nodeEvents) buttonTexts(e Event) []slotText {
 	brief := e.Words.Brief
 	if slices.ContainsFunc(n.slots, func(s eventSlot) bool {
 		return s.event != nil && !s.isSpare && s.event.Event.Code != e.Event.Code && s.event.Words.Brief == brief
@@ -185,11 +186,11 @@ func (n nodeEvents) menuEvents() []Event {
 	if !n.hasMenuButton {
 		return nil
 	}
-	return withLast(n.can, Event.isFault)
+	return moveToEnd(n.can, Event.isFault)
 }
 
-// withLast returns a copy of a list in which the items that match come last.
-func withLast[T any](all []T, matches func(T) bool) []T {
+// moveToEnd returns a copy of a list in which the items that match come last.
+func moveToEnd[T any](all []T, matches func(T) bool) []T {
 	var first, last []T
 	for _, item := range all {
 		if matches(item) {

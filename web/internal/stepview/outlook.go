@@ -16,7 +16,8 @@ type outlookLine struct {
 	show button
 }
 
-// outlook returns that of the step shown, or nil if it has none or the reader must not see it.
+// outlook returns the outlook of the step shown, or nil if it has none or the reader must not see
+// it.
 func (u *Run) outlook() *analysis.Outlook {
 	if !u.showsTail() {
 		return nil
@@ -42,16 +43,17 @@ func newOutlookLine(u *Run) *outlookLine {
 	if e := u.account.Ending(); o == nil || o.Harm == analysis.HarmDone || e.Outlook != nil || e.IsPending {
 		return nil
 	}
-	return &outlookLine{o, showButton(u, u.account, "show-me")}
+	return &outlookLine{o, showMeButton(u, u.account, "show-me")}
 }
 
-// showButton leads to the harm that an outlook speaks of. With a script, it plays the way there.
-func showButton(u *Run, of *analysis.Account, id string) button {
+// showMeButton returns the button that leads to the harm of an outlook. With a script, it plays the
+// way there.
+func showMeButton(u *Run, of *analysis.Account, id string) button {
 	harm, ok := of.WayToHarm()
 	if !ok {
 		return button{}
 	}
-	if u.long() {
+	if u.isLong() {
 		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + runKey(u, of)}}
 	}
 	return button{id: id, label: "Show me", link: page.Link{Href: u.places.Href(harm)}, attributes: templ.Attributes{

@@ -65,19 +65,19 @@ func (b button) allAttributes() templ.Attributes {
 
 // Page builds the page of the run's address. This is the one place that asks which kind it is.
 func (u *Run) Page(link string, short page.ShortForm) *Page {
-	p := &Page{Run: u, Runs: []*Run{u}, Frame: u.places.Frame(pageTitle(u), sheets(u)...), Share: u.Share(link, short), Notices: notices(u), Form: u.form()}
-	switch posed, plays := u.a.Plays(); {
+	p := &Page{Run: u, Runs: []*Run{u}, Frame: u.places.Frame(pageTitle(u), styleSheets(u)...), Share: u.Share(link, short), Notices: addressNotices(u), Form: u.addressForm()}
+	switch posed, plays := u.addr.Plays(); {
 	case plays:
 		p.buildChallenge(posed)
-	case showsPair(u.a):
+	case showsPair(u.addr):
 		p.buildPair()
-	case u.a.Scenario.FromFile():
+	case u.addr.Scenario.FromFile():
 		p.buildFile()
 	default:
 		p.buildModel()
 	}
 	if p.Share.HasDraft = p.Challenge == nil; p.Share.HasDraft && len(p.Runs) == 1 {
-		p.Share.NoteAt = notesview.NoteQuery(notedAddress(u))
+		p.Share.NoteAt = notesview.NoteQuery(addressForNote(u))
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.addressedTab()
 	return p
@@ -86,7 +86,7 @@ func (u *Run) Page(link string, short page.ShortForm) *Page {
 // setHeadline sets the headline, with the tone and the announcement that follow from it.
 func (p *Page) setHeadline(text string, v Verdict) {
 	p.Headline = newHeadline(p.Run, p.position, text, v)
-	p.Tone, p.Announcement = v.Tone, p.Headline.announce(p.Run, p.position)
+	p.Tone, p.Announcement = v.Tone, p.Headline.announcement(p.Run, p.position)
 }
 
 // isPending reports whether a search would add to the page.
@@ -94,9 +94,9 @@ func (p *Page) isPending() bool {
 	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(u *Run) bool { return u.account.IsPending() })
 }
 
-// sheets returns the style sheets of the page.
-func sheets(u *Run) []string {
-	if u.a.Scenario.FromFile() {
+// styleSheets returns the style sheets of the page.
+func styleSheets(u *Run) []string {
+	if u.addr.Scenario.FromFile() {
 		return append(slices.Clip(steppingSheets), "tree.css", "file.css")
 	}
 	return steppingSheets
@@ -105,18 +105,19 @@ func sheets(u *Run) []string {
 func showsPair(a address.Address) bool { return a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" }
 
 func pageTitle(u *Run) string {
-	if u.a.Step == 0 {
-		return fmt.Sprintf("%s, start · Interleave", u.a.Scenario.Issue)
+	if u.addr.Step == 0 {
+		return fmt.Sprintf("%s, start · Interleave", u.addr.Scenario.Issue)
 	}
-	return fmt.Sprintf("%s, step %d of %d · Interleave", u.a.Scenario.Issue, u.a.Step, u.trace.Len())
+	return fmt.Sprintf("%s, step %d of %d · Interleave", u.addr.Scenario.Issue, u.addr.Step, u.trace.Len())
 }
 
-// form returns the address in its parts.
-func (u *Run) form() page.AddressForm {
-	return page.AddressForm{Action: u.places.Path(u.a.Page() + "/go"), Query: u.a.At(u.a.Step).Query()}
+// addressForm returns the form that holds the address in its fields.
+func (u *Run) addressForm() page.AddressForm {
+	return page.AddressForm{Action: u.places.Path(u.addr.Page() + "/go"), Query: u.addr.At(u.addr.Step).Query()}
 }
 
-// scriptAttributes tell the script what to ask the server, and where the run has its address.
+// scriptAttributes returns the attributes that tell the script what to ask the server, and the URL
+// of the run.
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{}
 	if p.Query != nil && p.Query.Again != "" {
@@ -139,14 +140,24 @@ func lengthClass(characters int) string {
 	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
 }
 
-// step marks a control that leads to another step of the same run.
-func step(n int) templ.Attributes { return templ.Attributes{"data-step": fmt.Sprint(n)} }
+// stepAttributes returns the attributes of a control that leads to step n of the same run.
+func stepAttributes(n int) templ.Attributes { return templ.Attributes{"data-step": fmt.Sprint(n)} }
 
-// attributes mark the way to the step that the headline names.
+// attributes returns the attributes of the link to the step that the verdict names.
 func (v Verdict) attributes() templ.Attributes {
-	a := step(v.Step)
+	a := stepAttributes(v.Step)
 	if v.Shortcut != "" {
 		a["aria-keyshortcuts"] = v.Shortcut
 	}
 	return a
+}
+
+// Chapter returns what the page of a chapter shares with the step page of its state. link is the
+// whole address of the chapter.
+func (u *Run) Chapter(link string, short page.ShortForm) page.Chapter {
+	s := u.addr.Scenario
+	return page.Chapter{
+		Frame: u.places.Frame(pageTitle(u), steppingSheets...), Issue: s.Issue, Heading: s.Title,
+		Form: u.addressForm(), Share: u.Share(link, short), Step: u.addr.Step, Length: u.trace.Len(), Menus: runsMenu(newRunList(u)),
+	}
 }

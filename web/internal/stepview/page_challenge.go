@@ -12,15 +12,15 @@ import (
 	"interleave/web/internal/places"
 )
 
-// Challenge is what there is to find on the page of a state, and how the player stands.
+// Challenge holds the task of a challenge page and the player's progress.
 type Challenge struct {
 	engine.Posed
 	challenge.Score
 	taken  address.Play // the hints and wrong answers
-	events int          // of the player's run
+	events int          // the length of the player's run
 
 	issue, resultKey string // under which the browser keeps the result
-	count            int    // of the report's challenges
+	count            int    // how many challenges the report has
 	urls             challengeURLs
 }
 
@@ -38,41 +38,41 @@ type challengeURLs struct {
 }
 
 func newChallenge(u *Run, posed engine.Posed) *Challenge {
-	s, taken, href := u.a.Scenario, u.a.Play, u.places.Href
+	s, taken, href := u.addr.Scenario, u.addr.Play, u.places.Href
 	c := &Challenge{Posed: posed, Score: challenge.Judge(posed, u.setup, u.trace, challenge.Taken{Hints: taken.Hints, None: taken.None}),
 		taken: taken, events: u.trace.Len(), issue: s.Issue, resultKey: s.ID + "/" + posed.Name, count: len(s.Challenges)}
-	c.urls = challengeURLs{all: u.places.Challenges(s), again: begin(u.places, s, posed.Challenge), stepPage: href(u.a.State())}
+	c.urls = challengeURLs{all: u.places.Challenges(s), again: challengeStartURL(u.places, s, posed.Challenge), stepPage: href(u.addr.State())}
 	if c.Number < c.count {
-		c.urls.next = begin(u.places, s, s.Challenges[c.Number])
+		c.urls.next = challengeStartURL(u.places, s, s.Challenges[c.Number])
 	}
 	if c.Solved {
-		c.urls.solution = c.solution(u)
-		c.leadOn(u)
+		c.urls.solution = c.solutionURL(u)
+		c.addFollowUpLinks(u)
 		return c
 	}
-	if since, ok := challenge.DeadEnd(posed, u.trace, u.a.Step); ok {
-		c.urls.wayBack = href(u.a.At(max(0, since-1)))
+	if since, ok := challenge.DeadEnd(posed, u.trace, u.addr.Step); ok {
+		c.urls.wayBack = href(u.addr.At(max(0, since-1)))
 	}
 	if taken.Hints < challenge.Hints {
-		c.urls.hint = href(u.a.Having(taken.Hints+1, taken.None))
+		c.urls.hint = href(u.addr.Having(taken.Hints+1, taken.None))
 	} else if !c.Mends() {
 		c.urls.outlook = c.urls.stepPage
 	}
 	if !c.Mends() && !taken.None {
-		c.urls.nobody = href(u.a.Having(taken.Hints, true))
+		c.urls.nobody = href(u.addr.Having(taken.Hints, true))
 	}
 	return c
 }
 
-// leadOn offers what follows a solved challenge in its lesson.
-func (c *Challenge) leadOn(u *Run) {
-	s := u.a.Scenario
+// addFollowUpLinks sets the links to what follows a solved challenge in its lesson.
+func (c *Challenge) addFollowUpLinks(u *Run) {
+	s := u.addr.Scenario
 	bug, _ := places.BugChallenge(s)
 	patch, hasPatch := places.PatchChallenge(s)
 	switch {
 	case c.Name == bug.Name && hasPatch:
-		c.urls.patchChallenge = begin(u.places, s, patch.Challenge)
-		c.urls.patchedRun = u.places.Href(address.Of(s, patch.Setup, u.a.Schedule))
+		c.urls.patchChallenge = challengeStartURL(u.places, s, patch.Challenge)
+		c.urls.patchedRun = u.places.Href(address.Of(s, patch.Setup, u.addr.Schedule))
 	case c.Name == bug.Name, c.Name == patch.Name:
 		c.urls.nextLesson = places.NextLesson(u.places, s)
 	}
@@ -82,45 +82,45 @@ func (c *Challenge) leadOn(u *Run) {
 // either events or versions.
 func (p *Page) buildChallenge(posed engine.Posed) {
 	u := p.Run
-	u.searches, u.hidesAhead = searches{}, true
-	u.lookAhead()
+	u.searches, u.hidesAhead = searchResults{}, true
+	u.loadAccount()
 	c := newChallenge(u, posed)
 	p.Challenge, p.position = c, newPosition(u)
-	p.Title, p.Heading = fmt.Sprintf("%s, challenge %d · Interleave", u.a.Scenario.Issue, c.Number), u.a.Scenario.Title
+	p.Title, p.Heading = fmt.Sprintf("%s, challenge %d · Interleave", u.addr.Scenario.Issue, c.Number), u.addr.Scenario.Title
 	v := newVerdict(fix.Question, c.Goal)
-	if v.More = c.standing(); c.Solved {
-		v = newVerdict(fix.Good, c.solved())
-		v.More = c.best()
+	if v.More = c.progressMessage(); c.Solved {
+		v = newVerdict(fix.Good, c.solvedMessage())
+		v.More = c.bestScoreMessage()
 	}
 	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, v.More)
 
-	drawn, o := controlledStage(u)
+	drawn, o := stageWithControls(u)
 	o.Hide = func(key string) bool {
 		cell, _ := u.cellAfter(key)
-		return u.foretells(cell)
+		return u.isSpoiler(cell)
 	}
 	if !c.Mends() {
-		o.Head, p.Next = nil, newNextEvents(u, describeBlind)
-		addEvents(u, p.Next, &drawn, &o)
+		o.Head, p.Next = nil, newNextEvents(u, describeChallengeEvent)
+		addEventButtons(u, p.Next, &drawn, &o)
 	}
 	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(u) }), p.logTab())
 	p.Tabs.open = "log"
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 }
 
-// describeBlind says what choosing an event takes back, but not what it would do.
-func describeBlind(u *Run, e *Event, _ address.Address) {
-	if ahead := u.trace.Len() - u.a.Step; ahead > 0 && !e.Ahead {
+// describeChallengeEvent adds how many steps an event takes back, but not what it would do.
+func describeChallengeEvent(u *Run, e *Event, _ address.Address) {
+	if ahead := u.trace.Len() - u.addr.Step; ahead > 0 && !e.Ahead {
 		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
 	}
-	u.m.View(u.analysis.Peek(u.a.Step, e.Event.Event).State, nil) // a failure of the model is no secret
+	u.machine.View(u.analysis.Peek(u.addr.Step, e.Event.Event).State, nil) // a failure of the model is no secret
 }
 
-// foretells reports whether a cell would give away the result of an event in a challenge.
-func (u *Run) foretells(c engine.Cell) bool { return u.hidesAhead && c.Ahead }
+// isSpoiler reports whether a cell would give away the result of an event in a challenge.
+func (u *Run) isSpoiler(c engine.Cell) bool { return u.hidesAhead && c.Ahead }
 
-// standing returns how the player stands, in words.
-func (c *Challenge) standing() string {
+// progressMessage returns the player's progress in words.
+func (c *Challenge) progressMessage() string {
 	hints := ""
 	if n := c.taken.Hints; n > 0 {
 		hints = ", " + sentences.Count(n, "hint", "hints")
@@ -139,9 +139,9 @@ func (c *Challenge) standing() string {
 	return fmt.Sprintf("%s so far%s.", events, hints)
 }
 
-// solution returns the address of a state to which a best answer leads; empty: there is none.
-func (c *Challenge) solution(u *Run) string {
-	s := u.a.Scenario
+// solutionURL returns the address of a state to which a best answer leads; empty: there is none.
+func (c *Challenge) solutionURL(u *Run) string {
+	s := u.addr.Scenario
 	if c.Mends() {
 		setup, err := s.Setup(c.Posed.Challenge.Setup + " " + c.Solution)
 		if err != nil {
@@ -156,8 +156,9 @@ func (c *Challenge) solution(u *Run) string {
 	return u.places.Href(address.Of(s, c.Setup, events))
 }
 
-// solved returns what was reached, and with what.
-func (c *Challenge) solved() string {
+// solvedMessage returns the message for a solved challenge, with the events and hints that were
+// used.
+func (c *Challenge) solvedMessage() string {
 	text := "Right: nobody can"
 	switch {
 	case c.Mends():
@@ -171,8 +172,8 @@ func (c *Challenge) solved() string {
 	return text + "."
 }
 
-// best compares a result with what a search has found.
-func (c *Challenge) best() string {
+// bestScoreMessage returns a message that compares the player's result with the best possible one.
+func (c *Challenge) bestScoreMessage() string {
 	extra := ""
 	if c.Cost > 0 {
 		extra = fmt.Sprintf(" With %d for hints and wrong answers this counts as %d.", c.Cost, c.Total())

@@ -8,36 +8,36 @@ import (
 // buildModel fills the page of one run of a model.
 func (p *Page) buildModel() {
 	u := p.Run
-	u.isAskable = !u.a.Compares()
-	u.lookAhead()
+	u.isAskable = !u.addr.Compares()
+	u.loadAccount()
 	p.position = newPosition(u)
-	p.frameModel()
+	p.buildModelFrame()
 	p.setHeadline(outcomeHeadline(u), p.narrator.outcomeVerdict())
 	p.Headline.Endings, p.Why = p.narrator.modelEndings(), p.narrator.answerWhy("")
 	p.Headline.ways, p.Headline.outlook = onwardButtons(u, p.position), newOutlookLine(u)
-	p.Query, p.Next = newQuery(u), newNextEvents(u, describe)
+	p.Query, p.Next = newQuery(u), newNextEvents(u, describeEvent)
 
-	drawn, o := controlledStage(u)
-	addEvents(u, p.Next, &drawn, &o)
+	drawn, o := stageWithControls(u)
+	addEventButtons(u, p.Next, &drawn, &o)
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 	p.Tabs.add(p.whyTab(), p.valuesTab(), p.stepsTab(func(s *Steps) {
 		s.branches, s.effects, s.edits = newBranchList(u), newEffects(u), stepEdits(u)
 	}), p.logTab())
 }
 
-// frameModel fills what stands around one or two runs of a model.
-func (p *Page) frameModel() {
+// buildModelFrame fills the heading and the bar for one or two runs of a model.
+func (p *Page) buildModelFrame() {
 	u := p.position.run
-	s := u.a.Scenario
+	s := u.addr.Scenario
 	here := map[page.Section]string{page.SectionStep: "#board"}
 	if u.places.HasWalk(s) {
-		here[page.SectionWalk] = walkthrough(u)
+		here[page.SectionWalk] = walkthroughURL(u)
 	}
 	leading := []page.Section{page.SectionCheck, page.SectionReport}
-	if u.a.Left.Name == "" && u.a.Query() != "" && !u.long() { // who comes from a chapter returns to its state
+	if u.addr.Left.Name == "" && u.addr.Query() != "" && !u.isLong() { // who comes from a chapter returns to its state
 		leading = append(leading, page.SectionWalk)
 	}
-	report := places.Report(u.places, u.setup, page.SectionStep, here).Leaving(page.Return{Href: u.places.Href(u.a), Query: u.a.Query()}, leading...)
+	report := places.Report(u.places, u.setup, page.SectionStep, here).Leaving(page.Return{Href: u.places.Href(u.addr), Query: u.addr.Query()}, leading...)
 	p.Heading, p.Bar = s.Title, newBar(p.Runs, p.position, report, s.Choosable())
 	p.Bar.runName, p.narrator = runName(p.Run), newNarrator(p.position, p.Runs...)
 }

@@ -16,23 +16,23 @@ import (
 
 // buildPair fills the page of one schedule in two setups, side by side.
 func (p *Page) buildPair() {
-	a, s := p.Run, p.Run.a.Scenario
-	b := newRun(a.places, a.replays, a.a, true, a.onFailure)
+	a, s := p.Run, p.Run.addr.Scenario
+	b := newRun(a.places, a.replays, a.addr, true, a.onFailure)
 	b.searches, b.source = a.searches, a.source
-	a.caption, b.caption = captions(a.setup, b.setup)
+	a.caption, b.caption = setupCaptions(a.setup, b.setup)
 	p.Runs = []*Run{a, b}
-	first := pair{a, b}.differingNode()
+	first := runPair{a, b}.differingNode()
 
 	if s.FromFile() {
 		p.position, p.Stage.legend = newPosition(a, b), stage.TreeLegend(false)
-		p.frameFile(s.Choosable())
-		p.setHeadline(fileHeadline(a), pair{a, b}.verdict())
+		p.buildFileFrame(s.Choosable())
+		p.setHeadline(fileHeadline(a), runPair{a, b}.firstDifferenceVerdict())
 	} else {
-		p.compareModels()
+		p.buildModelPair()
 	}
-	two := pair{p.Runs[0], p.Runs[1]}
-	p.Next = two.events()
-	p.Stage.sides = []stageSide{two.side(0, p.Next, first), two.side(1, p.Next, first)}
+	two := runPair{p.Runs[0], p.Runs[1]}
+	p.Next = two.nextEvents()
+	p.Stage.sides = []stageSide{two.stageSideOf(0, p.Next, first), two.stageSideOf(1, p.Next, first)}
 	if !s.FromFile() {
 		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
 	}
@@ -47,47 +47,47 @@ func (p *Page) buildPair() {
 	}
 }
 
-// compareModels adds what two runs of a model have: an ending and a tail each. In the tail each run
-// has events of its own, and so an address of its own.
-func (p *Page) compareModels() {
-	at := p.Run.a
+// buildModelPair adds what two runs of a model have: an ending and a tail each. In the tail each
+// run has events of its own, and so an address of its own.
+func (p *Page) buildModelPair() {
+	at := p.Run.addr
 	for _, r := range p.Runs {
-		r.lookAhead()
+		r.loadAccount()
 	}
 	p.position = newPosition(p.Runs...)
 	if at.Tail > 0 {
-		p.Runs = []*Run{p.Runs[0].inTail(at.Tail), p.Runs[1].inTail(at.Tail)}
+		p.Runs = []*Run{p.Runs[0].afterTailSteps(at.Tail), p.Runs[1].afterTailSteps(at.Tail)}
 		p.Run = p.Runs[0]
 	}
-	p.frameModel()
-	two := pair{p.Runs[0], p.Runs[1]}
-	text, v := two.story(p.position)
+	p.buildModelFrame()
+	two := runPair{p.Runs[0], p.Runs[1]}
+	text, v := two.headlineAndVerdict(p.position)
 	p.setHeadline(text, v)
 	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.answerWhy("")
 }
 
-// side returns the stage of run i, on which the differences are marked. Where its nodes stand under
-// each other, first is on top.
-func (two pair) side(i int, next []Event, first string) stageSide {
+// stageSideOf returns the stage of run i, on which the differences are marked. Where its nodes
+// stand under each other, first is on top.
+func (two runPair) stageSideOf(i int, next []Event, first string) stageSide {
 	runs := []*Run{two.a, two.b}
 	u := runs[i]
-	drawn, o := controlledStage(u)
+	drawn, o := stageWithControls(u)
 	o.First, o.Twin = first, runs[1-i].Stage().Scene
 	apart := compare.Cells(two.a.after, two.b.after)
 	o.Label, o.Apart = "the system "+u.caption, func(key string) bool { return slices.Contains(apart, key) }
-	if u.a.Scenario.Origin.CanBranch() {
-		addEvents(u, next, &drawn, &o)
+	if u.addr.Scenario.Origin.CanBranch() {
+		addEventButtons(u, next, &drawn, &o)
 	}
-	if u.a.Scenario.FromFile() {
-		siftVariables(u, &drawn)
+	if u.addr.Scenario.FromFile() {
+		filterVariables(u, &drawn)
 	}
-	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(u.caption), link: u.look(sides[i])}}
-	side.tone, side.status = statusWords(u)
+	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(u.caption), link: u.lookLink(singleRunLooks[i])}}
+	side.tone, side.status = sideStatus(u)
 	return side
 }
 
-// captions returns a name for each of two setups. The names always differ.
-func captions(a, b engine.Setup) (first, second string) {
+// setupCaptions returns a name for each of two setups. The names always differ.
+func setupCaptions(a, b engine.Setup) (first, second string) {
 	first, second = setupwords.Versions(a), setupwords.Versions(b)
 	switch apart := a.Against(b); {
 	case first != second && len(setupwords.Settings(b, a)) > 0:
@@ -97,12 +97,13 @@ func captions(a, b engine.Setup) (first, second string) {
 	case len(apart) == 0:
 		return first + " (first)", second + " (second)"
 	default:
-		return choiceWords(a, apart[0].Key), choiceWords(b, apart[0].Key)
+		return describeByChoice(a, apart[0].Key), describeByChoice(b, apart[0].Key)
 	}
 }
 
-// choiceWords names a setup by one of its choices: "with “wait for the flush” on om1".
-func choiceWords(setup engine.Setup, key string) string {
+// describeByChoice returns a caption for a setup from one of its choices: "with “wait for the
+// flush” on om1".
+func describeByChoice(setup engine.Setup, key string) string {
 	s := setup.Scenario()
 	sw := s.Choosable()[slices.IndexFunc(s.Choosable(), func(sw engine.Switch) bool { return sw.Key == key })]
 	words := "with “" + setupwords.Chosen(setup, sw).Title + "”"
@@ -115,11 +116,11 @@ func choiceWords(setup engine.Setup, key string) string {
 	return words
 }
 
-// pair is the two runs of a page.
-type pair struct{ a, b *Run }
+// A runPair is the two runs of a side-by-side page.
+type runPair struct{ a, b *Run }
 
 // differingNode returns the component in which the runs differ first. It is the same at every step.
-func (two pair) differingNode() string {
+func (two runPair) differingNode() string {
 	d, ok := two.firstDifference()
 	if component, _, _ := strings.Cut(d.Key, "/"); !ok || component != "" || d.Step == 0 {
 		return component
@@ -127,35 +128,36 @@ func (two pair) differingNode() string {
 	return two.a.trace.Event(d.Step).Component
 }
 
-// firstDifference returns the first of the whole schedule that a reader looks for.
-func (two pair) firstDifference() (compare.Difference, bool) {
+// firstDifference returns the first difference between the runs, and prefers one in the cells of a
+// broken rule.
+func (two runPair) firstDifference() (compare.Difference, bool) {
 	about, ok := two.a.analysis.MainViolation()
 	if !ok {
 		about, _ = two.b.analysis.MainViolation()
 	}
-	return two.a.replays.Pair(two.a.setup, two.b.setup, two.a.a.Schedule).Telling(about.Cells...)
+	return two.a.replays.Pair(two.a.setup, two.b.setup, two.a.addr.Schedule).Telling(about.Cells...)
 }
 
-// events returns those that can happen in at least one of the runs, and those that cannot.
-func (two pair) events() []Event {
-	inA, _ := two.a.trace.Next(two.a.a.Step)
-	inB, _ := two.b.trace.Next(two.b.a.Step)
-	if !slices.Equal(two.a.a.Schedule, two.b.a.Schedule) { // each is in its own tail
-		return slices.Concat(ownEvents(two.a, inA, 0), ownEvents(two.b, inB, len(inA)))
+// nextEvents returns the events that can happen in at least one of the runs.
+func (two runPair) nextEvents() []Event {
+	inA, _ := two.a.trace.Next(two.a.addr.Step)
+	inB, _ := two.b.trace.Next(two.b.addr.Step)
+	if !slices.Equal(two.a.addr.Schedule, two.b.addr.Schedule) { // each is in its own tail
+		return slices.Concat(eventsOfOneRun(two.a, inA, 0), eventsOfOneRun(two.b, inB, len(inA)))
 	}
 	among := func(all []engine.Choice) func(engine.Choice) bool {
 		return func(c engine.Choice) bool {
 			return slices.ContainsFunc(all, func(o engine.Choice) bool { return o.Event.Code == c.Event.Code })
 		}
 	}
-	next := newEvents(two.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), describe)
+	next := newEvents(two.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), describeEvent)
 	for i, e := range next {
 		at := slices.IndexFunc(inB, among([]engine.Choice{e.Choice}))
 		if at < 0 {
 			next[i].Only = two.a
 			continue
 		}
-		second := newEvent(two.b, e.Number, inB[at], describe)
+		second := newEvent(two.b, e.Number, inB[at], describeEvent)
 		second.Link = e.Link
 		if among(inA)(e.Choice) {
 			next[i].Second = &second
@@ -167,24 +169,24 @@ func (two pair) events() []Event {
 	return next
 }
 
-// ownEvents returns events of one of two runs, numbered after so many others.
-func ownEvents(u *Run, can []engine.Choice, others int) []Event {
-	all := newEvents(u, can, describe)
+// eventsOfOneRun returns the events of one of two runs, numbered from others+1.
+func eventsOfOneRun(u *Run, can []engine.Choice, others int) []Event {
+	all := newEvents(u, can, describeEvent)
 	for i := range all {
 		all[i].Only, all[i].Number = u, all[i].Number+others
 	}
 	return all
 }
 
-// statusWords say where a run stands, for the head of its side.
-func statusWords(u *Run) (fix.Tone, string) {
+// sideStatus returns the tone and the status of a run, for the head of its side.
+func sideStatus(u *Run) (fix.Tone, string) {
 	if u.forecast == nil {
 		if n := u.firstViolationStep(); n >= 0 {
 			return fix.Bad, fmt.Sprintf("breaks a rule at step %d", n)
 		}
 		return "", ""
 	}
-	f, n := u.forecast, u.a.Step
+	f, n := u.forecast, u.addr.Step
 	words := map[analysis.Outcome]string{
 		analysis.Harm: strings.TrimSuffix("harm: "+f.HarmLabel(), ": harm"), analysis.Decided: "harm is certain", analysis.Healed: "healed",
 		analysis.Dormant: "a defect lies dormant", analysis.Unfit: "does not fit these settings",
@@ -192,7 +194,7 @@ func statusWords(u *Run) (fix.Tone, string) {
 	switch {
 	case words != "":
 	case n == f.Marks.Acts:
-		words = "here " + actor(u.setup) + " acts"
+		words = "here " + versionSubject(u.setup) + " acts"
 	case f.Marks.Agree >= 0 && n >= f.Marks.Agree:
 		words = "the replicas agree again"
 	case f.Sign(n) == analysis.Good:
@@ -201,5 +203,5 @@ func statusWords(u *Run) (fix.Tone, string) {
 	return signTones[f.Sign(n)], words
 }
 
-// sides are the values of a look that shows one of two runs alone.
-var sides = [2]string{"a", "b"}
+// singleRunLooks are the values of a look that shows one of two runs alone.
+var singleRunLooks = [2]string{"a", "b"}

@@ -10,40 +10,40 @@ import (
 	"interleave/engine/sentences"
 )
 
-// story returns the headline of two runs of a model, and the line under it. In the tails, where
-// each run has its own events, and at the end, the headline has their outcomes.
-func (two pair) story(at position) (headline string, v Verdict) {
+// headlineAndVerdict returns the headline of two runs of a model, and the line under it. In the
+// tails, where each run has its own events, and at the end, the headline has their outcomes.
+func (two runPair) headlineAndVerdict(at position) (headline string, v Verdict) {
 	switch {
 	case at.step == at.last && at.step > 0 && two.a.setup != two.b.setup:
-		return two.outcomes(), newVerdict("", two.difference())
+		return two.outcomesText(), newVerdict("", two.differenceText())
 	case at.step > at.own:
-		return two.outcomes(), newVerdict("", tailSentence(two.a)+" "+tailSentence(two.b))
+		return two.outcomesText(), newVerdict("", tailSentence(two.a)+" "+tailSentence(two.b))
 	}
-	v = two.verdict()
+	v = two.firstDifferenceVerdict()
 	if v.Step >= 0 && v.Step < at.step { // its values are no longer those on the stage
-		v.Key, v.More = two.difference(), fmt.Sprint("They first differ at step ", v.Step)
-		if outcomeWords(two.a) != outcomeWords(two.b) {
-			v.Key = two.outcomes() + "."
+		v.Key, v.More = two.differenceText(), fmt.Sprint("They first differ at step ", v.Step)
+		if outcomeLabel(two.a) != outcomeLabel(two.b) {
+			v.Key = two.outcomesText() + "."
 		}
 	}
 	if v.Step <= at.step && at.step < at.last {
-		v.Next = at.button("See how both end", at.last)
+		v.Next = at.mainButton("See how both end", at.last)
 	}
-	return two.headline(), v
+	return two.eventHeadline(), v
 }
 
-// outcomes says how each of the runs stands at the step shown.
-func (two pair) outcomes() string {
-	a, b := outcomeWords(two.a), outcomeWords(two.b)
+// outcomesText returns the outcome of each run at the step shown.
+func (two runPair) outcomesText() string {
+	a, b := outcomeLabel(two.a), outcomeLabel(two.b)
 	if a == b {
 		return "In both runs: " + a
 	}
 	return sentences.Capitalize(two.a.caption) + ": " + a + ". " + sentences.Capitalize(two.b.caption) + ": " + b
 }
 
-// outcomeWords names the outcome of the step shown in a few words.
-func outcomeWords(u *Run) string {
-	f, n := u.forecast, u.a.Step
+// outcomeLabel returns the outcome of the step shown in a few words.
+func outcomeLabel(u *Run) string {
+	f, n := u.forecast, u.addr.Step
 	switch f.At(n) {
 	case analysis.Harm:
 		return f.HarmLabel()
@@ -62,23 +62,23 @@ func outcomeWords(u *Run) string {
 	return "no harm"
 }
 
-// difference says which value tells the runs apart at the step shown.
-func (two pair) difference() string {
-	d := compare.Difference{Key: two.tellingCell()}
+// differenceText returns a sentence about the value that tells the runs apart at the step shown.
+func (two runPair) differenceText() string {
+	d := compare.Difference{Key: two.mainDifferingCell()}
 	if d.Key == "" {
 		return "Both runs have the same values here."
 	}
 	d.A, _ = two.a.cellAfter(d.Key)
 	d.B, _ = two.b.cellAfter(d.Key)
-	return d.Says(two.a.a.Scenario, sentences.Capitalize(two.b.caption))
+	return d.Says(two.a.addr.Scenario, sentences.Capitalize(two.b.caption))
 }
 
-// tellingCell returns the key of a cell that differs between the runs: one of a broken rule, or else
-// a pinned one, or else the first. It is empty if none differs.
-func (two pair) tellingCell() string {
+// mainDifferingCell returns the key of a cell that differs between the runs: one of a broken rule,
+// or else a pinned one, or else the first. It is empty if none differs.
+func (two runPair) mainDifferingCell() string {
 	apart := compare.Cells(two.a.after, two.b.after)
 	for _, u := range []*Run{two.a, two.b} {
-		v, _ := u.analysis.ViolationAt(u.a.Step)
+		v, _ := u.analysis.ViolationAt(u.addr.Step)
 		if i := slices.IndexFunc(v.Cells, func(key string) bool { return slices.Contains(apart, key) }); i >= 0 {
 			return v.Cells[i]
 		}
@@ -93,25 +93,26 @@ func (two pair) tellingCell() string {
 	return first
 }
 
-// tailSentence says what one of two runs does in a step of its tail.
+// tailSentence returns what one of two runs does in a step of its tail.
 func tailSentence(u *Run) string {
-	if u.from == u.a.Step {
+	if u.from == u.addr.Step {
 		return sentences.Capitalize(u.caption) + ", " + sentences.Uncapitalize(u.forecast.StopLine()) + "."
 	}
 	return sentences.Capitalize(u.caption) + ", " + u.Sentence() + "."
 }
 
-// headline says what has just happened, in the first run unless only the second can have it.
-func (two pair) headline() string {
-	if n := two.a.a.Step; !two.a.trace.Steps[n].Happened() && two.b.trace.Steps[n].Happened() {
+// eventHeadline returns the event of the step shown. It describes the first run, unless the event
+// happens only in the second.
+func (two runPair) eventHeadline() string {
+	if n := two.a.addr.Step; !two.a.trace.Steps[n].Happened() && two.b.trace.Steps[n].Happened() {
 		return outcomeHeadline(two.b)
 	}
 	return outcomeHeadline(two.a)
 }
 
-// verdict says where the runs differ first.
-func (two pair) verdict() Verdict {
-	v, at := newVerdict("", sentences.NoDifference), two.a.a
+// firstDifferenceVerdict returns a verdict that says where the runs first differ.
+func (two runPair) firstDifferenceVerdict() Verdict {
+	v, at := newVerdict("", sentences.NoDifference), two.a.addr
 	d, ok := two.firstDifference()
 	switch {
 	case two.a.setup == two.b.setup:

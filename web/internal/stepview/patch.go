@@ -22,19 +22,20 @@ func newPatchSwitch(u *Run, component string) (patchSwitch, bool) {
 		if p.IsOn {
 			to = p.Switch.Choices[0].Key
 		}
-		return patchSwitch{p.IsOn, u.button() + "v." + p.Switch.Key + "." + to}, true
+		return patchSwitch{p.IsOn, u.movePrefix() + "v." + p.Switch.Key + "." + to}, true
 	}
 	return patchSwitch{}, false
 }
 
-// missingPatchSentence says which components also need the patch, or is empty.
+// missingPatchSentence returns a sentence that names the components which also need the patch, or
+// "".
 func missingPatchSentence(u *Run) string {
 	var names []string
 	if u.trace.Len() <= maxVariantEvents {
-		u.try(func() { names = u.account.MissingPatches() })
+		u.tryPart(func() { names = u.account.MissingPatches() })
 	}
 	for i, component := range names {
-		names[i] = u.a.Scenario.TitleOf(component)
+		names[i] = u.addr.Scenario.TitleOf(component)
 	}
 	switch last := len(names) - 1; last {
 	case -1:

@@ -16,7 +16,7 @@ type position struct {
 // a reader may see.
 func newPosition(runs ...*Run) position {
 	u := runs[0]
-	t := position{run: u, step: u.a.Step + u.a.Tail, own: u.trace.Len(), last: u.trace.Len()}
+	t := position{run: u, step: u.addr.Step + u.addr.Tail, own: u.trace.Len(), last: u.trace.Len()}
 	for _, r := range runs {
 		if r.showsTail() {
 			t.last = max(t.last, lastStep(r.forecast))
@@ -25,10 +25,10 @@ func newPosition(runs ...*Run) position {
 	return t
 }
 
-// link leads to a step of the run or of its tail.
+// link returns the link to a step of the run or of its tail.
 func (t position) link(n int) page.Link {
 	u := t.run
-	to := u.a.InTail(0).At(min(n, t.own))
+	to := u.addr.InTail(0).At(min(n, t.own))
 	switch {
 	case n <= t.own:
 	case u.caption != "": // each of two runs has its own tail
@@ -39,24 +39,26 @@ func (t position) link(n int) page.Link {
 	return u.link(to, fmt.Sprint("k.", n))
 }
 
-// move leads to another step. It leads nowhere if there is none.
-func (t position) move(n int) page.Link {
+// linkIfReachable returns the link to step n. It is unset if n is the step shown or does not exist.
+func (t position) linkIfReachable(n int) page.Link {
 	if n < 0 || n > t.last || n == t.step {
 		return page.Link{}
 	}
 	return t.link(n)
 }
 
-// button returns the main button of a headline, which leads to a step.
-func (t position) button(label string, n int) button {
-	return button{id: "main-button", label: label, link: t.link(n), attributes: step(n)}
+// mainButton returns the main button of a headline, which leads to a step.
+func (t position) mainButton(label string, n int) button {
+	return button{id: "main-button", label: label, link: t.link(n), attributes: stepAttributes(n)}
 }
 
-// stepControl leads to another step. It stays in its place when it leads nowhere, and keeps the
-// keyboard: who holds a key there goes no other way.
+// stepControl is a button that leads to another step. When there is none it stays in place and
+// keeps the keyboard focus, so that a held key triggers nothing else.
 type stepControl struct {
 	link     page.Link
-	isButton bool // of the form, also when it leads nowhere
+	isButton bool // it is a button of the form, even when it leads nowhere
 }
 
-func (t position) control(n int) stepControl { return stepControl{t.move(n), t.run.long()} }
+func (t position) controlTo(n int) stepControl {
+	return stepControl{t.linkIfReachable(n), t.run.isLong()}
+}

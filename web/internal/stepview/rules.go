@@ -22,10 +22,10 @@ func newRuleLists(runs []*Run) []ruleList {
 	var all []ruleList
 	for _, u := range runs {
 		list := ruleList{heading: rulesHeading(u)}
-		for i, v := range u.trace.Steps[u.a.Step].Verdicts {
+		for i, v := range u.trace.Steps[u.addr.Step].Verdicts {
 			r := newRule(u, i)
 			if r.Title = v.Title; r.Step >= 0 {
-				r.link = u.to(r.Step)
+				r.link = u.stepLink(r.Step)
 			}
 			list.rules = append(list.rules, r)
 		}
@@ -42,9 +42,9 @@ func rulesLabel(lists []ruleList) string {
 	return "The rules in both runs"
 }
 
-// rulesHeading says how many rules are broken.
+// rulesHeading returns a heading that counts the broken rules.
 func rulesHeading(u *Run) string {
-	count := sentences.Rules(len(u.analysis.Violations(u.a.Step)), len(u.trace.Steps[u.a.Step].Verdicts))
+	count := sentences.Rules(len(u.analysis.Violations(u.addr.Step)), len(u.trace.Steps[u.addr.Step].Verdicts))
 	if u.caption == "" {
 		return count
 	}
@@ -58,12 +58,12 @@ type rule struct {
 	Mark, Word string
 	Reason     string
 	When       string // "broken first at step 15"
-	Step       int    // to which that leads; -1: nowhere
+	Step       int    // the step that When leads to, or -1
 	link       page.Link
 	Never      string // address of a run that never comes to it; empty: none is known
 }
 
-var outcomes = map[engine.Outcome]rule{
+var rulesByOutcome = map[engine.Outcome]rule{
 	engine.Holds:      {Mark: "✓", Tone: fix.Good, Word: "holds"},
 	engine.Broken:     {Mark: "✕", Tone: fix.Bad, Word: "broken"},
 	engine.Reached:    {Mark: "✓", Tone: fix.Good, Word: "reached", When: "it has happened"},
@@ -71,10 +71,10 @@ var outcomes = map[engine.Outcome]rule{
 	engine.Unknown:    {Mark: "?", Tone: fix.Neutral, Word: "unknown while stepping"},
 }
 
-// newRule says how things stand with a property, the i-th of the setup.
+// newRule returns the status of the setup's i-th property at the step shown.
 func newRule(u *Run, i int) rule {
-	v := u.trace.Steps[u.a.Step].Verdicts[i]
-	r := outcomes[v.Outcome]
+	v := u.trace.Steps[u.addr.Step].Verdicts[i]
+	r := rulesByOutcome[v.Outcome]
 	r.Step = -1
 	if v.Kind == engine.KindReachable {
 		return r
@@ -90,11 +90,11 @@ func newRule(u *Run, i int) rule {
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
 		addLivenessResult(u, v.Property, &r)
 	}
-	switch n := firstBroken(u, i); {
+	switch n := firstBrokenStep(u, i); {
 	case n < 0:
-	case n == u.a.Step:
+	case n == u.addr.Step:
 		r.When = "broken by this step"
-	case n < u.a.Step:
+	case n < u.addr.Step:
 		r.When, r.Step = fmt.Sprintf("◂ first broken at step %d", n), n
 	default:
 		r.When, r.Step = fmt.Sprintf("first broken at step %d ▸", n), n
@@ -102,26 +102,26 @@ func newRule(u *Run, i int) rule {
 	return r
 }
 
-// firstBroken returns the first step at which rule i is broken, or -1.
-func firstBroken(u *Run, i int) int {
-	if !u.a.Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
+// firstBrokenStep returns the first step at which rule i is broken, or -1.
+func firstBrokenStep(u *Run, i int) int {
+	if !u.addr.Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
 		return u.firstViolationStep()
 	}
 	return slices.IndexFunc(u.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
 }
 
-// addLivenessResult adds what a search of this setup has found about a property that no single schedule
-// decides. Other schedules may meet it where one does not.
+// addLivenessResult adds to r what a search of the setup has found about a property that no single
+// run decides.
 func addLivenessResult(u *Run, property string, r *rule) {
 	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
 	found, _ := u.searches.latest(u.setup)
 	switch a, _ := found.Answer(property); a.Verdict {
 	case engine.Holds:
-		*r = outcomes[engine.Holds]
+		*r = rulesByOutcome[engine.Holds]
 		r.Step, r.When = -1, withProvenance(found, found.Sentence(a))
 	case engine.Broken:
 		r.Reason = withProvenance(found, sentences.Capitalize(sentences.NotAlways))
-		r.Never = u.places.Href(address.Of(u.a.Scenario, u.setup, a.Schedule).At(0))
+		r.Never = u.places.Href(address.Of(u.addr.Scenario, u.setup, a.Schedule).At(0))
 	}
 }
 

@@ -1,7 +1,12 @@
-// Package stepview serves the page of a state. There are four kinds: of a model, of an opened file,
-// of a pair of runs and of a challenge. Each has a builder in a file page_KIND.go, which fills a
-// [Page] with plain values: [Bar], [Headline], [Stage], [Timeline] and one for each tab. X.go makes
-// such a value from a [Run], and X.templ shows it. Only handler*.go read requests and start searches.
+// Package stepview serves the step page, which shows one state of a run.
+//
+// Begin with [Handler.StepPage]. It replays the address as a [Run], and [Run.Page] builds a [Page]
+// from that. There are four kinds of page, each with a builder in page_KIND.go: a model, an opened
+// file, a pair of runs and a challenge.
+//
+// A page consists of plain values: [Bar], [Headline], [Stage], [Timeline] and one for each tab.
+// X.go makes such a value from a Run, and X.templ renders it. Only handler*.go read requests and
+// start searches.
 package stepview
 
 import (
@@ -22,19 +27,20 @@ import (
 // 2,000 events would have megabytes.
 const maxLinkedEvents = 200
 
-// Run is one replay of an address, at the step that it shows. It knows no other run.
+// Run is one replay of an address, at the step that the address shows. It knows no other run.
 //
-// trace is that of analysis, and has all steps. before and after are its views at the steps from
-// and a.Step. A builder may set the fields under "by the kind of page" before it makes any part.
+// trace has all steps, as package analysis judges them. before and after are its views at the steps
+// from and addr.Step. A builder may set the fields under "By the kind of page" before it makes any
+// part.
 type Run struct {
 	places    *places.Places
 	replays   *replays.Cache
 	source    analysis.Source // of its account
 	onFailure func(*engine.Failure)
-	a         address.Address
+	addr      address.Address
 	second    bool         // it is the second run of the address
 	setup     engine.Setup // in which the schedule is replayed
-	m         engine.Machine
+	machine   engine.Machine
 	analysis  *analysis.Run
 	trace     engine.Trace
 	from      int // the step from which changes count
@@ -46,7 +52,7 @@ type Run struct {
 	outlined                *runOutline         // see outline
 
 	// By the kind of page:
-	searches   searches           // what they have found
+	searches   searchResults      // what they have found
 	account    *analysis.Account  // of a model
 	forecast   *analysis.Forecast // that of the account
 	caption    string             // tells it from the run beside it: "as shipped"; empty: it is alone
@@ -54,14 +60,14 @@ type Run struct {
 	hidesAhead bool               // cells that foretell the result of an event are not shown
 }
 
-// searches looks up the results of setups. The zero value knows none.
-type searches struct {
+// searchResults looks up the search results of setups. The zero value knows none.
+type searchResults struct {
 	summarize func(engine.Setup) page.SearchSummary
 	lookup    func(engine.Setup) (r results.Finding, ok bool)
 }
 
 // summary returns the newest result of a setup in a line.
-func (s searches) summary(setup engine.Setup) page.SearchSummary {
+func (s searchResults) summary(setup engine.Setup) page.SearchSummary {
 	if s.summarize == nil {
 		return page.SearchSummary{}
 	}
@@ -69,7 +75,7 @@ func (s searches) summary(setup engine.Setup) page.SearchSummary {
 }
 
 // latest returns the newest result of a setup, if there is one.
-func (s searches) latest(setup engine.Setup) (results.Finding, bool) {
+func (s searchResults) latest(setup engine.Setup) (results.Finding, bool) {
 	if s.lookup == nil {
 		return results.Finding{}, false
 	}
@@ -85,87 +91,115 @@ func NewRun(p *places.Places, r *replays.Cache, a address.Address, onFailure fun
 func newRun(p *places.Places, r *replays.Cache, a address.Address, second bool, onFailure func(*engine.Failure)) *Run {
 	run := analysis.ReplayWith(r.Replay, a.Alone(second))
 	t, from := run.Trace, max(0, a.Step-1)
-	return &Run{places: p, replays: r, source: r.Known(), onFailure: onFailure, a: a, second: second, setup: run.Setup, m: t.Machine,
+	return &Run{places: p, replays: r, source: r.Known(), onFailure: onFailure, addr: a, second: second, setup: run.Setup, machine: t.Machine,
 		analysis: run, trace: t, from: from, before: t.View(from), after: t.View(a.Step)}
 }
 
 // Trace returns the replayed run.
 func (u *Run) Trace() engine.Trace { return u.trace }
 
-// Setup returns the one in which the schedule is replayed.
+// Setup returns the setup in which the schedule is replayed.
 func (u *Run) Setup() engine.Setup { return u.setup }
 
 // State returns the state that is shown.
-func (u *Run) State() engine.State { return u.trace.Steps[u.a.Step].State }
+func (u *Run) State() engine.State { return u.trace.Steps[u.addr.Step].State }
 
 // Sentence returns the event of the step that is shown, in words.
 func (u *Run) Sentence() string {
-	if u.a.Step == 0 {
+	if u.addr.Step == 0 {
 		return "The start"
 	}
-	return u.trace.Words(u.a.Step).Sentence
+	return u.trace.Words(u.addr.Step).Sentence
 }
 
-// first returns the view of the first run.
-func (u *Run) first() engine.View {
+// firstRunView returns the view of the first run.
+func (u *Run) firstRunView() engine.View {
 	if u.second {
-		return engine.Replay(u.a.Setup.Machine(), u.a.Schedule[:u.a.Step]).View(u.a.Step)
+		return engine.Replay(u.addr.Setup.Machine(), u.addr.Schedule[:u.addr.Step]).View(u.addr.Step)
 	}
 	return u.after
 }
 
 // Digest returns the code of the shown state in a link.
-func (u *Run) Digest() string { return u.a.DigestOf(u.first()) }
+func (u *Run) Digest() string { return u.addr.DigestOf(u.firstRunView()) }
 
 // Stamped returns the address of the state with the model's revision and the digest.
-func (u *Run) Stamped() address.Address { return u.a.At(u.a.Step).Stamped(u.Digest()) }
+func (u *Run) Stamped() address.Address { return u.addr.At(u.addr.Step).Stamped(u.Digest()) }
 
-// try fills a part of the page. If the model fails there, the rest of the page stays whole, and ok
-// is false.
-func (u *Run) try(do func()) (ok bool) {
+// tryPart calls do, which fills a part of the page. If the model fails there, it reports the
+// failure and returns false, and the rest of the page stays intact.
+func (u *Run) tryPart(do func()) (ok bool) {
 	f := engine.Contain(do)
 	if f != nil {
-		u.onFailure(f.In(u.a.Scenario.ID))
+		u.onFailure(f.In(u.addr.Scenario.ID))
 	}
 	return f == nil
 }
 
-// long reports whether each control would repeat a long address. That of a recorded run is
-// short: it has the file and the step.
-func (u *Run) long() bool {
-	return u.a.Scenario.Origin.CanBranch() && len(u.a.Schedule) > maxLinkedEvents
+// isLong reports whether the address is too long to repeat in every link. That of a recorded run
+// never is, since it has only the file and the step.
+func (u *Run) isLong() bool {
+	return u.addr.Scenario.Origin.CanBranch() && len(u.addr.Schedule) > maxLinkedEvents
 }
 
-// link leads to another address, by a button of the form in a long run.
+// link returns a link to an address. In a long run it is a button of the page's form with the given
+// value.
 func (u *Run) link(a address.Address, button string) page.Link {
-	if u.long() {
+	if u.isLong() {
 		return page.Link{Go: button}
 	}
 	return page.Link{Href: u.places.Href(a)}
 }
 
-// to leads to a step of the run.
-func (u *Run) to(n int) page.Link { return u.link(u.a.At(n), fmt.Sprintf("k.%d", n)) }
+// stepLink returns the link to step n of the run.
+func (u *Run) stepLink(n int) page.Link { return u.link(u.addr.At(n), fmt.Sprintf("k.%d", n)) }
 
-// presetButton leads to a preset. It leads nowhere if there is none of that name.
+// presetButton returns a button that opens a preset, or the zero button if there is no such preset.
 func (u *Run) presetButton(label, preset string) button {
-	if at, ok := u.places.Preset(u.a.Scenario, preset); ok {
+	if at, ok := u.places.Preset(u.addr.Scenario, preset); ok {
 		return button{label: label, link: page.Link{Href: u.places.Href(at)}}
 	}
 	return button{}
 }
 
-// button begins what a button does to this run, if it is the second one.
-func (u *Run) button() string {
+// movePrefix returns the prefix of the form values that act on this run: "w." for the second run,
+// and "" otherwise.
+func (u *Run) movePrefix() string {
 	if u.second {
 		return "w."
 	}
 	return ""
 }
 
-// look leads to the two runs of an address, shown in another way.
-func (u *Run) look(run string) page.Link {
-	l := u.a.Look
+// lookLink returns the link to another way of showing the two runs of the address.
+func (u *Run) lookLink(run string) page.Link {
+	l := u.addr.Look
 	l.Run = run
-	return u.link(u.a.Looking(l), "x."+run)
+	return u.link(u.addr.Looking(l), "x."+run)
 }
+
+// cellIndex finds the cells of one view in constant time. The view of an opened file may have a
+// hundred thousand of them. The zero value is ready to use.
+type cellIndex map[string]*engine.Cell
+
+// find is like [engine.View.Cell]. Each call must give the same view.
+func (x *cellIndex) find(v engine.View, key string) (engine.Cell, bool) {
+	if *x == nil {
+		*x = cellIndex{}
+		for c := range v.Cells() {
+			if full := c.Full(); (*x)[full] == nil {
+				(*x)[full] = c.Cell
+			}
+		}
+	}
+	if cell := (*x)[key]; cell != nil {
+		return *cell, true
+	}
+	return engine.Cell{}, false
+}
+
+// cellAfter returns a cell of the step that is shown.
+func (u *Run) cellAfter(key string) (engine.Cell, bool) { return u.afterCells.find(u.after, key) }
+
+// cellBefore returns a cell of the step from which changes count.
+func (u *Run) cellBefore(key string) (engine.Cell, bool) { return u.beforeCells.find(u.before, key) }

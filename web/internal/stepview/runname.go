@@ -17,8 +17,8 @@ func runName(u *Run) string {
 	if !ok {
 		return "Your run"
 	}
-	at, _ := u.places.Preset(u.a.Scenario, preset.Name)
-	report, _ := u.places.Preset(u.a.Scenario, engine.ReportPresetName)
+	at, _ := u.places.Preset(u.addr.Scenario, preset.Name)
+	report, _ := u.places.Preset(u.addr.Scenario, engine.ReportPresetName)
 	switch title := sentences.Capitalize(preset.Title); {
 	case at.Setup == u.setup && !preset.IsReport():
 		return title
@@ -33,15 +33,15 @@ func runName(u *Run) string {
 // not make it another run.
 func followedPreset(u *Run) (found engine.Preset, ok bool) {
 	longest := 0
-	for _, preset := range u.a.Scenario.Presets {
-		if preset.Name == u.a.Preset {
+	for _, preset := range u.addr.Scenario.Presets {
+		if preset.Name == u.addr.Preset {
 			return preset, true
 		}
 	}
-	for _, preset := range u.a.Scenario.Presets {
-		at, _ := u.places.Preset(u.a.Scenario, preset.Name)
+	for _, preset := range u.addr.Scenario.Presets {
+		at, _ := u.places.Preset(u.addr.Scenario, preset.Name)
 		n := len(at.Schedule)
-		if n < longest || n == longest && at.Setup != u.setup || n == 0 || n > len(u.a.Schedule) || !slices.Equal(at.Schedule, u.a.Schedule[:n]) {
+		if n < longest || n == longest && at.Setup != u.setup || n == 0 || n > len(u.addr.Schedule) || !slices.Equal(at.Schedule, u.addr.Schedule[:n]) {
 			continue
 		}
 		if fix.Settings(at.Setup, u.setup) == "" && isFairAfter(u, n) && (n > longest || !found.IsReport()) {
@@ -75,8 +75,8 @@ type runList struct {
 }
 
 func newRunList(u *Run) runList {
-	s := u.a.Scenario
-	list := runList{own: u.places.Href(address.Of(s, s.Default(), nil)), first: firstRuns(u.places.Runs(s))}
+	s := u.addr.Scenario
+	list := runList{own: u.places.Href(address.Of(s, s.Default(), nil)), first: featuredRuns(u.places.Runs(s))}
 	for _, g := range u.places.Runs(s) {
 		g.Items = slices.DeleteFunc(slices.Clone(g.Items), func(item page.MenuItem) bool {
 			return slices.ContainsFunc(list.first, func(first page.MenuItem) bool { return first.Label == item.Label })
@@ -88,8 +88,8 @@ func newRunList(u *Run) runList {
 	return list
 }
 
-// firstRuns returns one preset of each kind in presetKinds. A report with few presets gets all.
-func firstRuns(groups []page.MenuGroup) []page.MenuItem {
+// featuredRuns returns one preset of each kind in presetKinds. A report with few presets gets all.
+func featuredRuns(groups []page.MenuGroup) []page.MenuItem {
 	var all, first []page.MenuItem
 	for _, g := range groups {
 		all = append(all, g.Items...)

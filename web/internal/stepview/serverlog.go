@@ -11,7 +11,7 @@ type serverLog struct {
 	lines   []loggedLine
 }
 
-// loggedLine is a line of the server log.
+// loggedLine is one line of the server log.
 type loggedLine struct {
 	level, text string
 	step        int
@@ -30,9 +30,9 @@ func newServerLogs(runs []*Run) []serverLog {
 // first, and the lines of one step keep their order.
 func loggedLines(u *Run) []loggedLine {
 	var all []loggedLine
-	for n := u.a.Step; n > 0 && len(all) < maxLogLines; n-- {
+	for n := u.addr.Step; n > 0 && len(all) < maxLogLines; n-- {
 		for _, line := range u.trace.Steps[n].Effects.Log {
-			all = append(all, loggedLine{string(line.Level), u.a.Scenario.Written(line), n, n == u.a.Step})
+			all = append(all, loggedLine{string(line.Level), u.addr.Scenario.Written(line), n, n == u.addr.Step})
 		}
 	}
 	return all

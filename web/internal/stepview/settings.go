@@ -44,9 +44,9 @@ func newSettingsPanel(u *Run, switches []engine.Switch) settingsPanel {
 }
 
 func newSetting(u *Run, sw engine.Switch) setting {
-	s := setting{key: sw.Key, title: settingTitle(u, sw), isChanged: isChanged(u, sw), absence: setupwords.Spell(u.a.Scenario, absent(u, sw))}
+	s := setting{key: sw.Key, title: settingTitle(u, sw), isChanged: isNonDefault(u, sw), absence: setupwords.Spell(u.addr.Scenario, absenceReason(u, sw))}
 	for _, o := range sw.Choices {
-		s.choices = append(s.choices, settingChoice{o.Key, o.Title, explanation(sw, o), u.setup.Is(sw.Key, o.Key)})
+		s.choices = append(s.choices, settingChoice{o.Key, o.Title, choiceExplanation(sw, o), u.setup.Is(sw.Key, o.Key)})
 	}
 	return s
 }
@@ -66,7 +66,7 @@ func panelSettings(u *Run, all []engine.Switch) []engine.Switch {
 // splitSettings returns the settings that the report is about, and the others. The first are those
 // that the report's own run changes, and then those that most of its other runs change.
 func splitSettings(u *Run, all []engine.Switch) (main, others []engine.Switch) {
-	s := u.a.Scenario
+	s := u.addr.Scenario
 	weights := map[string]int{}
 	for _, preset := range s.Presets {
 		at, ok := u.places.Preset(s, preset.Name)
@@ -95,19 +95,20 @@ func splitSettings(u *Run, all []engine.Switch) (main, others []engine.Switch) {
 	})
 }
 
-func isChanged(u *Run, sw engine.Switch) bool { return !u.setup.Is(sw.Key, sw.Choices[0].Key) }
+func isNonDefault(u *Run, sw engine.Switch) bool { return !u.setup.Is(sw.Key, sw.Choices[0].Key) }
 
-// settingTitle names a setting, or a switch with its component.
+// settingTitle returns the title of a setting, or of a switch with its component.
 func settingTitle(u *Run, sw engine.Switch) string {
 	if sw.Component != "" {
-		return u.a.Scenario.TitleOf(sw.Component) + ": " + sw.Title
+		return u.addr.Scenario.TitleOf(sw.Component) + ": " + sw.Title
 	}
 	return u.capitalize(sw.Title)
 }
 
-// explanation says what a choice means. One without a note, such as "off", is explained by what
-// the first other choice would do. A note stays as written, since it may be the name of a property.
-func explanation(sw engine.Switch, choice engine.Option) string {
+// choiceExplanation returns what a choice means. One without a note, such as "off", is explained by
+// what the first other choice would do. A note stays as written, since it may be the name of a
+// property.
+func choiceExplanation(sw engine.Switch, choice engine.Option) string {
 	if i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Note != "" }); choice.Note == "" && i >= 0 {
 		return "with “" + sw.Choices[i].Title + "”: " + sw.Choices[i].Note
 	}

@@ -12,64 +12,65 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Share returns how to come back to the state. link is its whole address.
+// Share returns the ways to share the state: its link, a command and the exports. link is its full
+// URL.
 func (u *Run) Share(link string, short page.ShortForm) page.Share {
-	s := page.Share{Link: link, Digest: u.after.Digest(), Short: short, OfFile: u.a.Scenario.FromFile(), Save: u.places.Path("/s/" + u.a.Scenario.ID + "/export")}
+	s := page.Share{Link: link, Digest: u.after.Digest(), Short: short, OfFile: u.addr.Scenario.FromFile(), Save: u.places.Path("/s/" + u.addr.Scenario.ID + "/export")}
 	if !s.OfFile {
-		s.Command = command(u)
+		s.Command = stepCommand(u)
 	}
 	for _, e := range export.Formats() {
 		if e.Name != "repro" || !s.OfFile { // a file names no code to test
-			s.Formats = append(s.Formats, page.Option{Value: e.Name, Label: e.TitleFor(u.a.Scenario)})
+			s.Formats = append(s.Formats, page.Option{Value: e.Name, Label: e.TitleFor(u.addr.Scenario)})
 		}
 	}
 	return s
 }
 
-// command prints the state in a terminal.
-func command(u *Run) string {
-	words := []string{u.places.Executable, "step", u.a.Scenario.ID}
-	events := u.a.Schedule[:u.a.Step]
-	preset, _ := u.places.Preset(u.a.Scenario, u.a.Preset)
+// stepCommand returns the command line that prints the state in a terminal.
+func stepCommand(u *Run) string {
+	words := []string{u.places.Executable, "step", u.addr.Scenario.ID}
+	events := u.addr.Schedule[:u.addr.Step]
+	preset, _ := u.places.Preset(u.addr.Scenario, u.addr.Preset)
 	switch {
-	case u.a.Preset != "" && u.a.Step == u.trace.Len() && u.a.String() == preset.At(u.a.Step).String():
-		words, events = append(words, "-p", u.a.Preset), nil
-	case u.setup == u.a.Scenario.Default():
+	case u.addr.Preset != "" && u.addr.Step == u.trace.Len() && u.addr.String() == preset.At(u.addr.Step).String():
+		words, events = append(words, "-p", u.addr.Preset), nil
+	case u.setup == u.addr.Scenario.Default():
 	case u.setup.Name() != "":
 		words = append(words, "--setup", u.setup.Name())
 	default:
 		var set []string
-		for _, c := range u.setup.Against(u.a.Scenario.Default()) {
+		for _, c := range u.setup.Against(u.addr.Scenario.Default()) {
 			set = append(set, fmt.Sprintf("%s=%s", c.Key, c.Choice))
 		}
 		words = append(words, "--set", strings.Join(set, ","))
 	}
 	if len(events) > 0 {
-		words = append(words, u.a.Scenario.Codes(events))
+		words = append(words, u.addr.Scenario.Codes(events))
 	}
 	return strings.Join(words, " ")
 }
 
-// notices returns what the reader must know about the address and its schedule.
-func notices(u *Run) []page.Notice {
+// addressNotices returns what the reader must know about the address and its schedule.
+func addressNotices(u *Run) []page.Notice {
 	var all []page.Notice
 	say := func(format string, args ...any) { all = append(all, page.Notice{Text: fmt.Sprintf(format, args...)}) }
-	s := u.a.Scenario
-	for _, n := range slices.Concat(s.Warnings, []string{u.a.Lost}, u.a.Notes) {
+	s := u.addr.Scenario
+	for _, n := range slices.Concat(s.Warnings, []string{u.addr.Lost}, u.addr.Notes) {
 		if n != "" {
 			say("%s", n)
 		}
 	}
 	if len(s.Traces) > 0 {
-		all = append(all, traceChoice(u))
+		all = append(all, traceChoiceNotice(u))
 	}
-	for _, notice := range u.a.Staleness(u.first()) {
+	for _, notice := range u.addr.Staleness(u.firstRunView()) {
 		say("%s", notice)
 	}
-	if u.a.Unknown != nil {
+	if u.addr.Unknown != nil {
 		const most = 20
 		say("The run stops after step %d. %s does not know the next event. Left out:", u.trace.Len(), s.Issue)
-		for _, name := range cut(u.a.Unknown, most) {
+		for _, name := range truncateList(u.addr.Unknown, most) {
 			all[len(all)-1].Items = append(all[len(all)-1].Items, engine.Quote(name))
 		}
 	}
@@ -79,10 +80,11 @@ func notices(u *Run) []page.Notice {
 	return all
 }
 
-// traceChoice links to the traces of the file. Of very many it has those around this one.
-func traceChoice(u *Run) page.Notice {
+// traceChoiceNotice returns a notice with links to the traces of the file, at most 50 on either
+// side of this one.
+func traceChoiceNotice(u *Run) page.Notice {
 	const around = 50
-	s := u.a.Scenario
+	s := u.addr.Scenario
 	current := slices.IndexFunc(s.Traces, func(t engine.FileTrace) bool { return t.ID == s.ID })
 	choice := page.Notice{Text: "Choose another trace"}
 	for i := max(0, current-around); i < min(len(s.Traces), current+around); i++ {
@@ -92,9 +94,9 @@ func traceChoice(u *Run) page.Notice {
 	return choice
 }
 
-// notedAddress returns what a note keeps of the address: the run, the step and the stamp.
-func notedAddress(u *Run) address.Address {
-	at := address.Of(u.a.Scenario, u.setup, u.a.Schedule)
-	at.Preset = u.a.Preset
-	return at.At(u.a.Step).Stamped(u.after.Digest())
+// addressForNote returns what a note keeps of the address: the run, the step and the stamp.
+func addressForNote(u *Run) address.Address {
+	at := address.Of(u.addr.Scenario, u.setup, u.addr.Schedule)
+	at.Preset = u.addr.Preset
+	return at.At(u.addr.Step).Stamped(u.after.Digest())
 }

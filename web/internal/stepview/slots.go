@@ -18,7 +18,7 @@ const (
 // slotPlan says where the events of one node stand. It is the same in all states of a setup.
 type slotPlan struct {
 	slots     []plannedSlot
-	hasFaults bool // that have no slot
+	hasFaults bool // the node has faults that get no slot
 }
 
 // plannedSlot is the place of one kind of event.
@@ -39,13 +39,13 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle st
 			slot.events = append(slot.events, takeEvents(&rest, func(e engine.EventInfo) bool { return e.Action == action })...)
 		}
 		if len(slot.events) > 0 {
-			slot.idle = cmp.Or(slot.idle, spaced(slot.events[0].Action))
+			slot.idle = cmp.Or(slot.idle, hyphensToSpaces(slot.events[0].Action))
 			plan.slots = append(plan.slots, slot)
 		}
 	}
 	plan.hasFaults = len(takeEvents(&rest, func(e engine.EventInfo) bool { return e.Sign == engine.Fault })) > 0
-	for _, same := range grouped(rest, func(e engine.EventInfo) string { return e.Action }) {
-		plan.slots = append(plan.slots, plannedSlot{events: same, idle: spaced(same[0].Action)})
+	for _, same := range groupBy(rest, func(e engine.EventInfo) string { return e.Action }) {
+		plan.slots = append(plan.slots, plannedSlot{events: same, idle: hyphensToSpaces(same[0].Action)})
 	}
 	if len(plan.slots) > maxSlots {
 		last := plannedSlot{idle: "nothing else"}
@@ -102,8 +102,8 @@ func takeEvents(all *[]engine.EventInfo, matches func(engine.EventInfo) bool) (t
 	return taken
 }
 
-// spaced returns the name of an action as words.
-func spaced(action string) string { return strings.ReplaceAll(action, "-", " ") }
+// hyphensToSpaces returns the name of an action as words.
+func hyphensToSpaces(action string) string { return strings.ReplaceAll(action, "-", " ") }
 
 // withoutSubject returns a sentence without the node's name in front.
 func withoutSubject(sentence, nodeTitle string) string {

@@ -69,7 +69,7 @@ func TestFillSlots(t *testing.T) {
 		for _, info := range eventInfos(c.can) {
 			n.can = append(n.can, Event{Choice: engine.Choice{Event: info}, Ahead: info.Code == c.planned, label: c.labels[info.Code]})
 		}
-		n.fill(plan, true)
+		n.fillSlots(plan, true)
 		var shown []string
 		for _, slot := range n.slots {
 			code := "-"

@@ -1,10 +1,12 @@
 package stepview
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
 
+	"interleave/engine/analysis"
 	"interleave/engine/fix"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
@@ -33,27 +35,28 @@ func singleStage(drawing, legend templ.Component) Stage {
 // Stage returns the drawing of the step that is shown.
 func (u *Run) Stage() *stage.Stage {
 	if u.drawn == nil {
-		u.drawn = stage.New(u.a.Scenario, u.trace, u.a.Step, u.from)
+		u.drawn = stage.New(u.addr.Scenario, u.trace, u.addr.Step, u.from)
 	}
 	return u.drawn
 }
 
-// controlledStage returns a copy of the stage that a builder may change, and its options.
-func controlledStage(u *Run) (stage.Stage, stage.Options) {
-	o := stage.Options{ID: strings.ReplaceAll(u.button(), ".", "-")}
+// stageWithControls returns a copy of the stage that a builder may change, and its options.
+func stageWithControls(u *Run) (stage.Stage, stage.Options) {
+	o := stage.Options{ID: strings.ReplaceAll(u.movePrefix(), ".", "-")}
 	o.Head = func(n scene.Node) templ.Component { return newVersionControls(u, n.Key).render() }
-	o.Attrs = func(item scene.Item) templ.Attributes { return askAttrs(u, item) }
-	if u.a.Look.Key != "" {
+	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(u, item) }
+	if u.addr.Look.Key != "" {
 		o.Focus = func(key string) bool {
 			cell, _ := u.cellAfter(key)
-			return u.follows(cell)
+			return u.isCellFollowed(cell)
 		}
 	}
 	return *u.Stage(), o
 }
 
-// askAttrs lets a reader put the value of an item into a question.
-func askAttrs(u *Run, item scene.Item) templ.Attributes {
+// itemConditionAttributes returns the attributes that let a reader add the value of an item to a
+// question.
+func itemConditionAttributes(u *Run, item scene.Item) templ.Attributes {
 	if len(item.Cells) == 0 {
 		return nil
 	}
@@ -61,5 +64,23 @@ func askAttrs(u *Run, item scene.Item) templ.Attributes {
 	if !ok {
 		return nil
 	}
-	return asking(u.isCondition(item.Cells[0], cell))
+	return conditionAttributes(u.equalsCondition(item.Cells[0], cell))
+}
+
+// legend returns the legend of the page's drawings, bands and events.
+func (p *Page) legend(drawn stage.Signs) templ.Component {
+	signs := drawn
+	for _, u := range p.Runs {
+		signs |= u.bandTo(p.position.last).Signs()
+	}
+	if slices.ContainsFunc(p.Next, func(e Event) bool { return e.Breaks != "" }) {
+		signs |= stage.SignBreaking
+	}
+	labels := slices.DeleteFunc(slices.Clone(labelsByUrgency), func(label analysis.Label) bool {
+		return !slices.ContainsFunc(p.Next, func(e Event) bool { return e.label == label || e.Second != nil && e.Second.label == label })
+	})
+	if len(labels) == 0 {
+		return signs.Legend()
+	}
+	return templ.Join(signs.Legend(), labelLegend(labels))
 }

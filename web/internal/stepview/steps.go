@@ -21,20 +21,20 @@ type Steps struct {
 	branches *branchList
 	effects  *effects
 	edits    []edit
-	action   *string // of the step of a file, as its specification has it; nil: it is the start
+	action   *string // the step's action in the specification of a file; nil at the start
 }
 
 func newSteps(runs []*Run, at position) Steps {
-	u, sc := runs[0], runs[0].a.Scenario
-	s := Steps{start: at.control(0), end: at.control(at.last)}
-	if ahead := u.trace.Len() - u.a.Step; ahead > 0 && !u.hidesAhead && sc.Origin.CanBranch() {
-		s.forget = button{label: "Forget " + sentences.Count(ahead, "step", "steps") + " ahead", link: u.link(u.a.Dropped(), "drop")}
+	u, sc := runs[0], runs[0].addr.Scenario
+	s := Steps{start: at.controlTo(0), end: at.controlTo(at.last)}
+	if ahead := u.trace.Len() - u.addr.Step; ahead > 0 && !u.hidesAhead && sc.Origin.CanBranch() {
+		s.forget = button{label: "Forget " + sentences.Count(ahead, "step", "steps") + " ahead", link: u.link(u.addr.Dropped(), "drop")}
 	}
-	if !u.long() || u.a.Look.Diagram { // drawing walks through the whole run, at every step
+	if !u.isLong() || u.addr.Look.Diagram { // drawing walks through the whole run, at every step
 		s.diagram = newDiagram(u)
 	}
 	for _, r := range runs {
-		if sentence := missedSentence(r); sentence != "" {
+		if sentence := skippedStepsSentence(r); sentence != "" {
 			s.missed = append(s.missed, sentence)
 		}
 	}
@@ -44,18 +44,18 @@ func newSteps(runs []*Run, at position) Steps {
 	return s
 }
 
-// missedSentence says which events of the run did not happen, or is empty.
-func missedSentence(u *Run) string {
+// skippedStepsSentence returns a sentence that lists the steps whose event did not happen, or "".
+func skippedStepsSentence(u *Run) string {
 	const most = 10
 	if len(u.outline().missed) == 0 {
 		return ""
 	}
-	steps := missed(u.trace)
-	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(u.caption, "here")), len(steps), cut(steps, most))
+	steps := skippedSteps(u.trace)
+	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(u.caption, "here")), len(steps), truncateList(steps, most))
 }
 
-// missed returns the steps of a run whose event did not happen.
-func missed(t engine.Trace) []string {
+// skippedSteps returns the steps of a run whose event did not happen.
+func skippedSteps(t engine.Trace) []string {
 	var steps []string
 	for n := 1; n <= t.Len(); n++ {
 		if !t.Steps[n].Happened() {
@@ -65,8 +65,8 @@ func missed(t engine.Trace) []string {
 	return steps
 }
 
-// cut keeps a list short and says how much is left out.
-func cut(all []string, most int) []string {
+// truncateList returns at most most items, followed by a count of the rest.
+func truncateList(all []string, most int) []string {
 	if len(all) <= most {
 		return all
 	}

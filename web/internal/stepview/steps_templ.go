@@ -182,7 +182,7 @@ func stepsTab(s Steps) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = changedStep(s.edits).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = stepEditButtons(s.edits).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -9,13 +9,13 @@ import (
 // queryFold is the ID of "Can this happen?" in the tab "Values".
 const queryFold = "asks"
 
-// Tabs are the panels under the stage.
+// Tabs holds the panels under the stage.
 type Tabs struct {
 	all  []tab
 	open string // the ID of one, or queryFold
 }
 
-// tab is one of them. Its content is built only when it is sent.
+// tab is one panel. Its content is built only when it is sent.
 type tab struct {
 	id, label string
 	content   func() templ.Component
@@ -54,7 +54,7 @@ func (p *Page) stepsTab(complete func(*Steps)) tab {
 
 // addressedTab returns the ID of the tab that the address is about, or else the page's default.
 func (p *Page) addressedTab() string {
-	switch look := p.Run.a.Look; {
+	switch look := p.Run.addr.Look; {
 	case look.Diagram:
 		return "steps"
 	case p.Query != nil && p.Query.Text != "":

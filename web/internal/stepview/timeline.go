@@ -45,13 +45,13 @@ type bandRow struct {
 func newTimeline(at position, runs []*Run) Timeline {
 	u := runs[0]
 	band := u.bandTo(at.last)
-	t := Timeline{step: at.step, own: at.own, last: at.last, back: at.control(at.step - 1), next: at.control(at.step + 1),
+	t := Timeline{step: at.step, own: at.own, last: at.last, back: at.controlTo(at.step - 1), next: at.controlTo(at.step + 1),
 		marks: newLandmarks(at, runs, band), x: band.X(at.step), tailX: band.X(at.own), lastX: band.X(at.last)}
 	if !u.hidesAhead {
-		t.player = &player{nextBreak(u), stops(t.marks), changedKeys(u)}
+		t.player = &player{nextBreakingStep(u), pauseSteps(t.marks), changedCellKeys(u)}
 	}
 	for _, key := range timelineLanes(runs) { // of two runs, the second is the one that has more to do
-		t.lanes = append(t.lanes, lane{u.a.Scenario.TitleOf(key), dotPaths(runs[len(runs)-1], key, at.last)})
+		t.lanes = append(t.lanes, lane{u.addr.Scenario.TitleOf(key), dotPaths(runs[len(runs)-1], key, at.last)})
 	}
 	for _, r := range runs {
 		t.bands = append(t.bands, bandRow{cmp.Or(r.caption, band.Label()), r.bandTo(at.last)})
@@ -59,18 +59,18 @@ func newTimeline(at position, runs []*Run) Timeline {
 	return t
 }
 
-// lanes returns the components that have events in this setup or in the schedule,
-// in the scenario's order.
-func lanes(u *Run) []string {
+// activeComponents returns the components that have events in this setup or in the schedule, in the
+// scenario's order.
+func activeComponents(u *Run) []string {
 	has := map[string]bool{}
-	for _, e := range u.m.Events() {
+	for _, e := range u.machine.Events() {
 		has[e.Component] = has[e.Component] || e.Absent == ""
 	}
 	for actor := range u.outline().stepsOf {
 		has[actor] = true
 	}
 	var lanes []string
-	for _, c := range u.a.Scenario.Components {
+	for _, c := range u.addr.Scenario.Components {
 		if has[c.Key] {
 			lanes = append(lanes, c.Key)
 		}
@@ -106,7 +106,7 @@ func (u *Run) bandTo(last int) *stage.Band {
 
 // timelineLanes returns the components that have a line of dots. One empty key stands for all.
 func timelineLanes(runs []*Run) []string {
-	if lanes := lanes(runs[0]); len(lanes) > 0 && len(lanes)+len(runs) <= maxLanes {
+	if lanes := activeComponents(runs[0]); len(lanes) > 0 && len(lanes)+len(runs) <= maxLanes {
 		return lanes
 	}
 	return []string{""}
@@ -124,18 +124,19 @@ type runOutline struct {
 	breaking []int // the steps that break a rule
 }
 
+// outline returns the summary of all steps, which is cached.
 func (u *Run) outline() *runOutline {
 	if u.outlined == nil {
-		u.outlined = replays.Summary(u.replays, u.setup, u.a.Schedule, func() *runOutline { return newOutline(u) })
+		u.outlined = replays.Summary(u.replays, u.setup, u.addr.Schedule, func() *runOutline { return newOutline(u) })
 	}
 	return u.outlined
 }
 
 // newOutline walks through the run and its tail. Of a model, only harm counts as breaking.
 func newOutline(u *Run) *runOutline {
-	o, events, t := &runOutline{stepsOf: map[string][]int{}}, u.m.Events(), u.trace
+	o, events, t := &runOutline{stepsOf: map[string][]int{}}, u.machine.Events(), u.trace
 	if u.forecast == nil {
-		o.band = stage.NewBand(u.a.Scenario, t)
+		o.band = stage.NewBand(u.addr.Scenario, t)
 	} else if !u.hidesAhead {
 		t = u.forecast.Trace
 	}
@@ -160,7 +161,7 @@ func dotPaths(u *Run, component string, end int) map[string][]byte {
 	o, band := u.outline(), u.bandTo(end)
 	paths, before := map[string][]byte{}, map[string]int{}
 	add := func(n int) {
-		if kind, x := dot(u, n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
+		if kind, x := dotKind(u, n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
 			paths[kind], before[kind] = fmt.Appendf(paths[kind], "M%d 5h.01", x), x/apart
 		}
 	}
@@ -173,7 +174,7 @@ func dotPaths(u *Run, component string, end int) map[string][]byte {
 	}
 	last := -1
 	for _, n := range steps {
-		if x := band.X(n) / apart; n <= end && (x != last || n == u.a.Step || o.standsOut(n)) {
+		if x := band.X(n) / apart; n <= end && (x != last || n == u.addr.Step || o.standsOut(n)) {
 			last = x
 			add(n)
 		}
@@ -188,42 +189,42 @@ func (o *runOutline) standsOut(n int) bool {
 	return isMissed || isBreaking
 }
 
-// dot returns the kind of a step.
-func dot(u *Run, n int) string {
+// dotKind returns the entry of dotKinds for step n.
+func dotKind(u *Run, n int) string {
 	_, isBreaking := slices.BinarySearch(u.outline().breaking, n)
 	_, isMissed := slices.BinarySearch(u.outline().missed, n)
 	switch {
-	case n == u.a.Step && isBreaking:
+	case n == u.addr.Step && isBreaking:
 		return "now bad"
-	case n == u.a.Step:
+	case n == u.addr.Step:
 		return "now"
 	case isBreaking:
 		return "bad"
 	case isMissed:
 		return "missed"
-	case n > u.a.Step:
+	case n > u.addr.Step:
 		return "ahead"
 	}
 	return "done"
 }
 
-// percent returns a position in the band as a share of its width.
-func percent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }
+// bandPercent returns a position in the band as a share of its width.
+func bandPercent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }
 
-// nextBreak returns the next step that breaks a rule; 0: none does.
-func nextBreak(u *Run) int {
+// nextBreakingStep returns the next step that breaks a rule; 0: none does.
+func nextBreakingStep(u *Run) int {
 	for _, n := range u.outline().breaking {
-		if n > u.a.Step {
+		if n > u.addr.Step {
 			return n
 		}
 	}
 	return 0
 }
 
-// changedKeys returns those of the cells that the step has changed.
-func changedKeys(u *Run) string {
+// changedCellKeys returns the keys of the cells that the step has changed, separated by spaces.
+func changedCellKeys(u *Run) string {
 	var keys []string
-	for _, c := range u.trace.Changes(u.a.Step) {
+	for _, c := range u.trace.Changes(u.addr.Step) {
 		keys = append(keys, c.Key)
 	}
 	return strings.Join(keys, " ")

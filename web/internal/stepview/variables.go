@@ -26,14 +26,14 @@ type variable struct {
 	isPinned, isHidden bool
 }
 
-// variables lists the variables of the opened file by name.
-func variables(u *Run) []variable {
-	choices, pinned := map[string]string{}, u.a.Look.Pinned()
+// fileVariables returns the variables of the opened file, sorted by name.
+func fileVariables(u *Run) []variable {
+	choices, pinned := map[string]string{}, u.addr.Look.Pinned()
 	for _, a := range u.setup.All() {
 		choices[a.Key] = a.Choice
 	}
 	var all []variable
-	for i, v := range recorded.Variables(u.a.Scenario) {
+	for i, v := range recorded.Variables(u.addr.Scenario) {
 		all = append(all, variable{v, i + 1, slices.Contains(pinned, i+1), choices[v.HideKey] == "on"})
 	}
 	slices.SortStableFunc(all, func(a, b variable) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
@@ -50,7 +50,7 @@ type variableBar struct {
 
 func newVariableBar(u *Run) variableBar {
 	choices, current := processChoices(u)
-	return variableBar{u.form(), u.a.Look, settingItems(processSetting, choices, current), variables(u)}
+	return variableBar{u.addressForm(), u.addr.Look, settingItems(processSetting, choices, current), fileVariables(u)}
 }
 
 // settingItems returns the choices of a setting as a menu.
@@ -62,7 +62,7 @@ func settingItems(key string, choices []engine.Option, current string) []menuIte
 	return all
 }
 
-// pinMove and hideMove return the values of the buttons that toggle a choice.
+// pinMove returns the value of the button that pins or unpins the variable.
 func (v variable) pinMove() string { return "pin." + strconv.Itoa(v.number) }
 
 func (v variable) hideMove() string {
@@ -93,21 +93,21 @@ func variablesLabel(all []variable) string {
 
 // processChoices returns the ways to find the processes, and the one in use.
 func processChoices(u *Run) (all []engine.Option, current string) {
-	i := slices.IndexFunc(u.a.Scenario.Settings, func(s engine.Switch) bool { return s.Key == processSetting })
-	return u.a.Scenario.Settings[i].Choices, u.setup.Get(processSetting)
+	i := slices.IndexFunc(u.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == processSetting })
+	return u.addr.Scenario.Settings[i].Choices, u.setup.Get(processSetting)
 }
 
 // nameChoices returns the ways to name the steps, and the one in use. Most files have none.
 func nameChoices(u *Run) (all []engine.Option, current string) {
-	i := slices.IndexFunc(u.a.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.NamesSetting })
+	i := slices.IndexFunc(u.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.NamesSetting })
 	if i < 0 {
 		return nil, ""
 	}
-	return u.a.Scenario.Settings[i].Choices, u.setup.Get(recorded.NamesSetting)
+	return u.addr.Scenario.Settings[i].Choices, u.setup.Get(recorded.NamesSetting)
 }
 
-// namesLabel says where the names of the steps come from.
-func namesLabel(choices []engine.Option, current string) string {
+// stepNamesLabel returns a label that says where the names of the steps come from.
+func stepNamesLabel(choices []engine.Option, current string) string {
 	o := choices[slices.IndexFunc(choices, func(o engine.Option) bool { return o.Key == current })]
 	switch {
 	case o.Note != "":
@@ -118,7 +118,8 @@ func namesLabel(choices []engine.Option, current string) string {
 	return "Named by " + o.Title
 }
 
-// applyVariableMove returns where these lead. ok is false for any other move.
+// applyVariableMove returns the address to which one of the following moves leads. ok is false for
+// any other move.
 //
 //	pin.NUMBER (or unpin)  changed (only what has, or all again)  filter (its text is a field)
 func applyVariableMove(a address.Address, verb, value, filter string) (to address.Address, ok bool) {
@@ -144,23 +145,23 @@ func applyVariableMove(a address.Address, verb, value, filter string) (to addres
 	return a.Looking(look), true
 }
 
-// siftVariables reduces the stage of an opened file to what the reader has chosen. It returns the
+// filterVariables reduces the stage of an opened file to what the reader has chosen. It returns the
 // controls of each variable.
-func siftVariables(u *Run, drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
+func filterVariables(u *Run, drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
 	byName := map[string]variable{}
-	for _, v := range variables(u) {
+	for _, v := range fileVariables(u) {
 		byName[v.Name] = v
 	}
 	drawn.Scene.Nodes = slices.Clone(drawn.Scene.Nodes)
 	for i := range drawn.Scene.Nodes {
 		node := &drawn.Scene.Nodes[i]
-		node.Places = siftPlaces(node.Places, u.a.Look, func(name string) bool { return byName[name].isPinned })
+		node.Places = filterPlaces(node.Places, u.addr.Look, func(name string) bool { return byName[name].isPinned })
 	}
 	return func(place scene.Place) templ.Component { return variableTools(byName[place.Tree.Key], "-1") }
 }
 
-// siftPlaces returns the pinned places, followed by what the filters leave of the others.
-func siftPlaces(places []scene.Place, look address.Look, isPinned func(variable string) bool) []scene.Place {
+// filterPlaces returns the pinned places, followed by what the filters leave of the others.
+func filterPlaces(places []scene.Place, look address.Look, isPinned func(variable string) bool) []scene.Place {
 	var pinned, rest []scene.Place
 	words := strings.Fields(strings.ToLower(look.Filter))
 	for _, place := range places {

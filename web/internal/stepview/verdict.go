@@ -17,7 +17,7 @@ type Verdict struct {
 	Key      string // the verdict itself
 	Hint     string // what a reader can do about a violation
 	More     string // what the rest of the run does
-	Step     int    // that More is about; -1: none
+	Step     int    // the step that More is about, or -1
 	Shortcut string // the key that leads there; empty: that of a broken rule
 	HasWhy   bool   // the tab "Why?" explains it
 	Next     button // where a reader may want to go
@@ -27,21 +27,21 @@ func newVerdict(tone fix.Tone, key string) Verdict {
 	return Verdict{Tone: tone, Mark: tone.Mark(), Key: key, Step: -1}
 }
 
-// ruleVerdict says what is broken at the step shown of a recorded run, or that nothing is, and
-// what the rest of the run does.
+// ruleVerdict returns the verdict on the step shown of a recorded run: what is broken, and what the
+// rest of the run does.
 func ruleVerdict(u *Run) Verdict {
 	if u.analysis.Status() == analysis.Unchecked {
-		return Verdict{Key: u.a.Scenario.Title, More: uncheckedRun, Step: -1}
+		return Verdict{Key: u.addr.Scenario.Title, More: uncheckedRun, Step: -1}
 	}
 	v, first := replicaVerdict(u), u.firstViolationStep()
-	why, broken := u.analysis.ViolationAt(u.a.Step)
+	why, broken := u.analysis.ViolationAt(u.addr.Step)
 	switch {
 	case broken:
 		v = newVerdict(fix.Bad, sentences.Headline(why.Reason, why.Title))
-		if first < u.a.Step {
+		if first < u.addr.Step {
 			v.More = sentences.FirstBroke(first)
 		}
-	case first > u.a.Step:
+	case first > u.addr.Step:
 		v.More = sentences.BreaksAt(first)
 		if v.Tone == fix.Good {
 			v.Tone = "" // a run that is going to fail does not look green
@@ -51,24 +51,24 @@ func ruleVerdict(u *Run) Verdict {
 	case u.trace.Len() > 0:
 		v.More = sentences.BreaksNone
 	}
-	if first >= 0 && first != u.a.Step {
+	if first >= 0 && first != u.addr.Step {
 		v.Step = first
 	}
 	return v
 }
 
-// replicaVerdict says whether the replicas agree at a step that breaks no rule.
+// replicaVerdict returns whether the replicas agree, as the verdict on a step that breaks no rule.
 func replicaVerdict(u *Run) Verdict {
-	key, differ := u.band().Agreement(u.a.Step, u.Stage().Scene.Outlook)
+	key, differ := u.band().Agreement(u.addr.Step, u.Stage().Scene.Outlook)
 	if differ {
 		return Verdict{Tone: fix.Warning, Mark: "≠", Key: key, Step: -1}
 	}
 	return newVerdict(fix.Good, key)
 }
 
-// endSentence says why there is no next event, and what that means for the rules.
-func endSentence(u *Run) string {
-	s := u.a.Scenario
+// noNextEventSentence returns why there is no next event, and what that means for the rules.
+func noNextEventSentence(u *Run) string {
+	s := u.addr.Scenario
 	switch {
 	case s.Truncated:
 		return sentences.CutHere
@@ -78,7 +78,7 @@ func endSentence(u *Run) string {
 		return "The recorded run ends here."
 	}
 	var titles []string
-	for _, v := range u.analysis.Violations(u.a.Step) {
+	for _, v := range u.analysis.Violations(u.addr.Step) {
 		if v.Kind == engine.KindEventually {
 			titles = append(titles, v.Title)
 		}
@@ -88,7 +88,7 @@ func endSentence(u *Run) string {
 
 // IsBroken reports whether something that is promised does not hold at the step
 // shown.
-func (u *Run) IsBroken() bool { return len(u.analysis.Violations(u.a.Step)) > 0 }
+func (u *Run) IsBroken() bool { return len(u.analysis.Violations(u.addr.Step)) > 0 }
 
 // breaksRule reports whether step n breaks a promised rule that held before. The timeline asks
 // that of every step, so it allocates nothing.

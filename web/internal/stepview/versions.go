@@ -22,12 +22,12 @@ type Version struct {
 
 func newVersion(u *Run, version whatif.Version, says string) Version {
 	return Version{Version: version, Says: says,
-		alone:  u.link(u.a.With(u.second, version.Setup), u.button()+"all."+version.Key),
-		beside: u.link(u.a.Alone(u.second).Beside(version.Setup), "pair."+version.Key)}
+		alone:  u.link(u.addr.With(u.second, version.Setup), u.movePrefix()+"all."+version.Key),
+		beside: u.link(u.addr.Alone(u.second).Beside(version.Setup), "pair."+version.Key)}
 }
 
-// versionEndings says how the run ends with each version on all components. It says nothing where
-// nothing has happened yet, and of a run that is too long to be replayed so often.
+// versionEndings returns how the run ends with each version on all components. It returns nil for
+// an empty run, and for one that is too long to replay so often.
 func (p *narrator) versionEndings() []Version {
 	if p.run.trace.Len() == 0 || p.run.trace.Len() > maxVariantEvents {
 		return nil
@@ -36,7 +36,7 @@ func (p *narrator) versionEndings() []Version {
 	for _, version := range whatif.Versions(p.run.setup) {
 		v := newVersion(p.run, version, sentences.Fails)
 		v.Rejected = version.Setup.Rejected()
-		p.run.try(func() {
+		p.run.tryPart(func() {
 			e := p.run.account.Under(v.Setup).RunEnding()
 			v.Tone, v.Says = signTones[e.Sign], e.Text+"."
 		})
@@ -45,7 +45,7 @@ func (p *narrator) versionEndings() []Version {
 	return all
 }
 
-// versionsLabel announces a list of versions, and how many of them the report rejects.
+// versionsLabel returns the heading of a list of versions, with the number of rejected ones.
 func versionsLabel(all []Version) string {
 	rejected := 0
 	for _, v := range all {
@@ -59,8 +59,8 @@ func versionsLabel(all []Version) string {
 	return fmt.Sprintf("How it ends with each version, %d of them rejected", rejected)
 }
 
-// describeStatus says whether the steps of a run break a rule. That they do not is never good news,
-// since harm may be decided all the same.
+// describeStatus returns a sentence on whether a run breaks a rule. Its tone is never good, since
+// harm may be decided even if none is broken.
 func describeStatus(run *analysis.Run) (tone fix.Tone, says string) {
 	if v, ok := run.FirstViolation(); ok {
 		return fix.Bad, sentences.Breaking(v.Step, v.Title)

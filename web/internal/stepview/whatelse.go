@@ -19,13 +19,13 @@ const MaxShortenEvents = 300
 // changes, as often as there are versions.
 const maxVariantEvents = 150
 
-// WhatElse is what replays of changed runs show about a broken rule. It is a part of the tab "Why?"
-// that is filled only on request, since it replays the run hundreds of times.
+// WhatElse holds what replays of changed runs show about a broken rule. It is a part of the tab
+// "Why?" that is filled only on request, since it replays the run hundreds of times.
 type WhatElse struct {
 	run         *Run
-	rule        engine.Verdict // that is broken at the step shown
+	rule        engine.Verdict // the rule that is broken at the step shown
 	omissions   []omission
-	Preventions *Preventions // that would have prevented it; nil: nobody looked
+	Preventions *Preventions // nil if nobody has searched for them
 }
 
 // omission is the run without one of its events.
@@ -41,32 +41,32 @@ type Preventions struct {
 	Versions   []compare.Given
 	Moves      []compare.Move
 	MovesWhole bool            // every event was moved to every place
-	Swaps      int             // of neighbouring events
+	Swaps      int             // how many pairs of neighbouring events were swapped
 	Still      int             // swaps after which the rule still breaks
 	SwapsWhole bool            // all neighbours were swapped
 	Long       int             // no event was moved, since the run has more events than this; 0: it has fewer
-	Failure    *engine.Failure // of the model; then nothing else is known
+	Failure    *engine.Failure // set if the model failed; then nothing else is known
 }
 
 // brokenRule returns the property if it is broken at the step shown. For "" it returns the rule of
 // the headline.
 func brokenRule(u *Run, property string) (name string, ok bool) {
 	if property == "" {
-		v, ok := u.analysis.ViolationAt(u.a.Step)
+		v, ok := u.analysis.ViolationAt(u.addr.Step)
 		return v.Property, ok
 	}
-	return property, breaksAt(u.trace, u.a.Step, property)
+	return property, isBrokenAt(u.trace, u.addr.Step, property)
 }
 
-// breaksAt reports whether a rule is broken at a step.
-func breaksAt(t engine.Trace, n int, property string) bool {
+// isBrokenAt reports whether a rule is broken at a step.
+func isBrokenAt(t engine.Trace, n int, property string) bool {
 	return slices.ContainsFunc(t.Broken(n), func(v engine.Verdict) bool { return v.Property == property })
 }
 
 // brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although nobody
 // promises it in this setup. It is empty when there is none.
 func brokenUnpromisedRule(u *Run) (title string) {
-	for _, v := range u.trace.Broken(u.a.Step) {
+	for _, v := range u.trace.Broken(u.addr.Step) {
 		if v.Unpromised {
 			return v.Title
 		}
@@ -79,24 +79,25 @@ func isLiveness(u *Run, property string) bool {
 	return findVerdict(u.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
 }
 
-// NewWhatElse explains why the rule is broken at the step shown. It tries the run without each event.
+// NewWhatElse replays the run without each of its events, to see which ones the violation at the
+// step shown needs.
 func NewWhatElse(u *Run, property string) WhatElse {
-	w := WhatElse{run: u, rule: findVerdict(u.trace.Broken(u.a.Step), property)}
-	for n := 1; n <= u.a.Step; n++ {
-		events := append(u.a.Schedule[:n-1:n-1], u.a.Schedule[n:u.a.Step]...)
-		c := omission{sentence: u.trace.Words(n).Sentence, href: u.places.Href(u.a.Onto(events, len(events)))}
-		t := engine.Replay(u.m, events)
-		c.missed = len(missed(t))
+	w := WhatElse{run: u, rule: findVerdict(u.trace.Broken(u.addr.Step), property)}
+	for n := 1; n <= u.addr.Step; n++ {
+		events := append(u.addr.Schedule[:n-1:n-1], u.addr.Schedule[n:u.addr.Step]...)
+		c := omission{sentence: u.trace.Words(n).Sentence, href: u.places.Href(u.addr.Onto(events, len(events)))}
+		t := engine.Replay(u.machine, events)
+		c.missed = len(skippedSteps(t))
 		if isLiveness(u, property) {
-			t = analysis.NewAccount(analysis.Replaying(), address.Of(u.a.Scenario, u.setup, events)).Forecast.Trace // only then it is known whether it happens
+			t = analysis.NewAccount(analysis.Replaying(), address.Of(u.addr.Scenario, u.setup, events)).Forecast.Trace // only then it is known whether it happens
 		}
-		c.breaks = breaksAt(t, t.Len(), property)
+		c.breaks = isBrokenAt(t, t.Len(), property)
 		w.omissions = append(w.omissions, c)
 	}
 	return w
 }
 
-// neededSummary says how many events of the run are needed.
+// neededSummary returns a sentence that counts the events which the violation needs.
 func (w WhatElse) neededSummary() string {
 	needed := 0
 	for _, c := range w.omissions {
@@ -116,7 +117,7 @@ func (w WhatElse) neededSummary() string {
 // maxListedMoves is how many changes of the order are listed.
 const maxListedMoves = 8
 
-// moveSummary says what the list of moves leaves open.
+// moveSummary returns sentences on what the list of moves leaves open.
 func (c Preventions) moveSummary() []string {
 	if c.Long > 0 {
 		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", c.Long)}
@@ -138,7 +139,7 @@ func (c Preventions) moveSummary() []string {
 	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, c.Still))
 }
 
-// describeMove says which event was moved, and how far.
+// describeMove returns which event was moved, and how far.
 func describeMove(m compare.Move) string {
 	way := "later"
 	if m.To < m.From {
@@ -147,8 +148,9 @@ func describeMove(m compare.Move) string {
 	return fmt.Sprintf("Step %d, %s %s", m.From, sentences.Count(m.Distance(), "step", "steps"), way)
 }
 
-// describeOutcome says what happens after a change. lost events can then not happen.
-func describeOutcome(lost, breaks int) string {
+// describeChangedRun returns a sentence on what a changed run does. lost is the number of events
+// that no longer happen, and breaks the step at which another rule breaks, or -1.
+func describeChangedRun(lost, breaks int) string {
 	says := "no rule breaks."
 	if breaks >= 0 {
 		says = fmt.Sprintf("another rule breaks at step %d.", breaks)
@@ -171,8 +173,8 @@ func (w WhatElse) versionPreventions() []prevention {
 	u := w.run
 	var all []prevention
 	for _, g := range w.Preventions.Versions {
-		label := fmt.Sprintf("%s with “%s”", u.a.Scenario.TitleOf(g.Switch.Component), g.Choice.Title)
-		all = append(all, prevention{label, describeOutcome(g.Lost, g.Breaks), u.places.Href(u.a.With(u.second, g.Setup)), u.places.Href(u.a.Alone(u.second).Beside(g.Setup))})
+		label := fmt.Sprintf("%s with “%s”", u.addr.Scenario.TitleOf(g.Switch.Component), g.Choice.Title)
+		all = append(all, prevention{label, describeChangedRun(g.Lost, g.Breaks), u.places.Href(u.addr.With(u.second, g.Setup)), u.places.Href(u.addr.Alone(u.second).Beside(g.Setup))})
 	}
 	return all
 }
@@ -182,8 +184,8 @@ func (w WhatElse) movePreventions() []prevention {
 	u, moves := w.run, w.Preventions.Moves
 	var all []prevention
 	for _, m := range moves[:min(maxListedMoves, len(moves))] {
-		outcome := u.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describeOutcome(m.Lost, m.Breaks))
-		all = append(all, prevention{label: describeMove(m), outcome: outcome, href: u.places.Href(u.a.Onto(m.Schedule, m.To))})
+		outcome := u.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describeChangedRun(m.Lost, m.Breaks))
+		all = append(all, prevention{label: describeMove(m), outcome: outcome, href: u.places.Href(u.addr.Onto(m.Schedule, m.To))})
 	}
 	return all
 }

@@ -50,7 +50,7 @@ func (w WhatElse) Details() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = w.needed().Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = w.neededEventList().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -77,7 +77,7 @@ func (w WhatElse) Details() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else if w.Preventions != nil {
-			templ_7745c5c3_Err = w.changes().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = w.preventionList().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -90,8 +90,8 @@ func (w WhatElse) Details() templ.Component {
 	})
 }
 
-// changes are small changes after which the run no longer breaks the rule.
-func (w WhatElse) changes() templ.Component {
+// preventionList lists small changes after which the run no longer breaks the rule.
+func (w WhatElse) preventionList() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -269,8 +269,8 @@ func (w WhatElse) changes() templ.Component {
 	})
 }
 
-// needed lists the events of the run, each with what happens without it.
-func (w WhatElse) needed() templ.Component {
+// neededEventList lists the events of the run, each with what happens without it.
+func (w WhatElse) neededEventList() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -32,7 +32,7 @@ type answerLine struct {
 	links []button
 }
 
-// answerWhy explains a rule, or for "" the one at hand.
+// answerWhy returns the tab "Why?" for a rule. For "" it takes the rule of the step shown.
 func (p *narrator) answerWhy(rule string) *Answer {
 	e := p.run.account.Explain(rule)
 	a := &Answer{isAboutReport: e.Of == nil, versions: p.versionEndings()}
@@ -43,17 +43,18 @@ func (p *narrator) answerWhy(rule string) *Answer {
 		}
 		a.lines = append(a.lines, line)
 	}
-	if broken, ok := p.brokenStep(e); ok {
+	if broken, ok := p.violationAddress(e); ok {
 		a.deeper = button{id: "what-it-takes", label: "Which events does it take?", link: p.ruleLink(broken, "why", e.Rule)}
 		a.deeper.link.Href += "#what-else"
 	}
-	if a.isAboutReport && p.run.a.Preset != engine.ReportPresetName {
+	if a.isAboutReport && p.run.addr.Preset != engine.ReportPresetName {
 		a.report = p.run.presetButton("Open the report’s run", engine.ReportPresetName)
 	}
 	return a
 }
 
-// stepLink leads to a step of the page's run, or of the same run with the shipped or the patched versions.
+// stepLink returns the link to a step of the page's run, or of the same run with the shipped or the
+// patched versions.
 func (p *narrator) stepLink(of *analysis.Account, n int) page.Link {
 	move := fmt.Sprint("k.", n)
 	for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
@@ -64,10 +65,11 @@ func (p *narrator) stepLink(of *analysis.Account, n int) page.Link {
 	return p.run.link(of.Forecast.StepInto(of.At, n), move)
 }
 
-// brokenStep returns the address at which the explained rule breaks, if the pages about it can show that.
-func (p *narrator) brokenStep(e analysis.Explanation) (at address.Address, ok bool) {
+// violationAddress returns the address at which the explained rule breaks, if the pages about it
+// can show that.
+func (p *narrator) violationAddress(e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
-	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || p.run.long() {
+	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || p.run.isLong() {
 		return at, false
 	}
 	return e.Of.Forecast.StepInto(e.Of.At, n), true
@@ -80,7 +82,7 @@ func (p *narrator) answerLinks(e analysis.Explanation, topic analysis.Topic) (li
 		if e.HarmStep >= 0 {
 			links = p.escapeButtons(e.Of)
 		}
-		if broken, ok := p.brokenStep(e); ok {
+		if broken, ok := p.violationAddress(e); ok {
 			links = append(links, button{label: "Shorten this run", link: p.ruleLink(broken, "shorten", e.Rule)})
 		}
 	case analysis.OfPatch:
@@ -92,12 +94,13 @@ func (p *narrator) answerLinks(e analysis.Explanation, topic analysis.Topic) (li
 	return links
 }
 
-// ruleLink leads to a page about a rule that is broken at an address.
+// ruleLink returns the link to a page about a rule that is broken at an address.
 func (p *narrator) ruleLink(at address.Address, name, rule string) page.Link {
 	return page.Link{Href: address.With(p.run.places.Beside(at, name), "of="+url.QueryEscape(rule))}
 }
 
-// escapeButtons lead to an order without harm, at the step where it takes another event.
+// escapeButtons returns a button that leads to an order without harm, at the step where it takes
+// another event.
 func (p *narrator) escapeButtons(of *analysis.Account) []button {
 	to, ok := of.EscapeLink()
 	if !ok || len(to.Schedule) > maxLinkedEvents {

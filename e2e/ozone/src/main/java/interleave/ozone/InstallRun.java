@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.hadoop.ozone.om.OzoneManager;
@@ -177,8 +177,8 @@ final class InstallRun implements Run {
           || ring.commit(leader) == ring.last(leader) && ring.isDrained(leader) && writes.stream().allMatch(Future::isDone);
     });
     for (String om : ring.oms.keySet()) { // An install that has begun goes on to its gate.
-      ThreadPoolExecutor installer = (ThreadPoolExecutor) Probe.field(ring.machine(om), "installSnapshotExecutor", "e");
-      ring.await("the install stops", () -> members.get(om).install.holds() || installer.getTaskCount() == installer.getCompletedTaskCount());
+      Future<?> idle = ((ExecutorService) Probe.field(ring.machine(om), "installSnapshotExecutor")).submit(() -> { });
+      ring.await("the install stops", () -> members.get(om).install.holds() || idle.isDone());
     }
   }
 

@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
+import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 
 /** The gates on the way of an entry or a read through one OM of a ring, and what has passed them. */
@@ -30,6 +31,8 @@ final class Pipeline {
   /** The calls that have put a read into Ratis' queue, and those that have asked this OM for a read index. */
   final List<Call> queuedReads = new CopyOnWriteArrayList<>();
   final List<Call> readIndexes = new CopyOnWriteArrayList<>();
+  /** The indexes of the last write that was queued, and of the last one that was applied. */
+  volatile long handed;
   volatile long executed;
 
   static Pipeline of(String om) {
@@ -52,6 +55,8 @@ final class Pipeline {
       }
     });
     Hooks.before(ratis + "RaftServerImpl.applyLogToStateMachine", call -> server.apply(call).hand.arrive(call));
+    Hooks.before(om + "OzoneManagerStateMachine.applyTransaction",
+        call -> machine.apply(call).handed = ((TransactionContext) call.args[0]).getLogEntry().getIndex());
     Hooks.before(om + "OzoneManagerStateMachine.runCommand", call -> machine.apply(call).apply.arrive(call));
     Hooks.after(om + "OzoneManagerStateMachine.runCommand", call -> machine.apply(call).executed = ((TermIndex) call.args[1]).getIndex());
     Hooks.before(om + "OzoneManagerDoubleBuffer.flushCurrentBuffer", call -> ownerOf(Thread.currentThread().getName()).swap.arrive(call));
@@ -89,7 +94,7 @@ final class Pipeline {
     Thread flusher = (Thread) Probe.field(buffer, "daemon");
     return (hand.holds() || ratisApplied(ratis) >= ratis.getRaftLog().getLastCommittedIndex()
             && Probe.waitsIn((Thread) Probe.field(updater, "updater"), ".waitForCommit"))
-        && (apply.holds() || executor.getCompletedTaskCount() == executor.getTaskCount())
+        && (apply.holds() || executed == handed && executor.getCompletedTaskCount() == executor.getTaskCount())
         && (swap.holds() || flush.holds() || ((AtomicBoolean) Probe.field(buffer, "isPaused")).get()
             || ((Queue<?>) Probe.field(buffer, "currentBuffer")).isEmpty() && Probe.waitsIn(flusher, ".canFlush"));
   }

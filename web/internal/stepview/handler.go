@@ -56,8 +56,8 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },
 		JSON: func(r *http.Request, a address.Address) any {
-			at, source := a.InTail(0).At(a.Step), h.Replays.Searching(r.Context(), queue.Wait)
-			account := analysis.NewAccount(source, at)
+			at, source := a.At(a.Step), h.Replays.Searching(r.Context(), queue.Wait)
+			account := analysis.NewAccount(source, at.InTail(0).At(at.Step))
 			j := runjson.FromAccount(at, account, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(account.Run().Trace.View(a.Step))))))
 			if err := source.Err(); err != nil {
 				return err

@@ -76,12 +76,10 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 		}
 	}
 	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)
-	seen := &Sighting{way: harmPath{found.Way, found.Rule, found.IsShortest}, isSafe: found.IsSafe || found.Way == nil && !l.hasWay && f.isProvenSafe(stored), runs: found.Runs}
+	seen := &Sighting{way: harmPath{found.Way, found.Rule, found.IsShortest}, runs: found.Runs}
 	if err != nil || found.Way == nil && !l.hasWay {
+		seen.isSafe = found.IsSafe || f.isProvenSafe(stored)
 		return seen
-	}
-	if found.Way != nil && f.roles[found.Rule] == progress {
-		seen.way.events = s.withTail(f.Trace.Machine, l.from.state, found.Way)
 	}
 	seen.labels = s.labelEvents(l.from, found.SafeAfter, l.setup.Rejected() == "")
 	return seen
@@ -114,18 +112,6 @@ func (f *Forecast) guideRuns(stored explore.Result) (all []engine.Schedule) {
 		}
 	}
 	return all[:min(len(all), maxGuides)]
-}
-
-// withTail returns events from a state, followed by their tail.
-func (w *walker) withTail(m engine.Machine, from engine.State, events engine.Schedule) engine.Schedule {
-	steps := []engine.Step{{Event: -1, State: from}}
-	for _, e := range events {
-		n, _ := m.Find(string(e))
-		from, _ = w.quiet.Next(from, n)
-		steps = append(steps, engine.Step{Event: n, State: from})
-	}
-	tail, _, _ := w.extendFairly(w.fairSuffix(steps))
-	return append(events, w.toSchedule(tail)...)
 }
 
 // labelEvents labels the events that can happen at a node from which harm is possible. safe has those

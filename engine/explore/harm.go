@@ -19,7 +19,7 @@ type HarmQuery struct {
 	// HasWay is true if the caller knows a way. Then nothing follows the search.
 	HasWay bool
 
-	// Guides schedules that do harm from another state; each of their suffixes is tried
+	// If the search decides nothing, these follow in turn until one does:
 	Guides     []engine.Schedule // that do harm from some other state; each of their ends is tried
 	Runs       int               // random runs
 	LastStates int               // the bound of a last search, if the first one has seen most of its states through
@@ -27,8 +27,7 @@ type HarmQuery struct {
 
 // HarmResult is the answer to a [HarmQuery]. It depends on the machine and the query alone.
 type HarmResult struct {
-	// Way leads to harm, and is nil if none was found. If the rule is an eventually-rule, the harm may
-	// lie in the tail of the way.
+	// Way leads to harm, and is nil if none was found.
 	Way        engine.Schedule
 	Rule       int   // the rule that Way breaks
 	IsShortest bool  // the search has shown that no way is shorter

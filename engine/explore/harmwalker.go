@@ -109,7 +109,8 @@ func (w *harmWalker) firstHarm() (run harmfulRun, ok bool) {
 	return run, first != undecided
 }
 
-// shortenRun takes events out of a run as long as its first harm stays one of the same rule.
+// shortenRun takes events out of a run as long as its first harm stays one of the same rule. If
+// that is an eventually-rule, the result has the tail.
 func (w *harmWalker) shortenRun(run harmfulRun) engine.Schedule {
 	t := trimmer{budget: harmTrimming}
 	t.try = func(events []int) ([]int, bool) {
@@ -120,8 +121,11 @@ func (w *harmWalker) shortenRun(run harmfulRun) engine.Schedule {
 		shorter, ok := w.firstHarm()
 		return shorter.events, ok && shorter.rule == run.rule
 	}
+	if w.replayEnabled(t.removePairs(t.minimize(run.events))); w.rules[run.rule].Kind == engine.KindEventually {
+		w.runTail()
+	}
 	way := engine.Schedule{}
-	for _, event := range t.removePairs(t.minimize(run.events)) {
+	for _, event := range w.events {
 		way = append(way, w.machine.Events()[event].Event)
 	}
 	return way

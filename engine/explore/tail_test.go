@@ -1,6 +1,7 @@
 package explore_test
 
 import (
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -10,20 +11,45 @@ import (
 	"interleave/engine/explore"
 )
 
-// TestTailMissesNothing checks that a walker finds each rule broken that is never met again on the
-// continuation of its run, and no other.
+// leaveAlone gives the fair events their turns until a state comes again with the same turn. The steps
+// from repeats on go round for ever.
+func leaveAlone(trace engine.Trace) (whole engine.Trace, repeats int) {
+	type position struct {
+		state engine.State
+		turn  int
+	}
+	fair, seen := engine.Fair(trace.Machine.Events()), map[position]int{}
+	for turn := slices.Index(fair, trace.Steps[trace.Len()].Event) + 1; len(fair) > 0; turn++ {
+		at := position{trace.Steps[trace.Len()].State, turn % len(fair)}
+		if step, ok := seen[at]; ok {
+			return trace, step
+		}
+		seen[at] = trace.Len()
+		if _, _, reason := trace.Machine.Step(at.state, fair[at.turn]); reason == "" {
+			trace = trace.Further(engine.Schedule{trace.Machine.Events()[fair[at.turn]].Event})
+		}
+	}
+	return trace, trace.Len()
+}
+
+// TestTailMissesNothing checks that a walker finds each rule broken that is never met again if its run
+// is left alone, and no other. The tail of a page has the same events, but ends at the first fair loop.
 func TestTailMissesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m, events, broken := explore.DrawWalk(t)
-		trace, settled := analysis.Continue(engine.Replay(m, events))
+		trace, repeats := leaveAlone(engine.Replay(m, events))
+		onPage, _ := analysis.Continue(engine.Replay(m, events))
+		for n := range min(len(onPage.Steps), len(trace.Steps)) {
+			if onPage.Steps[n].Event != trace.Steps[n].Event {
+				t.Fatalf("after %v, a page takes another event at step %d", events, n)
+			}
+		}
 		for i, rule := range m.Check(m.Start()) {
-			steps, never := trace.Steps, true
+			steps := trace.Steps
 			if rule.Again {
-				steps = steps[settled:]
+				steps = steps[repeats:]
 			}
-			for _, step := range steps {
-				never = never && step.Verdicts[i].Reason != ""
-			}
+			never := !slices.ContainsFunc(steps, func(s engine.Step) bool { return s.Verdicts[i].Reason == "" })
 			if rule.Kind == engine.KindEventually && broken[i] != never {
 				t.Fatalf("after %v, %s is broken: %v, want %v", events, rule.Property, broken[i], never)
 			}

@@ -167,7 +167,7 @@ func TestOpen(t *testing.T) {
 	want := walk.Contents{Title: whole.Title, Place: 1}
 	for _, c := range whole.Chapters {
 		want.Chapters, want.Abouts = append(want.Chapters, c.Title), append(want.Abouts, c.About)
-		if c.Ask != nil {
+		if c.Asks() {
 			want.Questions++
 		}
 	}

@@ -42,10 +42,16 @@ function toggle() {
 function fit() {
   const box = view().querySelector(".mid"), stage = box?.querySelector(".stage");
   if (!presents() || !stage) return;
+  resize(box, stage, 0.5);
+  resize(box, stage, Infinity); // with larger type the events of a node may need another row
+}
+
+// resize scales the stage to its box. It grows only by more than some pixels of type.
+function resize(box, stage, growth) {
   const size = parseFloat(getComputedStyle(stage).fontSize), nodes = stage.querySelector(".tier")?.children.length ?? 1;
   const rest = stage.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop + 20;
   const best = Math.max(13, Math.min((size * (box.clientHeight - rest)) / stage.offsetHeight, stage.offsetWidth / (30 * Math.max(2, nodes))));
-  if (best < size - 0.1 || best > size + 0.5) root.style.setProperty("--fit", `${best}px`);
+  if (best < size - 0.1 || best > size + growth) root.style.setProperty("--fit", `${best}px`);
 }
 addEventListener("resize", fit);
 

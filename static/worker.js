@@ -113,7 +113,7 @@ async function activate() {
 
 /** @type {Promise<Engine> | undefined} */
 let running;
-/** The latest request of each page that the engine is still answering. @type {Map<string, AbortController>} */
+/** The latest request of each page for the searches behind its endings. @type {Map<string, AbortController>} */
 const unfinished = new Map();
 
 /** Returns the engine. It starts one at first, and after a crash. */
@@ -219,9 +219,10 @@ const isOutdated = () => download("worker.js").then(async (file) => !(await file
  */
 async function render({ request, clientId }, path) {
   const control = new AbortController();
-  unfinished.get(clientId)?.abort(); // not every browser tells the worker that a page has lost interest
-  unfinished.delete(clientId);
-  if (path.endsWith("/ending")) unfinished.set(clientId, control);
+  if (path.endsWith("/ending")) {
+    unfinished.get(clientId)?.abort(); // not every browser tells the worker that a page has lost interest
+    unfinished.set(clientId, control);
+  }
   const answer = await handle(request, control);
   return answer.status >= 400 && (await reopen(request.url)) ? handle(request, control) : answer;
 }

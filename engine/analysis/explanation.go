@@ -142,8 +142,10 @@ func (f *Forecast) stepPoints(why Why) []Point {
 		}
 	case f.IsPending:
 		decided = Point{OfDecision, "", -1, "Searching for the deciding step…"}
-	case why.Deciding > f.Own: // no step of the run has decided it
-		decided.Lead, harm.Lead = "Not yet. "+version+", in one order at ", version+", in that order at "
+	case why.Deciding > f.Own:
+		if decided.Lead, harm.Lead = version+", in one order at ", version+", in that order at "; !why.MayBeEarlier {
+			decided.Lead = "Not yet. " + decided.Lead // no step of the run has decided it
+		}
 	case why.HarmStep > f.Own && why.HarmStep > why.Deciding:
 		harm.Lead = version + " and left alone, at "
 	}

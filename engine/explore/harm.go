@@ -22,7 +22,7 @@ type HarmQuery struct {
 	// If the search decides nothing, these follow in turn until one does:
 	Guides     []engine.Schedule // that do harm from some other state; each of their ends is tried
 	Runs       int               // random runs
-	LastStates int               // the bound of a last search, if the first one has seen most of its states through
+	LastStates int               // the bound of a last search
 }
 
 // HarmResult is the answer to a [HarmQuery]. It depends on the machine and the query alone.
@@ -48,7 +48,7 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 	}
 	if r.Way == nil && !r.IsSafe && !q.HasWay {
 		newHarmWalker(m, q).findWay(ctx, &r)
-		if runs := r.Runs; r.Way == nil && q.LastStates > 0 && h.found.States < 2*h.space.Expanded() {
+		if runs := r.Runs; r.Way == nil && q.LastStates > 0 {
 			r = h.searchUpTo(ctx, m, q.LastStates)
 			r.Runs = runs
 		}

@@ -11,7 +11,7 @@ import (
 // Bounds of the runs that look for harm.
 const (
 	harmSeed     = 1
-	harmRunDepth = 48     // random events before the tail
+	harmRunDepth = 60     // random events before the tail
 	harmTrimming = 20_000 // events that shortening one way may replay
 	harmSamples  = 3      // ways that are shortened, of which the shortest is kept
 )

@@ -116,7 +116,7 @@ func (tb *tab) act(ctx context.Context, do func() error) error {
 	if now, _ := tb.watch.at(); now.requested == before.requested {
 		return nil
 	}
-	return tb.watch.waitNew(ctx, before)
+	return tb.arrive(ctx, before)
 }
 
 // wait waits until the page has an element of the selector.

@@ -99,7 +99,22 @@ func (tb *tab) open(address string) {
 		case r.LoaderID == "": // within the document
 			return nil
 		}
-		return tb.watch.waitNew(ctx, before)
+		return tb.arrive(ctx, before)
+	})
+}
+
+// arrive waits for the page that follows a navigation. All tabs have one address, so a page may find the
+// queue of searches taken. Without scripts it then loads itself again, and that one counts.
+func (tb *tab) arrive(ctx context.Context, before navigation) error {
+	if err := tb.watch.waitNew(ctx, before); err != nil || tb.scripts == scriptOn {
+		return err
+	}
+	return until(ctx, func() (string, error) {
+		const stays = `document.readyState === "complete" && !document.querySelector("meta[http-equiv=refresh][content*='/ending']")`
+		if ok, err := script[bool](ctx, stays); err != nil || ok {
+			return "", err
+		}
+		return "the page waits for its searches", nil
 	})
 }
 
@@ -111,7 +126,7 @@ func (tb *tab) reload() {
 		if _, err := chromedp.Call(ctx, page.Reload, page.ReloadParams{}); err != nil {
 			return err
 		}
-		return tb.watch.waitNew(ctx, before)
+		return tb.arrive(ctx, before)
 	})
 }
 

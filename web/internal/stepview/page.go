@@ -89,6 +89,12 @@ func (p *Page) setHeadline(text string, v Verdict) {
 	p.Tone, p.Announcement = v.Tone, p.Headline.announcement(p.Run, p.position)
 }
 
+// reloadsItself reports whether a browser without scripts comes back for the searches that the page owes.
+// It does not if that would take away a notice, or the details that somebody has asked for.
+func (p *Page) reloadsItself() bool {
+	return p.isPending() && !p.Run.isLong() && len(p.Notices)+len(p.passing) == 0 && p.StepURL == ""
+}
+
 // isPending reports whether a search would add to the page.
 func (p *Page) isPending() bool {
 	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(u *Run) bool { return u.account.IsPending() })

@@ -36,17 +36,17 @@ const rulesStep = -1
 // over a small map has its usual result seven times of eight.
 const auditRetries = 48
 
-// isSampled reports whether all that a search sees in state n is kept for the audit. The sample has
+// isInAuditSample reports whether all that a search sees in state n is kept for the audit. The sample has
 // the first states, which were expanded before anything outside could change, and then one in 64,
 // but at most 256 each time that the space doubles.
-func isSampled(n int) bool {
+func isInAuditSample(n int) bool {
 	return n < 16 || n&63 == 0 && n&(1<<max(0, bits.Len(uint(n))-9)-1) == 0
 }
 
-func (s *space[S]) recordObservation(w observation) {
+func (s *space[S]) recordObservation(o observation) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.observations = append(s.observations, w)
+	s.observations = append(s.observations, o)
 }
 
 // checkObservations repeats all observations, and returns the failure in the earliest state, or
@@ -78,21 +78,21 @@ type auditor[S comparable] struct {
 func (a *auditor[S]) checkState(seen []observation) *Failure {
 	n := seen[0].state
 	a.state = *a.found.states.at(n)
-	for _, w := range seen {
-		if w.step != rulesStep {
-			if how := a.repeatEvent(w); how != "" {
-				return a.impureEventFailure(n, w.step, how)
+	for _, o := range seen {
+		if o.step != rulesStep {
+			if how := a.repeatEvent(o); how != "" {
+				return a.impureEventFailure(n, o.step, how)
 			}
 			continue
 		}
-		for _, j := range a.checks {
-			if isMarked := j.fails(&a.state).Well() != j.usual; j.mark != 0 && isMarked != (stateSummary(w.result)&j.mark != 0) {
-				name := a.machine.model.Properties[j.property].Name
-				return a.newFailure(n, a.machine.propertyName(j.property), name+impureText+"it now has another result in the same state"+impureAdvice)
+		for _, check := range a.checks {
+			if isMarked := check.fails(&a.state).Well() != check.usuallyHolds; check.mark != 0 && isMarked != (stateSummary(o.result)&check.mark != 0) {
+				name := a.machine.model.Properties[check.property].Name
+				return a.newFailure(n, a.machine.propertyName(check.property), name+impureText+"it now has another result in the same state"+impureAdvice)
 			}
 		}
-		for _, i := range a.space.filterSteps(&a.state, a.candidates) {
-			happened := slices.ContainsFunc(seen, func(w observation) bool { return w.step == int(i) })
+		for _, i := range a.space.candidateEvents(&a.state, a.candidates) {
+			happened := slices.ContainsFunc(seen, func(o observation) bool { return o.step == int(i) })
 			if step := &a.steps[i]; !happened && step.unless(&a.state, step.at).Well() {
 				return a.impureEventFailure(n, int(i), "it could not happen at first, and now it can")
 			}
@@ -102,9 +102,9 @@ func (a *auditor[S]) checkState(seen []observation) *Failure {
 }
 
 // repeatEvent runs an observed event again. It returns how the result differs, or "".
-func (a *auditor[S]) repeatEvent(w observation) string {
-	step, times := &a.steps[w.step], 1
-	if w.isFirst {
+func (a *auditor[S]) repeatEvent(o observation) string {
+	step, times := &a.steps[o.step], 1
+	if o.isFirst {
 		times = auditRetries
 	}
 	for range times {
@@ -112,7 +112,7 @@ func (a *auditor[S]) repeatEvent(w observation) string {
 			return "it could happen at first, and now it cannot"
 		}
 		a.next = a.state
-		if step.do(&a.next, step.at, nil); a.hash.hashState(&a.next) != w.result {
+		if step.do(&a.next, step.at, nil); a.hash.hashState(&a.next) != o.result {
 			return a.describeUnstableField(step)
 		}
 	}
@@ -179,9 +179,9 @@ func (s *space[S]) stateWriteFailure(n int) *Failure {
 		return field
 	}
 	const remedy = ", but only Do may change the state"
-	for _, j := range s.checks {
-		if field := changes(func(state *S) { j.fails(state) }); field != "" {
-			return &Failure{What: s.machine.propertyName(j.property), Number: n, Cause: "it changes " + field + remedy}
+	for _, check := range s.checks {
+		if field := changes(func(state *S) { check.fails(state) }); field != "" {
+			return &Failure{What: s.machine.propertyName(check.property), Number: n, Cause: "it changes " + field + remedy}
 		}
 	}
 	for _, step := range s.steps {
@@ -195,8 +195,8 @@ func (s *space[S]) stateWriteFailure(n int) *Failure {
 
 // stateAt returns a state while workers may be running.
 func (s *space[S]) stateAt(n int) *S {
-	f := s.snapshot()
-	return f.states.at(n)
+	set := s.snapshot()
+	return set.states.at(n)
 }
 
 // newFailure returns a failure in state n. It names that state only if the events that lead there
@@ -215,40 +215,40 @@ func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 // A taint holds the failure of an audit, shared by all machines of a scenario. A variable of a
 // package outlives the search that has changed it, and later searches would find the model
 // consistent.
-type taint = atomic.Pointer[Failure]
+type auditCache = atomic.Pointer[Failure]
 
-// attachTaint makes m share the scenario's taint, and returns m.
-func (s *Scenario) attachTaint(m Machine) Machine {
-	if c, ok := m.(interface{ setTaint(*taint) }); ok && s.ready != nil && s.Origin == OriginModel {
-		c.setTaint(&s.ready.taint)
+// attachAuditCache makes m share the scenario's taint, and returns m.
+func (s *Scenario) attachAuditCache(m Machine) Machine {
+	if c, ok := m.(interface{ setAuditCache(*auditCache) }); ok && s.ready != nil && s.Origin == OriginModel {
+		c.setAuditCache(&s.ready.auditCache)
 	}
 	return m
 }
 
-func (c *compiled[S]) setTaint(t *taint) { c.taint.Store(t) }
+func (c *compiled[S]) setAuditCache(cache *auditCache) { c.auditCache.Store(cache) }
 
 // audit returns the failure of an earlier audit of the scenario, or else that of this space.
 func (s *space[S]) audit() *Failure {
-	t := s.machine.taint.Load()
-	if t == nil {
+	cache := s.machine.auditCache.Load()
+	if cache == nil {
 		return s.checkObservations()
 	}
-	if earlier := t.Load(); earlier != nil {
+	if earlier := cache.Load(); earlier != nil {
 		return new(*earlier)
 	}
 	f := s.checkObservations()
 	if f != nil {
 		lasting := *f
 		if f.Number >= 0 && *s.found.states.at(0) == s.machine.model.Init {
-			lasting.Codes, lasting.Known = s.codesTo(f.Number), true
+			lasting.Codes, lasting.Known = s.eventCodesTo(f.Number), true
 		}
-		t.Store(&Failure{What: lasting.whatAndWhen(), Number: -1, Cause: f.Cause})
+		cache.Store(&Failure{What: lasting.whatAndWhen(), Number: -1, Cause: f.Cause})
 	}
 	return f
 }
 
-// codesTo returns the codes of the events that lead to state n.
-func (s *space[S]) codesTo(n int) (codes []string) {
+// eventCodesTo returns the codes of the events that lead to state n.
+func (s *space[S]) eventCodesTo(n int) (codes []string) {
 	for event := 0; n > 0; {
 		n, event, _ = s.findParent(n)
 		codes = append(codes, s.machine.events[event].Code)

@@ -46,10 +46,10 @@ func (s *Scenario) parseChallenges() (map[string]Posed, error) {
 	all := map[string]Posed{}
 	var kept []Challenge
 	for _, c := range s.Challenges {
-		switch o, err := s.parseRun(c.Setup, c.Events); {
+		switch parsed, err := s.parseRun(c.Setup, c.Events); {
 		case err == nil:
 			kept = append(kept, c)
-			all[c.Name] = Posed{c, o.setup, o.schedule, len(kept)}
+			all[c.Name] = Posed{c, parsed.setup, parsed.schedule, len(kept)}
 		case s.Draft:
 			s.warnDropped("challenge "+c.Name, err)
 		default:

@@ -58,8 +58,8 @@ var moveCommands = map[string]bool{"setup": true, "preset": true, "run": true, "
 // Look runs story commands, separated by semicolons, from the start of the default setup. It
 // returns the last scene, with the output of the commands that inspect a state.
 func (s *Scenario) Look(text string) (Scene, error) {
-	var t storyRunner
-	t.startRun(s, s.Default(), nil)
+	var r storyRunner
+	r.startRun(s, s.Default(), nil)
 	var seen []string
 	for call := range strings.SplitSeq(text, ";") {
 		name, args, _ := strings.Cut(strings.TrimSpace(call), " ")
@@ -67,7 +67,7 @@ func (s *Scenario) Look(text string) (Scene, error) {
 		if !known {
 			return Scene{}, fmt.Errorf("there is no command %s: %s", Quote(name), commandListText())
 		}
-		lines, err := command(&t, strings.Fields(args))
+		lines, err := command(&r, strings.Fields(args))
 		if err != nil {
 			return Scene{}, fmt.Errorf("%s: %w", strings.TrimSpace(call), err)
 		}
@@ -75,5 +75,5 @@ func (s *Scenario) Look(text string) (Scene, error) {
 			seen = append(seen, lines...)
 		}
 	}
-	return t.currentScene(seen), nil
+	return r.currentScene(seen), nil
 }

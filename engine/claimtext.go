@@ -55,7 +55,7 @@ type claimParser struct {
 	firstLine  int      // the line on which that claim began
 	text       []string // the lines of the current paragraph
 	paragraphs int      // how many paragraphs it has so far
-	run        claimLines
+	commands   claimLines
 }
 
 // claimLines holds the commands of a claim and its expected answer.
@@ -81,9 +81,9 @@ func (p *claimParser) parseLine(line string) error {
 		return p.errorAt(p.line, `a claim begins with "## ", its id and its label`)
 	case mark == ">" || mark == "?" || mark == "!":
 		return p.parseCommand(mark, rest)
-	case len(p.run.ask) > 0 && p.run.counter == nil:
-		p.run.expected = append(p.run.expected, line)
-	case len(p.run.run) > 0:
+	case len(p.commands.ask) > 0 && p.commands.counter == nil:
+		p.commands.expected = append(p.commands.expected, line)
+	case len(p.commands.run) > 0:
 		return p.errorAt(p.line, `an answer stands behind "? " and a question, and before "! " and the counter`)
 	default:
 		p.text = append(p.text, line)
@@ -111,7 +111,7 @@ func (p *claimParser) parseCommand(mark, rest string) error {
 	if err := p.checkCommands(rest); err != nil {
 		return err
 	}
-	r := &p.run
+	r := &p.commands
 	late := r.counter != nil || mark != "!" && r.expected != nil || mark == ">" && r.ask != nil
 	switch {
 	case mark == "!" && r.expected != nil:
@@ -131,10 +131,10 @@ func (p *claimParser) parseCommand(mark, rest string) error {
 func (p *claimParser) checkCommands(line string) error {
 	for call := range strings.SplitSeq(line, ";") {
 		name, _, _ := strings.Cut(strings.TrimSpace(call), " ")
-		switch _, told := storyCommands[name]; {
+		switch _, known := storyCommands[name]; {
 		case name == "":
 			return p.errorAt(p.line, "a command is missing: %s, search", commandListText())
-		case !told && name != "search":
+		case !known && name != "search":
 			return p.errorAt(p.line, "there is no command %s: %s, search", Quote(name), commandListText())
 		}
 	}
@@ -160,7 +160,7 @@ func (p *claimParser) beginClaim(line string) error {
 	}
 	p.seen[id] = true
 	p.claims = append(p.claims, Claim{ID: id, Heading: p.heading, Label: Label(label), Note: strings.TrimSuffix(note, ")")})
-	p.inClaim, p.firstLine, p.paragraphs, p.run = true, p.line, 0, claimLines{}
+	p.inClaim, p.firstLine, p.paragraphs, p.commands = true, p.line, 0, claimLines{}
 	return nil
 }
 
@@ -200,7 +200,7 @@ func (p *claimParser) endClaim() error {
 		return err
 	}
 	p.inClaim = false
-	c, r := &p.claims[len(p.claims)-1], p.run
+	c, r := &p.claims[len(p.claims)-1], p.commands
 	c.Run, c.Ask = strings.Join(r.run, "; "), strings.Join(r.ask, "; ")
 	c.Expected, c.Counter = strings.Join(r.expected, "; "), strings.Join(r.counter, "; ")
 	whole := r.run != nil && r.ask != nil && r.expected != nil && r.counter != nil
@@ -247,14 +247,14 @@ func PrintClaims(claims []Claim) string {
 	return b.String()
 }
 
-// isMark reports whether a word has a meaning at the start of a line.
-func isMark(word string) bool { return slices.Contains([]string{"#", "##", ">", "?", "!"}, word) }
+// isLineMarker reports whether a word has a meaning at the start of a line.
+func isLineMarker(word string) bool { return slices.Contains([]string{"#", "##", ">", "?", "!"}, word) }
 
 // formatMarkedLines returns each command or answer on its own line, after mark. They share one line
 // if one of them would be read differently alone.
 func formatMarkedLines(mark, text string) string {
 	for part := range strings.SplitSeq(text, "; ") {
-		if part == "" || part != strings.TrimSpace(part) || isMark(strings.Fields(part)[0]) {
+		if part == "" || part != strings.TrimSpace(part) || isLineMarker(strings.Fields(part)[0]) {
 			return mark + text + "\n"
 		}
 	}
@@ -264,14 +264,14 @@ func formatMarkedLines(mark, text string) string {
 // wrapParagraph breaks text into lines of at most 100 characters where it can. No line begins with
 // a mark.
 func wrapParagraph(text string) string {
-	const most = 100
+	const maxWidth = 100
 	var b strings.Builder
 	width := 0
 	for i, word := range strings.Fields(text) {
 		n := len([]rune(word))
 		switch {
 		case i == 0:
-		case width+1+n > most && !isMark(word):
+		case width+1+n > maxWidth && !isLineMarker(word):
 			b.WriteString("\n")
 			width = 0
 		default:

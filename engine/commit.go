@@ -5,51 +5,51 @@ func (w *worker[S]) Commit() (Totals, bool) {
 	s := w.space
 	w.refreshSnapshot()
 	if s.limits.Edges {
-		w.end = w.commitEdges(w.end)
+		w.fitEnd = w.commitEdges(w.fitEnd)
 	}
 	if !w.hasRoom() {
 		w.recountTotals()
 	}
-	w.totals.Found, w.totals.Expanded = s.found.states.n, w.end
+	w.totals.Found, w.totals.Expanded = s.found.states.n, w.fitEnd
 	w.totals.Bytes = s.Bytes()
-	s.publish()
-	s.expanded.Store(int64(w.end))
+	s.publishSnapshot()
+	s.expanded.Store(int64(w.fitEnd))
 	return w.totals, w.hasRoom()
 }
 
 // hasRoom reports whether the space has had room for all states found so far.
-func (w *worker[S]) hasRoom() bool { return w.end == w.last }
+func (w *worker[S]) hasRoom() bool { return w.fitEnd == w.rangeEnd }
 
-// addDeferred adds the states that were found during the turns of other workers.
-func (w *worker[S]) addDeferred() {
+// addDeferredStates adds the states that were found during the turns of other workers.
+func (w *worker[S]) addDeferredStates() {
 	for i := 0; i < len(w.deferred) && w.hasRoom(); i += batchSize {
 		end := min(i+batchSize, len(w.deferred))
-		w.resolveBatch(&w.space.found, w.deferred[i:end], w.deferredOrigins[i:end])
+		w.lookUpBatch(&w.space.found, w.deferred[i:end], w.deferredInfos[i:end])
 	}
 }
 
 // addSuccessor looks up a successor, and adds it to the space if it is new. If the space is full,
 // the worker's range ends before the successor's parent.
-func (w *worker[S]) addSuccessor(state *S, about *successor, at int) {
+func (w *worker[S]) addSuccessor(state *S, info *successorInfo, at int) {
 	s := w.space
-	n, known := s.found.find(state, about.hash, at)
+	n, known := s.found.find(state, info.hash, at)
 	if !known {
-		if n, known = s.addState(state, about.hash, about.parent, n); !known {
-			w.end = int(about.parent)
+		if n, known = s.addState(state, info.hash, info.parent, n); !known {
+			w.fitEnd = int(info.parent)
 			return
 		}
 	}
 	if s.limits.Edges {
-		w.targets[about.edge] = uint32(n)
+		w.targets[info.edge] = uint32(n)
 	}
 }
 
 // recountTotals recomputes the totals for only those states that fit into the space.
 func (w *worker[S]) recountTotals() {
-	w.Judge(w.first, w.end)
-	for _, g := range w.summaries[:w.end-w.first] {
-		w.totals.Transitions += g.eventCount()
-		if g.eventCount() == 0 {
+	w.Judge(w.first, w.fitEnd)
+	for _, summary := range w.summaries[:w.fitEnd-w.first] {
+		w.totals.Transitions += summary.eventCount()
+		if summary.eventCount() == 0 {
 			w.totals.Ends++
 		}
 	}
@@ -60,16 +60,16 @@ func (w *worker[S]) recountTotals() {
 func (w *worker[S]) commitEdges(end int) int {
 	s, targets := w.space, w.targets
 	for n := w.first; n < end; n++ {
-		g := w.summaries[n-w.first]
-		s.edges.reserveContiguous(g.eventCount() + 1)
-		if !s.hasRoomForEdges(g.eventCount() + 1) {
+		summary := w.summaries[n-w.first]
+		s.edges.reserveContiguous(summary.eventCount() + 1)
+		if !s.hasRoomForEdges(summary.eventCount() + 1) {
 			return n
 		}
-		*s.starts.addOne() = uint32(s.edges.n)
-		edges := s.edges.add(g.eventCount() + 1)
-		edges[0] = uint32(g)
+		*s.edgeStarts.addOne() = uint32(s.edges.n)
+		edges := s.edges.add(summary.eventCount() + 1)
+		edges[0] = uint32(summary)
 		copy(edges[1:], targets)
-		targets = targets[g.eventCount():]
+		targets = targets[summary.eventCount():]
 	}
 	return end
 }
@@ -102,19 +102,19 @@ func (s *space[S]) hasRoomForState() bool {
 	if s.limits.Bytes == 0 {
 		return true
 	}
-	more := s.found.states.bytesOf(s.found.states.growthFor(1)) + s.parents.bytesOf(s.parents.growthFor(1))
+	more := s.found.states.bytesOf(s.found.states.sizeToAllocate(1)) + s.parents.bytesOf(s.parents.sizeToAllocate(1))
 	if s.found.index.needsGrowth(n) {
 		more += 8 << s.found.index.nextSizeBits()
 	}
 	return s.hasRoomForBytes(more)
 }
 
-func (s *space[S]) hasRoomForEdges(many int) bool {
-	if s.edges.n+many > maxEdgeSlots {
+func (s *space[S]) hasRoomForEdges(count int) bool {
+	if s.edges.n+count > maxEdgeSlots {
 		s.full = FullOfMemory
 		return false
 	}
-	return s.hasRoomForBytes(s.edges.bytesOf(s.edges.growthFor(many)) + s.starts.bytesOf(s.starts.growthFor(1)))
+	return s.hasRoomForBytes(s.edges.bytesOf(s.edges.sizeToAllocate(count)) + s.edgeStarts.bytesOf(s.edgeStarts.sizeToAllocate(1)))
 }
 
 func (s *space[S]) hasRoomForBytes(more int64) bool {

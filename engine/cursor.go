@@ -57,7 +57,7 @@ func (c *cursor[S]) Mark()         { c.mark = c.state }
 func (c *cursor[S]) AtMark() bool  { return c.state == c.mark }
 
 func (c *cursor[S]) Enabled(events []int) []int {
-	for _, i := range c.space.filterSteps(&c.state, c.candidates) {
+	for _, i := range c.space.candidateEvents(&c.state, c.candidates) {
 		if step := &c.space.steps[i]; step.unless(&c.state, step.at).Well() {
 			events = append(events, step.event)
 		}

@@ -57,12 +57,12 @@ func (t Trace) Ended() Trace {
 		if v.Kind != KindEventually || v.Outcome == Broken || v.Reason == "" {
 			continue
 		}
-		since := t.unmetSince(i)
+		since := t.propertyFailingSince(i)
 		if since > 0 && !v.Again {
 			continue // it has happened once
 		}
 		if finish == NoFinish {
-			if finish, first, last = t.findFinish(); finish == NoFinish {
+			if finish, first, last = t.findFinishReason(); finish == NoFinish {
 				return t
 			}
 		}
@@ -82,8 +82,8 @@ func (t Trace) Ended() Trace {
 	return t
 }
 
-// unmetSince returns the step from which a property has failed without a break up to the last step.
-func (t Trace) unmetSince(property int) int {
+// propertyFailingSince returns the step from which a property has failed without a break up to the last step.
+func (t Trace) propertyFailingSince(property int) int {
 	n := t.Len()
 	for n > 0 && t.Steps[n-1].Verdicts[property].Reason != "" {
 		n--
@@ -91,11 +91,11 @@ func (t Trace) unmetSince(property int) int {
 	return n
 }
 
-// findFinish returns why the run is over, or NoFinish. With Loop, the steps from first to last
+// findFinishReason returns why the run is over, or NoFinish. With Loop, the steps from first to last
 // repeat.
-func (t Trace) findFinish() (f Finish, first, last int) {
+func (t Trace) findFinishReason() (f Finish, first, last int) {
 	events, state := t.Machine.Events(), t.Steps[t.Len()].State
-	defer repanicWithEvents(t.lazyCodesTo(t.Len()))
+	defer repanicWithEvents(t.eventCodesFunc(t.Len()))
 	fair := Fair(events)
 	if slices.ContainsFunc(fair, func(e int) bool { return t.isEnabled(state, e) }) {
 		return t.findFairLoop(fair)
@@ -140,6 +140,6 @@ func (t Trace) findFairLoop(fair []int) (f Finish, first, last int) {
 // Finish returns why the run is over, or [NoFinish]. With Loop, its last step leads back to the
 // step loop. Otherwise loop is -1.
 func (t Trace) Finish() (f Finish, loop int) {
-	f, first, _ := t.findFinish()
+	f, first, _ := t.findFinishReason()
 	return f, first - 1
 }

@@ -76,9 +76,9 @@ func StateAt[S any](t Trace, step int) *S {
 }
 
 // Rejected returns why the report rejects a version that the setup runs, or "".
-func (u Setup) Rejected() string {
-	for i, sw := range u.scenario.Switches {
-		if why := sw.Choices[u.picks[i]].Rejected; why != "" {
+func (s Setup) Rejected() string {
+	for i, sw := range s.scenario.Switches {
+		if why := sw.Choices[s.picks[i]].Rejected; why != "" {
 			return why
 		}
 	}

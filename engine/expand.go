@@ -9,49 +9,49 @@ const batchSize = 256
 // A worker is the [Worker] of a space. It keeps new states until its turn comes, and then adds
 // them.
 type worker[S comparable] struct {
-	space *space[S]
-	seen  stateSet[S] // a snapshot of the space, for lookups outside the worker's turn
+	space    *space[S]
+	snapshot stateSet[S] // a snapshot of the space, for lookups outside the worker's turn
 
-	first, last int
-	end         int            // the states from first up to here fit into the space
-	hasTurn     bool           // all states before the range are committed
-	summaries   []stateSummary // one for each state of the range
-	targets     []uint32       // with Limits.Edges, the target of each transition
-	totals      Totals
+	first, rangeEnd int
+	fitEnd          int            // the states from first up to here fit into the space
+	hasTurn         bool           // all states before the range are committed
+	summaries       []stateSummary // one for each state of the range
+	targets         []uint32       // with Limits.Edges, the target of each transition
+	totals          Totals
 
-	current   int // the state that is judged or expanded
-	parent    S   // a copy of the state being expanded, to detect a guard that writes
-	waiting   int // successors that are not looked up yet
-	states    [batchSize]S
-	successor [batchSize]successor
-	slots     [batchSize]uint32 // for each successor, the first slot that is empty or matches its hash
-	numbers   [batchSize]uint32 // the state number in that slot, plus one
-	missing   [batchSize]uint16 // positions of the successors that were not found at once
-	touched   byte
+	current     int // the state that is judged or expanded
+	parent      S   // a copy of the state being expanded, to detect a guard that writes
+	waiting     int // successors that are not looked up yet
+	states      [batchSize]S
+	infos       [batchSize]successorInfo
+	slots       [batchSize]uint32 // for each successor, the first slot that is empty or matches its hash
+	numbers     [batchSize]uint32 // the state number in that slot, plus one
+	unmatched   [batchSize]uint16 // positions of the successors that were not found at once
+	prefetchSum byte
 
 	candidates []uint16 // room for the events that pass the filter
-	happened   []bool   // for each event, whether the audit has an observation of it
+	observed   []bool   // for each event, whether the audit has an observation of it
 
-	deferred        []S         // successors that were not found, kept until the worker's turn
-	deferredOrigins []successor // the origin of each deferred state
+	deferred      []S             // successors that were not found, kept until the worker's turn
+	deferredInfos []successorInfo // the origin of each deferred state
 }
 
 // A successor holds the hash and the origin of a state that an event has led to.
-type successor struct {
+type successorInfo struct {
 	hash   uint64
 	parent uint32
 	edge   uint32 // its place in targets
 }
 
 func (s *space[S]) Worker() Worker {
-	w := &worker[S]{space: s, candidates: make([]uint16, len(s.steps)), happened: make([]bool, len(s.steps))}
+	w := &worker[S]{space: s, candidates: make([]uint16, len(s.steps)), observed: make([]bool, len(s.steps))}
 	w.totals.Properties = make([]Count, len(s.machine.model.Properties))
 	return w
 }
 
 func (w *worker[S]) Judge(first, end int) Totals {
 	w.resetTotals()
-	defer w.repanicWithCulprit()
+	defer w.repanicAsFailure()
 	for n := first; n < end; n++ {
 		w.current, w.parent = n, *w.space.found.states.at(n)
 		w.checkProperties(n, &w.parent)
@@ -69,32 +69,32 @@ func (w *worker[S]) resetTotals() {
 
 // checkProperties evaluates the properties in state n, counts the results, and returns the state's
 // marks.
-func (w *worker[S]) checkProperties(n int, s *S) (g stateSummary) {
-	judged := w.space.checks
-	for i := range judged {
-		j := &judged[i]
-		if j.fails(s).Well() == j.usual {
+func (w *worker[S]) checkProperties(n int, s *S) (summary stateSummary) {
+	checks := w.space.checks
+	for i := range checks {
+		check := &checks[i]
+		if check.fails(s).Well() == check.usuallyHolds {
 			continue
 		}
-		g |= j.mark
-		if !j.counted {
+		summary |= check.mark
+		if !check.counted {
 			continue
 		}
-		c := &w.totals.Properties[j.property]
+		c := &w.totals.Properties[check.property]
 		if c.States++; c.First < 0 {
 			c.First = n
 		}
 	}
-	return g
+	return summary
 }
 
 func (w *worker[S]) Expand(first, end int) {
-	w.first, w.last, w.end, w.hasTurn = first, end, end, false
-	w.summaries, w.targets, w.deferred, w.deferredOrigins, w.waiting = w.summaries[:0], w.targets[:0], w.deferred[:0], w.deferredOrigins[:0], 0
+	w.first, w.rangeEnd, w.fitEnd, w.hasTurn = first, end, end, false
+	w.summaries, w.targets, w.deferred, w.deferredInfos, w.waiting = w.summaries[:0], w.targets[:0], w.deferred[:0], w.deferredInfos[:0], 0
 	w.resetTotals()
 	w.refreshSnapshot()
-	defer w.repanicWithCulprit()
-	for n := first; n < w.end; n++ {
+	defer w.repanicAsFailure()
+	for n := first; n < w.fitEnd; n++ {
 		w.current = n
 		w.expandState(n)
 	}
@@ -105,10 +105,10 @@ func (w *worker[S]) Expand(first, end int) {
 // next. To call one guard for 64 states was no faster. A cache of their results would not be
 // either: guards read too many different values.
 func (w *worker[S]) expandState(n int) {
-	parent, stored, sampled := &w.parent, w.seen.states.at(n), isSampled(n)
+	parent, stored, sampled := &w.parent, w.snapshot.states.at(n), isInAuditSample(n)
 	*parent = *stored
-	g := w.checkProperties(n, parent)
-	for _, i := range w.space.filterSteps(parent, w.candidates) {
+	summary := w.checkProperties(n, parent)
+	for _, i := range w.space.candidateEvents(parent, w.candidates) {
 		step := &w.space.steps[i]
 		if !step.unless(parent, step.at).Well() {
 			continue
@@ -116,13 +116,13 @@ func (w *worker[S]) expandState(n int) {
 		next := &w.states[w.waiting]
 		*next = *parent
 		step.do(next, step.at, nil)
-		if sampled || !w.happened[i] {
-			w.space.recordObservation(observation{state: n, step: int(i), result: w.space.hash.hashState(next), isFirst: !w.happened[i]})
-			w.happened[i] = true
+		if sampled || !w.observed[i] {
+			w.space.recordObservation(observation{state: n, step: int(i), result: w.space.hash.hashState(next), isFirst: !w.observed[i]})
+			w.observed[i] = true
 		}
-		w.successor[w.waiting] = successor{parent: uint32(n), edge: uint32(w.totals.Transitions)}
+		w.infos[w.waiting] = successorInfo{parent: uint32(n), edge: uint32(w.totals.Transitions)}
 		w.totals.Transitions++
-		g = (g + 2) | step.fair
+		summary = (summary + 2) | step.fair
 		if w.waiting++; w.waiting == batchSize {
 			w.flushBatch()
 		}
@@ -131,10 +131,10 @@ func (w *worker[S]) expandState(n int) {
 		panic(stateWritten{})
 	}
 	if sampled {
-		w.space.recordObservation(observation{state: n, step: rulesStep, result: uint64(g)})
+		w.space.recordObservation(observation{state: n, step: rulesStep, result: uint64(summary)})
 	}
-	w.summaries = append(w.summaries, g)
-	if g.eventCount() == 0 {
+	w.summaries = append(w.summaries, summary)
+	if summary.eventCount() == 0 {
 		w.totals.Ends++
 	}
 }
@@ -145,93 +145,93 @@ func (w *worker[S]) refreshSnapshot() {
 		return
 	}
 	w.hasTurn = w.space.Expanded() == w.first
-	w.seen = w.space.snapshot()
+	w.snapshot = w.space.snapshot()
 	if w.hasTurn {
-		w.addDeferred()
+		w.addDeferredStates()
 	}
 }
 
 // flushBatch hashes the waiting successors and resolves them.
 func (w *worker[S]) flushBatch() {
 	w.refreshSnapshot()
-	f := &w.seen
+	set := &w.snapshot
 	if w.hasTurn {
-		f = &w.space.found
+		set = &w.space.found
 	}
 	if w.space.limits.Edges {
 		w.targets = slices.Grow(w.targets, w.waiting)[:len(w.targets)+w.waiting]
 	}
 	for i := range w.waiting {
-		w.successor[i].hash = w.space.hash.hashState(&w.states[i])
+		w.infos[i].hash = w.space.hash.hashState(&w.states[i])
 	}
-	w.resolveBatch(f, w.states[:w.waiting], w.successor[:w.waiting])
+	w.lookUpBatch(set, w.states[:w.waiting], w.infos[:w.waiting])
 	if w.hasTurn {
-		w.space.publish()
+		w.space.publishSnapshot()
 	}
 	w.waiting = 0
 }
 
-// resolveBatch looks up at most batchSize successors. It adds the new ones in the worker's turn,
+// lookUpBatch looks up at most batchSize successors. It adds the new ones in the worker's turn,
 // and defers them otherwise.
-func (w *worker[S]) resolveBatch(f *stateSet[S], states []S, about []successor) {
-	w.prefetch(f, about)
-	size := len(f.index.slots)
-	for _, i := range w.missing[:w.matchFirstCandidates(f, states, about)] {
+func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorInfo) {
+	w.prefetch(set, infos)
+	size := len(set.index.slots)
+	for _, i := range w.unmatched[:w.skipKnownSuccessors(set, states, infos)] {
 		at := int(w.slots[i])
-		if len(f.index.slots) != size { // it has grown
-			at = f.index.firstSlot(about[i].hash)
+		if len(set.index.slots) != size { // it has grown
+			at = set.index.firstSlot(infos[i].hash)
 		}
 		if w.hasTurn && w.hasRoom() {
-			w.addSuccessor(&states[i], &about[i], at)
+			w.addSuccessor(&states[i], &infos[i], at)
 		} else if !w.hasTurn {
-			w.deferSuccessor(&states[i], &about[i], at)
+			w.deferSuccessor(&states[i], &infos[i], at)
 		}
 	}
 }
 
 // prefetch loads the memory that the lookup of each successor will read. The loads are independent
 // and the loops short, so the processor overlaps them.
-func (w *worker[S]) prefetch(f *stateSet[S], about []successor) {
-	w.touched += f.index.prefetch(about)
-	for i := range about {
-		at, slot := f.index.findCandidate(f.index.firstSlot(about[i].hash), about[i].hash)
+func (w *worker[S]) prefetch(set *stateSet[S], infos []successorInfo) {
+	w.prefetchSum += set.index.prefetch(infos)
+	for i := range infos {
+		at, slot := set.index.findCandidate(set.index.firstSlot(infos[i].hash), infos[i].hash)
 		w.slots[i], w.numbers[i] = uint32(at), uint32(slot)
 	}
-	w.touched += f.states.prefetch(w.numbers[:len(about)])
+	w.prefetchSum += set.states.prefetch(w.numbers[:len(infos)])
 }
 
-// matchFirstCandidates resolves the successors that equal the first stored state with their hash,
+// skipKnownSuccessors resolves the successors that equal the first stored state with their hash,
 // as most do. It lists the others in w.missing, and returns their number.
-func (w *worker[S]) matchFirstCandidates(f *stateSet[S], states []S, about []successor) (open int) {
-	for i := range about {
+func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []successorInfo) (count int) {
+	for i := range infos {
 		n := int(w.numbers[i]) - 1
-		known := uint(n) < uint(f.states.n) && *f.states.at(n) == states[i]
+		known := uint(n) < uint(set.states.n) && *set.states.at(n) == states[i]
 		if known && w.space.limits.Edges {
-			w.targets[about[i].edge] = uint32(n)
+			w.targets[infos[i].edge] = uint32(n)
 		}
-		w.missing[open] = uint16(i)
+		w.unmatched[count] = uint16(i)
 		more := 1
 		if known {
 			more = 0
 		}
-		open += more
+		count += more
 	}
-	return open
+	return count
 }
 
 // deferSuccessor saves a successor for the worker's turn, unless a lookup from slot at finds it.
-func (w *worker[S]) deferSuccessor(state *S, about *successor, at int) {
-	n, known := w.seen.find(state, about.hash, at)
+func (w *worker[S]) deferSuccessor(state *S, info *successorInfo, at int) {
+	n, known := w.snapshot.find(state, info.hash, at)
 	if !known {
-		w.deferred, w.deferredOrigins = append(w.deferred, *state), append(w.deferredOrigins, *about)
+		w.deferred, w.deferredInfos = append(w.deferred, *state), append(w.deferredInfos, *info)
 	} else if w.space.limits.Edges {
-		w.targets[about.edge] = uint32(n)
+		w.targets[info.edge] = uint32(n)
 	}
 }
 
-// repanicWithCulprit must be deferred around calls of the model's functions. It turns a panic into
+// repanicAsFailure must be deferred around calls of the model's functions. It turns a panic into
 // a [Failure] that names the function at fault.
-func (w *worker[S]) repanicWithCulprit() {
+func (w *worker[S]) repanicAsFailure() {
 	cause := recover()
 	if cause == nil {
 		return
@@ -240,17 +240,17 @@ func (w *worker[S]) repanicWithCulprit() {
 		panic(w.space.stateWriteFailure(w.current))
 	}
 	f := Failed(cause)
-	f.What, f.Number = w.findCulprit(), w.current
+	f.What, f.Number = w.findPanickingFunc(), w.current
 	panic(f)
 }
 
-// findCulprit calls each function of the model in the current state, and returns the name of the
+// findPanickingFunc calls each function of the model in the current state, and returns the name of the
 // first that panics, or "".
-func (w *worker[S]) findCulprit() string {
+func (w *worker[S]) findPanickingFunc() string {
 	c := w.space.machine
-	for _, j := range w.space.checks {
-		if panicsOnCopy(w.parent, func(s *S) { j.fails(s) }) {
-			return c.propertyName(j.property)
+	for _, check := range w.space.checks {
+		if panicsOnCopy(w.parent, func(s *S) { check.fails(s) }) {
+			return c.propertyName(check.property)
 		}
 	}
 	if facts := c.model.Filter.Facts; facts != nil && panicsOnCopy(w.parent, func(s *S) { facts(s) }) {

@@ -50,8 +50,8 @@ func (s *space[S]) rulesAlone(edges Space) (transitions int) {
 func (w *worker[S]) meet() {
 	states := &w.space.found.states
 	for i := range w.waiting {
-		w.successor[i].hash = w.space.hash.hashState(&w.states[i])
-		w.touched += *(*byte)(unsafe.Pointer(states.at(int(w.numbers[i]))))
+		w.infos[i].hash = w.space.hash.hashState(&w.states[i])
+		w.prefetchSum += *(*byte)(unsafe.Pointer(states.at(int(w.numbers[i]))))
 	}
 	for i := range w.waiting {
 		if *states.at(int(w.numbers[i])) != w.states[i] {
@@ -107,7 +107,7 @@ func (m weak[S]) Space(start State, limits Limits) Space {
 	first := start.(S)
 	hash := s.hash.hashState(&first)
 	s.found.index.put(s.found.index.firstSlot(hash), hash, 0)
-	s.publish()
+	s.publishSnapshot()
 	return s
 }
 

@@ -73,11 +73,11 @@ func (f *Failure) whatAndWhen() string {
 
 // joinCodes joins event codes with dots, as in links. Of a long schedule it keeps only the end.
 func joinCodes(codes []string) string {
-	const most = 60
+	const maxCodes = 60
 	text := ""
-	if len(codes) > most {
-		text = fmt.Sprintf("… (%d before) ", len(codes)-most)
-		codes = codes[len(codes)-most:]
+	if len(codes) > maxCodes {
+		text = fmt.Sprintf("… (%d before) ", len(codes)-maxCodes)
+		codes = codes[len(codes)-maxCodes:]
 	}
 	for i, c := range codes {
 		if i > 0 {
@@ -126,9 +126,9 @@ func repanicWithEvents(codes func() []string) {
 }
 
 // guardName returns the name of an event's guard, for a [Failure].
-func (c *compiled[S]) guardName(event int) string  { return "the guard of " + c.events[event].Code }
-func (c *compiled[S]) effectName(event int) string { return "the effect of " + c.events[event].Code }
-func (c *compiled[S]) wordsName(event int) string  { return "the words of " + c.events[event].Code }
+func (c *compiled[S]) guardName(event int) string     { return "the guard of " + c.events[event].Code }
+func (c *compiled[S]) effectName(event int) string    { return "the effect of " + c.events[event].Code }
+func (c *compiled[S]) wordsFuncName(event int) string { return "the words of " + c.events[event].Code }
 func (c *compiled[S]) propertyName(i int) string {
 	return "the property " + c.model.Properties[i].Name
 }

@@ -20,9 +20,9 @@ type Filter[S comparable] struct {
 	Needs func(action string, at At) Facts
 }
 
-// filterSteps returns the positions in s.steps of the events that pass the filter in a state. The
+// candidateEvents returns the positions in s.steps of the events that pass the filter in a state. The
 // result is valid until buffer, which has room for all events, is used again.
-func (s *space[S]) filterSteps(state *S, buffer []uint16) []uint16 {
+func (s *space[S]) candidateEvents(state *S, buffer []uint16) []uint16 {
 	facts := s.machine.model.Filter.Facts
 	if facts == nil {
 		return s.allSteps

@@ -21,40 +21,40 @@ type byteRange struct{ from, to uintptr }
 
 func newHasher[S comparable]() hasher[S] {
 	t := reflect.TypeFor[S]()
-	runs, ok := appendByteRanges(t, 0, nil)
+	ranges, ok := appendByteRanges(t, 0, nil)
 	if !ok {
 		return hasher[S]{seed: maphash.MakeSeed()}
 	}
-	return hasher[S]{ranges: runs, packed: len(runs) == 1 && runs[0] == byteRange{0, t.Size()}}
+	return hasher[S]{ranges: ranges, packed: len(ranges) == 1 && ranges[0] == byteRange{0, t.Size()}}
 }
 
 // appendByteRanges appends the bytes that decide the equality of a value of type t at offset at. ok
 // is false where memory does not decide, as with floats and strings.
-func appendByteRanges(t reflect.Type, at uintptr, runs []byteRange) (_ []byteRange, ok bool) {
+func appendByteRanges(t reflect.Type, at uintptr, ranges []byteRange) (_ []byteRange, ok bool) {
 	switch k := t.Kind(); {
 	case k >= reflect.Bool && k <= reflect.Uintptr:
-		if last := len(runs) - 1; last >= 0 && runs[last].to == at {
-			runs[last].to += t.Size()
-			return runs, true
+		if last := len(ranges) - 1; last >= 0 && ranges[last].to == at {
+			ranges[last].to += t.Size()
+			return ranges, true
 		}
-		return append(runs, byteRange{at, at + t.Size()}), true
+		return append(ranges, byteRange{at, at + t.Size()}), true
 	case k == reflect.Array:
 		for i := range t.Len() {
-			if runs, ok = appendByteRanges(t.Elem(), at+uintptr(i)*t.Elem().Size(), runs); !ok {
+			if ranges, ok = appendByteRanges(t.Elem(), at+uintptr(i)*t.Elem().Size(), ranges); !ok {
 				return nil, false
 			}
 		}
-		return runs, true
+		return ranges, true
 	case k == reflect.Struct:
 		for f := range t.Fields() {
 			if f.Name == "_" {
 				continue // == does not look at it
 			}
-			if runs, ok = appendByteRanges(f.Type, at+f.Offset, runs); !ok {
+			if ranges, ok = appendByteRanges(f.Type, at+f.Offset, ranges); !ok {
 				return nil, false
 			}
 		}
-		return runs, true
+		return ranges, true
 	}
 	return nil, false
 }

@@ -39,10 +39,10 @@ func (x *index) nextSlot(i int) int { return (i + 1) & (len(x.slots) - 1) }
 func (x *index) loadSlot(i int) uint64 { return atomic.LoadUint64(&x.slots[i]) }
 
 // prefetch loads the first slot of each hash into the processor's cache.
-func (x *index) prefetch(about []successor) (sum byte) {
+func (x *index) prefetch(infos []successorInfo) (sum byte) {
 	slots, shift := x.slots, x.shift&63 // in registers
-	for i := range about {
-		sum += byte(atomic.LoadUint64(&slots[about[i].hash>>shift]))
+	for i := range infos {
+		sum += byte(atomic.LoadUint64(&slots[infos[i].hash>>shift]))
 	}
 	return sum
 }
@@ -129,15 +129,15 @@ func (x *index) copySlots(smaller *index, from, to int) {
 
 // find looks for a state, probing from slot i. It returns the state's number and true, or the empty
 // slot that ended the lookup and false.
-func (f *stateSet[S]) find(s *S, hash uint64, i int) (n int, known bool) {
-	for ; ; i = f.index.nextSlot(i) {
-		slot := f.index.loadSlot(i)
+func (set *stateSet[S]) find(s *S, hash uint64, i int) (n int, known bool) {
+	for ; ; i = set.index.nextSlot(i) {
+		slot := set.index.loadSlot(i)
 		if slot == 0 {
 			return i, false
 		}
 		// A number that this copy of the list does not have yet is not known to be
 		// the state: Commit looks again.
-		if n, same := decodeSlot(slot, hash); same && n < f.states.n && *f.states.at(n) == *s {
+		if n, same := decodeSlot(slot, hash); same && n < set.states.n && *set.states.at(n) == *s {
 			return n, true
 		}
 	}

@@ -41,33 +41,33 @@ func (l *blockList[T]) addOne() *T { return &l.add(1)[0] }
 
 // add appends many elements, at least one, and returns them. They must be contiguous: see
 // reserveContiguous.
-func (l *blockList[T]) add(many int) []T {
-	if last := l.n >> blockBits; last == len(l.blocks) || l.n&(blockSize-1)+many > len(l.blocks[last]) {
-		l.grow(many)
+func (l *blockList[T]) add(count int) []T {
+	if last := l.n >> blockBits; last == len(l.blocks) || l.n&(blockSize-1)+count > len(l.blocks[last]) {
+		l.grow(count)
 	}
-	l.n += many
-	return l.slice(l.n-many, many)
+	l.n += count
+	return l.slice(l.n-count, count)
 }
 
 // reserveContiguous skips to the next block unless the next many elements fit into the current one.
-func (l *blockList[T]) reserveContiguous(many int) {
-	if l.n&(blockSize-1)+many > blockSize {
+func (l *blockList[T]) reserveContiguous(count int) {
+	if l.n&(blockSize-1)+count > blockSize {
 		l.n = (l.n + blockSize - 1) &^ (blockSize - 1)
 	}
 }
 
 // slice returns many elements from position i on. They must have been added in one call.
-func (l *blockList[T]) slice(i, many int) []T {
+func (l *blockList[T]) slice(i, count int) []T {
 	at := i & (blockSize - 1)
-	return l.blocks[i>>blockBits][at : at+many : at+many]
+	return l.blocks[i>>blockBits][at : at+count : at+count]
 }
 
-// growthFor returns how many elements must be allocated before many can be added.
-func (l *blockList[T]) growthFor(many int) int {
-	last, end := l.n>>blockBits, l.n&(blockSize-1)+many
+// sizeToAllocate returns how many elements must be allocated before many can be added.
+func (l *blockList[T]) sizeToAllocate(count int) int {
+	last, end := l.n>>blockBits, l.n&(blockSize-1)+count
 	switch {
-	case many > blockSize: // of blocks in one piece
-		return (many + blockSize - 1) &^ (blockSize - 1)
+	case count > blockSize: // of blocks in one piece
+		return (count + blockSize - 1) &^ (blockSize - 1)
 	case last == len(l.blocks) && last > 0:
 		return blockSize
 	case last == len(l.blocks):
@@ -78,8 +78,8 @@ func (l *blockList[T]) growthFor(many int) int {
 	return min(blockSize, max(2*len(l.blocks[last]), end)) // it is the first one
 }
 
-func (l *blockList[T]) grow(many int) {
-	block := pages.Make[T](l.growthFor(many))
+func (l *blockList[T]) grow(count int) {
+	block := pages.Make[T](l.sizeToAllocate(count))
 	if l.n>>blockBits < len(l.blocks) {
 		copy(block, l.blocks[0])
 		l.blocks = [][]T{block} // copies of the header keep the old one

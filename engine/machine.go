@@ -120,11 +120,11 @@ func (c *compiled[S]) startsInPlaceholder() bool { return c.model.Before }
 
 // compiled implements [Machine] for a [Model].
 type compiled[S comparable] struct {
-	model  Model[S]
-	events []EventInfo
-	steps  []boundAction[S]
-	byName map[string]int
-	taint  atomic.Pointer[taint] // shared with the scenario; atomic, since Build may return one machine to several threads
+	model      Model[S]
+	events     []EventInfo
+	steps      []boundAction[S]
+	byName     map[string]int
+	auditCache atomic.Pointer[auditCache] // shared with the scenario; atomic, since Build may return one machine to several threads
 }
 
 // A boundAction is an action with the arguments of one event.
@@ -167,13 +167,13 @@ func Compile[S comparable](m Model[S]) Machine {
 		}
 	}
 	if mistakes != nil {
-		panic(strings.Join(append(mistakes, c.omissions()...), "\n"))
+		panic(strings.Join(append(mistakes, c.describeMissingFields()...), "\n"))
 	}
 	return c
 }
 
 // omissions lists what the author of a model has forgotten.
-func (c *compiled[S]) omissions() (all []string) {
+func (c *compiled[S]) describeMissingFields() (all []string) {
 	for _, a := range c.model.Actions {
 		if a.Each == nil {
 			all = append(all, "the action "+a.Name+" has no events: give it an Each, such as engine.Each(replicas) or engine.Pairs(replicas)")
@@ -240,7 +240,7 @@ func (c *compiled[S]) Choices(state State) []Choice {
 	s := state.(S)
 	var choices []Choice
 	var i int
-	defer repanicWithName(func() string { return c.wordsName(i) })
+	defer repanicWithName(func() string { return c.wordsFuncName(i) })
 	for n, e := range c.events {
 		if i = n; e.Absent == "" {
 			choices = append(choices, Choice{Event: e, Words: c.eventWords(&s, i), Reason: c.blockedReason(&s, i)})
@@ -251,7 +251,7 @@ func (c *compiled[S]) Choices(state State) []Choice {
 
 func (c *compiled[S]) Words(state State, event int) Words {
 	s := state.(S)
-	defer repanicWithName(func() string { return c.wordsName(event) })
+	defer repanicWithName(func() string { return c.wordsFuncName(event) })
 	return c.eventWords(&s, event)
 }
 

@@ -39,9 +39,9 @@ const (
 )
 
 // Coverage returns how much of its model the state graph of this setup has.
-func (u Setup) Coverage() Coverage {
-	if coverage := u.Scenario().Coverage; coverage != nil {
-		return coverage(u)
+func (s Setup) Coverage() Coverage {
+	if coverage := s.Scenario().Coverage; coverage != nil {
+		return coverage(s)
 	}
 	return CoverageUnknown
 }

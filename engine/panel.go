@@ -13,8 +13,8 @@ type PanelView[S comparable] struct {
 	Build func(part *S, t Tallies) Panel
 }
 
-// extractPart sets part to those fields of s that the panel shows.
-func (p *PanelView[S]) extractPart(part, s *S) {
+// copyShownFields sets part to those fields of s that the panel shows.
+func (p *PanelView[S]) copyShownFields(part, s *S) {
 	if p.Reads == nil {
 		*part = *s
 		return
@@ -29,7 +29,7 @@ func viewFromPanels[S comparable](panels []PanelView[S]) func(*S, Tallies) View 
 		v := View{Panels: make([]Panel, len(panels))}
 		for i := range panels {
 			var part S
-			panels[i].extractPart(&part, s)
+			panels[i].copyShownFields(&part, s)
 			v.Panels[i] = panels[i].Build(&part, t)
 		}
 		return v
@@ -61,10 +61,10 @@ func CellReader(m Machine, places []CellPlace) func(State) []Cell {
 	}); ok {
 		return c.cellReader(places)
 	}
-	return func(s State) []Cell { return cellsIn(m.View(s, nil), places) }
+	return func(s State) []Cell { return cellsAtPlaces(m.View(s, nil), places) }
 }
 
-func cellsIn(v View, places []CellPlace) []Cell {
+func cellsAtPlaces(v View, places []CellPlace) []Cell {
 	cells := make([]Cell, len(places))
 	for i, p := range places {
 		cells[i] = p.In(&v)
@@ -88,7 +88,7 @@ type panelCache[S comparable] struct {
 // reads is new, which is rare.
 func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 	if c.model.Panels == nil {
-		return func(s State) []Cell { return cellsIn(c.View(s, nil), places) }
+		return func(s State) []Cell { return cellsAtPlaces(c.View(s, nil), places) }
 	}
 	var all []panelCache[S]
 	for i, p := range places {
@@ -105,7 +105,7 @@ func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 		s = state.(S)
 		defer repanicWithName(func() string { return "the view" })
 		for i := range all {
-			for n, c := range all[i].cellsFor(&s) {
+			for n, c := range all[i].cellsInState(&s) {
 				cells[all[i].at[n]] = c
 			}
 		}
@@ -113,17 +113,17 @@ func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 	}
 }
 
-// cellsFor returns the cells of the panel in a state.
-func (r *panelCache[S]) cellsFor(s *S) []Cell {
-	r.panel.extractPart(&r.part, s)
-	cells, known := r.cells[r.part]
+// cellsInState returns the cells of the panel in a state.
+func (c *panelCache[S]) cellsInState(s *S) []Cell {
+	c.panel.copyShownFields(&c.part, s)
+	cells, known := c.cells[c.part]
 	if !known {
-		if len(r.cells) == maxCachedParts {
-			clear(r.cells)
+		if len(c.cells) == maxCachedParts {
+			clear(c.cells)
 		}
-		part := r.part
-		cells = cellsIn(View{Panels: []Panel{r.panel.Build(&part, nil)}}, r.places)
-		r.cells[r.part] = cells
+		part := c.part
+		cells = cellsAtPlaces(View{Panels: []Panel{c.panel.Build(&part, nil)}}, c.places)
+		c.cells[c.part] = cells
 	}
 	return cells
 }

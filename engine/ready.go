@@ -18,7 +18,7 @@ type preparedData struct {
 	presets   map[string]parsedRun
 
 	challenges map[string]Posed
-	taint      taint
+	auditCache auditCache
 }
 
 // A parsedRun is the setup and the schedule of a preset or a challenge.
@@ -38,7 +38,7 @@ func (s Scenario) Ready() (*Scenario, error) {
 	if s.Draft && s.Area == "" {
 		s.Area = cmp.Or(s.System.Name, "Draft")
 	}
-	if err := errors.Join(s.checkFields(), s.prepare(), s.parseLedger()); err != nil {
+	if err := errors.Join(s.checkRequiredFields(), s.prepare(), s.parseLedger()); err != nil {
 		return nil, err
 	}
 	return &s, nil
@@ -61,8 +61,8 @@ func (s Scenario) StandIn(mistakes error) *Scenario {
 // idForErrors returns the ID, or a placeholder if there is none.
 func (s *Scenario) idForErrors() string { return cmp.Or(s.ID, "a scenario without an ID") }
 
-// checkFields returns an error for each missing text that every page needs.
-func (s *Scenario) checkFields() error {
+// checkRequiredFields returns an error for each missing text that every page needs.
+func (s *Scenario) checkRequiredFields() error {
 	var errs []error
 	for _, field := range []struct{ name, value string }{{"ID", s.ID}, {"Issue", s.Issue}, {"Title", s.Title}, {"Area", s.Area}} {
 		if field.value == "" {
@@ -100,7 +100,7 @@ func (s *Scenario) prepare() error {
 	if f := Contain(func() { m = s.Default().Machine() }); f != nil {
 		return errors.Join(f.In(s.ID), s.parseSetups())
 	}
-	if err := s.checkStart(m); err != nil {
+	if err := s.checkInitialState(m); err != nil {
 		return errors.Join(err, s.parseSetups())
 	}
 	if s.Draft && s.Origin == OriginModel {
@@ -140,13 +140,13 @@ func (s *Scenario) parseLedger() (err error) {
 	return nil
 }
 
-// checkStart checks the first state of the default setup, to which every page of a scenario leads.
+// checkInitialState checks the first state of the default setup, to which every page of a scenario leads.
 // It must have words, verdicts, and a view whose panels line up.
-func (s *Scenario) checkStart(m Machine) error {
+func (s *Scenario) checkInitialState(m Machine) error {
 	var errs []error
-	if c, ok := m.(interface{ omissions() []string }); ok && s.Origin == OriginModel {
-		for _, omission := range c.omissions() {
-			errs = append(errs, fmt.Errorf("%s: %s", s.ID, omission))
+	if c, ok := m.(interface{ describeMissingFields() []string }); ok && s.Origin == OriginModel {
+		for _, missing := range c.describeMissingFields() {
+			errs = append(errs, fmt.Errorf("%s: %s", s.ID, missing))
 		}
 	}
 	if errs != nil {
@@ -189,10 +189,10 @@ func (s *Scenario) parsePresets() error {
 	var kept []Preset
 	var errs []error
 	for _, p := range s.Presets {
-		o, err := s.parseRun(p.Setup, p.Events)
+		parsed, err := s.parseRun(p.Setup, p.Events)
 		switch {
 		case err == nil:
-			s.ready.presets[p.Name], kept = o, append(kept, p)
+			s.ready.presets[p.Name], kept = parsed, append(kept, p)
 		case !s.Draft:
 			errs = append(errs, fmt.Errorf("%s, preset %s: %w", s.ID, p.Name, err))
 		default:
@@ -228,8 +228,8 @@ func (s *Scenario) warnDropped(what string, err error) {
 func (s *Scenario) StalePresets() []string {
 	var stale []string
 	for _, p := range s.Presets {
-		o := s.ready.presets[p.Name]
-		run := Replay(o.setup.Machine(), o.schedule).Ended()
+		parsed := s.ready.presets[p.Name]
+		run := Replay(parsed.setup.Machine(), parsed.schedule).Ended()
 		breaks := func(step Step) bool {
 			return slices.ContainsFunc(step.Verdicts, func(v Verdict) bool { return v.Property == p.Headline && v.Defect() })
 		}

@@ -35,9 +35,9 @@ func (s *Scenario) ReportPreset() (Preset, bool) {
 func (p Preset) IsReport() bool { return p.Name == ReportPresetName }
 
 // HasRole reports whether the setup is the declared one with a role.
-func (u Setup) HasRole(role SetupRole) bool {
-	named, ok := u.scenario.Named(string(role))
-	return ok && named == u
+func (s Setup) HasRole(role SetupRole) bool {
+	named, ok := s.scenario.Named(string(role))
+	return ok && named == s
 }
 
 // PresetRole says whether a preset shows a known limit of the patch.

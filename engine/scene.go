@@ -29,19 +29,19 @@ func (t Trace) Scene(n int) (scene.Scene, bool) {
 			context.Broken = append(context.Broken, v.Property)
 		}
 	}
-	defer repanicWithEvents(t.lazyCodesTo(n))
+	defer repanicWithEvents(t.eventCodesFunc(n))
 	return drawer.Scene(t.Steps[n].State, context)
 }
 
 // replicaComparer is a machine that may compare its replicas.
 type replicaComparer interface {
-	comparesReplicas() bool
-	difference(State) (Reason, Names)
+	canCompareReplicas() bool
+	replicaDifference(State) (Reason, Names)
 }
 
-func (c *compiled[S]) comparesReplicas() bool { return c.model.Differs != nil }
+func (c *compiled[S]) canCompareReplicas() bool { return c.model.Differs != nil }
 
-func (c *compiled[S]) difference(state State) (Reason, Names) {
+func (c *compiled[S]) replicaDifference(state State) (Reason, Names) {
 	s := state.(S)
 	defer repanicWithName(func() string { return "the comparison of the replicas" })
 	return c.model.Differs(&s), c.model.Names
@@ -50,7 +50,7 @@ func (c *compiled[S]) difference(state State) (Reason, Names) {
 // ComparesReplicas reports whether the model says when its replicas agree. See [Model.Differs].
 func (t Trace) ComparesReplicas() bool {
 	c, ok := t.Machine.(replicaComparer)
-	return ok && c.comparesReplicas()
+	return ok && c.canCompareReplicas()
 }
 
 // ReplicasDiffer reports whether the replicas differ at step n.
@@ -69,5 +69,5 @@ func (t Trace) replicaDifferenceAt(n int) (Reason, Names) {
 	if !t.ComparesReplicas() {
 		return Reason{}, nil
 	}
-	return t.Machine.(replicaComparer).difference(t.Steps[n].State)
+	return t.Machine.(replicaComparer).replicaDifference(t.Steps[n].State)
 }

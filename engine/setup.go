@@ -26,66 +26,66 @@ func (s *Scenario) Default() Setup {
 }
 
 // Machine builds the setup's machine.
-func (u Setup) Machine() Machine {
+func (s Setup) Machine() Machine {
 	defer repanicWithName(func() string {
-		if words := u.Words(); words != "" {
+		if words := s.Words(); words != "" {
 			return "the model of the setup " + words
 		}
 		return "the model"
 	})
-	return u.scenario.attachTaint(u.scenario.Build(u))
+	return s.scenario.attachAuditCache(s.scenario.Build(s))
 }
 
 // Scenario returns the scenario that the setup belongs to.
-func (u Setup) Scenario() *Scenario { return u.scenario }
+func (s Setup) Scenario() *Scenario { return s.scenario }
 
 // Get returns the choice of a switch or setting. It panics on a key that the scenario does not
 // have.
-func (u Setup) Get(key string) string {
-	i := u.scenario.switchIndex(key)
+func (s Setup) Get(key string) string {
+	i := s.scenario.switchIndex(key)
 	if i < 0 {
 		var keys []string
-		for _, sw := range u.scenario.Choosable() {
+		for _, sw := range s.scenario.Choosable() {
 			keys = append(keys, sw.Key)
 		}
 		panic(fmt.Sprintf("there is no switch or setting %s: it is one of %s%s", Quote(key), strings.Join(keys, ", "), didYouMean(key, keys)))
 	}
-	return u.scenario.Choosable()[i].Choices[u.picks[i]].Key
+	return s.scenario.Choosable()[i].Choices[s.picks[i]].Key
 }
 
 // Is reports whether a switch or setting has a choice. It panics on a choice that does not exist,
 // which would silently select the wrong rules.
-func (u Setup) Is(key, choice string) bool {
-	if u.Get(key) == choice {
+func (s Setup) Is(key, choice string) bool {
+	if s.Get(key) == choice {
 		return true
 	}
-	i, switches := u.scenario.switchIndex(key), u.scenario.Switches
+	i, switches := s.scenario.switchIndex(key), s.scenario.Switches
 	offers := func(sw Switch) bool {
 		_, ok := sw.choiceIndex(choice)
 		return ok
 	}
 	// A model may ask all its components for a version that only some of them have.
-	if sw := u.scenario.Choosable()[i]; !offers(sw) && (i >= len(switches) || !slices.ContainsFunc(switches, offers)) {
+	if sw := s.scenario.Choosable()[i]; !offers(sw) && (i >= len(switches) || !slices.ContainsFunc(switches, offers)) {
 		panic(fmt.Sprintf("%s has no choice %s: %s", key, Quote(choice), describeChoices(sw.Choices)))
 	}
 	return false
 }
 
 // All returns every choice in declaration order.
-func (u Setup) All() []Assignment {
+func (s Setup) All() []Assignment {
 	var all []Assignment
-	for i, s := range u.scenario.Choosable() {
-		all = append(all, Assignment{s.Key, s.Choices[u.picks[i]].Key})
+	for i, sw := range s.scenario.Choosable() {
+		all = append(all, Assignment{sw.Key, sw.Choices[s.picks[i]].Key})
 	}
 	return all
 }
 
 // Against returns the choices that differ from a base, in declaration order.
-func (u Setup) Against(base Setup) []Assignment {
+func (s Setup) Against(base Setup) []Assignment {
 	var differ []Assignment
-	switches := u.scenario.Choosable()
-	for i := range len(u.picks) {
-		if pick := u.picks[i]; pick != base.picks[i] {
+	switches := s.scenario.Choosable()
+	for i := range len(s.picks) {
+		if pick := s.picks[i]; pick != base.picks[i] {
 			differ = append(differ, Assignment{switches[i].Key, switches[i].Choices[pick].Key})
 		}
 	}
@@ -93,22 +93,22 @@ func (u Setup) Against(base Setup) []Assignment {
 }
 
 // Name returns the first declared name of the setup, or "".
-func (u Setup) Name() string {
-	for i, named := range u.scenario.ready.setups {
-		if named == u {
-			return u.scenario.Setups[i].Name
+func (s Setup) Name() string {
+	for i, named := range s.scenario.ready.setups {
+		if named == s {
+			return s.scenario.Setups[i].Name
 		}
 	}
 	return ""
 }
 
 // Words returns the name of the setup, or else the choices that differ from the default.
-func (u Setup) Words() string {
-	if name := u.Name(); name != "" {
+func (s Setup) Words() string {
+	if name := s.Name(); name != "" {
 		return name
 	}
 	var pairs []string
-	for _, a := range u.Against(u.scenario.Default()) {
+	for _, a := range s.Against(s.scenario.Default()) {
 		pairs = append(pairs, a.Key+"="+a.Choice)
 	}
 	return strings.Join(pairs, " ")
@@ -117,40 +117,40 @@ func (u Setup) Words() string {
 // With returns a copy of the setup with the given choices. A key may end its component's name with
 // a star: "om*" is every om that exists in the setup. Settings are taken before switches, so the
 // order does not matter. The error is one sentence that says what to change.
-func (u Setup) With(assignments ...Assignment) (Setup, error) {
-	picks := []byte(u.picks)
-	first := len(u.scenario.Switches)
+func (s Setup) With(assignments ...Assignment) (Setup, error) {
+	picks := []byte(s.picks)
+	first := len(s.scenario.Switches)
 	for _, settings := range []bool{true, false} {
 		for _, a := range assignments {
-			keys, err := u.scenario.expandKey(a.Key, Setup{u.scenario, string(picks)})
+			keys, err := s.scenario.matchingSwitches(a.Key, Setup{s.scenario, string(picks)})
 			if err != nil {
-				return u, err
+				return s, err
 			}
 			for _, i := range keys {
 				if (i >= first) != settings {
 					continue
 				}
-				sw := u.scenario.Choosable()[i]
+				sw := s.scenario.Choosable()[i]
 				pick, ok := sw.choiceIndex(a.Choice)
 				if !ok {
-					return u, fmt.Errorf("%s has no choice %s: %s", sw.Key, Quote(a.Choice), describeChoices(sw.Choices))
+					return s, fmt.Errorf("%s has no choice %s: %s", sw.Key, Quote(a.Choice), describeChoices(sw.Choices))
 				}
 				picks[i] = byte(pick)
 			}
 		}
 	}
-	changed := Setup{u.scenario, string(picks)}
+	changed := Setup{s.scenario, string(picks)}
 	return changed, changed.validate()
 }
 
 // validate returns an error if the setup changes a switch that does not exist in it.
-func (u Setup) validate() error {
-	for i, s := range u.scenario.Choosable() {
-		if u.picks[i] == 0 || s.Absent == nil {
+func (s Setup) validate() error {
+	for i, sw := range s.scenario.Choosable() {
+		if s.picks[i] == 0 || sw.Absent == nil {
 			continue
 		}
-		if why := s.Absent(u); why != "" {
-			return fmt.Errorf("%s=%s: %s", s.Key, s.Choices[u.picks[i]].Key, why)
+		if why := sw.Absent(s); why != "" {
+			return fmt.Errorf("%s=%s: %s", sw.Key, sw.Choices[s.picks[i]].Key, why)
 		}
 	}
 	return nil
@@ -161,7 +161,7 @@ func (u Setup) validate() error {
 func (s *Scenario) Setup(text string) (Setup, error) { return s.Default().Read(text) }
 
 // Read is like [Scenario.Setup], but starts from u. The name of a setup replaces all choices.
-func (u Setup) Read(text string) (Setup, error) {
+func (s Setup) Read(text string) (Setup, error) {
 	var pairs []Assignment
 	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == ',' }) {
 		key, choice, pair := strings.Cut(word, "=")
@@ -169,17 +169,17 @@ func (u Setup) Read(text string) (Setup, error) {
 			pairs = append(pairs, Assignment{key, choice})
 			continue
 		}
-		named, ok := u.scenario.Named(word)
+		named, ok := s.scenario.Named(word)
 		if !ok {
-			return u, fmt.Errorf("%s has no setup %s: viz list %s prints them", u.scenario.ID, Quote(word), u.scenario.ID)
+			return s, fmt.Errorf("%s has no setup %s: viz list %s prints them", s.scenario.ID, Quote(word), s.scenario.ID)
 		}
-		u = named
+		s = named
 	}
-	return u.With(pairs...)
+	return s.With(pairs...)
 }
 
-// expandKey returns the indexes of the switches that a key, possibly with a star, stands for.
-func (s *Scenario) expandKey(key string, u Setup) ([]int, error) {
+// matchingSwitches returns the indexes of the switches that a key, possibly with a star, stands for.
+func (s *Scenario) matchingSwitches(key string, setup Setup) ([]int, error) {
 	before, after, star := strings.Cut(key, "*")
 	if !star {
 		if i := s.switchIndex(key); i >= 0 {
@@ -193,7 +193,7 @@ func (s *Scenario) expandKey(key string, u Setup) ([]int, error) {
 		if !ok || len(number) <= len(after) || !strings.HasSuffix(number, after) || number[1:] != after {
 			continue
 		}
-		if sw.Absent == nil || sw.Absent(u) == "" {
+		if sw.Absent == nil || sw.Absent(setup) == "" {
 			found = append(found, i)
 		}
 	}
@@ -273,7 +273,7 @@ func (s Switch) choiceIndex(key string) (int, bool) {
 // Suggest returns the end of an error message that names keys similar to an unknown one: those of
 // the same table, or else of the same component. It is empty if there are none.
 func Suggest(unknown string, keys []string) string {
-	const most = 4
+	const maxKeys = 4
 	var near []string
 	for prefix := path.Dir(unknown); strings.Trim(prefix, "./*") != "" && near == nil; prefix = path.Dir(prefix) {
 		for _, key := range keys {
@@ -285,5 +285,5 @@ func Suggest(unknown string, keys []string) string {
 	if near == nil {
 		return ""
 	}
-	return ": write one such as " + strings.Join(near[:min(most, len(near))], ", ")
+	return ": write one such as " + strings.Join(near[:min(maxKeys, len(near))], ", ")
 }

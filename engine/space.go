@@ -118,13 +118,13 @@ type space[S comparable] struct {
 	needs    []Facts  // the facts that each step needs
 	allSteps []uint16 // the positions in steps
 
-	found    stateSet[S]       // only the worker whose turn it is may use it
-	parents  blockList[uint32] // the parent of each state but the first
-	starts   blockList[uint32] // where the edges of an expanded state begin
-	edges    blockList[uint32] // for each expanded state: its summary, then its targets
-	expanded atomic.Int64
-	full     Fullness
-	scratch  sync.Pool // *scratch[S]: states are asked about side by side
+	found      stateSet[S]       // only the worker whose turn it is may use it
+	parents    blockList[uint32] // the parent of each state but the first
+	edgeStarts blockList[uint32] // where the edges of an expanded state begin
+	edges      blockList[uint32] // for each expanded state: its summary, then its targets
+	expanded   atomic.Int64
+	full       Fullness
+	scratch    sync.Pool // *scratch[S]: states are asked about side by side
 
 	mu     sync.Mutex
 	shared stateSet[S] // the snapshot that Expand may read; only its index slots still change
@@ -163,17 +163,17 @@ const (
 	maxEvents = 1<<(firstMark-1) - 1
 )
 
-func (g stateSummary) hasFairEvent() bool { return g&1 == 1 }
-func (g stateSummary) eventCount() int    { return int(g>>1) & maxEvents }
+func (s stateSummary) hasFairEvent() bool { return s&1 == 1 }
+func (s stateSummary) eventCount() int    { return int(s>>1) & maxEvents }
 
 // A propertyCheck is a property as the search evaluates it. It marks the few states that break an
 // always-property, meet a reachable one, or do not meet an eventually-property.
 type propertyCheck[S comparable] struct {
-	fails    func(*S) Reason
-	usual    bool // what Well says of its reason in a state that is not marked
-	counted  bool
-	mark     stateSummary // 0: there are more properties than bits
-	property int
+	fails        func(*S) Reason
+	usuallyHolds bool // what Well says of its reason in a state that is not marked
+	counted      bool
+	mark         stateSummary // 0: there are more properties than bits
+	property     int
 }
 
 func (c *compiled[S]) Space(start State, limits Limits) Space {
@@ -204,12 +204,12 @@ func (c *compiled[S]) Space(start State, limits Limits) Space {
 	hash := s.hash.hashState(&first)
 	s.addState(&first, hash, 0, s.found.index.firstSlot(hash))
 	s.limits = limits // the first state is there in any case
-	s.publish()
+	s.publishSnapshot()
 	return s
 }
 
 // publish makes the states added in the current turn visible to all workers.
-func (s *space[S]) publish() {
+func (s *space[S]) publishSnapshot() {
 	s.mu.Lock()
 	s.shared = s.found
 	s.mu.Unlock()
@@ -226,7 +226,7 @@ func (s *space[S]) Expanded() int  { return int(s.expanded.Load()) }
 func (s *space[S]) Full() Fullness { return s.full }
 
 func (s *space[S]) Bytes() int64 {
-	return s.found.states.bytes() + s.parents.bytes() + s.starts.bytes() + s.edges.bytes() + s.found.index.bytes()
+	return s.found.states.bytes() + s.parents.bytes() + s.edgeStarts.bytes() + s.edges.bytes() + s.found.index.bytes()
 }
 
 func (s *space[S]) State(n int) State { return *s.found.states.at(n) }
@@ -249,9 +249,9 @@ func (s *space[S]) Parent(n int) (parent, event int) {
 func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 	parent = int(*s.parents.at(n))
 	from, to := s.found.states.at(parent), s.found.states.at(n)
-	room := s.scratch.Get().(*scratch[S])
-	defer s.scratch.Put(room)
-	next := &room.state
+	buffers := s.scratch.Get().(*scratch[S])
+	defer s.scratch.Put(buffers)
+	next := &buffers.state
 	for _, step := range s.steps {
 		*next = *from
 		if !step.unless(next, step.at).Well() {
@@ -265,9 +265,9 @@ func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 }
 
 func (s *space[S]) Fails(n, property int) bool {
-	if n < s.starts.n { // with edges every property is judged
-		if j := &s.checks[property]; j.mark != 0 {
-			return (s.summaryOf(n)&j.mark != 0) == j.usual
+	if n < s.edgeStarts.n { // with edges every property is judged
+		if check := &s.checks[property]; check.mark != 0 {
+			return (s.summaryOf(n)&check.mark != 0) == check.usuallyHolds
 		}
 	}
 	defer s.repanicInState(n, func() string { return s.machine.propertyName(property) })
@@ -275,11 +275,11 @@ func (s *space[S]) Fails(n, property int) bool {
 }
 
 func (s *space[S]) Enabled(n int, events []int) []int {
-	room := s.scratch.Get().(*scratch[S])
-	defer s.scratch.Put(room)
-	state := &room.state
+	buffers := s.scratch.Get().(*scratch[S])
+	defer s.scratch.Put(buffers)
+	state := &buffers.state
 	*state = *s.found.states.at(n)
-	for _, i := range s.filterSteps(state, room.candidates) {
+	for _, i := range s.candidateEvents(state, buffers.candidates) {
 		if step := &s.steps[i]; step.unless(state, step.at).Well() {
 			events = append(events, step.event)
 		}
@@ -300,7 +300,7 @@ func (s *space[S]) repanicInState(n int, what func() string) {
 }
 
 func (s *space[S]) Targets(n int) []uint32 {
-	at := int(*s.starts.at(n))
+	at := int(*s.edgeStarts.at(n))
 	return s.edges.slice(at, 1+stateSummary(*s.edges.at(at)).eventCount())[1:]
 }
 
@@ -310,12 +310,12 @@ func (s *space[S]) Free() {
 	s.found.states.free()
 	s.found.index.free()
 	s.parents.free()
-	s.starts.free()
+	s.edgeStarts.free()
 	s.edges.free()
 	s.shared = stateSet[S]{}
 }
 
 // summaryOf returns the summary of an expanded state. The space must store edges.
 func (s *space[S]) summaryOf(n int) stateSummary {
-	return stateSummary(*s.edges.at(int(*s.starts.at(n))))
+	return stateSummary(*s.edges.at(int(*s.edgeStarts.at(n))))
 }

@@ -16,13 +16,13 @@ type Spread struct {
 // Widest returns the field with the most values in a sample of a space's states. If a search
 // explodes, that is usually a counter without a bound. Workers of the space may be running.
 func Widest(space Space) Spread {
-	if s, ok := space.(interface{ widest() Spread }); ok {
-		return s.widest()
+	if s, ok := space.(interface{ mostVariedField() Spread }); ok {
+		return s.mostVariedField()
 	}
 	return Spread{}
 }
 
-func (s *space[S]) widest() (widest Spread) {
+func (s *space[S]) mostVariedField() (widest Spread) {
 	const maxSample, nearlyAll = 2048, 240
 	states := s.snapshot().states
 	size := min(states.n, maxSample)
@@ -55,9 +55,9 @@ func UnusedActions(space Space) []string {
 
 func (s *space[S]) unusedActions() (unused []string) {
 	used := map[string]bool{}
-	for _, w := range s.observations {
-		if w.isFirst {
-			used[s.machine.events[s.steps[w.step].event].Action] = true
+	for _, o := range s.observations {
+		if o.isFirst {
+			used[s.machine.events[s.steps[o.step].event].Action] = true
 		}
 	}
 	for _, e := range s.machine.events {

@@ -81,11 +81,11 @@ func ParseStory(name, text string) (Story, error) {
 
 // A storyParser holds the state of [ParseStory].
 type storyParser struct {
-	story   Story
-	line    int
-	block   Block    // the block being read, which the next command ends
-	text    []string // the lines of its narration
-	printed bool     // the line is one that the last block's command prints
+	story    Story
+	line     int
+	block    Block    // the block being read, which the next command ends
+	text     []string // the lines of its narration
+	inOutput bool     // the line is one that the last block's command prints
 }
 
 func (p *storyParser) errorf(format string, args ...any) error {
@@ -97,15 +97,15 @@ func (p *storyParser) parseLine(line string) error {
 	switch ask, asks := strings.CutPrefix(line, "? "); {
 	case p.story.Title == "":
 		return p.parseTitle(line)
-	case strings.HasPrefix(line, ">") && p.printed:
+	case strings.HasPrefix(line, ">") && p.inOutput:
 		return p.errorf("an empty line must come before a command")
 	case strings.HasPrefix(line, ">"):
 		return p.parseCommand(line[1:])
-	case p.printed && line != "":
+	case p.inOutput && line != "":
 		last := &p.story.Blocks[len(p.story.Blocks)-1]
 		last.Want = strings.TrimPrefix(last.Want+"\n"+line, "\n")
-	case p.printed:
-		p.printed = false
+	case p.inOutput:
+		p.inOutput = false
 	case p.block.Ask != "" && offers:
 		p.block.Offers = append(p.block.Offers, offer)
 	case p.block.Ask != "" && line != "":
@@ -146,7 +146,7 @@ func (p *storyParser) parseCommand(line string) error {
 	p.block.Text = strings.TrimSuffix(strings.Join(p.text, "\n"), "\n")
 	p.block.Command, p.block.Args, p.block.Line = words[0], strings.Join(words[1:], " "), p.line
 	p.story.Blocks = append(p.story.Blocks, p.block)
-	p.block, p.text, p.printed = Block{}, nil, true
+	p.block, p.text, p.inOutput = Block{}, nil, true
 	return nil
 }
 

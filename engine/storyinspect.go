@@ -9,34 +9,34 @@ import (
 
 // The commands of a story that look at the step that is shown.
 
-func (t *storyRunner) currentView() View { return t.trace.View(t.trace.Len()) }
+func (r *storyRunner) currentView() View { return r.trace.View(r.trace.Len()) }
 
 // printCells prints "om2/answer/4 = OK" for each cell that a pattern matches.
-func (t *storyRunner) printCells(patterns []string) ([]string, error) {
+func (r *storyRunner) printCells(patterns []string) ([]string, error) {
 	if len(patterns) == 0 {
 		return nil, fmt.Errorf("a cell is missing: component/table/row")
 	}
-	values := t.currentView().Values()
-	return t.matchingLines("cell", patterns, len(values), func(i int) (string, string) {
+	values := r.currentView().Values()
+	return r.matchingLines("cell", patterns, len(values), func(i int) (string, string) {
 		return values[i].Key, values[i].Key + " = " + values[i].Value
 	})
 }
 
 // printDifferences prints "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT" for each row that is not the
 // same on all replicas.
-func (t *storyRunner) printDifferences(patterns []string) ([]string, error) {
-	view := t.currentView()
-	var keys, told []string
+func (r *storyRunner) printDifferences(patterns []string) ([]string, error) {
+	view := r.currentView()
+	var keys, texts []string
 	for _, kind := range view.Kinds() {
 		panels, rows := view.Aligned(kind)
 		for _, row := range rows {
 			if len(panels) == 1 {
 				continue
 			}
-			keys, told = append(keys, row.Key), append(told, describeRowDifference(panels, row))
+			keys, texts = append(keys, row.Key), append(texts, describeRowDifference(panels, row))
 		}
 	}
-	lines, err := t.matchingLines("row", patterns, len(keys), func(i int) (string, string) { return keys[i], told[i] })
+	lines, err := r.matchingLines("row", patterns, len(keys), func(i int) (string, string) { return keys[i], texts[i] })
 	lines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 	if err == nil && len(lines) == 0 {
 		lines = []string{"no difference"}
@@ -66,16 +66,16 @@ func describeRowDifference(panels []Panel, row Row) string {
 }
 
 // printVerdicts prints "agreement holds" for each property.
-func (t *storyRunner) printVerdicts(patterns []string) ([]string, error) {
-	verdicts := t.trace.Steps[t.trace.Len()].Verdicts
-	return t.matchingLines("property", patterns, len(verdicts), func(i int) (string, string) {
+func (r *storyRunner) printVerdicts(patterns []string) ([]string, error) {
+	verdicts := r.trace.Steps[r.trace.Len()].Verdicts
+	return r.matchingLines("property", patterns, len(verdicts), func(i int) (string, string) {
 		return verdicts[i].Property, verdicts[i].formatLine()
 	})
 }
 
 // matchingLines returns the line of each key that a pattern matches, or all lines if there is no
 // pattern. A pattern that matches nothing is an error.
-func (t *storyRunner) matchingLines(what string, patterns []string, n int, at func(i int) (key, line string)) ([]string, error) {
+func (r *storyRunner) matchingLines(what string, patterns []string, n int, at func(i int) (key, line string)) ([]string, error) {
 	var lines []string
 	if len(patterns) == 0 {
 		for i := range n {
@@ -96,19 +96,19 @@ func (t *storyRunner) matchingLines(what string, patterns []string, n int, at fu
 			for i := range n {
 				keys[i], _ = at(i)
 			}
-			return nil, fmt.Errorf("%s has no %s %s in this setup%s", t.scenario.ID, what, Quote(pattern), Suggest(pattern, keys))
+			return nil, fmt.Errorf("%s has no %s %s in this setup%s", r.scenario.ID, what, Quote(pattern), Suggest(pattern, keys))
 		}
 	}
 	return lines, nil
 }
 
 // printEnabled prints "f2 om2 flushes entry 1, CreateSnapshot s1" for each event that can happen.
-func (t *storyRunner) printEnabled(args []string) ([]string, error) {
+func (r *storyRunner) printEnabled(args []string) ([]string, error) {
 	if len(args) > 0 {
 		return nil, fmt.Errorf("next takes no words")
 	}
 	var lines []string
-	can, _ := t.trace.Next(t.trace.Len())
+	can, _ := r.trace.Next(r.trace.Len())
 	for _, c := range can {
 		lines = append(lines, c.Event.Code+" "+c.Words.Sentence)
 	}
@@ -120,15 +120,15 @@ func (t *storyRunner) printEnabled(args []string) ([]string, error) {
 
 // printCanHappen prints "r2 can happen: om2 goes on with entry 4, DeleteBucket b", or "r2 cannot
 // happen:" and the reason, for each event.
-func (t *storyRunner) printCanHappen(args []string) ([]string, error) {
-	events, unknown := t.scenario.Schedule(strings.Join(args, " "))
+func (r *storyRunner) printCanHappen(args []string) ([]string, error) {
+	events, unknown := r.scenario.Schedule(strings.Join(args, " "))
 	switch {
 	case unknown != nil:
-		return nil, fmt.Errorf("%s has no event %s", t.scenario.ID, Quote(unknown[0]))
+		return nil, fmt.Errorf("%s has no event %s", r.scenario.ID, Quote(unknown[0]))
 	case events == nil:
 		return nil, fmt.Errorf("an event is missing")
 	}
-	m, state := t.trace.Machine, t.trace.Steps[t.trace.Len()].State
+	m, state := r.trace.Machine, r.trace.Steps[r.trace.Len()].State
 	var lines []string
 	for _, e := range events {
 		n, _ := m.Find(string(e))
@@ -144,14 +144,14 @@ func (t *storyRunner) printCanHappen(args []string) ([]string, error) {
 
 // printLog prints "om2 ERROR OMBucketDeleteRequest: Delete bucket failed …" for each line that the
 // step that is shown logs, of one component or of all.
-func (t *storyRunner) printLog(args []string) ([]string, error) {
+func (r *storyRunner) printLog(args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, fmt.Errorf("log takes one component")
 	}
 	var lines []string
-	for _, l := range t.trace.Steps[t.trace.Len()].Effects.Log {
+	for _, l := range r.trace.Steps[r.trace.Len()].Effects.Log {
 		if len(args) == 0 || l.Component == args[0] {
-			lines = append(lines, t.scenario.Written(l))
+			lines = append(lines, r.scenario.Written(l))
 		}
 	}
 	if lines == nil {
@@ -162,15 +162,15 @@ func (t *storyRunner) printLog(args []string) ([]string, error) {
 
 // printBlocked prints "r2 DeleteBucket waits for om2's double buffer: 2 flushes to go" for each
 // event that cannot happen, of one component or of all.
-func (t *storyRunner) printBlocked(args []string) ([]string, error) {
+func (r *storyRunner) printBlocked(args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, fmt.Errorf("blocked takes one component")
 	}
 	isOther := func(c Choice) bool { return len(args) > 0 && c.Event.Component != args[0] }
-	can, cannot := t.trace.Next(t.trace.Len())
+	can, cannot := r.trace.Next(r.trace.Len())
 	can, cannot = slices.DeleteFunc(can, isOther), slices.DeleteFunc(cannot, isOther)
 	if len(args) > 0 && len(can)+len(cannot) == 0 {
-		return nil, fmt.Errorf("%s has no events of a component %s", t.scenario.ID, Quote(args[0]))
+		return nil, fmt.Errorf("%s has no events of a component %s", r.scenario.ID, Quote(args[0]))
 	}
 	var lines []string
 	for _, c := range cannot {

@@ -6,18 +6,18 @@ import (
 )
 
 // stepOutput returns the lines that a story prints for step n. It returns nil for the start.
-func (t *storyRunner) stepOutput(n int, verbose bool) []string {
+func (r *storyRunner) stepOutput(n int, verbose bool) []string {
 	switch {
 	case n == 0:
 		return nil
 	case verbose:
-		lines := t.trace.stepLines(n)
-		for _, line := range t.scenario.Details(t.trace, n) {
+		lines := r.trace.stepLines(n)
+		for _, line := range r.scenario.Details(r.trace, n) {
 			lines = append(lines, "   "+line)
 		}
 		return lines
 	}
-	return t.trace.stepLines(n)
+	return r.trace.stepLines(n)
 }
 
 // stepLines formats step n ≥ 1 as a line, followed by an indented line for each property that it
@@ -48,7 +48,7 @@ type Turned struct {
 	Unpromised bool
 }
 
-func (r Turned) String() string { return r.Sign + " " + r.Property + r.Says }
+func (t Turned) String() string { return t.Sign + " " + t.Property + t.Says }
 
 // Turned returns the rules whose results step n has changed. At the start only a broken one counts.
 func (t Trace) Turned(n int) []Turned {
@@ -103,7 +103,7 @@ func (s *Scenario) Details(t Trace, n int) []string {
 // lines on the first difference, on the later steps that differ, and on the properties that are
 // broken in either run.
 func (t Trace) comparisonLines(before Trace) []string {
-	first := t.firstDifference(before)
+	first := t.firstDifferingStep(before)
 	switch {
 	case first < 0:
 		return append([]string{fmt.Sprintf("the same through step %d", t.Len())}, t.brokenPropertyLines(before)...)
@@ -120,14 +120,14 @@ func (t Trace) comparisonLines(before Trace) []string {
 func (t Trace) laterDifferenceLines(n int, before Trace) []string {
 	var lines []string
 	for ; n <= t.Len(); n++ {
-		if told := t.stepLines(n); len(told) > 1 && !slices.Equal(told[1:], before.stepLines(n)[1:]) {
-			lines = append(lines, told...)
+		if own := t.stepLines(n); len(own) > 1 && !slices.Equal(own[1:], before.stepLines(n)[1:]) {
+			lines = append(lines, own...)
 		}
 	}
 	return append(lines, t.brokenPropertyLines(before)...)
 }
 
-func (t Trace) firstDifference(before Trace) int {
+func (t Trace) firstDifferingStep(before Trace) int {
 	for n := range t.Steps {
 		if t.Steps[n].Reason != before.Steps[n].Reason || len(t.cellDifferenceLines(n, before)) > 0 {
 			return n

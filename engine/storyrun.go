@@ -35,15 +35,15 @@ type Scene struct {
 //
 // "at K" goes to a step of the run, ahead or back, and prints that one only.
 func (s *Scenario) Play(story Story) ([]Scene, error) {
-	var t storyRunner
-	t.startRun(s, s.Default(), nil)
+	var r storyRunner
+	r.startRun(s, s.Default(), nil)
 	var scenes []Scene
 	for _, b := range story.Blocks {
-		lines, err := storyCommands[b.Command](&t, strings.Fields(b.Args))
+		lines, err := storyCommands[b.Command](&r, strings.Fields(b.Args))
 		if err != nil {
 			return scenes, fmt.Errorf("%s.txt:%d: %s: %w", story.Name, b.Line, b.Call(), err)
 		}
-		scenes = append(scenes, t.currentScene(lines))
+		scenes = append(scenes, r.currentScene(lines))
 	}
 	return scenes, nil
 }
@@ -57,11 +57,11 @@ type storyRunner struct {
 	trace    Trace    // through the step that is shown
 }
 
-var storyCommands = map[string]func(t *storyRunner, args []string) ([]string, error){
+var storyCommands = map[string]func(r *storyRunner, args []string) ([]string, error){
 	"setup":   (*storyRunner).startSetup,
 	"preset":  (*storyRunner).startPreset,
 	"run":     (*storyRunner).runEvents,
-	"under":   (*storyRunner).replayUnder,
+	"under":   (*storyRunner).replayWithSetup,
 	"show":    (*storyRunner).printCells,
 	"differ":  (*storyRunner).printDifferences,
 	"verdict": (*storyRunner).printVerdicts,
@@ -75,27 +75,27 @@ func commandListText() string {
 	return "the commands are " + strings.Join(slices.Sorted(maps.Keys(storyCommands)), ", ")
 }
 
-func (t *storyRunner) startRun(s *Scenario, setup Setup, schedule Schedule) {
-	*t = storyRunner{s, "", setup, schedule, Replay(setup.Machine(), nil)}
+func (r *storyRunner) startRun(s *Scenario, setup Setup, schedule Schedule) {
+	*r = storyRunner{s, "", setup, schedule, Replay(setup.Machine(), nil)}
 }
 
-func (t *storyRunner) currentScene(lines []string) Scene {
-	return Scene{t.setup, t.preset, t.schedule, t.trace.Len(), strings.Join(lines, "\n")}
+func (r *storyRunner) currentScene(lines []string) Scene {
+	return Scene{r.setup, r.preset, r.schedule, r.trace.Len(), strings.Join(lines, "\n")}
 }
 
-func (t *storyRunner) startSetup(words []string) ([]string, error) {
-	setup, err := t.scenario.Setup(strings.Join(words, " "))
+func (r *storyRunner) startSetup(words []string) ([]string, error) {
+	setup, err := r.scenario.Setup(strings.Join(words, " "))
 	if err != nil {
 		return nil, err
 	}
-	t.startRun(t.scenario, setup, nil)
-	return t.changedChoices(), nil
+	r.startRun(r.scenario, setup, nil)
+	return r.changedChoices(), nil
 }
 
 // changedChoices returns a line with the choices that differ from the default setup, or nil.
-func (t *storyRunner) changedChoices() []string {
+func (r *storyRunner) changedChoices() []string {
 	var words []string
-	for _, a := range t.setup.Against(t.scenario.Default()) {
+	for _, a := range r.setup.Against(r.scenario.Default()) {
 		words = append(words, a.Key+"="+a.Choice)
 	}
 	if words == nil {
@@ -104,92 +104,92 @@ func (t *storyRunner) changedChoices() []string {
 	return []string{strings.Join(words, " ")}
 }
 
-func (t *storyRunner) startPreset(args []string) ([]string, error) {
+func (r *storyRunner) startPreset(args []string) ([]string, error) {
 	if len(args) == 0 {
-		return nil, fmt.Errorf("a name is missing: viz list %s prints them", t.scenario.ID)
+		return nil, fmt.Errorf("a name is missing: viz list %s prints them", r.scenario.ID)
 	}
-	setup, schedule, err := t.scenario.Preset(args[0])
+	setup, schedule, err := r.scenario.Preset(args[0])
 	if err != nil {
 		return nil, err
 	}
-	t.startRun(t.scenario, setup, schedule)
-	t.preset = args[0]
-	lines, err := t.moveAlongSchedule(args[1:], false)
-	return append(t.changedChoices(), lines...), err
+	r.startRun(r.scenario, setup, schedule)
+	r.preset = args[0]
+	lines, err := r.moveAlongSchedule(args[1:], false)
+	return append(r.changedChoices(), lines...), err
 }
 
-func (t *storyRunner) runEvents(args []string) ([]string, error) {
+func (r *storyRunner) runEvents(args []string) ([]string, error) {
 	verbose := len(args) > 0 && args[0] == "-v"
 	if verbose {
 		args = args[1:]
 	}
 	if len(args) == 0 || args[0] == "to" || args[0] == "at" {
-		return t.moveAlongSchedule(args, verbose)
+		return r.moveAlongSchedule(args, verbose)
 	}
-	events, unknown := t.scenario.Schedule(strings.Join(args, " "))
+	events, unknown := r.scenario.Schedule(strings.Join(args, " "))
 	if unknown != nil {
-		return nil, fmt.Errorf("%s has no event %s", t.scenario.ID, Quote(unknown[0]))
+		return nil, fmt.Errorf("%s has no event %s", r.scenario.ID, Quote(unknown[0]))
 	}
 	var lines []string
 	for _, e := range events {
-		lines = append(lines, t.takeStep(e, verbose)...)
+		lines = append(lines, r.takeStep(e, verbose)...)
 	}
 	return lines, nil
 }
 
 // moveAlongSchedule executes "to K" or "at K". Without arguments it takes all remaining steps.
-func (t *storyRunner) moveAlongSchedule(args []string, verbose bool) ([]string, error) {
+func (r *storyRunner) moveAlongSchedule(args []string, verbose bool) ([]string, error) {
 	if len(args) == 0 {
-		return t.advanceTo(len(t.schedule), verbose)
+		return r.advanceTo(len(r.schedule), verbose)
 	}
 	k, err := strconv.Atoi(strings.Join(args[1:], " "))
 	switch {
 	case err == nil && args[0] == "to":
-		return t.advanceTo(k, verbose)
+		return r.advanceTo(k, verbose)
 	case err == nil && args[0] == "at":
-		return t.jumpTo(k, verbose)
+		return r.jumpTo(k, verbose)
 	}
 	return nil, fmt.Errorf(`%s is not "to" or "at" and the number of a step`, Quote(strings.Join(args, " ")))
 }
 
-func (t *storyRunner) advanceTo(k int, verbose bool) ([]string, error) {
-	from := t.trace.Len()
-	if k <= from || k > len(t.schedule) {
-		return nil, fmt.Errorf("the run stands at step %d of %d", from, len(t.schedule))
+func (r *storyRunner) advanceTo(k int, verbose bool) ([]string, error) {
+	from := r.trace.Len()
+	if k <= from || k > len(r.schedule) {
+		return nil, fmt.Errorf("the run stands at step %d of %d", from, len(r.schedule))
 	}
 	var lines []string
-	for _, e := range t.schedule[from:k] {
-		lines = append(lines, t.takeStep(e, verbose)...)
+	for _, e := range r.schedule[from:k] {
+		lines = append(lines, r.takeStep(e, verbose)...)
 	}
 	return lines, nil
 }
 
-func (t *storyRunner) jumpTo(k int, verbose bool) ([]string, error) {
-	if k < 0 || k > len(t.schedule) {
-		return nil, fmt.Errorf("the run has the steps 0 to %d", len(t.schedule))
+func (r *storyRunner) jumpTo(k int, verbose bool) ([]string, error) {
+	if k < 0 || k > len(r.schedule) {
+		return nil, fmt.Errorf("the run has the steps 0 to %d", len(r.schedule))
 	}
-	t.trace = Replay(t.trace.Machine, t.schedule[:k])
-	return t.stepOutput(k, verbose), nil
+	r.trace = Replay(r.trace.Machine, r.schedule[:k])
+	return r.stepOutput(k, verbose), nil
 }
 
 // takeStep applies an event. If the schedule continues with another one, its rest is dropped.
-func (t *storyRunner) takeStep(e Event, verbose bool) []string {
-	n := t.trace.Len()
-	if n == len(t.schedule) || t.schedule[n] != e {
-		t.schedule = append(t.schedule[:n:n], e)
+func (r *storyRunner) takeStep(e Event, verbose bool) []string {
+	n := r.trace.Len()
+	if n == len(r.schedule) || r.schedule[n] != e {
+		r.schedule = append(r.schedule[:n:n], e)
 	}
-	t.trace.applyEvent(e)
-	return t.stepOutput(n+1, verbose)
+	r.trace.applyEvent(e)
+	return r.stepOutput(n+1, verbose)
 }
 
-// replayUnder changes the setup, replays the steps so far, and prints how the run differs.
-func (t *storyRunner) replayUnder(words []string) ([]string, error) {
-	setup, err := t.setup.Read(strings.Join(words, " "))
+// replayWithSetup changes the setup, replays the steps so far, and prints how the run differs.
+func (r *storyRunner) replayWithSetup(words []string) ([]string, error) {
+	setup, err := r.setup.Read(strings.Join(words, " "))
 	if err != nil {
 		return nil, err
 	}
-	before := t.trace
-	t.setup = setup
-	t.trace = Replay(setup.Machine(), t.schedule[:before.Len()])
-	return append(t.changedChoices(), t.trace.comparisonLines(before)...), nil
+	before := r.trace
+	r.setup = setup
+	r.trace = Replay(setup.Machine(), r.schedule[:before.Len()])
+	return append(r.changedChoices(), r.trace.comparisonLines(before)...), nil
 }

@@ -39,7 +39,7 @@ func Replay(m Machine, schedule Schedule) Trace {
 	for _, e := range schedule {
 		t.applyEvent(e)
 	}
-	t.pairTransits(0)
+	t.linkTransitsToSends(0)
 	return t
 }
 
@@ -50,13 +50,13 @@ func (t Trace) Further(more Schedule) Trace {
 	for _, e := range more {
 		t.applyEvent(e)
 	}
-	t.pairTransits(len(t.Steps) - len(more))
+	t.linkTransitsToSends(len(t.Steps) - len(more))
 	return t
 }
 
 // applyEvent appends the step that an event leads to.
 func (t *Trace) applyEvent(e Event) {
-	defer repanicWithEvents(t.lazyCodesTo(t.Len()))
+	defer repanicWithEvents(t.eventCodesFunc(t.Len()))
 	last := t.Steps[t.Len()]
 	n, _ := t.Machine.Find(string(e))
 	next := Step{Event: n, Tallies: last.Tallies}
@@ -80,7 +80,7 @@ func (t *Trace) appendStep(next Step) {
 
 // judgeLastStep sets the verdicts of the last step, assuming that the run may go on.
 func (t *Trace) judgeLastStep() {
-	defer repanicWithEvents(t.lazyCodesTo(t.Len()))
+	defer repanicWithEvents(t.eventCodesFunc(t.Len()))
 	now := &t.Steps[t.Len()]
 	now.Verdicts = t.Machine.Check(now.State)
 	if t.Len() == 0 {
@@ -93,8 +93,8 @@ func (t *Trace) judgeLastStep() {
 	}
 }
 
-// happenedCodes returns the codes of the events that happened in steps.
-func happenedCodes(m Machine, steps []Step) []string {
+// appliedEventCodes returns the codes of the events that happened in steps.
+func appliedEventCodes(m Machine, steps []Step) []string {
 	var all []string
 	for _, s := range steps {
 		if s.Event >= 0 && s.Happened() {
@@ -104,9 +104,9 @@ func happenedCodes(m Machine, steps []Step) []string {
 	return all
 }
 
-// lazyCodesTo returns a function that lists the events up to step n, for repanicWithEvents.
-func (t Trace) lazyCodesTo(n int) func() []string {
-	return func() []string { return happenedCodes(t.Machine, t.Steps[:n+1]) }
+// eventCodesFunc returns a function that lists the events up to step n, for repanicWithEvents.
+func (t Trace) eventCodesFunc(n int) func() []string {
+	return func() []string { return appliedEventCodes(t.Machine, t.Steps[:n+1]) }
 }
 
 // Len returns the number of events.
@@ -114,7 +114,7 @@ func (t Trace) Len() int { return len(t.Steps) - 1 }
 
 // View returns the values of the state at step n.
 func (t Trace) View(n int) View {
-	defer repanicWithEvents(t.lazyCodesTo(n))
+	defer repanicWithEvents(t.eventCodesFunc(n))
 	return t.Machine.View(t.Steps[n].State, t.Steps[n].Tallies)
 }
 
@@ -123,7 +123,7 @@ func (t Trace) Changes(n int) []Change {
 	if n == 0 {
 		return nil
 	}
-	return Diff(t.changedViews(n))
+	return Diff(t.viewsAroundStep(n))
 }
 
 // ChangesWithAliases is like [Trace.Changes], and also lists the aliases that step n changed.
@@ -131,7 +131,7 @@ func (t Trace) ChangesWithAliases(n int) []Change {
 	if n == 0 {
 		return nil
 	}
-	before, after := t.changedViews(n)
+	before, after := t.viewsAroundStep(n)
 	return Diff(before.WithAliases(), after.WithAliases())
 }
 
@@ -141,15 +141,15 @@ func (t Trace) Details(n int) []Change {
 	if n == 0 {
 		return nil
 	}
-	return diffMembers(t.changedViews(n))
+	return diffMembers(t.viewsAroundStep(n))
 }
 
 // viewReducer is a machine that may know which cells a step changes. See [Model.Changed].
 type viewReducer interface {
-	changedViews(before, after State) (was, is View, ok bool)
+	reducedViews(before, after State) (was, is View, ok bool)
 }
 
-func (c *compiled[S]) changedViews(before, after State) (was, is View, ok bool) {
+func (c *compiled[S]) reducedViews(before, after State) (was, is View, ok bool) {
 	if c.model.Changed == nil {
 		return View{}, View{}, false
 	}
@@ -159,10 +159,10 @@ func (c *compiled[S]) changedViews(before, after State) (was, is View, ok bool) 
 	return was, is, true
 }
 
-// changedViews returns views before and after step n that have at least the cells that it changed.
-func (t Trace) changedViews(n int) (before, after View) {
+// reducedViews returns views before and after step n that have at least the cells that it changed.
+func (t Trace) viewsAroundStep(n int) (before, after View) {
 	if r, ok := t.Machine.(viewReducer); ok {
-		if before, after, ok = r.changedViews(t.Steps[n-1].State, t.Steps[n].State); ok {
+		if before, after, ok = r.reducedViews(t.Steps[n-1].State, t.Steps[n].State); ok {
 			return before, after
 		}
 	}
@@ -171,7 +171,7 @@ func (t Trace) changedViews(n int) (before, after View) {
 
 // Choices returns the events that exist in this setup, as they are at step n.
 func (t Trace) Choices(n int) []Choice {
-	defer repanicWithEvents(t.lazyCodesTo(n))
+	defer repanicWithEvents(t.eventCodesFunc(n))
 	return t.Machine.Choices(t.Steps[n].State)
 }
 
@@ -198,7 +198,7 @@ func (t Trace) Event(n int) EventInfo {
 
 // Words describes the event of step n ≥ 1.
 func (t Trace) Words(n int) Words {
-	defer repanicWithEvents(t.lazyCodesTo(n - 1))
+	defer repanicWithEvents(t.eventCodesFunc(n - 1))
 	return t.Machine.Words(t.Steps[n-1].State, t.Steps[n].Event)
 }
 

@@ -42,7 +42,7 @@ func (t Trace) Passages(n int) []Passage {
 	next := 0
 	addMessages := func(end int) {
 		for ; next < min(end, len(effects.Messages)); next++ {
-			if m := effects.Messages[next]; !isSentIn(effects.Transits, m) {
+			if m := effects.Messages[next]; !isRecordedAsTransit(effects.Transits, m) {
 				add(Transit{Message: m, Phase: Delivered, start: int32(n)})
 			}
 		}
@@ -63,8 +63,8 @@ func (t Trace) Passages(n int) []Passage {
 	return all
 }
 
-// isSentIn reports whether a model has recorded a message as a transit, too. It then counts once.
-func isSentIn(transits []Transit, m Message) bool {
+// isRecordedAsTransit reports whether a model has recorded a message as a transit, too. It then counts once.
+func isRecordedAsTransit(transits []Transit, m Message) bool {
 	return slices.ContainsFunc(transits, func(t Transit) bool { return t.Phase == Sent && t.Message == m })
 }
 

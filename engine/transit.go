@@ -67,20 +67,20 @@ func (r *Recorder) Actor(component string) {
 	}
 }
 
-// pairTransits links the transits of the steps from first on to the steps that have sent their
+// linkTransitsToSends links the transits of the steps from first on to the steps that have sent their
 // messages. It only reads earlier steps, which other traces share.
-func (t Trace) pairTransits(first int) {
+func (t Trace) linkTransitsToSends(first int) {
 	if !slices.ContainsFunc(t.Steps[first:], func(s Step) bool { return len(s.Effects.Transits) > 0 }) {
 		return
 	}
 	net := network{}
 	for _, transit := range t.initialTransits() {
-		net.matchTransit(transit, transit.copy)
+		net.matchToSend(transit, transit.copy)
 	}
 	for n := range t.Steps {
 		transits := t.Steps[n].Effects.Transits
 		for i := range transits {
-			if paired := net.matchTransit(transits[i], copyID{int32(n), int32(i)}); n >= first {
+			if paired := net.matchToSend(transits[i], copyID{int32(n), int32(i)}); n >= first {
 				transits[i] = paired
 			}
 		}
@@ -89,7 +89,7 @@ func (t Trace) pairTransits(first int) {
 
 // initialTransits returns the messages that are in flight in the first state of the system.
 func (t Trace) initialTransits() []Transit {
-	m, ok := t.Machine.(interface{ inFlight(State) []Transit })
+	m, ok := t.Machine.(interface{ messagesInFlight(State) []Transit })
 	if !ok {
 		return nil
 	}
@@ -99,14 +99,14 @@ func (t Trace) initialTransits() []Transit {
 			return nil
 		}
 	}
-	all := slices.Clone(m.inFlight(t.Steps[first].State))
+	all := slices.Clone(m.messagesInFlight(t.Steps[first].State))
 	for i := range all {
 		all[i].Phase, all[i].Label, all[i].copy = Sent, cmp.Or(all[i].Label, all[i].Text), copyID{index: int32(i + 1)}
 	}
 	return all
 }
 
-func (c *compiled[S]) inFlight(state State) []Transit {
+func (c *compiled[S]) messagesInFlight(state State) []Transit {
 	if c.model.InFlight == nil {
 		return nil
 	}
@@ -129,8 +129,8 @@ type sentCopy struct {
 	from  string
 }
 
-// matchTransit applies a transit to the network, and returns it with what is known of its sending.
-func (net network) matchTransit(t Transit, at copyID) Transit {
+// matchToSend applies a transit to the network, and returns it with what is known of its sending.
+func (net network) matchToSend(t Transit, at copyID) Transit {
 	if t.Phase == Delivered {
 		t.start = at.step
 		return t

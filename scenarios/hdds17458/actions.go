@@ -36,15 +36,15 @@ func (m *model) omAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason,
 
 // absentIfNoOM returns an Action.Absent function that rejects events of OMs that the setup lacks,
 // and then asks unless.
-func (m *model) absentIfNoOM(unless func(engine.At) string) func(engine.At) string {
+func (m *model) absentIfNoOM(next func(engine.At) string) func(engine.At) string {
 	return func(at engine.At) string {
 		for _, i := range at {
-			if int(i) >= m.n {
-				return fmt.Sprintf("this run has only %d OMs", m.n)
+			if int(i) >= m.omCount {
+				return fmt.Sprintf("this run has only %d OMs", m.omCount)
 			}
 		}
-		if unless != nil {
-			return unless(at)
+		if next != nil {
+			return next(at)
 		}
 		return ""
 	}

@@ -12,28 +12,28 @@ import (
 // A narrator describes how the runs of a setup end. Its methods fill an [engine.Ending].
 type narrator struct{ *model }
 
-func newEnding(u engine.Setup) engine.Ending {
-	n := narrator{newModel(u)}
+func newEnding(setup engine.Setup) engine.Ending {
+	n := narrator{newModel(setup)}
 	patch := kit.TextIf(n.isCausedByRefusal, "An OM that finds a delete marker waits for its flush, and then reads RocksDB. So the response depends only on the log.")
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
 			{Name: "no-termination", Label: "OM terminates", Risk: "an OM can terminate",
-				Cause: n.terminationCause, Broken: n.terminationText, Threat: n.terminationThreat, Held: n.terminationCondition,
+				Cause: n.terminationCause, Broken: n.terminationText, Threat: n.terminationWarningText, Held: n.terminationTimingText,
 				Effect: kit.Text("The flush cannot find the bucket, and the OM's process ends."),
-				Patch:  kit.TextIf(n.deletesTooEarly, "An OM that finds a delete marker waits until CreateSnapshot is flushed, and only then deletes the bucket.")},
+				Patch:  kit.TextIf(n.deletedBucketBeforeFlush, "An OM that finds a delete marker waits until CreateSnapshot is flushed, and only then deletes the bucket.")},
 			{Name: "no-false-delete", Label: "snapshot orphaned", Risk: "a snapshot can lose its bucket",
 				Broken: kit.Text("an OM deletes a bucket that has a snapshot"), Threat: kit.Text("an OM will delete a bucket that has a snapshot")},
 			{Name: "agreement", Label: "OMs diverge", Risk: "the OMs can diverge", Cause: n.divergenceCause, Broken: n.divergenceText,
-				Threat: kit.Text("two OMs will respond differently to one entry"), Held: n.refusalCondition, Effect: n.divergenceEffect, Patch: patch},
+				Threat: kit.Text("two OMs will respond differently to one entry"), Held: n.refusalTimingText, Effect: n.divergenceEffect, Patch: patch},
 			{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge", Cause: n.divergenceCause,
-				Broken: kit.TextIf(n.noneTerminates, "the OMs have flushed the same entries, but different data"),
-				Threat: kit.TextIf(n.noneTerminates, "the OMs will flush different data"), Held: n.refusalCondition, Effect: n.divergenceEffect, Patch: patch},
-			n.progressEnding(),
-			{Name: "log-function", IsCause: true, Cause: n.divergenceCause, Broken: n.wrongRefusalText, Held: n.refusalCondition, Patch: patch,
+				Broken: kit.TextIf(n.noOMTerminated, "the OMs have flushed the same entries, but different data"),
+				Threat: kit.TextIf(n.noOMTerminated, "the OMs will flush different data"), Held: n.refusalTimingText, Effect: n.divergenceEffect, Patch: patch},
+			n.progressRuleEnding(),
+			{Name: "log-function", IsCause: true, Cause: n.divergenceCause, Broken: n.wrongRefusalText, Held: n.refusalTimingText, Patch: patch,
 				Effect: kit.TextIf(n.isCausedByRefusal, "While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
 		},
 		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeVersionDifference, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
-		Healed: kit.TextIf(n.agreesAgain, "The OMs answered differently, and have the same data again."),
+		Healed: kit.TextIf(n.omsAgreeAgain, "The OMs answered differently, and have the same data again."),
 	}
 }
 
@@ -41,7 +41,7 @@ func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](a
 
 // firstOMWhere returns the name of the first OM that passes a test, or "".
 func (n narrator) firstOMWhere(s *state, passes func(*om.OM) bool) string {
-	for k := range n.n {
+	for k := range n.omCount {
 		if passes(&s.oms[k]) {
 			return omArgs[k].Name
 		}
@@ -53,20 +53,20 @@ func isTerminated(o *om.OM) bool { return o.Process == om.Terminated }
 
 func (n narrator) isRestored(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
-	return n.compareReplicas(s).Well() && n.checkNoTermination(s).Well() && n.checkNoFalseDelete(s).Well() && !n.hasRecreated(s)
+	return n.compareReplicas(s).Well() && n.checkNoTermination(s).Well() && n.checkNoFalseDelete(s).Well() && !n.onlySomeRecreatedBucket(s)
 }
 
-func (n narrator) agreesAgain(at engine.Moment) bool {
+func (n narrator) omsAgreeAgain(at engine.Moment) bool {
 	return at.Rule == "agreement" && n.isRestored(at)
 }
 
-func (n narrator) noneTerminates(at engine.Moment) bool {
+func (n narrator) noOMTerminated(at engine.Moment) bool {
 	return n.checkNoTermination(stateAt(at, at.Harm)).Well()
 }
 
-// hasRecreated reports whether only some OMs have created the bucket anew. All then have a bucket b,
+// onlySomeRecreatedBucket reports whether only some OMs have created the bucket anew. All then have a bucket b,
 // but not the same one. The model's rows do not show that.
-func (n narrator) hasRecreated(s *state) bool {
+func (n narrator) onlySomeRecreatedBucket(s *state) bool {
 	for i := 1; i <= len(n.log); i++ {
 		answered := func(a om.Answer) func(*om.OM) bool { return func(o *om.OM) bool { return o.Answers[i] == a } }
 		refused := func(o *om.OM) bool { return o.Answers[i] != om.OK && o.Answers[i] != om.NoAnswer }
@@ -81,11 +81,11 @@ func (n narrator) terminationText(at engine.Moment) string {
 	return n.firstOMWhere(stateAt(at, at.Step), isTerminated) + " terminates when it flushes CreateSnapshot"
 }
 
-// terminationThreat says that an OM will terminate. It names the OM only if it has deleted the
+// terminationWarningText says that an OM will terminate. It names the OM only if it has deleted the
 // bucket already. Otherwise it may be another one.
-func (n narrator) terminationThreat(at engine.Moment) string {
+func (n narrator) terminationWarningText(at engine.Moment) string {
 	name := "an OM"
-	if k := n.terminatedOM(at); n.hasDeleted(&stateAt(at, at.Step).oms[k]) {
+	if k := n.terminatedOM(at); n.hasDeletedBucket(&stateAt(at, at.Step).oms[k]) {
 		name = omArgs[k].Name
 	}
 	return name + " will terminate when it flushes CreateSnapshot"
@@ -95,37 +95,37 @@ func (n narrator) terminationThreat(at engine.Moment) string {
 func (n narrator) terminatedOM(at engine.Moment) int {
 	harmed := stateAt(at, at.Harm)
 	k := 0
-	for k < n.n-1 && !isTerminated(&harmed.oms[k]) {
+	for k < n.omCount-1 && !isTerminated(&harmed.oms[k]) {
 		k++
 	}
 	return k
 }
 
-// deletesTooEarly reports whether the OM that terminates misses the bucket in its cache, having deleted it.
-func (n narrator) deletesTooEarly(at engine.Moment) bool {
+// deletedBucketBeforeFlush reports whether the OM that terminates misses the bucket in its cache, having deleted it.
+func (n narrator) deletedBucketBeforeFlush(at engine.Moment) bool {
 	k := n.terminatedOM(at)
 	o := &stateAt(at, at.Harm-1).oms[k]
-	return !n.rules[k].Version.IDsFromDB && n.hasDeleted(o) && !o.HasBucket(om.BucketB)
+	return !n.rules[k].Version.IDsFromDB && n.hasDeletedBucket(o) && !o.HasBucket(om.BucketB)
 }
 
 func (n narrator) terminationCause(at engine.Moment) string {
 	k := n.terminatedOM(at)
-	if n.deletesTooEarly(at) {
+	if n.deletedBucketBeforeFlush(at) {
 		return omArgs[k].Name + " deletes the bucket before it has flushed CreateSnapshot, and that flush looks the bucket up in the cache."
 	}
 	return kit.Only(n.rules[k].Version.IDsFromDB && n.log.At(1).Op == om.CreateBucket && stateAt(at, at.Harm-1).oms[k].Flushed == 0,
 		"The flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
 }
 
-func (n narrator) terminationCondition(at engine.Moment) string {
+func (n narrator) terminationTimingText(at engine.Moment) string {
 	k := n.terminatedOM(at)
 	o := &stateAt(at, at.Step).oms[k]
-	return kit.Only(n.deletesTooEarly(at) && o.Process == om.Up && n.hasDeleted(o), "when "+omArgs[k].Name+" had deleted the bucket, but not flushed CreateSnapshot")
+	return kit.Only(n.deletedBucketBeforeFlush(at) && o.Process == om.Up && n.hasDeletedBucket(o), "when "+omArgs[k].Name+" had deleted the bucket, but not flushed CreateSnapshot")
 }
 
-// keeperAndDeleter returns an OM that has refused a DeleteBucket and still has the bucket, and one
+// findDivergedOMs returns an OM that has refused a DeleteBucket and still has the bucket, and one
 // that has carried it out and no longer has it.
-func (n narrator) keeperAndDeleter(s *state) (keeper, deleter string) {
+func (n narrator) findDivergedOMs(s *state) (keeper, deleter string) {
 	for _, i := range n.deletes {
 		keeper = n.firstOMWhere(s, func(o *om.OM) bool { return o.Answers[i] == om.ContainsSnapshot && o.HasBucket(om.BucketB) })
 		deleter = n.firstOMWhere(s, func(o *om.OM) bool { return o.Answers[i] == om.OK && !o.HasBucket(om.BucketB) })
@@ -137,7 +137,7 @@ func (n narrator) keeperAndDeleter(s *state) (keeper, deleter string) {
 }
 
 func (n narrator) divergenceText(at engine.Moment) string {
-	if keeper, deleter := n.keeperAndDeleter(stateAt(at, at.Step)); keeper != "" {
+	if keeper, deleter := n.findDivergedOMs(stateAt(at, at.Step)); keeper != "" {
 		return keeper + " keeps a bucket that " + deleter + " has deleted"
 	}
 	return "the OMs give different responses to one entry"
@@ -147,8 +147,8 @@ func (n narrator) divergenceText(at engine.Moment) string {
 // entry. k is -1 if there is none.
 func (n narrator) findWrongRefusal(s *state) (k, entry int) {
 	for _, i := range n.deletes {
-		for k := range n.n {
-			if n.due[i] == om.OK && s.oms[k].Answers[i] == om.ContainsSnapshot {
+		for k := range n.omCount {
+			if n.expected[i] == om.OK && s.oms[k].Answers[i] == om.ContainsSnapshot {
 				return k, i
 			}
 		}
@@ -159,7 +159,7 @@ func (n narrator) findWrongRefusal(s *state) (k, entry int) {
 // isCausedByRefusal reports whether the broken rule goes back to an OM that has wrongly refused.
 func (n narrator) isCausedByRefusal(at engine.Moment) bool {
 	k, _ := n.findWrongRefusal(stateAt(at, at.Harm))
-	return k >= 0 && (at.Rule != "state-agreement" || n.noneTerminates(at))
+	return k >= 0 && (at.Rule != "state-agreement" || n.noOMTerminated(at))
 }
 
 func (n narrator) wrongRefusalText(at engine.Moment) string {
@@ -190,7 +190,7 @@ func (n narrator) divergenceCause(at engine.Moment) string {
 	return ""
 }
 
-func (n narrator) refusalCondition(at engine.Moment) string {
+func (n narrator) refusalTimingText(at engine.Moment) string {
 	k, entry := n.findWrongRefusal(stateAt(at, at.Harm))
 	if !n.isCausedByRefusal(at) || at.Step == 0 {
 		return ""
@@ -212,7 +212,7 @@ func (n narrator) refusalCondition(at engine.Moment) string {
 
 func (n narrator) divergenceEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	keeper, _ := n.keeperAndDeleter(s)
+	keeper, _ := n.findDivergedOMs(s)
 	change := kit.FirstStep(at.Trace, func(earlier *state) bool { return earlier.leader != s.leader })
 	switch {
 	case keeper == "":
@@ -220,7 +220,7 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	case keeper == omArgs[s.leader].Name:
 		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it. A retry can make the OMs agree.")
 	}
-	return kit.Only(n.hasDeleted(&s.oms[s.leader]), "If "+keeper+" becomes the leader, clients see the deleted bucket again.")
+	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), "If "+keeper+" becomes the leader, clients see the deleted bucket again.")
 }
 
 func waitsForPausedFlush(o *om.OM) bool { return o.Waiting && o.Paused }
@@ -230,8 +230,8 @@ func waitsForPausedFlush(o *om.OM) bool { return o.Waiting && o.Paused }
 func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string) {
 	s := stateAt(at, at.Harm)
 	const paused = "DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread."
-	if k := slices.IndexFunc(s.oms[:n.n], func(o om.OM) bool { return waitsForPausedFlush(&o) }); k >= 0 {
-		if slices.ContainsFunc(s.oms[k+1:n.n], func(o om.OM) bool { return waitsForPausedFlush(&o) }) {
+	if k := slices.IndexFunc(s.oms[:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }); k >= 0 {
+		if slices.ContainsFunc(s.oms[k+1:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }) {
 			return "several OMs wait for ever for their paused flush threads", paused, "They apply no later entry until their flush threads resume."
 		}
 		return omArgs[k].Name + " waits for ever for its paused flush thread", paused, omArgs[k].Name + " applies no later entry until its flush thread resumes."
@@ -251,8 +251,8 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 	return "DeleteBucket never enters the log", cause, ""
 }
 
-// progressEnding describes the rule that every DeleteBucket returns.
-func (n narrator) progressEnding() engine.RuleEnding {
+// progressRuleEnding describes the rule that every DeleteBucket returns.
+func (n narrator) progressRuleEnding() engine.RuleEnding {
 	return engine.RuleEnding{Name: "progress", Label: "no answer", Risk: "a DeleteBucket can get stuck", Threat: kit.Text("an OM will never answer DeleteBucket"),
 		Broken: func(at engine.Moment) string { broken, _, _ := n.describeStall(at); return broken },
 		Cause:  func(at engine.Moment) string { _, cause, _ := n.describeStall(at); return cause },
@@ -267,24 +267,24 @@ func (n narrator) knownLimitPreset(at engine.Moment) string {
 func (n narrator) goodEndingText(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	var waited []string
-	for k := range n.n {
+	for k := range n.omCount {
 		if kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[k].Waiting }) >= 0 {
 			waited = append(waited, omArgs[k].Name)
 		}
 	}
-	switch isEverywhere := n.firstOMWhere(s, func(o *om.OM) bool { return !n.hasDeleted(o) }) == ""; {
+	switch isEverywhere := n.firstOMWhere(s, func(o *om.OM) bool { return !n.hasDeletedBucket(o) }) == ""; {
 	case !isEverywhere:
 		return kit.Only(kit.Keeps(at.Trace, "log-function"), "no OM gives a response that the log does not imply")
 	case len(waited) == 1:
 		return waited[0] + " waits for its flush, then deletes it too"
-	case len(waited) == n.n:
+	case len(waited) == n.omCount:
 		return "every OM waits for its flush, then deletes the bucket"
 	}
 	return "every OM deletes the bucket"
 }
 
-// hasDeleted reports whether an OM has carried out a DeleteBucket.
-func (n narrator) hasDeleted(o *om.OM) bool {
+// hasDeletedBucket reports whether an OM has carried out a DeleteBucket.
+func (n narrator) hasDeletedBucket(o *om.OM) bool {
 	for _, i := range n.deletes {
 		if o.Answers[i] == om.OK {
 			return true
@@ -295,7 +295,7 @@ func (n narrator) hasDeleted(o *om.OM) bool {
 
 func (n narrator) describeVersionDifference(at engine.Moment, shipped engine.Trace) string {
 	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
-	for k := range n.n {
+	for k := range n.omCount {
 		for _, i := range n.deletes {
 			switch here := &s.oms[k]; {
 			case other.oms[k].Answers[i] != om.ContainsSnapshot:
@@ -311,7 +311,7 @@ func (n narrator) describeVersionDifference(at engine.Moment, shipped engine.Tra
 
 func (n narrator) describeBlockedEvent(at engine.Moment) string {
 	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
-	for k := range n.n {
+	for k := range n.omCount {
 		switch o := &s.oms[k]; {
 		case omArgs[k].Name != event.Component || event.Absent != "" || o.Process != om.Up:
 		case o.Waiting && event.Group != engine.GroupEnvironment:

@@ -34,15 +34,15 @@ var (
 
 // model has the parts of a setup that do not change in a run.
 type model struct {
-	setup   engine.Setup // for what it leaves out, and the view
-	n       int          // number of OMs
-	rules   [maxOMs]om.Rules
-	log     om.Log
-	gate    gate
-	buckets []int8          // that exist at the start
-	deletes []int           // entries that are a DeleteBucket
-	due     []om.Answer     // what the log alone implies, per entry
-	guarded [om.MaxLog]bool // those of deletes that must not delete their bucket
+	setup     engine.Setup // for what it leaves out, and the view
+	omCount   int          // number of OMs
+	rules     [maxOMs]om.Rules
+	log       om.Log
+	gate      gate
+	buckets   []int8          // that exist at the start
+	deletes   []int           // entries that are a DeleteBucket
+	expected  []om.Answer     // what the log alone implies, per entry
+	protected [om.MaxLog]bool // those of deletes that must not delete their bucket
 }
 
 // A gate is the leader's condition for submitting SnapshotPurge: it must have flushed the
@@ -54,22 +54,22 @@ type gate struct {
 	after int8 // the entry that the leader must have flushed
 }
 
-func newModel(u engine.Setup) *model {
-	m := &model{setup: u, n: 2, log: logForSetup(u)}
-	if u.Is("oms", "3") {
-		m.n = 3
+func newModel(setup engine.Setup) *model {
+	m := &model{setup: setup, omCount: 2, log: logForSetup(setup)}
+	if setup.Is("oms", "3") {
+		m.omCount = 3
 	}
-	m.buckets = initialBuckets(u)
-	m.gate = newGate(u, m.log)
+	m.buckets = initialBuckets(setup)
+	m.gate = newPurgeGate(setup, m.log)
 	for i := range m.rules {
-		m.rules[i] = om.Rules{Number: int8(i + 1), Log: m.log, Split: batchSplitting(u), Version: omVersion(u, fmt.Sprintf("om%d", i+1))}
+		m.rules[i] = om.Rules{Number: int8(i + 1), Log: m.log, Split: batchSplitting(setup), Version: omVersion(setup, fmt.Sprintf("om%d", i+1))}
 	}
-	m.due = make([]om.Answer, len(m.log)+1)
+	m.expected = make([]om.Answer, len(m.log)+1)
 	for i := int8(1); int(i) <= len(m.log); i++ {
-		m.due[i] = m.log.Due(i, m.buckets...)
+		m.expected[i] = m.log.Due(i, m.buckets...)
 		if m.log.At(i).Op == om.DeleteBucket {
 			m.deletes = append(m.deletes, int(i))
-			m.guarded[i] = m.log.Protected(i)
+			m.protected[i] = m.log.Protected(i)
 		}
 	}
 	return m
@@ -77,7 +77,7 @@ func newModel(u engine.Setup) *model {
 
 func (m *model) initialState() state {
 	s := state{last: int8(len(m.log))}
-	for i := range m.n {
+	for i := range m.omCount {
 		s.oms[i] = om.New(m.buckets...)
 	}
 	if !m.gate.open {
@@ -95,7 +95,9 @@ func (m *model) submitPurgeIfFlushed(s *state) {
 }
 
 // buildMachine compiles the model of a setup.
-func buildMachine(u engine.Setup) engine.Machine { return engine.Compile(newModel(u).engineModel()) }
+func buildMachine(setup engine.Setup) engine.Machine {
+	return engine.Compile(newModel(setup).engineModel())
+}
 
 // engineModel returns the model in the form that [engine.Compile] takes.
 func (m *model) engineModel() engine.Model[state] {
@@ -111,11 +113,11 @@ func (m *model) engineModel() engine.Model[state] {
 }
 
 // logForSetup builds the log of a setup.
-func logForSetup(u engine.Setup) om.Log {
+func logForSetup(setup engine.Setup) om.Log {
 	create, remove, purge := om.Entry{Op: om.CreateSnapshot}, om.Entry{Op: om.DeleteSnapshot}, om.Entry{Op: om.SnapshotPurge}
 	deleteB := om.Entry{Op: om.DeleteBucket}
 	var log om.Log
-	switch u.Get("log") {
+	switch setup.Get("log") {
 	case "purged":
 		log = om.Log{create, remove, purge, deleteB}
 	case "live":
@@ -134,7 +136,7 @@ func logForSetup(u engine.Setup) om.Log {
 	case "loop":
 		log = om.Log{create, deleteB, remove, deleteB, purge, deleteB}
 	}
-	switch u.Get("entry5") {
+	switch setup.Get("entry5") {
 	case "retry":
 		log = append(log, deleteB)
 	case "create-bucket":
@@ -147,37 +149,37 @@ func logForSetup(u engine.Setup) om.Log {
 	return log
 }
 
-func initialBuckets(u engine.Setup) []int8 {
+func initialBuckets(setup engine.Setup) []int8 {
 	var buckets []int8
-	if !u.Is("log", "new-bucket") {
+	if !setup.Is("log", "new-bucket") {
 		buckets = append(buckets, om.BucketB)
 	}
-	if u.Is("log", "other-bucket") || u.Is("entry5", "other-bucket") {
+	if setup.Is("log", "other-bucket") || setup.Is("entry5", "other-bucket") {
 		buckets = append(buckets, om.BucketC)
 	}
 	return buckets
 }
 
-func newGate(u engine.Setup, log om.Log) gate {
+func newPurgeGate(setup engine.Setup, log om.Log) gate {
 	g := gate{open: true}
 	for i := int8(1); int(i) <= len(log); i++ {
 		switch log.At(i).Op {
 		case om.DeleteSnapshot:
 			g.after = i
 		case om.SnapshotPurge:
-			g.purge, g.open = i, u.Is("guard", "off")
+			g.purge, g.open = i, setup.Is("guard", "off")
 		}
 	}
 	return g
 }
 
-func batchSplitting(u engine.Setup) om.Split {
-	return map[string]om.Split{"both": om.SplitBoth, "create": om.SplitCreate, "none": om.SplitNone}[u.Get("split")]
+func batchSplitting(setup engine.Setup) om.Split {
+	return map[string]om.Split{"both": om.SplitBoth, "create": om.SplitCreate, "none": om.SplitNone}[setup.Get("split")]
 }
 
 // omVersion returns how the named OM behaves in a setup: its version, and its switch for bucket
 // lookups.
-func omVersion(u engine.Setup, name string) om.Version {
+func omVersion(setup engine.Setup, name string) om.Version {
 	v := map[string]om.Version{
 		"shipped":           {CountsMarkers: true, ReadsRawRows: true},
 		"skip-marker":       {ReadsRawRows: true},
@@ -185,8 +187,8 @@ func omVersion(u engine.Setup, name string) om.Version {
 		"cache-over-db-ids": {IDsFromDB: true},
 		"wait":              {ReadsRawRows: true, AwaitFlushes: 2},
 		"wait-one":          {ReadsRawRows: true, AwaitFlushes: 1},
-	}[u.Get(name)]
-	if u.Is(name+"-ids", "db") {
+	}[setup.Get(name)]
+	if setup.Is(name+"-ids", "db") {
 		v.IDsFromDB = true
 	}
 	return v

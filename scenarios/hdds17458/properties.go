@@ -18,7 +18,7 @@ func (m *model) properties() []engine.Property[state] {
 		engine.Always("no-false-delete", "A snapshot protects its bucket", m.checkNoFalseDelete),
 		engine.Eventually("progress", "Every DeleteBucket returns, unless its OM is down", m.checkAllAnswered),
 	}
-	if slices.ContainsFunc(m.deletes, func(i int) bool { return m.due[i] == om.OK }) {
+	if slices.ContainsFunc(m.deletes, func(i int) bool { return m.expected[i] == om.OK }) {
 		all = append(all, engine.Reachable("delete-succeeds", "The bucket can be deleted", m.checkBucketDeleted))
 	}
 	return all
@@ -28,7 +28,7 @@ func (m *model) properties() []engine.Property[state] {
 func (m *model) checkAgreement(s *state) engine.Reason {
 	for i := 1; i <= len(m.log); i++ {
 		first := -1
-		for k := range m.n {
+		for k := range m.omCount {
 			a := s.oms[k].Answers[i]
 			switch {
 			case a == om.NoAnswer:
@@ -45,7 +45,7 @@ func (m *model) checkAgreement(s *state) engine.Reason {
 // disagreementReason explains two different answers to entry i. It points to the wrong one.
 func (m *model) disagreementReason(i, x, y int, first, second om.Answer) engine.Reason {
 	wrong := y
-	if first != m.due[i] {
+	if first != m.expected[i] {
 		wrong = x
 	}
 	switch {
@@ -62,13 +62,13 @@ func (m *model) disagreementReason(i, x, y int, first, second om.Answer) engine.
 // checkStateAgreement fails if two settled OMs have flushed the same entries but have different
 // rows. An OM that has terminated cannot come to agree, so it counts as diverged.
 func (m *model) checkStateAgreement(s *state) engine.Reason {
-	for k := range m.n {
+	for k := range m.omCount {
 		if s.oms[k].Process == om.Terminated {
 			return engine.Because("om{0} has terminated, so its RocksDB never catches up with the other replicas @ om{0}/state", k+1)
 		}
 	}
-	for a := range m.n {
-		for b := a + 1; b < m.n; b++ {
+	for a := range m.omCount {
+		for b := a + 1; b < m.omCount; b++ {
 			if why := compareFlushedRows(&s.oms[a], &s.oms[b], a, b); !why.Well() {
 				return why
 			}
@@ -99,9 +99,9 @@ func compareFlushedRows(x, y *om.OM, a, b int) engine.Reason {
 // checkAnswersFollowLog fails if an OM has answered a DeleteBucket otherwise than the log implies.
 func (m *model) checkAnswersFollowLog(s *state) engine.Reason {
 	for _, i := range m.deletes {
-		for k := range m.n {
-			if a := s.oms[k].Answers[i]; a != om.NoAnswer && a != m.due[i] {
-				return wrongAnswerReason(i, k, m.due[i], a)
+		for k := range m.omCount {
+			if a := s.oms[k].Answers[i]; a != om.NoAnswer && a != m.expected[i] {
+				return wrongAnswerReason(i, k, m.expected[i], a)
 			}
 		}
 	}
@@ -109,19 +109,19 @@ func (m *model) checkAnswersFollowLog(s *state) engine.Reason {
 }
 
 // wrongAnswerReason explains a wrong answer to the DeleteBucket at entry i.
-func wrongAnswerReason(i, k int, due, a om.Answer) engine.Reason {
+func wrongAnswerReason(i, k int, expected, a om.Answer) engine.Reason {
 	switch {
-	case due == om.OK && a == om.ContainsSnapshot:
+	case expected == om.OK && a == om.ContainsSnapshot:
 		return engine.Because("om{1} returned CONTAINS_SNAPSHOT, although the last snapshot is purged @ om{1}/answer/{0}", i, k+1)
-	case due == om.ContainsSnapshot && a == om.OK:
+	case expected == om.ContainsSnapshot && a == om.OK:
 		return engine.Because("om{1} deleted a bucket that has a snapshot @ om{1}/answer/{0}", i, k+1)
 	}
-	return engine.Because("om{1} returned {2:answer} for entry {0}, where the log implies {3:answer} @ om{1}/answer/{0}", i, k+1, int(a), int(due))
+	return engine.Because("om{1} returned {2:answer} for entry {0}, where the log implies {3:answer} @ om{1}/answer/{0}", i, k+1, int(a), int(expected))
 }
 
 // checkNoTermination fails if the flush thread of an OM has ended its process.
 func (m *model) checkNoTermination(s *state) engine.Reason {
-	for k := range m.n {
+	for k := range m.omCount {
 		if s.oms[k].Process == om.Terminated {
 			return engine.Because("om{0} terminated, because its flush of CreateSnapshot could not look up the bucket @ om{0}/state", k+1)
 		}
@@ -132,8 +132,8 @@ func (m *model) checkNoTermination(s *state) engine.Reason {
 // checkNoFalseDelete fails if an OM has deleted a bucket with a snapshot that is not purged.
 func (m *model) checkNoFalseDelete(s *state) engine.Reason {
 	for _, i := range m.deletes {
-		for k := range m.n {
-			if m.guarded[i] && s.oms[k].Answers[i] == om.OK {
+		for k := range m.omCount {
+			if m.protected[i] && s.oms[k].Answers[i] == om.OK {
 				return engine.Because("om{1} deleted a bucket that has a snapshot @ om{1}/answer/{0}", i, k+1)
 			}
 		}
@@ -145,7 +145,7 @@ func (m *model) checkNoFalseDelete(s *state) engine.Reason {
 // installed a checkpoint past that entry never applies it, and owes no answer.
 func (m *model) checkAllAnswered(s *state) engine.Reason {
 	for _, i := range m.deletes {
-		for k := range m.n {
+		for k := range m.omCount {
 			if s.oms[k].Process == om.Up && s.oms[k].Answers[i] == om.NoAnswer && int(s.oms[k].Applied) < i {
 				return engine.Because("om{1} has not answered DeleteBucket ~ om{1} never answers DeleteBucket @ om{1}/answer/{0}", i, k+1)
 			}
@@ -157,7 +157,7 @@ func (m *model) checkAllAnswered(s *state) engine.Reason {
 // checkBucketDeleted fails until an OM has answered OK to a DeleteBucket and flushed it.
 func (m *model) checkBucketDeleted(s *state) engine.Reason {
 	for _, i := range m.deletes {
-		for k := range m.n {
+		for k := range m.omCount {
 			if s.oms[k].Answers[i] == om.OK && int(s.oms[k].Flushed) >= i {
 				return engine.Reason{}
 			}

@@ -80,13 +80,13 @@ func Scenario() *engine.Scenario {
 }
 
 // boundsText returns the size of a setup in words.
-func boundsText(u engine.Setup) string {
+func boundsText(setup engine.Setup) string {
 	numbers := []string{"no", "one", "two", "three", "four", "five", "six", "seven"}
-	log := numbers[len(logForSetup(u))] + " log entries"
-	if len(logForSetup(u)) == 1 {
+	log := numbers[len(logForSetup(setup))] + " log entries"
+	if len(logForSetup(setup)) == 1 {
 		log = "one log entry"
 	}
-	return map[string]string{"2": "two", "3": "three"}[u.Get("oms")] + " OMs, " + log
+	return map[string]string{"2": "two", "3": "three"}[setup.Get("oms")] + " OMs, " + log
 }
 
 // The answers to "How bad is it?" and "Which releases?".
@@ -99,8 +99,8 @@ const (
 )
 
 // scopeText returns which cases a search of a setup covers.
-func scopeText(u engine.Setup) string {
-	return boundsText(u) + kit.Only(u.Is("pause", "off"), ", every flush finishes") + kit.Only(u.Is("crash", "off"), ", no crash")
+func scopeText(setup engine.Setup) string {
+	return boundsText(setup) + kit.Only(setup.Is("pause", "off"), ", every flush finishes") + kit.Only(setup.Is("crash", "off"), ", no crash")
 }
 
 // questions returns the questions that the page about the report offers.

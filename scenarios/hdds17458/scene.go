@@ -15,7 +15,7 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	if m.setup.Is("leader-change", "on") {
 		drawing.Nodes = append(drawing.Nodes, m.clientNode(s, c))
 	}
-	for k := range m.n {
+	for k := range m.omCount {
 		drawing.Nodes = append(drawing.Nodes, m.omNode(s, k, c))
 	}
 	return drawing
@@ -29,30 +29,30 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	}
 	// With three OMs a node is too narrow for the full names of requests, and for long queues.
 	perRow := 5
-	if m.n > 2 {
+	if m.omCount > 2 {
 		perRow = 3
 	}
-	log := o.LogPlace(r, s.last, m.n > 2 || len(m.log) > 5 || m.setup.Is("log", "two"))
+	log := o.LogPlace(r, s.last, m.omCount > 2 || len(m.log) > 5 || m.setup.Is("log", "two"))
 	log.Hint = "on disk, the same on every OM"
 	if m.setup.Is("log", "other-bucket") {
 		log.Hint = "the snapshot is of bucket c"
 	}
 	cache, db := o.TablePlaces(r)
 	cache.Essential, db.Essential = true, true
-	if len(cache.Items) > 2 || m.n > 2 {
+	if len(cache.Items) > 2 || m.omCount > 2 {
 		cache.Span, db.Span = 0, 0
 	}
 	node.Places = slices.Concat([]scene.Place{log}, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), []scene.Place{cache, db})
-	node.Places = append(node.Places, m.flushObstaclePlaces(o, r)...)
-	for _, i := range m.contestedEntries() {
+	node.Places = append(node.Places, m.drawFlushBlockers(o, r)...)
+	for _, i := range m.entriesThatCanDiverge() {
 		node.Places = append(node.Places, o.ResponsePlace(r, i))
 	}
 	m.markViolation(node, s, k, c)
 	return node
 }
 
-// contestedEntries returns the entries whose response can differ from OM to OM.
-func (m *model) contestedEntries() []int8 {
+// entriesThatCanDiverge returns the entries whose response can differ from OM to OM.
+func (m *model) entriesThatCanDiverge() []int8 {
 	var entries []int8
 	for i := int8(m.deletes[0]); int(i) <= len(m.log); i++ {
 		if op := m.log.At(i).Op; op == om.DeleteBucket || op == om.CreateBucket || op == om.DeleteVolume {
@@ -62,8 +62,8 @@ func (m *model) contestedEntries() []int8 {
 	return entries
 }
 
-// flushObstaclePlaces draws what can hold up a flush in this setup.
-func (m *model) flushObstaclePlaces(o *om.OM, r *om.Rules) []scene.Place {
+// drawFlushBlockers draws what can hold up a flush in this setup.
+func (m *model) drawFlushBlockers(o *om.OM, r *om.Rules) []scene.Place {
 	var places []scene.Place
 	add := func(title, cell string, holds bool, holding, free string) {
 		item := scene.Item{Text: free, Cells: om.Drawing(r.Name()).Cells(cell)}
@@ -85,7 +85,7 @@ func (m *model) flushObstaclePlaces(o *om.OM, r *om.Rules) []scene.Place {
 // shows a bucket that it should have deleted.
 func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 	node := scene.Node{Key: "client", Size: scene.Outside}
-	for k := range m.n {
+	for k := range m.omCount {
 		o, name := &s.oms[k], omArgs[k].Name
 		item := scene.Item{Text: readTexts[s.reads[k]], Cells: []string{"client/read/" + name}}
 		if s.reads[k] == notRead {
@@ -105,7 +105,7 @@ var readTexts = [...]string{notRead: "–", bucketFound: "b exists", bucketNotFo
 
 // waitingText returns a sentence about the OM that waits for a flush, or "". Only the patch waits.
 func (m *model) waitingText(s *state) string {
-	for k := range m.n {
+	for k := range m.omCount {
 		switch o, name := &s.oms[k], omArgs[k].Name; {
 		case !o.Waiting:
 		case o.ToGo == 0:
@@ -125,7 +125,7 @@ func (m *model) waitingText(s *state) string {
 // is left to evict counts only while an entry is left that could find it.
 func (m *model) compareReplicas(s *state) engine.Reason {
 	first := &s.oms[0]
-	for k := 1; k < m.n; k++ {
+	for k := 1; k < m.omCount; k++ {
 		switch o := &s.oms[k]; {
 		case o.Applied != first.Applied:
 			return engine.Because("om1 has applied {1|entry|entries}, om{0} has applied {2}", k+1, int(first.Applied), int(o.Applied))

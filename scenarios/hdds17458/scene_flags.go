@@ -9,7 +9,7 @@ import (
 )
 
 // marker flags an item of one OM, which it finds by the first cell that the item shows.
-type marker func(flag scene.Flag, cell string)
+type flagFunc func(flag scene.Flag, cell string)
 
 // markViolation flags the harm and its cause on the node of OM k.
 func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context) {
@@ -47,14 +47,14 @@ func answerCell(i int) string { return fmt.Sprintf("answer/%d", i) }
 
 // refusesWrongly reports whether an OM has refused a DeleteBucket that the log allows.
 func (m *model) refusesWrongly(o *om.OM, i int) bool {
-	return o.Answers[i] == om.ContainsSnapshot && m.due[i] != om.ContainsSnapshot
+	return o.Answers[i] == om.ContainsSnapshot && m.expected[i] != om.ContainsSnapshot
 }
 
 // markWrongResponses flags each response that the log does not imply, and what a wrong refusal has
 // taken for a snapshot, as long as that is there.
-func (m *model) markWrongResponses(mark marker, o *om.OM, r *om.Rules) {
+func (m *model) markWrongResponses(mark flagFunc, o *om.OM, r *om.Rules) {
 	for i := 1; i <= len(m.log); i++ {
-		if o.Answers[i] != om.NoAnswer && o.Answers[i] != m.due[i] {
+		if o.Answers[i] != om.NoAnswer && o.Answers[i] != m.expected[i] {
 			mark(scene.Harm, answerCell(i))
 		}
 		switch {
@@ -70,13 +70,13 @@ func (m *model) markWrongResponses(mark marker, o *om.OM, r *om.Rules) {
 // keepsBucket reports whether OM k has bucket b in RocksDB, and an OM that has flushed as far has not.
 func (m *model) keepsBucket(s *state, k int) bool {
 	o := &s.oms[k]
-	return o.Bucket.DB[om.BucketB] != om.None && slices.ContainsFunc(s.oms[:m.n], func(other om.OM) bool {
+	return o.Bucket.DB[om.BucketB] != om.None && slices.ContainsFunc(s.oms[:m.omCount], func(other om.OM) bool {
 		return other.Flushed == o.Flushed && other.Bucket.DB[om.BucketB] == om.None
 	})
 }
 
 // markTermination flags the CreateSnapshot whose flush has failed, and where it missed its bucket.
-func (m *model) markTermination(mark marker, o *om.OM, r *om.Rules) {
+func (m *model) markTermination(mark flagFunc, o *om.OM, r *om.Rules) {
 	from, to := o.Head(r)
 	for i := from; i <= to; i++ {
 		if e := m.log.At(i); e.Op == om.CreateSnapshot {
@@ -92,7 +92,7 @@ func (m *model) markTermination(mark marker, o *om.OM, r *om.Rules) {
 }
 
 // markStall flags each DeleteBucket that an OM never answers, and a paused flush thread.
-func (m *model) markStall(mark marker, o *om.OM) {
+func (m *model) markStall(mark flagFunc, o *om.OM) {
 	for _, i := range m.deletes {
 		if o.Answers[i] == om.NoAnswer {
 			mark(scene.Harm, answerCell(i))

@@ -34,8 +34,8 @@ func switches() []engine.Switch {
 	var all []engine.Switch
 	for i := 1; i <= maxOMs; i++ {
 		name := fmt.Sprintf("om%d", i)
-		absent := func(u engine.Setup) string {
-			if i > 2 && !u.Is("oms", "3") {
+		absent := func(setup engine.Setup) string {
+			if i > 2 && !setup.Is("oms", "3") {
 				return "there is no " + name + " with oms=2: set oms=3, or leave " + name + " at its default"
 			}
 			return ""

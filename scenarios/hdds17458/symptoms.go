@@ -64,7 +64,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	})
 	d := symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No OM refused to delete a bucket because of a snapshot."}
 	for _, om := range e.Logs {
-		refused, snapshot, _ := replaySnapshots(e.Of(om))
+		refused, snapshot, _ := scanSnapshotHistory(e.Of(om))
 		switch {
 		case refused == nil:
 		case snapshot != "":
@@ -81,8 +81,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	if len(e.Logs) > 1 {
 		return d
 	}
-	_, _, emptied := replaySnapshots(e)
-	if deleted := lastLine(e.Find(bucketDeleted)); emptied != nil && (deleted != nil || !hasAudit(e) && purges != nil) {
+	_, _, emptied := scanSnapshotHistory(e)
+	if deleted := lastLine(e.Find(bucketDeleted)); emptied != nil && (deleted != nil || !hasAuditLines(e) && purges != nil) {
 		return symptom.Diagnosis{
 			Answer: symptom.Maybe, Lines: append(emptied, deleted...), Weak: deleted == nil,
 			Reason: fmt.Sprintf("The last snapshot of the bucket %s was removed. The log of one OM does not show whether another then refused to delete the bucket.", e.Subject),
@@ -106,7 +106,7 @@ func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, 
 		for _, refuser := range e.Logs {
 			b := e.Of(refuser)
 			certain := slices.DeleteFunc(refusalLines(b), func(s symptom.Seen) bool { return !hasSnapshotCause(s) })
-			if refuser == deleter || deletions == nil || len(certain) == 0 || hasReplayed(a) || hasReplayed(b) {
+			if refuser == deleter || deletions == nil || len(certain) == 0 || hasAppliedEntryTwice(a) || hasAppliedEntryTwice(b) {
 				continue
 			}
 			for _, s := range certain {
@@ -114,7 +114,7 @@ func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, 
 					return same, s, true
 				}
 			}
-			if (!hasAudit(a) || !hasAudit(b)) && refusalLines(a) == nil && purgedSameSnapshots(a, b) {
+			if (!hasAuditLines(a) || !hasAuditLines(b)) && refusalLines(a) == nil && purgedSameSnapshots(a, b) {
 				return deletions[0], certain[0], true
 			}
 		}
@@ -122,9 +122,9 @@ func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, 
 	return symptom.Seen{}, symptom.Seen{}, false
 }
 
-// hasReplayed reports whether an OM has applied an entry twice. It has restarted then, and its earlier
+// hasAppliedEntryTwice reports whether an OM has applied an entry twice. It has restarted then, and its earlier
 // answers may never have reached its database.
-func hasReplayed(e symptom.Evidence) bool {
+func hasAppliedEntryTwice(e symptom.Evidence) bool {
 	seen := map[string]bool{}
 	for _, s := range e.Lines {
 		if !s.Audit && s.Name != snapshotCreated {
@@ -139,7 +139,7 @@ func hasReplayed(e symptom.Evidence) bool {
 	return false
 }
 
-func hasAudit(e symptom.Evidence) bool {
+func hasAuditLines(e symptom.Evidence) bool {
 	return slices.ContainsFunc(e.Lines, func(s symptom.Seen) bool { return s.Audit })
 }
 
@@ -190,10 +190,10 @@ func countRefusals(e symptom.Evidence) int {
 	return max(logged, audited)
 }
 
-// replaySnapshots follows the snapshots of the bucket on one OM. It returns the first refusal without a
+// scanSnapshotHistory follows the snapshots of the bucket on one OM. It returns the first refusal without a
 // snapshot in use, or else the first refusal and such a snapshot. emptied is the last line that
 // left the bucket without one. Both lists have one line or none.
-func replaySnapshots(e symptom.Evidence) (refused []symptom.Seen, snapshot string, emptied []symptom.Seen) {
+func scanSnapshotHistory(e symptom.Evidence) (refused []symptom.Seen, snapshot string, emptied []symptom.Seen) {
 	lines := e.Find(snapshotCreated, snapshotDeleted, snapshotPurged)
 	if logged := slices.DeleteFunc(slices.Clone(lines), func(s symptom.Seen) bool { return s.Audit }); len(logged) > 0 {
 		lines = logged

@@ -10,7 +10,7 @@ import (
 // panels returns the panels of the view: the log, each OM, and what a client has read.
 func (m *model) panels() []engine.PanelView[state] {
 	all := []engine.PanelView[state]{{Build: m.logPanel, Reads: func(part, s *state) { part.last = s.last }}}
-	for i := range m.n {
+	for i := range m.omCount {
 		all = append(all, engine.PanelView[state]{
 			Build: func(s *state, _ engine.Tallies) engine.Panel { return m.omPanel(s, i) },
 			Reads: func(part, s *state) { part.oms[i], part.last, part.leader = s.oms[i], s.last, s.leader },
@@ -44,7 +44,7 @@ func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
 
 func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 	t := engine.Table{Key: "read", Title: "what the client sees"}
-	for i := range m.n {
+	for i := range m.omCount {
 		t.Cells = append(t.Cells, engine.Cell{Key: omArgs[i].Name, Label: "bucket b, as " + omArgs[i].Name + " answers", Value: readResultNames[s.reads[i]], Says: readResultTexts[s.reads[i]]})
 	}
 	return engine.Panel{Key: "client", Kind: "client", Title: "client", Tables: []engine.Table{t}}

@@ -9,8 +9,8 @@ import (
 )
 
 // Audit expands a sample of a space's states again, and compares the results with those of the
-// search. It returns a failure if an event or a rule is no function of the state, for example
-// because it counts in a variable outside it. The verdicts of such a search mean nothing.
+// search. It returns a failure if an event or a rule depends on anything but the state, such as a
+// counter in a package variable. The verdicts of such a search cannot be trusted.
 //
 // No worker of the space may be running.
 func Audit(space Space) *Failure {
@@ -20,25 +20,25 @@ func Audit(space Space) *Failure {
 	return nil
 }
 
-// An observation records what a search saw in one state: where an event led, or which properties
-// marked the state. The audit repeats it.
+// An observation records what a search saw in one state: the result of one event, or the results of
+// the properties. The audit checks that the model still gives the same result.
 type observation struct {
 	state   int
-	step    int    // its position in the space's steps, or rulesStep
-	result  uint64 // the hash of the successor, or the marks of the rules
+	step    int    // the event's position in space.steps, or rulesStep
+	result  uint64 // the hash of the successor; for rulesStep, the stateSummary
 	isFirst bool   // the worker had not seen this event happen before
 }
 
 // rulesStep is the step of an observation that is about the properties and not about an event.
 const rulesStep = -1
 
-// auditRetries is how often the first occurrence of an event is repeated. An effect that ranges
-// over a small map has its usual result seven times of eight.
+// auditRetries is how often the audit repeats the first occurrence of an event. One try is too few:
+// an effect that ranges over a small map has the same result seven times out of eight.
 const auditRetries = 48
 
-// isInAuditSample reports whether all that a search sees in state n is kept for the audit. The sample has
-// the first states, which were expanded before anything outside could change, and then one in 64,
-// but at most 256 each time that the space doubles.
+// isInAuditSample reports whether a search records all its observations of state n for the audit.
+// The sample has the first 16 states, which were expanded before anything outside the state could
+// change. After those it has one state in 64, but at most 256 for each doubling of the space.
 func isInAuditSample(n int) bool {
 	return n < 16 || n&63 == 0 && n&(1<<max(0, bits.Len(uint(n))-9)-1) == 0
 }
@@ -119,8 +119,8 @@ func (a *auditor[S]) repeatEvent(o observation) string {
 	return ""
 }
 
-// describeUnstableField returns a clause that names the field to which an effect gives a new value
-// each time.
+// describeUnstableField reruns an effect that has given an unexpected result. It returns a clause
+// that names the field whose value varies, or a general clause if it finds none.
 func (a *auditor[S]) describeUnstableField(step *spaceStep[S]) string {
 	for range auditRetries {
 		other := a.state
@@ -170,7 +170,8 @@ func (s *space[S]) impureEventFailure(n, step int, how string) *Failure {
 // effect.
 type stateWritten struct{}
 
-// stateWriteFailure returns the failure of the rule, filter or guard that changes state n.
+// stateWriteFailure finds the rule, guard or filter that modifies state n, which only effects may
+// do, and returns a failure that names it.
 func (s *space[S]) stateWriteFailure(n int) *Failure {
 	changes := func(call func(*S)) string {
 		state := *s.stateAt(n)
@@ -193,14 +194,14 @@ func (s *space[S]) stateWriteFailure(n int) *Failure {
 	return &Failure{What: "the filter", Number: n, Cause: "it changes the state" + remedy}
 }
 
-// stateAt returns a state while workers may be running.
+// stateAt returns state n. It is safe to call while workers are running.
 func (s *space[S]) stateAt(n int) *S {
 	set := s.snapshot()
 	return set.states.at(n)
 }
 
-// newFailure returns a failure in state n. It names that state only if the events that lead there
-// can still be found, which an impure model may prevent.
+// newFailure returns a failure in state n. Its Number is -1 if the path to that state can no longer
+// be reconstructed, which can happen with an impure model.
 func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 	f := &Failure{What: what, Number: n, Cause: cause}
 	for at, ok := n, true; at > 0; {
@@ -212,12 +213,11 @@ func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 	return f
 }
 
-// A taint holds the failure of an audit, shared by all machines of a scenario. A variable of a
-// package outlives the search that has changed it, and later searches would find the model
-// consistent.
+// An auditCache remembers the first failed audit of a scenario, for all its machines. A package
+// variable keeps its changed value after a search, so a later audit might wrongly pass.
 type auditCache = atomic.Pointer[Failure]
 
-// attachAuditCache makes m share the scenario's taint, and returns m.
+// attachAuditCache makes m use the scenario's auditCache, and returns m.
 func (s *Scenario) attachAuditCache(m Machine) Machine {
 	if c, ok := m.(interface{ setAuditCache(*auditCache) }); ok && s.ready != nil && s.Origin == OriginModel {
 		c.setAuditCache(&s.ready.auditCache)
@@ -247,7 +247,7 @@ func (s *space[S]) audit() *Failure {
 	return f
 }
 
-// eventCodesTo returns the codes of the events that lead to state n.
+// eventCodesTo returns the codes of the events on a shortest path to state n.
 func (s *space[S]) eventCodesTo(n int) (codes []string) {
 	for event := 0; n > 0; {
 		n, event, _ = s.findParent(n)
@@ -257,8 +257,9 @@ func (s *space[S]) eventCodesTo(n int) (codes []string) {
 	return codes
 }
 
-// auditDraft audits a short search of a draft, before a replay can change what it keeps outside its
-// state. Later searches report the result, and any other failure.
+// auditDraft audits a short search of a draft scenario, before any replay can change variables
+// outside the state. It reports nothing itself: later searches find a failed audit in the
+// auditCache, and run into any panic again.
 func auditDraft(m Machine) {
 	const maxStates = 2000
 	c, ok := m.(interface{ searchFirstStates(int) Space })
@@ -271,7 +272,7 @@ func auditDraft(m Machine) {
 	}
 }
 
-// searchFirstStates returns a space with up to n states, which are found breadth first.
+// searchFirstStates returns a space with the first n states of a breadth-first search, or fewer.
 func (c *compiled[S]) searchFirstStates(n int) Space {
 	space := c.Space(c.Start(), Limits{States: n})
 	for w, fits := space.Worker(), true; fits && space.Expanded() < space.Len(); {

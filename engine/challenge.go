@@ -8,18 +8,18 @@ import (
 // does, or to pick the components that must change for a schedule to do no harm.
 type Challenge struct {
 	Name   string    // its name in links, such as "stale-read"; it must not give away the answer
-	Goal   string    // what to bring about, in a sentence
-	Allows string    // what may happen from outside, in a sentence
+	Goal   string    // what the reader must achieve, in a sentence
+	Allows string    // which faults and other outside events may happen, in a sentence
 	Setup  string    // text for [Scenario.Setup]
 	Hints  [3]string // each tells more than the one before
 
-	// Property is the one to be broken, and Solution a shortest schedule that does, codes
-	// joined by dots. Without one no schedule of any length does, and to say so is right.
+	// Property is the rule to break. Solution is a shortest schedule that breaks it, as event codes
+	// joined by dots. If Solution is empty, no schedule does, and saying so solves the task.
 	Property, Solution string
 
-	// Events is a schedule that breaks something, to be made harmless: as few components as
-	// can be are given another version. Solution then has the words that Scenario.Setup
-	// reads, and Completes is the property that must be met in the end.
+	// Events, if set, is a schedule that breaks a rule. The reader must make it harmless by
+	// changing the version of as few components as possible. Solution is then text for
+	// [Scenario.Setup], and Completes is the property that must be met at the end.
 	Events, Completes string
 }
 

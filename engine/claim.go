@@ -13,36 +13,35 @@ type Label string
 const (
 	LabelRun     Label = "run"     // the report's author ran it
 	LabelRead    Label = "read"    // read from code
-	LabelArgued  Label = "argued"  // follows from something else, in the report
-	LabelModel   Label = "model"   // found with this model, and in no report: nobody has run the real system for it
+	LabelArgued  Label = "argued"  // the report derives it from other statements
+	LabelModel   Label = "model"   // found with this model only; not tried on the real system
 	LabelContext Label = "context" // about files, tests or other issues: nothing that a model can show
 )
 
-// Claim is one checkable statement of a report. A model shows it by a run and
-// a question about its end. Every claim that is not context has a counter: a run
-// after which the same question has another answer, so that a model which
-// answers the same whatever happens does not meet the claim.
+// Claim is one checkable statement of a report. The model demonstrates it with a run and a question
+// about the run's last state. Unless its label is [LabelContext], a claim also has a counter: a run
+// after which the same question has another answer. So a model that always gives the same answer
+// fails the claim.
 type Claim struct {
 	ID    string // "17458-10"
 	Text  string // what the report claims, in the project's own words
 	Label Label
-	Note  string // on the label, in the words of whoever gave it: "on r2"
-	How   string // how it is shown and what is otherwise in the counter, in a sentence or two
-	Why   string // why a universal word of the text needs no search: "by construction: …"
-	// Heading is the section of the ledger in which it stands: "Mechanism".
+	Note  string // a remark on the label: "on r2"
+	How   string // how Run shows the claim and how Counter differs, in a sentence or two
+	Why   string // why an "always" or "never" in Text needs no search: "by construction: …"
+	// Heading is the title of the ledger's section that has the claim: "Mechanism".
 	Heading string
 
-	// Run are the commands of a story that lead to a state, "; " between them:
-	// "preset report at 15". Context may have one, as a place to look at.
+	// Run has the story commands that lead to a state, separated by "; ": "preset report at 15". A
+	// context claim may have it too, to point to a state.
 	Run string
-	// Ask are commands that look at it: "show om*/answer/4; can r2". Between
-	// them, run may go on. The question "search" or "search agreement" is about
-	// every schedule of the setup; "search p; setup patched; search p" is about
-	// those of two.
+	// Ask has the story commands that inspect that state: "show om*/answer/4; can r2". It may also
+	// continue the run. The command "search" or "search agreement" covers every schedule of the
+	// setup, and "search p; setup patched; search p" covers two setups.
 	Ask string
-	// Expected is the answer: lines, "; " between them.
+	// Expected has the lines that Ask must print, separated by "; ".
 	Expected string
-	// Counter is another run, for the same question.
+	// Counter is another run, after which Ask must print something else.
 	Counter string
 }
 

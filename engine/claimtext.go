@@ -24,12 +24,13 @@ import (
 //	om1/answer/1 = OK
 //	! preset control-plain at 1
 //
-// Lines with ">" lead to a state, those with "?" ask, the plain lines after them
-// are the answer, and those with "!" are the counter: another run, after which
-// the same questions have another answer. The words after an id are the label and,
-// in parentheses, the note on it. A claim that is context has neither question nor
-// answer. Paragraphs may be broken anywhere but before a word that is a mark. The
-// error names the file and the line.
+// Lines with ">" are the commands that lead to a state. Lines with "?" are the questions, and the
+// plain lines after them are the expected answer. Lines with "!" are the counter: another run,
+// after which the same questions have another answer.
+//
+// The ID of a claim is followed by its label, and by an optional note in parentheses. A context
+// claim has neither question nor answer. No line of a paragraph may begin with one of the words
+// "#", "##", ">", "?" or "!". An error names the file and the line.
 func ParseClaims(name, text string) ([]Claim, error) {
 	p := claimParser{name: name, seen: map[string]bool{}}
 	for i, line := range strings.Split(text, "\n") {
@@ -49,12 +50,12 @@ type claimParser struct {
 	name       string
 	line       int
 	claims     []Claim
-	seen       map[string]bool // ids
+	seen       map[string]bool // the IDs of the claims so far
 	heading    string
 	inClaim    bool     // the last claim is not finished
 	firstLine  int      // the line on which that claim began
 	text       []string // the lines of the current paragraph
-	paragraphs int      // how many paragraphs it has so far
+	paragraphs int      // how many paragraphs the current claim has so far
 	commands   claimLines
 }
 
@@ -247,11 +248,11 @@ func PrintClaims(claims []Claim) string {
 	return b.String()
 }
 
-// isLineMarker reports whether a word has a meaning at the start of a line.
+// isLineMarker reports whether the parser treats a word specially at the start of a line.
 func isLineMarker(word string) bool { return slices.Contains([]string{"#", "##", ">", "?", "!"}, word) }
 
-// formatMarkedLines returns each command or answer on its own line, after mark. They share one line
-// if one of them would be read differently alone.
+// formatMarkedLines splits text at "; " and returns each part on its own line, prefixed with mark.
+// It keeps all parts on one line if splitting would change how they are parsed.
 func formatMarkedLines(mark, text string) string {
 	for part := range strings.SplitSeq(text, "; ") {
 		if part == "" || part != strings.TrimSpace(part) || isLineMarker(strings.Fields(part)[0]) {
@@ -261,8 +262,8 @@ func formatMarkedLines(mark, text string) string {
 	return mark + strings.ReplaceAll(text, "; ", "\n"+mark) + "\n"
 }
 
-// wrapParagraph breaks text into lines of at most 100 characters where it can. No line begins with
-// a mark.
+// wrapParagraph breaks text into lines of at most 100 characters where it can. It never breaks
+// before a line marker such as ">".
 func wrapParagraph(text string) string {
 	const maxWidth = 100
 	var b strings.Builder

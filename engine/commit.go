@@ -17,10 +17,10 @@ func (w *worker[S]) Commit() (Totals, bool) {
 	return w.totals, w.hasRoom()
 }
 
-// hasRoom reports whether the space has had room for all states found so far.
+// hasRoom reports whether all that the worker has found so far has fit within the space's limits.
 func (w *worker[S]) hasRoom() bool { return w.fitEnd == w.rangeEnd }
 
-// addDeferredStates adds the states that were found during the turns of other workers.
+// addDeferredStates adds to the space the successors that the worker found before its turn began.
 func (w *worker[S]) addDeferredStates() {
 	for i := 0; i < len(w.deferred) && w.hasRoom(); i += batchSize {
 		end := min(i+batchSize, len(w.deferred))
@@ -28,8 +28,8 @@ func (w *worker[S]) addDeferredStates() {
 	}
 }
 
-// addSuccessor looks up a successor, and adds it to the space if it is new. If the space is full,
-// the worker's range ends before the successor's parent.
+// addSuccessor looks up a successor, probing from index slot at, and adds it to the space if it is
+// new. If the space is full, it sets w.fitEnd to the successor's parent.
 func (w *worker[S]) addSuccessor(state *S, info *successorInfo, at int) {
 	s := w.space
 	n, known := s.found.find(state, info.hash, at)
@@ -55,8 +55,8 @@ func (w *worker[S]) recountTotals() {
 	}
 }
 
-// commitEdges stores the edges of the worker's states before end. It returns the first state whose
-// edges were not stored.
+// commitEdges stores the edges of the states from w.first to end-1. It returns end, or the first
+// state whose edges did not fit.
 func (w *worker[S]) commitEdges(end int) int {
 	s, targets := w.space, w.targets
 	for n := w.first; n < end; n++ {

@@ -15,9 +15,9 @@ type Cursor interface {
 	Enabled(events []int) []int
 	// Allows reports whether an event can happen. The event must exist in the setup.
 	Allows(event int) bool
-	// Do lets an event happen that is allowed.
+	// Do applies an event. The caller must have checked that it can happen.
 	Do(event int)
-	// Fails reports whether the function of a property gives a reason.
+	// Fails reports whether a property does not hold in the current state.
 	Fails(property int) bool
 	// Mark remembers the current state.
 	Mark()
@@ -34,8 +34,8 @@ func NewCursor(m Machine) Cursor {
 
 type cursor[S comparable] struct {
 	state, mark S
-	space       *space[S]      // for its steps and its filter; it holds no states
-	steps       []spaceStep[S] // by the number of the event
+	space       *space[S]      // used only for its events and its filter; its states are freed
+	steps       []spaceStep[S] // indexed by event number
 	properties  []Property[S]
 	candidates  []uint16
 }

@@ -21,9 +21,9 @@ func (t Trace) FirstBroken(last int) int {
 	return -1
 }
 
-// Source named a package that a model is built from.
+// Source names a package that a model is built from.
 //
-// Deprecated: no source is read any more. Older scenarios still name it.
+// Deprecated: nothing reads it. It remains so that older scenarios compile.
 type Source struct {
 	Package string
 	Files   fs.FS

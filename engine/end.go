@@ -11,10 +11,10 @@ type Finish string
 
 // The ways in which a run can be over.
 const (
-	NoFinish   Finish = ""           // an event must still happen
-	Loop       Finish = "loop"       // the last steps can repeat for ever, and leave out no event that must happen
+	NoFinish   Finish = ""           // the run is not over: a fair event must still happen
+	Loop       Finish = "loop"       // the last steps can repeat for ever without starving a fair event
 	DeadEnd    Finish = "dead-end"   // no event can happen
-	Standstill Finish = "standstill" // only events can happen that nobody has to do
+	Standstill Finish = "standstill" // some events can happen, but none of them is fair
 )
 
 // Says returns the reason as a sentence without a full stop. For [Loop], first and last are the
@@ -67,9 +67,9 @@ func (t Trace) Ended() Trace {
 			}
 		}
 		if finish == Loop && first <= since {
-			continue // it happens in each round
+			continue // it holds in each pass through the loop
 		}
-		reason, whole := strings.CutSuffix(v.Never, ".") // with a full stop it says how the run ends
+		reason, whole := strings.CutSuffix(v.Never, ".") // a full sentence needs no addition
 		if !whole {
 			reason += ". " + finish.Says(first, last)
 		}
@@ -82,7 +82,8 @@ func (t Trace) Ended() Trace {
 	return t
 }
 
-// propertyFailingSince returns the step from which a property has failed without a break up to the last step.
+// propertyFailingSince returns the earliest step from which a property fails at every step. The
+// property must fail at the last step.
 func (t Trace) propertyFailingSince(property int) int {
 	n := t.Len()
 	for n > 0 && t.Steps[n-1].Verdicts[property].Reason != "" {
@@ -113,8 +114,9 @@ func (t Trace) isEnabled(s State, event int) bool {
 	return reason == ""
 }
 
-// findFairLoop returns the shortest cycle at the end of the run in which each fair event happens or
-// is disabled somewhere. Trailing events that did not happen are ignored.
+// findFairLoop looks for the shortest cycle at the end of the run in which each fair event happens
+// or is disabled at some step. It returns Loop and the cycle's steps, or NoFinish. It ignores
+// trailing events that did not happen, and modifies fair.
 func (t Trace) findFairLoop(fair []int) (f Finish, first, last int) {
 	last = t.Len()
 	for last > 0 && !t.Steps[last].Happened() {

@@ -27,7 +27,7 @@ type Sign string
 // The signs.
 const (
 	Election Sign = "election" // somebody becomes the leader
-	Fault    Sign = "fault"    // something fails, or is held up, from outside
+	Fault    Sign = "fault"    // an injected failure or delay, such as a crash
 )
 
 // Arg is one argument of an event: a component or a value.
@@ -35,7 +35,7 @@ type Arg struct {
 	Name  string // in the long name: "om2"
 	Title string // in sentences; empty: Name
 	Short string // in the code: "2"
-	N     int8   // what the model calls it: an index into its arrays
+	N     int8   // the value that guards and effects get in At, usually an array index
 }
 
 // At holds the numbers (Arg.N) of an event's arguments, in order.
@@ -49,12 +49,12 @@ type EventInfo struct {
 	Action    string `json:"-"`
 	Group     Group  `json:"group" says:"where it stands in the list of events"`
 	Sign      Sign   `json:"-"`
-	Component string `json:"-"`                               // where the event is shown: the action says it, or the first argument
+	Component string `json:"-"`                               // where it is shown: Action.Component, or else the first argument
 	Label     string `json:"label" says:"the event in words"` // without current values: "om2 flushes a batch"
 	Fair      bool   `json:"fair" says:"it cannot be left out for ever while it stays possible"`
-	Function  string `json:"-"` // what the action stands for in the system's source
-	Ozone     string `json:"-"` // the same, if the action has it under this name
-	Source    string `json:"-"` // the action as its specification has it
+	Function  string `json:"-"` // see Action.Function
+	Ozone     string `json:"-"` // see Action.Ozone
+	Source    string `json:"-"` // see Action.Source
 	Absent    string `json:"-"` // why it does not exist in this setup; empty when it does
 }
 
@@ -70,7 +70,7 @@ func Each(args []Arg) [][]Arg {
 // Pairs returns a value for [Action.Each] with one event for each ordered pair of different
 // arguments.
 func Pairs(args []Arg) [][]Arg {
-	pairs := [][]Arg{} // nil would be a forgotten Action.Each
+	pairs := [][]Arg{} // not nil, which means that the author forgot Action.Each
 	for i, a := range args {
 		for j, b := range args {
 			if i != j {
@@ -104,12 +104,12 @@ func eventCode(key string, args []Arg) string {
 	return string(short)
 }
 
-// EventKind is a group of actions whose events share one slot on their node. The slot shows one of
-// them, and folds the others into the node's menu.
+// EventKind is a group of actions whose events share one slot on their node in the drawing. The
+// slot shows one event, and the others go into the node's menu.
 type EventKind struct {
 	Actions []string // by name; the slot shows an event of the first one that can happen
 	Idle    string   // what the slot says while it has no event: "nothing to flush"
-	// OneAtATime promises that no node ever has two events of the kind to choose from. A node that
-	// has only such kinds needs no room for folded events.
+	// OneAtATime promises that at most one event of this kind is possible on a node at any time. A
+	// node that has only such kinds needs no room for the others.
 	OneAtATime bool
 }

@@ -2,45 +2,44 @@ package engine
 
 import "slices"
 
-// batchSize is how many successors are looked up together, so that the waits
-// for memory overlap.
+// batchSize is how many successors are looked up together, so that their cache misses overlap.
 const batchSize = 256
 
-// A worker is the [Worker] of a space. It keeps new states until its turn comes, and then adds
-// them.
+// A worker implements [Worker]. Only the worker whose turn it is may add states to the space. Until
+// then, a worker buffers the new states that it finds.
 type worker[S comparable] struct {
 	space    *space[S]
 	snapshot stateSet[S] // a snapshot of the space, for lookups outside the worker's turn
 
-	first, rangeEnd int
-	fitEnd          int            // the states from first up to here fit into the space
-	hasTurn         bool           // all states before the range are committed
+	first, rangeEnd int            // the worker expands the states from first to rangeEnd-1
+	fitEnd          int            // rangeEnd, or the first state whose results exceed the limits
+	hasTurn         bool           // all earlier states are committed, so the worker may add states
 	summaries       []stateSummary // one for each state of the range
 	targets         []uint32       // with Limits.Edges, the target of each transition
 	totals          Totals
 
-	current     int // the state that is judged or expanded
+	current     int // the number of the state being checked or expanded
 	parent      S   // a copy of the state being expanded, to detect a guard that writes
-	waiting     int // successors that are not looked up yet
+	waiting     int // how many entries of states and infos await their lookup
 	states      [batchSize]S
 	infos       [batchSize]successorInfo
 	slots       [batchSize]uint32 // for each successor, the first slot that is empty or matches its hash
 	numbers     [batchSize]uint32 // the state number in that slot, plus one
-	unmatched   [batchSize]uint16 // positions of the successors that were not found at once
-	prefetchSum byte
+	unmatched   [batchSize]uint16 // positions of the successors that need a full lookup
+	prefetchSum byte              // keeps the compiler from dropping the prefetch loads
 
-	candidates []uint16 // room for the events that pass the filter
+	candidates []uint16 // a buffer for candidateEvents
 	observed   []bool   // for each event, whether the audit has an observation of it
 
 	deferred      []S             // successors that were not found, kept until the worker's turn
-	deferredInfos []successorInfo // the origin of each deferred state
+	deferredInfos []successorInfo // one for each deferred state
 }
 
-// A successor holds the hash and the origin of a state that an event has led to.
+// A successorInfo holds the hash of a successor state, and the transition that led to it.
 type successorInfo struct {
 	hash   uint64
 	parent uint32
-	edge   uint32 // its place in targets
+	edge   uint32 // the transition's index in worker.targets
 }
 
 func (s *space[S]) Worker() Worker {
@@ -67,8 +66,8 @@ func (w *worker[S]) resetTotals() {
 	w.totals = Totals{Properties: counts}
 }
 
-// checkProperties evaluates the properties in state n, counts the results, and returns the state's
-// marks.
+// checkProperties evaluates the properties in state n and adds the results to w.totals. It returns
+// a summary in which only the property bits are set.
 func (w *worker[S]) checkProperties(n int, s *S) (summary stateSummary) {
 	checks := w.space.checks
 	for i := range checks {
@@ -101,9 +100,10 @@ func (w *worker[S]) Expand(first, end int) {
 	w.flushBatch()
 }
 
-// expandState computes the successors of state n. It calls all guards for one state, then for the
-// next. To call one guard for 64 states was no faster. A cache of their results would not be
-// either: guards read too many different values.
+// expandState checks the properties in state n, and queues its successors for lookup.
+//
+// It calls all guards for one state at a time. Calling one guard for 64 states was no faster, and
+// guards read too many different values for a cache of their results to help.
 func (w *worker[S]) expandState(n int) {
 	parent, stored, sampled := &w.parent, w.snapshot.states.at(n), isInAuditSample(n)
 	*parent = *stored
@@ -139,7 +139,8 @@ func (w *worker[S]) expandState(n int) {
 	}
 }
 
-// refreshSnapshot updates the worker's snapshot of the space, and begins its turn if that has come.
+// refreshSnapshot updates the worker's snapshot of the space. If all earlier states are now
+// committed, it starts the worker's turn and adds the deferred states. In the turn it does nothing.
 func (w *worker[S]) refreshSnapshot() {
 	if w.hasTurn {
 		return
@@ -151,7 +152,7 @@ func (w *worker[S]) refreshSnapshot() {
 	}
 }
 
-// flushBatch hashes the waiting successors and resolves them.
+// flushBatch hashes and looks up the queued successors, and empties the queue.
 func (w *worker[S]) flushBatch() {
 	w.refreshSnapshot()
 	set := &w.snapshot
@@ -178,7 +179,7 @@ func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorI
 	size := len(set.index.slots)
 	for _, i := range w.unmatched[:w.skipKnownSuccessors(set, states, infos)] {
 		at := int(w.slots[i])
-		if len(set.index.slots) != size { // it has grown
+		if len(set.index.slots) != size { // the index has grown, so the slot is stale
 			at = set.index.firstSlot(infos[i].hash)
 		}
 		if w.hasTurn && w.hasRoom() {
@@ -200,8 +201,8 @@ func (w *worker[S]) prefetch(set *stateSet[S], infos []successorInfo) {
 	w.prefetchSum += set.states.prefetch(w.numbers[:len(infos)])
 }
 
-// skipKnownSuccessors resolves the successors that equal the first stored state with their hash,
-// as most do. It lists the others in w.missing, and returns their number.
+// skipKnownSuccessors handles the common case of a successor that equals the first stored state
+// with a matching hash. It lists the other successors in w.unmatched, and returns their count.
 func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []successorInfo) (count int) {
 	for i := range infos {
 		n := int(w.numbers[i]) - 1
@@ -229,8 +230,8 @@ func (w *worker[S]) deferSuccessor(state *S, info *successorInfo, at int) {
 	}
 }
 
-// repanicAsFailure must be deferred around calls of the model's functions. It turns a panic into
-// a [Failure] that names the function at fault.
+// repanicAsFailure must be deferred around calls of the model's functions. It turns a panic into a
+// [Failure] that names the function at fault.
 func (w *worker[S]) repanicAsFailure() {
 	cause := recover()
 	if cause == nil {
@@ -244,8 +245,8 @@ func (w *worker[S]) repanicAsFailure() {
 	panic(f)
 }
 
-// findPanickingFunc calls each function of the model in the current state, and returns the name of the
-// first that panics, or "".
+// findPanickingFunc calls each function of the model in the current state, and returns the name of
+// the first that panics, or "".
 func (w *worker[S]) findPanickingFunc() string {
 	c := w.space.machine
 	for _, check := range w.space.checks {

@@ -11,8 +11,8 @@ import (
 // Failure is a panic of a model's function, with the schedule that leads there. A machine panics
 // with it, so the owner of the goroutine can report it in a sentence.
 type Failure struct {
-	Scenario string   // id; empty where it was not known
-	What     string   // "the guard of a2", "the property agreement", "the view"; empty: something else failed
+	Scenario string   // its ID; empty if unknown
+	What     string   // "the guard of a2", "the property agreement", "the view"; empty if unknown
 	Codes    []string // events that lead to the state
 	Known    bool     // whether Codes is valid
 	Number   int      // the state's number in a search, or -1
@@ -71,7 +71,7 @@ func (f *Failure) whatAndWhen() string {
 	return f.What
 }
 
-// joinCodes joins event codes with dots, as in links. Of a long schedule it keeps only the end.
+// joinCodes joins event codes with dots, as in links. It keeps only the last 60 codes.
 func joinCodes(codes []string) string {
 	const maxCodes = 60
 	text := ""
@@ -125,7 +125,7 @@ func repanicWithEvents(codes func() []string) {
 	panic(f)
 }
 
-// guardName returns the name of an event's guard, for a [Failure].
+// guardName and the methods below name a function of the model, for Failure.What.
 func (c *compiled[S]) guardName(event int) string     { return "the guard of " + c.events[event].Code }
 func (c *compiled[S]) effectName(event int) string    { return "the effect of " + c.events[event].Code }
 func (c *compiled[S]) wordsFuncName(event int) string { return "the words of " + c.events[event].Code }
@@ -133,11 +133,12 @@ func (c *compiled[S]) propertyName(i int) string {
 	return "the property " + c.model.Properties[i].Name
 }
 
-// libraryPrefixes are the packages in which a model's mistake may surface, but never lies.
+// libraryPrefixes match the stack frames that [Failure.Where] skips. A model's mistake can cause a
+// panic there, but the mistake itself is further up the stack.
 var libraryPrefixes = []string{"panic(", "runtime.", "runtime/", "internal/", "fmt.", "reflect.", "slices.", "strconv.", "strings.", "interleave/engine.", "interleave/scenarios/kit"}
 
-// callerPrefixes are the packages that call a model. A stack that reaches them first has no line of
-// it.
+// callerPrefixes match the packages that call a model. If [Failure.Where] reaches one of them
+// first, the stack has no frame of the model.
 var callerPrefixes = []string{"interleave/cmd/", "interleave/engine/analysis.", "interleave/engine/explore.", "interleave/web", "testing."}
 
 // Where returns the file and line of the model at which it failed, such as "model.go:276". It

@@ -8,9 +8,9 @@ import (
 // Facts is a set of up to 64 conditions on a state. A model gives the bits their meaning.
 type Facts uint64
 
-// Filter spares a search most calls of guards. It computes a few cheap facts once in each state,
-// and the search skips the events that lack a fact that they need. Pages and replays ask the
-// guards alone, so a filter changes no reason.
+// Filter lets a search skip most calls of guards. It computes a few cheap facts once in each state,
+// and the search skips every event that needs a fact that is false. Pages and replays do not use
+// the filter, so it never changes the reason shown for a blocked event.
 //
 // A filter must never reject an event that its guard allows. The lint of a scenario checks that.
 type Filter[S comparable] struct {
@@ -20,15 +20,15 @@ type Filter[S comparable] struct {
 	Needs func(action string, at At) Facts
 }
 
-// candidateEvents returns the positions in s.steps of the events that pass the filter in a state. The
-// result is valid until buffer, which has room for all events, is used again.
+// candidateEvents returns the positions in s.steps of the events that pass the [Filter] in a state.
+// The result may point into buffer, which must have room for all events.
 func (s *space[S]) candidateEvents(state *S, buffer []uint16) []uint16 {
 	facts := s.machine.model.Filter.Facts
 	if facts == nil {
 		return s.allSteps
 	}
 	missing, n := ^facts(state), 0
-	for i, needs := range s.needs { // without a branch, which the processor would often guess wrong
+	for i, needs := range s.needs { // branch-free, to avoid mispredictions
 		buffer[n] = uint16(i)
 		passes := 0
 		if needs&missing == 0 {

@@ -28,8 +28,8 @@ func newHasher[S comparable]() hasher[S] {
 	return hasher[S]{ranges: ranges, packed: len(ranges) == 1 && ranges[0] == byteRange{0, t.Size()}}
 }
 
-// appendByteRanges appends the bytes that decide the equality of a value of type t at offset at. ok
-// is false where memory does not decide, as with floats and strings.
+// appendByteRanges appends the memory ranges that == compares in a value of type t at offset at. ok
+// is false unless t consists of integers and booleans only.
 func appendByteRanges(t reflect.Type, at uintptr, ranges []byteRange) (_ []byteRange, ok bool) {
 	switch k := t.Kind(); {
 	case k >= reflect.Bool && k <= reflect.Uintptr:

@@ -13,12 +13,12 @@ import (
 // One goroutine may put while others read.
 type index struct {
 	slots []uint64
-	shift uint // a hash begins at the slot of its upper 64-shift bits
+	shift uint // hash>>shift is the first slot to probe
 }
 
 const (
 	firstIndexBits = 8
-	largeIndexBits = 20 // 8 MiB: from here on an index doubles, until then it grows by four
+	largeIndexBits = 20 // a smaller index (under 8 MiB) grows fourfold, others double
 )
 
 func newIndex(bits uint) index { return index{pages.Make[uint64](1 << bits), 64 - bits} }
@@ -80,8 +80,8 @@ func (x *index) nextSizeBits() uint {
 	return bits + 1
 }
 
-// grow returns a larger index with the same entries. It copies parts in parallel. They end at empty
-// slots, so they cannot overlap.
+// grow returns a larger index with the same entries. It copies parts of the index in parallel if
+// together is not nil. The parts end at empty slots, so their entries cannot collide.
 func (x *index) grow(together Together) index {
 	y := newIndex(x.nextSizeBits())
 	move := func(i, n int) {
@@ -135,8 +135,8 @@ func (set *stateSet[S]) find(s *S, hash uint64, i int) (n int, known bool) {
 		if slot == 0 {
 			return i, false
 		}
-		// A number that this copy of the list does not have yet is not known to be
-		// the state: Commit looks again.
+		// A snapshot shares its index with the space, so a slot may point past its states. Such
+		// a slot counts as no match, and the worker repeats the lookup in its turn.
 		if n, same := decodeSlot(slot, hash); same && n < set.states.n && *set.states.at(n) == *s {
 			return n, true
 		}

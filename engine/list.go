@@ -14,8 +14,8 @@ const (
 	firstBlock = 64
 )
 
-// A blockList is an append-only list whose elements stay valid: a copy of it can read the elements
-// that it had while the original grows.
+// A blockList is an append-only list that is stored in blocks. A copy of the list can still read
+// its elements while the original grows.
 type blockList[T any] struct {
 	blocks [][]T
 	n      int
@@ -39,8 +39,7 @@ func (l *blockList[T]) prefetch(numbers []uint32) (sum byte) {
 // addOne appends an element and returns a pointer to it.
 func (l *blockList[T]) addOne() *T { return &l.add(1)[0] }
 
-// add appends many elements, at least one, and returns them. They must be contiguous: see
-// reserveContiguous.
+// add appends count ≥ 1 elements and returns them. If count > 1, call reserveContiguous first.
 func (l *blockList[T]) add(count int) []T {
 	if last := l.n >> blockBits; last == len(l.blocks) || l.n&(blockSize-1)+count > len(l.blocks[last]) {
 		l.grow(count)
@@ -49,24 +48,26 @@ func (l *blockList[T]) add(count int) []T {
 	return l.slice(l.n-count, count)
 }
 
-// reserveContiguous skips to the next block unless the next many elements fit into the current one.
+// reserveContiguous ensures that the next count elements will be adjacent in memory. If they do not
+// fit into the current block, it skips the rest of that block.
 func (l *blockList[T]) reserveContiguous(count int) {
 	if l.n&(blockSize-1)+count > blockSize {
 		l.n = (l.n + blockSize - 1) &^ (blockSize - 1)
 	}
 }
 
-// slice returns many elements from position i on. They must have been added in one call.
+// slice returns count elements from position i on. They must have been added in one call.
 func (l *blockList[T]) slice(i, count int) []T {
 	at := i & (blockSize - 1)
 	return l.blocks[i>>blockBits][at : at+count : at+count]
 }
 
-// sizeToAllocate returns how many elements must be allocated before many can be added.
+// sizeToAllocate returns the size, in elements, of the allocation that adding count elements needs.
+// It returns 0 if they fit.
 func (l *blockList[T]) sizeToAllocate(count int) int {
 	last, end := l.n>>blockBits, l.n&(blockSize-1)+count
 	switch {
-	case count > blockSize: // of blocks in one piece
+	case count > blockSize: // several blocks in one allocation
 		return (count + blockSize - 1) &^ (blockSize - 1)
 	case last == len(l.blocks) && last > 0:
 		return blockSize
@@ -75,18 +76,18 @@ func (l *blockList[T]) sizeToAllocate(count int) int {
 	case end <= len(l.blocks[last]):
 		return 0
 	}
-	return min(blockSize, max(2*len(l.blocks[last]), end)) // it is the first one
+	return min(blockSize, max(2*len(l.blocks[last]), end)) // the first block doubles
 }
 
 func (l *blockList[T]) grow(count int) {
 	block := pages.Make[T](l.sizeToAllocate(count))
 	if l.n>>blockBits < len(l.blocks) {
 		copy(block, l.blocks[0])
-		l.blocks = [][]T{block} // copies of the header keep the old one
+		l.blocks = [][]T{block} // copies of the list keep the old block
 		return
 	}
 	for ; len(block) > blockSize; block = block[blockSize:] {
-		l.blocks = append(l.blocks, block[:blockSize]) // a run goes on up to the capacity
+		l.blocks = append(l.blocks, block[:blockSize]) // slice may read on into the spare capacity
 	}
 	l.blocks = append(l.blocks, block)
 }

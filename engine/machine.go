@@ -13,7 +13,7 @@ import (
 // pointer: == is equality of states, and a copy shares nothing.
 type State any
 
-// Choice is an event together with why it cannot happen now.
+// Choice is an event in a given state, with the reason if it cannot happen there.
 type Choice struct {
 	Event  EventInfo
 	Words  Words  // the event, described with the current values
@@ -23,15 +23,15 @@ type Choice struct {
 // Words describes an event, at two lengths.
 type Words struct {
 	Sentence string // "om2 applies entry 4, DeleteBucket b"
-	Brief    string // "apply 4": where the component is clear and room is short
+	Brief    string // "apply 4": for tight places where the component is obvious
 }
 
 // Machine is a compiled model for one setup of a scenario. All its methods are pure.
 type Machine interface {
 	// Start returns the initial state.
 	Start() State
-	// Events returns every event of the scenario in declaration order, also those that do not exist
-	// in this setup (Absent). Position is the event's number.
+	// Events returns every event of the scenario in declaration order, including those that are
+	// absent from this setup. An event's number is its index in the result.
 	Events() []EventInfo
 	// Find returns the number of an event by its code or its long name.
 	Find(name string) (int, bool)
@@ -53,28 +53,28 @@ type Machine interface {
 // pointer, slice, map or interface.
 type Model[S comparable] struct {
 	Init       S
-	Before     bool // Init is no state of the system: its events choose the first one
+	Before     bool // Init is a placeholder, whose events choose the real initial state
 	Actions    []Action[S]
 	Properties []Property[S]
 	View       func(s *S, t Tallies) View
-	Panels     []PanelView[S] // the same panel by panel, in place of View: questions are answered sooner
-	Names      Names          // for the numbers in reasons
+	Panels     []PanelView[S] // replaces View with a function for each panel, which speeds up questions
+	Names      Names          // the words that reasons print for numbers
 
 	// Changed returns the views of two consecutive states, reduced to the cells that may differ. It
 	// saves comparing whole views where they are large and a step changes little. It may be nil.
 	Changed func(before, after *S) (View, View)
 	// Scene draws a state. Without it the stage is derived from the panels. A search never calls it.
 	Scene func(s *S, c scene.Context) scene.Scene
-	// Differs says in what the replicas differ, such as "om1 has applied 4, om2 only 3". The zero
+	// Differs returns how the replicas differ, such as "om1 has applied 4, om2 only 3". The zero
 	// Reason means that they agree. A model without replicas to compare leaves it nil.
 	Differs func(s *S) Reason
-	// InFlight lists the messages that a first state has in its network. It may be nil.
+	// InFlight returns the messages that are in the network in an initial state. It may be nil.
 	InFlight func(s *S) []Transit
 
 	// Filter is optional, and makes a search faster.
 	Filter Filter[S]
-	// Parameters is optional. It has everything that guards, effects and rules read beside the
-	// state, so that setups with equal parameters can share a search: see SameSearch.
+	// Parameters is optional. It must hold everything besides the state that guards, effects and
+	// rules read, so that setups with equal parameters can share a search. See [SameSearch].
 	Parameters any
 }
 
@@ -84,7 +84,7 @@ type Action[S comparable] struct {
 	Name  string // "flush"; the first part of the long name
 	Key   string // "f"; one or two letters, unique in the scenario
 	Group Group
-	Sign  Sign // what a diagram marks; empty: nothing
+	Sign  Sign // how diagrams highlight the events; it may be empty
 	Fair  bool
 	Each  [][]Arg // one event for each tuple; the same in every setup
 	Label string  // "{0} flushes a batch": arguments by position
@@ -93,9 +93,9 @@ type Action[S comparable] struct {
 	Function string
 	// Ozone is another name for Function, which the reports of Ozone use.
 	Ozone string
-	// Source is the action as its specification has it; empty: nobody has given that.
+	// Source is the text of the action in its specification. It may be empty.
 	Source string
-	// Component is where the events are shown; empty: at their first argument.
+	// Component is where the events are shown. If it is empty, that is their first argument.
 	Component string
 
 	// Absent returns why an event does not exist in this setup, or "". It may be nil.
@@ -124,7 +124,7 @@ type compiled[S comparable] struct {
 	events     []EventInfo
 	steps      []boundAction[S]
 	byName     map[string]int
-	auditCache atomic.Pointer[auditCache] // shared with the scenario; atomic, since Build may return one machine to several threads
+	auditCache atomic.Pointer[auditCache] // the scenario's; atomic, since Build may give goroutines the same machine
 }
 
 // A boundAction is an action with the arguments of one event.
@@ -133,9 +133,8 @@ type boundAction[S comparable] struct {
 	at     At
 }
 
-// Compile makes a machine of a model. It panics on two events with one name
-// or code, on more than 32,767 events, and on an action or a property without its function:
-// a scenario with such a fault must not start (the lint names it).
+// Compile returns a machine for a model. It panics if two events have the same name or code, if
+// there are more than 32,767 events, or if an action or a property lacks a required function.
 func Compile[S comparable](m Model[S]) Machine {
 	if m.Panels != nil {
 		m.View = viewFromPanels(m.Panels)
@@ -172,7 +171,7 @@ func Compile[S comparable](m Model[S]) Machine {
 	return c
 }
 
-// omissions lists what the author of a model has forgotten.
+// describeMissingFields returns a message for each action without Each, and for a missing View.
 func (c *compiled[S]) describeMissingFields() (all []string) {
 	for _, a := range c.model.Actions {
 		if a.Each == nil {

@@ -14,8 +14,8 @@ type MutationKind string
 
 // The kinds of mutation.
 const (
-	Unguarded MutationKind = "guard"  // an event is not blocked for one of its reasons any more
-	Dropped   MutationKind = "drop"   // an effect leaves one field of the state as it was
+	Unguarded MutationKind = "guard"  // a guard ignores one of its reasons to block an event
+	Dropped   MutationKind = "drop"   // an effect does not change one field of the state
 	Doubled   MutationKind = "double" // an effect happens twice
 )
 
@@ -34,7 +34,7 @@ func (m Mutation) String() string {
 	return fmt.Sprintf("%s %s: %s", m.Kind, m.Action, m.What)
 }
 
-// mutable is a machine that can be mutated: every compiled one.
+// A mutable is a machine that supports [Mutate]. Every compiled one does.
 type mutable interface {
 	mutations(states []State) []Mutation
 	mutate(Mutation, *atomic.Bool) Machine
@@ -98,7 +98,7 @@ func (c *compiled[S]) sortMutations(seen map[Mutation]bool) []Mutation {
 
 func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	model := c.model
-	model.Filter, model.Parameters = Filter[S]{}, nil // both describe the model as it was
+	model.Filter, model.Parameters = Filter[S]{}, nil // neither is valid for the mutated model
 	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
 	leaves := appendLeafFields(reflect.TypeFor[S](), "", 0, isCollection, nil)
 	for i := range model.Actions {
@@ -118,7 +118,7 @@ func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 				}
 			}()
 			why = fails(s)
-			why.Say(model.Names) // a value that a list of words does not have
+			why.Say(model.Names) // panics on a number that has no name
 			return why
 		}
 	}
@@ -200,8 +200,8 @@ func (a *Action[S]) recoverPanics(panics *atomic.Bool) {
 	}
 }
 
-// A leafField is a field of a state that has no fields of its own. Elements of an array have one
-// path.
+// A leafField is the path and the memory range of a field of a state that is not split further. All
+// elements of an array have the same path.
 type leafField struct {
 	path     string
 	kind     reflect.Kind
@@ -215,14 +215,15 @@ func stateBytes[S comparable](s *S) []byte {
 	return unsafe.Slice((*byte)(unsafe.Pointer(s)), unsafe.Sizeof(*s))
 }
 
-// isCollection reports whether a struct is a list or a set, by the tag `mutate:"whole"` of its first
-// field. To change its length without its items would be no mistake that a model can make.
+// isCollection reports whether a struct is a list or a set, which is marked by the tag
+// `mutate:"whole"` on its first field. Such a struct is mutated as a whole, since no real mistake
+// in a model would change its length but not its items.
 func isCollection(t reflect.Type) bool {
 	return t.NumField() > 0 && t.Field(0).Tag.Get("mutate") == "whole"
 }
 
-// appendLeafFields appends the leaves of a type. isWhole, which may be nil, selects structs that
-// are one leaf.
+// appendLeafFields appends the leaf fields of a value of type t at offset at. It does not split the
+// structs for which isWhole returns true. isWhole may be nil.
 func appendLeafFields(t reflect.Type, path string, at uintptr, isWhole func(reflect.Type) bool, leaves []leafField) []leafField {
 	switch k := t.Kind(); {
 	case k == reflect.Struct && (isWhole == nil || !isWhole(t)):

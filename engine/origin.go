@@ -34,7 +34,7 @@ type Coverage int
 // The coverages. A graph alone never proves that it is complete.
 const (
 	CoverageUnknown  Coverage = iota
-	CoveragePartial           // the file is cut, or the checker stopped early
+	CoveragePartial           // the file is truncated, or the checker stopped early
 	CoverageFinished          // the checker's output says that it finished its search
 )
 
@@ -55,7 +55,7 @@ type FileTrace struct {
 	Open func() (*Scenario, error)
 }
 
-// inferOrigin returns the origin, also of a scenario that only sets Recorded or Graph.
+// inferOrigin returns s.Origin if it is set, and otherwise derives it from s.Graph and s.Recorded.
 func (s *Scenario) inferOrigin() Origin {
 	switch {
 	case s.Origin != OriginModel:

@@ -7,8 +7,8 @@ import (
 
 // PanelView builds one panel of a view.
 type PanelView[S comparable] struct {
-	// Reads copies what the panel shows from a state into an empty one. Build gets only that
-	// part, so equal parts have equal panels. nil: the panel may show all of the state.
+	// Reads copies the fields that the panel shows from s into part, which is a zero state. Build
+	// gets only part, so its result can be cached. If Reads is nil, Build gets the whole state.
 	Reads func(part, s *S)
 	Build func(part *S, t Tallies) Panel
 }
@@ -49,12 +49,12 @@ func (p CellPlace) In(v *View) Cell {
 			return cells[p.Cell]
 		}
 	}
-	c, _ := v.Cell(p.Key) // a model that moves its cells is slower
+	c, _ := v.Cell(p.Key) // the slow path, for a model whose cells change places
 	return c
 }
 
-// CellReader returns a function that reads cells in one state after the other. It reuses its
-// result, and only one goroutine may call it at a time.
+// CellReader returns a function that returns the cells at the given places in a state. That
+// function may reuse its result, and is not safe for concurrent use.
 func CellReader(m Machine, places []CellPlace) func(State) []Cell {
 	if c, ok := m.(interface {
 		cellReader([]CellPlace) func(State) []Cell
@@ -78,9 +78,9 @@ const maxCachedParts = 1 << 13
 // A panelCache holds some cells of one panel, keyed by the part of the state that the panel reads.
 type panelCache[S comparable] struct {
 	panel  *PanelView[S]
-	places []CellPlace // in a view with that panel alone
-	at     []int       // positions in the result of the reader
-	part   S           // of the state that is read
+	places []CellPlace // relative to a view that has only this panel
+	at     []int       // for each place, its index in the result of the CellReader
+	part   S           // a buffer for the fields that the panel reads
 	cells  map[S][]Cell
 }
 
@@ -113,7 +113,7 @@ func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 	}
 }
 
-// cellsInState returns the cells of the panel in a state.
+// cellsInState returns the cells at c.places in a state. It builds the panel only on a cache miss.
 func (c *panelCache[S]) cellsInState(s *S) []Cell {
 	c.panel.copyShownFields(&c.part, s)
 	cells, known := c.cells[c.part]

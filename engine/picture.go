@@ -5,19 +5,19 @@ import (
 	"strings"
 )
 
-// Holding is one box of a scenario's small picture: who has what. The words follow from a
-// cell, so each state of each setup has a picture of its own.
+// Holding declares one box of a scenario's small picture, which shows what a component has. The
+// text comes from a cell, so the picture can be drawn for any state of any setup.
 type Holding struct {
 	Who  string                    // "om2", "client wrote"
-	Cell string                    // full key of the cell that decides: "om2/bucket-cache/b"; of several, the first that exists
-	Says func(value string) string // words for the value; nil: those of the cell
-	Rule string                    // the box is marked while this property is broken there; empty: never
+	Cell string                    // the cell's full key, "om2/bucket-cache/b"; of several keys, the first that exists
+	Says func(value string) string // describes the cell's value; if nil, Cell.Said is used
+	Rule string                    // the property whose violation marks the box, or ""
 }
 
 // Held is a Holding in one state.
 type Held struct {
 	Who, What string
-	Wrong     bool // this is the harm
+	Wrong     bool // the box's rule is broken at its component
 }
 
 // Pictured returns the scenario's picture for step n of a run. A box whose cell does not exist in
@@ -64,18 +64,17 @@ func (h Holding) isViolated(verdicts []Verdict) bool {
 
 // Essence is a small picture of the bug, drawn from a few cells of one state.
 type Essence struct {
-	Run   string        // commands of a story that lead to the state: "preset report at 12"
+	Run   string        // story commands that lead to the state: "preset report at 12"
 	Lines []EssenceLine // one or two
-	Says  string        // what is wrong, in a few words without a value
+	Says  string        // what is wrong, in a few words; it is not shown
 }
 
 // EssenceLine is a row of boxes.
 type EssenceLine struct {
 	Title string
-	// Cells are their keys, a box each. A list whose line has Against is a box for
-	// each member of that other list, and those that it lacks are holes.
+	// Cells has the key of the cell for each box.
 	Cells   []string
-	Against string
-	Over    string // beginning of the keys of the cells that stand over the boxes, "om2/log/"; empty: labels
-	Claim   bool   // with the first broken bracket of the cells' strip
+	Against string // if it is not empty, every box of the line is marked as wrong
+	Over    string // not used
+	Claim   bool   // not used
 }

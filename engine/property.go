@@ -7,12 +7,11 @@ type Kind string
 const (
 	KindAlways     Kind = "always"     // in every reachable state
 	KindEventually Kind = "eventually" // on every fair schedule, sooner or later
-	KindReachable  Kind = "reachable"  // in some reachable state, so that a fix is not empty
+	KindReachable  Kind = "reachable"  // in some reachable state; it shows that a fix still lets work succeed
 )
 
-// Property is one thing that must hold. Its function returns the zero Reason
-// where it does, otherwise the clause that fails, with the component and the
-// values.
+// Property is a rule that a model must satisfy. Fails returns the zero Reason in a state where it
+// holds. Otherwise it returns what is wrong, with the component and the values.
 type Property[S comparable] struct {
 	Name  string // key, "agreement"
 	Title string // a sentence, "Replicas agree on every entry"
@@ -52,8 +51,8 @@ func Reachable[S comparable](name, title string, fails func(*S) Reason) Property
 // Outcome is what is known of a property.
 type Outcome string
 
-// The outcomes. While stepping, an eventually-property is Unknown until the run is
-// over (see Trace.Ended), and a reachable one is NotReached until it was met.
+// The outcomes. In a replay, an eventually-property is Unknown unless [Trace.Ended] finds it
+// Broken. A reachable-property is NotReached until a step meets it.
 const (
 	Holds      Outcome = "holds"
 	Broken     Outcome = "broken"
@@ -69,10 +68,10 @@ type Verdict struct {
 	Kind       Kind
 	Again      bool // an eventually-property must hold again and again
 	Outcome    Outcome
-	Reason     string   // the failing clause in words; empty when it holds or was reached
+	Reason     string   // what is wrong, in words; empty if the property holds or was reached
 	Never      string   // for a failing eventually-property, what never happens if the run is over
-	Cells      []string // keys of the cells that show the failing clause; empty when it holds
-	Unpromised bool     // nobody says that it holds in this setup
+	Cells      []string // keys of the cells that show what is wrong; empty if it holds
+	Unpromised bool     // see Property.Unpromised
 
 	Inapplicable string // why it cannot fail in this setup; Title then says so too
 }

@@ -1,14 +1,15 @@
 package engine
 
-// Quiet steps a machine without putting anything into words, which is many times faster than
-// [Machine.Step]. It is not safe for concurrent use.
+// Quiet applies events without building reasons, log lines or other text, which is many times
+// faster than [Machine.Step]. It is not safe for concurrent use.
 type Quiet interface {
 	// Next returns the state after an event, and false if the event cannot happen.
 	Next(s State, event int) (State, bool)
-	// Successors calls yield with each of the events that can happen, until it returns false.
-	// yield must not use the Quiet.
+	// Successors calls yield for each of the given events that can happen, with the state that it
+	// leads to. It stops when yield returns false. yield must not use the Quiet.
 	Successors(s State, events []int, yield func(event int, next State) bool)
-	// Failing returns a bit for each of the first 64 properties whose function gives a reason.
+	// Failing returns a mask in which bit i is set if property i does not hold. It covers the first
+	// 64 properties.
 	Failing(s State) uint64
 }
 

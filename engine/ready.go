@@ -12,9 +12,9 @@ import (
 type preparedData struct {
 	events    []EventInfo
 	byName    map[string]int
-	setups    []Setup // of Setups, by position
+	setups    []Setup // parallel to Scenario.Setups
 	choosable []Switch
-	positions map[string]int // in choosable, by key
+	positions map[string]int // for each key, its index in choosable
 	presets   map[string]parsedRun
 
 	challenges map[string]Posed
@@ -30,7 +30,7 @@ type parsedRun struct {
 // Ready validates a scenario and returns a copy that is prepared for use. Only that copy may be
 // stepped or shown. The error has a line for each mistake.
 func (s Scenario) Ready() (*Scenario, error) {
-	s.ready = nil // that of the scenario which it was copied from
+	s.ready = nil // s may be a copy of another prepared scenario
 	s.Origin = s.inferOrigin()
 	if s.URL == "" {
 		s.URL = s.System.issueURL(s.Issue)
@@ -44,8 +44,9 @@ func (s Scenario) Ready() (*Scenario, error) {
 	return &s, nil
 }
 
-// StandIn returns a scenario to list in the place of one that [Scenario.Ready] has refused, so that
-// the other reports of a program keep working. Its model fails with the mistakes.
+// StandIn returns a placeholder for a scenario that [Scenario.Ready] has rejected, so that the
+// other scenarios of a program keep working. Building its machine panics with a [Failure] that
+// lists the mistakes.
 func (s Scenario) StandIn(mistakes error) *Scenario {
 	id := cmp.Or(s.ID, "unnamed")
 	failure := Failure{Number: -1, Cause: strings.ReplaceAll(mistakes.Error(), failurePrefix, "")}
@@ -61,7 +62,7 @@ func (s Scenario) StandIn(mistakes error) *Scenario {
 // idForErrors returns the ID, or a placeholder if there is none.
 func (s *Scenario) idForErrors() string { return cmp.Or(s.ID, "a scenario without an ID") }
 
-// checkRequiredFields returns an error for each missing text that every page needs.
+// checkRequiredFields returns an error for each of ID, Issue, Title and Area that is empty.
 func (s *Scenario) checkRequiredFields() error {
 	var errs []error
 	for _, field := range []struct{ name, value string }{{"ID", s.ID}, {"Issue", s.Issue}, {"Title", s.Title}, {"Area", s.Area}} {
@@ -72,7 +73,7 @@ func (s *Scenario) checkRequiredFields() error {
 	return errors.Join(errs...)
 }
 
-// checkBuild returns an error for each thing without which no machine can be built.
+// checkBuild returns an error if Build is nil, or if a switch or setting has no choices.
 func (s *Scenario) checkBuild() error {
 	var errs []error
 	if s.Build == nil {
@@ -86,14 +87,15 @@ func (s *Scenario) checkBuild() error {
 	return errors.Join(errs...)
 }
 
-// prepare fills in s.ready. After a mistake it goes on with all that does not depend on it.
+// prepare fills in s.ready. After an error it still runs the checks that do not depend on the
+// faulty part, and returns all errors.
 func (s *Scenario) prepare() error {
 	if err := s.checkBuild(); err != nil {
 		return err
 	}
 	r := &preparedData{byName: map[string]int{}, presets: map[string]parsedRun{}, choosable: s.Choosable(), positions: map[string]int{}}
 	s.ready = r
-	for i, sw := range slices.Backward(r.choosable) { // of two equal keys the first counts
+	for i, sw := range slices.Backward(r.choosable) { // backward, so that the first of two equal keys wins
 		r.positions[sw.Key] = i
 	}
 	var m Machine
@@ -140,8 +142,8 @@ func (s *Scenario) parseLedger() (err error) {
 	return nil
 }
 
-// checkInitialState checks the first state of the default setup, to which every page of a scenario leads.
-// It must have words, verdicts, and a view whose panels line up.
+// checkInitialState returns an error if the initial state of m cannot be shown: the model lacks a
+// required field, one of its functions panics, or two panels of one kind have different rows.
 func (s *Scenario) checkInitialState(m Machine) error {
 	var errs []error
 	if c, ok := m.(interface{ describeMissingFields() []string }); ok && s.Origin == OriginModel {
@@ -223,8 +225,9 @@ func (s *Scenario) warnDropped(what string, err error) {
 	s.Warnings = append(slices.Clip(s.Warnings), fmt.Sprintf("The %s is left out: %v. Give it the events of a run that check prints.", what, err))
 }
 
-// StalePresets describes each preset that the model has outdated: one of its events cannot happen,
-// or it is the preset "report" and does not break its rule. It panics if the model does.
+// StalePresets returns a message for each preset that no longer fits the model: one of its events
+// cannot happen, or it is the preset "report" and does not break its rule. It panics if the model
+// does.
 func (s *Scenario) StalePresets() []string {
 	var stale []string
 	for _, p := range s.Presets {

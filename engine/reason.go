@@ -6,22 +6,20 @@ import (
 	"strings"
 )
 
-// Reason says why something is not so: an event cannot happen, a property does
-// not hold. The zero Reason means that all is well. A Reason is a constant
-// text and a few numbers, so that making one allocates nothing while a search
-// runs; it becomes words only when it is shown (see Say).
+// Reason says why an event cannot happen, or why a property does not hold. The zero Reason means
+// that it can, or does. A Reason is a constant text and a few numbers, so a search can create one
+// without allocating. [Reason.Say] formats it.
 //
-// Behind " @ " the text of a property's reason has the keys of the cells that
-// show it, with the same marks: "{0:om} is ahead @ {0:om}/applied log/{1}". They
-// are no part of the words (see Cells).
+// A property's text may end with " @ " and the keys of the cells that show the problem, with the
+// same placeholders: "{0:om} is ahead @ {0:om}/applied log/{1}". See [Reason.Cells].
 //
-// A property that must happen in the end says in front of them, behind " ~ ", what never
-// happens if it fails for ever: "om{0} has not answered ~ om{0} never answers" (see Never).
+// Before those, the text of an eventually-property may have " ~ " and the wording for a failure
+// that lasts for ever: "om{0} has not answered ~ om{0} never answers". See [Reason.Never].
 type Reason struct {
 	Text string
-	// Eight numbers of 16 bits. They are no array: so a Reason is returned in
-	// registers, and a search asks many guards for each event that happens. Each has its
-	// top bit flipped, so that 0 stands for a number that was not given.
+	// first and more pack eight 16-bit numbers. Unlike an array, they let the many guards of a
+	// search return a Reason in registers. Each number has its top bit flipped, so that 0 means
+	// "not given".
 	first, more uint64
 }
 
@@ -29,15 +27,15 @@ const numberPresentBit = 1 << 15
 
 // Because returns a Reason. The text may refer to the numbers: {0} prints the first one,
 // {1|flush|flushes} prints "1 flush" or "2 flushes", {2:answer} prints its name in the model's list
-// "answer". It is a failure of the model to show a Reason that lacks one of them.
+// "answer". Formatting the Reason panics if the text refers to a number that was not given.
 func Because(text string, n ...int) Reason {
 	r := Reason{Text: text}
-	if len(n) > 0 { // as most have: how many there are is known where this is inlined
+	if len(n) > 0 { // the common case; len(n) is a constant once this is inlined
 		r.first = uint64(uint16(n[0]) ^ numberPresentBit)
 	}
 	for i := 1; i < len(n); i++ {
 		at := 16 * uint(i)
-		r.first |= uint64(uint16(n[i])^numberPresentBit) << at // nothing from 64 on
+		r.first |= uint64(uint16(n[i])^numberPresentBit) << at // a shift by 64 or more gives 0
 		r.more |= uint64(uint16(n[i])^numberPresentBit) << (at - 64)
 	}
 	return r
@@ -67,11 +65,11 @@ func (r Reason) Say(names Names) string {
 	return r.expandPlaceholders(text, names)
 }
 
-// neverSeparator stands between the words of a reason and what never happens.
+// neverSeparator precedes the part of a reason's text that [Reason.Never] returns.
 const neverSeparator = " ~ "
 
-// Never returns the part of the text that says what never happens if the reason stays. Without such
-// a part, it returns the same as [Reason.Say].
+// Never returns the wording for a failure that lasts for ever, which follows " ~ " in the text.
+// Without such a part, it returns the same as [Reason.Say].
 func (r Reason) Never(names Names) string {
 	text, _, _ := strings.Cut(r.Text, cellsSeparator)
 	if _, never, ok := strings.Cut(text, neverSeparator); ok {
@@ -80,7 +78,7 @@ func (r Reason) Never(names Names) string {
 	return r.expandPlaceholders(text, names)
 }
 
-// cellsSeparator stands between the words of a reason and the cells that show it.
+// cellsSeparator precedes the part of a reason's text that [Reason.Cells] returns.
 const cellsSeparator = " @ "
 
 // Cells returns the keys of the cells that show the reason. Most reasons have none.

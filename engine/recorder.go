@@ -13,8 +13,7 @@ const (
 	Error Level = "ERROR"
 	Fatal Level = "FATAL"
 
-	// Note is no level of the system's: the line is the model's and stands where
-	// the system says nothing.
+	// Note marks a line that the model adds where the real system logs nothing.
 	Note Level = "NOTE"
 )
 
@@ -42,11 +41,11 @@ type Message struct {
 	Text string `json:"text" says:"what it is"`
 }
 
-// Tallies are counters that are shown but are no state: no guard, property or
-// equality of states reads them. The key is that of the cell that shows it.
+// Tallies holds counters that are shown but are not part of the state, so no guard or property can
+// read them. Each key is that of the cell that shows the counter.
 type Tallies map[string]int
 
-// Effects is what a step does beside changing the state.
+// Effects holds what a step does besides changing the state.
 type Effects struct {
 	Log      []LogLine
 	Messages []Message
@@ -63,8 +62,8 @@ type Effects struct {
 // passes nil.
 type Recorder struct{ effects Effects }
 
-// Log records a log line of a component, in the system's words. For a report of Ozone, a lint
-// looks for the class, the level and the words among the anchors.
+// Log records a log line of a component, worded as in the real system. For a report of Ozone, a
+// lint checks the class, the level and the text against the anchors.
 func (r *Recorder) Log(component string, level Level, class, format string, args ...any) {
 	if r == nil {
 		return
@@ -72,8 +71,7 @@ func (r *Recorder) Log(component string, level Level, class, format string, args
 	r.effects.Log = append(r.effects.Log, LogLine{component, level, class, fmt.Sprintf(format, args...)})
 }
 
-// Note records what a component does where the system logs nothing, in words of the
-// model.
+// Note records the model's own remark on what a component does, where the real system logs nothing.
 func (r *Recorder) Note(component, format string, args ...any) {
 	if r == nil {
 		return

@@ -59,8 +59,8 @@ func (p Preset) IsLimit() bool {
 	return p.Role == RoleLimit
 }
 
-// Safeguard is a rule that tells the patch from another fix, which keeps the report's rule and
-// breaks this one.
+// Safeguard is a rule that the patch keeps but another fix breaks, although that fix satisfies the
+// report's own rule.
 type Safeguard struct {
 	Rule string
 	// Setup is the declared setup that has the patch, and the settings with which the other fix

@@ -39,10 +39,10 @@ type Scenario struct {
 	// The model and its setups.
 
 	Components []Component
-	Switches   []Switch     // grouped by component, each one's version first
+	Switches   []Switch     // grouped by component, with its version switch first
 	Settings   []Switch     // the switches that belong to no component
 	Setups     []NamedSetup // the rows of the patch matrix, in order
-	Presets    []Preset     // the runs worth looking at
+	Presets    []Preset     // example runs, including the report's own
 	Revision   int          // must change whenever an old link would show another state
 	// Draft marks a scenario that may still lack a walkthrough, claims or mutants.
 	Draft bool
@@ -64,8 +64,8 @@ type Scenario struct {
 
 	// Pages and lessons.
 
-	// EventKinds are the slots for events on each node, from left to right. An action that is in none
-	// gets a slot of its own behind them, or a place in the node's menu if it is a fault.
+	// EventKinds are the slots for events on each node, from left to right. An action that is not
+	// listed gets its own slot after them, or goes into the node's menu if it is a fault.
 	EventKinds []EventKind
 	Stories    fs.FS         // the files stories/*.txt
 	Challenges []Challenge   // tasks for the reader
@@ -78,13 +78,14 @@ type Scenario struct {
 
 	Ledger   string   // the claims of the report, as text for [ParseClaims]
 	Anchors  []string // the Ozone code that the model names: texts for package anchor, its own first
-	Mutants  string   // notes on the mutations that no claim notices: see package mutants
+	Mutants  string   // notes on the mutations that no claim detects: see package mutants
 	Verdicts string   // stored results of searches of Setups, as text for package verdicts
-	// ReportVerdicts has the same as Verdicts for the setup of the preset "report", without and with
-	// the patch, if that is none of Setups. Where a search does not finish, it has random runs.
+	// ReportVerdicts is like Verdicts, but for the setup of the preset "report", with and without
+	// the patch, if Setups lacks that setup. Where a search does not finish, it has the results of
+	// random runs.
 	ReportVerdicts string
-	// Compared says how the model was compared with the running system, in a paragraph on each line.
-	// It is empty if nobody has done that.
+	// Compared describes how the model was compared with the real system, one paragraph per line.
+	// It is empty if there was no comparison.
 	Compared string
 
 	// Opened files. A model sets none of these.
@@ -98,7 +99,7 @@ type Scenario struct {
 	Numbers   []int       // for each step, the number that the file gives its state
 	Truncated bool        // the file of a trace or a state graph ends early
 	Ends      bool        // nothing can follow the recorded run; false means that this is not known
-	Fleeting  bool        // the file is too large to be stored, so its links end with the server
+	Fleeting  bool        // the file is too large to store, so its links work only until the server stops
 	// Coverage returns how much of its model the state graph of a setup has. It may be nil.
 	Coverage func(Setup) Coverage
 	// Variables returns a state as its file has it: a record with a field for each variable.
@@ -108,10 +109,10 @@ type Scenario struct {
 
 	// Claims is Ledger as [Scenario.Ready] has parsed it, in the report's order.
 	Claims []Claim
-	// Warnings say what the reader of a file has skipped or found missing, or which presets a draft
-	// has lost, in a sentence each.
+	// Warnings has a sentence for each part of a file that was skipped or missing, and for each
+	// preset or challenge that was dropped from a draft.
 	Warnings []string
-	// Mistakes is why [Scenario.Ready] refused the scenario, in what [Scenario.StandIn] returns.
+	// Mistakes is set only by [Scenario.StandIn]. It says why [Scenario.Ready] failed.
 	Mistakes *Failure
 
 	// No longer used.
@@ -181,26 +182,25 @@ func (s *Scenario) Rules() []Verdict {
 // FromFile reports whether the scenario was opened from a file of another tool.
 func (s *Scenario) FromFile() bool { return s.inferOrigin() != OriginModel }
 
-// Component is a part with its own place on the board.
+// Component is a part of the modelled system, such as a replica or the client.
 type Component struct {
 	Key   string // "om1"
 	Title string
 	Note  string // Deprecated: nothing shows it
 }
 
-// NamedSetup is a setup with a name, in the words that Scenario.Setup reads.
+// NamedSetup gives a name to a setup. Set is text for [Scenario.Setup].
 type NamedSetup struct{ Name, Set string }
 
-// Preset is a setup and a schedule worth looking at. Every event of it
-// happens in its own setup.
+// Preset is a named example run: a setup, and a schedule whose events can all happen in it.
 type Preset struct {
 	Name   string
-	Title  string // what one sees, in a sentence
+	Title  string // what the run shows, in a sentence
 	Setup  string // text for [Scenario.Setup]
 	Events string // codes joined by dots
-	Ours   bool   // the model's finding: the report does not have it
-	// Headline is the property that the preset is about: the one that its schedule
-	// breaks, or that somebody would expect it to break.
+	Ours   bool   // found with this model, and not in the report
+	// Headline names the property that the preset is about: the one that its schedule breaks, or
+	// that a reader might expect it to break.
 	Headline string
 	Role     PresetRole // whether it shows a known limit of the patch
 	// FoundIn says where a known limit is described, if that is not the report: "pull request 14733".
@@ -274,7 +274,7 @@ func (s *Scenario) Sent(m Message) string {
 	return s.TitleOf(m.From) + " to " + s.TitleOf(m.To) + ": " + m.Text
 }
 
-// Find returns the scenario with an id, or nil.
+// Find returns the scenario with the given ID, or nil.
 func Find(all []*Scenario, id string) *Scenario {
 	for _, s := range all {
 		if s.ID == id {

@@ -33,7 +33,7 @@ func (t Trace) Scene(n int) (scene.Scene, bool) {
 	return drawer.Scene(t.Steps[n].State, context)
 }
 
-// replicaComparer is a machine that may compare its replicas.
+// A replicaComparer is a machine that gives access to [Model.Differs].
 type replicaComparer interface {
 	canCompareReplicas() bool
 	replicaDifference(State) (Reason, Names)
@@ -47,7 +47,7 @@ func (c *compiled[S]) replicaDifference(state State) (Reason, Names) {
 	return c.model.Differs(&s), c.model.Names
 }
 
-// ComparesReplicas reports whether the model says when its replicas agree. See [Model.Differs].
+// ComparesReplicas reports whether the model defines [Model.Differs].
 func (t Trace) ComparesReplicas() bool {
 	c, ok := t.Machine.(replicaComparer)
 	return ok && c.canCompareReplicas()

@@ -14,7 +14,7 @@ import (
 // comparable with ==.
 type Setup struct {
 	scenario *Scenario
-	picks    string // one byte a switch: the position of the choice
+	picks    string // a byte for each switch and setting: the index of its choice
 }
 
 // Assignment is one choice in a setup.
@@ -114,9 +114,9 @@ func (s Setup) Words() string {
 	return strings.Join(pairs, " ")
 }
 
-// With returns a copy of the setup with the given choices. A key may end its component's name with
-// a star: "om*" is every om that exists in the setup. Settings are taken before switches, so the
-// order does not matter. The error is one sentence that says what to change.
+// With returns a copy of the setup with the given choices. A star in a key stands for the digit of
+// a component: "om*" is every om that exists in the setup. Settings are applied before switches, so
+// their order does not matter. The error is one sentence that says what to change.
 func (s Setup) With(assignments ...Assignment) (Setup, error) {
 	picks := []byte(s.picks)
 	first := len(s.scenario.Switches)
@@ -160,7 +160,7 @@ func (s Setup) validate() error {
 // "shipped-guard", "wait reader=on entry5=other-bucket".
 func (s *Scenario) Setup(text string) (Setup, error) { return s.Default().Read(text) }
 
-// Read is like [Scenario.Setup], but starts from u. The name of a setup replaces all choices.
+// Read is like [Scenario.Setup], but starts from s. The name of a setup replaces all choices.
 func (s Setup) Read(text string) (Setup, error) {
 	var pairs []Assignment
 	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == ',' }) {
@@ -178,7 +178,8 @@ func (s Setup) Read(text string) (Setup, error) {
 	return s.With(pairs...)
 }
 
-// matchingSwitches returns the indexes of the switches that a key, possibly with a star, stands for.
+// matchingSwitches returns the indexes in [Scenario.Choosable] that a key refers to. A star in the
+// key matches any one character, and selects only switches that exist in setup.
 func (s *Scenario) matchingSwitches(key string, setup Setup) ([]int, error) {
 	before, after, star := strings.Cut(key, "*")
 	if !star {
@@ -232,9 +233,9 @@ func Quote(s string) string {
 	return strconv.Quote(s)
 }
 
-// Switch is something that can be chosen: of a component (its version, or one
-// of its rules) or, without a component, of the whole scenario (a setting).
-// The first choice is the default.
+// Switch is a named list of choices, of which a setup picks one. It selects the version or one
+// behaviour of a component. A switch without a component is a setting of the whole scenario. The
+// first choice is the default.
 type Switch struct {
 	Key       string   `json:"key" says:"of the switch or setting"`
 	Component string   `json:"component" says:"whose switch it is; empty for a setting"`
@@ -243,8 +244,8 @@ type Switch struct {
 	Version   bool     `json:"version" says:"whether it is a component's first switch: what code it runs"`
 	// Hides names the variable of an opened file that this setting hides. It is empty for any other.
 	Hides string `json:"-"`
-	// Absent says in words why only the default may be chosen in a setup, for
-	// example because the component is not there; nil or "": free.
+	// Absent returns why only the default may be chosen in a setup, for example because the
+	// component does not exist there. If it is nil or returns "", any choice is allowed.
 	Absent func(Setup) string `json:"-"`
 }
 
@@ -253,8 +254,8 @@ type Option struct {
 	Key   string `json:"key" says:"of the choice; the first is the default"`
 	Title string `json:"title" says:"in words"`             // short, as shown: "wait for the flush"
 	Note  string `json:"note" says:"what the choice means"` // one sentence: which mechanism it changes
-	// Closes and Leaves say, of a version or a rule, what it closes of the
-	// defect and what it does not; empty: nothing is said.
+	// Closes says which part of the bug this choice fixes, and Leaves which problems remain. Both
+	// may be empty.
 	Closes, Leaves string `json:"-"`
 	// Rejected says in a clause why the report rejects this version. It is empty for all others.
 	Rejected string `json:"-"`

@@ -2,9 +2,8 @@
 
 package engine
 
-// storeSlot fills a slot of an index while others read it. A plain store will do: what
-// is read of a word is something that was written to it, and of a state behind a number
-// nothing is read before the state was published. sync/atomic exchanges the word
-// instead, which on this processor waits until no other thread has it; with two
-// threads that takes a quarter of a search.
+// storeSlot writes a slot of an index while other goroutines read it. A plain store is enough on
+// amd64: a reader never sees half a word, and does not read the state that a slot points to before
+// that state is published. An atomic store would be an exchange instruction, which waits for
+// exclusive access. With two threads, that takes a quarter of a search's time.
 func storeSlot(slot *uint64, to uint64) { *slot = to }

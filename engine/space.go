@@ -6,14 +6,13 @@ import (
 	"sync/atomic"
 )
 
-// Space is the set of states that a search has found, numbered from 0. It compares states
-// with ==, so no two are ever taken for one. A search works with the numbers alone.
+// Space is the set of states that a search has found, numbered from 0. It compares states with ==,
+// so a hash collision never merges two of them. A search works with the numbers alone.
 //
-// Numbers are given in the order in which a breadth-first search comes to the
-// states: by the number of the first state that leads there, then by the
+// States are numbered in breadth-first order: by the number of their parent, and then by the
 // declaration order of the events.
 type Space interface {
-	// Len returns the number of states that are found.
+	// Len returns the number of states found so far.
 	Len() int
 	// Expanded returns how many states have had their successors computed. They are the states 0 to
 	// Expanded-1.
@@ -31,61 +30,63 @@ type Space interface {
 	// Parent returns the state from which state n ≥ 1 was first reached, and the event between
 	// them. Following parents gives a shortest path from state 0.
 	Parent(n int) (parent, event int)
-	// Fails reports whether the function of a property, by its position in
-	// Machine.Check, gives a reason in a state.
+	// Fails reports whether a property does not hold in state n. Properties are numbered as in
+	// [Machine.Check].
 	Fails(n, property int) bool
 	// Enabled appends the numbers of the events that can happen in a state.
 	Enabled(n int, events []int) []int
 	// Targets returns the states that the enabled events of an expanded state lead to, in the same
 	// order. It requires Limits.Edges. The caller must not modify the result.
 	Targets(n int) []uint32
-	// Idle reports whether no fair event can happen in an expanded state. It is
-	// known only with Limits.Edges.
+	// Idle reports whether no fair event can happen in an expanded state. It requires Limits.Edges.
 	Idle(n int) bool
 	// Free releases the memory for reuse. Afterwards only values that State has returned may be
 	// used.
 	Free()
 }
 
-// Worker finds successors of states. Each worker is used by one goroutine at a
-// time. Ranges of states are committed in order and without a gap: it is the turn of
-// the worker whose range begins at Expanded.
+// Worker computes the successors of a range of states. It is not safe for concurrent use, but
+// several workers can expand different ranges in parallel.
+//
+// Ranges must be committed in order and without gaps. It is a worker's turn when its range begins
+// at [Space.Expanded], and only then does it add states to the space.
 type Worker interface {
-	// Expand judges the states first..end-1 and finds their successors. In its turn
-	// it adds those that are new at once, and a Commit must follow.
+	// Expand checks the properties in the states first..end-1, and computes their successors. It
+	// adds new states at once if it is the worker's turn, and buffers them otherwise. Commit must
+	// follow.
 	Expand(first, end int)
-	// Judge evaluates the always- and reachable-properties in the states
-	// first..end-1 and nothing else.
+	// Judge checks the always- and reachable-properties in the states first..end-1, without
+	// computing successors.
 	Judge(first, end int) Totals
-	// Commit adds what the last Expand found new while it was the turn of others, and
-	// passes the turn on. It reports false when the space is full; the totals and
-	// Expanded then end before the state that did not fit.
+	// Commit adds the states that the last Expand has buffered, and ends the worker's turn. It must
+	// be called in that turn. It returns false if the space is full. The totals and
+	// [Space.Expanded] then stop before the first state whose results did not fit.
 	Commit() (Totals, bool)
 }
 
 // Totals holds the counts for a range of states.
 type Totals struct {
 	Transitions int     // events that can happen
-	Ends        int     // states in which none can
+	Ends        int     // states in which no event can happen
 	Found       int     // set by Commit: the number of states in the space
 	Expanded    int     // set by Commit: how many of them are expanded
 	Bytes       int64   // set by Commit: the memory that the space takes
 	Properties  []Count // one for each property; valid until the worker's next call
 }
 
-// Count is how often a property was decided by a state: an always-property
-// broken, a reachable one reached. Eventually-properties are never counted.
+// Count counts the states that break an always-property, or that meet a reachable-property.
+// Eventually-properties are never counted.
 type Count struct {
 	States int
 	First  int // the lowest number of such a state, or -1
 }
 
-// Limits bounds a space. With the zero value, only the 32 bits of a state number do.
+// Limits bounds the size of a space. The zero value allows 2³¹ states and any amount of memory.
 type Limits struct {
 	States   int      // 0: no limit
 	Bytes    int64    // memory for states, index and edges; 0: no limit
 	Edges    bool     // keep the edges, for Targets
-	Together Together // moves the index when it grows; nil: that is done in one part
+	Together Together // parallelizes growing the index; if nil, one goroutine does it
 }
 
 // Together calls work(i, n) for each i below an n of its choice, in parallel if it can, and waits
@@ -100,23 +101,23 @@ const (
 	NotFull        Fullness = ""
 	FullOfStates   Fullness = "states"
 	FullOfMemory   Fullness = "memory"
-	maxSpaceStates          = 1 << 31 // the slots of an index are 1<<32 at most
+	maxSpaceStates          = 1 << 31 // because an index has at most 1<<32 slots
 	maxEdgeSlots            = 1<<32 - 1
 )
 
-// space is the Space of a model. It stores whole states. To store equal parts once, as SPIN's
-// COLLAPSE does, took less than half the memory. But small models took 1.4 times as long.
+// space implements [Space] for a [Model]. It stores whole states. Storing equal parts once, as
+// SPIN's COLLAPSE does, took less than half the memory, but made small models 1.4 times as slow.
 //
-// It does not store which event leads to a state. Trying the events of the parent finds it.
+// It does not store which event leads to a state. findParent tries the parent's events to find it.
 type space[S comparable] struct {
 	machine *compiled[S]
 	hash    hasher[S]
 	limits  Limits
 	steps   []spaceStep[S]     // the events that exist in this setup
-	checks  []propertyCheck[S] // the always- and reachable-properties
+	checks  []propertyCheck[S] // the properties; eventually-properties only with Limits.Edges
 
 	needs    []Facts  // the facts that each step needs
-	allSteps []uint16 // the positions in steps
+	allSteps []uint16 // 0 to len(steps)-1, the candidates if there is no filter
 
 	found      stateSet[S]       // only the worker whose turn it is may use it
 	parents    blockList[uint32] // the parent of each state but the first
@@ -124,7 +125,7 @@ type space[S comparable] struct {
 	edges      blockList[uint32] // for each expanded state: its summary, then its targets
 	expanded   atomic.Int64
 	full       Fullness
-	scratch    sync.Pool // *scratch[S]: states are asked about side by side
+	scratch    sync.Pool // of *scratch[S], since queries may run concurrently
 
 	mu     sync.Mutex
 	shared stateSet[S] // the snapshot that Expand may read; only its index slots still change
@@ -144,18 +145,18 @@ type stateSet[S comparable] struct {
 	index  index
 }
 
-// spaceStep is an event as the search runs it.
+// A spaceStep holds the guard, the effect and the arguments of one event, for a search.
 type spaceStep[S comparable] struct {
 	unless func(*S, At) Reason
 	do     func(*S, At, *Recorder)
 	at     At
 	event  int          // its number in Machine.Events
-	fair   stateSummary // 1 if it is
+	fair   stateSummary // 1 for a fair event, else 0
 }
 
 // A stateSummary packs facts about an expanded state. Bit 0 says whether a fair event is enabled,
-// the next bits count the enabled events, and the bits from firstMark on are its marks: see
-// propertyCheck.
+// and the next bits count the enabled events. From firstMark on there is a bit for each property,
+// which is set if that property marks the state: see propertyCheck.
 type stateSummary uint32
 
 const (
@@ -170,10 +171,10 @@ func (s stateSummary) eventCount() int    { return int(s>>1) & maxEvents }
 // always-property, meet a reachable one, or do not meet an eventually-property.
 type propertyCheck[S comparable] struct {
 	fails        func(*S) Reason
-	usuallyHolds bool // what Well says of its reason in a state that is not marked
-	counted      bool
-	mark         stateSummary // 0: there are more properties than bits
-	property     int
+	usuallyHolds bool         // whether the property holds in unmarked states; false for KindReachable
+	counted      bool         // whether marked states are counted in Totals.Properties
+	mark         stateSummary // the property's bit, or 0 if no bit is left for it
+	property     int          // its index in Model.Properties
 }
 
 func (c *compiled[S]) Space(start State, limits Limits) Space {
@@ -203,7 +204,7 @@ func (c *compiled[S]) Space(start State, limits Limits) Space {
 	s.found.index = newIndex(firstIndexBits)
 	hash := s.hash.hashState(&first)
 	s.addState(&first, hash, 0, s.found.index.firstSlot(hash))
-	s.limits = limits // the first state is there in any case
+	s.limits = limits // set last, so that the first state always fits
 	s.publishSnapshot()
 	return s
 }
@@ -246,6 +247,8 @@ func (s *space[S]) Parent(n int) (parent, event int) {
 	return parent, event
 }
 
+// findParent returns the parent of state n, and the first event that leads from there to n. ok is
+// false if no event does, which means that the model is impure.
 func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 	parent = int(*s.parents.at(n))
 	from, to := s.found.states.at(parent), s.found.states.at(n)
@@ -265,7 +268,7 @@ func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 }
 
 func (s *space[S]) Fails(n, property int) bool {
-	if n < s.edgeStarts.n { // with edges every property is judged
+	if n < s.edgeStarts.n { // with Limits.Edges, s.checks has every property
 		if check := &s.checks[property]; check.mark != 0 {
 			return (s.summaryOf(n)&check.mark != 0) == check.usuallyHolds
 		}

@@ -9,8 +9,8 @@ import (
 // Spread says how many different values a field of the state has in a search.
 type Spread struct {
 	Field  string // its path, with [] for any element of an array: "brokers[].requests"
-	Values int    // in a sample of the states, so there may be more
-	Wraps  bool   // it is an int8 with nearly all values, as a counter has after an overflow
+	Values int    // counted in a sample of the states, so there may be more
+	Wraps  bool   // the field is an int8 that takes nearly all values, as after an overflow
 }
 
 // Widest returns the field with the most values in a sample of a space's states. If a search
@@ -31,7 +31,7 @@ func (s *space[S]) mostVariedField() (widest Spread) {
 		clear(values)
 		var last uint64
 		for i := range size {
-			var word [8]byte // of a string or an interface it has only a pointer, which is good enough
+			var word [8]byte // only the first word of a string or an interface, which is good enough
 			copy(word[:], stateBytes(states.at(int(int64(i) * int64(states.n) / int64(size))))[l.from:l.to])
 			if v := binary.LittleEndian.Uint64(word[:]); i == 0 || v != last {
 				values[v], last = true, v

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// Story is a text file of a scenario that is its documentation, a test and a
-// tour at once:
+// Story is a text file of narration, commands and their expected output. It serves as a scenario's
+// documentation, test and walkthrough at once:
 //
 //	# Title
 //
@@ -22,7 +22,7 @@ import (
 //	a line that the command prints
 //	another one
 //
-// Play has the commands.
+// [Scenario.Play] lists the commands.
 type Story struct {
 	Name   string // of the file, without .txt
 	Title  string
@@ -34,11 +34,11 @@ type Story struct {
 type Block struct {
 	Text    string   // paragraphs of Markdown, an empty line between them
 	Ask     string   // one line: what a reader is asked to predict
-	Offers  []string // one line each: the answers that the question offers, if it does
+	Offers  []string // the suggested answers to Ask, one line each; it may be empty
 	Command string   // "preset"
 	Args    string   // "report to 15"
 	Line    int      // of the command in the file, from 1
-	Want    string   // lines without an empty one
+	Want    string   // the expected output, which has no empty lines
 }
 
 // Tell parses and returns the scenario's stories, sorted by name. It may have none.
@@ -85,7 +85,7 @@ type storyParser struct {
 	line     int
 	block    Block    // the block being read, which the next command ends
 	text     []string // the lines of its narration
-	inOutput bool     // the line is one that the last block's command prints
+	inOutput bool     // the parser is reading the expected output of the last command
 }
 
 func (p *storyParser) errorf(format string, args ...any) error {

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// The commands of a story that look at the step that is shown.
+// This file has the story commands that inspect the current step without changing the run.
 
 func (r *storyRunner) currentView() View { return r.trace.View(r.trace.Len()) }
 
@@ -142,8 +142,8 @@ func (r *storyRunner) printCanHappen(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// printLog prints "om2 ERROR OMBucketDeleteRequest: Delete bucket failed …" for each line that the
-// step that is shown logs, of one component or of all.
+// printLog prints the log lines of the current step, of one component or of all: "om2 ERROR
+// OMBucketDeleteRequest: Delete bucket failed …".
 func (r *storyRunner) printLog(args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, fmt.Errorf("log takes one component")

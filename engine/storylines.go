@@ -33,7 +33,7 @@ func (t Trace) stepLines(n int) []string {
 	}
 	for _, r := range t.Turned(n) {
 		if r.Unpromised {
-			r.Sign = "✕" // stories do not ask who promises a rule
+			r.Sign = "✕" // stories treat promised and unpromised rules alike
 		}
 		lines = append(lines, "   "+r.String())
 	}
@@ -42,15 +42,16 @@ func (t Trace) stepLines(n int) []string {
 
 // Turned describes a rule whose result a step has changed.
 type Turned struct {
-	Sign       string // "✕": it is broken, "✓": it holds again or is reached, "○": nobody promises it
+	Sign       string // "✕": broken; "○": broken but not promised; "✓": holds again or is reached
 	Property   string
-	Says       string
+	Says       string // the text that follows Property, with its separator
 	Unpromised bool
 }
 
 func (t Turned) String() string { return t.Sign + " " + t.Property + t.Says }
 
-// Turned returns the rules whose results step n has changed. At the start only a broken one counts.
+// Turned returns the rules whose outcomes step n has changed. For step 0 it returns the broken
+// ones.
 func (t Trace) Turned(n int) []Turned {
 	var all []Turned
 	for i, v := range t.Steps[n].Verdicts {
@@ -115,8 +116,8 @@ func (t Trace) comparisonLines(before Trace) []string {
 	return append(lines, t.laterDifferenceLines(first+1, before)...)
 }
 
-// laterDifferenceLines describes the steps from n on that are blocked or change a property, unlike
-// in before. It ends with the broken properties.
+// laterDifferenceLines describes each step from n on that is blocked or changes a property's
+// outcome, unless the same is true in before. It ends with the broken properties.
 func (t Trace) laterDifferenceLines(n int, before Trace) []string {
 	var lines []string
 	for ; n <= t.Len(); n++ {

@@ -12,9 +12,9 @@ import (
 type Scene struct {
 	Setup    Setup
 	Preset   string   // the preset that the run began with, or ""
-	Schedule Schedule // whole, with the events that lie ahead
+	Schedule Schedule // all events of the run, including those after Step
 	Step     int      // the step shown; 0 is the start
-	Output   string   // what the command printed, lines without an empty one
+	Output   string   // what the command printed; it has no empty lines
 }
 
 // Play executes the commands of a story, from the start of the default setup on. It returns one
@@ -22,16 +22,16 @@ type Scene struct {
 //
 //	setup WORDS               starts a run; prints the choices that are not the default
 //	preset NAME [to K | at K] starts a preset's run and takes its steps, or those to step K
-//	run [-v] [to K | at K]    takes the steps that lie ahead; -v prints changes and log lines too
+//	run [-v] [to K | at K]    takes the remaining steps; -v prints changes and log lines too
 //	run [-v] EVENTS           takes these steps: codes or long names, with dots between them
-//	under WORDS               changes the setup: prints from where on and how the run so far comes out differently
+//	under WORDS               changes the setup, replays the run so far, and prints what differs
 //	show CELL…                prints values; * stands for anything between two slashes
 //	differ [ROW…]             prints rows that differ between replicas
 //	verdict [PROPERTY…]       prints properties
 //	next                      prints the events that can happen
 //	blocked [COMPONENT]       prints why the others cannot
 //	can EVENT…                prints whether these can happen, and why not
-//	log [COMPONENT]           prints what the step that is shown logs
+//	log [COMPONENT]           prints the log lines of the current step
 //
 // "at K" goes to a step of the run, ahead or back, and prints that one only.
 func (s *Scenario) Play(story Story) ([]Scene, error) {
@@ -53,8 +53,8 @@ type storyRunner struct {
 	scenario *Scenario
 	preset   string
 	setup    Setup
-	schedule Schedule // whole, with the events that lie ahead
-	trace    Trace    // through the step that is shown
+	schedule Schedule // all events of the run, including those not yet applied
+	trace    Trace    // the run up to the current step
 }
 
 var storyCommands = map[string]func(r *storyRunner, args []string) ([]string, error){
@@ -172,7 +172,8 @@ func (r *storyRunner) jumpTo(k int, verbose bool) ([]string, error) {
 	return r.stepOutput(k, verbose), nil
 }
 
-// takeStep applies an event. If the schedule continues with another one, its rest is dropped.
+// takeStep applies an event and returns the step's output. If the schedule has a different event
+// next, the rest of the schedule is replaced by this one.
 func (r *storyRunner) takeStep(e Event, verbose bool) []string {
 	n := r.trace.Len()
 	if n == len(r.schedule) || r.schedule[n] != e {

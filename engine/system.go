@@ -70,13 +70,13 @@ func (s System) issueURL(issue string) string {
 // Standing says whether a report is open or fixed in its system, according to the source and its
 // history.
 type Standing struct {
-	Commit string // 8 hex digits: at which it is open, or which fixes it
+	Commit string // 8 hex digits: the fix, or a commit that still has the bug
 	Date   string // of the commit, 2026-08-23
 	Fixed  bool
-	// Release is the first one with the fix; empty when it is open or in none yet.
+	// Release is the first release with the fix. It is empty if there is none yet.
 	Release string
-	// Later is a pull request that fixes it and was merged after Commit, where the merge
-	// itself is not known: "apache/ozone#10953".
+	// Later names a pull request that fixed the bug after Commit, if its merge commit is not known:
+	// "apache/ozone#10953".
 	Later string
 	// Unreleased says that it was fixed before any release had it.
 	Unreleased bool

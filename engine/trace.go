@@ -46,7 +46,7 @@ func Replay(m Machine, schedule Schedule) Trace {
 // Further returns a copy of the trace extended by more events, as [Replay] would from the start.
 func (t Trace) Further(more Schedule) Trace {
 	t.Steps = append(make([]Step, 0, len(t.Steps)+len(more)), t.Steps...)
-	t.judgeLastStep() // it may have Ended there
+	t.judgeLastStep() // undo what Ended may have done to its verdicts
 	for _, e := range more {
 		t.applyEvent(e)
 	}
@@ -87,13 +87,13 @@ func (t *Trace) judgeLastStep() {
 		return
 	}
 	for i, v := range t.Steps[t.Len()-1].Verdicts {
-		if v.Outcome == Reached { // once met, met for good
+		if v.Outcome == Reached { // a reached property stays reached
 			now.Verdicts[i] = v
 		}
 	}
 }
 
-// appliedEventCodes returns the codes of the events that happened in steps.
+// appliedEventCodes returns the codes of the events of steps, without those that were blocked.
 func appliedEventCodes(m Machine, steps []Step) []string {
 	var all []string
 	for _, s := range steps {
@@ -104,7 +104,8 @@ func appliedEventCodes(m Machine, steps []Step) []string {
 	return all
 }
 
-// eventCodesFunc returns a function that lists the events up to step n, for repanicWithEvents.
+// eventCodesFunc returns a function that computes the codes of the events applied up to step n.
+// repanicWithEvents calls it only after a panic.
 func (t Trace) eventCodesFunc(n int) func() []string {
 	return func() []string { return appliedEventCodes(t.Machine, t.Steps[:n+1]) }
 }
@@ -135,8 +136,8 @@ func (t Trace) ChangesWithAliases(n int) []Change {
 	return Diff(before.WithAliases(), after.WithAliases())
 }
 
-// Details returns what step n changed. For a value with members it names those that changed, like
-// "shared/coord.votes". Other values are as in Changes.
+// Details is like [Trace.Changes], but lists each changed member of a structured value separately,
+// such as "shared/coord.votes".
 func (t Trace) Details(n int) []Change {
 	if n == 0 {
 		return nil
@@ -144,7 +145,7 @@ func (t Trace) Details(n int) []Change {
 	return diffMembers(t.viewsAroundStep(n))
 }
 
-// viewReducer is a machine that may know which cells a step changes. See [Model.Changed].
+// A viewReducer is a machine that gives access to [Model.Changed].
 type viewReducer interface {
 	reducedViews(before, after State) (was, is View, ok bool)
 }
@@ -159,7 +160,8 @@ func (c *compiled[S]) reducedViews(before, after State) (was, is View, ok bool) 
 	return was, is, true
 }
 
-// reducedViews returns views before and after step n that have at least the cells that it changed.
+// viewsAroundStep returns the views before and after step n. They may omit cells that the step did
+// not change.
 func (t Trace) viewsAroundStep(n int) (before, after View) {
 	if r, ok := t.Machine.(viewReducer); ok {
 		if before, after, ok = r.reducedViews(t.Steps[n-1].State, t.Steps[n].State); ok {

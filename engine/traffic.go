@@ -10,10 +10,10 @@ import (
 type Passage struct {
 	Transit     // its Label is never empty
 	Step    int // the step in which it happens
-	Start   int // the step that has sent the message; 0: none of the run
+	Start   int // the step that sent the message, or 0 if no step of the run did
 }
 
-// Leaves reports whether the message leaves its sender in this step, whatever becomes of it.
+// Leaves reports whether the message is sent in this step, even if it is also lost or delivered.
 func (p Passage) Leaves() bool { return p.Start == p.Step && p.Phase != Duplicated }
 
 // Fate returns the phase in words, with the step of an earlier sending: "lost, sent in step 3".
@@ -63,15 +63,16 @@ func (t Trace) Passages(n int) []Passage {
 	return all
 }
 
-// isRecordedAsTransit reports whether a model has recorded a message as a transit, too. It then counts once.
+// isRecordedAsTransit reports whether transits has the sending of m, so that [Trace.Passages] does
+// not list it twice.
 func isRecordedAsTransit(transits []Transit, m Message) bool {
 	return slices.ContainsFunc(transits, func(t Transit) bool { return t.Phase == Sent && t.Message == m })
 }
 
 // Flight is the path of one message through a run.
 type Flight struct {
-	Transit        // its last one; the phase is [Sent] while it is in flight
-	Start, End int // the steps in which it was sent and in which it arrived or vanished; 0: none of the run
+	Transit        // the latest transit; its phase is [Sent] while the message is in flight
+	Start, End int // the steps that sent and ended it; 0 if the run has no such step
 }
 
 // Since returns since when a message is in flight: "sent in step 3", or "there from the start".
@@ -82,9 +83,9 @@ func (f Flight) Since() string {
 	return fmt.Sprintf("sent in step %d", f.Start)
 }
 
-// Flights returns the messages of the first state and of the run, each with the step that ends it.
-// A duplicate has a flight of its own, from the step that has sent the original. A message that is
-// read without being taken has a flight for each reader.
+// Flights returns a flight for each message that is in the initial state or is sent in the run. A
+// duplicate has its own flight, which starts at the step that sent the original. A message that is
+// read without being removed has a flight for each reader.
 func (t Trace) Flights() []Flight {
 	var all []Flight
 	waiting := map[copyID]int{}
@@ -113,7 +114,7 @@ func (t Trace) InFlight(n int) []Flight {
 	return slices.DeleteFunc(t.Flights(), func(f Flight) bool { return f.End > 0 })
 }
 
-// Named returns the message with words for the ends that are not known.
+// Named returns m with "somebody" for an unknown sender and "anyone" for an unknown receiver.
 func (m Message) Named() Message {
 	return Message{cmp.Or(m.From, "somebody"), cmp.Or(m.To, "anyone"), m.Text}
 }

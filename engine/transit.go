@@ -40,19 +40,19 @@ type Transit struct {
 	Message
 	Phase Phase
 	Label string // a short name for arrows, such as its type; empty: Text
-	ID    string // the same in all phases, and for equal copies; empty: the Message identifies it
+	ID    string // identifies the message in all its phases, and its copies; if empty, Message does
 
 	position int32  // the number of Effects.Messages that were recorded before it
-	start    int32  // the step that has sent it; 0: none of the run
-	copy     copyID // of the message that it adds or takes; zero if it takes none
+	start    int32  // the step that sent it, or 0 if no step of the run did
+	copy     copyID // the copy that it adds to or removes from the network; zero if none
 }
 
 // copyID identifies one copy of a message by the transit that has added it to the network.
 type copyID struct{ step, index int32 }
 
 // Transit records that a message enters or leaves a network. A model calls it once with [Sent], and
-// later with [Received], [Lost] or [Discarded]. [Duplicated] adds a copy, which needs an end of its
-// own. Equal copies end in the order in which they were sent.
+// later with [Received], [Lost] or [Discarded]. [Duplicated] adds a copy, which must later be
+// removed by a call of its own. Equal copies are removed in the order in which they were sent.
 func (r *Recorder) Transit(t Transit) {
 	if r != nil {
 		t.position = int32(len(r.effects.Messages))
@@ -67,8 +67,8 @@ func (r *Recorder) Actor(component string) {
 	}
 }
 
-// linkTransitsToSends links the transits of the steps from first on to the steps that have sent their
-// messages. It only reads earlier steps, which other traces share.
+// linkTransitsToSends records in each transit, from step first on, which step sent its message. It
+// does not modify earlier steps, which other traces may share.
 func (t Trace) linkTransitsToSends(first int) {
 	if !slices.ContainsFunc(t.Steps[first:], func(s Step) bool { return len(s.Effects.Transits) > 0 }) {
 		return
@@ -120,7 +120,7 @@ type network map[Message]*messageCopies
 
 type messageCopies struct {
 	waiting []sentCopy // the oldest first
-	last    sentCopy   // for a message that is read again
+	last    sentCopy   // the latest one sent, for a message that is read more than once
 }
 
 type sentCopy struct {
@@ -129,7 +129,8 @@ type sentCopy struct {
 	from  string
 }
 
-// matchToSend applies a transit to the network, and returns it with what is known of its sending.
+// matchToSend adds t's message to the network or removes it, depending on the phase. It returns t
+// with the copy, the sending step and the sender filled in. at identifies t in the run.
 func (net network) matchToSend(t Transit, at copyID) Transit {
 	if t.Phase == Delivered {
 		t.start = at.step

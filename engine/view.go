@@ -14,10 +14,10 @@ import (
 // digests read it. Pages draw the scene of a model, and make one from the view if it has none.
 type View struct {
 	Panels []Panel
-	// Picture is the state as its specification draws it, an SVG document; empty: it does not.
+	// Picture is an SVG drawing of the state, from its specification. It may be empty.
 	Picture string
-	// Aliases has the variables of an opened file that the panels split, each as a whole. Nothing
-	// shows them, but JSON, questions and links may have their keys.
+	// Aliases has the whole value of each variable of an opened file that Panels splits into
+	// several cells. Aliases are not shown, but JSON, questions and links may refer to their keys.
 	Aliases []Panel
 }
 
@@ -29,8 +29,8 @@ func (v View) WithAliases() View {
 	return v
 }
 
-// Panel is one component's part of a view. Panels of one Kind make one
-// aligned table, a column each.
+// Panel is one component's part of a view. Panels of the same Kind are shown as the columns of one
+// table.
 type Panel struct {
 	Key    string   // the component, and the first part of its cells' keys
 	Kind   string   // "om"; panels that stand alone have a kind of their own
@@ -55,29 +55,29 @@ type Table struct {
 	Title    string
 	Shape    Shape
 	Cells    []Cell
-	Brackets []Bracket // of a Strip: what the component claims
+	Brackets []Bracket // for a Strip: how far the component claims to have its contents
 	Compares string    // Deprecated: use Model.Differs
 }
 
-// Bracket is a claim "through position N" under a strip. An empty slot under
-// a bracket is the defect.
+// Bracket is drawn under a [Strip], and shows that a component claims to have everything up to a
+// position. An empty slot in that range is a defect.
 type Bracket struct {
 	Label   string
 	Through int // number of slots, from the first
 	Broken  bool
 }
 
-// Slot says how much of a thing is there, in a Strip.
+// Slot is the status of one position in a [Strip].
 type Slot int8
 
 // The slots.
 const (
-	SlotAbsent  Slot = iota // not there, and nobody says it is
+	SlotAbsent  Slot = iota // missing, and outside any Bracket
 	SlotPart                // accepted, not done: applied but not flushed, queued
 	SlotDone                // executed, flushed, good on disk
 	SlotCorrupt             // there but bad
-	SlotHole                // not there under a claim
-	SlotWaiting             // begun, and held up
+	SlotHole                // missing, although a Bracket covers it
+	SlotWaiting             // started, but blocked
 )
 
 // Cell is one value.
@@ -85,15 +85,15 @@ type Cell struct {
 	Key     string       // last part of the cell's key; the row of an aligned table
 	Label   string       // the row's name in words
 	Value   string       // canonical: Nothing, Empty and Absent stand for no value
-	Says    string       // what a reader is shown in its place, when the value needs words
+	Says    string       // the text shown instead of Value, if that needs explaining
 	Compare string       // Deprecated: use Model.Differs
 	Data    *value.Value // the structured value, for a recorded run
 	List    bool         // members joined by one space, groups of them by " / "
 	Phrases bool         // the members of a List have several words, and " / " separates them
 	Slot    Slot         // in a Strip
 	Derived bool         // follows from other cells; shown as an explanation
-	Ahead   bool         // what would come of an event now; a challenge does not show it
-	Tally   bool         // a counter, no state
+	Ahead   bool         // predicts the result of an event, so a challenge hides it
+	Tally   bool         // shows a counter from Tallies, which is not part of the state
 	Pinned  bool         // named first when it changes; without a Scene, also shown on a phone and on a card
 	Telling bool         // Deprecated: nothing reads it
 }
@@ -160,7 +160,7 @@ func (v View) Cell(key string) (Cell, bool) {
 	return Cell{}, false
 }
 
-// Placed is a cell with the panel and the table that have it.
+// Placed is a cell together with its panel and its table.
 type Placed struct {
 	*Cell
 	Panel *Panel

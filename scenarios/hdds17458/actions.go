@@ -21,8 +21,7 @@ func (m *model) actions() []action {
 	return append(all, m.leaderActions()...)
 }
 
-// omAction completes an action that involves a single OM, with a guard and an effect from package
-// om.
+// omAction returns a with one event for each OM, and with a guard and an effect from package om.
 func (m *model) omAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason, do func(*om.OM, *om.Rules, *engine.Recorder)) action {
 	a.Each = engine.Each(omArgs)
 	a.Absent = m.absentIfNoOM(a.Absent)
@@ -34,8 +33,8 @@ func (m *model) omAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason,
 	return a
 }
 
-// absentIfNoOM returns an Action.Absent function that rejects events of OMs that the setup lacks,
-// and then asks unless.
+// absentIfNoOM returns an Action.Absent function that rejects events of OMs that the setup lacks.
+// For other events it calls next, which may be nil.
 func (m *model) absentIfNoOM(next func(engine.At) string) func(engine.At) string {
 	return func(at engine.At) string {
 		for _, i := range at {
@@ -210,7 +209,8 @@ func (m *model) blocksRead(s *state, at engine.At) engine.Reason {
 	return s.oms[at[0]].BlocksCrash(&m.rules[at[0]])
 }
 
-// readBucket looks the bucket up as a client's request does: in the FULL cache.
+// readBucket is the effect of read. It looks bucket b up in the OM's cache, as a client's request
+// does, and records the answer.
 func (m *model) readBucket(s *state, at engine.At, r *engine.Recorder) {
 	s.reads[at[0]] = bucketNotFound
 	if s.oms[at[0]].HasBucket(om.BucketB) {

@@ -39,7 +39,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// firstOMWhere returns the name of the first OM that passes a test, or "".
+// firstOMWhere returns the name of the first OM for which passes returns true, or "".
 func (n narrator) firstOMWhere(s *state, passes func(*om.OM) bool) string {
 	for k := range n.omCount {
 		if passes(&s.oms[k]) {
@@ -64,8 +64,9 @@ func (n narrator) noOMTerminated(at engine.Moment) bool {
 	return n.checkNoTermination(stateAt(at, at.Harm)).Well()
 }
 
-// onlySomeRecreatedBucket reports whether only some OMs have created the bucket anew. All then have a bucket b,
-// but not the same one. The model's rows do not show that.
+// onlySomeRecreatedBucket reports whether a CreateBucket succeeded on some OMs and failed on
+// others. All OMs then have a bucket b, but not the same one, and the model's rows cannot show
+// that.
 func (n narrator) onlySomeRecreatedBucket(s *state) bool {
 	for i := 1; i <= len(n.log); i++ {
 		answered := func(a om.Answer) func(*om.OM) bool { return func(o *om.OM) bool { return o.Answers[i] == a } }
@@ -81,8 +82,8 @@ func (n narrator) terminationText(at engine.Moment) string {
 	return n.firstOMWhere(stateAt(at, at.Step), isTerminated) + " terminates when it flushes CreateSnapshot"
 }
 
-// terminationWarningText says that an OM will terminate. It names the OM only if it has deleted the
-// bucket already. Otherwise it may be another one.
+// terminationWarningText returns a clause that predicts that an OM will terminate. It names the OM
+// only if that OM has already deleted the bucket, since until then it could be another one.
 func (n narrator) terminationWarningText(at engine.Moment) string {
 	name := "an OM"
 	if k := n.terminatedOM(at); n.hasDeletedBucket(&stateAt(at, at.Step).oms[k]) {
@@ -91,7 +92,7 @@ func (n narrator) terminationWarningText(at engine.Moment) string {
 	return name + " will terminate when it flushes CreateSnapshot"
 }
 
-// terminatedOM returns the first OM that the harm terminates.
+// terminatedOM returns the index of the first OM that has terminated at the step at.Harm.
 func (n narrator) terminatedOM(at engine.Moment) int {
 	harmed := stateAt(at, at.Harm)
 	k := 0
@@ -101,7 +102,8 @@ func (n narrator) terminatedOM(at engine.Moment) int {
 	return k
 }
 
-// deletedBucketBeforeFlush reports whether the OM that terminates misses the bucket in its cache, having deleted it.
+// deletedBucketBeforeFlush reports whether the terminated OM had deleted the bucket, so that its
+// flush of CreateSnapshot did not find the bucket in the cache.
 func (n narrator) deletedBucketBeforeFlush(at engine.Moment) bool {
 	k := n.terminatedOM(at)
 	o := &stateAt(at, at.Harm-1).oms[k]
@@ -117,14 +119,15 @@ func (n narrator) terminationCause(at engine.Moment) string {
 		"The flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
 }
 
+// terminationTimingText returns a "when" clause about the step that decided the termination, or "".
 func (n narrator) terminationTimingText(at engine.Moment) string {
 	k := n.terminatedOM(at)
 	o := &stateAt(at, at.Step).oms[k]
 	return kit.Only(n.deletedBucketBeforeFlush(at) && o.Process == om.Up && n.hasDeletedBucket(o), "when "+omArgs[k].Name+" had deleted the bucket, but not flushed CreateSnapshot")
 }
 
-// findDivergedOMs returns an OM that has refused a DeleteBucket and still has the bucket, and one
-// that has carried it out and no longer has it.
+// findDivergedOMs returns the names of an OM that refused a DeleteBucket and still has the bucket,
+// and of one that executed it and no longer has the bucket. Both are "" if there is no such pair.
 func (n narrator) findDivergedOMs(s *state) (keeper, deleter string) {
 	for _, i := range n.deletes {
 		keeper = n.firstOMWhere(s, func(o *om.OM) bool { return o.Answers[i] == om.ContainsSnapshot && o.HasBucket(om.BucketB) })
@@ -143,8 +146,8 @@ func (n narrator) divergenceText(at engine.Moment) string {
 	return "the OMs give different responses to one entry"
 }
 
-// findWrongRefusal returns the first OM that refuses a DeleteBucket which the log allows, and that
-// entry. k is -1 if there is none.
+// findWrongRefusal returns the index of the first OM that has refused a DeleteBucket that the log
+// allows, and the number of that entry. k is -1 if there is none.
 func (n narrator) findWrongRefusal(s *state) (k, entry int) {
 	for _, i := range n.deletes {
 		for k := range n.omCount {
@@ -156,7 +159,8 @@ func (n narrator) findWrongRefusal(s *state) (k, entry int) {
 	return -1, 0
 }
 
-// isCausedByRefusal reports whether the broken rule goes back to an OM that has wrongly refused.
+// isCausedByRefusal reports whether the rule is broken because an OM wrongly refused a
+// DeleteBucket.
 func (n narrator) isCausedByRefusal(at engine.Moment) bool {
 	k, _ := n.findWrongRefusal(stateAt(at, at.Harm))
 	return k >= 0 && (at.Rule != "state-agreement" || n.noOMTerminated(at))
@@ -190,6 +194,8 @@ func (n narrator) divergenceCause(at engine.Moment) string {
 	return ""
 }
 
+// refusalTimingText returns a "when" clause that relates the deciding step to a wrong refusal, or
+// "".
 func (n narrator) refusalTimingText(at engine.Moment) string {
 	k, entry := n.findWrongRefusal(stateAt(at, at.Harm))
 	if !n.isCausedByRefusal(at) || at.Step == 0 {
@@ -251,7 +257,7 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 	return "DeleteBucket never enters the log", cause, ""
 }
 
-// progressRuleEnding describes the rule that every DeleteBucket returns.
+// progressRuleEnding returns the texts for the rule that every DeleteBucket returns.
 func (n narrator) progressRuleEnding() engine.RuleEnding {
 	return engine.RuleEnding{Name: "progress", Label: "no answer", Risk: "a DeleteBucket can get stuck", Threat: kit.Text("an OM will never answer DeleteBucket"),
 		Broken: func(at engine.Moment) string { broken, _, _ := n.describeStall(at); return broken },
@@ -283,7 +289,7 @@ func (n narrator) goodEndingText(at engine.Moment) string {
 	return "every OM deletes the bucket"
 }
 
-// hasDeletedBucket reports whether an OM has carried out a DeleteBucket.
+// hasDeletedBucket reports whether an OM has answered OK to a DeleteBucket.
 func (n narrator) hasDeletedBucket(o *om.OM) bool {
 	for _, i := range n.deletes {
 		if o.Answers[i] == om.OK {

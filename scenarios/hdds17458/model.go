@@ -10,10 +10,10 @@ import (
 // maxOMs is the largest choice of the setting oms.
 const maxOMs = 3
 
-// state is the whole system: the OMs over one log.
+// state is the whole system: the OMs, which apply the same log.
 type state struct {
 	oms    [maxOMs]om.OM
-	last   int8               // last entry that is in the log
+	last   int8               // the last entry that the leader has submitted
 	leader int8               // which OM leads
 	reads  [maxOMs]readResult // what the client's last read of the bucket found, per OM
 }
@@ -32,17 +32,17 @@ var (
 	readResultTexts = [...]string{"not asked yet", "the bucket exists", "no such bucket"}
 )
 
-// model has the parts of a setup that do not change in a run.
+// model holds the parts of a setup that do not change in a run.
 type model struct {
-	setup     engine.Setup // for what it leaves out, and the view
-	omCount   int          // number of OMs
+	setup     engine.Setup // decides which events exist and what is drawn
+	omCount   int
 	rules     [maxOMs]om.Rules
 	log       om.Log
 	gate      gate
-	buckets   []int8          // that exist at the start
-	deletes   []int           // entries that are a DeleteBucket
-	expected  []om.Answer     // what the log alone implies, per entry
-	protected [om.MaxLog]bool // those of deletes that must not delete their bucket
+	buckets   []int8          // the buckets that exist at the start
+	deletes   []int           // the numbers of the DeleteBucket entries
+	expected  []om.Answer     // for each entry, the answer that the log alone implies
+	protected [om.MaxLog]bool // for each entry, whether it is a DeleteBucket that a snapshot must block
 }
 
 // A gate is the leader's condition for submitting SnapshotPurge: it must have flushed the
@@ -50,7 +50,7 @@ type model struct {
 // condition.
 type gate struct {
 	open  bool
-	purge int8 // the entry that waits for it
+	purge int8 // the number of the SnapshotPurge entry
 	after int8 // the entry that the leader must have flushed
 }
 

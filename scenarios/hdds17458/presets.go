@@ -2,16 +2,15 @@ package hdds17458
 
 import "interleave/engine"
 
-// Parts that several presets share. om1 has flushed and evicted the
-// purge before it applies DeleteBucket; om2 applies all four first.
+// Parts of schedules that several presets share.
 const (
-	early  = "a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1."   // om1 in phase E: OK
-	late   = "a2.a2.a2.a2."                        // om2 in phase U
+	early  = "a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1."   // om1 flushes and evicts the purge, then deletes the bucket
+	late   = "a2.a2.a2.a2."                        // om2 applies all four entries without a flush
 	settle = "s1.f1.e1.s2.f2.f2.f2.f2.e2.e2.e2.e2" // both flush and evict the rest
 	report = early + late + settle
 )
 
-// presets returns the runs worth looking at. Every event of each can happen.
+// presets returns the example runs. All their events can happen.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "agreement", Setup: "shipped", Events: report,

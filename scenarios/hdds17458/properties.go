@@ -7,8 +7,8 @@ import (
 	"interleave/engine/ozone/om"
 )
 
-// properties returns the rules. delete-succeeds exists only if the log lets an OM delete the
-// bucket. With a live snapshot that would be an error.
+// properties returns the rules. delete-succeeds is among them only if the log lets an OM delete the
+// bucket, since a bucket with a live snapshot must not be deleted.
 func (m *model) properties() []engine.Property[state] {
 	all := []engine.Property[state]{
 		engine.Always("agreement", "The replicas agree", m.checkAgreement),
@@ -42,7 +42,8 @@ func (m *model) checkAgreement(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// disagreementReason explains two different answers to entry i. It points to the wrong one.
+// disagreementReason explains that OMs x and y gave different answers to entry i. Its cell is that
+// of the wrong answer.
 func (m *model) disagreementReason(i, x, y int, first, second om.Answer) engine.Reason {
 	wrong := y
 	if first != m.expected[i] {
@@ -96,7 +97,8 @@ func compareFlushedRows(x, y *om.OM, a, b int) engine.Reason {
 	return engine.Reason{}
 }
 
-// checkAnswersFollowLog fails if an OM has answered a DeleteBucket otherwise than the log implies.
+// checkAnswersFollowLog fails if an OM's answer to a DeleteBucket is not the one that the log
+// implies.
 func (m *model) checkAnswersFollowLog(s *state) engine.Reason {
 	for _, i := range m.deletes {
 		for k := range m.omCount {
@@ -141,8 +143,8 @@ func (m *model) checkNoFalseDelete(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// checkAllAnswered fails while an OM that is up has not answered a DeleteBucket. One that has
-// installed a checkpoint past that entry never applies it, and owes no answer.
+// checkAllAnswered fails while an OM that is up has not answered a DeleteBucket. An OM that has
+// installed a checkpoint past that entry never applies it, and need not answer.
 func (m *model) checkAllAnswered(s *state) engine.Reason {
 	for _, i := range m.deletes {
 		for k := range m.omCount {

@@ -59,7 +59,7 @@ func Scenario() *engine.Scenario {
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      scopeText,
-		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // which the fix that the report rejects breaks
+		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // the fix that the report rejects breaks it
 		Build:      buildMachine,
 		Ending:     newEnding,
 		EventKinds: eventKinds,

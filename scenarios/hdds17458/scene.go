@@ -51,7 +51,7 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	return node
 }
 
-// entriesThatCanDiverge returns the entries whose response can differ from OM to OM.
+// entriesThatCanDiverge returns the numbers of the entries that OMs can answer differently.
 func (m *model) entriesThatCanDiverge() []int8 {
 	var entries []int8
 	for i := int8(m.deletes[0]); int(i) <= len(m.log); i++ {
@@ -62,7 +62,7 @@ func (m *model) entriesThatCanDiverge() []int8 {
 	return entries
 }
 
-// drawFlushBlockers draws what can hold up a flush in this setup.
+// drawFlushBlockers draws the pausable flush thread and the snapshot reader, if the setup has them.
 func (m *model) drawFlushBlockers(o *om.OM, r *om.Rules) []scene.Place {
 	var places []scene.Place
 	add := func(title, cell string, holds bool, holding, free string) {
@@ -81,8 +81,8 @@ func (m *model) drawFlushBlockers(o *om.OM, r *om.Rules) []scene.Place {
 	return places
 }
 
-// clientNode draws what each OM has last told the client about bucket b. It is a harm if the leader
-// shows a bucket that it should have deleted.
+// clientNode draws what each OM last told the client about bucket b. It flags the leader's answer
+// as harm if it shows a bucket that should have been deleted.
 func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 	node := scene.Node{Key: "client", Size: scene.Outside}
 	for k := range m.omCount {
@@ -121,8 +121,9 @@ func (m *model) waitingText(s *state) string {
 	return ""
 }
 
-// compareReplicas compares each OM with om1: how far it has applied and flushed, and its rows. What
-// is left to evict counts only while an entry is left that could find it.
+// compareReplicas compares each OM with om1: how far it has applied and flushed, and its rows. The
+// snapshot caches are compared only while an entry remains to be applied, since only that reads
+// them.
 func (m *model) compareReplicas(s *state) engine.Reason {
 	first := &s.oms[0]
 	for k := 1; k < m.omCount; k++ {

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// marker flags an item of one OM, which it finds by the first cell that the item shows.
+// A flagFunc sets the flag of the items on an OM's node whose first cell is cell.
 type flagFunc func(flag scene.Flag, cell string)
 
 // markViolation flags the harm and its cause on the node of OM k.
@@ -50,8 +50,8 @@ func (m *model) refusesWrongly(o *om.OM, i int) bool {
 	return o.Answers[i] == om.ContainsSnapshot && m.expected[i] != om.ContainsSnapshot
 }
 
-// markWrongResponses flags each response that the log does not imply, and what a wrong refusal has
-// taken for a snapshot, as long as that is there.
+// markWrongResponses flags each response that the log does not imply. For a wrong refusal it also
+// flags the delete marker or the row that the OM mistook for a snapshot, if that still exists.
 func (m *model) markWrongResponses(mark flagFunc, o *om.OM, r *om.Rules) {
 	for i := 1; i <= len(m.log); i++ {
 		if o.Answers[i] != om.NoAnswer && o.Answers[i] != m.expected[i] {
@@ -67,7 +67,8 @@ func (m *model) markWrongResponses(mark flagFunc, o *om.OM, r *om.Rules) {
 	}
 }
 
-// keepsBucket reports whether OM k has bucket b in RocksDB, and an OM that has flushed as far has not.
+// keepsBucket reports whether OM k has bucket b in RocksDB, while another OM that has flushed the
+// same entries does not.
 func (m *model) keepsBucket(s *state, k int) bool {
 	o := &s.oms[k]
 	return o.Bucket.DB[om.BucketB] != om.None && slices.ContainsFunc(s.oms[:m.omCount], func(other om.OM) bool {
@@ -75,7 +76,8 @@ func (m *model) keepsBucket(s *state, k int) bool {
 	})
 }
 
-// markTermination flags the CreateSnapshot whose flush has failed, and where it missed its bucket.
+// markTermination flags the CreateSnapshot whose flush failed, and the table in which it did not
+// find its bucket.
 func (m *model) markTermination(mark flagFunc, o *om.OM, r *om.Rules) {
 	from, to := o.Head(r)
 	for i := from; i <= to; i++ {

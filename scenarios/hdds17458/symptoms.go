@@ -10,17 +10,17 @@ import (
 	"interleave/engine/symptom"
 )
 
-// The names of the lines that tell something about the bug.
+// The names of the log lines that are evidence for or against the bug.
 const (
 	snapshotCreated = "snapshot created"
 	snapshotDeleted = "snapshot deleted"
 	snapshotPurged  = "snapshot purged"
 	bucketDeleted   = "bucket deleted"
-	bucketRefused   = "bucket refused" // for its snapshots
-	bucketFailed    = "bucket failed"  // for a reason that only the stack trace has
+	bucketRefused   = "bucket refused" // because the bucket has snapshots
+	bucketFailed    = "bucket failed"  // only the stack trace gives the reason
 )
 
-// symptoms returns how logs show the bug.
+// symptoms returns the guide for recognizing the bug in the logs of a cluster.
 func symptoms() symptom.Guide {
 	// audit returns the wordings of an operation in the audit log, with its parameters as JSON or as a Java map.
 	audit := func(op, parameters, result string) []string {
@@ -48,7 +48,7 @@ func symptoms() symptom.Guide {
 	}}
 }
 
-// diagnose judges the lines about one bucket.
+// diagnose decides whether the log lines about one bucket show the bug.
 func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	if deleted, refused, ok := findConflictingAnswers(e); ok {
 		return symptom.Diagnosis{
@@ -122,8 +122,8 @@ func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, 
 	return symptom.Seen{}, symptom.Seen{}, false
 }
 
-// hasAppliedEntryTwice reports whether an OM has applied an entry twice. It has restarted then, and its earlier
-// answers may never have reached its database.
+// hasAppliedEntryTwice reports whether an OM's log shows the same entry twice. If so, the OM has
+// restarted, and its earlier answers may never have reached its database.
 func hasAppliedEntryTwice(e symptom.Evidence) bool {
 	seen := map[string]bool{}
 	for _, s := range e.Lines {
@@ -190,9 +190,10 @@ func countRefusals(e symptom.Evidence) int {
 	return max(logged, audited)
 }
 
-// scanSnapshotHistory follows the snapshots of the bucket on one OM. It returns the first refusal without a
-// snapshot in use, or else the first refusal and such a snapshot. emptied is the last line that
-// left the bucket without one. Both lists have one line or none.
+// scanSnapshotHistory goes through one OM's log lines in order, and tracks which snapshots of the
+// bucket are live. refused is the first refusal at which none was live. If there is no such line,
+// it is the first refusal of all, and snapshot names one that was live then. emptied is the last
+// line read that left the bucket without a live snapshot. Both slices have at most one line.
 func scanSnapshotHistory(e symptom.Evidence) (refused []symptom.Seen, snapshot string, emptied []symptom.Seen) {
 	lines := e.Find(snapshotCreated, snapshotDeleted, snapshotPurged)
 	if logged := slices.DeleteFunc(slices.Clone(lines), func(s symptom.Seen) bool { return s.Audit }); len(logged) > 0 {
@@ -218,7 +219,7 @@ func scanSnapshotHistory(e symptom.Evidence) (refused []symptom.Seen, snapshot s
 	return refused, snapshot, emptied
 }
 
-// lastLine returns the last line as a list, which is empty if there is none.
+// lastLine returns a slice with only the last line, or nil if there is none.
 func lastLine(lines []symptom.Seen) []symptom.Seen {
 	if len(lines) == 0 {
 		return nil

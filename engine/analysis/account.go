@@ -41,31 +41,31 @@ func NewAccount(source Source, at address.Address) *Account {
 	if source == nil {
 		source = Searching(context.Background())
 	}
-	l := &accountCache{source: source}
-	a := l.accountFor(at.Alone(false)).withDecisions()
+	c := &accountCache{source: source}
+	a := c.getOrCreate(at.Alone(false)).ensureDecidedSteps()
 	if at.Compares() {
-		a.Second = l.accountFor(at.Alone(true)).withDecisions()
+		a.Second = c.getOrCreate(at.Alone(true)).ensureDecidedSteps()
 	}
 	return a
 }
 
-// accountFor returns the account of an address of the same run, without a search.
-func (l *accountCache) accountFor(at address.Address) *Account {
-	for _, a := range l.accounts {
+// getOrCreate returns the account of an address of the same run, without a search.
+func (c *accountCache) getOrCreate(at address.Address) *Account {
+	for _, a := range c.accounts {
 		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail {
 			return a
 		}
 	}
-	a := &Account{At: at, accountCache: l}
+	a := &Account{At: at, accountCache: c}
 	if !at.Scenario.FromFile() {
-		a.Forecast = l.source.Predict(at.Setup, at.Schedule)
+		a.Forecast = c.source.Predict(at.Setup, at.Schedule)
 	}
-	l.accounts = append(l.accounts, a)
+	c.accounts = append(c.accounts, a)
 	return a
 }
 
-// withDecisions adds the decided steps to the forecast, if the source has them. It returns a.
-func (a *Account) withDecisions() *Account {
+// ensureDecidedSteps adds the decided steps to the forecast, if the source has them. It returns a.
+func (a *Account) ensureDecidedSteps() *Account {
 	if a.Forecast != nil && a.Forecast.IsPending {
 		a.Forecast = a.source.Decide(a.Forecast)
 		a.isPending = a.isPending || a.Forecast.IsPending
@@ -98,7 +98,7 @@ func (a *Account) Under(setup engine.Setup) *Account {
 	if entered := a.At.Step + a.At.Tail - at.Step; entered > 0 {
 		at = at.InTail(entered)
 	}
-	return a.accountFor(at.Under(setup))
+	return a.getOrCreate(at.Under(setup))
 }
 
 // UnderRole is like [Account.Under] for the shipped or the patched versions. It returns nil if the
@@ -149,7 +149,7 @@ func (a *Account) Ending() Ending {
 // RunEnding is like [Account.Ending], but speaks only of the run and its tail, and never of the outlook.
 func (a *Account) RunEnding() Ending {
 	if a.Forecast.End == Open {
-		a.withDecisions()
+		a.ensureDecidedSteps()
 	}
 	if a.Forecast.End != Well && !isPatched(a.At.Setup) {
 		return a.Forecast.Ending(nil)
@@ -157,7 +157,7 @@ func (a *Account) RunEnding() Ending {
 	baseline := a.baselineForecast()
 	e := a.Forecast.Ending(baseline)
 	if baseline == nil && e.Outcome == Well {
-		e.MissesBug = a.Forecast.isFinished()
+		e.MissesBug = a.Forecast.isTailComplete()
 	}
 	return e
 }
@@ -172,7 +172,7 @@ func (a *Account) baselineForecast() *Forecast {
 			return nil
 		}
 		if other.Forecast.End == Open {
-			other.withDecisions()
+			other.ensureDecidedSteps()
 		}
 		return other.Forecast
 	}

@@ -11,12 +11,12 @@ import (
 
 // Bounds of the search for decided steps, in states.
 const (
-	maxStepStates = 10_000  // for one step
-	maxRunStates  = 100_000 // for all steps of a run, from the last one back
-	maxRuleStates = 20_000  // for the steps that decide one rule, where those decide some other harm too
-	maxKeptStates = 30_000  // of earlier steps, whose fates are remembered
-	maxRules      = 64      // a rule is a bit
-	checkEvery    = 256     // between two looks at the context
+	maxStepStates        = 10_000  // for one step
+	maxRunStates         = 100_000 // for all steps of a run, from the last one back
+	maxRuleStates        = 20_000  // for the steps that decide one rule, where those decide some other harm too
+	maxKeptStates        = 30_000  // of earlier steps, whose fates are remembered
+	maxRules             = 64      // a rule is a bit
+	contextCheckInterval = 256     // between two looks at the context
 )
 
 // Search returns a copy of f that marks as [Decided] each step from which every order of fair
@@ -33,7 +33,7 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 			s := newSearch(ctx, f, maxRunStates)
 			searched.markDecidedSteps(s)
 			searched.Escape = searched.findEscape(s)
-			searched.findRuleDecisions(ctx)
+			searched.findRuleDecidingSteps(ctx)
 		})
 	}
 	if err := ctx.Err(); err != nil {
@@ -46,16 +46,16 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 // markDecidedSteps finds the fate of each step. It works backwards, because a fair step into a safe
 // one needs no search.
 func (f *Forecast) markDecidedSteps(s *search) {
-	met := s.metAtEachStep(f.Trace.Steps)
+	met := s.metRulesPerStep(f.Trace.Steps)
 	for n := f.Trace.Len(); n >= 0; n-- {
 		step := &f.steps[n]
 		if step.fate == unknown && n < f.Trace.Len() {
-			step.fate, step.certain = f.inheritedFate(n), f.steps[n+1].certain
+			step.fate, step.mustBreak = f.fateFromNextStep(n), f.steps[n+1].mustBreak
 		}
-		if !step.isKnown() {
+		if !step.isOutcomeFinal() {
 			from := node{f.Trace.Steps[n].State, met[n]}
-			step.fate = s.fateOf(from, f.Trace.Steps[n].Event)
-			step.certain = s.visits[from].certain
+			step.fate = s.checkHarmAvoidable(from, f.Trace.Steps[n].Event)
+			step.mustBreak = s.visits[from].mustBreak
 		}
 		if step.fate == doomed && step.outcome != Harm {
 			step.outcome = Decided
@@ -72,28 +72,28 @@ type decision struct {
 	mayBeEarlier bool // the search of the step before it has reached its bound
 }
 
-// findRuleDecisions finds the decision of each rule that does harm. A decided step may be so for
+// findRuleDecidingSteps finds the decision of each rule that does harm. A decided step may be so for
 // another rule.
-func (f *Forecast) findRuleDecisions(ctx context.Context) {
+func (f *Forecast) findRuleDecidingSteps(ctx context.Context) {
 	f.decisions = map[int]decision{}
 	for i, r := range f.roles {
-		if step := f.firstBreak(i); r >= harmful && step >= 0 {
-			f.decisions[i] = f.findRuleDecision(ctx, i, step)
+		if step := f.firstViolationStep(i); r >= harmful && step >= 0 {
+			f.decisions[i] = f.findRuleDecidingStep(ctx, i, step)
 		}
 	}
 }
 
-// findRuleDecision returns the earliest step before the violation of rule i from which no order
+// findRuleDecidingStep returns the earliest step before the violation of rule i from which no order
 // keeps the rule.
-func (f *Forecast) findRuleDecision(ctx context.Context, i, step int) decision {
+func (f *Forecast) findRuleDecidingStep(ctx context.Context, i, step int) decision {
 	s, rule := newSearch(ctx, f, maxRuleStates), uint64(1)<<i
-	isOnlyRule := s.harmful|s.needed == rule
-	s.harmful, s.needed, s.once = s.harmful&rule, s.needed&rule, s.once&rule
-	met := s.metAtEachStep(f.Trace.Steps)
+	isOnlyRule := s.harmful|s.progress == rule
+	s.harmful, s.progress, s.once = s.harmful&rule, s.progress&rule, s.once&rule
+	met := s.metRulesPerStep(f.Trace.Steps)
 	for ; step > 0; step-- {
 		before, fate := &f.Trace.Steps[step-1], f.steps[step-1].fate
-		if fate == doomed && f.steps[step-1].certain&rule == 0 || fate == unknown && !isOnlyRule {
-			fate = s.fateOf(node{before.State, met[step-1]}, before.Event)
+		if fate == doomed && f.steps[step-1].mustBreak&rule == 0 || fate == unknown && !isOnlyRule {
+			fate = s.checkHarmAvoidable(node{before.State, met[step-1]}, before.Event)
 		}
 		if fate != doomed {
 			return decision{step, fate == unknown}
@@ -110,18 +110,18 @@ type node struct {
 
 // visit is what the search knows of a node.
 type visit struct {
-	fate    fate
-	place   int    // its index in search.live, while its fate is unknown
-	certain uint64 // of a doomed node: the rules that the first harm of every order breaks
+	fate      fate
+	liveIndex int    // its index in search.live, while its fate is unknown
+	mustBreak uint64 // of a doomed node: the rules that the first harm of every order breaks
 }
 
 // component is a strongly connected set of live nodes.
 type component struct {
-	first   int    // the place of its first node
-	entry   int    // the event that led there
-	waiting []int  // fair events that are enabled in all its nodes, and on none of its edges
-	unmet   uint64 // progress rules that none of its nodes meets
-	certain uint64 // rules that each order breaks which has left it so far
+	first     int    // the place of its first node
+	entry     int    // the event that led there
+	waiting   []int  // fair events that are enabled in all its nodes, and on none of its edges
+	unmet     uint64 // progress rules that none of its nodes meets
+	mustBreak uint64 // rules that each order breaks which has left it so far
 }
 
 // search looks for an order of fair events without harm. That is a path to a component in which no
@@ -129,24 +129,24 @@ type component struct {
 // It merges components depth first, as in Couvreur's check for emptiness, and stops at the first.
 type search struct {
 	*walker
-	ruleSets
-	ctx       context.Context
-	budget    func(engine.State) string
-	maxStates int
+	ruleMasks
+	ctx          context.Context
+	usedUpBudget func(engine.State) string
+	maxStates    int
 
-	visits          map[node]visit
-	live            []node // visited, and in a component that is not complete
-	components      []component
-	stepLeft, spent int
+	visits                    map[node]visit
+	live                      []node // visited, and in a component that is not complete
+	components                []component
+	statesLeft, statesVisited int
 }
 
-// ruleSets has a bit for each rule of a kind.
-type ruleSets struct {
-	causes, harmful, needed uint64
-	once                    uint64 // those of needed that need not recur
+// ruleMasks has a bit for each rule of a kind.
+type ruleMasks struct {
+	causes, harmful, progress uint64
+	once                      uint64 // those of needed that need not recur
 }
 
-func (f *Forecast) ruleSets() (s ruleSets) {
+func (f *Forecast) ruleMasks() (s ruleMasks) {
 	for i, r := range f.roles {
 		switch r {
 		case cause:
@@ -154,7 +154,7 @@ func (f *Forecast) ruleSets() (s ruleSets) {
 		case harmful:
 			s.harmful |= 1 << i
 		case progress:
-			s.needed |= 1 << i
+			s.progress |= 1 << i
 			if !f.Trace.Steps[0].Verdicts[i].Again {
 				s.once |= 1 << i
 			}
@@ -163,8 +163,8 @@ func (f *Forecast) ruleSets() (s ruleSets) {
 	return s
 }
 
-// metAtEachStep returns node.met for each step of a trace.
-func (s ruleSets) metAtEachStep(steps []engine.Step) []uint64 {
+// metRulesPerStep returns node.met for each step of a trace.
+func (s ruleMasks) metRulesPerStep(steps []engine.Step) []uint64 {
 	all, met := make([]uint64, len(steps)), uint64(0)
 	for n := range steps {
 		for i := range steps[n].Verdicts {
@@ -178,25 +178,25 @@ func (s ruleSets) metAtEachStep(steps []engine.Step) []uint64 {
 }
 
 func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
-	return &search{walker: newWalker(f.Trace.Machine), ruleSets: f.ruleSets(), ctx: ctx, budget: f.usedUpBudget, maxStates: maxStates, visits: map[node]visit{}}
+	return &search{walker: newWalker(f.Trace.Machine), ruleMasks: f.ruleMasks(), ctx: ctx, usedUpBudget: f.usedUpBudget, maxStates: maxStates, visits: map[node]visit{}}
 }
 
-// followMove returns the node that a move leads to, and false if the move does harm.
-func (s *search) followMove(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
+// applyMove returns the node that a move leads to, and false if the move does harm.
+func (s *search) applyMove(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
 	failing = s.quiet.Failing(m.state)
 	return node{m.state, from.met | s.once&^failing}, failing, failing&s.harmful&^failed == 0
 }
 
-// fateOf returns whether some order of fair events from n avoids harm. event is the one that led to
+// checkHarmAvoidable returns whether some order of fair events from n avoids harm. event is the one that led to
 // n.
-func (s *search) fateOf(n node, event int) fate {
+func (s *search) checkHarmAvoidable(n node, event int) fate {
 	if v, ok := s.visits[n]; ok {
 		return v.fate
 	}
 	if len(s.visits) > maxKeptStates {
 		clear(s.visits)
 	}
-	s.stepLeft = min(maxStepStates, s.maxStates-s.spent)
+	s.statesLeft = min(maxStepStates, s.maxStates-s.statesVisited)
 	found := s.exploreNode(n, s.quiet.Failing(n.state), event)
 	for _, l := range s.live { // each of them can reach the node at which the search has stopped
 		if found == safe {
@@ -212,26 +212,26 @@ func (s *search) fateOf(n node, event int) fate {
 // exploreNode searches depth first from n. It returns safe or unknown to stop the search, and
 // doomed if it has found nothing so far.
 func (s *search) exploreNode(n node, failing uint64, entry int) fate {
-	if s.stepLeft <= 0 || s.isStopped() {
+	if s.statesLeft <= 0 || s.checkCancelled() {
 		return unknown
 	}
-	s.stepLeft--
-	s.spent++
-	place, moves := len(s.live), s.successors(n.state, s.order.After(entry))
-	c := component{first: place, entry: entry, unmet: failing & s.needed &^ n.met, certain: math.MaxUint64}
+	s.statesLeft--
+	s.statesVisited++
+	liveIndex, moves := len(s.live), s.successors(n.state, s.order.After(entry))
+	c := component{first: liveIndex, entry: entry, unmet: failing & s.progress &^ n.met, mustBreak: math.MaxUint64}
 	for _, m := range moves {
 		c.waiting = append(c.waiting, m.event)
 	}
-	s.visits[n], s.live, s.components = visit{place: place}, append(s.live, n), append(s.components, c)
-	if s.canStayIn(&c, n) {
+	s.visits[n], s.live, s.components = visit{liveIndex: liveIndex}, append(s.live, n), append(s.components, c)
+	if s.isFairAndHarmless(&c, n) {
 		return safe
 	}
 	for _, m := range moves {
-		if found := s.exploreMove(n, failing, m); found != doomed {
+		if found := s.exploreSuccessor(n, failing, m); found != doomed {
 			return found
 		}
 	}
-	if s.topComponent().first == place {
+	if s.topComponent().first == liveIndex {
 		s.popDoomedComponent()
 	}
 	return doomed
@@ -244,41 +244,41 @@ func (s *search) topComponent() *component { return &s.components[len(s.componen
 func (s *search) popDoomedComponent() {
 	c := *s.topComponent()
 	if len(c.waiting) == 0 {
-		c.certain &= c.unmet
+		c.mustBreak &= c.unmet
 	}
 	for _, l := range s.live[c.first:] {
-		s.visits[l] = visit{fate: doomed, certain: c.certain}
+		s.visits[l] = visit{fate: doomed, mustBreak: c.mustBreak}
 	}
 	if s.live, s.components = s.live[:c.first], s.components[:len(s.components)-1]; len(s.components) > 0 {
-		s.topComponent().certain &= c.certain
+		s.topComponent().mustBreak &= c.mustBreak
 	}
 }
 
-func (s *search) exploreMove(from node, failed uint64, m move) fate {
-	to, failing, isHarmless := s.followMove(from, failed, m)
+func (s *search) exploreSuccessor(from node, failed uint64, m move) fate {
+	to, failing, isHarmless := s.applyMove(from, failed, m)
 	if !isHarmless {
-		s.topComponent().certain &= failing &^ failed
+		s.topComponent().mustBreak &= failing &^ failed
 		return doomed
 	}
 	switch v, ok := s.visits[to]; {
 	case !ok:
 		return s.exploreNode(to, failing, m.event)
 	case v.fate != unknown:
-		s.topComponent().certain &= v.certain
+		s.topComponent().mustBreak &= v.mustBreak
 		return v.fate
-	case s.canStayIn(s.mergeCycle(v.place, m.event), from):
+	case s.isFairAndHarmless(s.mergeCycle(v.liveIndex, m.event), from):
 		return safe
 	}
 	return doomed
 }
 
 // mergeCycle joins the components of the cycle that an event closes by leading back to a live node.
-func (s *search) mergeCycle(place, event int) *component {
+func (s *search) mergeCycle(liveIndex, event int) *component {
 	top := len(s.components) - 1
-	for ; s.components[top].first > place; top-- {
+	for ; s.components[top].first > liveIndex; top-- {
 		inner, outer := &s.components[top], &s.components[top-1]
 		outer.unmet &= inner.unmet
-		outer.certain &= inner.certain
+		outer.mustBreak &= inner.mustBreak
 		outer.waiting = slices.DeleteFunc(outer.waiting, func(e int) bool { return e == inner.entry || !slices.Contains(inner.waiting, e) })
 	}
 	s.components = s.components[:top+1]
@@ -287,16 +287,16 @@ func (s *search) mergeCycle(place, event int) *component {
 	return c
 }
 
-// canStayIn reports whether an order may stay in a component for ever. n is one of its nodes.
-func (s *search) canStayIn(c *component, n node) bool {
-	return len(c.waiting) == 0 && (c.unmet == 0 || s.budget(n.state) != "")
+// isFairAndHarmless reports whether an order may stay in a component for ever. n is one of its nodes.
+func (s *search) isFairAndHarmless(c *component, n node) bool {
+	return len(c.waiting) == 0 && (c.unmet == 0 || s.usedUpBudget(n.state) != "")
 }
 
-// isStopped reports whether the caller has given up. It then uses up the bounds.
-func (s *search) isStopped() bool {
-	if s.spent%checkEvery != 0 || !yield.Stopped(s.ctx) {
+// checkCancelled reports whether the caller has given up. It then uses up the bounds.
+func (s *search) checkCancelled() bool {
+	if s.statesVisited%contextCheckInterval != 0 || !yield.Stopped(s.ctx) {
 		return false
 	}
-	s.spent = s.maxStates
+	s.statesVisited = s.maxStates
 	return true
 }

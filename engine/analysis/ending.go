@@ -41,13 +41,13 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	case Harm, Healed:
 		f.describeHarm(&e, other)
 	case Open:
-		f.describeRisk(&e)
+		f.describePossibleHarm(&e)
 	case Dormant:
-		e.Text = f.describeDefect()
+		e.Text = f.describeDormantEnd()
 	case Unfit:
 		e.Text, e.Fitting = doesNotFit, nearestPreset(f.Setup, func(engine.Preset) bool { return true })
 	default:
-		f.describeWell(&e, other)
+		f.describeHarmlessEnd(&e, other)
 	}
 	return e
 }
@@ -58,9 +58,9 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	end, rule := f.Trace.Len(), ""
 	if f.Marks.Harm >= 0 {
 		step := f.worstHarmStep(f.Marks.Harm, end)
-		rule = f.harmRule(step)
-		if e.Text = f.describeBroken(f.momentAt(step, step)); isPatched(f.Setup) {
-			e.Limit = f.knownLimit(f.momentAt(step, step))
+		rule = f.brokenHarmRule(step)
+		if e.Text = f.describeViolation(f.momentAt(step, step)); isPatched(f.Setup) {
+			e.Limit = f.knownLimitPreset(f.momentAt(step, step))
 		}
 	}
 	if f.End == Healed {
@@ -74,10 +74,10 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 		e.Text = "No harm as shipped, but here " + e.Text
 	case rule == "":
 	case shipped.End != Harm && shipped.End != Healed:
-		if shipped.firstBreak(shipped.ruleIndex(rule)) < 0 { // only its tail does harm, and another one
+		if shipped.firstViolationStep(shipped.ruleIndex(rule)) < 0 { // only its tail does harm, and another one
 			e.Text = "No harm yet as shipped, but here " + e.Text
 		}
-	case shipped.firstBreak(shipped.ruleIndex(rule)) < 0:
+	case shipped.firstViolationStep(shipped.ruleIndex(rule)) < 0:
 		e.Text = "Other harm than as shipped: " + e.Text
 	case slices.Equal(f.violatingCells(rule), shipped.violatingCells(rule)): // or else the patch may have added to it
 		e.Text = "Not covered by the patch: " + e.Text
@@ -88,29 +88,29 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 // violatingCells returns the cells that a rule points to where the run first breaks it.
 func (f *Forecast) violatingCells(rule string) []string {
 	i := f.ruleIndex(rule)
-	return f.Trace.Steps[f.firstBreak(i)].Verdicts[i].Cells
+	return f.Trace.Steps[f.firstViolationStep(i)].Verdicts[i].Cells
 }
 
-// describeDefect returns what is wrong at the end of the tail, and whether that is so already.
-func (f *Forecast) describeDefect() string {
-	atEnd := f.describeBroken(f.dormantMoment(f.Trace.Len()))
-	if f.At(f.Own) == Dormant && f.describeBroken(f.dormantMoment(f.Own)) == atEnd {
+// describeDormantEnd returns what is wrong at the end of the tail, and whether that is so already.
+func (f *Forecast) describeDormantEnd() string {
+	atEnd := f.describeViolation(f.dormantMoment(f.Trace.Len()))
+	if f.At(f.Own) == Dormant && f.describeViolation(f.dormantMoment(f.Own)) == atEnd {
 		return "No harm yet: " + atEnd
 	}
 	return "Left alone, " + atEnd
 }
 
-func (f *Forecast) describeRisk(e *Ending) {
+func (f *Forecast) describePossibleHarm(e *Ending) {
 	risk := "a rule breaks"
 	if step := f.Marks.Harm; step >= 0 {
-		risk = f.describeBroken(f.momentAt(step, step))
+		risk = f.describeViolation(f.momentAt(step, step))
 	}
 	e.Text, e.IsPending = "In one order, "+risk, f.IsPending && !f.IsKnown(f.Own)
 }
 
-func (f *Forecast) describeWell(e *Ending, other *Forecast) {
+func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 	switch {
-	case !f.isFinished():
+	case !f.isTailComplete():
 		e.Text = f.StopLine()
 	case other == nil:
 		e.Text = noHarmYet
@@ -124,8 +124,8 @@ func (f *Forecast) describeWell(e *Ending, other *Forecast) {
 		e.Text = "No harm in this run, but the report rejects this fix"
 	default:
 		at := f.momentAt(f.Trace.Len(), -1)
-		at.Rule = other.mainRule()
-		e.Sign, e.Text = Good, sentences.Capitalize(cmp.Or(declaredText(f.declared.Well, at), f.defaultWellText(at.Rule)))
+		at.Rule = other.mainBrokenRule()
+		e.Sign, e.Text = Good, sentences.Capitalize(cmp.Or(callScenarioText(f.declared.Well, at), f.ruleHoldsText(at.Rule)))
 	}
 }
 
@@ -134,7 +134,7 @@ func (f *Forecast) endsBadly() bool {
 	return f.End == Harm || f.End == Healed || f.End == Dormant && f.Marks.Dormant <= f.Own
 }
 
-func (f *Forecast) defaultWellText(rule string) string {
+func (f *Forecast) ruleHoldsText(rule string) string {
 	if i := f.ruleIndex(rule); i >= 0 {
 		return "the rule holds: “" + f.Trace.Steps[0].Verdicts[i].Title + "”"
 	}

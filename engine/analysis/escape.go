@@ -40,20 +40,20 @@ func (f *Forecast) decidingStep() int {
 // run before its defect.
 func (f *Forecast) findEscape(s *search) Escape {
 	deciding := f.decidingStep()
-	if e := f.escapeBefore(s, deciding, true); e.Schedule != nil {
+	if e := f.escapeByReplacingStep(s, deciding, true); e.Schedule != nil {
 		return e
 	}
 	if defect := f.Marks.Dormant; defect >= 0 && defect < deciding {
-		if e := f.escapeBefore(s, defect, true); e.Schedule != nil {
+		if e := f.escapeByReplacingStep(s, defect, true); e.Schedule != nil {
 			return e
 		}
 	}
-	return f.escapeBefore(s, deciding, false)
+	return f.escapeByReplacingStep(s, deciding, false)
 }
 
-// escapeBefore returns the shortest detour in place of a step after which the tail does no harm, or ends
+// escapeByReplacingStep returns the shortest detour in place of a step after which the tail does no harm, or ends
 // well. If the step's event comes from outside, such as a crash, it prefers an order that still has it.
-func (f *Forecast) escapeBefore(s *search, step int, mustEndWell bool) Escape {
+func (f *Forecast) escapeByReplacingStep(s *search, step int, mustEndWell bool) Escape {
 	from := step - 1
 	if from < 0 {
 		return Escape{}
@@ -63,7 +63,7 @@ func (f *Forecast) escapeBefore(s *search, step int, mustEndWell bool) Escape {
 		return end == Well || end == Dormant && !mustEndWell
 	}
 	shared := &f.Trace.Steps[from]
-	start := detour{node{shared.State, s.metAtEachStep(f.Trace.Steps)[from]}, s.quiet.Failing(shared.State), []move{{shared.Event, shared.State}}}
+	start := detour{node{shared.State, s.metRulesPerStep(f.Trace.Steps)[from]}, s.quiet.Failing(shared.State), []move{{shared.Event, shared.State}}}
 	var moves []move
 	found := false
 	if event := f.Trace.Steps[step].Event; !s.events[event].Fair {
@@ -73,7 +73,7 @@ func (f *Forecast) escapeBefore(s *search, step int, mustEndWell bool) Escape {
 		moves, found = s.findDetour(start, s.order.After(-1), nil, accepts)
 	}
 	if !found {
-		moves, found = s.postponeAction(start, s.events[f.Trace.Steps[step].Event].Action, accepts)
+		moves, found = s.findDetourByPostponing(start, s.events[f.Trace.Steps[step].Event].Action, accepts)
 	}
 	if !found || from+len(moves) > address.MaxEvents {
 		return Escape{}
@@ -84,7 +84,7 @@ func (f *Forecast) escapeBefore(s *search, step int, mustEndWell bool) Escape {
 		return Escape{}
 	}
 	isFit := f.Marks.Unfit < 0 || f.Marks.Unfit > from
-	return Escape{from, append(engine.Schedule{}, ended.Schedule...), isFit && ended.isFinished() && ended.At(ended.Trace.Len()) == Well}
+	return Escape{from, append(engine.Schedule{}, ended.Schedule...), isFit && ended.isTailComplete() && ended.At(ended.Trace.Len()) == Well}
 }
 
 // eventsWithoutFaults returns the fair events, and then the others that are no fault.
@@ -119,10 +119,10 @@ func (s *search) findDetour(start detour, events, last []int, accepts func(detou
 	return nil, false
 }
 
-// postponeAction takes fair events, and those of one action only when no other can happen, until
+// findDetourByPostponing takes fair events, and those of one action only when no other can happen, until
 // the detour is accepted. That finds long detours, such as a flush of everything before the next
 // entry is applied.
-func (s *search) postponeAction(d detour, action string, accepts func(detour) bool) ([]move, bool) {
+func (s *search) findDetourByPostponing(d detour, action string, accepts func(detour) bool) ([]move, bool) {
 	for len(d.moves) <= maxPostponed && !yield.Stopped(s.ctx) {
 		next := s.extendDetour(d, s.order.After(d.moves[len(d.moves)-1].event))
 		if len(next) == 0 {
@@ -139,7 +139,7 @@ func (s *search) postponeAction(d detour, action string, accepts func(detour) bo
 // extendDetour returns a longer detour for each of the events that can happen and does no harm.
 func (s *search) extendDetour(d detour, events []int) (all []detour) {
 	for _, m := range s.successors(d.state, events) {
-		if to, failing, isHarmless := s.followMove(d.node, d.failing, m); isHarmless {
+		if to, failing, isHarmless := s.applyMove(d.node, d.failing, m); isHarmless {
 			all = append(all, detour{to, failing, append(slices.Clip(d.moves), m)})
 		}
 	}
@@ -154,7 +154,7 @@ func (s *search) tailOutcome(d detour) Outcome {
 	unmet := d.failing
 	for i, m := range tail {
 		var isHarmless bool
-		if d.node, d.failing, isHarmless = s.followMove(d.node, d.failing, m); !isHarmless {
+		if d.node, d.failing, isHarmless = s.applyMove(d.node, d.failing, m); !isHarmless {
 			return Harm
 		}
 		if i < len(tail)-loop {
@@ -162,8 +162,8 @@ func (s *search) tailOutcome(d detour) Outcome {
 		}
 		unmet &= d.failing
 	}
-	switch unmet &= s.needed &^ d.met; {
-	case stop == AtBound || !s.canStayIn(&component{unmet: unmet}, d.node):
+	switch unmet &= s.progress &^ d.met; {
+	case stop == AtBound || !s.isFairAndHarmless(&component{unmet: unmet}, d.node):
 		return Harm
 	case unmet != 0 || d.failing&s.causes != 0:
 		return Dormant

@@ -48,25 +48,25 @@ func (a *Account) Explain(rule string) Explanation {
 	if of == nil {
 		return a.explainReport()
 	}
-	f := of.withDecisions().Forecast
+	f := of.ensureDecidedSteps().Forecast
 	e := Explanation{Of: of, Why: f.Why(cmp.Or(rule, f.RuleAt(of.shownStep())))}
 	if e.Rule == "" {
 		return a.explainReport()
 	}
 	cause := e.Cause
-	if f.ruleEnding(e.Rule).Cause == nil { // one that returns "" has found that its words do not fit this run
-		cause = a.mechanicText(e.Rule)
+	if f.ruleDeclaration(e.Rule).Cause == nil { // one that returns "" has found that its words do not fit this run
+		cause = a.reportedCauseText(e.Rule)
 	}
 	if cause == "" {
 		cause = "The run breaks the rule “" + e.Title + "”."
-		if f.firstBreak(f.ruleIndex(e.Rule)) > f.Own {
+		if f.firstViolationStep(f.ruleIndex(e.Rule)) > f.Own {
 			cause = "Left alone, the run can break the rule “" + e.Title + "”."
 		}
 	}
 	if of != a {
 		cause = sentences.Capitalize(versionName(f.Setup)) + ": " + cause
 	}
-	e.Lines = append([]Point{{Topic: OfCause, Step: -1, Text: cause}}, f.stepPoints(e.Why)...)
+	e.Lines = append([]Point{{Topic: OfCause, Step: -1, Text: cause}}, f.explainDecisionAndHarm(e.Why)...)
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
 		e.Lines = append(e.Lines, Point{Topic: OfPatch, Step: -1, Text: patched.describePatch(e.Why)})
 		if patched.Forecast.Marks.Acts >= 0 {
@@ -84,7 +84,7 @@ func (a *Account) accountToExplain(rule string) *Account {
 	case cmp.Or(rule, a.Forecast.RuleAt(a.shownStep())) != "":
 		return a
 	}
-	if shipped := a.UnderRole(engine.SetupShipped); shipped != nil && shipped.Forecast.mainRule() != "" {
+	if shipped := a.UnderRole(engine.SetupShipped); shipped != nil && shipped.Forecast.mainBrokenRule() != "" {
 		return shipped
 	}
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil && patched.Forecast.Marks.Harm >= 0 {
@@ -93,8 +93,8 @@ func (a *Account) accountToExplain(rule string) *Account {
 	return nil
 }
 
-// reportForecast returns the forecast of the report's own run, or nil.
-func (a *Account) reportForecast() *Forecast {
+// reportPresetForecast returns the forecast of the report's own run, or nil.
+func (a *Account) reportPresetForecast() *Forecast {
 	setup, schedule, err := a.At.Scenario.Preset(engine.ReportPresetName)
 	if err != nil {
 		return nil
@@ -102,10 +102,10 @@ func (a *Account) reportForecast() *Forecast {
 	return resultOrZero(func() *Forecast { return a.source.Predict(setup, schedule) })
 }
 
-// mechanicText returns Scenario.Mechanic if the report's bug is about the given rule, and ""
+// reportedCauseText returns Scenario.Mechanic if the report's bug is about the given rule, and ""
 // otherwise.
-func (a *Account) mechanicText(rule string) string {
-	if report := a.reportForecast(); report != nil && report.RuleAt(report.Trace.Len()) == rule {
+func (a *Account) reportedCauseText(rule string) string {
+	if report := a.reportPresetForecast(); report != nil && report.RuleAt(report.Trace.Len()) == rule {
 		return a.At.Scenario.Mechanic
 	}
 	return ""
@@ -115,7 +115,7 @@ func (a *Account) mechanicText(rule string) string {
 func (a *Account) explainReport() Explanation {
 	e := Explanation{Why: Why{Deciding: -1, HarmStep: -1}}
 	var why Why
-	if report := a.reportForecast(); report != nil {
+	if report := a.reportPresetForecast(); report != nil {
 		why = report.Why(report.RuleAt(max(report.Marks.Harm, 0)))
 	}
 	for _, p := range []Point{{OfCause, "", -1, cmp.Or(why.Cause, a.At.Scenario.Mechanic)}, {OfPatch, "", -1, why.Patch}} {
@@ -126,8 +126,8 @@ func (a *Account) explainReport() Explanation {
 	return e
 }
 
-// stepPoints returns the lines about the deciding step and the harm.
-func (f *Forecast) stepPoints(why Why) []Point {
+// explainDecisionAndHarm returns the lines about the deciding step and the harm.
+func (f *Forecast) explainDecisionAndHarm(why Why) []Point {
 	version := "With these versions" // their keys are for the terminal
 	if shipped, _ := compare.WithRole(f.Setup, engine.SetupShipped); f.Setup == shipped || isPatched(f.Setup) {
 		version = sentences.Capitalize(versionName(f.Setup))
@@ -161,7 +161,7 @@ func (a *Account) describePatch(why Why) string {
 	if text == "" && f.Marks.Acts >= 0 {
 		text = sentences.Sentence(f.ActsLine())
 	}
-	switch isBroken := f.firstBreak(f.ruleIndex(why.Rule)) >= 0; {
+	switch isBroken := f.firstViolationStep(f.ruleIndex(why.Rule)) >= 0; {
 	case isBroken && text != "":
 		return text + " This run breaks the rule with the patch."
 	case isBroken:
@@ -173,7 +173,7 @@ func (a *Account) describePatch(why Why) string {
 // EscapeLink returns the address of an order without harm, at the step where it leaves the run, and
 // false if none is known.
 func (a *Account) EscapeLink() (address.Address, bool) {
-	e := a.withDecisions().Forecast.Escape
+	e := a.ensureDecidedSteps().Forecast.Escape
 	if e.Schedule == nil {
 		return address.Address{}, false
 	}

@@ -7,27 +7,27 @@ import (
 	"interleave/engine"
 )
 
-// markFinding returns the trace with the checker's finding in each step, if there is a finding.
-func markFinding(setup engine.Setup, trace engine.Trace) engine.Trace {
+// traceWithCheckerFinding returns the trace with the checker's finding in each step, if there is a finding.
+func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trace {
 	if setup.Scenario().Finding == nil {
 		return trace
 	}
 	steps := make([]engine.Step, len(trace.Steps))
 	for n := range steps {
-		steps[n] = judgeStep(setup, trace, n)
+		steps[n] = stepWithCheckerFinding(setup, trace, n)
 	}
 	return engine.Trace{Machine: trace.Machine, Steps: steps}
 }
 
-// judgeStep returns step n with the checker's finding about a state graph as a rule. The rule is
+// stepWithCheckerFinding returns step n with the checker's finding about a state graph as a rule. The rule is
 // broken where the checker said so. Elsewhere it is unknown, because a graph cannot evaluate it.
-func judgeStep(setup engine.Setup, trace engine.Trace, n int) engine.Step {
+func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engine.Step {
 	step, finding := trace.Steps[n], setup.Scenario().Finding
 	if finding == nil {
 		return step
 	}
 	rule := engine.Verdict{Property: cmp.Or(finding.Property, "finding"), Title: finding.Rule, Kind: engine.KindAlways, Outcome: engine.Unknown}
-	if findingApplies(setup, trace, n) {
+	if checkerFindingApplies(setup, trace, n) {
 		rule.Outcome, rule.Reason = engine.Broken, finding.Reason
 	}
 	isFinding := func(v engine.Verdict) bool { return v.Property == finding.Property }
@@ -35,8 +35,8 @@ func judgeStep(setup engine.Setup, trace engine.Trace, n int) engine.Step {
 	return step
 }
 
-// findingApplies reports whether the checker's finding is about step n of a trace.
-func findingApplies(setup engine.Setup, trace engine.Trace, n int) bool {
+// checkerFindingApplies reports whether the checker's finding is about step n of a trace.
+func checkerFindingApplies(setup engine.Setup, trace engine.Trace, n int) bool {
 	property := setup.Scenario().Finding.Property
 	if property == "" {
 		return n == trace.Len() && isCounterexample(setup, trace)

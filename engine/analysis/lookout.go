@@ -35,8 +35,8 @@ type Sighting struct {
 	labels  map[engine.Event]Label
 }
 
-func (f *Forecast) lookoutAt(step int, hasWay bool) Lookout {
-	met := f.ruleSets().metAtEachStep(f.Trace.Steps[:step+1])[step]
+func (f *Forecast) outlookQueryAt(step int, hasWay bool) Lookout {
+	met := f.ruleMasks().metRulesPerStep(f.Trace.Steps[:step+1])[step]
 	return Lookout{f.Setup, node{f.Trace.Steps[step].State, met}, hasWay}
 }
 
@@ -54,20 +54,20 @@ func (l Lookout) Search(ctx context.Context) (*Sighting, error) {
 }
 
 func (l Lookout) search(ctx context.Context) *Sighting {
-	f := newBareForecast(l.setup, replayUncached(l.setup, nil))
+	f := newForecastWithoutTail(l.setup, replayUncached(l.setup, nil))
 	if len(f.roles) > maxRules {
 		return &Sighting{}
 	}
 	s := newSearch(ctx, f, maxLabelStates)
 	q := explore.HarmQuery{From: l.from.state, MaxStates: maxOutlookStates, UsedUp: f.usedUpBudget, HasWay: l.hasWay}
 	for i := range f.roles {
-		if (s.harmful|s.needed&^l.from.met)&(1<<i) != 0 {
+		if (s.harmful|s.progress&^l.from.met)&(1<<i) != 0 {
 			q.Rules = append(q.Rules, i)
 		}
 	}
 	stored, _ := verdicts.Find(l.setup)
 	if !l.hasWay {
-		if q.Guides = f.guideRuns(stored); !f.isProvenSafe(stored) {
+		if q.Guides = f.likelyHarmfulRuns(stored); !f.isProvenSafe(stored) {
 			q.Runs = maxOutlookRuns
 		}
 		// A patch usually leaves no harm to find, and each step would pay for the last search in vain.
@@ -81,7 +81,7 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 		seen.isSafe = found.IsSafe || f.isProvenSafe(stored)
 		return seen
 	}
-	seen.labels = s.labelEvents(l.from, found.SafeAfter, l.setup.Rejected() == "")
+	seen.labels = s.labelNextEvents(l.from, found.SafeAfter, l.setup.Rejected() == "")
 	return seen
 }
 
@@ -97,9 +97,9 @@ func (f *Forecast) isProvenSafe(stored explore.Result) bool {
 	return stored.Complete && !f.Setup.Scenario().Draft
 }
 
-// guideRuns returns runs that are likely to do harm in the setup: its stored counterexamples, the
+// likelyHarmfulRuns returns runs that are likely to do harm in the setup: its stored counterexamples, the
 // report's run, and presets with the same setup.
-func (f *Forecast) guideRuns(stored explore.Result) (all []engine.Schedule) {
+func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedule) {
 	s := f.Setup.Scenario()
 	for i, a := range stored.Answers {
 		if f.roles[i] >= harmful && a.Found() {
@@ -114,21 +114,21 @@ func (f *Forecast) guideRuns(stored explore.Result) (all []engine.Schedule) {
 	return all[:min(len(all), maxGuides)]
 }
 
-// labelEvents labels the events that can happen at a node from which harm is possible. safe has those
+// labelNextEvents labels the events that can happen at a node from which harm is possible. safe has those
 // after which it is not.
-func (s *search) labelEvents(from node, safe []int, mayEndWell bool) map[engine.Event]Label {
+func (s *search) labelNextEvents(from node, safe []int, mayEndWell bool) map[engine.Event]Label {
 	all := make([]int, len(s.events))
 	for i := range all {
 		all[i] = i
 	}
-	labels, isDecided := map[engine.Event]Label{}, s.fateOf(from, -1) == doomed
+	labels, isDecided := map[engine.Event]Label{}, s.checkHarmAvoidable(from, -1) == doomed
 	for _, m := range s.successors(from.state, all) {
-		to, failing, isHarmless := s.followMove(from, 0, m)
+		to, failing, isHarmless := s.applyMove(from, 0, m)
 		switch event := s.events[m.event].Event; {
 		case !isHarmless || s.isStuck(to, failing):
 			labels[event] = DoesHarm
 		case !slices.Contains(safe, m.event):
-			if !isDecided && s.fateOf(to, m.event) == doomed {
+			if !isDecided && s.checkHarmAvoidable(to, m.event) == doomed {
 				labels[event] = DecidesHarm
 			}
 		case mayEndWell && s.tailOutcome(detour{to, failing, []move{m}}) == Well:
@@ -142,5 +142,5 @@ func (s *search) labelEvents(from node, safe []int, mayEndWell bool) map[engine.
 
 // isStuck reports whether the system rests at a node, and is to blame for a progress rule that it misses.
 func (s *search) isStuck(n node, failing uint64) bool {
-	return failing&s.needed&^n.met != 0 && len(s.successors(n.state, s.order.After(-1))) == 0 && s.budget(n.state) == ""
+	return failing&s.progress&^n.met != 0 && len(s.successors(n.state, s.order.After(-1))) == 0 && s.usedUpBudget(n.state) == ""
 }

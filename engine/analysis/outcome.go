@@ -57,12 +57,12 @@ type Forecast struct {
 	IsPending bool
 	Escape    Escape // set by Search
 
-	declared engine.Ending
-	roles    []ruleRole // of the rules, in the order of the verdicts
-	steps    []stepState
-	repeats  int    // the first step of the loop, if Stop is InLoop and the trace has all of it
-	usedUp   string // if Stop is OutOfBudget
-	acts     string
+	declared  engine.Ending
+	roles     []ruleRole // of the rules, in the order of the verdicts
+	steps     []stepState
+	loopStart int    // the first step of the loop, if Stop is InLoop and the trace has all of it
+	usedUp    string // if Stop is OutOfBudget
+	actsLine  string
 	// decisions has the deciding step of each rule that does harm, by its position. Search sets it.
 	decisions map[int]decision
 }
@@ -88,10 +88,10 @@ const (
 
 // A stepState is what a forecast knows about one step.
 type stepState struct {
-	outcome Outcome
-	fate    fate
-	harm    int    // the step that began the latest harm, or -1
-	certain uint64 // if it is doomed: the rules that every order breaks with its first harm
+	outcome   Outcome
+	fate      fate
+	harm      int    // the step that began the latest harm, or -1
+	mustBreak uint64 // if it is doomed: the rules that every order breaks with its first harm
 }
 
 // Predict replays a schedule and its tail, and judges each step as far as that needs no search.
@@ -104,11 +104,11 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 		replay = replayUncached
 	}
 	f := newForecast(setup, replay(setup, schedule), schedule)
-	f.markUnfit(replay)
+	f.markFirstImpossibleStep(replay)
 	f.markFirstDifference(replay)
-	f.markAgreement()
+	f.markReplicaAgreement()
 	f.setEndOutcome()
-	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isKnown() })
+	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
 	return f
 }
 
@@ -127,20 +127,20 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 
 // newForecast adds the tail to a run and judges its steps, without a look at other versions.
 func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule) *Forecast {
-	f := newBareForecast(setup, own)
+	f := newForecastWithoutTail(setup, own)
 	f.addTail(own, schedule)
 	f.judgeSteps()
 	return f
 }
 
-// newBareForecast returns a forecast that has the roles of its rules, but no tail and no outcomes.
-func newBareForecast(setup engine.Setup, own engine.Trace) *Forecast {
+// newForecastWithoutTail returns a forecast that has the roles of its rules, but no tail and no outcomes.
+func newForecastWithoutTail(setup engine.Setup, own engine.Trace) *Forecast {
 	f := &Forecast{Setup: setup, Trace: own, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1}}
 	if declare := setup.Scenario().Ending; declare != nil {
 		f.declared = resultOrZero(func() engine.Ending { return declare(setup) })
 	}
 	for _, v := range own.Steps[0].Verdicts {
-		f.roles = append(f.roles, f.roleOf(v))
+		f.roles = append(f.roles, f.classifyRule(v))
 	}
 	return f
 }
@@ -158,13 +158,13 @@ func resultOrZero[T any](call func() T) (result T) {
 	return result
 }
 
-func (f *Forecast) roleOf(v engine.Verdict) ruleRole {
+func (f *Forecast) classifyRule(v engine.Verdict) ruleRole {
 	switch {
 	case v.Unpromised || v.Kind == engine.KindReachable:
 		return ignored
 	case v.Kind == engine.KindEventually:
 		return progress
-	case f.ruleEnding(v.Property).IsCause:
+	case f.ruleDeclaration(v.Property).IsCause:
 		return cause
 	}
 	return harmful
@@ -176,8 +176,8 @@ func (f *Forecast) IsCause(rule string) bool {
 	return i >= 0 && f.roles[i] == cause
 }
 
-// ruleEnding returns what the scenario declares about a rule.
-func (f *Forecast) ruleEnding(name string) engine.RuleEnding {
+// ruleDeclaration returns what the scenario declares about a rule.
+func (f *Forecast) ruleDeclaration(name string) engine.RuleEnding {
 	for _, r := range f.declared.Rules {
 		if r.Name == name {
 			return r
@@ -191,8 +191,8 @@ func (f *Forecast) isBroken(step, i int) bool {
 	return step >= 0 && f.Trace.Steps[step].Verdicts[i].Outcome == engine.Broken
 }
 
-// firstBreak returns the first step that breaks rule i, or -1.
-func (f *Forecast) firstBreak(i int) int {
+// firstViolationStep returns the first step that breaks rule i, or -1.
+func (f *Forecast) firstViolationStep(i int) int {
 	for step := 0; i >= 0 && step <= f.Trace.Len(); step++ {
 		if f.isBroken(step, i) {
 			return step
@@ -232,7 +232,7 @@ func (f *Forecast) judgeSteps() {
 		case doesHarm && now.outcome != Harm:
 			now.outcome, now.harm = Harm, n
 			setIfUnset(&f.Marks.Harm, n)
-		case now.outcome == Harm && !doesHarm && f.isRestored(n, now.harm, hasHarm):
+		case now.outcome == Harm && !doesHarm && f.isDataRestored(n, now.harm, hasHarm):
 			now.outcome = Healed
 			setIfUnset(&f.Marks.Healed, n)
 		case now.harm >= 0:
@@ -248,7 +248,7 @@ func (f *Forecast) judgeSteps() {
 		f.steps[f.Trace.Len()].fate = safe
 	}
 	for n := f.Trace.Len() - 1; n >= 0; n-- {
-		f.steps[n].fate = f.inheritedFate(n)
+		f.steps[n].fate = f.fateFromNextStep(n)
 	}
 }
 
@@ -258,15 +258,15 @@ func setIfUnset(mark *int, step int) {
 	}
 }
 
-func (f *Forecast) isRestored(step, harm int, hasHarm bool) bool {
+func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
 	if f.declared.IsRestored == nil {
 		return !hasHarm
 	}
 	return resultOrZero(func() bool { return f.declared.IsRestored(f.momentAt(step, harm)) })
 }
 
-// inheritedFate returns what the fate of the next step shows about a step.
-func (f *Forecast) inheritedFate(step int) fate {
+// fateFromNextStep returns what the fate of the next step shows about a step.
+func (f *Forecast) fateFromNextStep(step int) fate {
 	next, fate := &f.Trace.Steps[step+1], f.steps[step+1].fate
 	switch {
 	case !next.Happened():
@@ -292,14 +292,14 @@ func (f *Forecast) setEndOutcome() {
 	}
 }
 
-func (s stepState) isKnown() bool { return s.outcome == Harm || s.fate != unknown }
+func (s stepState) isOutcomeFinal() bool { return s.outcome == Harm || s.fate != unknown }
 
 // At returns the outcome of a step of the run or of its tail.
 func (f *Forecast) At(step int) Outcome { return f.steps[step].outcome }
 
 // IsKnown reports whether the outcome of a step is final. If not, the step may be decided: the
 // search is pending, or has reached its bound.
-func (f *Forecast) IsKnown(step int) bool { return f.steps[step].isKnown() }
+func (f *Forecast) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
 
 // Sign returns the symbol of a step. A step is good only where the system has come to rest.
 func (f *Forecast) Sign(step int) Sign {
@@ -310,14 +310,14 @@ func (f *Forecast) Sign(step int) Sign {
 		return NoSign
 	case outcome != Well:
 		return Warning
-	case step > 0 && step == f.Trace.Len() && f.isFinished() && f.Setup.Rejected() == "":
+	case step > 0 && step == f.Trace.Len() && f.isTailComplete() && f.Setup.Rejected() == "":
 		return Good
 	}
 	return NoSign
 }
 
-// isFinished reports whether the tail shows all that happens.
-func (f *Forecast) isFinished() bool { return f.Stop == AtRest || f.Stop == InLoop }
+// isTailComplete reports whether the tail shows all that happens.
+func (f *Forecast) isTailComplete() bool { return f.Stop == AtRest || f.Stop == InLoop }
 
 // isHarmless reports whether the run and its tail do no harm.
 func (f *Forecast) isHarmless() bool { return f.Marks.Harm < 0 && f.End != Unfit }

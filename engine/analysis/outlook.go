@@ -73,27 +73,27 @@ func (a *Account) Outlook() *Outlook {
 func (a *Account) findOutlook() *Outlook {
 	step := a.shownStep()
 	if a.Forecast.steps[step].harm >= 0 {
-		if a.withDecisions().Forecast.At(step) != Decided {
+		if a.ensureDecidedSteps().Forecast.At(step) != Decided {
 			return &Outlook{Harm: HarmDone}
 		}
-		return a.Forecast.riskOutlook(step, a.Forecast.tailPathToHarm(step), nil) // the data is right again, but not for long
+		return a.Forecast.harmPossibleOutlook(step, a.Forecast.tailPathToHarm(step), nil) // the data is right again, but not for long
 	}
 	f := a.Forecast
 	own := f.ownPathToHarm(step)
-	seen := a.source.LookAhead(f.lookoutAt(step, own.events != nil && f.Marks.Harm <= f.Own))
+	seen := a.source.LookAhead(f.outlookQueryAt(step, own.events != nil && f.Marks.Harm <= f.Own))
 	switch {
 	case seen == nil:
 		return &Outlook{Harm: HarmUnknown, IsPending: true, Text: lookingAhead}
 	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events) || f.roles[seen.way.rule] == progress):
 		// A shorter way to get stuck has no count to show, and often only adds a fault.
 		own.isShortest = seen.way.isShortest && len(own.events) == len(seen.way.events)
-		return f.riskOutlook(step, own, seen.labels)
+		return f.harmPossibleOutlook(step, own, seen.labels)
 	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
-		return f.riskOutlook(step, seen.way, seen.labels)
+		return f.harmPossibleOutlook(step, seen.way, seen.labels)
 	case seen.isSafe:
 		return f.safeOutlook()
 	case seen.failure != nil:
-		return &Outlook{Harm: HarmUnknown, Text: "In some order from here, the model fails", Failure: f.failureFromStep(*seen.failure, step)}
+		return &Outlook{Harm: HarmUnknown, Text: "In some order from here, the model fails", Failure: f.failureWithFullPath(*seen.failure, step)}
 	case seen.runs > 0 && seen.way.events == nil:
 		return &Outlook{Harm: HarmUnknown, Text: "No harm so far, and none in " + explore.Number(seen.runs) + " random runs from here"}
 	}
@@ -117,20 +117,20 @@ func (f *Forecast) ownPathToHarm(step int) harmPath {
 }
 
 func (f *Forecast) pathBetween(step, harm int) harmPath {
-	w := harmPath{events: engine.Schedule{}, rule: f.ruleIndex(f.harmRule(harm))}
+	path := harmPath{events: engine.Schedule{}, rule: f.ruleIndex(f.brokenHarmRule(harm))}
 	for n := step + 1; n <= harm; n++ {
 		if f.Trace.Steps[n].Happened() {
-			w.events = append(w.events, f.Schedule[n-1])
+			path.events = append(path.events, f.Schedule[n-1])
 		}
 	}
-	return w
+	return path
 }
 
 // tailPathToHarm returns the tail of a decided step, up to its harm.
 func (f *Forecast) tailPathToHarm(step int) harmPath {
 	alone := f.forecastFrom(step)
-	if alone.repeats > 0 { // the harm may come with the next round
-		again := slices.Concat(alone.Schedule, alone.Schedule[alone.repeats-1:])
+	if alone.loopStart > 0 { // the harm may come with the next round
+		again := slices.Concat(alone.Schedule, alone.Schedule[alone.loopStart-1:])
 		alone = newForecast(f.Setup, engine.Replay(f.Trace.Machine, again), again)
 	}
 	for n := step + 1; n <= alone.Trace.Len(); n++ {
@@ -138,11 +138,11 @@ func (f *Forecast) tailPathToHarm(step int) harmPath {
 			return alone.pathBetween(step, n)
 		}
 	}
-	return harmPath{events: engine.Schedule{}, rule: f.ruleIndex(alone.harmRule(alone.Trace.Len()))}
+	return harmPath{events: engine.Schedule{}, rule: f.ruleIndex(alone.brokenHarmRule(alone.Trace.Len()))}
 }
 
-// failureFromStep returns the failure of a search from a step, with the events that lead there.
-func (f *Forecast) failureFromStep(failure engine.Failure, step int) *engine.Failure {
+// failureWithFullPath returns the failure of a search from a step, with the events that lead there.
+func (f *Forecast) failureWithFullPath(failure engine.Failure, step int) *engine.Failure {
 	var codes []string
 	for n := 1; n <= step; n++ {
 		codes = append(codes, f.Trace.Event(n).Code)
@@ -152,32 +152,32 @@ func (f *Forecast) failureFromStep(failure engine.Failure, step int) *engine.Fai
 
 func (f *Forecast) safeOutlook() *Outlook {
 	o := &Outlook{Harm: HarmImpossible, Text: "No order does harm from here"}
-	if f.End == Well && f.isFinished() && f.Setup.Rejected() == "" {
+	if f.End == Well && f.isTailComplete() && f.Setup.Rejected() == "" {
 		o.Sign = Good
 	}
 	return o
 }
 
-// riskOutlook returns the outlook of a step from which w leads to harm.
-func (f *Forecast) riskOutlook(step int, w harmPath, labels map[engine.Event]Label) *Outlook {
-	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: w.events, IsShortest: w.isShortest, Labels: labels}
+// harmPossibleOutlook returns the outlook of a step from which w leads to harm.
+func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engine.Event]Label) *Outlook {
+	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: path.events, IsShortest: path.isShortest, Labels: labels}
 	var rule engine.Verdict
-	if w.rule >= 0 {
-		rule = f.Trace.Steps[step].Verdicts[w.rule]
+	if path.rule >= 0 {
+		rule = f.Trace.Steps[step].Verdicts[path.rule]
 	}
 	o.Rule, o.IsStuck = rule.Property, rule.Kind != engine.KindAlways
-	risk, steps := f.ruleEnding(rule.Property).Risk, sentences.Count(len(w.events), "step", "steps")
+	risk, steps := f.ruleDeclaration(rule.Property).Risk, sentences.Count(len(path.events), "step", "steps")
 	switch {
 	case o.IsStuck:
 		o.Text = cmp.Or(risk, "the system can get stuck")
-	case w.isShortest || len(w.events) == 1:
+	case path.isShortest || len(path.events) == 1:
 		o.Text = fmt.Sprintf("%s, %s from here", cmp.Or(risk, defaultRiskText(rule)), steps)
 	default:
 		o.Text = fmt.Sprintf("%s within %s", cmp.Or(risk, defaultRiskText(rule)), steps)
 	}
 	o.Text = sentences.Capitalize(o.Text)
-	if len(w.events) > 0 {
-		o.Labels = labelFirstEvent(labels, w.events)
+	if len(path.events) > 0 {
+		o.Labels = labelFirstEvent(labels, path.events)
 	}
 	return o
 }

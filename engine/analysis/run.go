@@ -27,7 +27,7 @@ type Run struct {
 	Second *Run         // the other run of an address that compares two, or nil
 
 	raw         engine.Trace // as the machine alone judges it
-	headline    string       // the property that the address's preset is about
+	presetRule  string       // the property that the address's preset is about
 	replay      Replayer
 	firstBroken int // the first step with a violation, or -1
 }
@@ -48,12 +48,12 @@ func ReplayWith(replay Replayer, a address.Address) *Run {
 	base := &Run{replay: replay}
 	for _, p := range a.Scenario.Presets {
 		if p.Name == a.Preset {
-			base.headline = p.Headline
+			base.presetRule = p.Headline
 		}
 	}
-	r := base.judgedRun(a.Setup, replay(a.Setup, a.Schedule))
+	r := base.newRunFromTrace(a.Setup, replay(a.Setup, a.Schedule))
 	if a.Compares() {
-		r.Second = base.judgedRun(a.Second, replay(a.Second, a.Schedule))
+		r.Second = base.newRunFromTrace(a.Second, replay(a.Second, a.Schedule))
 	}
 	return r
 }
@@ -67,18 +67,18 @@ func (r *Run) Variant(setup engine.Setup, schedule engine.Schedule) *Run {
 	if slices.ContainsFunc(r.Violations(r.Trace.Len()), isLiveness) {
 		trace, _ = Continue(trace)
 	}
-	return r.judgedRun(setup, trace)
+	return r.newRunFromTrace(setup, trace)
 }
 
 // Peek returns the step to which an event would lead after step n, judged as the end of a run.
 func (r *Run) Peek(n int, event engine.Event) engine.Step {
 	prefix := engine.Trace{Machine: r.raw.Machine, Steps: r.raw.Steps[:n+1]}
-	return judgeStep(r.Setup, prefix.Further(engine.Schedule{event}).Ended(), n+1)
+	return stepWithCheckerFinding(r.Setup, prefix.Further(engine.Schedule{event}).Ended(), n+1)
 }
 
-// judgedRun returns a trace as a run with r's preset and replayer. No event will be added to the
+// newRunFromTrace returns a trace as a run with r's preset and replayer. No event will be added to the
 // trace.
-func (r *Run) judgedRun(setup engine.Setup, trace engine.Trace) *Run {
-	judged := markFinding(setup, trace.Ended())
-	return &Run{Setup: setup, Trace: judged, raw: trace, headline: r.headline, replay: r.replay, firstBroken: compare.Breaks(judged, "")}
+func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
+	judged := traceWithCheckerFinding(setup, trace.Ended())
+	return &Run{Setup: setup, Trace: judged, raw: trace, presetRule: r.presetRule, replay: r.replay, firstBroken: compare.Breaks(judged, "")}
 }

@@ -27,11 +27,11 @@ func Replaying() Source { return replayingSource{} }
 
 type replayingSource struct{}
 
-func (replayingSource) Replay(u engine.Setup, s engine.Schedule) engine.Trace {
-	return replayUncached(u, s)
+func (replayingSource) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
+	return replayUncached(setup, schedule)
 }
-func (replayingSource) Predict(u engine.Setup, s engine.Schedule) *Forecast {
-	return Predict(nil, u, s)
+func (replayingSource) Predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
+	return Predict(nil, setup, schedule)
 }
 func (replayingSource) Decide(f *Forecast) *Forecast { return f }
 func (replayingSource) LookAhead(Lookout) *Sighting  { return nil }

@@ -87,7 +87,7 @@ func (r *Run) ViolationAt(step int) (Violation, bool) {
 	if len(broken) == 0 {
 		return Violation{}, false
 	}
-	i := slices.IndexFunc(broken, func(v engine.Verdict) bool { return v.Property == r.headline })
+	i := slices.IndexFunc(broken, func(v engine.Verdict) bool { return v.Property == r.presetRule })
 	return Violation{broken[max(0, i)], step}, true
 }
 
@@ -102,7 +102,7 @@ func (r *Run) FirstViolation() (Violation, bool) {
 // MainViolation returns the earliest violation of the rule that the preset is about, or else the
 // earliest of any rule.
 func (r *Run) MainViolation() (Violation, bool) {
-	if step := compare.Breaks(r.Trace, r.headline); step >= 0 {
+	if step := compare.Breaks(r.Trace, r.presetRule); step >= 0 {
 		return r.ViolationAt(step)
 	}
 	return r.FirstViolation()

@@ -43,7 +43,7 @@ func newWalker(m engine.Machine) *walker {
 // itself. settled is -1 if that does not happen within the bound of a tail.
 func Continue(trace engine.Trace) (continued engine.Trace, settled int) {
 	w := newWalker(trace.Machine)
-	tail, stop, loop := w.extendFairly(w.fairSuffix(trace.Steps))
+	tail, stop, loop := w.extendFairly(w.trailingFairMoves(trace.Steps))
 	if continued = trace.Further(w.toSchedule(tail)); stop == AtBound {
 		return continued, -1
 	}
@@ -79,8 +79,8 @@ func (w *walker) successors(state engine.State, events []int) (all []move) {
 	return all
 }
 
-// fairSuffix returns the moves since the last event that is not fair, which comes first.
-func (w *walker) fairSuffix(steps []engine.Step) []move {
+// trailingFairMoves returns the moves since the last event that is not fair, which comes first.
+func (w *walker) trailingFairMoves(steps []engine.Step) []move {
 	var path []move
 	for n := len(steps) - 1; n >= 0; n-- {
 		if s := &steps[n]; s.Happened() {
@@ -138,7 +138,7 @@ func (w *walker) loopLength(path, enabled []move) int {
 // panics, there is no tail.
 func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
 	if engine.Contain(func() { f.walkTail(own, schedule) }) != nil {
-		f.Trace, f.Schedule, f.Stop, f.repeats = own, slices.Clip(schedule), ModelFailed, 0
+		f.Trace, f.Schedule, f.Stop, f.loopStart = own, slices.Clip(schedule), ModelFailed, 0
 	}
 }
 
@@ -146,7 +146,7 @@ func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
 // fault and its undoing do not count as an endless loop.
 func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
-	tail, stop, loop := w.extendFairly(w.fairSuffix(own.Steps))
+	tail, stop, loop := w.extendFairly(w.trailingFairMoves(own.Steps))
 	whole := own
 	if f.Schedule, f.Stop = slices.Clip(schedule), stop; len(tail) > 0 {
 		f.Schedule = slices.Clip(append(f.Schedule, w.toSchedule(tail)...))
@@ -156,12 +156,12 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 		f.Trace = whole.Ended()
 	}
 	if loop > 0 {
-		f.repeats = loopStart(whole, loop)
+		f.loopStart = loopStart(whole, loop)
 	}
-	if !f.missesProgress() {
+	if !f.violatesLiveness() {
 		f.cutHarmlessLoop()
 	} else if f.usedUp = f.usedUpBudget(whole.Steps[whole.Len()].State); f.usedUp != "" {
-		f.Trace, f.Stop, f.repeats = whole, OutOfBudget, 0
+		f.Trace, f.Stop, f.loopStart = whole, OutOfBudget, 0
 	}
 }
 
@@ -175,19 +175,19 @@ func (f *Forecast) usedUpBudget(state engine.State) string {
 
 // cutHarmlessLoop ends a harmless loop where the scenario wants to leave it.
 func (f *Forecast) cutHarmlessLoop() {
-	if f.repeats == 0 || f.declared.IsRestingPlace == nil || f.loopDoesHarm() {
+	if f.loopStart == 0 || f.declared.IsRestingPlace == nil || f.loopDoesHarm() {
 		return
 	}
-	for n := max(f.Own, f.repeats-1); n <= f.Trace.Len(); n++ {
+	for n := max(f.Own, f.loopStart-1); n <= f.Trace.Len(); n++ {
 		if f.declared.IsRestingPlace(f.Trace.Steps[n].State) {
-			f.Trace.Steps, f.Schedule, f.repeats = f.Trace.Steps[:n+1:n+1], f.Schedule[:n:n], 0
+			f.Trace.Steps, f.Schedule, f.loopStart = f.Trace.Steps[:n+1:n+1], f.Schedule[:n:n], 0
 			return
 		}
 	}
 }
 
-// missesProgress reports whether the trace is over without meeting a progress rule.
-func (f *Forecast) missesProgress() bool {
+// violatesLiveness reports whether the trace is over without meeting a progress rule.
+func (f *Forecast) violatesLiveness() bool {
 	for i, r := range f.roles {
 		if r == progress && f.isBroken(f.Trace.Len(), i) {
 			return true
@@ -198,7 +198,7 @@ func (f *Forecast) missesProgress() bool {
 
 // loopDoesHarm reports whether each round of the final loop does harm again.
 func (f *Forecast) loopDoesHarm() bool {
-	for n := f.repeats; n > 0 && n <= f.Trace.Len(); n++ {
+	for n := f.loopStart; n > 0 && n <= f.Trace.Len(); n++ {
 		if f.doesHarm(n) {
 			return true
 		}
@@ -208,5 +208,5 @@ func (f *Forecast) loopDoesHarm() bool {
 
 // endsHarmlessly reports whether the system can stay where the tail ends, without further harm.
 func (f *Forecast) endsHarmlessly() bool {
-	return f.Stop == OutOfBudget || f.isFinished() && !f.missesProgress() && !f.loopDoesHarm()
+	return f.Stop == OutOfBudget || f.isTailComplete() && !f.violatesLiveness() && !f.loopDoesHarm()
 }

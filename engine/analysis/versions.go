@@ -61,8 +61,8 @@ func otherVersions(setup engine.Setup) []engine.Setup {
 	return all
 }
 
-// markUnfit finds the first step that no version takes. From there on no step is well.
-func (f *Forecast) markUnfit(replay Replayer) {
+// markFirstImpossibleStep finds the first step that no version takes. From there on no step is well.
+func (f *Forecast) markFirstImpossibleStep(replay Replayer) {
 	var skipped []int
 	for n := 1; n <= f.Own; n++ {
 		if !f.Trace.Steps[n].Happened() {
@@ -109,8 +109,8 @@ func (f *Forecast) markFirstDifference(replay Replayer) {
 	}
 	_ = engine.Contain(func() { // the ending of the shipped version reports its failure
 		shipped := replay(setup, f.Schedule)
-		for n := 1; n <= f.Trace.Len() && f.acts == ""; n++ {
-			if f.acts = f.describeDifference(n, shipped); f.acts != "" {
+		for n := 1; n <= f.Trace.Len() && f.actsLine == ""; n++ {
+			if f.actsLine = f.describeDifference(n, shipped); f.actsLine != "" {
 				f.Marks.Acts = n
 			}
 		}
@@ -135,8 +135,8 @@ func (f *Forecast) describeDifference(step int, shipped engine.Trace) string {
 	return f.Trace.Words(step).Sentence + ", with another result than as shipped"
 }
 
-// markAgreement finds the step from which the replicas agree again.
-func (f *Forecast) markAgreement() {
+// markReplicaAgreement finds the step from which the replicas agree again.
+func (f *Forecast) markReplicaAgreement() {
 	if !f.Trace.ComparesReplicas() || f.At(f.Trace.Len()) == Harm {
 		return
 	}
@@ -177,14 +177,14 @@ func nearestPreset(setup engine.Setup, accepts func(engine.Preset) bool) string 
 	return nearest
 }
 
-// knownLimit returns the preset of the known limit that a harm is a case of, or "".
-func (f *Forecast) knownLimit(at engine.Moment) string {
+// knownLimitPreset returns the preset of the known limit that a harm is a case of, or "".
+func (f *Forecast) knownLimitPreset(at engine.Moment) string {
 	accepts := func(p engine.Preset) bool {
 		i := f.ruleIndex(p.Headline)
 		return i >= 0 && (f.isBroken(at.Harm, i) || f.isBroken(f.Trace.Len(), i))
 	}
 	if f.declared.Limit != nil {
-		name := declaredText(f.declared.Limit, at)
+		name := callScenarioText(f.declared.Limit, at)
 		accepts = func(p engine.Preset) bool { return p.Name == name }
 	}
 	return nearestPreset(f.Setup, func(p engine.Preset) bool { return p.IsLimit() && accepts(p) })

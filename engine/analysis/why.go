@@ -22,13 +22,13 @@ type Why struct {
 	MayBeEarlier bool
 }
 
-// mainRule returns the rule of the first harm, or else the first broken rule about a cause, or "".
-func (f *Forecast) mainRule() string {
+// mainBrokenRule returns the rule of the first harm, or else the first broken rule about a cause, or "".
+func (f *Forecast) mainBrokenRule() string {
 	switch {
 	case f.Marks.Harm >= 0:
-		return f.harmRule(f.Marks.Harm)
+		return f.brokenHarmRule(f.Marks.Harm)
 	case f.Marks.Dormant >= 0:
-		return f.causeRule(f.Marks.Dormant)
+		return f.brokenCauseRule(f.Marks.Dormant)
 	}
 	return ""
 }
@@ -37,29 +37,29 @@ func (f *Forecast) mainRule() string {
 // to come, or else a broken rule about a cause. It is "" if the run breaks none.
 func (f *Forecast) RuleAt(step int) string {
 	if harm := f.steps[step].harm; harm >= 0 {
-		return f.harmRule(f.worstHarmStep(harm, step))
+		return f.brokenHarmRule(f.worstHarmStep(harm, step))
 	}
-	return f.mainRule()
+	return f.mainBrokenRule()
 }
 
 // Why explains a rule. It is the zero value with the steps -1 if the run and its tail keep the rule.
 func (f *Forecast) Why(rule string) Why {
 	why, i := Why{Deciding: -1, HarmStep: -1}, f.ruleIndex(rule)
-	step := f.firstBreak(i)
+	step := f.firstViolationStep(i)
 	if step < 0 || f.roles[i] == ignored {
 		return why
 	}
-	declared := f.ruleEnding(rule)
+	declared := f.ruleDeclaration(rule)
 	at := engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts}
 	v := f.verdictAt(at)
 	why.Rule, why.Title, why.Deciding = rule, v.Title, step
-	why.Cause, why.Patch, why.Harm = declaredText(declared.Cause, at), declaredText(declared.Patch, at), declaredText(declared.Effect, at)
+	why.Cause, why.Patch, why.Harm = callScenarioText(declared.Cause, at), callScenarioText(declared.Patch, at), callScenarioText(declared.Effect, at)
 	if f.roles[i] == cause {
 		why.Harm = cmp.Or(why.Harm, "This alone harms nobody.")
 	} else {
 		why.HarmStep = step
 		if why.Harm == "" {
-			why.Harm = sentences.Headline(v.Reason, v.Title) + resultOrZero(func() string { return f.missingEventText(i) })
+			why.Harm = sentences.Headline(v.Reason, v.Title) + resultOrZero(func() string { return f.describeUnblockingEvent(i) })
 		}
 		if d, ok := f.decisions[i]; ok {
 			why.Deciding, why.MayBeEarlier = d.step, d.mayBeEarlier
@@ -71,14 +71,14 @@ func (f *Forecast) Why(rule string) Why {
 	case at.Step == 0:
 		why.Held = "before any event: left alone, no order keeps this rule"
 	default:
-		why.Held = cmp.Or(declaredText(declared.Held, at), "when "+sentences.Uncapitalize(f.Headline(at.Step)))
+		why.Held = cmp.Or(callScenarioText(declared.Held, at), "when "+sentences.Uncapitalize(f.Headline(at.Step)))
 	}
 	return why
 }
 
-// missingEventText names an event after which the system would meet the progress rule i that it
+// describeUnblockingEvent names an event after which the system would meet the progress rule i that it
 // misses. It returns a sentence with a space before it, or "".
-func (f *Forecast) missingEventText(i int) string {
+func (f *Forecast) describeUnblockingEvent(i int) string {
 	if f.roles[i] != progress || i >= maxRules {
 		return ""
 	}

@@ -10,9 +10,9 @@ import (
 	"interleave/engine/sentences"
 )
 
-// declaredText returns the result of an optional function of the scenario, or "" if it is nil or
+// callScenarioText returns the result of an optional function of the scenario, or "" if it is nil or
 // panics.
-func declaredText(words func(engine.Moment) string, at engine.Moment) string {
+func callScenarioText(words func(engine.Moment) string, at engine.Moment) string {
 	if words == nil {
 		return ""
 	}
@@ -24,8 +24,8 @@ func (f *Forecast) ruleIndex(name string) int {
 	return slices.IndexFunc(f.Trace.Steps[0].Verdicts, func(v engine.Verdict) bool { return v.Property == name })
 }
 
-// firstRule returns the first rule that passes a test, in the scenario's order of importance, or "".
-func (f *Forecast) firstRule(passes func(i int) bool) string {
+// firstMatchingRule returns the first rule that passes a test, in the scenario's order of importance, or "".
+func (f *Forecast) firstMatchingRule(passes func(i int) bool) string {
 	for _, r := range f.declared.Rules {
 		if i := f.ruleIndex(r.Name); i >= 0 && passes(i) {
 			return r.Name
@@ -39,18 +39,18 @@ func (f *Forecast) firstRule(passes func(i int) bool) string {
 	return ""
 }
 
-// harmRule returns the name of a harm rule that is broken at a step. It prefers one that the step
+// brokenHarmRule returns the name of a harm rule that is broken at a step. It prefers one that the step
 // itself breaks.
-func (f *Forecast) harmRule(step int) string {
+func (f *Forecast) brokenHarmRule(step int) string {
 	isHarm := func(i int) bool { return f.roles[i] >= harmful && f.isBroken(step, i) }
-	return cmp.Or(f.firstRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstRule(isHarm))
+	return cmp.Or(f.firstMatchingRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstMatchingRule(isHarm))
 }
 
 // worstHarmStep returns the step that breaks the most important rule, among those from the
 // beginning of a harm up to a step or until it heals.
 func (f *Forecast) worstHarmStep(begin, last int) int {
 	rank := func(step int) int {
-		rule := f.harmRule(step)
+		rule := f.brokenHarmRule(step)
 		return slices.IndexFunc(f.declared.Rules, func(r engine.RuleEnding) bool { return r.Name == rule })
 	}
 	worst := begin
@@ -62,15 +62,15 @@ func (f *Forecast) worstHarmStep(begin, last int) int {
 	return worst
 }
 
-func (f *Forecast) causeRule(step int) string {
-	return f.firstRule(func(i int) bool { return f.roles[i] == cause && f.isBroken(step, i) })
+func (f *Forecast) brokenCauseRule(step int) string {
+	return f.firstMatchingRule(func(i int) bool { return f.roles[i] == cause && f.isBroken(step, i) })
 }
 
 // momentAt returns the [engine.Moment] of a step. harm is the step of the harm, or -1.
 func (f *Forecast) momentAt(step, harm int) engine.Moment {
 	at := engine.Moment{Trace: f.Trace, Step: step, Harm: harm, Acts: f.Marks.Acts}
 	if harm >= 0 {
-		at.Rule = f.harmRule(harm)
+		at.Rule = f.brokenHarmRule(harm)
 	}
 	return at
 }
@@ -78,7 +78,7 @@ func (f *Forecast) momentAt(step, harm int) engine.Moment {
 // dormantMoment returns a step at which a rule about a cause is broken.
 func (f *Forecast) dormantMoment(step int) engine.Moment {
 	at := f.momentAt(step, -1)
-	at.Rule = f.causeRule(step)
+	at.Rule = f.brokenCauseRule(step)
 	return at
 }
 
@@ -87,9 +87,9 @@ func (f *Forecast) verdictAt(at engine.Moment) engine.Verdict {
 	return at.Trace.Steps[at.Step].Verdicts[f.ruleIndex(at.Rule)]
 }
 
-// describeBroken returns a clause that says what is wrong at a moment.
-func (f *Forecast) describeBroken(at engine.Moment) string {
-	if words := declaredText(f.ruleEnding(at.Rule).Broken, at); words != "" {
+// describeViolation returns a clause that says what is wrong at a moment.
+func (f *Forecast) describeViolation(at engine.Moment) string {
+	if words := callScenarioText(f.ruleDeclaration(at.Rule).Broken, at); words != "" {
 		return words
 	}
 	v := f.verdictAt(at)
@@ -125,14 +125,14 @@ func (f *Forecast) Line(step int) string {
 	harm := f.steps[step].harm
 	switch f.At(step) {
 	case Harm:
-		return f.harmLine(step)
+		return f.describeHarmStep(step)
 	case Decided:
-		return f.decidedLine(step)
+		return f.describeDecidedStep(step)
 	case Healed:
 		at := f.momentAt(harm, harm)
-		return cmp.Or(declaredText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf("At step %d %s. That has healed.", harm, f.describeBroken(at)))
+		return cmp.Or(callScenarioText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf("At step %d %s. That has healed.", harm, f.describeViolation(at)))
 	case Dormant:
-		return sentences.Sentence(f.describeBroken(f.dormantMoment(step))) + " Nobody is harmed yet."
+		return sentences.Sentence(f.describeViolation(f.dormantMoment(step))) + " Nobody is harmed yet."
 	case Unfit:
 		n := f.Marks.Unfit
 		return fmt.Sprintf("%s. Step %d cannot happen: %s.", doesNotFit, n, f.Trace.Steps[n].Reason)
@@ -140,12 +140,12 @@ func (f *Forecast) Line(step int) string {
 	if step == f.Trace.Len() && f.Stop == OutOfBudget {
 		return f.StopLine() + "."
 	}
-	return cmp.Or(f.faultLoopLine(step), f.harmlessDifferenceText(step))
+	return cmp.Or(f.describeFaultLoop(step), f.harmlessDifferenceText(step))
 }
 
-// faultLoopLine explains a run that ends where it was before a fault. A checker takes that for an endless
+// describeFaultLoop explains a run that ends where it was before a fault. A checker takes that for an endless
 // loop, so its status is violated. The forecast leaves the system alone instead.
-func (f *Forecast) faultLoopLine(step int) string {
+func (f *Forecast) describeFaultLoop(step int) string {
 	if step != f.Own || step == f.Trace.Len() {
 		return ""
 	}
@@ -156,20 +156,20 @@ func (f *Forecast) faultLoopLine(step int) string {
 	return "The run is back in an earlier state. Only if it repeated that for ever would a rule about progress break."
 }
 
-func (f *Forecast) harmLine(step int) string {
+func (f *Forecast) describeHarmStep(step int) string {
 	if at := f.momentAt(step, step); at.Rule != "" {
 		v := f.verdictAt(at)
 		return sentences.Headline(v.Reason, v.Title)
 	}
 	harm := f.steps[step].harm
-	return fmt.Sprintf("Step %d did harm: %s.", harm, f.describeBroken(f.momentAt(harm, harm)))
+	return fmt.Sprintf("Step %d did harm: %s.", harm, f.describeViolation(f.momentAt(harm, harm)))
 }
 
-func (f *Forecast) decidedLine(step int) string {
+func (f *Forecast) describeDecidedStep(step int) string {
 	at, threat := f.comingHarmMoment(step), "every order of events does harm"
 	if at.Rule != "" {
-		words := cmp.Or(declaredText(f.ruleEnding(at.Rule).Threat, at), "the rule “"+f.verdictAt(at).Title+"” will break")
-		if f.steps[step].certain&(1<<f.ruleIndex(at.Rule)) != 0 {
+		words := cmp.Or(callScenarioText(f.ruleDeclaration(at.Rule).Threat, at), "the rule “"+f.verdictAt(at).Title+"” will break")
+		if f.steps[step].mustBreak&(1<<f.ruleIndex(at.Rule)) != 0 {
 			threat = words
 		} else {
 			threat += ". In one, " + words
@@ -193,12 +193,12 @@ func (f *Forecast) harmlessDifferenceText(step int) string {
 	if f.declared.RightlyDiffers == nil || !resultOrZero(func() bool { return f.Trace.ReplicasDiffer(step) }) {
 		return ""
 	}
-	return declaredText(f.declared.RightlyDiffers, f.momentAt(step, -1))
+	return callScenarioText(f.declared.RightlyDiffers, f.momentAt(step, -1))
 }
 
 // ActsLine returns a clause that says what this version does at Marks.Acts, or "" if there is no
 // such step.
-func (f *Forecast) ActsLine() string { return f.acts }
+func (f *Forecast) ActsLine() string { return f.actsLine }
 
 // Headline returns the event of a step from 1 on in words. If the event cannot happen, it says what
 // this version does instead.
@@ -207,7 +207,7 @@ func (f *Forecast) Headline(step int) string {
 	if reason == "" {
 		return f.Trace.Words(step).Sentence
 	}
-	if words := declaredText(f.declared.Instead, f.momentAt(step, -1)); words != "" {
+	if words := callScenarioText(f.declared.Instead, f.momentAt(step, -1)); words != "" {
 		return words
 	}
 	actor := f.Setup.Scenario().TitleOf(f.Trace.Event(step).Component)
@@ -222,7 +222,7 @@ func (f *Forecast) HarmLabel() string {
 	if f.Marks.Harm < 0 {
 		return ""
 	}
-	return cmp.Or(f.ruleEnding(f.harmRule(f.Marks.Harm)).Label, "harm")
+	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(f.Marks.Harm)).Label, "harm")
 }
 
 // StopLine returns why the tail ends, without a full stop.
@@ -230,8 +230,8 @@ func (f *Forecast) StopLine() string {
 	switch {
 	case f.Stop == AtRest:
 		return engine.Standstill.Says(0, 0)
-	case f.Stop == InLoop && f.repeats > 0:
-		return engine.Loop.Says(f.repeats, f.Trace.Len())
+	case f.Stop == InLoop && f.loopStart > 0:
+		return engine.Loop.Says(f.loopStart, f.Trace.Len())
 	case f.Stop == InLoop:
 		return "From here on the run only repeats itself"
 	case f.Stop == OutOfBudget:

@@ -23,7 +23,7 @@ type Ahead struct {
 // LookAhead searches level by level from o.From, and calls tell after each. An unknown violation
 // takes more than Within events, and after an event more than Within-1. The search ends when no
 // violation can be nearer than the known ones, or at a limit.
-func LookAhead(ctx context.Context, m engine.Machine, o Options, tell func(Ahead)) (now Ahead) {
+func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahead)) (now Ahead) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
@@ -58,7 +58,7 @@ func LookAhead(ctx context.Context, m engine.Machine, o Options, tell func(Ahead
 			now.Ended = Exhausted
 			return now
 		}
-		tell(now)
+		report(now)
 		if o.MaxDepth > 0 && l.depth == o.MaxDepth {
 			now.Ended, now.Bound = Bounded, BoundDepth
 			return now
@@ -69,11 +69,11 @@ func LookAhead(ctx context.Context, m engine.Machine, o Options, tell func(Ahead
 
 type lookAhead struct {
 	*search
-	properties []int // the properties that are watched
-	counted    []int // how many states broke each of them after the last whole level
-	bad        []int // numbers of the states that break one
-	judged     int   // states that bad speaks of
-	events     []int // the events that can happen in the first state
+	properties      []int // the properties that are watched
+	violationCounts []int // how many states broke each of them after the last whole level
+	violations      []int // numbers of the states that break one
+	checked         int   // states that bad speaks of
+	events          []int // the events that can happen in the first state
 }
 
 // selectProperties picks the promised always-properties that hold in the first state.
@@ -83,7 +83,7 @@ func (l *lookAhead) selectProperties() {
 			l.properties = append(l.properties, i)
 		}
 	}
-	l.counted = make([]int, len(l.properties))
+	l.violationCounts = make([]int, len(l.properties))
 }
 
 // summarizeLevel returns what is known once a level is fully expanded. It returns false if ctx ends
@@ -93,23 +93,23 @@ func (l *lookAhead) summarizeLevel(ctx context.Context, complete bool) (now Ahea
 	fresh := false
 	for i, p := range l.properties {
 		n := l.total.Properties[p].States
-		fresh = fresh || n > l.counted[i]
-		l.counted[i] = n
+		fresh = fresh || n > l.violationCounts[i]
+		l.violationCounts[i] = n
 	}
-	for ; fresh && l.judged < expanded; l.judged++ {
-		if l.isViolation(l.judged) {
-			l.bad = append(l.bad, l.judged)
+	for ; fresh && l.checked < expanded; l.checked++ {
+		if l.isViolation(l.checked) {
+			l.violations = append(l.violations, l.checked)
 		}
 	}
-	l.judged = expanded
+	l.checked = expanded
 	now = Ahead{Within: l.depth, States: expanded, Complete: complete, Nearest: -1, After: map[int]int{}}
 	var steps []int32 // from each expanded state to the nearest that breaks a property; nil: none does
-	if len(l.bad) > 0 {
+	if len(l.violations) > 0 {
 		back, ok := l.reverseEdges(ctx)
 		if !ok {
 			return now, false
 		}
-		steps = back.distancesTo(l.bad)
+		steps = back.distancesTo(l.violations)
 	}
 	known := func(n, horizon int) int {
 		if steps == nil || steps[n] < 0 || !complete && int(steps[n]) > horizon {

@@ -17,10 +17,10 @@ func (s *search) answerAll(ctx context.Context, r *Result) []Answer {
 		if v.Kind == engine.KindEventually {
 			eventually = append(eventually, i)
 		} else {
-			s.answerFromCounts(r, i, &answers[i])
+			s.answerStateProperty(r, i, &answers[i])
 		}
 	}
-	s.answerInParallel(r, eventually, func(r *Result, property int) { s.answerEventually(ctx, r, property, &answers[property]) })
+	s.answerInParallel(r, eventually, func(r *Result, property int) { s.answerLivenessProperty(ctx, r, property, &answers[property]) })
 	return answers
 }
 
@@ -48,8 +48,8 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 	}
 }
 
-// answerFromCounts answers an always- or a reachable-property by the first state that decides it.
-func (s *search) answerFromCounts(r *Result, property int, a *Answer) {
+// answerStateProperty answers an always- or a reachable-property by the first state that decides it.
+func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
 	count := s.total.Properties[property]
 	a.States = count.States
 	found, none := engine.Broken, engine.Holds
@@ -59,14 +59,14 @@ func (s *search) answerFromCounts(r *Result, property int, a *Answer) {
 	switch {
 	case count.First >= 0:
 		a.Verdict, a.Schedule = found, s.scheduleTo(count.First)
-		a.Reason = s.reasonAt(count.First, property)
+		a.Reason = s.violationReasonAt(count.First, property)
 	case r.Complete:
 		a.Verdict = none
 	}
 }
 
-// reasonAt returns why a property fails in state n.
-func (s *search) reasonAt(n, property int) string {
+// violationReasonAt returns why a property fails in state n.
+func (s *search) violationReasonAt(n, property int) string {
 	defer func() { // a reason is worded only here, so it may fail where its property did not
 		if f := engine.Failed(recover()); f != nil {
 			f.Number = n

@@ -36,40 +36,40 @@ type breadthFirst struct {
 }
 
 func newBreadthFirst(space engine.Space, threads, properties int, progress func(Progress)) breadthFirst {
-	w := breadthFirst{space: space, threads: threads, progress: progress, began: time.Now()}
-	w.reported = w.began
-	w.total.Properties = make([]engine.Count, properties)
-	for i := range w.total.Properties {
-		w.total.Properties[i].First = -1
+	b := breadthFirst{space: space, threads: threads, progress: progress, began: time.Now()}
+	b.reported = b.began
+	b.total.Properties = make([]engine.Count, properties)
+	for i := range b.total.Properties {
+		b.total.Properties[i].First = -1
 	}
-	return w
+	return b
 }
 
 // expandLevel expands the states first to end-1. It returns false if ctx ends or the space fills up
 // first.
-func (w *breadthFirst) expandLevel(ctx context.Context, first, end int) bool {
-	w.previousSize, w.levelSize, w.levelEnd = w.levelSize, end-first, end
-	l := level{sweep: w, next: first, end: end}
-	l.expand(ctx, w.threads)
-	return w.space.Expanded() == end
+func (b *breadthFirst) expandLevel(ctx context.Context, first, end int) bool {
+	b.previousSize, b.levelSize, b.levelEnd = b.levelSize, end-first, end
+	l := level{search: b, next: first, end: end}
+	l.expand(ctx, b.threads)
+	return b.space.Expanded() == end
 }
 
 // getWorkers returns many workers, creating them as needed. Most searches are small, and need one.
-func (w *breadthFirst) getWorkers(many int) []engine.Worker {
-	for len(w.workers) < many {
-		w.workers = append(w.workers, w.space.Worker())
+func (b *breadthFirst) getWorkers(n int) []engine.Worker {
+	for len(b.workers) < n {
+		b.workers = append(b.workers, b.space.Worker())
 	}
-	return slices.Clone(w.workers[:many])
+	return slices.Clone(b.workers[:n])
 }
 
 // addTotals adds the counts of a part to w.total. The order of parts does not matter.
-func (w *breadthFirst) addTotals(totals engine.Totals) {
-	w.total.Transitions += totals.Transitions
-	w.total.Ends += totals.Ends
-	w.total.Found, w.total.Expanded = max(w.total.Found, totals.Found), max(w.total.Expanded, totals.Expanded)
-	w.total.Bytes = max(w.total.Bytes, totals.Bytes)
+func (b *breadthFirst) addTotals(totals engine.Totals) {
+	b.total.Transitions += totals.Transitions
+	b.total.Ends += totals.Ends
+	b.total.Found, b.total.Expanded = max(b.total.Found, totals.Found), max(b.total.Expanded, totals.Expanded)
+	b.total.Bytes = max(b.total.Bytes, totals.Bytes)
 	for i, c := range totals.Properties {
-		sum := &w.total.Properties[i]
+		sum := &b.total.Properties[i]
 		sum.States += c.States
 		if sum.First < 0 || c.First >= 0 && c.First < sum.First {
 			sum.First = c.First
@@ -78,28 +78,28 @@ func (w *breadthFirst) addTotals(totals engine.Totals) {
 }
 
 // reportProgress calls w.progress, at most once in [ProgressEvery].
-func (w *breadthFirst) reportProgress() {
-	if w.progress == nil {
+func (b *breadthFirst) reportProgress() {
+	if b.progress == nil {
 		return
 	}
 	now := time.Now()
-	if now.Sub(w.reported) < ProgressEvery {
+	if now.Sub(b.reported) < ProgressEvery {
 		return
 	}
-	w.reported = now
-	found, expanded := w.total.Found, w.total.Expanded
-	left := estimateRemaining(w.previousSize, w.levelSize)
+	b.reported = now
+	found, expanded := b.total.Found, b.total.Expanded
+	left := estimateRemaining(b.previousSize, b.levelSize)
 	if left >= 0 {
-		left = w.levelEnd - expanded + max(left, found-w.levelEnd)
+		left = b.levelEnd - expanded + max(left, found-b.levelEnd)
 	}
-	w.progress(Progress{Depth: w.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(w.began), Bytes: w.total.Bytes, Broken: w.brokenRules(), Widest: w.widestField(found)})
+	b.progress(Progress{Depth: b.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(b.began), Bytes: b.total.Bytes, Broken: b.brokenRules(), Widest: b.widestField(found)})
 }
 
 // brokenRules names the promised always-properties that are broken so far.
-func (w *breadthFirst) brokenRules() string {
+func (b *breadthFirst) brokenRules() string {
 	var names []string
-	for i, rule := range w.rules {
-		if rule.Kind == engine.KindAlways && !rule.Unpromised && w.total.Properties[i].States > 0 {
+	for i, rule := range b.rules {
+		if rule.Kind == engine.KindAlways && !rule.Unpromised && b.total.Properties[i].States > 0 {
 			names = append(names, rule.Property)
 		}
 	}

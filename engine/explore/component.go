@@ -48,16 +48,16 @@ func (c *component) contains(n uint32) bool {
 // findFairComponent returns the component nearest to the start in which every fair event happens or
 // is disabled somewhere. It returns nil if none begins before the given position, and false if ctx
 // ends first.
-func (u *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
+func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
 	var best *component
-	ok := u.forEachCycle(ctx, &before, func(c component, members []uint32) {
+	ok := g.forEachCycle(ctx, &before, func(c component, members []uint32) {
 		if first := slices.Min(members); first < before && c.isFair(members) {
 			found := c // apart, so that only those are kept that are the best so far
 			before, best = first, &found
 		}
 	})
 	if best != nil {
-		best.entry = u.order[before]
+		best.entry = g.order[before]
 	}
 	return best, ok
 }
@@ -68,18 +68,18 @@ func (u *subgraph) findFairComponent(ctx context.Context, before uint32) (*compo
 //
 // Every cycle has an edge to the same or a lower position, so only the targets of such edges are
 // roots.
-func (u *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c component, members []uint32)) bool {
-	var c *sccFinder
-	for word, roots := range u.back {
+func (g *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c component, members []uint32)) bool {
+	var s *sccFinder
+	for word, roots := range g.backTargets {
 		for ; roots != 0; roots &= roots - 1 {
 			root := uint32(word*64 + bits.TrailingZeros64(roots))
 			if root >= *before {
 				return true
 			}
-			if c == nil {
-				c = &sccFinder{subgraph: u, rank: pages.Make[uint32](len(u.order)), lowest: noPosition}
+			if s == nil {
+				s = &sccFinder{subgraph: g, rank: pages.Make[uint32](len(g.order)), lowest: noPosition}
 			}
-			if c.rank[root] == 0 && !c.searchFrom(ctx, root, each) {
+			if s.rank[root] == 0 && !s.searchFrom(ctx, root, each) {
 				return false
 			}
 		}
@@ -89,38 +89,38 @@ func (u *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c
 
 // searchFrom finds the components reachable from root, and calls each for those with a cycle. It
 // returns false if ctx ends first.
-func (c *sccFinder) searchFrom(ctx context.Context, root uint32, each func(c component, members []uint32)) bool {
-	c.pushFrame(root)
-	for steps := 1; len(c.frames) > 0; steps++ {
+func (s *sccFinder) searchFrom(ctx context.Context, root uint32, each func(c component, members []uint32)) bool {
+	s.pushFrame(root)
+	for steps := 1; len(s.frames) > 0; steps++ {
 		if steps%contextCheckInterval == 0 && yield.Stopped(ctx) {
 			return false
 		}
-		f := &c.frames[len(c.frames)-1]
-		if to, more := c.nextEdge(f); !more {
-			c.popFrame(each)
-		} else if c.rank[to] == 0 {
-			c.pushFrame(to)
+		f := &s.frames[len(s.frames)-1]
+		if to, more := s.nextEdge(f); !more {
+			s.popFrame(each)
+		} else if s.rank[to] == 0 {
+			s.pushFrame(to)
 		} else {
-			c.lowerRank(f, to)
+			s.lowerRank(f, to)
 		}
 	}
 	return true
 }
 
-func (c *sccFinder) pushFrame(at uint32) {
-	c.clock++
-	c.rank[at] = c.clock
+func (s *sccFinder) pushFrame(at uint32) {
+	s.clock++
+	s.rank[at] = s.clock
 	f := dfsFrame{at: at, isRoot: true}
-	if n := int(c.order[at]); c.isExpanded(n) {
-		f.edges = c.space.Targets(n)
+	if n := int(s.order[at]); s.isExpanded(n) {
+		f.edges = s.space.Targets(n)
 	}
-	c.frames = append(c.frames, f)
+	s.frames = append(s.frames, f)
 }
 
 // nextEdge returns the target of the next edge of f that stays in the subgraph.
-func (c *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
+func (s *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
 	for len(f.edges) > 0 {
-		to = c.position[f.edges[0]]
+		to = s.position[f.edges[0]]
 		f.edges = f.edges[1:]
 		if to < excluded {
 			return to, true
@@ -130,44 +130,44 @@ func (c *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
 }
 
 // lowerRank records an edge from f to a visited position.
-func (c *sccFinder) lowerRank(f *dfsFrame, to uint32) {
+func (s *sccFinder) lowerRank(f *dfsFrame, to uint32) {
 	f.hasSelfLoop = f.hasSelfLoop || to == f.at
-	if c.rank[to] < c.rank[f.at] {
-		c.rank[f.at], f.isRoot = c.rank[to], false
+	if s.rank[to] < s.rank[f.at] {
+		s.rank[f.at], f.isRoot = s.rank[to], false
 	}
 }
 
 // popFrame finishes the top frame, and its component if the frame is the root.
-func (c *sccFinder) popFrame(each func(c component, members []uint32)) {
-	f := c.frames[len(c.frames)-1]
-	c.frames = c.frames[:len(c.frames)-1]
+func (s *sccFinder) popFrame(each func(c component, members []uint32)) {
+	f := s.frames[len(s.frames)-1]
+	s.frames = s.frames[:len(s.frames)-1]
 	if f.isRoot {
-		c.finishComponent(&f, each)
+		s.finishComponent(&f, each)
 	} else {
-		c.stack = append(c.stack, f.at)
+		s.stack = append(s.stack, f.at)
 	}
-	if len(c.frames) > 0 {
-		c.lowerRank(&c.frames[len(c.frames)-1], f.at)
+	if len(s.frames) > 0 {
+		s.lowerRank(&s.frames[len(s.frames)-1], f.at)
 	}
 }
 
 // finishComponent numbers the component whose root is f, and calls each if it contains a cycle.
-func (c *sccFinder) finishComponent(f *dfsFrame, each func(c component, members []uint32)) {
-	begin := len(c.stack)
-	for begin > 0 && c.rank[c.stack[begin-1]] >= c.rank[f.at] {
+func (s *sccFinder) finishComponent(f *dfsFrame, each func(c component, members []uint32)) {
+	begin := len(s.stack)
+	for begin > 0 && s.rank[s.stack[begin-1]] >= s.rank[f.at] {
 		begin--
 	}
-	c.stack = append(c.stack, f.at)
-	members := c.stack[begin:]
+	s.stack = append(s.stack, f.at)
+	members := s.stack[begin:]
 	for _, at := range members {
-		c.rank[at] = c.lowest
+		s.rank[at] = s.lowest
 	}
 	if len(members) > 1 || f.hasSelfLoop {
-		each(component{sccFinder: c, number: c.lowest}, members)
+		each(component{sccFinder: s, number: s.lowest}, members)
 	}
-	c.stack = c.stack[:begin]
-	c.clock -= uint32(len(members))
-	c.lowest--
+	s.stack = s.stack[:begin]
+	s.clock -= uint32(len(members))
+	s.lowest--
 }
 
 // isFair reports whether a schedule can stay in the component for ever without starving a fair
@@ -179,17 +179,17 @@ func (c *component) isFair(members []uint32) bool {
 	if slices.ContainsFunc(members, c.hasNoExit) {
 		return true
 	}
-	owed := append(c.owed[:0], c.fairs...) // possible in each state so far, and never followed
-	c.owed = owed
+	waiting := append(c.waiting[:0], c.fairEvents...) // possible in each state so far, and never followed
+	c.waiting = waiting
 	for _, at := range members {
 		n := int(c.order[at])
 		c.enabled = c.space.Enabled(n, c.enabled[:0])
 		targets := c.space.Targets(n)
-		owed = slices.DeleteFunc(owed, func(e int) bool {
+		waiting = slices.DeleteFunc(waiting, func(e int) bool {
 			i, possible := slices.BinarySearch(c.enabled, e)
 			return !possible || c.contains(targets[i])
 		})
-		if len(owed) == 0 {
+		if len(waiting) == 0 {
 			return true
 		}
 	}

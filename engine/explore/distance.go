@@ -65,12 +65,12 @@ type reverseGraph struct {
 	from  []uint32
 }
 
-func (b reverseGraph) predecessors(n uint32) []uint32 { return b.from[b.begin[n]:b.begin[n+1]] }
+func (g reverseGraph) predecessors(n uint32) []uint32 { return g.from[g.begin[n]:g.begin[n+1]] }
 
 // distancesTo returns the number of edges from each state to the nearest of the given ones, or -1
 // if there is no path.
-func (b reverseGraph) distancesTo(to []int) []int32 {
-	steps := make([]int32, len(b.begin)-1)
+func (g reverseGraph) distancesTo(to []int) []int32 {
+	steps := make([]int32, len(g.begin)-1)
 	for n := range steps {
 		steps[n] = -1
 	}
@@ -81,7 +81,7 @@ func (b reverseGraph) distancesTo(to []int) []int32 {
 	}
 	for i := 0; i < len(queue); i++ {
 		n := queue[i]
-		for _, from := range b.predecessors(n) {
+		for _, from := range g.predecessors(n) {
 			if steps[from] < 0 {
 				steps[from] = steps[n] + 1
 				queue = append(queue, from)
@@ -92,30 +92,30 @@ func (b reverseGraph) distancesTo(to []int) []int32 {
 }
 
 // reverseEdges returns the reversed edges of the expanded states, or false if ctx ends first.
-func (s *search) reverseEdges(ctx context.Context) (b reverseGraph, ok bool) {
+func (s *search) reverseEdges(ctx context.Context) (g reverseGraph, ok bool) {
 	states := s.space.Len()
-	b = reverseGraph{make([]uint32, states+1), make([]uint32, s.total.Transitions)}
+	g = reverseGraph{make([]uint32, states+1), make([]uint32, s.total.Transitions)}
 	for n := range s.space.Expanded() {
 		if n%contextCheckInterval == 0 && yield.Stopped(ctx) {
-			return b, false
+			return g, false
 		}
 		for _, to := range s.space.Targets(n) {
-			b.begin[to]++
+			g.begin[to]++
 		}
 	}
 	sum := uint32(0)
-	for n := range b.begin { // now where the edges end
-		sum += b.begin[n]
-		b.begin[n] = sum
+	for n := range g.begin { // now where the edges end
+		sum += g.begin[n]
+		g.begin[n] = sum
 	}
 	for n := range s.space.Expanded() {
 		if n%contextCheckInterval == 0 && yield.Stopped(ctx) {
-			return b, false
+			return g, false
 		}
 		for _, to := range s.space.Targets(n) {
-			b.begin[to]--
-			b.from[b.begin[to]] = uint32(n)
+			g.begin[to]--
+			g.from[g.begin[to]] = uint32(n)
 		}
 	}
-	return b, true
+	return g, true
 }

@@ -10,7 +10,7 @@ import (
 // checked: three numbers in the subgraph, two in the sccFinder and a dfsFrame of eight.
 const livenessBytesPerState = 4 * 13
 
-// answerEventually answers an eventually-property under weak fairness: a fair event that stays
+// answerLivenessProperty answers an eventually-property under weak fairness: a fair event that stays
 // possible happens in the end, others may be left out for ever. A counterexample never meets the
 // property on its way, and then
 //
@@ -19,48 +19,48 @@ const livenessBytesPerState = 4 * 13
 //     impossible somewhere or happens.
 //
 // The shorter one is taken, with the loop counted; of equal ones the stop.
-func (s *search) answerEventually(ctx context.Context, r *Result, property int, a *Answer) {
+func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property int, a *Answer) {
 	if s.checkInterrupted(ctx, r) {
 		return
 	}
-	u := newUnmetSubgraph(s, property)
+	g := newUnmetSubgraph(s, property)
 	if s.space.Bytes()+livenessBytesPerState*int64(r.States) > s.options.MaxMemory {
 		r.Ended, r.Bound = Bounded, BoundMemory
 		return
 	}
-	stop, ok := u.collectStates(ctx)
+	stop, ok := g.collectStates(ctx)
 	if !ok {
 		s.checkInterrupted(ctx, r)
 		return
 	}
 	before := noPosition // who goes round from behind a stop takes longer
 	if stop >= 0 {
-		before = u.position[stop]
+		before = g.position[stop]
 	}
-	round, ok := u.findFairComponent(ctx, before)
+	cycle, ok := g.findFairComponent(ctx, before)
 	if !ok {
 		s.checkInterrupted(ctx, r)
 		return
 	}
 	switch {
-	case stop < 0 && round == nil:
+	case stop < 0 && cycle == nil:
 		if r.Complete {
 			a.Verdict = engine.Holds
 		}
-	case round == nil:
-		s.answerWithStop(u, stop, a)
+	case cycle == nil:
+		s.setStopCounterexample(g, stop, a)
 	default:
-		way, loop := u.pathTo(int(round.entry)), round.fairCycle()
-		if stop >= 0 && len(u.pathTo(stop)) <= len(way)+len(loop) {
-			s.answerWithStop(u, stop, a)
+		way, loop := g.pathTo(int(cycle.entry)), cycle.fairCycle()
+		if stop >= 0 && len(g.pathTo(stop)) <= len(way)+len(loop) {
+			s.setStopCounterexample(g, stop, a)
 			return
 		}
-		a.Verdict, a.Schedule, a.Reason = engine.Broken, s.toSchedule(append(way, loop...)), s.reasonAt(int(round.entry), property)
+		a.Verdict, a.Schedule, a.Reason = engine.Broken, s.toSchedule(append(way, loop...)), s.violationReasonAt(int(cycle.entry), property)
 		a.Finish, a.Loop = Loop, len(way)
 	}
 }
 
-// answerWithStop sets a to a counterexample that ends for good in state stop.
-func (s *search) answerWithStop(u *subgraph, stop int, a *Answer) {
-	a.Verdict, a.Schedule, a.Reason, a.Finish = engine.Broken, s.toSchedule(u.pathTo(stop)), s.reasonAt(stop, u.property), u.finishAt(stop)
+// setStopCounterexample sets a to a counterexample that ends for good in state stop.
+func (s *search) setStopCounterexample(g *subgraph, stop int, a *Answer) {
+	a.Verdict, a.Schedule, a.Reason, a.Finish = engine.Broken, s.toSchedule(g.pathTo(stop)), s.violationReasonAt(stop, g.property), g.stopKindAt(stop)
 }

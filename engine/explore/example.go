@@ -9,9 +9,9 @@ import (
 // shorteningSteps bounds the work on one example, so that Ctrl-C has a result soon.
 const shorteningSteps = 400_000
 
-// answerFromExamples shortens the runs that decide a rule, and sets a from the shortest. It does
+// answerFromShortestRun shortens the runs that decide a rule, and sets a from the shortest. It does
 // nothing if there are none.
-func (s *simulation) answerFromExamples(rule int, a *Answer) {
+func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 	found := s.total.rules[rule]
 	if a.Runs = found.runs; a.Runs == 0 {
 		return
@@ -19,17 +19,17 @@ func (s *simulation) answerFromExamples(rule int, a *Answer) {
 	var best []int
 	var tail int
 	w := s.newWalker()
-	w.judged = []int{rule}
+	w.watched = []int{rule}
 	for i, e := range found.examples {
 		w.randomRun(s.options.Seed, e.run, s.options.MaxDepth)
 		if w.decidedAt[rule] != e.steps {
-			panic(unrepeatableFailure())
+			panic(nondeterminismFailure())
 		}
 		if f := engine.Contain(func() { w.shortenRun(rule) }); f != nil { // in a run that only shortening has tried
-			panic(s.failureAfterEvents(f, w.events))
+			panic(s.locateFailureByReplay(f, w.events))
 		}
 		if i == 0 || len(w.events) < len(best) {
-			best, tail = slices.Clone(w.events), w.random
+			best, tail = slices.Clone(w.events), w.tailStart
 		}
 	}
 	s.replayAndAudit(best, map[int]bool{})
@@ -42,13 +42,13 @@ func (s *simulation) answerFromExamples(rule int, a *Answer) {
 func (w *walker) shortenRun(rule int) {
 	needed := w.decidedAt[rule]
 	if w.rules[rule].Kind == engine.KindEventually {
-		needed = w.random
+		needed = w.tailStart
 	}
 	t := trimmer{budget: shorteningSteps}
 	t.try = func(events []int) ([]int, bool) {
 		w.replayUntilDecided(events, rule)
-		t.budget -= len(w.events) - w.random
-		return slices.Clone(w.events[:w.random]), w.decidedAt[rule] != undecided
+		t.budget -= len(w.events) - w.tailStart
+		return slices.Clone(w.events[:w.tailStart]), w.decidedAt[rule] != undecided
 	}
 	w.replayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.events[:needed]))), rule)
 }
@@ -65,7 +65,7 @@ func (w *walker) replayUntilDecided(events []int, rule int) {
 			w.applyEvent(event)
 		}
 	}
-	if w.random = len(w.events); w.rules[rule].Kind == engine.KindEventually {
+	if w.tailStart = len(w.events); w.rules[rule].Kind == engine.KindEventually {
 		w.runTail()
 	}
 }
@@ -92,7 +92,7 @@ func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, rule int, a
 			return
 		}
 	}
-	panic(unrepeatableFailure())
+	panic(nondeterminismFailure())
 }
 
 func (s *simulation) toSchedule(events []int) engine.Schedule {

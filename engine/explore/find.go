@@ -30,7 +30,7 @@ func FindEach(ctx context.Context, m engine.Machine, o Options, newMatch func() 
 		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
 		defer cancel()
 	}
-	f := finder{newMatch: newMatch, onProgress: o.Progress, began: time.Now()}
+	f := stateFinder{newMatch: newMatch, onProgress: o.Progress, began: time.Now()}
 	o.Progress = nil
 	defer func() {
 		if failure := engine.Failed(recover()); failure != nil {
@@ -41,10 +41,10 @@ func FindEach(ctx context.Context, m engine.Machine, o Options, newMatch func() 
 		}
 	}()
 	if f.search = newSearchWithoutEdges(m, o); engine.Before(m) && f.options.From == m.Start() {
-		f.before = 1
+		f.firstState = 1
 	}
 	r = f.searchLevels(ctx)
-	f.audit()
+	f.checkDeterminism()
 	return r
 }
 
@@ -61,13 +61,13 @@ func unknownFindAnswer() Answer {
 }
 
 // A finder holds the state of [FindEach].
-type finder struct {
+type stateFinder struct {
 	*search
 	newMatch   func() func(engine.State) bool
 	matches    []func(engine.State) bool // by thread
 	onProgress func(Progress)
 	began      time.Time
-	before     int // 1 if state 0 is a placeholder that must not be tested: see engine.Before
+	firstState int // 1 if state 0 is a placeholder that must not be tested: see engine.Before
 
 	mu       sync.Mutex
 	tested   int // states
@@ -75,7 +75,7 @@ type finder struct {
 }
 
 // searchLevels tests and expands one level after another, until a state matches or the search ends.
-func (f *finder) searchLevels(ctx context.Context) Result {
+func (f *stateFinder) searchLevels(ctx context.Context) Result {
 	for first, end := 0, 1; ; {
 		if n := f.firstMatch(ctx, first, end); n >= 0 {
 			return f.foundResult(n)
@@ -106,21 +106,21 @@ func (f *finder) searchLevels(ctx context.Context) Result {
 }
 
 // baseResult returns the counts so far, with an unknown answer.
-func (f *finder) baseResult(ended Ending) Result {
+func (f *stateFinder) baseResult(ended Ending) Result {
 	return Result{Step: f.options.Step, States: f.tested, Transitions: f.total.Transitions, Depth: f.depth, Within: f.depth, Ends: f.total.Ends, Ended: ended, Answers: []Answer{unknownFindAnswer()}}
 }
 
 // foundResult returns the result for a match in state n.
-func (f *finder) foundResult(n int) Result {
+func (f *stateFinder) foundResult(n int) Result {
 	r := f.baseResult(Exhausted)
-	r.States = n + 1 - f.before
+	r.States = n + 1 - f.firstState
 	r.Answers[0].Verdict, r.Answers[0].Schedule, r.Answers[0].States = engine.Reached, f.scheduleTo(n), 1
 	return r
 }
 
 // boundedResult returns the result of a search that a limit has ended. All states at most within
 // events from the start were tested.
-func (f *finder) boundedResult(ctx context.Context, within int) Result {
+func (f *stateFinder) boundedResult(ctx context.Context, within int) Result {
 	r := f.baseResult(Bounded)
 	r.Within = within
 	f.recordStopReason(ctx, &r)
@@ -129,8 +129,8 @@ func (f *finder) boundedResult(ctx context.Context, within int) Result {
 
 // firstMatch returns the lowest matching state from first to end-1, or -1. If ctx ends first, it
 // may return another match of that range.
-func (f *finder) firstMatch(ctx context.Context, first, end int) int {
-	if first = max(first, f.before); first >= end {
+func (f *stateFinder) firstMatch(ctx context.Context, first, end int) int {
+	if first = max(first, f.firstState); first >= end {
 		return -1
 	}
 	var next, nearest atomic.Int64
@@ -190,7 +190,7 @@ func earliestFailure(all []*engine.Failure) (first *engine.Failure) {
 }
 
 // addProgress counts tested states, and reports progress at most once in [ProgressEvery].
-func (f *finder) addProgress(states int) {
+func (f *stateFinder) addProgress(states int) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.tested += states

@@ -43,18 +43,18 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 	defer h.close()
 	// Where harm is near after every event, a larger search would add nothing.
 	r := h.searchUpTo(ctx, m, q.MaxStates/16)
-	if !h.found.Complete && (!r.IsShortest || slices.Contains(h.harmByFirstEvent(ctx), false)) {
+	if !h.result.Complete && (!r.IsShortest || slices.Contains(h.harmReachableByEvent(ctx), false)) {
 		r = h.searchUpTo(ctx, m, q.MaxStates)
 	}
 	if r.Way == nil && !r.IsSafe && !q.HasWay {
-		newHarmWalker(m, q).findWay(ctx, &r)
+		newHarmWalker(m, q).findPathToHarm(ctx, &r)
 		if runs := r.Runs; r.Way == nil && q.LastStates > 0 {
 			r = h.searchUpTo(ctx, m, q.LastStates)
 			r.Runs = runs
 		}
 	}
 	if r.Way != nil || q.HasWay {
-		r.SafeAfter = h.safeEvents(ctx)
+		r.SafeAfter = h.safeFirstEvents(ctx)
 	}
 	return r, ctx.Err()
 }
@@ -63,18 +63,18 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 type harmSearch struct {
 	*search
 	query      HarmQuery
-	found      Result
+	result     Result
 	targets    []harmfulStates
 	way        []int
 	rule       int
 	lowerBound int // no path that the search has missed is shorter than this
 }
 
-// harmfulStates holds the states that break one rule. If isOnWay is not nil, only paths through
+// harmfulStates holds the states that break one rule. If mayPassThrough is not nil, only paths through
 // states that it accepts count.
 type harmfulStates struct {
-	states  []uint32
-	isOnWay func(n uint32) bool
+	states         []uint32
+	mayPassThrough func(n uint32) bool
 }
 
 // searchUpTo starts a new search of at most maxStates states.
@@ -84,7 +84,7 @@ func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates
 	}
 	*h = harmSearch{query: h.query, lowerBound: math.MaxInt}
 	h.search = newSearch(m, Options{From: h.query.From, MaxStates: maxStates, Threads: 1, Distances: true}) // for the edges
-	if h.found = h.findStates(ctx); ctx.Err() != nil {
+	if h.result = h.findStates(ctx); ctx.Err() != nil {
 		return r
 	}
 	for _, rule := range h.query.Rules {
@@ -92,14 +92,14 @@ func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates
 			h.addBrokenStates(rule)
 			continue
 		}
-		if h.addStuckStates(ctx, rule); !h.found.Complete {
-			h.lowerBound = min(h.lowerBound, h.found.Within) // it is not known which of the last states rest
+		if h.addStuckStates(ctx, rule); !h.result.Complete {
+			h.lowerBound = min(h.lowerBound, h.result.Within) // it is not known which of the last states rest
 		}
 	}
 	if h.way != nil {
 		r.Way, r.Rule, r.IsShortest = h.toSchedule(h.way), h.rule, len(h.way) <= h.lowerBound
 	}
-	r.IsSafe = h.found.Complete && h.way == nil
+	r.IsSafe = h.result.Complete && h.way == nil
 	return r
 }
 
@@ -136,52 +136,52 @@ func (h *harmSearch) addBrokenStates(rule int) {
 			broken = append(broken, uint32(n))
 		}
 	}
-	h.keepIfShorter((&subgraph{space: h.space, again: true}).pathTo(count.First), rule)
+	h.keepIfShorter((&subgraph{space: h.space, recurring: true}).pathTo(count.First), rule)
 	h.targets = append(h.targets, harmfulStates{states: broken})
 }
 
 // addStuckStates records the states in which the system can stay without meeting an
 // eventually-rule.
 func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
-	u := newUnmetSubgraph(h.search, rule)
-	if _, ok := u.collectStates(ctx); !ok {
+	g := newUnmetSubgraph(h.search, rule)
+	if _, ok := g.collectStates(ctx); !ok {
 		return
 	}
-	isBlamed := func(at uint32) bool { return h.query.UsedUp(h.space.State(int(u.order[at]))) == "" }
+	isBlamed := func(at uint32) bool { return h.query.UsedUp(h.space.State(int(g.order[at]))) == "" }
 	var stuck []uint32
-	for at, n := range u.order {
-		if u.isExpanded(int(n)) && h.space.Idle(int(n)) && isBlamed(uint32(at)) {
+	for at, n := range g.order {
+		if g.isExpanded(int(n)) && h.space.Idle(int(n)) && isBlamed(uint32(at)) {
 			if stuck = append(stuck, n); len(stuck) == 1 {
-				h.keepIfShorter(u.pathTo(int(n)), rule)
+				h.keepIfShorter(g.pathTo(int(n)), rule)
 			}
 		}
 	}
-	alone, before := *u, noPosition
-	alone.space = newFairSpace(h.space, h.machine)
+	fairOnly, before := *g, noPosition
+	fairOnly.space = newFairSpace(h.space, h.machine)
 	var nearest *component
-	alone.forEachCycle(ctx, &before, func(c component, members []uint32) {
+	fairOnly.forEachCycle(ctx, &before, func(c component, members []uint32) {
 		if first := slices.Min(members); c.isFair(members) && isBlamed(first) {
-			c.entry = u.order[first]
-			if stuck = append(stuck, c.entry); nearest == nil || first < u.position[nearest.entry] {
+			c.entry = g.order[first]
+			if stuck = append(stuck, c.entry); nearest == nil || first < g.position[nearest.entry] {
 				nearest = &c
 			}
 		}
 	})
 	if nearest != nil {
-		way := u.pathTo(int(nearest.entry))
+		way := g.pathTo(int(nearest.entry))
 		h.lowerBound = min(h.lowerBound, len(way)+1)
 		h.keepIfShorter(append(way, nearest.fairCycle()...), rule)
 	}
 	found := harmfulStates{states: stuck}
-	if !u.again { // an order that has met the rule on its way is in no danger from it
-		found.isOnWay = func(n uint32) bool { return u.position[n] < excluded }
+	if !g.recurring { // an order that has met the rule on its way is in no danger from it
+		found.mayPassThrough = func(n uint32) bool { return g.position[n] < excluded }
 	}
 	h.targets = append(h.targets, found)
 }
 
-// harmByFirstEvent reports for each first event whether harm can follow it. States that were not
+// harmReachableByEvent reports for each first event whether harm can follow it. States that were not
 // expanded count as harmless, unless they are among more.
-func (h *harmSearch) harmByFirstEvent(ctx context.Context, more ...harmfulStates) []bool {
+func (h *harmSearch) harmReachableByEvent(ctx context.Context, more ...harmfulStates) []bool {
 	back, ok := h.reverseEdges(ctx)
 	if !ok || h.space.Expanded() == 0 {
 		return nil
@@ -195,7 +195,7 @@ func (h *harmSearch) harmByFirstEvent(ctx context.Context, more ...harmfulStates
 		}
 		for i := 0; i < len(queue); i++ {
 			for _, from := range back.predecessors(queue[i]) {
-				if !reaches[from] && (target.isOnWay == nil || target.isOnWay(from)) {
+				if !reaches[from] && (target.mayPassThrough == nil || target.mayPassThrough(from)) {
 					reaches[from], queue = true, append(queue, from)
 				}
 			}
@@ -207,14 +207,14 @@ func (h *harmSearch) harmByFirstEvent(ctx context.Context, more ...harmfulStates
 	return follows
 }
 
-// safeEvents returns the first events after which neither harm nor an unexpanded state can be reached.
-func (h *harmSearch) safeEvents(ctx context.Context) (events []int) {
+// safeFirstEvents returns the first events after which neither harm nor an unexpanded state can be reached.
+func (h *harmSearch) safeFirstEvents(ctx context.Context) (events []int) {
 	var unexpanded harmfulStates
 	for n := h.space.Expanded(); n < h.space.Len(); n++ {
 		unexpanded.states = append(unexpanded.states, uint32(n))
 	}
 	enabled := h.space.Enabled(0, nil)
-	for i, mayHarm := range h.harmByFirstEvent(ctx, unexpanded) {
+	for i, mayHarm := range h.harmReachableByEvent(ctx, unexpanded) {
 		if !mayHarm {
 			events = append(events, enabled[i])
 		}

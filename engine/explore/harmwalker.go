@@ -10,10 +10,10 @@ import (
 
 // Bounds of the runs that look for harm.
 const (
-	harmSeed     = 1
-	harmRunDepth = 60     // random events before the tail
-	harmTrimming = 20_000 // events that shortening one way may replay
-	harmSamples  = 3      // ways that are shortened, of which the shortest is kept
+	harmSeed       = 1
+	harmRunDepth   = 60     // random events before the tail
+	harmTrimBudget = 20_000 // events that shortening one way may replay
+	harmSamples    = 3      // ways that are shortened, of which the shortest is kept
 )
 
 // harmWalker makes runs until one does harm.
@@ -31,16 +31,16 @@ type harmfulRun struct {
 
 func newHarmWalker(m engine.Machine, q HarmQuery) *harmWalker {
 	w := newWalker(m, m.Check(q.From))
-	w.start, w.judged, w.usedUp = q.From, q.Rules, q.UsedUp
+	w.start, w.watched, w.usedUp = q.From, q.Rules, q.UsedUp
 	return &harmWalker{w, m, q}
 }
 
-// findWay adds a short way to the result, if a guide or a random run has one.
-func (w *harmWalker) findWay(ctx context.Context, r *HarmResult) {
-	found := w.followGuides(ctx)
+// findPathToHarm adds a short way to the result, if a guide or a random run has one.
+func (w *harmWalker) findPathToHarm(ctx context.Context, r *HarmResult) {
+	found := w.tryKnownHarmfulRuns(ctx)
 	for ; found == nil && r.Runs < w.query.Runs && !yield.Stopped(ctx); r.Runs++ {
 		w.randomRun(harmSeed, r.Runs, harmRunDepth)
-		if run, ok := w.firstHarm(); ok {
+		if run, ok := w.prefixToFirstHarm(); ok {
 			found = append(found, run)
 		}
 	}
@@ -52,16 +52,16 @@ func (w *harmWalker) findWay(ctx context.Context, r *HarmResult) {
 	}
 }
 
-// followGuides returns the harmful runs among the tail of the first state and the ends of the guides.
+// tryKnownHarmfulRuns returns the harmful runs among the tail of the first state and the ends of the guides.
 // The state may lie anywhere along a guide, so every end is tried.
-func (w *harmWalker) followGuides(ctx context.Context) (found []harmfulRun) {
+func (w *harmWalker) tryKnownHarmfulRuns(ctx context.Context) (found []harmfulRun) {
 	try := func(events []int) {
 		w.replayEnabled(events)
 		if len(w.events) == 0 && len(events) > 0 {
 			return
 		}
 		w.runTail()
-		run, ok := w.firstHarm()
+		run, ok := w.prefixToFirstHarm()
 		if ok && !slices.ContainsFunc(found, func(other harmfulRun) bool { return slices.Equal(other.events, run.events) }) {
 			found = append(found, run)
 		}
@@ -93,16 +93,16 @@ func (w *harmWalker) replayEnabled(events []int) {
 	}
 }
 
-// firstHarm returns the walker's run up to its first harm, and false if it does none.
-func (w *harmWalker) firstHarm() (run harmfulRun, ok bool) {
+// prefixToFirstHarm returns the walker's run up to its first harm, and false if it does none.
+func (w *harmWalker) prefixToFirstHarm() (run harmfulRun, ok bool) {
 	first := undecided
-	for _, rule := range w.judged {
+	for _, rule := range w.watched {
 		step := w.decidedAt[rule]
 		if step == undecided || first != undecided && step >= first {
 			continue
 		}
 		if first = step; w.rules[rule].Kind == engine.KindEventually {
-			step = w.random
+			step = w.tailStart
 		}
 		run = harmfulRun{slices.Clone(w.events[:step]), rule}
 	}
@@ -112,13 +112,13 @@ func (w *harmWalker) firstHarm() (run harmfulRun, ok bool) {
 // shortenRun takes events out of a run as long as its first harm stays one of the same rule. If
 // that is an eventually-rule, the result has the tail.
 func (w *harmWalker) shortenRun(run harmfulRun) engine.Schedule {
-	t := trimmer{budget: harmTrimming}
+	t := trimmer{budget: harmTrimBudget}
 	t.try = func(events []int) ([]int, bool) {
 		if w.replayEnabled(events); w.rules[run.rule].Kind == engine.KindEventually {
 			w.runTail()
-			t.budget -= len(w.events) - w.random
+			t.budget -= len(w.events) - w.tailStart
 		}
-		shorter, ok := w.firstHarm()
+		shorter, ok := w.prefixToFirstHarm()
 		return shorter.events, ok && shorter.rule == run.rule
 	}
 	if w.replayEnabled(t.removePairs(t.minimize(run.events))); w.rules[run.rule].Kind == engine.KindEventually {

@@ -12,8 +12,8 @@ import (
 // A level expands the states of one depth, in parts and in parallel. The thread that finishes a
 // part commits all parts whose turn has come, so no thread waits for its turn.
 type level struct {
-	sweep *breadthFirst
-	end   int // state after the last one
+	search *breadthFirst
+	end    int // state after the last one
 
 	mu         sync.Mutex
 	next       int             // state that is expanded next
@@ -40,10 +40,10 @@ func (l *level) expand(ctx context.Context, threads int) {
 	l.freed.L = &l.mu
 	parts := (l.end - l.next + chunkSize - 1) / chunkSize
 	if threads = min(threads, parts); threads <= 1 {
-		l.free = l.sweep.getWorkers(1)
+		l.free = l.search.getWorkers(1)
 		l.expandParts(ctx)
 	} else {
-		l.free = l.sweep.getWorkers(min(threads*(1+sparePartsPerThread), parts))
+		l.free = l.search.getWorkers(min(threads*(1+sparePartsPerThread), parts))
 		inParallel(threads, func(int, int) { l.expandParts(ctx) })
 	}
 	if l.failure != nil {
@@ -96,15 +96,15 @@ func (l *level) commitInOrder(p levelPart) {
 	defer l.mu.Unlock()
 	l.expanded = append(l.expanded, p)
 	for !l.committing {
-		i := slices.IndexFunc(l.expanded, func(p levelPart) bool { return p.first == l.sweep.space.Expanded() })
+		i := slices.IndexFunc(l.expanded, func(p levelPart) bool { return p.first == l.search.space.Expanded() })
 		if i < 0 {
 			return
 		}
 		p = l.expanded[i]
 		l.expanded = slices.Delete(l.expanded, i, i+1)
 		totals, fits := l.commitUnlocked(p.worker)
-		l.sweep.addTotals(totals)
-		l.sweep.reportProgress()
+		l.search.addTotals(totals)
+		l.search.reportProgress()
 		if !fits {
 			l.stop()
 		}

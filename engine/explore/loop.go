@@ -5,17 +5,17 @@ import "slices"
 // fairCycle returns events that lead from the entry of a fair component back to it, through members
 // only. Each fair event happens on the way, or is impossible somewhere on it.
 func (c *component) fairCycle() []int {
-	owed := map[int]bool{} // fair events for which nothing is done yet
-	for _, e := range c.fairs {
-		owed[e] = true
+	waiting := map[int]bool{} // fair events for which nothing is done yet
+	for _, e := range c.fairEvents {
+		waiting[e] = true
 	}
-	c.dropDisabled(c.entry, owed)
+	c.removeDisabledEvents(c.entry, waiting)
 	var events []int
 	at := c.entry
-	for len(owed) > 0 {
-		for _, s := range c.shortestPathTo(at, func(e int, to uint32) bool { return owed[e] || c.disablesAny(to, owed) }) {
-			delete(owed, s.event)
-			c.dropDisabled(s.to, owed)
+	for len(waiting) > 0 {
+		for _, s := range c.shortestPathTo(at, func(e int, to uint32) bool { return waiting[e] || c.hasDisabledEvent(to, waiting) }) {
+			delete(waiting, s.event)
+			c.removeDisabledEvents(s.to, waiting)
 			events, at = append(events, s.event), s.to
 		}
 	}
@@ -66,18 +66,18 @@ func (c *component) shortestPathTo(from uint32, wanted func(event int, to uint32
 	}
 }
 
-// dropDisabled removes from owed the events that are disabled in state n.
-func (u *subgraph) dropDisabled(n uint32, owed map[int]bool) {
-	u.enabled = u.space.Enabled(int(n), u.enabled[:0])
-	for _, e := range u.fairs {
-		if owed[e] && !slices.Contains(u.enabled, e) {
-			delete(owed, e)
+// removeDisabledEvents removes from owed the events that are disabled in state n.
+func (g *subgraph) removeDisabledEvents(n uint32, waiting map[int]bool) {
+	g.enabled = g.space.Enabled(int(n), g.enabled[:0])
+	for _, e := range g.fairEvents {
+		if waiting[e] && !slices.Contains(g.enabled, e) {
+			delete(waiting, e)
 		}
 	}
 }
 
-// disablesAny reports whether any event in owed is disabled in state n.
-func (u *subgraph) disablesAny(n uint32, owed map[int]bool) bool {
-	u.enabled = u.space.Enabled(int(n), u.enabled[:0])
-	return slices.ContainsFunc(u.fairs, func(e int) bool { return owed[e] && !slices.Contains(u.enabled, e) })
+// hasDisabledEvent reports whether any event in owed is disabled in state n.
+func (g *subgraph) hasDisabledEvent(n uint32, waiting map[int]bool) bool {
+	g.enabled = g.space.Enabled(int(n), g.enabled[:0])
+	return slices.ContainsFunc(g.fairEvents, func(e int) bool { return waiting[e] && !slices.Contains(g.enabled, e) })
 }

@@ -12,7 +12,7 @@ import (
 // With equal weights, a run almost never lets one component lag far behind, which many bugs need.
 // Weights that are drawn anew for each run do (swarm testing), but they miss bugs that need many
 // kinds of event. So runs take turns between several kinds of weights.
-type picker struct {
+type eventPicker struct {
 	random  rand.PCG
 	events  []int    // the events that exist in the setup
 	actions []int    // for each of them, the position of the first with the same action
@@ -20,8 +20,8 @@ type picker struct {
 	enabled []int
 }
 
-// drawnWeights make an event starve, be usual, or hurry.
-var drawnWeights = [...]uint64{1, 50, 50, 500}
+// weightChoices make an event starve, be usual, or hurry.
+var weightChoices = [...]uint64{1, 50, 50, 500}
 
 // The ways to weigh the events of a run.
 const (
@@ -29,11 +29,11 @@ const (
 	weighEvents
 	weighActions
 	weighBoth
-	weighings
+	numWeighings
 )
 
-func newPicker(events []engine.EventInfo) picker {
-	p := picker{weights: make([]uint64, len(events))}
+func newEventPicker(events []engine.EventInfo) eventPicker {
+	p := eventPicker{weights: make([]uint64, len(events))}
 	first := map[string]int{}
 	for n, e := range events {
 		if e.Absent != "" {
@@ -49,22 +49,22 @@ func newPicker(events []engine.EventInfo) picker {
 
 // beginRun draws the weights of a run, and returns how many random events it may have. Half of the
 // runs stop early: later faults and requests may heal what their tail would show.
-func (p *picker) beginRun(seed uint64, run, maxDepth int) (depth int) {
+func (p *eventPicker) beginRun(seed uint64, run, maxDepth int) (depth int) {
 	p.random.Seed(seed, uint64(run))
-	weighing := p.randomBelow(weighings)
+	weighing := p.randomBelow(numWeighings)
 	for i, event := range p.events {
 		switch first := p.actions[i]; {
 		case weighing&weighActions == 0:
 			p.weights[event] = 1
 		case first == i:
-			p.weights[event] = p.drawWeight()
+			p.weights[event] = p.randomWeight()
 		default:
 			p.weights[event] = p.weights[p.events[first]]
 		}
 	}
 	if weighing&weighEvents != 0 {
 		for _, event := range p.events {
-			p.weights[event] *= p.drawWeight()
+			p.weights[event] *= p.randomWeight()
 		}
 	}
 	if p.randomBelow(2) == 0 {
@@ -73,10 +73,12 @@ func (p *picker) beginRun(seed uint64, run, maxDepth int) (depth int) {
 	return int(p.randomBelow(uint64(maxDepth) + 1))
 }
 
-func (p *picker) drawWeight() uint64 { return drawnWeights[p.randomBelow(uint64(len(drawnWeights)))] }
+func (p *eventPicker) randomWeight() uint64 {
+	return weightChoices[p.randomBelow(uint64(len(weightChoices)))]
+}
 
 // pick chooses one of the events that can happen, by their weights. ok is false if there is none.
-func (p *picker) pick(c engine.Cursor) (event int, ok bool) {
+func (p *eventPicker) pick(c engine.Cursor) (event int, ok bool) {
 	p.enabled = c.Enabled(p.enabled[:0])
 	var sum uint64
 	for _, e := range p.enabled {
@@ -94,7 +96,7 @@ func (p *picker) pick(c engine.Cursor) (event int, ok bool) {
 
 // randomBelow returns a random number less than n. It is the same on every platform and with every
 // release of Go, which stored results rely on.
-func (p *picker) randomBelow(n uint64) uint64 {
+func (p *eventPicker) randomBelow(n uint64) uint64 {
 	high, _ := bits.Mul64(p.random.Uint64(), n)
 	return high
 }

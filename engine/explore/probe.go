@@ -49,21 +49,21 @@ func (s *simulation) replayAndAudit(events []int, seen map[int]bool) engine.Stat
 	return state
 }
 
-// auditRuns makes the first runs again, and panics unless a replay of their events ends in the same state.
-func (s *simulation) auditRuns() {
+// checkRunsRepeatable makes the first runs again, and panics unless a replay of their events ends in the same state.
+func (s *simulation) checkRunsRepeatable() {
 	w, seen := s.newWalker(), map[int]bool{}
 	for run, steps := 0, 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
 		w.randomRun(s.options.Seed, run, s.options.MaxDepth)
 		if s.replayAndAudit(w.events, seen) != w.cursor.State() {
-			panic(unrepeatableFailure())
+			panic(nondeterminismFailure())
 		}
 		steps += len(w.events)
 	}
 }
 
-// unrepeatableFailure returns the failure of a model whose runs do not depend on their events
+// nondeterminismFailure returns the failure of a model whose runs do not depend on their events
 // alone.
-func unrepeatableFailure() *engine.Failure {
+func nondeterminismFailure() *engine.Failure {
 	return engine.Failed("a random run ends differently when it is repeated: let guards, effects and rules read only the state, and let only effects change it")
 }
 
@@ -73,12 +73,12 @@ func (s *simulation) locateFailure() *engine.Failure {
 	if engine.Contain(func() { w.randomRun(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
 		return s.total.failure
 	}
-	return s.failureAfterEvents(s.total.failure, w.events)
+	return s.locateFailureByReplay(s.total.failure, w.events)
 }
 
-// failureAfterEvents returns a failure that names the function which panics in or after the last of
+// locateFailureByReplay returns a failure that names the function which panics in or after the last of
 // some events, and those events. It returns f if none does.
-func (s *simulation) failureAfterEvents(f *engine.Failure, events []int) *engine.Failure {
+func (s *simulation) locateFailureByReplay(f *engine.Failure, events []int) *engine.Failure {
 	located := engine.Contain(func() {
 		trace := engine.Replay(s.machine, s.toSchedule(events))
 		s.auditState(trace.Steps[trace.Len()].State, events)

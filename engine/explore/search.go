@@ -70,7 +70,7 @@ func Search(ctx context.Context, m engine.Machine, o Options) (r Result) {
 	}()
 	s = newSearch(m, o)
 	r = s.findStates(ctx)
-	s.audit()
+	s.checkDeterminism()
 	s.addDiagnostics(&r)
 	r.Answers = s.answerAll(ctx, &r)
 	if o.Distances && r.Complete {
@@ -91,8 +91,8 @@ func (s *search) failedResult(f *engine.Failure, m engine.Machine, o Options) Re
 		return r
 	}
 	r.States, r.Depth = s.space.Len(), s.depth
-	for _, k := range s.properties {
-		r.Answers = append(r.Answers, unknownAnswer(k))
+	for _, v := range s.properties {
+		r.Answers = append(r.Answers, unknownAnswer(v))
 	}
 	if f.Number >= 0 {
 		for _, e := range s.scheduleTo(f.Number) {
@@ -200,7 +200,7 @@ func (s *search) checkInterrupted(ctx context.Context, r *Result) bool {
 }
 
 // audit panics with a failure if the model depends on anything but its state.
-func (s *search) audit() {
+func (s *search) checkDeterminism() {
 	if f := engine.Audit(s.space); f != nil {
 		panic(f)
 	}
@@ -208,11 +208,11 @@ func (s *search) audit() {
 
 // widestField returns the field with the most values, if the options ask for it. That takes some
 // milliseconds, so it waits for a second of search, and then until the space has grown by half.
-func (w *breadthFirst) widestField(states int) engine.Spread {
-	if w.surveys && 2*states > 3*w.surveyed && time.Since(w.began) > time.Second {
-		w.widest, w.surveyed = engine.Widest(w.space), states
+func (b *breadthFirst) widestField(states int) engine.Spread {
+	if b.surveys && 2*states > 3*b.surveyed && time.Since(b.began) > time.Second {
+		b.widest, b.surveyed = engine.Widest(b.space), states
 	}
-	return w.widest
+	return b.widest
 }
 
 // addDiagnostics lists the unused actions of a complete search. It names the field with the most

@@ -93,12 +93,12 @@ func (r Result) describeUnknown(kind engine.Kind) string {
 	if kind == engine.KindEventually && r.Complete {
 		found = "not decided"
 	}
-	return found + " " + r.limitText() + r.coverageText(kind) + "; not complete"
+	return found + " " + r.limitText() + r.depthCoveredText(kind) + "; not complete"
 }
 
-// coverageText returns up to which depth every order was tried, if time, memory or the user stopped
+// depthCoveredText returns up to which depth every order was tried, if time, memory or the user stopped
 // the search. A depth says nothing about what must happen in the end.
-func (r Result) coverageText(kind engine.Kind) string {
+func (r Result) depthCoveredText(kind engine.Kind) string {
 	stopped := r.Bound == BoundTime || r.Bound == BoundMemory || r.Ended == Cancelled
 	if !stopped || kind == engine.KindEventually || r.Within < 1 {
 		return ""

@@ -26,7 +26,7 @@ type Shortened struct {
 // shorter still. Events that do not happen are left out first. The error says
 // that the schedule does no such thing.
 func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, property string, o Options) (Shortened, error) {
-	c, err := newScheduleTester(m, property)
+	tester, err := newScheduleTester(m, property)
 	if err != nil {
 		return Shortened{}, err
 	}
@@ -38,11 +38,11 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 		}
 		events = append(events, n)
 	}
-	events, ok := c.replayUntilDecided(events)
+	events, ok := tester.replayUntilDecided(events)
 	if !ok {
 		return Shortened{}, fmt.Errorf("the run does not decide %s", property)
 	}
-	events = (&trimmer{c.replayUntilDecided, math.MaxInt}).minimize(events)
+	events = (&trimmer{tester.replayUntilDecided, math.MaxInt}).minimize(events)
 	short := Shortened{Schedule: make(engine.Schedule, len(events))}
 	for i, e := range events {
 		short.Schedule[i] = m.Events()[e].Event
@@ -52,14 +52,14 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 		return short, nil
 	}
 	o.From, o.MaxDepth = nil, len(events)-1
-	if c.isLiveness { // a cut search does not know where schedules end
+	if tester.isLiveness { // a cut search does not know where schedules end
 		o.MaxDepth = 0
 	}
 	r := Search(ctx, m, o)
 	if r.Failure != nil {
 		return Shortened{}, r.Failure
 	}
-	a := r.Answers[c.property]
+	a := r.Answers[tester.property]
 	if a.Found() && len(a.Schedule) < len(events) {
 		short.Shortest = a.Schedule
 	}
@@ -85,45 +85,45 @@ func newScheduleTester(m engine.Machine, property string) (scheduleTester, error
 
 // replayUntilDecided replays events and returns those that happened, up to the first state that
 // decides the property. It returns false when there is none.
-func (c scheduleTester) replayUntilDecided(events []int) (happened []int, ok bool) {
-	if c.isLiveness {
-		return c.replayWhole(events)
+func (t scheduleTester) replayUntilDecided(events []int) (happened []int, ok bool) {
+	if t.isLiveness {
+		return t.replayForLiveness(events)
 	}
 	happened = []int{}
-	s := c.machine.Start()
-	if c.isDecidedIn(s) {
+	s := t.machine.Start()
+	if t.isDecidedIn(s) {
 		return happened, true
 	}
 	for _, e := range events {
-		next, _, reason := c.machine.Step(s, e)
+		next, _, reason := t.machine.Step(s, e)
 		if reason != "" {
 			continue
 		}
 		s, happened = next, append(happened, e)
-		if c.isDecidedIn(s) {
+		if t.isDecidedIn(s) {
 			return happened, true
 		}
 	}
 	return nil, false
 }
 
-// replayWhole is like replayUntilDecided, for an eventually-property.
-func (c scheduleTester) replayWhole(events []int) (happened []int, ok bool) {
+// replayForLiveness is like replayUntilDecided, for an eventually-property.
+func (t scheduleTester) replayForLiveness(events []int) (happened []int, ok bool) {
 	schedule := make(engine.Schedule, len(events))
 	for i, e := range events {
-		schedule[i] = c.machine.Events()[e].Event
+		schedule[i] = t.machine.Events()[e].Event
 	}
-	t := engine.Replay(c.machine, schedule).Ended()
+	trace := engine.Replay(t.machine, schedule).Ended()
 	happened = []int{}
-	for _, s := range t.Steps[1:] {
+	for _, s := range trace.Steps[1:] {
 		if s.Happened() {
 			happened = append(happened, s.Event)
 		}
 	}
-	return happened, t.Steps[t.Len()].Verdicts[c.property].Outcome == engine.Broken
+	return happened, trace.Steps[trace.Len()].Verdicts[t.property].Outcome == engine.Broken
 }
 
-func (c scheduleTester) isDecidedIn(s engine.State) bool {
-	o := c.machine.Check(s)[c.property].Outcome
+func (t scheduleTester) isDecidedIn(s engine.State) bool {
+	o := t.machine.Check(s)[t.property].Outcome
 	return o == engine.Broken || o == engine.Reached
 }

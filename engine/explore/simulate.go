@@ -125,9 +125,9 @@ func (s *simulation) run(ctx context.Context) Result {
 			r.Ended, r.Bound = Bounded, BoundTime
 		}
 	}
-	s.auditRuns()
+	s.checkRunsRepeatable()
 	for i := range r.Answers {
-		s.answerFromExamples(i, &r.Answers[i])
+		s.answerFromShortestRun(i, &r.Answers[i])
 	}
 	return r
 }

@@ -40,5 +40,5 @@ func DrawWalk(t *rapid.T) (m engine.Machine, events engine.Schedule, decided []b
 	for _, step := range w.decidedAt {
 		decided = append(decided, step != undecided)
 	}
-	return m, s.toSchedule(w.events[:w.random]), decided
+	return m, s.toSchedule(w.events[:w.tailStart]), decided
 }

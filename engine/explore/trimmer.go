@@ -13,8 +13,8 @@ type trimmer struct {
 	budget int // events that may still be replayed
 }
 
-// tryParts replays the concatenation of parts, and charges it to the budget.
-func (t *trimmer) tryParts(parts ...[]int) (needed []int, ok bool) {
+// replayParts replays the concatenation of parts, and charges it to the budget.
+func (t *trimmer) replayParts(parts ...[]int) (needed []int, ok bool) {
 	yield.Pause()
 	events := slices.Concat(parts...)
 	t.budget -= len(events)
@@ -24,9 +24,9 @@ func (t *trimmer) tryParts(parts ...[]int) (needed []int, ok bool) {
 // minimize removes ever smaller pieces of a run, until no single event can be removed.
 func (t *trimmer) minimize(events []int) []int {
 	for size := max(1, len(events)/2); size > 0; {
-		less, cut := t.removePiece(events, size)
+		shorter, cut := t.removePiece(events, size)
 		if cut {
-			events, size = less, max(1, min(size, len(less)/2))
+			events, size = shorter, max(1, min(size, len(shorter)/2))
 			continue
 		}
 		size /= 2
@@ -36,10 +36,10 @@ func (t *trimmer) minimize(events []int) []int {
 
 // removePiece removes the first piece of the given size that the run does not need, and reports
 // whether there was one.
-func (t *trimmer) removePiece(events []int, size int) (less []int, cut bool) {
+func (t *trimmer) removePiece(events []int, size int) (shorter []int, cut bool) {
 	for from := 0; from < len(events) && t.budget > 0; from += size {
-		if less, cut = t.tryParts(events[:from], events[min(from+size, len(events)):]); cut {
-			return less, true
+		if shorter, cut = t.replayParts(events[:from], events[min(from+size, len(events)):]); cut {
+			return shorter, true
 		}
 	}
 	return events, false
@@ -51,8 +51,8 @@ func (t *trimmer) removePairs(events []int) []int {
 	const maxDistance = 32
 	for i := 0; i < len(events); i++ {
 		for j := i + 1; j < min(len(events), i+maxDistance) && t.budget > 0; j++ {
-			if less, ok := t.tryParts(events[:i], events[i+1:j], events[j+1:]); ok {
-				events, i = t.minimize(less), -1
+			if shorter, ok := t.replayParts(events[:i], events[i+1:j], events[j+1:]); ok {
+				events, i = t.minimize(shorter), -1
 				break
 			}
 		}

@@ -65,16 +65,16 @@ func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property s
 	}()
 	s = newSearch(t.Machine, o)
 	r = s.findStates(ctx)
-	w := continuationSearch{search: s, broken: -1}
+	c := continuationSearch{search: s, invariant: -1}
 	for i, v := range t.Steps[n].Verdicts {
 		switch {
 		case v.Property == property:
-			w.broken = i
-		case v.Kind == engine.KindReachable && v.Outcome == engine.NotReached && !v.Unpromised && len(w.open) < MostOpen:
-			w.open = append(w.open, i)
+			c.invariant = i
+		case v.Kind == engine.KindReachable && v.Outcome == engine.NotReached && !v.Unpromised && len(c.toReach) < MostOpen:
+			c.toReach = append(c.toReach, i)
 		}
 	}
-	if way, round, ok = w.findContinuation(ctx); !ok && s.checkInterrupted(ctx, &r) {
+	if way, round, ok = c.findContinuation(ctx); !ok && s.checkInterrupted(ctx, &r) {
 		r.Complete = false // there may be a way
 	}
 	s.space.Free()
@@ -89,71 +89,71 @@ const MostOpen = 4
 // reachable-properties each has met.
 type continuationSearch struct {
 	*search
-	broken int   // property that must hold
-	open   []int // properties that must be met
-	from   []int32
-	queue  []int32
+	invariant int   // property that must hold
+	toReach   []int // properties that must be met
+	from      []int32
+	queue     []int32
 }
 
 // findContinuation returns a shortest schedule that can stop, or else one that can repeat.
-func (w *continuationSearch) findContinuation(ctx context.Context) (way engine.Schedule, repeats, ok bool) {
-	if w.space.Fails(0, w.broken) {
+func (s *continuationSearch) findContinuation(ctx context.Context) (way engine.Schedule, repeats, ok bool) {
+	if s.space.Fails(0, s.invariant) {
 		return nil, false, false
 	}
-	if way, ok = w.shortestTo(ctx, w.space.Idle); ok {
+	if way, ok = s.shortestScheduleTo(ctx, s.space.Idle); ok {
 		return way, false, true
 	}
-	u := newUnmetSubgraph(w.search, w.broken)
-	u.again, u.holding = false, true
-	if _, ok = u.collectStates(ctx); !ok {
+	g := newUnmetSubgraph(s.search, s.invariant)
+	g.recurring, g.whileHolds = false, true
+	if _, ok = g.collectStates(ctx); !ok {
 		return nil, false, false
 	}
-	round := map[uint32]bool{}
+	onCycle := map[uint32]bool{}
 	all := noPosition
-	ok = u.forEachCycle(ctx, &all, func(c component, members []uint32) {
+	ok = g.forEachCycle(ctx, &all, func(c component, members []uint32) {
 		if !c.isFair(members) {
 			return
 		}
 		for _, at := range members {
-			round[u.order[at]] = true
+			onCycle[g.order[at]] = true
 		}
 	})
-	if !ok || len(round) == 0 {
+	if !ok || len(onCycle) == 0 {
 		return nil, false, false
 	}
-	way, ok = w.shortestTo(ctx, func(n int) bool { return round[uint32(n)] })
+	way, ok = s.shortestScheduleTo(ctx, func(n int) bool { return onCycle[uint32(n)] })
 	return way, true, ok
 }
 
-// shortestTo returns a shortest schedule that meets all open properties and ends in a state that
+// shortestScheduleTo returns a shortest schedule that meets all open properties and ends in a state that
 // end accepts.
-func (w *continuationSearch) shortestTo(ctx context.Context, end func(n int) bool) (engine.Schedule, bool) {
-	bits := len(w.open)
+func (s *continuationSearch) shortestScheduleTo(ctx context.Context, end func(n int) bool) (engine.Schedule, bool) {
+	bits := len(s.toReach)
 	all := int32(1)<<bits - 1
-	w.from = slices.Repeat([]int32{-1}, w.space.Len()<<bits)
-	w.queue = w.queue[:0]
-	start := w.encodeNode(0, 0)
-	w.from[start] = start
-	w.queue = append(w.queue, start)
-	for i := 0; i < len(w.queue); i++ {
+	s.from = slices.Repeat([]int32{-1}, s.space.Len()<<bits)
+	s.queue = s.queue[:0]
+	start := s.encodeNode(0, 0)
+	s.from[start] = start
+	s.queue = append(s.queue, start)
+	for i := 0; i < len(s.queue); i++ {
 		if i%contextCheckInterval == 0 && yield.Stopped(ctx) {
 			return nil, false
 		}
-		at := w.queue[i]
+		at := s.queue[i]
 		n := int(at >> bits)
-		if n >= w.space.Expanded() {
+		if n >= s.space.Expanded() {
 			continue // what follows it is not known
 		}
 		if at&all == all && end(n) {
-			return w.scheduleToNode(at), true
+			return s.scheduleToNode(at), true
 		}
-		for _, to := range w.space.Targets(n) {
-			if w.space.Fails(int(to), w.broken) {
+		for _, to := range s.space.Targets(n) {
+			if s.space.Fails(int(to), s.invariant) {
 				continue
 			}
-			if next := w.encodeNode(int(to), at&all); w.from[next] < 0 {
-				w.from[next] = at
-				w.queue = append(w.queue, next)
+			if next := s.encodeNode(int(to), at&all); s.from[next] < 0 {
+				s.from[next] = at
+				s.queue = append(s.queue, next)
 			}
 		}
 	}
@@ -161,24 +161,24 @@ func (w *continuationSearch) shortestTo(ctx context.Context, end func(n int) boo
 }
 
 // encodeNode packs state n and the set of properties met up to and in it into one number.
-func (w *continuationSearch) encodeNode(n int, before int32) int32 {
-	for i, p := range w.open {
-		if before&(1<<i) == 0 && !w.space.Fails(n, p) {
+func (s *continuationSearch) encodeNode(n int, before int32) int32 {
+	for i, p := range s.toReach {
+		if before&(1<<i) == 0 && !s.space.Fails(n, p) {
 			before |= 1 << i
 		}
 	}
-	return int32(n)<<len(w.open) | before
+	return int32(n)<<len(s.toReach) | before
 }
 
 // scheduleToNode returns the events that lead to a node.
-func (w *continuationSearch) scheduleToNode(at int32) engine.Schedule {
-	bits := len(w.open)
+func (s *continuationSearch) scheduleToNode(at int32) engine.Schedule {
+	bits := len(s.toReach)
 	var events engine.Schedule
-	for w.from[at] != at {
-		from := w.from[at]
-		enabled := w.space.Enabled(int(from>>bits), nil)
-		i := slices.Index(w.space.Targets(int(from>>bits)), uint32(at>>bits))
-		events = append(events, w.machine.Events()[enabled[i]].Event)
+	for s.from[at] != at {
+		from := s.from[at]
+		enabled := s.space.Enabled(int(from>>bits), nil)
+		i := slices.Index(s.space.Targets(int(from>>bits)), uint32(at>>bits))
+		events = append(events, s.machine.Events()[enabled[i]].Event)
 		at = from
 	}
 	slices.Reverse(events)

@@ -16,31 +16,31 @@ const undecided = -1
 
 // walker makes one run at a time, and judges rules on the way.
 type walker struct {
-	cursor engine.Cursor
-	start  engine.State
-	rules  []engine.Verdict
-	judged []int // the rules that are looked at
-	order  turns.Order
-	picker picker
-	usedUp func(engine.State) string // or nil
+	cursor  engine.Cursor
+	start   engine.State
+	rules   []engine.Verdict
+	watched []int // the rules that are looked at
+	order   turns.Order
+	picker  eventPicker
+	usedUp  func(engine.State) string // or nil
 
 	events    []int // of the run
-	random    int   // how many of them come before the tail
+	tailStart int   // how many of them come before the tail
 	settled   bool  // the tail has come to rest or to a loop
 	isExcused bool  // it misses a rule there, but a budget of the model is used up
 	decidedAt []int // for each rule, the step that breaks it, or that meets a reachable one
 
-	open   []int // rules that a state may still break, or meet for the first time
-	repeat []int // rules to be met again and again, which the tail has not met since its mark
+	open        []int // rules that a state may still break, or meet for the first time
+	unmetInLoop []int // rules to be met again and again, which the tail has not met since its mark
 }
 
 func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
 	w := &walker{
 		cursor: engine.NewCursor(m), start: m.Start(), rules: rules, order: turns.Of(m),
-		picker: newPicker(m.Events()), decidedAt: make([]int, len(rules)),
+		picker: newEventPicker(m.Events()), decidedAt: make([]int, len(rules)),
 	}
 	for i := range rules {
-		w.judged = append(w.judged, i)
+		w.watched = append(w.watched, i)
 	}
 	return w
 }
@@ -60,14 +60,14 @@ func (w *walker) randomRun(seed uint64, run, maxDepth int) {
 
 func (w *walker) reset() {
 	w.cursor.Reset(w.start)
-	w.events, w.open, w.repeat = w.events[:0], w.open[:0], w.repeat[:0]
-	for _, i := range w.judged {
+	w.events, w.open, w.unmetInLoop = w.events[:0], w.open[:0], w.unmetInLoop[:0]
+	for _, i := range w.watched {
 		w.decidedAt[i] = undecided
 		if !w.rules[i].Again {
 			w.open = append(w.open, i)
 		}
 	}
-	w.checkOpenRules()
+	w.checkUndecidedRules()
 }
 
 // applyEvent applies an event and judges the new state. It records the event first, so that
@@ -75,11 +75,11 @@ func (w *walker) reset() {
 func (w *walker) applyEvent(event int) {
 	w.events = append(w.events, event)
 	w.cursor.Do(event)
-	w.checkOpenRules()
+	w.checkUndecidedRules()
 }
 
-// checkOpenRules closes the open rules that the current state breaks or meets.
-func (w *walker) checkOpenRules() {
+// checkUndecidedRules closes the open rules that the current state breaks or meets.
+func (w *walker) checkUndecidedRules() {
 	for k := len(w.open) - 1; k >= 0; k-- {
 		i := w.open[k]
 		kind := w.rules[i].Kind
@@ -97,14 +97,14 @@ func (w *walker) checkOpenRules() {
 // state as an earlier one. The rounds between them are a fair loop, or have no event. It keeps one
 // state to compare with, as in Brent's cycle detection.
 func (w *walker) runTail() {
-	w.random, w.settled, w.isExcused = len(w.events), false, false
+	w.tailStart, w.settled, w.isExcused = len(w.events), false, false
 	fair := w.order.After(-1)
-	if w.random > 0 {
-		fair = w.order.After(w.events[w.random-1])
+	if w.tailStart > 0 {
+		fair = w.order.After(w.events[w.tailStart-1])
 	}
-	for rounds := 1; len(w.events)-w.random <= maxTail; rounds *= 2 {
+	for rounds := 1; len(w.events)-w.tailStart <= maxTail; rounds *= 2 {
 		w.markLoopStart()
-		for n := 0; n < rounds && len(w.events)-w.random <= maxTail; n++ {
+		for n := 0; n < rounds && len(w.events)-w.tailStart <= maxTail; n++ {
 			if !w.runFairRound(fair) {
 				w.markLoopStart() // at rest only the last state counts
 			}
@@ -124,9 +124,9 @@ func (w *walker) runFairRound(fair []int) (moved bool) {
 		}
 		w.applyEvent(event)
 		moved = true
-		for k := len(w.repeat) - 1; k >= 0; k-- {
-			if !w.cursor.Fails(w.repeat[k]) {
-				w.repeat = slices.Delete(w.repeat, k, k+1)
+		for k := len(w.unmetInLoop) - 1; k >= 0; k-- {
+			if !w.cursor.Fails(w.unmetInLoop[k]) {
+				w.unmetInLoop = slices.Delete(w.unmetInLoop, k, k+1)
 			}
 		}
 	}
@@ -136,10 +136,10 @@ func (w *walker) runFairRound(fair []int) (moved bool) {
 // markLoopStart remembers the current state as the possible start of a loop.
 func (w *walker) markLoopStart() {
 	w.cursor.Mark()
-	w.repeat = w.repeat[:0]
-	for _, i := range w.judged {
+	w.unmetInLoop = w.unmetInLoop[:0]
+	for _, i := range w.watched {
 		if w.rules[i].Again && w.cursor.Fails(i) {
-			w.repeat = append(w.repeat, i)
+			w.unmetInLoop = append(w.unmetInLoop, i)
 		}
 	}
 }
@@ -147,7 +147,7 @@ func (w *walker) markLoopStart() {
 // finishRun judges a run that is over: an eventually-property that is not met now never will be.
 func (w *walker) finishRun() {
 	w.settled = true
-	isMissed := len(w.repeat) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.rules[i].Kind == engine.KindEventually })
+	isMissed := len(w.unmetInLoop) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.rules[i].Kind == engine.KindEventually })
 	if w.isExcused = isMissed && w.usedUp != nil && w.usedUp(w.cursor.State()) != ""; w.isExcused {
 		return
 	}
@@ -156,7 +156,7 @@ func (w *walker) finishRun() {
 			w.decidedAt[i] = len(w.events)
 		}
 	}
-	for _, i := range w.repeat {
+	for _, i := range w.unmetInLoop {
 		w.decidedAt[i] = len(w.events)
 	}
 }

@@ -36,7 +36,8 @@ type accountCache struct {
 	isPending bool
 }
 
-// NewAccount returns the account of an address. A nil source searches without a limit of time.
+// NewAccount returns the account of an address. If source is nil, searches run without a time
+// limit.
 func NewAccount(source Source, at address.Address) *Account {
 	if source == nil {
 		source = Searching(context.Background())
@@ -49,7 +50,8 @@ func NewAccount(source Source, at address.Address) *Account {
 	return a
 }
 
-// getOrCreate returns the account of an address of the same run, without a search.
+// getOrCreate returns the cached account of an address of the same run, and creates it if
+// necessary. It starts no search.
 func (c *accountCache) getOrCreate(at address.Address) *Account {
 	for _, a := range c.accounts {
 		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail {
@@ -64,7 +66,8 @@ func (c *accountCache) getOrCreate(at address.Address) *Account {
 	return a
 }
 
-// ensureDecidedSteps adds the decided steps to the forecast, if the source has them. It returns a.
+// ensureDecidedSteps asks the source to search for the decided steps if the forecast still lacks
+// them. The account is pending if the source declines. It returns a.
 func (a *Account) ensureDecidedSteps() *Account {
 	if a.Forecast != nil && a.Forecast.IsPending {
 		a.Forecast = a.source.Decide(a.Forecast)
@@ -73,8 +76,8 @@ func (a *Account) ensureDecidedSteps() *Account {
 	return a
 }
 
-// IsPending reports whether the source has withheld a search that was needed so far, for this
-// account or for that of another version.
+// IsPending reports whether the source has declined a search that was needed so far, by this
+// account or by the account of another version.
 func (a *Account) IsPending() bool { return a.isPending }
 
 // shownStep returns the step shown, which may lie in the tail.
@@ -88,8 +91,8 @@ func (a *Account) Run() *Run {
 	return a.run
 }
 
-// Under returns the account of the same run with other versions, at the same step. Where a reader
-// has stepped into the tail of a preset, that is a step of the other versions' own tail.
+// Under returns the account of the same run and step under another setup. If the reader has stepped
+// into the tail of a preset, the result is as many steps into the other setup's own tail.
 func (a *Account) Under(setup engine.Setup) *Account {
 	if setup == a.At.Setup {
 		return a
@@ -130,8 +133,8 @@ func isPrefix(start, whole engine.Schedule) bool {
 	return len(start) <= len(whole) && slices.Equal(start, whole[:len(start)])
 }
 
-// Ending returns how the run ends. Unless it has a sign, is dormant or does not fit, it gives the
-// outlook of the step shown. The account must have a forecast.
+// Ending returns how the run ends. If [Account.RunEnding] is [Well] or [Open] and has no sign, the
+// sign and text come from the outlook of the step shown. The account must have a forecast.
 func (a *Account) Ending() Ending {
 	e := a.RunEnding()
 	if e.IsPending {
@@ -146,7 +149,8 @@ func (a *Account) Ending() Ending {
 	return e
 }
 
-// RunEnding is like [Account.Ending], but speaks only of the run and its tail, and never of the outlook.
+// RunEnding is like [Account.Ending], but describes only the run and its tail, and never uses the
+// outlook.
 func (a *Account) RunEnding() Ending {
 	if a.Forecast.End == Open {
 		a.ensureDecidedSteps()
@@ -162,9 +166,9 @@ func (a *Account) RunEnding() Ending {
 	return e
 }
 
-// baselineForecast returns the forecast against which the ending is judged, or nil. It is that of
-// the shipped versions. A third version that ends well is also judged against the patch, whose harm
-// it may mend.
+// baselineForecast returns the forecast that the ending is compared with, or nil. That is usually
+// the shipped version's. It is the patched version's if this run ends well in a third version, and
+// only the patch may do harm.
 func (a *Account) baselineForecast() *Forecast {
 	settled := func(role engine.SetupRole) *Forecast {
 		other := a.UnderRole(role)
@@ -186,13 +190,13 @@ func (a *Account) baselineForecast() *Forecast {
 	return shipped
 }
 
-// hasSameStates reports whether a run and its tail have the states of another one.
+// hasSameStates reports whether both forecasts pass through the same states, tails included.
 func (f *Forecast) hasSameStates(other *Forecast) bool {
 	return slices.EqualFunc(f.Trace.Steps, other.Trace.Steps, func(a, b engine.Step) bool { return a.State == b.State })
 }
 
-// Endings returns how the run ends, and then how it ends as shipped and with the patch if those are
-// other versions. It returns nil for an opened file.
+// Endings returns the run's ending, followed by its endings as shipped and with the patch where
+// those setups differ from its own. It returns nil for an opened file.
 func (a *Account) Endings() []NamedEnding {
 	if a.Forecast == nil {
 		return nil
@@ -207,8 +211,8 @@ func (a *Account) Endings() []NamedEnding {
 }
 
 // MissingPatches returns the components that also need the patch for the run and its tail to do no
-// harm. None of them can be left out. It returns nil unless the run does harm, some components have the
-// patch already, and patching the others helps.
+// harm. None of them can be left out. It returns nil unless the run does harm, some components have
+// the patch already, and patching the others helps.
 func (a *Account) MissingPatches() (components []string) {
 	shipped, patched := a.UnderRole(engine.SetupShipped), a.UnderRole(engine.SetupPatched)
 	if a.Forecast == nil || a.Forecast.Marks.Harm < 0 || shipped == nil || patched == nil || !patched.Forecast.isHarmless() {

@@ -13,10 +13,10 @@ import (
 const (
 	maxStepStates        = 10_000  // for one step
 	maxRunStates         = 100_000 // for all steps of a run, from the last one back
-	maxRuleStates        = 20_000  // for the steps that decide one rule, where those decide some other harm too
-	maxKeptStates        = 30_000  // of earlier steps, whose fates are remembered
-	maxRules             = 64      // a rule is a bit
-	contextCheckInterval = 256     // between two looks at the context
+	maxRuleStates        = 20_000  // for one rule, at steps that may be decided because of another rule
+	maxKeptStates        = 30_000  // results that are cached from one step's search to the next
+	maxRules             = 64      // a set of rules is a uint64
+	contextCheckInterval = 256     // states between two checks of the context
 )
 
 // Search returns a copy of f that marks as [Decided] each step from which every order of fair
@@ -29,7 +29,7 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	searched := *f
 	searched.steps, searched.IsPending = slices.Clone(f.steps), false
 	if len(f.roles) <= maxRules {
-		_ = engine.Contain(func() { // a model that fails has shown nothing more
+		_ = engine.Contain(func() { // if the model panics, keep what is known so far
 			s := newSearch(ctx, f, maxRunStates)
 			searched.markDecidedSteps(s)
 			searched.Escape = searched.findEscape(s)
@@ -43,8 +43,9 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	return &searched, nil
 }
 
-// markDecidedSteps finds the fate of each step. It works backwards, because a fair step into a safe
-// one needs no search.
+// markDecidedSteps marks each step from which every order of fair events does harm, and sets
+// Marks.Decided. It works backwards, because a step needs no search if a fair event leads from it
+// to a safe step.
 func (f *Forecast) markDecidedSteps(s *search) {
 	met := s.metRulesPerStep(f.Trace.Steps)
 	for n := f.Trace.Len(); n >= 0; n-- {
@@ -69,11 +70,11 @@ func (f *Forecast) markDecidedSteps(s *search) {
 // decision is the step from which every order of fair events breaks one rule.
 type decision struct {
 	step         int
-	mayBeEarlier bool // the search of the step before it has reached its bound
+	mayBeEarlier bool // the search of the previous step reached its bound
 }
 
-// findRuleDecidingSteps finds the decision of each rule that does harm. A decided step may be so for
-// another rule.
+// findRuleDecidingSteps fills f.decisions for each broken rule that does harm. Each rule needs its
+// own search, because a step may be decided by a different rule.
 func (f *Forecast) findRuleDecidingSteps(ctx context.Context) {
 	f.decisions = map[int]decision{}
 	for i, r := range f.roles {
@@ -83,8 +84,8 @@ func (f *Forecast) findRuleDecidingSteps(ctx context.Context) {
 	}
 }
 
-// findRuleDecidingStep returns the earliest step before the violation of rule i from which no order
-// keeps the rule.
+// findRuleDecidingStep walks back from step, which violates rule i, and returns the earliest step
+// since which every order of fair events has broken that rule.
 func (f *Forecast) findRuleDecidingStep(ctx context.Context, i, step int) decision {
 	s, rule := newSearch(ctx, f, maxRuleStates), uint64(1)<<i
 	isOnlyRule := s.harmful|s.progress == rule
@@ -102,7 +103,8 @@ func (f *Forecast) findRuleDecidingStep(ctx context.Context, i, step int) decisi
 	return decision{}
 }
 
-// node is a state, with the rules that have to be met only once and have been.
+// node is a state of the search: a model state, and a bit for each rule of ruleMasks.once that has
+// been met on the way to it.
 type node struct {
 	state engine.State
 	met   uint64
@@ -112,21 +114,22 @@ type node struct {
 type visit struct {
 	fate      fate
 	liveIndex int    // its index in search.live, while its fate is unknown
-	mustBreak uint64 // of a doomed node: the rules that the first harm of every order breaks
+	mustBreak uint64 // if it is doomed: the rules that every order breaks with its first harm
 }
 
 // component is a strongly connected set of live nodes.
 type component struct {
-	first     int    // the place of its first node
-	entry     int    // the event that led there
-	waiting   []int  // fair events that are enabled in all its nodes, and on none of its edges
+	first     int    // the index of its first node in search.live
+	entry     int    // the event that led to that node
+	waiting   []int  // fair events that are enabled in all its nodes, but label none of its edges
 	unmet     uint64 // progress rules that none of its nodes meets
-	mustBreak uint64 // rules that each order breaks which has left it so far
+	mustBreak uint64 // rules that are broken on every path out of it found so far
 }
 
 // search looks for an order of fair events without harm. That is a path to a component in which no
-// fair event waits for ever and each progress rule is met. A state at rest is such a component.
-// It merges components depth first, as in Couvreur's check for emptiness, and stops at the first.
+// fair event waits for ever and each progress rule is met. A state at rest is such a component. The
+// search merges components depth first, as in Couvreur's emptiness check, and stops at the first
+// one that qualifies.
 type search struct {
 	*walker
 	ruleMasks
@@ -140,10 +143,10 @@ type search struct {
 	statesLeft, statesVisited int
 }
 
-// ruleMasks has a bit for each rule of a kind.
+// ruleMasks holds sets of rules by their role, with bit i for rule i.
 type ruleMasks struct {
 	causes, harmful, progress uint64
-	once                      uint64 // those of needed that need not recur
+	once                      uint64 // the progress rules that have to be met only once
 }
 
 func (f *Forecast) ruleMasks() (s ruleMasks) {
@@ -163,7 +166,7 @@ func (f *Forecast) ruleMasks() (s ruleMasks) {
 	return s
 }
 
-// metRulesPerStep returns node.met for each step of a trace.
+// metRulesPerStep returns, for each step, the rules of s.once that have been met up to that step.
 func (s ruleMasks) metRulesPerStep(steps []engine.Step) []uint64 {
 	all, met := make([]uint64, len(steps)), uint64(0)
 	for n := range steps {
@@ -181,14 +184,15 @@ func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
 	return &search{walker: newWalker(f.Trace.Machine), ruleMasks: f.ruleMasks(), ctx: ctx, usedUpBudget: f.usedUpBudget, maxStates: maxStates, visits: map[node]visit{}}
 }
 
-// applyMove returns the node that a move leads to, and false if the move does harm.
+// applyMove returns the node that m leads to and the rules that fail there. failed has the rules
+// that fail at from. The move is harmless if it newly breaks no harmful rule.
 func (s *search) applyMove(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
 	failing = s.quiet.Failing(m.state)
 	return node{m.state, from.met | s.once&^failing}, failing, failing&s.harmful&^failed == 0
 }
 
-// checkHarmAvoidable returns whether some order of fair events from n avoids harm. event is the one that led to
-// n.
+// checkHarmAvoidable returns safe if some order of fair events from n avoids harm, doomed if none
+// does, and unknown if the search reaches a bound. event is the event that led to n, or -1.
 func (s *search) checkHarmAvoidable(n node, event int) fate {
 	if v, ok := s.visits[n]; ok {
 		return v.fate
@@ -209,8 +213,8 @@ func (s *search) checkHarmAvoidable(n node, event int) fate {
 	return found
 }
 
-// exploreNode searches depth first from n. It returns safe or unknown to stop the search, and
-// doomed if it has found nothing so far.
+// exploreNode searches depth first from n. The results safe and unknown end the whole search. The
+// result doomed means only that no harmless order has been found so far.
 func (s *search) exploreNode(n node, failing uint64, entry int) fate {
 	if s.statesLeft <= 0 || s.checkCancelled() {
 		return unknown
@@ -239,8 +243,8 @@ func (s *search) exploreNode(n node, failing uint64, entry int) fate {
 
 func (s *search) topComponent() *component { return &s.components[len(s.components)-1] }
 
-// popDoomedComponent marks the newest component as doomed and removes it. Nothing new is reachable
-// from it.
+// popDoomedComponent marks the nodes of the top component as doomed and removes it from the stack.
+// All its successors must have been explored.
 func (s *search) popDoomedComponent() {
 	c := *s.topComponent()
 	if len(c.waiting) == 0 {
@@ -254,6 +258,7 @@ func (s *search) popDoomedComponent() {
 	}
 }
 
+// exploreSuccessor continues the search along one move. Its results are those of exploreNode.
 func (s *search) exploreSuccessor(from node, failed uint64, m move) fate {
 	to, failing, isHarmless := s.applyMove(from, failed, m)
 	if !isHarmless {
@@ -272,7 +277,8 @@ func (s *search) exploreSuccessor(from node, failed uint64, m move) fate {
 	return doomed
 }
 
-// mergeCycle joins the components of the cycle that an event closes by leading back to a live node.
+// mergeCycle merges the components on the cycle that event closes by leading back to the node at
+// liveIndex. It returns the merged component.
 func (s *search) mergeCycle(liveIndex, event int) *component {
 	top := len(s.components) - 1
 	for ; s.components[top].first > liveIndex; top-- {
@@ -287,12 +293,14 @@ func (s *search) mergeCycle(liveIndex, event int) *component {
 	return c
 }
 
-// isFairAndHarmless reports whether an order may stay in a component for ever. n is one of its nodes.
+// isFairAndHarmless reports whether a run can stay in c for ever without starving a fair event or
+// missing a progress rule. A used-up budget in n, a node of c, excuses a missed rule.
 func (s *search) isFairAndHarmless(c *component, n node) bool {
 	return len(c.waiting) == 0 && (c.unmet == 0 || s.usedUpBudget(n.state) != "")
 }
 
-// checkCancelled reports whether the caller has given up. It then uses up the bounds.
+// checkCancelled reports whether the context has ended, which it checks only at intervals. If so,
+// it exhausts the state limit, so that later searches stop at once.
 func (s *search) checkCancelled() bool {
 	if s.statesVisited%contextCheckInterval != 0 || !yield.Stopped(s.ctx) {
 		return false

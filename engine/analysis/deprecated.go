@@ -8,7 +8,8 @@ import (
 	"interleave/engine/compare"
 )
 
-// Counterpart returns the same settings as shipped, or with the patch if the setup is the shipped one.
+// Counterpart returns the setup with the shipped versions, or with the patched ones if it is
+// already the shipped setup. It returns false if there is no such other setup.
 //
 // Deprecated: Use [Account.UnderRole].
 func Counterpart(setup engine.Setup) (engine.Setup, bool) {
@@ -19,7 +20,8 @@ func Counterpart(setup engine.Setup) (engine.Setup, bool) {
 	return other, ok && other != setup
 }
 
-// PatchedCounterpart returns the patched setup beside one that is neither shipped nor patched.
+// PatchedCounterpart returns the setup with the patched versions. It returns false unless the given
+// setup is a third version, neither shipped nor patched.
 //
 // Deprecated: Use [Account.UnderRole].
 func PatchedCounterpart(setup engine.Setup) (engine.Setup, bool) {
@@ -28,7 +30,7 @@ func PatchedCounterpart(setup engine.Setup) (engine.Setup, bool) {
 	return patched, ok && patched != setup && patched != other
 }
 
-// Searched is [Forecast.Search] for callers that never give up. It returns nil for nil.
+// Searched is like [Forecast.Search], but cannot be cancelled. It returns nil if f is nil.
 //
 // Deprecated: Use [NewAccount].
 func (f *Forecast) Searched() *Forecast {

@@ -21,20 +21,20 @@ type Ending struct {
 	Sign      Sign
 	Text      string // without a full stop
 	IsPending bool   // a search may still change the outcome or the sign
-	MissesBug bool   // it ends well, and the other version no worse
-	Limit     string // the preset of the known limit that a patched run fails by, or ""
+	MissesBug bool   // the run ends well, but does not show the bug in the baseline either
+	Limit     string // the preset of the known limit that explains a patched run's harm, or ""
 	Fitting   string // for an unfit run, the preset that is nearest to its settings, or ""
 	Rejected  string // why the report rejects a version of the setup, or ""
-	// Outlook is not nil if Sign and Text are its own, and speak of the step shown.
+	// Outlook is set if Sign and Text were taken from it. They then describe the step shown.
 	Outlook *Outlook
 }
 
 // String returns the sign and the text.
 func (e Ending) String() string { return strings.TrimSpace(string(e.Sign) + " " + e.Text) }
 
-// Ending describes the end of the run. other is the forecast of the same schedule that it is judged
-// against, or nil. A run that ends well is good only if the other one ends worse. [Account.Ending]
-// chooses other.
+// Ending describes the end of the run. other is the baseline, a forecast of the same schedule in
+// another version, or nil. A run that ends well gets the sign [Good] only if other ends badly.
+// [Account.Ending] chooses other.
 func (f *Forecast) Ending(other *Forecast) Ending {
 	e := Ending{Outcome: f.End, Rejected: f.Setup.Rejected()}
 	switch f.End {
@@ -52,7 +52,8 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	return e
 }
 
-// describeHarm names the first harm, and says so if that heals and another one follows.
+// describeHarm sets e for a run that does harm. The text names the harm, says whether it heals or
+// more follows, and compares a patched run with shipped, which may be nil.
 func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	e.Sign, e.Text = Bad, "every order of events does harm"
 	end, rule := f.Trace.Len(), ""
@@ -74,12 +75,12 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 		e.Text = "No harm as shipped, but here " + e.Text
 	case rule == "":
 	case shipped.End != Harm && shipped.End != Healed:
-		if shipped.firstViolationStep(shipped.ruleIndex(rule)) < 0 { // only its tail does harm, and another one
+		if shipped.firstViolationStep(shipped.ruleIndex(rule)) < 0 { // as shipped, only the tail does harm, by another rule
 			e.Text = "No harm yet as shipped, but here " + e.Text
 		}
 	case shipped.firstViolationStep(shipped.ruleIndex(rule)) < 0:
 		e.Text = "Other harm than as shipped: " + e.Text
-	case slices.Equal(f.violatingCells(rule), shipped.violatingCells(rule)): // or else the patch may have added to it
+	case slices.Equal(f.violatingCells(rule), shipped.violatingCells(rule)): // with other cells, the patch may have made it worse
 		e.Text = "Not covered by the patch: " + e.Text
 	}
 	e.Text = sentences.Capitalize(e.Text)
@@ -91,7 +92,8 @@ func (f *Forecast) violatingCells(rule string) []string {
 	return f.Trace.Steps[f.firstViolationStep(i)].Verdicts[i].Cells
 }
 
-// describeDormantEnd returns what is wrong at the end of the tail, and whether that is so already.
+// describeDormantEnd returns the text for a run that ends dormant: what is wrong at the end of the
+// tail, and whether it is already wrong at the run's last step.
 func (f *Forecast) describeDormantEnd() string {
 	atEnd := f.describeViolation(f.dormantMoment(f.Trace.Len()))
 	if f.At(f.Own) == Dormant && f.describeViolation(f.dormantMoment(f.Own)) == atEnd {
@@ -100,6 +102,8 @@ func (f *Forecast) describeDormantEnd() string {
 	return "Left alone, " + atEnd
 }
 
+// describePossibleHarm sets e for a run whose harm is only in the tail, so that another order may
+// avoid it.
 func (f *Forecast) describePossibleHarm(e *Ending) {
 	risk := "a rule breaks"
 	if step := f.Marks.Harm; step >= 0 {
@@ -108,6 +112,7 @@ func (f *Forecast) describePossibleHarm(e *Ending) {
 	e.Text, e.IsPending = "In one order, "+risk, f.IsPending && !f.IsKnown(f.Own)
 }
 
+// describeHarmlessEnd sets e for a run that ends well. other is the baseline, or nil.
 func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 	switch {
 	case !f.isTailComplete():
@@ -129,7 +134,8 @@ func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 	}
 }
 
-// endsBadly reports whether the run is known to end worse than well, whatever the order of its tail.
+// endsBadly reports whether the run does harm in every order of its tail, or ends dormant after one
+// of its own steps broke a rule about a cause.
 func (f *Forecast) endsBadly() bool {
 	return f.End == Harm || f.End == Healed || f.End == Dormant && f.Marks.Dormant <= f.Own
 }
@@ -141,7 +147,7 @@ func (f *Forecast) ruleHoldsText(rule string) string {
 	return "no rule is broken"
 }
 
-// NamedEnding is an ending with the versions that it is about.
+// NamedEnding is an ending, labelled with the versions under which the run ends that way.
 type NamedEnding struct {
 	Ending
 	Versions string // "as shipped", "with the patch", "with om2=wait"

@@ -8,24 +8,24 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// maxDetours is the number of states from which an order that ends well is tried, in each pass.
+// maxDetours is the number of detours that one call of findDetour tries.
 const maxDetours = 400
 
-// maxPostponed is the length of a detour that postpones an action.
+// maxPostponed is the greatest length of a detour that postpones an action.
 const maxPostponed = 100
 
 // Escape is an order that ends without harm. The zero value means that none is known.
 type Escape struct {
-	From     int             // it shares the steps up to this one with the run
-	Schedule engine.Schedule // from the start to its end
-	EndsWell bool            // no rule about a cause stays broken either, and no budget cuts it short
+	From     int             // the last step that it shares with the run
+	Schedule engine.Schedule // the whole order, from the initial state
+	EndsWell bool            // it also leaves no rule about a cause broken, and no budget cuts it short
 }
 
 // detour is a few events that are taken in place of the deciding step.
 type detour struct {
 	node
 	failing uint64
-	moves   []move // from the last shared step, which comes first
+	moves   []move // moves[0] is the last step shared with the run
 }
 
 // decidingStep returns the step after which the first harm could not be avoided, or -1.
@@ -36,8 +36,8 @@ func (f *Forecast) decidingStep() int {
 	return f.Marks.Harm
 }
 
-// findEscape returns an order without harm, and one that ends well if it can. That may have to leave the
-// run before its defect.
+// findEscape returns an order of events without harm, or the zero value. It prefers one that also
+// ends well, even if that has to branch off earlier, before the first dormant step.
 func (f *Forecast) findEscape(s *search) Escape {
 	deciding := f.decidingStep()
 	if e := f.escapeByReplacingStep(s, deciding, true); e.Schedule != nil {
@@ -51,8 +51,9 @@ func (f *Forecast) findEscape(s *search) Escape {
 	return f.escapeByReplacingStep(s, deciding, false)
 }
 
-// escapeByReplacingStep returns the shortest detour in place of a step after which the tail does no harm, or ends
-// well. If the step's event comes from outside, such as a crash, it prefers an order that still has it.
+// escapeByReplacingStep replaces a step by a short detour after which the tail does no harm, and
+// also ends well if mustEndWell is set. If the step's event is not fair, such as a crash, it
+// prefers a detour that still contains that event. It returns the zero value if it finds none.
 func (f *Forecast) escapeByReplacingStep(s *search, step int, mustEndWell bool) Escape {
 	from := step - 1
 	if from < 0 {
@@ -87,7 +88,7 @@ func (f *Forecast) escapeByReplacingStep(s *search, step int, mustEndWell bool) 
 	return Escape{from, append(engine.Schedule{}, ended.Schedule...), isFit && ended.isTailComplete() && ended.At(ended.Trace.Len()) == Well}
 }
 
-// eventsWithoutFaults returns the fair events, and then the others that are no fault.
+// eventsWithoutFaults returns the fair events, followed by the other events that are not faults.
 func (w *walker) eventsWithoutFaults() []int {
 	all := slices.Clone(w.order.After(-1))
 	for i, e := range w.events {
@@ -98,8 +99,8 @@ func (w *walker) eventsWithoutFaults() []int {
 	return all
 }
 
-// findDetour searches breadth first for some of the events, which are followed by the event in last if
-// there is one. It returns the first detour that is accepted.
+// findDetour searches breadth first for a sequence of the given events that accepts approves, and
+// returns its moves. If last is not nil, the sequence must end with the one event in it.
 func (s *search) findDetour(start detour, events, last []int, accepts func(detour) bool) ([]move, bool) {
 	queue, seen := []detour{start}, map[node]bool{start.node: true}
 	for i := 0; i < len(queue) && i < maxDetours && !yield.Stopped(s.ctx); i++ {
@@ -119,9 +120,9 @@ func (s *search) findDetour(start detour, events, last []int, accepts func(detou
 	return nil, false
 }
 
-// findDetourByPostponing takes fair events, and those of one action only when no other can happen, until
-// the detour is accepted. That finds long detours, such as a flush of everything before the next
-// entry is applied.
+// findDetourByPostponing extends d by fair events until accepts approves it, and takes an event of
+// the given action only when no other is enabled. That finds long detours, such as flushing
+// everything before the next entry is applied.
 func (s *search) findDetourByPostponing(d detour, action string, accepts func(detour) bool) ([]move, bool) {
 	for len(d.moves) <= maxPostponed && !yield.Stopped(s.ctx) {
 		next := s.extendDetour(d, s.order.After(d.moves[len(d.moves)-1].event))

@@ -10,14 +10,14 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Explanation is the answer to "Why?". It keeps to one rule and one version.
+// Explanation is the answer to "Why?". It covers one rule in one version.
 type Explanation struct {
 	Why
-	// Of is the run that the steps of Why belong to. It is nil if no version of this run meets a bug:
-	// the lines are then about the report's own run.
+	// Of is the run that the steps of Why refer to. It is nil if no version of this run shows a
+	// bug. Lines then describes the report's own run.
 	Of    *Account
 	Lines []Point
-	// Patched is the run in which the patch acts, or nil if it does not in this one.
+	// Patched is the same run with the patch, or nil if the patch makes no difference to it.
 	Patched *Account
 }
 
@@ -41,8 +41,9 @@ type Point struct {
 	Text  string
 }
 
-// Explain returns why a rule breaks in the run, or for "" the rule at hand. If the run breaks none, it
-// explains the same run as shipped, or with the patch if only that does harm. The account must have a forecast.
+// Explain returns why the run breaks a rule. An empty rule selects [Forecast.RuleAt] of the step
+// shown. If the run breaks no rule, it explains the same run as shipped, or with the patch if only
+// that does harm. The account must have a forecast.
 func (a *Account) Explain(rule string) Explanation {
 	of := a.accountToExplain(rule)
 	if of == nil {
@@ -54,7 +55,7 @@ func (a *Account) Explain(rule string) Explanation {
 		return a.explainReport()
 	}
 	cause := e.Cause
-	if f.ruleDeclaration(e.Rule).Cause == nil { // one that returns "" has found that its words do not fit this run
+	if f.ruleDeclaration(e.Rule).Cause == nil { // a declared Cause that returns "" does not apply to this run
 		cause = a.reportedCauseText(e.Rule)
 	}
 	if cause == "" {
@@ -76,7 +77,8 @@ func (a *Account) Explain(rule string) Explanation {
 	return e
 }
 
-// accountToExplain returns the run that an explanation speaks of, or nil.
+// accountToExplain returns the account whose violation [Account.Explain] describes: a itself, or
+// the same run as shipped or with the patch. It returns nil if there is nothing to explain.
 func (a *Account) accountToExplain(rule string) *Account {
 	switch {
 	case rule == "" && len(a.At.Schedule) == 0 && a.Forecast.At(0) == Well:
@@ -102,8 +104,8 @@ func (a *Account) reportPresetForecast() *Forecast {
 	return resultOrZero(func() *Forecast { return a.source.Predict(setup, schedule) })
 }
 
-// reportedCauseText returns Scenario.Mechanic if the report's bug is about the given rule, and ""
-// otherwise.
+// reportedCauseText returns the scenario's summary of the bug's cause (Scenario.Mechanic) if the
+// report's own run breaks the given rule, and "" otherwise.
 func (a *Account) reportedCauseText(rule string) string {
 	if report := a.reportPresetForecast(); report != nil && report.RuleAt(report.Trace.Len()) == rule {
 		return a.At.Scenario.Mechanic
@@ -128,7 +130,7 @@ func (a *Account) explainReport() Explanation {
 
 // explainDecisionAndHarm returns the lines about the deciding step and the harm.
 func (f *Forecast) explainDecisionAndHarm(why Why) []Point {
-	version := "With these versions" // their keys are for the terminal
+	version := "With these versions" // versionName would list switch keys, which suit only the terminal
 	if shipped, _ := compare.WithRole(f.Setup, engine.SetupShipped); f.Setup == shipped || isPatched(f.Setup) {
 		version = sentences.Capitalize(versionName(f.Setup))
 	}
@@ -155,7 +157,8 @@ func (f *Forecast) explainDecisionAndHarm(why Why) []Point {
 	return []Point{decided, harm}
 }
 
-// describePatch returns what the patch does about a rule. a is the patched run.
+// describePatch returns what the patch does about the rule of why. a must be the account of the
+// patched run.
 func (a *Account) describePatch(why Why) string {
 	f, text := a.Forecast, why.Patch
 	if text == "" && f.Marks.Acts >= 0 {

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// traceWithCheckerFinding returns the trace with the checker's finding in each step, if there is a finding.
+// traceWithCheckerFinding applies stepWithCheckerFinding to every step of a trace.
 func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trace {
 	if setup.Scenario().Finding == nil {
 		return trace
@@ -19,8 +19,10 @@ func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trac
 	return engine.Trace{Machine: trace.Machine, Steps: steps}
 }
 
-// stepWithCheckerFinding returns step n with the checker's finding about a state graph as a rule. The rule is
-// broken where the checker said so. Elsewhere it is unknown, because a graph cannot evaluate it.
+// stepWithCheckerFinding returns step n with one more verdict, for the violation that an external
+// model checker reported in a state graph. The verdict is broken where the checker said so, and
+// unknown elsewhere, because a graph cannot evaluate the rule. Without a finding, the step is
+// unchanged.
 func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engine.Step {
 	step, finding := trace.Steps[n], setup.Scenario().Finding
 	if finding == nil {
@@ -47,7 +49,8 @@ func checkerFindingApplies(setup engine.Setup, trace engine.Trace, n int) bool {
 	})
 }
 
-// isCounterexample reports whether a trace is the checker's own run, in the checker's own graph.
+// isCounterexample reports whether the trace is the counterexample that the checker reported, with
+// every switch at its default.
 func isCounterexample(setup engine.Setup, trace engine.Trace) bool {
 	s := setup.Scenario()
 	isChanged := func(sw engine.Switch) bool { return !setup.Is(sw.Key, sw.Choices[0].Key) }

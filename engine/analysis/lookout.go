@@ -13,7 +13,7 @@ import (
 const (
 	maxOutlookStates = 20_000  // of the search from the step
 	maxOutlookRuns   = 1_000   // random runs after that
-	maxLastStates    = 200_000 // of a last search, as shipped
+	maxLastStates    = 200_000 // of a final, larger search, for shipped versions only
 	maxLabelStates   = 10_000  // to find the next events that decide harm
 	maxGuides        = 4       // known runs that are tried before the random ones
 )
@@ -23,7 +23,7 @@ const (
 type Lookout struct {
 	setup  engine.Setup
 	from   node
-	hasWay bool // the run itself leads to harm, so only a shortest way would be news
+	hasWay bool // the run itself leads to harm, so only a shorter path is of interest
 }
 
 // Sighting is the result of a [Lookout].
@@ -35,13 +35,14 @@ type Sighting struct {
 	labels  map[engine.Event]Label
 }
 
+// outlookQueryAt returns the search that the outlook of a step needs.
 func (f *Forecast) outlookQueryAt(step int, hasWay bool) Lookout {
 	met := f.ruleMasks().metRulesPerStep(f.Trace.Steps[:step+1])[step]
 	return Lookout{f.Setup, node{f.Trace.Steps[step].State, met}, hasWay}
 }
 
-// Search looks for harm, and labels the next events if it can happen. If the model fails, nothing is
-// known. The only error is that of ctx.
+// Search looks for a path to harm and, if harm is possible, labels the next events. If the model
+// panics, the result holds only the failure. The only error is that of ctx.
 func (l Lookout) Search(ctx context.Context) (*Sighting, error) {
 	seen := &Sighting{}
 	if failure := engine.Contain(func() { seen = l.search(ctx) }); failure != nil {
@@ -85,9 +86,9 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 	return seen
 }
 
-// isProvenSafe reports whether the stored search of the whole setup has found no harm. That counts only
-// after the search from the step has found none either, since the model may have changed. A draft
-// changes too often for it to count at all.
+// isProvenSafe reports whether the stored search of the whole setup is complete and found no harm.
+// The model may have changed since, so callers rely on it only after their own search has found no
+// harm either. It is always false for a draft, which changes too often.
 func (f *Forecast) isProvenSafe(stored explore.Result) bool {
 	for i, a := range stored.Answers {
 		if f.roles[i] >= harmful && a.Verdict != engine.Holds {
@@ -97,8 +98,8 @@ func (f *Forecast) isProvenSafe(stored explore.Result) bool {
 	return stored.Complete && !f.Setup.Scenario().Draft
 }
 
-// likelyHarmfulRuns returns runs that are likely to do harm in the setup: its stored counterexamples, the
-// report's run, and presets with the same setup.
+// likelyHarmfulRuns returns runs that are likely to do harm in the setup: its stored
+// counterexamples, the report's run, and presets with the same setup.
 func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedule) {
 	s := f.Setup.Scenario()
 	for i, a := range stored.Answers {
@@ -114,8 +115,8 @@ func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedu
 	return all[:min(len(all), maxGuides)]
 }
 
-// labelNextEvents labels the events that can happen at a node from which harm is possible. safe has those
-// after which it is not.
+// labelNextEvents labels the events that are enabled at a node from which harm is possible. safe
+// lists the events after which harm is impossible. Without mayEndWell, no event gets [EndsWell].
 func (s *search) labelNextEvents(from node, safe []int, mayEndWell bool) map[engine.Event]Label {
 	all := make([]int, len(s.events))
 	for i := range all {
@@ -140,7 +141,8 @@ func (s *search) labelNextEvents(from node, safe []int, mayEndWell bool) map[eng
 	return labels
 }
 
-// isStuck reports whether the system rests at a node, and is to blame for a progress rule that it misses.
+// isStuck reports whether no fair event is enabled at n, while a progress rule is unmet and no
+// used-up budget excuses that.
 func (s *search) isStuck(n node, failing uint64) bool {
 	return failing&s.progress&^n.met != 0 && len(s.successors(n.state, s.order.After(-1))) == 0 && s.usedUpBudget(n.state) == ""
 }

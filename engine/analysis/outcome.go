@@ -32,13 +32,13 @@ const (
 	Warning Sign = "▲"
 )
 
-// Landmarks are the steps of a run and its tail that tell its story. -1 means that there is none.
+// Landmarks are the key steps of a run and its tail. A field is -1 if there is no such step.
 type Landmarks struct {
-	Decided int // begins the decided steps that lead to Harm
+	Decided int // the first of the decided steps directly before Harm
 	Dormant int // the first that breaks a rule about a cause
 	Harm    int // the first harm
 	Healed  int // the first at which the data is right again
-	Acts    int // the first at which this version does something else than shipped
+	Acts    int // the first at which this version behaves differently from shipped
 	Agree   int // from here to the end the replicas agree again
 	Unfit   int // the first that no version can take
 }
@@ -60,30 +60,31 @@ type Forecast struct {
 	declared  engine.Ending
 	roles     []ruleRole // of the rules, in the order of the verdicts
 	steps     []stepState
-	loopStart int    // the first step of the loop, if Stop is InLoop and the trace has all of it
-	usedUp    string // if Stop is OutOfBudget
-	actsLine  string
-	// decisions has the deciding step of each rule that does harm, by its position. Search sets it.
+	loopStart int    // the first step of the final loop if Stop is InLoop and the trace has all of it, or 0
+	usedUp    string // the name of the budget, if Stop is OutOfBudget
+	actsLine  string // what this version does at Marks.Acts
+	// decisions maps the index of each broken rule that does harm to its deciding step. Search sets
+	// it.
 	decisions map[int]decision
 }
 
-// A ruleRole says what it means that a rule is broken.
+// A ruleRole says what breaking a rule means for the outcome.
 type ruleRole int8
 
 const (
 	ignored  ruleRole = iota // nobody promises it, or it only has to be reachable
-	cause                    // nobody is harmed yet
-	harmful                  // wherever it is broken
-	progress                 // harm where an order rests or loops without it
+	cause                    // breaking it is a defect that harms nobody yet
+	harmful                  // breaking it is harm, in any state
+	progress                 // it is harm if the run comes to rest or loops without meeting it
 )
 
-// fate is what is known about the orders of fair events from a step.
+// fate says whether harm can be avoided from a step, if only fair events follow.
 type fate int8
 
 const (
 	unknown fate = iota
-	safe         // one of them does no further harm
-	doomed       // each of them does harm
+	safe         // some order does no further harm
+	doomed       // every order does harm
 )
 
 // A stepState is what a forecast knows about one step.
@@ -112,8 +113,9 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	return f
 }
 
-// Enter returns the forecast of a schedule that has stepped further into the tail, without a new
-// replay or search. It returns nil for any other schedule.
+// Enter returns the forecast of a schedule that extends the run by the first steps of its tail,
+// without a new replay or search. It returns nil for any other schedule, or if the tail was cut at
+// its bound.
 func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	own := len(schedule)
 	if own <= f.Own || own > len(f.Schedule) || f.Stop == AtBound || !slices.Equal(schedule, f.Schedule[:own]) {
@@ -125,7 +127,7 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	return &entered
 }
 
-// newForecast adds the tail to a run and judges its steps, without a look at other versions.
+// newForecast adds the tail to a run and judges its steps. It does not compare other versions.
 func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule) *Forecast {
 	f := newForecastWithoutTail(setup, own)
 	f.addTail(own, schedule)
@@ -133,7 +135,8 @@ func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule)
 	return f
 }
 
-// newForecastWithoutTail returns a forecast that has the roles of its rules, but no tail and no outcomes.
+// newForecastWithoutTail returns a forecast whose rules are classified, but which has no tail and
+// no outcomes yet.
 func newForecastWithoutTail(setup engine.Setup, own engine.Trace) *Forecast {
 	f := &Forecast{Setup: setup, Trace: own, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1}}
 	if declare := setup.Scenario().Ending; declare != nil {
@@ -151,8 +154,8 @@ func (f *Forecast) forecastFrom(step int) *Forecast {
 	return newForecast(f.Setup, own.Further(nil), f.Schedule[:step])
 }
 
-// resultOrZero returns the result of call, or the zero value if it panics. A page then has plainer
-// words, and the lint of the scenario reports the panic.
+// resultOrZero returns the result of call, or the zero value if it panics. Pages then fall back on
+// default text, and the scenario's lint reports the panic.
 func resultOrZero[T any](call func() T) (result T) {
 	_ = engine.Contain(func() { result = call() })
 	return result
@@ -186,7 +189,7 @@ func (f *Forecast) ruleDeclaration(name string) engine.RuleEnding {
 	return engine.RuleEnding{Name: name}
 }
 
-// isBroken reports whether rule i is broken at a step. Nothing is before the start.
+// isBroken reports whether rule i is broken at a step. It returns false for a negative step.
 func (f *Forecast) isBroken(step, i int) bool {
 	return step >= 0 && f.Trace.Steps[step].Verdicts[i].Outcome == engine.Broken
 }
@@ -201,8 +204,8 @@ func (f *Forecast) firstViolationStep(i int) int {
 	return -1
 }
 
-// brokenKindsAt reports which kinds of rule are broken at a step, and whether the step does new
-// harm.
+// brokenKindsAt reports whether a rule about a cause is broken at a step, whether a rule about harm
+// is, and whether the step itself has broken one of the latter.
 func (f *Forecast) brokenKindsAt(step int) (hasCause, hasHarm, doesHarm bool) {
 	for i, r := range f.roles {
 		switch {
@@ -258,6 +261,9 @@ func setIfUnset(mark *int, step int) {
 	}
 }
 
+// isDataRestored reports whether the data is right again at step, after the harm at step harm.
+// Unless the scenario has its own test, that is so when no rule about harm is broken (hasHarm is
+// false).
 func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
 	if f.declared.IsRestored == nil {
 		return !hasHarm
@@ -265,7 +271,8 @@ func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
 	return resultOrZero(func() bool { return f.declared.IsRestored(f.momentAt(step, harm)) })
 }
 
-// fateFromNextStep returns what the fate of the next step shows about a step.
+// fateFromNextStep derives the fate of a step from that of the next one, without a search. It
+// returns unknown if nothing follows from it.
 func (f *Forecast) fateFromNextStep(step int) fate {
 	next, fate := &f.Trace.Steps[step+1], f.steps[step+1].fate
 	switch {
@@ -277,7 +284,8 @@ func (f *Forecast) fateFromNextStep(step int) fate {
 	return unknown
 }
 
-// setEndOutcome sets End. The tail is only one order, so its harm alone decides nothing.
+// setEndOutcome sets f.End. Harm that occurs only in the tail gives [Open], because the tail is
+// just one of the possible orders.
 func (f *Forecast) setEndOutcome() {
 	own, last := f.steps[f.Own], f.steps[f.Trace.Len()]
 	switch isHarmed := own.harm >= 0 || own.outcome == Decided; {
@@ -301,7 +309,8 @@ func (f *Forecast) At(step int) Outcome { return f.steps[step].outcome }
 // search is pending, or has reached its bound.
 func (f *Forecast) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
 
-// Sign returns the symbol of a step. A step is good only where the system has come to rest.
+// Sign returns the symbol of a step. Only the last step of the tail can be [Good], and only if the
+// system has come to rest or loops there.
 func (f *Forecast) Sign(step int) Sign {
 	switch outcome := f.At(step); {
 	case outcome == Harm:
@@ -316,7 +325,7 @@ func (f *Forecast) Sign(step int) Sign {
 	return NoSign
 }
 
-// isTailComplete reports whether the tail shows all that happens.
+// isTailComplete reports whether the tail ends at rest or in a loop, and so was not cut short.
 func (f *Forecast) isTailComplete() bool { return f.Stop == AtRest || f.Stop == InLoop }
 
 // isHarmless reports whether the run and its tail do no harm.

@@ -27,7 +27,7 @@ const (
 // Outlook says whether a run can still go wrong after a step, by any events that its setup allows.
 type Outlook struct {
 	Harm      Prospect
-	IsPending bool // the source has withheld the search; Harm is unknown so far
+	IsPending bool // the source has declined the search, so Harm is still unknown
 	Sign      Sign
 	Text      string          // without a full stop; empty if harm is done
 	Failure   *engine.Failure // set if a failure of the model ended the search
@@ -37,7 +37,7 @@ type Outlook struct {
 	Rule       string          // the rule that Way breaks
 	IsShortest bool            // a search has shown that no way is shorter
 	IsStuck    bool            // the harm is a missed progress rule
-	// Labels has the next events that change something. It is nil for most steps.
+	// Labels has the next events that affect whether harm follows. It may be nil.
 	Labels map[engine.Event]Label
 }
 
@@ -50,7 +50,7 @@ const (
 	DecidesHarm                   // left alone after it, every order does harm
 	PreventsHarm                  // no order does harm after it
 	EndsWell                      // the same, and the tail then ends well
-	BeginsWay                     // it is the first of Outlook.Way; only where no other event does or decides harm
+	BeginsWay                     // the first event of Outlook.Way, if no event does or decides harm
 )
 
 // String returns the label in words.
@@ -85,7 +85,8 @@ func (a *Account) findOutlook() *Outlook {
 	case seen == nil:
 		return &Outlook{Harm: HarmUnknown, IsPending: true, Text: lookingAhead}
 	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events) || f.roles[seen.way.rule] == progress):
-		// A shorter way to get stuck has no count to show, and often only adds a fault.
+		// Prefer the run's own path to a shorter way of getting stuck, which is shown without a
+		// step count and often only adds a fault.
 		own.isShortest = seen.way.isShortest && len(own.events) == len(seen.way.events)
 		return f.harmPossibleOutlook(step, own, seen.labels)
 	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
@@ -107,8 +108,9 @@ type harmPath struct {
 	isShortest bool
 }
 
-// ownPathToHarm returns the events of the run and its tail that happen between a step and the first
-// harm.
+// ownPathToHarm returns the path that the run and its tail take from a step to their first harm,
+// without skipped events. It returns the zero value if that harm is not ahead, or too far for an
+// address.
 func (f *Forecast) ownPathToHarm(step int) harmPath {
 	if f.Marks.Harm < step || f.Marks.Harm > address.MaxEvents {
 		return harmPath{}
@@ -126,7 +128,8 @@ func (f *Forecast) pathBetween(step, harm int) harmPath {
 	return path
 }
 
-// tailPathToHarm returns the tail of a decided step, up to its harm.
+// tailPathToHarm returns the path from a decided step to the harm that follows if the system is
+// left alone there.
 func (f *Forecast) tailPathToHarm(step int) harmPath {
 	alone := f.forecastFrom(step)
 	if alone.loopStart > 0 { // the harm may come with the next round
@@ -141,7 +144,8 @@ func (f *Forecast) tailPathToHarm(step int) harmPath {
 	return harmPath{events: engine.Schedule{}, rule: f.ruleIndex(alone.brokenHarmRule(alone.Trace.Len()))}
 }
 
-// failureWithFullPath returns the failure of a search from a step, with the events that lead there.
+// failureWithFullPath returns the failure of a search that began at step, with the run's events up
+// to that step in front of its own.
 func (f *Forecast) failureWithFullPath(failure engine.Failure, step int) *engine.Failure {
 	var codes []string
 	for n := 1; n <= step; n++ {
@@ -158,7 +162,7 @@ func (f *Forecast) safeOutlook() *Outlook {
 	return o
 }
 
-// harmPossibleOutlook returns the outlook of a step from which w leads to harm.
+// harmPossibleOutlook returns the outlook of a step from which path leads to harm.
 func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engine.Event]Label) *Outlook {
 	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: path.events, IsShortest: path.isShortest, Labels: labels}
 	var rule engine.Verdict
@@ -182,7 +186,8 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engin
 	return o
 }
 
-// labelFirstEvent returns a copy of labels in which at least one event points towards the harm.
+// labelFirstEvent returns a copy of labels in which at least one event points towards the harm. If
+// necessary, it labels the first event of way, which must not be empty.
 func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
 	all, showsWay := map[engine.Event]Label{}, false
 	for event, label := range labels {
@@ -205,8 +210,8 @@ func defaultRiskText(rule engine.Verdict) string {
 	return "“" + rule.Title + "” can break"
 }
 
-// WayToHarm returns the address of the harm that the outlook speaks of, and false if it has no way.
-// If the way leaves the run, the rest of the run stays as a branch.
+// WayToHarm returns the address of the harm that [Outlook.Way] leads to, and false unless harm is
+// possible. If the way leaves the run, the rest of the run is kept as a branch.
 func (a *Account) WayToHarm() (address.Address, bool) {
 	o := a.Outlook()
 	if o == nil || o.Harm != HarmPossible {

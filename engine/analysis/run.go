@@ -9,7 +9,8 @@
 //     step an [Outcome]. Its [Ending] describes the result.
 //   - [Outlook] says whether any events at all can still lead to harm.
 //
-// The functions of this package panic with an [engine.Failure] if the model does. See [engine.Contain].
+// The functions of this package panic with an [engine.Failure] if the model does. See
+// [engine.Contain].
 package analysis
 
 import (
@@ -26,7 +27,7 @@ type Run struct {
 	Trace  engine.Trace // includes the steps after the one that the address shows
 	Second *Run         // the other run of an address that compares two, or nil
 
-	raw         engine.Trace // as the machine alone judges it
+	raw         engine.Trace // Trace before it was ended and an external checker's finding was added
 	presetRule  string       // the property that the address's preset is about
 	replay      Replayer
 	firstBroken int // the first step with a violation, or -1
@@ -76,8 +77,7 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 	return stepWithCheckerFinding(r.Setup, prefix.Further(engine.Schedule{event}).Ended(), n+1)
 }
 
-// newRunFromTrace returns a trace as a run with r's preset and replayer. No event will be added to the
-// trace.
+// newRunFromTrace ends a trace and returns it as a run that shares r's preset rule and replayer.
 func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
 	judged := traceWithCheckerFinding(setup, trace.Ended())
 	return &Run{Setup: setup, Trace: judged, raw: trace, presetRule: r.presetRule, replay: r.replay, firstBroken: compare.Breaks(judged, "")}

@@ -11,7 +11,7 @@ import (
 type Source interface {
 	// Replay returns what [engine.Replay] returns for the machine of a setup.
 	Replay(engine.Setup, engine.Schedule) engine.Trace
-	// Predict returns what [Predict] returns, or the result of its search if that is at hand.
+	// Predict returns what [Predict] returns, or the searched forecast if that is cached.
 	Predict(engine.Setup, engine.Schedule) *Forecast
 	// Decide returns the result of [Forecast.Search], or the forecast itself if it does not search now.
 	Decide(*Forecast) *Forecast
@@ -19,7 +19,7 @@ type Source interface {
 	LookAhead(Lookout) *Sighting
 }
 
-// Searching returns a source that searches at once, until ctx ends. It keeps nothing.
+// Searching returns a source that runs every search immediately, until ctx ends. It caches nothing.
 func Searching(ctx context.Context) Source { return searchingSource{ctx: ctx} }
 
 // Replaying returns a source that never searches. Its accounts stay pending where they need a search.

@@ -28,7 +28,7 @@ type move struct {
 	state engine.State
 }
 
-// walker takes fair events in turn.
+// walker extends a run by fair events, in round-robin order.
 type walker struct {
 	quiet  engine.Quiet
 	events []engine.EventInfo
@@ -39,8 +39,8 @@ func newWalker(m engine.Machine) *walker {
 	return &walker{quiet: engine.NewQuiet(m), events: m.Events(), order: turns.Of(m)}
 }
 
-// Continue extends a trace with its tail. From step settled on, the result is at rest or repeats
-// itself. settled is -1 if that does not happen within the bound of a tail.
+// Continue extends a trace with its tail. From step settled on, the result is at rest or in a loop.
+// settled is -1 if the tail reaches its length limit first.
 func Continue(trace engine.Trace) (continued engine.Trace, settled int) {
 	w := newWalker(trace.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(trace.Steps))
@@ -50,8 +50,8 @@ func Continue(trace engine.Trace) (continued engine.Trace, settled int) {
 	return continued, loopStart(continued, loop) - 1
 }
 
-// loopStart returns the first step of a loop that ends the trace and has the given number of
-// events. For 0 events it returns the step after the end.
+// loopStart returns the first step of the loop that ends the trace, given the number of events in
+// the loop. For 0 events it returns t.Len()+1.
 func loopStart(t engine.Trace, events int) int {
 	n := t.Len() + 1
 	for events > 0 {
@@ -70,7 +70,7 @@ func (w *walker) toSchedule(moves []move) (events engine.Schedule) {
 	return events
 }
 
-// successors returns the moves of the events that can happen in a state.
+// successors returns a move for each of the given events that is enabled in state.
 func (w *walker) successors(state engine.State, events []int) (all []move) {
 	w.quiet.Successors(state, events, func(event int, next engine.State) bool {
 		all = append(all, move{event, next})
@@ -79,7 +79,8 @@ func (w *walker) successors(state engine.State, events []int) (all []move) {
 	return all
 }
 
-// trailingFairMoves returns the moves since the last event that is not fair, which comes first.
+// trailingFairMoves returns the fair moves at the end of steps, preceded by the last unfair move or
+// the initial state.
 func (w *walker) trailingFairMoves(steps []engine.Step) []move {
 	var path []move
 	for n := len(steps) - 1; n >= 0; n-- {
@@ -93,8 +94,8 @@ func (w *walker) trailingFairMoves(steps []engine.Step) []move {
 	return path
 }
 
-// extendFairly extends a path until it rests or has looped. loop is the number of moves that
-// repeat.
+// extendFairly adds fair events to path until the system rests, loops or reaches maxFairEvents. It
+// returns the added moves, why they end, and the length of the loop or 0.
 func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 	for own := len(path); ; {
 		last := path[len(path)-1]
@@ -112,8 +113,8 @@ func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 	}
 }
 
-// loopLength returns the length of the shortest fair loop at the end of a path, or 0. In a fair loop
-// each event that is enabled at its end happens, or is disabled somewhere.
+// loopLength returns the length of the shortest fair loop at the end of path, or 0. A loop is fair
+// if each event that is enabled at its end either happens in it or is disabled somewhere in it.
 func (w *walker) loopLength(path, enabled []move) int {
 	last := len(path) - 1
 	end := path[last].state
@@ -165,7 +166,7 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	}
 }
 
-// usedUpBudget returns the budget of the model that is used up in a state, or "".
+// usedUpBudget returns the name of a budget of the model that is used up in a state, or "".
 func (f *Forecast) usedUpBudget(state engine.State) string {
 	if f.declared.UsedUp == nil {
 		return ""
@@ -173,7 +174,8 @@ func (f *Forecast) usedUpBudget(state engine.State) string {
 	return f.declared.UsedUp(state)
 }
 
-// cutHarmlessLoop ends a harmless loop where the scenario wants to leave it.
+// cutHarmlessLoop cuts a harmless final loop at the first state that the scenario's IsRestingPlace
+// accepts.
 func (f *Forecast) cutHarmlessLoop() {
 	if f.loopStart == 0 || f.declared.IsRestingPlace == nil || f.loopDoesHarm() {
 		return
@@ -186,7 +188,7 @@ func (f *Forecast) cutHarmlessLoop() {
 	}
 }
 
-// violatesLiveness reports whether the trace is over without meeting a progress rule.
+// violatesLiveness reports whether a progress rule is broken at the end of the trace.
 func (f *Forecast) violatesLiveness() bool {
 	for i, r := range f.roles {
 		if r == progress && f.isBroken(f.Trace.Len(), i) {

@@ -14,7 +14,7 @@ func isPatched(setup engine.Setup) bool {
 	return ok && patched == setup
 }
 
-// isShipped reports whether no component runs another version than the shipped one.
+// isShipped reports whether all components run the shipped version, or the scenario declares none.
 func isShipped(setup engine.Setup) bool {
 	shipped, ok := compare.WithRole(setup, engine.SetupShipped)
 	return !ok || shipped == setup
@@ -37,8 +37,8 @@ func versionName(setup engine.Setup) string {
 	return "in this setup"
 }
 
-// otherVersions returns the setups that a reader may have come from: the counterpart, each version on
-// all components, and the patch on each component alone.
+// otherVersions returns the other setups in which a reader may have built the run: shipped,
+// patched, each version on all components, and the patch on each component alone.
 func otherVersions(setup engine.Setup) []engine.Setup {
 	var all []engine.Setup
 	add := func(other engine.Setup, err error) {
@@ -61,7 +61,8 @@ func otherVersions(setup engine.Setup) []engine.Setup {
 	return all
 }
 
-// markFirstImpossibleStep finds the first step that no version takes. From there on no step is well.
+// markFirstImpossibleStep sets Marks.Unfit to the first step that no version can take. From there
+// on, it changes each [Well] step to [Unfit].
 func (f *Forecast) markFirstImpossibleStep(replay Replayer) {
 	var skipped []int
 	for n := 1; n <= f.Own; n++ {
@@ -86,7 +87,8 @@ func (f *Forecast) markFirstImpossibleStep(replay Replayer) {
 	}
 }
 
-// stepsAlsoSkipped returns those of some steps that another machine cannot take either.
+// stepsAlsoSkipped replays the run on m, and returns those of the given steps that m cannot take
+// either. steps must be in ascending order.
 func (f *Forecast) stepsAlsoSkipped(m engine.Machine, steps []int) (skipped []int) {
 	quiet, state := engine.NewQuiet(m), m.Start()
 	for n := 1; len(steps) > 0; n++ {
@@ -101,7 +103,8 @@ func (f *Forecast) stepsAlsoSkipped(m engine.Machine, steps []int) (skipped []in
 	return skipped
 }
 
-// markFirstDifference finds the first step at which this version does something else than shipped.
+// markFirstDifference sets Marks.Acts to the first step at which this version behaves differently
+// from shipped.
 func (f *Forecast) markFirstDifference(replay Replayer) {
 	setup, ok := compare.WithRole(f.Setup, engine.SetupShipped)
 	if !ok || setup == f.Setup {
@@ -117,8 +120,7 @@ func (f *Forecast) markFirstDifference(replay Replayer) {
 	})
 }
 
-// describeDifference returns what this version does at a step if the shipped one does something
-// else, and "" otherwise.
+// describeDifference returns how this version differs from shipped at a step, or "" if it does not.
 func (f *Forecast) describeDifference(step int, shipped engine.Trace) string {
 	if f.declared.Acts != nil {
 		return f.declared.Acts(f.momentAt(step, -1), shipped)
@@ -135,7 +137,7 @@ func (f *Forecast) describeDifference(step int, shipped engine.Trace) string {
 	return f.Trace.Words(step).Sentence + ", with another result than as shipped"
 }
 
-// markReplicaAgreement finds the step from which the replicas agree again.
+// markReplicaAgreement sets Marks.Agree to the step from which the replicas agree again.
 func (f *Forecast) markReplicaAgreement() {
 	if !f.Trace.ComparesReplicas() || f.At(f.Trace.Len()) == Harm {
 		return
@@ -151,7 +153,8 @@ func (f *Forecast) markReplicaAgreement() {
 	})
 }
 
-// nearestPreset returns the accepted preset whose settings differ least from those of a setup, or "".
+// nearestPreset returns the name of the accepted preset whose settings differ least from setup's,
+// or "".
 func nearestPreset(setup engine.Setup, accepts func(engine.Preset) bool) string {
 	s := setup.Scenario()
 	nearest, least := "", 0
@@ -167,7 +170,7 @@ func nearestPreset(setup engine.Setup, accepts func(engine.Preset) bool) string 
 			case own == sw.Choices[0].Key:
 				distance++
 			default:
-				distance += 2 // somebody has chosen it
+				distance += 2 // the reader chose this value, so it weighs more
 			}
 		}
 		if nearest == "" || distance < least {
@@ -177,7 +180,7 @@ func nearestPreset(setup engine.Setup, accepts func(engine.Preset) bool) string 
 	return nearest
 }
 
-// knownLimitPreset returns the preset of the known limit that a harm is a case of, or "".
+// knownLimitPreset returns the preset of the known limit that explains the harm at a moment, or "".
 func (f *Forecast) knownLimitPreset(at engine.Moment) string {
 	accepts := func(p engine.Preset) bool {
 		i := f.ruleIndex(p.Headline)

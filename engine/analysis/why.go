@@ -14,7 +14,7 @@ type Why struct {
 	Rule, Title string
 	Cause       string // sentences
 	Deciding    int    // the step after which the rule had to break, or -1; final once the forecast is searched
-	Held        string // a clause that follows "At step 55, "
+	Held        string // what held at the deciding step, as a clause that follows "At step 55, "
 	HarmStep    int    // the step at which the rule does harm, or -1
 	Harm        string // sentences
 	Patch       string // sentences
@@ -22,7 +22,8 @@ type Why struct {
 	MayBeEarlier bool
 }
 
-// mainBrokenRule returns the rule of the first harm, or else the first broken rule about a cause, or "".
+// mainBrokenRule returns the rule of the first harm, or else the first broken rule about a cause,
+// or "".
 func (f *Forecast) mainBrokenRule() string {
 	switch {
 	case f.Marks.Harm >= 0:
@@ -42,7 +43,8 @@ func (f *Forecast) RuleAt(step int) string {
 	return f.mainBrokenRule()
 }
 
-// Why explains a rule. It is the zero value with the steps -1 if the run and its tail keep the rule.
+// Why explains how a rule breaks. If the run and its tail do not break it, the result is empty, and
+// its steps are -1.
 func (f *Forecast) Why(rule string) Why {
 	why, i := Why{Deciding: -1, HarmStep: -1}, f.ruleIndex(rule)
 	step := f.firstViolationStep(i)
@@ -76,8 +78,8 @@ func (f *Forecast) Why(rule string) Why {
 	return why
 }
 
-// describeUnblockingEvent names an event after which the system would meet the progress rule i that it
-// misses. It returns a sentence with a space before it, or "".
+// describeUnblockingEvent returns a sentence, with a leading space, that names an unfair event
+// after which the missed progress rule i would be met. It returns "" if there is none.
 func (f *Forecast) describeUnblockingEvent(i int) string {
 	if f.roles[i] != progress || i >= maxRules {
 		return ""

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// callScenarioText returns the result of an optional function of the scenario, or "" if it is nil or
-// panics.
+// callScenarioText returns the result of one of the scenario's optional text functions, or "" if it
+// is nil or panics.
 func callScenarioText(words func(engine.Moment) string, at engine.Moment) string {
 	if words == nil {
 		return ""
@@ -24,7 +24,8 @@ func (f *Forecast) ruleIndex(name string) int {
 	return slices.IndexFunc(f.Trace.Steps[0].Verdicts, func(v engine.Verdict) bool { return v.Property == name })
 }
 
-// firstMatchingRule returns the first rule that passes a test, in the scenario's order of importance, or "".
+// firstMatchingRule returns the first rule that passes a test, in the scenario's order of
+// importance, or "".
 func (f *Forecast) firstMatchingRule(passes func(i int) bool) string {
 	for _, r := range f.declared.Rules {
 		if i := f.ruleIndex(r.Name); i >= 0 && passes(i) {
@@ -39,15 +40,15 @@ func (f *Forecast) firstMatchingRule(passes func(i int) bool) string {
 	return ""
 }
 
-// brokenHarmRule returns the name of a harm rule that is broken at a step. It prefers one that the step
-// itself breaks.
+// brokenHarmRule returns the name of a harm rule that is broken at a step. It prefers one that the
+// step itself breaks.
 func (f *Forecast) brokenHarmRule(step int) string {
 	isHarm := func(i int) bool { return f.roles[i] >= harmful && f.isBroken(step, i) }
 	return cmp.Or(f.firstMatchingRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstMatchingRule(isHarm))
 }
 
-// worstHarmStep returns the step that breaks the most important rule, among those from the
-// beginning of a harm up to a step or until it heals.
+// worstHarmStep returns the step that breaks the most important rule, among the steps up to last
+// that belong to the harm which starts at begin.
 func (f *Forecast) worstHarmStep(begin, last int) int {
 	rank := func(step int) int {
 		rule := f.brokenHarmRule(step)
@@ -75,7 +76,7 @@ func (f *Forecast) momentAt(step, harm int) engine.Moment {
 	return at
 }
 
-// dormantMoment returns a step at which a rule about a cause is broken.
+// dormantMoment returns the moment of a step, with the rule about a cause that is broken there.
 func (f *Forecast) dormantMoment(step int) engine.Moment {
 	at := f.momentAt(step, -1)
 	at.Rule = f.brokenCauseRule(step)
@@ -99,8 +100,8 @@ func (f *Forecast) describeViolation(at engine.Moment) string {
 	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
 }
 
-// comingHarmMoment returns a decided step with the harm that follows if the system is left alone
-// there.
+// comingHarmMoment returns the moment of a decided step, with the harm that follows if the system
+// is left alone there.
 func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	leftAlone := f
 	n := step
@@ -119,8 +120,8 @@ func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	return leftAlone.momentAt(step, n)
 }
 
-// Line returns the verdict on a step in whole sentences. It is empty for a step that is well, unless
-// its replicas rightly differ, or the run ends there in a loop of faults or for lack of a budget.
+// Line returns the verdict on a step in whole sentences. For a [Well] step it is empty, unless the
+// replicas differ harmlessly, or the run ends there in a loop of faults or with a used-up budget.
 func (f *Forecast) Line(step int) string {
 	harm := f.steps[step].harm
 	switch f.At(step) {
@@ -143,8 +144,9 @@ func (f *Forecast) Line(step int) string {
 	return cmp.Or(f.describeFaultLoop(step), f.harmlessDifferenceText(step))
 }
 
-// describeFaultLoop explains a run that ends where it was before a fault. A checker takes that for an endless
-// loop, so its status is violated. The forecast leaves the system alone instead.
+// describeFaultLoop returns a note for the last step of a run that is back in the state before a
+// fault, and "" otherwise. A model checker takes that for an endless loop, so the run's status is
+// violated, whereas the forecast continues with fair events.
 func (f *Forecast) describeFaultLoop(step int) string {
 	if step != f.Own || step == f.Trace.Len() {
 		return ""
@@ -184,7 +186,8 @@ func (f *Forecast) describeDecidedStep(step int) string {
 	return "Nothing is broken yet, but left alone, " + threat + "."
 }
 
-// DiffersRightly reports whether the replicas differ at a step, and that is no reason for a warning.
+// DiffersRightly reports whether the replicas differ at a step in a way that the scenario declares
+// harmless.
 func (f *Forecast) DiffersRightly(step int) bool {
 	return f.At(step) == Well && f.harmlessDifferenceText(step) != ""
 }
@@ -200,8 +203,8 @@ func (f *Forecast) harmlessDifferenceText(step int) string {
 // such step.
 func (f *Forecast) ActsLine() string { return f.actsLine }
 
-// Headline returns the event of a step from 1 on in words. If the event cannot happen, it says what
-// this version does instead.
+// Headline describes the event of a step, which must be at least 1. If the event cannot happen, it
+// says what this version does instead.
 func (f *Forecast) Headline(step int) string {
 	reason := f.Trace.Steps[step].Reason
 	if reason == "" {

@@ -8,21 +8,23 @@ import (
 )
 
 // Ahead is what [LookAhead] knows so far about later violations of promised always-properties.
-// Those that the state itself breaks do not count.
+// Properties that the first state already breaks are ignored.
 type Ahead struct {
-	Within   int         // every schedule of so many events is judged
-	States   int         // on them
-	Complete bool        // no schedule leads anywhere else: what is not found is not reachable
-	Nearest  int         // events to the nearest violation, or -1
-	After    map[int]int // events from behind an event that can happen, by its number, to the nearest violation, or -1
-	Ended    Ending      // empty while the search goes on
-	Bound    Bound
-	Failure  *engine.Failure
+	Within   int  // every schedule of up to this many events has been checked
+	States   int  // the number of states on those schedules
+	Complete bool // all reachable states have been checked
+	Nearest  int  // events to the nearest violation, or -1
+	// After maps the number of each enabled event to the distance from the state after it to the
+	// nearest violation, or to -1.
+	After   map[int]int
+	Ended   Ending // empty while the search goes on
+	Bound   Bound
+	Failure *engine.Failure
 }
 
-// LookAhead searches level by level from o.From, and calls tell after each. An unknown violation
-// takes more than Within events, and after an event more than Within-1. The search ends when no
-// violation can be nearer than the known ones, or at a limit.
+// LookAhead searches level by level from o.From, and calls report after each level unless the
+// result is final. A violation that is not yet found is more than Within events away, or more than
+// Within-1 after a first event. The search ends when all distances are known, or at a limit.
 func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahead)) (now Ahead) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
@@ -37,7 +39,7 @@ func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahe
 			l.space.Free()
 		}
 	}()
-	o.Distances = true // for the edges
+	o.Distances = true // Distances makes the search store edges
 	l.search = newSearch(m, o)
 	l.selectProperties()
 	now = Ahead{Nearest: -1, After: map[int]int{}}
@@ -70,9 +72,9 @@ func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahe
 type lookAhead struct {
 	*search
 	properties      []int // the properties that are watched
-	violationCounts []int // how many states broke each of them after the last whole level
+	violationCounts []int // for each of them, how many states broke it up to the last whole level
 	violations      []int // numbers of the states that break one
-	checked         int   // states that bad speaks of
+	checked         int   // how many states have been considered for violations
 	events          []int // the events that can happen in the first state
 }
 
@@ -152,6 +154,6 @@ func (l *lookAhead) withStopReason(ctx context.Context, now Ahead) Ahead {
 	return now
 }
 
-// Half returns half the number of processors, at least 1, for searches that leave room for other
-// work.
+// Half returns half the number of processors, but at least 1. It is a thread count for searches
+// that should leave room for other work.
 func Half() int { return max(1, runtime.GOMAXPROCS(0)/2) }

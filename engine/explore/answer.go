@@ -48,7 +48,8 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 	}
 }
 
-// answerStateProperty answers an always- or a reachable-property by the first state that decides it.
+// answerStateProperty sets a for an always- or a reachable-property, from the first state found
+// that breaks or meets it.
 func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
 	count := s.total.Properties[property]
 	a.States = count.States
@@ -67,7 +68,7 @@ func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
 
 // violationReasonAt returns why a property fails in state n.
 func (s *search) violationReasonAt(n, property int) string {
-	defer func() { // a reason is worded only here, so it may fail where its property did not
+	defer func() { // only this call formats the reason, so it may panic although the search did not
 		if f := engine.Failed(recover()); f != nil {
 			f.Number = n
 			panic(f)

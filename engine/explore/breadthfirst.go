@@ -10,7 +10,8 @@ import (
 	"interleave/engine"
 )
 
-// chunkSize is how many states a worker takes at a time. The numbers of states do not depend on it.
+// chunkSize is how many states a worker takes at a time. It does not affect how states are
+// numbered.
 const chunkSize = 256
 
 // breadthFirst holds the progress of a breadth-first search. A level is the set of states at one
@@ -26,13 +27,13 @@ type breadthFirst struct {
 	depth        int // of the last level that has states
 
 	progress func(Progress)
-	rules    []engine.Verdict // that progress may name as broken
+	rules    []engine.Verdict // the rules that a progress report may name as broken
 	began    time.Time
 	reported time.Time
 
 	surveys  bool          // whether to look for the field with the most values
-	surveyed int           // states at the last look
-	widest   engine.Spread // its result
+	surveyed int           // the number of states when widest was computed
+	widest   engine.Spread // the field with the most values
 }
 
 func newBreadthFirst(space engine.Space, threads, properties int, progress func(Progress)) breadthFirst {
@@ -54,7 +55,8 @@ func (b *breadthFirst) expandLevel(ctx context.Context, first, end int) bool {
 	return b.space.Expanded() == end
 }
 
-// getWorkers returns many workers, creating them as needed. Most searches are small, and need one.
+// getWorkers returns n workers, and creates them only as needed, because most searches need just
+// one.
 func (b *breadthFirst) getWorkers(n int) []engine.Worker {
 	for len(b.workers) < n {
 		b.workers = append(b.workers, b.space.Worker())
@@ -62,7 +64,8 @@ func (b *breadthFirst) getWorkers(n int) []engine.Worker {
 	return slices.Clone(b.workers[:n])
 }
 
-// addTotals adds the counts of a part to w.total. The order of parts does not matter.
+// addTotals adds the counts of a range of states to b.total. The order of the calls does not
+// matter.
 func (b *breadthFirst) addTotals(totals engine.Totals) {
 	b.total.Transitions += totals.Transitions
 	b.total.Ends += totals.Ends
@@ -95,7 +98,8 @@ func (b *breadthFirst) reportProgress() {
 	b.progress(Progress{Depth: b.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(b.began), Bytes: b.total.Bytes, Broken: b.brokenRules(), Widest: b.widestField(found)})
 }
 
-// brokenRules names the promised always-properties that are broken so far.
+// brokenRules returns the names of the promised always-properties broken so far, separated by
+// commas.
 func (b *breadthFirst) brokenRules() string {
 	var names []string
 	for i, rule := range b.rules {

@@ -9,17 +9,18 @@ import (
 	"interleave/engine/pages"
 )
 
-// sccFinder finds strongly connected components by Pearce's variant of Tarjan's algorithm (A
-// space-efficient algorithm for finding strongly connected components, 2016), with its own stack in
-// place of recursion: it reads only one number for each edge.
+// sccFinder finds strongly connected components by Pearce's variant of Tarjan's algorithm ("A
+// space-efficient algorithm for finding strongly connected components", 2016), which reads only one
+// number for each edge. It uses an explicit stack instead of recursion. A position is an index into
+// subgraph.order.
 type sccFinder struct {
 	*subgraph
-	// rank of a position: 0 before it is visited. Then it is the time, from 1, of the earliest
-	// visit to which it leads back. In a finished component it is the component's number. These
-	// fall from the highest one, so the two never meet.
+	// rank is 0 for an unvisited position. During the search it is the earliest visit time, from 1,
+	// that the position leads back to. Once its component is finished, it is the component's
+	// number. Those count down from the maximum, so they never collide with visit times.
 	rank   []uint32
 	clock  uint32
-	stack  []uint32 // positions that are left, and whose component is not finished
+	stack  []uint32 // fully explored positions whose component is not finished
 	frames []dfsFrame
 	lowest uint32 // the number of the next component
 }
@@ -29,7 +30,7 @@ type dfsFrame struct {
 	at          uint32   // position
 	isRoot      bool     // no state visited earlier is known to be in its component
 	hasSelfLoop bool     // an edge leads from it to itself
-	edges       []uint32 // that are not followed yet
+	edges       []uint32 // the targets that remain to be followed
 }
 
 // A component is a strongly connected set of states.
@@ -39,20 +40,20 @@ type component struct {
 	entry  uint32 // the state that is nearest to the start, once that is known
 }
 
-// contains reports whether a state is a member.
+// contains reports whether state n belongs to the component.
 func (c *component) contains(n uint32) bool {
 	at := c.position[n]
 	return at < excluded && c.rank[at] == c.number
 }
 
 // findFairComponent returns the component nearest to the start in which every fair event happens or
-// is disabled somewhere. It returns nil if none begins before the given position, and false if ctx
-// ends first.
+// is disabled somewhere. It considers only components that begin at a position less than before,
+// and returns nil if there is none. It returns false if ctx ends first.
 func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
 	var best *component
 	ok := g.forEachCycle(ctx, &before, func(c component, members []uint32) {
 		if first := slices.Min(members); first < before && c.isFair(members) {
-			found := c // apart, so that only those are kept that are the best so far
+			found := c // a copy, so that c escapes to the heap only if it is the best so far
 			before, best = first, &found
 		}
 	})
@@ -87,7 +88,7 @@ func (g *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c
 	return true
 }
 
-// searchFrom finds the components reachable from root, and calls each for those with a cycle. It
+// searchFrom finds the components reachable from root, and passes those with a cycle to each. It
 // returns false if ctx ends first.
 func (s *sccFinder) searchFrom(ctx context.Context, root uint32, each func(c component, members []uint32)) bool {
 	s.pushFrame(root)
@@ -129,7 +130,8 @@ func (s *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
 	return 0, false
 }
 
-// lowerRank records an edge from f to a visited position.
+// lowerRank records an edge from f to a visited position, and lowers f's rank to the target's if
+// that is lower.
 func (s *sccFinder) lowerRank(f *dfsFrame, to uint32) {
 	f.hasSelfLoop = f.hasSelfLoop || to == f.at
 	if s.rank[to] < s.rank[f.at] {
@@ -196,8 +198,8 @@ func (c *component) isFair(members []uint32) bool {
 	return false
 }
 
-// hasNoExit reports whether every event from a member stays in the component. That proves the
-// component fair without computing the enabled events, and is the common case.
+// hasNoExit reports whether every event of the member at position at stays in the component. That
+// proves the component fair without computing the enabled events, and is the common case.
 func (c *component) hasNoExit(at uint32) bool {
 	return !slices.ContainsFunc(c.space.Targets(int(c.order[at])), func(n uint32) bool { return !c.contains(n) })
 }

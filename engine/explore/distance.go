@@ -27,8 +27,8 @@ func (d *Distances) Of(s engine.State) (steps int, known bool) {
 // Bytes returns the memory that the distances and their states take.
 func (d *Distances) Bytes() int64 { return d.space.Bytes() + 4*int64(len(d.steps)) }
 
-// computeDistances follows the edges backwards from the violations. It returns nil when ctx ends or
-// memory does not suffice.
+// computeDistances returns each state's distance to the nearest violation. If ctx ends or the
+// memory limit is too low, it records that in r and returns nil.
 func (s *search) computeDistances(ctx context.Context, r *Result) *Distances {
 	const perState = 4 * 3 // bytes: distance, queue, where the edges begin
 	if s.space.Bytes()+perState*int64(r.States)+4*int64(r.Transitions) > s.options.MaxMemory {

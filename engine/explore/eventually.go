@@ -18,7 +18,7 @@ const livenessBytesPerState = 4 * 13
 //   - cycles in a strongly connected component in which every fair event is
 //     impossible somewhere or happens.
 //
-// The shorter one is taken, with the loop counted; of equal ones the stop.
+// It chooses the shorter of the two, counting the loop, and the stop if they are equally long.
 func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property int, a *Answer) {
 	if s.checkInterrupted(ctx, r) {
 		return
@@ -33,7 +33,7 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 		s.checkInterrupted(ctx, r)
 		return
 	}
-	before := noPosition // who goes round from behind a stop takes longer
+	before := noPosition // a loop that begins after the stop gives a longer counterexample
 	if stop >= 0 {
 		before = g.position[stop]
 	}
@@ -60,7 +60,8 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 	}
 }
 
-// setStopCounterexample sets a to a counterexample that ends for good in state stop.
+// setStopCounterexample sets a to a counterexample that ends in state stop, where no fair event is
+// enabled.
 func (s *search) setStopCounterexample(g *subgraph, stop int, a *Answer) {
 	a.Verdict, a.Schedule, a.Reason, a.Finish = engine.Broken, s.toSchedule(g.pathTo(stop)), s.violationReasonAt(stop, g.property), g.stopKindAt(stop)
 }

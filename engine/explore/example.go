@@ -6,11 +6,12 @@ import (
 	"interleave/engine"
 )
 
-// shorteningSteps bounds the work on one example, so that Ctrl-C has a result soon.
+// shorteningSteps bounds the events replayed to shorten one example, so that an interrupted
+// simulation returns soon.
 const shorteningSteps = 400_000
 
-// answerFromShortestRun shortens the runs that decide a rule, and sets a from the shortest. It does
-// nothing if there are none.
+// answerFromShortestRun shortens the sample runs that break or meet a rule, and sets a from the
+// shortest result. If there are none, a stays unknown.
 func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 	found := s.total.rules[rule]
 	if a.Runs = found.runs; a.Runs == 0 {
@@ -36,9 +37,8 @@ func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 	s.confirmByReplay(s.toSchedule(best), tail, rule, a)
 }
 
-// shortenRun takes events out of the walker's run as long as it still decides a rule, and leaves
-// the walker with what remains. If the rule is about the end of a run, each attempt gets its own
-// tail.
+// shortenRun removes events from the walker's run as long as it still breaks or meets the rule, and
+// leaves the result in the walker. For an eventually-property, each attempt gets a new tail.
 func (w *walker) shortenRun(rule int) {
 	needed := w.decidedAt[rule]
 	if w.rules[rule].Kind == engine.KindEventually {
@@ -53,8 +53,8 @@ func (w *walker) shortenRun(rule int) {
 	w.replayUntilDecided(t.removePairs(t.minimize(slices.Clone(w.events[:needed]))), rule)
 }
 
-// replayUntilDecided replays the events that can happen, until the rule is decided. It adds the
-// tail if the rule needs one.
+// replayUntilDecided replays events, skipping disabled ones, until the rule is broken or met. For
+// an eventually-property it then adds the tail.
 func (w *walker) replayUntilDecided(events []int, rule int) {
 	w.reset()
 	for _, event := range events {
@@ -70,8 +70,9 @@ func (w *walker) replayUntilDecided(events []int, rule int) {
 	}
 }
 
-// confirmByReplay replays a schedule as a page does, and sets a from the result. The tail, which
-// begins at step tail, is cut where its loop first closes.
+// confirmByReplay replays a schedule with [engine.Replay], as pages do, and sets a from the result.
+// The tail, which begins at step tail, is cut where its loop first closes. It panics if the replay
+// does not break or meet the rule.
 func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, rule int, a *Answer) {
 	trace := engine.Replay(s.machine, schedule)
 	seen := map[engine.State]bool{}

@@ -60,17 +60,17 @@ func unknownFindAnswer() Answer {
 	return Answer{Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1}
 }
 
-// A finder holds the state of [FindEach].
+// A stateFinder holds the state of [FindEach].
 type stateFinder struct {
 	*search
 	newMatch   func() func(engine.State) bool
-	matches    []func(engine.State) bool // by thread
+	matches    []func(engine.State) bool // one for each thread
 	onProgress func(Progress)
 	began      time.Time
 	firstState int // 1 if state 0 is a placeholder that must not be tested: see engine.Before
 
 	mu       sync.Mutex
-	tested   int // states
+	tested   int // the number of states tested
 	reported time.Time
 }
 
@@ -118,8 +118,8 @@ func (f *stateFinder) foundResult(n int) Result {
 	return r
 }
 
-// boundedResult returns the result of a search that a limit has ended. All states at most within
-// events from the start were tested.
+// boundedResult returns the result of a search that was stopped early. within is the depth up to
+// which all states were tested.
 func (f *stateFinder) boundedResult(ctx context.Context, within int) Result {
 	r := f.baseResult(Bounded)
 	r.Within = within
@@ -128,7 +128,7 @@ func (f *stateFinder) boundedResult(ctx context.Context, within int) Result {
 }
 
 // firstMatch returns the lowest matching state from first to end-1, or -1. If ctx ends first, it
-// may return another match of that range.
+// may miss a match, or return one that is not the lowest.
 func (f *stateFinder) firstMatch(ctx context.Context, first, end int) int {
 	if first = max(first, f.firstState); first >= end {
 		return -1
@@ -173,13 +173,13 @@ func (f *stateFinder) firstMatch(ctx context.Context, first, end int) int {
 	return -1
 }
 
-// storeMin atomically lowers n to the given value, unless n is smaller.
+// storeMin atomically sets n to the minimum of n and to.
 func storeMin(n *atomic.Int64, to int64) {
 	for now := n.Load(); to < now && !n.CompareAndSwap(now, to); now = n.Load() {
 	}
 }
 
-// earliestFailure returns the failure in the lowest state, or nil.
+// earliestFailure returns the failure with the lowest state number, or nil.
 func earliestFailure(all []*engine.Failure) (first *engine.Failure) {
 	for _, f := range all {
 		if f != nil && (first == nil || f.Number < first.Number) {

@@ -8,21 +8,25 @@ import (
 	"interleave/engine"
 )
 
-// HarmQuery asks whether any order of events from a state does harm. Harm is a state that breaks one of
-// the always-rules, or a rest or a loop of fair events that misses one of the eventually-rules.
+// HarmQuery asks whether any order of events from a state does harm. Harm is a state that breaks
+// one of the always-rules, or a rest or a loop of fair events that misses one of the
+// eventually-rules.
 type HarmQuery struct {
 	From  engine.State
-	Rules []int // positions in [engine.Machine.Check]; From must break none of them
-	// UsedUp names a budget of the model that excuses a state from the eventually-rules, or returns "".
+	Rules []int // indexes into the result of [engine.Machine.Check]; From must break none of them
+	// UsedUp names a used-up budget of the model, which excuses a state from the eventually-rules,
+	// or returns "". It must not be nil if Rules has an eventually-rule.
 	UsedUp    func(engine.State) string
 	MaxStates int
-	// HasWay is true if the caller knows a way. Then nothing follows the search.
+	// HasWay is true if the caller already knows a path to harm. The fallbacks below are then
+	// skipped.
 	HasWay bool
 
-	// If the search decides nothing, these follow in turn until one does:
-	Guides     []engine.Schedule // that do harm from some other state; each of their ends is tried
-	Runs       int               // random runs
-	LastStates int               // the bound of a last search
+	// If the search is inconclusive, these fallbacks are tried in order until one finds harm.
+	// Guides are schedules that do harm from some other state. Each of their suffixes is tried.
+	Guides     []engine.Schedule
+	Runs       int // random runs
+	LastStates int // the state limit of a final search; 0: none
 }
 
 // HarmResult is the answer to a [HarmQuery]. It depends on the machine and the query alone.
@@ -33,7 +37,7 @@ type HarmResult struct {
 	IsShortest bool  // the search has shown that no way is shorter
 	IsSafe     bool  // no order does harm
 	SafeAfter  []int // the events after which no order does harm, as far as the search has seen
-	Runs       int   // random runs that were made
+	Runs       int   // the number of random runs made
 }
 
 // FindHarm answers a query on one thread. The only error is that of ctx. It panics with an
@@ -70,20 +74,21 @@ type harmSearch struct {
 	lowerBound int // no path that the search has missed is shorter than this
 }
 
-// harmfulStates holds the states that break one rule. If mayPassThrough is not nil, only paths through
-// states that it accepts count.
+// harmfulStates holds the states that break one rule. If mayPassThrough is not nil, a path to them
+// counts only if it accepts every state on the way.
 type harmfulStates struct {
 	states         []uint32
 	mayPassThrough func(n uint32) bool
 }
 
-// searchUpTo starts a new search of at most maxStates states.
+// searchUpTo discards the previous search, and looks for harm in at most maxStates states.
 func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates int) (r HarmResult) {
 	if h.search != nil {
 		h.space.Free()
 	}
 	*h = harmSearch{query: h.query, lowerBound: math.MaxInt}
-	h.search = newSearch(m, Options{From: h.query.From, MaxStates: maxStates, Threads: 1, Distances: true}) // for the edges
+	// Distances makes the search store edges.
+	h.search = newSearch(m, Options{From: h.query.From, MaxStates: maxStates, Threads: 1, Distances: true})
 	if h.result = h.findStates(ctx); ctx.Err() != nil {
 		return r
 	}
@@ -103,7 +108,8 @@ func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates
 	return r
 }
 
-// close frees the states. It must be deferred: to a panic of the model it adds the events that lead there.
+// close frees the states. It must be deferred directly, because it recovers a panic of the model,
+// adds the events that lead to it, and panics again.
 func (h *harmSearch) close() {
 	failure := engine.Failed(recover())
 	if h.search != nil {
@@ -117,7 +123,7 @@ func (h *harmSearch) close() {
 	}
 }
 
-// keepIfShorter keeps a way if it is the shortest so far.
+// keepIfShorter records a path to harm and the rule that it breaks, if it is the shortest so far.
 func (h *harmSearch) keepIfShorter(way []int, rule int) {
 	if h.way == nil || len(way) < len(h.way) {
 		h.way, h.rule = way, rule
@@ -179,8 +185,9 @@ func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
 	h.targets = append(h.targets, found)
 }
 
-// harmReachableByEvent reports for each first event whether harm can follow it. States that were not
-// expanded count as harmless, unless they are among more.
+// harmReachableByEvent reports, for each event enabled in the first state, whether harm is
+// reachable after it. The states in more count as harmful too. Other unexpanded states count as
+// harmless.
 func (h *harmSearch) harmReachableByEvent(ctx context.Context, more ...harmfulStates) []bool {
 	back, ok := h.reverseEdges(ctx)
 	if !ok || h.space.Expanded() == 0 {
@@ -207,7 +214,8 @@ func (h *harmSearch) harmReachableByEvent(ctx context.Context, more ...harmfulSt
 	return follows
 }
 
-// safeFirstEvents returns the first events after which neither harm nor an unexpanded state can be reached.
+// safeFirstEvents returns the first events after which neither harm nor an unexpanded state can be
+// reached.
 func (h *harmSearch) safeFirstEvents(ctx context.Context) (events []int) {
 	var unexpanded harmfulStates
 	for n := h.space.Expanded(); n < h.space.Len(); n++ {
@@ -222,7 +230,8 @@ func (h *harmSearch) safeFirstEvents(ctx context.Context) (events []int) {
 	return events
 }
 
-// fairSpace is a space with only the edges of fair events. A fault and its undoing are no loop in it.
+// fairSpace is a view of a space that has only the edges of fair events, so that a fault and the
+// recovery from it do not form a loop.
 type fairSpace struct {
 	engine.Space
 	events  []engine.EventInfo

@@ -13,17 +13,17 @@ const (
 	harmSeed       = 1
 	harmRunDepth   = 60     // random events before the tail
 	harmTrimBudget = 20_000 // events that shortening one way may replay
-	harmSamples    = 3      // ways that are shortened, of which the shortest is kept
+	harmSamples    = 3      // how many harmful runs are shortened; the shortest result is kept
 )
 
-// harmWalker makes runs until one does harm.
+// harmWalker looks for harm by replaying known runs and by making random ones.
 type harmWalker struct {
 	*walker
 	machine engine.Machine
 	query   HarmQuery
 }
 
-// harmfulRun is a run that breaks a rule. If that is an eventually-rule, the events lack the tail.
+// harmfulRun is a run that breaks a rule. For an eventually-rule, events does not include the tail.
 type harmfulRun struct {
 	events []int
 	rule   int
@@ -35,7 +35,8 @@ func newHarmWalker(m engine.Machine, q HarmQuery) *harmWalker {
 	return &harmWalker{w, m, q}
 }
 
-// findPathToHarm adds a short way to the result, if a guide or a random run has one.
+// findPathToHarm tries the query's guides and then random runs. If one does harm, it shortens it
+// and sets r.Way and r.Rule. It counts the random runs in r.Runs.
 func (w *harmWalker) findPathToHarm(ctx context.Context, r *HarmResult) {
 	found := w.tryKnownHarmfulRuns(ctx)
 	for ; found == nil && r.Runs < w.query.Runs && !yield.Stopped(ctx); r.Runs++ {
@@ -52,8 +53,9 @@ func (w *harmWalker) findPathToHarm(ctx context.Context, r *HarmResult) {
 	}
 }
 
-// tryKnownHarmfulRuns returns the harmful runs among the tail of the first state and the ends of the guides.
-// The state may lie anywhere along a guide, so every end is tried.
+// tryKnownHarmfulRuns replays the empty run and every suffix of each guide, each with its tail, and
+// returns those that do harm. It tries every suffix because the first state may lie anywhere along
+// a guide.
 func (w *harmWalker) tryKnownHarmfulRuns(ctx context.Context) (found []harmfulRun) {
 	try := func(events []int) {
 		w.replayEnabled(events)
@@ -83,7 +85,7 @@ func (w *harmWalker) tryKnownHarmfulRuns(ctx context.Context) (found []harmfulRu
 	return found
 }
 
-// replayEnabled replays the events that can happen, without a tail.
+// replayEnabled replays events from the start, skipping disabled ones. It adds no tail.
 func (w *harmWalker) replayEnabled(events []int) {
 	w.reset()
 	for _, event := range events {
@@ -109,8 +111,8 @@ func (w *harmWalker) prefixToFirstHarm() (run harmfulRun, ok bool) {
 	return run, first != undecided
 }
 
-// shortenRun takes events out of a run as long as its first harm stays one of the same rule. If
-// that is an eventually-rule, the result has the tail.
+// shortenRun removes events from a run as long as its first harm still breaks the same rule. For an
+// eventually-rule, the result includes the tail.
 func (w *harmWalker) shortenRun(run harmfulRun) engine.Schedule {
 	t := trimmer{budget: harmTrimBudget}
 	t.try = func(events []int) ([]int, bool) {

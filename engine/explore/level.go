@@ -9,20 +9,21 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// A level expands the states of one depth, in parts and in parallel. The thread that finishes a
-// part commits all parts whose turn has come, so no thread waits for its turn.
+// A level expands the states of one depth, in parts and in parallel. Parts are committed in the
+// order of their states. A thread that finishes a part early queues it and takes another, and the
+// thread that finishes the missing part commits the queued ones.
 type level struct {
 	search *breadthFirst
-	end    int // state after the last one
+	end    int // one past the level's last state
 
 	mu         sync.Mutex
-	next       int             // state that is expanded next
+	next       int             // the first state that no thread has taken yet
 	free       []engine.Worker // idle workers
-	freed      sync.Cond       // there is one, or the level is stopped
+	freed      sync.Cond       // signalled when a worker becomes idle or the level stops
 	expanded   []levelPart     // parts that wait to be committed
 	committing bool
 	stopped    bool
-	failure    *engine.Failure // a panic of the model, of those that were seen the one in the lowest state
+	failure    *engine.Failure // the model's panic in the lowest state so far, or nil
 }
 
 // A levelPart is a range of a level's states, with the worker that expands it.
@@ -31,11 +32,11 @@ type levelPart struct {
 	worker     engine.Worker
 }
 
-// sparePartsPerThread is how many expanded parts for each thread may wait for their turn.
+// sparePartsPerThread is how many expanded parts per thread may wait to be committed.
 const sparePartsPerThread = 1
 
-// expand expands the level with some threads. A panic of the model in one of them is passed on to
-// the caller's goroutine.
+// expand expands the level on at most the given number of threads. If the model panics in one of
+// them, expand panics on the caller's goroutine.
 func (l *level) expand(ctx context.Context, threads int) {
 	l.freed.L = &l.mu
 	parts := (l.end - l.next + chunkSize - 1) / chunkSize
@@ -89,8 +90,8 @@ func (l *level) nextPart(ctx context.Context) (p levelPart, more bool) {
 	return p, true
 }
 
-// commitInOrder queues an expanded part, and commits all queued parts whose turn has come, unless
-// another thread is doing so.
+// commitInOrder queues an expanded part. Unless another thread is committing, it then commits every
+// queued part whose predecessors are all committed.
 func (l *level) commitInOrder(p levelPart) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -124,7 +125,7 @@ func (l *level) commitUnlocked(w engine.Worker) (engine.Totals, bool) {
 	return w.Commit()
 }
 
-// recordFailure stops the level, and keeps f if it is in the lowest state so far.
+// recordFailure stops the level, and keeps f if its state number is the lowest so far.
 func (l *level) recordFailure(f *engine.Failure) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -134,7 +135,7 @@ func (l *level) recordFailure(f *engine.Failure) {
 	l.stop()
 }
 
-// stop ends the level: parts whose turn has not come are left out.
+// stop keeps threads from taking more parts, and wakes those that wait. l.mu must be held.
 func (l *level) stop() {
 	l.stopped = true
 	l.freed.Broadcast()

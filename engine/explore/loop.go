@@ -5,7 +5,7 @@ import "slices"
 // fairCycle returns events that lead from the entry of a fair component back to it, through members
 // only. Each fair event happens on the way, or is impossible somewhere on it.
 func (c *component) fairCycle() []int {
-	waiting := map[int]bool{} // fair events for which nothing is done yet
+	waiting := map[int]bool{} // fair events that have neither happened nor been disabled yet
 	for _, e := range c.fairEvents {
 		waiting[e] = true
 	}
@@ -34,8 +34,8 @@ type edge struct {
 	to    uint32
 }
 
-// shortestPathTo returns a shortest path within the component whose last edge is wanted. There must
-// be one.
+// shortestPathTo returns a shortest path within the component whose last edge satisfies wanted.
+// Such a path must exist.
 func (c *component) shortestPathTo(from uint32, wanted func(event int, to uint32) bool) []edge {
 	type reached struct {
 		edge

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// picker chooses the random events of a run.
+// eventPicker chooses the random events of a run.
 //
 // With equal weights, a run almost never lets one component lag far behind, which many bugs need.
 // Weights that are drawn anew for each run do (swarm testing), but they miss bugs that need many
@@ -15,12 +15,12 @@ import (
 type eventPicker struct {
 	random  rand.PCG
 	events  []int    // the events that exist in the setup
-	actions []int    // for each of them, the position of the first with the same action
-	weights []uint64 // by the number of the event
+	actions []int    // for each of them, the index in events of the first with the same action
+	weights []uint64 // indexed by event number
 	enabled []int
 }
 
-// weightChoices make an event starve, be usual, or hurry.
+// weightChoices are the weights that a run draws from. They make an event rare, normal or frequent.
 var weightChoices = [...]uint64{1, 50, 50, 500}
 
 // The ways to weigh the events of a run.
@@ -47,8 +47,9 @@ func newEventPicker(events []engine.EventInfo) eventPicker {
 	return p
 }
 
-// beginRun draws the weights of a run, and returns how many random events it may have. Half of the
-// runs stop early: later faults and requests may heal what their tail would show.
+// beginRun seeds the picker for a run, draws its weights, and returns how many random events it may
+// have. Half of the runs get a random, lower limit, because later faults and requests can hide a
+// violation that the tail would show.
 func (p *eventPicker) beginRun(seed uint64, run, maxDepth int) (depth int) {
 	p.random.Seed(seed, uint64(run))
 	weighing := p.randomBelow(numWeighings)

@@ -14,14 +14,16 @@ const (
 	auditedSteps = 1000
 )
 
-// auditFirstStates searches the first states, and panics if that finds a mistake in the model.
+// auditFirstStates runs a small search from the start, and panics if that finds a mistake in the
+// model.
 func (s *simulation) auditFirstStates() {
 	if r := Search(context.Background(), s.machine, Options{MaxStates: probedStates, Threads: 1}); r.Failure != nil {
 		panic(r.Failure)
 	}
 }
 
-// auditState is like auditFirstStates, for the one state that events lead to.
+// auditState searches one step from state, and panics if that finds a mistake in the model. events
+// is the path to state, for the failure's message.
 func (s *simulation) auditState(state engine.State, events []int) {
 	r := Search(context.Background(), s.machine, Options{From: state, MaxDepth: 1, Threads: 1})
 	if r.Failure == nil {
@@ -49,7 +51,8 @@ func (s *simulation) replayAndAudit(events []int, seen map[int]bool) engine.Stat
 	return state
 }
 
-// checkRunsRepeatable makes the first runs again, and panics unless a replay of their events ends in the same state.
+// checkRunsRepeatable repeats the first few random runs, and panics unless replaying each run's
+// events ends in the same state.
 func (s *simulation) checkRunsRepeatable() {
 	w, seen := s.newWalker(), map[int]bool{}
 	for run, steps := 0, 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
@@ -61,13 +64,14 @@ func (s *simulation) checkRunsRepeatable() {
 	}
 }
 
-// nondeterminismFailure returns the failure of a model whose runs do not depend on their events
-// alone.
+// nondeterminismFailure returns the failure for a model that gives different results for the same
+// events.
 func nondeterminismFailure() *engine.Failure {
 	return engine.Failed("a random run ends differently when it is repeated: let guards, effects and rules read only the state, and let only effects change it")
 }
 
-// locateFailure makes the run again in which the model panicked, to say where it did.
+// locateFailure repeats the random run in which the model panicked, and returns the failure with
+// the events that lead to it.
 func (s *simulation) locateFailure() *engine.Failure {
 	w := s.newWalker()
 	if engine.Contain(func() { w.randomRun(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
@@ -76,8 +80,8 @@ func (s *simulation) locateFailure() *engine.Failure {
 	return s.locateFailureByReplay(s.total.failure, w.events)
 }
 
-// locateFailureByReplay returns a failure that names the function which panics in or after the last of
-// some events, and those events. It returns f if none does.
+// locateFailureByReplay replays events and audits the last state, to get a failure that names the
+// panicking function and the events before it. It returns f if nothing panics this time.
 func (s *simulation) locateFailureByReplay(f *engine.Failure, events []int) *engine.Failure {
 	located := engine.Contain(func() {
 		trace := engine.Replay(s.machine, s.toSchedule(events))

@@ -10,28 +10,30 @@ import (
 // ProgressEvery is the shortest time between two reports of progress.
 const ProgressEvery = 100 * time.Millisecond
 
-// Progress is how far a search is.
+// Progress describes how far a search or a simulation has come.
 type Progress struct {
 	Depth    int // events to the states that are being expanded
 	States   int // found
 	Frontier int // states that are found but not expanded
-	Left     int // states that are still to be expanded, if levels go on shrinking as the last one did; -1: it did not
-	Elapsed  time.Duration
-	Bytes    int64  // memory of the states, their index and their edges
-	Broken   string // names of the promised rules that some state breaks so far, with ", " between them
+	// Left estimates the states still to be expanded, assuming that levels keep shrinking at the
+	// latest rate. It is -1 if the last level did not shrink.
+	Left    int
+	Elapsed time.Duration
+	Bytes   int64  // memory of the states, their index and their edges
+	Broken  string // names of the promised rules that some state breaks so far, with ", " between them
 
 	Widest engine.Spread // the field with the most values so far, with Options.Survey
 
 	// A simulation sets only these, Elapsed and Broken.
-	Runs, Steps int // that it has made
+	Runs, Steps int // completed so far
 	RunsLeft    int
 }
 
 // Rate returns the states found per second, or the steps per second of a simulation.
 func (p Progress) Rate() float64 { return float64(p.States+p.Steps) / max(p.Elapsed.Seconds(), 1e-6) }
 
-// Outlook returns an estimate of the remaining time, in words. It errs on the long side, since
-// levels shrink ever faster. While they grow, it gives no estimate.
+// Outlook returns an estimate of the remaining time, in words. For a search it tends to be too
+// long, because levels shrink ever faster, and there is no estimate while they still grow.
 func (p Progress) Outlook() string {
 	if p.Runs > 0 {
 		const longest = 1e6 * float64(time.Hour) // a Duration holds little more

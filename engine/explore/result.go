@@ -8,22 +8,24 @@ type Result struct {
 	Transitions int // edges from expanded states, including self-loops
 	Depth       int // events to the farthest state that was found
 	Step        int // a copy of Options.Step
-	Within      int // every schedule of so many events was judged; -1: not even the first state
+	Within      int // every schedule of up to this many events was checked; -1: not even the first state
 	Ends        int // states in which no event can happen, proper ends and dead ends
 	Ended       Ending
-	Bound       Bound // what ended it, with Bounded
+	Bound       Bound // the limit that was reached, if Ended is Bounded
 	Complete    bool  // every reachable state was found and judged; an eventually-property may still be unknown
 	Answers     []Answer
-	// Failure is there when a function of the model panicked: nothing is decided.
+	// Failure is set if a function of the model panicked. All answers are then unknown.
 	Failure *engine.Failure
-	// Widest is the field with the most values, if that was asked for and may explain a large search.
+	// Widest is the field with the most values. It is set with Options.Survey, if it may explain
+	// why the search is large.
 	Widest engine.Spread
-	// Unused has the actions that happen in no state, if that was asked for and the search is complete.
+	// Unused lists the actions that can never happen. It is set with Options.Survey, if the search
+	// is complete.
 	Unused []string
-	// Distances is there when it was asked for and the search is complete.
+	// Distances is set with Options.Distances, if the search is complete.
 	Distances *Distances
-	// Simulation is there if the result is one of random runs. They count no states and prove
-	// nothing: an answer is broken, reached or unknown.
+	// Simulation is set if the result comes from random runs. Those count no states and prove
+	// nothing, so each answer is broken, reached or unknown.
 	Simulation *Simulation
 }
 
@@ -65,10 +67,10 @@ type Answer struct {
 	Reason       string // the clause that fails at the end of the schedule; empty without one, or when it was reached
 	States       int    // states found that break an always-property or meet a reachable one
 	Runs         int    // random runs that break the property, or meet a reachable one
-	// Schedule begins where the search began: a shortest counterexample of an
-	// always-property, a shortest witness of a reachable one, for an eventually-
-	// property a way on which it is never met. It is nil when there is none, and
-	// empty when the first state is one already. That of a simulation need not be a shortest one.
+	// Schedule starts where the search began. It is a shortest counterexample of an
+	// always-property, a shortest witness of a reachable-property, or a run that never meets an
+	// eventually-property. It is nil if there is none, and empty if the first state suffices. A
+	// simulation's schedule need not be shortest.
 	Schedule engine.Schedule
 	Finish   Finish
 	// Loop is the step to which the last step of the schedule leads back, or -1.
@@ -80,10 +82,10 @@ func unknownAnswer(v engine.Verdict) Answer {
 	return Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Inapplicable: v.Inapplicable, Verdict: engine.Unknown, Loop: -1}
 }
 
-// Finish says why a schedule is over that breaks an eventually-property.
+// Finish says how a counterexample of an eventually-property ends.
 type Finish = engine.Finish
 
-// The ways.
+// The values of [Finish].
 const (
 	NoFinish   = engine.NoFinish
 	Loop       = engine.Loop

@@ -19,8 +19,8 @@ import (
 	"interleave/engine"
 )
 
-// DefaultMaxMemory is the limit of a search that says none: 4 GiB. States on a disk would be too
-// slow: each event needs a lookup at a place of its own.
+// DefaultMaxMemory is the memory limit if Options.MaxMemory is zero: 4 GiB. States never spill to
+// disk, because each event needs a random lookup, which would be too slow.
 const DefaultMaxMemory = 4 << 30
 
 // Options says where a search begins and what limits it. The zero value searches everything from
@@ -30,13 +30,13 @@ type Options struct {
 	Step      int           // the step of From in a longer run, so that sentences number steps from there
 	MaxStates int           // 0: no limit
 	MaxDepth  int           // events in a schedule; 0: no limit
-	MaxMemory int64         // bytes, for states, index, edges and what is worked out from them; 0: DefaultMaxMemory
+	MaxMemory int64         // bytes, for states, index, edges and derived data; 0: DefaultMaxMemory
 	Timeout   time.Duration // 0: no limit
 	Threads   int           // 0: one for each processor
-	Distances bool          // work out Result.Distances
-	Survey    bool          // work out Result.Widest, Result.Unused and Progress.Widest
-	// Progress is called from the search's goroutines, by one at a time, and
-	// holds the search up while it runs.
+	Distances bool          // compute Result.Distances
+	Survey    bool          // compute Result.Widest, Result.Unused and Progress.Widest
+	// Progress is called from the search's goroutines, never concurrently. It blocks the search
+	// while it runs.
 	Progress func(Progress)
 }
 
@@ -51,11 +51,10 @@ type search struct {
 	breadthFirst
 }
 
-// Search finds the states of a machine breadth first and answers every
-// property of it. After a violation it goes on, so that each property has an
-// answer of its own. It returns soon after ctx ends, with what it has.
-// A panic of a function of the model ends it: the result says which one, and
-// which schedule leads there.
+// Search explores the states of a machine breadth first, and answers every property. It continues
+// after a violation, so that each property gets its own answer. If ctx ends, it soon returns a
+// partial result. If the model panics, Result.Failure names the function and the schedule that
+// leads there.
 func Search(ctx context.Context, m engine.Machine, o Options) (r Result) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
@@ -199,15 +198,17 @@ func (s *search) checkInterrupted(ctx context.Context, r *Result) bool {
 	return true
 }
 
-// audit panics with a failure if the model depends on anything but its state.
+// checkDeterminism panics with a failure if it finds that the model depends on anything but its
+// state.
 func (s *search) checkDeterminism() {
 	if f := engine.Audit(s.space); f != nil {
 		panic(f)
 	}
 }
 
-// widestField returns the field with the most values, if the options ask for it. That takes some
-// milliseconds, so it waits for a second of search, and then until the space has grown by half.
+// widestField returns the field with the most values, if the options ask for it. Computing that
+// takes milliseconds, so it first does so after a second, and again whenever the space has grown by
+// half.
 func (b *breadthFirst) widestField(states int) engine.Spread {
 	if b.surveys && 2*states > 3*b.surveyed && time.Since(b.began) > time.Second {
 		b.widest, b.surveyed = engine.Widest(b.space), states

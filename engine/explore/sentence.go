@@ -96,8 +96,9 @@ func (r Result) describeUnknown(kind engine.Kind) string {
 	return found + " " + r.limitText() + r.depthCoveredText(kind) + "; not complete"
 }
 
-// depthCoveredText returns up to which depth every order was tried, if time, memory or the user stopped
-// the search. A depth says nothing about what must happen in the end.
+// depthCoveredText returns a clause that says up to which depth every order was tried, if time,
+// memory or the user stopped the search. It returns "" for an eventually-property, about which a
+// depth proves nothing.
 func (r Result) depthCoveredText(kind engine.Kind) string {
 	stopped := r.Bound == BoundTime || r.Bound == BoundMemory || r.Ended == Cancelled
 	if !stopped || kind == engine.KindEventually || r.Within < 1 {

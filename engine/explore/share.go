@@ -7,14 +7,14 @@ import (
 	"interleave/engine/sentences"
 )
 
-// NoProof says how to read the result of random runs.
+// NoProof is the caveat to print with the result of random runs.
 const NoProof = "Random runs prove nothing, and a share of them is no probability in production."
 
 // RandomRuns returns a count such as "1,000 random runs".
 func RandomRuns(n int) string { return sentences.Count(n, "random run", "random runs") }
 
-// Share returns a part of the runs in words: "7%". A part that would be rounded to none or to
-// all of them is given by its number instead.
+// Share formats a number of runs as a share of all runs: "7%", "none" or "all". It returns the
+// plain number if the share is below 1% or above 99%, or if there are fewer than 100 runs.
 func (s Simulation) Share(runs int) string {
 	percent := 100 * float64(runs) / float64(s.Runs)
 	switch {
@@ -40,7 +40,8 @@ func (r Result) simulationSummary() string {
 	return text
 }
 
-// simulationSentence returns in how many runs an answer was found, and how it comes about.
+// simulationSentence is [Result.Sentence] for a simulation. It says in how many runs the property
+// was broken or met, and describes one of them.
 func (r Result) simulationSentence(a Answer) string {
 	s := r.Simulation
 	share := "in " + s.Share(a.Runs) + " of the runs"

@@ -10,21 +10,21 @@ import (
 
 // Shortened is the result of [Shorten].
 type Shortened struct {
-	// Schedule still breaks the property, with its last event; without any one of
-	// its events it does not.
+	// Schedule still breaks the property at its last event, and no single event can be removed from
+	// it.
 	Schedule engine.Schedule
-	// Shortest is a shortest schedule of all that breaks the property, when the
-	// search found one that is shorter than Schedule. It may be quite another.
+	// Shortest is a globally shortest counterexample, if the search found one that is shorter than
+	// Schedule. It may have nothing in common with Schedule.
 	Shortest engine.Schedule
-	// Least reports that no schedule is shorter than Schedule.
+	// Least is true if the search proved that no schedule is shorter than Schedule.
 	Least bool
 }
 
-// Shorten takes events out of a schedule from the machine's start that breaks
-// a property, or meets a reachable one, as long as it still does
-// (Zeller and Hildebrandt's ddmin), and then searches for a schedule that is
-// shorter still. Events that do not happen are left out first. The error says
-// that the schedule does no such thing.
+// Shorten minimizes a schedule that breaks a property, or meets a reachable-property, from the
+// machine's start. It drops the events that cannot happen, removes more by delta debugging (Zeller
+// and Hildebrandt's ddmin), and then searches for an even shorter schedule. It returns an error if
+// the property or an event is unknown, if the schedule does not break or meet the property, or if
+// the model panics in the search.
 func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, property string, o Options) (Shortened, error) {
 	tester, err := newScheduleTester(m, property)
 	if err != nil {
@@ -52,7 +52,7 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 		return short, nil
 	}
 	o.From, o.MaxDepth = nil, len(events)-1
-	if tester.isLiveness { // a cut search does not know where schedules end
+	if tester.isLiveness { // a depth limit would hide where schedules end
 		o.MaxDepth = 0
 	}
 	r := Search(ctx, m, o)

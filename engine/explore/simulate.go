@@ -19,7 +19,8 @@ const (
 	MaxRunDepth     = 100_000 // bounds the memory of a run, and the wait for its end
 )
 
-// batchSteps is about how many random events a thread makes before it reports and looks at the context.
+// batchSteps is roughly how many random events a thread runs before it merges its results and
+// checks the context.
 const batchSteps = 4096
 
 // SimulationOptions say which random runs to make.
@@ -31,11 +32,11 @@ type SimulationOptions struct {
 	MaxDepth int           // random events in a run, before its tail; 0: DefaultRunDepth
 	Timeout  time.Duration // 0: no limit
 	Threads  int           // 0: one for each processor
-	// Progress is called from the simulation's goroutines, by one at a time, and holds the
-	// simulation up while it runs.
+	// Progress is called from the simulation's goroutines, never concurrently. It blocks the
+	// simulation while it runs.
 	Progress func(Progress)
-	// UsedUp is the result of [UsedUp], or nil. A run whose tail ends where a budget of the model is
-	// used up breaks no rule about what must happen in the end. Several goroutines call it at once.
+	// UsedUp is the result of [UsedUp], or nil. A run whose tail ends with a used-up budget breaks
+	// no eventually-property. It must be safe for concurrent use.
 	UsedUp func(engine.State) string
 }
 
@@ -48,24 +49,25 @@ func UsedUp(setup engine.Setup) (usedUp func(engine.State) string) {
 	return usedUp
 }
 
-// Simulation is what a simulation has tried.
+// Simulation holds the parameters and counts of a finished simulation.
 type Simulation struct {
 	Runs     int
 	Steps    int // of all runs, with their tails
 	Seed     uint64
 	MaxDepth int
-	// Unsettled counts the runs whose tail came neither to rest nor to a loop within its limit.
-	// They say nothing about what must happen in the end.
+	// Unsettled counts the runs whose tail reached its length limit before it rested or looped.
+	// They say nothing about eventually-properties.
 	Unsettled int
-	// OutOfBudget counts the runs that missed such a rule only because a budget of the model was used up.
+	// OutOfBudget counts the runs that missed an eventually-property, but are excused by a used-up
+	// budget of the model.
 	OutOfBudget int
 }
 
 // Simulate makes random runs of a machine, and judges every property on each. A run has up to
 // MaxDepth random events, and then its tail: fair events in turn, until it rests or repeats itself.
 //
-// The result depends on the machine, From, Runs, Seed and MaxDepth alone. If ctx or the time ends
-// first, it is that of a simulation with fewer runs. Each schedule in it is shortened and replayed.
+// The answers depend only on the machine, From, Runs, Seed, MaxDepth and UsedUp. If ctx ends or the
+// timeout passes, they are those of fewer runs. Each schedule is shortened and confirmed by replay.
 // A panic of the model ends the simulation without a verdict, as it ends a search.
 func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Result) {
 	if o.Timeout > 0 {
@@ -93,7 +95,7 @@ type simulation struct {
 	began   time.Time
 
 	mu       sync.Mutex
-	next     int // the run that is made next
+	next     int // the number of the first run that no thread has taken yet
 	total    tally
 	reported time.Time
 }
@@ -138,8 +140,8 @@ func (s *simulation) newWalker() *walker {
 	return w
 }
 
-// runBatches makes batches of runs. It finishes each that it begins, so the runs that were made are
-// always the first ones.
+// runBatches executes batches of runs until none is left or ctx ends. It finishes each batch that
+// it begins, so the completed runs are always numbered from 0 without gaps.
 func (s *simulation) runBatches(ctx context.Context) {
 	var w *walker
 	batch := newTally(len(s.rules))
@@ -164,7 +166,8 @@ func (s *simulation) runBatches(ctx context.Context) {
 	}
 }
 
-// nextBatch returns the numbers of the next runs: none, if all are taken or one has failed.
+// nextBatch reserves the runs first to end-1. The range is empty if all runs are taken or one has
+// failed.
 func (s *simulation) nextBatch() (first, end int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -175,7 +178,7 @@ func (s *simulation) nextBatch() (first, end int) {
 	return first, s.next
 }
 
-// mergeBatch adds a batch to the total, and reports the progress now and then.
+// mergeBatch adds a batch to the total, and reports progress at most once in [ProgressEvery].
 func (s *simulation) mergeBatch(batch *tally) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

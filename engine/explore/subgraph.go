@@ -12,22 +12,22 @@ import (
 // contextCheckInterval is how many states are processed between two checks of a context.
 const contextCheckInterval = 4096
 
-// noPosition stands for no state, and for one that was not visited yet.
+// noPosition is the position of a state that has not been visited yet. It also means "no state".
 const noPosition = ^uint32(0)
 
 // excluded is the position of a visited state that is not in the subgraph.
 const excluded = noPosition - 1
 
-// A subgraph is the part of the state graph that schedules reach before they meet a property. For a
-// property that must be met again, it is every state that does not meet it. With holding, it is the
-// part in which an always-property is never broken.
+// A subgraph is the part of the state graph that schedules reach before they meet a property. If
+// the property is recurring, it is every state that does not meet it. If whileHolds is set, it is
+// the part that schedules reach without breaking an always-property.
 type subgraph struct {
 	space       engine.Space
 	property    int
 	recurring   bool
-	whileHolds  bool     // it is the part in which the property holds, and not the one that has not met it
-	fairEvents  []int    // the events that cannot be left out for ever
-	order       []uint32 // its states, as a breadth-first search comes to them
+	whileHolds  bool     // keep the states in which the property holds, instead of those in which it fails
+	fairEvents  []int    // the numbers of the machine's fair events
+	order       []uint32 // its states, in breadth-first order
 	position    []uint32 // for each state, its index in order, or excluded or noPosition
 	backTargets []uint64 // a bit for each position to which an edge leads from the same or a higher one
 	from        []uint32 // for each position, the position that it was reached from
@@ -41,8 +41,8 @@ func newUnmetSubgraph(s *search, property int) *subgraph {
 	return g
 }
 
-// collectStates fills the subgraph. It returns the first state in which a schedule may stop for
-// good, or -1. ok is false if ctx ends first.
+// collectStates fills the subgraph. It returns the first state in which no fair event is enabled,
+// or -1. ok is false if ctx ends first.
 func (g *subgraph) collectStates(ctx context.Context) (stop int, ok bool) {
 	size := g.space.Len()
 	g.position, g.order, g.from = pages.Make[uint32](size), pages.Make[uint32](size)[:0], pages.Make[uint32](size)[:0]
@@ -95,7 +95,7 @@ func (g *subgraph) visit(n, from uint32) {
 // the last states are not.
 func (g *subgraph) isExpanded(n int) bool { return n < g.space.Expanded() }
 
-// stopKindAt returns how a schedule ends that stops for good in state n.
+// stopKindAt returns DeadEnd if no event at all is enabled in state n, and Standstill otherwise.
 func (g *subgraph) stopKindAt(n int) Finish {
 	if len(g.space.Targets(n)) == 0 {
 		return DeadEnd
@@ -123,7 +123,7 @@ func (g *subgraph) pathTo(n int) []int {
 	return events
 }
 
-// eventBetween returns the first event that leads from a state to another one.
+// eventBetween returns the first event that leads from one state to the other. There must be one.
 func (g *subgraph) eventBetween(from, to uint32) int {
 	g.enabled = g.space.Enabled(int(from), g.enabled[:0])
 	return g.enabled[slices.Index(g.space.Targets(int(from)), to)]

@@ -15,19 +15,19 @@ const keptExamples = 8
 type tally struct {
 	runs, steps, unsettled int
 	outOfBudget            int
-	longest                int // steps of a run
+	longest                int // the number of steps in the longest run
 	rules                  []ruleTally
 	failure                *engine.Failure // of the first run in which the model panicked
 	failedRun              int
 }
 
-// ruleTally has the runs that decide a rule.
+// ruleTally counts the runs that break a rule, or meet a reachable one.
 type ruleTally struct {
 	runs     int
-	examples []example // those that do so soonest, in that order
+	examples []example // the shortest of those runs, shortest first
 }
 
-// example is a run that decides a rule. Its number is enough to make it again.
+// example identifies a run that breaks or meets a rule. The run's number and the seed reproduce it.
 type example struct{ steps, run int }
 
 func newTally(rules int) tally { return tally{rules: make([]ruleTally, rules)} }

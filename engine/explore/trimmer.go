@@ -6,9 +6,10 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// trimmer takes events out of a run.
+// trimmer shortens a run by removing events that its result does not need.
 type trimmer struct {
-	// try replays events. It returns those that were needed, and whether they decide a property.
+	// try replays events. It returns those that were needed, and whether they still break or meet
+	// the property.
 	try    func(events []int) (needed []int, ok bool)
 	budget int // events that may still be replayed
 }
@@ -21,7 +22,8 @@ func (t *trimmer) replayParts(parts ...[]int) (needed []int, ok bool) {
 	return t.try(events)
 }
 
-// minimize removes ever smaller pieces of a run, until no single event can be removed.
+// minimize removes ever smaller pieces of a run, until no single event can be removed or the budget
+// is spent.
 func (t *trimmer) minimize(events []int) []int {
 	for size := max(1, len(events)/2); size > 0; {
 		shorter, cut := t.removePiece(events, size)

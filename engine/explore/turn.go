@@ -8,15 +8,16 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// Turn is the last step from which a run can still avoid breaking an always-property. From there a
-// fair schedule stops or repeats without breaking it, and reaches what was still to be reached.
+// Turn is the last step from which a run can still avoid breaking an always-property. From there,
+// some fair schedule stops or loops without breaking it, and meets the remaining
+// reachable-properties.
 type Turn struct {
 	Step      int             // -1: none is known
-	Schedule  engine.Schedule // from there, a shortest that does so, up to where it stops or goes round
-	Round     bool            // it goes round
-	Undecided []int           // later steps of which a search that was cut does not tell
+	Schedule  engine.Schedule // a shortest such schedule from Step, up to where it stops or enters its loop
+	Round     bool            // Schedule enters a loop, and does not stop
+	Undecided []int           // later steps whose search reached a limit without an answer
 	States    int             // the size of the largest search
-	Bound     Bound           // what cut it; NoBound: nothing
+	Bound     Bound           // the limit that such a search reached, or NoBound
 	Cancelled bool            // the context ended before all steps were looked at
 	Failure   *engine.Failure
 }
@@ -56,7 +57,7 @@ func PointOfNoReturn(ctx context.Context, t engine.Trace, broken int, property s
 // findSafeContinuation looks for a way to continue the run from step n that never breaks the
 // property, and meets the remaining reachable-properties. r says how much was searched.
 func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property string, o Options) (way engine.Schedule, round, ok bool, r Result) {
-	o.From, o.Distances = t.Steps[n].State, true // for the edges
+	o.From, o.Distances = t.Steps[n].State, true // Distances makes the search store edges
 	var s *search
 	defer func() {
 		if f := engine.Failed(recover()); f != nil {
@@ -81,8 +82,8 @@ func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property s
 	return way, round, ok, r
 }
 
-// MostOpen is how many reachable-properties PointOfNoReturn follows at once. The lint of
-// scenarios lets none have more.
+// MostOpen is the greatest number of reachable-properties that [PointOfNoReturn] tracks. The
+// scenario lint rejects a scenario with more.
 const MostOpen = 4
 
 // A continuationSearch explores the schedules that keep a property, and tracks which
@@ -95,7 +96,8 @@ type continuationSearch struct {
 	queue     []int32
 }
 
-// findContinuation returns a shortest schedule that can stop, or else one that can repeat.
+// findContinuation returns a shortest schedule to a state in which the system can rest, or else one
+// to a fair loop, in which case repeats is true.
 func (s *continuationSearch) findContinuation(ctx context.Context) (way engine.Schedule, repeats, ok bool) {
 	if s.space.Fails(0, s.invariant) {
 		return nil, false, false
@@ -125,8 +127,8 @@ func (s *continuationSearch) findContinuation(ctx context.Context) (way engine.S
 	return way, true, ok
 }
 
-// shortestScheduleTo returns a shortest schedule that meets all open properties and ends in a state that
-// end accepts.
+// shortestScheduleTo returns a shortest schedule that keeps the invariant, meets all properties in
+// s.toReach, and ends in a state that end accepts.
 func (s *continuationSearch) shortestScheduleTo(ctx context.Context, end func(n int) bool) (engine.Schedule, bool) {
 	bits := len(s.toReach)
 	all := int32(1)<<bits - 1
@@ -160,7 +162,8 @@ func (s *continuationSearch) shortestScheduleTo(ctx context.Context, end func(n 
 	return nil, false
 }
 
-// encodeNode packs state n and the set of properties met up to and in it into one number.
+// encodeNode packs state n and a set of met properties into one number. The set is before, plus the
+// properties that n meets.
 func (s *continuationSearch) encodeNode(n int, before int32) int32 {
 	for i, p := range s.toReach {
 		if before&(1<<i) == 0 && !s.space.Fails(n, p) {

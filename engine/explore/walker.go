@@ -7,31 +7,31 @@ import (
 	"interleave/engine/internal/turns"
 )
 
-// maxTail bounds the events of a tail. To notice a loop takes up to three times the events that
-// close it, and a page follows a tail for 500.
+// maxTail bounds the events of a tail. Pages follow a tail for 500 events, and detecting a loop can
+// take three times as many events as closing it.
 const maxTail = 1500
 
 // undecided is the value of walker.decidedAt for a rule that no step has decided.
 const undecided = -1
 
-// walker makes one run at a time, and judges rules on the way.
+// walker executes one run at a time, and checks rules after each event.
 type walker struct {
 	cursor  engine.Cursor
 	start   engine.State
 	rules   []engine.Verdict
-	watched []int // the rules that are looked at
+	watched []int // the indexes of the rules that are checked
 	order   turns.Order
 	picker  eventPicker
 	usedUp  func(engine.State) string // or nil
 
 	events    []int // of the run
-	tailStart int   // how many of them come before the tail
+	tailStart int   // the index in events at which the tail begins
 	settled   bool  // the tail has come to rest or to a loop
-	isExcused bool  // it misses a rule there, but a budget of the model is used up
+	isExcused bool  // the tail misses an eventually-property, but a budget of the model is used up
 	decidedAt []int // for each rule, the step that breaks it, or that meets a reachable one
 
 	open        []int // rules that a state may still break, or meet for the first time
-	unmetInLoop []int // rules to be met again and again, which the tail has not met since its mark
+	unmetInLoop []int // recurring rules that the tail has not met since markLoopStart
 }
 
 func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
@@ -45,7 +45,8 @@ func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
 	return w
 }
 
-// randomRun makes the random run with the given number, followed by its tail.
+// randomRun executes the random run with the given number, followed by its tail. The same arguments
+// always give the same run.
 func (w *walker) randomRun(seed uint64, run, maxDepth int) {
 	w.reset()
 	for range w.picker.beginRun(seed, run, maxDepth) {
@@ -78,7 +79,8 @@ func (w *walker) applyEvent(event int) {
 	w.checkUndecidedRules()
 }
 
-// checkUndecidedRules closes the open rules that the current state breaks or meets.
+// checkUndecidedRules removes from w.open the rules that the current state breaks or meets. Except
+// for eventually-properties, it records the step in w.decidedAt.
 func (w *walker) checkUndecidedRules() {
 	for k := len(w.open) - 1; k >= 0; k-- {
 		i := w.open[k]
@@ -93,9 +95,9 @@ func (w *walker) checkUndecidedRules() {
 	}
 }
 
-// runTail adds rounds in which each fair event happens if it can, until a round begins in the same
-// state as an earlier one. The rounds between them are a fair loop, or have no event. It keeps one
-// state to compare with, as in Brent's cycle detection.
+// runTail runs rounds of fair events until a round begins in the same state as an earlier one, or
+// maxTail is exceeded. The rounds in between are a fair loop, or empty if the system is at rest. It
+// keeps only one state to compare with, as in Brent's cycle detection.
 func (w *walker) runTail() {
 	w.tailStart, w.settled, w.isExcused = len(w.events), false, false
 	fair := w.order.After(-1)
@@ -116,7 +118,8 @@ func (w *walker) runTail() {
 	}
 }
 
-// runFairRound gives each fair event its turn, and reports whether one happened.
+// runFairRound applies each fair event once, in order, if it is enabled. It reports whether any
+// was.
 func (w *walker) runFairRound(fair []int) (moved bool) {
 	for _, event := range fair {
 		if !w.cursor.Allows(event) {
@@ -144,7 +147,8 @@ func (w *walker) markLoopStart() {
 	}
 }
 
-// finishRun judges a run that is over: an eventually-property that is not met now never will be.
+// finishRun judges a run that has come to rest or to a loop. Each eventually-property that is still
+// unmet is broken, unless a used-up budget excuses the run.
 func (w *walker) finishRun() {
 	w.settled = true
 	isMissed := len(w.unmetInLoop) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.rules[i].Kind == engine.KindEventually })

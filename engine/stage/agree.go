@@ -29,7 +29,7 @@ func replicaRows(drawing scene.Scene) map[string]replicaRow {
 				continue
 			}
 			row := rows[p.ID()]
-			rows[p.ID()] = replicaRow{append(row.keys, placeKeyOf(n, p)), append(row.contents, contentsOf(p))}
+			rows[p.ID()] = replicaRow{append(row.keys, placeKeyOf(n, p)), append(row.contents, placeFingerprint(p))}
 			isEssential[p.ID()] = isEssential[p.ID()] || p.Essential
 		}
 	}
@@ -41,8 +41,8 @@ func replicaRows(drawing scene.Scene) map[string]replicaRow {
 	return rows
 }
 
-// contentsOf returns what a place holds, whether that is in memory or on disk.
-func contentsOf(p scene.Place) string {
+// placeFingerprint returns what a place holds, whether that is in memory or on disk.
+func placeFingerprint(p scene.Place) string {
 	var b strings.Builder
 	for _, item := range p.Items {
 		isGone := item.Look == scene.Absent || item.Look == scene.Deleted
@@ -65,20 +65,20 @@ func (row replicaRow) placesEqualTo(i int) []placeKey {
 	return keys
 }
 
-// agreementStep returns the step from which the replicas of a run agree again, or -1. If they rightly
+// agreeAgainStep returns the step from which the replicas of a run agree again, or -1. If they rightly
 // differ in the end, it is the last step.
-func agreementStep(f *analysis.Forecast) int {
+func agreeAgainStep(f *analysis.Forecast) int {
 	if last := f.Trace.Len(); f.Marks.Agree < 0 && f.DiffersRightly(last) {
 		return last
 	}
 	return f.Marks.Agree
 }
 
-// earlierScenes returns the drawings of some steps before the agreement.
-func (a *Annotator) earlierScenes(agreement int) []scene.Scene {
+// scenesBeforeAgreement returns the drawings of some steps before the agreement.
+func (a *Annotator) scenesBeforeAgreement(agreement int) []scene.Scene {
 	if a.earlier == nil {
 		for n := agreement - 1; n >= 0; n -= ceilDiv(agreement, agreementSamples) {
-			a.earlier = append(a.earlier, sceneAt(a.own.Trace, n))
+			a.earlier = append(a.earlier, sceneAt(a.forecast.Trace, n))
 		}
 	}
 	return a.earlier
@@ -104,6 +104,6 @@ func placesDiffer(drawing scene.Scene, keys []placeKey) bool {
 	first, _ := placeAt(drawing, keys[0])
 	return slices.ContainsFunc(keys[1:], func(key placeKey) bool {
 		p, _ := placeAt(drawing, key)
-		return contentsOf(p) != contentsOf(first)
+		return placeFingerprint(p) != placeFingerprint(first)
 	})
 }

@@ -39,8 +39,8 @@ type stretch struct {
 type Band struct {
 	trace     engine.Trace
 	stretches []stretch
-	width     int  // the step at the right end
-	own       int  // the steps before the tail
+	lastStep  int  // the step at the right end
+	ownSteps  int  // the steps before the tail
 	hasTail   bool // the trace goes on as the system does if it is left alone
 }
 
@@ -48,7 +48,7 @@ type Band struct {
 // called good.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	isChecked := t.ComparesReplicas() || analysis.IsChecked(s, t)
-	b := &Band{trace: t, width: t.Len()}
+	b := &Band{trace: t, lastStep: t.Len()}
 	for n := range t.Steps {
 		m := moodUnknown
 		switch {
@@ -68,7 +68,7 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 // last. That may lie beyond the tail, for a band beside a longer one. A step is shown as good only
 // if that is known.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
-	b := &Band{trace: f.Trace, width: last, hasTail: true, own: f.Own}
+	b := &Band{trace: f.Trace, lastStep: last, hasTail: true, ownSteps: f.Own}
 	isChecked := f.Trace.ComparesReplicas() || analysis.IsChecked(f.Setup.Scenario(), f.Trace)
 	for n := range min(last, f.Trace.Len()) + 1 {
 		m := moodUnknown
@@ -130,7 +130,7 @@ func (b *Band) Signs() Signs {
 	if b.trace.ComparesReplicas() {
 		byMood[moodAgree] = signInSync
 	}
-	signs := signTail.onlyIf(b.hasTail && b.own < b.width)
+	signs := signTail.onlyIf(b.hasTail && b.ownSteps < b.lastStep)
 	for _, s := range b.stretches {
 		signs |= byMood[s.mood]
 	}
@@ -141,7 +141,7 @@ func (b *Band) Signs() Signs {
 func (b *Band) X(step int) int { return b.halfStepX(2 * step) }
 
 func (b *Band) halfStepX(halves int) int {
-	return min(max(0, halves*TimelineWidth/max(1, 2*b.width)), TimelineWidth)
+	return min(max(0, halves*TimelineWidth/max(1, 2*b.lastStep)), TimelineWidth)
 }
 
 // svgPath returns all stretches of a mood as one path, so that a long run takes few bytes.
@@ -187,7 +187,7 @@ func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool)
 	switch differ = b.trace.ReplicasDiffer(step); {
 	case !b.trace.ComparesReplicas():
 		verdict = "No rule is broken at this step"
-	case differ && b.mayAgreeAfter(step):
+	case differ && b.mayAgreeLater(step):
 		verdict = "The replicas differ for now"
 	case differ:
 		verdict = "The replicas differ"
@@ -205,9 +205,9 @@ func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool)
 	return verdict + ".", differ
 }
 
-// mayAgreeAfter reports whether the replicas agree in the end or, if the end is not known, whether
+// mayAgreeLater reports whether the replicas agree in the end or, if the end is not known, whether
 // anything is left to do.
-func (b *Band) mayAgreeAfter(step int) bool {
+func (b *Band) mayAgreeLater(step int) bool {
 	if b.hasTail {
 		return !b.trace.ReplicasDiffer(b.trace.Len())
 	}

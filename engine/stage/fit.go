@@ -77,27 +77,29 @@ func (w Em) roundUpToBreakpoint() Em {
 	return min(widest, max(5, Em(ceilDiv(int(w+0.99), step)*step)))
 }
 
-func (w Em) class(prefix string) string { return prefix + strconv.Itoa(int(w.roundUpToBreakpoint())) }
+func (w Em) breakpointClass(prefix string) string {
+	return prefix + strconv.Itoa(int(w.roundUpToBreakpoint()))
+}
 
 // From returns the class of an element that is shown only if its container has this width.
-func (w Em) From() string { return w.class("from") }
+func (w Em) From() string { return w.breakpointClass("from") }
 
 // Below returns the class of an element that is shown only if its container lacks this width.
-func (w Em) Below() string { return w.class("below") }
+func (w Em) Below() string { return w.breakpointClass("below") }
 
 // A wrapping holds the widths below which the nodes of a stage wrap. It is the zero value if they
 // never do.
-type wrapping struct {
+type wrapWidths struct {
 	row     Em // the width that the widest tier needs
 	pairs   Em // the width that two nodes need
 	strip   Em // the width that the outside nodes need side by side
 	outside Em // the width that one of them needs for a single line
 }
 
-// newWrapping computes the wrapping of a layout. It uses only what is the same at every step, so
+// computeWrapWidths computes the wrapping of a layout. It uses only what is the same at every step, so
 // that nodes do not move.
-func (r *renderer) newWrapping(l layout) wrapping {
-	var w wrapping
+func (r *renderer) computeWrapWidths(l layout) wrapWidths {
+	var w wrapWidths
 	if r.Compact || hasTrees(r.Scene) {
 		return w
 	}
@@ -116,7 +118,7 @@ func (r *renderer) newWrapping(l layout) wrapping {
 	}
 	for _, n := range l.strip {
 		width := stripChrome + leastStripPlace*Em(len(n.Places))
-		if r.first.Node(n.Key).Role != "" {
+		if r.initial.Node(n.Key).Role != "" {
 			width += stripRole
 		}
 		w.strip, w.outside = w.strip+width, max(w.outside, width)
@@ -125,19 +127,19 @@ func (r *renderer) newWrapping(l layout) wrapping {
 }
 
 // tierClass returns the CSS classes of the tiers and of the gutters between them.
-func (w wrapping) tierClass() string {
-	return textIf(w.row > 0, w.row.class("wrap")+" "+min(w.row, w.pairs).class("stack"))
+func (w wrapWidths) tierClass() string {
+	return textIf(w.row > 0, w.row.breakpointClass("wrap")+" "+min(w.row, w.pairs).breakpointClass("stack"))
 }
 
 // stripClass returns the CSS classes that stack the outside nodes, and then put their values on a
 // line of their own.
-func (w wrapping) stripClass() string {
-	return textIf(w.strip > 0, max(w.strip, narrowest).class("stack")+" "+max(w.outside, narrowest).class("wrap"))
+func (w wrapWidths) stripClass() string {
+	return textIf(w.strip > 0, max(w.strip, narrowest).breakpointClass("stack")+" "+max(w.outside, narrowest).breakpointClass("wrap"))
 }
 
 // fillerClass returns the CSS classes of the blank that keeps the last of an odd number of nodes as
 // wide as the others while they stand in pairs.
-func (w wrapping) fillerClass(t tier) string {
+func (w wrapWidths) fillerClass(t tier) string {
 	return textIf(w.row > 0 && len(t.nodes) > 1 && (len(t.nodes)+t.blanks)%2 == 1, "blank odd "+w.row.Below()+" "+w.pairs.From())
 }
 
@@ -147,7 +149,7 @@ func (r *renderer) nodeWidth(n scene.Node) Em {
 	if n.Size == scene.Narrow {
 		width = leastNarrowNode
 	}
-	for _, p := range r.first.Node(n.Key).Places {
+	for _, p := range r.initial.Node(n.Key).Places {
 		if p.Shape == scene.Slots && slices.ContainsFunc(n.Places, func(shown scene.Place) bool { return shown.Title == p.Title }) {
 			share := Em(cmp.Or(p.Span, scene.Columns)) / scene.Columns
 			width = max(width, (slotsWidth(p, n.Size)+placeGap)/share-placeGap+nodePadding)
@@ -174,7 +176,7 @@ func slotsWidth(p scene.Place, size scene.Size) Em {
 // unbreakableWidth returns the width of the longest part of a text that no line break can divide.
 func unbreakableWidth(text string) Em {
 	var longest Em
-	for _, piece := range splitAtNameBreaks(text) {
+	for _, piece := range splitIdentifiers(text) {
 		longest = max(longest, longestWordWidth(piece))
 	}
 	return longest
@@ -188,9 +190,9 @@ func longestWordWidth(text string) Em {
 	return longest
 }
 
-// splitAtNameBreaks cuts a text where a line may break inside a name: after an underscore, and
+// splitIdentifiers cuts a text where a line may break inside a name: after an underscore, and
 // before a capital letter that follows a small one.
-func splitAtNameBreaks(text string) []string {
+func splitIdentifiers(text string) []string {
 	var pieces []string
 	from, last := 0, rune(0)
 	for i, r := range text {

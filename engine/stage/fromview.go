@@ -36,11 +36,11 @@ func sceneFromView(v engine.View) scene.Scene {
 				prefix += table.Key + "/"
 			}
 			if table.Shape == engine.Strip {
-				node.Places = append(node.Places, stripPlace(prefix, table))
+				node.Places = append(node.Places, placeFromStrip(prefix, table))
 				continue
 			}
 			for _, cell := range table.Cells {
-				node.Places = append(node.Places, cellPlace(prefix+cell.Key, cell))
+				node.Places = append(node.Places, placeFromCell(prefix+cell.Key, cell))
 			}
 		}
 		if !slices.ContainsFunc(node.Places, func(p scene.Place) bool { return p.Essential }) {
@@ -53,7 +53,7 @@ func sceneFromView(v engine.View) scene.Scene {
 	return drawing
 }
 
-func stripPlace(prefix string, table engine.Table) scene.Place {
+func placeFromStrip(prefix string, table engine.Table) scene.Place {
 	place := scene.Place{Title: cmp.Or(table.Title, table.Key), Essential: true, Rows: (len(table.Cells) + slotsPerRow - 1) / slotsPerRow}
 	for _, cell := range table.Cells {
 		key := prefix + cell.Key
@@ -68,7 +68,7 @@ func stripPlace(prefix string, table engine.Table) scene.Place {
 	return place
 }
 
-func cellPlace(key string, cell engine.Cell) scene.Place {
+func placeFromCell(key string, cell engine.Cell) scene.Place {
 	title := cmp.Or(cell.Label, cell.Key)
 	if !cell.List {
 		place := scene.ValuePlace(title, scene.Item{Text: cell.Said(), Cells: []string{key}})

@@ -10,35 +10,35 @@ import (
 )
 
 // A marking says how an item or a mark is highlighted.
-type marking struct {
-	class   string
-	note    string // what only the look says, for a screen reader
-	signs   Signs
-	instead string // what it would have been without the patch
-	isBadge bool
+type highlight struct {
+	class       string
+	note        string // what only the look says, for a screen reader
+	signs       Signs
+	shippedNote string // what it would have been without the patch
+	isBadge     bool
 }
 
 type shownItem struct {
 	scene.Item
-	marking
-	room Em // the width from which its node has room for instead beside a value; 0: it never has
+	highlight
+	noteMinWidth Em // the width from which its node has room for instead beside a value; 0: it never has
 }
 
 type shownMark struct {
 	scene.Mark
-	marking
+	highlight
 	width float64 // in percent of the slots
 }
 
-// newMarking returns the marking of what stands at a spot.
-func (r *renderer) newMarking(at spot, flag scene.Flag, isNew, isApart bool) marking {
-	m := marking{isBadge: r.hasBadge(at)}
+// newHighlight returns the marking of what stands at a spot.
+func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) highlight {
+	m := highlight{isBadge: r.hasBadge(at)}
 	if flag == scene.NoFlag {
-		m.instead = r.shippedValueAt(at)
+		m.shippedNote = r.shippedNoteAt(at)
 	}
-	isSaved := m.instead != ""
+	isSaved := m.shippedNote != ""
 	m.class = joinClasses(flagClasses[flag], textIf(isSaved, "patch"), textIf(m.isBadge, "badged"), textIf(isNew, "changed"), textIf(isApart, "apart"))
-	m.note = joinNotes(flagClasses[flag], textIf(isSaved, "saved by the patch, "+m.instead), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
+	m.note = joinNotes(flagClasses[flag], textIf(isSaved, "saved by the patch, "+m.shippedNote), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
 	m.signs = SignHarm.onlyIf(m.isBadge && flag == scene.Harm) | SignCause.onlyIf(m.isBadge && flag == scene.Cause) |
 		signInvolved.onlyIf(!m.isBadge && flag != scene.NoFlag) | signPatch.onlyIf(isSaved) | signChanged.onlyIf(isNew) | SignApart.onlyIf(isApart)
 	return m
@@ -55,45 +55,45 @@ func holdsSameItem(p scene.Place, i int, item scene.Item) bool {
 	return i < len(p.Items) && looksSame(p.Items[i], item)
 }
 
-func (r *renderer) newItems(n scene.Node, p, old scene.Place) []shownItem {
+func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 	items := p.Items
 	hidesAll := selectsAny(r.Hide, p.Cells)
 	if hidesAll && p.Shape == scene.Queue {
 		items = []scene.Item{{}}
 	}
-	twin, hasTwin := r.twinPlace(n, p)
+	twin, hasTwin := r.placeInOtherRun(n, p)
 	shown := make([]shownItem, len(items))
 	for i, item := range items {
 		if hidesAll || selectsAny(r.Hide, item.Cells) {
-			shown[i] = shownItem{Item: scene.Item{Text: "?"}, marking: marking{class: "thing unknown", note: "hidden until you answer"}}
+			shown[i] = shownItem{Item: scene.Item{Text: "?"}, highlight: highlight{class: "thing unknown", note: "hidden until you answer"}}
 			continue
 		}
 		isApart := hasTwin && !holdsSameItem(twin, i, item) || !hasTwin && selectsAny(r.Apart, item.Cells)
-		m := r.newMarking(spot{placeKeyOf(n, p), i, false}, item.Flag, !holdsSameItem(old, i, item), isApart)
+		m := r.newHighlight(spot{placeKeyOf(n, p), i, false}, item.Flag, !holdsSameItem(old, i, item), isApart)
 		m.class = joinClasses("thing", looks[item.Look].class, m.class, textIf(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
 		m.note = joinNotes(looks[item.Look].words, m.note)
-		m.signs |= lookSign(p, item)
-		shown[i] = shownItem{Item: item, marking: m}
-		if m.instead != "" && isValue(p) {
-			shown[i].room = widthWithShippedValue(n, p, m)
+		m.signs |= itemLegendSign(p, item)
+		shown[i] = shownItem{Item: item, highlight: m}
+		if m.shippedNote != "" && isValuePlace(p) {
+			shown[i].noteMinWidth = widthWithShippedNote(n, p, m)
 		}
 	}
 	return shown
 }
 
-func isValue(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
+func isValuePlace(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
 
-// twinPlace returns the same place in the second run, or false if the options have none.
-func (r *renderer) twinPlace(n scene.Node, p scene.Place) (scene.Place, bool) {
+// placeInOtherRun returns the same place in the second run, or false if the options have none.
+func (r *renderer) placeInOtherRun(n scene.Node, p scene.Place) (scene.Place, bool) {
 	if twin, ok := placeAt(r.Twin, placeKeyOf(n, p)); ok && p.Tree == nil {
 		return twin, true
 	}
 	return scene.Place{}, false
 }
 
-// differsFromTwin reports whether a place shows something else in the second run.
-func (r *renderer) differsFromTwin(n scene.Node, p scene.Place) bool {
-	twin, ok := r.twinPlace(n, p)
+// differsInOtherRun reports whether a place shows something else in the second run.
+func (r *renderer) differsInOtherRun(n scene.Node, p scene.Place) bool {
+	twin, ok := r.placeInOtherRun(n, p)
 	if !ok {
 		return selectsAny(r.Apart, p.AllCells())
 	}
@@ -101,40 +101,40 @@ func (r *renderer) differsFromTwin(n scene.Node, p scene.Place) bool {
 		!slices.EqualFunc(p.Marks, twin.Marks, func(a, b scene.Mark) bool { return a.Label == b.Label })
 }
 
-func (r *renderer) newMark(n scene.Node, p, old scene.Place, i int) shownMark {
+func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMark {
 	mark := p.Marks[i]
 	if r.BlankMark != nil && r.BlankMark(mark) {
-		return shownMark{marking: marking{class: "index unseen"}}
+		return shownMark{highlight: highlight{class: "index unseen"}}
 	}
 	if selectsAny(r.Hide, mark.Cells) {
-		return shownMark{Mark: scene.Mark{Label: "?"}, marking: marking{class: "index short"}}
+		return shownMark{Mark: scene.Mark{Label: "?"}, highlight: highlight{class: "index short"}}
 	}
 	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && other.Marks[i].Label != mark.Label }
-	twin, hasTwin := r.twinPlace(n, p)
-	m := r.newMarking(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
+	twin, hasTwin := r.placeInOtherRun(n, p)
+	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
 	const shortest = 50 // percent; a shorter line has its label behind it
 	width := 100 * float64(min(mark.Through, len(p.Items))) / float64(max(1, len(p.Items)))
 	m.class = joinClasses("index", textIf(width < shortest, "short"), m.class)
-	return shownMark{Mark: mark, marking: m, width: width}
+	return shownMark{Mark: mark, highlight: m, width: width}
 }
 
 // tooltip returns the whole text of an item that may be cut, with what it would have been.
 func (item shownItem) tooltip() string {
-	if item.instead != "" || mayBeCut(item.Text) || mayBeCut(item.Sub) && item.Term == "" {
-		return joinNotes(item.Text, item.Sub, item.instead)
+	if item.shippedNote != "" || mayBeTruncated(item.Text) || mayBeTruncated(item.Sub) && item.Term == "" {
+		return joinNotes(item.Text, item.Sub, item.shippedNote)
 	}
 	return ""
 }
 
-// widthWithShippedValue returns the width that a node needs to show a value with what it would have
+// widthWithShippedNote returns the width that a node needs to show a value with what it would have
 // been.
-func widthWithShippedValue(n scene.Node, p scene.Place, m marking) Em {
+func widthWithShippedNote(n scene.Node, p scene.Place, m highlight) Em {
 	const monoLetter, chrome, badge = 0.58, 2.2, 3.2
 	if p.Shape == scene.BigValue { // the words stand under the badge
 		return badge
 	}
 	value, caption := monoLetter*Em(len([]rune(p.Items[0].Text))), TextWidth(p.Title+" "+p.Hint)
-	width := value + smallText*TextWidth(m.instead) + chrome
+	width := value + smallText*TextWidth(m.shippedNote) + chrome
 	if m.isBadge {
 		width += badge
 	}

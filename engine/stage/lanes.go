@@ -8,15 +8,15 @@ import (
 )
 
 // caption is the label of all arrows that reach one node along one lane.
-type caption struct {
+type laneLabel struct {
 	x    float64
 	text string
 }
 
-// shareLanes lays out horizontal arrows when there are more of them than lanes. Those that point
+// assignSharedLanes lays out horizontal arrows when there are more of them than lanes. Those that point
 // right share one lane, and those that point left the other. Each label stands on the last segment
 // before its arrowhead.
-func shareLanes(wires []wire) {
+func assignSharedLanes(wires []wire) {
 	reach := func(w wire) float64 { return math.Copysign(w.x2, w.x2-w.x1) }
 	slices.SortStableFunc(wires, func(a, b wire) int { return cmp.Compare(reach(b), reach(a)) }) // no later line crosses a label
 	for i, lane := range laneHeights {
@@ -24,19 +24,19 @@ func shareLanes(wires []wire) {
 		var onLane []*wire
 		for n := range wires {
 			if w := &wires[n]; (w.x2-w.x1)*direction > 0 {
-				w.lane, w.shared, onLane = lane, &caption{}, append(onLane, w)
+				w.lane, w.shared, onLane = lane, &laneLabel{}, append(onLane, w)
 			}
 		}
 		for n, w := range onLane {
 			if !slices.ContainsFunc(onLane[n+1:], func(later *wire) bool { return later.x2 == w.x2 }) {
-				*w.shared = newCaption(onLane, w.x2, direction)
+				*w.shared = newLaneLabel(onLane, w.x2, direction)
 			}
 		}
 	}
 }
 
-// newCaption labels the arrows of a lane that end at head. It names their senders if the lane has several.
-func newCaption(onLane []*wire, head, direction float64) caption {
+// newLaneLabel labels the arrows of a lane that end at head. It names their senders if the lane has several.
+func newLaneLabel(onLane []*wire, head, direction float64) laneLabel {
 	const lettersPerPercent = 1.2 // on a stage that is just wide enough for its arrows
 	hasOneSender := !slices.ContainsFunc(onLane, func(w *wire) bool { return w.x1 != onLane[0].x1 })
 	var texts []string
@@ -51,7 +51,7 @@ func newCaption(onLane []*wire, head, direction float64) caption {
 			room, texts = min(room, math.Abs(head-w.x1)), append(texts, w.sender+": "+w.label)
 		}
 	}
-	return caption{head - direction*room/2, truncate(strings.Join(texts, "; "), min(maxLabel, int(room*lettersPerPercent)))}
+	return laneLabel{head - direction*room/2, truncate(strings.Join(texts, "; "), min(maxLabel, int(room*lettersPerPercent)))}
 }
 
 func truncate(text string, limit int) string {

@@ -13,7 +13,7 @@ func TestArrowsShareLanesWithoutOverlap(t *testing.T) {
 		{x1: 20, x2: 50, sender: "n1", label: "beat"},
 		{x1: 50, x2: 20, sender: "n2", label: "no"},
 	}
-	shareLanes(wires)
+	assignSharedLanes(wires)
 	var got []string
 	for _, w := range wires {
 		got = append(got, fmt.Sprintf("%.0f %.0f %s", w.lane, w.shared.x, w.shortLabel()))

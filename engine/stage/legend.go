@@ -14,20 +14,20 @@ type legendEntry struct {
 	class, words, means string
 }
 
-func lookEntry(look scene.Look, means string) legendEntry {
+func legendEntryForLook(look scene.Look, means string) legendEntry {
 	return legendEntry{1 << look, looks[look].class, looks[look].words, means}
 }
 
 // legend has the keys of items. A flushed log entry looks like all else on disk, and has no key of its own.
 var legend = []legendEntry{
-	lookEntry(scene.Applied, "a log entry that is carried out. The log is on disk, but the entry’s changes are not in the database yet"),
+	legendEntryForLook(scene.Applied, "a log entry that is carried out. The log is on disk, but the entry’s changes are not in the database yet"),
 	{1<<scene.Disk | 1<<scene.Flushed, looks[scene.Disk].class, looks[scene.Disk].words, "it survives a crash. Of a log entry: its changes are flushed to the database"},
-	lookEntry(scene.Memory, "cached or queued, and lost in a crash"),
+	legendEntryForLook(scene.Memory, "cached or queued, and lost in a crash"),
 	{1 << scene.Plain, "plain", "present", "it is there, and the picture does not say more"},
-	lookEntry(scene.Absent, "this place does not have it"),
-	lookEntry(scene.Deleted, "deleted, purged or dropped"),
-	lookEntry(scene.Held, "it waits, or is blocked"),
-	lookEntry(scene.Corrupt, "there, but corrupt"),
+	legendEntryForLook(scene.Absent, "this place does not have it"),
+	legendEntryForLook(scene.Deleted, "deleted, purged or dropped"),
+	legendEntryForLook(scene.Held, "it waits, or is blocked"),
+	legendEntryForLook(scene.Corrupt, "there, but corrupt"),
 	{signChanged, "changed", "just changed", "this step changed it"},
 	{SignHarm, "harm badged", "harm", "it shows the broken rule"},
 	{SignCause, "cause badged", "its cause", "it has led to the harm"},

@@ -9,65 +9,65 @@ import (
 	"interleave/engine/scene"
 )
 
-// savedValue is a value of a patched run, where the shipped run has its harm or cause.
-type savedValue struct {
+// patchEffect is a value of a patched run, where the shipped run has its harm or cause.
+type patchEffect struct {
 	spot
-	instead string // what it would have been: "not 4"
+	shippedNote string // what it would have been: "not 4"
 }
 
-// savedValues returns the values that the patch has saved, the most telling one first. It compares
+// findPatchEffects returns the values that the patch has saved, the most telling one first. It compares
 // the patched and the shipped scene of one step at the spots that are flagged in blamed, which is
 // the shipped scene of this step or of the harm.
-func savedValues(patched, shipped, blamed scene.Scene) []savedValue {
-	var all []savedValue
-	for _, at := range slices.Concat(flaggedSpots(blamed, scene.Harm), flaggedSpots(blamed, scene.Cause)) {
-		p, _ := placeAt(blamed, at.placeKey)
-		var v savedValue
+func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
+	var all []patchEffect
+	for _, at := range slices.Concat(flaggedSpots(flagged, scene.Harm), flaggedSpots(flagged, scene.Cause)) {
+		p, _ := placeAt(flagged, at.placeKey)
+		var v patchEffect
 		if p.Shape == scene.Queue {
-			v = savedInQueue(patched, shipped, p.Items[at.index].ID)
+			v = patchEffectInQueue(patched, shipped, p.Items[at.index].ID)
 		} else {
-			v = savedInSlot(patched, shipped, at)
+			v = patchEffectInSlot(patched, shipped, at)
 		}
-		if v.instead != "" && !slices.ContainsFunc(all, func(other savedValue) bool { return other.spot == v.spot }) {
+		if v.shippedNote != "" && !slices.ContainsFunc(all, func(other patchEffect) bool { return other.spot == v.spot }) {
 			all = append(all, v)
 		}
 	}
 	return all
 }
 
-// savedInSlot compares what stands at a spot. It returns the zero value if that is the same, or if
+// patchEffectInSlot compares what stands at a spot. It returns the zero value if that is the same, or if
 // the patched scene has a flag of its own there.
-func savedInSlot(patched, shipped scene.Scene, at spot) savedValue {
+func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	here, _ := placeAt(patched, at.placeKey)
 	there, _ := placeAt(shipped, at.placeKey)
 	if at.isMark {
 		if at.index >= min(len(here.Marks), len(there.Marks)) {
-			return savedValue{}
+			return patchEffect{}
 		}
 		if is, was := here.Marks[at.index], there.Marks[at.index]; is.Flag == scene.NoFlag && is.Label != was.Label {
-			return savedValue{at, describeShippedValue(withoutCommonWords(was.Label, is.Label), "")}
+			return patchEffect{at, describeShippedValue(withoutCommonWords(was.Label, is.Label), "")}
 		}
-		return savedValue{}
+		return patchEffect{}
 	}
 	if at.index >= min(len(here.Items), len(there.Items)) || here.Items[at.index].Flag != scene.NoFlag {
-		return savedValue{}
+		return patchEffect{}
 	}
-	return savedValue{at, describeItemDifference(here.Items[at.index], there.Items[at.index])}
+	return patchEffect{at, describeItemDifference(here.Items[at.index], there.Items[at.index])}
 }
 
-// savedInQueue follows an item by its ID, since it may stand in another queue with the patch.
-func savedInQueue(patched, shipped scene.Scene, id string) savedValue {
+// patchEffectInQueue follows an item by its ID, since it may stand in another queue with the patch.
+func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
 	at, _, is := findItem(patched, id)
 	wasAt, wasIn, was := findItem(shipped, id)
 	switch {
 	case is.ID == "" || was.ID == "" || is.Flag != scene.NoFlag:
-		return savedValue{}
+		return patchEffect{}
 	case was.Look == scene.Deleted && is.Look != scene.Deleted:
-		return savedValue{at, "not dropped"}
+		return patchEffect{at, "not dropped"}
 	case was.Look != scene.Deleted && at.placeKey != wasAt.placeKey:
-		return savedValue{at, shippedPrefix + wasIn.Title}
+		return patchEffect{at, shippedPrefix + wasIn.Title}
 	}
-	return savedValue{at, describeItemDifference(is, was)}
+	return patchEffect{at, describeItemDifference(is, was)}
 }
 
 // findItem returns the item with an ID and where it stands, or zero values.
@@ -117,10 +117,10 @@ func withoutCommonWords(label, other string) string {
 	return strings.Join(words, " ")
 }
 
-// shippedValueAt returns what the value at a spot would have been without the patch, or "".
-func (s *Stage) shippedValueAt(at spot) string {
-	if i := slices.IndexFunc(s.saved, func(v savedValue) bool { return v.spot == at }); i >= 0 {
-		return s.saved[i].instead
+// shippedNoteAt returns what the value at a spot would have been without the patch, or "".
+func (s *Stage) shippedNoteAt(at spot) string {
+	if i := slices.IndexFunc(s.patchEffects, func(v patchEffect) bool { return v.spot == at }); i >= 0 {
+		return s.patchEffects[i].shippedNote
 	}
 	return ""
 }

@@ -23,7 +23,7 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 		return items
 	}
 	order := orderByImportance(items)
-	needs := queueWidths(items, order, rows)
+	needs := queueItemBreakpoints(items, order, rows)
 	from := make([]Em, len(items)) // by position; 0: always shown
 	for rank, i := range order {
 		from[i] = needs[rank]
@@ -33,8 +33,8 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 		if least, most := needs[shown-1], needs[shown]; least < most {
 			at := slices.Min(order[shown:])
 			counts[at] = append(counts[at], shownItem{
-				Item:    scene.Item{Text: "+" + strconv.Itoa(len(items)-shown)},
-				marking: marking{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below())), note: "more"},
+				Item:      scene.Item{Text: "+" + strconv.Itoa(len(items)-shown)},
+				highlight: highlight{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below())), note: "more"},
 			})
 		}
 	}
@@ -52,7 +52,7 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 // orderByImportance returns the positions of a queue's items in the order in which they get room.
 func orderByImportance(items []shownItem) []int {
 	rank := func(i int) int {
-		return slices.Index([]bool{items[i].isBadge, items[i].Flag != scene.NoFlag || items[i].instead != "", i == len(items)-1, i == 0, items[i].signs&signChanged != 0, true}, true)
+		return slices.Index([]bool{items[i].isBadge, items[i].Flag != scene.NoFlag || items[i].shippedNote != "", i == len(items)-1, i == 0, items[i].signs&signChanged != 0, true}, true)
 	}
 	order := make([]int, len(items))
 	for i := range order {
@@ -62,9 +62,9 @@ func orderByImportance(items []shownItem) []int {
 	return order
 }
 
-// queueWidths returns the width from which each item is shown, in the order of their importance.
+// queueItemBreakpoints returns the width from which each item is shown, in the order of their importance.
 // The first one needs none.
-func queueWidths(items []shownItem, order []int, rows int) []Em {
+func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	needs := make([]Em, len(order))
 	var sum, longest Em
 	for rank, i := range order {

@@ -52,9 +52,9 @@ func joinClasses(names ...string) string {
 	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " ")
 }
 
-func textIf(condition bool, class string) string {
+func textIf(condition bool, text string) string {
 	if condition {
-		return class
+		return text
 	}
 	return ""
 }
@@ -66,35 +66,35 @@ func (r *renderer) titleOf(key string) string {
 func (r *renderer) nodeClass(n scene.Node) string {
 	isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
 	return joinClasses("node", sizeClasses[n.Size], textIf(n.Size == scene.Outside && len(n.Places) > 2, "full"), textIf(n.Key == r.actor, "acting"),
-		textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), textIf(n.Key == r.foremostNode(), "foremost"),
+		textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), textIf(n.Key == r.nodeComparedFirst(), "foremost"),
 		textIf(isDown, "down"), textIf(n.Condition == scene.Partitioned, "cut-off"))
 }
 
-// foremostNode returns the key of the node that a phone shows next to its twin of a second run.
-func (r *renderer) foremostNode() string {
-	if len(r.urgent) > 0 {
-		return r.urgent[0].node
+// nodeComparedFirst returns the key of the node that a phone shows next to its twin of a second run.
+func (r *renderer) nodeComparedFirst() string {
+	if len(r.harmPlaces) > 0 {
+		return r.harmPlaces[0].node
 	}
 	return r.First
 }
 
 // renderControl returns the component that of gives for a node, or an empty one if there is none.
-func renderControl(of func(scene.Node) templ.Component, n scene.Node) templ.Component {
-	if of != nil {
-		if c := of(n); c != nil {
+func renderControl(control func(scene.Node) templ.Component, n scene.Node) templ.Component {
+	if control != nil {
+		if c := control(n); c != nil {
 			return c
 		}
 	}
 	return templ.NopComponent
 }
 
-// canUnfold reports whether a small screen hides places of a node.
-func (r *renderer) canUnfold(n scene.Node) bool {
-	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isUrgent(n, p) })
+// hasCollapsiblePlaces reports whether a small screen hides places of a node.
+func (r *renderer) hasCollapsiblePlaces(n scene.Node) bool {
+	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isInitiallyFocused(n, p) })
 }
 
-func (r *renderer) isUrgent(n scene.Node, p scene.Place) bool {
-	return slices.Contains(r.urgent, placeKeyOf(n, p))
+func (r *renderer) isInitiallyFocused(n scene.Node, p scene.Place) bool {
+	return slices.Contains(r.harmPlaces, placeKeyOf(n, p))
 }
 
 // isEssential reports whether a small screen shows a place. An outside node that marks none of its
@@ -124,15 +124,15 @@ func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
 		if i < len(before) {
 			old = before[i]
 		}
-		all = append(all, r.newPlace(n, p, old))
+		all = append(all, r.newShownPlace(n, p, old))
 	}
 	return all
 }
 
-func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
+func (r *renderer) newShownPlace(n scene.Node, p, old scene.Place) shownPlace {
 	rows := min(max(1, p.Rows), maxRows)
 	shown := shownPlace{Place: p}
-	items := r.newItems(n, p, old)
+	items := r.newShownItems(n, p, old)
 	if p.Shape == scene.Queue {
 		items = fitQueue(items, rows)
 	}
@@ -142,9 +142,9 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 		shown.rows = [][]shownItem{items}
 	}
 	for i := range p.Marks {
-		shown.marks = append(shown.marks, r.newMark(n, p, old, i))
+		shown.marks = append(shown.marks, r.newShownMark(n, p, old, i))
 	}
-	agrees, isApart := slices.Contains(r.agreeing, placeKeyOf(n, p)) && !selectsAny(r.Hide, p.AllCells()), r.differsFromTwin(n, p)
+	agrees, isApart := slices.Contains(r.agreeing, placeKeyOf(n, p)) && !selectsAny(r.Hide, p.AllCells()), r.differsInOtherRun(n, p)
 	shown.signs = signAgrees.onlyIf(agrees) | SignApart.onlyIf(isApart)
 	focus := ""
 	if r.Focus != nil {
@@ -160,7 +160,7 @@ func (r *renderer) newPlace(n scene.Node, p, old scene.Place) shownPlace {
 	}
 	shown.class = joinClasses("place", shapeClasses[p.Shape], textIf(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
 		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, longRowClass(p)),
-		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Essential || r.isUrgent(n, p), "essential"), focus, textIf(r.isBlank(n, p), "unseen"),
+		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Essential || r.isInitiallyFocused(n, p), "essential"), focus, textIf(r.isBlank(n, p), "unseen"),
 		textIf(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), textIf(isApart, "apart"), textIf(agrees, "agrees"))
 	return shown
 }
@@ -184,7 +184,7 @@ func (r *renderer) itemAttrs(item scene.Item) templ.Attributes {
 }
 
 // tabIndex makes only the first use of a term a tab stop. The others still take a tap.
-func (r *renderer) tabIndex(term string) string {
+func (r *renderer) termTabIndex(term string) string {
 	if r.explained[term] {
 		return "-1"
 	}
@@ -212,15 +212,15 @@ func (r *renderer) messagesText() string {
 
 // withBreakPoints renders a text that may wrap inside its names.
 func withBreakPoints(text string) templ.Component {
-	pieces := splitAtNameBreaks(text)
+	pieces := splitIdentifiers(text)
 	for i, piece := range pieces {
 		pieces[i] = templ.EscapeString(piece)
 	}
 	return templ.Raw(strings.Join(pieces, "<wbr>"))
 }
 
-// mayBeCut reports whether a text is long enough to lose its end in a narrow place.
-func mayBeCut(text string) bool {
+// mayBeTruncated reports whether a text is long enough to lose its end in a narrow place.
+func mayBeTruncated(text string) bool {
 	const surelyFits = 12
 	return len(text) > surelyFits
 }

@@ -22,28 +22,28 @@ var deliveryClasses = [...]string{pending: "pending", vanished: "pending lost"}
 type route struct {
 	from, to string
 	texts    []string
-	fate     deliveryState // the state of the message that gets the farthest
+	delivery deliveryState // the state of the message that gets the farthest
 	fails    bool
 }
 
-func groupRoutes(passages []engine.Passage) []route {
+func groupMessagesByRoute(passages []engine.Passage) []route {
 	var routes []route
 	for _, p := range passages {
-		ends, text, f := p.Named(), p.Label, pending
+		ends, text, delivery := p.Named(), p.Label, pending
 		if p.Phase != engine.Delivered {
 			text += " " + p.Phase.String()
 		}
 		switch {
 		case p.Phase.Arrives():
-			f = arrived
+			delivery = arrived
 		case p.Phase.Vanishes():
-			f = vanished
+			delivery = vanished
 		}
 		i := slices.IndexFunc(routes, func(r route) bool { return r.from == ends.From && r.to == ends.To })
 		if i < 0 {
-			i, routes = len(routes), append(routes, route{from: ends.From, to: ends.To, fate: f})
+			i, routes = len(routes), append(routes, route{from: ends.From, to: ends.To, delivery: delivery})
 		}
-		if routes[i].fate = min(routes[i].fate, f); !slices.Contains(routes[i].texts, text) {
+		if routes[i].delivery = min(routes[i].delivery, delivery); !slices.Contains(routes[i].texts, text) {
 			routes[i].texts = append(routes[i].texts, text)
 		}
 	}
@@ -56,15 +56,15 @@ func (s *Stage) addSceneArrows() {
 		if i := slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To }); i >= 0 {
 			s.routes[i].fails = s.routes[i].fails || a.Fails
 		} else {
-			s.routes = append(s.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, fate: pending, fails: a.Fails})
+			s.routes = append(s.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, delivery: pending, fails: a.Fails})
 		}
 	}
 }
 
-// isHarmful reports whether an arrow fails, or brings its receiver a value that is the harm.
-func (s *Stage) isHarmful(r route) bool {
+// isHarmfulRoute reports whether an arrow fails, or brings its receiver a value that is the harm.
+func (s *Stage) isHarmfulRoute(r route) bool {
 	return r.fails || slices.ContainsFunc(s.Scene.Node(r.to).Places, func(p scene.Place) bool {
 		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})
-		return r.fate == arrived && isValue(p) && len(p.Items) > 0 && p.Items[0].Flag == scene.Harm && !holdsSameItem(old, 0, p.Items[0])
+		return r.delivery == arrived && isValuePlace(p) && len(p.Items) > 0 && p.Items[0].Flag == scene.Harm && !holdsSameItem(old, 0, p.Items[0])
 	})
 }

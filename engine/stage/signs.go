@@ -45,18 +45,18 @@ const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvol
 // Signs returns those that the drawing shows, and the mark of a change.
 //
 // Deprecated: Use [Stage.UsedSigns], which knows the badges and what the options leave out.
-func (s *Stage) Signs() Signs { return signsOf(s.Scene) | signChanged }
+func (s *Stage) Signs() Signs { return sceneLegendSigns(s.Scene) | signChanged }
 
-// lookSign returns the sign of an item's look. A plain or absent value is only text, and has none.
-func lookSign(p scene.Place, item scene.Item) Signs {
-	return Signs(1 << item.Look).onlyIf(!isValue(p) || item.Look != scene.Plain && item.Look != scene.Absent)
+// itemLegendSign returns the sign of an item's look. A plain or absent value is only text, and has none.
+func itemLegendSign(p scene.Place, item scene.Item) Signs {
+	return Signs(1 << item.Look).onlyIf(!isValuePlace(p) || item.Look != scene.Plain && item.Look != scene.Absent)
 }
 
-func signsOf(drawing scene.Scene) (signs Signs) {
+func sceneLegendSigns(drawing scene.Scene) (signs Signs) {
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
 			for _, item := range place.Items {
-				signs |= lookSign(place, item)
+				signs |= itemLegendSign(place, item)
 			}
 		}
 	}
@@ -94,7 +94,7 @@ func SurveySigns(setup engine.Setup) (signs Signs) {
 	}
 	for _, t := range traces {
 		for step := 0; step <= t.Len(); step++ {
-			signs |= signsOf(sceneAt(t, step))
+			signs |= sceneLegendSigns(sceneAt(t, step))
 		}
 	}
 	return signs

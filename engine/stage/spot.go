@@ -61,8 +61,8 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 
 // chooseBadges picks one harm, one cause and one value of the patch among those that a reader sees.
 func (r *renderer) chooseBadges() {
-	patched := make([]spot, len(r.saved))
-	for i, v := range r.saved {
+	patched := make([]spot, len(r.patchEffects))
+	for i, v := range r.patchEffects {
 		patched[i] = v.spot
 	}
 	for _, spots := range [][]spot{flaggedSpots(r.Scene, scene.Harm), flaggedSpots(r.Scene, scene.Cause), patched} {

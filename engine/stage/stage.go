@@ -24,13 +24,13 @@ type Stage struct {
 
 	scenario *engine.Scenario
 	before   scene.Scene // against which changes are marked
-	first    scene.Scene // the scene at the start, whose texts decide the widths at every step
+	initial  scene.Scene // the scene at the start, whose texts decide the widths at every step
 	actor    string      // the component of the step's event
 	routes   []route
 
 	// Set by an Annotator:
-	saved    []savedValue // the most telling one first
-	agreeing []placeKey
+	patchEffects []patchEffect // the most telling one first
+	agreeing     []placeKey
 	initialFocus
 }
 
@@ -79,11 +79,11 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	if since != step {
 		st.before = sceneAt(t, since)
 	}
-	if st.first = st.before; since > 0 && !hasTrees(st.Scene) {
-		st.first = sceneAt(t, 0)
+	if st.initial = st.before; since > 0 && !hasTrees(st.Scene) {
+		st.initial = sceneAt(t, 0)
 	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
-		st.actor, st.routes = t.Event(step).Component, groupRoutes(t.Passages(step))
+		st.actor, st.routes = t.Event(step).Component, groupMessagesByRoute(t.Passages(step))
 	}
 	st.addSceneArrows()
 	return st
@@ -91,7 +91,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 
 // Sample returns a stage that belongs to no run, on which a node has just acted.
 func Sample(before, after scene.Scene, actor string) *Stage {
-	return &Stage{Scene: after, before: before, first: before, actor: actor, scenario: &engine.Scenario{}}
+	return &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}}
 }
 
 // sceneAt returns the scene that the model declares, or else one derived from its panels.

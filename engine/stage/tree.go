@@ -87,31 +87,31 @@ func (r *renderer) placeAttrs(p scene.Place) templ.Attributes {
 
 // A memberGroup is consecutive members of a tree that are all shown or all folded.
 type memberGroup struct {
-	members  []scene.Tree
-	isTucked bool
-	more     int // members behind them that are left out
+	members     []scene.Tree
+	isCollapsed bool
+	more        int // members behind them that are left out
 }
 
-func (r memberGroup) memberCount() int { return len(r.members) + r.members[0].Skipped + r.more }
+func (g memberGroup) memberCount() int { return len(g.members) + g.members[0].Skipped + g.more }
 
 // groupMembers groups the members of a tree. Only a sequence has more than one fold, since the
 // order of other members means nothing.
 func groupMembers(t scene.Tree) []memberGroup {
-	var runs []memberGroup
+	var groups []memberGroup
 	for _, m := range t.Members {
-		i := len(runs) - 1
+		i := len(groups) - 1
 		if t.Layout != scene.Sequence {
-			i = slices.IndexFunc(runs, func(r memberGroup) bool { return r.isTucked == m.Tucked })
+			i = slices.IndexFunc(groups, func(g memberGroup) bool { return g.isCollapsed == m.Tucked })
 		}
-		if i < 0 || runs[i].isTucked != m.Tucked {
-			i, runs = len(runs), append(runs, memberGroup{isTucked: m.Tucked})
+		if i < 0 || groups[i].isCollapsed != m.Tucked {
+			i, groups = len(groups), append(groups, memberGroup{isCollapsed: m.Tucked})
 		}
-		runs[i].members = append(runs[i].members, m)
+		groups[i].members = append(groups[i].members, m)
 	}
-	if len(runs) > 0 {
-		runs[len(runs)-1].more = t.More
+	if len(groups) > 0 {
+		groups[len(groups)-1].more = t.More
 	}
-	return runs
+	return groups
 }
 
 func comparisonNote(c *scene.Comparison) string {

@@ -22,10 +22,10 @@ type wire struct {
 	x1, y1, lane, x2, y2 float64
 	label                string
 	anchor               string // of the label: "start", "middle" or "end"
-	fate                 deliveryState
+	delivery             deliveryState
 	fails                bool
-	sender               string   // its title
-	shared               *caption // replaces the label on a lane with other arrows
+	sender               string     // its title
+	shared               *laneLabel // replaces the label on a lane with other arrows
 }
 
 // wiresAboveTier returns the arrows in the gutter above a tier. A message between two tiers leaves
@@ -53,11 +53,11 @@ func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 			all = append(all, verticalWire(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text).withLabelInward())
 		}
 		if len(all) > drawn {
-			all[drawn].fate, all[drawn].fails = route.fate, r.isHarmful(route)
+			all[drawn].delivery, all[drawn].fails = route.delivery, r.isHarmfulRoute(route)
 		}
 	}
 	if lanes > len(laneHeights) {
-		shareLanes(all)
+		assignSharedLanes(all)
 	}
 	return all
 }
@@ -128,9 +128,9 @@ func (w wire) labelShift() string {
 // vanishes has a cross.
 func (w wire) arrowheadPath() string {
 	switch {
-	case w.fate == vanished && w.y2 == gutterTop:
+	case w.delivery == vanished && w.y2 == gutterTop:
 		return "M-5 2 5 12M5 2-5 12"
-	case w.fate == vanished:
+	case w.delivery == vanished:
 		return "M-5-12 5-2M5-12-5-2"
 	case w.y2 == gutterTop:
 		return "M0 0 5 8H-5z"

@@ -9,18 +9,18 @@ import (
 	"interleave/engine/scene"
 )
 
-// agreementSamples is the number of earlier steps in which differences are looked for. A value that
-// has differed only between them gets no mark.
+// agreementSamples limits how many earlier steps are searched for differences between replicas. A
+// value that differed only between two sampled steps is not shown as agreeing again.
 const agreementSamples = 24
 
-// replicaRow is the same place on all nodes that have it.
+// A replicaRow holds one place, such as the log, for each node that has it.
 type replicaRow struct {
 	keys     []placeKey
 	contents []string
 }
 
-// replicaRows returns the essential places that several nodes have, by their ID. Queues are left
-// out: at rest they are empty, which says nothing.
+// replicaRows returns, by ID, the essential places that several replicas have. It skips trees, and
+// also queues, which are all empty at rest and so would always agree.
 func replicaRows(drawing scene.Scene) map[string]replicaRow {
 	rows, isEssential := map[string]replicaRow{}, map[string]bool{}
 	for _, n := range drawing.Nodes {
@@ -41,7 +41,8 @@ func replicaRows(drawing scene.Scene) map[string]replicaRow {
 	return rows
 }
 
-// placeFingerprint returns what a place holds, whether that is in memory or on disk.
+// placeFingerprint returns a string by which the contents of places can be compared. It ignores
+// whether an item is in memory or on disk.
 func placeFingerprint(p scene.Place) string {
 	var b strings.Builder
 	for _, item := range p.Items {
@@ -54,7 +55,7 @@ func placeFingerprint(p scene.Place) string {
 	return b.String()
 }
 
-// placesEqualTo returns the places of a row that hold the same as the i-th.
+// placesEqualTo returns the places of the row with the same contents as place i, including i.
 func (row replicaRow) placesEqualTo(i int) []placeKey {
 	var keys []placeKey
 	for j, contents := range row.contents {
@@ -65,8 +66,8 @@ func (row replicaRow) placesEqualTo(i int) []placeKey {
 	return keys
 }
 
-// agreeAgainStep returns the step from which the replicas of a run agree again, or -1. If they rightly
-// differ in the end, it is the last step.
+// agreeAgainStep returns the step from which the replicas agree again, or -1. If the run ends with
+// a harmless difference, it returns the last step.
 func agreeAgainStep(f *analysis.Forecast) int {
 	if last := f.Trace.Len(); f.Marks.Agree < 0 && f.DiffersRightly(last) {
 		return last
@@ -74,7 +75,8 @@ func agreeAgainStep(f *analysis.Forecast) int {
 	return f.Marks.Agree
 }
 
-// scenesBeforeAgreement returns the drawings of some steps before the agreement.
+// scenesBeforeAgreement returns the scenes of evenly spaced steps before step agreement. It caches
+// the result, so every call must pass the same step.
 func (a *Annotator) scenesBeforeAgreement(agreement int) []scene.Scene {
 	if a.earlier == nil {
 		for n := agreement - 1; n >= 0; n -= ceilDiv(agreement, agreementSamples) {
@@ -84,8 +86,8 @@ func (a *Annotator) scenesBeforeAgreement(agreement int) []scene.Scene {
 	return a.earlier
 }
 
-// agreeingPlaces returns the places that hold the same on all replicas now, and did not in an earlier
-// scene. If byMajority is true, most of the replicas are enough.
+// agreeingPlaces returns the places that are equal on all replicas now, but differed in one of the
+// earlier scenes. If byMajority is true, a majority of the replicas is enough.
 func agreeingPlaces(now scene.Scene, earlier []scene.Scene, byMajority bool) (agreeing []placeKey) {
 	for _, row := range replicaRows(now) {
 		for i := range row.keys {
@@ -99,7 +101,7 @@ func agreeingPlaces(now scene.Scene, earlier []scene.Scene, byMajority bool) (ag
 	return agreeing
 }
 
-// placesDiffer reports whether some places of a scene hold different things.
+// placesDiffer reports whether any two of the given places have different contents.
 func placesDiffer(drawing scene.Scene, keys []placeKey) bool {
 	first, _ := placeAt(drawing, keys[0])
 	return slices.ContainsFunc(keys[1:], func(key placeKey) bool {

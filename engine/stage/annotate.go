@@ -9,22 +9,24 @@ import (
 	"interleave/engine/scene"
 )
 
-// Annotator adds to the stages of a run what only the whole run tells. It is not safe for concurrent use.
+// An Annotator adds the highlights that depend on the whole run, not only on one step. It is not
+// safe for concurrent use.
 type Annotator struct {
 	forecast *analysis.Forecast
 	shipped  *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
 	focus    initialFocus
-	earlier  []scene.Scene // see scenesBeforeAgreement
+	earlier  []scene.Scene // cached by scenesBeforeAgreement
 }
 
-// initialFocus is what a small screen shows first. It is the same at every step, so that nothing
-// moves.
+// An initialFocus says what a small screen shows first. It is the same for all steps of a run, so
+// that nothing moves between them.
 type initialFocus struct {
 	harmPlaces []placeKey // the places of the harm and its cause
 	firstNode  string     // the key of the replica with the harm
 }
 
-// NewAnnotator returns the annotator of a run. It starts no search. That of an opened file does nothing.
+// NewAnnotator returns an annotator for the run of account, without starting a search. If the
+// account has no forecast, as for an opened file, the annotator does nothing.
 func NewAnnotator(account *analysis.Account) *Annotator {
 	a := &Annotator{forecast: account.Forecast}
 	if a.forecast == nil {
@@ -41,8 +43,9 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 	return a
 }
 
-// Annotate calls [Stage.Judge] on the stage of a step, and lets a small screen begin with the harm.
-// If the run ends well, it marks the values that the patch has saved, and those that agree again.
+// Annotate calls [Stage.Judge] on s, the stage of step, and makes a small screen show the harm
+// first. If the run ends well, it also highlights the values that the patch has kept correct and
+// those on which the replicas agree again.
 func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.forecast == nil {
 		return
@@ -60,7 +63,8 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	}
 }
 
-// hasPatch reports whether a component runs the patch, and all others run it or the shipped code.
+// hasPatch reports whether setup differs from the shipped code, and only by running the patch on
+// some or all components.
 func hasPatch(setup engine.Setup) bool {
 	shipped, isShipped := compare.WithRole(setup, engine.SetupShipped)
 	patched, isPatched := compare.WithRole(setup, engine.SetupPatched)
@@ -69,22 +73,24 @@ func hasPatch(setup engine.Setup) bool {
 		!slices.ContainsFunc(changed, func(a engine.Assignment) bool { return patched.Get(a.Key) != a.Choice })
 }
 
-// sceneFlaggedByOutcome returns the drawing of a step with the flags that its stage has.
+// sceneFlaggedByOutcome returns the scene of a step, flagged as after [New] and [Stage.Judge].
 func sceneFlaggedByOutcome(f *analysis.Forecast, step int) scene.Scene {
 	drawing := flaggedSceneAt(f.Trace, step)
 	adjustFlagsToOutcome(drawing, f.At(step))
 	return drawing
 }
 
-// patchEffectsAt compares the scene of a step with the shipped one that stands beside it.
+// patchEffectsAt returns the values of patched, the scene of step, that the patch has kept correct.
+// It compares with the same step of the shipped run, or with a later one if the harm is yet to
+// come.
 func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect {
 	end, acts, harm := a.shipped.Trace.Len(), a.forecast.Marks.Acts, a.shipped.Marks.Harm
 	beside := sceneFlaggedByOutcome(a.shipped, min(step, end))
 	switch {
 	case beside.HasFlag(scene.Harm) || beside.HasFlag(scene.Cause):
-	case step == a.forecast.Trace.Len(): // a run at its end stands beside all later steps of the other one
+	case step == a.forecast.Trace.Len(): // this run has ended, so compare with the end of the other
 		beside = sceneFlaggedByOutcome(a.shipped, end)
-	case acts >= 0 && acts <= step && step < harm: // the harm to come says where to look
+	case acts >= 0 && acts <= step && step < harm: // compare the spots that the later harm flags
 		harmed := sceneFlaggedByOutcome(a.shipped, harm)
 		if saved := findPatchEffects(patched, beside, harmed); saved != nil || harm <= a.shipped.Own {
 			return saved
@@ -94,8 +100,8 @@ func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect 
 	return findPatchEffects(patched, beside, beside)
 }
 
-// newInitialFocus returns where a run does its harm. The harm of a tail does not count, as it may
-// change with each event that a reader chooses.
+// newInitialFocus returns a focus on the run's first harm and its cause, or the zero value if there
+// is none. It ignores harm in the tail, which may change with each event that the reader chooses.
 func newInitialFocus(f *analysis.Forecast) (focus initialFocus) {
 	step := f.Marks.Harm
 	if step < 0 || step > f.Own {
@@ -116,9 +122,11 @@ func newInitialFocus(f *analysis.Forecast) (focus initialFocus) {
 }
 
 // Judge adjusts the flags of the scene to the outcome of the step. A scene flags whatever breaks a
-// rule. Before anybody is harmed that is only a cause, and once it has healed it needs no flag.
+// rule. Judge keeps those flags if the outcome is harm, removes them if it has healed, and
+// otherwise turns them into [scene.Cause].
 func (s *Stage) Judge(outcome analysis.Outcome) { adjustFlagsToOutcome(s.Scene, outcome) }
 
+// adjustFlagsToOutcome changes the flags of drawing in place, as [Stage.Judge] describes.
 func adjustFlagsToOutcome(drawing scene.Scene, outcome analysis.Outcome) {
 	if outcome == analysis.Harm {
 		return

@@ -8,16 +8,16 @@ import (
 	"interleave/engine/analysis"
 )
 
-// TimelineWidth is the width of the band's drawing, which the browser stretches.
+// TimelineWidth is the width of a band in SVG units. The browser stretches it to fit.
 const TimelineWidth = 1000
 
-// A mood is the state that the band shows for a step. It is also a CSS class.
+// A mood selects the colour and pattern of a step in the band. Its value is a CSS class.
 type mood string
 
 const (
 	moodUnknown mood = ""
 	moodAgree   mood = "agree"   // or, without replicas to compare: no rule is broken
-	moodRightly mood = "rightly" // the replicas differ, and that is no reason for a warning
+	moodRightly mood = "rightly" // the replicas differ, but harmlessly
 	moodDiffer  mood = "differ"
 	moodDormant mood = "dormant"
 	moodDecided mood = "decided"
@@ -40,12 +40,12 @@ type Band struct {
 	trace     engine.Trace
 	stretches []stretch
 	lastStep  int  // the step at the right end
-	ownSteps  int  // the steps before the tail
-	hasTail   bool // the trace goes on as the system does if it is left alone
+	ownSteps  int  // the number of steps before the tail
+	hasTail   bool // the trace includes the tail
 }
 
-// NewBand returns the band of a run without a tail. Without rules or replicas, a step is never
-// called good.
+// NewBand returns the band of a run without a tail. If there are no rules to check and no replicas
+// to compare, its steps stay blank.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	isChecked := t.ComparesReplicas() || analysis.IsChecked(s, t)
 	b := &Band{trace: t, lastStep: t.Len()}
@@ -65,8 +65,8 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 }
 
 // NewOutcomeBand returns a band with the outcome of each step of a run and its tail, up to step
-// last. That may lie beyond the tail, for a band beside a longer one. A step is shown as good only
-// if that is known.
+// last. To line up with a longer band, last may lie beyond the tail. A step is shown as good only
+// if its outcome is final.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	b := &Band{trace: f.Trace, lastStep: last, hasTail: true, ownSteps: f.Own}
 	isChecked := f.Trace.ComparesReplicas() || analysis.IsChecked(f.Setup.Scenario(), f.Trace)
@@ -92,7 +92,8 @@ var outcomeMoods = map[analysis.Outcome]mood{
 	analysis.Dormant: moodDormant, analysis.Decided: moodDecided, analysis.Healed: moodHealed, analysis.Harm: moodBroken,
 }
 
-// Blind returns the band without what only a search knows, for a player who is to find that out.
+// Blind returns a copy in which good steps and decided steps are blank. Only a search tells them
+// apart, and the player of a challenge should find that out unaided.
 func (b *Band) Blind() *Band {
 	blind := *b
 	blind.stretches = slices.Clone(b.stretches)
@@ -123,7 +124,7 @@ func (b *Band) Label() string {
 	return ""
 }
 
-// Signs returns the patterns that the band shows, and the sign of a tail that it covers.
+// Signs returns the legend signs for the band's patterns, and for the tail if the band includes it.
 func (b *Band) Signs() Signs {
 	byMood := map[mood]Signs{moodAgree: signUnbroken, moodRightly: signRightly, moodDiffer: signDiffer,
 		moodDormant: signDormant, moodDecided: signDecided, moodHealed: signHealed, moodBroken: signBroken}
@@ -137,9 +138,10 @@ func (b *Band) Signs() Signs {
 	return signs
 }
 
-// X returns the position of a step in the band.
+// X returns the horizontal position of a step, from 0 to [TimelineWidth].
 func (b *Band) X(step int) int { return b.halfStepX(2 * step) }
 
+// halfStepX is like X, but counts half steps, because the colour changes midway between two steps.
 func (b *Band) halfStepX(halves int) int {
 	return min(max(0, halves*TimelineWidth/max(1, 2*b.lastStep)), TimelineWidth)
 }
@@ -159,7 +161,7 @@ func (b *Band) svgPath(m mood) string {
 	return string(path)
 }
 
-// screenReaderText returns the beginning of the band in words.
+// screenReaderText describes the first few stretches of the band in words.
 func (b *Band) screenReaderText() string {
 	const maxStretches = 8
 	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no rule is broken", moodDiffer: "the replicas differ",
@@ -181,7 +183,8 @@ func (b *Band) screenReaderText() string {
 	return summary
 }
 
-// Agreement returns the verdict on a step that breaks no rule, with the outlook of its scene.
+// Agreement returns the verdict for a step that breaks no rule, and whether the replicas differ
+// there. It appends outlook, the step's [scene.Scene.Outlook], or else how the replicas differ.
 func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
 	hasDiffered := slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodAgree && s.mood != moodUnknown && s.first < step })
 	switch differ = b.trace.ReplicasDiffer(step); {
@@ -205,8 +208,8 @@ func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool)
 	return verdict + ".", differ
 }
 
-// mayAgreeLater reports whether the replicas agree in the end or, if the end is not known, whether
-// anything is left to do.
+// mayAgreeLater reports whether the replicas agree at the end of the tail. Without a tail, it
+// reports whether a fair event can still change the state at step.
 func (b *Band) mayAgreeLater(step int) bool {
 	if b.hasTail {
 		return !b.trace.ReplicasDiffer(b.trace.Len())
@@ -214,12 +217,12 @@ func (b *Band) mayAgreeLater(step int) bool {
 	return HasWork(b.trace, step)
 }
 
-// HasWork reports whether a fair event would change the state at a step. An event in which the
-// model fails does not count.
+// HasWork reports whether a fair event would change the state at a step. It ignores events in which
+// the model panics.
 func HasWork(t engine.Trace, step int) bool {
 	state := t.Steps[step].State
 	return slices.ContainsFunc(engine.Fair(t.Machine.Events()), func(event int) (changes bool) {
-		_ = engine.Contain(func() { // whoever takes that event reports the failure
+		_ = engine.Contain(func() { // the panic is reported when the event is really taken
 			next, _, _ := t.Machine.Step(state, event)
 			changes = next != state
 		})

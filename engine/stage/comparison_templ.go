@@ -15,7 +15,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// comparisonTable is a table of what the step changes, with a column for each process.
+// comparisonTable renders the values that a step changes, with a column for each process.
 func comparisonTable(c *scene.Comparison) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -10,13 +10,13 @@ import (
 	"interleave/engine/scene"
 )
 
-// The server does not know the window. It estimates how wide each part must be, and says so in
-// classes, which the container queries of stage.css compare with the room that there is.
+// The server does not know the size of the window. It estimates the width of each part and encodes
+// it in a CSS class, which the container queries of stage.css compare with the available width.
 
 // Em is a width in units of the stage's font size.
 type Em float64
 
-// Widths of stage.css.
+// These widths must match stage.css.
 const (
 	nodeGap     Em = 1.2
 	nodePadding Em = 2
@@ -25,7 +25,7 @@ const (
 	smallText   Em = 0.88
 )
 
-// The least widths, whatever the first state shows.
+// These minimum widths apply however short the texts of the initial state are.
 const (
 	leastNode       Em = 20
 	leastNarrowNode Em = 11
@@ -36,7 +36,8 @@ const (
 	stripChrome     Em = 19 // the name and the events of an outside node
 )
 
-// longName is the length beyond which a value may wrap inside a name, such as that of an exception.
+// longName is the length beyond which a value may wrap inside an identifier, such as the name of an
+// exception.
 const longName = 20
 
 // maxRowSlots is the number of slots beyond which a row without marks may wrap.
@@ -66,7 +67,8 @@ func TextWidth(text string) Em {
 	return width
 }
 
-// roundUpToBreakpoint returns the next width for which stage.css has a query.
+// roundUpToBreakpoint rounds w up to a width for which stage.css has a container query. The result
+// is at most widest.
 func (w Em) roundUpToBreakpoint() Em {
 	step := 1
 	if w > 64 {
@@ -81,14 +83,14 @@ func (w Em) breakpointClass(prefix string) string {
 	return prefix + strconv.Itoa(int(w.roundUpToBreakpoint()))
 }
 
-// From returns the class of an element that is shown only if its container has this width.
+// From returns the CSS class that shows an element only if its container is at least w wide.
 func (w Em) From() string { return w.breakpointClass("from") }
 
-// Below returns the class of an element that is shown only if its container lacks this width.
+// Below returns the CSS class that shows an element only if its container is narrower than w.
 func (w Em) Below() string { return w.breakpointClass("below") }
 
-// A wrapping holds the widths below which the nodes of a stage wrap. It is the zero value if they
-// never do.
+// wrapWidths holds the stage widths below which nodes wrap onto further rows. The zero value means
+// that they never do.
 type wrapWidths struct {
 	row     Em // the width that the widest tier needs
 	pairs   Em // the width that two nodes need
@@ -96,8 +98,8 @@ type wrapWidths struct {
 	outside Em // the width that one of them needs for a single line
 }
 
-// computeWrapWidths computes the wrapping of a layout. It uses only what is the same at every step, so
-// that nodes do not move.
+// computeWrapWidths returns the widths at which the nodes of l wrap. It uses only what is the same
+// at every step, so that nodes do not move.
 func (r *renderer) computeWrapWidths(l layout) wrapWidths {
 	var w wrapWidths
 	if r.Compact || hasTrees(r.Scene) {
@@ -126,24 +128,25 @@ func (r *renderer) computeWrapWidths(l layout) wrapWidths {
 	return w
 }
 
-// tierClass returns the CSS classes of the tiers and of the gutters between them.
+// tierClass returns the CSS classes that wrap a tier on a narrow stage. The arrows between tiers
+// get them too.
 func (w wrapWidths) tierClass() string {
 	return textIf(w.row > 0, w.row.breakpointClass("wrap")+" "+min(w.row, w.pairs).breakpointClass("stack"))
 }
 
-// stripClass returns the CSS classes that stack the outside nodes, and then put their values on a
-// line of their own.
+// stripClass returns the CSS classes that stack the outside nodes on a narrow stage, and move their
+// values to a separate line on a still narrower one.
 func (w wrapWidths) stripClass() string {
 	return textIf(w.strip > 0, max(w.strip, narrowest).breakpointClass("stack")+" "+max(w.outside, narrowest).breakpointClass("wrap"))
 }
 
-// fillerClass returns the CSS classes of the blank that keeps the last of an odd number of nodes as
-// wide as the others while they stand in pairs.
+// fillerClass returns the CSS classes of an empty column, or "" if t needs none. When an odd number
+// of nodes wraps into pairs, that column keeps the last node as wide as the others.
 func (w wrapWidths) fillerClass(t tier) string {
 	return textIf(w.row > 0 && len(t.nodes) > 1 && (len(t.nodes)+t.blanks)%2 == 1, "blank odd "+w.row.Below()+" "+w.pairs.From())
 }
 
-// nodeWidth returns the width that a node needs for the texts of the first state.
+// nodeWidth returns the width that a node needs for its texts in the initial state.
 func (r *renderer) nodeWidth(n scene.Node) Em {
 	width := leastNode
 	if n.Size == scene.Narrow {
@@ -190,8 +193,8 @@ func longestWordWidth(text string) Em {
 	return longest
 }
 
-// splitIdentifiers cuts a text where a line may break inside a name: after an underscore, and
-// before a capital letter that follows a small one.
+// splitIdentifiers splits text where a line may break inside an identifier: after an underscore,
+// and between a lower-case and an upper-case letter.
 func splitIdentifiers(text string) []string {
 	var pieces []string
 	from, last := 0, rune(0)

@@ -12,7 +12,7 @@ import (
 // defaultEssentials is the number of places that are essential in a panel without pinned cells.
 const defaultEssentials = 4
 
-// slotsPerRow is the length from which a strip takes another row.
+// slotsPerRow is the most cells of an [engine.Strip] that are drawn in one row.
 const slotsPerRow = 12
 
 var slotLooks = map[engine.Slot]scene.Look{

@@ -9,28 +9,31 @@ import (
 	"interleave/engine/scene"
 )
 
-// A marking says how an item or a mark is highlighted.
+// A highlight says how an item or a mark is emphasized.
 type highlight struct {
 	class       string
-	note        string // what only the look says, for a screen reader
+	note        string // the highlight in words, for a screen reader
 	signs       Signs
-	shippedNote string // what it would have been without the patch
+	shippedNote string // what the value would be without the patch: "not 4"
 	isBadge     bool
 }
 
+// A shownItem is an item that is ready to be rendered.
 type shownItem struct {
 	scene.Item
 	highlight
-	noteMinWidth Em // the width from which its node has room for instead beside a value; 0: it never has
+	noteMinWidth Em // the node width at which shippedNote fits beside the value; 0: never
 }
 
+// A shownMark is a mark that is ready to be rendered.
 type shownMark struct {
 	scene.Mark
 	highlight
 	width float64 // in percent of the slots
 }
 
-// newHighlight returns the marking of what stands at a spot.
+// newHighlight returns the highlight of the item or mark at a spot. isNew means that it has just
+// changed, and isApart that it differs in the other run.
 func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) highlight {
 	m := highlight{isBadge: r.hasBadge(at)}
 	if flag == scene.NoFlag {
@@ -46,8 +49,8 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 
 func looksSame(a, b scene.Item) bool { return a.Text == b.Text && a.Sub == b.Sub && a.Look == b.Look }
 
-// holdsSameItem reports whether a place has something like the i-th item of another: in the same
-// slot, or anywhere in a queue.
+// holdsSameItem reports whether p has an item that looks the same as item: at index i or, if p is a
+// queue, anywhere.
 func holdsSameItem(p scene.Place, i int, item scene.Item) bool {
 	if p.Shape == scene.Queue {
 		return slices.ContainsFunc(p.Items, func(other scene.Item) bool { return looksSame(other, item) })
@@ -55,6 +58,8 @@ func holdsSameItem(p scene.Place, i int, item scene.Item) bool {
 	return i < len(p.Items) && looksSame(p.Items[i], item)
 }
 
+// newShownItems returns the items of p with their highlights, and "?" for hidden ones. Changes are
+// relative to old, the same place at the earlier step.
 func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 	items := p.Items
 	hidesAll := selectsAny(r.Hide, p.Cells)
@@ -83,7 +88,8 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 
 func isValuePlace(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
 
-// placeInOtherRun returns the same place in the second run, or false if the options have none.
+// placeInOtherRun returns the counterpart of p in [Options.Twin]. It returns false if there is
+// none, or if p holds a tree.
 func (r *renderer) placeInOtherRun(n scene.Node, p scene.Place) (scene.Place, bool) {
 	if twin, ok := placeAt(r.Twin, placeKeyOf(n, p)); ok && p.Tree == nil {
 		return twin, true
@@ -91,7 +97,7 @@ func (r *renderer) placeInOtherRun(n scene.Node, p scene.Place) (scene.Place, bo
 	return scene.Place{}, false
 }
 
-// differsInOtherRun reports whether a place shows something else in the second run.
+// differsInOtherRun reports whether p shows something else in the run that it is compared with.
 func (r *renderer) differsInOtherRun(n scene.Node, p scene.Place) bool {
 	twin, ok := r.placeInOtherRun(n, p)
 	if !ok {
@@ -112,13 +118,14 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && other.Marks[i].Label != mark.Label }
 	twin, hasTwin := r.placeInOtherRun(n, p)
 	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
-	const shortest = 50 // percent; a shorter line has its label behind it
+	const shortest = 50 // percent; a shorter line has its label after it
 	width := 100 * float64(min(mark.Through, len(p.Items))) / float64(max(1, len(p.Items)))
 	m.class = joinClasses("index", textIf(width < shortest, "short"), m.class)
 	return shownMark{Mark: mark, highlight: m, width: width}
 }
 
-// tooltip returns the whole text of an item that may be cut, with what it would have been.
+// tooltip returns the item's full text and its shipped note. It returns "" if there is no such note
+// and the text needs no tooltip.
 func (item shownItem) tooltip() string {
 	if item.shippedNote != "" || mayBeTruncated(item.Text) || mayBeTruncated(item.Sub) && item.Term == "" {
 		return joinNotes(item.Text, item.Sub, item.shippedNote)
@@ -126,8 +133,8 @@ func (item shownItem) tooltip() string {
 	return ""
 }
 
-// widthWithShippedNote returns the width that a node needs to show a value with what it would have
-// been.
+// widthWithShippedNote returns the width that node n needs to show the value of p and its shipped
+// note side by side.
 func widthWithShippedNote(n scene.Node, p scene.Place, m highlight) Em {
 	const monoLetter, chrome, badge = 0.58, 2.2, 3.2
 	if p.Shape == scene.BigValue { // the words stand under the badge

@@ -7,15 +7,16 @@ import (
 	"strings"
 )
 
-// caption is the label of all arrows that reach one node along one lane.
+// A laneLabel is the combined label of all arrows that reach one node along one lane. A lane is a
+// height at which arrows run horizontally.
 type laneLabel struct {
 	x    float64
 	text string
 }
 
-// assignSharedLanes lays out horizontal arrows when there are more of them than lanes. Those that point
-// right share one lane, and those that point left the other. Each label stands on the last segment
-// before its arrowhead.
+// assignSharedLanes sorts and lays out horizontal arrows when there are more of them than lanes.
+// Those that point right share one lane, and those that point left the other. Each label goes on
+// the last segment before its arrowhead.
 func assignSharedLanes(wires []wire) {
 	reach := func(w wire) float64 { return math.Copysign(w.x2, w.x2-w.x1) }
 	slices.SortStableFunc(wires, func(a, b wire) int { return cmp.Compare(reach(b), reach(a)) }) // no later line crosses a label
@@ -35,7 +36,8 @@ func assignSharedLanes(wires []wire) {
 	}
 }
 
-// newLaneLabel labels the arrows of a lane that end at head. It names their senders if the lane has several.
+// newLaneLabel returns the label for the arrows of a lane that end at the x position head. It names
+// their senders if the lane has several. The direction is 1 for right and -1 for left.
 func newLaneLabel(onLane []*wire, head, direction float64) laneLabel {
 	const lettersPerPercent = 1.2 // on a stage that is just wide enough for its arrows
 	hasOneSender := !slices.ContainsFunc(onLane, func(w *wire) bool { return w.x1 != onLane[0].x1 })

@@ -6,10 +6,10 @@ import (
 	"interleave/engine/scene"
 )
 
-// maxTierNodes is the number of nodes that stand side by side.
+// maxTierNodes is the most nodes in one row.
 const maxTierNodes = 4
 
-// A layout says where the nodes of a scene stand. It depends only on their keys and sizes.
+// A layout holds the positions of a scene's nodes. It depends only on their keys and sizes.
 type layout struct {
 	strip []scene.Node // the outside nodes, above all tiers
 	tiers []tier
@@ -61,7 +61,7 @@ func (l *layout) addTiers(nodes []scene.Node, perTier int) {
 	}
 }
 
-// widthShare returns the share of a node in its tier, as stage.css has it.
+// widthShare returns the width of a node relative to a regular one. It must match stage.css.
 func widthShare(n scene.Node) float64 {
 	if n.Size == scene.Narrow {
 		return 0.5
@@ -69,7 +69,7 @@ func widthShare(n scene.Node) float64 {
 	return 1
 }
 
-// recordSpans records the spans of a tier's nodes.
+// recordSpans stores the horizontal position of each node of t in l.spans.
 func (l layout) recordSpans(index int, t tier) {
 	total, left := float64(t.blanks), 0.0
 	for _, node := range t.nodes {

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// legendEntry is a look or a sign: its class, its name and what it means.
+// A legendEntry explains one look or highlight, with its CSS class, its label and its meaning.
 type legendEntry struct {
 	sign                Signs
 	class, words, means string
@@ -18,7 +18,8 @@ func legendEntryForLook(look scene.Look, means string) legendEntry {
 	return legendEntry{1 << look, looks[look].class, looks[look].words, means}
 }
 
-// legend has the keys of items. A flushed log entry looks like all else on disk, and has no key of its own.
+// legend lists the entries that explain items. A flushed log entry looks like anything else on
+// disk, so the two share an entry.
 var legend = []legendEntry{
 	legendEntryForLook(scene.Applied, "a log entry that is carried out. The log is on disk, but the entry’s changes are not in the database yet"),
 	{1<<scene.Disk | 1<<scene.Flushed, looks[scene.Disk].class, looks[scene.Disk].words, "it survives a crash. Of a log entry: its changes are flushed to the database"},
@@ -44,7 +45,7 @@ func (e legendEntry) labelFor(s Signs) string {
 	return e.words
 }
 
-// bandLegend has the keys of the band. Their classes are moods.
+// bandLegend lists the entries that explain the band. Their classes are moods.
 var bandLegend = []legendEntry{
 	{sign: signInSync, class: string(moodAgree), words: "in sync"},
 	{sign: signUnbroken, class: string(moodAgree), words: "no rule is broken"},
@@ -60,7 +61,7 @@ var bandLegend = []legendEntry{
 // options.
 func (s *Stage) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Legend() }
 
-// UsedSigns returns the looks and signs that the stage shows with some options.
+// UsedSigns returns the looks and signs that the stage shows when it is rendered with o.
 func (s *Stage) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
 	for _, n := range s.Scene.Nodes {

@@ -9,7 +9,7 @@ package stage
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-// Legend names the looks and signs that any stage may have.
+// Legend renders the legend of all looks and signs that the stage of a single run may show.
 func Legend() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -35,7 +35,7 @@ func Legend() templ.Component {
 	})
 }
 
-// Legend names the signs.
+// Legend renders the legend of the signs in s.
 func (s Signs) Legend() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -205,7 +205,7 @@ func (s Signs) Legend() templ.Component {
 	})
 }
 
-// LegendTerms is the legend with meanings, as entries of a description list.
+// LegendTerms renders the legend with a meaning for each entry, as the contents of a <dl>.
 func LegendTerms() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -9,15 +9,16 @@ import (
 	"interleave/engine/scene"
 )
 
-// patchEffect is a value of a patched run, where the shipped run has its harm or cause.
+// A patchEffect is a value that the patch has kept correct: the shipped run has its harm or the
+// cause there. Pages call it "saved by the patch".
 type patchEffect struct {
 	spot
-	shippedNote string // what it would have been: "not 4"
+	shippedNote string // what the value would be without the patch: "not 4"
 }
 
-// findPatchEffects returns the values that the patch has saved, the most telling one first. It compares
-// the patched and the shipped scene of one step at the spots that are flagged in blamed, which is
-// the shipped scene of this step or of the harm.
+// findPatchEffects returns the values that differ between patched and shipped, the most important
+// first. It compares only the spots that have a flag in flagged, which is a scene of the shipped
+// run: either shipped itself or that of the later harm.
 func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	var all []patchEffect
 	for _, at := range slices.Concat(flaggedSpots(flagged, scene.Harm), flaggedSpots(flagged, scene.Cause)) {
@@ -35,8 +36,8 @@ func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	return all
 }
 
-// patchEffectInSlot compares what stands at a spot. It returns the zero value if that is the same, or if
-// the patched scene has a flag of its own there.
+// patchEffectInSlot compares the item or mark at a spot in both scenes. The result has no
+// shippedNote if they are equal, if one is missing, or if the patched one is flagged too.
 func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	here, _ := placeAt(patched, at.placeKey)
 	there, _ := placeAt(shipped, at.placeKey)
@@ -55,7 +56,8 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	return patchEffect{at, describeItemDifference(here.Items[at.index], there.Items[at.index])}
 }
 
-// patchEffectInQueue follows an item by its ID, since it may stand in another queue with the patch.
+// patchEffectInQueue is like patchEffectInSlot, but finds the item by its ID, since the patch may
+// have put it in another queue.
 func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
 	at, _, is := findItem(patched, id)
 	wasAt, wasIn, was := findItem(shipped, id)
@@ -70,7 +72,7 @@ func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
 	return patchEffect{at, describeItemDifference(is, was)}
 }
 
-// findItem returns the item with an ID and where it stands, or zero values.
+// findItem returns the item with an ID, with its spot and place, or zero values if there is none.
 func findItem(drawing scene.Scene, id string) (spot, scene.Place, scene.Item) {
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {
@@ -82,8 +84,8 @@ func findItem(drawing scene.Scene, id string) (spot, scene.Place, scene.Item) {
 	return spot{}, scene.Place{}, scene.Item{}
 }
 
-// describeItemDifference returns a phrase for what an item would have been, or "" if it is the
-// same.
+// describeItemDifference returns a phrase for how the shipped item, was, differs from the patched
+// item, is. It returns "" if there is nothing to say.
 func describeItemDifference(is, was scene.Item) string {
 	switch {
 	case is.Text != was.Text && was.Text != "":
@@ -98,8 +100,8 @@ func describeItemDifference(is, was scene.Item) string {
 
 const shippedPrefix = "as shipped: "
 
-// describeShippedValue returns a phrase for the value of the shipped run. It says "not X" only of a
-// number or a name that the patched value does not include.
+// describeShippedValue returns "not X" if the shipped value, was, is a number or a name that the
+// patched value, is, does not include. Otherwise it returns "as shipped: X".
 func describeShippedValue(was, is string) string {
 	isName := !strings.Contains(was, " ") && strings.ContainsFunc(was, func(r rune) bool { return unicode.IsDigit(r) || unicode.IsUpper(r) })
 	if isName && !slices.Contains(strings.Fields(is), was) {
@@ -108,7 +110,8 @@ func describeShippedValue(was, is string) string {
 	return shippedPrefix + was
 }
 
-// withoutCommonWords returns a label without the words with which another one begins, too.
+// withoutCommonWords returns label without the leading words that it shares with other. It always
+// keeps the last word.
 func withoutCommonWords(label, other string) string {
 	words, others := strings.Fields(label), strings.Fields(other)
 	for len(words) > 1 && len(others) > 1 && words[0] == others[0] {
@@ -117,7 +120,7 @@ func withoutCommonWords(label, other string) string {
 	return strings.Join(words, " ")
 }
 
-// shippedNoteAt returns what the value at a spot would have been without the patch, or "".
+// shippedNoteAt returns a phrase for what the value at a spot would be without the patch, or "".
 func (s *Stage) shippedNoteAt(at spot) string {
 	if i := slices.IndexFunc(s.patchEffects, func(v patchEffect) bool { return v.spot == at }); i >= 0 {
 		return s.patchEffects[i].shippedNote

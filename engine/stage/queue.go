@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// Widths of a queue in stage.css.
+// These widths of queue items must match stage.css.
 const (
 	leastQueued  Em = 2.2
 	queuedChrome Em = 0.55 // the border of an item, and the gap beside it
@@ -16,8 +16,8 @@ const (
 	restWidth    Em = 2.6 // of "+10"
 )
 
-// fitQueue returns the items of a queue for every width at once. Where they do not all fit, the
-// queue shows its ends and what is marked, and counts the rest in their place.
+// fitQueue adds CSS classes that hide the less important items of a queue as it gets narrower, and
+// inserts counters such as "+3" for the hidden ones. Items that never fit are left out.
 func fitQueue(items []shownItem, rows int) []shownItem {
 	if len(items) < 2 {
 		return items
@@ -49,7 +49,8 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	return all
 }
 
-// orderByImportance returns the positions of a queue's items in the order in which they get room.
+// orderByImportance returns the indexes of a queue's items, the most important first: those with a
+// badge, those with a flag or a shipped note, the last, the first, changed ones, and the rest.
 func orderByImportance(items []shownItem) []int {
 	rank := func(i int) int {
 		return slices.Index([]bool{items[i].isBadge, items[i].Flag != scene.NoFlag || items[i].shippedNote != "", i == len(items)-1, i == 0, items[i].signs&signChanged != 0, true}, true)
@@ -62,8 +63,8 @@ func orderByImportance(items []shownItem) []int {
 	return order
 }
 
-// queueItemBreakpoints returns the width from which each item is shown, in the order of their importance.
-// The first one needs none.
+// queueItemBreakpoints returns, for each entry of order, the width that the queue needs to show
+// that item. The first is 0, as that item is always shown.
 func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	needs := make([]Em, len(order))
 	var sum, longest Em

@@ -33,12 +33,12 @@ var (
 	sizeClasses  = [...]string{scene.Regular: "", scene.Narrow: "narrow", scene.Outside: "outside", scene.Wide: "wide"}
 )
 
-// renderer renders a stage once.
+// A renderer holds the state of one call of [Stage.Render].
 type renderer struct {
 	*Stage
 	Options
 	explained map[string]bool // the terms that already have a tab stop
-	badges    []spot          // where the badges go: one harm, one cause and one value of the patch
+	badges    []spot          // where the badges go: one harm, one cause and one patch effect
 }
 
 func newRenderer(s *Stage, o Options) *renderer {
@@ -70,7 +70,8 @@ func (r *renderer) nodeClass(n scene.Node) string {
 		textIf(isDown, "down"), textIf(n.Condition == scene.Partitioned, "cut-off"))
 }
 
-// nodeComparedFirst returns the key of the node that a phone shows next to its twin of a second run.
+// nodeComparedFirst returns the key of the node that a phone shows at the top for both runs when it
+// compares two.
 func (r *renderer) nodeComparedFirst() string {
 	if len(r.harmPlaces) > 0 {
 		return r.harmPlaces[0].node
@@ -78,7 +79,7 @@ func (r *renderer) nodeComparedFirst() string {
 	return r.First
 }
 
-// renderControl returns the component that of gives for a node, or an empty one if there is none.
+// renderControl returns control(n), or an empty component if control or its result is nil.
 func renderControl(control func(scene.Node) templ.Component, n scene.Node) templ.Component {
 	if control != nil {
 		if c := control(n); c != nil {
@@ -88,22 +89,25 @@ func renderControl(control func(scene.Node) templ.Component, n scene.Node) templ
 	return templ.NopComponent
 }
 
-// hasCollapsiblePlaces reports whether a small screen hides places of a node.
+// hasCollapsiblePlaces reports whether a small screen hides some places of n until the reader
+// unfolds the node.
 func (r *renderer) hasCollapsiblePlaces(n scene.Node) bool {
 	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isInitiallyFocused(n, p) })
 }
 
+// isInitiallyFocused reports whether p is where the run has its harm or the cause. A small screen
+// shows such a place at every step.
 func (r *renderer) isInitiallyFocused(n scene.Node, p scene.Place) bool {
 	return slices.Contains(r.harmPlaces, placeKeyOf(n, p))
 }
 
-// isEssential reports whether a small screen shows a place. An outside node that marks none of its
-// places shows all.
+// isEssential reports whether p is shown even on a small screen or a compact stage. If an outside
+// node declares no place essential, all of its places are.
 func isEssential(n scene.Node, p scene.Place) bool {
 	return p.Essential || n.Size == scene.Outside && !slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Essential })
 }
 
-// shownPlace is a place with what a reader sees of it.
+// A shownPlace is a place that is ready to be rendered.
 type shownPlace struct {
 	scene.Place
 	class string
@@ -112,7 +116,7 @@ type shownPlace struct {
 	signs Signs // of the place as a whole
 }
 
-// shownPlaces returns the places of a node that are shown.
+// shownPlaces returns the places of n to render: all, or on a compact stage the essential ones.
 func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
 	var all []shownPlace
 	before := r.before.Node(n.Key).Places
@@ -183,7 +187,8 @@ func (r *renderer) itemAttrs(item scene.Item) templ.Attributes {
 	return r.Attrs(item)
 }
 
-// tabIndex makes only the first use of a term a tab stop. The others still take a tap.
+// termTabIndex returns the tabindex for one use of a glossary term, and records that use. Only the
+// first is a tab stop; the others can still be tapped.
 func (r *renderer) termTabIndex(term string) string {
 	if r.explained[term] {
 		return "-1"
@@ -192,8 +197,8 @@ func (r *renderer) termTabIndex(term string) string {
 	return "0"
 }
 
-// termDefinition returns what a term means. A compact stage explains nothing, as it may be inside a
-// link.
+// termDefinition returns the glossary's definition of a term. It returns "" on a compact stage,
+// which may be inside a link.
 func (r *renderer) termDefinition(term string) string {
 	if r.Compact {
 		return ""
@@ -210,7 +215,7 @@ func (r *renderer) messagesText() string {
 	return strings.Join(all, "; ")
 }
 
-// withBreakPoints renders a text that may wrap inside its names.
+// withBreakPoints renders text with <wbr> tags, so that it can wrap inside identifiers.
 func withBreakPoints(text string) templ.Component {
 	pieces := splitIdentifiers(text)
 	for i, piece := range pieces {
@@ -219,7 +224,7 @@ func withBreakPoints(text string) templ.Component {
 	return templ.Raw(strings.Join(pieces, "<wbr>"))
 }
 
-// mayBeTruncated reports whether a text is long enough to lose its end in a narrow place.
+// mayBeTruncated reports whether text is long enough to be cut off in a narrow place.
 func mayBeTruncated(text string) bool {
 	const surelyFits = 12
 	return len(text) > surelyFits

@@ -18,7 +18,7 @@ const (
 
 var deliveryClasses = [...]string{pending: "pending", vanished: "pending lost"}
 
-// route is all messages of a step from one node to another.
+// A route holds all messages of one step from one node to another. It is drawn as an arrow.
 type route struct {
 	from, to string
 	texts    []string
@@ -50,7 +50,8 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 	return routes
 }
 
-// addSceneArrows draws the arrows of the scene like messages that have not arrived.
+// addSceneArrows adds the arrows that the scene declares as pending routes. Where a message already
+// takes the same route, it only copies whether the arrow fails.
 func (s *Stage) addSceneArrows() {
 	for _, a := range s.Scene.Arrows {
 		if i := slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To }); i >= 0 {
@@ -61,7 +62,8 @@ func (s *Stage) addSceneArrows() {
 	}
 }
 
-// isHarmfulRoute reports whether an arrow fails, or brings its receiver a value that is the harm.
+// isHarmfulRoute reports whether a route fails, or arrives at a node that has a newly changed value
+// flagged as harm.
 func (s *Stage) isHarmfulRoute(r route) bool {
 	return r.fails || slices.ContainsFunc(s.Scene.Node(r.to).Places, func(p scene.Place) bool {
 		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})

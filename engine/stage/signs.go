@@ -8,7 +8,7 @@ import (
 // Signs is a set of the looks and symbols that a legend explains.
 type Signs uint32
 
-// The signs besides the looks, each of which has the bit of its number.
+// The low bits of Signs stand for the looks, as 1<<look. The other signs follow.
 const (
 	SignHarm     Signs = 1 << (len(looks) + iota) // the harm
 	SignCause                                     // its cause
@@ -19,7 +19,7 @@ const (
 	signPatch
 	signAgrees
 
-	// Those of a band:
+	// The signs of a band:
 	signInSync
 	signUnbroken
 	signRightly
@@ -31,7 +31,7 @@ const (
 	signTail
 )
 
-// onlyIf returns the signs if the condition holds, and else none.
+// onlyIf returns s if the condition holds, and otherwise the empty set.
 func (s Signs) onlyIf(condition bool) Signs {
 	if condition {
 		return s
@@ -39,15 +39,16 @@ func (s Signs) onlyIf(condition bool) Signs {
 	return 0
 }
 
-// allSigns are those of a drawing without controls, whatever its setup.
+// allSigns holds the signs of the general legend: all looks, and the highlights of a single run.
 const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved | signPatch | signAgrees
 
-// Signs returns those that the drawing shows, and the mark of a change.
+// Signs returns the signs that the scene uses, and always the one for "just changed".
 //
 // Deprecated: Use [Stage.UsedSigns], which knows the badges and what the options leave out.
 func (s *Stage) Signs() Signs { return sceneLegendSigns(s.Scene) | signChanged }
 
-// itemLegendSign returns the sign of an item's look. A plain or absent value is only text, and has none.
+// itemLegendSign returns the sign for an item's look. A plain or absent item in a value place is
+// drawn as bare text, and has none.
 func itemLegendSign(p scene.Place, item scene.Item) Signs {
 	return Signs(1 << item.Look).onlyIf(!isValuePlace(p) || item.Look != scene.Plain && item.Look != scene.Absent)
 }

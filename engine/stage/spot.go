@@ -7,10 +7,10 @@ import (
 	"interleave/engine/scene"
 )
 
-// placeKey names a place of a scene, also after [Stage.Cut] has taken others away.
+// A placeKey identifies a place in a scene. It stays valid when [Stage.Cut] removes other places.
 type placeKey struct{ node, place string }
 
-// spot names an item or a mark of a scene.
+// A spot identifies an item or a mark in a scene.
 type spot struct {
 	placeKey
 	index  int
@@ -28,8 +28,8 @@ func placeAt(drawing scene.Scene, key placeKey) (scene.Place, bool) {
 	return scene.Place{}, false
 }
 
-// flaggedSpots returns the items and marks that have a flag, the most telling one first: that of a
-// main place, then a large value, a value, another item and a mark.
+// flaggedSpots returns the items and marks that have the given flag, the most important first:
+// those of a main place, then large values, values, other items and marks.
 func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 	type ranked struct {
 		spot
@@ -59,7 +59,7 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 	return spots
 }
 
-// chooseBadges picks one harm, one cause and one value of the patch among those that a reader sees.
+// chooseBadges gives a badge to the most important visible harm, cause and patch effect.
 func (r *renderer) chooseBadges() {
 	patched := make([]spot, len(r.patchEffects))
 	for i, v := range r.patchEffects {
@@ -72,7 +72,7 @@ func (r *renderer) chooseBadges() {
 	}
 }
 
-// isVisible reports whether the options let a reader see what stands at a spot.
+// isVisible reports whether the options leave the item or mark at a spot visible.
 func (r *renderer) isVisible(at spot) bool {
 	n := r.Scene.Node(at.node)
 	p, ok := placeAt(r.Scene, at.placeKey)

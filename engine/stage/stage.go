@@ -1,8 +1,8 @@
 // Package stage renders the drawing of a state as HTML, for pages, lessons and exports.
 //
 // Begin with [New], which takes the [scene.Scene] that a model declares for one step of a run, and
-// [Stage.Render], which turns it into markup. An [Annotator] adds the marks that need the whole run,
-// and a [Band] is the coloured strip of a timeline.
+// [Stage.Render], which turns it into markup. An [Annotator] adds the highlights that need the whole
+// run, and a [Band] is the coloured strip of a timeline.
 //
 // The markup goes with stage.css of package static. It has no inline styles and needs no script.
 package stage
@@ -23,14 +23,14 @@ type Stage struct {
 	Scene scene.Scene
 
 	scenario *engine.Scenario
-	before   scene.Scene // against which changes are marked
-	initial  scene.Scene // the scene at the start, whose texts decide the widths at every step
+	before   scene.Scene // the earlier scene, against which changes are highlighted
+	initial  scene.Scene // the scene of step 0, whose texts set the widths at every step
 	actor    string      // the component of the step's event
 	routes   []route
 
 	// Set by an Annotator:
-	patchEffects []patchEffect // the most telling one first
-	agreeing     []placeKey
+	patchEffects []patchEffect // the most important first
+	agreeing     []placeKey    // the places on which the replicas agree again
 	initialFocus
 }
 
@@ -40,21 +40,21 @@ type Options struct {
 	Label   string // its name for a screen reader; empty: "the system"
 	Compact bool   // only the essential places, without messages, as for a card
 
-	// Focus selects cells, or whole nodes by their keys. Places that show none of them recede.
+	// Focus selects cells, or whole nodes by their keys. Places that show none of them are dimmed.
 	Focus func(key string) bool
-	// Beside selects cells that stay in front for comparison, where there is room for them.
+	// Beside selects cells that are not dimmed either, for comparison, if there is room.
 	Beside func(key string) bool
-	// Hide selects the cells whose values must not be given away.
+	// Hide selects the cells whose values are replaced by "?", as in a quiz.
 	Hide func(key string) bool
-	// Blank and BlankMark select what is not drawn, but keeps its room.
+	// Blank and BlankMark select places and marks that are invisible but still take up space.
 	Blank     func(scene.Node, scene.Place) bool
 	BlankMark func(scene.Mark) bool
 	// First is the key of the node that a small screen shows before the others. Without one, that
 	// is the node with the harm. See [Annotator].
 	First string
-	// Apart selects the cells that have another value in a second run.
+	// Apart selects the cells that have a different value in the run that is compared.
 	Apart func(key string) bool
-	// Twin is the drawing of that run. A place that it has is apart only if it looks different there.
+	// Twin is the scene of that run. For the places that it has, comparing with it overrides Apart.
 	Twin scene.Scene
 
 	// Head and Foot return the controls at the top and the bottom of a node. They may return nil.
@@ -66,13 +66,12 @@ type Options struct {
 	// changed a value in it.
 	Tools func(scene.Place) templ.Component
 	Since func(step int) templ.Component
-	// OmitsEdits is for a page that lists the changes of the step itself. See [Edits].
+	// OmitsEdits leaves out the list of changes, for a page that renders [Edits] itself.
 	OmitsEdits bool
 }
 
-// New returns the stage of a step of a run, with what has changed since an earlier step marked. The
-// trace should be that of [interleave/engine/analysis], so that the harm is marked where the
-// verdict says so.
+// New returns the stage for a step of a run, and highlights what has changed after step since. Pass
+// a trace from [interleave/engine/analysis], so that the flagged harm matches the verdict.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s}
 	st.before = st.Scene
@@ -89,12 +88,14 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	return st
 }
 
-// Sample returns a stage that belongs to no run, on which a node has just acted.
+// Sample returns a stage for two scenes that belong to no run. It shows after, and highlights the
+// node actor and what differs from before.
 func Sample(before, after scene.Scene, actor string) *Stage {
 	return &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}}
 }
 
-// sceneAt returns the scene that the model declares, or else one derived from its panels.
+// sceneAt returns the scene that the model declares for a step. If it declares none, sceneAt
+// derives one from the step's view.
 func sceneAt(t engine.Trace, step int) scene.Scene {
 	if declared, ok := t.Scene(step); ok {
 		return declared
@@ -111,7 +112,8 @@ func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 	return drawing
 }
 
-// flagBrokenCells marks as the harm whatever shows a cell of a broken rule.
+// flagBrokenCells sets [scene.Harm], in place, on each unflagged item and mark that shows a cell of
+// a broken rule.
 func flagBrokenCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	var cells []string
 	for _, v := range verdicts {
@@ -140,20 +142,20 @@ func selectsAny(selector func(string) bool, keys []string) bool {
 	return selector != nil && slices.ContainsFunc(keys, selector)
 }
 
-// Cut returns a stage with a part of the drawing. If the stage marks changes, cut must choose the
-// same places in every state.
+// Cut returns a copy of the stage with only the part of the scene that cut returns. If the stage
+// highlights changes, cut must choose the same places in every state.
 func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
 	part := *s
 	part.Scene, part.before = cut(s.Scene), cut(s.before)
 	return &part
 }
 
-// Render returns the drawing.
+// Render returns the stage as HTML.
 func (s *Stage) Render(o Options) templ.Component {
 	return newRenderer(s, o).stage(newLayout(s.Scene.Nodes))
 }
 
-// Define returns the glossary's sentence for a term of a scenario, or "".
+// Define returns the definition of a term from the scenario's glossary, or "" if there is none.
 func Define(s *engine.Scenario, term string) string {
 	if term == "" {
 		return ""

@@ -1364,8 +1364,8 @@ func (r *renderer) item(item shownItem) templ.Component {
 	})
 }
 
-// shippedValueNote says what an item would have been without the patch: beside a value if there is
-// room, and else on its lower edge, if it has the badge.
+// shippedValueNote renders what an item would be without the patch. The note goes beside the value
+// if there is room. Otherwise only an item with a badge shows it, on its lower edge.
 func shippedValueNote(item shownItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1708,7 +1708,7 @@ func (r *renderer) term(term, text string) templ.Component {
 	})
 }
 
-// Term renders a word that explains itself on hover, focus or tap.
+// Term renders a glossary term whose definition appears on hover, focus or tap.
 func Term(text, means, tabIndex string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1773,7 +1773,7 @@ func Term(text, means, tabIndex string) templ.Component {
 	})
 }
 
-// Render returns the band as a drawing that stretches to its box.
+// Render returns the band as an SVG that stretches to fill its container.
 func (b *Band) Render() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

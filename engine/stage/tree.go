@@ -10,7 +10,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// maxEdits is the number of changes of one step that are listed.
+// maxEdits is the most changes that [Edits] lists.
 const maxEdits = 60
 
 // changeMarks has the class of each change, its sign, and its words for a screen reader.
@@ -31,7 +31,7 @@ func hasTrees(s scene.Scene) bool {
 	})
 }
 
-// isInline reports whether a value stands beside its name, if there is room.
+// isInline reports whether a value goes on the same line as its name, if there is room.
 func isInline(t scene.Tree) bool {
 	return t.Folds || t.Layout == scene.Leaf || t.Layout == scene.Pairs || t.Layout == scene.Group || t.Layout == scene.Sequence && len(t.Members)+t.Free == 0
 }
@@ -41,7 +41,8 @@ func (r *renderer) treePlaceClass(p scene.Place) string {
 		textIf(selectsAny(r.Apart, p.Cells), "apart"), textIf(r.Focus != nil && !selectsAny(r.Focus, p.Cells), "back"))
 }
 
-// membersClass returns the classes of the list of a tree's members. tree.css has a few sizes.
+// membersClass returns the CSS classes of the list of a tree's members. It rounds the width of a
+// sequence to one of the few that tree.css has.
 func membersClass(t scene.Tree) string {
 	class := layoutClasses[t.Layout]
 	if t.Layout == scene.Sequence {
@@ -51,14 +52,14 @@ func membersClass(t scene.Tree) string {
 	return joinClasses(class, textIf(t.Lines > 1, "h"+strconv.Itoa(t.Lines)))
 }
 
-// memberClass returns the classes of a member. One that is a box looks and slides like an item.
+// memberClass returns the CSS classes of a member. Unless it is a field, it is drawn as a box and
+// animated like an item.
 func memberClass(parent scene.Layout, t scene.Tree) string {
 	isBox, isNew := parent != scene.Fields, t.Change != scene.Unchanged && t.Change != scene.Removed
 	return joinClasses(textIf(isBox, "thing"), textIf(isBox && isNew, "changed"), textIf(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
 }
 
-// breakablePath renders a path. A long one may break before a field or a key, and so not within a
-// word.
+// breakablePath renders the path of a nested value. A long one may wrap before a "." or a "[".
 func breakablePath(text string) templ.Component {
 	const surelyFits = 28
 	html := templ.EscapeString(text)
@@ -68,8 +69,8 @@ func breakablePath(text string) templ.Component {
 	return templ.Raw(html)
 }
 
-// needsChangeLink reports whether a value needs a link to its last change: none of its fields has
-// that one.
+// needsChangeLink reports whether a value needs its own link to the step that last changed it. It
+// does not if a member that is always visible links to the same step.
 func needsChangeLink(t scene.Tree) bool {
 	return t.Since > 0 && (t.Folds || !slices.ContainsFunc(t.Members, func(m scene.Tree) bool { return m.Since == t.Since }))
 }
@@ -85,17 +86,18 @@ func (r *renderer) placeAttrs(p scene.Place) templ.Attributes {
 	return r.itemAttrs(scene.Item{Cells: p.Cells})
 }
 
-// A memberGroup is consecutive members of a tree that are all shown or all folded.
+// A memberGroup holds members of a tree that are all shown or all collapsed.
 type memberGroup struct {
 	members     []scene.Tree
 	isCollapsed bool
-	more        int // members behind them that are left out
+	more        int // the number of members after these that are left out
 }
 
+// memberCount returns the size of the group, including the members that are left out.
 func (g memberGroup) memberCount() int { return len(g.members) + g.members[0].Skipped + g.more }
 
-// groupMembers groups the members of a tree. Only a sequence has more than one fold, since the
-// order of other members means nothing.
+// groupMembers splits the members of a tree into shown and collapsed groups. A sequence keeps its
+// order, and so may have many groups. Other trees have at most one of each kind.
 func groupMembers(t scene.Tree) []memberGroup {
 	var groups []memberGroup
 	for _, m := range t.Members {

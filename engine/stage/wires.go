@@ -14,22 +14,23 @@ const (
 	maxLabel     = 44  // runes
 )
 
-// laneHeights are where horizontal lines run.
+// laneHeights lists the heights in the gutter at which arrows run horizontally.
 var laneHeights = []float64{60, 22}
 
-// wire is an arrow: from its tail vertically to a lane, along it, and vertically to its head.
+// A wire is the geometry of an arrow. It runs vertically from (x1, y1) to the height lane, along
+// that lane, and vertically to its head at (x2, y2).
 type wire struct {
 	x1, y1, lane, x2, y2 float64
 	label                string
 	anchor               string // of the label: "start", "middle" or "end"
 	delivery             deliveryState
 	fails                bool
-	sender               string     // its title
+	sender               string     // the title of the sending node
 	shared               *laneLabel // replaces the label on a lane with other arrows
 }
 
-// wiresAboveTier returns the arrows in the gutter above a tier. A message between two tiers leaves
-// one and enters the other as a short arrow that names the far end.
+// wiresAboveTier returns the arrows in the gutter above a tier. A message between two tiers is
+// drawn as two short arrows, each labelled with the node at the other end.
 func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 	var all []wire
 	lanes := 0
@@ -71,8 +72,8 @@ func verticalWire(x, tail float64, label string) wire {
 	return w
 }
 
-// withLabelInward turns the label of a vertical arrow away from an edge of the stage that would cut
-// it.
+// withLabelInward returns a copy of a vertical arrow whose label is raised to the upper lane and,
+// near an edge of the stage, faces inward so that it is not cut off.
 func (w wire) withLabelInward() wire {
 	const room = 26 // percent
 	switch {

@@ -76,7 +76,7 @@ func newQuery(u *Run) *Query {
 	if !u.isAskable {
 		return nil
 	}
-	a := &Query{Action: u.addressForm().Action, Text: u.addr.Question, Long: u.isLong()}
+	a := &Query{Action: u.addressForm().Action, Text: u.addr.Question, Long: u.hasLongAddress()}
 	for c := range u.after.Cells() {
 		if a.Sample = u.equalsCondition(c.Full(), *c.Cell); a.Sample != "" {
 			break
@@ -104,7 +104,7 @@ func (a *Query) fillAnswer(u *Run, look func(b *ask.Bound, start bool) QueryStat
 		a.Answer = err.Error()
 		return
 	}
-	a.Words = questionWords(u, b)
+	a.Words = describeQuestion(u, b)
 	n := b.Step(u.trace, u.addr.AskFrom)
 	if n >= 0 && n != u.addr.Step {
 		a.Link = page.NavLink{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.addr.At(n))}
@@ -149,8 +149,8 @@ func (a *Query) setResult(u *Run, n int, r explore.Result) {
 	a.Link = page.NavLink{Label: "Show the run", Href: u.places.Href(u.addr.Onto(way, len(way)))}
 }
 
-// questionWords returns a question in words. It prefers the wording of the report's page.
-func questionWords(u *Run, b *ask.Bound) string {
+// describeQuestion returns a question in words. It prefers the wording of the report's page.
+func describeQuestion(u *Run, b *ask.Bound) string {
 	for _, q := range u.addr.Scenario.Questions {
 		if known, err := ask.Parse(q.Ask); err == nil && known.Sorted().String() == b.Question.Sorted().String() {
 			return strings.TrimSuffix(q.Words, "?")
@@ -159,13 +159,13 @@ func questionWords(u *Run, b *ask.Bound) string {
 	return b.Words(u.after)
 }
 
-// addOffers lists the values of this run and of the report's, for readers without JavaScript.
-func (a *Query) addOffers(u *Run) {
+// addValueCheckboxes lists the values of this run and of the report's, for readers without JavaScript.
+func (a *Query) addValueCheckboxes(u *Run) {
 	if a == nil {
 		return
 	}
 	values, seen := map[string][]page.Option{}, map[string]bool{}
-	for _, v := range offeredViews(u) {
+	for _, v := range viewsForCheckboxes(u) {
 		for c := range v.Cells() {
 			key := c.Full()
 			if is := u.equalsCondition(key, *c.Cell); is != "" && !seen[is] {
@@ -195,10 +195,10 @@ func (a *Query) addOffers(u *Run) {
 	}
 }
 
-// offeredViews returns the views whose values are listed.
-func offeredViews(u *Run) []engine.View {
+// viewsForCheckboxes returns the views whose values are listed.
+func viewsForCheckboxes(u *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
-	if u.isLong() {
+	if u.hasLongAddress() {
 		return []engine.View{u.after} // the page is long enough
 	}
 	most := min(mostSteps, mostCells/max(1, len(u.after.Values())))

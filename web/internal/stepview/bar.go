@@ -56,16 +56,16 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	if link := compareLink(u); link.IsSet() && s.FromFile() {
 		b.compare = button{label: "Compare two versions", link: link}
 	} else if u.addr.Compares() && len(runs) == 1 {
-		b.compare = button{label: "Show both versions again", link: u.lookLink("")}
+		b.compare = button{label: "Show both versions again", link: u.pairViewLink("")}
 	}
 	if !s.FromFile() {
 		b.causeURL = places.CauseURL(u.places, s)
 	}
-	b.menus = []menu{{"running", "", "play until", func() templ.Component { return untilMenu(newPlayTargets(u, at)) }}}
+	b.menus = []menu{{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(u, at)) }}}
 	if b.canBranch {
-		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomMenu(valueChoices(u)) }})
+		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(valueChoices(u)) }})
 	}
-	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return namesMenu(names, u.addr.Look.Key) }})
+	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return followNameMenu(names, u.addr.Look.Key) }})
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
 		b.changedSettings = setupwords.Settings(u.setup, s.Default())
 		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(u, settings)) }})
@@ -73,14 +73,14 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	return b
 }
 
-// playTargets are the steps to which a reader can go at once.
-type playTargets struct {
+// jumpTargets are the steps to which a reader can go at once.
+type jumpTargets struct {
 	nextBreak, end button
 	values         []page.Option // whose next change can be found
 }
 
-func newPlayTargets(u *Run, at position) playTargets {
-	t := playTargets{values: valueChoices(u)}
+func newJumpTargets(u *Run, at position) jumpTargets {
+	t := jumpTargets{values: valueChoices(u)}
 	if n := nextBreakingStep(u); n > 0 {
 		t.nextBreak = button{label: fmt.Sprintf("step %d, which breaks a rule", n), link: at.link(n)}
 	}

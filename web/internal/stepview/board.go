@@ -27,9 +27,9 @@ func NewValues(runs ...*Run) Values {
 	for i := range v.Boards {
 		v.Boards[i].Captions = []string{u.caption, runs[1].caption}
 	}
-	v.filter = button{id: "differences", label: "Show only the values that differ", link: u.lookLink("diff")}
+	v.filter = button{id: "differences", label: "Show only the values that differ", link: u.pairViewLink("diff")}
 	if u.addr.Look.Run == "diff" {
-		v.filter.label, v.filter.link = "Show all values", u.lookLink("")
+		v.filter.label, v.filter.link = "Show all values", u.pairViewLink("")
 	}
 	return v
 }

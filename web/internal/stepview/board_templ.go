@@ -536,8 +536,8 @@ func boardRows(b Board) templ.Component {
 	})
 }
 
-// brokenSign marks a value that shows what is broken.
-func brokenSign(is bool) templ.Component {
+// violationMark marks a value that shows what is broken.
+func violationMark(is bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -653,7 +653,7 @@ func boardCell(c Cell) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = brokenSign(c.Broken).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = violationMark(c.Broken).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -731,7 +731,7 @@ func cellPiece(p Piece, broken bool) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = brokenSign(broken).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = violationMark(broken).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -793,7 +793,7 @@ func cellPiece(p Piece, broken bool) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = brokenSign(broken).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = violationMark(broken).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

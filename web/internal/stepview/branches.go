@@ -42,7 +42,7 @@ func newBranchList(u *Run) *branchList {
 
 // newBranch replays a run that leaves this one.
 func newBranch(u *Run, b address.Branch) (row branch) {
-	ok := u.tryPart(func() {
+	ok := u.tryModelCall(func() {
 		run := analysis.ReplayWith(u.replays.Replay, address.Of(u.addr.Scenario, u.setup, u.addr.Path(b)))
 		t := run.Trace
 		const most = 3 // events that are named
@@ -71,9 +71,9 @@ func branchCountsByStep(u *Run) map[int]int {
 	return all
 }
 
-// describeStepsAhead returns what becomes of the steps ahead if the reader goes to another address.
+// describeDisplacedSteps returns what becomes of the steps ahead if the reader goes to another address.
 // lost is true if that address has no room for all of them.
-func describeStepsAhead(u *Run, to address.Address) (says string, lost bool) {
+func describeDisplacedSteps(u *Run, to address.Address) (says string, lost bool) {
 	ahead := u.trace.Len() - u.addr.Step
 	all := u.addr.Loses(to)
 	switch {
@@ -97,9 +97,9 @@ type edit struct {
 	Link  page.Link
 }
 
-// stepEdits returns the ways to change the step shown, each with its result: to leave it out, or to
+// stepEditOptions returns the ways to change the step shown, each with its result: to leave it out, or to
 // move it one step earlier or later.
-func stepEdits(u *Run) []edit {
+func stepEditOptions(u *Run) []edit {
 	if u.trace.Len() > maxVariantEvents {
 		return nil
 	}
@@ -115,7 +115,7 @@ func stepEdits(u *Run) []edit {
 			before.Steps = slices.Concat(before.Steps[:u.addr.Step], before.Steps[u.addr.Step+1:])
 		}
 		e := edit{Label: labels[verb], Link: u.link(to, verb)}
-		if !u.tryPart(func() { e.Tone, e.Says = describeEdit(u, before, to.Schedule) }) {
+		if !u.tryModelCall(func() { e.Tone, e.Says = describeEdit(u, before, to.Schedule) }) {
 			e.Says, e.Tone = sentences.Fails, fix.Neutral
 		}
 		all = append(all, e)

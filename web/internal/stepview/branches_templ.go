@@ -16,9 +16,9 @@ import (
 	"interleave/web/internal/page"
 )
 
-// branches are the runs that leave this one, under it. The page's module adds those
+// branchListView are the runs that leave this one, under it. The page's module adds those
 // that the link has no room for.
-func branches(list *branchList) templ.Component {
+func branchListView(list *branchList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -50,39 +50,39 @@ type runPart struct {
 }
 
 func newDiagram(u *Run) *diagram {
-	from, to := drawnRange(u)
+	from, to := diagramStepRange(u)
 	layout, d := spacetime.Of(u.addr.Scenario.Components, u.trace, u.addr.Step, from, to, branchCountsByStep(u)), &diagram{}
 	if len(layout.Steps) > 0 {
 		picture := layout.Draw()
 		d.names, d.steps = picture.Names, picture.Steps
 	}
 	for _, s := range layout.Steps {
-		d.columns = append(d.columns, newColumn(u, layout.Lanes, s))
+		d.columns = append(d.columns, newDiagramColumn(u, layout.Lanes, s))
 	}
 	if u.trace.Len() >= 2*minPartSteps {
 		d.overview = spacetime.Overview(u.addr.Scenario.Components, u.trace, u.addr.Step, from, to)
 		starts := overviewPartStarts(u)
 		for i, next := range starts[1:] {
-			d.parts = append(d.parts, runPart{starts[i], next - 1, u.stepLink(starts[i]), breaksWithin(u, starts[i], next-1)})
+			d.parts = append(d.parts, runPart{starts[i], next - 1, u.stepLink(starts[i]), breaksRuleBetween(u, starts[i], next-1)})
 		}
 	}
 	return d
 }
 
-func newColumn(u *Run, lanes []string, s spacetime.Step) column {
+func newDiagramColumn(u *Run, lanes []string, s spacetime.Step) column {
 	c := column{step: s.N, isShown: s.N == u.addr.Step, link: u.stepLink(s.N), sentence: u.trace.Words(s.N).Sentence, skipReason: setupwords.Spell(u.addr.Scenario, u.trace.Steps[s.N].Reason), forks: s.Forks}
 	for _, a := range s.Arrows {
 		c.messages = append(c.messages, fmt.Sprintf("%s → %s: %s", lanes[a.From], lanes[a.To], strings.Join(a.Texts, ", ")))
 	}
-	c.messages = append(c.messages, transitLines(u, s.N)...)
+	c.messages = append(c.messages, networkMessageLines(u, s.N)...)
 	for _, v := range u.analysis.Violations(s.N) {
 		c.violations = append(c.violations, v.Title+": "+v.Reason)
 	}
 	return c
 }
 
-// drawnRange returns the part of the run that a diagram shows, first and last step.
-func drawnRange(u *Run) (from, to int) {
+// diagramStepRange returns the part of the run that a diagram shows, first and last step.
+func diagramStepRange(u *Run) (from, to int) {
 	stretch := drawnSteps
 	if u.trace.Len() > shortRun && !u.addr.Look.Diagram {
 		stretch = shortStretch
@@ -107,8 +107,8 @@ func overviewPartStarts(u *Run) []int {
 	return parts
 }
 
-// breaksWithin reports whether a rule breaks in a part of the run.
-func breaksWithin(u *Run, first, last int) bool {
+// breaksRuleBetween reports whether a rule breaks in a part of the run.
+func breaksRuleBetween(u *Run, first, last int) bool {
 	for n := first; n <= last; n++ {
 		if breaksRule(u.trace, n) {
 			return true
@@ -128,9 +128,9 @@ func (c column) attributes() templ.Attributes {
 	return a
 }
 
-// transitLines returns lines for the first few messages that step n sends into or takes from the
+// networkMessageLines returns lines for the first few messages that step n sends into or takes from the
 // network.
-func transitLines(u *Run, n int) []string {
+func networkMessageLines(u *Run, n int) []string {
 	const maxLines = 4
 	var lines []string
 	for _, p := range u.trace.Passages(n) {

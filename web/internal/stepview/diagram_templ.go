@@ -52,7 +52,7 @@ func diagramView(d *diagram) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = columnWords(c).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = columnDescription(c).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -99,7 +99,7 @@ func diagramView(d *diagram) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = columnWords(c).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = columnDescription(c).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -120,7 +120,7 @@ func diagramView(d *diagram) templ.Component {
 			}
 		}
 		if d.overview != "" {
-			templ_7745c5c3_Err = overview(d).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = runOverview(d).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -129,7 +129,7 @@ func diagramView(d *diagram) templ.Component {
 	})
 }
 
-func columnWords(c column) templ.Component {
+func columnDescription(c column) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -260,8 +260,8 @@ func columnWords(c column) templ.Component {
 	})
 }
 
-// overview is the whole run, with a link to each part of it.
-func overview(d *diagram) templ.Component {
+// runOverview is the whole run, with a link to each part of it.
+func runOverview(d *diagram) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

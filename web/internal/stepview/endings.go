@@ -49,14 +49,14 @@ func (p *narrator) newEnding(id, title string, of *analysis.Account) ending {
 	case e.Fitting != "":
 		e.more = p.run.presetButton("a run that fits", e.Fitting)
 	case e.Outlook != nil:
-		e.more = showMeButton(p.run, of, id+"-show")
+		e.more = showHarmButton(p.run, of, id+"-show")
 	}
 	return e
 }
 
-// modelEndings returns the endings of a run that is shown alone. Other versions than the shipped
+// singleRunEndings returns the endings of a run that is shown alone. Other versions than the shipped
 // and the patched ones take the first place, so that the patch is always beside them.
-func (p *narrator) modelEndings() *Endings {
+func (p *narrator) singleRunEndings() *Endings {
 	base, e := p.run.account.WithoutTail(), &Endings{}
 	shipped, _ := compare.WithRole(p.run.setup, engine.SetupShipped)
 	patched, hasPatch := compare.WithRole(p.run.setup, engine.SetupPatched)
@@ -68,26 +68,26 @@ func (p *narrator) modelEndings() *Endings {
 		e.both = []ending{own}
 	case p.run.setup == patched:
 		own.id, first = "ending-second", shipped
-		e.both = []ending{p.otherEnding("ending-first", base, engine.SetupShipped), own}
+		e.both = []ending{p.endingForRole("ending-first", base, engine.SetupShipped), own}
 	default:
-		e.both = []ending{own, p.otherEnding("ending-second", base, engine.SetupPatched)}
+		e.both = []ending{own, p.endingForRole("ending-second", base, engine.SetupPatched)}
 	}
 	if len(e.both) == 2 {
 		e.beside = []button{{id: "side-by-side", label: "side by side", link: p.sideBySideLink(base, first, patched)}}
 	}
 	if first != shipped {
-		e.beside = append(e.beside, button{id: "as-shipped", label: "as shipped", link: p.otherEnding("", base, engine.SetupShipped).link})
+		e.beside = append(e.beside, button{id: "as-shipped", label: "as shipped", link: p.endingForRole("", base, engine.SetupShipped).link})
 	}
 	return e
 }
 
-// otherEnding returns the ending with the versions of a role. Its link keeps the step, as far
+// endingForRole returns the ending with the versions of a role. Its link keeps the step, as far
 // as the tail with those versions reaches.
-func (p *narrator) otherEnding(id string, base address.Address, role engine.SetupRole) (e ending) {
+func (p *narrator) endingForRole(id string, base address.Address, role engine.SetupRole) (e ending) {
 	setup, _ := compare.WithRole(p.run.setup, role)
 	to := base.Under(setup)
 	e = ending{id: id, title: versionTitle(setup), Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
-	p.run.tryPart(func() {
+	p.run.tryModelCall(func() {
 		other := p.run.account.Under(setup)
 		e, to = p.newEnding(id, e.title, other), other.Forecast.StepInto(to, p.run.addr.Step)
 	})
@@ -98,7 +98,7 @@ func (p *narrator) otherEnding(id string, base address.Address, role engine.Setu
 // sideBySideLink returns the link to the step shown in two setups.
 func (p *narrator) sideBySideLink(base address.Address, first, second engine.Setup) page.Link {
 	if p.run.addr.Compares() {
-		return p.run.lookLink("")
+		return p.run.pairViewLink("")
 	}
 	both := base.Under(first).Beside(second)
 	if entered := p.run.addr.Step - len(base.Schedule); entered > 0 {
@@ -130,14 +130,14 @@ func (e ending) attributes() templ.Attributes {
 	return a
 }
 
-// lengthClass returns the class that fits the ending into its box. A long title takes a second line.
-func (e ending) lengthClass() string {
+// textLengthClass returns the class that fits the ending into its box. A long title takes a second line.
+func (e ending) textLengthClass() string {
 	const line = 30 // characters
 	characters := len(e.Text) + len(e.more.label)
 	if e.Rejected != "" || len(e.title) > line {
 		characters += line
 	}
-	return lengthClass(characters)
+	return textLengthClass(characters)
 }
 
 // pendingClass returns the CSS class of a placeholder for the result of a search, or "".

@@ -51,16 +51,16 @@ func (e Event) attributes(prefix string) templ.Attributes {
 	return a
 }
 
-// numberedAttributes returns the attributes of the event in the list from which a digit key selects
+// digitKeyAttributes returns the attributes of the event in the list from which a digit key selects
 // it.
-func (e Event) numberedAttributes(prefix string) templ.Attributes {
+func (e Event) digitKeyAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	a["data-number"] = fmt.Sprint(e.Number)
 	return a
 }
 
-// stageAttributes returns the attributes of the event's button on its node.
-func (e Event) stageAttributes(prefix string) templ.Attributes {
+// buttonAttributes returns the attributes of the event's button on its node.
+func (e Event) buttonAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	breaks, key := e.Breaks, ""
 	if e.Breaking != "" {
@@ -90,14 +90,14 @@ func joinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }
 
-// isPlanned reports whether the run or its tail goes on with an event.
-func (e Event) isPlanned() bool { return e.Ahead || e.isDue }
+// comesNextInRun reports whether the run or its tail goes on with an event.
+func (e Event) comesNextInRun() bool { return e.Ahead || e.isDue }
 
 func (e Event) isFault() bool { return e.Event.Sign == engine.Fault }
 
 func (e Event) class() string {
 	class := "event"
-	if e.isPlanned() {
+	if e.comesNextInRun() {
 		class += " planned"
 	}
 	if e.isFault() {
@@ -157,7 +157,7 @@ func describeEvent(u *Run, e *Event, to address.Address) {
 	}
 	e.label = u.eventLabel(e.Event.Event)
 	if !e.Ahead {
-		e.Leaves, e.Lost = describeStepsAhead(u, to)
+		e.Leaves, e.Lost = describeDisplacedSteps(u, to)
 		if len(to.Schedule) > to.Step {
 			e.Length = len(to.Schedule)
 		}

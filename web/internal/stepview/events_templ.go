@@ -11,8 +11,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/web/internal/page"
 
-// numberedEvents are what the keys 1 to 9 press, and what a class votes on.
-func numberedEvents(all []Event) templ.Component {
+// digitKeyControls are what the keys 1 to 9 press, and what a class votes on.
+func digitKeyControls(all []Event) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -34,7 +34,7 @@ func numberedEvents(all []Event) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		for _, e := range all {
-			templ_7745c5c3_Err = page.Control(e.Link, "ev", e.numberedAttributes("ev-"+e.idPrefix())).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(e.Link, "ev", e.digitKeyAttributes("ev-"+e.idPrefix())).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

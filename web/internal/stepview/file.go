@@ -57,7 +57,7 @@ func newStepList(u *Run) stepList {
 	if n := min(last, to+listedStride); to < last {
 		list.later = button{label: "later steps", link: u.stepLink(n), attributes: stepAttributes(n)}
 	}
-	if choices, current := nameChoices(u); len(choices) > 0 {
+	if choices, current := stepNameChoices(u); len(choices) > 0 {
 		list.namesLabel, list.names = stepNamesLabel(choices, current), settingItems(recorded.NamesSetting, choices, current)
 	}
 	return list

@@ -35,7 +35,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 			if err != nil {
 				return a, err
 			}
-			return h.resolveReturnChapter(h.resolveTail(a))
+			return h.resolveReturnChapter(h.resolveTailSteps(a))
 		},
 		Canonical: func(a address.Address) string {
 			if a.Unknown != nil || a.Lost != "" || a.Notes != nil {
@@ -51,7 +51,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Document: func(r *http.Request, a address.Address) templ.Component {
 			p := h.SettledPage(r, a)
-			p.Query.addOffers(p.Run)
+			p.Query.addValueCheckboxes(p.Run)
 			return Document(p)
 		},
 		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },
@@ -77,7 +77,7 @@ func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Add
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
 	p.passing = httpx.RequestNotices(r)
-	p.Query.fillAnswer(run, h.answerLookup(a))
+	p.Query.fillAnswer(run, h.queryStatusFunc(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
 	if a.Play.Name == "" {
 		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Headline.Verdict.Key+" "+p.Headline.Verdict.More, h.Href(a))
@@ -87,13 +87,13 @@ func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Add
 
 func (h *Handler) newRun(source analysis.Source, a address.Address) *Run {
 	u := NewRun(h.Places, h.Replays, a, h.Failures.Record)
-	u.source, u.searches = source, searchResults{h.summaryLookup(), h.Results.LatestAndRefresh}
+	u.source, u.searches = source, searchResults{h.searchSummaryFunc(), h.Results.LatestAndRefresh}
 	return u
 }
 
-// summaryLookup returns a function that returns the newest result of a setup as one line. It
+// searchSummaryFunc returns a function that returns the newest result of a setup as one line. It
 // remembers its answers, because the menus of one page ask for the same setups.
-func (h *Handler) summaryLookup() func(engine.Setup) page.SearchSummary {
+func (h *Handler) searchSummaryFunc() func(engine.Setup) page.SearchSummary {
 	known := map[engine.Setup]page.SearchSummary{}
 	return func(setup engine.Setup) page.SearchSummary {
 		if _, ok := known[setup]; !ok {

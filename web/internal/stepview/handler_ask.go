@@ -64,8 +64,8 @@ func (h *Handler) questionKey(a address.Address, b *ask.Bound) results.Key {
 	return k
 }
 
-// answerLookup returns a function that finds the answer to the question of an address.
-func (h *Handler) answerLookup(a address.Address) func(b *ask.Bound, start bool) QueryStatus {
+// queryStatusFunc returns a function that finds the answer to the question of an address.
+func (h *Handler) queryStatusFunc(a address.Address) func(b *ask.Bound, start bool) QueryStatus {
 	return func(b *ask.Bound, start bool) QueryStatus {
 		k := h.questionKey(a, b)
 		if start && !h.Results.Start(k) {

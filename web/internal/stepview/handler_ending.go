@@ -22,7 +22,7 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	a = h.resolveTail(a)
+	a = h.resolveTailSteps(a)
 	source := h.Replays.Searching(r.Context(), queue.Wait)
 	if h.newPage(r, source, a); source.Err() != nil { // the cache keeps what building it has searched
 		return source.Err()
@@ -46,9 +46,9 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	return h.newPage(r, h.Replays.Searching(ctx, queue.Now), a) // if it stays pending, it asks for /ending
 }
 
-// resolveTail turns steps into the tail of one run into its events, so that each state has one
+// resolveTailSteps turns steps into the tail of one run into its events, so that each state has one
 // address. Two runs keep the number, because each has other events there.
-func (h *Handler) resolveTail(a address.Address) address.Address {
+func (h *Handler) resolveTailSteps(a address.Address) address.Address {
 	forecast := func(second bool) *analysis.Forecast {
 		return analysis.NewAccount(h.Replays.Known(), a.Alone(second)).Forecast
 	}
@@ -60,7 +60,7 @@ func (h *Handler) resolveTail(a address.Address) address.Address {
 	case !showsPair(a):
 		return forecast(a.Look.Run == "b").StepInto(a, a.Step+a.Tail)
 	}
-	last := max(lastStep(forecast(false)), lastStep(forecast(true)))
+	last := max(lastTailStep(forecast(false)), lastTailStep(forecast(true)))
 	a.Tail = min(a.Tail, last-a.Step)
 	return a
 }

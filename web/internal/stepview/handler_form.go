@@ -30,16 +30,16 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 	case form.Get("to") == "walk":
 		a, note, err = addRandomEvents(a, form)
 	case form.Get("to") == "finish" && a.Scenario.Origin == engine.OriginModel && a.Play.Name == "":
-		a = h.resolveTail(a.InTail(address.MaxEvents))
+		a = h.resolveTailSteps(a.InTail(address.MaxEvents))
 	case verb == "k" && h.isInTail(a, rest):
 		n, _ := strconv.Atoi(rest)
-		a = h.resolveTail(a.InTail(n - len(a.Schedule)))
+		a = h.resolveTailSteps(a.InTail(n - len(a.Schedule)))
 	case verb == "harm":
-		a, err = h.wayToHarm(r.Context(), a, rest)
+		a, err = h.harmAddress(r.Context(), a, rest)
 	case form.Get("to") == "until":
 		a, err = nextChangeAddress(a, form.Get("cell"))
 	default:
-		a, err = applyMove(a, form)
+		a, err = applyFormCommand(a, form)
 	}
 	if err == nil {
 		httpx.Redirect(w, r, address.With(h.Href(a), note))
@@ -47,9 +47,9 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 	return err
 }
 
-// wayToHarm returns where "Show me" leads in a long run. key is that of runKey. Without a way, it
+// harmAddress returns where "Show me" leads in a long run. key is that of accountKey. Without a way, it
 // returns the address itself.
-func (h *Handler) wayToHarm(ctx context.Context, a address.Address, key string) (address.Address, error) {
+func (h *Handler) harmAddress(ctx context.Context, a address.Address, key string) (address.Address, error) {
 	source := h.Replays.Searching(ctx, queue.Wait)
 	account := analysis.NewAccount(source, a.Alone(a.Compares() && (key == "b" || a.Look.Run == "b")))
 	if other := account.UnderRole(engine.SetupRole(key)); other != nil {
@@ -67,7 +67,7 @@ func (h *Handler) isInTail(a address.Address, step string) bool {
 	if err != nil || n <= len(a.Schedule) {
 		return false
 	}
-	to := h.resolveTail(a.InTail(n - len(a.Schedule)))
+	to := h.resolveTailSteps(a.InTail(n - len(a.Schedule)))
 	return to.Step+to.Tail == n
 }
 
@@ -77,13 +77,13 @@ func (h *Handler) parseFormAddress(r *http.Request) (address.Address, error) {
 	return h.ParseAddress(r, ours)
 }
 
-// applyMove returns the address to which the form's field "to" leads. The following moves change
+// applyFormCommand returns the address to which the form's field "to" leads. The following moves change
 // versions, with the prefix "w." those of the second run:
 //
 //	v.KEY.CHOICE  u.SETUP  all.VERSION  set (the choices are in fields of their own)
 //	as.ROLE.STEP (shipped or patched, at a step)
 //	pair.VERSION (beside the run; without VERSION it is the patch)
-func applyMove(a address.Address, form url.Values) (address.Address, error) {
+func applyFormCommand(a address.Address, form url.Values) (address.Address, error) {
 	verb, value, _ := strings.Cut(form.Get("to"), ".")
 	second := a.Look.Run == "b"
 	if verb == "w" && a.Compares() {
@@ -102,16 +102,16 @@ func applyMove(a address.Address, form url.Values) (address.Address, error) {
 	case "as":
 		role, step, _ := strings.Cut(value, ".")
 		setup, isDeclared := compare.WithRole(setup, engine.SetupRole(role))
-		if to, ok := applyStepMove(a.Alone(second).Under(setup), "k", step); ok && isDeclared {
+		if to, ok := applyStepCommand(a.Alone(second).Under(setup), "k", step); ok && isDeclared {
 			return to, nil
 		}
 		err = fmt.Errorf("%s is no version with a step, such as patched.3", engine.Quote(value))
 	case "all", "pair":
 		setup, err = withVersion(setup, value)
 	default:
-		to, ok := applyStepMove(a, verb, value)
+		to, ok := applyStepCommand(a, verb, value)
 		if !ok {
-			to, ok = applyVariableMove(a, verb, value, form.Get("filter"))
+			to, ok = applyVariableCommand(a, verb, value, form.Get("filter"))
 		}
 		if !ok {
 			return a, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
@@ -128,13 +128,13 @@ func applyMove(a address.Address, form url.Values) (address.Address, error) {
 	return a.With(second, setup), nil
 }
 
-// applyStepMove returns the address to which one of the following moves leads. ok is false if the
+// applyStepCommand returns the address to which one of the following moves leads. ok is false if the
 // move is not possible.
 //
 //	k.STEP  e.EVENT  drop (what is ahead)  mute, earlier, later (the step shown)
 //	b.BRANCH  forget.BRANCH
 //	x.VIEW (of two runs)  alone.RUN  key.NAME  diagram  board
-func applyStepMove(a address.Address, verb, value string) (to address.Address, ok bool) {
+func applyStepCommand(a address.Address, verb, value string) (to address.Address, ok bool) {
 	look := a.Look
 	n, err := strconv.Atoi(value)
 	isNumber := err == nil && n >= 0

@@ -111,7 +111,7 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 	if p.Why != nil {
 		details := NewWhatElse(v.run, v.property)
 		details.Preventions = h.findPreventions(r.Context(), v.run, v.property)
-		p.Why, p.Tabs.open, p.StepURL = p.narrator.answerWhy(v.property), "why", h.Href(p.Run.addr)
+		p.Why, p.Tabs.open, p.StepURL = p.narrator.newWhyAnswer(v.property), "why", h.Href(p.Run.addr)
 		p.Why.details = details.Details()
 	}
 	h.Render(w, r, http.StatusOK, Document(p))

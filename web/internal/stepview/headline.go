@@ -41,31 +41,31 @@ func newHeadline(u *Run, at position, text string, v Verdict) Headline {
 	return h
 }
 
-// onwardButtons returns where a reader may want to go from a run of a model that is shown alone: to
+// suggestedButtons returns where a reader may want to go from a run of a model that is shown alone: to
 // the step at which its version acts, or at the end of the report's run to a run of their own.
-func onwardButtons(u *Run, at position) []button {
+func suggestedButtons(u *Run, at position) []button {
 	if n := u.forecast.Marks.Acts; n > 0 && n != at.step && n <= at.last {
 		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: stepAttributes(n)}}
 	}
 	report, ok := u.places.ReportRun(u.addr.Scenario)
-	if preset, _ := followedPreset(u); ok && preset.IsReport() && u.setup == report.Setup && at.step >= len(report.Schedule) {
+	if preset, _ := matchingPreset(u); ok && preset.IsReport() && u.setup == report.Setup && at.step >= len(report.Schedule) {
 		return []button{{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(u.places, u.addr.Scenario)}}}
 	}
 	return nil
 }
 
-// leadClass returns the class that fits the line under the headline into its box.
-func (h Headline) leadClass() string {
+// verdictLengthClass returns the class that fits the line under the headline into its box.
+func (h Headline) verdictLengthClass() string {
 	v := h.Verdict
 	characters := len(h.SkipReason) + len(v.Key) + len(v.Hint) + len(v.More)
 	if h.outlook != nil { // it takes a line, which also has the links
-		return lengthClass(characters/2 + 15)
+		return textLengthClass(characters/2 + 15)
 	}
 	characters += len(v.Next.label)
 	for _, b := range h.ways {
 		characters += len(b.label)
 	}
-	return lengthClass(characters / 2)
+	return textLengthClass(characters / 2)
 }
 
 // addButton adds a control beside the headline.
@@ -134,7 +134,7 @@ func (g glossary) splitAtTerms(sentence string) []phrase {
 			continue
 		}
 		for t, term := range terms {
-			if n := termLength(sentence[i:], term); n > 0 {
+			if n := termPrefixLength(sentence[i:], term); n > 0 {
 				all = append(all, phrase{text: sentence[start:i]}, phrase{sentence[i : i+n], stage.Define(g.scenario, term)})
 				terms, start, i = slices.Delete(terms, t, t+1), i+n, i+n-1
 				break
@@ -164,9 +164,9 @@ func stageTerms(u *Run) []string {
 	return terms
 }
 
-// termLength returns the length of a term, or of a regular form of it, at the start of a text.
+// termPrefixLength returns the length of a term, or of a regular form of it, at the start of a text.
 // It returns 0 if the text begins otherwise.
-func termLength(text, term string) int {
+func termPrefixLength(text, term string) int {
 	forms := []string{term, term + "s", term + "es", term + "d", term + "ed"}
 	if stem, ok := strings.CutSuffix(term, "y"); ok {
 		forms = append(forms, stem+"ies", stem+"ied")

@@ -83,7 +83,7 @@ func headline(h Headline) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "h1", page.ClassAttr(lengthClass(len(h.Text))))
+			templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "h1", page.ClassAttr(textLengthClass(len(h.Text))))
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -117,7 +117,7 @@ func headline(h Headline) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var4 = []any{"lead", h.leadClass()}
+			var templ_7745c5c3_Var4 = []any{"lead", h.verdictLengthClass()}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var4...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -278,7 +278,7 @@ func headline(h Headline) templ.Component {
 			}
 		}
 		if h.outlook == nil {
-			templ_7745c5c3_Err = onwardLinks(h).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = headlineLinks(h).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -440,7 +440,7 @@ func headline(h Headline) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = onwardLinks(h).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = headlineLinks(h).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -454,7 +454,7 @@ func headline(h Headline) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if h.Endings != nil {
-			templ_7745c5c3_Err = endings(h.Endings).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = endingsView(h.Endings).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -482,8 +482,8 @@ func headline(h Headline) templ.Component {
 	})
 }
 
-// onwardLinks stand behind the verdict, or beside the outlook if that has a line.
-func onwardLinks(h Headline) templ.Component {
+// headlineLinks stand behind the verdict, or beside the outlook if that has a line.
+func headlineLinks(h Headline) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

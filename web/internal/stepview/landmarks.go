@@ -39,7 +39,7 @@ func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
 			t.addLandmarks(r.forecast)
 		}
 	}
-	t.addFork()
+	t.addForkLandmark()
 	slices.SortStableFunc(t.marks, func(a, b landmark) int { return a.step - b.step })
 	for i, m := range t.marks {
 		t.marks[i].x = band.X(m.step)
@@ -112,7 +112,7 @@ func (t *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 		}
 		t.marks = append(t.marks, m)
 	}
-	add("acts", versionSubject(f.Setup)+" acts", f.Marks.Acts)
+	add("acts", versionNounPhrase(f.Setup)+" acts", f.Marks.Acts)
 	add("decided", "decided", f.Marks.Decided)
 	add("harm", f.HarmLabel(), f.Marks.Harm)
 	if f.Marks.Healed >= 0 {
@@ -122,9 +122,9 @@ func (t *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 	}
 }
 
-// addFork adds the step at which the reader left another run, with a link back to that run. Of
+// addForkLandmark adds the step at which the reader left another run, with a link back to that run. Of
 // several it prefers a preset, and then the longest.
-func (t *landmarkBuilder) addFork() {
+func (t *landmarkBuilder) addForkLandmark() {
 	u, s := t.run, t.run.addr.Scenario
 	var fork landmark
 	best := 0
@@ -141,22 +141,22 @@ func (t *landmarkBuilder) addFork() {
 			label, rank = "↩ report’s run", rank+address.MaxEvents
 		}
 		if rank > best {
-			best, fork = rank, newFork(label, u.link(back, fmt.Sprint("b.", i)), b.Step)
+			best, fork = rank, newForkLandmark(label, u.link(back, fmt.Sprint("b.", i)), b.Step)
 		}
 	}
 	if best == 0 {
-		fork = reportFork(u)
+		fork = forkFromReport(u)
 	}
 	if fork.link.IsSet() {
 		t.marks = append(t.marks, fork)
 	}
 }
 
-// reportFork returns the step at which a reader's run leaves that of the report. The link may have
+// forkFromReport returns the step at which a reader's run leaves that of the report. The link may have
 // had no room for that as a branch. The zero value means that the run has other settings, or is a preset.
-func reportFork(u *Run) landmark {
+func forkFromReport(u *Run) landmark {
 	report, ok := u.places.ReportRun(u.addr.Scenario)
-	if _, isPreset := followedPreset(u); !ok || isPreset || u.hidesAhead || u.addr.Compares() || fix.Settings(report.Setup, u.setup) != "" {
+	if _, isPreset := matchingPreset(u); !ok || isPreset || u.hidesAhead || u.addr.Compares() || fix.Settings(report.Setup, u.setup) != "" {
 		return landmark{}
 	}
 	n := 0
@@ -166,10 +166,10 @@ func reportFork(u *Run) landmark {
 	if n == len(report.Schedule) || n == len(u.addr.Schedule) {
 		return landmark{}
 	}
-	return newFork("↩ report’s run", page.Link{Href: u.places.Href(report.Under(u.setup).At(n))}, n)
+	return newForkLandmark("↩ report’s run", page.Link{Href: u.places.Href(report.Under(u.setup).At(n))}, n)
 }
 
-func newFork(label string, back page.Link, n int) landmark {
+func newForkLandmark(label string, back page.Link, n int) landmark {
 	title := templ.Attributes{"title": fmt.Sprint("Back to the run that this one leaves after step ", n)}
 	return landmark{button: button{"mark-fork", label, back, title}, kind: "fork", step: n}
 }

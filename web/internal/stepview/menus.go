@@ -43,7 +43,7 @@ type choiceGroup struct {
 
 func newChoiceGroup(u *Run, title string, sw engine.Switch) choiceGroup {
 	g := choiceGroup{title: title}
-	for _, item := range switchItems(u, sw) {
+	for _, item := range switchMenuItems(u, sw) {
 		if item.isMinor {
 			g.folded = append(g.folded, item)
 		} else {
@@ -63,11 +63,11 @@ func isMinorVersion(u *Run, sw engine.Switch, o engine.Option) bool {
 // newVersionControls returns the version controls of a component. A challenge gets no patch switch,
 // which would give away the answer.
 func newVersionControls(u *Run, component string) versionControls {
-	c := versionControls{id: u.movePrefix() + component, name: u.addr.Scenario.TitleOf(component)}
+	c := versionControls{id: u.commandPrefix() + component, name: u.addr.Scenario.TitleOf(component)}
 	if s, ok := newPatchSwitch(u, component); ok && !u.hidesAhead {
 		c.patch = &s
 	}
-	if switches := switchesOf(u, component); len(switches) > 0 {
+	if switches := componentSwitches(u, component); len(switches) > 0 {
 		c.label, c.isOther = versionLabel(u, component, c.patch != nil && c.patch.isOn)
 		c.menu = &menu{id: "switch-" + c.id, label: "versions of " + c.name, content: func() templ.Component {
 			var groups []choiceGroup
@@ -80,12 +80,12 @@ func newVersionControls(u *Run, component string) versionControls {
 	return c
 }
 
-// switchesOf returns what a component can be given, its version first. A rule at its default is
+// componentSwitches returns what a component can be given, its version first. A rule at its default is
 // found in the menu of all settings.
-func switchesOf(u *Run, component string) []engine.Switch {
+func componentSwitches(u *Run, component string) []engine.Switch {
 	var all []engine.Switch
 	for _, sw := range u.addr.Scenario.Switches {
-		if sw.Component == component && absenceReason(u, sw) == "" && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
+		if sw.Component == component && disabledReason(u, sw) == "" && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
 			all = append(all, sw)
 		}
 	}
@@ -96,7 +96,7 @@ func switchesOf(u *Run, component string) []engine.Switch {
 // does not show, and isOther reports whether there are any.
 func versionLabel(u *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
 	var titles []string
-	for _, sw := range switchesOf(u, component) {
+	for _, sw := range componentSwitches(u, component) {
 		if !u.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !isSwitchedOn) {
 			titles = append(titles, setupwords.Chosen(u.setup, sw).Title)
 		}
@@ -104,8 +104,8 @@ func versionLabel(u *Run, component string, isSwitchedOn bool) (label string, is
 	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
 }
 
-// switchItems returns the choices of a switch, each with what searches have found.
-func switchItems(u *Run, sw engine.Switch) []menuItem {
+// switchMenuItems returns the choices of a switch, each with what searches have found.
+func switchMenuItems(u *Run, sw engine.Switch) []menuItem {
 	var all []menuItem
 	versions := compare.Every(u.setup)
 	for _, o := range sw.Choices {
@@ -113,24 +113,24 @@ func switchItems(u *Run, sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, isMinor: isMinorVersion(u, sw, o), Link: page.Link{Go: u.movePrefix() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
+		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, isMinor: isMinorVersion(u, sw, o), Link: page.Link{Go: u.commandPrefix() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
 		if says := versionResultsText(u, sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
 		if sw.Version && u.addr.Play.Name == "" {
-			item.OnAll, item.Rejected = allComponentsLink(u, versions, o.Key, setup), o.Rejected
+			item.OnAll, item.Rejected = applyToAllLink(u, versions, o.Key, setup), o.Rejected
 		}
 		all = append(all, item)
 	}
 	return all
 }
 
-// allComponentsLink returns the link to the run with a version on every component. It is unset if
+// applyToAllLink returns the link to the run with a version on every component. It is unset if
 // that is the same as on one component.
-func allComponentsLink(u *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
+func applyToAllLink(u *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := u.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
-			return page.Link{Go: u.movePrefix() + "all." + version}
+			return page.Link{Go: u.commandPrefix() + "all." + version}
 		}
 	}
 	return page.Link{}
@@ -156,8 +156,8 @@ func versionResultsText(u *Run, sw engine.Switch, versions []compare.Version, ve
 	return ""
 }
 
-// absenceReason returns why only the default of a switch may be chosen, or "" if any choice may.
-func absenceReason(u *Run, sw engine.Switch) string {
+// disabledReason returns why only the default of a switch may be chosen, or "" if any choice may.
+func disabledReason(u *Run, sw engine.Switch) string {
 	if sw.Absent == nil {
 		return ""
 	}

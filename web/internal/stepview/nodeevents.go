@@ -24,7 +24,7 @@ func addEventButtons(u *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range u.machine.Events() {
 		if e.Absent == "" {
-			node := nodeOf(u, e)
+			node := nodeForEvent(u, e)
 			byNode[node] = append(byNode[node], e)
 		}
 	}
@@ -43,12 +43,12 @@ func addEventButtons(u *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 		own.isFirst = !u.second && n.Key == drawn.Scene.Nodes[first].Key
 		own.blocked = func() []blockedEvents { return blockedEventsAtNode(u, n.Key) }
 		own.fillSlots(planSlots(u.addr.Scenario.EventKinds, byNode[n.Key], own.title), !u.addr.Scenario.FromFile())
-		return nodeFoot(own)
+		return nodeEventsView(own)
 	}
 }
 
-// nodeOf returns the key of the node that lists an event.
-func nodeOf(u *Run, e engine.EventInfo) string {
+// nodeForEvent returns the key of the node that lists an event.
+func nodeForEvent(u *Run, e engine.EventInfo) string {
 	if slices.ContainsFunc(u.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
 		return e.Component
 	}
@@ -61,7 +61,7 @@ func eventsAtNode(u *Run, next []Event, node string) (own []Event) {
 		if u.second && e.Second != nil {
 			e = *e.Second
 		}
-		if nodeOf(u, e.Event) == node && (e.Only == nil || e.Only == u) {
+		if nodeForEvent(u, e.Event) == node && (e.Only == nil || e.Only == u) {
 			own = append(own, e)
 		}
 	}
@@ -78,7 +78,7 @@ type blockedEvents struct {
 // lacks are last.
 func blockedEventsAtNode(u *Run, node string) (all []blockedEvents) {
 	_, cannot := u.trace.Next(u.addr.Step)
-	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeOf(u, c.Event) != node })
+	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(u, c.Event) != node })
 	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
 	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
 	for _, group := range groups[:min(len(groups), maxReasons)] {
@@ -119,15 +119,15 @@ func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
 	for _, planned := range plan.slots {
 		slot, own := eventSlot{idle: planned.idle}, planned.matchingEvents(n.can)
 		if len(own) > 0 {
-			slot.event, slot.folds = &own[max(0, slices.IndexFunc(own, Event.isPlanned))], len(own) > 1
+			slot.event, slot.folds = &own[max(0, slices.IndexFunc(own, Event.comesNextInRun))], len(own) > 1
 			n.folded = slices.DeleteFunc(n.folded, func(e Event) bool { return e.Event.Code == slot.event.Event.Code })
 		}
 		n.slots = append(n.slots, slot)
 	}
-	if plan.hasFaults || hasSpare && plan.mayFold() {
+	if plan.hasFaults || hasSpare && plan.mayOverflow() {
 		n.slots = append(n.slots, eventSlot{event: mostUrgentEvent(n.folded), isSpare: true})
 	}
-	n.hasMenuButton = plan.mayFold() || len(n.folded) > 0
+	n.hasMenuButton = plan.mayOverflow() || len(n.folded) > 0
 }
 
 // matchingEvents returns the events of can that belong in the slot, in the slot's order.
@@ -142,7 +142,7 @@ func (s plannedSlot) matchingEvents(can []Event) (own []Event) {
 
 // mostUrgentEvent returns the folded event that has to be in sight, or nil.
 func mostUrgentEvent(folded []Event) *Event {
-	if i := slices.IndexFunc(folded, Event.isPlanned); i >= 0 {
+	if i := slices.IndexFunc(folded, Event.comesNextInRun); i >= 0 {
 		return &folded[i]
 	}
 	for _, label := range labelsByUrgency {
@@ -160,8 +160,8 @@ func (n nodeEvents) slotID(i int) string { return fmt.Sprintf("%sslot-%s-%d", n.
 // class returns the CSS class that tells controls.css how many slots share the row.
 func (n nodeEvents) class() string { return fmt.Sprint("events slots", len(n.slots)) }
 
-// foldedCounts returns how many regular events and how many faults have no slot.
-func (n nodeEvents) foldedCounts() (regular, faults int) {
+// overflowCounts returns how many regular events and how many faults have no slot.
+func (n nodeEvents) overflowCounts() (regular, faults int) {
 	for _, e := range n.folded {
 		if e.isFault() {
 			faults++
@@ -204,8 +204,8 @@ func moveToEnd[T any](all []T, matches func(T) bool) []T {
 
 var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay, analysis.PreventsHarm, analysis.EndsWell}
 
-// labelLooks has the class of each label, its words for a narrow slot, and what it means.
-var labelLooks = map[analysis.Label]struct{ class, short, means string }{
+// labelStyles has the class of each label, its words for a narrow slot, and what it means.
+var labelStyles = map[analysis.Label]struct{ class, short, means string }{
 	analysis.DoesHarm:     {"harms", "does harm", "this event does the harm"},
 	analysis.DecidesHarm:  {"decides", "harm follows", "left alone after it, every order does harm"},
 	analysis.PreventsHarm: {"prevents", "no harm then", "no order does harm after it"},

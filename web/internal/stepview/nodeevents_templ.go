@@ -17,8 +17,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// nodeFoot has the slots for the next events of a node, and the menu with all of them.
-func nodeFoot(n nodeEvents) templ.Component {
+// nodeEventsView has the slots for the next events of a node, and the menu with all of them.
+func nodeEventsView(n nodeEvents) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -322,7 +322,7 @@ func slotButton(n nodeEvents, e Event) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if look, ok := labelLooks[e.label]; ok {
+			if look, ok := labelStyles[e.label]; ok {
 				{
 					templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 					templ_7745c5c3_Buffer := templ.GetBuffer()
@@ -473,7 +473,7 @@ func slotButton(n nodeEvents, e Event) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.Control(e.Link, e.class(), e.stageAttributes(n.id+"on-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.Control(e.Link, e.class(), e.buttonAttributes(n.id+"on-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -498,7 +498,7 @@ func eventMenuButton(n nodeEvents) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		regular, faults := n.foldedCounts()
+		regular, faults := n.overflowCounts()
 		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 35, "<button type=\"button\" id=\"")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -629,7 +629,7 @@ func eventMenu(n nodeEvents) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				for _, e := range all {
-					templ_7745c5c3_Err = menuEvent(n, e).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = eventMenuItem(n, e).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -714,7 +714,7 @@ func eventMenu(n nodeEvents) templ.Component {
 	})
 }
 
-func menuEvent(n nodeEvents, e Event) templ.Component {
+func eventMenuItem(n nodeEvents, e Event) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -783,7 +783,7 @@ func menuEvent(n nodeEvents, e Event) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if look, ok := labelLooks[e.label]; ok {
+			if look, ok := labelStyles[e.label]; ok {
 				{
 					templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 					templ_7745c5c3_Buffer := templ.GetBuffer()
@@ -863,7 +863,7 @@ func menuEvent(n nodeEvents, e Event) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.Control(e.Link, e.class(), e.stageAttributes(n.id+"in-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var36), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.Control(e.Link, e.class(), e.buttonAttributes(n.id+"in-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var36), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -871,8 +871,8 @@ func menuEvent(n nodeEvents, e Event) templ.Component {
 	})
 }
 
-// labelLegend explains some labels of events.
-func labelLegend(labels []analysis.Label) templ.Component {
+// eventLabelLegend explains some labels of events.
+func eventLabelLegend(labels []analysis.Label) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -894,7 +894,7 @@ func labelLegend(labels []analysis.Label) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		for _, label := range labels {
-			look := labelLooks[label]
+			look := labelStyles[label]
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 68, "<li>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -26,19 +26,19 @@ func stepVerdict(u *Run) Verdict {
 	f, n := u.forecast, u.addr.Step
 	v := newVerdict(signTones[f.Sign(n)], f.Line(n))
 	if n == f.Marks.Acts && f.At(n) == analysis.Well && n < f.Trace.Len() {
-		v.Key = "Here " + versionSubject(u.setup) + " acts: " + f.ActsLine() + "."
+		v.Key = "Here " + versionNounPhrase(u.setup) + " acts: " + f.ActsLine() + "."
 	}
 	if v.Key == "" {
 		var differ bool
-		if v.Key, differ = u.band().Agreement(n, u.Stage().Scene.Outlook); differ {
+		if v.Key, differ = u.timelineBand().Agreement(n, u.Stage().Scene.Outlook); differ {
 			v.Tone, v.Mark = "", "≠"
 		}
 	}
 	return v
 }
 
-// versionSubject returns "the patch" or "this version", as the subject of a sentence about a setup.
-func versionSubject(setup engine.Setup) string {
+// versionNounPhrase returns "the patch" or "this version", as the subject of a sentence about a setup.
+func versionNounPhrase(setup engine.Setup) string {
 	if slices.ContainsFunc(whatif.Patches(setup), func(p whatif.Patch) bool { return p.IsOn }) {
 		return "the patch"
 	}
@@ -62,7 +62,7 @@ func (p *narrator) outcomeVerdict() Verdict {
 		v.Next = p.position.mainButton("See it happen", f.Marks.Harm)
 	case p.run.trace.Len() == 0:
 		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.run.places.Watch(p.run.addr.Scenario)}}
-	case f.Marks.Harm > n && f.Marks.Harm <= lastStep(f) && f.End != analysis.Open && !p.run.isLong():
+	case f.Marks.Harm > n && f.Marks.Harm <= lastTailStep(f) && f.End != analysis.Open && !p.run.hasLongAddress():
 		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: p.run.places.Href(f.StepInto(p.run.addr, f.Marks.Harm)) + places.WatchFragment}}
 	case n < p.position.last:
 		v.Next = p.position.mainButton("See the end", p.position.last)

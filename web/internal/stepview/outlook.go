@@ -43,27 +43,27 @@ func newOutlookLine(u *Run) *outlookLine {
 	if e := u.account.Ending(); o == nil || o.Harm == analysis.HarmDone || e.Outlook != nil || e.IsPending {
 		return nil
 	}
-	return &outlookLine{o, showMeButton(u, u.account, "show-me")}
+	return &outlookLine{o, showHarmButton(u, u.account, "show-me")}
 }
 
-// showMeButton returns the button that leads to the harm of an outlook. With a script, it plays the
+// showHarmButton returns the button that leads to the harm of an outlook. With a script, it plays the
 // way there.
-func showMeButton(u *Run, of *analysis.Account, id string) button {
+func showHarmButton(u *Run, of *analysis.Account, id string) button {
 	harm, ok := of.WayToHarm()
 	if !ok {
 		return button{}
 	}
-	if u.isLong() {
-		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + runKey(u, of)}}
+	if u.hasLongAddress() {
+		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountKey(u, of)}}
 	}
 	return button{id: id, label: "Show me", link: page.Link{Href: u.places.Href(harm)}, attributes: templ.Attributes{
 		"data-plays-from": fmt.Sprint(harm.Step - len(of.Outlook().Way)), "data-plays-to": fmt.Sprint(harm.Step),
 	}}
 }
 
-// runKey names an account of a page for its form: "" is the run shown, and "b" the second of two.
+// accountKey names an account of a page for its form: "" is the run shown, and "b" the second of two.
 // Any other is named by the role of its versions.
-func runKey(u *Run, of *analysis.Account) string {
+func accountKey(u *Run, of *analysis.Account) string {
 	switch {
 	case of == u.account:
 		return ""

@@ -79,7 +79,7 @@ func (u *Run) Page(link string, short page.ShortForm) *Page {
 	if p.Share.HasDraft = p.Challenge == nil; p.Share.HasDraft && len(p.Runs) == 1 {
 		p.Share.NoteAt = notesview.NoteQuery(addressForNote(u))
 	}
-	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.addressedTab()
+	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
 	return p
 }
 
@@ -89,14 +89,14 @@ func (p *Page) setHeadline(text string, v Verdict) {
 	p.Tone, p.Announcement = v.Tone, p.Headline.announcement(p.Run, p.position)
 }
 
-// reloadsItself reports whether a browser without scripts comes back for the searches that the page owes.
+// needsMetaRefresh reports whether a browser without scripts comes back for the searches that the page owes.
 // It does not if that would take away a notice, or the details that somebody has asked for.
-func (p *Page) reloadsItself() bool {
-	return p.isPending() && !p.Run.isLong() && len(p.Notices)+len(p.passing) == 0 && p.StepURL == ""
+func (p *Page) needsMetaRefresh() bool {
+	return p.hasPendingSearch() && !p.Run.hasLongAddress() && len(p.Notices)+len(p.passing) == 0 && p.StepURL == ""
 }
 
-// isPending reports whether a search would add to the page.
-func (p *Page) isPending() bool {
+// hasPendingSearch reports whether a search would add to the page.
+func (p *Page) hasPendingSearch() bool {
 	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(u *Run) bool { return u.account.IsPending() })
 }
 
@@ -129,7 +129,7 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	if p.Query != nil && p.Query.Again != "" {
 		a["data-again"], a["data-asks-at"] = "300", p.Query.Again
 	}
-	if p.isPending() {
+	if p.hasPendingSearch() {
 		a["data-pending"] = true
 	}
 	if tail := p.Timeline.last - p.Timeline.own; tail > 0 {
@@ -141,8 +141,8 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	return a
 }
 
-// lengthClass returns the class that fits so many characters into a box of a fixed height.
-func lengthClass(characters int) string {
+// textLengthClass returns the class that fits so many characters into a box of a fixed height.
+func textLengthClass(characters int) string {
 	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
 }
 

@@ -20,11 +20,11 @@ func (p *Page) buildFile() {
 	u, s := p.Run, p.Run.addr.Scenario
 	u.isAskable = !u.addr.Compares()
 	p.position = newPosition(u)
-	p.buildFileFrame(s.Switches) // its other settings stand above the stage
+	p.buildFileBar(s.Switches) // its other settings stand above the stage
 	p.Query, p.Next = newQuery(u), newNextEvents(u, describeEvent)
 
 	drawn, o := stageWithControls(u)
-	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return sinceLink(u.addr.Step, n) }
+	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return lastChangeLink(u.addr.Step, n) }
 	if s.Origin == engine.OriginGraph {
 		addEventButtons(u, p.Next, &drawn, &o)
 		p.buildGraph()
@@ -46,7 +46,7 @@ func (p *Page) buildRecording() {
 	}
 	switch first := u.firstViolationStep(); {
 	case u.addr.Compares():
-		p.Headline.addButton("main-button", "Compare both versions", u.lookLink(""))
+		p.Headline.addButton("main-button", "Compare both versions", u.pairViewLink(""))
 	case first > u.addr.Step:
 		p.Headline.addButton("main-button", "Watch it fail", page.Link{Href: u.places.Href(u.addr.At(first)) + places.WatchFragment})
 	}
@@ -84,8 +84,8 @@ func (p *Page) fileStepsTab() tab {
 	})
 }
 
-// buildFileFrame fills the heading and the bar for one or two runs of a file.
-func (p *Page) buildFileFrame(settings []engine.Switch) {
+// buildFileBar fills the heading and the bar for one or two runs of a file.
+func (p *Page) buildFileBar(settings []engine.Switch) {
 	p.Heading = p.Run.addr.Scenario.Issue
 	p.Bar, p.Tabs.open = newBar(p.Runs, p.position, page.Report{Title: p.Heading}, settings), "steps"
 }

@@ -11,22 +11,22 @@ func (p *Page) buildModel() {
 	u.isAskable = !u.addr.Compares()
 	u.loadAccount()
 	p.position = newPosition(u)
-	p.buildModelFrame()
+	p.buildModelBar()
 	p.setHeadline(outcomeHeadline(u), p.narrator.outcomeVerdict())
-	p.Headline.Endings, p.Why = p.narrator.modelEndings(), p.narrator.answerWhy("")
-	p.Headline.ways, p.Headline.outlook = onwardButtons(u, p.position), newOutlookLine(u)
+	p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
+	p.Headline.ways, p.Headline.outlook = suggestedButtons(u, p.position), newOutlookLine(u)
 	p.Query, p.Next = newQuery(u), newNextEvents(u, describeEvent)
 
 	drawn, o := stageWithControls(u)
 	addEventButtons(u, p.Next, &drawn, &o)
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 	p.Tabs.add(p.whyTab(), p.valuesTab(), p.stepsTab(func(s *Steps) {
-		s.branches, s.effects, s.edits = newBranchList(u), newEffects(u), stepEdits(u)
+		s.branches, s.effects, s.edits = newBranchList(u), newEffects(u), stepEditOptions(u)
 	}), p.logTab())
 }
 
-// buildModelFrame fills the heading and the bar for one or two runs of a model.
-func (p *Page) buildModelFrame() {
+// buildModelBar fills the heading and the bar for one or two runs of a model.
+func (p *Page) buildModelBar() {
 	u := p.position.run
 	s := u.addr.Scenario
 	here := map[page.Section]string{page.SectionStep: "#board"}
@@ -34,7 +34,7 @@ func (p *Page) buildModelFrame() {
 		here[page.SectionWalk] = walkthroughURL(u)
 	}
 	leading := []page.Section{page.SectionCheck, page.SectionReport}
-	if u.addr.Left.Name == "" && u.addr.Query() != "" && !u.isLong() { // who comes from a chapter returns to its state
+	if u.addr.Left.Name == "" && u.addr.Query() != "" && !u.hasLongAddress() { // who comes from a chapter returns to its state
 		leading = append(leading, page.SectionWalk)
 	}
 	report := places.Report(u.places, u.setup, page.SectionStep, here).Leaving(page.Return{Href: u.places.Href(u.addr), Query: u.addr.Query()}, leading...)

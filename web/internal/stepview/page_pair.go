@@ -21,18 +21,18 @@ func (p *Page) buildPair() {
 	b.searches, b.source = a.searches, a.source
 	a.caption, b.caption = setupCaptions(a.setup, b.setup)
 	p.Runs = []*Run{a, b}
-	first := runPair{a, b}.differingNode()
+	first := runPair{a, b}.firstDifferingNode()
 
 	if s.FromFile() {
 		p.position, p.Stage.legend = newPosition(a, b), stage.TreeLegend(false)
-		p.buildFileFrame(s.Choosable())
+		p.buildFileBar(s.Choosable())
 		p.setHeadline(fileHeadline(a), runPair{a, b}.firstDifferenceVerdict())
 	} else {
 		p.buildModelPair()
 	}
 	two := runPair{p.Runs[0], p.Runs[1]}
 	p.Next = two.nextEvents()
-	p.Stage.sides = []stageSide{two.stageSideOf(0, p.Next, first), two.stageSideOf(1, p.Next, first)}
+	p.Stage.sides = []stageSide{two.newStageSide(0, p.Next, first), two.newStageSide(1, p.Next, first)}
 	if !s.FromFile() {
 		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
 	}
@@ -56,19 +56,19 @@ func (p *Page) buildModelPair() {
 	}
 	p.position = newPosition(p.Runs...)
 	if at.Tail > 0 {
-		p.Runs = []*Run{p.Runs[0].afterTailSteps(at.Tail), p.Runs[1].afterTailSteps(at.Tail)}
+		p.Runs = []*Run{p.Runs[0].advanceIntoTail(at.Tail), p.Runs[1].advanceIntoTail(at.Tail)}
 		p.Run = p.Runs[0]
 	}
-	p.buildModelFrame()
+	p.buildModelBar()
 	two := runPair{p.Runs[0], p.Runs[1]}
 	text, v := two.headlineAndVerdict(p.position)
 	p.setHeadline(text, v)
-	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.answerWhy("")
+	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.newWhyAnswer("")
 }
 
-// stageSideOf returns the stage of run i, on which the differences are marked. Where its nodes
+// newStageSide returns the stage of run i, on which the differences are marked. Where its nodes
 // stand under each other, first is on top.
-func (two runPair) stageSideOf(i int, next []Event, first string) stageSide {
+func (two runPair) newStageSide(i int, next []Event, first string) stageSide {
 	runs := []*Run{two.a, two.b}
 	u := runs[i]
 	drawn, o := stageWithControls(u)
@@ -81,8 +81,8 @@ func (two runPair) stageSideOf(i int, next []Event, first string) stageSide {
 	if u.addr.Scenario.FromFile() {
 		filterVariables(u, &drawn)
 	}
-	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(u.caption), link: u.lookLink(singleRunLooks[i])}}
-	side.tone, side.status = sideStatus(u)
+	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(u.caption), link: u.pairViewLink(singleRunLooks[i])}}
+	side.tone, side.status = runStatusLabel(u)
 	return side
 }
 
@@ -97,13 +97,13 @@ func setupCaptions(a, b engine.Setup) (first, second string) {
 	case len(apart) == 0:
 		return first + " (first)", second + " (second)"
 	default:
-		return describeByChoice(a, apart[0].Key), describeByChoice(b, apart[0].Key)
+		return captionFromChoice(a, apart[0].Key), captionFromChoice(b, apart[0].Key)
 	}
 }
 
-// describeByChoice returns a caption for a setup from one of its choices: "with “wait for the
+// captionFromChoice returns a caption for a setup from one of its choices: "with “wait for the
 // flush” on om1".
-func describeByChoice(setup engine.Setup, key string) string {
+func captionFromChoice(setup engine.Setup, key string) string {
 	s := setup.Scenario()
 	sw := s.Choosable()[slices.IndexFunc(s.Choosable(), func(sw engine.Switch) bool { return sw.Key == key })]
 	words := "with “" + setupwords.Chosen(setup, sw).Title + "”"
@@ -119,8 +119,8 @@ func describeByChoice(setup engine.Setup, key string) string {
 // A runPair is the two runs of a side-by-side page.
 type runPair struct{ a, b *Run }
 
-// differingNode returns the component in which the runs differ first. It is the same at every step.
-func (two runPair) differingNode() string {
+// firstDifferingNode returns the component in which the runs differ first. It is the same at every step.
+func (two runPair) firstDifferingNode() string {
 	d, ok := two.firstDifference()
 	if component, _, _ := strings.Cut(d.Key, "/"); !ok || component != "" || d.Step == 0 {
 		return component
@@ -178,8 +178,8 @@ func eventsOfOneRun(u *Run, can []engine.Choice, others int) []Event {
 	return all
 }
 
-// sideStatus returns the tone and the status of a run, for the head of its side.
-func sideStatus(u *Run) (fix.Tone, string) {
+// runStatusLabel returns the tone and the status of a run, for the head of its side.
+func runStatusLabel(u *Run) (fix.Tone, string) {
 	if u.forecast == nil {
 		if n := u.firstViolationStep(); n >= 0 {
 			return fix.Bad, fmt.Sprintf("breaks a rule at step %d", n)
@@ -194,7 +194,7 @@ func sideStatus(u *Run) (fix.Tone, string) {
 	switch {
 	case words != "":
 	case n == f.Marks.Acts:
-		words = "here " + versionSubject(u.setup) + " acts"
+		words = "here " + versionNounPhrase(u.setup) + " acts"
 	case f.Marks.Agree >= 0 && n >= f.Marks.Agree:
 		words = "the replicas agree again"
 	case f.Sign(n) == analysis.Good:

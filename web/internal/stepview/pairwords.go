@@ -17,7 +17,7 @@ func (two runPair) headlineAndVerdict(at position) (headline string, v Verdict) 
 	case at.step == at.last && at.step > 0 && two.a.setup != two.b.setup:
 		return two.outcomesText(), newVerdict("", two.differenceText())
 	case at.step > at.own:
-		return two.outcomesText(), newVerdict("", tailSentence(two.a)+" "+tailSentence(two.b))
+		return two.outcomesText(), newVerdict("", describeTailStep(two.a)+" "+describeTailStep(two.b))
 	}
 	v = two.firstDifferenceVerdict()
 	if v.Step >= 0 && v.Step < at.step { // its values are no longer those on the stage
@@ -93,8 +93,8 @@ func (two runPair) mainDifferingCell() string {
 	return first
 }
 
-// tailSentence returns what one of two runs does in a step of its tail.
-func tailSentence(u *Run) string {
+// describeTailStep returns what one of two runs does in a step of its tail.
+func describeTailStep(u *Run) string {
 	if u.from == u.addr.Step {
 		return sentences.Capitalize(u.caption) + ", " + sentences.Uncapitalize(u.forecast.StopLine()) + "."
 	}

@@ -22,7 +22,7 @@ func newPatchSwitch(u *Run, component string) (patchSwitch, bool) {
 		if p.IsOn {
 			to = p.Switch.Choices[0].Key
 		}
-		return patchSwitch{p.IsOn, u.movePrefix() + "v." + p.Switch.Key + "." + to}, true
+		return patchSwitch{p.IsOn, u.commandPrefix() + "v." + p.Switch.Key + "." + to}, true
 	}
 	return patchSwitch{}, false
 }
@@ -32,7 +32,7 @@ func newPatchSwitch(u *Run, component string) (patchSwitch, bool) {
 func missingPatchSentence(u *Run) string {
 	var names []string
 	if u.trace.Len() <= maxVariantEvents {
-		u.tryPart(func() { names = u.account.MissingPatches() })
+		u.tryModelCall(func() { names = u.account.MissingPatches() })
 	}
 	for i, component := range names {
 		names[i] = u.addr.Scenario.TitleOf(component)

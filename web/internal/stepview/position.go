@@ -19,7 +19,7 @@ func newPosition(runs ...*Run) position {
 	t := position{run: u, step: u.addr.Step + u.addr.Tail, own: u.trace.Len(), last: u.trace.Len()}
 	for _, r := range runs {
 		if r.showsTail() {
-			t.last = max(t.last, lastStep(r.forecast))
+			t.last = max(t.last, lastTailStep(r.forecast))
 		}
 	}
 	return t
@@ -59,6 +59,6 @@ type stepControl struct {
 	isButton bool // it is a button of the form, even when it leads nowhere
 }
 
-func (t position) controlTo(n int) stepControl {
-	return stepControl{t.linkIfReachable(n), t.run.isLong()}
+func (t position) stepControlFor(n int) stepControl {
+	return stepControl{t.linkIfReachable(n), t.run.hasLongAddress()}
 }

@@ -291,7 +291,7 @@ func queryForm(a *Query) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = queryFrom(a).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = askFromStepButton(a).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -399,8 +399,8 @@ func queryForm(a *Query) templ.Component {
 	})
 }
 
-// queryFrom asks what can happen from the step shown on.
-func queryFrom(a *Query) templ.Component {
+// askFromStepButton asks what can happen from the step shown on.
+func askFromStepButton(a *Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -48,8 +48,8 @@ type Run struct {
 	before, after           engine.View
 	beforeCells, afterCells cellIndex
 	drawn                   *stage.Stage        // see Stage
-	bands                   map[int]*stage.Band // see bandTo
-	outlined                *runOutline         // see outline
+	bands                   map[int]*stage.Band // see timelineBandUpTo
+	outlined                *stepIndex          // see stepIndex
 
 	// By the kind of page:
 	searches   searchResults      // what they have found
@@ -126,9 +126,9 @@ func (u *Run) Digest() string { return u.addr.DigestOf(u.firstRunView()) }
 // Stamped returns the address of the state with the model's revision and the digest.
 func (u *Run) Stamped() address.Address { return u.addr.At(u.addr.Step).Stamped(u.Digest()) }
 
-// tryPart calls do, which fills a part of the page. If the model fails there, it reports the
+// tryModelCall calls do, which fills a part of the page. If the model fails there, it reports the
 // failure and returns false, and the rest of the page stays intact.
-func (u *Run) tryPart(do func()) (ok bool) {
+func (u *Run) tryModelCall(do func()) (ok bool) {
 	f := engine.Contain(do)
 	if f != nil {
 		u.onFailure(f.In(u.addr.Scenario.ID))
@@ -136,16 +136,16 @@ func (u *Run) tryPart(do func()) (ok bool) {
 	return f == nil
 }
 
-// isLong reports whether the address is too long to repeat in every link. That of a recorded run
+// hasLongAddress reports whether the address is too long to repeat in every link. That of a recorded run
 // never is, since it has only the file and the step.
-func (u *Run) isLong() bool {
+func (u *Run) hasLongAddress() bool {
 	return u.addr.Scenario.Origin.CanBranch() && len(u.addr.Schedule) > maxLinkedEvents
 }
 
 // link returns a link to an address. In a long run it is a button of the page's form with the given
 // value.
 func (u *Run) link(a address.Address, button string) page.Link {
-	if u.isLong() {
+	if u.hasLongAddress() {
 		return page.Link{Go: button}
 	}
 	return page.Link{Href: u.places.Href(a)}
@@ -162,17 +162,17 @@ func (u *Run) presetButton(label, preset string) button {
 	return button{}
 }
 
-// movePrefix returns the prefix of the form values that act on this run: "w." for the second run,
+// commandPrefix returns the prefix of the form values that act on this run: "w." for the second run,
 // and "" otherwise.
-func (u *Run) movePrefix() string {
+func (u *Run) commandPrefix() string {
 	if u.second {
 		return "w."
 	}
 	return ""
 }
 
-// lookLink returns the link to another way of showing the two runs of the address.
-func (u *Run) lookLink(run string) page.Link {
+// pairViewLink returns the link to another way of showing the two runs of the address.
+func (u *Run) pairViewLink(run string) page.Link {
 	l := u.addr.Look
 	l.Run = run
 	return u.link(u.addr.Looking(l), "x."+run)

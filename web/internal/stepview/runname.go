@@ -13,7 +13,7 @@ import (
 // runName returns what the bar calls the run: that of the report, another preset, or the reader's.
 // The title of a preset says how it ends, which other versions or settings may change.
 func runName(u *Run) string {
-	preset, ok := followedPreset(u)
+	preset, ok := matchingPreset(u)
 	if !ok {
 		return "Your run"
 	}
@@ -29,9 +29,9 @@ func runName(u *Run) string {
 	}
 }
 
-// followedPreset returns the preset that the run follows, with any versions. Fair events after its end do
+// matchingPreset returns the preset that the run follows, with any versions. Fair events after its end do
 // not make it another run.
-func followedPreset(u *Run) (found engine.Preset, ok bool) {
+func matchingPreset(u *Run) (found engine.Preset, ok bool) {
 	longest := 0
 	for _, preset := range u.addr.Scenario.Presets {
 		if preset.Name == u.addr.Preset {
@@ -44,14 +44,14 @@ func followedPreset(u *Run) (found engine.Preset, ok bool) {
 		if n < longest || n == longest && at.Setup != u.setup || n == 0 || n > len(u.addr.Schedule) || !slices.Equal(at.Schedule, u.addr.Schedule[:n]) {
 			continue
 		}
-		if fix.Settings(at.Setup, u.setup) == "" && isFairAfter(u, n) && (n > longest || !found.IsReport()) {
+		if fix.Settings(at.Setup, u.setup) == "" && onlyFairEventsAfter(u, n) && (n > longest || !found.IsReport()) {
 			found, longest = preset, n
 		}
 	}
 	return found, longest > 0
 }
 
-func isFairAfter(u *Run, step int) bool {
+func onlyFairEventsAfter(u *Run, step int) bool {
 	for n := step + 1; n <= u.trace.Len(); n++ {
 		if !u.trace.Event(n).Fair {
 			return false

@@ -44,7 +44,7 @@ func newSettingsPanel(u *Run, switches []engine.Switch) settingsPanel {
 }
 
 func newSetting(u *Run, sw engine.Switch) setting {
-	s := setting{key: sw.Key, title: settingTitle(u, sw), isChanged: isNonDefault(u, sw), absence: setupwords.Spell(u.addr.Scenario, absenceReason(u, sw))}
+	s := setting{key: sw.Key, title: settingTitle(u, sw), isChanged: isNonDefault(u, sw), absence: setupwords.Spell(u.addr.Scenario, disabledReason(u, sw))}
 	for _, o := range sw.Choices {
 		s.choices = append(s.choices, settingChoice{o.Key, o.Title, choiceExplanation(sw, o), u.setup.Is(sw.Key, o.Key)})
 	}

@@ -17,7 +17,7 @@ import (
 func (u *Run) Share(link string, short page.ShortForm) page.Share {
 	s := page.Share{Link: link, Digest: u.after.Digest(), Short: short, OfFile: u.addr.Scenario.FromFile(), Save: u.places.Path("/s/" + u.addr.Scenario.ID + "/export")}
 	if !s.OfFile {
-		s.Command = stepCommand(u)
+		s.Command = terminalCommand(u)
 	}
 	for _, e := range export.Formats() {
 		if e.Name != "repro" || !s.OfFile { // a file names no code to test
@@ -27,8 +27,8 @@ func (u *Run) Share(link string, short page.ShortForm) page.Share {
 	return s
 }
 
-// stepCommand returns the command line that prints the state in a terminal.
-func stepCommand(u *Run) string {
+// terminalCommand returns the command line that prints the state in a terminal.
+func terminalCommand(u *Run) string {
 	words := []string{u.places.Executable, "step", u.addr.Scenario.ID}
 	events := u.addr.Schedule[:u.addr.Step]
 	preset, _ := u.places.Preset(u.addr.Scenario, u.addr.Preset)

@@ -36,14 +36,14 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle st
 	for _, kind := range kinds {
 		slot := plannedSlot{idle: kind.Idle, oneAtATime: kind.OneAtATime}
 		for _, action := range kind.Actions {
-			slot.events = append(slot.events, takeEvents(&rest, func(e engine.EventInfo) bool { return e.Action == action })...)
+			slot.events = append(slot.events, extractEvents(&rest, func(e engine.EventInfo) bool { return e.Action == action })...)
 		}
 		if len(slot.events) > 0 {
 			slot.idle = cmp.Or(slot.idle, hyphensToSpaces(slot.events[0].Action))
 			plan.slots = append(plan.slots, slot)
 		}
 	}
-	plan.hasFaults = len(takeEvents(&rest, func(e engine.EventInfo) bool { return e.Sign == engine.Fault })) > 0
+	plan.hasFaults = len(extractEvents(&rest, func(e engine.EventInfo) bool { return e.Sign == engine.Fault })) > 0
 	for _, same := range groupBy(rest, func(e engine.EventInfo) string { return e.Action }) {
 		plan.slots = append(plan.slots, plannedSlot{events: same, idle: hyphensToSpaces(same[0].Action)})
 	}
@@ -54,17 +54,17 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle st
 		}
 		plan.slots = append(plan.slots[:maxSlots-1], last)
 	}
-	if apart := plan.withEventsApart(nodeTitle); apart.size() <= max(fewSlots, plan.size()) {
+	if apart := plan.withSlotPerEvent(nodeTitle); apart.size() <= max(fewSlots, plan.size()) {
 		return apart
 	}
 	return plan
 }
 
-// withEventsApart returns a plan in which no slot folds an event.
-func (p slotPlan) withEventsApart(nodeTitle string) slotPlan {
+// withSlotPerEvent returns a plan in which no slot folds an event.
+func (p slotPlan) withSlotPerEvent(nodeTitle string) slotPlan {
 	apart := slotPlan{hasFaults: p.hasFaults}
 	for _, slot := range p.slots {
-		if !slot.mayFold() {
+		if !slot.mayOverflow() {
 			apart.slots = append(apart.slots, slot)
 			continue
 		}
@@ -75,23 +75,23 @@ func (p slotPlan) withEventsApart(nodeTitle string) slotPlan {
 	return apart
 }
 
-func (s plannedSlot) mayFold() bool { return len(s.events) > 1 && !s.oneAtATime }
+func (s plannedSlot) mayOverflow() bool { return len(s.events) > 1 && !s.oneAtATime }
 
-// mayFold reports whether an event that can happen may lack a slot.
-func (p slotPlan) mayFold() bool {
-	return p.hasFaults || slices.ContainsFunc(p.slots, plannedSlot.mayFold)
+// mayOverflow reports whether an event that can happen may lack a slot.
+func (p slotPlan) mayOverflow() bool {
+	return p.hasFaults || slices.ContainsFunc(p.slots, plannedSlot.mayOverflow)
 }
 
 // size returns the number of slots, with the spare one.
 func (p slotPlan) size() int {
-	if p.mayFold() {
+	if p.mayOverflow() {
 		return len(p.slots) + 1
 	}
 	return len(p.slots)
 }
 
-// takeEvents removes the events that match from a list, and returns them.
-func takeEvents(all *[]engine.EventInfo, matches func(engine.EventInfo) bool) (taken []engine.EventInfo) {
+// extractEvents removes the events that match from a list, and returns them.
+func extractEvents(all *[]engine.EventInfo, matches func(engine.EventInfo) bool) (taken []engine.EventInfo) {
 	*all = slices.DeleteFunc(*all, func(e engine.EventInfo) bool {
 		if !matches(e) {
 			return false

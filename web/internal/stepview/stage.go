@@ -42,7 +42,7 @@ func (u *Run) Stage() *stage.Stage {
 
 // stageWithControls returns a copy of the stage that a builder may change, and its options.
 func stageWithControls(u *Run) (stage.Stage, stage.Options) {
-	o := stage.Options{ID: strings.ReplaceAll(u.movePrefix(), ".", "-")}
+	o := stage.Options{ID: strings.ReplaceAll(u.commandPrefix(), ".", "-")}
 	o.Head = func(n scene.Node) templ.Component { return newVersionControls(u, n.Key).render() }
 	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(u, item) }
 	if u.addr.Look.Key != "" {
@@ -71,7 +71,7 @@ func itemConditionAttributes(u *Run, item scene.Item) templ.Attributes {
 func (p *Page) legend(drawn stage.Signs) templ.Component {
 	signs := drawn
 	for _, u := range p.Runs {
-		signs |= u.bandTo(p.position.last).Signs()
+		signs |= u.timelineBandUpTo(p.position.last).Signs()
 	}
 	if slices.ContainsFunc(p.Next, func(e Event) bool { return e.Breaks != "" }) {
 		signs |= stage.SignBreaking
@@ -82,5 +82,5 @@ func (p *Page) legend(drawn stage.Signs) templ.Component {
 	if len(labels) == 0 {
 		return signs.Legend()
 	}
-	return templ.Join(signs.Legend(), labelLegend(labels))
+	return templ.Join(signs.Legend(), eventLabelLegend(labels))
 }

@@ -26,11 +26,11 @@ type Steps struct {
 
 func newSteps(runs []*Run, at position) Steps {
 	u, sc := runs[0], runs[0].addr.Scenario
-	s := Steps{start: at.controlTo(0), end: at.controlTo(at.last)}
+	s := Steps{start: at.stepControlFor(0), end: at.stepControlFor(at.last)}
 	if ahead := u.trace.Len() - u.addr.Step; ahead > 0 && !u.hidesAhead && sc.Origin.CanBranch() {
 		s.forget = button{label: "Forget " + sentences.Count(ahead, "step", "steps") + " ahead", link: u.link(u.addr.Dropped(), "drop")}
 	}
-	if !u.isLong() || u.addr.Look.Diagram { // drawing walks through the whole run, at every step
+	if !u.hasLongAddress() || u.addr.Look.Diagram { // drawing walks through the whole run, at every step
 		s.diagram = newDiagram(u)
 	}
 	for _, r := range runs {
@@ -47,7 +47,7 @@ func newSteps(runs []*Run, at position) Steps {
 // skippedStepsSentence returns a sentence that lists the steps whose event did not happen, or "".
 func skippedStepsSentence(u *Run) string {
 	const most = 10
-	if len(u.outline().missed) == 0 {
+	if len(u.stepIndex().missed) == 0 {
 		return ""
 	}
 	steps := skippedSteps(u.trace)

@@ -136,7 +136,7 @@ func stepsTab(s Steps) templ.Component {
 			}
 		}
 		if s.branches != nil {
-			templ_7745c5c3_Err = branches(s.branches).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = branchListView(s.branches).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -173,7 +173,7 @@ func stepsTab(s Steps) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = specification(*s.action).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = actionSource(*s.action).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -414,7 +414,7 @@ func effectsView(e *effects) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = specification(e.source).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = actionSource(e.source).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -454,8 +454,8 @@ func effectsView(e *effects) templ.Component {
 	})
 }
 
-// specification is the text of a step's action, if the specification was opened with the file.
-func specification(source string) templ.Component {
+// actionSource is the text of a step's action, if the specification was opened with the file.
+func actionSource(source string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -52,8 +52,8 @@ func (p *Page) stepsTab(complete func(*Steps)) tab {
 	}}
 }
 
-// addressedTab returns the ID of the tab that the address is about, or else the page's default.
-func (p *Page) addressedTab() string {
+// initialTab returns the ID of the tab that the address is about, or else the page's default.
+func (p *Page) initialTab() string {
 	switch look := p.Run.addr.Look; {
 	case look.Diagram:
 		return "steps"

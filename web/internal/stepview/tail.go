@@ -20,14 +20,14 @@ func annotateStage(u *Run) {
 		u.Stage().Judge(u.forecast.At(u.addr.Step))
 		return
 	}
-	u.tryPart(func() { stage.NewAnnotator(u.account).Annotate(u.Stage(), u.addr.Step) })
+	u.tryModelCall(func() { stage.NewAnnotator(u.account).Annotate(u.Stage(), u.addr.Step) })
 }
 
-// lastStep returns the last step of the tail, as far as an address can hold it.
-func lastStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.MaxEvents) }
+// lastTailStep returns the last step of the tail, as far as an address can hold it.
+func lastTailStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.MaxEvents) }
 
-// afterTailSteps returns one of two runs after n steps of its own tail, or at the end of that.
-func (u *Run) afterTailSteps(n int) *Run {
+// advanceIntoTail returns one of two runs after n steps of its own tail, or at the end of that.
+func (u *Run) advanceIntoTail(n int) *Run {
 	r := newRun(u.places, u.replays, u.forecast.StepInto(u.addr, u.addr.Step+n), u.second, u.onFailure)
 	r.searches, r.caption, r.source, r.account, r.forecast = u.searches, u.caption, u.source, u.account, u.forecast
 	if r.addr.Step < u.addr.Step+n {

@@ -44,17 +44,17 @@ type bandRow struct {
 
 func newTimeline(at position, runs []*Run) Timeline {
 	u := runs[0]
-	band := u.bandTo(at.last)
-	t := Timeline{step: at.step, own: at.own, last: at.last, back: at.controlTo(at.step - 1), next: at.controlTo(at.step + 1),
+	band := u.timelineBandUpTo(at.last)
+	t := Timeline{step: at.step, own: at.own, last: at.last, back: at.stepControlFor(at.step - 1), next: at.stepControlFor(at.step + 1),
 		marks: newLandmarks(at, runs, band), x: band.X(at.step), tailX: band.X(at.own), lastX: band.X(at.last)}
 	if !u.hidesAhead {
 		t.player = &player{nextBreakingStep(u), pauseSteps(t.marks), changedCellKeys(u)}
 	}
 	for _, key := range timelineLanes(runs) { // of two runs, the second is the one that has more to do
-		t.lanes = append(t.lanes, lane{u.addr.Scenario.TitleOf(key), dotPaths(runs[len(runs)-1], key, at.last)})
+		t.lanes = append(t.lanes, lane{u.addr.Scenario.TitleOf(key), laneDotPaths(runs[len(runs)-1], key, at.last)})
 	}
 	for _, r := range runs {
-		t.bands = append(t.bands, bandRow{cmp.Or(r.caption, band.Label()), r.bandTo(at.last)})
+		t.bands = append(t.bands, bandRow{cmp.Or(r.caption, band.Label()), r.timelineBandUpTo(at.last)})
 	}
 	return t
 }
@@ -66,7 +66,7 @@ func activeComponents(u *Run) []string {
 	for _, e := range u.machine.Events() {
 		has[e.Component] = has[e.Component] || e.Absent == ""
 	}
-	for actor := range u.outline().stepsOf {
+	for actor := range u.stepIndex().stepsOf {
 		has[actor] = true
 	}
 	var lanes []string
@@ -81,18 +81,18 @@ func activeComponents(u *Run) []string {
 // maxLanes is the number of lines of dots and bands that the timeline has room for.
 const maxLanes = 5
 
-// band returns the band of the run and of its tail.
-func (u *Run) band() *stage.Band {
+// timelineBand returns the band of the run and of its tail.
+func (u *Run) timelineBand() *stage.Band {
 	if u.forecast == nil {
-		return u.outline().band
+		return u.stepIndex().band
 	}
-	return u.bandTo(lastStep(u.forecast))
+	return u.timelineBandUpTo(lastTailStep(u.forecast))
 }
 
-// bandTo returns the band of a timeline that ends at a step.
-func (u *Run) bandTo(last int) *stage.Band {
+// timelineBandUpTo returns the band of a timeline that ends at a step.
+func (u *Run) timelineBandUpTo(last int) *stage.Band {
 	if u.forecast == nil {
-		return u.outline().band
+		return u.stepIndex().band
 	}
 	if u.bands[last] == nil {
 		b := stage.NewOutcomeBand(u.forecast, last)
@@ -115,8 +115,8 @@ func timelineLanes(runs []*Run) []string {
 // dotKinds are the ways in which the small drawing of a run has a step. Later ones lie over the others.
 var dotKinds = []string{"done", "ahead", "missed", "bad", "now", "now bad"}
 
-// runOutline is what the page needs of all steps. A long run is walked through only once for it.
-type runOutline struct {
+// stepIndex is what the page needs of all steps. A long run is walked through only once for it.
+type stepIndex struct {
 	band     *stage.Band      // of an opened file
 	stepsOf  map[string][]int // by the component that acts, in ascending order
 	steps    int
@@ -124,17 +124,17 @@ type runOutline struct {
 	breaking []int // the steps that break a rule
 }
 
-// outline returns the summary of all steps, which is cached.
-func (u *Run) outline() *runOutline {
+// stepIndex returns the summary of all steps, which is cached.
+func (u *Run) stepIndex() *stepIndex {
 	if u.outlined == nil {
-		u.outlined = replays.Summary(u.replays, u.setup, u.addr.Schedule, func() *runOutline { return newOutline(u) })
+		u.outlined = replays.Summary(u.replays, u.setup, u.addr.Schedule, func() *stepIndex { return newStepIndex(u) })
 	}
 	return u.outlined
 }
 
-// newOutline walks through the run and its tail. Of a model, only harm counts as breaking.
-func newOutline(u *Run) *runOutline {
-	o, events, t := &runOutline{stepsOf: map[string][]int{}}, u.machine.Events(), u.trace
+// newStepIndex walks through the run and its tail. Of a model, only harm counts as breaking.
+func newStepIndex(u *Run) *stepIndex {
+	o, events, t := &stepIndex{stepsOf: map[string][]int{}}, u.machine.Events(), u.trace
 	if u.forecast == nil {
 		o.band = stage.NewBand(u.addr.Scenario, t)
 	} else if !u.hidesAhead {
@@ -155,10 +155,10 @@ func newOutline(u *Run) *runOutline {
 	return o
 }
 
-// dotPaths returns the steps of a component, or of all if it is empty, as one path for each kind.
-func dotPaths(u *Run, component string, end int) map[string][]byte {
+// laneDotPaths returns the steps of a component, or of all if it is empty, as one path for each kind.
+func laneDotPaths(u *Run, component string, end int) map[string][]byte {
 	const apart = 3 // units of the band; closer dots of one kind would look like one
-	o, band := u.outline(), u.bandTo(end)
+	o, band := u.stepIndex(), u.timelineBandUpTo(end)
 	paths, before := map[string][]byte{}, map[string]int{}
 	add := func(n int) {
 		if kind, x := dotKind(u, n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
@@ -174,7 +174,7 @@ func dotPaths(u *Run, component string, end int) map[string][]byte {
 	}
 	last := -1
 	for _, n := range steps {
-		if x := band.X(n) / apart; n <= end && (x != last || n == u.addr.Step || o.standsOut(n)) {
+		if x := band.X(n) / apart; n <= end && (x != last || n == u.addr.Step || o.isSkippedOrBreaking(n)) {
 			last = x
 			add(n)
 		}
@@ -182,8 +182,8 @@ func dotPaths(u *Run, component string, end int) map[string][]byte {
 	return paths
 }
 
-// standsOut reports whether a step did not happen or breaks a rule.
-func (o *runOutline) standsOut(n int) bool {
+// isSkippedOrBreaking reports whether a step did not happen or breaks a rule.
+func (o *stepIndex) isSkippedOrBreaking(n int) bool {
 	_, isMissed := slices.BinarySearch(o.missed, n)
 	_, isBreaking := slices.BinarySearch(o.breaking, n)
 	return isMissed || isBreaking
@@ -191,8 +191,8 @@ func (o *runOutline) standsOut(n int) bool {
 
 // dotKind returns the entry of dotKinds for step n.
 func dotKind(u *Run, n int) string {
-	_, isBreaking := slices.BinarySearch(u.outline().breaking, n)
-	_, isMissed := slices.BinarySearch(u.outline().missed, n)
+	_, isBreaking := slices.BinarySearch(u.stepIndex().breaking, n)
+	_, isMissed := slices.BinarySearch(u.stepIndex().missed, n)
 	switch {
 	case n == u.addr.Step && isBreaking:
 		return "now bad"
@@ -208,12 +208,12 @@ func dotKind(u *Run, n int) string {
 	return "done"
 }
 
-// bandPercent returns a position in the band as a share of its width.
-func bandPercent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }
+// timelinePercent returns a position in the band as a share of its width.
+func timelinePercent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }
 
 // nextBreakingStep returns the next step that breaks a rule; 0: none does.
 func nextBreakingStep(u *Run) int {
-	for _, n := range u.outline().breaking {
+	for _, n := range u.stepIndex().breaking {
 		if n > u.addr.Step {
 			return n
 		}

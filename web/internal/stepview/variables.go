@@ -62,10 +62,10 @@ func settingItems(key string, choices []engine.Option, current string) []menuIte
 	return all
 }
 
-// pinMove returns the value of the button that pins or unpins the variable.
-func (v variable) pinMove() string { return "pin." + strconv.Itoa(v.number) }
+// pinCommand returns the value of the button that pins or unpins the variable.
+func (v variable) pinCommand() string { return "pin." + strconv.Itoa(v.number) }
 
-func (v variable) hideMove() string {
+func (v variable) hideCommand() string {
 	if v.isHidden {
 		return "v." + v.HideKey + ".off"
 	}
@@ -97,8 +97,8 @@ func processChoices(u *Run) (all []engine.Option, current string) {
 	return u.addr.Scenario.Settings[i].Choices, u.setup.Get(processSetting)
 }
 
-// nameChoices returns the ways to name the steps, and the one in use. Most files have none.
-func nameChoices(u *Run) (all []engine.Option, current string) {
+// stepNameChoices returns the ways to name the steps, and the one in use. Most files have none.
+func stepNameChoices(u *Run) (all []engine.Option, current string) {
 	i := slices.IndexFunc(u.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.NamesSetting })
 	if i < 0 {
 		return nil, ""
@@ -118,11 +118,11 @@ func stepNamesLabel(choices []engine.Option, current string) string {
 	return "Named by " + o.Title
 }
 
-// applyVariableMove returns the address to which one of the following moves leads. ok is false for
+// applyVariableCommand returns the address to which one of the following moves leads. ok is false for
 // any other move.
 //
 //	pin.NUMBER (or unpin)  changed (only what has, or all again)  filter (its text is a field)
-func applyVariableMove(a address.Address, verb, value, filter string) (to address.Address, ok bool) {
+func applyVariableCommand(a address.Address, verb, value, filter string) (to address.Address, ok bool) {
 	look := a.Look
 	switch verb {
 	case "pin":
@@ -172,10 +172,10 @@ func filterPlaces(places []scene.Place, look address.Look, isPinned func(variabl
 		}
 		tree, isKept := *place.Tree, true
 		if look.OnlyChanged {
-			tree, isKept = keepChanged(tree)
+			tree, isKept = keepChangedFields(tree)
 		}
 		if isKept && len(words) > 0 && !containsAny(place.Title, words) {
-			tree, isKept = keepNamed(tree, words)
+			tree, isKept = keepMatchingMembers(tree, words)
 		}
 		if place.Tree, place.Essential = &tree, place.Essential || len(words) > 0; isKept {
 			rest = append(rest, place)
@@ -189,28 +189,28 @@ func containsAny(name string, words []string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(name, word) })
 }
 
-// keepChanged drops the fields of a record that have not changed. Other values stay whole, because
+// keepChangedFields drops the fields of a record that have not changed. Other values stay whole, because
 // a change of one member is read beside the others.
-func keepChanged(t scene.Tree) (scene.Tree, bool) {
+func keepChangedFields(t scene.Tree) (scene.Tree, bool) {
 	if t.Change == scene.ChangedInside && t.Layout == scene.Fields {
-		t.Members = keepMembers(t.Members, keepChanged)
+		t.Members = filterMembers(t.Members, keepChangedFields)
 	}
 	return t, t.Change != scene.Unchanged
 }
 
-// keepNamed keeps the paths to the members whose key has one of the words, and opens them.
-func keepNamed(t scene.Tree, words []string) (scene.Tree, bool) {
-	t.Members = keepMembers(t.Members, func(m scene.Tree) (scene.Tree, bool) {
+// keepMatchingMembers keeps the paths to the members whose key has one of the words, and opens them.
+func keepMatchingMembers(t scene.Tree, words []string) (scene.Tree, bool) {
+	t.Members = filterMembers(t.Members, func(m scene.Tree) (scene.Tree, bool) {
 		if containsAny(m.Key, words) {
 			return m, true
 		}
-		return keepNamed(m, words)
+		return keepMatchingMembers(m, words)
 	})
 	t.Open, t.Free = t.Folds, 0
 	return t, len(t.Members) > 0
 }
 
-func keepMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool)) []scene.Tree {
+func filterMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool)) []scene.Tree {
 	var kept []scene.Tree
 	for _, m := range members {
 		if m, ok := keep(m); ok {
@@ -221,8 +221,8 @@ func keepMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool))
 	return kept
 }
 
-// sinceClass returns the classes of a link to a step. One with four digits or more needs more room.
-func sinceClass(n int) string {
+// lastChangeClass returns the classes of a link to a step. One with four digits or more needs more room.
+func lastChangeClass(n int) string {
 	if n >= 1000 {
 		return "last distant"
 	}

@@ -33,7 +33,7 @@ func ruleVerdict(u *Run) Verdict {
 	if u.analysis.Status() == analysis.Unchecked {
 		return Verdict{Key: u.addr.Scenario.Title, More: uncheckedRun, Step: -1}
 	}
-	v, first := replicaVerdict(u), u.firstViolationStep()
+	v, first := agreementVerdict(u), u.firstViolationStep()
 	why, broken := u.analysis.ViolationAt(u.addr.Step)
 	switch {
 	case broken:
@@ -57,9 +57,9 @@ func ruleVerdict(u *Run) Verdict {
 	return v
 }
 
-// replicaVerdict returns whether the replicas agree, as the verdict on a step that breaks no rule.
-func replicaVerdict(u *Run) Verdict {
-	key, differ := u.band().Agreement(u.addr.Step, u.Stage().Scene.Outlook)
+// agreementVerdict returns whether the replicas agree, as the verdict on a step that breaks no rule.
+func agreementVerdict(u *Run) Verdict {
+	key, differ := u.timelineBand().Agreement(u.addr.Step, u.Stage().Scene.Outlook)
 	if differ {
 		return Verdict{Tone: fix.Warning, Mark: "≠", Key: key, Step: -1}
 	}

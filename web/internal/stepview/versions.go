@@ -22,7 +22,7 @@ type Version struct {
 
 func newVersion(u *Run, version whatif.Version, says string) Version {
 	return Version{Version: version, Says: says,
-		alone:  u.link(u.addr.With(u.second, version.Setup), u.movePrefix()+"all."+version.Key),
+		alone:  u.link(u.addr.With(u.second, version.Setup), u.commandPrefix()+"all."+version.Key),
 		beside: u.link(u.addr.Alone(u.second).Beside(version.Setup), "pair."+version.Key)}
 }
 
@@ -36,7 +36,7 @@ func (p *narrator) versionEndings() []Version {
 	for _, version := range whatif.Versions(p.run.setup) {
 		v := newVersion(p.run, version, sentences.Fails)
 		v.Rejected = version.Setup.Rejected()
-		p.run.tryPart(func() {
+		p.run.tryModelCall(func() {
 			e := p.run.account.Under(v.Setup).RunEnding()
 			v.Tone, v.Says = signTones[e.Sign], e.Text+"."
 		})

@@ -97,8 +97,8 @@ func NewWhatElse(u *Run, property string) WhatElse {
 	return w
 }
 
-// neededSummary returns a sentence that counts the events which the violation needs.
-func (w WhatElse) neededSummary() string {
+// neededEventsSummary returns a sentence that counts the events which the violation needs.
+func (w WhatElse) neededEventsSummary() string {
 	needed := 0
 	for _, c := range w.omissions {
 		if !c.breaks {
@@ -117,8 +117,8 @@ func (w WhatElse) neededSummary() string {
 // maxListedMoves is how many changes of the order are listed.
 const maxListedMoves = 8
 
-// moveSummary returns sentences on what the list of moves leaves open.
-func (c Preventions) moveSummary() []string {
+// moveSearchSummary returns sentences on what the list of moves leaves open.
+func (c Preventions) moveSearchSummary() []string {
 	if c.Long > 0 {
 		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", c.Long)}
 	}
@@ -139,8 +139,8 @@ func (c Preventions) moveSummary() []string {
 	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, c.Still))
 }
 
-// describeMove returns which event was moved, and how far.
-func describeMove(m compare.Move) string {
+// describeMovedEvent returns which event was moved, and how far.
+func describeMovedEvent(m compare.Move) string {
 	way := "later"
 	if m.To < m.From {
 		way = "earlier"
@@ -168,8 +168,8 @@ type prevention struct {
 	beside         string // to both runs side by side; empty: their events differ
 }
 
-// versionPreventions returns the versions on one component that keep the rule.
-func (w WhatElse) versionPreventions() []prevention {
+// preventingVersions returns the versions on one component that keep the rule.
+func (w WhatElse) preventingVersions() []prevention {
 	u := w.run
 	var all []prevention
 	for _, g := range w.Preventions.Versions {
@@ -179,13 +179,13 @@ func (w WhatElse) versionPreventions() []prevention {
 	return all
 }
 
-// movePreventions returns the first of the moves that keep the rule.
-func (w WhatElse) movePreventions() []prevention {
+// preventingMoves returns the first of the moves that keep the rule.
+func (w WhatElse) preventingMoves() []prevention {
 	u, moves := w.run, w.Preventions.Moves
 	var all []prevention
 	for _, m := range moves[:min(maxListedMoves, len(moves))] {
 		outcome := u.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describeChangedRun(m.Lost, m.Breaks))
-		all = append(all, prevention{label: describeMove(m), outcome: outcome, href: u.places.Href(u.addr.Onto(m.Schedule, m.To))})
+		all = append(all, prevention{label: describeMovedEvent(m), outcome: outcome, href: u.places.Href(u.addr.Onto(m.Schedule, m.To))})
 	}
 	return all
 }

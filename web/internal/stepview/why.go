@@ -32,19 +32,19 @@ type answerLine struct {
 	links []button
 }
 
-// answerWhy returns the tab "Why?" for a rule. For "" it takes the rule of the step shown.
-func (p *narrator) answerWhy(rule string) *Answer {
+// newWhyAnswer returns the tab "Why?" for a rule. For "" it takes the rule of the step shown.
+func (p *narrator) newWhyAnswer(rule string) *Answer {
 	e := p.run.account.Explain(rule)
 	a := &Answer{isAboutReport: e.Of == nil, versions: p.versionEndings()}
 	for _, point := range e.Lines {
-		line := answerLine{term: string(point.Topic), lead: point.Lead, text: point.Text, links: p.answerLinks(e, point.Topic)}
+		line := answerLine{term: string(point.Topic), lead: point.Lead, text: point.Text, links: p.answerLineLinks(e, point.Topic)}
 		if point.Step >= 0 {
 			line.step = button{label: fmt.Sprint("step ", point.Step), link: p.stepLink(e.Of, point.Step)}
 		}
 		a.lines = append(a.lines, line)
 	}
 	if broken, ok := p.violationAddress(e); ok {
-		a.deeper = button{id: "what-it-takes", label: "Which events does it take?", link: p.ruleLink(broken, "why", e.Rule)}
+		a.deeper = button{id: "what-it-takes", label: "Which events does it take?", link: p.rulePageLink(broken, "why", e.Rule)}
 		a.deeper.link.Href += "#what-else"
 	}
 	if a.isAboutReport && p.run.addr.Preset != engine.ReportPresetName {
@@ -69,21 +69,21 @@ func (p *narrator) stepLink(of *analysis.Account, n int) page.Link {
 // can show that.
 func (p *narrator) violationAddress(e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
-	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || p.run.isLong() {
+	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || p.run.hasLongAddress() {
 		return at, false
 	}
 	return e.Of.Forecast.StepInto(e.Of.At, n), true
 }
 
-// answerLinks returns the links at the end of a line.
-func (p *narrator) answerLinks(e analysis.Explanation, topic analysis.Topic) (links []button) {
+// answerLineLinks returns the links at the end of a line.
+func (p *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic) (links []button) {
 	switch topic {
 	case analysis.OfDecision, analysis.OfDefect:
 		if e.HarmStep >= 0 {
-			links = p.escapeButtons(e.Of)
+			links = p.harmlessOrderButtons(e.Of)
 		}
 		if broken, ok := p.violationAddress(e); ok {
-			links = append(links, button{label: "Shorten this run", link: p.ruleLink(broken, "shorten", e.Rule)})
+			links = append(links, button{label: "Shorten this run", link: p.rulePageLink(broken, "shorten", e.Rule)})
 		}
 	case analysis.OfPatch:
 		if e.Patched != nil {
@@ -94,14 +94,14 @@ func (p *narrator) answerLinks(e analysis.Explanation, topic analysis.Topic) (li
 	return links
 }
 
-// ruleLink returns the link to a page about a rule that is broken at an address.
-func (p *narrator) ruleLink(at address.Address, name, rule string) page.Link {
+// rulePageLink returns the link to a page about a rule that is broken at an address.
+func (p *narrator) rulePageLink(at address.Address, name, rule string) page.Link {
 	return page.Link{Href: address.With(p.run.places.Beside(at, name), "of="+url.QueryEscape(rule))}
 }
 
-// escapeButtons returns a button that leads to an order without harm, at the step where it takes
+// harmlessOrderButtons returns a button that leads to an order without harm, at the step where it takes
 // another event.
-func (p *narrator) escapeButtons(of *analysis.Account) []button {
+func (p *narrator) harmlessOrderButtons(of *analysis.Account) []button {
 	to, ok := of.EscapeLink()
 	if !ok || len(to.Schedule) > maxLinkedEvents {
 		return nil

@@ -74,7 +74,7 @@ func whyTab(a *Answer, rules []ruleList) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if l.step.link.IsSet() {
-					templ_7745c5c3_Err = templ.Join(plain(l.lead), l.step.render(""), plain(l.text)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = templ.Join(plainText(l.lead), l.step.render(""), plainText(l.text)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -190,7 +190,7 @@ func whyTab(a *Answer, rules []ruleList) templ.Component {
 	})
 }
 
-func plain(text string) templ.Component {
+func plainText(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -47,8 +47,8 @@ type Offer struct {
 
 // formAttributes returns the attributes that attach a field to the page's address form, which only
 // a long run needs.
-func (a *Query) formAttributes() templ.Attributes {
-	if !a.Long {
+func (q *Query) formAttributes() templ.Attributes {
+	if !q.Long {
 		return nil
 	}
 	return templ.Attributes{"form": "run"}
@@ -63,151 +63,151 @@ func conditionAttributes(condition string) templ.Attributes {
 }
 
 // Question parses the question of the address, and binds it to the state shown.
-func (u *Run) Question() (*ask.Bound, error) {
-	q, err := ask.Parse(u.addr.Question)
+func (r *Run) Question() (*ask.Bound, error) {
+	q, err := ask.Parse(r.addr.Question)
 	if err != nil {
 		return nil, err
 	}
-	return ask.Bind(q, u.after)
+	return ask.Bind(q, r.after)
 }
 
 // newQuery returns the form for a question, or nil if no question can be asked.
-func newQuery(u *Run) *Query {
-	if !u.isAskable {
+func newQuery(r *Run) *Query {
+	if !r.isAskable {
 		return nil
 	}
-	a := &Query{Action: u.addressForm().Action, Text: u.addr.Question, Long: u.hasLongAddress()}
-	for c := range u.after.Cells() {
-		if a.Sample = u.equalsCondition(c.Full(), *c.Cell); a.Sample != "" {
+	q := &Query{Action: r.addressForm().Action, Text: r.addr.Question, Long: r.hasLongAddress()}
+	for c := range r.after.Cells() {
+		if q.Sample = r.equalsCondition(c.Full(), *c.Cell); q.Sample != "" {
 			break
 		}
 	}
-	if a.Long {
-		return a
+	if q.Long {
+		return q
 	}
-	a.Fields = slices.DeleteFunc(u.addressForm().Fields(), func(f page.Field) bool { return f.Name == "q" || f.Name == "f" })
-	if u.addr.Step > 0 && u.addr.Scenario.Origin.CanBranch() {
-		a.From = u.addr.Step
+	q.Fields = slices.DeleteFunc(r.addressForm().Fields(), func(f page.Field) bool { return f.Name == "q" || f.Name == "f" })
+	if r.addr.Step > 0 && r.addr.Scenario.Origin.CanBranch() {
+		q.From = r.addr.Step
 	}
-	return a
+	return q
 }
 
 // fillAnswer adds the question of the address and its answer. look returns the status of the
 // search, and starts one if start is set.
-func (a *Query) fillAnswer(u *Run, look func(b *ask.Bound, start bool) QueryStatus) {
-	if a == nil || a.Text == "" {
+func (q *Query) fillAnswer(r *Run, status func(b *ask.Bound, start bool) QueryStatus) {
+	if q == nil || q.Text == "" {
 		return
 	}
-	a.Forget = page.NavLink{Label: "Close", Href: u.places.Href(u.addr.Asking("", 0))}
-	b, err := u.Question()
+	q.Forget = page.NavLink{Label: "Close", Href: r.places.Href(r.addr.Asking("", 0))}
+	b, err := r.Question()
 	if err != nil {
-		a.Answer = err.Error()
+		q.Answer = err.Error()
 		return
 	}
-	a.Words = describeQuestion(u, b)
-	n := b.Step(u.trace, u.addr.AskFrom)
-	if n >= 0 && n != u.addr.Step {
-		a.Link = page.NavLink{Label: fmt.Sprintf("Show step %d", n), Href: u.places.Href(u.addr.At(n))}
+	q.Words = describeQuestion(r, b)
+	n := b.Step(r.trace, r.addr.AskFrom)
+	if n >= 0 && n != r.addr.Step {
+		q.Link = page.NavLink{Label: fmt.Sprintf("Show step %d", n), Href: r.places.Href(r.addr.At(n))}
 	}
-	if !u.addr.Scenario.Origin.CanBranch() {
-		a.Answer = b.AnswerRun(u.trace, n)
+	if !r.addr.Scenario.Origin.CanBranch() {
+		q.Answer = b.AnswerRun(r.trace, n)
 		return
 	}
 	shown := n >= 0 && b.ValuesSeen()
-	switch known := look(b, !shown); {
-	case known.Known:
-		a.setResult(u, n, known.Result)
+	switch search := status(b, !shown); {
+	case search.Known:
+		q.setResult(r, n, search.Result)
 	case shown:
-		a.Answer = "Yes: " + sentences.Uncapitalize(ask.Recorded(n))
-	case known.Full:
-		a.Answer = "Too many searches wait. Ask again in a moment."
+		q.Answer = "Yes: " + sentences.Uncapitalize(ask.Recorded(n))
+	case search.Full:
+		q.Answer = "Too many searches wait. Ask again in a moment."
 	default:
-		a.Answer = "Searching…"
-		if known.States > 0 {
-			a.Answer = fmt.Sprintf("Searching: %s so far.", explore.States(known.States))
+		q.Answer = "Searching…"
+		if search.States > 0 {
+			q.Answer = fmt.Sprintf("Searching: %s so far.", explore.States(search.States))
 		}
-		a.Again = u.places.Asking(u.addr, u.addr.Question)
+		q.Again = r.places.Asking(r.addr, r.addr.Question)
 	}
 }
 
 // setResult adds what a search has found. n is the step of this run that shows it, or -1.
-func (a *Query) setResult(u *Run, n int, r explore.Result) {
-	r.Step = u.addr.AskFrom
-	a.Answer = ask.SaysIn(u.setup, r)
-	if r.Failure != nil {
+func (q *Query) setResult(r *Run, n int, result explore.Result) {
+	result.Step = r.addr.AskFrom
+	q.Answer = ask.SaysIn(r.setup, result)
+	if result.Failure != nil {
 		return
 	}
-	found := r.Answers[0]
+	found := result.Answers[0]
 	if !found.Found() {
 		return
 	}
-	way := slices.Concat(u.addr.Schedule[:r.Step], found.Schedule)
+	way := slices.Concat(r.addr.Schedule[:result.Step], found.Schedule)
 	if n == len(way) {
-		a.More = "No run is shorter."
+		q.More = "No run is shorter."
 		return
 	}
-	a.Link = page.NavLink{Label: "Show the run", Href: u.places.Href(u.addr.Onto(way, len(way)))}
+	q.Link = page.NavLink{Label: "Show the run", Href: r.places.Href(r.addr.Onto(way, len(way)))}
 }
 
 // describeQuestion returns a question in words. It prefers the wording of the report's page.
-func describeQuestion(u *Run, b *ask.Bound) string {
-	for _, q := range u.addr.Scenario.Questions {
+func describeQuestion(r *Run, b *ask.Bound) string {
+	for _, q := range r.addr.Scenario.Questions {
 		if known, err := ask.Parse(q.Ask); err == nil && known.Sorted().String() == b.Question.Sorted().String() {
 			return strings.TrimSuffix(q.Words, "?")
 		}
 	}
-	return b.Words(u.after)
+	return b.Words(r.after)
 }
 
 // addValueCheckboxes lists the values of this run and of the report's, for readers without JavaScript.
-func (a *Query) addValueCheckboxes(u *Run) {
-	if a == nil {
+func (q *Query) addValueCheckboxes(r *Run) {
+	if q == nil {
 		return
 	}
 	values, seen := map[string][]page.Option{}, map[string]bool{}
-	for _, v := range viewsForCheckboxes(u) {
+	for _, v := range viewsForCheckboxes(r) {
 		for c := range v.Cells() {
 			key := c.Full()
-			if is := u.equalsCondition(key, *c.Cell); is != "" && !seen[is] {
+			if is := r.equalsCondition(key, *c.Cell); is != "" && !seen[is] {
 				seen[is] = true
 				values[key] = append(values[key], page.Option{Value: is, Label: c.Label + ": " + c.Said()})
 			}
 		}
 	}
-	for _, panel := range u.after.Panels {
+	for _, panel := range r.after.Panels {
 		one := Offer{Title: panel.Title}
 		for c := range (engine.View{Panels: []engine.Panel{panel}}).Cells() {
 			one.Values = append(one.Values, values[c.Full()]...)
 		}
-		a.Offers = append(a.Offers, one)
+		q.Offers = append(q.Offers, one)
 	}
 	differ := Offer{Title: "Differences"}
-	for _, kind := range u.after.Kinds() {
-		_, rows := u.after.Aligned(kind)
-		for _, r := range rows {
-			if is := differsCondition(u, r.Key, r.Cells); is != "" {
-				differ.Values = append(differ.Values, page.Option{Value: is, Label: r.Label() + " differs"})
+	for _, kind := range r.after.Kinds() {
+		_, rows := r.after.Aligned(kind)
+		for _, row := range rows {
+			if is := differsCondition(r, row.Key, row.Cells); is != "" {
+				differ.Values = append(differ.Values, page.Option{Value: is, Label: row.Label() + " differs"})
 			}
 		}
 	}
 	if len(differ.Values) > 0 {
-		a.Offers = append(a.Offers, differ)
+		q.Offers = append(q.Offers, differ)
 	}
 }
 
 // viewsForCheckboxes returns the views whose values are listed.
-func viewsForCheckboxes(u *Run) []engine.View {
+func viewsForCheckboxes(r *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
-	if u.hasLongAddress() {
-		return []engine.View{u.after} // the page is long enough
+	if r.hasLongAddress() {
+		return []engine.View{r.after} // the page is long enough
 	}
-	most := min(mostSteps, mostCells/max(1, len(u.after.Values())))
+	most := min(mostSteps, mostCells/max(1, len(r.after.Values())))
 	var all []engine.View
-	for n := max(0, u.addr.Step-most); n <= min(u.trace.Len(), u.addr.Step+most); n++ {
-		all = append(all, u.trace.View(n))
+	for n := max(0, r.addr.Step-most); n <= min(r.trace.Len(), r.addr.Step+most); n++ {
+		all = append(all, r.trace.View(n))
 	}
-	if report, ok := u.places.ReportRun(u.addr.Scenario); ok {
-		t := u.replays.Replay(u.setup, report.Schedule)
+	if report, ok := r.places.ReportRun(r.addr.Scenario); ok {
+		t := r.replays.Replay(r.setup, report.Schedule)
 		for n := range t.Steps {
 			all = append(all, t.View(n))
 		}
@@ -217,16 +217,16 @@ func viewsForCheckboxes(u *Run) []engine.View {
 
 // equalsCondition returns the condition that a cell has its current value, or "" if no search can
 // ask for that.
-func (u *Run) equalsCondition(key string, c engine.Cell) string {
-	if !u.isAskable || c.Tally {
+func (r *Run) equalsCondition(key string, c engine.Cell) string {
+	if !r.isAskable || c.Tally {
 		return ""
 	}
 	return ask.Condition{Key: key, Is: ask.Is, Value: c.Value}.String()
 }
 
 // differsCondition returns the condition that a row differs between replicas; empty where there is one.
-func differsCondition(u *Run, row string, cells []engine.Cell) string {
-	if len(cells) < 2 || u.equalsCondition(row, cells[0]) == "" {
+func differsCondition(r *Run, row string, cells []engine.Cell) string {
+	if len(cells) < 2 || r.equalsCondition(row, cells[0]) == "" {
 		return ""
 	}
 	return ask.Condition{Key: row, Is: ask.Differs}.String()

@@ -50,25 +50,25 @@ type menu struct {
 
 // newBar returns the bar of one run or of two, which offers those of the settings that no node has.
 func newBar(runs []*Run, at position, report page.Report, settings []engine.Switch) Bar {
-	u, s := runs[0], runs[0].addr.Scenario
-	names, settings := followableNamesIn(u.after), panelSettings(u, settings)
+	r, s := runs[0], runs[0].addr.Scenario
+	names, settings := followableNamesIn(r.after), panelSettings(r, settings)
 	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch(), canFollow: len(names) > 0}
-	if link := compareLink(u); link.IsSet() && s.FromFile() {
+	if link := compareLink(r); link.IsSet() && s.FromFile() {
 		b.compare = button{label: "Compare two versions", link: link}
-	} else if u.addr.Compares() && len(runs) == 1 {
-		b.compare = button{label: "Show both versions again", link: u.pairViewLink("")}
+	} else if r.addr.Compares() && len(runs) == 1 {
+		b.compare = button{label: "Show both versions again", link: r.pairViewLink("")}
 	}
 	if !s.FromFile() {
-		b.causeURL = places.CauseURL(u.places, s)
+		b.causeURL = places.CauseURL(r.places, s)
 	}
-	b.menus = []menu{{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(u, at)) }}}
+	b.menus = []menu{{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(r, at)) }}}
 	if b.canBranch {
-		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(valueChoices(u)) }})
+		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(valueChoices(r)) }})
 	}
-	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return followNameMenu(names, u.addr.Look.Key) }})
+	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return followNameMenu(names, r.addr.Look.Key) }})
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
-		b.changedSettings = setupwords.Settings(u.setup, s.Default())
-		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(u, settings)) }})
+		b.changedSettings = setupwords.Settings(r.setup, s.Default())
+		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(r, settings)) }})
 	}
 	return b
 }
@@ -79,39 +79,39 @@ type jumpTargets struct {
 	values         []page.Option // whose next change can be found
 }
 
-func newJumpTargets(u *Run, at position) jumpTargets {
-	t := jumpTargets{values: valueChoices(u)}
-	if n := nextBreakingStep(u); n > 0 {
+func newJumpTargets(r *Run, at position) jumpTargets {
+	t := jumpTargets{values: valueChoices(r)}
+	if n := nextBreakingStep(r); n > 0 {
 		t.nextBreak = button{label: fmt.Sprintf("step %d, which breaks a rule", n), link: at.link(n)}
 	}
-	if at.last > at.own && at.step < at.last {
+	if at.last > at.runLength && at.step < at.last {
 		t.end = button{label: "the end, if the system is left alone", link: at.link(at.last), attributes: stepAttributes(at.last)}
 	}
 	return t
 }
 
 // valueChoices lists the values of the state by their labels.
-func valueChoices(u *Run) []page.Option {
+func valueChoices(r *Run) []page.Option {
 	var all []page.Option
-	for _, v := range u.after.Values() {
-		all = append(all, page.Option{Value: v.Key, Label: valueLabel(u, v.Key)})
+	for _, v := range r.after.Values() {
+		all = append(all, page.Option{Value: v.Key, Label: valueLabel(r, v.Key)})
 	}
 	return all
 }
 
 // valueLabel returns the component and the label of a cell.
-func valueLabel(u *Run, key string) string {
+func valueLabel(r *Run, key string) string {
 	component, _, _ := strings.Cut(key, "/")
-	cell, _ := u.cellAfter(key)
-	return u.addr.Scenario.TitleOf(component) + " · " + cmp.Or(cell.Label, cell.Key)
+	cell, _ := r.cellAfter(key)
+	return r.addr.Scenario.TitleOf(component) + " · " + cmp.Or(cell.Label, cell.Key)
 }
 
 // compareLink returns the link to this run beside the same schedule with the patch, or as shipped.
 // The link is unset if there is no other version, or if two runs are compared already.
-func compareLink(u *Run) page.Link {
-	other := compare.Counterpart(u.setup)
-	if u.addr.Compares() || !other.Exists() || !u.addr.Scenario.Origin.CanBranch() {
+func compareLink(r *Run) page.Link {
+	other := compare.Counterpart(r.setup)
+	if r.addr.Compares() || !other.Exists() || !r.addr.Scenario.Origin.CanBranch() {
 		return page.Link{}
 	}
-	return u.link(u.addr.Beside(other.Setup), "pair")
+	return r.link(r.addr.Beside(other.Setup), "pair")
 }

@@ -19,17 +19,17 @@ type Values struct {
 
 // NewValues returns the values of one run, or of two in the same tables.
 func NewValues(runs ...*Run) Values {
-	u := runs[0]
+	r := runs[0]
 	if len(runs) == 1 {
-		return Values{Boards: newBoards(u, newStepValues(u))}
+		return Values{Boards: newBoards(r, newStepValues(r))}
 	}
-	v := Values{Boards: newBoards(u, joinValues(newStepValues(u), newStepValues(runs[1])))}
+	v := Values{Boards: newBoards(r, joinValues(newStepValues(r), newStepValues(runs[1])))}
 	for i := range v.Boards {
-		v.Boards[i].Captions = []string{u.caption, runs[1].caption}
+		v.Boards[i].Captions = []string{r.caption, runs[1].caption}
 	}
-	v.filter = button{id: "differences", label: "Show only the values that differ", link: u.pairViewLink("diff")}
-	if u.addr.Look.Run == "diff" {
-		v.filter.label, v.filter.link = "Show all values", u.pairViewLink("")
+	v.filter = button{id: "differences", label: "Show only the values that differ", link: r.pairViewLink("diff")}
+	if r.addr.Look.Run == "diff" {
+		v.filter.label, v.filter.link = "Show all values", r.pairViewLink("")
 	}
 	return v
 }
@@ -112,13 +112,13 @@ type Piece struct {
 type stepValues struct {
 	before, after engine.View
 	broken        map[string]bool // cells that show what is broken
-	last          map[string]int  // cell → the last step up to the one shown that changed it
-	apart         map[string]bool // cells that two runs show differently; nil: there is one run
+	lastChange    map[string]int  // cell → the last step up to the one shown that changed it
+	differing     map[string]bool // cells that two runs show differently; nil: there is one run
 }
 
-func newStepValues(u *Run) stepValues {
-	all := stepValues{before: u.before, after: u.after, broken: map[string]bool{}, last: lastChangeSteps(u)}
-	for _, v := range u.analysis.Violations(u.addr.Step) {
+func newStepValues(r *Run) stepValues {
+	all := stepValues{before: r.before, after: r.after, broken: map[string]bool{}, lastChange: lastChangeSteps(r)}
+	for _, v := range r.analysis.Violations(r.addr.Step) {
 		for _, key := range v.Cells {
 			all.broken[key] = true
 		}
@@ -128,14 +128,14 @@ func newStepValues(u *Run) stepValues {
 
 // newBoards returns the components with their values: first those of which there are several, side
 // by side.
-func newBoards(u *Run, v stepValues) []Board {
+func newBoards(r *Run, v stepValues) []Board {
 	var several, alone []Board
 	before := cellsByKey(v.before)
 	for _, kind := range v.after.Kinds() {
 		panels, rows := v.after.Aligned(kind)
 		b := Board{Panels: panels}
-		for _, r := range rows {
-			if row := newRow(u, v, panels, r, before); !u.isSpoiler(r.Cells[0]) && isRowListed(u, row) {
+		for _, aligned := range rows {
+			if row := newRow(r, v, panels, aligned, before); !r.isSpoiler(aligned.Cells[0]) && isRowListed(r, row) {
 				b.Rows = append(b.Rows, row)
 			}
 		}
@@ -160,33 +160,33 @@ func cellsByKey(v engine.View) map[string]engine.Cell {
 
 // isRowListed reports whether the address asks for a row. It may ask only for those of a name that
 // is followed, or for those in which two runs differ.
-func isRowListed(u *Run, r Row) bool {
+func isRowListed(r *Run, row Row) bool {
 	switch {
-	case u.addr.Look.Key != "":
-		return isRowFollowed(u, r.Row)
-	case u.addr.Look.Run == "diff":
-		return r.Differs
+	case r.addr.Look.Key != "":
+		return isRowFollowed(r, row.Row)
+	case r.addr.Look.Run == "diff":
+		return row.Differs
 	}
 	return true
 }
 
-func newRow(u *Run, v stepValues, panels []engine.Panel, r engine.Row, before map[string]engine.Cell) Row {
-	row := Row{Row: r}
-	for i, c := range r.Cells {
-		key := panels[i].Key + "/" + r.Key
-		row.Shown = append(row.Shown, newCell(u, v, key, c, before))
+func newRow(r *Run, v stepValues, panels []engine.Panel, aligned engine.Row, before map[string]engine.Cell) Row {
+	row := Row{Row: aligned}
+	for i, c := range aligned.Cells {
+		key := panels[i].Key + "/" + aligned.Key
+		row.Shown = append(row.Shown, newCell(r, v, key, c, before))
 	}
-	if v.apart != nil { // what matters is whether the runs differ
-		row.Differs = slices.ContainsFunc(row.Shown, func(c Cell) bool { return v.apart[c.Key] })
+	if v.differing != nil { // what matters is whether the runs differ
+		row.Differs = slices.ContainsFunc(row.Shown, func(c Cell) bool { return v.differing[c.Key] })
 	}
 	return row
 }
 
 // newCell returns one value, with what this step did to it.
-func newCell(u *Run, v stepValues, key string, c engine.Cell, before map[string]engine.Cell) Cell {
-	p := Cell{Key: key, Ask: u.equalsCondition(key, c), Broken: v.broken[key]}
-	if n := v.last[key]; n > 0 && n <= u.from {
-		p.Last, p.Since = n, u.stepLink(n)
+func newCell(r *Run, v stepValues, key string, c engine.Cell, before map[string]engine.Cell) Cell {
+	cell := Cell{Key: key, Ask: r.equalsCondition(key, c), Broken: v.broken[key]}
+	if n := v.lastChange[key]; n > 0 && n <= r.beforeStep {
+		cell.Last, cell.Since = n, r.stepLink(n)
 	}
 	old, was := before[key]
 	if !was {
@@ -195,23 +195,23 @@ func newCell(u *Run, v stepValues, key string, c engine.Cell, before map[string]
 	change := engine.Change{Key: key, Before: old.Value, After: c.Value}
 	switch {
 	case c.Data != nil && old.Data != nil && len(c.Data.Items)+len(old.Data.Items) > 0 && change.Before != change.After:
-		p.Nested = true
+		cell.Nested = true
 		for _, part := range value.Changed(*old.Data, *c.Data) {
 			mark := map[value.Mark]engine.Mark{value.Added: engine.Added, value.Removed: engine.Removed}[part.Mark]
-			p.Parts = append(p.Parts, Piece{Text: part.Text, Mark: mark})
+			cell.Parts = append(cell.Parts, Piece{Text: part.Text, Mark: mark})
 		}
 	case c.List:
-		p.Parts = diffMembers(old, c)
+		cell.Parts = diffMembers(old, c)
 	case change.Before == change.After:
-		p.Parts = []Piece{{Text: c.Said(), None: engine.Bare(c.Value)}}
+		cell.Parts = []Piece{{Text: c.Said(), None: engine.Bare(c.Value)}}
 	case change.Mark() == engine.Added:
-		p.Parts = []Piece{{Text: c.Said(), Mark: engine.Added}}
+		cell.Parts = []Piece{{Text: c.Said(), Mark: engine.Added}}
 	case change.Mark() == engine.Removed:
-		p.Parts = []Piece{{Text: old.Said(), Mark: engine.Removed}, {Text: c.Said(), None: true}}
+		cell.Parts = []Piece{{Text: old.Said(), Mark: engine.Removed}, {Text: c.Said(), None: true}}
 	default:
-		p.Before, p.Parts = old.Said(), []Piece{{Text: c.Said()}}
+		cell.Before, cell.Parts = old.Said(), []Piece{{Text: c.Said()}}
 	}
-	return p
+	return cell
 }
 
 // splitMembers returns the members of a list cell. In a list of words, "/" separates groups and is
@@ -275,32 +275,32 @@ func diffMembers(old, now engine.Cell) []Piece {
 
 // joinValues returns the values of both runs for one table.
 func joinValues(a, b stepValues) stepValues {
-	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, last: a.last, apart: map[string]bool{}}
+	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, lastChange: a.lastChange, differing: map[string]bool{}}
 	for _, key := range compare.Cells(a.after, b.after) {
-		both.apart[key] = true
+		both.differing[key] = true
 	}
 	for key := range b.broken {
 		both.broken[compare.Second+key] = true
 	}
-	for key, n := range b.last {
-		both.last[compare.Second+key] = n
+	for key, n := range b.lastChange {
+		both.lastChange[compare.Second+key] = n
 	}
 	return both
 }
 
 // lastChangeSteps returns, by cell, the step that last changed it.
-func lastChangeSteps(u *Run) map[string]int {
-	if u.addr.Scenario.FromFile() {
-		return lastChangeStepsOnStage(u)
+func lastChangeSteps(r *Run) map[string]int {
+	if r.addr.Scenario.FromFile() {
+		return lastChangeStepsOnStage(r)
 	}
-	return u.replays.LastChanges(u.setup, u.addr.Schedule, u.addr.Step)
+	return r.replays.LastChanges(r.setup, r.addr.Schedule, r.addr.Step)
 }
 
 // lastChangeStepsOnStage returns, by cell, the step that last changed it. The stage of a file knows
 // that without comparing the views of all steps.
-func lastChangeStepsOnStage(u *Run) map[string]int {
+func lastChangeStepsOnStage(r *Run) map[string]int {
 	last := map[string]int{}
-	for _, node := range u.Stage().Scene.Nodes {
+	for _, node := range r.Stage().Scene.Nodes {
 		for _, place := range node.Places {
 			if len(place.Cells) == 1 {
 				last[place.Cells[0]] = max(last[place.Cells[0]], place.Tree.Since)

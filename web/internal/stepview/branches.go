@@ -26,29 +26,29 @@ type branch struct {
 	Begins       string // its first events
 	Says         string // how it ends
 	Tone         fix.Tone
-	turn, forget page.Link
+	open, forget page.Link
 }
 
-func newBranchList(u *Run) *branchList {
-	list := &branchList{length: u.trace.Len()}
-	for i, b := range u.addr.Branches {
-		row := newBranch(u, b)
+func newBranchList(r *Run) *branchList {
+	list := &branchList{length: r.trace.Len()}
+	for i, b := range r.addr.Branches {
+		row := newBranch(r, b)
 		row.step, row.events = b.Step, len(b.Events)
-		row.turn, row.forget = u.link(u.addr.Turn(b), fmt.Sprint("b.", i)), u.link(u.addr.Without(b), fmt.Sprint("forget.", i))
+		row.open, row.forget = r.link(r.addr.Turn(b), fmt.Sprint("b.", i)), r.link(r.addr.Without(b), fmt.Sprint("forget.", i))
 		list.rows = append(list.rows, row)
 	}
 	return list
 }
 
 // newBranch replays a run that leaves this one.
-func newBranch(u *Run, b address.Branch) (row branch) {
-	ok := u.tryModelCall(func() {
-		run := analysis.ReplayWith(u.replays.Replay, address.Of(u.addr.Scenario, u.setup, u.addr.Path(b)))
+func newBranch(r *Run, b address.Branch) (row branch) {
+	ok := r.tryModelCall(func() {
+		run := analysis.ReplayWith(r.replays.Replay, address.Of(r.addr.Scenario, r.setup, r.addr.Path(b)))
 		t := run.Trace
 		const most = 3 // events that are named
 		var names []string
 		for n := b.Step + 1; n <= min(t.Len(), b.Step+most); n++ {
-			names = append(names, u.addr.Scenario.TitleOf(t.Event(n).Component)+" "+t.Words(n).Brief)
+			names = append(names, r.addr.Scenario.TitleOf(t.Event(n).Component)+" "+t.Words(n).Brief)
 		}
 		row.Begins = strings.Join(names, ", ")
 		if len(b.Events) > most {
@@ -63,9 +63,9 @@ func newBranch(u *Run, b address.Branch) (row branch) {
 }
 
 // branchCountsByStep returns how many branches leave the run at each step.
-func branchCountsByStep(u *Run) map[int]int {
+func branchCountsByStep(r *Run) map[int]int {
 	all := map[int]int{}
-	for _, b := range u.addr.Branches {
+	for _, b := range r.addr.Branches {
 		all[b.Step]++
 	}
 	return all
@@ -73,16 +73,16 @@ func branchCountsByStep(u *Run) map[int]int {
 
 // describeDisplacedSteps returns what becomes of the steps ahead if the reader goes to another address.
 // lost is true if that address has no room for all of them.
-func describeDisplacedSteps(u *Run, to address.Address) (says string, lost bool) {
-	ahead := u.trace.Len() - u.addr.Step
-	all := u.addr.Loses(to)
+func describeDisplacedSteps(r *Run, to address.Address) (says string, lost bool) {
+	ahead := r.trace.Len() - r.addr.Step
+	all := r.addr.Loses(to)
 	switch {
-	case len(all) > 0 && slices.ContainsFunc(all, func(p engine.Schedule) bool { return slices.Equal(p, u.addr.Schedule) }):
+	case len(all) > 0 && slices.ContainsFunc(all, func(p engine.Schedule) bool { return slices.Equal(p, r.addr.Schedule) }):
 		return sentences.NoRoom(ahead), true
 	case len(all) > 0:
 		return sentences.NoRoomForBranch(len(all[0])), true
-	case len(to.Schedule) > to.Step && to.Step > u.addr.Step:
-		return sentences.GoesOn(len(to.Schedule) - u.addr.Step), false
+	case len(to.Schedule) > to.Step && to.Step > r.addr.Step:
+		return sentences.GoesOn(len(to.Schedule) - r.addr.Step), false
 	case ahead > 0:
 		return sentences.Kept(ahead), false
 	}
@@ -99,23 +99,23 @@ type edit struct {
 
 // stepEditOptions returns the ways to change the step shown, each with its result: to leave it out, or to
 // move it one step earlier or later.
-func stepEditOptions(u *Run) []edit {
-	if u.trace.Len() > maxVariantEvents {
+func stepEditOptions(r *Run) []edit {
+	if r.trace.Len() > maxVariantEvents {
 		return nil
 	}
 	var all []edit
 	labels := map[string]string{"mute": "Leave out", "earlier": "Earlier", "later": "Later"}
 	for _, verb := range []string{"mute", "earlier", "later"} {
-		to, ok := editStep(u.addr, verb)
-		if !ok || slices.Equal(to.Schedule, u.addr.Schedule) { // its neighbour is the same event
+		to, ok := editStep(r.addr, verb)
+		if !ok || slices.Equal(to.Schedule, r.addr.Schedule) { // its neighbour is the same event
 			continue
 		}
-		before := u.trace
+		before := r.trace
 		if verb == "mute" { // what is taken out is not lost
-			before.Steps = slices.Concat(before.Steps[:u.addr.Step], before.Steps[u.addr.Step+1:])
+			before.Steps = slices.Concat(before.Steps[:r.addr.Step], before.Steps[r.addr.Step+1:])
 		}
-		e := edit{Label: labels[verb], Link: u.link(to, verb)}
-		if !u.tryModelCall(func() { e.Tone, e.Says = describeEdit(u, before, to.Schedule) }) {
+		e := edit{Label: labels[verb], Link: r.link(to, verb)}
+		if !r.tryModelCall(func() { e.Tone, e.Says = describeEdit(r, before, to.Schedule) }) {
 			e.Says, e.Tone = sentences.Fails, fix.Neutral
 		}
 		all = append(all, e)
@@ -148,10 +148,10 @@ func swapSteps(s engine.Schedule, n int) engine.Schedule {
 
 // describeEdit returns a sentence on whether a changed schedule still breaks the same rule, and on
 // the steps that no longer happen.
-func describeEdit(u *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
-	run := u.analysis.Variant(u.setup, events)
+func describeEdit(r *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
+	run := r.analysis.Variant(r.setup, events)
 	t := run.Trace
-	about, ok := u.analysis.MainViolation()
+	about, ok := r.analysis.MainViolation()
 	switch n := compare.Breaks(t, about.Property); {
 	case n >= 0 && ok:
 		tone, says = fix.Bad, sentences.StillBreaks(n, about.Title)

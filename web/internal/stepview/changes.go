@@ -10,11 +10,11 @@ import (
 )
 
 // changeSummary returns a sentence that counts the values that the step changed.
-func changeSummary(u *Run) string {
-	if !u.trace.Steps[u.addr.Step].Happened() {
+func changeSummary(r *Run) string {
+	if !r.trace.Steps[r.addr.Step].Happened() {
 		return "It did not happen."
 	}
-	changes := u.trace.Changes(u.addr.Step)
+	changes := r.trace.Changes(r.addr.Step)
 	if len(changes) == 0 {
 		return "Nothing that is shown changes."
 	}
@@ -30,19 +30,19 @@ type change struct {
 
 // changedCells returns the cells that the step has changed. In a challenge it omits those that
 // would give away what lies ahead.
-func changedCells(u *Run) []change {
+func changedCells(r *Run) []change {
 	var all []change
-	for _, c := range engine.Diff(u.before, u.after) {
-		cell, is := u.cellAfter(c.Key)
-		old, was := u.cellBefore(c.Key)
-		if u.isSpoiler(cell) {
+	for _, c := range engine.Diff(r.before, r.after) {
+		cell, is := r.cellAfter(c.Key)
+		old, was := r.cellBefore(c.Key)
+		if r.isSpoiler(cell) {
 			continue
 		}
 		if !is {
 			cell = old
 		}
 		component, _, _ := strings.Cut(c.Key, "/")
-		one := change{Mark: c.Mark(), Where: u.addr.Scenario.TitleOf(component) + " · " + cell.Label, Before: c.Before, After: c.After}
+		one := change{Mark: c.Mark(), Where: r.addr.Scenario.TitleOf(component) + " · " + cell.Label, Before: c.Before, After: c.After}
 		if is && was {
 			one.Before, one.After = old.Said(), cell.Said()
 		}
@@ -71,14 +71,14 @@ type effects struct {
 type message struct{ from, to, text string }
 
 // newEffects returns the effects of the step shown, or nil at the start.
-func newEffects(u *Run) *effects {
-	n, s := u.addr.Step, u.addr.Scenario
+func newEffects(r *Run) *effects {
+	n, s := r.addr.Step, r.addr.Scenario
 	if n == 0 {
 		return nil
 	}
-	event := u.trace.Event(n)
-	e := &effects{step: n, skipReason: setupwords.Spell(s, u.trace.Steps[n].Reason), changes: changedCells(u), source: event.Source, system: systems.Of(s).Name, function: event.Function}
-	for _, m := range u.trace.Passages(n) {
+	event := r.trace.Event(n)
+	e := &effects{step: n, skipReason: setupwords.Spell(s, r.trace.Steps[n].Reason), changes: changedCells(r), source: event.Source, system: systems.Of(s).Name, function: event.Function}
+	for _, m := range r.trace.Passages(n) {
 		e.messages = append(e.messages, message{s.TitleOf(m.Named().From), s.TitleOf(m.Named().To), m.Text + deliveryNote(m)})
 	}
 	return e

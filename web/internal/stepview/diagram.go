@@ -16,10 +16,10 @@ import (
 // the stretch, so that a step does not shift what is looked at. The stretch is short unless the
 // address asks for the diagram, because a page without scripts has it in a closed tab.
 const (
-	drawnSteps   = 100
-	shortRun     = 70 // steps of a run that is always drawn whole
-	shortStretch = 20
-	drawnAround  = 10
+	windowSteps      = 100
+	maxWholeRunSteps = 70 // steps of a run that is always drawn whole
+	shortWindowSteps = 20
+	contextSteps     = 10
 )
 
 // diagram is the space-time diagram of a run, with the same steps in words.
@@ -49,46 +49,46 @@ type runPart struct {
 	breaksRule  bool
 }
 
-func newDiagram(u *Run) *diagram {
-	from, to := diagramStepRange(u)
-	layout, d := spacetime.Of(u.addr.Scenario.Components, u.trace, u.addr.Step, from, to, branchCountsByStep(u)), &diagram{}
+func newDiagram(r *Run) *diagram {
+	from, to := diagramStepRange(r)
+	layout, d := spacetime.Of(r.addr.Scenario.Components, r.trace, r.addr.Step, from, to, branchCountsByStep(r)), &diagram{}
 	if len(layout.Steps) > 0 {
 		picture := layout.Draw()
 		d.names, d.steps = picture.Names, picture.Steps
 	}
 	for _, s := range layout.Steps {
-		d.columns = append(d.columns, newDiagramColumn(u, layout.Lanes, s))
+		d.columns = append(d.columns, newDiagramColumn(r, layout.Lanes, s))
 	}
-	if u.trace.Len() >= 2*minPartSteps {
-		d.overview = spacetime.Overview(u.addr.Scenario.Components, u.trace, u.addr.Step, from, to)
-		starts := overviewPartStarts(u)
+	if r.trace.Len() >= 2*minPartSteps {
+		d.overview = spacetime.Overview(r.addr.Scenario.Components, r.trace, r.addr.Step, from, to)
+		starts := overviewPartStarts(r)
 		for i, next := range starts[1:] {
-			d.parts = append(d.parts, runPart{starts[i], next - 1, u.stepLink(starts[i]), breaksRuleBetween(u, starts[i], next-1)})
+			d.parts = append(d.parts, runPart{starts[i], next - 1, r.stepLink(starts[i]), breaksRuleBetween(r, starts[i], next-1)})
 		}
 	}
 	return d
 }
 
-func newDiagramColumn(u *Run, lanes []string, s spacetime.Step) column {
-	c := column{step: s.N, isShown: s.N == u.addr.Step, link: u.stepLink(s.N), sentence: u.trace.Words(s.N).Sentence, skipReason: setupwords.Spell(u.addr.Scenario, u.trace.Steps[s.N].Reason), forks: s.Forks}
+func newDiagramColumn(r *Run, lanes []string, s spacetime.Step) column {
+	c := column{step: s.N, isShown: s.N == r.addr.Step, link: r.stepLink(s.N), sentence: r.trace.Words(s.N).Sentence, skipReason: setupwords.Spell(r.addr.Scenario, r.trace.Steps[s.N].Reason), forks: s.Forks}
 	for _, a := range s.Arrows {
 		c.messages = append(c.messages, fmt.Sprintf("%s → %s: %s", lanes[a.From], lanes[a.To], strings.Join(a.Texts, ", ")))
 	}
-	c.messages = append(c.messages, networkMessageLines(u, s.N)...)
-	for _, v := range u.analysis.Violations(s.N) {
+	c.messages = append(c.messages, networkMessageLines(r, s.N)...)
+	for _, v := range r.analysis.Violations(s.N) {
 		c.violations = append(c.violations, v.Title+": "+v.Reason)
 	}
 	return c
 }
 
 // diagramStepRange returns the part of the run that a diagram shows, first and last step.
-func diagramStepRange(u *Run) (from, to int) {
-	stretch := drawnSteps
-	if u.trace.Len() > shortRun && !u.addr.Look.Diagram {
-		stretch = shortStretch
+func diagramStepRange(r *Run) (from, to int) {
+	stretch := windowSteps
+	if r.trace.Len() > maxWholeRunSteps && !r.addr.Look.Diagram {
+		stretch = shortWindowSteps
 	}
-	begin := max(0, u.addr.Step-1) / stretch * stretch
-	return max(1, begin+1-drawnAround), min(u.trace.Len(), begin+stretch+drawnAround)
+	begin := max(0, r.addr.Step-1) / stretch * stretch
+	return max(1, begin+1-contextSteps), min(r.trace.Len(), begin+stretch+contextSteps)
 }
 
 // minPartSteps is how many steps a part of a run has at least.
@@ -96,9 +96,9 @@ const minPartSteps = 5
 
 // overviewPartStarts returns the first steps of the parts of the run, and behind them the step
 // after the last one.
-func overviewPartStarts(u *Run) []int {
+func overviewPartStarts(r *Run) []int {
 	const most = 20
-	last := u.trace.Len()
+	last := r.trace.Len()
 	n := min(most, last/minPartSteps)
 	parts := []int{1}
 	for i := range n {
@@ -108,9 +108,9 @@ func overviewPartStarts(u *Run) []int {
 }
 
 // breaksRuleBetween reports whether a rule breaks in a part of the run.
-func breaksRuleBetween(u *Run, first, last int) bool {
+func breaksRuleBetween(r *Run, first, last int) bool {
 	for n := first; n <= last; n++ {
-		if breaksRule(u.trace, n) {
+		if breaksRule(r.trace, n) {
 			return true
 		}
 	}
@@ -130,11 +130,11 @@ func (c column) attributes() templ.Attributes {
 
 // networkMessageLines returns lines for the first few messages that step n sends into or takes from the
 // network.
-func networkMessageLines(u *Run, n int) []string {
+func networkMessageLines(r *Run, n int) []string {
 	const maxLines = 4
 	var lines []string
-	for _, p := range u.trace.Passages(n) {
-		if ends, title := p.Named(), u.addr.Scenario.TitleOf; p.Phase != engine.Delivered {
+	for _, p := range r.trace.Passages(n) {
+		if ends, title := p.Named(), r.addr.Scenario.TitleOf; p.Phase != engine.Delivered {
 			lines = append(lines, title(ends.From)+" → "+title(ends.To)+": "+p.Label+deliveryNote(p))
 		}
 	}

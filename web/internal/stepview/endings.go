@@ -18,8 +18,8 @@ import (
 // Endings holds the two endings of a run that the page shows. Their buttons also switch the version
 // of all components.
 type Endings struct {
-	both   []ending
-	beside []button // to both runs side by side or back, and to the shipped code if that has no ending
+	list    []ending
+	buttons []button // to both runs side by side or back, and to the shipped code if that has no ending
 }
 
 // ending is how the run ends with some versions.
@@ -41,81 +41,81 @@ func versionTitle(setup engine.Setup) string {
 }
 
 // newEnding returns the ending of an account, with the link that goes with its words.
-func (p *narrator) newEnding(id, title string, of *analysis.Account) ending {
-	e := ending{Ending: of.Ending(), id: id, title: title}
+func (nr *narrator) newEnding(id, title string, account *analysis.Account) ending {
+	e := ending{Ending: account.Ending(), id: id, title: title}
 	switch {
 	case e.Limit != "":
-		e.more = button{label: "known limit", link: page.Link{Href: p.run.places.About(p.run.addr.Scenario) + "#limits"}}
+		e.more = button{label: "known limit", link: page.Link{Href: nr.run.places.About(nr.run.addr.Scenario) + "#limits"}}
 	case e.Fitting != "":
-		e.more = p.run.presetButton("a run that fits", e.Fitting)
+		e.more = nr.run.presetButton("a run that fits", e.Fitting)
 	case e.Outlook != nil:
-		e.more = showHarmButton(p.run, of, id+"-show")
+		e.more = showHarmButton(nr.run, account, id+"-show")
 	}
 	return e
 }
 
 // singleRunEndings returns the endings of a run that is shown alone. Other versions than the shipped
 // and the patched ones take the first place, so that the patch is always beside them.
-func (p *narrator) singleRunEndings() *Endings {
-	base, e := p.run.account.WithoutTail(), &Endings{}
-	shipped, _ := compare.WithRole(p.run.setup, engine.SetupShipped)
-	patched, hasPatch := compare.WithRole(p.run.setup, engine.SetupPatched)
-	own := p.newEnding("ending-first", versionTitle(p.run.setup), p.run.account)
-	own.isShown, own.link = true, p.position.link(p.position.step)
-	first := p.run.setup
+func (nr *narrator) singleRunEndings() *Endings {
+	base, e := nr.run.account.WithoutTail(), &Endings{}
+	shipped, _ := compare.WithRole(nr.run.setup, engine.SetupShipped)
+	patched, hasPatch := compare.WithRole(nr.run.setup, engine.SetupPatched)
+	own := nr.newEnding("ending-first", versionTitle(nr.run.setup), nr.run.account)
+	own.isShown, own.link = true, nr.position.link(nr.position.step)
+	first := nr.run.setup
 	switch {
 	case !hasPatch || patched == shipped:
-		e.both = []ending{own}
-	case p.run.setup == patched:
+		e.list = []ending{own}
+	case nr.run.setup == patched:
 		own.id, first = "ending-second", shipped
-		e.both = []ending{p.endingForRole("ending-first", base, engine.SetupShipped), own}
+		e.list = []ending{nr.endingForRole("ending-first", base, engine.SetupShipped), own}
 	default:
-		e.both = []ending{own, p.endingForRole("ending-second", base, engine.SetupPatched)}
+		e.list = []ending{own, nr.endingForRole("ending-second", base, engine.SetupPatched)}
 	}
-	if len(e.both) == 2 {
-		e.beside = []button{{id: "side-by-side", label: "side by side", link: p.sideBySideLink(base, first, patched)}}
+	if len(e.list) == 2 {
+		e.buttons = []button{{id: "side-by-side", label: "side by side", link: nr.sideBySideLink(base, first, patched)}}
 	}
 	if first != shipped {
-		e.beside = append(e.beside, button{id: "as-shipped", label: "as shipped", link: p.endingForRole("", base, engine.SetupShipped).link})
+		e.buttons = append(e.buttons, button{id: "as-shipped", label: "as shipped", link: nr.endingForRole("", base, engine.SetupShipped).link})
 	}
 	return e
 }
 
 // endingForRole returns the ending with the versions of a role. Its link keeps the step, as far
 // as the tail with those versions reaches.
-func (p *narrator) endingForRole(id string, base address.Address, role engine.SetupRole) (e ending) {
-	setup, _ := compare.WithRole(p.run.setup, role)
+func (nr *narrator) endingForRole(id string, base address.Address, role engine.SetupRole) (e ending) {
+	setup, _ := compare.WithRole(nr.run.setup, role)
 	to := base.Under(setup)
 	e = ending{id: id, title: versionTitle(setup), Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
-	p.run.tryModelCall(func() {
-		other := p.run.account.Under(setup)
-		e, to = p.newEnding(id, e.title, other), other.Forecast.StepInto(to, p.run.addr.Step)
+	nr.run.tryModelCall(func() {
+		other := nr.run.account.Under(setup)
+		e, to = nr.newEnding(id, e.title, other), other.Forecast.StepInto(to, nr.run.addr.Step)
 	})
-	e.link = p.run.link(to, fmt.Sprintf("as.%s.%d", role, p.run.addr.Step))
+	e.link = nr.run.link(to, fmt.Sprintf("as.%s.%d", role, nr.run.addr.Step))
 	return e
 }
 
 // sideBySideLink returns the link to the step shown in two setups.
-func (p *narrator) sideBySideLink(base address.Address, first, second engine.Setup) page.Link {
-	if p.run.addr.Compares() {
-		return p.run.pairViewLink("")
+func (nr *narrator) sideBySideLink(base address.Address, first, second engine.Setup) page.Link {
+	if nr.run.addr.Compares() {
+		return nr.run.pairViewLink("")
 	}
 	both := base.Under(first).Beside(second)
-	if entered := p.run.addr.Step - len(base.Schedule); entered > 0 {
+	if entered := nr.run.addr.Step - len(base.Schedule); entered > 0 {
 		both = both.InTail(entered)
 	}
-	return p.run.link(both, "pair")
+	return nr.run.link(both, "pair")
 }
 
 // pairEndings returns the ending of each of two runs. Pressing one shows that run alone.
-func (p *narrator) pairEndings() *Endings {
+func (nr *narrator) pairEndings() *Endings {
 	e := &Endings{}
-	for i, r := range p.runs {
-		side := p.newEnding([]string{"ending-first", "ending-second"}[i], sentences.Capitalize(r.caption), r.account)
-		side.isShown, side.link = true, r.link(r.addr.Alone(r.second), "alone."+[]string{"a", "b"}[i])
-		e.both = append(e.both, side)
+	for i, r := range nr.runs {
+		side := nr.newEnding([]string{"ending-first", "ending-second"}[i], sentences.Capitalize(r.caption), r.account)
+		side.isShown, side.link = true, r.link(r.addr.Alone(r.isSecond), "alone."+[]string{"a", "b"}[i])
+		e.list = append(e.list, side)
 	}
-	e.beside = []button{{id: "side-by-side", label: "one at a time", link: e.both[0].link}}
+	e.buttons = []button{{id: "side-by-side", label: "one at a time", link: e.list[0].link}}
 	return e
 }
 

@@ -35,7 +35,7 @@ func endingsView(all *Endings) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for _, e := range all.both {
+		for _, e := range all.list {
 			{
 				templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 				templ_7745c5c3_Buffer := templ.GetBuffer()
@@ -233,12 +233,12 @@ func endingsView(all *Endings) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if len(all.beside) > 0 {
+		if len(all.buttons) > 0 {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<div class=\"both\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			for _, b := range all.beside {
+			for _, b := range all.buttons {
 				templ_7745c5c3_Err = b.render("").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

@@ -19,20 +19,20 @@ import (
 // Event is an event that can happen next.
 type Event struct {
 	engine.Choice
-	Number   int    // its place in the list, from 1
-	Hint     string // the first thing that it would change
-	Breaks   string // "breaks 2 properties"; empty when it breaks none
-	Breaking string // their titles
-	label    analysis.Label
-	Ahead    bool   // the schedule has it next anyway
-	isDue    bool   // the tail begins with it
-	Leaves   string // what happens to the steps ahead when it is chosen; empty: there are none
-	Lost     bool   // the link has no room for them
-	Length   int    // the length of the branch that continues with it; 0 if none does
-	Preview  string // what it would change, as JSON: pairs of a cell's key and its value
-	Link     page.Link
-	Only     *Run   // the run in which alone it can happen; nil: in all that are shown
-	Second   *Event // what it does in the second of two runs, if it can happen in both
+	Number     int    // its place in the list, from 1
+	Hint       string // the first thing that it would change
+	Breaks     string // "breaks 2 properties"; empty when it breaks none
+	Breaking   string // their titles
+	label      analysis.Label
+	Ahead      bool   // the schedule has it next anyway
+	startsTail bool   // the tail begins with it
+	Leaves     string // what happens to the steps ahead when it is chosen; empty: there are none
+	Lost       bool   // the link has no room for them
+	Length     int    // the length of the branch that continues with it; 0 if none does
+	Preview    string // what it would change, as JSON: pairs of a cell's key and its value
+	Link       page.Link
+	Only       *Run   // the run in which alone it can happen; nil: in all that are shown
+	Second     *Event // what it does in the second of two runs, if it can happen in both
 }
 
 // attributes returns the attributes of a control that triggers the event. Its ID comes from the
@@ -91,7 +91,7 @@ func joinNonEmpty(separator string, texts ...string) string {
 }
 
 // comesNextInRun reports whether the run or its tail goes on with an event.
-func (e Event) comesNextInRun() bool { return e.Ahead || e.isDue }
+func (e Event) comesNextInRun() bool { return e.Ahead || e.startsTail }
 
 func (e Event) isFault() bool { return e.Event.Sign == engine.Fault }
 
@@ -110,19 +110,19 @@ func (e Event) class() string {
 }
 
 // newNextEvents returns what can happen after the step shown of a run that is shown alone.
-func newNextEvents(u *Run, describe eventDescriber) []Event {
-	can, _ := u.trace.Next(u.addr.Step)
-	return newEvents(u, can, describe)
+func newNextEvents(r *Run, describe eventDescriber) []Event {
+	can, _ := r.trace.Next(r.addr.Step)
+	return newEvents(r, can, describe)
 }
 
 // eventDescriber adds to an event what choosing it would do. to is the address that it leads to.
-type eventDescriber func(u *Run, e *Event, to address.Address)
+type eventDescriber func(r *Run, e *Event, to address.Address)
 
 // newEvents returns the events that can happen, ordered by component. Those of the environment come
 // last.
-func newEvents(u *Run, can []engine.Choice, describe eventDescriber) []Event {
+func newEvents(r *Run, enabled []engine.Choice, describe eventDescriber) []Event {
 	place := func(e engine.EventInfo) int {
-		i := slices.IndexFunc(u.addr.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
+		i := slices.IndexFunc(r.addr.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
 		if e.Group == engine.GroupEnvironment {
 			return math.MaxInt
 		} else if i < 0 {
@@ -130,42 +130,42 @@ func newEvents(u *Run, can []engine.Choice, describe eventDescriber) []Event {
 		}
 		return i
 	}
-	slices.SortStableFunc(can, func(a, b engine.Choice) int { return place(a.Event) - place(b.Event) })
-	all := make([]Event, len(can))
-	for i, c := range can {
-		all[i] = newEvent(u, i+1, c, describe)
+	slices.SortStableFunc(enabled, func(a, b engine.Choice) int { return place(a.Event) - place(b.Event) })
+	all := make([]Event, len(enabled))
+	for i, c := range enabled {
+		all[i] = newEvent(r, i+1, c, describe)
 	}
 	return all
 }
 
 // newEvent returns one choice and what it would do: one step of lookahead.
-func newEvent(u *Run, number int, c engine.Choice, describe eventDescriber) Event {
-	to := u.addr.Then(c.Event.Event)
-	e := Event{Choice: c, Number: number, Preview: "[]", Link: u.link(to, "e."+c.Event.Code)}
-	e.Ahead = u.addr.Step < u.trace.Len() && u.addr.Schedule[u.addr.Step] == c.Event.Event
-	if f := engine.Contain(func() { describe(u, &e, to) }); f != nil {
-		u.onFailure(f.In(u.addr.Scenario.ID))
+func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Event {
+	to := r.addr.Then(c.Event.Event)
+	e := Event{Choice: c, Number: number, Preview: "[]", Link: r.link(to, "e."+c.Event.Code)}
+	e.Ahead = r.addr.Step < r.trace.Len() && r.addr.Schedule[r.addr.Step] == c.Event.Event
+	if f := engine.Contain(func() { describe(r, &e, to) }); f != nil {
+		r.onFailure(f.In(r.addr.Scenario.ID))
 		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), "fails"
 	}
 	return e
 }
 
 // describeEvent adds what an event would change and break, and what becomes of the steps ahead.
-func describeEvent(u *Run, e *Event, to address.Address) {
-	if f := u.forecast; f != nil && u.addr.Step == u.trace.Len() && u.addr.Step < f.Trace.Len() {
-		e.isDue = f.Schedule[u.addr.Step] == e.Event.Event
+func describeEvent(r *Run, e *Event, to address.Address) {
+	if f := r.forecast; f != nil && r.addr.Step == r.trace.Len() && r.addr.Step < f.Trace.Len() {
+		e.startsTail = f.Schedule[r.addr.Step] == e.Event.Event
 	}
-	e.label = u.eventLabel(e.Event.Event)
+	e.label = r.eventLabel(e.Event.Event)
 	if !e.Ahead {
-		e.Leaves, e.Lost = describeDisplacedSteps(u, to)
+		e.Leaves, e.Lost = describeDisplacedSteps(r, to)
 		if len(to.Schedule) > to.Step {
 			e.Length = len(to.Schedule)
 		}
 	}
-	now := u.trace.Steps[u.addr.Step]
-	next := u.analysis.Peek(u.addr.Step, e.Event.Event)
-	then := u.machine.View(next.State, now.Tallies)
-	changes := engine.Diff(u.after, then)
+	now := r.trace.Steps[r.addr.Step]
+	next := r.analysis.Peek(r.addr.Step, e.Event.Event)
+	then := r.machine.View(next.State, now.Tallies)
+	changes := engine.Diff(r.after, then)
 	pairs := make([][2]string, len(changes))
 	for i, c := range changes {
 		cell, _ := then.Cell(c.Key)
@@ -240,11 +240,11 @@ func groupBy[T any](all []T, key func(T) string) [][]T {
 
 // blockedEventLines returns lines that name events which are blocked for the same reason: one for
 // each action, or one for each component if that would be too many.
-func blockedEventLines(u *Run, all []engine.Choice) []string {
+func blockedEventLines(r *Run, all []engine.Choice) []string {
 	const most = 3 // lines
 	var lines []string
 	for _, same := range groupBy(all, func(c engine.Choice) string { return c.Event.Action }) {
-		lines = append(lines, mergeEventLabels(u, same)...)
+		lines = append(lines, mergeEventLabels(r, same)...)
 	}
 	if len(lines) <= most {
 		return lines
@@ -255,17 +255,17 @@ func blockedEventLines(u *Run, all []engine.Choice) []string {
 		for _, c := range own {
 			actions = append(actions, c.Event.Action)
 		}
-		lines = append(lines, u.addr.Scenario.TitleOf(own[0].Event.Component)+": "+strings.Join(slices.Compact(actions), ", "))
+		lines = append(lines, r.addr.Scenario.TitleOf(own[0].Event.Component)+": "+strings.Join(slices.Compact(actions), ", "))
 	}
 	return lines
 }
 
 // mergeEventLabels joins the labels of events into one line, such as "om1 or om2 flushes", if they
 // differ only in the component. Otherwise it returns them all.
-func mergeEventLabels(u *Run, all []engine.Choice) []string {
+func mergeEventLabels(r *Run, all []engine.Choice) []string {
 	var labels, names, rests []string
 	for _, c := range all {
-		name := u.addr.Scenario.TitleOf(c.Event.Component)
+		name := r.addr.Scenario.TitleOf(c.Event.Component)
 		labels, names = append(labels, c.Event.Label), append(names, name)
 		if rest, ok := strings.CutPrefix(c.Event.Label, name); ok {
 			rests = append(rests, rest)
@@ -279,7 +279,7 @@ func mergeEventLabels(u *Run, all []engine.Choice) []string {
 
 // idPrefix returns the prefix that tells an event of the second run from the same one of the first.
 func (e Event) idPrefix() string {
-	if e.Only != nil && e.Only.second {
+	if e.Only != nil && e.Only.isSecond {
 		return "w-"
 	}
 	return ""

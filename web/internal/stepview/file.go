@@ -21,10 +21,10 @@ type File struct {
 	picture   string // the address of the state as its specification draws it; empty: it does not
 }
 
-func newFile(u *Run) *File {
-	f := &File{step: u.addr.Step, violates: len(u.analysis.NewViolations(u.addr.Step)) > 0, edits: stage.Edits(u.Stage().Scene.Edits), steps: newStepList(u), variables: newVariableBar(u)}
-	if u.after.Picture != "" { // as an image, in which nothing can run
-		f.picture = "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(u.after.Picture))
+func newFile(r *Run) *File {
+	f := &File{step: r.addr.Step, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), steps: newStepList(r), variables: newVariableBar(r)}
+	if r.after.Picture != "" { // as an image, in which nothing can run
+		f.picture = "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(r.after.Picture))
 	}
 	return f
 }
@@ -43,21 +43,21 @@ type stepList struct {
 	names          []menuItem // the ways to name them; most files have none
 }
 
-func newStepList(u *Run) stepList {
+func newStepList(r *Run) stepList {
 	var list stepList
-	last := u.trace.Len()
-	from := max(0, min(u.addr.Step/listedStride*listedStride-listedStride, last-listedSteps))
+	last := r.trace.Len()
+	from := max(0, min(r.addr.Step/listedStride*listedStride-listedStride, last-listedSteps))
 	to := min(last, from+listedSteps)
 	if n := max(0, from-listedStride); from > 0 {
-		list.earlier = button{label: "earlier steps", link: u.stepLink(n), attributes: stepAttributes(n)}
+		list.earlier = button{label: "earlier steps", link: r.stepLink(n), attributes: stepAttributes(n)}
 	}
 	for n := from; n <= to; n++ {
-		list.steps = append(list.steps, newListedStep(u, n))
+		list.steps = append(list.steps, newListedStep(r, n))
 	}
 	if n := min(last, to+listedStride); to < last {
-		list.later = button{label: "later steps", link: u.stepLink(n), attributes: stepAttributes(n)}
+		list.later = button{label: "later steps", link: r.stepLink(n), attributes: stepAttributes(n)}
 	}
-	if choices, current := stepNameChoices(u); len(choices) > 0 {
+	if choices, current := stepNameChoices(r); len(choices) > 0 {
 		list.namesLabel, list.names = stepNamesLabel(choices, current), settingItems(recorded.NamesSetting, choices, current)
 	}
 	return list
@@ -74,15 +74,15 @@ type listedStep struct {
 	note    string // for a screen reader
 }
 
-func newListedStep(u *Run, n int) listedStep {
-	s := listedStep{number: n, isShown: n == u.addr.Step, link: u.stepLink(n), action: "the start", class: stepClass(u, n)}
+func newListedStep(r *Run, n int) listedStep {
+	s := listedStep{number: n, isShown: n == r.addr.Step, link: r.stepLink(n), action: "the start", class: stepClass(r, n)}
 	if n > 0 {
-		s.action, s.actor = u.trace.Words(n).Sentence, recorded.Actor(u.trace, n)
+		s.action, s.actor = r.trace.Words(n).Sentence, recorded.Actor(r.trace, n)
 	}
 	switch {
-	case !u.trace.Steps[n].Happened():
+	case !r.trace.Steps[n].Happened():
 		s.note = "did not happen"
-	case breaksRule(u.trace, n):
+	case breaksRule(r.trace, n):
 		s.note = "violation"
 	}
 	return s
@@ -99,18 +99,18 @@ func (s listedStep) attributes() templ.Attributes {
 }
 
 // stepClass returns the CSS classes of a step in the list.
-func stepClass(u *Run, n int) string {
+func stepClass(r *Run, n int) string {
 	var classes []string
-	if n == u.addr.Step {
+	if n == r.addr.Step {
 		classes = append(classes, "cur")
 	}
-	if n > u.addr.Step {
+	if n > r.addr.Step {
 		classes = append(classes, "fut")
 	}
-	if !u.trace.Steps[n].Happened() {
+	if !r.trace.Steps[n].Happened() {
 		classes = append(classes, "missed")
 	}
-	if breaksRule(u.trace, n) {
+	if breaksRule(r.trace, n) {
 		classes = append(classes, "brk")
 	}
 	return strings.Join(classes, " ")

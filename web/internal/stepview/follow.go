@@ -12,15 +12,15 @@ import (
 
 // A followedName is the name that the reader follows. The zero value follows none.
 type followedName struct {
-	name, found string
-	stop        page.Link
+	name, countText string
+	stop            page.Link
 }
 
-func newFollowedName(u *Run) followedName {
-	if u.addr.Look.Key == "" {
+func newFollowedName(r *Run) followedName {
+	if r.addr.Look.Key == "" {
 		return followedName{}
 	}
-	return followedName{u.addr.Look.Key, followedCountText(u), unfollowLink(u)}
+	return followedName{r.addr.Look.Key, followedCountText(r), unfollowLink(r)}
 }
 
 // followableNamesIn returns the names that can be followed: each is a row or a position in several
@@ -68,22 +68,22 @@ func belongsToName(part, name string) bool {
 func isNumeric(name string) bool { return strings.Trim(name, "0123456789") == "" }
 
 // isRowFollowed reports whether a row is about the name that is followed.
-func isRowFollowed(u *Run, r engine.Row) bool {
-	return slices.ContainsFunc(r.Cells, u.isCellFollowed)
+func isRowFollowed(r *Run, row engine.Row) bool {
+	return slices.ContainsFunc(row.Cells, r.isCellFollowed)
 }
 
 // isCellFollowed reports whether a cell is about the name that is followed.
-func (u *Run) isCellFollowed(c engine.Cell) bool {
-	return u.addr.Look.Key != "" && cellMentions(c, u.addr.Look.Key)
+func (r *Run) isCellFollowed(c engine.Cell) bool {
+	return r.addr.Look.Key != "" && cellMentions(c, r.addr.Look.Key)
 }
 
 // followedCountText returns a phrase that counts the rows about the followed name.
-func followedCountText(u *Run) string {
+func followedCountText(r *Run) string {
 	n := 0
-	for _, kind := range u.after.Kinds() {
-		_, rows := u.after.Aligned(kind)
-		for _, r := range rows {
-			if isRowFollowed(u, r) {
+	for _, kind := range r.after.Kinds() {
+		_, rows := r.after.Aligned(kind)
+		for _, row := range rows {
+			if isRowFollowed(r, row) {
 				n++
 			}
 		}
@@ -95,8 +95,8 @@ func followedCountText(u *Run) string {
 }
 
 // unfollowLink returns the link to the same page without a followed name.
-func unfollowLink(u *Run) page.Link {
-	look := u.addr.Look
+func unfollowLink(r *Run) page.Link {
+	look := r.addr.Look
 	look.Key = ""
-	return u.link(u.addr.Looking(look), "key.")
+	return r.link(r.addr.Looking(look), "key.")
 }

@@ -76,7 +76,7 @@ func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Add
 	run := h.newRun(source, a)
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
-	p.passing = httpx.RequestNotices(r)
+	p.requestNotices = httpx.RequestNotices(r)
 	p.Query.fillAnswer(run, h.queryStatusFunc(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
 	if a.Play.Name == "" {
@@ -86,9 +86,9 @@ func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Add
 }
 
 func (h *Handler) newRun(source analysis.Source, a address.Address) *Run {
-	u := NewRun(h.Places, h.Replays, a, h.Failures.Record)
-	u.source, u.searches = source, searchResults{h.searchSummaryFunc(), h.Results.LatestAndRefresh}
-	return u
+	run := NewRun(h.Places, h.Replays, a, h.Failures.Record)
+	run.source, run.searches = source, searchResults{h.searchSummaryFunc(), h.Results.LatestAndRefresh}
+	return run
 }
 
 // searchSummaryFunc returns a function that returns the newest result of a setup as one line. It

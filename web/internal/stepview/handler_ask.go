@@ -33,14 +33,14 @@ func (h *Handler) askQuestion(ctx context.Context, a address.Address, from strin
 	if a.Question == "" || a.Compares() || a.Play.Name != "" {
 		return a
 	}
-	u := h.newRun(h.Replays.Known(), a)
-	b, err := u.Question()
+	run := h.newRun(h.Replays.Known(), a)
+	b, err := run.Question()
 	if err != nil {
 		return a
 	}
 	a = a.Asking(b.Question.String(), a.AskFrom)
 	if !a.Scenario.Origin.CanBranch() {
-		if n := b.Step(u.Trace(), 0); n >= 0 {
+		if n := b.Step(run.Trace(), 0); n >= 0 {
 			return a.At(n)
 		}
 		return a

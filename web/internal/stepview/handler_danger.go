@@ -37,9 +37,9 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	var line []byte
 	if !a.Scenario.FromFile() {
 		source := h.Replays.Searching(r.Context(), queue.Wait)
-		u := h.newRun(source, a.InTail(0).At(a.Step))
-		u.loadAccount()
-		if line, err = json.Marshal(newDangerJSON(u)); err != nil {
+		run := h.newRun(source, a.InTail(0).At(a.Step))
+		run.loadAccount()
+		if line, err = json.Marshal(newDangerJSON(run)); err != nil {
 			return err
 		}
 		if err := source.Err(); err != nil {
@@ -52,16 +52,16 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-func newDangerJSON(u *Run) dangerJSON {
+func newDangerJSON(r *Run) dangerJSON {
 	d := dangerJSON{Events: map[string]eventDangerJSON{}}
-	if o := u.outlook(); o != nil && o.Text != "" {
+	if o := r.outlook(); o != nil && o.Text != "" {
 		if d.Here = sentences.Sentence(o.Text); o.Failure != nil {
 			d.Note = o.Failure.Error() + "."
 		}
 	}
-	can, _ := u.trace.Next(u.addr.Step)
+	can, _ := r.trace.Next(r.addr.Step)
 	for _, c := range can {
-		label := u.eventLabel(c.Event.Event)
+		label := r.eventLabel(c.Event.Event)
 		d.Events[c.Event.Code] = eventDangerJSON{label.String(), dangerTones[label]}
 	}
 	return d

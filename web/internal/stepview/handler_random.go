@@ -27,7 +27,7 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 		return a, "", fieldError(a, fmt.Sprintf("A random walk has 1 to %d events, not %%s.", maxRandomEvents), form.Get("events"))
 	}
 	stop, cell := form.Get("stop"), form.Get("cell")
-	if key, ok := strings.CutPrefix(stop, stopAtCell); ok {
+	if key, ok := strings.CutPrefix(stop, stopAtCellPrefix); ok {
 		stop, cell = "cell", key
 	}
 	path := a.Schedule[:a.Step:a.Step]
@@ -57,8 +57,8 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 	return a.Onto(path, len(path)), address.DrawnNote(uint32(seed), drawn), nil
 }
 
-// stopAtCell begins a choice of the field "stop" that has the key of its cell.
-const stopAtCell = "cell."
+// stopAtCellPrefix begins a choice of the field "stop" that has the key of its cell.
+const stopAtCellPrefix = "cell."
 
 // changesCell reports whether a step changes a cell.
 func changesCell(t engine.Trace, n int, cell string) bool {

@@ -47,9 +47,9 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: fmt.Sprintf("This page explains runs of up to %d steps. This one has %d.", MaxShortenEvents, a.Step)}
 	}
-	u := h.newRun(h.Replays.Known(), a)
-	name, ok := brokenRule(u, property)
-	if title := brokenUnpromisedRule(u); !ok && title != "" {
+	run := h.newRun(h.Replays.Known(), a)
+	name, ok := brokenRule(run, property)
+	if title := brokenUnpromisedRule(run); !ok && title != "" {
 		return violation{}, httpx.NewError(http.StatusOK, "This is no bug any more",
 			fmt.Sprintf("Step %d breaks the rule “%s”. Nobody promises this rule any more.", a.Step, title),
 			page.NavLink{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
@@ -58,7 +58,7 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 		return violation{at: a}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: fmt.Sprintf("No such rule is broken at step %d. Choose a step that breaks a rule.", a.Step)}
 	}
-	return violation{u, a, name}, nil
+	return violation{run, a, name}, nil
 }
 
 // HandleShorten redirects to the run without the events that its violation does not need. If it
@@ -107,7 +107,7 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 		h.Fail(w, r, err)
 		return
 	}
-	p := h.SettledPage(r, v.at.Alone(v.run.second))
+	p := h.SettledPage(r, v.at.Alone(v.run.isSecond))
 	if p.Why != nil {
 		details := NewWhatElse(v.run, v.property)
 		details.Preventions = h.findPreventions(r.Context(), v.run, v.property)
@@ -119,25 +119,25 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 
 // findPreventions searches for the smallest changes of the order and of the versions that prevent a
 // violation. It returns nil if the rule is not promised, or is a liveness rule.
-func (h *Handler) findPreventions(ctx context.Context, u *Run, property string) *Preventions {
-	t := u.Trace()
-	c := &Preventions{}
-	if compare.Breaks(t, property) < 0 || isLiveness(u, property) {
+func (h *Handler) findPreventions(ctx context.Context, run *Run, property string) *Preventions {
+	t := run.Trace()
+	p := &Preventions{}
+	if compare.Breaks(t, property) < 0 || isLiveness(run, property) {
 		return nil
 	}
-	c.Failure = engine.Contain(func() {
-		c.Versions = compare.OneVersion(t, u.Setup(), property)
+	p.Failure = engine.Contain(func() {
+		p.Versions = compare.OneVersion(t, run.Setup(), property)
 		if t.Len() > maxMovedEvents {
-			c.Long = maxMovedEvents
+			p.Long = maxMovedEvents
 			return
 		}
 		end := time.Now().Add(h.ScaleTimeout(moveTimeout))
 		more := func() bool { return ctx.Err() == nil && time.Now().Before(end) }
-		c.Still, c.Swaps, c.SwapsWhole = compare.Swaps(t, property, more)
-		c.Moves, c.MovesWhole = compare.Moves(t, property, more)
+		p.Still, p.Swaps, p.SwapsWhole = compare.Swaps(t, property, more)
+		p.Moves, p.MovesWhole = compare.Moves(t, property, more)
 	})
-	if c.Failure != nil {
-		h.Failures.Record(c.Failure.In(u.Setup().Scenario().ID))
+	if p.Failure != nil {
+		h.Failures.Record(p.Failure.In(run.Setup().Scenario().ID))
 	}
-	return c
+	return p
 }

@@ -24,32 +24,32 @@ type Headline struct {
 	Buttons    []button
 
 	terms       glossary
-	ways        []button  // behind the verdict
+	suggestions []button  // behind the verdict
 	jump        page.Link // to the step that the verdict names
 	walkthrough string    // the chapter from which the reader has come; empty: none
 }
 
-func newHeadline(u *Run, at position, text string, v Verdict) Headline {
-	v.Key = setupwords.Spell(u.addr.Scenario, v.Key)
-	h := Headline{Text: setupwords.Spell(u.addr.Scenario, text), Verdict: v, terms: glossary{u.addr.Scenario, stageTerms(u)}}
+func newHeadline(r *Run, at position, text string, v Verdict) Headline {
+	v.Key = setupwords.Spell(r.addr.Scenario, v.Key)
+	h := Headline{Text: setupwords.Spell(r.addr.Scenario, text), Verdict: v, terms: glossary{r.addr.Scenario, stageTerms(r)}}
 	if v.Step >= 0 {
 		h.jump = at.link(v.Step)
 	}
-	if u.addr.Left.Name != "" && u.places.HasWalk(u.addr.Scenario) {
-		h.walkthrough = walkthroughURL(u)
+	if r.addr.Left.Name != "" && r.places.HasWalk(r.addr.Scenario) {
+		h.walkthrough = walkthroughURL(r)
 	}
 	return h
 }
 
 // suggestedButtons returns where a reader may want to go from a run of a model that is shown alone: to
 // the step at which its version acts, or at the end of the report's run to a run of their own.
-func suggestedButtons(u *Run, at position) []button {
-	if n := u.forecast.Marks.Acts; n > 0 && n != at.step && n <= at.last {
+func suggestedButtons(r *Run, at position) []button {
+	if n := r.forecast.Marks.Acts; n > 0 && n != at.step && n <= at.last {
 		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: stepAttributes(n)}}
 	}
-	report, ok := u.places.ReportRun(u.addr.Scenario)
-	if preset, _ := matchingPreset(u); ok && preset.IsReport() && u.setup == report.Setup && at.step >= len(report.Schedule) {
-		return []button{{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(u.places, u.addr.Scenario)}}}
+	report, ok := r.places.ReportRun(r.addr.Scenario)
+	if preset, _ := matchingPreset(r); ok && preset.IsReport() && r.setup == report.Setup && at.step >= len(report.Schedule) {
+		return []button{{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(r.places, r.addr.Scenario)}}}
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func (h Headline) verdictLengthClass() string {
 		return textLengthClass(characters/2 + 15)
 	}
 	characters += len(v.Next.label)
-	for _, b := range h.ways {
+	for _, b := range h.suggestions {
 		characters += len(b.label)
 	}
 	return textLengthClass(characters / 2)
@@ -75,32 +75,32 @@ func (h *Headline) addButton(id, label string, link page.Link) {
 
 // announcement returns the step in words, for a screen reader: the event and the verdict. Of an
 // opened file, whose events have only names, it also counts the changes.
-func (h Headline) announcement(u *Run, at position) string {
+func (h Headline) announcement(r *Run, at position) string {
 	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, at.last)
-	if u.addr.Step == 0 {
+	if r.addr.Step == 0 {
 		return page.Announcement(step, v.Key, v.More)
 	}
 	changes := ""
-	if u.addr.Scenario.FromFile() {
-		changes = changeSummary(u)
+	if r.addr.Scenario.FromFile() {
+		changes = changeSummary(r)
 	}
 	return page.Announcement(step+" "+h.Text+". "+v.Key, v.Hint, v.More, changes)
 }
 
 // eventHeadline returns the headline for the event of the step shown.
-func eventHeadline(u *Run) string {
-	switch n := u.addr.Step; {
-	case u.trace.Len() == 0 && u.addr.Scenario.Origin.CanBranch():
+func eventHeadline(r *Run) string {
+	switch n := r.addr.Step; {
+	case r.trace.Len() == 0 && r.addr.Scenario.Origin.CanBranch():
 		return "Choose what happens first"
 	case n == 0:
 		return "The start: nothing has happened yet"
 	}
-	return u.capitalize(u.Sentence())
+	return r.capitalize(r.Sentence())
 }
 
 // capitalize begins a sentence with a capital, unless it begins with the name of a component.
-func (u *Run) capitalize(sentence string) string {
-	s := u.addr.Scenario
+func (r *Run) capitalize(sentence string) string {
+	s := r.addr.Scenario
 	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(sentence, s.TitleOf(c.Key)) }) {
 		return sentence
 	}
@@ -108,15 +108,15 @@ func (u *Run) capitalize(sentence string) string {
 }
 
 // skipReason returns why the event of the step shown did not happen, or "".
-func skipReason(u *Run) string {
-	if step := u.trace.Steps[u.addr.Step]; !step.Happened() {
+func skipReason(r *Run) string {
+	if step := r.trace.Steps[r.addr.Step]; !step.Happened() {
 		return "It cannot happen here: " + step.Reason + "."
 	}
 	return ""
 }
 
 // phrase is a part of a sentence. If it is a term, means is its definition.
-type phrase struct{ text, means string }
+type phrase struct{ text, definition string }
 
 // glossary holds the terms that a stage explains, the longest first.
 type glossary struct {
@@ -145,9 +145,9 @@ func (g glossary) splitAtTerms(sentence string) []phrase {
 }
 
 // stageTerms lists the terms of the stage, the longest first.
-func stageTerms(u *Run) []string {
+func stageTerms(r *Run) []string {
 	var terms []string
-	for _, node := range u.Stage().Scene.Nodes {
+	for _, node := range r.Stage().Scene.Nodes {
 		for _, place := range node.Places {
 			terms = append(terms, place.Term)
 			for _, item := range place.Items {
@@ -182,9 +182,9 @@ func termPrefixLength(text, term string) int {
 
 // walkthroughURL returns the address of the chapter from which a reader has come, or of the first
 // one.
-func walkthroughURL(u *Run) string {
-	if u.addr.Left.Name != "" {
-		return u.places.Path(u.addr.Left.String())
+func walkthroughURL(r *Run) string {
+	if r.addr.Left.Name != "" {
+		return r.places.Path(r.addr.Left.String())
 	}
-	return u.places.Tour(u.addr.Scenario, false)
+	return r.places.Tour(r.addr.Scenario, false)
 }

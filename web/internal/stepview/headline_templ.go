@@ -513,7 +513,7 @@ func headlineLinks(h Headline) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for _, b := range h.ways {
+		for _, b := range h.suggestions {
 			var templ_7745c5c3_Var22 string
 			templ_7745c5c3_Var22, templ_7745c5c3_Err = templ.JoinStringErrs(" ")
 			if templ_7745c5c3_Err != nil {
@@ -575,8 +575,8 @@ func phrasesWithTerms(all []phrase) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		for _, p := range all {
-			if p.means != "" {
-				templ_7745c5c3_Err = stage.Term(p.text, p.means, "-1").Render(ctx, templ_7745c5c3_Buffer)
+			if p.definition != "" {
+				templ_7745c5c3_Err = stage.Term(p.text, p.definition, "-1").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -33,23 +33,23 @@ type landmarkBuilder struct {
 }
 
 func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
-	t := landmarkBuilder{position: at}
+	lb := landmarkBuilder{position: at}
 	for _, r := range runs {
 		if r.showsTail() {
-			t.addLandmarks(r.forecast)
+			lb.addLandmarks(r.forecast)
 		}
 	}
-	t.addForkLandmark()
-	slices.SortStableFunc(t.marks, func(a, b landmark) int { return a.step - b.step })
-	for i, m := range t.marks {
-		t.marks[i].x = band.X(m.step)
+	lb.addForkLandmark()
+	slices.SortStableFunc(lb.marks, func(a, b landmark) int { return a.step - b.step })
+	for i, m := range lb.marks {
+		lb.marks[i].x = band.X(m.step)
 	}
 	for _, minor := range []string{"healed", "decided", "agree"} { // two runs may have more than there is room for
-		if len(runs) > 1 && labelOverflow(placeLabels(t.marks)) > 0 {
-			t.marks = slices.DeleteFunc(t.marks, func(m landmark) bool { return m.kind == minor })
+		if len(runs) > 1 && labelOverflow(placeLabels(lb.marks)) > 0 {
+			lb.marks = slices.DeleteFunc(lb.marks, func(m landmark) bool { return m.kind == minor })
 		}
 	}
-	return t.marks
+	return lb.marks
 }
 
 func (m landmark) class() string {
@@ -61,8 +61,8 @@ func (m landmark) class() string {
 
 // labelGap is the room between two ticks, with the labels that stand in it.
 type labelGap struct {
-	share float64 // of the timeline's width, in percent
-	marks []landmark
+	widthPercent float64 // of the timeline's width, in percent
+	marks        []landmark
 }
 
 // placeLabels returns the gaps around the landmarks. Each label is on that side of its tick on
@@ -76,9 +76,9 @@ func placeLabels(marks []landmark) []labelGap {
 			side := sides >> i & 1
 			m.isRight = side == 1
 			gaps[i+side].marks = append(gaps[i+side].marks, m)
-			gaps[i].share, before = float64(m.x-before)*100/stage.TimelineWidth, m.x
+			gaps[i].widthPercent, before = float64(m.x-before)*100/stage.TimelineWidth, m.x
 		}
-		gaps[len(marks)].share = float64(stage.TimelineWidth-before) * 100 / stage.TimelineWidth
+		gaps[len(marks)].widthPercent = float64(stage.TimelineWidth-before) * 100 / stage.TimelineWidth
 		if over := labelOverflow(gaps); over < least {
 			best, least = gaps, over
 		}
@@ -94,23 +94,23 @@ func labelOverflow(gaps []labelGap) (sum float64) {
 		for _, m := range gap.marks {
 			need += float64(stage.TextWidth(m.label)+1) * 100 / width
 		}
-		sum += max(0, need-gap.share)
+		sum += max(0, need-gap.widthPercent)
 	}
 	return sum
 }
 
 // addLandmarks adds the key steps of a run. With two runs, the first that has a kind of landmark
 // supplies it.
-func (t *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
+func (lb *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 	add := func(kind, label string, n int) {
-		if n < 0 || n > t.last || slices.ContainsFunc(t.marks, func(m landmark) bool { return m.kind == kind }) {
+		if n < 0 || n > lb.last || slices.ContainsFunc(lb.marks, func(m landmark) bool { return m.kind == kind }) {
 			return
 		}
-		m := landmark{button: button{id: "mark-" + kind, label: label, link: t.link(n), attributes: stepAttributes(n)}, kind: kind, step: n}
+		m := landmark{button: button{id: "mark-" + kind, label: label, link: lb.link(n), attributes: stepAttributes(n)}, kind: kind, step: n}
 		if m.attributes["title"] = fmt.Sprint("step ", n); kind == "harm" {
 			m.attributes["aria-keyshortcuts"] = "v"
 		}
-		t.marks = append(t.marks, m)
+		lb.marks = append(lb.marks, m)
 	}
 	add("acts", versionNounPhrase(f.Setup)+" acts", f.Marks.Acts)
 	add("decided", "decided", f.Marks.Decided)
@@ -124,16 +124,16 @@ func (t *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 
 // addForkLandmark adds the step at which the reader left another run, with a link back to that run. Of
 // several it prefers a preset, and then the longest.
-func (t *landmarkBuilder) addForkLandmark() {
-	u, s := t.run, t.run.addr.Scenario
+func (lb *landmarkBuilder) addForkLandmark() {
+	r, s := lb.run, lb.run.addr.Scenario
 	var fork landmark
 	best := 0
-	for i, b := range u.addr.Branches {
-		path := u.addr.Path(b)
-		back, label, rank := u.addr.Onto(path, b.Step), "↩ other run", len(path)
+	for i, other := range r.addr.Branches {
+		path := r.addr.Path(other)
+		back, label, rank := r.addr.Onto(path, other.Step), "↩ other run", len(path)
 		for _, preset := range s.Presets {
-			at, _ := u.places.Preset(s, preset.Name)
-			if n := len(at.Schedule); n > b.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n]) && (preset.IsReport() || back.Preset == "" && at.Setup == u.addr.Setup) {
+			at, _ := r.places.Preset(s, preset.Name)
+			if n := len(at.Schedule); n > other.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n]) && (preset.IsReport() || back.Preset == "" && at.Setup == r.addr.Setup) {
 				back.Preset, rank = preset.Name, rank+address.MaxEvents
 			}
 		}
@@ -141,32 +141,32 @@ func (t *landmarkBuilder) addForkLandmark() {
 			label, rank = "↩ report’s run", rank+address.MaxEvents
 		}
 		if rank > best {
-			best, fork = rank, newForkLandmark(label, u.link(back, fmt.Sprint("b.", i)), b.Step)
+			best, fork = rank, newForkLandmark(label, r.link(back, fmt.Sprint("b.", i)), other.Step)
 		}
 	}
 	if best == 0 {
-		fork = forkFromReport(u)
+		fork = forkFromReport(r)
 	}
 	if fork.link.IsSet() {
-		t.marks = append(t.marks, fork)
+		lb.marks = append(lb.marks, fork)
 	}
 }
 
 // forkFromReport returns the step at which a reader's run leaves that of the report. The link may have
 // had no room for that as a branch. The zero value means that the run has other settings, or is a preset.
-func forkFromReport(u *Run) landmark {
-	report, ok := u.places.ReportRun(u.addr.Scenario)
-	if _, isPreset := matchingPreset(u); !ok || isPreset || u.hidesAhead || u.addr.Compares() || fix.Settings(report.Setup, u.setup) != "" {
+func forkFromReport(r *Run) landmark {
+	report, ok := r.places.ReportRun(r.addr.Scenario)
+	if _, isPreset := matchingPreset(r); !ok || isPreset || r.hidesSpoilers || r.addr.Compares() || fix.Settings(report.Setup, r.setup) != "" {
 		return landmark{}
 	}
 	n := 0
-	for n < min(len(report.Schedule), len(u.addr.Schedule)) && report.Schedule[n] == u.addr.Schedule[n] {
+	for n < min(len(report.Schedule), len(r.addr.Schedule)) && report.Schedule[n] == r.addr.Schedule[n] {
 		n++
 	}
-	if n == len(report.Schedule) || n == len(u.addr.Schedule) {
+	if n == len(report.Schedule) || n == len(r.addr.Schedule) {
 		return landmark{}
 	}
-	return newForkLandmark("↩ report’s run", page.Link{Href: u.places.Href(report.Under(u.setup).At(n))}, n)
+	return newForkLandmark("↩ report’s run", page.Link{Href: r.places.Href(report.Under(r.setup).At(n))}, n)
 }
 
 func newForkLandmark(label string, back page.Link, n int) landmark {

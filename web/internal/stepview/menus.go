@@ -36,16 +36,16 @@ type versionControls struct {
 
 // choiceGroup is the choices of one switch.
 type choiceGroup struct {
-	title  string
-	items  []menuItem
-	folded []menuItem // versions that are neither shipped, nor the patch, nor rejected, nor in use
+	title     string
+	items     []menuItem
+	collapsed []menuItem // versions that are neither shipped, nor the patch, nor rejected, nor in use
 }
 
-func newChoiceGroup(u *Run, title string, sw engine.Switch) choiceGroup {
+func newChoiceGroup(r *Run, title string, sw engine.Switch) choiceGroup {
 	g := choiceGroup{title: title}
-	for _, item := range switchMenuItems(u, sw) {
+	for _, item := range switchMenuItems(r, sw) {
 		if item.isMinor {
-			g.folded = append(g.folded, item)
+			g.collapsed = append(g.collapsed, item)
 		} else {
 			g.items = append(g.items, item)
 		}
@@ -55,24 +55,24 @@ func newChoiceGroup(u *Run, title string, sw engine.Switch) choiceGroup {
 
 // isMinorVersion reports whether a version is folded in its menu. A challenge folds none, since
 // that would tell the patch.
-func isMinorVersion(u *Run, sw engine.Switch, o engine.Option) bool {
-	patched, hasPatch := u.addr.Scenario.Patched()
-	return sw.Version && hasPatch && !u.hidesAhead && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !u.setup.Is(sw.Key, o.Key)
+func isMinorVersion(r *Run, sw engine.Switch, o engine.Option) bool {
+	patched, hasPatch := r.addr.Scenario.Patched()
+	return sw.Version && hasPatch && !r.hidesSpoilers && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !r.setup.Is(sw.Key, o.Key)
 }
 
 // newVersionControls returns the version controls of a component. A challenge gets no patch switch,
 // which would give away the answer.
-func newVersionControls(u *Run, component string) versionControls {
-	c := versionControls{id: u.commandPrefix() + component, name: u.addr.Scenario.TitleOf(component)}
-	if s, ok := newPatchSwitch(u, component); ok && !u.hidesAhead {
+func newVersionControls(r *Run, component string) versionControls {
+	c := versionControls{id: r.commandPrefix() + component, name: r.addr.Scenario.TitleOf(component)}
+	if s, ok := newPatchSwitch(r, component); ok && !r.hidesSpoilers {
 		c.patch = &s
 	}
-	if switches := componentSwitches(u, component); len(switches) > 0 {
-		c.label, c.isOther = versionLabel(u, component, c.patch != nil && c.patch.isOn)
+	if switches := componentSwitches(r, component); len(switches) > 0 {
+		c.label, c.isOther = versionLabel(r, component, c.patch != nil && c.patch.isOn)
 		c.menu = &menu{id: "switch-" + c.id, label: "versions of " + c.name, content: func() templ.Component {
 			var groups []choiceGroup
 			for _, sw := range switches {
-				groups = append(groups, newChoiceGroup(u, c.name+": "+sw.Title, sw))
+				groups = append(groups, newChoiceGroup(r, c.name+": "+sw.Title, sw))
 			}
 			return versionMenu(groups)
 		}}
@@ -82,10 +82,10 @@ func newVersionControls(u *Run, component string) versionControls {
 
 // componentSwitches returns what a component can be given, its version first. A rule at its default is
 // found in the menu of all settings.
-func componentSwitches(u *Run, component string) []engine.Switch {
+func componentSwitches(r *Run, component string) []engine.Switch {
 	var all []engine.Switch
-	for _, sw := range u.addr.Scenario.Switches {
-		if sw.Component == component && disabledReason(u, sw) == "" && (sw.Version || !u.setup.Is(sw.Key, sw.Choices[0].Key)) {
+	for _, sw := range r.addr.Scenario.Switches {
+		if sw.Component == component && disabledReason(r, sw) == "" && (sw.Version || !r.setup.Is(sw.Key, sw.Choices[0].Key)) {
 			all = append(all, sw)
 		}
 	}
@@ -94,31 +94,31 @@ func componentSwitches(u *Run, component string) []engine.Switch {
 
 // versionLabel returns the label of a component's menu. It names the choices that the patch switch
 // does not show, and isOther reports whether there are any.
-func versionLabel(u *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
+func versionLabel(r *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
 	var titles []string
-	for _, sw := range componentSwitches(u, component) {
-		if !u.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !isSwitchedOn) {
-			titles = append(titles, setupwords.Chosen(u.setup, sw).Title)
+	for _, sw := range componentSwitches(r, component) {
+		if !r.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !isSwitchedOn) {
+			titles = append(titles, setupwords.Chosen(r.setup, sw).Title)
 		}
 	}
 	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
 }
 
 // switchMenuItems returns the choices of a switch, each with what searches have found.
-func switchMenuItems(u *Run, sw engine.Switch) []menuItem {
+func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 	var all []menuItem
-	versions := compare.Every(u.setup)
+	versions := compare.Every(r.setup)
 	for _, o := range sw.Choices {
-		setup, err := u.setup.With(engine.Assignment{Key: sw.Key, Choice: o.Key})
+		setup, err := r.setup.With(engine.Assignment{Key: sw.Key, Choice: o.Key})
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == u.setup, isMinor: isMinorVersion(u, sw, o), Link: page.Link{Go: u.commandPrefix() + "v." + sw.Key + "." + o.Key}, Found: u.searches.summary(setup)}
-		if says := versionResultsText(u, sw, versions, o.Key, setup); says != "" {
+		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == r.setup, isMinor: isMinorVersion(r, sw, o), Link: page.Link{Go: r.commandPrefix() + "v." + sw.Key + "." + o.Key}, Found: r.searches.summary(setup)}
+		if says := versionResultsText(r, sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
-		if sw.Version && u.addr.Play.Name == "" {
-			item.OnAll, item.Rejected = applyToAllLink(u, versions, o.Key, setup), o.Rejected
+		if sw.Version && r.addr.Play.Name == "" {
+			item.OnAll, item.Rejected = applyToAllLink(r, versions, o.Key, setup), o.Rejected
 		}
 		all = append(all, item)
 	}
@@ -127,10 +127,10 @@ func switchMenuItems(u *Run, sw engine.Switch) []menuItem {
 
 // applyToAllLink returns the link to the run with a version on every component. It is unset if
 // that is the same as on one component.
-func applyToAllLink(u *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
+func applyToAllLink(r *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
-		if all, err := u.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
-			return page.Link{Go: u.commandPrefix() + "all." + version}
+		if all, err := r.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
+			return page.Link{Go: r.commandPrefix() + "all." + version}
 		}
 	}
 	return page.Link{}
@@ -138,7 +138,7 @@ func applyToAllLink(u *Run, versions []compare.Version, version string, alone en
 
 // versionResultsText returns what searches have found about a version: on this component alone, and
 // on all. It is empty for a setting, and where one of the two was never searched.
-func versionResultsText(u *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
+func versionResultsText(r *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
 	if !sw.Version {
 		return ""
 	}
@@ -146,20 +146,20 @@ func versionResultsText(u *Run, sw engine.Switch, versions []compare.Version, ve
 		if v.Key != version {
 			continue
 		}
-		all, err := u.setup.With(v.Set...)
-		one, every := u.searches.summary(alone).Says, u.searches.summary(all).Says
+		all, err := r.setup.With(v.Set...)
+		one, every := r.searches.summary(alone).Says, r.searches.summary(all).Says
 		if err != nil || all == alone || one == "" || every == "" {
 			return ""
 		}
-		return sentences.Versions(u.addr.Scenario.TitleOf(sw.Component), one, every)
+		return sentences.Versions(r.addr.Scenario.TitleOf(sw.Component), one, every)
 	}
 	return ""
 }
 
 // disabledReason returns why only the default of a switch may be chosen, or "" if any choice may.
-func disabledReason(u *Run, sw engine.Switch) string {
+func disabledReason(r *Run, sw engine.Switch) string {
 	if sw.Absent == nil {
 		return ""
 	}
-	return sw.Absent(u.setup)
+	return sw.Absent(r.setup)
 }

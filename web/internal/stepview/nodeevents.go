@@ -20,11 +20,11 @@ const otherNode = "other-events"
 const maxReasons = 30
 
 // addEventButtons puts the next events of a run on the nodes of its stage.
-func addEventButtons(u *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
+func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 	byNode := map[string][]engine.EventInfo{}
-	for _, e := range u.machine.Events() {
+	for _, e := range r.machine.Events() {
 		if e.Absent == "" {
-			node := nodeForEvent(u, e)
+			node := nodeForEvent(r, e)
 			byNode[node] = append(byNode[node], e)
 		}
 	}
@@ -36,32 +36,32 @@ func addEventButtons(u *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 		if len(byNode[n.Key]) == 0 {
 			return nil
 		}
-		own := nodeEvents{id: o.ID, key: n.Key, title: u.addr.Scenario.TitleOf(n.Key), can: eventsAtNode(u, next, n.Key)}
+		own := nodeEvents{id: o.ID, key: n.Key, title: r.addr.Scenario.TitleOf(n.Key), enabled: eventsAtNode(r, next, n.Key)}
 		if n.Key == otherNode {
 			own.title = n.Title
 		}
-		own.isFirst = !u.second && n.Key == drawn.Scene.Nodes[first].Key
-		own.blocked = func() []blockedEvents { return blockedEventsAtNode(u, n.Key) }
-		own.fillSlots(planSlots(u.addr.Scenario.EventKinds, byNode[n.Key], own.title), !u.addr.Scenario.FromFile())
+		own.isFirst = !r.isSecond && n.Key == drawn.Scene.Nodes[first].Key
+		own.blocked = func() []blockedEvents { return blockedEventsAtNode(r, n.Key) }
+		own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key], own.title), !r.addr.Scenario.FromFile())
 		return nodeEventsView(own)
 	}
 }
 
 // nodeForEvent returns the key of the node that lists an event.
-func nodeForEvent(u *Run, e engine.EventInfo) string {
-	if slices.ContainsFunc(u.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
+func nodeForEvent(r *Run, e engine.EventInfo) string {
+	if slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
 		return e.Component
 	}
 	return otherNode
 }
 
 // eventsAtNode returns those of a page's events that can happen at a node of one of its runs.
-func eventsAtNode(u *Run, next []Event, node string) (own []Event) {
+func eventsAtNode(r *Run, next []Event, node string) (own []Event) {
 	for _, e := range next {
-		if u.second && e.Second != nil {
+		if r.isSecond && e.Second != nil {
 			e = *e.Second
 		}
-		if nodeForEvent(u, e.Event) == node && (e.Only == nil || e.Only == u) {
+		if nodeForEvent(r, e.Event) == node && (e.Only == nil || e.Only == r) {
 			own = append(own, e)
 		}
 	}
@@ -76,13 +76,13 @@ type blockedEvents struct {
 
 // blockedEventsAtNode returns the events of a node that cannot happen now. Those that the setup
 // lacks are last.
-func blockedEventsAtNode(u *Run, node string) (all []blockedEvents) {
-	_, cannot := u.trace.Next(u.addr.Step)
-	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(u, c.Event) != node })
+func blockedEventsAtNode(r *Run, node string) (all []blockedEvents) {
+	_, cannot := r.trace.Next(r.addr.Step)
+	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node })
 	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
 	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
 	for _, group := range groups[:min(len(groups), maxReasons)] {
-		all = append(all, blockedEvents{blockedEventLines(u, group), setupwords.Spell(u.addr.Scenario, group[0].Reason)})
+		all = append(all, blockedEvents{blockedEventLines(r, group), setupwords.Spell(r.addr.Scenario, group[0].Reason)})
 	}
 	if len(groups) > maxReasons {
 		all = append(all, blockedEvents{reason: "Further events are not listed."})
@@ -96,58 +96,58 @@ type nodeEvents struct {
 	key     string
 	title   string
 	isFirst bool // the link "To the next events" leads here
-	can     []Event
+	enabled []Event
 	blocked func() []blockedEvents // lazy, since a step leaves closed menus out
 
 	slots         []eventSlot
 	hasMenuButton bool
-	folded        []Event // those that the slot of their kind does not show
+	overflow      []Event // those that the slot of their kind does not show
 }
 
 // eventSlot is a fixed place for one event.
 type eventSlot struct {
-	event   *Event // nil: the slot is empty
-	idle    string
-	folds   bool // other events of its kind can happen too
-	isSpare bool
+	event       *Event // nil: the slot is empty
+	idleText    string
+	hasOverflow bool // other events of its kind can happen too
+	isSpare     bool
 }
 
 // fillSlots puts the events into their slots. Labels come later than the step, so they only decide
 // what the spare slot shows, and never replace an event there.
 func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
-	n.folded = slices.Clone(n.can)
+	n.overflow = slices.Clone(n.enabled)
 	for _, planned := range plan.slots {
-		slot, own := eventSlot{idle: planned.idle}, planned.matchingEvents(n.can)
+		slot, own := eventSlot{idleText: planned.idleText}, planned.matchingEvents(n.enabled)
 		if len(own) > 0 {
-			slot.event, slot.folds = &own[max(0, slices.IndexFunc(own, Event.comesNextInRun))], len(own) > 1
-			n.folded = slices.DeleteFunc(n.folded, func(e Event) bool { return e.Event.Code == slot.event.Event.Code })
+			slot.event, slot.hasOverflow = &own[max(0, slices.IndexFunc(own, Event.comesNextInRun))], len(own) > 1
+			n.overflow = slices.DeleteFunc(n.overflow, func(e Event) bool { return e.Event.Code == slot.event.Event.Code })
 		}
 		n.slots = append(n.slots, slot)
 	}
 	if plan.hasFaults || hasSpare && plan.mayOverflow() {
-		n.slots = append(n.slots, eventSlot{event: mostUrgentEvent(n.folded), isSpare: true})
+		n.slots = append(n.slots, eventSlot{event: mostUrgentEvent(n.overflow), isSpare: true})
 	}
-	n.hasMenuButton = plan.mayOverflow() || len(n.folded) > 0
+	n.hasMenuButton = plan.mayOverflow() || len(n.overflow) > 0
 }
 
 // matchingEvents returns the events of can that belong in the slot, in the slot's order.
-func (s plannedSlot) matchingEvents(can []Event) (own []Event) {
+func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
 	for _, info := range s.events {
-		if i := slices.IndexFunc(can, func(e Event) bool { return e.Event.Code == info.Code }); i >= 0 {
-			own = append(own, can[i])
+		if i := slices.IndexFunc(enabled, func(e Event) bool { return e.Event.Code == info.Code }); i >= 0 {
+			own = append(own, enabled[i])
 		}
 	}
 	return own
 }
 
 // mostUrgentEvent returns the folded event that has to be in sight, or nil.
-func mostUrgentEvent(folded []Event) *Event {
-	if i := slices.IndexFunc(folded, Event.comesNextInRun); i >= 0 {
-		return &folded[i]
+func mostUrgentEvent(overflow []Event) *Event {
+	if i := slices.IndexFunc(overflow, Event.comesNextInRun); i >= 0 {
+		return &overflow[i]
 	}
 	for _, label := range labelsByUrgency {
-		if i := slices.IndexFunc(folded, func(e Event) bool { return e.label == label }); i >= 0 {
-			return &folded[i]
+		if i := slices.IndexFunc(overflow, func(e Event) bool { return e.label == label }); i >= 0 {
+			return &overflow[i]
 		}
 	}
 	return nil
@@ -162,12 +162,12 @@ func (n nodeEvents) class() string { return fmt.Sprint("events slots", len(n.slo
 
 // overflowCounts returns how many regular events and how many faults have no slot.
 func (n nodeEvents) overflowCounts() (regular, faults int) {
-	for _, e := range n.folded {
+	for _, e := range n.overflow {
 		if e.isFault() {
 			faults++
 		}
 	}
-	return len(n.folded) - faults, faults
+	return len(n.overflow) - faults, faults
 }
 
 // buttonTexts returns the wordings of an event for a slot. It omits a brief that two events share.
@@ -178,7 +178,7 @@ func (n nodeEvents) buttonTexts(e Event) []slotText {
 	}) {
 		brief = ""
 	}
-	return slotTexts(withoutSubject(e.Words.Sentence, n.title), brief, len(n.slots) != lowSlots)
+	return slotTexts(withoutSubject(e.Words.Sentence, n.title), brief, len(n.slots) != twoRowSlots)
 }
 
 // menuEvents returns the events that the menu lists: none where all have a slot, and faults last.
@@ -186,7 +186,7 @@ func (n nodeEvents) menuEvents() []Event {
 	if !n.hasMenuButton {
 		return nil
 	}
-	return moveToEnd(n.can, Event.isFault)
+	return moveToEnd(n.enabled, Event.isFault)
 }
 
 // moveToEnd returns a copy of a list in which the items that match come last.

@@ -103,7 +103,7 @@ func nodeEventsView(n nodeEvents) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				var templ_7745c5c3_Var5 = []any{"event-slot", templ.KV("stacked", slot.folds), templ.KV("spare", slot.isSpare)}
+				var templ_7745c5c3_Var5 = []any{"event-slot", templ.KV("stacked", slot.hasOverflow), templ.KV("spare", slot.isSpare)}
 				templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var5...)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -177,9 +177,9 @@ func nodeEventsView(n nodeEvents) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var9 string
-				templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(slot.idle)
+				templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(slot.idleText)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/stepview/nodeevents.templ`, Line: 29, Col: 84}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/stepview/nodeevents.templ`, Line: 29, Col: 88}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 				if templ_7745c5c3_Err != nil {

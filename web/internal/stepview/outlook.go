@@ -18,58 +18,58 @@ type outlookLine struct {
 
 // outlook returns the outlook of the step shown, or nil if it has none or the reader must not see
 // it.
-func (u *Run) outlook() *analysis.Outlook {
-	if !u.showsTail() {
+func (r *Run) outlook() *analysis.Outlook {
+	if !r.showsTail() {
 		return nil
 	}
-	o := u.account.Outlook()
+	o := r.account.Outlook()
 	if o != nil && o.Failure != nil {
-		u.onFailure(o.Failure)
+		r.onFailure(o.Failure)
 	}
 	return o
 }
 
 // eventLabel returns what a next event decides.
-func (u *Run) eventLabel(e engine.Event) analysis.Label {
-	if o := u.outlook(); o != nil {
+func (r *Run) eventLabel(e engine.Event) analysis.Label {
+	if o := r.outlook(); o != nil {
 		return o.Labels[e]
 	}
 	return 0
 }
 
 // newOutlookLine returns the line of a run that is shown alone, or nil if it needs none.
-func newOutlookLine(u *Run) *outlookLine {
-	o := u.outlook()
-	if e := u.account.Ending(); o == nil || o.Harm == analysis.HarmDone || e.Outlook != nil || e.IsPending {
+func newOutlookLine(r *Run) *outlookLine {
+	o := r.outlook()
+	if e := r.account.Ending(); o == nil || o.Harm == analysis.HarmDone || e.Outlook != nil || e.IsPending {
 		return nil
 	}
-	return &outlookLine{o, showHarmButton(u, u.account, "show-me")}
+	return &outlookLine{o, showHarmButton(r, r.account, "show-me")}
 }
 
 // showHarmButton returns the button that leads to the harm of an outlook. With a script, it plays the
 // way there.
-func showHarmButton(u *Run, of *analysis.Account, id string) button {
-	harm, ok := of.WayToHarm()
+func showHarmButton(r *Run, account *analysis.Account, id string) button {
+	harm, ok := account.WayToHarm()
 	if !ok {
 		return button{}
 	}
-	if u.hasLongAddress() {
-		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountKey(u, of)}}
+	if r.hasLongAddress() {
+		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountKey(r, account)}}
 	}
-	return button{id: id, label: "Show me", link: page.Link{Href: u.places.Href(harm)}, attributes: templ.Attributes{
-		"data-plays-from": fmt.Sprint(harm.Step - len(of.Outlook().Way)), "data-plays-to": fmt.Sprint(harm.Step),
+	return button{id: id, label: "Show me", link: page.Link{Href: r.places.Href(harm)}, attributes: templ.Attributes{
+		"data-plays-from": fmt.Sprint(harm.Step - len(account.Outlook().Way)), "data-plays-to": fmt.Sprint(harm.Step),
 	}}
 }
 
 // accountKey names an account of a page for its form: "" is the run shown, and "b" the second of two.
 // Any other is named by the role of its versions.
-func accountKey(u *Run, of *analysis.Account) string {
+func accountKey(r *Run, account *analysis.Account) string {
 	switch {
-	case of == u.account:
+	case account == r.account:
 		return ""
-	case u.caption != "":
+	case r.caption != "":
 		return "b"
-	case of == u.account.UnderRole(engine.SetupShipped):
+	case account == r.account.UnderRole(engine.SetupShipped):
 		return string(engine.SetupShipped)
 	}
 	return string(engine.SetupPatched)

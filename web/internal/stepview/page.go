@@ -27,7 +27,7 @@ type Page struct {
 	Form    page.AddressForm
 	Notices []page.Notice
 	// passing are about this request only. They stand below the stage, which stays where it is when they go.
-	passing []page.Notice
+	requestNotices []page.Notice
 
 	Bar       Bar
 	Headline  Headline
@@ -64,20 +64,20 @@ func (b button) allAttributes() templ.Attributes {
 }
 
 // Page builds the page of the run's address. This is the one place that asks which kind it is.
-func (u *Run) Page(link string, short page.ShortForm) *Page {
-	p := &Page{Run: u, Runs: []*Run{u}, Frame: u.places.Frame(pageTitle(u), styleSheets(u)...), Share: u.Share(link, short), Notices: addressNotices(u), Form: u.addressForm()}
-	switch posed, plays := u.addr.Plays(); {
+func (r *Run) Page(link string, short page.ShortForm) *Page {
+	p := &Page{Run: r, Runs: []*Run{r}, Frame: r.places.Frame(pageTitle(r), styleSheets(r)...), Share: r.Share(link, short), Notices: addressNotices(r), Form: r.addressForm()}
+	switch posed, plays := r.addr.Plays(); {
 	case plays:
 		p.buildChallenge(posed)
-	case showsPair(u.addr):
+	case showsPair(r.addr):
 		p.buildPair()
-	case u.addr.Scenario.FromFile():
+	case r.addr.Scenario.FromFile():
 		p.buildFile()
 	default:
 		p.buildModel()
 	}
 	if p.Share.HasDraft = p.Challenge == nil; p.Share.HasDraft && len(p.Runs) == 1 {
-		p.Share.NoteAt = notesview.NoteQuery(addressForNote(u))
+		p.Share.NoteAt = notesview.NoteQuery(addressForNote(r))
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
 	return p
@@ -92,17 +92,17 @@ func (p *Page) setHeadline(text string, v Verdict) {
 // needsMetaRefresh reports whether a browser without scripts comes back for the searches that the page owes.
 // It does not if that would take away a notice, or the details that somebody has asked for.
 func (p *Page) needsMetaRefresh() bool {
-	return p.hasPendingSearch() && !p.Run.hasLongAddress() && len(p.Notices)+len(p.passing) == 0 && p.StepURL == ""
+	return p.hasPendingSearch() && !p.Run.hasLongAddress() && len(p.Notices)+len(p.requestNotices) == 0 && p.StepURL == ""
 }
 
 // hasPendingSearch reports whether a search would add to the page.
 func (p *Page) hasPendingSearch() bool {
-	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(u *Run) bool { return u.account.IsPending() })
+	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(r *Run) bool { return r.account.IsPending() })
 }
 
 // styleSheets returns the style sheets of the page.
-func styleSheets(u *Run) []string {
-	if u.addr.Scenario.FromFile() {
+func styleSheets(r *Run) []string {
+	if r.addr.Scenario.FromFile() {
 		return append(slices.Clip(steppingSheets), "tree.css", "file.css")
 	}
 	return steppingSheets
@@ -110,16 +110,16 @@ func styleSheets(u *Run) []string {
 
 func showsPair(a address.Address) bool { return a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" }
 
-func pageTitle(u *Run) string {
-	if u.addr.Step == 0 {
-		return fmt.Sprintf("%s, start · Interleave", u.addr.Scenario.Issue)
+func pageTitle(r *Run) string {
+	if r.addr.Step == 0 {
+		return fmt.Sprintf("%s, start · Interleave", r.addr.Scenario.Issue)
 	}
-	return fmt.Sprintf("%s, step %d of %d · Interleave", u.addr.Scenario.Issue, u.addr.Step, u.trace.Len())
+	return fmt.Sprintf("%s, step %d of %d · Interleave", r.addr.Scenario.Issue, r.addr.Step, r.trace.Len())
 }
 
 // addressForm returns the form that holds the address in its fields.
-func (u *Run) addressForm() page.AddressForm {
-	return page.AddressForm{Action: u.places.Path(u.addr.Page() + "/go"), Query: u.addr.At(u.addr.Step).Query()}
+func (r *Run) addressForm() page.AddressForm {
+	return page.AddressForm{Action: r.places.Path(r.addr.Page() + "/go"), Query: r.addr.At(r.addr.Step).Query()}
 }
 
 // scriptAttributes returns the attributes that tell the script what to ask the server, and the URL
@@ -132,7 +132,7 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	if p.hasPendingSearch() {
 		a["data-pending"] = true
 	}
-	if tail := p.Timeline.last - p.Timeline.own; tail > 0 {
+	if tail := p.Timeline.last - p.Timeline.runLength; tail > 0 {
 		a["data-tail"] = fmt.Sprint(tail)
 	}
 	if p.StepURL != "" {
@@ -160,10 +160,10 @@ func (v Verdict) attributes() templ.Attributes {
 
 // Chapter returns what the page of a chapter shares with the step page of its state. link is the
 // whole address of the chapter.
-func (u *Run) Chapter(link string, short page.ShortForm) page.Chapter {
-	s := u.addr.Scenario
+func (r *Run) Chapter(link string, short page.ShortForm) page.Chapter {
+	s := r.addr.Scenario
 	return page.Chapter{
-		Frame: u.places.Frame(pageTitle(u), steppingSheets...), Issue: s.Issue, Heading: s.Title,
-		Form: u.addressForm(), Share: u.Share(link, short), Step: u.addr.Step, Length: u.trace.Len(), Menus: runsMenu(newRunList(u)),
+		Frame: r.places.Frame(pageTitle(r), steppingSheets...), Issue: s.Issue, Heading: s.Title,
+		Form: r.addressForm(), Share: r.Share(link, short), Step: r.addr.Step, Length: r.trace.Len(), Menus: runsMenu(newRunList(r)),
 	}
 }

@@ -37,56 +37,56 @@ type challengeURLs struct {
 	patchedRun, patchChallenge, nextLesson string
 }
 
-func newChallenge(u *Run, posed engine.Posed) *Challenge {
-	s, taken, href := u.addr.Scenario, u.addr.Play, u.places.Href
-	c := &Challenge{Posed: posed, Score: challenge.Judge(posed, u.setup, u.trace, challenge.Taken{Hints: taken.Hints, None: taken.None}),
-		taken: taken, events: u.trace.Len(), issue: s.Issue, resultKey: s.ID + "/" + posed.Name, count: len(s.Challenges)}
-	c.urls = challengeURLs{all: u.places.Challenges(s), again: challengeStartURL(u.places, s, posed.Challenge), stepPage: href(u.addr.State())}
+func newChallenge(r *Run, posed engine.Posed) *Challenge {
+	s, taken, href := r.addr.Scenario, r.addr.Play, r.places.Href
+	c := &Challenge{Posed: posed, Score: challenge.Judge(posed, r.setup, r.trace, challenge.Taken{Hints: taken.Hints, None: taken.None}),
+		taken: taken, events: r.trace.Len(), issue: s.Issue, resultKey: s.ID + "/" + posed.Name, count: len(s.Challenges)}
+	c.urls = challengeURLs{all: r.places.Challenges(s), again: challengeStartURL(r.places, s, posed.Challenge), stepPage: href(r.addr.State())}
 	if c.Number < c.count {
-		c.urls.next = challengeStartURL(u.places, s, s.Challenges[c.Number])
+		c.urls.next = challengeStartURL(r.places, s, s.Challenges[c.Number])
 	}
 	if c.Solved {
-		c.urls.solution = c.solutionURL(u)
-		c.addFollowUpLinks(u)
+		c.urls.solution = c.solutionURL(r)
+		c.addFollowUpLinks(r)
 		return c
 	}
-	if since, ok := challenge.DeadEnd(posed, u.trace, u.addr.Step); ok {
-		c.urls.wayBack = href(u.addr.At(max(0, since-1)))
+	if since, ok := challenge.DeadEnd(posed, r.trace, r.addr.Step); ok {
+		c.urls.wayBack = href(r.addr.At(max(0, since-1)))
 	}
 	if taken.Hints < challenge.Hints {
-		c.urls.hint = href(u.addr.Having(taken.Hints+1, taken.None))
+		c.urls.hint = href(r.addr.Having(taken.Hints+1, taken.None))
 	} else if !c.Mends() {
 		c.urls.outlook = c.urls.stepPage
 	}
 	if !c.Mends() && !taken.None {
-		c.urls.nobody = href(u.addr.Having(taken.Hints, true))
+		c.urls.nobody = href(r.addr.Having(taken.Hints, true))
 	}
 	return c
 }
 
 // addFollowUpLinks sets the links to what follows a solved challenge in its lesson.
-func (c *Challenge) addFollowUpLinks(u *Run) {
-	s := u.addr.Scenario
+func (c *Challenge) addFollowUpLinks(r *Run) {
+	s := r.addr.Scenario
 	bug, _ := places.BugChallenge(s)
 	patch, hasPatch := places.PatchChallenge(s)
 	switch {
 	case c.Name == bug.Name && hasPatch:
-		c.urls.patchChallenge = challengeStartURL(u.places, s, patch.Challenge)
-		c.urls.patchedRun = u.places.Href(address.Of(s, patch.Setup, u.addr.Schedule))
+		c.urls.patchChallenge = challengeStartURL(r.places, s, patch.Challenge)
+		c.urls.patchedRun = r.places.Href(address.Of(s, patch.Setup, r.addr.Schedule))
 	case c.Name == bug.Name, c.Name == patch.Name:
-		c.urls.nextLesson = places.NextLesson(u.places, s)
+		c.urls.nextLesson = places.NextLesson(r.places, s)
 	}
 }
 
 // buildChallenge fills the page of a challenge. Nothing on it tells the answer. The player chooses
 // either events or versions.
 func (p *Page) buildChallenge(posed engine.Posed) {
-	u := p.Run
-	u.searches, u.hidesAhead = searchResults{}, true
-	u.loadAccount()
-	c := newChallenge(u, posed)
-	p.Challenge, p.position = c, newPosition(u)
-	p.Title, p.Heading = fmt.Sprintf("%s, challenge %d · Interleave", u.addr.Scenario.Issue, c.Number), u.addr.Scenario.Title
+	r := p.Run
+	r.searches, r.hidesSpoilers = searchResults{}, true
+	r.loadAccount()
+	c := newChallenge(r, posed)
+	p.Challenge, p.position = c, newPosition(r)
+	p.Title, p.Heading = fmt.Sprintf("%s, challenge %d · Interleave", r.addr.Scenario.Issue, c.Number), r.addr.Scenario.Title
 	v := newVerdict(fix.Question, c.Goal)
 	if v.More = c.progressMessage(); c.Solved {
 		v = newVerdict(fix.Good, c.solvedMessage())
@@ -94,30 +94,30 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	}
 	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, v.More)
 
-	drawn, o := stageWithControls(u)
+	drawn, o := stageWithControls(r)
 	o.Hide = func(key string) bool {
-		cell, _ := u.cellAfter(key)
-		return u.isSpoiler(cell)
+		cell, _ := r.cellAfter(key)
+		return r.isSpoiler(cell)
 	}
 	if !c.Mends() {
-		o.Head, p.Next = nil, newNextEvents(u, describeChallengeEvent)
-		addEventButtons(u, p.Next, &drawn, &o)
+		o.Head, p.Next = nil, newNextEvents(r, describeChallengeEvent)
+		addEventButtons(r, p.Next, &drawn, &o)
 	}
-	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(u) }), p.logTab())
+	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(r) }), p.logTab())
 	p.Tabs.open = "log"
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 }
 
 // describeChallengeEvent adds how many steps an event takes back, but not what it would do.
-func describeChallengeEvent(u *Run, e *Event, _ address.Address) {
-	if ahead := u.trace.Len() - u.addr.Step; ahead > 0 && !e.Ahead {
+func describeChallengeEvent(r *Run, e *Event, _ address.Address) {
+	if ahead := r.trace.Len() - r.addr.Step; ahead > 0 && !e.Ahead {
 		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
 	}
-	u.machine.View(u.analysis.Peek(u.addr.Step, e.Event.Event).State, nil) // a failure of the model is no secret
+	r.machine.View(r.analysis.Peek(r.addr.Step, e.Event.Event).State, nil) // a failure of the model is no secret
 }
 
 // isSpoiler reports whether a cell would give away the result of an event in a challenge.
-func (u *Run) isSpoiler(c engine.Cell) bool { return u.hidesAhead && c.Ahead }
+func (r *Run) isSpoiler(c engine.Cell) bool { return r.hidesSpoilers && c.Ahead }
 
 // progressMessage returns the player's progress in words.
 func (c *Challenge) progressMessage() string {
@@ -140,20 +140,20 @@ func (c *Challenge) progressMessage() string {
 }
 
 // solutionURL returns the address of a state to which a best answer leads; empty: there is none.
-func (c *Challenge) solutionURL(u *Run) string {
-	s := u.addr.Scenario
+func (c *Challenge) solutionURL(r *Run) string {
+	s := r.addr.Scenario
 	if c.Mends() {
 		setup, err := s.Setup(c.Posed.Challenge.Setup + " " + c.Solution)
 		if err != nil {
 			return ""
 		}
-		return u.places.Href(address.Of(s, setup, c.Events))
+		return r.places.Href(address.Of(s, setup, c.Events))
 	}
 	events, unknown := s.Schedule(c.Solution)
 	if c.Solution == "" || unknown != nil {
 		return ""
 	}
-	return u.places.Href(address.Of(s, c.Setup, events))
+	return r.places.Href(address.Of(s, c.Setup, events))
 }
 
 // solvedMessage returns the message for a solved challenge, with the events and hints that were

@@ -17,58 +17,58 @@ import (
 
 // buildFile fills the page of an opened file: a trace, a log or a state graph.
 func (p *Page) buildFile() {
-	u, s := p.Run, p.Run.addr.Scenario
-	u.isAskable = !u.addr.Compares()
-	p.position = newPosition(u)
+	r, s := p.Run, p.Run.addr.Scenario
+	r.isAskable = !r.addr.Compares()
+	p.position = newPosition(r)
 	p.buildFileBar(s.Switches) // its other settings stand above the stage
-	p.Query, p.Next = newQuery(u), newNextEvents(u, describeEvent)
+	p.Query, p.Next = newQuery(r), newNextEvents(r, describeEvent)
 
-	drawn, o := stageWithControls(u)
-	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return lastChangeLink(u.addr.Step, n) }
+	drawn, o := stageWithControls(r)
+	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return lastChangeLink(r.addr.Step, n) }
 	if s.Origin == engine.OriginGraph {
-		addEventButtons(u, p.Next, &drawn, &o)
+		addEventButtons(r, p.Next, &drawn, &o)
 		p.buildGraph()
 	} else {
 		p.buildRecording()
 	}
-	o.Tools = filterVariables(u, &drawn)
-	p.Stage, p.File = singleStage(drawn.Render(o), stage.TreeLegend(true)), newFile(u)
-	p.Headline.SkipReason = skipReason(u)
+	o.Tools = filterVariables(r, &drawn)
+	p.Stage, p.File = singleStage(drawn.Render(o), stage.TreeLegend(true)), newFile(r)
+	p.Headline.SkipReason = skipReason(r)
 }
 
 // buildRecording fills what a trace or a log has: one run, and no other order.
 func (p *Page) buildRecording() {
-	u := p.Run
-	p.setHeadline(fileHeadline(u), ruleVerdict(u))
+	r := p.Run
+	p.setHeadline(fileHeadline(r), ruleVerdict(r))
 	p.Tabs.add(p.valuesTab())
-	if u.addr.Scenario.Origin.HasRules() {
+	if r.addr.Scenario.Origin.HasRules() {
 		p.Tabs.add(p.rulesTab())
 	}
-	switch first := u.firstViolationStep(); {
-	case u.addr.Compares():
-		p.Headline.addButton("main-button", "Compare both versions", u.pairViewLink(""))
-	case first > u.addr.Step:
-		p.Headline.addButton("main-button", "Watch it fail", page.Link{Href: u.places.Href(u.addr.At(first)) + places.WatchFragment})
+	switch first := r.firstViolationStep(); {
+	case r.addr.Compares():
+		p.Headline.addButton("main-button", "Compare both versions", r.pairViewLink(""))
+	case first > r.addr.Step:
+		p.Headline.addButton("main-button", "Watch it fail", page.Link{Href: r.places.Href(r.addr.At(first)) + places.WatchFragment})
 	}
 	p.Tabs.add(p.fileStepsTab())
 }
 
 // buildGraph fills what a state graph has: every order, no rules, and perhaps several versions.
 func (p *Page) buildGraph() {
-	u, s := p.Run, p.Run.addr.Scenario
-	if v, ok := whatif.CommonVersion(u.setup); ok && len(s.Switches[0].Choices) > 1 {
+	r, s := p.Run, p.Run.addr.Scenario
+	if v, ok := whatif.CommonVersion(r.setup); ok && len(s.Switches[0].Choices) > 1 {
 		p.Heading += ", " + v.Title
 		p.Bar.Report.Title = p.Heading
 	}
-	versions := graphVersions(u)
-	p.setHeadline(fileHeadline(u), graphVerdict(u))
+	versions := graphVersions(r)
+	p.setHeadline(fileHeadline(r), graphVerdict(r))
 	if i := slices.IndexFunc(versions, func(v Version) bool { return !v.Current }); i >= 0 {
 		p.Headline.addButton("main-button", "Compare with "+versions[i].Title, versions[i].beside)
-		if v := &p.Headline.Verdict; u.addr.Step > 0 && v.Step < 0 {
+		if v := &p.Headline.Verdict; r.addr.Step > 0 && v.Step < 0 {
 			v.More = versions[i].Says
 		}
 	}
-	p.Announcement = page.Announcement(stepSentence(u), changeSummary(u), p.Headline.Verdict.Key)
+	p.Announcement = page.Announcement(stepSentence(r), changeSummary(r), p.Headline.Verdict.Key)
 	p.Tabs.add(p.valuesTab(), p.fileStepsTab())
 	if len(versions) > 0 {
 		p.Tabs.add(tab{"why", "Other versions", func() templ.Component { return versionList(versions) }})
@@ -77,9 +77,9 @@ func (p *Page) buildGraph() {
 
 func (p *Page) fileStepsTab() tab {
 	return p.stepsTab(func(s *Steps) {
-		u := p.Run
-		if s.branches = newBranchList(u); u.addr.Step > 0 {
-			s.action = new(u.trace.Event(u.addr.Step).Source)
+		r := p.Run
+		if s.branches = newBranchList(r); r.addr.Step > 0 {
+			s.action = new(r.trace.Event(r.addr.Step).Source)
 		}
 	})
 }
@@ -91,40 +91,40 @@ func (p *Page) buildFileBar(settings []engine.Switch) {
 }
 
 // fileHeadline returns the headline for the step shown of an opened file.
-func fileHeadline(u *Run) string {
-	if u.addr.Step == 0 {
-		return eventHeadline(u)
+func fileHeadline(r *Run) string {
+	if r.addr.Step == 0 {
+		return eventHeadline(r)
 	}
-	return strings.TrimSuffix(stepSentence(u), ".")
+	return strings.TrimSuffix(stepSentence(r), ".")
 }
 
 // stepSentence returns the step as a sentence; empty at the start. The step of a file has a number
 // there.
-func stepSentence(u *Run) string {
-	s, n := u.addr.Scenario, u.addr.Step
+func stepSentence(r *Run) string {
+	s, n := r.addr.Scenario, r.addr.Step
 	switch {
 	case n == 0:
 		return ""
 	case s.Origin.CanBranch() || n >= len(s.Numbers):
-		return sentences.Step(n, u.Sentence())
+		return sentences.Step(n, r.Sentence())
 	case s.Origin == engine.OriginLog:
-		return sentences.Logged(n, s.Numbers[n], u.Sentence())
+		return sentences.Logged(n, s.Numbers[n], r.Sentence())
 	}
-	return sentences.Recorded(n, s.Numbers[n], u.Sentence())
+	return sentences.Recorded(n, s.Numbers[n], r.Sentence())
 }
 
 // graphVerdict returns the headline for a state graph. It never says that all is well, because
 // only the checker's finding is known.
-func graphVerdict(u *Run) Verdict {
-	if v, ok := u.analysis.ViolationAt(u.addr.Step); ok {
+func graphVerdict(r *Run) Verdict {
+	if v, ok := r.analysis.ViolationAt(r.addr.Step); ok {
 		return newVerdict(fix.Bad, v.Reason+".")
 	}
-	v := Verdict{Key: sentences.Choose, More: sentences.Judged(u.addr.Scenario.Graph), Step: u.firstViolationStep()}
-	if can, _ := u.trace.Next(u.addr.Step); len(can) == 0 {
-		v.Key, v.More = noNextEventSentence(u), ""
+	v := Verdict{Key: sentences.Choose, More: sentences.Judged(r.addr.Scenario.Graph), Step: r.firstViolationStep()}
+	if can, _ := r.trace.Next(r.addr.Step); len(can) == 0 {
+		v.Key, v.More = noNextEventSentence(r), ""
 	}
 	switch {
-	case v.Step > u.addr.Step:
+	case v.Step > r.addr.Step:
 		v.Tone, v.Mark, v.More = fix.Warning, fix.Warning.Mark(), sentences.BreaksAt(v.Step)
 	case v.Step >= 0:
 		v.Tone, v.Mark, v.More = fix.Warning, fix.Warning.Mark(), sentences.Broke(v.Step)
@@ -134,10 +134,10 @@ func graphVerdict(u *Run) Verdict {
 
 // graphVersions returns each state graph of a file as a version, with where the run differs in it.
 // It returns nil if there is only one.
-func graphVersions(u *Run) []Version {
+func graphVersions(r *Run) []Version {
 	var all []Version
-	for _, v := range whatif.Versions(u.setup) {
-		all = append(all, newVersion(u, v, describeGraphDifference(u, v)))
+	for _, v := range whatif.Versions(r.setup) {
+		all = append(all, newVersion(r, v, describeGraphDifference(r, v)))
 	}
 	if len(all) < 2 {
 		return nil
@@ -146,16 +146,16 @@ func graphVersions(u *Run) []Version {
 }
 
 // describeGraphDifference returns where the run differs in another state graph.
-func describeGraphDifference(u *Run, v whatif.Version) string {
+func describeGraphDifference(r *Run, v whatif.Version) string {
 	if v.Current {
 		return ""
 	}
-	d, differs := u.replays.Pair(u.setup, v.Setup, u.addr.Schedule[:u.addr.Step]).First()
+	d, differs := r.replays.Pair(r.setup, v.Setup, r.addr.Schedule[:r.addr.Step]).First()
 	switch {
 	case d.Missed == "b":
 		return sentences.InVersion(v.Title, sentences.NotThere(d.Step))
 	case differs:
-		return d.Says(u.addr.Scenario, "In "+v.Title)
+		return d.Says(r.addr.Scenario, "In "+v.Title)
 	}
 	return sentences.InVersion(v.Title, sentences.SameRun)
 }

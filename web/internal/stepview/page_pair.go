@@ -30,13 +30,13 @@ func (p *Page) buildPair() {
 	} else {
 		p.buildModelPair()
 	}
-	two := runPair{p.Runs[0], p.Runs[1]}
-	p.Next = two.nextEvents()
-	p.Stage.sides = []stageSide{two.newStageSide(0, p.Next, first), two.newStageSide(1, p.Next, first)}
+	pair := runPair{p.Runs[0], p.Runs[1]}
+	p.Next = pair.nextEvents()
+	p.Stage.sides = []stageSide{pair.newStageSide(0, p.Next, first), pair.newStageSide(1, p.Next, first)}
 	if !s.FromFile() {
 		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
 	}
-	steps := p.stepsTab(func(s *Steps) { s.branches = newBranchList(two.a) })
+	steps := p.stepsTab(func(s *Steps) { s.branches = newBranchList(pair.a) })
 	switch {
 	case !s.FromFile():
 		p.Tabs.add(p.whyTab(), p.valuesTab(), steps, p.logTab())
@@ -60,29 +60,29 @@ func (p *Page) buildModelPair() {
 		p.Run = p.Runs[0]
 	}
 	p.buildModelBar()
-	two := runPair{p.Runs[0], p.Runs[1]}
-	text, v := two.headlineAndVerdict(p.position)
+	pair := runPair{p.Runs[0], p.Runs[1]}
+	text, v := pair.headlineAndVerdict(p.position)
 	p.setHeadline(text, v)
 	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.newWhyAnswer("")
 }
 
 // newStageSide returns the stage of run i, on which the differences are marked. Where its nodes
 // stand under each other, first is on top.
-func (two runPair) newStageSide(i int, next []Event, first string) stageSide {
-	runs := []*Run{two.a, two.b}
-	u := runs[i]
-	drawn, o := stageWithControls(u)
+func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
+	runs := []*Run{rp.a, rp.b}
+	r := runs[i]
+	drawn, o := stageWithControls(r)
 	o.First, o.Twin = first, runs[1-i].Stage().Scene
-	apart := compare.Cells(two.a.after, two.b.after)
-	o.Label, o.Apart = "the system "+u.caption, func(key string) bool { return slices.Contains(apart, key) }
-	if u.addr.Scenario.Origin.CanBranch() {
-		addEventButtons(u, next, &drawn, &o)
+	apart := compare.Cells(rp.a.after, rp.b.after)
+	o.Label, o.Apart = "the system "+r.caption, func(key string) bool { return slices.Contains(apart, key) }
+	if r.addr.Scenario.Origin.CanBranch() {
+		addEventButtons(r, next, &drawn, &o)
 	}
-	if u.addr.Scenario.FromFile() {
-		filterVariables(u, &drawn)
+	if r.addr.Scenario.FromFile() {
+		filterVariables(r, &drawn)
 	}
-	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(u.caption), link: u.pairViewLink(singleRunLooks[i])}}
-	side.tone, side.status = runStatusLabel(u)
+	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(r.caption), link: r.pairViewLink(singleRunLooks[i])}}
+	side.tone, side.status = runStatusLabel(r)
 	return side
 }
 
@@ -120,49 +120,49 @@ func captionFromChoice(setup engine.Setup, key string) string {
 type runPair struct{ a, b *Run }
 
 // firstDifferingNode returns the component in which the runs differ first. It is the same at every step.
-func (two runPair) firstDifferingNode() string {
-	d, ok := two.firstDifference()
+func (rp runPair) firstDifferingNode() string {
+	d, ok := rp.firstDifference()
 	if component, _, _ := strings.Cut(d.Key, "/"); !ok || component != "" || d.Step == 0 {
 		return component
 	}
-	return two.a.trace.Event(d.Step).Component
+	return rp.a.trace.Event(d.Step).Component
 }
 
 // firstDifference returns the first difference between the runs, and prefers one in the cells of a
 // broken rule.
-func (two runPair) firstDifference() (compare.Difference, bool) {
-	about, ok := two.a.analysis.MainViolation()
+func (rp runPair) firstDifference() (compare.Difference, bool) {
+	about, ok := rp.a.analysis.MainViolation()
 	if !ok {
-		about, _ = two.b.analysis.MainViolation()
+		about, _ = rp.b.analysis.MainViolation()
 	}
-	return two.a.replays.Pair(two.a.setup, two.b.setup, two.a.addr.Schedule).Telling(about.Cells...)
+	return rp.a.replays.Pair(rp.a.setup, rp.b.setup, rp.a.addr.Schedule).Telling(about.Cells...)
 }
 
 // nextEvents returns the events that can happen in at least one of the runs.
-func (two runPair) nextEvents() []Event {
-	inA, _ := two.a.trace.Next(two.a.addr.Step)
-	inB, _ := two.b.trace.Next(two.b.addr.Step)
-	if !slices.Equal(two.a.addr.Schedule, two.b.addr.Schedule) { // each is in its own tail
-		return slices.Concat(eventsOfOneRun(two.a, inA, 0), eventsOfOneRun(two.b, inB, len(inA)))
+func (rp runPair) nextEvents() []Event {
+	inA, _ := rp.a.trace.Next(rp.a.addr.Step)
+	inB, _ := rp.b.trace.Next(rp.b.addr.Step)
+	if !slices.Equal(rp.a.addr.Schedule, rp.b.addr.Schedule) { // each is in its own tail
+		return slices.Concat(eventsOfOneRun(rp.a, inA, 0), eventsOfOneRun(rp.b, inB, len(inA)))
 	}
 	among := func(all []engine.Choice) func(engine.Choice) bool {
 		return func(c engine.Choice) bool {
 			return slices.ContainsFunc(all, func(o engine.Choice) bool { return o.Event.Code == c.Event.Code })
 		}
 	}
-	next := newEvents(two.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), describeEvent)
+	next := newEvents(rp.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), describeEvent)
 	for i, e := range next {
 		at := slices.IndexFunc(inB, among([]engine.Choice{e.Choice}))
 		if at < 0 {
-			next[i].Only = two.a
+			next[i].Only = rp.a
 			continue
 		}
-		second := newEvent(two.b, e.Number, inB[at], describeEvent)
+		second := newEvent(rp.b, e.Number, inB[at], describeEvent)
 		second.Link = e.Link
 		if among(inA)(e.Choice) {
 			next[i].Second = &second
 		} else {
-			second.Only = two.b
+			second.Only = rp.b
 			next[i] = second
 		}
 	}
@@ -170,23 +170,23 @@ func (two runPair) nextEvents() []Event {
 }
 
 // eventsOfOneRun returns the events of one of two runs, numbered from others+1.
-func eventsOfOneRun(u *Run, can []engine.Choice, others int) []Event {
-	all := newEvents(u, can, describeEvent)
+func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
+	all := newEvents(r, enabled, describeEvent)
 	for i := range all {
-		all[i].Only, all[i].Number = u, all[i].Number+others
+		all[i].Only, all[i].Number = r, all[i].Number+offset
 	}
 	return all
 }
 
 // runStatusLabel returns the tone and the status of a run, for the head of its side.
-func runStatusLabel(u *Run) (fix.Tone, string) {
-	if u.forecast == nil {
-		if n := u.firstViolationStep(); n >= 0 {
+func runStatusLabel(r *Run) (fix.Tone, string) {
+	if r.forecast == nil {
+		if n := r.firstViolationStep(); n >= 0 {
 			return fix.Bad, fmt.Sprintf("breaks a rule at step %d", n)
 		}
 		return "", ""
 	}
-	f, n := u.forecast, u.addr.Step
+	f, n := r.forecast, r.addr.Step
 	words := map[analysis.Outcome]string{
 		analysis.Harm: strings.TrimSuffix("harm: "+f.HarmLabel(), ": harm"), analysis.Decided: "harm is certain", analysis.Healed: "healed",
 		analysis.Dormant: "a defect lies dormant", analysis.Unfit: "does not fit these settings",
@@ -194,7 +194,7 @@ func runStatusLabel(u *Run) (fix.Tone, string) {
 	switch {
 	case words != "":
 	case n == f.Marks.Acts:
-		words = "here " + versionNounPhrase(u.setup) + " acts"
+		words = "here " + versionNounPhrase(r.setup) + " acts"
 	case f.Marks.Agree >= 0 && n >= f.Marks.Agree:
 		words = "the replicas agree again"
 	case f.Sign(n) == analysis.Good:

@@ -12,38 +12,38 @@ import (
 
 // headlineAndVerdict returns the headline of two runs of a model, and the line under it. In the
 // tails, where each run has its own events, and at the end, the headline has their outcomes.
-func (two runPair) headlineAndVerdict(at position) (headline string, v Verdict) {
+func (rp runPair) headlineAndVerdict(at position) (headline string, v Verdict) {
 	switch {
-	case at.step == at.last && at.step > 0 && two.a.setup != two.b.setup:
-		return two.outcomesText(), newVerdict("", two.differenceText())
-	case at.step > at.own:
-		return two.outcomesText(), newVerdict("", describeTailStep(two.a)+" "+describeTailStep(two.b))
+	case at.step == at.last && at.step > 0 && rp.a.setup != rp.b.setup:
+		return rp.outcomesText(), newVerdict("", rp.differenceText())
+	case at.step > at.runLength:
+		return rp.outcomesText(), newVerdict("", describeTailStep(rp.a)+" "+describeTailStep(rp.b))
 	}
-	v = two.firstDifferenceVerdict()
+	v = rp.firstDifferenceVerdict()
 	if v.Step >= 0 && v.Step < at.step { // its values are no longer those on the stage
-		v.Key, v.More = two.differenceText(), fmt.Sprint("They first differ at step ", v.Step)
-		if outcomeLabel(two.a) != outcomeLabel(two.b) {
-			v.Key = two.outcomesText() + "."
+		v.Key, v.More = rp.differenceText(), fmt.Sprint("They first differ at step ", v.Step)
+		if outcomeLabel(rp.a) != outcomeLabel(rp.b) {
+			v.Key = rp.outcomesText() + "."
 		}
 	}
 	if v.Step <= at.step && at.step < at.last {
 		v.Next = at.mainButton("See how both end", at.last)
 	}
-	return two.eventHeadline(), v
+	return rp.eventHeadline(), v
 }
 
 // outcomesText returns the outcome of each run at the step shown.
-func (two runPair) outcomesText() string {
-	a, b := outcomeLabel(two.a), outcomeLabel(two.b)
+func (rp runPair) outcomesText() string {
+	a, b := outcomeLabel(rp.a), outcomeLabel(rp.b)
 	if a == b {
 		return "In both runs: " + a
 	}
-	return sentences.Capitalize(two.a.caption) + ": " + a + ". " + sentences.Capitalize(two.b.caption) + ": " + b
+	return sentences.Capitalize(rp.a.caption) + ": " + a + ". " + sentences.Capitalize(rp.b.caption) + ": " + b
 }
 
 // outcomeLabel returns the outcome of the step shown in a few words.
-func outcomeLabel(u *Run) string {
-	f, n := u.forecast, u.addr.Step
+func outcomeLabel(r *Run) string {
+	f, n := r.forecast, r.addr.Step
 	switch f.At(n) {
 	case analysis.Harm:
 		return f.HarmLabel()
@@ -63,29 +63,29 @@ func outcomeLabel(u *Run) string {
 }
 
 // differenceText returns a sentence about the value that tells the runs apart at the step shown.
-func (two runPair) differenceText() string {
-	d := compare.Difference{Key: two.mainDifferingCell()}
+func (rp runPair) differenceText() string {
+	d := compare.Difference{Key: rp.mainDifferingCell()}
 	if d.Key == "" {
 		return "Both runs have the same values here."
 	}
-	d.A, _ = two.a.cellAfter(d.Key)
-	d.B, _ = two.b.cellAfter(d.Key)
-	return d.Says(two.a.addr.Scenario, sentences.Capitalize(two.b.caption))
+	d.A, _ = rp.a.cellAfter(d.Key)
+	d.B, _ = rp.b.cellAfter(d.Key)
+	return d.Says(rp.a.addr.Scenario, sentences.Capitalize(rp.b.caption))
 }
 
 // mainDifferingCell returns the key of a cell that differs between the runs: one of a broken rule,
 // or else a pinned one, or else the first. It is empty if none differs.
-func (two runPair) mainDifferingCell() string {
-	apart := compare.Cells(two.a.after, two.b.after)
-	for _, u := range []*Run{two.a, two.b} {
-		v, _ := u.analysis.ViolationAt(u.addr.Step)
+func (rp runPair) mainDifferingCell() string {
+	apart := compare.Cells(rp.a.after, rp.b.after)
+	for _, r := range []*Run{rp.a, rp.b} {
+		v, _ := r.analysis.ViolationAt(r.addr.Step)
 		if i := slices.IndexFunc(v.Cells, func(key string) bool { return slices.Contains(apart, key) }); i >= 0 {
 			return v.Cells[i]
 		}
 	}
 	first := ""
 	for _, key := range apart {
-		if cell, _ := two.a.cellAfter(key); cell.Pinned {
+		if cell, _ := rp.a.cellAfter(key); cell.Pinned {
 			return key
 		}
 		first = cmp.Or(first, key)
@@ -94,31 +94,31 @@ func (two runPair) mainDifferingCell() string {
 }
 
 // describeTailStep returns what one of two runs does in a step of its tail.
-func describeTailStep(u *Run) string {
-	if u.from == u.addr.Step {
-		return sentences.Capitalize(u.caption) + ", " + sentences.Uncapitalize(u.forecast.StopLine()) + "."
+func describeTailStep(r *Run) string {
+	if r.beforeStep == r.addr.Step {
+		return sentences.Capitalize(r.caption) + ", " + sentences.Uncapitalize(r.forecast.StopLine()) + "."
 	}
-	return sentences.Capitalize(u.caption) + ", " + u.Sentence() + "."
+	return sentences.Capitalize(r.caption) + ", " + r.Sentence() + "."
 }
 
 // eventHeadline returns the event of the step shown. It describes the first run, unless the event
 // happens only in the second.
-func (two runPair) eventHeadline() string {
-	if n := two.a.addr.Step; !two.a.trace.Steps[n].Happened() && two.b.trace.Steps[n].Happened() {
-		return outcomeHeadline(two.b)
+func (rp runPair) eventHeadline() string {
+	if n := rp.a.addr.Step; !rp.a.trace.Steps[n].Happened() && rp.b.trace.Steps[n].Happened() {
+		return outcomeHeadline(rp.b)
 	}
-	return outcomeHeadline(two.a)
+	return outcomeHeadline(rp.a)
 }
 
 // firstDifferenceVerdict returns a verdict that says where the runs first differ.
-func (two runPair) firstDifferenceVerdict() Verdict {
-	v, at := newVerdict("", sentences.NoDifference), two.a.addr
-	d, ok := two.firstDifference()
+func (rp runPair) firstDifferenceVerdict() Verdict {
+	v, at := newVerdict("", sentences.NoDifference), rp.a.addr
+	d, ok := rp.firstDifference()
 	switch {
-	case two.a.setup == two.b.setup:
+	case rp.a.setup == rp.b.setup:
 		v.Key, v.More = sentences.OneVersion, sentences.GiveAnother
 	case ok:
-		v.Key = d.Says(at.Scenario, sentences.Capitalize(two.b.caption))
+		v.Key = d.Says(at.Scenario, sentences.Capitalize(rp.b.caption))
 		if d.Step != at.Step {
 			v.More, v.Step, v.Shortcut = sentences.SeeAt(d.Step), d.Step, "d"
 		}

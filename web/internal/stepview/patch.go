@@ -8,13 +8,13 @@ import (
 
 // patchSwitch is the switch "patched" of a component.
 type patchSwitch struct {
-	isOn bool
-	move string // the value of the form's button that flips it
+	isOn    bool
+	command string // the value of the form's button that flips it
 }
 
 // newPatchSwitch returns the switch of a component, or false if the patch does not change it.
-func newPatchSwitch(u *Run, component string) (patchSwitch, bool) {
-	for _, p := range whatif.Patches(u.setup) {
+func newPatchSwitch(r *Run, component string) (patchSwitch, bool) {
+	for _, p := range whatif.Patches(r.setup) {
 		if p.Switch.Component != component {
 			continue
 		}
@@ -22,20 +22,20 @@ func newPatchSwitch(u *Run, component string) (patchSwitch, bool) {
 		if p.IsOn {
 			to = p.Switch.Choices[0].Key
 		}
-		return patchSwitch{p.IsOn, u.commandPrefix() + "v." + p.Switch.Key + "." + to}, true
+		return patchSwitch{p.IsOn, r.commandPrefix() + "v." + p.Switch.Key + "." + to}, true
 	}
 	return patchSwitch{}, false
 }
 
 // missingPatchSentence returns a sentence that names the components which also need the patch, or
 // "".
-func missingPatchSentence(u *Run) string {
+func missingPatchSentence(r *Run) string {
 	var names []string
-	if u.trace.Len() <= maxVariantEvents {
-		u.tryModelCall(func() { names = u.account.MissingPatches() })
+	if r.trace.Len() <= maxVariantEvents {
+		r.tryModelCall(func() { names = r.account.MissingPatches() })
 	}
 	for i, component := range names {
-		names[i] = u.addr.Scenario.TitleOf(component)
+		names[i] = r.addr.Scenario.TitleOf(component)
 	}
 	switch last := len(names) - 1; last {
 	case -1:

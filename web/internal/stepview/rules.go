@@ -20,12 +20,12 @@ type ruleList struct {
 
 func newRuleLists(runs []*Run) []ruleList {
 	var all []ruleList
-	for _, u := range runs {
-		list := ruleList{heading: rulesHeading(u)}
-		for i, v := range u.trace.Steps[u.addr.Step].Verdicts {
-			r := newRule(u, i)
+	for _, run := range runs {
+		list := ruleList{heading: rulesHeading(run)}
+		for i, v := range run.trace.Steps[run.addr.Step].Verdicts {
+			r := newRule(run, i)
 			if r.Title = v.Title; r.Step >= 0 {
-				r.link = u.stepLink(r.Step)
+				r.link = run.stepLink(r.Step)
 			}
 			list.rules = append(list.rules, r)
 		}
@@ -43,12 +43,12 @@ func rulesLabel(lists []ruleList) string {
 }
 
 // rulesHeading returns a heading that counts the broken rules.
-func rulesHeading(u *Run) string {
-	count := sentences.Rules(len(u.analysis.Violations(u.addr.Step)), len(u.trace.Steps[u.addr.Step].Verdicts))
-	if u.caption == "" {
+func rulesHeading(r *Run) string {
+	count := sentences.Rules(len(r.analysis.Violations(r.addr.Step)), len(r.trace.Steps[r.addr.Step].Verdicts))
+	if r.caption == "" {
 		return count
 	}
-	return sentences.Capitalize(u.caption) + ": " + sentences.Uncapitalize(count)
+	return sentences.Capitalize(r.caption) + ": " + sentences.Uncapitalize(count)
 }
 
 // rule is a property at the step shown, as the list of rules has it.
@@ -72,8 +72,8 @@ var rulesByOutcome = map[engine.Outcome]rule{
 }
 
 // newRule returns the status of the setup's i-th property at the step shown.
-func newRule(u *Run, i int) rule {
-	v := u.trace.Steps[u.addr.Step].Verdicts[i]
+func newRule(run *Run, i int) rule {
+	v := run.trace.Steps[run.addr.Step].Verdicts[i]
 	r := rulesByOutcome[v.Outcome]
 	r.Step = -1
 	if v.Kind == engine.KindReachable {
@@ -84,17 +84,17 @@ func newRule(u *Run, i int) rule {
 		r.Mark, r.Tone, r.Word, r.When = "○", fix.Neutral, "false, and nobody expects it to be true", "False here, and nobody expects it to be true."
 		return r
 	}
-	if v.Outcome == engine.Broken && u.forecast != nil && u.forecast.IsCause(v.Property) {
+	if v.Outcome == engine.Broken && run.forecast != nil && run.forecast.IsCause(v.Property) {
 		r.Mark, r.Tone, r.Word = fix.Warning.Mark(), fix.Warning, "broken, which alone harms nobody"
 	}
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
-		addLivenessResult(u, v.Property, &r)
+		addLivenessResult(run, v.Property, &r)
 	}
-	switch n := firstBrokenStep(u, i); {
+	switch n := firstBrokenStep(run, i); {
 	case n < 0:
-	case n == u.addr.Step:
+	case n == run.addr.Step:
 		r.When = "broken by this step"
-	case n < u.addr.Step:
+	case n < run.addr.Step:
 		r.When, r.Step = fmt.Sprintf("◂ first broken at step %d", n), n
 	default:
 		r.When, r.Step = fmt.Sprintf("first broken at step %d ▸", n), n
@@ -103,25 +103,25 @@ func newRule(u *Run, i int) rule {
 }
 
 // firstBrokenStep returns the first step at which rule i is broken, or -1.
-func firstBrokenStep(u *Run, i int) int {
-	if !u.addr.Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
-		return u.firstViolationStep()
+func firstBrokenStep(r *Run, i int) int {
+	if !r.addr.Scenario.Origin.CanBranch() { // a trace has one rule, and may be very long
+		return r.firstViolationStep()
 	}
-	return slices.IndexFunc(u.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
+	return slices.IndexFunc(r.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
 }
 
 // addLivenessResult adds to r what a search of the setup has found about a property that no single
 // run decides.
-func addLivenessResult(u *Run, property string, r *rule) {
+func addLivenessResult(run *Run, property string, r *rule) {
 	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
-	found, _ := u.searches.latest(u.setup)
+	found, _ := run.searches.latest(run.setup)
 	switch a, _ := found.Answer(property); a.Verdict {
 	case engine.Holds:
 		*r = rulesByOutcome[engine.Holds]
 		r.Step, r.When = -1, withProvenance(found, found.Sentence(a))
 	case engine.Broken:
 		r.Reason = withProvenance(found, sentences.Capitalize(sentences.NotAlways))
-		r.Never = u.places.Href(address.Of(u.addr.Scenario, u.setup, a.Schedule).At(0))
+		r.Never = run.places.Href(address.Of(run.addr.Scenario, run.setup, a.Schedule).At(0))
 	}
 }
 

@@ -33,31 +33,31 @@ const maxLinkedEvents = 200
 // from and addr.Step. A builder may set the fields under "By the kind of page" before it makes any
 // part.
 type Run struct {
-	places    *places.Places
-	replays   *replays.Cache
-	source    analysis.Source // of its account
-	onFailure func(*engine.Failure)
-	addr      address.Address
-	second    bool         // it is the second run of the address
-	setup     engine.Setup // in which the schedule is replayed
-	machine   engine.Machine
-	analysis  *analysis.Run
-	trace     engine.Trace
-	from      int // the step from which changes count
+	places     *places.Places
+	replays    *replays.Cache
+	source     analysis.Source // of its account
+	onFailure  func(*engine.Failure)
+	addr       address.Address
+	isSecond   bool         // it is the second run of the address
+	setup      engine.Setup // in which the schedule is replayed
+	machine    engine.Machine
+	analysis   *analysis.Run
+	trace      engine.Trace
+	beforeStep int // the step from which changes count
 
 	before, after           engine.View
 	beforeCells, afterCells cellIndex
-	drawn                   *stage.Stage        // see Stage
+	cachedStage             *stage.Stage        // see Stage
 	bands                   map[int]*stage.Band // see timelineBandUpTo
-	outlined                *stepIndex          // see stepIndex
+	cachedIndex             *stepIndex          // see stepIndex
 
 	// By the kind of page:
-	searches   searchResults      // what they have found
-	account    *analysis.Account  // of a model
-	forecast   *analysis.Forecast // that of the account
-	caption    string             // tells it from the run beside it: "as shipped"; empty: it is alone
-	isAskable  bool               // a reader can put its values into a question
-	hidesAhead bool               // cells that foretell the result of an event are not shown
+	searches      searchResults      // what they have found
+	account       *analysis.Account  // of a model
+	forecast      *analysis.Forecast // that of the account
+	caption       string             // tells it from the run beside it: "as shipped"; empty: it is alone
+	isAskable     bool               // a reader can put its values into a question
+	hidesSpoilers bool               // cells that foretell the result of an event are not shown
 }
 
 // searchResults looks up the search results of setups. The zero value knows none.
@@ -91,91 +91,91 @@ func NewRun(p *places.Places, r *replays.Cache, a address.Address, onFailure fun
 func newRun(p *places.Places, r *replays.Cache, a address.Address, second bool, onFailure func(*engine.Failure)) *Run {
 	run := analysis.ReplayWith(r.Replay, a.Alone(second))
 	t, from := run.Trace, max(0, a.Step-1)
-	return &Run{places: p, replays: r, source: r.Known(), onFailure: onFailure, addr: a, second: second, setup: run.Setup, machine: t.Machine,
-		analysis: run, trace: t, from: from, before: t.View(from), after: t.View(a.Step)}
+	return &Run{places: p, replays: r, source: r.Known(), onFailure: onFailure, addr: a, isSecond: second, setup: run.Setup, machine: t.Machine,
+		analysis: run, trace: t, beforeStep: from, before: t.View(from), after: t.View(a.Step)}
 }
 
 // Trace returns the replayed run.
-func (u *Run) Trace() engine.Trace { return u.trace }
+func (r *Run) Trace() engine.Trace { return r.trace }
 
 // Setup returns the setup in which the schedule is replayed.
-func (u *Run) Setup() engine.Setup { return u.setup }
+func (r *Run) Setup() engine.Setup { return r.setup }
 
 // State returns the state that is shown.
-func (u *Run) State() engine.State { return u.trace.Steps[u.addr.Step].State }
+func (r *Run) State() engine.State { return r.trace.Steps[r.addr.Step].State }
 
 // Sentence returns the event of the step that is shown, in words.
-func (u *Run) Sentence() string {
-	if u.addr.Step == 0 {
+func (r *Run) Sentence() string {
+	if r.addr.Step == 0 {
 		return "The start"
 	}
-	return u.trace.Words(u.addr.Step).Sentence
+	return r.trace.Words(r.addr.Step).Sentence
 }
 
 // firstRunView returns the view of the first run.
-func (u *Run) firstRunView() engine.View {
-	if u.second {
-		return engine.Replay(u.addr.Setup.Machine(), u.addr.Schedule[:u.addr.Step]).View(u.addr.Step)
+func (r *Run) firstRunView() engine.View {
+	if r.isSecond {
+		return engine.Replay(r.addr.Setup.Machine(), r.addr.Schedule[:r.addr.Step]).View(r.addr.Step)
 	}
-	return u.after
+	return r.after
 }
 
 // Digest returns the code of the shown state in a link.
-func (u *Run) Digest() string { return u.addr.DigestOf(u.firstRunView()) }
+func (r *Run) Digest() string { return r.addr.DigestOf(r.firstRunView()) }
 
 // Stamped returns the address of the state with the model's revision and the digest.
-func (u *Run) Stamped() address.Address { return u.addr.At(u.addr.Step).Stamped(u.Digest()) }
+func (r *Run) Stamped() address.Address { return r.addr.At(r.addr.Step).Stamped(r.Digest()) }
 
 // tryModelCall calls do, which fills a part of the page. If the model fails there, it reports the
 // failure and returns false, and the rest of the page stays intact.
-func (u *Run) tryModelCall(do func()) (ok bool) {
+func (r *Run) tryModelCall(do func()) (ok bool) {
 	f := engine.Contain(do)
 	if f != nil {
-		u.onFailure(f.In(u.addr.Scenario.ID))
+		r.onFailure(f.In(r.addr.Scenario.ID))
 	}
 	return f == nil
 }
 
 // hasLongAddress reports whether the address is too long to repeat in every link. That of a recorded run
 // never is, since it has only the file and the step.
-func (u *Run) hasLongAddress() bool {
-	return u.addr.Scenario.Origin.CanBranch() && len(u.addr.Schedule) > maxLinkedEvents
+func (r *Run) hasLongAddress() bool {
+	return r.addr.Scenario.Origin.CanBranch() && len(r.addr.Schedule) > maxLinkedEvents
 }
 
 // link returns a link to an address. In a long run it is a button of the page's form with the given
 // value.
-func (u *Run) link(a address.Address, button string) page.Link {
-	if u.hasLongAddress() {
-		return page.Link{Go: button}
+func (r *Run) link(a address.Address, command string) page.Link {
+	if r.hasLongAddress() {
+		return page.Link{Go: command}
 	}
-	return page.Link{Href: u.places.Href(a)}
+	return page.Link{Href: r.places.Href(a)}
 }
 
 // stepLink returns the link to step n of the run.
-func (u *Run) stepLink(n int) page.Link { return u.link(u.addr.At(n), fmt.Sprintf("k.%d", n)) }
+func (r *Run) stepLink(n int) page.Link { return r.link(r.addr.At(n), fmt.Sprintf("k.%d", n)) }
 
 // presetButton returns a button that opens a preset, or the zero button if there is no such preset.
-func (u *Run) presetButton(label, preset string) button {
-	if at, ok := u.places.Preset(u.addr.Scenario, preset); ok {
-		return button{label: label, link: page.Link{Href: u.places.Href(at)}}
+func (r *Run) presetButton(label, preset string) button {
+	if at, ok := r.places.Preset(r.addr.Scenario, preset); ok {
+		return button{label: label, link: page.Link{Href: r.places.Href(at)}}
 	}
 	return button{}
 }
 
 // commandPrefix returns the prefix of the form values that act on this run: "w." for the second run,
 // and "" otherwise.
-func (u *Run) commandPrefix() string {
-	if u.second {
+func (r *Run) commandPrefix() string {
+	if r.isSecond {
 		return "w."
 	}
 	return ""
 }
 
 // pairViewLink returns the link to another way of showing the two runs of the address.
-func (u *Run) pairViewLink(run string) page.Link {
-	l := u.addr.Look
-	l.Run = run
-	return u.link(u.addr.Looking(l), "x."+run)
+func (r *Run) pairViewLink(view string) page.Link {
+	l := r.addr.Look
+	l.Run = view
+	return r.link(r.addr.Looking(l), "x."+view)
 }
 
 // cellIndex finds the cells of one view in constant time. The view of an opened file may have a
@@ -199,7 +199,7 @@ func (x *cellIndex) find(v engine.View, key string) (engine.Cell, bool) {
 }
 
 // cellAfter returns a cell of the step that is shown.
-func (u *Run) cellAfter(key string) (engine.Cell, bool) { return u.afterCells.find(u.after, key) }
+func (r *Run) cellAfter(key string) (engine.Cell, bool) { return r.afterCells.find(r.after, key) }
 
 // cellBefore returns a cell of the step from which changes count.
-func (u *Run) cellBefore(key string) (engine.Cell, bool) { return u.beforeCells.find(u.before, key) }
+func (r *Run) cellBefore(key string) (engine.Cell, bool) { return r.beforeCells.find(r.before, key) }

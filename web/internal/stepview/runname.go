@@ -12,15 +12,15 @@ import (
 
 // runName returns what the bar calls the run: that of the report, another preset, or the reader's.
 // The title of a preset says how it ends, which other versions or settings may change.
-func runName(u *Run) string {
-	preset, ok := matchingPreset(u)
+func runName(r *Run) string {
+	preset, ok := matchingPreset(r)
 	if !ok {
 		return "Your run"
 	}
-	at, _ := u.places.Preset(u.addr.Scenario, preset.Name)
-	report, _ := u.places.Preset(u.addr.Scenario, engine.ReportPresetName)
+	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
+	report, _ := r.places.Preset(r.addr.Scenario, engine.ReportPresetName)
 	switch title := sentences.Capitalize(preset.Title); {
-	case at.Setup == u.setup && !preset.IsReport():
+	case at.Setup == r.setup && !preset.IsReport():
 		return title
 	case slices.Equal(at.Schedule, report.Schedule) && fix.Settings(at.Setup, report.Setup) == "":
 		return "The report’s run"
@@ -31,29 +31,29 @@ func runName(u *Run) string {
 
 // matchingPreset returns the preset that the run follows, with any versions. Fair events after its end do
 // not make it another run.
-func matchingPreset(u *Run) (found engine.Preset, ok bool) {
+func matchingPreset(r *Run) (found engine.Preset, ok bool) {
 	longest := 0
-	for _, preset := range u.addr.Scenario.Presets {
-		if preset.Name == u.addr.Preset {
+	for _, preset := range r.addr.Scenario.Presets {
+		if preset.Name == r.addr.Preset {
 			return preset, true
 		}
 	}
-	for _, preset := range u.addr.Scenario.Presets {
-		at, _ := u.places.Preset(u.addr.Scenario, preset.Name)
+	for _, preset := range r.addr.Scenario.Presets {
+		at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
 		n := len(at.Schedule)
-		if n < longest || n == longest && at.Setup != u.setup || n == 0 || n > len(u.addr.Schedule) || !slices.Equal(at.Schedule, u.addr.Schedule[:n]) {
+		if n < longest || n == longest && at.Setup != r.setup || n == 0 || n > len(r.addr.Schedule) || !slices.Equal(at.Schedule, r.addr.Schedule[:n]) {
 			continue
 		}
-		if fix.Settings(at.Setup, u.setup) == "" && onlyFairEventsAfter(u, n) && (n > longest || !found.IsReport()) {
+		if fix.Settings(at.Setup, r.setup) == "" && onlyFairEventsAfter(r, n) && (n > longest || !found.IsReport()) {
 			found, longest = preset, n
 		}
 	}
 	return found, longest > 0
 }
 
-func onlyFairEventsAfter(u *Run, step int) bool {
-	for n := step + 1; n <= u.trace.Len(); n++ {
-		if !u.trace.Event(n).Fair {
+func onlyFairEventsAfter(r *Run, step int) bool {
+	for n := step + 1; n <= r.trace.Len(); n++ {
+		if !r.trace.Event(n).Fair {
 			return false
 		}
 	}
@@ -68,21 +68,21 @@ const maxFirstRuns = 5
 
 // runList is the menu of a report's runs.
 type runList struct {
-	own    string           // the URL of the empty run
-	first  []page.MenuItem  // those that most readers want
-	groups []page.MenuGroup // the others, which are folded
-	others int
+	emptyRunURL string           // the URL of the empty run
+	featured    []page.MenuItem  // those that most readers want
+	groups      []page.MenuGroup // the others, which are folded
+	otherCount  int
 }
 
-func newRunList(u *Run) runList {
-	s := u.addr.Scenario
-	list := runList{own: u.places.Href(address.Of(s, s.Default(), nil)), first: featuredRuns(u.places.Runs(s))}
-	for _, g := range u.places.Runs(s) {
+func newRunList(r *Run) runList {
+	s := r.addr.Scenario
+	list := runList{emptyRunURL: r.places.Href(address.Of(s, s.Default(), nil)), featured: featuredRuns(r.places.Runs(s))}
+	for _, g := range r.places.Runs(s) {
 		g.Items = slices.DeleteFunc(slices.Clone(g.Items), func(item page.MenuItem) bool {
-			return slices.ContainsFunc(list.first, func(first page.MenuItem) bool { return first.Label == item.Label })
+			return slices.ContainsFunc(list.featured, func(first page.MenuItem) bool { return first.Label == item.Label })
 		})
 		if len(g.Items) > 0 {
-			list.groups, list.others = append(list.groups, g), list.others+len(g.Items)
+			list.groups, list.otherCount = append(list.groups, g), list.otherCount+len(g.Items)
 		}
 	}
 	return list

@@ -20,19 +20,19 @@ type loggedLine struct {
 
 func newServerLogs(runs []*Run) []serverLog {
 	var all []serverLog
-	for _, u := range runs {
-		all = append(all, serverLog{sentences.Capitalize(u.caption), loggedLines(u)})
+	for _, r := range runs {
+		all = append(all, serverLog{sentences.Capitalize(r.caption), loggedLines(r)})
 	}
 	return all
 }
 
 // loggedLines returns the newest lines that were logged up to the step shown. The newest step comes
 // first, and the lines of one step keep their order.
-func loggedLines(u *Run) []loggedLine {
+func loggedLines(r *Run) []loggedLine {
 	var all []loggedLine
-	for n := u.addr.Step; n > 0 && len(all) < maxLogLines; n-- {
-		for _, line := range u.trace.Steps[n].Effects.Log {
-			all = append(all, loggedLine{string(line.Level), u.addr.Scenario.Written(line), n, n == u.addr.Step})
+	for n := r.addr.Step; n > 0 && len(all) < maxLogLines; n-- {
+		for _, line := range r.trace.Steps[n].Effects.Log {
+			all = append(all, loggedLine{string(line.Level), r.addr.Scenario.Written(line), n, n == r.addr.Step})
 		}
 	}
 	return all

@@ -20,10 +20,10 @@ type settingsPanel struct {
 
 // setting is one of them, with an explanation for each choice.
 type setting struct {
-	key, title string
-	isChanged  bool
-	absence    string // why only its default can be chosen; empty: all choices can
-	choices    []settingChoice
+	key, title     string
+	isChanged      bool
+	disabledReason string // why only its default can be chosen; empty: all choices can
+	choices        []settingChoice
 }
 
 type settingChoice struct {
@@ -31,22 +31,22 @@ type settingChoice struct {
 	isChosen                bool
 }
 
-func newSettingsPanel(u *Run, switches []engine.Switch) settingsPanel {
+func newSettingsPanel(r *Run, switches []engine.Switch) settingsPanel {
 	var panel settingsPanel
-	main, others := splitSettings(u, slices.Clone(switches))
+	main, others := splitSettings(r, slices.Clone(switches))
 	for _, sw := range main {
-		panel.main = append(panel.main, newSetting(u, sw))
+		panel.main = append(panel.main, newSetting(r, sw))
 	}
 	for _, sw := range others {
-		panel.others = append(panel.others, newSetting(u, sw))
+		panel.others = append(panel.others, newSetting(r, sw))
 	}
 	return panel
 }
 
-func newSetting(u *Run, sw engine.Switch) setting {
-	s := setting{key: sw.Key, title: settingTitle(u, sw), isChanged: isNonDefault(u, sw), absence: setupwords.Spell(u.addr.Scenario, disabledReason(u, sw))}
+func newSetting(r *Run, sw engine.Switch) setting {
+	s := setting{key: sw.Key, title: settingTitle(r, sw), isChanged: isNonDefault(r, sw), disabledReason: setupwords.Spell(r.addr.Scenario, disabledReason(r, sw))}
 	for _, o := range sw.Choices {
-		s.choices = append(s.choices, settingChoice{o.Key, o.Title, choiceExplanation(sw, o), u.setup.Is(sw.Key, o.Key)})
+		s.choices = append(s.choices, settingChoice{o.Key, o.Title, choiceExplanation(sw, o), r.setup.Is(sw.Key, o.Key)})
 	}
 	return s
 }
@@ -57,19 +57,19 @@ func (p settingsPanel) hasChangedOthers() bool {
 }
 
 // panelSettings returns what the panel offers: all but the versions that are chosen on a node.
-func panelSettings(u *Run, all []engine.Switch) []engine.Switch {
+func panelSettings(r *Run, all []engine.Switch) []engine.Switch {
 	return slices.DeleteFunc(slices.Clone(all), func(sw engine.Switch) bool {
-		return sw.Version && slices.ContainsFunc(u.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == sw.Component })
+		return sw.Version && slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == sw.Component })
 	})
 }
 
 // splitSettings returns the settings that the report is about, and the others. The first are those
 // that the report's own run changes, and then those that most of its other runs change.
-func splitSettings(u *Run, all []engine.Switch) (main, others []engine.Switch) {
-	s := u.addr.Scenario
+func splitSettings(r *Run, all []engine.Switch) (main, others []engine.Switch) {
+	s := r.addr.Scenario
 	weights := map[string]int{}
 	for _, preset := range s.Presets {
-		at, ok := u.places.Preset(s, preset.Name)
+		at, ok := r.places.Preset(s, preset.Name)
 		if !ok || preset.Ours {
 			continue
 		}
@@ -95,14 +95,14 @@ func splitSettings(u *Run, all []engine.Switch) (main, others []engine.Switch) {
 	})
 }
 
-func isNonDefault(u *Run, sw engine.Switch) bool { return !u.setup.Is(sw.Key, sw.Choices[0].Key) }
+func isNonDefault(r *Run, sw engine.Switch) bool { return !r.setup.Is(sw.Key, sw.Choices[0].Key) }
 
 // settingTitle returns the title of a setting, or of a switch with its component.
-func settingTitle(u *Run, sw engine.Switch) string {
+func settingTitle(r *Run, sw engine.Switch) string {
 	if sw.Component != "" {
-		return u.addr.Scenario.TitleOf(sw.Component) + ": " + sw.Title
+		return r.addr.Scenario.TitleOf(sw.Component) + ": " + sw.Title
 	}
-	return u.capitalize(sw.Title)
+	return r.capitalize(sw.Title)
 }
 
 // choiceExplanation returns what a choice means. One without a note, such as "off", is explained by

@@ -24,7 +24,7 @@ type slotPlan struct {
 // plannedSlot is the place of one kind of event.
 type plannedSlot struct {
 	events     []engine.EventInfo // it shows the first that can happen
-	idle       string
+	idleText   string
 	oneAtATime bool
 }
 
@@ -34,21 +34,21 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle st
 	var plan slotPlan
 	rest := slices.Clone(events)
 	for _, kind := range kinds {
-		slot := plannedSlot{idle: kind.Idle, oneAtATime: kind.OneAtATime}
+		slot := plannedSlot{idleText: kind.Idle, oneAtATime: kind.OneAtATime}
 		for _, action := range kind.Actions {
 			slot.events = append(slot.events, extractEvents(&rest, func(e engine.EventInfo) bool { return e.Action == action })...)
 		}
 		if len(slot.events) > 0 {
-			slot.idle = cmp.Or(slot.idle, hyphensToSpaces(slot.events[0].Action))
+			slot.idleText = cmp.Or(slot.idleText, hyphensToSpaces(slot.events[0].Action))
 			plan.slots = append(plan.slots, slot)
 		}
 	}
 	plan.hasFaults = len(extractEvents(&rest, func(e engine.EventInfo) bool { return e.Sign == engine.Fault })) > 0
 	for _, same := range groupBy(rest, func(e engine.EventInfo) string { return e.Action }) {
-		plan.slots = append(plan.slots, plannedSlot{events: same, idle: hyphensToSpaces(same[0].Action)})
+		plan.slots = append(plan.slots, plannedSlot{events: same, idleText: hyphensToSpaces(same[0].Action)})
 	}
 	if len(plan.slots) > maxSlots {
-		last := plannedSlot{idle: "nothing else"}
+		last := plannedSlot{idleText: "nothing else"}
 		for _, slot := range plan.slots[maxSlots-1:] {
 			last.events = append(last.events, slot.events...)
 		}
@@ -69,7 +69,7 @@ func (p slotPlan) withSlotPerEvent(nodeTitle string) slotPlan {
 			continue
 		}
 		for i, e := range slot.events {
-			apart.slots = append(apart.slots, plannedSlot{events: slot.events[i : i+1], idle: withoutSubject(e.Label, nodeTitle)})
+			apart.slots = append(apart.slots, plannedSlot{events: slot.events[i : i+1], idleText: withoutSubject(e.Label, nodeTitle)})
 		}
 	}
 	return apart

@@ -67,7 +67,7 @@ func TestFillSlots(t *testing.T) {
 	} {
 		var n nodeEvents
 		for _, info := range eventInfos(c.can) {
-			n.can = append(n.can, Event{Choice: engine.Choice{Event: info}, Ahead: info.Code == c.planned, label: c.labels[info.Code]})
+			n.enabled = append(n.enabled, Event{Choice: engine.Choice{Event: info}, Ahead: info.Code == c.planned, label: c.labels[info.Code]})
 		}
 		n.fillSlots(plan, true)
 		var shown []string

@@ -28,7 +28,7 @@ func slotTexts(sentence, brief string, hasThirdLine bool) []slotText {
 	}
 	shorten(clause, width)
 	if hasThirdLine {
-		width *= briefBelow
+		width *= clauseMinShare
 	}
 	shorten(brief, width)
 	return texts
@@ -37,11 +37,11 @@ func slotTexts(sentence, brief string, hasThirdLine bool) []slotText {
 const (
 	// narrowestSlot is the width below which controls.css lets slots wrap.
 	narrowestSlot stage.Em = 6
-	// lowSlots is the number of slots for which controls.css has two low rows on a laptop.
-	lowSlots = 6
-	// briefBelow is the share of its width down to which a clause stays. A brief says much less, so
+	// twoRowSlots is the number of slots for which controls.css has two low rows on a laptop.
+	twoRowSlots = 6
+	// clauseMinShare is the share of its width down to which a clause stays. A brief says much less, so
 	// a third line is better.
-	briefBelow = 0.78
+	clauseMinShare = 0.78
 )
 
 // twoLineWidth estimates the width of a slot in which a text takes two lines.

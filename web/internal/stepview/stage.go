@@ -33,45 +33,45 @@ func singleStage(drawing, legend templ.Component) Stage {
 }
 
 // Stage returns the drawing of the step that is shown.
-func (u *Run) Stage() *stage.Stage {
-	if u.drawn == nil {
-		u.drawn = stage.New(u.addr.Scenario, u.trace, u.addr.Step, u.from)
+func (r *Run) Stage() *stage.Stage {
+	if r.cachedStage == nil {
+		r.cachedStage = stage.New(r.addr.Scenario, r.trace, r.addr.Step, r.beforeStep)
 	}
-	return u.drawn
+	return r.cachedStage
 }
 
 // stageWithControls returns a copy of the stage that a builder may change, and its options.
-func stageWithControls(u *Run) (stage.Stage, stage.Options) {
-	o := stage.Options{ID: strings.ReplaceAll(u.commandPrefix(), ".", "-")}
-	o.Head = func(n scene.Node) templ.Component { return newVersionControls(u, n.Key).render() }
-	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(u, item) }
-	if u.addr.Look.Key != "" {
+func stageWithControls(r *Run) (stage.Stage, stage.Options) {
+	o := stage.Options{ID: strings.ReplaceAll(r.commandPrefix(), ".", "-")}
+	o.Head = func(n scene.Node) templ.Component { return newVersionControls(r, n.Key).render() }
+	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(r, item) }
+	if r.addr.Look.Key != "" {
 		o.Focus = func(key string) bool {
-			cell, _ := u.cellAfter(key)
-			return u.isCellFollowed(cell)
+			cell, _ := r.cellAfter(key)
+			return r.isCellFollowed(cell)
 		}
 	}
-	return *u.Stage(), o
+	return *r.Stage(), o
 }
 
 // itemConditionAttributes returns the attributes that let a reader add the value of an item to a
 // question.
-func itemConditionAttributes(u *Run, item scene.Item) templ.Attributes {
+func itemConditionAttributes(r *Run, item scene.Item) templ.Attributes {
 	if len(item.Cells) == 0 {
 		return nil
 	}
-	cell, ok := u.cellAfter(item.Cells[0])
+	cell, ok := r.cellAfter(item.Cells[0])
 	if !ok {
 		return nil
 	}
-	return conditionAttributes(u.equalsCondition(item.Cells[0], cell))
+	return conditionAttributes(r.equalsCondition(item.Cells[0], cell))
 }
 
 // legend returns the legend of the page's drawings, bands and events.
 func (p *Page) legend(drawn stage.Signs) templ.Component {
 	signs := drawn
-	for _, u := range p.Runs {
-		signs |= u.timelineBandUpTo(p.position.last).Signs()
+	for _, r := range p.Runs {
+		signs |= r.timelineBandUpTo(p.position.last).Signs()
 	}
 	if slices.ContainsFunc(p.Next, func(e Event) bool { return e.Breaks != "" }) {
 		signs |= stage.SignBreaking

@@ -14,7 +14,7 @@ type Steps struct {
 	start, end stepControl
 	forget     button   // the steps ahead
 	diagram    *diagram // nil: the run is long, and nobody has asked for it
-	missed     []string // the events that did not happen, in a sentence for each run
+	skipped    []string // the events that did not happen, in a sentence for each run
 	recorder   string   // who has recorded the run, where that is all that is known
 
 	// By the kind of page:
@@ -25,17 +25,17 @@ type Steps struct {
 }
 
 func newSteps(runs []*Run, at position) Steps {
-	u, sc := runs[0], runs[0].addr.Scenario
+	first, sc := runs[0], runs[0].addr.Scenario
 	s := Steps{start: at.stepControlFor(0), end: at.stepControlFor(at.last)}
-	if ahead := u.trace.Len() - u.addr.Step; ahead > 0 && !u.hidesAhead && sc.Origin.CanBranch() {
-		s.forget = button{label: "Forget " + sentences.Count(ahead, "step", "steps") + " ahead", link: u.link(u.addr.Dropped(), "drop")}
+	if ahead := first.trace.Len() - first.addr.Step; ahead > 0 && !first.hidesSpoilers && sc.Origin.CanBranch() {
+		s.forget = button{label: "Forget " + sentences.Count(ahead, "step", "steps") + " ahead", link: first.link(first.addr.Dropped(), "drop")}
 	}
-	if !u.hasLongAddress() || u.addr.Look.Diagram { // drawing walks through the whole run, at every step
-		s.diagram = newDiagram(u)
+	if !first.hasLongAddress() || first.addr.Look.Diagram { // drawing walks through the whole run, at every step
+		s.diagram = newDiagram(first)
 	}
 	for _, r := range runs {
 		if sentence := skippedStepsSentence(r); sentence != "" {
-			s.missed = append(s.missed, sentence)
+			s.skipped = append(s.skipped, sentence)
 		}
 	}
 	if !sc.Origin.CanBranch() {
@@ -45,13 +45,13 @@ func newSteps(runs []*Run, at position) Steps {
 }
 
 // skippedStepsSentence returns a sentence that lists the steps whose event did not happen, or "".
-func skippedStepsSentence(u *Run) string {
+func skippedStepsSentence(r *Run) string {
 	const most = 10
-	if len(u.stepIndex().missed) == 0 {
+	if len(r.stepIndex().skipped) == 0 {
 		return ""
 	}
-	steps := skippedSteps(u.trace)
-	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(u.caption, "here")), len(steps), truncateList(steps, most))
+	steps := skippedSteps(r.trace)
+	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(r.caption, "here")), len(steps), truncateList(steps, most))
 }
 
 // skippedSteps returns the steps of a run whose event did not happen.
@@ -66,9 +66,9 @@ func skippedSteps(t engine.Trace) []string {
 }
 
 // truncateList returns at most most items, followed by a count of the rest.
-func truncateList(all []string, most int) []string {
-	if len(all) <= most {
+func truncateList(all []string, limit int) []string {
+	if len(all) <= limit {
 		return all
 	}
-	return append(all[:most:most], fmt.Sprintf("and %d more", len(all)-most))
+	return append(all[:limit:limit], fmt.Sprintf("and %d more", len(all)-limit))
 }

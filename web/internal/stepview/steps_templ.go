@@ -97,7 +97,7 @@ func stepsTab(s Steps) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		for _, sentence := range s.missed {
+		for _, sentence := range s.skipped {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<p class=\"missed\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -6,13 +6,13 @@ import (
 	"github.com/a-h/templ"
 )
 
-// queryFold is the ID of "Can this happen?" in the tab "Values".
-const queryFold = "asks"
+// queryDetailsID is the ID of "Can this happen?" in the tab "Values".
+const queryDetailsID = "asks"
 
 // Tabs holds the panels under the stage.
 type Tabs struct {
 	all  []tab
-	open string // the ID of one, or queryFold
+	open string // the ID of one, or queryDetailsID
 }
 
 // tab is one panel. Its content is built only when it is sent.
@@ -24,7 +24,9 @@ type tab struct {
 func (t *Tabs) add(tabs ...tab) { t.all = append(t.all, tabs...) }
 
 // isOpen reports whether a tab is open when the page loads.
-func (t *Tabs) isOpen(id string) bool { return id == t.open || id == "still" && t.open == queryFold }
+func (t *Tabs) isOpen(id string) bool {
+	return id == t.open || id == "still" && t.open == queryDetailsID
+}
 
 func (p *Page) whyTab() tab {
 	return tab{"why", "Why?", func() templ.Component { return whyTab(p.Why, newRuleLists(p.Runs)) }}
@@ -58,7 +60,7 @@ func (p *Page) initialTab() string {
 	case look.Diagram:
 		return "steps"
 	case p.Query != nil && p.Query.Text != "":
-		return queryFold
+		return queryDetailsID
 	case look.Key != "" || look.Run == "diff":
 		return "still"
 	}

@@ -14,13 +14,13 @@ import (
 // Timeline is the bar under the stage: Back, Next and Play, the landmarks, who acts in each step,
 // and the band.
 type Timeline struct {
-	step, own, last int // see position
-	back, next      stepControl
-	player          *player // nil: the run cannot be played
-	marks           []landmark
-	lanes           []lane
-	bands           []bandRow
-	x, tailX, lastX int // of step, own and last in the band
+	step, runLength, last int // see position
+	back, next            stepControl
+	player                *player // nil: the run cannot be played
+	marks                 []landmark
+	lanes                 []lane
+	bands                 []bandRow
+	x, tailX, lastX       int // of step, own and last in the band
 }
 
 // player is what the script needs to play a run.
@@ -43,15 +43,15 @@ type bandRow struct {
 }
 
 func newTimeline(at position, runs []*Run) Timeline {
-	u := runs[0]
-	band := u.timelineBandUpTo(at.last)
-	t := Timeline{step: at.step, own: at.own, last: at.last, back: at.stepControlFor(at.step - 1), next: at.stepControlFor(at.step + 1),
-		marks: newLandmarks(at, runs, band), x: band.X(at.step), tailX: band.X(at.own), lastX: band.X(at.last)}
-	if !u.hidesAhead {
-		t.player = &player{nextBreakingStep(u), pauseSteps(t.marks), changedCellKeys(u)}
+	first := runs[0]
+	band := first.timelineBandUpTo(at.last)
+	t := Timeline{step: at.step, runLength: at.runLength, last: at.last, back: at.stepControlFor(at.step - 1), next: at.stepControlFor(at.step + 1),
+		marks: newLandmarks(at, runs, band), x: band.X(at.step), tailX: band.X(at.runLength), lastX: band.X(at.last)}
+	if !first.hidesSpoilers {
+		t.player = &player{nextBreakingStep(first), pauseSteps(t.marks), changedCellKeys(first)}
 	}
 	for _, key := range timelineLanes(runs) { // of two runs, the second is the one that has more to do
-		t.lanes = append(t.lanes, lane{u.addr.Scenario.TitleOf(key), laneDotPaths(runs[len(runs)-1], key, at.last)})
+		t.lanes = append(t.lanes, lane{first.addr.Scenario.TitleOf(key), laneDotPaths(runs[len(runs)-1], key, at.last)})
 	}
 	for _, r := range runs {
 		t.bands = append(t.bands, bandRow{cmp.Or(r.caption, band.Label()), r.timelineBandUpTo(at.last)})
@@ -61,16 +61,16 @@ func newTimeline(at position, runs []*Run) Timeline {
 
 // activeComponents returns the components that have events in this setup or in the schedule, in the
 // scenario's order.
-func activeComponents(u *Run) []string {
+func activeComponents(r *Run) []string {
 	has := map[string]bool{}
-	for _, e := range u.machine.Events() {
+	for _, e := range r.machine.Events() {
 		has[e.Component] = has[e.Component] || e.Absent == ""
 	}
-	for actor := range u.stepIndex().stepsOf {
+	for actor := range r.stepIndex().stepsByActor {
 		has[actor] = true
 	}
 	var lanes []string
-	for _, c := range u.addr.Scenario.Components {
+	for _, c := range r.addr.Scenario.Components {
 		if has[c.Key] {
 			lanes = append(lanes, c.Key)
 		}
@@ -82,26 +82,26 @@ func activeComponents(u *Run) []string {
 const maxLanes = 5
 
 // timelineBand returns the band of the run and of its tail.
-func (u *Run) timelineBand() *stage.Band {
-	if u.forecast == nil {
-		return u.stepIndex().band
+func (r *Run) timelineBand() *stage.Band {
+	if r.forecast == nil {
+		return r.stepIndex().band
 	}
-	return u.timelineBandUpTo(lastTailStep(u.forecast))
+	return r.timelineBandUpTo(lastTailStep(r.forecast))
 }
 
 // timelineBandUpTo returns the band of a timeline that ends at a step.
-func (u *Run) timelineBandUpTo(last int) *stage.Band {
-	if u.forecast == nil {
-		return u.stepIndex().band
+func (r *Run) timelineBandUpTo(last int) *stage.Band {
+	if r.forecast == nil {
+		return r.stepIndex().band
 	}
-	if u.bands[last] == nil {
-		b := stage.NewOutcomeBand(u.forecast, last)
-		if u.hidesAhead {
+	if r.bands[last] == nil {
+		b := stage.NewOutcomeBand(r.forecast, last)
+		if r.hidesSpoilers {
 			b = b.Blind()
 		}
-		u.bands = map[int]*stage.Band{last: b}
+		r.bands = map[int]*stage.Band{last: b}
 	}
-	return u.bands[last]
+	return r.bands[last]
 }
 
 // timelineLanes returns the components that have a line of dots. One empty key stands for all.
@@ -117,38 +117,38 @@ var dotKinds = []string{"done", "ahead", "missed", "bad", "now", "now bad"}
 
 // stepIndex is what the page needs of all steps. A long run is walked through only once for it.
 type stepIndex struct {
-	band     *stage.Band      // of an opened file
-	stepsOf  map[string][]int // by the component that acts, in ascending order
-	steps    int
-	missed   []int // the steps whose event did not happen
-	breaking []int // the steps that break a rule
+	band         *stage.Band      // of an opened file
+	stepsByActor map[string][]int // by the component that acts, in ascending order
+	steps        int
+	skipped      []int // the steps whose event did not happen
+	breaking     []int // the steps that break a rule
 }
 
 // stepIndex returns the summary of all steps, which is cached.
-func (u *Run) stepIndex() *stepIndex {
-	if u.outlined == nil {
-		u.outlined = replays.Summary(u.replays, u.setup, u.addr.Schedule, func() *stepIndex { return newStepIndex(u) })
+func (r *Run) stepIndex() *stepIndex {
+	if r.cachedIndex == nil {
+		r.cachedIndex = replays.Summary(r.replays, r.setup, r.addr.Schedule, func() *stepIndex { return newStepIndex(r) })
 	}
-	return u.outlined
+	return r.cachedIndex
 }
 
 // newStepIndex walks through the run and its tail. Of a model, only harm counts as breaking.
-func newStepIndex(u *Run) *stepIndex {
-	o, events, t := &stepIndex{stepsOf: map[string][]int{}}, u.machine.Events(), u.trace
-	if u.forecast == nil {
-		o.band = stage.NewBand(u.addr.Scenario, t)
-	} else if !u.hidesAhead {
-		t = u.forecast.Trace
+func newStepIndex(r *Run) *stepIndex {
+	o, events, t := &stepIndex{stepsByActor: map[string][]int{}}, r.machine.Events(), r.trace
+	if r.forecast == nil {
+		o.band = stage.NewBand(r.addr.Scenario, t)
+	} else if !r.hidesSpoilers {
+		t = r.forecast.Trace
 	}
 	o.steps = t.Len()
 	for n := 1; n <= t.Len(); n++ {
 		step := &t.Steps[n]
 		actor := cmp.Or(step.Effects.Actor, events[step.Event].Component)
-		o.stepsOf[actor] = append(o.stepsOf[actor], n)
+		o.stepsByActor[actor] = append(o.stepsByActor[actor], n)
 		if step.Reason != "" {
-			o.missed = append(o.missed, n)
+			o.skipped = append(o.skipped, n)
 		}
-		if (u.forecast == nil || u.forecast.At(n) == analysis.Harm) && breaksRule(t, n) {
+		if (r.forecast == nil || r.forecast.At(n) == analysis.Harm) && breaksRule(t, n) {
 			o.breaking = append(o.breaking, n)
 		}
 	}
@@ -156,16 +156,16 @@ func newStepIndex(u *Run) *stepIndex {
 }
 
 // laneDotPaths returns the steps of a component, or of all if it is empty, as one path for each kind.
-func laneDotPaths(u *Run, component string, end int) map[string][]byte {
+func laneDotPaths(r *Run, component string, end int) map[string][]byte {
 	const apart = 3 // units of the band; closer dots of one kind would look like one
-	o, band := u.stepIndex(), u.timelineBandUpTo(end)
+	o, band := r.stepIndex(), r.timelineBandUpTo(end)
 	paths, before := map[string][]byte{}, map[string]int{}
 	add := func(n int) {
-		if kind, x := dotKind(u, n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
+		if kind, x := dotKind(r, n), band.X(n); paths[kind] == nil || x/apart != before[kind] {
 			paths[kind], before[kind] = fmt.Appendf(paths[kind], "M%d 5h.01", x), x/apart
 		}
 	}
-	steps := o.stepsOf[component]
+	steps := o.stepsByActor[component]
 	if component == "" {
 		steps = make([]int, o.steps)
 		for i := range steps {
@@ -174,7 +174,7 @@ func laneDotPaths(u *Run, component string, end int) map[string][]byte {
 	}
 	last := -1
 	for _, n := range steps {
-		if x := band.X(n) / apart; n <= end && (x != last || n == u.addr.Step || o.isSkippedOrBreaking(n)) {
+		if x := band.X(n) / apart; n <= end && (x != last || n == r.addr.Step || o.isSkippedOrBreaking(n)) {
 			last = x
 			add(n)
 		}
@@ -184,25 +184,25 @@ func laneDotPaths(u *Run, component string, end int) map[string][]byte {
 
 // isSkippedOrBreaking reports whether a step did not happen or breaks a rule.
 func (o *stepIndex) isSkippedOrBreaking(n int) bool {
-	_, isMissed := slices.BinarySearch(o.missed, n)
+	_, isMissed := slices.BinarySearch(o.skipped, n)
 	_, isBreaking := slices.BinarySearch(o.breaking, n)
 	return isMissed || isBreaking
 }
 
 // dotKind returns the entry of dotKinds for step n.
-func dotKind(u *Run, n int) string {
-	_, isBreaking := slices.BinarySearch(u.stepIndex().breaking, n)
-	_, isMissed := slices.BinarySearch(u.stepIndex().missed, n)
+func dotKind(r *Run, n int) string {
+	_, isBreaking := slices.BinarySearch(r.stepIndex().breaking, n)
+	_, isMissed := slices.BinarySearch(r.stepIndex().skipped, n)
 	switch {
-	case n == u.addr.Step && isBreaking:
+	case n == r.addr.Step && isBreaking:
 		return "now bad"
-	case n == u.addr.Step:
+	case n == r.addr.Step:
 		return "now"
 	case isBreaking:
 		return "bad"
 	case isMissed:
 		return "missed"
-	case n > u.addr.Step:
+	case n > r.addr.Step:
 		return "ahead"
 	}
 	return "done"
@@ -212,9 +212,9 @@ func dotKind(u *Run, n int) string {
 func timelinePercent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }
 
 // nextBreakingStep returns the next step that breaks a rule; 0: none does.
-func nextBreakingStep(u *Run) int {
-	for _, n := range u.stepIndex().breaking {
-		if n > u.addr.Step {
+func nextBreakingStep(r *Run) int {
+	for _, n := range r.stepIndex().breaking {
+		if n > r.addr.Step {
 			return n
 		}
 	}
@@ -222,9 +222,9 @@ func nextBreakingStep(u *Run) int {
 }
 
 // changedCellKeys returns the keys of the cells that the step has changed, separated by spaces.
-func changedCellKeys(u *Run) string {
+func changedCellKeys(r *Run) string {
 	var keys []string
-	for _, c := range u.trace.Changes(u.addr.Step) {
+	for _, c := range r.trace.Changes(r.addr.Step) {
 		keys = append(keys, c.Key)
 	}
 	return strings.Join(keys, " ")

@@ -27,13 +27,13 @@ type variable struct {
 }
 
 // fileVariables returns the variables of the opened file, sorted by name.
-func fileVariables(u *Run) []variable {
-	choices, pinned := map[string]string{}, u.addr.Look.Pinned()
-	for _, a := range u.setup.All() {
+func fileVariables(r *Run) []variable {
+	choices, pinned := map[string]string{}, r.addr.Look.Pinned()
+	for _, a := range r.setup.All() {
 		choices[a.Key] = a.Choice
 	}
 	var all []variable
-	for i, v := range recorded.Variables(u.addr.Scenario) {
+	for i, v := range recorded.Variables(r.addr.Scenario) {
 		all = append(all, variable{v, i + 1, slices.Contains(pinned, i+1), choices[v.HideKey] == "on"})
 	}
 	slices.SortStableFunc(all, func(a, b variable) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
@@ -48,9 +48,9 @@ type variableBar struct {
 	variables []variable
 }
 
-func newVariableBar(u *Run) variableBar {
-	choices, current := processChoices(u)
-	return variableBar{u.addressForm(), u.addr.Look, settingItems(processSetting, choices, current), fileVariables(u)}
+func newVariableBar(r *Run) variableBar {
+	choices, current := processChoices(r)
+	return variableBar{r.addressForm(), r.addr.Look, settingItems(processSetting, choices, current), fileVariables(r)}
 }
 
 // settingItems returns the choices of a setting as a menu.
@@ -92,18 +92,18 @@ func variablesLabel(all []variable) string {
 }
 
 // processChoices returns the ways to find the processes, and the one in use.
-func processChoices(u *Run) (all []engine.Option, current string) {
-	i := slices.IndexFunc(u.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == processSetting })
-	return u.addr.Scenario.Settings[i].Choices, u.setup.Get(processSetting)
+func processChoices(r *Run) (all []engine.Option, current string) {
+	i := slices.IndexFunc(r.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == processSetting })
+	return r.addr.Scenario.Settings[i].Choices, r.setup.Get(processSetting)
 }
 
 // stepNameChoices returns the ways to name the steps, and the one in use. Most files have none.
-func stepNameChoices(u *Run) (all []engine.Option, current string) {
-	i := slices.IndexFunc(u.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.NamesSetting })
+func stepNameChoices(r *Run) (all []engine.Option, current string) {
+	i := slices.IndexFunc(r.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.NamesSetting })
 	if i < 0 {
 		return nil, ""
 	}
-	return u.addr.Scenario.Settings[i].Choices, u.setup.Get(recorded.NamesSetting)
+	return r.addr.Scenario.Settings[i].Choices, r.setup.Get(recorded.NamesSetting)
 }
 
 // stepNamesLabel returns a label that says where the names of the steps come from.
@@ -147,15 +147,15 @@ func applyVariableCommand(a address.Address, verb, value, filter string) (to add
 
 // filterVariables reduces the stage of an opened file to what the reader has chosen. It returns the
 // controls of each variable.
-func filterVariables(u *Run, drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
+func filterVariables(r *Run, drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
 	byName := map[string]variable{}
-	for _, v := range fileVariables(u) {
+	for _, v := range fileVariables(r) {
 		byName[v.Name] = v
 	}
 	drawn.Scene.Nodes = slices.Clone(drawn.Scene.Nodes)
 	for i := range drawn.Scene.Nodes {
 		node := &drawn.Scene.Nodes[i]
-		node.Places = filterPlaces(node.Places, u.addr.Look, func(name string) bool { return byName[name].isPinned })
+		node.Places = filterPlaces(node.Places, r.addr.Look, func(name string) bool { return byName[name].isPinned })
 	}
 	return func(place scene.Place) templ.Component { return variableTools(byName[place.Tree.Key], "-1") }
 }

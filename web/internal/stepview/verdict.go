@@ -29,37 +29,37 @@ func newVerdict(tone fix.Tone, key string) Verdict {
 
 // ruleVerdict returns the verdict on the step shown of a recorded run: what is broken, and what the
 // rest of the run does.
-func ruleVerdict(u *Run) Verdict {
-	if u.analysis.Status() == analysis.Unchecked {
-		return Verdict{Key: u.addr.Scenario.Title, More: uncheckedRun, Step: -1}
+func ruleVerdict(r *Run) Verdict {
+	if r.analysis.Status() == analysis.Unchecked {
+		return Verdict{Key: r.addr.Scenario.Title, More: uncheckedRun, Step: -1}
 	}
-	v, first := agreementVerdict(u), u.firstViolationStep()
-	why, broken := u.analysis.ViolationAt(u.addr.Step)
+	v, first := agreementVerdict(r), r.firstViolationStep()
+	why, broken := r.analysis.ViolationAt(r.addr.Step)
 	switch {
 	case broken:
 		v = newVerdict(fix.Bad, sentences.Headline(why.Reason, why.Title))
-		if first < u.addr.Step {
+		if first < r.addr.Step {
 			v.More = sentences.FirstBroke(first)
 		}
-	case first > u.addr.Step:
+	case first > r.addr.Step:
 		v.More = sentences.BreaksAt(first)
 		if v.Tone == fix.Good {
 			v.Tone = "" // a run that is going to fail does not look green
 		}
 	case first >= 0:
 		v.Tone, v.More = fix.Warning, sentences.Broke(first)
-	case u.trace.Len() > 0:
+	case r.trace.Len() > 0:
 		v.More = sentences.BreaksNone
 	}
-	if first >= 0 && first != u.addr.Step {
+	if first >= 0 && first != r.addr.Step {
 		v.Step = first
 	}
 	return v
 }
 
 // agreementVerdict returns whether the replicas agree, as the verdict on a step that breaks no rule.
-func agreementVerdict(u *Run) Verdict {
-	key, differ := u.timelineBand().Agreement(u.addr.Step, u.Stage().Scene.Outlook)
+func agreementVerdict(r *Run) Verdict {
+	key, differ := r.timelineBand().Agreement(r.addr.Step, r.Stage().Scene.Outlook)
 	if differ {
 		return Verdict{Tone: fix.Warning, Mark: "≠", Key: key, Step: -1}
 	}
@@ -67,8 +67,8 @@ func agreementVerdict(u *Run) Verdict {
 }
 
 // noNextEventSentence returns why there is no next event, and what that means for the rules.
-func noNextEventSentence(u *Run) string {
-	s := u.addr.Scenario
+func noNextEventSentence(r *Run) string {
+	s := r.addr.Scenario
 	switch {
 	case s.Truncated:
 		return sentences.CutHere
@@ -78,7 +78,7 @@ func noNextEventSentence(u *Run) string {
 		return "The recorded run ends here."
 	}
 	var titles []string
-	for _, v := range u.analysis.Violations(u.addr.Step) {
+	for _, v := range r.analysis.Violations(r.addr.Step) {
 		if v.Kind == engine.KindEventually {
 			titles = append(titles, v.Title)
 		}
@@ -88,7 +88,7 @@ func noNextEventSentence(u *Run) string {
 
 // IsBroken reports whether something that is promised does not hold at the step
 // shown.
-func (u *Run) IsBroken() bool { return len(u.analysis.Violations(u.addr.Step)) > 0 }
+func (r *Run) IsBroken() bool { return len(r.analysis.Violations(r.addr.Step)) > 0 }
 
 // breaksRule reports whether step n breaks a promised rule that held before. The timeline asks
 // that of every step, so it allocates nothing.
@@ -103,8 +103,8 @@ func breaksRule(t engine.Trace, n int) bool {
 }
 
 // firstViolationStep returns the step of the run's first violation, or -1.
-func (u *Run) firstViolationStep() int {
-	if v, ok := u.analysis.FirstViolation(); ok {
+func (r *Run) firstViolationStep() int {
+	if v, ok := r.analysis.FirstViolation(); ok {
 		return v.Step
 	}
 	return -1

@@ -20,24 +20,24 @@ type Version struct {
 	alone, beside page.Link // to the run with this version, and to both runs side by side
 }
 
-func newVersion(u *Run, version whatif.Version, says string) Version {
+func newVersion(r *Run, version whatif.Version, says string) Version {
 	return Version{Version: version, Says: says,
-		alone:  u.link(u.addr.With(u.second, version.Setup), u.commandPrefix()+"all."+version.Key),
-		beside: u.link(u.addr.Alone(u.second).Beside(version.Setup), "pair."+version.Key)}
+		alone:  r.link(r.addr.With(r.isSecond, version.Setup), r.commandPrefix()+"all."+version.Key),
+		beside: r.link(r.addr.Alone(r.isSecond).Beside(version.Setup), "pair."+version.Key)}
 }
 
 // versionEndings returns how the run ends with each version on all components. It returns nil for
 // an empty run, and for one that is too long to replay so often.
-func (p *narrator) versionEndings() []Version {
-	if p.run.trace.Len() == 0 || p.run.trace.Len() > maxVariantEvents {
+func (nr *narrator) versionEndings() []Version {
+	if nr.run.trace.Len() == 0 || nr.run.trace.Len() > maxVariantEvents {
 		return nil
 	}
 	var all []Version
-	for _, version := range whatif.Versions(p.run.setup) {
-		v := newVersion(p.run, version, sentences.Fails)
+	for _, version := range whatif.Versions(nr.run.setup) {
+		v := newVersion(nr.run, version, sentences.Fails)
 		v.Rejected = version.Setup.Rejected()
-		p.run.tryModelCall(func() {
-			e := p.run.account.Under(v.Setup).RunEnding()
+		nr.run.tryModelCall(func() {
+			e := nr.run.account.Under(v.Setup).RunEnding()
 			v.Tone, v.Says = signTones[e.Sign], e.Text+"."
 		})
 		all = append(all, v)

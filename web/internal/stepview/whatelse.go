@@ -32,7 +32,7 @@ type WhatElse struct {
 type omission struct {
 	sentence string // of the event
 	href     string
-	missed   int  // later events that cannot happen then
+	skipped  int  // later events that cannot happen then
 	breaks   bool // the rule is broken all the same
 }
 
@@ -50,12 +50,12 @@ type Preventions struct {
 
 // brokenRule returns the property if it is broken at the step shown. For "" it returns the rule of
 // the headline.
-func brokenRule(u *Run, property string) (name string, ok bool) {
+func brokenRule(r *Run, property string) (name string, ok bool) {
 	if property == "" {
-		v, ok := u.analysis.ViolationAt(u.addr.Step)
+		v, ok := r.analysis.ViolationAt(r.addr.Step)
 		return v.Property, ok
 	}
-	return property, isBrokenAt(u.trace, u.addr.Step, property)
+	return property, isBrokenAt(r.trace, r.addr.Step, property)
 }
 
 // isBrokenAt reports whether a rule is broken at a step.
@@ -65,8 +65,8 @@ func isBrokenAt(t engine.Trace, n int, property string) bool {
 
 // brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although nobody
 // promises it in this setup. It is empty when there is none.
-func brokenUnpromisedRule(u *Run) (title string) {
-	for _, v := range u.trace.Broken(u.addr.Step) {
+func brokenUnpromisedRule(r *Run) (title string) {
+	for _, v := range r.trace.Broken(r.addr.Step) {
 		if v.Unpromised {
 			return v.Title
 		}
@@ -75,24 +75,24 @@ func brokenUnpromisedRule(u *Run) (title string) {
 }
 
 // isLiveness reports whether a property must happen in the end.
-func isLiveness(u *Run, property string) bool {
-	return findVerdict(u.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
+func isLiveness(r *Run, property string) bool {
+	return findVerdict(r.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
 }
 
 // NewWhatElse replays the run without each of its events, to see which ones the violation at the
 // step shown needs.
-func NewWhatElse(u *Run, property string) WhatElse {
-	w := WhatElse{run: u, rule: findVerdict(u.trace.Broken(u.addr.Step), property)}
-	for n := 1; n <= u.addr.Step; n++ {
-		events := append(u.addr.Schedule[:n-1:n-1], u.addr.Schedule[n:u.addr.Step]...)
-		c := omission{sentence: u.trace.Words(n).Sentence, href: u.places.Href(u.addr.Onto(events, len(events)))}
-		t := engine.Replay(u.machine, events)
-		c.missed = len(skippedSteps(t))
-		if isLiveness(u, property) {
-			t = analysis.NewAccount(analysis.Replaying(), address.Of(u.addr.Scenario, u.setup, events)).Forecast.Trace // only then it is known whether it happens
+func NewWhatElse(r *Run, property string) WhatElse {
+	w := WhatElse{run: r, rule: findVerdict(r.trace.Broken(r.addr.Step), property)}
+	for n := 1; n <= r.addr.Step; n++ {
+		events := append(r.addr.Schedule[:n-1:n-1], r.addr.Schedule[n:r.addr.Step]...)
+		o := omission{sentence: r.trace.Words(n).Sentence, href: r.places.Href(r.addr.Onto(events, len(events)))}
+		t := engine.Replay(r.machine, events)
+		o.skipped = len(skippedSteps(t))
+		if isLiveness(r, property) {
+			t = analysis.NewAccount(analysis.Replaying(), address.Of(r.addr.Scenario, r.setup, events)).Forecast.Trace // only then it is known whether it happens
 		}
-		c.breaks = isBrokenAt(t, t.Len(), property)
-		w.omissions = append(w.omissions, c)
+		o.breaks = isBrokenAt(t, t.Len(), property)
+		w.omissions = append(w.omissions, o)
 	}
 	return w
 }
@@ -100,8 +100,8 @@ func NewWhatElse(u *Run, property string) WhatElse {
 // neededEventsSummary returns a sentence that counts the events which the violation needs.
 func (w WhatElse) neededEventsSummary() string {
 	needed := 0
-	for _, c := range w.omissions {
-		if !c.breaks {
+	for _, o := range w.omissions {
+		if !o.breaks {
 			needed++
 		}
 	}
@@ -118,25 +118,25 @@ func (w WhatElse) neededEventsSummary() string {
 const maxListedMoves = 8
 
 // moveSearchSummary returns sentences on what the list of moves leaves open.
-func (c Preventions) moveSearchSummary() []string {
-	if c.Long > 0 {
-		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", c.Long)}
+func (p Preventions) moveSearchSummary() []string {
+	if p.Long > 0 {
+		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", p.Long)}
 	}
 	var says []string
-	if more := len(c.Moves) - maxListedMoves; more > 0 {
+	if more := len(p.Moves) - maxListedMoves; more > 0 {
 		says = append(says, sentences.Count(more, "other move is as small.", "other moves are as small."))
 	}
 	switch {
-	case !c.MovesWhole:
+	case !p.MovesWhole:
 		says = append(says, "There was no time to try all moves. Another one may be smaller.")
-	case len(c.Moves) == 0:
+	case len(p.Moves) == 0:
 		says = append(says, "Not if only one event moves. Every event was moved to every place.")
 	}
-	swaps := sentences.Count(c.Swaps, "pair", "pairs") + " of neighbouring events can change places."
-	if !c.SwapsWhole {
-		swaps = "There was time to swap " + sentences.Count(c.Swaps, "pair", "pairs") + " of neighbouring events."
+	swaps := sentences.Count(p.Swaps, "pair", "pairs") + " of neighbouring events can change places."
+	if !p.SwapsWhole {
+		swaps = "There was time to swap " + sentences.Count(p.Swaps, "pair", "pairs") + " of neighbouring events."
 	}
-	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, c.Still))
+	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, p.Still))
 }
 
 // describeMovedEvent returns which event was moved, and how far.
@@ -170,22 +170,22 @@ type prevention struct {
 
 // preventingVersions returns the versions on one component that keep the rule.
 func (w WhatElse) preventingVersions() []prevention {
-	u := w.run
+	r := w.run
 	var all []prevention
 	for _, g := range w.Preventions.Versions {
-		label := fmt.Sprintf("%s with “%s”", u.addr.Scenario.TitleOf(g.Switch.Component), g.Choice.Title)
-		all = append(all, prevention{label, describeChangedRun(g.Lost, g.Breaks), u.places.Href(u.addr.With(u.second, g.Setup)), u.places.Href(u.addr.Alone(u.second).Beside(g.Setup))})
+		label := fmt.Sprintf("%s with “%s”", r.addr.Scenario.TitleOf(g.Switch.Component), g.Choice.Title)
+		all = append(all, prevention{label, describeChangedRun(g.Lost, g.Breaks), r.places.Href(r.addr.With(r.isSecond, g.Setup)), r.places.Href(r.addr.Alone(r.isSecond).Beside(g.Setup))})
 	}
 	return all
 }
 
 // preventingMoves returns the first of the moves that keep the rule.
 func (w WhatElse) preventingMoves() []prevention {
-	u, moves := w.run, w.Preventions.Moves
+	r, moves := w.run, w.Preventions.Moves
 	var all []prevention
 	for _, m := range moves[:min(maxListedMoves, len(moves))] {
-		outcome := u.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describeChangedRun(m.Lost, m.Breaks))
-		all = append(all, prevention{label: describeMovedEvent(m), outcome: outcome, href: u.places.Href(u.addr.Onto(m.Schedule, m.To))})
+		outcome := r.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describeChangedRun(m.Lost, m.Breaks))
+		all = append(all, prevention{label: describeMovedEvent(m), outcome: outcome, href: r.places.Href(r.addr.Onto(m.Schedule, m.To))})
 	}
 	return all
 }

@@ -17,7 +17,7 @@ import (
 type Answer struct {
 	lines         []answerLine    // cause, deciding step, harm and patch
 	report        button          // to the report's run, if the lines are about that
-	deeper        button          // to the page with details
+	detailsButton button          // to the page with details
 	details       templ.Component // nil: nobody has asked for them
 	isAboutReport bool            // no version of this run meets a bug, so the lines are about the report's
 	versions      []Version       // how the run ends with each
@@ -33,82 +33,82 @@ type answerLine struct {
 }
 
 // newWhyAnswer returns the tab "Why?" for a rule. For "" it takes the rule of the step shown.
-func (p *narrator) newWhyAnswer(rule string) *Answer {
-	e := p.run.account.Explain(rule)
-	a := &Answer{isAboutReport: e.Of == nil, versions: p.versionEndings()}
+func (nr *narrator) newWhyAnswer(rule string) *Answer {
+	e := nr.run.account.Explain(rule)
+	a := &Answer{isAboutReport: e.Of == nil, versions: nr.versionEndings()}
 	for _, point := range e.Lines {
-		line := answerLine{term: string(point.Topic), lead: point.Lead, text: point.Text, links: p.answerLineLinks(e, point.Topic)}
+		line := answerLine{term: string(point.Topic), lead: point.Lead, text: point.Text, links: nr.answerLineLinks(e, point.Topic)}
 		if point.Step >= 0 {
-			line.step = button{label: fmt.Sprint("step ", point.Step), link: p.stepLink(e.Of, point.Step)}
+			line.step = button{label: fmt.Sprint("step ", point.Step), link: nr.stepLink(e.Of, point.Step)}
 		}
 		a.lines = append(a.lines, line)
 	}
-	if broken, ok := p.violationAddress(e); ok {
-		a.deeper = button{id: "what-it-takes", label: "Which events does it take?", link: p.rulePageLink(broken, "why", e.Rule)}
-		a.deeper.link.Href += "#what-else"
+	if broken, ok := nr.violationAddress(e); ok {
+		a.detailsButton = button{id: "what-it-takes", label: "Which events does it take?", link: nr.rulePageLink(broken, "why", e.Rule)}
+		a.detailsButton.link.Href += "#what-else"
 	}
-	if a.isAboutReport && p.run.addr.Preset != engine.ReportPresetName {
-		a.report = p.run.presetButton("Open the report’s run", engine.ReportPresetName)
+	if a.isAboutReport && nr.run.addr.Preset != engine.ReportPresetName {
+		a.report = nr.run.presetButton("Open the report’s run", engine.ReportPresetName)
 	}
 	return a
 }
 
 // stepLink returns the link to a step of the page's run, or of the same run with the shipped or the
 // patched versions.
-func (p *narrator) stepLink(of *analysis.Account, n int) page.Link {
-	move := fmt.Sprint("k.", n)
+func (nr *narrator) stepLink(account *analysis.Account, n int) page.Link {
+	command := fmt.Sprint("k.", n)
 	for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
-		if of != p.run.account && of == p.run.account.UnderRole(role) {
-			move = fmt.Sprintf("as.%s.%d", role, min(n, len(of.At.Schedule)))
+		if account != nr.run.account && account == nr.run.account.UnderRole(role) {
+			command = fmt.Sprintf("as.%s.%d", role, min(n, len(account.At.Schedule)))
 		}
 	}
-	return p.run.link(of.Forecast.StepInto(of.At, n), move)
+	return nr.run.link(account.Forecast.StepInto(account.At, n), command)
 }
 
 // violationAddress returns the address at which the explained rule breaks, if the pages about it
 // can show that.
-func (p *narrator) violationAddress(e analysis.Explanation) (at address.Address, ok bool) {
+func (nr *narrator) violationAddress(e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
-	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || p.run.hasLongAddress() {
+	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || nr.run.hasLongAddress() {
 		return at, false
 	}
 	return e.Of.Forecast.StepInto(e.Of.At, n), true
 }
 
 // answerLineLinks returns the links at the end of a line.
-func (p *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic) (links []button) {
+func (nr *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic) (links []button) {
 	switch topic {
 	case analysis.OfDecision, analysis.OfDefect:
 		if e.HarmStep >= 0 {
-			links = p.harmlessOrderButtons(e.Of)
+			links = nr.harmlessOrderButtons(e.Of)
 		}
-		if broken, ok := p.violationAddress(e); ok {
-			links = append(links, button{label: "Shorten this run", link: p.rulePageLink(broken, "shorten", e.Rule)})
+		if broken, ok := nr.violationAddress(e); ok {
+			links = append(links, button{label: "Shorten this run", link: nr.rulePageLink(broken, "shorten", e.Rule)})
 		}
 	case analysis.OfPatch:
 		if e.Patched != nil {
 			n := e.Patched.Forecast.Marks.Acts
-			links = []button{{label: fmt.Sprint("See it act at step ", n), link: p.stepLink(e.Patched, n)}}
+			links = []button{{label: fmt.Sprint("See it act at step ", n), link: nr.stepLink(e.Patched, n)}}
 		}
 	}
 	return links
 }
 
 // rulePageLink returns the link to a page about a rule that is broken at an address.
-func (p *narrator) rulePageLink(at address.Address, name, rule string) page.Link {
-	return page.Link{Href: address.With(p.run.places.Beside(at, name), "of="+url.QueryEscape(rule))}
+func (nr *narrator) rulePageLink(at address.Address, name, rule string) page.Link {
+	return page.Link{Href: address.With(nr.run.places.Beside(at, name), "of="+url.QueryEscape(rule))}
 }
 
 // harmlessOrderButtons returns a button that leads to an order without harm, at the step where it takes
 // another event.
-func (p *narrator) harmlessOrderButtons(of *analysis.Account) []button {
-	to, ok := of.EscapeLink()
+func (nr *narrator) harmlessOrderButtons(account *analysis.Account) []button {
+	to, ok := account.EscapeLink()
 	if !ok || len(to.Schedule) > maxLinkedEvents {
 		return nil
 	}
 	label := "See an order without harm"
-	if of.Forecast.Escape.EndsWell {
+	if account.Forecast.Escape.EndsWell {
 		label = "See an order that ends well"
 	}
-	return []button{{id: "escape", label: label, link: page.Link{Href: p.run.places.Href(to)}}}
+	return []button{{id: "escape", label: label, link: page.Link{Href: nr.run.places.Href(to)}}}
 }

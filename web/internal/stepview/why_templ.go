@@ -171,7 +171,7 @@ func whyTab(a *Answer, rules []ruleList) templ.Component {
 			}
 		}
 		if a.details == nil {
-			templ_7745c5c3_Err = a.deeper.render("deeper").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = a.detailsButton.render("deeper").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

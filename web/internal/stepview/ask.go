@@ -14,28 +14,29 @@ import (
 	"interleave/web/internal/page"
 )
 
-// QueryStatus is what a search knows of a question.
+// QueryStatus holds the progress or the result of the search that answers a question.
 type QueryStatus struct {
 	Result explore.Result
 	Known  bool // there is a result
 	States int  // the number of states tested so far
-	Full   bool // too many searches wait
+	Full   bool // the search queue is full
 }
 
-// Query is a question about the states of a setup: can this happen?
+// Query holds the form "Can this happen?", in which a reader asks whether a state is reachable, and
+// the answer.
 type Query struct {
-	Action string       // where the form goes
+	Action string       // the URL to which the form is submitted
 	Fields []page.Field // the address without the question
-	Long   bool         // the address stands in the form of the page alone
-	From   int          // step from which on it can be asked too; 0: it cannot
-	Sample string       // a question that can be asked here
+	Long   bool         // the run is long, so the fields belong to the page's address form
+	From   int          // the step from which a search may also start; 0 if only from the start
+	Sample string       // an example question, used as the placeholder
 	Text   string       // the question as it was written; empty: nobody has asked
-	Words  string       // the same with the labels that a reader sees; empty: it cannot be read
+	Words  string       // the question with the labels that a reader sees; empty if it is invalid
 	Answer string
-	More   string       // what helps to ask again
-	Link   page.NavLink // to the run that shows it; without an address there is none
+	More   string       // a remark after the answer
+	Link   page.NavLink // to the run that reaches the state; Href is empty if there is none
 	Forget page.NavLink // to the page without the question
-	Again  string       // address that asks again, while a search runs; empty: none does
+	Again  string       // the URL to poll while the search runs; empty otherwise
 	Offers []Offer
 }
 
@@ -92,8 +93,8 @@ func newQuery(r *Run) *Query {
 	return q
 }
 
-// fillAnswer adds the question of the address and its answer. look returns the status of the
-// search, and starts one if start is set.
+// fillAnswer adds the answer to the question of the address, if it has one. status returns the
+// status of the search, and starts the search first if start is set.
 func (q *Query) fillAnswer(r *Run, status func(b *ask.Bound, start bool) QueryStatus) {
 	if q == nil || q.Text == "" {
 		return
@@ -130,7 +131,8 @@ func (q *Query) fillAnswer(r *Run, status func(b *ask.Bound, start bool) QuerySt
 	}
 }
 
-// setResult adds what a search has found. n is the step of this run that shows it, or -1.
+// setResult sets the answer from a finished search. n is the step of this run that satisfies the
+// question, or -1.
 func (q *Query) setResult(r *Run, n int, result explore.Result) {
 	result.Step = r.addr.AskFrom
 	q.Answer = ask.SaysIn(r.setup, result)
@@ -159,7 +161,8 @@ func describeQuestion(r *Run, b *ask.Bound) string {
 	return b.Words(r.after)
 }
 
-// addValueCheckboxes lists the values of this run and of the report's, for readers without JavaScript.
+// addValueCheckboxes fills q.Offers with the values from which a reader without JavaScript can
+// build a question.
 func (q *Query) addValueCheckboxes(r *Run) {
 	if q == nil {
 		return
@@ -195,7 +198,8 @@ func (q *Query) addValueCheckboxes(r *Run) {
 	}
 }
 
-// viewsForCheckboxes returns the views whose values are listed.
+// viewsForCheckboxes returns the views whose values get a checkbox: those near the step shown, and
+// those of the report's run.
 func viewsForCheckboxes(r *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
 	if r.hasLongAddress() {
@@ -224,7 +228,8 @@ func (r *Run) equalsCondition(key string, c engine.Cell) string {
 	return ask.Condition{Key: key, Is: ask.Is, Value: c.Value}.String()
 }
 
-// differsCondition returns the condition that a row differs between replicas; empty where there is one.
+// differsCondition returns the condition that a row differs between replicas, or "" if there is
+// only one replica or no search can ask for that.
 func differsCondition(r *Run, row string, cells []engine.Cell) string {
 	if len(cells) < 2 || r.equalsCondition(row, cells[0]) == "" {
 		return ""

@@ -23,14 +23,14 @@ type Bar struct {
 	changedSettings []string // those that differ from the default
 	canPresent      bool
 	canBranch       bool
-	canFollow       bool   // some name
+	canFollow       bool   // the state has a name that can be followed
 	compare         button // to two runs side by side
-	causeURL        string // where a reader causes the bug; empty: it is a file
+	causeURL        string // the link "Cause the bug yourself"; empty for an opened file
 	menus           []menu
 }
 
-// settingsClass returns the classes of the button "Settings". Where the changed ones would crowd the
-// bar, it only counts them.
+// settingsClass returns the CSS classes of the button "Settings". If the list of changed settings
+// is too long for the bar, the button shows only their number.
 func (b Bar) settingsClass() string {
 	const room = 50 // characters, for them and the name of the run
 	switch {
@@ -48,7 +48,8 @@ type menu struct {
 	content          func() templ.Component
 }
 
-// newBar returns the bar of one run or of two, which offers those of the settings that no node has.
+// newBar returns the bar for one or two runs. Its settings menu omits the versions that are chosen
+// on a node.
 func newBar(runs []*Run, at position, report page.Report, settings []engine.Switch) Bar {
 	r, s := runs[0], runs[0].addr.Scenario
 	names, settings := followableNamesIn(r.after), panelSettings(r, settings)
@@ -73,7 +74,7 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	return b
 }
 
-// jumpTargets are the steps to which a reader can go at once.
+// jumpTargets holds the steps to which a reader can jump without playing the run.
 type jumpTargets struct {
 	nextBreak, end button
 	values         []page.Option // whose next change can be found
@@ -90,7 +91,7 @@ func newJumpTargets(r *Run, at position) jumpTargets {
 	return t
 }
 
-// valueChoices lists the values of the state by their labels.
+// valueChoices returns an option for each value of the state shown.
 func valueChoices(r *Run) []page.Option {
 	var all []page.Option
 	for _, v := range r.after.Values() {

@@ -13,8 +13,8 @@ import (
 
 // Values is the tab with all values of a step.
 type Values struct {
-	Boards []Board // those of several components first
-	filter button  // of two runs: to only the values that differ, or back to all
+	Boards []Board // tables with several components come first
+	filter button  // with two runs, toggles between all values and those that differ
 }
 
 // NewValues returns the values of one run, or of two in the same tables.
@@ -52,7 +52,7 @@ func (b Board) ariaLabel() string {
 	return "values of " + strings.Join(names, ", ")
 }
 
-// columnSpan returns how many columns of a table a run has, with those between replicas.
+// columnSpan returns the number of table columns of run 0 or 1, including the separator columns.
 func (b Board) columnSpan(run int) int {
 	n := 0
 	for i, p := range b.Panels {
@@ -74,7 +74,7 @@ func runIndexOf(p engine.Panel) int {
 	return 0
 }
 
-// columnCount returns the number of columns of the table, with those between replicas.
+// columnCount returns the number of table columns, including the labels and the separators.
 func (b Board) columnCount() int { return 2 * len(b.Panels) }
 
 var (
@@ -91,10 +91,10 @@ type Row struct {
 // Cell is one value as the board shows it.
 type Cell struct {
 	Key    string // full, "om1/answer/4"
-	Before string // its value, if the step has changed it
+	Before string // the old value, if the step has changed it
 	Parts  []Piece
-	Broken bool      // it shows what is broken
-	Last   int       // the step that last changed it, when that is another one
+	Broken bool      // a broken rule refers to it
+	Last   int       // the earlier step that last changed it; 0 if there is none
 	Since  page.Link // leads to that step
 	Nested bool      // the parts are pieces of one value
 	Ask    string    // the condition that the cell has this value; empty if nobody can ask
@@ -104,14 +104,14 @@ type Cell struct {
 type Piece struct {
 	Text string
 	Mark engine.Mark // of this member alone
-	None bool        // words for nothing
-	Gap  bool        // the bar between two batches
+	None bool        // the text stands for an empty value
+	Gap  bool        // it is a separator between two groups of members
 }
 
 // stepValues holds the cells of a step, of one run or of two.
 type stepValues struct {
 	before, after engine.View
-	broken        map[string]bool // cells that show what is broken
+	broken        map[string]bool // the cells to which a broken rule refers
 	lastChange    map[string]int  // cell → the last step up to the one shown that changed it
 	differing     map[string]bool // cells that two runs show differently; nil: there is one run
 }
@@ -126,8 +126,7 @@ func newStepValues(r *Run) stepValues {
 	return all
 }
 
-// newBoards returns the components with their values: first those of which there are several, side
-// by side.
+// newBoards returns a table for each kind of component. Tables with several components come first.
 func newBoards(r *Run, v stepValues) []Board {
 	var several, alone []Board
 	before := cellsByKey(v.before)
@@ -158,8 +157,8 @@ func cellsByKey(v engine.View) map[string]engine.Cell {
 	return cells
 }
 
-// isRowListed reports whether the address asks for a row. It may ask only for those of a name that
-// is followed, or for those in which two runs differ.
+// isRowListed reports whether a row passes the filter of the address: a followed name, or only the
+// rows in which two runs differ.
 func isRowListed(r *Run, row Row) bool {
 	switch {
 	case r.addr.Look.Key != "":
@@ -182,7 +181,7 @@ func newRow(r *Run, v stepValues, panels []engine.Panel, aligned engine.Row, bef
 	return row
 }
 
-// newCell returns one value, with what this step did to it.
+// newCell returns a cell for the table, marked with how the step has changed it.
 func newCell(r *Run, v stepValues, key string, c engine.Cell, before map[string]engine.Cell) Cell {
 	cell := Cell{Key: key, Ask: r.equalsCondition(key, c), Broken: v.broken[key]}
 	if n := v.lastChange[key]; n > 0 && n <= r.beforeStep {
@@ -273,7 +272,7 @@ func diffMembers(old, now engine.Cell) []Piece {
 	return parts
 }
 
-// joinValues returns the values of both runs for one table.
+// joinValues merges the values of two runs, so that one table can show both.
 func joinValues(a, b stepValues) stepValues {
 	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, lastChange: a.lastChange, differing: map[string]bool{}}
 	for _, key := range compare.Cells(a.after, b.after) {

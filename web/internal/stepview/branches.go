@@ -22,7 +22,7 @@ type branchList struct {
 
 // branch describes a run that branches off the one shown.
 type branch struct {
-	step, events int    // where it leaves, and its length from there
+	step, events int    // the step at which it branches off, and its length from there
 	Begins       string // its first events
 	Says         string // how it ends
 	Tone         fix.Tone
@@ -40,7 +40,7 @@ func newBranchList(r *Run) *branchList {
 	return list
 }
 
-// newBranch replays a run that leaves this one.
+// newBranch replays a branch, and describes its first events and its result.
 func newBranch(r *Run, b address.Branch) (row branch) {
 	ok := r.tryModelCall(func() {
 		run := analysis.ReplayWith(r.replays.Replay, address.Of(r.addr.Scenario, r.setup, r.addr.Path(b)))
@@ -71,8 +71,9 @@ func branchCountsByStep(r *Run) map[int]int {
 	return all
 }
 
-// describeDisplacedSteps returns what becomes of the steps ahead if the reader goes to another address.
-// lost is true if that address has no room for all of them.
+// describeDisplacedSteps returns a sentence on what happens to the steps after the one shown if the
+// reader goes to another address. lost reports whether that address is too long to keep them or
+// another branch.
 func describeDisplacedSteps(r *Run, to address.Address) (says string, lost bool) {
 	ahead := r.trace.Len() - r.addr.Step
 	all := r.addr.Loses(to)
@@ -92,13 +93,13 @@ func describeDisplacedSteps(r *Run, to address.Address) (says string, lost bool)
 // edit is a change of one step, after which the rest is replayed.
 type edit struct {
 	Label string
-	Says  string // what the run does then
+	Says  string // the result of the changed run
 	Tone  fix.Tone
 	Link  page.Link
 }
 
-// stepEditOptions returns the ways to change the step shown, each with its result: to leave it out, or to
-// move it one step earlier or later.
+// stepEditOptions returns the ways to change the step shown, each with its result: leave it out, or
+// move it one step earlier or later. It returns nil if the run is too long to replay so often.
 func stepEditOptions(r *Run) []edit {
 	if r.trace.Len() > maxVariantEvents {
 		return nil

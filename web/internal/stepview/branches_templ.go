@@ -16,8 +16,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// branchListView are the runs that leave this one, under it. The page's module adds those
-// that the link has no room for.
+// branchListView renders the runs that branch off this one. The page's script adds those that no
+// longer fit into the URL.
 func branchListView(list *branchList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -57,14 +57,14 @@ func changedCells(r *Run) []change {
 	return all
 }
 
-// effects is what a step has done.
+// effects holds what a step has changed and sent.
 type effects struct {
 	step             int
 	skipReason       string // why its event did not happen; empty: it did
 	changes          []change
 	messages         []message
 	source           string // the text of its action in a specification
-	system, function string // the code behind it
+	system, function string // the modelled software, and its function for this event
 }
 
 // message is a message that a step sends or receives.

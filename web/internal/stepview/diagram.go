@@ -12,12 +12,12 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// A diagram shows a stretch of a long run, and some steps before and after that. It moves on by
-// the stretch, so that a step does not shift what is looked at. The stretch is short unless the
-// address asks for the diagram, because a page without scripts has it in a closed tab.
+// A diagram shows a window of a long run, with a few steps of context on either side. The window
+// advances by its whole size, so that the drawing stays still from step to step. It is short unless
+// the address asks for the diagram, because a page without scripts also sends its closed tabs.
 const (
 	windowSteps      = 100
-	maxWholeRunSteps = 70 // steps of a run that is always drawn whole
+	maxWholeRunSteps = 70 // a run up to this length is always drawn whole
 	shortWindowSteps = 20
 	contextSteps     = 10
 )
@@ -30,7 +30,7 @@ type diagram struct {
 	parts        []runPart // of the overview
 }
 
-// column is a step of the diagram in words.
+// column holds the description of one step of the diagram, and the link to it.
 type column struct {
 	step       int
 	isShown    bool
@@ -42,7 +42,7 @@ type column struct {
 	forks      int
 }
 
-// runPart is a stretch of steps in the overview.
+// runPart is a range of steps in the overview.
 type runPart struct {
 	first, last int
 	link        page.Link
@@ -81,7 +81,7 @@ func newDiagramColumn(r *Run, lanes []string, s spacetime.Step) column {
 	return c
 }
 
-// diagramStepRange returns the part of the run that a diagram shows, first and last step.
+// diagramStepRange returns the first and the last step that the diagram shows.
 func diagramStepRange(r *Run) (from, to int) {
 	stretch := windowSteps
 	if r.trace.Len() > maxWholeRunSteps && !r.addr.Look.Diagram {
@@ -91,11 +91,11 @@ func diagramStepRange(r *Run) (from, to int) {
 	return max(1, begin+1-contextSteps), min(r.trace.Len(), begin+stretch+contextSteps)
 }
 
-// minPartSteps is how many steps a part of a run has at least.
+// minPartSteps is the minimum number of steps in a part of the overview.
 const minPartSteps = 5
 
-// overviewPartStarts returns the first steps of the parts of the run, and behind them the step
-// after the last one.
+// overviewPartStarts returns the first step of each part of the overview, followed by the run's
+// length plus one.
 func overviewPartStarts(r *Run) []int {
 	const most = 20
 	last := r.trace.Len()
@@ -107,7 +107,7 @@ func overviewPartStarts(r *Run) []int {
 	return parts
 }
 
-// breaksRuleBetween reports whether a rule breaks in a part of the run.
+// breaksRuleBetween reports whether one of the steps from first to last, inclusive, breaks a rule.
 func breaksRuleBetween(r *Run, first, last int) bool {
 	for n := first; n <= last; n++ {
 		if breaksRule(r.trace, n) {
@@ -128,8 +128,8 @@ func (c column) attributes() templ.Attributes {
 	return a
 }
 
-// networkMessageLines returns lines for the first few messages that step n sends into or takes from the
-// network.
+// networkMessageLines returns lines for the first few messages that step n sends into or takes from
+// the network.
 func networkMessageLines(r *Run, n int) []string {
 	const maxLines = 4
 	var lines []string

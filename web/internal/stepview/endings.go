@@ -18,17 +18,17 @@ import (
 // Endings holds the two endings of a run that the page shows. Their buttons also switch the version
 // of all components.
 type Endings struct {
-	list    []ending
-	buttons []button // to both runs side by side or back, and to the shipped code if that has no ending
+	list    []ending // one or two
+	buttons []button // "side by side" or "one at a time", and "as shipped" if no ending is that
 }
 
-// ending is how the run ends with some versions.
+// ending is a box that says how the run ends with one choice of versions.
 type ending struct {
 	analysis.Ending
 	id, title string
 	isShown   bool
 	link      page.Link
-	more      button // the known limit, a run that fits, or the way to the harm
+	more      button // a link to the known limit, to a run that fits the settings, or to the harm
 }
 
 // versionTitle returns the versions of a setup as a title that is short enough for an ending.
@@ -40,7 +40,7 @@ func versionTitle(setup engine.Setup) string {
 	return "With mixed versions"
 }
 
-// newEnding returns the ending of an account, with the link that goes with its words.
+// newEnding returns the ending of an account, with a link to the details if there are any.
 func (nr *narrator) newEnding(id, title string, account *analysis.Account) ending {
 	e := ending{Ending: account.Ending(), id: id, title: title}
 	switch {
@@ -54,8 +54,9 @@ func (nr *narrator) newEnding(id, title string, account *analysis.Account) endin
 	return e
 }
 
-// singleRunEndings returns the endings of a run that is shown alone. Other versions than the shipped
-// and the patched ones take the first place, so that the patch is always beside them.
+// singleRunEndings returns the endings of a run that is shown alone: first with the current
+// versions, then with the patch. If the current versions are the patched ones, the first is as
+// shipped. Without a patch there is only one.
 func (nr *narrator) singleRunEndings() *Endings {
 	base, e := nr.run.account.WithoutTail(), &Endings{}
 	shipped, _ := compare.WithRole(nr.run.setup, engine.SetupShipped)
@@ -81,8 +82,8 @@ func (nr *narrator) singleRunEndings() *Endings {
 	return e
 }
 
-// endingForRole returns the ending with the versions of a role. Its link keeps the step, as far
-// as the tail with those versions reaches.
+// endingForRole returns the ending of the same run as shipped or with the patch. Its link leads to
+// the same step, or to the end of that run's tail if it is shorter.
 func (nr *narrator) endingForRole(id string, base address.Address, role engine.SetupRole) (e ending) {
 	setup, _ := compare.WithRole(nr.run.setup, role)
 	to := base.Under(setup)
@@ -130,7 +131,8 @@ func (e ending) attributes() templ.Attributes {
 	return a
 }
 
-// textLengthClass returns the class that fits the ending into its box. A long title takes a second line.
+// textLengthClass returns the CSS class that fits the ending into its box. A long title counts as a
+// second line.
 func (e ending) textLengthClass() string {
 	const line = 30 // characters
 	characters := len(e.Text) + len(e.more.label)

@@ -257,7 +257,7 @@ func endingsView(all *Endings) templ.Component {
 	})
 }
 
-// render shows the button, unless it leads nowhere.
+// render renders the button, or nothing if its link is unset.
 func (b button) render(class string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -22,16 +22,16 @@ type Event struct {
 	Number     int    // its place in the list, from 1
 	Hint       string // the first thing that it would change
 	Breaks     string // "breaks 2 properties"; empty when it breaks none
-	Breaking   string // their titles
+	Breaking   string // the titles of the rules that it breaks
 	label      analysis.Label
-	Ahead      bool   // the schedule has it next anyway
+	Ahead      bool   // it is the next event of the schedule
 	startsTail bool   // the tail begins with it
 	Leaves     string // what happens to the steps ahead when it is chosen; empty: there are none
-	Lost       bool   // the link has no room for them
+	Lost       bool   // the URL is too long to keep those steps, or another branch
 	Length     int    // the length of the branch that continues with it; 0 if none does
 	Preview    string // what it would change, as JSON: pairs of a cell's key and its value
 	Link       page.Link
-	Only       *Run   // the run in which alone it can happen; nil: in all that are shown
+	Only       *Run   // with two runs, the only one in which it can happen; otherwise nil
 	Second     *Event // what it does in the second of two runs, if it can happen in both
 }
 
@@ -51,15 +51,14 @@ func (e Event) attributes(prefix string) templ.Attributes {
 	return a
 }
 
-// digitKeyAttributes returns the attributes of the event in the list from which a digit key selects
-// it.
+// digitKeyAttributes returns the attributes of the hidden control that a digit key activates.
 func (e Event) digitKeyAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	a["data-number"] = fmt.Sprint(e.Number)
 	return a
 }
 
-// buttonAttributes returns the attributes of the event's button on its node.
+// buttonAttributes returns the attributes of the event's button on a node, including its tooltip.
 func (e Event) buttonAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	breaks, key := e.Breaks, ""
@@ -90,7 +89,7 @@ func joinNonEmpty(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), separator)
 }
 
-// comesNextInRun reports whether the run or its tail goes on with an event.
+// comesNextInRun reports whether the event is the next one of the schedule or of its tail.
 func (e Event) comesNextInRun() bool { return e.Ahead || e.startsTail }
 
 func (e Event) isFault() bool { return e.Event.Sign == engine.Fault }
@@ -109,7 +108,7 @@ func (e Event) class() string {
 	return class
 }
 
-// newNextEvents returns what can happen after the step shown of a run that is shown alone.
+// newNextEvents returns the events that can happen after the step shown, for a page with one run.
 func newNextEvents(r *Run, describe eventDescriber) []Event {
 	can, _ := r.trace.Next(r.addr.Step)
 	return newEvents(r, can, describe)
@@ -138,7 +137,8 @@ func newEvents(r *Run, enabled []engine.Choice, describe eventDescriber) []Event
 	return all
 }
 
-// newEvent returns one choice and what it would do: one step of lookahead.
+// newEvent returns an event with its link and description. If the model fails in describe, it
+// reports the failure and marks the event as failing.
 func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Event {
 	to := r.addr.Then(c.Event.Event)
 	e := Event{Choice: c, Number: number, Preview: "[]", Link: r.link(to, "e."+c.Event.Code)}
@@ -150,7 +150,8 @@ func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Even
 	return e
 }
 
-// describeEvent adds what an event would change and break, and what becomes of the steps ahead.
+// describeEvent tries an event, and sets what it would change, which rules it would break, and what
+// happens to the steps after the one shown.
 func describeEvent(r *Run, e *Event, to address.Address) {
 	if f := r.forecast; f != nil && r.addr.Step == r.trace.Len() && r.addr.Step < f.Trace.Len() {
 		e.startsTail = f.Schedule[r.addr.Step] == e.Event.Event
@@ -187,8 +188,9 @@ func describeEvent(r *Run, e *Event, to address.Address) {
 	}
 }
 
-// mainChangeText returns the first change of a pinned cell, or else of one that is neither a
-// position nor an explanation.
+// mainChangeText returns the most important change as "label: value", or "". It prefers a pinned
+// cell. Otherwise it takes the first change that is no removal, and whose cell is not derived, not
+// a tally and has no Slot.
 func mainChangeText(changes []engine.Change, then engine.View) string {
 	hint := ""
 	for _, c := range changes {
@@ -210,7 +212,7 @@ func mainChangeText(changes []engine.Change, then engine.View) string {
 	return hint
 }
 
-// addedMembers returns the members that a change brings into a list of phrases.
+// addedMembers returns the labels of the members that a change adds to a list, separated by commas.
 func addedMembers(c engine.Change, cell engine.Cell) string {
 	before, names := strings.Split(c.Before, " / "), memberLabels(cell)
 	var new []string
@@ -277,7 +279,8 @@ func mergeEventLabels(r *Run, all []engine.Choice) []string {
 	return []string{strings.Join(names, " or ") + rests[0]}
 }
 
-// idPrefix returns the prefix that tells an event of the second run from the same one of the first.
+// idPrefix returns "w-" for an event that can happen only in the second run, to keep element IDs
+// unique.
 func (e Event) idPrefix() string {
 	if e.Only != nil && e.Only.isSecond {
 		return "w-"

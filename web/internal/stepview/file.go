@@ -18,7 +18,7 @@ type File struct {
 	edits     templ.Component // what the step has changed
 	steps     stepList
 	variables variableBar
-	picture   string // the address of the state as its specification draws it; empty: it does not
+	picture   string // a data URL of the specification's own drawing of the state, or ""
 }
 
 func newFile(r *Run) *File {
@@ -29,13 +29,13 @@ func newFile(r *Run) *File {
 	return f
 }
 
-// The list beside the stage has so many steps, and moves on by a part of them.
+// The list beside the stage shows a window of listedSteps steps, which advances by listedStride.
 const (
 	listedSteps  = 60
 	listedStride = 20
 )
 
-// stepList is the steps around the one shown.
+// stepList holds the steps around the one shown, for the list beside the stage.
 type stepList struct {
 	earlier, later button
 	steps          []listedStep

@@ -10,7 +10,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// A followedName is the name that the reader follows. The zero value follows none.
+// A followedName is a name, such as that of a key, by which the reader filters the stage and the
+// tables. The zero value means no filter.
 type followedName struct {
 	name, countText string
 	stop            page.Link
@@ -23,8 +24,8 @@ func newFollowedName(r *Run) followedName {
 	return followedName{r.addr.Look.Key, followedCountText(r), unfollowLink(r)}
 }
 
-// followableNamesIn returns the names that can be followed: each is a row or a position in several
-// tables.
+// followableNamesIn returns the names that can be followed: the cell keys that occur in at least
+// two tables.
 func followableNamesIn(v engine.View) []string {
 	tables := map[string][]string{}
 	var order []string
@@ -57,14 +58,15 @@ func cellMentions(c engine.Cell, name string) bool {
 	return slices.ContainsFunc(words, func(w string) bool { return belongsToName(w, name) && !isNumeric(name) })
 }
 
-// belongsToName reports whether part is the name or a part of it: b0c1 belongs to b0, but c11 does
-// not belong to c1.
+// belongsToName reports whether part is the name, or the name with a suffix: b0c1 belongs to b0,
+// but c11 does not belong to c1.
 func belongsToName(part, name string) bool {
 	rest, ok := strings.CutPrefix(part, name)
 	return ok && (rest == "" || rest[0] < '0' || rest[0] > '9') && (rest == "" || !isNumeric(name))
 }
 
-// isNumeric reports whether a name has only digits. In a value, such a name means something else.
+// isNumeric reports whether a name has only digits. Such a name is not looked for in values, where
+// it would match unrelated numbers.
 func isNumeric(name string) bool { return strings.Trim(name, "0123456789") == "" }
 
 // isRowFollowed reports whether a row is about the name that is followed.

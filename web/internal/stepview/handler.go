@@ -91,8 +91,8 @@ func (h *Handler) newRun(source analysis.Source, a address.Address) *Run {
 	return run
 }
 
-// searchSummaryFunc returns a function that returns the newest result of a setup as one line. It
-// remembers its answers, because the menus of one page ask for the same setups.
+// searchSummaryFunc returns a function that summarizes the newest search result of a setup. It
+// caches its answers, because the menus of one page ask for the same setups.
 func (h *Handler) searchSummaryFunc() func(engine.Setup) page.SearchSummary {
 	known := map[engine.Setup]page.SearchSummary{}
 	return func(setup engine.Setup) page.SearchSummary {
@@ -103,7 +103,8 @@ func (h *Handler) searchSummaryFunc() func(engine.Setup) page.SearchSummary {
 	}
 }
 
-// resolveReturnChapter finds the chapter to which a state leads back. Older links have its number, not its name.
+// resolveReturnChapter sets a.Left to the walkthrough chapter from which the reader came. Older
+// links have the chapter's number instead of its name.
 func (h *Handler) resolveReturnChapter(a address.Address) (address.Address, error) {
 	if a.Chapter == 0 && a.Left.Name == "" {
 		return a, nil

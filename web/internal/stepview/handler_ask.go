@@ -14,13 +14,13 @@ import (
 	"interleave/web/internal/results"
 )
 
-// answerWait is how long a reader waits for a page with an answer. After it the page says that
-// the search goes on.
+// answerWait is how long a request waits for the answer to a question. After that, the page says
+// that the search is still running.
 const answerWait = time.Second
 
-// askQuestion returns the address of a shortest run that answers the form's question, or else the
-// same step with the question beside it. The fields "also" add conditions. The run keeps its
-// events up to step from.
+// askQuestion returns the address of a shortest run that satisfies the form's question. If none is
+// found in time, it returns the same step with the question attached. The form's "also" fields add
+// conditions, and from is the step at which the search starts.
 func (h *Handler) askQuestion(ctx context.Context, a address.Address, from string, form url.Values) address.Address {
 	step, err := strconv.Atoi(from)
 	if err != nil || step < 0 {
@@ -64,7 +64,8 @@ func (h *Handler) questionKey(a address.Address, b *ask.Bound) results.Key {
 	return k
 }
 
-// queryStatusFunc returns a function that finds the answer to the question of an address.
+// queryStatusFunc returns a function that polls the search for the question of an address, and
+// starts it first if start is set.
 func (h *Handler) queryStatusFunc(a address.Address) func(b *ask.Bound, start bool) QueryStatus {
 	return func(b *ask.Bound, start bool) QueryStatus {
 		k := h.questionKey(a, b)

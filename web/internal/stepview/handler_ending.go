@@ -15,8 +15,9 @@ import (
 // without a script, which would ask for them later.
 const pageSearchWait = 3 * time.Second
 
-// HandleEnding waits for the pending searches of an address's page, and redirects to the page. A
-// script prefers an empty answer: Chromium reports an error if it aborts a fetch during a redirect.
+// HandleEnding waits for the pending searches of an address's page, and redirects to the page. With
+// "Prefer: return=minimal" it sends an empty response instead, because Chromium reports an error if
+// a script aborts a fetch during a redirect.
 func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	a, err := h.ParseAddress(r, r.URL.RawQuery)
 	if err != nil {
@@ -24,7 +25,7 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	}
 	a = h.resolveTailSteps(a)
 	source := h.Replays.Searching(r.Context(), queue.Wait)
-	if h.newPage(r, source, a); source.Err() != nil { // the cache keeps what building it has searched
+	if h.newPage(r, source, a); source.Err() != nil { // building the page caches its searches
 		return source.Err()
 	}
 	if w.Header().Add("Vary", "Prefer"); r.Header.Get("Prefer") == "return=minimal" {
@@ -46,8 +47,9 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	return h.newPage(r, h.Replays.Searching(ctx, queue.Now), a) // if it stays pending, it asks for /ending
 }
 
-// resolveTailSteps turns steps into the tail of one run into its events, so that each state has one
-// address. Two runs keep the number, because each has other events there.
+// resolveTailSteps replaces a.Tail, a number of steps into the tail, by the events of those steps,
+// so that each state has one address. With two runs side by side it only limits the number, because
+// their tails differ.
 func (h *Handler) resolveTailSteps(a address.Address) address.Address {
 	forecast := func(second bool) *analysis.Forecast {
 		return analysis.NewAccount(h.Replays.Known(), a.Alone(second)).Forecast

@@ -17,8 +17,8 @@ import (
 	"interleave/web/internal/queue"
 )
 
-// HandleNavigationForm redirects to where a form leads. Its fields hold an address, and the field
-// "to" the move from there.
+// HandleNavigationForm redirects to the address that results from a form. The field "to" holds a
+// command, and the other fields the address to which it applies.
 func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) error {
 	form, note := r.URL.Query(), ""
 	a, err := h.parseFormAddress(r)
@@ -47,8 +47,8 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 	return err
 }
 
-// harmAddress returns where "Show me" leads in a long run. key is that of accountKey. Without a way, it
-// returns the address itself.
+// harmAddress returns the address of the harm to which "Show me" leads, or a if no path to harm is
+// known. key comes from accountKey.
 func (h *Handler) harmAddress(ctx context.Context, a address.Address, key string) (address.Address, error) {
 	source := h.Replays.Searching(ctx, queue.Wait)
 	account := analysis.NewAccount(source, a.Alone(a.Compares() && (key == "b" || a.Look.Run == "b")))
@@ -61,7 +61,7 @@ func (h *Handler) harmAddress(ctx context.Context, a address.Address, key string
 	return a, source.Err()
 }
 
-// isInTail reports whether a text is the number of a step in the tail of an address.
+// isInTail reports whether step is the number of a step in the tail of an address.
 func (h *Handler) isInTail(a address.Address, step string) bool {
 	n, err := strconv.Atoi(step)
 	if err != nil || n <= len(a.Schedule) {
@@ -77,8 +77,9 @@ func (h *Handler) parseFormAddress(r *http.Request) (address.Address, error) {
 	return h.ParseAddress(r, ours)
 }
 
-// applyFormCommand returns the address to which the form's field "to" leads. The following moves change
-// versions, with the prefix "w." those of the second run:
+// applyFormCommand returns the address that results from the command in the form's field "to". It
+// handles these commands itself, which change the setup, or with the prefix "w." that of the second
+// run:
 //
 //	v.KEY.CHOICE  u.SETUP  all.VERSION  set (the choices are in fields of their own)
 //	as.ROLE.STEP (shipped or patched, at a step)
@@ -128,8 +129,8 @@ func applyFormCommand(a address.Address, form url.Values) (address.Address, erro
 	return a.With(second, setup), nil
 }
 
-// applyStepCommand returns the address to which one of the following moves leads. ok is false if the
-// move is not possible.
+// applyStepCommand returns the address that results from one of these commands. ok is false if the
+// command is unknown or not possible.
 //
 //	k.STEP  e.EVENT  drop (what is ahead)  mute, earlier, later (the step shown)
 //	b.BRANCH  forget.BRANCH
@@ -171,8 +172,8 @@ func applyStepCommand(a address.Address, verb, value string) (to address.Address
 	return a.Looking(look), ok
 }
 
-// withVersion returns a setup in which every component runs a version. Without a key it is the
-// patch.
+// withVersion returns a setup in which every component runs the version with this key. An empty key
+// selects [compare.Counterpart], which is usually the patch.
 func withVersion(setup engine.Setup, key string) (engine.Setup, error) {
 	if key == "" {
 		if other := compare.Counterpart(setup); other.Exists() {
@@ -187,8 +188,8 @@ func withVersion(setup engine.Setup, key string) (engine.Setup, error) {
 	return setup, fmt.Errorf("it has no other version %s", engine.Quote(key))
 }
 
-// withFormChoices returns a setup with the choices of a form. A component that the new setup leaves out
-// goes back to its default.
+// withFormChoices returns a setup with the choices of a form. A component that the new setup leaves
+// out goes back to its default.
 func withFormChoices(setup engine.Setup, form url.Values) (engine.Setup, error) {
 	var all []engine.Assignment
 	for _, sw := range setup.Scenario().Choosable() {

@@ -12,11 +12,12 @@ import (
 	"interleave/engine/address"
 )
 
-// maxRandomEvents is how many events one random walk has at most.
+// maxRandomEvents is the maximum length of one random walk.
 const maxRandomEvents = 200
 
-// addRandomEvents adds random events after the step shown. All possible events are equally likely, and the same
-// seed draws the same ones. It can stop early: when a promised rule breaks, or when a value changes.
+// addRandomEvents adds random events after the step shown. All possible events are equally likely,
+// and the same seed gives the same ones. The field "stop" ends the walk early, when a promised rule
+// breaks or a value changes.
 func addRandomEvents(a address.Address, form url.Values) (to address.Address, note string, err error) {
 	seed, bad := strconv.ParseUint(form.Get("seed"), 10, 32)
 	if bad != nil {
@@ -57,7 +58,7 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 	return a.Onto(path, len(path)), address.DrawnNote(uint32(seed), drawn), nil
 }
 
-// stopAtCellPrefix begins a choice of the field "stop" that has the key of its cell.
+// stopAtCellPrefix precedes the key of a cell in the form's field "stop".
 const stopAtCellPrefix = "cell."
 
 // changesCell reports whether a step changes a cell.

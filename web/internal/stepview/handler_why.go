@@ -29,8 +29,9 @@ type violation struct {
 	property string
 }
 
-// parseViolation parses the address of a violating step. The parameter "of" names the rule; the
-// default is that of the step's headline. If that is not broken, the error comes with the address.
+// parseViolation parses the address of a step that breaks a rule. The parameter "of" names the
+// rule, and defaults to the one in the step's headline. If no such rule is broken, it returns the
+// parsed address along with the error.
 func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 	query := r.URL.Query()
 	property := query.Get("of")
@@ -83,7 +84,8 @@ func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
 	httpx.Redirect(w, r, h.Href(v.at.Onto(short.Schedule, len(short.Schedule))))
 }
 
-// minimalRunPage returns the page for a run from which no event can be left out.
+// minimalRunPage returns, as an error for Fail to render, the page for a run from which no event
+// can be left out.
 func (h *Handler) minimalRunPage(at address.Address, short explore.Shortened) error {
 	ways := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
 	switch n := len(short.Shortest); {
@@ -96,7 +98,8 @@ func (h *Handler) minimalRunPage(at address.Address, short explore.Shortened) er
 	return httpx.NewError(http.StatusOK, "This run needs all its events", "Nobody knows yet whether another run is shorter.", ways...)
 }
 
-// HandleWhy responds with the step page, on which "Why?" also says what changed runs do.
+// HandleWhy responds with the step page, and adds to the tab "Why?" which events the violation
+// needs and which changes prevent it.
 func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 	v, err := h.parseViolation(r)
 	if err != nil && v.at.Scenario != nil && !r.URL.Query().Has("of") {

@@ -16,17 +16,17 @@ import (
 
 // Headline holds the sentence about what has just happened, and the verdict under it.
 type Headline struct {
-	outlook    *outlookLine // nil: an ending has it, or there is none
+	outlook    *outlookLine // nil if there is none, or if an ending shows it
 	Text       string
 	SkipReason string // why that could not happen; empty: it did
 	Verdict    Verdict
-	Endings    *Endings // beside it; nil: it has buttons there
+	Endings    *Endings // if nil, Buttons are shown in their place
 	Buttons    []button
 
 	terms       glossary
-	suggestions []button  // behind the verdict
+	suggestions []button  // links after the verdict
 	jump        page.Link // to the step that the verdict names
-	walkthrough string    // the chapter from which the reader has come; empty: none
+	walkthrough string    // the URL of the chapter from which the reader came, or ""
 }
 
 func newHeadline(r *Run, at position, text string, v Verdict) Headline {
@@ -41,8 +41,9 @@ func newHeadline(r *Run, at position, text string, v Verdict) Headline {
 	return h
 }
 
-// suggestedButtons returns where a reader may want to go from a run of a model that is shown alone: to
-// the step at which its version acts, or at the end of the report's run to a run of their own.
+// suggestedButtons returns at most one suggestion for a single run of a model: "See it act", which
+// leads to the first step that differs from the shipped code, or at the end of the report's run
+// "Cause the bug yourself".
 func suggestedButtons(r *Run, at position) []button {
 	if n := r.forecast.Marks.Acts; n > 0 && n != at.step && n <= at.last {
 		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: stepAttributes(n)}}
@@ -73,8 +74,8 @@ func (h *Headline) addButton(id, label string, link page.Link) {
 	h.Buttons = append(h.Buttons, button{id: id, label: label, link: link})
 }
 
-// announcement returns the step in words, for a screen reader: the event and the verdict. Of an
-// opened file, whose events have only names, it also counts the changes.
+// announcement returns the event and the verdict as text for a screen reader. For an opened file,
+// whose events have only names, it also counts the changes.
 func (h Headline) announcement(r *Run, at position) string {
 	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, at.last)
 	if r.addr.Step == 0 {
@@ -115,7 +116,7 @@ func skipReason(r *Run) string {
 	return ""
 }
 
-// phrase is a part of a sentence. If it is a term, means is its definition.
+// phrase is a part of a sentence. It has a definition if it is a term of the glossary.
 type phrase struct{ text, definition string }
 
 // glossary holds the terms that a stage explains, the longest first.
@@ -164,8 +165,8 @@ func stageTerms(r *Run) []string {
 	return terms
 }
 
-// termPrefixLength returns the length of a term, or of a regular form of it, at the start of a text.
-// It returns 0 if the text begins otherwise.
+// termPrefixLength returns the length of the term at the start of text, including a plural or
+// past-tense ending. It returns 0 if text does not start with the term.
 func termPrefixLength(text, term string) int {
 	forms := []string{term, term + "s", term + "es", term + "d", term + "ed"}
 	if stem, ok := strings.CutSuffix(term, "y"); ok {

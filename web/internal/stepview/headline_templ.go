@@ -482,7 +482,7 @@ func headline(h Headline) templ.Component {
 	})
 }
 
-// headlineLinks stand behind the verdict, or beside the outlook if that has a line.
+// headlineLinks renders the links that follow the verdict, or the outlook if that is shown.
 func headlineLinks(h Headline) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,13 +17,13 @@ import (
 	"interleave/web/internal/page"
 )
 
-// landmark is a step that the timeline names.
+// landmark is a labelled step on the timeline.
 type landmark struct {
 	button
-	kind    string // its class
+	kind    string // its CSS class
 	step    int
-	isRight bool // its label begins at its tick, and does not end there
-	x       int  // in the band
+	isRight bool // the label is to the right of its tick
+	x       int  // its position in the band
 }
 
 // A landmarkBuilder collects the landmarks of a timeline.
@@ -59,9 +59,9 @@ func (m landmark) class() string {
 	return m.kind
 }
 
-// labelGap is the room between two ticks, with the labels that stand in it.
+// labelGap is the space between two ticks, with the labels placed in it.
 type labelGap struct {
-	widthPercent float64 // of the timeline's width, in percent
+	widthPercent float64 // of the timeline's width
 	marks        []landmark
 }
 
@@ -122,8 +122,8 @@ func (lb *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 	}
 }
 
-// addForkLandmark adds the step at which the reader left another run, with a link back to that run. Of
-// several it prefers a preset, and then the longest.
+// addForkLandmark adds the step at which this run branches off another one, with a link back to
+// that run. Among several branches it prefers a preset, and then the longest.
 func (lb *landmarkBuilder) addForkLandmark() {
 	r, s := lb.run, lb.run.addr.Scenario
 	var fork landmark
@@ -152,8 +152,9 @@ func (lb *landmarkBuilder) addForkLandmark() {
 	}
 }
 
-// forkFromReport returns the step at which a reader's run leaves that of the report. The link may have
-// had no room for that as a branch. The zero value means that the run has other settings, or is a preset.
+// forkFromReport returns the landmark at which the run diverges from the report's run, for an
+// address that does not hold that run as a branch. It returns the zero value if the run does not
+// diverge, is a preset, has other settings, or is in a challenge or a comparison.
 func forkFromReport(r *Run) landmark {
 	report, ok := r.places.ReportRun(r.addr.Scenario)
 	if _, isPreset := matchingPreset(r); !ok || isPreset || r.hidesSpoilers || r.addr.Compares() || fix.Settings(report.Setup, r.setup) != "" {

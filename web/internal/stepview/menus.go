@@ -17,11 +17,11 @@ import (
 // menuItem is a choice in the menu of a component.
 type menuItem struct {
 	Label, Note string
-	Rejected    string // why the report rejects it; empty: it does not, or that would tell too much
+	Rejected    string // why the report rejects it; empty if it does not, and in a challenge
 	Current     bool
-	isMinor     bool // it is folded
+	isMinor     bool // it is listed under "more versions"
 	Link        page.Link
-	OnAll       page.Link          // gives every component this version; unset: they have it, or it is the only one
+	OnAll       page.Link          // applies the version to all components; unset if that equals Link
 	Found       page.SearchSummary // what a search of that setup has found; empty: nothing is known
 }
 
@@ -31,10 +31,10 @@ type versionControls struct {
 	patch    *patchSwitch // nil: it has none
 	menu     *menu        // nil: there is nothing to choose
 	label    string       // of the menu's button
-	isOther  bool         // the label names a choice
+	isOther  bool         // the label names a non-default choice
 }
 
-// choiceGroup is the choices of one switch.
+// choiceGroup holds the menu items of one switch.
 type choiceGroup struct {
 	title     string
 	items     []menuItem
@@ -53,8 +53,8 @@ func newChoiceGroup(r *Run, title string, sw engine.Switch) choiceGroup {
 	return g
 }
 
-// isMinorVersion reports whether a version is folded in its menu. A challenge folds none, since
-// that would tell the patch.
+// isMinorVersion reports whether a version belongs under "more versions" in its menu. In a
+// challenge none does, since that would reveal which one is the patch.
 func isMinorVersion(r *Run, sw engine.Switch, o engine.Option) bool {
 	patched, hasPatch := r.addr.Scenario.Patched()
 	return sw.Version && hasPatch && !r.hidesSpoilers && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !r.setup.Is(sw.Key, o.Key)
@@ -80,8 +80,8 @@ func newVersionControls(r *Run, component string) versionControls {
 	return c
 }
 
-// componentSwitches returns what a component can be given, its version first. A rule at its default is
-// found in the menu of all settings.
+// componentSwitches returns the switches in a component's menu: its version, and any other that is
+// not at its default. The rest are only in the settings menu.
 func componentSwitches(r *Run, component string) []engine.Switch {
 	var all []engine.Switch
 	for _, sw := range r.addr.Scenario.Switches {
@@ -125,8 +125,8 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 	return all
 }
 
-// applyToAllLink returns the link to the run with a version on every component. It is unset if
-// that is the same as on one component.
+// applyToAllLink returns the link that applies a version to all components. It is unset if the
+// result equals alone, the setup with that version on one component.
 func applyToAllLink(r *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := r.setup.With(v.Set...); v.Key == version && err == nil && all != alone {

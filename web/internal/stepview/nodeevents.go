@@ -16,7 +16,7 @@ import (
 // otherNode is the key of the node that lists the events of components without a node.
 const otherNode = "other-events"
 
-// maxReasons is the number of reasons that a node gives for events that cannot happen.
+// maxReasons limits how many reasons a node lists for events that cannot happen.
 const maxReasons = 30
 
 // addEventButtons puts the next events of a run on the nodes of its stage.
@@ -55,7 +55,7 @@ func nodeForEvent(r *Run, e engine.EventInfo) string {
 	return otherNode
 }
 
-// eventsAtNode returns those of a page's events that can happen at a node of one of its runs.
+// eventsAtNode returns the events in next that can happen at a node in run r.
 func eventsAtNode(r *Run, next []Event, node string) (own []Event) {
 	for _, e := range next {
 		if r.isSecond && e.Second != nil {
@@ -74,8 +74,8 @@ type blockedEvents struct {
 	reason string
 }
 
-// blockedEventsAtNode returns the events of a node that cannot happen now. Those that the setup
-// lacks are last.
+// blockedEventsAtNode returns the events of a node that cannot happen now, grouped by reason. Those
+// that can never happen in this setup come last.
 func blockedEventsAtNode(r *Run, node string) (all []blockedEvents) {
 	_, cannot := r.trace.Next(r.addr.Step)
 	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node })
@@ -90,7 +90,7 @@ func blockedEventsAtNode(r *Run, node string) (all []blockedEvents) {
 	return all
 }
 
-// nodeEvents is what can happen next at one node.
+// nodeEvents holds the event buttons and the event menu of one node.
 type nodeEvents struct {
 	id      string // the prefix of the IDs of its elements
 	key     string
@@ -101,19 +101,19 @@ type nodeEvents struct {
 
 	slots         []eventSlot
 	hasMenuButton bool
-	overflow      []Event // those that the slot of their kind does not show
+	overflow      []Event // enabled events that get no regular slot
 }
 
-// eventSlot is a fixed place for one event.
+// eventSlot is a fixed position for an event's button, so that buttons do not move between steps.
 type eventSlot struct {
 	event       *Event // nil: the slot is empty
-	idleText    string
-	hasOverflow bool // other events of its kind can happen too
-	isSpare     bool
+	idleText    string // shown while the slot is empty
+	hasOverflow bool   // other events of its kind can happen too
+	isSpare     bool   // it is the extra slot for the most urgent overflow event
 }
 
-// fillSlots puts the events into their slots. Labels come later than the step, so they only decide
-// what the spare slot shows, and never replace an event there.
+// fillSlots assigns the enabled events to slots. Labels may arrive after the page is shown, so they
+// only fill an empty spare slot, and never replace a visible event.
 func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
 	n.overflow = slices.Clone(n.enabled)
 	for _, planned := range plan.slots {
@@ -130,7 +130,7 @@ func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
 	n.hasMenuButton = plan.mayOverflow() || len(n.overflow) > 0
 }
 
-// matchingEvents returns the events of can that belong in the slot, in the slot's order.
+// matchingEvents returns the enabled events that belong in the slot, in the slot's order.
 func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
 	for _, info := range s.events {
 		if i := slices.IndexFunc(enabled, func(e Event) bool { return e.Event.Code == info.Code }); i >= 0 {
@@ -140,7 +140,8 @@ func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
 	return own
 }
 
-// mostUrgentEvent returns the folded event that has to be in sight, or nil.
+// mostUrgentEvent returns the event for the spare slot: the run's next event, or else the one with
+// the most urgent label, or nil.
 func mostUrgentEvent(overflow []Event) *Event {
 	if i := slices.IndexFunc(overflow, Event.comesNextInRun); i >= 0 {
 		return &overflow[i]
@@ -170,7 +171,8 @@ func (n nodeEvents) overflowCounts() (regular, faults int) {
 	return len(n.overflow) - faults, faults
 }
 
-// buttonTexts returns the wordings of an event for a slot. It omits a brief that two events share.
+// buttonTexts returns the alternative texts of an event's button. It omits the shortest one if
+// another slot has the same.
 func (n nodeEvents) buttonTexts(e Event) []slotText {
 	brief := e.Words.Brief
 	if slices.ContainsFunc(n.slots, func(s eventSlot) bool {
@@ -181,7 +183,7 @@ func (n nodeEvents) buttonTexts(e Event) []slotText {
 	return slotTexts(withoutSubject(e.Words.Sentence, n.title), brief, len(n.slots) != twoRowSlots)
 }
 
-// menuEvents returns the events that the menu lists: none where all have a slot, and faults last.
+// menuEvents returns the enabled events with faults last, or nil if the node has no menu button.
 func (n nodeEvents) menuEvents() []Event {
 	if !n.hasMenuButton {
 		return nil
@@ -204,7 +206,7 @@ func moveToEnd[T any](all []T, matches func(T) bool) []T {
 
 var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay, analysis.PreventsHarm, analysis.EndsWell}
 
-// labelStyles has the class of each label, its words for a narrow slot, and what it means.
+// labelStyles holds the CSS class of each label, its text for a narrow slot, and its explanation.
 var labelStyles = map[analysis.Label]struct{ class, short, means string }{
 	analysis.DoesHarm:     {"harms", "does harm", "this event does the harm"},
 	analysis.DecidesHarm:  {"decides", "harm follows", "left alone after it, every order does harm"},

@@ -17,7 +17,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// nodeEventsView has the slots for the next events of a node, and the menu with all of them.
+// nodeEventsView renders the slots for the next events of a node, and the menu with all of them.
 func nodeEventsView(n nodeEvents) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -871,7 +871,7 @@ func eventMenuItem(n nodeEvents, e Event) templ.Component {
 	})
 }
 
-// eventLabelLegend explains some labels of events.
+// eventLabelLegend renders the explanation of each of the labels.
 func eventLabelLegend(labels []analysis.Label) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -13,7 +13,8 @@ import (
 
 var signTones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-// outcomeHeadline returns the event of the step shown, or what this version does instead.
+// outcomeHeadline returns the headline for the step shown of a model: its event, or what this
+// version does instead.
 func outcomeHeadline(r *Run) string {
 	if r.addr.Step == 0 {
 		return eventHeadline(r)
@@ -37,7 +38,8 @@ func stepVerdict(r *Run) Verdict {
 	return v
 }
 
-// versionNounPhrase returns "the patch" or "this version", as the subject of a sentence about a setup.
+// versionNounPhrase returns "the patch" or "this version", as the subject of a sentence about a
+// setup.
 func versionNounPhrase(setup engine.Setup) string {
 	if slices.ContainsFunc(whatif.Patches(setup), func(p whatif.Patch) bool { return p.IsOn }) {
 		return "the patch"
@@ -45,7 +47,8 @@ func versionNounPhrase(setup engine.Setup) string {
 	return "this version"
 }
 
-// outcomeVerdict returns the verdict on the step shown, with a link to what comes of it.
+// outcomeVerdict returns the verdict on the step shown, with a link to what the reader should see
+// next.
 func (nr *narrator) outcomeVerdict() Verdict {
 	if nr.run.analysis.Status() == analysis.Unchecked {
 		return ruleVerdict(nr.run)

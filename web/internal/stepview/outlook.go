@@ -10,7 +10,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// outlookLine is the outlook under the headline. It stands there if the ending has a sentence of its own.
+// outlookLine is the line under the headline that says whether harm is still possible. It is shown
+// only if the ending does not say that already.
 type outlookLine struct {
 	*analysis.Outlook
 	show button
@@ -29,7 +30,7 @@ func (r *Run) outlook() *analysis.Outlook {
 	return o
 }
 
-// eventLabel returns what a next event decides.
+// eventLabel returns the label of a next event, such as "does harm", or 0 if it has none.
 func (r *Run) eventLabel(e engine.Event) analysis.Label {
 	if o := r.outlook(); o != nil {
 		return o.Labels[e]
@@ -37,7 +38,7 @@ func (r *Run) eventLabel(e engine.Event) analysis.Label {
 	return 0
 }
 
-// newOutlookLine returns the line of a run that is shown alone, or nil if it needs none.
+// newOutlookLine returns the outlook line of a single run, or nil if it needs none.
 func newOutlookLine(r *Run) *outlookLine {
 	o := r.outlook()
 	if e := r.account.Ending(); o == nil || o.Harm == analysis.HarmDone || e.Outlook != nil || e.IsPending {
@@ -46,8 +47,8 @@ func newOutlookLine(r *Run) *outlookLine {
 	return &outlookLine{o, showHarmButton(r, r.account, "show-me")}
 }
 
-// showHarmButton returns the button that leads to the harm of an outlook. With a script, it plays the
-// way there.
+// showHarmButton returns the button "Show me", which leads to the harm in an account's outlook, or
+// the zero button if no path is known. With JavaScript it plays the steps up to there.
 func showHarmButton(r *Run, account *analysis.Account, id string) button {
 	harm, ok := account.WayToHarm()
 	if !ok {
@@ -61,8 +62,8 @@ func showHarmButton(r *Run, account *analysis.Account, id string) button {
 	}}
 }
 
-// accountKey names an account of a page for its form: "" is the run shown, and "b" the second of two.
-// Any other is named by the role of its versions.
+// accountKey returns the key by which a form command refers to an account: "" for the run shown,
+// "b" for the second of two runs, and otherwise the role of its setup.
 func accountKey(r *Run, account *analysis.Account) string {
 	switch {
 	case account == r.account:

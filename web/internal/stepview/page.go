@@ -13,39 +13,41 @@ import (
 	"interleave/web/internal/page"
 )
 
-// steppingSheets are the style sheets of all pages that a step leads to: of a step, of a
-// chapter and of a challenge. Only their content is replaced when a reader goes on.
+// steppingSheets are the style sheets of step, chapter and challenge pages. They share one list
+// because moving between them replaces only the content.
 var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "ending.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "room.css", "draft.css"}
 
-// Page is the page of a state. The builder of its kind fills it, and the templates only show it.
+// Page holds everything that the step page shows. One of the build methods fills it, and the
+// templates only render it.
 type Page struct {
 	page.Frame
-	Run     *Run   // the first of Runs; links and forms lead on from its address
+	Run     *Run   // the first of Runs; links and forms start from its address
 	Runs    []*Run // one, or two side by side
 	Heading string // the name of the report or the file
 	Share   page.Share
 	Form    page.AddressForm
 	Notices []page.Notice
-	// passing are about this request only. They stand below the stage, which stays where it is when they go.
+	// requestNotices apply to this request only. They are shown below the stage, so that it does
+	// not move when they disappear.
 	requestNotices []page.Notice
 
 	Bar       Bar
 	Headline  Headline
-	Challenge *Challenge // takes the place of both; nil: it is none
+	Challenge *Challenge // replaces Bar and Headline; nil outside a challenge
 	Stage     Stage
-	File      *File // stands around the stage and the tabs; nil: it is no file, or shows two runs
+	File      *File // nil unless the page shows a single run of an opened file
 	Tabs      Tabs
 	Timeline  Timeline
 	Next      []Event
-	Why       *Answer // nil: it is no model
-	Query     *Query  // what a reader can ask of the state; nil: nothing
+	Why       *Answer // nil for an opened file and in a challenge
+	Query     *Query  // nil if no question can be asked
 
 	Tone         fix.Tone // of the whole page
 	Announcement string   // the step, for a screen reader
 	StepURL      string   // of the step, if the page has another URL
 
 	position position
-	narrator *narrator // nil: it is no run of a model, or a challenge
+	narrator *narrator // nil for an opened file and in a challenge
 }
 
 // button is a control that leads to another address. The zero value leads nowhere.
@@ -63,7 +65,8 @@ func (b button) allAttributes() templ.Attributes {
 	return all
 }
 
-// Page builds the page of the run's address. This is the one place that asks which kind it is.
+// Page builds the page of the run's address: a challenge, a pair of runs, an opened file or a
+// model. link is the full URL of the state.
 func (r *Run) Page(link string, short page.ShortForm) *Page {
 	p := &Page{Run: r, Runs: []*Run{r}, Frame: r.places.Frame(pageTitle(r), styleSheets(r)...), Share: r.Share(link, short), Notices: addressNotices(r), Form: r.addressForm()}
 	switch posed, plays := r.addr.Plays(); {
@@ -89,13 +92,14 @@ func (p *Page) setHeadline(text string, v Verdict) {
 	p.Tone, p.Announcement = v.Tone, p.Headline.announcement(p.Run, p.position)
 }
 
-// needsMetaRefresh reports whether a browser without scripts comes back for the searches that the page owes.
-// It does not if that would take away a notice, or the details that somebody has asked for.
+// needsMetaRefresh reports whether a browser without JavaScript should reload the page to get the
+// results of pending searches. It should not in a long run, or if a reload would lose a notice or
+// the details of "Why?".
 func (p *Page) needsMetaRefresh() bool {
 	return p.hasPendingSearch() && !p.Run.hasLongAddress() && len(p.Notices)+len(p.requestNotices) == 0 && p.StepURL == ""
 }
 
-// hasPendingSearch reports whether a search would add to the page.
+// hasPendingSearch reports whether the page lacks the result of a search.
 func (p *Page) hasPendingSearch() bool {
 	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(r *Run) bool { return r.account.IsPending() })
 }
@@ -141,7 +145,7 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	return a
 }
 
-// textLengthClass returns the class that fits so many characters into a box of a fixed height.
+// textLengthClass returns the CSS class that fits a text of this length into a box of fixed height.
 func textLengthClass(characters int) string {
 	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
 }
@@ -158,8 +162,8 @@ func (v Verdict) attributes() templ.Attributes {
 	return a
 }
 
-// Chapter returns what the page of a chapter shares with the step page of its state. link is the
-// whole address of the chapter.
+// Chapter returns the parts that a chapter's page shares with the step page of its state. link is
+// the full URL of the chapter.
 func (r *Run) Chapter(link string, short page.ShortForm) page.Chapter {
 	s := r.addr.Scenario
 	return page.Chapter{

@@ -19,19 +19,19 @@ type Challenge struct {
 	taken  address.Play // the hints and wrong answers
 	events int          // the length of the player's run
 
-	issue, resultKey string // under which the browser keeps the result
+	issue, resultKey string // the browser stores the result under resultKey
 	count            int    // how many challenges the report has
 	urls             challengeURLs
 }
 
-// challengeURLs are where the page of a challenge leads. An empty one is not offered.
+// challengeURLs holds the links of a challenge page. Empty ones are not shown.
 type challengeURLs struct {
 	all, next, again string
 	stepPage         string
 	solution         string // a state to which a best answer leads
 	wayBack          string // the last step before a dead end
 	hint, nobody     string
-	outlook          string // the step page, which looks ahead; it is the hint after the last one
+	outlook          string // the step page with its outlook, offered after the last hint
 
 	// A lesson ends with two challenges: to cause the bug, and to try that with the patch.
 	patchedRun, patchChallenge, nextLesson string
@@ -78,8 +78,8 @@ func (c *Challenge) addFollowUpLinks(r *Run) {
 	}
 }
 
-// buildChallenge fills the page of a challenge. Nothing on it tells the answer. The player chooses
-// either events or versions.
+// buildChallenge fills the page of a challenge, without anything that reveals the answer. The
+// player chooses either events or versions.
 func (p *Page) buildChallenge(posed engine.Posed) {
 	r := p.Run
 	r.searches, r.hidesSpoilers = searchResults{}, true
@@ -108,7 +108,7 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 }
 
-// describeChallengeEvent adds how many steps an event takes back, but not what it would do.
+// describeChallengeEvent sets how many steps choosing the event would undo, but not its effects.
 func describeChallengeEvent(r *Run, e *Event, _ address.Address) {
 	if ahead := r.trace.Len() - r.addr.Step; ahead > 0 && !e.Ahead {
 		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
@@ -139,7 +139,7 @@ func (c *Challenge) progressMessage() string {
 	return fmt.Sprintf("%s so far%s.", events, hints)
 }
 
-// solutionURL returns the address of a state to which a best answer leads; empty: there is none.
+// solutionURL returns the URL of the final state of a best solution, or "" if there is none.
 func (c *Challenge) solutionURL(r *Run) string {
 	s := r.addr.Scenario
 	if c.Mends() {

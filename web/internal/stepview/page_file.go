@@ -36,7 +36,7 @@ func (p *Page) buildFile() {
 	p.Headline.SkipReason = skipReason(r)
 }
 
-// buildRecording fills what a trace or a log has: one run, and no other order.
+// buildRecording adds the headline and the tabs of a trace or a log, which has only one run.
 func (p *Page) buildRecording() {
 	r := p.Run
 	p.setHeadline(fileHeadline(r), ruleVerdict(r))
@@ -53,7 +53,8 @@ func (p *Page) buildRecording() {
 	p.Tabs.add(p.fileStepsTab())
 }
 
-// buildGraph fills what a state graph has: every order, no rules, and perhaps several versions.
+// buildGraph adds the headline and the tabs of a state graph, which has no rules, but may have
+// several versions.
 func (p *Page) buildGraph() {
 	r, s := p.Run, p.Run.addr.Scenario
 	if v, ok := whatif.CommonVersion(r.setup); ok && len(s.Switches[0].Choices) > 1 {
@@ -98,8 +99,8 @@ func fileHeadline(r *Run) string {
 	return strings.TrimSuffix(stepSentence(r), ".")
 }
 
-// stepSentence returns the step as a sentence; empty at the start. The step of a file has a number
-// there.
+// stepSentence returns the step shown as a sentence, or "" at the start. For a trace or a log, it
+// includes the number that the step has in the file.
 func stepSentence(r *Run) string {
 	s, n := r.addr.Scenario, r.addr.Step
 	switch {
@@ -113,8 +114,8 @@ func stepSentence(r *Run) string {
 	return sentences.Recorded(n, s.Numbers[n], r.Sentence())
 }
 
-// graphVerdict returns the headline for a state graph. It never says that all is well, because
-// only the checker's finding is known.
+// graphVerdict returns the verdict for a state graph. It never says that all is well, because only
+// the checker's finding is known.
 func graphVerdict(r *Run) Verdict {
 	if v, ok := r.analysis.ViolationAt(r.addr.Step); ok {
 		return newVerdict(fix.Bad, v.Reason+".")

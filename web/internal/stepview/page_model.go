@@ -34,7 +34,7 @@ func (p *Page) buildModelBar() {
 		here[page.SectionWalk] = walkthroughURL(r)
 	}
 	leading := []page.Section{page.SectionCheck, page.SectionReport}
-	if r.addr.Left.Name == "" && r.addr.Query() != "" && !r.hasLongAddress() { // who comes from a chapter returns to its state
+	if r.addr.Left.Name == "" && r.addr.Query() != "" && !r.hasLongAddress() { // a reader from a chapter returns to that chapter
 		leading = append(leading, page.SectionWalk)
 	}
 	report := places.Report(r.places, r.setup, page.SectionStep, here).Leaving(page.Return{Href: r.places.Href(r.addr), Query: r.addr.Query()}, leading...)

@@ -47,8 +47,8 @@ func (p *Page) buildPair() {
 	}
 }
 
-// buildModelPair adds what two runs of a model have: an ending and a tail each. In the tail each
-// run has events of its own, and so an address of its own.
+// buildModelPair adds the bar, the headline and the endings for two runs of a model. Their tails
+// differ, so inside the tail it replaces p.Runs by runs with separate addresses.
 func (p *Page) buildModelPair() {
 	at := p.Run.addr
 	for _, r := range p.Runs {
@@ -66,8 +66,8 @@ func (p *Page) buildModelPair() {
 	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.newWhyAnswer("")
 }
 
-// newStageSide returns the stage of run i, on which the differences are marked. Where its nodes
-// stand under each other, first is on top.
+// newStageSide returns the stage of run i, with the differences marked. first is the key of the
+// node that goes on top if the nodes are stacked.
 func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	runs := []*Run{rp.a, rp.b}
 	r := runs[i]
@@ -119,7 +119,8 @@ func captionFromChoice(setup engine.Setup, key string) string {
 // A runPair is the two runs of a side-by-side page.
 type runPair struct{ a, b *Run }
 
-// firstDifferingNode returns the component in which the runs differ first. It is the same at every step.
+// firstDifferingNode returns the component in which the runs differ first. It is the same at every
+// step.
 func (rp runPair) firstDifferingNode() string {
 	d, ok := rp.firstDifference()
 	if component, _, _ := strings.Cut(d.Key, "/"); !ok || component != "" || d.Step == 0 {
@@ -169,7 +170,7 @@ func (rp runPair) nextEvents() []Event {
 	return next
 }
 
-// eventsOfOneRun returns the events of one of two runs, numbered from others+1.
+// eventsOfOneRun returns the events of one of two runs, numbered from offset+1.
 func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
 	all := newEvents(r, enabled, describeEvent)
 	for i := range all {
@@ -178,7 +179,8 @@ func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
 	return all
 }
 
-// runStatusLabel returns the tone and the status of a run, for the head of its side.
+// runStatusLabel returns the tone and the short status that are shown above the stage of one of two
+// runs.
 func runStatusLabel(r *Run) (fix.Tone, string) {
 	if r.forecast == nil {
 		if n := r.firstViolationStep(); n >= 0 {
@@ -203,5 +205,5 @@ func runStatusLabel(r *Run) (fix.Tone, string) {
 	return signTones[f.Sign(n)], words
 }
 
-// singleRunLooks are the values of a look that shows one of two runs alone.
+// singleRunLooks are the values of address.Look.Run that show only the first or the second run.
 var singleRunLooks = [2]string{"a", "b"}

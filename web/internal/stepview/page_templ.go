@@ -16,7 +16,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Document is the page of a state.
+// Document renders the whole step page.
 func Document(p *Page) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -11,7 +11,7 @@ import (
 )
 
 // headlineAndVerdict returns the headline of two runs of a model, and the line under it. In the
-// tails, where each run has its own events, and at the end, the headline has their outcomes.
+// tail and at the last step, the headline compares the outcomes instead of naming an event.
 func (rp runPair) headlineAndVerdict(at position) (headline string, v Verdict) {
 	switch {
 	case at.step == at.last && at.step > 0 && rp.a.setup != rp.b.setup:
@@ -93,7 +93,8 @@ func (rp runPair) mainDifferingCell() string {
 	return first
 }
 
-// describeTailStep returns what one of two runs does in a step of its tail.
+// describeTailStep returns a sentence on what one of two runs does in a step of its tail, or on why
+// it has stopped.
 func describeTailStep(r *Run) string {
 	if r.beforeStep == r.addr.Step {
 		return sentences.Capitalize(r.caption) + ", " + sentences.Uncapitalize(r.forecast.StopLine()) + "."

@@ -6,14 +6,14 @@ import (
 	"interleave/web/internal/page"
 )
 
-// position is where the reader stands in a run and its tail.
+// position holds the step shown and the bounds of a run and its tail.
 type position struct {
 	run                   *Run // as the address has it, without steps of its tail
-	step, runLength, last int  // the step shown, the run's last, and the tail's last
+	step, runLength, last int  // last is the last step, including the tail
 }
 
-// newPosition returns the position in runs that share an address. It reaches into the tails that
-// a reader may see.
+// newPosition returns the position in one or two runs of the same address. It includes their tails,
+// unless those are hidden.
 func newPosition(runs ...*Run) position {
 	first := runs[0]
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
@@ -52,11 +52,11 @@ func (p position) mainButton(label string, n int) button {
 	return button{id: "main-button", label: label, link: p.link(n), attributes: stepAttributes(n)}
 }
 
-// stepControl is a button that leads to another step. When there is none it stays in place and
-// keeps the keyboard focus, so that a held key triggers nothing else.
+// stepControl is a button that leads to another step. If that step does not exist, the button is
+// disabled but keeps the keyboard focus, so that a held key triggers nothing else.
 type stepControl struct {
 	link     page.Link
-	isButton bool // it is a button of the form, even when it leads nowhere
+	isButton bool // it is rendered as a button, not as a link, even when disabled
 }
 
 func (p position) stepControlFor(n int) stepControl {

@@ -12,7 +12,7 @@ import (
 	"interleave/web/internal/results"
 )
 
-// ruleList is the rules of one run.
+// ruleList holds the status of each rule in one run.
 type ruleList struct {
 	heading string // how many are broken
 	rules   []rule
@@ -34,7 +34,7 @@ func newRuleLists(runs []*Run) []ruleList {
 	return all
 }
 
-// rulesLabel returns the label of the fold with the rules.
+// rulesLabel returns the label of the collapsible list of rules.
 func rulesLabel(lists []ruleList) string {
 	if len(lists) == 1 {
 		return lists[0].heading
@@ -51,7 +51,7 @@ func rulesHeading(r *Run) string {
 	return sentences.Capitalize(r.caption) + ": " + sentences.Uncapitalize(count)
 }
 
-// rule is a property at the step shown, as the list of rules has it.
+// rule is an entry of the list of rules: the status of a property at the step shown.
 type rule struct {
 	Title      string
 	Tone       fix.Tone
@@ -60,7 +60,7 @@ type rule struct {
 	When       string // "broken first at step 15"
 	Step       int    // the step that When leads to, or -1
 	link       page.Link
-	Never      string // address of a run that never comes to it; empty: none is known
+	Never      string // the URL of a run that breaks this liveness rule; empty if none is known
 }
 
 var rulesByOutcome = map[engine.Outcome]rule{
@@ -110,8 +110,7 @@ func firstBrokenStep(r *Run, i int) int {
 	return slices.IndexFunc(r.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
 }
 
-// addLivenessResult adds to r what a search of the setup has found about a property that no single
-// run decides.
+// addLivenessResult adds to r what a search of the setup has found about a liveness rule.
 func addLivenessResult(run *Run, property string, r *rule) {
 	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
 	found, _ := run.searches.latest(run.setup)
@@ -125,7 +124,8 @@ func addLivenessResult(run *Run, property string, r *rule) {
 	}
 }
 
-// withProvenance adds to a sentence where the result is from, unless the server has found it.
+// withProvenance appends a note to the sentence if the finding was stored with the report, and not
+// computed by this server.
 func withProvenance(f results.Finding, sentence string) string {
 	if f.Earlier {
 		return sentence + " (" + page.Earlier + ")"

@@ -55,7 +55,7 @@ func rulesTab(lists []ruleList) templ.Component {
 	})
 }
 
-// ruleLists has what must hold in each run, and how it stands.
+// ruleLists renders the rules of each run with their status.
 func ruleLists(lists []ruleList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

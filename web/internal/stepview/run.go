@@ -22,20 +22,19 @@ import (
 	"interleave/web/internal/results"
 )
 
-// maxLinkedEvents is the length of a run up to which each control repeats its
-// address; beyond it the page has the address once, as a form. With links, the page of a run of
-// 2,000 events would have megabytes.
+// maxLinkedEvents is the longest run in which each link repeats the address. In a longer one the
+// page has the address once, in a form, and its controls submit commands such as "k.3". With links,
+// the page of a run of 2,000 events would take megabytes.
 const maxLinkedEvents = 200
 
-// Run is one replay of an address, at the step that the address shows. It knows no other run.
+// Run is one replay of an address, at the step that the address shows. A comparison has two Runs.
 //
-// trace has all steps, as package analysis judges them. before and after are its views at the steps
-// from and addr.Step. A builder may set the fields under "By the kind of page" before it makes any
-// part.
+// trace has all steps, as package analysis judges them. before and after are its views at
+// beforeStep and addr.Step.
 type Run struct {
 	places     *places.Places
 	replays    *replays.Cache
-	source     analysis.Source // of its account
+	source     analysis.Source // supplies the replays and searches for account
 	onFailure  func(*engine.Failure)
 	addr       address.Address
 	isSecond   bool         // it is the second run of the address
@@ -43,7 +42,7 @@ type Run struct {
 	machine    engine.Machine
 	analysis   *analysis.Run
 	trace      engine.Trace
-	beforeStep int // the step from which changes count
+	beforeStep int // the step with which the one shown is compared
 
 	before, after           engine.View
 	beforeCells, afterCells cellIndex
@@ -51,13 +50,13 @@ type Run struct {
 	bands                   map[int]*stage.Band // see timelineBandUpTo
 	cachedIndex             *stepIndex          // see stepIndex
 
-	// By the kind of page:
-	searches      searchResults      // what they have found
-	account       *analysis.Account  // of a model
+	// Set according to the kind of page, before any part of it is built:
+	searches      searchResults      // looks up the results of earlier searches
+	account       *analysis.Account  // nil for an opened file
 	forecast      *analysis.Forecast // that of the account
-	caption       string             // tells it from the run beside it: "as shipped"; empty: it is alone
+	caption       string             // its name in a comparison, such as "as shipped"; otherwise ""
 	isAskable     bool               // a reader can put its values into a question
-	hidesSpoilers bool               // cells that foretell the result of an event are not shown
+	hidesSpoilers bool               // in a challenge: hide the tail, and cells that reveal a result
 }
 
 // searchResults looks up the search results of setups. The zero value knows none.
@@ -82,8 +81,8 @@ func (s searchResults) latest(setup engine.Setup) (results.Finding, bool) {
 	return s.lookup(setup)
 }
 
-// NewRun replays the run that an address shows, and of two the first. It calls onFailure when the
-// model fails in a part of the page that says so and leaves the rest whole.
+// NewRun replays the run that an address shows, or the first of two that it shows side by side.
+// onFailure is called when the model fails in one part of the page; the rest is still built.
 func NewRun(p *places.Places, r *replays.Cache, a address.Address, onFailure func(*engine.Failure)) *Run {
 	return newRun(p, r, a, a.Look.Run == "b", onFailure)
 }
@@ -112,7 +111,8 @@ func (r *Run) Sentence() string {
 	return r.trace.Words(r.addr.Step).Sentence
 }
 
-// firstRunView returns the view of the first run.
+// firstRunView returns the view of the address's first run at the step shown, even if r is the
+// second.
 func (r *Run) firstRunView() engine.View {
 	if r.isSecond {
 		return engine.Replay(r.addr.Setup.Machine(), r.addr.Schedule[:r.addr.Step]).View(r.addr.Step)
@@ -120,14 +120,14 @@ func (r *Run) firstRunView() engine.View {
 	return r.after
 }
 
-// Digest returns the code of the shown state in a link.
+// Digest returns the short code by which a link identifies the state shown.
 func (r *Run) Digest() string { return r.addr.DigestOf(r.firstRunView()) }
 
 // Stamped returns the address of the state with the model's revision and the digest.
 func (r *Run) Stamped() address.Address { return r.addr.At(r.addr.Step).Stamped(r.Digest()) }
 
-// tryModelCall calls do, which fills a part of the page. If the model fails there, it reports the
-// failure and returns false, and the rest of the page stays intact.
+// tryModelCall calls do, which runs code of the model. If the model fails, it reports the failure
+// and returns false, so that the rest of the page can still be built.
 func (r *Run) tryModelCall(do func()) (ok bool) {
 	f := engine.Contain(do)
 	if f != nil {
@@ -136,14 +136,14 @@ func (r *Run) tryModelCall(do func()) (ok bool) {
 	return f == nil
 }
 
-// hasLongAddress reports whether the address is too long to repeat in every link. That of a recorded run
-// never is, since it has only the file and the step.
+// hasLongAddress reports whether the address is too long to repeat in every link. That of a
+// recorded run never is, since it has only the file and the step.
 func (r *Run) hasLongAddress() bool {
 	return r.addr.Scenario.Origin.CanBranch() && len(r.addr.Schedule) > maxLinkedEvents
 }
 
-// link returns a link to an address. In a long run it is a button of the page's form with the given
-// value.
+// link returns a link to an address. If r has a long address, the link instead submits command with
+// the page's form, which must lead to the same address.
 func (r *Run) link(a address.Address, command string) page.Link {
 	if r.hasLongAddress() {
 		return page.Link{Go: command}
@@ -162,8 +162,8 @@ func (r *Run) presetButton(label, preset string) button {
 	return button{}
 }
 
-// commandPrefix returns the prefix of the form values that act on this run: "w." for the second run,
-// and "" otherwise.
+// commandPrefix returns the prefix of the form commands that act on this run: "w." for the second
+// run, and "" otherwise.
 func (r *Run) commandPrefix() string {
 	if r.isSecond {
 		return "w."
@@ -171,7 +171,8 @@ func (r *Run) commandPrefix() string {
 	return ""
 }
 
-// pairViewLink returns the link to another way of showing the two runs of the address.
+// pairViewLink returns the link to another view of two compared runs: "a" or "b" for one alone,
+// "diff" for the values that differ, or "" for both.
 func (r *Run) pairViewLink(view string) page.Link {
 	l := r.addr.Look
 	l.Run = view
@@ -198,8 +199,8 @@ func (x *cellIndex) find(v engine.View, key string) (engine.Cell, bool) {
 	return engine.Cell{}, false
 }
 
-// cellAfter returns a cell of the step that is shown.
+// cellAfter returns a cell as it is after the step shown.
 func (r *Run) cellAfter(key string) (engine.Cell, bool) { return r.afterCells.find(r.after, key) }
 
-// cellBefore returns a cell of the step from which changes count.
+// cellBefore returns a cell as it was before the step shown.
 func (r *Run) cellBefore(key string) (engine.Cell, bool) { return r.beforeCells.find(r.before, key) }

@@ -10,8 +10,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// runName returns what the bar calls the run: that of the report, another preset, or the reader's.
-// The title of a preset says how it ends, which other versions or settings may change.
+// runName returns the name of the run in the bar. A preset's title describes its ending, so with
+// other versions or settings the name is only "Based on" that title.
 func runName(r *Run) string {
 	preset, ok := matchingPreset(r)
 	if !ok {
@@ -29,8 +29,8 @@ func runName(r *Run) string {
 	}
 }
 
-// matchingPreset returns the preset that the run follows, with any versions. Fair events after its end do
-// not make it another run.
+// matchingPreset returns the preset that the address names, or else the longest one whose settings
+// and events the run shares. Versions may differ, and the run may go on with fair events.
 func matchingPreset(r *Run) (found engine.Preset, ok bool) {
 	longest := 0
 	for _, preset := range r.addr.Scenario.Presets {
@@ -60,17 +60,17 @@ func onlyFairEventsAfter(r *Run, step int) bool {
 	return true
 }
 
-// firstPresets name the runs that most readers want, in the order of the menu.
+// firstPresets lists the presets that most readers want, in the order of the menu.
 var firstPresets = []string{engine.ReportPresetName, "shortest", "minimal", "control", "patched", "limit"}
 
-// maxFirstRuns is the number of presets that the menu shows before its fold.
+// maxFirstRuns is the number of presets up to which the menu collapses none.
 const maxFirstRuns = 5
 
 // runList is the menu of a report's runs.
 type runList struct {
-	emptyRunURL string           // the URL of the empty run
+	emptyRunURL string
 	featured    []page.MenuItem  // those that most readers want
-	groups      []page.MenuGroup // the others, which are folded
+	groups      []page.MenuGroup // the others, under "more runs"
 	otherCount  int
 }
 
@@ -107,7 +107,7 @@ func featuredRuns(groups []page.MenuGroup) []page.MenuItem {
 	return first
 }
 
-// presetKinds say what each of the first presets is for.
+// presetKinds maps each of firstPresets to its heading in the menu.
 var presetKinds = map[string]string{
 	engine.ReportPresetName: "The report’s run", "shortest": "A short run", "minimal": "A short run",
 	"control": "A run without harm", "patched": "With the patch", "limit": "A known limit",

@@ -2,7 +2,7 @@ package stepview
 
 import "interleave/engine/sentences"
 
-// maxLogLines is the number of lines that the server log shows.
+// maxLogLines is the number of lines after which the server log includes no earlier step.
 const maxLogLines = 12
 
 // serverLog is what the components of one run have logged.

@@ -10,7 +10,7 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// maxMainSettings is the number of settings that the panel shows before its fold.
+// maxMainSettings is the number of settings shown above "more settings".
 const maxMainSettings = 4
 
 // settingsPanel is the menu of all settings.
@@ -18,7 +18,7 @@ type settingsPanel struct {
 	main, others []setting
 }
 
-// setting is one of them, with an explanation for each choice.
+// setting is an entry of the settings menu, with an explanation for each choice.
 type setting struct {
 	key, title     string
 	isChanged      bool
@@ -51,12 +51,13 @@ func newSetting(r *Run, sw engine.Switch) setting {
 	return s
 }
 
-// hasChangedOthers reports whether a setting behind the fold differs from its default.
+// hasChangedOthers reports whether a setting under "more settings" differs from its default.
 func (p settingsPanel) hasChangedOthers() bool {
 	return slices.ContainsFunc(p.others, func(s setting) bool { return s.isChanged })
 }
 
-// panelSettings returns what the panel offers: all but the versions that are chosen on a node.
+// panelSettings returns the switches for the settings menu: all except the versions that are chosen
+// on a node.
 func panelSettings(r *Run, all []engine.Switch) []engine.Switch {
 	return slices.DeleteFunc(slices.Clone(all), func(sw engine.Switch) bool {
 		return sw.Version && slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == sw.Component })

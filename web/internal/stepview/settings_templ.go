@@ -83,7 +83,7 @@ func settingsMenu(p settingsPanel) templ.Component {
 	})
 }
 
-// render has an explanation for each choice. The style sheet shows that of the selected one.
+// render renders the setting with the explanations of all choices. CSS shows only the selected one.
 func (s setting) render() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

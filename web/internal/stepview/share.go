@@ -51,7 +51,8 @@ func terminalCommand(r *Run) string {
 	return strings.Join(words, " ")
 }
 
-// addressNotices returns what the reader must know about the address and its schedule.
+// addressNotices returns the warnings about the scenario and the address, such as an outdated link
+// or an unknown event.
 func addressNotices(r *Run) []page.Notice {
 	var all []page.Notice
 	say := func(format string, args ...any) { all = append(all, page.Notice{Text: fmt.Sprintf(format, args...)}) }
@@ -94,7 +95,8 @@ func traceChoiceNotice(r *Run) page.Notice {
 	return choice
 }
 
-// addressForNote returns what a note keeps of the address: the run, the step and the stamp.
+// addressForNote returns the address to which a note is attached. It has only the run, the step and
+// the digest of the state.
 func addressForNote(r *Run) address.Address {
 	at := address.Of(r.addr.Scenario, r.setup, r.addr.Schedule)
 	at.Preset = r.addr.Preset

@@ -9,27 +9,27 @@ import (
 )
 
 const (
-	// maxSlots bounds the slots of a node for kinds of events. The last one takes all further kinds.
+	// maxSlots limits the regular slots of a node. The last one takes all remaining kinds of event.
 	maxSlots = 7
 	// fewSlots is the number of slots that fit one row of almost every node.
 	fewSlots = 4
 )
 
-// slotPlan says where the events of one node stand. It is the same in all states of a setup.
+// slotPlan assigns the events of one node to slots. It is the same in all states of a setup.
 type slotPlan struct {
 	slots     []plannedSlot
 	hasFaults bool // the node has faults that get no slot
 }
 
-// plannedSlot is the place of one kind of event.
+// plannedSlot lists the events that share one slot.
 type plannedSlot struct {
-	events     []engine.EventInfo // it shows the first that can happen
+	events     []engine.EventInfo // in order of preference
 	idleText   string
 	oneAtATime bool
 }
 
-// planSlots assigns the events of a node to slots. Where that takes no more room than a slot for
-// each kind, or little, each event gets its own.
+// planSlots groups the events of a node into slots by kind. It gives each event its own slot
+// instead if that needs no more slots, or at most fewSlots.
 func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle string) slotPlan {
 	var plan slotPlan
 	rest := slices.Clone(events)
@@ -60,7 +60,7 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle st
 	return plan
 }
 
-// withSlotPerEvent returns a plan in which no slot folds an event.
+// withSlotPerEvent returns a plan in which events that can be enabled together have separate slots.
 func (p slotPlan) withSlotPerEvent(nodeTitle string) slotPlan {
 	apart := slotPlan{hasFaults: p.hasFaults}
 	for _, slot := range p.slots {

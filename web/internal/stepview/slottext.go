@@ -6,7 +6,8 @@ import (
 	"interleave/engine/stage"
 )
 
-// slotText is one wording on a button. Its class shows it only in slots of the widths that it suits.
+// slotText is one of the alternative texts of a button. Its CSS class shows it only at the slot
+// widths that it fits.
 type slotText struct{ text, class string }
 
 // slotTexts returns the wordings of an event from the longest to the shortest: its sentence, the
@@ -37,10 +38,10 @@ func slotTexts(sentence, brief string, hasThirdLine bool) []slotText {
 const (
 	// narrowestSlot is the width below which controls.css lets slots wrap.
 	narrowestSlot stage.Em = 6
-	// twoRowSlots is the number of slots for which controls.css has two low rows on a laptop.
+	// twoRowSlots is the number of slots that controls.css lays out in two low rows on a laptop.
 	twoRowSlots = 6
-	// clauseMinShare is the share of its width down to which a clause stays. A brief says much less, so
-	// a third line is better.
+	// clauseMinShare is the share of its two-line width down to which a clause is still shown. The
+	// brief text says much less, so wrapping to a third line is better.
 	clauseMinShare = 0.78
 )
 

@@ -18,7 +18,7 @@ type Stage struct {
 	legend templ.Component
 }
 
-// stageSide is the drawing of one run. Of two, each has a head.
+// stageSide is the drawing of one run. In a comparison it also has a caption and a status.
 type stageSide struct {
 	drawing templ.Component
 	signs   stage.Signs
@@ -40,7 +40,8 @@ func (r *Run) Stage() *stage.Stage {
 	return r.cachedStage
 }
 
-// stageWithControls returns a copy of the stage that a builder may change, and its options.
+// stageWithControls returns a copy of the stage that the caller may change, and render options that
+// add the version controls to its nodes.
 func stageWithControls(r *Run) (stage.Stage, stage.Options) {
 	o := stage.Options{ID: strings.ReplaceAll(r.commandPrefix(), ".", "-")}
 	o.Head = func(n scene.Node) templ.Component { return newVersionControls(r, n.Key).render() }

@@ -12,12 +12,12 @@ import (
 // Steps is the tab with the whole run.
 type Steps struct {
 	start, end stepControl
-	forget     button   // the steps ahead
+	forget     button   // drops the steps after the one shown
 	diagram    *diagram // nil: the run is long, and nobody has asked for it
 	skipped    []string // the events that did not happen, in a sentence for each run
-	recorder   string   // who has recorded the run, where that is all that is known
+	recorder   string   // for a trace or a log, a sentence on what recorded it
 
-	// By the kind of page:
+	// Set only by some kinds of page:
 	branches *branchList
 	effects  *effects
 	edits    []edit
@@ -65,7 +65,7 @@ func skippedSteps(t engine.Trace) []string {
 	return steps
 }
 
-// truncateList returns at most most items, followed by a count of the rest.
+// truncateList returns the first limit items, followed by "and N more" if there are others.
 func truncateList(all []string, limit int) []string {
 	if len(all) <= limit {
 		return all

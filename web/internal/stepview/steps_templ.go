@@ -190,7 +190,7 @@ func stepsTab(s Steps) templ.Component {
 	})
 }
 
-// effectsView has those of a step on the values, and its messages. The code behind it is last.
+// effectsView renders the values that a step has changed, its messages, and the code behind it.
 func effectsView(e *effects) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -454,7 +454,7 @@ func effectsView(e *effects) templ.Component {
 	})
 }
 
-// actionSource is the text of a step's action, if the specification was opened with the file.
+// actionSource renders the text of a step's action, if the specification was opened with the file.
 func actionSource(source string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

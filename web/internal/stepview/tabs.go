@@ -12,7 +12,7 @@ const queryDetailsID = "asks"
 // Tabs holds the panels under the stage.
 type Tabs struct {
 	all  []tab
-	open string // the ID of one, or queryDetailsID
+	open string // the ID of the open tab, or queryDetailsID
 }
 
 // tab is one panel. Its content is built only when it is sent.
@@ -45,7 +45,8 @@ func (p *Page) rulesTab() tab {
 	return tab{"rules", "Rules", func() templ.Component { return rulesTab(newRuleLists(p.Runs)) }}
 }
 
-// stepsTab returns the tab with the whole run. complete adds what the kind of page has there.
+// stepsTab returns the tab with the whole run. complete adds the parts that depend on the kind of
+// page.
 func (p *Page) stepsTab(complete func(*Steps)) tab {
 	return tab{"steps", "Steps", func() templ.Component {
 		s := newSteps(p.Runs, p.position)
@@ -54,7 +55,8 @@ func (p *Page) stepsTab(complete func(*Steps)) tab {
 	}}
 }
 
-// initialTab returns the ID of the tab that the address is about, or else the page's default.
+// initialTab returns the ID of the tab to open: the one that the address refers to, or else the
+// page's default.
 func (p *Page) initialTab() string {
 	switch look := p.Run.addr.Look; {
 	case look.Diagram:

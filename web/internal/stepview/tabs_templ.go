@@ -11,8 +11,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/web/internal/page"
 
-// tabsView has the panels under the stage. They are details that share a name, so that at most one is
-// open, with or without a script.
+// tabsView renders the panels under the stage. They are details elements that share a name, so that
+// at most one is open, with or without JavaScript.
 func tabsView(tabs Tabs, legend templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

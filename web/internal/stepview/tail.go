@@ -13,8 +13,8 @@ func (r *Run) loadAccount() {
 	annotateStage(r)
 }
 
-// annotateStage marks on the stage what the account tells. A challenge gives away nothing beyond
-// the step.
+// annotateStage adds the account's findings to the stage. In a challenge it adds only the outcome
+// of the step shown.
 func annotateStage(r *Run) {
 	if r.hidesSpoilers {
 		r.Stage().Judge(r.forecast.At(r.addr.Step))
@@ -23,10 +23,12 @@ func annotateStage(r *Run) {
 	r.tryModelCall(func() { stage.NewAnnotator(r.account).Annotate(r.Stage(), r.addr.Step) })
 }
 
-// lastTailStep returns the last step of the tail, as far as an address can hold it.
+// lastTailStep returns the last step of the tail, limited to the number of events that an address
+// can hold.
 func lastTailStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.MaxEvents) }
 
-// advanceIntoTail returns one of two runs after n steps of its own tail, or at the end of that.
+// advanceIntoTail returns a new Run that is n steps into r's tail, or at its end if the tail is
+// shorter.
 func (r *Run) advanceIntoTail(n int) *Run {
 	later := newRun(r.places, r.replays, r.forecast.StepInto(r.addr, r.addr.Step+n), r.isSecond, r.onFailure)
 	later.searches, later.caption, later.source, later.account, later.forecast = r.searches, r.caption, r.source, r.account, r.forecast
@@ -37,5 +39,5 @@ func (r *Run) advanceIntoTail(n int) *Run {
 	return later
 }
 
-// showsTail reports whether the reader may see what lies behind the run.
+// showsTail reports whether the run has a tail that the reader may see.
 func (r *Run) showsTail() bool { return r.forecast != nil && !r.hidesSpoilers }

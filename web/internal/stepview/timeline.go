@@ -11,8 +11,8 @@ import (
 	"interleave/web/internal/replays"
 )
 
-// Timeline is the bar under the stage: Back, Next and Play, the landmarks, who acts in each step,
-// and the band.
+// Timeline is the bar under the stage. It has Back, Next and Play, the landmarks, a row of dots for
+// each component, and the band: a coloured strip with the outcome of each step.
 type Timeline struct {
 	step, runLength, last int // see position
 	back, next            stepControl
@@ -20,17 +20,17 @@ type Timeline struct {
 	marks                 []landmark
 	lanes                 []lane
 	bands                 []bandRow
-	x, tailX, lastX       int // of step, own and last in the band
+	x, tailX, lastX       int // the positions of step, runLength and last in the band
 }
 
 // player is what the script needs to play a run.
 type player struct {
 	nextBreak int    // the next step that breaks a rule; 0: none does
-	stops     string // the steps at which it lingers
+	stops     string // the steps at which it pauses
 	changed   string // the keys of the cells that this step has changed
 }
 
-// lane is the steps of one component as dots: a path for each of dotKinds.
+// lane is the row of dots for the steps of one component, as an SVG path for each of dotKinds.
 type lane struct {
 	title string
 	paths map[string][]byte
@@ -81,7 +81,7 @@ func activeComponents(r *Run) []string {
 // maxLanes is the number of lines of dots and bands that the timeline has room for.
 const maxLanes = 5
 
-// timelineBand returns the band of the run and of its tail.
+// timelineBand returns the band of the run, including its tail.
 func (r *Run) timelineBand() *stage.Band {
 	if r.forecast == nil {
 		return r.stepIndex().band
@@ -89,7 +89,8 @@ func (r *Run) timelineBand() *stage.Band {
 	return r.timelineBandUpTo(lastTailStep(r.forecast))
 }
 
-// timelineBandUpTo returns the band of a timeline that ends at a step.
+// timelineBandUpTo returns the band for a timeline that ends at step last. It caches the latest
+// one.
 func (r *Run) timelineBandUpTo(last int) *stage.Band {
 	if r.forecast == nil {
 		return r.stepIndex().band
@@ -104,7 +105,8 @@ func (r *Run) timelineBandUpTo(last int) *stage.Band {
 	return r.bands[last]
 }
 
-// timelineLanes returns the components that have a line of dots. One empty key stands for all.
+// timelineLanes returns the keys of the components that get a row of dots. If they do not fit, it
+// returns one empty key, which stands for a shared row.
 func timelineLanes(runs []*Run) []string {
 	if lanes := activeComponents(runs[0]); len(lanes) > 0 && len(lanes)+len(runs) <= maxLanes {
 		return lanes
@@ -112,10 +114,11 @@ func timelineLanes(runs []*Run) []string {
 	return []string{""}
 }
 
-// dotKinds are the ways in which the small drawing of a run has a step. Later ones lie over the others.
+// dotKinds are the CSS classes of the dots on the timeline. Later ones are drawn over earlier ones.
 var dotKinds = []string{"done", "ahead", "missed", "bad", "now", "now bad"}
 
-// stepIndex is what the page needs of all steps. A long run is walked through only once for it.
+// stepIndex lists the steps of a run by component and by result, so that a long run is scanned only
+// once.
 type stepIndex struct {
 	band         *stage.Band      // of an opened file
 	stepsByActor map[string][]int // by the component that acts, in ascending order
@@ -124,7 +127,7 @@ type stepIndex struct {
 	breaking     []int // the steps that break a rule
 }
 
-// stepIndex returns the summary of all steps, which is cached.
+// stepIndex returns the index of the run's steps, which is cached.
 func (r *Run) stepIndex() *stepIndex {
 	if r.cachedIndex == nil {
 		r.cachedIndex = replays.Summary(r.replays, r.setup, r.addr.Schedule, func() *stepIndex { return newStepIndex(r) })
@@ -132,7 +135,8 @@ func (r *Run) stepIndex() *stepIndex {
 	return r.cachedIndex
 }
 
-// newStepIndex walks through the run and its tail. Of a model, only harm counts as breaking.
+// newStepIndex scans the run, and its tail if that is shown. In a model, a step counts as breaking
+// only if its outcome is harm.
 func newStepIndex(r *Run) *stepIndex {
 	o, events, t := &stepIndex{stepsByActor: map[string][]int{}}, r.machine.Events(), r.trace
 	if r.forecast == nil {
@@ -155,7 +159,8 @@ func newStepIndex(r *Run) *stepIndex {
 	return o
 }
 
-// laneDotPaths returns the steps of a component, or of all if it is empty, as one path for each kind.
+// laneDotPaths returns an SVG path for each kind of dot, with the steps of a component up to end.
+// An empty component stands for all.
 func laneDotPaths(r *Run, component string, end int) map[string][]byte {
 	const apart = 3 // units of the band; closer dots of one kind would look like one
 	o, band := r.stepIndex(), r.timelineBandUpTo(end)
@@ -182,7 +187,7 @@ func laneDotPaths(r *Run, component string, end int) map[string][]byte {
 	return paths
 }
 
-// isSkippedOrBreaking reports whether a step did not happen or breaks a rule.
+// isSkippedOrBreaking reports whether step n did not happen or breaks a rule.
 func (o *stepIndex) isSkippedOrBreaking(n int) bool {
 	_, isMissed := slices.BinarySearch(o.skipped, n)
 	_, isBreaking := slices.BinarySearch(o.breaking, n)
@@ -211,7 +216,7 @@ func dotKind(r *Run, n int) string {
 // timelinePercent returns a position in the band as a share of its width.
 func timelinePercent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }
 
-// nextBreakingStep returns the next step that breaks a rule; 0: none does.
+// nextBreakingStep returns the next step that breaks a rule, or 0 if none does.
 func nextBreakingStep(r *Run) int {
 	for _, n := range r.stepIndex().breaking {
 		if n > r.addr.Step {

@@ -16,7 +16,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// processSetting is the setting of an opened file that says whose keys are the processes.
+// processSetting is the key of the setting that chooses which values of an opened file are its
+// processes.
 const processSetting = "lanes"
 
 // variable is a variable of an opened file, with the reader's choices.
@@ -40,7 +41,7 @@ func fileVariables(r *Run) []variable {
 	return all
 }
 
-// variableBar has the choices of what the stage of an opened file shows.
+// variableBar holds the controls that filter the stage of an opened file.
 type variableBar struct {
 	form      page.AddressForm
 	look      address.Look
@@ -62,7 +63,7 @@ func settingItems(key string, choices []engine.Option, current string) []menuIte
 	return all
 }
 
-// pinCommand returns the value of the button that pins or unpins the variable.
+// pinCommand returns the form command that pins or unpins the variable.
 func (v variable) pinCommand() string { return "pin." + strconv.Itoa(v.number) }
 
 func (v variable) hideCommand() string {
@@ -118,10 +119,10 @@ func stepNamesLabel(choices []engine.Option, current string) string {
 	return "Named by " + o.Title
 }
 
-// applyVariableCommand returns the address to which one of the following moves leads. ok is false for
-// any other move.
+// applyVariableCommand returns the address that results from one of these commands. ok is false if
+// the command is unknown or malformed.
 //
-//	pin.NUMBER (or unpin)  changed (only what has, or all again)  filter (its text is a field)
+//	pin.NUMBER (or unpin)  changed (toggles "only what changed")  filter (sets the filter text)
 func applyVariableCommand(a address.Address, verb, value, filter string) (to address.Address, ok bool) {
 	look := a.Look
 	switch verb {
@@ -189,8 +190,8 @@ func containsAny(name string, words []string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(name, word) })
 }
 
-// keepChangedFields drops the fields of a record that have not changed. Other values stay whole, because
-// a change of one member is read beside the others.
+// keepChangedFields drops the fields of a record that have not changed. Other values stay whole,
+// because a change of one member is read beside the others.
 func keepChangedFields(t scene.Tree) (scene.Tree, bool) {
 	if t.Change == scene.ChangedInside && t.Layout == scene.Fields {
 		t.Members = filterMembers(t.Members, keepChangedFields)
@@ -198,7 +199,8 @@ func keepChangedFields(t scene.Tree) (scene.Tree, bool) {
 	return t, t.Change != scene.Unchanged
 }
 
-// keepMatchingMembers keeps the paths to the members whose key has one of the words, and opens them.
+// keepMatchingMembers keeps only the members whose key contains one of the words, and their
+// ancestors, which it expands. It reports whether any member is left.
 func keepMatchingMembers(t scene.Tree, words []string) (scene.Tree, bool) {
 	t.Members = filterMembers(t.Members, func(m scene.Tree) (scene.Tree, bool) {
 		if containsAny(m.Key, words) {
@@ -221,7 +223,8 @@ func filterMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool
 	return kept
 }
 
-// lastChangeClass returns the classes of a link to a step. One with four digits or more needs more room.
+// lastChangeClass returns the classes of a link to a step. One with four digits or more needs more
+// room.
 func lastChangeClass(n int) string {
 	if n >= 1000 {
 		return "last distant"

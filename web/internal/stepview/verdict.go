@@ -13,12 +13,12 @@ const uncheckedRun = "There are no rules to check."
 // Verdict is the line under the headline.
 type Verdict struct {
 	Tone     fix.Tone
-	Mark     string // a sign beside the colour
+	Mark     string // a symbol, such as ✓, that repeats the tone
 	Key      string // the verdict itself
 	Hint     string // what a reader can do about a violation
 	More     string // what the rest of the run does
 	Step     int    // the step that More is about, or -1
-	Shortcut string // the key that leads there; empty: that of a broken rule
+	Shortcut string // the keyboard shortcut that leads to Step, or ""
 	HasWhy   bool   // the tab "Why?" explains it
 	Next     button // where a reader may want to go
 }
@@ -57,7 +57,7 @@ func ruleVerdict(r *Run) Verdict {
 	return v
 }
 
-// agreementVerdict returns whether the replicas agree, as the verdict on a step that breaks no rule.
+// agreementVerdict returns a verdict that says whether the replicas agree at the step shown.
 func agreementVerdict(r *Run) Verdict {
 	key, differ := r.timelineBand().Agreement(r.addr.Step, r.Stage().Scene.Outlook)
 	if differ {
@@ -86,8 +86,7 @@ func noNextEventSentence(r *Run) string {
 	return sentences.Nothing(titles)
 }
 
-// IsBroken reports whether something that is promised does not hold at the step
-// shown.
+// IsBroken reports whether a promised rule is broken at the step shown.
 func (r *Run) IsBroken() bool { return len(r.analysis.Violations(r.addr.Step)) > 0 }
 
 // breaksRule reports whether step n breaks a promised rule that held before. The timeline asks

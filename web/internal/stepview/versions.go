@@ -10,7 +10,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Version is what the schedule does when every component runs one version.
+// Version describes the result of the schedule when every component runs the same version.
 type Version struct {
 	whatif.Version
 	Tone     fix.Tone

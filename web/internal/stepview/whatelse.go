@@ -11,12 +11,12 @@ import (
 	"interleave/engine/sentences"
 )
 
-// MaxShortenEvents is the length of a schedule up to which it is shortened or asked why:
-// both replay it again and again.
+// MaxShortenEvents is the longest schedule that is shortened or explained in detail. Both replay it
+// many times.
 const MaxShortenEvents = 300
 
-// maxVariantEvents is the length of a schedule up to which a step page replays it with
-// changes, as often as there are versions.
+// maxVariantEvents is the longest schedule that the step page replays with other versions or with
+// an edited step.
 const maxVariantEvents = 150
 
 // WhatElse holds what replays of changed runs show about a broken rule. It is a part of the tab
@@ -28,15 +28,15 @@ type WhatElse struct {
 	Preventions *Preventions // nil if nobody has searched for them
 }
 
-// omission is the run without one of its events.
+// omission is the result of replaying the run without one of its events.
 type omission struct {
 	sentence string // of the event
 	href     string
 	skipped  int  // later events that cannot happen then
-	breaks   bool // the rule is broken all the same
+	breaks   bool // the rule is still broken
 }
 
-// Preventions are what searches and replays have found about a rule that a run breaks.
+// Preventions holds the changes of versions and of the event order that prevent a violation.
 type Preventions struct {
 	Versions   []compare.Given
 	Moves      []compare.Move
@@ -44,7 +44,7 @@ type Preventions struct {
 	Swaps      int             // how many pairs of neighbouring events were swapped
 	Still      int             // swaps after which the rule still breaks
 	SwapsWhole bool            // all neighbours were swapped
-	Long       int             // no event was moved, since the run has more events than this; 0: it has fewer
+	Long       int             // the length limit, if the run exceeds it and no event was moved; otherwise 0
 	Failure    *engine.Failure // set if the model failed; then nothing else is known
 }
 
@@ -63,8 +63,8 @@ func isBrokenAt(t engine.Trace, n int, property string) bool {
 	return slices.ContainsFunc(t.Broken(n), func(v engine.Verdict) bool { return v.Property == property })
 }
 
-// brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although nobody
-// promises it in this setup. It is empty when there is none.
+// brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although
+// nobody promises it in this setup. It is empty when there is none.
 func brokenUnpromisedRule(r *Run) (title string) {
 	for _, v := range r.trace.Broken(r.addr.Step) {
 		if v.Unpromised {
@@ -74,7 +74,7 @@ func brokenUnpromisedRule(r *Run) (title string) {
 	return ""
 }
 
-// isLiveness reports whether a property must happen in the end.
+// isLiveness reports whether a property is a liveness rule: something that must happen eventually.
 func isLiveness(r *Run, property string) bool {
 	return findVerdict(r.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
 }
@@ -114,10 +114,11 @@ func (w WhatElse) neededEventsSummary() string {
 	return fmt.Sprintf("%d of %d are needed.", needed, len(w.omissions))
 }
 
-// maxListedMoves is how many changes of the order are listed.
+// maxListedMoves limits how many moved events the page lists.
 const maxListedMoves = 8
 
-// moveSearchSummary returns sentences on what the list of moves leaves open.
+// moveSearchSummary returns sentences on how complete the search for other orders was, and on what
+// swapping neighbouring events does.
 func (p Preventions) moveSearchSummary() []string {
 	if p.Long > 0 {
 		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", p.Long)}
@@ -161,14 +162,14 @@ func describeChangedRun(lost, breaks int) string {
 	return says
 }
 
-// prevention is a changed run that keeps the rule.
+// prevention is a changed run that does not break the rule.
 type prevention struct {
 	label, outcome string
 	href           string
 	beside         string // to both runs side by side; empty: their events differ
 }
 
-// preventingVersions returns the versions on one component that keep the rule.
+// preventingVersions returns the changes of one component's version that prevent the violation.
 func (w WhatElse) preventingVersions() []prevention {
 	r := w.run
 	var all []prevention
@@ -179,7 +180,7 @@ func (w WhatElse) preventingVersions() []prevention {
 	return all
 }
 
-// preventingMoves returns the first of the moves that keep the rule.
+// preventingMoves returns up to maxListedMoves moves of one event that prevent the violation.
 func (w WhatElse) preventingMoves() []prevention {
 	r, moves := w.run, w.Preventions.Moves
 	var all []prevention

@@ -19,7 +19,7 @@ type Answer struct {
 	report        button          // to the report's run, if the lines are about that
 	detailsButton button          // to the page with details
 	details       templ.Component // nil: nobody has asked for them
-	isAboutReport bool            // no version of this run meets a bug, so the lines are about the report's
+	isAboutReport bool            // this run shows no bug in any version, so the report's is explained
 	versions      []Version       // how the run ends with each
 }
 
@@ -32,7 +32,8 @@ type answerLine struct {
 	links []button
 }
 
-// newWhyAnswer returns the tab "Why?" for a rule. For "" it takes the rule of the step shown.
+// newWhyAnswer returns the content of the tab "Why?" for a rule, or for the rule of the step shown
+// if rule is empty.
 func (nr *narrator) newWhyAnswer(rule string) *Answer {
 	e := nr.run.account.Explain(rule)
 	a := &Answer{isAboutReport: e.Of == nil, versions: nr.versionEndings()}
@@ -65,8 +66,8 @@ func (nr *narrator) stepLink(account *analysis.Account, n int) page.Link {
 	return nr.run.link(account.Forecast.StepInto(account.At, n), command)
 }
 
-// violationAddress returns the address at which the explained rule breaks, if the pages about it
-// can show that.
+// violationAddress returns the address at which the explained rule breaks. ok is false if there is
+// no such step, or the run is too long to shorten or explain.
 func (nr *narrator) violationAddress(e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
 	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || nr.run.hasLongAddress() {
@@ -75,7 +76,7 @@ func (nr *narrator) violationAddress(e analysis.Explanation) (at address.Address
 	return e.Of.Forecast.StepInto(e.Of.At, n), true
 }
 
-// answerLineLinks returns the links at the end of a line.
+// answerLineLinks returns the links at the end of the answer's line about a topic.
 func (nr *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic) (links []button) {
 	switch topic {
 	case analysis.OfDecision, analysis.OfDefect:
@@ -94,13 +95,14 @@ func (nr *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic
 	return links
 }
 
-// rulePageLink returns the link to a page about a rule that is broken at an address.
+// rulePageLink returns the link to the page name, "why" or "shorten", for a rule that is broken at
+// an address.
 func (nr *narrator) rulePageLink(at address.Address, name, rule string) page.Link {
 	return page.Link{Href: address.With(nr.run.places.Beside(at, name), "of="+url.QueryEscape(rule))}
 }
 
-// harmlessOrderButtons returns a button that leads to an order without harm, at the step where it takes
-// another event.
+// harmlessOrderButtons returns a button to an order of events without harm, at the step where that
+// diverges from this run. It returns nil if none is known, or it is too long for a link.
 func (nr *narrator) harmlessOrderButtons(account *analysis.Account) []button {
 	to, ok := account.EscapeLink()
 	if !ok || len(to.Schedule) > maxLinkedEvents {

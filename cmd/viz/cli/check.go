@@ -129,7 +129,7 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	if err := cmp.Or(o.validate(hasQuestion), o.validateSimulation(cmd)); err != nil {
 		return err
 	}
-	start, rest, err := p.parseSource(cmd.Context(), args, "", o.fileOptions)
+	start, rest, err := p.parseStartArgs(cmd.Context(), args, "", o.fileOptions)
 	if err != nil {
 		return err
 	}
@@ -183,21 +183,21 @@ func extraArgumentError(s *engine.Scenario, arg string) error {
 }
 
 func (c checkResult) exitError() error {
-	if c.isBeyondFile() {
+	if c.partialGraphLacksAnswer() {
 		return exitError(exitUnknown)
 	}
-	_, hasFinding := c.graphFinding()
-	return exitErrorFor(hasFinding || slices.ContainsFunc(c.result.Answers, isDefect), c.result.Unknown() || c.result.Simulation != nil)
+	_, hasFinding := c.graphViolationStatus()
+	return exitErrorFor(hasFinding || slices.ContainsFunc(c.result.Answers, failsPromisedRule), c.result.Unknown() || c.result.Simulation != nil)
 }
 
-// isBeyondFile reports whether the answer to the question may be in the missing part of a graph.
-func (c checkResult) isBeyondFile() bool {
+// partialGraphLacksAnswer reports whether the answer to the question may be in the missing part of a graph.
+func (c checkResult) partialGraphLacksAnswer() bool {
 	return c.question != nil && c.at.Setup.Coverage() == engine.CoveragePartial && !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
 }
 
-// graphFinding returns the status of the counterexample that came with a state graph, if that is a
+// graphViolationStatus returns the status of the counterexample that came with a state graph, if that is a
 // violation in this setup.
-func (c checkResult) graphFinding() (status string, ok bool) {
+func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	s := c.at.Scenario
 	if s.Finding == nil || c.question != nil {
 		return "", false
@@ -210,8 +210,8 @@ func (c checkResult) graphFinding() (status string, ok bool) {
 	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Rule), a.Verdict == engine.Reached
 }
 
-// isDefect reports whether a promised rule does not hold.
-func isDefect(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
+// failsPromisedRule reports whether a promised rule does not hold.
+func failsPromisedRule(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
 
 // checkResult is the result of a finished search.
 type checkResult struct {

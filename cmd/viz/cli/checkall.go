@@ -30,7 +30,7 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 	var done []finishedSearch
 	var warnings setupWarnings
 	for name, setup := range selectedSetups(s, o.all) {
-		c := p.searchOnce(cmd, o, address.Of(s, setup, nil), &done)
+		c := p.searchOrReuse(cmd, o, address.Of(s, setup, nil), &done)
 		if p.json {
 			p.print(c.json(), "")
 		}
@@ -43,7 +43,7 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 			if failure == nil {
 				failure = c.result.Failure
 			}
-		case slices.ContainsFunc(c.result.Answers, isDefect):
+		case slices.ContainsFunc(c.result.Answers, failsPromisedRule):
 			failed++
 		case c.result.Unknown():
 			unknown++
@@ -71,11 +71,11 @@ type finishedSearch struct {
 	result  explore.Result
 }
 
-// maxSharedSearches is how many finished searches --all compares the next setup with.
-const maxSharedSearches = 256
+// maxCachedSearches is how many finished searches --all compares the next setup with.
+const maxCachedSearches = 256
 
-// searchOnce searches a setup, unless a finished search is known to have the same result.
-func (p *program) searchOnce(cmd *cobra.Command, o checkOptions, at address.Address, done *[]finishedSearch) checkResult {
+// searchOrReuse searches a setup, unless a finished search is known to have the same result.
+func (p *program) searchOrReuse(cmd *cobra.Command, o checkOptions, at address.Address, done *[]finishedSearch) checkResult {
 	m := at.Setup.Machine()
 	for _, earlier := range *done {
 		if engine.SameSearch(earlier.machine, m) {
@@ -84,7 +84,7 @@ func (p *program) searchOnce(cmd *cobra.Command, o checkOptions, at address.Addr
 	}
 	c := p.searchSetup(cmd, o, at, nil)
 	if c.result.Ended == explore.Exhausted {
-		*done = append((*done)[max(0, len(*done)+1-maxSharedSearches):], finishedSearch{m, c.result})
+		*done = append((*done)[max(0, len(*done)+1-maxCachedSearches):], finishedSearch{m, c.result})
 	}
 	return c
 }
@@ -102,7 +102,7 @@ func (c checkResult) tableRow(rules []string) string {
 		if a, ok := c.result.Answer(rule); ok {
 			sign, _ := outcomeLabel(a.Verdict, a.Unpromised)
 			cell = strings.TrimSpace(sign)
-			if isDefect(a) {
+			if failsPromisedRule(a) {
 				cell = "✕"
 			}
 			if a.Found() {
@@ -119,7 +119,7 @@ func (c checkResult) tableRow(rules []string) string {
 func selectedSetups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
 	return func(yield func(string, engine.Setup) bool) {
 		if all == allFull {
-			yieldCombinations(s, nil, func(u engine.Setup) bool { return yield(u.Words(), u) })
+			yieldCombinations(s, nil, func(setup engine.Setup) bool { return yield(setup.Words(), setup) })
 			return
 		}
 		for _, n := range s.Setups {

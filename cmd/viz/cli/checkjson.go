@@ -64,7 +64,7 @@ func (c checkResult) json() any {
 		j.Properties = append(j.Properties, c.answerJSON(a))
 	}
 	if c.question != nil {
-		j.Ask, j.Answer = c.question.Question.String(), c.answerSentence()
+		j.Ask, j.Answer = c.question.Question.String(), c.askAnswerSentence()
 	}
 	return j
 }
@@ -86,19 +86,19 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	if !a.Found() {
 		return j
 	}
-	j.Schedule = runjson.Codes(c.endAddress(a), 0)
+	j.Schedule = runjson.Codes(c.answerEndAddress(a), 0)
 	if a.Loop >= 0 {
 		loop := len(c.at.Schedule) + a.Loop
 		j.Loop = &loop
 	}
-	if link, ok := c.link(a); ok {
+	if link, ok := c.answerLink(a); ok {
 		j.Link = &link
 	}
 	return j
 }
 
-// endAddress returns the address of the last step of an answer's run.
-func (c checkResult) endAddress(a explore.Answer) address.Address {
+// answerEndAddress returns the address of the last step of an answer's run.
+func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 	schedule := append(c.at.Schedule[:len(c.at.Schedule):len(c.at.Schedule)], a.Schedule...)
 	at := address.Of(c.at.Scenario, c.at.Setup, schedule)
 	if c.question != nil {
@@ -107,9 +107,9 @@ func (c checkResult) endAddress(a explore.Answer) address.Address {
 	return at
 }
 
-// link returns the link to an answer's run. ok is false if it exceeds the limits of a link.
-func (c checkResult) link(a explore.Answer) (link string, ok bool) {
-	at := c.endAddress(a)
+// answerLink returns the link to an answer's run. ok is false if it exceeds the limits of a link.
+func (c checkResult) answerLink(a explore.Answer) (link string, ok bool) {
+	at := c.answerEndAddress(a)
 	r := newStepResult(at, "")
 	return c.base + r.link, (len(at.Schedule) <= address.MaxEvents || slices.Equal(at.Schedule, at.Scenario.Run)) && len(r.link) <= address.MaxLength
 }

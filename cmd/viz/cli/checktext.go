@@ -27,10 +27,10 @@ func (c checkResult) text() string {
 		name += fmt.Sprintf(" · from step %d", n)
 	}
 	out.writeEscaped(name)
-	writeWarnings(&out, s)
+	writeFileWarnings(&out, s)
 	switch {
 	case c.question != nil:
-		c.writeAnswer(&out)
+		c.writeAskAnswer(&out)
 		return out.String()
 	case !s.Origin.CanBranch(): // one run, of which only the file's own verdict is known
 		out.writeEscaped(s.Title)
@@ -51,10 +51,10 @@ func (c checkResult) text() string {
 	}
 	out.writeTable(rows)
 	for _, group := range groupByRun(r.Answers) {
-		c.writeExample(&out, group)
+		c.writeExampleRun(&out, group)
 	}
-	c.writeScope(&out)
-	c.writeDiagnosis(&out)
+	c.writeSearchScope(&out)
+	c.writeModelWarnings(&out)
 	c.writeSimulationNote(&out)
 	out.writeLine("\n", formatConclusion(r))
 	return out.String()
@@ -78,18 +78,18 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 	return groups
 }
 
-// writeScope writes what a search without a defect has covered, and in which declared setups the
+// writeSearchScope writes what a search without a defect has covered, and in which declared setups the
 // same version fails according to the stored results.
-func (c checkResult) writeScope(out *textBuilder) {
+func (c checkResult) writeSearchScope(out *textBuilder) {
 	scope := fix.Scope(c.at.Setup)
-	if scope == "" || c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, isDefect) {
+	if scope == "" || c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
 		return
 	}
 	out.writeLine("\nscope: ", scope)
 	stored := verdicts.Read(c.at.Scenario)
 	var rows [][]string
-	for _, f := range fix.FailuresElsewhere(c.at.Setup, func(u engine.Setup) (explore.Result, bool) {
-		r, ok := stored[u]
+	for _, f := range fix.FailuresElsewhere(c.at.Setup, func(setup engine.Setup) (explore.Result, bool) {
+		r, ok := stored[setup]
 		return r, ok
 	}) {
 		rows = append(rows, []string{"  --setup " + f.Setup.Name(), f.Answer.Name, f.Settings})
@@ -100,8 +100,8 @@ func (c checkResult) writeScope(out *textBuilder) {
 	}
 }
 
-// describeAnswer returns what the run of an answer shows about its rule.
-func (c checkResult) describeAnswer(a explore.Answer) string {
+// verdictPhrase returns what the run of an answer shows about its rule.
+func (c checkResult) verdictPhrase(a explore.Answer) string {
 	switch {
 	case a.Verdict == engine.Reached:
 		return "is reached " + c.result.Sentence(a)
@@ -115,18 +115,18 @@ func (c checkResult) describeAnswer(a explore.Answer) string {
 	return "is broken"
 }
 
-// writeExample writes the run that decides a group of rules, and its link. A reached goal gets
+// writeExampleRun writes the run that decides a group of rules, and its link. A reached goal gets
 // only the link.
-func (c checkResult) writeExample(out *textBuilder, group []explore.Answer) {
+func (c checkResult) writeExampleRun(out *textBuilder, group []explore.Answer) {
 	out.writeLine()
 	for _, a := range group {
-		out.writeLine(a.Name, " ", c.describeAnswer(a))
+		out.writeLine(a.Name, " ", c.verdictPhrase(a))
 	}
 	a := group[0]
 	if a.Verdict != engine.Reached {
 		c.writeSteps(out, a, group...)
 	}
-	link, ok := c.link(a)
+	link, ok := c.answerLink(a)
 	if !ok {
 		link = "this run is too long for a link"
 	}
@@ -136,7 +136,7 @@ func (c checkResult) writeExample(out *textBuilder, group []explore.Answer) {
 // writeSteps writes the events of an answer and how the run ends. It marks the events of a loop,
 // and ends with the reason of each rule that the run decides.
 func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...explore.Answer) {
-	at := c.endAddress(a)
+	at := c.answerEndAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
 	first, width := len(c.at.Schedule)+1, len(fmt.Sprint(trace.Len()))
 	for n := first; n <= trace.Len(); n++ {
@@ -178,7 +178,7 @@ func formatConclusion(r explore.Result) string {
 	var failed, unknown []string
 	for _, a := range r.Answers {
 		switch {
-		case isDefect(a):
+		case failsPromisedRule(a):
 			failed = append(failed, a.Name)
 		case a.Verdict == engine.Unknown:
 			unknown = append(unknown, a.Name)
@@ -226,17 +226,17 @@ func (c checkResult) writeGraphSummary(out *textBuilder) {
 		out.writeLine("\n", title, " after ", explore.Steps(len(a.Schedule)), ":")
 		c.writeSteps(out, a, a)
 	}
-	if status, ok := c.graphFinding(); ok {
+	if status, ok := c.graphViolationStatus(); ok {
 		out.writeLine("\nstatus: ", sentences.Escape(status))
 	}
 }
 
-// writeAnswer prints the question of --ask with its answer, and a run that shows it.
-func (c checkResult) writeAnswer(out *textBuilder) {
+// writeAskAnswer prints the question of --ask with its answer, and a run that shows it.
+func (c checkResult) writeAskAnswer(out *textBuilder) {
 	a := c.result.Answers[0]
-	at := c.endAddress(a) // there the values in question have their words
+	at := c.answerEndAddress(a) // there the values in question have their words
 	out.writeLine(sentences.Escape(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step))), "?\n")
-	out.writeEscaped(c.answerSentence())
+	out.writeEscaped(c.askAnswerSentence())
 	if !a.Found() {
 		return
 	}
@@ -244,13 +244,13 @@ func (c checkResult) writeAnswer(out *textBuilder) {
 		out.writeLine()
 		c.writeSteps(out, a)
 	}
-	if link, ok := c.link(a); ok && !c.at.Scenario.FromFile() {
+	if link, ok := c.answerLink(a); ok && !c.at.Scenario.FromFile() {
 		out.writeLine(link)
 	}
 }
 
-// answerSentence returns the answer to the question of --ask.
-func (c checkResult) answerSentence() string {
+// askAnswerSentence returns the answer to the question of --ask.
+func (c checkResult) askAnswerSentence() string {
 	if c.at.Scenario.Origin.CanBranch() {
 		return ask.SaysIn(c.at.Setup, c.result)
 	}

@@ -28,15 +28,15 @@ func (p *program) rootCommand() *cobra.Command {
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object on each line")
 	root.PersistentFlags().Var(&p.base, "base", "public address of this server, used in links. Set it behind a proxy,\nwhether or not the proxy removes the path")
-	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.siteCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadCommand(), p.storeCommand(), p.newCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
-	rejectUnknownSubcommands(root)
-	p.adaptHelp(root)
+	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.siteCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadTestCommand(), p.storeCommand(), p.newReportCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
+	makeBuiltinCommandsStrict(root)
+	p.adaptHelpToProgram(root)
 	return root
 }
 
-// rejectUnknownSubcommands makes cobra's help and completion commands fail on an unknown name
+// makeBuiltinCommandsStrict makes cobra's help and completion commands fail on an unknown name
 // instead of printing help.
-func rejectUnknownSubcommands(root *cobra.Command) {
+func makeBuiltinCommandsStrict(root *cobra.Command) {
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	help, _, _ := root.Find([]string{"help"})
@@ -70,12 +70,12 @@ func rejectUnknownCommand(cmd *cobra.Command, args []string) error {
 }
 
 // noArguments returns a validator that rejects any argument, with advice on what to do instead.
-func noArguments(instead string) cobra.PositionalArgs {
+func noArguments(advice string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
 			return nil
 		}
-		return fmt.Errorf("%s takes no %.40q: %s", strings.TrimPrefix(cmd.CommandPath(), "viz "), args[0], instead)
+		return fmt.Errorf("%s takes no %.40q: %s", strings.TrimPrefix(cmd.CommandPath(), "viz "), args[0], advice)
 	}
 }
 
@@ -104,12 +104,12 @@ func cancelOnInterrupt(run func(*cobra.Command, []string) error) func(*cobra.Com
 // findScenario finds a report by its id, or by the number of its issue.
 func (p *program) findScenario(id string) (*engine.Scenario, error) {
 	if s := engine.Find(p.scenarios, strings.ToLower(id)); s != nil {
-		return s, scenarioMistakes(s)
+		return s, scenarioLoadError(s)
 	}
 	var ids []string
 	for _, s := range p.scenarios {
 		if _, number, _ := strings.Cut(s.ID, "-"); number == id {
-			return s, scenarioMistakes(s)
+			return s, scenarioLoadError(s)
 		}
 		ids = append(ids, s.ID)
 	}

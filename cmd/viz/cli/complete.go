@@ -34,7 +34,7 @@ func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 			return nil, noFiles // the command itself must read the input
 		}
 		before := prefix[:strings.LastIndexAny(prefix, ".,")+1]
-		at, err := p.parseRun(cmd, *o, append(args[:len(args):len(args)], before))
+		at, err := p.parseRunArgs(cmd, *o, append(args[:len(args):len(args)], before))
 		if err != nil {
 			return nil, noFiles
 		}
@@ -47,11 +47,11 @@ func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 	}
 }
 
-// completeFlag completes a flag by a list from the report that is the first argument.
-func (p *program) completeFlag(cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
+// registerFlagCompletion completes a flag by a list from the report that is the first argument.
+func (p *program) registerFlagCompletion(cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
 	mustRegisterCompletion(cmd, flag, func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
 		if len(args) > 0 {
-			if from, err := p.parseStart(args[0], ""); err == nil {
+			if from, err := p.parseReportOrLink(args[0], ""); err == nil {
 				all = filterByPrefix(list(from.at.Scenario, prefix), prefix)
 			}
 		}

@@ -11,29 +11,29 @@ import (
 	"interleave/engine/explore"
 )
 
-// describeWidest returns a sentence on the field of the state that may have made a search so large,
+// describeMostVariedField returns a sentence on the field of the state that may have made a search so large,
 // or "".
-func describeWidest(w engine.Spread) string {
+func describeMostVariedField(spread engine.Spread) string {
 	switch {
-	case w.Field == "":
+	case spread.Field == "":
 		return ""
-	case w.Wraps:
-		return fmt.Sprintf("The field %s takes nearly all 256 values of an int8. If it is a counter, it wraps around: give it a bound.", w.Field)
+	case spread.Wraps:
+		return fmt.Sprintf("The field %s takes nearly all 256 values of an int8. If it is a counter, it wraps around: give it a bound.", spread.Field)
 	}
-	return fmt.Sprintf("The field with the most values is %s, with at least %s.", w.Field, explore.Number(w.Values))
+	return fmt.Sprintf("The field with the most values is %s, with at least %s.", spread.Field, explore.Number(spread.Values))
 }
 
-// describeWidestBriefly is like describeWidest, for the line of progress.
-func describeWidestBriefly(w engine.Spread) string {
-	if w.Field == "" {
+// mostVariedFieldSuffix is like describeMostVariedField, for the line of progress.
+func mostVariedFieldSuffix(spread engine.Spread) string {
+	if spread.Field == "" {
 		return ""
 	}
-	return fmt.Sprintf(" · most values: %s, %s", w.Field, explore.Number(w.Values))
+	return fmt.Sprintf(" · most values: %s, %s", spread.Field, explore.Number(spread.Values))
 }
 
-// writeDiagnosis writes what an author should know beside the result of a search.
-func (c checkResult) writeDiagnosis(out *textBuilder) {
-	if text := describeWidest(c.result.Widest); text != "" {
+// writeModelWarnings writes what an author should know beside the result of a search.
+func (c checkResult) writeModelWarnings(out *textBuilder) {
+	if text := describeMostVariedField(c.result.Widest); text != "" {
 		out.writeLine("\n", text)
 	}
 	for _, w := range append(stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings()...) {
@@ -48,7 +48,7 @@ func (c checkResult) warnings() []string {
 		return all
 	}
 	if c.result.Widest.Wraps {
-		all = append(slices.Clip(all), describeWidest(c.result.Widest))
+		all = append(slices.Clip(all), describeMostVariedField(c.result.Widest))
 	}
 	return slices.Concat(all, stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings())
 }
@@ -92,7 +92,7 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 	if w.setups == nil {
 		w.setups = map[string][]string{}
 	}
-	for _, text := range append(c.unusedActionWarnings(), describeWidest(c.result.Widest)) {
+	for _, text := range append(c.unusedActionWarnings(), describeMostVariedField(c.result.Widest)) {
 		if text == "" {
 			continue
 		}
@@ -119,8 +119,8 @@ func (w *setupWarnings) text(s *engine.Scenario) string {
 	return out.String()
 }
 
-// scenarioMistakes returns the failure of a report that could not be made ready, or nil.
-func scenarioMistakes(s *engine.Scenario) error {
+// scenarioLoadError returns the failure of a report that could not be made ready, or nil.
+func scenarioLoadError(s *engine.Scenario) error {
 	if s.Mistakes == nil {
 		return nil
 	}

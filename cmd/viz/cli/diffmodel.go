@@ -35,7 +35,7 @@ func (p *program) diffModelCommand() *cobra.Command {
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			switch {
 			case file != "":
-				return p.writeModel(cmd, file, args)
+				return p.writeModelFacts(cmd, file, args)
 			case len(args) != 2:
 				return errors.New("diff-model takes two files that --write has written")
 			}
@@ -60,8 +60,8 @@ type modelFact struct {
 	Value string `json:"is"`
 }
 
-// writeModel writes the facts about some reports, or about all.
-func (p *program) writeModel(cmd *cobra.Command, file string, ids []string) error {
+// writeModelFacts writes the facts about some reports, or about all.
+func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string) error {
 	selected := p.scenarios
 	if len(ids) > 0 {
 		selected = nil
@@ -75,8 +75,8 @@ func (p *program) writeModel(cmd *cobra.Command, file string, ids []string) erro
 	}
 	var text strings.Builder
 	for _, s := range selected {
-		err := p.collectFacts(cmd, s, func(what, of, is string) {
-			line, _ := runjson.Line(modelFact{factKey{s.ID, what, of}, is}) // encoding strings cannot fail
+		err := p.collectModelFacts(cmd, s, func(kind, subject, value string) {
+			line, _ := runjson.Line(modelFact{factKey{s.ID, kind, subject}, value}) // encoding strings cannot fail
 			text.WriteString(line)
 		})
 		if err != nil {
@@ -89,12 +89,12 @@ func (p *program) writeModel(cmd *cobra.Command, file string, ids []string) erro
 	return nil
 }
 
-// collectFacts calls add with each fact about a report: first about its setups, and then about its
+// collectModelFacts calls add with each fact about a report: first about its setups, and then about its
 // presets.
-func (p *program) collectFacts(cmd *cobra.Command, s *engine.Scenario, add func(what, of, is string)) error {
+func (p *program) collectModelFacts(cmd *cobra.Command, s *engine.Scenario, add func(kind, subject, value string)) error {
 	for _, n := range s.Setups {
-		u, _ := s.Named(n.Name)
-		r := p.searchSetup(cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, u, nil), nil).result
+		setup, _ := s.Named(n.Name)
+		r := p.searchSetup(cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, setup, nil), nil).result
 		switch {
 		case r.Failure != nil:
 			return r.Failure
@@ -106,7 +106,7 @@ func (p *program) collectFacts(cmd *cobra.Command, s *engine.Scenario, add func(
 			verdict := string(a.Verdict)
 			if a.Found() {
 				verdict += fmt.Sprintf(" after %d events", len(a.Schedule))
-				add("link", n.Name+" "+a.Name, address.Of(s, u, a.Schedule).String())
+				add("link", n.Name+" "+a.Name, address.Of(s, setup, a.Schedule).String())
 			}
 			add("verdict", n.Name+" "+a.Name, verdict)
 		}
@@ -137,11 +137,11 @@ type changeJSON struct {
 // diffModel prints the facts that differ, in the order of the new file. Those
 // that only the old one has come last.
 func (p *program) diffModel(before, after string) error {
-	old, err := readFacts(before)
+	old, err := readModelFacts(before)
 	if err != nil {
 		return err
 	}
-	now, err := readFacts(after)
+	now, err := readModelFacts(after)
 	if err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func firstDifference(before, after string) (was, is string) {
 	return step(a, n), step(b, n)
 }
 
-func readFacts(file string) ([]modelFact, error) {
+func readModelFacts(file string) ([]modelFact, error) {
 	in, err := openFile(file)
 	if err != nil {
 		return nil, err

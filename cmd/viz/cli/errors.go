@@ -96,11 +96,11 @@ func similarNames(input string, known []string) []string {
 }
 
 // withSuggestions adds similar names, if any, to the error about an unknown setup or preset.
-func withSuggestions(err error, s *engine.Scenario, what, input string, known []string) error {
+func withSuggestions(err error, s *engine.Scenario, kind, input string, known []string) error {
 	if len(similarNames(input, known)) == 0 {
 		return err
 	}
-	return fmt.Errorf("%s has no %s %s: %s", s.ID, what, engine.Quote(input), didYouMean(input, known, ""))
+	return fmt.Errorf("%s has no %s %s: %s", s.ID, kind, engine.Quote(input), didYouMean(input, known, ""))
 }
 
 // unknownEventError returns the error for an event that s lacks. Codes are so short that all look

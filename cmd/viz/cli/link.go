@@ -43,9 +43,9 @@ func (p *program) parseLink(text string) (startState, error) {
 	var err error
 	switch {
 	case strings.TrimSuffix(page, "/") == "walk/"+address.SharedNotes:
-		at, shared, err = p.noteAddress(l)
+		at, shared, err = p.parseNotesLink(l)
 	case strings.HasPrefix(page, "walk/"):
-		at, err = p.chapterAddress(l)
+		at, err = p.parseChapterLink(l)
 	default:
 		at, err = l.State(p.scenarios)
 	}
@@ -69,8 +69,8 @@ type sharedNotes struct {
 	link  string // its path and query
 }
 
-// noteAddress returns the state that a link with notes shows, and those notes.
-func (p *program) noteAddress(l address.Pasted) (at address.Address, shared *sharedNotes, err error) {
+// parseNotesLink returns the state that a link with notes shows, and those notes.
+func (p *program) parseNotesLink(l address.Pasted) (at address.Address, shared *sharedNotes, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {
 		return at, nil, err
@@ -95,8 +95,8 @@ func (p *program) noteAddress(l address.Pasted) (at address.Address, shared *sha
 	return at, nil, fmt.Errorf("the link has no note %s: its last one is number %d", c.Plain().NoteValue(), len(shared.draft.Notes))
 }
 
-// chapterAddress returns the state that a chapter of a walkthrough shows.
-func (p *program) chapterAddress(l address.Pasted) (at address.Address, err error) {
+// parseChapterLink returns the state that a chapter of a walkthrough shows.
+func (p *program) parseChapterLink(l address.Pasted) (at address.Address, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {
 		return at, err

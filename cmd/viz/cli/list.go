@@ -43,9 +43,9 @@ func (p *program) listCommand() *cobra.Command {
 // scenarioListing is the output of list for one report.
 type scenarioListing struct {
 	*engine.Scenario
-	walk *walkJSON // nil: the report has no walkthrough
-	base string    // prefix of links
-	full bool      // with everything that can be chosen
+	walk     *walkJSON // nil: the report has no walkthrough
+	base     string    // prefix of links
+	detailed bool      // with everything that can be chosen
 }
 
 // scenarioJSON is what list prints about a report.
@@ -130,7 +130,7 @@ func (l scenarioListing) text() string {
 		out.writeLine("  walkthrough: ", sentences.Count(len(l.walk.Chapters), "chapter", "chapters"), ", ",
 			sentences.Count(l.walk.Questions, "question", "questions"), "  ", l.base, l.walk.Link)
 	}
-	if !l.full {
+	if !l.detailed {
 		return out.String()
 	}
 	if l.walk != nil {

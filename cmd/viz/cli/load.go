@@ -25,7 +25,7 @@ followers. For exact numbers start the server yourself:
   viz serve --addr 127.0.0.1:8090 --data /tmp/load --sockets 8000
   viz load --server http://127.0.0.1:8090 --rooms 200 --followers 30`
 
-func (p *program) loadCommand() *cobra.Command {
+func (p *program) loadTestCommand() *cobra.Command {
 	var plan crowd.Plan
 	cmd := &cobra.Command{
 		Use:   "load",
@@ -35,10 +35,10 @@ func (p *program) loadCommand() *cobra.Command {
   viz load --followers 1000 --every 1s --for 20s   # as a teacher steps`,
 		Args: noArguments("give the address of a server with --server"),
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, _ []string) error {
-			if err := validatePlan(plan); err != nil {
+			if err := validateLoadPlan(plan); err != nil {
 				return err
 			}
-			return p.runLoad(cmd, plan)
+			return p.runLoadTest(cmd, plan)
 		}),
 	}
 	cmd.Flags().StringVar(&plan.Server, "server", "", "`URL` of a server on this machine. Without it the command starts one")
@@ -49,8 +49,8 @@ func (p *program) loadCommand() *cobra.Command {
 	return cmd
 }
 
-// validatePlan refuses a plan that measures nothing, or is too much for this machine.
-func validatePlan(p crowd.Plan) error {
+// validateLoadPlan refuses a plan that measures nothing, or is too much for this machine.
+func validateLoadPlan(p crowd.Plan) error {
 	switch {
 	case p.Rooms < 1 || p.Followers < 1:
 		return fmt.Errorf("--rooms %d --followers %d: give at least 1 of each", p.Rooms, p.Followers)
@@ -64,7 +64,7 @@ func validatePlan(p crowd.Plan) error {
 	return nil
 }
 
-func (p *program) runLoad(cmd *cobra.Command, plan crowd.Plan) error {
+func (p *program) runLoadTest(cmd *cobra.Command, plan crowd.Plan) error {
 	if len(p.scenarios) == 0 {
 		return errors.New("load steps through a report, and this program has none")
 	}
@@ -139,7 +139,9 @@ type loadJSON struct {
 
 func newLoadJSON(plan crowd.Plan, r crowd.Result) loadJSON {
 	hundredths := func(x float64) float64 { return math.Round(x*100) / 100 }
-	ms := func(part float64) float64 { return hundredths(float64(r.Within(part)) / float64(time.Millisecond)) }
+	ms := func(quantile float64) float64 {
+		return hundredths(float64(r.Within(quantile)) / float64(time.Millisecond))
+	}
 	return loadJSON{
 		Rooms: plan.Rooms, Followers: plan.Followers, Steps: r.Steps, Deliveries: r.Deliveries,
 		Seconds: hundredths(r.Elapsed.Seconds()), PerSecond: int(float64(r.Deliveries) / r.Elapsed.Seconds()),

@@ -38,7 +38,7 @@ func (p *program) manCommand() *cobra.Command {
 // buildManual returns the command-line reference, which the server shows.
 func (p *program) buildManual() web.Manual {
 	root := (&program{scenarios: p.scenarios, name: p.name}).rootCommand() // p.rootCommand would reset the flags of p
-	m := web.Manual{JSON: jsonKeys()}
+	m := web.Manual{JSON: jsonKeysByCommand()}
 	for _, c := range append([]*cobra.Command{root}, root.Commands()...) {
 		if c.Hidden {
 			m.JSON = slices.DeleteFunc(m.JSON, func(a web.Answered) bool { return a.Command == c.CommandPath() })
@@ -76,28 +76,28 @@ func describeCommand(c *cobra.Command) []web.Command {
 	return all
 }
 
-// jsonKeys describes each key that a command prints with --json. The texts are
+// jsonKeysByCommand describes each key that a command prints with --json. The texts are
 // the tags "says" of the structs.
-func jsonKeys() []web.Answered {
+func jsonKeysByCommand() []web.Answered {
 	return []web.Answered{
-		{Command: "viz step", Keys: describeKeys(reflect.TypeFor[runjson.Run](), "")},
-		{Command: "viz export", Keys: describeKeys(reflect.TypeFor[export.Document](), "")},
-		{Command: "viz check", Keys: describeKeys(reflect.TypeFor[checkJSON](), "")},
-		{Command: "viz claims", Keys: describeKeys(reflect.TypeFor[claimJSON](), "")},
-		{Command: "viz match", Keys: describeKeys(reflect.TypeFor[matchJSON](), "")},
-		{Command: "viz anchors", Keys: describeKeys(reflect.TypeFor[anchorJSON](), "")},
-		{Command: "viz mutants", Keys: describeKeys(reflect.TypeFor[mutantJSON](), "")},
-		{Command: "viz list", Keys: describeKeys(reflect.TypeFor[scenarioJSON](), "")},
-		{Command: "viz link", Keys: describeKeys(reflect.TypeFor[shortLinkJSON](), "")},
-		{Command: "viz load", Keys: describeKeys(reflect.TypeFor[loadJSON](), "")},
-		{Command: "viz store", Keys: describeKeys(reflect.TypeFor[storeReport](), "")},
-		{Command: "viz diff-model", Keys: describeKeys(reflect.TypeFor[changeJSON](), "")},
-		{Command: "viz version", Keys: describeKeys(reflect.TypeFor[buildInfo](), "")},
+		{Command: "viz step", Keys: describeJSONKeys(reflect.TypeFor[runjson.Run](), "")},
+		{Command: "viz export", Keys: describeJSONKeys(reflect.TypeFor[export.Document](), "")},
+		{Command: "viz check", Keys: describeJSONKeys(reflect.TypeFor[checkJSON](), "")},
+		{Command: "viz claims", Keys: describeJSONKeys(reflect.TypeFor[claimJSON](), "")},
+		{Command: "viz match", Keys: describeJSONKeys(reflect.TypeFor[matchJSON](), "")},
+		{Command: "viz anchors", Keys: describeJSONKeys(reflect.TypeFor[anchorJSON](), "")},
+		{Command: "viz mutants", Keys: describeJSONKeys(reflect.TypeFor[mutantJSON](), "")},
+		{Command: "viz list", Keys: describeJSONKeys(reflect.TypeFor[scenarioJSON](), "")},
+		{Command: "viz link", Keys: describeJSONKeys(reflect.TypeFor[shortLinkJSON](), "")},
+		{Command: "viz load", Keys: describeJSONKeys(reflect.TypeFor[loadJSON](), "")},
+		{Command: "viz store", Keys: describeJSONKeys(reflect.TypeFor[storeReport](), "")},
+		{Command: "viz diff-model", Keys: describeJSONKeys(reflect.TypeFor[changeJSON](), "")},
+		{Command: "viz version", Keys: describeJSONKeys(reflect.TypeFor[buildInfo](), "")},
 	}
 }
 
-// describeKeys lists the keys of an object below a path: "steps[].changes[].key".
-func describeKeys(object reflect.Type, path string) (all []web.Flag) {
+// describeJSONKeys lists the keys of an object below a path: "steps[].changes[].key".
+func describeJSONKeys(object reflect.Type, path string) (all []web.Flag) {
 	for f := range object.Fields() {
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		if name == "-" {
@@ -113,9 +113,9 @@ func describeKeys(object reflect.Type, path string) (all []web.Flag) {
 		case t.Kind() != reflect.Struct:
 			all = append(all, web.Flag{Name: name, Says: f.Tag.Get("says")})
 		case f.Anonymous: // its keys are those of the object
-			all = append(all, describeKeys(t, path)...)
+			all = append(all, describeJSONKeys(t, path)...)
 		default:
-			all = append(all, describeKeys(t, name+".")...)
+			all = append(all, describeJSONKeys(t, name+".")...)
 		}
 	}
 	return all

@@ -7,7 +7,7 @@ import (
 
 // TestJSONKeys checks that the reference describes each key that a command prints.
 func TestJSONKeys(t *testing.T) {
-	for _, a := range jsonKeys() {
+	for _, a := range jsonKeysByCommand() {
 		if len(a.Keys) == 0 {
 			t.Errorf("%s prints no keys", a.Command)
 		}

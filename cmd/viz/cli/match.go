@@ -105,7 +105,7 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	if err != nil {
 		return err
 	}
-	m := matchResult{setups: len(setups), base: p.base.String()}
+	m := matchResult{setupCount: len(setups), base: p.base.String()}
 	if m.lines, err = match.Of(s, logs, o.skew.Milliseconds(), o.about...); err != nil {
 		return err
 	}

@@ -96,7 +96,7 @@ func (m matchResult) json() any {
 		j.Bound = &r.Bound
 	}
 	if r.Fit != nil {
-		m.addFit(&j, *r.Fit)
+		m.addMatchingRun(&j, *r.Fit)
 		return j
 	}
 	for _, s := range r.Stops {
@@ -109,7 +109,7 @@ func (m matchResult) json() any {
 	return j
 }
 
-func (m matchResult) addFit(j *matchJSON, f match.Fit) {
+func (m matchResult) addMatchingRun(j *matchJSON, f match.Fit) {
 	linkTo := func(schedule engine.Schedule) *string {
 		link := m.link(schedule)
 		return &link

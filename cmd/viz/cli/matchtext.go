@@ -11,15 +11,15 @@ import (
 
 // matchResult is the result of a search for runs that fit a set of logs.
 type matchResult struct {
-	lines  *match.Lines
-	found  match.Found
-	ahead  match.Ahead // what can follow the run that fits
-	setups int         // number of candidate setups
-	base   string      // prefix of links
+	lines      *match.Lines
+	found      match.Found
+	ahead      match.Ahead // what can follow the run that fits
+	setupCount int         // number of candidate setups
+	base       string      // prefix of links
 }
 
-// maxSetAsideLines is how many of the lines that are set aside the terminal shows.
-const maxSetAsideLines = 10
+// maxUnexplainedLines is how many of the lines that are set aside the terminal shows.
+const maxUnexplainedLines = 10
 
 // text formats the answer, and then the run beside the log lines.
 func (m matchResult) text() string {
@@ -28,16 +28,16 @@ func (m matchResult) text() string {
 	out.writeLine("\n", m.found.Answer(), " · ", m.found.Setup.Scenario().ID, " · setup ", m.found.Setup.Words())
 	if f := m.found.Fit; f != nil {
 		if len(f.Schedule) > 0 {
-			m.writeFit(&out, *f)
+			m.writeMatchingRun(&out, *f)
 		}
-		writeSetAside(&out, f.SetAside)
+		writeUnexplainedLines(&out, f.SetAside)
 	}
-	m.writeStops(&out)
+	m.writePartialMatches(&out)
 	out.writeLine()
 	for _, c := range m.lines.Counts() {
 		out.writeLine(c.Sentence())
 	}
-	out.writeLine(m.found.Sentence(m.setups))
+	out.writeLine(m.found.Sentence(m.setupCount))
 	if quiet := m.lines.Quiet(); quiet != nil {
 		out.writeLine("\nThese loggers write more lines that the model knows, at DEBUG:\n  ", strings.Join(quiet, "\n  "))
 	}
@@ -62,22 +62,22 @@ func (m matchResult) writeAnswer(out *textBuilder) {
 	}
 }
 
-// writeSetAside prints the first of the lines that a run does not explain.
-func writeSetAside(out *textBuilder, aside []match.Placed) {
+// writeUnexplainedLines prints the first of the lines that a run does not explain.
+func writeUnexplainedLines(out *textBuilder, aside []match.Placed) {
 	if len(aside) == 0 {
 		return
 	}
 	out.writeLine("\nSet aside, because the run does not explain them")
-	for _, l := range aside[:min(len(aside), maxSetAsideLines)] {
+	for _, l := range aside[:min(len(aside), maxUnexplainedLines)] {
 		out.writeLine("  ", l.Sentence())
 	}
-	if len(aside) > maxSetAsideLines {
-		out.writeLine(fmt.Sprintf("  and %d more, which --json lists", len(aside)-maxSetAsideLines))
+	if len(aside) > maxUnexplainedLines {
+		out.writeLine(fmt.Sprintf("  and %d more, which --json lists", len(aside)-maxUnexplainedLines))
 	}
 }
 
-// writeFit prints a run that fits, the rules that such runs break, and what can follow.
-func (m matchResult) writeFit(out *textBuilder, f match.Fit) {
+// writeMatchingRun prints a run that fits, the rules that such runs break, and what can follow.
+func (m matchResult) writeMatchingRun(out *textBuilder, f match.Fit) {
 	t := engine.Replay(m.found.Setup.Machine(), f.Schedule)
 	for n := 1; n <= t.Len(); n++ {
 		out.writeLine(fmt.Sprintf("%3d  %s  %s", n, t.Event(n).Code, t.Words(n).Sentence))
@@ -110,8 +110,8 @@ func (m matchResult) writeFit(out *textBuilder, f match.Fit) {
 	}
 }
 
-// writeStops prints the lines of the failure that no run explains.
-func (m matchResult) writeStops(out *textBuilder) {
+// writePartialMatches prints the lines of the failure that no run explains.
+func (m matchResult) writePartialMatches(out *textBuilder) {
 	for _, s := range m.found.Stops {
 		out.writeLine("\n", m.link(s.Schedule), "\n  ", s.Sentence())
 		for _, n := range s.Next {

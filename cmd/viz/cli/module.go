@@ -110,7 +110,7 @@ func createModule(dir, source string, d draftNames) (string, error) {
 	}
 	path := "example.com/" + d.id
 	from := relativePath(dir, clone.root)
-	files, err := moduleFiles(path, clone, from)
+	files, err := goModFiles(path, clone, from)
 	if err != nil {
 		return "", fmt.Errorf("read the requirements of %s: %w", clone.root, err)
 	}
@@ -162,9 +162,9 @@ func realPath(path string) string {
 	return path
 }
 
-// moduleFiles returns go.mod and go.sum of a new module. They repeat those of the clone, so that
-// the go command has nothing to resolve or download. from is the folder of the clone.
-func moduleFiles(path string, clone module, from string) ([]newFile, error) {
+// goModFiles returns go.mod and go.sum of a new module. They repeat those of the clone, so that
+// the go command has nothing to resolve or download. cloneDir is the folder of the clone.
+func goModFiles(path string, clone module, cloneDir string) ([]newFile, error) {
 	sums, err := os.ReadFile(filepath.Join(clone.root, "go.sum"))
 	if err != nil {
 		return nil, err
@@ -174,7 +174,7 @@ func moduleFiles(path string, clone module, from string) ([]newFile, error) {
 	if clone.file.Go != nil {
 		fmt.Fprintf(&b, "go %s\n\n", clone.file.Go.Version)
 	}
-	fmt.Fprintf(&b, "require %[1]s v0.0.0\n\nreplace %[1]s => %s\n\nrequire (\n", ownModulePath, modfile.AutoQuote(from))
+	fmt.Fprintf(&b, "require %[1]s v0.0.0\n\nreplace %[1]s => %s\n\nrequire (\n", ownModulePath, modfile.AutoQuote(cloneDir))
 	var lines []string
 	for _, r := range clone.file.Require {
 		lines = append(lines, fmt.Sprintf("\t%s %s // indirect\n", r.Mod.Path, r.Mod.Version))

@@ -96,12 +96,12 @@ func (p *program) runMutants(ctx context.Context, s *engine.Scenario, threads in
 	if err != nil {
 		return 0, err
 	}
-	for _, start := range guards {
+	for _, guard := range guards {
 		by := "fails"
-		if start.By == "" {
+		if guard.By == "" {
 			by = string(mutants.ByNothing)
 		}
-		row(mutantJSON{s.ID, start.Name, by, start.By, []string{}, ""}, start.String(), start.By != "")
+		row(mutantJSON{s.ID, guard.Name, by, guard.By, []string{}, ""}, guard.String(), guard.By != "")
 	}
 	p.printText(mutants.Count(notices) + "\n\n")
 	return unexplained, nil

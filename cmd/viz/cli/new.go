@@ -31,7 +31,7 @@ Without --module, the report is added to the clone or the module that you are in
 
 docs/adding-a-scenario.md has the next steps.`
 
-func (p *program) newCommand() *cobra.Command {
+func (p *program) newReportCommand() *cobra.Command {
 	var dir, source string
 	cmd := &cobra.Command{
 		Use:     "new NAME",
@@ -166,7 +166,7 @@ func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error)
 		return nil, fmt.Errorf("cannot list %s in %s: %w", d.folder, scenarioListFile, err)
 	}
 	var files []newFile
-	words := d.replacer(modulePath)
+	words := d.skeletonReplacer(modulePath)
 	err = fs.WalkDir(skeleton.Template, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
@@ -182,9 +182,9 @@ func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error)
 	return append(files, newFile{scenarioListFile, list}), err
 }
 
-// replacer turns the names of the skeleton into those of a report. The key of an issue names the
+// skeletonReplacer turns the names of the skeleton into those of a report. The key of an issue names the
 // system. Only that of Ozone is known, with its tracker.
-func (d draftNames) replacer(modulePath string) *strings.Replacer {
+func (d draftNames) skeletonReplacer(modulePath string) *strings.Replacer {
 	s := skeleton.Scenario()
 	system := d.issue
 	if issuePattern.MatchString(d.issue) {

@@ -69,8 +69,8 @@ func (p *program) openCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			t.suffix = strings.TrimPrefix(chosen.ID, t.scenario.ID)
-			printReadingNotes(cmd, chosen, t.modules)
+			t.linkSuffix = strings.TrimPrefix(chosen.ID, t.scenario.ID)
+			printImportNotes(cmd, chosen, t.specPaths)
 			o.traces, o.open = &t, !noBrowser
 			return p.runOpen(cmd, o)
 		}),
@@ -82,15 +82,15 @@ func (p *program) openCommand() *cobra.Command {
 	return cmd
 }
 
-// printReadingNotes prints to standard error what was guessed, skipped or read in addition.
-func printReadingNotes(cmd *cobra.Command, s *engine.Scenario, modules []string) {
+// printImportNotes prints to standard error what was guessed, skipped or read in addition.
+func printImportNotes(cmd *cobra.Command, s *engine.Scenario, specPaths []string) {
 	if s.Mechanic != "" {
 		cmd.PrintErrln("viz: " + oneLine(s.Mechanic))
 	}
 	for _, w := range s.Warnings {
 		cmd.PrintErrln("viz: warning: " + oneLine(w))
 	}
-	for _, path := range modules {
+	for _, path := range specPaths {
 		cmd.PrintErrln("viz: The text of the actions comes from " + oneLine(path) + ", which is opened too.")
 	}
 }
@@ -107,7 +107,7 @@ func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
 	if status == portAcceptsUploads && !o.traces.scenario.Fleeting {
 		switch link, err := uploadFiles(ctx, o.addr, o.traces.files); {
 		case err == nil:
-			link += o.traces.suffix
+			link += o.traces.linkSuffix
 			p.print(map[string]string{"link": link}, link+"\n")
 			if o.open {
 				openBrowser(ctx, link, log)
@@ -166,7 +166,7 @@ var errUploadTooLarge = errors.New("the files are too large for the server")
 func uploadFiles(ctx context.Context, addr string, files []recorded.File) (string, error) {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
-	writeFileForm(form, files)
+	writeUploadForm(form, files)
 	var reply struct {
 		Link  string `json:"link"`
 		Error string `json:"error"`
@@ -185,8 +185,8 @@ func uploadFiles(ctx context.Context, addr string, files []recorded.File) (strin
 	return "", fmt.Errorf("the server at %s took no file: %w", addr, osCause(err))
 }
 
-// writeFileForm completes a form in memory that uploads files.
-func writeFileForm(form *multipart.Writer, files []recorded.File) {
+// writeUploadForm completes a form in memory that uploads files.
+func writeUploadForm(form *multipart.Writer, files []recorded.File) {
 	for _, f := range files {
 		if part, err := form.CreateFormFile("file", f.Name); err == nil {
 			_, _ = part.Write(f.Content) // writing to a Buffer cannot fail

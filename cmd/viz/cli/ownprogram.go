@@ -32,8 +32,8 @@ func programName() string {
 	return filepath.Base(os.Args[0])
 }
 
-// commandOnReports matches the calls that need the reports of this program, which viz may lack.
-var commandOnReports = regexp.MustCompile(`\bviz (list|step|check|claims|export|mutants|new)\b`)
+// reportCommandPattern matches the calls that need the reports of this program, which viz may lack.
+var reportCommandPattern = regexp.MustCompile(`\bviz (list|step|check|claims|export|mutants|new)\b`)
 
 // withProgramName returns text with the name of this program in place of "viz" in the commands that
 // it suggests.
@@ -41,15 +41,15 @@ func (p *program) withProgramName(text string) string {
 	if p.name == "" {
 		return text
 	}
-	return commandOnReports.ReplaceAllStringFunc(text, func(call string) string { return p.name + strings.TrimPrefix(call, "viz") })
+	return reportCommandPattern.ReplaceAllStringFunc(text, func(call string) string { return p.name + strings.TrimPrefix(call, "viz") })
 }
 
 // genericExampleArgs have the arguments that suit every report, by command.
 var genericExampleArgs = map[string]string{"step": " -p report", "check": " --all", "claims": "", "mutants": "", "export": " -p report --format markdown"}
 
-// adaptHelp fits the help to the program. One without reports of Ozone does not list the commands
+// adaptHelpToProgram fits the help to the program. One without reports of Ozone does not list the commands
 // for Ozone's source and logs, and its examples name its own first report.
-func (p *program) adaptHelp(root *cobra.Command) {
+func (p *program) adaptHelpToProgram(root *cobra.Command) {
 	if p.name != "" {
 		root.Long += fmt.Sprintf("\nTo run this program, write %q in place of \"viz\".", p.name)
 	}

@@ -10,9 +10,9 @@ import (
 	"interleave/engine/explore"
 )
 
-// longSearch is how long a search must run before a broken rule gets a line of its own. The result
+// announceBrokenAfter is how long a search must run before a broken rule gets a line of its own. The result
 // of a shorter one comes soon enough.
-const longSearch = 3 * time.Second
+const announceBrokenAfter = 3 * time.Second
 
 // Escape sequences of a terminal. A line that wrapped could not be erased.
 const (
@@ -24,14 +24,14 @@ const (
 // progressPrinter shows how far a search is: on a terminal in a line that it rewrites. Files and
 // pipes get only the names of broken rules.
 type progressPrinter struct {
-	out      io.Writer
-	terminal bool
-	setup    string
-	named    map[string]bool // the broken rules that have their line
+	out       io.Writer
+	terminal  bool
+	setup     string
+	announced map[string]bool // the broken rules that have their line
 }
 
 func newProgressPrinter(out io.Writer, setup string) *progressPrinter {
-	p := &progressPrinter{out: io.Discard, setup: setup, named: map[string]bool{}}
+	p := &progressPrinter{out: io.Discard, setup: setup, announced: map[string]bool{}}
 	if file, ok := out.(*os.File); ok {
 		info, err := file.Stat()
 		p.out, p.terminal = out, err == nil && info.Mode()&os.ModeCharDevice != 0
@@ -39,34 +39,34 @@ func newProgressPrinter(out io.Writer, setup string) *progressPrinter {
 	return p
 }
 
-func (p *progressPrinter) print(now explore.Progress) {
+func (p *progressPrinter) print(progress explore.Progress) {
 	p.erase()
 	work := "search"
-	if now.Runs > 0 {
+	if progress.Runs > 0 {
 		work = "simulation"
 	}
-	var unnamed []string
-	for rule := range strings.SplitSeq(now.Broken, ", ") {
+	var unannounced []string
+	for rule := range strings.SplitSeq(progress.Broken, ", ") {
 		switch {
-		case rule == "" || p.named[rule]:
-		case now.Elapsed < longSearch:
-			unnamed = append(unnamed, "✕ "+rule+" · ")
+		case rule == "" || p.announced[rule]:
+		case progress.Elapsed < announceBrokenAfter:
+			unannounced = append(unannounced, "✕ "+rule+" · ")
 		default:
-			p.named[rule] = true
+			p.announced[rule] = true
 			fmt.Fprintf(p.out, "%s: ✕ %s is broken. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, rule, work)
 		}
 	}
 	if p.terminal {
-		fmt.Fprint(p.out, wrapOff, p.setup, ": ", strings.Join(unnamed, ""), formatProgress(now), wrapOn)
+		fmt.Fprint(p.out, wrapOff, p.setup, ": ", strings.Join(unannounced, ""), formatProgress(progress), wrapOn)
 	}
 }
 
-func formatProgress(now explore.Progress) string {
-	if now.Runs > 0 {
-		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.Number(now.Runs), explore.RandomRuns(now.Runs+now.RunsLeft), now.Outlook(), explore.Number(int(now.Rate())))
+func formatProgress(progress explore.Progress) string {
+	if progress.Runs > 0 {
+		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.Number(progress.Runs), explore.RandomRuns(progress.Runs+progress.RunsLeft), progress.Outlook(), explore.Number(int(progress.Rate())))
 	}
-	return fmt.Sprintf("depth %d · %s · %d MiB%s · %s · %s states/s", now.Depth, explore.States(now.States), now.Bytes>>20, describeWidestBriefly(now.Widest),
-		now.Outlook(), explore.Number(int(now.Rate())))
+	return fmt.Sprintf("depth %d · %s · %d MiB%s · %s · %s states/s", progress.Depth, explore.States(progress.States), progress.Bytes>>20, mostVariedFieldSuffix(progress.Widest),
+		progress.Outlook(), explore.Number(int(progress.Rate())))
 }
 
 // erase removes the line that print rewrites.

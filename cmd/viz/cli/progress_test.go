@@ -10,7 +10,7 @@ import (
 
 func TestProgressNamesBrokenRules(t *testing.T) {
 	var out strings.Builder
-	p := &progressPrinter{out: &out, terminal: true, setup: "shipped", named: map[string]bool{}}
+	p := &progressPrinter{out: &out, terminal: true, setup: "shipped", announced: map[string]bool{}}
 	p.print(explore.Progress{Depth: 6, States: 2000, Left: -1, Bytes: 3 << 20, Elapsed: time.Second, Broken: "agreement"})
 	if want := "shipped: ✕ agreement · depth 6 · 2,000 states · 3 MiB · "; !strings.Contains(out.String(), want) {
 		t.Errorf("the terminal shows %q, want %q", &out, want)
@@ -18,7 +18,7 @@ func TestProgressNamesBrokenRules(t *testing.T) {
 	out.Reset()
 	p.terminal = false
 	for _, broken := range []string{"agreement", "agreement", "no-crash, agreement"} {
-		p.print(explore.Progress{Elapsed: longSearch, Broken: broken})
+		p.print(explore.Progress{Elapsed: announceBrokenAfter, Broken: broken})
 	}
 	const rest = " is broken. The search goes on, and Ctrl-C prints what it has found.\n"
 	if want := "shipped: ✕ agreement" + rest + "shipped: ✕ no-crash" + rest; out.String() != want {

@@ -131,7 +131,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	}
 	defer closeStore(db, log) // when nothing runs any more
 	config := p.siteConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
-	config.TakesFiles, config.LocalFiles = o.filePolicy(listener.Addr(), p.base)
+	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.base)
 	first := web.New(config)
 	path := p.base.Path() + "/"
 	if o.traces != nil && o.traces.scenario.Fleeting {
@@ -142,7 +142,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		}
 	}
 	if o.traces != nil {
-		path += o.traces.suffix
+		path += o.traces.linkSuffix
 	}
 	address := "http://" + listener.Addr().String() + path
 	ready(address)
@@ -162,7 +162,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		wg.Go(func() { dev.watch(ctx) })
 		site = dev
 	}
-	return serveUntil(ctx, listener, site, log)
+	return serveUntilCancelled(ctx, listener, site, log)
 }
 
 // siteConfig returns c with the settings that all servers of this program share.
@@ -173,9 +173,9 @@ func (p *program) siteConfig(c web.Config) web.Config {
 	return c
 }
 
-// filePolicy reports whether visitors may open files, and whether they need a loopback Host for
+// uploadPolicy reports whether visitors may open files, and whether they need a loopback Host for
 // them. Files fill the disk and may be private, so a server for others takes them only with --files on.
-func (o serveOptions) filePolicy(listening net.Addr, b baseURL) (takesFiles, localFiles bool) {
+func (o serveOptions) uploadPolicy(listening net.Addr, b baseURL) (takesFiles, localFiles bool) {
 	at, ok := listening.(*net.TCPAddr)
 	private := o.uploads == "" && ok && at.IP.IsLoopback() && b.url == nil && len(o.proxies) == 0
 	return private || o.uploads == "on" || o.traces != nil, private

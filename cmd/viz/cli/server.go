@@ -103,8 +103,8 @@ func newServer(site siteHandler, log *slog.Logger) *http.Server {
 	return server
 }
 
-// serveUntil serves a site until ctx ends. Running requests may then end in time.
-func serveUntil(ctx context.Context, listener net.Listener, site siteHandler, log *slog.Logger) error {
+// serveUntilCancelled serves a site until ctx ends. Running requests may then end in time.
+func serveUntilCancelled(ctx context.Context, listener net.Listener, site siteHandler, log *slog.Logger) error {
 	server := newServer(site, log)
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(listener) }()

@@ -21,7 +21,7 @@ type shortLinkJSON struct {
 func (p *program) linkCommand() *cobra.Command {
 	var l store.Link
 	var expires time.Duration
-	var stored storageOptions
+	var storage storageOptions
 	cmd := &cobra.Command{
 		Use:               "link LINK",
 		Short:             "Make a short link while the server is not running",
@@ -29,7 +29,7 @@ func (p *program) linkCommand() *cobra.Command {
 		Args:              oneArgument("link needs one link, in quotes: the pages have it in their Share menu"),
 		ValidArgsFunction: p.completeReport,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			start, err := p.parseStart(args[0], "")
+			start, err := p.parseReportOrLink(args[0], "")
 			if err != nil {
 				return err
 			}
@@ -41,7 +41,7 @@ func (p *program) linkCommand() *cobra.Command {
 			if expires != 0 {
 				l.Expires = time.Now().Add(expires)
 			}
-			s, err := stored.open(newLogger(cmd, slog.LevelInfo))
+			s, err := storage.open(newLogger(cmd, slog.LevelInfo))
 			if errors.Is(err, store.ErrInUse) {
 				return fmt.Errorf("%w: if that is the server, make the short link in its Share menu", err)
 			}
@@ -62,6 +62,6 @@ func (p *program) linkCommand() *cobra.Command {
 	flags.StringVar(&l.Title, "title", "", fmt.Sprintf("title, at most %d characters", store.MaxTitle))
 	flags.StringVar(&l.Note, "note", "", fmt.Sprintf("note for the reader, at most %d characters", store.MaxNote))
 	flags.DurationVar(&expires, "expires", 0, "how long the short link works, such as 720h. 0 means for ever")
-	addStorageFlags(cmd, &stored)
+	addStorageFlags(cmd, &storage)
 	return cmd
 }

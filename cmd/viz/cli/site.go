@@ -61,12 +61,12 @@ func (p *program) siteCommand() *cobra.Command {
 			if traces, err = mergePublishedTraces(cmd.Context(), args[0], traces, remove); err != nil {
 				return err
 			}
-			src, err := findSource(cmd.Context(), source, cmd.ErrOrStderr())
+			src, err := findSourceModule(cmd.Context(), source, cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}
 			if isFresh {
-				return p.publishSite(cmd, src, args[0], traces)
+				return p.buildAndWriteSite(cmd, src, args[0], traces)
 			}
 			// Pages and engine must come from the same source, and this program may be older.
 			flags := []string{"site", "--fresh", "--source", src.root, "--base", p.base.String(), fmt.Sprint("--json=", p.json)}
@@ -97,9 +97,9 @@ func checkSiteBase(base baseURL) error {
 	return nil
 }
 
-// publishSite builds the engine, and writes the site into dir.
-func (p *program) publishSite(cmd *cobra.Command, src sourceModule, dir string, traces []siteTrace) error {
-	wasm, loader, err := src.buildEngine(cmd.Context())
+// buildAndWriteSite builds the engine, and writes the site into dir.
+func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir string, traces []siteTrace) error {
+	wasm, loader, err := src.buildWasmEngine(cmd.Context())
 	if err != nil {
 		return err
 	}
@@ -128,7 +128,7 @@ type sitePart struct {
 	Bytes int    `json:"bytes"`
 }
 
-func (files siteFiles) addPart(name string, content []byte) sitePart {
+func (files siteFiles) addHashedFile(name string, content []byte) sitePart {
 	files[name] = content
 	return sitePart{name, sha256Hex(content), len(content)}
 }
@@ -150,11 +150,11 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	files := siteFiles{}
 	for part := range slices.Chunk(wasm, enginePartSize) {
 		// Not .gz: some hosts would declare that as an encoding, and others would not.
-		w.Engine = append(w.Engine, files.addPart("static/engine."+sha256Hex(part)[:12]+".bin", part))
+		w.Engine = append(w.Engine, files.addHashedFile("static/engine."+sha256Hex(part)[:12]+".bin", part))
 	}
 	var opened []*engine.Scenario
 	for _, t := range traces {
-		w.Traces[t.scenario.ID], opened = files.addPart(tracePath(t.scenario.ID), t.form), append(opened, t.scenario)
+		w.Traces[t.scenario.ID], opened = files.addHashedFile(publishedTracePath(t.scenario.ID), t.form), append(opened, t.scenario)
 	}
 	w.Build = sha256Hex(fmt.Append(nil, w))[:12]
 	c := browser.Config(p.scenarios, p.base.url, w.Build, log)

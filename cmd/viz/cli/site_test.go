@@ -36,7 +36,7 @@ func TestSiteErrors(t *testing.T) {
 }
 
 func TestSiteFindsProgram(t *testing.T) {
-	s, err := findSource(t.Context(), "", io.Discard)
+	s, err := findSourceModule(t.Context(), "", io.Discard)
 	if err != nil || s.program != "interleave/cmd/viz" {
 		t.Errorf("found %+v, %v", s, err)
 	}

@@ -28,11 +28,11 @@ type sourceModule struct {
 // vizProgram is the program of a clone.
 const vizProgram = ownModulePath + "/cmd/viz"
 
-// listPrograms is a template for go list that prints the programs which import this package.
-const listPrograms = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . "interleave/cmd/viz/cli"}}{{$.ImportPath}}{{end}}{{end}}{{end}}`
+// listProgramsTemplate is a template for go list that prints the programs which import this package.
+const listProgramsTemplate = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . "interleave/cmd/viz/cli"}}{{$.ImportPath}}{{end}}{{end}}{{end}}`
 
-// findSource returns the module that dir is in. An empty dir is the current folder.
-func findSource(ctx context.Context, dir string, progress io.Writer) (sourceModule, error) {
+// findSourceModule returns the module that dir is in. An empty dir is the current folder.
+func findSourceModule(ctx context.Context, dir string, progress io.Writer) (sourceModule, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return sourceModule{}, errors.New("site needs Go to build the engine: install it as https://go.dev/doc/install says")
 	}
@@ -41,15 +41,15 @@ func findSource(ctx context.Context, dir string, progress io.Writer) (sourceModu
 		return sourceModule{}, missing
 	}
 	s := sourceModule{root: dir, progress: progress}
-	places, err := s.runGo(ctx, "env", "GOMOD", "GOROOT")
+	env, err := s.runGo(ctx, "env", "GOMOD", "GOROOT")
 	if err != nil {
 		return s, err
 	}
-	if len(places) != 2 || filepath.Base(places[0]) != "go.mod" {
+	if len(env) != 2 || filepath.Base(env[0]) != "go.mod" {
 		return s, missing
 	}
-	s.root, s.goroot = filepath.Dir(places[0]), places[1]
-	programs, err := s.runGo(ctx, "list", "-e", "-f", listPrograms, "./...")
+	s.root, s.goroot = filepath.Dir(env[0]), env[1]
+	programs, err := s.runGo(ctx, "list", "-e", "-f", listProgramsTemplate, "./...")
 	switch info, _ := debug.ReadBuildInfo(); {
 	case err != nil:
 		return s, err
@@ -69,12 +69,12 @@ func findSource(ctx context.Context, dir string, progress io.Writer) (sourceModu
 
 // runGo runs the go command and returns the lines that it prints.
 func (s sourceModule) runGo(ctx context.Context, args ...string) ([]string, error) {
-	var complaint bytes.Buffer
+	var stderr bytes.Buffer
 	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir, cmd.Stderr = s.root, &complaint
+	cmd.Dir, cmd.Stderr = s.root, &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return nil, fmt.Errorf("go %s failed: %s", args[0], cmp.Or(complaint.String(), err.Error()))
+		return nil, fmt.Errorf("go %s failed: %s", args[0], cmp.Or(stderr.String(), err.Error()))
 	}
 	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' || r == '\r' }), nil
 }
@@ -130,11 +130,11 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 	})
 }
 
-// noInlinedPages makes the engine smaller. Searches need inlining, but the templates do not.
-const noInlinedPages = "-gcflags=" + ownModulePath + "/web/...=-l"
+// noInlineWebFlag makes the engine smaller. Searches need inlining, but the templates do not.
+const noInlineWebFlag = "-gcflags=" + ownModulePath + "/web/...=-l"
 
-// buildEngine returns the program as compressed WebAssembly, and the script of Go that runs it.
-func (s sourceModule) buildEngine(ctx context.Context) (wasm, loader []byte, err error) {
+// buildWasmEngine returns the program as compressed WebAssembly, and the script of Go that runs it.
+func (s sourceModule) buildWasmEngine(ctx context.Context) (wasm, loader []byte, err error) {
 	if loader, err = os.ReadFile(filepath.Join(s.goroot, "lib", "wasm", "wasm_exec.js")); err != nil {
 		return nil, nil, fmt.Errorf("this installation of Go lacks its WebAssembly loader: %w", err)
 	}
@@ -144,12 +144,12 @@ func (s sourceModule) buildEngine(ctx context.Context) (wasm, loader []byte, err
 		return nil, nil, err
 	}
 	defer os.RemoveAll(dir)
-	overlay, err := s.writeOverlay(ctx, dir)
+	overlay, err := s.writeBuildOverlay(ctx, dir)
 	if err != nil {
 		return nil, nil, err
 	}
 	var packed bytes.Buffer
-	err = s.build(ctx, "js", "wasm", []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, noInlinedPages}, func(file string) error {
+	err = s.build(ctx, "js", "wasm", []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, noInlineWebFlag}, func(file string) error {
 		content, err := os.ReadFile(file)
 		w, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression) // the level is valid
 		_, _ = w.Write(content)                                    // writing to a Buffer cannot fail

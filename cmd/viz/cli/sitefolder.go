@@ -19,36 +19,36 @@ type siteFiles map[string][]byte
 // manifestName is the file that lists what viz site has written, in the format of sha256sum.
 const manifestName = ".viz-site"
 
-// unfinishedName is the name that each file has while it is written.
-const unfinishedName = manifestName + ".new"
+// tempFileName is the name that each file has while it is written.
+const tempFileName = manifestName + ".new"
 
 // workerName is the service worker, from which browsers learn of all other files.
 const workerName = "worker.js"
 
-// pendingLine precedes the files in the manifest that a run is about to write.
-var pendingLine = writtenFile{"#", "not yet written:"}
+// pendingMarker precedes the files in the manifest that a run is about to write.
+var pendingMarker = manifestEntry{"#", "not yet written:"}
 
-// writtenFile is a line of the manifest. After a run that has failed, a name may have several.
-type writtenFile struct{ hash, name string }
+// manifestEntry is a line of the manifest. After a run that has failed, a name may have several.
+type manifestEntry struct{ hash, name string }
 
-func readManifest(dir string) ([]writtenFile, error) {
+func readManifest(dir string) ([]manifestEntry, error) {
 	text, err := fs.ReadFile(os.DirFS(dir), manifestName)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, osCause(err))
 	}
-	var all []writtenFile
+	var all []manifestEntry
 	isPending := false
 	for line := range strings.Lines(string(text)) {
 		hash, name, _ := strings.Cut(strings.TrimSpace(line), "  ")
-		isPending = isPending || writtenFile{hash, name} == pendingLine
+		isPending = isPending || manifestEntry{hash, name} == pendingMarker
 		if _, err := fs.Lstat(os.DirFS(dir), name); !isPending || err == nil {
-			all = append(all, writtenFile{hash, name})
+			all = append(all, manifestEntry{hash, name})
 		}
 	}
 	return all, nil
 }
 
-func writeManifest(root *os.Root, files []writtenFile) error {
+func writeManifest(root *os.Root, files []manifestEntry) error {
 	var text []byte
 	for _, f := range files {
 		text = fmt.Appendf(text, "%s  %s\n", f.hash, f.name)
@@ -58,34 +58,34 @@ func writeManifest(root *os.Root, files []writtenFile) error {
 
 // writeAtomically replaces a file in one step, so that a full disk or a kill leaves the old one.
 func writeAtomically(root *os.Root, name string, content []byte) error {
-	if err := root.WriteFile(unfinishedName, content, 0o644); err != nil {
-		_ = root.Remove(unfinishedName) // to free the space; the next run replaces it anyway
+	if err := root.WriteFile(tempFileName, content, 0o644); err != nil {
+		_ = root.Remove(tempFileName) // to free the space; the next run replaces it anyway
 		return err
 	}
 	if err := root.MkdirAll(path.Dir(name), 0o755); err != nil {
 		return err
 	}
-	return root.Rename(unfinishedName, name)
+	return root.Rename(tempFileName, name)
 }
 
 // checkSiteFolder returns an error if writing files would replace one that viz site did not write,
 // or that somebody has changed since. Otherwise it returns the unchanged files of the last run.
-func checkSiteFolder(dir string, files siteFiles) (own []writtenFile, err error) {
+func checkSiteFolder(dir string, files siteFiles) (own []manifestEntry, err error) {
 	written, err := readManifest(dir)
 	if err != nil {
 		return nil, err
 	}
-	folder, isOwn := os.DirFS(dir), map[writtenFile]bool{} // names in lower case: some file systems ignore it
+	folder, isOwn := os.DirFS(dir), map[manifestEntry]bool{} // names in lower case: some file systems ignore it
 	for _, f := range written {
 		if content, err := fs.ReadFile(folder, f.name); err == nil && sha256Hex(content) == f.hash {
-			own, isOwn[writtenFile{f.hash, strings.ToLower(f.name)}] = append(own, f), true
+			own, isOwn[manifestEntry{f.hash, strings.ToLower(f.name)}] = append(own, f), true
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if _, err := fs.Lstat(folder, name); errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
-		if content, err := fs.ReadFile(folder, name); err != nil || !isOwn[writtenFile{sha256Hex(content), strings.ToLower(name)}] {
+		if content, err := fs.ReadFile(folder, name); err != nil || !isOwn[manifestEntry{sha256Hex(content), strings.ToLower(name)}] {
 			return nil, fmt.Errorf("%s is not as viz site wrote it, and stays: move it away, or choose another folder", filepath.Join(dir, name))
 		}
 	}
@@ -107,7 +107,7 @@ func writeSiteFolder(dir string, files siteFiles) (removed []string, err error) 
 
 // replaceFiles lists old and new files in the manifest first, and leaves unchanged ones alone. So a
 // run that fails loses no trace, and the next one knows all files.
-func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []string, err error) {
+func replaceFiles(dir string, old []manifestEntry, files siteFiles) (removed []string, err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, err
 	}
@@ -116,19 +116,19 @@ func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []str
 		return nil, err
 	}
 	defer root.Close()
-	var all []writtenFile
+	var all []manifestEntry
 	for name, content := range files {
-		all = append(all, writtenFile{sha256Hex(content), name})
+		all = append(all, manifestEntry{sha256Hex(content), name})
 	}
 	// Where a file system takes s/HDDS-1 and s/hdds-1 for one folder, it must get the second name.
-	slices.SortFunc(all, func(a, b writtenFile) int { return cmp.Compare(b.name, a.name) })
-	if i := slices.IndexFunc(all, func(f writtenFile) bool { return f.name == workerName }); i >= 0 {
+	slices.SortFunc(all, func(a, b manifestEntry) int { return cmp.Compare(b.name, a.name) })
+	if i := slices.IndexFunc(all, func(f manifestEntry) bool { return f.name == workerName }); i >= 0 {
 		all = slices.Concat(all[:i], all[i+1:], all[i:i+1]) // last, since it names the others
 	}
-	if err := writeManifest(root, slices.Concat(old, []writtenFile{pendingLine}, all)); err != nil {
+	if err := writeManifest(root, slices.Concat(old, []manifestEntry{pendingMarker}, all)); err != nil {
 		return nil, err
 	}
-	isUnchanged := map[writtenFile]bool{}
+	isUnchanged := map[manifestEntry]bool{}
 	for _, f := range old {
 		isUnchanged[f] = true
 	}
@@ -142,7 +142,7 @@ func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []str
 	}
 	for _, f := range old {
 		if _, stays := files[f.name]; !stays && !slices.Contains(removed, f.name) {
-			if err := removeWithFolders(root, f.name); err != nil {
+			if err := removeWithEmptyParents(root, f.name); err != nil {
 				return nil, err
 			}
 			removed = append(removed, f.name)
@@ -151,8 +151,8 @@ func replaceFiles(dir string, old []writtenFile, files siteFiles) (removed []str
 	return removed, writeManifest(root, all)
 }
 
-// removeWithFolders removes a file, and the folders that are then empty.
-func removeWithFolders(root *os.Root, name string) error {
+// removeWithEmptyParents removes a file, and the folders that are then empty.
+func removeWithEmptyParents(root *os.Root, name string) error {
 	if err := root.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

@@ -23,7 +23,7 @@ func TestSiteAfterFullDisk(t *testing.T) {
 	if err := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: limit, Max: before.Max}); err != nil {
 		t.Fatal(err)
 	}
-	_, err := writeSiteFolder(dir, siteFiles{"z": []byte("2"), "v": large, workerName: []byte("2"), tracePath("file-0123456789abcdef0123"): nil})
+	_, err := writeSiteFolder(dir, siteFiles{"z": []byte("2"), "v": large, workerName: []byte("2"), publishedTracePath("file-0123456789abcdef0123"): nil})
 	if restored := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &before); restored != nil || !errors.Is(err, syscall.EFBIG) {
 		t.Fatal(err, restored)
 	}
@@ -32,7 +32,7 @@ func TestSiteAfterFullDisk(t *testing.T) {
 	if kept, err := mergePublishedTraces(t.Context(), dir, nil, nil); err != nil || len(kept) > 0 {
 		t.Errorf("a trace that was never written is kept as %v: %v", kept, err)
 	}
-	putFiles(t, dir, map[string]string{unfinishedName: "left by a kill"})
+	putFiles(t, dir, map[string]string{tempFileName: "left by a kill"})
 	if _, err := writeSiteFolder(dir, siteFiles{"v": []byte("3"), workerName: []byte("3")}); err != nil {
 		t.Fatal(err)
 	}

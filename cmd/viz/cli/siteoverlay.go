@@ -18,9 +18,9 @@ const (
 	browserPackage = vizProgram + "/browser"
 )
 
-// writeOverlay writes into dir an overlay for go build, in which the program imports package
+// writeBuildOverlay writes into dir an overlay for go build, in which the program imports package
 // browser in the place of cli. The linker alone would keep all that the commands initialize.
-func (s sourceModule) writeOverlay(ctx context.Context, dir string) (file string, err error) {
+func (s sourceModule) writeBuildOverlay(ctx context.Context, dir string) (file string, err error) {
 	names, err := s.runGo(ctx, "list", "-f", `{{range .GoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}`, s.program)
 	if err != nil {
 		return "", err

@@ -33,7 +33,7 @@ type siteTrace struct {
 	isKept   bool   // an earlier run has published it
 }
 
-func tracePath(id string) string { return "static/" + id + ".bin" }
+func publishedTracePath(id string) string { return "static/" + id + ".bin" }
 
 func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 	var all []siteTrace
@@ -56,7 +56,7 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 		var body bytes.Buffer
 		form := multipart.NewWriter(&body)
 		_ = form.SetBoundary(traceBoundary) // it is valid
-		writeFileForm(form, t.files)
+		writeUploadForm(form, t.files)
 		all = append(all, siteTrace{name: arg, scenario: t.scenario, form: body.Bytes()})
 	}
 	return all, nil
@@ -71,7 +71,7 @@ func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, r
 	}
 	var published []string // hashes
 	for _, f := range written {
-		if m := traceHash.FindStringSubmatch(f.name); m != nil && f.name == tracePath(recorded.Prefix+m[1]) && !slices.Contains(published, m[1]) {
+		if m := traceHash.FindStringSubmatch(f.name); m != nil && f.name == publishedTracePath(recorded.Prefix+m[1]) && !slices.Contains(published, m[1]) {
 			published = append(published, m[1])
 		}
 	}
@@ -94,7 +94,7 @@ func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, r
 			continue
 		}
 		id := recorded.Prefix + hash
-		file := filepath.Join(dir, tracePath(id))
+		file := filepath.Join(dir, publishedTracePath(id))
 		t, err := readPublishedTrace(ctx, file, hash)
 		if err != nil {
 			return nil, fmt.Errorf("the published trace %s cannot be kept (%w): restore it, or end its links with --remove %s", file, osCause(err), id)
@@ -140,8 +140,8 @@ type siteReport struct {
 	traces []siteTrace
 }
 
-// stepEntry matches the file of a step page.
-var stepEntry = regexp.MustCompile(`^(s/[^/A-Z]+)/index\.html$`)
+// stepPagePattern matches the file of a step page.
+var stepPagePattern = regexp.MustCompile(`^(s/[^/A-Z]+)/index\.html$`)
 
 // newSiteReport describes a site, given the files that this run has removed from it.
 func newSiteReport(home string, traces []siteTrace, removed []string) siteReport {
@@ -154,7 +154,7 @@ func newSiteReport(home string, traces []siteTrace, removed []string) siteReport
 		}
 	}
 	for _, name := range removed {
-		if m := stepEntry.FindStringSubmatch(name); m != nil {
+		if m := stepPagePattern.FindStringSubmatch(name); m != nil {
 			r.Ended = append(r.Ended, home+m[1])
 		}
 	}

@@ -60,7 +60,7 @@ func TestSiteKeepsTraces(t *testing.T) {
 	if _, err := publishTraces(t, dir, []string{several}, id); err == nil {
 		t.Error("a trace can be published and removed at once")
 	}
-	if err := os.Truncate(filepath.Join(dir, tracePath(id)), 500); err != nil {
+	if err := os.Truncate(filepath.Join(dir, publishedTracePath(id)), 500); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := publishTraces(t, dir, nil); err == nil || !strings.Contains(err.Error(), "--remove "+id) || !hasPage(first) {

@@ -45,7 +45,7 @@ func (p *program) stepCommand() *cobra.Command {
 		Long:    stepLong,
 		Example: stepExample,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			at, err := p.parseRun(cmd, o, args)
+			at, err := p.parseRunArgs(cmd, o, args)
 			if err != nil {
 				return err
 			}
@@ -70,7 +70,7 @@ func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
 	cmd.Flags().StringVarP(&o.file, "file", "f", "", "read a saved run or a list of events from a file. - means standard input")
 	cmd.ValidArgsFunction = p.completeEvents(o)
 	mustRegisterCompletion(cmd, "file", completeFiles)
-	p.completeFlag(cmd, "preset", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
+	p.registerFlagCompletion(cmd, "preset", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
 		for _, preset := range s.Presets {
 			all = append(all, cobra.CompletionWithDesc(preset.Name, preset.Title))
 		}
@@ -112,14 +112,14 @@ func (start startState) printWarnings(cmd *cobra.Command) {
 	}
 }
 
-// parseRun returns the address that flags and arguments choose.
-func (p *program) parseRun(cmd *cobra.Command, o stepOptions, args []string) (at address.Address, err error) {
+// parseRunArgs returns the address that flags and arguments choose.
+func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string) (at address.Address, err error) {
 	if len(args) == 0 && o.file == "" {
 		return at, fmt.Errorf("%s needs a report or a link: viz list prints the reports", cmd.Name())
 	}
 	var start startState
 	if len(args) > 0 {
-		if start, args, err = p.parseSource(cmd.Context(), args, o.preset, o.fileOptions); err != nil {
+		if start, args, err = p.parseStartArgs(cmd.Context(), args, o.preset, o.fileOptions); err != nil {
 			return at, err
 		}
 	}
@@ -170,16 +170,16 @@ func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *
 	return found, nil
 }
 
-// parseStart returns the state that a run begins with: that of a link, of a preset, or the start
+// parseReportOrLink returns the state that a run begins with: that of a link, of a preset, or the start
 // of a report.
-func (p *program) parseStart(from, preset string) (startState, error) {
-	if strings.ContainsAny(from, "/? %") {
+func (p *program) parseReportOrLink(arg, preset string) (startState, error) {
+	if strings.ContainsAny(arg, "/? %") {
 		if preset != "" {
 			return startState{}, errors.New("-p does not go with a link, which has its own events: leave one of them out")
 		}
-		return p.parseLink(from)
+		return p.parseLink(arg)
 	}
-	s, err := p.findScenario(from)
+	s, err := p.findScenario(arg)
 	switch {
 	case err != nil:
 		return startState{}, err

@@ -16,7 +16,7 @@ func (r stepResult) text() string {
 	switch {
 	case s.FromFile():
 		out.writeEscaped(s.Issue, " · ", s.Title)
-		writeWarnings(&out, s)
+		writeFileWarnings(&out, s)
 	case r.at.Setup.Name() != "":
 		out.writeLine(s.ID, " · setup ", r.at.Setup.Name())
 	default:
@@ -36,7 +36,7 @@ func (r stepResult) text() string {
 		}
 		r.writeChangedRules(&out, indent+"  ", n)
 	}
-	r.writeInFlight(&out)
+	r.writeMessagesInFlight(&out)
 	r.writeState(&out)
 	r.writeProperties(&out)
 	r.writeNextEvents(&out)
@@ -187,8 +187,8 @@ func (r stepResult) writeNextEvents(out *textBuilder) {
 	}
 }
 
-// writeInFlight lists the newest messages that are still in the network.
-func (r stepResult) writeInFlight(out *textBuilder) {
+// writeMessagesInFlight lists the newest messages that are still in the network.
+func (r stepResult) writeMessagesInFlight(out *textBuilder) {
 	const maxListed = 20
 	flights := r.run.Trace.InFlight(r.at.Step)
 	if len(flights) == 0 {

@@ -18,13 +18,13 @@ import (
 // storageOptions holds the flags that say where links, classes and files are stored.
 type storageOptions struct {
 	data      string // a folder
-	shared    string // NATS address; empty to use the folder
+	natsURL   string // NATS address; empty to use the folder
 	temporary bool   // ignore VIZ_STORE
 }
 
 func addStorageFlags(cmd *cobra.Command, s *storageOptions) {
 	addDataFlag(cmd, &s.data)
-	cmd.Flags().StringVar(&s.shared, "store", "", "`ADDRESS` of NATS JetStream, if several servers share one store,\nsuch as nats://127.0.0.1:4222. If it has a password, use the variable VIZ_STORE")
+	cmd.Flags().StringVar(&s.natsURL, "store", "", "`ADDRESS` of NATS JetStream, if several servers share one store,\nsuch as nats://127.0.0.1:4222. If it has a password, use the variable VIZ_STORE")
 }
 
 func addDataFlag(cmd *cobra.Command, data *string) {
@@ -37,7 +37,7 @@ func (s storageOptions) sharedURL() string {
 	if s.temporary {
 		return ""
 	}
-	return cmp.Or(s.shared, os.Getenv("VIZ_STORE"))
+	return cmp.Or(s.natsURL, os.Getenv("VIZ_STORE"))
 }
 
 // errTwoStores reports that both a folder and a shared store were given. Choosing one silently
@@ -47,7 +47,7 @@ var errTwoStores = errors.New("are two places for one store: leave one out")
 func (s storageOptions) open(log *slog.Logger) (*store.Store, error) {
 	shared := s.sharedURL()
 	switch {
-	case s.data != "" && s.shared != "":
+	case s.data != "" && s.natsURL != "":
 		return nil, fmt.Errorf("--data and --store %w", errTwoStores)
 	case s.data != "" && shared != "":
 		return nil, fmt.Errorf("--data %s and the variable VIZ_STORE %w", s.data, errTwoStores)

@@ -40,17 +40,17 @@ type storeReport struct {
 }
 
 func (p *program) storeCheckCommand() *cobra.Command {
-	var at storageOptions
+	var storage storageOptions
 	cmd := &cobra.Command{
 		Use:   "check",
 		Short: "Count short links and opened files, and what is damaged or missing",
 		Args:  noArguments("name the folder with --data"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if at.shared == "" && (at.data != "" || at.sharedURL() == "") {
-				return p.printFolderReport(cmd.Context(), at.data, "", store.Check)
+			if storage.natsURL == "" && (storage.data != "" || storage.sharedURL() == "") {
+				return p.printLocalStoreReport(cmd.Context(), storage.data, "", store.Check)
 			}
 			log := newLogger(cmd, slog.LevelInfo)
-			shared, err := at.open(log)
+			shared, err := storage.open(log)
 			if err != nil {
 				return err
 			}
@@ -72,30 +72,30 @@ func (p *program) storeCheckCommand() *cobra.Command {
 			return p.printStoreReport(r)
 		},
 	}
-	addStorageFlags(cmd, &at)
+	addStorageFlags(cmd, &storage)
 	return cmd
 }
 
 func (p *program) storeBackupCommand() *cobra.Command {
-	var at storageOptions
+	var storage storageOptions
 	cmd := &cobra.Command{
 		Use:               "backup FILE",
 		Short:             "Copy links, classes and files to a new file, which can replace FOLDER/interleave.db",
 		Args:              oneArgument("store backup needs one FILE, which is not there yet"),
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if at.data == "" && at.sharedURL() != "" {
+			if storage.data == "" && storage.sharedURL() != "" {
 				return errors.New("VIZ_STORE names a store in NATS, and this command copies only folders: use `nats account backup`, or name a folder with --data")
 			}
-			return p.printFolderReport(cmd.Context(), at.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
+			return p.printLocalStoreReport(cmd.Context(), storage.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
 		},
 	}
-	addDataFlag(cmd, &at.data)
+	addDataFlag(cmd, &storage.data)
 	return cmd
 }
 
-// printFolderReport prints what read finds in the store of a folder.
-func (p *program) printFolderReport(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
+// printLocalStoreReport prints what read finds in the store of a folder.
+func (p *program) printLocalStoreReport(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
 	r := storeReport{File: backup}
 	if r.Folder, err = dataDir(data); err != nil {
 		return err
@@ -165,7 +165,7 @@ func (r storeReport) text() string {
 
 // storeFilesCommand returns the command that lists and removes opened files.
 func (p *program) storeFilesCommand() *cobra.Command {
-	var at storageOptions
+	var storage storageOptions
 	var remove []string
 	cmd := &cobra.Command{
 		Use:   "files",
@@ -175,13 +175,13 @@ func (p *program) storeFilesCommand() *cobra.Command {
 		Args: noArguments("leave it out"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			// A folder may be in use by a server: its files need no open store.
-			dir, err := dataDir(at.data)
+			dir, err := dataDir(storage.data)
 			list := func() ([]store.Kept, error) { return store.ListFiles(dir) }
 			drop := func(id string) error { return store.RemoveFiles(dir, id) }
-			if at.sharedURL() != "" {
+			if storage.sharedURL() != "" {
 				log := newLogger(cmd, slog.LevelInfo)
 				var shared *store.Store
-				shared, err = at.open(log)
+				shared, err = storage.open(log)
 				defer closeStore(shared, log)
 				list, drop = shared.KeptFiles, shared.RemoveFiles
 			}
@@ -210,7 +210,7 @@ func (p *program) storeFilesCommand() *cobra.Command {
 			return nil
 		},
 	}
-	addStorageFlags(cmd, &at)
+	addStorageFlags(cmd, &storage)
 	cmd.Flags().StringArrayVar(&remove, "remove", nil, "`HASH` of a file to delete. Its links stop working. Repeat the flag for more")
 	return cmd
 }

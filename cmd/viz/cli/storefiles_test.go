@@ -34,7 +34,7 @@ func TestFilePolicy(t *testing.T) {
 		"--base":         {serveOptions{}, loopback, &url.URL{Host: "example.org"}, false, false},
 		"behind a proxy": {serveOptions{proxies: make([]netip.Prefix, 1)}, loopback, nil, false, false},
 	} {
-		if takes, local := c.options.filePolicy(c.addr, baseURL{c.base}); takes != c.takes || local != c.local {
+		if takes, local := c.options.uploadPolicy(c.addr, baseURL{c.base}); takes != c.takes || local != c.local {
 			t.Errorf("%s: it takes files: %v, and only locally: %v", name, takes, local)
 		}
 	}

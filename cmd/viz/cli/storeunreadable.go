@@ -24,7 +24,7 @@ func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, 
 	for _, k := range all {
 		files, err := load(ctx, k.ID)
 		if err == nil {
-			if err = checkStoredFilesOpen(ctx, k.ID, files); err != nil {
+			if err = tryOpenStoredFiles(ctx, k.ID, files); err != nil {
 				r.Files, r.DamagedFiles = r.Files-1, r.DamagedFiles+1
 			}
 		}
@@ -40,7 +40,7 @@ func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, 
 	return nil
 }
 
-func checkStoredFilesOpen(ctx context.Context, hash string, stored []store.File) (err error) {
+func tryOpenStoredFiles(ctx context.Context, hash string, stored []store.File) (err error) {
 	files := make([]recorded.File, len(stored))
 	for i, f := range stored {
 		files[i] = recorded.File(f)

@@ -37,10 +37,10 @@ func addFileFlags(cmd *cobra.Command, o *fileOptions) {
 
 // traceFiles are files of other tools that were read together.
 type traceFiles struct {
-	files    []recorded.File
-	modules  []string         // paths of the specifications that were found beside them
-	scenario *engine.Scenario // of the first trace
-	suffix   string           // turns the link of the first trace into that of the chosen one
+	files      []recorded.File
+	specPaths  []string         // paths of the specifications that were found beside them
+	scenario   *engine.Scenario // of the first trace
+	linkSuffix string           // turns the link of the first trace into that of the chosen one
 }
 
 // countFileArgs returns how many of the first arguments are files. The name of a report is none.
@@ -53,12 +53,12 @@ func (p *program) countFileArgs(args []string) int {
 	return len(args)
 }
 
-// parseSource reads what the arguments begin with: files, a link or a report. It returns the
+// parseStartArgs reads what the arguments begin with: files, a link or a report. It returns the
 // other arguments.
-func (p *program) parseSource(ctx context.Context, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
+func (p *program) parseStartArgs(ctx context.Context, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
 	n := p.countFileArgs(args)
 	if n == 0 {
-		start, err = p.parseStart(args[0], preset)
+		start, err = p.parseReportOrLink(args[0], preset)
 		if err == nil && o != (fileOptions{}) {
 			err = fmt.Errorf("--process, --event, --time, --sender, --receiver and --trace are for files, and %.40q is none: leave them out", args[0])
 		}
@@ -135,7 +135,7 @@ func (t *traceFiles) addSpecifications(ctx context.Context, dir string) {
 		}
 		files := append(slices.Clip(t.files), recorded.File{Name: name, Content: content})
 		if s, err := recorded.OpenContext(ctx, nil, files); err == nil { // the run opens without it, too
-			t.files, t.scenario, t.modules = files, s, append(t.modules, filepath.Join(dir, name))
+			t.files, t.scenario, t.specPaths = files, s, append(t.specPaths, filepath.Join(dir, name))
 		}
 	}
 }
@@ -157,7 +157,7 @@ func readTrace(ctx context.Context, path string) (content []byte, graph *stategr
 		return nil, nil, err
 	}
 	defer file.Close()
-	limits := stategraph.Limits{Bytes: freeMemory() / 2} // the other half is garbage
+	limits := stategraph.Limits{Bytes: availableMemory() / 2} // the other half is garbage
 	if info, err := file.Stat(); err == nil {
 		limits.Size = info.Size()
 	}
@@ -167,8 +167,8 @@ func readTrace(ctx context.Context, path string) (content []byte, graph *stategr
 	return content, graph, nil
 }
 
-// writeWarnings writes what the reader of a file has to say, and lists the traces of the file.
-func writeWarnings(out *textBuilder, s *engine.Scenario) {
+// writeFileWarnings writes what the reader of a file has to say, and lists the traces of the file.
+func writeFileWarnings(out *textBuilder, s *engine.Scenario) {
 	const maxListed = 20
 	for _, w := range s.Warnings {
 		out.writeEscaped("warning: ", w)
@@ -190,9 +190,9 @@ func withFieldSuggestions(err error) error {
 	return fmt.Errorf("no line of this log has the field %s for --%s: %s", fieldErr.Wrong, fieldErr.Flag, didYouMean(fieldErr.Wrong, fieldErr.Known, ""))
 }
 
-// freeMemory returns how many bytes this program may still take, as Linux reports
+// availableMemory returns how many bytes this program may still take, as Linux reports
 // it for the machine and the container. Elsewhere it is the limit of a search.
-func freeMemory() int64 {
+func availableMemory() int64 {
 	number := func(file, after string) (n int64, ok bool) {
 		text, _ := os.ReadFile(file) // no text if the system has no such file
 		_, rest, _ := strings.Cut(string(text), after)

@@ -69,7 +69,7 @@ func (p *program) anchorsCommand() *cobra.Command {
 	return cmd
 }
 
-// anchorJSON is what anchors prints about a use of a place.
+// anchorJSON is the JSON output of viz anchors for one use of an anchor.
 type anchorJSON struct {
 	Scenario   string        `json:"scenario" says:"id of the report; empty for the glossary"`
 	Kind       anchor.Kind   `json:"kind" says:"event, guard, rule, log or term"`
@@ -88,8 +88,8 @@ type anchorJSON struct {
 // anchorMarks maps the state of an anchor to its symbol. All other states get an arrow.
 var anchorMarks = map[anchor.State]string{"": "·", anchor.There: "✓", anchor.Gone: "✕"}
 
-// printAnchors prints the anchors of a report and a count for each state. It returns how many are
-// gone.
+// printAnchors prints each use of a scenario's anchors and a count for each state. It returns how
+// many of these uses refer to code that is gone.
 func (p *program) printAnchors(s *engine.Scenario, trees checkouts) (gone int, err error) {
 	title := strings.TrimPrefix(s.ID+" · "+s.Title, " · ")
 	all, err := anchor.Of(s.Anchors)
@@ -99,7 +99,7 @@ func (p *program) printAnchors(s *engine.Scenario, trees checkouts) (gone int, e
 	p.printText(title + "\n\n")
 	rows, count := 0, map[anchor.State]int{}
 	for _, a := range all {
-		found := make([]anchor.Finding, len(a.Uses)) // without a state: not looked up
+		found := make([]anchor.Finding, len(a.Uses)) // an empty State means not looked up
 		if tree := trees.byKey[a.Repository]; tree != nil {
 			if found, err = tree.Check(a); err != nil {
 				return 0, err
@@ -143,8 +143,8 @@ type checkouts struct {
 	revisions []string                // such as "Ozone 78d5650c313f"; only for git checkouts
 }
 
-// addCheckout adds a folder of sources. For a git directory without files it adds the sources of
-// its HEAD.
+// addCheckout adds the sources in dir as the tree of repository r. For a bare git directory it reads
+// the Java files at HEAD. It does nothing if dir is empty.
 func (c *checkouts) addCheckout(ctx context.Context, r anchor.Repository, dir string) error {
 	if dir == "" {
 		return nil

@@ -21,9 +21,9 @@ import (
 type checkOptions struct {
 	setupOptions
 	fileOptions
-	all       string // which setups: "" the chosen one, or allDeclared or allFull
-	from      bool   // from the state of the link
-	ask       string // a question in place of the rules
+	all       string // allDeclared or allFull; empty to check one setup
+	from      bool   // begin at the state of the link
+	ask       string // a question to answer instead of checking the rules
 	maxStates int
 	maxDepth  int
 	maxMemory float64 // GiB
@@ -35,7 +35,7 @@ type checkOptions struct {
 // These are the values of --all.
 const (
 	allDeclared = "declared" // the setups that the report declares
-	allFull     = "full"     // each choice of each switch and setting with each other one
+	allFull     = "full"     // every combination of switches and settings
 )
 
 const checkExample = `  viz check hdds-17458
@@ -172,6 +172,8 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	return c.exitError()
 }
 
+// extraArgumentError returns the error for an argument after the report, link or files. If arg looks
+// like the value of a flag, the error suggests that flag.
 func extraArgumentError(s *engine.Scenario, arg string) error {
 	if flag := suggestFlag(s, arg); flag != "" {
 		return fmt.Errorf("check takes one report or link: did you mean %s?", flag)
@@ -182,6 +184,7 @@ func extraArgumentError(s *engine.Scenario, arg string) error {
 	return fmt.Errorf("check takes one report or link: leave out %.40q", arg)
 }
 
+// exitError returns the error that sets the exit code for this result, or nil for success.
 func (c checkResult) exitError() error {
 	if c.partialGraphLacksAnswer() {
 		return exitError(exitUnknown)
@@ -190,13 +193,14 @@ func (c checkResult) exitError() error {
 	return exitErrorFor(hasFinding || slices.ContainsFunc(c.result.Answers, failsPromisedRule), c.result.Unknown() || c.result.Simulation != nil)
 }
 
-// partialGraphLacksAnswer reports whether the answer to the question may be in the missing part of a graph.
+// partialGraphLacksAnswer reports whether --ask found no matching state in a state graph that is
+// known to be incomplete. The missing part may have one, so the answer is unknown.
 func (c checkResult) partialGraphLacksAnswer() bool {
 	return c.question != nil && c.at.Setup.Coverage() == engine.CoveragePartial && !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
 }
 
-// graphViolationStatus returns the status of the counterexample that came with a state graph, if that is a
-// violation in this setup.
+// graphViolationStatus returns the status line for the counterexample that was opened together with a
+// state graph. ok is true if the violation occurs in this setup, and never with --ask.
 func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	s := c.at.Scenario
 	if s.Finding == nil || c.question != nil {
@@ -210,19 +214,20 @@ func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Rule), a.Verdict == engine.Reached
 }
 
-// failsPromisedRule reports whether a promised rule does not hold.
+// failsPromisedRule reports whether a shows that a rule fails although the setup promises it.
 func failsPromisedRule(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
 
 // checkResult is the result of a finished search.
 type checkResult struct {
-	at       address.Address // the state at which it began
+	at       address.Address // the state at which the search began
 	base     string          // prefix of links
 	result   explore.Result
 	question *ask.Bound // nil if all rules were checked
 }
 
-// searchSetup searches a setup, from its start or from the state shown, for a way to break a rule
-// or to answer a question.
+// searchSetup checks all rules of a setup, or answers question if that is not nil. It begins at the
+// initial state, or with --from at the step that at shows. With --simulate it tries random runs
+// instead of searching. It prints its progress to standard error.
 func (p *program) searchSetup(cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {
 	if !o.from {
 		at = at.At(0)
@@ -250,7 +255,8 @@ func (p *program) searchSetup(cmd *cobra.Command, o checkOptions, at address.Add
 	return checkResult{at, p.base.String(), r, question}
 }
 
-// answerQuestion looks for a state in which the conditions of --ask are true.
+// answerQuestion looks for a state in which the conditions of --ask are true. In a trace or a log it
+// looks only at the recorded run.
 func (p *program) answerQuestion(cmd *cobra.Command, o checkOptions, at address.Address) (c checkResult, err error) {
 	q, err := ask.Parse(o.ask)
 	if err != nil {
@@ -264,7 +270,7 @@ func (p *program) answerQuestion(cmd *cobra.Command, o checkOptions, at address.
 	if at.Scenario.Origin.CanBranch() {
 		return p.searchSetup(cmd, o, at, question), nil
 	}
-	// Another tool has recorded one run. Nobody knows what other orders of its events do.
+	// The file has a single recorded run, so other orders of its events cannot be tried.
 	run := at.Scenario.Run
 	r := explore.Result{States: len(run) + 1, Depth: len(run), Within: -1, Ended: explore.Bounded, Answers: []explore.Answer{{Name: "ask", Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1}}}
 	if n := question.Step(engine.Replay(m, run), 0); n >= 0 {

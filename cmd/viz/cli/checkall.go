@@ -13,8 +13,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// checkAll searches many setups. It prints each as soon as it is searched, in a
-// table of setups and rules.
+// checkAll searches each setup that --all selects, and prints its row of the result table as soon as
+// the search ends.
 func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenario) error {
 	var rules []string
 	for _, v := range s.Rules() {
@@ -55,7 +55,7 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 	}
 	p.printText("\n✕ broken or never reached, ○ the same and not promised, ✓ holds or reached, ? unknown, · not asked; with the number of events that shows it\n" +
 		"viz check " + s.ID + " --setup NAME prints the schedules\n")
-	if failure == nil { // a preset would meet the failure again
+	if failure == nil { // the warnings replay presets, which could fail in the same way
 		p.printText(warnings.text(s))
 	}
 	p.printText(fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", searched, failed, unknown, cancelled))
@@ -65,16 +65,17 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 	return exitErrorFor(failed > 0, unknown > 0 || cancelled != "")
 }
 
-// finishedSearch is a search that has answered every rule.
+// finishedSearch is an exhaustive search, cached so that equivalent setups can reuse its result.
 type finishedSearch struct {
 	machine engine.Machine
 	result  explore.Result
 }
 
-// maxCachedSearches is how many finished searches --all compares the next setup with.
+// maxCachedSearches is how many of the latest finished searches --all keeps for reuse.
 const maxCachedSearches = 256
 
-// searchOrReuse searches a setup, unless a finished search is known to have the same result.
+// searchOrReuse returns the result of an equivalent search in done, or else searches the setup. It
+// adds a new search to done if that was exhaustive.
 func (p *program) searchOrReuse(cmd *cobra.Command, o checkOptions, at address.Address, done *[]finishedSearch) checkResult {
 	m := at.Setup.Machine()
 	for _, earlier := range *done {
@@ -114,8 +115,8 @@ func (c checkResult) tableRow(rules []string) string {
 	return strings.TrimRight(row, " ")
 }
 
-// selectedSetups yields the setups of --all with their names, in the order of the report. Two
-// names may stand for one setup.
+// selectedSetups yields the setups that --all selects with their names, in the order in which the
+// scenario declares them. The same setup may appear under two names.
 func selectedSetups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
 	return func(yield func(string, engine.Setup) bool) {
 		if all == allFull {
@@ -130,8 +131,8 @@ func selectedSetups(s *engine.Scenario, all string) iter.Seq2[string, engine.Set
 	}
 }
 
-// yieldCombinations yields each setup that begins with some choices. Choices that exclude each
-// other make no setup.
+// yieldCombinations yields every setup that extends chosen with a choice for each remaining switch
+// and setting. It skips invalid combinations, and returns false if yield does.
 func yieldCombinations(s *engine.Scenario, chosen []engine.Assignment, yield func(engine.Setup) bool) bool {
 	if len(chosen) == len(s.Choosable()) {
 		setup, err := s.Default().With(chosen...)

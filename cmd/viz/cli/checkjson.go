@@ -9,7 +9,7 @@ import (
 	"interleave/engine/runjson"
 )
 
-// checkJSON is what check prints about a setup.
+// checkJSON is the JSON output of viz check for one setup.
 type checkJSON struct {
 	Scenario    string          `json:"scenario" says:"id of the report"`
 	Setup       runjson.Picks   `json:"setup" says:"an object: every switch and setting, and its choice"`
@@ -97,7 +97,8 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	return j
 }
 
-// answerEndAddress returns the address of the last step of an answer's run.
+// answerEndAddress returns the address of the last step of the run that a has found, including the
+// events before the search began.
 func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 	schedule := append(c.at.Schedule[:len(c.at.Schedule):len(c.at.Schedule)], a.Schedule...)
 	at := address.Of(c.at.Scenario, c.at.Setup, schedule)
@@ -107,7 +108,8 @@ func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 	return at
 }
 
-// answerLink returns the link to an answer's run. ok is false if it exceeds the limits of a link.
+// answerLink returns the link to the run that a has found. ok is false if the run is too long for a
+// link.
 func (c checkResult) answerLink(a explore.Answer) (link string, ok bool) {
 	at := c.answerEndAddress(a)
 	r := newStepResult(at, "")

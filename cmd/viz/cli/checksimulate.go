@@ -15,7 +15,7 @@ import (
 
 // simulateOptions holds the flags of check that ask for random runs.
 type simulateOptions struct {
-	runs int // 0: search
+	runs int // number of random runs; 0 for an exhaustive search
 	seed uint64
 }
 
@@ -24,7 +24,8 @@ func addSimulateFlags(cmd *cobra.Command, o *simulateOptions) {
 	cmd.Flags().Uint64Var(&o.seed, "seed", verdicts.Seed, "choose the runs of --simulate. The same `N` gives the same runs")
 }
 
-// validateSimulation rejects flags that mean nothing with or without --simulate.
+// validateSimulation rejects values that are out of range, --seed without --simulate, and flags that
+// apply only to a search.
 func (o checkOptions) validateSimulation(cmd *cobra.Command) error {
 	given := cmd.Flags().Changed
 	switch {
@@ -45,7 +46,7 @@ func (o checkOptions) validateSimulation(cmd *cobra.Command) error {
 	return nil
 }
 
-// simulateFunc returns a function that makes random runs of a setup with the options of a search.
+// simulateFunc returns a replacement for [explore.Search] that tries random runs of setup.
 func (o simulateOptions) simulateFunc(setup engine.Setup) func(context.Context, engine.Machine, explore.Options) explore.Result {
 	return func(ctx context.Context, m engine.Machine, search explore.Options) explore.Result {
 		return explore.Simulate(ctx, m, explore.SimulationOptions{
@@ -55,8 +56,8 @@ func (o simulateOptions) simulateFunc(setup engine.Setup) func(context.Context, 
 	}
 }
 
-// writeSimulationNote writes what random runs are worth, or suggests them after a search that was
-// stopped without an answer.
+// writeSimulationNote warns after a simulation that random runs prove nothing. After a search that
+// left a rule undecided, it suggests --simulate.
 func (c checkResult) writeSimulationNote(out *textBuilder) {
 	switch {
 	case c.result.Simulation != nil:
@@ -66,7 +67,7 @@ func (c checkResult) writeSimulationNote(out *textBuilder) {
 	}
 }
 
-// simulateCommand returns the command for random runs from the state at which a search began.
+// simulateCommand returns the viz check --simulate command line for the same setup and start state.
 func (c checkResult) simulateCommand() string {
 	s, setup := c.at.Scenario, c.at.Setup
 	source := s.ID

@@ -15,7 +15,8 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// text formats each answer, the counterexamples and a conclusion.
+// text formats the result for a terminal: the verdict of each rule, the counterexamples and a
+// conclusion. For --ask and for opened files it returns a shorter summary.
 func (c checkResult) text() string {
 	var out textBuilder
 	s, r := c.at.Scenario, c.result
@@ -60,7 +61,8 @@ func (c checkResult) text() string {
 	return out.String()
 }
 
-// groupByRun returns the answers that have a run. Broken rules that share one are in one group.
+// groupByRun groups the answers that have an example run. Broken rules with the same counterexample
+// share a group, and every other answer is a group of its own.
 func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 	for _, a := range answers {
 		if !a.Found() {
@@ -78,8 +80,9 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 	return groups
 }
 
-// writeSearchScope writes what a search without a defect has covered, and in which declared setups the
-// same version fails according to the stored results.
+// writeSearchScope writes which settings a successful search has covered, and the declared setups in
+// which stored results show that the same version fails. It writes nothing after a simulation, or if
+// a promised rule fails or a rule is undecided.
 func (c checkResult) writeSearchScope(out *textBuilder) {
 	scope := fix.Scope(c.at.Setup)
 	if scope == "" || c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
@@ -100,7 +103,7 @@ func (c checkResult) writeSearchScope(out *textBuilder) {
 	}
 }
 
-// verdictPhrase returns what the run of an answer shows about its rule.
+// verdictPhrase returns the words that follow a rule's name above its example, such as "is broken".
 func (c checkResult) verdictPhrase(a explore.Answer) string {
 	switch {
 	case a.Verdict == engine.Reached:
@@ -115,8 +118,8 @@ func (c checkResult) verdictPhrase(a explore.Answer) string {
 	return "is broken"
 }
 
-// writeExampleRun writes the run that decides a group of rules, and its link. A reached goal gets
-// only the link.
+// writeExampleRun writes the verdicts of a group from groupByRun, the steps of their run and its
+// link. It omits the steps for a goal that was reached.
 func (c checkResult) writeExampleRun(out *textBuilder, group []explore.Answer) {
 	out.writeLine()
 	for _, a := range group {
@@ -133,8 +136,8 @@ func (c checkResult) writeExampleRun(out *textBuilder, group []explore.Answer) {
 	out.writeLine(link) // without an indent: a terminal may wrap it, and it can still be copied
 }
 
-// writeSteps writes the events of an answer and how the run ends. It marks the events of a loop,
-// and ends with the reason of each rule that the run decides.
+// writeSteps writes the events of a's run and how the run ends, and marks the events of a loop. It
+// then writes the distinct reasons of the answers in decided.
 func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...explore.Answer) {
 	at := c.answerEndAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
@@ -231,10 +234,10 @@ func (c checkResult) writeGraphSummary(out *textBuilder) {
 	}
 }
 
-// writeAskAnswer prints the question of --ask with its answer, and a run that shows it.
+// writeAskAnswer writes the question of --ask, its answer, and the example run if there is one.
 func (c checkResult) writeAskAnswer(out *textBuilder) {
 	a := c.result.Answers[0]
-	at := c.answerEndAddress(a) // there the values in question have their words
+	at := c.answerEndAddress(a) // the question is worded with the labels of this state
 	out.writeLine(sentences.Escape(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step))), "?\n")
 	out.writeEscaped(c.askAnswerSentence())
 	if !a.Found() {

@@ -58,7 +58,7 @@ type claimResult struct {
 	base     string // prefix of links
 }
 
-// claimJSON is what claims prints about a claim.
+// claimJSON is the JSON output of viz claims for one claim.
 type claimJSON struct {
 	ID        string       `json:"id" says:"of the claim"`
 	Scenario  string       `json:"scenario" says:"id of the report"`

@@ -15,9 +15,10 @@ import (
 	"interleave/engine"
 )
 
+// rootCommand returns the viz command with all its subcommands. Run without one, it acts as serve.
 func (p *program) rootCommand() *cobra.Command {
 	root := p.serveCommand()
-	root.SetOut(&p.out) // before cobra makes its commands, which keep it
+	root.SetOut(&p.out) // cobra's built-in commands capture the writer when they are created
 	root.Use = "viz"
 	root.Long = "viz replays bug reports step by step. Without a command it starts the web server."
 	root.Version = readBuildInfo().String() + ", " + runtime.Version()
@@ -101,7 +102,8 @@ func cancelOnInterrupt(run func(*cobra.Command, []string) error) func(*cobra.Com
 	}
 }
 
-// findScenario finds a report by its id, or by the number of its issue.
+// findScenario finds a scenario by its ID, or by the number of its issue. A scenario that failed to
+// load is returned together with its error.
 func (p *program) findScenario(id string) (*engine.Scenario, error) {
 	if s := engine.Find(p.scenarios, strings.ToLower(id)); s != nil {
 		return s, scenarioLoadError(s)
@@ -116,7 +118,7 @@ func (p *program) findScenario(id string) (*engine.Scenario, error) {
 	return nil, fmt.Errorf("there is no report %.40q: %s", id, didYouMean(id, ids, "viz list prints them"))
 }
 
-// selectScenarios returns the report that a command was given, or all of them.
+// selectScenarios returns the scenario that args names, or all working ones if args is empty.
 func (p *program) selectScenarios(cmd *cobra.Command, args []string) ([]*engine.Scenario, error) {
 	switch len(args) {
 	case 0:

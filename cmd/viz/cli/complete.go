@@ -11,7 +11,7 @@ import (
 // completeFiles completes the names of files.
 var completeFiles = cobra.FixedCompletions(nil, cobra.ShellCompDirectiveDefault)
 
-// completeReport completes the first argument.
+// completeReport completes the first argument with the IDs of the reports.
 func (p *program) completeReport(_ *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var all []cobra.Completion
 	for _, s := range p.scenarios {
@@ -22,8 +22,8 @@ func (p *program) completeReport(_ *cobra.Command, args []string, prefix string)
 	return filterByPrefix(all, prefix), cobra.ShellCompDirectiveNoFileComp
 }
 
-// completeEvents completes the arguments of step: a report, and then the events
-// that can happen after those before them.
+// completeEvents returns the shell completion for step and export: first a report, and then the
+// events that are possible after those already typed.
 func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) == 0 {
@@ -31,7 +31,7 @@ func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 		}
 		const noFiles = cobra.ShellCompDirectiveNoFileComp
 		if o.file == "-" {
-			return nil, noFiles // the command itself must read the input
+			return nil, noFiles // completion must not consume standard input
 		}
 		before := prefix[:strings.LastIndexAny(prefix, ".,")+1]
 		at, err := p.parseRunArgs(cmd, *o, append(args[:len(args):len(args)], before))
@@ -47,7 +47,8 @@ func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 	}
 }
 
-// registerFlagCompletion completes a flag by a list from the report that is the first argument.
+// registerFlagCompletion sets up shell completion for a flag. The candidates come from list, which is
+// called with the scenario that the first argument names.
 func (p *program) registerFlagCompletion(cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
 	mustRegisterCompletion(cmd, flag, func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
 		if len(args) > 0 {

@@ -82,7 +82,8 @@ func (d *devServer) reload() bool {
 	return scenarios != nil
 }
 
-// replaceSite returns the scenarios of the new site. It returns nil if the site stays.
+// replaceSite builds a new site if a watched file has changed, shuts the old one down, and returns
+// the new scenarios. It returns nil if it keeps the current site.
 func (d *devServer) replaceSite() []*engine.Scenario {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -109,7 +110,8 @@ func (d *devServer) replaceSite() []*engine.Scenario {
 	return c.Scenarios
 }
 
-// loadAssets returns the styles and scripts of a clone. Another module has none, and gets nil.
+// loadAssets reads the styles and scripts of a clone of Interleave. For any other module it returns
+// nil, which selects the embedded ones.
 func (d *devServer) loadAssets() (*static.Assets, error) {
 	if m, ok := readModule(d.root); ok && !m.isClone() {
 		return nil, nil
@@ -137,7 +139,7 @@ func (d *devServer) scenarioDir(s *engine.Scenario) string {
 	return filepath.Join(d.root, "scenarios", strings.ReplaceAll(s.ID, "-", ""))
 }
 
-// loadScenarios returns the program's reports with the texts of the clone.
+// loadScenarios returns the program's scenarios with their stories and claims read from disk.
 func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 	var all []*engine.Scenario
 	for _, s := range d.config.Scenarios {

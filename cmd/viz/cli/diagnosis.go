@@ -11,8 +11,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// describeMostVariedField returns a sentence on the field of the state that may have made a search so large,
-// or "".
+// describeMostVariedField returns a sentence about the state field with the most distinct values,
+// which may explain why a search is large. It returns "" if spread names no field.
 func describeMostVariedField(spread engine.Spread) string {
 	switch {
 	case spread.Field == "":
@@ -23,7 +23,7 @@ func describeMostVariedField(spread engine.Spread) string {
 	return fmt.Sprintf("The field with the most values is %s, with at least %s.", spread.Field, explore.Number(spread.Values))
 }
 
-// mostVariedFieldSuffix is like describeMostVariedField, for the line of progress.
+// mostVariedFieldSuffix is the short form of describeMostVariedField, for the progress line.
 func mostVariedFieldSuffix(spread engine.Spread) string {
 	if spread.Field == "" {
 		return ""
@@ -31,7 +31,8 @@ func mostVariedFieldSuffix(spread engine.Spread) string {
 	return fmt.Sprintf(" · most values: %s, %s", spread.Field, explore.Number(spread.Values))
 }
 
-// writeModelWarnings writes what an author should know beside the result of a search.
+// writeModelWarnings writes hints for the model's author: the field with the most values, stale
+// presets, and actions that never happen.
 func (c checkResult) writeModelWarnings(out *textBuilder) {
 	if text := describeMostVariedField(c.result.Widest); text != "" {
 		out.writeLine("\n", text)
@@ -41,7 +42,7 @@ func (c checkResult) writeModelWarnings(out *textBuilder) {
 	}
 }
 
-// warnings returns the warnings of a search, for JSON.
+// warnings returns the warnings about the scenario and the search, for the JSON output.
 func (c checkResult) warnings() []string {
 	all := c.at.Scenario.Warnings
 	if c.result.Failure != nil || c.question != nil {
@@ -53,7 +54,7 @@ func (c checkResult) warnings() []string {
 	return slices.Concat(all, stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings())
 }
 
-// stalePresetWarnings describes the presets that a draft has outdated.
+// stalePresetWarnings returns a warning for each preset of a draft that no longer fits its model.
 func stalePresetWarnings(s *engine.Scenario) []string {
 	if !s.Draft {
 		return nil
@@ -82,7 +83,7 @@ func joinWithAnd(names []string) string {
 	return strings.Join(names, "")
 }
 
-// setupWarnings collects the warnings of several searches, each once with the setups that have it.
+// setupWarnings collects the distinct warnings of several searches, and the setups that caused each.
 type setupWarnings struct {
 	texts  []string
 	setups map[string][]string
@@ -102,7 +103,7 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 	}
 }
 
-// text returns a line for each warning, after those about the whole scenario.
+// text returns one line for each warning: first those about s itself, then the collected ones.
 func (w *setupWarnings) text(s *engine.Scenario) string {
 	const maxNamed = 4
 	var out textBuilder
@@ -119,7 +120,8 @@ func (w *setupWarnings) text(s *engine.Scenario) string {
 	return out.String()
 }
 
-// scenarioLoadError returns the failure of a report that could not be made ready, or nil.
+// scenarioLoadError returns the reason why [engine.Scenario.Ready] refused s, or nil. It avoids
+// putting a nil pointer into an error.
 func scenarioLoadError(s *engine.Scenario) error {
 	if s.Mistakes == nil {
 		return nil
@@ -127,7 +129,8 @@ func scenarioLoadError(s *engine.Scenario) error {
 	return s.Mistakes
 }
 
-// workingScenarios returns the reports without mistakes, and warns of the others.
+// workingScenarios returns the scenarios that loaded without errors, and prints a warning for each of
+// the others.
 func (p *program) workingScenarios(cmd *cobra.Command) []*engine.Scenario {
 	return slices.DeleteFunc(slices.Clone(p.scenarios), func(s *engine.Scenario) bool {
 		if s.Mistakes != nil {
@@ -137,8 +140,8 @@ func (p *program) workingScenarios(cmd *cobra.Command) []*engine.Scenario {
 	})
 }
 
-// describeFailure returns the failure of a model with its position in the source. It has one line,
-// or one for each of several mistakes.
+// describeFailure formats the failure of a model with its source position, if known. Each mistake in
+// it gets one line.
 func describeFailure(f *engine.Failure) string {
 	lines := strings.Split(strings.TrimSpace(f.Error()), "\n")
 	for i := range lines {

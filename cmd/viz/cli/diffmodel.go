@@ -60,7 +60,8 @@ type modelFact struct {
 	Value string `json:"is"`
 }
 
-// writeModelFacts writes the facts about some reports, or about all.
+// writeModelFacts writes the facts about the scenarios in ids to file, one JSON object a line. If ids
+// is empty, it covers all scenarios.
 func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string) error {
 	selected := p.scenarios
 	if len(ids) > 0 {
@@ -89,8 +90,8 @@ func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string)
 	return nil
 }
 
-// collectModelFacts calls add with each fact about a report: first about its setups, and then about its
-// presets.
+// collectModelFacts searches each declared setup of s and replays each preset. It calls add with
+// every state count, verdict, link and view digest that diff-model compares.
 func (p *program) collectModelFacts(cmd *cobra.Command, s *engine.Scenario, add func(kind, subject, value string)) error {
 	for _, n := range s.Setups {
 		setup, _ := s.Named(n.Name)
@@ -127,15 +128,15 @@ func (p *program) collectModelFacts(cmd *cobra.Command, s *engine.Scenario, add 
 	return nil
 }
 
-// changeJSON is what diff-model prints about a difference.
+// changeJSON is the JSON output of viz diff-model for one difference.
 type changeJSON struct {
 	factKey
 	Before string `json:"before" says:"in the old build; empty: it has no such thing"`
 	After  string `json:"after" says:"in the new one"`
 }
 
-// diffModel prints the facts that differ, in the order of the new file. Those
-// that only the old one has come last.
+// diffModel prints the facts that differ between two files, in the order of the new file. Facts that
+// only the old file has come last.
 func (p *program) diffModel(before, after string) error {
 	old, err := readModelFacts(before)
 	if err != nil {
@@ -170,7 +171,8 @@ func (p *program) diffModel(before, after string) error {
 	return exitErrorFor(len(changed) > 0, false)
 }
 
-// firstDifference returns the first step at which two runs look different: "step 3, a1=91be".
+// firstDifference compares two lists of step digests, and returns the first differing step of each,
+// such as "step 3, a1=91be". A list that has ended by then gives "".
 func firstDifference(before, after string) (was, is string) {
 	a, b := strings.Fields(before), strings.Fields(after)
 	step := func(all []string, n int) string {

@@ -47,7 +47,7 @@ func readFile(path string, limit int64) ([]byte, error) {
 	return content, nil
 }
 
-// openFile opens a file that a user has named.
+// openFile opens a file that the user named. Its errors are ready to be shown to the user.
 func openFile(path string) (*os.File, error) {
 	info, err := os.Stat(path)
 	if err == nil && info.IsDir() {
@@ -85,7 +85,8 @@ func didYouMean(input string, known []string, hint string) string {
 	return "did you mean " + strings.Join(found[:min(limit, len(found))], " or ") + "?"
 }
 
-// similarNames returns the known names that begin with input, or differ from it in few letters.
+// similarNames returns the known names that begin with input or are within two edits of it, ignoring
+// case.
 func similarNames(input string, known []string) []string {
 	const maxEdits = 2
 	input = strings.ToLower(input)
@@ -95,7 +96,8 @@ func similarNames(input string, known []string) []string {
 	})
 }
 
-// withSuggestions adds similar names, if any, to the error about an unknown setup or preset.
+// withSuggestions replaces err with a "did you mean" error if input resembles a known name. kind is
+// "setup" or "preset".
 func withSuggestions(err error, s *engine.Scenario, kind, input string, known []string) error {
 	if len(similarNames(input, known)) == 0 {
 		return err
@@ -103,8 +105,8 @@ func withSuggestions(err error, s *engine.Scenario, kind, input string, known []
 	return fmt.Errorf("%s has no %s %s: %s", s.ID, kind, engine.Quote(input), didYouMean(input, known, ""))
 }
 
-// unknownEventError returns the error for an event that s lacks. Codes are so short that all look
-// alike, so it suggests only those of the same action.
+// unknownEventError returns the error for an event that s lacks, with a suggestion. Event codes are
+// so short that all are similar, so it suggests only codes of the same action.
 func unknownEventError(s *engine.Scenario, input string) error {
 	if slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == input }) {
 		return fmt.Errorf("%s has no event %q: did you mean -p %s?", s.ID, input, input)
@@ -123,8 +125,8 @@ func unknownEventError(s *engine.Scenario, input string) error {
 	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, didYouMean(input, append(codes, names...), "viz list "+s.ID+" prints them"))
 }
 
-// hideSecrets removes from a message the password or token of each URL among the arguments. An
-// error about an argument quotes it, perhaps cut short.
+// hideSecrets masks in message the user name and password, or token, of each URL in args. It also
+// finds them where an error has quoted only the beginning of the URL.
 func hideSecrets(message string, args []string) string {
 	for _, arg := range args {
 		_, rest, _ := strings.Cut(arg, "://")

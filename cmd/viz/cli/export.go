@@ -55,8 +55,8 @@ func (p *program) exportCommand() *cobra.Command {
 	return cmd
 }
 
-// exportRun writes a run. For a link with notes it writes all of them, if the format has room for
-// notes and the arguments have not changed the run.
+// exportRun renders a run in format f. If the only argument is a link with notes, the result includes
+// the notes, provided that the format supports them and no flag has changed the run.
 func (p *program) exportRun(f export.Format, args []string, source export.Source) (export.File, error) {
 	hasRoom := slices.ContainsFunc(export.NoteFormats(source.At.Scenario), func(other export.Format) bool { return other.Name == f.Name })
 	if hasRoom && len(args) == 1 {

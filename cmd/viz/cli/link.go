@@ -63,13 +63,14 @@ func (p *program) parseLink(text string) (startState, error) {
 	return startState{at: at, warnings: slices.DeleteFunc(warnings, func(w string) bool { return w == "" }), notes: shared}, nil
 }
 
-// sharedNotes is a walkthrough that a link holds.
+// sharedNotes is a walkthrough whose notes are encoded in a link.
 type sharedNotes struct {
 	draft notes.Draft
 	link  string // its path and query
 }
 
-// parseNotesLink returns the state that a link with notes shows, and those notes.
+// parseNotesLink decodes the notes in a link. It returns them with the address of the state that the
+// link's current note shows.
 func (p *program) parseNotesLink(l address.Pasted) (at address.Address, shared *sharedNotes, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {
@@ -95,7 +96,7 @@ func (p *program) parseNotesLink(l address.Pasted) (at address.Address, shared *
 	return at, nil, fmt.Errorf("the link has no note %s: its last one is number %d", c.Plain().NoteValue(), len(shared.draft.Notes))
 }
 
-// parseChapterLink returns the state that a chapter of a walkthrough shows.
+// parseChapterLink returns the address of the first state in the walkthrough chapter that l names.
 func (p *program) parseChapterLink(l address.Pasted) (at address.Address, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {
@@ -119,7 +120,8 @@ func (p *program) parseChapterLink(l address.Pasted) (at address.Address, err er
 	return whole.Chapters[i].First().At, nil
 }
 
-// resolveShortLink looks a short link up in the store of this user. A server may have it open.
+// resolveShortLink returns the path and query behind a short link's code. It reads the user's default
+// store, and works while a server has that store open.
 func resolveShortLink(code string) (string, error) {
 	dir, err := dataDir("")
 	if err != nil {
@@ -135,7 +137,8 @@ func resolveShortLink(code string) (string, error) {
 	return l.Address, nil
 }
 
-// linkError rewrites a sentence about an address as an error of a command.
+// linkError rewords an [address.Fault], which is written for a page, as a command-line error. It
+// returns other errors unchanged.
 func linkError(err error) error {
 	var fault *address.Fault
 	if !errors.As(err, &fault) {

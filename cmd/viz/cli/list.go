@@ -45,10 +45,10 @@ type scenarioListing struct {
 	*engine.Scenario
 	walk     *walkJSON // nil: the report has no walkthrough
 	base     string    // prefix of links
-	detailed bool      // with everything that can be chosen
+	detailed bool      // also list switches, setups, presets and events
 }
 
-// scenarioJSON is what list prints about a report.
+// scenarioJSON is the JSON output of viz list for one report.
 type scenarioJSON struct {
 	Scenario  string             `json:"scenario" says:"id of the report"`
 	Issue     string             `json:"issue" says:"its issue, as the tracker names it"`
@@ -88,7 +88,8 @@ type walkJSON struct {
 	Questions int      `json:"questions" says:"how many chapters ask one"`
 }
 
-// walkthroughSummary returns the contents of a report's walkthrough, or nil.
+// walkthroughSummary returns the link, title and chapters of a scenario's walkthrough, or nil if it
+// has none.
 func walkthroughSummary(s *engine.Scenario) (*walkJSON, error) {
 	if !walk.Has(s) {
 		return nil, nil
@@ -168,7 +169,7 @@ func (l scenarioListing) text() string {
 	return out.String()
 }
 
-// writeSwitches writes switches with their choices. The first is the default.
+// writeSwitches writes each switch with its choices, and marks the first choice as the default.
 func (l scenarioListing) writeSwitches(out *textBuilder, title string, switches []engine.Switch) {
 	out.writeLine("\n", title)
 	for _, sw := range switches {

@@ -49,7 +49,7 @@ func (p *program) loadTestCommand() *cobra.Command {
 	return cmd
 }
 
-// validateLoadPlan refuses a plan that measures nothing, or is too much for this machine.
+// validateLoadPlan returns an error if a flag of viz load is out of range.
 func validateLoadPlan(p crowd.Plan) error {
 	switch {
 	case p.Rooms < 1 || p.Followers < 1:
@@ -64,6 +64,8 @@ func validateLoadPlan(p crowd.Plan) error {
 	return nil
 }
 
+// runLoadTest measures a server with simulated classes, and prints the result. It starts a temporary
+// server if plan names none.
 func (p *program) runLoadTest(cmd *cobra.Command, plan crowd.Plan) error {
 	if len(p.scenarios) == 0 {
 		return errors.New("load steps through a report, and this program has none")
@@ -76,7 +78,7 @@ func (p *program) runLoadTest(cmd *cobra.Command, plan crowd.Plan) error {
 		defer stop()
 		plan.Server = address
 	}
-	// The steps of the first report's run, and back to its start.
+	// Step forward through the first report's run, and then back to its start.
 	setup, events, err := p.scenarios[0].Preset(engine.ReportPresetName)
 	if err != nil {
 		return err
@@ -123,7 +125,7 @@ func (p *program) startTempServer(cmd *cobra.Command) (address string, stop func
 	}
 }
 
-// loadJSON is what load measures.
+// loadJSON is the JSON output of viz load.
 type loadJSON struct {
 	Rooms      int     `json:"rooms" says:"that had somebody in them"`
 	Followers  int     `json:"followers" says:"in each room"`

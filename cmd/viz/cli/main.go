@@ -29,10 +29,10 @@ import (
 // Main returns one of these exit codes.
 const (
 	exitOK      = 0
-	exitBroken  = 1 // step and check: a rule is broken; claims: one is not confirmed; match: no run fits; anchors: a place is gone; store: records are damaged
-	exitUsage   = 2 // wrong use, or an unknown name
-	exitUnknown = 3 // check: an answer is unknown, and no rule is broken; match: stopped before a run was found
-	exitPanic   = 4 // a function of a model panicked
+	exitBroken  = 1 // the command found a problem, such as a broken rule or a damaged store
+	exitUsage   = 2 // wrong use, an unknown name, or any other error
+	exitUnknown = 3 // check or match ended without an answer, and found no problem
+	exitPanic   = 4 // a model panicked, or failed to load
 )
 
 // exitError carries the exit code of a command that has already printed its result. Main prints no
@@ -59,7 +59,7 @@ func init() {
 // program holds the state of one invocation: the scenarios, the global flags and the output.
 type program struct {
 	scenarios []*engine.Scenario
-	name      string // how a program other than viz is started; empty: it is viz
+	name      string // result of programName; empty for viz itself
 	json      bool
 	base      baseURL
 	out       outputWriter
@@ -71,7 +71,7 @@ type program struct {
 // Main calls scenarios once. Each one must have passed [engine.Scenario.Ready]. A panic in that
 // call is reported like any other failure of a model: with one line and exit code 4.
 func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	if runtime.GOOS == "js" { // viz site could not put package browser in the place of this one
+	if runtime.GOOS == "js" { // the build overlay of viz site could not swap this package for browser
 		return browser.Main(ctx, scenarios, args, stdin, stdout, stderr)
 	}
 	ctx, stop := context.WithCancel(ctx)

@@ -76,8 +76,8 @@ func describeCommand(c *cobra.Command) []web.Command {
 	return all
 }
 
-// jsonKeysByCommand describes each key that a command prints with --json. The texts are
-// the tags "says" of the structs.
+// jsonKeysByCommand documents the keys that each command prints with --json. The descriptions come
+// from the "says" tags of the output structs.
 func jsonKeysByCommand() []web.Answered {
 	return []web.Answered{
 		{Command: "viz step", Keys: describeJSONKeys(reflect.TypeFor[runjson.Run](), "")},
@@ -96,7 +96,8 @@ func jsonKeysByCommand() []web.Answered {
 	}
 }
 
-// describeJSONKeys lists the keys of an object below a path: "steps[].changes[].key".
+// describeJSONKeys returns the JSON keys of a struct type with their descriptions. Each key begins
+// with path, and nested keys look like "steps[].changes[].key".
 func describeJSONKeys(object reflect.Type, path string) (all []web.Flag) {
 	for f := range object.Fields() {
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
@@ -112,7 +113,7 @@ func describeJSONKeys(object reflect.Type, path string) (all []web.Flag) {
 		switch {
 		case t.Kind() != reflect.Struct:
 			all = append(all, web.Flag{Name: name, Says: f.Tag.Get("says")})
-		case f.Anonymous: // its keys are those of the object
+		case f.Anonymous: // an embedded struct adds no level to the path
 			all = append(all, describeJSONKeys(t, path)...)
 		default:
 			all = append(all, describeJSONKeys(t, name+".")...)

@@ -95,7 +95,7 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	}
 	ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
 	defer cancel()
-	searchCtx, cancelSearch := context.WithTimeout(ctx, o.timeout*4/5) // the rest is for what can follow the run
+	searchCtx, cancelSearch := context.WithTimeout(ctx, o.timeout*4/5) // leaves time for Follow
 	defer cancelSearch()
 	logs, err := o.readLogs(ctx, cmd.InOrStdin(), s, args[1:])
 	if ctx.Err() != nil && err != nil {
@@ -117,7 +117,7 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	return exitErrorFor(verdict == match.NothingFits, verdict == match.Unknown)
 }
 
-// readLogs reads the files of --as and of the arguments. - is the standard input.
+// readLogs reads the log files named by --as and in files. The name "-" means standard input.
 func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.Scenario, files []string) ([]match.Written, error) {
 	all, err := match.Collect(s, 0)
 	if err != nil {
@@ -154,8 +154,8 @@ func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.S
 	return all.Logs(), nil
 }
 
-// interruptibleReader returns a reader that fails when ctx is done, even while a pipe is silent.
-// The goroutine that reads r ends when r yields again, or with the program.
+// interruptibleReader returns a reader of r that fails when ctx is done, even while a read of r
+// blocks. Its goroutine ends only when that read returns.
 func interruptibleReader(ctx context.Context, r io.Reader) io.ReadCloser {
 	out, in := io.Pipe()
 	stop := context.AfterFunc(ctx, func() { in.CloseWithError(ctx.Err()) })

@@ -9,7 +9,7 @@ import (
 	"interleave/engine/symptom"
 )
 
-// matchJSON is what match prints.
+// matchJSON is the JSON output of viz match.
 type matchJSON struct {
 	Answer     symptom.Answer     `json:"answer,omitempty" says:"bug, maybe or no-sign; absent when the search was stopped without a run"`
 	Reason     string             `json:"reason,omitempty" says:"for the answer, in a sentence"`
@@ -109,6 +109,8 @@ func (m matchResult) json() any {
 	return j
 }
 
+// addMatchingRun fills j with the run that matches the logs: its schedule and log lines, the lines
+// that it does not explain, and the rules that are broken or can break later.
 func (m matchResult) addMatchingRun(j *matchJSON, f match.Fit) {
 	linkTo := func(schedule engine.Schedule) *string {
 		link := m.link(schedule)

@@ -13,12 +13,12 @@ import (
 type matchResult struct {
 	lines      *match.Lines
 	found      match.Found
-	ahead      match.Ahead // what can follow the run that fits
+	ahead      match.Ahead // rules that can break after the matching run
 	setupCount int         // number of candidate setups
 	base       string      // prefix of links
 }
 
-// maxUnexplainedLines is how many of the lines that are set aside the terminal shows.
+// maxUnexplainedLines is how many unexplained log lines the text output lists.
 const maxUnexplainedLines = 10
 
 // text formats the answer, and then the run beside the log lines.
@@ -44,7 +44,8 @@ func (m matchResult) text() string {
 	return out.String()
 }
 
-// writeAnswer prints the answer with its lines, and what is unusual in the logs.
+// writeAnswer writes whether the logs show the bug, the lines that are the evidence, and notes on
+// anything unusual in the logs.
 func (m matchResult) writeAnswer(out *textBuilder) {
 	out.writeLine(m.found.Headline(), ".")
 	d := m.found.Diagnosis
@@ -62,7 +63,7 @@ func (m matchResult) writeAnswer(out *textBuilder) {
 	}
 }
 
-// writeUnexplainedLines prints the first of the lines that a run does not explain.
+// writeUnexplainedLines lists up to maxUnexplainedLines log lines that the run does not explain.
 func writeUnexplainedLines(out *textBuilder, aside []match.Placed) {
 	if len(aside) == 0 {
 		return
@@ -76,7 +77,8 @@ func writeUnexplainedLines(out *textBuilder, aside []match.Placed) {
 	}
 }
 
-// writeMatchingRun prints a run that fits, the rules that such runs break, and what can follow.
+// writeMatchingRun writes the run that matches the logs, the rules that matching runs break, and the
+// rules that can break afterwards.
 func (m matchResult) writeMatchingRun(out *textBuilder, f match.Fit) {
 	t := engine.Replay(m.found.Setup.Machine(), f.Schedule)
 	for n := 1; n <= t.Len(); n++ {
@@ -110,7 +112,8 @@ func (m matchResult) writeMatchingRun(out *textBuilder, f match.Fit) {
 	}
 }
 
-// writePartialMatches prints the lines of the failure that no run explains.
+// writePartialMatches writes, when no run matches the logs, a link to each closest run and the
+// failure lines that it cannot explain.
 func (m matchResult) writePartialMatches(out *textBuilder) {
 	for _, s := range m.found.Stops {
 		out.writeLine("\n", m.link(s.Schedule), "\n  ", s.Sentence())

@@ -26,7 +26,8 @@ type module struct {
 
 func (m module) isClone() bool { return m.path == ownModulePath }
 
-// readModule reads the go.mod of a folder. It returns false if the folder is no module with reports.
+// readModule reads the go.mod in dir. It returns false unless dir is the root of a clone of
+// Interleave, or of a module that requires Interleave.
 func readModule(dir string) (module, bool) {
 	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
 	if err != nil {
@@ -40,7 +41,7 @@ func readModule(dir string) (module, bool) {
 	return m, m.isClone() || slices.ContainsFunc(file.Require, func(r *modfile.Require) bool { return r.Mod.Path == ownModulePath })
 }
 
-// findModule returns the module with reports that the current folder is in.
+// findModule returns the nearest module at or above the current folder that readModule accepts.
 func findModule() (module, error) {
 	dir, err := os.Getwd()
 	if err != nil {
@@ -56,7 +57,8 @@ func findModule() (module, error) {
 	}
 }
 
-// findClone returns the clone in the folder source, or without one the clone of the current folder.
+// findClone returns the clone of Interleave whose root is source. If source is empty, it returns the
+// clone that contains the current folder.
 func findClone(source string) (module, error) {
 	if source == "" {
 		if m, err := findModule(); err == nil && m.isClone() {
@@ -101,8 +103,8 @@ func All() []*engine.Scenario {
 }
 `
 
-// createModule writes a Go module with one report into dir, and overwrites nothing. It returns what
-// to do next.
+// createModule writes a Go module with one draft report into dir, and overwrites nothing. It returns
+// the message for the user, which lists the files and the next commands.
 func createModule(dir, source string, d draftNames) (string, error) {
 	clone, err := findClone(source)
 	if err != nil {
@@ -137,8 +139,8 @@ func createModule(dir, source string, d draftNames) (string, error) {
 	return strings.Join([]string{"go.mod and main.go make a program that builds from " + from, describeDraft(d, draft), "", next}, "\n"), nil
 }
 
-// relativePath returns the folder target as a go.mod in dir names it. It is absolute only if no
-// relative path exists, as between two drives.
+// relativePath returns the path from dir to target, in the form of a replace directive in go.mod. It
+// returns target itself if there is no relative path, as between two drives.
 func relativePath(dir, target string) string {
 	path, err := filepath.Rel(realPath(dir), realPath(target))
 	if err != nil {

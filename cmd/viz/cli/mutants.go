@@ -52,7 +52,7 @@ func (p *program) mutantsCommand() *cobra.Command {
 	return cmd
 }
 
-// mutantJSON is what mutants prints about a mutant, a property or a claim.
+// mutantJSON is the JSON output of viz mutants for one mutant, property or claim.
 type mutantJSON struct {
 	Scenario string   `json:"scenario" says:"id of the report"`
 	Name     string   `json:"name" says:"of the mutant, the property or the claim"`
@@ -62,8 +62,8 @@ type mutantJSON struct {
 	Why      string   `json:"why" says:"of what is not noticed, the scenario's reason; else empty"`
 }
 
-// runMutants tries every mutant of a report, and prints each when it is known. It returns how many
-// go unnoticed without a reason in the report.
+// runMutants tries every mutant of s and prints each result. It counts the undetected mutants, and
+// the rules and claims that never fail, and returns how many of them s gives no reason for.
 func (p *program) runMutants(ctx context.Context, s *engine.Scenario, threads int) (unexplained int, err error) {
 	lab, err := mutants.New(s)
 	if err != nil {

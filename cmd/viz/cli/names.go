@@ -10,8 +10,8 @@ import (
 	"interleave/engine/compare"
 )
 
-// splitChoices splits the value of --set or --setup into words. A value with a single "=" and no
-// other word before it is one pair, because a title on a page may have several words.
+// splitChoices splits the value of --set or --setup at commas and spaces. It keeps a single KEY=TITLE
+// pair whole, because the title of a choice may have several words.
 func splitChoices(s *engine.Scenario, text string) []string {
 	if key, choice, ok := strings.Cut(text, "="); ok && !strings.Contains(choice, "=") {
 		if switches := findSwitches(s, key); len(switches) > 0 && hasChoiceTitle(switches[0], choice) {
@@ -22,7 +22,7 @@ func splitChoices(s *engine.Scenario, text string) []string {
 }
 
 // resolveChoice translates a pair as pages show it, such as om1=patched, into the keys that links
-// use. What it does not know stays as it is, so that [engine.Setup.With] reports it.
+// use. Unknown names are left unchanged, so that [engine.Setup.With] reports them.
 func resolveChoice(s *engine.Scenario, key, choice string) []engine.Assignment {
 	switches := findSwitches(s, key)
 	if len(switches) == 0 {
@@ -39,8 +39,8 @@ func resolveChoice(s *engine.Scenario, key, choice string) []engine.Assignment {
 	return all
 }
 
-// findSwitches returns the switches or the setting that a name means: by key, by the title of a
-// component, or by the title of a setting.
+// findSwitches returns the switches and settings that match name. It tries their keys first, and then
+// the titles of components and settings.
 func findSwitches(s *engine.Scenario, name string) []engine.Switch {
 	for _, nameOf := range []func(engine.Switch) string{
 		func(sw engine.Switch) string { return sw.Key },
@@ -59,7 +59,8 @@ func findSwitches(s *engine.Scenario, name string) []engine.Switch {
 	return nil
 }
 
-// matchesPattern reports whether a name fits a pattern in which a star stands for one character.
+// matchesPattern reports whether name matches pattern, in which one star may stand for one character.
+// Without a star, it compares their slugs.
 func matchesPattern(pattern, name string) bool {
 	before, after, star := strings.Cut(pattern, "*")
 	if !star {
@@ -68,8 +69,8 @@ func matchesPattern(pattern, name string) bool {
 	return len(name) == len(pattern) && strings.HasPrefix(name, before) && strings.HasSuffix(name, after)
 }
 
-// choiceKey returns the key of the choice that a name means: a key, a title, or "patched" or
-// "shipped" for a version.
+// choiceKey returns the key of the choice of sw that name refers to. name is a key, a title, or
+// "patched" or "shipped" for a version. An unknown name is returned unchanged.
 func choiceKey(s *engine.Scenario, sw engine.Switch, name string) string {
 	if slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return o.Key == name }) {
 		return name

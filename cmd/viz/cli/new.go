@@ -63,7 +63,7 @@ func (p *program) newReportCommand() *cobra.Command {
 	return cmd
 }
 
-// draftNames has the names of a new report.
+// draftNames holds the three spellings of a new report's name.
 type draftNames struct {
 	folder string // hdds13086, also its Go package
 	id     string // hdds-13086, in links
@@ -79,7 +79,8 @@ var (
 // reservedNames lists the names that the package of a report cannot have.
 var reservedNames = []string{"engine", "init", "enginetest", "internal", "main", "scenarios", "testdata", "testing", "vendor"}
 
-// parseDraftName reads the name of a report. A number alone is an issue of Ozone.
+// parseDraftName validates the name of a new report and derives its spellings. A bare number is taken
+// as an HDDS issue.
 func parseDraftName(name string) (draftNames, error) {
 	const maxLength = 40
 	if number := ozoneIssuePattern.FindStringSubmatch(name); number != nil {
@@ -99,7 +100,8 @@ func parseDraftName(name string) (draftNames, error) {
 	return d, nil
 }
 
-// addDraft adds a report to the clone or module of the current folder. It returns what to do next.
+// addDraft adds a draft report to the clone or module that contains the current folder. It returns
+// the message for the user, which lists the files and the next commands.
 func addDraft(d draftNames) (string, error) {
 	m, err := findModule()
 	if err != nil {
@@ -130,7 +132,7 @@ func addDraft(d draftNames) (string, error) {
 // scenarioListFile is the file of a module that lists its reports.
 const scenarioListFile = "scenarios/scenarios.go"
 
-// newFile is a file to write, with slashes in its path below the root of a module.
+// newFile is a file to write. Its path is slash-separated and relative to the module root.
 type newFile struct{ path, text string }
 
 func writeNewFiles(root string, files []newFile) error {
@@ -158,8 +160,8 @@ func describeDraft(d draftNames, files []newFile) string {
 	return fmt.Sprintf("scenarios/%s has %s\n%s lists it", d.folder, strings.Join(names, ", "), scenarioListFile)
 }
 
-// draftFiles returns the skeleton's files under the names of a report, and the list of reports with
-// the new one.
+// draftFiles returns the files of a new report, copied from the skeleton scenario and renamed. The
+// last one is scenarios.go: the source in list, with the new report added.
 func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error) {
 	list, err := addToScenarioList(list, modulePath, d.folder)
 	if err != nil {
@@ -182,8 +184,9 @@ func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error)
 	return append(files, newFile{scenarioListFile, list}), err
 }
 
-// skeletonReplacer turns the names of the skeleton into those of a report. The key of an issue names the
-// system. Only that of Ozone is known, with its tracker.
+// skeletonReplacer returns a replacer that turns the skeleton's names into those of the new report.
+// The project of an issue key, such as "etcd", becomes the system's name. Ozone's projects get
+// systems.Ozone(), which also knows the issue tracker.
 func (d draftNames) skeletonReplacer(modulePath string) *strings.Replacer {
 	s := skeleton.Scenario()
 	system := d.issue
@@ -200,7 +203,7 @@ func (d draftNames) skeletonReplacer(modulePath string) *strings.Replacer {
 		"skeleton", d.folder, s.ID, d.id, s.Issue, d.issue, s.System.Name, system)...)
 }
 
-// isOzoneProject reports whether the issues of a project are reports of Ozone.
+// isOzoneProject reports whether key is a Jira project whose issues count as Ozone bugs.
 func isOzoneProject(key string) bool {
 	return strings.EqualFold(key, "HDDS") || strings.EqualFold(key, "RATIS")
 }
@@ -209,7 +212,7 @@ func isOzoneProject(key string) bool {
 // to All.
 func addToScenarioList(text, modulePath, name string) (string, error) {
 	const imports, end = "\t\"interleave/engine\"\n", "\n\t}\n}\n"
-	if strings.Contains(text, "/scenarios/"+name+"\"\n") { // its folder was taken away, to be made anew
+	if strings.Contains(text, "/scenarios/"+name+"\"\n") { // already listed: its folder was deleted to start again
 		return text, nil
 	}
 	if strings.Count(text, imports) != 1 || !strings.HasSuffix(text, end) {

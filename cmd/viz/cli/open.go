@@ -82,7 +82,8 @@ func (p *program) openCommand() *cobra.Command {
 	return cmd
 }
 
-// printImportNotes prints to standard error what was guessed, skipped or read in addition.
+// printImportNotes prints to standard error how the files were read: what was guessed or skipped, and
+// which specifications were opened with them.
 func printImportNotes(cmd *cobra.Command, s *engine.Scenario, specPaths []string) {
 	if s.Mechanic != "" {
 		cmd.PrintErrln("viz: " + oneLine(s.Mechanic))
@@ -134,7 +135,8 @@ const (
 	portAcceptsUploads
 )
 
-// probePort finds out who listens at an address, before anything is sent there.
+// probePort reports whether addr is free, has an Interleave server that accepts uploads, or has
+// something else. It sends no file.
 func probePort(ctx context.Context, addr string) (portStatus, error) {
 	const timeout = 3 * time.Second
 	if _, port, err := net.SplitHostPort(addr); err != nil {
@@ -159,7 +161,7 @@ func probePort(ctx context.Context, addr string) (portStatus, error) {
 	return portBusy, nil
 }
 
-// errUploadTooLarge is the error when a server has too little memory for some files.
+// errUploadTooLarge means that a server refused an upload with status 413.
 var errUploadTooLarge = errors.New("the files are too large for the server")
 
 // uploadFiles sends files to a server, and returns the link to their run.
@@ -185,7 +187,8 @@ func uploadFiles(ctx context.Context, addr string, files []recorded.File) (strin
 	return "", fmt.Errorf("the server at %s took no file: %w", addr, osCause(err))
 }
 
-// writeUploadForm completes a form in memory that uploads files.
+// writeUploadForm writes files into a multipart form and closes it. It ignores errors, so form must
+// write to memory.
 func writeUploadForm(form *multipart.Writer, files []recorded.File) {
 	for _, f := range files {
 		if part, err := form.CreateFormFile("file", f.Name); err == nil {
@@ -195,8 +198,8 @@ func writeUploadForm(form *multipart.Writer, files []recorded.File) {
 	_ = form.Close()
 }
 
-// callFilesEndpoint sends a request about files to a server, and parses its answer. It follows no
-// redirects: another program could lead anywhere.
+// callFilesEndpoint sends a request to /files at addr, and decodes the JSON response into reply. It
+// follows no redirects, because an unknown program on that port could redirect anywhere.
 func callFilesEndpoint(ctx context.Context, method, addr, contentType string, body io.Reader, reply any) (status string, err error) {
 	request, err := http.NewRequestWithContext(ctx, method, "http://"+addr+"/files", body)
 	if err != nil {

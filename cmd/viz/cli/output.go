@@ -63,7 +63,8 @@ type textBuilder struct{ strings.Builder }
 // writeLine adds a line.
 func (t *textBuilder) writeLine(parts ...string) { t.WriteString(strings.Join(parts, "") + "\n") }
 
-// writeEscaped adds exactly one line, even if a file has put line breaks into the parts.
+// writeEscaped adds exactly one line. It escapes line breaks and other control characters, which text
+// from an opened file may contain.
 func (t *textBuilder) writeEscaped(parts ...string) {
 	t.writeLine(sentences.Escape(strings.Join(parts, "")))
 }

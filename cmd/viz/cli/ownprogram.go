@@ -17,7 +17,8 @@ import (
 // goRunFolder matches the path of a program that "go run" has built or cached.
 var goRunFolder = regexp.MustCompile(`/(go-build[0-9]+/b[0-9]+/exe|[0-9a-f]{64}-d)/[^/]+$`)
 
-// programName returns how the program of another module is started, or "" if this is viz.
+// programName returns the command that starts this program, such as "go run .", if another module has
+// built it. It returns "" for viz itself.
 func programName() string {
 	info, ok := debug.ReadBuildInfo()
 	if !ok || info.Main.Path == "" || info.Main.Path == ownModulePath {
@@ -32,7 +33,8 @@ func programName() string {
 	return filepath.Base(os.Args[0])
 }
 
-// reportCommandPattern matches the calls that need the reports of this program, which viz may lack.
+// reportCommandPattern matches the commands that depend on which reports are compiled in. A
+// separately installed viz may lack this program's reports.
 var reportCommandPattern = regexp.MustCompile(`\bviz (list|step|check|claims|export|mutants|new)\b`)
 
 // withProgramName returns text with the name of this program in place of "viz" in the commands that
@@ -44,11 +46,11 @@ func (p *program) withProgramName(text string) string {
 	return reportCommandPattern.ReplaceAllStringFunc(text, func(call string) string { return p.name + strings.TrimPrefix(call, "viz") })
 }
 
-// genericExampleArgs have the arguments that suit every report, by command.
+// genericExampleArgs maps a command to example arguments that work for any report.
 var genericExampleArgs = map[string]string{"step": " -p report", "check": " --all", "claims": "", "mutants": "", "export": " -p report --format markdown"}
 
-// adaptHelpToProgram fits the help to the program. One without reports of Ozone does not list the commands
-// for Ozone's source and logs, and its examples name its own first report.
+// adaptHelpToProgram adjusts the help for a program of another module. If it has no Ozone report, the
+// commands anchors and match are hidden, and the examples use its first report.
 func (p *program) adaptHelpToProgram(root *cobra.Command) {
 	if p.name != "" {
 		root.Long += fmt.Sprintf("\nTo run this program, write %q in place of \"viz\".", p.name)

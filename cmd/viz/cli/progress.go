@@ -10,24 +10,24 @@ import (
 	"interleave/engine/explore"
 )
 
-// announceBrokenAfter is how long a search must run before a broken rule gets a line of its own. The result
-// of a shorter one comes soon enough.
+// announceBrokenAfter is how long a search must run before a broken rule is announced on a line of
+// its own. A shorter search prints its result soon enough.
 const announceBrokenAfter = 3 * time.Second
 
-// Escape sequences of a terminal. A line that wrapped could not be erased.
+// These are terminal escape sequences. Wrapping is turned off because a wrapped line cannot be erased.
 const (
 	eraseLine = "\r\x1b[K"
 	wrapOff   = "\x1b[?7l"
 	wrapOn    = "\x1b[?7h"
 )
 
-// progressPrinter shows how far a search is: on a terminal in a line that it rewrites. Files and
-// pipes get only the names of broken rules.
+// progressPrinter shows the progress of a search. On a terminal it rewrites one line. Files and pipes
+// get only the announcements of broken rules, and other writers get nothing.
 type progressPrinter struct {
 	out       io.Writer
 	terminal  bool
 	setup     string
-	announced map[string]bool // the broken rules that have their line
+	announced map[string]bool // broken rules that were already announced
 }
 
 func newProgressPrinter(out io.Writer, setup string) *progressPrinter {

@@ -81,7 +81,7 @@ func (p *program) serveCommand() *cobra.Command {
 	return cmd
 }
 
-// addProxies reads addresses and networks with commas between them.
+// addProxies parses a comma-separated list of IP addresses and networks, and trusts them as proxies.
 func (o *serveOptions) addProxies(text string) error {
 	for one := range strings.SplitSeq(text, ",") {
 		one = strings.TrimSpace(one)
@@ -102,7 +102,7 @@ func newLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
 	return slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), &slog.HandlerOptions{Level: level}))
 }
 
-// printAddress prints where the pages are.
+// printAddress prints the URL of the running server.
 func (p *program) printAddress(address string) {
 	p.print(map[string]string{"address": address}, "Interleave is at "+address+"\n")
 }
@@ -117,7 +117,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	if err != nil {
 		return err
 	}
-	defer listener.Close() // if nothing was served
+	defer listener.Close() // in case of an early return
 	var metrics net.Listener
 	if o.metrics != "" {
 		if metrics, err = listen(ctx, "metrics", o.metrics); err != nil {
@@ -129,7 +129,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	if err != nil {
 		return err
 	}
-	defer closeStore(db, log) // when nothing runs any more
+	defer closeStore(db, log) // runs after the server and its goroutines have ended
 	config := p.siteConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.base)
 	first := web.New(config)
@@ -173,8 +173,9 @@ func (p *program) siteConfig(c web.Config) web.Config {
 	return c
 }
 
-// uploadPolicy reports whether visitors may open files, and whether they need a loopback Host for
-// them. Files fill the disk and may be private, so a server for others takes them only with --files on.
+// uploadPolicy reports whether the server accepts uploads, and whether it does so only in requests
+// whose Host is a loopback name. Uploads fill the disk and may be private, so a server that others
+// can reach accepts them only with --files on, or if viz open started it.
 func (o serveOptions) uploadPolicy(listening net.Addr, b baseURL) (takesFiles, localFiles bool) {
 	at, ok := listening.(*net.TCPAddr)
 	private := o.uploads == "" && ok && at.IP.IsLoopback() && b.url == nil && len(o.proxies) == 0

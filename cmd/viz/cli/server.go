@@ -20,11 +20,11 @@ const (
 	readTimeout       = 15 * time.Second
 	writeTimeout      = 30 * time.Second
 	idleTimeout       = 120 * time.Second
-	maxHeaderBytes    = 4 << 20         // above the longest address: a page then says that it is too long
-	shutdownTimeout   = 5 * time.Second // for the requests that run at the end
+	maxHeaderBytes    = 4 << 20         // more than the longest link, so that a page can explain the limit
+	shutdownTimeout   = 5 * time.Second // for requests that are still running at shutdown
 )
 
-// listen opens the address of a flag. Its errors name both.
+// listen listens on addr, the value of the named flag. Its errors mention both.
 func listen(ctx context.Context, flag, addr string) (net.Listener, error) {
 	_, _, err := net.SplitHostPort(addr) // Listen takes "" for a free port on all interfaces
 	if err == nil {
@@ -51,9 +51,9 @@ func listenError(flag, addr string, err error) error {
 	return fmt.Errorf("cannot listen on %s: %w: choose another with --%s, like 127.0.0.1:8080", addr, osCause(err), flag)
 }
 
-// reachableAddr returns the host and port at which other machines find a listener. For one on all
-// interfaces this is the first address of this machine in a network. There may be several, and
-// --base says which is right.
+// reachableAddr returns the host and port at which other machines can reach a listener. If it listens
+// on all interfaces, the host is a guess that --base can override: this machine's first IPv4 network
+// address, or else localhost.
 func reachableAddr(listening net.Addr) string {
 	at, ok := listening.(*net.TCPAddr)
 	if !ok || !at.IP.IsUnspecified() {
@@ -103,7 +103,8 @@ func newServer(site siteHandler, log *slog.Logger) *http.Server {
 	return server
 }
 
-// serveUntilCancelled serves a site until ctx ends. Running requests may then end in time.
+// serveUntilCancelled serves site until ctx is done. Open pages and running requests then have
+// shutdownTimeout to finish.
 func serveUntilCancelled(ctx context.Context, listener net.Listener, site siteHandler, log *slog.Logger) error {
 	server := newServer(site, log)
 	served := make(chan error, 1)
@@ -126,9 +127,8 @@ func serveUntilCancelled(ctx context.Context, listener net.Listener, site siteHa
 	return nil
 }
 
-// serveMetrics serves the metrics of a site until ctx ends. They have a listener
-// of their own: behind a proxy every visitor has the proxy's address, so no rule
-// about addresses could hide them.
+// serveMetrics serves the metrics of a site until ctx is done. They need their own listener: behind a
+// proxy all visitors have the proxy's address, so a filter by address could not hide them.
 func serveMetrics(ctx context.Context, listener net.Listener, site *web.Site, log *slog.Logger) {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /metrics", func(w http.ResponseWriter, _ *http.Request) {

@@ -12,7 +12,7 @@ import (
 
 // setupOptions holds the flags that choose a setup.
 type setupOptions struct {
-	setup string   // name or words
+	setup string   // the name of a setup, or its choices
 	set   []string // key=choice, several joined by commas
 }
 

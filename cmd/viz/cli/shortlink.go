@@ -11,7 +11,7 @@ import (
 	"interleave/store"
 )
 
-// shortLinkJSON is what link prints.
+// shortLinkJSON is the JSON output of viz link.
 type shortLinkJSON struct {
 	Code    string `json:"code" says:"of the short link"`
 	Link    string `json:"link" says:"the short link"`

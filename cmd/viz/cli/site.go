@@ -56,7 +56,7 @@ func (p *program) siteCommand() *cobra.Command {
 				return err
 			}
 			if _, err := checkSiteFolder(args[0], siteFiles{"index.html": nil, "404.html": nil, workerName: nil}); err != nil {
-				return err // before minutes of work
+				return err // fail before the build, which takes minutes
 			}
 			if traces, err = mergePublishedTraces(cmd.Context(), args[0], traces, remove); err != nil {
 				return err
@@ -85,7 +85,7 @@ func (p *program) siteCommand() *cobra.Command {
 	return cmd
 }
 
-// checkSiteBase returns an error unless browsers run a service worker at the address.
+// checkSiteBase returns an error unless base is https or local, as service workers require.
 func checkSiteBase(base baseURL) error {
 	if base.url == nil {
 		return errors.New("site needs its public address, such as --base https://example.org/bugs/")
@@ -97,7 +97,8 @@ func checkSiteBase(base baseURL) error {
 	return nil
 }
 
-// buildAndWriteSite builds the engine, and writes the site into dir.
+// buildAndWriteSite compiles the WebAssembly engine, renders the site, writes it into dir and prints
+// a summary.
 func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir string, traces []siteTrace) error {
 	wasm, loader, err := src.buildWasmEngine(cmd.Context())
 	if err != nil {
@@ -118,22 +119,24 @@ func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir st
 	return nil
 }
 
-// enginePartSize is the most that a reader loses when a download is interrupted, in bytes.
+// enginePartSize is the size in bytes of the parts into which the engine is split. An interrupted
+// download loses at most one part.
 const enginePartSize = 512 << 10
 
-// sitePart is the type Part of static/worker.js.
+// sitePart mirrors the type Part in static/worker.js.
 type sitePart struct {
 	Path  string `json:"path"`
 	Hash  string `json:"hash"`
 	Bytes int    `json:"bytes"`
 }
 
+// addHashedFile adds a file, and returns its path, hash and size for the service worker.
 func (files siteFiles) addHashedFile(name string, content []byte) sitePart {
 	files[name] = content
 	return sitePart{name, sha256Hex(content), len(content)}
 }
 
-// workerSettings is the type Settings of static/worker.js.
+// workerSettings mirrors the type Settings in static/worker.js.
 type workerSettings struct {
 	Build     string              `json:"build"`
 	Base      string              `json:"base"`

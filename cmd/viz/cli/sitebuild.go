@@ -25,13 +25,14 @@ type sourceModule struct {
 	progress     io.Writer
 }
 
-// vizProgram is the program of a clone.
+// vizProgram is the import path of the main package in a clone.
 const vizProgram = ownModulePath + "/cmd/viz"
 
 // listProgramsTemplate is a template for go list that prints the programs which import this package.
 const listProgramsTemplate = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . "interleave/cmd/viz/cli"}}{{$.ImportPath}}{{end}}{{end}}{{end}}`
 
-// findSourceModule returns the module that dir is in. An empty dir is the current folder.
+// findSourceModule returns the module that contains dir, and chooses which of its programs to build.
+// An empty dir means the current folder.
 func findSourceModule(ctx context.Context, dir string, progress io.Writer) (sourceModule, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return sourceModule{}, errors.New("site needs Go to build the engine: install it as https://go.dev/doc/install says")
@@ -101,7 +102,7 @@ func (s sourceModule) build(ctx context.Context, goos, goarch string, flags []st
 		return err
 	}
 	for lines, packages := bufio.NewScanner(output), 0; lines.Scan(); {
-		if strings.ContainsAny(lines.Text(), " \t") { // a message, and no name of a package
+		if strings.ContainsAny(lines.Text(), " \t") { // a compiler message, not a package name
 			fmt.Fprintln(s.progress, lines.Text())
 		} else if packages++; packages%reportEvery == 0 {
 			fmt.Fprintf(s.progress, "  %d packages compiled\n", packages)
@@ -130,10 +131,12 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 	})
 }
 
-// noInlineWebFlag makes the engine smaller. Searches need inlining, but the templates do not.
+// noInlineWebFlag turns off inlining in the web packages, which makes the engine smaller. Only
+// searches need the speed.
 const noInlineWebFlag = "-gcflags=" + ownModulePath + "/web/...=-l"
 
-// buildWasmEngine returns the program as compressed WebAssembly, and the script of Go that runs it.
+// buildWasmEngine compiles the program to WebAssembly. It returns the gzipped binary, and Go's
+// wasm_exec.js, which loads it.
 func (s sourceModule) buildWasmEngine(ctx context.Context) (wasm, loader []byte, err error) {
 	if loader, err = os.ReadFile(filepath.Join(s.goroot, "lib", "wasm", "wasm_exec.js")); err != nil {
 		return nil, nil, fmt.Errorf("this installation of Go lacks its WebAssembly loader: %w", err)

@@ -13,24 +13,26 @@ import (
 	"strings"
 )
 
-// siteFiles has the contents of a site's files, by their paths with slashes.
+// siteFiles maps the slash-separated path of each file in a site to its content.
 type siteFiles map[string][]byte
 
 // manifestName is the file that lists what viz site has written, in the format of sha256sum.
 const manifestName = ".viz-site"
 
-// tempFileName is the name that each file has while it is written.
+// tempFileName is the name under which writeAtomically writes a file before renaming it.
 const tempFileName = manifestName + ".new"
 
-// workerName is the service worker, from which browsers learn of all other files.
+// workerName is the file of the service worker, which lists the other files for browsers.
 const workerName = "worker.js"
 
-// pendingMarker precedes the files in the manifest that a run is about to write.
+// pendingMarker is the manifest line that precedes the files which viz site is about to write.
 var pendingMarker = manifestEntry{"#", "not yet written:"}
 
-// manifestEntry is a line of the manifest. After a run that has failed, a name may have several.
+// manifestEntry is a line of the manifest. After a failed viz site, a file may have several.
 type manifestEntry struct{ hash, name string }
 
+// readManifest returns the entries of the manifest in dir, or none if there is no manifest. It skips
+// pending entries whose file does not exist.
 func readManifest(dir string) ([]manifestEntry, error) {
 	text, err := fs.ReadFile(os.DirFS(dir), manifestName)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -68,14 +70,15 @@ func writeAtomically(root *os.Root, name string, content []byte) error {
 	return root.Rename(tempFileName, name)
 }
 
-// checkSiteFolder returns an error if writing files would replace one that viz site did not write,
-// or that somebody has changed since. Otherwise it returns the unchanged files of the last run.
+// checkSiteFolder returns an error if writing files would replace one that viz site did not write, or
+// that somebody has changed since. Otherwise it returns the manifest entries whose files are
+// unchanged.
 func checkSiteFolder(dir string, files siteFiles) (own []manifestEntry, err error) {
 	written, err := readManifest(dir)
 	if err != nil {
 		return nil, err
 	}
-	folder, isOwn := os.DirFS(dir), map[manifestEntry]bool{} // names in lower case: some file systems ignore it
+	folder, isOwn := os.DirFS(dir), map[manifestEntry]bool{} // lower-case names: some file systems ignore case
 	for _, f := range written {
 		if content, err := fs.ReadFile(folder, f.name); err == nil && sha256Hex(content) == f.hash {
 			own, isOwn[manifestEntry{f.hash, strings.ToLower(f.name)}] = append(own, f), true
@@ -93,7 +96,7 @@ func checkSiteFolder(dir string, files siteFiles) (own []manifestEntry, err erro
 }
 
 // writeSiteFolder replaces the site in dir, and returns the names of the files that it has removed.
-// It writes nothing if a file of somebody else is in the way.
+// It writes nothing if checkSiteFolder fails.
 func writeSiteFolder(dir string, files siteFiles) (removed []string, err error) {
 	own, err := checkSiteFolder(dir, files)
 	if err != nil {
@@ -105,8 +108,9 @@ func writeSiteFolder(dir string, files siteFiles) (removed []string, err error) 
 	return removed, nil
 }
 
-// replaceFiles lists old and new files in the manifest first, and leaves unchanged ones alone. So a
-// run that fails loses no trace, and the next one knows all files.
+// replaceFiles writes the new and changed files, and removes the old ones that are no longer needed.
+// It first lists both sets in the manifest, so that after a failure no published trace is lost and
+// the next attempt recognizes every file.
 func replaceFiles(dir string, old []manifestEntry, files siteFiles) (removed []string, err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, err
@@ -120,7 +124,7 @@ func replaceFiles(dir string, old []manifestEntry, files siteFiles) (removed []s
 	for name, content := range files {
 		all = append(all, manifestEntry{sha256Hex(content), name})
 	}
-	// Where a file system takes s/HDDS-1 and s/hdds-1 for one folder, it must get the second name.
+	// Write s/hdds-1 before s/HDDS-1, so that a case-insensitive file system keeps the lower-case name.
 	slices.SortFunc(all, func(a, b manifestEntry) int { return cmp.Compare(b.name, a.name) })
 	if i := slices.IndexFunc(all, func(f manifestEntry) bool { return f.name == workerName }); i >= 0 {
 		all = slices.Concat(all[:i], all[i+1:], all[i:i+1]) // last, since it names the others

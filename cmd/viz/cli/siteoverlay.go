@@ -18,8 +18,9 @@ const (
 	browserPackage = vizProgram + "/browser"
 )
 
-// writeBuildOverlay writes into dir an overlay for go build, in which the program imports package
-// browser in the place of cli. The linker alone would keep all that the commands initialize.
+// writeBuildOverlay writes into dir an overlay file for go build, which makes the program import
+// package browser instead of cli. Otherwise the linker would keep everything that the commands
+// initialize in the WebAssembly binary.
 func (s sourceModule) writeBuildOverlay(ctx context.Context, dir string) (file string, err error) {
 	names, err := s.runGo(ctx, "list", "-f", `{{range .GoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}`, s.program)
 	if err != nil {
@@ -44,8 +45,8 @@ func (s sourceModule) writeBuildOverlay(ctx context.Context, dir string) (file s
 	return file, os.WriteFile(file, overlay, 0o600)
 }
 
-// swapImportForBrowser returns a Go file with package browser under the name of cli. It returns nil
-// if the file does not import cli, or uses more of it than Main.
+// swapImportForBrowser returns the Go source text with its import of cli replaced by package browser
+// under the same name. It returns nil if text does not import cli, or uses more of it than Main.
 func swapImportForBrowser(text []byte) []byte {
 	positions := token.NewFileSet()
 	file, err := parser.ParseFile(positions, "", text, parser.SkipObjectResolution)

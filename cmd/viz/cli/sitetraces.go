@@ -18,8 +18,8 @@ import (
 	"interleave/web"
 )
 
-// traceBoundary separates the files in the form of a published trace. It is fixed, so that equal
-// traces give equal sites, and so that a later run can read the form.
+// traceBoundary is the multipart boundary in the file of a published trace. It is fixed, so that
+// sites are reproducible and a later viz site can read the file back.
 const traceBoundary = "interleave-3c1f9e7a5b2d48c6a0e4"
 
 // traceHash matches the hash in the ID of an opened file.
@@ -29,12 +29,14 @@ var traceHash = regexp.MustCompile(`(?:^|` + recorded.Prefix + `)([0-9a-f]{20})\
 type siteTrace struct {
 	name     string
 	scenario *engine.Scenario
-	form     []byte // uploads it
-	isKept   bool   // an earlier run has published it
+	form     []byte // the multipart form that uploads its files
+	isKept   bool   // published by an earlier viz site
 }
 
 func publishedTracePath(id string) string { return "static/" + id + ".bin" }
 
+// readSiteTraces reads one trace for each argument, which is a file or a comma-separated list of
+// files. It fails if a trace is too large for a browser.
 func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 	var all []siteTrace
 	for _, arg := range args {
@@ -62,8 +64,8 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 	return all, nil
 }
 
-// mergePublishedTraces returns the given traces and those that the site in dir already has, except
-// the ones that remove names. It fails rather than lose one.
+// mergePublishedTraces returns traces and those that the site in dir already has, except the ones
+// that remove names. It fails if a published trace that should stay cannot be read.
 func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, remove []string) ([]siteTrace, error) {
 	written, err := readManifest(dir)
 	if err != nil {
@@ -104,7 +106,7 @@ func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, r
 	return traces, nil
 }
 
-// readPublishedTrace reads the form of a trace that an earlier run has written.
+// readPublishedTrace reads a trace back from the multipart file that an earlier viz site wrote.
 func readPublishedTrace(ctx context.Context, file, hash string) (t siteTrace, err error) {
 	if t.form, err = os.ReadFile(file); err != nil {
 		return t, err
@@ -113,7 +115,7 @@ func readPublishedTrace(ctx context.Context, file, hash string) (t siteTrace, er
 	var names []string
 	for form := multipart.NewReader(bytes.NewReader(t.form), traceBoundary); ; {
 		part, err := form.NextPart()
-		if err == io.EOF { // a cut form wraps it
+		if err == io.EOF { // not errors.Is: the error of a truncated form wraps io.EOF
 			break
 		}
 		var content []byte
@@ -140,10 +142,10 @@ type siteReport struct {
 	traces []siteTrace
 }
 
-// stepPagePattern matches the file of a step page.
+// stepPagePattern matches the path of a scenario's step page in a site, and captures its route.
 var stepPagePattern = regexp.MustCompile(`^(s/[^/A-Z]+)/index\.html$`)
 
-// newSiteReport describes a site, given the files that this run has removed from it.
+// newSiteReport describes the site at the URL home. removed lists the files just deleted from it.
 func newSiteReport(home string, traces []siteTrace, removed []string) siteReport {
 	r := siteReport{Address: home, Traces: map[string]string{}, Kept: []string{}, Ended: []string{}, traces: traces}
 	for _, t := range traces {

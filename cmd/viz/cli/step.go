@@ -78,7 +78,7 @@ func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
 	})
 }
 
-// stepResult is a judged run, which is printed up to the step that its address shows.
+// stepResult is a replayed and analyzed run. It is printed up to the step that its address shows.
 type stepResult struct {
 	at      address.Address
 	account *analysis.Account
@@ -112,7 +112,8 @@ func (start startState) printWarnings(cmd *cobra.Command) {
 	}
 }
 
-// parseRunArgs returns the address that flags and arguments choose.
+// parseRunArgs returns the address of the run that the flags and arguments of step or export
+// describe. It prints any warnings to standard error.
 func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string) (at address.Address, err error) {
 	if len(args) == 0 && o.file == "" {
 		return at, fmt.Errorf("%s needs a report or a link: viz list prints the reports", cmd.Name())
@@ -150,7 +151,7 @@ func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string)
 	return at, err
 }
 
-// readRun reads the file of -f. A plain list of events is read as a run of the scenario fallback.
+// readRun reads the file of -f. A plain list of events is taken to belong to the scenario fallback.
 func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *engine.Scenario) (found export.Found, err error) {
 	var text []byte
 	if o.file == "-" {
@@ -170,8 +171,8 @@ func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *
 	return found, nil
 }
 
-// parseReportOrLink returns the state that a run begins with: that of a link, of a preset, or the start
-// of a report.
+// parseReportOrLink returns the state that arg names. For a link that is the state it shows. For a
+// report it is the end of preset, or the initial state if preset is empty.
 func (p *program) parseReportOrLink(arg, preset string) (startState, error) {
 	if strings.ContainsAny(arg, "/? %") {
 		if preset != "" {
@@ -205,7 +206,8 @@ func presetAddress(s *engine.Scenario, name string) (address.Address, error) {
 	return at, nil
 }
 
-// appendEvents appends events after the step that at shows.
+// appendEvents parses the events in words, and appends them after the step that at shows. It fails if
+// an event is unknown, or if the run becomes too long for a link.
 func appendEvents(at address.Address, words string) (address.Address, error) {
 	events, unknown := at.Scenario.Schedule(words)
 	if unknown != nil {
@@ -220,7 +222,7 @@ func appendEvents(at address.Address, words string) (address.Address, error) {
 	for _, e := range events {
 		at = at.Then(e)
 	}
-	if n := len(at.Stamped("0000").String()); n > address.MaxLength { // with the stamp that it gets
+	if n := len(at.Stamped("0000").String()); n > address.MaxLength { // a placeholder for the digest that the link will carry
 		return at, fmt.Errorf("the link has %d characters: leave some events out, at most %d are read", n, address.MaxLength)
 	}
 	return at, nil

@@ -10,11 +10,11 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// maxLivenessStates limits the search of viz step. A limit of time would make its output depend on
-// the machine.
+// maxLivenessStates limits the liveness search of viz step. A time limit would make the output depend
+// on the machine.
 const maxLivenessStates = 500_000
 
-// livenessResult is what a search has found for the rules that no single run decides.
+// livenessResult is the search result for a setup's liveness rules, which one run cannot prove.
 type livenessResult struct {
 	explore.Result
 	isStored bool
@@ -33,7 +33,8 @@ func findLivenessResult(ctx context.Context, setup engine.Setup) livenessResult 
 	return livenessResult{Result: explore.Search(ctx, m, explore.Options{MaxStates: maxLivenessStates})}
 }
 
-// outcome returns the result of a liveness rule, and its reason.
+// outcome returns the result to print for the liveness rule of v, and its reason. It is Holds if the
+// search proved the rule or the rule does not apply, and otherwise the outcome in v.
 func (l livenessResult) outcome(v engine.Verdict) (engine.Outcome, string) {
 	why := sentences.OnlySearch + ": viz check"
 	switch a, _ := l.Answer(v.Property); {

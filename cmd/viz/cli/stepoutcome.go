@@ -28,7 +28,7 @@ func (r stepResult) writeOutcome(out *textBuilder) {
 	}
 }
 
-// writeOutlook writes whether the run can still go wrong after the step, and by which events.
+// writeOutlook writes whether harm is still possible after the step, and which events lead to it.
 func (r stepResult) writeOutlook(out *textBuilder) {
 	o := r.account.Outlook()
 	if o == nil {
@@ -65,6 +65,7 @@ func formatLandmarks(f *analysis.Forecast) string {
 	return strings.Join(all, " · ")
 }
 
+// writeEnding writes how the run ends with one set of versions, and any notes on that ending.
 func writeEnding(out *textBuilder, indent string, e analysis.NamedEnding) {
 	out.writeEscaped(indent, e.Versions, " it ends: ", e.String())
 	for _, note := range [][2]string{

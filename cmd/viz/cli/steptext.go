@@ -56,8 +56,8 @@ func (r stepResult) text() string {
 	return out.String()
 }
 
-// withEventCode puts the code of an event before its text. A recorded run has no choices, and a
-// code like s2 could be taken for one of its processes.
+// withEventCode puts the code of an event before text, except in a recorded run. There the user
+// cannot choose events, and a code like s2 could be mistaken for a process.
 func withEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
 	if !s.Origin.CanBranch() {
 		return text
@@ -128,7 +128,7 @@ func (r stepResult) writeState(out *textBuilder) {
 	}
 }
 
-// outcomeLabel returns a sign and a word for the result of a rule.
+// outcomeLabel returns a symbol, with a trailing space, and a word for the result of a rule.
 func outcomeLabel(o engine.Outcome, unpromised bool) (sign, word string) {
 	switch {
 	case o == engine.Broken && unpromised:

@@ -44,6 +44,7 @@ func (s storageOptions) sharedURL() string {
 // could hide links from other servers.
 var errTwoStores = errors.New("are two places for one store: leave one out")
 
+// open connects to the shared store if one is configured, and otherwise opens the data folder.
 func (s storageOptions) open(log *slog.Logger) (*store.Store, error) {
 	shared := s.sharedURL()
 	switch {
@@ -103,8 +104,8 @@ func dataDir(data string) (string, error) {
 	return filepath.Join(dir, "interleave"), nil
 }
 
-// userDataDir returns the folder in which programs of an operating system keep a user's data. It
-// is empty if the environment does not say.
+// userDataDir returns the folder in which programs keep a user's data on goos, or "" if neither env
+// nor home determines it.
 func userDataDir(goos string, env func(string) string, home string) string {
 	in := func(elem ...string) string {
 		if home == "" {

@@ -94,7 +94,8 @@ func (p *program) storeBackupCommand() *cobra.Command {
 	return cmd
 }
 
-// printLocalStoreReport prints what read finds in the store of a folder.
+// printLocalStoreReport calls read, which checks or backs up the store in the folder of --data. It
+// adds missing and unreadable files to the result, and prints it.
 func (p *program) printLocalStoreReport(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
 	r := storeReport{File: backup}
 	if r.Folder, err = dataDir(data); err != nil {
@@ -174,7 +175,7 @@ func (p *program) storeFilesCommand() *cobra.Command {
   viz store files --remove 6bc27c124e1b447fe550`,
 		Args: noArguments("leave it out"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			// A folder may be in use by a server: its files need no open store.
+			// A server may have the folder's store open, so access its files without opening it.
 			dir, err := dataDir(storage.data)
 			list := func() ([]store.Kept, error) { return store.ListFiles(dir) }
 			drop := func(id string) error { return store.RemoveFiles(dir, id) }

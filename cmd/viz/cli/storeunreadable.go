@@ -11,15 +11,15 @@ import (
 	"interleave/store"
 )
 
-// unreadableFile is an upload that a store has, and whose links do not open.
+// unreadableFile is a stored upload that can no longer be opened.
 type unreadableFile struct {
 	ID     string   `json:"id" says:"the hash in its links"`
 	Names  []string `json:"names,omitzero" says:"of the files that were opened together; absent if they are lost too"`
 	Reason string   `json:"reason" says:"why it cannot be opened"`
 }
 
-// addUnreadableFiles opens each stored file as a server would, and lists those that fail. The store
-// has counted only those whose archive is damaged.
+// addUnreadableFiles opens each stored upload as a server would, and adds those that fail to r. It
+// corrects the counts too, because the store itself detects only damaged archives.
 func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, load func(context.Context, string) ([]store.File, error)) error {
 	for _, k := range all {
 		files, err := load(ctx, k.ID)
@@ -40,6 +40,7 @@ func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, 
 	return nil
 }
 
+// tryOpenStoredFiles parses a stored upload, and returns the error or panic that this causes.
 func tryOpenStoredFiles(ctx context.Context, hash string, stored []store.File) (err error) {
 	files := make([]recorded.File, len(stored))
 	for i, f := range stored {

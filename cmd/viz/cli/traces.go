@@ -35,15 +35,16 @@ func addFileFlags(cmd *cobra.Command, o *fileOptions) {
 	cmd.Flags().IntVar(&o.trace, "trace", 0, "take trace `N` of a file that has several, as TLC writes with -continue")
 }
 
-// traceFiles are files of other tools that were read together.
+// traceFiles holds files of other tools that were opened together, and the resulting scenario.
 type traceFiles struct {
 	files      []recorded.File
 	specPaths  []string         // paths of the specifications that were found beside them
 	scenario   *engine.Scenario // of the first trace
-	linkSuffix string           // turns the link of the first trace into that of the chosen one
+	linkSuffix string           // appended to the first trace's link, selects the trace of --trace
 }
 
-// countFileArgs returns how many of the first arguments are files. The name of a report is none.
+// countFileArgs returns how many of the leading arguments name existing files. A first argument that
+// is the ID of a report does not count, even if such a file exists.
 func (p *program) countFileArgs(args []string) int {
 	for n, arg := range args {
 		if info, err := os.Stat(arg); err != nil || info.IsDir() || n == 0 && engine.Find(p.scenarios, strings.ToLower(arg)) != nil {
@@ -53,8 +54,8 @@ func (p *program) countFileArgs(args []string) int {
 	return len(args)
 }
 
-// parseStartArgs reads what the arguments begin with: files, a link or a report. It returns the
-// other arguments.
+// parseStartArgs returns the state that the leading arguments name, which are files, a link or a
+// report, and the remaining arguments. A scenario read from files is added to p.scenarios.
 func (p *program) parseStartArgs(ctx context.Context, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
 	n := p.countFileArgs(args)
 	if n == 0 {
@@ -140,6 +141,7 @@ func (t *traceFiles) addSpecifications(ctx context.Context, dir string) {
 	}
 }
 
+// readFileInDir reads a file that must not lie outside dir. It stops one byte after recorded.MaxText.
 func readFileInDir(dir, name string) ([]byte, error) {
 	file, err := os.OpenInRoot(dir, name)
 	if err != nil {
@@ -149,15 +151,15 @@ func readFileInDir(dir, name string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(file, recorded.MaxText+1))
 }
 
-// readTrace reads a file of another tool. A state graph that is too large to be
-// kept as a file is parsed on the way.
+// readTrace reads a file of another tool, and returns its content. A state graph that is too large to
+// keep as text is parsed while it is read, and returned as graph instead.
 func readTrace(ctx context.Context, path string) (content []byte, graph *stategraph.Graph, err error) {
 	file, err := openFile(path)
 	if err != nil {
 		return nil, nil, err
 	}
 	defer file.Close()
-	limits := stategraph.Limits{Bytes: availableMemory() / 2} // the other half is garbage
+	limits := stategraph.Limits{Bytes: availableMemory() / 2} // leave half for garbage that is not yet collected
 	if info, err := file.Stat(); err == nil {
 		limits.Size = info.Size()
 	}
@@ -167,7 +169,7 @@ func readTrace(ctx context.Context, path string) (content []byte, graph *stategr
 	return content, graph, nil
 }
 
-// writeFileWarnings writes what the reader of a file has to say, and lists the traces of the file.
+// writeFileWarnings writes the warnings from reading a file, and lists its traces for --trace.
 func writeFileWarnings(out *textBuilder, s *engine.Scenario) {
 	const maxListed = 20
 	for _, w := range s.Warnings {
@@ -190,8 +192,8 @@ func withFieldSuggestions(err error) error {
 	return fmt.Errorf("no line of this log has the field %s for --%s: %s", fieldErr.Wrong, fieldErr.Flag, didYouMean(fieldErr.Wrong, fieldErr.Known, ""))
 }
 
-// availableMemory returns how many bytes this program may still take, as Linux reports
-// it for the machine and the container. Elsewhere it is the limit of a search.
+// availableMemory returns how many more bytes this program can use, as Linux reports it for the
+// machine and the container. Elsewhere it returns the default memory limit of a search.
 func availableMemory() int64 {
 	number := func(file, after string) (n int64, ok bool) {
 		text, _ := os.ReadFile(file) // no text if the system has no such file

@@ -17,7 +17,7 @@ import (
 // result is stored with a report.
 var verdictsConfirmed string
 
-// buildInfo says what the program was built from.
+// buildInfo describes the source and the Go version that the program was built from.
 type buildInfo struct {
 	Version  string `json:"version" says:"of the module; (devel) when it has none"`
 	Revision string `json:"revision" says:"of the version control; empty when not known"`

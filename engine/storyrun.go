@@ -180,6 +180,7 @@ func (r *storyRunner) takeStep(e Event, verbose bool) []string {
 		r.schedule = append(r.schedule[:n:n], e)
 	}
 	r.trace.applyEvent(e)
+	r.trace.linkTransitsToSends(n + 1)
 	return r.stepOutput(n+1, verbose)
 }
 

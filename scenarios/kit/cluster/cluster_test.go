@@ -164,6 +164,24 @@ func TestTransitsFollowEachMessage(t *testing.T) {
 	}
 }
 
+func TestStoryTellsWhenAMessageWasSent(t *testing.T) {
+	u := talkSetup(t, "", func(s *talkSpec) {
+		s.Init = nil
+		s.Steps = []talkStep{{Name: "send", Key: "s", Label: "{0} sends", Do: func(t talkTurn) { t.Broadcast(1) }}}
+	})
+	story, err := engine.ParseStory("sent", "# A message\n\n> run s1\n\n> run -v d2-1\n\n> run -v at 2\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	scenes, err := u.Scenario().Play(story)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if stepped, jumped := scenes[1].Output, scenes[2].Output; stepped != jumped || !strings.Contains(stepped, "sent in step 1") {
+		t.Errorf("the step prints\n%s\nand a jump to it\n%s", stepped, jumped)
+	}
+}
+
 func TestOneCallMakesCellAndPlace(t *testing.T) {
 	run := replay(talkSetup(t, "losses=1", nil), "l2-1.d2-1")
 	for key, want := range map[string]string{"n2/heard/0": "2", "n2/heard/1": "empty", "n2/count": "1", "n2/inbox": "n1: 3", "n1/inbox": "empty", "n2/running": "yes"} {

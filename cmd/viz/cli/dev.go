@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net/http"
 	"os"
@@ -50,6 +51,9 @@ func newDevServer(root string, config web.Config, site *web.Site) *devServer {
 func (d *devServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	d.site.Load().ServeHTTP(w, r)
 }
+
+// WriteMetrics writes the metrics of the current site. They begin at zero with each reload.
+func (d *devServer) WriteMetrics(w io.Writer) { d.site.Load().WriteMetrics(w) }
 
 // Shutdown stops the current site and prevents further reloads.
 func (d *devServer) Shutdown(ctx context.Context) error {

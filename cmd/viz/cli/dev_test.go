@@ -57,6 +57,10 @@ func TestDevServerReloads(t *testing.T) {
 	}
 	about := "/s/hdds-13086/about"
 	before := page(about)
+	var metrics strings.Builder
+	if w.WriteMetrics(&metrics); !strings.Contains(metrics.String(), "/s/{id}/about") {
+		t.Errorf("the metrics lack a request after the reload:\n%s", &metrics)
+	}
 	for _, c := range []struct{ file, from, to, path, shows string }{
 		{"scenarios/hdds13086/claims.txt", "So several reconciliations", "So many reconciliations", about, "So many reconciliations"},
 		{"scenarios/hdds13086/stories/walk.txt", "## A replica moves", "## One replica moves", "/s/hdds-13086/walk/moves", "One replica moves"},

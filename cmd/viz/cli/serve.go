@@ -153,14 +153,14 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	if o.open {
 		wg.Go(func() { openBrowser(ctx, address, log) })
 	}
-	if metrics != nil {
-		wg.Go(func() { serveMetrics(ctx, metrics, first, log) })
-	}
 	var site siteHandler = first
 	if devRoot != "" {
 		dev := newDevServer(devRoot, config, first)
 		wg.Go(func() { dev.watch(ctx) })
 		site = dev
+	}
+	if metrics != nil {
+		wg.Go(func() { serveMetrics(ctx, metrics, site, log) })
 	}
 	return serveUntilCancelled(ctx, listener, site, log)
 }

@@ -4,14 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
 	"sync"
 	"syscall"
 	"time"
-
-	"interleave/web"
 )
 
 // These limits protect the server from slow clients and large requests.
@@ -74,6 +73,7 @@ func reachableAddr(listening net.Addr) string {
 type siteHandler interface {
 	http.Handler
 	Shutdown(context.Context) error
+	WriteMetrics(io.Writer)
 }
 
 func newServer(site siteHandler, log *slog.Logger) *http.Server {
@@ -129,7 +129,7 @@ func serveUntilCancelled(ctx context.Context, listener net.Listener, site siteHa
 
 // serveMetrics serves the metrics of a site until ctx is done. They need their own listener: behind a
 // proxy all visitors have the proxy's address, so a filter by address could not hide them.
-func serveMetrics(ctx context.Context, listener net.Listener, site *web.Site, log *slog.Logger) {
+func serveMetrics(ctx context.Context, listener net.Listener, site siteHandler, log *slog.Logger) {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /metrics", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")

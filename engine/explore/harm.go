@@ -15,7 +15,7 @@ type HarmQuery struct {
 	From  engine.State
 	Rules []int // indexes into the result of [engine.Machine.Check]; From must break none of them
 	// UsedUp names a used-up budget of the model, which excuses a state from the eventually-rules,
-	// or returns "". It must not be nil if Rules has an eventually-rule.
+	// or returns "". It may be nil.
 	UsedUp    func(engine.State) string
 	MaxStates int
 	// HasWay is true if the caller already knows a path to harm. The fallbacks below are then
@@ -153,7 +153,9 @@ func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
 	if _, ok := g.collectStates(ctx); !ok {
 		return
 	}
-	isBlamed := func(at uint32) bool { return h.query.UsedUp(h.space.State(int(g.order[at]))) == "" }
+	isBlamed := func(at uint32) bool {
+		return h.query.UsedUp == nil || h.query.UsedUp(h.space.State(int(g.order[at]))) == ""
+	}
 	var stuck []uint32
 	for at, n := range g.order {
 		if g.isExpanded(int(n)) && h.space.Idle(int(n)) && isBlamed(uint32(at)) {

@@ -56,10 +56,10 @@ func TestWhyHidesNoMark(t *testing.T) {
 // change of versions, and no ending after a step.
 func TestSwitchIsAnnounced(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base, tb := startSearching(t), newTab(t, scriptOn) // a new server has to search after the change
 	openLive(tb, at(base, "v=om1.wait&k=15&p=report"))
 	tb.click("#patch-om2")
-	tb.wait("#ending-second[aria-current]")
+	tb.wait("#view:not([data-pending]) #ending-second[aria-current]")
 	says(t, tb, "#say", "Step 15 of", tb.text("#verdict"), "With the patch:")
 	tb.click("#go-forward")
 	tb.wait("#view[data-step='16']")

@@ -236,10 +236,12 @@ function settle() {
 // announce has the step read aloud, and after a change of versions also how the run ends with them.
 const ending = () => view().querySelector(".ending.selected>:first-child");
 const versions = () => new URLSearchParams(shown.run.split("?")[1]).get("v") + ending()?.firstElementChild.textContent;
-let announced = versions();
+let announced = versions(), switchedAt = "";
 function announce() {
   const say = document.getElementById("say"), parts = [view().dataset.say];
-  if (ending() && announced !== versions()) parts.push(`${[...ending().children].map((part) => part.textContent.trim()).join(": ")}.`);
+  // The same step comes again when its searches have ended, and only then has its real ending.
+  switchedAt = announced !== versions() || switchedAt === shown.run ? shown.run : "";
+  if (ending() && switchedAt) parts.push(`${[...ending().children].map((part) => part.textContent.trim()).join(": ")}.`);
   announced = versions();
   if (say.textContent !== parts.join(" ")) say.textContent = parts.join(" ");
 }

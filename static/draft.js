@@ -63,13 +63,16 @@ function editHere(edit, isNewStep = true) {
   }, isNewStep);
 }
 
-/** Has the server pack the draft, unless it has done so. Resolves to null if there is no link. */
+/**
+ * Has the server pack the draft, unless it has done so. Resolves to null if there is no link.
+ * @returns {Promise<Review | null>}
+ */
 async function refresh() {
   const { notes } = load(), fields = { draft: JSON.stringify({ notes }), at: run() }, question = fields.draft + fields.at;
   if (!notes.length || (question === asked && reviewed)) return notes.length ? reviewed : null;
   [asked, reviewed] = [question, null];
   const answer = await review(fields).catch((/** @type {Error} */ error) => error);
-  if (asked !== question) return null;
+  if (asked !== question) return refresh(); // the draft or the run has changed meanwhile
   problem = answer instanceof Error ? answer.message : "";
   if (!(answer instanceof Error)) [reviewed, seenRun, stops] = [answer, fields.at, new Map(notes.map((note, i) => [note.at, answer.stops[i]]))];
   draw();

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/enginetest"
 	"interleave/scenarios"
 	"interleave/web"
 )
@@ -66,23 +67,8 @@ var reading = sync.OnceValue(func() *web.Site {
 	return web.New(web.Config{Scenarios: listed(), Log: slog.New(slog.DiscardHandler), Patience: 20}).WithoutClaims()
 })
 
-// listed are the scenarios, made once for all servers, and so are their machines: to make
-// one takes longer than most pages.
-var listed = sync.OnceValue(func() []*engine.Scenario {
-	all := scenarios.All()
-	for _, s := range all {
-		var made sync.Map
-		build := s.Build
-		s.Build = func(u engine.Setup) engine.Machine {
-			m, ok := made.Load(u)
-			if !ok {
-				m, _ = made.LoadOrStore(u, build(u))
-			}
-			return m.(engine.Machine)
-		}
-	}
-	return all
-})
+// listed returns the scenarios that all servers of the tests share.
+var listed = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 func get(h http.Handler, target string) *http.Response {
 	w := httptest.NewRecorder()

@@ -9,10 +9,11 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/enginetest"
 	"interleave/scenarios"
 )
 
-var reports = sync.OnceValue(scenarios.All)
+var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 // predict returns the cheap forecast of a link like "hdds-17458?p=report", and the step that it shows.
 func predict(t *testing.T, link string) (*analysis.Forecast, int) {

@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"interleave/engine"
+	"interleave/engine/enginetest"
 	"interleave/engine/export"
 	"interleave/scenarios"
 
@@ -35,7 +37,7 @@ func runViz(args ...string) commandResult { return runVizWithStdin("", args...) 
 
 // testScenarios builds the scenarios once. Under the race detector each build takes a fifth of a
 // second.
-var testScenarios = sync.OnceValue(scenarios.All)
+var testScenarios = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 func runVizWithStdin(stdin string, args ...string) commandResult {
 	ctx, cancel := context.WithTimeout(context.Background(), testTimeout) // ends a server

@@ -10,6 +10,8 @@ import (
 	"sync"
 	"testing"
 
+	"interleave/engine"
+	"interleave/engine/enginetest"
 	"interleave/scenarios"
 	"interleave/store"
 	"interleave/web"
@@ -64,14 +66,14 @@ func readRecords[T any](t *testing.T, dir, name string) []T {
 	return all
 }
 
-var testScenarios = sync.OnceValue(scenarios.All)
+var testScenarios = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 var discardLogger = slog.New(slog.NewTextHandler(io.Discard, nil))
 
 // newSite returns a site that is shut down when the test ends. db may be nil.
 func newSite(t *testing.T, db *store.Store) *web.Site {
 	t.Helper()
-	site := web.New(web.Config{Scenarios: testScenarios(), Log: discardLogger, Store: db})
+	site := web.New(web.Config{Scenarios: testScenarios(), Log: discardLogger, Store: db, TrustVerdicts: true})
 	t.Cleanup(func() {
 		if err := site.Shutdown(t.Context()); err != nil && t.Context().Err() == nil {
 			t.Error(err)

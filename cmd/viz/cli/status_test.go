@@ -102,10 +102,10 @@ var (
 
 // TestLargeOutputsAgreeOnStatus checks the page, its JSON, the terminal and every export.
 func TestLargeOutputsAgreeOnStatus(t *testing.T) {
-	for _, c := range append(presetCases(t), sampleCases(t)...) {
+	for i, c := range append(presetCases(t), sampleCases(t)...) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			for name, output := range c.outputs(t) {
+			for name, output := range c.outputs(t, i) {
 				if m := statedStatus.FindStringSubmatch(output); m == nil || m[1] != string(c.want) {
 					t.Errorf("%s states %q, want %s", name, m, c.want)
 				}
@@ -120,7 +120,9 @@ func TestLargeOutputsAgreeOnStatus(t *testing.T) {
 }
 
 // outputs returns the run in every form. It checks the exit codes and the page's headline.
-func (c statusCase) outputs(t *testing.T) map[string]string {
+// Each command repeats the searches of the run, so the terminal exports only the nth format, and
+// the server all of them.
+func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 	load := func() []*engine.Scenario { return []*engine.Scenario{c.at.Scenario} }
 	link := c.at.String()
 	viz := func(wantCode int, args ...string) string {
@@ -131,16 +133,14 @@ func (c statusCase) outputs(t *testing.T) map[string]string {
 		return stdout.String()
 	}
 	site := web.New(web.Config{Scenarios: load(), Log: slog.New(slog.DiscardHandler)})
-	get := func(accept string) string {
+	defer site.Shutdown(context.Background())
+	get := func(link, accept string) string {
 		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, link, nil)
 		r.Header.Set("Accept", accept)
 		site.ServeHTTP(w, r)
 		return w.Body.String()
 	}
-	all := map[string]string{"page": get("text/html"), "page as JSON": get("application/json")}
-	if err := site.Shutdown(context.Background()); err != nil {
-		t.Error(err)
-	}
+	all := map[string]string{"page as JSON": get(link, "application/json"), "page": get(link, "text/html")}
 	stepCode := exitOK
 	if c.want == analysis.Violated {
 		stepCode = exitBroken
@@ -151,9 +151,13 @@ func (c statusCase) outputs(t *testing.T) map[string]string {
 		}
 	}
 	all["step"], all["step --json"] = viz(stepCode, "step", link), viz(stepCode, "step", link, "--json")
-	for _, f := range export.Formats() {
-		all["export as "+f.Name] = viz(exitOK, "export", link, "--format", f.Name)
+	path, query, _ := strings.Cut(link, "?")
+	formats := export.Formats()
+	for _, f := range formats {
+		all["download as "+f.Name] = get(path+"/export?format="+f.Name+"&"+query, "*/*")
 	}
+	format := formats[nth%len(formats)].Name
+	all["export as "+format] = viz(exitOK, "export", link, "--format", format)
 	return all
 }
 

@@ -31,22 +31,31 @@ func TestLargeOutsideModule(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	wantLines(t, mustRun(t, exitOK, "new", "--module", ".", "--source", clone.root, "two-phase-commit"), "go run . check two-phase-commit")
+	workspace := "off"
 	run := func(wantCode int, name string, args ...string) string {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), name, args...)
-		cmd.Env = append(cmd.Environ(), "GOPROXY=off", "GOWORK=off")
+		cmd.Env = append(cmd.Environ(), "GOPROXY=off", "GOWORK="+workspace)
 		out, err := cmd.CombinedOutput()
 		if cmd.ProcessState.ExitCode() != wantCode {
 			t.Fatalf("%s %q: %v, want exit code %d\n%s", name, args, err, wantCode, out)
 		}
 		return string(out)
 	}
-	run(0, "go", "test", "-vet=off", "-ldflags=-s -w", "./...")
-	mustRun(t, exitOK, "new", "HDDS-7") // a second report joins the module
+	mustRun(t, exitOK, "new", "HDDS-7")             // a second report joins the module
+	run(0, "go", "list", "-deps", "-test", "./...") // fails if go.mod or go.sum lacks anything
 	deps := run(0, "go", "list", "-deps")
 	if strings.Contains(deps, "interleave/scenarios/hdds") || !strings.Contains(deps, "github.com/google/go-cmp/cmp\n") {
 		t.Errorf("the program imports a report, or not what its tests need:\n%s", deps)
 	}
+	// With -trimpath, go would compile all of the clone again as a dependency, but not in a workspace.
+	workspace = filepath.Join(t.TempDir(), "go.work")
+	module, err := os.Getwd()
+	if err != nil {
+		t.Fatal(err)
+	}
+	run(0, "go", "work", "init", module, clone.root)
+	run(0, "go", "test", "-vet=off", "-ldflags=-s -w", "./...")
 	binary := filepath.Join(t.TempDir(), "mine.exe")
 	run(0, "go", "build", "-ldflags=-s -w", "-o", binary)
 	wantLines(t, run(exitBroken, binary, "check", "two-phase-commit"), "failed: durable")

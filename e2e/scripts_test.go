@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -29,6 +30,7 @@ func TestScripts(t *testing.T) {
 // TestScriptFaults checks that the tools find the faults of a new script, and none in the
 // unchecked scripts that it imports.
 func TestScriptFaults(t *testing.T) {
+	t.Parallel()
 	const good = `import "./app.js";
 import { root } from "./page.js";
 
@@ -37,23 +39,29 @@ export function hasTitle(title) {
   return root.title === title;
 }
 `
-	for _, c := range []struct{ name, old, new, want string }{
-		{name: "no fault"},
-		{"lint fault", "===", "==", "noDoubleEquals"},
-		{"wrong type", "{string}", "{number}", "TS2367"},
-		{"missing type", "@param {string} title", "", "TS7006"},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			folder := copyScripts(t)
-			source := strings.Replace(good, c.old, c.new, 1)
-			if err := os.WriteFile(filepath.Join(folder, "static", "sample.js"), []byte(source), 0o644); err != nil {
-				t.Fatal(err)
-			}
-			err := checkScripts(t, folder)
-			if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
-				t.Errorf("got %v, want the fault %q", err, c.want)
-			}
-		})
+	folder := copyScripts(t)
+	cases := []struct{ file, old, new, want string }{
+		{file: "faultless.js"},
+		{"lint.js", "===", "==", "noDoubleEquals"},
+		{"wrongtype.js", "{string}", "{number}", "TS2367"},
+		{"notype.js", "@param {string} title", "", "TS7006"},
+	}
+	for _, c := range cases {
+		source := strings.Replace(good, c.old, c.new, 1)
+		if err := os.WriteFile(filepath.Join(folder, "static", c.file), []byte(source), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	found := fmt.Sprint(checkScripts(t, folder))
+	for _, c := range cases {
+		if regexp.MustCompile(regexp.QuoteMeta(c.file)+".*"+c.want).MatchString(found) != (c.want != "") {
+			t.Errorf("want the fault %q in %s, got:\n%s", c.want, c.file, found)
+		}
+	}
+	for _, name := range uncheckedScripts {
+		if strings.Contains(found, filepath.Join("static", name)) {
+			t.Errorf("%s was checked:\n%s", name, found)
+		}
 	}
 }
 

@@ -43,16 +43,19 @@ func logsGiven(t *testing.T, target string, texts, files map[string]string) *htt
 // have left do not hold up the others.
 func TestMatchTurns(t *testing.T) {
 	h := reading()
-	const changed = "2026-03-01 12:00:01,000 INFO a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader\n"
+	report, line, answer := "hdds-17579", "a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader", "maybe"
+	if testing.Short() { // Under the race detector even this small search needs several turns.
+		report, line, answer = "hdds-17458", "om.OMSnapshotCreateRequest: Created snapshot 's' (snapshotId='5f') under path 'sales/orders'", "no-sign"
+	}
 	gone, leave := context.WithCancel(t.Context())
 	leave()
 	var visitors sync.WaitGroup
 	for _, ctx := range []context.Context{t.Context(), gone, t.Context(), gone} {
-		r := logsGiven(t, "/s/hdds-17579/match", map[string]string{"skew": "1", "setup": "shipped", "text": changed}, nil)
+		r := logsGiven(t, "/s/"+report+"/match", map[string]string{"skew": "1", "setup": "shipped", "text": "2026-03-01 12:00:01,000 INFO " + line + "\n"}, nil)
 		visitors.Go(func() {
 			w := httptest.NewRecorder()
 			h.ServeHTTP(w, r.WithContext(ctx))
-			if ctx != gone && (w.Code != http.StatusOK || !strings.Contains(w.Body.String(), `data-answer="maybe"`)) {
+			if ctx != gone && (w.Code != http.StatusOK || !strings.Contains(w.Body.String(), `data-answer="`+answer+`"`)) {
 				t.Errorf("status %d:\n%.1000s", w.Code, w.Body)
 			}
 		})

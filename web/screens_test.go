@@ -66,10 +66,12 @@ func TestNoKeysOnPages(t *testing.T) {
 	for _, s := range listed() {
 		for _, target := range []string{"/s/" + s.ID, "/s/" + s.ID + "/check"} {
 			page := text(share.ReplaceAllString(read(t, target), ""))
+			var keys []string
 			for _, sw := range s.Choosable() {
-				if found := regexp.MustCompile(`.{0,30}[^.\w-]` + regexp.QuoteMeta(sw.Key) + `=\w.{0,20}`).FindString(page); found != "" {
-					t.Errorf("%s says %q", target, found)
-				}
+				keys = append(keys, regexp.QuoteMeta(sw.Key))
+			}
+			if found := regexp.MustCompile(`[^.\w-](` + strings.Join(keys, "|") + `)=\w.{0,20}`).FindString(page); found != "" {
+				t.Errorf("%s says %q", target, found)
 			}
 		}
 	}

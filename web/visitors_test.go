@@ -2,16 +2,19 @@ package web_test
 
 import (
 	"fmt"
+	"net/http"
 	"net/url"
 	"os"
 	"os/exec"
 	"runtime"
+	"slices"
 	"sync"
 	"testing"
 	"time"
 
 	"interleave/engine"
 	"interleave/scenarios/hdds13086"
+	"interleave/scenarios/hdds17458"
 	"interleave/web"
 )
 
@@ -48,6 +51,31 @@ func TestHundredVisitors(t *testing.T) {
 			t.Fatalf("%d goroutines are left, there were %d", runtime.NumGoroutine(), goroutines)
 		}
 	}
+}
+
+// TestPagesSideBySide asks a new server for each kind of page twice, all at once. The race detector
+// then sees whatever handlers and searches share, also what is made at its first use.
+func TestPagesSideBySide(t *testing.T) {
+	const report, broken = "/s/hdds-17458", "?k=15&p=report"
+	h := searching(t, web.Config{Scenarios: []*engine.Scenario{hdds17458.Scenario()}})
+	targets := []string{"/", "/teach", "/help", "/help/reference", "/import"}
+	for _, page := range []string{
+		"", broken, "?k=15&w=patched&p=report", "?q=om1.bucket.b-is-absent", "/why" + broken, "/shorten" + broken,
+		"/danger?k=13&p=report", "/embed" + broken, "/export" + broken + "&format=html", "/picture.png" + broken,
+		"/about", "/check", "/check?v=om1.skip-marker", "/match", "/challenge", "/challenge/two-answers",
+		"/walk", "/walk/om2-asked", "/notes",
+	} {
+		targets = append(targets, report+page)
+	}
+	var all sync.WaitGroup
+	for _, target := range slices.Repeat(targets, 2) {
+		all.Go(func() {
+			if r := get(h, target); r.StatusCode != http.StatusOK {
+				t.Errorf("%s answers %d", target, r.StatusCode)
+			}
+		})
+	}
+	all.Wait()
 }
 
 // alone runs a test again in a process of its own, where it reports true: the servers of

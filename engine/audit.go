@@ -49,8 +49,8 @@ func (s *space[S]) recordObservation(o observation) {
 	s.observations = append(s.observations, o)
 }
 
-// checkObservations repeats all observations, and returns the failure in the earliest state, or
-// nil.
+// checkObservations repeats the events and rule checks that the search recorded for the audit. It
+// returns a failure for the earliest state in which a result is now different, or nil.
 func (s *space[S]) checkObservations() *Failure {
 	slices.SortStableFunc(s.observations, func(a, b observation) int { return a.state - b.state })
 	a := auditor[S]{space: s, candidates: make([]uint16, len(s.steps))}
@@ -74,7 +74,8 @@ type auditor[S comparable] struct {
 	candidates  []uint16
 }
 
-// checkState compares the observations of one state with what the model does there now.
+// checkState repeats the observations in seen, which must all be of one state. It returns a failure
+// if an event or a rule now has another result there, and otherwise nil.
 func (a *auditor[S]) checkState(seen []observation) *Failure {
 	n := seen[0].state
 	a.state = *a.found.states.at(n)
@@ -101,7 +102,8 @@ func (a *auditor[S]) checkState(seen []observation) *Failure {
 	return nil
 }
 
-// repeatEvent runs an observed event again. It returns how the result differs, or "".
+// repeatEvent runs the event that o recorded again, in a.state. It returns "" if the result is the
+// same, or else a clause such as "it could happen at first, and now it cannot".
 func (a *auditor[S]) repeatEvent(o observation) string {
 	step, times := &a.steps[o.step], 1
 	if o.isFirst {
@@ -135,7 +137,9 @@ func (a *auditor[S]) describeUnstableField(step *spaceStep[S]) string {
 	return "it now leads to another state than at first"
 }
 
-// firstChangedField returns the path and the kind of the first field in which two values differ.
+// firstChangedField returns the first field in which a and b differ, such as "state.oms[1].Applied",
+// and its kind. It returns "" and reflect.Invalid if they are equal. path leads from the state to a
+// and b, and is "" for whole states.
 func firstChangedField(a, b reflect.Value, path string) (string, reflect.Kind) {
 	switch {
 	case a.Equal(b):
@@ -200,8 +204,9 @@ func (s *space[S]) stateAt(n int) *S {
 	return set.states.at(n)
 }
 
-// newFailure returns a failure in state n. Its Number is -1 if the path to that state can no longer
-// be reconstructed, which can happen with an impure model.
+// newFailure returns a failure in state n. what names the part of the model at fault, such as "the
+// event a2", and cause says what it did wrong. The failure's Number is -1 instead of n if no events
+// lead to that state any more, which can happen with an impure model.
 func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 	f := &Failure{What: what, Number: n, Cause: cause}
 	for at, ok := n, true; at > 0; {
@@ -217,7 +222,8 @@ func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 // variable keeps its changed value after a search, so a later audit might wrongly pass.
 type auditCache = atomic.Pointer[Failure]
 
-// attachAuditCache makes m use the scenario's auditCache, and returns m.
+// attachAuditCache makes m share the scenario's record of a failed [Audit] with its other machines,
+// and returns m. It does nothing for an opened file, or before [Scenario.Ready].
 func (s *Scenario) attachAuditCache(m Machine) Machine {
 	if c, ok := m.(interface{ setAuditCache(*auditCache) }); ok && s.ready != nil && s.Origin == OriginModel {
 		c.setAuditCache(&s.ready.auditCache)
@@ -227,7 +233,8 @@ func (s *Scenario) attachAuditCache(m Machine) Machine {
 
 func (c *compiled[S]) setAuditCache(cache *auditCache) { c.auditCache.Store(cache) }
 
-// audit returns the failure of an earlier audit of the scenario, or else that of this space.
+// audit implements [Audit]. If an earlier audit of the scenario has failed, it returns that failure.
+// Otherwise it checks this space, and returns a new failure or nil.
 func (s *space[S]) audit() *Failure {
 	cache := s.machine.auditCache.Load()
 	if cache == nil {

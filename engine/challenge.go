@@ -23,7 +23,8 @@ type Challenge struct {
 	Events, Completes string
 }
 
-// Mends reports whether the reader has to change versions rather than find a schedule.
+// Mends reports whether the challenge is to make a given schedule harmless by changing the versions
+// of components. Otherwise it is to find a schedule that breaks a rule.
 func (c Challenge) Mends() bool { return c.Events != "" }
 
 // Posed is a challenge with its setup and events parsed.
@@ -40,8 +41,8 @@ func (s *Scenario) Challenge(name string) (Posed, bool) {
 	return p, ok
 }
 
-// parseChallenges returns the challenges by name. A draft drops those that do not parse, with a
-// warning.
+// parseChallenges parses s.Challenges and returns them by name. One that does not parse is an error,
+// except in a draft, which removes it from s.Challenges and adds a warning.
 func (s *Scenario) parseChallenges() (map[string]Posed, error) {
 	all := map[string]Posed{}
 	var kept []Challenge

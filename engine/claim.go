@@ -45,7 +45,7 @@ type Claim struct {
 	Counter string
 }
 
-// Labels returns all labels, the strongest first.
+// Labels returns the kinds of evidence that a claim can have, from the strongest, [LabelRun], down.
 func Labels() []Label { return []Label{LabelRun, LabelRead, LabelArgued, LabelModel, LabelContext} }
 
 // Context reports whether the claim is background that the model does not check.
@@ -54,8 +54,9 @@ func (c Claim) Context() bool { return c.Label == LabelContext }
 // moveCommands is the set of story commands that change the run. The others only inspect it.
 var moveCommands = map[string]bool{"setup": true, "preset": true, "run": true, "under": true}
 
-// Look runs story commands, separated by semicolons, from the start of the default setup. It
-// returns the last scene, with the output of the commands that inspect a state.
+// Look runs the story commands in text, such as "preset report at 15; show om1/answer/4", from the
+// start of the default setup. It returns where the run then stands, with the output of only those
+// commands that inspect a state. [Scenario.Play] lists the commands.
 func (s *Scenario) Look(text string) (Scene, error) {
 	var r storyRunner
 	r.startRun(s, s.Default(), nil)

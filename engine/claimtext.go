@@ -104,7 +104,8 @@ func (p *claimParser) parseHeading(heading string) error {
 	return nil
 }
 
-// parseCommand adds a line that begins with ">", "?" or "!". The marks must come in that order.
+// parseCommand adds the commands in rest to the current claim: to its run if mark is ">", to its
+// questions if it is "?", and to its counter if it is "!". Another order of marks is an error.
 func (p *claimParser) parseCommand(mark, rest string) error {
 	if err := p.endParagraph(); err != nil {
 		return err
@@ -165,8 +166,8 @@ func (p *claimParser) beginClaim(line string) error {
 	return nil
 }
 
-// endParagraph stores the current paragraph. The first one states the claim, and the second says
-// how it is shown.
+// endParagraph stores the paragraph just read in the current claim: as Why if it begins with
+// "why: ", and otherwise the first as Text and the second as How. One too many is an error.
 func (p *claimParser) endParagraph() error {
 	if len(p.text) == 0 {
 		return nil

@@ -1,6 +1,7 @@
 package engine
 
-// Commit implements [Worker].
+// Commit adds the states that the last Expand has buffered, and ends the worker's turn. It returns
+// the totals of the expanded states, and false if the space is full. See [Worker].
 func (w *worker[S]) Commit() (Totals, bool) {
 	s := w.space
 	w.refreshSnapshot()
@@ -20,7 +21,8 @@ func (w *worker[S]) Commit() (Totals, bool) {
 // hasRoom reports whether all that the worker has found so far has fit within the space's limits.
 func (w *worker[S]) hasRoom() bool { return w.fitEnd == w.rangeEnd }
 
-// addDeferredStates adds to the space the successors that the worker found before its turn began.
+// addDeferredStates adds the successors that the worker had to buffer while it was another worker's
+// turn to add states. It stops when the space is full.
 func (w *worker[S]) addDeferredStates() {
 	for i := 0; i < len(w.deferred) && w.hasRoom(); i += batchSize {
 		end := min(i+batchSize, len(w.deferred))
@@ -28,8 +30,8 @@ func (w *worker[S]) addDeferredStates() {
 	}
 }
 
-// addSuccessor looks up a successor, probing from index slot at, and adds it to the space if it is
-// new. If the space is full, it sets w.fitEnd to the successor's parent.
+// addSuccessor adds state to the space unless a lookup from index slot at finds it. If the state
+// does not fit, it sets w.fitEnd to info.parent, the state whose expansion then stays unfinished.
 func (w *worker[S]) addSuccessor(state *S, info *successorInfo, at int) {
 	s := w.space
 	n, known := s.found.find(state, info.hash, at)

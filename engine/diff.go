@@ -20,7 +20,8 @@ type Change struct {
 	After  string `json:"after" says:"value after; empty: there is none any more"`
 }
 
-// Mark returns whether the value was added, changed or removed.
+// Mark returns [Added] if the cell had no value before, else [Removed] if it has none now, and else
+// [Changed]. A value for which [Bare] is true counts as none.
 func (c Change) Mark() Mark {
 	switch {
 	case c.Before == "" || Bare(c.Before):

@@ -17,8 +17,8 @@ const (
 	Standstill Finish = "standstill" // some events can happen, but none of them is fair
 )
 
-// Says returns the reason as a sentence without a full stop. For [Loop], first and last are the
-// steps that repeat.
+// Says returns why the run is over, such as "Nothing more can happen" or "Steps 3 to 5 repeat for
+// ever", or "" for [NoFinish]. first and last are the steps that repeat, and matter only for [Loop].
 func (f Finish) Says(first, last int) string {
 	switch {
 	case f == DeadEnd:
@@ -33,8 +33,8 @@ func (f Finish) Says(first, last int) string {
 	return ""
 }
 
-// Fair returns the numbers of the fair events that exist in the setup. A fair event must happen
-// eventually if it stays possible.
+// Fair returns the indexes in events of those that are fair and exist in their setup. A fair event
+// must happen eventually if it stays possible.
 func Fair(events []EventInfo) []int {
 	var fair []int
 	for n, e := range events {
@@ -45,9 +45,9 @@ func Fair(events []EventInfo) []int {
 	return fair
 }
 
-// Ended returns the trace judged as a complete run, to which no event will be added. If the run is
-// over, its last step breaks each eventually-property that was not met, as in a search. It does not
-// modify t.
+// Ended returns t with the verdicts that it has if no event is ever added. If the run is over, as
+// [Trace.Finish] decides, its last step breaks each eventually-property that was not met. Otherwise
+// the verdicts stay as they are. It does not modify t.
 func (t Trace) Ended() Trace {
 	verdicts := slices.Clone(t.Steps[t.Len()].Verdicts)
 	var finish Finish
@@ -114,9 +114,9 @@ func (t Trace) isEnabled(s State, event int) bool {
 	return reason == ""
 }
 
-// findFairLoop looks for the shortest cycle at the end of the run in which each fair event happens
-// or is disabled at some step. It returns Loop and the cycle's steps, or NoFinish. It ignores
-// trailing events that did not happen, and modifies fair.
+// findFairLoop looks for the shortest cycle at the end of the run in which each event in fair
+// happens, or is disabled at some step. It returns Loop with the cycle's first and last step, or
+// NoFinish. It ignores trailing events that did not happen, and overwrites the elements of fair.
 func (t Trace) findFairLoop(fair []int) (f Finish, first, last int) {
 	last = t.Len()
 	for last > 0 && !t.Steps[last].Happened() {
@@ -139,8 +139,8 @@ func (t Trace) findFairLoop(fair []int) (f Finish, first, last int) {
 	return NoFinish, 0, 0
 }
 
-// Finish returns why the run is over, or [NoFinish]. With Loop, its last step leads back to the
-// step loop. Otherwise loop is -1.
+// Finish returns why the run is over, or [NoFinish] if it is not. For [Loop], loop is the number of
+// the earlier step whose state the run has returned to. Otherwise loop is -1.
 func (t Trace) Finish() (f Finish, loop int) {
 	f, first, _ := t.findFinishReason()
 	return f, first - 1

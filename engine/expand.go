@@ -66,8 +66,9 @@ func (w *worker[S]) resetTotals() {
 	w.totals = Totals{Properties: counts}
 }
 
-// checkProperties evaluates the properties in state n and adds the results to w.totals. It returns
-// a summary in which only the property bits are set.
+// checkProperties evaluates the properties in s, which is state number n, and adds the results to
+// w.totals. The summary has a bit set for each property that fails there, or, for a
+// reachable-property, that is met.
 func (w *worker[S]) checkProperties(n int, s *S) (summary stateSummary) {
 	checks := w.space.checks
 	for i := range checks {
@@ -139,8 +140,9 @@ func (w *worker[S]) expandState(n int) {
 	}
 }
 
-// refreshSnapshot updates the worker's snapshot of the space. If all earlier states are now
-// committed, it starts the worker's turn and adds the deferred states. In the turn it does nothing.
+// refreshSnapshot updates the worker's snapshot of the states found so far. If all states before its
+// range are now committed, its turn to add states begins, and it adds those that it has buffered.
+// Once that turn has begun, it does nothing.
 func (w *worker[S]) refreshSnapshot() {
 	if w.hasTurn {
 		return
@@ -172,8 +174,8 @@ func (w *worker[S]) flushBatch() {
 	w.waiting = 0
 }
 
-// lookUpBatch looks up at most batchSize successors. It adds the new ones in the worker's turn,
-// and defers them otherwise.
+// lookUpBatch looks up states, at most batchSize of them, in set. infos has their hashes. It adds
+// the new ones to the space if it is this worker's turn to add states, and otherwise buffers them.
 func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorInfo) {
 	w.prefetch(set, infos)
 	size := len(set.index.slots)
@@ -190,8 +192,9 @@ func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorI
 	}
 }
 
-// prefetch loads the memory that the lookup of each successor will read. The loads are independent
-// and the loops short, so the processor overlaps them.
+// prefetch finds for each hash in infos the first slot of set's index that is empty or matches, and
+// notes it in w.slots and w.numbers. It also loads the states of those slots into the processor's
+// cache. The loads are independent and the loops short, so the processor overlaps them.
 func (w *worker[S]) prefetch(set *stateSet[S], infos []successorInfo) {
 	w.prefetchSum += set.index.prefetch(infos)
 	for i := range infos {
@@ -201,8 +204,9 @@ func (w *worker[S]) prefetch(set *stateSet[S], infos []successorInfo) {
 	w.prefetchSum += set.states.prefetch(w.numbers[:len(infos)])
 }
 
-// skipKnownSuccessors handles the common case of a successor that equals the first stored state
-// with a matching hash. It lists the other successors in w.unmatched, and returns their count.
+// skipKnownSuccessors compares each of states with the stored state that w.prefetch has found for
+// it. It writes the positions of those that are not equal, and so need a full lookup, to
+// w.unmatched, and returns how many they are.
 func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []successorInfo) (count int) {
 	for i := range infos {
 		n := int(w.numbers[i]) - 1
@@ -220,7 +224,8 @@ func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []su
 	return count
 }
 
-// deferSuccessor saves a successor for the worker's turn, unless a lookup from slot at finds it.
+// deferSuccessor buffers state until it is this worker's turn to add states, unless a lookup in the
+// worker's snapshot, from index slot at, finds it.
 func (w *worker[S]) deferSuccessor(state *S, info *successorInfo, at int) {
 	n, known := w.snapshot.find(state, info.hash, at)
 	if !known {
@@ -245,8 +250,8 @@ func (w *worker[S]) repanicAsFailure() {
 	panic(f)
 }
 
-// findPanickingFunc calls each function of the model in the current state, and returns the name of
-// the first that panics, or "".
+// findPanickingFunc calls the properties, the filter, the guards and the effects on copies of the
+// state being checked. It returns the first that panics, such as "the guard of a2", or "".
 func (w *worker[S]) findPanickingFunc() string {
 	c := w.space.machine
 	for _, check := range w.space.checks {

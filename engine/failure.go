@@ -88,8 +88,9 @@ func joinCodes(codes []string) string {
 	return text
 }
 
-// Behind prepends codes to the events that lead to the failure, and returns f. Use it when a search
-// did not begin at the start.
+// Behind prepends codes to the events that lead to the failure, if those are known, and returns f.
+// Use it after a search from a later state than the initial one: codes are the events that lead
+// there.
 func (f *Failure) Behind(codes []string) *Failure {
 	if f.Known {
 		f.Codes = append(append([]string{}, codes...), f.Codes...)
@@ -111,8 +112,8 @@ func repanicWithName(what func() string) {
 	panic(f)
 }
 
-// repanicWithEvents must be deferred around a call of a machine. It adds to a [Failure] the codes
-// of the events that lead to the state.
+// repanicWithEvents must be deferred around a call of a machine. If a function of the model panics,
+// it panics again with a [Failure] whose Codes, the events that lead there, come from calling codes.
 func repanicWithEvents(codes func() []string) {
 	cause := recover()
 	if cause == nil {
@@ -125,7 +126,8 @@ func repanicWithEvents(codes func() []string) {
 	panic(f)
 }
 
-// guardName and the methods below name a function of the model, for Failure.What.
+// guardName returns text such as "the guard of a2", for Failure.What. The methods below do the same
+// for the other functions of a model.
 func (c *compiled[S]) guardName(event int) string     { return "the guard of " + c.events[event].Code }
 func (c *compiled[S]) effectName(event int) string    { return "the effect of " + c.events[event].Code }
 func (c *compiled[S]) wordsFuncName(event int) string { return "the words of " + c.events[event].Code }

@@ -28,8 +28,8 @@ func newHasher[S comparable]() hasher[S] {
 	return hasher[S]{ranges: ranges, packed: len(ranges) == 1 && ranges[0] == byteRange{0, t.Size()}}
 }
 
-// appendByteRanges appends the memory ranges that == compares in a value of type t at offset at. ok
-// is false unless t consists of integers and booleans only.
+// appendByteRanges appends to ranges the bytes that == compares in a value of type t, which begins
+// at byte offset at. It returns nil and false unless t consists of integers and booleans only.
 func appendByteRanges(t reflect.Type, at uintptr, ranges []byteRange) (_ []byteRange, ok bool) {
 	switch k := t.Kind(); {
 	case k >= reflect.Bool && k <= reflect.Uintptr:
@@ -59,7 +59,6 @@ func appendByteRanges(t reflect.Type, at uintptr, ranges []byteRange) (_ []byteR
 	return nil, false
 }
 
-// hashState returns the hash of a state.
 func (h *hasher[S]) hashState(s *S) uint64 {
 	if h.ranges == nil {
 		return maphash.Comparable(h.seed, *s)
@@ -82,8 +81,8 @@ const (
 	hash2 = 0x8ebc6af09c88c6e3
 )
 
-// hashBytes hashes b in the manner of wyhash, with one multiplication for every 16 bytes. The last
-// 16 bytes may overlap with those before.
+// hashBytes returns a hash of b and sum, which is the hash of the bytes before b, or 0. It works
+// like wyhash, with one multiplication for every 16 bytes.
 func hashBytes(b []byte, sum uint64) uint64 {
 	n := len(b)
 	sum = mixBits(sum^hash0, uint64(n)^hash1)

@@ -38,7 +38,9 @@ func (x *index) nextSlot(i int) int { return (i + 1) & (len(x.slots) - 1) }
 
 func (x *index) loadSlot(i int) uint64 { return atomic.LoadUint64(&x.slots[i]) }
 
-// prefetch loads the first slot of each hash into the processor's cache.
+// prefetch reads the slot at which the lookup of each hash in infos will begin, to bring it into the
+// processor's cache. sum has no meaning: the caller stores it to keep the reads from being optimized
+// away.
 func (x *index) prefetch(infos []successorInfo) (sum byte) {
 	slots, shift := x.slots, x.shift&63 // in registers
 	for i := range infos {
@@ -47,12 +49,14 @@ func (x *index) prefetch(infos []successorInfo) (sum byte) {
 	return sum
 }
 
-// decodeSlot returns the state number in a slot, and whether the slot matches hash.
+// decodeSlot returns the state number stored in slot, and whether slot has the upper half of hash.
+// Only that half is stored, so the state may still be another one.
 func decodeSlot(slot, hash uint64) (n int, same bool) {
 	return int(slot&(1<<32-1)) - 1, slot>>32 == hash>>32
 }
 
-// findCandidate returns the first slot from i on that is empty or matches hash.
+// findCandidate returns the position and the content of the first slot, from position i on, that is
+// empty or has the upper half of hash.
 func (x *index) findCandidate(i int, hash uint64) (at int, slot uint64) {
 	for slot = x.loadSlot(i); slot != 0 && slot>>32 != hash>>32; slot = x.loadSlot(i) {
 		i = x.nextSlot(i)
@@ -60,7 +64,8 @@ func (x *index) findCandidate(i int, hash uint64) (at int, slot uint64) {
 	return i, slot
 }
 
-// put stores the number of a new state in the first empty slot from i on.
+// put stores state number n, with the upper half of its hash, in the first empty slot from position
+// i on.
 func (x *index) put(i int, hash uint64, n int) {
 	for x.slots[i] != 0 {
 		i = x.nextSlot(i)
@@ -95,7 +100,8 @@ func (x *index) grow(together Together) index {
 	return y
 }
 
-// nextEmptySlot returns the first empty slot from slot i on.
+// nextEmptySlot returns the position of the first empty slot from i on. It wraps around at the end,
+// but keeps counting, so the result may be len(x.slots) or more.
 func (x *index) nextEmptySlot(i int) int {
 	for x.slots[i&(len(x.slots)-1)] != 0 {
 		i++
@@ -103,8 +109,9 @@ func (x *index) nextEmptySlot(i int) int {
 	return i
 }
 
-// copySlots inserts the slots of a smaller index between from and to, which may wrap around. It
-// collects the full slots first, because a mispredicted branch costs more than a copy.
+// copySlots inserts into x the entries of smaller at the positions from to to-1, which wrap around
+// at its end. It collects the full slots first, because a mispredicted branch costs more than a
+// copy.
 func (x *index) copySlots(smaller *index, from, to int) {
 	var full [256]uint64
 	for ; from < to; from += len(full) {

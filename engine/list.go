@@ -24,8 +24,9 @@ type blockList[T any] struct {
 // at returns a pointer to element i.
 func (l *blockList[T]) at(i int) *T { return &l.blocks[i>>blockBits][i&(blockSize-1)] }
 
-// prefetch loads elements into the processor's cache. numbers holds their positions plus one. Zeros
-// and positions past the end are skipped.
+// prefetch reads elements to bring them into the processor's cache. numbers holds their positions
+// plus one; zeros and positions past the end are skipped. sum has no meaning: the caller stores it
+// to keep the reads from being optimized away.
 func (l *blockList[T]) prefetch(numbers []uint32) (sum byte) {
 	blocks, end := l.blocks, uint(l.n)
 	for _, number := range numbers {

@@ -109,14 +109,14 @@ type Action[S comparable] struct {
 	Says func(s *S, at At) Words
 }
 
-// Before reports whether a machine starts in a placeholder state, whose events choose the real
-// initial state. A search does not count the placeholder.
+// Before reports whether m.Start is only a placeholder before the real initial state, which the
+// first event of a run chooses. A search does not count the placeholder.
 func Before(m Machine) bool {
-	c, ok := m.(interface{ startsInPlaceholder() bool })
-	return ok && c.startsInPlaceholder()
+	c, ok := m.(interface{ firstEventChoosesInitialState() bool })
+	return ok && c.firstEventChoosesInitialState()
 }
 
-func (c *compiled[S]) startsInPlaceholder() bool { return c.model.Before }
+func (c *compiled[S]) firstEventChoosesInitialState() bool { return c.model.Before }
 
 // compiled implements [Machine] for a [Model].
 type compiled[S comparable] struct {
@@ -184,7 +184,8 @@ func (c *compiled[S]) describeMissingFields() (all []string) {
 	return all
 }
 
-// addEvent registers an event. If its name or code is taken, it returns that name or code.
+// addEvent adds the event of action a with the arguments args to the machine, and returns "". If
+// another event has its name or code, it returns that name or code instead.
 func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (taken string) {
 	var at At
 	for i, arg := range args {

@@ -40,12 +40,14 @@ type mutable interface {
 	mutate(Mutation, *atomic.Bool) Machine
 }
 
-// Mutations returns the possible mutations of a machine, as seen in the given states: one for each
-// reason that blocks an event, each field that an effect changes, and each effect.
+// Mutations returns the small faults that [Mutate] can put into m, found by trying its events in
+// states: ignoring one reason of a guard, not changing one field in an effect, or running an effect
+// twice.
 func Mutations(m Machine, states []State) []Mutation { return m.(mutable).mutations(states) }
 
-// Mutate returns a machine with one mutation. If a function of that machine panics, panics is set,
-// and the event is blocked, the property fails or the view is empty.
+// Mutate returns a copy of m with one deliberate fault, mutation. The copy catches panics of the
+// model, and sets panics to true. A guard that panics then blocks its event, an effect changes
+// nothing, a property fails, and a view is empty.
 func Mutate(m Machine, mutation Mutation, panics *atomic.Bool) Machine {
 	return m.(mutable).mutate(mutation, panics)
 }
@@ -77,7 +79,8 @@ func (c *compiled[S]) mutations(states []State) []Mutation {
 	return c.sortMutations(seen)
 }
 
-// sortMutations returns the mutations ordered by action, and then by text.
+// sortMutations returns the keys of seen, in the declaration order of their actions, and then by
+// text.
 func (c *compiled[S]) sortMutations(seen map[Mutation]bool) []Mutation {
 	place := map[string]int{}
 	for i, a := range c.model.Actions {
@@ -135,7 +138,8 @@ func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	return Compile(model)
 }
 
-// applyMutation replaces the guard or the effect of the action with a mutated one.
+// applyMutation replaces the action's guard or effect with one that has the fault m. leaves lists
+// the fields of the state, for a fault that keeps one of them from changing.
 func (a *Action[S]) applyMutation(m Mutation, leaves []leafField) {
 	unless, do := a.Unless, a.Do
 	switch m.Kind {
@@ -222,8 +226,9 @@ func isCollection(t reflect.Type) bool {
 	return t.NumField() > 0 && t.Field(0).Tag.Get("mutate") == "whole"
 }
 
-// appendLeafFields appends the leaf fields of a value of type t at offset at. It does not split the
-// structs for which isWhole returns true. isWhole may be nil.
+// appendLeafFields appends to leaves the innermost fields of a value of type t, which has the name
+// path and the byte offset at within a state. It splits all arrays, and all structs except those for
+// which isWhole returns true. isWhole may be nil.
 func appendLeafFields(t reflect.Type, path string, at uintptr, isWhole func(reflect.Type) bool, leaves []leafField) []leafField {
 	switch k := t.Kind(); {
 	case k == reflect.Struct && (isWhole == nil || !isWhole(t)):

@@ -38,7 +38,8 @@ const (
 	CoverageFinished          // the checker's output says that it finished its search
 )
 
-// Coverage returns how much of its model the state graph of this setup has.
+// Coverage returns whether the setup's state graph, opened from a model checker's file, comes from a
+// finished search or is partial. It returns [CoverageUnknown] if the scenario does not say.
 func (s Setup) Coverage() Coverage {
 	if coverage := s.Scenario().Coverage; coverage != nil {
 		return coverage(s)

@@ -13,8 +13,9 @@ type PanelView[S comparable] struct {
 	Build func(part *S, t Tallies) Panel
 }
 
-// copyShownFields sets part to those fields of s that the panel shows.
-func (p *PanelView[S]) copyShownFields(part, s *S) {
+// extractStateForPanel overwrites part with the input for p.Build: the fields of s that p.Reads
+// copies, and zero in all others. If p.Reads is nil, that is all of s.
+func (p *PanelView[S]) extractStateForPanel(part, s *S) {
 	if p.Reads == nil {
 		*part = *s
 		return
@@ -23,13 +24,13 @@ func (p *PanelView[S]) copyShownFields(part, s *S) {
 	p.Reads(part, s)
 }
 
-// viewFromPanels returns a function that builds all panels.
+// viewFromPanels returns a function for [Model.View], whose view has one panel from each of panels.
 func viewFromPanels[S comparable](panels []PanelView[S]) func(*S, Tallies) View {
 	return func(s *S, t Tallies) View {
 		v := View{Panels: make([]Panel, len(panels))}
 		for i := range panels {
 			var part S
-			panels[i].copyShownFields(&part, s)
+			panels[i].extractStateForPanel(&part, s)
 			v.Panels[i] = panels[i].Build(&part, t)
 		}
 		return v
@@ -42,7 +43,8 @@ type CellPlace struct {
 	Key                string // full: "om1/bucket/b"
 }
 
-// In returns the cell of v at this place.
+// In returns the cell of v at position p. If another cell is there, it looks for p.Key instead, and
+// returns the zero Cell if v has no such key.
 func (p CellPlace) In(v *View) Cell {
 	if p.Panel < len(v.Panels) && p.Table < len(v.Panels[p.Panel].Tables) {
 		if cells := v.Panels[p.Panel].Tables[p.Table].Cells; p.Cell < len(cells) && strings.HasSuffix(p.Key, "/"+cells[p.Cell].Key) {
@@ -115,7 +117,7 @@ func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 
 // cellsInState returns the cells at c.places in a state. It builds the panel only on a cache miss.
 func (c *panelCache[S]) cellsInState(s *S) []Cell {
-	c.panel.copyShownFields(&c.part, s)
+	c.panel.extractStateForPanel(&c.part, s)
 	cells, known := c.cells[c.part]
 	if !known {
 		if len(c.cells) == maxCachedParts {

@@ -20,8 +20,8 @@ type Held struct {
 	Wrong     bool // the box's rule is broken at its component
 }
 
-// Pictured returns the scenario's picture for step n of a run. A box whose cell does not exist in
-// the run's setup is left out.
+// Pictured returns the boxes of [Scenario.Picture], a small sketch of what each component has,
+// filled in for step n of t. A box whose cell does not exist in the run's setup is left out.
 func (s *Scenario) Pictured(t Trace, n int) []Held {
 	if len(s.Picture) == 0 {
 		return nil
@@ -42,7 +42,8 @@ func (s *Scenario) Pictured(t Trace, n int) []Held {
 	return all
 }
 
-// findCell returns the first of the holding's cells that the view has.
+// findCell returns the cell of the first key in h.Cell that v has, or false if it has none of them.
+// Spaces separate the keys.
 func (h Holding) findCell(v View) (Cell, bool) {
 	for key := range strings.FieldsSeq(h.Cell) {
 		if c, ok := v.Cell(key); ok {
@@ -52,8 +53,8 @@ func (h Holding) findCell(v View) (Cell, bool) {
 	return Cell{}, false
 }
 
-// isViolated reports whether the holding's property is broken at its component. A property that
-// names no cells is broken at every component.
+// isViolated reports whether verdicts has the rule h.Rule as broken, and blames either a cell of the
+// component that h.Cell begins with, or no cell at all.
 func (h Holding) isViolated(verdicts []Verdict) bool {
 	component, _, _ := strings.Cut(h.Cell, "/")
 	return slices.ContainsFunc(verdicts, func(v Verdict) bool {

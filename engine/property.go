@@ -27,23 +27,26 @@ type Property[S comparable] struct {
 	Inapplicable string
 }
 
-// Always returns an invariant: a property that must hold in every reachable state.
+// Always returns an invariant: a property that must hold in every reachable state. name is its key
+// and title a sentence. fails returns what is wrong in a state, or the zero Reason if nothing is.
 func Always[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindAlways, Fails: fails}
 }
 
 // Eventually returns a liveness property: every fair schedule must reach a state in which it holds.
+// The parameters are those of [Always].
 func Eventually[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindEventually, Fails: fails}
 }
 
 // AlwaysEventually returns a liveness property that must hold again and again on every fair
-// schedule: whenever it fails, it will hold later.
+// schedule: whenever it fails, it will hold later. The parameters are those of [Always].
 func AlwaysEventually[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindEventually, Fails: fails, Again: true}
 }
 
-// Reachable returns a property that must hold in at least one reachable state.
+// Reachable returns a property that must hold in at least one reachable state. The parameters are
+// those of [Always].
 func Reachable[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindReachable, Fails: fails}
 }
@@ -76,7 +79,7 @@ type Verdict struct {
 	Inapplicable string // why it cannot fail in this setup; Title then says so too
 }
 
-// Defect reports whether a promised property is broken.
+// Defect reports whether the property is broken although the system promises it in this setup.
 func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Unpromised }
 
 func (p Property[S]) evaluate(s *S, names Names) Verdict {

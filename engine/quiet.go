@@ -13,7 +13,8 @@ type Quiet interface {
 	Failing(s State) uint64
 }
 
-// NewQuiet returns a Quiet for a machine.
+// NewQuiet returns a [Quiet], which applies the events of m without building any text, for speed. It
+// is not safe for concurrent use.
 func NewQuiet(m Machine) Quiet {
 	if c, ok := m.(interface{ newQuiet() Quiet }); ok {
 		return c.newQuiet()

@@ -73,8 +73,9 @@ func (s *Scenario) checkRequiredFields() error {
 	return errors.Join(errs...)
 }
 
-// checkBuild returns an error if Build is nil, or if a switch or setting has no choices.
-func (s *Scenario) checkBuild() error {
+// checkBuildFuncAndChoices returns an error if s.Build is nil, or if a switch or setting has no
+// choices. It builds nothing.
+func (s *Scenario) checkBuildFuncAndChoices() error {
 	var errs []error
 	if s.Build == nil {
 		errs = append(errs, fmt.Errorf("%s: Build is nil, and without a machine there is nothing to step", s.idForErrors()))
@@ -87,10 +88,11 @@ func (s *Scenario) checkBuild() error {
 	return errors.Join(errs...)
 }
 
-// prepare fills in s.ready. After an error it still runs the checks that do not depend on the
-// faulty part, and returns all errors.
+// prepare builds the default machine, parses the setups, presets and challenges, and stores the
+// results in s.ready. After an error it still runs the checks that do not depend on the faulty part,
+// and returns all errors.
 func (s *Scenario) prepare() error {
-	if err := s.checkBuild(); err != nil {
+	if err := s.checkBuildFuncAndChoices(); err != nil {
 		return err
 	}
 	r := &preparedData{byName: map[string]int{}, presets: map[string]parsedRun{}, choosable: s.Choosable(), positions: map[string]int{}}
@@ -208,7 +210,8 @@ func (s *Scenario) parsePresets() error {
 	return errors.Join(errs...)
 }
 
-// parseRun parses a setup and a schedule.
+// parseRun parses words as a setup, such as "wait reader=on", and events as a schedule, such as
+// "a1.a2". An unknown event is an error.
 func (s *Scenario) parseRun(words, events string) (parsedRun, error) {
 	setup, err := s.Setup(words)
 	if err != nil {
@@ -226,8 +229,8 @@ func (s *Scenario) warnDropped(what string, err error) {
 }
 
 // StalePresets returns a message for each preset that no longer fits the model: one of its events
-// cannot happen, or it is the preset "report" and does not break its rule. It panics if the model
-// does.
+// cannot happen, or it is the preset "report" and does not break its Headline rule. A panic of the
+// model is passed on.
 func (s *Scenario) StalePresets() []string {
 	var stale []string
 	for _, p := range s.Presets {

@@ -25,7 +25,7 @@ type Reason struct {
 
 const numberPresentBit = 1 << 15
 
-// Because returns a Reason. The text may refer to the numbers: {0} prints the first one,
+// Because returns a Reason whose text may refer to up to eight numbers n: {0} prints the first one,
 // {1|flush|flushes} prints "1 flush" or "2 flushes", {2:answer} prints its name in the model's list
 // "answer". Formatting the Reason panics if the text refers to a number that was not given.
 func Because(text string, n ...int) Reason {
@@ -58,7 +58,8 @@ func (r Reason) numberAt(i uint) int {
 // Names holds a model's lists of words for numbers, such as Names["answer"][2].
 type Names map[string][]string
 
-// Say returns the text of the reason, with its numbers filled in.
+// Say returns the reason's text with its numbers filled in, and without the parts after " ~ " and
+// " @ ". names has the words for placeholders such as {2:answer}. The zero Reason gives "".
 func (r Reason) Say(names Names) string {
 	text, _, _ := strings.Cut(r.Text, cellsSeparator)
 	text, _, _ = strings.Cut(text, neverSeparator)
@@ -81,7 +82,8 @@ func (r Reason) Never(names Names) string {
 // cellsSeparator precedes the part of a reason's text that [Reason.Cells] returns.
 const cellsSeparator = " @ "
 
-// Cells returns the keys of the cells that show the reason. Most reasons have none.
+// Cells returns the keys of the cells that show the problem, such as "om1/answer/4". They follow
+// " @ " in the text, and most reasons have none. names is as for [Reason.Say].
 func (r Reason) Cells(names Names) []string {
 	_, keys, _ := strings.Cut(r.Text, cellsSeparator)
 	return strings.Fields(r.expandPlaceholders(keys, names))
@@ -106,7 +108,9 @@ func (r Reason) expandPlaceholders(text string, names Names) string {
 	}
 }
 
-// formatPlaceholder returns the text for one placeholder: "0", "1|flush|flushes" or "2:answer".
+// formatPlaceholder returns what replaces one placeholder, given without its braces as mark. If its
+// number is 2, "0" gives "2", "0|flush|flushes" gives "2 flushes", and "0:answer" gives
+// names["answer"][2].
 func (r Reason) formatPlaceholder(mark string, names Names) string {
 	n := r.numberAt(uint(mark[0] - '0'))
 	if one, many, ok := strings.Cut(mark[1:], "|"); ok && one == "" {

@@ -62,8 +62,9 @@ type Effects struct {
 // passes nil.
 type Recorder struct{ effects Effects }
 
-// Log records a log line of a component, worded as in the real system. For a report of Ozone, a
-// lint checks the class, the level and the text against the anchors.
+// Log records a line that component logs in this step, worded as in the real system. class names the
+// logger, without its package. For a report of Ozone, a lint checks the class, the level and the
+// text against the anchors. A nil Recorder does nothing.
 func (r *Recorder) Log(component string, level Level, class, format string, args ...any) {
 	if r == nil {
 		return
@@ -88,7 +89,8 @@ func (r *Recorder) Message(from, to, text string) {
 	r.effects.Messages = append(r.effects.Messages, Message{from, to, text})
 }
 
-// Count adds n to the tally of a cell.
+// Count adds n to a tally: a counter that is shown but is no part of the state. cell is the key of
+// the cell that shows it. A nil Recorder does nothing.
 func (r *Recorder) Count(cell string, n int) {
 	if r == nil {
 		return

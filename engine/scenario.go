@@ -123,12 +123,13 @@ type Scenario struct {
 	ready *preparedData
 }
 
-// Events returns every event of the scenario in declaration order. Ask the machine of a setup
-// whether an event exists there.
+// Events returns every event of the scenario in declaration order, including those that some setups
+// lack. To learn whether a setup has one, read Absent in [Machine.Events] of that setup.
 func (s *Scenario) Events() []EventInfo { return s.ready.events }
 
-// Schedule parses event codes or long names, separated by dots, commas or white space. It stops at
-// the first unknown name, and returns the names from there on.
+// Schedule parses event codes or long names, such as "f2" or "flush:om2", separated by dots, commas
+// or white space. It stops at the first name that it does not know: unknown has that name and all
+// after it, and is nil otherwise.
 func (s *Scenario) Schedule(text string) (schedule Schedule, unknown []string) {
 	names := strings.FieldsFunc(text, func(r rune) bool {
 		return r == '.' || r == ',' || unicode.IsSpace(r)
@@ -143,7 +144,7 @@ func (s *Scenario) Schedule(text string) (schedule Schedule, unknown []string) {
 	return schedule, nil
 }
 
-// Codes formats a schedule as in links: codes joined by dots.
+// Codes formats a schedule as in links, with the short codes of its events: "a1.a1.f2".
 func (s *Scenario) Codes(schedule Schedule) string {
 	codes := make([]string, len(schedule))
 	for i, e := range schedule {
@@ -212,7 +213,8 @@ type Preset struct {
 // OursWords is the badge of a preset for which Ours is set.
 const OursWords = "this model's finding"
 
-// Tag returns the badge of the preset, or "" if the preset comes from the report.
+// Tag returns the badge "this model's finding" for a preset that was found with the model, or "" for
+// one that comes from the report.
 func (p Preset) Tag() string {
 	if p.Ours {
 		return OursWords
@@ -220,7 +222,8 @@ func (p Preset) Tag() string {
 	return ""
 }
 
-// Choosable returns the switches, followed by the settings.
+// Choosable returns all that a setup makes a choice for: the switches of the components, followed by
+// the settings of the whole scenario.
 func (s *Scenario) Choosable() []Switch {
 	if s.ready != nil && s.ready.choosable != nil {
 		return s.ready.choosable

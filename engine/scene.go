@@ -53,13 +53,15 @@ func (t Trace) ComparesReplicas() bool {
 	return ok && c.canCompareReplicas()
 }
 
-// ReplicasDiffer reports whether the replicas differ at step n.
+// ReplicasDiffer reports whether [Model.Differs] finds a difference between the replicas at step n.
+// It returns false if the model has no such function.
 func (t Trace) ReplicasDiffer(n int) bool {
 	reason, _ := t.replicaDifferenceAt(n)
 	return !reason.Well()
 }
 
-// ReplicaDifference returns how the replicas differ at step n, or "" if they agree.
+// ReplicaDifference returns how the replicas differ at step n, such as "only one of om1 and om2 has
+// bucket b". It returns "" if they agree, or if the model has no [Model.Differs].
 func (t Trace) ReplicaDifference(n int) string {
 	reason, names := t.replicaDifferenceAt(n)
 	return reason.Say(names)

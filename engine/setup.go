@@ -53,8 +53,9 @@ func (s Setup) Get(key string) string {
 	return s.scenario.Choosable()[i].Choices[s.picks[i]].Key
 }
 
-// Is reports whether a switch or setting has a choice. It panics on a choice that does not exist,
-// which would silently select the wrong rules.
+// Is reports whether choice is selected for the switch or setting key. To catch typos, it panics on
+// an unknown key, and on a choice that key does not offer. For a component's switch, it is enough
+// that any such switch offers the choice.
 func (s Setup) Is(key, choice string) bool {
 	if s.Get(key) == choice {
 		return true
@@ -71,7 +72,7 @@ func (s Setup) Is(key, choice string) bool {
 	return false
 }
 
-// All returns every choice in declaration order.
+// All returns the key and the selected choice of every switch and setting, in declaration order.
 func (s Setup) All() []Assignment {
 	var all []Assignment
 	for i, sw := range s.scenario.Choosable() {
@@ -80,7 +81,8 @@ func (s Setup) All() []Assignment {
 	return all
 }
 
-// Against returns the choices that differ from a base, in declaration order.
+// Against returns the choices of s that differ from those of base, in declaration order. Both must
+// be setups of the same scenario.
 func (s Setup) Against(base Setup) []Assignment {
 	var differ []Assignment
 	switches := s.scenario.Choosable()
@@ -102,7 +104,8 @@ func (s Setup) Name() string {
 	return ""
 }
 
-// Words returns the name of the setup, or else the choices that differ from the default.
+// Words returns the declared name of the setup, such as "patched". Without one, it returns the
+// choices that differ from the default, such as "om2=wait reader=on", or "" if none does.
 func (s Setup) Words() string {
 	if name := s.Name(); name != "" {
 		return name
@@ -114,9 +117,9 @@ func (s Setup) Words() string {
 	return strings.Join(pairs, " ")
 }
 
-// With returns a copy of the setup with the given choices. A star in a key stands for the digit of
-// a component: "om*" is every om that exists in the setup. Settings are applied before switches, so
-// their order does not matter. The error is one sentence that says what to change.
+// With returns a copy of the setup with the given choices. A star in a key stands for the digit of a
+// component: "om*" is every om that exists in the setup. Settings are applied before switches,
+// wherever they stand in assignments. The error is one sentence that says what to change.
 func (s Setup) With(assignments ...Assignment) (Setup, error) {
 	picks := []byte(s.picks)
 	first := len(s.scenario.Switches)
@@ -143,7 +146,8 @@ func (s Setup) With(assignments ...Assignment) (Setup, error) {
 	return changed, changed.validate()
 }
 
-// validate returns an error if the setup changes a switch that does not exist in it.
+// validate returns an error if a switch is not at its default although it does not apply in this
+// setup, such as the version of om3 with only two OMs.
 func (s Setup) validate() error {
 	for i, sw := range s.scenario.Choosable() {
 		if s.picks[i] == 0 || sw.Absent == nil {
@@ -160,7 +164,8 @@ func (s Setup) validate() error {
 // "shipped-guard", "wait reader=on entry5=other-bucket".
 func (s *Scenario) Setup(text string) (Setup, error) { return s.Default().Read(text) }
 
-// Read is like [Scenario.Setup], but starts from s. The name of a setup replaces all choices.
+// Read is like [Scenario.Setup], but starts from s instead of the default. The name of a setup in
+// text replaces s, and the key=choice pairs are applied after that.
 func (s Setup) Read(text string) (Setup, error) {
 	var pairs []Assignment
 	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || r == ',' }) {
@@ -204,7 +209,8 @@ func (s *Scenario) matchingSwitches(key string, setup Setup) ([]int, error) {
 	return found, nil
 }
 
-// didYouMean returns a question that names the first similar key, or "".
+// didYouMean returns the end of an error message, such as "; did you mean reader?", with the first
+// of keys that is spelled nearly like key. It returns "" if there is none.
 func didYouMean(key string, keys []string) string {
 	const maxDistance = 2
 	for _, known := range keys {
@@ -261,7 +267,7 @@ type Option struct {
 	Rejected string `json:"-"`
 }
 
-// choiceIndex returns the position of a choice.
+// choiceIndex returns the index in s.Choices of the choice with this key, or false if there is none.
 func (s Switch) choiceIndex(key string) (int, bool) {
 	for i, o := range s.Choices {
 		if o.Key == key {
@@ -271,8 +277,9 @@ func (s Switch) choiceIndex(key string) (int, bool) {
 	return 0, false
 }
 
-// Suggest returns the end of an error message that names keys similar to an unknown one: those of
-// the same table, or else of the same component. It is empty if there are none.
+// Suggest returns the end of an error message about the cell key unknown: ": write one such as
+// om1/answer/1, om1/answer/2". It names up to four of keys, from the same table or else from the
+// same component, and returns "" if there are none.
 func Suggest(unknown string, keys []string) string {
 	const maxKeys = 4
 	var near []string

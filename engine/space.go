@@ -209,7 +209,8 @@ func (c *compiled[S]) Space(start State, limits Limits) Space {
 	return s
 }
 
-// publish makes the states added in the current turn visible to all workers.
+// publishSnapshot makes the states added so far visible to all workers. Only the worker whose turn
+// it is to add states may call it.
 func (s *space[S]) publishSnapshot() {
 	s.mu.Lock()
 	s.shared = s.found
@@ -291,7 +292,7 @@ func (s *space[S]) Enabled(n int, events []int) []int {
 }
 
 // repanicInState must be deferred around a call of the model in state n. It turns a panic into a
-// [Failure] in that state.
+// [Failure] in that state. what returns the name of the function that was called.
 func (s *space[S]) repanicInState(n int, what func() string) {
 	cause := recover()
 	if cause == nil {
@@ -318,7 +319,8 @@ func (s *space[S]) Free() {
 	s.shared = stateSet[S]{}
 }
 
-// summaryOf returns the summary of an expanded state. The space must store edges.
+// summaryOf returns the packed facts about state n: how many events can happen, whether one is fair,
+// and the results of the properties. The state must be expanded, and Limits.Edges set.
 func (s *space[S]) summaryOf(n int) stateSummary {
 	return stateSummary(*s.edges.at(int(*s.edgeStarts.at(n))))
 }

@@ -41,7 +41,8 @@ type Block struct {
 	Want    string   // the expected output, which has no empty lines
 }
 
-// Tell parses and returns the scenario's stories, sorted by name. It may have none.
+// Tell parses the files in s.Stories and returns the stories, sorted by file name, or nil if there
+// are none. It does not run them.
 func (s *Scenario) Tell() ([]Story, error) {
 	if s.Stories == nil {
 		return nil, nil
@@ -66,8 +67,9 @@ func (s *Scenario) Tell() ([]Story, error) {
 	return stories, nil
 }
 
-// ParseStory reads a story. Lines may end in CR LF, and white space at their
-// end does not count. The error names the file and the line.
+// ParseStory parses text in the format that [Story] describes. name is the file's name without
+// ".txt", and an error gives it with the line. White space at the end of a line is ignored, as is a
+// CR.
 func ParseStory(name, text string) (Story, error) {
 	p := storyParser{story: Story{Name: name}}
 	for i, line := range strings.Split(text, "\n") {

@@ -11,7 +11,8 @@ import (
 
 func (r *storyRunner) currentView() View { return r.trace.View(r.trace.Len()) }
 
-// printCells prints "om2/answer/4 = OK" for each cell that a pattern matches.
+// printCells returns the output of the story command "show": a line such as "om2/answer/4 = OK" for
+// each cell whose key matches one of patterns.
 func (r *storyRunner) printCells(patterns []string) ([]string, error) {
 	if len(patterns) == 0 {
 		return nil, fmt.Errorf("a cell is missing: component/table/row")
@@ -22,8 +23,9 @@ func (r *storyRunner) printCells(patterns []string) ([]string, error) {
 	})
 }
 
-// printDifferences prints "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT" for each row that is not the
-// same on all replicas.
+// printDifferences returns the output of the story command "differ": a line such as "answer/4: om1
+// OK ≠ om2 CONTAINS_SNAPSHOT" for each row on which the replicas differ, or else "no difference".
+// patterns, if there are any, select the rows.
 func (r *storyRunner) printDifferences(patterns []string) ([]string, error) {
 	view := r.currentView()
 	var keys, texts []string
@@ -44,8 +46,8 @@ func (r *storyRunner) printDifferences(patterns []string) ([]string, error) {
 	return lines, err
 }
 
-// describeRowDifference returns the values of a row with the replicas that have them, such as "om1
-// om3 OK ≠ om2 CONTAINS_SNAPSHOT". It returns "" if all agree.
+// describeRowDifference returns a line such as "answer/4: om1 om3 OK ≠ om2 CONTAINS_SNAPSHOT", or ""
+// if all cells of row are equal. panels has the replica of each cell.
 func describeRowDifference(panels []Panel, row Row) string {
 	if !row.Differs {
 		return ""
@@ -65,7 +67,8 @@ func describeRowDifference(panels []Panel, row Row) string {
 	return row.Key + ": " + strings.Join(groups, " ≠ ")
 }
 
-// printVerdicts prints "agreement holds" for each property.
+// printVerdicts returns the output of the story command "verdict": a line such as "agreement holds"
+// for each property that matches one of patterns, or for all if there are no patterns.
 func (r *storyRunner) printVerdicts(patterns []string) ([]string, error) {
 	verdicts := r.trace.Steps[r.trace.Len()].Verdicts
 	return r.matchingLines("property", patterns, len(verdicts), func(i int) (string, string) {
@@ -73,8 +76,9 @@ func (r *storyRunner) printVerdicts(patterns []string) ([]string, error) {
 	})
 }
 
-// matchingLines returns the line of each key that a pattern matches, or all lines if there is no
-// pattern. A pattern that matches nothing is an error.
+// matchingLines returns the lines of those of n items whose key matches a pattern, or of all if
+// there are no patterns. at returns the key and the line of item i. A pattern that matches nothing
+// is an error, in which what names the kind of item, such as "cell".
 func (r *storyRunner) matchingLines(what string, patterns []string, n int, at func(i int) (key, line string)) ([]string, error) {
 	var lines []string
 	if len(patterns) == 0 {
@@ -102,7 +106,8 @@ func (r *storyRunner) matchingLines(what string, patterns []string, n int, at fu
 	return lines, nil
 }
 
-// printEnabled prints "f2 om2 flushes entry 1, CreateSnapshot s1" for each event that can happen.
+// printEnabled returns the output of the story command "next": a line such as "f2 om2 flushes entry
+// 1: CreateSnapshot s1" for each event that can happen. args must be empty.
 func (r *storyRunner) printEnabled(args []string) ([]string, error) {
 	if len(args) > 0 {
 		return nil, fmt.Errorf("next takes no words")
@@ -118,8 +123,8 @@ func (r *storyRunner) printEnabled(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// printCanHappen prints "r2 can happen: om2 goes on with entry 4, DeleteBucket b", or "r2 cannot
-// happen:" and the reason, for each event.
+// printCanHappen returns the output of the story command "can": for each event in args, a line such
+// as "a2 can happen: om2 applies entry 4: DeleteBucket b", or "a2 cannot happen: " and the reason.
 func (r *storyRunner) printCanHappen(args []string) ([]string, error) {
 	events, unknown := r.scenario.Schedule(strings.Join(args, " "))
 	switch {
@@ -142,8 +147,8 @@ func (r *storyRunner) printCanHappen(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// printLog prints the log lines of the current step, of one component or of all: "om2 ERROR
-// OMBucketDeleteRequest: Delete bucket failed …".
+// printLog returns the output of the story command "log": the current step's log lines, or "nothing
+// is logged". args may name one component, to get only its lines.
 func (r *storyRunner) printLog(args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, fmt.Errorf("log takes one component")
@@ -160,8 +165,8 @@ func (r *storyRunner) printLog(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// printBlocked prints "r2 DeleteBucket waits for om2's double buffer: 2 flushes to go" for each
-// event that cannot happen, of one component or of all.
+// printBlocked returns the output of the story command "blocked": a line with the code and the
+// reason for each event that cannot happen. args may name one component, to get only its events.
 func (r *storyRunner) printBlocked(args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, fmt.Errorf("blocked takes one component")

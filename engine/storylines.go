@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// stepOutput returns the lines that a story prints for step n. It returns nil for the start.
+// stepOutput returns the lines that a story prints for step n, or nil for step 0. verbose adds what
+// the step changed, sent and logged.
 func (r *storyRunner) stepOutput(n int, verbose bool) []string {
 	switch {
 	case n == 0:
@@ -50,8 +51,8 @@ type Turned struct {
 
 func (t Turned) String() string { return t.Sign + " " + t.Property + t.Says }
 
-// Turned returns the rules whose outcomes step n has changed. For step 0 it returns the broken
-// ones.
+// Turned returns the rules that step n breaks, makes hold again, or reaches for the first time. For
+// step 0 it returns those that are broken from the start.
 func (t Trace) Turned(n int) []Turned {
 	var all []Turned
 	for i, v := range t.Steps[n].Verdicts {
@@ -116,8 +117,9 @@ func (t Trace) comparisonLines(before Trace) []string {
 	return append(lines, t.laterDifferenceLines(first+1, before)...)
 }
 
-// laterDifferenceLines describes each step from n on that is blocked or changes a property's
-// outcome, unless the same is true in before. It ends with the broken properties.
+// laterDifferenceLines returns the story lines of each step from n on that is blocked or changes a
+// rule's result, unless it does the same in before, the same schedule in another setup. The lines of
+// brokenPropertyLines follow.
 func (t Trace) laterDifferenceLines(n int, before Trace) []string {
 	var lines []string
 	for ; n <= t.Len(); n++ {
@@ -137,8 +139,9 @@ func (t Trace) firstDifferingStep(before Trace) int {
 	return -1
 }
 
-// cellDifferenceLines describes the cells of step n whose value differs from that in before. It
-// skips derived cells, which may differ although nothing else does.
+// cellDifferenceLines returns an indented line "KEY = NEW, was OLD" for each cell that differs at
+// step n between t and before, the same schedule in another setup. It skips derived cells, which may
+// differ although nothing else does.
 func (t Trace) cellDifferenceLines(n int, before Trace) []string {
 	was, is := before.View(n), t.View(n)
 	var lines []string
@@ -159,8 +162,9 @@ func valueOrAbsent(value string) string {
 	return value
 }
 
-// brokenPropertyLines describes the properties that are broken at the last step of t or of before.
-// A setup need not have all the properties of another one.
+// brokenPropertyLines returns a line with t's last verdict, such as "agreement holds", for each
+// property of t that is broken at the last step of t or of before, the same schedule in another
+// setup.
 func (t Trace) brokenPropertyLines(before Trace) []string {
 	was := map[string]Outcome{}
 	for _, v := range before.Steps[t.Len()].Verdicts {

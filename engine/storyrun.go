@@ -137,7 +137,9 @@ func (r *storyRunner) runEvents(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// moveAlongSchedule executes "to K" or "at K". Without arguments it takes all remaining steps.
+// moveAlongSchedule moves the run to step K, and returns the lines to print: those of each step on
+// the way if args is "to K", and only those of step K if it is "at K". Without args it takes all
+// remaining steps. verbose adds what each step changed, sent and logged.
 func (r *storyRunner) moveAlongSchedule(args []string, verbose bool) ([]string, error) {
 	if len(args) == 0 {
 		return r.advanceTo(len(r.schedule), verbose)
@@ -172,8 +174,8 @@ func (r *storyRunner) jumpTo(k int, verbose bool) ([]string, error) {
 	return r.stepOutput(k, verbose), nil
 }
 
-// takeStep applies an event and returns the step's output. If the schedule has a different event
-// next, the rest of the schedule is replaced by this one.
+// takeStep applies e and returns the lines that a story prints for that step, with details if
+// verbose. If e is not the next event of r.schedule, it replaces all remaining events there.
 func (r *storyRunner) takeStep(e Event, verbose bool) []string {
 	n := r.trace.Len()
 	if n == len(r.schedule) || r.schedule[n] != e {
@@ -184,7 +186,8 @@ func (r *storyRunner) takeStep(e Event, verbose bool) []string {
 	return r.stepOutput(n+1, verbose)
 }
 
-// replayWithSetup changes the setup, replays the steps so far, and prints how the run differs.
+// replayWithSetup runs the story command "under". It changes the setup by words, such as "om2=wait",
+// replays the steps so far, and returns lines on how the run now differs.
 func (r *storyRunner) replayWithSetup(words []string) ([]string, error) {
 	setup, err := r.setup.Read(strings.Join(words, " "))
 	if err != nil {

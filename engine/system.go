@@ -45,7 +45,8 @@ func (s System) Term(name string) (Term, bool) {
 	return Term{}, false
 }
 
-// WithTerms returns a copy of the system whose glossary also has those terms that it lacks.
+// WithTerms returns a copy of the system with terms added to its glossary. It skips a term whose
+// name the glossary already has.
 func (s System) WithTerms(terms ...Term) System {
 	s.Glossary = slices.Clip(s.Glossary)
 	for _, t := range terms {
@@ -58,7 +59,8 @@ func (s System) WithTerms(terms ...Term) System {
 
 var issueNumber = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]*[-#]([0-9]+)$`)
 
-// issueURL returns the address of an issue in the tracker, or "" if the name has no number.
+// issueURL returns the address of issue in s.Tracker. It returns "" if there is no tracker, or if
+// issue is not a name with a number, like "HDDS-17458".
 func (s System) issueURL(issue string) string {
 	m := issueNumber.FindStringSubmatch(issue)
 	if m == nil {
@@ -82,11 +84,11 @@ type Standing struct {
 	Unreleased bool
 }
 
-// String returns the standing of a report of Ozone. See [Standing.In].
+// String returns whether the bug is open or fixed, as [Standing.In] does for the system "Ozone".
 func (s Standing) String() string { return s.In("Ozone") }
 
-// In returns the standing in a system, such as "open at Ozone 78d5650c (2026-08-23)" or "fixed by
-// etcd 66c7aab4 (2022-04-08), in release 3.5.3".
+// In returns whether the bug is open or fixed in the named system, such as "open at Ozone 78d5650c
+// (2026-08-23)" or "fixed by etcd 66c7aab4 (2022-04-08), in release 3.5.3".
 func (s Standing) In(system string) string {
 	if s == (Standing{}) { // of a draft
 		return "not looked up in " + system + " yet"

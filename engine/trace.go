@@ -127,7 +127,8 @@ func (t Trace) Changes(n int) []Change {
 	return Diff(t.viewsAroundStep(n))
 }
 
-// ChangesWithAliases is like [Trace.Changes], and also lists the aliases that step n changed.
+// ChangesWithAliases is like [Trace.Changes], and also lists the changed [View.Aliases]: hidden
+// cells with the whole value of a variable that is shown as several cells.
 func (t Trace) ChangesWithAliases(n int) []Change {
 	if n == 0 {
 		return nil
@@ -171,7 +172,8 @@ func (t Trace) viewsAroundStep(n int) (before, after View) {
 	return t.View(n - 1), t.View(n)
 }
 
-// Choices returns the events that exist in this setup, as they are at step n.
+// Choices returns every event of the setup as a candidate for the step after n: each with its text
+// and, if it cannot happen there, the reason.
 func (t Trace) Choices(n int) []Choice {
 	defer repanicWithEvents(t.eventCodesFunc(n))
 	return t.Machine.Choices(t.Steps[n].State)
@@ -189,7 +191,8 @@ func (t Trace) Next(n int) (can, cannot []Choice) {
 	return can, cannot
 }
 
-// Event describes the event of step n ≥ 1. Its component is the one that acted in that step.
+// Event returns the name, code and label of the event of step n ≥ 1. If the step has recorded who
+// acted, with [Recorder.Actor], that is the result's Component.
 func (t Trace) Event(n int) EventInfo {
 	info := t.Machine.Events()[t.Steps[n].Event]
 	if actor := t.Steps[n].Effects.Actor; actor != "" {
@@ -198,13 +201,16 @@ func (t Trace) Event(n int) EventInfo {
 	return info
 }
 
-// Words describes the event of step n ≥ 1.
+// Words returns the event of step n ≥ 1 as a sentence, such as "om2 applies entry 4: DeleteBucket
+// b", and in brief, such as "apply 4". An event that could not happen has only its general label and
+// the name of its action.
 func (t Trace) Words(n int) Words {
 	defer repanicWithEvents(t.eventCodesFunc(n - 1))
 	return t.Machine.Words(t.Steps[n-1].State, t.Steps[n].Event)
 }
 
-// Breaks returns the properties that are broken at step n and not at step n-1.
+// Breaks returns the properties that are broken at step n and were not at step n-1. For step 0 it
+// returns all broken ones.
 func (t Trace) Breaks(n int) []Verdict {
 	var breaks []Verdict
 	for i, v := range t.Steps[n].Verdicts {

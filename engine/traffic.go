@@ -16,7 +16,8 @@ type Passage struct {
 // Leaves reports whether the message is sent in this step, even if it is also lost or delivered.
 func (p Passage) Leaves() bool { return p.Start == p.Step && p.Phase != Duplicated }
 
-// Fate returns the phase in words, with the step of an earlier sending: "lost, sent in step 3".
+// Fate returns what the step does with the message, such as "sent", "sent and lost" or "received,
+// sent in step 3".
 func (p Passage) Fate() string {
 	switch {
 	case p.Start == 0 || p.Phase == Sent || p.Phase == Delivered:
@@ -27,10 +28,11 @@ func (p Passage) Fate() string {
 	return fmt.Sprintf("%s, sent in step %d", p.Phase, p.Start)
 }
 
-// Passages returns what step n does with messages, in the order in which the model has recorded it.
-// Every output takes its messages from here or from [Trace.Flights].
+// Passages returns an entry for each message that step n sends, receives, loses, discards or
+// duplicates, in the order in which the model has recorded them. Every output takes its messages
+// from here or from [Trace.Flights].
 //
-// A message that is sent and ends in the same step has one passage: [Delivered], [Lost] or
+// A message that is sent and ends in the same step has one entry: [Delivered], [Lost] or
 // [Discarded].
 func (t Trace) Passages(n int) []Passage {
 	effects := t.Steps[n].Effects
@@ -83,9 +85,9 @@ func (f Flight) Since() string {
 	return fmt.Sprintf("sent in step %d", f.Start)
 }
 
-// Flights returns a flight for each message that is in the initial state or is sent in the run. A
-// duplicate has its own flight, which starts at the step that sent the original. A message that is
-// read without being removed has a flight for each reader.
+// Flights returns each message of the run with the steps that sent and ended it, including those in
+// flight at the start. A duplicate has its own entry, which starts at the step that sent the
+// original. A message that is read without being removed has an entry for each reader.
 func (t Trace) Flights() []Flight {
 	var all []Flight
 	waiting := map[copyID]int{}
@@ -119,7 +121,8 @@ func (m Message) Named() Message {
 	return Message{cmp.Or(m.From, "somebody"), cmp.Or(m.To, "anyone"), m.Text}
 }
 
-// PassageLine returns a passage as one line: "om1 to om2: append (received, sent in step 3)".
+// PassageLine returns what a step does with a message as one line: "om1 to om2: append (received,
+// sent in step 3)". A message that is sent and received in one step has no parentheses.
 func (s *Scenario) PassageLine(p Passage) string {
 	if p.Phase == Delivered {
 		return s.Sent(p.Named())

@@ -67,8 +67,8 @@ func (r *Recorder) Actor(component string) {
 	}
 }
 
-// linkTransitsToSends records in each transit, from step first on, which step sent its message. It
-// does not modify earlier steps, which other traces may share.
+// linkTransitsToSends notes in each [Transit] of the steps from first on which step sent its
+// message. It does not modify earlier steps, which other traces may share.
 func (t Trace) linkTransitsToSends(first int) {
 	if !slices.ContainsFunc(t.Steps[first:], func(s Step) bool { return len(s.Effects.Transits) > 0 }) {
 		return
@@ -129,8 +129,9 @@ type sentCopy struct {
 	from  string
 }
 
-// matchToSend adds t's message to the network or removes it, depending on the phase. It returns t
-// with the copy, the sending step and the sender filled in. at identifies t in the run.
+// matchToSend adds t's message to net if it is sent or duplicated, and removes its oldest copy if it
+// is received, lost or discarded. It returns t with that copy, the sending step and the sender
+// filled in. at is the position of t in the run: its step, and its index there.
 func (net network) matchToSend(t Transit, at copyID) Transit {
 	if t.Phase == Delivered {
 		t.start = at.step

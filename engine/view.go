@@ -21,7 +21,8 @@ type View struct {
 	Aliases []Panel
 }
 
-// WithAliases returns the view with its aliases as further panels.
+// WithAliases returns the view with v.Aliases moved to the end of v.Panels. Aliases are hidden cells
+// with the whole value of a variable that is shown as several cells.
 func (v View) WithAliases() View {
 	if v.Aliases != nil {
 		v.Panels, v.Aliases = slices.Concat(v.Panels, v.Aliases), nil
@@ -105,10 +106,12 @@ const (
 	Absent  = "absent" // what the cell is about is not there
 )
 
-// Bare reports whether a value, or a member of a list, is [Nothing], [Empty] or [Absent].
+// Bare reports whether value, the text of a cell or of a member of a list, stands for no value:
+// [Nothing], [Empty] or [Absent].
 func Bare(value string) bool { return value == Nothing || value == Empty || value == Absent }
 
-// Said returns the value as it is displayed.
+// Said returns the text to display for the cell: c.Says if it is set, and otherwise c.Value, with
+// "–" for [Nothing].
 func (c Cell) Said() string {
 	switch {
 	case c.Says != "":
@@ -125,7 +128,7 @@ type Value struct {
 	Value string `json:"value" says:"its value; - is nothing, empty an empty list"`
 }
 
-// Values returns the view's cells in order.
+// Values returns the full key and the value of each cell, in the order of [View.Cells].
 func (v View) Values() []Value {
 	var all []Value
 	for c := range v.Cells() {
@@ -134,7 +137,8 @@ func (v View) Values() []Value {
 	return all
 }
 
-// Cell returns the cell or alias with a full key, and whether it exists.
+// Cell returns the cell with a full key, such as "om1/answer/4", and whether it exists. It also
+// finds the hidden cells in v.Aliases.
 func (v View) Cell(key string) (Cell, bool) {
 	for _, p := range v.WithAliases().Panels {
 		rest, ok := strings.CutPrefix(key, p.Key)
@@ -217,8 +221,9 @@ type Row struct {
 // Label returns the row's name in words.
 func (r Row) Label() string { return r.Cells[0].Label }
 
-// Aligned returns the panels of a kind and their common rows. All panels of a kind have the same
-// tables and cells (the lint checks it).
+// Aligned returns the panels of one kind, such as "om", and their cells side by side: each row has
+// the same cell of every panel. Both are nil if there is no such panel. All panels of a kind must
+// have the same tables and cells, which the lint checks.
 func (v View) Aligned(kind string) ([]Panel, []Row) {
 	var panels []Panel
 	for _, p := range v.Panels {

@@ -12,7 +12,7 @@ type action = engine.Action[state]
 
 var omArgs = kit.Replicas("om", 3)
 
-// actions returns all actions, in the order of the list of events.
+// actions returns all actions of the model. Their order is the order in which events are listed.
 func (m *model) actions() []action {
 	all := append(m.applyActions(), m.flushActions()...)
 	all = append(all, m.pauseActions()...)
@@ -21,7 +21,8 @@ func (m *model) actions() []action {
 	return append(all, m.leaderActions()...)
 }
 
-// omAction returns a with one event for each OM, and with a guard and an effect from package om.
+// omAction completes the action a, so that it has one event for each OM. blocks is its guard and do
+// its effect, both on that OM. After do, the leader submits the purge if it now may.
 func (m *model) omAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason, do func(*om.OM, *om.Rules, *engine.Recorder)) action {
 	a.Each = engine.Each(omArgs)
 	a.Absent = m.absentIfNoOM(a.Absent)
@@ -49,7 +50,8 @@ func (m *model) absentIfNoOM(next func(engine.At) string) func(engine.At) string
 	}
 }
 
-// absentIfOff returns an Action.Absent function that rejects events while a setting is off.
+// absentIfOff returns an Action.Absent function under which an action has no events in a setup in
+// which the named setting is off.
 func (m *model) absentIfOff(setting string) func(engine.At) string {
 	return func(engine.At) string { return kit.NotOff(m.setup, setting) }
 }
@@ -82,8 +84,8 @@ func (m *model) applyActions() []action {
 	return []action{apply, resume}
 }
 
-// blocksApply is the guard of apply. It also blocks an OM that waits for the leader to submit the
-// next entry.
+// blocksApply returns why OM at[0] cannot apply its next entry, or the zero Reason if it can.
+// Besides the OM's own reasons, the leader may not have submitted that entry yet.
 func (m *model) blocksApply(s *state, at engine.At) engine.Reason {
 	o := &s.oms[at[0]]
 	if o.Process == om.Up && !o.Waiting && o.Applied == s.last && int(s.last) < len(m.log) {
@@ -120,8 +122,8 @@ func (m *model) flushActions() []action {
 	return []action{swap, flush, evict, idle}
 }
 
-// entryWordsWithRequest returns the words of an event about entries. For a single one it adds the
-// request: "om1 flushes entry 3: SnapshotPurge s1", but "om1 flushes entries 4 to 5".
+// entryWordsWithRequest is like entryWords, but adds the request to the sentence if from equals to:
+// "om1 flushes entry 3: SnapshotPurge s1", but "om1 flushes entries 4 to 5".
 func (m *model) entryWordsWithRequest(brief, sentence string, from, to int8, at engine.At) engine.Words {
 	w := entryWords(brief, sentence, from, to, at)
 	if from == to {
@@ -130,7 +132,9 @@ func (m *model) entryWordsWithRequest(brief, sentence string, from, to int8, at 
 	return w
 }
 
-// entryWords returns the words of an event about entries, without the requests.
+// entryWords returns the texts for an event of OM at[0] on the log entries between from and to,
+// inclusive. The format sentence, "om%d flushes %s", becomes "om1 flushes entries 4 to 5", and
+// brief, "flush", becomes "flush 4–5".
 func entryWords(brief, sentence string, from, to int8, at engine.At) engine.Words {
 	numbers := fmt.Sprint(from)
 	if from != to {
@@ -209,8 +213,8 @@ func (m *model) blocksRead(s *state, at engine.At) engine.Reason {
 	return s.oms[at[0]].BlocksCrash(&m.rules[at[0]])
 }
 
-// readBucket is the effect of read. It looks bucket b up in the OM's cache, as a client's request
-// does, and records the answer.
+// readBucket lets a client ask OM at[0] whether bucket b exists. It stores the answer in s.reads,
+// and records it in r as a message to the client.
 func (m *model) readBucket(s *state, at engine.At, r *engine.Recorder) {
 	s.reads[at[0]] = bucketNotFound
 	if s.oms[at[0]].HasBucket(om.BucketB) {

@@ -82,8 +82,9 @@ func (n narrator) terminationText(at engine.Moment) string {
 	return n.firstOMWhere(stateAt(at, at.Step), isTerminated) + " terminates when it flushes CreateSnapshot"
 }
 
-// terminationWarningText returns a clause that predicts that an OM will terminate. It names the OM
-// only if that OM has already deleted the bucket, since until then it could be another one.
+// terminationWarningText returns "om2 will terminate when it flushes CreateSnapshot". It says "an
+// OM" unless that OM has deleted the bucket by step at.Step, since until then it could be another
+// one.
 func (n narrator) terminationWarningText(at engine.Moment) string {
 	name := "an OM"
 	if k := n.terminatedOM(at); n.hasDeletedBucket(&stateAt(at, at.Step).oms[k]) {
@@ -92,7 +93,8 @@ func (n narrator) terminationWarningText(at engine.Moment) string {
 	return name + " will terminate when it flushes CreateSnapshot"
 }
 
-// terminatedOM returns the index of the first OM that has terminated at the step at.Harm.
+// terminatedOM returns the index of the first OM that has terminated by step at.Harm, or that of the
+// last OM if none has.
 func (n narrator) terminatedOM(at engine.Moment) int {
 	harmed := stateAt(at, at.Harm)
 	k := 0
@@ -119,7 +121,8 @@ func (n narrator) terminationCause(at engine.Moment) string {
 		"The flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
 }
 
-// terminationTimingText returns a "when" clause about the step that decided the termination, or "".
+// terminationTimingText returns "when om2 had deleted the bucket, but not flushed CreateSnapshot" if
+// that is why the OM terminates, and is true at step at.Step. Otherwise it returns "".
 func (n narrator) terminationTimingText(at engine.Moment) string {
 	k := n.terminatedOM(at)
 	o := &stateAt(at, at.Step).oms[k]
@@ -159,8 +162,9 @@ func (n narrator) findWrongRefusal(s *state) (k, entry int) {
 	return -1, 0
 }
 
-// isCausedByRefusal reports whether the rule is broken because an OM wrongly refused a
-// DeleteBucket.
+// isCausedByRefusal reports whether a wrong refusal explains why the rule at.Rule is broken: by step
+// at.Harm, an OM has refused a DeleteBucket that the log allows. For state-agreement, no OM may have
+// terminated, since that breaks the rule too.
 func (n narrator) isCausedByRefusal(at engine.Moment) bool {
 	k, _ := n.findWrongRefusal(stateAt(at, at.Harm))
 	return k >= 0 && (at.Rule != "state-agreement" || n.noOMTerminated(at))
@@ -194,8 +198,9 @@ func (n narrator) divergenceCause(at engine.Moment) string {
 	return ""
 }
 
-// refusalTimingText returns a "when" clause that relates the deciding step to a wrong refusal, or
-// "".
+// refusalTimingText returns a clause on how step at.Step decided the harm of a wrongly refused
+// DeleteBucket, such as "when om2 applied DeleteBucket before it had flushed the purge". It returns
+// "" if no such refusal is the cause, or if it has not happened by that step.
 func (n narrator) refusalTimingText(at engine.Moment) string {
 	k, entry := n.findWrongRefusal(stateAt(at, at.Harm))
 	if !n.isCausedByRefusal(at) || at.Step == 0 {
@@ -231,8 +236,9 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 
 func waitsForPausedFlush(o *om.OM) bool { return o.Waiting && o.Paused }
 
-// describeStall returns the texts for an OM that never answers a DeleteBucket: what is wrong, why,
-// and the effect.
+// describeStall returns why a DeleteBucket is never answered at step at.Harm: a clause on what is
+// wrong, such as "DeleteBucket never enters the log", and a sentence each on its cause and its
+// effect. Each is "" if there is nothing to say.
 func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string) {
 	s := stateAt(at, at.Harm)
 	const paused = "DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread."

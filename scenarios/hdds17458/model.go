@@ -112,7 +112,8 @@ func (m *model) engineModel() engine.Model[state] {
 	}
 }
 
-// logForSetup builds the log of a setup.
+// logForSetup returns the requests that every OM applies, as the settings log and entry5 choose
+// them.
 func logForSetup(setup engine.Setup) om.Log {
 	create, remove, purge := om.Entry{Op: om.CreateSnapshot}, om.Entry{Op: om.DeleteSnapshot}, om.Entry{Op: om.SnapshotPurge}
 	deleteB := om.Entry{Op: om.DeleteBucket}
@@ -177,8 +178,8 @@ func batchSplitting(setup engine.Setup) om.Split {
 	return map[string]om.Split{"both": om.SplitBoth, "create": om.SplitCreate, "none": om.SplitNone}[setup.Get("split")]
 }
 
-// omVersion returns how the named OM behaves in a setup: its version, and its switch for bucket
-// lookups.
+// omVersion returns how the OM called name, such as "om1", behaves in setup. It combines two
+// switches: "om1" for its version, and "om1-ids" for where its flush looks up a bucket.
 func omVersion(setup engine.Setup, name string) om.Version {
 	v := map[string]om.Version{
 		"shipped":           {CountsMarkers: true, ReadsRawRows: true},

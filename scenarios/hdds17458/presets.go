@@ -10,7 +10,7 @@ const (
 	report = early + late + settle
 )
 
-// presets returns the example runs. All their events can happen.
+// presets returns the example runs. No event in them is blocked when its turn comes.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "agreement", Setup: "shipped", Events: report,

@@ -42,8 +42,9 @@ func (m *model) checkAgreement(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// disagreementReason explains that OMs x and y gave different answers to entry i. Its cell is that
-// of the wrong answer.
+// disagreementReason returns the reason for OM x having answered log entry i with first, and OM y
+// with second. x and y count from 0. It points to the cell of x's answer if the log does not imply
+// that answer, and otherwise to y's.
 func (m *model) disagreementReason(i, x, y int, first, second om.Answer) engine.Reason {
 	wrong := y
 	if first != m.expected[i] {
@@ -60,8 +61,9 @@ func (m *model) disagreementReason(i, x, y int, first, second om.Answer) engine.
 		i, x+1, int(first), y+1, int(second), wrong+1)
 }
 
-// checkStateAgreement fails if two settled OMs have flushed the same entries but have different
-// rows. An OM that has terminated cannot come to agree, so it counts as diverged.
+// checkStateAgreement fails if an OM has terminated, since it can never catch up. It also fails if
+// two OMs have different rows in RocksDB, although both are up, wait for nothing, and have applied,
+// flushed and evicted the same entries.
 func (m *model) checkStateAgreement(s *state) engine.Reason {
 	for k := range m.omCount {
 		if s.oms[k].Process == om.Terminated {
@@ -110,7 +112,8 @@ func (m *model) checkAnswersFollowLog(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// wrongAnswerReason explains a wrong answer to the DeleteBucket at entry i.
+// wrongAnswerReason returns the reason for OM k, counted from 0, having answered the DeleteBucket at
+// log entry i with a, where the log implies expected.
 func wrongAnswerReason(i, k int, expected, a om.Answer) engine.Reason {
 	switch {
 	case expected == om.OK && a == om.ContainsSnapshot:

@@ -79,7 +79,7 @@ func Scenario() *engine.Scenario {
 	})
 }
 
-// boundsText returns the size of a setup in words.
+// boundsText returns the size of a setup, such as "two OMs, four log entries".
 func boundsText(setup engine.Setup) string {
 	numbers := []string{"no", "one", "two", "three", "four", "five", "six", "seven"}
 	log := numbers[len(logForSetup(setup))] + " log entries"
@@ -98,7 +98,8 @@ const (
 	releases = "The report names no release. It found the bug on master, at commit a5814528."
 )
 
-// scopeText returns which cases a search of a setup covers.
+// scopeText returns which cases a search of a setup covers, such as "two OMs, four log entries,
+// every flush finishes, no crash".
 func scopeText(setup engine.Setup) string {
 	return boundsText(setup) + kit.Only(setup.Is("pause", "off"), ", every flush finishes") + kit.Only(setup.Is("crash", "off"), ", no crash")
 }

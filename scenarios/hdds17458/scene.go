@@ -9,7 +9,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// drawScene draws the OMs side by side, and above them the client if it can read.
+// drawScene draws the OMs side by side. With the setting leader-change on, it also draws the client
+// above them.
 func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	drawing := scene.Scene{Outlook: m.waitingText(s)}
 	if m.setup.Is("leader-change", "on") {
@@ -103,7 +104,9 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 
 var readTexts = [...]string{notRead: "–", bucketFound: "b exists", bucketNotFound: "b not found"}
 
-// waitingText returns a sentence about the OM that waits for a flush, or "". Only the patch waits.
+// waitingText returns a sentence about the first OM that waits for a flush inside DeleteBucket, such
+// as "om2 waits inside DeleteBucket for a flush, but its flush thread is paused.", or "" if none
+// waits.
 func (m *model) waitingText(s *state) string {
 	for k := range m.omCount {
 		switch o, name := &s.oms[k], omArgs[k].Name; {
@@ -121,9 +124,9 @@ func (m *model) waitingText(s *state) string {
 	return ""
 }
 
-// compareReplicas compares each OM with om1: how far it has applied and flushed, and its rows. The
-// snapshot caches are compared only while an entry remains to be applied, since only that reads
-// them.
+// compareReplicas returns the first difference between om1 and another OM, or the zero Reason. It
+// compares how far they have applied and flushed, and their rows. It compares the snapshot caches
+// only while an entry remains to be applied, since only that reads them.
 func (m *model) compareReplicas(s *state) engine.Reason {
 	first := &s.oms[0]
 	for k := 1; k < m.omCount; k++ {

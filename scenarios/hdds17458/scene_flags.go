@@ -11,7 +11,8 @@ import (
 // A flagFunc sets the flag of the items on an OM's node whose first cell is cell.
 type flagFunc func(flag scene.Flag, cell string)
 
-// markViolation flags the harm and its cause on the node of OM k.
+// markViolation highlights on node, the drawing of OM k, the items that show the harm and the cause
+// of each rule that c lists as broken. It changes the items in place.
 func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context) {
 	mark := func(flag scene.Flag, cell string) {
 		for _, place := range node.Places {
@@ -45,13 +46,15 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 
 func answerCell(i int) string { return fmt.Sprintf("answer/%d", i) }
 
-// refusesWrongly reports whether an OM has refused a DeleteBucket that the log allows.
+// refusesWrongly reports whether o has answered log entry i with CONTAINS_SNAPSHOT, although the log
+// implies another answer.
 func (m *model) refusesWrongly(o *om.OM, i int) bool {
 	return o.Answers[i] == om.ContainsSnapshot && m.expected[i] != om.ContainsSnapshot
 }
 
-// markWrongResponses flags each response that the log does not imply. For a wrong refusal it also
-// flags the delete marker or the row that the OM mistook for a snapshot, if that still exists.
+// markWrongResponses calls mark to flag as harm each answer of o that the log does not imply. For a
+// wrong refusal it flags as the cause the delete marker or the row that o mistook for a snapshot, if
+// that still exists.
 func (m *model) markWrongResponses(mark flagFunc, o *om.OM, r *om.Rules) {
 	for i := 1; i <= len(m.log); i++ {
 		if o.Answers[i] != om.NoAnswer && o.Answers[i] != m.expected[i] {
@@ -76,8 +79,8 @@ func (m *model) keepsBucket(s *state, k int) bool {
 	})
 }
 
-// markTermination flags the CreateSnapshot whose flush failed, and the table in which it did not
-// find its bucket.
+// markTermination calls mark to flag as harm the CreateSnapshot whose flush terminated o, and as the
+// cause the row, in the cache or in RocksDB, in which that flush did not find its bucket.
 func (m *model) markTermination(mark flagFunc, o *om.OM, r *om.Rules) {
 	from, to := o.Head(r)
 	for i := from; i <= to; i++ {
@@ -93,7 +96,8 @@ func (m *model) markTermination(mark flagFunc, o *om.OM, r *om.Rules) {
 	}
 }
 
-// markStall flags each DeleteBucket that an OM never answers, and a paused flush thread.
+// markStall calls mark to flag as harm each DeleteBucket that o has not answered, and as the cause
+// its flush thread, if that is paused.
 func (m *model) markStall(mark flagFunc, o *om.OM) {
 	for _, i := range m.deletes {
 		if o.Answers[i] == om.NoAnswer {

@@ -2,7 +2,8 @@ package hdds17458
 
 import "interleave/engine"
 
-// setups returns the rows of the patch matrix, in order.
+// setups returns the named combinations of versions and settings, such as "shipped" and
+// "wait-guard", in the order in which the table that compares them shows them.
 func setups() []engine.NamedSetup {
 	all := []engine.NamedSetup{
 		{Name: "shipped", Set: ""},

@@ -92,9 +92,10 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	return d
 }
 
-// findConflictingAnswers returns the lines in which one OM deletes the bucket and another refuses
-// the same request. Audit logs number the requests. Without numbers, the first OM must have refused
-// none, and both must have purged the same snapshots.
+// findConflictingAnswers returns a log line in which one OM deletes the bucket, and one in which
+// another refuses the same request, or false. In audit logs, the transaction numbers must match. If
+// either OM has no audit log, the first must have refused nothing, and both must have purged the
+// same snapshots.
 func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, found bool) {
 	for _, deleter := range e.Logs {
 		a := e.Of(deleter)
@@ -143,8 +144,8 @@ func hasAuditLines(e symptom.Evidence) bool {
 	return slices.ContainsFunc(e.Lines, func(s symptom.Seen) bool { return s.Audit })
 }
 
-// purgedSameSnapshots reports whether two OMs have purged the same snapshots, and all that they
-// created.
+// purgedSameSnapshots reports whether the logs a and b of two OMs show the same purged snapshots, at
+// least one, and no created snapshot that is not purged.
 func purgedSameSnapshots(a, b symptom.Evidence) bool {
 	purged := snapshotNames(a.Find(snapshotPurged))
 	return purged != nil && slices.Equal(purged, snapshotNames(b.Find(snapshotPurged))) &&
@@ -177,7 +178,8 @@ func hasSnapshotCause(s symptom.Seen) bool {
 	return s.Name == bucketRefused || strings.Contains(s.Cause, "CONTAINS_SNAPSHOT")
 }
 
-// countRefusals returns how many requests an OM refused. Each has a line in its log, and one in its audit log.
+// countRefusals returns how many requests to delete the bucket were refused in e, the lines of one
+// OM. A refusal can be in both its log and its audit log, so the larger of the two counts is taken.
 func countRefusals(e symptom.Evidence) int {
 	logged, audited := 0, 0
 	for _, s := range refusalLines(e) {

@@ -36,8 +36,8 @@ type accountCache struct {
 	isPending bool
 }
 
-// NewAccount returns the account of an address. If source is nil, searches run without a time
-// limit.
+// NewAccount returns the [Account] of the run, setup and step that at names. source performs and
+// may cache its replays and searches. If source is nil, searches run without a time limit.
 func NewAccount(source Source, at address.Address) *Account {
 	if source == nil {
 		source = Searching(context.Background())
@@ -50,8 +50,8 @@ func NewAccount(source Source, at address.Address) *Account {
 	return a
 }
 
-// getOrCreate returns the cached account of an address of the same run, and creates it if
-// necessary. It starts no search.
+// getOrCreate returns the cached account for at, or creates one without starting a search. All
+// addresses passed to one cache must be of the same run: schedules are compared only by length.
 func (c *accountCache) getOrCreate(at address.Address) *Account {
 	for _, a := range c.accounts {
 		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail {
@@ -66,8 +66,8 @@ func (c *accountCache) getOrCreate(at address.Address) *Account {
 	return a
 }
 
-// ensureDecidedSteps asks the source to search for the decided steps if the forecast still lacks
-// them. The account is pending if the source declines. It returns a.
+// ensureDecidedSteps has the [Source] run [Forecast.Search] on a's forecast if that is still due.
+// If the source declines, [Account.IsPending] becomes true. It returns a.
 func (a *Account) ensureDecidedSteps() *Account {
 	if a.Forecast != nil && a.Forecast.IsPending {
 		a.Forecast = a.source.Decide(a.Forecast)
@@ -76,11 +76,12 @@ func (a *Account) ensureDecidedSteps() *Account {
 	return a
 }
 
-// IsPending reports whether the source has declined a search that was needed so far, by this
-// account or by the account of another version.
+// IsPending reports whether results are missing because the [Source] has declined a search, for
+// this account or for one of the same run under another setup.
 func (a *Account) IsPending() bool { return a.isPending }
 
-// shownStep returns the step shown, which may lie in the tail.
+// shownStep returns the number of the step that a's address selects, which may lie in the tail. The
+// account must have a forecast.
 func (a *Account) shownStep() int { return min(a.At.Step+a.At.Tail, a.Forecast.Trace.Len()) }
 
 // Run returns the run's own steps, with their status and violations.
@@ -104,8 +105,8 @@ func (a *Account) Under(setup engine.Setup) *Account {
 	return a.getOrCreate(at.Under(setup))
 }
 
-// UnderRole is like [Account.Under] for the shipped or the patched versions. It returns nil if the
-// scenario has none, or if the model fails with them.
+// UnderRole is like [Account.Under], with a's versions replaced by the shipped or the patched ones,
+// as role says. It returns nil if the scenario has no such versions, or the model panics with them.
 func (a *Account) UnderRole(role engine.SetupRole) *Account {
 	setup, ok := compare.WithRole(a.At.Setup, role)
 	if !ok {
@@ -114,7 +115,8 @@ func (a *Account) UnderRole(role engine.SetupRole) *Account {
 	return resultOrZero(func() *Account { return a.Under(setup) })
 }
 
-// WithoutTail returns the address without the steps that a reader has taken into the tail of a preset.
+// WithoutTail returns a's address, cut back to its preset's own events if a reader has only stepped
+// on into that preset's tail. Any other address is returned unchanged.
 func (a *Account) WithoutTail() address.Address {
 	at := a.At
 	if at.Preset == "" || a.Forecast == nil {
@@ -133,8 +135,9 @@ func isPrefix(start, whole engine.Schedule) bool {
 	return len(start) <= len(whole) && slices.Equal(start, whole[:len(start)])
 }
 
-// Ending returns how the run ends. If [Account.RunEnding] is [Well] or [Open] and has no sign, the
-// sign and text come from the outlook of the step shown. The account must have a forecast.
+// Ending returns how the run ends, as [Account.RunEnding] does. But if that is [Well] or [Open],
+// final and without a sign, the sign and text say whether harm can still follow the step shown (see
+// [Account.Outlook]). The account must have a forecast.
 func (a *Account) Ending() Ending {
 	e := a.RunEnding()
 	if e.IsPending {
@@ -166,9 +169,9 @@ func (a *Account) RunEnding() Ending {
 	return e
 }
 
-// baselineForecast returns the forecast that the ending is compared with, or nil. That is usually
-// the shipped version's. It is the patched version's if this run ends well in a third version, and
-// only the patch may do harm.
+// baselineForecast returns the forecast of the same run in the version to compare a's ending with,
+// or nil if there is none. That is the shipped version, unless a ends well in a third version with
+// other states than shipped, and the run may end badly with the patch but not as shipped.
 func (a *Account) baselineForecast() *Forecast {
 	settled := func(role engine.SetupRole) *Forecast {
 		other := a.UnderRole(role)

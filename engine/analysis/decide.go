@@ -19,9 +19,9 @@ const (
 	contextCheckInterval = 256     // states between two checks of the context
 )
 
-// Search returns a copy of f that marks as [Decided] each step from which every order of fair
-// events does harm, and that has an [Escape] if one exists. A step whose search reaches its bound
-// keeps its outcome. The only error is that of ctx.
+// Search returns f with its pending results filled in: each step from which every order of fair
+// events does harm is [Decided], and Escape is a harmless order if one is found. A step with too
+// many states to search keeps its outcome. f is not modified. The only error is that of ctx.
 func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	if !f.IsPending {
 		return f, nil
@@ -73,8 +73,9 @@ type decision struct {
 	mayBeEarlier bool // the search of the previous step reached its bound
 }
 
-// findRuleDecidingSteps fills f.decisions for each broken rule that does harm. Each rule needs its
-// own search, because a step may be decided by a different rule.
+// findRuleDecidingSteps records in f.decisions, for each broken rule that does harm, the step from
+// which every order of fair events breaks it. Each rule needs its own search, because a step may be
+// decided by a different rule.
 func (f *Forecast) findRuleDecidingSteps(ctx context.Context) {
 	f.decisions = map[int]decision{}
 	for i, r := range f.roles {
@@ -84,8 +85,8 @@ func (f *Forecast) findRuleDecidingSteps(ctx context.Context) {
 	}
 }
 
-// findRuleDecidingStep walks back from step, which violates rule i, and returns the earliest step
-// since which every order of fair events has broken that rule.
+// findRuleDecidingStep walks back from step, which breaks rule i, for as long as every order of
+// fair events would still break that rule, and returns the earliest such step.
 func (f *Forecast) findRuleDecidingStep(ctx context.Context, i, step int) decision {
 	s, rule := newSearch(ctx, f, maxRuleStates), uint64(1)<<i
 	isOnlyRule := s.harmful|s.progress == rule
@@ -166,7 +167,8 @@ func (f *Forecast) ruleMasks() (s ruleMasks) {
 	return s
 }
 
-// metRulesPerStep returns, for each step, the rules of s.once that have been met up to that step.
+// metRulesPerStep returns a bit mask for each step: the eventually-rules that need to be met only
+// once, and have been met at or before that step.
 func (s ruleMasks) metRulesPerStep(steps []engine.Step) []uint64 {
 	all, met := make([]uint64, len(steps)), uint64(0)
 	for n := range steps {
@@ -184,8 +186,8 @@ func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
 	return &search{walker: newWalker(f.Trace.Machine), ruleMasks: f.ruleMasks(), ctx: ctx, usedUpBudget: f.usedUpBudget, maxStates: maxStates, visits: map[node]visit{}}
 }
 
-// applyMove returns the node that m leads to and the rules that fail there. failed has the rules
-// that fail at from. The move is harmless if it newly breaks no harmful rule.
+// applyMove returns the node that m leads to, and a bit mask of the rules that fail there. failed
+// is that mask for from. isHarmless is false if m newly breaks an always-rule that does harm.
 func (s *search) applyMove(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
 	failing = s.quiet.Failing(m.state)
 	return node{m.state, from.met | s.once&^failing}, failing, failing&s.harmful&^failed == 0
@@ -213,8 +215,9 @@ func (s *search) checkHarmAvoidable(n node, event int) fate {
 	return found
 }
 
-// exploreNode searches depth first from n. The results safe and unknown end the whole search. The
-// result doomed means only that no harmless order has been found so far.
+// exploreNode searches depth first from n for an order of fair events without harm. failing is the
+// bit mask of the rules that fail at n, and entry the event that led to n. It returns safe if it
+// finds one, unknown at a limit, and doomed if it has found none so far and the search may go on.
 func (s *search) exploreNode(n node, failing uint64, entry int) fate {
 	if s.statesLeft <= 0 || s.checkCancelled() {
 		return unknown
@@ -243,8 +246,8 @@ func (s *search) exploreNode(n node, failing uint64, entry int) fate {
 
 func (s *search) topComponent() *component { return &s.components[len(s.components)-1] }
 
-// popDoomedComponent marks the nodes of the top component as doomed and removes it from the stack.
-// All its successors must have been explored.
+// popDoomedComponent pops the top strongly connected component off the stack, and records that harm
+// is unavoidable from its nodes. All their successors must have been explored.
 func (s *search) popDoomedComponent() {
 	c := *s.topComponent()
 	if len(c.waiting) == 0 {
@@ -258,7 +261,8 @@ func (s *search) popDoomedComponent() {
 	}
 }
 
-// exploreSuccessor continues the search along one move. Its results are those of exploreNode.
+// exploreSuccessor follows m out of from, where the rules in the bit mask failed do not hold. It
+// returns safe if it finds a harmless order that way, unknown at a limit, and otherwise doomed.
 func (s *search) exploreSuccessor(from node, failed uint64, m move) fate {
 	to, failing, isHarmless := s.applyMove(from, failed, m)
 	if !isHarmless {
@@ -277,8 +281,8 @@ func (s *search) exploreSuccessor(from node, failed uint64, m move) fate {
 	return doomed
 }
 
-// mergeCycle merges the components on the cycle that event closes by leading back to the node at
-// liveIndex. It returns the merged component.
+// mergeCycle merges the strongly connected components on the cycle that event closes by leading
+// back to s.live[liveIndex]. It returns the merged component.
 func (s *search) mergeCycle(liveIndex, event int) *component {
 	top := len(s.components) - 1
 	for ; s.components[top].first > liveIndex; top-- {
@@ -294,7 +298,8 @@ func (s *search) mergeCycle(liveIndex, event int) *component {
 }
 
 // isFairAndHarmless reports whether a run can stay in c for ever without starving a fair event or
-// missing a progress rule. A used-up budget in n, a node of c, excuses a missed rule.
+// missing an eventually-rule. A missed rule is excused if n, a node of c, has used up a budget of
+// the model, such as its number of commands.
 func (s *search) isFairAndHarmless(c *component, n node) bool {
 	return len(c.waiting) == 0 && (c.unmet == 0 || s.usedUpBudget(n.state) != "")
 }

@@ -40,9 +40,8 @@ func (f *Forecast) Searched() *Forecast {
 	return Searching(context.Background()).Decide(f)
 }
 
-// Forecast returns [Predict] of the run.
-//
-// Deprecated: Use [NewAccount].
+// Forecast replays r's events with [Predict], which adds the tail and judges each step. It returns
+// nil for an opened file.
 func (r *Run) Forecast() *Forecast {
 	schedule := make(engine.Schedule, r.raw.Len())
 	for n := range schedule {

@@ -32,9 +32,9 @@ type Ending struct {
 // String returns the sign and the text.
 func (e Ending) String() string { return strings.TrimSpace(string(e.Sign) + " " + e.Text) }
 
-// Ending describes the end of the run. other is the baseline, a forecast of the same schedule in
-// another version, or nil. A run that ends well gets the sign [Good] only if other ends badly.
-// [Account.Ending] chooses other.
+// Ending returns the outcome, sign and sentence for the end of the run. other is the same run in
+// another version, to compare with, or nil; [Account.Ending] chooses it. A run that ends well gets
+// the sign [Good] only if other ends badly.
 func (f *Forecast) Ending(other *Forecast) Ending {
 	e := Ending{Outcome: f.End, Rejected: f.Setup.Rejected()}
 	switch f.End {
@@ -52,8 +52,9 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	return e
 }
 
-// describeHarm sets e for a run that does harm. The text names the harm, says whether it heals or
-// more follows, and compares a patched run with shipped, which may be nil.
+// describeHarm sets e's sign, text and known limit for a run that does harm. The text names the
+// harm, and says whether it heals or more follows. For a patched run it also compares with shipped,
+// the forecast of the same run as shipped, unless that is nil.
 func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	e.Sign, e.Text = Bad, "every order of events does harm"
 	end, rule := f.Trace.Len(), ""
@@ -86,14 +87,15 @@ func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
 	e.Text = sentences.Capitalize(e.Text)
 }
 
-// violatingCells returns the cells that a rule points to where the run first breaks it.
+// violatingCells returns the keys of the displayed values (Verdict.Cells) that the named rule
+// blames at the first step that breaks it. The run or its tail must break the rule.
 func (f *Forecast) violatingCells(rule string) []string {
 	i := f.ruleIndex(rule)
 	return f.Trace.Steps[f.firstViolationStep(i)].Verdicts[i].Cells
 }
 
-// describeDormantEnd returns the text for a run that ends dormant: what is wrong at the end of the
-// tail, and whether it is already wrong at the run's last step.
+// describeDormantEnd returns the text for a run that ends with a defect that harms nobody yet: "No
+// harm yet: …" if its own last step already has that defect, and otherwise "Left alone, …".
 func (f *Forecast) describeDormantEnd() string {
 	atEnd := f.describeViolation(f.dormantMoment(f.Trace.Len()))
 	if f.At(f.Own) == Dormant && f.describeViolation(f.dormantMoment(f.Own)) == atEnd {
@@ -102,8 +104,8 @@ func (f *Forecast) describeDormantEnd() string {
 	return "Left alone, " + atEnd
 }
 
-// describePossibleHarm sets e for a run whose harm is only in the tail, so that another order may
-// avoid it.
+// describePossibleHarm sets e.Text to "In one order, …" for a run whose harm is only in the tail.
+// It sets e.IsPending if a search may still show that every order does harm.
 func (f *Forecast) describePossibleHarm(e *Ending) {
 	risk := "a rule breaks"
 	if step := f.Marks.Harm; step >= 0 {
@@ -112,7 +114,9 @@ func (f *Forecast) describePossibleHarm(e *Ending) {
 	e.Text, e.IsPending = "In one order, "+risk, f.IsPending && !f.IsKnown(f.Own)
 }
 
-// describeHarmlessEnd sets e for a run that ends well. other is the baseline, or nil.
+// describeHarmlessEnd fills in e for a run that ends well. other is the same run in the version to
+// compare with, or nil. The sign is [Good] only if other ends badly, f's tail was not cut short,
+// and the report does not reject f's version.
 func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 	switch {
 	case !f.isTailComplete():
@@ -134,8 +138,8 @@ func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 	}
 }
 
-// endsBadly reports whether the run does harm in every order of its tail, or ends dormant after one
-// of its own steps broke a rule about a cause.
+// endsBadly reports whether the run has done harm or cannot avoid it when left alone, or whether it
+// ends [Dormant] (with a defect that harms nobody yet) and a defect arose before its tail.
 func (f *Forecast) endsBadly() bool {
 	return f.End == Harm || f.End == Healed || f.End == Dormant && f.Marks.Dormant <= f.Own
 }

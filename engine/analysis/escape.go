@@ -51,9 +51,9 @@ func (f *Forecast) findEscape(s *search) Escape {
 	return f.escapeByReplacingStep(s, deciding, false)
 }
 
-// escapeByReplacingStep replaces a step by a short detour after which the tail does no harm, and
-// also ends well if mustEndWell is set. If the step's event is not fair, such as a crash, it
-// prefers a detour that still contains that event. It returns the zero value if it finds none.
+// escapeByReplacingStep returns an order that follows the run until just before step, takes a few
+// other events, and then has a tail without harm that, if mustEndWell, also ends [Well]. It prefers
+// to keep step's event if that is not fair, such as a crash. Without one it returns the zero value.
 func (f *Forecast) escapeByReplacingStep(s *search, step int, mustEndWell bool) Escape {
 	from := step - 1
 	if from < 0 {
@@ -99,8 +99,9 @@ func (w *walker) eventsWithoutFaults() []int {
 	return all
 }
 
-// findDetour searches breadth first for a sequence of the given events that accepts approves, and
-// returns its moves. If last is not nil, the sequence must end with the one event in it.
+// findDetour searches breadth first from start for a harmless sequence of events for which accepts
+// is true. If last is not nil, it holds one event that must end the sequence. It returns the added
+// moves, or false if it finds none within maxDetours tries or ctx ends.
 func (s *search) findDetour(start detour, events, last []int, accepts func(detour) bool) ([]move, bool) {
 	queue, seen := []detour{start}, map[node]bool{start.node: true}
 	for i := 0; i < len(queue) && i < maxDetours && !yield.Stopped(s.ctx); i++ {
@@ -120,9 +121,9 @@ func (s *search) findDetour(start detour, events, last []int, accepts func(detou
 	return nil, false
 }
 
-// findDetourByPostponing extends d by fair events until accepts approves it, and takes an event of
-// the given action only when no other is enabled. That finds long detours, such as flushing
-// everything before the next entry is applied.
+// findDetourByPostponing extends d by harmless fair events until accepts is true, and returns the
+// moves, or false if that fails. It takes an event of action only when there is no other, which
+// finds long detours, such as flushing everything before the next entry is applied.
 func (s *search) findDetourByPostponing(d detour, action string, accepts func(detour) bool) ([]move, bool) {
 	for len(d.moves) <= maxPostponed && !yield.Stopped(s.ctx) {
 		next := s.extendDetour(d, s.order.After(d.moves[len(d.moves)-1].event))
@@ -137,7 +138,8 @@ func (s *search) findDetourByPostponing(d detour, action string, accepts func(de
 	return nil, false
 }
 
-// extendDetour returns a longer detour for each of the events that can happen and does no harm.
+// extendDetour returns, for each of events that can happen after d and does no harm, a copy of d
+// with that event appended.
 func (s *search) extendDetour(d detour, events []int) (all []detour) {
 	for _, m := range s.successors(d.state, events) {
 		if to, failing, isHarmless := s.applyMove(d.node, d.failing, m); isHarmless {
@@ -147,9 +149,9 @@ func (s *search) extendDetour(d detour, events []int) (all []detour) {
 	return all
 }
 
-// tailOutcome returns Harm if the tail after a detour does harm or has no end, and Dormant if it
-// only leaves a rule about a cause broken, or a progress rule that a budget excuses. Otherwise it
-// returns Well.
+// tailOutcome judges the tail that follows d. It returns Harm if the tail does harm or never rests
+// or loops. Otherwise it returns Dormant if a rule about a cause stays broken, or a used-up budget
+// of the model excuses a missed eventually-rule, and else Well.
 func (s *search) tailOutcome(d detour) Outcome {
 	tail, stop, loop := s.extendFairly(slices.Clone(d.moves[len(d.moves)-1:]))
 	unmet := d.failing

@@ -41,9 +41,9 @@ type Point struct {
 	Text  string
 }
 
-// Explain returns why the run breaks a rule. An empty rule selects [Forecast.RuleAt] of the step
-// shown. If the run breaks no rule, it explains the same run as shipped, or with the patch if only
-// that does harm. The account must have a forecast.
+// Explain returns why the run breaks the named rule; "" selects [Forecast.RuleAt] of the step
+// shown. If that finds none, it explains the same run as shipped, or else with the patch. With no
+// violation to explain, it describes the report's bug. The account must have a forecast.
 func (a *Account) Explain(rule string) Explanation {
 	of := a.accountToExplain(rule)
 	if of == nil {
@@ -104,8 +104,8 @@ func (a *Account) reportPresetForecast() *Forecast {
 	return resultOrZero(func() *Forecast { return a.source.Predict(setup, schedule) })
 }
 
-// reportedCauseText returns the scenario's summary of the bug's cause (Scenario.Mechanic) if the
-// report's own run breaks the given rule, and "" otherwise.
+// reportedCauseText returns the scenario's summary of the bug's cause (Scenario.Mechanic) if rule
+// is the one that [Forecast.RuleAt] picks at the end of the report's own run, and "" otherwise.
 func (a *Account) reportedCauseText(rule string) string {
 	if report := a.reportPresetForecast(); report != nil && report.RuleAt(report.Trace.Len()) == rule {
 		return a.At.Scenario.Mechanic
@@ -128,7 +128,8 @@ func (a *Account) explainReport() Explanation {
 	return e
 }
 
-// explainDecisionAndHarm returns the lines about the deciding step and the harm.
+// explainDecisionAndHarm returns two lines of an explanation: the step after which why's rule had
+// to break, and the harm that follows. They begin like "As shipped, at " and a step number.
 func (f *Forecast) explainDecisionAndHarm(why Why) []Point {
 	version := "With these versions" // versionName would list switch keys, which suit only the terminal
 	if shipped, _ := compare.WithRole(f.Setup, engine.SetupShipped); f.Setup == shipped || isPatched(f.Setup) {
@@ -157,8 +158,8 @@ func (f *Forecast) explainDecisionAndHarm(why Why) []Point {
 	return []Point{decided, harm}
 }
 
-// describePatch returns what the patch does about the rule of why. a must be the account of the
-// patched run.
+// describePatch returns sentences on what the patch does about why.Rule, such as "With the patch,
+// this run keeps the rule." a must be the account of the patched run.
 func (a *Account) describePatch(why Why) string {
 	f, text := a.Forecast, why.Patch
 	if text == "" && f.Marks.Acts >= 0 {

@@ -7,7 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// traceWithCheckerFinding applies stepWithCheckerFinding to every step of a trace.
+// traceWithCheckerFinding returns trace with one more verdict at each step, for the violation that
+// an external model checker reported with a state graph. Without one, trace is unchanged.
 func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trace {
 	if setup.Scenario().Finding == nil {
 		return trace
@@ -37,7 +38,8 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 	return step
 }
 
-// checkerFindingApplies reports whether the checker's finding is about step n of a trace.
+// checkerFindingApplies reports whether the violation that an external model checker reported lies
+// at step n of trace. The scenario must have such a Finding.
 func checkerFindingApplies(setup engine.Setup, trace engine.Trace, n int) bool {
 	property := setup.Scenario().Finding.Property
 	if property == "" {

@@ -35,14 +35,16 @@ type Sighting struct {
 	labels  map[engine.Event]Label
 }
 
-// outlookQueryAt returns the search that the outlook of a step needs.
+// outlookQueryAt returns the query for a search that tells whether harm can follow step. hasWay
+// says that the run itself leads to harm from there, so only a shorter path is of interest.
 func (f *Forecast) outlookQueryAt(step int, hasWay bool) Lookout {
 	met := f.ruleMasks().metRulesPerStep(f.Trace.Steps[:step+1])[step]
 	return Lookout{f.Setup, node{f.Trace.Steps[step].State, met}, hasWay}
 }
 
-// Search looks for a path to harm and, if harm is possible, labels the next events. If the model
-// panics, the result holds only the failure. The only error is that of ctx.
+// Search looks for a path to harm from l's state and, if harm is possible, gives the next events a
+// [Label], such as [PreventsHarm]. If the model panics, the result holds only the failure. The only
+// error is that of ctx.
 func (l Lookout) Search(ctx context.Context) (*Sighting, error) {
 	seen := &Sighting{}
 	if failure := engine.Contain(func() { seen = l.search(ctx) }); failure != nil {
@@ -86,9 +88,9 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 	return seen
 }
 
-// isProvenSafe reports whether the stored search of the whole setup is complete and found no harm.
-// The model may have changed since, so callers rely on it only after their own search has found no
-// harm either. It is always false for a draft, which changes too often.
+// isProvenSafe reports whether stored, the saved search of the whole setup, is complete and found
+// no harm. It is false for a draft, which changes too often. Callers use it to skip the random
+// runs, and to call a state safe once their own bounded search finds no harm: stored may be stale.
 func (f *Forecast) isProvenSafe(stored explore.Result) bool {
 	for i, a := range stored.Answers {
 		if f.roles[i] >= harmful && a.Verdict != engine.Holds {
@@ -98,8 +100,9 @@ func (f *Forecast) isProvenSafe(stored explore.Result) bool {
 	return stored.Complete && !f.Setup.Scenario().Draft
 }
 
-// likelyHarmfulRuns returns runs that are likely to do harm in the setup: its stored
-// counterexamples, the report's run, and presets with the same setup.
+// likelyHarmfulRuns returns at most maxGuides runs that are likely to do harm: the counterexamples
+// in stored, the saved search of f's setup, then the report's run and that setup's presets that are
+// about a rule.
 func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedule) {
 	s := f.Setup.Scenario()
 	for i, a := range stored.Answers {
@@ -115,8 +118,9 @@ func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedu
 	return all[:min(len(all), maxGuides)]
 }
 
-// labelNextEvents labels the events that are enabled at a node from which harm is possible. safe
-// lists the events after which harm is impossible. Without mayEndWell, no event gets [EndsWell].
+// labelNextEvents returns a [Label] for each event enabled at from that does, decides or prevents
+// harm. Harm must be possible at from. safe lists the events after which it is impossible. If
+// mayEndWell is false, none of them gets [EndsWell].
 func (s *search) labelNextEvents(from node, safe []int, mayEndWell bool) map[engine.Event]Label {
 	all := make([]int, len(s.events))
 	for i := range all {
@@ -141,8 +145,8 @@ func (s *search) labelNextEvents(from node, safe []int, mayEndWell bool) map[eng
 	return labels
 }
 
-// isStuck reports whether no fair event is enabled at n, while a progress rule is unmet and no
-// used-up budget excuses that.
+// isStuck reports whether no fair event is enabled at n, while an eventually-rule is unmet and no
+// used-up budget of the model excuses that. failing is the bit mask of the rules that fail at n.
 func (s *search) isStuck(n node, failing uint64) bool {
 	return failing&s.progress&^n.met != 0 && len(s.successors(n.state, s.order.After(-1))) == 0 && s.usedUpBudget(n.state) == ""
 }

@@ -95,8 +95,8 @@ type stepState struct {
 	mustBreak uint64 // if it is doomed: the rules that every order breaks with its first harm
 }
 
-// Predict replays a schedule and its tail, and judges each step as far as that needs no search.
-// It returns nil for an opened file. replay may be nil.
+// Predict replays a schedule and its tail, and judges each step as far as that needs no search. It
+// returns nil if the scenario is an opened file. A nil replay means [engine.Replay], uncached.
 func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *Forecast {
 	if setup.Scenario().FromFile() {
 		return nil
@@ -113,9 +113,9 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	return f
 }
 
-// Enter returns the forecast of a schedule that extends the run by the first steps of its tail,
-// without a new replay or search. It returns nil for any other schedule, or if the tail was cut at
-// its bound.
+// Enter returns a copy of f in which the first steps of the tail count as the run's own, without a
+// new replay or search. It returns nil unless schedule is the run followed by those steps, and also
+// if the tail was cut at its length limit.
 func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	own := len(schedule)
 	if own <= f.Own || own > len(f.Schedule) || f.Stop == AtBound || !slices.Equal(schedule, f.Schedule[:own]) {
@@ -127,7 +127,8 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	return &entered
 }
 
-// newForecast adds the tail to a run and judges its steps. It does not compare other versions.
+// newForecast returns the forecast of own, the replay of schedule: it adds the tail and judges each
+// step. It does not compare other versions.
 func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule) *Forecast {
 	f := newForecastWithoutTail(setup, own)
 	f.addTail(own, schedule)
@@ -179,7 +180,8 @@ func (f *Forecast) IsCause(rule string) bool {
 	return i >= 0 && f.roles[i] == cause
 }
 
-// ruleDeclaration returns what the scenario declares about a rule.
+// ruleDeclaration returns the scenario's texts for the named rule, and whether it marks a cause. If
+// the scenario declares nothing about the rule, only Name is set.
 func (f *Forecast) ruleDeclaration(name string) engine.RuleEnding {
 	for _, r := range f.declared.Rules {
 		if r.Name == name {
@@ -224,8 +226,8 @@ func (f *Forecast) doesHarm(step int) bool {
 	return does
 }
 
-// judgeSteps sets the outcome of each step from the steps before it. It marks a step as safe if the
-// rest of the trace is an order without harm.
+// judgeSteps sets the outcome of each step, and Marks.Harm, Healed and Dormant, without a search.
+// It also notes the steps from which the rest of the trace is a fair order without harm.
 func (f *Forecast) judgeSteps() {
 	f.steps = make([]stepState, len(f.Trace.Steps))
 	now := stepState{outcome: Well, harm: -1}
@@ -271,8 +273,9 @@ func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
 	return resultOrZero(func() bool { return f.declared.IsRestored(f.momentAt(step, harm)) })
 }
 
-// fateFromNextStep derives the fate of a step from that of the next one, without a search. It
-// returns unknown if nothing follows from it.
+// fateFromNextStep tells from step+1, without a search, whether harm can be avoided after step. If
+// the next event cannot happen, both steps have the same answer. If it is fair, does no harm and
+// leads to a safe step, the answer is safe. Otherwise it is unknown.
 func (f *Forecast) fateFromNextStep(step int) fate {
 	next, fate := &f.Trace.Steps[step+1], f.steps[step+1].fate
 	switch {
@@ -305,12 +308,13 @@ func (s stepState) isOutcomeFinal() bool { return s.outcome == Harm || s.fate !=
 // At returns the outcome of a step of the run or of its tail.
 func (f *Forecast) At(step int) Outcome { return f.steps[step].outcome }
 
-// IsKnown reports whether the outcome of a step is final. If not, the step may be decided: the
-// search is pending, or has reached its bound.
+// IsKnown reports whether the outcome of a step is final. If not, harm may be unavoidable there
+// ([Decided]), but the search for that has not run yet or has reached its limit.
 func (f *Forecast) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
 
-// Sign returns the symbol of a step. Only the last step of the tail can be [Good], and only if the
-// system has come to rest or loops there.
+// Sign returns ✕ for a step whose outcome is [Harm], and ▲ for [Decided], [Healed] or [Dormant]. It
+// returns ✓ only for a [Well] last step after step 0, where the system rests or loops, in a version
+// that the report does not reject. Other steps have no sign.
 func (f *Forecast) Sign(step int) Sign {
 	switch outcome := f.At(step); {
 	case outcome == Harm:
@@ -331,8 +335,8 @@ func (f *Forecast) isTailComplete() bool { return f.Stop == AtRest || f.Stop == 
 // isHarmless reports whether the run and its tail do no harm.
 func (f *Forecast) isHarmless() bool { return f.Marks.Harm < 0 && f.End != Unfit }
 
-// StepInto returns the address of a step of the run or its tail, up to the longest run that an
-// address can hold. The entered part of the tail becomes part of the run.
+// StepInto returns at, the address of f's run, moved to step. If step lies in the tail, the events
+// up to it become part of the run. step is capped at the tail's end and at [address.MaxEvents].
 func (f *Forecast) StepInto(at address.Address, step int) address.Address {
 	at.Tail = 0
 	if step = min(step, f.Trace.Len(), address.MaxEvents); step > len(at.Schedule) {
@@ -341,7 +345,8 @@ func (f *Forecast) StepInto(at address.Address, step int) address.Address {
 	return at.At(step)
 }
 
-// Failure returns the address of the first harm, with as much of the tail as leads there.
+// Failure returns the address of the first harm, with as much of the tail as leads there. It
+// returns false if there is no harm, or it lies beyond step [address.MaxEvents].
 func (f *Forecast) Failure() (address.Address, bool) {
 	step := f.Marks.Harm
 	if step < 0 || step > address.MaxEvents {

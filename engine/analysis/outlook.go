@@ -58,7 +58,8 @@ func (l Label) String() string {
 	return [...]string{"", "does the harm", "left alone, harm follows", "rules the harm out", "rules the harm out", "leads towards the harm"}[l]
 }
 
-// Outlook returns the outlook of the step shown, or nil for an opened file and an unfit run.
+// Outlook returns whether any events can still do harm after the step shown. It returns nil for an
+// opened file, and if the step or the run is [Unfit]: it has an event that no version can take.
 func (a *Account) Outlook() *Outlook {
 	if f := a.Forecast; f == nil || f.End == Unfit || f.At(a.shownStep()) == Unfit {
 		return nil
@@ -162,7 +163,8 @@ func (f *Forecast) safeOutlook() *Outlook {
 	return o
 }
 
-// harmPossibleOutlook returns the outlook of a step from which path leads to harm.
+// harmPossibleOutlook returns the [HarmPossible] outlook of step, from which path leads to harm.
+// labels says what the next events do about that harm, and may be nil.
 func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engine.Event]Label) *Outlook {
 	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: path.events, IsShortest: path.isShortest, Labels: labels}
 	var rule engine.Verdict
@@ -186,8 +188,9 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engin
 	return o
 }
 
-// labelFirstEvent returns a copy of labels in which at least one event points towards the harm. If
-// necessary, it labels the first event of way, which must not be empty.
+// labelFirstEvent returns a copy of labels in which some event points towards the harm. way is a
+// path to that harm, and must not be empty. Its first event gets [DoesHarm] if it is the only one,
+// or else [BeginsWay] if no event is labelled as doing or deciding harm.
 func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
 	all, showsWay := map[engine.Event]Label{}, false
 	for event, label := range labels {

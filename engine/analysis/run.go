@@ -59,8 +59,8 @@ func ReplayWith(replay Replayer, a address.Address) *Run {
 	return r
 }
 
-// Variant replays another setup or schedule for comparison with r. If r ends in a liveness
-// violation, the variant continues with fair events: a run that merely stops earlier must not
+// Variant replays schedule under setup, for comparison with r. If r ends by breaking an
+// eventually-rule, the result continues with fair events: a run that merely stops earlier must not
 // look like a fix.
 func (r *Run) Variant(setup engine.Setup, schedule engine.Schedule) *Run {
 	trace := r.replay(setup, schedule)
@@ -77,7 +77,8 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 	return stepWithCheckerFinding(r.Setup, prefix.Further(engine.Schedule{event}).Ended(), n+1)
 }
 
-// newRunFromTrace ends a trace and returns it as a run that shares r's preset rule and replayer.
+// newRunFromTrace returns trace as a [Run], judged as if no event followed it. The run takes from r
+// its [Replayer] and the rule that the preset is about.
 func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
 	judged := traceWithCheckerFinding(setup, trace.Ended())
 	return &Run{Setup: setup, Trace: judged, raw: trace, presetRule: r.presetRule, replay: r.replay, firstBroken: compare.Breaks(judged, "")}

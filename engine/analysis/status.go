@@ -36,7 +36,8 @@ func (r *Run) Status() Status {
 	return Unchecked
 }
 
-// IsChecked reports whether the steps of a trace are judged by a rule that they could break.
+// IsChecked reports whether t is checked against at least one rule that a run could break. It is
+// false if s comes from a file without rules, or has only rules about what must be possible.
 func IsChecked(s *engine.Scenario, t engine.Trace) bool {
 	canBreak := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
 	return s.Origin.HasRules() && slices.ContainsFunc(t.Steps[0].Verdicts, canBreak)
@@ -77,8 +78,9 @@ func onlyPromised(broken []engine.Verdict) []engine.Verdict {
 	return slices.DeleteFunc(broken, func(v engine.Verdict) bool { return !v.Defect() })
 }
 
-// ViolationAt returns the one violation to report for a step. It prefers a rule that this step
-// has broken, and then the rule that the preset is about.
+// ViolationAt returns the one violation to report for a step, or false if no promised rule is
+// broken there. Rules that this step newly breaks come first, and among equals, the rule that the
+// preset is about.
 func (r *Run) ViolationAt(step int) (Violation, bool) {
 	broken := r.NewViolations(step)
 	if len(broken) == 0 {
@@ -91,7 +93,7 @@ func (r *Run) ViolationAt(step int) (Violation, bool) {
 	return Violation{broken[max(0, i)], step}, true
 }
 
-// FirstViolation returns the earliest violation of the run.
+// FirstViolation returns the earliest violation of the run, or false if there is none.
 func (r *Run) FirstViolation() (Violation, bool) {
 	if r.firstBroken >= 0 {
 		return r.ViolationAt(r.firstBroken)
@@ -99,8 +101,8 @@ func (r *Run) FirstViolation() (Violation, bool) {
 	return Violation{}, false
 }
 
-// MainViolation returns the earliest violation of the rule that the preset is about, or else the
-// earliest of any rule.
+// MainViolation returns the violation at the first step that breaks the rule that the preset is
+// about, or else the earliest of any rule. It returns false if there is none.
 func (r *Run) MainViolation() (Violation, bool) {
 	if step := compare.Breaks(r.Trace, r.presetRule); step >= 0 {
 		return r.ViolationAt(step)

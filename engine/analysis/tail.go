@@ -94,8 +94,8 @@ func (w *walker) trailingFairMoves(steps []engine.Step) []move {
 	return path
 }
 
-// extendFairly adds fair events to path until the system rests, loops or reaches maxFairEvents. It
-// returns the added moves, why they end, and the length of the loop or 0.
+// extendFairly adds fair events to path, which must not be empty, until the system rests, loops or
+// reaches maxFairEvents. It returns the added moves, why they end, and the loop's length or 0.
 func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 	for own := len(path); ; {
 		last := path[len(path)-1]
@@ -113,8 +113,9 @@ func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 	}
 }
 
-// loopLength returns the length of the shortest fair loop at the end of path, or 0. A loop is fair
-// if each event that is enabled at its end either happens in it or is disabled somewhere in it.
+// loopLength returns the length of the shortest fair loop at the end of path, or 0. enabled holds
+// the fair moves possible at that end. A loop is fair if each of them happens in it or is disabled
+// somewhere in it.
 func (w *walker) loopLength(path, enabled []move) int {
 	last := len(path) - 1
 	end := path[last].state
@@ -135,16 +136,17 @@ func (w *walker) loopLength(path, enabled []move) int {
 	return 0
 }
 
-// addTail extends the run by its tail, and sets f.Trace, f.Schedule and f.Stop. If the model
-// panics, there is no tail.
+// addTail sets f.Trace and f.Schedule to own, the replay of schedule, followed by its tail, and
+// f.Stop to why the tail ends. If the model panics, there is no tail.
 func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
 	if engine.Contain(func() { f.walkTail(own, schedule) }) != nil {
 		f.Trace, f.Schedule, f.Stop, f.loopStart = own, slices.Clip(schedule), ModelFailed, 0
 	}
 }
 
-// walkTail does the work of addTail. It judges progress only at the end of the tail, so that a
-// fault and its undoing do not count as an endless loop.
+// walkTail adds the tail to own like addTail, but lets a panic of the model through. It judges
+// eventually-rules only at the end of the tail, so that a fault and its undoing do not count as an
+// endless loop.
 func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(own.Steps))
@@ -166,7 +168,8 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	}
 }
 
-// usedUpBudget returns the name of a budget of the model that is used up in a state, or "".
+// usedUpBudget returns the words for a limit of the model, such as its number of commands, that
+// keeps state from making progress, or "" if there is none.
 func (f *Forecast) usedUpBudget(state engine.State) string {
 	if f.declared.UsedUp == nil {
 		return ""
@@ -174,8 +177,8 @@ func (f *Forecast) usedUpBudget(state engine.State) string {
 	return f.declared.UsedUp(state)
 }
 
-// cutHarmlessLoop cuts a harmless final loop at the first state that the scenario's IsRestingPlace
-// accepts.
+// cutHarmlessLoop shortens a tail that ends in a loop without harm, so that it stops at the loop's
+// first state that the scenario calls a good place to stop ([engine.Ending.IsRestingPlace]).
 func (f *Forecast) cutHarmlessLoop() {
 	if f.loopStart == 0 || f.declared.IsRestingPlace == nil || f.loopDoesHarm() {
 		return
@@ -188,7 +191,7 @@ func (f *Forecast) cutHarmlessLoop() {
 	}
 }
 
-// violatesLiveness reports whether a progress rule is broken at the end of the trace.
+// violatesLiveness reports whether a promised eventually-rule is broken at the end of the trace.
 func (f *Forecast) violatesLiveness() bool {
 	for i, r := range f.roles {
 		if r == progress && f.isBroken(f.Trace.Len(), i) {

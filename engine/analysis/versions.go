@@ -61,8 +61,8 @@ func otherVersions(setup engine.Setup) []engine.Setup {
 	return all
 }
 
-// markFirstImpossibleStep sets Marks.Unfit to the first step that no version can take. From there
-// on, it changes each [Well] step to [Unfit].
+// markFirstImpossibleStep sets Marks.Unfit to the first step whose event cannot happen in any
+// version, if there is one. From there on, it changes each [Well] step to [Unfit].
 func (f *Forecast) markFirstImpossibleStep(replay Replayer) {
 	var skipped []int
 	for n := 1; n <= f.Own; n++ {
@@ -120,7 +120,8 @@ func (f *Forecast) markFirstDifference(replay Replayer) {
 	})
 }
 
-// describeDifference returns how this version differs from shipped at a step, or "" if it does not.
+// describeDifference returns a clause on how f differs at step from shipped, the same events
+// replayed as shipped, such as "…, which cannot happen as shipped". It returns "" if it does not.
 func (f *Forecast) describeDifference(step int, shipped engine.Trace) string {
 	if f.declared.Acts != nil {
 		return f.declared.Acts(f.momentAt(step, -1), shipped)
@@ -153,8 +154,8 @@ func (f *Forecast) markReplicaAgreement() {
 	})
 }
 
-// nearestPreset returns the name of the accepted preset whose settings differ least from setup's,
-// or "".
+// nearestPreset returns the name of the preset whose settings differ least from setup's, among
+// those for which accepts is true. It returns "" if there is none.
 func nearestPreset(setup engine.Setup, accepts func(engine.Preset) bool) string {
 	s := setup.Scenario()
 	nearest, least := "", 0
@@ -180,7 +181,8 @@ func nearestPreset(setup engine.Setup, accepts func(engine.Preset) bool) string 
 	return nearest
 }
 
-// knownLimitPreset returns the preset of the known limit that explains the harm at a moment, or "".
+// knownLimitPreset returns the name of the preset that shows the harm at step at.Harm as a known
+// limit of the patch, or "" if there is none.
 func (f *Forecast) knownLimitPreset(at engine.Moment) string {
 	accepts := func(p engine.Preset) bool {
 		i := f.ruleIndex(p.Headline)

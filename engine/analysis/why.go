@@ -34,8 +34,9 @@ func (f *Forecast) mainBrokenRule() string {
 	return ""
 }
 
-// RuleAt returns the rule to explain at a step: that of the latest harm, or else that of the harm
-// to come, or else a broken rule about a cause. It is "" if the run breaks none.
+// RuleAt returns the name of the rule to explain at a step: that of the latest harm, or else that
+// of the harm to come, or else the first broken rule about a cause. It returns "" if the run and
+// its tail break none.
 func (f *Forecast) RuleAt(step int) string {
 	if harm := f.steps[step].harm; harm >= 0 {
 		return f.brokenHarmRule(f.worstHarmStep(harm, step))
@@ -43,8 +44,8 @@ func (f *Forecast) RuleAt(step int) string {
 	return f.mainBrokenRule()
 }
 
-// Why explains how a rule breaks. If the run and its tail do not break it, the result is empty, and
-// its steps are -1.
+// Why returns the cause, the deciding step, the harm and the patch for the named rule. If the rule
+// is not promised, or the run and its tail keep it, the texts are empty and the steps are -1.
 func (f *Forecast) Why(rule string) Why {
 	why, i := Why{Deciding: -1, HarmStep: -1}, f.ruleIndex(rule)
 	step := f.firstViolationStep(i)
@@ -78,8 +79,9 @@ func (f *Forecast) Why(rule string) Why {
 	return why
 }
 
-// describeUnblockingEvent returns a sentence, with a leading space, that names an unfair event
-// after which the missed progress rule i would be met. It returns "" if there is none.
+// describeUnblockingEvent returns " It takes an event that nobody owes: …", naming an event,
+// neither fair nor a fault, after which the missed eventually-rule i would be met. It returns "" if
+// there is none, or if rule i is of another kind.
 func (f *Forecast) describeUnblockingEvent(i int) string {
 	if f.roles[i] != progress || i >= maxRules {
 		return ""

@@ -10,8 +10,7 @@ import (
 	"interleave/engine/sentences"
 )
 
-// callScenarioText returns the result of one of the scenario's optional text functions, or "" if it
-// is nil or panics.
+// callScenarioText returns words(at), or "" if words is nil or panics.
 func callScenarioText(words func(engine.Moment) string, at engine.Moment) string {
 	if words == nil {
 		return ""
@@ -24,8 +23,8 @@ func (f *Forecast) ruleIndex(name string) int {
 	return slices.IndexFunc(f.Trace.Steps[0].Verdicts, func(v engine.Verdict) bool { return v.Property == name })
 }
 
-// firstMatchingRule returns the first rule that passes a test, in the scenario's order of
-// importance, or "".
+// firstMatchingRule returns the name of the first rule, in the scenario's order of importance, for
+// whose index passes is true. It returns "" if there is none.
 func (f *Forecast) firstMatchingRule(passes func(i int) bool) string {
 	for _, r := range f.declared.Rules {
 		if i := f.ruleIndex(r.Name); i >= 0 && passes(i) {
@@ -40,15 +39,15 @@ func (f *Forecast) firstMatchingRule(passes func(i int) bool) string {
 	return ""
 }
 
-// brokenHarmRule returns the name of a harm rule that is broken at a step. It prefers one that the
-// step itself breaks.
+// brokenHarmRule returns the name of a rule that is broken at step and means harm, not just a cause
+// of it, or "" if there is none. It prefers one that the step itself breaks.
 func (f *Forecast) brokenHarmRule(step int) string {
 	isHarm := func(i int) bool { return f.roles[i] >= harmful && f.isBroken(step, i) }
 	return cmp.Or(f.firstMatchingRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstMatchingRule(isHarm))
 }
 
-// worstHarmStep returns the step that breaks the most important rule, among the steps up to last
-// that belong to the harm which starts at begin.
+// worstHarmStep returns the step from begin to last that breaks the most important rule, in the
+// scenario's order. begin is the step at which a harm starts. Steps of a later harm do not count.
 func (f *Forecast) worstHarmStep(begin, last int) int {
 	rank := func(step int) int {
 		rule := f.brokenHarmRule(step)
@@ -67,7 +66,8 @@ func (f *Forecast) brokenCauseRule(step int) string {
 	return f.firstMatchingRule(func(i int) bool { return f.roles[i] == cause && f.isBroken(step, i) })
 }
 
-// momentAt returns the [engine.Moment] of a step. harm is the step of the harm, or -1.
+// momentAt returns step as an [engine.Moment], the argument of the scenario's text functions. harm
+// is the step of the harm to describe, whose broken rule becomes the moment's Rule, or -1.
 func (f *Forecast) momentAt(step, harm int) engine.Moment {
 	at := engine.Moment{Trace: f.Trace, Step: step, Harm: harm, Acts: f.Marks.Acts}
 	if harm >= 0 {
@@ -76,19 +76,21 @@ func (f *Forecast) momentAt(step, harm int) engine.Moment {
 	return at
 }
 
-// dormantMoment returns the moment of a step, with the rule about a cause that is broken there.
+// dormantMoment returns step as an [engine.Moment], the argument of the scenario's text functions.
+// Its Rule is a rule that is broken there and marks a cause of harm, or "".
 func (f *Forecast) dormantMoment(step int) engine.Moment {
 	at := f.momentAt(step, -1)
 	at.Rule = f.brokenCauseRule(step)
 	return at
 }
 
-// verdictAt returns the verdict on the rule of a moment.
+// verdictAt returns the verdict on the rule at.Rule at step at.Step. The rule must exist.
 func (f *Forecast) verdictAt(at engine.Moment) engine.Verdict {
 	return at.Trace.Steps[at.Step].Verdicts[f.ruleIndex(at.Rule)]
 }
 
-// describeViolation returns a clause that says what is wrong at a moment.
+// describeViolation returns a clause that says how the rule at.Rule is broken at step at.Step: the
+// scenario's own words if it has any, or else the verdict's reason without capital and full stop.
 func (f *Forecast) describeViolation(at engine.Moment) string {
 	if words := callScenarioText(f.ruleDeclaration(at.Rule).Broken, at); words != "" {
 		return words
@@ -100,8 +102,8 @@ func (f *Forecast) describeViolation(at engine.Moment) string {
 	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
 }
 
-// comingHarmMoment returns the moment of a decided step, with the harm that follows if the system
-// is left alone there.
+// comingHarmMoment returns step, from which harm is unavoidable, as an [engine.Moment] whose Harm
+// and Rule name the harm that follows if the system is left alone. Harm is -1 if none is found.
 func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	leftAlone := f
 	n := step
@@ -120,8 +122,9 @@ func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	return leftAlone.momentAt(step, n)
 }
 
-// Line returns the verdict on a step in whole sentences. For a [Well] step it is empty, unless the
-// replicas differ harmlessly, or the run ends there in a loop of faults or with a used-up budget.
+// Line returns sentences on where a step stands, such as "At step 7 …. That has healed." For a
+// [Well] step it returns "", unless the replicas differ harmlessly, or the run ends there in a loop
+// of faults or at a limit of the model.
 func (f *Forecast) Line(step int) string {
 	harm := f.steps[step].harm
 	switch f.At(step) {
@@ -199,12 +202,13 @@ func (f *Forecast) harmlessDifferenceText(step int) string {
 	return callScenarioText(f.declared.RightlyDiffers, f.momentAt(step, -1))
 }
 
-// ActsLine returns a clause that says what this version does at Marks.Acts, or "" if there is no
-// such step.
+// ActsLine returns a clause that says what this version does at the first step where it differs
+// from the shipped one (Marks.Acts), or "" if there is no such step.
 func (f *Forecast) ActsLine() string { return f.actsLine }
 
-// Headline describes the event of a step, which must be at least 1. If the event cannot happen, it
-// says what this version does instead.
+// Headline returns the event of a step, which must be at least 1, as a sentence such as "om2
+// applies entry 4, DeleteBucket b". If the event cannot happen, it says why, or what this version
+// does instead.
 func (f *Forecast) Headline(step int) string {
 	reason := f.Trace.Steps[step].Reason
 	if reason == "" {
@@ -228,7 +232,8 @@ func (f *Forecast) HarmLabel() string {
 	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(f.Marks.Harm)).Label, "harm")
 }
 
-// StopLine returns why the tail ends, without a full stop.
+// StopLine returns a sentence on why the tail ends, such as "Nothing more happens by itself",
+// without a full stop.
 func (f *Forecast) StopLine() string {
 	switch {
 	case f.Stop == AtRest:

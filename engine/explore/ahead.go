@@ -22,9 +22,9 @@ type Ahead struct {
 	Failure *engine.Failure
 }
 
-// LookAhead searches level by level from o.From, and calls report after each level unless the
-// result is final. A violation that is not yet found is more than Within events away, or more than
-// Within-1 after a first event. The search ends when all distances are known, or at a limit.
+// LookAhead finds how many events away the nearest violation of a promised always-property is, from
+// o.From and after each event enabled there. It searches breadth first, passes interim results to
+// report after each depth, and returns once all distances are known, or at a limit.
 func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahead)) (now Ahead) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc
@@ -78,7 +78,8 @@ type lookAhead struct {
 	events          []int // the events that can happen in the first state
 }
 
-// selectProperties picks the promised always-properties that hold in the first state.
+// selectProperties sets l.properties to the promised always-properties that hold in the first
+// state.
 func (l *lookAhead) selectProperties() {
 	for i, v := range l.search.properties {
 		if v.Kind == engine.KindAlways && !v.Unpromised && v.Outcome == engine.Holds {
@@ -88,8 +89,8 @@ func (l *lookAhead) selectProperties() {
 	l.violationCounts = make([]int, len(l.properties))
 }
 
-// summarizeLevel returns what is known once a level is fully expanded. It returns false if ctx ends
-// first.
+// summarizeLevel returns the distances to violations that are known once all states at the current
+// depth are expanded. complete says that no states remain. ok is false if ctx ends first.
 func (l *lookAhead) summarizeLevel(ctx context.Context, complete bool) (now Ahead, ok bool) {
 	expanded := l.space.Expanded()
 	fresh := false
@@ -146,7 +147,7 @@ func (l *lookAhead) hasAllDistances(now Ahead) bool {
 	return now.Nearest >= 0
 }
 
-// withStopReason returns now with the reason why the current level was cut short.
+// withStopReason returns now with Ended and Bound set to what stopped the search: a limit, or ctx.
 func (l *lookAhead) withStopReason(ctx context.Context, now Ahead) Ahead {
 	var r Result
 	l.recordStopReason(ctx, &r)

@@ -8,7 +8,8 @@ import (
 	"interleave/engine"
 )
 
-// answerAll returns an answer for every property, in declaration order.
+// answerAll returns an answer for every property, in declaration order. r is the result of finding
+// the states. If a limit or ctx cuts an answer short, that is recorded in r.
 func (s *search) answerAll(ctx context.Context, r *Result) []Answer {
 	answers := make([]Answer, len(s.properties))
 	var eventually []int
@@ -24,8 +25,9 @@ func (s *search) answerAll(ctx context.Context, r *Result) []Answer {
 	return answers
 }
 
-// answerInParallel calls answer for each property, on as many threads as the memory limit allows.
-// Each call gets its own copy of r. The first one that was cut short sets r.Ended and r.Bound.
+// answerInParallel calls answer for each of properties, on as many threads as the memory limit
+// allows. Each call gets its own copy of r. The first copy whose Ended has changed, because a limit
+// or ctx stopped the call, supplies r.Ended and r.Bound.
 func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Result, property int)) {
 	room := (s.options.MaxMemory - s.space.Bytes()) / (livenessBytesPerState * int64(max(1, r.States)))
 	threads := max(1, min(s.threads, len(properties), int(room)))
@@ -48,8 +50,8 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 	}
 }
 
-// answerStateProperty sets a for an always- or a reachable-property, from the first state found
-// that breaks or meets it.
+// answerStateProperty fills in a for an always- or a reachable-property, from the first state found
+// that breaks or meets it. Without such a state, the verdict stays unknown unless r is complete.
 func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
 	count := s.total.Properties[property]
 	a.States = count.States

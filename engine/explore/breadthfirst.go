@@ -46,8 +46,8 @@ func newBreadthFirst(space engine.Space, threads, properties int, progress func(
 	return b
 }
 
-// expandLevel expands the states first to end-1. It returns false if ctx ends or the space fills up
-// first.
+// expandLevel computes the successors of the states numbered first to end-1. It returns false if
+// ctx ends, or the limit on states or memory is reached, before it is done.
 func (b *breadthFirst) expandLevel(ctx context.Context, first, end int) bool {
 	b.previousSize, b.levelSize, b.levelEnd = b.levelSize, end-first, end
 	l := level{search: b, next: first, end: end}
@@ -80,7 +80,7 @@ func (b *breadthFirst) addTotals(totals engine.Totals) {
 	}
 }
 
-// reportProgress calls w.progress, at most once in [ProgressEvery].
+// reportProgress calls b.progress, if it is set, at most once in [ProgressEvery].
 func (b *breadthFirst) reportProgress() {
 	if b.progress == nil {
 		return
@@ -110,7 +110,7 @@ func (b *breadthFirst) brokenRules() string {
 	return strings.Join(names, ", ")
 }
 
-// inParallel calls work for each i below n on its own goroutine, and waits for all calls.
+// inParallel calls work(i, n) concurrently for each i from 0 to n-1, and waits for all calls.
 func inParallel(n int, work func(i, n int)) {
 	var others sync.WaitGroup
 	for i := 1; i < n; i++ {

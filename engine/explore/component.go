@@ -46,9 +46,9 @@ func (c *component) contains(n uint32) bool {
 	return at < excluded && c.rank[at] == c.number
 }
 
-// findFairComponent returns the component nearest to the start in which every fair event happens or
-// is disabled somewhere. It considers only components that begin at a position less than before,
-// and returns nil if there is none. It returns false if ctx ends first.
+// findFairComponent returns the nearest strongly connected component in which a run can loop
+// without starving a fair event, or nil. Only components with a state whose index in g.order is
+// less than before count. It returns false if ctx ends first.
 func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
 	var best *component
 	ok := g.forEachCycle(ctx, &before, func(c component, members []uint32) {
@@ -63,12 +63,12 @@ func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*compo
 	return best, ok
 }
 
-// forEachCycle calls each for the components that contain a cycle, at least for those that begin
-// before the given position. members holds positions, and is valid only during the call. It returns
-// false if ctx ends first.
+// forEachCycle calls each for the strongly connected components that contain a cycle. It may skip
+// those with no member below *before, which each may lower. members holds indexes into g.order, and
+// is valid only during the call. It returns false if ctx ends first.
 //
-// Every cycle has an edge to the same or a lower position, so only the targets of such edges are
-// roots.
+// Every cycle has an edge to the same or a lower index, so searches begin only at the targets of
+// such edges.
 func (g *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c component, members []uint32)) bool {
 	var s *sccFinder
 	for word, roots := range g.backTargets {
@@ -118,7 +118,8 @@ func (s *sccFinder) pushFrame(at uint32) {
 	s.frames = append(s.frames, f)
 }
 
-// nextEdge returns the target of the next edge of f that stays in the subgraph.
+// nextEdge consumes the next edge of f that stays in the subgraph, and returns its target as an
+// index into s.order. more is false if no such edge is left.
 func (s *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
 	for len(f.edges) > 0 {
 		to = s.position[f.edges[0]]
@@ -130,8 +131,8 @@ func (s *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
 	return 0, false
 }
 
-// lowerRank records an edge from f to a visited position, and lowers f's rank to the target's if
-// that is lower.
+// lowerRank handles an edge from f to to, a visited state's index in s.order. It notes a self-loop,
+// and lowers f's rank (the low-link of Tarjan's algorithm) to the target's if that is lower.
 func (s *sccFinder) lowerRank(f *dfsFrame, to uint32) {
 	f.hasSelfLoop = f.hasSelfLoop || to == f.at
 	if s.rank[to] < s.rank[f.at] {
@@ -139,7 +140,8 @@ func (s *sccFinder) lowerRank(f *dfsFrame, to uint32) {
 	}
 }
 
-// popFrame finishes the top frame, and its component if the frame is the root.
+// popFrame pops the top state off the depth-first stack. If that completes a strongly connected
+// component with a cycle, it passes the component to each.
 func (s *sccFinder) popFrame(each func(c component, members []uint32)) {
 	f := s.frames[len(s.frames)-1]
 	s.frames = s.frames[:len(s.frames)-1]
@@ -172,8 +174,8 @@ func (s *sccFinder) finishComponent(f *dfsFrame, each func(c component, members 
 	s.lowest--
 }
 
-// isFair reports whether a schedule can stay in the component for ever without starving a fair
-// event.
+// isFair reports whether a schedule can stay in c for ever without starving a fair event. members
+// lists c's states, as indexes into c.order. It is false if the successors of one are not known.
 func (c *component) isFair(members []uint32) bool {
 	if slices.ContainsFunc(members, func(at uint32) bool { return !c.isExpanded(int(c.order[at])) }) {
 		return false
@@ -198,7 +200,7 @@ func (c *component) isFair(members []uint32) bool {
 	return false
 }
 
-// hasNoExit reports whether every event of the member at position at stays in the component. That
+// hasNoExit reports whether every event enabled in state c.order[at] leads to a state of c. That
 // proves the component fair without computing the enabled events, and is the common case.
 func (c *component) hasNoExit(at uint32) bool {
 	return !slices.ContainsFunc(c.space.Targets(int(c.order[at])), func(n uint32) bool { return !c.contains(n) })

@@ -49,7 +49,7 @@ func (s *search) computeDistances(ctx context.Context, r *Result) *Distances {
 	return &Distances{s.space, back.distancesTo(bad)}
 }
 
-// isViolation reports whether a state breaks an always-property that is promised.
+// isViolation reports whether state n breaks a promised always-property.
 func (s *search) isViolation(n int) bool {
 	for i, p := range s.properties {
 		if p.Kind == engine.KindAlways && !p.Unpromised && s.space.Fails(n, i) {
@@ -67,8 +67,8 @@ type reverseGraph struct {
 
 func (g reverseGraph) predecessors(n uint32) []uint32 { return g.from[g.begin[n]:g.begin[n+1]] }
 
-// distancesTo returns the number of edges from each state to the nearest of the given ones, or -1
-// if there is no path.
+// distancesTo returns, for each state, the number of events to the nearest of the states in to, or
+// -1 if there is no path.
 func (g reverseGraph) distancesTo(to []int) []int32 {
 	steps := make([]int32, len(g.begin)-1)
 	for n := range steps {

@@ -60,8 +60,8 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 	}
 }
 
-// setStopCounterexample sets a to a counterexample that ends in state stop, where no fair event is
-// enabled.
+// setStopCounterexample fills in a with a counterexample to g's eventually-property that ends in
+// state stop, where no fair event is enabled.
 func (s *search) setStopCounterexample(g *subgraph, stop int, a *Answer) {
 	a.Verdict, a.Schedule, a.Reason, a.Finish = engine.Broken, s.toSchedule(g.pathTo(stop)), s.violationReasonAt(stop, g.property), g.stopKindAt(stop)
 }

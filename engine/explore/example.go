@@ -10,8 +10,8 @@ import (
 // simulation returns soon.
 const shorteningSteps = 400_000
 
-// answerFromShortestRun shortens the sample runs that break or meet a rule, and sets a from the
-// shortest result. If there are none, a stays unknown.
+// answerFromShortestRun fills in a with the number of random runs that break or meet a rule, and
+// the shortest schedule that it can make from the ones kept. If there are none, a stays unknown.
 func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 	found := s.total.rules[rule]
 	if a.Runs = found.runs; a.Runs == 0 {
@@ -70,9 +70,9 @@ func (w *walker) replayUntilDecided(events []int, rule int) {
 	}
 }
 
-// confirmByReplay replays a schedule with [engine.Replay], as pages do, and sets a from the result.
-// The tail, which begins at step tail, is cut where its loop first closes. It panics if the replay
-// does not break or meet the rule.
+// confirmByReplay replays schedule with [engine.Replay], as pages do, and sets a's verdict,
+// schedule and reason for the given rule. The tail, which begins at step tail, is cut where its
+// loop first closes. It panics if the replay does not break or meet the rule.
 func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, rule int, a *Answer) {
 	trace := engine.Replay(s.machine, schedule)
 	seen := map[engine.State]bool{}

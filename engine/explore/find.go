@@ -13,9 +13,9 @@ import (
 // matchChunk is how many states a thread tests at a time.
 const matchChunk = 64
 
-// Find searches breadth first for the nearest state that match accepts, with all threads. The
-// result has one answer, like that of a reachable-property, with a shortest schedule. match must be
-// safe for concurrent use.
+// Find searches breadth first, on o.Threads threads, for the nearest state that match accepts. The
+// result has one answer: Reached with a shortest schedule, NotReached, or Unknown if the search was
+// cut short. match must be safe for concurrent use.
 func Find(ctx context.Context, m engine.Machine, o Options, match func(engine.State) bool) Result {
 	return FindEach(ctx, m, o, func() func(engine.State) bool { return match })
 }
@@ -48,7 +48,8 @@ func FindEach(ctx context.Context, m engine.Machine, o Options, newMatch func() 
 	return r
 }
 
-// newSearchWithoutEdges is like newSearch, but stores no edges.
+// newSearchWithoutEdges returns a search of m that stores the states but not the transitions
+// between them, and reports no progress.
 func newSearchWithoutEdges(m engine.Machine, o Options) *search {
 	o = o.withDefaults(m)
 	limits := o.spaceLimits()
@@ -74,7 +75,8 @@ type stateFinder struct {
 	reported time.Time
 }
 
-// searchLevels tests and expands one level after another, until a state matches or the search ends.
+// searchLevels tests the states in order of their distance from the start, and returns the result
+// once one matches, none is left, or a limit or ctx stops the search.
 func (f *stateFinder) searchLevels(ctx context.Context) Result {
 	for first, end := 0, 1; ; {
 		if n := f.firstMatch(ctx, first, end); n >= 0 {
@@ -127,8 +129,8 @@ func (f *stateFinder) boundedResult(ctx context.Context, within int) Result {
 	return r
 }
 
-// firstMatch returns the lowest matching state from first to end-1, or -1. If ctx ends first, it
-// may miss a match, or return one that is not the lowest.
+// firstMatch returns the lowest state number from first to end-1 that the match function accepts,
+// or -1. If ctx ends first, it may miss a match, or return one that is not the lowest.
 func (f *stateFinder) firstMatch(ctx context.Context, first, end int) int {
 	if first = max(first, f.firstState); first >= end {
 		return -1

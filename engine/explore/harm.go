@@ -40,8 +40,8 @@ type HarmResult struct {
 	Runs       int   // the number of random runs made
 }
 
-// FindHarm answers a query on one thread. The only error is that of ctx. It panics with an
-// [engine.Failure] if the model does.
+// FindHarm looks, on one thread, for an order of events from q.From that breaks one of q.Rules. The
+// only error is that of ctx. It panics with an [engine.Failure] if the model does.
 func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, error) {
 	h := &harmSearch{query: q}
 	defer h.close()
@@ -130,7 +130,8 @@ func (h *harmSearch) keepIfShorter(way []int, rule int) {
 	}
 }
 
-// addBrokenStates records the states that break an always-rule.
+// addBrokenStates adds the states that break an always-rule to h.targets, and keeps the path to the
+// nearest one if it is the shortest path to harm so far.
 func (h *harmSearch) addBrokenStates(rule int) {
 	count := h.total.Properties[rule]
 	if count.States == 0 {
@@ -146,8 +147,8 @@ func (h *harmSearch) addBrokenStates(rule int) {
 	h.targets = append(h.targets, harmfulStates{states: broken})
 }
 
-// addStuckStates records the states in which the system can stay without meeting an
-// eventually-rule.
+// addStuckStates adds to h.targets the states in which the system can rest or loop without meeting
+// an eventually-rule, and keeps the path to the nearest if it is the shortest path to harm so far.
 func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
 	g := newUnmetSubgraph(h.search, rule)
 	if _, ok := g.collectStates(ctx); !ok {
@@ -216,8 +217,8 @@ func (h *harmSearch) harmReachableByEvent(ctx context.Context, more ...harmfulSt
 	return follows
 }
 
-// safeFirstEvents returns the first events after which neither harm nor an unexpanded state can be
-// reached.
+// safeFirstEvents returns the events enabled in the first state after which harm is proven
+// impossible: neither harm nor a state with unknown successors can be reached.
 func (h *harmSearch) safeFirstEvents(ctx context.Context) (events []int) {
 	var unexpanded harmfulStates
 	for n := h.space.Expanded(); n < h.space.Len(); n++ {

@@ -35,8 +35,8 @@ func newHarmWalker(m engine.Machine, q HarmQuery) *harmWalker {
 	return &harmWalker{w, m, q}
 }
 
-// findPathToHarm tries the query's guides and then random runs. If one does harm, it shortens it
-// and sets r.Way and r.Rule. It counts the random runs in r.Runs.
+// findPathToHarm tries the known harmful schedules in w.query.Guides, and then random runs. If one
+// does harm, it shortens it and sets r.Way and r.Rule. It counts the random runs in r.Runs.
 func (w *harmWalker) findPathToHarm(ctx context.Context, r *HarmResult) {
 	found := w.tryKnownHarmfulRuns(ctx)
 	for ; found == nil && r.Runs < w.query.Runs && !yield.Stopped(ctx); r.Runs++ {
@@ -53,9 +53,9 @@ func (w *harmWalker) findPathToHarm(ctx context.Context, r *HarmResult) {
 	}
 }
 
-// tryKnownHarmfulRuns replays the empty run and every suffix of each guide, each with its tail, and
-// returns those that do harm. It tries every suffix because the first state may lie anywhere along
-// a guide.
+// tryKnownHarmfulRuns replays the empty run and every suffix of each schedule in w.query.Guides,
+// each with its tail, and returns those that do harm. It tries every suffix because the first state
+// may lie anywhere along such a schedule.
 func (w *harmWalker) tryKnownHarmfulRuns(ctx context.Context) (found []harmfulRun) {
 	try := func(events []int) {
 		w.replayEnabled(events)

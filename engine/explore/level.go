@@ -35,8 +35,8 @@ type levelPart struct {
 // sparePartsPerThread is how many expanded parts per thread may wait to be committed.
 const sparePartsPerThread = 1
 
-// expand expands the level on at most the given number of threads. If the model panics in one of
-// them, expand panics on the caller's goroutine.
+// expand computes the successors of all of l's states, on at most the given number of threads. If
+// the model panics in one of them, expand panics on the caller's goroutine.
 func (l *level) expand(ctx context.Context, threads int) {
 	l.freed.L = &l.mu
 	parts := (l.end - l.next + chunkSize - 1) / chunkSize
@@ -52,7 +52,8 @@ func (l *level) expand(ctx context.Context, threads int) {
 	}
 }
 
-// expandParts expands parts until none is left.
+// expandParts takes one range of l's states after another and adds their successors to the search,
+// until none is left or the level is stopped. A panic of the model is recorded in l.failure.
 func (l *level) expandParts(ctx context.Context) {
 	for {
 		p, more := l.nextPart(ctx)
@@ -70,8 +71,8 @@ func (l *level) expandParts(ctx context.Context) {
 	}
 }
 
-// nextPart waits for a free worker and returns the next part. more is false if none is left or ctx
-// has ended.
+// nextPart waits for a free worker, and returns it with the next range of states to expand. more is
+// false if none is left, the level is stopped, or ctx has ended.
 func (l *level) nextPart(ctx context.Context) (p levelPart, more bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -90,8 +91,9 @@ func (l *level) nextPart(ctx context.Context) (p levelPart, more bool) {
 	return p, true
 }
 
-// commitInOrder queues an expanded part. Unless another thread is committing, it then commits every
-// queued part whose predecessors are all committed.
+// commitInOrder queues p, a range of states whose successors are computed. Unless another thread is
+// doing so, it then adds the successors of queued ranges to the search, in the order of their
+// states, up to the first range that is still missing.
 func (l *level) commitInOrder(p levelPart) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -114,7 +116,8 @@ func (l *level) commitInOrder(p levelPart) {
 	}
 }
 
-// commitUnlocked calls w.Commit with l.mu released.
+// commitUnlocked releases l.mu, which must be held, while w adds its new states to the search. It
+// returns w's counts, and false if the limit on states or memory is reached.
 func (l *level) commitUnlocked(w engine.Worker) (engine.Totals, bool) {
 	l.committing = true
 	l.mu.Unlock()

@@ -2,8 +2,8 @@ package explore
 
 import "slices"
 
-// fairCycle returns events that lead from the entry of a fair component back to it, through members
-// only. Each fair event happens on the way, or is impossible somewhere on it.
+// fairCycle returns events that lead from state c.entry back to it without leaving c. Each fair
+// event happens on the way, or is disabled somewhere on it. c must have such a cycle.
 func (c *component) fairCycle() []int {
 	waiting := map[int]bool{} // fair events that have neither happened nor been disabled yet
 	for _, e := range c.fairEvents {
@@ -66,7 +66,8 @@ func (c *component) shortestPathTo(from uint32, wanted func(event int, to uint32
 	}
 }
 
-// removeDisabledEvents removes from owed the events that are disabled in state n.
+// removeDisabledEvents deletes from waiting, a set of fair events, those that cannot happen in
+// state n.
 func (g *subgraph) removeDisabledEvents(n uint32, waiting map[int]bool) {
 	g.enabled = g.space.Enabled(int(n), g.enabled[:0])
 	for _, e := range g.fairEvents {
@@ -76,7 +77,8 @@ func (g *subgraph) removeDisabledEvents(n uint32, waiting map[int]bool) {
 	}
 }
 
-// hasDisabledEvent reports whether any event in owed is disabled in state n.
+// hasDisabledEvent reports whether any event in waiting, a set of fair events, cannot happen in
+// state n.
 func (g *subgraph) hasDisabledEvent(n uint32, waiting map[int]bool) bool {
 	g.enabled = g.space.Enabled(int(n), g.enabled[:0])
 	return slices.ContainsFunc(g.fairEvents, func(e int) bool { return waiting[e] && !slices.Contains(g.enabled, e) })

@@ -47,9 +47,9 @@ func newEventPicker(events []engine.EventInfo) eventPicker {
 	return p
 }
 
-// beginRun seeds the picker for a run, draws its weights, and returns how many random events it may
-// have. Half of the runs get a random, lower limit, because later faults and requests can hide a
-// violation that the tail would show.
+// beginRun seeds the picker from seed and the run's number, draws how likely each event is, and
+// returns how many random events the run may have. That is maxDepth for half of the runs, and a
+// random number up to it for the rest, because later faults and requests can hide a violation.
 func (p *eventPicker) beginRun(seed uint64, run, maxDepth int) (depth int) {
 	p.random.Seed(seed, uint64(run))
 	weighing := p.randomBelow(numWeighings)

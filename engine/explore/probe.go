@@ -36,8 +36,9 @@ func (s *simulation) auditState(state engine.State, events []int) {
 	panic(r.Failure.Behind(codes))
 }
 
-// replayAndAudit replays events and returns the last state. It audits the last two states, and each
-// state in which an event happens for the first time.
+// replayAndAudit replays events and returns the last state. It panics if a one-step search finds a
+// mistake in the model at the last two states, or before an event that is not yet in seen. It adds
+// the events to seen.
 func (s *simulation) replayAndAudit(events []int, seen map[int]bool) engine.State {
 	state := s.machine.Start()
 	for n, event := range events {
@@ -80,8 +81,9 @@ func (s *simulation) locateFailure() *engine.Failure {
 	return s.locateFailureByReplay(s.total.failure, w.events)
 }
 
-// locateFailureByReplay replays events and audits the last state, to get a failure that names the
-// panicking function and the events before it. It returns f if nothing panics this time.
+// locateFailureByReplay replays events and searches one step further, to repeat the panic behind f.
+// It returns a failure that names the panicking function and the events before it, or f if nothing
+// panics this time.
 func (s *simulation) locateFailureByReplay(f *engine.Failure, events []int) *engine.Failure {
 	located := engine.Contain(func() {
 		trace := engine.Replay(s.machine, s.toSchedule(events))

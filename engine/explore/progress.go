@@ -32,8 +32,9 @@ type Progress struct {
 // Rate returns the states found per second, or the steps per second of a simulation.
 func (p Progress) Rate() float64 { return float64(p.States+p.Steps) / max(p.Elapsed.Seconds(), 1e-6) }
 
-// Outlook returns an estimate of the remaining time, in words. For a search it tends to be too
-// long, because levels shrink ever faster, and there is no estimate while they still grow.
+// Outlook returns an estimate of the remaining time, such as "at most about 5s to go". For a search
+// it tends to be too long, and is "no end in sight yet" until the number of new states per depth
+// shrinks.
 func (p Progress) Outlook() string {
 	if p.Runs > 0 {
 		const longest = 1e6 * float64(time.Hour) // a Duration holds little more
@@ -48,8 +49,8 @@ func (p Progress) Outlook() string {
 	return fmt.Sprintf("at most about %s to go", max(left, time.Second).Round(time.Second))
 }
 
-// estimateRemaining returns the total size of all later levels if they keep shrinking at the rate
-// of the last two, or -1 if the last one did not shrink.
+// estimateRemaining estimates how many states lie at all greater depths, given the numbers at the
+// last two depths, before and last, and assuming the same ratio. It returns -1 if last >= before.
 func estimateRemaining(before, last int) int {
 	if last >= before {
 		return -1

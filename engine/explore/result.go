@@ -93,7 +93,8 @@ const (
 	Standstill = engine.Standstill
 )
 
-// Found reports whether the answer has a schedule.
+// Found reports whether a has a schedule: one that breaks the property, or meets a
+// reachable-property.
 func (a Answer) Found() bool { return a.Schedule != nil }
 
 // Failed reports whether the property is broken, or is a reachable-property that no schedule
@@ -102,7 +103,8 @@ func (a Answer) Failed() bool {
 	return a.Verdict == engine.Broken || a.Verdict == engine.NotReached
 }
 
-// Failed reports whether any answer has failed.
+// Failed reports whether any property is broken, or is a reachable-property that no schedule
+// reaches. A panic of the model does not count: see Result.Failure.
 func (r Result) Failed() bool {
 	for _, a := range r.Answers {
 		if a.Failed() {

@@ -131,7 +131,8 @@ func (o Options) spaceLimits() engine.Limits {
 	return engine.Limits{States: o.MaxStates, Bytes: o.MaxMemory, Together: func(work func(i, n int)) { inParallel(o.Threads, work) }}
 }
 
-// findStates expands level after level, until no new state is found or a limit is reached.
+// findStates explores breadth first until no new state is found, a limit is reached or ctx ends. It
+// returns the counts and how the search ended, without answers.
 func (s *search) findStates(ctx context.Context) Result {
 	first, end := 0, 1
 	for first < end && !(s.options.MaxDepth > 0 && s.depth == s.options.MaxDepth) {
@@ -206,9 +207,9 @@ func (s *search) checkDeterminism() {
 	}
 }
 
-// widestField returns the field with the most values, if the options ask for it. Computing that
-// takes milliseconds, so it first does so after a second, and again whenever the space has grown by
-// half.
+// widestField returns the field of the model's state with the most different values, or the zero
+// value without Options.Survey. states is the number found so far. Computing it takes milliseconds,
+// so that is first done after a second, and again whenever states has grown by half.
 func (b *breadthFirst) widestField(states int) engine.Spread {
 	if b.surveys && 2*states > 3*b.surveyed && time.Since(b.began) > time.Second {
 		b.widest, b.surveyed = engine.Widest(b.space), states
@@ -216,9 +217,9 @@ func (b *breadthFirst) widestField(states int) engine.Spread {
 	return b.widest
 }
 
-// addDiagnostics lists the unused actions of a complete search. It names the field with the most
-// values if that may explain the size of a search: one that was stopped, or in which a counter has
-// wrapped.
+// addDiagnostics sets r.Unused, the actions that never happen, if the search is complete. It sets
+// r.Widest, the state's field with the most values, if the search was stopped or a counter has
+// overflowed. It does nothing without Options.Survey.
 func (s *search) addDiagnostics(r *Result) {
 	const int8Values = 256
 	if s.surveys && r.Complete {

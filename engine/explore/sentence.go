@@ -7,7 +7,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Summary returns a line that says how much was searched.
+// Summary returns a line that says how much was searched, such as "12 states, 30 transitions, at
+// most 5 events away; cancelled, not complete", or the error if the model panicked.
 func (r Result) Summary() string {
 	found := fmt.Sprintf("%s, %s, at most %s away", States(r.States), sentences.Count(r.Transitions, "transition", "transitions"), sentences.Count(r.Depth, "event", "events"))
 	switch {
@@ -25,8 +26,8 @@ func (r Result) Summary() string {
 	return found + "; stopped by the limit on " + string(r.Bound) + ", not complete"
 }
 
-// Sentence returns the text shown beside the verdict of an answer: how much was searched, or how
-// the violation comes about.
+// Sentence returns the text shown beside the verdict of a, one of r's answers, such as "always true
+// (all 12 states were checked)", or "after 3 steps: " and the reason for the violation.
 func (r Result) Sentence(a Answer) string {
 	if r.Simulation != nil {
 		return r.simulationSentence(a)
@@ -66,7 +67,9 @@ func (a Answer) textIfRecurring(text string) string {
 	return ""
 }
 
-// describeViolation returns when the property breaks. The search began at step from.
+// describeViolation returns a phrase for the point at which a's schedule breaks the property, such
+// as "after 3 steps" or "nothing more can happen after 3 steps". from is the step at which the
+// search began. It is added only to the step numbers of a loop: "steps 4 to 6 can repeat …".
 func (a Answer) describeViolation(from int) string {
 	n := len(a.Schedule)
 	switch a.Finish {
@@ -84,7 +87,8 @@ func (a Answer) describeViolation(from int) string {
 	return afterStepsText(n)
 }
 
-// describeUnknown returns how far the search got without an answer.
+// describeUnknown returns the text for an unanswered property of the given kind, such as "not found
+// within 5 steps; not complete".
 func (r Result) describeUnknown(kind engine.Kind) string {
 	found := "not found"
 	if kind == engine.KindReachable {
@@ -96,9 +100,9 @@ func (r Result) describeUnknown(kind engine.Kind) string {
 	return found + " " + r.limitText() + r.depthCoveredText(kind) + "; not complete"
 }
 
-// depthCoveredText returns a clause that says up to which depth every order was tried, if time,
-// memory or the user stopped the search. It returns "" for an eventually-property, about which a
-// depth proves nothing.
+// depthCoveredText returns a clause such as ", which covers every run of 5 steps" if time, memory
+// or the user stopped the search after at least one step. Otherwise it returns "", and always for
+// an eventually-property, about which a depth proves nothing.
 func (r Result) depthCoveredText(kind engine.Kind) string {
 	stopped := r.Bound == BoundTime || r.Bound == BoundMemory || r.Ended == Cancelled
 	if !stopped || kind == engine.KindEventually || r.Within < 1 {
@@ -107,7 +111,8 @@ func (r Result) depthCoveredText(kind engine.Kind) string {
 	return ", which covers every run of " + Steps(r.Within)
 }
 
-// limitText returns which limit ended the search, and how far it got.
+// limitText returns a phrase for the limit that ended the search and how far it got, such as
+// "within 5 steps" or "in time: 1,024 states found".
 func (r Result) limitText() string {
 	states := States(r.States)
 	switch {

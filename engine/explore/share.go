@@ -13,8 +13,9 @@ const NoProof = "Random runs prove nothing, and a share of them is no probabilit
 // RandomRuns returns a count such as "1,000 random runs".
 func RandomRuns(n int) string { return sentences.Count(n, "random run", "random runs") }
 
-// Share formats a number of runs as a share of all runs: "7%", "none" or "all". It returns the
-// plain number if the share is below 1% or above 99%, or if there are fewer than 100 runs.
+// Share formats runs as a share of s.Runs. The first case that applies counts: "none" for 0; "all"
+// for all of at least two runs; the plain number, such as "3", if s.Runs is below 100 or the share
+// is below 1% or above 99%; otherwise a percentage, such as "7%".
 func (s Simulation) Share(runs int) string {
 	percent := 100 * float64(runs) / float64(s.Runs)
 	switch {

@@ -84,7 +84,8 @@ func newScheduleTester(m engine.Machine, property string) (scheduleTester, error
 }
 
 // replayUntilDecided replays events and returns those that happened, up to the first state that
-// decides the property. It returns false when there is none.
+// breaks t's property or meets a reachable-property. ok is false if there is no such state. An
+// eventually-property is judged only at the end of the run.
 func (t scheduleTester) replayUntilDecided(events []int) (happened []int, ok bool) {
 	if t.isLiveness {
 		return t.replayForLiveness(events)
@@ -107,7 +108,8 @@ func (t scheduleTester) replayUntilDecided(events []int) (happened []int, ok boo
 	return nil, false
 }
 
-// replayForLiveness is like replayUntilDecided, for an eventually-property.
+// replayForLiveness replays all events and returns those that happened. ok reports whether the run,
+// judged as complete, breaks t's eventually-property.
 func (t scheduleTester) replayForLiveness(events []int) (happened []int, ok bool) {
 	schedule := make(engine.Schedule, len(events))
 	for i, e := range events {

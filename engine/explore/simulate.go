@@ -40,7 +40,9 @@ type SimulationOptions struct {
 	UsedUp func(engine.State) string
 }
 
-// UsedUp returns [engine.Ending.UsedUp] of a setup, or nil if its model declares no budget.
+// UsedUp returns the setup's [engine.Ending.UsedUp]: a function that names the limit of the model,
+// such as its number of commands, that keeps a state from making progress. It returns nil if the
+// model declares none.
 func UsedUp(setup engine.Setup) (usedUp func(engine.State) string) {
 	if declare := setup.Scenario().Ending; declare != nil {
 		// If this panics, no run is excused. The lint of the scenario reports the panic.

@@ -41,8 +41,8 @@ func newUnmetSubgraph(s *search, property int) *subgraph {
 	return g
 }
 
-// collectStates fills the subgraph. It returns the first state in which no fair event is enabled,
-// or -1. ok is false if ctx ends first.
+// collectStates fills g with its states, in breadth-first order. stop is the first of them in which
+// no fair event is enabled, or -1. ok is false if ctx ends first.
 func (g *subgraph) collectStates(ctx context.Context) (stop int, ok bool) {
 	size := g.space.Len()
 	g.position, g.order, g.from = pages.Make[uint32](size), pages.Make[uint32](size)[:0], pages.Make[uint32](size)[:0]
@@ -81,7 +81,8 @@ func (g *subgraph) collectStates(ctx context.Context) (stop int, ok bool) {
 	return stop, true
 }
 
-// visit adds a newly reached state to the subgraph, or marks it as excluded.
+// visit adds state n to g if g's property fails there (with g.whileHolds: if it holds), and marks
+// it as excluded otherwise. from is its predecessor's index in g.order, or noPosition.
 func (g *subgraph) visit(n, from uint32) {
 	if g.space.Fails(int(n), g.property) == g.whileHolds {
 		g.position[n] = excluded

@@ -39,7 +39,8 @@ func (t *tally) clear() {
 	*t = tally{rules: t.rules}
 }
 
-// addRun adds the run that a walker has just made.
+// addRun adds to t's counts the random run that w has just made. run is its number, by which it can
+// be repeated.
 func (t *tally) addRun(run int, w *walker) {
 	t.runs++
 	t.steps += len(w.events)
@@ -75,7 +76,7 @@ func (t *tally) merge(other *tally) {
 	}
 }
 
-// keepIfShort keeps an example if it is among the shortest.
+// keepIfShort adds e to r.examples if it is among the keptExamples shortest runs so far.
 func (r *ruleTally) keepIfShort(e example) {
 	at, _ := slices.BinarySearchFunc(r.examples, e, func(a, b example) int {
 		return cmp.Or(cmp.Compare(a.steps, b.steps), cmp.Compare(a.run, b.run))

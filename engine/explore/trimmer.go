@@ -14,7 +14,8 @@ type trimmer struct {
 	budget int // events that may still be replayed
 }
 
-// replayParts replays the concatenation of parts, and charges it to the budget.
+// replayParts replays the concatenation of parts, and subtracts its length from t.budget. It
+// returns the events that were needed, and whether they still break or meet the property.
 func (t *trimmer) replayParts(parts ...[]int) (needed []int, ok bool) {
 	yield.Pause()
 	events := slices.Concat(parts...)
@@ -22,8 +23,8 @@ func (t *trimmer) replayParts(parts ...[]int) (needed []int, ok bool) {
 	return t.try(events)
 }
 
-// minimize removes ever smaller pieces of a run, until no single event can be removed or the budget
-// is spent.
+// minimize returns events without the pieces that are not needed to break or meet the property. It
+// tries ever smaller pieces, until no single event can be removed or t.budget is spent.
 func (t *trimmer) minimize(events []int) []int {
 	for size := max(1, len(events)/2); size > 0; {
 		shorter, cut := t.removePiece(events, size)
@@ -36,8 +37,8 @@ func (t *trimmer) minimize(events []int) []int {
 	return events
 }
 
-// removePiece removes the first piece of the given size that the run does not need, and reports
-// whether there was one.
+// removePiece returns events without the first piece of size events that is not needed to break or
+// meet the property. If it finds none within t.budget, it returns events and false.
 func (t *trimmer) removePiece(events []int, size int) (shorter []int, cut bool) {
 	for from := 0; from < len(events) && t.budget > 0; from += size {
 		if shorter, cut = t.replayParts(events[:from], events[min(from+size, len(events)):]); cut {
@@ -47,8 +48,8 @@ func (t *trimmer) removePiece(events []int, size int) (shorter []int, cut bool) 
 	return events, false
 }
 
-// removePairs removes two events at a time, such as a crash and its restart, which can only be
-// removed together.
+// removePairs returns events without the pairs that are not needed to break or meet the property,
+// but can only be removed together, such as a crash and its restart.
 func (t *trimmer) removePairs(events []int) []int {
 	const maxDistance = 32
 	for i := 0; i < len(events); i++ {

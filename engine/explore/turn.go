@@ -22,9 +22,9 @@ type Turn struct {
 	Failure   *engine.Failure
 }
 
-// PointOfNoReturn searches from each step before the first one that breaks a property. It begins
-// with the last of them, since fewer states can follow it. The limits of o hold for each search,
-// and its Timeout for all.
+// PointOfNoReturn returns the last step of t from which the named always-property can still be
+// kept. broken is the first step that breaks it; a search runs from each earlier step, latest
+// first. The limits of o hold for each search, and its Timeout for all.
 //
 // Deprecated: The forecast of package analysis has the step that decides a run.
 func PointOfNoReturn(ctx context.Context, t engine.Trace, broken int, property string, o Options) (turn Turn) {
@@ -54,8 +54,9 @@ func PointOfNoReturn(ctx context.Context, t engine.Trace, broken int, property s
 	return turn
 }
 
-// findSafeContinuation looks for a way to continue the run from step n that never breaks the
-// property, and meets the remaining reachable-properties. r says how much was searched.
+// findSafeContinuation returns a schedule from step n of t that keeps property, meets the
+// reachable-properties not yet met, and ends at rest or, if round is true, at the start of a fair
+// loop. ok is false if none was found. r says how much was searched.
 func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property string, o Options) (way engine.Schedule, round, ok bool, r Result) {
 	o.From, o.Distances = t.Steps[n].State, true // Distances makes the search store edges
 	var s *search
@@ -96,8 +97,9 @@ type continuationSearch struct {
 	queue     []int32
 }
 
-// findContinuation returns a shortest schedule to a state in which the system can rest, or else one
-// to a fair loop, in which case repeats is true.
+// findContinuation returns a shortest schedule that keeps the property s.invariant, meets all of
+// s.toReach, and ends where no fair event is enabled. Failing that, it returns one that ends on a
+// fair loop, and repeats is true. ok is false if it finds neither, or ctx ends first.
 func (s *continuationSearch) findContinuation(ctx context.Context) (way engine.Schedule, repeats, ok bool) {
 	if s.space.Fails(0, s.invariant) {
 		return nil, false, false
@@ -127,8 +129,8 @@ func (s *continuationSearch) findContinuation(ctx context.Context) (way engine.S
 	return way, true, ok
 }
 
-// shortestScheduleTo returns a shortest schedule that keeps the invariant, meets all properties in
-// s.toReach, and ends in a state that end accepts.
+// shortestScheduleTo returns a shortest schedule that keeps the property s.invariant, meets all of
+// s.toReach, and ends in a state that end accepts. It returns false if it finds none or ctx ends.
 func (s *continuationSearch) shortestScheduleTo(ctx context.Context, end func(n int) bool) (engine.Schedule, bool) {
 	bits := len(s.toReach)
 	all := int32(1)<<bits - 1
@@ -162,8 +164,8 @@ func (s *continuationSearch) shortestScheduleTo(ctx context.Context, end func(n 
 	return nil, false
 }
 
-// encodeNode packs state n and a set of met properties into one number. The set is before, plus the
-// properties that n meets.
+// encodeNode packs state n and a set of met properties, with bit i for s.toReach[i], into one
+// number. The set is the bit mask before, plus the properties that n meets.
 func (s *continuationSearch) encodeNode(n int, before int32) int32 {
 	for i, p := range s.toReach {
 		if before&(1<<i) == 0 && !s.space.Fails(n, p) {
@@ -173,7 +175,7 @@ func (s *continuationSearch) encodeNode(n int, before int32) int32 {
 	return int32(n)<<len(s.toReach) | before
 }
 
-// scheduleToNode returns the events that lead to a node.
+// scheduleToNode returns the events by which the last search reached at, a number from encodeNode.
 func (s *continuationSearch) scheduleToNode(at int32) engine.Schedule {
 	bits := len(s.toReach)
 	var events engine.Schedule

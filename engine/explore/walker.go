@@ -45,8 +45,8 @@ func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
 	return w
 }
 
-// randomRun executes the random run with the given number, followed by its tail. The same arguments
-// always give the same run.
+// randomRun executes the random run with the given number: at most maxDepth random events, and then
+// the tail. It leaves the events in w.events. The same arguments always give the same run.
 func (w *walker) randomRun(seed uint64, run, maxDepth int) {
 	w.reset()
 	for range w.picker.beginRun(seed, run, maxDepth) {
@@ -71,8 +71,8 @@ func (w *walker) reset() {
 	w.checkUndecidedRules()
 }
 
-// applyEvent applies an event and judges the new state. It records the event first, so that
-// w.events leads to a panic in its effect.
+// applyEvent applies an event and checks the rules in the new state. It appends the event to
+// w.events first, so that the list includes it even if the model panics.
 func (w *walker) applyEvent(event int) {
 	w.events = append(w.events, event)
 	w.cursor.Do(event)
@@ -118,8 +118,8 @@ func (w *walker) runTail() {
 	}
 }
 
-// runFairRound applies each fair event once, in order, if it is enabled. It reports whether any
-// was.
+// runFairRound applies each event in fair once, in order, if it is enabled. It reports whether it
+// applied any.
 func (w *walker) runFairRound(fair []int) (moved bool) {
 	for _, event := range fair {
 		if !w.cursor.Allows(event) {

@@ -19,8 +19,9 @@ type replicaRow struct {
 	contents []string
 }
 
-// replicaRows returns, by ID, the essential places that several replicas have. It skips trees, and
-// also queues, which are all empty at rest and so would always agree.
+// replicaRows groups the places of the replicas by place ID, such as all their logs. It keeps a
+// group if it has two or more places and one is Essential. It skips outside nodes, nodes that have
+// not started, trees, and queues, which are all empty at rest and so would always agree.
 func replicaRows(drawing scene.Scene) map[string]replicaRow {
 	rows, isEssential := map[string]replicaRow{}, map[string]bool{}
 	for _, n := range drawing.Nodes {
@@ -66,8 +67,8 @@ func (row replicaRow) placesEqualTo(i int) []placeKey {
 	return keys
 }
 
-// agreeAgainStep returns the step from which the replicas agree again, or -1. If the run ends with
-// a harmless difference, it returns the last step.
+// agreeAgainStep returns the step from which the replicas agree again. If there is none, it returns
+// the last step if they differ harmlessly there, and otherwise -1.
 func agreeAgainStep(f *analysis.Forecast) int {
 	if last := f.Trace.Len(); f.Marks.Agree < 0 && f.DiffersRightly(last) {
 		return last

@@ -43,9 +43,9 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 	return a
 }
 
-// Annotate calls [Stage.Judge] on s, the stage of step, and makes a small screen show the harm
-// first. If the run ends well, it also highlights the values that the patch has kept correct and
-// those on which the replicas agree again.
+// Annotate adds to s, the stage of step, what depends on the whole run: it calls [Stage.Judge], and
+// makes a small screen show the harm first. If the run ends well, it also highlights the values that
+// the patch has kept correct and those on which the replicas agree again.
 func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.forecast == nil {
 		return
@@ -73,7 +73,8 @@ func hasPatch(setup engine.Setup) bool {
 		!slices.ContainsFunc(changed, func(a engine.Assignment) bool { return patched.Get(a.Key) != a.Choice })
 }
 
-// sceneFlaggedByOutcome returns the scene of a step, flagged as after [New] and [Stage.Judge].
+// sceneFlaggedByOutcome returns the scene of a step, with the values that break a rule flagged to
+// suit the step's outcome, as [Stage.Judge] describes.
 func sceneFlaggedByOutcome(f *analysis.Forecast, step int) scene.Scene {
 	drawing := flaggedSceneAt(f.Trace, step)
 	adjustFlagsToOutcome(drawing, f.At(step))
@@ -100,8 +101,9 @@ func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect 
 	return findPatchEffects(patched, beside, beside)
 }
 
-// newInitialFocus returns a focus on the run's first harm and its cause, or the zero value if there
-// is none. It ignores harm in the tail, which may change with each event that the reader chooses.
+// newInitialFocus returns what a small screen shows first: the places of the run's first harm and of
+// its cause, and the replica concerned. It returns the zero value if there is no harm before the
+// tail, since the tail may change with each event that the reader chooses.
 func newInitialFocus(f *analysis.Forecast) (focus initialFocus) {
 	step := f.Marks.Harm
 	if step < 0 || step > f.Own {
@@ -121,12 +123,13 @@ func newInitialFocus(f *analysis.Forecast) (focus initialFocus) {
 	return focus
 }
 
-// Judge adjusts the flags of the scene to the outcome of the step. A scene flags whatever breaks a
-// rule. Judge keeps those flags if the outcome is harm, removes them if it has healed, and
-// otherwise turns them into [scene.Cause].
+// Judge adjusts the flags with which the scene marks the values that break a rule. If the step's
+// outcome is [analysis.Harm], it keeps them. If it is [analysis.Healed], it removes them. Otherwise
+// it turns them into [scene.Cause].
 func (s *Stage) Judge(outcome analysis.Outcome) { adjustFlagsToOutcome(s.Scene, outcome) }
 
-// adjustFlagsToOutcome changes the flags of drawing in place, as [Stage.Judge] describes.
+// adjustFlagsToOutcome changes the flags of drawing in place: it keeps them if the outcome is harm,
+// removes them if it is healed, and otherwise turns them into [scene.Cause].
 func adjustFlagsToOutcome(drawing scene.Scene, outcome analysis.Outcome) {
 	if outcome == analysis.Harm {
 		return

@@ -44,8 +44,9 @@ type Band struct {
 	hasTail   bool // the trace includes the tail
 }
 
-// NewBand returns the band of a run without a tail. If there are no rules to check and no replicas
-// to compare, its steps stay blank.
+// NewBand returns the coloured strip of a timeline for t, without a tail. It shows for each step
+// whether a rule is broken and, if not, whether the replicas differ. If there are no rules to check
+// and no replicas to compare, the steps stay blank.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	isChecked := t.ComparesReplicas() || analysis.IsChecked(s, t)
 	b := &Band{trace: t, lastStep: t.Len()}
@@ -64,9 +65,9 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	return b
 }
 
-// NewOutcomeBand returns a band with the outcome of each step of a run and its tail, up to step
-// last. To line up with a longer band, last may lie beyond the tail. A step is shown as good only
-// if its outcome is final.
+// NewOutcomeBand returns the coloured strip of a timeline that shows the outcome of each step of f,
+// up to step last. If last lies beyond the tail, the last colour extends to it. A step at which all
+// seems well stays blank until its outcome is final.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	b := &Band{trace: f.Trace, lastStep: last, hasTail: true, ownSteps: f.Own}
 	isChecked := f.Trace.ComparesReplicas() || analysis.IsChecked(f.Setup.Scenario(), f.Trace)
@@ -92,7 +93,8 @@ var outcomeMoods = map[analysis.Outcome]mood{
 	analysis.Dormant: moodDormant, analysis.Decided: moodDecided, analysis.Healed: moodHealed, analysis.Harm: moodBroken,
 }
 
-// Blind returns a copy in which good steps and decided steps are blank. Only a search tells them
+// Blind returns a copy of the band that leaves two kinds of step blank: those where all is well and
+// no replicas differ, and those where harm is certain but not yet done. Only a search tells them
 // apart, and the player of a challenge should find that out unaided.
 func (b *Band) Blind() *Band {
 	blind := *b
@@ -113,7 +115,8 @@ func (b *Band) addStep(step int, m mood) {
 	}
 }
 
-// Label returns the caption of the band, or "" if the band shows nothing.
+// Label returns the caption of the timeline's coloured strip: "in sync?" if the run compares
+// replicas, and otherwise "rules". It returns "" instead of "rules" for a blank band from [NewBand].
 func (b *Band) Label() string {
 	switch {
 	case b.trace.ComparesReplicas():
@@ -124,7 +127,8 @@ func (b *Band) Label() string {
 	return ""
 }
 
-// Signs returns the legend signs for the band's patterns, and for the tail if the band includes it.
+// Signs returns the legend entries that the band needs: one for each colour or pattern in it, and
+// one for the tail if the band reaches into it.
 func (b *Band) Signs() Signs {
 	byMood := map[mood]Signs{moodAgree: signUnbroken, moodRightly: signRightly, moodDiffer: signDiffer,
 		moodDormant: signDormant, moodDecided: signDecided, moodHealed: signHealed, moodBroken: signBroken}
@@ -141,12 +145,14 @@ func (b *Band) Signs() Signs {
 // X returns the horizontal position of a step, from 0 to [TimelineWidth].
 func (b *Band) X(step int) int { return b.halfStepX(2 * step) }
 
-// halfStepX is like X, but counts half steps, because the colour changes midway between two steps.
+// halfStepX returns the horizontal position of step halves/2, from 0 to [TimelineWidth]. It counts
+// half steps because the colour changes midway between two steps.
 func (b *Band) halfStepX(halves int) int {
 	return min(max(0, halves*TimelineWidth/max(1, 2*b.lastStep)), TimelineWidth)
 }
 
-// svgPath returns all stretches of a mood as one path, so that a long run takes few bytes.
+// svgPath returns the SVG path data, such as "M0 5H250M750 5H1000", for all steps that have the
+// colour m, or "" if none has. One path for each colour keeps a long run small.
 func (b *Band) svgPath(m mood) string {
 	var path []byte
 	for _, s := range b.stretches {
@@ -161,7 +167,8 @@ func (b *Band) svgPath(m mood) string {
 	return string(path)
 }
 
-// screenReaderText describes the first few stretches of the band in words.
+// screenReaderText returns the first few colour ranges of the band as sentences, such as "From step
+// 0 the replicas agree. From step 4 a rule is broken. ".
 func (b *Band) screenReaderText() string {
 	const maxStretches = 8
 	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no rule is broken", moodDiffer: "the replicas differ",
@@ -183,8 +190,9 @@ func (b *Band) screenReaderText() string {
 	return summary
 }
 
-// Agreement returns the verdict for a step that breaks no rule, and whether the replicas differ
-// there. It appends outlook, the step's [scene.Scene.Outlook], or else how the replicas differ.
+// Agreement returns a text such as "The replicas agree again." for a step that breaks no rule, and
+// whether the replicas differ there. The text ends with outlook, the model's own sentence about the
+// step ([scene.Scene.Outlook]). If outlook is "", it ends with how the replicas differ, if they do.
 func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
 	hasDiffered := slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodAgree && s.mood != moodUnknown && s.first < step })
 	switch differ = b.trace.ReplicasDiffer(step); {

@@ -67,8 +67,8 @@ func TextWidth(text string) Em {
 	return width
 }
 
-// roundUpToBreakpoint rounds w up to a width for which stage.css has a container query. The result
-// is at most widest.
+// roundUpToBreakpoint rounds w up to a width for which stage.css has a container query. A width
+// beyond the largest of those, the constant widest, becomes that one.
 func (w Em) roundUpToBreakpoint() Em {
 	step := 1
 	if w > 64 {
@@ -98,8 +98,9 @@ type wrapWidths struct {
 	outside Em // the width that one of them needs for a single line
 }
 
-// computeWrapWidths returns the widths at which the nodes of l wrap. It uses only what is the same
-// at every step, so that nodes do not move.
+// computeWrapWidths returns the stage widths below which the nodes of l wrap onto further rows. It
+// uses only what is the same at every step, so that nodes do not move. For a compact stage or one
+// with nested values it returns the zero value, which means never.
 func (r *renderer) computeWrapWidths(l layout) wrapWidths {
 	var w wrapWidths
 	if r.Compact || hasTrees(r.Scene) {
@@ -128,20 +129,22 @@ func (r *renderer) computeWrapWidths(l layout) wrapWidths {
 	return w
 }
 
-// tierClass returns the CSS classes that wrap a tier on a narrow stage. The arrows between tiers
-// get them too.
+// tierClass returns the CSS classes, such as "wrap64 stack42", that wrap a row of nodes on a narrow
+// stage, or "" if no row ever wraps. The arrows between the rows get them too.
 func (w wrapWidths) tierClass() string {
 	return textIf(w.row > 0, w.row.breakpointClass("wrap")+" "+min(w.row, w.pairs).breakpointClass("stack"))
 }
 
-// stripClass returns the CSS classes that stack the outside nodes on a narrow stage, and move their
-// values to a separate line on a still narrower one.
+// stripClass returns the CSS classes for the nodes above the replicas, such as clients, or "" if
+// they never wrap. The classes stack those nodes on a narrow stage, and move their values to a
+// separate line on a still narrower one.
 func (w wrapWidths) stripClass() string {
 	return textIf(w.strip > 0, max(w.strip, narrowest).breakpointClass("stack")+" "+max(w.outside, narrowest).breakpointClass("wrap"))
 }
 
-// fillerClass returns the CSS classes of an empty column, or "" if t needs none. When an odd number
-// of nodes wraps into pairs, that column keeps the last node as wide as the others.
+// fillerClass returns the CSS classes of an empty column for the row of nodes t, or "" if it needs
+// none. When an odd number of nodes wraps into pairs, that column keeps the last node as wide as the
+// others.
 func (w wrapWidths) fillerClass(t tier) string {
 	return textIf(w.row > 0 && len(t.nodes) > 1 && (len(t.nodes)+t.blanks)%2 == 1, "blank odd "+w.row.Below()+" "+w.pairs.From())
 }
@@ -161,7 +164,7 @@ func (r *renderer) nodeWidth(n scene.Node) Em {
 	return width
 }
 
-// slotsWidth returns the width that a row of slots needs.
+// slotsWidth returns the width that one row of the items of p needs in a node of the given size.
 func slotsWidth(p scene.Place, size scene.Size) Em {
 	slot, count := leastLogSlot, ceilDiv(len(p.Items), max(1, p.Rows))
 	if len(p.Marks) == 0 {

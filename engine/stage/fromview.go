@@ -24,8 +24,9 @@ var slotLooks = map[engine.Slot]scene.Look{
 	engine.SlotWaiting: scene.Held,
 }
 
-// sceneFromView derives a scene for a model that declares none. Each panel is a node, each strip a
-// row of slots, each list a queue, and every other cell a value.
+// sceneFromView derives a scene for a model that declares none. Each panel of v becomes a node. In
+// it, a table of shape [engine.Strip] becomes a row of slots, a cell with a list becomes a queue,
+// and every other cell a single value.
 func sceneFromView(v engine.View) scene.Scene {
 	var drawing scene.Scene
 	for _, panel := range v.Panels {

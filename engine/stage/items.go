@@ -32,8 +32,9 @@ type shownMark struct {
 	width float64 // in percent of the slots
 }
 
-// newHighlight returns the highlight of the item or mark at a spot. isNew means that it has just
-// changed, and isApart that it differs in the other run.
+// newHighlight returns the CSS classes, screen reader text and legend entries that emphasize the
+// item or mark at the position at. flag says whether it is harm or a cause, isNew that it has just
+// changed, and isApart that it differs in the run that is compared with this one.
 func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) highlight {
 	m := highlight{isBadge: r.hasBadge(at)}
 	if flag == scene.NoFlag {
@@ -88,8 +89,9 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 
 func isValuePlace(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
 
-// placeInOtherRun returns the counterpart of p in [Options.Twin]. It returns false if there is
-// none, or if p holds a tree.
+// placeInOtherRun returns the counterpart of p, a place of n, in [Options.Twin], the scene of the
+// run that is compared with this one. It returns false if there is none, or if p holds a nested
+// value.
 func (r *renderer) placeInOtherRun(n scene.Node, p scene.Place) (scene.Place, bool) {
 	if twin, ok := placeAt(r.Twin, placeKeyOf(n, p)); ok && p.Tree == nil {
 		return twin, true
@@ -124,8 +126,9 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 	return shownMark{Mark: mark, highlight: m, width: width}
 }
 
-// tooltip returns the item's full text and its shipped note. It returns "" if there is no such note
-// and the text needs no tooltip.
+// tooltip returns the item's texts and what it would be without the patch, such as "5, not 4". It
+// returns "" if the patch has not changed the item and no text is long enough to be cut off. A
+// second line that is a glossary term does not count as long.
 func (item shownItem) tooltip() string {
 	if item.shippedNote != "" || mayBeTruncated(item.Text) || mayBeTruncated(item.Sub) && item.Term == "" {
 		return joinNotes(item.Text, item.Sub, item.shippedNote)
@@ -133,8 +136,8 @@ func (item shownItem) tooltip() string {
 	return ""
 }
 
-// widthWithShippedNote returns the width that node n needs to show the value of p and its shipped
-// note side by side.
+// widthWithShippedNote returns the width that node n needs to show the value of p side by side with
+// m.shippedNote, which says what the value would be without the patch, such as "not 4".
 func widthWithShippedNote(n scene.Node, p scene.Place, m highlight) Em {
 	const monoLetter, chrome, badge = 0.58, 2.2, 3.2
 	if p.Shape == scene.BigValue { // the words stand under the badge

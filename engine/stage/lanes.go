@@ -14,9 +14,9 @@ type laneLabel struct {
 	text string
 }
 
-// assignSharedLanes sorts and lays out horizontal arrows when there are more of them than lanes.
-// Those that point right share one lane, and those that point left the other. Each label goes on
-// the last segment before its arrowhead.
+// assignSharedLanes sorts wires in place and sets the height (lane) at which each runs sideways, for
+// when there are more arrows than lanes. Those that point right share one lane, and those that point
+// left the other. Each label goes on the last segment before its arrowhead.
 func assignSharedLanes(wires []wire) {
 	reach := func(w wire) float64 { return math.Copysign(w.x2, w.x2-w.x1) }
 	slices.SortStableFunc(wires, func(a, b wire) int { return cmp.Compare(reach(b), reach(a)) }) // no later line crosses a label
@@ -36,8 +36,9 @@ func assignSharedLanes(wires []wire) {
 	}
 }
 
-// newLaneLabel returns the label for the arrows of a lane that end at the x position head. It names
-// their senders if the lane has several. The direction is 1 for right and -1 for left.
+// newLaneLabel returns one label for those arrows in onLane that end at the x position head. All of
+// onLane run at one height, to the right if direction is 1 and to the left if it is -1. If they have
+// several senders, the label names the sender of each message.
 func newLaneLabel(onLane []*wire, head, direction float64) laneLabel {
 	const lettersPerPercent = 1.2 // on a stage that is just wide enough for its arrows
 	hasOneSender := !slices.ContainsFunc(onLane, func(w *wire) bool { return w.x1 != onLane[0].x1 })

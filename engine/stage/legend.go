@@ -37,7 +37,8 @@ var legend = []legendEntry{
 	{signAgrees, "agrees", "agrees again", "the run ends well, and the replicas with this mark have the same value"},
 }
 
-// labelFor returns the label of the entry in a legend that shows the signs s.
+// labelFor returns the label of e in a legend of the signs s. It appends ", flushed" to "on disk" if
+// s includes flushed log entries, which look the same.
 func (e legendEntry) labelFor(s Signs) string {
 	if e.sign&s&(1<<scene.Flushed) != 0 {
 		return e.words + ", flushed"
@@ -57,11 +58,12 @@ var bandLegend = []legendEntry{
 	{sign: signHealed, class: string(moodHealed), words: "the harm has healed"},
 }
 
-// UsedLegend returns a legend of only those looks and signs that the stage shows with the given
-// options.
+// UsedLegend returns an HTML legend of only those item styles and highlights, such as "on disk" or
+// "just changed", that the stage shows when it is rendered with o.
 func (s *Stage) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Legend() }
 
-// UsedSigns returns the looks and signs that the stage shows when it is rendered with o.
+// UsedSigns returns the set of item styles and highlights, such as "on disk" or "just changed", that
+// the stage shows when it is rendered with o.
 func (s *Stage) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
 	for _, n := range s.Scene.Nodes {

@@ -36,8 +36,9 @@ func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	return all
 }
 
-// patchEffectInSlot compares the item or mark at a spot in both scenes. The result has no
-// shippedNote if they are equal, if one is missing, or if the patched one is flagged too.
+// patchEffectInSlot returns the position at, with a note such as "not 4" on what the item or mark
+// there is in shipped. The note is "" if the two scenes show the same there, if one has nothing
+// there, or if patched flags it as harm or a cause.
 func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	here, _ := placeAt(patched, at.placeKey)
 	there, _ := placeAt(shipped, at.placeKey)
@@ -56,8 +57,9 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	return patchEffect{at, describeItemDifference(here.Items[at.index], there.Items[at.index])}
 }
 
-// patchEffectInQueue is like patchEffectInSlot, but finds the item by its ID, since the patch may
-// have put it in another queue.
+// patchEffectInQueue returns the position in patched of the item with id, which shipped may have in
+// another queue, and a note on the difference, such as "not dropped". The note is "" if there is no
+// difference, if a scene lacks the item, or if patched flags it as harm or a cause.
 func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
 	at, _, is := findItem(patched, id)
 	wasAt, wasIn, was := findItem(shipped, id)
@@ -72,7 +74,8 @@ func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
 	return patchEffect{at, describeItemDifference(is, was)}
 }
 
-// findItem returns the item with an ID, with its spot and place, or zero values if there is none.
+// findItem returns the position of the item whose ID is id, the place that holds it, and the item.
+// It returns zero values if there is none or id is "".
 func findItem(drawing scene.Scene, id string) (spot, scene.Place, scene.Item) {
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {
@@ -84,8 +87,9 @@ func findItem(drawing scene.Scene, id string) (spot, scene.Place, scene.Item) {
 	return spot{}, scene.Place{}, scene.Item{}
 }
 
-// describeItemDifference returns a phrase for how the shipped item, was, differs from the patched
-// item, is. It returns "" if there is nothing to say.
+// describeItemDifference returns a phrase such as "not 4" or "as shipped: in memory" for how was,
+// the item without the patch, differs from is, the item with it. It uses the first of Text, Sub and
+// Look that differs, but skips a text that is empty in was. If none is left, it returns "".
 func describeItemDifference(is, was scene.Item) string {
 	switch {
 	case is.Text != was.Text && was.Text != "":
@@ -100,8 +104,9 @@ func describeItemDifference(is, was scene.Item) string {
 
 const shippedPrefix = "as shipped: "
 
-// describeShippedValue returns "not X" if the shipped value, was, is a number or a name that the
-// patched value, is, does not include. Otherwise it returns "as shipped: X".
+// describeShippedValue returns a phrase for was, the value without the patch. That is "not "+was if
+// was is one word with a digit or a capital letter, and is not a word of the patched value, is.
+// Otherwise it is "as shipped: "+was.
 func describeShippedValue(was, is string) string {
 	isName := !strings.Contains(was, " ") && strings.ContainsFunc(was, func(r rune) bool { return unicode.IsDigit(r) || unicode.IsUpper(r) })
 	if isName && !slices.Contains(strings.Fields(is), was) {
@@ -120,7 +125,8 @@ func withoutCommonWords(label, other string) string {
 	return strings.Join(words, " ")
 }
 
-// shippedNoteAt returns a phrase for what the value at a spot would be without the patch, or "".
+// shippedNoteAt returns a phrase such as "not 4" for what the item or mark at the position at would
+// be without the patch, or "" if it is not among the values that the patch has kept correct.
 func (s *Stage) shippedNoteAt(at spot) string {
 	if i := slices.IndexFunc(s.patchEffects, func(v patchEffect) bool { return v.spot == at }); i >= 0 {
 		return s.patchEffects[i].shippedNote

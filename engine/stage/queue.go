@@ -16,8 +16,9 @@ const (
 	restWidth    Em = 2.6 // of "+10"
 )
 
-// fitQueue adds CSS classes that hide the less important items of a queue as it gets narrower, and
-// inserts counters such as "+3" for the hidden ones. Items that never fit are left out.
+// fitQueue returns the items of a queue that is rows lines high, with CSS classes that hide the less
+// important ones as it gets narrower, and with counters such as "+3" for the hidden ones. Items that
+// never fit are left out.
 func fitQueue(items []shownItem, rows int) []shownItem {
 	if len(items) < 2 {
 		return items
@@ -50,7 +51,8 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 }
 
 // orderByImportance returns the indexes of a queue's items, the most important first: those with a
-// badge, those with a flag or a shipped note, the last, the first, changed ones, and the rest.
+// badge ("✕", "cause" or "patch"), others that are flagged or that the patch has kept correct,
+// the last, the first, changed ones, and the rest.
 func orderByImportance(items []shownItem) []int {
 	rank := func(i int) int {
 		return slices.Index([]bool{items[i].isBadge, items[i].Flag != scene.NoFlag || items[i].shippedNote != "", i == len(items)-1, i == 0, items[i].signs&signChanged != 0, true}, true)
@@ -63,8 +65,9 @@ func orderByImportance(items []shownItem) []int {
 	return order
 }
 
-// queueItemBreakpoints returns, for each entry of order, the width that the queue needs to show
-// that item. The first is 0, as that item is always shown.
+// queueItemBreakpoints returns, for each index in order, the width that a queue of rows lines needs
+// to show that item and those before it in order. order lists the indexes of items, the most
+// important first. The first width is 0, as that item is always shown.
 func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	needs := make([]Em, len(order))
 	var sum, longest Em

@@ -47,7 +47,7 @@ func newRenderer(s *Stage, o Options) *renderer {
 	return r
 }
 
-// joinClasses joins the names that are not empty.
+// joinClasses joins the names that are not empty, with spaces between them.
 func joinClasses(names ...string) string {
 	return strings.Join(slices.DeleteFunc(names, func(name string) bool { return name == "" }), " ")
 }
@@ -70,8 +70,8 @@ func (r *renderer) nodeClass(n scene.Node) string {
 		textIf(isDown, "down"), textIf(n.Condition == scene.Partitioned, "cut-off"))
 }
 
-// nodeComparedFirst returns the key of the node that a phone shows at the top for both runs when it
-// compares two.
+// nodeComparedFirst returns the key of the node that a phone shows at the top when it compares two
+// runs: the one with the harm or its cause, or else [Options.First], which may be "".
 func (r *renderer) nodeComparedFirst() string {
 	if len(r.harmPlaces) > 0 {
 		return r.harmPlaces[0].node
@@ -101,8 +101,9 @@ func (r *renderer) isInitiallyFocused(n scene.Node, p scene.Place) bool {
 	return slices.Contains(r.harmPlaces, placeKeyOf(n, p))
 }
 
-// isEssential reports whether p is shown even on a small screen or a compact stage. If an outside
-// node declares no place essential, all of its places are.
+// isEssential reports whether p, a place of n, is shown even on a small screen or a compact stage.
+// It is if p.Essential is set, or if n has the size [scene.Outside] and none of its places sets
+// that.
 func isEssential(n scene.Node, p scene.Place) bool {
 	return p.Essential || n.Size == scene.Outside && !slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Essential })
 }
@@ -171,8 +172,8 @@ func (r *renderer) newShownPlace(n scene.Node, p, old scene.Place) shownPlace {
 
 func (r *renderer) isBlank(n scene.Node, p scene.Place) bool { return r.Blank != nil && r.Blank(n, p) }
 
-// longRowClass returns the CSS class that says whether a long row of slots may wrap. A row with
-// marks must not.
+// longRowClass returns the CSS class for p, a place with a long row of slots: "many", which lets the
+// row wrap, or "long" if there are marks under the row, so that it must not.
 func longRowClass(p scene.Place) string {
 	if len(p.Marks) > 0 {
 		return "long"
@@ -187,8 +188,8 @@ func (r *renderer) itemAttrs(item scene.Item) templ.Attributes {
 	return r.Attrs(item)
 }
 
-// termTabIndex returns the tabindex for one use of a glossary term, and records that use. Only the
-// first is a tab stop; the others can still be tapped.
+// termTabIndex returns the tabindex for one use of a glossary term, and records that use: "0" for
+// the first and "-1" for later ones, so that each term is a tab stop only once.
 func (r *renderer) termTabIndex(term string) string {
 	if r.explained[term] {
 		return "-1"
@@ -197,8 +198,8 @@ func (r *renderer) termTabIndex(term string) string {
 	return "0"
 }
 
-// termDefinition returns the glossary's definition of a term. It returns "" on a compact stage,
-// which may be inside a link.
+// termDefinition returns the glossary's definition of a term, or "" if there is none. It always
+// returns "" on a compact stage, which may be inside a link.
 func (r *renderer) termDefinition(term string) string {
 	if r.Compact {
 		return ""
@@ -206,7 +207,8 @@ func (r *renderer) termDefinition(term string) string {
 	return Define(r.scenario, term)
 }
 
-// messagesText returns the messages of the step in words.
+// messagesText returns the arrows of the step as one line, such as
+// "om1 → om2: append; om2 → om1: ack", or "" if there are none.
 func (r *renderer) messagesText() string {
 	var all []string
 	for _, route := range r.routes {

@@ -50,8 +50,9 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 	return routes
 }
 
-// addSceneArrows adds the arrows that the scene declares as pending routes. Where a message already
-// takes the same route, it only copies whether the arrow fails.
+// addSceneArrows adds each of s.Scene.Arrows to s.routes, as a message that has not arrived. If a
+// route with the same sender and receiver exists, it adds nothing, but marks that route as failing
+// if the arrow fails.
 func (s *Stage) addSceneArrows() {
 	for _, a := range s.Scene.Arrows {
 		if i := slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To }); i >= 0 {
@@ -62,8 +63,8 @@ func (s *Stage) addSceneArrows() {
 	}
 }
 
-// isHarmfulRoute reports whether a route fails, or arrives at a node that has a newly changed value
-// flagged as harm.
+// isHarmfulRoute reports whether the arrow r is drawn as harm: it is marked as failing, or its
+// message arrives at a node that has a newly changed value flagged as harm.
 func (s *Stage) isHarmfulRoute(r route) bool {
 	return r.fails || slices.ContainsFunc(s.Scene.Node(r.to).Places, func(p scene.Place) bool {
 		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})

@@ -42,13 +42,14 @@ func (s Signs) onlyIf(condition bool) Signs {
 // allSigns holds the signs of the general legend: all looks, and the highlights of a single run.
 const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved | signPatch | signAgrees
 
-// Signs returns the signs that the scene uses, and always the one for "just changed".
+// Signs returns the legend entries for the item styles and flags in the scene, and always the one
+// for "just changed".
 //
 // Deprecated: Use [Stage.UsedSigns], which knows the badges and what the options leave out.
 func (s *Stage) Signs() Signs { return sceneLegendSigns(s.Scene) | signChanged }
 
-// itemLegendSign returns the sign for an item's look. A plain or absent item in a value place is
-// drawn as bare text, and has none.
+// itemLegendSign returns the legend entry for item.Look, such as "on disk". It returns the empty set
+// for a plain or absent item if p shows a single value, since that is drawn as bare text.
 func itemLegendSign(p scene.Place, item scene.Item) Signs {
 	return Signs(1 << item.Look).onlyIf(!isValuePlace(p) || item.Look != scene.Plain && item.Look != scene.Absent)
 }
@@ -70,8 +71,8 @@ func sceneLegendSigns(drawing scene.Scene) (signs Signs) {
 	return signs
 }
 
-// SurveySigns returns the signs that a setup shows in the run of its report and in a few seeded
-// random runs. It may miss a rare one, so a legend should add those of the drawing beside it.
+// SurveySigns returns the legend entries that a setup needs in the run of its report and in a few
+// seeded random runs. It may miss a rare one, so a legend should add those of the drawing beside it.
 //
 // Deprecated: Use [Stage.UsedSigns]. A legend lists what its stage shows.
 func SurveySigns(setup engine.Setup) (signs Signs) {

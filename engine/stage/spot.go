@@ -28,8 +28,9 @@ func placeAt(drawing scene.Scene, key placeKey) (scene.Place, bool) {
 	return scene.Place{}, false
 }
 
-// flaggedSpots returns the items and marks that have the given flag, the most important first:
-// those of a main place, then large values, values, other items and marks.
+// flaggedSpots returns the positions of the items and marks that have the given flag, the most
+// important first: all in places with [scene.Place.Main] set, then values in large type, other
+// single values, other items, and other marks.
 func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 	type ranked struct {
 		spot
@@ -59,7 +60,8 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 	return spots
 }
 
-// chooseBadges gives a badge to the most important visible harm, cause and patch effect.
+// chooseBadges stores in r.badges up to three positions that get a small label: the most important
+// visible harm, cause, and value that the patch has kept correct.
 func (r *renderer) chooseBadges() {
 	patched := make([]spot, len(r.patchEffects))
 	for i, v := range r.patchEffects {

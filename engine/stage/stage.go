@@ -103,7 +103,8 @@ func sceneAt(t engine.Trace, step int) scene.Scene {
 	return sceneFromView(t.View(step))
 }
 
-// flaggedSceneAt is like sceneAt, but flags the harm if the model does not.
+// flaggedSceneAt returns the scene of a step. If the model has flagged no harm in it, flaggedSceneAt
+// flags the values that a broken rule names.
 func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 	drawing := sceneAt(t, step)
 	if !drawing.HasFlag(scene.Harm) {
@@ -112,8 +113,8 @@ func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 	return drawing
 }
 
-// flagBrokenCells sets [scene.Harm], in place, on each unflagged item and mark that shows a cell of
-// a broken rule.
+// flagBrokenCells sets [scene.Harm], in place, on each unflagged item and mark of drawing that shows
+// a value (cell) named by the verdict of a broken rule.
 func flagBrokenCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	var cells []string
 	for _, v := range verdicts {
@@ -137,7 +138,7 @@ func flagBrokenCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	}
 }
 
-// selectsAny reports whether a selector, which may be nil, selects one of the keys.
+// selectsAny reports whether selector returns true for one of the keys. A nil selector selects none.
 func selectsAny(selector func(string) bool, keys []string) bool {
 	return selector != nil && slices.ContainsFunc(keys, selector)
 }

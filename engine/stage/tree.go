@@ -24,14 +24,15 @@ var changeMarks = [...]struct{ class, sign, words string }{
 
 var layoutClasses = [...]string{scene.Leaf: "leaf", scene.Fields: "fields", scene.Pairs: "pairs", scene.Sequence: "cells", scene.Group: "group", scene.Mail: "mail"}
 
-// hasTrees reports whether a scene has nested values. They need the style sheet tree.css.
+// hasTrees reports whether a scene has a nested value or a node of size [scene.Wide]. Such a scene
+// needs the style sheet tree.css.
 func hasTrees(s scene.Scene) bool {
 	return slices.ContainsFunc(s.Nodes, func(n scene.Node) bool {
 		return n.Size == scene.Wide || slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Tree != nil })
 	})
 }
 
-// isInline reports whether a value goes on the same line as its name, if there is room.
+// isInline reports whether the value t goes on the same line as its name, if there is room.
 func isInline(t scene.Tree) bool {
 	return t.Folds || t.Layout == scene.Leaf || t.Layout == scene.Pairs || t.Layout == scene.Group || t.Layout == scene.Sequence && len(t.Members)+t.Free == 0
 }
@@ -41,8 +42,8 @@ func (r *renderer) treePlaceClass(p scene.Place) string {
 		textIf(selectsAny(r.Apart, p.Cells), "apart"), textIf(r.Focus != nil && !selectsAny(r.Focus, p.Cells), "back"))
 }
 
-// membersClass returns the CSS classes of the list of a tree's members. It rounds the width of a
-// sequence to one of the few that tree.css has.
+// membersClass returns the CSS classes, such as "cells w2", for the list of the values nested in t.
+// For a sequence, the "w" class gives the width of each slot, rounded to one of the few in tree.css.
 func membersClass(t scene.Tree) string {
 	class := layoutClasses[t.Layout]
 	if t.Layout == scene.Sequence {
@@ -52,8 +53,8 @@ func membersClass(t scene.Tree) string {
 	return joinClasses(class, textIf(t.Lines > 1, "h"+strconv.Itoa(t.Lines)))
 }
 
-// memberClass returns the CSS classes of a member. Unless it is a field, it is drawn as a box and
-// animated like an item.
+// memberClass returns the CSS classes of t, a value nested in one with the layout parent. Unless
+// parent is [scene.Fields], they draw t as a box and animate it like an item.
 func memberClass(parent scene.Layout, t scene.Tree) string {
 	isBox, isNew := parent != scene.Fields, t.Change != scene.Unchanged && t.Change != scene.Removed
 	return joinClasses(textIf(isBox, "thing"), textIf(isBox && isNew, "changed"), textIf(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
@@ -69,8 +70,9 @@ func breakablePath(text string) templ.Component {
 	return templ.Raw(html)
 }
 
-// needsChangeLink reports whether a value needs its own link to the step that last changed it. It
-// does not if a member that is always visible links to the same step.
+// needsChangeLink reports whether t needs its own link to t.Since, the step that last changed it. It
+// does not if there is no such step, or if t cannot be collapsed and a value in it has the same
+// Since.
 func needsChangeLink(t scene.Tree) bool {
 	return t.Since > 0 && (t.Folds || !slices.ContainsFunc(t.Members, func(m scene.Tree) bool { return m.Since == t.Since }))
 }
@@ -96,8 +98,9 @@ type memberGroup struct {
 // memberCount returns the size of the group, including the members that are left out.
 func (g memberGroup) memberCount() int { return len(g.members) + g.members[0].Skipped + g.more }
 
-// groupMembers splits the members of a tree into shown and collapsed groups. A sequence keeps its
-// order, and so may have many groups. Other trees have at most one of each kind.
+// groupMembers splits the values nested in t into groups that are shown and groups that are
+// collapsed (Tucked). A sequence keeps its order, and so may have many groups. Other trees have at
+// most one of each kind.
 func groupMembers(t scene.Tree) []memberGroup {
 	var groups []memberGroup
 	for _, m := range t.Members {

@@ -29,8 +29,9 @@ type wire struct {
 	shared               *laneLabel // replaces the label on a lane with other arrows
 }
 
-// wiresAboveTier returns the arrows in the gutter above a tier. A message between two tiers is
-// drawn as two short arrows, each labelled with the node at the other end.
+// wiresAboveTier returns the message arrows in the gap above the row of nodes l.tiers[tier]. A
+// message between two rows is drawn as two short arrows, each labelled with the node at the other
+// end.
 func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 	var all []wire
 	lanes := 0
@@ -63,7 +64,8 @@ func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 	return all
 }
 
-// verticalWire returns a vertical arrow that begins at the top or the bottom of the gutter.
+// verticalWire returns a vertical arrow at x that crosses the gap above a row of nodes. It begins at
+// the height tail, which is gutterTop or gutterBottom.
 func verticalWire(x, tail float64, label string) wire {
 	w := wire{x1: x, x2: x, y1: tail, y2: gutterBottom - tail, lane: gutterBottom / 2, label: label, anchor: "start"}
 	if tail == gutterTop {
@@ -72,8 +74,8 @@ func verticalWire(x, tail float64, label string) wire {
 	return w
 }
 
-// withLabelInward returns a copy of a vertical arrow whose label is raised to the upper lane and,
-// near an edge of the stage, faces inward so that it is not cut off.
+// withLabelInward returns a copy of the vertical arrow w whose label is raised above the first arrow
+// that runs sideways and, near an edge of the stage, faces inward so that it is not cut off.
 func (w wire) withLabelInward() wire {
 	const room = 26 // percent
 	switch {
@@ -86,7 +88,9 @@ func (w wire) withLabelInward() wire {
 	return w
 }
 
-// wireBetween returns the arrow between two nodes that touch the same gutter.
+// wireBetween returns the arrow between the nodes at the positions from and to, which both border
+// the same gap above a row of nodes. If the arrow runs sideways, the caller must set its height,
+// lane.
 func wireBetween(from, to span, label string) wire {
 	edge := func(s span) float64 {
 		if s.tier == stripTier {
@@ -116,8 +120,9 @@ func (w wire) shortLabel() string {
 	return truncate(w.label, maxLabel)
 }
 
-// labelShift returns the offset of the label from the middle of its arrow. Beside a vertical arrow
-// it is in pixels.
+// labelShift returns the horizontal offset of the label from the middle of its arrow, as an SVG dx
+// value: a percentage if arrows share the label, "9" or "-9" pixels beside a vertical arrow, else
+// "0".
 func (w wire) labelShift() string {
 	if w.shared != nil {
 		return formatPercent(w.shared.x - (w.x1+w.x2)/2)

@@ -46,8 +46,8 @@ type Offer struct {
 	Values []page.Option
 }
 
-// formAttributes returns the attributes that attach a field to the page's address form, which only
-// a long run needs.
+// formAttributes returns the attribute that makes a field part of the page's shared form "run",
+// which holds the address of a long run. It returns nil unless q.Long is set.
 func (q *Query) formAttributes() templ.Attributes {
 	if !q.Long {
 		return nil
@@ -55,7 +55,8 @@ func (q *Query) formAttributes() templ.Attributes {
 	return templ.Attributes{"form": "run"}
 }
 
-// conditionAttributes returns the attributes of a value that a reader can add to a question.
+// conditionAttributes returns the attribute data-ask, by which a click on a value adds condition,
+// such as "om1/bucket/b=present", to the reader's question. It returns nil for an empty condition.
 func conditionAttributes(condition string) templ.Attributes {
 	if condition == "" {
 		return nil
@@ -63,7 +64,8 @@ func conditionAttributes(condition string) templ.Attributes {
 	return templ.Attributes{"data-ask": condition}
 }
 
-// Question parses the question of the address, and binds it to the state shown.
+// Question parses the "Can this happen?" question in r's address, and resolves the names in it
+// against the values of the state shown.
 func (r *Run) Question() (*ask.Bound, error) {
 	q, err := ask.Parse(r.addr.Question)
 	if err != nil {
@@ -72,7 +74,8 @@ func (r *Run) Question() (*ask.Bound, error) {
 	return ask.Bind(q, r.after)
 }
 
-// newQuery returns the form for a question, or nil if no question can be asked.
+// newQuery returns the form "Can this happen?", still without an answer. It returns nil unless
+// r.isAskable is set.
 func newQuery(r *Run) *Query {
 	if !r.isAskable {
 		return nil
@@ -93,8 +96,8 @@ func newQuery(r *Run) *Query {
 	return q
 }
 
-// fillAnswer adds the answer to the question of the address, if it has one. status returns the
-// status of the search, and starts the search first if start is set.
+// fillAnswer sets the answer to the question in q.Text. It does nothing if q is nil or has no
+// question. status must return the status of the search for b, after starting it if start is set.
 func (q *Query) fillAnswer(r *Run, status func(b *ask.Bound, start bool) QueryStatus) {
 	if q == nil || q.Text == "" {
 		return
@@ -131,8 +134,8 @@ func (q *Query) fillAnswer(r *Run, status func(b *ask.Bound, start bool) QuerySt
 	}
 }
 
-// setResult sets the answer from a finished search. n is the step of this run that satisfies the
-// question, or -1.
+// setResult sets q's answer from a finished search, with a link to the run that was found. n is the
+// step of r that satisfies the question, or -1. If r gets there equally fast, no link is added.
 func (q *Query) setResult(r *Run, n int, result explore.Result) {
 	result.Step = r.addr.AskFrom
 	q.Answer = ask.SaysIn(r.setup, result)
@@ -151,7 +154,8 @@ func (q *Query) setResult(r *Run, n int, result explore.Result) {
 	q.Link = page.NavLink{Label: "Show the run", Href: r.places.Href(r.addr.Onto(way, len(way)))}
 }
 
-// describeQuestion returns a question in words. It prefers the wording of the report's page.
+// describeQuestion returns the question b in words, without a question mark. If the scenario
+// declares the same question, it uses that wording.
 func describeQuestion(r *Run, b *ask.Bound) string {
 	for _, q := range r.addr.Scenario.Questions {
 		if known, err := ask.Parse(q.Ask); err == nil && known.Sorted().String() == b.Question.Sorted().String() {
@@ -198,8 +202,8 @@ func (q *Query) addValueCheckboxes(r *Run) {
 	}
 }
 
-// viewsForCheckboxes returns the views whose values get a checkbox: those near the step shown, and
-// those of the report's run.
+// viewsForCheckboxes returns the views whose values the question form offers as checkboxes: those
+// near the step shown, and those of the report's run. For a long run it returns only the one shown.
 func viewsForCheckboxes(r *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
 	if r.hasLongAddress() {
@@ -219,8 +223,8 @@ func viewsForCheckboxes(r *Run) []engine.View {
 	return all
 }
 
-// equalsCondition returns the condition that a cell has its current value, or "" if no search can
-// ask for that.
+// equalsCondition returns the search condition that cell c, whose full key is key, has its current
+// value: "om1/bucket/b=present". It returns "" if c is a tally or the page takes no questions.
 func (r *Run) equalsCondition(key string, c engine.Cell) string {
 	if !r.isAskable || c.Tally {
 		return ""
@@ -228,8 +232,9 @@ func (r *Run) equalsCondition(key string, c engine.Cell) string {
 	return ask.Condition{Key: key, Is: ask.Is, Value: c.Value}.String()
 }
 
-// differsCondition returns the condition that a row differs between replicas, or "" if there is
-// only one replica or no search can ask for that.
+// differsCondition returns a search condition such as "bucket/b differs". row is the key of a row,
+// and cells has its value on each replica. It returns "" for fewer than two cells, for a tally, and
+// if the page takes no questions.
 func differsCondition(r *Run, row string, cells []engine.Cell) string {
 	if len(cells) < 2 || r.equalsCondition(row, cells[0]) == "" {
 		return ""

@@ -48,8 +48,8 @@ type menu struct {
 	content          func() templ.Component
 }
 
-// newBar returns the bar for one or two runs. Its settings menu omits the versions that are chosen
-// on a node.
+// newBar returns the top bar of a page that shows one or two runs. Its settings menu lists
+// settings, except the versions that are chosen on a node of the stage.
 func newBar(runs []*Run, at position, report page.Report, settings []engine.Switch) Bar {
 	r, s := runs[0], runs[0].addr.Scenario
 	names, settings := followableNamesIn(r.after), panelSettings(r, settings)
@@ -91,7 +91,7 @@ func newJumpTargets(r *Run, at position) jumpTargets {
 	return t
 }
 
-// valueChoices returns an option for each value of the state shown.
+// valueChoices returns a drop-down option, with key and label, for each cell of the state shown.
 func valueChoices(r *Run) []page.Option {
 	var all []page.Option
 	for _, v := range r.after.Values() {
@@ -100,15 +100,16 @@ func valueChoices(r *Run) []page.Option {
 	return all
 }
 
-// valueLabel returns the component and the label of a cell.
+// valueLabel returns "COMPONENT · LABEL" for the cell with this full key, such as "om1/bucket/b".
 func valueLabel(r *Run, key string) string {
 	component, _, _ := strings.Cut(key, "/")
 	cell, _ := r.cellAfter(key)
 	return r.addr.Scenario.TitleOf(component) + " · " + cmp.Or(cell.Label, cell.Key)
 }
 
-// compareLink returns the link to this run beside the same schedule with the patch, or as shipped.
-// The link is unset if there is no other version, or if two runs are compared already.
+// compareLink returns the link that shows r beside the same schedule with the patch, or as shipped
+// if r is patched. It returns the zero link if there is no other version, if the address compares
+// two runs already, or for a trace or a log.
 func compareLink(r *Run) page.Link {
 	other := compare.Counterpart(r.setup)
 	if r.addr.Compares() || !other.Exists() || !r.addr.Scenario.Origin.CanBranch() {

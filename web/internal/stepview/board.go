@@ -17,7 +17,8 @@ type Values struct {
 	filter button  // with two runs, toggles between all values and those that differ
 }
 
-// NewValues returns the values of one run, or of two in the same tables.
+// NewValues returns the content of the tab "Values": tables of all values at the step shown. It
+// takes one run, or two, which then share the tables.
 func NewValues(runs ...*Run) Values {
 	r := runs[0]
 	if len(runs) == 1 {
@@ -43,7 +44,7 @@ type Board struct {
 
 func (b Board) hasSeveralPanels() bool { return len(b.Panels) > 1 }
 
-// ariaLabel returns the name of the board for a screen reader.
+// ariaLabel returns the table's name for a screen reader, such as "values of om1, om2".
 func (b Board) ariaLabel() string {
 	var names []string
 	for _, p := range b.Panels {
@@ -66,7 +67,7 @@ func (b Board) columnSpan(run int) int {
 	return n
 }
 
-// runIndexOf returns 0 for a panel of the first run, and 1 for one of the second.
+// runIndexOf returns which of two compared runs the panel p belongs to: 0 or 1.
 func runIndexOf(p engine.Panel) int {
 	if strings.HasPrefix(p.Key, compare.Second) {
 		return 1
@@ -157,8 +158,8 @@ func cellsByKey(v engine.View) map[string]engine.Cell {
 	return cells
 }
 
-// isRowListed reports whether a row passes the filter of the address: a followed name, or only the
-// rows in which two runs differ.
+// isRowListed reports whether the tab "Values" shows row. If the reader filters by a name, the row
+// must mention it. Otherwise, in the view "diff", it must differ between the two runs.
 func isRowListed(r *Run, row Row) bool {
 	switch {
 	case r.addr.Look.Key != "":
@@ -181,7 +182,8 @@ func newRow(r *Run, v stepValues, panels []engine.Panel, aligned engine.Row, bef
 	return row
 }
 
-// newCell returns a cell for the table, marked with how the step has changed it.
+// newCell returns the table cell for c, whose full key is key, marked with how the step shown has
+// changed it. before holds the cells of the previous state, by full key.
 func newCell(r *Run, v stepValues, key string, c engine.Cell, before map[string]engine.Cell) Cell {
 	cell := Cell{Key: key, Ask: r.equalsCondition(key, c), Broken: v.broken[key]}
 	if n := v.lastChange[key]; n > 0 && n <= r.beforeStep {
@@ -213,8 +215,8 @@ func newCell(r *Run, v stepValues, key string, c engine.Cell, before map[string]
 	return cell
 }
 
-// splitMembers returns the members of a list cell. In a list of words, "/" separates groups and is
-// returned too. In a list of phrases it separates the members.
+// splitMembers splits the value of a list cell into its members. If c.Phrases is set, "a b / c"
+// gives "a b" and "c". Otherwise it gives "a", "b", "/" and "c", where "/" separates groups.
 func splitMembers(c engine.Cell) []string {
 	if c.Phrases {
 		return strings.Split(c.Value, " / ")
@@ -222,8 +224,8 @@ func splitMembers(c engine.Cell) []string {
 	return strings.Fields(c.Value)
 }
 
-// memberLabels returns the label of each member of a list. The labels come from c.Says if that has
-// as many members.
+// memberLabels maps each member of the list cell c to the text that is shown for it: the matching
+// member of c.Says, or the member itself if c.Says does not have as many.
 func memberLabels(c engine.Cell) map[string]string {
 	words, members := splitMembers(engine.Cell{Value: c.Says, Phrases: c.Phrases}), splitMembers(c)
 	if len(words) != len(members) { // a word may stand for a phrase
@@ -239,8 +241,8 @@ func memberLabels(c engine.Cell) map[string]string {
 	return names
 }
 
-// diffMembers returns the members of a list, each marked as added, removed or unchanged. A value
-// that was no list had no members.
+// diffMembers returns the members of the list now, with the added ones marked, followed by those
+// that only old has, marked as removed. If old is not a list, it counts as empty.
 func diffMembers(old, now engine.Cell) []Piece {
 	if !old.List {
 		old = engine.Cell{}
@@ -272,7 +274,8 @@ func diffMembers(old, now engine.Cell) []Piece {
 	return parts
 }
 
-// joinValues merges the values of two runs, so that one table can show both.
+// joinValues merges the values of two runs for one table, and records which cells differ. The keys
+// of b's cells get the prefix [compare.Second].
 func joinValues(a, b stepValues) stepValues {
 	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, lastChange: a.lastChange, differing: map[string]bool{}}
 	for _, key := range compare.Cells(a.after, b.after) {
@@ -287,7 +290,7 @@ func joinValues(a, b stepValues) stepValues {
 	return both
 }
 
-// lastChangeSteps returns, by cell, the step that last changed it.
+// lastChangeSteps maps the key of a cell to the last step, up to the one shown, that changed it.
 func lastChangeSteps(r *Run) map[string]int {
 	if r.addr.Scenario.FromFile() {
 		return lastChangeStepsOnStage(r)
@@ -295,8 +298,8 @@ func lastChangeSteps(r *Run) map[string]int {
 	return r.replays.LastChanges(r.setup, r.addr.Schedule, r.addr.Step)
 }
 
-// lastChangeStepsOnStage returns, by cell, the step that last changed it. The stage of a file knows
-// that without comparing the views of all steps.
+// lastChangeStepsOnStage is [lastChangeSteps] for an opened file. It reads the steps from the
+// stage, which avoids comparing the views of all steps.
 func lastChangeStepsOnStage(r *Run) map[string]int {
 	last := map[string]int{}
 	for _, node := range r.Stage().Scene.Nodes {

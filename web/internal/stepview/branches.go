@@ -40,7 +40,8 @@ func newBranchList(r *Run) *branchList {
 	return list
 }
 
-// newBranch replays a branch, and describes its first events and its result.
+// newBranch replays b, a run that branches off r, and returns its row in the list of branches: its
+// first three events, and whether it breaks a rule. The caller sets the numbers and the links.
 func newBranch(r *Run, b address.Branch) (row branch) {
 	ok := r.tryModelCall(func() {
 		run := analysis.ReplayWith(r.replays.Replay, address.Of(r.addr.Scenario, r.setup, r.addr.Path(b)))
@@ -71,9 +72,9 @@ func branchCountsByStep(r *Run) map[int]int {
 	return all
 }
 
-// describeDisplacedSteps returns a sentence on what happens to the steps after the one shown if the
-// reader goes to another address. lost reports whether that address is too long to keep them or
-// another branch.
+// describeDisplacedSteps returns a sentence on what becomes of the steps after the one shown if the
+// reader goes to the address to, or "" if there is nothing to say. lost reports whether those
+// steps, or another branch, are dropped because the URL has no room for them.
 func describeDisplacedSteps(r *Run, to address.Address) (says string, lost bool) {
 	ahead := r.trace.Len() - r.addr.Step
 	all := r.addr.Loses(to)
@@ -124,8 +125,8 @@ func stepEditOptions(r *Run) []edit {
 	return all
 }
 
-// editStep returns the address with the step shown left out ("mute") or moved ("earlier",
-// "later"), if that is possible.
+// editStep returns a with its current step left out (verb "mute") or moved by one ("earlier",
+// "later"). ok is false at step 0, for another verb, and if the step cannot move that way.
 func editStep(a address.Address, verb string) (to address.Address, ok bool) {
 	k, s := a.Step, a.Schedule
 	switch {
@@ -140,15 +141,16 @@ func editStep(a address.Address, verb string) (to address.Address, ok bool) {
 	return a, false
 }
 
-// swapSteps returns a schedule in which step n and the next one have changed places.
+// swapSteps returns a copy of s in which steps n and n+1, counted from 1, have changed places.
 func swapSteps(s engine.Schedule, n int) engine.Schedule {
 	all := slices.Clone(s)
 	all[n-1], all[n] = all[n], all[n-1]
 	return all
 }
 
-// describeEdit returns a sentence on whether a changed schedule still breaks the same rule, and on
-// the steps that no longer happen.
+// describeEdit replays events, an edited schedule of r. It returns text, and a tone to colour it,
+// on whether r's main violation remains (or else any rule breaks), and on which events happened in
+// the trace before but no longer do.
 func describeEdit(r *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
 	run := r.analysis.Variant(r.setup, events)
 	t := run.Trace

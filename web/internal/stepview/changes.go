@@ -9,7 +9,8 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// changeSummary returns a sentence that counts the values that the step changed.
+// changeSummary returns a sentence about the step shown, such as "3 values change." or "It did not
+// happen."
 func changeSummary(r *Run) string {
 	if !r.trace.Steps[r.addr.Step].Happened() {
 		return "It did not happen."
@@ -70,7 +71,8 @@ type effects struct {
 // message is a message that a step sends or receives.
 type message struct{ from, to, text string }
 
-// newEffects returns the effects of the step shown, or nil at the start.
+// newEffects returns what the step shown has done: its changed values, its messages, and the code
+// behind its event. It returns nil at step 0.
 func newEffects(r *Run) *effects {
 	n, s := r.addr.Step, r.addr.Scenario
 	if n == 0 {

@@ -94,8 +94,8 @@ func diagramStepRange(r *Run) (from, to int) {
 // minPartSteps is the minimum number of steps in a part of the overview.
 const minPartSteps = 5
 
-// overviewPartStarts returns the first step of each part of the overview, followed by the run's
-// length plus one.
+// overviewPartStarts divides the run into at most 20 ranges of steps, for the links in its small
+// overview drawing. It returns the first step of each range, followed by the run's length plus one.
 func overviewPartStarts(r *Run) []int {
 	const most = 20
 	last := r.trace.Len()
@@ -117,8 +117,8 @@ func breaksRuleBetween(r *Run, first, last int) bool {
 	return false
 }
 
-// attributes returns the attributes by which the script finds a column, and a screen reader the
-// current one.
+// attributes returns the HTML attributes of the link over a step's column in the diagram: its ID,
+// its step, and aria-current if that is the step shown.
 func (c column) attributes() templ.Attributes {
 	a := stepAttributes(c.step)
 	a["id"] = fmt.Sprintf("column-%d", c.step)
@@ -128,8 +128,9 @@ func (c column) attributes() templ.Attributes {
 	return a
 }
 
-// networkMessageLines returns lines for the first few messages that step n sends into or takes from
-// the network.
+// networkMessageLines returns a line "FROM → TO: LABEL (lost)", or with another fate, for each
+// message that step n puts into or takes from the network. Of more than five, it returns four and
+// "and N more".
 func networkMessageLines(r *Run, n int) []string {
 	const maxLines = 4
 	var lines []string

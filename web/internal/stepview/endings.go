@@ -31,7 +31,8 @@ type ending struct {
 	more      button // a link to the known limit, to a run that fits the settings, or to the harm
 }
 
-// versionTitle returns the versions of a setup as a title that is short enough for an ending.
+// versionTitle returns a title for the versions in setup, such as "As shipped" or "With the patch".
+// If that would exceed 60 bytes, it returns "With mixed versions".
 func versionTitle(setup engine.Setup) string {
 	const longest = 60
 	if words := setupwords.Versions(setup); len(words) <= longest {
@@ -40,7 +41,8 @@ func versionTitle(setup engine.Setup) string {
 	return "With mixed versions"
 }
 
-// newEnding returns the ending of an account, with a link to the details if there are any.
+// newEnding returns the box that says how account's run ends, with the element ID id. Where one
+// applies, it has a link to the known limit, to a run that fits the settings, or to the harm.
 func (nr *narrator) newEnding(id, title string, account *analysis.Account) ending {
 	e := ending{Ending: account.Ending(), id: id, title: title}
 	switch {
@@ -54,9 +56,9 @@ func (nr *narrator) newEnding(id, title string, account *analysis.Account) endin
 	return e
 }
 
-// singleRunEndings returns the endings of a run that is shown alone: first with the current
-// versions, then with the patch. If the current versions are the patched ones, the first is as
-// shipped. Without a patch there is only one.
+// singleRunEndings returns the boxes that say how a run shown alone ends: with its own versions,
+// and with the patch. For a run that is patched already, they are as shipped and with the patch. If
+// the report has no patch, there is only the run's own box.
 func (nr *narrator) singleRunEndings() *Endings {
 	base, e := nr.run.account.WithoutTail(), &Endings{}
 	shipped, _ := compare.WithRole(nr.run.setup, engine.SetupShipped)
@@ -82,8 +84,9 @@ func (nr *narrator) singleRunEndings() *Endings {
 	return e
 }
 
-// endingForRole returns the ending of the same run as shipped or with the patch. Its link leads to
-// the same step, or to the end of that run's tail if it is shorter.
+// endingForRole returns the box, with the element ID id, that says how the run at base ends with
+// the versions of role: shipped or patched. It links to the step shown in that run, or to the end
+// of its tail if that comes earlier.
 func (nr *narrator) endingForRole(id string, base address.Address, role engine.SetupRole) (e ending) {
 	setup, _ := compare.WithRole(nr.run.setup, role)
 	to := base.Under(setup)
@@ -96,7 +99,8 @@ func (nr *narrator) endingForRole(id string, base address.Address, role engine.S
 	return e
 }
 
-// sideBySideLink returns the link to the step shown in two setups.
+// sideBySideLink returns the link that shows the run at base in the setups first and second, side
+// by side, at the step shown. If the address compares two setups already, it keeps those.
 func (nr *narrator) sideBySideLink(base address.Address, first, second engine.Setup) page.Link {
 	if nr.run.addr.Compares() {
 		return nr.run.pairViewLink("")
@@ -108,7 +112,8 @@ func (nr *narrator) sideBySideLink(base address.Address, first, second engine.Se
 	return nr.run.link(both, "pair")
 }
 
-// pairEndings returns the ending of each of two runs. Pressing one shows that run alone.
+// pairEndings returns a box for each of two compared runs that says how it ends, and links to that
+// run alone.
 func (nr *narrator) pairEndings() *Endings {
 	e := &Endings{}
 	for i, r := range nr.runs {
@@ -131,8 +136,8 @@ func (e ending) attributes() templ.Attributes {
 	return a
 }
 
-// textLengthClass returns the CSS class that fits the ending into its box. A long title counts as a
-// second line.
+// textLengthClass returns the CSS class, such as "long", that makes e's text fit its box, or "". A
+// long title or the note "(rejected)" counts as one more line of text.
 func (e ending) textLengthClass() string {
 	const line = 30 // characters
 	characters := len(e.Text) + len(e.more.label)
@@ -142,7 +147,7 @@ func (e ending) textLengthClass() string {
 	return textLengthClass(characters)
 }
 
-// pendingClass returns the CSS class of a placeholder for the result of a search, or "".
+// pendingClass returns the CSS class "pending" while e waits for a search, and otherwise "".
 func (e ending) pendingClass() string {
 	if e.IsPending {
 		return "pending"

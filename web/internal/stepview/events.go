@@ -35,8 +35,8 @@ type Event struct {
 	Second     *Event // what it does in the second of two runs, if it can happen in both
 }
 
-// attributes returns the attributes of a control that triggers the event. Its ID comes from the
-// event and not from its position, so the keyboard focus stays on it from step to step.
+// attributes returns the HTML attributes of a control that triggers the event. Its ID is prefix
+// plus the event's code, not its position, so the keyboard focus stays on it from step to step.
 func (e Event) attributes(prefix string) templ.Attributes {
 	a := templ.Attributes{"id": prefix + e.Event.Code, "data-event": e.Event.Code}
 	if e.Ahead {
@@ -51,14 +51,16 @@ func (e Event) attributes(prefix string) templ.Attributes {
 	return a
 }
 
-// digitKeyAttributes returns the attributes of the hidden control that a digit key activates.
+// digitKeyAttributes returns e.attributes(prefix) plus the event's number, for the hidden control
+// that the digit key with that number activates.
 func (e Event) digitKeyAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	a["data-number"] = fmt.Sprint(e.Number)
 	return a
 }
 
-// buttonAttributes returns the attributes of the event's button on a node, including its tooltip.
+// buttonAttributes returns e.attributes(prefix) plus a tooltip and a preview of the changes, for
+// the event's button on a node.
 func (e Event) buttonAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	breaks, key := e.Breaks, ""
@@ -81,7 +83,8 @@ func (e Event) ariaLabel() string {
 	return joinNonEmpty(", ", e.Words.Sentence, e.label.String(), e.Breaks, warning)
 }
 
-// menuNote returns what a menu says under an event.
+// menuNote returns the small text under the event in a menu: its main change and how many rules it
+// would break, joined by " · ". It is "" if there is neither.
 func (e Event) menuNote() string { return joinNonEmpty(" · ", e.Hint, e.Breaks) }
 
 // joinNonEmpty joins the texts that are not empty.
@@ -109,6 +112,7 @@ func (e Event) class() string {
 }
 
 // newNextEvents returns the events that can happen after the step shown, for a page with one run.
+// It calls describe on each, to fill in what choosing it would do.
 func newNextEvents(r *Run, describe eventDescriber) []Event {
 	can, _ := r.trace.Next(r.addr.Step)
 	return newEvents(r, can, describe)
@@ -117,8 +121,8 @@ func newNextEvents(r *Run, describe eventDescriber) []Event {
 // eventDescriber adds to an event what choosing it would do. to is the address that it leads to.
 type eventDescriber func(r *Run, e *Event, to address.Address)
 
-// newEvents returns the events that can happen, ordered by component. Those of the environment come
-// last.
+// newEvents sorts enabled in place by component, with the environment's events last, and returns an
+// Event for each, numbered from 1. It calls describe on each, to fill in what choosing it would do.
 func newEvents(r *Run, enabled []engine.Choice, describe eventDescriber) []Event {
 	place := func(e engine.EventInfo) int {
 		i := slices.IndexFunc(r.addr.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
@@ -137,8 +141,8 @@ func newEvents(r *Run, enabled []engine.Choice, describe eventDescriber) []Event
 	return all
 }
 
-// newEvent returns an event with its link and description. If the model fails in describe, it
-// reports the failure and marks the event as failing.
+// newEvent returns the Event for c, with number as its place in the list, and lets describe fill in
+// its effects. If the model fails in describe, it calls r.onFailure and marks the event as failing.
 func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Event {
 	to := r.addr.Then(c.Event.Event)
 	e := Event{Choice: c, Number: number, Preview: "[]", Link: r.link(to, "e."+c.Event.Code)}
@@ -150,8 +154,8 @@ func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Even
 	return e
 }
 
-// describeEvent tries an event, and sets what it would change, which rules it would break, and what
-// happens to the steps after the one shown.
+// describeEvent tries e after the step shown, and records in e what it would change, which rules it
+// would break, and what becomes of the later steps. to is the address that choosing e leads to.
 func describeEvent(r *Run, e *Event, to address.Address) {
 	if f := r.forecast; f != nil && r.addr.Step == r.trace.Len() && r.addr.Step < f.Trace.Len() {
 		e.startsTail = f.Schedule[r.addr.Step] == e.Event.Event
@@ -188,9 +192,9 @@ func describeEvent(r *Run, e *Event, to address.Address) {
 	}
 }
 
-// mainChangeText returns the most important change as "label: value", or "". It prefers a pinned
-// cell. Otherwise it takes the first change that is no removal, and whose cell is not derived, not
-// a tally and has no Slot.
+// mainChangeText returns one of changes as "label: value", or "" if none qualifies. then is the
+// view after them. The first change of a Pinned cell wins. Otherwise it takes the first that is no
+// removal, and whose cell is not Derived, not a Tally and has no Slot.
 func mainChangeText(changes []engine.Change, then engine.View) string {
 	hint := ""
 	for _, c := range changes {
@@ -212,7 +216,8 @@ func mainChangeText(changes []engine.Change, then engine.View) string {
 	return hint
 }
 
-// addedMembers returns the labels of the members that a change adds to a list, separated by commas.
+// addedMembers returns the labels of the members that c adds to a list of phrases, separated by
+// commas. cell is that list after the change.
 func addedMembers(c engine.Change, cell engine.Cell) string {
 	before, names := strings.Split(c.Before, " / "), memberLabels(cell)
 	var new []string
@@ -240,8 +245,9 @@ func groupBy[T any](all []T, key func(T) string) [][]T {
 	return groups
 }
 
-// blockedEventLines returns lines that name events which are blocked for the same reason: one for
-// each action, or one for each component if that would be too many.
+// blockedEventLines returns lines that name the events in all, which cannot happen now. It merges
+// those of one action, as in "om1 or om2 flushes". If that leaves more than three lines, it returns
+// one line for each component instead, which lists its actions.
 func blockedEventLines(r *Run, all []engine.Choice) []string {
 	const most = 3 // lines
 	var lines []string

@@ -24,8 +24,8 @@ func newFollowedName(r *Run) followedName {
 	return followedName{r.addr.Look.Key, followedCountText(r), unfollowLink(r)}
 }
 
-// followableNamesIn returns the names that can be followed: the cell keys that occur in at least
-// two tables.
+// followableNamesIn returns the names by which a reader can filter the page ("Follow one name"):
+// the cell keys that occur in at least two tables of v.
 func followableNamesIn(v engine.View) []string {
 	tables := map[string][]string{}
 	var order []string
@@ -41,13 +41,14 @@ func followableNamesIn(v engine.View) []string {
 	return slices.DeleteFunc(order, func(name string) bool { return len(tables[name]) < 2 })
 }
 
-// followableNames returns the names that can be followed at an address.
+// followableNames returns the names by which a reader can filter the page at a ("Follow one name").
 func followableNames(a address.Address) []string {
 	m := a.Shown().Machine()
 	return followableNamesIn(m.View(m.Start(), nil)) // every state has the same rows
 }
 
-// cellMentions reports whether a cell is about a name, by the last part of its key or in its value.
+// cellMentions reports whether c's key, or a word of its value, matches name by [belongsToName]. A
+// name of only digits is looked for in the key alone.
 func cellMentions(c engine.Cell, name string) bool {
 	if belongsToName(c.Key, name) {
 		return true
@@ -58,8 +59,8 @@ func cellMentions(c engine.Cell, name string) bool {
 	return slices.ContainsFunc(words, func(w string) bool { return belongsToName(w, name) && !isNumeric(name) })
 }
 
-// belongsToName reports whether part is the name, or the name with a suffix: b0c1 belongs to b0,
-// but c11 does not belong to c1.
+// belongsToName reports whether part equals name, or is name plus a suffix that starts with no
+// digit: b0c1 belongs to b0, but c11 not to c1. A name of only digits allows no suffix.
 func belongsToName(part, name string) bool {
 	rest, ok := strings.CutPrefix(part, name)
 	return ok && (rest == "" || rest[0] < '0' || rest[0] > '9') && (rest == "" || !isNumeric(name))
@@ -69,17 +70,20 @@ func belongsToName(part, name string) bool {
 // it would match unrelated numbers.
 func isNumeric(name string) bool { return strings.Trim(name, "0123456789") == "" }
 
-// isRowFollowed reports whether a row is about the name that is followed.
+// isRowFollowed reports whether a cell of row mentions the name by which the reader filters the
+// page. It is false if there is no such filter.
 func isRowFollowed(r *Run, row engine.Row) bool {
 	return slices.ContainsFunc(row.Cells, r.isCellFollowed)
 }
 
-// isCellFollowed reports whether a cell is about the name that is followed.
+// isCellFollowed reports whether c mentions the name by which the reader filters the page. It is
+// false if there is no such filter.
 func (r *Run) isCellFollowed(c engine.Cell) bool {
 	return r.addr.Look.Key != "" && cellMentions(c, r.addr.Look.Key)
 }
 
-// followedCountText returns a phrase that counts the rows about the followed name.
+// followedCountText counts the rows that mention the name by which the reader filters the page. It
+// returns a phrase such as "3 values have it" or "no value has this name".
 func followedCountText(r *Run) string {
 	n := 0
 	for _, kind := range r.after.Kinds() {
@@ -96,7 +100,7 @@ func followedCountText(r *Run) string {
 	return sentences.Count(n, "value has it", "values have it")
 }
 
-// unfollowLink returns the link to the same page without a followed name.
+// unfollowLink returns the link to the same page without the filter "Follow one name".
 func unfollowLink(r *Run) page.Link {
 	look := r.addr.Look
 	look.Key = ""

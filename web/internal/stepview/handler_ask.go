@@ -18,9 +18,9 @@ import (
 // that the search is still running.
 const answerWait = time.Second
 
-// askQuestion returns the address of a shortest run that satisfies the form's question. If none is
-// found in time, it returns the same step with the question attached. The form's "also" fields add
-// conditions, and from is the step at which the search starts.
+// askQuestion searches for a shortest run that satisfies the question in the form's fields "ask"
+// and "also", and returns its address. If none is found in time, it returns a with the question
+// attached. from is the number of the step at which the search starts; anything else means 0.
 func (h *Handler) askQuestion(ctx context.Context, a address.Address, from string, form url.Values) address.Address {
 	step, err := strconv.Atoi(from)
 	if err != nil || step < 0 {
@@ -55,7 +55,8 @@ func (h *Handler) askQuestion(ctx context.Context, a address.Address, from strin
 	return a.Onto(way, len(way))
 }
 
-// questionKey identifies the search for the question of an address.
+// questionKey returns the key under which h.Results keeps the search for question b, in a's setup
+// and from step a.AskFrom on.
 func (h *Handler) questionKey(a address.Address, b *ask.Bound) results.Key {
 	k := results.QuestionKey(a.Setup, b)
 	if a.AskFrom > 0 {

@@ -27,8 +27,9 @@ var dangerTones = map[analysis.Label]string{
 	analysis.PreventsHarm: "none-left", analysis.EndsWell: "none-left",
 }
 
-// HandleDanger responds with the outlook of a step and the labels of its events, as one line of
-// JSON. For an opened file the answer is empty.
+// HandleDanger responds with one line of JSON that says whether harm can still happen after the
+// requested step, and what each possible event decides, such as "does the harm". For an opened file
+// the body is empty.
 func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	a, err := h.ParseAddress(r, r.URL.RawQuery)
 	if err != nil {

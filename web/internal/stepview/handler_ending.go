@@ -15,9 +15,9 @@ import (
 // without a script, which would ask for them later.
 const pageSearchWait = 3 * time.Second
 
-// HandleEnding waits for the pending searches of an address's page, and redirects to the page. With
-// "Prefer: return=minimal" it sends an empty response instead, because Chromium reports an error if
-// a script aborts a fetch during a redirect.
+// HandleEnding waits for the searches that the requested step page needs, and redirects to that
+// page. With "Prefer: return=minimal" it sends an empty response instead, because Chromium reports
+// an error if a script aborts a fetch during a redirect.
 func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	a, err := h.ParseAddress(r, r.URL.RawQuery)
 	if err != nil {
@@ -36,8 +36,8 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// SettledPage is like [Handler.NewPage], but waits a moment for the searches behind its endings,
-// if they can begin at once.
+// SettledPage is like [Handler.NewPage], but waits up to pageSearchWait for the searches that tell
+// how the run ends, if they can begin at once. On a static site it does not wait.
 func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	if h.IsStatic() { // there, every reader has a script
 		return h.NewPage(r, a)
@@ -47,9 +47,9 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	return h.newPage(r, h.Replays.Searching(ctx, queue.Now), a) // if it stays pending, it asks for /ending
 }
 
-// resolveTailSteps replaces a.Tail, a number of steps into the tail, by the events of those steps,
-// so that each state has one address. With two runs side by side it only limits the number, because
-// their tails differ.
+// resolveTailSteps returns a with a.Tail, a number of steps into the tail, replaced by the events
+// of those steps, so that each state has one address. Two runs side by side have different tails,
+// so it only limits a.Tail to the longer one. For a file or a challenge it clears a.Tail.
 func (h *Handler) resolveTailSteps(a address.Address) address.Address {
 	forecast := func(second bool) *analysis.Forecast {
 		return analysis.NewAccount(h.Replays.Known(), a.Alone(second)).Forecast

@@ -14,7 +14,8 @@ import (
 	"interleave/web/internal/queue"
 )
 
-// HandleExport responds with the run as a download.
+// HandleExport responds with the requested run as a download. The parameter "format" chooses the
+// kind of file, and defaults to "text".
 func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 	f, file, err := h.exportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"))
 	if err == nil {
@@ -40,7 +41,8 @@ func (h *Handler) HandleEmbed(w http.ResponseWriter, r *http.Request) error {
 	return err
 }
 
-// exportFile writes the run of a request in a format.
+// exportFile builds, in memory, the export of the run that r addresses. format is the name of an
+// export format, such as "text" or "html", and f is that format.
 func (h *Handler) exportFile(r *http.Request, format string) (f export.Format, file export.File, err error) {
 	a, err := h.parseFormAddress(r)
 	if err == nil && a.Unknown != nil {

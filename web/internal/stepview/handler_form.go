@@ -47,8 +47,9 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 	return err
 }
 
-// harmAddress returns the address of the harm to which "Show me" leads, or a if no path to harm is
-// known. key comes from accountKey.
+// harmAddress returns the address of the harmful step that the button "Show me" leads to, or a if
+// no path to harm is known. key selects the run: "" for the one shown, "b" for the second of two,
+// or a role (shipped or patched).
 func (h *Handler) harmAddress(ctx context.Context, a address.Address, key string) (address.Address, error) {
 	source := h.Replays.Searching(ctx, queue.Wait)
 	account := analysis.NewAccount(source, a.Alone(a.Compares() && (key == "b" || a.Look.Run == "b")))
@@ -71,7 +72,8 @@ func (h *Handler) isInTail(a address.Address, step string) bool {
 	return to.Step+to.Tail == n
 }
 
-// parseFormAddress reads the address in the fields of a form, and leaves out its other fields.
+// parseFormAddress parses the address in r's query, and ignores the form fields that are no part of
+// an address, such as "to".
 func (h *Handler) parseFormAddress(r *http.Request) (address.Address, error) {
 	ours, _, _ := address.Strip(r.URL.RawQuery)
 	return h.ParseAddress(r, ours)
@@ -188,8 +190,8 @@ func withVersion(setup engine.Setup, key string) (engine.Setup, error) {
 	return setup, fmt.Errorf("it has no other version %s", engine.Quote(key))
 }
 
-// withFormChoices returns a setup with the choices of a form. A component that the new setup leaves
-// out goes back to its default.
+// withFormChoices returns setup with the choices in the form's fields "set.KEY". If that is
+// invalid, it tries again with the default for each switch that does not apply in the new setup.
 func withFormChoices(setup engine.Setup, form url.Values) (engine.Setup, error) {
 	var all []engine.Assignment
 	for _, sw := range setup.Scenario().Choosable() {

@@ -15,9 +15,10 @@ import (
 // maxRandomEvents is the maximum length of one random walk.
 const maxRandomEvents = 200
 
-// addRandomEvents adds random events after the step shown. All possible events are equally likely,
-// and the same seed gives the same ones. The field "stop" ends the walk early, when a promised rule
-// breaks or a value changes.
+// addRandomEvents returns the address of a run that goes on from a's step with random events, and a
+// note about the draw to append to its URL. The form gives the "seed", the most "events" to add,
+// and in "stop" whether to end when a promised rule breaks or a value changes. All possible events
+// are equally likely, and the same seed gives the same ones.
 func addRandomEvents(a address.Address, form url.Values) (to address.Address, note string, err error) {
 	seed, bad := strconv.ParseUint(form.Get("seed"), 10, 32)
 	if bad != nil {
@@ -61,12 +62,13 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 // stopAtCellPrefix precedes the key of a cell in the form's field "stop".
 const stopAtCellPrefix = "cell."
 
-// changesCell reports whether a step changes a cell.
+// changesCell reports whether step n of t changes the cell whose full key is cell.
 func changesCell(t engine.Trace, n int, cell string) bool {
 	return slices.ContainsFunc(t.Changes(n), func(c engine.Change) bool { return c.Key == cell })
 }
 
-// nextChangeAddress returns the address of the next step that changes a cell.
+// nextChangeAddress returns a at the next step that changes the cell whose full key is cell. It
+// fails if there is no such cell or step.
 func nextChangeAddress(a address.Address, cell string) (address.Address, error) {
 	t := engine.Replay(a.Shown().Machine(), a.Schedule)
 	if _, there := t.View(a.Step).Cell(cell); !there {
@@ -80,7 +82,8 @@ func nextChangeAddress(a address.Address, cell string) (address.Address, error) 
 	return a, fieldError(a, fmt.Sprintf("After step %d no step changes %%s.", a.Step), cell)
 }
 
-// fieldError returns an error that quotes the value of a field.
+// fieldError returns the error for a bad form field. Its message is format, with the field's value
+// given, in quotes, in place of %s.
 func fieldError(a address.Address, format, given string) error {
 	return &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf(format, engine.Quote(given))}
 }

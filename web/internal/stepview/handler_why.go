@@ -62,8 +62,8 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 	return violation{run, a, name}, nil
 }
 
-// HandleShorten redirects to the run without the events that its violation does not need. If it
-// needs all, a page says whether another run is shorter.
+// HandleShorten redirects to the requested run without the events that are not needed to break its
+// rule. If all are needed, it shows a page that says whether another run is shorter.
 func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
 	v, err := h.parseViolation(r)
 	if err != nil {
@@ -84,8 +84,8 @@ func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
 	httpx.Redirect(w, r, h.Href(v.at.Onto(short.Schedule, len(short.Schedule))))
 }
 
-// minimalRunPage returns, as an error for Fail to render, the page for a run from which no event
-// can be left out.
+// minimalRunPage returns the page for a run from which no event can be left out, as an error for
+// h.Fail to render. The page says whether the search result short has found another, shorter run.
 func (h *Handler) minimalRunPage(at address.Address, short explore.Shortened) error {
 	ways := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
 	switch n := len(short.Shortest); {
@@ -120,8 +120,9 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, http.StatusOK, Document(p))
 }
 
-// findPreventions searches for the smallest changes of the order and of the versions that prevent a
-// violation. It returns nil if the rule is not promised, or is a liveness rule.
+// findPreventions searches for the smallest changes of run's event order and versions that keep the
+// rule named property from breaking. It returns nil if run does not break it as a promised rule, or
+// if it is a liveness rule.
 func (h *Handler) findPreventions(ctx context.Context, run *Run, property string) *Preventions {
 	t := run.Trace()
 	p := &Preventions{}

@@ -55,7 +55,8 @@ func suggestedButtons(r *Run, at position) []button {
 	return nil
 }
 
-// verdictLengthClass returns the class that fits the line under the headline into its box.
+// verdictLengthClass returns the CSS class, such as "long", that makes the line under the headline
+// fit its box, or "" if the line is short.
 func (h Headline) verdictLengthClass() string {
 	v := h.Verdict
 	characters := len(h.SkipReason) + len(v.Key) + len(v.Hint) + len(v.More)
@@ -88,7 +89,8 @@ func (h Headline) announcement(r *Run, at position) string {
 	return page.Announcement(step+" "+h.Text+". "+v.Key, v.Hint, v.More, changes)
 }
 
-// eventHeadline returns the headline for the event of the step shown.
+// eventHeadline returns the event of the step shown as a headline. At step 0 it returns a fixed
+// text, such as "The start: nothing has happened yet".
 func eventHeadline(r *Run) string {
 	switch n := r.addr.Step; {
 	case r.trace.Len() == 0 && r.addr.Scenario.Origin.CanBranch():
@@ -125,7 +127,8 @@ type glossary struct {
 	terms    []string
 }
 
-// splitAtTerms splits a sentence at the first use of each term that the stage explains.
+// splitAtTerms splits sentence into phrases. The first use of each of g's terms becomes a phrase of
+// its own, with the term's definition. The text between them has none.
 func (g glossary) splitAtTerms(sentence string) []phrase {
 	terms := slices.Clone(g.terms)
 	var all []phrase
@@ -145,7 +148,7 @@ func (g glossary) splitAtTerms(sentence string) []phrase {
 	return append(all, phrase{text: sentence[start:]})
 }
 
-// stageTerms lists the terms of the stage, the longest first.
+// stageTerms returns the technical terms that r's stage explains, each once, the longest first.
 func stageTerms(r *Run) []string {
 	var terms []string
 	for _, node := range r.Stage().Scene.Nodes {
@@ -181,8 +184,8 @@ func termPrefixLength(text, term string) int {
 	return 0
 }
 
-// walkthroughURL returns the address of the chapter from which a reader has come, or of the first
-// one.
+// walkthroughURL returns the URL of the walkthrough chapter from which the reader came, or else of
+// the first chapter.
 func walkthroughURL(r *Run) string {
 	if r.addr.Left.Name != "" {
 		return r.places.Path(r.addr.Left.String())

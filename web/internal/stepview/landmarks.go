@@ -65,8 +65,9 @@ type labelGap struct {
 	marks        []landmark
 }
 
-// placeLabels returns the gaps around the landmarks. Each label is on that side of its tick on
-// which the labels together overflow least.
+// placeLabels lays out the labels of marks, the key steps on the timeline, which must be in order.
+// It returns the len(marks)+1 gaps between and around their ticks. Each label is in the gap left or
+// right of its tick, chosen so that the total overflow is least.
 func placeLabels(marks []landmark) []labelGap {
 	var best []labelGap
 	least := math.Inf(1)
@@ -86,7 +87,8 @@ func placeLabels(marks []landmark) []labelGap {
 	return best
 }
 
-// labelOverflow returns by how many percent of a narrow timeline the labels exceed their gaps.
+// labelOverflow returns the total width by which the labels exceed their gaps, in percent of a
+// timeline that is 32 em wide. It is 0 if all fit.
 func labelOverflow(gaps []labelGap) (sum float64) {
 	const width = 32 // em
 	for _, gap := range gaps {
@@ -99,8 +101,8 @@ func labelOverflow(gaps []labelGap) (sum float64) {
 	return sum
 }
 
-// addLandmarks adds the key steps of a run. With two runs, the first that has a kind of landmark
-// supplies it.
+// addLandmarks adds a timeline label to lb.marks for each key step of f, such as where harm is
+// decided, done or healed. It skips a kind of label that another run has added already.
 func (lb *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 	add := func(kind, label string, n int) {
 		if n < 0 || n > lb.last || slices.ContainsFunc(lb.marks, func(m landmark) bool { return m.kind == kind }) {
@@ -122,8 +124,9 @@ func (lb *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 	}
 }
 
-// addForkLandmark adds the step at which this run branches off another one, with a link back to
-// that run. Among several branches it prefers a preset, and then the longest.
+// addForkLandmark adds a timeline label at the step where this run branches off another one, if
+// any, with a link back to that run. Of several, it prefers the report's run, then another preset,
+// then the longest.
 func (lb *landmarkBuilder) addForkLandmark() {
 	r, s := lb.run, lb.run.addr.Scenario
 	var fork landmark
@@ -152,9 +155,9 @@ func (lb *landmarkBuilder) addForkLandmark() {
 	}
 }
 
-// forkFromReport returns the landmark at which the run diverges from the report's run, for an
-// address that does not hold that run as a branch. It returns the zero value if the run does not
-// diverge, is a preset, has other settings, or is in a challenge or a comparison.
+// forkFromReport returns the timeline label "↩ report’s run", at the step after which r diverges
+// from that run. It returns the zero value if r does not diverge, is a preset, has other settings,
+// or is in a challenge or a comparison.
 func forkFromReport(r *Run) landmark {
 	report, ok := r.places.ReportRun(r.addr.Scenario)
 	if _, isPreset := matchingPreset(r); !ok || isPreset || r.hidesSpoilers || r.addr.Compares() || fix.Settings(report.Setup, r.setup) != "" {
@@ -175,7 +178,8 @@ func newForkLandmark(label string, back page.Link, n int) landmark {
 	return landmark{button: button{"mark-fork", label, back, title}, kind: "fork", step: n}
 }
 
-// pauseSteps returns the steps at which Play pauses, separated by spaces.
+// pauseSteps returns the steps at which Play pauses, such as "3 12": those of marks, except the one
+// where the run branches off another.
 func pauseSteps(marks []landmark) string {
 	var steps []string
 	for _, m := range marks {

@@ -53,15 +53,16 @@ func newChoiceGroup(r *Run, title string, sw engine.Switch) choiceGroup {
 	return g
 }
 
-// isMinorVersion reports whether a version belongs under "more versions" in its menu. In a
-// challenge none does, since that would reveal which one is the patch.
+// isMinorVersion reports whether choice o of sw belongs under "more versions" in its menu: it is a
+// version that is not the default, the patch, rejected or in use. It is always false without a
+// patch, and in a challenge, where it would reveal which one is the patch.
 func isMinorVersion(r *Run, sw engine.Switch, o engine.Option) bool {
 	patched, hasPatch := r.addr.Scenario.Patched()
 	return sw.Version && hasPatch && !r.hidesSpoilers && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !r.setup.Is(sw.Key, o.Key)
 }
 
-// newVersionControls returns the version controls of a component. A challenge gets no patch switch,
-// which would give away the answer.
+// newVersionControls returns the switch "patched" and the menu of versions for a component's node.
+// A challenge gets no such switch, which would give away the answer.
 func newVersionControls(r *Run, component string) versionControls {
 	c := versionControls{id: r.commandPrefix() + component, name: r.addr.Scenario.TitleOf(component)}
 	if s, ok := newPatchSwitch(r, component); ok && !r.hidesSpoilers {
@@ -92,8 +93,9 @@ func componentSwitches(r *Run, component string) []engine.Switch {
 	return all
 }
 
-// versionLabel returns the label of a component's menu. It names the choices that the patch switch
-// does not show, and isOther reports whether there are any.
+// versionLabel returns the text on the button of a component's version menu: the titles of its
+// non-default choices and true, or else "version" and false. If isSwitchedOn, the switch "patched"
+// shows the version already, so that is left out.
 func versionLabel(r *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
 	var titles []string
 	for _, sw := range componentSwitches(r, component) {
@@ -104,7 +106,8 @@ func versionLabel(r *Run, component string, isSwitchedOn bool) (label string, is
 	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
 }
 
-// switchMenuItems returns the choices of a switch, each with what searches have found.
+// switchMenuItems returns a menu item for each valid choice of sw, with the result of any earlier
+// search of the setup that it leads to.
 func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 	var all []menuItem
 	versions := compare.Every(r.setup)
@@ -125,8 +128,9 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 	return all
 }
 
-// applyToAllLink returns the link that applies a version to all components. It is unset if the
-// result equals alone, the setup with that version on one component.
+// applyToAllLink returns the link "on all", which gives all components the entry of versions whose
+// key is version. It returns the zero link if that is not possible, or if the result equals alone,
+// the setup with that version on one component.
 func applyToAllLink(r *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := r.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
@@ -136,8 +140,9 @@ func applyToAllLink(r *Run, versions []compare.Version, version string, alone en
 	return page.Link{}
 }
 
-// versionResultsText returns what searches have found about a version: on this component alone, and
-// on all. It is empty for a setting, and where one of the two was never searched.
+// versionResultsText returns "On om1 alone: … On all: …", with the search results for two setups:
+// alone, where only sw's component runs version, and the one where all do. version is a key in
+// versions. It returns "" if sw chooses no version, the setups are equal, or one has no result.
 func versionResultsText(r *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
 	if !sw.Version {
 		return ""

@@ -19,7 +19,8 @@ const otherNode = "other-events"
 // maxReasons limits how many reasons a node lists for events that cannot happen.
 const maxReasons = 30
 
-// addEventButtons puts the next events of a run on the nodes of its stage.
+// addEventButtons sets o.Foot, so that each node of drawn gets buttons for its events in next. If
+// some events belong to no node, it adds a node "Other events" to drawn.
 func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range r.machine.Events() {
@@ -47,7 +48,8 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 	}
 }
 
-// nodeForEvent returns the key of the node that lists an event.
+// nodeForEvent returns the key of the stage node that lists e: that of e's component, or otherNode
+// if the component is not drawn.
 func nodeForEvent(r *Run, e engine.EventInfo) string {
 	if slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
 		return e.Component
@@ -112,8 +114,10 @@ type eventSlot struct {
 	isSpare     bool   // it is the extra slot for the most urgent overflow event
 }
 
-// fillSlots assigns the enabled events to slots. Labels may arrive after the page is shown, so they
-// only fill an empty spare slot, and never replace a visible event.
+// fillSlots puts n's enabled events into the button positions (slots) of plan, and the rest into
+// n.overflow. It adds a spare slot for the most urgent of those if plan.hasFaults, or if hasSpare
+// is set and plan may overflow. Labels such as "does the harm" may arrive after the page is shown,
+// so they affect only the spare slot, and never replace a visible event.
 func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
 	n.overflow = slices.Clone(n.enabled)
 	for _, planned := range plan.slots {
@@ -130,7 +134,8 @@ func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
 	n.hasMenuButton = plan.mayOverflow() || len(n.overflow) > 0
 }
 
-// matchingEvents returns the enabled events that belong in the slot, in the slot's order.
+// matchingEvents returns the events in enabled that share the button position s, in the order of
+// s.events.
 func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
 	for _, info := range s.events {
 		if i := slices.IndexFunc(enabled, func(e Event) bool { return e.Event.Code == info.Code }); i >= 0 {
@@ -140,8 +145,8 @@ func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
 	return own
 }
 
-// mostUrgentEvent returns the event for the spare slot: the run's next event, or else the one with
-// the most urgent label, or nil.
+// mostUrgentEvent returns the event in overflow that most deserves a button: the run's next event,
+// or else the one whose label comes first in labelsByUrgency, or else nil.
 func mostUrgentEvent(overflow []Event) *Event {
 	if i := slices.IndexFunc(overflow, Event.comesNextInRun); i >= 0 {
 		return &overflow[i]
@@ -158,10 +163,12 @@ func (n nodeEvents) menuID() string { return n.id + "events-" + n.key }
 
 func (n nodeEvents) slotID(i int) string { return fmt.Sprintf("%sslot-%s-%d", n.id, n.key, i+1) }
 
-// class returns the CSS class that tells controls.css how many slots share the row.
+// class returns CSS classes such as "events slots3", which tell controls.css how many button
+// positions share the row.
 func (n nodeEvents) class() string { return fmt.Sprint("events slots", len(n.slots)) }
 
-// overflowCounts returns how many regular events and how many faults have no slot.
+// overflowCounts counts the node's enabled events that have no regular button position: those that
+// are faults, such as a crash, and the others.
 func (n nodeEvents) overflowCounts() (regular, faults int) {
 	for _, e := range n.overflow {
 		if e.isFault() {
@@ -171,8 +178,8 @@ func (n nodeEvents) overflowCounts() (regular, faults int) {
 	return len(n.overflow) - faults, faults
 }
 
-// buttonTexts returns the alternative texts of an event's button. It omits the shortest one if
-// another slot has the same.
+// buttonTexts returns the wordings of e's button, longest first; CSS shows the one that fits. It
+// omits e.Words.Brief if another event's button has the same brief text.
 func (n nodeEvents) buttonTexts(e Event) []slotText {
 	brief := e.Words.Brief
 	if slices.ContainsFunc(n.slots, func(s eventSlot) bool {

@@ -13,8 +13,8 @@ import (
 
 var signTones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-// outcomeHeadline returns the headline for the step shown of a model: its event, or what this
-// version does instead.
+// outcomeHeadline returns the headline of the step shown, for a run of a model: the step's event,
+// or what the chosen version of the code does instead of that event.
 func outcomeHeadline(r *Run) string {
 	if r.addr.Step == 0 {
 		return eventHeadline(r)
@@ -22,7 +22,8 @@ func outcomeHeadline(r *Run) string {
 	return r.capitalize(r.forecast.Headline(r.addr.Step))
 }
 
-// stepVerdict returns the verdict on the step shown, without links.
+// stepVerdict returns the line under the headline for a run of a model, without links: the outcome
+// of the step shown, or else whether the replicas agree.
 func stepVerdict(r *Run) Verdict {
 	f, n := r.forecast, r.addr.Step
 	v := newVerdict(signTones[f.Sign(n)], f.Line(n))
@@ -38,8 +39,8 @@ func stepVerdict(r *Run) Verdict {
 	return v
 }
 
-// versionNounPhrase returns "the patch" or "this version", as the subject of a sentence about a
-// setup.
+// versionNounPhrase returns "the patch" if a component runs the patch in setup, and otherwise "this
+// version".
 func versionNounPhrase(setup engine.Setup) string {
 	if slices.ContainsFunc(whatif.Patches(setup), func(p whatif.Patch) bool { return p.IsOn }) {
 		return "the patch"

@@ -17,8 +17,8 @@ type outlookLine struct {
 	show button
 }
 
-// outlook returns the outlook of the step shown, or nil if it has none or the reader must not see
-// it.
+// outlook returns whether harm can still happen after the step shown. It returns nil if the step
+// has no outlook, for an opened file, and in a challenge.
 func (r *Run) outlook() *analysis.Outlook {
 	if !r.showsTail() {
 		return nil
@@ -30,7 +30,8 @@ func (r *Run) outlook() *analysis.Outlook {
 	return o
 }
 
-// eventLabel returns the label of a next event, such as "does harm", or 0 if it has none.
+// eventLabel returns what choosing e after the step shown decides, such as [analysis.DoesHarm], or
+// 0 if it decides nothing or that is unknown or hidden.
 func (r *Run) eventLabel(e engine.Event) analysis.Label {
 	if o := r.outlook(); o != nil {
 		return o.Labels[e]
@@ -38,7 +39,8 @@ func (r *Run) eventLabel(e engine.Event) analysis.Label {
 	return 0
 }
 
-// newOutlookLine returns the outlook line of a single run, or nil if it needs none.
+// newOutlookLine returns the line under the headline that says whether harm can still happen. It
+// returns nil if r has no outlook, harm is done, or r's ending is pending or says that already.
 func newOutlookLine(r *Run) *outlookLine {
 	o := r.outlook()
 	if e := r.account.Ending(); o == nil || o.Harm == analysis.HarmDone || e.Outlook != nil || e.IsPending {
@@ -47,8 +49,9 @@ func newOutlookLine(r *Run) *outlookLine {
 	return &outlookLine{o, showHarmButton(r, r.account, "show-me")}
 }
 
-// showHarmButton returns the button "Show me", which leads to the harm in an account's outlook, or
-// the zero button if no path is known. With JavaScript it plays the steps up to there.
+// showHarmButton returns the button "Show me", with the element ID id, which leads to harm that
+// account's run can still reach. With JavaScript it plays the steps up to there, unless the run is
+// long. It returns the zero button if no path to harm is known.
 func showHarmButton(r *Run, account *analysis.Account, id string) button {
 	harm, ok := account.WayToHarm()
 	if !ok {

@@ -66,7 +66,8 @@ func (b button) allAttributes() templ.Attributes {
 }
 
 // Page builds the page of the run's address: a challenge, a pair of runs, an opened file or a
-// model. link is the full URL of the state.
+// model. For the share menu, link is the full URL of the state, and short is the form that makes a
+// short link.
 func (r *Run) Page(link string, short page.ShortForm) *Page {
 	p := &Page{Run: r, Runs: []*Run{r}, Frame: r.places.Frame(pageTitle(r), styleSheets(r)...), Share: r.Share(link, short), Notices: addressNotices(r), Form: r.addressForm()}
 	switch posed, plays := r.addr.Plays(); {
@@ -86,7 +87,8 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	return p
 }
 
-// setHeadline sets the headline, with the tone and the announcement that follow from it.
+// setHeadline sets the page's headline to text, with v under it. It also sets the page's tone to
+// that of v, and the text that a screen reader announces.
 func (p *Page) setHeadline(text string, v Verdict) {
 	p.Headline = newHeadline(p.Run, p.position, text, v)
 	p.Tone, p.Announcement = v.Tone, p.Headline.announcement(p.Run, p.position)
@@ -99,12 +101,13 @@ func (p *Page) needsMetaRefresh() bool {
 	return p.hasPendingSearch() && !p.Run.hasLongAddress() && len(p.Notices)+len(p.requestNotices) == 0 && p.StepURL == ""
 }
 
-// hasPendingSearch reports whether the page lacks the result of a search.
+// hasPendingSearch reports whether a search that the account of one of p's runs needs has no result
+// yet. It is always false for an opened file and in a challenge.
 func (p *Page) hasPendingSearch() bool {
 	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(r *Run) bool { return r.account.IsPending() })
 }
 
-// styleSheets returns the style sheets of the page.
+// styleSheets returns the file names of the CSS that r's page needs. An opened file needs two more.
 func styleSheets(r *Run) []string {
 	if r.addr.Scenario.FromFile() {
 		return append(slices.Clip(steppingSheets), "tree.css", "file.css")
@@ -121,13 +124,15 @@ func pageTitle(r *Run) string {
 	return fmt.Sprintf("%s, step %d of %d · Interleave", r.addr.Scenario.Issue, r.addr.Step, r.trace.Len())
 }
 
-// addressForm returns the form that holds the address in its fields.
+// addressForm returns the page's shared HTML form. Its fields hold r's address, so that a button
+// has to submit only a command, such as "k.3" for step 3.
 func (r *Run) addressForm() page.AddressForm {
 	return page.AddressForm{Action: r.places.Path(r.addr.Page() + "/go"), Query: r.addr.At(r.addr.Step).Query()}
 }
 
-// scriptAttributes returns the attributes that tell the script what to ask the server, and the URL
-// of the run.
+// scriptAttributes returns the data attributes for the page's script, each only if it applies:
+// where to poll for the answer to a question, that a search is pending, the length of the tail, and
+// p.StepURL.
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{}
 	if p.Query != nil && p.Query.Again != "" {
@@ -145,7 +150,8 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	return a
 }
 
-// textLengthClass returns the CSS class that fits a text of this length into a box of fixed height.
+// textLengthClass returns the CSS class that fits a text of this length into a box of fixed height:
+// "" up to 60 characters, then "long", "longer" and "longest".
 func textLengthClass(characters int) string {
 	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
 }
@@ -162,8 +168,9 @@ func (v Verdict) attributes() templ.Attributes {
 	return a
 }
 
-// Chapter returns the parts that a chapter's page shares with the step page of its state. link is
-// the full URL of the chapter.
+// Chapter returns what the page of a walkthrough chapter shares with the step page of r's state,
+// such as the heading and the menus. link is the full URL of the chapter, and short is the form
+// that makes a short link.
 func (r *Run) Chapter(link string, short page.ShortForm) page.Chapter {
 	s := r.addr.Scenario
 	return page.Chapter{

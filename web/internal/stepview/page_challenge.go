@@ -64,7 +64,9 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	return c
 }
 
-// addFollowUpLinks sets the links to what follows a solved challenge in its lesson.
+// addFollowUpLinks sets in c.urls where a player goes after solving c. After the challenge to cause
+// the bug, that is the one with the patch, if there is one. After the last of these it is the next
+// lesson. Other challenges get no links.
 func (c *Challenge) addFollowUpLinks(r *Run) {
 	s := r.addr.Scenario
 	bug, _ := places.BugChallenge(s)
@@ -108,7 +110,8 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 }
 
-// describeChallengeEvent sets how many steps choosing the event would undo, but not its effects.
+// describeChallengeEvent sets e.Leaves to how many steps choosing e would undo, such as "takes 2
+// steps back". It keeps e's effects secret, but tries e, so that a failure of the model shows.
 func describeChallengeEvent(r *Run, e *Event, _ address.Address) {
 	if ahead := r.trace.Len() - r.addr.Step; ahead > 0 && !e.Ahead {
 		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
@@ -119,7 +122,7 @@ func describeChallengeEvent(r *Run, e *Event, _ address.Address) {
 // isSpoiler reports whether a cell would give away the result of an event in a challenge.
 func (r *Run) isSpoiler(c engine.Cell) bool { return r.hidesSpoilers && c.Ahead }
 
-// progressMessage returns the player's progress in words.
+// progressMessage returns the status line of an unsolved challenge, such as "3 events so far, 1 hint."
 func (c *Challenge) progressMessage() string {
 	hints := ""
 	if n := c.taken.Hints; n > 0 {
@@ -156,8 +159,7 @@ func (c *Challenge) solutionURL(r *Run) string {
 	return r.places.Href(address.Of(s, c.Setup, events))
 }
 
-// solvedMessage returns the message for a solved challenge, with the events and hints that were
-// used.
+// solvedMessage returns the message for a solved challenge, such as "Solved in 7 events and 1 hint."
 func (c *Challenge) solvedMessage() string {
 	text := "Right: nobody can"
 	switch {

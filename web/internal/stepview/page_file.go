@@ -85,7 +85,8 @@ func (p *Page) fileStepsTab() tab {
 	})
 }
 
-// buildFileBar fills the heading and the bar for one or two runs of a file.
+// buildFileBar sets p's heading and top bar for one or two runs of an opened file, and makes
+// "Steps" the default tab. settings are the switches for the bar's settings menu.
 func (p *Page) buildFileBar(settings []engine.Switch) {
 	p.Heading = p.Run.addr.Scenario.Issue
 	p.Bar, p.Tabs.open = newBar(p.Runs, p.position, page.Report{Title: p.Heading}, settings), "steps"
@@ -133,8 +134,8 @@ func graphVerdict(r *Run) Verdict {
 	return v
 }
 
-// graphVersions returns each state graph of a file as a version, with where the run differs in it.
-// It returns nil if there is only one.
+// graphVersions returns a Version for each state graph of an opened file, with a sentence on where
+// r's events first behave differently in it. It returns nil if there are fewer than two graphs.
 func graphVersions(r *Run) []Version {
 	var all []Version
 	for _, v := range whatif.Versions(r.setup) {
@@ -146,7 +147,8 @@ func graphVersions(r *Run) []Version {
 	return all
 }
 
-// describeGraphDifference returns where the run differs in another state graph.
+// describeGraphDifference replays r up to the step shown in the state graph v, and returns a
+// sentence on the first difference, or that there is none. It returns "" if v is r's own graph.
 func describeGraphDifference(r *Run, v whatif.Version) string {
 	if v.Current {
 		return ""

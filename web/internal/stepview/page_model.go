@@ -25,7 +25,7 @@ func (p *Page) buildModel() {
 	}), p.logTab())
 }
 
-// buildModelBar fills the heading and the bar for one or two runs of a model.
+// buildModelBar sets p's heading, top bar and narrator for one or two runs of a model.
 func (p *Page) buildModelBar() {
 	r := p.position.run
 	s := r.addr.Scenario

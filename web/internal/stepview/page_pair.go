@@ -47,8 +47,9 @@ func (p *Page) buildPair() {
 	}
 }
 
-// buildModelPair adds the bar, the headline and the endings for two runs of a model. Their tails
-// differ, so inside the tail it replaces p.Runs by runs with separate addresses.
+// buildModelPair adds the top bar, the headline, the endings and "Why?" for two runs of a model. If
+// the step shown is in the tail, it replaces p.Run and p.Runs by runs that have each followed their
+// own tail that far.
 func (p *Page) buildModelPair() {
 	at := p.Run.addr
 	for _, r := range p.Runs {
@@ -66,8 +67,9 @@ func (p *Page) buildModelPair() {
 	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.newWhyAnswer("")
 }
 
-// newStageSide returns the stage of run i, with the differences marked. first is the key of the
-// node that goes on top if the nodes are stacked.
+// newStageSide returns the stage of run i (0 or 1), with its differences from the other run marked,
+// and buttons for its events in next. first is the key of the node that goes on top if the nodes
+// are stacked.
 func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	runs := []*Run{rp.a, rp.b}
 	r := runs[i]
@@ -86,7 +88,8 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	return side
 }
 
-// setupCaptions returns a name for each of two setups. The names always differ.
+// setupCaptions returns captions that tell a and b apart, such as "as shipped" and "with the
+// patch". Equal setups get the suffixes " (first)" and " (second)".
 func setupCaptions(a, b engine.Setup) (first, second string) {
 	first, second = setupwords.Versions(a), setupwords.Versions(b)
 	switch apart := a.Against(b); {
@@ -101,8 +104,8 @@ func setupCaptions(a, b engine.Setup) (first, second string) {
 	}
 }
 
-// captionFromChoice returns a caption for a setup from one of its choices: "with “wait for the
-// flush” on om1".
+// captionFromChoice returns a caption that names setup's choice for the switch with this key, such
+// as "with “wait for the flush” on om1".
 func captionFromChoice(setup engine.Setup, key string) string {
 	s := setup.Scenario()
 	sw := s.Choosable()[slices.IndexFunc(s.Choosable(), func(sw engine.Switch) bool { return sw.Key == key })]
@@ -119,8 +122,8 @@ func captionFromChoice(setup engine.Setup, key string) string {
 // A runPair is the two runs of a side-by-side page.
 type runPair struct{ a, b *Run }
 
-// firstDifferingNode returns the component in which the runs differ first. It is the same at every
-// step.
+// firstDifferingNode returns the key of the component in which [runPair.firstDifference] lies, or
+// "" if there is none. It does not depend on the step shown.
 func (rp runPair) firstDifferingNode() string {
 	d, ok := rp.firstDifference()
 	if component, _, _ := strings.Cut(d.Key, "/"); !ok || component != "" || d.Step == 0 {
@@ -129,8 +132,9 @@ func (rp runPair) firstDifferingNode() string {
 	return rp.a.trace.Event(d.Step).Component
 }
 
-// firstDifference returns the first difference between the runs, and prefers one in the cells of a
-// broken rule.
+// firstDifference returns the first difference between the two runs that matters to a reader: an
+// event that happens in only one, or a cell that is pinned or belongs to a broken rule. Without
+// one, it returns the first of any kind, or false if the runs never differ.
 func (rp runPair) firstDifference() (compare.Difference, bool) {
 	about, ok := rp.a.analysis.MainViolation()
 	if !ok {
@@ -170,7 +174,8 @@ func (rp runPair) nextEvents() []Event {
 	return next
 }
 
-// eventsOfOneRun returns the events of one of two runs, numbered from offset+1.
+// eventsOfOneRun returns an Event for each of enabled, numbered from offset+1, and marked as
+// possible only in r, one of two compared runs.
 func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
 	all := newEvents(r, enabled, describeEvent)
 	for i := range all {
@@ -179,8 +184,8 @@ func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
 	return all
 }
 
-// runStatusLabel returns the tone and the short status that are shown above the stage of one of two
-// runs.
+// runStatusLabel returns the colour and the short status above the stage of r, one of two compared
+// runs, such as "harm is certain" or "breaks a rule at step 4". The status may be "".
 func runStatusLabel(r *Run) (fix.Tone, string) {
 	if r.forecast == nil {
 		if n := r.firstViolationStep(); n >= 0 {

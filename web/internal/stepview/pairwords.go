@@ -32,7 +32,8 @@ func (rp runPair) headlineAndVerdict(at position) (headline string, v Verdict) {
 	return rp.eventHeadline(), v
 }
 
-// outcomesText returns the outcome of each run at the step shown.
+// outcomesText returns the outcomes of both runs at the step shown, such as "In both runs: no harm"
+// or "As shipped: harm is decided. With the patch: no harm so far".
 func (rp runPair) outcomesText() string {
 	a, b := outcomeLabel(rp.a), outcomeLabel(rp.b)
 	if a == b {
@@ -41,7 +42,8 @@ func (rp runPair) outcomesText() string {
 	return sentences.Capitalize(rp.a.caption) + ": " + a + ". " + sentences.Capitalize(rp.b.caption) + ": " + b
 }
 
-// outcomeLabel returns the outcome of the step shown in a few words.
+// outcomeLabel returns the outcome of the step shown as a phrase, such as "harm is decided" or "no
+// harm so far".
 func outcomeLabel(r *Run) string {
 	f, n := r.forecast, r.addr.Step
 	switch f.At(n) {
@@ -93,8 +95,8 @@ func (rp runPair) mainDifferingCell() string {
 	return first
 }
 
-// describeTailStep returns a sentence on what one of two runs does in a step of its tail, or on why
-// it has stopped.
+// describeTailStep returns a sentence that begins with the caption of r, one of two compared runs,
+// and names the event of the tail step shown. If r's tail has ended earlier, it says why instead.
 func describeTailStep(r *Run) string {
 	if r.beforeStep == r.addr.Step {
 		return sentences.Capitalize(r.caption) + ", " + sentences.Uncapitalize(r.forecast.StopLine()) + "."

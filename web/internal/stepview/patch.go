@@ -12,7 +12,8 @@ type patchSwitch struct {
 	command string // the value of the form's button that flips it
 }
 
-// newPatchSwitch returns the switch of a component, or false if the patch does not change it.
+// newPatchSwitch returns the on/off switch "patched" for a component's node. It returns false if
+// the patch does not change that component.
 func newPatchSwitch(r *Run, component string) (patchSwitch, bool) {
 	for _, p := range whatif.Patches(r.setup) {
 		if p.Switch.Component != component {
@@ -27,8 +28,8 @@ func newPatchSwitch(r *Run, component string) (patchSwitch, bool) {
 	return patchSwitch{}, false
 }
 
-// missingPatchSentence returns a sentence that names the components which also need the patch, or
-// "".
+// missingPatchSentence returns a sentence such as "om2 needs the patch too." It returns "" if no
+// component does, or if the run is too long to find out.
 func missingPatchSentence(r *Run) string {
 	var names []string
 	if r.trace.Len() <= maxVariantEvents {

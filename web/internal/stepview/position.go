@@ -12,8 +12,9 @@ type position struct {
 	step, runLength, last int  // last is the last step, including the tail
 }
 
-// newPosition returns the position in one or two runs of the same address. It includes their tails,
-// unless those are hidden.
+// newPosition returns the step shown, the run's length and the last step for one run, or for two of
+// the same address. The last step is the end of the longest tail that the reader may see, or else
+// of the run.
 func newPosition(runs ...*Run) position {
 	first := runs[0]
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
@@ -47,7 +48,7 @@ func (p position) linkIfReachable(n int) page.Link {
 	return p.link(n)
 }
 
-// mainButton returns the main button of a headline, which leads to a step.
+// mainButton returns the main button under a headline, which leads to step n.
 func (p position) mainButton(label string, n int) button {
 	return button{id: "main-button", label: label, link: p.link(n), attributes: stepAttributes(n)}
 }

@@ -34,7 +34,8 @@ func newRuleLists(runs []*Run) []ruleList {
 	return all
 }
 
-// rulesLabel returns the label of the collapsible list of rules.
+// rulesLabel returns the label of the collapsible list of rules: the heading of the only list, or
+// "The rules in both runs".
 func rulesLabel(lists []ruleList) string {
 	if len(lists) == 1 {
 		return lists[0].heading
@@ -42,7 +43,8 @@ func rulesLabel(lists []ruleList) string {
 	return "The rules in both runs"
 }
 
-// rulesHeading returns a heading that counts the broken rules.
+// rulesHeading returns a heading such as "1 of 3 rules broken", for the step shown. In a comparison
+// it begins with the run's caption.
 func rulesHeading(r *Run) string {
 	count := sentences.Rules(len(r.analysis.Violations(r.addr.Step)), len(r.trace.Steps[r.addr.Step].Verdicts))
 	if r.caption == "" {
@@ -110,7 +112,8 @@ func firstBrokenStep(r *Run, i int) int {
 	return slices.IndexFunc(r.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
 }
 
-// addLivenessResult adds to r what a search of the setup has found about a liveness rule.
+// addLivenessResult records in r what the newest search of run's setup has found about property, a
+// rule that something must happen in the end. Without a result, r says that only a search can tell.
 func addLivenessResult(run *Run, property string, r *rule) {
 	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
 	found, _ := run.searches.latest(run.setup)
@@ -124,8 +127,8 @@ func addLivenessResult(run *Run, property string, r *rule) {
 	}
 }
 
-// withProvenance appends a note to the sentence if the finding was stored with the report, and not
-// computed by this server.
+// withProvenance returns sentence, followed by "(from an earlier search)" if f was stored with the
+// report, and not computed by this server.
 func withProvenance(f results.Finding, sentence string) string {
 	if f.Earlier {
 		return sentence + " (" + page.Earlier + ")"

@@ -65,7 +65,7 @@ type searchResults struct {
 	lookup    func(engine.Setup) (r results.Finding, ok bool)
 }
 
-// summary returns the newest result of a setup in a line.
+// summary returns a one-line summary of the newest search of setup, or the zero value if s knows none.
 func (s searchResults) summary(setup engine.Setup) page.SearchSummary {
 	if s.summarize == nil {
 		return page.SearchSummary{}
@@ -73,7 +73,7 @@ func (s searchResults) summary(setup engine.Setup) page.SearchSummary {
 	return s.summarize(setup)
 }
 
-// latest returns the newest result of a setup, if there is one.
+// latest returns the result of the newest search of setup, or false if s knows none.
 func (s searchResults) latest(setup engine.Setup) (results.Finding, bool) {
 	if s.lookup == nil {
 		return results.Finding{}, false
@@ -123,7 +123,8 @@ func (r *Run) firstRunView() engine.View {
 // Digest returns the short code by which a link identifies the state shown.
 func (r *Run) Digest() string { return r.addr.DigestOf(r.firstRunView()) }
 
-// Stamped returns the address of the state with the model's revision and the digest.
+// Stamped returns the address of the state shown, with the model's revision and the state's digest
+// added, so that a link can later be recognized as outdated.
 func (r *Run) Stamped() address.Address { return r.addr.At(r.addr.Step).Stamped(r.Digest()) }
 
 // tryModelCall calls do, which runs code of the model. If the model fails, it reports the failure
@@ -136,14 +137,14 @@ func (r *Run) tryModelCall(do func()) (ok bool) {
 	return f == nil
 }
 
-// hasLongAddress reports whether the address is too long to repeat in every link. That of a
-// recorded run never is, since it has only the file and the step.
+// hasLongAddress reports whether r has more than maxLinkedEvents events, too many to repeat in every
+// link. It is always false for a trace or a log, whose address has only the file and the step.
 func (r *Run) hasLongAddress() bool {
 	return r.addr.Scenario.Origin.CanBranch() && len(r.addr.Schedule) > maxLinkedEvents
 }
 
-// link returns a link to an address. If r has a long address, the link instead submits command with
-// the page's form, which must lead to the same address.
+// link returns a link to a. If r's address is too long to repeat in every link, the link instead
+// submits command, such as "k.3", with the page's shared form. command must also lead to a.
 func (r *Run) link(a address.Address, command string) page.Link {
 	if r.hasLongAddress() {
 		return page.Link{Go: command}
@@ -183,7 +184,8 @@ func (r *Run) pairViewLink(view string) page.Link {
 // hundred thousand of them. The zero value is ready to use.
 type cellIndex map[string]*engine.Cell
 
-// find is like [engine.View.Cell]. Each call must give the same view.
+// find returns the cell of v with this full key, or false if there is none. The first call fills x
+// from v, so all calls must pass the same view.
 func (x *cellIndex) find(v engine.View, key string) (engine.Cell, bool) {
 	if *x == nil {
 		*x = cellIndex{}
@@ -199,8 +201,10 @@ func (x *cellIndex) find(v engine.View, key string) (engine.Cell, bool) {
 	return engine.Cell{}, false
 }
 
-// cellAfter returns a cell as it is after the step shown.
+// cellAfter returns the cell with this full key as it is after the step shown, or false if there is
+// none.
 func (r *Run) cellAfter(key string) (engine.Cell, bool) { return r.afterCells.find(r.after, key) }
 
-// cellBefore returns a cell as it was before the step shown.
+// cellBefore returns the cell with this full key as it was before the step shown, or false if there
+// was none.
 func (r *Run) cellBefore(key string) (engine.Cell, bool) { return r.beforeCells.find(r.before, key) }

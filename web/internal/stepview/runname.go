@@ -10,8 +10,9 @@ import (
 	"interleave/web/internal/page"
 )
 
-// runName returns the name of the run in the bar. A preset's title describes its ending, so with
-// other versions or settings the name is only "Based on" that title.
+// runName returns the name of r for the top bar: the title of its preset, "The report’s run", or
+// "Your run" if no preset matches. A title describes how the preset ends, so with other versions or
+// settings the name is "Based on “TITLE”".
 func runName(r *Run) string {
 	preset, ok := matchingPreset(r)
 	if !ok {
@@ -29,8 +30,9 @@ func runName(r *Run) string {
 	}
 }
 
-// matchingPreset returns the preset that the address names, or else the longest one whose settings
-// and events the run shares. Versions may differ, and the run may go on with fair events.
+// matchingPreset returns the preset that r's address names. Otherwise it returns the longest preset
+// that has r's settings, and whose events begin r and are followed only by fair events. Versions
+// may differ. ok is false if there is none.
 func matchingPreset(r *Run) (found engine.Preset, ok bool) {
 	longest := 0
 	for _, preset := range r.addr.Scenario.Presets {
@@ -88,7 +90,8 @@ func newRunList(r *Run) runList {
 	return list
 }
 
-// featuredRuns returns one preset of each kind in presetKinds. A report with few presets gets all.
+// featuredRuns returns the presets of groups that head the menu of runs: at most one for each
+// heading in presetKinds, such as "A short run". Up to maxFirstRuns presets, it returns them all.
 func featuredRuns(groups []page.MenuGroup) []page.MenuItem {
 	var all, first []page.MenuItem
 	for _, g := range groups {

@@ -64,8 +64,9 @@ func panelSettings(r *Run, all []engine.Switch) []engine.Switch {
 	})
 }
 
-// splitSettings returns the settings that the report is about, and the others. The first are those
-// that the report's own run changes, and then those that most of its other runs change.
+// splitSettings divides all, which it may reorder and overwrite, into the main settings and those
+// under "more settings". For main it prefers switches that belong to no component, then those that
+// the report's run changes, then those that most presets change. If all is short, all are main.
 func splitSettings(r *Run, all []engine.Switch) (main, others []engine.Switch) {
 	s := r.addr.Scenario
 	weights := map[string]int{}
@@ -98,7 +99,8 @@ func splitSettings(r *Run, all []engine.Switch) (main, others []engine.Switch) {
 
 func isNonDefault(r *Run, sw engine.Switch) bool { return !r.setup.Is(sw.Key, sw.Choices[0].Key) }
 
-// settingTitle returns the title of a setting, or of a switch with its component.
+// settingTitle returns the title of sw in the settings menu, such as "om1: version" if it belongs
+// to a component.
 func settingTitle(r *Run, sw engine.Switch) string {
 	if sw.Component != "" {
 		return r.addr.Scenario.TitleOf(sw.Component) + ": " + sw.Title
@@ -106,9 +108,8 @@ func settingTitle(r *Run, sw engine.Switch) string {
 	return r.capitalize(sw.Title)
 }
 
-// choiceExplanation returns what a choice means. One without a note, such as "off", is explained by
-// what the first other choice would do. A note stays as written, since it may be the name of a
-// property.
+// choiceExplanation returns the note of choice, unchanged. A choice without one, such as "off",
+// gets "with “TITLE”: NOTE" from the first choice of sw that has a note, or "" if none has.
 func choiceExplanation(sw engine.Switch, choice engine.Option) string {
 	if i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Note != "" }); choice.Note == "" && i >= 0 {
 		return "with “" + sw.Choices[i].Title + "”: " + sw.Choices[i].Note

@@ -12,8 +12,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Share returns the ways to share the state: its link, a command and the exports. link is its full
-// URL.
+// Share returns the content of the share menu: the link, a terminal command and the export formats.
+// link is the full URL of the state shown, and short is the form that makes a short link.
 func (r *Run) Share(link string, short page.ShortForm) page.Share {
 	s := page.Share{Link: link, Digest: r.after.Digest(), Short: short, OfFile: r.addr.Scenario.FromFile(), Save: r.places.Path("/s/" + r.addr.Scenario.ID + "/export")}
 	if !s.OfFile {
@@ -95,8 +95,8 @@ func traceChoiceNotice(r *Run) page.Notice {
 	return choice
 }
 
-// addressForNote returns the address to which a note is attached. It has only the run, the step and
-// the digest of the state.
+// addressForNote returns the address under which a reader's note on the state shown is kept. It has
+// only the run, the step and the digest of the state.
 func addressForNote(r *Run) address.Address {
 	at := address.Of(r.addr.Scenario, r.setup, r.addr.Schedule)
 	at.Preset = r.addr.Preset

@@ -28,8 +28,9 @@ type plannedSlot struct {
 	oneAtATime bool
 }
 
-// planSlots groups the events of a node into slots by kind. It gives each event its own slot
-// instead if that needs no more slots, or at most fewSlots.
+// planSlots assigns the events of one node to slots, the fixed positions of its buttons. Events of
+// one of kinds, or else of one action, share a slot; faults of no kind get none. Shared slots are
+// split up if that needs no more slots, or at most fewSlots. nodeTitle is cut from their texts.
 func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle string) slotPlan {
 	var plan slotPlan
 	rest := slices.Clone(events)
@@ -60,7 +61,8 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle st
 	return plan
 }
 
-// withSlotPerEvent returns a plan in which events that can be enabled together have separate slots.
+// withSlotPerEvent returns a copy of p in which events that can be enabled together get separate
+// button positions. Each of those, while empty, shows its event's label without nodeTitle.
 func (p slotPlan) withSlotPerEvent(nodeTitle string) slotPlan {
 	apart := slotPlan{hasFaults: p.hasFaults}
 	for _, slot := range p.slots {
@@ -77,12 +79,12 @@ func (p slotPlan) withSlotPerEvent(nodeTitle string) slotPlan {
 
 func (s plannedSlot) mayOverflow() bool { return len(s.events) > 1 && !s.oneAtATime }
 
-// mayOverflow reports whether an event that can happen may lack a slot.
+// mayOverflow reports whether, in some state, an enabled event may get no button position in p.
 func (p slotPlan) mayOverflow() bool {
 	return p.hasFaults || slices.ContainsFunc(p.slots, plannedSlot.mayOverflow)
 }
 
-// size returns the number of slots, with the spare one.
+// size returns the number of button positions in p, plus a spare one if p may overflow.
 func (p slotPlan) size() int {
 	if p.mayOverflow() {
 		return len(p.slots) + 1
@@ -102,10 +104,10 @@ func extractEvents(all *[]engine.EventInfo, matches func(engine.EventInfo) bool)
 	return taken
 }
 
-// hyphensToSpaces returns the name of an action as words.
 func hyphensToSpaces(action string) string { return strings.ReplaceAll(action, "-", " ") }
 
-// withoutSubject returns a sentence without the node's name in front.
+// withoutSubject removes a leading nodeTitle, or "a " and nodeTitle, from sentence: "om1 flushes"
+// becomes "flushes". Any other sentence is returned unchanged.
 func withoutSubject(sentence, nodeTitle string) string {
 	if rest, ok := strings.CutPrefix(strings.TrimPrefix(sentence, "a "), nodeTitle+" "); ok {
 		return rest

@@ -10,8 +10,9 @@ import (
 // widths that it fits.
 type slotText struct{ text, class string }
 
-// slotTexts returns the wordings of an event from the longest to the shortest: its sentence, the
-// first clause of that, and its brief. A slot shows the longest that fits.
+// slotTexts returns the wordings of an event's button, each with CSS classes for the widths at
+// which it is shown: sentence, then its first clause and brief, where those are shorter. If
+// hasThirdLine, the button has room to wrap further, so brief is used only at a smaller width.
 func slotTexts(sentence, brief string, hasThirdLine bool) []slotText {
 	clause := sentence
 	for _, mark := range []string{": ", ", ", " ("} {
@@ -45,7 +46,7 @@ const (
 	clauseMinShare = 0.78
 )
 
-// twoLineWidth estimates the width of a slot in which a text takes two lines.
+// twoLineWidth estimates how wide an event's button must be to show text in at most two lines.
 func twoLineWidth(text string) stage.Em {
 	const (
 		padding   = 0.7

@@ -68,7 +68,8 @@ func itemConditionAttributes(r *Run, item scene.Item) templ.Attributes {
 	return conditionAttributes(r.equalsCondition(item.Cells[0], cell))
 }
 
-// legend returns the legend of the page's drawings, bands and events.
+// legend returns the page's legend. It explains drawn, the symbols that the stage uses, and also
+// the colours of the timeline and the badges on the next events.
 func (p *Page) legend(drawn stage.Signs) templ.Component {
 	signs := drawn
 	for _, r := range p.Runs {

@@ -54,7 +54,7 @@ func skippedStepsSentence(r *Run) string {
 	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(r.caption, "here")), len(steps), truncateList(steps, most))
 }
 
-// skippedSteps returns the steps of a run whose event did not happen.
+// skippedSteps returns the numbers, as text, of the steps of t whose event did not happen.
 func skippedSteps(t engine.Trace) []string {
 	var steps []string
 	for n := 1; n <= t.Len(); n++ {

@@ -40,13 +40,13 @@ func (p *Page) valuesTab() tab {
 	return tab{"still", "Values", func() templ.Component { return valuesTab(NewValues(p.Runs...), p.Query) }}
 }
 
-// rulesTab returns the tab of a page that has rules, but no "Why?".
+// rulesTab returns the tab "Rules". It is for pages without the tab "Why?", which lists them too.
 func (p *Page) rulesTab() tab {
 	return tab{"rules", "Rules", func() templ.Component { return rulesTab(newRuleLists(p.Runs)) }}
 }
 
-// stepsTab returns the tab with the whole run. complete adds the parts that depend on the kind of
-// page.
+// stepsTab returns the tab "Steps", which shows the whole run. When the tab is rendered, it calls
+// complete to add the parts that depend on the kind of page.
 func (p *Page) stepsTab(complete func(*Steps)) tab {
 	return tab{"steps", "Steps", func() templ.Component {
 		s := newSteps(p.Runs, p.position)
@@ -55,8 +55,9 @@ func (p *Page) stepsTab(complete func(*Steps)) tab {
 	}}
 }
 
-// initialTab returns the ID of the tab to open: the one that the address refers to, or else the
-// page's default.
+// initialTab returns the ID of the tab, or of the question form, that is open when the page loads.
+// A diagram, a question or a filter in the address decides, in this order. Otherwise it is
+// p.Tabs.open, or else the first tab.
 func (p *Page) initialTab() string {
 	switch look := p.Run.addr.Look; {
 	case look.Diagram:

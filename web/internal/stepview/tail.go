@@ -6,15 +6,16 @@ import (
 	"interleave/engine/stage"
 )
 
-// loadAccount sets the account and the forecast of a model's run, and annotates its stage.
+// loadAccount analyses r, which must be a run of a model. It sets r.account and r.forecast, and
+// marks the findings on r's stage.
 func (r *Run) loadAccount() {
 	r.account = analysis.NewAccount(r.source, r.addr.Alone(r.isSecond))
 	r.forecast = r.account.Forecast
 	annotateStage(r)
 }
 
-// annotateStage adds the account's findings to the stage. In a challenge it adds only the outcome
-// of the step shown.
+// annotateStage marks on r's stage the outcome of the step shown. Outside a challenge, if the run
+// ends well, it also highlights the values that the patch kept correct or that agree again.
 func annotateStage(r *Run) {
 	if r.hidesSpoilers {
 		r.Stage().Judge(r.forecast.At(r.addr.Step))

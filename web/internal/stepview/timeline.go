@@ -81,7 +81,8 @@ func activeComponents(r *Run) []string {
 // maxLanes is the number of lines of dots and bands that the timeline has room for.
 const maxLanes = 5
 
-// timelineBand returns the band of the run, including its tail.
+// timelineBand returns the timeline's coloured strip, which shows the outcome of each step of r and
+// of its tail.
 func (r *Run) timelineBand() *stage.Band {
 	if r.forecast == nil {
 		return r.stepIndex().band
@@ -89,8 +90,8 @@ func (r *Run) timelineBand() *stage.Band {
 	return r.timelineBandUpTo(lastTailStep(r.forecast))
 }
 
-// timelineBandUpTo returns the band for a timeline that ends at step last. It caches the latest
-// one.
+// timelineBandUpTo returns the coloured strip with the outcome of each step, for a timeline that
+// ends at step last. For an opened file, last is ignored. The latest result is cached.
 func (r *Run) timelineBandUpTo(last int) *stage.Band {
 	if r.forecast == nil {
 		return r.stepIndex().band
@@ -127,7 +128,8 @@ type stepIndex struct {
 	breaking     []int // the steps that break a rule
 }
 
-// stepIndex returns the index of the run's steps, which is cached.
+// stepIndex returns r's steps listed by component, and those that were skipped or break a rule. The
+// result is cached.
 func (r *Run) stepIndex() *stepIndex {
 	if r.cachedIndex == nil {
 		r.cachedIndex = replays.Summary(r.replays, r.setup, r.addr.Schedule, func() *stepIndex { return newStepIndex(r) })
@@ -135,8 +137,8 @@ func (r *Run) stepIndex() *stepIndex {
 	return r.cachedIndex
 }
 
-// newStepIndex scans the run, and its tail if that is shown. In a model, a step counts as breaking
-// only if its outcome is harm.
+// newStepIndex lists the steps of r, and of its tail if that is shown, by component. It also lists
+// those that were skipped or break a rule. In a model, the latter count only if their outcome is harm.
 func newStepIndex(r *Run) *stepIndex {
 	o, events, t := &stepIndex{stepsByActor: map[string][]int{}}, r.machine.Events(), r.trace
 	if r.forecast == nil {
@@ -159,8 +161,9 @@ func newStepIndex(r *Run) *stepIndex {
 	return o
 }
 
-// laneDotPaths returns an SVG path for each kind of dot, with the steps of a component up to end.
-// An empty component stands for all.
+// laneDotPaths returns the timeline's row of dots for component, one dot for each of its steps up
+// to step end, as SVG path data by CSS class. Dots that would overlap are left out. If component is
+// "", the row has the steps of all components.
 func laneDotPaths(r *Run, component string, end int) map[string][]byte {
 	const apart = 3 // units of the band; closer dots of one kind would look like one
 	o, band := r.stepIndex(), r.timelineBandUpTo(end)
@@ -194,7 +197,7 @@ func (o *stepIndex) isSkippedOrBreaking(n int) bool {
 	return isMissed || isBreaking
 }
 
-// dotKind returns the entry of dotKinds for step n.
+// dotKind returns the CSS class of the timeline's dot for step n, such as "done", "now" or "ahead".
 func dotKind(r *Run, n int) string {
 	_, isBreaking := slices.BinarySearch(r.stepIndex().breaking, n)
 	_, isMissed := slices.BinarySearch(r.stepIndex().skipped, n)
@@ -213,7 +216,7 @@ func dotKind(r *Run, n int) string {
 	return "done"
 }
 
-// timelinePercent returns a position in the band as a share of its width.
+// timelinePercent formats x, a position from 0 to [stage.TimelineWidth], as a percentage: "12.5%".
 func timelinePercent(x int) string { return fmt.Sprintf("%.1f%%", float64(x)*100/stage.TimelineWidth) }
 
 // nextBreakingStep returns the next step that breaks a rule, or 0 if none does.

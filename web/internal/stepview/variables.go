@@ -54,7 +54,8 @@ func newVariableBar(r *Run) variableBar {
 	return variableBar{r.addressForm(), r.addr.Look, settingItems(processSetting, choices, current), fileVariables(r)}
 }
 
-// settingItems returns the choices of a setting as a menu.
+// settingItems returns a menu item for each of choices, which sets the setting named key to it.
+// current is the key of the choice in use.
 func settingItems(key string, choices []engine.Option, current string) []menuItem {
 	var all []menuItem
 	for _, o := range choices {
@@ -73,7 +74,8 @@ func (v variable) hideCommand() string {
 	return "v." + v.HideKey + ".on"
 }
 
-// variablesLabel counts the variables, and those that the reader has pinned or hidden.
+// variablesLabel returns the label of the list of variables, such as "Variables · 2 pinned · 1
+// hidden". A count of 0 is left out, and a hidden variable does not count as pinned.
 func variablesLabel(all []variable) string {
 	label, pinned, hidden := "Variables", 0, 0
 	for _, v := range all {
@@ -92,13 +94,15 @@ func variablesLabel(all []variable) string {
 	return label
 }
 
-// processChoices returns the ways to find the processes, and the one in use.
+// processChoices returns the options of the menu "Which values are the processes?" of an opened
+// file, and the key of the one in use.
 func processChoices(r *Run) (all []engine.Option, current string) {
 	i := slices.IndexFunc(r.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == processSetting })
 	return r.addr.Scenario.Settings[i].Choices, r.setup.Get(processSetting)
 }
 
-// stepNameChoices returns the ways to name the steps, and the one in use. Most files have none.
+// stepNameChoices returns the options of the menu "Which variable names the steps?" of an opened
+// file, and the key of the one in use. For most files it returns nil and "".
 func stepNameChoices(r *Run) (all []engine.Option, current string) {
 	i := slices.IndexFunc(r.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.NamesSetting })
 	if i < 0 {
@@ -107,7 +111,8 @@ func stepNameChoices(r *Run) (all []engine.Option, current string) {
 	return r.addr.Scenario.Settings[i].Choices, r.setup.Get(recorded.NamesSetting)
 }
 
-// stepNamesLabel returns a label that says where the names of the steps come from.
+// stepNamesLabel returns the text of the button that says where the steps get their names, such as
+// "Named by pc". current must be the key of one of choices.
 func stepNamesLabel(choices []engine.Option, current string) string {
 	o := choices[slices.IndexFunc(choices, func(o engine.Option) bool { return o.Key == current })]
 	switch {
@@ -146,8 +151,8 @@ func applyVariableCommand(a address.Address, verb, value, filter string) (to add
 	return a.Looking(look), true
 }
 
-// filterVariables reduces the stage of an opened file to what the reader has chosen. It returns the
-// controls of each variable.
+// filterVariables applies the reader's pins and filters to the variables in drawn, the stage of an
+// opened file. It returns a function that renders the buttons "pin" and "hide" for a variable.
 func filterVariables(r *Run, drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
 	byName := map[string]variable{}
 	for _, v := range fileVariables(r) {
@@ -161,7 +166,8 @@ func filterVariables(r *Run, drawn *stage.Stage) (tools func(scene.Place) templ.
 	return func(place scene.Place) templ.Component { return variableTools(byName[place.Tree.Key], "-1") }
 }
 
-// filterPlaces returns the pinned places, followed by what the filters leave of the others.
+// filterPlaces returns the places (the variables of a node) to show: first the pinned ones, whole,
+// then the others, cut down by look's filter text and "only what changed".
 func filterPlaces(places []scene.Place, look address.Look, isPinned func(variable string) bool) []scene.Place {
 	var pinned, rest []scene.Place
 	words := strings.Fields(strings.ToLower(look.Filter))
@@ -190,8 +196,8 @@ func containsAny(name string, words []string) bool {
 	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(name, word) })
 }
 
-// keepChangedFields drops the fields of a record that have not changed. Other values stay whole,
-// because a change of one member is read beside the others.
+// keepChangedFields returns t without the unchanged fields of its records, and whether t has changed
+// at all. Other values stay whole, because a change of one member is read beside the others.
 func keepChangedFields(t scene.Tree) (scene.Tree, bool) {
 	if t.Change == scene.ChangedInside && t.Layout == scene.Fields {
 		t.Members = filterMembers(t.Members, keepChangedFields)
@@ -223,8 +229,8 @@ func filterMembers(members []scene.Tree, keep func(scene.Tree) (scene.Tree, bool
 	return kept
 }
 
-// lastChangeClass returns the classes of a link to a step. One with four digits or more needs more
-// room.
+// lastChangeClass returns the CSS classes of the link to step n, which last changed a value:
+// "last", or from step 1000 on "last distant", which has more room.
 func lastChangeClass(n int) string {
 	if n >= 1000 {
 		return "last distant"

@@ -57,7 +57,8 @@ func ruleVerdict(r *Run) Verdict {
 	return v
 }
 
-// agreementVerdict returns a verdict that says whether the replicas agree at the step shown.
+// agreementVerdict returns a line for under the headline that says whether the replicas agree at
+// the step shown.
 func agreementVerdict(r *Run) Verdict {
 	key, differ := r.timelineBand().Agreement(r.addr.Step, r.Stage().Scene.Outlook)
 	if differ {

@@ -59,8 +59,8 @@ func versionsLabel(all []Version) string {
 	return fmt.Sprintf("How it ends with each version, %d of them rejected", rejected)
 }
 
-// describeStatus returns a sentence on whether a run breaks a rule. Its tone is never good, since
-// harm may be decided even if none is broken.
+// describeStatus returns a sentence on whether run breaks a rule, with the tone [fix.Bad] if it
+// does. Otherwise the tone is neutral, not good, since harm may still be unavoidable.
 func describeStatus(run *analysis.Run) (tone fix.Tone, says string) {
 	if v, ok := run.FirstViolation(); ok {
 		return fix.Bad, sentences.Breaking(v.Step, v.Title)

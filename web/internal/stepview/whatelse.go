@@ -48,8 +48,8 @@ type Preventions struct {
 	Failure    *engine.Failure // set if the model failed; then nothing else is known
 }
 
-// brokenRule returns the property if it is broken at the step shown. For "" it returns the rule of
-// the headline.
+// brokenRule returns property, and whether the rule of that name is broken at the step shown. If
+// property is "", it returns the broken rule that the headline is about, or false if there is none.
 func brokenRule(r *Run, property string) (name string, ok bool) {
 	if property == "" {
 		v, ok := r.analysis.ViolationAt(r.addr.Step)
@@ -79,8 +79,8 @@ func isLiveness(r *Run, property string) bool {
 	return findVerdict(r.trace.Steps[0].Verdicts, property).Kind == engine.KindEventually
 }
 
-// NewWhatElse replays the run without each of its events, to see which ones the violation at the
-// step shown needs.
+// NewWhatElse replays r up to the step shown, leaving out each event in turn, to see which ones are
+// needed to break the rule named property. That rule must be broken at the step shown.
 func NewWhatElse(r *Run, property string) WhatElse {
 	w := WhatElse{run: r, rule: findVerdict(r.trace.Broken(r.addr.Step), property)}
 	for n := 1; n <= r.addr.Step; n++ {
@@ -97,7 +97,8 @@ func NewWhatElse(r *Run, property string) WhatElse {
 	return w
 }
 
-// neededEventsSummary returns a sentence that counts the events which the violation needs.
+// neededEventsSummary returns text on how many events are needed to break the rule, such as "3 of 8
+// are needed."
 func (w WhatElse) neededEventsSummary() string {
 	needed := 0
 	for _, o := range w.omissions {
@@ -140,7 +141,7 @@ func (p Preventions) moveSearchSummary() []string {
 	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, p.Still))
 }
 
-// describeMovedEvent returns which event was moved, and how far.
+// describeMovedEvent returns a phrase such as "Step 4, 2 steps earlier".
 func describeMovedEvent(m compare.Move) string {
 	way := "later"
 	if m.To < m.From {
@@ -149,8 +150,8 @@ func describeMovedEvent(m compare.Move) string {
 	return fmt.Sprintf("Step %d, %s %s", m.From, sentences.Count(m.Distance(), "step", "steps"), way)
 }
 
-// describeChangedRun returns a sentence on what a changed run does. lost is the number of events
-// that no longer happen, and breaks the step at which another rule breaks, or -1.
+// describeChangedRun returns text such as "no rule breaks. 2 events cannot happen then." lost is the
+// number of events that no longer happen. breaks is the step at which another rule breaks, or -1.
 func describeChangedRun(lost, breaks int) string {
 	says := "no rule breaks."
 	if breaks >= 0 {

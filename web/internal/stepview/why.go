@@ -54,8 +54,8 @@ func (nr *narrator) newWhyAnswer(rule string) *Answer {
 	return a
 }
 
-// stepLink returns the link to a step of the page's run, or of the same run with the shipped or the
-// patched versions.
+// stepLink returns the link to step n of account's run. account must be that of the page's run, or
+// of the same events with the shipped or the patched versions.
 func (nr *narrator) stepLink(account *analysis.Account, n int) page.Link {
 	command := fmt.Sprint("k.", n)
 	for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
@@ -66,8 +66,8 @@ func (nr *narrator) stepLink(account *analysis.Account, n int) page.Link {
 	return nr.run.link(account.Forecast.StepInto(account.At, n), command)
 }
 
-// violationAddress returns the address at which the explained rule breaks. ok is false if there is
-// no such step, or the run is too long to shorten or explain.
+// violationAddress returns the address of e's harmful step, or else of the step that decides the
+// harm. ok is false if there is no such step, or the run is too long to shorten or explain.
 func (nr *narrator) violationAddress(e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
 	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || nr.run.hasLongAddress() {
@@ -76,7 +76,8 @@ func (nr *narrator) violationAddress(e analysis.Explanation) (at address.Address
 	return e.Of.Forecast.StepInto(e.Of.At, n), true
 }
 
-// answerLineLinks returns the links at the end of the answer's line about a topic.
+// answerLineLinks returns the links that end the line about topic in the tab "Why?", such as
+// "Shorten this run" or "See it act at step 5". It returns nil if none applies.
 func (nr *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic) (links []button) {
 	switch topic {
 	case analysis.OfDecision, analysis.OfDefect:
@@ -95,8 +96,8 @@ func (nr *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic
 	return links
 }
 
-// rulePageLink returns the link to the page name, "why" or "shorten", for a rule that is broken at
-// an address.
+// rulePageLink returns the link to the page that explains (name "why") or shortens (name "shorten")
+// the run at the address at, where rule is broken.
 func (nr *narrator) rulePageLink(at address.Address, name, rule string) page.Link {
 	return page.Link{Href: address.With(nr.run.places.Beside(at, name), "of="+url.QueryEscape(rule))}
 }

@@ -88,8 +88,8 @@ type anchorJSON struct {
 // anchorMarks maps the state of an anchor to its symbol. All other states get an arrow.
 var anchorMarks = map[anchor.State]string{"": "·", anchor.There: "✓", anchor.Gone: "✕"}
 
-// printAnchors prints each use of a scenario's anchors and a count for each state. It returns how
-// many of these uses refer to code that is gone.
+// printAnchors looks up each use of the anchors of s in the source code in trees. It prints the
+// results, and how many are there, changed, moved or gone. It returns the number that are gone.
 func (p *program) printAnchors(s *engine.Scenario, trees checkouts) (gone int, err error) {
 	title := strings.TrimPrefix(s.ID+" · "+s.Title, " · ")
 	all, err := anchor.Of(s.Anchors)
@@ -143,8 +143,8 @@ type checkouts struct {
 	revisions []string                // such as "Ozone 78d5650c313f"; only for git checkouts
 }
 
-// addCheckout adds the sources in dir as the tree of repository r. For a bare git directory it reads
-// the Java files at HEAD. It does nothing if dir is empty.
+// addCheckout adds dir to c as the source code of repository r. For a bare git directory it reads the
+// Java files at HEAD. It does nothing if dir is empty.
 func (c *checkouts) addCheckout(ctx context.Context, r anchor.Repository, dir string) error {
 	if dir == "" {
 		return nil

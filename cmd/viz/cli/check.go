@@ -95,7 +95,7 @@ func (p *program) checkCommand() *cobra.Command {
 	return cmd
 }
 
-// validate rejects flags that are out of range or conflict.
+// validate rejects flags that are out of range or conflict. hasQuestion says whether --ask is given.
 func (o checkOptions) validate(hasQuestion bool) error {
 	const maxMemoryGiB = 1 << 14
 	switch {
@@ -184,7 +184,8 @@ func extraArgumentError(s *engine.Scenario, arg string) error {
 	return fmt.Errorf("check takes one report or link: leave out %.40q", arg)
 }
 
-// exitError returns the error that sets the exit code for this result, or nil for success.
+// exitError returns the error that sets the exit code: 1 if a promised rule fails or a state graph's
+// violation occurs, else 3 if an answer is unknown or only random runs were tried, else nil.
 func (c checkResult) exitError() error {
 	if c.partialGraphLacksAnswer() {
 		return exitError(exitUnknown)
@@ -199,8 +200,8 @@ func (c checkResult) partialGraphLacksAnswer() bool {
 	return c.question != nil && c.at.Setup.Coverage() == engine.CoveragePartial && !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
 }
 
-// graphViolationStatus returns the status line for the counterexample that was opened together with a
-// state graph. ok is true if the violation occurs in this setup, and never with --ask.
+// graphViolationStatus reports in ok whether the counterexample that was opened with a state graph
+// also occurs in this setup. If so, status is the line to print. ok is false with --ask.
 func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	s := c.at.Scenario
 	if s.Finding == nil || c.question != nil {

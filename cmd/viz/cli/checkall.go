@@ -90,8 +90,8 @@ func (p *program) searchOrReuse(cmd *cobra.Command, o checkOptions, at address.A
 	return c
 }
 
-// tableRow formats the result for the table of --all: the number of states, and for each rule a
-// symbol and the length of its example.
+// tableRow formats the result for the table of --all: the number of states, and a cell for each name
+// in rules, such as "✓", or "✕ 7" for a rule that breaks after 7 events.
 func (c checkResult) tableRow(rules []string) string {
 	states := explore.Number(c.result.States)
 	if !c.result.Complete {
@@ -115,8 +115,9 @@ func (c checkResult) tableRow(rules []string) string {
 	return strings.TrimRight(row, " ")
 }
 
-// selectedSetups yields the setups that --all selects with their names, in the order in which the
-// scenario declares them. The same setup may appear under two names.
+// selectedSetups yields the name and setup of each declared setup of s, in order. The same setup may
+// appear under two names. If all, the value of --all, is "full", it yields every valid combination of
+// switches and settings instead.
 func selectedSetups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
 	return func(yield func(string, engine.Setup) bool) {
 		if all == allFull {

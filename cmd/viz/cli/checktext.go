@@ -80,9 +80,9 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 	return groups
 }
 
-// writeSearchScope writes which settings a successful search has covered, and the declared setups in
-// which stored results show that the same version fails. It writes nothing after a simulation, or if
-// a promised rule fails or a rule is undecided.
+// writeSearchScope writes which cases the search has covered, and lists setups with other settings in
+// which, by stored results, the same version of the code breaks a rule. It writes nothing after a
+// simulation, or if a promised rule fails or a rule is undecided.
 func (c checkResult) writeSearchScope(out *textBuilder) {
 	scope := fix.Scope(c.at.Setup)
 	if scope == "" || c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
@@ -118,8 +118,8 @@ func (c checkResult) verdictPhrase(a explore.Answer) string {
 	return "is broken"
 }
 
-// writeExampleRun writes the verdicts of a group from groupByRun, the steps of their run and its
-// link. It omits the steps for a goal that was reached.
+// writeExampleRun writes the verdict of each answer in group, and the steps and link of the run that
+// they share. It omits the steps if the run only shows that something is possible.
 func (c checkResult) writeExampleRun(out *textBuilder, group []explore.Answer) {
 	out.writeLine()
 	for _, a := range group {
@@ -136,8 +136,8 @@ func (c checkResult) writeExampleRun(out *textBuilder, group []explore.Answer) {
 	out.writeLine(link) // without an indent: a terminal may wrap it, and it can still be copied
 }
 
-// writeSteps writes the events of a's run and how the run ends, and marks the events of a loop. It
-// then writes the distinct reasons of the answers in decided.
+// writeSteps writes the events of a's run and how the run ends, and marks the events of a loop.
+// decided holds the answers that share this run: their reasons follow, without duplicates.
 func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...explore.Answer) {
 	at := c.answerEndAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
@@ -176,7 +176,8 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...e
 	}
 }
 
-// formatConclusion summarises a search in one line.
+// formatConclusion summarises a search in one line, such as "nothing is broken: 120 states, all of
+// them", or "failed: " and the names of the promised rules that fail.
 func formatConclusion(r explore.Result) string {
 	var failed, unknown []string
 	for _, a := range r.Answers {

@@ -102,8 +102,8 @@ func cancelOnInterrupt(run func(*cobra.Command, []string) error) func(*cobra.Com
 	}
 }
 
-// findScenario finds a scenario by its ID, or by the number of its issue. A scenario that failed to
-// load is returned together with its error.
+// findScenario returns the scenario that id names, in full ("hdds-17458") or by number ("17458"). An
+// unknown id is an error. A scenario that failed to load is returned together with its error.
 func (p *program) findScenario(id string) (*engine.Scenario, error) {
 	if s := engine.Find(p.scenarios, strings.ToLower(id)); s != nil {
 		return s, scenarioLoadError(s)

@@ -21,7 +21,8 @@ import (
 	"interleave/web"
 )
 
-// devRoot returns the clone or module that --dev serves files from, or "" without --dev.
+// devRoot returns the root folder of the Go module from which --dev reads stories, claims and assets:
+// the clone of Interleave, or a module that uses it. It returns "" without --dev.
 func (o serveOptions) devRoot() (string, error) {
 	if !o.dev {
 		return "", nil

@@ -23,7 +23,8 @@ func describeMostVariedField(spread engine.Spread) string {
 	return fmt.Sprintf("The field with the most values is %s, with at least %s.", spread.Field, explore.Number(spread.Values))
 }
 
-// mostVariedFieldSuffix is the short form of describeMostVariedField, for the progress line.
+// mostVariedFieldSuffix returns text such as " · most values: brokers[].requests, 40" for the progress
+// line: the state field with the most distinct values. It is "" if spread names no field.
 func mostVariedFieldSuffix(spread engine.Spread) string {
 	if spread.Field == "" {
 		return ""
@@ -31,8 +32,8 @@ func mostVariedFieldSuffix(spread engine.Spread) string {
 	return fmt.Sprintf(" · most values: %s, %s", spread.Field, explore.Number(spread.Values))
 }
 
-// writeModelWarnings writes hints for the model's author: the field with the most values, stale
-// presets, and actions that never happen.
+// writeModelWarnings writes hints for the model's author: the state field with the most distinct
+// values, presets that no longer fit the model, and actions that never happen.
 func (c checkResult) writeModelWarnings(out *textBuilder) {
 	if text := describeMostVariedField(c.result.Widest); text != "" {
 		out.writeLine("\n", text)
@@ -103,7 +104,8 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 	}
 }
 
-// text returns one line for each warning: first those about s itself, then the collected ones.
+// text returns one line for each warning: first those about s itself, then those that w has collected
+// from searches, each with the setups in which it occurred.
 func (w *setupWarnings) text(s *engine.Scenario) string {
 	const maxNamed = 4
 	var out textBuilder

@@ -60,8 +60,8 @@ type modelFact struct {
 	Value string `json:"is"`
 }
 
-// writeModelFacts writes the facts about the scenarios in ids to file, one JSON object a line. If ids
-// is empty, it covers all scenarios.
+// writeModelFacts writes to file what diff-model compares (state counts, verdicts, links and hashes of
+// views), one JSON object a line. It covers the scenarios in ids, or all if ids is empty.
 func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string) error {
 	selected := p.scenarios
 	if len(ids) > 0 {
@@ -90,8 +90,9 @@ func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string)
 	return nil
 }
 
-// collectModelFacts searches each declared setup of s and replays each preset. It calls add with
-// every state count, verdict, link and view digest that diff-model compares.
+// collectModelFacts searches each declared setup of s, replays each preset, and calls add with each
+// result. kind is "count", "verdict", "link" or "digest" (a hash of each step's view). subject names
+// the setup, the setup and a rule, or the preset.
 func (p *program) collectModelFacts(cmd *cobra.Command, s *engine.Scenario, add func(kind, subject, value string)) error {
 	for _, n := range s.Setups {
 		setup, _ := s.Named(n.Name)
@@ -135,8 +136,8 @@ type changeJSON struct {
 	After  string `json:"after" says:"in the new one"`
 }
 
-// diffModel prints the facts that differ between two files, in the order of the new file. Facts that
-// only the old file has come last.
+// diffModel compares two files that writeModelFacts wrote, and prints the entries that differ: in the
+// order of after, then those that only before has. Any difference gives the error for exit code 1.
 func (p *program) diffModel(before, after string) error {
 	old, err := readModelFacts(before)
 	if err != nil {
@@ -171,8 +172,8 @@ func (p *program) diffModel(before, after string) error {
 	return exitErrorFor(len(changed) > 0, false)
 }
 
-// firstDifference compares two lists of step digests, and returns the first differing step of each,
-// such as "step 3, a1=91be". A list that has ended by then gives "".
+// firstDifference compares two space-separated lists with an EVENT=HASH entry for each step. It
+// returns the first differing entry of each, such as "step 3, a1=91be", or "" if that list has ended.
 func firstDifference(before, after string) (was, is string) {
 	a, b := strings.Fields(before), strings.Fields(after)
 	step := func(all []string, n int) string {

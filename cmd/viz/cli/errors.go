@@ -96,8 +96,8 @@ func similarNames(input string, known []string) []string {
 	})
 }
 
-// withSuggestions replaces err with a "did you mean" error if input resembles a known name. kind is
-// "setup" or "preset".
+// withSuggestions returns a "did you mean" error if input resembles a name in known, and otherwise
+// err. kind says what s was searched for: "setup" or "preset".
 func withSuggestions(err error, s *engine.Scenario, kind, input string, known []string) error {
 	if len(similarNames(input, known)) == 0 {
 		return err

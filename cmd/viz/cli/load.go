@@ -64,8 +64,8 @@ func validateLoadPlan(p crowd.Plan) error {
 	return nil
 }
 
-// runLoadTest measures a server with simulated classes, and prints the result. It starts a temporary
-// server if plan names none.
+// runLoadTest measures a server under the load of simulated classes of students, and prints the
+// result. It starts a temporary server if plan names none.
 func (p *program) runLoadTest(cmd *cobra.Command, plan crowd.Plan) error {
 	if len(p.scenarios) == 0 {
 		return errors.New("load steps through a report, and this program has none")

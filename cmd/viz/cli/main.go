@@ -41,7 +41,7 @@ type exitError int
 
 func (e exitError) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
 
-// exitErrorFor returns the exitError for a failed or unknown result, and nil for success.
+// exitErrorFor returns the error for exit code 1 if failed, else for exit code 3 if unknown, else nil.
 func exitErrorFor(failed, unknown bool) error {
 	switch {
 	case failed:

@@ -109,7 +109,7 @@ func (m matchResult) json() any {
 	return j
 }
 
-// addMatchingRun fills j with the run that matches the logs: its schedule and log lines, the lines
+// addMatchingRun fills j from f, a run that matches the logs: its schedule and log lines, the lines
 // that it does not explain, and the rules that are broken or can break later.
 func (m matchResult) addMatchingRun(j *matchJSON, f match.Fit) {
 	linkTo := func(schedule engine.Schedule) *string {

@@ -63,7 +63,8 @@ func (m matchResult) writeAnswer(out *textBuilder) {
 	}
 }
 
-// writeUnexplainedLines lists up to maxUnexplainedLines log lines that the run does not explain.
+// writeUnexplainedLines lists aside, the log lines that the matching run does not explain. After
+// maxUnexplainedLines it only counts the rest.
 func writeUnexplainedLines(out *textBuilder, aside []match.Placed) {
 	if len(aside) == 0 {
 		return

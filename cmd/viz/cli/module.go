@@ -103,8 +103,9 @@ func All() []*engine.Scenario {
 }
 `
 
-// createModule writes a Go module with one draft report into dir, and overwrites nothing. It returns
-// the message for the user, which lists the files and the next commands.
+// createModule writes into dir a Go module with the draft report d, and overwrites nothing. The module
+// builds from the clone of Interleave at source, or around the current folder if source is "". It
+// returns the message for the user, which lists the files and the next commands.
 func createModule(dir, source string, d draftNames) (string, error) {
 	clone, err := findClone(source)
 	if err != nil {
@@ -164,8 +165,9 @@ func realPath(path string) string {
 	return path
 }
 
-// goModFiles returns go.mod and go.sum of a new module. They repeat those of the clone, so that
-// the go command has nothing to resolve or download. cloneDir is the folder of the clone.
+// goModFiles returns go.mod and go.sum for a new module named path. They repeat the requirements of
+// clone, so that the go command has nothing to resolve or download. cloneDir is the clone's folder as
+// the replace directive spells it.
 func goModFiles(path string, clone module, cloneDir string) ([]newFile, error) {
 	sums, err := os.ReadFile(filepath.Join(clone.root, "go.sum"))
 	if err != nil {

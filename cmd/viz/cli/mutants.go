@@ -62,8 +62,9 @@ type mutantJSON struct {
 	Why      string   `json:"why" says:"of what is not noticed, the scenario's reason; else empty"`
 }
 
-// runMutants tries every mutant of s and prints each result. It counts the undetected mutants, and
-// the rules and claims that never fail, and returns how many of them s gives no reason for.
+// runMutants tries each mutant of s, a deliberately changed copy of its model, and prints whether the
+// change is detected. unexplained counts the undetected mutants, and the rules and claims that never
+// fail, for which s gives no reason. threads is per search; 0 means one per processor.
 func (p *program) runMutants(ctx context.Context, s *engine.Scenario, threads int) (unexplained int, err error) {
 	lab, err := mutants.New(s)
 	if err != nil {

@@ -21,8 +21,9 @@ func splitChoices(s *engine.Scenario, text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 }
 
-// resolveChoice translates a pair as pages show it, such as om1=patched, into the keys that links
-// use. Unknown names are left unchanged, so that [engine.Setup.With] reports them.
+// resolveChoice translates key=choice as pages show it, such as om1=patched, into the assignments that
+// links use, of which there may be several if key matches several switches. Unknown names are left
+// unchanged, so that [engine.Setup.With] reports them.
 func resolveChoice(s *engine.Scenario, key, choice string) []engine.Assignment {
 	switches := findSwitches(s, key)
 	if len(switches) == 0 {
@@ -60,7 +61,7 @@ func findSwitches(s *engine.Scenario, name string) []engine.Switch {
 }
 
 // matchesPattern reports whether name matches pattern, in which one star may stand for one character.
-// Without a star, it compares their slugs.
+// Without a star, it ignores case and how the words are separated.
 func matchesPattern(pattern, name string) bool {
 	before, after, star := strings.Cut(pattern, "*")
 	if !star {
@@ -100,7 +101,8 @@ func slug(name string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "-")
 }
 
-// suggestFlag returns the flag that a stray argument probably belongs to, or "" if there is none.
+// suggestFlag returns the flag that the stray argument word was probably meant for: "--setup WORD" for
+// a setup of s, `--set "WORD"` for KEY=CHOICE with a known key, and otherwise "".
 func suggestFlag(s *engine.Scenario, word string) string {
 	if _, ok := s.Named(word); ok {
 		return "--setup " + word

@@ -79,8 +79,8 @@ var (
 // reservedNames lists the names that the package of a report cannot have.
 var reservedNames = []string{"engine", "init", "enginetest", "internal", "main", "scenarios", "testdata", "testing", "vendor"}
 
-// parseDraftName validates the name of a new report and derives its spellings. A bare number is taken
-// as an HDDS issue.
+// parseDraftName validates the name of a new report, and returns its folder, ID and issue key. A bare
+// number is taken as an HDDS issue: "13086" gives hdds13086, hdds-13086 and HDDS-13086.
 func parseDraftName(name string) (draftNames, error) {
 	const maxLength = 40
 	if number := ozoneIssuePattern.FindStringSubmatch(name); number != nil {
@@ -160,8 +160,9 @@ func describeDraft(d draftNames, files []newFile) string {
 	return fmt.Sprintf("scenarios/%s has %s\n%s lists it", d.folder, strings.Join(names, ", "), scenarioListFile)
 }
 
-// draftFiles returns the files of a new report, copied from the skeleton scenario and renamed. The
-// last one is scenarios.go: the source in list, with the new report added.
+// draftFiles returns the files of the new report d in the module modulePath, copied from the template
+// in scenarios/skeleton. list is the current text of scenarios.go. The last file returned is that text
+// with the report added.
 func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error) {
 	list, err := addToScenarioList(list, modulePath, d.folder)
 	if err != nil {
@@ -184,9 +185,9 @@ func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error)
 	return append(files, newFile{scenarioListFile, list}), err
 }
 
-// skeletonReplacer returns a replacer that turns the skeleton's names into those of the new report.
-// The project of an issue key, such as "etcd", becomes the system's name. Ozone's projects get
-// systems.Ozone(), which also knows the issue tracker.
+// skeletonReplacer returns a replacer that turns the names and import path in the template
+// scenarios/skeleton into those of report d in the module modulePath. The project of an issue key,
+// such as "etcd", becomes the system's name. Ozone's projects get systems.Ozone() instead.
 func (d draftNames) skeletonReplacer(modulePath string) *strings.Replacer {
 	s := skeleton.Scenario()
 	system := d.issue
@@ -208,8 +209,8 @@ func isOzoneProject(key string) bool {
 	return strings.EqualFold(key, "HDDS") || strings.EqualFold(key, "RATIS")
 }
 
-// addToScenarioList returns the source of scenarios.go with the package name imported and appended
-// to All.
+// addToScenarioList returns text, the source of scenarios.go, with modulePath/scenarios/name imported
+// and its scenario appended to All. If that is already imported, text is unchanged.
 func addToScenarioList(text, modulePath, name string) (string, error) {
 	const imports, end = "\t\"interleave/engine\"\n", "\n\t}\n}\n"
 	if strings.Contains(text, "/scenarios/"+name+"\"\n") { // already listed: its folder was deleted to start again

@@ -198,8 +198,9 @@ func writeUploadForm(form *multipart.Writer, files []recorded.File) {
 	_ = form.Close()
 }
 
-// callFilesEndpoint sends a request to /files at addr, and decodes the JSON response into reply. It
-// follows no redirects, because an unknown program on that port could redirect anywhere.
+// callFilesEndpoint sends a request to /files at addr, decodes the JSON response into reply, and
+// returns the HTTP status, such as "200 OK", or "" if there was no response. It follows no redirects,
+// because an unknown program on that port could redirect anywhere.
 func callFilesEndpoint(ctx context.Context, method, addr, contentType string, body io.Reader, reply any) (status string, err error) {
 	request, err := http.NewRequestWithContext(ctx, method, "http://"+addr+"/files", body)
 	if err != nil {

@@ -69,7 +69,7 @@ func formatProgress(progress explore.Progress) string {
 		progress.Outlook(), explore.Number(int(progress.Rate())))
 }
 
-// erase removes the line that print rewrites.
+// erase clears the current progress line. It does nothing unless the output is a terminal.
 func (p *progressPrinter) erase() {
 	if p.terminal {
 		fmt.Fprint(p.out, eraseLine)

@@ -165,7 +165,8 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	return serveUntilCancelled(ctx, listener, site, log)
 }
 
-// siteConfig returns c with the settings that all servers of this program share.
+// siteConfig returns c with this program's scenarios, version, manual, base URL and other settings
+// that all its servers share.
 func (p *program) siteConfig(c web.Config) web.Config {
 	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.buildManual()
 	c.Scenarios, c.Base, c.Program = p.scenarios, p.base.url, p.name
@@ -173,9 +174,10 @@ func (p *program) siteConfig(c web.Config) web.Config {
 	return c
 }
 
-// uploadPolicy reports whether the server accepts uploads, and whether it does so only in requests
-// whose Host is a loopback name. Uploads fill the disk and may be private, so a server that others
-// can reach accepts them only with --files on, or if viz open started it.
+// uploadPolicy reports whether the server accepts uploads (takesFiles), and whether only in requests
+// whose Host is a loopback name (localFiles). Both are true if it listens on loopback without --files,
+// a base URL b or proxies. Otherwise uploads need --files on or viz open, since they fill the disk and
+// may be private.
 func (o serveOptions) uploadPolicy(listening net.Addr, b baseURL) (takesFiles, localFiles bool) {
 	at, ok := listening.(*net.TCPAddr)
 	private := o.uploads == "" && ok && at.IP.IsLoopback() && b.url == nil && len(o.proxies) == 0

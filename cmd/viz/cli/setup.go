@@ -37,7 +37,7 @@ func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
 	})
 }
 
-// applyTo returns the setup of a run, changed by --setup and --set.
+// applyTo returns the setup that --setup names, or else at.Setup, with the choices of --set applied.
 func (o setupOptions) applyTo(at address.Address) (engine.Setup, error) {
 	s, setup := at.Scenario, at.Setup
 	if o.setup != "" {

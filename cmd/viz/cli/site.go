@@ -97,8 +97,8 @@ func checkSiteBase(base baseURL) error {
 	return nil
 }
 
-// buildAndWriteSite compiles the WebAssembly engine, renders the site, writes it into dir and prints
-// a summary.
+// buildAndWriteSite compiles src to WebAssembly, writes the static site with it and the given traces
+// into dir, and prints a summary.
 func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir string, traces []siteTrace) error {
 	wasm, loader, err := src.buildWasmEngine(cmd.Context())
 	if err != nil {
@@ -130,7 +130,8 @@ type sitePart struct {
 	Bytes int    `json:"bytes"`
 }
 
-// addHashedFile adds a file, and returns its path, hash and size for the service worker.
+// addHashedFile stores content in files under name, and returns its name, SHA-256 hash and size for
+// the service worker.
 func (files siteFiles) addHashedFile(name string, content []byte) sitePart {
 	files[name] = content
 	return sitePart{name, sha256Hex(content), len(content)}
@@ -147,7 +148,9 @@ type workerSettings struct {
 	TraceType string              `json:"traceType"`
 }
 
-// renderSite returns all files of a site, given its compressed engine and Go's loader.
+// renderSite returns all files of a static site that also publishes traces. wasm is the gzipped
+// WebAssembly program, and loader is Go's wasm_exec.js. It calls progress for each scenario whose
+// claims it tests.
 func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress func(*engine.Scenario)) (siteFiles, error) {
 	w := workerSettings{Base: p.base.String(), Traces: map[string]sitePart{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
 	files := siteFiles{}

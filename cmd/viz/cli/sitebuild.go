@@ -31,8 +31,9 @@ const vizProgram = ownModulePath + "/cmd/viz"
 // listProgramsTemplate is a template for go list that prints the programs which import this package.
 const listProgramsTemplate = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . "interleave/cmd/viz/cli"}}{{$.ImportPath}}{{end}}{{end}}{{end}}`
 
-// findSourceModule returns the module that contains dir, and chooses which of its programs to build.
-// An empty dir means the current folder.
+// findSourceModule returns the Go module that contains dir ("" is the current folder), with the
+// program to build: the running one, else viz, else the module's only one. Later builds write their
+// messages to progress.
 func findSourceModule(ctx context.Context, dir string, progress io.Writer) (sourceModule, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return sourceModule{}, errors.New("site needs Go to build the engine: install it as https://go.dev/doc/install says")
@@ -80,7 +81,8 @@ func (s sourceModule) runGo(ctx context.Context, args ...string) ([]string, erro
 	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' || r == '\r' }), nil
 }
 
-// build compiles the program into a temporary file, and calls use with its name.
+// build compiles the module's program for goos and goarch, passing flags to go build. It calls use
+// with the path of the binary, and then deletes it.
 func (s sourceModule) build(ctx context.Context, goos, goarch string, flags []string, use func(file string) error) error {
 	const reportEvery = 50 // packages
 	folder, err := os.MkdirTemp("", "viz-site")

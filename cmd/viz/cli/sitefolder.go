@@ -31,8 +31,8 @@ var pendingMarker = manifestEntry{"#", "not yet written:"}
 // manifestEntry is a line of the manifest. After a failed viz site, a file may have several.
 type manifestEntry struct{ hash, name string }
 
-// readManifest returns the entries of the manifest in dir, or none if there is no manifest. It skips
-// pending entries whose file does not exist.
+// readManifest returns the files, with their hashes, that viz site has listed in dir/.viz-site, or
+// none if that list is missing. It skips files that a failed viz site announced but never wrote.
 func readManifest(dir string) ([]manifestEntry, error) {
 	text, err := fs.ReadFile(os.DirFS(dir), manifestName)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -70,9 +70,9 @@ func writeAtomically(root *os.Root, name string, content []byte) error {
 	return root.Rename(tempFileName, name)
 }
 
-// checkSiteFolder returns an error if writing files would replace one that viz site did not write, or
-// that somebody has changed since. Otherwise it returns the manifest entries whose files are
-// unchanged.
+// checkSiteFolder returns an error if writing files into dir would replace one that viz site did not
+// write, or that somebody has changed since. Otherwise it returns the files in dir that viz site wrote
+// and that are unchanged.
 func checkSiteFolder(dir string, files siteFiles) (own []manifestEntry, err error) {
 	written, err := readManifest(dir)
 	if err != nil {
@@ -108,9 +108,9 @@ func writeSiteFolder(dir string, files siteFiles) (removed []string, err error) 
 	return removed, nil
 }
 
-// replaceFiles writes the new and changed files, and removes the old ones that are no longer needed.
-// It first lists both sets in the manifest, so that after a failure no published trace is lost and
-// the next attempt recognizes every file.
+// replaceFiles writes the new and changed files into dir, removes the entries of old that files lacks,
+// and returns their names. It first lists both sets in dir/.viz-site, so that after a failure no
+// published trace is lost and the next attempt recognizes every file.
 func replaceFiles(dir string, old []manifestEntry, files siteFiles) (removed []string, err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, err

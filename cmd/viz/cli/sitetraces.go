@@ -64,8 +64,9 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 	return all, nil
 }
 
-// mergePublishedTraces returns traces and those that the site in dir already has, except the ones
-// that remove names. It fails if a published trace that should stay cannot be read.
+// mergePublishedTraces returns traces, followed by those already published in dir that are not named
+// in remove. It fails if a trace that should stay cannot be read, or if remove names one that is
+// unpublished or in traces.
 func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, remove []string) ([]siteTrace, error) {
 	written, err := readManifest(dir)
 	if err != nil {
@@ -106,7 +107,8 @@ func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, r
 	return traces, nil
 }
 
-// readPublishedTrace reads a trace back from the multipart file that an earlier viz site wrote.
+// readPublishedTrace reads a trace back from the multipart file that an earlier viz site wrote. hash
+// is the content hash in the trace's link, and it fails if the content does not match.
 func readPublishedTrace(ctx context.Context, file, hash string) (t siteTrace, err error) {
 	if t.form, err = os.ReadFile(file); err != nil {
 		return t, err
@@ -145,7 +147,8 @@ type siteReport struct {
 // stepPagePattern matches the path of a scenario's step page in a site, and captures its route.
 var stepPagePattern = regexp.MustCompile(`^(s/[^/A-Z]+)/index\.html$`)
 
-// newSiteReport describes the site at the URL home. removed lists the files just deleted from it.
+// newSiteReport returns what viz site prints about the site at the URL home: the links to traces, and
+// the links that no longer work because the files in removed were deleted.
 func newSiteReport(home string, traces []siteTrace, removed []string) siteReport {
 	r := siteReport{Address: home, Traces: map[string]string{}, Kept: []string{}, Ended: []string{}, traces: traces}
 	for _, t := range traces {

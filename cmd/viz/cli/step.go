@@ -151,7 +151,8 @@ func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string)
 	return at, err
 }
 
-// readRun reads the file of -f. A plain list of events is taken to belong to the scenario fallback.
+// readRun reads a run from the file of -f, or from stdin if that is "-". It looks up the run's
+// scenario in all, and uses fallback for a plain list of events, which names none.
 func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *engine.Scenario) (found export.Found, err error) {
 	var text []byte
 	if o.file == "-" {

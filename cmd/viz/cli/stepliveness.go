@@ -20,8 +20,8 @@ type livenessResult struct {
 	isStored bool
 }
 
-// findLivenessResult returns the stored result of a setup, or else searches it. It does neither if
-// the setup has no liveness rule.
+// findLivenessResult returns the stored search result for setup, or else searches up to
+// maxLivenessStates states. It returns the zero value if no rule says what must happen in the end.
 func findLivenessResult(ctx context.Context, setup engine.Setup) livenessResult {
 	m := setup.Machine()
 	if !slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
@@ -33,8 +33,8 @@ func findLivenessResult(ctx context.Context, setup engine.Setup) livenessResult 
 	return livenessResult{Result: explore.Search(ctx, m, explore.Options{MaxStates: maxLivenessStates})}
 }
 
-// outcome returns the result to print for the liveness rule of v, and its reason. It is Holds if the
-// search proved the rule or the rule does not apply, and otherwise the outcome in v.
+// outcome returns the result and the reason to print for v's rule, which says what must happen in the
+// end. The result is Holds if the search l proved the rule or it does not apply, else v.Outcome.
 func (l livenessResult) outcome(v engine.Verdict) (engine.Outcome, string) {
 	why := sentences.OnlySearch + ": viz check"
 	switch a, _ := l.Answer(v.Property); {

@@ -44,7 +44,8 @@ func (r stepResult) writeOutlook(out *textBuilder) {
 	out.writeEscaped(line)
 }
 
-// formatLandmarks returns the key steps of a run as one line.
+// formatLandmarks returns the turning points of the run in f as one line, such as "step 3, dormant ·
+// step 5, decided", or "" if there are none.
 func formatLandmarks(f *analysis.Forecast) string {
 	names := map[int][]string{}
 	for _, m := range []struct {
@@ -65,7 +66,8 @@ func formatLandmarks(f *analysis.Forecast) string {
 	return strings.Join(all, " · ")
 }
 
-// writeEnding writes how the run ends with one set of versions, and any notes on that ending.
+// writeEnding writes a line such as "with the patch it ends: …". Further lines name the known limit,
+// the preset nearest to an unfit run, or why the report rejects this version, if e has any.
 func writeEnding(out *textBuilder, indent string, e analysis.NamedEnding) {
 	out.writeEscaped(indent, e.Versions, " it ends: ", e.String())
 	for _, note := range [][2]string{

@@ -56,8 +56,8 @@ func (r stepResult) text() string {
 	return out.String()
 }
 
-// withEventCode puts the code of an event before text, except in a recorded run. There the user
-// cannot choose events, and a code like s2 could be mistaken for a process.
+// withEventCode returns text preceded by e's code, such as "a1". If s is a trace or a log, it returns
+// text alone: there the user cannot choose events, and a code like s2 could be mistaken for a process.
 func withEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
 	if !s.Origin.CanBranch() {
 		return text
@@ -72,7 +72,8 @@ func (r stepResult) writeChangedRules(out *textBuilder, indent string, n int) {
 	}
 }
 
-// writeComparison writes how the second run of a link differs from the first.
+// writeComparison writes how the same events run differently in r.at.Second, the setup that the link
+// compares with: the first difference, the broken rules, the ending and the differing values.
 func (r stepResult) writeComparison(out *textBuilder) {
 	j := runjson.NewWith(r.at, r.run, r.link, nil, nil).Second
 	words := r.at.Second.Words()
@@ -128,7 +129,8 @@ func (r stepResult) writeState(out *textBuilder) {
 	}
 }
 
-// outcomeLabel returns a symbol, with a trailing space, and a word for the result of a rule.
+// outcomeLabel returns a symbol with a trailing space and a word for a rule's result o, such as "✓ "
+// and "holds". A broken rule gives "○ " and "not promised" if unpromised is true.
 func outcomeLabel(o engine.Outcome, unpromised bool) (sign, word string) {
 	switch {
 	case o == engine.Broken && unpromised:

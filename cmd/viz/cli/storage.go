@@ -88,7 +88,8 @@ func closeStore(s *store.Store, log *slog.Logger) {
 	}
 }
 
-// dataDir returns the folder of --data, or by default one in the user's data folder.
+// dataDir returns the store's folder: data, the value of --data, or if that is empty the folder
+// "interleave" in the user's data folder. It fails if data is a URL.
 func dataDir(data string) (string, error) {
 	if strings.Contains(data, "://") {
 		return "", errors.New("--data takes a folder: give the address of NATS with --store")

@@ -94,8 +94,9 @@ func (p *program) storeBackupCommand() *cobra.Command {
 	return cmd
 }
 
-// printLocalStoreReport calls read, which checks or backs up the store in the folder of --data. It
-// adds missing and unreadable files to the result, and prints it.
+// printLocalStoreReport calls read to check or back up the store in the folder of --data (data), adds
+// missing and unreadable files to the result, and prints it. backup is the path of the backup file, or
+// "" for a check. It fails if anything is damaged or missing.
 func (p *program) printLocalStoreReport(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
 	r := storeReport{File: backup}
 	if r.Folder, err = dataDir(data); err != nil {

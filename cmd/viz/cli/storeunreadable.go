@@ -18,8 +18,9 @@ type unreadableFile struct {
 	Reason string   `json:"reason" says:"why it cannot be opened"`
 }
 
-// addUnreadableFiles opens each stored upload as a server would, and adds those that fail to r. It
-// corrects the counts too, because the store itself detects only damaged archives.
+// addUnreadableFiles fetches each upload in all by calling load with its ID, parses it as a server
+// would, and adds those that fail to r. One that loads but does not parse moves from r.Files to
+// r.DamagedFiles, because the store itself detects only damaged archives.
 func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, load func(context.Context, string) ([]store.File, error)) error {
 	for _, k := range all {
 		files, err := load(ctx, k.ID)
@@ -40,7 +41,8 @@ func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, 
 	return nil
 }
 
-// tryOpenStoredFiles parses a stored upload, and returns the error or panic that this causes.
+// tryOpenStoredFiles parses the files of the upload whose ID is hash. It returns nil if they open, and
+// otherwise the error, or a panic as an error.
 func tryOpenStoredFiles(ctx context.Context, hash string, stored []store.File) (err error) {
 	files := make([]recorded.File, len(stored))
 	for i, f := range stored {

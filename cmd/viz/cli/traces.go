@@ -54,8 +54,9 @@ func (p *program) countFileArgs(args []string) int {
 	return len(args)
 }
 
-// parseStartArgs returns the state that the leading arguments name, which are files, a link or a
-// report, and the remaining arguments. A scenario read from files is added to p.scenarios.
+// parseStartArgs returns the state that the leading arguments name (files, a link or a report), and
+// the remaining arguments. For a report that is the end of preset, if given. Files are read with the
+// options o, and their scenario is added to p.scenarios.
 func (p *program) parseStartArgs(ctx context.Context, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
 	n := p.countFileArgs(args)
 	if n == 0 {
@@ -81,7 +82,8 @@ func (p *program) parseStartArgs(ctx context.Context, args []string, preset stri
 	return start, args[n:], nil
 }
 
-// chooseTrace returns the scenario of the trace that --trace names.
+// chooseTrace returns the scenario of the trace that --trace selects in a file with several. first is
+// the scenario of the file's first trace, and the result without --trace.
 func (o fileOptions) chooseTrace(first *engine.Scenario) (*engine.Scenario, error) {
 	switch count := max(1, len(first.Traces)); {
 	case o.trace < 0 || o.trace > count:
@@ -92,7 +94,8 @@ func (o fileOptions) chooseTrace(first *engine.Scenario) (*engine.Scenario, erro
 	return first, nil
 }
 
-// readTraces reads the files of a run, and the specifications beside them.
+// readTraces reads the files at paths as one scenario, with any TLA+ specifications that it names in
+// the first file's folder. fields says which fields of a log hold the process, the event and so on.
 func readTraces(ctx context.Context, paths []string, fields recorded.Fields) (t traceFiles, err error) {
 	if fields != (recorded.Fields{}) {
 		t.files = append(t.files, fields.File())
@@ -122,8 +125,8 @@ func readTraces(ctx context.Context, paths []string, fields recorded.Fields) (t 
 	return t, nil
 }
 
-// addSpecifications adds the specifications that the run names, if they are in dir. The names come
-// from the file, so neither a path nor a symbolic link may lead out of dir.
+// addSpecifications adds to t the TLA+ specifications that its run names, if they are in dir. The
+// names come from the opened file, so neither a path nor a symbolic link may lead out of dir.
 func (t *traceFiles) addSpecifications(ctx context.Context, dir string) {
 	for _, module := range recorded.Modules(t.scenario) {
 		name := module + ".tla"
@@ -141,7 +144,8 @@ func (t *traceFiles) addSpecifications(ctx context.Context, dir string) {
 	}
 }
 
-// readFileInDir reads a file that must not lie outside dir. It stops one byte after recorded.MaxText.
+// readFileInDir reads the file name in dir, and fails if its path or a symbolic link leads out of dir.
+// It reads at most recorded.MaxText+1 bytes, so that a file that is too large can be recognized.
 func readFileInDir(dir, name string) ([]byte, error) {
 	file, err := os.OpenInRoot(dir, name)
 	if err != nil {

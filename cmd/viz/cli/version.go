@@ -25,7 +25,8 @@ type buildInfo struct {
 	Go       string `json:"go" says:"that built it"`
 }
 
-// readBuildInfo reads what the Go tool wrote into the program.
+// readBuildInfo returns this binary's version, Go version and revision, and whether it was built with
+// uncommitted changes. The version is "(devel)" if the Go tool recorded none.
 func readBuildInfo() buildInfo {
 	b := buildInfo{Version: "(devel)", Go: runtime.Version()}
 	info, ok := debug.ReadBuildInfo()

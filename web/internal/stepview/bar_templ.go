@@ -307,7 +307,7 @@ func runMenuButtons(b Bar) templ.Component {
 	})
 }
 
-// moreMenu lists the controls that few readers need.
+// moreMenu renders the menu "More": links to the report's other pages, and rarely used controls.
 func moreMenu(b Bar) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -420,8 +420,8 @@ func moreMenu(b Bar) templ.Component {
 	})
 }
 
-// runsMenu renders the list of a report's runs. It is the same at every step, so it is outside View
-// and is sent only once.
+// runsMenu renders the menu "Runs of this report". It is the same at every step, so it is outside
+// [View] and is sent only once.
 func runsMenu(list runList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

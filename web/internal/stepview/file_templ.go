@@ -633,8 +633,8 @@ func variableBarView(b variableBar) templ.Component {
 	})
 }
 
-// variableTools renders the buttons that pin and hide a variable. The stage passes a tabIndex of
-// -1, because the list of variables has the same buttons.
+// variableTools renders the buttons that pin and hide v. tabIndex is their HTML tabindex: "0" in
+// the list of variables, and "-1" on the stage, so that the Tab key visits them only once.
 func variableTools(v variable, tabIndex string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -764,9 +764,9 @@ func variableTools(v variable, tabIndex string) templ.Component {
 	})
 }
 
-// lastChangeLink renders a link to step n, which last changed a value, if n is before the step
-// shown. It is a button of the page's form, since a stage may have thousands, and each link would
-// repeat the address.
+// lastChangeLink renders a link to step n, which last changed a value, or nothing unless n is
+// before step shown. It submits the page's shared form, since a stage may have thousands, and each
+// plain link would repeat the address.
 func lastChangeLink(shown, n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

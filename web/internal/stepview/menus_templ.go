@@ -201,7 +201,7 @@ func (c versionControls) render() templ.Component {
 	})
 }
 
-// versionMenu lists the versions of a component, and the choices of its other switches in use.
+// versionMenu renders a component's menu, with a heading and a list of choices for each group.
 func versionMenu(groups []choiceGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -17,7 +17,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// nodeEventsView renders the slots for the next events of a node, and the menu with all of them.
+// nodeEventsView renders the row of buttons for a node's next events, and the menu of all its events.
 func nodeEventsView(n nodeEvents) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -871,7 +871,7 @@ func eventMenuItem(n nodeEvents, e Event) templ.Component {
 	})
 }
 
-// eventLabelLegend renders the explanation of each of the labels.
+// eventLabelLegend renders a legend for the badges on event buttons, such as "does harm".
 func eventLabelLegend(labels []analysis.Label) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -399,7 +399,7 @@ func queryForm(q *Query) templ.Component {
 	})
 }
 
-// askFromStepButton renders the button that starts the search at the step shown.
+// askFromStepButton renders the button "Ask from step N on", or nothing if q.From is 0.
 func askFromStepButton(q *Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

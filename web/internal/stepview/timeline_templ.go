@@ -366,9 +366,9 @@ func timeline(t Timeline) templ.Component {
 	})
 }
 
-// landmarkRow puts the label of each landmark beside its tick. It uses a table because pages have
-// no inline styles, and only a cell takes a width in percent as an attribute and still keeps the
-// labels from overlapping.
+// landmarkRow renders the labels of the key steps, such as "decided", beside their ticks on the
+// timeline. It uses a table because pages have no inline styles, and only a cell takes a width in
+// percent as an attribute and still keeps the labels from overlapping.
 func landmarkRow(gaps []labelGap) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -21,21 +21,21 @@ func brokenStep(run *analysis.Account, preset engine.Preset) (step int, ok bool)
 }
 
 // noteHarm remembers where the run of a known limit does harm, if it does.
-func (p *Places) noteHarm(preset address.Address, run *analysis.Account) {
+func (index presetIndex) noteHarm(preset address.Address, run *analysis.Account) {
 	f := run.Forecast
 	if f == nil {
 		return
 	}
 	if at, ok := f.Failure(); ok {
 		at.Preset = preset.Preset
-		p.harms[presetKey{at.Scenario.ID, at.Preset}] = at
+		index.harms[at.Preset] = at
 	}
 }
 
 // LimitRun returns the address that shows a known limit: its harm, also if that comes only after the
 // preset's own events. For a limit without harm it is where the preset opens.
 func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, ok bool) {
-	if a, ok = p.harms[presetKey{s.ID, preset}]; ok {
+	if a, ok = p.presetsOf(s).harms[preset]; ok {
 		return a, true
 	}
 	return p.Preset(s, preset)
@@ -43,9 +43,10 @@ func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, 
 
 // MainLimitRun returns the harm of the known limit "limit", or else of the first one that does harm.
 func MainLimitRun(p *Places, s *engine.Scenario) (a address.Address, ok bool) {
-	a, ok = p.harms[presetKey{s.ID, "limit"}]
+	harms := p.presetsOf(s).harms
+	a, ok = harms["limit"]
 	for i := 0; !ok && i < len(s.Presets); i++ {
-		a, ok = p.harms[presetKey{s.ID, s.Presets[i].Name}]
+		a, ok = harms[s.Presets[i].Name]
 	}
 	return a, ok
 }

@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -28,34 +29,46 @@ type Places struct {
 	// Hosting says whether a server delivers the pages.
 	Hosting page.Hosting
 
-	prefix string // path under which visitors reach it, without its last slash
-	starts map[presetKey]address.Address
-	harms  map[presetKey]address.Address // of known limits that do harm, with as much of the tail as that takes
-	runs   map[string][]page.MenuGroup   // by scenario id
-	walks  map[string]walk.Contents      // by scenario id; without chapters: its file cannot be read
-	course []walk.Lesson
+	prefix  string                        // path under which visitors reach it, without its last slash
+	presets map[string]func() presetIndex // by scenario id; each is built at its first use
+	walks   map[string]walk.Contents      // by scenario id; without chapters: its file cannot be read
+	course  []walk.Lesson
 }
 
-// New works out where presets are opened. It calls note when a model fails on the way.
+// New returns the URLs of the scenarios below prefix. The first page of a scenario replays its
+// presets, and calls note if the model fails.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), starts: map[presetKey]address.Address{}, harms: map[presetKey]address.Address{}, runs: map[string][]page.MenuGroup{}, walks: map[string]walk.Contents{}}
+	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), presets: map[string]func() presetIndex{}, walks: map[string]walk.Contents{}}
 	p.course = walk.Course(scenarios)
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error
 		}
-		p.openPresets(s, note)
+		p.presets[s.ID] = sync.OnceValue(func() presetIndex { return p.openPresets(s, note) })
 	}
 	return p
 }
 
-// presetKey names a preset of a scenario.
-type presetKey struct{ scenario, preset string }
+// presetIndex has the addresses of a scenario's presets, by name, and their menu.
+type presetIndex struct {
+	starts map[string]address.Address
+	harms  map[string]address.Address // of known limits that do harm, with as much of the tail as that takes
+	menu   []page.MenuGroup
+}
+
+// presetsOf returns the index of a scenario, which is empty for an opened file.
+func (p *Places) presetsOf(s *engine.Scenario) presetIndex {
+	if build, ok := p.presets[s.ID]; ok {
+		return build()
+	}
+	return presetIndex{}
+}
 
 // openPresets opens each preset at the first step that breaks what it is about, or else at its
 // first harm, with the rest still ahead. A preset that does neither is opened at its end, and
 // one in which the model fails at its start.
-func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
+func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
+	index := presetIndex{starts: map[string]address.Address{}, harms: map[string]address.Address{}}
 	all := []page.MenuGroup{{Title: "As shipped, and it breaks"}, {Title: "As shipped, without harm"}, {Title: "With other versions, without harm"}, {Title: "With other versions, and something still breaks"}}
 	for _, preset := range s.Presets {
 		setup, events, err := s.Preset(preset.Name)
@@ -67,7 +80,7 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 		if f := engine.Contain(func() {
 			run := analysis.NewAccount(analysis.Replaying(), a)
 			if preset.IsLimit() {
-				p.noteHarm(a, run)
+				index.noteHarm(a, run)
 			}
 			if step, ok := brokenStep(run, preset); ok {
 				a, group = a.At(step), 0
@@ -81,11 +94,12 @@ func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) {
 		if !isShipped(setup) {
 			group = 3 - group
 		}
-		p.starts[presetKey{s.ID, preset.Name}] = a
+		index.starts[preset.Name] = a
 		item := page.MenuItem{Label: preset.Name, Note: preset.Title, Tag: preset.Tag(), Href: p.Href(a)}
 		all[group].Items = append(all[group].Items, item)
 	}
-	p.runs[s.ID] = slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
+	index.menu = slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
+	return index
 }
 
 // isShipped reports whether every component runs the version that shipped.
@@ -104,7 +118,7 @@ func (p *Places) Href(a address.Address) string { return p.Path(a.String()) }
 
 // Preset returns the address at which a preset opens, if the scenario has it.
 func (p *Places) Preset(s *engine.Scenario, name string) (a address.Address, ok bool) {
-	a, ok = p.starts[presetKey{s.ID, name}]
+	a, ok = p.presetsOf(s).starts[name]
 	return a, ok
 }
 
@@ -155,7 +169,7 @@ func (p *Places) Compared(s *engine.Scenario, name string) (a address.Address, o
 }
 
 // Runs returns the presets of a scenario, grouped by version and by whether they break a rule.
-func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup { return p.runs[s.ID] }
+func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup { return p.presetsOf(s).menu }
 
 // HasWalk reports whether a scenario has a walkthrough.
 func (p *Places) HasWalk(s *engine.Scenario) bool {

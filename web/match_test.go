@@ -43,15 +43,15 @@ func logsGiven(t *testing.T, target string, texts, files map[string]string) *htt
 // have left do not hold up the others.
 func TestMatchTurns(t *testing.T) {
 	h := reading()
-	report, line, answer := "hdds-17579", "a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader", "maybe"
+	report, field, line, answer := "hdds-17579", "text", "a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader", "maybe"
 	if testing.Short() { // Under the race detector even this small search needs several turns.
-		report, line, answer = "hdds-17458", "om.OMSnapshotCreateRequest: Created snapshot 's' (snapshotId='5f') under path 'sales/orders'", "no-sign"
+		report, field, line, answer = "hdds-17458", "text-om1", "om.OMSnapshotCreateRequest: Created snapshot 's' (snapshotId='5f') under path 'sales/orders'", "no-sign"
 	}
 	gone, leave := context.WithCancel(t.Context())
 	leave()
 	var visitors sync.WaitGroup
 	for _, ctx := range []context.Context{t.Context(), gone, t.Context(), gone} {
-		r := logsGiven(t, "/s/"+report+"/match", map[string]string{"skew": "1", "setup": "shipped", "text": "2026-03-01 12:00:01,000 INFO " + line + "\n"}, nil)
+		r := logsGiven(t, "/s/"+report+"/match", map[string]string{"skew": "1", "setup": "shipped", field: "2026-03-01 12:00:01,000 INFO " + line + "\n"}, nil)
 		visitors.Go(func() {
 			w := httptest.NewRecorder()
 			h.ServeHTTP(w, r.WithContext(ctx))

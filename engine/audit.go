@@ -69,7 +69,7 @@ func (s *space[S]) checkObservations() *Failure {
 
 // An auditor holds the scratch space of an audit.
 type auditor[S comparable] struct {
-	*space[S]
+	space       *space[S] // not embedded, as in compiledQuiet
 	state, next S
 	candidates  []uint16
 }
@@ -78,24 +78,24 @@ type auditor[S comparable] struct {
 // if an event or a rule now has another result there, and otherwise nil.
 func (a *auditor[S]) checkState(seen []observation) *Failure {
 	n := seen[0].state
-	a.state = *a.found.states.at(n)
+	a.state = *a.space.found.states.at(n)
 	for _, o := range seen {
 		if o.step != rulesStep {
 			if how := a.repeatEvent(o); how != "" {
-				return a.impureEventFailure(n, o.step, how)
+				return a.space.impureEventFailure(n, o.step, how)
 			}
 			continue
 		}
-		for _, check := range a.checks {
+		for _, check := range a.space.checks {
 			if isMarked := check.fails(&a.state).Well() != check.usuallyHolds; check.mark != 0 && isMarked != (stateSummary(o.result)&check.mark != 0) {
-				name := a.machine.model.Properties[check.property].Name
-				return a.newFailure(n, a.machine.propertyName(check.property), name+impureText+"it now has another result in the same state"+impureAdvice)
+				name := a.space.machine.model.Properties[check.property].Name
+				return a.space.newFailure(n, a.space.machine.propertyName(check.property), name+impureText+"it now has another result in the same state"+impureAdvice)
 			}
 		}
 		for _, i := range a.space.candidateEvents(&a.state, a.candidates) {
 			happened := slices.ContainsFunc(seen, func(o observation) bool { return o.step == int(i) })
-			if step := &a.steps[i]; !happened && step.unless(&a.state, step.at).Well() {
-				return a.impureEventFailure(n, int(i), "it could not happen at first, and now it can")
+			if step := &a.space.steps[i]; !happened && step.unless(&a.state, step.at).Well() {
+				return a.space.impureEventFailure(n, int(i), "it could not happen at first, and now it can")
 			}
 		}
 	}
@@ -105,7 +105,7 @@ func (a *auditor[S]) checkState(seen []observation) *Failure {
 // repeatEvent runs the event that o recorded again, in a.state. It returns "" if the result is the
 // same, or else a clause such as "it could happen at first, and now it cannot".
 func (a *auditor[S]) repeatEvent(o observation) string {
-	step, times := &a.steps[o.step], 1
+	step, times := &a.space.steps[o.step], 1
 	if o.isFirst {
 		times = auditRetries
 	}
@@ -114,7 +114,7 @@ func (a *auditor[S]) repeatEvent(o observation) string {
 			return "it could happen at first, and now it cannot"
 		}
 		a.next = a.state
-		if step.do(&a.next, step.at, nil); a.hash.hashState(&a.next) != o.result {
+		if step.do(&a.next, step.at, nil); a.space.hash.hashState(&a.next) != o.result {
 			return a.describeUnstableField(step)
 		}
 	}

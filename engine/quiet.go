@@ -25,11 +25,11 @@ func NewQuiet(m Machine) Quiet {
 // compiledQuiet is the [Quiet] of a compiled model. It reuses the states that it passes to the
 // model, to avoid allocations.
 type compiledQuiet[S comparable] struct {
-	*compiled[S]
+	machine  *compiled[S] // not embedded, or each model would compile a wrapper for every method
 	from, to S
 }
 
-func (c *compiled[S]) newQuiet() Quiet { return &compiledQuiet[S]{compiled: c} }
+func (c *compiled[S]) newQuiet() Quiet { return &compiledQuiet[S]{machine: c} }
 
 func (q *compiledQuiet[S]) Next(s State, event int) (next State, ok bool) {
 	next = s
@@ -43,8 +43,8 @@ func (q *compiledQuiet[S]) Next(s State, event int) (next State, ok bool) {
 func (q *compiledQuiet[S]) Successors(s State, events []int, yield func(int, State) bool) {
 	q.from = s.(S)
 	for _, e := range events {
-		step := &q.steps[e]
-		if q.events[e].Absent != "" || !step.action.Unless(&q.from, step.at).Well() {
+		step := &q.machine.steps[e]
+		if q.machine.events[e].Absent != "" || !step.action.Unless(&q.from, step.at).Well() {
 			continue
 		}
 		q.to = q.from
@@ -56,8 +56,9 @@ func (q *compiledQuiet[S]) Successors(s State, events []int, yield func(int, Sta
 
 func (q *compiledQuiet[S]) Failing(s State) (failing uint64) {
 	q.from = s.(S)
-	for i := range q.model.Properties {
-		if !q.model.Properties[i].Fails(&q.from).Well() {
+	properties := q.machine.model.Properties
+	for i := range properties {
+		if !properties[i].Fails(&q.from).Well() {
 			failing |= 1 << i
 		}
 	}

@@ -12,6 +12,7 @@ package e2e_test
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -36,10 +37,39 @@ func TestMain(m *testing.M) {
 		serveFake()
 		return
 	}
+	flag.Parse()
+	if name := missingProgram(); name != "" && runsAllTests() {
+		fmt.Fprintf(os.Stderr, "The browser tests need %s: install it, or run ./check, which does so on Debian.\n", name)
+		os.Exit(1)
+	}
 	if !tests(m) {
 		os.Exit(1)
 	}
 	// The exit code is that of m.Run as long as TestMain returns.
+}
+
+// missingProgram returns the name of a program that the tests need and cannot find, or "".
+func missingProgram() string {
+	if _, err := program(wholeNames); err != nil {
+		return "Chromium"
+	}
+	if _, err := exec.LookPath("npm"); err != nil {
+		return "Node.js with npm"
+	}
+	return ""
+}
+
+// runsAllTests reports whether go test was started without -run.
+func runsAllTests() bool { return flag.Lookup("test.run").Value.String() == "" }
+
+// skipWithoutTime skips one of the longest tests if all tests are to run within go test's default
+// limit. With those, the package needs more on two processors. ./check allows more time.
+func skipWithoutTime(t *testing.T) {
+	t.Helper()
+	const defaultLimit = 10 * time.Minute
+	if deadline, ok := t.Deadline(); ok && time.Until(deadline) <= defaultLimit && runsAllTests() {
+		t.Skip("this test takes long: run ./check, or go test with -timeout 30m")
+	}
 }
 
 // tests runs all of them, and reports whether what they have in common ended in order.

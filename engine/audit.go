@@ -43,15 +43,15 @@ func isInAuditSample(n int) bool {
 	return n < 16 || n&63 == 0 && n&(1<<max(0, bits.Len(uint(n))-9)-1) == 0
 }
 
-func (s *space[S]) recordObservation(o observation) {
+func (s *space[S]) recordForAudit(o observation) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.observations = append(s.observations, o)
 }
 
-// checkObservations repeats the events and rule checks that the search recorded for the audit. It
+// recheckAuditSample repeats the events and rule checks that the search recorded for the audit. It
 // returns a failure for the earliest state in which a result is now different, or nil.
-func (s *space[S]) checkObservations() *Failure {
+func (s *space[S]) recheckAuditSample() *Failure {
 	slices.SortStableFunc(s.observations, func(a, b observation) int { return a.state - b.state })
 	a := auditor[S]{space: s, candidates: make([]uint16, len(s.steps))}
 	for rest := s.observations; len(rest) > 0; {
@@ -74,7 +74,7 @@ type auditor[S comparable] struct {
 	candidates  []uint16
 }
 
-// checkState repeats the observations in seen, which must all be of one state. It returns a failure
+// checkState repeats the given observations, which must all be of one state. It returns a failure
 // if an event or a rule now has another result there, and otherwise nil.
 func (a *auditor[S]) checkState(seen []observation) *Failure {
 	n := seen[0].state
@@ -137,9 +137,9 @@ func (a *auditor[S]) describeUnstableField(step *spaceStep[S]) string {
 	return "it now leads to another state than at first"
 }
 
-// firstChangedField returns the first field in which a and b differ, such as "state.oms[1].Applied",
-// and its kind. It returns "" and reflect.Invalid if they are equal. path leads from the state to a
-// and b, and is "" for whole states.
+// firstChangedField returns the first field in which a and b differ, such as
+// "state.oms[1].Applied", and its kind. It returns "" and reflect.Invalid if they are equal. The
+// given path leads from the state to a and b, and is "" for whole states.
 func firstChangedField(a, b reflect.Value, path string) (string, reflect.Kind) {
 	switch {
 	case a.Equal(b):
@@ -204,9 +204,9 @@ func (s *space[S]) stateAt(n int) *S {
 	return set.states.at(n)
 }
 
-// newFailure returns a failure in state n. what names the part of the model at fault, such as "the
-// event a2", and cause says what it did wrong. The failure's Number is -1 instead of n if no events
-// lead to that state any more, which can happen with an impure model.
+// newFailure returns a failure in state n. The string "what" names the model's part at fault, such
+// as "the event a2", and cause says what it did wrong. The failure's Number is -1 instead of n if
+// no events lead to that state any more, which can happen with an impure model.
 func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 	f := &Failure{What: what, Number: n, Cause: cause}
 	for at, ok := n, true; at > 0; {
@@ -238,12 +238,12 @@ func (c *compiled[S]) setAuditCache(cache *auditCache) { c.auditCache.Store(cach
 func (s *space[S]) audit() *Failure {
 	cache := s.machine.auditCache.Load()
 	if cache == nil {
-		return s.checkObservations()
+		return s.recheckAuditSample()
 	}
 	if earlier := cache.Load(); earlier != nil {
 		return new(*earlier)
 	}
-	f := s.checkObservations()
+	f := s.recheckAuditSample()
 	if f != nil {
 		lasting := *f
 		if f.Number >= 0 && *s.found.states.at(0) == s.machine.model.Init {

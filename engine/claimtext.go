@@ -104,7 +104,7 @@ func (p *claimParser) parseHeading(heading string) error {
 	return nil
 }
 
-// parseCommand adds the commands in rest to the current claim: to its run if mark is ">", to its
+// parseCommand adds the given commands to the current claim: to its run if mark is ">", to its
 // questions if it is "?", and to its counter if it is "!". Another order of marks is an error.
 func (p *claimParser) parseCommand(mark, rest string) error {
 	if err := p.endParagraph(); err != nil {

@@ -8,30 +8,32 @@ func (w *worker[S]) Commit() (Totals, bool) {
 	if s.limits.Edges {
 		w.fitEnd = w.commitEdges(w.fitEnd)
 	}
-	if !w.hasRoom() {
+	if !w.allStatesFit() {
 		w.recountTotals()
 	}
 	w.totals.Found, w.totals.Expanded = s.found.states.n, w.fitEnd
 	w.totals.Bytes = s.Bytes()
 	s.publishSnapshot()
 	s.expanded.Store(int64(w.fitEnd))
-	return w.totals, w.hasRoom()
+	return w.totals, w.allStatesFit()
 }
 
-// hasRoom reports whether all that the worker has found so far has fit within the space's limits.
-func (w *worker[S]) hasRoom() bool { return w.fitEnd == w.rangeEnd }
+// allStatesFit reports whether all that the worker has found so far has fit within the space's
+// limits.
+func (w *worker[S]) allStatesFit() bool { return w.fitEnd == w.rangeEnd }
 
 // addDeferredStates adds the successors that the worker had to buffer while it was another worker's
 // turn to add states. It stops when the space is full.
 func (w *worker[S]) addDeferredStates() {
-	for i := 0; i < len(w.deferred) && w.hasRoom(); i += batchSize {
+	for i := 0; i < len(w.deferred) && w.allStatesFit(); i += batchSize {
 		end := min(i+batchSize, len(w.deferred))
 		w.lookUpBatch(&w.space.found, w.deferred[i:end], w.deferredInfos[i:end])
 	}
 }
 
-// addSuccessor adds state to the space unless a lookup from index slot at finds it. If the state
-// does not fit, it sets w.fitEnd to info.parent, the state whose expansion then stays unfinished.
+// addSuccessor adds state to the space unless a lookup from the given index slot finds it. If the
+// state does not fit, it sets w.fitEnd to info.parent, the state whose expansion then stays
+// unfinished.
 func (w *worker[S]) addSuccessor(state *S, info *successorInfo, at int) {
 	s := w.space
 	n, known := s.found.find(state, info.hash, at)
@@ -76,8 +78,8 @@ func (w *worker[S]) commitEdges(end int) int {
 	return end
 }
 
-// addState stores a new state and returns its number, or false if the space is full. at is the
-// index slot where the lookup of the state ended.
+// addState stores a new state and returns its number, or false if the space is full. The index slot
+// at is where the lookup of the state ended.
 func (s *space[S]) addState(state *S, hash uint64, parent uint32, at int) (n int, added bool) {
 	if !s.hasRoomForState() {
 		return 0, false

@@ -9,7 +9,7 @@ import (
 // Deprecated: use Totals.
 type Tally = Totals
 
-// FirstBroken returns the first step up to last that breaks a property, or -1.
+// FirstBroken returns the first step, up to the given one, that breaks a property, or -1.
 //
 // Deprecated: call Broken for each step.
 func (t Trace) FirstBroken(last int) int {

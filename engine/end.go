@@ -114,9 +114,9 @@ func (t Trace) isEnabled(s State, event int) bool {
 	return reason == ""
 }
 
-// findFairLoop looks for the shortest cycle at the end of the run in which each event in fair
-// happens, or is disabled at some step. It returns Loop with the cycle's first and last step, or
-// NoFinish. It ignores trailing events that did not happen, and overwrites the elements of fair.
+// findFairLoop looks for the shortest cycle at the end of the run in which each of the given fair
+// events happens, or is disabled at some step. It returns Loop with the cycle's first and last
+// step, or NoFinish. It ignores trailing events that did not happen, and overwrites the slice fair.
 func (t Trace) findFairLoop(fair []int) (f Finish, first, last int) {
 	last = t.Len()
 	for last > 0 && !t.Steps[last].Happened() {

@@ -118,7 +118,7 @@ func (w *worker[S]) expandState(n int) {
 		*next = *parent
 		step.do(next, step.at, nil)
 		if sampled || !w.observed[i] {
-			w.space.recordObservation(observation{state: n, step: int(i), result: w.space.hash.hashState(next), isFirst: !w.observed[i]})
+			w.space.recordForAudit(observation{state: n, step: int(i), result: w.space.hash.hashState(next), isFirst: !w.observed[i]})
 			w.observed[i] = true
 		}
 		w.infos[w.waiting] = successorInfo{parent: uint32(n), edge: uint32(w.totals.Transitions)}
@@ -132,7 +132,7 @@ func (w *worker[S]) expandState(n int) {
 		panic(stateWritten{})
 	}
 	if sampled {
-		w.space.recordObservation(observation{state: n, step: rulesStep, result: uint64(summary)})
+		w.space.recordForAudit(observation{state: n, step: rulesStep, result: uint64(summary)})
 	}
 	w.summaries = append(w.summaries, summary)
 	if summary.eventCount() == 0 {
@@ -174,8 +174,9 @@ func (w *worker[S]) flushBatch() {
 	w.waiting = 0
 }
 
-// lookUpBatch looks up states, at most batchSize of them, in set. infos has their hashes. It adds
-// the new ones to the space if it is this worker's turn to add states, and otherwise buffers them.
+// lookUpBatch looks up the given states, at most batchSize, in the set. infos has their hashes. It
+// adds the new ones to the space if it is this worker's turn to add states, and otherwise buffers
+// them.
 func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorInfo) {
 	w.prefetch(set, infos)
 	size := len(set.index.slots)
@@ -184,7 +185,7 @@ func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorI
 		if len(set.index.slots) != size { // the index has grown, so the slot is stale
 			at = set.index.firstSlot(infos[i].hash)
 		}
-		if w.hasTurn && w.hasRoom() {
+		if w.hasTurn && w.allStatesFit() {
 			w.addSuccessor(&states[i], &infos[i], at)
 		} else if !w.hasTurn {
 			w.deferSuccessor(&states[i], &infos[i], at)
@@ -204,7 +205,7 @@ func (w *worker[S]) prefetch(set *stateSet[S], infos []successorInfo) {
 	w.prefetchSum += set.states.prefetch(w.numbers[:len(infos)])
 }
 
-// skipKnownSuccessors compares each of states with the stored state that w.prefetch has found for
+// skipKnownSuccessors compares each given state with the stored state that w.prefetch has found for
 // it. It writes the positions of those that are not equal, and so need a full lookup, to
 // w.unmatched, and returns how many they are.
 func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []successorInfo) (count int) {
@@ -225,7 +226,7 @@ func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []su
 }
 
 // deferSuccessor buffers state until it is this worker's turn to add states, unless a lookup in the
-// worker's snapshot, from index slot at, finds it.
+// worker's snapshot, from the given index slot, finds it.
 func (w *worker[S]) deferSuccessor(state *S, info *successorInfo, at int) {
 	n, known := w.snapshot.find(state, info.hash, at)
 	if !known {

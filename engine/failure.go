@@ -99,7 +99,7 @@ func (f *Failure) Behind(codes []string) *Failure {
 }
 
 // repanicWithName must be deferred around a call of a model's function. It turns a panic into a
-// [Failure] with the name that what returns.
+// [Failure] with the name that the given function returns.
 func repanicWithName(what func() string) {
 	cause := recover()
 	if cause == nil {

@@ -29,7 +29,8 @@ func newHasher[S comparable]() hasher[S] {
 }
 
 // appendByteRanges appends to ranges the bytes that == compares in a value of type t, which begins
-// at byte offset at. It returns nil and false unless t consists of integers and booleans only.
+// at the given byte offset. It returns nil and false unless t consists of integers and booleans
+// only.
 func appendByteRanges(t reflect.Type, at uintptr, ranges []byteRange) (_ []byteRange, ok bool) {
 	switch k := t.Kind(); {
 	case k >= reflect.Bool && k <= reflect.Uintptr:

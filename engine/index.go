@@ -86,7 +86,7 @@ func (x *index) nextSizeBits() uint {
 }
 
 // grow returns a larger index with the same entries. It copies parts of the index in parallel if
-// together is not nil. The parts end at empty slots, so their entries cannot collide.
+// the function together is not nil. The parts end at empty slots, so their entries cannot collide.
 func (x *index) grow(together Together) index {
 	y := newIndex(x.nextSizeBits())
 	move := func(i, n int) {
@@ -109,9 +109,9 @@ func (x *index) nextEmptySlot(i int) int {
 	return i
 }
 
-// copySlots inserts into x the entries of smaller at the positions from to to-1, which wrap around
-// at its end. It collects the full slots first, because a mispredicted branch costs more than a
-// copy.
+// copySlots inserts into x the entries of the smaller index at the positions [from, to), which wrap
+// around at its end. It collects the full slots first, because a mispredicted branch costs more
+// than a copy.
 func (x *index) copySlots(smaller *index, from, to int) {
 	var full [256]uint64
 	for ; from < to; from += len(full) {

@@ -41,13 +41,13 @@ type mutable interface {
 }
 
 // Mutations returns the small faults that [Mutate] can put into m, found by trying its events in
-// states: ignoring one reason of a guard, not changing one field in an effect, or running an effect
-// twice.
+// the given states: ignoring one reason of a guard, not changing one field in an effect, or running
+// an effect twice.
 func Mutations(m Machine, states []State) []Mutation { return m.(mutable).mutations(states) }
 
-// Mutate returns a copy of m with one deliberate fault, mutation. The copy catches panics of the
-// model, and sets panics to true. A guard that panics then blocks its event, an effect changes
-// nothing, a property fails, and a view is empty.
+// Mutate returns a copy of m with the given deliberate fault. The copy catches panics of the model,
+// and sets the flag panics. A guard that panics then blocks its event, an effect changes nothing, a
+// property fails, and a view is empty.
 func Mutate(m Machine, mutation Mutation, panics *atomic.Bool) Machine {
 	return m.(mutable).mutate(mutation, panics)
 }
@@ -79,7 +79,7 @@ func (c *compiled[S]) mutations(states []State) []Mutation {
 	return c.sortMutations(seen)
 }
 
-// sortMutations returns the keys of seen, in the declaration order of their actions, and then by
+// sortMutations returns the given mutations, in the declaration order of their actions, and then by
 // text.
 func (c *compiled[S]) sortMutations(seen map[Mutation]bool) []Mutation {
 	place := map[string]int{}
@@ -138,8 +138,8 @@ func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	return Compile(model)
 }
 
-// applyMutation replaces the action's guard or effect with one that has the fault m. leaves lists
-// the fields of the state, for a fault that keeps one of them from changing.
+// applyMutation replaces the action's guard or effect with one that has the fault m. The slice
+// leaves lists the fields of the state, for a fault that keeps one of them from changing.
 func (a *Action[S]) applyMutation(m Mutation, leaves []leafField) {
 	unless, do := a.Unless, a.Do
 	switch m.Kind {
@@ -167,8 +167,8 @@ func (a *Action[S]) applyMutation(m Mutation, leaves []leafField) {
 	}
 }
 
-// recoverPanics wraps the functions of the action, so that a panic sets panics and leaves the state
-// unchanged.
+// recoverPanics wraps the functions of the action, so that a panic sets the flag panics and leaves
+// the state unchanged.
 func (a *Action[S]) recoverPanics(panics *atomic.Bool) {
 	unless, do, says := a.Unless, a.Do, a.Says
 	a.Unless = func(s *S, at At) (why Reason) {
@@ -226,9 +226,9 @@ func isCollection(t reflect.Type) bool {
 	return t.NumField() > 0 && t.Field(0).Tag.Get("mutate") == "whole"
 }
 
-// appendLeafFields appends to leaves the innermost fields of a value of type t, which has the name
-// path and the byte offset at within a state. It splits all arrays, and all structs except those for
-// which isWhole returns true. isWhole may be nil.
+// appendLeafFields appends the innermost fields of a value of type t, which has the given path and
+// byte offset within a state. It splits all arrays, and all structs except those for which isWhole
+// returns true. isWhole may be nil.
 func appendLeafFields(t reflect.Type, path string, at uintptr, isWhole func(reflect.Type) bool, leaves []leafField) []leafField {
 	switch k := t.Kind(); {
 	case k == reflect.Struct && (isWhole == nil || !isWhole(t)):

@@ -13,7 +13,7 @@ type PanelView[S comparable] struct {
 	Build func(part *S, t Tallies) Panel
 }
 
-// extractStateForPanel overwrites part with the input for p.Build: the fields of s that p.Reads
+// extractStateForPanel overwrites *part with the input for p.Build: the fields of s that p.Reads
 // copies, and zero in all others. If p.Reads is nil, that is all of s.
 func (p *PanelView[S]) extractStateForPanel(part, s *S) {
 	if p.Reads == nil {
@@ -24,7 +24,8 @@ func (p *PanelView[S]) extractStateForPanel(part, s *S) {
 	p.Reads(part, s)
 }
 
-// viewFromPanels returns a function for [Model.View], whose view has one panel from each of panels.
+// viewFromPanels returns a function for [Model.View], whose view has one panel from each given
+// PanelView.
 func viewFromPanels[S comparable](panels []PanelView[S]) func(*S, Tallies) View {
 	return func(s *S, t Tallies) View {
 		v := View{Panels: make([]Panel, len(panels))}
@@ -63,10 +64,10 @@ func CellReader(m Machine, places []CellPlace) func(State) []Cell {
 	}); ok {
 		return c.cellReader(places)
 	}
-	return func(s State) []Cell { return cellsAtPlaces(m.View(s, nil), places) }
+	return func(s State) []Cell { return lookUpViewCells(m.View(s, nil), places) }
 }
 
-func cellsAtPlaces(v View, places []CellPlace) []Cell {
+func lookUpViewCells(v View, places []CellPlace) []Cell {
 	cells := make([]Cell, len(places))
 	for i, p := range places {
 		cells[i] = p.In(&v)
@@ -90,7 +91,7 @@ type panelCache[S comparable] struct {
 // reads is new, which is rare.
 func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 	if c.model.Panels == nil {
-		return func(s State) []Cell { return cellsAtPlaces(c.View(s, nil), places) }
+		return func(s State) []Cell { return lookUpViewCells(c.View(s, nil), places) }
 	}
 	var all []panelCache[S]
 	for i, p := range places {
@@ -124,7 +125,7 @@ func (c *panelCache[S]) cellsInState(s *S) []Cell {
 			clear(c.cells)
 		}
 		part := c.part
-		cells = cellsAtPlaces(View{Panels: []Panel{c.panel.Build(&part, nil)}}, c.places)
+		cells = lookUpViewCells(View{Panels: []Panel{c.panel.Build(&part, nil)}}, c.places)
 		c.cells[c.part] = cells
 	}
 	return cells

@@ -7,9 +7,9 @@ type Probe struct {
 	Call func()
 }
 
-// Probes returns a function, for benchmarks, for each call of the model that a search makes in state
-// s: every property, every guard, and the effect of every event that can happen. next holds the
-// states that those effects lead to.
+// Probes returns a function, for benchmarks, for each call of the model that a search makes in
+// state s: every property, every guard, and the effect of every event that can happen. The slice
+// next holds the states that those effects lead to.
 func Probes(m Machine, s State) (probes []Probe, next []State) {
 	return m.(prober).probes(s)
 }

@@ -28,7 +28,8 @@ type Property[S comparable] struct {
 }
 
 // Always returns an invariant: a property that must hold in every reachable state. name is its key
-// and title a sentence. fails returns what is wrong in a state, or the zero Reason if nothing is.
+// and title a sentence. The function fails returns what is wrong in a state, or the zero Reason if
+// nothing is.
 func Always[S comparable](name, title string, fails func(*S) Reason) Property[S] {
 	return Property[S]{Name: name, Title: title, Kind: KindAlways, Fails: fails}
 }

@@ -128,8 +128,8 @@ type Scenario struct {
 func (s *Scenario) Events() []EventInfo { return s.ready.events }
 
 // Schedule parses event codes or long names, such as "f2" or "flush:om2", separated by dots, commas
-// or white space. It stops at the first name that it does not know: unknown has that name and all
-// after it, and is nil otherwise.
+// or white space. It stops at the first name that it does not know: the result unknown has that
+// name and all after it, and is nil otherwise.
 func (s *Scenario) Schedule(text string) (schedule Schedule, unknown []string) {
 	names := strings.FieldsFunc(text, func(r rune) bool {
 		return r == '.' || r == ',' || unicode.IsSpace(r)

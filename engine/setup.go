@@ -210,7 +210,7 @@ func (s *Scenario) matchingSwitches(key string, setup Setup) ([]int, error) {
 }
 
 // didYouMean returns the end of an error message, such as "; did you mean reader?", with the first
-// of keys that is spelled nearly like key. It returns "" if there is none.
+// of the given keys that is spelled nearly like key. It returns "" if there is none.
 func didYouMean(key string, keys []string) string {
 	const maxDistance = 2
 	for _, known := range keys {
@@ -277,9 +277,9 @@ func (s Switch) choiceIndex(key string) (int, bool) {
 	return 0, false
 }
 
-// Suggest returns the end of an error message about the cell key unknown: ": write one such as
-// om1/answer/1, om1/answer/2". It names up to four of keys, from the same table or else from the
-// same component, and returns "" if there are none.
+// Suggest returns the end of an error message about an unknown cell key: ": write one such as
+// om1/answer/1, om1/answer/2". It names up to four of the given keys, from the same table or else
+// from the same component, and returns "" if there are none.
 func Suggest(unknown string, keys []string) string {
 	const maxKeys = 4
 	var near []string

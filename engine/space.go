@@ -292,7 +292,7 @@ func (s *space[S]) Enabled(n int, events []int) []int {
 }
 
 // repanicInState must be deferred around a call of the model in state n. It turns a panic into a
-// [Failure] in that state. what returns the name of the function that was called.
+// [Failure] in that state. The callback "what" names the function that was called.
 func (s *space[S]) repanicInState(n int, what func() string) {
 	cause := recover()
 	if cause == nil {

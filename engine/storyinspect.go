@@ -77,8 +77,8 @@ func (r *storyRunner) printVerdicts(patterns []string) ([]string, error) {
 }
 
 // matchingLines returns the lines of those of n items whose key matches a pattern, or of all if
-// there are no patterns. at returns the key and the line of item i. A pattern that matches nothing
-// is an error, in which what names the kind of item, such as "cell".
+// there are no patterns. The function at returns the key and the line of item i. A pattern that
+// matches nothing is an error, in which "what" names the kind of item, such as "cell".
 func (r *storyRunner) matchingLines(what string, patterns []string, n int, at func(i int) (key, line string)) ([]string, error) {
 	var lines []string
 	if len(patterns) == 0 {

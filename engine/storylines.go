@@ -51,8 +51,9 @@ type Turned struct {
 
 func (t Turned) String() string { return t.Sign + " " + t.Property + t.Says }
 
-// Turned returns the rules that step n breaks, makes hold again, or reaches for the first time. For
-// step 0 it returns those that are broken from the start.
+// Turned returns the rules whose result step n changes: a rule is now broken, or holds again, or is
+// a [Reachable] rule that no earlier step has met. For step 0 it returns those that are broken from
+// the start.
 func (t Trace) Turned(n int) []Turned {
 	var all []Turned
 	for i, v := range t.Steps[n].Verdicts {
@@ -101,25 +102,25 @@ func (s *Scenario) Details(t Trace, n int) []string {
 	return lines
 }
 
-// comparisonLines compares t with before, which is the same schedule in another setup. It returns
-// lines on the first difference, on the later steps that differ, and on the properties that are
-// broken in either run.
-func (t Trace) comparisonLines(before Trace) []string {
-	first := t.firstDifferingStep(before)
+// linesComparingRuns compares t with the trace before, which is the same schedule in another setup.
+// It returns lines on the first difference, on the later steps that differ, and on the properties
+// that are broken in either run.
+func (t Trace) linesComparingRuns(before Trace) []string {
+	first := t.findWhereRunsDiverge(before)
 	switch {
 	case first < 0:
-		return append([]string{fmt.Sprintf("the same through step %d", t.Len())}, t.brokenPropertyLines(before)...)
+		return append([]string{fmt.Sprintf("the same through step %d", t.Len())}, t.finalVerdictLines(before)...)
 	case first == 0:
-		return append(append([]string{"different from the start"}, t.cellDifferenceLines(0, before)...), t.laterDifferenceLines(1, before)...)
+		return append(append([]string{"different from the start"}, t.linesComparingRunCells(0, before)...), t.laterDifferenceLines(1, before)...)
 	}
 	lines := []string{fmt.Sprintf("the same through step %d", first-1)}
-	lines = append(append(lines, t.stepLines(first)...), t.cellDifferenceLines(first, before)...)
+	lines = append(append(lines, t.stepLines(first)...), t.linesComparingRunCells(first, before)...)
 	return append(lines, t.laterDifferenceLines(first+1, before)...)
 }
 
 // laterDifferenceLines returns the story lines of each step from n on that is blocked or changes a
-// rule's result, unless it does the same in before, the same schedule in another setup. The lines of
-// brokenPropertyLines follow.
+// rule's result, unless it does the same in the trace before, the same schedule in another setup.
+// The lines of finalVerdictLines follow.
 func (t Trace) laterDifferenceLines(n int, before Trace) []string {
 	var lines []string
 	for ; n <= t.Len(); n++ {
@@ -127,22 +128,22 @@ func (t Trace) laterDifferenceLines(n int, before Trace) []string {
 			lines = append(lines, own...)
 		}
 	}
-	return append(lines, t.brokenPropertyLines(before)...)
+	return append(lines, t.finalVerdictLines(before)...)
 }
 
-func (t Trace) firstDifferingStep(before Trace) int {
+func (t Trace) findWhereRunsDiverge(before Trace) int {
 	for n := range t.Steps {
-		if t.Steps[n].Reason != before.Steps[n].Reason || len(t.cellDifferenceLines(n, before)) > 0 {
+		if t.Steps[n].Reason != before.Steps[n].Reason || len(t.linesComparingRunCells(n, before)) > 0 {
 			return n
 		}
 	}
 	return -1
 }
 
-// cellDifferenceLines returns an indented line "KEY = NEW, was OLD" for each cell that differs at
-// step n between t and before, the same schedule in another setup. It skips derived cells, which may
-// differ although nothing else does.
-func (t Trace) cellDifferenceLines(n int, before Trace) []string {
+// linesComparingRunCells returns an indented line "KEY = NEW, was OLD" for each cell that differs
+// at step n between t and the trace before, the same schedule in another setup. It skips derived
+// cells, which may differ although nothing else does.
+func (t Trace) linesComparingRunCells(n int, before Trace) []string {
 	was, is := before.View(n), t.View(n)
 	var lines []string
 	for _, c := range Diff(was, is) {
@@ -162,10 +163,10 @@ func valueOrAbsent(value string) string {
 	return value
 }
 
-// brokenPropertyLines returns a line with t's last verdict, such as "agreement holds", for each
-// property of t that is broken at the last step of t or of before, the same schedule in another
-// setup.
-func (t Trace) brokenPropertyLines(before Trace) []string {
+// finalVerdictLines returns a line with t's last verdict, such as "agreement holds", for each
+// property of t that is broken at the last step of t or of the trace before, the same schedule in
+// another setup.
+func (t Trace) finalVerdictLines(before Trace) []string {
 	was := map[string]Outcome{}
 	for _, v := range before.Steps[t.Len()].Verdicts {
 		was[v.Property] = v.Outcome

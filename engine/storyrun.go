@@ -186,8 +186,8 @@ func (r *storyRunner) takeStep(e Event, verbose bool) []string {
 	return r.stepOutput(n+1, verbose)
 }
 
-// replayWithSetup runs the story command "under". It changes the setup by words, such as "om2=wait",
-// replays the steps so far, and returns lines on how the run now differs.
+// replayWithSetup runs the story command "under". It changes the setup by the given words, such as
+// "om2=wait", replays the steps so far, and returns lines on how the run now differs.
 func (r *storyRunner) replayWithSetup(words []string) ([]string, error) {
 	setup, err := r.setup.Read(strings.Join(words, " "))
 	if err != nil {
@@ -196,5 +196,5 @@ func (r *storyRunner) replayWithSetup(words []string) ([]string, error) {
 	before := r.trace
 	r.setup = setup
 	r.trace = Replay(setup.Machine(), r.schedule[:before.Len()])
-	return append(r.changedChoices(), r.trace.comparisonLines(before)...), nil
+	return append(r.changedChoices(), r.trace.linesComparingRuns(before)...), nil
 }

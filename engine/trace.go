@@ -148,10 +148,10 @@ func (t Trace) Details(n int) []Change {
 
 // A viewReducer is a machine that gives access to [Model.Changed].
 type viewReducer interface {
-	reducedViews(before, after State) (was, is View, ok bool)
+	viewsOfChangedCells(before, after State) (was, is View, ok bool)
 }
 
-func (c *compiled[S]) reducedViews(before, after State) (was, is View, ok bool) {
+func (c *compiled[S]) viewsOfChangedCells(before, after State) (was, is View, ok bool) {
 	if c.model.Changed == nil {
 		return View{}, View{}, false
 	}
@@ -165,7 +165,7 @@ func (c *compiled[S]) reducedViews(before, after State) (was, is View, ok bool) 
 // not change.
 func (t Trace) viewsAroundStep(n int) (before, after View) {
 	if r, ok := t.Machine.(viewReducer); ok {
-		if before, after, ok = r.reducedViews(t.Steps[n-1].State, t.Steps[n].State); ok {
+		if before, after, ok = r.viewsOfChangedCells(t.Steps[n-1].State, t.Steps[n].State); ok {
 			return before, after
 		}
 	}

@@ -67,20 +67,20 @@ func (r *Recorder) Actor(component string) {
 	}
 }
 
-// linkTransitsToSends notes in each [Transit] of the steps from first on which step sent its
-// message. It does not modify earlier steps, which other traces may share.
+// linkTransitsToSends notes in each [Transit] which step sent its message, from the step numbered
+// first onwards. It does not modify earlier steps, which other traces may share.
 func (t Trace) linkTransitsToSends(first int) {
 	if !slices.ContainsFunc(t.Steps[first:], func(s Step) bool { return len(s.Effects.Transits) > 0 }) {
 		return
 	}
 	net := network{}
 	for _, transit := range t.initialTransits() {
-		net.matchToSend(transit, transit.copy)
+		net.applyTransit(transit, transit.copy)
 	}
 	for n := range t.Steps {
 		transits := t.Steps[n].Effects.Transits
 		for i := range transits {
-			if paired := net.matchToSend(transits[i], copyID{int32(n), int32(i)}); n >= first {
+			if paired := net.applyTransit(transits[i], copyID{int32(n), int32(i)}); n >= first {
 				transits[i] = paired
 			}
 		}
@@ -129,10 +129,10 @@ type sentCopy struct {
 	from  string
 }
 
-// matchToSend adds t's message to net if it is sent or duplicated, and removes its oldest copy if it
-// is received, lost or discarded. It returns t with that copy, the sending step and the sender
-// filled in. at is the position of t in the run: its step, and its index there.
-func (net network) matchToSend(t Transit, at copyID) Transit {
+// applyTransit adds t's message to net if it is sent or duplicated, and removes its oldest copy if
+// it is received, lost or discarded. It returns t with that copy, the sending step and the sender
+// filled in. The position at is t's step in the run, and its index there.
+func (net network) applyTransit(t Transit, at copyID) Transit {
 	if t.Phase == Delivered {
 		t.start = at.step
 		return t

@@ -16,13 +16,14 @@ var omArgs = kit.Replicas("om", 3)
 func (m *model) actions() []action {
 	all := append(m.applyActions(), m.flushActions()...)
 	all = append(all, m.pauseActions()...)
-	all = append(all, m.readerActions()...)
+	all = append(all, m.snapshotReaderActions()...)
 	all = append(all, m.crashActions()...)
 	return append(all, m.leaderActions()...)
 }
 
-// omAction completes the action a, so that it has one event for each OM. blocks is its guard and do
-// its effect, both on that OM. After do, the leader submits the purge if it now may.
+// omAction completes the action a, so that it has one event for each OM. The functions blocks and
+// do are its guard and its effect on that OM. After the effect, the leader submits the purge if it
+// now may.
 func (m *model) omAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason, do func(*om.OM, *om.Rules, *engine.Recorder)) action {
 	a.Each = engine.Each(omArgs)
 	a.Absent = m.absentIfNoOM(a.Absent)
@@ -35,7 +36,7 @@ func (m *model) omAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason,
 }
 
 // absentIfNoOM returns an Action.Absent function that rejects events of OMs that the setup lacks.
-// For other events it calls next, which may be nil.
+// For other events it calls the function next, which may be nil.
 func (m *model) absentIfNoOM(next func(engine.At) string) func(engine.At) string {
 	return func(at engine.At) string {
 		for _, i := range at {
@@ -122,8 +123,8 @@ func (m *model) flushActions() []action {
 	return []action{swap, flush, evict, idle}
 }
 
-// entryWordsWithRequest is like entryWords, but adds the request to the sentence if from equals to:
-// "om1 flushes entry 3: SnapshotPurge s1", but "om1 flushes entries 4 to 5".
+// entryWordsWithRequest is like entryWords, but adds the request to the sentence if there is only
+// one entry: "om1 flushes entry 3: SnapshotPurge s1", but "om1 flushes entries 4 to 5".
 func (m *model) entryWordsWithRequest(brief, sentence string, from, to int8, at engine.At) engine.Words {
 	w := entryWords(brief, sentence, from, to, at)
 	if from == to {
@@ -132,9 +133,9 @@ func (m *model) entryWordsWithRequest(brief, sentence string, from, to int8, at 
 	return w
 }
 
-// entryWords returns the texts for an event of OM at[0] on the log entries between from and to,
-// inclusive. The format sentence, "om%d flushes %s", becomes "om1 flushes entries 4 to 5", and
-// brief, "flush", becomes "flush 4–5".
+// entryWords returns the texts for an event of OM at[0] on the log entries in the range [from, to].
+// The format sentence, "om%d flushes %s", becomes "om1 flushes entries 4 to 5", and brief, "flush",
+// becomes "flush 4–5".
 func entryWords(brief, sentence string, from, to int8, at engine.At) engine.Words {
 	numbers := fmt.Sprint(from)
 	if from != to {
@@ -157,7 +158,7 @@ func (m *model) pauseActions() []action {
 	}
 }
 
-func (m *model) readerActions() []action {
+func (m *model) snapshotReaderActions() []action {
 	const snapshot = 0 // s1, the one that is purged
 	return []action{
 		m.omAction(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment, Label: "{0} opens snapshot s1 for a reader",

@@ -32,14 +32,14 @@ func newEnding(setup engine.Setup) engine.Ending {
 			{Name: "log-function", IsCause: true, Cause: n.divergenceCause, Broken: n.wrongRefusalText, Held: n.refusalTimingText, Patch: patch,
 				Effect: kit.TextIf(n.isCausedByRefusal, "While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
 		},
-		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeVersionDifference, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
+		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
 		Healed: kit.TextIf(n.omsAgreeAgain, "The OMs answered differently, and have the same data again."),
 	}
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// firstOMWhere returns the name of the first OM for which passes returns true, or "".
+// firstOMWhere returns the name of the first OM that passes the given test, or "".
 func (n narrator) firstOMWhere(s *state, passes func(*om.OM) bool) string {
 	for k := range n.omCount {
 		if passes(&s.oms[k]) {
@@ -305,7 +305,7 @@ func (n narrator) hasDeletedBucket(o *om.OM) bool {
 	return false
 }
 
-func (n narrator) describeVersionDifference(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
 	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
 	for k := range n.omCount {
 		for _, i := range n.deletes {

@@ -178,7 +178,7 @@ func batchSplitting(setup engine.Setup) om.Split {
 	return map[string]om.Split{"both": om.SplitBoth, "create": om.SplitCreate, "none": om.SplitNone}[setup.Get("split")]
 }
 
-// omVersion returns how the OM called name, such as "om1", behaves in setup. It combines two
+// omVersion returns how the named OM, such as "om1", behaves in the setup. It combines two
 // switches: "om1" for its version, and "om1-ids" for where its flush looks up a bucket.
 func omVersion(setup engine.Setup, name string) om.Version {
 	v := map[string]om.Version{

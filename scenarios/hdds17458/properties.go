@@ -42,9 +42,9 @@ func (m *model) checkAgreement(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// disagreementReason returns the reason for OM x having answered log entry i with first, and OM y
-// with second. x and y count from 0. It points to the cell of x's answer if the log does not imply
-// that answer, and otherwise to y's.
+// disagreementReason returns the reason for OM x having answered log entry i with the first answer,
+// and OM y with the second. x and y count from 0. It points to the cell of x's answer if the log
+// does not imply that answer, and otherwise to y's.
 func (m *model) disagreementReason(i, x, y int, first, second om.Answer) engine.Reason {
 	wrong := y
 	if first != m.expected[i] {
@@ -112,8 +112,8 @@ func (m *model) checkAnswersFollowLog(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// wrongAnswerReason returns the reason for OM k, counted from 0, having answered the DeleteBucket at
-// log entry i with a, where the log implies expected.
+// wrongAnswerReason returns the reason for OM k, counted from 0, having answered the DeleteBucket
+// at log entry i with the answer a instead of the expected one.
 func wrongAnswerReason(i, k int, expected, a om.Answer) engine.Reason {
 	switch {
 	case expected == om.OK && a == om.ContainsSnapshot:

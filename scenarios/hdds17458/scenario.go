@@ -51,14 +51,14 @@ func Scenario() *engine.Scenario {
 			{Key: "client", Title: "client"},
 		},
 		Switches:   switches(),
-		Settings:   settings(),
+		Settings:   scenarioSettings(),
 		Setups:     setups(),
 		Presets:    presets(),
 		Challenges: challenges(),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
-		Scope:      scopeText,
+		Scope:      searchScopeText,
 		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // the fix that the report rejects breaks it
 		Build:      buildMachine,
 		Ending:     newEnding,
@@ -98,9 +98,9 @@ const (
 	releases = "The report names no release. It found the bug on master, at commit a5814528."
 )
 
-// scopeText returns which cases a search of a setup covers, such as "two OMs, four log entries,
-// every flush finishes, no crash".
-func scopeText(setup engine.Setup) string {
+// searchScopeText returns which cases a search of a setup covers, such as "two OMs, four log
+// entries, every flush finishes, no crash".
+func searchScopeText(setup engine.Setup) string {
 	return boundsText(setup) + kit.Only(setup.Is("pause", "off"), ", every flush finishes") + kit.Only(setup.Is("crash", "off"), ", no crash")
 }
 

@@ -11,8 +11,8 @@ import (
 // A flagFunc sets the flag of the items on an OM's node whose first cell is cell.
 type flagFunc func(flag scene.Flag, cell string)
 
-// markViolation highlights on node, the drawing of OM k, the items that show the harm and the cause
-// of each rule that c lists as broken. It changes the items in place.
+// markViolation highlights in the node of OM k the items that show the harm and the cause of each
+// rule that c lists as broken. It changes the items in place.
 func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context) {
 	mark := func(flag scene.Flag, cell string) {
 		for _, place := range node.Places {
@@ -32,7 +32,7 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 		mark(scene.Harm, "bucket/b")
 		for _, i := range m.deletes {
 			if m.refusesWrongly(o, i) {
-				mark(scene.Cause, answerCell(i))
+				mark(scene.Cause, answerCellKey(i))
 			}
 		}
 	}
@@ -44,7 +44,7 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 	}
 }
 
-func answerCell(i int) string { return fmt.Sprintf("answer/%d", i) }
+func answerCellKey(i int) string { return fmt.Sprintf("answer/%d", i) }
 
 // refusesWrongly reports whether o has answered log entry i with CONTAINS_SNAPSHOT, although the log
 // implies another answer.
@@ -58,7 +58,7 @@ func (m *model) refusesWrongly(o *om.OM, i int) bool {
 func (m *model) markWrongResponses(mark flagFunc, o *om.OM, r *om.Rules) {
 	for i := 1; i <= len(m.log); i++ {
 		if o.Answers[i] != om.NoAnswer && o.Answers[i] != m.expected[i] {
-			mark(scene.Harm, answerCell(i))
+			mark(scene.Harm, answerCellKey(i))
 		}
 		switch {
 		case !m.refusesWrongly(o, i):
@@ -101,7 +101,7 @@ func (m *model) markTermination(mark flagFunc, o *om.OM, r *om.Rules) {
 func (m *model) markStall(mark flagFunc, o *om.OM) {
 	for _, i := range m.deletes {
 		if o.Answers[i] == om.NoAnswer {
-			mark(scene.Harm, answerCell(i))
+			mark(scene.Harm, answerCellKey(i))
 		}
 	}
 	if o.Paused {

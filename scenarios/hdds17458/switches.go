@@ -51,7 +51,7 @@ func switches() []engine.Switch {
 	return all
 }
 
-func settings() []engine.Switch {
+func scenarioSettings() []engine.Switch {
 	return []engine.Switch{
 		{Key: "oms", Title: "replicas", Choices: []engine.Option{{Key: "2", Title: "two", Note: "a leader and a follower apply the log"}, {Key: "3", Title: "three", Note: "a leader and two followers apply the log"}}},
 		{Key: "log", Title: "requests", Choices: []engine.Option{

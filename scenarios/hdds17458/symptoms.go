@@ -106,7 +106,7 @@ func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, 
 		}
 		for _, refuser := range e.Logs {
 			b := e.Of(refuser)
-			certain := slices.DeleteFunc(refusalLines(b), func(s symptom.Seen) bool { return !hasSnapshotCause(s) })
+			certain := slices.DeleteFunc(refusalLines(b), func(s symptom.Seen) bool { return !refusalBlamesSnapshot(s) })
 			if refuser == deleter || deletions == nil || len(certain) == 0 || hasAppliedEntryTwice(a) || hasAppliedEntryTwice(b) {
 				continue
 			}
@@ -166,15 +166,15 @@ func snapshotNames(lines []symptom.Seen) []string {
 func refusalLines(e symptom.Evidence) []symptom.Seen {
 	var all []symptom.Seen
 	for _, s := range e.Find(bucketRefused, bucketFailed) {
-		if hasSnapshotCause(s) || !strings.Contains(s.Cause, "OMException") {
+		if refusalBlamesSnapshot(s) || !strings.Contains(s.Cause, "OMException") {
 			all = append(all, s)
 		}
 	}
 	return all
 }
 
-// hasSnapshotCause reports whether a refusal says that a snapshot is its reason.
-func hasSnapshotCause(s symptom.Seen) bool {
+// refusalBlamesSnapshot reports whether a refusal says that a snapshot is its reason.
+func refusalBlamesSnapshot(s symptom.Seen) bool {
 	return s.Name == bucketRefused || strings.Contains(s.Cause, "CONTAINS_SNAPSHOT")
 }
 
@@ -193,9 +193,10 @@ func countRefusals(e symptom.Evidence) int {
 }
 
 // scanSnapshotHistory goes through one OM's log lines in order, and tracks which snapshots of the
-// bucket are live. refused is the first refusal at which none was live. If there is no such line,
-// it is the first refusal of all, and snapshot names one that was live then. emptied is the last
-// line read that left the bucket without a live snapshot. Both slices have at most one line.
+// bucket are live. The result refused is the first refusal at which none was live. If there is no
+// such line, it is the first refusal of all, and snapshot names one that was live then. The result
+// emptied is the last line read that left the bucket without a live snapshot. Both slices have at
+// most one line.
 func scanSnapshotHistory(e symptom.Evidence) (refused []symptom.Seen, snapshot string, emptied []symptom.Seen) {
 	lines := e.Find(snapshotCreated, snapshotDeleted, snapshotPurged)
 	if logged := slices.DeleteFunc(slices.Clone(lines), func(s symptom.Seen) bool { return s.Audit }); len(logged) > 0 {

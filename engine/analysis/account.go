@@ -36,8 +36,8 @@ type accountCache struct {
 	isPending bool
 }
 
-// NewAccount returns the [Account] of the run, setup and step that at names. source performs and
-// may cache its replays and searches. If source is nil, searches run without a time limit.
+// NewAccount returns the [Account] of the run, setup and step in the given address. The source
+// performs and may cache its replays and searches. If it is nil, searches run without a time limit.
 func NewAccount(source Source, at address.Address) *Account {
 	if source == nil {
 		source = Searching(context.Background())
@@ -50,8 +50,9 @@ func NewAccount(source Source, at address.Address) *Account {
 	return a
 }
 
-// getOrCreate returns the cached account for at, or creates one without starting a search. All
-// addresses passed to one cache must be of the same run: schedules are compared only by length.
+// getOrCreate returns the cached account for the given address, or creates one without starting a
+// search. All addresses passed to one cache must be of the same run: schedules are compared only by
+// length.
 func (c *accountCache) getOrCreate(at address.Address) *Account {
 	for _, a := range c.accounts {
 		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail {

@@ -186,8 +186,9 @@ func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
 	return &search{walker: newWalker(f.Trace.Machine), ruleMasks: f.ruleMasks(), ctx: ctx, usedUpBudget: f.usedUpBudget, maxStates: maxStates, visits: map[node]visit{}}
 }
 
-// applyMove returns the node that m leads to, and a bit mask of the rules that fail there. failed
-// is that mask for from. isHarmless is false if m newly breaks an always-rule that does harm.
+// applyMove returns the node that m leads to, and a bit mask of the rules that fail there. The
+// parameter failed is that mask for the node from. isHarmless is false if m newly breaks an
+// always-rule that does harm.
 func (s *search) applyMove(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
 	failing = s.quiet.Failing(m.state)
 	return node{m.state, from.met | s.once&^failing}, failing, failing&s.harmful&^failed == 0
@@ -261,8 +262,9 @@ func (s *search) popDoomedComponent() {
 	}
 }
 
-// exploreSuccessor follows m out of from, where the rules in the bit mask failed do not hold. It
-// returns safe if it finds a harmless order that way, unknown at a limit, and otherwise doomed.
+// exploreSuccessor follows move m out of the node from, where the rules in the bit mask failed do
+// not hold. It returns safe if it finds a harmless order that way, unknown at a limit, and
+// otherwise doomed.
 func (s *search) exploreSuccessor(from node, failed uint64, m move) fate {
 	to, failing, isHarmless := s.applyMove(from, failed, m)
 	if !isHarmless {

@@ -32,30 +32,30 @@ type Ending struct {
 // String returns the sign and the text.
 func (e Ending) String() string { return strings.TrimSpace(string(e.Sign) + " " + e.Text) }
 
-// Ending returns the outcome, sign and sentence for the end of the run. other is the same run in
-// another version, to compare with, or nil; [Account.Ending] chooses it. A run that ends well gets
-// the sign [Good] only if other ends badly.
+// Ending returns the outcome, sign and sentence for the end of the run. The forecast other is the
+// same run in another version, to compare with, or nil; [Account.Ending] chooses it. A run that
+// ends well gets the sign [Good] only if that forecast ends badly.
 func (f *Forecast) Ending(other *Forecast) Ending {
 	e := Ending{Outcome: f.End, Rejected: f.Setup.Rejected()}
 	switch f.End {
 	case Harm, Healed:
-		f.describeHarm(&e, other)
+		f.describeHarmfulEnd(&e, other)
 	case Open:
-		f.describePossibleHarm(&e)
+		f.describeTailOnlyHarm(&e)
 	case Dormant:
 		e.Text = f.describeDormantEnd()
 	case Unfit:
-		e.Text, e.Fitting = doesNotFit, nearestPreset(f.Setup, func(engine.Preset) bool { return true })
+		e.Text, e.Fitting = doesNotFit, presetWithClosestSettings(f.Setup, func(engine.Preset) bool { return true })
 	default:
 		f.describeHarmlessEnd(&e, other)
 	}
 	return e
 }
 
-// describeHarm sets e's sign, text and known limit for a run that does harm. The text names the
-// harm, and says whether it heals or more follows. For a patched run it also compares with shipped,
-// the forecast of the same run as shipped, unless that is nil.
-func (f *Forecast) describeHarm(e *Ending, shipped *Forecast) {
+// describeHarmfulEnd sets e's sign, text and known limit for a run that does harm. The text names
+// the harm, and says whether it heals or more follows. For a patched run it also compares with
+// shipped, the forecast of the same run as shipped, unless that is nil.
+func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 	e.Sign, e.Text = Bad, "every order of events does harm"
 	end, rule := f.Trace.Len(), ""
 	if f.Marks.Harm >= 0 {
@@ -104,9 +104,9 @@ func (f *Forecast) describeDormantEnd() string {
 	return "Left alone, " + atEnd
 }
 
-// describePossibleHarm sets e.Text to "In one order, …" for a run whose harm is only in the tail.
+// describeTailOnlyHarm sets e.Text to "In one order, …" for a run whose harm is only in the tail.
 // It sets e.IsPending if a search may still show that every order does harm.
-func (f *Forecast) describePossibleHarm(e *Ending) {
+func (f *Forecast) describeTailOnlyHarm(e *Ending) {
 	risk := "a rule breaks"
 	if step := f.Marks.Harm; step >= 0 {
 		risk = f.describeViolation(f.momentAt(step, step))
@@ -114,9 +114,9 @@ func (f *Forecast) describePossibleHarm(e *Ending) {
 	e.Text, e.IsPending = "In one order, "+risk, f.IsPending && !f.IsKnown(f.Own)
 }
 
-// describeHarmlessEnd fills in e for a run that ends well. other is the same run in the version to
-// compare with, or nil. The sign is [Good] only if other ends badly, f's tail was not cut short,
-// and the report does not reject f's version.
+// describeHarmlessEnd fills in e for a run that ends well. The forecast other is the same run in
+// the version to compare with, or nil. The sign is [Good] only if that forecast ends badly, f's
+// tail was not cut short, and the report does not reject f's version.
 func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 	switch {
 	case !f.isTailComplete():

@@ -99,20 +99,20 @@ func (w *walker) eventsWithoutFaults() []int {
 	return all
 }
 
-// findDetour searches breadth first from start for a harmless sequence of events for which accepts
-// is true. If last is not nil, it holds one event that must end the sequence. It returns the added
-// moves, or false if it finds none within maxDetours tries or ctx ends.
+// findDetour searches breadth first from start for a harmless sequence of events that the given
+// function accepts. If the list last is not nil, it holds one event that must end the sequence. It
+// returns the added moves, or false if it finds none within maxDetours tries or ctx ends.
 func (s *search) findDetour(start detour, events, last []int, accepts func(detour) bool) ([]move, bool) {
 	queue, seen := []detour{start}, map[node]bool{start.node: true}
 	for i := 0; i < len(queue) && i < maxDetours && !yield.Stopped(s.ctx); i++ {
 		ends := queue[i : i+1]
 		if last != nil {
-			ends = s.extendDetour(queue[i], last)
+			ends = s.extendByEachEvent(queue[i], last)
 		}
 		if len(ends) > 0 && accepts(ends[0]) {
 			return ends[0].moves[1:], true
 		}
-		for _, next := range s.extendDetour(queue[i], events) {
+		for _, next := range s.extendByEachEvent(queue[i], events) {
 			if !seen[next.node] && (last != nil || s.visits[next.node].fate != doomed) {
 				seen[next.node], queue = true, append(queue, next)
 			}
@@ -121,12 +121,13 @@ func (s *search) findDetour(start detour, events, last []int, accepts func(detou
 	return nil, false
 }
 
-// findDetourByPostponing extends d by harmless fair events until accepts is true, and returns the
-// moves, or false if that fails. It takes an event of action only when there is no other, which
-// finds long detours, such as flushing everything before the next entry is applied.
+// findDetourByPostponing extends d by harmless fair events until the given function accepts it, and
+// returns the moves, or false if that fails. It takes an event of the given action only when there
+// is no other, which finds long detours, such as flushing everything before the next entry is
+// applied.
 func (s *search) findDetourByPostponing(d detour, action string, accepts func(detour) bool) ([]move, bool) {
 	for len(d.moves) <= maxPostponed && !yield.Stopped(s.ctx) {
-		next := s.extendDetour(d, s.order.After(d.moves[len(d.moves)-1].event))
+		next := s.extendByEachEvent(d, s.order.After(d.moves[len(d.moves)-1].event))
 		if len(next) == 0 {
 			break
 		}
@@ -138,9 +139,9 @@ func (s *search) findDetourByPostponing(d detour, action string, accepts func(de
 	return nil, false
 }
 
-// extendDetour returns, for each of events that can happen after d and does no harm, a copy of d
-// with that event appended.
-func (s *search) extendDetour(d detour, events []int) (all []detour) {
+// extendByEachEvent returns, for each of the given events that can happen after d and does no harm,
+// a copy of d with that event appended.
+func (s *search) extendByEachEvent(d detour, events []int) (all []detour) {
 	for _, m := range s.successors(d.state, events) {
 		if to, failing, isHarmless := s.applyMove(d.node, d.failing, m); isHarmless {
 			all = append(all, detour{to, failing, append(slices.Clip(d.moves), m)})

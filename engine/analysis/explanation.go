@@ -41,9 +41,14 @@ type Point struct {
 	Text  string
 }
 
-// Explain returns why the run breaks the named rule; "" selects [Forecast.RuleAt] of the step
-// shown. If that finds none, it explains the same run as shipped, or else with the patch. With no
-// violation to explain, it describes the report's bug. The account must have a forecast.
+// Explain answers "Why?" for the named rule, or, if rule is "", for the one that [Forecast.RuleAt]
+// picks at the step shown. The account must have a forecast.
+//
+// If rule is "" and the run breaks no rule, it explains the same events in another version: as
+// shipped if they break a rule there, or else with the patch if they do harm there.
+//
+// It describes the report's bug in general, without steps, if neither version does so, if the named
+// rule is not broken, or if rule is "" and the run has no events and starts [Well].
 func (a *Account) Explain(rule string) Explanation {
 	of := a.accountToExplain(rule)
 	if of == nil {
@@ -128,8 +133,8 @@ func (a *Account) explainReport() Explanation {
 	return e
 }
 
-// explainDecisionAndHarm returns two lines of an explanation: the step after which why's rule had
-// to break, and the harm that follows. They begin like "As shipped, at " and a step number.
+// explainDecisionAndHarm returns two lines of an explanation: the step after which why.Rule had to
+// break, and the harm that follows. They begin like "As shipped, at " and a step number.
 func (f *Forecast) explainDecisionAndHarm(why Why) []Point {
 	version := "With these versions" // versionName would list switch keys, which suit only the terminal
 	if shipped, _ := compare.WithRole(f.Setup, engine.SetupShipped); f.Setup == shipped || isPatched(f.Setup) {

@@ -30,7 +30,7 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 		return step
 	}
 	rule := engine.Verdict{Property: cmp.Or(finding.Property, "finding"), Title: finding.Rule, Kind: engine.KindAlways, Outcome: engine.Unknown}
-	if checkerFindingApplies(setup, trace, n) {
+	if isCheckerFindingAt(setup, trace, n) {
 		rule.Outcome, rule.Reason = engine.Broken, finding.Reason
 	}
 	isFinding := func(v engine.Verdict) bool { return v.Property == finding.Property }
@@ -38,9 +38,9 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 	return step
 }
 
-// checkerFindingApplies reports whether the violation that an external model checker reported lies
+// isCheckerFindingAt reports whether the violation that an external model checker reported lies
 // at step n of trace. The scenario must have such a Finding.
-func checkerFindingApplies(setup engine.Setup, trace engine.Trace, n int) bool {
+func isCheckerFindingAt(setup engine.Setup, trace engine.Trace, n int) bool {
 	property := setup.Scenario().Finding.Property
 	if property == "" {
 		return n == trace.Len() && isCounterexample(setup, trace)

@@ -70,7 +70,7 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 	}
 	stored, _ := verdicts.Find(l.setup)
 	if !l.hasWay {
-		if q.Guides = f.likelyHarmfulRuns(stored); !f.isProvenSafe(stored) {
+		if q.Guides = f.likelyHarmfulRuns(stored); !f.isSetupProvenSafe(stored) {
 			q.Runs = maxOutlookRuns
 		}
 		// A patch usually leaves no harm to find, and each step would pay for the last search in vain.
@@ -81,17 +81,18 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)
 	seen := &Sighting{way: harmPath{found.Way, found.Rule, found.IsShortest}, runs: found.Runs}
 	if err != nil || found.Way == nil && !l.hasWay {
-		seen.isSafe = found.IsSafe || f.isProvenSafe(stored)
+		seen.isSafe = found.IsSafe || f.isSetupProvenSafe(stored)
 		return seen
 	}
 	seen.labels = s.labelNextEvents(l.from, found.SafeAfter, l.setup.Rejected() == "")
 	return seen
 }
 
-// isProvenSafe reports whether stored, the saved search of the whole setup, is complete and found
-// no harm. It is false for a draft, which changes too often. Callers use it to skip the random
-// runs, and to call a state safe once their own bounded search finds no harm: stored may be stale.
-func (f *Forecast) isProvenSafe(stored explore.Result) bool {
+// isSetupProvenSafe reports whether the given stored search of the whole setup is complete and
+// found no harm. It is false for a draft, which changes too often. Callers use it to skip the
+// random runs, and to call a state safe once their own bounded search finds no harm: the stored one
+// may be stale.
+func (f *Forecast) isSetupProvenSafe(stored explore.Result) bool {
 	for i, a := range stored.Answers {
 		if f.roles[i] >= harmful && a.Verdict != engine.Holds {
 			return false
@@ -101,7 +102,7 @@ func (f *Forecast) isProvenSafe(stored explore.Result) bool {
 }
 
 // likelyHarmfulRuns returns at most maxGuides runs that are likely to do harm: the counterexamples
-// in stored, the saved search of f's setup, then the report's run and that setup's presets that are
+// in the given stored search of f's setup, then the report's run and that setup's presets that are
 // about a rule.
 func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedule) {
 	s := f.Setup.Scenario()
@@ -118,9 +119,9 @@ func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedu
 	return all[:min(len(all), maxGuides)]
 }
 
-// labelNextEvents returns a [Label] for each event enabled at from that does, decides or prevents
-// harm. Harm must be possible at from. safe lists the events after which it is impossible. If
-// mayEndWell is false, none of them gets [EndsWell].
+// labelNextEvents returns a [Label] for each event enabled at the given node that does, decides or
+// prevents harm. Harm must be possible there. The list safe holds the events after which it is
+// impossible. If mayEndWell is false, none of them gets [EndsWell].
 func (s *search) labelNextEvents(from node, safe []int, mayEndWell bool) map[engine.Event]Label {
 	all := make([]int, len(s.events))
 	for i := range all {

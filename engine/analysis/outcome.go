@@ -105,9 +105,9 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 		replay = replayUncached
 	}
 	f := newForecast(setup, replay(setup, schedule), schedule)
-	f.markFirstImpossibleStep(replay)
-	f.markFirstDifference(replay)
-	f.markReplicaAgreement()
+	f.markImpossibleInEveryVersion(replay)
+	f.markDifferenceFromShipped(replay)
+	f.markReplicasAgreeAgain()
 	f.setEndOutcome()
 	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
 	return f
@@ -127,8 +127,8 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	return &entered
 }
 
-// newForecast returns the forecast of own, the replay of schedule: it adds the tail and judges each
-// step. It does not compare other versions.
+// newForecast returns the forecast of the given trace, a replay of schedule: it adds the tail and
+// judges each step. It does not compare other versions.
 func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule) *Forecast {
 	f := newForecastWithoutTail(setup, own)
 	f.addTail(own, schedule)
@@ -149,8 +149,8 @@ func newForecastWithoutTail(setup engine.Setup, own engine.Trace) *Forecast {
 	return f
 }
 
-// forecastFrom returns the forecast of the run if the system is left alone from a step on.
-func (f *Forecast) forecastFrom(step int) *Forecast {
+// forecastLeftAloneFrom returns the forecast of the run if the system is left alone from a step on.
+func (f *Forecast) forecastLeftAloneFrom(step int) *Forecast {
 	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
 	return newForecast(f.Setup, own.Further(nil), f.Schedule[:step])
 }
@@ -263,9 +263,9 @@ func setIfUnset(mark *int, step int) {
 	}
 }
 
-// isDataRestored reports whether the data is right again at step, after the harm at step harm.
-// Unless the scenario has its own test, that is so when no rule about harm is broken (hasHarm is
-// false).
+// isDataRestored reports whether the data is right again at the given step, after the harm at the
+// step numbered harm. Unless the scenario has its own test, that is so when no rule about harm is
+// broken (hasHarm is false).
 func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
 	if f.declared.IsRestored == nil {
 		return !hasHarm
@@ -335,8 +335,9 @@ func (f *Forecast) isTailComplete() bool { return f.Stop == AtRest || f.Stop == 
 // isHarmless reports whether the run and its tail do no harm.
 func (f *Forecast) isHarmless() bool { return f.Marks.Harm < 0 && f.End != Unfit }
 
-// StepInto returns at, the address of f's run, moved to step. If step lies in the tail, the events
-// up to it become part of the run. step is capped at the tail's end and at [address.MaxEvents].
+// StepInto returns the given address of f's run, moved to step. If step lies in the tail, the
+// events up to it become part of the run. step is capped at the tail's end and at
+// [address.MaxEvents].
 func (f *Forecast) StepInto(at address.Address, step int) address.Address {
 	at.Tail = 0
 	if step = min(step, f.Trace.Len(), address.MaxEvents); step > len(at.Schedule) {

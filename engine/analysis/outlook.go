@@ -132,7 +132,7 @@ func (f *Forecast) pathBetween(step, harm int) harmPath {
 // tailPathToHarm returns the path from a decided step to the harm that follows if the system is
 // left alone there.
 func (f *Forecast) tailPathToHarm(step int) harmPath {
-	alone := f.forecastFrom(step)
+	alone := f.forecastLeftAloneFrom(step)
 	if alone.loopStart > 0 { // the harm may come with the next round
 		again := slices.Concat(alone.Schedule, alone.Schedule[alone.loopStart-1:])
 		alone = newForecast(f.Setup, engine.Replay(f.Trace.Machine, again), again)
@@ -177,9 +177,9 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engin
 	case o.IsStuck:
 		o.Text = cmp.Or(risk, "the system can get stuck")
 	case path.isShortest || len(path.events) == 1:
-		o.Text = fmt.Sprintf("%s, %s from here", cmp.Or(risk, defaultRiskText(rule)), steps)
+		o.Text = fmt.Sprintf("%s, %s from here", cmp.Or(risk, ruleCanBreakText(rule)), steps)
 	default:
-		o.Text = fmt.Sprintf("%s within %s", cmp.Or(risk, defaultRiskText(rule)), steps)
+		o.Text = fmt.Sprintf("%s within %s", cmp.Or(risk, ruleCanBreakText(rule)), steps)
 	}
 	o.Text = sentences.Capitalize(o.Text)
 	if len(path.events) > 0 {
@@ -204,8 +204,8 @@ func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[eng
 	return all
 }
 
-// defaultRiskText returns a short clause that says that a rule can break.
-func defaultRiskText(rule engine.Verdict) string {
+// ruleCanBreakText returns a short clause that says that a rule can break.
+func ruleCanBreakText(rule engine.Verdict) string {
 	const longestTitle = 32
 	if len(rule.Title) > longestTitle {
 		return "a rule can break"

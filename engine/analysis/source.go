@@ -19,7 +19,8 @@ type Source interface {
 	LookAhead(Lookout) *Sighting
 }
 
-// Searching returns a source that runs every search immediately, until ctx ends. It caches nothing.
+// Searching returns a [Source] that runs a search when asked for it, and blocks until it is done.
+// Once ctx ends, it gives up on searches, and their results stay pending. It caches nothing.
 func Searching(ctx context.Context) Source { return searchingSource{ctx: ctx} }
 
 // Replaying returns a source that never searches. Its accounts stay pending where they need a search.

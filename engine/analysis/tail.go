@@ -79,8 +79,8 @@ func (w *walker) successors(state engine.State, events []int) (all []move) {
 	return all
 }
 
-// trailingFairMoves returns the fair moves at the end of steps, preceded by the last unfair move or
-// the initial state.
+// trailingFairMoves returns the fair moves at the end of the given steps, preceded by the last
+// unfair move or the initial state.
 func (w *walker) trailingFairMoves(steps []engine.Step) []move {
 	var path []move
 	for n := len(steps) - 1; n >= 0; n-- {
@@ -113,9 +113,9 @@ func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 	}
 }
 
-// loopLength returns the length of the shortest fair loop at the end of path, or 0. enabled holds
-// the fair moves possible at that end. A loop is fair if each of them happens in it or is disabled
-// somewhere in it.
+// loopLength returns the length of the shortest fair loop at the end of path, or 0. The list
+// enabled holds the fair moves possible at that end. A loop is fair if each of them happens in it
+// or is disabled somewhere in it.
 func (w *walker) loopLength(path, enabled []move) int {
 	last := len(path) - 1
 	end := path[last].state
@@ -136,17 +136,17 @@ func (w *walker) loopLength(path, enabled []move) int {
 	return 0
 }
 
-// addTail sets f.Trace and f.Schedule to own, the replay of schedule, followed by its tail, and
-// f.Stop to why the tail ends. If the model panics, there is no tail.
+// addTail sets f.Trace and f.Schedule to the given trace, a replay of schedule, followed by its
+// tail, and f.Stop to why the tail ends. If the model panics, there is no tail.
 func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
 	if engine.Contain(func() { f.walkTail(own, schedule) }) != nil {
 		f.Trace, f.Schedule, f.Stop, f.loopStart = own, slices.Clip(schedule), ModelFailed, 0
 	}
 }
 
-// walkTail adds the tail to own like addTail, but lets a panic of the model through. It judges
-// eventually-rules only at the end of the tail, so that a fault and its undoing do not count as an
-// endless loop.
+// walkTail adds the tail to the given trace like addTail, but lets a panic of the model through. It
+// judges eventually-rules only at the end of the tail, so that a fault and its undoing do not count
+// as an endless loop.
 func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(own.Steps))
@@ -162,7 +162,7 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 		f.loopStart = loopStart(whole, loop)
 	}
 	if !f.violatesLiveness() {
-		f.cutHarmlessLoop()
+		f.cutAtRestingPlace()
 	} else if f.usedUp = f.usedUpBudget(whole.Steps[whole.Len()].State); f.usedUp != "" {
 		f.Trace, f.Stop, f.loopStart = whole, OutOfBudget, 0
 	}
@@ -177,9 +177,9 @@ func (f *Forecast) usedUpBudget(state engine.State) string {
 	return f.declared.UsedUp(state)
 }
 
-// cutHarmlessLoop shortens a tail that ends in a loop without harm, so that it stops at the loop's
-// first state that the scenario calls a good place to stop ([engine.Ending.IsRestingPlace]).
-func (f *Forecast) cutHarmlessLoop() {
+// cutAtRestingPlace shortens a tail that ends in a loop without harm, so that it stops at the
+// loop's first state that the scenario calls a good place to stop ([engine.Ending.IsRestingPlace]).
+func (f *Forecast) cutAtRestingPlace() {
 	if f.loopStart == 0 || f.declared.IsRestingPlace == nil || f.loopDoesHarm() {
 		return
 	}

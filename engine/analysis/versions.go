@@ -61,9 +61,9 @@ func otherVersions(setup engine.Setup) []engine.Setup {
 	return all
 }
 
-// markFirstImpossibleStep sets Marks.Unfit to the first step whose event cannot happen in any
+// markImpossibleInEveryVersion sets Marks.Unfit to the first step whose event cannot happen in any
 // version, if there is one. From there on, it changes each [Well] step to [Unfit].
-func (f *Forecast) markFirstImpossibleStep(replay Replayer) {
+func (f *Forecast) markImpossibleInEveryVersion(replay Replayer) {
 	var skipped []int
 	for n := 1; n <= f.Own; n++ {
 		if !f.Trace.Steps[n].Happened() {
@@ -74,7 +74,7 @@ func (f *Forecast) markFirstImpossibleStep(replay Replayer) {
 		return
 	}
 	for _, other := range otherVersions(f.Setup) {
-		_ = engine.Contain(func() { skipped = f.stepsAlsoSkipped(replay(other, nil).Machine, skipped) })
+		_ = engine.Contain(func() { skipped = f.stepsImpossibleOn(replay(other, nil).Machine, skipped) })
 		if len(skipped) == 0 {
 			return
 		}
@@ -87,9 +87,9 @@ func (f *Forecast) markFirstImpossibleStep(replay Replayer) {
 	}
 }
 
-// stepsAlsoSkipped replays the run on m, and returns those of the given steps that m cannot take
+// stepsImpossibleOn replays the run on m, and returns those of the given steps that m cannot take
 // either. steps must be in ascending order.
-func (f *Forecast) stepsAlsoSkipped(m engine.Machine, steps []int) (skipped []int) {
+func (f *Forecast) stepsImpossibleOn(m engine.Machine, steps []int) (skipped []int) {
 	quiet, state := engine.NewQuiet(m), m.Start()
 	for n := 1; len(steps) > 0; n++ {
 		var happens bool
@@ -103,9 +103,9 @@ func (f *Forecast) stepsAlsoSkipped(m engine.Machine, steps []int) (skipped []in
 	return skipped
 }
 
-// markFirstDifference sets Marks.Acts to the first step at which this version behaves differently
-// from shipped.
-func (f *Forecast) markFirstDifference(replay Replayer) {
+// markDifferenceFromShipped sets Marks.Acts to the first step at which this version behaves
+// differently from shipped.
+func (f *Forecast) markDifferenceFromShipped(replay Replayer) {
 	setup, ok := compare.WithRole(f.Setup, engine.SetupShipped)
 	if !ok || setup == f.Setup {
 		return
@@ -113,16 +113,17 @@ func (f *Forecast) markFirstDifference(replay Replayer) {
 	_ = engine.Contain(func() { // the ending of the shipped version reports its failure
 		shipped := replay(setup, f.Schedule)
 		for n := 1; n <= f.Trace.Len() && f.actsLine == ""; n++ {
-			if f.actsLine = f.describeDifference(n, shipped); f.actsLine != "" {
+			if f.actsLine = f.describeDifferenceFromShipped(n, shipped); f.actsLine != "" {
 				f.Marks.Acts = n
 			}
 		}
 	})
 }
 
-// describeDifference returns a clause on how f differs at step from shipped, the same events
-// replayed as shipped, such as "…, which cannot happen as shipped". It returns "" if it does not.
-func (f *Forecast) describeDifference(step int, shipped engine.Trace) string {
+// describeDifferenceFromShipped returns a clause on how f differs at a step from the given trace of
+// the same events as shipped, such as "…, which cannot happen as shipped". It returns "" if it does
+// not.
+func (f *Forecast) describeDifferenceFromShipped(step int, shipped engine.Trace) string {
 	if f.declared.Acts != nil {
 		return f.declared.Acts(f.momentAt(step, -1), shipped)
 	}
@@ -138,8 +139,8 @@ func (f *Forecast) describeDifference(step int, shipped engine.Trace) string {
 	return f.Trace.Words(step).Sentence + ", with another result than as shipped"
 }
 
-// markReplicaAgreement sets Marks.Agree to the step from which the replicas agree again.
-func (f *Forecast) markReplicaAgreement() {
+// markReplicasAgreeAgain sets Marks.Agree to the step from which the replicas agree again.
+func (f *Forecast) markReplicasAgreeAgain() {
 	if !f.Trace.ComparesReplicas() || f.At(f.Trace.Len()) == Harm {
 		return
 	}
@@ -154,9 +155,9 @@ func (f *Forecast) markReplicaAgreement() {
 	})
 }
 
-// nearestPreset returns the name of the preset whose settings differ least from setup's, among
-// those for which accepts is true. It returns "" if there is none.
-func nearestPreset(setup engine.Setup, accepts func(engine.Preset) bool) string {
+// presetWithClosestSettings returns the name of the preset whose settings differ least from
+// setup's, among those that the given function accepts. It returns "" if there is none.
+func presetWithClosestSettings(setup engine.Setup, accepts func(engine.Preset) bool) string {
 	s := setup.Scenario()
 	nearest, least := "", 0
 	for _, p := range s.Presets {
@@ -192,5 +193,5 @@ func (f *Forecast) knownLimitPreset(at engine.Moment) string {
 		name := callScenarioText(f.declared.Limit, at)
 		accepts = func(p engine.Preset) bool { return p.Name == name }
 	}
-	return nearestPreset(f.Setup, func(p engine.Preset) bool { return p.IsLimit() && accepts(p) })
+	return presetWithClosestSettings(f.Setup, func(p engine.Preset) bool { return p.IsLimit() && accepts(p) })
 }

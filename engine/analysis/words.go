@@ -23,8 +23,8 @@ func (f *Forecast) ruleIndex(name string) int {
 	return slices.IndexFunc(f.Trace.Steps[0].Verdicts, func(v engine.Verdict) bool { return v.Property == name })
 }
 
-// firstMatchingRule returns the name of the first rule, in the scenario's order of importance, for
-// whose index passes is true. It returns "" if there is none.
+// firstMatchingRule returns the name of the first rule, in the scenario's order of importance,
+// whose index passes the given test. It returns "" if there is none.
 func (f *Forecast) firstMatchingRule(passes func(i int) bool) string {
 	for _, r := range f.declared.Rules {
 		if i := f.ruleIndex(r.Name); i >= 0 && passes(i) {
@@ -46,8 +46,8 @@ func (f *Forecast) brokenHarmRule(step int) string {
 	return cmp.Or(f.firstMatchingRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstMatchingRule(isHarm))
 }
 
-// worstHarmStep returns the step from begin to last that breaks the most important rule, in the
-// scenario's order. begin is the step at which a harm starts. Steps of a later harm do not count.
+// worstHarmStep returns the step in the range [begin, last] that breaks the most important rule, in
+// the scenario's order. A harm must start at the first of them. Steps of a later harm do not count.
 func (f *Forecast) worstHarmStep(begin, last int) int {
 	rank := func(step int) int {
 		rule := f.brokenHarmRule(step)
@@ -111,7 +111,7 @@ func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 		n++
 	}
 	if f.At(n) != Harm { // an event from outside comes first
-		leftAlone = f.forecastFrom(step)
+		leftAlone = f.forecastLeftAloneFrom(step)
 		for n = step; n < leftAlone.Trace.Len() && leftAlone.At(n) != Harm; {
 			n++
 		}

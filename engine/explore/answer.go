@@ -25,9 +25,9 @@ func (s *search) answerAll(ctx context.Context, r *Result) []Answer {
 	return answers
 }
 
-// answerInParallel calls answer for each of properties, on as many threads as the memory limit
-// allows. Each call gets its own copy of r. The first copy whose Ended has changed, because a limit
-// or ctx stopped the call, supplies r.Ended and r.Bound.
+// answerInParallel calls the given function for each of the properties, on as many threads as the
+// memory limit allows. Each call gets its own copy of r. The first copy whose Ended has changed,
+// because a limit or ctx stopped the call, supplies r.Ended and r.Bound.
 func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Result, property int)) {
 	room := (s.options.MaxMemory - s.space.Bytes()) / (livenessBytesPerState * int64(max(1, r.States)))
 	threads := max(1, min(s.threads, len(properties), int(room)))

@@ -48,7 +48,7 @@ func (c *component) contains(n uint32) bool {
 
 // findFairComponent returns the nearest strongly connected component in which a run can loop
 // without starving a fair event, or nil. Only components with a state whose index in g.order is
-// less than before count. It returns false if ctx ends first.
+// below the given bound count. It returns false if ctx ends first.
 func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*component, bool) {
 	var best *component
 	ok := g.forEachCycle(ctx, &before, func(c component, members []uint32) {
@@ -63,9 +63,10 @@ func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*compo
 	return best, ok
 }
 
-// forEachCycle calls each for the strongly connected components that contain a cycle. It may skip
-// those with no member below *before, which each may lower. members holds indexes into g.order, and
-// is valid only during the call. It returns false if ctx ends first.
+// forEachCycle calls the given function for the strongly connected components that contain a cycle.
+// It may skip those with no member below *before, which the function may lower. Its argument
+// members holds indexes into g.order, and is valid only during the call. It returns false if ctx
+// ends first.
 //
 // Every cycle has an edge to the same or a lower index, so searches begin only at the targets of
 // such edges.
@@ -88,8 +89,8 @@ func (g *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c
 	return true
 }
 
-// searchFrom finds the components reachable from root, and passes those with a cycle to each. It
-// returns false if ctx ends first.
+// searchFrom finds the components reachable from root, and passes those with a cycle to the given
+// function. It returns false if ctx ends first.
 func (s *sccFinder) searchFrom(ctx context.Context, root uint32, each func(c component, members []uint32)) bool {
 	s.pushFrame(root)
 	for steps := 1; len(s.frames) > 0; steps++ {
@@ -131,8 +132,8 @@ func (s *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
 	return 0, false
 }
 
-// lowerRank handles an edge from f to to, a visited state's index in s.order. It notes a self-loop,
-// and lowers f's rank (the low-link of Tarjan's algorithm) to the target's if that is lower.
+// lowerRank handles an edge from f to the visited state s.order[to]. It notes a self-loop, and
+// lowers f's rank (the low-link of Tarjan's algorithm) to the target's if that is lower.
 func (s *sccFinder) lowerRank(f *dfsFrame, to uint32) {
 	f.hasSelfLoop = f.hasSelfLoop || to == f.at
 	if s.rank[to] < s.rank[f.at] {
@@ -141,7 +142,7 @@ func (s *sccFinder) lowerRank(f *dfsFrame, to uint32) {
 }
 
 // popFrame pops the top state off the depth-first stack. If that completes a strongly connected
-// component with a cycle, it passes the component to each.
+// component with a cycle, it passes the component to the given function.
 func (s *sccFinder) popFrame(each func(c component, members []uint32)) {
 	f := s.frames[len(s.frames)-1]
 	s.frames = s.frames[:len(s.frames)-1]
@@ -155,7 +156,8 @@ func (s *sccFinder) popFrame(each func(c component, members []uint32)) {
 	}
 }
 
-// finishComponent numbers the component whose root is f, and calls each if it contains a cycle.
+// finishComponent numbers the component whose root is f, and calls the given function if it
+// contains a cycle.
 func (s *sccFinder) finishComponent(f *dfsFrame, each func(c component, members []uint32)) {
 	begin := len(s.stack)
 	for begin > 0 && s.rank[s.stack[begin-1]] >= s.rank[f.at] {

@@ -67,7 +67,7 @@ type reverseGraph struct {
 
 func (g reverseGraph) predecessors(n uint32) []uint32 { return g.from[g.begin[n]:g.begin[n+1]] }
 
-// distancesTo returns, for each state, the number of events to the nearest of the states in to, or
+// distancesTo returns, for each state, the number of events to the nearest of the given states, or
 // -1 if there is no path.
 func (g reverseGraph) distancesTo(to []int) []int32 {
 	steps := make([]int32, len(g.begin)-1)

@@ -61,7 +61,7 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 }
 
 // setStopCounterexample fills in a with a counterexample to g's eventually-property that ends in
-// state stop, where no fair event is enabled.
+// the given state, where no fair event is enabled.
 func (s *search) setStopCounterexample(g *subgraph, stop int, a *Answer) {
 	a.Verdict, a.Schedule, a.Reason, a.Finish = engine.Broken, s.toSchedule(g.pathTo(stop)), s.violationReasonAt(stop, g.property), g.stopKindAt(stop)
 }

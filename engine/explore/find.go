@@ -120,8 +120,8 @@ func (f *stateFinder) foundResult(n int) Result {
 	return r
 }
 
-// boundedResult returns the result of a search that was stopped early. within is the depth up to
-// which all states were tested.
+// boundedResult returns the result of a search that was stopped early, after testing all states up
+// to the given depth.
 func (f *stateFinder) boundedResult(ctx context.Context, within int) Result {
 	r := f.baseResult(Bounded)
 	r.Within = within
@@ -175,7 +175,7 @@ func (f *stateFinder) firstMatch(ctx context.Context, first, end int) int {
 	return -1
 }
 
-// storeMin atomically sets n to the minimum of n and to.
+// storeMin atomically sets n to the given value if that is lower.
 func storeMin(n *atomic.Int64, to int64) {
 	for now := n.Load(); to < now && !n.CompareAndSwap(now, to); now = n.Load() {
 	}

@@ -189,7 +189,7 @@ func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
 }
 
 // harmReachableByEvent reports, for each event enabled in the first state, whether harm is
-// reachable after it. The states in more count as harmful too. Other unexpanded states count as
+// reachable after it. The given states count as harmful too. Other unexpanded states count as
 // harmless.
 func (h *harmSearch) harmReachableByEvent(ctx context.Context, more ...harmfulStates) []bool {
 	back, ok := h.reverseEdges(ctx)

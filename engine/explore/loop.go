@@ -34,8 +34,8 @@ type edge struct {
 	to    uint32
 }
 
-// shortestPathTo returns a shortest path within the component whose last edge satisfies wanted.
-// Such a path must exist.
+// shortestPathTo returns a shortest path within the component whose last edge satisfies the given
+// function. Such a path must exist.
 func (c *component) shortestPathTo(from uint32, wanted func(event int, to uint32) bool) []edge {
 	type reached struct {
 		edge
@@ -66,8 +66,8 @@ func (c *component) shortestPathTo(from uint32, wanted func(event int, to uint32
 	}
 }
 
-// removeDisabledEvents deletes from waiting, a set of fair events, those that cannot happen in
-// state n.
+// removeDisabledEvents deletes from the given set of fair events those that cannot happen in state
+// n.
 func (g *subgraph) removeDisabledEvents(n uint32, waiting map[int]bool) {
 	g.enabled = g.space.Enabled(int(n), g.enabled[:0])
 	for _, e := range g.fairEvents {
@@ -77,8 +77,7 @@ func (g *subgraph) removeDisabledEvents(n uint32, waiting map[int]bool) {
 	}
 }
 
-// hasDisabledEvent reports whether any event in waiting, a set of fair events, cannot happen in
-// state n.
+// hasDisabledEvent reports whether any of the given fair events cannot happen in state n.
 func (g *subgraph) hasDisabledEvent(n uint32, waiting map[int]bool) bool {
 	g.enabled = g.space.Enabled(int(n), g.enabled[:0])
 	return slices.ContainsFunc(g.fairEvents, func(e int) bool { return waiting[e] && !slices.Contains(g.enabled, e) })

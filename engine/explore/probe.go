@@ -37,8 +37,8 @@ func (s *simulation) auditState(state engine.State, events []int) {
 }
 
 // replayAndAudit replays events and returns the last state. It panics if a one-step search finds a
-// mistake in the model at the last two states, or before an event that is not yet in seen. It adds
-// the events to seen.
+// mistake in the model at the last two states, or before an event that is not yet in the set seen.
+// It adds the events to that set.
 func (s *simulation) replayAndAudit(events []int, seen map[int]bool) engine.State {
 	state := s.machine.Start()
 	for n, event := range events {

@@ -46,7 +46,7 @@ func (r Result) Sentence(a Answer) string {
 	case engine.Reached:
 		return afterStepsText(len(a.Schedule))
 	case engine.Broken:
-		return a.describeViolation(r.Step) + ": " + a.Reason
+		return a.describeViolationPoint(r.Step) + ": " + a.Reason
 	}
 	return r.describeUnknown(a.Kind)
 }
@@ -67,10 +67,11 @@ func (a Answer) textIfRecurring(text string) string {
 	return ""
 }
 
-// describeViolation returns a phrase for the point at which a's schedule breaks the property, such
-// as "after 3 steps" or "nothing more can happen after 3 steps". from is the step at which the
-// search began. It is added only to the step numbers of a loop: "steps 4 to 6 can repeat …".
-func (a Answer) describeViolation(from int) string {
+// describeViolationPoint returns a phrase for the point at which a's schedule breaks the property,
+// such as "after 3 steps" or "nothing more can happen after 3 steps". The parameter from is the
+// step at which the search began. It is added only to the step numbers of a loop: "steps 4 to 6 can
+// repeat …".
+func (a Answer) describeViolationPoint(from int) string {
 	n := len(a.Schedule)
 	switch a.Finish {
 	case Loop:

@@ -50,9 +50,9 @@ func (r Result) simulationSentence(a Answer) string {
 	case a.Verdict == engine.Reached:
 		return share + ", for example " + afterStepsText(len(a.Schedule))
 	case a.Verdict == engine.Broken && a.Finish != NoFinish:
-		return share + "; for example, " + a.describeViolation(r.Step) + ": " + a.Reason
+		return share + "; for example, " + a.describeViolationPoint(r.Step) + ": " + a.Reason
 	case a.Verdict == engine.Broken:
-		return share + ", for example " + a.describeViolation(r.Step) + ": " + a.Reason
+		return share + ", for example " + a.describeViolationPoint(r.Step) + ": " + a.Reason
 	case r.Failure != nil:
 		return "not decided before the model failed"
 	case a.Inapplicable != "":

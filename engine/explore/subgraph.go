@@ -82,7 +82,8 @@ func (g *subgraph) collectStates(ctx context.Context) (stop int, ok bool) {
 }
 
 // visit adds state n to g if g's property fails there (with g.whileHolds: if it holds), and marks
-// it as excluded otherwise. from is its predecessor's index in g.order, or noPosition.
+// it as excluded otherwise. The parameter from is its predecessor's index in g.order, or
+// noPosition.
 func (g *subgraph) visit(n, from uint32) {
 	if g.space.Fails(int(n), g.property) == g.whileHolds {
 		g.position[n] = excluded

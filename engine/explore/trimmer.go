@@ -37,8 +37,8 @@ func (t *trimmer) minimize(events []int) []int {
 	return events
 }
 
-// removePiece returns events without the first piece of size events that is not needed to break or
-// meet the property. If it finds none within t.budget, it returns events and false.
+// removePiece returns events without the first piece of the given size that is not needed to break
+// or meet the property. If it finds none within t.budget, it returns events and false.
 func (t *trimmer) removePiece(events []int, size int) (shorter []int, cut bool) {
 	for from := 0; from < len(events) && t.budget > 0; from += size {
 		if shorter, cut = t.replayParts(events[:from], events[min(from+size, len(events)):]); cut {

@@ -130,7 +130,8 @@ func (s *continuationSearch) findContinuation(ctx context.Context) (way engine.S
 }
 
 // shortestScheduleTo returns a shortest schedule that keeps the property s.invariant, meets all of
-// s.toReach, and ends in a state that end accepts. It returns false if it finds none or ctx ends.
+// s.toReach, and ends in a state that the given function accepts. It returns false if it finds none
+// or ctx ends.
 func (s *continuationSearch) shortestScheduleTo(ctx context.Context, end func(n int) bool) (engine.Schedule, bool) {
 	bits := len(s.toReach)
 	all := int32(1)<<bits - 1
@@ -165,7 +166,7 @@ func (s *continuationSearch) shortestScheduleTo(ctx context.Context, end func(n 
 }
 
 // encodeNode packs state n and a set of met properties, with bit i for s.toReach[i], into one
-// number. The set is the bit mask before, plus the properties that n meets.
+// number. The set is the given bit mask, plus the properties that n meets.
 func (s *continuationSearch) encodeNode(n int, before int32) int32 {
 	for i, p := range s.toReach {
 		if before&(1<<i) == 0 && !s.space.Fails(n, p) {
@@ -175,7 +176,8 @@ func (s *continuationSearch) encodeNode(n int, before int32) int32 {
 	return int32(n)<<len(s.toReach) | before
 }
 
-// scheduleToNode returns the events by which the last search reached at, a number from encodeNode.
+// scheduleToNode returns the events by which the last search reached the given node, a number from
+// encodeNode.
 func (s *continuationSearch) scheduleToNode(at int32) engine.Schedule {
 	bits := len(s.toReach)
 	var events engine.Schedule

@@ -79,8 +79,10 @@ func (w *walker) applyEvent(event int) {
 	w.checkUndecidedRules()
 }
 
-// checkUndecidedRules removes from w.open the rules that the current state breaks or meets. Except
-// for eventually-properties, it records the step in w.decidedAt.
+// checkUndecidedRules tests each rule in w.open against the current state. It removes an
+// always-rule that is broken, and a reachable- or eventually-rule that is met. For the first two
+// kinds, it records the step in w.decidedAt. For an eventually-rule, an entry there means
+// "broken", which judgeLivenessAtEnd decides after the tail.
 func (w *walker) checkUndecidedRules() {
 	for k := len(w.open) - 1; k >= 0; k-- {
 		i := w.open[k]
@@ -111,15 +113,15 @@ func (w *walker) runTail() {
 				w.markLoopStart() // at rest only the last state counts
 			}
 			if w.cursor.AtMark() {
-				w.finishRun()
+				w.judgeLivenessAtEnd()
 				return
 			}
 		}
 	}
 }
 
-// runFairRound applies each event in fair once, in order, if it is enabled. It reports whether it
-// applied any.
+// runFairRound applies each of the given fair events once, in order, if it is enabled. It reports
+// whether it applied any.
 func (w *walker) runFairRound(fair []int) (moved bool) {
 	for _, event := range fair {
 		if !w.cursor.Allows(event) {
@@ -147,9 +149,9 @@ func (w *walker) markLoopStart() {
 	}
 }
 
-// finishRun judges a run that has come to rest or to a loop. Each eventually-property that is still
-// unmet is broken, unless a used-up budget excuses the run.
-func (w *walker) finishRun() {
+// judgeLivenessAtEnd judges a run that has come to rest or to a loop. Each eventually-property that
+// is still unmet is broken, unless a used-up budget excuses the run.
+func (w *walker) judgeLivenessAtEnd() {
 	w.settled = true
 	isMissed := len(w.unmetInLoop) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.rules[i].Kind == engine.KindEventually })
 	if w.isExcused = isMissed && w.usedUp != nil && w.usedUp(w.cursor.State()) != ""; w.isExcused {

@@ -76,8 +76,8 @@ func agreeAgainStep(f *analysis.Forecast) int {
 	return f.Marks.Agree
 }
 
-// scenesBeforeAgreement returns the scenes of evenly spaced steps before step agreement. It caches
-// the result, so every call must pass the same step.
+// scenesBeforeAgreement returns the scenes of evenly spaced steps before the step agreement. It
+// caches the result, so every call must pass the same step.
 func (a *Annotator) scenesBeforeAgreement(agreement int) []scene.Scene {
 	if a.earlier == nil {
 		for n := agreement - 1; n >= 0; n -= ceilDiv(agreement, agreementSamples) {
@@ -87,9 +87,9 @@ func (a *Annotator) scenesBeforeAgreement(agreement int) []scene.Scene {
 	return a.earlier
 }
 
-// agreeingPlaces returns the places that are equal on all replicas now, but differed in one of the
-// earlier scenes. If byMajority is true, a majority of the replicas is enough.
-func agreeingPlaces(now scene.Scene, earlier []scene.Scene, byMajority bool) (agreeing []placeKey) {
+// placesAgreeingAgain returns the places that are equal on all replicas now, but differed in one of
+// the earlier scenes. If byMajority is true, a majority of the replicas is enough.
+func placesAgreeingAgain(now scene.Scene, earlier []scene.Scene, byMajority bool) (agreeing []placeKey) {
 	for _, row := range replicaRows(now) {
 		for i := range row.keys {
 			keys := row.placesEqualTo(i)

@@ -25,27 +25,27 @@ type initialFocus struct {
 	firstNode  string     // the key of the replica with the harm
 }
 
-// NewAnnotator returns an annotator for the run of account, without starting a search. If the
-// account has no forecast, as for an opened file, the annotator does nothing.
+// NewAnnotator returns an annotator for the account's run, without starting a search. If the account
+// has no forecast, as for an opened file, the annotator does nothing.
 func NewAnnotator(account *analysis.Account) *Annotator {
 	a := &Annotator{forecast: account.Forecast}
 	if a.forecast == nil {
 		return a
 	}
-	if hasPatch(a.forecast.Setup) {
+	if differsOnlyByPatch(a.forecast.Setup) {
 		if shipped := account.UnderRole(engine.SetupShipped); shipped != nil {
 			a.shipped = shipped.Forecast
 		}
 	}
-	if a.focus = newInitialFocus(a.forecast); a.focus.harmPlaces == nil && a.shipped != nil {
-		a.focus = newInitialFocus(a.shipped)
+	if a.focus = firstHarmFocus(a.forecast); a.focus.harmPlaces == nil && a.shipped != nil {
+		a.focus = firstHarmFocus(a.shipped)
 	}
 	return a
 }
 
-// Annotate adds to s, the stage of step, what depends on the whole run: it calls [Stage.Judge], and
-// makes a small screen show the harm first. If the run ends well, it also highlights the values that
-// the patch has kept correct and those on which the replicas agree again.
+// Annotate adds to s, the stage of the given step, what depends on the whole run: it calls
+// [Stage.Judge], and makes a small screen show the harm first. If the run ends well, it also
+// highlights the values that the patch has kept correct and those on which the replicas agree again.
 func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.forecast == nil {
 		return
@@ -59,13 +59,13 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		s.patchEffects = a.patchEffectsAt(s.Scene, step)
 	}
 	if from := agreeAgainStep(a.forecast); from >= 0 && step >= from {
-		s.agreeing = agreeingPlaces(s.Scene, a.scenesBeforeAgreement(from), a.forecast.DiffersRightly(step))
+		s.agreeing = placesAgreeingAgain(s.Scene, a.scenesBeforeAgreement(from), a.forecast.DiffersRightly(step))
 	}
 }
 
-// hasPatch reports whether setup differs from the shipped code, and only by running the patch on
-// some or all components.
-func hasPatch(setup engine.Setup) bool {
+// differsOnlyByPatch reports whether setup differs from the shipped code, and only by running the
+// patch on some or all components.
+func differsOnlyByPatch(setup engine.Setup) bool {
 	shipped, isShipped := compare.WithRole(setup, engine.SetupShipped)
 	patched, isPatched := compare.WithRole(setup, engine.SetupPatched)
 	changed := setup.Against(shipped)
@@ -81,9 +81,9 @@ func sceneFlaggedByOutcome(f *analysis.Forecast, step int) scene.Scene {
 	return drawing
 }
 
-// patchEffectsAt returns the values of patched, the scene of step, that the patch has kept correct.
-// It compares with the same step of the shipped run, or with a later one if the harm is yet to
-// come.
+// patchEffectsAt returns the values that the patch has kept correct in patched, the given step's
+// scene. It compares with the same step of the shipped run, or with a later one if the harm is yet
+// to come.
 func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect {
 	end, acts, harm := a.shipped.Trace.Len(), a.forecast.Marks.Acts, a.shipped.Marks.Harm
 	beside := sceneFlaggedByOutcome(a.shipped, min(step, end))
@@ -101,10 +101,10 @@ func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect 
 	return findPatchEffects(patched, beside, beside)
 }
 
-// newInitialFocus returns what a small screen shows first: the places of the run's first harm and of
+// firstHarmFocus returns what a small screen shows first: the places of the run's first harm and of
 // its cause, and the replica concerned. It returns the zero value if there is no harm before the
 // tail, since the tail may change with each event that the reader chooses.
-func newInitialFocus(f *analysis.Forecast) (focus initialFocus) {
+func firstHarmFocus(f *analysis.Forecast) (focus initialFocus) {
 	step := f.Marks.Harm
 	if step < 0 || step > f.Own {
 		return focus

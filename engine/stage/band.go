@@ -66,8 +66,8 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 }
 
 // NewOutcomeBand returns the coloured strip of a timeline that shows the outcome of each step of f,
-// up to step last. If last lies beyond the tail, the last colour extends to it. A step at which all
-// seems well stays blank until its outcome is final.
+// up to the step last. If that lies beyond the tail, the last colour extends to it. A step at which
+// all seems well stays blank until its outcome is final.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	b := &Band{trace: f.Trace, lastStep: last, hasTail: true, ownSteps: f.Own}
 	isChecked := f.Trace.ComparesReplicas() || analysis.IsChecked(f.Setup.Scenario(), f.Trace)
@@ -217,7 +217,7 @@ func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool)
 }
 
 // mayAgreeLater reports whether the replicas agree at the end of the tail. Without a tail, it
-// reports whether a fair event can still change the state at step.
+// reports whether a fair event can still change the state at the given step.
 func (b *Band) mayAgreeLater(step int) bool {
 	if b.hasTail {
 		return !b.trace.ReplicasDiffer(b.trace.Len())

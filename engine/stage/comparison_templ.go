@@ -15,10 +15,10 @@ import (
 	"interleave/engine/scene"
 )
 
-// comparisonTable renders the values that a step changes, with a column for each process.
+// changedValuesTable renders the values that a step changes, with a column for each process.
 //
 //go:noinline
-func comparisonTable(c *scene.Comparison) templ.Component {
+func changedValuesTable(c *scene.Comparison) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -209,7 +209,7 @@ func comparisonTable(c *scene.Comparison) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if note := comparisonNote(c); note != "" {
+		if note := changedValuesNote(c); note != "" {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 21, "<tr><td class=\"nothing\" colspan=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -135,10 +135,10 @@ func (w wrapWidths) tierClass() string {
 	return textIf(w.row > 0, w.row.breakpointClass("wrap")+" "+min(w.row, w.pairs).breakpointClass("stack"))
 }
 
-// stripClass returns the CSS classes for the nodes above the replicas, such as clients, or "" if
-// they never wrap. The classes stack those nodes on a narrow stage, and move their values to a
+// outsideNodesClass returns the CSS classes for the nodes above the replicas, such as clients, or ""
+// if they never wrap. The classes stack those nodes on a narrow stage, and move their values to a
 // separate line on a still narrower one.
-func (w wrapWidths) stripClass() string {
+func (w wrapWidths) outsideNodesClass() string {
 	return textIf(w.strip > 0, max(w.strip, narrowest).breakpointClass("stack")+" "+max(w.outside, narrowest).breakpointClass("wrap"))
 }
 

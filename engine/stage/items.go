@@ -33,7 +33,7 @@ type shownMark struct {
 }
 
 // newHighlight returns the CSS classes, screen reader text and legend entries that emphasize the
-// item or mark at the position at. flag says whether it is harm or a cause, isNew that it has just
+// item or mark at the given spot. flag says whether it is harm or a cause, isNew that it has just
 // changed, and isApart that it differs in the run that is compared with this one.
 func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) highlight {
 	m := highlight{isBadge: r.hasBadge(at)}
@@ -60,7 +60,7 @@ func holdsSameItem(p scene.Place, i int, item scene.Item) bool {
 }
 
 // newShownItems returns the items of p with their highlights, and "?" for hidden ones. Changes are
-// relative to old, the same place at the earlier step.
+// relative to old, which is the same place at the earlier step.
 func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 	items := p.Items
 	hidesAll := selectsAny(r.Hide, p.Cells)

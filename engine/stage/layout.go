@@ -69,8 +69,8 @@ func widthShare(n scene.Node) float64 {
 	return 1
 }
 
-// recordSpans stores in l.spans the left and right edge of each node of the row t, together with
-// index, which is the number of that row or stripTier.
+// recordSpans stores in l.spans the left and right edge of each node of the row t, together with the
+// given index, which is the number of that row or stripTier.
 func (l layout) recordSpans(index int, t tier) {
 	total, left := float64(t.blanks), 0.0
 	for _, node := range t.nodes {

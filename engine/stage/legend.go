@@ -68,7 +68,7 @@ func (s *Stage) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
 	for _, n := range s.Scene.Nodes {
 		for _, p := range r.shownPlaces(n) {
-			if r.isBlank(n, p.Place) {
+			if r.isBlankedByOptions(n, p.Place) {
 				continue
 			}
 			signs |= p.signs

@@ -16,9 +16,9 @@ type patchEffect struct {
 	shippedNote string // what the value would be without the patch: "not 4"
 }
 
-// findPatchEffects returns the values that differ between patched and shipped, the most important
-// first. It compares only the spots that have a flag in flagged, which is a scene of the shipped
-// run: either shipped itself or that of the later harm.
+// findPatchEffects returns the values that differ between the scenes patched and shipped, the most
+// important first. It compares only the spots that have a flag in the scene flagged, which is from
+// the shipped run: either shipped itself or that of the later harm.
 func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	var all []patchEffect
 	for _, at := range slices.Concat(flaggedSpots(flagged, scene.Harm), flaggedSpots(flagged, scene.Cause)) {
@@ -36,9 +36,9 @@ func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	return all
 }
 
-// patchEffectInSlot returns the position at, with a note such as "not 4" on what the item or mark
-// there is in shipped. The note is "" if the two scenes show the same there, if one has nothing
-// there, or if patched flags it as harm or a cause.
+// patchEffectInSlot returns the given spot, with a note such as "not 4" on what the item or mark
+// there is in the shipped scene. The note is "" if the two scenes show the same there, if one has
+// nothing there, or if the patched scene flags it as harm or a cause.
 func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	here, _ := placeAt(patched, at.placeKey)
 	there, _ := placeAt(shipped, at.placeKey)
@@ -47,7 +47,7 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 			return patchEffect{}
 		}
 		if is, was := here.Marks[at.index], there.Marks[at.index]; is.Flag == scene.NoFlag && is.Label != was.Label {
-			return patchEffect{at, describeShippedValue(withoutCommonWords(was.Label, is.Label), "")}
+			return patchEffect{at, describeShippedValue(trimSharedLeadingWords(was.Label, is.Label), "")}
 		}
 		return patchEffect{}
 	}
@@ -57,9 +57,10 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	return patchEffect{at, describeItemDifference(here.Items[at.index], there.Items[at.index])}
 }
 
-// patchEffectInQueue returns the position in patched of the item with id, which shipped may have in
-// another queue, and a note on the difference, such as "not dropped". The note is "" if there is no
-// difference, if a scene lacks the item, or if patched flags it as harm or a cause.
+// patchEffectInQueue returns the position in the patched scene of the item with the given id, which
+// the shipped scene may have in another queue, and a note on the difference, such as "not dropped".
+// The note is "" if there is no difference, if a scene lacks the item, or if the patched scene flags
+// it as harm or a cause.
 func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
 	at, _, is := findItem(patched, id)
 	wasAt, wasIn, was := findItem(shipped, id)
@@ -87,9 +88,10 @@ func findItem(drawing scene.Scene, id string) (spot, scene.Place, scene.Item) {
 	return spot{}, scene.Place{}, scene.Item{}
 }
 
-// describeItemDifference returns a phrase such as "not 4" or "as shipped: in memory" for how was,
-// the item without the patch, differs from is, the item with it. It uses the first of Text, Sub and
-// Look that differs, but skips a text that is empty in was. If none is left, it returns "".
+// describeItemDifference returns a phrase such as "not 4" or "as shipped: in memory" for how the
+// item without the patch (was) differs from the item with it (is). It uses the first of Text, Sub
+// and Look that differs, but skips a text that is empty without the patch. If none is left, it
+// returns "".
 func describeItemDifference(is, was scene.Item) string {
 	switch {
 	case is.Text != was.Text && was.Text != "":
@@ -104,8 +106,8 @@ func describeItemDifference(is, was scene.Item) string {
 
 const shippedPrefix = "as shipped: "
 
-// describeShippedValue returns a phrase for was, the value without the patch. That is "not "+was if
-// was is one word with a digit or a capital letter, and is not a word of the patched value, is.
+// describeShippedValue returns a phrase for the value without the patch (was). That is "not "+was if
+// the value is one word with a digit or a capital letter, and no word of the patched value (is).
 // Otherwise it is "as shipped: "+was.
 func describeShippedValue(was, is string) string {
 	isName := !strings.Contains(was, " ") && strings.ContainsFunc(was, func(r rune) bool { return unicode.IsDigit(r) || unicode.IsUpper(r) })
@@ -115,9 +117,9 @@ func describeShippedValue(was, is string) string {
 	return shippedPrefix + was
 }
 
-// withoutCommonWords returns label without the leading words that it shares with other. It always
-// keeps the last word.
-func withoutCommonWords(label, other string) string {
+// trimSharedLeadingWords returns label without the leading words that it shares with the other
+// label. It always keeps the last word.
+func trimSharedLeadingWords(label, other string) string {
 	words, others := strings.Fields(label), strings.Fields(other)
 	for len(words) > 1 && len(others) > 1 && words[0] == others[0] {
 		words, others = words[1:], others[1:]
@@ -125,7 +127,7 @@ func withoutCommonWords(label, other string) string {
 	return strings.Join(words, " ")
 }
 
-// shippedNoteAt returns a phrase such as "not 4" for what the item or mark at the position at would
+// shippedNoteAt returns a phrase such as "not 4" for what the item or mark at the given spot would
 // be without the patch, or "" if it is not among the values that the patch has kept correct.
 func (s *Stage) shippedNoteAt(at spot) string {
 	if i := slices.IndexFunc(s.patchEffects, func(v patchEffect) bool { return v.spot == at }); i >= 0 {

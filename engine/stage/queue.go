@@ -16,9 +16,9 @@ const (
 	restWidth    Em = 2.6 // of "+10"
 )
 
-// fitQueue returns the items of a queue that is rows lines high, with CSS classes that hide the less
-// important ones as it gets narrower, and with counters such as "+3" for the hidden ones. Items that
-// never fit are left out.
+// fitQueue returns the items of a queue with the given number of rows, with CSS classes that hide
+// the less important ones as it gets narrower, and with counters such as "+3" for the hidden ones.
+// Items that never fit are left out.
 func fitQueue(items []shownItem, rows int) []shownItem {
 	if len(items) < 2 {
 		return items
@@ -65,9 +65,9 @@ func orderByImportance(items []shownItem) []int {
 	return order
 }
 
-// queueItemBreakpoints returns, for each index in order, the width that a queue of rows lines needs
-// to show that item and those before it in order. order lists the indexes of items, the most
-// important first. The first width is 0, as that item is always shown.
+// queueItemBreakpoints returns, for each entry of the slice order, the width that a queue with the
+// given number of rows needs to show that item and those before it. The slice lists the indexes of
+// items, the most important first. The first width is 0, as that item is always shown.
 func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	needs := make([]Em, len(order))
 	var sum, longest Em

@@ -66,21 +66,21 @@ func (r *renderer) titleOf(key string) string {
 func (r *renderer) nodeClass(n scene.Node) string {
 	isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
 	return joinClasses("node", sizeClasses[n.Size], textIf(n.Size == scene.Outside && len(n.Places) > 2, "full"), textIf(n.Key == r.actor, "acting"),
-		textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), textIf(n.Key == r.nodeComparedFirst(), "foremost"),
+		textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), textIf(n.Key == r.topNodeWhenComparing(), "foremost"),
 		textIf(isDown, "down"), textIf(n.Condition == scene.Partitioned, "cut-off"))
 }
 
-// nodeComparedFirst returns the key of the node that a phone shows at the top when it compares two
+// topNodeWhenComparing returns the key of the node that a phone shows at the top when it compares two
 // runs: the one with the harm or its cause, or else [Options.First], which may be "".
-func (r *renderer) nodeComparedFirst() string {
+func (r *renderer) topNodeWhenComparing() string {
 	if len(r.harmPlaces) > 0 {
 		return r.harmPlaces[0].node
 	}
 	return r.First
 }
 
-// renderControl returns control(n), or an empty component if control or its result is nil.
-func renderControl(control func(scene.Node) templ.Component, n scene.Node) templ.Component {
+// nodeControlOrEmpty returns control(n), or an empty component if control or its result is nil.
+func nodeControlOrEmpty(control func(scene.Node) templ.Component, n scene.Node) templ.Component {
 	if control != nil {
 		if c := control(n); c != nil {
 			return c
@@ -92,12 +92,12 @@ func renderControl(control func(scene.Node) templ.Component, n scene.Node) templ
 // hasCollapsiblePlaces reports whether a small screen hides some places of n until the reader
 // unfolds the node.
 func (r *renderer) hasCollapsiblePlaces(n scene.Node) bool {
-	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isInitiallyFocused(n, p) })
+	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isHarmOrCausePlace(n, p) })
 }
 
-// isInitiallyFocused reports whether p is where the run has its harm or the cause. A small screen
+// isHarmOrCausePlace reports whether p is where the run has its harm or the cause. A small screen
 // shows such a place at every step.
-func (r *renderer) isInitiallyFocused(n scene.Node, p scene.Place) bool {
+func (r *renderer) isHarmOrCausePlace(n scene.Node, p scene.Place) bool {
 	return slices.Contains(r.harmPlaces, placeKeyOf(n, p))
 }
 
@@ -164,17 +164,19 @@ func (r *renderer) newShownPlace(n scene.Node, p, old scene.Place) shownPlace {
 		shown.Hint = ""
 	}
 	shown.class = joinClasses("place", shapeClasses[p.Shape], textIf(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
-		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, longRowClass(p)),
-		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Essential || r.isInitiallyFocused(n, p), "essential"), focus, textIf(r.isBlank(n, p), "unseen"),
+		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, longSlotRowClass(p)),
+		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Essential || r.isHarmOrCausePlace(n, p), "essential"), focus, textIf(r.isBlankedByOptions(n, p), "unseen"),
 		textIf(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), textIf(isApart, "apart"), textIf(agrees, "agrees"))
 	return shown
 }
 
-func (r *renderer) isBlank(n scene.Node, p scene.Place) bool { return r.Blank != nil && r.Blank(n, p) }
+func (r *renderer) isBlankedByOptions(n scene.Node, p scene.Place) bool {
+	return r.Blank != nil && r.Blank(n, p)
+}
 
-// longRowClass returns the CSS class for p, a place with a long row of slots: "many", which lets the
-// row wrap, or "long" if there are marks under the row, so that it must not.
-func longRowClass(p scene.Place) string {
+// longSlotRowClass returns the CSS class for p, a place with a long row of slots: "many", which lets
+// the row wrap, or "long" if there are marks under the row, so that it must not.
+func longSlotRowClass(p scene.Place) string {
 	if len(p.Marks) > 0 {
 		return "long"
 	}

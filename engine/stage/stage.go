@@ -70,8 +70,8 @@ type Options struct {
 	OmitsEdits bool
 }
 
-// New returns the stage for a step of a run, and highlights what has changed after step since. Pass
-// a trace from [interleave/engine/analysis], so that the flagged harm matches the verdict.
+// New returns the stage for a step of a run, and highlights what has changed after the step since.
+// Pass a trace from [interleave/engine/analysis], so that the flagged harm matches the verdict.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s}
 	st.before = st.Scene
@@ -88,8 +88,8 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	return st
 }
 
-// Sample returns a stage for two scenes that belong to no run. It shows after, and highlights the
-// node actor and what differs from before.
+// Sample returns a stage for two scenes that belong to no run. It shows the scene after, and
+// highlights the actor's node and what differs from the scene before.
 func Sample(before, after scene.Scene, actor string) *Stage {
 	return &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}}
 }

@@ -108,7 +108,7 @@ func (r *renderer) stage(l layout) templ.Component {
 			}
 		}
 		if !r.Compact && r.OmitsEdits && r.Scene.Comparison != nil {
-			templ_7745c5c3_Err = comparisonTable(r.Scene.Comparison).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = changedValuesTable(r.Scene.Comparison).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -177,7 +177,7 @@ func (r *renderer) stage(l layout) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				var templ_7745c5c3_Var9 = []any{joinClasses("strip", wraps.stripClass())}
+				var templ_7745c5c3_Var9 = []any{joinClasses("strip", wraps.outsideNodesClass())}
 				templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var9...)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -956,7 +956,7 @@ func (r *renderer) node(n scene.Node) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = renderControl(r.Head, n).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = nodeControlOrEmpty(r.Head, n).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -981,7 +981,7 @@ func (r *renderer) node(n scene.Node) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = renderControl(r.Foot, n).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = nodeControlOrEmpty(r.Foot, n).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1712,7 +1712,7 @@ func (r *renderer) term(term, text string) templ.Component {
 	})
 }
 
-// Term renders text as a glossary term whose definition, means, appears on hover, focus or tap.
+// Term renders text as a glossary term whose definition (means) appears on hover, focus or tap.
 // tabIndex is "0" to make it a tab stop, or "-1" not to.
 func Term(text, means, tabIndex string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

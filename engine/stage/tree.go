@@ -53,8 +53,8 @@ func membersClass(t scene.Tree) string {
 	return joinClasses(class, textIf(t.Lines > 1, "h"+strconv.Itoa(t.Lines)))
 }
 
-// memberClass returns the CSS classes of t, a value nested in one with the layout parent. Unless
-// parent is [scene.Fields], they draw t as a box and animate it like an item.
+// memberClass returns the CSS classes of t, a value nested in one with the given parent layout.
+// Unless that is [scene.Fields], they draw t as a box and animate it like an item.
 func memberClass(parent scene.Layout, t scene.Tree) string {
 	isBox, isNew := parent != scene.Fields, t.Change != scene.Unchanged && t.Change != scene.Removed
 	return joinClasses(textIf(isBox, "thing"), textIf(isBox && isNew, "changed"), textIf(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
@@ -119,7 +119,7 @@ func groupMembers(t scene.Tree) []memberGroup {
 	return groups
 }
 
-func comparisonNote(c *scene.Comparison) string {
+func changedValuesNote(c *scene.Comparison) string {
 	switch {
 	case c.More > 0:
 		return "and more, in the list of changes"

@@ -828,7 +828,7 @@ func (r *renderer) member(parent scene.Layout, t scene.Tree) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = memberKey(t).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = memberCaption(t).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -858,7 +858,7 @@ func (r *renderer) member(parent scene.Layout, t scene.Tree) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = memberKey(t).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = memberCaption(t).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -906,7 +906,7 @@ func (r *renderer) member(parent scene.Layout, t scene.Tree) templ.Component {
 	})
 }
 
-func memberKey(t scene.Tree) templ.Component {
+func memberCaption(t scene.Tree) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -65,7 +65,7 @@ func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 }
 
 // verticalWire returns a vertical arrow at x that crosses the gap above a row of nodes. It begins at
-// the height tail, which is gutterTop or gutterBottom.
+// the given tail height, which is gutterTop or gutterBottom.
 func verticalWire(x, tail float64, label string) wire {
 	w := wire{x1: x, x2: x, y1: tail, y2: gutterBottom - tail, lane: gutterBottom / 2, label: label, anchor: "start"}
 	if tail == gutterTop {
@@ -88,9 +88,8 @@ func (w wire) withLabelInward() wire {
 	return w
 }
 
-// wireBetween returns the arrow between the nodes at the positions from and to, which both border
-// the same gap above a row of nodes. If the arrow runs sideways, the caller must set its height,
-// lane.
+// wireBetween returns the arrow between the nodes at the two given spans, which both border the same
+// gap above a row of nodes. If the arrow runs sideways, the caller must set its height, lane.
 func wireBetween(from, to span, label string) wire {
 	edge := func(s span) float64 {
 		if s.tier == stripTier {

@@ -172,7 +172,7 @@ func (q *Query) addValueCheckboxes(r *Run) {
 		return
 	}
 	values, seen := map[string][]page.Option{}, map[string]bool{}
-	for _, v := range viewsForCheckboxes(r) {
+	for _, v := range viewsOfferedAsCheckboxes(r) {
 		for c := range v.Cells() {
 			key := c.Full()
 			if is := r.equalsCondition(key, *c.Cell); is != "" && !seen[is] {
@@ -202,9 +202,10 @@ func (q *Query) addValueCheckboxes(r *Run) {
 	}
 }
 
-// viewsForCheckboxes returns the views whose values the question form offers as checkboxes: those
-// near the step shown, and those of the report's run. For a long run it returns only the one shown.
-func viewsForCheckboxes(r *Run) []engine.View {
+// viewsOfferedAsCheckboxes returns the views whose values the question form offers as checkboxes:
+// those near the step shown, and those of the report's run. For a long run it returns only the one
+// shown.
+func viewsOfferedAsCheckboxes(r *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
 	if r.hasLongAddress() {
 		return []engine.View{r.after} // the page is long enough

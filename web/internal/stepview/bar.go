@@ -57,14 +57,14 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	if link := compareLink(r); link.IsSet() && s.FromFile() {
 		b.compare = button{label: "Compare two versions", link: link}
 	} else if r.addr.Compares() && len(runs) == 1 {
-		b.compare = button{label: "Show both versions again", link: r.pairViewLink("")}
+		b.compare = button{label: "Show both versions again", link: r.otherPairViewLink("")}
 	}
 	if !s.FromFile() {
 		b.causeURL = places.CauseURL(r.places, s)
 	}
 	b.menus = []menu{{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(r, at)) }}}
 	if b.canBranch {
-		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(valueChoices(r)) }})
+		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }})
 	}
 	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return followNameMenu(names, r.addr.Look.Key) }})
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
@@ -81,18 +81,19 @@ type jumpTargets struct {
 }
 
 func newJumpTargets(r *Run, at position) jumpTargets {
-	t := jumpTargets{values: valueChoices(r)}
+	t := jumpTargets{values: cellDropDownOptions(r)}
 	if n := nextBreakingStep(r); n > 0 {
 		t.nextBreak = button{label: fmt.Sprintf("step %d, which breaks a rule", n), link: at.link(n)}
 	}
 	if at.last > at.runLength && at.step < at.last {
-		t.end = button{label: "the end, if the system is left alone", link: at.link(at.last), attributes: stepAttributes(at.last)}
+		t.end = button{label: "the end, if the system is left alone", link: at.link(at.last), attributes: stepLinkAttributes(at.last)}
 	}
 	return t
 }
 
-// valueChoices returns a drop-down option, with key and label, for each cell of the state shown.
-func valueChoices(r *Run) []page.Option {
+// cellDropDownOptions returns a drop-down option, with key and label, for each cell of the state
+// shown.
+func cellDropDownOptions(r *Run) []page.Option {
 	var all []page.Option
 	for _, v := range r.after.Values() {
 		all = append(all, page.Option{Value: v.Key, Label: valueLabel(r, v.Key)})

@@ -57,7 +57,7 @@ func bar(f page.Frame, b Bar) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.ReportBar(f, b.Report.Beside(runMenuButtons(b))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.ReportBar(f, b.Report.Beside(runsAndSettingsButtons(b))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -118,10 +118,10 @@ func (m menu) render() templ.Component {
 	})
 }
 
-// runMenuButtons renders the buttons that open the menu of runs and the settings.
+// runsAndSettingsButtons renders the buttons that open the menu of runs and the settings.
 //
 //go:noinline
-func runMenuButtons(b Bar) templ.Component {
+func runsAndSettingsButtons(b Bar) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

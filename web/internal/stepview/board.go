@@ -24,13 +24,13 @@ func NewValues(runs ...*Run) Values {
 	if len(runs) == 1 {
 		return Values{Boards: newBoards(r, newStepValues(r))}
 	}
-	v := Values{Boards: newBoards(r, joinValues(newStepValues(r), newStepValues(runs[1])))}
+	v := Values{Boards: newBoards(r, mergePairValues(newStepValues(r), newStepValues(runs[1])))}
 	for i := range v.Boards {
 		v.Boards[i].Captions = []string{r.caption, runs[1].caption}
 	}
-	v.filter = button{id: "differences", label: "Show only the values that differ", link: r.pairViewLink("diff")}
+	v.filter = button{id: "differences", label: "Show only the values that differ", link: r.otherPairViewLink("diff")}
 	if r.addr.Look.Run == "diff" {
-		v.filter.label, v.filter.link = "Show all values", r.pairViewLink("")
+		v.filter.label, v.filter.link = "Show all values", r.otherPairViewLink("")
 	}
 	return v
 }
@@ -57,7 +57,7 @@ func (b Board) ariaLabel() string {
 func (b Board) columnSpan(run int) int {
 	n := 0
 	for i, p := range b.Panels {
-		if runIndexOf(p) == run {
+		if runIndexOfPanel(p) == run {
 			n += 2
 			if i == len(b.Panels)-1 {
 				n--
@@ -67,8 +67,8 @@ func (b Board) columnSpan(run int) int {
 	return n
 }
 
-// runIndexOf returns which of two compared runs the panel p belongs to: 0 or 1.
-func runIndexOf(p engine.Panel) int {
+// runIndexOfPanel returns which of two compared runs the panel p belongs to: 0 or 1.
+func runIndexOfPanel(p engine.Panel) int {
 	if strings.HasPrefix(p.Key, compare.Second) {
 		return 1
 	}
@@ -183,7 +183,7 @@ func newRow(r *Run, v stepValues, panels []engine.Panel, aligned engine.Row, bef
 }
 
 // newCell returns the table cell for c, whose full key is key, marked with how the step shown has
-// changed it. before holds the cells of the previous state, by full key.
+// changed it. The map before holds the cells of the previous state, by full key.
 func newCell(r *Run, v stepValues, key string, c engine.Cell, before map[string]engine.Cell) Cell {
 	cell := Cell{Key: key, Ask: r.equalsCondition(key, c), Broken: v.broken[key]}
 	if n := v.lastChange[key]; n > 0 && n <= r.beforeStep {
@@ -274,9 +274,9 @@ func diffMembers(old, now engine.Cell) []Piece {
 	return parts
 }
 
-// joinValues merges the values of two runs for one table, and records which cells differ. The keys
-// of b's cells get the prefix [compare.Second].
-func joinValues(a, b stepValues) stepValues {
+// mergePairValues merges the values of two runs for one table, and records which cells differ. The
+// keys of b's cells get the prefix [compare.Second].
+func mergePairValues(a, b stepValues) stepValues {
 	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, lastChange: a.lastChange, differing: map[string]bool{}}
 	for _, key := range compare.Cells(a.after, b.after) {
 		both.differing[key] = true

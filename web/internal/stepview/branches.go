@@ -55,7 +55,7 @@ func newBranch(r *Run, b address.Branch) (row branch) {
 		if len(b.Events) > most {
 			row.Begins += " …"
 		}
-		row.Tone, row.Says = describeStatus(run)
+		row.Tone, row.Says = describeRunStatus(run)
 	})
 	if !ok {
 		row.Says = sentences.Fails
@@ -73,7 +73,7 @@ func branchCountsByStep(r *Run) map[int]int {
 }
 
 // describeDisplacedSteps returns a sentence on what becomes of the steps after the one shown if the
-// reader goes to the address to, or "" if there is nothing to say. lost reports whether those
+// reader goes to the given address, or "" if there is nothing to say. lost reports whether those
 // steps, or another branch, are dropped because the URL has no room for them.
 func describeDisplacedSteps(r *Run, to address.Address) (says string, lost bool) {
 	ahead := r.trace.Len() - r.addr.Step
@@ -117,7 +117,7 @@ func stepEditOptions(r *Run) []edit {
 			before.Steps = slices.Concat(before.Steps[:r.addr.Step], before.Steps[r.addr.Step+1:])
 		}
 		e := edit{Label: labels[verb], Link: r.link(to, verb)}
-		if !r.tryModelCall(func() { e.Tone, e.Says = describeEdit(r, before, to.Schedule) }) {
+		if !r.tryModelCall(func() { e.Tone, e.Says = describeEditResult(r, before, to.Schedule) }) {
 			e.Says, e.Tone = sentences.Fails, fix.Neutral
 		}
 		all = append(all, e)
@@ -125,8 +125,9 @@ func stepEditOptions(r *Run) []edit {
 	return all
 }
 
-// editStep returns a with its current step left out (verb "mute") or moved by one ("earlier",
-// "later"). ok is false at step 0, for another verb, and if the step cannot move that way.
+// editStep returns the given address with its current step left out (verb "mute") or moved by one
+// ("earlier", "later"). ok is false at step 0, for another verb, and if the step cannot move that
+// way.
 func editStep(a address.Address, verb string) (to address.Address, ok bool) {
 	k, s := a.Step, a.Schedule
 	switch {
@@ -148,10 +149,10 @@ func swapSteps(s engine.Schedule, n int) engine.Schedule {
 	return all
 }
 
-// describeEdit replays events, an edited schedule of r. It returns text, and a tone to colour it,
-// on whether r's main violation remains (or else any rule breaks), and on which events happened in
-// the trace before but no longer do.
-func describeEdit(r *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
+// describeEditResult replays the given events, an edited schedule of r. It returns text, and a tone
+// to colour it, on whether r's main violation remains (or else any rule breaks), and on which
+// events of the given trace no longer happen.
+func describeEditResult(r *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
 	run := r.analysis.Variant(r.setup, events)
 	t := run.Trace
 	about, ok := r.analysis.MainViolation()
@@ -161,7 +162,7 @@ func describeEdit(r *Run, before engine.Trace, events engine.Schedule) (tone fix
 	case n < 0 && ok:
 		tone, says = fix.Neutral, sentences.Avoids(about.Title)
 	default:
-		tone, says = describeStatus(run)
+		tone, says = describeRunStatus(run)
 	}
 	var lost []string
 	for _, n := range compare.Lost(before, t) {

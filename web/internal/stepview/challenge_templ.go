@@ -18,7 +18,7 @@ import (
 	"interleave/web/internal/places"
 )
 
-func challengeBar(f page.Frame, c *Challenge) templ.Component {
+func challengeTopBar(f page.Frame, c *Challenge) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

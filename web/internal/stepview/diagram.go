@@ -120,7 +120,7 @@ func breaksRuleBetween(r *Run, first, last int) bool {
 // attributes returns the HTML attributes of the link over a step's column in the diagram: its ID,
 // its step, and aria-current if that is the step shown.
 func (c column) attributes() templ.Attributes {
-	a := stepAttributes(c.step)
+	a := stepLinkAttributes(c.step)
 	a["id"] = fmt.Sprintf("column-%d", c.step)
 	if c.isShown {
 		a["aria-current"] = "step"

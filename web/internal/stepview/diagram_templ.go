@@ -340,7 +340,7 @@ func runOverview(d *diagram) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.Control(part.link, "", stepAttributes(part.first)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(part.link, "", stepLinkAttributes(part.first)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -103,7 +103,7 @@ func (nr *narrator) endingForRole(id string, base address.Address, role engine.S
 // by side, at the step shown. If the address compares two setups already, it keeps those.
 func (nr *narrator) sideBySideLink(base address.Address, first, second engine.Setup) page.Link {
 	if nr.run.addr.Compares() {
-		return nr.run.pairViewLink("")
+		return nr.run.otherPairViewLink("")
 	}
 	both := base.Under(first).Beside(second)
 	if entered := nr.run.addr.Step - len(base.Schedule); entered > 0 {

@@ -118,11 +118,12 @@ func newNextEvents(r *Run, describe eventDescriber) []Event {
 	return newEvents(r, can, describe)
 }
 
-// eventDescriber adds to an event what choosing it would do. to is the address that it leads to.
+// eventDescriber adds to an event what choosing it would do, given the address that it leads to.
 type eventDescriber func(r *Run, e *Event, to address.Address)
 
-// newEvents sorts enabled in place by component, with the environment's events last, and returns an
-// Event for each, numbered from 1. It calls describe on each, to fill in what choosing it would do.
+// newEvents sorts the given events in place by component, with the environment's events last, and
+// returns an Event for each, numbered from 1. It calls describe on each, to fill in what choosing
+// it would do.
 func newEvents(r *Run, enabled []engine.Choice, describe eventDescriber) []Event {
 	place := func(e engine.EventInfo) int {
 		i := slices.IndexFunc(r.addr.Scenario.Components, func(c engine.Component) bool { return c.Key == e.Component })
@@ -154,13 +155,13 @@ func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Even
 	return e
 }
 
-// describeEvent tries e after the step shown, and records in e what it would change, which rules it
-// would break, and what becomes of the later steps. to is the address that choosing e leads to.
-func describeEvent(r *Run, e *Event, to address.Address) {
+// fillEventEffects tries e after the step shown, and records in e what it would change, which rules
+// it would break, and what becomes of the later steps. Choosing e leads to the given address.
+func fillEventEffects(r *Run, e *Event, to address.Address) {
 	if f := r.forecast; f != nil && r.addr.Step == r.trace.Len() && r.addr.Step < f.Trace.Len() {
 		e.startsTail = f.Schedule[r.addr.Step] == e.Event.Event
 	}
-	e.label = r.eventLabel(e.Event.Event)
+	e.label = r.eventHarmLabel(e.Event.Event)
 	if !e.Ahead {
 		e.Leaves, e.Lost = describeDisplacedSteps(r, to)
 		if len(to.Schedule) > to.Step {
@@ -192,9 +193,9 @@ func describeEvent(r *Run, e *Event, to address.Address) {
 	}
 }
 
-// mainChangeText returns one of changes as "label: value", or "" if none qualifies. then is the
-// view after them. The first change of a Pinned cell wins. Otherwise it takes the first that is no
-// removal, and whose cell is not Derived, not a Tally and has no Slot.
+// mainChangeText returns one of changes as "label: value", or "" if none qualifies. The view then
+// is the one after them. The first change of a Pinned cell wins. Otherwise it takes the first that
+// is no removal, and whose cell is not Derived, not a Tally and has no Slot.
 func mainChangeText(changes []engine.Change, then engine.View) string {
 	hint := ""
 	for _, c := range changes {
@@ -245,7 +246,7 @@ func groupBy[T any](all []T, key func(T) string) [][]T {
 	return groups
 }
 
-// blockedEventLines returns lines that name the events in all, which cannot happen now. It merges
+// blockedEventLines returns lines that name the given events, which cannot happen now. It merges
 // those of one action, as in "om1 or om2 flushes". If that leaves more than three lines, it returns
 // one line for each component instead, which lists its actions.
 func blockedEventLines(r *Run, all []engine.Choice) []string {

@@ -49,13 +49,13 @@ func newStepList(r *Run) stepList {
 	from := max(0, min(r.addr.Step/listedStride*listedStride-listedStride, last-listedSteps))
 	to := min(last, from+listedSteps)
 	if n := max(0, from-listedStride); from > 0 {
-		list.earlier = button{label: "earlier steps", link: r.stepLink(n), attributes: stepAttributes(n)}
+		list.earlier = button{label: "earlier steps", link: r.stepLink(n), attributes: stepLinkAttributes(n)}
 	}
 	for n := from; n <= to; n++ {
 		list.steps = append(list.steps, newListedStep(r, n))
 	}
 	if n := min(last, to+listedStride); to < last {
-		list.later = button{label: "later steps", link: r.stepLink(n), attributes: stepAttributes(n)}
+		list.later = button{label: "later steps", link: r.stepLink(n), attributes: stepLinkAttributes(n)}
 	}
 	if choices, current := stepNameChoices(r); len(choices) > 0 {
 		list.namesLabel, list.names = stepNamesLabel(choices, current), settingItems(recorded.NamesSetting, choices, current)
@@ -91,7 +91,7 @@ func newListedStep(r *Run, n int) listedStep {
 // attributes returns the attributes of a step in the list. Only the one that is shown is a tab
 // stop, since Back and Next reach the others.
 func (s listedStep) attributes() templ.Attributes {
-	a := stepAttributes(s.number)
+	a := stepLinkAttributes(s.number)
 	if a["tabindex"] = "-1"; s.isShown {
 		a["tabindex"], a["aria-current"] = "0", "step"
 	}

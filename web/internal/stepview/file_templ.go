@@ -769,8 +769,8 @@ func variableTools(v variable, tabIndex string) templ.Component {
 }
 
 // lastChangeLink renders a link to step n, which last changed a value, or nothing unless n is
-// before step shown. It submits the page's shared form, since a stage may have thousands, and each
-// plain link would repeat the address.
+// before the step shown. It submits the page's shared form, since a stage may have thousands, and
+// each plain link would repeat the address.
 func lastChangeLink(shown, n int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

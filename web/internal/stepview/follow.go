@@ -41,7 +41,8 @@ func followableNamesIn(v engine.View) []string {
 	return slices.DeleteFunc(order, func(name string) bool { return len(tables[name]) < 2 })
 }
 
-// followableNames returns the names by which a reader can filter the page at a ("Follow one name").
+// followableNames returns the names by which a reader can filter the page at the address a ("Follow
+// one name").
 func followableNames(a address.Address) []string {
 	m := a.Shown().Machine()
 	return followableNamesIn(m.View(m.Start(), nil)) // every state has the same rows

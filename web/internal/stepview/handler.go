@@ -103,9 +103,9 @@ func (h *Handler) searchSummaryFunc() func(engine.Setup) page.SearchSummary {
 	}
 }
 
-// resolveReturnChapter returns a with a.Left set to the walkthrough chapter from which the reader
-// came, or cleared if it is not found. Older links give a number in a.Chapter instead of a name. It
-// fails if a names a chapter but the scenario has no walkthrough.
+// resolveReturnChapter returns the address a with a.Left set to the walkthrough chapter from which
+// the reader came, or cleared if it is not found. Older links give a number in a.Chapter instead of
+// a name. It fails if the address names a chapter but the scenario has no walkthrough.
 func (h *Handler) resolveReturnChapter(a address.Address) (address.Address, error) {
 	if a.Chapter == 0 && a.Left.Name == "" {
 		return a, nil

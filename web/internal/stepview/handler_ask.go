@@ -19,8 +19,9 @@ import (
 const answerWait = time.Second
 
 // askQuestion searches for a shortest run that satisfies the question in the form's fields "ask"
-// and "also", and returns its address. If none is found in time, it returns a with the question
-// attached. from is the number of the step at which the search starts; anything else means 0.
+// and "also", and returns its address. If none is found in time, it returns the address a with the
+// question attached. The parameter from is the number of the step at which the search starts;
+// anything else means 0.
 func (h *Handler) askQuestion(ctx context.Context, a address.Address, from string, form url.Values) address.Address {
 	step, err := strconv.Atoi(from)
 	if err != nil || step < 0 {

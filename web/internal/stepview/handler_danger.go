@@ -62,7 +62,7 @@ func newDangerJSON(r *Run) dangerJSON {
 	}
 	can, _ := r.trace.Next(r.addr.Step)
 	for _, c := range can {
-		label := r.eventLabel(c.Event.Event)
+		label := r.eventHarmLabel(c.Event.Event)
 		d.Events[c.Event.Code] = eventDangerJSON{label.String(), dangerTones[label]}
 	}
 	return d

@@ -47,9 +47,10 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	return h.newPage(r, h.Replays.Searching(ctx, queue.Now), a) // if it stays pending, it asks for /ending
 }
 
-// resolveTailSteps returns a with a.Tail, a number of steps into the tail, replaced by the events
-// of those steps, so that each state has one address. Two runs side by side have different tails,
-// so it only limits a.Tail to the longer one. For a file or a challenge it clears a.Tail.
+// resolveTailSteps returns the address a with a.Tail, a number of steps into the tail, replaced by
+// the events of those steps, so that each state has one address. Two runs side by side have
+// different tails, so it only limits a.Tail to the longer one. For a file or a challenge it clears
+// a.Tail.
 func (h *Handler) resolveTailSteps(a address.Address) address.Address {
 	forecast := func(second bool) *analysis.Forecast {
 		return analysis.NewAccount(h.Replays.Known(), a.Alone(second)).Forecast

@@ -17,7 +17,7 @@ import (
 // HandleExport responds with the requested run as a download. The parameter "format" chooses the
 // kind of file, and defaults to "text".
 func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
-	f, file, err := h.exportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"))
+	f, file, err := h.buildExportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"))
 	if err == nil {
 		w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
 		h.Send(w, r, http.StatusOK, f.Type, []byte(file.Content))
@@ -34,16 +34,16 @@ const embedPolicy = "frame-ancestors *; sandbox allow-scripts allow-popups allow
 // because no other page can be framed.
 func (h *Handler) HandleEmbed(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Content-Security-Policy", embedPolicy)
-	f, file, err := h.exportFile(r, "html")
+	f, file, err := h.buildExportFile(r, "html")
 	if err == nil {
 		h.Send(w, r, http.StatusOK, f.Type, []byte(strings.ReplaceAll(file.Content, `<a href="http`, `<a target="_blank" href="http`)))
 	}
 	return err
 }
 
-// exportFile builds, in memory, the export of the run that r addresses. format is the name of an
-// export format, such as "text" or "html", and f is that format.
-func (h *Handler) exportFile(r *http.Request, format string) (f export.Format, file export.File, err error) {
+// buildExportFile builds, in memory, the export of the run that r addresses. format is the name of
+// an export format, such as "text" or "html", and f is that format.
+func (h *Handler) buildExportFile(r *http.Request, format string) (f export.Format, file export.File, err error) {
 	a, err := h.parseFormAddress(r)
 	if err == nil && a.Unknown != nil {
 		err = &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf("%s has no event %s, so this run cannot be saved.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))}

@@ -47,9 +47,9 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 	return err
 }
 
-// harmAddress returns the address of the harmful step that the button "Show me" leads to, or a if
-// no path to harm is known. key selects the run: "" for the one shown, "b" for the second of two,
-// or a role (shipped or patched).
+// harmAddress returns the address of the harmful step that the button "Show me" leads to, or the
+// given address if no path to harm is known. key selects the run: "" for the one shown, "b" for the
+// second of two, or a role (shipped or patched).
 func (h *Handler) harmAddress(ctx context.Context, a address.Address, key string) (address.Address, error) {
 	source := h.Replays.Searching(ctx, queue.Wait)
 	account := analysis.NewAccount(source, a.Alone(a.Compares() && (key == "b" || a.Look.Run == "b")))
@@ -101,18 +101,18 @@ func applyFormCommand(a address.Address, form url.Values) (address.Address, erro
 	case "u":
 		setup, err = a.Scenario.Setup(value)
 	case "set":
-		setup, err = withFormChoices(setup, form)
+		setup, err = setupWithFormChoices(setup, form)
 	case "as":
 		role, step, _ := strings.Cut(value, ".")
 		setup, isDeclared := compare.WithRole(setup, engine.SetupRole(role))
-		if to, ok := applyStepCommand(a.Alone(second).Under(setup), "k", step); ok && isDeclared {
+		if to, ok := applyNavigationCommand(a.Alone(second).Under(setup), "k", step); ok && isDeclared {
 			return to, nil
 		}
 		err = fmt.Errorf("%s is no version with a step, such as patched.3", engine.Quote(value))
 	case "all", "pair":
-		setup, err = withVersion(setup, value)
+		setup, err = setupWithVersion(setup, value)
 	default:
-		to, ok := applyStepCommand(a, verb, value)
+		to, ok := applyNavigationCommand(a, verb, value)
 		if !ok {
 			to, ok = applyVariableCommand(a, verb, value, form.Get("filter"))
 		}
@@ -131,13 +131,13 @@ func applyFormCommand(a address.Address, form url.Values) (address.Address, erro
 	return a.With(second, setup), nil
 }
 
-// applyStepCommand returns the address that results from one of these commands. ok is false if the
-// command is unknown or not possible.
+// applyNavigationCommand returns the address that results from one of these commands. ok is false
+// if the command is unknown or not possible.
 //
 //	k.STEP  e.EVENT  drop (what is ahead)  mute, earlier, later (the step shown)
 //	b.BRANCH  forget.BRANCH
 //	x.VIEW (of two runs)  alone.RUN  key.NAME  diagram  board
-func applyStepCommand(a address.Address, verb, value string) (to address.Address, ok bool) {
+func applyNavigationCommand(a address.Address, verb, value string) (to address.Address, ok bool) {
 	look := a.Look
 	n, err := strconv.Atoi(value)
 	isNumber := err == nil && n >= 0
@@ -174,9 +174,9 @@ func applyStepCommand(a address.Address, verb, value string) (to address.Address
 	return a.Looking(look), ok
 }
 
-// withVersion returns a setup in which every component runs the version with this key. An empty key
-// selects [compare.Counterpart], which is usually the patch.
-func withVersion(setup engine.Setup, key string) (engine.Setup, error) {
+// setupWithVersion returns a setup in which every component runs the version with this key. An
+// empty key selects [compare.Counterpart], which is usually the patch.
+func setupWithVersion(setup engine.Setup, key string) (engine.Setup, error) {
 	if key == "" {
 		if other := compare.Counterpart(setup); other.Exists() {
 			return other.Setup, nil
@@ -190,9 +190,9 @@ func withVersion(setup engine.Setup, key string) (engine.Setup, error) {
 	return setup, fmt.Errorf("it has no other version %s", engine.Quote(key))
 }
 
-// withFormChoices returns setup with the choices in the form's fields "set.KEY". If that is
+// setupWithFormChoices returns setup with the choices in the form's fields "set.KEY". If that is
 // invalid, it tries again with the default for each switch that does not apply in the new setup.
-func withFormChoices(setup engine.Setup, form url.Values) (engine.Setup, error) {
+func setupWithFormChoices(setup engine.Setup, form url.Values) (engine.Setup, error) {
 	var all []engine.Assignment
 	for _, sw := range setup.Scenario().Choosable() {
 		if choice, ok := form["set."+sw.Key]; ok {

@@ -15,18 +15,18 @@ import (
 // maxRandomEvents is the maximum length of one random walk.
 const maxRandomEvents = 200
 
-// addRandomEvents returns the address of a run that goes on from a's step with random events, and a
-// note about the draw to append to its URL. The form gives the "seed", the most "events" to add,
-// and in "stop" whether to end when a promised rule breaks or a value changes. All possible events
-// are equally likely, and the same seed gives the same ones.
+// addRandomEvents returns the address of a run that goes on from the given address's step with
+// random events, and a note about the draw to append to its URL. The form gives the "seed", the
+// most "events" to add, and in "stop" whether to end when a promised rule breaks or a value
+// changes. All possible events are equally likely, and the same seed gives the same ones.
 func addRandomEvents(a address.Address, form url.Values) (to address.Address, note string, err error) {
 	seed, bad := strconv.ParseUint(form.Get("seed"), 10, 32)
 	if bad != nil {
-		return a, "", fieldError(a, "The seed of a random walk is a number from 0 to 4294967295, not %s.", form.Get("seed"))
+		return a, "", newFieldError(a, "The seed of a random walk is a number from 0 to 4294967295, not %s.", form.Get("seed"))
 	}
 	count, bad := strconv.Atoi(form.Get("events"))
 	if bad != nil || count < 1 || count > maxRandomEvents {
-		return a, "", fieldError(a, fmt.Sprintf("A random walk has 1 to %d events, not %%s.", maxRandomEvents), form.Get("events"))
+		return a, "", newFieldError(a, fmt.Sprintf("A random walk has 1 to %d events, not %%s.", maxRandomEvents), form.Get("events"))
 	}
 	stop, cell := form.Get("stop"), form.Get("cell")
 	if key, ok := strings.CutPrefix(stop, stopAtCellPrefix); ok {
@@ -35,7 +35,7 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 	path := a.Schedule[:a.Step:a.Step]
 	trace := engine.Replay(a.Shown().Machine(), path)
 	if _, there := trace.View(a.Step).Cell(cell); stop == "cell" && !there {
-		return a, "", fieldError(a, "No value is called %s. Choose one from the list.", cell)
+		return a, "", newFieldError(a, "No value is called %s. Choose one from the list.", cell)
 	}
 	random := rand.New(rand.NewPCG(seed, 0))
 	drawn := 0
@@ -50,7 +50,7 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 		case "broken":
 			stopped = slices.ContainsFunc(trace.Breaks(n), engine.Verdict.Defect)
 		case "cell":
-			stopped = changesCell(trace, n, cell)
+			stopped = stepChangesCell(trace, n, cell)
 		}
 	}
 	if drawn == 0 {
@@ -62,28 +62,28 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 // stopAtCellPrefix precedes the key of a cell in the form's field "stop".
 const stopAtCellPrefix = "cell."
 
-// changesCell reports whether step n of t changes the cell whose full key is cell.
-func changesCell(t engine.Trace, n int, cell string) bool {
+// stepChangesCell reports whether step n of t changes the cell whose full key is cell.
+func stepChangesCell(t engine.Trace, n int, cell string) bool {
 	return slices.ContainsFunc(t.Changes(n), func(c engine.Change) bool { return c.Key == cell })
 }
 
-// nextChangeAddress returns a at the next step that changes the cell whose full key is cell. It
-// fails if there is no such cell or step.
+// nextChangeAddress returns the given address at the next step that changes the cell whose full key
+// is cell. It fails if there is no such cell or step.
 func nextChangeAddress(a address.Address, cell string) (address.Address, error) {
 	t := engine.Replay(a.Shown().Machine(), a.Schedule)
 	if _, there := t.View(a.Step).Cell(cell); !there {
-		return a, fieldError(a, "No value is called %s. Choose one from the list.", cell)
+		return a, newFieldError(a, "No value is called %s. Choose one from the list.", cell)
 	}
 	for n := a.Step + 1; n <= t.Len(); n++ {
-		if changesCell(t, n, cell) {
+		if stepChangesCell(t, n, cell) {
 			return a.At(n), nil
 		}
 	}
-	return a, fieldError(a, fmt.Sprintf("After step %d no step changes %%s.", a.Step), cell)
+	return a, newFieldError(a, fmt.Sprintf("After step %d no step changes %%s.", a.Step), cell)
 }
 
-// fieldError returns the error for a bad form field. Its message is format, with the field's value
-// given, in quotes, in place of %s.
-func fieldError(a address.Address, format, given string) error {
+// newFieldError returns the error for a bad form field. Its message is format, with the given
+// value, in quotes, in place of %s.
+func newFieldError(a address.Address, format, given string) error {
 	return &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf(format, engine.Quote(given))}
 }

@@ -75,7 +75,7 @@ func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
 	limits := explore.Options{MaxStates: 200_000, Timeout: h.ScaleTimeout(2 * time.Second), MaxMemory: 128 << 20}
 	short, err := explore.Shorten(ctx, v.at.Shown().Machine(), v.at.Schedule[:v.at.Step], v.property, limits)
 	if err == nil && len(short.Schedule) == v.at.Step {
-		err = h.minimalRunPage(v.at, short)
+		err = h.alreadyMinimalError(v.at, short)
 	}
 	if err != nil {
 		h.Fail(w, r, err)
@@ -84,9 +84,9 @@ func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
 	httpx.Redirect(w, r, h.Href(v.at.Onto(short.Schedule, len(short.Schedule))))
 }
 
-// minimalRunPage returns the page for a run from which no event can be left out, as an error for
-// h.Fail to render. The page says whether the search result short has found another, shorter run.
-func (h *Handler) minimalRunPage(at address.Address, short explore.Shortened) error {
+// alreadyMinimalError returns the page for a run from which no event can be left out, as an error
+// for h.Fail to render. The page says whether the given search has found another, shorter run.
+func (h *Handler) alreadyMinimalError(at address.Address, short explore.Shortened) error {
 	ways := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
 	switch n := len(short.Shortest); {
 	case short.Least:

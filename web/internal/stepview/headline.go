@@ -46,7 +46,7 @@ func newHeadline(r *Run, at position, text string, v Verdict) Headline {
 // "Cause the bug yourself".
 func suggestedButtons(r *Run, at position) []button {
 	if n := r.forecast.Marks.Acts; n > 0 && n != at.step && n <= at.last {
-		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: stepAttributes(n)}}
+		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: stepLinkAttributes(n)}}
 	}
 	report, ok := r.places.ReportRun(r.addr.Scenario)
 	if preset, _ := matchingPreset(r); ok && preset.IsReport() && r.setup == report.Setup && at.step >= len(report.Schedule) {

@@ -256,7 +256,7 @@ func headline(h Headline) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.Control(h.jump, "jump", v.attributes()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(h.jump, "jump", v.linkAttributes()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

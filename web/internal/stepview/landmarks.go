@@ -45,7 +45,7 @@ func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
 		lb.marks[i].x = band.X(m.step)
 	}
 	for _, minor := range []string{"healed", "decided", "agree"} { // two runs may have more than there is room for
-		if len(runs) > 1 && labelOverflow(placeLabels(lb.marks)) > 0 {
+		if len(runs) > 1 && labelOverflow(layOutLandmarkLabels(lb.marks)) > 0 {
 			lb.marks = slices.DeleteFunc(lb.marks, func(m landmark) bool { return m.kind == minor })
 		}
 	}
@@ -65,10 +65,10 @@ type labelGap struct {
 	marks        []landmark
 }
 
-// placeLabels lays out the labels of marks, the key steps on the timeline, which must be in order.
-// It returns the len(marks)+1 gaps between and around their ticks. Each label is in the gap left or
-// right of its tick, chosen so that the total overflow is least.
-func placeLabels(marks []landmark) []labelGap {
+// layOutLandmarkLabels lays out the labels of marks, the key steps on the timeline, which must be
+// in order. It returns the len(marks)+1 gaps between and around their ticks. Each label is in the
+// gap left or right of its tick, chosen so that the total overflow is least.
+func layOutLandmarkLabels(marks []landmark) []labelGap {
 	var best []labelGap
 	least := math.Inf(1)
 	for sides := range 1 << len(marks) {
@@ -108,7 +108,7 @@ func (lb *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
 		if n < 0 || n > lb.last || slices.ContainsFunc(lb.marks, func(m landmark) bool { return m.kind == kind }) {
 			return
 		}
-		m := landmark{button: button{id: "mark-" + kind, label: label, link: lb.link(n), attributes: stepAttributes(n)}, kind: kind, step: n}
+		m := landmark{button: button{id: "mark-" + kind, label: label, link: lb.link(n), attributes: stepLinkAttributes(n)}, kind: kind, step: n}
 		if m.attributes["title"] = fmt.Sprint("step ", n); kind == "harm" {
 			m.attributes["aria-keyshortcuts"] = "v"
 		}
@@ -148,17 +148,17 @@ func (lb *landmarkBuilder) addForkLandmark() {
 		}
 	}
 	if best == 0 {
-		fork = forkFromReport(r)
+		fork = reportForkLandmark(r)
 	}
 	if fork.link.IsSet() {
 		lb.marks = append(lb.marks, fork)
 	}
 }
 
-// forkFromReport returns the timeline label "↩ report’s run", at the step after which r diverges
-// from that run. It returns the zero value if r does not diverge, is a preset, has other settings,
-// or is in a challenge or a comparison.
-func forkFromReport(r *Run) landmark {
+// reportForkLandmark returns the timeline label "↩ report’s run", at the step after which r
+// diverges from that run. It returns the zero value if r does not diverge, is a preset, has other
+// settings, or is in a challenge or a comparison.
+func reportForkLandmark(r *Run) landmark {
 	report, ok := r.places.ReportRun(r.addr.Scenario)
 	if _, isPreset := matchingPreset(r); !ok || isPreset || r.hidesSpoilers || r.addr.Compares() || fix.Settings(report.Setup, r.setup) != "" {
 		return landmark{}

@@ -64,12 +64,12 @@ func isMinorVersion(r *Run, sw engine.Switch, o engine.Option) bool {
 // newVersionControls returns the switch "patched" and the menu of versions for a component's node.
 // A challenge gets no such switch, which would give away the answer.
 func newVersionControls(r *Run, component string) versionControls {
-	c := versionControls{id: r.commandPrefix() + component, name: r.addr.Scenario.TitleOf(component)}
+	c := versionControls{id: r.formCommandPrefix() + component, name: r.addr.Scenario.TitleOf(component)}
 	if s, ok := newPatchSwitch(r, component); ok && !r.hidesSpoilers {
 		c.patch = &s
 	}
-	if switches := componentSwitches(r, component); len(switches) > 0 {
-		c.label, c.isOther = versionLabel(r, component, c.patch != nil && c.patch.isOn)
+	if switches := nodeMenuSwitches(r, component); len(switches) > 0 {
+		c.label, c.isOther = versionMenuLabel(r, component, c.patch != nil && c.patch.isOn)
 		c.menu = &menu{id: "switch-" + c.id, label: "versions of " + c.name, content: func() templ.Component {
 			var groups []choiceGroup
 			for _, sw := range switches {
@@ -81,24 +81,24 @@ func newVersionControls(r *Run, component string) versionControls {
 	return c
 }
 
-// componentSwitches returns the switches in a component's menu: its version, and any other that is
+// nodeMenuSwitches returns the switches in a component's menu: its version, and any other that is
 // not at its default. The rest are only in the settings menu.
-func componentSwitches(r *Run, component string) []engine.Switch {
+func nodeMenuSwitches(r *Run, component string) []engine.Switch {
 	var all []engine.Switch
 	for _, sw := range r.addr.Scenario.Switches {
-		if sw.Component == component && disabledReason(r, sw) == "" && (sw.Version || !r.setup.Is(sw.Key, sw.Choices[0].Key)) {
+		if sw.Component == component && settingDisabledReason(r, sw) == "" && (sw.Version || !r.setup.Is(sw.Key, sw.Choices[0].Key)) {
 			all = append(all, sw)
 		}
 	}
 	return all
 }
 
-// versionLabel returns the text on the button of a component's version menu: the titles of its
+// versionMenuLabel returns the text on the button of a component's version menu: the titles of its
 // non-default choices and true, or else "version" and false. If isSwitchedOn, the switch "patched"
 // shows the version already, so that is left out.
-func versionLabel(r *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
+func versionMenuLabel(r *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
 	var titles []string
-	for _, sw := range componentSwitches(r, component) {
+	for _, sw := range nodeMenuSwitches(r, component) {
 		if !r.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !isSwitchedOn) {
 			titles = append(titles, setupwords.Chosen(r.setup, sw).Title)
 		}
@@ -116,8 +116,8 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == r.setup, isMinor: isMinorVersion(r, sw, o), Link: page.Link{Go: r.commandPrefix() + "v." + sw.Key + "." + o.Key}, Found: r.searches.summary(setup)}
-		if says := versionResultsText(r, sw, versions, o.Key, setup); says != "" {
+		item := menuItem{Label: o.Title, Note: o.Note, Current: setup == r.setup, isMinor: isMinorVersion(r, sw, o), Link: page.Link{Go: r.formCommandPrefix() + "v." + sw.Key + "." + o.Key}, Found: r.searches.summary(setup)}
+		if says := describeAloneVersusAll(r, sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
 		if sw.Version && r.addr.Play.Name == "" {
@@ -129,21 +129,22 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 }
 
 // applyToAllLink returns the link "on all", which gives all components the entry of versions whose
-// key is version. It returns the zero link if that is not possible, or if the result equals alone,
-// the setup with that version on one component.
+// key is version. It returns the zero link if that is not possible, or if the result equals the
+// setup alone, which has that version on one component.
 func applyToAllLink(r *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := r.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
-			return page.Link{Go: r.commandPrefix() + "all." + version}
+			return page.Link{Go: r.formCommandPrefix() + "all." + version}
 		}
 	}
 	return page.Link{}
 }
 
-// versionResultsText returns "On om1 alone: … On all: …", with the search results for two setups:
-// alone, where only sw's component runs version, and the one where all do. version is a key in
-// versions. It returns "" if sw chooses no version, the setups are equal, or one has no result.
-func versionResultsText(r *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
+// describeAloneVersusAll returns "On om1 alone: … On all: …", with the search results for two
+// setups: the given one, where only sw's component runs the version, and the one where all do.
+// version is a key in versions. It returns "" if sw chooses no version, the setups are equal, or
+// one has no result.
+func describeAloneVersusAll(r *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
 	if !sw.Version {
 		return ""
 	}
@@ -161,8 +162,9 @@ func versionResultsText(r *Run, sw engine.Switch, versions []compare.Version, ve
 	return ""
 }
 
-// disabledReason returns why only the default of a switch may be chosen, or "" if any choice may.
-func disabledReason(r *Run, sw engine.Switch) string {
+// settingDisabledReason returns why only the default of a switch may be chosen, or "" if any choice
+// may.
+func settingDisabledReason(r *Run, sw engine.Switch) string {
 	if sw.Absent == nil {
 		return ""
 	}

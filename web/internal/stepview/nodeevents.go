@@ -19,8 +19,8 @@ const otherNode = "other-events"
 // maxReasons limits how many reasons a node lists for events that cannot happen.
 const maxReasons = 30
 
-// addEventButtons sets o.Foot, so that each node of drawn gets buttons for its events in next. If
-// some events belong to no node, it adds a node "Other events" to drawn.
+// addEventButtons sets o.Foot, so that each node of the given stage gets buttons for its next
+// events. If some events belong to no node, it adds a node "Other events" to the stage.
 func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range r.machine.Events() {
@@ -57,7 +57,7 @@ func nodeForEvent(r *Run, e engine.EventInfo) string {
 	return otherNode
 }
 
-// eventsAtNode returns the events in next that can happen at a node in run r.
+// eventsAtNode returns those of the given events that can happen at a node in run r.
 func eventsAtNode(r *Run, next []Event, node string) (own []Event) {
 	for _, e := range next {
 		if r.isSecond && e.Second != nil {
@@ -134,8 +134,8 @@ func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
 	n.hasMenuButton = plan.mayOverflow() || len(n.overflow) > 0
 }
 
-// matchingEvents returns the events in enabled that share the button position s, in the order of
-// s.events.
+// matchingEvents returns those of the given events that share the button position s, in the order
+// of s.events.
 func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
 	for _, info := range s.events {
 		if i := slices.IndexFunc(enabled, func(e Event) bool { return e.Event.Code == info.Code }); i >= 0 {
@@ -145,8 +145,8 @@ func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
 	return own
 }
 
-// mostUrgentEvent returns the event in overflow that most deserves a button: the run's next event,
-// or else the one whose label comes first in labelsByUrgency, or else nil.
+// mostUrgentEvent returns the one of the given events that most deserves a button: the run's next
+// event, or else the one whose label comes first in labelsByUrgency, or else nil.
 func mostUrgentEvent(overflow []Event) *Event {
 	if i := slices.IndexFunc(overflow, Event.comesNextInRun); i >= 0 {
 		return &overflow[i]

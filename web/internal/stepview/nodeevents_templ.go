@@ -876,8 +876,8 @@ func eventMenuItem(n nodeEvents, e Event) templ.Component {
 	})
 }
 
-// eventLabelLegend renders a legend for the badges on event buttons, such as "does harm".
-func eventLabelLegend(labels []analysis.Label) templ.Component {
+// harmLabelLegend renders a legend for the badges on event buttons, such as "does harm".
+func harmLabelLegend(labels []analysis.Label) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

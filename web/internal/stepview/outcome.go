@@ -13,9 +13,9 @@ import (
 
 var signTones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-// outcomeHeadline returns the headline of the step shown, for a run of a model: the step's event,
+// modelStepHeadline returns the headline of the step shown, for a run of a model: the step's event,
 // or what the chosen version of the code does instead of that event.
-func outcomeHeadline(r *Run) string {
+func modelStepHeadline(r *Run) string {
 	if r.addr.Step == 0 {
 		return eventHeadline(r)
 	}
@@ -52,7 +52,7 @@ func versionNounPhrase(setup engine.Setup) string {
 // next.
 func (nr *narrator) outcomeVerdict() Verdict {
 	if nr.run.analysis.Status() == analysis.Unchecked {
-		return ruleVerdict(nr.run)
+		return recordedRunVerdict(nr.run)
 	}
 	f, n, v := nr.run.forecast, nr.run.addr.Step, stepVerdict(nr.run)
 	switch now := f.At(n); {

@@ -30,9 +30,9 @@ func (r *Run) outlook() *analysis.Outlook {
 	return o
 }
 
-// eventLabel returns what choosing e after the step shown decides, such as [analysis.DoesHarm], or
-// 0 if it decides nothing or that is unknown or hidden.
-func (r *Run) eventLabel(e engine.Event) analysis.Label {
+// eventHarmLabel returns what choosing e after the step shown decides, such as [analysis.DoesHarm],
+// or 0 if it decides nothing or that is unknown or hidden.
+func (r *Run) eventHarmLabel(e engine.Event) analysis.Label {
 	if o := r.outlook(); o != nil {
 		return o.Labels[e]
 	}
@@ -58,16 +58,16 @@ func showHarmButton(r *Run, account *analysis.Account, id string) button {
 		return button{}
 	}
 	if r.hasLongAddress() {
-		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountKey(r, account)}}
+		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountFormKey(r, account)}}
 	}
 	return button{id: id, label: "Show me", link: page.Link{Href: r.places.Href(harm)}, attributes: templ.Attributes{
 		"data-plays-from": fmt.Sprint(harm.Step - len(account.Outlook().Way)), "data-plays-to": fmt.Sprint(harm.Step),
 	}}
 }
 
-// accountKey returns the key by which a form command refers to an account: "" for the run shown,
-// "b" for the second of two runs, and otherwise the role of its setup.
-func accountKey(r *Run, account *analysis.Account) string {
+// accountFormKey returns the key by which a form command refers to an account: "" for the run
+// shown, "b" for the second of two runs, and otherwise the role of its setup.
+func accountFormKey(r *Run, account *analysis.Account) string {
 	switch {
 	case account == r.account:
 		return ""

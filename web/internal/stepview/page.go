@@ -156,12 +156,12 @@ func textLengthClass(characters int) string {
 	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
 }
 
-// stepAttributes returns the attributes of a control that leads to step n of the same run.
-func stepAttributes(n int) templ.Attributes { return templ.Attributes{"data-step": fmt.Sprint(n)} }
+// stepLinkAttributes returns the attributes of a control that leads to step n of the same run.
+func stepLinkAttributes(n int) templ.Attributes { return templ.Attributes{"data-step": fmt.Sprint(n)} }
 
-// attributes returns the attributes of the link to the step that the verdict names.
-func (v Verdict) attributes() templ.Attributes {
-	a := stepAttributes(v.Step)
+// linkAttributes returns the attributes of the link to the step that the verdict names.
+func (v Verdict) linkAttributes() templ.Attributes {
+	a := stepLinkAttributes(v.Step)
 	if v.Shortcut != "" {
 		a["aria-keyshortcuts"] = v.Shortcut
 	}

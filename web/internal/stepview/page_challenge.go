@@ -96,13 +96,13 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	}
 	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, v.More)
 
-	drawn, o := stageWithControls(r)
+	drawn, o := stageCopyAndOptions(r)
 	o.Hide = func(key string) bool {
 		cell, _ := r.cellAfter(key)
 		return r.isSpoiler(cell)
 	}
 	if !c.Mends() {
-		o.Head, p.Next = nil, newNextEvents(r, describeChallengeEvent)
+		o.Head, p.Next = nil, newNextEvents(r, fillUndoWarning)
 		addEventButtons(r, p.Next, &drawn, &o)
 	}
 	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(r) }), p.logTab())
@@ -110,9 +110,9 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 }
 
-// describeChallengeEvent sets e.Leaves to how many steps choosing e would undo, such as "takes 2
+// fillUndoWarning sets e.Leaves to how many steps choosing e would undo, such as "takes 2
 // steps back". It keeps e's effects secret, but tries e, so that a failure of the model shows.
-func describeChallengeEvent(r *Run, e *Event, _ address.Address) {
+func fillUndoWarning(r *Run, e *Event, _ address.Address) {
 	if ahead := r.trace.Len() - r.addr.Step; ahead > 0 && !e.Ahead {
 		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
 	}

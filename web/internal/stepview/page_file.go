@@ -21,9 +21,9 @@ func (p *Page) buildFile() {
 	r.isAskable = !r.addr.Compares()
 	p.position = newPosition(r)
 	p.buildFileBar(s.Switches) // its other settings stand above the stage
-	p.Query, p.Next = newQuery(r), newNextEvents(r, describeEvent)
+	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
 
-	drawn, o := stageWithControls(r)
+	drawn, o := stageCopyAndOptions(r)
 	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return lastChangeLink(r.addr.Step, n) }
 	if s.Origin == engine.OriginGraph {
 		addEventButtons(r, p.Next, &drawn, &o)
@@ -39,14 +39,14 @@ func (p *Page) buildFile() {
 // buildRecording adds the headline and the tabs of a trace or a log, which has only one run.
 func (p *Page) buildRecording() {
 	r := p.Run
-	p.setHeadline(fileHeadline(r), ruleVerdict(r))
+	p.setHeadline(fileHeadline(r), recordedRunVerdict(r))
 	p.Tabs.add(p.valuesTab())
 	if r.addr.Scenario.Origin.HasRules() {
 		p.Tabs.add(p.rulesTab())
 	}
 	switch first := r.firstViolationStep(); {
 	case r.addr.Compares():
-		p.Headline.addButton("main-button", "Compare both versions", r.pairViewLink(""))
+		p.Headline.addButton("main-button", "Compare both versions", r.otherPairViewLink(""))
 	case first > r.addr.Step:
 		p.Headline.addButton("main-button", "Watch it fail", page.Link{Href: r.places.Href(r.addr.At(first)) + places.WatchFragment})
 	}
@@ -61,7 +61,7 @@ func (p *Page) buildGraph() {
 		p.Heading += ", " + v.Title
 		p.Bar.Report.Title = p.Heading
 	}
-	versions := graphVersions(r)
+	versions := compareGraphVersions(r)
 	p.setHeadline(fileHeadline(r), graphVerdict(r))
 	if i := slices.IndexFunc(versions, func(v Version) bool { return !v.Current }); i >= 0 {
 		p.Headline.addButton("main-button", "Compare with "+versions[i].Title, versions[i].beside)
@@ -134,9 +134,10 @@ func graphVerdict(r *Run) Verdict {
 	return v
 }
 
-// graphVersions returns a Version for each state graph of an opened file, with a sentence on where
-// r's events first behave differently in it. It returns nil if there are fewer than two graphs.
-func graphVersions(r *Run) []Version {
+// compareGraphVersions returns a Version for each state graph of an opened file, with a sentence on
+// where r's events first behave differently in it. It returns nil if there are fewer than two
+// graphs.
+func compareGraphVersions(r *Run) []Version {
 	var all []Version
 	for _, v := range whatif.Versions(r.setup) {
 		all = append(all, newVersion(r, v, describeGraphDifference(r, v)))

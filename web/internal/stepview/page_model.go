@@ -11,13 +11,13 @@ func (p *Page) buildModel() {
 	r.isAskable = !r.addr.Compares()
 	r.loadAccount()
 	p.position = newPosition(r)
-	p.buildModelBar()
-	p.setHeadline(outcomeHeadline(r), p.narrator.outcomeVerdict())
+	p.buildBarAndNarrator()
+	p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
 	p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
 	p.Headline.suggestions, p.Headline.outlook = suggestedButtons(r, p.position), newOutlookLine(r)
-	p.Query, p.Next = newQuery(r), newNextEvents(r, describeEvent)
+	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
 
-	drawn, o := stageWithControls(r)
+	drawn, o := stageCopyAndOptions(r)
 	addEventButtons(r, p.Next, &drawn, &o)
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 	p.Tabs.add(p.whyTab(), p.valuesTab(), p.stepsTab(func(s *Steps) {
@@ -25,8 +25,8 @@ func (p *Page) buildModel() {
 	}), p.logTab())
 }
 
-// buildModelBar sets p's heading, top bar and narrator for one or two runs of a model.
-func (p *Page) buildModelBar() {
+// buildBarAndNarrator sets p's heading, top bar and narrator for one or two runs of a model.
+func (p *Page) buildBarAndNarrator() {
 	r := p.position.run
 	s := r.addr.Scenario
 	here := map[page.Section]string{page.SectionStep: "#board"}

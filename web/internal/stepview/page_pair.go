@@ -60,7 +60,7 @@ func (p *Page) buildModelPair() {
 		p.Runs = []*Run{p.Runs[0].advanceIntoTail(at.Tail), p.Runs[1].advanceIntoTail(at.Tail)}
 		p.Run = p.Runs[0]
 	}
-	p.buildModelBar()
+	p.buildBarAndNarrator()
 	pair := runPair{p.Runs[0], p.Runs[1]}
 	text, v := pair.headlineAndVerdict(p.position)
 	p.setHeadline(text, v)
@@ -68,12 +68,12 @@ func (p *Page) buildModelPair() {
 }
 
 // newStageSide returns the stage of run i (0 or 1), with its differences from the other run marked,
-// and buttons for its events in next. first is the key of the node that goes on top if the nodes
-// are stacked.
+// and buttons for its next events. The parameter first is the key of the node that goes on top if
+// the nodes are stacked.
 func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	runs := []*Run{rp.a, rp.b}
 	r := runs[i]
-	drawn, o := stageWithControls(r)
+	drawn, o := stageCopyAndOptions(r)
 	o.First, o.Twin = first, runs[1-i].Stage().Scene
 	apart := compare.Cells(rp.a.after, rp.b.after)
 	o.Label, o.Apart = "the system "+r.caption, func(key string) bool { return slices.Contains(apart, key) }
@@ -83,12 +83,12 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	if r.addr.Scenario.FromFile() {
 		filterVariables(r, &drawn)
 	}
-	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(r.caption), link: r.pairViewLink(singleRunLooks[i])}}
+	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(r.caption), link: r.otherPairViewLink(singleRunLooks[i])}}
 	side.tone, side.status = runStatusLabel(r)
 	return side
 }
 
-// setupCaptions returns captions that tell a and b apart, such as "as shipped" and "with the
+// setupCaptions returns captions that tell two setups apart, such as "as shipped" and "with the
 // patch". Equal setups get the suffixes " (first)" and " (second)".
 func setupCaptions(a, b engine.Setup) (first, second string) {
 	first, second = setupwords.Versions(a), setupwords.Versions(b)
@@ -155,14 +155,14 @@ func (rp runPair) nextEvents() []Event {
 			return slices.ContainsFunc(all, func(o engine.Choice) bool { return o.Event.Code == c.Event.Code })
 		}
 	}
-	next := newEvents(rp.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), describeEvent)
+	next := newEvents(rp.a, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), fillEventEffects)
 	for i, e := range next {
 		at := slices.IndexFunc(inB, among([]engine.Choice{e.Choice}))
 		if at < 0 {
 			next[i].Only = rp.a
 			continue
 		}
-		second := newEvent(rp.b, e.Number, inB[at], describeEvent)
+		second := newEvent(rp.b, e.Number, inB[at], fillEventEffects)
 		second.Link = e.Link
 		if among(inA)(e.Choice) {
 			next[i].Second = &second
@@ -174,10 +174,10 @@ func (rp runPair) nextEvents() []Event {
 	return next
 }
 
-// eventsOfOneRun returns an Event for each of enabled, numbered from offset+1, and marked as
+// eventsOfOneRun returns an Event for each given choice, numbered from offset+1, and marked as
 // possible only in r, one of two compared runs.
 func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
-	all := newEvents(r, enabled, describeEvent)
+	all := newEvents(r, enabled, fillEventEffects)
 	for i := range all {
 		all[i].Only, all[i].Number = r, all[i].Number+offset
 	}

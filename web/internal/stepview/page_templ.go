@@ -279,7 +279,7 @@ func View(p *Page) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if p.Challenge != nil {
-			templ_7745c5c3_Err = challengeBar(p.Frame, p.Challenge).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = challengeTopBar(p.Frame, p.Challenge).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

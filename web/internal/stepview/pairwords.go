@@ -108,9 +108,9 @@ func describeTailStep(r *Run) string {
 // happens only in the second.
 func (rp runPair) eventHeadline() string {
 	if n := rp.a.addr.Step; !rp.a.trace.Steps[n].Happened() && rp.b.trace.Steps[n].Happened() {
-		return outcomeHeadline(rp.b)
+		return modelStepHeadline(rp.b)
 	}
-	return outcomeHeadline(rp.a)
+	return modelStepHeadline(rp.a)
 }
 
 // firstDifferenceVerdict returns a verdict that says where the runs first differ.

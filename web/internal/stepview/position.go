@@ -50,7 +50,7 @@ func (p position) linkIfReachable(n int) page.Link {
 
 // mainButton returns the main button under a headline, which leads to step n.
 func (p position) mainButton(label string, n int) button {
-	return button{id: "main-button", label: label, link: p.link(n), attributes: stepAttributes(n)}
+	return button{id: "main-button", label: label, link: p.link(n), attributes: stepLinkAttributes(n)}
 }
 
 // stepControl is a button that leads to another step. If that step does not exist, the button is

@@ -120,16 +120,16 @@ func addLivenessResult(run *Run, property string, r *rule) {
 	switch a, _ := found.Answer(property); a.Verdict {
 	case engine.Holds:
 		*r = rulesByOutcome[engine.Holds]
-		r.Step, r.When = -1, withProvenance(found, found.Sentence(a))
+		r.Step, r.When = -1, withEarlierSearchNote(found, found.Sentence(a))
 	case engine.Broken:
-		r.Reason = withProvenance(found, sentences.Capitalize(sentences.NotAlways))
+		r.Reason = withEarlierSearchNote(found, sentences.Capitalize(sentences.NotAlways))
 		r.Never = run.places.Href(address.Of(run.addr.Scenario, run.setup, a.Schedule).At(0))
 	}
 }
 
-// withProvenance returns sentence, followed by "(from an earlier search)" if f was stored with the
-// report, and not computed by this server.
-func withProvenance(f results.Finding, sentence string) string {
+// withEarlierSearchNote returns sentence, followed by "(from an earlier search)" if f was stored
+// with the report, and not computed by this server.
+func withEarlierSearchNote(f results.Finding, sentence string) string {
 	if f.Earlier {
 		return sentence + " (" + page.Earlier + ")"
 	}

@@ -296,7 +296,7 @@ func (r rule) render() templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.Control(r.link, "quietlink", stepAttributes(r.Step)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(r.link, "quietlink", stepLinkAttributes(r.Step)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -127,8 +127,8 @@ func (r *Run) Digest() string { return r.addr.DigestOf(r.firstRunView()) }
 // added, so that a link can later be recognized as outdated.
 func (r *Run) Stamped() address.Address { return r.addr.At(r.addr.Step).Stamped(r.Digest()) }
 
-// tryModelCall calls do, which runs code of the model. If the model fails, it reports the failure
-// and returns false, so that the rest of the page can still be built.
+// tryModelCall calls the given function, which runs code of the model. If the model fails, it
+// reports the failure and returns false, so that the rest of the page can still be built.
 func (r *Run) tryModelCall(do func()) (ok bool) {
 	f := engine.Contain(do)
 	if f != nil {
@@ -143,8 +143,9 @@ func (r *Run) hasLongAddress() bool {
 	return r.addr.Scenario.Origin.CanBranch() && len(r.addr.Schedule) > maxLinkedEvents
 }
 
-// link returns a link to a. If r's address is too long to repeat in every link, the link instead
-// submits command, such as "k.3", with the page's shared form. command must also lead to a.
+// link returns a link to the address a. If r's address is too long to repeat in every link, the
+// link instead submits command, such as "k.3", with the page's shared form. Both must lead to the
+// same place.
 func (r *Run) link(a address.Address, command string) page.Link {
 	if r.hasLongAddress() {
 		return page.Link{Go: command}
@@ -163,18 +164,18 @@ func (r *Run) presetButton(label, preset string) button {
 	return button{}
 }
 
-// commandPrefix returns the prefix of the form commands that act on this run: "w." for the second
-// run, and "" otherwise.
-func (r *Run) commandPrefix() string {
+// formCommandPrefix returns the prefix of the form commands that act on this run: "w." for the
+// second run, and "" otherwise.
+func (r *Run) formCommandPrefix() string {
 	if r.isSecond {
 		return "w."
 	}
 	return ""
 }
 
-// pairViewLink returns the link to another view of two compared runs: "a" or "b" for one alone,
-// "diff" for the values that differ, or "" for both.
-func (r *Run) pairViewLink(view string) page.Link {
+// otherPairViewLink returns the link to another view of two compared runs: "a" or "b" for one
+// alone, "diff" for the values that differ, or "" for both.
+func (r *Run) otherPairViewLink(view string) page.Link {
 	l := r.addr.Look
 	l.Run = view
 	return r.link(r.addr.Looking(l), "x."+view)

@@ -21,14 +21,14 @@ type loggedLine struct {
 func newServerLogs(runs []*Run) []serverLog {
 	var all []serverLog
 	for _, r := range runs {
-		all = append(all, serverLog{sentences.Capitalize(r.caption), loggedLines(r)})
+		all = append(all, serverLog{sentences.Capitalize(r.caption), recentLogLines(r)})
 	}
 	return all
 }
 
-// loggedLines returns the newest lines that were logged up to the step shown. The newest step comes
-// first, and the lines of one step keep their order.
-func loggedLines(r *Run) []loggedLine {
+// recentLogLines returns the newest lines that were logged up to the step shown. The newest step
+// comes first, and the lines of one step keep their order.
+func recentLogLines(r *Run) []loggedLine {
 	var all []loggedLine
 	for n := r.addr.Step; n > 0 && len(all) < maxLogLines; n-- {
 		for _, line := range r.trace.Steps[n].Effects.Log {

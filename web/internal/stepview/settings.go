@@ -44,7 +44,7 @@ func newSettingsPanel(r *Run, switches []engine.Switch) settingsPanel {
 }
 
 func newSetting(r *Run, sw engine.Switch) setting {
-	s := setting{key: sw.Key, title: settingTitle(r, sw), isChanged: isNonDefault(r, sw), disabledReason: setupwords.Spell(r.addr.Scenario, disabledReason(r, sw))}
+	s := setting{key: sw.Key, title: settingTitle(r, sw), isChanged: isNonDefault(r, sw), disabledReason: setupwords.Spell(r.addr.Scenario, settingDisabledReason(r, sw))}
 	for _, o := range sw.Choices {
 		s.choices = append(s.choices, settingChoice{o.Key, o.Title, choiceExplanation(sw, o), r.setup.Is(sw.Key, o.Key)})
 	}
@@ -64,9 +64,10 @@ func panelSettings(r *Run, all []engine.Switch) []engine.Switch {
 	})
 }
 
-// splitSettings divides all, which it may reorder and overwrite, into the main settings and those
-// under "more settings". For main it prefers switches that belong to no component, then those that
-// the report's run changes, then those that most presets change. If all is short, all are main.
+// splitSettings divides the given switches, which it may reorder and overwrite, into the main
+// settings and those under "more settings". As main ones it prefers switches that belong to no
+// component, then those that the report's run changes, then those that most presets change. If
+// there are few, all are main.
 func splitSettings(r *Run, all []engine.Switch) (main, others []engine.Switch) {
 	s := r.addr.Scenario
 	weights := map[string]int{}

@@ -63,7 +63,7 @@ func addressNotices(r *Run) []page.Notice {
 		}
 	}
 	if len(s.Traces) > 0 {
-		all = append(all, traceChoiceNotice(r))
+		all = append(all, otherTracesNotice(r))
 	}
 	for _, notice := range r.addr.Staleness(r.firstRunView()) {
 		say("%s", notice)
@@ -81,9 +81,9 @@ func addressNotices(r *Run) []page.Notice {
 	return all
 }
 
-// traceChoiceNotice returns a notice with links to the traces of the file, at most 50 on either
+// otherTracesNotice returns a notice with links to the traces of the file, at most 50 on either
 // side of this one.
-func traceChoiceNotice(r *Run) page.Notice {
+func otherTracesNotice(r *Run) page.Notice {
 	const around = 50
 	s := r.addr.Scenario
 	current := slices.IndexFunc(s.Traces, func(t engine.FileTrace) bool { return t.ID == s.ID })

@@ -40,10 +40,10 @@ func (r *Run) Stage() *stage.Stage {
 	return r.cachedStage
 }
 
-// stageWithControls returns a copy of the stage that the caller may change, and render options that
-// add the version controls to its nodes.
-func stageWithControls(r *Run) (stage.Stage, stage.Options) {
-	o := stage.Options{ID: strings.ReplaceAll(r.commandPrefix(), ".", "-")}
+// stageCopyAndOptions returns a copy of the stage that the caller may change, and render options
+// that add the version controls to its nodes.
+func stageCopyAndOptions(r *Run) (stage.Stage, stage.Options) {
+	o := stage.Options{ID: strings.ReplaceAll(r.formCommandPrefix(), ".", "-")}
 	o.Head = func(n scene.Node) templ.Component { return newVersionControls(r, n.Key).render() }
 	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(r, item) }
 	if r.addr.Look.Key != "" {
@@ -68,7 +68,7 @@ func itemConditionAttributes(r *Run, item scene.Item) templ.Attributes {
 	return conditionAttributes(r.equalsCondition(item.Cells[0], cell))
 }
 
-// legend returns the page's legend. It explains drawn, the symbols that the stage uses, and also
+// legend returns the page's legend. It explains the given symbols, which the stage uses, and also
 // the colours of the timeline and the badges on the next events.
 func (p *Page) legend(drawn stage.Signs) templ.Component {
 	signs := drawn
@@ -84,5 +84,5 @@ func (p *Page) legend(drawn stage.Signs) templ.Component {
 	if len(labels) == 0 {
 		return signs.Legend()
 	}
-	return templ.Join(signs.Legend(), eventLabelLegend(labels))
+	return templ.Join(signs.Legend(), harmLabelLegend(labels))
 }

@@ -46,7 +46,7 @@ func (p *Page) rulesTab() tab {
 }
 
 // stepsTab returns the tab "Steps", which shows the whole run. When the tab is rendered, it calls
-// complete to add the parts that depend on the kind of page.
+// the given function to add the parts that depend on the kind of page.
 func (p *Page) stepsTab(complete func(*Steps)) tab {
 	return tab{"steps", "Steps", func() templ.Component {
 		s := newSteps(p.Runs, p.position)

@@ -11,12 +11,12 @@ import (
 func (r *Run) loadAccount() {
 	r.account = analysis.NewAccount(r.source, r.addr.Alone(r.isSecond))
 	r.forecast = r.account.Forecast
-	annotateStage(r)
+	markOutcomeOnStage(r)
 }
 
-// annotateStage marks on r's stage the outcome of the step shown. Outside a challenge, if the run
-// ends well, it also highlights the values that the patch kept correct or that agree again.
-func annotateStage(r *Run) {
+// markOutcomeOnStage marks on r's stage the outcome of the step shown. Outside a challenge, if the
+// run ends well, it also highlights the values that the patch kept correct or that agree again.
+func markOutcomeOnStage(r *Run) {
 	if r.hidesSpoilers {
 		r.Stage().Judge(r.forecast.At(r.addr.Step))
 		return
@@ -36,7 +36,7 @@ func (r *Run) advanceIntoTail(n int) *Run {
 	if later.addr.Step < r.addr.Step+n {
 		later.beforeStep, later.before = later.addr.Step, later.after // it has ended, so nothing has just changed
 	}
-	annotateStage(later)
+	markOutcomeOnStage(later)
 	return later
 }
 

@@ -91,7 +91,7 @@ func (r *Run) timelineBand() *stage.Band {
 }
 
 // timelineBandUpTo returns the coloured strip with the outcome of each step, for a timeline that
-// ends at step last. For an opened file, last is ignored. The latest result is cached.
+// ends at the given step. For an opened file, that step is ignored. The latest result is cached.
 func (r *Run) timelineBandUpTo(last int) *stage.Band {
 	if r.forecast == nil {
 		return r.stepIndex().band

@@ -174,7 +174,7 @@ func timeline(t Timeline) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = landmarkRow(placeLabels(t.marks)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = landmarkRow(layOutLandmarkLabels(t.marks)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

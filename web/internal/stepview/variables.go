@@ -151,8 +151,8 @@ func applyVariableCommand(a address.Address, verb, value, filter string) (to add
 	return a.Looking(look), true
 }
 
-// filterVariables applies the reader's pins and filters to the variables in drawn, the stage of an
-// opened file. It returns a function that renders the buttons "pin" and "hide" for a variable.
+// filterVariables applies the reader's pins and filters to the variables on the stage of an opened
+// file. It returns a function that renders the buttons "pin" and "hide" for a variable.
 func filterVariables(r *Run, drawn *stage.Stage) (tools func(scene.Place) templ.Component) {
 	byName := map[string]variable{}
 	for _, v := range fileVariables(r) {
@@ -167,7 +167,7 @@ func filterVariables(r *Run, drawn *stage.Stage) (tools func(scene.Place) templ.
 }
 
 // filterPlaces returns the places (the variables of a node) to show: first the pinned ones, whole,
-// then the others, cut down by look's filter text and "only what changed".
+// then the others, cut down by the reader's filter text and "only what changed".
 func filterPlaces(places []scene.Place, look address.Look, isPinned func(variable string) bool) []scene.Place {
 	var pinned, rest []scene.Place
 	words := strings.Fields(strings.ToLower(look.Filter))

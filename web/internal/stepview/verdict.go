@@ -27,9 +27,9 @@ func newVerdict(tone fix.Tone, key string) Verdict {
 	return Verdict{Tone: tone, Mark: tone.Mark(), Key: key, Step: -1}
 }
 
-// ruleVerdict returns the verdict on the step shown of a recorded run: what is broken, and what the
-// rest of the run does.
-func ruleVerdict(r *Run) Verdict {
+// recordedRunVerdict returns the verdict on the step shown of a recorded run: what is broken, and
+// what the rest of the run does.
+func recordedRunVerdict(r *Run) Verdict {
 	if r.analysis.Status() == analysis.Unchecked {
 		return Verdict{Key: r.addr.Scenario.Title, More: uncheckedRun, Step: -1}
 	}

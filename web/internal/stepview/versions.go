@@ -22,7 +22,7 @@ type Version struct {
 
 func newVersion(r *Run, version whatif.Version, says string) Version {
 	return Version{Version: version, Says: says,
-		alone:  r.link(r.addr.With(r.isSecond, version.Setup), r.commandPrefix()+"all."+version.Key),
+		alone:  r.link(r.addr.With(r.isSecond, version.Setup), r.formCommandPrefix()+"all."+version.Key),
 		beside: r.link(r.addr.Alone(r.isSecond).Beside(version.Setup), "pair."+version.Key)}
 }
 
@@ -45,8 +45,8 @@ func (nr *narrator) versionEndings() []Version {
 	return all
 }
 
-// versionsLabel returns the heading of a list of versions, with the number of rejected ones.
-func versionsLabel(all []Version) string {
+// versionListHeading returns the heading of a list of versions, with the number of rejected ones.
+func versionListHeading(all []Version) string {
 	rejected := 0
 	for _, v := range all {
 		if v.Rejected != "" {
@@ -59,9 +59,9 @@ func versionsLabel(all []Version) string {
 	return fmt.Sprintf("How it ends with each version, %d of them rejected", rejected)
 }
 
-// describeStatus returns a sentence on whether run breaks a rule, with the tone [fix.Bad] if it
+// describeRunStatus returns a sentence on whether run breaks a rule, with the tone [fix.Bad] if it
 // does. Otherwise the tone is neutral, not good, since harm may still be unavoidable.
-func describeStatus(run *analysis.Run) (tone fix.Tone, says string) {
+func describeRunStatus(run *analysis.Run) (tone fix.Tone, says string) {
 	if v, ok := run.FirstViolation(); ok {
 		return fix.Bad, sentences.Breaking(v.Step, v.Title)
 	}

@@ -118,9 +118,9 @@ func (w WhatElse) neededEventsSummary() string {
 // maxListedMoves limits how many moved events the page lists.
 const maxListedMoves = 8
 
-// moveSearchSummary returns sentences on how complete the search for other orders was, and on what
-// swapping neighbouring events does.
-func (p Preventions) moveSearchSummary() []string {
+// reorderingSearchSummary returns sentences on how complete the search for other orders was, and on
+// what swapping neighbouring events does.
+func (p Preventions) reorderingSearchSummary() []string {
 	if p.Long > 0 {
 		return []string{fmt.Sprintf("This was not tried, because the run has more than %d events.", p.Long)}
 	}
@@ -150,9 +150,10 @@ func describeMovedEvent(m compare.Move) string {
 	return fmt.Sprintf("Step %d, %s %s", m.From, sentences.Count(m.Distance(), "step", "steps"), way)
 }
 
-// describeChangedRun returns text such as "no rule breaks. 2 events cannot happen then." lost is the
-// number of events that no longer happen. breaks is the step at which another rule breaks, or -1.
-func describeChangedRun(lost, breaks int) string {
+// describePreventionResult returns text such as "no rule breaks. 2 events cannot happen then." The
+// parameter lost is the number of events that no longer happen. breaks is the step at which another
+// rule breaks, or -1.
+func describePreventionResult(lost, breaks int) string {
 	says := "no rule breaks."
 	if breaks >= 0 {
 		says = fmt.Sprintf("another rule breaks at step %d.", breaks)
@@ -176,17 +177,18 @@ func (w WhatElse) preventingVersions() []prevention {
 	var all []prevention
 	for _, g := range w.Preventions.Versions {
 		label := fmt.Sprintf("%s with “%s”", r.addr.Scenario.TitleOf(g.Switch.Component), g.Choice.Title)
-		all = append(all, prevention{label, describeChangedRun(g.Lost, g.Breaks), r.places.Href(r.addr.With(r.isSecond, g.Setup)), r.places.Href(r.addr.Alone(r.isSecond).Beside(g.Setup))})
+		all = append(all, prevention{label, describePreventionResult(g.Lost, g.Breaks), r.places.Href(r.addr.With(r.isSecond, g.Setup)), r.places.Href(r.addr.Alone(r.isSecond).Beside(g.Setup))})
 	}
 	return all
 }
 
-// preventingMoves returns up to maxListedMoves moves of one event that prevent the violation.
-func (w WhatElse) preventingMoves() []prevention {
+// preventingReorderings returns up to maxListedMoves ways to prevent the violation by moving one
+// event to another step.
+func (w WhatElse) preventingReorderings() []prevention {
 	r, moves := w.run, w.Preventions.Moves
 	var all []prevention
 	for _, m := range moves[:min(maxListedMoves, len(moves))] {
-		outcome := r.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describeChangedRun(m.Lost, m.Breaks))
+		outcome := r.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describePreventionResult(m.Lost, m.Breaks))
 		all = append(all, prevention{label: describeMovedEvent(m), outcome: outcome, href: r.places.Href(r.addr.Onto(m.Schedule, m.To))})
 	}
 	return all

@@ -45,7 +45,7 @@ func (nr *narrator) newWhyAnswer(rule string) *Answer {
 		a.lines = append(a.lines, line)
 	}
 	if broken, ok := nr.violationAddress(e); ok {
-		a.detailsButton = button{id: "what-it-takes", label: "Which events does it take?", link: nr.rulePageLink(broken, "why", e.Rule)}
+		a.detailsButton = button{id: "what-it-takes", label: "Which events does it take?", link: nr.whyOrShortenLink(broken, "why", e.Rule)}
 		a.detailsButton.link.Href += "#what-else"
 	}
 	if a.isAboutReport && nr.run.addr.Preset != engine.ReportPresetName {
@@ -85,7 +85,7 @@ func (nr *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic
 			links = nr.harmlessOrderButtons(e.Of)
 		}
 		if broken, ok := nr.violationAddress(e); ok {
-			links = append(links, button{label: "Shorten this run", link: nr.rulePageLink(broken, "shorten", e.Rule)})
+			links = append(links, button{label: "Shorten this run", link: nr.whyOrShortenLink(broken, "shorten", e.Rule)})
 		}
 	case analysis.OfPatch:
 		if e.Patched != nil {
@@ -96,9 +96,9 @@ func (nr *narrator) answerLineLinks(e analysis.Explanation, topic analysis.Topic
 	return links
 }
 
-// rulePageLink returns the link to the page that explains (name "why") or shortens (name "shorten")
-// the run at the address at, where rule is broken.
-func (nr *narrator) rulePageLink(at address.Address, name, rule string) page.Link {
+// whyOrShortenLink returns the link to the page that explains (name "why") or shortens (name
+// "shorten") the run at the given address, where the rule is broken.
+func (nr *narrator) whyOrShortenLink(at address.Address, name, rule string) page.Link {
 	return page.Link{Href: address.With(nr.run.places.Beside(at, name), "of="+url.QueryEscape(rule))}
 }
 

@@ -53,7 +53,7 @@ func (p *program) anchorsCommand() *cobra.Command {
 			}
 			gone := 0
 			for _, s := range selected {
-				n, err := p.printAnchors(s, trees)
+				n, err := p.checkAndPrintAnchors(s, trees)
 				if err != nil {
 					return err
 				}
@@ -88,9 +88,9 @@ type anchorJSON struct {
 // anchorMarks maps the state of an anchor to its symbol. All other states get an arrow.
 var anchorMarks = map[anchor.State]string{"": "·", anchor.There: "✓", anchor.Gone: "✕"}
 
-// printAnchors looks up each use of the anchors of s in the source code in trees. It prints the
+// checkAndPrintAnchors looks up each use of the anchors of s in the given checkouts. It prints the
 // results, and how many are there, changed, moved or gone. It returns the number that are gone.
-func (p *program) printAnchors(s *engine.Scenario, trees checkouts) (gone int, err error) {
+func (p *program) checkAndPrintAnchors(s *engine.Scenario, trees checkouts) (gone int, err error) {
 	title := strings.TrimPrefix(s.ID+" · "+s.Title, " · ")
 	all, err := anchor.Of(s.Anchors)
 	if err != nil {

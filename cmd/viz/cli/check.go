@@ -175,7 +175,7 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 // extraArgumentError returns the error for an argument after the report, link or files. If arg looks
 // like the value of a flag, the error suggests that flag.
 func extraArgumentError(s *engine.Scenario, arg string) error {
-	if flag := suggestFlag(s, arg); flag != "" {
+	if flag := flagForStrayArgument(s, arg); flag != "" {
 		return fmt.Errorf("check takes one report or link: did you mean %s?", flag)
 	}
 	if s.FromFile() {
@@ -215,7 +215,7 @@ func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Rule), a.Verdict == engine.Reached
 }
 
-// failsPromisedRule reports whether a shows that a rule fails although the setup promises it.
+// failsPromisedRule reports whether the answer shows that a rule fails although the setup promises it.
 func failsPromisedRule(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
 
 // checkResult is the result of a finished search.
@@ -226,9 +226,9 @@ type checkResult struct {
 	question *ask.Bound // nil if all rules were checked
 }
 
-// searchSetup checks all rules of a setup, or answers question if that is not nil. It begins at the
-// initial state, or with --from at the step that at shows. With --simulate it tries random runs
-// instead of searching. It prints its progress to standard error.
+// searchSetup checks all rules of a setup, or answers the question if one is given. It begins at the
+// initial state, or with --from at the step that the address shows. With --simulate it tries random
+// runs instead of searching. It prints its progress to standard error.
 func (p *program) searchSetup(cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {
 	if !o.from {
 		at = at.At(0)

@@ -74,8 +74,8 @@ type finishedSearch struct {
 // maxCachedSearches is how many of the latest finished searches --all keeps for reuse.
 const maxCachedSearches = 256
 
-// searchOrReuse returns the result of an equivalent search in done, or else searches the setup. It
-// adds a new search to done if that was exhaustive.
+// searchOrReuse returns the result of an equivalent finished search, or else searches the setup. It
+// adds a new search to the finished ones if that was exhaustive.
 func (p *program) searchOrReuse(cmd *cobra.Command, o checkOptions, at address.Address, done *[]finishedSearch) checkResult {
 	m := at.Setup.Machine()
 	for _, earlier := range *done {
@@ -90,8 +90,8 @@ func (p *program) searchOrReuse(cmd *cobra.Command, o checkOptions, at address.A
 	return c
 }
 
-// tableRow formats the result for the table of --all: the number of states, and a cell for each name
-// in rules, such as "✓", or "✕ 7" for a rule that breaks after 7 events.
+// tableRow formats the result for the table of --all: the number of states, and a cell for each given
+// rule, such as "✓", or "✕ 7" for a rule that breaks after 7 events.
 func (c checkResult) tableRow(rules []string) string {
 	states := explore.Number(c.result.States)
 	if !c.result.Complete {
@@ -101,7 +101,7 @@ func (c checkResult) tableRow(rules []string) string {
 	for _, rule := range rules {
 		cell := "·"
 		if a, ok := c.result.Answer(rule); ok {
-			sign, _ := outcomeLabel(a.Verdict, a.Unpromised)
+			sign, _ := verdictSignAndWord(a.Verdict, a.Unpromised)
 			cell = strings.TrimSpace(sign)
 			if failsPromisedRule(a) {
 				cell = "✕"
@@ -116,7 +116,7 @@ func (c checkResult) tableRow(rules []string) string {
 }
 
 // selectedSetups yields the name and setup of each declared setup of s, in order. The same setup may
-// appear under two names. If all, the value of --all, is "full", it yields every valid combination of
+// appear under two names. If the value of --all is "full", it yields every valid combination of
 // switches and settings instead.
 func selectedSetups(s *engine.Scenario, all string) iter.Seq2[string, engine.Setup] {
 	return func(yield func(string, engine.Setup) bool) {
@@ -132,8 +132,8 @@ func selectedSetups(s *engine.Scenario, all string) iter.Seq2[string, engine.Set
 	}
 }
 
-// yieldCombinations yields every setup that extends chosen with a choice for each remaining switch
-// and setting. It skips invalid combinations, and returns false if yield does.
+// yieldCombinations yields every setup that extends the chosen assignments with a choice for each
+// remaining switch and setting. It skips invalid combinations, and returns false if yield does.
 func yieldCombinations(s *engine.Scenario, chosen []engine.Assignment, yield func(engine.Setup) bool) bool {
 	if len(chosen) == len(s.Choosable()) {
 		setup, err := s.Default().With(chosen...)

@@ -97,8 +97,8 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	return j
 }
 
-// answerEndAddress returns the address of the last step of the run that a has found, including the
-// events before the search began.
+// answerEndAddress returns the address of the last step of the run that the answer has found,
+// including the events before the search began.
 func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 	schedule := append(c.at.Schedule[:len(c.at.Schedule):len(c.at.Schedule)], a.Schedule...)
 	at := address.Of(c.at.Scenario, c.at.Setup, schedule)
@@ -108,8 +108,8 @@ func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 	return at
 }
 
-// answerLink returns the link to the run that a has found. ok is false if the run is too long for a
-// link.
+// answerLink returns the link to the run that the answer has found. ok is false if the run is too long
+// for a link.
 func (c checkResult) answerLink(a explore.Answer) (link string, ok bool) {
 	at := c.answerEndAddress(a)
 	r := newStepResult(at, "")

@@ -63,12 +63,12 @@ func (c checkResult) writeSimulationNote(out *textBuilder) {
 	case c.result.Simulation != nil:
 		out.writeLine("\n", explore.NoProof)
 	case c.result.Unknown():
-		out.writeLine("\nIf the setup is too large to search, try random runs:\n", c.simulateCommand())
+		out.writeLine("\nIf the setup is too large to search, try random runs:\n", c.simulateCommandLine())
 	}
 }
 
-// simulateCommand returns the viz check --simulate command line for the same setup and start state.
-func (c checkResult) simulateCommand() string {
+// simulateCommandLine returns the viz check --simulate command line for the same setup and start state.
+func (c checkResult) simulateCommandLine() string {
 	s, setup := c.at.Scenario, c.at.Setup
 	source := s.ID
 	switch {

@@ -44,7 +44,7 @@ func (c checkResult) text() string {
 	out.writeLine(r.Summary(), "\n")
 	var rows [][]string
 	for _, a := range r.Answers {
-		sign, word := outcomeLabel(a.Verdict, a.Unpromised)
+		sign, word := verdictSignAndWord(a.Verdict, a.Unpromised)
 		if r.Simulation != nil && a.Verdict == engine.Reached {
 			sign = "· " // a tick would make random runs look like a proof
 		}
@@ -57,7 +57,7 @@ func (c checkResult) text() string {
 	c.writeSearchScope(&out)
 	c.writeModelWarnings(&out)
 	c.writeSimulationNote(&out)
-	out.writeLine("\n", formatConclusion(r))
+	out.writeLine("\n", formatSearchConclusion(r))
 	return out.String()
 }
 
@@ -118,8 +118,8 @@ func (c checkResult) verdictPhrase(a explore.Answer) string {
 	return "is broken"
 }
 
-// writeExampleRun writes the verdict of each answer in group, and the steps and link of the run that
-// they share. It omits the steps if the run only shows that something is possible.
+// writeExampleRun writes the verdict of each answer in the group, and the steps and link of the run
+// that they share. It omits the steps if the run only shows that something is possible.
 func (c checkResult) writeExampleRun(out *textBuilder, group []explore.Answer) {
 	out.writeLine()
 	for _, a := range group {
@@ -136,8 +136,8 @@ func (c checkResult) writeExampleRun(out *textBuilder, group []explore.Answer) {
 	out.writeLine(link) // without an indent: a terminal may wrap it, and it can still be copied
 }
 
-// writeSteps writes the events of a's run and how the run ends, and marks the events of a loop.
-// decided holds the answers that share this run: their reasons follow, without duplicates.
+// writeSteps writes the events of the answer's run and how the run ends, and marks the events of a
+// loop. The reasons of the decided answers, which share this run, follow, without duplicates.
 func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...explore.Answer) {
 	at := c.answerEndAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
@@ -147,7 +147,7 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...e
 		if a.Loop >= 0 && n >= first+a.Loop {
 			mark = "↻ "
 		}
-		out.writeEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, withEventCode(at.Scenario, trace.Event(n), trace.Words(n).Sentence)))
+		out.writeEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, prefixWithEventCode(at.Scenario, trace.Event(n), trace.Words(n).Sentence)))
 	}
 	indent := strings.Repeat(" ", width+4)
 	switch a.Finish {
@@ -165,7 +165,7 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...e
 	}
 	for i, rule := range decided {
 		if rule.Reason != "" && !slices.ContainsFunc(decided[:i], func(o explore.Answer) bool { return o.Reason == rule.Reason }) {
-			sign, _ := outcomeLabel(rule.Verdict, rule.Unpromised)
+			sign, _ := verdictSignAndWord(rule.Verdict, rule.Unpromised)
 			out.writeLine(indent, sign, rule.Reason)
 		}
 	}
@@ -176,9 +176,9 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...e
 	}
 }
 
-// formatConclusion summarises a search in one line, such as "nothing is broken: 120 states, all of
-// them", or "failed: " and the names of the promised rules that fail.
-func formatConclusion(r explore.Result) string {
+// formatSearchConclusion summarises a search in one line, such as "nothing is broken: 120 states, all
+// of them", or "failed: " and the names of the promised rules that fail.
+func formatSearchConclusion(r explore.Result) string {
 	var failed, unknown []string
 	for _, a := range r.Answers {
 		switch {

@@ -29,7 +29,7 @@ func (p *program) rootCommand() *cobra.Command {
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object on each line")
 	root.PersistentFlags().Var(&p.base, "base", "public address of this server, used in links. Set it behind a proxy,\nwhether or not the proxy removes the path")
-	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.siteCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadTestCommand(), p.storeCommand(), p.newReportCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
+	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.siteCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadTestCommand(), p.storeCommand(), p.createReportCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
 	makeBuiltinCommandsStrict(root)
 	p.adaptHelpToProgram(root)
 	return root
@@ -52,7 +52,7 @@ func makeBuiltinCommandsStrict(root *cobra.Command) {
 	completion.Args = rejectUnknownCommand
 	completion.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 	for _, shell := range completion.Commands() {
-		shell.Args = noArguments("leave it out")
+		shell.Args = noArgumentsValidator("leave it out")
 	}
 }
 
@@ -70,8 +70,9 @@ func rejectUnknownCommand(cmd *cobra.Command, args []string) error {
 	return fmt.Errorf("%s has no command %.40q: %s", cmd.CommandPath(), args[0], didYouMean(args[0], names, hint))
 }
 
-// noArguments returns a validator that rejects any argument, with advice on what to do instead.
-func noArguments(advice string) cobra.PositionalArgs {
+// noArgumentsValidator returns a validator that rejects any argument, with advice on what to do
+// instead.
+func noArgumentsValidator(advice string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
 			return nil
@@ -80,8 +81,9 @@ func noArguments(advice string) cobra.PositionalArgs {
 	}
 }
 
-// oneArgument returns a validator that fails with message unless there is exactly one argument.
-func oneArgument(message string) cobra.PositionalArgs {
+// oneArgumentValidator returns a validator that fails with the given message unless there is exactly
+// one argument.
+func oneArgumentValidator(message string) cobra.PositionalArgs {
 	return func(_ *cobra.Command, args []string) error {
 		if len(args) != 1 {
 			return errors.New(message)
@@ -90,8 +92,8 @@ func oneArgument(message string) cobra.PositionalArgs {
 	}
 }
 
-// cancelOnInterrupt wraps run so that an interrupt cancels the command's context. A second
-// interrupt ends the program at once.
+// cancelOnInterrupt wraps the function run so that an interrupt cancels the command's context. A
+// second interrupt ends the program at once.
 func cancelOnInterrupt(run func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		ctx, stop := signal.NotifyContext(cmd.Context(), os.Interrupt, syscall.SIGTERM)

@@ -47,8 +47,8 @@ func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 	}
 }
 
-// registerFlagCompletion sets up shell completion for a flag. The candidates come from list, which is
-// called with the scenario that the first argument names.
+// registerFlagCompletion sets up shell completion for a flag. The candidates come from the function
+// list, which is called with the scenario that the first argument names.
 func (p *program) registerFlagCompletion(cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
 	mustRegisterCompletion(cmd, flag, func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
 		if len(args) > 0 {

@@ -12,7 +12,7 @@ import (
 )
 
 // describeMostVariedField returns a sentence about the state field with the most distinct values,
-// which may explain why a search is large. It returns "" if spread names no field.
+// which may explain why a search is large. It returns "" if the spread names no field.
 func describeMostVariedField(spread engine.Spread) string {
 	switch {
 	case spread.Field == "":
@@ -24,7 +24,7 @@ func describeMostVariedField(spread engine.Spread) string {
 }
 
 // mostVariedFieldSuffix returns text such as " · most values: brokers[].requests, 40" for the progress
-// line: the state field with the most distinct values. It is "" if spread names no field.
+// line: the state field with the most distinct values. It is "" if the spread names no field.
 func mostVariedFieldSuffix(spread engine.Spread) string {
 	if spread.Field == "" {
 		return ""
@@ -136,15 +136,15 @@ func scenarioLoadError(s *engine.Scenario) error {
 func (p *program) workingScenarios(cmd *cobra.Command) []*engine.Scenario {
 	return slices.DeleteFunc(slices.Clone(p.scenarios), func(s *engine.Scenario) bool {
 		if s.Mistakes != nil {
-			cmd.PrintErrln("viz: warning: " + describeFailure(s.Mistakes))
+			cmd.PrintErrln("viz: warning: " + describeModelFailure(s.Mistakes))
 		}
 		return s.Mistakes != nil
 	})
 }
 
-// describeFailure formats the failure of a model with its source position, if known. Each mistake in
-// it gets one line.
-func describeFailure(f *engine.Failure) string {
+// describeModelFailure formats the failure of a model with its source position, if known. Each mistake
+// in it gets one line.
+func describeModelFailure(f *engine.Failure) string {
 	lines := strings.Split(strings.TrimSpace(f.Error()), "\n")
 	for i := range lines {
 		lines[i] = oneLine(lines[i])

@@ -39,7 +39,7 @@ func (p *program) diffModelCommand() *cobra.Command {
 			case len(args) != 2:
 				return errors.New("diff-model takes two files that --write has written")
 			}
-			return p.diffModel(args[0], args[1])
+			return p.diffModelFactFiles(args[0], args[1])
 		}),
 	}
 	cmd.Flags().StringVar(&file, "write", "", "write the results of this version into `FILE`")
@@ -60,8 +60,8 @@ type modelFact struct {
 	Value string `json:"is"`
 }
 
-// writeModelFacts writes to file what diff-model compares (state counts, verdicts, links and hashes of
-// views), one JSON object a line. It covers the scenarios in ids, or all if ids is empty.
+// writeModelFacts writes to the file what diff-model compares (state counts, verdicts, links and
+// hashes of views), one JSON object a line. It covers the scenarios in ids, or all if ids is empty.
 func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string) error {
 	selected := p.scenarios
 	if len(ids) > 0 {
@@ -136,9 +136,10 @@ type changeJSON struct {
 	After  string `json:"after" says:"in the new one"`
 }
 
-// diffModel compares two files that writeModelFacts wrote, and prints the entries that differ: in the
-// order of after, then those that only before has. Any difference gives the error for exit code 1.
-func (p *program) diffModel(before, after string) error {
+// diffModelFactFiles compares two files that writeModelFacts wrote, and prints the entries that
+// differ: in the order of the second file, then those that only the first has. Any difference gives
+// the error for exit code 1.
+func (p *program) diffModelFactFiles(before, after string) error {
 	old, err := readModelFacts(before)
 	if err != nil {
 		return err
@@ -162,7 +163,7 @@ func (p *program) diffModel(before, after string) error {
 		}
 		changed[f.factKey] = true
 		if c.What == "digest" && c.Before != "" && c.After != "" {
-			c.Before, c.After = firstDifference(c.Before, c.After)
+			c.Before, c.After = firstDifferingStep(c.Before, c.After)
 		}
 		p.print(c, fmt.Sprintf("%s %s, %s: %s → %s\n", c.Scenario, c.What, c.Of, cmp.Or(c.Before, "none"), cmp.Or(c.After, "none")))
 	}
@@ -172,9 +173,9 @@ func (p *program) diffModel(before, after string) error {
 	return exitErrorFor(len(changed) > 0, false)
 }
 
-// firstDifference compares two space-separated lists with an EVENT=HASH entry for each step. It
+// firstDifferingStep compares two space-separated lists with an EVENT=HASH entry for each step. It
 // returns the first differing entry of each, such as "step 3, a1=91be", or "" if that list has ended.
-func firstDifference(before, after string) (was, is string) {
+func firstDifferingStep(before, after string) (was, is string) {
 	a, b := strings.Fields(before), strings.Fields(after)
 	step := func(all []string, n int) string {
 		if n >= len(all) {

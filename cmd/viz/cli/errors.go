@@ -74,7 +74,7 @@ func osCause(err error) error {
 	return err
 }
 
-// didYouMean returns "did you mean …?" with the known names that resemble input, or hint if there
+// didYouMean returns "did you mean …?" with the known names that resemble input, or the hint if there
 // are none.
 func didYouMean(input string, known []string, hint string) string {
 	const limit = 3
@@ -96,8 +96,8 @@ func similarNames(input string, known []string) []string {
 	})
 }
 
-// withSuggestions returns a "did you mean" error if input resembles a name in known, and otherwise
-// err. kind says what s was searched for: "setup" or "preset".
+// withSuggestions returns a "did you mean" error if input resembles a known name, and otherwise err.
+// kind says what s was searched for: "setup" or "preset".
 func withSuggestions(err error, s *engine.Scenario, kind, input string, known []string) error {
 	if len(similarNames(input, known)) == 0 {
 		return err
@@ -111,7 +111,7 @@ func unknownEventError(s *engine.Scenario, input string) error {
 	if slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == input }) {
 		return fmt.Errorf("%s has no event %q: did you mean -p %s?", s.ID, input, input)
 	}
-	if flag := suggestFlag(s, input); flag != "" {
+	if flag := flagForStrayArgument(s, input); flag != "" {
 		return fmt.Errorf("%s has no event %.40q: did you mean %s?", s.ID, input, flag)
 	}
 	action := func(code string) string { return strings.TrimRight(strings.ToLower(code), "0123456789-") }
@@ -125,7 +125,7 @@ func unknownEventError(s *engine.Scenario, input string) error {
 	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, didYouMean(input, append(codes, names...), "viz list "+s.ID+" prints them"))
 }
 
-// hideSecrets masks in message the user name and password, or token, of each URL in args. It also
+// hideSecrets masks in the message the user name and password, or token, of each URL in args. It also
 // finds them where an error has quoted only the beginning of the URL.
 func hideSecrets(message string, args []string) string {
 	for _, arg := range args {

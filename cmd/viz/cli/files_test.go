@@ -168,7 +168,7 @@ func TestModulesComeOnlyFromTheSameFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, files := range want {
-		if got, err := readTraces(t.Context(), []string{path}, recorded.Fields{}); err != nil || len(got.files) != files {
+		if got, err := readFilesAsScenario(t.Context(), []string{path}, recorded.Fields{}); err != nil || len(got.files) != files {
 			t.Errorf("%s: %d files, want %d: %v", path, len(got.files), files, err)
 		}
 	}

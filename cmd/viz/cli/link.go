@@ -69,8 +69,8 @@ type sharedNotes struct {
 	link  string // its path and query
 }
 
-// parseNotesLink decodes a link that carries a reader's own notes on a run. shared holds all the
-// notes, and at is the state that the link shows. It fails if the link selects a note that it lacks.
+// parseNotesLink decodes a link that carries a reader's own notes on a run. It returns all the notes,
+// and the address of the state that the link shows. It fails if the link selects a note that it lacks.
 func (p *program) parseNotesLink(l address.Pasted) (at address.Address, shared *sharedNotes, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {

@@ -26,7 +26,7 @@ func (p *program) listCommand() *cobra.Command {
 				return err
 			}
 			for i, s := range selected {
-				w, err := walkthroughSummary(s)
+				w, err := walkthroughJSON(s)
 				if err != nil {
 					return err
 				}
@@ -88,9 +88,9 @@ type walkJSON struct {
 	Questions int      `json:"questions" says:"how many chapters ask one"`
 }
 
-// walkthroughSummary returns the link, title and chapters of a scenario's walkthrough, or nil if it
+// walkthroughJSON returns the link, title and chapters of a scenario's walkthrough, or nil if it
 // has none.
-func walkthroughSummary(s *engine.Scenario) (*walkJSON, error) {
+func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
 	if !walk.Has(s) {
 		return nil, nil
 	}

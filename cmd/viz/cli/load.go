@@ -33,7 +33,7 @@ func (p *program) loadTestCommand() *cobra.Command {
 		Long:  loadLong,
 		Example: `  viz load --followers 5000
   viz load --followers 1000 --every 1s --for 20s   # as a teacher steps`,
-		Args: noArguments("give the address of a server with --server"),
+		Args: noArgumentsValidator("give the address of a server with --server"),
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, _ []string) error {
 			if err := validateLoadPlan(plan); err != nil {
 				return err

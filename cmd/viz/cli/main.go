@@ -89,7 +89,7 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	var exit exitError
 	switch {
 	case failure != nil || errors.As(err, &failure):
-		fmt.Fprintln(stderr, "viz: "+describeFailure(failure))
+		fmt.Fprintln(stderr, "viz: "+describeModelFailure(failure))
 		if os.Getenv("VIZ_STACK") != "" {
 			_, _ = stderr.Write(failure.Stack)
 		}

@@ -22,7 +22,7 @@ func (p *program) manCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:               "man FOLDER",
 		Short:             "Write the manual pages into an existing folder",
-		Args:              oneArgument("man needs one FOLDER, such as ~/.local/share/man/man1"),
+		Args:              oneArgumentValidator("man needs one FOLDER, such as ~/.local/share/man/man1"),
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			root := cmd.Root()
@@ -35,8 +35,8 @@ func (p *program) manCommand() *cobra.Command {
 	}
 }
 
-// buildManual returns the command-line reference, which the server shows.
-func (p *program) buildManual() web.Manual {
+// buildWebManual returns the command-line reference, which the server shows.
+func (p *program) buildWebManual() web.Manual {
 	root := (&program{scenarios: p.scenarios, name: p.name}).rootCommand() // p.rootCommand would reset the flags of p
 	m := web.Manual{JSON: jsonKeysByCommand()}
 	for _, c := range append([]*cobra.Command{root}, root.Commands()...) {

@@ -117,7 +117,7 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	return exitErrorFor(verdict == match.NothingFits, verdict == match.Unknown)
 }
 
-// readLogs reads the log files named by --as and in files. The name "-" means standard input.
+// readLogs reads the log files named by --as, and the given files. The name "-" means standard input.
 func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.Scenario, files []string) ([]match.Written, error) {
 	all, err := match.Collect(s, 0)
 	if err != nil {

@@ -63,7 +63,7 @@ func (m matchResult) writeAnswer(out *textBuilder) {
 	}
 }
 
-// writeUnexplainedLines lists aside, the log lines that the matching run does not explain. After
+// writeUnexplainedLines lists the given log lines, which the matching run does not explain. After
 // maxUnexplainedLines it only counts the rest.
 func writeUnexplainedLines(out *textBuilder, aside []match.Placed) {
 	if len(aside) == 0 {

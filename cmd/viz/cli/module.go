@@ -137,7 +137,7 @@ func createModule(dir, source string, d draftNames) (string, error) {
 	if filepath.Clean(dir) != "." {
 		next = "cd " + modfile.AutoQuote(dir) + "\n" + next
 	}
-	return strings.Join([]string{"go.mod and main.go make a program that builds from " + from, describeDraft(d, draft), "", next}, "\n"), nil
+	return strings.Join([]string{"go.mod and main.go make a program that builds from " + from, describeDraftFiles(d, draft), "", next}, "\n"), nil
 }
 
 // relativePath returns the path from dir to target, in the form of a replace directive in go.mod. It
@@ -166,8 +166,8 @@ func realPath(path string) string {
 }
 
 // goModFiles returns go.mod and go.sum for a new module named path. They repeat the requirements of
-// clone, so that the go command has nothing to resolve or download. cloneDir is the clone's folder as
-// the replace directive spells it.
+// the clone, so that the go command has nothing to resolve or download. cloneDir is the clone's folder
+// as the replace directive spells it.
 func goModFiles(path string, clone module, cloneDir string) ([]newFile, error) {
 	sums, err := os.ReadFile(filepath.Join(clone.root, "go.sum"))
 	if err != nil {

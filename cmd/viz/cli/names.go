@@ -31,11 +31,11 @@ func resolveChoice(s *engine.Scenario, key, choice string) []engine.Assignment {
 	}
 	if strings.Contains(key, "*") && matchesPattern(key, switches[0].Key) {
 		// The engine expands this star itself, and leaves out components that the setup lacks.
-		return []engine.Assignment{{Key: key, Choice: choiceKey(s, switches[0], choice)}}
+		return []engine.Assignment{{Key: key, Choice: resolveChoiceKey(s, switches[0], choice)}}
 	}
 	var all []engine.Assignment
 	for _, sw := range switches {
-		all = append(all, engine.Assignment{Key: sw.Key, Choice: choiceKey(s, sw, choice)})
+		all = append(all, engine.Assignment{Key: sw.Key, Choice: resolveChoiceKey(s, sw, choice)})
 	}
 	return all
 }
@@ -70,9 +70,9 @@ func matchesPattern(pattern, name string) bool {
 	return len(name) == len(pattern) && strings.HasPrefix(name, before) && strings.HasSuffix(name, after)
 }
 
-// choiceKey returns the key of the choice of sw that name refers to. name is a key, a title, or
+// resolveChoiceKey returns the key of the choice of sw that name refers to. name is a key, a title, or
 // "patched" or "shipped" for a version. An unknown name is returned unchanged.
-func choiceKey(s *engine.Scenario, sw engine.Switch, name string) string {
+func resolveChoiceKey(s *engine.Scenario, sw engine.Switch, name string) string {
 	if slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return o.Key == name }) {
 		return name
 	}
@@ -101,9 +101,9 @@ func slug(name string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "-")
 }
 
-// suggestFlag returns the flag that the stray argument word was probably meant for: "--setup WORD" for
-// a setup of s, `--set "WORD"` for KEY=CHOICE with a known key, and otherwise "".
-func suggestFlag(s *engine.Scenario, word string) string {
+// flagForStrayArgument returns the flag that the stray argument word was probably meant for: "--setup
+// WORD" for a setup of s, `--set "WORD"` for KEY=CHOICE with a known key, and otherwise "".
+func flagForStrayArgument(s *engine.Scenario, word string) string {
 	if _, ok := s.Named(word); ok {
 		return "--setup " + word
 	}

@@ -31,14 +31,14 @@ Without --module, the report is added to the clone or the module that you are in
 
 docs/adding-a-scenario.md has the next steps.`
 
-func (p *program) newReportCommand() *cobra.Command {
+func (p *program) createReportCommand() *cobra.Command {
 	var dir, source string
 	cmd := &cobra.Command{
 		Use:     "new NAME",
 		Short:   "Begin a new report, here or in a Go module of its own",
 		Long:    newLong,
 		Example: "  viz new etcd-14370\n  viz new --module ../my-bugs two-phase-commit\n  viz new --module . --source ~/interleave two-phase-commit",
-		Args:    oneArgument("new takes one name, like etcd-14370 or two-phase-commit"),
+		Args:    oneArgumentValidator("new takes one name, like etcd-14370 or two-phase-commit"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			d, err := parseDraftName(args[0])
 			var text string
@@ -126,7 +126,7 @@ func addDraft(d draftNames) (string, error) {
 	if m.isClone() {
 		program = "./cmd/viz"
 	}
-	return fmt.Sprintf("%s\n\ngo test ./scenarios/%s\ngo run %s --open\n", describeDraft(d, files), d.folder, program), nil
+	return fmt.Sprintf("%s\n\ngo test ./scenarios/%s\ngo run %s --open\n", describeDraftFiles(d, files), d.folder, program), nil
 }
 
 // scenarioListFile is the file of a module that lists its reports.
@@ -149,8 +149,8 @@ func writeNewFiles(root string, files []newFile) error {
 	return nil
 }
 
-// describeDraft returns two lines that list the files of a new report.
-func describeDraft(d draftNames, files []newFile) string {
+// describeDraftFiles returns two lines that list the files of a new report.
+func describeDraftFiles(d draftNames, files []newFile) string {
 	var names []string
 	for _, f := range files {
 		if name, ok := strings.CutPrefix(f.path, "scenarios/"+d.folder+"/"); ok {
@@ -161,8 +161,8 @@ func describeDraft(d draftNames, files []newFile) string {
 }
 
 // draftFiles returns the files of the new report d in the module modulePath, copied from the template
-// in scenarios/skeleton. list is the current text of scenarios.go. The last file returned is that text
-// with the report added.
+// in scenarios/skeleton. The string list is the current text of scenarios.go. The last file returned
+// is that text with the report added.
 func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error) {
 	list, err := addToScenarioList(list, modulePath, d.folder)
 	if err != nil {

@@ -61,7 +61,7 @@ func (p *program) openCommand() *cobra.Command {
 			if len(args) == 0 {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
-			t, err := readTraces(cmd.Context(), args, files.fields)
+			t, err := readFilesAsScenario(cmd.Context(), args, files.fields)
 			if err != nil {
 				return err
 			}
@@ -123,7 +123,7 @@ func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
 		host, _, _ := net.SplitHostPort(o.addr)
 		o.addr = net.JoinHostPort(host, "0")
 	}
-	return p.serve(ctx, o, log, p.printAddress)
+	return p.serve(ctx, o, log, p.printServerURL)
 }
 
 // portStatus tells what listens at an address.

@@ -47,7 +47,7 @@ func (p *program) serveCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Start the web server",
-		Args:  noArguments("give the address with --addr"),
+		Args:  noArgumentsValidator("give the address with --addr"),
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, _ []string) error {
 			if o.sockets < 1 || o.sockets > maxSockets {
 				return fmt.Errorf("--sockets %d: a server has 1 to %d live pages at once", o.sockets, maxSockets)
@@ -62,7 +62,7 @@ func (p *program) serveCommand() *cobra.Command {
 			if o.verbose {
 				level = slog.LevelDebug
 			}
-			return p.serve(cmd.Context(), o, newLogger(cmd, level), p.printAddress)
+			return p.serve(cmd.Context(), o, newLogger(cmd, level), p.printServerURL)
 		}),
 	}
 	flags := cmd.Flags()
@@ -102,12 +102,12 @@ func newLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
 	return slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), &slog.HandlerOptions{Level: level}))
 }
 
-// printAddress prints the URL of the running server.
-func (p *program) printAddress(address string) {
+// printServerURL prints the URL of the running server.
+func (p *program) printServerURL(address string) {
 	p.print(map[string]string{"address": address}, "Interleave is at "+address+"\n")
 }
 
-// serve runs a server until ctx ends. It calls ready with the address of the pages.
+// serve runs a server until ctx ends. It calls the function ready with the address of the pages.
 func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, ready func(address string)) error {
 	devRoot, err := o.devRoot()
 	if err != nil {
@@ -130,7 +130,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		return err
 	}
 	defer closeStore(db, log) // runs after the server and its goroutines have ended
-	config := p.siteConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
+	config := p.withCommonServerConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.base)
 	first := web.New(config)
 	path := p.base.Path() + "/"
@@ -165,10 +165,10 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	return serveUntilCancelled(ctx, listener, site, log)
 }
 
-// siteConfig returns c with this program's scenarios, version, manual, base URL and other settings
-// that all its servers share.
-func (p *program) siteConfig(c web.Config) web.Config {
-	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.buildManual()
+// withCommonServerConfig returns c with this program's scenarios, version, manual, base URL and other
+// settings that all its servers share.
+func (p *program) withCommonServerConfig(c web.Config) web.Config {
+	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.buildWebManual()
 	c.Scenarios, c.Base, c.Program = p.scenarios, p.base.url, p.name
 	c.TrustVerdicts = verdictsConfirmed != ""
 	return c

@@ -26,7 +26,7 @@ func (p *program) linkCommand() *cobra.Command {
 		Use:               "link LINK",
 		Short:             "Make a short link while the server is not running",
 		Example:           "  viz link '/s/hdds-17458?k=15&p=report' --title 'the answers part' --base https://viz.example.org/",
-		Args:              oneArgument("link needs one link, in quotes: the pages have it in their Share menu"),
+		Args:              oneArgumentValidator("link needs one link, in quotes: the pages have it in their Share menu"),
 		ValidArgsFunction: p.completeReport,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			start, err := p.parseReportOrLink(args[0], "")

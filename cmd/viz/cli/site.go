@@ -85,7 +85,7 @@ func (p *program) siteCommand() *cobra.Command {
 	return cmd
 }
 
-// checkSiteBase returns an error unless base is https or local, as service workers require.
+// checkSiteBase returns an error unless the base URL is https or local, as service workers require.
 func checkSiteBase(base baseURL) error {
 	if base.url == nil {
 		return errors.New("site needs its public address, such as --base https://example.org/bugs/")
@@ -130,8 +130,8 @@ type sitePart struct {
 	Bytes int    `json:"bytes"`
 }
 
-// addHashedFile stores content in files under name, and returns its name, SHA-256 hash and size for
-// the service worker.
+// addHashedFile adds a file with the given name and content, and returns its name, SHA-256 hash and
+// size for the service worker.
 func (files siteFiles) addHashedFile(name string, content []byte) sitePart {
 	files[name] = content
 	return sitePart{name, sha256Hex(content), len(content)}
@@ -148,9 +148,9 @@ type workerSettings struct {
 	TraceType string              `json:"traceType"`
 }
 
-// renderSite returns all files of a static site that also publishes traces. wasm is the gzipped
-// WebAssembly program, and loader is Go's wasm_exec.js. It calls progress for each scenario whose
-// claims it tests.
+// renderSite returns all files of a static site that also publishes the given traces. wasm is the
+// gzipped WebAssembly program, and loader is Go's wasm_exec.js. It calls progress for each scenario
+// whose claims it tests.
 func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress func(*engine.Scenario)) (siteFiles, error) {
 	w := workerSettings{Base: p.base.String(), Traces: map[string]sitePart{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
 	files := siteFiles{}
@@ -164,7 +164,7 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	}
 	w.Build = sha256Hex(fmt.Append(nil, w))[:12]
 	c := browser.Config(p.scenarios, p.base.url, w.Build, log)
-	c.Manual = p.buildManual()
+	c.Manual = p.buildWebManual()
 	site, err := web.RenderStaticTraces(ctx, c, opened, progress)
 	if err != nil {
 		return nil, fmt.Errorf("cannot render the site: %w", err)

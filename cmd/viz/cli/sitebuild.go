@@ -33,7 +33,7 @@ const listProgramsTemplate = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . 
 
 // findSourceModule returns the Go module that contains dir ("" is the current folder), with the
 // program to build: the running one, else viz, else the module's only one. Later builds write their
-// messages to progress.
+// messages to the progress writer.
 func findSourceModule(ctx context.Context, dir string, progress io.Writer) (sourceModule, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return sourceModule{}, errors.New("site needs Go to build the engine: install it as https://go.dev/doc/install says")
@@ -81,8 +81,8 @@ func (s sourceModule) runGo(ctx context.Context, args ...string) ([]string, erro
 	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' || r == '\r' }), nil
 }
 
-// build compiles the module's program for goos and goarch, passing flags to go build. It calls use
-// with the path of the binary, and then deletes it.
+// build compiles the module's program for goos and goarch, passing flags to go build. It calls the
+// function use with the path of the binary, and then deletes it.
 func (s sourceModule) build(ctx context.Context, goos, goarch string, flags []string, use func(file string) error) error {
 	const reportEvery = 50 // packages
 	folder, err := os.MkdirTemp("", "viz-site")

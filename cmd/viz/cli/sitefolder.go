@@ -70,9 +70,9 @@ func writeAtomically(root *os.Root, name string, content []byte) error {
 	return root.Rename(tempFileName, name)
 }
 
-// checkSiteFolder returns an error if writing files into dir would replace one that viz site did not
-// write, or that somebody has changed since. Otherwise it returns the files in dir that viz site wrote
-// and that are unchanged.
+// checkSiteFolder returns an error if writing the given files into dir would replace one that viz site
+// did not write, or that somebody has changed since. Otherwise it returns the files in dir that viz
+// site wrote and that are unchanged.
 func checkSiteFolder(dir string, files siteFiles) (own []manifestEntry, err error) {
 	written, err := readManifest(dir)
 	if err != nil {
@@ -102,16 +102,16 @@ func writeSiteFolder(dir string, files siteFiles) (removed []string, err error) 
 	if err != nil {
 		return nil, err
 	}
-	if removed, err = replaceFiles(dir, own, files); err != nil {
+	if removed, err = syncSiteFiles(dir, own, files); err != nil {
 		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, osCause(err))
 	}
 	return removed, nil
 }
 
-// replaceFiles writes the new and changed files into dir, removes the entries of old that files lacks,
-// and returns their names. It first lists both sets in dir/.viz-site, so that after a failure no
-// published trace is lost and the next attempt recognizes every file.
-func replaceFiles(dir string, old []manifestEntry, files siteFiles) (removed []string, err error) {
+// syncSiteFiles writes the new and changed files into dir, removes the old files that the site no
+// longer has, and returns their names. It first lists both sets in dir/.viz-site, so that after a
+// failure no published trace is lost and the next attempt recognizes every file.
+func syncSiteFiles(dir string, old []manifestEntry, files siteFiles) (removed []string, err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, err
 	}

@@ -44,7 +44,7 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 		if _, err := os.Stat(arg); err != nil {
 			paths = strings.Split(arg, ",")
 		}
-		t, err := readTraces(ctx, paths, recorded.Fields{})
+		t, err := readFilesAsScenario(ctx, paths, recorded.Fields{})
 		if err != nil {
 			return nil, err
 		}
@@ -64,9 +64,9 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 	return all, nil
 }
 
-// mergePublishedTraces returns traces, followed by those already published in dir that are not named
-// in remove. It fails if a trace that should stay cannot be read, or if remove names one that is
-// unpublished or in traces.
+// mergePublishedTraces returns the given traces, followed by those already published in dir that are
+// not to be removed. It fails if a trace that should stay cannot be read, or if one to be removed is
+// unpublished or among the given ones.
 func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, remove []string) ([]siteTrace, error) {
 	written, err := readManifest(dir)
 	if err != nil {
@@ -147,15 +147,15 @@ type siteReport struct {
 // stepPagePattern matches the path of a scenario's step page in a site, and captures its route.
 var stepPagePattern = regexp.MustCompile(`^(s/[^/A-Z]+)/index\.html$`)
 
-// newSiteReport returns what viz site prints about the site at the URL home: the links to traces, and
-// the links that no longer work because the files in removed were deleted.
+// newSiteReport returns what viz site prints about the site at the URL home: the links to the traces,
+// and the links that no longer work because their files were removed.
 func newSiteReport(home string, traces []siteTrace, removed []string) siteReport {
 	r := siteReport{Address: home, Traces: map[string]string{}, Kept: []string{}, Ended: []string{}, traces: traces}
 	for _, t := range traces {
 		if t.isKept {
-			r.Kept = append(r.Kept, r.link(t))
+			r.Kept = append(r.Kept, r.traceLink(t))
 		} else {
-			r.Traces[t.name] = r.link(t)
+			r.Traces[t.name] = r.traceLink(t)
 		}
 	}
 	for _, name := range removed {
@@ -167,17 +167,17 @@ func newSiteReport(home string, traces []siteTrace, removed []string) siteReport
 	return r
 }
 
-func (r siteReport) link(t siteTrace) string { return r.Address + "s/" + t.scenario.ID }
+func (r siteReport) traceLink(t siteTrace) string { return r.Address + "s/" + t.scenario.ID }
 
 func (r siteReport) text() string {
 	var out textBuilder
 	out.writeLine("Publish the folder at ", r.Address)
 	for _, t := range r.traces {
 		if t.isKept {
-			out.writeEscaped(t.name, " stays at ", r.link(t))
+			out.writeEscaped(t.name, " stays at ", r.traceLink(t))
 			out.writeLine("  To end its links, add --remove ", t.scenario.ID)
 		} else {
-			out.writeEscaped(t.name, " is then at ", r.link(t))
+			out.writeEscaped(t.name, " is then at ", r.traceLink(t))
 		}
 	}
 	if len(r.Ended) > 0 {

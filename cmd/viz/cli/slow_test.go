@@ -51,7 +51,7 @@ func TestSlowClientsTimeOut(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := &program{scenarios: testScenarios()[:1]}
 				log := slog.New(slog.DiscardHandler)
-				server := newServer(web.New(p.siteConfig(web.Config{Log: log})), log)
+				server := newServer(web.New(p.withCommonServerConfig(web.Config{Log: log})), log)
 				listener := make(pipeListener)
 				go func() { _ = server.Serve(listener) }()
 				defer server.Close()

@@ -56,7 +56,7 @@ func presetCases(t *testing.T) (cases []statusCase) {
 // sampleCases returns every sample file, and each counterexample again with its graph.
 func sampleCases(t *testing.T) (cases []statusCase) {
 	add := func(want analysis.Status, paths ...string) {
-		files, err := readTraces(t.Context(), paths, recorded.Fields{})
+		files, err := readFilesAsScenario(t.Context(), paths, recorded.Fields{})
 		if err != nil {
 			t.Fatalf("%v: %v", paths, err)
 		}

@@ -152,7 +152,7 @@ func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string)
 }
 
 // readRun reads a run from the file of -f, or from stdin if that is "-". It looks up the run's
-// scenario in all, and uses fallback for a plain list of events, which names none.
+// scenario among the given ones, and uses the fallback for a plain list of events, which names none.
 func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *engine.Scenario) (found export.Found, err error) {
 	var text []byte
 	if o.file == "-" {
@@ -173,7 +173,7 @@ func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *
 }
 
 // parseReportOrLink returns the state that arg names. For a link that is the state it shows. For a
-// report it is the end of preset, or the initial state if preset is empty.
+// report it is the end of the preset, or the initial state if none is given.
 func (p *program) parseReportOrLink(arg, preset string) (startState, error) {
 	if strings.ContainsAny(arg, "/? %") {
 		if preset != "" {
@@ -207,8 +207,8 @@ func presetAddress(s *engine.Scenario, name string) (address.Address, error) {
 	return at, nil
 }
 
-// appendEvents parses the events in words, and appends them after the step that at shows. It fails if
-// an event is unknown, or if the run becomes too long for a link.
+// appendEvents parses the given events, and appends them after the step that the address shows. It
+// fails if an event is unknown, or if the run becomes too long for a link.
 func appendEvents(at address.Address, words string) (address.Address, error) {
 	events, unknown := at.Scenario.Schedule(words)
 	if unknown != nil {

@@ -33,9 +33,10 @@ func findLivenessResult(ctx context.Context, setup engine.Setup) livenessResult 
 	return livenessResult{Result: explore.Search(ctx, m, explore.Options{MaxStates: maxLivenessStates})}
 }
 
-// outcome returns the result and the reason to print for v's rule, which says what must happen in the
-// end. The result is Holds if the search l proved the rule or it does not apply, else v.Outcome.
-func (l livenessResult) outcome(v engine.Verdict) (engine.Outcome, string) {
+// verdictAndReason returns the result and the reason to print for v's rule, which says what must
+// happen in the end. The result is Holds if the search l proved the rule or it does not apply, else
+// v.Outcome.
+func (l livenessResult) verdictAndReason(v engine.Verdict) (engine.Outcome, string) {
 	why := sentences.OnlySearch + ": viz check"
 	switch a, _ := l.Answer(v.Property); {
 	case v.Inapplicable != "":

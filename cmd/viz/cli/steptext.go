@@ -30,7 +30,7 @@ func (r stepResult) text() string {
 		if reason := r.run.Trace.Steps[n].Reason; reason != "" {
 			message = "did not happen: " + reason
 		}
-		out.writeEscaped(fmt.Sprintf("%*d  %s", width, n, withEventCode(s, r.run.Trace.Event(n), message)))
+		out.writeEscaped(fmt.Sprintf("%*d  %s", width, n, prefixWithEventCode(s, r.run.Trace.Event(n), message)))
 		for _, line := range s.Details(r.run.Trace, n) {
 			out.writeEscaped(indent, "  ", line)
 		}
@@ -51,14 +51,15 @@ func (r stepResult) text() string {
 	r.writeOutlook(&out)
 	out.writeLine("\n", r.link)
 	if r.at.Compares() {
-		r.writeComparison(&out)
+		r.writeSetupComparison(&out)
 	}
 	return out.String()
 }
 
-// withEventCode returns text preceded by e's code, such as "a1". If s is a trace or a log, it returns
-// text alone: there the user cannot choose events, and a code like s2 could be mistaken for a process.
-func withEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
+// prefixWithEventCode returns text preceded by e's code, such as "a1". If s is a trace or a log, it
+// returns text alone: there the user cannot choose events, and a code like s2 could be mistaken for a
+// process.
+func prefixWithEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
 	if !s.Origin.CanBranch() {
 		return text
 	}
@@ -72,9 +73,9 @@ func (r stepResult) writeChangedRules(out *textBuilder, indent string, n int) {
 	}
 }
 
-// writeComparison writes how the same events run differently in r.at.Second, the setup that the link
-// compares with: the first difference, the broken rules, the ending and the differing values.
-func (r stepResult) writeComparison(out *textBuilder) {
+// writeSetupComparison writes how the same events run differently in r.at.Second, the setup that the
+// link compares with: the first difference, the broken rules, the ending and the differing values.
+func (r stepResult) writeSetupComparison(out *textBuilder) {
 	j := runjson.NewWith(r.at, r.run, r.link, nil, nil).Second
 	words := r.at.Second.Words()
 	if words == "" {
@@ -129,9 +130,9 @@ func (r stepResult) writeState(out *textBuilder) {
 	}
 }
 
-// outcomeLabel returns a symbol with a trailing space and a word for a rule's result o, such as "✓ "
-// and "holds". A broken rule gives "○ " and "not promised" if unpromised is true.
-func outcomeLabel(o engine.Outcome, unpromised bool) (sign, word string) {
+// verdictSignAndWord returns a symbol with a trailing space and a word for a rule's result o, such as
+// "✓ " and "holds". A broken rule gives "○ " and "not promised" if it is unpromised.
+func verdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
 	switch {
 	case o == engine.Broken && unpromised:
 		return "○ ", "not promised"
@@ -152,9 +153,9 @@ func (r stepResult) writeProperties(out *textBuilder) {
 	var rows [][]string
 	for _, v := range verdicts {
 		if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
-			v.Outcome, v.Reason = r.liveness.outcome(v)
+			v.Outcome, v.Reason = r.liveness.verdictAndReason(v)
 		}
-		sign, word := outcomeLabel(v.Outcome, v.Unpromised)
+		sign, word := verdictSignAndWord(v.Outcome, v.Unpromised)
 		rows = append(rows, []string{sign + v.Property, word, v.Reason})
 	}
 	out.writeTable(rows)

@@ -44,10 +44,10 @@ func (p *program) storeCheckCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "check",
 		Short: "Count short links and opened files, and what is damaged or missing",
-		Args:  noArguments("name the folder with --data"),
+		Args:  noArgumentsValidator("name the folder with --data"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if storage.natsURL == "" && (storage.data != "" || storage.sharedURL() == "") {
-				return p.printLocalStoreReport(cmd.Context(), storage.data, "", store.Check)
+				return p.checkOrBackUpStore(cmd.Context(), storage.data, "", store.Check)
 			}
 			log := newLogger(cmd, slog.LevelInfo)
 			shared, err := storage.open(log)
@@ -81,23 +81,23 @@ func (p *program) storeBackupCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:               "backup FILE",
 		Short:             "Copy links, classes and files to a new file, which can replace FOLDER/interleave.db",
-		Args:              oneArgument("store backup needs one FILE, which is not there yet"),
+		Args:              oneArgumentValidator("store backup needs one FILE, which is not there yet"),
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if storage.data == "" && storage.sharedURL() != "" {
 				return errors.New("VIZ_STORE names a store in NATS, and this command copies only folders: use `nats account backup`, or name a folder with --data")
 			}
-			return p.printLocalStoreReport(cmd.Context(), storage.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
+			return p.checkOrBackUpStore(cmd.Context(), storage.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
 		},
 	}
 	addDataFlag(cmd, &storage.data)
 	return cmd
 }
 
-// printLocalStoreReport calls read to check or back up the store in the folder of --data (data), adds
+// checkOrBackUpStore checks or backs up the store in the data folder with the function read, adds
 // missing and unreadable files to the result, and prints it. backup is the path of the backup file, or
 // "" for a check. It fails if anything is damaged or missing.
-func (p *program) printLocalStoreReport(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
+func (p *program) checkOrBackUpStore(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
 	r := storeReport{File: backup}
 	if r.Folder, err = dataDir(data); err != nil {
 		return err
@@ -174,7 +174,7 @@ func (p *program) storeFilesCommand() *cobra.Command {
 		Short: "List the opened files in the store, and remove some",
 		Example: `  viz store files
   viz store files --remove 6bc27c124e1b447fe550`,
-		Args: noArguments("leave it out"),
+		Args: noArgumentsValidator("leave it out"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			// A server may have the folder's store open, so access its files without opening it.
 			dir, err := dataDir(storage.data)

@@ -18,14 +18,14 @@ type unreadableFile struct {
 	Reason string   `json:"reason" says:"why it cannot be opened"`
 }
 
-// addUnreadableFiles fetches each upload in all by calling load with its ID, parses it as a server
-// would, and adds those that fail to r. One that loads but does not parse moves from r.Files to
-// r.DamagedFiles, because the store itself detects only damaged archives.
+// addUnreadableFiles loads and parses the given uploads as a server would, and lists the failures in
+// r.UnreadableFiles. An upload that loads but does not parse is counted in r.DamagedFiles instead of
+// r.Files, because the store itself detects only damaged archives.
 func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, load func(context.Context, string) ([]store.File, error)) error {
 	for _, k := range all {
 		files, err := load(ctx, k.ID)
 		if err == nil {
-			if err = tryOpenStoredFiles(ctx, k.ID, files); err != nil {
+			if err = tryParseUpload(ctx, k.ID, files); err != nil {
 				r.Files, r.DamagedFiles = r.Files-1, r.DamagedFiles+1
 			}
 		}
@@ -41,9 +41,9 @@ func (r *storeReport) addUnreadableFiles(ctx context.Context, all []store.Kept, 
 	return nil
 }
 
-// tryOpenStoredFiles parses the files of the upload whose ID is hash. It returns nil if they open, and
+// tryParseUpload parses the files of the upload whose ID is hash. It returns nil if they open, and
 // otherwise the error, or a panic as an error.
-func tryOpenStoredFiles(ctx context.Context, hash string, stored []store.File) (err error) {
+func tryParseUpload(ctx context.Context, hash string, stored []store.File) (err error) {
 	files := make([]recorded.File, len(stored))
 	for i, f := range stored {
 		files[i] = recorded.File(f)

@@ -55,8 +55,8 @@ func (p *program) countFileArgs(args []string) int {
 }
 
 // parseStartArgs returns the state that the leading arguments name (files, a link or a report), and
-// the remaining arguments. For a report that is the end of preset, if given. Files are read with the
-// options o, and their scenario is added to p.scenarios.
+// the remaining arguments. For a report that is the end of the preset, if given. Files are read with
+// the options o, and their scenario is added to p.scenarios.
 func (p *program) parseStartArgs(ctx context.Context, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
 	n := p.countFileArgs(args)
 	if n == 0 {
@@ -66,7 +66,7 @@ func (p *program) parseStartArgs(ctx context.Context, args []string, preset stri
 		}
 		return start, args[1:], err
 	}
-	t, err := readTraces(ctx, args[:n], o.fields)
+	t, err := readFilesAsScenario(ctx, args[:n], o.fields)
 	if err != nil {
 		return start, nil, err
 	}
@@ -82,8 +82,8 @@ func (p *program) parseStartArgs(ctx context.Context, args []string, preset stri
 	return start, args[n:], nil
 }
 
-// chooseTrace returns the scenario of the trace that --trace selects in a file with several. first is
-// the scenario of the file's first trace, and the result without --trace.
+// chooseTrace returns the scenario of the trace that --trace selects in a file with several. Without
+// --trace it returns the given scenario, that of the file's first trace.
 func (o fileOptions) chooseTrace(first *engine.Scenario) (*engine.Scenario, error) {
 	switch count := max(1, len(first.Traces)); {
 	case o.trace < 0 || o.trace > count:
@@ -94,15 +94,16 @@ func (o fileOptions) chooseTrace(first *engine.Scenario) (*engine.Scenario, erro
 	return first, nil
 }
 
-// readTraces reads the files at paths as one scenario, with any TLA+ specifications that it names in
-// the first file's folder. fields says which fields of a log hold the process, the event and so on.
-func readTraces(ctx context.Context, paths []string, fields recorded.Fields) (t traceFiles, err error) {
+// readFilesAsScenario reads the files at paths as one scenario, with any TLA+ specifications that it
+// names in the first file's folder. fields says which fields of a log hold the process, the event and
+// so on.
+func readFilesAsScenario(ctx context.Context, paths []string, fields recorded.Fields) (t traceFiles, err error) {
 	if fields != (recorded.Fields{}) {
 		t.files = append(t.files, fields.File())
 	}
 	var graphs []recorded.GraphFile
 	for _, path := range paths {
-		content, graph, err := readTrace(ctx, path)
+		content, graph, err := readContentOrGraph(ctx, path)
 		name := filepath.Base(path)
 		switch {
 		case err != nil:
@@ -144,8 +145,8 @@ func (t *traceFiles) addSpecifications(ctx context.Context, dir string) {
 	}
 }
 
-// readFileInDir reads the file name in dir, and fails if its path or a symbolic link leads out of dir.
-// It reads at most recorded.MaxText+1 bytes, so that a file that is too large can be recognized.
+// readFileInDir reads the named file in dir, and fails if its path or a symbolic link leads out of
+// dir. It reads at most recorded.MaxText+1 bytes, so that a file that is too large can be recognized.
 func readFileInDir(dir, name string) ([]byte, error) {
 	file, err := os.OpenInRoot(dir, name)
 	if err != nil {
@@ -155,9 +156,9 @@ func readFileInDir(dir, name string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(file, recorded.MaxText+1))
 }
 
-// readTrace reads a file of another tool, and returns its content. A state graph that is too large to
-// keep as text is parsed while it is read, and returned as graph instead.
-func readTrace(ctx context.Context, path string) (content []byte, graph *stategraph.Graph, err error) {
+// readContentOrGraph reads a file of another tool, and returns its content. A state graph that is too
+// large to keep as text is parsed while it is read, and returned as a graph instead.
+func readContentOrGraph(ctx context.Context, path string) (content []byte, graph *stategraph.Graph, err error) {
 	file, err := openFile(path)
 	if err != nil {
 		return nil, nil, err

@@ -77,7 +77,7 @@ func (p *program) versionCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the version of this program",
-		Args:  noArguments("leave it out"),
+		Args:  noArgumentsValidator("leave it out"),
 		RunE: func(*cobra.Command, []string) error {
 			b := readBuildInfo()
 			p.print(b, fmt.Sprintf("viz %s, %s\n", b, b.Go))

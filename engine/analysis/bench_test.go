@@ -9,13 +9,14 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/scenarios"
 )
 
 // BenchmarkForecast measures both levels for a patched run of the greatest length, and for the largest
 // report. predict includes replays from the start, which a server has cached.
 func BenchmarkForecast(b *testing.B) {
-	long, _ := engine.Find(reports(), "hdds-17458").Setup("patched pause=on crash=on install=on")
-	large, report, _ := engine.Find(reports(), "hdds-16804").Preset(engine.ReportPresetName)
+	long, _ := engine.Find(scenarios.All(), "hdds-17458").Setup("patched pause=on crash=on install=on")
+	large, report, _ := engine.Find(scenarios.All(), "hdds-16804").Preset(engine.ReportPresetName)
 	for name, run := range map[string]address.Address{
 		"long":  {Setup: long, Schedule: randomRun(rand.New(rand.NewPCG(45, 4)), long.Machine(), nil, address.MaxEvents)},
 		"large": {Setup: large, Schedule: report},
@@ -42,7 +43,7 @@ func BenchmarkForecast(b *testing.B) {
 // BenchmarkOutlook takes each step of a report's run and 40 random states in its setup. It reports the
 // median and the longest time of one outlook, and the share of those that are known.
 func BenchmarkOutlook(b *testing.B) {
-	for _, s := range reports() {
+	for _, s := range scenarios.All() {
 		for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
 			b.Run(s.ID+"/"+string(role), func(b *testing.B) {
 				var times []time.Duration

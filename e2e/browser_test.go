@@ -63,10 +63,13 @@ func missingProgram() string {
 func runsAllTests() bool { return flag.Lookup("test.run").Value.String() == "" }
 
 // skipWithoutTime skips one of the longest tests if all tests are to run within go test's default
-// limit. With those, the package needs more on two processors. ./check allows more time.
+// limit. With those, the package needs more on two processors. Under ./check it never skips.
 func skipWithoutTime(t *testing.T) {
 	t.Helper()
 	const defaultLimit = 10 * time.Minute
+	if os.Getenv("VIZ_PROGRAMS") != "" {
+		return
+	}
 	if deadline, ok := t.Deadline(); ok && time.Until(deadline) <= defaultLimit && runsAllTests() {
 		t.Skip("this test takes long: run ./check, or go test with -timeout 30m")
 	}

@@ -1,0 +1,98 @@
+// Package compared reads and writes compared.txt, in which a scenario says how its model was compared
+// with running code. The file has one paragraph on a line: a summary, and then notes such as
+//
+//	Mocked: SCM.
+//	Reproduced on Ozone 2.2.0, unpatched: report, control.
+//	Reproduced on Ozone 2.2.0, patched: patched, limit (the read arrives earlier).
+//	Not reproduced on Ozone master 78d5650c, patched: stuck.
+//
+// Notes of the last three forms list presets. A preset that is in none of them was not run.
+package compared
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Comparison is the content of a file. The zero value stands for a model that was not compared.
+type Comparison struct {
+	Summary string
+	Notes   []Note // all further paragraphs, including those that list presets
+	Runs    []Run  // what those list
+}
+
+// Note is a paragraph such as "Mocked: SCM."
+type Note struct{ Label, Text string }
+
+// Run says that a build of the real system went through a preset.
+type Run struct {
+	Preset string
+	Build  string // "Ozone 2.2.0", or "Ozone master 78d5650c"
+	// Patched reports whether a component ran a fix. That is our rendering of the report's prose.
+	Patched bool
+	// Reproduced reports whether the build did what the preset shows: its harm, or the absence of harm.
+	Reproduced bool
+	// Change says how the run differed from the preset, as a clause without parentheses. It is empty
+	// if the build took the preset's own events.
+	Change string
+}
+
+var (
+	runsLabel = regexp.MustCompile(`^(Reproduced|Not reproduced) on (.+), (patched|unpatched)$`)
+	listedRun = regexp.MustCompile(`([\w-]+)(?: \(([^)]*)\))?`)
+)
+
+// Parse reads the text of a file. Any text is valid, because authors write such files by hand.
+func Parse(text string) Comparison {
+	summary, rest, _ := strings.Cut(text, "\n")
+	c := Comparison{Summary: summary}
+	for line := range strings.Lines(rest) {
+		label, text, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		c.Notes = append(c.Notes, Note{label, text})
+		head := runsLabel.FindStringSubmatch(label)
+		if head == nil {
+			continue
+		}
+		for _, listed := range listedRun.FindAllStringSubmatch(text, -1) {
+			c.Runs = append(c.Runs, Run{Preset: listed[1], Change: listed[2], Build: head[2], Patched: head[3] == "patched", Reproduced: head[1] == "Reproduced"})
+		}
+	}
+	return c
+}
+
+// Of returns the runs of a preset, one for each build that went through it.
+func (c Comparison) Of(preset string) []Run {
+	return slices.DeleteFunc(slices.Clone(c.Runs), func(r Run) bool { return r.Preset != preset })
+}
+
+// Lines returns the paragraphs that list some runs, in the order of the first run of each.
+func Lines(runs []Run) []string {
+	var labels []string
+	presets := map[string][]string{}
+	for _, r := range runs {
+		label, entry := r.label(), r.Preset
+		if r.Change != "" {
+			entry += " (" + r.Change + ")"
+		}
+		if presets[label] == nil {
+			labels = append(labels, label)
+		}
+		presets[label] = append(presets[label], entry)
+	}
+	for i, label := range labels {
+		labels[i] += ": " + strings.Join(presets[label], ", ") + "."
+	}
+	return labels
+}
+
+func (r Run) label() string {
+	outcome, code := "Not reproduced", "unpatched"
+	if r.Reproduced {
+		outcome = "Reproduced"
+	}
+	if r.Patched {
+		code = "patched"
+	}
+	return outcome + " on " + r.Build + ", " + code
+}

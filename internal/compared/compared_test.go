@@ -1,0 +1,40 @@
+package compared_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/internal/compared"
+)
+
+func TestRunsAreReadAsWritten(t *testing.T) {
+	runs := []compared.Run{
+		{Preset: "report", Build: "Ozone 2.2.0", Reproduced: true},
+		{Preset: "b-min", Build: "Ozone 2.2.0", Reproduced: true},
+		{Preset: "limit", Build: "Ozone 2.2.0", Patched: true, Reproduced: true, Change: "om3 lags, because of a partition: a long one"},
+		{Preset: "limit", Build: "Ozone master 78d5650c", Patched: true},
+	}
+	got := compared.Parse("Three runs.\nMocked: SCM: all of it.\n" + strings.Join(compared.Lines(runs), "\n") + "\n")
+	want := compared.Comparison{Summary: "Three runs.", Runs: runs, Notes: []compared.Note{
+		{Label: "Mocked", Text: "SCM: all of it."},
+		{Label: "Reproduced on Ozone 2.2.0, unpatched", Text: "report, b-min."},
+		{Label: "Reproduced on Ozone 2.2.0, patched", Text: "limit (om3 lags, because of a partition: a long one)."},
+		{Label: "Not reproduced on Ozone master 78d5650c, patched", Text: "limit."},
+	}}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+	if diff := cmp.Diff(runs[2:], got.Of("limit")); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestProseListsNoRuns(t *testing.T) {
+	for _, text := range []string{"", "Reproduced on Ozone 2.2.0, patched: report.", "A summary.\nReproduced on my laptop: twice.\n"} {
+		if runs := compared.Parse(text).Runs; runs != nil {
+			t.Errorf("%q lists %v", text, runs)
+		}
+	}
+}

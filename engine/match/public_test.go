@@ -28,7 +28,7 @@ func TestPublic(t *testing.T) {
 		s := engine.Find(scenarios.All(), c.scenario)
 		lines := linesOf(t, s, map[string]string{c.component + ".log": string(text)})
 		f := lines.Best(t.Context(), []engine.Setup{s.Default()}, small)
-		if f.Verdict() != match.Fits || f.Diagnosis.Answer != symptom.NoSign || lines.Counts()[0].Known != c.known {
+		if (f.Verdict() == match.Fits) != (c.known > 0) || f.Diagnosis.Answer != symptom.NoSign || lines.Counts()[0].Known != c.known {
 			t.Errorf("%s: %s, %+v, %+v", c.file, f.Verdict(), f.Diagnosis, lines.Counts())
 		}
 	}

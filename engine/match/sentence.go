@@ -64,6 +64,9 @@ func (f Found) Answer() string {
 	case Unknown:
 		return "The search ended before a run was found"
 	}
+	if f.Searched == 0 {
+		return "No run was searched, because no line is known"
+	}
 	return "No run that these settings allow writes the lines of the failure"
 }
 

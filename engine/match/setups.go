@@ -43,7 +43,7 @@ type Verdict string
 // The verdicts.
 const (
 	Fits        Verdict = "fits"    // perhaps with lines set aside
-	NothingFits Verdict = "none"    // no run explains a line of the failure
+	NothingFits Verdict = "none"    // no line is known, or no run explains a line of the failure
 	Unknown     Verdict = "unknown" // the search was stopped before a run was found
 )
 
@@ -86,6 +86,9 @@ type entry struct {
 // Best returns the answer for the lines, and the run of the setups that fits them best. It ends soon
 // after ctx.
 func (l *Lines) Best(ctx context.Context, setups []engine.Setup, limits Limits) Found {
+	if len(l.records) == 0 { // the empty run would fit any such log
+		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis}
+	}
 	c := &contest{Lines: l, limits: limits, entries: l.entriesOf(setups)}
 	field, effort := c.entries, firstEffort
 	for range rounds {

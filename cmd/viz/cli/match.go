@@ -34,8 +34,8 @@ explain are set aside, and listed. Of many buckets or containers the most suspic
 Take another with --about.
 
 Without --setup, all settings of the report are searched. The exit code is 0 when a run fits, also
-with lines set aside. It is 1 when no run explains a line of the failure. It is 3 when the search
-was stopped without a run, and then there is no answer.`
+with lines set aside. It is 1 when no run explains a line of the failure, and 2 when no line is
+known. It is 3 when the search was stopped without a run, and then there is no answer.`
 
 // matchOptions holds the flags of match.
 type matchOptions struct {
@@ -113,6 +113,9 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 		m.ahead = m.found.Fit.Follow(ctx)
 	}
 	p.printResult(m)
+	if m.found.Searched == 0 {
+		return fmt.Errorf("no line is one that %s knows: viz anchors %[1]s lists those", s.ID)
+	}
 	verdict := m.found.Verdict()
 	return exitErrorFor(verdict == match.NothingFits, verdict == match.Unknown)
 }

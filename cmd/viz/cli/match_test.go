@@ -66,7 +66,7 @@ func TestMatchAnswers(t *testing.T) {
 		{slices.Concat([]string{"hdds-17458", writeLogFile(t, "om3.log", "")}, logs), "maybe", "fits", exitOK, "What would tell: Give the audit log"},
 		{[]string{"hdds-17579", "--setup", "shipped", dir + "17579-report/joint.log.gz"}, "maybe", "fits", exitOK, "Set aside, because the run does not explain them\n  om1:"},
 		{[]string{"hdds-17458", dir + "17458-two-snapshots/om2.log"}, "no-sign", "fits", exitOK, "still had the snapshot snap2"},
-		{[]string{"hdds-13086", "--as", "scm=" + logs[0]}, "no-sign", "fits", exitOK, "No line is one that hdds-13086 knows"},
+		{[]string{"hdds-13086", "--as", "scm=" + logs[0]}, "no-sign", "none", exitUsage, "No line is one that hdds-13086 knows"},
 	} {
 		text := runViz(append([]string{"match"}, c.args...)...)
 		if text.code != c.code || !strings.HasPrefix(text.stdout, c.answer+": ") || !strings.Contains(text.stdout, c.says) || strings.Contains(text.stdout, "✓") {
@@ -77,6 +77,34 @@ func TestMatchAnswers(t *testing.T) {
 		if err := json.Unmarshal([]byte(r.stdout), &got); err != nil || r.code != c.code || got.Answer != c.answer || got.Verdict != c.verdict {
 			t.Errorf("%v: exit %d, %+v, %v", c.args, r.code, got, err)
 		}
+	}
+}
+
+// TestMatchUnknownLines checks that a script cannot take an unrelated log for one that fits.
+func TestMatchUnknownLines(t *testing.T) {
+	r := runViz("match", "hdds-17458", "--json", writeLogFile(t, "om1.log", "2026-03-01 12:00:00,123 [main] INFO org.example.Foo: hello\n"))
+	var got struct {
+		Answer, Verdict string
+		Every, Only     bool
+		Link            *string
+	}
+	if err := json.Unmarshal([]byte(r.stdout), &got); err != nil {
+		t.Fatal(err, r.stderr)
+	}
+	if r.code != exitUsage || got.Answer != "no-sign" || got.Verdict != "none" || got.Every || got.Only || got.Link != nil || !strings.Contains(r.stderr, "no line is one") {
+		t.Errorf("exit %d, %s%s", r.code, r.stderr, r.stdout)
+	}
+}
+
+// TestMatchProperties checks that JSON has a row for each rule that must always hold, also for an unbroken one.
+func TestMatchProperties(t *testing.T) {
+	r := runViz("match", "hdds-17458", "--json", "--setup", "shipped", writeLogFile(t, "om1.log", snapshotCreatedLog))
+	var got struct{ Properties []matchVerdictJSON }
+	if err := json.Unmarshal([]byte(r.stdout), &got); err != nil {
+		t.Fatal(err, r.stderr)
+	}
+	if len(got.Properties) != 5 || got.Properties[0].Name != "agreement" || got.Properties[0].Broken != "none" {
+		t.Errorf("got %+v, want five rules, and first agreement, which no run breaks", got.Properties)
 	}
 }
 

@@ -18,7 +18,7 @@ type matchJSON struct {
 	Scenario   string             `json:"scenario" says:"id of the report"`
 	Setup      runjson.Picks      `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name       *string            `json:"name" says:"name of the setup; null when it has none"`
-	Verdict    match.Verdict      `json:"verdict" says:"fits, also with lines set aside; none: no run explains a line of the failure; or unknown"`
+	Verdict    match.Verdict      `json:"verdict" says:"fits, also with lines set aside; none: no line is known, or no run explains a line of the failure; or unknown"`
 	Setups     int                `json:"setups" says:"that were searched"`
 	States     int                `json:"states" says:"of the model that were looked at"`
 	Bound      *match.Bound       `json:"bound" says:"the limit that cut a search: time, states or places; null for none"`
@@ -55,7 +55,7 @@ type matchLineJSON struct {
 
 type matchVerdictJSON struct {
 	Name   string      `json:"name" says:"of an always-property"`
-	Broken match.Share `json:"broken" says:"all or some of the schedules that fit break it; other properties are not listed"`
+	Broken match.Share `json:"broken" says:"all, some or none of the schedules that fit break it, up to the last line that they explain"`
 	Link   *string     `json:"link" says:"of one that fits and differs from the first in this; null when there is none"`
 	Tells  *string     `json:"tells" says:"a line that only one of these two writes; null when there is none"`
 }
@@ -110,7 +110,7 @@ func (m matchResult) json() any {
 }
 
 // addMatchingRun fills j from f, a run that matches the logs: its schedule and log lines, the lines
-// that it does not explain, and the rules that are broken or can break later.
+// that it does not explain, and which rules are broken or can break later.
 func (m matchResult) addMatchingRun(j *matchJSON, f match.Fit) {
 	linkTo := func(schedule engine.Schedule) *string {
 		link := m.link(schedule)
@@ -130,7 +130,7 @@ func (m matchResult) addMatchingRun(j *matchJSON, f match.Fit) {
 	for _, l := range f.SetAside {
 		j.SetAside = append(j.SetAside, matchQuoteJSON{l.Component, l.Entry.File, l.Entry.Line, l.Times, l.Entry.Text})
 	}
-	for _, p := range f.Broken() {
+	for _, p := range f.Properties {
 		v := matchVerdictJSON{Name: p.Name, Broken: p.Broken}
 		if p.Broken == match.Some {
 			v.Link = linkTo(p.Other)

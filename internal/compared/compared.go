@@ -5,8 +5,9 @@
 //	Reproduced on Ozone 2.2.0, unpatched: report, control.
 //	Reproduced on Ozone 2.2.0, patched: patched, limit (the read arrives earlier).
 //	Not reproduced on Ozone master 78d5650c, patched: stuck.
+//	Fixed on Ozone 2.2.0, patched: report.
 //
-// Notes of the last three forms list presets. A preset that is in none of them was not run.
+// Notes of the last four forms list presets. A preset that is in none of them was not run.
 package compared
 
 import (
@@ -33,13 +34,16 @@ type Run struct {
 	Patched bool
 	// Reproduced reports whether the build did what the preset shows: its harm, or the absence of harm.
 	Reproduced bool
+	// Fixed reports that a preset which shows the bug was run with the patch instead, and did no harm.
+	// Then Patched is true, and Reproduced is false.
+	Fixed bool
 	// Change says how the run differed from the preset, as a clause without parentheses. It is empty
 	// if the build took the preset's own events.
 	Change string
 }
 
 var (
-	runsLabel = regexp.MustCompile(`^(Reproduced|Not reproduced) on (.+), (patched|unpatched)$`)
+	runsLabel = regexp.MustCompile(`^(Reproduced|Not reproduced|Fixed) on (.+), (patched|unpatched)$`)
 	listedRun = regexp.MustCompile(`([\w-]+)(?: \(([^)]*)\))?`)
 )
 
@@ -55,13 +59,16 @@ func Parse(text string) Comparison {
 			continue
 		}
 		for _, listed := range listedRun.FindAllStringSubmatch(text, -1) {
-			c.Runs = append(c.Runs, Run{Preset: listed[1], Change: listed[2], Build: head[2], Patched: head[3] == "patched", Reproduced: head[1] == "Reproduced"})
+			c.Runs = append(c.Runs, Run{
+				Preset: listed[1], Change: listed[2], Build: head[2], Patched: head[3] == "patched",
+				Reproduced: head[1] == "Reproduced", Fixed: head[1] == "Fixed",
+			})
 		}
 	}
 	return c
 }
 
-// Of returns the runs of a preset, one for each build that went through it.
+// Of returns the runs of a preset.
 func (c Comparison) Of(preset string) []Run {
 	return slices.DeleteFunc(slices.Clone(c.Runs), func(r Run) bool { return r.Preset != preset })
 }
@@ -90,6 +97,8 @@ func (r Run) label() string {
 	outcome, code := "Not reproduced", "unpatched"
 	if r.Reproduced {
 		outcome = "Reproduced"
+	} else if r.Fixed {
+		outcome = "Fixed"
 	}
 	if r.Patched {
 		code = "patched"

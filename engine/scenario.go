@@ -87,6 +87,9 @@ type Scenario struct {
 	// Compared describes how the model was compared with the real system, one paragraph per line.
 	// It is empty if there was no comparison.
 	Compared string
+	// Answer names the runs and searches with which the page about the report begins, in the format
+	// of answer.txt. If it is empty, the page takes them from the presets.
+	Answer string
 
 	// Opened files. A model sets none of these.
 

@@ -24,7 +24,7 @@ func section(page, id string) string {
 
 func TestReportSetupOnPages(t *testing.T) {
 	h := serve(t, "")
-	for id, harm := range map[string]string{"hdds-16804": "no-lost-command", "hdds-16832": "catch-up", "hdds-17579": "fresh-default"} {
+	for id, harm := range map[string]string{"hdds-16804": "no-lost-command", "hdds-16832": "catch-up"} {
 		var title string
 		for _, rule := range engine.Find(scenarios.All(), id).Rules() {
 			if rule.Property == harm {

@@ -17,6 +17,10 @@ const (
 	MaxMemory = 400 << 20
 )
 
+// proofFactor is how much larger than those bounds the search of the patch in a report's own setup
+// may be. Only tests repeat such a search.
+const proofFactor = 2
+
 // The random runs of a setup that is too large to search.
 const (
 	Runs = 20_000
@@ -46,14 +50,21 @@ func ReportSetups(s *engine.Scenario) []engine.Setup {
 // CheckReport searches each of [ReportSetups] that is not declared, or makes random runs of it if
 // it is too large. It returns the text of [engine.Scenario.ReportVerdicts], which is empty if all
 // are declared.
+//
+// The search of the patch may have twice [MaxStates], unless the scenario's text already has random
+// runs in its place. Without that text, it is tried again.
 func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 	var b strings.Builder
-	for _, setup := range ReportSetups(s) {
+	simulated := ReadSimulations(s)
+	for i, setup := range ReportSetups(s) {
 		if setup.Name() != "" {
 			continue
 		}
-		m := setup.Machine()
-		r := explore.Search(ctx, m, explore.Options{MaxStates: MaxStates, MaxMemory: MaxMemory})
+		m, bounds := setup.Machine(), explore.Options{MaxStates: MaxStates, MaxMemory: MaxMemory}
+		if _, isTooLarge := simulated[setup]; i > 0 && !isTooLarge {
+			bounds = explore.Options{MaxStates: proofFactor * MaxStates, MaxMemory: proofFactor * MaxMemory}
+		}
+		r := explore.Search(ctx, m, bounds)
 		if r.Ended == explore.Bounded {
 			r = explore.Simulate(ctx, m, explore.SimulationOptions{Runs: Runs, Seed: Seed, UsedUp: explore.UsedUp(setup)})
 		}

@@ -43,7 +43,7 @@ func isActive(s results.Snapshot) bool {
 
 // isRefreshing reports whether the server searches a setup without being asked.
 func isRefreshing(s results.Snapshot) bool {
-	return s.Stage == results.Stale || s.Stage == results.Pending
+	return s.Stage == results.Stale && !s.IsTooLarge || s.Stage == results.Pending
 }
 
 // anySearch reports whether something is true of the page's setup or of a declared one.

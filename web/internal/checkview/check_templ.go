@@ -566,7 +566,7 @@ func (v View) next() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		} else if own := v.ownSearch(); own.Stage == results.Unknown || own.Stage == results.Stale && v.IsStatic() || own.Stage.HasResult() && own.Result.Ended == explore.Cancelled {
+		} else if own := v.ownSearch(); own.Stage == results.Unknown || own.Stage == results.Stale && !own.IsTooLarge && v.IsStatic() || own.Stage.HasResult() && own.Result.Ended == explore.Cancelled {
 			templ_7745c5c3_Err = v.actionButton("search", "Check this case", "").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -582,7 +582,7 @@ func (v View) next() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if v.ownSearch().Stage == results.Stale && v.IsStatic() {
+		if own := v.ownSearch(); own.Stage == results.Stale && (v.IsStatic() || own.IsTooLarge) {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 35, "<p class=\"small dim from\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

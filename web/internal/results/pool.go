@@ -49,6 +49,8 @@ type Snapshot struct {
 	Stage    Stage
 	Progress explore.Progress
 	Result   explore.Result // when Done or Stale
+	// IsTooLarge says that a Stale result stays, because a server cannot repeat its search.
+	IsTooLarge bool
 }
 
 // job is one search. The lock of the pool guards its fields.

@@ -75,13 +75,17 @@ func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
 }
 
 // LatestAndRefresh is like Latest. It also has a declared or stored setup searched in the background,
-// once per process, because the stored result may be out of date.
+// once per process, because the stored result may be out of date. It repeats no search that is too
+// large for a server.
 func (rs *Results) LatestAndRefresh(setup engine.Setup) (Finding, bool) {
-	if _, isStored := rs.storedResult(setup); isStored || setup.Name() != "" {
+	if r, isStored := rs.storedResult(setup); isStored && !isTooLarge(r) || setup.Name() != "" {
 		rs.Start(Key{Setup: setup, Kind: Background})
 	}
 	return rs.Latest(setup)
 }
+
+// isTooLarge reports whether a search of a server would stop before it has found a result again.
+func isTooLarge(r explore.Result) bool { return r.States > verdicts.MaxStates }
 
 // SearchStatus returns the search that somebody has started, or else the newest result. A search
 // that was cut short never hides a complete result.
@@ -93,7 +97,7 @@ func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
 	}
 	switch r, ok := rs.LatestAndRefresh(setup); {
 	case ok && r.Earlier:
-		return Snapshot{Stage: Stale, Result: r.Result}
+		return Snapshot{Stage: Stale, Result: r.Result, IsTooLarge: isTooLarge(r.Result)}
 	case ok:
 		return Snapshot{Stage: Done, Result: r.Result}
 	case !cut && setup.Name() != "" && !slices.Contains(rs.refused, Background):

@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/verdicts"
 	"interleave/scenarios/hdds17458"
+	"interleave/scenarios/hdds17579"
 	"interleave/web/internal/failures"
 )
 
@@ -39,5 +41,18 @@ func TestOnlyUntrustedResultsAreSearchedAgain(t *testing.T) {
 		if r.States != 5476 || searches.Load() != want {
 			t.Errorf("trusted %v: %d states after %d searches, want %d searches", trusted, r.States, searches.Load(), want)
 		}
+	}
+}
+
+func TestTooLargeSearchIsNotRepeated(t *testing.T) {
+	rs := New(failures.New(slog.New(slog.DiscardHandler)))
+	defer rs.Close()
+	patched := verdicts.ReportSetups(hdds17579.Scenario())[1]
+	got := rs.SearchStatus(patched)
+	if got.Stage != Stale || !got.IsTooLarge || !got.Result.Complete || got.Result.Failed() {
+		t.Errorf("the stored search is %+v", got)
+	}
+	if again := rs.Poll(Key{Setup: patched, Kind: Background}); again.Stage != Unknown {
+		t.Errorf("the server repeats it: stage %d", again.Stage)
 	}
 }

@@ -1,0 +1,20 @@
+package hdds17579_test
+
+import (
+	"testing"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/verdicts"
+	"interleave/scenarios/hdds17579"
+)
+
+// TestOutlookUsesStoredProof looks ahead from the start of the report's setup with the patch, where
+// no search of an outlook ends.
+func TestOutlookUsesStoredProof(t *testing.T) {
+	s := hdds17579.Scenario()
+	start := address.Of(s, verdicts.ReportSetups(s)[1], nil)
+	if got := analysis.NewAccount(nil, start).Outlook().Harm; got != analysis.HarmImpossible {
+		t.Errorf("harm is %s, want %s", got, analysis.HarmImpossible)
+	}
+}

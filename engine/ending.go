@@ -16,6 +16,15 @@ type Ending struct {
 	// that keeps a state from making progress. No version is blamed for a liveness rule that fails
 	// there.
 	UsedUp func(State) string
+	// Spent returns a plural, such as "crashes", if that budget of the model alone keeps an event
+	// from happening in a state. Safety that rests on it gets no ✓.
+	Spent func(State) string
+	// Halted returns a clause, such as "every OM is down", if a fault or a budget has left a state
+	// with all replicas down, or without a leader that it needs. A run that ends there gets no ✓.
+	Halted func(State) string
+	// IsOtherProblem reports whether the harm at Moment.Harm has nothing to do with the report's bug
+	// and its patch, as with a disk fault.
+	IsOtherProblem func(Moment) bool
 	// RightlyDiffers returns a sentence on why it is harmless that the replicas differ.
 	RightlyDiffers func(Moment) string
 	// IsRestingPlace reports whether a state is a good place to stop showing a harmless loop, such
@@ -34,6 +43,9 @@ type Ending struct {
 	// Instead returns the headline for a step whose event cannot happen: what this version does
 	// instead.
 	Instead func(Moment) string
+	// Attempt returns the headline of a step that does harm, without the result that the broken rule
+	// tells: "the client reads from om2".
+	Attempt func(Moment) string
 	// Limit returns the name of the preset that shows this harm as a known limit, or "". If it is
 	// nil, the known limit about the same rule with the most similar settings is used.
 	Limit func(Moment) string
@@ -44,6 +56,8 @@ type RuleEnding struct {
 	Name string
 	// IsCause marks a rule whose violation leads to harm, but is not harm itself.
 	IsCause bool
+	// IsAnswer marks a rule about answers. A wrong one stays wrong, even if the data is right again.
+	IsAnswer bool
 	// Label names the harm in two or three words, for the timeline: "command lost".
 	Label string
 	// Risk is a short clause on what can happen: "a read can be stale". It must be true of every

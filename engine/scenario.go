@@ -35,6 +35,8 @@ type Scenario struct {
 	Severity  string   // answers "How bad is it?": what is harmed, what is not, and the way out
 	Releases  string   // answers "Which releases?", and says how that is known
 	LeavesOut []string // what the model omits, one sentence each
+	// Unreleased marks a bug that is in no release. See [Scenario.ShippedName].
+	Unreleased bool
 
 	// The model and its setups.
 

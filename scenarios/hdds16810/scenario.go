@@ -50,6 +50,7 @@ func Scenario() *engine.Scenario {
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
+		Unreleased: true,
 		Scope:      scope,
 		Safeguards: []engine.Safeguard{{Rule: "bcsid-converges", Setup: "cap-healthy"}}, // never raising claims nothing false either
 		Build:      machine,

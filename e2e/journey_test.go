@@ -105,7 +105,7 @@ func TestOwnSchedule(t *testing.T) {
 
 	tb.click("[popovertarget=share]")
 	link, digest := tb.attr("#share .copy[value]", "value"), tb.attr("#view", "data-digest")
-	want(t, "the link to share", link, base+"/s/hdds-17458?m=2.7&d="+digest+"&e=a1.a1")
+	want(t, "the link to share", link, base+"/s/hdds-17458?m=3.7&d="+digest+"&e=a1.a1")
 	other := newTab(t, scriptOff)
 	other.allowConsole("400")
 	other.open(link)
@@ -157,7 +157,7 @@ func behindPrefix(t *testing.T, strips bool) {
 	tb.click("#setup [name=to]")
 	want(t, "the form of the setup", tb.location(), base+"/s/hdds-17458?p=patched")
 	tb.click("[popovertarget=share]")
-	if link := tb.attr("#share .copy[value]", "value"); !strings.HasPrefix(link, "http://viz.example.org/class/viz/s/hdds-17458?m=2.9&d=") {
+	if link := tb.attr("#share .copy[value]", "value"); !strings.HasPrefix(link, "http://viz.example.org/class/viz/s/hdds-17458?m=3.9&d=") {
 		t.Errorf("the link to share is %s", link)
 	}
 	tb.click(".brand")

@@ -42,7 +42,7 @@ func TestShortLinkSurvives(t *testing.T) {
 			state := base + "/s/hdds-17458?k=15&p=report"
 			told, digest = makeShort(tb, state, title, note)
 			long := tb.attr(".copyline:last-of-type .copy", "value")
-			want(t, "the long link", long, strings.Replace(state, "?", "?m=2.13&d="+digest+"&", 1))
+			want(t, "the long link", long, strings.Replace(state, "?", "?m=3.13&d="+digest+"&", 1))
 			tb.back()
 			want(t, "where back leads", tb.location(), state)
 			bare, _ = makeShort(tb, state, "", "")
@@ -63,7 +63,7 @@ func TestShortLinkSurvives(t *testing.T) {
 			tb.back()
 			want(t, "where back leads", tb.location(), base+told)
 			tb.open(base + bare)
-			want(t, "where a link without words leads", tb.location(), base+"/s/hdds-17458?m=2.13&d="+digest+"&k=15&p=report")
+			want(t, "where a link without words leads", tb.location(), base+"/s/hdds-17458?m=3.13&d="+digest+"&k=15&p=report")
 			tb.reload()
 			want(t, "the digest after a reload", tb.attr("#view", "data-digest"), digest)
 		})

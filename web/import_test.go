@@ -36,7 +36,7 @@ func give(t *testing.T, h http.Handler, target, scenario, text, file string) *ht
 func TestImport(t *testing.T) {
 	h := serve(t, "http://viz.example.org/class/")
 	saved := body(t, get(h, "/class/s/hdds-17458/export?e=a1.s1&w=patched"))
-	older := strings.NewReplacer("revision: 2", "revision: 9", "2  s1", "2  q1").Replace(saved)
+	older := strings.NewReplacer("revision: 3", "revision: 9", "2  s1", "2  q1").Replace(saved)
 	for _, c := range []struct {
 		scenario, text, file string
 		status               int

@@ -25,7 +25,7 @@ func TestSocketIsGET(t *testing.T) {
 	defer c.CloseNow()
 	c.SetReadLimit(-1)
 	for _, target := range []string{
-		"/s/hdds-17458?e=a1.s1.a2&k=2", "/s/hdds-17458?m=2&d=0123&e=a1", "/s/hdds-17458?e=a1%2Es1", "/s/hdds-17458?e=a1&e=x", "/s/hdds-17458/go?to=k.0&e=a1.s1",
+		"/s/hdds-17458?e=a1.s1.a2&k=2", "/s/hdds-17458?m=3&d=0123&e=a1", "/s/hdds-17458?e=a1%2Es1", "/s/hdds-17458?e=a1&e=x", "/s/hdds-17458/go?to=k.0&e=a1.s1",
 		"/s/hdds-17458?e=a1.nothing.a2", "/s/nothing", "/", "/s/hdds-16804/walk/6", "/s/hdds-17458/walk/om2-asked?answer=4b5a", "/s/hdds-17458?k=3&p=report&t=note", "/s/hdds-17579?k=9&w=patched&p=report",
 	} {
 		q, _ := json.Marshal(map[string]any{"id": 7, "url": target})

@@ -242,7 +242,7 @@ func TestShortLinkBehindProxy(t *testing.T) {
 	if page := body(t, get(h, at)); !strings.Contains(page, `value="http://viz.example.org`+strings.TrimSuffix(at, "/made")+`"`) {
 		t.Error("the page does not have the short link with its host")
 	}
-	if r := get(h, strings.TrimSuffix(at, "/made")); !strings.HasPrefix(r.Header.Get("Location"), "/class/s/hdds-17458?m=2.4&d=") {
+	if r := get(h, strings.TrimSuffix(at, "/made")); !strings.HasPrefix(r.Header.Get("Location"), "/class/s/hdds-17458?m=3.4&d=") {
 		t.Errorf("the short link leads to %q", r.Header.Get("Location"))
 	}
 }

@@ -112,8 +112,8 @@ func TestAnswers(t *testing.T) {
 		{"/s/hdds-17458?e=cx1.a1", 200, "Here step 1 cannot happen."},
 		{"/s/hdds-17458?e=a1.q9.a2", 400, "The run stops after step 1"},
 		{"/s/hdds-17458?e=%00", 400, `"\x00"`},
-		{"/s/hdds-17458?m=7&d=e8cd&e=a1", 200, "from revision 7 of the model. You see the same run in revision 2"},
-		{"/s/hdds-17458?m=2&d=0000&e=a1", 200, "made for another state (0000)"},
+		{"/s/hdds-17458?m=7&d=e8cd&e=a1", 200, "from revision 7 of the model. You see the same run in revision 3"},
+		{"/s/hdds-17458?m=3&d=0000&e=a1", 200, "made for another state (0000)"},
 		{"/s/hdds-17458?v=om1.patched", 400, `om1 has no choice "patched"`},
 		{"/s/hdds-17458?v=nothing.on", 400, `no switch or setting "nothing"`},
 		{"/s/hdds-17458?v=%ff%fe.x", 400, "not valid UTF-8"},
@@ -133,10 +133,10 @@ func TestAnswers(t *testing.T) {
 		{"/s/hdds-17458/about?utm_source=mail", 200, `because other programs add this to links: "utm_source".`},
 		{"/s/hdds-17458/walk?utm_source=mail", 200, `because other programs add this to links: "utm_source".`},
 		{"/s/hdds-17458/walk/note?utm_source=mail", 200, `because other programs add this to links: "utm_source".`},
-		{"/s/hdds-17458?m=2.13&d=9ab6&k=15", 400, "The end of this link is missing: k is the number of a step"},
-		{"/s/hdds-17458?m=2.13&d=9ab6", 200, "Part of this link is missing: its end had 13 characters, and now has 0"},
-		{"/s/hdds-17458?m=2.13", 200, "Part of this link is missing"},
-		{"/s/hdds-17458?p=report&m=2&d=96ba", 302, "/s/hdds-17458?m=2&d=96ba&p=report"},
+		{"/s/hdds-17458?m=3.13&d=9ab6&k=15", 400, "The end of this link is missing: k is the number of a step"},
+		{"/s/hdds-17458?m=3.13&d=9ab6", 200, "Part of this link is missing: its end had 13 characters, and now has 0"},
+		{"/s/hdds-17458?m=3.13", 200, "Part of this link is missing"},
+		{"/s/hdds-17458?p=report&m=3&d=96ba", 302, "/s/hdds-17458?m=3&d=96ba&p=report"},
 		{"/s/hdds-17458%3Fp=report", 302, "/s/hdds-17458?p=report"},
 		{"//example.org%3fa", 404, "No page has this address"},
 		{"/s/hdds-17458%3fk%3D3%26p%3Dreport?fbclid=x", 302, "/s/hdds-17458?k=3&p=report&fbclid=x"},
@@ -260,8 +260,8 @@ func TestEveryControlLeads(t *testing.T) {
 
 func TestShareIsWhole(t *testing.T) {
 	page := body(t, get(serve(t, "https://viz.example.org/class/"), "/class/s/hdds-17458?e=a1.a2&k=1"))
-	for _, want := range []string{`value="https://viz.example.org/class/s/hdds-17458?m=2.11&d=`, `value="viz step hdds-17458 a1"`,
-		`<p class="paper">https://viz.example.org/class/s/hdds-17458?m=2.11&d=`} {
+	for _, want := range []string{`value="https://viz.example.org/class/s/hdds-17458?m=3.11&d=`, `value="viz step hdds-17458 a1"`,
+		`<p class="paper">https://viz.example.org/class/s/hdds-17458?m=3.11&d=`} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page does not have %s", want)
 		}

@@ -99,7 +99,7 @@ func TestMalformed(t *testing.T) {
 	itf := file(t, "itf", at(t, "hdds-17458", "e=a1.s1.f1")).Content
 	for _, c := range []struct{ text, old, new, says string }{
 		{text, "scenario: hdds-17458", "scenario: hdds-1", `line 3, scenario: there is no report "hdds-1"`},
-		{text, "revision: 2", "revision: one", `line 4, revision: it is a number from 1 on, not "one"`},
+		{text, "revision: 3", "revision: one", `line 4, revision: it is a number from 1 on, not "one"`},
 		{text, "setup: shipped", "setup: fixed", `line 5, setup: hdds-17458 has no setup "fixed"`},
 		{text, "2  s1", "2  zz", `line 14, step 2: hdds-17458 has no event "zz"`},
 		{text, "2  s1", "3  s1", `line 14: this is step 3, but step 2 comes next`},
@@ -136,8 +136,8 @@ func TestOtherRevision(t *testing.T) {
 		step   int
 		says   string
 	}{
-		{"text", []string{"revision: 2", "revision: 9", "4  e1", "4  zz9"}, 3, "made with revision 9 of the model. Its step 4 is unknown"},
-		{"text", []string{"revision: 2", "revision: 9", "3  f1", "3  f2"}, 2, "Its step 3 happened when the file was made"},
+		{"text", []string{"revision: 3", "revision: 9", "4  e1", "4  zz9"}, 3, "made with revision 9 of the model. Its step 4 is unknown"},
+		{"text", []string{"revision: 3", "revision: 9", "3  f1", "3  f2"}, 2, "Its step 3 happened when the file was made"},
 		{"text", []string{"5  a1  om1", "5  a1  \n  did not happen: om1"}, 4, "Its step 5 did not happen when the file was made"},
 		{"text", []string{"digest: ", "digest: x"}, 4, "Its step 5 leads to another state"},
 		{"itf", []string{`["flushed","1"]`, `["flushed","7"]`}, 2, "Its step 3 leads to another state"},

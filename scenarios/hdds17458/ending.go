@@ -234,7 +234,7 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), "If "+keeper+" becomes the leader, clients see the deleted bucket again.")
 }
 
-func waitsForPausedFlush(o *om.OM) bool { return o.Waiting && o.Paused }
+func waitsForPausedFlush(o *om.OM) bool { return o.Waiting && o.Paused && o.Applied > o.Swapped }
 
 // describeStall returns why a DeleteBucket is never answered at step at.Harm: a clause on what is
 // wrong, such as "DeleteBucket never enters the log", and a sentence each on its cause and its

@@ -74,7 +74,7 @@ func (r *reference) Can(code string) bool {
 	case "e":
 		return len(o.evictQueue) > 0
 	case "i": // the idle loop matters only to a waiter that still counts
-		return !o.paused && len(o.current) == 0 && len(o.ready) == 0 && o.wait > 0
+		return len(o.current) == 0 && len(o.ready) == 0 && o.wait > 0
 	case "p":
 		return !o.paused
 	case "u":

@@ -23,7 +23,7 @@ var files embed.FS
 // Scenario returns the scenario of HDDS-17458.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
-		ID: "hdds-17458", Issue: "HDDS-17458", Revision: 2,
+		ID: "hdds-17458", Issue: "HDDS-17458", Revision: 3,
 		System:   systems.Ozone(),
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},

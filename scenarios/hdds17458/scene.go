@@ -113,7 +113,7 @@ func (m *model) waitingText(s *state) string {
 		case !o.Waiting:
 		case o.ToGo == 0:
 			return name + " has waited long enough, and can now look for the snapshot in RocksDB."
-		case o.Paused:
+		case o.Paused && o.Applied > o.Swapped:
 			return name + " waits inside DeleteBucket for a flush, but its flush thread is paused."
 		case o.Reader > 0:
 			return name + " waits inside DeleteBucket, and cannot flush the purge until the reader closes s1."

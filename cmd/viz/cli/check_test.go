@@ -73,7 +73,7 @@ func TestCheckKeyOrder(t *testing.T) {
 	if !strings.HasPrefix(out, `{"scenario":"hdds-17458","setup":{"om1":"shipped",`) || !strings.Contains(out, want) || !isLine(out) {
 		t.Errorf("the line is\n%s", out)
 	}
-	if !strings.Contains(out, `"schedule":["a1","s1","f1"],"loop":null,"link":"/s/hdds-17458?m=2.22&d=`) {
+	if !strings.Contains(out, `"schedule":["a1","s1","f1"],"loop":null,"link":"/s/hdds-17458?m=3.22&d=`) {
 		t.Errorf("the link is not there in\n%s", out)
 	}
 }

@@ -49,7 +49,7 @@ func TestClaimsJSON(t *testing.T) {
 func TestClaimKeyOrder(t *testing.T) {
 	out := mustRun(t, exitOK, "claims", "hdds-17458", "--json", "--base", "https://example.org/viz/")
 	for _, want := range []string{
-		`"label":"run","labelNote":"on r2","shown":"preset","link":"https://example.org/viz/s/hdds-17458?m=2.7&d=`,
+		`"label":"run","labelNote":"on r2","shown":"preset","link":"https://example.org/viz/s/hdds-17458?m=3.7&d=`,
 		`"label":"argued","labelNote":"","shown":"search","link":"https://example.org/viz/s/hdds-17458/check","expected":"no-termination holds; 5,476 states, all of them","got":"no-`,
 		`"label":"context","labelNote":"META","shown":"context","link":null,"expected":"","got":"","met":null}`,
 	} {

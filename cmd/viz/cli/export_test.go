@@ -47,7 +47,7 @@ func TestStepFile(t *testing.T) {
 		}
 	}
 	run := runViz("export", "hdds-17458", "a1.s1.f1").stdout
-	older := writeTempFile(t, strings.NewReplacer("revision: 2", "revision: 9", "3  f1", "3  q1").Replace(run))
+	older := writeTempFile(t, strings.NewReplacer("revision: 3", "revision: 9", "3  f1", "3  q1").Replace(run))
 	if r := runViz("step", "-f", older); r.code != exitOK || !strings.Contains(r.stderr, "made with revision 9 of the model. Its step 3 is unknown") || !strings.Contains(r.stdout, "2  s1") {
 		t.Errorf("an older file ends with %d, prints\n%s and says %s", r.code, r.stdout, r.stderr)
 	}

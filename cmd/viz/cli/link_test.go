@@ -183,7 +183,7 @@ func TestPastedLinks(t *testing.T) {
 		link + "&fbclid=x":                                       "viz: Ignored, because other programs add this to links: \"fbclid\".\n",
 		"/s/HDDS-17458?v=om1.wait&e=a1.s1.f1":                    "",
 		"/s/hdds-17458/check?v=om1.wait&e=a1.s1.f1":              "",
-		"/s/hdds-17458?m=2.22&d=0000&v=om1.wait&e=a1.s1.f1&k=0x": "",
+		"/s/hdds-17458?m=3.22&d=0000&v=om1.wait&e=a1.s1.f1&k=0x": "",
 	} {
 		r := runViz("step", "--json", given)
 		if strings.HasSuffix(given, "0x") {

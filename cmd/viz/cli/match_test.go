@@ -40,7 +40,7 @@ func TestMatch(t *testing.T) {
 		"om2: 2 known lines, 1 other left out",
 		"om2:3 Delete bucket failed for bucket:orders in volume:sales",
 		"missing in the log of om2: Successfully executed snapshotPurgeRequest",
-		"/s/hdds-17458?m=2.",
+		"/s/hdds-17458?m=3.",
 		"bucket    b   orders",
 		"What can happen after a run that fits\n✕ “The replicas agree” can break ",
 	} {

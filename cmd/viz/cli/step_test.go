@@ -215,7 +215,7 @@ func TestIssueNumber(t *testing.T) {
 func TestStepBase(t *testing.T) {
 	for _, base := range []string{"https://example.org/class/viz/", "https://example.org/class/viz"} {
 		link := runStepJSON(t, exitOK, "hdds-17458", "a1", "--base", base).Link
-		if want := "https://example.org/class/viz/s/hdds-17458?m=2.4&d="; !strings.HasPrefix(link, want) {
+		if want := "https://example.org/class/viz/s/hdds-17458?m=3.4&d="; !strings.HasPrefix(link, want) {
 			t.Errorf("the link is %s, not %s…", link, want)
 		}
 		wantLines(t, mustRun(t, exitOK, "step", "hdds-17458", "a1", "--base", base), link)

@@ -125,9 +125,10 @@ func (o *OM) notify(n int8) {
 }
 
 // BlocksIdle: an idle round of the flush thread is an event only while it
-// matters, that is while an entry waits for notifications.
+// matters, that is while an entry waits for notifications. A pause does not stop
+// it: the thread notifies in canFlush, and looks for a pause only when it has work.
 func (o *OM) BlocksIdle(r *Rules) engine.Reason {
-	if why := o.blocksFlushThread(r); !why.Well() {
+	if why := o.blocksWork(r); !why.Well() {
 		return why
 	}
 	switch {

@@ -150,7 +150,7 @@ func sceneLayout(drawing scene.Scene) string {
 			if p.Shape == scene.Queue {
 				slots = 0
 			}
-			fmt.Fprintf(&b, " %q %v", p.Title, []any{p.Shape, p.Span, p.Rows, p.Essential, slots, len(p.Marks)})
+			fmt.Fprintf(&b, " %q %v", p.Title, []any{p.Shape, p.Span, p.Rows, p.Essential, p.Large, slots, len(p.Marks)})
 		}
 		b.WriteString("\n")
 	}
@@ -186,6 +186,8 @@ func (c *sceneChecker) checkPlace(node scene.Node, place scene.Place, view engin
 		return fmt.Errorf("a value has one item, not %d", len(place.Items))
 	case node.Size == scene.Outside && !isValue:
 		return fmt.Errorf("a node of the size Outside has only values")
+	case place.Cover.Through < 0 || place.Cover.Through > len(place.Items):
+		return fmt.Errorf("%q covers %d of %d slots", place.Cover.Label, place.Cover.Through, len(place.Items))
 	case len(place.AllCells()) == 0:
 		return fmt.Errorf("it names no cell")
 	}

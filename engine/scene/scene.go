@@ -29,6 +29,9 @@ type Scene struct {
 
 // Arrow leads from one node to another, by their keys. It is drawn dashed, unless a message of the
 // step takes the same way.
+//
+// With the IDs of two items, it shows where a wrong value has come from. It then leads from a cause
+// at the right end of its row to an item at the left end of one. A stage draws one such arrow, without its text.
 type Arrow struct {
 	From, To, Text string
 	Fails          bool // it is drawn as harm
@@ -106,10 +109,18 @@ type Place struct {
 	Essential bool // a small screen shows it at once
 	Main      bool // its harm or cause gets the badge, if other places have one too
 	Recalls   bool // it shows the past of the run, so its cells do not decide its items
+	Large     bool // its items are taller and share its width, for a scene with few of them
 	Items     []Item
 	Marks     []Mark   // only under one row of slots
 	Cells     []string // the full keys of the cells that it shows, besides those of its items and marks
 	Tree      *Tree    // a nested value, which is drawn in place of items
+
+	// Cover lies over the first slots as one thing, such as a checkpoint that stands for log entries.
+	// Only its Label and Through count. It takes no room, so it may come and go.
+	Cover Mark
+	// Ticked gives the place a tick when the run ends well, if most replicas have the same in it.
+	// In a scene without such a place, each essential one on which they agree again gets a tick.
+	Ticked bool
 
 	// Key names the place in links of notes and in walkthroughs. Without one, that is [KeyOf] the
 	// title, so set it to the old key when you reword a title.
@@ -144,6 +155,9 @@ type Item struct {
 	// Sender, from 1 to 3, gives the item a coloured edge, by which one can follow what one sender
 	// has sent. The text must tell the senders apart, too.
 	Sender int8
+	// Uncommitted is true of a log entry that its replica does not know to be committed. It shows
+	// only with the look [Plain].
+	Uncommitted bool
 }
 
 // Look says where or how an item exists. It means the same in every scene.

@@ -21,12 +21,12 @@ type replicaRow struct {
 
 // replicaRows groups the places of the replicas by place ID, such as all their logs. It keeps a
 // group if it has two or more places and one is Essential. It skips outside nodes, nodes that have
-// not started, trees, and queues, which are all empty at rest and so would always agree.
+// not started, trees, places with a gap, and queues, which are all empty at rest and so would always agree.
 func replicaRows(drawing scene.Scene) map[string]replicaRow {
 	rows, isEssential := map[string]replicaRow{}, map[string]bool{}
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {
-			if n.Size == scene.Outside || n.Condition == scene.NotStarted || p.Shape == scene.Queue || p.Tree != nil {
+			if n.Size == scene.Outside || n.Condition == scene.NotStarted || p.Shape == scene.Queue || p.Tree != nil || hasGap(p) {
 				continue
 			}
 			row := rows[p.ID()]
@@ -109,4 +109,31 @@ func placesDiffer(drawing scene.Scene, keys []placeKey) bool {
 		p, _ := placeAt(drawing, key)
 		return placeFingerprint(p) != placeFingerprint(first)
 	})
+}
+
+func hasTickedPlace(drawing scene.Scene) bool {
+	return slices.ContainsFunc(drawing.Nodes, func(n scene.Node) bool {
+		return slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Ticked })
+	})
+}
+
+// tickedPlaces returns the places with [scene.Place.Ticked] that have the same contents as most of
+// those with their key.
+func tickedPlaces(drawing scene.Scene) (ticked []placeKey) {
+	rows := map[string]replicaRow{}
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			if row := rows[p.ID()]; p.Ticked && n.Condition != scene.NotStarted {
+				rows[p.ID()] = replicaRow{append(row.keys, placeKeyOf(n, p)), append(row.contents, placeFingerprint(p))}
+			}
+		}
+	}
+	for _, row := range rows {
+		for i, key := range row.keys {
+			if 2*len(row.placesEqualTo(i)) > len(row.keys) {
+				ticked = append(ticked, key)
+			}
+		}
+	}
+	return ticked
 }

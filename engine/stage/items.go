@@ -30,6 +30,7 @@ type shownMark struct {
 	scene.Mark
 	highlight
 	width float64 // in percent of the slots
+	reach float64 // the width that it would have without the patch, if that is drawn
 }
 
 // newHighlight returns the CSS classes, screen reader text and legend entries that emphasize the
@@ -79,7 +80,7 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 		m.class = joinClasses("thing", looks[item.Look].class, m.class, textIf(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
 		m.note = joinNotes(looks[item.Look].words, m.note)
 		m.signs |= itemLegendSign(p, item)
-		shown[i] = shownItem{Item: item, highlight: m}
+		shown[i] = shownItem{Item: item, highlight: r.withShape(m, p, i)}
 		if m.shippedNote != "" && isValuePlace(p) {
 			shown[i].noteMinWidth = widthWithShippedNote(n, p, m)
 		}
@@ -121,9 +122,9 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 	twin, hasTwin := r.placeInOtherRun(n, p)
 	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
 	const shortest = 50 // percent; a shorter line has its label after it
-	width := 100 * float64(min(mark.Through, len(p.Items))) / float64(max(1, len(p.Items)))
+	width := slotPercent(p, mark.Through)
 	m.class = joinClasses("index", textIf(width < shortest, "short"), m.class)
-	return shownMark{Mark: mark, highlight: m, width: width}
+	return shownMark{Mark: mark, highlight: m, width: width, reach: r.unpatchedReach(n, p, i)}
 }
 
 // tooltip returns the item's texts and what it would be without the patch, such as "5, not 4". It

@@ -25,6 +25,7 @@ var legend = []legendEntry{
 	{1<<scene.Disk | 1<<scene.Flushed, looks[scene.Disk].class, looks[scene.Disk].words, "it survives a crash. Of a log entry: its changes are flushed to the database"},
 	legendEntryForLook(scene.Memory, "cached or queued, and lost in a crash"),
 	{1 << scene.Plain, "plain", "present", "it is there, and the picture does not say more"},
+	{signUncommitted, "uncommitted", uncommittedWords, "a log entry that this replica does not know to be committed"},
 	legendEntryForLook(scene.Absent, "this place does not have it"),
 	legendEntryForLook(scene.Deleted, "deleted, purged or dropped"),
 	legendEntryForLook(scene.Held, "it waits, or is blocked"),
@@ -34,7 +35,7 @@ var legend = []legendEntry{
 	{SignCause, "cause badged", "its cause", "it has led to the harm"},
 	{signInvolved, "harm", "also involved", "a further value that is wrong, or has led to the harm"},
 	{signPatch, "patch", "saved by the patch", "as shipped, the harm or its cause would be here"},
-	{signAgrees, "agrees", "agrees again", "the run ends well, and the replicas with this mark have the same value"},
+	{signAgrees, "agrees", "ends well", "this value shows that the run ends well. Replicas with this mark agree on it"},
 }
 
 // labelFor returns the label of e in a legend of the signs s. It appends ", flushed" to "on disk" if

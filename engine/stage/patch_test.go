@@ -146,7 +146,7 @@ func TestValuesAgreeAgain(t *testing.T) {
 	for id, want := range map[string][]string{
 		"hdds-17579": {"om1/rocksdb", "om2/rocksdb"},
 		"hdds-16832": {"a/raft-log", "a/writes-here", "b/raft-log", "b/writes-here", "c/raft-log", "c/writes-here"},
-		"hdds-16810": {"d2/chunks-on-disk", "d3/chunks-on-disk"}, // d1 stays corrupt
+		"hdds-16810": {"d2/container-bcsid", "d3/container-bcsid"}, // d1 stays corrupt
 	} {
 		drawn, _ := annotated(t, id+"?p=report", engine.SetupPatched, end)
 		if got := marked(render(t, drawn.Render(stage.Options{})), "agrees"); !slices.Equal(got, want) {

@@ -39,11 +39,13 @@ type renderer struct {
 	Options
 	explained map[string]bool // the terms that already have a tab stop
 	badges    []spot          // where the badges go: one harm, one cause and one patch effect
+	link      itemArrow
 }
 
 func newRenderer(s *Stage, o Options) *renderer {
 	r := &renderer{Stage: s, Options: o, explained: map[string]bool{}}
 	r.chooseBadges()
+	r.link = r.findItemArrow()
 	return r
 }
 
@@ -165,7 +167,7 @@ func (r *renderer) newShownPlace(n scene.Node, p, old scene.Place) shownPlace {
 	}
 	shown.class = joinClasses("place", shapeClasses[p.Shape], textIf(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
 		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, longSlotRowClass(p)),
-		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Essential || r.isHarmOrCausePlace(n, p), "essential"), focus, textIf(r.isBlankedByOptions(n, p), "unseen"),
+		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Large, "large"), textIf(p.Essential || r.isHarmOrCausePlace(n, p), "essential"), focus, textIf(r.isBlankedByOptions(n, p), "unseen"),
 		textIf(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), textIf(isApart, "apart"), textIf(agrees, "agrees"))
 	return shown
 }

@@ -50,11 +50,14 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 	return routes
 }
 
-// addSceneArrows adds each of s.Scene.Arrows to s.routes, as a message that has not arrived. If a
+// addSceneArrows adds each arrow between two nodes of the scene to s.routes, as a message that has not arrived. If a
 // route with the same sender and receiver exists, it adds nothing, but marks that route as failing
 // if the arrow fails.
 func (s *Stage) addSceneArrows() {
 	for _, a := range s.Scene.Arrows {
+		if s.isBetweenItems(a) {
+			continue
+		}
 		if i := slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To }); i >= 0 {
 			s.routes[i].fails = s.routes[i].fails || a.Fails
 		} else {

@@ -29,6 +29,8 @@ const (
 	signBroken
 	signHealed
 	signTail
+
+	signUncommitted
 )
 
 // onlyIf returns s if the condition holds, and otherwise the empty set.
@@ -40,7 +42,7 @@ func (s Signs) onlyIf(condition bool) Signs {
 }
 
 // allSigns holds the signs of the general legend: all looks, and the highlights of a single run.
-const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved | signPatch | signAgrees
+const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved | signPatch | signAgrees | signUncommitted
 
 // Signs returns the legend entries for the item styles and flags in the scene, and always the one
 // for "just changed".

@@ -30,6 +30,7 @@ type Stage struct {
 
 	// Set by an Annotator:
 	patchEffects []patchEffect // the most important first
+	unpatched    scene.Scene   // the scene that they were compared with
 	agreeing     []placeKey    // the places on which the replicas agree again
 	initialFocus
 }

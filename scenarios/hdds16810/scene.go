@@ -84,7 +84,7 @@ func shownNumber(n int8, there bool) string {
 
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
-	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, "“I have every commit up to here”"), Term: "BCSID", Shape: scene.BigValue,
+	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, "“I have every commit up to here”"), Term: "BCSID", Shape: scene.BigValue, Ticked: true,
 		Items: []scene.Item{{Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{dn(i) + "/container/bcsid"}}}}
 }
 

@@ -62,14 +62,14 @@ func TestSlotKeepsItsKind(t *testing.T) {
 	})
 }
 
-// TestLabelMovesNothing checks that a label, which comes after its step, leaves all wordings where they are.
+// TestLabelMovesNothing checks that a label, which comes after its step, leaves all commands where they are.
 func TestLabelMovesNothing(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	openLive(tb, at(base, "k=14&p=report"))
 	tb.wait("#on-a2 .event-label.harms")
-	const wordings = `JSON.stringify([...document.querySelectorAll(".wording")].map((e) => e.getBoundingClientRect()))`
-	labelled := eval[string](tb, slotBoxes+"+"+wordings)
+	const commands = `JSON.stringify([...document.querySelectorAll(".command")].map((e) => e.getBoundingClientRect()))`
+	labelled := eval[string](tb, slotBoxes+"+"+commands)
 	eval[int](tb, `(document.querySelectorAll(".event-label").forEach((e) => e.remove()), 0)`)
-	want(t, "the boxes without labels", eval[string](tb, slotBoxes+"+"+wordings), labelled)
+	want(t, "the boxes without labels", eval[string](tb, slotBoxes+"+"+commands), labelled)
 }

@@ -51,6 +51,7 @@ type EventInfo struct {
 	Sign      Sign   `json:"-"`
 	Component string `json:"-"`                               // where it is shown: Action.Component, or else the first argument
 	Label     string `json:"label" says:"the event in words"` // without current values: "om2 flushes a batch"
+	Brief     string `json:"-"`                               // see Action.Brief
 	Fair      bool   `json:"fair" says:"it cannot be left out for ever while it stays possible"`
 	Function  string `json:"-"` // see Action.Function
 	Ozone     string `json:"-"` // see Action.Ozone
@@ -105,10 +106,14 @@ func eventCode(key string, args []Arg) string {
 }
 
 // EventKind is a group of actions whose events share one slot on their node in the drawing. The
-// slot shows one event, and the others go into the node's menu.
+// slot shows one event. An event of another action gets spare room, and further choices of the same
+// action are in the node's menu.
 type EventKind struct {
 	Actions []string // by name; the slot shows an event of the first one that can happen
-	Idle    string   // what the slot says while it has no event: "nothing to flush"
+	Idle    string   // what the slot says while it has no event, best one verb: "flush"
+	// Widest is the longest [Words.Brief] of this kind, such as "flush 1–3". The slot keeps room for
+	// it, so that its neighbours hold still. If it is empty, the names of the actions decide.
+	Widest string
 	// OneAtATime promises that at most one event of this kind is possible on a node at any time. A
 	// node that has only such kinds needs no room for the others.
 	OneAtATime bool

@@ -23,7 +23,7 @@ type Choice struct {
 // Words describes an event, at two lengths.
 type Words struct {
 	Sentence string // "om2 applies entry 4, DeleteBucket b"
-	Brief    string // "apply 4": for tight places where the component is obvious
+	Brief    string // "apply 4": a short command, for its button and other places where the component is obvious
 }
 
 // Machine is a compiled model for one setup of a scenario. All its methods are pure.
@@ -88,6 +88,7 @@ type Action[S comparable] struct {
 	Fair  bool
 	Each  [][]Arg // one event for each tuple; the same in every setup
 	Label string  // "{0} flushes a batch": arguments by position
+	Brief string  // "send to {1}": a short command, with arguments as in Label; it may be empty
 	// Function is what the action stands for in the system's source, with " → " between the
 	// functions of a call chain: "backend.run → batchTxBuffered.commit".
 	Function string
@@ -105,7 +106,7 @@ type Action[S comparable] struct {
 	// Do is the effect. It changes the state in place. r is nil during a search.
 	Do func(s *S, at At, r *Recorder)
 	// Says describes the event, using the values of the state before it. It is called only if the
-	// event can happen. If it is nil, Label and Name are used.
+	// event can happen. If it is nil, Label is used, and Brief or else Name.
 	Says func(s *S, at At) Words
 }
 
@@ -196,6 +197,9 @@ func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (taken string) {
 		Group: a.Group, Sign: a.Sign, Component: args[0].Name, Label: expandLabel(a.Label, args), Fair: a.Fair,
 		Function: cmp.Or(a.Function, a.Ozone), Ozone: a.Ozone, Source: a.Source,
 	}
+	if a.Brief != "" {
+		info.Brief = expandLabel(a.Brief, args)
+	}
 	if a.Component != "" {
 		info.Component = a.Component
 	}
@@ -260,7 +264,8 @@ func (c *compiled[S]) eventWords(s *S, event int) Words {
 	if step.action.Says != nil && c.events[event].Absent == "" && c.isEnabled(s, event) {
 		return step.action.Says(s, step.at)
 	}
-	return Words{c.events[event].Label, c.events[event].Action}
+	info := &c.events[event]
+	return Words{info.Label, cmp.Or(info.Brief, info.Action)}
 }
 
 func (c *compiled[S]) blockedReason(s *S, event int) string {

@@ -96,7 +96,7 @@ func TestPairWordsEachSide(t *testing.T) {
 	shipped, patched, _ := strings.Cut(page, "the system with the patch")
 	patched, _, _ = strings.Cut(patched, `class="tabs"`)
 	const stale, refused = "a default read: w2 not found, w1 blocked", "a default read: not ready, retry"
-	if strings.Contains(shipped, refused) || !strings.Contains(patched, refused) || strings.Contains(patched, stale) || strings.Contains(patched, "harmful") {
+	if strings.Contains(shipped, refused) || !strings.Contains(patched, refused) || strings.Contains(patched, stale) || strings.Contains(patched, "event-label harms") {
 		t.Errorf("the patched side does not offer %q alone", refused)
 	}
 }

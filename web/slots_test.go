@@ -9,12 +9,12 @@ import (
 )
 
 // slotButton matches the link in a slot: its classes, its target and its content.
-var slotButton = regexp.MustCompile(`(?s)class="event-slot[ a-z]*"><a class="([^"]*)" href="([^"]*)"(.*?)</a>`)
+var slotButton = regexp.MustCompile(`(?s)class="event-slot[^>]*><a class="([^"]*)" href="([^"]*)"(.*?)</a>`)
 
 // advisedPress returns where the slot leads that a reader would press to cause the harm.
 func advisedPress(page string) string {
 	buttons := slotButton.FindAllStringSubmatch(page, -1)
-	for _, sign := range []string{"event-label harms", "event-label decides", "event-label begins-way", "planned"} {
+	for _, sign := range []string{"event-label harms", "event-label towards", "planned"} {
 		for _, b := range buttons {
 			if strings.Contains(b[1]+b[3], sign) {
 				return b[2]

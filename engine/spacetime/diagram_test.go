@@ -52,12 +52,12 @@ func TestWhoToldWhom(t *testing.T) {
 		t.Errorf("lanes are %q, want %q", d.Lanes, want)
 	}
 	want := []string{
-		"18 om2 leads election",
-		"19 om2 4 to om1, om2>om1 appendEntries",
-		"20 om2 4 to om3, om2>om3 appendEntries",
+		"18 om2 elect election",
+		"19 om2 send 4 to om1, om2>om1 appendEntries",
+		"20 om2 send 4 to om3, om2>om3 appendEntries",
 		"21 om2 commit 4",
 		"22 om2 reach 4 !",
-		"23 client read, client>om2 submitRequest, om2>client answer !",
+		"23 client read from om2, client>om2 submitRequest, om2>client answer !",
 		"24 om2 unlock b2",
 	}
 	if got := told(d); !slices.Equal(got, want) {
@@ -84,8 +84,8 @@ func TestFaults(t *testing.T) {
 	all := told(d)
 	for n, want := range map[int]string{
 		1:  "1 om2 lock b2 fault",
-		7:  "7 om2 leads election",
-		13: "13 client read, client>om2 submitRequest, om2>client OMLeaderNotReadyException",
+		7:  "7 om2 elect election",
+		13: "13 client read om2: leader, client>om2 submitRequest, om2>client OMLeaderNotReadyException",
 	} {
 		if all[n-1] != want {
 			t.Errorf("step %d is drawn as %q, want %q", n, all[n-1], want)

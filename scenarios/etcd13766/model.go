@@ -106,7 +106,7 @@ func (m *model) actions(u engine.Setup) []engine.Action[state] {
 			Function: "store.Write → storeTxnWrite.End", Unless: inPhase(begun, "no entry waits for the backend lock"), Do: m.write,
 			Says: says("write", "%s writes entry %d under the backend lock")},
 		{Name: "raise", Key: "k", Group: engine.GroupApply, Fair: true, Label: "{0} raises its consistent index",
-			Unless: inPhase(written, "no write waits for the consistent index"), Do: raise, Says: says("raise", "%s raises its consistent index to %d")},
+			Unless: inPhase(written, "no write waits for the consistent index"), Do: raise, Says: says("raise to", "%s raises its consistent index to %d")},
 		{Name: "commit", Key: "c", Group: engine.GroupFlush, Fair: true, Label: "{0} commits its batch to disk",
 			Function: "backend.run → batchTxBuffered.commit → backendHooks.OnPreCommitUnsafe", Unless: hasNoBatch, Do: commit},
 		{Name: "defragment", Key: "d", Group: engine.GroupEnvironment, Label: "{0} defragments its backend",

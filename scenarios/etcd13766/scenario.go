@@ -112,8 +112,8 @@ var challenges = []engine.Challenge{
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"begin", "skip", "write", "raise"}, Idle: "nothing to apply", OneAtATime: true},
-	{Actions: []string{"commit"}, Idle: "nothing to commit"},
-	{Actions: []string{"defragment"}, Idle: "nothing to defragment"},
-	{Actions: []string{"crash", "restart"}, Idle: "no crash", OneAtATime: true},
+	{Actions: []string{"begin", "skip", "write", "raise"}, Idle: "apply", Widest: "raise to 2", OneAtATime: true},
+	{Actions: []string{"commit"}, Idle: "commit"},
+	{Actions: []string{"defragment"}, Idle: "defragment"},
+	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
 }

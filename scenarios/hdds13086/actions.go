@@ -22,7 +22,7 @@ func scm() []engine.Action[state] {
 			Do:   request,
 			Says: says("request", func(s *state) string { return "SCM tells d1 to reconcile c1 with " + with(s.next()) })},
 		{Name: "move", Key: "mv", Group: engine.GroupSCM, Component: "scm", Each: engine.Each([]engine.Arg{{Name: "d4", Short: "4"}}),
-			Label: "SCM moves the replica of c1 from d3 to {0}",
+			Label: "SCM moves the replica of c1 from d3 to {0}", Brief: "move replica",
 			Unless: func(s *state, _ engine.At) engine.Reason {
 				if s.moved {
 					return engine.Because("the replica has moved already")
@@ -54,12 +54,12 @@ func (m *model) tasks() []engine.Action[state] {
 			Label:  "{0} dispatches its next command",
 			Unless: func(s *state, _ engine.At) engine.Reason { return s.d1.BlocksDispatch() },
 			Do:     func(s *state, _ engine.At, r *engine.Recorder) { s.d1.Dispatch(&m.rules, r) },
-			Says:   says("add", m.dispatched)},
+			Says:   says("dispatch", m.dispatched)},
 		{Name: "pick", Key: "p", Group: engine.GroupTask, Fair: true, Each: d1, Ozone: "ReplicationSupervisor.TaskRunner.run",
 			Label:  "{0} takes a task from its queue",
 			Unless: m.blocksPick,
 			Do:     func(s *state, _ engine.At, r *engine.Recorder) { s.d1.Pick(&m.rules, datanode.Global, 0, r) },
-			Says: says("pick", func(s *state) string {
+			Says: says("take task", func(s *state) string {
 				c, _ := s.d1.Picked(&m.rules, datanode.Global, 0)
 				return "d1 starts to reconcile c1 with " + with(c.Kind)
 			})},
@@ -69,7 +69,7 @@ func (m *model) tasks() []engine.Action[state] {
 			Unless: func(s *state, at engine.At) engine.Reason { return s.d1.BlocksFinish(1, datanode.Kind(at[0]), 1) },
 			Do:     m.finish,
 			Says: func(s *state, at engine.At) engine.Words {
-				return says("finish", func(s *state) string { return finished(s, datanode.Kind(at[0])) })(s, at)
+				return says("finish with "+lastPeer(datanode.Kind(at[0])), func(s *state) string { return finished(s, datanode.Kind(at[0])) })(s, at)
 			}},
 		{Name: "give-up", Key: "x", Group: engine.GroupTask, Component: "d1", Ozone: "KeyValueHandler.reconcileContainerInternal",
 			Each:   engine.Each([]engine.Arg{{Name: "d3", Short: "3", N: int8(datanode.Reconcile)}}),
@@ -141,7 +141,15 @@ func (m *model) dispatched(s *state) string {
 	return "d1 drops the command with " + with(c.Kind) + " as a duplicate"
 }
 
-// says makes the words of an event: brief in a diagram, and a sentence.
+// lastPeer returns the peer that tells the two kinds of task apart.
+func lastPeer(kind datanode.Kind) string {
+	if kind == datanode.ReconcileD4 {
+		return "d4"
+	}
+	return "d3"
+}
+
+// says makes the words of an event: a command, and a sentence.
 func says(brief string, sentence func(*state) string) func(*state, engine.At) engine.Words {
 	return func(s *state, _ engine.At) engine.Words { return engine.Words{Sentence: sentence(s), Brief: brief} }
 }

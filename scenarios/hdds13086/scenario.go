@@ -79,9 +79,10 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"request"}, Idle: "nothing to request"},
-	{Actions: []string{"move"}, Idle: "no replica to move"},
-	{Actions: []string{"dispatch"}, Idle: "nothing to dispatch"},
-	{Actions: []string{"pick"}, Idle: "no task to take"},
-	{Actions: []string{"finish", "give-up"}, Idle: "no task to finish"},
+	{Actions: []string{"request"}, Idle: "request"},
+	{Actions: []string{"move"}, Idle: "move", Widest: "move replica"},
+	{Actions: []string{"dispatch"}, Idle: "dispatch"},
+	{Actions: []string{"pick"}, Idle: "take", Widest: "take task"},
+	{Actions: []string{"finish"}, Idle: "finish", Widest: "finish with d3"},
+	{Actions: []string{"give-up"}, Idle: "give up"},
 }

@@ -29,7 +29,7 @@ func (m *model) actions() []action {
 			Ozone: "OzoneManagerStateMachine.takeSnapshotImpl", Unless: m.of((*om.Recorded).BlocksWrite), Do: m.write, Says: m.saysWrite},
 		{Name: "stop", Key: "st", Group: engine.GroupEnvironment, Label: "{0} begins to shut down", Absent: m.partly,
 			Ozone: "OzoneManager.stop", Unless: m.blocksStop, Do: m.stop, Says: m.saysStop},
-		{Name: "end", Key: "en", Group: engine.GroupEnvironment, Fair: true, Label: "{0} finishes shutting down", Absent: m.partly,
+		{Name: "end", Key: "en", Group: engine.GroupEnvironment, Fair: true, Label: "{0} finishes shutting down", Brief: "finish shutdown", Absent: m.partly,
 			Ozone: "OzoneManagerDoubleBuffer.stop", Unless: m.blocksEnd, Do: m.end},
 		{Name: "crash", Key: "cx", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} crashes", Absent: m.crashes,
 			Unless: m.blocksCrash, Do: m.crash},
@@ -87,7 +87,7 @@ func (m *model) saysCommit(s *state, at engine.At) engine.Words {
 func (m *model) saysAdvance(s *state, at engine.At) engine.Words {
 	o := s.oms[at[0]]
 	o.Advance(&m.flows[at[0]])
-	return about(at, fmt.Sprintf("advance %d", o.Applied), "advances its applied index to %d", o.Applied)
+	return about(at, fmt.Sprintf("advance to %d", o.Applied), "advances its applied index to %d", o.Applied)
 }
 
 func (m *model) saysTake(s *state, at engine.At) engine.Words {
@@ -98,17 +98,17 @@ func (m *model) saysWrite(s *state, at engine.At) engine.Words {
 	o := s.oms[at[0]]
 	o.Write(m.rule(&o, at[0]))
 	if before := s.oms[at[0]].Index; o.Index != before {
-		return about(at, fmt.Sprintf("write %d", o.Index), "overwrites transaction index %d with the snapshot's %d", before, o.Index)
+		return about(at, fmt.Sprintf("write index %d", o.Index), "overwrites transaction index %d with the snapshot's %d", before, o.Index)
 	}
-	return about(at, "write", "finishes the snapshot and keeps transaction index %d", o.Index)
+	return about(at, "finish snapshot", "finishes the snapshot and keeps transaction index %d", o.Index)
 }
 
 func (m *model) saysStop(s *state, at engine.At) engine.Words {
 	o := &s.oms[at[0]]
 	if !o.lastSnapshot() {
-		return about(at, "stop", "begins to shut down, without a Ratis snapshot")
+		return about(at, "shut down", "begins to shut down, without a Ratis snapshot")
 	}
-	return about(at, "stop", "begins to shut down, with a Ratis snapshot at index %d", o.SnapshotIndex())
+	return about(at, "shut down", "begins to shut down, with a Ratis snapshot at index %d", o.SnapshotIndex())
 }
 
 func (m *model) saysRestart(s *state, at engine.At) engine.Words {

@@ -118,8 +118,9 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"apply"}, Idle: "nothing to apply"},
-	{Actions: []string{"commit", "advance"}, Idle: "nothing to flush", OneAtATime: true},
-	{Actions: []string{"snapshot", "write"}, Idle: "no snapshot", OneAtATime: true},
-	{Actions: []string{"stop", "end", "restart"}, Idle: "no shutdown", OneAtATime: true},
+	{Actions: []string{"apply"}, Idle: "apply", Widest: "apply 2 again"},
+	{Actions: []string{"commit", "advance"}, Idle: "flush", Widest: "advance to 4", OneAtATime: true},
+	{Actions: []string{"snapshot", "write"}, Idle: "snapshot", Widest: "finish snapshot", OneAtATime: true},
+	{Actions: []string{"stop", "end", "restart"}, Idle: "shut down", Widest: "finish shutdown", OneAtATime: true},
+	{Actions: []string{"crash"}, Idle: "crash"},
 }

@@ -118,7 +118,7 @@ func (m *model) scm() []action {
 				s.sent.forget()
 			},
 			Says: func(s *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: fmt.Sprintf("SCM elects a new leader for term %d", at[0]), Brief: fmt.Sprintf("term %d", at[0])}
+				return engine.Words{Sentence: fmt.Sprintf("SCM elects a new leader for term %d", at[0]), Brief: fmt.Sprintf("elect term %d", at[0])}
 			}},
 	}
 }
@@ -161,10 +161,19 @@ func (m *model) hand(s *state, at engine.At, c datanode.Command, pending int16, 
 	}
 }
 
+// sendCommands has the format of the button that sends a command for a container, by its kind.
+var sendCommands = [...]string{
+	datanode.Reconcile: "reconcile c%d", datanode.ReconcileD4: "reconcile c%d with d4", datanode.EC: "reconstruct c%d",
+	datanode.ReplicationD2: "replicate c%d to d2", datanode.ReplicationD3: "replicate c%d to d3",
+}
+
 func (m *model) saysSend(s *state, at engine.At, term int8, who string) engine.Words {
 	words := engine.Words{
 		Sentence: fmt.Sprintf("%s tells d%d to %s", who, at[0]+1, (&datanode.Command{Container: at[1], Kind: datanode.Kind(at[2]), Term: term}).Said()),
-		Brief:    fmt.Sprintf("send %d", at[1]),
+		Brief:    fmt.Sprintf(sendCommands[datanode.Kind(at[2])], at[1]),
+	}
+	if term < s.term {
+		words.Brief = fmt.Sprintf("send old c%d", at[1])
 	}
 	if d, _ := m.node(s, at); !m.queued && d.Term > 0 && d.Term < term {
 		words.Sentence += fmt.Sprintf(", which raises d%d's term", at[0]+1)
@@ -178,7 +187,7 @@ func (m *model) environment() []action {
 			Label: "time passes on the {0}", Unless: m.blocksTick, Do: m.tick,
 			Absent: func(engine.At) string { return m.needs("time", "on")() },
 			Says: func(s *state, _ engine.At) engine.Words {
-				return engine.Words{Sentence: fmt.Sprintf("the clock goes from minute %d to minute %d", s.now, m.due(s)), Brief: fmt.Sprintf("to %d min", m.due(s))}
+				return engine.Words{Sentence: fmt.Sprintf("the clock goes from minute %d to minute %d", s.now, m.due(s)), Brief: fmt.Sprintf("go to %d min", m.due(s))}
 			}},
 		{Name: "send-old", Key: "so", Group: engine.GroupEnvironment, Component: "scm", Each: product(nodeArgs, containerArgs(), kindArgs),
 			Label: "SCM's old leader sends {0} a command for {1}: {2}", Absent: m.absent(3, m.needs("stale-leader", "on")),

@@ -125,13 +125,14 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"send"}, Idle: "nothing to send"},
-	{Actions: []string{"failover"}, Idle: "no election"},
-	{Actions: []string{"send-old"}, Idle: "no old leader"},
-	{Actions: []string{"deliver"}, Idle: "nothing to receive"},
-	{Actions: []string{"heartbeat", "init-term"}, Idle: "no new term"},
-	{Actions: []string{"dispatch"}, Idle: "nothing to dispatch"},
-	{Actions: []string{"pick", "pick-volume"}, Idle: "no task to take"},
-	{Actions: []string{"cleanup"}, Idle: "no task to remove"},
-	{Actions: []string{"finish"}, Idle: "no task to finish"},
+	{Actions: []string{"send"}, Idle: "send", Widest: "reconcile c10 with d4"},
+	{Actions: []string{"failover"}, Idle: "elect", Widest: "elect term 2"},
+	{Actions: []string{"send-old"}, Idle: "old leader", Widest: "send old c10"},
+	{Actions: []string{"deliver"}, Idle: "receive", Widest: "receive c10"},
+	{Actions: []string{"heartbeat", "init-term"}, Idle: "learn", Widest: "learn term 2"},
+	{Actions: []string{"dispatch"}, Idle: "queue", Widest: "keep duplicate"},
+	{Actions: []string{"pick", "pick-volume"}, Idle: "take", Widest: "take c10"},
+	{Actions: []string{"cleanup"}, Idle: "remove", Widest: "remove c10"},
+	{Actions: []string{"tick"}, Idle: "wait", Widest: "go to 15 min"},
+	{Actions: []string{"finish"}, Idle: "finish", Widest: "finish c10"},
 }

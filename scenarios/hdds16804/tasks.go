@@ -16,7 +16,7 @@ func (m *model) context() []action {
 			Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.nodes[at[0]].Deliver() },
 			Says: func(s *state, at engine.At) engine.Words {
 				c := s.nodes[at[0]].In(datanode.OnTheWay)[0]
-				return engine.Words{Sentence: fmt.Sprintf("d%d receives the command to %s", at[0]+1, c.Said()), Brief: fmt.Sprintf("here %d", c.Container)}
+				return engine.Words{Sentence: fmt.Sprintf("d%d receives the command to %s", at[0]+1, c.Said()), Brief: fmt.Sprintf("receive c%d", c.Container)}
 			}},
 		{Name: "heartbeat", Key: "hb", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs), Ozone: "HeartbeatEndpointTask.processResponse",
 			Label: "{0} learns the new term from a heartbeat", Absent: m.absent(1, m.needs("heartbeat", "on")),
@@ -28,9 +28,9 @@ func (m *model) context() []action {
 				}
 			},
 			Says: func(s *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: fmt.Sprintf("d%d learns of term %d from a heartbeat", at[0]+1, s.term), Brief: fmt.Sprintf("term %d", s.term)}
+				return engine.Words{Sentence: fmt.Sprintf("d%d learns of term %d from a heartbeat", at[0]+1, s.term), Brief: fmt.Sprintf("learn term %d", s.term)}
 			}},
-		{Name: "init-term", Key: "it", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs), Ozone: "StateContext.initTermOfLeaderSCM",
+		{Name: "init-term", Key: "it", Brief: "learn term", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs), Ozone: "StateContext.initTermOfLeaderSCM",
 			Label: "{0} takes its first term from its commands", Absent: m.absent(1, m.needs("dn-term", "none")),
 			Unless: func(s *state, at engine.At) engine.Reason { return s.nodes[at[0]].BlocksInitTerm() },
 			Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.nodes[at[0]].InitTerm() }},
@@ -51,20 +51,20 @@ func (m *model) context() []action {
 func (m *model) saysDispatch(s *state, at engine.At) engine.Words {
 	d, rules := m.node(s, at)
 	c, fate, _ := d.Next(rules)
-	w := engine.Words{Brief: fmt.Sprintf("add %d", c.Container)}
+	w := engine.Words{Brief: fmt.Sprintf("queue c%d", c.Container)}
 	switch fate {
 	case datanode.Outdated:
 		w.Sentence = fmt.Sprintf("%s drops the command to %s for its old term", rules.Name(), c.Said())
-		w.Brief = fmt.Sprintf("drop %d", c.Container)
+		w.Brief = fmt.Sprintf("drop c%d", c.Container)
 	case datanode.Queued:
 		w.Sentence = fmt.Sprintf("%s queues a task to %s", rules.Name(), c.Said())
 	default:
-		verb := "drops"
+		verb := "drop"
 		if rules.Version.KeepsEqual {
-			verb = "keeps"
+			verb = "keep"
 		}
-		w.Sentence = fmt.Sprintf("%s %s the command for c%d (term %d) as a duplicate of a %s task", rules.Name(), verb, c.Container, c.Term, equalTaskStates[fate])
-		w.Brief = fmt.Sprintf("duplicate %d", c.Container)
+		w.Sentence = fmt.Sprintf("%s %ss the command for c%d (term %d) as a duplicate of a %s task", rules.Name(), verb, c.Container, c.Term, equalTaskStates[fate])
+		w.Brief = verb + " duplicate"
 	}
 	return w
 }
@@ -93,7 +93,7 @@ func (m *model) supervisor() []action {
 				d, rules := m.node(s, at)
 				d.Finish(rules, at[1], datanode.Kind(at[2]), at[3], r)
 			},
-			Says: says("d%d finishes the task to %s", "done")},
+			Says: says("d%d finishes the task to %s", "finish")},
 	}
 }
 
@@ -101,7 +101,7 @@ func (m *model) supervisor() []action {
 func says(sentence, brief string) func(*state, engine.At) engine.Words {
 	return func(_ *state, at engine.At) engine.Words {
 		c := datanode.Command{Container: at[1], Kind: datanode.Kind(at[2]), Term: at[3]}
-		return engine.Words{Sentence: fmt.Sprintf(sentence, at[0]+1, c.Said()), Brief: fmt.Sprintf("%s %d", brief, c.Container)}
+		return engine.Words{Sentence: fmt.Sprintf(sentence, at[0]+1, c.Said()), Brief: fmt.Sprintf("%s c%d", brief, c.Container)}
 	}
 }
 
@@ -121,7 +121,7 @@ func (m *model) pick(a action, p datanode.Pool) action {
 	a.Says = func(s *state, at engine.At) engine.Words {
 		d, rules := m.node(s, at)
 		c, verdict := d.Picked(rules, p, s.now)
-		w := engine.Words{Brief: fmt.Sprintf("pick %d", c.Container)}
+		w := engine.Words{Brief: fmt.Sprintf("take c%d", c.Container)}
 		switch verdict {
 		case datanode.Starts:
 			w.Sentence = fmt.Sprintf("%s starts to %s", rules.Name(), c.Said())

@@ -76,7 +76,7 @@ func (m *model) starts() []action {
 			}
 			all = append(all, action{
 				Name: "start", Key: "st", Group: engine.GroupTask, Fair: true, Each: [][]engine.Arg{{nodeArgs[i], o.arg}},
-				Label: "{0} starts to reconcile with " + o.words, Ozone: "ReconcileContainerTask.runTask", Absent: absent,
+				Label: "{0} starts to reconcile with " + o.words, Brief: "reconcile", Ozone: "ReconcileContainerTask.runTask", Absent: absent,
 				Unless: func(s *state, at engine.At) engine.Reason { return m.blocksStart(s, at[0], &o.peers) },
 				Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.start(at[0], o.peers) },
 			})
@@ -138,7 +138,7 @@ func (m *model) fetches() []action {
 			if m.version(s, at[0]).ServesTreeFirst {
 				reads = "its Merkle tree"
 			}
-			return engine.Words{Sentence: fmt.Sprintf("%s starts to answer %s, and reads %s", dn(at[0]), dn(at[1]), reads), Brief: "serve " + dn(at[1])}
+			return engine.Words{Sentence: fmt.Sprintf("%s starts to answer %s, and reads %s", dn(at[0]), dn(at[1]), reads), Brief: "answer " + dn(at[1])}
 		}}
 	fetch := action{Name: "fetch", Key: "f", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
 		Label: "{0} compares Merkle trees with {1}", Ozone: "DNContainerOperationClient.getContainerChecksumInfo",

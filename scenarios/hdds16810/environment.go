@@ -16,7 +16,7 @@ func (m *model) environment() []action {
 // place gives the spare datanode an empty replica.
 func (m *model) place() action {
 	return action{Name: "place", Key: "pl", Group: engine.GroupEnvironment, Each: engine.Each(nodeArgs[3:]),
-		Label: "{0} gets an empty replica", Absent: m.absent(1, ""),
+		Label: "{0} gets an empty replica", Brief: "add replica", Absent: m.absent(1, ""),
 		Unless: func(s *state, at engine.At) engine.Reason {
 			if s.nodes[at[0]].replica.State != datanode.NoReplica {
 				return engine.Because("it has a replica")
@@ -44,10 +44,10 @@ func (m *model) failRPC() action {
 		Unless: m.blocksFailRPC, Do: m.fails,
 		Says: func(_ *state, at engine.At) engine.Words {
 			if at[2] == callInfo {
-				return engine.Words{Sentence: fmt.Sprintf("%s cannot reach %s", dn(at[0]), dn(at[1])), Brief: "no " + dn(at[1])}
+				return engine.Words{Sentence: fmt.Sprintf("%s cannot reach %s", dn(at[0]), dn(at[1])), Brief: "fail call to " + dn(at[1])}
 			}
 			what := parts[partOf(at[2])].Title
-			return engine.Words{Sentence: fmt.Sprintf("%s fails to get %s from %s", dn(at[0]), what, dn(at[1])), Brief: "no " + what}
+			return engine.Words{Sentence: fmt.Sprintf("%s fails to get %s from %s", dn(at[0]), what, dn(at[1])), Brief: "fail " + what}
 		}}
 }
 
@@ -139,7 +139,7 @@ func (m *model) damages() action {
 	}
 	absent := m.absent(1, m.needs("damage"))
 	return action{Name: "damage", Key: "dm", Group: engine.GroupEnvironment, Sign: engine.Fault, Each: each,
-		Label: "{0} has a disk fault: {1} {2}",
+		Label: "{0} has a disk fault: {1} {2}", Brief: "damage {1}",
 		Absent: func(at engine.At) string {
 			if b := at[1] % datanode.MaxChunks / datanode.ChunksPerBlock; at[1] < datanode.MaxChunks && b >= m.layout.Blocks || at[1]-datanode.MaxChunks >= m.layout.Blocks {
 				return "block 2 is there only with layout=suite"

@@ -23,7 +23,7 @@ func (m *model) repairs() []action {
 			return s.nodes[at[0]].task.BlocksReadChunk(&s.nodes[at[0]].replica, &s.nodes[at[1]].replica, at[1]+1, at[2])
 		},
 		Do:   func(s *state, at engine.At, r *engine.Recorder) { m.readChunk(s, at, false, r) },
-		Says: brief("%s pulls %s from %s", "%s", chunkArgs)}
+		Says: brief("%s pulls %s from %s", "pull %s", chunkArgs)}
 	put := action{Name: "put-block", Key: "pb", Group: engine.GroupTask, Fair: true, Each: with(blockArgs),
 		Label: "{0} stores the metadata of {2}, pulled from {1}", Ozone: ozone, Absent: m.block(m.in(grainChunk), third),
 		Unless: func(s *state, at engine.At) engine.Reason {
@@ -80,7 +80,7 @@ func (m *model) saysRepair(s *state, at engine.At) engine.Words {
 		chunks = numbered("chunk", pulled)
 	}
 	sentence := fmt.Sprintf("%s pulls %s of block %d from %s", dn(at[0]), chunks, at[2], dn(at[1]))
-	return engine.Words{Sentence: sentence + raiseClause(before, after), Brief: blockArgs[at[2]].Title}
+	return engine.Words{Sentence: sentence + raiseClause(before, after), Brief: "repair " + blockArgs[at[2]].Title}
 }
 
 // raiseClause ends the sentence of an event that has raised the container BCSID on its way.
@@ -107,7 +107,7 @@ func (m *model) ends() []action {
 		Says: func(s *state, at engine.At) engine.Words {
 			n := &s.nodes[at[0]]
 			to, _ := n.task.Raises(m.version(s, at[0]), &n.replica)
-			return engine.Words{Sentence: fmt.Sprintf("%s raises its container BCSID to %d", dn(at[0]), to), Brief: fmt.Sprintf("BCSID %d", to)}
+			return engine.Words{Sentence: fmt.Sprintf("%s raises its container BCSID to %d", dn(at[0]), to), Brief: "raise BCSID"}
 		}}
 	write := action{Name: "write-tree", Key: "wt", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
 		Label: "{0} writes its Merkle tree", Ozone: "KeyValueHandler.updateAndGetContainerChecksum",
@@ -130,7 +130,7 @@ func (m *model) writeTree(s *state, i int8, r *engine.Recorder) {
 // saysWriteTree is where a round says why it raised nothing.
 func (m *model) saysWriteTree(s *state, at engine.At) engine.Words {
 	n := &s.nodes[at[0]]
-	w := engine.Words{Sentence: dn(at[0]) + " writes its Merkle tree", Brief: "tree"}
+	w := engine.Words{Sentence: dn(at[0]) + " writes its Merkle tree", Brief: "write tree"}
 	if _, why := n.task.Raises(m.version(s, at[0]), &n.replica); obstacle(why) != "" {
 		w.Sentence += fmt.Sprintf(" and keeps BCSID %d: %s", n.replica.BCSID, obstacle(why))
 	}
@@ -151,7 +151,7 @@ func (m *model) rounds() action {
 			try := *s
 			m.round(&try, at, datanode.NoCall, nil)
 			sentence := fmt.Sprintf("%s reconciles with %s", dn(at[0]), dn(at[1]))
-			return engine.Words{Sentence: sentence + raiseClause(&s.nodes[at[0]].replica, &try.nodes[at[0]].replica), Brief: "with " + dn(at[1])}
+			return engine.Words{Sentence: sentence + raiseClause(&s.nodes[at[0]].replica, &try.nodes[at[0]].replica), Brief: "repair from " + dn(at[1])}
 		}}
 }
 

@@ -106,10 +106,14 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"start", "round", "fetch", "repair", "read-chunk", "put-block", "raise", "write-tree"}, Idle: "nothing to reconcile"},
-	{Actions: []string{"serve"}, Idle: "no peer to answer"},
-	{Actions: []string{"scan"}, Idle: "nothing to scan"},
-	{Actions: []string{"report", "close"}, Idle: "nothing to report"},
-	{Actions: []string{"force-close", "close-mismatched", "place", "copy", "delete-stale"}, Idle: "no command of SCM"},
-	{Actions: []string{"upgrade"}, Idle: "no upgrade"},
+	{Actions: []string{"start", "round", "fetch", "repair", "read-chunk", "put-block", "raise", "write-tree"}, Idle: "reconcile", Widest: "repair from d2"},
+	{Actions: []string{"serve"}, Idle: "answer", Widest: "answer d2"},
+	{Actions: []string{"scan"}, Idle: "scan"},
+	{Actions: []string{"report"}, Idle: "report"},
+	{Actions: []string{"close"}, Idle: "close"},
+	{Actions: []string{"force-close", "close-mismatched"}, Idle: "force close", Widest: "force close"},
+	{Actions: []string{"place", "copy", "delete-stale"}, Idle: "replicate", Widest: "delete replica"},
+	{Actions: []string{"upgrade"}, Idle: "upgrade"},
+	{Actions: []string{"fail-rpc"}, Idle: "fail call", Widest: "fail call to d2"},
+	{Actions: []string{"damage"}, Idle: "damage", Widest: "damage chunk 2"},
 }

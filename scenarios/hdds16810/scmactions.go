@@ -12,11 +12,11 @@ import (
 // scmActions are SCM's, with scm=on.
 func (m *model) scmActions() []action {
 	on := m.needs("scm")
-	each := func(name, key, label, ozone string, unless func(*state, engine.At) engine.Reason, do func(*state, engine.At, *engine.Recorder)) action {
-		return action{Name: name, Key: key, Group: engine.GroupSCM, Each: engine.Each(nodeArgs), Label: label, Ozone: ozone,
+	each := func(name, key, brief, label, ozone string, unless func(*state, engine.At) engine.Reason, do func(*state, engine.At, *engine.Recorder)) action {
+		return action{Name: name, Key: key, Group: engine.GroupSCM, Each: engine.Each(nodeArgs), Label: label, Brief: brief, Ozone: ozone,
 			Absent: m.absent(1, on), Unless: unless, Do: do}
 	}
-	report := each("report", "rt", "{0} reports its replica to SCM", "AbstractContainerReportHandler.updateContainerStats", m.blocksReport, m.report)
+	report := each("report", "rt", "report", "{0} reports its replica to SCM", "AbstractContainerReportHandler.updateContainerStats", m.blocksReport, m.report)
 	report.Says = func(s *state, at engine.At) engine.Words {
 		r := &s.nodes[at[0]].replica
 		return engine.Words{Sentence: fmt.Sprintf("%s reports to SCM: %s, BCSID %d", dn(at[0]), r.State, r.BCSID), Brief: "report"}
@@ -25,15 +25,15 @@ func (m *model) scmActions() []action {
 		Ozone: "QuasiClosedContainerHandler.forceCloseContainer", Absent: func(engine.At) string { return on }, Unless: m.blocksForceClose, Do: m.forceClose,
 		Says: func(s *state, _ engine.At) engine.Words {
 			who, _ := s.scm.forceCloses()
-			return engine.Words{Sentence: "SCM sends a force close to " + joinAnd(strings.Fields(members(who))), Brief: "close"}
+			return engine.Words{Sentence: "SCM sends a force close to " + joinAnd(strings.Fields(members(who))), Brief: "force close"}
 		}}
 	return []action{
 		report, force,
-		each("close-mismatched", "cm", "SCM sends a force close to {0}, too", "MismatchedReplicasHandler.handle", m.blocksCloseMismatched,
+		each("close-mismatched", "cm", "force close", "SCM sends a force close to {0}, too", "MismatchedReplicasHandler.handle", m.blocksCloseMismatched,
 			func(s *state, at engine.At, _ *engine.Recorder) { s.scm.closing[at[0]] = true }),
-		each("close", "cl", "{0} handles the force close", "KeyValueHandler.closeContainer", m.blocksClose, m.close),
+		each("close", "cl", "close", "{0} handles the force close", "KeyValueHandler.closeContainer", m.blocksClose, m.close),
 		m.copies(),
-		each("delete-stale", "ds", "SCM deletes the stale replica on {0}", "ReplicationManagerUtil.selectUnhealthyReplicasForDelete", m.blocksDelete, m.delete),
+		each("delete-stale", "ds", "delete replica", "SCM deletes the stale replica on {0}", "ReplicationManagerUtil.selectUnhealthyReplicasForDelete", m.blocksDelete, m.delete),
 	}
 }
 
@@ -127,7 +127,7 @@ func (m *model) close(s *state, at engine.At, r *engine.Recorder) {
 }
 
 func (m *model) copies() action {
-	return action{Name: "copy", Key: "cp", Group: engine.GroupSCM, Each: engine.Pairs(nodeArgs), Label: "SCM copies the replica of {0} to {1}",
+	return action{Name: "copy", Key: "cp", Group: engine.GroupSCM, Each: engine.Pairs(nodeArgs), Label: "SCM copies the replica of {0} to {1}", Brief: "copy to {1}",
 		Ozone: "RatisUnderReplicationHandler.processAndSendCommands", Absent: m.absent(2, m.needs("scm")),
 		Unless: m.blocksCopy,
 		Do: func(s *state, at engine.At, r *engine.Recorder) {

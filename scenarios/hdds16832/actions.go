@@ -47,14 +47,14 @@ func (m *model) ringActions() []action {
 		one(action{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Label: "{0} becomes the leader",
 			Ozone: "OzoneManager.transferLeadership", Unless: m.blocksElect, Do: m.elect,
 			Says: func(s *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: omTitles[at[0]] + " becomes the leader", Brief: "leads"}
+				return engine.Words{Sentence: omTitles[at[0]] + " becomes the leader", Brief: "elect"}
 			}}),
 	}
 }
 
 func (m *model) logActions() []action {
 	return []action{
-		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Label: "client writes to {0}",
+		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Label: "client writes to {0}", Brief: "write to {0}",
 			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksWrite, Do: m.write, Says: saysWrite}),
 		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} sends {1} the next entry",
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate, Says: m.saysReplicate},
@@ -90,25 +90,25 @@ func (m *model) installActions() []action {
 		one(action{Name: "install-failed", Key: "if", Group: engine.GroupApply, Fair: true, Label: "{0} reports the error and drops the install",
 			Ozone: "SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot", Unless: m.blocksFailed, Do: m.failed,
 			Says: func(_ *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: omTitles[at[0]] + " reports the error and drops the install", Brief: "log error"}
+				return engine.Words{Sentence: omTitles[at[0]] + " reports the error and drops the install", Brief: "log the error"}
 			}}),
-		one(action{Name: "reload", Key: "rl", Group: engine.GroupApply, Fair: true, Label: "{0} completes the checkpoint install",
+		one(action{Name: "reload", Key: "rl", Group: engine.GroupApply, Fair: true, Label: "{0} completes the checkpoint install", Brief: "finish install",
 			Ozone: "ServerState.reloadStateMachine", Unless: m.blocksReload, Do: m.reload}),
 	}
 }
 
 func (m *model) environment() []action {
-	of := func(name, key, label, setting string, unless func(*state, engine.At) engine.Reason, do func(*state, engine.At, *engine.Recorder)) action {
-		return one(action{Name: name, Key: key, Group: engine.GroupEnvironment, Label: label, Absent: m.needs(setting), Unless: unless, Do: do})
+	of := func(name, key, brief, label, setting string, unless func(*state, engine.At) engine.Reason, do func(*state, engine.At, *engine.Recorder)) action {
+		return one(action{Name: name, Key: key, Group: engine.GroupEnvironment, Label: label, Brief: brief, Absent: m.needs(setting), Unless: unless, Do: do})
 	}
 	fault := func(a action) action {
 		a.Sign = engine.Fault
 		return a
 	}
 	return []action{
-		fault(of("cut", "ct", "{0} is partitioned", "cut", m.blocksCut, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.With(at[0]) })),
-		of("heal", "hl", "{0} reconnects", "cut", m.blocksHeal, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.Without(at[0]) }),
-		fault(of("crash", "cx", "{0} crashes", "crash", m.blocksCrash, m.crash)),
-		of("restart", "rs", "{0} restarts", "crash", m.blocksRestart, m.restart),
+		fault(of("cut", "ct", "partition", "{0} is partitioned", "cut", m.blocksCut, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.With(at[0]) })),
+		of("heal", "hl", "reconnect", "{0} reconnects", "cut", m.blocksHeal, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.Without(at[0]) }),
+		fault(of("crash", "cx", "crash", "{0} crashes", "crash", m.blocksCrash, m.crash)),
+		of("restart", "rs", "restart", "{0} restarts", "crash", m.blocksRestart, m.restart),
 	}
 }

@@ -30,7 +30,7 @@ func (m *model) indexes(n *raft.Node, i int8) string {
 
 func saysWrite(s *state, at engine.At) engine.Words {
 	write := s.ring[at[0]].Writes() + 1
-	return engine.Words{Sentence: fmt.Sprintf("client sends write w%d to %s", write, omTitles[at[0]]), Brief: fmt.Sprintf("write w%d", write)}
+	return engine.Words{Sentence: fmt.Sprintf("client sends write w%d to %s", write, omTitles[at[0]]), Brief: fmt.Sprintf("write w%d to %s", write, omTitles[at[0]])}
 }
 
 func (m *model) saysApply(s *state, at engine.At) engine.Words {
@@ -45,7 +45,7 @@ func (m *model) saysReplicate(s *state, at engine.At) engine.Words {
 	n, i := &s.ring[at[0]], s.ring.Next(at[0], at[1])
 	return engine.Words{
 		Sentence: fmt.Sprintf("%s sends %s to %s: %s", omTitles[at[0]], m.indexes(n, i), omTitles[at[1]], entrySays(n, i)),
-		Brief:    fmt.Sprintf("%d to %s", m.index(n, i), omTitles[at[1]]),
+		Brief:    "send to " + omTitles[at[1]],
 	}
 }
 
@@ -63,7 +63,7 @@ func (m *model) saysSnapshot(s *state, at engine.At) engine.Words {
 	if through := m.purges(s, at[0]); through > 0 {
 		sentence = fmt.Sprintf("%s takes a Ratis snapshot and purges %s", omTitles[at[0]], engine.Through(m.index(n, through)))
 	}
-	return engine.Words{Sentence: sentence, Brief: "snapshot"}
+	return engine.Words{Sentence: sentence, Brief: "take snapshot"}
 }
 
 func (m *model) saysInstall(s *state, at engine.At) engine.Words {

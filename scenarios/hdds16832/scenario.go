@@ -131,10 +131,13 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"start", "bootstrap", "elect", "decommission"}, Idle: "no change of role"},
-	{Actions: []string{"replicate", "commit", "learn"}, Idle: "no Raft message"},
-	{Actions: []string{"conf", "apply"}, Idle: "nothing to apply", OneAtATime: true},
-	{Actions: []string{"install", "install-failed", "reload", "notify", "snapshot"}, Idle: "no checkpoint"},
-	{Actions: []string{"restart", "heal", "cut", "crash"}, Idle: "no fault"},
-	{Actions: []string{"write"}, Idle: "no write"},
+	{Actions: []string{"start", "bootstrap", "elect"}, Idle: "elect", Widest: "bootstrap"},
+	{Actions: []string{"replicate", "learn"}, Idle: "send", Widest: "get heartbeat"},
+	{Actions: []string{"commit"}, Idle: "commit", Widest: "commit 104"},
+	{Actions: []string{"conf", "apply"}, Idle: "apply", Widest: "apply 104", OneAtATime: true},
+	{Actions: []string{"install", "install-failed", "reload", "notify", "snapshot"}, Idle: "install", Widest: "take snapshot"},
+	{Actions: []string{"decommission"}, Idle: "decommission"},
+	{Actions: []string{"cut", "heal"}, Idle: "partition", Widest: "reconnect", OneAtATime: true},
+	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
+	{Actions: []string{"write"}, Idle: "write", Widest: "write w3 to om2"},
 }

@@ -71,7 +71,7 @@ func (m *model) applyActions() []action {
 		o := &s.oms[at[0]]
 		i := o.Applied + 1
 		if o.Waits(&m.rules[at[0]]) {
-			return entryWords("wait", "om%d starts %s and waits for a flush", i, i, at)
+			return entryWords("begin", "om%d starts %s and waits for a flush", i, i, at)
 		}
 		return m.entryWordsWithRequest("apply", "om%d applies %s", i, i, at)
 	}
@@ -101,7 +101,9 @@ func (m *model) flushActions() []action {
 		(*om.OM).BlocksSwap, withoutRecorder((*om.OM).Swap))
 	swap.Says = func(s *state, at engine.At) engine.Words {
 		o := &s.oms[at[0]]
-		return entryWords("start", "om%d starts to flush %s", o.Swapped+1, o.Applied, at)
+		words := entryWords("", "om%d starts to flush %s", o.Swapped+1, o.Applied, at)
+		words.Brief = "start flush"
+		return words
 	}
 	flush := m.omAction(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true,
 		Label: "{0} flushes its next batch", Ozone: "OzoneManagerDoubleBuffer.flushBatch"},
@@ -118,7 +120,7 @@ func (m *model) flushActions() []action {
 		return entryWords("evict", "om%d evicts %s from its cache", from, to, at)
 	}
 	idle := m.omAction(action{Name: "idle", Key: "i", Group: engine.GroupFlush, Fair: true,
-		Label: "{0} finds nothing more to flush", Ozone: "OzoneManagerDoubleBuffer.flushTransactions"},
+		Label: "{0} finds nothing more to flush", Brief: "end flush", Ozone: "OzoneManagerDoubleBuffer.flushTransactions"},
 		(*om.OM).BlocksIdle, withoutRecorder((*om.OM).Idle))
 	return []action{swap, flush, evict, idle}
 }
@@ -149,10 +151,10 @@ func entryWords(brief, sentence string, from, to int8, at engine.At) engine.Word
 
 func (m *model) pauseActions() []action {
 	return []action{
-		m.omAction(action{Name: "pause", Key: "p", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} pauses its flush thread",
+		m.omAction(action{Name: "pause", Key: "p", Group: engine.GroupEnvironment, Sign: engine.Fault, Label: "{0} pauses its flush thread", Brief: "pause flush",
 			Ozone: "OzoneManagerDoubleBuffer.pause", Absent: m.absentIfOff("pause")},
 			(*om.OM).BlocksPause, withoutRecorder((*om.OM).Pause)),
-		m.omAction(action{Name: "unpause", Key: "u", Group: engine.GroupEnvironment, Label: "{0} resumes its flush thread",
+		m.omAction(action{Name: "unpause", Key: "u", Group: engine.GroupEnvironment, Label: "{0} resumes its flush thread", Brief: "resume flush",
 			Ozone: "OzoneManagerDoubleBuffer.unpause", Absent: m.absentIfOff("pause")},
 			(*om.OM).BlocksUnpause, withoutRecorder((*om.OM).Unpause)),
 	}
@@ -161,11 +163,11 @@ func (m *model) pauseActions() []action {
 func (m *model) snapshotReaderActions() []action {
 	const snapshot = 0 // s1, the one that is purged
 	return []action{
-		m.omAction(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment, Label: "{0} opens snapshot s1 for a reader",
+		m.omAction(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment, Label: "{0} opens snapshot s1 for a reader", Brief: "open reader",
 			Ozone: "OmSnapshotManager.getActiveSnapshot", Absent: m.absentIfOff("reader")},
 			func(o *om.OM, r *om.Rules) engine.Reason { return o.BlocksOpen(r, snapshot) },
 			withoutRecorder(func(o *om.OM) { o.Open(snapshot) })),
-		m.omAction(action{Name: "close-reader", Key: "cr", Group: engine.GroupEnvironment, Fair: true, Label: "{0} closes snapshot s1 for its reader",
+		m.omAction(action{Name: "close-reader", Key: "cr", Group: engine.GroupEnvironment, Fair: true, Label: "{0} closes snapshot s1 for its reader", Brief: "close reader",
 			Ozone: "ReferenceCounted.decrementRefCount", Absent: m.absentIfOff("reader")},
 			(*om.OM).BlocksClose, withoutRecorder((*om.OM).Close)),
 	}
@@ -189,13 +191,13 @@ func (m *model) leaderActions() []action {
 		s.leader = at[0]
 		m.submitPurgeIfFlushed(s)
 	}
-	read := m.omAction(action{Name: "read", Key: "rd", Group: engine.GroupEnvironment, Label: "{0} answers a client that asks for bucket b",
+	read := m.omAction(action{Name: "read", Key: "rd", Group: engine.GroupEnvironment, Label: "{0} answers a client that asks for bucket b", Brief: "read bucket",
 		Ozone: "OzoneManager.getBucketInfo", Absent: m.absentIfOff("leader-change")},
 		(*om.OM).BlocksCrash, nil)
 	read.Unless = m.blocksRead
 	read.Do = m.readBucket
 	install := action{Name: "install", Key: "in", Group: engine.GroupEnvironment, Each: engine.Pairs(omArgs),
-		Label: "{1} installs a checkpoint from {0}", Ozone: "OzoneManager.installCheckpoint",
+		Label: "{1} installs a checkpoint from {0}", Brief: "copy to {1}", Ozone: "OzoneManager.installCheckpoint",
 		Absent: m.absentIfNoOM(m.absentIfOff("install")), Unless: m.blocksInstall, Do: m.installCheckpoint}
 	return []action{elect, read, install}
 }

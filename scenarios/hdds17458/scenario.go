@@ -115,12 +115,13 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"apply", "resume"}, Idle: "nothing to apply", OneAtATime: true},
-	{Actions: []string{"swap", "flush", "idle"}, Idle: "nothing to flush", OneAtATime: true},
-	{Actions: []string{"evict"}, Idle: "nothing to evict"},
-	{Actions: []string{"pause", "unpause"}, Idle: "no pause", OneAtATime: true},
-	{Actions: []string{"open-reader", "close-reader"}, Idle: "no reader", OneAtATime: true},
-	{Actions: []string{"crash", "restart"}, Idle: "no crash", OneAtATime: true},
-	{Actions: []string{"elect"}, Idle: "no election"},
-	{Actions: []string{"install"}, Idle: "no checkpoint"},
+	{Actions: []string{"apply", "resume"}, Idle: "apply", Widest: "finish 4", OneAtATime: true},
+	{Actions: []string{"swap", "flush", "idle"}, Idle: "flush", Widest: "start flush", OneAtATime: true},
+	{Actions: []string{"evict"}, Idle: "evict", Widest: "evict 1–3"},
+	{Actions: []string{"pause", "unpause"}, Idle: "pause", Widest: "resume flush", OneAtATime: true},
+	{Actions: []string{"open-reader", "close-reader"}, Idle: "reader", Widest: "close reader", OneAtATime: true},
+	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
+	{Actions: []string{"elect"}, Idle: "elect"},
+	{Actions: []string{"install"}, Idle: "install", Widest: "copy to om2"},
+	{Actions: []string{"read"}, Idle: "read", Widest: "read bucket"},
 }

@@ -69,7 +69,7 @@ func says(of func(s *state, x int8) (sentence, brief string)) func(*state, engin
 
 func (m *model) logActions() []action {
 	return []action{
-		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Label: "client writes to {0}", Absent: m.electable,
+		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Label: "client writes to {0}", Brief: "write to {0}", Absent: m.electable,
 			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksWrite, Do: m.submit, Says: m.saysWrite}),
 		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} sends {1} the next entry", Absent: m.between,
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate, Says: m.saysReplicate},
@@ -112,7 +112,7 @@ func (m *model) applyActions() []action {
 		one(action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true, Label: "{0} starts to flush", Absent: m.flushes,
 			Ozone: "OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer", Unless: m.blocksSwap, Do: m.swap,
 			Says: says(func(s *state, x int8) (string, string) {
-				return "starts to flush " + m.entries(&s.ring[x], s.oms[x].Swapped, s.oms[x].Executed), "swap"
+				return "starts to flush " + m.entries(&s.ring[x], s.oms[x].Swapped, s.oms[x].Executed), "start flush"
 			})}),
 		one(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true, Label: "{0} flushes its writes", Absent: m.flushes,
 			Ozone: "OzoneManagerDoubleBuffer.flushBatch", Unless: m.blocksFlush, Do: m.flush,
@@ -124,7 +124,7 @@ func (m *model) applyActions() []action {
 
 func (m *model) readActions() []action {
 	return []action{
-		with(modeArgs, action{Name: "read", Key: "rd", Group: engine.GroupClient, Fair: true, Component: "client", Label: "client sends {0} {1}", Absent: m.offers,
+		with(modeArgs, action{Name: "read", Key: "rd", Group: engine.GroupClient, Fair: true, Component: "client", Label: "client sends {0} {1}", Brief: "read from {0}", Absent: m.offers,
 			Ozone: "OzoneManagerProtocolServerSideTranslatorPB.submitReadRequestToOM", Unless: m.blocksRead, Do: m.arrive, Says: m.saysRead}),
 		one(action{Name: "index", Key: "ix", Group: engine.GroupClient, Fair: true, Label: "{0} takes the read index", Absent: m.waits,
 			Ozone: "RaftServerImpl.getReadIndex", Unless: m.blocksIndex, Do: m.index, Says: m.saysIndex}),
@@ -132,7 +132,7 @@ func (m *model) readActions() []action {
 			Ozone: "OzoneManagerStateMachine.query", Unless: m.blocksServe, Do: m.serve, Says: says(func(s *state, x int8) (string, string) {
 				return "answers the read: " + m.found(s, x), "answer"
 			})}),
-		one(action{Name: "timeout", Key: "to", Group: engine.GroupClient, Fair: true, Label: "{0} fails the read after a timeout", Absent: m.expires,
+		one(action{Name: "timeout", Key: "to", Group: engine.GroupClient, Fair: true, Label: "{0} fails the read after a timeout", Brief: "time out", Absent: m.expires,
 			Ozone: "ReadRequests.ReadIndexQueue", Unless: m.blocksTimeout, Do: m.timeout}),
 	}
 }
@@ -141,11 +141,11 @@ func (m *model) serviceActions() []action {
 	return []action{
 		one(action{Name: "service-start", Key: "ss", Group: engine.GroupClient, Label: "{0} starts a background service", Absent: m.hasService,
 			Ozone: "BackgroundService.PeriodicalTask.run", Unless: m.blocksServiceStart, Do: m.serviceStart, Says: says(func(s *state, x int8) (string, string) {
-				return "starts a background service, which sees " + seen(s.oms[x].Executed), "service"
+				return "starts a background service, which sees " + seen(s.oms[x].Executed), "start service"
 			})}),
 		one(action{Name: "service-submit", Key: "sb", Group: engine.GroupClient, Label: "{0} submits the request of its service", Absent: m.hasService,
 			Ozone: "KeyDeletingService.submitPurgeKeysRequest", Unless: m.blocksServiceSubmit, Do: m.serviceSubmit, Says: says(func(s *state, _ int8) (string, string) {
-				return "submits the request of its service, which saw " + seen(s.service.view), "request"
+				return "submits the request of its service, which saw " + seen(s.service.view), "submit request"
 			})}),
 	}
 }
@@ -164,10 +164,10 @@ func (m *model) environment() []action {
 	return []action{
 		of("stall", with(bucketArgs, action{Name: "stall", Key: "st", Sign: engine.Fault, Label: "{0} locks bucket {1}", Unless: m.blocksStall, Do: m.stall, Says: lock("%s locks bucket %s", "lock")})),
 		of("stall", with(bucketArgs, action{Name: "release", Key: "rl", Fair: true, Label: "{0} unlocks bucket {1}", Unless: m.blocksRelease, Do: m.release, Says: lock("%s unlocks bucket %s", "unlock")})),
-		of("pause", one(action{Name: "pause", Key: "p", Sign: engine.Fault, Label: "{0} pauses flushing", Unless: m.blocksPause, Do: m.pause})),
-		of("pause", one(action{Name: "unpause", Key: "u", Label: "{0} resumes flushing", Unless: m.blocksUnpause, Do: m.unpause})),
-		of("cut", one(action{Name: "cut", Key: "ct", Sign: engine.Fault, Label: "{0} is partitioned", Unless: m.blocksCut, Do: m.cutOff})),
-		of("cut", one(action{Name: "heal", Key: "hl", Label: "{0} reconnects", Unless: m.blocksHeal, Do: m.heal})),
+		of("pause", one(action{Name: "pause", Key: "p", Sign: engine.Fault, Label: "{0} pauses flushing", Brief: "pause flush", Unless: m.blocksPause, Do: m.pause})),
+		of("pause", one(action{Name: "unpause", Key: "u", Label: "{0} resumes flushing", Brief: "resume flush", Unless: m.blocksUnpause, Do: m.unpause})),
+		of("cut", one(action{Name: "cut", Key: "ct", Sign: engine.Fault, Label: "{0} is partitioned", Brief: "partition", Unless: m.blocksCut, Do: m.cutOff})),
+		of("cut", one(action{Name: "heal", Key: "hl", Label: "{0} reconnects", Brief: "reconnect", Unless: m.blocksHeal, Do: m.heal})),
 		of("crash", one(action{Name: "crash", Key: "cx", Sign: engine.Fault, Label: "{0} crashes", Unless: m.blocksCrash, Do: m.crash})),
 		of("crash", one(action{Name: "restart", Key: "rs", Label: "{0} restarts", Unless: m.blocksRestart, Do: m.restart})),
 	}

@@ -41,28 +41,28 @@ func (m *model) saysWrite(s *state, at engine.At) engine.Words {
 	default:
 		sentence += ", built for the old layout"
 	}
-	return engine.Words{Sentence: sentence, Brief: fmt.Sprintf("write w%d", w)}
+	return engine.Words{Sentence: sentence, Brief: fmt.Sprintf("write w%d to %s", w, omNames[at[0]])}
 }
 
 func (m *model) saysReplicate(s *state, at engine.At) engine.Words {
 	i := s.ring.Next(at[0], at[1])
 	return engine.Words{
 		Sentence: fmt.Sprintf("%s sends entry %d to %s: %s", omNames[at[0]], i, omNames[at[1]], m.entryName(&s.ring[at[0]], i)),
-		Brief:    fmt.Sprintf("%d to %s", i, omNames[at[1]]),
+		Brief:    fmt.Sprintf("send %d to %s", i, omNames[at[1]]),
 	}
 }
 
 func (m *model) saysElect(s *state, at engine.At) engine.Words {
 	x := at[0]
 	if m.members.Len() == 1 {
-		return engine.Words{Sentence: omNames[x] + " becomes the leader", Brief: "leads"}
+		return engine.Words{Sentence: omNames[x] + " becomes the leader", Brief: "elect"}
 	}
 	v := m.voter(s, at)
-	how := "with the vote of "
+	how, brief := "with the vote of ", "elect with "+omNames[v]
 	if at[1] == 0 {
-		how = "in place of "
+		how, brief = "in place of ", "elect"
 	}
-	return engine.Words{Sentence: omNames[x] + " becomes the leader, " + how + omNames[v], Brief: "leads"}
+	return engine.Words{Sentence: omNames[x] + " becomes the leader, " + how + omNames[v], Brief: brief}
 }
 
 // saysRead says what will become of the read: the status decides that when it
@@ -78,8 +78,20 @@ func (m *model) saysRead(s *state, at engine.At) engine.Words {
 	default:
 		sentence += waySays[way]
 	}
-	return engine.Words{Sentence: sentence, Brief: "read"}
+	return engine.Words{Sentence: sentence, Brief: m.readCommand(at)}
 }
+
+// readCommand returns the command for a read. It names the mode only if the setup has several.
+func (m *model) readCommand(at engine.At) string {
+	for _, other := range modeArgs {
+		if other.N != at[1] && m.offers(engine.At{at[0], other.N}) == "" {
+			return fmt.Sprintf("read %s: %s", omNames[at[0]], shortModes[om.Mode(at[1])])
+		}
+	}
+	return "read from " + omNames[at[0]]
+}
+
+var shortModes = [...]string{om.NoHint: "no hint", om.DefaultRead: "default", om.LeaderOnly: "leader", om.AllowFollower: "follower", om.LocalLease: "lease"}
 
 // writeName returns the name of a write, and of the key that it creates: "w1".
 func writeName(write int8) string { return "w" + strconv.Itoa(int(write)) }
@@ -191,7 +203,7 @@ func (m *model) saysIndex(s *state, at engine.At) engine.Words {
 	if m.members.Len() > 1 && !s.oms[l].StartupDone(&m.code[l], n) {
 		sentence = fmt.Sprintf("%s holds the read until Ratis calls %s ready", omNames[x], omNames[l])
 	}
-	return engine.Words{Sentence: sentence, Brief: "index"}
+	return engine.Words{Sentence: sentence, Brief: "take index"}
 }
 
 // entries names the transactions in (after, through]: "entries 1, 2".

@@ -117,14 +117,18 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"write"}, Idle: "no write"},
-	{Actions: []string{"read"}, Idle: "no read"},
-	{Actions: []string{"replicate", "commit", "learn"}, Idle: "no Raft message"},
-	{Actions: []string{"elect"}, Idle: "no election"},
-	{Actions: []string{"apply", "conf-end", "hand", "conf"}, Idle: "nothing to apply"},
-	{Actions: []string{"swap", "flush"}, Idle: "nothing to flush", OneAtATime: true},
-	{Actions: []string{"serve", "index", "timeout"}, Idle: "no read to serve"},
-	{Actions: []string{"service-start", "service-submit"}, Idle: "no service"},
-	{Actions: []string{"release", "stall"}, Idle: "no lock"},
-	{Actions: []string{"restart", "heal", "unpause", "crash", "cut", "pause"}, Idle: "no fault"},
+	{Actions: []string{"write"}, Idle: "write", Widest: "write w3 to om2"},
+	{Actions: []string{"read"}, Idle: "read", Widest: "read om2: follower"},
+	{Actions: []string{"replicate", "learn"}, Idle: "send", Widest: "send 4 to om3"},
+	{Actions: []string{"commit"}, Idle: "commit", Widest: "commit 4"},
+	{Actions: []string{"elect"}, Idle: "elect", Widest: "elect with om3"},
+	{Actions: []string{"conf-end", "hand", "conf"}, Idle: "queue", Widest: "queue 4", OneAtATime: true},
+	{Actions: []string{"apply"}, Idle: "apply"},
+	{Actions: []string{"swap", "flush"}, Idle: "flush", Widest: "start flush", OneAtATime: true},
+	{Actions: []string{"serve", "index", "timeout"}, Idle: "answer", Widest: "take index"},
+	{Actions: []string{"service-start", "service-submit"}, Idle: "service", Widest: "submit request", OneAtATime: true},
+	{Actions: []string{"release", "stall"}, Idle: "lock", Widest: "unlock b2"},
+	{Actions: []string{"pause", "unpause"}, Idle: "pause", Widest: "resume flush", OneAtATime: true},
+	{Actions: []string{"cut", "heal"}, Idle: "partition", Widest: "reconnect", OneAtATime: true},
+	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
 }

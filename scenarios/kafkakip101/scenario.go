@@ -123,9 +123,9 @@ var challenges = []engine.Challenge{
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"produce"}, Idle: "no record to append"},
-	{Actions: []string{"request"}, Idle: "nothing to request"},
-	{Actions: []string{"receive"}, Idle: "nothing to receive"},
-	{Actions: []string{"elect", "shrink"}, Idle: "no change of ISR or leader", OneAtATime: true},
-	{Actions: []string{"crash", "restart"}, Idle: "no crash", OneAtATime: true},
+	{Actions: []string{"produce"}, Idle: "produce"},
+	{Actions: []string{"request"}, Idle: "request"},
+	{Actions: []string{"receive"}, Idle: "receive", Widest: "receive empty response (b2)"},
+	{Actions: []string{"elect", "shrink"}, Idle: "elect", OneAtATime: true},
+	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
 }

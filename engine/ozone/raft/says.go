@@ -28,10 +28,10 @@ func (r *Ring) CommitWords(titles []string, l int8, index Numbering) engine.Word
 func (r *Ring) LearnWords(titles []string, l, f int8, index Numbering) engine.Words {
 	commit := min(r[l].Commit, r.Match(l, f))
 	if commit <= r[f].Commit {
-		return engine.Words{Sentence: fmt.Sprintf("%s learns that %s leads term %d", titles[f], titles[l], r[l].Term), Brief: "heartbeat"}
+		return engine.Words{Sentence: fmt.Sprintf("%s learns that %s leads term %d", titles[f], titles[l], r[l].Term), Brief: "get heartbeat"}
 	}
 	return engine.Words{
 		Sentence: fmt.Sprintf("%s learns from %s that entry %d is committed", titles[f], titles[l], index(&r[l], commit)),
-		Brief:    "heartbeat",
+		Brief:    "get heartbeat",
 	}
 }

@@ -59,10 +59,18 @@ func (e Event) digitKeyAttributes(prefix string) templ.Attributes {
 	return a
 }
 
-// buttonAttributes returns e.attributes(prefix) plus a tooltip and a preview of the changes, for
-// the event's button on a node.
+// buttonAttributes returns e.attributes(prefix) plus a preview of the changes, for the event's
+// button in the menu of a node.
 func (e Event) buttonAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
+	a["data-preview"] = e.Preview
+	return a
+}
+
+// slotAttributes returns e.buttonAttributes(prefix) plus the tip that appears on hover and focus:
+// the event's sentence and its effect.
+func (e Event) slotAttributes(prefix string) templ.Attributes {
+	a := e.buttonAttributes(prefix)
 	breaks, key := e.Breaks, ""
 	if e.Breaking != "" {
 		breaks += ": " + e.Breaking
@@ -70,7 +78,7 @@ func (e Event) buttonAttributes(prefix string) templ.Attributes {
 	if e.Number <= 9 {
 		key = fmt.Sprint("Key ", e.Number)
 	}
-	a["data-preview"], a["title"] = e.Preview, joinNonEmpty("\n", e.Words.Sentence, e.label.String(), e.Hint, breaks, e.Leaves, key)
+	a["data-tip"] = joinNonEmpty("\n", e.Words.Sentence, e.Hint, breaks, e.Leaves, key)
 	return a
 }
 
@@ -104,9 +112,6 @@ func (e Event) class() string {
 	}
 	if e.isFault() {
 		class += " fault"
-	}
-	if e.Breaks != "" {
-		class += " harmful"
 	}
 	return class
 }

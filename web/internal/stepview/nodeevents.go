@@ -25,6 +25,9 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range r.machine.Events() {
 		if e.Absent == "" {
+			if r.addr.Scenario.FromFile() {
+				e = namedByLabel(e)
+			}
 			node := nodeForEvent(r, e)
 			byNode[node] = append(byNode[node], e)
 		}
@@ -41,9 +44,10 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 		if n.Key == otherNode {
 			own.title = n.Title
 		}
+		own.isFromFile = r.addr.Scenario.FromFile()
 		own.isFirst = !r.isSecond && n.Key == drawn.Scene.Nodes[first].Key
 		own.blocked = func() []blockedEvents { return blockedEventsAtNode(r, n.Key) }
-		own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key], own.title), !r.addr.Scenario.FromFile())
+		own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key]))
 		return nodeEventsView(own)
 	}
 }
@@ -94,44 +98,97 @@ func blockedEventsAtNode(r *Run, node string) (all []blockedEvents) {
 
 // nodeEvents holds the event buttons and the event menu of one node.
 type nodeEvents struct {
-	id      string // the prefix of the IDs of its elements
-	key     string
-	title   string
-	isFirst bool // the link "To the next events" leads here
-	enabled []Event
-	blocked func() []blockedEvents // lazy, since a step leaves closed menus out
+	id         string // the prefix of the IDs of its elements
+	key        string
+	title      string
+	isFirst    bool // the link "To the next events" leads here
+	isFromFile bool
+	enabled    []Event
+	blocked    func() []blockedEvents // lazy, since a step leaves closed menus out
 
 	slots         []eventSlot
 	hasMenuButton bool
-	overflow      []Event // enabled events that get no regular slot
+	overflow      []Event // enabled events that are only in the menu
 }
 
 // eventSlot is a fixed position for an event's button, so that buttons do not move between steps.
 type eventSlot struct {
-	event       *Event // nil: the slot is empty
-	idleText    string // shown while the slot is empty
-	hasOverflow bool   // other events of its kind can happen too
-	isSpare     bool   // it is the extra slot for the most urgent overflow event
+	event   *Event // nil: the slot is empty
+	command string // on the button, or the grey verb of an empty slot
+	widest  string // the slot keeps room for this text
+	isSpare bool   // it takes an event whose own slot is occupied
 }
 
-// fillSlots puts n's enabled events into the button positions (slots) of plan, and the rest into
-// n.overflow. It adds a spare slot for the most urgent of those if plan.hasFaults, or if hasSpare
-// is set and plan may overflow. Labels such as "does the harm" may arrive after the page is shown,
-// so they affect only the spare slot, and never replace a visible event.
-func (n *nodeEvents) fillSlots(plan slotPlan, hasSpare bool) {
+// fillSlots puts n's enabled events into the slots of plan. Events that find their slot occupied
+// get spare slots as [spareEvents] says, and the rest goes into n.overflow.
+func (n *nodeEvents) fillSlots(plan slotPlan) {
 	n.overflow = slices.Clone(n.enabled)
 	for _, planned := range plan.slots {
-		slot, own := eventSlot{idleText: planned.idleText}, planned.matchingEvents(n.enabled)
-		if len(own) > 0 {
-			slot.event, slot.hasOverflow = &own[max(0, slices.IndexFunc(own, Event.comesNextInRun))], len(own) > 1
-			n.overflow = slices.DeleteFunc(n.overflow, func(e Event) bool { return e.Event.Code == slot.event.Event.Code })
+		slot := eventSlot{command: planned.verb, widest: wider(planned.widest, planned.verb)}
+		if own := planned.matchingEvents(n.enabled); len(own) > 0 {
+			slot.event = &own[max(0, slices.IndexFunc(own, Event.comesNextInRun))]
 		}
-		n.slots = append(n.slots, slot)
+		n.addSlot(slot)
 	}
-	if plan.hasFaults || hasSpare && plan.mayOverflow() {
-		n.slots = append(n.slots, eventSlot{event: mostUrgentEvent(n.overflow), isSpare: true})
+	spare := n.spareEvents()
+	if len(spare) == 0 && plan.mayOverflow() {
+		spare = []*Event{nil}
 	}
+	for _, e := range spare {
+		n.addSlot(eventSlot{event: e, widest: plan.widestOverflow(), isSpare: true})
+	}
+	n.nameButtons()
 	n.hasMenuButton = plan.mayOverflow() || len(n.overflow) > 0
+}
+
+func (n *nodeEvents) addSlot(slot eventSlot) {
+	if slot.event != nil {
+		n.overflow = slices.DeleteFunc(n.overflow, func(e Event) bool { return e.Event.Code == slot.event.Event.Code })
+	}
+	n.slots = append(n.slots, slot)
+}
+
+// spareEvents returns the events of n.overflow that get a button all the same: one of each action
+// that has none yet, unless it is a fault, and the most urgent of the others. That one comes last,
+// because its label may arrive after the page is shown, and must move nothing.
+func (n *nodeEvents) spareEvents() (spare []*Event) {
+	shown := map[string]bool{}
+	for _, slot := range n.slots {
+		if slot.event != nil {
+			shown[slot.event.Event.Action] = true
+		}
+	}
+	var others []Event
+	for _, e := range n.overflow {
+		if shown[e.Event.Action] || e.isFault() {
+			others = append(others, e)
+		} else {
+			shown[e.Event.Action], spare = true, append(spare, &e)
+		}
+	}
+	if urgent := mostUrgentEvent(others); urgent != nil {
+		spare = append(spare, urgent)
+	}
+	return spare
+}
+
+// nameButtons sets the command of each slot that has an event. One that would read like an earlier
+// button also names its arguments.
+func (n *nodeEvents) nameButtons() {
+	taken := map[string]bool{}
+	for i, slot := range n.slots {
+		if slot.event == nil {
+			continue
+		}
+		command := eventCommand(slot.event.Choice)
+		if n.isFromFile {
+			command = plainCommand(namedByLabel(slot.event.Event))
+		}
+		if taken[command] {
+			command = withArguments(command, slot.event.Event)
+		}
+		n.slots[i].command, taken[command] = command, true
+	}
 }
 
 // matchingEvents returns those of the given events that share the button position s, in the order
@@ -163,33 +220,6 @@ func (n nodeEvents) menuID() string { return n.id + "events-" + n.key }
 
 func (n nodeEvents) slotID(i int) string { return fmt.Sprintf("%sslot-%s-%d", n.id, n.key, i+1) }
 
-// class returns CSS classes such as "events slots3", which tell controls.css how many button
-// positions share the row.
-func (n nodeEvents) class() string { return fmt.Sprint("events slots", len(n.slots)) }
-
-// overflowCounts counts the node's enabled events that have no regular button position: those that
-// are faults, such as a crash, and the others.
-func (n nodeEvents) overflowCounts() (regular, faults int) {
-	for _, e := range n.overflow {
-		if e.isFault() {
-			faults++
-		}
-	}
-	return len(n.overflow) - faults, faults
-}
-
-// buttonTexts returns the wordings of e's button, longest first; CSS shows the one that fits. It
-// omits e.Words.Brief if another event's button has the same brief text.
-func (n nodeEvents) buttonTexts(e Event) []slotText {
-	brief := e.Words.Brief
-	if slices.ContainsFunc(n.slots, func(s eventSlot) bool {
-		return s.event != nil && !s.isSpare && s.event.Event.Code != e.Event.Code && s.event.Words.Brief == brief
-	}) {
-		brief = ""
-	}
-	return slotTexts(withoutSubject(e.Words.Sentence, n.title), brief, len(n.slots) != twoRowSlots)
-}
-
 // menuEvents returns the enabled events with faults last, or nil if the node has no menu button.
 func (n nodeEvents) menuEvents() []Event {
 	if !n.hasMenuButton {
@@ -213,11 +243,28 @@ func moveToEnd[T any](all []T, matches func(T) bool) []T {
 
 var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay, analysis.PreventsHarm, analysis.EndsWell}
 
-// labelStyles holds the CSS class of each label, its text for a narrow slot, and its explanation.
-var labelStyles = map[analysis.Label]struct{ class, short, means string }{
-	analysis.DoesHarm:     {"harms", "does harm", "this event does the harm"},
-	analysis.DecidesHarm:  {"decides", "harm follows", "left alone after it, every order does harm"},
-	analysis.PreventsHarm: {"prevents", "no harm then", "no order does harm after it"},
-	analysis.EndsWell:     {"ends-well", "no harm then", "no order does, and the run ends well"},
-	analysis.BeginsWay:    {"begins-way", "to the harm", "it begins a way to the harm"},
+// A labelStyle is how an event's button shows a label.
+type labelStyle struct{ class, text, means string }
+
+var (
+	harmLabel       = labelStyle{"harms", "does the harm", "this event does it"}
+	towardsLabel    = labelStyle{"towards", "towards harm", "it begins a way to the harm, or makes the harm certain"}
+	rulesOutLabel   = labelStyle{"prevents", "rules it out", "no order does harm after it"}
+	breaksRuleLabel = labelStyle{"harms", "breaks a rule", "this event breaks a rule of the file"}
+)
+
+var labelStyles = map[analysis.Label]labelStyle{
+	analysis.DoesHarm:    harmLabel,
+	analysis.DecidesHarm: towardsLabel, analysis.BeginsWay: towardsLabel,
+	analysis.PreventsHarm: rulesOutLabel, analysis.EndsWell: rulesOutLabel,
+}
+
+// labelStyle returns the label on the button of e, or false if it has none. An opened file has no
+// outlook, so there the label says that e breaks a rule.
+func (e Event) labelStyle(isFromFile bool) (labelStyle, bool) {
+	if isFromFile && e.Breaks != "" {
+		return breaksRuleLabel, true
+	}
+	style, ok := labelStyles[e.label]
+	return style, ok
 }

@@ -10,7 +10,7 @@ import (
 
 const (
 	// maxSlots limits the regular slots of a node. The last one takes all remaining kinds of event.
-	maxSlots = 7
+	maxSlots = 12
 	// fewSlots is the number of slots that fit one row of almost every node.
 	fewSlots = 4
 )
@@ -24,54 +24,70 @@ type slotPlan struct {
 // plannedSlot lists the events that share one slot.
 type plannedSlot struct {
 	events     []engine.EventInfo // in order of preference
-	idleText   string
+	verb       string             // what it says while it is empty
+	widest     string             // the longest command that it expects
 	oneAtATime bool
 }
 
 // planSlots assigns the events of one node to slots, the fixed positions of its buttons. Events of
 // one of kinds, or else of one action, share a slot; faults of no kind get none. Shared slots are
-// split up if that needs no more slots, or at most fewSlots. nodeTitle is cut from their texts.
-func planSlots(kinds []engine.EventKind, events []engine.EventInfo, nodeTitle string) slotPlan {
+// split up if that needs no more slots, or at most fewSlots.
+func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 	var plan slotPlan
 	rest := slices.Clone(events)
 	for _, kind := range kinds {
-		slot := plannedSlot{idleText: kind.Idle, oneAtATime: kind.OneAtATime}
+		var own []engine.EventInfo
 		for _, action := range kind.Actions {
-			slot.events = append(slot.events, extractEvents(&rest, func(e engine.EventInfo) bool { return e.Action == action })...)
+			own = append(own, extractEvents(&rest, func(e engine.EventInfo) bool { return e.Action == action })...)
 		}
-		if len(slot.events) > 0 {
-			slot.idleText = cmp.Or(slot.idleText, hyphensToSpaces(slot.events[0].Action))
-			plan.slots = append(plan.slots, slot)
+		if len(own) > 0 {
+			plan.slots = append(plan.slots, newPlannedSlot(kind, own))
 		}
 	}
 	plan.hasFaults = len(extractEvents(&rest, func(e engine.EventInfo) bool { return e.Sign == engine.Fault })) > 0
 	for _, same := range groupBy(rest, func(e engine.EventInfo) string { return e.Action }) {
-		plan.slots = append(plan.slots, plannedSlot{events: same, idleText: hyphensToSpaces(same[0].Action)})
+		plan.slots = append(plan.slots, newPlannedSlot(engine.EventKind{}, same))
 	}
 	if len(plan.slots) > maxSlots {
-		last := plannedSlot{idleText: "nothing else"}
+		var others []engine.EventInfo
 		for _, slot := range plan.slots[maxSlots-1:] {
-			last.events = append(last.events, slot.events...)
+			others = append(others, slot.events...)
 		}
-		plan.slots = append(plan.slots[:maxSlots-1], last)
+		plan.slots = append(plan.slots[:maxSlots-1], newPlannedSlot(engine.EventKind{Idle: "other"}, others))
 	}
-	if apart := plan.withSlotPerEvent(nodeTitle); apart.size() <= max(fewSlots, plan.size()) {
+	if apart := plan.withSlotPerChoice(); apart.size() <= max(fewSlots, plan.size()) {
 		return apart
 	}
 	return plan
 }
 
-// withSlotPerEvent returns a copy of p in which events that can be enabled together get separate
-// button positions. Each of those, while empty, shows its event's label without nodeTitle.
-func (p slotPlan) withSlotPerEvent(nodeTitle string) slotPlan {
+// newPlannedSlot returns the slot that the events share. Their names stand in for the texts that
+// kind lacks.
+func newPlannedSlot(kind engine.EventKind, events []engine.EventInfo) plannedSlot {
+	slot := plannedSlot{events: events, verb: asCommand(cmp.Or(kind.Idle, actionWords(events[0]))), widest: asCommand(kind.Widest), oneAtATime: kind.OneAtATime}
+	if kind.Widest == "" {
+		for _, e := range events {
+			slot.widest = wider(slot.widest, plainCommand(e))
+		}
+	}
+	return slot
+}
+
+// withSlotPerChoice returns a copy of p in which each choice of an action has its own slot, such as
+// "Write to om1" and "Write to om2". A slot that several actions share stays one.
+func (p slotPlan) withSlotPerChoice() slotPlan {
 	apart := slotPlan{hasFaults: p.hasFaults}
 	for _, slot := range p.slots {
-		if !slot.mayOverflow() {
+		if !slot.mayOverflow() || slot.events[0].Action != slot.events[len(slot.events)-1].Action {
 			apart.slots = append(apart.slots, slot)
 			continue
 		}
 		for i, e := range slot.events {
-			apart.slots = append(apart.slots, plannedSlot{events: slot.events[i : i+1], idleText: withoutSubject(e.Label, nodeTitle)})
+			own := plannedSlot{events: slot.events[i : i+1], verb: slot.verb, widest: slot.widest}
+			if e.Brief != "" {
+				own.verb = asCommand(e.Brief)
+			}
+			apart.slots = append(apart.slots, own)
 		}
 	}
 	return apart
@@ -79,17 +95,27 @@ func (p slotPlan) withSlotPerEvent(nodeTitle string) slotPlan {
 
 func (s plannedSlot) mayOverflow() bool { return len(s.events) > 1 && !s.oneAtATime }
 
-// mayOverflow reports whether, in some state, an enabled event may get no button position in p.
+// mayOverflow reports whether, in some state, an enabled event may get no slot of its own in p.
 func (p slotPlan) mayOverflow() bool {
 	return p.hasFaults || slices.ContainsFunc(p.slots, plannedSlot.mayOverflow)
 }
 
-// size returns the number of button positions in p, plus a spare one if p may overflow.
+// size returns the number of slots in p, plus a spare one if p may overflow.
 func (p slotPlan) size() int {
 	if p.mayOverflow() {
 		return len(p.slots) + 1
 	}
 	return len(p.slots)
+}
+
+// widestOverflow returns the longest command that the spare slot expects.
+func (p slotPlan) widestOverflow() (widest string) {
+	for _, slot := range p.slots {
+		if slot.mayOverflow() {
+			widest = wider(widest, slot.widest)
+		}
+	}
+	return widest
 }
 
 // extractEvents removes the events that match from a list, and returns them.
@@ -103,8 +129,6 @@ func extractEvents(all *[]engine.EventInfo, matches func(engine.EventInfo) bool)
 	})
 	return taken
 }
-
-func hyphensToSpaces(action string) string { return strings.ReplaceAll(action, "-", " ") }
 
 // withoutSubject removes a leading nodeTitle, or "a " and nodeTitle, from sentence: "om1 flushes"
 // becomes "flushes". Any other sentence is returned unchanged.

@@ -11,7 +11,8 @@ import (
 // eventInfos returns an event for each code. Its action is the code without digits, and "x" is a fault.
 func eventInfos(codes string) (all []engine.EventInfo) {
 	for code := range strings.FieldsSeq(codes) {
-		e := engine.EventInfo{Code: code, Action: strings.TrimRight(code, "0123456789"), Label: "n1 does " + code}
+		e := engine.EventInfo{Code: code, Action: strings.TrimRight(code, "0123456789"), Component: "n1"}
+		e.Event = engine.Event(e.Action + ":n1:" + code)
 		if e.Action == "x" {
 			e.Sign = engine.Fault
 		}
@@ -32,9 +33,9 @@ func TestPlanSlots(t *testing.T) {
 		{"few events stand apart", "a1 a2 b1 b2", "a1 | a2 | b1 | b2", nil, 4},
 		{"faults fold", "a x1 x2", "a", nil, 2},
 		{"a declared fault has a slot", "a x", "x | a", []engine.EventKind{{Actions: []string{"x"}}}, 2},
-		{"the last slot takes the rest", "a b c d e f g h i", "a | b | c | d | e | f | g h i", nil, maxSlots + 1},
+		{"the last slot takes the rest", "a b c d e f g h i j k l m", "a | b | c | d | e | f | g | h | i | j | k | l m", nil, maxSlots + 1},
 	} {
-		plan := planSlots(c.kinds, eventInfos(c.events), "n1")
+		plan := planSlots(c.kinds, eventInfos(c.events))
 		var slots []string
 		for _, slot := range plan.slots {
 			var codes []string
@@ -51,7 +52,7 @@ func TestPlanSlots(t *testing.T) {
 
 func TestFillSlots(t *testing.T) {
 	type labels = map[string]analysis.Label
-	plan := planSlots(nil, eventInfos("a1 a2 a3 b1 b2 x"), "n1")
+	plan := planSlots([]engine.EventKind{{Actions: []string{"a"}}, {Actions: []string{"b", "c", "d"}}}, eventInfos("a1 a2 a3 b1 b2 c d x"))
 	for _, c := range []struct {
 		name, can, planned string
 		labels             labels
@@ -63,13 +64,16 @@ func TestFillSlots(t *testing.T) {
 		{"also a fault", "a1 x", "x", nil, "a1 - x"},
 		{"a label in sight needs no spare slot", "a1 a2", "", labels{"a1": analysis.DoesHarm}, "a1 - -"},
 		{"a folded label takes the spare slot", "a1 a2 x", "", labels{"a2": analysis.PreventsHarm, "x": analysis.BeginsWay}, "a1 - x"},
+		{"another action takes the spare slot", "b1 b2 c", "", nil, "- b1 c"},
+		{"no action is folded", "b1 c d", "", nil, "- b1 c d"},
+		{"a label moves no other action", "a1 a2 b1 c", "", labels{"a2": analysis.DoesHarm}, "a1 b1 c a2"},
 		{"a label replaces nothing", "a1 a2 x", "x", labels{"a2": analysis.DoesHarm}, "a1 - x"},
 	} {
 		var n nodeEvents
 		for _, info := range eventInfos(c.can) {
 			n.enabled = append(n.enabled, Event{Choice: engine.Choice{Event: info}, Ahead: info.Code == c.planned, label: c.labels[info.Code]})
 		}
-		n.fillSlots(plan, true)
+		n.fillSlots(plan)
 		var shown []string
 		for _, slot := range n.slots {
 			code := "-"
@@ -84,17 +88,17 @@ func TestFillSlots(t *testing.T) {
 	}
 }
 
-func TestSlotTexts(t *testing.T) {
-	for sentence, want := range map[string]string{
-		"crashes": "crashes",
-		"learns from om2 that entry 5 is committed: all of the configuration": "learns from om2 that entry 5 is committed: all of the configuration | learns from om2 that entry 5 is committed | brief",
-		"ReceiveAppendEntries(n1, n2)":                                        "ReceiveAppendEntries(n1, n2) | brief",
+func TestCommands(t *testing.T) {
+	reader := engine.EventInfo{Event: "open-reader:om1:s1", Code: "or1-1", Action: "open-reader", Component: "om1"}
+	long := engine.EventInfo{Label: "HandleRequest([type |-> append, from |-> n1])"}
+	for want, got := range map[string]string{
+		"Apply 4":        eventCommand(engine.Choice{Event: reader, Words: engine.Words{Brief: "apply 4"}}),
+		"Open reader s1": eventCommand(engine.Choice{Event: reader, Words: engine.Words{Brief: reader.Action}}),
+		"Open (s1)":      withArguments("Open", reader),
+		"Send(n1, n2)":   plainCommand(namedByLabel(engine.EventInfo{Label: "Send(n1, n2)"})),
+		"HandleRequest":  plainCommand(namedByLabel(long)),
 	} {
-		var got []string
-		for _, wording := range slotTexts(sentence, "brief", true) {
-			got = append(got, wording.text)
-		}
-		if strings.Join(got, " | ") != want {
+		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

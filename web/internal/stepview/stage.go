@@ -6,7 +6,6 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/analysis"
 	"interleave/engine/fix"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
@@ -69,20 +68,25 @@ func itemConditionAttributes(r *Run, item scene.Item) templ.Attributes {
 }
 
 // legend returns the page's legend. It explains the given symbols, which the stage uses, and also
-// the colours of the timeline and the badges on the next events.
+// the colours of the timeline and the labels on the next events.
 func (p *Page) legend(drawn stage.Signs) templ.Component {
 	signs := drawn
 	for _, r := range p.Runs {
 		signs |= r.timelineBandUpTo(p.position.last).Signs()
 	}
-	if slices.ContainsFunc(p.Next, func(e Event) bool { return e.Breaks != "" }) {
-		signs |= stage.SignBreaking
+	var used []labelStyle
+	for _, next := range p.Next {
+		for _, e := range []*Event{&next, next.Second} {
+			if e == nil {
+				continue
+			}
+			if style, ok := e.labelStyle(p.Run.addr.Scenario.FromFile()); ok && !slices.Contains(used, style) {
+				used = append(used, style)
+			}
+		}
 	}
-	labels := slices.DeleteFunc(slices.Clone(labelsByUrgency), func(label analysis.Label) bool {
-		return !slices.ContainsFunc(p.Next, func(e Event) bool { return e.label == label || e.Second != nil && e.Second.label == label })
-	})
-	if len(labels) == 0 {
+	if len(used) == 0 {
 		return signs.Legend()
 	}
-	return templ.Join(signs.Legend(), harmLabelLegend(labels))
+	return templ.Join(signs.Legend(), labelLegend(used))
 }

@@ -1,0 +1,75 @@
+package stepview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+	"interleave/engine/stage"
+)
+
+// maxCommand is the number of letters that fit one line of a button on a phone.
+const maxCommand = 36
+
+// eventCommand returns the text on the button of an event that can happen, such as "Apply 4".
+func eventCommand(c engine.Choice) string {
+	if c.Words.Brief == "" || c.Words.Brief == c.Event.Action {
+		return plainCommand(c.Event)
+	}
+	return asCommand(c.Words.Brief)
+}
+
+// plainCommand returns a command for e that holds in every state: the one that its action declares,
+// or else the action's name and the event's arguments, such as "Open reader s1".
+func plainCommand(e engine.EventInfo) string {
+	return asCommand(cmp.Or(e.Brief, joinNonEmpty(" ", actionWords(e), eventArguments(e))))
+}
+
+// withArguments returns command with what tells e from the other events of its action.
+func withArguments(command string, e engine.EventInfo) string {
+	arguments := eventArguments(e)
+	if arguments == "" || utf8.RuneCountInString(command+arguments) > maxCommand {
+		arguments = e.Code
+	}
+	return command + " (" + arguments + ")"
+}
+
+// eventArguments returns the names of the arguments of e, without the component that shows it.
+func eventArguments(e engine.EventInfo) string {
+	arguments := strings.Split(strings.TrimPrefix(string(e.Event), e.Action), ":")[1:]
+	if i := slices.Index(arguments, e.Component); i >= 0 {
+		arguments = slices.Delete(arguments, i, i+1)
+	}
+	return strings.Join(arguments, " ")
+}
+
+func actionWords(e engine.EventInfo) string { return strings.ReplaceAll(e.Action, "-", " ") }
+
+// namedByLabel returns e with its label as its command. The events of an opened file have no other
+// name. A label that is too long loses its arguments.
+func namedByLabel(e engine.EventInfo) engine.EventInfo {
+	e.Brief = e.Label
+	if name, _, _ := strings.Cut(e.Label, "("); name != "" && utf8.RuneCountInString(e.Label) > maxCommand {
+		e.Brief = strings.TrimSpace(name)
+	}
+	return e
+}
+
+// asCommand capitalizes text, and ends it with an ellipsis if it exceeds maxCommand.
+func asCommand(text string) string {
+	if letters := []rune(text); len(letters) > maxCommand {
+		text = strings.TrimSpace(string(letters[:maxCommand-1])) + "…"
+	}
+	return sentences.Capitalize(text)
+}
+
+// wider returns the text that needs more room.
+func wider(a, b string) string {
+	if stage.TextWidth(b) > stage.TextWidth(a) {
+		return b
+	}
+	return a
+}

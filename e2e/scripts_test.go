@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,14 +21,24 @@ var uncheckedScripts = []string{
 	"player.js", "present.js", "results.js", "room.js", "scroll.js", "theme.js", "votes.js",
 }
 
-// TestScripts runs the linter and the type checker on the scripts of static. It needs no browser.
+// uncheckedSheets are the style sheets of static that are older than the linter and the formatter.
+// This list only shrinks.
+var uncheckedSheets = []string{
+	"about.css", "ask.css", "calm.css", "challenge.css", "chapter.css", "check.css", "diagram.css", "draft.css",
+	"ending.css", "file.css", "help.css", "import.css", "layout.css", "match.css", "menus.css", "narrow.css",
+	"present.css", "print.css", "room.css", "site.css", "stage/widths.css", "start.css", "step.css", "tabs.css",
+	"timeline.css", "tokens.css", "tree.css", "walk.css",
+}
+
+// TestScripts runs the linter and the type checker on the scripts of static, and the linter and the
+// formatter on its style sheets. It needs no browser.
 func TestScripts(t *testing.T) {
 	if err := checkScripts(t, copyScripts(t)); err != nil {
 		t.Error(err)
 	}
 }
 
-// TestScriptFaults checks that the tools find the faults of a new script, and none in the
+// TestScriptFaults checks that the tools find the faults of a new script or sheet, and none in the
 // unchecked scripts that it imports.
 func TestScriptFaults(t *testing.T) {
 	t.Parallel()
@@ -52,7 +63,17 @@ export function hasTitle(title) {
 			t.Fatal(err)
 		}
 	}
+	for file, sheet := range map[string]string{"stage/typo.css": "a {\n  colour: red;\n}\n", "dense.css": "a{top:0;left:0}\n"} {
+		if err := os.WriteFile(filepath.Join(folder, "static", file), []byte(sheet), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
 	found := fmt.Sprint(checkScripts(t, folder))
+	for _, fault := range []string{"typo.css.*noUnknownProperty", "dense.css format"} {
+		if !regexp.MustCompile(fault).MatchString(found) {
+			t.Errorf("want the fault %q, got:\n%s", fault, found)
+		}
+	}
 	for _, c := range cases {
 		if regexp.MustCompile(regexp.QuoteMeta(c.file)+".*"+c.want).MatchString(found) != (c.want != "") {
 			t.Errorf("want the fault %q in %s, got:\n%s", c.want, c.file, found)
@@ -90,22 +111,23 @@ func copyScripts(t *testing.T) string {
 // checkScripts returns what Biome and tsc find in a folder made by copyScripts.
 func checkScripts(t *testing.T, folder string) error {
 	t.Helper()
-	entries, err := os.ReadDir(filepath.Join(folder, "static"))
+	var scripts, sheets []string
+	err := fs.WalkDir(os.DirFS(filepath.Join(folder, "static")), ".", func(name string, _ fs.DirEntry, err error) error {
+		switch {
+		case filepath.Ext(name) == ".js" && !slices.Contains(uncheckedScripts, name):
+			scripts = append(scripts, filepath.Join("static", name))
+		case filepath.Ext(name) == ".css" && !slices.Contains(uncheckedSheets, name):
+			sheets = append(sheets, filepath.Join("static", name))
+		}
+		return err
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	var scripts []string
-	for _, entry := range entries {
-		if name := entry.Name(); filepath.Ext(name) == ".js" && !slices.Contains(uncheckedScripts, name) {
-			scripts = append(scripts, filepath.Join("static", name))
-		}
-	}
-	if len(scripts) == 0 {
-		return nil
-	}
 	var faults []error
 	for _, args := range [][]string{
-		append([]string{npmPath(t, biomeScript), "lint", "--error-on-warnings", "--colors=off"}, scripts...),
+		slices.Concat([]string{npmPath(t, biomeScript), "lint", "--error-on-warnings", "--colors=off"}, scripts, sheets),
+		append([]string{npmPath(t, biomeScript), "format", "--colors=off"}, sheets...),
 		{npmPath(t, tscScript), "--project", "."},
 	} {
 		cmd := exec.CommandContext(t.Context(), "node", args...)

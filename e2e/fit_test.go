@@ -9,13 +9,14 @@ import (
 const stageFaults = `(() => {
 	const out = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility() && e.getBoundingClientRect().height > 1.5);
 	const text = (e) => e.innerText.trim();
-	for (const e of all(".stage :is(.thing>b, .thing>small, .role, .name, .ver>span, .wording, .idle>span):not(.sr)")) {
+	for (const e of all(".stage :is(.thing>b, .thing>small, .role, .name, .other>span, .command):not(.sr)")) {
 		if (e.scrollWidth > e.clientWidth + 1 || e.scrollHeight > e.clientHeight + 3) out.push("cut: " + text(e));
 		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text(e));
 	}
 	for (const node of all(".stage .node")) {
 		for (const e of all(".thing, .head>*, .event-slot, .events>.more", node)) if (e.getBoundingClientRect().right > node.getBoundingClientRect().right + 1) out.push("outside its node: " + text(e));
-		const labels = all(".event-slot>.event", node).map(text);
+		for (const e of all(".command", node)) if (e.getClientRects().length > 1 || e.offsetWidth > e.closest(".event-slot").offsetWidth - 8) out.push("not whole: " + text(e));
+		const labels = all(".event-slot>.event>.command", node).map(text);
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
 	for (const e of all(".stage .value .badged:is(.harm, .cause)")) if (getComputedStyle(e, "::after").position !== "static") out.push("a badge lies on " + text(e));
@@ -83,7 +84,7 @@ func TestLongQueue(t *testing.T) {
 		shown, total := eval[[]string](tb, queue), 0
 		for _, text := range shown {
 			rest := 1
-			_, _ = fmt.Sscanf(text, "+%d", &rest) // an item counts as one
+			_, _ = fmt.Sscanf(text, "%d more", &rest) // an item counts as one
 			total += rest
 		}
 		if total != 11 || shown[len(shown)-1] != "c11" || width == 1920 && len(shown) < 8 || width == 390 && len(shown) > 4 {

@@ -27,6 +27,9 @@ function measure(selector) {
   return elements.filter((element) => element.offsetWidth).map((element) => [element, element.getBoundingClientRect()]);
 }
 
+/** Returns where the stages stand. If that changes, as side by side, their things have not moved by themselves. */
+const stageFrames = () => `${scrollY} ${measure(".stage").map(([, box]) => [box.left, box.width])} ${document.querySelectorAll(".stage").length}`;
+
 /**
  * Calls change, which replaces the page's stages, and animates the difference.
  * @param {() => void} change
@@ -35,9 +38,9 @@ export function slide(change) {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches || document.hidden) return change();
   const before = new Map(measure(".stage [data-id], .stage [data-node]").map(([element, box]) => [nameOf(element, element.dataset.id ?? element.dataset.node), box]));
   for (const animation of running.splice(0)) animation?.cancel();
-  const scrolled = scrollY;
+  const frame = stageFrames();
   change();
-  if (scrollY !== scrolled) return;
+  if (stageFrames() !== frame) return;
   for (const [thing, now] of measure(".stage .thing[data-id], .stage .thing.changed")) {
     const isNew = thing.classList.contains("changed");
     const own = before.get(nameOf(thing, thing.dataset.id));

@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"embed"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io/fs"
 	"net/http"
@@ -15,7 +16,7 @@ import (
 	"strings"
 )
 
-//go:embed *.css *.svg *.js
+//go:embed *.css *.svg *.js stage/*.css
 var files embed.FS
 
 // Assets are the files by their hashed names.
@@ -45,6 +46,9 @@ func From(place fs.FS) (Assets, error) {
 	a := Assets{map[string]string{}, map[string]asset{}}
 	entries, _ := files.ReadDir(".") // The root of an embed.FS always exists.
 	for _, entry := range entries {
+		if entry.IsDir() {
+			continue // other sheets import its files
+		}
 		if err := a.add(place, entry.Name()); err != nil {
 			return Assets{}, fmt.Errorf("the files that pages load: %w", err)
 		}
@@ -80,6 +84,9 @@ func (a Assets) add(place fs.FS, name string) error {
 			}
 		}
 	case ".css":
+		if content, err = inlineImports(place, content); err != nil {
+			return err
+		}
 		content = addCSSFallbacks(content)
 	}
 	sum := sha256.Sum256(content)
@@ -99,7 +106,24 @@ func Content(name string) string {
 }
 
 var (
-	sign    = regexp.MustCompile(`content:("[^"]*") / ""`)
+	cssImport = regexp.MustCompile(`@import "\./([^"]+)";`)
+	indent    = regexp.MustCompile(`(?m)^ +`)
+)
+
+// inlineImports replaces each @import of a style sheet with that file, without its indentation. So a
+// page needs one request, and a saved page has all rules.
+func inlineImports(place fs.FS, sheet []byte) ([]byte, error) {
+	var err error
+	sheet = cssImport.ReplaceAllFunc(sheet, func(rule []byte) []byte {
+		imported, readErr := fs.ReadFile(place, string(cssImport.FindSubmatch(rule)[1]))
+		err = errors.Join(err, readErr)
+		return indent.ReplaceAll(imported, nil)
+	})
+	return sheet, err
+}
+
+var (
+	sign    = regexp.MustCompile(`content: ?("[^"]*"|attr\([\w-]+\)) / ""`)
 	colours = regexp.MustCompile(`light-dark\(([^(),]+),([^(),]+)\)`)
 )
 

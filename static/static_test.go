@@ -63,7 +63,7 @@ func TestAddCSSFallbacks(t *testing.T) {
 }
 
 // newer is what Chrome 110, Safari 16 and Firefox ESR 115 do not read.
-var newer = regexp.MustCompile(`\((width|height)[<>]|[<>]=?(width|height)\b|light-dark|color-mix\(|@layer|@scope|&`)
+var newer = regexp.MustCompile(`\((width|height)[<>]|[<>]=?(width|height)\b|light-dark|color-mix\(|@import|@layer|@scope|&`)
 
 // TestSheets: browsers of early 2023 read each rule, or skip it alone.
 func TestSheets(t *testing.T) {
@@ -71,12 +71,10 @@ func TestSheets(t *testing.T) {
 	if err != nil || len(names) < 10 {
 		t.Fatalf("%d sheets, %v", len(names), err)
 	}
+	served := Load()
 	for _, name := range names {
-		text, err := fs.ReadFile(files, name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		sheet := regexp.MustCompile(`(?s)/\*.*?\*/`).ReplaceAllString(string(addCSSFallbacks(text)), "")
+		text := served.All()[served.Path(name)]
+		sheet := regexp.MustCompile(`(?s)/\*.*?\*/`).ReplaceAllString(string(text), "")
 		if found := newer.FindString(sheet); found != "" {
 			t.Errorf("%s has %s", name, found)
 		}

@@ -36,7 +36,7 @@ func (w walkthrough) html() string {
 	s := w.source.At.Scenario
 	p := notesPage{
 		title: w.title(), legend: stage.Legend(),
-		style: static.Tokens() + static.Content("stage.css") + static.Content("shapes.css") + offlineStyle, script: static.Content("stage.js") + notesScript,
+		style: static.Tokens() + static.Content("stage.css") + offlineStyle, script: static.Content("stage.js") + notesScript,
 	}
 	if s.FromFile() {
 		p.style, p.legend = p.style+static.Content("tree.css"), stage.TreeLegend(false)

@@ -97,7 +97,7 @@ var (
 func html(r *run) string { return renderString(offlinePage(newOffline(r))) }
 
 func newOffline(r *run) offline {
-	p := offline{sheet: r.sheet(), Style: static.Tokens() + static.Content("stage.css") + static.Content("shapes.css") + offlineStyle, Script: static.Content("stage.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
+	p := offline{sheet: r.sheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
 	if r.at.Scenario.FromFile() {
 		p.Style += static.Content("tree.css")
 	}

@@ -11,7 +11,7 @@ import (
 // TimelineWidth is the width of a band in SVG units. The browser stretches it to fit.
 const TimelineWidth = 1000
 
-// A mood selects the colour and pattern of a step in the band. Its value is a CSS class.
+// A mood is what the band says of a step. Several share a look.
 type mood string
 
 const (
@@ -25,8 +25,19 @@ const (
 	moodBroken  mood = "broken"
 )
 
-// drawnMoods lists the moods that are drawn. Later ones are drawn over earlier ones.
-var drawnMoods = []mood{moodAgree, moodRightly, moodDiffer, moodDormant, moodDecided, moodHealed, moodBroken}
+// A bandLook is one of the four ways in which the band draws a step.
+type bandLook struct {
+	class string
+	moods []mood
+}
+
+// bandLooks lists the looks. Later ones are drawn over earlier ones.
+var bandLooks = []bandLook{
+	{"agree", []mood{moodAgree}},
+	{"differ", []mood{moodRightly, moodDiffer}},
+	{"defect", []mood{moodDormant, moodDecided, moodHealed}},
+	{"broken", []mood{moodBroken}},
+}
 
 // A stretch is a range of consecutive steps with the same mood.
 type stretch struct {
@@ -127,11 +138,11 @@ func (b *Band) Label() string {
 	return ""
 }
 
-// Signs returns the legend entries that the band needs: one for each colour or pattern in it, and
+// Signs returns the legend entries that the band needs: one for each look in it, and
 // one for the tail if the band reaches into it.
 func (b *Band) Signs() Signs {
-	byMood := map[mood]Signs{moodAgree: signUnbroken, moodRightly: signRightly, moodDiffer: signDiffer,
-		moodDormant: signDormant, moodDecided: signDecided, moodHealed: signHealed, moodBroken: signBroken}
+	byMood := map[mood]Signs{moodAgree: signUnbroken, moodRightly: signDiffer, moodDiffer: signDiffer,
+		moodDormant: signDefect, moodDecided: signDefect, moodHealed: signDefect, moodBroken: signBroken}
 	if b.trace.ComparesReplicas() {
 		byMood[moodAgree] = signInSync
 	}
@@ -152,15 +163,15 @@ func (b *Band) halfStepX(halves int) int {
 }
 
 // svgPath returns the SVG path data, such as "M0 5H250M750 5H1000", for all steps that have the
-// colour m, or "" if none has. One path for each colour keeps a long run small.
-func (b *Band) svgPath(m mood) string {
+// look, or "" if none has. One path for each look keeps a long run small.
+func (b *Band) svgPath(look bandLook) string {
 	var path []byte
 	for _, s := range b.stretches {
 		left, right := b.halfStepX(2*s.first-1), b.halfStepX(2*s.last+1)
-		if m == moodBroken {
+		if s.mood == moodBroken {
 			left = min(left, right-2) // one step of a long run must stay visible
 		}
-		if s.mood == m && right > left {
+		if slices.Contains(look.moods, s.mood) && right > left {
 			path = fmt.Appendf(path, "M%d 5H%d", left, right)
 		}
 	}

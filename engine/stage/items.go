@@ -14,7 +14,7 @@ type highlight struct {
 	class       string
 	note        string // the highlight in words, for a screen reader
 	signs       Signs
-	shippedNote string // what the value would be without the patch: "not 4"
+	shippedNote string // what the value would be without the patch: "unpatched: 4"
 	isBadge     bool
 }
 
@@ -44,10 +44,16 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 	isSaved := m.shippedNote != ""
 	m.class = joinClasses(flagClasses[flag], textIf(isSaved, "patch"), textIf(m.isBadge, "badged"), textIf(isNew, "changed"), textIf(isApart, "apart"))
 	m.note = joinNotes(flagClasses[flag], textIf(isSaved, "saved by the patch, "+m.shippedNote), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
+	if r.isCompared() {
+		m.shippedNote = "" // its twin shows it
+	}
 	m.signs = SignHarm.onlyIf(m.isBadge && flag == scene.Harm) | SignCause.onlyIf(m.isBadge && flag == scene.Cause) |
 		signInvolved.onlyIf(!m.isBadge && flag != scene.NoFlag) | signPatch.onlyIf(isSaved) | signChanged.onlyIf(isNew) | SignApart.onlyIf(isApart)
 	return m
 }
+
+// isCompared reports whether the stage stands beside that of another run.
+func (r *renderer) isCompared() bool { return r.Twin.Nodes != nil || r.Apart != nil }
 
 func looksSame(a, b scene.Item) bool { return a.Text == b.Text && a.Sub == b.Sub && a.Look == b.Look }
 
@@ -127,7 +133,7 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 	return shownMark{Mark: mark, highlight: m, width: width, reach: r.unpatchedReach(n, p, i)}
 }
 
-// tooltip returns the item's texts and what it would be without the patch, such as "5, not 4". It
+// tooltip returns the item's texts and what it would be without the patch, such as "5, unpatched: 4". It
 // returns "" if the patch has not changed the item and no text is long enough to be cut off. A
 // second line that is a glossary term does not count as long.
 func (item shownItem) tooltip() string {
@@ -138,17 +144,14 @@ func (item shownItem) tooltip() string {
 }
 
 // widthWithShippedNote returns the width that node n needs to show the value of p side by side with
-// m.shippedNote, which says what the value would be without the patch, such as "not 4".
+// m.shippedNote, which says what the value would be without the patch, such as "unpatched: 4".
 func widthWithShippedNote(n scene.Node, p scene.Place, m highlight) Em {
-	const monoLetter, chrome, badge = 0.58, 2.2, 3.2
-	if p.Shape == scene.BigValue { // the words stand under the badge
-		return badge
+	const monoLetter, chrome = 0.58, 1.8
+	if p.Shape == scene.BigValue { // its caption gives way
+		return smallText * TextWidth(m.shippedNote)
 	}
 	value, caption := monoLetter*Em(len([]rune(p.Items[0].Text))), TextWidth(p.Title+" "+p.Hint)
 	width := value + smallText*TextWidth(m.shippedNote) + chrome
-	if m.isBadge {
-		width += badge
-	}
 	if n.Size == scene.Outside {
 		return stripChrome + (width+1)*Em(len(n.Places))
 	}

@@ -34,7 +34,7 @@ var legend = []legendEntry{
 	{SignHarm, "harm badged", "harm", "it shows the broken rule"},
 	{SignCause, "cause badged", "its cause", "it has led to the harm"},
 	{signInvolved, "harm", "also involved", "a further value that is wrong, or has led to the harm"},
-	{signPatch, "patch", "saved by the patch", "as shipped, the harm or its cause would be here"},
+	{signPatch, "patch", "saved by the patch", "without the patch, the harm or its cause would be here"},
 	{signAgrees, "agrees", "ends well", "this value shows that the run ends well. Replicas with this mark agree on it"},
 }
 
@@ -47,16 +47,13 @@ func (e legendEntry) labelFor(s Signs) string {
 	return e.words
 }
 
-// bandLegend lists the entries that explain the band. Their classes are moods.
+// bandLegend lists the entries that explain the band. Their classes are those of bandLooks.
 var bandLegend = []legendEntry{
-	{sign: signInSync, class: string(moodAgree), words: "in sync"},
-	{sign: signUnbroken, class: string(moodAgree), words: "no rule is broken"},
-	{sign: signRightly, class: string(moodRightly), words: "the replicas differ, and rightly so"},
-	{sign: signDiffer, class: string(moodDiffer), words: "the replicas differ"},
-	{sign: signDormant, class: string(moodDormant), words: "a defect lies dormant"},
-	{sign: signDecided, class: string(moodDecided), words: "harm is certain"},
-	{sign: signBroken, class: string(moodBroken), words: "harm is done"},
-	{sign: signHealed, class: string(moodHealed), words: "the harm has healed"},
+	{sign: signInSync, class: "agree", words: "in sync"},
+	{sign: signUnbroken, class: "agree", words: "no rule is broken"},
+	{sign: signDiffer, class: "differ", words: "the replicas differ"},
+	{sign: signDefect, class: "defect", words: "a defect, before or after its harm"},
+	{sign: signBroken, class: "broken", words: "harm is done"},
 }
 
 // UsedLegend returns an HTML legend of only those item styles and highlights, such as "on disk" or

@@ -128,7 +128,7 @@ func (s Signs) Legend() templ.Component {
 			}
 		}
 		if s&SignBreaking != 0 {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<li><span class=\"breaking\"></span>this event breaks a rule</li>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<li><b class=\"event-label harms\">breaks a rule</b>this event breaks a rule</li>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"interleave/engine/scene"
 )
@@ -13,7 +12,7 @@ import (
 // cause there. Pages call it "saved by the patch".
 type patchEffect struct {
 	spot
-	shippedNote string // what the value would be without the patch: "not 4"
+	shippedNote string // what the value would be without the patch: "unpatched: 4"
 }
 
 // findPatchEffects returns the values that differ between the scenes patched and shipped, the most
@@ -36,7 +35,7 @@ func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	return all
 }
 
-// patchEffectInSlot returns the given spot, with a note such as "not 4" on what the item or mark
+// patchEffectInSlot returns the given spot, with a note such as "unpatched: 4" on what the item or mark
 // there is in the shipped scene. The note is "" if the two scenes show the same there, if one has
 // nothing there, or if the patched scene flags it as harm or a cause.
 func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
@@ -47,7 +46,7 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 			return patchEffect{}
 		}
 		if is, was := here.Marks[at.index], there.Marks[at.index]; is.Flag == scene.NoFlag && is.Label != was.Label {
-			return patchEffect{at, describeShippedValue(trimSharedLeadingWords(was.Label, is.Label), "")}
+			return patchEffect{at, unpatched + trimSharedLeadingWords(was.Label, is.Label)}
 		}
 		return patchEffect{}
 	}
@@ -58,7 +57,7 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 }
 
 // patchEffectInQueue returns the position in the patched scene of the item with the given id, which
-// the shipped scene may have in another queue, and a note on the difference, such as "not dropped".
+// the shipped scene may have in another queue, and a note on the difference, as "unpatched: dropped".
 // The note is "" if there is no difference, if a scene lacks the item, or if the patched scene flags
 // it as harm or a cause.
 func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
@@ -68,9 +67,9 @@ func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
 	case is.ID == "" || was.ID == "" || is.Flag != scene.NoFlag:
 		return patchEffect{}
 	case was.Look == scene.Deleted && is.Look != scene.Deleted:
-		return patchEffect{at, "not dropped"}
+		return patchEffect{at, unpatched + "dropped"}
 	case was.Look != scene.Deleted && at.placeKey != wasAt.placeKey:
-		return patchEffect{at, shippedPrefix + wasIn.Title}
+		return patchEffect{at, unpatched + wasIn.Title}
 	}
 	return patchEffect{at, describeItemDifference(is, was)}
 }
@@ -88,34 +87,23 @@ func findItem(drawing scene.Scene, id string) (spot, scene.Place, scene.Item) {
 	return spot{}, scene.Place{}, scene.Item{}
 }
 
-// describeItemDifference returns a phrase such as "not 4" or "as shipped: in memory" for how the
-// item without the patch (was) differs from the item with it (is). It uses the first of Text, Sub
-// and Look that differs, but skips a text that is empty without the patch. If none is left, it
-// returns "".
+// describeItemDifference returns a note such as "unpatched: 4" on how the item without the patch
+// (was) differs from the item with it (is). It uses the first of Text, Sub and Look that differs, but
+// skips a text that is empty without the patch. If none is left, it returns "".
 func describeItemDifference(is, was scene.Item) string {
 	switch {
 	case is.Text != was.Text && was.Text != "":
-		return describeShippedValue(was.Text, is.Text)
+		return unpatched + was.Text
 	case is.Sub != was.Sub && was.Sub != "":
-		return describeShippedValue(was.Sub, is.Sub)
+		return unpatched + was.Sub
 	case is.Look != was.Look:
-		return shippedPrefix + cmp.Or(looks[was.Look].words, "not "+looks[is.Look].words)
+		return unpatched + cmp.Or(looks[was.Look].words, "not "+looks[is.Look].words)
 	}
 	return ""
 }
 
-const shippedPrefix = "as shipped: "
-
-// describeShippedValue returns a phrase for the value without the patch (was). That is "not "+was if
-// the value is one word with a digit or a capital letter, and no word of the patched value (is).
-// Otherwise it is "as shipped: "+was.
-func describeShippedValue(was, is string) string {
-	isName := !strings.Contains(was, " ") && strings.ContainsFunc(was, func(r rune) bool { return unicode.IsDigit(r) || unicode.IsUpper(r) })
-	if isName && !slices.Contains(strings.Fields(is), was) {
-		return "not " + was
-	}
-	return shippedPrefix + was
-}
+// unpatched begins every note on what a value would be without the patch.
+const unpatched = "unpatched: "
 
 // trimSharedLeadingWords returns label without the leading words that it shares with the other
 // label. It always keeps the last word.
@@ -127,7 +115,7 @@ func trimSharedLeadingWords(label, other string) string {
 	return strings.Join(words, " ")
 }
 
-// shippedNoteAt returns a phrase such as "not 4" for what the item or mark at the given spot would
+// shippedNoteAt returns a phrase such as "unpatched: 4" for what the item or mark at the given spot would
 // be without the patch, or "" if it is not among the values that the patch has kept correct.
 func (s *Stage) shippedNoteAt(at spot) string {
 	if i := slices.IndexFunc(s.patchEffects, func(v patchEffect) bool { return v.spot == at }); i >= 0 {

@@ -96,17 +96,17 @@ func TestPatchMark(t *testing.T) {
 		step           int
 		badge, instead string
 	}{
-		{"hdds-17458?p=report", 15, "om2/deletebucket-returns", "not CONTAINS_SNAPSHOT"},
-		{"hdds-17458?p=report", end, "om2/rocksdb", "as shipped: exists"},
-		{"hdds-17579?p=report", 23, "client/read", "not KEY_NOT_FOUND"},
-		{"hdds-16832?p=report", 7, "a/snapshot-provider", "as shipped: missing"},
-		{"hdds-16804?p=report", 55, "d1/duplicates", "not dropped"},
-		{"hdds-16804?p=report", 67, "d1/supervisor-queue", "not dropped"},
-		{"hdds-16804?p=shortest", end, "d1/containers", "as shipped: not reconciled"},
-		{"hdds-16810?p=report", 12, "d3/container-bcsid", "not 4"},
-		{"hdds-16810?p=patched", 12, "d3/container-bcsid", "not 4"},
-		{"etcd-13766?p=report", 13, "m2/backend-on-disk", "not 2"},
-		{"kafka-kip-101?p=report", 10, "b2/log", "as shipped: empty"},
+		{"hdds-17458?p=report", 15, "om2/deletebucket-returns", "unpatched: CONTAINS_SNAPSHOT"},
+		{"hdds-17458?p=report", end, "om2/rocksdb", "unpatched: exists"},
+		{"hdds-17579?p=report", 23, "client/read", "unpatched: KEY_NOT_FOUND"},
+		{"hdds-16832?p=report", 7, "a/snapshot-provider", "unpatched: missing"},
+		{"hdds-16804?p=report", 55, "d1/duplicates", "unpatched: dropped"},
+		{"hdds-16804?p=report", 67, "d1/supervisor-queue", "unpatched: dropped"},
+		{"hdds-16804?p=shortest", end, "d1/containers", "unpatched: not reconciled"},
+		{"hdds-16810?p=report", 12, "d3/container-bcsid", "unpatched: 4"},
+		{"hdds-16810?p=patched", 12, "d3/container-bcsid", "unpatched: 4"},
+		{"etcd-13766?p=report", 13, "m2/backend-on-disk", "unpatched: 2"},
+		{"kafka-kip-101?p=report", 10, "b2/log", "unpatched: empty"},
 	} {
 		drawn, _ := annotated(t, c.link, engine.SetupPatched, c.step)
 		markup := render(t, drawn.Render(stage.Options{}))
@@ -158,7 +158,7 @@ func TestValuesAgreeAgain(t *testing.T) {
 func TestBandIsInSyncOnlyOfEqualReplicas(t *testing.T) {
 	_, f := annotated(t, "hdds-16810?p=report", engine.SetupPatched, 0)
 	band := stage.NewOutcomeBand(f, f.Trace.Len())
-	if legend := render(t, band.Signs().Legend()); strings.Contains(render(t, band.Render()), `class="agree"`) || strings.Contains(legend, "in sync") || !strings.Contains(legend, "rightly") {
+	if legend := render(t, band.Signs().Legend()); strings.Contains(render(t, band.Render()), `class="agree"`) || strings.Contains(legend, "in sync") || !strings.Contains(legend, "differ") {
 		t.Errorf("d1 is corrupt throughout, but the band is %s with the legend %s", render(t, band.Render()), legend)
 	}
 }
@@ -190,7 +190,7 @@ func TestFailedMessageIsHarm(t *testing.T) {
 func TestListsHaveNames(t *testing.T) {
 	drawn, _ := annotated(t, "hdds-16804?p=shortest", "", 0)
 	markup := render(t, drawn.Render(stage.Options{}))
-	if strings.Contains(markup, "<ul>") || !strings.Contains(markup, `<ul aria-label="Command queue"><li class="vacant">empty</li></ul>`) {
+	if strings.Contains(markup, "<ul>") || !strings.Contains(markup, `<ul aria-label="Command queue"><li class="vacant"><span class="sr">empty</span></li></ul>`) {
 		t.Errorf("a list has no name, or an empty queue does not say so: %s", markup)
 	}
 }

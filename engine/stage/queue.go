@@ -13,11 +13,11 @@ const (
 	leastQueued  Em = 2.2
 	queuedChrome Em = 0.55 // the border of an item, and the gap beside it
 	senderEdge   Em = 0.3
-	restWidth    Em = 2.6 // of "+10"
+	restWidth    Em = 4.2 // of "10 more"
 )
 
 // fitQueue returns the items of a queue with the given number of rows, with CSS classes that hide
-// the less important ones as it gets narrower, and with counters such as "+3" for the hidden ones.
+// the less important ones as it gets narrower, and with counters such as "3 more" for the hidden ones.
 // Items that never fit are left out.
 func fitQueue(items []shownItem, rows int) []shownItem {
 	if len(items) < 2 {
@@ -34,8 +34,8 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 		if least, most := needs[shown-1], needs[shown]; least < most {
 			at := slices.Min(order[shown:])
 			counts[at] = append(counts[at], shownItem{
-				Item:      scene.Item{Text: "+" + strconv.Itoa(len(items)-shown)},
-				highlight: highlight{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below())), note: "more"},
+				Item:      scene.Item{Text: strconv.Itoa(len(items)-shown) + " more"},
+				highlight: highlight{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below()))},
 			})
 		}
 	}

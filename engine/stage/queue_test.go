@@ -46,12 +46,12 @@ func TestQueueAtEveryWidth(t *testing.T) {
 		for width := 1; width < 130; width++ {
 			shown, total := shownAt(markup, width), 0
 			for _, text := range shown {
-				rest, _ := strconv.Atoi(text)
+				rest, _ := strconv.Atoi(strings.TrimSuffix(text, " more"))
 				total += max(1, rest)
 			}
 			line := " " + strings.Join(shown, " ") + " "
 			hasEnds := strings.HasPrefix(line, " c0 ") && strings.HasSuffix(line, " c"+strconv.Itoa(length-1)+" ")
-			if total != length || !strings.Contains(line, " c1 ") || width >= 14 && !hasEnds {
+			if total != length || !strings.Contains(line, " c1 ") || width >= 16 && !hasEnds {
 				t.Fatalf("a queue of %d shows %q at %d em", length, shown, width)
 			}
 		}

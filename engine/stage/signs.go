@@ -22,12 +22,9 @@ const (
 	// The signs of a band:
 	signInSync
 	signUnbroken
-	signRightly
 	signDiffer
-	signDormant
-	signDecided
+	signDefect
 	signBroken
-	signHealed
 	signTail
 
 	signUncommitted

@@ -39,7 +39,7 @@ func marks() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"thing apart\">value</span></dt><dd>the other of two runs has another value</dd><dt><b class=\"o\">─</b> <b class=\"w\">╍ ▬</b> <b class=\"x\">┅ █</b></dt><dd>in the band under the timeline: all is well, the replicas differ, a defect lies dormant or harm has healed, harm is decided, harm is done</dd><dt><b class=\"q\">▨</b></dt><dd>the tail of the run: what happens after its last step if the system is left alone</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"thing apart\">value</span></dt><dd>the other of two runs has another value</dd><dt><b class=\"o\">▁</b> <b class=\"q\">▂</b> <b class=\"w\">▄</b> <b class=\"x\">█</b></dt><dd>in the band under the timeline: the replicas agree, they differ, a defect before or after its harm, harm is done</dd><dt><b class=\"q\">▨</b></dt><dd>the tail of the run: what happens after its last step if the system is left alone</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -269,7 +269,7 @@ func (p *Places) Frame(title string, sheets ...string) page.Frame {
 	if p.Hosting == page.Written {
 		sheets = append(slices.Clip(sheets), "site.css")
 	}
-	for _, sheet := range append([]string{"calm.css", "stage.css", "shapes.css"}, sheets...) {
+	for _, sheet := range append([]string{"calm.css", "stage.css"}, sheets...) {
 		f.Sheets = append(f.Sheets, p.asset(sheet))
 	}
 	return f

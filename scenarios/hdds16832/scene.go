@@ -97,10 +97,8 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	// Only the OM that started alone can lack a peer, so a small screen leaves out those of the others.
 	peers.Essential, provider.Essential, install.Essential = x == omA, x == omA, x == omA
 	log := m.drawLog(s, x, blame)
-	writes := drawWrites(s, x, log, blame.applied)
-	for _, other := range omNames { // they decide how a purged entry looks
-		log.Cells = append(log.Cells, other+"/last", other+"/state")
-	}
+	log.Cover = checkpointCover(s, x, c)
+	writes := drawWrites(s, x, log, blame.writes)
 	writes.Span, errors.Span = scene.Columns/2, scene.Columns/2
 	node.Places = []scene.Place{log, peers, provider, install, writes, errors}
 	return node
@@ -113,12 +111,13 @@ func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place 
 	if l := s.leader(); l >= 0 {
 		last = s.ring.Match(l, x) // stale entries do not count
 	}
-	item := scene.Item{Text: writeRange(1, s.ring[x].Between(0, last)), Flag: flag, Cells: slices.Clone(log.Cells)}
+	count := max(s.ring[x].Between(0, last), s.ring[s.ring.Newest()].Between(0, s.oms[x].database))
+	item := scene.Item{Text: writeRange(1, count), Flag: flag, Cells: slices.Clone(log.Cells)}
 	for _, entry := range log.Items {
 		item.Cells = append(item.Cells, entry.Cells...)
 	}
-	place := scene.ValuePlace("Writes here", item)
-	place.Essential = true
+	place := scene.ValuePlace("Stored writes", item)
+	place.Key, place.Essential, place.Ticked = "writes-here", true, true
 	return place
 }
 
@@ -144,7 +143,7 @@ func (s *state) wasMember(x int8) bool {
 
 // blame has the flags of one OM.
 type blame struct {
-	applied, commit, install scene.Flag
+	writes, commit, install scene.Flag
 	// strandedByProvider is true if the OM cannot catch up because its provider lacks the leader.
 	strandedByProvider bool
 }
@@ -163,7 +162,7 @@ func (m *model) blame(s *state, x int8, c scene.Context) blame {
 	}
 	b.strandedByProvider = s.needsCheckpoint(x) && !o.members.Provider.Has(l) && len(c.Broken) > 0
 	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previous(s, l)))
-	b.applied = scene.Harm.If(stuck || b.strandedByProvider)
+	b.writes = scene.Harm.If(stuck || b.strandedByProvider)
 	if b.install == scene.NoFlag && !b.strandedByProvider {
 		b.install = scene.Cause.If(stuck || hangs && o.install.Busy(&m.rules[x]))
 	}
@@ -189,8 +188,8 @@ func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
 		item.Text, item.Sub = strconv.Itoa(m.index(n, i)), s.entryLabel(x, i)
 		item.Cells = append(item.Cells, "log/"+strconv.Itoa(int(i)))
 		switch {
-		case i <= n.Purged && s.missesPurged(x):
-		case i <= max(o.database, n.Purged):
+		case i <= n.Purged:
+		case i <= o.database:
 			item.Look = scene.Flushed
 		case i <= o.applied:
 			item.Look = scene.Applied
@@ -200,32 +199,50 @@ func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
 	commit.Flag = b.commit
 	log.Marks = []scene.Mark{
 		commit,
-		{Label: "applied " + m.held(s, o.applied), Term: "Apply", Through: int(o.applied), Flag: b.applied, Cells: []string{key + "/applied"}},
+		{Label: "applied " + m.held(s, o.applied), Term: "Apply", Through: int(o.applied), Cells: []string{key + "/applied"}},
 	}
 	return log
 }
 
-// missesPurged reports whether an OM that has started lacks an entry that x has purged. Only then
-// does the purge matter, and else a purged entry is drawn like any other that is flushed.
-func (s *state) missesPurged(x int8) bool {
-	for y := range int8(oms) {
-		if s.oms[y].process != absent && s.ring[y].Last < s.ring[x].Purged {
-			return true
+// checkpointCover returns the last checkpoint that an OM has downloaded. The state forgets it when
+// the install is complete, and then has only purged entries.
+func checkpointCover(s *state, x int8, c scene.Context) scene.Mark {
+	const roomForSource = 5 // slots
+	install := s.oms[x].install
+	for step := c.Step - 1; install.Status != ha.Downloaded; step-- {
+		if step < 0 || c.StateAt == nil || s.oms[x].database == 0 {
+			return scene.Mark{}
 		}
+		install = c.StateAt(step).(state).oms[x].install
 	}
-	return false
+	cover := scene.Mark{Label: "checkpoint", Through: int(install.Index)}
+	if cover.Through >= roomForSource {
+		cover.Label += " from " + omTitles[install.From]
+	}
+	return cover
 }
 
-// entryLabel says what an entry of an OM's log is. One that the leader will overwrite is stale.
+// entryLabel says what an entry of an OM's log does: it starts a term, an OM joins or leaves, or it
+// is a write. One that the leader will overwrite is stale.
 func (s *state) entryLabel(x, i int8) string {
-	switch n, l := &s.ring[x], s.leader(); {
+	n, l := &s.ring[x], s.leader()
+	switch {
 	case l >= 0 && i > s.ring.Match(l, x):
 		return "stale"
-	case n.At(i).Conf():
-		return "conf"
-	default:
+	case !n.At(i).Conf():
 		return "w" + strconv.Itoa(n.Between(0, i))
 	}
+	for earlier := i - 1; earlier > 0; earlier-- {
+		if before := n.At(earlier); before.Conf() && before.Ring != n.At(i).Ring {
+			if n.At(i).Ring.Len() < before.Ring.Len() {
+				return "exit"
+			}
+			return "join"
+		} else if before.Conf() {
+			break
+		}
+	}
+	return "start"
 }
 
 // logHint says why a log has a gap, why it is not applied, or where it begins.
@@ -233,7 +250,7 @@ func (m *model) logHint(s *state, x int8) string {
 	n, l := &s.ring[x], s.leader()
 	switch {
 	case s.oms[x].install.Status == ha.Downloaded:
-		return "a checkpoint will replace it"
+		return "the checkpoint will replace it"
 	case l >= 0 && s.oms[x].process == up && s.ring.Behind(l, x):
 		return fmt.Sprintf("needs %d, which %s has purged", m.index(n, s.ring.Match(l, x))+1, omTitles[l])
 	case l >= 0 && l != x && s.oms[x].process == up && s.ring.Match(l, x) == s.ring[l].Last && n.Commit < s.ring[l].Commit:

@@ -41,7 +41,7 @@ func compareOM(view engine.View, node scene.Node) error {
 		return fmt.Errorf("drawn: %q, cells: %q", got, want)
 	}
 	looks := map[string][]scene.Look{
-		"-": {scene.Absent}, "purged": {scene.Deleted, scene.Flushed}, "appended": {scene.Plain}, "committed": {scene.Plain},
+		"-": {scene.Absent}, "purged": {scene.Deleted}, "appended": {scene.Plain}, "committed": {scene.Plain},
 		"applied": {scene.Applied, scene.Flushed, scene.Absent}, // a checkpoint is ahead of the log
 	}
 	for i, item := range log.Items {
@@ -81,9 +81,9 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"minimal", 5, nil, nil},
 		{"minimal", 6, []string{missingPeer}, nil},
-		{"report", 52, []string{"a Raft log: applied 4", "a Checkpoint install: NullPointerException", "a Writes here: none"}, []string{missingPeer}},
-		{"report", 56, []string{"a Raft log: applied 4", "a Writes here: none"}, []string{missingPeer}},
-		{"report-scale", 47, []string{"a Raft log: applied 8", "a Writes here: none"}, []string{missingPeer}},
+		{"report", 52, []string{"a Checkpoint install: NullPointerException", "a Stored writes: none"}, []string{missingPeer}},
+		{"report", 56, []string{"a Stored writes: none"}, []string{missingPeer}},
+		{"report-scale", 47, []string{"a Stored writes: none"}, []string{missingPeer}},
 		{"limit-waiting", 31, nil, nil},
 		{"patched", 53, nil, nil},
 	} {
@@ -102,7 +102,7 @@ func TestSceneTellsLaggingFromHealthy(t *testing.T) {
 	if lagging.Items[4].Look != scene.Absent || lagging.Hint != "needs 5, which om2 has purged" {
 		t.Errorf("om1 has entry 5 as %+v, and the hint %q", lagging.Items[4], lagging.Hint)
 	}
-	if healthy.Items[8].Look != scene.Plain || healthy.Hint != "complete, awaits the commit index" {
+	if healthy.Items[8].Look != scene.Plain || !healthy.Items[8].Uncommitted || healthy.Hint != "complete, awaits the commit index" {
 		t.Errorf("om3 has entry 9 as %+v, and the hint %q", healthy.Items[8], healthy.Hint)
 	}
 }
@@ -147,32 +147,35 @@ func TestSceneShowsWhoHasTheWrites(t *testing.T) {
 		preset string
 		step   int
 		want   [3]string
-	}{{"report", 52, [3]string{"none", all, all}}, {"patched", 53, [3]string{all, all, all}}} {
+	}{{"report", 52, [3]string{"none", all, all}}, {"patched", 52, [3]string{all, all, all}}, {"patched", 53, [3]string{all, all, all}}} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
 		for i, key := range []string{"a", "b", "c"} {
-			if got := drawing.Node(key).Place("Writes here").Items[0].Text; got != test.want[i] {
+			if got := drawing.Node(key).Place("Stored writes").Items[0].Text; got != test.want[i] {
 				t.Errorf("%s: %s has %q, want %q", test.preset, key, got, test.want[i])
 			}
 		}
 	}
 }
 
-// TestSceneStrikesOutOnlyMissedEntries checks the first entry of each log: om1 and om2 have purged it
-// in the end, and om3 has not.
-func TestSceneStrikesOutOnlyMissedEntries(t *testing.T) {
-	looks := func(run engine.Trace, step int) (all []scene.Look) {
+func TestCheckpointCoversItsEntries(t *testing.T) {
+	run, installed := replayPreset(t, "patched"), scene.Mark{Label: "checkpoint from om2", Through: 9}
+	for step, want := range map[int]scene.Mark{51: {}, 52: installed, 53: installed, run.Len(): installed} {
 		drawing, _ := run.Scene(step)
-		for _, key := range []string{"a", "b", "c"} {
-			all = append(all, drawing.Node(key).Place("Raft log").Items[0].Look)
+		got, leader := drawing.Node("a").Place("Raft log").Cover, drawing.Node("b").Place("Raft log").Cover
+		if got.Label != want.Label || got.Through != want.Through || leader.Through > 0 {
+			t.Errorf("step %d: om1 has the cover %+v, want %+v; om2 has %+v", step, got, want, leader)
 		}
-		return all
 	}
-	if got := looks(replayPreset(t, "report"), 52); got[1] != scene.Deleted {
-		t.Errorf("while om1 lacks what om2 has purged, the looks are %v", got)
+}
+
+func TestSceneSaysWhatEntriesDo(t *testing.T) {
+	drawing, _ := replayPreset(t, "report").Scene(52)
+	var got []string
+	for _, entry := range drawing.Node("c").Place("Raft log").Items[:5] {
+		got = append(got, entry.Sub)
 	}
-	patched := replayPreset(t, "patched")
-	if got := looks(patched, patched.Len()); slices.Contains(got, scene.Deleted) || got[0] != got[1] {
-		t.Errorf("after the logs have converged, the looks are %v", got)
+	if want := []string{"start", "join", "join", "start", "w1"}; !slices.Equal(got, want) {
+		t.Errorf("the entries are %q, want %q", got, want)
 	}
 }
 

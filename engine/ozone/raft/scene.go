@@ -34,7 +34,7 @@ func (r *Ring) DrawLog(keys []string, x, slots int8) scene.Place {
 			item.Look = scene.Absent
 			continue
 		}
-		item.ID = n.EntryID(key, i)
+		item.ID, item.Uncommitted = n.EntryID(key, i), i > n.Commit
 		if i <= n.Purged {
 			item.Look = scene.Deleted
 		}

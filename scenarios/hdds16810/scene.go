@@ -59,7 +59,7 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	}
 	places := []scene.Place{m.bcsidPlace(s, i, flags), m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.treePlace(s, i, flags), scanPlace(s, i)}
 	if m.grain != grainRound {
-		places = append(places, peerPlaces(s, i)...)
+		places = append(places, m.peerPlaces(s, i)...)
 	}
 	return scene.Node{Key: dn(i), Role: role, Places: places}
 }
@@ -85,8 +85,12 @@ func shownNumber(n int8, there bool) string {
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, "“I have every commit up to here”"), Term: "BCSID", Shape: scene.BigValue, Ticked: true,
-		Items: []scene.Item{{Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{dn(i) + "/container/bcsid"}}}}
+		Items: []scene.Item{{ID: bcsidID(i), Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{dn(i) + "/container/bcsid"}}}}
 }
+
+func bcsidID(node int8) string { return dn(node) + "-bcsid" }
+
+func blockID(node, block int8) string { return dn(node) + "-" + datanode.BlockName(block) }
 
 func chunkID(node, chunk int8) string { return dn(node) + "-" + datanode.ChunkName(chunk) }
 
@@ -113,7 +117,7 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 		place.Items = append(place.Items, item)
 	}
 	place.Marks = []scene.Mark{{Label: "BCSID " + shownNumber(r.BCSID, r.State != datanode.NoReplica), Term: "BCSID",
-		Through: int(r.Claimed(m.layout)), Flag: cmp.Or(f.bcsid, scene.Cause.If(f.misleads)), Cells: []string{dn(i) + "/container/bcsid"}}}
+		Through: int(r.Claimed(m.layout)), Flag: f.bcsid, Cells: []string{dn(i) + "/container/bcsid"}}}
 	return place
 }
 
@@ -121,7 +125,7 @@ func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	place := scene.Place{Title: "Block BCSIDs", Term: "Block"}
 	for b := range m.layout.Blocks {
-		item := scene.Item{Text: shownNumber(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{dn(i) + "/block/" + datanode.BlockName(b)}}
+		item := scene.Item{ID: blockID(i, b), Text: shownNumber(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{dn(i) + "/block/" + datanode.BlockName(b)}}
 		if !r.HasBlock(b) {
 			item.Look = scene.Absent
 		}
@@ -158,11 +162,11 @@ func scanPlace(s *state, i int8) scene.Place {
 }
 
 // peerPlaces show the reconciliation: the peers that are left, and the one of this round with the
-// container BCSID that it has sent.
-func peerPlaces(s *state, i int8) []scene.Place {
+// container BCSID that it has sent. Without a task they say whether there has been one.
+func (m *model) peerPlaces(s *state, i int8) []scene.Place {
 	t, task := &s.nodes[i].task, dn(i)+"/task/"
 	left := scene.Place{Title: "Peers to ask", Term: "Peer", Shape: scene.Queue, Span: 3, Flows: true, Cells: []string{task + "peers", task + "peer"}}
-	current := scene.Place{Title: "Reconciling with", Term: "Reconciliation", Shape: scene.Queue, Span: 3, Cells: []string{task + "peer", task + "peer-bcsid"}}
+	current := scene.Place{Title: "Reconciling with", Term: "Reconciliation", Shape: scene.Queue, Span: 3, Cells: []string{task + "peer", task + "peer-bcsid", task + "peers"}}
 	for n, peer := range t.Peers {
 		if peer == 0 {
 			break
@@ -177,6 +181,16 @@ func peerPlaces(s *state, i int8) []scene.Place {
 			item.Text += fmt.Sprintf(" · BCSID %d", t.PeerBCSID)
 		}
 		current.Items = append(current.Items, item)
+	}
+	if n := &s.nodes[i]; t.Phase == datanode.ReconcileIdle && n.replica.State != datanode.NoReplica {
+		if n.commands == m.init.nodes[i].commands {
+			left.Items = []scene.Item{{Text: "not started", Look: scene.Absent}}
+		} else {
+			current.Items = []scene.Item{{Text: "done"}}
+		}
+	}
+	for _, p := range []*scene.Place{&left, &current} {
+		p.Cells = append(p.Cells, dn(i)+"/commands", dn(i)+"/container/bcsid")
 	}
 	return []scene.Place{left, current}
 }

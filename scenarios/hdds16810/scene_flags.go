@@ -11,7 +11,7 @@ import (
 type replicaFlags struct {
 	bcsid    scene.Flag
 	misleads bool   // its container BCSID is the cause of another replica's harm
-	origin   string // where a harmful container BCSID has come from
+	origin   string // where a harmful container BCSID has come from, or what has capped it
 	tree     scene.Flag
 	chunks   [datanode.MaxChunks]scene.Flag
 	blocks   [datanode.MaxBlocks]scene.Flag
@@ -29,7 +29,11 @@ type blame struct {
 func (m *model) blame(s *state, c scene.Context) *blame {
 	b := &blame{history: history{m, c}, now: s}
 	for i := range int8(m.n) {
-		if len(c.Broken) == 0 || s.nodes[i].replica.State == datanode.NoReplica {
+		if s.nodes[i].replica.State == datanode.NoReplica {
+			continue
+		}
+		if len(c.Broken) == 0 {
+			b.traceCap(i)
 			continue
 		}
 		b.flagClaim(i)
@@ -72,11 +76,13 @@ func (b *blame) traceClaim(i, hole int8) {
 		f.origin = "copied from " + peer
 		b.blameBCSID(round)
 	case b.version(&before, i).RaisesPerBlock:
-		f.origin = fmt.Sprintf("raised with block %d", b.blameBlock(i, raised.BCSID))
+		block := b.blockReaching(i, raised.BCSID)
+		f.origin, f.blocks[block] = fmt.Sprintf("raised with block %d", block), scene.Cause
 		return
 	case !round.heardBCSID && round.served.BCSID < raised.BCSID:
-		f.origin = fmt.Sprintf("from block %d of %s, which was at %d", b.blameBlock(i, raised.BCSID), peer, round.served.BCSID)
-		b.blameBCSID(round)
+		if b.blameCopiedBlock(i, round, raised.BCSID) {
+			return
+		}
 	case !round.served.Chunks[hole].Listed():
 		f.origin = "taken over from " + peer
 		b.blameBCSID(round)
@@ -99,14 +105,44 @@ func (b *blame) blameBCSID(round round) bool {
 	return true
 }
 
-// blameBlock marks and returns the first block of a replica that reaches a BCSID.
-func (b *blame) blameBlock(i, bcsid int8) int8 {
+// blockReaching returns the first block of a replica that reaches a BCSID.
+func (b *blame) blockReaching(i, bcsid int8) int8 {
 	block := int8(0)
 	for block < b.layout.Blocks-1 && b.now.nodes[i].replica.Blocks[block] < bcsid {
 		block++
 	}
-	b.replicas[i].blocks[block] = scene.Cause
 	return block
+}
+
+// blameCopiedBlock marks the block of the peer whose BCSID a replica has made its container BCSID,
+// or else its own copy of that block. It reports whether an arrow leads from there.
+func (b *blame) blameCopiedBlock(i int8, round round, bcsid int8) bool {
+	block := b.blockReaching(i, bcsid)
+	b.replicas[i].origin = fmt.Sprintf("copied from block %d of %s", block, dn(round.peer))
+	if peer := &b.now.nodes[round.peer].replica; !peer.HasBlock(block) || peer.Blocks[block] != bcsid {
+		b.replicas[i].blocks[block] = scene.Cause
+		return false
+	}
+	b.replicas[round.peer].blocks[block] = scene.Cause
+	if block < b.layout.Blocks-1 {
+		return false
+	}
+	b.arrows = append(b.arrows, scene.Arrow{From: blockID(round.peer, block), To: bcsidID(i), Fails: true})
+	return true
+}
+
+// traceCap says which peer has kept the container BCSID of a replica below that of its last block.
+func (b *blame) traceCap(i int8) {
+	n, last := &b.now.nodes[i], b.layout.Blocks-1
+	bcsid := n.replica.Blocks[last]
+	if !b.version(b.now, i).SendsBCSID || bcsid <= n.replica.BCSID || n.task.Pending() {
+		return
+	}
+	if step, ok := b.since(i, func(r *datanode.Replica) bool { return r.Blocks[last] == bcsid }); ok {
+		if round, ok := b.roundAt(i, step); ok && round.isCapped && round.served.BCSID == n.replica.BCSID {
+			b.replicas[i].origin = "capped at the container BCSID of " + dn(round.peer)
+		}
+	}
 }
 
 // flagStuck marks what a replica never gets: a chunk, or the BCSID that its chunks deserve.

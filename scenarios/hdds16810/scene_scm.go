@@ -25,7 +25,7 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	bcsids.Hint, bcsids.Term, closing.Term = strings.Join(names, "·"), "BCSID", "Force close"
 	stuck := c.IsBroken("closable") && m.dataApart(s).Well()
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
-	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete"))
+	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete") && closing.Items[0].Flag == scene.NoFlag)
 	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scm {
 		node.Role, closing.Title, closing.Cells = "container "+known.container.String(), "Force close", []string{"scm/closing"}

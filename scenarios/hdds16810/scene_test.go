@@ -49,7 +49,9 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 		}
 		var peers []string
 		for _, item := range slices.Concat(node.Place("Reconciling with").Items, node.Place("Peers to ask").Items) {
-			peers = append(peers, item.Text[:2])
+			if item.ID != "" {
+				peers = append(peers, item.Text[:2])
+			}
 		}
 		if want := strings.TrimSuffix(value(node.Key+"/task/peers"), "empty"); strings.Join(peers, " ") != want {
 			return fmt.Errorf("%s is drawn with the peers %v, but has %q", node.Key, peers, want)
@@ -70,8 +72,8 @@ func replay(t *testing.T, preset string) engine.Trace {
 
 func TestSceneMarksHarm(t *testing.T) {
 	for preset, want := range map[string][]string{
-		"report":  {"scm Would close: d3", "scm Copy source: d3", "d3 Container BCSID: 4", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4"},
-		"release": {"scm Would close: d2", "scm Copy source: d2", "client Reads block 0 from: d1 d2", "d2 Container BCSID: 4", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4"},
+		"report":  {"scm Would close: d3", "d3 Container BCSID: 4", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4"},
+		"release": {"scm Would close: d2", "client Reads block 0 from: d1 d2", "d2 Container BCSID: 4", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4"},
 		"limit":   {"scm Would close: none", "d2 Chunks on disk: BCSID 2", "d3 Container BCSID: 2", "d3 Chunks on disk: BCSID 2"},
 		"patched": nil,
 	} {
@@ -91,16 +93,16 @@ func TestSceneMarksCause(t *testing.T) {
 		victim, origin      string
 		cause               []string
 	}{
-		{preset: "report", victim: "d3", origin: "from block 1 of d2, which was at 0", cause: []string{"d2 Container BCSID: 0", "d2 Chunks on disk: BCSID 0", "d3" + block1}},
+		{preset: "report", victim: "d3", origin: "copied from block 1 of d2", cause: []string{"d2" + block1}},
 		{preset: "release", victim: "d2", origin: "raised with block 0", cause: []string{"d2 Block BCSIDs: 2, block 0"}},
 		{preset: "missing", victim: "d3", origin: "the tree of d1 omitted chunk 2", cause: []string{"d1 Merkle tree: 1 3 4"}},
 		{preset: "gone", victim: "d2", origin: "the tree of d1 omitted chunk 1", cause: []string{"d1 Merkle tree: 3 4"}},
 		{preset: "limit-tree-race", victim: "d3", origin: "the tree of d2 omitted chunk 1", cause: []string{"d2 Merkle tree: 3 4"}},
-		{preset: "over-claim-adopt", victim: "d2", origin: "taken over from d3", cause: []string{"d3 Container BCSID: 4", "d3" + block1}},
+		{preset: "over-claim-adopt", victim: "d2", origin: "taken over from d3", cause: []string{"d2" + block1, "d3 Container BCSID: 4"}},
 		{preset: "closed", victim: "d4", origin: "copied from d3", cause: []string{"d3 Container BCSID: 4", "d3" + block1}},
 		{preset: "limit", victim: "d3", origin: "the patch capped it at d2's 2", cause: []string{"scm Close blocked by: d1 UNHEALTHY", "d2 Container BCSID: 2", "d2" + block1}},
 		{preset: "limit-order", victim: "d3", origin: "the patch capped it at d2's 0", cause: []string{"d2" + block1, "d3" + block1}},
-		{set: "grain=round", events: "rn2-1.rn3-2", victim: "d3", origin: "from block 1 of d2, which was at 0", cause: []string{"d2 Container BCSID: 0", "d2 Chunks on disk: BCSID 0", "d3" + block1}},
+		{set: "grain=round", events: "rn2-1.rn3-2", victim: "d3", origin: "copied from block 1 of d2", cause: []string{"d2" + block1}},
 	} {
 		var run engine.Trace
 		if s := hdds16810.Scenario(); c.preset != "" {
@@ -120,9 +122,26 @@ func TestSceneMarksCause(t *testing.T) {
 
 func TestSceneDrawsSourceOfFalseClaim(t *testing.T) {
 	run := replay(t, "report")
-	for step, want := range map[int][]scene.Arrow{11: nil, 12: {{From: "d2", To: "d3", Text: "BCSID 4 without chunk 2", Fails: true}}, 13: nil} {
-		if drawing, _ := run.Scene(step); !slices.Equal(drawing.Arrows, want) {
-			t.Errorf("step %d: the arrows are %v, want %v", step, drawing.Arrows, want)
+	if before, _ := run.Scene(11); before.Arrows != nil {
+		t.Errorf("before the raise, the arrows are %v", before.Arrows)
+	}
+	drawing, _ := run.Scene(12)
+	from, to := drawing.Node("d2").Place("Block BCSIDs").Items[1], drawing.Node("d3").Place("Container BCSID").Items[0]
+	if want := []scene.Arrow{{From: from.ID, To: to.ID, Fails: true}}; from.ID == "" || !slices.Equal(drawing.Arrows, want) {
+		t.Errorf("the arrows are %v, want %v", drawing.Arrows, want)
+	}
+}
+
+// TestSceneTellsDoneFromNotStarted takes the two orders of the walkthrough, which end with the same values.
+func TestSceneTellsDoneFromNotStarted(t *testing.T) {
+	const d2Repairs = "st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0"
+	setup, _, _ := hdds16810.Scenario().Preset("closed")
+	for events, want := range map[string]string{d2Repairs: "not started", "st3-1-2.fr3-1-i.f3-2." + d2Repairs: "done"} {
+		schedule, _ := setup.Scenario().Schedule(events)
+		drawing, _ := engine.Replay(setup.Machine(), schedule).Scene(len(schedule))
+		d3 := drawing.Node("d3")
+		if got := slices.Concat(d3.Place("Peers to ask").Items, d3.Place("Reconciling with").Items); len(got) != 1 || got[0].Text != want {
+			t.Errorf("after %s d3 shows %+v, want %q", events, got, want)
 		}
 	}
 }
@@ -132,6 +151,9 @@ func TestSceneSaysWhatThePatchAchieves(t *testing.T) {
 	drawing, _ := run.Scene(run.Len())
 	if want := "d2 and d3 lack chunk 2, and their container BCSIDs do not claim it."; drawing.Outlook != want {
 		t.Errorf("the outlook is %q, want %q", drawing.Outlook, want)
+	}
+	if d2, d3 := drawing.Node("d2").Places[0].Hint, drawing.Node("d3").Places[0].Hint; strings.Contains(d2, "capped") || d3 != "capped at the container BCSID of d2" {
+		t.Errorf("the BCSID of d2 has the hint %q, and that of d3 %q", d2, d3)
 	}
 	asked, _ := run.Scene(9)
 	if got := asked.Node("d3").Place("Reconciling with").Items[0].Text; got != "d2 · BCSID 0" {

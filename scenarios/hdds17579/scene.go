@@ -78,9 +78,11 @@ func (m *model) drawRead(s *state, c scene.Context) scene.Place {
 	}
 	place := scene.Place{Title: "Read", Shape: scene.Value, Essential: true}
 	item.Text, place.Hint = m.readResult(s)
-	place.Items = []scene.Item{item}
+	place.Items, place.Ticked = []scene.Item{item}, item.Text == keysFound
 	return place
 }
+
+const keysFound = "found"
 
 // readResult says what has become of the client's read, and what that is about. Of an answer it
 // names the acknowledged keys that are missing, or else those that were found.
@@ -91,7 +93,7 @@ func (m *model) readResult(s *state) (result, about string) {
 	case idle:
 		return "none", ""
 	case rejected:
-		return faultNames[r.why], ""
+		return answerSays[faultNames[r.why]], ""
 	case routed:
 		return "in Ratis", where
 	case starting:
@@ -101,11 +103,11 @@ func (m *model) readResult(s *state) (result, about string) {
 	}
 	switch found, missed, locked := m.lookupKeys(s, r); {
 	case missed != nil:
-		return "KEY_NOT_FOUND", "of " + writeList(missed)
+		return "KEY_NOT_FOUND", writeList(missed)
 	case found != nil:
-		return "found", "of " + writeList(found)
+		return keysFound, writeList(found)
 	case locked != nil:
-		return "blocked by the lock", "of " + writeList(locked)
+		return "blocked by the lock", writeList(locked)
 	}
 	return "no keys yet", where
 }

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/ozone/om"
 	"interleave/engine/ozone/raft"
 	"interleave/engine/scene"
+	"interleave/scenarios/kit"
 )
 
 // omDrawing draws one OM in one state.
@@ -64,12 +65,24 @@ func (d omDrawing) isNeverReady() bool {
 	return d.status(d.s, d.x) == om.LeaderNotReady && d.context.IsBroken("idle-leader-ready", "becomes-ready")
 }
 
-// owedThrough returns the last entry that the OM should have applied for the broken rules to hold.
-func (d omDrawing) owedThrough() int8 {
-	if d.isReadyTooEarly() {
-		return max(d.missedThrough(), d.log.StartIndex())
+// statusFlag makes an early "ready" the cause of what has followed from it, and else the harm itself.
+func (d omDrawing) statusFlag() scene.Flag {
+	hasFollowed := d.missedThrough() > 0 || d.context.IsBroken("write-admission", "service-gate", "service-run")
+	if hasFollowed && d.isReadyTooEarly() {
+		return scene.Cause
 	}
-	return d.missedThrough()
+	return scene.Harm.If(d.isReadyTooEarly() || d.isNeverReady())
+}
+
+// isMissed reports whether a stale read on the OM has missed the write of entry i.
+func (d omDrawing) isMissed(i int8) bool {
+	w := d.write(d.log, i)
+	return w > 0 && i <= d.missedThrough() && !d.s.client.read.isBlocked(w)
+}
+
+// bucketOf says in which bucket the key of a write is, if the setup can lock one.
+func (d omDrawing) bucketOf(write int8) string {
+	return kit.Only(d.setup.Is("stall", "on"), "in "+bucketNames[bucket(write)])
 }
 
 // missedThrough returns the last entry that a stale read on the OM should have seen, or 0.
@@ -82,16 +95,33 @@ func (d omDrawing) missedThrough() int8 {
 
 // entries returns the log with the name of each entry.
 func (d omDrawing) entries() scene.Place {
+	const roomForWords = 15 // slots on the stage
 	log := d.s.ring.DrawLog(omNames, d.x, d.slots())
+	hasRoom := d.whole.Has(d.x) && int(d.slots())*d.whole.Len() <= roomForWords
 	for i := int8(1); i <= min(d.log.Last, d.slots()); i++ {
-		log.Items[i-1].Sub = strings.ToLower(d.logName(d.log, i))
+		switch item, w := &log.Items[i-1], d.write(d.log, i); {
+		case w > 0 && hasRoom:
+			item.Sub = strings.TrimSpace(writeName(w) + " " + d.bucketOf(w))
+		case w > 0:
+			item.Sub = writeName(w)
+		case hasRoom:
+			item.Sub, item.Term = "startup", "Configuration entry"
+		default:
+			item.Sub = "start"
+		}
 	}
 	return log
 }
 
+// voterLog returns the log of an OM that has no commit index in the model. It takes that of the others.
 func (d omDrawing) voterLog() scene.Place {
-	log := d.entries()
-	log.Hint = "only votes"
+	log, committed := d.entries(), int8(0)
+	for x := range d.s.ring {
+		committed = max(committed, min(d.s.ring[x].Commit, raft.Common(d.log, &d.s.ring[x])))
+	}
+	for i := range committed {
+		log.Items[i].Uncommitted = false
+	}
 	return log
 }
 
@@ -102,14 +132,13 @@ func (d omDrawing) raftLog() scene.Place {
 		log.Hint = fmt.Sprintf("term %d starts at entry %d", d.log.Term, start)
 	}
 	log.Cells = d.places.Cells("start-index")
-	owed := d.owedThrough()
 	for i := int8(1); i <= d.slots(); i++ {
 		item := &log.Items[i-1]
 		item.Cells = append(item.Cells, d.key+"/state/"+item.Text)
 		switch isWrite := d.write(d.log, i) > 0; {
 		case i > d.log.Last:
 		case i > o.Handed:
-			item.Flag = scene.Cause.If(isWrite && i <= owed)
+			item.Flag = scene.Cause.If(d.isMissed(i))
 		case i <= o.Flushed:
 			item.Look = scene.Flushed
 		case i <= o.Executed || !isWrite:
@@ -124,7 +153,6 @@ func (d omDrawing) raftLog() scene.Place {
 		mark("Ratis applied", "Apply queue", o.Handed, "ratis-applied"),
 		mark("OM applied", "Apply", o.Level(d.log, true), "executed", "execution-queue"),
 	}
-	log.Marks[1].Flag = scene.Cause.If(d.isReadyTooEarly() && !o.CaughtUp(d.log))
 	if d.indexed {
 		passed := mark("ReadIndex passed", "ReadIndex", o.Level(d.log, d.code[d.x].NotifiesInOrder), "read-notified")
 		passed.Flag = scene.Cause.If(isStaleRead(d.context) && d.s.client.read.om == d.x && d.log.Transaction(int8(passed.Through)) > o.Executed)
@@ -141,28 +169,19 @@ func (d omDrawing) queues() []scene.Place {
 	flushing := d.queue("Flushing", "Flush", "buffer/ready", o.Flushed, o.Swapped)
 	apply.Cells = append(apply.Cells, d.places.Cells("stalled")...)
 	buffer.Cells = append(buffer.Cells, d.places.Cells("buffer/paused")...)
-	apply.Flows, buffer.Flows, apply.Main = true, true, true
+	apply.Flows, buffer.Flows, apply.Main = true, true, !d.isReadyTooEarly()
 
-	owed := d.owedThrough()
-	blocked := len(apply.Items) > 0 && d.holds(d.s, d.x)
+	isBlocked := len(apply.Items) > 0 && d.holds(d.s, d.x)
 	for k := range apply.Items {
 		apply.Items[k].Look = scene.Plain
-		if blocked {
-			apply.Hint, apply.Items[k].Look = "held", scene.Held
+		if isBlocked {
+			apply.Hint, apply.Items[k].Look = "blocked", scene.Held
 		}
-		apply.Items[k].Flag = scene.Cause.If(k < d.log.Between(o.Executed, owed))
 	}
 	if o.paused {
 		buffer.Hint = "paused"
 		for k := range buffer.Items {
 			buffer.Items[k].Look = scene.Held
-		}
-	}
-	if d.isReadyTooEarly() && o.CaughtUp(d.log) {
-		for _, items := range [][]scene.Item{buffer.Items, flushing.Items} {
-			for k := range items {
-				items[k].Flag = scene.Cause
-			}
 		}
 	}
 	return []scene.Place{apply, buffer, flushing}
@@ -182,8 +201,8 @@ func (d omDrawing) queue(title, term, cell string, after, through int8) scene.Pl
 	for i := after + 1; i <= through; i++ {
 		if w := d.write(d.log, i); w > 0 {
 			place.Items = append(place.Items, scene.Item{
-				ID: d.key + "/" + writeName(w), From: d.log.EntryID(d.key, i), Text: writeName(w), Look: scene.Memory,
-				Cells: d.places.Cells("log/" + strconv.Itoa(int(i))),
+				ID: d.key + "/" + writeName(w), From: d.log.EntryID(d.key, i), Text: writeName(w), Sub: d.bucketOf(w), Look: scene.Memory,
+				Flag: scene.Cause.If(i > d.om.Executed && d.isMissed(i)), Cells: d.places.Cells("log/" + strconv.Itoa(int(i))),
 			})
 		}
 	}
@@ -194,6 +213,7 @@ func (d omDrawing) queue(title, term, cell string, after, through int8) scene.Pl
 func (d omDrawing) tables() []scene.Place {
 	cache := d.places.Cache(d.keys("key-cache", d.om.Flushed, d.om.Executed, scene.Memory)...)
 	db := d.places.DB(d.keys("key", 0, d.om.Flushed, scene.Disk)...)
+	db.Ticked = true
 	db.Essential = d.x == om1 && !d.mayTakeOver() && !d.whole.Has(om3)
 	return []scene.Place{cache, db}
 }
@@ -206,8 +226,6 @@ func (d omDrawing) keys(cell string, after, through int8, look scene.Look) []sce
 		item := scene.Item{Text: writeName(w), Sub: "absent", Look: scene.Absent, Cells: []string{key}}
 		if i := d.place(d.log, w); i > after && i <= through {
 			item.ID, item.From, item.Sub, item.Look = key, d.key+"/"+writeName(w), "present", look
-		} else if i > d.om.Executed && i <= d.missedThrough() && !d.s.client.read.isBlocked(w) {
-			item.Flag = scene.Harm
 		}
 		if int(d.writes())*d.whole.Len() > 7 { // no room for a second line
 			item.Sub = ""
@@ -221,14 +239,17 @@ func (d omDrawing) keys(cell string, after, through int8, look scene.Look) []sce
 func (d omDrawing) values() []scene.Place {
 	o := d.om
 	status := scene.ValuePlace("Leader status", scene.Item{
-		Text: d.status(d.s, d.x).String(), Flag: scene.Harm.If(d.isReadyTooEarly() || d.isNeverReady()), Cells: d.places.Cells("status"),
+		Text: d.status(d.s, d.x).String(), Flag: d.statusFlag(), Cells: d.places.Cells("status"),
 	})
 	status.Term, status.Essential = "Leader status", d.mayTakeOver()
 	if d.status(d.s, d.x) == om.LeaderNotReady {
 		status.Items[0].Look = scene.Held
 	}
-	if o.Calling {
+	switch {
+	case o.Calling:
 		status.Hint = "in notifyLeaderReady"
+	case d.isReadyTooEarly():
+		status.Hint = "too early"
 	}
 	index := scene.ValuePlace("Last applied index", scene.Item{
 		Text: fmt.Sprintf("%d, term %d", o.Applied, d.log.At(o.Applied).Term), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),

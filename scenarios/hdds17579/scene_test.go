@@ -77,21 +77,19 @@ func replayPreset(t *testing.T, name string) engine.Trace {
 
 func TestSceneMarksHarmAndCause(t *testing.T) {
 	const ready, queued = "om2 Leader status: LEADER_AND_READY", "om2 Apply queue: w1"
-	backlog := []string{"om2 Raft log: Ratis applied 4", queued, "om2 Apply queue: w2"}
-	const cache, db = "om2 Table cache: ", "om2 RocksDB: "
 	for _, test := range []struct {
 		preset      string
 		step        int
 		harm, cause []string
 	}{
 		{"report", 21, nil, nil},
-		{"report", 22, []string{ready}, backlog},
-		{"report", 23, []string{"client Read: KEY_NOT_FOUND", cache + "w2, absent", db + "w2, absent", ready}, backlog},
+		{"report", 22, []string{ready}, nil},
+		{"report", 23, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Apply queue: w2, in b1", ready}},
 		{"patched", 23, nil, nil},
-		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND", ready}, []string{"om2 Raft log: Ratis applied 3", queued}},
-		{"service", 11, []string{ready, "om2 Background service: running, sees no write"}, []string{"om2 Raft log: Ratis applied 3", queued}},
-		{"limit", 13, []string{"client Read: KEY_NOT_FOUND", cache + "w1, absent", db + "w1, absent"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
-		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND", cache + "w1, absent", db + "w1, absent"}, []string{"om2 Raft log: 2, w1"}},
+		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND"}, []string{ready}},
+		{"service", 11, []string{"om2 Background service: running, sees no write"}, []string{ready}},
+		{"limit", 13, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
+		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, w1"}},
 		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Last applied index: 2, term 1"}},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
@@ -104,8 +102,20 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 // TestQueueNamesItsWrite guards against an index that reads like a count: entry 2 is one write.
 func TestQueueNamesItsWrite(t *testing.T) {
 	drawing, _ := replayPreset(t, "report").Scene(9)
-	if queue := drawing.Node("om2").Place("Apply queue").Items; len(queue) != 1 || queue[0].Text != "w1" || queue[0].Look != scene.Held {
-		t.Errorf("the apply queue is %+v, want only w1, blocked", queue)
+	if queue := drawing.Node("om2").Place("Apply queue").Items; len(queue) != 1 || queue[0].Text != "w1" || queue[0].Sub != "in b2" || queue[0].Look != scene.Held {
+		t.Errorf("the apply queue is %+v, want only w1 in b2, blocked", queue)
+	}
+}
+
+// TestSceneTellsCommittedEntries follows the startup entry of term 2, which om2 commits at step 21.
+func TestSceneTellsCommittedEntries(t *testing.T) {
+	for step, want := range map[int][3]bool{20: {true, true, true}, 21: {true, false, false}} {
+		drawing, _ := replayPreset(t, "report").Scene(step)
+		for i, key := range []string{"om1", "om2", "om3"} {
+			if log := drawing.Node(key).Place("Raft log").Items; log[3].Uncommitted != want[i] || log[2].Uncommitted {
+				t.Errorf("step %d: %s has %+v", step, key, log[2:4])
+			}
+		}
 	}
 }
 

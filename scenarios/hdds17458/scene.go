@@ -39,17 +39,34 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 		log.Hint = "the snapshot is of bucket c"
 	}
 	cache, db := o.TablePlaces(r)
-	cache.Essential, db.Essential = true, true
+	cache.Essential, db.Essential, db.Ticked = true, true, true
 	if len(cache.Items) > 2 || m.omCount > 2 {
 		cache.Span, db.Span = 0, 0
 	}
 	node.Places = slices.Concat([]scene.Place{log}, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), []scene.Place{cache, db})
 	node.Places = append(node.Places, m.drawFlushBlockers(o, r)...)
 	for _, i := range m.entriesThatCanDiverge() {
-		node.Places = append(node.Places, o.ResponsePlace(r, i))
+		node.Places = append(node.Places, m.responsePlace(o, r, i))
 	}
 	m.markViolation(node, s, k, c)
 	return node
+}
+
+// responsePlace draws what an OM has returned for an entry. A single response of two OMs has room for
+// a box that says what it means.
+func (m *model) responsePlace(o *om.OM, r *om.Rules, i int8) scene.Place {
+	place := o.ResponsePlace(r, i)
+	if m.omCount > 2 || len(m.entriesThatCanDiverge()) > 1 {
+		return place
+	}
+	place.Shape, place.Main = scene.Slots, true
+	switch item := &place.Items[0]; o.Answers[i] {
+	case om.OK:
+		item.Sub = "deletes the bucket"
+	case om.ContainsSnapshot:
+		item.Sub = "keeps the bucket"
+	}
+	return place
 }
 
 // entriesThatCanDiverge returns the numbers of the entries that OMs can answer differently.

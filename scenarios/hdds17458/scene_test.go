@@ -105,10 +105,10 @@ func TestHarmAndCause(t *testing.T) {
 		harm, cause []string
 	}{
 		{"report", 14, nil, nil},
-		{"report", 15, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT"}, []string{"om2 Table cache: snapshot, delete marker"}},
-		{"report", 27, []string{"om2 RocksDB: bucket b, exists"}, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT"}},
-		{"visible-again", 29, []string{"client om2 says: b exists", "om2 RocksDB: bucket b, exists"}, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT"}},
-		{"half-step", 10, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT"}, []string{"om2 RocksDB: snapshot, to be deleted"}},
+		{"report", 15, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 Table cache: snapshot, delete marker"}},
+		{"report", 27, []string{"om2 RocksDB: bucket b, exists"}, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}},
+		{"visible-again", 29, []string{"client om2 says: b exists", "om2 RocksDB: bucket b, exists"}, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}},
+		{"half-step", 10, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 RocksDB: snapshot, to be deleted"}},
 		{"naive", 6, []string{"om2 Raft log: 1, CreateSnapshot"}, []string{"om2 Table cache: bucket b, delete marker"}},
 		{"no-split", 4, []string{"om1 Raft log: 2, CreateSnapshot"}, []string{"om1 RocksDB: bucket b, no row"}},
 	} {

@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 	"interleave/engine/scene"
+	"interleave/scenarios/kit"
 )
 
 // fewContainers is the number of containers up to which a command has room for its verb.
@@ -17,13 +18,14 @@ const fewContainers = 3
 // scene draws the leaders of SCM beside the datanodes. There commands move down on the left, and end
 // on the right: dropped as a duplicate, dropped for their term, or done.
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
-	nodes := []scene.Node{m.scmNode(s, c)}
+	sent := m.sentCommands(s, c)
+	nodes := []scene.Node{m.scmNode(s, sent)}
 	if m.time {
 		now := scene.Item{Text: strconv.Itoa(int(s.now)), Cells: []string{"clock/now"}}
 		nodes = append(nodes, scene.Node{Key: "clock", Size: scene.Outside, Places: []scene.Place{scene.ValuePlace("Minute", now)}})
 	}
 	for n := range m.nodes {
-		nodes = append(nodes, m.datanodeNode(s, n, c))
+		nodes = append(nodes, m.datanodeNode(s, n, c, sent))
 	}
 	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
 }
@@ -36,11 +38,12 @@ type nodeDrawing struct {
 	name     string
 	context  scene.Context
 	commands *datanode.CommandDrawing
+	sent     []sentCommand
 }
 
-func (m *model) datanodeNode(s *state, n int, c scene.Context) scene.Node {
+func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentCommand) scene.Node {
 	d, rules := &s.nodes[n], &m.rules[n]
-	w := &nodeDrawing{model: m, s: s, node: n, name: rules.Name(), context: c}
+	w := &nodeDrawing{model: m, s: s, node: n, name: rules.Name(), context: c, sent: sent}
 	w.commands = d.DrawByTerm(rules, m.commandLabel, w.taskFlag)
 	var places []scene.Place
 	if m.queued {
@@ -48,18 +51,24 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context) scene.Node {
 			Descends: true, Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
 	}
 	arrived, waiting := w.commands.CommandQueue(), w.commands.SupervisorQueue()
-	waiting.Hint = ""
+	waiting.Hint = kit.Only(w.hasQueuedKept(), "has the kept duplicate")
 	for _, p := range []*scene.Place{&arrived, &waiting} {
 		p.Span, p.Flows, p.Descends, p.Essential = scene.Columns/2, true, true, true
 	}
 	running := w.commands.RunningTasks()
-	running.Essential, running.Descends = true, !m.hasShortRow()
+	running.Essential = true
 	if m.hasShortRow() {
 		running.Span, running.Flows, running.Hint = scene.Columns/2, true, strings.TrimPrefix(running.Hint, "the only ")
+	}
+	if len(d.In(datanode.Dropping)) > 0 { // that task has a thread, but is drawn elsewhere
+		running.Hint = ""
 	}
 	places = append(places, arrived, w.duplicates(), waiting, w.droppedTasks(), running)
 	for _, work := range m.works() {
 		places = append(places, w.containerRow(work))
+	}
+	for i := range places {
+		places[i].Large = m.isSmall()
 	}
 	role := "term unknown"
 	if d.Term > 0 {
@@ -68,8 +77,16 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context) scene.Node {
 	return scene.Node{Key: w.name, Role: role, Places: places}
 }
 
+// hasQueuedKept reports whether a duplicate that the patch has kept now waits for a thread.
+func (w *nodeDrawing) hasQueuedKept() bool {
+	return slices.ContainsFunc(w.sent, func(c sentCommand) bool { return c.node == w.node && c.wasKept && c.fate == fateQueued })
+}
+
 // hasShortRow reports whether the containers fit beside the running tasks.
 func (m *model) hasShortRow() bool { return m.containers < fewContainers && len(m.works()) == 1 }
+
+// isSmall reports whether the setup has so few things that each can be drawn large.
+func (m *model) isSmall() bool { return m.hasShortRow() && m.nodes == 1 && !m.queued && !m.time }
 
 // commandLabel names a command by its container, its term and its deadline.
 func (m *model) commandLabel(c datanode.Command) (text, sub string) {
@@ -124,73 +141,6 @@ func (w *nodeDrawing) eachFate(visit func(c datanode.Command, f fate, cell strin
 
 func (w *nodeDrawing) taskKey(container int8, work datanode.Kind) string {
 	return w.name + "/task/" + work.String() + "/" + containerName(container)
-}
-
-// duplicates shows the commands that equalled a task in flight. One that was dropped stays in sight
-// while that task is in flight, and after that if it is lost.
-func (w *nodeDrawing) duplicates() scene.Place {
-	place := scene.Place{Title: "Dropped as a duplicate", Hint: w.countHint(w.name + "/silent/merged"), Term: "Duplicate", Shape: scene.Queue, Span: scene.Columns / 2,
-		Essential: true, Main: true, Cells: []string{w.name + "/lost"}}
-	keeps := w.rules[w.node].Version.KeepsEqual
-	if keeps {
-		place.Title, place.Hint = "Duplicates", "the patch keeps one of a newer term"
-		for container := int8(1); int(container) <= w.containers; container++ {
-			place.Cells = append(place.Cells, w.name+"/last-equal/"+containerName(container))
-			for _, c := range w.s.nodes[w.node].KeptCommands(container) {
-				c.Deadline = 0
-				place.Items = append(place.Items, w.commands.Item(c, scene.Held))
-			}
-		}
-	}
-	w.eachFate(func(c datanode.Command, f fate, cell string) {
-		place.Cells = append(place.Cells, cell)
-		if f.merged && !keeps || f.stage == lost || f.stage == lostWithExpired {
-			item := w.commands.Item(c, scene.Deleted)
-			item.Flag = scene.Harm.If(w.isHarmed(f))
-			place.Items = append(place.Items, item)
-		}
-	})
-	return place
-}
-
-// droppedTasks shows the tasks that got a thread and did not run. One stays in sight until another
-// command for its work arrives.
-func (w *nodeDrawing) droppedTasks() scene.Place {
-	place := scene.Place{Title: "Dropped for its old term", Term: "Term", Shape: scene.Queue, Span: scene.Columns / 2, Essential: true,
-		Items: slices.Clone(w.commands.Items(datanode.Dropping)), Cells: []string{w.name + "/dropping"}}
-	if w.managed() {
-		place.Title = "Dropped for its old term or deadline"
-	}
-	if len(place.Items) > 0 && !w.managed() {
-		place.Hint = "still holds its thread"
-	}
-	w.eachFate(func(c datanode.Command, f fate, cell string) {
-		place.Cells = append(place.Cells, cell)
-		if f.stage < lost {
-			return
-		}
-		if f.stage == lost {
-			c.Term--
-		}
-		item := w.commands.Item(c, scene.Deleted)
-		switch {
-		case f.stage == expiredAlone || f.stage == lostWithExpired:
-			item.Sub = "expired"
-		case f.stage == lost && c.Term > 1:
-			item.Sub = "older term"
-		}
-		item.Flag = scene.Cause.If(w.isHarmed(f))
-		place.Items = append(place.Items, item)
-	})
-	return place
-}
-
-// countHint returns a counter of the run as a hint, or nothing while it is zero.
-func (w *nodeDrawing) countHint(tally string) string {
-	if n := w.context.Tallies[tally]; n > 0 {
-		return fmt.Sprintf("%d so far", n)
-	}
-	return ""
 }
 
 // workResults say what a finished work has done to its container.

@@ -9,13 +9,17 @@ import (
 )
 
 // scmNode shows the leader of each term, with its commands and what has become of them.
-func (m *model) scmNode(s *state, c scene.Context) scene.Node {
+func (m *model) scmNode(s *state, sent []sentCommand) scene.Node {
 	node := scene.Node{Key: "scm", Size: scene.Narrow}
-	sent := m.sentCommands(s, c)
 	for term := int8(1); int(term) <= m.terms; term++ {
 		leader, commands := leaderPlace(s, term), m.commandsPlace(sent, term)
 		if m.nodes > 1 { // too narrow for one row
 			leader.Shape, leader.Span, leader.Flows, leader.Items[0].Sub, commands.Span = scene.Value, 0, false, "", 0
+		}
+		if m.nodes == 1 && m.terms == 2 && m.sends > 2 {
+			commands.Rows = 2
+		} else if m.isSmall() && m.terms == 2 {
+			leader.Large, commands.Large = true, true
 		}
 		node.Places = append(node.Places, leader, commands)
 	}
@@ -48,7 +52,15 @@ type sentCommand struct {
 	fate    string
 	look    scene.Look
 	hasRun  bool
+	wasKept bool
+	isStale bool // its datanode would drop it, or has dropped it, for its term or its deadline
 }
+
+const (
+	fateDropped = "dropped"
+	fateKept    = "kept"
+	fateQueued  = "queued"
+)
 
 // commandFates say where a command is. If it is in several places, the last one counts.
 var commandFates = []struct {
@@ -56,11 +68,11 @@ var commandFates = []struct {
 	words string
 	look  scene.Look
 }{
-	{datanode.Dropping, "dropped", scene.Deleted},
+	{datanode.Dropping, fateDropped, scene.Deleted},
 	{datanode.OnTheWay, "on its way", scene.Plain},
 	{datanode.Commands, "arrived", scene.Plain},
-	{datanode.Kept, "kept", scene.Held},
-	{datanode.Waiting, "queued", scene.Held},
+	{datanode.Kept, fateKept, scene.Held},
+	{datanode.Waiting, fateQueued, scene.Held},
 	{datanode.Running, "running", scene.Memory},
 }
 
@@ -77,7 +89,7 @@ func (m *model) sentCommands(s *state, c scene.Context) []sentCommand {
 // follow updates the fates of commands to a later state, and adds those that are new there.
 func (m *model) follow(all []sentCommand, s *state) []sentCommand {
 	for i := range all {
-		if all[i].fate, all[i].look = "dropped", scene.Deleted; all[i].hasRun {
+		if all[i].fate, all[i].look = fateDropped, scene.Deleted; all[i].hasRun {
 			all[i].fate, all[i].look = "done", scene.Disk
 		}
 	}
@@ -90,9 +102,11 @@ func (m *model) follow(all []sentCommand, s *state) []sentCommand {
 					i, all = len(all), append(all, sentCommand{node: n, command: bare})
 				}
 				all[i].fate, all[i].look, all[i].hasRun = f.words, f.look, all[i].hasRun || f.place == datanode.Running
+				all[i].isStale = f.place == datanode.Dropping || f.place == datanode.Commands && c.Term < s.nodes[n].Term
 				if c.Has(datanode.Remembered) {
-					all[i].fate = "kept"
+					all[i].fate = fateKept
 				}
+				all[i].wasKept = all[i].wasKept || all[i].fate == fateKept
 			}
 		}
 	}

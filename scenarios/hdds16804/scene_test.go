@@ -66,11 +66,33 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 				return fmt.Errorf("%s has lost %s, but its duplicates are %q", node.Key, lost, duplicates)
 			}
 		}
+		if err := compareDropped(drawing, node); err != nil {
+			return err
+		}
 		for _, place := range node.Places {
 			if slices.ContainsFunc(place.Items, func(item scene.Item) bool { return item.Sub == "term 0" }) {
 				return fmt.Errorf("%s of %s has a command of term 0", place.Title, node.Key)
 			}
 		}
+	}
+	return nil
+}
+
+// compareDropped returns an error if SCM shows more dropped commands for a datanode than that does.
+func compareDropped(drawing scene.Scene, node scene.Node) error {
+	count := func(n scene.Node, counts func(scene.Item) bool) (count int) {
+		for _, place := range n.Places {
+			for _, item := range place.Items {
+				if item.Look == scene.Deleted && counts(item) {
+					count++
+				}
+			}
+		}
+		return count
+	}
+	atSCM := count(drawing.Node("scm"), func(item scene.Item) bool { return strings.TrimPrefix(item.Sub, node.Key+": ") == "dropped" })
+	if here := count(node, func(scene.Item) bool { return true }); here < atSCM {
+		return fmt.Errorf("SCM shows %d dropped commands, but %s only %d", atSCM, node.Key, here)
 	}
 	return nil
 }
@@ -120,6 +142,32 @@ func TestSceneCountsReconciledContainers(t *testing.T) {
 	}
 }
 
+func TestDroppedCommandsStayInSight(t *testing.T) {
+	for _, c := range []struct {
+		preset, place string
+		count         int
+		last          string
+	}{
+		{"report", "Dropped as a duplicate", 11, "c11 term 2"},
+		{"report", "Dropped for its old term", 1, "c11 term 1"},
+		{"patched", "Duplicates", 10, "c10 term 2"},
+		{"patched", "Dropped for its old term", 1, "c11 term 1"},
+		{"control-late", "Dropped for its old term", 1, "reconcile c1 term 1"},
+		{"stale-leader", "Dropped for its old term", 1, "reconcile c1 term 1"},
+	} {
+		got := itemTexts(sceneAt(t, c.preset, -1).Node("d1").Place(c.place).Items)
+		if len(got) != c.count || got[c.count-1] != c.last {
+			t.Errorf("%s: %q has %q, want %d up to %q", c.preset, c.place, got, c.count, c.last)
+		}
+	}
+}
+
+func TestEmptyRunningPlaceIsNotCalledBusy(t *testing.T) {
+	if running := sceneAt(t, "shortest", 6).Node("d1").Place("Running"); len(running.Items) > 0 || running.Hint != "" {
+		t.Errorf("while the thread drops a task, %q run, with the hint %q", itemTexts(running.Items), running.Hint)
+	}
+}
+
 func TestSceneOutlook(t *testing.T) {
 	for _, c := range []struct {
 		preset string
@@ -141,7 +189,7 @@ func TestSceneOutlook(t *testing.T) {
 // TestDuplicateSlides checks that the new leader's command keeps its ID from the command queue on.
 func TestDuplicateSlides(t *testing.T) {
 	arrived := sceneAt(t, "report", 54).Node("d1").Place("Command queue").Items[0]
-	dropped := sceneAt(t, "report", -1).Node("d1").Place("Dropped as a duplicate").Items[0]
+	dropped := sceneAt(t, "report", -1).Node("d1").Place("Dropped as a duplicate").Items[10]
 	queued := sceneAt(t, "patched", 67).Node("d1").Place("Supervisor queue").Items[0]
 	if arrived.ID == "" || dropped.ID != arrived.ID || queued.ID != arrived.ID {
 		t.Errorf("the command arrives as %q, is dropped as %q, and is queued by the patch as %q", arrived.ID, dropped.ID, queued.ID)

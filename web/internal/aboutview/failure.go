@@ -2,12 +2,14 @@ package aboutview
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/places"
@@ -21,18 +23,40 @@ type failure struct {
 }
 
 func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failure) {
-	at, ok := p.ReportRun(sc)
+	at, ok := places.PictureRun(p, sc)
 	if !ok {
 		return f
 	}
 	log.Contain(sc, func() {
 		run := analysis.Replay(at)
 		caption := fmt.Sprintf("Step %d of the report's run.", at.Step)
+		if at.Preset != engine.ReportPresetName {
+			caption = fmt.Sprintf("Step %d of the shortest run.", at.Step)
+		}
 		if v, ok := run.ViolationAt(at.Step); ok && v.Reason != "" {
 			caption = strings.TrimSuffix(v.Reason, ".") + ". " + caption
 		}
-		drawing := stage.New(sc, run.Trace, at.Step, at.Step)
+		drawing := stage.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
 		f = failure{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption}
 	})
 	return f
+}
+
+// withFlaggedPlaces makes a compact stage show the harm and its cause, and the same places of the
+// other nodes.
+func withFlaggedPlaces(drawing scene.Scene) scene.Scene {
+	flagged := map[string]bool{}
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			flagged[p.ID()] = flagged[p.ID()] || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause)
+		}
+	}
+	drawing.Nodes = slices.Clone(drawing.Nodes)
+	for i, n := range drawing.Nodes {
+		drawing.Nodes[i].Places = slices.Clone(n.Places)
+		for j, p := range n.Places {
+			drawing.Nodes[i].Places[j].Essential = p.Essential || flagged[p.ID()] && n.Size != scene.Outside
+		}
+	}
+	return drawing
 }

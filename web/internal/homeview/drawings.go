@@ -11,6 +11,7 @@ import (
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
+	"interleave/web/internal/places"
 )
 
 // maxDemoSteps is the number of steps before the failure that the start page plays.
@@ -62,7 +63,7 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 	if sc.Mistakes != nil {
 		panic(new(*sc.Mistakes)) // the card shows it like any failure of a model
 	}
-	at, hasRun := h.ReportRun(sc)
+	at, hasRun := places.PictureRun(h.Places, sc)
 	var trace engine.Trace
 	if hasRun {
 		trace = analysis.Replay(at).Trace
@@ -86,7 +87,7 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 
 // drawFrames draws the steps of the report's run up to its failure.
 func (h *Handler) drawFrames(sc *engine.Scenario) []frame {
-	at, ok := h.ReportRun(sc)
+	at, ok := places.PictureRun(h.Places, sc)
 	if !ok {
 		return nil
 	}

@@ -6,13 +6,19 @@ import (
 	"interleave/web/internal/page"
 )
 
-// FirstRun returns the start of the run for a first look: the preset "shortest", or else that of
-// the report, or else the empty run.
+// PictureRun returns the failure in the run for a first look: the preset "shortest", or else that
+// of the report.
+func PictureRun(p *Places, s *engine.Scenario) (a address.Address, ok bool) {
+	if a, ok = p.Preset(s, "shortest"); ok {
+		return a, true
+	}
+	return p.ReportRun(s)
+}
+
+// FirstRun returns the start of that run, or else the empty run.
 func FirstRun(p *Places, s *engine.Scenario) address.Address {
-	for _, name := range []string{"shortest", engine.ReportPresetName} {
-		if a, ok := p.Preset(s, name); ok {
-			return a.At(0)
-		}
+	if a, ok := PictureRun(p, s); ok {
+		return a.At(0)
 	}
 	return address.Of(s, s.Default(), nil)
 }

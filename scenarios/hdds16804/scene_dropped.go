@@ -1,0 +1,111 @@
+package hdds16804
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine/ozone/datanode"
+	"interleave/engine/scene"
+)
+
+// duplicates shows the commands that equalled a task in flight. Those that were dropped stay in sight.
+func (w *nodeDrawing) duplicates() scene.Place {
+	place := scene.Place{Title: "Dropped as a duplicate", Term: "Duplicate", Shape: scene.Queue, Span: scene.Columns / 2,
+		Essential: true, Main: true, Recalls: true, Cells: []string{w.name + "/lost"}}
+	var dropped []droppedCommand
+	keeps := w.rules[w.node].Version.KeepsEqual
+	if keeps {
+		place.Title, place.Hint = "Duplicates", "the patch keeps one of a newer term"
+		for container := int8(1); int(container) <= w.containers; container++ {
+			place.Cells = append(place.Cells, w.name+"/last-equal/"+containerName(container))
+			for _, c := range w.s.nodes[w.node].KeptCommands(container) {
+				c.Deadline = 0
+				place.Items = append(place.Items, w.commands.Item(c, scene.Held))
+			}
+		}
+	}
+	w.eachFate(func(c datanode.Command, f fate, cell string) {
+		place.Cells = append(place.Cells, cell)
+		if f.merged && !keeps || f.stage == lost || f.stage == lostWithExpired {
+			dropped = append(dropped, droppedCommand{Command: c, flag: scene.Harm.If(w.isHarmed(f))})
+		}
+		if f.stage == lost && w.isSmall() && !keeps {
+			place.Hint = "of an older task"
+		}
+	})
+	place.Items = append(w.droppedItems(false, dropped), place.Items...)
+	return place
+}
+
+// droppedCommand is a command that has ended without running.
+type droppedCommand struct {
+	datanode.Command
+	flag scene.Flag
+	why  string // replaces its term
+}
+
+// droppedItems draws the commands of the run that were dropped, either as stale or as duplicates,
+// in the order in which SCM has sent them. The state adds those in known.
+func (w *nodeDrawing) droppedItems(areStale bool, known []droppedCommand) []scene.Item {
+	var all []droppedCommand
+	for _, sent := range w.sent {
+		if sent.node != w.node || sent.fate != fateDropped || sent.isStale != areStale {
+			continue
+		}
+		isSame := func(c datanode.Command) bool {
+			return c.Container == sent.command.Container && c.Kind.Work() == sent.command.Kind.Work() && c.Term == sent.command.Term
+		}
+		isDropping := slices.ContainsFunc(w.s.nodes[w.node].In(datanode.Dropping), func(c datanode.Command) bool { return isSame(c) && c.Kind == sent.command.Kind })
+		if i := slices.IndexFunc(known, func(c droppedCommand) bool { return isSame(c.Command) }); i >= 0 {
+			all, known = append(all, known[i]), slices.Delete(known, i, i+1)
+		} else if !isDropping {
+			all = append(all, droppedCommand{Command: sent.command})
+		}
+	}
+	var items []scene.Item
+	for _, c := range append(all, known...) {
+		item := w.commands.Item(c.Command, scene.Deleted)
+		item.Flag, item.Sub = c.flag, cmp.Or(c.why, item.Sub)
+		items = append(items, item)
+	}
+	return items
+}
+
+// droppedTasks shows the tasks that got a thread and did not run, and the commands that came too late.
+func (w *nodeDrawing) droppedTasks() scene.Place {
+	place := scene.Place{Title: "Dropped for its old term", Term: "Term", Shape: scene.Queue, Span: scene.Columns / 2, Essential: true, Recalls: true,
+		Cells: []string{w.name + "/dropping"}}
+	dropping := w.commands.Items(datanode.Dropping)
+	if w.managed() {
+		place.Title = "Dropped for its old term or deadline"
+	} else if len(dropping) > 0 {
+		place.Hint = "still holds its thread"
+	}
+	var dropped []droppedCommand
+	w.eachFate(func(c datanode.Command, f fate, cell string) {
+		place.Cells = append(place.Cells, cell)
+		if f.stage < lost {
+			return
+		}
+		task := droppedCommand{Command: c, flag: scene.Cause.If(w.isHarmed(f))}
+		switch f.stage {
+		case expiredAlone, lostWithExpired:
+			task.why = "expired"
+		case lost:
+			task.Term = w.staleTermBefore(c)
+		}
+		dropped = append(dropped, task)
+	})
+	place.Items = append(w.droppedItems(true, dropped), dropping...)
+	return place
+}
+
+// staleTermBefore returns the term of the dropped task of which a lost command was the duplicate.
+func (w *nodeDrawing) staleTermBefore(lost datanode.Command) int8 {
+	for _, sent := range slices.Backward(w.sent) {
+		if c := sent.command; sent.node == w.node && sent.isStale && c.Container == lost.Container && c.Kind.Work() == lost.Kind && c.Term < lost.Term {
+			return c.Term
+		}
+	}
+	return lost.Term - 1
+}

@@ -69,10 +69,10 @@ func TestOneHarmAndOneCauseHaveABadge(t *testing.T) {
 		harm, cause, first string
 	}{
 		{"hdds-17458", 15, "om2/deletebucket-returns", "om2/table-cache", "om2"},
-		{"hdds-17579", 23, "client/read", "om2/apply-queue", "om2"},
+		{"hdds-17579", 23, "client/read", "om2/leader-status", "om2"},
 		{"hdds-16832", 52, "a/checkpoint-install", "a/snapshot-provider", "a"},
 		{"hdds-16804", 67, "d1/dropped-as-a-duplicate", "d1/dropped-for-its-old-term", "d1"},
-		{"hdds-16810", 12, "d3/container-bcsid", "d2/container-bcsid", "d3"},
+		{"hdds-16810", 12, "d3/container-bcsid", "d2/block-bcsids", "d3"},
 		{"hdds-16092", 16, "om1/result", "om1/transaction-index", "om1"},
 		{"etcd-13766", 13, "m2/backend-in-memory", "m2/backend-on-disk", "m2"},
 	} {
@@ -144,8 +144,9 @@ func TestNothingIsGreenByMistake(t *testing.T) {
 
 func TestValuesAgreeAgain(t *testing.T) {
 	for id, want := range map[string][]string{
-		"hdds-17579": {"om1/rocksdb", "om2/rocksdb"},
-		"hdds-16832": {"a/raft-log", "a/writes-here", "b/raft-log", "b/writes-here", "c/raft-log", "c/writes-here"},
+		"hdds-17458": {"om1/rocksdb", "om2/rocksdb"},
+		"hdds-17579": {"client/read", "om1/rocksdb", "om2/rocksdb"},
+		"hdds-16832": {"a/writes-here", "b/writes-here", "c/writes-here"},
 		"hdds-16810": {"d2/container-bcsid", "d3/container-bcsid"}, // d1 stays corrupt
 	} {
 		drawn, _ := annotated(t, id+"?p=report", engine.SetupPatched, end)

@@ -22,6 +22,10 @@ import { awaitEnding } from "./ending.js";
 import { drafting, showDraft } from "./draft.js";
 import { morph } from "./morph.js";
 import { Relay } from "./relay.js";
+import { announce } from "./announce.js";
+import { setBusy } from "./busy.js";
+import { afterPress } from "./press.js";
+import { at } from "./stepaddress.js";
 import "./copy.js";
 
 /* What is shown, what was requested, and what is wanted: the newest that anybody pressed. There is
@@ -48,17 +52,9 @@ function read(url = here()) {
 
 const newest = () => want ?? shown;
 
-// at is the same run at another step. The server says which parts of an address belong to a run,
-// and in which order it writes them. The length includes the tail, which follows the run's own steps.
-function at(run, step) {
-  step = Math.max(0, Math.min(run.length, step));
-  const [path, query = ""] = (run.run ?? run.url).split("?");
-  const parts = new Map(query.split("&").filter(Boolean).map((p) => p.split(/=(.*)/s)));
-  parts.set("k", step).set("a", step - run.own);
-  if (step >= run.own) parts.delete("k");
-  if (step <= run.own) parts.delete("a");
-  const text = root.dataset.keys.split(" ").filter((p) => parts.has(p)).map((p) => `${p}=${parts.get(p)}`).join("&");
-  return { url: text ? `${path}?${text}` : path, step, own: run.own, length: run.length };
+function setWanted(target) {
+  want = target;
+  setBusy("step", want !== null);
 }
 
 /* The socket. */
@@ -69,8 +65,11 @@ function connect() {
   const before = socket, s = (socket = root.dataset.site ? new Relay(root.dataset.socket) : new WebSocket(url));
   before?.close();
   alive();
+  setBusy("socket", !root.dataset.site);
   if (inRoom) setTimeout(() => s.readyState === WebSocket.CONNECTING && s.close(), 10000);
-  s.onopen = () => {
+  s.onopen = () => afterPress(() => {
+    if (s !== socket || !open()) return;
+    setBusy("socket", false);
     found();
     pause = 250;
     root.dataset.live = "1";
@@ -79,24 +78,25 @@ function connect() {
     again();
     requestEndings();
     showDraft();
-  };
+  });
   s.binaryType = "arraybuffer";
   s.onmessage = ({ data }) => {
-    if (typeof data === "string") heed(data);
-    else unpacked = Promise.allSettled([unpacked, unpack(data)]).then(([, now]) => heed(now.value)); // in their order
+    if (typeof data === "string") afterPress(() => heed(data));
+    else unpacked = Promise.allSettled([unpacked, unpack(data)]).then(([, now]) => afterPress(() => heed(now.value))); // in their order
   };
-  s.onclose = () => {
+  s.onclose = () => afterPress(() => {
     if (s !== socket) return;
+    setBusy("socket", false);
     delete root.dataset.live;
     if (inRoom) {
       asked = null; // it is still wanted
       clearTimeout(waiting);
       seek(connect);
-      if (!holds()) want = null; // the next press is a link again
+      if (!holds()) setWanted(null); // the next press is a link again
       return;
     }
     reconnect(s);
-  };
+  });
 }
 
 // reconnect keeps the page and its presses until the server answers. A server that answers but
@@ -126,11 +126,17 @@ function send() {
   clearTimeout(holding);
   asked = { ...want, id: ++number, closed: inRoom ? [] : closedParts() };
   socket.send(JSON.stringify({ id: asked.id, url: asked.url, closed: asked.closed }));
-  waiting = setTimeout(() => {
+  waiting = setTimeout(answerIsLate, late, asked);
+}
+
+// answerIsLate gives a request up, unless its answer only waits for the end of a press.
+function answerIsLate(request) {
+  afterPress(() => {
+    if (asked !== request) return;
     if (inRoom) return patient();
     say(`The server has not answered for ${late / 1000} seconds; the page is loaded instead.`);
     loadNewest();
-  }, late);
+  });
 }
 
 // patient waits for an answer on a page that must stay, and then tries another socket.
@@ -158,7 +164,7 @@ const waits = () => (inRoom ? holds() : seeking); // for a socket, as long as it
 // takes it. A page that waits for the server keeps it until there is one.
 function go(target, how = "push", of = 0) {
   if (!open() && !waits() && !leaving) return false;
-  want = { ...target, how, of };
+  setWanted({ ...target, how, of });
   if (leaving) loadNewest();
   else if (!asked && open()) send();
   return true;
@@ -168,7 +174,7 @@ function go(target, how = "push", of = 0) {
 // with what is pressed meanwhile, and then the page is loaded.
 function must(target, how, of) {
   if (go(target, how, of)) return true;
-  want = { ...target, how, of };
+  setWanted({ ...target, how, of });
   clearTimeout(holding);
   holding = setTimeout(loadNewest, hold);
   return true;
@@ -188,7 +194,7 @@ function answered(head, html) {
   if (done.how === "push" && head.url !== shown.url) write(head.url, "push", done.of);
   else if (done.how !== "keep" || head.url !== done.url) write(head.url, "replace");
   shown = read(head.url);
-  if (want.url === done.url) want = null;
+  if (want.url === done.url) setWanted(null);
   settle();
   if (want) send();
   again();
@@ -207,7 +213,8 @@ function take(url, html) {
   halt();
   clearTimeout(waiting);
   clearTimeout(holding);
-  asked = want = null;
+  asked = null;
+  setWanted(null);
   morph(html);
   write(url, "replace");
   shown = read(url);
@@ -230,20 +237,7 @@ function settle() {
   played();
   mark();
   refresh();
-  announce();
-}
-
-// announce has the step read aloud, and after a change of versions also how the run ends with them.
-const ending = () => view().querySelector(".ending.selected>:first-child");
-const versions = () => new URLSearchParams(shown.run.split("?")[1]).get("v") + ending()?.firstElementChild.textContent;
-let announced = versions(), switchedAt = "";
-function announce() {
-  const say = document.getElementById("say"), parts = [view().dataset.say];
-  // The same step comes again when its searches have ended, and only then has its real ending.
-  switchedAt = announced !== versions() || switchedAt === shown.run ? shown.run : "";
-  if (ending() && switchedAt) parts.push(`${[...ending().children].map((part) => part.textContent.trim()).join(": ")}.`);
-  announced = versions();
-  if (say.textContent !== parts.join(" ")) say.textContent = parts.join(" ");
+  announce(shown.run);
 }
 
 // refresh adds what only this browser knows of a page.
@@ -366,7 +360,8 @@ addEventListener("pagehide", () => {
 });
 addEventListener("pageshow", (e) => {
   if (!e.persisted) return;
-  asked = want = null;
+  asked = null;
+  setWanted(null);
   connect();
 });
 

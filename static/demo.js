@@ -1,5 +1,6 @@
 // Plays the run on the start page once, up to its failure. The server has drawn each step into a
 // template. With reduced motion, the failure stays until the reader presses Play.
+import { afterPress } from "./press.js";
 import { slide } from "./stage.js";
 
 const pace = 1000; // milliseconds for a step
@@ -23,7 +24,7 @@ function show(step) {
 }
 
 function play() {
-  timer = setInterval(() => document.hidden || show(shown + 1), pace);
+  timer = setInterval(() => document.hidden || afterPress(() => timer && show(shown + 1)), pace);
   button.textContent = "Pause";
   if (shown === last) show(0);
 }

@@ -1,7 +1,9 @@
 // The editor of a walkthrough: it edits the note on the step that is shown, and lists all notes of
 // the draft. Each key is saved at once, so leaving a step loses nothing.
+import { setBusy } from "./busy.js";
 import { change, countOf, discard, element, home, isSaved, load, part, replace, review, runForm, takeBack } from "./drafts.js";
 import { recall, remember, root } from "./page.js";
+import { afterPress } from "./press.js";
 import { offerWayBack, watchWalks } from "./walks.js";
 
 /** @import { Note, Place, Review, Stop } from "./drafts.js" */
@@ -75,7 +77,7 @@ async function refresh() {
   if (asked !== question) return refresh(); // the draft or the run has changed meanwhile
   problem = answer instanceof Error ? answer.message : "";
   if (!(answer instanceof Error)) [reviewed, seenRun, stops] = [answer, fields.at, new Map(notes.map((note, i) => [note.at, answer.stops[i]]))];
-  draw();
+  afterPress(draw);
   return reviewed;
 }
 
@@ -96,7 +98,7 @@ function row(note, i, isCurrent) {
 }
 
 /**
- * Gives a list its items. An unchanged list stays, so that a press on it is not lost.
+ * Gives a list its items. An unchanged list stays, and so does the focus in it.
  * @param {Element | null} list
  * @param {HTMLElement[]} items
  */
@@ -305,7 +307,7 @@ addEventListener("click", ({ target }) => {
   isTyping = false;
   clearLink();
   actions[name](control.dataset.note ?? "");
-  if (!["note-read", "note-copy", "share-walk"].includes(name)) setTimeout(showDraft); // a link must first be followed
+  if (!["note-read", "note-copy", "share-walk"].includes(name)) afterPress(showDraft); // a link must first be followed
 });
 
 function clearLink() {
@@ -322,7 +324,11 @@ addEventListener("input", ({ target }) => {
   clearLink();
   draw();
   clearTimeout(timer);
-  timer = setTimeout(refresh, typingPause);
+  setBusy("typing", true);
+  timer = setTimeout(() => {
+    setBusy("typing", false);
+    refresh();
+  }, typingPause);
 });
 
 addEventListener("submit", ({ target }) => {
@@ -331,4 +337,4 @@ addEventListener("submit", ({ target }) => {
   part("note-draft").value = JSON.stringify({ notes: load().notes });
 });
 addEventListener("focusout", () => { isTyping = false; });
-addEventListener("storage", showDraft);
+addEventListener("storage", () => afterPress(showDraft));

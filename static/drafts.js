@@ -1,4 +1,5 @@
 // The draft of a walkthrough: this browser keeps it, and the server packs it into a link.
+import { whileBusy } from "./busy.js";
 
 /**
  * @typedef {{node: string, title: string, key?: string}} Place
@@ -124,8 +125,8 @@ export function discard(i) {
  * @returns {Promise<Review>}
  */
 export async function review(fields, at = home()) {
-  const answer = await fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) }).catch(() => null);
-  const value = await answer?.json().catch(() => null);
+  const answer = await whileBusy(fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) })).catch(() => null);
+  const value = answer && (await whileBusy(answer.json()).catch(() => null));
   if (answer?.ok && value) return value;
   throw new Error(value?.error ?? "The server does not answer, so there is no link for now.");
 }

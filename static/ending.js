@@ -1,7 +1,12 @@
 // A step never waits for the searches behind its endings and its outlook. The page asks for them
 // afterwards, and then for the same step again.
-import { root, view } from "./page.js";
+import { setBusy, whileBusy } from "./busy.js";
+import { root, say, view } from "./page.js";
 import { engineReady } from "./relay.js";
+
+const firstPause = 1000; // milliseconds until a busy server is asked again
+const longestPause = 8000;
+const busySentence = "The server is busy. This page asks again.";
 
 /** The run whose searches are awaited. Its other steps need some of them too, so a step does not stop them. */
 let awaited = "";
@@ -11,15 +16,41 @@ let repeated = "";
 let prepared = "";
 let asking = new AbortController();
 
+/** Reports whether the step that is shown lacks the result of a search. */
+export const isPending = () => view()?.hasAttribute("data-pending") ?? false;
+
+function abortSearch() {
+  asking.abort();
+  asking = new AbortController();
+  return asking.signal;
+}
+
 /**
- * Asks the server to run the searches behind a step.
+ * Asks the server to run the searches behind a step. Resolves to false if asking again may help.
  * @param {string} address
  * @param {AbortSignal} signal
  */
 async function search(address, signal) {
   const [path, query = ""] = address.split("?");
   if (root.dataset.site) await engineReady();
-  await fetch(`${path}/ending?${query}`, { signal, redirect: "manual", headers: { Prefer: "return=minimal" } });
+  const answer = await fetch(`${path}/ending?${query}`, { signal, redirect: "manual", headers: { Prefer: "return=minimal" } }).catch(() => null);
+  return answer !== null && ![429, 502, 503, 504].includes(answer.status);
+}
+
+/**
+ * Repeats search until the server has answered, and reports whether it has. A page without a
+ * connection gives up, since it starts over with the next one.
+ * @param {string} address
+ * @param {AbortSignal} signal
+ */
+async function searchUntilAnswered(address, signal) {
+  const isWanted = () => !signal.aborted && isPending() && "live" in root.dataset;
+  for (let pause = firstPause; isWanted(); pause = Math.min(2 * pause, longestPause)) {
+    if (await search(address, signal)) return true;
+    if (isWanted() && pause > firstPause) say(busySentence);
+    if (isWanted()) await new Promise((resume) => setTimeout(resume, pause * (0.5 + Math.random() / 2)));
+  }
+  return false;
 }
 
 /** Searches for the next step of the run ahead of time, so that its outlook comes with it. */
@@ -27,33 +58,28 @@ function prepareNext() {
   const next = view()?.querySelector(".endings") && document.getElementById("go-forward")?.getAttribute("href");
   if (!next || next === prepared || awaited) return;
   prepared = next;
-  asking.abort();
-  asking = new AbortController();
-  search(next, asking.signal).catch(() => {}); // that step then asks for itself
+  whileBusy(search(next, abortSearch())); // if it fails, that step asks for itself
 }
 
 /**
  * Waits for the searches that the page owes, if any.
  * @param {string} address that of the step that is shown
- * @param {() => void} reload asks for the step that is shown by then
+ * @param {() => boolean} reload asks for the step that is shown by then, unless an answer is on its way
  */
 export async function awaitEnding(address, reload) {
   const run = address.replace(/([?&])[ka]=\d+&?/, "$1");
-  if (!view()?.hasAttribute("data-pending")) {
+  if (!isPending()) {
     repeated = "";
+    if (document.getElementById("status")?.textContent === busySentence) say("");
     prepareNext();
   } else if (run !== awaited && address !== repeated) {
-    asking.abort();
-    asking = new AbortController();
+    const signal = abortSearch();
     awaited = run;
-    const { signal } = asking;
-    try {
-      await search(address, signal);
-      repeated = address;
-      if (view()?.hasAttribute("data-pending")) reload();
-    } catch {
-      // The page claims nothing until a later step has asked again.
-    }
-    if (!signal.aborted) awaited = "";
+    setBusy("search", true);
+    const isAnswered = await searchUntilAnswered(address, signal);
+    if (signal.aborted) return;
+    awaited = "";
+    if (isAnswered && isPending() && reload()) repeated = address;
+    setBusy("search", false);
   }
 }

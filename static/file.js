@@ -1,5 +1,6 @@
 // The page of an opened file: the filter applies while it is typed, the list of steps follows the
 // step, and a value that the reader has unfolded stays open.
+import { setBusy } from "./busy.js";
 
 const typingPause = 200; // milliseconds
 
@@ -36,8 +37,10 @@ addEventListener("click", ({ target }) => {
 addEventListener("input", ({ target }) => {
   if (!(target instanceof HTMLInputElement) || target.id !== "filter" || !("live" in document.documentElement.dataset)) return;
   clearTimeout(timer);
+  setBusy("filter", true);
   timer = setTimeout(() => {
     timer = 0;
+    setBusy("filter", false);
     target.form?.requestSubmit(target.form.querySelector("button"));
   }, typingPause);
 });

@@ -1,6 +1,7 @@
 // The connection of a page. While the server is away the page stays, says so, and
 // asks for the server each second. What is pressed meanwhile is sent when it is back.
 import { root, say } from "./page.js";
+import { afterPress } from "./press.js";
 
 let away = false; // the server cannot be reached
 let failed = 0; // sockets in a row, though the server answers
@@ -77,7 +78,7 @@ function set(is) {
   away = is;
   say("");
   root.toggleAttribute("data-lost", is);
-  changed();
+  afterPress(changed);
 }
 
 const wait = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0.6 * Math.random())));

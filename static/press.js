@@ -1,0 +1,56 @@
+// A browser drops a click if its control is replaced or moved between press and release. So every
+// redraw that an answer or a timer starts goes through afterPress.
+import { setBusy } from "./busy.js";
+
+// The slider is left out, because the page follows it while it is held.
+const controls = "a,button,summary,label,textarea,input:not([type=range])";
+const tapDelay = 400; // milliseconds that a browser may take from a lifted finger to its click
+
+/** @type {(() => unknown)[]} */
+const postponed = [];
+let isHeld = false, isMouseDown = false, timer = 0;
+
+/**
+ * Calls redraw at once, or after the click of the control that is being pressed. Calls keep their order.
+ * @param {() => unknown} redraw
+ */
+export function afterPress(redraw) {
+  if (isHeld) postponed.push(redraw);
+  else redraw();
+}
+
+function hold() {
+  clearTimeout(timer);
+  isHeld = true;
+  setBusy("press", true);
+}
+
+/** A timer runs only after the click, and after the submission of its form. */
+function release(delay = 0) {
+  isMouseDown = false;
+  if (!isHeld) return;
+  clearTimeout(timer);
+  timer = setTimeout(() => {
+    isHeld = false;
+    setBusy("press", false);
+    for (const redraw of postponed.splice(0)) queueMicrotask(redraw); // one that throws stops no other
+  }, delay);
+}
+
+/** @param {Event} event */
+const isOnControl = ({ target }) => target instanceof Element && target.closest(controls) !== null;
+
+addEventListener("pointerdown", (event) => {
+  if (event.button || !isOnControl(event)) return;
+  hold();
+  isMouseDown = event.pointerType === "mouse";
+}, true);
+addEventListener("pointerup", (event) => release(event.pointerType === "mouse" ? 0 : tapDelay), true);
+addEventListener("pointermove", (event) => isMouseDown && !event.buttons && release(), true); // released outside the window
+addEventListener("keydown", (event) => event.key === " " && isOnControl(event) && hold(), true);
+addEventListener("keyup", (event) => event.key === " " && release(), true);
+addEventListener("click", () => {
+  hold();
+  release();
+}, true);
+for (const type of ["pointercancel", "contextmenu", "blur", "pageshow"]) addEventListener(type, () => release());

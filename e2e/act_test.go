@@ -2,7 +2,6 @@ package e2e_test
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -22,69 +21,13 @@ import (
 // innerText, and what is closed has an empty one.
 const readText = `e => (e.closest("details:not([open])") ? e.textContent : e.innerText ?? e.textContent).trim()`
 
-// findTarget is a function that returns the point in an element to click, or
-// why there is none: the first point from the middle of its boxes that belongs
-// to it. The element is scrolled to only if it has none in view.
-const findTarget = `selector => {
-	const e = document.querySelector(selector);
-	if (!e) return {why: "no such element"};
-	if (e.matches(":disabled")) return {why: "disabled"};
-	let why = "not visible";
-	for (const scroll of [false, true]) {
-		if (scroll) e.scrollIntoView({block: "center", inline: "center", behavior: "instant"});
-		for (const r of e.getClientRects()) {
-			if (!r.width || !r.height) continue;
-			const x = r.left + r.width / 2, y = r.top + r.height / 2;
-			const hit = document.elementFromPoint(x, y);
-			if (e.contains(hit)) return {x, y};
-			why = hit ? "covered by " + hit.cloneNode().outerHTML : "out of view";
-		}
-	}
-	return {why};
-}`
-
-// click clicks the first element of a selector with the mouse, once it is there
-// and can be hit. If the page answers by going to another one, click waits
-// until that has loaded. What scripts do later must be waited for with wait.
-func (tb *tab) click(selector string) {
-	tb.t.Helper()
-	tb.step("click "+selector, func(ctx context.Context) error {
-		var at struct {
-			X, Y float64
-			Why  string
-		}
-		err := until(ctx, func() (reason string, err error) {
-			at.Why = ""
-			raw, err := script[[]byte](ctx, "("+findTarget+")("+quote(selector)+")")
-			if err != nil {
-				return "", err
-			}
-			err = json.Unmarshal(raw, &at)
-			return at.Why, err
-		})
-		if err != nil {
-			return err
-		}
-		return tb.act(ctx, func() error {
-			for _, kind := range []input.DispatchMouseEventType{chromedp.MouseMoved, chromedp.MousePressed, chromedp.MouseReleased} {
-				e := input.DispatchMouseEventParams{Type: kind, X: at.X, Y: at.Y}
-				if kind != chromedp.MouseMoved {
-					e.Button, e.ClickCount = input.MouseButtonLeft, 1
-				}
-				if _, err := chromedp.Call(ctx, input.DispatchMouseEvent, e); err != nil {
-					return err
-				}
-			}
-			return nil
-		})
-	})
-}
-
-// press presses keys, such as "l" or kb.ArrowRight, one after the other. As
-// with click, it waits for the page that the page goes to.
+// press presses keys, such as "l" or kb.ArrowRight, one after the other. It waits as click does.
 func (tb *tab) press(keys string) {
 	tb.t.Helper()
 	tb.step(fmt.Sprintf("press %q", keys), func(ctx context.Context) error {
+		if err := tb.awaitIdle(ctx); err != nil {
+			return err
+		}
 		return tb.act(ctx, func() error { return chromedp.Do(ctx, chromedp.KeyEvent(keys)) })
 	})
 }
@@ -98,7 +41,10 @@ func (tb *tab) fill(selector, text string) {
 			return err
 		}
 		_, err := chromedp.Call(ctx, input.InsertText, input.InsertTextParams{Text: text})
-		return err
+		if err != nil {
+			return err
+		}
+		return tb.awaitIdle(ctx)
 	})
 }
 
@@ -114,21 +60,21 @@ func (tb *tab) act(ctx context.Context, do func() error) error {
 		return err
 	}
 	if now, _ := tb.watch.at(); now.requested == before.requested {
-		return nil
+		return tb.awaitIdle(ctx)
 	}
 	return tb.arrive(ctx, before)
 }
 
-// wait waits until the page has an element of the selector.
+// wait waits until the page has an element of the selector, and is idle.
 func (tb *tab) wait(selector string) {
 	tb.t.Helper()
 	tb.step("wait "+selector, func(ctx context.Context) error {
 		return until(ctx, func() (string, error) {
 			found, err := script[bool](ctx, "!!document.querySelector("+quote(selector)+")")
-			if err == nil && !found {
-				return "no such element", nil
+			if err != nil || !found {
+				return "no such element", err
 			}
-			return "", err
+			return tb.whyBusy(ctx)
 		})
 	})
 }

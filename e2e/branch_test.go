@@ -70,7 +70,7 @@ func TestAutoplay(t *testing.T) {
 	tb.motion(true)
 	openLive(tb, base+"/s/hdds-17458?k=12&p=report")
 	choose := func(id, value string) {
-		tb.wait("html[data-live] #" + id) // a page that was slow to answer is loaded instead
+		tb.wait("html[data-live] #" + id)
 		eval[bool](tb, `(() => { const s = document.getElementById(`+quote(id)+`); s.value = `+quote(value)+`; s.dispatchEvent(new Event("change", {bubbles: true})); return true; })()`)
 	}
 	choose("pace", "250")
@@ -83,7 +83,7 @@ func TestAutoplay(t *testing.T) {
 	tb.awaitsAddress(base + "/s/hdds-17458?k=12&p=report")
 
 	choose("until", "end")
-	choose("pace", "1000")
+	eval[bool](tb, holdSteps)
 	tb.click("#play")
 	tb.wait("#play[aria-pressed=true]")
 	want(t, "the button says", tb.text("#play"), "Pause")
@@ -97,12 +97,11 @@ func TestAutoplay(t *testing.T) {
 		hide("false")
 		tb.click("#play")
 	})
-	tb.wait("#view:not([data-step='12'], [data-step='13'])") // it may be further before anybody looks
+	tb.wait("#view[data-step='14']")
 	tb.press("x")
 	tb.wait("#play[aria-pressed=false]")
-	at := tb.attr("#view", "data-step")
 	tb.press(kb.ArrowRight) // a key is the page's again
-	tb.awaits("the next step", func() bool { return tb.attr("#view", "data-step") != at })
+	tb.wait("#view[data-step='15']")
 
 	tb.open(base + "/s/hdds-17458?k=2&p=report")
 	tb.wait("html[data-live]")

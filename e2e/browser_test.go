@@ -3,8 +3,8 @@
 //
 // A test takes a server from startViz and then a tab from newTab, in this order,
 // so that the tab closes first, and reads as what a person does: open, click,
-// text. Each step has its own deadline, and its failure names the step, the
-// selector and the page. At the end of a test the tab fails it for anything
+// text. Each of them waits until the page is idle. Each step has its own deadline, and
+// its failure names the step, the selector and the page. At its end the tab fails a test for anything
 // that the page wrote to the console as an error, for a request that failed, and
 // for a request to another server.
 package e2e_test
@@ -62,16 +62,13 @@ func missingProgram() string {
 // runsAllTests reports whether go test was started without -run.
 func runsAllTests() bool { return flag.Lookup("test.run").Value.String() == "" }
 
-// skipWithoutTime skips one of the longest tests if all tests are to run within go test's default
-// limit. With those, the package needs more on two processors. Under ./check it never skips.
-func skipWithoutTime(t *testing.T) {
+var runsLong = flag.Bool("long", false, "also run the browser tests that take minutes")
+
+// needsLong marks a test that takes minutes. It runs if -long or -run chooses it.
+func needsLong(t *testing.T) {
 	t.Helper()
-	const defaultLimit = 10 * time.Minute
-	if os.Getenv("VIZ_PROGRAMS") != "" {
-		return
-	}
-	if deadline, ok := t.Deadline(); ok && time.Until(deadline) <= defaultLimit && runsAllTests() {
-		t.Skip("this test takes long: run ./check, or go test with -timeout 30m")
+	if !*runsLong && runsAllTests() {
+		t.Skip("choose this test with: go test ./e2e -timeout 30m -long")
 	}
 }
 

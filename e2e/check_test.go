@@ -8,7 +8,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"interleave/engine"
 	"interleave/scenarios"
@@ -49,7 +48,6 @@ func TestCheck(t *testing.T) {
 func awaitMatrix(tb *tab, base string) {
 	tb.t.Helper()
 	tb.awaits("all setups to be searched", func() bool {
-		time.Sleep(200 * time.Millisecond) // the search needs the processors, too
 		return strings.Contains(get(tb.t, base+"/s/hdds-17458/check"), "All of them are checked.")
 	})
 	tb.open(base + "/s/hdds-17458/check")

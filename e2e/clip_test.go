@@ -116,7 +116,7 @@ func fits(t *testing.T, tb *tab, path string, also ...func(width int)) {
 
 // TestEveryScenarioFits: what TestEveryPage holds of one scenario's pages, of all of them.
 func TestEveryScenarioFits(t *testing.T) {
-	skipWithoutTime(t)
+	needsLong(t)
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)

@@ -160,6 +160,27 @@ func TestHarnessLive(t *testing.T) {
 	want(t, "address", strings.HasSuffix(tb.location(), "/live"), true)
 }
 
+// TestHarnessClick checks that a click waits for an idle page, and fails if it misses or is lost.
+func TestHarnessClick(t *testing.T) {
+	t.Parallel()
+	base := pages(t)
+	for source, failure := range map[string]string{
+		`document.documentElement.dataset.busy = "step"`: "the page waits for: step",
+		`next.onmouseover = () => next.remove()`:         "the press has hit <",
+		`next.onpointerup = () => next.remove()`:         "the click was lost",
+	} {
+		wantFailures(t, func(tt testing.TB) {
+			tb := newTab(tt, scriptOn)
+			tb.open(base + "/start")
+			eval[int](tb, source+"; 0")
+			if strings.Contains(failure, "waits") {
+				tb.timeout = time.Second
+			}
+			tb.click("#next")
+		}, failure)
+	}
+}
+
 // TestHarnessBack: who comes back to a page of a window finds it as it was left.
 func TestHarnessBack(t *testing.T) {
 	t.Parallel()

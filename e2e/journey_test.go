@@ -201,7 +201,7 @@ var (
 // its body never scrolls sideways; on the step page the verdict, the events and
 // the way forward are in view.
 func TestEveryPage(t *testing.T) {
-	skipWithoutTime(t)
+	needsLong(t)
 	t.Parallel()
 	base := common(t)
 	for _, p := range everyPage {

@@ -18,15 +18,6 @@ func startLesson(t *testing.T) string {
 	return startScenarios(t, []*engine.Scenario{&s}) + "/s/hdds-17458/walk/"
 }
 
-// holdSteps makes the next step of a way wait until the test calls nextStep().
-const holdSteps = `(() => {
-	const later = setTimeout, cancel = clearTimeout;
-	window.setTimeout = (f, ms, ...args) => f.name !== "advance" ? later(f, ms, ...args) : (window.due = () => f(...args), -1);
-	window.clearTimeout = (id) => id === -1 ? (window.due = null) : cancel(id);
-	window.nextStep = () => { const f = due; window.due = null; f?.(); return !!f; };
-	return true;
-})()`
-
 // TestPlay checks that the steps to a chapter play under its text, in one entry of the history,
 // and that a reader can pause and replay them.
 func TestPlay(t *testing.T) {
@@ -47,7 +38,7 @@ func TestPlay(t *testing.T) {
 	want(t, "the player in a pause", tb.text("#replay"), "Play")
 	tb.press("k")
 	tb.wait(`[data-playing] #view[data-step="13"]`)
-	eval[bool](tb, "nextStep()")
+	tb.nextStep()
 	tb.wait(`#view[data-step="14"] #ask`)
 	tb.awaitsAddress(walk + "decides")
 

@@ -133,6 +133,7 @@ func TestQuickPresses(t *testing.T) {
 	}
 	tb := newTab(t, scriptOn)
 	openLive(tb, at(site.base, "k=0&p=report"))
+	tb.hurries = true
 	eval[int](tb, `(window.seen = [], new MutationObserver(() => seen.push(+document.getElementById("view").dataset.step))
 		.observe(document.getElementById("view"), {attributes: true, attributeFilter: ["data-step"]}), 0)`)
 	for _, n := range []int{3, 6, 1} { // 10 presses: some while an answer is out, some after it
@@ -289,7 +290,7 @@ func mortalWith(t *testing.T, storage ...string) (base string, stop, again func(
 	var running *exec.Cmd
 	t.Cleanup(func() { kill(running) })
 	serve := func(addr string) (base string) {
-		running = exec.Command(bin, append([]string{"serve", "--addr", addr}, storage...)...)
+		running = exec.Command(bin, append([]string{"serve", "--addr", addr, "--trusted-proxy", "127.0.0.1"}, storage...)...)
 		return startKilled(t, running)
 	}
 	base = serve("127.0.0.1:0")

@@ -126,8 +126,12 @@ func TestNotes(t *testing.T) {
 	reader.motion(true)
 	openLive(reader, elsewhere)
 	axe(t, reader)
+	eval[bool](reader, holdSteps)
 	reader.click("#turn-next")
-	reader.wait(`html[data-playing] #view[data-chapter="note-2"][data-step="12"]`)
+	for step := 11; step < 14; step++ {
+		reader.wait(fmt.Sprintf(`html[data-playing] #view[data-chapter="note-2"][data-step="%d"]`, step))
+		reader.nextStep()
+	}
 	reader.wait(`html:not([data-playing]) #view[data-step="14"]`)
 	reader.click("#edit-copy")
 	reader.wait("#my-notes:not([hidden]) #note-list li:nth-child(2) a[aria-current]")
@@ -206,7 +210,6 @@ func TestNoDraftIsLost(t *testing.T) {
 	tb.wait("#my-notes:not([hidden]) #note-list li:nth-child(2)")
 	want(t, "the copy", noteTitles(tb), "Theirs, `Second`")
 	tb.reload()
-	tb.wait("#note-list a[href]") // the server has answered, so nothing moves any more
 	tb.click("#note-shelf [data-does=reopen]")
 	tb.wait("#note-list li:only-child")
 	want(t, "the draft that was replaced", noteTitles(tb), "Mine")

@@ -26,7 +26,7 @@ var sheets = []struct {
 // TestPrint: whatever a page shows is on its paper, whoever prints it, with dark
 // colours on the screen or light ones.
 func TestPrint(t *testing.T) {
-	skipWithoutTime(t)
+	needsLong(t)
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.allowConsole("400")

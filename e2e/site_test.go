@@ -114,7 +114,7 @@ func clickToChange(tb *tab, selector string) {
 
 // TestStaticSite builds one site, and uses it as its readers do.
 func TestStaticSite(t *testing.T) {
-	skipWithoutTime(t)
+	needsLong(t)
 	t.Parallel()
 	s := buildSite(t)
 	t.Run("size", s.testEngineSize)

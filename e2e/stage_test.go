@@ -34,7 +34,7 @@ const belowTheBar = `Math.ceil(Math.max(document.querySelector(".stage").getBoun
 
 // TestNothingJumps steps through the run of each report, on a small laptop and on a phone.
 func TestNothingJumps(t *testing.T) {
-	skipWithoutTime(t)
+	needsLong(t)
 	t.Parallel()
 	base := common(t)
 	for _, s := range scenarios.All() {

@@ -5,21 +5,23 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 )
 
-// stepTimeout is how long one step of a test may take.
-const stepTimeout = 30 * time.Second
+// stepTimeout ends a step that hangs. It is far above what a step takes on a busy machine.
+const stepTimeout = 90 * time.Second
 
 // tab is a tab of a browser, alone in a browser context of its own: it shares
-// no cookies, no storage and no cache with another tab. Its methods fail the
+// no cookies, no storage, no cache and no address with another tab. Its methods fail the
 // test; they must be called from its goroutine.
 type tab struct {
 	t       testing.TB
@@ -28,6 +30,7 @@ type tab struct {
 	watch   *watcher
 	timeout time.Duration // of each step
 	allowed []string
+	hurries bool // it does not wait until its page is idle
 }
 
 // newTab opens an empty tab, 1280 by 900, that closes when the test ends. Its browser
@@ -73,8 +76,24 @@ func tabOf(t testing.TB, s scripting, b *browser) *tab {
 		_, err := chromedp.Call(ctx, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
 		return err
 	})
+	tb.becomeVisitor()
+	tb.before(heldTimers)
 	tb.size(1280, 900)
 	return tb
+}
+
+// visitors counts the tabs of all tests.
+var visitors atomic.Uint32
+
+// becomeVisitor gives the tab an address of its own, from the range for documentation. The servers
+// of start believe the header, so no tab takes the search slot of another, or its rate limits.
+func (tb *tab) becomeVisitor() {
+	tb.t.Helper()
+	headers := network.Headers{"X-Forwarded-For": fmt.Sprintf("2001:db8:%x::1", visitors.Add(1))}
+	tb.step("choosing an address", func(ctx context.Context) error {
+		_, err := chromedp.Call(ctx, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: headers})
+		return err
+	})
 }
 
 // allowConsole makes messages that contain the text no failure: what the page
@@ -103,19 +122,12 @@ func (tb *tab) open(address string) {
 	})
 }
 
-// arrive waits for the page that follows a navigation. All tabs have one address, so a page may find the
-// queue of searches taken. Without scripts it then loads itself again, and that one counts.
+// arrive waits until the page that follows a navigation has loaded and is idle.
 func (tb *tab) arrive(ctx context.Context, before navigation) error {
-	if err := tb.watch.waitNew(ctx, before); err != nil || tb.scripts == scriptOn {
+	if err := tb.watch.waitNew(ctx, before); err != nil {
 		return err
 	}
-	return until(ctx, func() (string, error) {
-		const stays = `document.readyState === "complete" && !document.querySelector("meta[http-equiv=refresh][content*='/ending']")`
-		if ok, err := script[bool](ctx, stays); err != nil || ok {
-			return "", err
-		}
-		return "the page waits for its searches", nil
-	})
+	return tb.awaitIdle(ctx)
 }
 
 // reload loads the page again and waits until it has loaded.
@@ -212,11 +224,11 @@ func (tb *tab) step(what string, do func(context.Context) error) {
 	}
 }
 
-// until calls a function again and again until it has no reason to wait.
+// until calls a function again and again until it has no reason to wait. The pauses grow, which
+// leaves the processors to what is awaited.
 func until(ctx context.Context, f func() (reason string, err error)) error {
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for last := ""; ; {
+	const firstPause, longestPause = 5 * time.Millisecond, 200 * time.Millisecond
+	for last, pause := "", firstPause; ; pause = min(pause*5/4, longestPause) {
 		reason, err := f()
 		switch {
 		case err != nil && ctx.Err() != nil && last != "":
@@ -227,7 +239,7 @@ func until(ctx context.Context, f func() (reason string, err error)) error {
 		}
 		last = reason
 		select {
-		case <-tick.C:
+		case <-time.After(pause):
 		case <-ctx.Done():
 			return fmt.Errorf("%s: %w", reason, context.Cause(ctx))
 		}

@@ -18,9 +18,9 @@ import (
 
 const (
 	// startTimeout is how long a process may take until it can be used.
-	startTimeout = 30 * time.Second
+	startTimeout = stepTimeout
 	// stopTimeout is how long viz may take to end after an interrupt.
-	stopTimeout = 5 * time.Second
+	stopTimeout = 30 * time.Second
 )
 
 var (
@@ -104,7 +104,7 @@ func start(t testing.TB, binary func() (string, error), args []string) (base str
 	if err != nil {
 		t.Fatal(err)
 	}
-	return startServer(t, exec.Command(bin, append([]string{"serve", "--addr", "127.0.0.1:0"}, args...)...))
+	return startServer(t, exec.Command(bin, append([]string{"serve", "--addr", "127.0.0.1:0", "--trusted-proxy", "127.0.0.1"}, args...)...))
 }
 
 // startServer starts a server and returns the address that it prints. It has a

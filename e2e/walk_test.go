@@ -15,7 +15,7 @@ import (
 // TestReadings reads each walkthrough by keyboard. It answers the questions rightly and wrongly in
 // turn, tries the other orders, and makes the moves. A screen reader must get each result, and Next must keep its place.
 func TestReadings(t *testing.T) {
-	skipWithoutTime(t)
+	needsLong(t)
 	t.Parallel()
 	base := common(t)
 	for _, s := range scenarios.All() {

@@ -99,10 +99,6 @@ func (w *watcher) goes(event any) {
 	}
 }
 
-// isSearchRequest reports whether an address asks for the searches behind a step. A page sends those by
-// itself, so one may be under way whenever a test stops its server or cuts the line.
-func isSearchRequest(address string) bool { return strings.Contains(address, "/ending?") }
-
 // reports notes what the page asks for, and what goes wrong in it.
 func (w *watcher) reports(event any) {
 	switch e := event.(type) {
@@ -116,7 +112,7 @@ func (w *watcher) reports(event any) {
 			w.nav.dropped++
 		}
 		// Cancelled is what a page no longer wanted, as when it was left.
-		if !e.Canceled && !isSearchRequest(w.requests[e.RequestID]) {
+		if !e.Canceled {
 			w.problem("request failed: %s %s %s", e.ErrorText, e.BlockedReason, w.requests[e.RequestID])
 		}
 	case *runtime.EventConsoleAPICalled:
@@ -127,8 +123,7 @@ func (w *watcher) reports(event any) {
 		w.problem("%v", &chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails})
 	case *log.EventEntryAdded:
 		// Violations of the content security policy and HTTP errors are here.
-		isServerGone := strings.Contains(e.Entry.Text, "503") || strings.Contains(e.Entry.Text, "net::ERR_")
-		if e.Entry.Level == log.EntryLevelError && !(isServerGone && isSearchRequest(e.Entry.URL)) {
+		if e.Entry.Level == log.EntryLevelError {
 			w.problem("%s: %s %s", e.Entry.Source, e.Entry.Text, e.Entry.URL)
 		}
 	}

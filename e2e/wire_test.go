@@ -89,6 +89,7 @@ func TestPressesBeforeTheSocket(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.allowConsole("WebSocket")
 	tb.allowConsole("503")
+	tb.hurries = true
 	tb.open(at(g.base, "k=0&p=report"))
 	eval[int](tb, `(window.mine = 1, 0)`)
 	tb.presses(5)
@@ -151,7 +152,10 @@ func TestNoAnswer(t *testing.T) {
 	openLive(tb, at(site.base, "k=3&p=report"))
 	eval[int](tb, `(window.mine = 1, 0)`)
 	hold.Store(true)
+	tb.hurries = true
 	tb.press(kb.ArrowRight)
+	tb.awaits("the server to take the request", func() bool { return !hold.Load() })
+	eval[bool](tb, `timers.fire("answerIsLate")`)
 	tb.wait(`#view[data-step="5"]`)
 	want(t, "whether the page was loaded", eval[bool](tb, `window.mine === undefined`), true)
 	want(t, "what was said", eval[string](tb, `sessionStorage.getItem("said")`), "The server has not answered for 2 seconds; the page is loaded instead.")

@@ -1,0 +1,58 @@
+package e2e_test
+
+import "context"
+
+// busyReason is a script for what the page still waits for; see static/busy.js. A page that has lost
+// its server stays as it is. Without scripts, a page with pending searches loads itself again.
+const busyReason = `(() => {
+	const {busy = "", lost} = document.documentElement?.dataset ?? {};
+	if (document.readyState !== "complete") return "its files";
+	if (document.querySelector("meta[http-equiv=refresh][content*='/ending']")) return "search";
+	return lost === undefined || busy.includes("press") ? busy : "";
+})()`
+
+// whyBusy returns what the page still waits for, or "" if it is idle or the tab hurries.
+func (tb *tab) whyBusy(ctx context.Context) (string, error) {
+	if tb.hurries {
+		return "", nil
+	}
+	reason, err := script[string](ctx, busyReason)
+	if reason != "" {
+		reason = "the page waits for: " + reason
+	}
+	return reason, err
+}
+
+func (tb *tab) awaitIdle(ctx context.Context) error {
+	return until(ctx, func() (string, error) { return tb.whyBusy(ctx) })
+}
+
+// heldTimers runs before the scripts of each page. A timer whose function has a name in timers.held
+// waits for timers.fire, so that no test depends on the speed of the machine. At first that is only
+// the timer after which a page gives an answer up.
+const heldTimers = `(() => {
+	const set = setTimeout, clear = clearTimeout, due = new Map();
+	let last = 0;
+	window.timers = {
+		held: new Set(["answerIsLate"]),
+		fire(...names) {
+			const found = [...due].filter(([, timer]) => names.includes(timer.f.name));
+			for (const [id, {f, args}] of found) { due.delete(id); f(...args); }
+			return found.length > 0;
+		},
+	};
+	window.setTimeout = (f, ms, ...args) => timers.held.has(f.name) ? (due.set(--last, {f, args}), last) : set(f, ms, ...args);
+	window.clearTimeout = (id) => due.delete(id) || clear(id);
+})()`
+
+// holdSteps is a script that makes each step of a playing run or chapter wait for nextStep.
+const holdSteps = `(timers.held.add("advance").add("next"), window.nextStep = () => timers.fire("advance", "next"), true)`
+
+// nextStep lets a page with holdSteps take the step that is due.
+func (tb *tab) nextStep() {
+	tb.t.Helper()
+	tb.wait("html")
+	if !eval[bool](tb, "nextStep()") {
+		tb.t.Fatalf("no step is due at %s", tb.location())
+	}
+}

@@ -146,12 +146,13 @@ func (item shownItem) tooltip() string {
 // widthWithShippedNote returns the width that node n needs to show the value of p side by side with
 // m.shippedNote, which says what the value would be without the patch, such as "unpatched: 4".
 func widthWithShippedNote(n scene.Node, p scene.Place, m highlight) Em {
-	const monoLetter, chrome = 0.58, 1.8
+	const monoLetter, chrome, regular = 0.58, 1.8, 0.9 // TextWidth is for bold text
 	if p.Shape == scene.BigValue { // its caption gives way
 		return smallText * TextWidth(m.shippedNote)
 	}
-	value, caption := monoLetter*Em(len([]rune(p.Items[0].Text))), TextWidth(p.Title+" "+p.Hint)
-	width := value + smallText*TextWidth(m.shippedNote) + chrome
+	// A caption may take two lines.
+	value, caption := monoLetter*Em(len([]rune(p.Items[0].Text))), longestWordWidth(p.Title)
+	width := value + regular*smallText*TextWidth(m.shippedNote) + chrome
 	if n.Size == scene.Outside {
 		return stripChrome + (width+1)*Em(len(n.Places))
 	}

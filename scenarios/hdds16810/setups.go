@@ -57,6 +57,9 @@ func setups() []engine.NamedSetup {
 	add("cap-lockstep", "d*=cap lockstep=on")
 	add("shipped-stuck-twice", "d3-start=2 commands=2")
 	add("cap-stuck-twice", "d*=cap d3-start=2 commands=2")
+	const wholeB = "d1-start=4 d3-start=1 failures=2" // schedule B itself has two failed calls
+	add("shipped-b-two", wholeB)
+	add("cap-b-two", "d*=cap "+wholeB)
 	return all
 }
 

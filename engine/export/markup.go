@@ -4,8 +4,9 @@ import (
 	"fmt"
 	"sort"
 	"strings"
-	"unicode"
 	"unicode/utf8"
+
+	"interleave/internal/wiki"
 )
 
 // markup is what one language of wikis has for the same things.
@@ -88,32 +89,6 @@ func cells(bar string, all []string) string {
 	return bar + " " + strings.Join(all, " "+bar+" ") + " " + bar + "\n"
 }
 
-// The signs that mean something wherever they stand.
-var (
-	markdownSigns = strings.NewReplacer(`\`, `\\`, "`", "\\`", "*", `\*`, "<", `\<`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "&", `\&`, "$", `\$`, "#", `\#`)
-	// Two backslashes would break the line in Jira.
-	jiraSigns = strings.NewReplacer(`\`, "&#92;", "{", `\{`, "}", `\}`, "*", `\*`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "^", `\^`, "!", `\!`, "??", `\?\?`,
-		"(x)", `\(x)`, "(/)", `\(/)`, "(i)", `\(i)`, "(?)", `\(?)`, "(+)", `\(+)`, "(-)", `\(-)`, "(y)", `\(y)`, "(n)", `\(n)`, "(on)", `\(on)`, "(off)", `\(off)`)
-)
-
-// escaped keeps a text from meaning anything: edges are signs that do so only where a word
-// begins or ends, so that CONTAINS_SNAPSHOT can be read as it stands.
-func escaped(signs *strings.Replacer, edges string) func(string) string {
-	return func(text string) string {
-		var b strings.Builder
-		all := []rune(" " + signs.Replace(text) + " ")
-		inWord := func(i int) bool { return unicode.IsLetter(all[i]) || unicode.IsDigit(all[i]) }
-		for i := 1; i < len(all)-1; i++ {
-			within, alone := inWord(i-1) && inWord(i+1), all[i-1] == ' ' && all[i+1] == ' '
-			if strings.ContainsRune(edges, all[i]) && !within && !alone {
-				b.WriteByte('\\')
-			}
-			b.WriteRune(all[i])
-		}
-		return b.String()
-	}
-}
-
 func markdown(r *run) string { return markdownMarkup().write(r.sheet()) }
 
 func jira(r *run) string { return jiraMarkup().write(r.sheet()) }
@@ -121,7 +96,7 @@ func jira(r *run) string { return jiraMarkup().write(r.sheet()) }
 func markdownMarkup() markup {
 	return markup{
 		heading: func(text string) string { return "### " + text },
-		escape:  escaped(markdownSigns, "_"),
+		escape:  wiki.EscapeMarkdown,
 		code:    func(text string) string { return "`" + text + "`" },
 		link:    func(url string) string { return "<" + url + ">" },
 		strong:  func(text string) string { return "**" + text + "**" },
@@ -136,7 +111,7 @@ func markdownMarkup() markup {
 func jiraMarkup() markup {
 	return markup{
 		heading: func(text string) string { return "h3. " + text },
-		escape:  escaped(jiraSigns, "_+-"),
+		escape:  wiki.EscapeJira,
 		code:    func(text string) string { return "{{" + text + "}}" },
 		link:    func(url string) string { return "[" + url + "]" },
 		strong:  func(text string) string { return "*" + text + "*" },

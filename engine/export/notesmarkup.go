@@ -8,6 +8,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/notes"
 	"interleave/engine/sentences"
+	"interleave/internal/wiki"
 )
 
 // noteMarkup is what a language has for the words of a reader.
@@ -43,7 +44,7 @@ func markdownSpans(line string) string {
 }
 
 func markdownNotes() noteMarkup {
-	escape := escaped(markdownSigns, "_")
+	escape := wiki.EscapeMarkdown
 	code := func(text string) string { return "\x01" + text + "\x02" }
 	plain := func(text string) string {
 		var b strings.Builder
@@ -73,7 +74,7 @@ func markdownNotes() noteMarkup {
 }
 
 func jiraNotes() noteMarkup {
-	escape := escaped(jiraSigns, "_+-")
+	escape := wiki.EscapeJira
 	plain := func(text string) string {
 		text = escape(strings.NewReplacer("&", "&#38;", "#", "&#35;", ":", "&#58;", "@", "&#64;", "<", "&#60;").Replace(text))
 		return strings.ReplaceAll(text, ";)", ";&#41;") // which would be a picture of a wink

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ledger"
+	"interleave/internal/shorthand"
 )
 
 const claimsLong = `Test every claim of a report against the model.
@@ -98,8 +99,8 @@ func (r claimResult) text() string {
 		return out.String()
 	}
 	label := string(c.Label)
-	if c.Note != "" {
-		label += ", " + c.Note
+	if note := shorthand.Note(c); note != "" {
+		label += ", " + note
 	}
 	out.writeLine(map[bool]string{true: "✓ ", false: "✕ "}[r.Met], c.ID, "  ", label, "\n    ", c.Text)
 	if r.Met {

@@ -1,0 +1,33 @@
+// Package shorthand spells out the notes that some claims have beside their labels. The claims keep
+// the shorthand, because programs read it as labelNote in the JSON of viz claims.
+package shorthand
+
+import "interleave/engine"
+
+const (
+	partlyRun  = "and partly run"
+	withPatch  = "with the patch"
+	inReview   = "during the review of the report"
+	onDatanode = "for SCM, and run on the datanodes"
+)
+
+// words has the notes by the IDs of their claims. A new claim has its note in words.
+var words = map[string]string{
+	"16804-06": partlyRun, "16804-09": partlyRun, "16804-11": "with a higher term in place of a real failover",
+	"16804-34": withPatch, "16804-35": withPatch, "16804-36": withPatch,
+	"16810-26": "in schedule B", "16810-40": "of the patch", "16810-41": "of the patch", "16810-42": withPatch,
+	"16810-45": "in the third test of the patch", "16810-48": "for the resulting BCSID", "16810-55": onDatanode, "16810-62": onDatanode,
+	"16832-07": partlyRun,
+	"17579-26": partlyRun, "17579-47": partlyRun, "17579-32": inReview, "17579-33": inReview, "17579-50": inReview,
+}
+
+// Note returns the note of a claim in words that can follow its label. A context claim has none.
+func Note(c engine.Claim) string {
+	if c.Context() {
+		return ""
+	}
+	if spelled, ok := words[c.ID]; ok {
+		return spelled
+	}
+	return c.Note
+}

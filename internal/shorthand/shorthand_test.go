@@ -1,0 +1,25 @@
+package shorthand
+
+import (
+	"regexp"
+	"testing"
+
+	"interleave/scenarios"
+)
+
+func TestNotesAreWords(t *testing.T) {
+	short, spelled := regexp.MustCompile(`^\S+$|/|\b(RUN|ARG|CODE|META|DN)\b`), 0
+	for _, s := range scenarios.All() {
+		for _, c := range s.Claims {
+			if short.MatchString(Note(c)) {
+				t.Errorf("%s has the note %q: write it in words", c.ID, Note(c))
+			}
+			if words[c.ID] != "" && c.Note != "" {
+				spelled++
+			}
+		}
+	}
+	if spelled != len(words) {
+		t.Errorf("only %d of %d spellings belong to a claim with a note", spelled, len(words))
+	}
+}

@@ -14,7 +14,7 @@ func TestAbout(t *testing.T) {
 		tb.click("#hdds-17458 .more summary")
 		tb.click(`#hdds-17458 .more a[href$="/about"]`)
 		want(t, "the address", tb.location(), base+"/s/hdds-17458/about")
-		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "The proposed patch fixes it in this model.", "Known limits of the patch")
+		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "The proposed patch fixes it in this model.", "It makes worse")
 		awaitText(tb, "#claims>summary", "44 confirmed")
 		if visible(tb, ".ledger") {
 			t.Error("the claims are open")

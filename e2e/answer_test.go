@@ -3,6 +3,8 @@ package e2e_test
 import (
 	"strings"
 	"testing"
+
+	"interleave/scenarios"
 )
 
 // TestAnswerInTwoClicks: the start page leads to what the patch does not fix, and to a run
@@ -13,12 +15,40 @@ func TestAnswerInTwoClicks(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/")
 		tb.click("#hdds-17458 .signs")
-		says(t, tb, "#answer", "The proposed patch fixes it in this model.", "Known limits of the patch", "new with the patch")
-		tb.click("#answer .open a")
+		says(t, tb, "#answer", "The proposed patch fixes it in this model.", "It leaves", "It makes worse")
+		tb.click("#worsens a")
 		if at := tb.location(); !strings.Contains(at, "p=limit") {
-			t.Errorf("“Show me” leads to %s", at)
+			t.Errorf("what the patch makes worse leads to %s", at)
 		}
 	})
+}
+
+// TestAnswerOnFirstScreen measures the answer of each report on a small laptop.
+func TestAnswerOnFirstScreen(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	tb.size(1280, 720)
+	for _, s := range scenarios.All() {
+		tb.open(base + "/s/" + s.ID + "/about")
+		if bottom := eval[float64](tb, `document.querySelector("#answer").getBoundingClientRect().bottom`); bottom > 720 {
+			t.Errorf("the answer of %s ends at %.0f pixels", s.ID, bottom)
+		}
+	}
+}
+
+func TestCopyAnswer(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newWindow(t, scriptOn)
+	tb.open(base + "/s/hdds-17458/about")
+	tb.click("#answer [popovertarget=share]")
+	tb.click("#jira [data-copy]")
+	tb.wait("#jira small:not(:empty)")
+	says(t, tb, "#jira small", "Copied.")
+	selected := eval[string](tb, "(f => f.value.slice(f.selectionStart, f.selectionEnd))(document.activeElement)")
+	if !strings.HasPrefix(selected, "h3. HDDS-17458") || strings.Count(selected, "\n* ") != 5 {
+		t.Errorf("the copy is %q", selected)
+	}
+	axe(t, tb)
 }
 
 // TestStartControls: whatever a report offers is at most two clicks from the start page.

@@ -41,7 +41,7 @@ func TestTitlesNameTheirExceptions(t *testing.T) {
 // TestSeverityKeepsConditions holds what "How bad is it?" must say to agree with its sources.
 func TestSeverityKeepsConditions(t *testing.T) {
 	for id, facts := range map[string][]string{
-		"hdds-17458": {"the client's retry", "finds a purged snapshot", "longer if the flush itself waits"},
+		"hdds-17458": {"the client's retry"},
 		"hdds-16810": {"no replica has that chunk intact", "If a healthy replica has the chunk"},
 		"hdds-16832": {"100 to 200 ERROR lines"},
 		"etcd-13766": {"700,000", "right after the crash", "13654"},

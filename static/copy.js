@@ -6,7 +6,7 @@ document.documentElement.dataset.copies = "1";
 addEventListener("click", async (e) => {
   const button = e.target.closest?.("button[data-copy]");
   if (!button) return;
-  const line = button.parentElement, field = line.querySelector("input"), says = line.querySelector("[role=status]");
+  const line = button.parentElement, field = line.querySelector("input,textarea"), says = line.querySelector("[role=status]");
   field.focus();
   field.select();
   try {

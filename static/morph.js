@@ -14,7 +14,7 @@ const rules = { createHTML: (html) => html };
 const { trustedTypes } = /** @type {{trustedTypes?: {createPolicy: (name: string, rules: Policy) => Policy}}} */ (window);
 const policy = trustedTypes?.createPolicy("viz", rules) ?? rules;
 
-const typed = "input:is([type=radio],[type=checkbox],[type=range]),input[type=text]:not([readonly]),textarea";
+const typed = "input:is([type=radio],[type=checkbox],[type=range]),input[type=text]:not([readonly]),textarea:not([readonly])";
 
 /** @param {Node} node */
 const optionsOf = (node) => (node instanceof HTMLSelectElement ? [...node.options] : []);

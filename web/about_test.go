@@ -82,7 +82,7 @@ func TestAboutPage(t *testing.T) {
 func TestAboutTells(t *testing.T) {
 	page := read(t, aboutPath)
 	for _, want := range []string{
-		"When does it happen?", "The last snapshot of a bucket is deleted, and then purged.", "The proposed patch fixes it in this model.", "Known limits of the patch", "If a flush never finishes",
+		"When does it happen?", "The last snapshot of a bucket is deleted, and then purged.", "The proposed patch fixes it in this model.", "It makes worse", "if a flush never finishes",
 		"Version of om1, om2, om3", "Fixes: the replicas agree, and no OM terminates", "Does not fix: while an OM waits, it applies no other entry",
 		"om1 flushes the bucket and its snapshot in one batch", "The Raft protocol: the log is fixed",
 	} {
@@ -212,13 +212,25 @@ func TestAboutComparison(t *testing.T) {
 	s := *listed()[0]
 	s.Claims = nil
 	for compared, want := range map[string]string{
-		"":                             "not compared with running code",
+		"":                             "Nothing here was run on real Ozone",
 		"Three runs.\nMocked: a: b.\n": "Three runs.Mocked: a: b.",
 	} {
 		s.Compared = compared
 		site := searching(t, web.Config{Scenarios: []*engine.Scenario{&s}})
-		if got := section(body(t, get(site, aboutPath)), "compared"); !strings.Contains(got, want) {
+		if got := text(body(t, get(site, aboutPath))); !strings.Contains(got, want) {
 			t.Errorf("with %q the page says %q, want %q", compared, got, want)
 		}
+	}
+}
+
+// TestClaimNamesItsLimit uses a claim that holds in its setup, and not with a third term.
+func TestClaimNamesItsLimit(t *testing.T) {
+	s := *engine.Find(listed(), "hdds-17579")
+	s.Claims = slices.DeleteFunc(slices.Clone(s.Claims), func(c engine.Claim) bool {
+		return !slices.Contains([]string{"17579-01", "17579-47", "17579-49", "17579-56"}, c.ID)
+	})
+	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{&s}}), "/s/hdds-17579/about"))
+	if !strings.Contains(row(t, page, "17579-49"), "p=limit-terms") || strings.Contains(row(t, page, "17579-01"), "p=limit") {
+		t.Errorf("the claims are %s and %s", row(t, page, "17579-49"), row(t, page, "17579-01"))
 	}
 }

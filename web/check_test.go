@@ -13,6 +13,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/web/internal/checkview"
 )
 
 func post(h http.Handler, target string, form url.Values, headers ...string) *http.Response {
@@ -236,7 +237,8 @@ func TestCheckBlamesNoVersionForABudget(t *testing.T) {
 
 func TestAnswerAboutThePatchHasNoKeys(t *testing.T) {
 	for _, s := range listed() {
-		if got := section(body(t, get(reading(), "/s/"+s.ID+"/check")), "patch"); !s.Draft && (got == "" || strings.Contains(got, "=")) {
+		patched := address.Of(s, checkview.PatchedSetup(s), nil).Query()
+		if got := section(body(t, get(reading(), "/s/"+s.ID+"/check?"+patched)), "cases"); !s.Draft && (got == "" || strings.Contains(got, "=")) {
 			t.Errorf("%s: %q", s.ID, got)
 		}
 	}

@@ -23,7 +23,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 		{"/", "These results come from earlier searches."},
 		{"/s/hdds-17458/check", "From an earlier search. This server is repeating it."},
 		{"/s/hdds-17458/check", "This server has checked 0 of 41 since its start."},
-		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "The proposed patch fixes it in this model.“The replicas agree” and “No OM terminates” hold in all 7,396 states. Scope: two OMs"},
+		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "“The replicas agree” and “No OM terminates” hold in all 7,396 states. Scope: two OMs"},
 		{"/s/hdds-17579/check", "steps, not promised"},
 		{"/s/hdds-17458?k=15&p=patched", "always happens in the end (all 7,396 states were checked) (from an earlier search)"},
 	} {

@@ -9,14 +9,14 @@ import (
 // TestBudgetIsNamedOnCheckPage uses schedule B of HDDS-16810, in which one reconcile is too few for any version.
 func TestBudgetIsNamedOnCheckPage(t *testing.T) {
 	page := read(t, "/s/hdds-16810/check?v=d1.cap.d2.cap.d3.cap")
-	if !regexp.MustCompile(`as shipped, too\.[^<]*budget`).MatchString(page) {
+	if !regexp.MustCompile(`without the patch, too\.[^<]*budget`).MatchString(page) {
 		t.Error("the page does not say that the shipped code fails alike, for lack of a budget")
 	}
 }
 
 // TestReportPageLeadsToWhatItNames checks the link to a cost of the patch, and that to a short run.
 func TestReportPageLeadsToWhatItNames(t *testing.T) {
-	for id, link := range map[string]string{"hdds-17458": `?k=9&p=limit">Show me`, "hdds-16804": `?p=shortest#watch">The same in 7 steps`} {
+	for id, link := range map[string]string{"hdds-17458": `?k=9&p=limit">A DeleteBucket`, "hdds-16804": `?p=shortest#watch">Watch it in 7 steps`} {
 		if !strings.Contains(read(t, "/s/"+id+"/about"), link) {
 			t.Errorf("%s lacks %s", id, link)
 		}

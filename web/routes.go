@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/web/internal/aboutview"
+	"interleave/web/internal/answer"
 	"interleave/web/internal/checkview"
 	"interleave/web/internal/helpview"
 	"interleave/web/internal/homeview"
@@ -59,11 +60,12 @@ func (s *site) newHandlers() handlers {
 	steps := &stepview.Handler{Env: env, Results: s.results, Replays: cache}
 	stories := storyview.NewHandler(env, cache)
 	links := &linkview.Handler{Env: env, Stories: stories, Replays: cache}
+	answers := &answer.Source{Places: env.Places, Results: s.results, Failures: env.Failures}
 	return handlers{
 		home:    homeview.NewHandler(env, s.results),
 		help:    newHelpHandler(env, s.Manual),
-		about:   &aboutview.Handler{Env: env, Results: s.results},
-		checks:  &checkview.Handler{Env: env, Results: s.results},
+		about:   &aboutview.Handler{Env: env, Results: s.results, Answers: answers},
+		checks:  &checkview.Handler{Env: env, Results: s.results, Answers: answers},
 		matches: matchview.NewHandler(env),
 		steps:   steps,
 		stories: stories,

@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/explore"
-	"interleave/scenarios"
 	"interleave/scenarios/hdds13086"
 	"interleave/web"
 )
@@ -22,25 +20,19 @@ func section(page, id string) string {
 	return text("<section" + inner)
 }
 
-func TestReportSetupOnPages(t *testing.T) {
+func TestReportSetupInTheAnswer(t *testing.T) {
 	h := serve(t, "")
-	for id, harm := range map[string]string{"hdds-16804": "no-lost-command", "hdds-16832": "catch-up"} {
-		var title string
-		for _, rule := range engine.Find(scenarios.All(), id).Rules() {
-			if rule.Property == harm {
-				title = rule.Title
-			}
-		}
-		for _, page := range []string{"/about", "/check"} {
-			got := section(body(t, get(h, "/s/"+id+page)), "report-setup")
-			if !strings.Contains(got, "of 20,000 random runs: “"+title+"”") || !strings.Contains(got, explore.NoProof) ||
-				strings.Contains(got, "✓") || !strings.Contains(got, "too large to search") {
-				t.Errorf("%s%s says: %s", id, page, got)
-			}
+	for id, want := range map[string]string{
+		"hdds-16804": "20,000 random runs with the patch has the bug, which is no proof",
+		"hdds-17579": "2,921,136 states with the patch has the bug, by an earlier search",
+	} {
+		if got := section(body(t, get(h, "/s/"+id+"/about")), "answer"); !strings.Contains(got, want) {
+			t.Errorf("%s says: %s", id, got)
 		}
 	}
-	if got := section(body(t, get(h, "/s/hdds-17458/about")), "report-setup"); got != "" {
-		t.Errorf("the setup in which the patch is judged is shown twice: %s", got)
+	page := body(t, get(h, "/s/hdds-17579/check?v=om1.term-check.om2.term-check.stall.on"))
+	if own := section(page, "answer"); !strings.Contains(own, "All 2,921,136 states") || !strings.Contains(own, "stored with the report") {
+		t.Errorf("Check says about the stored proof: %s", own)
 	}
 }
 

@@ -15,16 +15,13 @@ func TestVerdictLabels(t *testing.T) {
 		termInKey    = "/s/hdds-16804/check?v=d1.term-in-key"
 	)
 	for _, c := range []struct{ name, target, want string }{
-		{"a rule that cannot fail does not apply", patched16832, "as shipped✕may never happen–does not apply"},
-		{"rows with crashes are compared with each other", patched16832, "as shipped✕may never happen✕may never happenwith the patch✓always✕may never happen"},
-		{"a table names its settings", patched16832, "Crashes version"},
+		{"a rule that cannot fail does not apply", patched16832, "–does not apply"},
 		{"the patch is judged by the harm", patched16832, "catches up, if it can reach the leader” holds in all 480,260 states. Scope: no crash"},
 		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "with “null check”✕"},
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
 		{"a rejected fix names where it fails", termInKey, "breaks with:Threads: two"},
 		{"a rejected fix is compared where it fails", termInKey, "Threads: two version"},
-		{"harm that the patch adds", "/s/hdds-16810/about", "new with the patch · in the report"},
-		{"a limit that the model found", "/s/hdds-16832/about", "as before · this model's finding"},
+		{"Check leaves the limits to the Report", patched16832, "The Report has its 2 known limits."},
 		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},
 		{"releases", "/s/hdds-17579/about", "Which releases?1.4.0 to 2.2.1"},
 	} {

@@ -93,9 +93,8 @@ func boundsText(setup engine.Setup) string {
 const (
 	severity = "The OMs' databases diverge, and no fault is needed. After a leader change, clients can see a bucket that they were told is " +
 		"deleted. Only a checkpoint install repairs that. If the leader is the one that refuses, the client's retry makes the OMs agree " +
-		"again. With the patch, a DeleteBucket that finds a purged snapshot in the cache waits for a flush, and so do all later writes: " +
-		"normally milliseconds, up to about a second on an idle OM, and longer if the flush itself waits."
-	releases = "The report names no release. It found the bug on master, at commit a5814528."
+		"again."
+	releases = "2.2.0, on which we reproduced it. The report names no release: it found the bug on master, at commit a5814528."
 )
 
 // searchScopeText returns which cases a search of a setup covers, such as "two OMs, four log

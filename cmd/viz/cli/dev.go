@@ -128,7 +128,7 @@ func (d *devServer) loadAssets() (*static.Assets, error) {
 // hashFiles returns a hash of the names, sizes and modification times of the watched files.
 func (d *devServer) hashFiles() string {
 	sum := sha256.New()
-	for _, pattern := range []string{"scenarios/*/stories/*.txt", "scenarios/*/claims.txt", "static/*.*"} {
+	for _, pattern := range []string{"scenarios/*/stories/*.txt", "scenarios/*/claims.txt", "scenarios/*/answer.txt", "static/*.*"} {
 		files, _ := filepath.Glob(filepath.Join(d.root, pattern)) // the patterns are valid
 		for _, file := range files {
 			if info, err := os.Stat(file); err == nil {
@@ -144,7 +144,7 @@ func (d *devServer) scenarioDir(s *engine.Scenario) string {
 	return filepath.Join(d.root, "scenarios", strings.ReplaceAll(s.ID, "-", ""))
 }
 
-// loadScenarios returns the program's scenarios with their stories and claims read from disk.
+// loadScenarios returns the program's scenarios with their stories, claims and answers read from disk.
 func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 	var all []*engine.Scenario
 	for _, s := range d.config.Scenarios {
@@ -158,6 +158,9 @@ func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 			return nil, err
 		}
 		changed := *s
+		if answer, err := os.ReadFile(filepath.Join(dir, "answer.txt")); err == nil {
+			changed.Answer = string(answer)
+		}
 		changed.Stories, changed.Ledger, changed.Claims = os.DirFS(filepath.Join(dir, "stories")), string(claims), nil
 		ready, err := changed.Ready()
 		if err != nil {

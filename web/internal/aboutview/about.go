@@ -8,9 +8,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/anchor"
-	"interleave/engine/fix"
 	"interleave/engine/ledger"
-	"interleave/web/internal/checkview"
+	"interleave/web/internal/answer"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -18,16 +17,14 @@ import (
 // View is what the page shows.
 type View struct {
 	page.Frame
-	Places       *places.Places
-	Scenario     *engine.Scenario
-	Judgement    fix.Judgement
-	Rows         []ledger.Row // of the report's claims, in order, as far as they are tested
-	More         bool         // others are being tested
-	Link         string       // to the page, for others
-	ShareCommand string       // starts a server for others; empty if they reach this one
+	Places   *places.Places
+	Scenario *engine.Scenario
+	Answer   answer.Answer
+	Rows     []ledger.Row // of the report's claims, in order, as far as they are tested
+	More     bool         // others are being tested
+	Share    page.ReportShare
 
-	failure     failure
-	reportSetup checkview.ReportSetup
+	failure failure
 }
 
 // questionURL returns the address of the answer to a question.
@@ -57,17 +54,23 @@ func (v View) shortRun() (short address.Address, ok bool) {
 	return short, false
 }
 
-// note is a paragraph such as "Mocked: SCM."
-type note struct{ label, text string }
-
-// splitComparison returns the first line of [engine.Scenario.Compared], and the others as notes.
-func splitComparison(compared string) (summary string, notes []note) {
-	summary, rest, _ := strings.Cut(compared, "\n")
-	for line := range strings.Lines(rest) {
-		label, text, _ := strings.Cut(strings.TrimSpace(line), ": ")
-		notes = append(notes, note{label, text})
+// separator returns what follows clause i of a sentence that has n.
+func separator(i, n int) string {
+	if i == n-1 {
+		return "."
 	}
-	return summary, notes
+	return "; "
+}
+
+// evidenceClass returns the CSS class that sets real evidence and doubt apart from the model's.
+func evidenceClass(p answer.Point) string {
+	switch {
+	case p.Doubt != "":
+		return "w"
+	case len(p.Real) > 0:
+		return "real"
+	}
+	return "dim"
 }
 
 // anchors returns the places in the source of Ozone that the model names.

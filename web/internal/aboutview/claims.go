@@ -43,7 +43,8 @@ func (v View) row(i int) ledger.Row {
 // claimResult is what became of a claim in this model.
 type claimResult struct{ mark, tone, word string }
 
-func describeResult(c engine.Claim, r ledger.Row) claimResult {
+// describeResult words the result of a claim. hasLimit says that another setup contradicts it.
+func describeResult(c engine.Claim, r ledger.Row, hasLimit bool) claimResult {
 	switch {
 	case c.Context():
 		return claimResult{"–", "q", "not in the model"}
@@ -51,6 +52,8 @@ func describeResult(c engine.Claim, r ledger.Row) claimResult {
 		return claimResult{"·", "q", "not checked yet"}
 	case r.Err != nil:
 		return claimResult{"?", "q", "no answer"}
+	case r.Met && hasLimit:
+		return claimResult{"▲", "w", "confirmed, but not in every setup"}
 	case r.Met:
 		return claimResult{"✓", "o", "confirmed"}
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/web/internal/checkview"
+	"interleave/web/internal/answer"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/results"
 )
@@ -15,6 +15,7 @@ import (
 type Handler struct {
 	*httpx.Env
 	Results *results.Results
+	Answers *answer.Source
 }
 
 // AboutPage returns the handler of the page. It shows the claims with their results so far.
@@ -22,11 +23,11 @@ func (h *Handler) AboutPage() http.HandlerFunc {
 	about := func(r *http.Request, sc *engine.Scenario) View {
 		rows, more := h.Results.Claims(sc)
 		v := View{
-			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "check.css", "about.css"),
-			Places: h.Places, Scenario: sc, Judgement: h.Results.JudgePatch(sc, h.Results.Lookup), Rows: rows, More: more,
-			Link: h.FullURL(r, h.About(sc)), ShareCommand: h.ShareCommand(r), failure: drawFailure(h.Places, h.Failures, sc),
+			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "check.css", "about.css", "answer.css"),
+			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc), Rows: rows, More: more,
+			failure: drawFailure(h.Places, h.Failures, sc),
 		}
-		v.reportSetup = checkview.NewReportSetup(h.Results, sc)
+		v.Share = v.Answer.Share(h.Env, r, h.About(sc))
 		v.Here = h.PrintedURL(r, h.About(sc))
 		return v
 	}

@@ -6,11 +6,9 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
-	"interleave/web/internal/places"
 	"interleave/web/internal/results"
 )
 
@@ -22,8 +20,8 @@ func PatchedSetup(sc *engine.Scenario) engine.Setup {
 	return sc.Default()
 }
 
-// PatchAnswer returns [fix.Judgement.Patch], with settings in words in place of their keys.
-func PatchAnswer(j fix.Judgement) (answer fix.Sign, because string) {
+// patchVerdict returns [fix.Judgement.Patch], with settings in words in place of their keys.
+func patchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
 	j.Proofs = slices.Clone(j.Proofs)
 	for i, p := range j.Proofs {
 		if p.Settings != "" {
@@ -38,12 +36,19 @@ func (v View) beginsWithPatch() bool {
 	return v.Judgement.HasPatch && !v.isPatched() && !v.Setup.Scenario().FromFile()
 }
 
-// patchLinkLabel names the page that judges the patch.
-func (v View) patchLinkLabel() string {
+// reportLinkLabel says what the Report adds to the verdict on the patch.
+func (v View) reportLinkLabel() string {
 	if len(v.Judgement.Open) == 0 {
-		return "See the evidence"
+		return "The Report says what it fixes."
 	}
-	return "Evidence and " + sentences.Count(len(v.Judgement.Open), "known limit", "known limits")
+	return "The Report has its " + v.Judgement.CountLimits() + "."
+}
+
+// isPatchVerdict reports whether the answer about the page's own case is the verdict on the patch.
+func (v View) isPatchVerdict() bool {
+	own, _ := v.answer()
+	verdict, _ := v.Judgement.Patch()
+	return v.isPatched() && own == verdict
 }
 
 // answer returns the two sentences about the page's own case.
@@ -62,7 +67,7 @@ func (v View) answer() (answer fix.Sign, because string) {
 	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "This file has no rules to check."}, "It has one run, and no other order of events."
 	case v.isPatched() && j.Fixed != fix.Unknown:
-		return PatchAnswer(j)
+		return patchVerdict(j)
 	case v.Setup == shipped && j.Bug != fix.Unknown:
 		return j.Shipped()
 	default:
@@ -82,30 +87,6 @@ func (v View) failuresElsewhere() []fix.Failure {
 // isPatched reports whether the page is the one that judges the patch.
 func (v View) isPatched() bool {
 	return v.Judgement.HasPatch && v.Setup == PatchedSetup(v.Setup.Scenario())
-}
-
-// limitURL returns the URL of a run that shows a limit of the patch.
-func limitURL(p *places.Places, o fix.Open) string {
-	if at, ok := places.LimitRun(p, o.Setup.Scenario(), o.Preset); ok {
-		if o.Origin == fix.Cost {
-			at = at.At(o.Step)
-		}
-		return p.Href(at)
-	}
-	return p.Href(address.Of(o.Setup.Scenario(), o.Setup, o.Schedule).At(0))
-}
-
-// originURL returns the URL of the evidence for the origin of a limit: its run beside the same
-// run without the patch, or else the search without the patch.
-func originURL(p *places.Places, o fix.Open) string {
-	switch at, ok := p.Preset(o.Setup.Scenario(), o.Preset); {
-	case !ok || o.Shipped == o.Setup:
-	case o.Origin == fix.Cost:
-		return p.Href(at.At(o.Step).Beside(o.Shipped))
-	case o.Origin == fix.AsBefore || o.Origin == fix.WorseWithPatch:
-		return p.Href(at.Beside(o.Shipped))
-	}
-	return p.Check(o.Shipped)
 }
 
 // pendingAnswer returns the headline while a search has no result.
@@ -178,7 +159,8 @@ func (v View) nameFailures(r explore.Result) string {
 // budget of the model stops the run, and what was searched.
 func (v View) failureContext(f fix.Failure) string {
 	var parts []string
-	if says := map[fix.Answer]string{fix.Yes: "It breaks as shipped, too.", fix.No: "As shipped it holds."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
+	shipped := f.Setup.Scenario().ShippedName()
+	if says := map[fix.Answer]string{fix.Yes: "It breaks " + shipped + ", too.", fix.No: "It holds " + shipped + "."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
 		parts = append(parts, says)
 	}
 	if budget := v.usedUp(f.Setup, f.Answer); budget != "" {

@@ -19,18 +19,16 @@ import (
 // View is what the page shows.
 type View struct {
 	page.Frame
-	Places       *places.Places
-	Setup        engine.Setup
-	Searches     map[engine.Setup]results.Snapshot // of the setup and of those that are declared
-	Simulations  map[engine.Setup]results.Snapshot // of the setup and of those that it is compared with
-	ReportSetup  ReportSetup                       // on the pages of the shipped version and of the patch
-	Judgement    fix.Judgement
-	Columns      []string                                   // of the table of all versions
-	UsedUp       func(engine.Setup, engine.Schedule) string // returns the budget that a run uses up, or ""
-	OnFailure    func(*engine.Failure)                      // is called if the model fails in a part of the page
-	Back         page.Return                                // the step that the reader has left
-	Link         string                                     // to the page, for others
-	ShareCommand string                                     // command that starts a server for others; empty: they reach this one
+	Places      *places.Places
+	Setup       engine.Setup
+	Searches    map[engine.Setup]results.Snapshot // of the setup and of those that are declared
+	Simulations map[engine.Setup]results.Snapshot // of the setup and of those that it is compared with
+	Judgement   fix.Judgement
+	Columns     []string                                   // of the table of all versions
+	UsedUp      func(engine.Setup, engine.Schedule) string // returns the budget that a run uses up, or ""
+	OnFailure   func(*engine.Failure)                      // is called if the model fails in a part of the page
+	Back        page.Return                                // the step that the reader has left
+	Share       page.ReportShare
 }
 
 // ownSearch returns what is known of the search of the page's setup.

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/web/internal/answer"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 	"interleave/web/internal/results"
@@ -18,6 +19,7 @@ import (
 type Handler struct {
 	*httpx.Env
 	Results *results.Results
+	Answers *answer.Source
 
 	columns results.ReportCache[[]string]
 	budgets results.ReportCache[*sync.Map] // from a declaredRun to the budget that it uses up
@@ -56,7 +58,7 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 		Places: h.Places, Setup: setup, Searches: known, Judgement: judged,
 		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
 		UsedUp:  h.usedUp, OnFailure: h.Failures.Record,
-		Link: h.FullURL(r, h.Check(setup)), ShareCommand: h.ShareCommand(r),
+		Share: h.Answers.Of(sc).Share(h.Env, r, h.Check(setup)),
 	}
 	for _, c := range v.comparisons() {
 		for _, row := range c.rows {
@@ -96,14 +98,11 @@ func (h *Handler) usedUp(setup engine.Setup, run engine.Schedule) string {
 	return budget
 }
 
-// addSimulations adds what is known of random runs, and of the report's own setup.
+// addSimulations adds what is known of random runs.
 func (h *Handler) addSimulations(v *View) {
 	v.Simulations = map[engine.Setup]results.Snapshot{}
 	for _, row := range v.compareVersions(v.Setup).rows {
 		v.Simulations[row.setup] = h.Results.SimulationStatus(row.setup)
-	}
-	if shipped, _ := v.Setup.Scenario().Shipped(); v.Setup == shipped || v.isPatched() {
-		v.ReportSetup = NewReportSetup(h.Results, v.Setup.Scenario())
 	}
 }
 

@@ -52,30 +52,13 @@ func (v View) rules() []string {
 	return titles
 }
 
-// secondCase returns the setup of the second table, and the title of the rule that breaks in it. For
-// a version other than the patch that is one in which it fails, and otherwise a known limit.
+// secondCase returns the setup of the second table, and the title of the rule that breaks in it: one
+// in which a version other than the patch fails.
 func (v View) secondCase() (setup engine.Setup, title string, ok bool) {
 	if failures := v.failuresElsewhere(); len(failures) > 0 && !v.isPatched() {
 		return failures[0].Setup, failures[0].Answer.Title, true
 	}
-	limit, ok := v.comparedLimit()
-	return limit.Setup, limit.Title, ok
-}
-
-// comparedLimit returns the limit that gets a comparison: the first that is new with the patch, or
-// else the first about a further rule that has results with and without the patch.
-func (v View) comparedLimit() (fix.Open, bool) {
-	limits := v.Judgement.Open
-	i := slices.IndexFunc(limits, func(o fix.Open) bool { return o.Origin == fix.NewWithPatch })
-	if i < 0 {
-		i = slices.IndexFunc(limits, func(o fix.Open) bool {
-			return o.Rule != v.Judgement.Rule && v.Searches[o.Setup].Stage.HasResult() && v.Searches[o.Shipped].Stage.HasResult()
-		})
-	}
-	if i < 0 {
-		return fix.Open{}, false
-	}
-	return limits[i], true
+	return setup, "", false
 }
 
 // comparisons returns a table with the page's settings, and one with those of the second case.
@@ -96,7 +79,7 @@ func (v View) compareVersions(base engine.Setup) comparison {
 		c.caption = sentences.Capitalize(setupwords.Line(settings))
 	}
 	if setup, ok := compare.WithRole(base, engine.SetupShipped); ok {
-		c.rows = append(c.rows, version{"as shipped", setup})
+		c.rows = append(c.rows, version{sc.ShippedName(), setup})
 	}
 	if setup, ok := compare.WithRole(base, engine.SetupPatched); ok {
 		c.rows = append(c.rows, version{"with the patch", setup})

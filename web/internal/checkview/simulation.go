@@ -105,3 +105,39 @@ func (v View) runsCell(setup engine.Setup, r explore.Result, a explore.Answer) c
 	}
 	return c
 }
+
+// shareOfRuns says how many random runs decide a rule: "143 of 20,000 random runs". It counts them,
+// because a percentage would be read as a probability.
+func shareOfRuns(r explore.Result, a explore.Answer) string {
+	count := "none"
+	if a.Runs > 0 {
+		count = explore.Number(a.Runs)
+	}
+	return count + " of " + explore.RandomRuns(r.Simulation.Runs)
+}
+
+// worstFailure returns the failed rule that says most: a promised one before others, one about harm
+// before one about a cause, and then the one by which the patch is judged.
+func worstFailure(setup engine.Setup, r explore.Result) (explore.Answer, bool) {
+	failed := slices.DeleteFunc(slices.Clone(r.Answers), func(a explore.Answer) bool { return !a.Failed() })
+	if len(failed) == 0 {
+		return explore.Answer{}, false
+	}
+	sc := setup.Scenario()
+	var rules []engine.RuleEnding
+	if sc.Ending != nil {
+		rules = sc.Ending(setup).Rules
+	}
+	rank := func(a explore.Answer) int {
+		switch {
+		case a.Unpromised:
+			return 3
+		case slices.ContainsFunc(rules, func(rule engine.RuleEnding) bool { return rule.Name == a.Name && rule.IsCause }):
+			return 2
+		case a.Name != sc.FixRule:
+			return 1
+		}
+		return 0
+	}
+	return slices.MinFunc(failed, func(a, b explore.Answer) int { return rank(a) - rank(b) }), true
+}

@@ -56,3 +56,8 @@ func publicLink(ctx context.Context, link string) string {
 	}
 	return ""
 }
+
+// isLinkLocal reports whether Share has no link that others can open. alone is as in [Share].
+func isLinkLocal(ctx context.Context, link, alone string) bool {
+	return alone != "" && publicLink(ctx, link) == ""
+}

@@ -1,0 +1,203 @@
+package answer
+
+import (
+	"log/slog"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/fix"
+	"interleave/scenarios"
+	"interleave/scenarios/etcd13766"
+	"interleave/scenarios/hdds16804"
+	"interleave/scenarios/hdds16810"
+	"interleave/scenarios/hdds17458"
+	"interleave/scenarios/hdds17579"
+	"interleave/scenarios/skeleton"
+	"interleave/web/internal/failures"
+	"interleave/web/internal/places"
+	"interleave/web/internal/results"
+)
+
+// answerOf returns the answer from the stored results alone.
+func answerOf(t *testing.T, s *engine.Scenario) Answer {
+	t.Helper()
+	log := failures.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
+	rs := results.New(log)
+	t.Cleanup(rs.Close)
+	rs.KeepStored()
+	p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
+	return (&Source{Places: p, Results: rs, Failures: log}).Of(s)
+}
+
+// pointOf returns the point that some lines of answer.txt make.
+func pointOf(t *testing.T, s *engine.Scenario, text string) Point {
+	t.Helper()
+	s.Answer = strings.ReplaceAll(text, "; ", "\n  ")
+	points := answerOf(t, s).Points()
+	i := slices.IndexFunc(points, func(p Point) bool { return strings.HasSuffix(p.Says, "x") })
+	if i < 0 {
+		t.Fatalf("%q makes no point", text)
+	}
+	return points[i]
+}
+
+func topicsOf(a Answer) (all []Topic) {
+	for _, line := range a.Lines {
+		all = append(all, line.Topic)
+	}
+	return all
+}
+
+// TestAnswersAreSupported fails if a model, a search or a recording no longer shows what a line says.
+func TestAnswersAreSupported(t *testing.T) {
+	for _, s := range scenarios.All() {
+		if s.Draft {
+			continue
+		}
+		a := answerOf(t, s)
+		if !slices.Equal(topicsOf(a), topics) || a.OwnSetup == "" {
+			t.Errorf("%s has the lines %q, and says %q about its own setup", s.ID, topicsOf(a), a.OwnSetup)
+		}
+		for _, p := range a.Points() {
+			if p.Doubt != "" {
+				t.Errorf("%s, %s: %s: %s", s.ID, p.Topic, p.Says, p.Doubt)
+			} else if (p.Topic == Reproduced || p.Topic == Fixes) && !p.HasRun() {
+				t.Errorf("%s, %s: %s leads to no run", s.ID, p.Topic, p.Says)
+			}
+		}
+		t.Log(a.Text(Markdown(), Ways{Executable: "viz"}))
+	}
+}
+
+func TestUnsupportedPointsAreDoubted(t *testing.T) {
+	for text, want := range map[string]string{
+		"fixes: x; preset patched":                               "",
+		"fixes: x; preset missing":                               "breaks with the patch",
+		"fixes: x; search cap-race":                              "breaks with the patch",
+		"fixes: x; search cap-healthy":                           "holds without the patch",
+		"fixes: x; search adopt-any":                             "lacks the patch",
+		"fixes: x; search patched commands=4":                    notChecked,
+		"reproduced: x; preset control":                          "does not break",
+		"leaves: x; preset report":                               "lacks the patch",
+		"leaves: x; preset limit":                                "the patch adds it",
+		"leaves: x; search patched":                              "the rule holds",
+		"worsens: x; preset mixed":                               "nothing shows that the patch adds it",
+		"worsens: x; preset patched; step 1; cell d2/task/peers": "does not change",
+		"finds: x; preset mixed":                                 "no finding",
+		"finds: x; search adopt-any-b; unlike cap-b":             "",
+		"finds: x; search adopt-any-missing; unlike cap-missing": "holds in cap-missing",
+		"finds: x; preset nothing":                               "no preset",
+		"finds: x; search nothing":                               "nothing",
+		"finds: x; preset missing; claim 99":                     "no claim",
+		"finds: x; preset missing; colour red":                   "colour red",
+		"finds: x":                                               "no preset and no search",
+		"proves: x; preset report":                               "begins with",
+	} {
+		if p := pointOf(t, hdds16810.Scenario(), text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || (want == "") != (p.Method != "") {
+			t.Errorf("%q has the doubt %q and the method %q, want %q", text, p.Doubt, p.Method, want)
+		}
+	}
+}
+
+func TestRealEvidenceNeedsARecording(t *testing.T) {
+	const on = " on Ozone 9, patched: "
+	for _, c := range []struct {
+		point, recorded string
+		want            bool
+	}{
+		{"leaves: x; preset limit", "Reproduced" + on + "limit.", true},
+		{"leaves: x; preset limit", "Reproduced" + on + "patched.", false},
+		{"leaves: x; preset limit", "Not reproduced" + on + "limit.", false},
+		{"leaves: x; search patched-d1", "Reproduced" + on + "patched-d1.", true},
+		{"fixes: x; preset patched", "Reproduced" + on + "patched.", true},
+		{"fixes: x; preset report-ec; search requeue-ec", "Fixed" + on + "report-ec.", true},
+		{"fixes: x; preset report-ec; search requeue-ec", "Reproduced on Ozone 9, unpatched: report-ec.", false},
+		{"fixes: x; search patched", "Reproduced" + on + "patched.", false},
+		{"reproduced: x; preset report-ec", "Fixed" + on + "report-ec.", false},
+	} {
+		s := hdds16804.Scenario()
+		s.Compared = "Some runs.\n" + c.recorded + "\n"
+		if p := pointOf(t, s, c.point); p.Doubt != "" || strings.Contains(p.evidence(), "real Ozone 9") != c.want {
+			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.evidence())
+		}
+	}
+}
+
+func TestMethodIsThatOfTheStoredResult(t *testing.T) {
+	for text, want := range map[string]Method{
+		"fixes: x; preset patched":                 RandomRuns,
+		"fixes: x; preset patched; search patched": Search,
+		"reproduced: x; preset report":             RandomRuns,
+		"fixes: x; preset report-ec":               Replay,
+		"reproduced: x; preset report-ec":          Replay,
+	} {
+		if got := pointOf(t, hdds16804.Scenario(), text).Method; got != want {
+			t.Errorf("%q rests on %q, want %q", text, got, want)
+		}
+	}
+	if got := pointOf(t, hdds17579.Scenario(), "fixes: x; preset patched").Method; got != Search {
+		t.Errorf("the patch of HDDS-17579 rests on %q in the report's setup", got)
+	}
+}
+
+func TestLimitsCannotBeOmitted(t *testing.T) {
+	s := hdds16810.Scenario()
+	s.Answer = "fixes: x\n  preset patched\n"
+	got := map[string]Topic{}
+	for _, p := range answerOf(t, s).Points() {
+		if p.HasRun() && p.Doubt == "" {
+			got[p.Run.Preset] = p.Topic
+		}
+	}
+	want := map[string]Topic{
+		"patched": Fixes, "mixed": Leaves, "limit-tree-race": Leaves, "limit-order": Worsens, "limit": Worsens, "missing": Finds, "gone": Finds,
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestUndeclaredRegressionIsTold(t *testing.T) {
+	s := hdds17458.Scenario()
+	s.Answer = "fixes: x\n  preset patched\n"
+	s.Presets = slices.DeleteFunc(slices.Clone(s.Presets), engine.Preset.IsLimit)
+	paused, _ := s.Named("wait-paused")
+	if !slices.ContainsFunc(answerOf(t, s).Points(), func(p Point) bool { return p.Topic == Worsens && p.Run.Setup == paused }) {
+		t.Error("no line says that DeleteBucket can wait for ever only with the patch")
+	}
+}
+
+func TestAnswerWithoutItsFile(t *testing.T) {
+	a := answerOf(t, etcd13766.Scenario())
+	if a.Scenario.Answer != "" || a.Verdict.Tone != fix.Good || !strings.Contains(a.Caveat, "Nothing here was run on real etcd") {
+		t.Errorf("etcd has the verdict %+v and the caveat %q", a.Verdict, a.Caveat)
+	}
+	draft := answerOf(t, skeleton.Scenario())
+	if draft.Verdict.Tone == fix.Good || slices.ContainsFunc(draft.Points(), func(p Point) bool { return p.Method == Search }) {
+		t.Errorf("a draft that nobody has searched says:\n%s", draft.Text(Markdown(), Ways{}))
+	}
+}
+
+func TestText(t *testing.T) {
+	s := hdds17458.Scenario()
+	s.Compared, s.Answer = "", "reproduced: a [b|c] *d*\n  preset report\nfixes: e\n  preset reverse\n"
+	a, site := answerOf(t, s), Ways{URL: func(path string) string { return "https://example.org" + path }}
+	for _, c := range []struct {
+		markup Markup
+		ways   Ways
+		want   string
+	}{
+		{Jira(), site, `* *Reproduced:* [A \[b\|c\] \*d\*|https://example.org/s/hdds-17458?k=15&p=report]. _Search of the model._`},
+		{Markdown(), site, `- **Reproduced:** [A \[b\|c\] \*d\*](https://example.org/s/hdds-17458?k=15&p=report). _Search of the model._`},
+		{Jira(), Ways{Executable: "viz"}, `({{viz step hdds-17458 \-p report}})`},
+		{Markdown(), Ways{Executable: "viz"}, "E (`viz step '/s/hdds-17458?v=om1.wait.om2.wait"},
+	} {
+		if got := a.Text(c.markup, c.ways); !strings.Contains(got, c.want) || strings.Contains(got, "https:") != (c.ways.URL != nil) {
+			t.Errorf("the text lacks %s:\n%s", c.want, got)
+		}
+	}
+}

@@ -1,0 +1,150 @@
+package answer
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/internal/compared"
+)
+
+const notChecked = "no search has ended yet"
+
+// judge weighs the entries of a plan against the results of one moment.
+type judge struct {
+	*plan
+	fix.Judgement
+	found fix.Found // a complete search, or else random runs
+}
+
+// outcome is what is known of a rule in a setup. Its method is empty if nothing is.
+type outcome struct {
+	explore.Answer
+	method Method
+}
+
+func (j judge) outcome(setup engine.Setup, rule string) outcome {
+	r, isKnown := j.found(setup)
+	a, hasRule := r.Answer(rule)
+	switch {
+	case !isKnown || !hasRule || a.Inapplicable != "":
+		return outcome{}
+	case r.Simulation != nil:
+		return outcome{a, RandomRuns}
+	case a.Verdict == engine.Unknown:
+		return outcome{}
+	}
+	return outcome{a, Search}
+}
+
+func (o outcome) fails() bool { return o.method != "" && o.Failed() }
+
+// isProven reports whether the rule holds in all states.
+func (o outcome) isProven() bool { return o.method == Search && !o.Failed() }
+
+// point returns an entry with its evidence.
+func (j judge) point(e replayed) Point {
+	p := Point{Topic: e.topic, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.mistake}
+	switch {
+	case p.Doubt != "":
+	case e.topic == Fixes:
+		p.Doubt = j.supportFix(&p, e)
+	default:
+		p.Doubt = cmp.Or(j.supportHarm(&p, e), j.misplacement(e))
+	}
+	if p.Doubt != "" {
+		p.Method, p.Real = "", nil
+	}
+	return p
+}
+
+// supportFix adds the evidence that a rule breaks without the patch and not with it. It returns
+// what speaks against that, or "".
+func (j judge) supportFix(p *Point, e replayed) string {
+	with, without := j.outcome(e.setup, e.rule), j.outcome(withoutPatch(e.setup), e.rule)
+	if !p.HasRun() && without.fails() && without.Found() {
+		p.Run = address.Of(j.scenario, e.setup, without.Schedule)
+	}
+	if p.Method = with.method; p.Method == "" && e.search == "" && e.setup.Name() == "" {
+		p.Method = Replay // nobody searches that setup
+	}
+	p.Real = j.realRuns(e.preset, func(r compared.Run) bool { return e.isRerun && r.Fixed || !e.isRerun && r.Reproduced })
+	switch {
+	case e.setup != withPatch(e.setup):
+		return "its setup lacks the patch"
+	case e.breaks || with.fails():
+		return "the rule breaks with the patch"
+	case p.Method == "" || without.method == "" && !e.breaksPlain:
+		return notChecked
+	case !without.fails() && !e.breaksPlain:
+		return "the rule holds without the patch, too"
+	}
+	return ""
+}
+
+// supportHarm adds the evidence for a broken rule or a cost. It returns what speaks against it, or "".
+func (j judge) supportHarm(p *Point, e replayed) string {
+	seen := j.outcome(e.setup, e.rule)
+	limit, isLimit := j.limit(e.preset)
+	isCost := e.isCost || isLimit && limit.Origin == fix.Cost
+	p.Method = Replay
+	if seen.fails() && !isCost {
+		p.Method = seen.method
+	}
+	if !p.HasRun() && seen.fails() && seen.Found() {
+		p.Run = address.Of(j.scenario, e.setup, seen.Schedule)
+	}
+	recordedAs := e.preset
+	if _, _, err := j.scenario.Preset(e.search); e.preset == "" && err != nil {
+		recordedAs = e.search // a recording may be listed by its declared setup, unless a preset has that name
+	}
+	p.Real = j.realRuns(recordedAs, func(r compared.Run) bool { return r.Reproduced })
+	switch {
+	case e.cell != "" && !e.isCost:
+		return "the patch does not change " + e.cell + " there"
+	case e.preset != "" && !e.breaks && !isLimit && !isCost:
+		return "its run does not break the rule"
+	case e.preset == "" && seen.method == "":
+		return notChecked
+	case e.preset == "" && !seen.fails():
+		return "the rule holds"
+	case e.unlike != "" && !j.outcome(e.safe, e.rule).isProven():
+		return "no search shows that the rule holds in " + e.unlike
+	}
+	return ""
+}
+
+// misplacement says why harm belongs to another line than its author has chosen, or returns "".
+func (j judge) misplacement(e replayed) string {
+	limit, isLimit := j.limit(e.preset)
+	isAdded := e.isCost || j.outcome(withoutPatch(e.setup), e.rule).isProven()
+	if isLimit {
+		isAdded = limit.Origin.IsAdded()
+	}
+	switch {
+	case (e.topic == Leaves || e.topic == Worsens) && e.setup == withoutPatch(e.setup):
+		return "its setup lacks the patch"
+	case e.topic == Leaves && isAdded:
+		return "the patch adds it"
+	case e.topic == Worsens && !isAdded:
+		return "nothing shows that the patch adds it"
+	case e.topic == Finds && isLimit && !limit.Ours:
+		return "it is no finding of the model"
+	}
+	return ""
+}
+
+func (j judge) realRuns(name string, shows func(compared.Run) bool) []compared.Run {
+	return slices.DeleteFunc(j.compared.Of(name), func(r compared.Run) bool { return !shows(r) })
+}
+
+// limit returns the known limit that a preset shows.
+func (j judge) limit(preset string) (fix.Open, bool) {
+	if i := slices.IndexFunc(j.Open, func(o fix.Open) bool { return o.Preset == preset }); i >= 0 && preset != "" {
+		return j.Open[i], true
+	}
+	return fix.Open{}, false
+}

@@ -1,0 +1,25 @@
+package answer
+
+import (
+	"net/http"
+
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
+)
+
+// Share returns the Share menu of the page at href, with the answer as text. The text has links only
+// if others can open them.
+func (a Answer) Share(e *httpx.Env, r *http.Request, href string) page.ReportShare {
+	share := page.ReportShare{Link: e.FullURL(r, href), Alone: e.ShareCommand(r)}
+	if a.Lines == nil {
+		return share
+	}
+	ways := Ways{Executable: e.Executable}
+	if share.Alone == "" || e.PublicSite != nil {
+		ways.URL = func(path string) string { return e.LinkForOthers(r, e.FullURL(r, e.Path(path))) }
+	} else if report, ok := e.ReportRun(a.Scenario); ok {
+		share.SavedPage = e.Beside(report, "export") + "&format=html"
+	}
+	share.Jira, share.Markdown = a.Text(Jira(), ways), a.Text(Markdown(), ways)
+	return share
+}

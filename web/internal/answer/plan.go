@@ -1,0 +1,132 @@
+package answer
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+	"interleave/internal/compared"
+	"interleave/web/internal/places"
+)
+
+// plan is the part of an answer that needs no search, so a server makes it once.
+type plan struct {
+	scenario *engine.Scenario
+	entries  []replayed
+	limits   map[string]address.Address // where the preset of each known limit shows it
+	compared compared.Comparison
+	patched  []engine.Setup // the declared setups in which all components have the patch
+	own      []engine.Setup // of the report's run, without and with the patch
+}
+
+// replayed is an entry with what its preset shows.
+type replayed struct {
+	entry
+	setup       engine.Setup    // whose search is evidence
+	safe        engine.Setup    // named by unlike
+	run         address.Address // of the preset, for a fix with the patch
+	isRerun     bool            // the preset itself lacks that patch
+	breaks      bool            // the run breaks the rule
+	breaksPlain bool            // the same events do so without the patch
+	isCost      bool            // the patch changes the cell at the step
+}
+
+// newPlan replays the presets of the entries. It panics if the model does.
+func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
+	pl := &plan{scenario: s, compared: compared.Parse(s.Compared), own: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
+	entries := parse(s.Answer)
+	if entries == nil {
+		entries = defaultEntries(s, j)
+	}
+	for _, e := range entries {
+		r := replayed{entry: e}
+		if err := r.replay(p, s, j.Rule); err != nil {
+			r.mistake = cmp.Or(r.mistake, err.Error())
+		}
+		pl.entries = append(pl.entries, r)
+	}
+	for _, preset := range s.Presets {
+		if preset.IsLimit() {
+			pl.limits[preset.Name] = harmOf(p, s, preset)
+		}
+	}
+	for _, n := range s.Setups {
+		if u, _ := s.Named(n.Name); u == withPatch(u) && u != withoutPatch(u) && !slices.Contains(pl.patched, u) {
+			pl.patched = append(pl.patched, u)
+		}
+	}
+	return pl
+}
+
+// replay looks up what the entry names, and replays its preset.
+func (r *replayed) replay(p *places.Places, s *engine.Scenario, fixRule string) (err error) {
+	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == r.preset })
+	switch {
+	case i >= 0:
+		r.rule = cmp.Or(r.rule, s.Presets[i].Headline)
+		r.replayPreset(p, s, s.Presets[i])
+	case r.preset != "":
+		return fmt.Errorf("there is no preset %q", r.preset)
+	case r.search == "":
+		return errors.New("it names no preset and no search")
+	}
+	r.rule = cmp.Or(r.rule, fixRule)
+	if r.search != "" {
+		if r.setup, err = s.Setup(r.search); err != nil {
+			return err
+		}
+	}
+	if r.unlike != "" {
+		if r.safe, err = s.Setup(r.unlike); err != nil {
+			return err
+		}
+	}
+	for _, id := range r.claims {
+		if !slices.ContainsFunc(s.Claims, func(c engine.Claim) bool { return c.ID == id }) {
+			return fmt.Errorf("there is no claim %q", id)
+		}
+	}
+	return nil
+}
+
+func (r *replayed) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) {
+	own, events, _ := s.Preset(preset.Name)
+	r.setup, r.run = own, harmOf(p, s, preset)
+	if r.topic == Fixes {
+		r.setup = withPatch(own)
+		r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own
+		r.run.Preset = preset.Name
+	}
+	with, without := engine.Replay(r.setup.Machine(), events), engine.Replay(withoutPatch(own).Machine(), events)
+	r.breaks, r.breaksPlain = fix.Breaks(with, r.rule) == fix.Yes, fix.Breaks(without, r.rule) == fix.Yes
+	if r.cell != "" && r.step > 0 && r.step <= with.Len() {
+		r.run = r.run.At(r.step).Beside(withoutPatch(own))
+		r.isCost = slices.Contains(compare.Cells(with.View(r.step), without.View(r.step)), r.cell)
+	}
+}
+
+// harmOf returns the step of a preset that shows its harm or its cost.
+func harmOf(p *places.Places, s *engine.Scenario, preset engine.Preset) address.Address {
+	at, _ := places.LimitRun(p, s, preset.Name)
+	if preset.CostAt > 0 {
+		return at.At(preset.CostAt)
+	}
+	return at
+}
+
+func withPatch(u engine.Setup) engine.Setup { return withRole(u, engine.SetupPatched) }
+
+func withoutPatch(u engine.Setup) engine.Setup { return withRole(u, engine.SetupShipped) }
+
+func withRole(u engine.Setup, role engine.SetupRole) engine.Setup {
+	if other, ok := compare.WithRole(u, role); ok {
+		return other
+	}
+	return u
+}

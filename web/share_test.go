@@ -1,0 +1,83 @@
+package web_test
+
+import (
+	"encoding/json"
+	"html"
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/engine/analysis"
+	"interleave/engine/runjson"
+)
+
+// shareMenu returns the markup of the Share menu of a page.
+func shareMenu(page string) string {
+	_, menu, _ := strings.Cut(page, `<section id="share"`)
+	menu, _, _ = strings.Cut(menu, "</section>")
+	return html.UnescapeString(menu)
+}
+
+func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
+	h := reading()
+	for _, path := range []string{"/s/hdds-17458/about", "/s/hdds-17458/check"} {
+		local := shareMenu(body(t, get(h, "http://127.0.0.1:8080"+path)))
+		first, _, _ := strings.Cut(local, "Copy link")
+		if !strings.Contains(first, "`viz step hdds-17458 -p report`") || !strings.Contains(first, "{{viz step") || strings.Contains(first, "127.0.0.1") {
+			t.Errorf("on loopback, Share of %s begins with %s", path, first)
+		}
+		saved := regexp.MustCompile(`id="save-page"[^>]*href="([^"]*)"`).FindStringSubmatch(first)
+		if saved == nil || !strings.HasPrefix(get(h, saved[1]).Header.Get("Content-Type"), "text/html") {
+			t.Errorf("on loopback, Share of %s saves %q", path, saved)
+		}
+		public := shareMenu(body(t, get(h, "http://example.org"+path)))
+		_, texts, _ := strings.Cut(public, "Copy link")
+		if !strings.Contains(texts, "|http://example.org/s/hdds-17458?k=15&p=report]") || strings.Contains(public, "viz step") || strings.Contains(public, "save-page") {
+			t.Errorf("for others, Share of %s has %s", path, public)
+		}
+	}
+	for host, want := range map[string]bool{"127.0.0.1:8080": true, "example.org": false} {
+		first, _, _ := strings.Cut(shareMenu(body(t, get(h, "http://"+host+"/s/hdds-17458?p=report"))), "Copy link")
+		if strings.Contains(first, "save-page") != want {
+			t.Errorf("at %s, Share of a step begins with %s", host, first)
+		}
+	}
+}
+
+// TestFixesShowNoHarm asks each run of the line "The patch fixes" for its outcome.
+func TestFixesShowNoHarm(t *testing.T) {
+	h := serve(t, "")
+	for _, s := range listed() {
+		_, line, _ := strings.Cut(read(t, "/s/"+s.ID+"/about"), `<div id="fixes">`)
+		line, _, _ = strings.Cut(line, "</div>")
+		links := regexp.MustCompile(`href="([^"]*)"`).FindAllStringSubmatch(line, -1)
+		if links == nil && !s.Draft {
+			t.Errorf("%s has no run of a fix", s.ID)
+		}
+		for _, link := range links {
+			var run struct{ Outcome runjson.Outcome }
+			if err := json.NewDecoder(accepting(h, html.UnescapeString(link[1]), "application/json").Body).Decode(&run); err != nil {
+				t.Fatalf("%s: %v", link[1], err)
+			}
+			if o := run.Outcome; o.Now == "" || o.Now == analysis.Harm || o.End == analysis.Unfit {
+				t.Errorf("%s is %s, and ends %s", link[1], o.Now, o.End)
+			}
+		}
+	}
+}
+
+// TestLinksOfTheAnswerOpen follows each link of each report's answer.
+func TestLinksOfTheAnswerOpen(t *testing.T) {
+	for _, s := range listed() {
+		_, markdown, _ := strings.Cut(shareMenu(read(t, "/s/"+s.ID+"/about")), `id="markdown"`)
+		links := regexp.MustCompile(`\]\(http://[^/]*([^)]*)\)`).FindAllStringSubmatch(markdown, -1)
+		if len(links) < 4 && !s.Draft {
+			t.Errorf("%s has %d links", s.ID, len(links))
+		}
+		for _, link := range links {
+			if r := get(reading(), link[1]); r.StatusCode != 200 {
+				t.Errorf("%s answers %d", link[1], r.StatusCode)
+			}
+		}
+	}
+}

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/explore"
 	"interleave/engine/systems"
 )
 
@@ -57,7 +56,6 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	m := s.Build(s.Default())
 	lintPicture(t, s)
 	lintEvents(t, s, m)
-	lintReachable(t, s, m)
 	lintShortcuts(t, s)
 	for _, fault := range EndingFaults(s, nil) {
 		t.Errorf("%s: %s", s.ID, fault)
@@ -146,20 +144,6 @@ func malformedKeys(s *engine.Scenario) []string {
 		check("preset", p.Name)
 	}
 	return faults
-}
-
-// lintReachable: no search for a point of no return leaves out a property.
-func lintReachable(t *testing.T, s *engine.Scenario, m engine.Machine) {
-	t.Helper()
-	n := 0
-	for _, v := range m.Check(m.Start()) {
-		if v.Kind == engine.KindReachable && !v.Unpromised {
-			n++
-		}
-	}
-	if n > explore.MostOpen {
-		t.Errorf("%s has %d reachable-properties, at most %d", s.ID, n, explore.MostOpen)
-	}
 }
 
 // lintEvents: a code reads one way only, and parse(print(x)) = x.

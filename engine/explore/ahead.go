@@ -9,6 +9,8 @@ import (
 
 // Ahead is what [LookAhead] knows so far about later violations of promised always-properties.
 // Properties that the first state already breaks are ignored.
+//
+// Deprecated: Use [HarmResult].
 type Ahead struct {
 	Within   int  // every schedule of up to this many events has been checked
 	States   int  // the number of states on those schedules
@@ -25,6 +27,8 @@ type Ahead struct {
 // LookAhead finds how many events away the nearest violation of a promised always-property is, from
 // o.From and after each event enabled there. It searches breadth first, passes interim results to
 // report after each depth, and returns once all distances are known, or at a limit.
+//
+// Deprecated: Use [FindHarm], which also finds the states that miss a progress rule.
 func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahead)) (now Ahead) {
 	if o.Timeout > 0 {
 		var cancel context.CancelFunc

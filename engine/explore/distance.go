@@ -9,6 +9,8 @@ import (
 
 // Distances say how far each state of a complete search is from the nearest
 // violation of an always-property.
+//
+// Deprecated: Use [FindHarm], which searches from one state.
 type Distances struct {
 	space engine.Space
 	steps []int32 // the distance of each state; -1: no violation is reachable

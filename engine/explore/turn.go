@@ -11,6 +11,8 @@ import (
 // Turn is the last step from which a run can still avoid breaking an always-property. From there,
 // some fair schedule stops or loops without breaking it, and meets the remaining
 // reachable-properties.
+//
+// Deprecated: The forecast of package analysis has the step that decides a run.
 type Turn struct {
 	Step      int             // -1: none is known
 	Schedule  engine.Schedule // a shortest such schedule from Step, up to where it stops or enters its loop
@@ -83,8 +85,10 @@ func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property s
 	return way, round, ok, r
 }
 
-// MostOpen is the greatest number of reachable-properties that [PointOfNoReturn] tracks. The
-// scenario lint rejects a scenario with more.
+// MostOpen is the greatest number of reachable-properties that [PointOfNoReturn] tracks. It
+// ignores any further ones.
+//
+// Deprecated: No other search has this limit.
 const MostOpen = 4
 
 // A continuationSearch explores the schedules that keep a property, and tracks which

@@ -37,6 +37,7 @@ type HarmResult struct {
 	IsShortest bool  // the search has shown that no way is shorter
 	IsSafe     bool  // no order does harm
 	SafeAfter  []int // the events after which no order does harm, as far as the search has seen
+	HarmAfter  []int // the events after which the search has found a way to harm
 	Runs       int   // the number of random runs made
 }
 
@@ -58,7 +59,7 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 		}
 	}
 	if r.Way != nil || q.HasWay {
-		r.SafeAfter = h.safeFirstEvents(ctx)
+		r.SafeAfter, r.HarmAfter = h.safeFirstEvents(ctx), h.harmfulFirstEvents(ctx)
 	}
 	return r, ctx.Err()
 }
@@ -227,6 +228,17 @@ func (h *harmSearch) safeFirstEvents(ctx context.Context) (events []int) {
 	enabled := h.space.Enabled(0, nil)
 	for i, mayHarm := range h.harmReachableByEvent(ctx, unexpanded) {
 		if !mayHarm {
+			events = append(events, enabled[i])
+		}
+	}
+	return events
+}
+
+// harmfulFirstEvents returns the events enabled in the first state after which harm was found.
+func (h *harmSearch) harmfulFirstEvents(ctx context.Context) (events []int) {
+	enabled := h.space.Enabled(0, nil)
+	for i, mayHarm := range h.harmReachableByEvent(ctx) {
+		if mayHarm {
 			events = append(events, enabled[i])
 		}
 	}

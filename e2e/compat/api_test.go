@@ -1,12 +1,9 @@
 package compat
 
 import (
-	"errors"
 	"go/types"
-	"io/fs"
 	"maps"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,7 +15,8 @@ import (
 
 const moduleRoot = "../.."
 
-// TestAPI checks that the exported API is compatible with that of each release.
+// TestAPI checks that the exported API is compatible with that of each release, and grows only by
+// the names in new-names.txt.
 func TestAPI(t *testing.T) {
 	if *recordFrom != "" {
 		recordBaseline(t, *recordFrom)
@@ -26,22 +24,17 @@ func TestAPI(t *testing.T) {
 	}
 	dependOnSources(t)
 	current := loadAPI(t, moduleRoot)
-	eachRelease(t, func(t *testing.T, dir string) {
-		if filepath.Base(dir) == "94e760c" {
-			return // api_94e760c_test.go guards it
+	var last api
+	var found []difference
+	for _, r := range releases(t)[1:] { // api_94e760c_test.go guards the first
+		last = readBaseline(t, r.dir)
+		for _, change := range breakingChanges(last, current) {
+			path, change, _ := strings.Cut(change, ": ")
+			found = append(found, difference{r.name, "api " + path, "change", "", change})
 		}
-		changes, accepted := breakingChanges(readBaseline(t, dir), current), acceptedChanges(t, dir)
-		for _, change := range changes {
-			if !slices.Contains(accepted, change) {
-				t.Error(change)
-			}
-		}
-		for _, change := range accepted {
-			if !slices.Contains(changes, change) {
-				t.Errorf("api-accepted.txt lists a change that apidiff does not report: %s", change)
-			}
-		}
-	})
+	}
+	checkAccepted(t, found, "api")
+	checkNewNames(t, last, current)
 }
 
 // An api maps import paths to packages.
@@ -126,14 +119,4 @@ func TestIsHarmless(t *testing.T) {
 			t.Errorf("isHarmless(%q) = %v, want %v", change, got, want)
 		}
 	}
-}
-
-// acceptedChanges returns the lines of a release's api-accepted.txt, if any, without comments.
-func acceptedChanges(t *testing.T, dir string) []string {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join(dir, "api-accepted.txt"))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		t.Fatal(err)
-	}
-	return slices.DeleteFunc(strings.Split(string(text), "\n"), func(line string) bool { return line == "" || line[0] == '#' })
 }

@@ -39,21 +39,28 @@ var partialPromises = map[string][]string{
 
 // recordBaseline writes the API of a checkout into the testdata folder of its commit.
 func recordBaseline(t *testing.T, checkout string) {
-	commit, err := exec.CommandContext(t.Context(), "git", "-C", checkout, "describe", "--always", "--exclude=*", "--dirty").CombinedOutput()
+	commit, err := exec.CommandContext(t.Context(), "git", "-C", checkout, "describe", "--always", "--abbrev=40", "--exclude=*", "--dirty").CombinedOutput()
 	if err != nil || bytes.Contains(commit, []byte("dirty")) {
 		t.Fatalf("%s is not a clean checkout: %v: %s", checkout, err, commit)
 	}
-	release, public := string(commit[:7]), loadAPI(t, checkout)
-	if only, ok := partialPromises[release]; ok {
+	all := releases(t)
+	i := slices.IndexFunc(all, func(r release) bool { return bytes.HasPrefix(commit, []byte(filepath.Base(r.dir))) })
+	if i < 0 {
+		t.Fatalf("the changelog lists no release with the commit %s", commit)
+	}
+	dir, public := all[i].dir, loadAPI(t, checkout)
+	if only, ok := partialPromises[filepath.Base(dir)]; ok {
 		maps.DeleteFunc(public, func(path string, _ *types.Package) bool {
 			return !slices.Contains(only, strings.TrimPrefix(path, "interleave/"))
 		})
+	}
+	if _, err := os.Stat(filepath.Join(dir, baselineFile)); err == nil {
+		t.Fatalf("%s has a recorded API, and a release is never recorded anew", dir)
 	}
 	var compressed bytes.Buffer
 	w := gzip.NewWriter(&compressed)
 	must(t, json.NewEncoder(w).Encode(baseline{slices.Sorted(maps.Keys(public)), declarations(public)}))
 	must(t, w.Close())
-	dir := filepath.Join("testdata", release)
 	must(t, os.MkdirAll(dir, 0o755))
 	must(t, os.WriteFile(filepath.Join(dir, baselineFile), compressed.Bytes(), 0o644))
 	for path, pkg := range readBaseline(t, dir) {

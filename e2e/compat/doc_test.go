@@ -1,24 +1,32 @@
 // Package compat tests that programs, data and links of earlier releases keep working.
 // It needs neither a browser nor the git history.
 //
-// Each release has a folder in testdata, named after its commit:
+// Three files in testdata are written by hand, and each describes its format:
+//
+//	accepted.txt       each difference from a release that breaks no promise, with the reason
+//	new-names.txt      the exported Go names since the last release, with the reason
+//	calls.txt          command lines and requests whose answers are compared
+//
+// Each release of the changelog has a folder, named after its commit:
 //
 //	api.json.gz        the exported Go API, for apidiff
-//	api-accepted.txt   changes that apidiff reports and that break no promise, with reasons
+//	answers.json.gz    the exit code and the output of each call
 //	data/              a data folder; stored.jsonl lists its contents
+//	site/              the published files of a static site; site.jsonl lists their steps
+//	module.zip         a report that "viz new" wrote, with a story of each command
 //	links.jsonl        links, and what each one showed
 //	runs/              saved runs; runs.jsonl lists their setups and events
 //	rules.jsonl        the rules of each declared setup, in their order
 //	flags.txt          commands and flags
-//	commands.jsonl     command lines, with exit codes and JSON keys
+//	commands.jsonl     more command lines, with exit codes and JSON keys
 //
-// The tests of cmd/viz/cli read the last two. The program of the release produced all
-// results. Where a wrong one was corrected later, its record has a field "why". A class
-// expires, so its end was moved far ahead with the store package of the release.
+// The tests of cmd/viz/cli read the last two. The program of the release produced all results.
+// A class expires, so its end was moved far ahead with the store package of the release.
 //
-// To record the API of a release, give the absolute path of a clean checkout of it:
+// A release is never recorded anew: a corrected result goes into accepted.txt. (Some records of
+// 0.5 and earlier have one in place, with a field "why".) These commands only add what is missing.
+// They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//
-// The tests find the new folder by themselves, and fail until it has the other files too.
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.6=PROGRAM
 package compat

@@ -5,6 +5,7 @@ import (
 	"html"
 	"net/http"
 	"net/http/httptest"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -32,30 +33,38 @@ type linkRecord struct {
 
 // TestLinks checks that each link of a release still opens and shows the same state.
 func TestLinks(t *testing.T) {
-	eachRelease(t, func(t *testing.T, dir string) {
-		site := newSite(t, openStore(t, copyData(t, dir)))
-		for _, l := range readRecords[linkRecord](t, dir, "links.jsonl") {
-			status, mediaType, page := fetch(t, site, l.Link, "text/html")
-			if status != http.StatusOK || mediaType != l.Type {
-				t.Errorf("%s answers %d with %s, it was 200 with %s", l.Link, status, mediaType, l.Type)
-				continue
-			}
-			if m := chapterAttribute.FindStringSubmatch(page); l.Chapter != "" && (m == nil || m[1] != chapterForName(t, l.Link, l.Chapter)) {
-				t.Errorf("%s does not show the chapter %s", l.Link, l.Chapter)
-			}
-			if l.Question != "" && !strings.Contains(html.UnescapeString(page), `value="`+l.Question+`"`) {
-				t.Errorf("%s does not show the question %s", l.Link, l.Question)
-			}
-			for _, text := range l.Says {
-				if !strings.Contains(html.UnescapeString(page), text) {
-					t.Errorf("%s does not say %q", l.Link, text)
-				}
-			}
+	var found []difference
+	for _, r := range releases(t) {
+		site := newSite(t, openStore(t, copyData(t, r.dir)))
+		for _, l := range readRecords[linkRecord](t, r.dir, "links.jsonl") {
+			l.checkPage(t, site)
 			if l.Cells != nil {
-				l.checkState(t, site)
+				was, now := l.states(t, site)
+				found = append(found, compareValues(r.name, "link "+l.Link, was, now)...)
 			}
 		}
-	})
+	}
+	checkAccepted(t, found, "link")
+}
+
+func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
+	t.Helper()
+	status, mediaType, page := fetch(t, site, l.Link, "text/html")
+	if status != http.StatusOK || mediaType != l.Type {
+		t.Errorf("%s answers %d with %s, it was 200 with %s", l.Link, status, mediaType, l.Type)
+		return
+	}
+	if m := chapterAttribute.FindStringSubmatch(page); l.Chapter != "" && (m == nil || m[1] != chapterForName(t, l.Link, l.Chapter)) {
+		t.Errorf("%s does not show the chapter %s", l.Link, l.Chapter)
+	}
+	if l.Question != "" && !strings.Contains(html.UnescapeString(page), `value="`+l.Question+`"`) {
+		t.Errorf("%s does not show the question %s", l.Link, l.Question)
+	}
+	for _, text := range l.Says {
+		if !strings.Contains(html.UnescapeString(page), text) {
+			t.Errorf("%s does not say %q", l.Link, text)
+		}
+	}
 }
 
 // fetch follows redirects and returns the last response.
@@ -96,46 +105,40 @@ func fetchRun(t *testing.T, site *web.Site, link string) (r struct {
 	return r
 }
 
-func (l linkRecord) checkState(t *testing.T, site *web.Site) {
+// states returns the values of the state that a link has shown, and of the one that it shows now.
+func (l linkRecord) states(t *testing.T, site *web.Site) (was, now map[string]string) {
 	t.Helper()
-	now := fetchRun(t, site, l.Link)
+	run := fetchRun(t, site, l.Link)
 	var codes []string
 	missed := 0
-	for _, s := range now.Steps {
+	for _, s := range run.Steps {
 		codes = append(codes, s.Code)
 		if !s.Happened {
 			missed++
 		}
 	}
-	if events, ahead := strings.Join(codes, "."), strings.Join(now.Ahead, "."); events != l.Events || ahead != l.Ahead || missed != len(l.Missed) {
-		t.Errorf("%s has the events %s and then %s, %d of them impossible; it had %s and then %s, %d impossible", l.Link, events, ahead, missed, l.Events, l.Ahead, len(l.Missed))
+	was = map[string]string{"events": l.Events, "ahead": l.Ahead, "missed": strconv.Itoa(len(l.Missed))}
+	now = map[string]string{"events": strings.Join(codes, "."), "ahead": strings.Join(run.Ahead, "."), "missed": strconv.Itoa(missed)}
+	// Only the cells that both states have are compared, because a board may grow.
+	addCells := func(key string, before map[string]string, view runjson.View) {
+		both := 0
+		for _, c := range view.Cells {
+			if value, ok := before[c.Key]; ok {
+				path := key + "[" + c.Key + "]"
+				was[path], now[path], both = value, c.Value, both+1
+			}
+		}
+		if both*2 < len(before) {
+			t.Errorf("%s: only %d of %d cells are still there", l.Link, both, len(before))
+		}
 	}
-	checkCells(t, l.Link, now.View, l.Cells)
-	if l.Second == nil {
-		return
-	}
-	if now.Second == nil {
+	addCells("cells", l.Cells, run.View)
+	switch {
+	case l.Second == nil:
+	case run.Second == nil:
 		t.Errorf("%s does not compare two runs any more", l.Link)
-		return
+	default:
+		addCells("second", l.Second, fetchRun(t, site, run.Second.Link).View)
 	}
-	checkCells(t, l.Link+", second run", fetchRun(t, site, now.Second.Link).View, l.Second)
-}
-
-// checkCells compares only the cells that both states have, because a board may grow.
-func checkCells(t *testing.T, link string, now runjson.View, before map[string]string) {
-	t.Helper()
-	both := 0
-	for _, c := range now.Cells {
-		was, ok := before[c.Key]
-		if !ok {
-			continue
-		}
-		both++
-		if was != c.Value {
-			t.Errorf("%s: %s is %q, it was %q", link, c.Key, c.Value, was)
-		}
-	}
-	if both*2 < len(before) {
-		t.Errorf("%s: only %d of %d cells are still there", link, both, len(before))
-	}
+	return was, now
 }

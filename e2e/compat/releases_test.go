@@ -6,6 +6,8 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -17,14 +19,39 @@ import (
 	"interleave/web"
 )
 
+// A release has its records in a folder of testdata.
+type release struct{ name, dir string }
+
+var releaseRow = regexp.MustCompile("(?m)^\\| \\[?(\\d+\\.\\d+).* \\| `([0-9a-f]+)` \\|$")
+
+// releases returns those that the changelog lists, the oldest first.
+func releases(t *testing.T) (all []release) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(moduleRoot, "CHANGELOG.md"))
+	must(t, err)
+	for _, m := range slices.Backward(releaseRow.FindAllStringSubmatch(string(text), -1)) {
+		all = append(all, release{m[1], filepath.Join("testdata", m[2])})
+	}
+	if dirs, _ := filepath.Glob("testdata/*/flags.txt"); len(dirs) == 0 || len(dirs) > len(all) {
+		t.Fatalf("%d releases are recorded, and the changelog lists %v", len(dirs), all)
+	}
+	return all
+}
+
+// releaseIndex returns the position of a release such as "0.5" in releases.
+func releaseIndex(t *testing.T, name string) int {
+	t.Helper()
+	i := slices.IndexFunc(releases(t), func(r release) bool { return r.name == name })
+	if i < 0 {
+		t.Fatalf("the changelog lists no release %q", name)
+	}
+	return i
+}
+
 // eachRelease runs a subtest for the folder of each release.
 func eachRelease(t *testing.T, test func(t *testing.T, dir string)) {
-	releases, err := os.ReadDir("testdata")
-	must(t, err)
-	for _, r := range releases {
-		if r.IsDir() {
-			t.Run(r.Name(), func(t *testing.T) { test(t, filepath.Join("testdata", r.Name())) })
-		}
+	for _, r := range releases(t) {
+		t.Run(r.name, func(t *testing.T) { test(t, r.dir) })
 	}
 }
 

@@ -1,7 +1,6 @@
 package compat
 
 import (
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -15,11 +14,9 @@ type rulesRecord struct{ Scenario, Setup, Rules string }
 // TestRules checks that each declared setup of a release still exists, and has its rules at the
 // same positions. New rules may follow them.
 func TestRules(t *testing.T) {
-	eachRelease(t, func(t *testing.T, dir string) {
-		if filepath.Base(dir) == "94e760c" {
-			return // it shipped no results of its setups
-		}
-		for _, was := range readRecords[rulesRecord](t, dir, "rules.jsonl") {
+	var found []difference
+	for _, r := range releases(t)[1:] { // the first shipped no results of its setups
+		for _, was := range readRecords[rulesRecord](t, r.dir, "rules.jsonl") {
 			setup, ok := engine.Find(testScenarios(), was.Scenario).Named(was.Setup)
 			if !ok {
 				t.Errorf("%s has no setup %s any more", was.Scenario, was.Setup)
@@ -31,8 +28,9 @@ func TestRules(t *testing.T) {
 				names = append(names, v.Property)
 			}
 			if !slices.Equal(names[:min(len(names), len(want))], want) {
-				t.Errorf("%s %s has the rules %q, it had %q", was.Scenario, was.Setup, names, want)
+				found = append(found, difference{r.name, "rules " + was.Scenario + " " + was.Setup, "names", was.Rules, strings.Join(names, " ")})
 			}
 		}
-	})
+	}
+	checkAccepted(t, found, "rules")
 }

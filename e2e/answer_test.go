@@ -2,9 +2,12 @@ package e2e_test
 
 import (
 	"strings"
+	"sync"
 	"testing"
 
+	"interleave/engine"
 	"interleave/scenarios"
+	"interleave/scenarios/hdds13086"
 )
 
 // TestAnswerInTwoClicks: the start page leads to what the patch does not fix, and to a run
@@ -49,6 +52,27 @@ func TestCopyAnswer(t *testing.T) {
 		t.Errorf("the copy is %q", selected)
 	}
 	axe(t, tb)
+}
+
+// TestShareStaysOpenWhileClaimsAreTested holds the searches of the claims until the menu is open.
+func TestShareStaysOpenWhileClaimsAreTested(t *testing.T) {
+	t.Parallel()
+	gate := make(chan struct{})
+	release := sync.OnceFunc(func() { close(gate) })
+	s := hdds13086.Scenario()
+	build := s.Build
+	s.Build = func(u engine.Setup) engine.Machine { return slowMachine{build(u), gate} }
+	site := startScenarios(t, []*engine.Scenario{s})
+	t.Cleanup(release)
+	tb := newTab(t, scriptOn)
+	tb.hurries = true
+	tb.open(site + "/s/hdds-13086/about")
+	tb.wait("html[data-live] #view[data-again]")
+	tb.click("#answer [popovertarget=share]")
+	tb.wait("#share:popover-open")
+	release()
+	tb.wait("#view:not([data-again])")
+	want(t, "whether Share is still open", tb.exists("#share:popover-open"), true)
 }
 
 // TestStartControls: whatever a report offers is at most two clicks from the start page.

@@ -226,7 +226,7 @@ let timer;
 function again() {
   clearTimeout(timer);
   const pause = view().dataset.again;
-  if (pause && !want) timer = setTimeout(() => view().dataset.again && !want && go({ ...shown, url: view().dataset.asksAt ?? shown.url }, "keep"), +pause);
+  if (pause && !want) timer = setTimeout(() => view().dataset.again && !want && go({ ...shown, url: view().dataset.asksAt ?? shown.url, fills: true }, "keep"), +pause);
 }
 
 /* The page. */

@@ -21,7 +21,7 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 		{"/", "What the patch does not fix", true},
 		{"/", "A run without harm", false},
 		{"/s/hdds-16832/about", "(?i:with or without the patch)", true},
-		{"/s/hdds-16810/about", "(?i:a peer|a complete replica|the container can|despite|adding)", true},
+		{"/s/hdds-16810/about", "(?i:a false BCSID from|a complete replica|all others can|despite|adding)", true},
 	} {
 		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*>(?:[^<]{0,4})`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
 		if len(links) < 2 {

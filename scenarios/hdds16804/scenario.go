@@ -98,7 +98,7 @@ const (
 	severity = "No data is harmed, but requested work is left undone. A lost reconcile command stays lost until an administrator repeats it, and the " +
 		"only trace is an INFO line on the datanode. SCM sends a lost replication or EC reconstruction command again after its timeout, 12 " +
 		"minutes by default (read from the code, not run)."
-	releases = "2.2.0, on which we reproduced it. The report names no release: it found the bug on master, at commit 1e528b97."
+	releases = "At least 2.2.0, on which we reproduced it. The report names no release: it found the bug on master, at commit 1e528b97."
 )
 
 // scope returns which cases a search of a setup covers.

@@ -93,8 +93,8 @@ func boundsText(setup engine.Setup) string {
 const (
 	severity = "The OMs' databases diverge, and no fault is needed. After a leader change, clients can see a bucket that they were told is " +
 		"deleted. Only a checkpoint install repairs that. If the leader is the one that refuses, the client's retry makes the OMs agree " +
-		"again."
-	releases = "2.2.0, on which we reproduced it. The report names no release: it found the bug on master, at commit a5814528."
+		"again once it succeeds."
+	releases = "At least 2.2.0, on which we reproduced it. The report names no release: it found the bug on master, at commit a5814528."
 )
 
 // searchScopeText returns which cases a search of a setup covers, such as "two OMs, four log

@@ -120,7 +120,7 @@ func withPatch() []engine.Preset {
 		{Name: "patched-linearizable", Headline: "fresh-leader-only", Setup: "term-check-lin stall=on", Events: "st2-2." + window + "rd2-l.rd2-l.rl2-2.a2.s2.f2.rd2-l.ix2.sv2",
 			Title: "with the patch a leader-only read is retried until the key is there"},
 		{Name: "limit", Headline: "fresh-allow-follower", Setup: "term-check-lin", Events: window + "rd2-f.ix2.sv2",
-			Title: "an allow-follower read can still miss an acknowledged write on the new leader"},
+			Title: "an allow-follower read can still miss an acknowledged write on the new leader. This run needs Ratis 3.2.2 or later"},
 		{Name: "limit-lease", Headline: "fresh-local-lease", Setup: "term-check-lease", Events: ack + "el2.rd2-s",
 			Title: "a local-lease read can still miss an acknowledged write on the new leader"},
 		{Name: "limit-follower", Headline: "fresh-follower", Setup: "term-check-lin stall=on", Events: lagging,

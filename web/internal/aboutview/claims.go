@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/ledger"
 	"interleave/engine/sentences"
+	"interleave/web/internal/answer"
 )
 
 // labels are those of claims, in the order of the filter.
@@ -91,4 +92,12 @@ func (v View) evidenceURL(seen ledger.Sight) string {
 		return v.Places.Path(seen.At.Check())
 	}
 	return v.Places.Href(seen.At)
+}
+
+// contradictionLead begins the sentence in which a point of the answer contradicts a claim.
+func contradictionLead(p answer.Point) string {
+	if p.Topic == answer.Leaves {
+		return "But the patch leaves"
+	}
+	return "But"
 }

@@ -60,6 +60,42 @@ func (r *Ring) LeaderOf(f int8) int8 {
 	return -1
 }
 
+// Current is the leader of the highest term that any member has taken, or -1 when that term has
+// none. A leader of an older term is deposed, although it may not know that yet.
+func (r *Ring) Current() int8 {
+	term := max(r[0].Term, r[1].Term, r[2].Term)
+	for i := range r {
+		if r[i].Role == Leader && r[i].Term == term {
+			return int8(i)
+		}
+	}
+	return -1
+}
+
+// BlocksStepDown returns why a leader does not step down. It does when one of the members that it
+// reaches answers its heartbeat with a higher term.
+func (r *Ring) BlocksStepDown(l int8, reach Peers) engine.Reason {
+	if why := r.BlocksLead(l); !why.Well() {
+		return why
+	}
+	if r.highestTerm(reach) <= r[l].Term {
+		return engine.Because("{0:om} reaches no OM of a higher term", int(l))
+	}
+	return engine.Reason{}
+}
+
+// StepDown makes a leader a follower, in the highest term of the members that it reaches.
+func (r *Ring) StepDown(l int8, reach Peers) { r[l].follow(r.highestTerm(reach)) }
+
+func (r *Ring) highestTerm(among Peers) (term int8) {
+	for i := range r {
+		if among.Has(int8(i)) {
+			term = max(term, r[i].Term)
+		}
+	}
+	return term
+}
+
 // BlocksConfirm: before a leader gives its commit index to a read, a majority
 // must answer its heartbeat, and a member of a newer term does not. reach are
 // the members that it reaches.

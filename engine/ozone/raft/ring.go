@@ -88,13 +88,7 @@ func (r *Ring) votes(x int8, reach Peers) Peers {
 // Elect makes a candidate the leader of a new term. Every member that it
 // reaches takes the term; a leader among them steps down.
 func (r *Ring) Elect(x int8, reach Peers) {
-	term := r[x].Term
-	for i := range r {
-		if reach.Has(int8(i)) {
-			term = max(term, r[i].Term)
-		}
-	}
-	term++
+	term := r.highestTerm(reach.With(x)) + 1
 	for i := range r {
 		if reach.Has(int8(i)) {
 			r[i].follow(term)

@@ -49,6 +49,9 @@ func (m *model) ringActions() []action {
 			Says: func(s *state, at engine.At) engine.Words {
 				return engine.Words{Sentence: omTitles[at[0]] + " becomes the leader", Brief: "elect"}
 			}}),
+		// Without a partition every OM that is up takes part in each election.
+		one(action{Name: "step-down", Key: "sd", Group: engine.GroupLog, Fair: true, Label: "{0} meets a higher term and steps down", Absent: m.needs("cut"),
+			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksStepDown, Do: m.stepDown, Says: saysStepDown}),
 	}
 }
 

@@ -37,6 +37,8 @@ func ending(u engine.Setup) engine.Ending {
 					kit.Only(n.minCommit, " Even with this purge it needs one if the leader's log begins exactly at its next entry."))},
 		},
 		IsRestored: n.isRestored, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
+		Spent: n.spent, Halted: halted,
+		IsOtherProblem: func(at engine.Moment) bool { return n.limit(at) != "" }, // both limits are in Ratis
 	}
 }
 
@@ -159,7 +161,7 @@ func (n narrator) limit(at engine.Moment) string {
 		return ""
 	}
 	switch notifies := s.ring.BlocksNotify(l, x, n.previous(s, l)).Well(); {
-	case s.oms[x].install.Status == ha.Downloaded && !notifies:
+	case n.waitsInVain(s, l, x):
 		return "limit-waiting"
 	case n.notifiesForPrevious && notifies && s.oms[x].applied >= s.ring[l].Purged:
 		return "limit-already"
@@ -172,7 +174,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 		return lacksFirstPeer
 	}
 	return map[string]string{
-		"limit-waiting": "An OM that has downloaded a checkpoint rejects entries until the next notification. A new leader that still has those entries sends none.",
+		"limit-waiting": "After a checkpoint install, whether it worked or not, an OM rejects entries until the next notification. A new leader that still has those entries sends none.",
 		"limit-already": "The leader has purged the entry before the next one, so it notifies the OM. That has the checkpoint already, and the leader asks again.",
 	}[n.limit(at)]
 }

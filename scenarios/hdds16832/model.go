@@ -164,16 +164,9 @@ func (s *state) down() int8 {
 	return -1
 }
 
-// leader is the leader of the highest term that is up, or -1.
-func (s *state) leader() int8 {
-	leader, term := int8(-1), int8(-1)
-	for i := range s.ring {
-		if n := &s.ring[i]; n.Role == raft.Leader && n.Term > term && s.oms[i].process == up {
-			leader, term = int8(i), n.Term
-		}
-	}
-	return leader
-}
+// leader is the leader of the highest term, or -1. A deposed one does not count, and one that has
+// crashed has lost its role.
+func (s *state) leader() int8 { return s.ring.Current() }
 
 // linked reports whether two OMs reach each other.
 func (s *state) linked(x, y int8) bool { return !s.cut.Has(x) && !s.cut.Has(y) }

@@ -67,14 +67,9 @@ func (r *reference) slots(n string, set func(key, value string)) {
 	}
 }
 
-// writes and entries are those of the leader's log, or else of the newest one that is longest.
+// writes and entries are those of the leader's log, or else of the newest one.
 func (r *reference) writes(cells map[string]string) {
-	shown := r.om["a"]
-	for _, n := range r.names {
-		if len(r.om[n].log) > len(shown.log) {
-			shown = r.om[n]
-		}
-	}
+	shown := r.newest()
 	if l := r.leader(); l != "" {
 		shown = r.om[l]
 	}

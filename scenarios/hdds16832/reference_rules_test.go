@@ -33,6 +33,8 @@ func (r *reference) do(code string) bool {
 		return r.doPair(key, x, y)
 	case "in", "if", "rl":
 		return r.doInstall(key, x)
+	case "sd":
+		return r.stepDown(x)
 	case "ct":
 		if o.cut || o.state != "UP" || r.changing() {
 			return false
@@ -157,4 +159,18 @@ func (r *reference) elect(x string) bool {
 	o.term, o.role = term+1, "LEADER"
 	o.log = append(o.log, refEntry{o.term, o.ring()})
 	return true
+}
+
+// stepDown: a leader calls everybody, and takes each term that is above its own.
+func (r *reference) stepDown(x string) bool {
+	o := r.om[x]
+	if o.role != "LEADER" {
+		return false
+	}
+	for _, n := range r.names {
+		if r.talks(x, n) {
+			o.accept(r.om[n].term)
+		}
+	}
+	return o.role != "LEADER"
 }

@@ -136,15 +136,15 @@ func refAhead(x, y *refOM) bool {
 	return len(x.log) > len(y.log)
 }
 
-// leader is the name of the leader of the highest term that is up.
+// leader is the name of the leader that is up and whose term nobody has left behind.
 func (r *reference) leader() string {
-	leader := ""
 	for _, n := range r.names {
-		if o := r.om[n]; o.state == "UP" && o.role == "LEADER" && (leader == "" || o.term > r.om[leader].term) {
-			leader = n
+		o := r.om[n]
+		if o.state == "UP" && o.role == "LEADER" && !slices.ContainsFunc(r.names, func(p string) bool { return r.om[p].term > o.term }) {
+			return n
 		}
 	}
-	return leader
+	return ""
 }
 
 // newest has the log that every other one is behind of.
@@ -198,7 +198,7 @@ func (r *reference) index(o *refOM, i int) int {
 func (r *reference) events() []string {
 	var codes []string
 	for _, a := range []struct{ key, setting string }{
-		{"st", ""}, {"bs", ""}, {"dc", "decommission"}, {"el", ""}, {"w", ""}, {"r", "pair"}, {"c", ""}, {"l", ""}, {"cf", ""}, {"a", ""}, {"sn", ""},
+		{"st", ""}, {"bs", ""}, {"dc", "decommission"}, {"el", ""}, {"sd", "cut"}, {"w", ""}, {"r", "pair"}, {"c", ""}, {"l", ""}, {"cf", ""}, {"a", ""}, {"sn", ""},
 		{"n", "pair"}, {"in", ""}, {"if", ""}, {"rl", ""}, {"ct", "cut"}, {"hl", "cut"}, {"cx", "crash"}, {"rs", "crash"},
 	} {
 		for i := range 3 {

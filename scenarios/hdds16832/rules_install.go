@@ -61,6 +61,11 @@ func (m *model) blocksNotify(s *state, at engine.At) engine.Reason {
 	return s.oms[f].install.BlocksNotified()
 }
 
+// waitsInVain reports whether an OM rejects entries until a notification that the leader does not send.
+func (m *model) waitsInVain(s *state, l, x int8) bool {
+	return x != l && s.oms[x].install.Busy(&m.rules[x]) && !s.ring.BlocksNotify(l, x, m.previous(s, l)).Well()
+}
+
 // notify begins an install, or hears that the last one has come to nothing, or
 // that none is needed. The notification has the leader's ring: if it is another
 // one than that of the follower, it is applied without a log entry.

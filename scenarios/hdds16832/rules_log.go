@@ -5,15 +5,20 @@ import (
 	"interleave/engine/ozone/raft"
 )
 
-func (m *model) blocksWrite(s *state, at engine.At) engine.Reason {
-	l := at[0]
+// blocksWriteAtAll returns why an OM takes no write, however long a log may be.
+func (s *state) blocksWriteAtAll(l int8) engine.Reason {
 	if why := s.blocksWork(l); !why.Well() {
 		return why
 	}
 	if why := s.ring.BlocksLead(l); !why.Well() {
 		return why
 	}
-	if why := s.blocksWhileChanging(); !why.Well() {
+	return s.blocksWhileChanging()
+}
+
+func (m *model) blocksWrite(s *state, at engine.At) engine.Reason {
+	l := at[0]
+	if why := s.blocksWriteAtAll(l); !why.Well() {
 		return why
 	}
 	if written := s.ring[l].Writes(); written >= m.mostWrites() {

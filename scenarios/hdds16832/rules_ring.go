@@ -158,3 +158,14 @@ func (m *model) blocksElect(s *state, at engine.At) engine.Reason {
 func (m *model) elect(s *state, at engine.At, _ *engine.Recorder) {
 	s.ring.Elect(at[0], s.reach(at[0]))
 }
+
+func (m *model) blocksStepDown(s *state, at engine.At) engine.Reason {
+	if why := s.blocksWork(at[0]); !why.Well() {
+		return why
+	}
+	return s.ring.BlocksStepDown(at[0], s.reach(at[0]))
+}
+
+func (m *model) stepDown(s *state, at engine.At, _ *engine.Recorder) {
+	s.ring.StepDown(at[0], s.reach(at[0]))
+}

@@ -33,6 +33,10 @@ func saysWrite(s *state, at engine.At) engine.Words {
 	return engine.Words{Sentence: fmt.Sprintf("client sends write w%d to %s", write, omTitles[at[0]]), Brief: fmt.Sprintf("write w%d to %s", write, omTitles[at[0]])}
 }
 
+func saysStepDown(_ *state, at engine.At) engine.Words {
+	return engine.Words{Sentence: omTitles[at[0]] + " meets a higher term and steps down", Brief: "step down"}
+}
+
 func (m *model) saysApply(s *state, at engine.At) engine.Words {
 	n, i := &s.ring[at[0]], s.oms[at[0]].applied+1
 	return engine.Words{

@@ -22,7 +22,7 @@ var files embed.FS
 // Scenario is the report as data.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
-		ID: "hdds-16832", Issue: "HDDS-16832", Revision: 2,
+		ID: "hdds-16832", Issue: "HDDS-16832", Revision: 3,
 		System:   systems.Ozone(),
 		Area:     "Ozone Manager",
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
@@ -131,7 +131,7 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"start", "bootstrap", "elect"}, Idle: "elect", Widest: "bootstrap"},
+	{Actions: []string{"start", "bootstrap", "elect", "step-down"}, Idle: "elect", Widest: "bootstrap"},
 	{Actions: []string{"replicate", "learn"}, Idle: "send", Widest: "get heartbeat"},
 	{Actions: []string{"commit"}, Idle: "commit", Widest: "commit 104"},
 	{Actions: []string{"conf", "apply"}, Idle: "apply", Widest: "apply 104", OneAtATime: true},

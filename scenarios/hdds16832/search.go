@@ -47,7 +47,7 @@ var factOfAction = map[string]engine.Facts{
 	"start": mayStart, "bootstrap": mayJoin, "elect": mayLead, "write": mayWrite, "commit": mayCommit,
 	"learn": mayLearn, "conf": confIsNext, "apply": writeIsNext, "snapshot": maySnapshot,
 	"install": installQueued, "install-failed": installFailed, "reload": installDownloaded,
-	"cut": isUp, "crash": mayCrash, "restart": hasCrashed,
+	"step-down": isUp, "cut": isUp, "crash": mayCrash, "restart": hasCrashed,
 }
 
 // facts returns the facts about all OMs.

@@ -33,18 +33,12 @@ func (m *model) panels() []engine.PanelView[state] {
 }
 
 // reference is the OM whose log is the one to show: the leader's, or else the
-// longest.
+// newest. A deposed leader's may be longer, but its last entries will be overwritten.
 func (s *state) reference() int8 {
 	if l := s.leader(); l >= 0 {
 		return l
 	}
-	best := int8(0)
-	for i := range s.ring {
-		if s.ring[i].Last > s.ring[best].Last {
-			best = int8(i)
-		}
-	}
-	return best
+	return s.ring.Newest()
 }
 
 func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {

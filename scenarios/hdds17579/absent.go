@@ -52,6 +52,17 @@ func (m *model) elects(at engine.At) string {
 	return ""
 }
 
+// stepsDown returns why no old leader has to find out by itself that its term is over.
+func (m *model) stepsDown(at engine.At) string {
+	switch {
+	case m.members.Len() == 1:
+		return "a single OM has nobody to hear from"
+	case m.setup.Is("cut", "off") && m.setup.Is("crash", "off"):
+		return "an old leader always hears from the new one here. It needs a partition or a crash"
+	}
+	return m.electable(at)
+}
+
 // applies: the OM has a pipeline.
 func (m *model) applies(at engine.At) string {
 	if why := m.inRing(at[0]); why != "" {

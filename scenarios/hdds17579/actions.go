@@ -79,12 +79,15 @@ func (m *model) logActions() []action {
 		one(action{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Label: "{0} gets a heartbeat from the leader", Absent: m.learns,
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksLearn, Do: m.learn,
 			Says: func(s *state, at engine.At) engine.Words {
-				return s.ring.LearnWords(omNames, m.leader(s), at[0], raft.Plain)
+				return s.ring.LearnWords(omNames, s.leader(), at[0], raft.Plain)
 			}}),
 		one(action{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Label: "{0} becomes the leader", Absent: m.elects,
 			Ozone: "OzoneManager.transferLeadership", Unless: m.blocksElect, Do: m.elect, Says: m.saysElect}),
 		{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Each: votes(), Label: "{0} becomes the leader, with the vote of {1}", Absent: m.elects,
 			Ozone: "LeaderElection.run", Unless: m.blocksElect, Do: m.elect, Says: m.saysElect},
+		one(action{Name: "step-down", Key: "sd", Group: engine.GroupLog, Fair: true, Label: "{0} meets a higher term and steps down", Absent: m.stepsDown,
+			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksStepDown, Do: m.stepDown,
+			Says: says(func(*state, int8) (string, string) { return "meets a higher term and steps down", "step down" })}),
 	}
 }
 

@@ -50,20 +50,9 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "ready-means-flushed", IsCause: true},
 			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady},
 		}...),
-		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, UsedUp: n.usedUp,
+		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, Spent: n.spent, Halted: n.halted,
 		Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
 	}
-}
-
-// usedUp blames the model if the last leader is of a term that is over. A real ring then holds
-// another election, but here elections are few, and none happens by itself.
-func (n narrator) usedUp(at engine.State) string {
-	s := at.(state)
-	l := n.leader(&s)
-	if l < 0 || s.ring[l].Term == n.highest(&s) {
-		return ""
-	}
-	return fmt.Sprintf("the term of %s is over, and the ring would need another election", omNames[l])
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
@@ -80,7 +69,7 @@ func (n narrator) isFresh(s *state) bool {
 // isRestingPlace ends the client's endless reads with an answer of the leader.
 func (n narrator) isRestingPlace(at engine.State) bool {
 	s := at.(state)
-	return s.client.read.phase == answered && s.client.read.om == n.leader(&s)
+	return s.client.read.phase == answered && s.client.read.om == s.leader()
 }
 
 func (n narrator) isRestored(at engine.Moment) bool {
@@ -107,7 +96,7 @@ func countWrites(count int, kind string) string {
 
 func (n narrator) heldOnLeader(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	if l := n.leader(s); l >= 0 && !n.caughtUp(s, l) {
+	if l := s.leader(); l >= 0 && !n.caughtUp(s, l) {
 		return fmt.Sprintf("while %s had not applied %s", omNames[l], countWrites(s.earlierWritesAfter(l, s.oms[l].Executed), "earlier"))
 	}
 	return ""
@@ -133,7 +122,7 @@ func (n narrator) readyEarly(at engine.Moment) string {
 // whyNotReady explains a leader that has flushed everything, and waits for its last applied index.
 func (n narrator) whyNotReady(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
-	l := n.leader(s)
+	l := s.leader()
 	if l < 0 || !n.isIdleNotReady(s, l) || !n.code[l].NeedsTerm && !n.code[l].NeedsIndex {
 		return ""
 	}
@@ -155,7 +144,7 @@ func (n narrator) admits(at engine.Moment) string {
 }
 
 func (n narrator) neverReady(at engine.Moment) string {
-	return "the leader " + omNames[n.leader(stateAt(at, at.Step))] + " never becomes ready"
+	return "the leader " + omNames[stateAt(at, at.Step).leader()] + " never becomes ready"
 }
 
 func (n narrator) well(at engine.Moment) string {
@@ -170,7 +159,7 @@ func (n narrator) well(at engine.Moment) string {
 	case "service-run":
 		return "no background service acts on stale state"
 	case "becomes-ready", "idle-leader-ready", "read-answered":
-		l := n.leader(s)
+		l := s.leader()
 		return kit.Only(l >= 0 && n.status(s, l) == om.LeaderReady, "the leader becomes ready")
 	case "ready-means-applied", "ready-means-flushed":
 		return kit.Only(kit.Keeps(at.Trace, "ready-means-applied"), "no leader is ready before it has caught up")
@@ -219,7 +208,7 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 func (n narrator) instead(at engine.Moment) string {
 	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
 	r := &s.client.read
-	if l := n.leader(s); l >= 0 && string(event.Event) == "write:"+omNames[l] && n.status(s, l) == om.LeaderNotReady {
+	if l := s.leader(); l >= 0 && string(event.Event) == "write:"+omNames[l] && n.status(s, l) == om.LeaderNotReady {
 		return omNames[l] + " refuses the write, because it is not ready yet"
 	}
 	if event.Absent != "" || event.Action != "index" && event.Action != "serve" {

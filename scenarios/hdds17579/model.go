@@ -232,16 +232,9 @@ func (m *model) hasReads() bool { return m.modes != [om.Modes]bool{} }
 // bucket is the bucket of a write: the report's first one is in bucket 2.
 func bucket(write int8) int8 { return write & 1 }
 
-// leader is the leader of the highest term that is up, or -1.
-func (m *model) leader(s *state) int8 {
-	leader, term := int8(-1), int8(-1)
-	for i := range s.ring {
-		if n := &s.ring[i]; n.Role == raft.Leader && n.Term > term && !s.oms[i].down && m.members.Has(int8(i)) {
-			leader, term = int8(i), n.Term
-		}
-	}
-	return leader
-}
+// leader is the leader of the highest term, or -1. A deposed one does not count, and one that has
+// crashed has lost its role.
+func (s *state) leader() int8 { return s.ring.Current() }
 
 // up are the OMs whose process is up.
 func (s *state) up() raft.Peers {

@@ -184,7 +184,7 @@ func (m *model) isIdleNotReady(s *state, x int8) bool {
 
 // notReadyYet does not count a leader that is down, cut off, paused or stalled.
 func (m *model) notReadyYet(s *state) engine.Reason {
-	l := m.leader(s)
+	l := s.leader()
 	if l < 0 || m.held(s) || m.status(s, l) == om.LeaderReady {
 		return engine.Reason{}
 	}
@@ -207,7 +207,7 @@ func (m *model) held(s *state) bool {
 // unanswered: the client waits, or must ask again. It does not count while there is no leader.
 func (m *model) unanswered(s *state) engine.Reason {
 	r := &s.client.read
-	if r.phase == idle || r.phase == answered || m.held(s) || m.leader(s) < 0 {
+	if r.phase == idle || r.phase == answered || m.held(s) || s.leader() < 0 {
 		return engine.Reason{}
 	}
 	return engine.Because("The client has no answer from {0:om} ~ The client never gets an answer from {0:om} @ client/read", int(r.om))

@@ -116,7 +116,7 @@ func (r *reference) Fails() map[string]bool {
 			f["second-leader-ready"] = false
 		}
 	}
-	top := r.top()
+	top := r.current()
 	f["becomes-ready"] = top != nil && r.calm() && r.status(top.number) != "LEADER_AND_READY"
 	f["read-answered"] = top != nil && r.calm() && (r.inFlight() || r.read.step == "rejected")
 	f["write-admission"] = r.hasty

@@ -109,7 +109,7 @@ func (r *reference) commit(l int, do bool) bool {
 }
 
 func (r *reference) learn(f int, do bool) bool {
-	l := r.top()
+	l := r.current()
 	if !r.detailed(f) || r.single() || l == nil || l.number == f || r.oms[f].down || !r.linked(l.number, f) || r.oms[f].term > l.term {
 		return false
 	}
@@ -165,6 +165,29 @@ func (r *reference) elect(x, v int, do bool) bool {
 		y.follow(term)
 		y.takes = 0
 		o.lead(term)
+		r.afterTerms()
+	}
+	return true
+}
+
+// stepDown: a leader that the new one cannot tell finds a higher term at another OM.
+func (r *reference) stepDown(x int, do bool) bool {
+	o, l := r.oms[x], r.current()
+	if o == nil || !o.leads || l != nil && r.linked(x, l.number) {
+		return false
+	}
+	term := o.term
+	for _, n := range r.ring() {
+		if r.linked(x, n) {
+			term = max(term, r.oms[n].term)
+		}
+	}
+	if term == o.term {
+		return false
+	}
+	if do {
+		o.follow(term)
+		o.takes = 0
 		r.afterTerms()
 	}
 	return true

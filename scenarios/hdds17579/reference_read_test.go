@@ -231,7 +231,7 @@ func (r *reference) event(code string, do bool) bool {
 		return r.lock(x, y, false, do)
 	}
 	return map[string]func(int, bool) bool{
-		"w": r.write, "c": r.commit, "l": r.learn, "h": r.hand, "cf": r.conf, "ce": r.confEnd, "a": r.apply, "s": r.swap, "f": r.flush,
+		"w": r.write, "c": r.commit, "l": r.learn, "sd": r.stepDown, "h": r.hand, "cf": r.conf, "ce": r.confEnd, "a": r.apply, "s": r.swap, "f": r.flush,
 		"ix": r.takeIndex, "sv": r.serve, "to": r.timeout, "ss": r.serviceStart, "sb": r.serviceSubmit,
 		"p": r.pause, "u": r.unpause, "ct": r.cutOff, "hl": r.heal, "cx": r.crash, "rs": r.restart,
 	}[action](x, do)

@@ -196,6 +196,15 @@ func (r *reference) top() *refOM {
 	return best
 }
 
+// current is the top leader if nobody has a term above its own, or nil.
+func (r *reference) current() *refOM {
+	top := r.top()
+	if top == nil || slices.ContainsFunc(r.ring(), func(n int) bool { return r.oms[n].term > top.term }) {
+		return nil
+	}
+	return top
+}
+
 func (r *reference) linked(x, y int) bool {
 	return x == y || !r.oms[x].down && !r.oms[y].down && !r.cut[x] && !r.cut[y]
 }

@@ -168,7 +168,7 @@ func (m *model) forget(s *state, who raft.Peers) {
 
 // blocksLearn: an OM hears from the leader of the highest term.
 func (m *model) blocksLearn(s *state, at engine.At) engine.Reason {
-	l, f := m.leader(s), at[0]
+	l, f := s.leader(), at[0]
 	switch {
 	case l < 0:
 		return engine.Because("no leader is up")
@@ -185,7 +185,7 @@ func (m *model) blocksLearn(s *state, at engine.At) engine.Reason {
 }
 
 func (m *model) learn(s *state, at engine.At, rec *engine.Recorder) {
-	l := m.leader(s)
+	l := s.leader()
 	s.ring.Learn(l, at[0])
 	s.unheard = s.unheard.Without(at[0])
 	rec.Message(omNames[l], omNames[at[0]], "heartbeat")
@@ -198,7 +198,7 @@ func (m *model) voter(s *state, at engine.At) int8 {
 	if at[1] > 0 {
 		return at[1] - 1
 	}
-	return m.leader(s)
+	return s.ring.Leads(m.members) // also one that is deposed: its vote counts like any other
 }
 
 func (m *model) blocksElect(s *state, at engine.At) engine.Reason {
@@ -216,7 +216,7 @@ func (m *model) blocksElect(s *state, at engine.At) engine.Reason {
 	switch {
 	case v < 0:
 		return engine.Because("no leader is running that could hand over")
-	case at[1] > 0 && v == m.leader(s):
+	case at[1] > 0 && v == s.ring.Leads(m.members):
 		return engine.Because("{0:om} is the leader: it hands over without a vote", int(v))
 	}
 	if why := s.blocksCall(x, v); !why.Well() {
@@ -253,5 +253,27 @@ func (m *model) elect(s *state, at engine.At, rec *engine.Recorder) {
 	s.unheard = s.unheard.Without(x)
 	m.forget(s, among.Without(x))
 	tellElected(x, s.ring[x].Term, rec)
+	m.settle(s)
+}
+
+// blocksStepDown leaves it to the heartbeat of the new leader where that reaches the old one. Both
+// end the old term, and two events for one thing would only multiply the orders.
+func (m *model) blocksStepDown(s *state, at engine.At) engine.Reason {
+	x := at[0]
+	if why := s.blocksWork(x); !why.Well() {
+		return why
+	}
+	if why := s.ring.BlocksStepDown(x, s.reach(x)); !why.Well() {
+		return why
+	}
+	if l := s.leader(); l >= 0 && s.reach(x).Has(l) {
+		return engine.Because("{0:om} hears of the new term from the leader {1:om}", int(x), int(l))
+	}
+	return engine.Reason{}
+}
+
+func (m *model) stepDown(s *state, at engine.At, _ *engine.Recorder) {
+	s.ring.StepDown(at[0], s.reach(at[0]))
+	m.forget(s, raft.Only(at[0]))
 	m.settle(s)
 }

@@ -72,7 +72,7 @@ func Scenario() *engine.Scenario {
 var leftOut = []string{
 	"Slow messages. A message and its answer are one event, and a leader knows at once how far another log agrees with its own.",
 	"Votes. An election is one event with one voter, who takes the new term and hears of the leader later. The third OM hears of the term later, too. " +
-		"An old leader steps down when it hears from the new one. Any leader may hand over here, and in Ratis only one that is ready.",
+		"An old leader steps down when it hears from the new one, or else when it meets a higher term. Any leader may hand over here, and in Ratis only one that is ready.",
 	"om3 as the leader. In most setups it only votes.",
 	"Time. A read that waits for ten seconds fails by an event, and nobody counts how often a client asks again.",
 	"The leader's lease. A read asks all members in one event.",
@@ -121,7 +121,7 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"read"}, Idle: "read", Widest: "read om2: follower"},
 	{Actions: []string{"replicate", "learn"}, Idle: "send", Widest: "send 4 to om3"},
 	{Actions: []string{"commit"}, Idle: "commit", Widest: "commit 4"},
-	{Actions: []string{"elect"}, Idle: "elect", Widest: "elect with om3"},
+	{Actions: []string{"elect", "step-down"}, Idle: "elect", Widest: "elect with om3"},
 	{Actions: []string{"conf-end", "hand", "conf"}, Idle: "queue", Widest: "queue 4", OneAtATime: true},
 	{Actions: []string{"apply"}, Idle: "apply"},
 	{Actions: []string{"swap", "flush"}, Idle: "flush", Widest: "start flush", OneAtATime: true},

@@ -114,7 +114,7 @@ func (m *model) readResult(s *state) (result, about string) {
 
 // outlook says what a leader that is not ready waits for, and whether the last read was fresh.
 func (m *model) outlook(s *state) string {
-	l := m.leader(s)
+	l := s.leader()
 	if l < 0 {
 		return ""
 	}

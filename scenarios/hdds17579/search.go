@@ -35,7 +35,7 @@ func needsFacts(action string, at engine.At) engine.Facts {
 }
 
 var factOfAction = map[string]engine.Facts{
-	"write": leads, "commit": mayCommit, "learn": mayLearn, "elect": mayLead,
+	"write": leads, "step-down": leads, "commit": mayCommit, "learn": mayLearn, "elect": mayLead,
 	"hand": writeIsNext, "conf": confIsNext, "conf-end": isCalling, "apply": mayApply, "swap": maySwap, "flush": mayFlush,
 	"index": hasRead, "serve": hasRead, "timeout": hasRead, "service-start": leads, "service-submit": leads,
 }
@@ -45,7 +45,7 @@ func (m *model) facts(s *state) (all engine.Facts) {
 	if r := &s.client.read; r.phase == routed || r.phase == starting || r.phase == waiting {
 		all = hasRead << (r.om * factsPerOM)
 	}
-	leader := m.leader(s)
+	leader := s.leader()
 	for i := range s.oms {
 		o, n := &s.oms[i], &s.ring[i]
 		f := when(o.Calling, isCalling) | when(o.Executed < o.Handed, mayApply) |

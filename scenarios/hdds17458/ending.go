@@ -33,6 +33,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Effect: kit.TextIf(n.isCausedByRefusal, "While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
 		},
 		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
+		Halted: n.halted, IsOtherProblem: n.waitsForLeadersFlush,
 		Healed: kit.TextIf(n.omsAgreeAgain, "The OMs answered differently, and have the same data again."),
 	}
 }
@@ -251,16 +252,8 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 	if int(s.last) == len(n.log) {
 		return "", "", ""
 	}
-	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot, and " + omArgs[s.leader].Name
-	switch leader := &s.oms[s.leader]; {
-	case leader.Process != om.Up:
-		cause += " is down."
-	case leader.Paused:
-		cause += " has paused its flush thread."
-	default:
-		cause = ""
-	}
-	return "DeleteBucket never enters the log", cause, ""
+	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot, and " + omArgs[s.leader].Name + " has paused its flush thread."
+	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), ""
 }
 
 // progressRuleEnding returns the texts for the rule that every DeleteBucket returns.

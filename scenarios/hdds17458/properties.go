@@ -10,13 +10,15 @@ import (
 // properties returns the rules. delete-succeeds is among them only if the log lets an OM delete the
 // bucket, since a bucket with a live snapshot must not be deleted.
 func (m *model) properties() []engine.Property[state] {
+	progress := engine.Eventually("progress", "Every DeleteBucket returns, unless its OM is down", m.checkAllAnswered)
+	progress.Again = m.setup.Is("crash", "on") // a restart takes answers away
 	all := []engine.Property[state]{
 		engine.Always("agreement", "The replicas agree", m.checkAgreement),
 		engine.Always("state-agreement", "The replicas flush the same data", m.checkStateAgreement),
 		engine.Always("log-function", "A response depends only on the log", m.checkAnswersFollowLog),
 		engine.Always("no-termination", "No OM terminates", m.checkNoTermination),
 		engine.Always("no-false-delete", "A snapshot protects its bucket", m.checkNoFalseDelete),
-		engine.Eventually("progress", "Every DeleteBucket returns, unless its OM is down", m.checkAllAnswered),
+		progress,
 	}
 	if slices.ContainsFunc(m.deletes, func(i int) bool { return m.expected[i] == om.OK }) {
 		all = append(all, engine.Reachable("delete-succeeds", "The bucket can be deleted", m.checkBucketDeleted))
@@ -148,7 +150,15 @@ func (m *model) checkNoFalseDelete(s *state) engine.Reason {
 
 // checkAllAnswered fails while an OM that is up has not answered a DeleteBucket. An OM that has
 // installed a checkpoint past that entry never applies it, and need not answer.
+//
+// While an OM is down, only a paused flush thread counts. Otherwise OMs that crash in turn for ever
+// would break the rule in every version, and so would a leader for which nobody holds an election.
 func (m *model) checkAllAnswered(s *state) engine.Reason {
+	oms := s.oms[:m.omCount]
+	isHeldUp := int(s.last) < len(m.log) && oms[s.leader].Paused || slices.ContainsFunc(oms, func(o om.OM) bool { return waitsForPausedFlush(&o) })
+	if !isHeldUp && slices.ContainsFunc(oms, func(o om.OM) bool { return o.Process == om.Down }) {
+		return engine.Reason{}
+	}
 	for _, i := range m.deletes {
 		for k := range m.omCount {
 			if s.oms[k].Process == om.Up && s.oms[k].Answers[i] == om.NoAnswer && int(s.oms[k].Applied) < i {

@@ -28,8 +28,8 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
 			{Name: "patch-only-lowers", Label: "above shipped", Risk: "a BCSID can rise above shipped"},
 		},
-		IsRestored: n.isRestored, UsedUp: n.usedUp, RightlyDiffers: n.rightlyDiffers,
-		Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
+		IsRestored: n.isRestored, UsedUp: n.usedUp, Spent: n.spent, RightlyDiffers: n.rightlyDiffers,
+		Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit, IsOtherProblem: n.isOtherProblem,
 	}
 }
 
@@ -44,8 +44,27 @@ func ownState(s engine.State) *state {
 
 func stateAt(at engine.Moment, step int) *state { return ownState(at.Trace.Steps[max(step, 0)].State) }
 
+// isRestored wants more than the rules do. They excuse a replica once it is marked UNHEALTHY, but
+// that repairs nothing.
 func (n narrator) isRestored(at engine.Moment) bool {
-	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.Verdict.Defect)
+	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.Verdict.Defect) && !n.hasNewDamage(stateAt(at, at.Step))
+}
+
+// hasNewDamage reports whether a chunk that some replica had intact at the start is now lost, or
+// damaged where it was not.
+func (n narrator) hasNewDamage(s *state) bool {
+	isDamaged := func(c datanode.Chunk) bool { return c.Listed() && c != datanode.ChunkGood }
+	for c := range n.layout.Chunks() {
+		if !n.goodSomewhere(&n.init, c) {
+			continue
+		}
+		for i := range n.n {
+			if !n.goodSomewhere(s, c) || isDamaged(s.nodes[i].replica.Chunks[c]) && !isDamaged(n.init.nodes[i].replica.Chunks[c]) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // laggards returns the replicas that have every chunk, but not the full BCSID.
@@ -198,6 +217,16 @@ func (n narrator) limit(at engine.Moment) string {
 		return "missing"
 	}
 	return ""
+}
+
+// isOtherProblem reports a disk fault, a read that the layout lets pass, and a stall that no cap has caused.
+func (n narrator) isOtherProblem(at engine.Moment) bool {
+	if at.Rule == "bcsid-converges" {
+		neverRaises := func(i int8) bool { return n.neverRaises(at, i) }
+		return n.limit(at) == "" && n.whyStalls(at) != "" && !slices.ContainsFunc(n.laggards(stateAt(at, at.Harm)), neverRaises)
+	}
+	kind := n.claimOf(at).kind
+	return kind == byDamage || kind == byCommitZero
 }
 
 // lostChunk returns the first chunk that is damaged on some replica and intact on none, or -1.

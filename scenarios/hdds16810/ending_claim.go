@@ -191,7 +191,12 @@ func (n narrator) heldAtClaim(at engine.Moment) string {
 func (n narrator) claimEffect(at engine.Moment) string {
 	i, c := n.blamedChunk(at)
 	r := &stateAt(at, at.Harm).nodes[i].replica
-	return kit.Only(r.State == datanode.QuasiClosed && !r.Chunks[c].Listed(),
+	if r.Chunks[c].Listed() {
+		end := stateAt(at, at.Trace.Len())
+		return kit.Only(end.nodes[i].replica.State == datanode.Unhealthy && !n.goodSomewhere(end, c),
+			fmt.Sprintf("A scan marks %s UNHEALTHY later, but no replica has chunk %d intact.", dn(i), datanode.ChunkNumber(c)))
+	}
+	return kit.Only(r.State == datanode.QuasiClosed,
 		fmt.Sprintf("SCM goes by the container BCSID. It may close %s and copy it, although it lacks chunk %d.", dn(i), datanode.ChunkNumber(c)))
 }
 

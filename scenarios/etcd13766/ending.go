@@ -26,7 +26,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "atomic", IsCause: true, Cause: n.why, Held: n.held, Patch: n.patch,
 				Effect: kit.Text("The next commit puts that right, unless the member crashes first.")},
 		},
-		IsRestored: n.isRestored, Well: n.well, Acts: n.acts, Instead: n.instead,
+		IsRestored: n.isRestored, Spent: n.spent, Well: n.well, Acts: n.acts, Instead: n.instead,
 	}
 }
 

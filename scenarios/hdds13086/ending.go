@@ -39,7 +39,7 @@ func ending(u engine.Setup) engine.Ending {
 			return "d1 missed " + missedPeer(at) + ", and has asked it for a later command."
 		},
 		Well: kit.Text("d1 runs one task at a time, and asks every peer"),
-		Acts: acts,
+		Acts: acts, Spent: spent,
 	}
 }
 

@@ -37,7 +37,7 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: kit.Text("The next flush corrects the index. If the OM restarts before that, it applies flushed entries again.")},
 			{Name: "index-true", IsCause: true},
 		},
-		IsRestored: n.isRestored, Well: n.well, Acts: n.acts,
+		IsRestored: n.isRestored, Spent: n.spent, Well: n.well, Acts: n.acts,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "agreement" && n.isRestored(at) },
 			"An OM responded differently when it applied an entry again. All OMs have the same data."),
 	}

@@ -29,7 +29,7 @@ func ending(u engine.Setup) engine.Ending {
 				Cause: kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
 				Patch: kit.TextIf(n.lacksTermCheck, "The patch keeps that check.")},
 		},
-		IsRestored: n.isRestored, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead,
+		IsRestored: n.isRestored, Spent: n.spent, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead,
 	}
 }
 

@@ -24,7 +24,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "in-sync", IsCause: true, Cause: n.why, Patch: n.patch, Held: held,
 				Effect: kit.TextIf(leaderHasAll, "Its next fetches put that right, unless it is elected first.")},
 		},
-		Well: well, Acts: acts, Instead: instead,
+		Well: well, Acts: acts, Instead: instead, Spent: n.spent(u),
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAll(at) },
 			"A leader lacked an acknowledged record. A broker that still had it has taken over."),
 	}

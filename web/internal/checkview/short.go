@@ -15,6 +15,7 @@ import (
 type comparison struct {
 	caption string
 	rows    []version
+	note    string // why a further rule fails with the patch
 }
 
 // version is a row of a comparison.
@@ -70,6 +71,17 @@ func (v View) comparisons() []comparison {
 	return all
 }
 
+// limitNote names the known limit by which a further rule of a table fails in a patched setup, or
+// returns "". The table alone would read as if the patch had missed the report's bug.
+func (v View) limitNote(patched engine.Setup) string {
+	for _, o := range v.Judgement.Open {
+		if o.Setup == patched && o.Preset != "" && o.Origin != fix.Cost && o.Rule != v.Judgement.Rule && slices.Contains(v.rules(), o.Title) {
+			return "With the patch, “" + o.Title + "” fails because of a known limit. " + o.Says
+		}
+	}
+	return ""
+}
+
 // compareVersions returns the shipped version, the patch, the patch on a part of the components,
 // and base if it is none of these, each with the settings of base.
 func (v View) compareVersions(base engine.Setup) comparison {
@@ -83,6 +95,7 @@ func (v View) compareVersions(base engine.Setup) comparison {
 	}
 	if setup, ok := compare.WithRole(base, engine.SetupPatched); ok {
 		c.rows = append(c.rows, version{"with the patch", setup})
+		c.note = v.limitNote(setup)
 	}
 	if part, names := v.partialPatch(base); names != nil {
 		c.rows = append(c.rows, version{"patch on " + strings.Join(names, " and ") + " only", part})

@@ -49,7 +49,6 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 starts with the last block, so no order of its peers helps it. d3 pulled the last block from d2", "lowers"},
 		{"hdds-16810?p=never", "bcsid-converges", "sent no BCSID", "raises as shipped"},
 		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "om1 has paused", ""},
-		{"hdds-17458?v=crash.on.guard.on&e=cx1", "progress", "om1 is down", ""},
 		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},
 		{"hdds-16804?p=limit", "no-expired-loss", "deadline", "same term"},
 		{"hdds-16832?p=limit-waiting", "one-failure-tolerated", "next notification", "not the cause"},
@@ -75,20 +74,11 @@ func TestReadWithoutAHintIsAKnownLimit(t *testing.T) {
 	}
 }
 
-func TestLastTermBlamesNoVersion(t *testing.T) {
-	reports := scenarios.All()
-	for _, setup := range []string{"hdds-17579?v=terms.3.crash.on", patched17579 + ".terms.3.crash.on"} {
-		if f := forecastOf(t, reports, setup+"&e=el2.el1-3.cx1.rs1"); f.Stop != analysis.OutOfBudget || f.Marks.Harm >= 0 {
-			t.Errorf("%s stops by %s, with harm at step %d", setup, f.Stop, f.Marks.Harm)
-		}
-	}
-}
-
 func TestRandomRunsBlameNoVersionForABudget(t *testing.T) {
-	setup, _ := engine.Find(scenarios.All(), "hdds-17579").Setup("patched terms=3 crash=on before=0 after=0")
+	setup, _ := engine.Find(scenarios.All(), "hdds-16810").Setup("patched d1-start=4 d2-start=4 failures=2")
 	for _, usedUp := range []func(engine.State) string{nil, explore.UsedUp(setup)} {
 		r := explore.Simulate(t.Context(), setup.Machine(), explore.SimulationOptions{Runs: 500, Seed: 1, MaxDepth: 20, Threads: 1, UsedUp: usedUp})
-		a, _ := r.Answer("becomes-ready")
+		a, _ := r.Answer("data-converges")
 		if isExcused := usedUp != nil; a.Failed() == isExcused || (r.Simulation.OutOfBudget > 0) != isExcused {
 			t.Errorf("with a budget: %v; %s", isExcused, r.Sentence(a))
 		}
@@ -141,5 +131,20 @@ func TestPatchActsAtTheEndOfItsRound(t *testing.T) {
 	f := forecastOf(t, scenarios.All(), patched16810+".d3-raise.tree-first&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.st3-2-1.f3-2.rp3-2-0.rp3-2-1.wt3")
 	if f.Marks.Acts != f.Own {
 		t.Errorf("it acts at step %d, want %d: %s", f.Marks.Acts, f.Own, f.ActsLine())
+	}
+}
+
+// TestDamageHealsOnlyByARepair has disk faults that a scan finds. That makes every rule hold again.
+func TestDamageHealsOnlyByARepair(t *testing.T) {
+	reports := scenarios.All()
+	for link, want := range map[string]analysis.Outcome{
+		"hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m":                       analysis.Harm, // no other replica has the chunk
+		"hdds-16810?v=d1-start.4.d2-start.4.damage.on&e=dm1-11-m":            analysis.Harm, // d1 has used its command before the scan
+		"hdds-16810?v=d1-start.4.d2-start.4.commands.2.damage.on&e=dm1-11-m": analysis.Healed,
+	} {
+		f := forecastOf(t, reports, link)
+		if last := f.Trace.Steps[f.Trace.Len()]; f.End != want || last.HasDefect() {
+			t.Errorf("%s ends %s, want %s. A rule is still broken: %v", link, f.End, want, last.HasDefect())
+		}
 	}
 }

@@ -34,6 +34,7 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 		return nil, err
 	}
 	b := &bucket{log: log, name: at.bucket, replicas: at.replicas, patience: answerTime}
+	outage := outageLog{log, map[string]bool{}}
 	b.conn, err = nats.Connect(at.urls(), nats.Name("interleave"), nats.Timeout(answerTime),
 		nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait), nats.ReconnectJitter(100*time.Millisecond, 100*time.Millisecond),
 		nats.ReconnectBufSize(-1),   // a step that waits for a server is not said to be shown
@@ -46,14 +47,15 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 		}),
 		nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
 			if err != nil {
-				log.Warn("the shared store is away: short links and rooms wait for it", "err", err)
+				outage.warn("the shared store is away: short links and rooms wait for it", err)
 			}
 		}),
 		nats.ReconnectHandler(func(c *nats.Conn) {
+			clear(outage.warned)
 			log.Info("the shared store is back", "server", c.ConnectedAddr())
 			b.reconnected.happens()
 		}),
-		nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) { log.Warn("the shared store", "err", err) }))
+		nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) { outage.warn("the shared store", err) }))
 	if err != nil {
 		return nil, unanswered(at, err)
 	}
@@ -67,6 +69,22 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 		return nil, fmt.Errorf("the bucket %s in NATS cannot be used: %w", at.bucket, err)
 	}
 	return &Store{keeper: b, files: objects{bucket: b, orphanAge: 2 * transferTime}, now: time.Now}, nil
+}
+
+// outageLog warns of each error once until the connection is back, since the client tries several
+// times a second. It needs no lock: NATS calls the handlers of a connection in turn.
+type outageLog struct {
+	log    *slog.Logger
+	warned map[string]bool
+}
+
+func (o outageLog) warn(message string, err error) {
+	level := slog.LevelWarn
+	if o.warned[err.Error()] {
+		level = slog.LevelDebug
+	}
+	o.warned[err.Error()] = true
+	o.log.Log(context.Background(), level, message, "err", err)
 }
 
 // unanswered is why nobody can be asked at an address.

@@ -120,25 +120,32 @@ func TestRepairsLostChunks(t *testing.T) {
 	wantSaved(t, s, someID, someFiles)
 }
 
-// TestOutlivesRefusedLogins lets the server refuse the login three times before it accepts it again.
+// TestOutlivesRefusedLogins lets the server refuse the login five times before it accepts it again.
+// No refusal is a warning twice.
 func TestOutlivesRefusedLogins(t *testing.T) {
 	server := storetest.StartWith(t, `authorization { token: "right" }`)
-	refusals := make(chan struct{}, 100)
+	refusals := make(chan string, 100)
 	log := slog.New(slog.NewTextHandler(writerFunc(func(line []byte) {
 		if strings.Contains(strings.ToLower(string(line)), "authorization") {
 			select {
-			case refusals <- struct{}{}:
+			case refusals <- string(line):
 			default:
 			}
 		}
-	}), nil))
+	}), &slog.HandlerOptions{Level: slog.LevelDebug}))
 	s, err := store.Connect(strings.Replace(server.URL, "//", "//right@", 1), log)
 	must(t, err)
 	defer s.Close()
 	server.Reconfigure(`authorization { token: "other" }`)
-	for range 3 {
+	warned := map[string]bool{}
+	for range 5 {
 		select {
-		case <-refusals:
+		case line := <-refusals:
+			_, warning, isWarning := strings.Cut(line, "level=WARN")
+			if isWarning && warned[warning] {
+				t.Errorf("it warns again: %s", warning)
+			}
+			warned[warning] = true
 		case <-time.After(time.Minute):
 			t.Fatal("the store has given up")
 		}

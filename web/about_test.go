@@ -5,11 +5,10 @@ import (
 	"maps"
 	"net/http"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
-	"time"
+	"testing/synctest"
 
 	"interleave/engine"
 	"interleave/scenarios/hdds17458"
@@ -171,8 +170,10 @@ func (m slow) Space(s engine.State, l engine.Limits) engine.Space {
 
 // TestClaimsInBackground: no page waits for the claims, those that are computed
 // are shown, and a site that shuts down leaves nothing running.
-func TestClaimsInBackground(t *testing.T) {
-	before := runtime.NumGoroutine()
+func TestClaimsInBackground(t *testing.T) { synctest.Test(t, testClaimsInBackground) }
+
+// testClaimsInBackground runs in a bubble, which fails if a goroutine is left in it.
+func testClaimsInBackground(t *testing.T) {
 	gate := make(chan struct{})
 	s := hdds17458.Scenario()
 	build := s.Build
@@ -192,11 +193,6 @@ func TestClaimsInBackground(t *testing.T) {
 	}
 	if r := get(h, aboutPath); r.StatusCode != http.StatusOK {
 		t.Errorf("after the shutdown the page answers %d", r.StatusCode)
-	}
-	for deadline := time.Now().Add(5 * time.Second); runtime.NumGoroutine() > before; runtime.Gosched() {
-		if time.Now().After(deadline) {
-			t.Fatalf("%d goroutines are left, there were %d", runtime.NumGoroutine(), before)
-		}
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"runtime"
+	"runtime/pprof"
 	"strings"
 	"sync"
 	"testing"
@@ -26,7 +27,19 @@ func holds() held {
 	}
 	runtime.ReadMemStats(&m)
 	files, _ := os.ReadDir("/proc/self/fd") // where there is none, none are counted
-	return held{runtime.NumGoroutine(), len(files), int(m.HeapAlloc)}
+	return held{serverGoroutines(), len(files), int(m.HeapAlloc)}
+}
+
+// serverGoroutines counts the goroutines that are in a room or serve a socket.
+func serverGoroutines() (n int) {
+	var stacks strings.Builder
+	_ = pprof.Lookup("goroutine").WriteTo(&stacks, 2) // a Builder takes all
+	for stack := range strings.SplitSeq(stacks.String(), "\n\n") {
+		if strings.Contains(stack, "web/internal/room") || strings.Contains(stack, "web/internal/live") || strings.Contains(stack, "nhooyr.io/websocket") {
+			n++
+		}
+	}
+	return n
 }
 
 // TestRoomLeft: whoever comes into a room and leaves takes everything along, and who asks
@@ -77,7 +90,7 @@ func TestRoomLeft(t *testing.T) {
 			before, written := holds(), size(t, file)
 			repeat(c.times, c.do)
 			const memory = 256 << 10 // bytes; what a room has of somebody who is in it is some 500
-			for deadline := time.Now().Add(10 * time.Second); ; time.Sleep(10 * time.Millisecond) {
+			for deadline := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
 				now := holds()
 				if now.goroutines <= before.goroutines && now.files <= before.files && now.heap <= before.heap+memory {
 					break

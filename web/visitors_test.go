@@ -10,7 +10,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
-	"time"
+	"testing/synctest"
 
 	"interleave/engine"
 	"interleave/scenarios/hdds13086"
@@ -21,12 +21,15 @@ import (
 // TestHundredVisitors has a hundred visitors at once. Each asks for a search, for distances and for
 // a step, and none leaves anything behind.
 func TestHundredVisitors(t *testing.T) {
-	if !alone(t) {
-		return
+	if alone(t) {
+		synctest.Test(t, testHundredVisitors) // the bubble fails if a goroutine is left in it
 	}
+}
+
+func testHundredVisitors(t *testing.T) {
 	h := start(t, web.Config{Scenarios: []*engine.Scenario{hdds13086.Scenario()}})
 	get(h, "/s/hdds-13086") // what is made once is made now
-	goroutines, memory := runtime.NumGoroutine(), heap()
+	memory := heap()
 	var all sync.WaitGroup
 	for n := range 100 {
 		all.Go(func() {
@@ -45,11 +48,6 @@ func TestHundredVisitors(t *testing.T) {
 	const more = 2 << 20 // bytes that the results of small searches, and steps, may keep
 	if now := heap(); now > memory+more {
 		t.Errorf("%d bytes are kept, there were %d", now, memory)
-	}
-	for deadline := time.Now().Add(5 * time.Second); runtime.NumGoroutine() > goroutines; runtime.Gosched() {
-		if time.Now().After(deadline) {
-			t.Fatalf("%d goroutines are left, there were %d", runtime.NumGoroutine(), goroutines)
-		}
 	}
 }
 

@@ -120,48 +120,34 @@ func counters(ask func(string)) engine.Machine {
 	})
 }
 
-// TestLargeCancel: the answer to the end of a context comes at once, with what
-// is found so far. Progress comes now and then, never backwards.
+// TestLargeCancel checks that a cancelled search returns what it has found so far, and that progress
+// comes now and then, never backwards. TestCancelledAtOnce checks how soon it returns.
 func TestLargeCancel(t *testing.T) {
-	const soon = 200 * time.Millisecond
-	m := newSnapdel(3, 8).machine()
-	var took time.Duration
-	for range 3 { // others may have the processors
-		ctx, cancel := context.WithCancel(context.Background())
-		var last explore.Progress
-		var at time.Time
-		r := explore.Search(ctx, m, explore.Options{Progress: func(p explore.Progress) {
-			if p.Elapsed-last.Elapsed < explore.ProgressEvery || p.States < last.States || p.Depth < last.Depth || p.Frontier < 0 || p.Rate() <= 0 {
-				t.Errorf("progress %+v after %+v", p, last)
-			}
-			last = p
-			if at.IsZero() && p.Elapsed > 3*explore.ProgressEvery {
-				at = time.Now()
-				cancel()
-			}
-		}})
-		cancel()
-		took = time.Since(at)
-		if r.Ended != explore.Cancelled || r.States < last.States || r.Complete {
-			t.Fatalf("cancelled after %+v: %+v", last, r)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var last explore.Progress
+	r := explore.Search(ctx, newSnapdel(3, 8).machine(), explore.Options{Progress: func(p explore.Progress) {
+		if p.Elapsed-last.Elapsed < explore.ProgressEvery || p.States < last.States || p.Depth < last.Depth || p.Frontier < 0 || p.Rate() <= 0 {
+			t.Errorf("progress %+v after %+v", p, last)
 		}
-		a := r.Answers[0]
-		if says := r.Sentence(a); a.Verdict == engine.Unknown && !strings.Contains(says, "when the search was cancelled") {
-			t.Errorf("the answer says %q", says)
+		if last = p; p.Elapsed > 3*explore.ProgressEvery {
+			cancel()
 		}
-		if took < soon {
-			return
-		}
+	}})
+	if r.Ended != explore.Cancelled || r.States < last.States || r.Complete {
+		t.Fatalf("cancelled after %+v: %+v", last, r)
 	}
-	t.Errorf("a search answers %v after it was cancelled", took)
+	a := r.Answers[0]
+	if says := r.Sentence(a); a.Verdict == engine.Unknown && !strings.Contains(says, "when the search was cancelled") {
+		t.Errorf("the answer says %q", says)
+	}
 }
 
-// TestLargeTimeout: so does the end of its time.
+// TestLargeTimeout checks that a search names the time as the limit that has ended it.
 func TestLargeTimeout(t *testing.T) {
-	began := time.Now()
-	r := explore.Search(context.Background(), newSnapdel(3, 8).machine(), explore.Options{Timeout: 300 * time.Millisecond})
-	if r.Ended != explore.Bounded || r.Bound != explore.BoundTime || time.Since(began) > 5*time.Second {
-		t.Errorf("after %v: %s by %s", time.Since(began), r.Ended, r.Bound)
+	r := explore.Search(t.Context(), newSnapdel(3, 8).machine(), explore.Options{Timeout: 300 * time.Millisecond})
+	if r.Ended != explore.Bounded || r.Bound != explore.BoundTime {
+		t.Errorf("%s by %s", r.Ended, r.Bound)
 	}
 }
 

@@ -2,7 +2,6 @@ package results
 
 import (
 	"context"
-	"runtime"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -40,8 +39,10 @@ func setups(t *testing.T, gate <-chan struct{}) (key func(words string) Key, bui
 
 // TestSameSearchRunsOnce: a hundred visitors who want one search get one, and what is left
 // when they are gone is what was there before.
-func TestSameSearchRunsOnce(t *testing.T) {
-	before := runtime.NumGoroutine()
+func TestSameSearchRunsOnce(t *testing.T) { synctest.Test(t, testSameSearchRunsOnce) }
+
+// testSameSearchRunsOnce runs in a bubble, which fails if a goroutine is left in it.
+func testSameSearchRunsOnce(t *testing.T) {
 	key, built := setups(t, nil)
 	p := newPool(func(*engine.Failure) {})
 	var all sync.WaitGroup
@@ -58,11 +59,6 @@ func TestSameSearchRunsOnce(t *testing.T) {
 		t.Errorf("a hundred visitors started %d searches", n)
 	}
 	p.Close()
-	for deadline := time.Now().Add(5 * time.Second); runtime.NumGoroutine() > before; runtime.Gosched() {
-		if time.Now().After(deadline) {
-			t.Fatalf("%d goroutines are left, there were %d", runtime.NumGoroutine(), before)
-		}
-	}
 }
 
 // TestSearchLimitsAndCancel: one search of a kind runs at a time, the pool takes no more than

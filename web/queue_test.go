@@ -55,6 +55,24 @@ func TestOneSlotForEachVisitor(t *testing.T) {
 	})
 }
 
+// TestPendingPictureIsNotCached asks for a picture while the visitor's slot is taken, and again
+// from another address.
+func TestPendingPictureIsNotCached(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const busy, other = "192.0.2.1", "192.0.2.2"
+		h := start(t, web.Config{Scenarios: []*engine.Scenario{hdds17458.Scenario()}})
+		h.HoldSearchSlot(t, busy)
+		for _, c := range []struct{ visitor, want string }{{busy, "no-store"}, {other, "public, max-age=86400"}} {
+			r, w := httptest.NewRequest(http.MethodGet, "/s/hdds-17458/picture.png?e=a2.a2.a1", nil), httptest.NewRecorder()
+			r.RemoteAddr = c.visitor + ":4711"
+			h.ServeHTTP(w, r)
+			if got := w.Header().Get("Cache-Control"); w.Code != http.StatusOK || got != c.want {
+				t.Errorf("%s gets %d with %q, want %q", c.visitor, w.Code, got, c.want)
+			}
+		}
+	})
+}
+
 func TestScriptIsNotRedirectedFromEnding(t *testing.T) {
 	r, w := httptest.NewRequest(http.MethodGet, "/s/hdds-17458/ending?e=a1", nil), httptest.NewRecorder()
 	r.Header.Set("Prefer", "return=minimal")

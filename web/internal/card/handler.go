@@ -21,7 +21,7 @@ func (h *Handler) HandlePicture(w http.ResponseWriter, r *http.Request) {
 		h.Fail(w, r, err)
 		return
 	}
-	p := h.Steps.SettledPage(r, a.Alone(false).Looking(a.Look))
+	p, isPending := h.Steps.QueuedPage(r, a.Alone(false).Looking(a.Look))
 	var png []byte
 	if f := engine.Contain(func() { png, err = Draw(p) }); f != nil || err != nil {
 		h.Log.Error("a state cannot be drawn", "at", httpx.LogTarget(r), "failure", f, "err", err)
@@ -29,5 +29,8 @@ func (h *Handler) HandlePicture(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Cache-Control", "public, max-age=86400")
+	if isPending {
+		w.Header().Set("Cache-Control", "no-store")
+	}
 	h.Send(w, r, http.StatusOK, "image/png", png)
 }

@@ -47,6 +47,15 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	return h.newPage(r, h.Replays.Searching(ctx, queue.Now), a) // if it stays pending, it asks for /ending
 }
 
+// QueuedPage is like [Handler.SettledPage], but also waits for its turn in the queue. It is for an
+// answer that cannot ask again. isPending reports that the time was too short all the same.
+func (h *Handler) QueuedPage(r *http.Request, a address.Address) (p *Page, isPending bool) {
+	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))
+	defer cancel()
+	p = h.newPage(r, h.Replays.Searching(ctx, queue.Wait), a)
+	return p, p.hasPendingSearch()
+}
+
 // resolveTailSteps returns the address a with a.Tail, a number of steps into the tail, replaced by
 // the events of those steps, so that each state has one address. Two runs side by side have
 // different tails, so it only limits a.Tail to the longer one. For a file or a challenge it clears

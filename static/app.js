@@ -18,7 +18,7 @@ import { bring } from "./scroll.js";
 import { found, guard, holds, outlast, seek } from "./lost.js";
 import { alive, along, gone, heard, inRoom, joined, room, unpack, vote } from "./room.js";
 import { closedParts, showsStale, watchParts } from "./parts.js";
-import { awaitEnding } from "./ending.js";
+import { awaitEnding, isPending } from "./ending.js";
 import { drafting, showDraft } from "./draft.js";
 import { morph } from "./morph.js";
 import { Relay } from "./relay.js";
@@ -38,6 +38,7 @@ let socket, unpacked, slow, seeking, pause = 250, number = 0, asked = null, want
 // The address of what is shown. In a class the browser has that of the class.
 const here = () => root.dataset.at ?? location.pathname + location.search;
 let shown = read();
+let isFromClass = false; // the class has sent what is shown, and sends it again when its searches end
 
 // A page that is no step page, such as one that searches, has no step.
 const stepping = () => "step" in view().dataset;
@@ -70,6 +71,7 @@ function connect() {
   s.onopen = () => afterPress(() => {
     if (s !== socket || !open()) return;
     setBusy("socket", false);
+    isFromClass = false; // the server may be another one
     found();
     pause = 250;
     root.dataset.live = "1";
@@ -191,6 +193,7 @@ function answered(head, html) {
   // The answer lacks a part that the reader has opened since, and would blank it under their hands.
   if (done.fills && done.closed.some((id) => !closedParts().includes(id))) return send();
   morph(html, done.fills);
+  isFromClass = false;
   if (done.how === "push" && head.url !== shown.url) write(head.url, "push", done.of);
   else if (done.how !== "keep" || head.url !== done.url) write(head.url, "replace");
   shown = read(head.url);
@@ -207,15 +210,16 @@ function fill() {
 }
 
 // take shows what somebody else has gone to. What was pressed meanwhile was meant for
-// another state.
-function take(url, html) {
+// another state. fills says that it is the step that is shown, with the results of its searches.
+function take(url, html, fills) {
   stop();
   halt();
   clearTimeout(waiting);
   clearTimeout(holding);
   asked = null;
   setWanted(null);
-  morph(html);
+  morph(html, fills);
+  isFromClass = true;
   write(url, "replace");
   shown = read(url);
   settle();
@@ -259,7 +263,9 @@ function refresh() {
 
 // requestEndings asks for the searches that the page owes, once there is a socket for their result.
 function requestEndings() {
-  if (open() && stepping() && !along()) awaitEnding(shown.run, () => !want && go({ ...shown, url: shown.run, fills: true }, "keep"));
+  const classSearches = along() && isFromClass;
+  setBusy("class", classSearches && isPending());
+  if (open() && stepping() && !classSearches && (!along() || isPending())) awaitEnding(shown.run, () => !want && go({ ...shown, url: shown.run, fills: true }, "keep"));
 }
 
 // follow moves the slider and the diagram to the step that is shown.

@@ -132,6 +132,10 @@ export function heard({ room, url }, html) {
     return count();
   }
   if (!html && !room.own) return location.reload(); // this server cannot show it, and says why
+  if (!presents && room.revision === revision && url === shows) { // the same step, with its outlook
+    if (along() && page.at() === shows && !page.waits()) page.take(url, html, true);
+    return;
+  }
   const to = room.own ? (sent ?? shows) : url, last = mine() || was;
   was = path(to) === path(shows) && to.includes("?answer=") ? last : 0;
   revision = room.revision;

@@ -1,6 +1,7 @@
 package room
 
 import (
+	"context"
 	"errors"
 	"sync"
 	"sync/atomic"
@@ -33,6 +34,9 @@ type room struct {
 	localCount    serverCount      // as it was last counted
 	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
 	peers         peerCounts
+
+	remoteAddr string             // of who has stepped; the searches for followers count for it
+	stopSearch context.CancelFunc // nil if the step has needed none
 }
 
 func newRoom(rs *Rooms, code string, now store.Room) *room {
@@ -45,6 +49,7 @@ func newRoom(rs *Rooms, code string, now store.Room) *room {
 // run runs the functions of do until the room ends, or until it was empty for a while.
 func (r *room) run() {
 	defer r.subscribe()()
+	defer r.cancelSearch()
 	defer close(r.done) // what the other servers say meanwhile is not waited for
 	defer func() {
 		r.rooms.mu.Lock()
@@ -124,7 +129,11 @@ func EndedMessage() []byte { return encode(roomHeader{Ended: true}, Page{}) }
 // all followers, whose hosts do not change its links.
 func (r *room) message(presents bool) []byte {
 	if r.steps[presents] == nil {
-		r.steps[presents] = encode(roomHeader{Revision: r.current.Revision}, r.rooms.cachedPage(r.host, r.current.Address, presents))
+		p := r.rooms.cachedPage(r.host, r.current.Address, presents)
+		r.steps[presents] = encode(roomHeader{Revision: r.current.Revision}, p)
+		if !presents {
+			r.resendAfterSearch(p)
+		}
 	}
 	return r.steps[presents]
 }
@@ -141,7 +150,7 @@ func (r *room) advance(by *Seat, address string) {
 		}
 		return
 	}
-	r.host = by.visitor.Host
+	r.host, r.remoteAddr = by.visitor.Host, by.visitor.RemoteAddr
 	r.broadcastStep(before, by)
 	by.Steps.Put(encode(roomHeader{Revision: r.current.Revision, Own: true}, Page{}))
 }
@@ -149,6 +158,7 @@ func (r *room) advance(by *Seat, address string) {
 // broadcastStep sends the new step to every page except by, which shows it already.
 func (r *room) broadcastStep(before string, by *Seat) {
 	clear(r.steps)
+	r.cancelSearch()
 	r.resetVotes(before)
 	for s, presents := range r.seats {
 		if s != by {

@@ -38,6 +38,10 @@ type Page struct {
 	Address string // path and query of the state as they are stored, "/s/…"
 	URL     string // where pages find what is shown of it, under the server's prefix
 	HTML    []byte // nil: there is no such page
+
+	// Search is nil unless the page lacks the result of a search. It runs that search for a
+	// visitor, and returns false if the server is too busy.
+	Search func(ctx context.Context, remoteAddr string) bool
 }
 
 // Renderer renders an address for a presenter, or for followers, who do not see the steps ahead.
@@ -86,7 +90,7 @@ type pageKey struct {
 }
 
 // cachedPage returns a rendered page with its fragment deflated. The groups of a course take the
-// same steps at about the same time, so they share it.
+// same steps at about the same time, so they share it, unless it still lacks a result.
 func (rs *Rooms) cachedPage(host, address string, presents bool) Page {
 	key := pageKey{host, address, presents}
 	rs.mu.Lock()
@@ -98,7 +102,9 @@ func (rs *Rooms) cachedPage(host, address string, presents bool) Page {
 	if p = rs.render(host, address, presents); p.HTML == nil {
 		return p
 	}
-	p.HTML = rs.deflater.Deflate(p.HTML)
+	if p.HTML = rs.deflater.Deflate(p.HTML); p.Search != nil {
+		return p
+	}
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	if len(rs.pages) >= maxCachedPages {

@@ -12,6 +12,8 @@ type Visitor struct {
 	Secret string // of a presenter; empty, or another one: a follower
 	Voter  string // tells a follower from others; empty: without a vote
 	Seen   int    // revision that the page shows
+
+	RemoteAddr string // as in its request
 }
 
 // Seat is a page in a room. Whoever has it sends what is in its mailboxes.

@@ -2,6 +2,7 @@
 package roomview
 
 import (
+	"bytes"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -144,7 +145,7 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 	}
 	seen, _ := strconv.Atoi(r.URL.Query().Get("seen")) // 0 is a revision that nobody has seen
 	host, _ := h.PublicHost(r)
-	seat, err := h.Rooms.Join(code, room.Visitor{Host: host, Secret: readCookie(r, presenterCookie), Voter: readCookie(r, followerCookie), Seen: seen})
+	seat, err := h.Rooms.Join(code, room.Visitor{Host: host, Secret: readCookie(r, presenterCookie), Voter: readCookie(r, followerCookie), Seen: seen, RemoteAddr: r.RemoteAddr})
 	if err != nil {
 		return h.StoreError(w, "Nobody can enter this room now", err)
 	}
@@ -183,7 +184,19 @@ func (h *Handler) renderStep(host, at string, presents bool) room.Page {
 	if a.Status != http.StatusOK || a.HTML == nil {
 		return room.Page{}
 	}
-	return room.Page{Address: whole, URL: a.URL, HTML: a.HTML}
+	p := room.Page{Address: whole, URL: a.URL, HTML: a.HTML}
+	if openingTag, _, _ := bytes.Cut(a.HTML, []byte(">")); bytes.Contains(openingTag, []byte(" data-pending")) {
+		p.Search = func(ctx context.Context, remoteAddr string) bool { return h.awaitSearches(ctx, remoteAddr, a.URL) }
+	}
+	return p
+}
+
+// awaitSearches asks for the searches behind a step, as its page would. It returns false if the
+// server is too busy.
+func (h *Handler) awaitSearches(ctx context.Context, remoteAddr, step string) bool {
+	path, query, _ := strings.Cut(step, "?")
+	answer, _ := h.Fetch(ctx, &http.Request{RemoteAddr: remoteAddr}, path+"/ending?"+query, http.Header{"Prefer": {"return=minimal"}})
+	return answer.Status != http.StatusServiceUnavailable
 }
 
 // addressesByRole returns the canonical address for the presenter and the one for followers.

@@ -1,0 +1,52 @@
+package room
+
+import (
+	"context"
+	"time"
+)
+
+// searchPause is how long a room waits before it asks a busy server for a search again.
+const searchPause = time.Second
+
+// resendAfterSearch sends the followers their step again when the searches of p have ended.
+// Followers do not ask by themselves, because each would have the step rendered once more.
+func (r *room) resendAfterSearch(p Page) {
+	if p.Search == nil || r.stopSearch != nil { // once for a step, even if the result is dropped
+		return
+	}
+	ctx, cancel := context.WithCancel(r.rooms.ctx)
+	r.stopSearch = cancel
+	remoteAddr := r.remoteAddr
+	r.rooms.owners.Go(func() {
+		for !p.Search(ctx, remoteAddr) {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(searchPause):
+			}
+		}
+		r.do(func() {
+			if ctx.Err() == nil {
+				r.resend()
+			}
+		})
+	})
+}
+
+// resend renders the followers' step anew, and sends it under the same revision. So votes stay.
+func (r *room) resend() {
+	delete(r.steps, false)
+	for s, presents := range r.seats {
+		if !presents {
+			s.Steps.Put(r.message(false))
+		}
+	}
+}
+
+// cancelSearch ends the search for a step that the room no longer shows.
+func (r *room) cancelSearch() {
+	if r.stopSearch != nil {
+		r.stopSearch()
+		r.stopSearch = nil
+	}
+}

@@ -1,7 +1,6 @@
 package compat
 
 import (
-	"archive/zip"
 	"encoding/json"
 	"errors"
 	"io/fs"
@@ -18,42 +17,37 @@ import (
 func TestOldSourceCompiles(t *testing.T) {
 	dependOnSources(t)
 	old := t.TempDir()
-	archive, err := zip.OpenReader(filepath.Join("testdata", "15eedb1", "source.zip"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer archive.Close()
-	if err := os.CopyFS(old, archive); err != nil {
-		t.Fatal(err)
-	}
+	unpack(t, filepath.Join("testdata", "15eedb1", "source.zip"), old)
 	module, err := filepath.Abs(moduleRoot)
 	if err != nil {
 		t.Fatal(err)
 	}
 	packages, overlay := writeOverlay(t, module, old)
-	runCommand := func(dir, name string, args ...string) string {
-		t.Helper()
-		c := exec.CommandContext(t.Context(), name, args...)
-		c.Dir = dir
-		c.Env = append(os.Environ(), "GOPROXY=off")
-		out, err := c.CombinedOutput()
-		if err != nil {
-			t.Errorf("%s %s: %v\n%s", name, strings.Join(args, " "), err, out)
-		}
-		return string(out)
-	}
 
 	// With these flags list compiles the packages and their tests, and links nothing.
-	runCommand(module, "go", append([]string{"list", "-export", "-test", "-f", "{{.Name}}", "-overlay", overlay}, packages...)...)
+	runCommand(t, module, "go", append([]string{"list", "-export", "-test", "-f", "{{.Name}}", "-overlay", overlay}, packages...)...)
 
 	binDir := t.TempDir()
 	tests, mine := filepath.Join(binDir, "draft.test"), filepath.Join(binDir, "mine")
-	runCommand(module, "go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", tests, "./scenarios/hdds15000")
-	runCommand(filepath.Join(old, "scenarios", "hdds15000"), tests)
-	runCommand(module, "go", "build", "-overlay", overlay, "-o", mine, "./mine")
-	if out := runCommand(old, mine); out != "200 agreement\n" {
+	runCommand(t, module, "go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", tests, "./scenarios/hdds15000")
+	runCommand(t, filepath.Join(old, "scenarios", "hdds15000"), tests)
+	runCommand(t, module, "go", "build", "-overlay", overlay, "-o", mine, "./mine")
+	if out := runCommand(t, old, mine); out != "200 agreement\n" {
 		t.Errorf("the program of its own prints %q", out)
 	}
+}
+
+// runCommand returns the output of a program, and fails the test if the program does.
+func runCommand(t *testing.T, dir, name string, args ...string) string {
+	t.Helper()
+	c := exec.CommandContext(t.Context(), name, args...)
+	c.Dir = dir
+	c.Env = append(os.Environ(), "GOPROXY=off")
+	out, err := c.CombinedOutput()
+	if err != nil {
+		t.Errorf("%s %s: %v\n%s", name, strings.Join(args, " "), err, out)
+	}
+	return string(out)
 }
 
 // writeOverlay writes an overlay for the go command that shows the files of old in a module, and

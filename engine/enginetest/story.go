@@ -59,7 +59,7 @@ func Stories(t *testing.T, s *engine.Scenario, dir string) {
 func compare(t *testing.T, s *engine.Scenario, file string, story engine.Story, scenes []engine.Scene) {
 	t.Helper()
 	for i, b := range story.Blocks {
-		if b.Want != scenes[i].Output {
+		if b.Want != scenes[i].Output && !isEarlierOutput(s, b, scenes[i]) {
 			t.Errorf("%s:%d: > %s\nprints something else; if it is right, run go test -update in the scenario's folder (- the file, + the model):\n%s",
 				file, b.Line, b.Call(), cmp.Diff(strings.Split(b.Want, "\n"), strings.Split(scenes[i].Output, "\n")))
 		}

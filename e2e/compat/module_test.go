@@ -1,0 +1,39 @@
+package compat
+
+import (
+	"archive/zip"
+	"os"
+	"path/filepath"
+	"runtime"
+	"testing"
+)
+
+// TestModules runs the tests of the report that each release has written. TestOldSourceCompiles does
+// that for 0.2, and 0.1 could write none.
+func TestModules(t *testing.T) {
+	dependOnSources(t)
+	old, binaries := t.TempDir(), t.TempDir()
+	for _, r := range releases(t)[releaseIndex(t, "0.3"):] {
+		unpack(t, filepath.Join(r.dir, "module.zip"), old)
+	}
+	module, err := filepath.Abs(moduleRoot)
+	must(t, err)
+	packages, overlay := writeOverlay(t, module, old)
+	runCommand(t, module, "go", append([]string{"test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", overlay, "-o", binaries + "/"}, packages...)...)
+	for _, p := range packages {
+		program := filepath.Join(binaries, filepath.Base(p)+".test")
+		if runtime.GOOS == "windows" {
+			program += ".exe"
+		}
+		runCommand(t, filepath.Join(old, p), program)
+	}
+}
+
+// unpack copies the files of an archive into a folder.
+func unpack(t *testing.T, file, dir string) {
+	t.Helper()
+	archive, err := zip.OpenReader(file)
+	must(t, err)
+	defer archive.Close()
+	must(t, os.CopyFS(dir, archive))
+}

@@ -23,7 +23,8 @@ const maxEngineBytes = 8_000_000
 // staticSite is the folder of viz site behind a plain file server, below a path.
 type staticSite struct {
 	base, dir string
-	trace     string       // link of the published trace
+	trace     string // link of the published trace
+	released  []releasedTrace
 	parts     []string     // files of the engine
 	downloads atomic.Int32 // of those
 
@@ -45,6 +46,7 @@ func buildSite(t *testing.T) *staticSite {
 	}))
 	t.Cleanup(host.Close)
 	s.base = host.URL + "/course/bugs"
+	s.released = copyReleasedSites(t, s.dir)
 	s.trace = s.publish(t, traces+"counter-racy.out")
 	s.parts, _ = filepath.Glob(filepath.Join(s.dir, "static", "engine.*"))
 	return s
@@ -128,6 +130,8 @@ func TestStaticSite(t *testing.T) {
 		s.testStepping(t, tb)
 		s.testSearches(t, tb)
 		s.testFiles(t, tb)
+		s.testReleasedTraces(t, tb)
+		s.testReleasedUploads(t, tb)
 		s.testPublishingTwice(t, tb)
 		want(t, "downloads of parts of the engine", int(s.downloads.Load()), len(s.parts))
 		s.testDamagedCache(t, tb)

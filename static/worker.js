@@ -172,15 +172,29 @@ async function upload(request) {
 }
 
 /**
+ * Gives the engine a form that was kept, and reports whether it has the files of an ID.
+ * @param {string} id
+ * @param {Response | undefined} form
+ */
+async function openStored(id, form) {
+  if (!form) return false;
+  const headers = { "Content-Type": form.headers.get("Content-Type") ?? site.traceType };
+  return (await handle(new Request(`${home}files?stored=${id}`, { method: "POST", headers, body: await form.arrayBuffer() }))).ok;
+}
+
+/**
  * Gives the engine the published or uploaded files that an address names, and reports whether it could.
  * @param {string} url
  */
 async function reopen(url) {
-  const id = url.match(fileID)?.[0] ?? "";
-  const form = site.traces[id] ? new Response(await readParts([site.traces[id]])) : await caches.match(home + id, { cacheName: uploads });
-  if (!form) return false;
-  const headers = { "Content-Type": site.traces[id] ? site.traceType : form.headers.get("Content-Type") ?? "" };
-  return (await handle(new Request(`${home}files`, { method: "POST", headers, body: await form.arrayBuffer() }))).ok;
+  const id = url.match(fileID)?.[0];
+  if (!id) return false;
+  if (site.traces[id]) return openStored(id, new Response(await readParts([site.traces[id]])));
+  const cache = await caches.open(uploads), own = await cache.match(home + id);
+  if (own) return openStored(id, own);
+  // An earlier release may have given this ID to files that were opened here under another one.
+  for (const request of await cache.keys()) if (await openStored(id, await cache.match(request))) return true;
+  return false;
 }
 
 /**

@@ -100,7 +100,13 @@ var discardLogger = slog.New(slog.NewTextHandler(io.Discard, nil))
 // newSite returns a site that is shut down when the test ends. db may be nil.
 func newSite(t *testing.T, db *store.Store) *web.Site {
 	t.Helper()
-	site := web.New(web.Config{Scenarios: testScenarios(), Log: discardLogger, Store: db, TrustVerdicts: true})
+	return startSite(t, web.Config{Scenarios: testScenarios(), Store: db})
+}
+
+func startSite(t *testing.T, c web.Config) *web.Site {
+	t.Helper()
+	c.Log, c.TrustVerdicts = discardLogger, true
+	site := web.New(c)
 	t.Cleanup(func() {
 		if err := site.Shutdown(t.Context()); err != nil && t.Context().Err() == nil {
 			t.Error(err)

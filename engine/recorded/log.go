@@ -169,7 +169,8 @@ func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []
 		r.layout = first
 		return firstLines, append(firstWarnings, "This log is read as when it was stored, so that its links stay. Open the file again for a better guess at its fields.")
 	default:
-		r.trace.reading += "the lines with " + best.Process + " and " + best.Event
+		r.trace.unsortedReading = "the lines with " + best.Process + " and " + best.Event
+		r.trace.reading += r.trace.unsortedReading
 	}
 	return lines, warnings
 }

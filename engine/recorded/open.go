@@ -50,6 +50,7 @@ func OpenWith(ctx context.Context, files []File, o Options) (*engine.Scenario, e
 	if err != nil {
 		return nil, err
 	}
+	c.noteEarlierHashes(files, o.NoteEarlierHash)
 	return c.open(ctx)
 }
 

@@ -12,6 +12,9 @@ type Options struct {
 	// CheckMemory is asked before memory is taken that the size of a file does not show: a state that
 	// names one variable gets all the others, too. Reading ends with its error. It may be nil.
 	CheckMemory func(more Memory) error
+	// NoteEarlierHash is called with each other hash under which an earlier release may have stored
+	// the files. As StoredAs, such a hash gives the steps of that release, or an error. It may be nil.
+	NoteEarlierHash func(hash string)
 }
 
 // GraphFile is a state graph with the name of its file.

@@ -21,10 +21,30 @@ const (
 
 // identity returns the files whose hash is the ID: those given, and what else has decided their reading.
 func (c *collection) identity(files []File) []File {
-	if len(c.traces) == 0 || c.traces[0].reading == "" {
+	if len(c.traces) == 0 {
 		return files
 	}
-	return append(slices.Clip(files), File{Content: []byte("read as " + c.traces[0].reading)})
+	return withReading(files, c.traces[0].reading)
+}
+
+func withReading(files []File, reading string) []File {
+	if reading == "" {
+		return files
+	}
+	return append(slices.Clip(files), File{Content: []byte("read as " + reading)})
+}
+
+// noteEarlierHashes calls note, unless it is nil, with each other hash that the files have in an
+// earlier edition.
+func (c *collection) noteEarlierHashes(files []File, note func(hash string)) {
+	if note == nil || len(c.traces) == 0 {
+		return
+	}
+	for _, reading := range slices.Compact([]string{c.traces[0].unsortedReading, ""}) {
+		if reading != c.traces[0].reading {
+			note(Hash(withReading(files, reading)))
+		}
+	}
 }
 
 // exampleName matches the names under which Apalache saves runs without a violation, also with

@@ -37,6 +37,7 @@ func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario,
 				break
 			}
 			if err == nil {
+				c.noteEarlierHashes(files, o.NoteEarlierHash)
 				return c.open(ctx)
 			}
 		}

@@ -43,6 +43,8 @@ type Trace struct {
 	isRevised   bool     // its cells or events are not those of revision 1
 	ends        endNames // of its messages, as the user has named them
 
+	unsortedReading string // the reading of a log in unsortedEdition
+
 	fullNames map[string]string // of variables whose file has modules in front of them
 	toolVars  [][]Var           // by state: those of Quint that have become its action
 }

@@ -14,11 +14,12 @@ import (
 
 // eachRelease runs a test in the folder of each release whose command lines must keep working.
 func eachRelease(t *testing.T, test func(t *testing.T)) {
-	releases, err := filepath.Glob("../../../e2e/compat/testdata/[0-9a-f]*")
+	releases, err := filepath.Glob("../../../e2e/compat/testdata/*/flags.txt")
 	if err != nil || len(releases) == 0 {
 		t.Fatalf("no release is recorded: %v", err)
 	}
-	for _, dir := range releases {
+	for _, flags := range releases {
+		dir := filepath.Dir(flags)
 		t.Run(filepath.Base(dir), func(t *testing.T) {
 			t.Chdir(dir)
 			test(t)
@@ -72,6 +73,56 @@ func describeFlag(cmd *cobra.Command, flag string) string {
 		name += ", -" + f.Shorthand
 	}
 	return name
+}
+
+// TestReleasedSites checks that publishing again keeps each trace of a release's site under its ID.
+func TestReleasedSites(t *testing.T) {
+	eachRelease(t, func(t *testing.T) {
+		if !slices.Contains(readLines(t, "flags.txt"), "viz site") {
+			return
+		}
+		dir := t.TempDir()
+		if err := os.CopyFS(dir, os.DirFS("site")); err != nil {
+			t.Fatal(err)
+		}
+		r, err := publishTraces(t, dir, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, line := range readLines(t, "site.jsonl") {
+			var was struct{ ID string }
+			if err := json.Unmarshal([]byte(line), &was); err != nil || !slices.Contains(r.Kept, "/s/"+was.ID) || publishedFile(t, dir, was.ID) != publishedTracePath(was.ID) {
+				t.Errorf("the site has lost %s: %v", line, err)
+			}
+		}
+	})
+}
+
+// publishedFile returns the file from which the worker of a site opens an ID, or "".
+func publishedFile(t *testing.T, dir, id string) string {
+	t.Helper()
+	var settings workerSettings
+	for _, line := range readLines(t, filepath.Join(dir, workerName)) {
+		if text, ok := strings.CutPrefix(line, "self.site = "); ok {
+			if err := json.Unmarshal([]byte(strings.TrimSuffix(text, ";")), &settings); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	return settings.Traces[id].Path
+}
+
+func TestPublishingAgainRestoresOldLinks(t *testing.T) {
+	const log, idIn05 = traceFolder + "misread/joined.ndjson", "file-804caeb02beff498b4e5"
+	dir := t.TempDir()
+	r, err := publishTraces(t, dir, []string{log})
+	id := strings.TrimPrefix(r.Traces[log], "/s/")
+	if _, noPage := os.Stat(filepath.Join(dir, "s", idIn05, "index.html")); err != nil || noPage != nil || publishedFile(t, dir, idIn05) != publishedTracePath(id) {
+		t.Fatalf("a new site with the log lacks its link of release 0.5: %v, %v", err, noPage)
+	}
+	if r, err = publishTraces(t, dir, nil, id); err != nil || !slices.Contains(r.Ended, "/s/"+idIn05) || publishedFile(t, dir, idIn05) != "" {
+		t.Errorf("the old link outlasts the log: %+v, %v", r, err)
+	}
 }
 
 // TestLargeReleasedCommands checks that a command line of an earlier release ends as it did, and

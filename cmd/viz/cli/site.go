@@ -162,6 +162,13 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	for _, t := range traces {
 		w.Traces[t.scenario.ID], opened = files.addHashedFile(publishedTracePath(t.scenario.ID), t.form), append(opened, t.scenario)
 	}
+	for _, t := range traces {
+		for _, earlier := range t.earlierReadings(ctx) {
+			if _, isPublished := w.Traces[earlier.ID]; !isPublished {
+				w.Traces[earlier.ID], opened = w.Traces[t.scenario.ID], append(opened, earlier)
+			}
+		}
+	}
 	w.Build = sha256Hex(fmt.Append(nil, w))[:12]
 	c := browser.Config(p.scenarios, p.base.url, w.Build, log)
 	c.Manual = p.buildWebManual()

@@ -29,8 +29,26 @@ var traceHash = regexp.MustCompile(`(?:^|` + recorded.Prefix + `)([0-9a-f]{20})\
 type siteTrace struct {
 	name     string
 	scenario *engine.Scenario
+	files    []recorded.File
 	form     []byte // the multipart form that uploads its files
 	isKept   bool   // published by an earlier viz site
+}
+
+// earlierReadings returns the runs that earlier releases have made of the files under other IDs.
+// Their links last as long as the trace is published.
+func (t siteTrace) earlierReadings(ctx context.Context) (all []*engine.Scenario) {
+	own := strings.TrimPrefix(t.scenario.ID, recorded.Prefix)
+	if own == recorded.Hash(t.files) { // the ID of the first release
+		return nil
+	}
+	var hashes []string
+	_, _ = recorded.OpenWith(ctx, t.files, recorded.Options{StoredAs: own, NoteEarlierHash: func(hash string) { hashes = append(hashes, hash) }})
+	for _, hash := range hashes {
+		if earlier, err := recorded.OpenStored(ctx, hash, t.files); err == nil { // else that release has refused them
+			all = append(all, earlier)
+		}
+	}
+	return all
 }
 
 func publishedTracePath(id string) string { return "static/" + id + ".bin" }
@@ -59,7 +77,7 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 		form := multipart.NewWriter(&body)
 		_ = form.SetBoundary(traceBoundary) // it is valid
 		writeUploadForm(form, t.files)
-		all = append(all, siteTrace{name: arg, scenario: t.scenario, form: body.Bytes()})
+		all = append(all, siteTrace{name: arg, scenario: t.scenario, files: t.files, form: body.Bytes()})
 	}
 	return all, nil
 }
@@ -113,7 +131,6 @@ func readPublishedTrace(ctx context.Context, file, hash string) (t siteTrace, er
 	if t.form, err = os.ReadFile(file); err != nil {
 		return t, err
 	}
-	var files []recorded.File
 	var names []string
 	for form := multipart.NewReader(bytes.NewReader(t.form), traceBoundary); ; {
 		part, err := form.NextPart()
@@ -127,10 +144,10 @@ func readPublishedTrace(ctx context.Context, file, hash string) (t siteTrace, er
 		if err != nil {
 			return t, errors.New("it is damaged")
 		}
-		files, names = append(files, recorded.File{Name: part.FileName(), Content: content}), append(names, part.FileName())
+		t.files, names = append(t.files, recorded.File{Name: part.FileName(), Content: content}), append(names, part.FileName())
 	}
 	t.name, t.isKept = strings.Join(names, ","), true
-	t.scenario, err = recorded.OpenStored(ctx, hash, files)
+	t.scenario, err = recorded.OpenStored(ctx, hash, t.files)
 	return t, err
 }
 

@@ -35,6 +35,8 @@ type entry struct {
 	bytes    int64
 	pinned   bool
 
+	earlierIDs []string // that earlier releases may have given its files
+
 	users       int // requests that hold it; it is not evicted while there are any
 	lastUsed    time.Time
 	lastChecked time.Time // when it was looked for in the store

@@ -59,6 +59,7 @@ type Catalog struct {
 
 	config  Config
 	uploads *cache
+	aliases aliases
 	turn    chan struct{} // is held by the one upload whose bytes are in memory without a reservation
 	page    chan struct{} // is held by the one page of a large upload that is being built
 }
@@ -157,12 +158,11 @@ func (c *Catalog) load(ctx context.Context, id string) (release func(), err erro
 	}
 	if has {
 		var e *entry
-		if e, err = c.read(ctx, request{id: id, mayExceed: true, fetch: func() ([]recorded.File, error) {
-			files, err := c.config.Store.FilesContext(ctx, hash)
-			return convertFiles[recorded.File](files), err
-		}}); err == nil {
+		if e, err = c.read(ctx, request{id: id, isStored: true, mayExceed: true, fetch: c.fetchStored(ctx, id)}); err == nil {
 			return func() { c.uploads.release(e) }, nil
 		}
+	} else if err == nil {
+		return c.loadAlias(ctx, id)
 	}
 	switch {
 	case ctx.Err() != nil, errors.Is(err, ErrBusy), errors.Is(err, store.ErrAway):
@@ -172,6 +172,14 @@ func (c *Catalog) load(ctx context.Context, id string) (release func(), err erro
 		return nil, &UnreadableError{err}
 	}
 	return func() {}, nil
+}
+
+// fetchStored returns a function that gets the files of an ID from the store.
+func (c *Catalog) fetchStored(ctx context.Context, id string) func() ([]recorded.File, error) {
+	return func() ([]recorded.File, error) {
+		files, err := c.config.Store.FilesContext(ctx, strings.TrimPrefix(id, recorded.Prefix))
+		return convertFiles[recorded.File](files), err
+	}
 }
 
 // Upload reads a visitor's files, saves them and returns their scenario. It calls fetch when it is
@@ -186,12 +194,21 @@ func (c *Catalog) Open(ctx context.Context, files []recorded.File) (*engine.Scen
 	return c.add(ctx, request{mayExceed: true, fetch: func() ([]recorded.File, error) { return files, nil }})
 }
 
+// Reopen is like Open for files that were stored under an ID outside the store, and fails if they
+// are not those of the ID. The limits for new files do not apply, so no visitor may reach it.
+func (c *Catalog) Reopen(ctx context.Context, id string, fetch func() ([]recorded.File, error)) (*engine.Scenario, error) {
+	return c.add(ctx, request{id: id, mayExceed: true, fetch: fetch})
+}
+
 func (c *Catalog) add(ctx context.Context, r request) (*engine.Scenario, error) {
 	e, err := c.read(ctx, r)
 	if err != nil {
 		return nil, err
 	}
-	c.uploads.release(e)
+	defer c.uploads.release(e)
+	if r.id == "" {
+		c.restoreEarlierIDs(ctx, e, r)
+	}
 	return e.scenario, nil
 }
 

@@ -33,7 +33,8 @@ func (e *UnreadableError) Error() string { return e.Reason.Error() }
 // request is a set of files to read.
 type request struct {
 	fetch     func() ([]recorded.File, error)
-	id        string // of files from the store; empty: they are new, and are saved
+	id        string // under which the files were stored once; empty: they are new
+	isStored  bool   // the store has them under id, so they are not saved
 	mayExceed bool   // neither MaxWork nor the budget refuses the files: they may take all of it
 }
 
@@ -59,8 +60,12 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 		}
 		return err
 	}
-	sc, err := recorded.OpenWith(ctx, files, recorded.Options{StoredAs: strings.TrimPrefix(r.id, recorded.Prefix), CheckMemory: checkMemory})
-	if err == nil && r.id == "" && c.config.Store != nil {
+	var earlierIDs []string
+	sc, err := recorded.OpenWith(ctx, files, recorded.Options{
+		StoredAs: strings.TrimPrefix(r.id, recorded.Prefix), CheckMemory: checkMemory,
+		NoteEarlierHash: func(hash string) { earlierIDs = append(earlierIDs, recorded.Prefix+hash) },
+	})
+	if err == nil && !r.isStored && c.config.Store != nil {
 		err = c.config.Store.SaveFilesContext(ctx, strings.TrimPrefix(sc.ID, recorded.Prefix), convertFiles[store.File](files))
 		if err != nil && ctx.Err() == nil {
 			c.config.Log.Warn("an opened file cannot be stored", "err", err)
@@ -69,7 +74,7 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}
-	e := &entry{id: sc.ID, scenario: sc, bytes: needs.Kept}
+	e := &entry{id: sc.ID, scenario: sc, bytes: needs.Kept, earlierIDs: earlierIDs}
 	c.uploads.put(e, needs.Reading)
 	needs.Reading = 0
 	return e, nil

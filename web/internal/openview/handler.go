@@ -97,14 +97,35 @@ func (h *Handler) openTrace(w http.ResponseWriter, r *http.Request, u upload) {
 		h.refuse(w, r, err)
 		return
 	}
-	path, err := h.save(r, u)
+	run, err := h.save(r, u)
 	if err != nil {
 		h.refuse(w, r, err)
 		return
 	}
-	// A visitor who came from a link into this file returns to that step.
-	if then := r.FormValue("then"); strings.HasPrefix(then, path+"?") {
+	path := h.Path("/s/" + run.ID)
+	if then := r.FormValue("then"); h.leadsInto(r, then, run) { // a visitor who came from a link returns to that step
 		path = then
 	}
 	http.Redirect(w, r, path, http.StatusSeeOther)
+}
+
+// leadsInto reports whether a link of this server opens the files of a run, under any ID that a
+// release has given them.
+func (h *Handler) leadsInto(r *http.Request, link string, run *engine.Scenario) bool {
+	page, _, _ := strings.Cut(link, "?")
+	if page == h.Path("/s/"+run.ID) {
+		return true
+	}
+	for _, id := range h.Catalog.EarlierIDs(run.ID) {
+		if page != h.Path("/s/"+id) {
+			continue
+		}
+		release, err := h.Catalog.Hold(r.Context(), id) // which stores them, since another server may answer next
+		if err != nil {
+			return false
+		}
+		defer release()
+		return engine.Find(h.Catalog.Candidates(id), id) != nil
+	}
+	return false
 }

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
 	"interleave/web/internal/httpx"
@@ -131,19 +132,27 @@ func (h *Handler) admit(r *http.Request) error {
 		return httpx.NewError(http.StatusForbidden, "", "This server takes no files. Run viz on your own machine, and open the file there.")
 	case h.HidesFiles(r):
 		return httpx.NewError(http.StatusForbidden, "", httpx.LocalFilesRefusal)
-	case h.Writes.Take(r) > 0:
+	case h.storedID(r) == "" && h.Writes.Take(r) > 0:
 		return httpx.NewError(http.StatusTooManyRequests, "", "Many files came from your network. Wait a moment, and open this one again.")
 	}
 	return nil
 }
 
-// save reads and saves the files of another tool, and returns the path of their run.
-func (h *Handler) save(r *http.Request, u upload) (path string, err error) {
-	run, err := h.Catalog.Upload(r.Context(), u.read)
-	if err != nil {
-		return "", err
+// storedID returns the ID under which the worker of a static site has kept the files of a request,
+// or "" if they are new. A server takes all files as new ones.
+func (h *Handler) storedID(r *http.Request) string {
+	if !h.IsStatic() {
+		return ""
 	}
-	return h.Path("/s/" + run.ID), nil
+	return r.URL.Query().Get("stored")
+}
+
+// save reads and saves the files of another tool, and returns their run.
+func (h *Handler) save(r *http.Request, u upload) (*engine.Scenario, error) {
+	if id := h.storedID(r); id != "" {
+		return h.Catalog.Reopen(r.Context(), id, u.read)
+	}
+	return h.Catalog.Upload(r.Context(), u.read)
 }
 
 // HandleServerInfo names the program, and reports whether it takes files. `viz open` asks this first.
@@ -170,5 +179,9 @@ func (h *Handler) receiveAndSave(w http.ResponseWriter, r *http.Request) (path s
 	if err != nil {
 		return "", err
 	}
-	return h.save(r, u)
+	run, err := h.save(r, u)
+	if err != nil {
+		return "", err
+	}
+	return h.Path("/s/" + run.ID), nil
 }

@@ -20,7 +20,12 @@ type patchEffect struct {
 // the shipped run: either shipped itself or that of the later harm.
 func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	var all []patchEffect
-	for _, at := range slices.Concat(flaggedSpots(flagged, scene.Harm), flaggedSpots(flagged, scene.Cause)) {
+	causes := flaggedSpots(flagged, scene.Cause)
+	mainCauses := slices.DeleteFunc(slices.Clone(causes), func(at spot) bool {
+		p, _ := placeAt(flagged, at.placeKey)
+		return !p.Main
+	})
+	for _, at := range slices.Concat(mainCauses, flaggedSpots(flagged, scene.Harm), causes) {
 		p, _ := placeAt(flagged, at.placeKey)
 		var v patchEffect
 		if p.Shape == scene.Queue {

@@ -100,6 +100,7 @@ func TestPatchMark(t *testing.T) {
 		{"hdds-17458?p=report", end, "om2/rocksdb", "unpatched: exists"},
 		{"hdds-17579?p=report", 23, "client/read", "unpatched: KEY_NOT_FOUND"},
 		{"hdds-16832?p=report", 7, "a/snapshot-provider", "unpatched: missing"},
+		{"hdds-16832?p=report", 52, "a/snapshot-provider", "unpatched: missing"},
 		{"hdds-16804?p=report", 55, "d1/duplicates", "unpatched: dropped"},
 		{"hdds-16804?p=report", 67, "d1/supervisor-queue", "unpatched: dropped"},
 		{"hdds-16804?p=shortest", end, "d1/containers", "unpatched: not reconciled"},

@@ -96,6 +96,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 
 	// Only the OM that started alone can lack a peer, so a small screen leaves out those of the others.
 	peers.Essential, provider.Essential, install.Essential = x == omA, x == omA, x == omA
+	provider.Main = blame.strandedByProvider
 	log := m.drawLog(s, x, blame)
 	log.Cover = checkpointCover(s, x, c)
 	writes := drawWrites(s, x, log, blame.writes)

@@ -59,7 +59,7 @@ func (m *model) responsePlace(o *om.OM, r *om.Rules, i int8) scene.Place {
 	if m.omCount > 2 || len(m.entriesThatCanDiverge()) > 1 {
 		return place
 	}
-	place.Shape, place.Main = scene.Slots, true
+	place.Shape = scene.Slots
 	switch item := &place.Items[0]; o.Answers[i] {
 	case om.OK:
 		item.Sub = "deletes the bucket"

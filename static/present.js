@@ -38,20 +38,31 @@ function toggle() {
   presented();
 }
 
-// fit makes the stage as large as the screen allows. Its height is the same in every step.
-function fit() {
-  const box = view().querySelector(".mid"), stage = box?.querySelector(".stage");
-  if (!presents() || !stage) return;
-  resize(box, stage, 0.5);
-  resize(box, stage, Infinity); // with larger type the events of a node may need another row
-}
+const smallestType = 13, largestType = 48; // pixels
+let fitted = ""; // the sizes for which the type was chosen
 
-// resize scales the stage to its box. It grows only by more than some pixels of type.
-function resize(box, stage, growth) {
-  const size = parseFloat(getComputedStyle(stage).fontSize), nodes = stage.querySelector(".tier")?.children.length ?? 1;
-  const rest = stage.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop + 20;
-  const best = Math.max(13, Math.min((size * (box.clientHeight - rest)) / stage.offsetHeight, stage.offsetWidth / (30 * Math.max(2, nodes))));
-  if (best < size - 0.1 || best > size + growth) root.style.setProperty("--fit", `${best}px`);
+// fit gives the stage the largest type with which it stays in its box, and then spreads its rows over
+// the height that is left. Its height is the same in every step, so this happens once for a setup.
+function fit() {
+  const box = view().querySelector(".mid"), stages = [...(box?.querySelectorAll(".stage") ?? [])];
+  if (!presents() || !stages.length) return;
+  const bottom = () => Math.max(...stages.map((stage) => stage.getBoundingClientRect().bottom)) + box.scrollTop;
+  const floor = box.getBoundingClientRect().bottom - 16;
+  const sizes = () => [box.clientWidth, floor, bottom(), stages[0].querySelectorAll(".place").length].join();
+  if (sizes() === fitted) return;
+  const grow = (property, least, most) => {
+    while (most - least > 0.2) {
+      const middle = (least + most) / 2;
+      root.style.setProperty(property, `${middle}px`);
+      if (bottom() <= floor) least = middle;
+      else most = middle;
+    }
+    root.style.setProperty(property, `${least}px`);
+    return least;
+  };
+  root.style.setProperty("--spread", "0px");
+  grow("--spread", 0, 1.5 * grow("--fit", smallestType, largestType));
+  fitted = sizes();
 }
 addEventListener("resize", fit);
 

@@ -11,8 +11,7 @@ func TestAbout(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/")
-		tb.click("#hdds-17458 .more summary")
-		tb.click(`#hdds-17458 .more a[href$="/about"]`)
+		tb.click("#hdds-17458 .about")
 		want(t, "the address", tb.location(), base+"/s/hdds-17458/about")
 		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "The proposed patch fixes it in this model.", "It makes worse")
 		awaitText(tb, "#claims>summary", "44 confirmed")

@@ -17,7 +17,7 @@ func TestAnswerInTwoClicks(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/")
-		tb.click("#hdds-17458 .signs")
+		tb.click("#hdds-17458 .about")
 		says(t, tb, "#answer", "The proposed patch fixes it in this model.", "It leaves", "It makes worse")
 		tb.click("#worsens a")
 		if at := tb.location(); !strings.Contains(at, "p=limit") {
@@ -75,20 +75,17 @@ func TestShareStaysOpenWhileClaimsAreTested(t *testing.T) {
 	want(t, "whether Share is still open", tb.exists("#share:popover-open"), true)
 }
 
-// TestStartControls: whatever a report offers is at most two clicks from the start page.
+// TestStartControls checks that each card has one main way in and two quiet ones, which share a
+// line on a phone.
 func TestStartControls(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
+	tb.size(390, 844)
 	tb.open(base + "/")
-	tb.click("#hdds-17458 .more summary")
-	for name, link := range map[string]string{
-		"the failure": ".btn[href$='k=15&p=report#watch']", "the answer": ".signs", "the walkthrough": ".btn[href*='/walk/']", "challenges": ".btn[href$='/challenge']",
-		"the stepper": ".btn[href$='k=0&p=report']", "the start of a run": ".more a[href$='/s/hdds-17458']", "comparing": ".more a[href*='w=']", "the patched run": ".more a[href$='p=patched']",
-		"a run without harm": ".more a[href$='p=control']", "the limit": ".more a[href*='p=limit']", "the handout": ".more a[href$='/walk']", "the report": ".more a[href$='/about']",
-	} {
-		if !eval[bool](tb, "!!document.querySelector("+quote("#hdds-17458 "+link)+")?.checkVisibility()") {
-			t.Errorf("%s: no link %s", name, link)
-		}
+	for _, s := range scenarios.All() {
+		links := "[...document.querySelectorAll(" + quote("#"+s.ID+" :is(a, button, summary)") + ")]"
+		want(t, "the ways into "+s.ID, eval[string](tb, links+".map((a) => a.className).join()"), "btn watch,walkthrough,about")
+		want(t, "their lines", eval[int](tb, "new Set("+links+".map((a) => a.offsetTop)).size"), 1)
 	}
 	tb.click(`.bar a[href$="/teach"]`)
 	says(t, tb, "h1", "Which lesson do you want to teach?")

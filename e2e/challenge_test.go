@@ -69,6 +69,10 @@ func TestPresent(t *testing.T) {
 		if over := eval[int](tb, `document.getElementById("board").scrollHeight - document.getElementById("board").clientHeight`); over > 1 {
 			t.Errorf("%s: %d pixels of the board are out of sight", s.ID, over)
 		}
+		const filled = `(document.querySelector("#board .stage").offsetHeight / document.getElementById("board").clientHeight)`
+		if share := eval[float64](tb, filled); share < 0.85 {
+			t.Errorf("%s: the stage has %.0f%% of the board's height", s.ID, 100*share)
+		}
 		tb.screenshot("present-" + s.ID)
 	}
 	axe(t, tb, "color-contrast-enhanced")

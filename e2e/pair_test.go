@@ -9,15 +9,15 @@ import (
 	"interleave/scenarios"
 )
 
-// TestCompare opens a report beside its patch from the start page, follows both runs, gives a
+// TestCompare opens a report beside its patch, follows both runs, gives a
 // component of the second another version, and leaves one run: with a script and without.
 func TestCompare(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
-		tb.open(base + "/")
-		tb.click("#hdds-17458 .more summary")
-		tb.click("#hdds-17458 .more a[href*='w=']")
+		tb.open(base + "/s/hdds-17458?k=15&p=report")
+		settled(tb, s)
+		tb.click(".endings a[href*='w=']")
 		settled(tb, s)
 		want(t, "the report beside its patch", tb.location(), base+"/s/hdds-17458?k=15&w=patched&p=report")
 		says(t, tb, "#verdict", "With the patch, om2's response to DeleteBucket b is waiting, not CONTAINS_SNAPSHOT.")

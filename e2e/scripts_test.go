@@ -26,7 +26,7 @@ var uncheckedScripts = []string{
 var uncheckedSheets = []string{
 	"about.css", "ask.css", "calm.css", "challenge.css", "chapter.css", "check.css", "diagram.css", "draft.css",
 	"ending.css", "file.css", "help.css", "import.css", "layout.css", "match.css", "menus.css", "narrow.css",
-	"present.css", "print.css", "room.css", "site.css", "stage/widths.css", "start.css", "step.css", "tabs.css",
+	"print.css", "room.css", "site.css", "stage/widths.css", "step.css", "tabs.css",
 	"timeline.css", "tokens.css", "tree.css", "walk.css",
 }
 

@@ -38,7 +38,8 @@ function toggle() {
   presented();
 }
 
-const smallestType = 13, largestType = 48; // pixels
+const smallestType = 13; // pixels
+const leastStage = 68, leastNode = 25; // em; in less width, long values are cut
 let fitted = ""; // the sizes for which the type was chosen
 
 // fit gives the stage the largest type with which it stays in its box, and then spreads its rows over
@@ -60,6 +61,9 @@ function fit() {
     root.style.setProperty(property, `${least}px`);
     return least;
   };
+  const nodes = [...(stages[0].querySelector(".tier")?.querySelectorAll(".node") ?? [])];
+  const width = nodes.reduce((sum, node) => sum + (node.matches(".narrow") ? leastNode / 2 : leastNode), 0);
+  const largestType = box.clientWidth / Math.max(leastStage, width);
   root.style.setProperty("--spread", "0px");
   grow("--spread", 0, 1.5 * grow("--fit", smallestType, largestType));
   fitted = sizes();

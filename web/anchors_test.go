@@ -11,13 +11,9 @@ import (
 
 // TestAnchorsShown: the page about a report has a row for each place of Ozone's
 // source that the model names, with a link to its file at the revision at which
-// it was read, and says of the report whether it is open; so does its card.
+// it was read, and says of the report whether it is open.
 func TestAnchorsShown(t *testing.T) {
-	home := text(read(t, "/"))
 	for _, s := range listed() {
-		if !strings.Contains(home, systems.Standing(s)) {
-			t.Errorf("%s: its card does not say that the report is %s", s.ID, systems.Standing(s))
-		}
 		page := read(t, "/s/"+s.ID+"/about")
 		_, table, _ := strings.Cut(page, `<details id="source"`)
 		table, _, _ = strings.Cut(table, "</details>")

@@ -15,13 +15,10 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 	h := serve(t, "")
 	for _, c := range []struct {
 		page, label string
-		harms       bool
 	}{
-		{"/", "Watch it fail", true},
-		{"/", "What the patch does not fix", true},
-		{"/", "A run without harm", false},
-		{"/s/hdds-16832/about", "(?i:with or without the patch)", true},
-		{"/s/hdds-16810/about", "(?i:a false BCSID from|a complete replica|all others can|despite|adding)", true},
+		{"/", "Watch it fail"},
+		{"/s/hdds-16832/about", "(?i:with or without the patch)"},
+		{"/s/hdds-16810/about", "(?i:a false BCSID from|a complete replica|all others can|despite|adding)"},
 	} {
 		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*>(?:[^<]{0,4})`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
 		if len(links) < 2 {
@@ -32,7 +29,7 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 			if err := json.NewDecoder(accepting(h, html.UnescapeString(link[1]), "application/json").Body).Decode(&run); err != nil {
 				t.Fatalf("%s: %v", link[1], err)
 			}
-			if now, end := run.Outcome.Now, run.Outcome.End; now == "" || (now == analysis.Harm) != c.harms || !c.harms && end != analysis.Well && end != analysis.Dormant {
+			if now, end := run.Outcome.Now, run.Outcome.End; now != analysis.Harm {
 				t.Errorf("%q leads to %s, which is %s and ends %s", c.label, link[1], now, end)
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/anchor"
 	"interleave/engine/ledger"
+	"interleave/engine/sentences"
 	"interleave/web/internal/answer"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -36,22 +37,22 @@ func (v View) questionURL(q engine.Question) string {
 	return v.Places.Asking(address.Of(v.Scenario, setup, nil), q.Ask)
 }
 
-// shortRun returns a preset that breaks the rule of the report's run with the shipped code, in at most
-// half as many steps.
-func (v View) shortRun() (short address.Address, ok bool) {
-	presets := v.Scenario.Presets
-	i := slices.IndexFunc(presets, engine.Preset.IsReport)
-	if i < 0 {
-		return short, false
+// otherRun returns a link that plays the bug at another size than "Watch it fail": the report's run
+// if that plays a shorter one, or else the preset "minimal" if it has at most half as many steps.
+func (v View) otherRun() (link page.NavLink, ok bool) {
+	report, hasReport := v.Places.ReportRun(v.Scenario)
+	if !hasReport {
+		return link, false
 	}
-	report, _ := v.Places.ReportRun(v.Scenario)
-	for _, p := range presets {
-		if (p.Name == "shortest" || p.Name == "minimal") && p.Headline == presets[i].Headline {
-			short, ok = v.Places.Preset(v.Scenario, p.Name)
-			return short, ok && 2*short.Step <= report.Step
-		}
+	if watched, _ := places.PictureRun(v.Places, v.Scenario); watched.Preset != report.Preset {
+		return page.NavLink{Label: "Watch the report’s run of " + sentences.Count(report.Step, "step", "steps"), Href: v.Places.Href(report) + places.WatchFragment}, true
 	}
-	return short, false
+	own, _ := v.Scenario.ReportPreset()
+	short, _ := v.Places.Preset(v.Scenario, "minimal")
+	if !slices.ContainsFunc(v.Scenario.Presets, func(p engine.Preset) bool { return p.Name == "minimal" && p.Headline == own.Headline }) || 2*short.Step > report.Step {
+		return link, false
+	}
+	return page.NavLink{Label: "Watch it in " + sentences.Count(short.Step, "step", "steps"), Href: v.Places.Href(short) + places.WatchFragment}, true
 }
 
 // separator returns what follows clause i of a sentence that has n.

@@ -4,10 +4,8 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/results"
 )
@@ -50,41 +48,23 @@ func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 		return snap.Result, snap.Stage.HasResult()
 	})
 	c.signs = judgement.Signs()
-	if judgement.Fixed == fix.Yes && judgement.Scope != "" {
-		c.signs = append(c.signs, fix.Sign{Tone: fix.Neutral, Says: "scope: " + judgement.Scope})
-	}
 	return c
 }
 
-// firstStepURL returns the address at which the first run of a report begins.
-func (h *Handler) firstStepURL(sc *engine.Scenario) string {
-	return h.Href(places.FirstRun(h.Places, sc))
-}
+// way is a link from a card into its report.
+type way struct{ class, label, href string }
 
-// moreLinks returns the other links into a report.
-func (h *Handler) moreLinks(sc *engine.Scenario) []page.NavLink {
-	var all []page.NavLink
-	add := func(is bool, label, href string) {
-		if is {
-			all = append(all, page.NavLink{Label: label, Href: href})
-		}
+// waysInto returns the main way into a report, and then the quiet ones.
+func (h *Handler) waysInto(sc *engine.Scenario) []way {
+	steps := way{"steps", "Step through it", h.Href(places.FirstRun(h.Places, sc))}
+	report := way{"about", "Report", h.About(sc)}
+	ways := []way{steps, report}
+	if h.HasWalk(sc) {
+		ways = []way{{"walkthrough", "Walkthrough", h.Tour(sc, false)}, report}
 	}
-	add(true, "Begin a run of your own", h.Href(address.Of(sc, sc.Default(), nil)))
-	if both, ok := h.Compared(sc, engine.ReportPresetName); ok {
-		add(true, "Compare with the patch", h.Href(both))
+	first := way{"btn watch", "Watch it fail", h.Watch(sc)}
+	if first.href == "" {
+		first, ways = way{"btn steps", steps.label, steps.href}, slices.DeleteFunc(ways, func(w way) bool { return w == steps })
 	}
-	for _, p := range []struct{ preset, label string }{
-		{"patched", "The same run with the patch"},
-		{"control", "A run without harm"},
-	} {
-		if a, ok := h.Preset(sc, p.preset); ok {
-			add(true, p.label, h.Href(a))
-		}
-	}
-	if a, ok := places.MainLimitRun(h.Places, sc); ok {
-		add(true, "What the patch does not fix", h.Href(a))
-	}
-	add(h.HasWalk(sc), "Worksheet to print", h.Path(address.Whole(sc)))
-	add(true, "The report and its claims", h.About(sc))
-	return all
+	return append([]way{first}, ways...)
 }

@@ -11,7 +11,7 @@ const (
 	maxCardNodes  = 2 // side by side
 	maxCardBoxes  = 2 // places with slots or a queue, in each node
 	maxCardValues = 1
-	maxRowLetters = 36 // in the second lines of a row of slots
+	maxRowLetters = 40 // in the second lines of a row of slots
 )
 
 // excerpt cuts a scene down to its failure: the places with the harm and its cause, beside the
@@ -25,10 +25,10 @@ func excerpt(drawing scene.Scene, actor string) scene.Scene {
 	}
 	var titles []string
 	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}
-	if len(inside) == 1 {
+	if _, hasPeer := findPeer(inside, keys, firstTitles(drawing, keys)); len(keys) == 1 && !hasPeer {
 		room[false]++ // a lone node tells the whole story
 	}
-	for _, matters := range []func(scene.Place) bool{hasHarm, hasCause, isEssential} {
+	for _, matters := range []func(scene.Place) bool{hasHarm, hasCause, isWorthShowing} {
 		for _, key := range keys {
 			for _, p := range drawing.Node(key).Places {
 				if matters(p) && !slices.Contains(titles, p.Title) && room[isValue(p)] > 0 {
@@ -41,7 +41,7 @@ func excerpt(drawing scene.Scene, actor string) scene.Scene {
 	if peer, ok := findPeer(inside, keys, titles); ok && len(keys) < maxCardNodes {
 		keys = append(keys, peer)
 	}
-	var cut scene.Scene
+	cut := scene.Scene{Arrows: drawing.Arrows}
 	for _, node := range drawing.Nodes {
 		switch {
 		case slices.Contains(keys, node.Key):
@@ -52,6 +52,16 @@ func excerpt(drawing scene.Scene, actor string) scene.Scene {
 		}
 	}
 	return cut
+}
+
+// firstTitles returns the title of the first place of some nodes, which all their replicas have.
+func firstTitles(drawing scene.Scene, keys []string) (titles []string) {
+	for _, key := range keys {
+		if places := drawing.Node(key).Places; len(places) > 0 {
+			titles = append(titles, places[0].Title)
+		}
+	}
+	return titles
 }
 
 // flaggedNodes returns the keys of the first nodes with the harm, and then with its cause.
@@ -83,7 +93,7 @@ func keepPlaces(node scene.Node, keep func(scene.Place) bool) scene.Node {
 	var places []scene.Place
 	for _, p := range node.Places {
 		if keep(p) {
-			p.Span, p.Flows, p.Essential = 0, false, true
+			p.Span, p.Flows, p.Descends, p.Essential = 0, false, false, true
 			isCut := func(item scene.Item) bool { return len(item.Sub)*len(p.Items) > maxRowLetters }
 			if len(p.Items) > 2 && slices.ContainsFunc(p.Items, isCut) {
 				p.Items = slices.Clone(p.Items)
@@ -102,7 +112,7 @@ func hasHarm(p scene.Place) bool { return p.HasFlag(scene.Harm) }
 
 func hasCause(p scene.Place) bool { return p.HasFlag(scene.Cause) }
 
-func isEssential(p scene.Place) bool { return p.Essential }
+func isWorthShowing(p scene.Place) bool { return p.Essential && (len(p.Items) > 0 || p.Tree != nil) }
 
 func isOutside(n scene.Node) bool { return n.Size == scene.Outside }
 

@@ -51,14 +51,14 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 		}
 		sections = append(sections, s)
 	}
-	f := h.Frame(pageTitle(sections), "start.css")
+	f := h.Frame(pageTitle(sections), "start.css", "cards.css")
 	f.Here = h.PrintedURL(r, h.Path("/"))
 	h.Render(w, r, http.StatusOK, h.startPage(f, sections))
 }
 
 // HandleTeach responds with the page that begins a class.
 func (h *Handler) HandleTeach(w http.ResponseWriter, r *http.Request) {
-	h.Render(w, r, http.StatusOK, h.teachPage(h.Frame("Teach a class · Interleave", "start.css")))
+	h.Render(w, r, http.StatusOK, h.teachPage(h.Frame("Teach a class · Interleave", "teach.css")))
 }
 
 // prerender renders a component once, for all requests.

@@ -40,13 +40,3 @@ func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, 
 	}
 	return p.Preset(s, preset)
 }
-
-// MainLimitRun returns the harm of the known limit "limit", or else of the first one that does harm.
-func MainLimitRun(p *Places, s *engine.Scenario) (a address.Address, ok bool) {
-	harms := p.presetsOf(s).harms
-	a, ok = harms["limit"]
-	for i := 0; !ok && i < len(s.Presets); i++ {
-		a, ok = harms[s.Presets[i].Name]
-	}
-	return a, ok
-}

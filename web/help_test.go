@@ -81,7 +81,8 @@ func TestCardDrawings(t *testing.T) {
 		}
 	}
 	for id, shows := range map[string]string{
-		"hdds-17458": `^om1 .* returns OK om2 .*snapshot delete marker deleted, cause .* CONTAINS_SNAPSHOT harm$`,
+		"hdds-17458": `^om1 .* returns OK .* om2 .*snapshot delete marker deleted, cause .* CONTAINS_SNAPSHOT .* harm$`,
+		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, harm .* reconcile c1 term 1 deleted, cause .* c1 not reconciled`,
 		"hdds-16810": ` d3 .* 1 block 0 on disk 2 missing not there, harm 3 block 1 on disk 4 block 1 on disk BCSID 4 harm`,
 	} {
 		if got := cardDrawing(t, reading(), id); !regexp.MustCompile(shows).MatchString(got) {

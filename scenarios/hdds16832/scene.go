@@ -117,7 +117,7 @@ func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place 
 	for _, entry := range log.Items {
 		item.Cells = append(item.Cells, entry.Cells...)
 	}
-	place := scene.ValuePlace("Stored writes", item)
+	place := scene.ValuePlace("Has writes", item)
 	place.Key, place.Essential, place.Ticked = "writes-here", true, true
 	return place
 }

@@ -81,9 +81,9 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"minimal", 5, nil, nil},
 		{"minimal", 6, []string{missingPeer}, nil},
-		{"report", 52, []string{"a Checkpoint install: NullPointerException", "a Stored writes: none"}, []string{missingPeer}},
-		{"report", 56, []string{"a Stored writes: none"}, []string{missingPeer}},
-		{"report-scale", 47, []string{"a Stored writes: none"}, []string{missingPeer}},
+		{"report", 52, []string{"a Checkpoint install: NullPointerException", "a Has writes: none"}, []string{missingPeer}},
+		{"report", 56, []string{"a Has writes: none"}, []string{missingPeer}},
+		{"report-scale", 47, []string{"a Has writes: none"}, []string{missingPeer}},
 		{"limit-waiting", 31, nil, nil},
 		{"patched", 53, nil, nil},
 	} {
@@ -150,7 +150,7 @@ func TestSceneShowsWhoHasTheWrites(t *testing.T) {
 	}{{"report", 52, [3]string{"none", all, all}}, {"patched", 52, [3]string{all, all, all}}, {"patched", 53, [3]string{all, all, all}}} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
 		for i, key := range []string{"a", "b", "c"} {
-			if got := drawing.Node(key).Place("Stored writes").Items[0].Text; got != test.want[i] {
+			if got := drawing.Node(key).Place("Has writes").Items[0].Text; got != test.want[i] {
 				t.Errorf("%s: %s has %q, want %q", test.preset, key, got, test.want[i])
 			}
 		}

@@ -14,6 +14,7 @@ const (
 	nodeHeight    = 5.6 // the gutter above a node, its head and its padding
 	captionHeight = 1.4
 	rowHeight     = 3.1
+	largeHeight   = 4.3
 	markHeight    = 1.4
 	valueHeight   = 1.9
 	bigHeight     = 2.7
@@ -45,10 +46,12 @@ func placesHeight(places []scene.Place) float64 {
 		if used += span; used > scene.Columns {
 			above, row, used = above+row+gapHeight, 0, span
 		}
-		switch p.Shape {
-		case scene.Value:
+		switch {
+		case p.Large:
+			row = max(row, captionHeight+largeHeight)
+		case p.Shape == scene.Value:
 			row = max(row, valueHeight)
-		case scene.BigValue:
+		case p.Shape == scene.BigValue:
 			row = max(row, bigHeight)
 		default:
 			row = max(row, captionHeight+rowHeight*float64(max(1, p.Rows))+markHeight*float64(len(p.Marks)))

@@ -57,7 +57,9 @@ func setups() []engine.NamedSetup {
 	add("cap-lockstep", "d*=cap lockstep=on")
 	add("shipped-stuck-twice", "d3-start=2 commands=2")
 	add("cap-stuck-twice", "d*=cap d3-start=2 commands=2")
-	const wholeB = "d1-start=4 d3-start=1 failures=2" // schedule B itself has two failed calls
+	// Schedule B itself has two failed calls. With the finer grain these differ from the setups of its
+	// presets, whose setupName in JSON stays null.
+	const wholeB = "d1-start=4 d3-start=1 failures=2 grain=fine-2"
 	add("shipped-b-two", wholeB)
 	add("cap-b-two", "d*=cap "+wholeB)
 	return all

@@ -136,36 +136,22 @@ func isPrefix(start, whole engine.Schedule) bool {
 	return len(start) <= len(whole) && slices.Equal(start, whole[:len(start)])
 }
 
-// Ending returns how the run ends, as [Account.RunEnding] does. But if that is [Well] or [Open],
-// final and without a sign, the sign and text say whether harm can still follow the step shown (see
-// [Account.Outlook]). The account must have a forecast.
-func (a *Account) Ending() Ending {
-	e := a.RunEnding()
-	if e.IsPending {
-		e.Text = lookingAhead
-	}
-	if e.IsPending || e.Sign != NoSign || e.Outcome != Well && e.Outcome != Open {
-		return e
-	}
-	if o := a.Outlook(); o != nil && o.Harm != HarmDone {
-		e.Sign, e.Text, e.IsPending, e.Outlook = o.Sign, o.Text, o.IsPending, o
-	}
-	return e
-}
-
-// RunEnding is like [Account.Ending], but describes only the run and its tail, and never uses the
-// outlook.
+// RunEnding returns how the run ends if the system is left alone after it. The account must have a
+// forecast.
 func (a *Account) RunEnding() Ending {
 	if a.Forecast.End == Open {
 		a.ensureDecidedSteps()
 	}
-	if a.Forecast.End != Well && !isPatched(a.At.Setup) {
-		return a.Forecast.Ending(nil)
+	var baseline *Forecast
+	if a.Forecast.End == Well || isPatched(a.At.Setup) {
+		baseline = a.baselineForecast()
 	}
-	baseline := a.baselineForecast()
 	e := a.Forecast.Ending(baseline)
 	if baseline == nil && e.Outcome == Well {
 		e.MissesBug = a.Forecast.isTailComplete()
+	}
+	if e.IsPending {
+		e.Text = sayLookingAhead
 	}
 	return e
 }
@@ -205,10 +191,10 @@ func (a *Account) Endings() []NamedEnding {
 	if a.Forecast == nil {
 		return nil
 	}
-	all, seen := []NamedEnding{{a.Ending(), versionName(a.At.Setup)}}, []engine.Setup{a.At.Setup}
+	all, seen := []NamedEnding{{a.RunEnding(), versionName(a.At.Setup)}}, []engine.Setup{a.At.Setup}
 	for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
 		if other := a.UnderRole(role); other != nil && !slices.Contains(seen, other.At.Setup) {
-			all, seen = append(all, NamedEnding{other.Ending(), versionName(other.At.Setup)}), append(seen, other.At.Setup)
+			all, seen = append(all, NamedEnding{other.RunEnding(), versionName(other.At.Setup)}), append(seen, other.At.Setup)
 		}
 	}
 	return all

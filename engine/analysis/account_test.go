@@ -36,13 +36,15 @@ func TestClaimsOfRandomRuns(t *testing.T) {
 			checkOutlook(t, a, counts)
 			checkEnding(t, a, counts)
 			checkMissingPatches(t, a, counts)
+			checkGuide(t, a, counts)
+			checkOneDecidingStep(t, a.Forecast, counts)
 			if e := a.Explain(""); e.Of != nil {
 				checkExplanation(t, e, counts)
 			}
 		}
 	}
 	t.Log(counts)
-	for _, kind := range []any{analysis.HarmPossible, analysis.HarmImpossible, analysis.Good, "escape", "decision"} {
+	for _, kind := range []any{analysis.HarmPossible, analysis.HarmImpossible, analysis.Good, "escape", "decision", "endings", "outlooks", "way", "flag"} {
 		if counts[kind] < runs/6 {
 			t.Errorf("only %d claims of the kind %v were checked", counts[kind], kind)
 		}
@@ -59,7 +61,7 @@ func checkEnding(t *testing.T, a *analysis.Account, counts map[any]int) {
 	if counts[e.Sign]++; e.Sign != analysis.Good {
 		return
 	}
-	if doesHarm(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" {
+	if doesHarm(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" || endsHalted(a.Forecast) {
 		t.Errorf("%s ends %s", a.At, e)
 	}
 	shipped := analysis.Predict(nil, a.UnderRole(engine.SetupShipped).At.Setup, a.At.Schedule)
@@ -81,7 +83,7 @@ func checkMissingPatches(t *testing.T, a *analysis.Account, counts map[any]int) 
 			setup, _ = setup.With(engine.Assignment{Key: sw.Key, Choice: patched.At.Setup.Get(sw.Key)})
 		}
 	}
-	if doesHarm(setup, a.At.Schedule) || patched.Ending().Sign == analysis.Bad {
+	if doesHarm(setup, a.At.Schedule) || patched.RunEnding().Sign == analysis.Bad {
 		t.Errorf("%s: the patch on %v does not help", a.At, missing)
 	}
 }
@@ -117,16 +119,15 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 }
 
 func TestWhyNamesItsVersion(t *testing.T) {
-	for _, link := range []string{"hdds-17458?v=om1.wait.om2.wait&e=a1.a1.a1.a1", "hdds-17458?p=limit"} {
+	for link, want := range map[string]string{
+		"hdds-17458?v=om1.wait.om2.wait&e=a1.a1.a1.a1": "as shipped",
+		"hdds-17458?p=limit":                           "as shipped",
+		"hdds-17458?p=report":                          "",
+		allCapped + "&p=report":                        "without the patch",
+	} {
 		a := account(t, link)
-		e := a.Explain("")
-		if e.Of != a.UnderRole(engine.SetupShipped) {
-			t.Fatalf("%s explains %v", link, e.Of)
-		}
-		for _, line := range e.Lines {
-			if line.Topic != analysis.OfPatch && (line.Step >= 0 || line.Topic == analysis.OfCause) && !strings.Contains(line.Lead+line.Text, "As shipped") {
-				t.Errorf("%s: %+v names no version", link, line)
-			}
+		if e := a.Explain(""); e.Of != a.UnderRole(engine.SetupShipped) || e.Version != want {
+			t.Errorf("%s explains %s, and calls it %q", link, e.Of.At, e.Version)
 		}
 	}
 }
@@ -164,7 +165,7 @@ func TestDecisionKeepsToItsRule(t *testing.T) {
 
 func TestDefectDecidesNothing(t *testing.T) {
 	e := account(t, "hdds-17458?e=a1.a1.s1.a2.a1").Explain("")
-	if e.HarmStep >= 0 || e.Lines[1].Topic != analysis.OfDefect {
+	if e.HarmStep >= 0 || e.Lines[1].Step >= 0 {
 		t.Errorf("got %+v", e.Lines)
 	}
 }
@@ -186,7 +187,7 @@ func TestIdlePatchGetsNoCredit(t *testing.T) {
 
 func TestHarmOfThePatchAlone(t *testing.T) {
 	patched := account(t, "hdds-13086?e=rq1.mv4.rq1.rq1.dp1.p1.x3.dp1.p1.dp1.f4").UnderRole(engine.SetupPatched)
-	if e := patched.Ending(); e.Sign != analysis.Bad || !strings.HasPrefix(e.Text, "No harm as shipped") {
+	if e := patched.RunEnding(); e.Sign != analysis.Bad || !strings.HasPrefix(e.Text, "Only with the patch") {
 		t.Errorf("with the patch it ends %s", e)
 	}
 }

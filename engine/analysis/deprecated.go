@@ -57,3 +57,26 @@ func (f *Forecast) Endings(Replayer) []NamedEnding {
 	all := NewAccount(nil, address.Of(f.Setup.Scenario(), f.Setup, f.Schedule[:f.Own]).At(f.Own)).Endings()
 	return all[:min(len(all), 2)]
 }
+
+// Ending returns how the run ends. But if that is [Well] or [Open], final and without ✓, the sign
+// and text say whether harm can still follow the step shown.
+//
+// Deprecated: Use [Account.RunEnding] or [Account.Outlook]. [Account.Guide] chooses between them.
+func (a *Account) Ending() Ending {
+	e := a.RunEnding()
+	if e.IsPending || e.Sign == Good || e.Outcome != Well && e.Outcome != Open {
+		return e
+	}
+	if o := a.Outlook(); o != nil && o.Harm != HarmDone {
+		e.Sign, e.Text, e.IsPending, e.Outlook = o.Sign, o.Text, o.IsPending, o
+	}
+	return e
+}
+
+// Topics of earlier releases.
+//
+// Deprecated: No explanation has them. [Why] has the deciding step, and [Forecast.Flags] names it.
+const (
+	OfDecision Topic = "Decided"
+	OfDefect   Topic = "Defect"
+)

@@ -2,11 +2,12 @@ package analysis
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/compare"
 	"interleave/engine/sentences"
 )
 
@@ -17,8 +18,12 @@ type Explanation struct {
 	// bug. Lines then describes the report's own run.
 	Of    *Account
 	Lines []Point
-	// Patched is the same run with the patch, or nil if the patch makes no difference to it.
+	// Version names the versions of Of, such as "as shipped", if they are not those of the run shown.
+	Version string
+	// Patched is the same run with the patch, or nil if the patch does not keep the rule by acting in it.
 	Patched *Account
+
+	tellsRemainingHarm bool // the last line says what goes wrong with the patch
 }
 
 // Topic says what a [Point] is about. It is also its heading.
@@ -26,14 +31,12 @@ type Topic string
 
 // The topics.
 const (
-	OfCause    Topic = "Cause"
-	OfDecision Topic = "Decided" // after this step the rule had to break
-	OfDefect   Topic = "Defect"  // this step breaks a rule about a cause, which decides nothing
-	OfHarm     Topic = "Harm"
-	OfPatch    Topic = "Patch"
+	OfCause Topic = "Cause"
+	OfHarm  Topic = "Harm"
+	OfPatch Topic = "Patch"
 )
 
-// Point is one line of an explanation. It may begin with a step: "As shipped, at ", 55, ", while …".
+// Point is one line of an explanation. It may begin with a step: "At ", 55, ". The client …".
 type Point struct {
 	Topic Topic
 	Lead  string
@@ -49,7 +52,11 @@ type Point struct {
 //
 // It describes the report's bug in general, without steps, if neither version does so, if the named
 // rule is not broken, or if rule is "" and the run has no events and starts [Well].
-func (a *Account) Explain(rule string) Explanation {
+func (a *Account) Explain(rule string) Explanation { return a.explainRun(rule, len(a.At.Schedule)) }
+
+// explainRun is [Account.Explain] for a run of which the reader has chosen own steps. The others
+// are one of several orders.
+func (a *Account) explainRun(rule string, own int) Explanation {
 	of := a.accountToExplain(rule)
 	if of == nil {
 		return a.explainReport()
@@ -59,23 +66,26 @@ func (a *Account) Explain(rule string) Explanation {
 	if e.Rule == "" {
 		return a.explainReport()
 	}
-	cause := e.Cause
+	if of != a {
+		e.Version = versionName(f.Setup)
+	}
+	cause, harm := e.Cause, Point{OfHarm, "", -1, e.Harm}
 	if f.ruleDeclaration(e.Rule).Cause == nil { // a declared Cause that returns "" does not apply to this run
 		cause = a.reportedCauseText(e.Rule)
 	}
-	if cause == "" {
-		cause = "The run breaks the rule “" + e.Title + "”."
-		if f.firstViolationStep(f.ruleIndex(e.Rule)) > f.Own {
-			cause = "Left alone, the run can break the rule “" + e.Title + "”."
-		}
+	switch {
+	case e.HarmStep > own && own == f.Own && f.At(own) == Decided && f.steps[own].mustBreak&(1<<f.ruleIndex(e.Rule)) != 0:
+		harm = Point{OfHarm, sayLeftAloneAt, e.HarmStep, ". " + e.Harm}
+	case e.HarmStep > own:
+		harm = Point{OfHarm, sayInOneOrderAt, e.HarmStep, ". " + e.Harm}
+	case e.HarmStep >= 0:
+		harm = Point{OfHarm, sayAt, e.HarmStep, ". " + e.Harm}
 	}
-	if of != a {
-		cause = sentences.Capitalize(versionName(f.Setup)) + ": " + cause
-	}
-	e.Lines = append([]Point{{Topic: OfCause, Step: -1, Text: cause}}, f.explainDecisionAndHarm(e.Why)...)
+	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(sayRuleBreaks, e.Title))}, harm}
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
-		e.Lines = append(e.Lines, Point{Topic: OfPatch, Step: -1, Text: patched.describePatch(e.Why)})
-		if patched.Forecast.Marks.Acts >= 0 {
+		cure, remaining := patched.describePatch(e)
+		e.Lines, e.tellsRemainingHarm = append(e.Lines, Point{OfPatch, "", -1, strings.TrimSpace(cure + " " + remaining)}), remaining != ""
+		if patched.Forecast.Marks.Acts >= 0 && !patched.Forecast.breaks(e.Rule) {
 			e.Patched = patched
 		}
 	}
@@ -118,14 +128,18 @@ func (a *Account) reportedCauseText(rule string) string {
 	return ""
 }
 
-// explainReport returns the cause of the report's bug and its patch, without steps.
+// explainReport returns the cause, the harm and the patch of the report's bug, without steps.
 func (a *Account) explainReport() Explanation {
 	e := Explanation{Why: Why{Deciding: -1, HarmStep: -1}}
 	var why Why
 	if report := a.reportPresetForecast(); report != nil {
 		why = report.Why(report.RuleAt(max(report.Marks.Harm, 0)))
 	}
-	for _, p := range []Point{{OfCause, "", -1, cmp.Or(why.Cause, a.At.Scenario.Mechanic)}, {OfPatch, "", -1, why.Patch}} {
+	impact := a.At.Scenario.Impact
+	if impact != "" { // it is written to follow the title
+		impact = sentences.Title(a.At.Scenario.Title) + " " + impact
+	}
+	for _, p := range []Point{{OfCause, "", -1, cmp.Or(why.Cause, a.At.Scenario.Mechanic)}, {OfHarm, "", -1, impact}, {OfPatch, "", -1, why.Patch}} {
 		if p.Text != "" {
 			e.Lines = append(e.Lines, p)
 		}
@@ -133,50 +147,25 @@ func (a *Account) explainReport() Explanation {
 	return e
 }
 
-// explainDecisionAndHarm returns two lines of an explanation: the step after which why.Rule had to
-// break, and the harm that follows. They begin like "As shipped, at " and a step number.
-func (f *Forecast) explainDecisionAndHarm(why Why) []Point {
-	version := "With these versions" // versionName would list switch keys, which suit only the terminal
-	if shipped, _ := compare.WithRole(f.Setup, engine.SetupShipped); f.Setup == shipped || isPatched(f.Setup) {
-		version = sentences.Capitalize(versionName(f.Setup))
+// describePatch returns sentences on what the patch does about e.Rule, and on the harm that remains
+// with it. One of them may be "". a must be the account of the patched run.
+func (a *Account) describePatch(e Explanation) (cure, remaining string) {
+	if a.Forecast.End == Open {
+		a.ensureDecidedSteps()
 	}
-	decided := Point{OfDecision, version + ", at ", why.Deciding, ", " + why.Held + "."}
-	harm := Point{OfHarm, version + ", at ", why.HarmStep, ". " + why.Harm}
+	f, shipped := a.Forecast, a.UnderRole(engine.SetupShipped)
 	switch {
-	case why.HarmStep < 0:
-		decided.Topic, harm = OfDefect, Point{OfHarm, "", -1, why.Harm}
-		if why.Deciding > f.Own {
-			decided.Lead = version + " and left alone, at "
-		}
-	case f.IsPending:
-		decided = Point{OfDecision, "", -1, "Searching for the deciding step…"}
-	case why.Deciding > f.Own:
-		if decided.Lead, harm.Lead = version+", in one order at ", version+", in that order at "; !why.MayBeEarlier {
-			decided.Lead = "Not yet. " + decided.Lead // no step of the run has decided it
-		}
-	case why.HarmStep > f.Own && why.HarmStep > why.Deciding:
-		harm.Lead = version + " and left alone, at "
+	case e.HarmStep >= 0 && e.Of.Forecast.isOtherProblem(e.HarmStep):
+		return "", cmp.Or(e.Patch, sayPatchNotAbout)
+	case f.breaks(e.Rule) && e.Of == a && shipped != nil && !shipped.Forecast.breaks(e.Rule):
+		return e.Patch, sayPatchedOnly
+	case f.breaks(e.Rule):
+		return e.Patch, sayPatchedToo
 	}
-	if why.MayBeEarlier && decided.Step >= 0 {
-		decided.Text = " or earlier."
+	if step := f.endingStep(); step >= 0 && f.End != Open {
+		remaining = fmt.Sprintf(sayPatchedOther, f.describeViolation(f.momentAt(step, step)))
 	}
-	return []Point{decided, harm}
-}
-
-// describePatch returns sentences on what the patch does about why.Rule, such as "With the patch,
-// this run keeps the rule." a must be the account of the patched run.
-func (a *Account) describePatch(why Why) string {
-	f, text := a.Forecast, why.Patch
-	if text == "" && f.Marks.Acts >= 0 {
-		text = sentences.Sentence(f.ActsLine())
-	}
-	switch isBroken := f.firstViolationStep(f.ruleIndex(why.Rule)) >= 0; {
-	case isBroken && text != "":
-		return text + " This run breaks the rule with the patch."
-	case isBroken:
-		return "This run breaks the rule with the patch."
-	}
-	return cmp.Or(text, "With the patch, this run keeps the rule.")
+	return cmp.Or(e.Patch, fmt.Sprintf(sayPatchKeeps, e.Title)), remaining
 }
 
 // EscapeLink returns the address of an order without harm, at the step where it leaves the run, and

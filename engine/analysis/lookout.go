@@ -28,11 +28,11 @@ type Lookout struct {
 
 // Sighting is the result of a [Lookout].
 type Sighting struct {
-	way     harmPath
-	isSafe  bool
-	runs    int
-	failure *engine.Failure
-	labels  map[engine.Event]Label
+	way         harmPath
+	isSafe      bool
+	isSetupSafe bool // a stored search has found no harm in the whole setup
+	failure     *engine.Failure
+	labels      map[engine.Event]Label
 }
 
 // outlookQueryAt returns the query for a search that tells whether harm can follow step. hasWay
@@ -79,12 +79,13 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 		}
 	}
 	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)
-	seen := &Sighting{way: harmPath{found.Way, found.Rule, found.IsShortest}, runs: found.Runs}
+	seen := &Sighting{way: harmPath{events: found.Way, rule: found.Rule, isShortest: found.IsShortest}}
 	if err != nil || found.Way == nil && !l.hasWay {
-		seen.isSafe = found.IsSafe || f.isSetupProvenSafe(stored)
+		seen.isSetupSafe = f.isSetupProvenSafe(stored)
+		seen.isSafe = found.IsSafe || seen.isSetupSafe
 		return seen
 	}
-	seen.labels = s.labelNextEvents(l.from, found.SafeAfter, l.setup.Rejected() == "")
+	seen.labels = s.labelNextEvents(f, l.from, found.SafeAfter)
 	return seen
 }
 
@@ -121,8 +122,8 @@ func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedu
 
 // labelNextEvents returns a [Label] for each event enabled at the given node that does, decides or
 // prevents harm. Harm must be possible there. The list safe holds the events after which it is
-// impossible. If mayEndWell is false, none of them gets [EndsWell].
-func (s *search) labelNextEvents(from node, safe []int, mayEndWell bool) map[engine.Event]Label {
+// impossible.
+func (s *search) labelNextEvents(f *Forecast, from node, safe []int) map[engine.Event]Label {
 	all := make([]int, len(s.events))
 	for i := range all {
 		all[i] = i
@@ -137,13 +138,25 @@ func (s *search) labelNextEvents(from node, safe []int, mayEndWell bool) map[eng
 			if !isDecided && s.checkHarmAvoidable(to, m.event) == doomed {
 				labels[event] = DecidesHarm
 			}
-		case mayEndWell && s.tailOutcome(detour{to, failing, []move{m}}) == Well:
-			labels[event] = EndsWell
 		default:
-			labels[event] = PreventsHarm
+			if label := s.labelSafeEvent(f, detour{to, failing, []move{m}}); label != 0 {
+				labels[event] = label
+			}
 		}
 	}
 	return labels
+}
+
+// labelSafeEvent returns the label of a detour of one event, after which no order does harm. It has
+// none if that rests on a spent budget.
+func (s *search) labelSafeEvent(f *Forecast, d detour) Label {
+	switch spent, halted := f.limitsAfter(s.walker, d.moves[0]); {
+	case spent != "":
+		return 0
+	case halted == "" && f.Setup.Rejected() == "" && s.tailOutcome(d) == Well:
+		return EndsWell
+	}
+	return PreventsHarm
 }
 
 // isStuck reports whether no fair event is enabled at n, while an eventually-rule is unmet and no

@@ -27,9 +27,9 @@ type Sign string
 // The signs.
 const (
 	NoSign  Sign = ""
-	Good    Sign = "✓"
-	Bad     Sign = "✕"
-	Warning Sign = "▲"
+	Good    Sign = "✓" // a search or a replay has shown that it ends well
+	Bad     Sign = "✕" // harm is done or decided
+	Warning Sign = "▲" // a defect is there, or harm is possible
 )
 
 // Landmarks are the key steps of a run and its tail. A field is -1 if there is no such step.
@@ -63,6 +63,8 @@ type Forecast struct {
 	loopStart int    // the first step of the final loop if Stop is InLoop and the trace has all of it, or 0
 	usedUp    string // the name of the budget, if Stop is OutOfBudget
 	actsLine  string // what this version does at Marks.Acts
+	// actingVersion names the version that does it: "the patch", or a title in quotes.
+	actingVersion string
 	// decisions maps the index of each broken rule that does harm to its deciding step. Search sets
 	// it.
 	decisions map[int]decision
@@ -312,18 +314,17 @@ func (f *Forecast) At(step int) Outcome { return f.steps[step].outcome }
 // ([Decided]), but the search for that has not run yet or has reached its limit.
 func (f *Forecast) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
 
-// Sign returns ✕ for a step whose outcome is [Harm], and ▲ for [Decided], [Healed] or [Dormant]. It
-// returns ✓ only for a [Well] last step after step 0, where the system rests or loops, in a version
-// that the report does not reject. Other steps have no sign.
+// Sign returns ✕ for a step at which harm is done or decided, also if the data is right again, and ▲
+// for a [Dormant] one. It returns ✓ only for a [Well] last step after step 0, where a system that
+// has not halted rests or loops, in a version that the report does not reject. Other steps have no
+// sign.
 func (f *Forecast) Sign(step int) Sign {
 	switch outcome := f.At(step); {
-	case outcome == Harm:
+	case outcome == Harm || outcome == Decided || outcome == Healed:
 		return Bad
-	case outcome == Unfit:
-		return NoSign
-	case outcome != Well:
+	case outcome == Dormant:
 		return Warning
-	case step > 0 && step == f.Trace.Len() && f.isTailComplete() && f.Setup.Rejected() == "":
+	case outcome == Well && step > 0 && step == f.Trace.Len() && f.endsAlive() && f.Setup.Rejected() == "":
 		return Good
 	}
 	return NoSign

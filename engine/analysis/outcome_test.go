@@ -103,11 +103,11 @@ func TestEndingsOfTheReports(t *testing.T) {
 		shipped, patched    string
 	}{
 		{"hdds-17458", -1, 15, 15, "✕ om2 keeps a bucket that om1 has deleted", "✓ om2 waits for its flush, then deletes it too"},
-		{"hdds-17579", -1, 23, 22, "✕ A read misses an acknowledged write, healed later", "✓ om2 refuses the read until it has applied and flushed both"},
+		{"hdds-17579", -1, 23, 22, "✕ A read misses an acknowledged write", "✓ om2 refuses the read until it has applied and flushed both"},
 		{"hdds-16832", 50, 52, 7, "✕ om1 fails every install, and stays behind", "✓ om1 installs the checkpoint, and catches up"},
 		{"hdds-16804", 55, 67, 55, "✕ c11 is requested twice, and never reconciled", "✓ d1 keeps the command, and reconciles c11"},
 		{"hdds-16810", 8, 12, 12, "✕ d3 claims BCSID 4 without chunk 2", "✓ No healthy replica's BCSID covers the chunk that is lost"},
-		{"hdds-13086", -1, 7, 5, "✕ d1 reconciles c1 twice at once", "✕ Other harm than as shipped: d1 does not ask its peer d4"},
+		{"hdds-13086", -1, 7, 5, "✕ d1 reconciles c1 twice at once", "✕ Only with the patch: d1 does not ask its peer d4"},
 		{"hdds-16092", 11, 16, 12, "✕ om1 applies a flushed entry again, and terminates", "✓ om1 keeps its transaction index, and restarts cleanly"},
 		{"etcd-13766", 10, 13, 9, "✕ m2 skips entry 2, and loses key b", "✓ m2 applies entry 2 after its crash, and has every key"},
 	} {
@@ -138,10 +138,10 @@ func TestSignOfAnEnding(t *testing.T) {
 	}{
 		{"hdds-17458?v=om1.wait.om2.wait", analysis.Ending{Outcome: analysis.Well, MissesBug: true}},
 		{"hdds-17458?v=om1.wait.om2.wait&e=a2.a2.a2.a2", analysis.Ending{Outcome: analysis.Well}}, // as shipped it is only open
-		{"hdds-17458?e=a2.a2.a2.a2", analysis.Ending{Outcome: analysis.Open}},
+		{"hdds-17458?e=a2.a2.a2.a2", analysis.Ending{Outcome: analysis.Open, Sign: analysis.Warning}},
 		{"hdds-17458?p=control", analysis.Ending{Outcome: analysis.Well, MissesBug: true}},
 		{"hdds-17458?p=limit-paused", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-paused"}},
-		{"hdds-16832?p=control", analysis.Ending{Outcome: analysis.Dormant}},
+		{"hdds-16832?p=control", analysis.Ending{Outcome: analysis.Dormant, Sign: analysis.Warning}},
 		{"hdds-16832?v=a.add-always.b.add-always.c.add-always&p=control", analysis.Ending{Outcome: analysis.Well, Sign: analysis.Good}},
 		{"hdds-16832?p=limit", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad}}, // om1 has no patch
 		{"hdds-16832?p=limit-waiting", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-waiting"}},
@@ -166,7 +166,7 @@ func TestSignOfAnEnding(t *testing.T) {
 func TestEmptyRunsGiveTheOutlook(t *testing.T) {
 	for _, s := range reports() {
 		setup, _, _ := s.Preset(engine.ReportPresetName)
-		if e := accountOf(setup, nil).Ending(); e.Outlook == nil || e.Outlook.Harm != analysis.HarmPossible || e.Sign != analysis.Warning {
+		if e := accountOf(setup, nil).Guide().Boxes[0].Ending; e.Outlook == nil || e.Outlook.Harm != analysis.HarmPossible || e.Sign != analysis.Warning {
 			t.Errorf("%s: the empty run ends %s", s.ID, e)
 		}
 	}
@@ -257,7 +257,7 @@ func TestStepOfAThirdVersionFits(t *testing.T) {
 
 func TestSkippedStepSaysWhatHappensInstead(t *testing.T) {
 	for link, want := range map[string]string{
-		allCapped + "&p=report&k=12":                                        "d3 keeps BCSID 0",
+		allCapped + "&p=report&k=12":                                        "d3 ends its round",
 		"hdds-17458?v=om1.wait.om2.wait&p=report":                           "om2 still waits",
 		"hdds-16832?v=a.add-always.b.add-always.c.add-always&p=report&k=53": "om1 has downloaded the checkpoint",
 	} {

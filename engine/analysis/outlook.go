@@ -3,15 +3,13 @@ package analysis
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/explore"
 	"interleave/engine/sentences"
 )
-
-const lookingAhead = "Looking ahead…"
 
 // Prospect says whether harm can follow a step. It is the short answer of an [Outlook].
 type Prospect string
@@ -31,6 +29,9 @@ type Outlook struct {
 	Sign      Sign
 	Text      string          // without a full stop; empty if harm is done
 	Failure   *engine.Failure // set if a failure of the model ended the search
+	// Spent names the budget of the model, such as "crashes", on which it rests that harm is
+	// impossible. It is "" if the version is safe in the whole setup.
+	Spent string
 
 	// If harm is possible:
 	Way        engine.Schedule // from the step up to the harm
@@ -39,6 +40,8 @@ type Outlook struct {
 	IsStuck    bool            // the harm is a missed progress rule
 	// Labels has the next events that affect whether harm follows. It may be nil.
 	Labels map[engine.Event]Label
+
+	isOtherProblem bool // the harm has nothing to do with the report's bug
 }
 
 // Label says what an event decides. The zero value says nothing.
@@ -48,14 +51,15 @@ type Label int8
 const (
 	DoesHarm     Label = iota + 1 // the step that it leads to is harm
 	DecidesHarm                   // left alone after it, every order does harm
-	PreventsHarm                  // no order does harm after it
+	PreventsHarm                  // no order does harm after it, and not just for lack of a budget
 	EndsWell                      // the same, and the tail then ends well
-	BeginsWay                     // the first event of Outlook.Way, if no event does or decides harm
+	BeginsWay                     // the first event of Outlook.Way, if it has no other label
 )
 
-// String returns the label in words.
+// String returns the label in words. A reader meets three: an event does the harm, leads towards
+// it, or rules it out.
 func (l Label) String() string {
-	return [...]string{"", "does the harm", "left alone, harm follows", "rules the harm out", "rules the harm out", "leads towards the harm"}[l]
+	return [...]string{"", labelDoesHarm, labelTowards, labelRulesOut, labelRulesOut, labelTowards}[l]
 }
 
 // Outlook returns whether any events can still do harm after the step shown. It returns nil for an
@@ -84,29 +88,39 @@ func (a *Account) findOutlook() *Outlook {
 	seen := a.source.LookAhead(f.outlookQueryAt(step, own.events != nil && f.Marks.Harm <= f.Own))
 	switch {
 	case seen == nil:
-		return &Outlook{Harm: HarmUnknown, IsPending: true, Text: lookingAhead}
+		return &Outlook{Harm: HarmUnknown, IsPending: true, Text: sayLookingAhead}
 	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events) || f.roles[seen.way.rule] == progress):
 		// Prefer the run's own path to a shorter way of getting stuck, which is shown without a
 		// step count and often only adds a fault.
 		own.isShortest = seen.way.isShortest && len(own.events) == len(seen.way.events)
 		return f.harmPossibleOutlook(step, own, seen.labels)
 	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
-		return f.harmPossibleOutlook(step, seen.way, seen.labels)
+		return f.harmPossibleOutlook(step, a.replayWay(seen.way), seen.labels)
 	case seen.isSafe:
-		return f.safeOutlook()
+		return a.safeOutlook(seen)
 	case seen.failure != nil:
-		return &Outlook{Harm: HarmUnknown, Text: "In some order from here, the model fails", Failure: f.failureWithFullPath(*seen.failure, step)}
-	case seen.runs > 0 && seen.way.events == nil:
-		return &Outlook{Harm: HarmUnknown, Text: "No harm so far, and none in " + explore.Number(seen.runs) + " random runs from here"}
+		return &Outlook{Harm: HarmUnknown, Text: sayOrderFails, Failure: f.failureWithFullPath(*seen.failure, step)}
 	}
-	return &Outlook{Harm: HarmUnknown, Text: "No harm so far"}
+	return &Outlook{Harm: HarmUnknown, Text: sayNotFound}
+}
+
+// replayWay returns a way from the step shown with the rule that the ending of that way would name.
+// A search reports any one of those that its last step breaks.
+func (a *Account) replayWay(way harmPath) harmPath {
+	step := a.shownStep()
+	ahead := a.source.Predict(a.At.Setup, slices.Concat(a.Forecast.Schedule[:step], way.events))
+	if harm := ahead.Marks.Harm; harm >= 0 {
+		way.rule, way.isOtherProblem = ahead.ruleIndex(ahead.brokenHarmRule(harm)), ahead.isOtherProblem(harm)
+	}
+	return way
 }
 
 // A harmPath is a run from a step to harm.
 type harmPath struct {
-	events     engine.Schedule // nil: there is none
-	rule       int
-	isShortest bool
+	events         engine.Schedule // nil: there is none
+	rule           int
+	isShortest     bool
+	isOtherProblem bool
 }
 
 // ownPathToHarm returns the path that the run and its tail take from a step to their first harm,
@@ -120,7 +134,7 @@ func (f *Forecast) ownPathToHarm(step int) harmPath {
 }
 
 func (f *Forecast) pathBetween(step, harm int) harmPath {
-	path := harmPath{events: engine.Schedule{}, rule: f.ruleIndex(f.brokenHarmRule(harm))}
+	path := harmPath{events: engine.Schedule{}, rule: f.ruleIndex(f.brokenHarmRule(harm)), isOtherProblem: f.isOtherProblem(harm)}
 	for n := step + 1; n <= harm; n++ {
 		if f.Trace.Steps[n].Happened() {
 			path.events = append(path.events, f.Schedule[n-1])
@@ -155,9 +169,29 @@ func (f *Forecast) failureWithFullPath(failure engine.Failure, step int) *engine
 	return failure.In(f.Setup.Scenario().ID).Behind(codes)
 }
 
-func (f *Forecast) safeOutlook() *Outlook {
-	o := &Outlook{Harm: HarmImpossible, Text: "No order does harm from here"}
-	if f.End == Well && f.isTailComplete() && f.Setup.Rejected() == "" {
+// safeOutlook returns the [HarmImpossible] outlook of the step shown. It has ✓ only if the run ends
+// well, and is not safe merely because it has spent a budget.
+func (a *Account) safeOutlook(seen *Sighting) *Outlook {
+	f, step := a.Forecast, a.shownStep()
+	o, now := &Outlook{Harm: HarmImpossible, Text: saySafe}, &f.Trace.Steps[step]
+	spent := resultOrZero(func() string {
+		spent, _ := f.limitsAfter(newWalker(f.Trace.Machine), move{now.Event, now.State})
+		return spent
+	})
+	if spent != "" && !seen.isSetupSafe {
+		start := a.source.LookAhead(f.outlookQueryAt(0, false))
+		if start == nil {
+			return &Outlook{Harm: HarmUnknown, IsPending: true, Text: sayLookingAhead}
+		}
+		if !start.isSafe {
+			o.Spent, o.Text = spent, fmt.Sprintf(saySafeInBudget, spent)
+			return o
+		}
+	}
+	if halted := f.haltedAt(step); halted != "" && f.haltedAt(f.Trace.Len()) != "" {
+		o.Text = fmt.Sprintf(saySafeBut, halted)
+	}
+	if f.End == Well && f.endsAlive() && f.Setup.Rejected() == "" {
 		o.Sign = Good
 	}
 	return o
@@ -172,14 +206,11 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engin
 		rule = f.Trace.Steps[step].Verdicts[path.rule]
 	}
 	o.Rule, o.IsStuck = rule.Property, rule.Kind != engine.KindAlways
-	risk, steps := f.ruleDeclaration(rule.Property).Risk, sentences.Count(len(path.events), "step", "steps")
-	switch {
-	case o.IsStuck:
-		o.Text = cmp.Or(risk, "the system can get stuck")
-	case path.isShortest || len(path.events) == 1:
-		o.Text = fmt.Sprintf("%s, %s from here", cmp.Or(risk, ruleCanBreakText(rule)), steps)
-	default:
-		o.Text = fmt.Sprintf("%s within %s", cmp.Or(risk, ruleCanBreakText(rule)), steps)
+	if o.Text = f.describeRisk(o.Rule); !o.IsStuck {
+		o.Text = fmt.Sprintf(sayRiskIn, o.Text, sentences.Count(len(path.events), "step", "steps"))
+	}
+	if o.isOtherProblem = path.isOtherProblem; o.isOtherProblem {
+		o.Text = fmt.Sprintf(sayNotThisBug, o.Text)
 	}
 	o.Text = sentences.Capitalize(o.Text)
 	if len(path.events) > 0 {
@@ -188,29 +219,25 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engin
 	return o
 }
 
-// labelFirstEvent returns a copy of labels in which some event points towards the harm. way is a
-// path to that harm, and must not be empty. Its first event gets [DoesHarm] if it is the only one,
-// or else [BeginsWay] if no event is labelled as doing or deciding harm.
-func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
-	all, showsWay := map[engine.Event]Label{}, false
-	for event, label := range labels {
-		all[event], showsWay = label, showsWay || label == DoesHarm || label == DecidesHarm
+// describeRisk returns a clause that says that the named rule can break.
+func (f *Forecast) describeRisk(rule string) string {
+	title := rule
+	if i := f.ruleIndex(rule); i >= 0 {
+		title = f.Trace.Steps[0].Verdicts[i].Title
 	}
-	if len(way) == 1 {
+	return cmp.Or(f.ruleDeclaration(rule).Risk, fmt.Sprintf(sayRuleCanBreak, title))
+}
+
+// labelFirstEvent returns a copy of labels in which the first event of a way to harm points there.
+// The way must not be empty.
+func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
+	all := map[engine.Event]Label{}
+	if maps.Copy(all, labels); len(way) == 1 {
 		all[way[0]] = DoesHarm // also if it closes a loop, which the state alone does not show
-	} else if !showsWay {
+	} else if all[way[0]] == 0 {
 		all[way[0]] = BeginsWay
 	}
 	return all
-}
-
-// ruleCanBreakText returns a short clause that says that a rule can break.
-func ruleCanBreakText(rule engine.Verdict) string {
-	const longestTitle = 32
-	if len(rule.Title) > longestTitle {
-		return "a rule can break"
-	}
-	return "“" + rule.Title + "” can break"
 }
 
 // WayToHarm returns the address of the harm that [Outlook.Way] leads to, and false unless harm is

@@ -148,6 +148,7 @@ func checkLabel(t *testing.T, a *analysis.Account, event engine.Event, isSafe bo
 		want = analysis.DoesHarm
 	case now == analysis.Decided && a.Forecast.At(a.At.Step) != analysis.Decided:
 		want = analysis.DecidesHarm
+	case isSafe && next.Outlook() != nil && next.Outlook().Spent != "":
 	case isSafe && next.Outlook() != nil && next.Outlook().Sign == analysis.Good:
 		want = analysis.EndsWell
 	case isSafe:
@@ -275,7 +276,7 @@ func TestStoredSearchDoesNotHideHarm(t *testing.T) {
 
 func TestOutlookWithoutSearchClaimsNothing(t *testing.T) {
 	a := analysis.NewAccount(analysis.Replaying(), account(t, "hdds-17458?v=om1.wait.om2.wait&e=a1").At)
-	if e := a.Ending(); !e.IsPending || e.Sign != analysis.NoSign || a.Outlook().Harm != analysis.HarmUnknown || !a.IsPending() {
+	if e := a.Guide().Boxes[1].Ending; !e.IsPending || e.Sign != analysis.NoSign || a.Outlook().Harm != analysis.HarmUnknown || !a.IsPending() {
 		t.Errorf("the run ends %+v", e)
 	}
 }

@@ -24,7 +24,7 @@ func isShipped(setup engine.Setup) bool {
 func versionName(setup engine.Setup) string {
 	switch shipped, ok := compare.WithRole(setup, engine.SetupShipped); {
 	case ok && shipped == setup:
-		return "as shipped"
+		return setup.Scenario().ShippedName()
 	case isPatched(setup):
 		return "with the patch"
 	case ok:
@@ -114,10 +114,45 @@ func (f *Forecast) markDifferenceFromShipped(replay Replayer) {
 		shipped := replay(setup, f.Schedule)
 		for n := 1; n <= f.Trace.Len() && f.actsLine == ""; n++ {
 			if f.actsLine = f.describeDifferenceFromShipped(n, shipped); f.actsLine != "" {
-				f.Marks.Acts = n
+				f.Marks.Acts, f.actingVersion = n, f.nameActingVersions(replay, n, setup, shipped)
 			}
 		}
 	})
+}
+
+// nameActingVersions names the versions that make f differ from the shipped setup at a step: those
+// without which it would not, or else all that are not the shipped ones.
+func (f *Forecast) nameActingVersions(replay Replayer, step int, setup engine.Setup, shipped engine.Trace) string {
+	changed := f.Setup.Against(setup)
+	if names := nameVersions(f.Setup, changed); len(names) == 1 {
+		return names[0]
+	}
+	needed := slices.DeleteFunc(slices.Clone(changed), func(a engine.Assignment) bool {
+		without, err := f.Setup.With(engine.Assignment{Key: a.Key, Choice: setup.Get(a.Key)})
+		return err != nil || newForecastWithoutTail(without, replay(without, f.Schedule)).describeDifferenceFromShipped(step, shipped) == f.actsLine
+	})
+	if len(needed) == 0 {
+		needed = changed
+	}
+	return strings.Join(nameVersions(f.Setup, needed), " and ")
+}
+
+// nameVersions returns "the patch" or a title in quotes for each version among some choices of a
+// setup, once each.
+func nameVersions(setup engine.Setup, choices []engine.Assignment) (names []string) {
+	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
+	for _, sw := range setup.Scenario().Switches {
+		for _, o := range sw.Choices {
+			name := "“" + o.Title + "”"
+			if hasPatch && patched.Is(sw.Key, o.Key) {
+				name = "the patch"
+			}
+			if slices.Contains(choices, engine.Assignment{Key: sw.Key, Choice: o.Key}) && !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
 }
 
 // describeDifferenceFromShipped returns a clause on how f differs at a step from the given trace of
@@ -132,11 +167,11 @@ func (f *Forecast) describeDifferenceFromShipped(step int, shipped engine.Trace)
 	case here.Happened() == there.Happened() && here.State == there.State:
 		return ""
 	case !here.Happened():
-		return "as shipped, " + shipped.Words(step).Sentence + ", but here " + here.Reason
+		return "this step cannot happen: " + here.Reason
 	case !there.Happened():
-		return f.Trace.Words(step).Sentence + ", which cannot happen as shipped"
+		return f.Trace.Words(step).Sentence + ", which cannot happen " + f.Setup.Scenario().ShippedName()
 	}
-	return f.Trace.Words(step).Sentence + ", with another result than as shipped"
+	return f.Trace.Words(step).Sentence + ", with another result than " + f.Setup.Scenario().ShippedName()
 }
 
 // markReplicasAgreeAgain sets Marks.Agree to the step from which the replicas agree again.

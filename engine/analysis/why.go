@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"interleave/engine"
@@ -58,7 +59,7 @@ func (f *Forecast) Why(rule string) Why {
 	why.Rule, why.Title, why.Deciding = rule, v.Title, step
 	why.Cause, why.Patch, why.Harm = callScenarioText(declared.Cause, at), callScenarioText(declared.Patch, at), callScenarioText(declared.Effect, at)
 	if f.roles[i] == cause {
-		why.Harm = cmp.Or(why.Harm, "This alone harms nobody.")
+		why.Harm = cmp.Or(why.Harm, sayHarmless)
 	} else {
 		why.HarmStep = step
 		if why.Harm == "" {
@@ -72,14 +73,14 @@ func (f *Forecast) Why(rule string) Why {
 	case at.Step == 0 && f.isBroken(0, i):
 		why.Held = "before any event: these settings begin so"
 	case at.Step == 0:
-		why.Held = "before any event: left alone, no order keeps this rule"
+		why.Held = "before any event: left alone, no order keeps the rule “" + v.Title + "”"
 	default:
 		why.Held = cmp.Or(callScenarioText(declared.Held, at), "when "+sentences.Uncapitalize(f.Headline(at.Step)))
 	}
 	return why
 }
 
-// describeUnblockingEvent returns " It takes an event that nobody owes: …", naming an event,
+// describeUnblockingEvent returns a space and a sentence that names an event,
 // neither fair nor a fault, after which the missed eventually-rule i would be met. It returns "" if
 // there is none, or if rule i is of another kind.
 func (f *Forecast) describeUnblockingEvent(i int) string {
@@ -90,7 +91,7 @@ func (f *Forecast) describeUnblockingEvent(i int) string {
 	meets := func(m move) bool { return w.quiet.Failing(m.state)&(1<<i) == 0 }
 	for _, m := range w.successors(end, w.eventsWithoutFaults()) {
 		if tail, _, _ := w.extendFairly([]move{m}); !w.events[m.event].Fair && (meets(m) || slices.ContainsFunc(tail, meets)) {
-			return " It takes an event that nobody owes: " + sentences.Uncapitalize(f.Trace.Machine.Words(end, m.event).Sentence) + "."
+			return " " + fmt.Sprintf(sayWouldHelp, sentences.Uncapitalize(f.Trace.Machine.Words(end, m.event).Sentence))
 		}
 	}
 	return ""

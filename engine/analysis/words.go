@@ -2,7 +2,6 @@ package analysis
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -102,93 +101,6 @@ func (f *Forecast) describeViolation(at engine.Moment) string {
 	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
 }
 
-// comingHarmMoment returns step, from which harm is unavoidable, as an [engine.Moment] whose Harm
-// and Rule name the harm that follows if the system is left alone. Harm is -1 if none is found.
-func (f *Forecast) comingHarmMoment(step int) engine.Moment {
-	leftAlone := f
-	n := step
-	for n < f.Trace.Len() && f.At(n) == Decided && (f.Trace.Event(n+1).Fair || !f.Trace.Steps[n+1].Happened()) {
-		n++
-	}
-	if f.At(n) != Harm { // an event from outside comes first
-		leftAlone = f.forecastLeftAloneFrom(step)
-		for n = step; n < leftAlone.Trace.Len() && leftAlone.At(n) != Harm; {
-			n++
-		}
-	}
-	if leftAlone.At(n) != Harm {
-		return f.momentAt(step, -1)
-	}
-	return leftAlone.momentAt(step, n)
-}
-
-// Line returns sentences on where a step stands, such as "At step 7 …. That has healed." For a
-// [Well] step it returns "", unless the replicas differ harmlessly, or the run ends there in a loop
-// of faults or at a limit of the model.
-func (f *Forecast) Line(step int) string {
-	harm := f.steps[step].harm
-	switch f.At(step) {
-	case Harm:
-		return f.describeHarmStep(step)
-	case Decided:
-		return f.describeDecidedStep(step)
-	case Healed:
-		at := f.momentAt(harm, harm)
-		return cmp.Or(callScenarioText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf("At step %d %s. That has healed.", harm, f.describeViolation(at)))
-	case Dormant:
-		return sentences.Sentence(f.describeViolation(f.dormantMoment(step))) + " Nobody is harmed yet."
-	case Unfit:
-		n := f.Marks.Unfit
-		return fmt.Sprintf("%s. Step %d cannot happen: %s.", doesNotFit, n, f.Trace.Steps[n].Reason)
-	}
-	if step == f.Trace.Len() && f.Stop == OutOfBudget {
-		return f.StopLine() + "."
-	}
-	return cmp.Or(f.describeFaultLoop(step), f.harmlessDifferenceText(step))
-}
-
-// describeFaultLoop returns a note for the last step of a run that is back in the state before a
-// fault, and "" otherwise. A model checker takes that for an endless loop, so the run's status is
-// violated, whereas the forecast continues with fair events.
-func (f *Forecast) describeFaultLoop(step int) string {
-	if step != f.Own || step == f.Trace.Len() {
-		return ""
-	}
-	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
-	if !resultOrZero(func() bool { return own.Ended().Steps[step].HasDefect() }) {
-		return ""
-	}
-	return "The run is back in an earlier state. Only if it repeated that for ever would a rule about progress break."
-}
-
-func (f *Forecast) describeHarmStep(step int) string {
-	if at := f.momentAt(step, step); at.Rule != "" {
-		v := f.verdictAt(at)
-		return sentences.Headline(v.Reason, v.Title)
-	}
-	harm := f.steps[step].harm
-	return fmt.Sprintf("Step %d did harm: %s.", harm, f.describeViolation(f.momentAt(harm, harm)))
-}
-
-func (f *Forecast) describeDecidedStep(step int) string {
-	at, threat := f.comingHarmMoment(step), "every order of events does harm"
-	if at.Rule != "" {
-		words := cmp.Or(callScenarioText(f.ruleDeclaration(at.Rule).Threat, at), "the rule “"+f.verdictAt(at).Title+"” will break")
-		if f.steps[step].mustBreak&(1<<f.ruleIndex(at.Rule)) != 0 {
-			threat = words
-		} else {
-			threat += ". In one, " + words
-		}
-	}
-	switch hasCause, _, _ := f.brokenKindsAt(step); {
-	case f.steps[step].harm >= 0:
-		return "The data is right again, but left alone, " + threat + "."
-	case hasCause:
-		return "Nobody is harmed yet, but left alone, " + threat + "."
-	}
-	return "Nothing is broken yet, but left alone, " + threat + "."
-}
-
 // DiffersRightly reports whether the replicas differ at a step in a way that the scenario declares
 // harmless.
 func (f *Forecast) DiffersRightly(step int) bool {
@@ -206,46 +118,18 @@ func (f *Forecast) harmlessDifferenceText(step int) string {
 // from the shipped one (Marks.Acts), or "" if there is no such step.
 func (f *Forecast) ActsLine() string { return f.actsLine }
 
-// Headline returns the event of a step, which must be at least 1, as a sentence such as "om2
-// applies entry 4, DeleteBucket b". If the event cannot happen, it says why, or what this version
-// does instead.
-func (f *Forecast) Headline(step int) string {
-	reason := f.Trace.Steps[step].Reason
-	if reason == "" {
-		return f.Trace.Words(step).Sentence
-	}
-	if words := callScenarioText(f.declared.Instead, f.momentAt(step, -1)); words != "" {
-		return words
-	}
-	actor := f.Setup.Scenario().TitleOf(f.Trace.Event(step).Component)
-	if strings.HasPrefix(reason, actor+" ") { // the reason names who does nothing
-		return reason
-	}
-	return sentences.Capitalize(actor) + " does nothing here: " + reason
-}
-
 // HarmLabel names the first harm in a few words, or returns "" if there is none.
 func (f *Forecast) HarmLabel() string {
 	if f.Marks.Harm < 0 {
 		return ""
 	}
-	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(f.Marks.Harm)).Label, "harm")
+	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(f.Marks.Harm)).Label, flagHarm)
 }
 
-// StopLine returns a sentence on why the tail ends, such as "Nothing more happens by itself",
-// without a full stop.
-func (f *Forecast) StopLine() string {
-	switch {
-	case f.Stop == AtRest:
-		return engine.Standstill.Says(0, 0)
-	case f.Stop == InLoop && f.loopStart > 0:
-		return engine.Loop.Says(f.loopStart, f.Trace.Len())
-	case f.Stop == InLoop:
-		return "From here on the run only repeats itself"
-	case f.Stop == OutOfBudget:
-		return "The model's budget ends this run: " + f.usedUp
-	case f.Stop == AtBound:
-		return fmt.Sprintf("The run has not come to rest after %d more steps", maxFairEvents)
-	}
-	return "The model fails when the run goes on"
+// breaks reports whether the run or its tail breaks the named rule.
+func (f *Forecast) breaks(rule string) bool { return f.firstViolationStep(f.ruleIndex(rule)) >= 0 }
+
+// isOtherProblem reports whether the harm at a step has nothing to do with the report's bug.
+func (f *Forecast) isOtherProblem(harm int) bool {
+	return f.declared.IsOtherProblem != nil && resultOrZero(func() bool { return f.declared.IsOtherProblem(f.momentAt(harm, harm)) })
 }

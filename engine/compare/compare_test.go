@@ -1,6 +1,7 @@
 package compare_test
 
 import (
+	"strings"
 	"testing"
 
 	"interleave/engine"
@@ -36,7 +37,7 @@ func TestReports(t *testing.T) {
 		if !ok || d.Step != w.Step || d.Key != w.Key || d.A.Value != w.A.Value || d.B.Value != w.B.Value || d.Missed != w.Missed {
 			t.Errorf("%s parts at step %d, %s: %q, %q, missed %q", s.ID, d.Step, d.Key, d.A.Value, d.B.Value, d.Missed)
 		}
-		if back, label := compare.Patch(patched); back != setup || label != "As shipped" {
+		if back, label := compare.Patch(patched); back != setup || !strings.EqualFold(label, s.ShippedName()) {
 			t.Errorf("%s: what is beside the patch is %q, %v", s.ID, label, back.Against(setup))
 		}
 		if _, differs := compare.Of(setup, setup, events).First(); differs {

@@ -1,6 +1,9 @@
 package compare
 
-import "interleave/engine"
+import (
+	"interleave/engine"
+	"interleave/engine/sentences"
+)
 
 // Relation says how an alternative relates to the setup that it was derived from.
 type Relation int
@@ -43,7 +46,7 @@ func Counterpart(of engine.Setup) Alternative {
 // Baseline returns a setup with the shipped versions, or the default setup if it has those already.
 func Baseline(of engine.Setup) Alternative {
 	if setup, ok := WithRole(of, engine.SetupShipped); ok && setup != of {
-		return Alternative{setup, Shipped, "As shipped"}
+		return Alternative{setup, Shipped, sentences.Capitalize(of.Scenario().ShippedName())}
 	}
 	if setup := of.Scenario().Default(); setup != of {
 		return Alternative{setup, Defaults, "With every setting at its default"}

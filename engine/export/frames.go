@@ -64,11 +64,14 @@ func (fr framer) frame(id string, step int) frame {
 
 // outcomeVerdict words a step of a model. agreement is said of a step that is simply well.
 func outcomeVerdict(f *analysis.Forecast, step int, agreement string, differ bool) (tone, verdict string) {
-	sign, line := f.Sign(step), f.Line(step)
+	sign, line := f.Sign(step), f.Now(step)
 	if line == "" && differ {
 		return "", "≠ " + agreement
 	}
 	tone = map[analysis.Sign]string{analysis.Good: "ok", analysis.Warning: "warn", analysis.Bad: "bad"}[sign]
+	if sign == analysis.Bad && f.At(step) != analysis.Harm {
+		tone = "warn" // the harm is ahead, or the data is right again
+	}
 	return tone, strings.TrimSpace(string(sign) + " " + cmp.Or(line, agreement))
 }
 

@@ -201,20 +201,15 @@ func (b *Band) screenReaderText() string {
 	return summary
 }
 
-// Agreement returns a text such as "The replicas agree again." for a step that breaks no rule, and
+// Agreement returns a text such as "The replicas agree." for a step that breaks no rule, and
 // whether the replicas differ there. The text ends with outlook, the model's own sentence about the
 // step ([scene.Scene.Outlook]). If outlook is "", it ends with how the replicas differ, if they do.
 func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
-	hasDiffered := slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodAgree && s.mood != moodUnknown && s.first < step })
 	switch differ = b.trace.ReplicasDiffer(step); {
 	case !b.trace.ComparesReplicas():
 		verdict = "No rule is broken at this step"
-	case differ && b.mayAgreeLater(step):
-		verdict = "The replicas differ for now"
 	case differ:
 		verdict = "The replicas differ"
-	case hasDiffered:
-		verdict = "The replicas agree again"
 	default:
 		verdict = "The replicas agree"
 	}
@@ -227,17 +222,10 @@ func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool)
 	return verdict + ".", differ
 }
 
-// mayAgreeLater reports whether the replicas agree at the end of the tail. Without a tail, it
-// reports whether a fair event can still change the state at the given step.
-func (b *Band) mayAgreeLater(step int) bool {
-	if b.hasTail {
-		return !b.trace.ReplicasDiffer(b.trace.Len())
-	}
-	return HasWork(b.trace, step)
-}
-
 // HasWork reports whether a fair event would change the state at a step. It ignores events in which
 // the model panics.
+//
+// Deprecated: No output forecasts whether replicas will agree.
 func HasWork(t engine.Trace, step int) bool {
 	state := t.Steps[step].State
 	return slices.ContainsFunc(engine.Fair(t.Machine.Events()), func(event int) (changes bool) {

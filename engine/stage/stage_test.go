@@ -154,7 +154,7 @@ func TestArrows(t *testing.T) {
 
 func TestAgreement(t *testing.T) {
 	band := stage.NewBand(&engine.Scenario{}, replay(relayModel(), "send:a", "write:b"))
-	for step, want := range []string{"The replicas agree.", "The replicas differ for now: b lacks the entry.", "The replicas agree again."} {
+	for step, want := range []string{"The replicas agree.", "The replicas differ: b lacks the entry.", "The replicas agree."} {
 		if got, differ := band.Agreement(step, ""); got != want || differ != (step == 1) {
 			t.Errorf("step %d: %q, %v; want %q", step, got, differ, want)
 		}
@@ -162,7 +162,7 @@ func TestAgreement(t *testing.T) {
 	atRest := relayModel()
 	atRest.Properties = nil
 	if got, _ := stage.NewBand(&engine.Scenario{}, replay(atRest, "send:a", "lose:b")).Agreement(2, "Nobody resends it."); got != "The replicas differ. Nobody resends it." {
-		t.Errorf("a difference that no fair event can end is %q", got)
+		t.Errorf("with the model's own sentence it is %q", got)
 	}
 }
 

@@ -30,7 +30,7 @@ func ending(u engine.Setup) engine.Ending {
 				" lists the blocks of a live key for deletion", " will list the blocks of a live key for deletion"),
 			repeats(engine.RuleEnding{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge"},
 				" applies entries again, and ends with other data", " will end with other data than a peer"),
-			repeats(engine.RuleEnding{Name: "agreement", Label: "OMs diverge", Risk: "the OMs can diverge"},
+			repeats(engine.RuleEnding{Name: "agreement", IsAnswer: true, Label: "OMs diverge", Risk: "the OMs can diverge"},
 				" applies an entry again, and responds differently", " will apply an entry again, and respond differently"),
 			{Name: "progress", Label: "stays behind", Risk: "an OM can get stuck", Threat: kit.Text("an OM will never flush the whole log")},
 			{Name: "index-covers", IsCause: true, Cause: n.why, Broken: n.indexIsLow, Held: n.held, Patch: patch,

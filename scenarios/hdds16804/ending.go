@@ -26,8 +26,9 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: kit.Text("Two threads work on one container at the same time."),
 				Patch:  kit.TextIf(n.hasWiderKey, "The patch leaves task equality as it is shipped, so a duplicate of a running task does not start beside it.")},
 			{Name: "no-stale-start", Label: "old task starts", Risk: "a task of an old term can start", Threat: kit.Text("a task of an old term will start"),
-				Cause: kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
-				Patch: kit.TextIf(n.lacksTermCheck, "The patch keeps that check.")},
+				Broken: kit.Text("a task of an old term starts"),
+				Cause:  kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
+				Patch:  kit.TextIf(n.lacksTermCheck, "The patch keeps that check.")},
 		},
 		IsRestored: n.isRestored, Spent: n.spent, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead,
 	}

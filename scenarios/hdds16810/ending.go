@@ -26,7 +26,8 @@ func ending(u engine.Setup) engine.Ending {
 				Cause: n.whyStalls, Broken: n.stalls, Threat: n.willStall, Effect: n.stallEffect, Patch: n.patchOfStall},
 			{Name: "closable", Label: "stays open", Risk: "a replica can get stuck"},
 			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
-			{Name: "patch-only-lowers", Label: "above shipped", Risk: "a BCSID can rise above shipped"},
+			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher than without the patch",
+				Broken: kit.Text("a replica is not where the same run leaves it without the patch"), Threat: kit.Text("a replica will not be where it is without the patch")},
 		},
 		IsRestored: n.isRestored, UsedUp: n.usedUp, Spent: n.spent, RightlyDiffers: n.rightlyDiffers,
 		Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit, IsOtherProblem: n.isOtherProblem,
@@ -179,7 +180,7 @@ func (n narrator) whyStalls(at engine.Moment) string {
 
 func (n narrator) patchOfStall(at engine.Moment) string {
 	if slices.ContainsFunc(n.laggards(stateAt(at, at.Harm)), func(i int8) bool { return n.neverRaises(at, i) }) {
-		return "If a peer sends no BCSID, the patch raises as shipped."
+		return "If a peer sends no BCSID, the patch does not cap the raise."
 	}
 	return kit.Only(n.whyStalls(at) != "", "The patch only ever lowers a BCSID. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")
 }
@@ -289,6 +290,9 @@ func (n narrator) instead(at engine.Moment) string {
 			continue
 		}
 		node := &s.nodes[i]
+		if at.Step == at.Acts { // the line under the headline has the result
+			return dn(i) + " ends its round"
+		}
 		headline := fmt.Sprintf("%s keeps BCSID %d", dn(i), node.replica.BCSID)
 		if _, why := node.task.Raises(n.version(s, i), &node.replica); !node.task.Pending() && obstacle(why) != "" {
 			headline += ": " + obstacle(why)

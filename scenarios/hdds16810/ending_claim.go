@@ -32,7 +32,7 @@ const (
 
 // claimRule describes a rule that a false claim breaks.
 func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
-	r := engine.RuleEnding{Name: name, Label: label, Risk: risk, Cause: n.whyClaims, Held: n.heldAtClaim, Patch: n.patchOfClaim}
+	r := engine.RuleEnding{Name: name, IsAnswer: name == "no-read-of-hole", Label: label, Risk: risk, Cause: n.whyClaims, Held: n.heldAtClaim, Patch: n.patchOfClaim}
 	if name == "bcsid-held" || name == "bcsid-good" { // the other rules say themselves what follows from it
 		r.Broken, r.Threat, r.Effect = n.claims, n.willClaim, n.claimEffect
 	}
@@ -206,6 +206,7 @@ func (n narrator) patchOfClaim(at engine.Moment) string {
 		inVain = caps + " That does not help here, because the peer's BCSID is high enough."
 	)
 	return map[claimKind]string{
+		byDamage:     "A disk fault does this in every version. The patch is about what a reconciliation claims.",
 		byCommitZero: "This comes from the layout, and is the same in every version.",
 		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round. The patch also caps it at the peer's container BCSID.",
 		byPeerBlock:  caps + " Both datanodes need the patch.",

@@ -23,7 +23,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Patch:  kit.TextIf(n.deletedBucketBeforeFlush, "An OM that finds a delete marker waits until CreateSnapshot is flushed, and only then deletes the bucket.")},
 			{Name: "no-false-delete", Label: "snapshot orphaned", Risk: "a snapshot can lose its bucket",
 				Broken: kit.Text("an OM deletes a bucket that has a snapshot"), Threat: kit.Text("an OM will delete a bucket that has a snapshot")},
-			{Name: "agreement", Label: "OMs diverge", Risk: "the OMs can diverge", Cause: n.divergenceCause, Broken: n.divergenceText,
+			{Name: "agreement", IsAnswer: true, Label: "OMs diverge", Risk: "the OMs can diverge", Cause: n.divergenceCause, Broken: n.divergenceText,
 				Threat: kit.Text("two OMs will respond differently to one entry"), Held: n.refusalTimingText, Effect: n.divergenceEffect, Patch: patch},
 			{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge", Cause: n.divergenceCause,
 				Broken: kit.TextIf(n.noOMTerminated, "the OMs have flushed the same entries, but different data"),
@@ -177,9 +177,9 @@ func (n narrator) wrongRefusalText(at engine.Moment) string {
 	case k < 0:
 		return ""
 	case n.firstOMWhere(s, func(o *om.OM) bool { return o.Answers[i] != om.ContainsSnapshot }) == "":
-		return "every OM refuses, although the last snapshot is purged"
+		return "every OM has wrongly refused DeleteBucket"
 	default:
-		return omArgs[k].Name + " refuses, although the last snapshot is purged"
+		return omArgs[k].Name + " has wrongly refused DeleteBucket"
 	}
 }
 
@@ -279,7 +279,7 @@ func (n narrator) goodEndingText(at engine.Moment) string {
 	}
 	switch isEverywhere := n.firstOMWhere(s, func(o *om.OM) bool { return !n.hasDeletedBucket(o) }) == ""; {
 	case !isEverywhere:
-		return kit.Only(kit.Keeps(at.Trace, "log-function"), "no OM gives a response that the log does not imply")
+		return kit.Only(kit.Keeps(at.Trace, "log-function"), "no OM answers wrongly")
 	case len(waited) == 1:
 		return waited[0] + " waits for its flush, then deletes it too"
 	case len(waited) == n.omCount:

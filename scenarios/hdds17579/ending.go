@@ -22,7 +22,7 @@ func ending(u engine.Setup) engine.Ending {
 	cause, patch := kit.TextIf(n.hasEarlyLeader, readyTooEarly), kit.TextIf(n.hasEarlyLeader, waitsForFlush)
 	var rules []engine.RuleEnding
 	for _, mode := range append([]string{"follower"}, modeNames...) {
-		rules = append(rules, engine.RuleEnding{Name: "fresh-" + mode, Label: "stale read", Risk: "a read can be stale",
+		rules = append(rules, engine.RuleEnding{Name: "fresh-" + mode, IsAnswer: true, Label: "stale read", Risk: "a read can be stale",
 			Cause: n.whyStale, Broken: n.misses, Held: n.heldAtRead, Patch: n.patchOfRead,
 			Threat: kit.Text("a read will miss an acknowledged write"), Effect: staleEffect})
 	}
@@ -51,7 +51,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady},
 		}...),
 		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, Spent: n.spent, Halted: n.halted,
-		Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
+		Well: n.well, Healed: n.healed, Acts: n.acts, Attempt: attempt, Instead: n.instead, Limit: n.limit,
 	}
 }
 

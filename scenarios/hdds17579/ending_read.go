@@ -3,6 +3,7 @@ package hdds17579
 import (
 	"fmt"
 	"math/bits"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
@@ -141,4 +142,10 @@ func (n narrator) heldAtRead(at engine.Moment) string {
 		return fmt.Sprintf("while %s had not applied %s", omNames[r.om], countWrites(behind, "acknowledged"))
 	}
 	return ""
+}
+
+// attempt returns the sentence of a stale read without the answer, which follows its colon.
+func attempt(at engine.Moment) string {
+	sentence, _, _ := strings.Cut(at.Trace.Words(at.Step).Sentence, ": ")
+	return kit.Only(strings.HasPrefix(at.Rule, "fresh-"), sentence)
 }

@@ -20,6 +20,8 @@ import (
 var (
 	endingOnPage   = regexp.MustCompile(`(?s)data-outcome="\w+"[^>]*>.*?</b> ?<span[^>]*>(.*?)</span></`)
 	endingInStep   = regexp.MustCompile(`(?m) it ends: (.*)$`)
+	outlookOnPage  = regexp.MustCompile(`(?s)aria-current="true" data-outcome="\w+" data-outlook[^>]*>.*?</b> ?<span[^>]*>(.*?)</span></`)
+	outlookInStep  = regexp.MustCompile(`(?m)^outlook at step \d+: \w+\. (.*?)(?:: [a-z]+\d\S*)?$`)
 	endingInExport = regexp.MustCompile(`(?m)^ending [^:]*: +(.*)$`)
 	anyTag         = regexp.MustCompile(`<[^>]*>`)
 )
@@ -57,11 +59,18 @@ func TestOutputsAgreeOnRandomRuns(t *testing.T) {
 	for _, link := range links {
 		path, query, _ := strings.Cut(link, "?")
 		get(path+"/ending?"+query, "text/html") // a page itself waits only so long
-		terminal := endingsIn(runViz("step", link).stdout, endingInStep)
-		page, export := endingsIn(get(link, "text/html"), endingOnPage), endingsIn(get(path+"/export?"+query, "text/plain"), endingInExport)
+		printed, served := runViz("step", link).stdout, get(link, "text/html")
+		terminal, page := endingsIn(printed, endingInStep), endingsIn(served, endingOnPage)
+		if export := endingsIn(get(path+"/export?"+query, "text/plain"), endingInExport); !slices.Equal(export, terminal) {
+			t.Errorf("%s ends\n%q in the terminal,\n%q in the export", link, terminal, export)
+		}
 		isMissing := func(ending string) bool { return !slices.Contains(terminal, ending) }
-		if len(page) != 2 || slices.ContainsFunc(page, isMissing) || !slices.Contains(page, terminal[0]) || !slices.Equal(export, terminal) {
-			t.Errorf("%s ends\n%q on the page,\n%q in the terminal,\n%q in the export", link, page, terminal, export)
+		if outlook := endingsIn(served, outlookOnPage); outlook != nil {
+			if want := endingsIn(printed, outlookInStep); !slices.Equal(outlook, want) {
+				t.Errorf("%s has the outlook\n%q on the page,\n%q in the terminal", link, outlook, want)
+			}
+		} else if len(page) != 2 || slices.ContainsFunc(page, isMissing) || !slices.Contains(page, terminal[0]) {
+			t.Errorf("%s ends\n%q on the page,\n%q in the terminal", link, page, terminal)
 		}
 		if printed, served := judgementOf(t, runViz("step", link, "--json").stdout), judgementOf(t, get(link, "application/json")); printed != served {
 			t.Errorf("%s has %+v in the terminal, and %+v on the server", link, printed, served)

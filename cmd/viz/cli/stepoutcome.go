@@ -47,15 +47,12 @@ func (r stepResult) writeOutlook(out *textBuilder) {
 // formatLandmarks returns the turning points of the run in f as one line, such as "step 3, dormant ·
 // step 5, decided", or "" if there are none.
 func formatLandmarks(f *analysis.Forecast) string {
-	names := map[int][]string{}
-	for _, m := range []struct {
-		step int
-		name string
-	}{
-		{f.Marks.Acts, f.ActsLine()}, {f.Marks.Dormant, "dormant"}, {f.Marks.Decided, "decided"},
-		{f.Marks.Harm, f.HarmLabel()}, {f.Marks.Healed, "healed"}, {f.Marks.Agree, "replicas agree again"},
-	} {
-		names[m.step] = append(names[m.step], m.name)
+	names := map[int][]string{f.Marks.Dormant: {"dormant"}}
+	for _, flag := range f.Flags() {
+		if flag.Kind == analysis.FlagActs {
+			flag.Label = f.ActsLine()
+		}
+		names[flag.Step] = append(names[flag.Step], flag.Label)
 	}
 	var all []string
 	for step := range f.Trace.Steps {

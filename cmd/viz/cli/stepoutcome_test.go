@@ -8,8 +8,8 @@ import (
 
 func TestStepSaysHowTheRunEnds(t *testing.T) {
 	wantLines(t, mustRun(t, 0, "step", "hdds-17458", "-p", "limit-paused"),
-		"outcome at step 5: decided. Nothing is broken yet, but left alone, an OM will never answer DeleteBucket.",
-		"with the patch it ends: ✕ No harm yet as shipped, but here om2 waits for ever for its paused flush thread",
+		"outcome at step 5: decided. Left alone, an OM will never answer DeleteBucket.",
+		"with the patch it ends: ✕ Only with the patch: om2 waits for ever for its paused flush thread",
 		"  known limit: -p limit-paused")
 	wantLines(t, mustRun(t, exitBroken, "step", "hdds-16804", "-p", "shortest"),
 		"landmarks: step 5, decided · step 7, command lost",

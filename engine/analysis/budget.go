@@ -1,0 +1,40 @@
+package analysis
+
+import (
+	"slices"
+
+	"interleave/engine"
+)
+
+// callStateText returns words(state), or "" if words is nil or panics.
+func callStateText(words func(engine.State) string, state engine.State) string {
+	if words == nil {
+		return ""
+	}
+	return resultOrZero(func() string { return words(state) })
+}
+
+// haltedAt returns a clause such as "every OM is down" if a fault or a budget has halted the system
+// at a step, and otherwise "".
+func (f *Forecast) haltedAt(step int) string {
+	return callStateText(f.declared.Halted, f.Trace.Steps[step].State)
+}
+
+// endsAlive reports whether the tail is complete, and leaves a system that has not halted.
+func (f *Forecast) endsAlive() bool { return f.isTailComplete() && f.haltedAt(f.Trace.Len()) == "" }
+
+// limitsAfter returns the budget that alone refuses an event after a move or in its tail, and how
+// the system has halted where that tail ends. Each is "" if it does not apply.
+func (f *Forecast) limitsAfter(w *walker, from move) (spent, halted string) {
+	if f.declared.Spent == nil && f.declared.Halted == nil {
+		return "", ""
+	}
+	tail, _, _ := w.extendFairly([]move{from})
+	path := slices.Insert(tail, 0, from)
+	for _, m := range path {
+		if spent = callStateText(f.declared.Spent, m.state); spent != "" {
+			break
+		}
+	}
+	return spent, callStateText(f.declared.Halted, path[len(path)-1].state)
+}

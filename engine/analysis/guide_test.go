@@ -1,0 +1,245 @@
+package analysis_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+)
+
+// checkGuide checks that both boxes answer one question, and that Next begins the announced way.
+func checkGuide(t *testing.T, a *analysis.Account, counts map[any]int) {
+	t.Helper()
+	g, isHarmed := a.Guide(), false
+	for _, box := range g.Boxes {
+		if (box.Outlook == nil) != g.GivesEndings || box.IsPending || box.Text == "" {
+			t.Errorf("%s gives endings: %v, but has the box %+v", a.At, g.GivesEndings, box.Ending)
+		}
+		isHarmed = isHarmed || box.Of.Forecast.End == analysis.Harm || box.Of.Forecast.End == analysis.Healed
+	}
+	if g.GivesEndings {
+		if counts["endings"]++; g.Way != nil {
+			t.Errorf("%s gives endings, and follows a way", a.At)
+		}
+		return
+	}
+	o := a.Outlook()
+	if counts["outlooks"]++; isHarmed || (g.Way != nil) != (o.Harm == analysis.HarmPossible) {
+		t.Fatalf("%s has the outlook %s; its own steps do harm: %v; it follows a way: %v", a.At, o.Harm, isHarmed, g.Way != nil)
+	}
+	if g.Way == nil {
+		return
+	}
+	counts["way"]++
+	f, own := g.Way.Forecast, len(a.At.Schedule)
+	if !slices.Equal(f.Schedule[:f.Own], slices.Concat(a.At.Schedule, o.Way)) || f.Marks.Harm != own+len(o.Way) || f.RuleAt(f.Marks.Harm) != o.Rule {
+		t.Errorf("%s announces %s after %v, but Next leads to %s at step %d", a.At, o.Rule, o.Way, f.RuleAt(f.Trace.Len()), f.Marks.Harm)
+	}
+	if label := o.Labels[f.Schedule[own]]; !slices.Contains([]analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay}, label) {
+		t.Errorf("%s: the event of Next has the label %d", a.At, label)
+	}
+}
+
+// checkOneDecidingStep checks that the flag, the line and the explanation name the same step.
+func checkOneDecidingStep(t *testing.T, f *analysis.Forecast, counts map[any]int) {
+	t.Helper()
+	flagged := flagOf(f, analysis.FlagDecided).Step
+	for n := range f.Trace.Steps {
+		if n != flagged && strings.Contains(f.Now(n), "decided") {
+			t.Errorf("%v: step %d says %q, but the flag is at %d", f.Schedule, n, f.Now(n), flagged)
+		}
+	}
+	if flagged < 0 {
+		return
+	}
+	if counts["flag"]++; flagged != f.Why(f.RuleAt(f.Marks.Harm)).Deciding {
+		t.Errorf("%v: the flag is at step %d, which does not decide the first harm", f.Schedule, flagged)
+	}
+}
+
+// flagOf returns the flag of some kind, or one at step -1.
+func flagOf(f *analysis.Forecast, kind analysis.FlagKind) analysis.Flag {
+	for _, flag := range f.Flags() {
+		if flag.Kind == kind {
+			return flag
+		}
+	}
+	return analysis.Flag{Step: -1}
+}
+
+// endsHalted asks the model itself.
+func endsHalted(f *analysis.Forecast) bool {
+	halted := f.Setup.Scenario().Ending(f.Setup).Halted
+	return halted != nil && halted(f.Trace.Steps[f.Trace.Len()].State) != ""
+}
+
+const beforeEviction = "hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"
+
+func TestQuestionOfTheBoxesAndWayOfNext(t *testing.T) {
+	for _, c := range []struct {
+		link         string
+		givesEndings bool
+		way          string
+	}{
+		{beforeEviction, false, "e2.a2"},
+		{beforeEviction + "&k=12", false, ""},
+		{beforeEviction + ".e2", true, ""},
+		{"hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.a2", false, ""},
+		{"hdds-17458?v=om1.wait.om2.wait&e=a1", false, ""},
+		{"hdds-17458?p=report&k=0", true, ""},
+		{"hdds-17458?v=om1.wait.om2.wait&p=report&k=3", true, ""},
+		{"hdds-17458?p=control&k=3", false, ""},
+		{"hdds-17458?p=control", true, ""},
+		{"hdds-16804?v=kinds.ec&p=report", true, ""},
+	} {
+		a := account(t, c.link)
+		g, way := a.Guide(), ""
+		if g.Way != nil {
+			way = a.At.Scenario.Codes(g.Way.At.Schedule[a.At.Step:])
+		}
+		if g.GivesEndings != c.givesEndings || way != c.way {
+			t.Errorf("%s gives endings: %v, and follows %q; want %v and %q", c.link, g.GivesEndings, way, c.givesEndings, c.way)
+		}
+	}
+}
+
+func TestNextFollowsTheTailUntilTheSearchEnds(t *testing.T) {
+	g := analysis.NewAccount(analysis.Replaying(), account(t, beforeEviction).At).Guide()
+	if g.Way != nil || !g.Boxes[0].IsPending || !g.Boxes[1].IsPending {
+		t.Errorf("without a search the guide is %+v", g)
+	}
+}
+
+// TestPatchDoesNotLookWorse has a run that can do harm in both versions, but has not.
+func TestPatchDoesNotLookWorse(t *testing.T) {
+	g := account(t, "hdds-16832?v=a.add-always.b.add-always.c.add-always.crash.on&e=st1.bs2.l2&k=1").Guide()
+	if shipped := g.Boxes[0]; g.GivesEndings || shipped.Outlook.Harm != analysis.HarmPossible || shipped.Sign != analysis.Warning {
+		t.Errorf("as shipped the box is %+v", shipped.Ending)
+	}
+}
+
+func TestOutlookNamesTheHarmOfItsEnding(t *testing.T) {
+	if o := account(t, "hdds-17458?v=om1.skip-marker.om2.wait&e=a1.a1.a1.a1").Outlook(); o.Rule != "no-termination" || len(o.Way) != 2 {
+		t.Errorf("the outlook is %+v", o)
+	}
+}
+
+func TestActingVersionIsNamed(t *testing.T) {
+	for link, isPatch := range map[string]bool{
+		"hdds-17458?v=om1.wait.om2.cache-over-db&e=a2.a2.a2.a2": false,
+		"hdds-17458?v=om1.wait.om2.cache-over-db&e=a1.a1.a1.a1": true,
+		"hdds-17458?v=om2.wait&e=a2.a2.a2.a2":                   true,
+	} {
+		a := account(t, link)
+		want := "the patch"
+		for _, o := range a.At.Scenario.Switches[0].Choices {
+			if !isPatch && o.Key == "cache-over-db" {
+				want = o.Title
+			}
+		}
+		if flag := flagOf(a.Forecast, analysis.FlagActs); flag.Step != 4 || !strings.Contains(flag.Label, want) || strings.Contains(flag.Label, "the patch") != isPatch {
+			t.Errorf("%s has the flag %+v, want %s", link, flag, want)
+		}
+	}
+}
+
+func TestFlagDecidesTheHarmThatIsExplained(t *testing.T) {
+	for link, want := range map[string]int{
+		"hdds-16810?v=d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3": 6,
+		"hdds-16810?v=d1.release.d2.release.d3.release.d1-start.4.d3-start.1.damage.on&e=dm1-00-x":     -1,
+	} {
+		f := account(t, link).Forecast
+		if got := flagOf(f, analysis.FlagDecided).Step; got != want || f.Marks.Decided != 0 {
+			t.Errorf("%s has the flag at step %d, want %d; some harm is certain from step %d", link, got, want, f.Marks.Decided)
+		}
+	}
+}
+
+func TestWhyNamesTheHarmThatThePatchLeaves(t *testing.T) {
+	a := account(t, "hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1.p1")
+	e, patched := a.Explain(""), a.UnderRole(engine.SetupPatched).RunEnding()
+	_, harm, _ := strings.Cut(patched.Text, ": ")
+	if last := e.Lines[2]; patched.Sign != analysis.Bad || harm == "" || last.Topic != analysis.OfPatch || !strings.Contains(last.Text, harm) {
+		t.Errorf("with the patch it ends %s, but the explanation is %+v", patched, e.Lines)
+	}
+}
+
+func TestWrongAnswerDoesNotHeal(t *testing.T) {
+	for link, heals := range map[string]bool{
+		"hdds-17579?v=oms.1.option.linearizable.reads.allow-follower.pause.on.crash.on&e=w1.c1.h1.a1.cx1.rs1.el1.rd1-f.ix1.sv1&k=6": false,
+		"hdds-16804?p=asked-again": true,
+	} {
+		a := account(t, link)
+		e, flag := a.RunEnding(), flagOf(a.Forecast, analysis.FlagHealed)
+		if e.Outcome != analysis.Healed || flag.Step < 0 || strings.Contains(e.Text, "healed") != heals || (flag.Label == "healed") != heals {
+			t.Errorf("%s ends %s (%s), with the flag %+v", link, e, e.Outcome, flag)
+		}
+	}
+}
+
+func TestDiskFaultIsNotThisBug(t *testing.T) {
+	for _, box := range account(t, "hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m").Guide().Boxes {
+		if !strings.HasPrefix(box.Text, "Not this bug") || box.Sign != analysis.Bad {
+			t.Errorf("%s ends %s", box.Setup.Words(), box.Ending)
+		}
+	}
+}
+
+// TestLinesOfWhy has runs whose explanation once spoke of "the rule", or of a second deciding step.
+func TestLinesOfWhy(t *testing.T) {
+	for _, link := range []string{"hdds-16810?p=limit-order", "hdds-17458?v=entry5.other-bucket.install.on&e=a2.s2.a1&k=2", "hdds-17458"} {
+		var topics []analysis.Topic
+		for _, line := range account(t, link).Guide().Explain("").Lines {
+			topics = append(topics, line.Topic)
+			if text := line.Lead + line.Text; strings.Count(text, " rule") != strings.Count(text, " rule “") {
+				t.Errorf("%s does not name its rule: %s", link, text)
+			}
+		}
+		if !slices.Equal(topics, []analysis.Topic{analysis.OfCause, analysis.OfHarm, analysis.OfPatch}) {
+			t.Errorf("%s has the topics %v", link, topics)
+		}
+	}
+}
+
+// TestSpentBudgetIsNoSafety crashes the wrong member, which only spends the one crash.
+func TestSpentBudgetIsNoSafety(t *testing.T) {
+	before := account(t, "etcd-13766?p=report&k=9")
+	crash, _ := before.At.Scenario.Schedule("x1")
+	if o := before.Outlook(); o.Harm != analysis.HarmPossible || o.Labels[crash[0]] != 0 {
+		t.Errorf("before the crash the outlook is %+v", o)
+	}
+	g := accountOf(before.At.Setup, slices.Concat(before.At.Schedule[:9], crash)).Guide()
+	if o := g.Boxes[0].Outlook; o.Harm != analysis.HarmImpossible || o.Spent != "crashes" || o.Sign != analysis.NoSign || !strings.Contains(o.Text, o.Spent) {
+		t.Errorf("as shipped the outlook is %+v", o)
+	}
+	if o := g.Boxes[1].Outlook; o.Spent != "" || o.Sign != analysis.Good {
+		t.Errorf("the patch is safe in the whole setup, but its outlook is %+v", o)
+	}
+}
+
+func TestHaltedSystemGetsNoTick(t *testing.T) {
+	for _, link := range []string{
+		"hdds-17579?v=crash.on&e=el2.cx2.rs2.rd2-d.rd1-d.rd2-d",
+		"hdds-17458?v=reader.on.crash.on&e=cx2.cx1.rs2.rs1.a2.a2.cx1.a2.cx2.rs1.a1.rs2.cx1.cx2.rs1.a1.cx1.rs2.a2.s2.a2.a2.f2.a2.cx2",
+		"hdds-17458?v=om1.wait.om2.wait.crash.on&e=cx1.cx2",
+	} {
+		a := account(t, link)
+		for _, box := range a.Guide().Boxes {
+			f := box.Of.Forecast
+			signs := []analysis.Sign{box.Sign, box.Of.RunEnding().Sign, f.Sign(f.Trace.Len())}
+			if !endsHalted(f) || slices.Contains(signs, analysis.Good) {
+				t.Errorf("%s, %s: halted: %v, with the signs %q", link, box.Setup.Words(), endsHalted(f), signs)
+			}
+		}
+	}
+}
+
+// TestGoodEndingSaysWhatWasAvoided has a run in which one OM never gets to DeleteBucket.
+func TestGoodEndingSaysWhatWasAvoided(t *testing.T) {
+	a := account(t, "hdds-17458?v=reader.on.crash.on&e=cx2.cx1.rs2.rs1.a2.a2.cx1.a2.cx2.rs1.a1.rs2.cx1.cx2.rs1.a1.cx1.rs2.a2.s2.a2.a2.f2.a2")
+	if e := a.UnderRole(engine.SetupPatched).RunEnding(); e.Sign != analysis.Good || e.Text != "No OM answers wrongly" {
+		t.Errorf("with the patch it ends %s", e)
+	}
+}

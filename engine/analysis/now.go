@@ -1,0 +1,167 @@
+package analysis
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+)
+
+// Headline returns the event of a step, which must be at least 1, as a sentence such as "om2
+// applies entry 4, DeleteBucket b". If the event cannot happen, it says why, or what this version
+// does instead. If it does harm, the scenario may leave its result to [Forecast.Now].
+func (f *Forecast) Headline(step int) string {
+	reason := f.Trace.Steps[step].Reason
+	if reason == "" && f.doesHarm(step) {
+		return cmp.Or(callScenarioText(f.declared.Attempt, f.momentAt(step, step)), f.Trace.Words(step).Sentence)
+	}
+	if reason == "" {
+		return f.Trace.Words(step).Sentence
+	}
+	if words := callScenarioText(f.declared.Instead, f.momentAt(step, -1)); words != "" {
+		return words
+	}
+	actor := f.Setup.Scenario().TitleOf(f.Trace.Event(step).Component)
+	if strings.HasPrefix(reason, actor+" ") { // the reason names who does nothing
+		return reason
+	}
+	return fmt.Sprintf(sayDoesNothing, sentences.Capitalize(actor), reason)
+}
+
+// Now is like [Forecast.Line], but says only what is true at the step, and never which harm will
+// follow. It also says what this version does at the step where it first acts.
+func (f *Forecast) Now(step int) string {
+	switch outcome := f.At(step); {
+	case outcome == Decided:
+		return f.describeCertainty(step)
+	case outcome == Well && step == f.Marks.Acts && step < f.Trace.Len():
+		return f.describeActs()
+	}
+	return f.Line(step)
+}
+
+// Line returns sentences on where a step stands. For a [Decided] step they name the harm that will
+// follow. For a [Well] step it returns "", unless the system has halted, the replicas differ
+// harmlessly, or the run ends there in a loop of faults or at a limit of the model.
+func (f *Forecast) Line(step int) string {
+	harm := f.steps[step].harm
+	switch f.At(step) {
+	case Harm:
+		return f.describeHarmStep(step)
+	case Decided:
+		return f.describeThreat(step)
+	case Healed:
+		return cmp.Or(callScenarioText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf(sayDataRight, harm, f.describeViolation(f.momentAt(harm, harm))))
+	case Dormant:
+		return sentences.Sentence(f.describeViolation(f.dormantMoment(step)))
+	case Unfit:
+		return sentences.Sentence(fmt.Sprintf(sayUnfit+": %s", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
+	}
+	if step == f.Trace.Len() && f.Stop == OutOfBudget {
+		return f.StopLine() + "."
+	}
+	if halted := f.haltedAt(step); halted != "" {
+		return sentences.Sentence(halted)
+	}
+	return cmp.Or(f.describeFaultLoop(step), f.harmlessDifferenceText(step))
+}
+
+// describeFaultLoop returns a note for the last step of a run that is back in the state before a
+// fault, and "" otherwise. A model checker takes that for an endless loop, so the run's status is
+// violated, whereas the forecast continues with fair events.
+func (f *Forecast) describeFaultLoop(step int) string {
+	if step != f.Own || step == f.Trace.Len() {
+		return ""
+	}
+	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
+	broken := resultOrZero(func() []engine.Verdict { return onlyPromised(own.Ended().Broken(step)) })
+	if len(broken) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(sayFaultLoop, broken[0].Title)
+}
+
+func (f *Forecast) describeHarmStep(step int) string {
+	if at := f.momentAt(step, step); at.Rule != "" {
+		v := f.verdictAt(at)
+		return sentences.Headline(v.Reason, v.Title)
+	}
+	harm := f.steps[step].harm
+	return fmt.Sprintf(sayHarmDone, harm, f.describeViolation(f.momentAt(harm, harm)))
+}
+
+// describeCertainty returns the line of a decided step. Only one step is called deciding, and only
+// if a search has shown that the one before it is not.
+func (f *Forecast) describeCertainty(step int) string {
+	if step > 0 && step == f.firstHarmDecision() {
+		at := f.momentAt(step, f.Marks.Harm)
+		if held := callScenarioText(f.ruleDeclaration(at.Rule).Held, at); !f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
+			return fmt.Sprintf(sayDeciding, strings.TrimSuffix(", "+held, ", "))
+		}
+	}
+	if at := f.dormantMoment(step); at.Rule != "" {
+		return sentences.Sentence(f.describeViolation(at)) + " " + sayCertain
+	}
+	return sayCertain
+}
+
+// describeThreat returns which harm follows a decided step if the system is left alone.
+func (f *Forecast) describeThreat(step int) string {
+	at := f.comingHarmMoment(step)
+	if at.Rule == "" {
+		return fmt.Sprintf(sayLeftAlone, sayEveryOrder)
+	}
+	threat := cmp.Or(callScenarioText(f.ruleDeclaration(at.Rule).Threat, at), fmt.Sprintf(sayRuleWillBreak, f.verdictAt(at).Title))
+	if f.steps[step].mustBreak&(1<<f.ruleIndex(at.Rule)) == 0 {
+		return fmt.Sprintf(sayLeftAlone+" "+sayInOneOrder+".", sayEveryOrder, threat)
+	}
+	return fmt.Sprintf(sayLeftAlone, threat)
+}
+
+// comingHarmMoment returns step, from which harm is unavoidable, as an [engine.Moment] whose Harm
+// and Rule name the harm that follows if the system is left alone. Harm is -1 if none is found.
+func (f *Forecast) comingHarmMoment(step int) engine.Moment {
+	leftAlone := f
+	n := step
+	for n < f.Trace.Len() && f.At(n) == Decided && (f.Trace.Event(n+1).Fair || !f.Trace.Steps[n+1].Happened()) {
+		n++
+	}
+	if f.At(n) != Harm { // an event from outside comes first
+		leftAlone = f.forecastLeftAloneFrom(step)
+		for n = step; n < leftAlone.Trace.Len() && leftAlone.At(n) != Harm; {
+			n++
+		}
+	}
+	if leftAlone.At(n) != Harm {
+		return f.momentAt(step, -1)
+	}
+	return leftAlone.momentAt(step, n)
+}
+
+// describeActs returns a sentence on what the version that acts does at Marks.Acts, or "".
+func (f *Forecast) describeActs() string {
+	if f.actsLine == "" {
+		return ""
+	}
+	return fmt.Sprintf(sayActs, f.actingVersion, f.actsLine)
+}
+
+// StopLine returns a sentence on why the tail ends, such as "Nothing more happens by itself",
+// without a full stop.
+func (f *Forecast) StopLine() string {
+	switch {
+	case f.Stop == AtRest:
+		return engine.Standstill.Says(0, 0)
+	case f.Stop == InLoop && f.loopStart > 0:
+		return engine.Loop.Says(f.loopStart, f.Trace.Len())
+	case f.Stop == InLoop:
+		return sayRepeats
+	case f.Stop == OutOfBudget:
+		return fmt.Sprintf(sayOutOfBudget, f.usedUp)
+	case f.Stop == AtBound:
+		return fmt.Sprintf(sayRestless, maxFairEvents)
+	}
+	return sayModelFails
+}

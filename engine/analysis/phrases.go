@@ -1,0 +1,87 @@
+package analysis
+
+// All that this package says about a run, by the place that says it. Each %s stands for a model's
+// own words from its [engine.Ending], or for the title of a rule or a version.
+
+// The headline: what has just happened?
+const sayDoesNothing = "%s does nothing here: %s"
+
+// The line under it: what is true now?
+const (
+	sayHarmDone  = "Step %d did harm: %s."
+	sayDataRight = "At step %d %s. The data is right again."
+	sayDeciding  = "This step decided the harm%s."
+	sayCertain   = "Harm is certain now, if the system is left alone."
+	sayActs      = "With %s, %s."
+	sayUnfit     = "step %d cannot happen with these settings"
+	sayFaultLoop = "The run is back in an earlier state. Repeated for ever, that would break the rule “%s”."
+)
+
+// Why a tail ends, if it neither rests nor shows its loop.
+const (
+	sayRepeats     = "From here on the run only repeats itself"
+	sayOutOfBudget = "The model's budget ends this run: %s"
+	sayRestless    = "The run has not come to rest after %d more steps"
+	sayModelFails  = "The model fails when the run goes on"
+)
+
+// An ending: how does this run end?
+const (
+	sayLookingAhead = "Looking ahead…"
+	sayNoHarm       = "No harm in this run"
+	sayNoHarmBut    = "No harm, but %s"
+	sayRejected     = "the report rejects this fix"
+	sayRuleHolds    = "the rule “%s” holds"
+	sayInOneOrder   = "In one order, %s"
+	sayEveryOrder   = "every order of events does harm"
+	sayHealedLater  = "%s, healed later"
+	sayOnlyPatched  = "Only with the patch: %s"
+	sayNotThisBug   = "Not this bug: %s"
+)
+
+// An outlook: can it still go wrong from this step?
+const (
+	sayRiskIn       = "%s in %s"
+	sayRuleCanBreak = "the rule “%s” can break"
+	saySafe         = "No order does harm from here"
+	saySafeInBudget = "No order does harm within the model's budget of %s"
+	saySafeBut      = "No order does harm, but %s"
+	sayNotFound     = "No harm found, but not every order was tried"
+	sayOrderFails   = "In some order from here, the model fails"
+)
+
+// "Why?": the cause, the harm and the patch.
+const (
+	sayRuleBreaks    = "The rule “%s” breaks."
+	sayAt            = "At "
+	sayLeftAloneAt   = "Left alone, at "
+	sayInOneOrderAt  = "In one order, at "
+	sayHarmless      = "This alone harms nobody."
+	sayWouldHelp     = "An event from outside would help: %s."
+	sayPatchKeeps    = "With the patch, this run keeps the rule “%s”."
+	sayPatchedToo    = "With the patch this happens too."
+	sayPatchedOnly   = "In this run it happens only with the patch."
+	sayPatchedOther  = "But with the patch, %s."
+	sayPatchNotAbout = "This is another problem, which the patch is not about."
+)
+
+// The flags of the timeline: when?
+const (
+	flagActs      = "%s acts"
+	flagDecided   = "decided"
+	flagHarm      = "harm"
+	flagHealed    = "healed"
+	flagDataRight = "data right again"
+	flagAgree     = "replicas agree"
+
+	// What "decided" means.
+	sayLeftAlone     = "Left alone, %s."
+	sayRuleWillBreak = "the rule “%s” will break"
+)
+
+// The labels of events.
+const (
+	labelDoesHarm = "does the harm"
+	labelTowards  = "towards harm"
+	labelRulesOut = "rules it out"
+)

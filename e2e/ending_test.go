@@ -76,9 +76,27 @@ func TestShowMe(t *testing.T) {
 	own := at(base, "e=a2.a2.a2.a2.a1.a1.a1.s1.f1.f1.f1.e1.e1")
 	openLive(tb, own)
 	tb.motion(true)
-	tb.click("#view:not([data-pending]) #show-me")
+	tb.click("#view:not([data-pending]) #ending-first-show")
 	tb.wait("#view[data-step='15'] .verdict.bad")
 	tb.click("#take-back:not([hidden])")
 	tb.awaitsAddress(own)
 	tb.wait("#take-back[hidden]")
+}
+
+// TestNextFollowsTheWay takes the announced way by key, faster than a search could answer, and then
+// leaves the same run alone.
+func TestNextFollowsTheWay(t *testing.T) {
+	t.Parallel()
+	const own = "e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"
+	base, tb := common(t), newTab(t, scriptOn)
+	openLive(tb, at(base, own))
+	tb.wait("#view[data-way] #on-e2.planned")
+	tb.press(kb.ArrowRight + kb.ArrowRight)
+	tb.awaitsAddress(at(base, own+".e2.a2"))
+	tb.wait(".verdict.bad")
+
+	openLive(tb, at(base, own))
+	tb.motion(false)
+	tb.click("#view[data-way] #leave-alone")
+	tb.wait("#ending-first[data-outlook=impossible]")
 }

@@ -1,13 +1,24 @@
 // The address of another step of a run, as the server would write it.
 
 /**
+ * @typedef {object} Run
+ * @property {string} url
+ * @property {string} [run] the address of its step, if the page has another one
+ * @property {number} own the number of its own steps
+ * @property {number} length includes the tail, which follows those
+ * @property {{url: string, own: number}} [way] the run with a way to harm, which takes the tail's place
+ */
+
+/**
  * Returns the same run at another step. The server says which parts of an address belong to a run,
  * and in which order it writes them.
- * @param {{url: string, run?: string, own: number, length: number}} run its length includes the tail, which follows its own steps
+ * @param {Run} run
  * @param {number} wanted
+ * @returns {Run & {step: number}}
  */
 export function at(run, wanted) {
   const step = Math.max(0, Math.min(run.length, wanted));
+  if (run.way && step > run.own) return at({ ...run.way, length: run.length }, step);
   const [path, query = ""] = (run.run ?? run.url).split("?");
   const parts = new Map(query.split("&").filter(Boolean).map((p) => /** @type {[string, string]} */ (p.split(/=(.*)/s))));
   parts.set("k", `${step}`).set("a", `${step - run.own}`);
@@ -15,5 +26,5 @@ export function at(run, wanted) {
   if (step <= run.own) parts.delete("a");
   const keys = document.documentElement.dataset.keys?.split(" ") ?? [];
   const text = keys.filter((p) => parts.has(p)).map((p) => `${p}=${parts.get(p)}`).join("&");
-  return { url: text ? `${path}?${text}` : path, step, own: run.own, length: run.length };
+  return { url: text ? `${path}?${text}` : path, step, own: run.own, length: run.length, way: run.way };
 }

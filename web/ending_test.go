@@ -27,7 +27,7 @@ func hrefOf(page, id string) string {
 func TestEndingsOnPage(t *testing.T) {
 	const rejected = "17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.a2.a2.a2.a2"
 	for _, c := range []struct{ at, tone, endings, signs, landmarks string }{
-		{"17458", "", "well well", "✓", "agree"},
+		{"17458", "", "well well", "✓", "decided harm"},
 		{"17458?k=14&p=report", "", "harm well", "✕ ✓", "harm"},
 		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "harm"},
 		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "acts agree"},
@@ -35,7 +35,7 @@ func TestEndingsOnPage(t *testing.T) {
 		{rejected, "warn", "harm well", "✕ ✓", "fork acts decided harm"},
 		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "decided harm"},
 		{"16804?v=kinds.ec&p=report", "", "unfit unfit", "", ""},
-		{"16832?k=7&p=control", "warn", "dormant well", "✓", ""},
+		{"16832?k=7&p=control", "warn", "dormant well", "", ""},
 		{"13086?p=report", "bad", "harm harm", "✕ ✕", "harm"},
 	} {
 		page := read(t, "/s/hdds-"+c.at)
@@ -63,6 +63,7 @@ func TestWaysThroughEndings(t *testing.T) {
 		{"17458?p=report", "ending-second", patched + "p=report"},
 		{"17458?k=3&p=report", "ending-first", "17458?k=3&p=report"},
 		{patched + "e=i2.r2&p=report", "ending-first", "17458?p=report"},
+		{"17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2", "go-forward", "17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=14"},
 		{patched + "p=report", "see-it-act", patched + "k=15&p=report"},
 		{"17458?p=report", "cause-it", "17458/challenge"},
 		{patched + "p=report", "go-forward", patched + "e=i2&p=report"},
@@ -70,7 +71,7 @@ func TestWaysThroughEndings(t *testing.T) {
 		{"17458?w=patched&p=report", "go-forward", "17458?a=1&w=patched&p=report"},
 		{"17458?a=1&w=patched&p=report", "go-back", "17458?w=patched&p=report"},
 		{"17458?a=2&w=patched&p=report", "ending-second", patched + "e=i2.r2&p=report"},
-		{"16804?k=55&p=report", "main-button", "16804?p=report"},
+		{"16804?k=55&p=report", "ending-first-show", "16804?p=report"},
 	} {
 		if got := hrefOf(read(t, "/s/hdds-"+c.at), c.id); got != "/s/hdds-"+c.want {
 			t.Errorf("%s: %s leads to %q, want %s", c.at, c.id, got, c.want)
@@ -127,15 +128,15 @@ func TestStepDoesNotWait(t *testing.T) {
 	}
 }
 
-// TestOutlookStandsInOnePlace checks where the page gives the outlook of its own version, and its way.
+// TestOutlookStandsInOnePlace checks that both boxes give outlooks or neither, and where "Show me" leads.
 func TestOutlookStandsInOnePlace(t *testing.T) {
 	for _, c := range []struct{ at, places, way string }{
 		{"17458", "ending-first possible, ending-second impossible", "ending-first-show"},
-		{"17458?p=control", "ending-first impossible, ending-second impossible", ""},
-		{"17458?k=14&p=report", "outlook possible", "show-me"},
+		{"17458?p=control", "", ""},
+		{"17458?k=14&p=report", "", "ending-first-show"},
 		{"17458?k=15&p=report", "", ""},
-		{"17458?v=om1.wait.om2.wait&k=15&p=report", "outlook impossible", ""},
-		{"17458?e=a2.a2.a2.a2.a1.a1", "outlook possible", "show-me"},
+		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", ""},
+		{"17458?e=a2.a2.a2.a2.a1.a1", "ending-first possible, ending-second impossible", "ending-first-show"},
 		{"17579?v=stall.on&e=w1.r1-2.c1.h1.a1.el2.r2-1.r2-3.c2.r2-3.h2.cf2", "ending-first possible, ending-second impossible", "ending-first-show"},
 		{"16804?v=kinds.ec&p=report", "", ""},
 	} {
@@ -150,6 +151,34 @@ func TestOutlookStandsInOnePlace(t *testing.T) {
 		if c.way != "" && !strings.Contains(read(t, hrefOf(page, c.way)), `class="verdict bad`) {
 			t.Errorf("%s: %s leads to no harm", c.at, c.way)
 		}
+	}
+}
+
+// TestNextKeepsToTheWay presses Next as a reader without JavaScript does, in the setup of each report's run.
+func TestNextKeepsToTheWay(t *testing.T) {
+	for _, at := range []string{"17458", "17579?v=stall.on", "16832?v=cut.on", "16804", "16810"} {
+		page := read(t, "/s/hdds-"+at)
+		harm := captures(page, `data-plays-to="(\d+)"[^>]* id="ending-first-show"`)
+		if len(harm) != 1 {
+			t.Fatalf("%s announces no way to harm", at)
+		}
+		if planned, next := captures(page, `class="event planned[^>]* data-event="([^"]*)"`), hrefOf(page, "go-forward"); len(planned) == 0 || !regexp.MustCompile(`\be=`+planned[0]+`\b`).MatchString(next) {
+			t.Errorf("%s: the event %q is marked, but Next leads to %s", at, planned, next)
+		}
+		for !strings.Contains(page, `class="verdict bad`) {
+			page = read(t, hrefOf(page, "go-forward"))
+		}
+		if step := captures(page, `id="view"[^>]* data-step="(\d+)"`); !slices.Equal(step, harm) {
+			t.Errorf("%s announces harm at step %s, but Next reaches it at %s", at, harm, step)
+		}
+	}
+}
+
+// TestLeaveItAlone checks that the tail stays within reach, and keeps its address, where Next leaves it.
+func TestLeaveItAlone(t *testing.T) {
+	const own = "/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"
+	if got, tail := hrefOf(read(t, own), "leave-alone"), get(reading(), own+"&a=99").Header.Get("Location"); got != tail || !strings.HasPrefix(got, own+".a2") {
+		t.Errorf("it leads to %s, and the tail ends at %s", got, tail)
 	}
 }
 

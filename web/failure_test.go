@@ -60,7 +60,7 @@ func TestModelFails(t *testing.T) {
 		{enginetest.GuardFails, "/s/hdds-1/danger?e=a1", 200, "this model failed: hdds-1, the guard of a1 after the events a1.a2"},
 		{enginetest.EffectFails, "/s/hdds-1/danger?e=a1", 200, "this model failed: hdds-1, the effect of a1 after the events a1.a2"},
 		{enginetest.PropertyFails, "/s/hdds-1/danger?e=a1", 200, "this model failed: hdds-1, the property together after the events a1.a2"},
-		{enginetest.ViewFails, "/s/hdds-1/danger?e=a1", 200, "1 step from here"},
+		{enginetest.ViewFails, "/s/hdds-1/danger?e=a1", 200, "in 1 step"},
 		{enginetest.BuildFails, "/s/hdds-1", 500, "This model failed: hdds-1, the model of the setup shipped: " + enginetest.Boom},
 		{enginetest.BuildFails, "/s/hdds-1/about", 200, "Two OMs count"},
 		{enginetest.GuardFails, "/s/hdds-1/shorten?e=a1.a1", 200, "No shorter run breaks this rule"},

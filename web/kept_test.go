@@ -57,7 +57,7 @@ func TestGuardRemoved(t *testing.T) {
 		t.Errorf("before it searches, the check page says %s", page)
 	}
 	h := searching(t, c)
-	if lines := body(t, get(h, "/s/hdds-13086/danger?v=d1.turns")); !strings.Contains(lines, "7 steps from here.") {
+	if lines := body(t, get(h, "/s/hdds-13086/danger?v=d1.turns")); !strings.Contains(lines, "in 7 steps.") {
 		t.Errorf("beside the step the server says %s", lines)
 	}
 	await(t, h, check, "1 rule breaks in this case.")

@@ -71,7 +71,7 @@ func recordRun(t tab) []frame {
 	show(readTime)
 
 	stepTo(number("length") + number("tail"))
-	t.until(query("#verdict") + ".textContent.includes('agree again')")
+	t.until(query("#verdict") + ".textContent.includes('✓')")
 	show(2 * readTime)
 	return movie
 }

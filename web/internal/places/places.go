@@ -16,6 +16,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/walk"
 	"interleave/static"
+	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
 
@@ -69,7 +70,8 @@ func (p *Places) presetsOf(s *engine.Scenario) presetIndex {
 // one in which the model fails at its start.
 func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
 	index := presetIndex{starts: map[string]address.Address{}, harms: map[string]address.Address{}}
-	all := []page.MenuGroup{{Title: "As shipped, and it breaks"}, {Title: "As shipped, without harm"}, {Title: "With other versions, without harm"}, {Title: "With other versions, and something still breaks"}}
+	shipped := sentences.Capitalize(s.ShippedName())
+	all := []page.MenuGroup{{Title: shipped + ", and it breaks"}, {Title: shipped + ", without harm"}, {Title: "With other versions, without harm"}, {Title: "With other versions, and something still breaks"}}
 	for _, preset := range s.Presets {
 		setup, events, err := s.Preset(preset.Name)
 		if err != nil {

@@ -73,7 +73,7 @@ func Versions(setup engine.Setup) string {
 	}
 	switch {
 	case len(names) == 0:
-		return "as shipped"
+		return sc.ShippedName()
 	case len(names) == 1 && asShipped == 0:
 		return "with " + names[0]
 	case len(names) == 1:

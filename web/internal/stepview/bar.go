@@ -85,8 +85,8 @@ func newJumpTargets(r *Run, at position) jumpTargets {
 	if n := nextBreakingStep(r); n > 0 {
 		t.nextBreak = button{label: fmt.Sprintf("step %d, which breaks a rule", n), link: at.link(n)}
 	}
-	if at.last > at.runLength && at.step < at.last {
-		t.end = button{label: "the end, if the system is left alone", link: at.link(at.last), attributes: stepLinkAttributes(at.last)}
+	if at.step < at.last && r.forecast != nil {
+		t.end = button{label: "the end of the timeline", link: at.link(at.last), attributes: stepLinkAttributes(at.last)}
 	}
 	return t
 }

@@ -15,20 +15,20 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// Endings holds the two endings of a run that the page shows. Their buttons also switch the version
-// of all components.
+// Endings holds the two boxes beside the headline, which say what comes of the run in each version.
+// Their buttons also switch the version of all components.
 type Endings struct {
 	list    []ending // one or two
 	buttons []button // "side by side" or "one at a time", and "as shipped" if no ending is that
 }
 
-// ending is a box that says how the run ends with one choice of versions.
+// ending is a box that has the ending or the outlook of the run with one choice of versions.
 type ending struct {
 	analysis.Ending
 	id, title string
 	isShown   bool
 	link      page.Link
-	more      button // a link to the known limit, to a run that fits the settings, or to the harm
+	more      []button // to the harm, the known limit, or a run that fits the settings
 }
 
 // versionTitle returns a title for the versions in setup, such as "As shipped" or "With the patch".
@@ -41,62 +41,71 @@ func versionTitle(setup engine.Setup) string {
 	return "With mixed versions"
 }
 
-// newEnding returns the box that says how account's run ends, with the element ID id. Where one
-// applies, it has a link to the known limit, to a run that fits the settings, or to the harm.
-func (nr *narrator) newEnding(id, title string, account *analysis.Account) ending {
-	e := ending{Ending: account.Ending(), id: id, title: title}
+// newEnding returns the box with the element ID id, which gives an answer about account's run.
+func (nr *narrator) newEnding(id, title string, account *analysis.Account, answer analysis.Ending) ending {
+	r, e := nr.run, ending{Ending: answer, id: id, title: title}
+	add := func(b button) {
+		if b.link.IsSet() {
+			e.more = append(e.more, b)
+		}
+	}
+	switch harm := account.Forecast.Marks.Harm; {
+	case e.Outlook != nil:
+		if add(showHarmButton(r, account, id+"-show")); account == r.account {
+			add(leaveAloneButton(r))
+		}
+	case len(nr.runs) == 1 && account == r.account && !e.IsPending && harm > r.addr.Step && harm <= lastTailStep(r.forecast):
+		add(playAheadButton(r, id+"-show", "Show me", harm))
+	}
 	switch {
 	case e.Limit != "":
-		e.more = button{label: "known limit", link: page.Link{Href: nr.run.places.About(nr.run.addr.Scenario) + "#limits"}}
+		add(button{label: "known limit", link: page.Link{Href: r.places.About(r.addr.Scenario) + "#limits"}})
 	case e.Fitting != "":
-		e.more = nr.run.presetButton("a run that fits", e.Fitting)
-	case e.Outlook != nil:
-		e.more = showHarmButton(nr.run, account, id+"-show")
+		add(r.presetButton("a run that fits", e.Fitting))
 	}
 	return e
 }
 
-// singleRunEndings returns the boxes that say how a run shown alone ends: with its own versions,
-// and with the patch. For a run that is patched already, they are as shipped and with the patch. If
-// the report has no patch, there is only the run's own box.
+// singleRunEndings returns the boxes of a run that is shown alone, as its [analysis.Guide] has them.
 func (nr *narrator) singleRunEndings() *Endings {
-	base, e := nr.run.account.WithoutTail(), &Endings{}
-	shipped, _ := compare.WithRole(nr.run.setup, engine.SetupShipped)
-	patched, hasPatch := compare.WithRole(nr.run.setup, engine.SetupPatched)
-	own := nr.newEnding("ending-first", versionTitle(nr.run.setup), nr.run.account)
-	own.isShown, own.link = true, nr.position.link(nr.position.step)
-	first := nr.run.setup
-	switch {
-	case !hasPatch || patched == shipped:
-		e.list = []ending{own}
-	case nr.run.setup == patched:
-		own.id, first = "ending-second", shipped
-		e.list = []ending{nr.endingForRole("ending-first", base, engine.SetupShipped), own}
-	default:
-		e.list = []ending{own, nr.endingForRole("ending-second", base, engine.SetupPatched)}
+	r, e := nr.run, &Endings{}
+	boxes, base := r.guide.Boxes, r.account.WithoutTail()
+	for i, box := range boxes {
+		id, title := endingIDs[i], versionTitle(box.Setup)
+		side := ending{id: id, title: title, Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
+		if box.Failure != nil {
+			r.onFailure(box.Failure.In(r.addr.Scenario.ID))
+		} else {
+			side = nr.newEnding(id, title, box.Of, box.Ending)
+		}
+		if side.isShown = box.Setup == r.setup; side.isShown {
+			side.link = nr.position.link(nr.position.step)
+		} else {
+			side.link = nr.roleLink(base, []engine.SetupRole{engine.SetupShipped, engine.SetupPatched}[i])
+		}
+		e.list = append(e.list, side)
 	}
-	if len(e.list) == 2 {
-		e.buttons = []button{{id: "side-by-side", label: "side by side", link: nr.sideBySideLink(base, first, patched)}}
+	if len(boxes) == 2 {
+		e.buttons = []button{{id: "side-by-side", label: "side by side", link: nr.sideBySideLink(base, boxes[0].Setup, boxes[1].Setup)}}
 	}
-	if first != shipped {
-		e.buttons = append(e.buttons, button{id: "as-shipped", label: "as shipped", link: nr.endingForRole("", base, engine.SetupShipped).link})
+	if shipped, _ := compare.WithRole(r.setup, engine.SetupShipped); boxes[0].Setup != shipped {
+		e.buttons = append(e.buttons, button{id: "as-shipped", label: r.addr.Scenario.ShippedName(), link: nr.roleLink(base, engine.SetupShipped)})
 	}
 	return e
 }
 
-// endingForRole returns the box, with the element ID id, that says how the run at base ends with
-// the versions of role: shipped or patched. It links to the step shown in that run, or to the end
-// of its tail if that comes earlier.
-func (nr *narrator) endingForRole(id string, base address.Address, role engine.SetupRole) (e ending) {
+// endingIDs are the element IDs of the boxes.
+var endingIDs = [2]string{"ending-first", "ending-second"}
+
+// roleLink returns the link to the run at base with the versions of role: shipped or patched. It
+// leads to the step shown, or to the end of that run's tail if that comes earlier.
+func (nr *narrator) roleLink(base address.Address, role engine.SetupRole) page.Link {
 	setup, _ := compare.WithRole(nr.run.setup, role)
 	to := base.Under(setup)
-	e = ending{id: id, title: versionTitle(setup), Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
-	nr.run.tryModelCall(func() {
-		other := nr.run.account.Under(setup)
-		e, to = nr.newEnding(id, e.title, other), other.Forecast.StepInto(to, nr.run.addr.Step)
-	})
-	e.link = nr.run.link(to, fmt.Sprintf("as.%s.%d", role, nr.run.addr.Step))
-	return e
+	if other := nr.run.account.UnderRole(role); other != nil {
+		to = other.Forecast.StepInto(to, nr.run.addr.Step)
+	}
+	return nr.run.link(to, fmt.Sprintf("as.%s.%d", role, nr.run.addr.Step))
 }
 
 // sideBySideLink returns the link that shows the run at base in the setups first and second, side
@@ -117,7 +126,7 @@ func (nr *narrator) sideBySideLink(base address.Address, first, second engine.Se
 func (nr *narrator) pairEndings() *Endings {
 	e := &Endings{}
 	for i, r := range nr.runs {
-		side := nr.newEnding([]string{"ending-first", "ending-second"}[i], sentences.Capitalize(r.caption), r.account)
+		side := nr.newEnding(endingIDs[i], sentences.Capitalize(r.caption), r.account, r.account.RunEnding())
 		side.isShown, side.link = true, r.link(r.addr.Alone(r.isSecond), "alone."+[]string{"a", "b"}[i])
 		e.list = append(e.list, side)
 	}
@@ -140,7 +149,10 @@ func (e ending) attributes() templ.Attributes {
 // long title or the note "(rejected)" counts as one more line of text.
 func (e ending) textLengthClass() string {
 	const line = 30 // characters
-	characters := len(e.Text) + len(e.more.label)
+	characters := len(e.Text)
+	for _, b := range e.more {
+		characters += len(b.label) + len(" · ")
+	}
 	if e.Rejected != "" || len(e.title) > line {
 		characters += line
 	}

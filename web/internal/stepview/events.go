@@ -25,7 +25,7 @@ type Event struct {
 	Breaking   string // the titles of the rules that it breaks
 	label      analysis.Label
 	Ahead      bool   // it is the next event of the schedule
-	startsTail bool   // the tail begins with it
+	startsTail bool   // Next takes it after the run's last step
 	Leaves     string // what happens to the steps ahead when it is chosen; empty: there are none
 	Lost       bool   // the URL is too long to keep those steps, or another branch
 	Length     int    // the length of the branch that continues with it; 0 if none does
@@ -163,7 +163,7 @@ func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Even
 // fillEventEffects tries e after the step shown, and records in e what it would change, which rules
 // it would break, and what becomes of the later steps. Choosing e leads to the given address.
 func fillEventEffects(r *Run, e *Event, to address.Address) {
-	if f := r.forecast; f != nil && r.addr.Step == r.trace.Len() && r.addr.Step < f.Trace.Len() {
+	if f := r.ahead(); f != nil && r.addr.Step == r.trace.Len() && r.addr.Step < f.Trace.Len() {
 		e.startsTail = f.Schedule[r.addr.Step] == e.Event.Event
 	}
 	e.label = r.eventHarmLabel(e.Event.Event)

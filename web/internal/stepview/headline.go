@@ -10,13 +10,11 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
 )
 
 // Headline holds the sentence about what has just happened, and the verdict under it.
 type Headline struct {
-	outlook    *outlookLine // nil if there is none, or if an ending shows it
 	Text       string
 	SkipReason string // why that could not happen; empty: it did
 	Verdict    Verdict
@@ -24,7 +22,6 @@ type Headline struct {
 	Buttons    []button
 
 	terms       glossary
-	suggestions []button  // links after the verdict
 	jump        page.Link // to the step that the verdict names
 	walkthrough string    // the URL of the chapter from which the reader came, or ""
 }
@@ -41,33 +38,11 @@ func newHeadline(r *Run, at position, text string, v Verdict) Headline {
 	return h
 }
 
-// suggestedButtons returns at most one suggestion for a single run of a model: "See it act", which
-// leads to the first step that differs from the shipped code, or at the end of the report's run
-// "Cause the bug yourself".
-func suggestedButtons(r *Run, at position) []button {
-	if n := r.forecast.Marks.Acts; n > 0 && n != at.step && n <= at.last {
-		return []button{{id: "see-it-act", label: "See it act", link: at.link(n), attributes: stepLinkAttributes(n)}}
-	}
-	report, ok := r.places.ReportRun(r.addr.Scenario)
-	if preset, _ := matchingPreset(r); ok && preset.IsReport() && r.setup == report.Setup && at.step >= len(report.Schedule) {
-		return []button{{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(r.places, r.addr.Scenario)}}}
-	}
-	return nil
-}
-
 // verdictLengthClass returns the CSS class, such as "long", that makes the line under the headline
 // fit its box, or "" if the line is short.
 func (h Headline) verdictLengthClass() string {
 	v := h.Verdict
-	characters := len(h.SkipReason) + len(v.Key) + len(v.Hint) + len(v.More)
-	if h.outlook != nil { // it takes a line, which also has the links
-		return textLengthClass(characters/2 + 15)
-	}
-	characters += len(v.Next.label)
-	for _, b := range h.suggestions {
-		characters += len(b.label)
-	}
-	return textLengthClass(characters / 2)
+	return textLengthClass((len(h.SkipReason) + len(v.Key) + len(v.Hint) + len(v.More) + len(v.Next.label)) / 2)
 }
 
 // addButton adds a control beside the headline.

@@ -36,7 +36,7 @@ func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
 	lb := landmarkBuilder{position: at}
 	for _, r := range runs {
 		if r.showsTail() {
-			lb.addLandmarks(r.forecast)
+			lb.addLandmarks(r.ahead())
 		}
 	}
 	lb.addForkLandmark()
@@ -101,27 +101,25 @@ func labelOverflow(gaps []labelGap) (sum float64) {
 	return sum
 }
 
-// addLandmarks adds a timeline label to lb.marks for each key step of f, such as where harm is
-// decided, done or healed. It skips a kind of label that another run has added already.
+// addLandmarks adds a timeline label to lb.marks for each flag of f. It skips a kind of label that
+// another run has added already.
 func (lb *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
-	add := func(kind, label string, n int) {
-		if n < 0 || n > lb.last || slices.ContainsFunc(lb.marks, func(m landmark) bool { return m.kind == kind }) {
-			return
+	for _, flag := range f.Flags() {
+		kind, n := string(flag.Kind), flag.Step
+		if n > lb.last || slices.ContainsFunc(lb.marks, func(m landmark) bool { return m.kind == kind }) {
+			continue
 		}
-		m := landmark{button: button{id: "mark-" + kind, label: label, link: lb.link(n), attributes: stepLinkAttributes(n)}, kind: kind, step: n}
-		if m.attributes["title"] = fmt.Sprint("step ", n); kind == "harm" {
+		m := landmark{button: button{id: "mark-" + kind, label: flag.Label, link: lb.link(n), attributes: stepLinkAttributes(n)}, kind: kind, step: n}
+		if m.attributes["title"] = joinNonEmpty(". ", fmt.Sprint("Step ", n), flag.Note); flag.Kind == analysis.FlagHarm {
 			m.attributes["aria-keyshortcuts"] = "v"
 		}
 		lb.marks = append(lb.marks, m)
 	}
-	add("acts", versionNounPhrase(f.Setup)+" acts", f.Marks.Acts)
-	add("decided", "decided", f.Marks.Decided)
-	add("harm", f.HarmLabel(), f.Marks.Harm)
-	if f.Marks.Healed >= 0 {
-		add("healed", "healed", f.Marks.Healed)
-	} else if f.At(f.Trace.Len()) == analysis.Well {
-		add("agree", "replicas agree", f.Marks.Agree)
-	}
+}
+
+// hasFlagAt reports whether the timeline of f has a flag of some kind at step n.
+func hasFlagAt(f *analysis.Forecast, kind analysis.FlagKind, n int) bool {
+	return slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Kind == kind && flag.Step == n })
 }
 
 // addForkLandmark adds a timeline label at the step where this run branches off another one, if
@@ -188,4 +186,14 @@ func pauseSteps(marks []landmark) string {
 		}
 	}
 	return strings.Join(steps, " ")
+}
+
+// flagLabel returns the label of f's flag of some kind, or "" if it has none.
+func flagLabel(f *analysis.Forecast, kind analysis.FlagKind) string {
+	for _, flag := range f.Flags() {
+		if flag.Kind == kind {
+			return flag.Label
+		}
+	}
+	return ""
 }

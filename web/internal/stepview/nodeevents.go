@@ -247,9 +247,9 @@ var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, 
 type labelStyle struct{ class, text, means string }
 
 var (
-	harmLabel       = labelStyle{"harms", "does the harm", "this event does it"}
-	towardsLabel    = labelStyle{"towards", "towards harm", "it begins a way to the harm, or makes the harm certain"}
-	rulesOutLabel   = labelStyle{"prevents", "rules it out", "no order does harm after it"}
+	harmLabel       = labelStyle{"harms", analysis.DoesHarm.String(), "this event does it"}
+	towardsLabel    = labelStyle{"towards", analysis.BeginsWay.String(), "it begins a way to the harm, or makes the harm certain"}
+	rulesOutLabel   = labelStyle{"prevents", analysis.PreventsHarm.String(), "no order does harm after it"}
 	breaksRuleLabel = labelStyle{"harms", "breaks a rule", "this event breaks a rule of the file"}
 )
 

@@ -1,17 +1,22 @@
 package stepview
 
 import (
-	"slices"
-
-	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
-	"interleave/engine/whatif"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
 
 var signTones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
+
+// stepTone returns the colour of step n. As in the band, it is red only while harm is there.
+func stepTone(f *analysis.Forecast, n int) fix.Tone {
+	if f.Sign(n) == analysis.Bad && f.At(n) != analysis.Harm {
+		return fix.Warning
+	}
+	return signTones[f.Sign(n)]
+}
 
 // modelStepHeadline returns the headline of the step shown, for a run of a model: the step's event,
 // or what the chosen version of the code does instead of that event.
@@ -22,13 +27,13 @@ func modelStepHeadline(r *Run) string {
 	return r.capitalize(r.forecast.Headline(r.addr.Step))
 }
 
-// stepVerdict returns the line under the headline for a run of a model, without links: the outcome
-// of the step shown, or else whether the replicas agree.
+// stepVerdict returns the line under the headline for a run of a model, without links: what is true
+// at the step shown, or else whether the replicas agree.
 func stepVerdict(r *Run) Verdict {
 	f, n := r.forecast, r.addr.Step
-	v := newVerdict(signTones[f.Sign(n)], f.Line(n))
-	if n == f.Marks.Acts && f.At(n) == analysis.Well && n < f.Trace.Len() {
-		v.Key = "Here " + versionNounPhrase(r.setup) + " acts: " + f.ActsLine() + "."
+	v := Verdict{Tone: stepTone(f, n), Mark: string(f.Sign(n)), Key: f.Now(n), Step: -1}
+	if f.Sign(n) == analysis.Good && !r.guide.GivesEndings { // the run may go on, and the boxes say how
+		v.Tone, v.Mark = "", ""
 	}
 	if v.Key == "" {
 		var differ bool
@@ -39,39 +44,40 @@ func stepVerdict(r *Run) Verdict {
 	return v
 }
 
-// versionNounPhrase returns "the patch" if a component runs the patch in setup, and otherwise "this
-// version".
-func versionNounPhrase(setup engine.Setup) string {
-	if slices.ContainsFunc(whatif.Patches(setup), func(p whatif.Patch) bool { return p.IsOn }) {
-		return "the patch"
-	}
-	return "this version"
-}
-
-// outcomeVerdict returns the verdict on the step shown, with a link to what the reader should see
-// next.
+// outcomeVerdict returns the line under the headline, with its links.
 func (nr *narrator) outcomeVerdict() Verdict {
-	if nr.run.analysis.Status() == analysis.Unchecked {
-		return recordedRunVerdict(nr.run)
+	r := nr.run
+	if r.analysis.Status() == analysis.Unchecked {
+		return recordedRunVerdict(r)
 	}
-	f, n, v := nr.run.forecast, nr.run.addr.Step, stepVerdict(nr.run)
+	f, n, v := r.forecast, r.addr.Step, stepVerdict(r)
 	switch now := f.At(n); {
 	case now == analysis.Harm:
-		v.Hint, v.HasWhy = missingPatchSentence(nr.run), true
+		v.Hint, v.HasWhy = missingPatchSentence(r), true
 	case now == analysis.Healed:
 		v.HasWhy = true
-	case now == analysis.Unfit:
-		v.Next = nr.run.presetButton("Open a run that fits", nr.run.account.RunEnding().Fitting)
-	case now == analysis.Decided && f.Marks.Harm > n:
-		v.Next = nr.position.mainButton("See it happen", f.Marks.Harm)
-	case nr.run.trace.Len() == 0:
-		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: nr.run.places.Watch(nr.run.addr.Scenario)}}
-	case f.Marks.Harm > n && f.Marks.Harm <= lastTailStep(f) && f.End != analysis.Open && !nr.run.hasLongAddress():
-		v.Next = button{id: "main-button", label: "Watch it fail", link: page.Link{Href: nr.run.places.Href(f.StepInto(nr.run.addr, f.Marks.Harm)) + places.WatchFragment}}
-	case n < nr.position.last:
-		v.Next = nr.position.mainButton("See the end", nr.position.last)
-	case f.Stop != analysis.OutOfBudget && n == f.Trace.Len():
+	case hasFlagAt(f, analysis.FlagDecided, n):
+		v.Next = nr.harmlessOrderButton("escape-here", r.account)
+	case now != analysis.Unfit && n > 0 && n == nr.position.last && f.Stop != analysis.OutOfBudget:
 		v.More = f.StopLine() + "."
 	}
+	if !v.Next.link.IsSet() {
+		v.Next = causeItButton(r)
+	}
 	return v
+}
+
+// causeItButton returns "Cause the bug yourself" from the end of the report's own run on, or of the
+// shorter one that the start page plays. Otherwise it returns the zero button.
+func causeItButton(r *Run) button {
+	s := r.addr.Scenario
+	report, _ := r.places.ReportRun(s)
+	short, _ := places.PictureRun(r.places, s)
+	preset, isPreset := matchingPreset(r)
+	for _, run := range []address.Address{report, short} {
+		if isPreset && preset.Name == run.Preset && r.setup == run.Setup && r.addr.Step >= len(run.Schedule) {
+			return button{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(r.places, s)}}
+		}
+	}
+	return button{}
 }

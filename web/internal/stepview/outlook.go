@@ -2,20 +2,15 @@ package stepview
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/web/internal/page"
 )
-
-// outlookLine is the line under the headline that says whether harm is still possible. It is shown
-// only if the ending does not say that already.
-type outlookLine struct {
-	*analysis.Outlook
-	show button
-}
 
 // outlook returns whether harm can still happen after the step shown. It returns nil if the step
 // has no outlook, for an opened file, and in a challenge.
@@ -39,16 +34,6 @@ func (r *Run) eventHarmLabel(e engine.Event) analysis.Label {
 	return 0
 }
 
-// newOutlookLine returns the line under the headline that says whether harm can still happen. It
-// returns nil if r has no outlook, harm is done, or r's ending is pending or says that already.
-func newOutlookLine(r *Run) *outlookLine {
-	o := r.outlook()
-	if e := r.account.Ending(); o == nil || o.Harm == analysis.HarmDone || e.Outlook != nil || e.IsPending {
-		return nil
-	}
-	return &outlookLine{o, showHarmButton(r, r.account, "show-me")}
-}
-
 // showHarmButton returns the button "Show me", with the element ID id, which leads to harm that
 // account's run can still reach. With JavaScript it plays the steps up to there, unless the run is
 // long. It returns the zero button if no path to harm is known.
@@ -60,9 +45,33 @@ func showHarmButton(r *Run, account *analysis.Account, id string) button {
 	if r.hasLongAddress() {
 		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountFormKey(r, account)}}
 	}
-	return button{id: id, label: "Show me", link: page.Link{Href: r.places.Href(harm)}, attributes: templ.Attributes{
-		"data-plays-from": fmt.Sprint(harm.Step - len(account.Outlook().Way)), "data-plays-to": fmt.Sprint(harm.Step),
+	return playButton(r, id, "Show me", harm, harm.Step-len(account.Outlook().Way))
+}
+
+// playButton returns a button that leads to an address. With JavaScript it plays the steps of that
+// run from a given one on.
+func playButton(r *Run, id, label string, to address.Address, from int) button {
+	return button{id: id, label: label, link: page.Link{Href: r.places.Href(to)}, attributes: templ.Attributes{
+		"data-plays-from": fmt.Sprint(from), "data-plays-to": fmt.Sprint(to.Step),
 	}}
+}
+
+// playAheadButton is like [playButton] for a later step of r or of its tail.
+func playAheadButton(r *Run, id, label string, step int) button {
+	to := r.forecast.StepInto(r.addr, step)
+	if r.hasLongAddress() {
+		return button{id: id, label: label, link: r.link(to, fmt.Sprint("k.", to.Step))}
+	}
+	return playButton(r, id, label, to, r.addr.Step)
+}
+
+// leaveAloneButton returns "Leave it alone", which plays r's tail. It is the zero button unless Next
+// takes another way than that.
+func leaveAloneButton(r *Run) button {
+	if f := r.forecast; f.Trace.Len() == f.Own || slices.Equal(f.Schedule, r.ahead().Schedule) {
+		return button{}
+	}
+	return playAheadButton(r, "leave-alone", "Leave it alone", lastTailStep(r.forecast))
 }
 
 // accountFormKey returns the key by which a form command refers to an account: "" for the run

@@ -15,7 +15,7 @@ import (
 
 // steppingSheets are the style sheets of step, chapter and challenge pages. They share one list
 // because moving between them replaces only the content.
-var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "ending.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "room.css", "draft.css"}
+var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "challenge.css", "step.css", "verdict.css", "why.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "upcoming.css", "present.css", "room.css", "draft.css"}
 
 // Page holds everything that the step page shows. One of the build methods fills it, and the
 // templates only render it.
@@ -131,8 +131,8 @@ func (r *Run) addressForm() page.AddressForm {
 }
 
 // scriptAttributes returns the data attributes for the page's script, each only if it applies:
-// where to poll for the answer to a question, that a search is pending, the length of the tail, and
-// p.StepURL.
+// where to poll for the answer to a question, that a search is pending, the length of the tail, the
+// way to harm in its place, and p.StepURL.
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{}
 	if p.Query != nil && p.Query.Again != "" {
@@ -143,6 +143,9 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	}
 	if tail := p.Timeline.last - p.Timeline.runLength; tail > 0 {
 		a["data-tail"] = fmt.Sprint(tail)
+	}
+	if way := p.Run.way(); way != nil {
+		a["data-way"], a["data-way-length"] = p.Run.wayURL(way.Forecast.Own), fmt.Sprint(way.Forecast.Own)
 	}
 	if p.StepURL != "" {
 		a["data-run"] = p.StepURL

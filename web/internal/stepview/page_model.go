@@ -10,11 +10,11 @@ func (p *Page) buildModel() {
 	r := p.Run
 	r.isAskable = !r.addr.Compares()
 	r.loadAccount()
+	r.guide = r.account.Guide()
 	p.position = newPosition(r)
 	p.buildBarAndNarrator()
 	p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
 	p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
-	p.Headline.suggestions, p.Headline.outlook = suggestedButtons(r, p.position), newOutlookLine(r)
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
 
 	drawn, o := stageCopyAndOptions(r)

@@ -195,19 +195,19 @@ func runStatusLabel(r *Run) (fix.Tone, string) {
 	}
 	f, n := r.forecast, r.addr.Step
 	words := map[analysis.Outcome]string{
-		analysis.Harm: strings.TrimSuffix("harm: "+f.HarmLabel(), ": harm"), analysis.Decided: "harm is certain", analysis.Healed: "healed",
+		analysis.Harm: strings.TrimSuffix("harm: "+f.HarmLabel(), ": harm"), analysis.Decided: "harm is certain", analysis.Healed: flagLabel(f, analysis.FlagHealed),
 		analysis.Dormant: "a defect lies dormant", analysis.Unfit: "does not fit these settings",
 	}[f.At(n)]
 	switch {
 	case words != "":
 	case n == f.Marks.Acts:
-		words = "here " + versionNounPhrase(r.setup) + " acts"
+		words = "here " + flagLabel(f, analysis.FlagActs)
 	case f.Marks.Agree >= 0 && n >= f.Marks.Agree:
-		words = "the replicas agree again"
+		words = "the replicas agree"
 	case f.Sign(n) == analysis.Good:
 		words = "ends without harm"
 	}
-	return signTones[f.Sign(n)], words
+	return stepTone(f, n), words
 }
 
 // singleRunLooks are the values of address.Look.Run that show only the first or the second run.

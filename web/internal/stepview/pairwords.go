@@ -33,7 +33,7 @@ func (rp runPair) headlineAndVerdict(at position) (headline string, v Verdict) {
 }
 
 // outcomesText returns the outcomes of both runs at the step shown, such as "In both runs: no harm"
-// or "As shipped: harm is decided. With the patch: no harm so far".
+// or "As shipped: harm is certain. With the patch: no harm so far".
 func (rp runPair) outcomesText() string {
 	a, b := outcomeLabel(rp.a), outcomeLabel(rp.b)
 	if a == b {
@@ -42,7 +42,7 @@ func (rp runPair) outcomesText() string {
 	return sentences.Capitalize(rp.a.caption) + ": " + a + ". " + sentences.Capitalize(rp.b.caption) + ": " + b
 }
 
-// outcomeLabel returns the outcome of the step shown as a phrase, such as "harm is decided" or "no
+// outcomeLabel returns the outcome of the step shown as a phrase, such as "harm is certain" or "no
 // harm so far".
 func outcomeLabel(r *Run) string {
 	f, n := r.forecast, r.addr.Step
@@ -50,9 +50,9 @@ func outcomeLabel(r *Run) string {
 	case analysis.Harm:
 		return f.HarmLabel()
 	case analysis.Healed:
-		return f.HarmLabel() + ", then healed"
+		return f.HarmLabel() + ", then " + flagLabel(f, analysis.FlagHealed)
 	case analysis.Decided:
-		return "harm is decided"
+		return "harm is certain"
 	case analysis.Dormant:
 		return "a defect lies dormant"
 	case analysis.Unfit:

@@ -20,18 +20,20 @@ func newPosition(runs ...*Run) position {
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
 	for _, r := range runs {
 		if r.showsTail() {
-			p.last = max(p.last, lastTailStep(r.forecast))
+			p.last = max(p.last, lastTailStep(r.ahead()))
 		}
 	}
 	return p
 }
 
-// link returns the link to a step of the run or of its tail.
+// link returns the link to a step of the run, of its tail, or of the way to harm in its place.
 func (p position) link(n int) page.Link {
 	r := p.run
 	to := r.addr.InTail(0).At(min(n, p.runLength))
 	switch {
 	case n <= p.runLength:
+	case r.way() != nil:
+		return page.Link{Href: r.wayURL(n)}
 	case r.caption != "": // each of two runs has its own tail
 		to = to.InTail(n - p.runLength)
 	default:

@@ -54,6 +54,7 @@ type Run struct {
 	searches      searchResults      // looks up the results of earlier searches
 	account       *analysis.Account  // nil for an opened file
 	forecast      *analysis.Forecast // that of the account
+	guide         *analysis.Guide    // nil unless the page shows one run of a model, outside a challenge
 	caption       string             // its name in a comparison, such as "as shipped"; otherwise ""
 	isAskable     bool               // a reader can put its values into a question
 	hidesSpoilers bool               // in a challenge: hide the tail, and cells that reveal a result

@@ -42,3 +42,27 @@ func (r *Run) advanceIntoTail(n int) *Run {
 
 // showsTail reports whether the run has a tail that the reader may see.
 func (r *Run) showsTail() bool { return r.forecast != nil && !r.hidesSpoilers }
+
+// way returns the account of r followed by the way to harm that Next takes, or nil if Next follows
+// the run and its tail.
+func (r *Run) way() *analysis.Account {
+	if r.guide == nil {
+		return nil
+	}
+	return r.guide.Way
+}
+
+// ahead returns the forecast that the timeline shows, and along which Next leads.
+func (r *Run) ahead() *analysis.Forecast {
+	if way := r.way(); way != nil {
+		return way.Forecast
+	}
+	return r.forecast
+}
+
+// wayURL returns the URL of step n of r's way to harm. It has the whole way, so that Next keeps to
+// it from there on, and needs no search.
+func (r *Run) wayURL(n int) string {
+	way := r.way()
+	return r.places.Href(way.Forecast.StepInto(r.addr.Onto(way.At.Schedule, r.addr.Step), n))
+}

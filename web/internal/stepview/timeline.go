@@ -9,6 +9,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/stage"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/setupwords"
 )
 
 // Timeline is the bar under the stage. It has Back, Next and Play, the landmarks, a row of dots for
@@ -16,6 +17,7 @@ import (
 type Timeline struct {
 	step, runLength, last int // see position
 	back, next            stepControl
+	nextEvent             string  // what Next does, in words; "" unless the page has a guide
 	player                *player // nil: the run cannot be played
 	marks                 []landmark
 	lanes                 []lane
@@ -47,6 +49,9 @@ func newTimeline(at position, runs []*Run) Timeline {
 	band := first.timelineBandUpTo(at.last)
 	t := Timeline{step: at.step, runLength: at.runLength, last: at.last, back: at.stepControlFor(at.step - 1), next: at.stepControlFor(at.step + 1),
 		marks: newLandmarks(at, runs, band), x: band.X(at.step), tailX: band.X(at.runLength), lastX: band.X(at.last)}
+	if first.guide != nil && at.step < at.last {
+		t.nextEvent = setupwords.Spell(first.addr.Scenario, first.ahead().Headline(at.step+1))
+	}
 	if !first.hidesSpoilers {
 		t.player = &player{nextBreakingStep(first), pauseSteps(t.marks), changedCellKeys(first)}
 	}
@@ -87,7 +92,7 @@ func (r *Run) timelineBand() *stage.Band {
 	if r.forecast == nil {
 		return r.stepIndex().band
 	}
-	return r.timelineBandUpTo(lastTailStep(r.forecast))
+	return r.timelineBandUpTo(lastTailStep(r.ahead()))
 }
 
 // timelineBandUpTo returns the coloured strip with the outcome of each step, for a timeline that
@@ -97,7 +102,7 @@ func (r *Run) timelineBandUpTo(last int) *stage.Band {
 		return r.stepIndex().band
 	}
 	if r.bands[last] == nil {
-		b := stage.NewOutcomeBand(r.forecast, last)
+		b := stage.NewOutcomeBand(r.ahead(), last)
 		if r.hidesSpoilers {
 			b = b.Blind()
 		}
@@ -144,7 +149,7 @@ func newStepIndex(r *Run) *stepIndex {
 	if r.forecast == nil {
 		o.band = stage.NewBand(r.addr.Scenario, t)
 	} else if !r.hidesSpoilers {
-		t = r.forecast.Trace
+		t = r.ahead().Trace
 	}
 	o.steps = t.Len()
 	for n := 1; n <= t.Len(); n++ {
@@ -154,7 +159,7 @@ func newStepIndex(r *Run) *stepIndex {
 		if step.Reason != "" {
 			o.skipped = append(o.skipped, n)
 		}
-		if (r.forecast == nil || r.forecast.At(n) == analysis.Harm) && breaksRule(t, n) {
+		if (r.forecast == nil || r.ahead().At(n) == analysis.Harm) && breaksRule(t, n) {
 			o.breaking = append(o.breaking, n)
 		}
 	}

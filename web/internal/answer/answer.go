@@ -70,6 +70,7 @@ type Point struct {
 	Run    address.Address // that shows it; without a scenario if there is none
 	Method Method          // how the model shows it
 	Real   []compared.Run  // in which a real build has shown it
+	Missed []compared.Run  // in which a real build has not
 	Doubt  string          // why the evidence does not support it, or ""
 	Claims []string        // the IDs of the report's claims that it restricts
 }
@@ -95,14 +96,13 @@ func (p Point) evidence() string {
 	}
 	var all []string
 	for _, r := range p.Real {
-		words := "real " + r.Build
-		if r.Change != "" {
-			words += ", where " + r.Change
-		}
-		all = append(all, words)
+		all = append(all, "real "+r.Build)
 	}
 	if p.Method != "" && (all == nil || p.Topic == Fixes || p.Topic == Worsens && p.Method == Search) {
 		all = append(all, string(p.Method)+" of the model")
+	}
+	for _, r := range p.Missed {
+		all = append(all, "did not show on "+r.Build)
 	}
 	return strings.Join(all, " · ")
 }

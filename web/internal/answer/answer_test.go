@@ -104,7 +104,7 @@ func TestUnsupportedPointsAreDoubted(t *testing.T) {
 }
 
 func TestRealEvidenceNeedsARecording(t *testing.T) {
-	const on = " on Ozone 9, patched: "
+	const on, hasBug = " on Ozone 9, patched: ", "Reproduced on Ozone 9, unpatched: report-ec."
 	for _, c := range []struct {
 		point, recorded string
 		want            bool
@@ -114,8 +114,9 @@ func TestRealEvidenceNeedsARecording(t *testing.T) {
 		{"leaves: x; preset limit", "Not reproduced" + on + "limit.", false},
 		{"leaves: x; search patched-d1", "Reproduced" + on + "patched-d1.", true},
 		{"fixes: x; preset patched", "Reproduced" + on + "patched.", true},
-		{"fixes: x; preset report-ec; search requeue-ec", "Fixed" + on + "report-ec.", true},
-		{"fixes: x; preset report-ec; search requeue-ec", "Reproduced on Ozone 9, unpatched: report-ec.", false},
+		{"fixes: x; preset report-ec; search requeue-ec", "Fixed" + on + "report-ec.\n" + hasBug, true},
+		{"fixes: x; preset report-ec; search requeue-ec", "Fixed" + on + "report-ec.\nNot r" + hasBug[1:], false},
+		{"fixes: x; preset report-ec; search requeue-ec", hasBug, false},
 		{"fixes: x; search patched", "Reproduced" + on + "patched.", false},
 		{"reproduced: x; preset report-ec", "Fixed" + on + "report-ec.", false},
 	} {
@@ -124,6 +125,16 @@ func TestRealEvidenceNeedsARecording(t *testing.T) {
 		if p := pointOf(t, s, c.point); p.Doubt != "" || strings.Contains(p.evidence(), "real Ozone 9") != c.want {
 			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.evidence())
 		}
+	}
+}
+
+func TestDeviationsOfRealRunsAreTold(t *testing.T) {
+	s := hdds16804.Scenario()
+	s.Compared = "Some runs.\nReproduced on Ozone 9, patched: limit (later, as x).\nNot reproduced on Ozone 8, patched: limit.\n"
+	s.Answer = "leaves: a loss\n  preset limit\n"
+	leaves := answerOf(t, s).Lines[slices.Index(topics, Leaves)].Groups[0]
+	if !strings.Contains(leaves.Points[0].Says, "later, as x") || !strings.Contains(leaves.Evidence, "did not show on Ozone 8") {
+		t.Errorf("%q has the evidence %q", leaves.Points[0].Says, leaves.Evidence)
 	}
 }
 

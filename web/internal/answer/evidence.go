@@ -56,7 +56,12 @@ func (j judge) point(e replayed) Point {
 		p.Doubt = cmp.Or(j.supportHarm(&p, e), j.misplacement(e))
 	}
 	if p.Doubt != "" {
-		p.Method, p.Real = "", nil
+		p.Method, p.Real, p.Missed = "", nil, nil
+	}
+	for _, r := range p.Real {
+		if r.Change != "" {
+			p.Says += " (" + r.Change + ")"
+		}
 	}
 	return p
 }
@@ -71,7 +76,11 @@ func (j judge) supportFix(p *Point, e replayed) string {
 	if p.Method = with.method; p.Method == "" && e.search == "" && e.setup.Name() == "" {
 		p.Method = Replay // nobody searches that setup
 	}
-	p.Real = j.realRuns(e.preset, func(r compared.Run) bool { return e.isRerun && r.Fixed || !e.isRerun && r.Reproduced })
+	if e.isRerun {
+		p.Real = j.realFixes(e.preset)
+	} else {
+		p.Real, p.Missed = j.realRuns(e.preset)
+	}
 	switch {
 	case e.setup != withPatch(e.setup):
 		return "its setup lacks the patch"
@@ -101,7 +110,7 @@ func (j judge) supportHarm(p *Point, e replayed) string {
 	if _, _, err := j.scenario.Preset(e.search); e.preset == "" && err != nil {
 		recordedAs = e.search // a recording may be listed by its declared setup, unless a preset has that name
 	}
-	p.Real = j.realRuns(recordedAs, func(r compared.Run) bool { return r.Reproduced })
+	p.Real, p.Missed = j.realRuns(recordedAs)
 	switch {
 	case e.cell != "" && !e.isCost:
 		return "the patch does not change " + e.cell + " there"
@@ -137,8 +146,24 @@ func (j judge) misplacement(e replayed) string {
 	return ""
 }
 
-func (j judge) realRuns(name string, shows func(compared.Run) bool) []compared.Run {
-	return slices.DeleteFunc(j.compared.Of(name), func(r compared.Run) bool { return !shows(r) })
+// realRuns returns the runs in which a real build did what a preset shows, and those in which it did not.
+func (j judge) realRuns(preset string) (shown, missed []compared.Run) {
+	for _, r := range j.compared.Of(preset) {
+		if r.Reproduced {
+			shown = append(shown, r)
+		} else if !r.Fixed {
+			missed = append(missed, r)
+		}
+	}
+	return shown, missed
+}
+
+// realFixes returns the runs of a preset that the patch made harmless, on a build that has its bug.
+func (j judge) realFixes(preset string) []compared.Run {
+	bugs, _ := j.realRuns(preset)
+	return slices.DeleteFunc(j.compared.Of(preset), func(r compared.Run) bool {
+		return !r.Fixed || !slices.ContainsFunc(bugs, func(bug compared.Run) bool { return bug.Build == r.Build })
+	})
 }
 
 // limit returns the known limit that a preset shows.

@@ -18,7 +18,7 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 	}{
 		{"/", "Watch it fail"},
 		{"/s/hdds-16832/about", "(?i:with or without the patch)"},
-		{"/s/hdds-16810/about", "(?i:a false BCSID from|a complete replica|all others can|despite|adding)"},
+		{"/s/hdds-16810/about", "(?i:a false BCSID from|a complete replica|the healthy replicas|despite|adding)"},
 	} {
 		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*>(?:[^<]{0,4})`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
 		if len(links) < 2 {

@@ -98,7 +98,7 @@ func (p Point) evidence() string {
 	for _, r := range p.Real {
 		all = append(all, "real "+r.Build)
 	}
-	if p.Method != "" && (all == nil || p.Topic == Fixes || p.Topic == Worsens && p.Method == Search) {
+	if p.Method != "" && (all == nil || p.Method != Replay && (p.Topic == Fixes || p.Topic == Worsens)) {
 		all = append(all, string(p.Method)+" of the model")
 	}
 	for _, r := range p.Missed {

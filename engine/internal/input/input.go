@@ -42,23 +42,42 @@ const (
 // the error of ctx when ctx is done, and with [ErrTooLarge] when any layer has more than limit
 // bytes. A limit of 0 means none. The other errors are clauses about "it", the file.
 func Open(ctx context.Context, r io.Reader, limit int64) (*bufio.Reader, error) {
+	content, head, err := peel(r, func(layer io.Reader) io.Reader {
+		return &guardedReader{ctx: ctx, r: layer, read: new(int64), limit: limit}
+	})
+	switch {
+	case err != nil:
+		return nil, err
+	case isTar(head):
+		return nil, errors.New("it is a tar archive: unpack it first")
+	}
+	return decode(content, head), nil
+}
+
+// peel returns the content of a file without compression, and its first bytes. Each layer is read through guard.
+func peel(r io.Reader, guard func(io.Reader) io.Reader) (*bufio.Reader, []byte, error) {
 	for layers := 0; ; layers++ {
-		layer := bufio.NewReaderSize(&guardedReader{ctx: ctx, r: r, limit: limit}, 1<<16)
+		layer := bufio.NewReaderSize(guard(r), 1<<16)
 		head, err := layer.Peek(tarOffset + len(tarMagic))
 		if err != nil && !errors.Is(err, io.EOF) {
-			return nil, Explain(err)
+			return nil, nil, Explain(err)
+		}
+		if isTar(head) {
+			return layer, head, nil
 		}
 		if r, err = unpack(layer, head); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		if r == nil {
-			return decode(layer, head), nil
+			return layer, head, nil
 		}
 		if layers == MaxLayers {
-			return nil, fmt.Errorf("it is compressed more than %d times: unpack it first", MaxLayers)
+			return nil, nil, fmt.Errorf("it is compressed more than %d times: unpack it first", MaxLayers)
 		}
 	}
 }
+
+func isTar(head []byte) bool { return len(head) > tarOffset && string(head[tarOffset:]) == tarMagic }
 
 // IsPacked reports whether content begins like a compressed file.
 func IsPacked(content []byte) bool {
@@ -81,9 +100,6 @@ func Explain(err error) error {
 
 // unpack returns the content of a compressed stream, or nil if the stream is not compressed.
 func unpack(r io.Reader, head []byte) (io.Reader, error) {
-	if len(head) > tarOffset && string(head[tarOffset:]) == tarMagic {
-		return nil, errors.New("it is a tar archive: unpack it first")
-	}
 	for _, c := range compressions {
 		if !bytes.HasPrefix(head, []byte(c.magic)) {
 			continue
@@ -101,13 +117,16 @@ func unpack(r io.Reader, head []byte) (io.Reader, error) {
 }
 
 // WithContext returns a reader that fails with the error of ctx when ctx is done.
-func WithContext(ctx context.Context, r io.Reader) io.Reader { return &guardedReader{ctx: ctx, r: r} }
+func WithContext(ctx context.Context, r io.Reader) io.Reader {
+	return &guardedReader{ctx: ctx, r: r, read: new(int64)}
+}
 
 type guardedReader struct {
-	ctx         context.Context
-	r           io.Reader
-	read, limit int64
-	err         error // is repeated, because a bufio.Reader reports an error only once
+	ctx   context.Context
+	r     io.Reader
+	read  *int64 // several readers may share it
+	limit int64
+	err   error // is repeated, because a bufio.Reader reports an error only once
 }
 
 func (g *guardedReader) Read(p []byte) (int, error) {
@@ -120,7 +139,7 @@ func (g *guardedReader) Read(p []byte) (int, error) {
 	}
 	var n int
 	n, g.err = g.r.Read(p[:min(len(p), chunk)])
-	if g.read += int64(n); g.limit > 0 && g.read > g.limit {
+	if *g.read += int64(n); g.limit > 0 && *g.read > g.limit {
 		g.err = ErrTooLarge
 	}
 	return n, g.err

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 )
@@ -21,6 +22,9 @@ type file struct {
 	now         *part
 	dates       int // in front of the entry before
 	torn        torn
+	heading     string          // the last one
+	before      string          // the line before, if it was no entry
+	lists       map[string]list // by the name in front of their lines
 }
 
 // torn is a line that was perhaps cut at the width of a terminal.
@@ -49,7 +53,9 @@ func (f *file) line(text string) {
 	h, found, dated := f.parse(text)
 	switch {
 	case found:
-		f.add(h, text)
+		f.add(h, text, f.n)
+		return
+	case f.readHeading(text), f.extendList(text):
 		return
 	case dated && h.dates > f.dates:
 		odd := &f.odd
@@ -82,12 +88,16 @@ func (f *file) parse(text string) (h header, found, dated bool) {
 	return h, h.lacks == "", dated
 }
 
-// add counts an entry for the component that is named in front of it.
-func (f *file) add(h header, text string) {
-	h.Line = f.n
-	name := f.name(h.front)
-	if name == "" {
-		name = f.writer(h)
+// add counts the entry of a line for the log that it belongs to.
+func (f *file) add(h header, text string, line int) {
+	h.Line, f.before = line, ""
+	from := Origin{Heading: f.heading, Name: f.name(h.front)}
+	if from.Name == "" || f.Part != nil {
+		from.Writer, from.InThread = f.writer(h)
+	}
+	name := cmp.Or(from.Name, from.Writer)
+	if f.Part != nil {
+		name = f.Part(from, h.Entry)
 	}
 	if f.parts[name] == nil {
 		f.parts[name] = &part{Log: Log{Odd: f.odd}}
@@ -97,8 +107,9 @@ func (f *file) add(h header, text string) {
 	keep := f.Keep == nil || f.Keep(h.Entry)
 	f.now.add(h, keep)
 	f.torn, f.unexplained = torn{}, keep && Rank(h.Level) >= Rank("WARN")
-	if keep {
+	if delete(f.lists, from.Name); keep {
 		f.kept++
+		f.beginList(from.Name, text)
 		return
 	}
 	f.torn = torn{text: text, line: f.n, entry: true}
@@ -126,9 +137,8 @@ func (f *file) join(text string) bool {
 		} else if odd.Unread--; odd.Unread == 0 {
 			odd.UnreadAt, odd.Lacks = 0, ""
 		}
-		f.add(h, "")
+		f.add(h, "", was.line)
 		f.now.Odd.Joined++
-		f.now.Entries[len(f.now.Entries)-1].Line = was.line
 		return true
 	}
 	t.text += text
@@ -140,17 +150,16 @@ func (f *file) join(text string) bool {
 
 // writer returns the component that the thread or the first word of an entry names, or else the one
 // that its thread named last.
-func (f *file) writer(h header) string {
+func (f *file) writer(h header) (name string, inThread bool) {
 	if f.Writer == nil {
-		return ""
+		return "", false
 	}
-	if name := f.Writer(h.thread); name != "" {
-		return name
+	if name = f.Writer(h.thread); name != "" {
+		return name, true
 	}
 	word, _, _ := strings.Cut(h.Text, " ")
-	name := f.Writer(word)
-	if name == "" {
-		return f.threads[h.thread]
+	if name = f.Writer(word); name == "" {
+		return f.threads[h.thread], false
 	}
 	if h.thread != "" && f.threads[h.thread] != name {
 		if len(f.threads) > mostThreads {
@@ -158,7 +167,7 @@ func (f *file) writer(h header) string {
 		}
 		f.threads[strings.Clone(h.thread)] = name
 	}
-	return name
+	return name, false
 }
 
 // name asks once for what stands in front of many lines.

@@ -70,7 +70,21 @@ type Reader struct {
 	// named last. Writer may be nil.
 	Writer func(word string) string
 	Most   int64 // bytes of text that are read; 0: no limit
+	// Part is called for each entry, and returns the name of the log that gets it. If it is nil, that
+	// is the name in front of the line, or else its writer.
+	Part func(Origin, Entry) string
 }
+
+// Origin is what a file says about where one of its entries is from.
+type Origin struct {
+	Heading  string // the last one before the entry, such as the om1.log of "==> om1.log <=="
+	Name     string // what [Reader.Name] has returned for it
+	Writer   string // what [Reader.Writer] has returned for it
+	InThread bool   // the name of its own thread has the writer
+}
+
+// ErrTooLong is in the error for a file that exceeds a limit.
+var ErrTooLong = errors.New("cut out the time that matters")
 
 // ErrEmpty is the error for a file without text.
 var ErrEmpty = errors.New("it is empty")
@@ -87,7 +101,7 @@ func (r Reader) Read(in io.Reader) (map[string]*Log, error) {
 func (r Reader) ReadContext(ctx context.Context, in io.Reader) (map[string]*Log, error) {
 	found, err := r.read(ctx, in)
 	if errors.Is(err, input.ErrTooLarge) {
-		err = fmt.Errorf("it has more than %d MiB of text: cut out the time that matters", r.Most>>20)
+		err = fmt.Errorf("it has more than %d MiB of text: %w", r.Most>>20, ErrTooLong)
 	}
 	return found, err
 }
@@ -97,11 +111,11 @@ func (r Reader) read(ctx context.Context, in io.Reader) (map[string]*Log, error)
 	if err != nil {
 		return nil, err
 	}
-	f := file{Reader: r, parts: map[string]*part{}, names: map[string]string{}, threads: map[string]string{}}
+	f := file{Reader: r, parts: map[string]*part{}, names: map[string]string{}, threads: map[string]string{}, lists: map[string]list{}}
 	all := lines(text)
 	for all.Scan() {
 		if f.line(string(all.Bytes())); f.kept > mostKept {
-			return nil, fmt.Errorf("it has more than %d lines that the model knows: cut out the time that matters", mostKept)
+			return nil, fmt.Errorf("it has more than %d lines that the model knows: %w", mostKept, ErrTooLong)
 		}
 	}
 	if err := all.Err(); err != nil {

@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"mime/multipart"
 	"net/http"
@@ -19,6 +20,7 @@ func giveLogs(t *testing.T, h http.Handler, target string, texts, files map[stri
 	return w.Result()
 }
 
+// logsGiven returns the form of the match page. A key of files is a field, and perhaps a space and the file's path.
 func logsGiven(t *testing.T, target string, texts, files map[string]string) *http.Request {
 	t.Helper()
 	var b bytes.Buffer
@@ -27,7 +29,8 @@ func logsGiven(t *testing.T, target string, texts, files map[string]string) *htt
 		_ = form.WriteField(name, text) // into memory
 	}
 	for name, text := range files {
-		part, err := form.CreateFormFile(name, "om.log")
+		field, path, _ := strings.Cut(name, " ")
+		part, err := form.CreateFormFile(field, cmp.Or(path, "om.log"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -87,6 +90,12 @@ func TestMatch(t *testing.T) {
 		{shipped("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other")), nil, 200, "<h1>No sign: \nSet aside, because the run does not explain them</h2><p class=\"line\">om1:3 "},
 		{shipped("text-om1", refused, "setup", "patched"), nil, 200, "om1:2 is not explained: "},
 		{shipped("text-om1", audited+"SUCCESS |\n", "text-om2", strings.Replace(audited, "INFO ", "ERROR", 1)+"FAILURE | CONTAINS_SNAPSHOT\n"), nil, 200, "<h1>Bug: \n<p class=\"line\">om2:1 user="},
+		{shipped(), map[string]string{
+			"file logs/alder/ozone-om.log": created, "file logs/alder/om-audit.log": audited + "SUCCESS |\n", "file logs/alder/gc.txt": "pause",
+			"file logs/beech/om-audit.log": strings.Replace(audited, "INFO ", "ERROR", 1) + "FAILURE | CONTAINS_SNAPSHOT\n",
+		}, 200, "<h1>Bug: \nfrom beech/om-audit.log\nalder/gc.txt is left out"},
+		{shipped(), map[string]string{"file om1.log": created, "file om2.log": created, "file om-audit-alder.log": audited + "SUCCESS |\n"}, 400, "says which OM wrote om-audit-alder.log. Give each file under"},
+		{shipped(), map[string]string{"file om5.log": refused}, 200, "<h1>No sign: \nom5 | 2026-03-01 12:00:03.000Z ERROR OMBucketDeleteRequest"},
 		{shipped(), nil, 400, "No log was given: paste one, or choose a file."},
 		{shipped("text-om1", "hello"), nil, 400, "The text of om1 is no log: no line begins with a date"},
 		{shipped("text-om1", "2026-03-01 12:00:01,000 INFO a.B: c"), nil, 200, "No line is one that hdds-17458 knows"},

@@ -6,83 +6,212 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/internal/input"
 	"interleave/engine/logs"
 )
 
 // Collection is the logs of a cluster, from files in any order.
 type Collection struct {
-	all    components
-	reader logs.Reader
-	files  map[string][]*logs.Log // by component
-	names  map[string][]string
+	scenario *engine.Scenario
+	words    *vocabulary
+	model    components
+	most     int64
+
+	sources  []source
+	owners   map[string]component // by the path of a part of a file
+	known    int                  // lines in all files
+	unowned  map[string]int       // by file: known lines that name none of its nodes
+	notes    []string
+	leftOut  []LeftOut
+	noLog    error // of the first file that is none
+	hasOther bool  // a file is the log of something else
 }
 
-// Collect begins a collection for a scenario. most limits the bytes of text in a file; 0: no limit.
+// mostKnown bounds the memory of a collection.
+const mostKnown = 2_400_000
+
+// Collect begins a collection for a scenario. most limits the bytes of text in a file or an archive; 0: no limit.
 func Collect(s *engine.Scenario, most int64) (*Collection, error) {
-	known, err := newVocabulary(s)
+	words, err := newVocabulary(s)
 	if err != nil {
 		return nil, err
 	}
-	all := componentsOf(s)
-	return &Collection{all, logs.Reader{Keep: known.wants, Name: all.front, Most: most}, map[string][]*logs.Log{}, map[string][]string{}}, nil
+	return &Collection{scenario: s, words: words, model: componentsOf(s), most: most}, nil
 }
 
 // Components are those that write a log.
 func (c *Collection) Components() []string {
 	var all []string
-	for _, one := range c.all {
-		all = append(all, one.Key)
+	for _, one := range c.model {
+		all = append(all, one.key)
 	}
 	return all
 }
 
-// Add reads a file. owner is the component that is said to have written it. Without one the names in front of the
-// lines count, or else the name of the file, or else what the threads and first words of the lines name.
-// An empty file of a component adds nothing.
+// CheckOwner returns an error unless a name can be the owner of a log: the key or the title of a
+// component, or a further node of its role, such as d5.
+func (c *Collection) CheckOwner(name string) error {
+	if _, ok := c.model.find(name); ok {
+		return nil
+	}
+	var titles []string
+	for _, one := range c.model {
+		titles = append(titles, strings.ToLower(one.title))
+	}
+	return fmt.Errorf("the components are %s", strings.Join(titles, ", "))
+}
+
+// Add reads a file that must be a log, or an archive of files. owner is the component that is said to
+// have written it, or "". A file with the lines of several nodes is split, whoever is said to own it.
+// An empty file adds nothing.
 func (c *Collection) Add(name, owner string, text io.Reader) error {
 	return c.AddContext(context.Background(), name, owner, text)
 }
 
 // AddContext is like [Collection.Add], but stops with the error of ctx when ctx is done.
 func (c *Collection) AddContext(ctx context.Context, name, owner string, text io.Reader) error {
-	if owner == "" {
-		owner = c.all.file(filepath.Base(name))
+	return c.add(ctx, name, owner, text, true)
+}
+
+// Offer is like [Collection.AddContext] for any file of a folder. It leaves out one that is no log, and
+// owner counts only for a log of its role.
+func (c *Collection) Offer(ctx context.Context, name, owner string, text io.Reader) error {
+	return c.add(ctx, name, owner, text, false)
+}
+
+// Assign says who wrote a member of an archive or a part of a joined file, by the path that an
+// [AdviceError] gives it.
+func (c *Collection) Assign(path, owner string) {
+	if c.owners == nil {
+		c.owners = map[string]component{}
 	}
-	reader := c.reader
-	if owner == "" {
-		reader.Writer = c.all.writer
+	c.owners[filepath.ToSlash(path)], _ = c.model.find(owner)
+}
+
+func (c *Collection) add(ctx context.Context, name, owner string, text io.Reader, mustBeLog bool) error {
+	name = filepath.ToSlash(name)
+	said, _ := c.model.find(owner)
+	return input.EachFile(ctx, name, text, c.most, func(f input.File) error {
+		var found []*stream
+		err, isExact := f.Err, mustBeLog && f.Path == name
+		if err == nil {
+			found, err = c.read(ctx, f.Content)
+		} else if errors.Is(err, input.ErrTooLarge) {
+			err = fmt.Errorf("it has more than %d MiB of text: %w", c.most>>20, logs.ErrTooLong)
+		}
+		title := source{file: f.Path}.title()
+		switch {
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case err == nil:
+			return c.place(given{f.Path, said, isExact && said.key != ""}, found)
+		case errors.Is(err, logs.ErrEmpty):
+			return nil
+		}
+		noLog := fmt.Errorf("%s is no log: %w", title, err)
+		if isExact || errors.Is(err, logs.ErrTooLong) {
+			return noLog
+		}
+		if c.noLog == nil {
+			c.noLog = noLog
+		}
+		reason, _, _ := strings.Cut(err.Error(), ", as in ")
+		c.leftOut = append(c.leftOut, LeftOut{title, reason})
+		return nil
+	})
+}
+
+// read returns the streams of a file.
+func (c *Collection) read(ctx context.Context, text io.Reader) ([]*stream, error) {
+	all := &streams{byName: map[string]*stream{}, roles: map[string]string{}, ids: map[string]string{}}
+	reader := logs.Reader{Name: c.model.front, Part: all.part, Most: c.most}
+	reader.Writer = func(word string) string { return remember(all.ids, word, idIn) }
+	reader.Keep = func(e logs.Entry) bool {
+		isKnown := c.words.wants(e)
+		if isKnown {
+			all.keep(e)
+		}
+		return isKnown
 	}
 	parts, err := reader.ReadContext(ctx, text)
-	switch {
-	case ctx.Err() != nil:
-		return ctx.Err()
-	case errors.Is(err, logs.ErrEmpty) && owner != "":
-		return nil
-	case err != nil:
-		return fmt.Errorf("%s is no log: %w", name, err)
-	}
-	found, err := c.all.split(parts, owner)
 	if err != nil {
-		known := c.Components()
-		return fmt.Errorf("%s %w: give it as --as %s=%s; the components are %s", name, err, known[0], name, strings.Join(known, ", "))
+		return nil, err
 	}
-	for component, log := range found {
-		c.files[component] = append(c.files[component], log)
-		c.names[component] = append(c.names[component], filepath.Base(name))
+	for name, log := range parts {
+		all.byName[name].log, c.known = log, c.known+len(log.Entries)
 	}
+	if c.known > mostKnown {
+		return nil, fmt.Errorf("with it, the logs have more than %d lines that the model knows: %w", mostKnown, logs.ErrTooLong)
+	}
+	return all.order, nil
+}
+
+// place adds the sources of a file.
+func (c *Collection) place(file given, streams []*stream) error {
+	found, unowned := c.model.sourcesOf(file, streams)
+	title := source{file: file.path}.title()
+	if file.isExact && !slices.ContainsFunc(found, func(s source) bool { return s.clues[byOwner] != "" }) {
+		if len(found) == 1 && found[0].role != file.owner.role && c.model.has(found[0].role) {
+			return &AdviceError{
+				Problem: fmt.Sprintf("%s is no log of %s, because it has %s loggers", title, file.owner.title, roleTitle(found[0].role)),
+				As:      []string{c.free(found[0].role, nil).title + "=" + file.path},
+			}
+		}
+		if len(streams) == 1 && len(found) > 1 {
+			c.notes = append(c.notes, fmt.Sprintf("%s is not the log of %s alone. Its threads say which node wrote a line.", title, file.owner.title))
+		}
+	}
+	if unowned > 0 {
+		if c.unowned == nil {
+			c.unowned = map[string]int{}
+		}
+		c.unowned[file.path] += unowned
+	} else if len(found) == 0 {
+		c.leftOut = append(c.leftOut, LeftOut{title, noKnownLine})
+	}
+	c.sources, c.hasOther = append(c.sources, found...), true
 	return nil
 }
 
-// Logs returns the log of each component, in the order of the scenario.
-func (c *Collection) Logs() []Written {
-	var all []Written
-	for _, component := range c.Components() {
-		if files := c.files[component]; files != nil {
-			all = append(all, Written{component, *logs.Join(files, c.names[component])})
+// free returns the first node of a role that no source names, and that is not one of the others.
+func (c *Collection) free(role string, others []component) component {
+	for n := 1; ; n++ {
+		one, _ := c.model.find(numbered{role, n}.String())
+		isTaken := func(s source) bool {
+			ofID, _ := numberOfID(s.clues[byID])
+			return s.clues[byNumber] == one.numbered.String() || ofID == one.numbered
+		}
+		if one.isOnly || !slices.ContainsFunc(c.sources, isTaken) && !slices.Contains(others, one) {
+			return one
 		}
 	}
-	return all
+}
+
+// Logs returns the log of each node, first those of the scenario's components in their order.
+func (c *Collection) Logs() []Written {
+	found, _ := c.cluster() // Lines reports it
+	return found.written
+}
+
+// Lines is like [Of] for the logs of the collection. It also knows the files of each node, and those
+// that are left out. Its error is an [AdviceError] if the user must say who wrote a file.
+func (c *Collection) Lines(skew int64, about ...string) (*Lines, error) {
+	found, err := c.cluster()
+	switch {
+	case err != nil:
+		return nil, err
+	case !c.hasOther && c.noLog != nil:
+		return nil, c.noLog
+	case !c.hasOther:
+		return nil, errNoLog
+	}
+	l := &Lines{scenario: c.scenario, model: c.model, cluster: found, skew: skew}
+	if err := l.read(c.words, about); err != nil {
+		return nil, err
+	}
+	return l, nil
 }

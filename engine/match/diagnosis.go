@@ -80,20 +80,3 @@ func (l *Lines) isQuoted(r record) bool {
 		return s.Number == r.entry.Line && s.Component == r.component && s.File == r.entry.File && s.Text == r.entry.Text
 	})
 }
-
-// cast returns the component of the model that each component of the cluster plays.
-func (l *Lines) cast() map[string]string {
-	plays := map[string]string{}
-	for _, c := range l.scenario.Components {
-		plays[c.Key] = c.Key
-	}
-	for _, role := range l.diagnosis.Roles {
-		for other, part := range plays {
-			if part == role.Model {
-				plays[other], plays[role.Log] = plays[role.Log], role.Model
-				break
-			}
-		}
-	}
-	return plays
-}

@@ -21,10 +21,12 @@ import (
 
 // Lines are those of some logs that a scenario knows.
 type Lines struct {
-	scenario  *engine.Scenario
-	forms     known
-	written   []Written
-	records   []record // the known lines about the chosen subjects, log by log
+	scenario *engine.Scenario
+	forms    known
+	model    components
+	cluster
+	plays     map[string]string // the component of the model that each node plays, if any
+	records   []record          // the known lines about the chosen subjects, log by log
 	choices   []Choice
 	diagnosis symptom.Diagnosis
 	tracks    []track
@@ -40,7 +42,7 @@ type Written struct {
 	Log       logs.Log
 }
 
-// MostLogs is how many logs can be matched together. The audit log of a component counts as one more.
+// MostLogs is how many logs a run can explain. The audit log of a component counts as one more.
 const MostLogs = 8
 
 // CanMatch returns an error unless the anchors of a scenario describe log lines.
@@ -58,25 +60,37 @@ func Of(s *engine.Scenario, written []Written, skew int64, about ...string) (*Li
 		return nil, err
 	}
 	if len(written) == 0 {
-		return nil, errors.New("every log is empty")
+		return nil, errNoLog
 	}
-	l := &Lines{scenario: s, forms: words.forms, written: written, skew: skew, numbers: map[string]int32{}}
-	for _, w := range written {
-		for _, e := range w.Log.Entries {
-			if r, ok := words.read(e); ok {
-				r.component = w.Component
+	l := &Lines{scenario: s, model: componentsOf(s), cluster: cluster{written: written}, skew: skew}
+	if err := l.read(words, about); err != nil {
+		return nil, err
+	}
+	return l, nil
+}
+
+var errNoLog = errors.New("every log is empty")
+
+// read finds the known lines of the logs, judges them, and prepares them for a search.
+func (l *Lines) read(words *vocabulary, about []string) error {
+	l.forms, l.numbers = words.forms, map[string]int32{}
+	for _, w := range l.written {
+		for i, e := range w.Log.Entries {
+			for _, r := range words.read(e) {
+				r.component, r.ordinal = w.Component, i
 				l.records = append(l.records, r)
 			}
 		}
 	}
 	l.completeBuckets()
 	if err := l.choose(about); err != nil {
-		return nil, err
+		return err
 	}
+	l.plays = l.cast()
 	if l.layTracks(words); len(l.tracks) > MostLogs {
-		return nil, fmt.Errorf("these are %d logs: give at most %d", len(l.tracks), MostLogs)
+		return fmt.Errorf("these are %d logs: give at most %d", len(l.tracks), MostLogs)
 	}
-	return l, nil
+	return nil
 }
 
 // number gives equal lines equal numbers.
@@ -103,8 +117,10 @@ type Counts struct {
 // Counts are those of each log.
 func (l *Lines) Counts() []Counts {
 	known := map[string]int{}
-	for _, r := range l.records {
-		known[r.component]++
+	for i, r := range l.records {
+		if i == 0 || r.component != l.records[i-1].component || r.ordinal != l.records[i-1].ordinal {
+			known[r.component]++
+		}
 	}
 	var all []Counts
 	for _, w := range l.written {

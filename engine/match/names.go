@@ -1,170 +1,243 @@
 package match
 
 import (
-	"errors"
-	"fmt"
-	"maps"
+	"cmp"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
-
-	"interleave/engine"
-	"interleave/engine/logs"
 )
 
-// numbered is the name of one of several components, such as om2.
-type numbered struct {
-	kind   string
-	number int
-}
+// clue is a kind of name by which a node is known.
+type clue int
 
-// kinds are what clusters call the components that the models call so.
-var kinds = map[string]string{"datanode": "d", "dn": "d", "omnode": "om"}
+const (
+	byOwner  clue = iota // the user has said it: om2
+	byNumber             // om2, as a file, a folder or a container has it
+	byPod                // om-0, one of a set
+	byHost               // as Ozone's own file names and prefixes of lines have it
+	byDomain             // of the host
+	byID                 // with which its threads begin
+	byStem               // what else the name of the file says
+	byFolder             // without the names that every machine has
+	clueKinds
+)
 
-// numberedOf reads a name that ends with its number.
-func numberedOf(name string) (numbered, bool) {
-	kind := strings.TrimRight(name, "0123456789")
-	n, err := strconv.Atoi(name[len(kind):])
-	if short := kinds[kind]; short != "" {
-		kind = short
+// clues are the names of one node, "" for those that are not known.
+type clues [clueKinds]string
+
+// or fills in the names that c lacks.
+func (c clues) or(other clues) clues {
+	for i := range c {
+		c[i] = cmp.Or(c[i], other[i])
 	}
-	return numbered{kind, n}, err == nil && kind != ""
+	return c
 }
+
+// differs reports whether both have a name of one of the kinds, and not the same.
+func (c clues) differs(other clues, kinds ...clue) bool {
+	return slices.ContainsFunc(kinds, func(k clue) bool { return c[k] != "" && other[k] != "" && c[k] != other[k] })
+}
+
+// namesNode reports whether there is a name that is more than a guess.
+func (c clues) namesNode() bool { return cmp.Or(c[byOwner], c[byNumber], c[byPod], c[byHost]) != "" }
 
 // words are the names and numbers of a text in small letters.
 func words(text string) []string {
 	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
-// components are those of a scenario that write a log.
-type components []engine.Component
+func isDigits(word string) bool { return strings.Trim(word, "0123456789") == "" }
 
-func componentsOf(s *engine.Scenario) components {
-	writers := Writers(s)
-	return slices.DeleteFunc(slices.Clone(s.Components), func(c engine.Component) bool { return !slices.Contains(writers, c.Key) })
+// commonWords are in the names of files and folders of any node.
+var commonWords = strings.Fields(`log logs out txt json audit audits sys ozone hadoop hdds var opt tmp docker pod pods container containers
+	server service role output stdout stderr console current previous prev old archive archived rotated backup bak copy`)
+
+var (
+	// fileEnding is what packing and rotation add to a name: .log.3.gz, -2026-03-01-1.log.gz, .log-20260301
+	fileEnding = regexp.MustCompile(`(?:[._-]20\d\d-?[01]\d-?[0-3]\d(?:[t._-]\d+)*)?(?: ?\(\d+\))?` +
+		`(?:\.(?:log|out|txt|jsonl?|ndjson|csv|tsv)(?:[._-][\d._t-]+)?)*(?:\.(?:gz|bz2|tar|tgz|zip))*$`)
+	// ownName is a name that Ozone gives a file: ozone-USER-ROLE-HOST or ROLE-audit-HOST.
+	ownName = regexp.MustCompile(`^(?:(?:ozone|hadoop)-(?:.*?-)??(?:om|scm|datanode|recon|s3g|httpfs|csi)|[a-z0-9]+-(?:sys-)?audit|dn-container)-(.+)$`)
+)
+
+// stemOf returns the name of a file or folder in small letters, without its ending.
+func stemOf(name string) string { return fileEnding.ReplaceAllString(strings.ToLower(name), "") }
+
+// rolesIn returns the roles that a path names, first those of the file's own name.
+func (all components) rolesIn(file string) (roles []string) {
+	parts := strings.Split(file, "/")
+	for i, part := range slices.Backward(parts) {
+		some := words(stemOf(part))
+		for _, w := range some {
+			role := all.roleOfWord(w)
+			if c, ok := all.find(w); ok {
+				role = c.role
+			} else if n, ok := numberedOf(w); ok {
+				role = all.roleOfWord(n.role)
+			}
+			if role != "" && w != "d" && !isHex(w) {
+				roles = append(roles, role)
+			}
+		}
+		if i < len(parts)-1 && all.distinctive(some) != "" { // further folders hold several nodes
+			break
+		}
+	}
+	return roles
 }
 
-// find returns the component that has a name: its own, its title, or datanode2 for d2.
-func (all components) find(name string) string {
-	n, ok := numberedOf(name)
-	for _, c := range all {
-		for _, own := range []string{c.Key, strings.ToLower(c.Title)} {
-			if other, also := numberedOf(own); own == name || ok && also && n == other {
-				return c.Key
+// isHex reports whether a word like d123 is rather a part of a UUID than a datanode.
+func isHex(word string) bool { return len(word) > 3 && word[0] == 'd' && isDigits(word[1:]) }
+
+// distinctive joins the words that not every node has.
+func (all components) distinctive(some []string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(some), func(w string) bool {
+		return slices.Contains(commonWords, w) || len(w) > 1 && all.roleOfWord(w) != ""
+	}), "-")
+}
+
+// numberIn finds the name of a node of a role in some words, as in om2 or om-0, and returns the other words.
+func (all components) numberIn(some []string, role string) (found clues, rest []string) {
+	some = slices.DeleteFunc(slices.Clone(some), func(w string) bool { return w == "audit" || w == "sys" })
+	for i, w := range some {
+		n, ok := numberedOf(w)
+		switch {
+		case ok && n.role == role && !isHex(w):
+			if found[byNumber] != "" && found[byNumber] != n.String() {
+				return clues{}, some
+			}
+			found, rest = clues{byNumber: n.String()}, slices.Delete(slices.Clone(some), i, i+1)
+		case found[byNumber] == "" && all.roleOfWord(w) == role && i+1 < len(some) && isSetNumber(some[i+1:]):
+			n, _ := strconv.Atoi(some[i+1])
+			found, rest = clues{byPod: role + "-" + strconv.Itoa(n)}, slices.Delete(slices.Clone(some), i, i+2)
+			if w == "omnode" { // a mini cluster counts from 1
+				found = clues{byNumber: numbered{role, n}.String()}
 			}
 		}
 	}
-	return ""
-}
-
-// front returns the component that is named in front of a line, or om-0 for one of a set: the sets of
-// Kubernetes count from 0, those of others from 1.
-func (all components) front(text string) string {
-	some := words(text)
-	for _, w := range some {
-		if len(w) > 1 {
-			if c := all.find(w); c != "" {
-				return c
-			}
+	if found != (clues{}) {
+		return found, rest
+	}
+	for _, c := range all.of(role) {
+		if !c.isOnly && slices.Contains(some, strings.ToLower(c.key)) {
+			return clues{byNumber: c.numbered.String()}, some
 		}
 	}
-	for i := 1; i < len(some); i++ {
-		if n, ok := numberedOf(some[i-1] + some[i]); ok && (all.find(some[i-1]+"1") != "") && some[i-1] != "" && !unicode.IsDigit(rune(some[i-1][0])) {
-			return n.kind + "-" + strconv.Itoa(n.number)
-		}
-	}
-	return ""
+	return clues{}, some
 }
 
-// file returns the one component that a file's name has as a word; "" for none or several.
-func (all components) file(name string) string {
-	found := ""
-	for _, w := range words(strings.ReplaceAll(strings.ToLower(name), "omnode-", "omnode")) {
-		if c := all.find(w); c != "" && c != found {
-			if found != "" {
-				return ""
-			}
-			found = c
+// isSetNumber reports whether words begin with a small number that is no part of an IP address.
+func isSetNumber(some []string) bool {
+	return isDigits(some[0]) && len(some[0]) <= 3 && (len(some) < 4 || !isDigits(some[1]+some[2]+some[3]))
+}
+
+// cluesIn returns what the path of a file says about a node of a role.
+func (all components) cluesIn(file, role string) clues {
+	stem := stemOf(path.Base(file))
+	found, rest := all.numberIn(words(stem), role)
+	if m := ownName.FindStringSubmatch(stem); m != nil {
+		host, domain := splitHost(m[1])
+		found, _ = all.numberIn(words(strings.TrimSuffix(stem, "."+domain)), role)
+		if _, rest = all.numberIn(words(host), role); found[byPod] == "" || !isDigits(host) {
+			found[byHost], found[byDomain] = all.distinctive(rest), domain
 		}
+	} else if found == (clues{}) && !isDigits(stem) { // Kubernetes numbers the files of a container
+		found[byStem] = all.distinctive(rest)
+	}
+	var folders []string
+	for folder := range strings.SplitSeq(path.Dir(file), "/") {
+		if some := words(stemOf(folder)); all.distinctive(some) != "" {
+			folders = append(folders, strings.Join(some, "-"))
+		}
+	}
+	if found[byFolder] = strings.Join(folders, "/"); folders != nil && cmp.Or(found[byNumber], found[byPod], found[byStem]) == "" {
+		inFolder, _ := all.numberIn(words(folders[len(folders)-1]), role)
+		found = found.or(inFolder)
 	}
 	return found
 }
 
-// threadMark begins the name of a part that threads and first words have named. Alone, it names the
-// lines of Raft servers that are no component, such as the SCM of a mini cluster.
-const threadMark = "@"
-
-// omName is the ID of an OM at the beginning of a word: om1-apply, omNode-1@group-D667.
-var omName = regexp.MustCompile(`(?i)^(om|omnode-)(\d+)(?:$|[-@:])`)
-
-// writer returns the part of a mini cluster's file that a thread or a first word names, or "".
-func (all components) writer(word string) string {
-	if m := omName.FindStringSubmatch(word); m != nil {
-		return threadMark + all.find("om"+m[2])
+// splitHost cuts the domain off the name of a host, unless that is an IP address.
+func splitHost(name string) (host, domain string) {
+	if host, domain, _ = strings.Cut(name, "."); isDigits(host) {
+		return name, ""
 	}
-	if strings.Contains(word, "@group-") {
-		return threadMark
-	}
-	return ""
+	return host, domain
 }
 
-// owners returns the component of each part of a file; "" for none. owner is the one that the file is
-// said to be of. The names in front of the lines count where there are several.
-func (all components) owners(parts map[string]*logs.Log, owner string) (map[string]string, error) {
-	from := 1
-	for name := range parts {
-		if strings.HasSuffix(name, "-0") {
-			from = 0
-		}
+// What tools put in front of a line.
+var (
+	grepFront = regexp.MustCompile(`(?i)^([^\s:"{]+\.(?:log|out|txt)(?:\.[\w.-]*?)?)(?::(?:\d+:)?|-(?:\d+-)?)$`)
+	// hostFront is that of docker compose, pdsh, kubectl --prefix, or syslog and journalctl.
+	hostFront = regexp.MustCompile(`^([a-zA-Z][\w.-]*)(?: +\||:) (?:\S+Z )?$|^\[pod/([^/]+)/|\d\d:\d\d:\d\d\S* ([a-zA-Z][\w.-]*) [\w./@-]+(?:\[\d+\])?: $`)
+	// noName is a Java class, or the ID of a process.
+	noName = regexp.MustCompile(`\borg\.\S+|\b[a-z]+\.[A-Z]\w+|\[\d+\]`)
+)
+
+// hostMark begins a name in front of a line that is that of a host.
+const hostMark = "@"
+
+// program is the process that syslog and journalctl name behind the host.
+var program = regexp.MustCompile(`\d\d:\d\d:\d\d\S* \S+ (\S+): $`)
+
+// front returns the name in front of a line, or "". Behind a tab it has the process, since a host runs several.
+func (all components) front(text string) string {
+	name := all.nameIn(text)
+	if m := program.FindStringSubmatch(text); m != nil && name != "" {
+		return name + "\t" + m[1]
 	}
-	owners := map[string]string{}
-	var threads []string // the components that threads name
-	for _, name := range slices.Sorted(maps.Keys(parts)) {
-		switch kind, number, set := strings.Cut(name, "-"); {
-		case owner != "" && len(parts) == 1, name == "":
-			owners[name] = owner
-		case strings.HasPrefix(name, threadMark):
-			if owners[name] = name[len(threadMark):]; name != threadMark {
-				threads = append(threads, owners[name])
-			}
-		case set:
-			n, _ := strconv.Atoi(number)
-			if owners[name] = all.find(kind + strconv.Itoa(n+1-from)); owners[name] == "" {
-				return nil, fmt.Errorf("does not say which component wrote the lines of %s", name)
-			}
-		default:
-			owners[name] = name
-		}
-	}
-	if len(threads) == 1 && !slices.ContainsFunc(all, func(c engine.Component) bool { return parts[c.Key] != nil }) {
-		owners[""] = threads[0] // the file of one node
-	}
-	return owners, nil
+	return name
 }
 
-// split gives the parts of a file to components. It counts the known lines that belong to none.
-func (all components) split(parts map[string]*logs.Log, owner string) (map[string]*logs.Log, error) {
-	owners, err := all.owners(parts, owner)
-	if err != nil {
-		return nil, err
+// nameIn returns the file, the node or the host that is named in front of a line, or "".
+func (all components) nameIn(text string) string {
+	if m := grepFront.FindStringSubmatch(text); m != nil {
+		return m[1]
 	}
-	found, unowned := map[string]*logs.Log{}, 0
-	for _, name := range slices.Sorted(maps.Keys(parts)) {
-		switch component := owners[name]; {
-		case name == threadMark: // it is known whose they are not
-		case component == "":
-			unowned += len(parts[name].Entries)
-		case found[component] != nil:
-			found[component] = logs.Merge(found[component], parts[name])
-		default:
-			found[component] = parts[name]
+	some := words(noName.ReplaceAllString(text, " "))
+	host := ""
+	if m := hostFront.FindStringSubmatch(text); m != nil {
+		host = hostMark + m[1] + m[2] + m[3]
+	}
+	pod, only := "", ""
+	for i, w := range some {
+		n, isNumbered := numberedOf(w)
+		c, isOwn := all.find(w)
+		switch role := all.roleOfWord(w); {
+		case len(w) == 1 || isHex(w):
+		case isOwn && !c.isOnly, isNumbered && all.roleOfWord(n.role) != "":
+			return w
+		case role != "" && i+1 < len(some) && isSetNumber(some[i+1:]):
+			pod = cmp.Or(pod, w+"-"+some[i+1])
+		case isOwn:
+			only = w
 		}
 	}
-	if len(found) == 0 {
-		return nil, errors.New("does not say which component wrote it")
+	return cmp.Or(pod, only, host)
+}
+
+// nodeID is the ID of a node at the beginning of a thread's name or of a line: om1-apply,
+// omNode-1@group-D667, the UUID of a datanode, or any ID before a Raft group or a thread of an OM.
+var nodeID = regexp.MustCompile(`(?i)^(?:((?:om|scm)(?:node-)?\d+)(?:$|[-@:])|([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})[-@]|` +
+	`([\w.-]+?)(?:@group-|-OMStateMachineApply|-OMDoubleBuffer))`)
+
+// idIn returns the ID of the node that a thread or the first word of a line names, or "".
+func idIn(word string) string {
+	if !strings.ContainsAny(word, "-@0123456789") {
+		return ""
 	}
-	found[slices.Min(slices.Collect(maps.Keys(found)))].Odd.Unowned = unowned
-	return found, nil
+	m := nodeID.FindStringSubmatch(word)
+	if m == nil {
+		return ""
+	}
+	return m[1] + m[2] + m[3]
+}
+
+// numberOfID returns the name of an OM or an SCM whose ID has a number.
+func numberOfID(id string) (numbered, bool) {
+	n, ok := numberedOf(strings.ToLower(id))
+	return n, ok && (n.role == roleOM || n.role == roleSCM)
 }

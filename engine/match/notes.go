@@ -15,16 +15,21 @@ func (l *Lines) Choices() []Choice { return l.choices }
 
 // Notes are sentences about what is unusual in the logs. They are known before a search.
 func (l *Lines) Notes() []string {
-	var all []string
-	title, plays := l.scenario.TitleOf, l.cast()
-	for i, w := range l.written {
+	all, title := slices.Concat(l.notes, leftOutSentences(l.leftOut)), l.scenario.TitleOf
+	var playing []Written
+	for _, w := range l.written {
 		all = append(all, w.Log.Notes(title(w.Component))...)
-		for _, other := range l.written[:i] {
+		part := l.plays[w.Component]
+		if part == "" {
+			continue
+		}
+		for _, other := range playing {
 			if l.areApart(track{first: w.Log.First, last: w.Log.Last}, track{first: other.Log.First, last: other.Log.Last}) {
 				all = append(all, fmt.Sprintf("%s and %s have no minute in common. Is one clock in another time zone? What came first is not used.", title(other.Component), title(w.Component)))
 			}
 		}
-		if part := plays[w.Component]; part != "" && part != w.Component {
+		isSpare := len(l.plays) < len(l.written) && !slices.ContainsFunc(l.records, func(r record) bool { return r.component == w.Component })
+		if playing = append(playing, w); part != w.Component && !isSpare {
 			all = append(all, fmt.Sprintf("The %s of these logs is called %s in the run.", title(w.Component), title(part)))
 		}
 	}

@@ -90,7 +90,7 @@ func linesOf(t testing.TB, s *engine.Scenario, files map[string]string) *match.L
 			t.Fatal(err)
 		}
 	}
-	lines, err := match.Of(s, all.Logs(), 1000)
+	lines, err := all.Lines(1000)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -36,6 +36,9 @@ func (f Fit) Sentence() string {
 	if f.Missing > 0 {
 		text += " It writes " + count(f.Missing, "line") + " that the logs lack."
 	}
+	if f.Unlogged != nil {
+		text += " The model needs " + listSome(f.Unlogged) + " for it, of which there is no log."
+	}
 	switch {
 	case f.Only:
 		return text + " No other run with these settings fits as well."

@@ -83,12 +83,43 @@ type entry struct {
 	searched  bool
 }
 
-// Best returns the answer for the lines, and the run of the setups that fits them best. It ends soon
-// after ctx.
+// Best returns the answer for the lines, and the run of the setups that fits them best. A setup with
+// more nodes than the logs and the default setup have counts only if it explains more of the lines
+// on which the answer rests. Best ends soon after ctx.
 func (l *Lines) Best(ctx context.Context, setups []engine.Setup, limits Limits) Found {
 	if len(l.records) == 0 { // the empty run would fit any such log
 		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis}
 	}
+	f := l.compete(ctx, setups, limits)
+	if most := l.invented(l.scenario.Default()); f.Fit != nil && l.invented(f.Setup) > most {
+		if lean := slices.DeleteFunc(slices.Clone(setups), func(u engine.Setup) bool { return l.invented(u) > most }); len(lean) > 0 {
+			if other := l.compete(ctx, lean, limits); other.unexplained() <= f.unexplained() {
+				other.Searched = f.Searched
+				f = other
+			}
+		}
+	}
+	if f.Fit != nil {
+		f.Fit.Unlogged = l.unlogged(f.Setup, f.Fit)
+	}
+	return f
+}
+
+// unexplained returns the cost of the lines on which the answer rests, and which the run sets aside.
+func (f Found) unexplained() (cost int32) {
+	if f.Fit == nil {
+		return never
+	}
+	for _, l := range f.Fit.SetAside {
+		if l.cost > asideCost {
+			cost += l.cost
+		}
+	}
+	return cost
+}
+
+// compete returns the best run of some setups.
+func (l *Lines) compete(ctx context.Context, setups []engine.Setup, limits Limits) Found {
 	c := &contest{Lines: l, limits: limits, entries: l.entriesOf(setups)}
 	field, effort := c.entries, firstEffort
 	for range rounds {

@@ -9,13 +9,12 @@ import (
 	"unicode/utf16"
 
 	"interleave/engine"
-	"interleave/engine/logs"
 	"interleave/engine/symptom"
 	"interleave/scenarios"
 )
 
-// source returns the log of a report's run, in the words of Ozone's source and with what its arguments print.
-func source(t *testing.T, s *engine.Scenario) string {
+// sourceLog returns the log of a report's run, in the words of Ozone's source and with what its arguments print.
+func sourceLog(t *testing.T, s *engine.Scenario) string {
 	t.Helper()
 	text, err := os.ReadFile("testdata/source/" + s.ID + ".log")
 	if err != nil {
@@ -33,7 +32,6 @@ func reading(t *testing.T, s *engine.Scenario) func(text string, about ...string
 	}
 	return func(text string, about ...string) (*Lines, error) {
 		all := *empty
-		all.files, all.names = map[string][]*logs.Log{}, map[string][]string{}
 		if err := all.Add("all.log", "", strings.NewReader(text)); err != nil {
 			return nil, err
 		}
@@ -59,7 +57,7 @@ func TestSource(t *testing.T) {
 		if forms, err := formsOf(s.Anchors); s.Draft || err == nil && len(forms) == 0 {
 			continue
 		}
-		lines, err := reading(t, s)(source(t, s))
+		lines, err := reading(t, s)(sourceLog(t, s))
 		if err != nil {
 			t.Errorf("%s: %v", s.ID, err)
 			continue
@@ -113,7 +111,7 @@ func TestSaved(t *testing.T) {
 	unchanged := []string{"as it was", "plain", "Unix", "UTF-8"}
 	for _, id := range []string{"hdds-17458", "hdds-16832"} {
 		s := engine.Find(scenarios.All(), id)
-		text := source(t, s)
+		text := sourceLog(t, s)
 		read := reading(t, s)
 		want, err := read(text)
 		if err != nil {

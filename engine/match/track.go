@@ -48,9 +48,9 @@ type observed struct {
 
 // layTracks prepares the lines for a search.
 func (l *Lines) layTracks(words *vocabulary) {
-	plays, costs := l.cast(), l.costs()
+	costs := l.costs()
 	for _, w := range l.written {
-		own := track{component: w.Component, plays: cmp.Or(plays[w.Component], w.Component), first: w.Log.First, last: w.Log.Last}
+		own := track{component: w.Component, plays: l.plays[w.Component], first: w.Log.First, last: w.Log.Last}
 		audit := own
 		audit.audit = true
 		for i, r := range l.records {
@@ -67,6 +67,12 @@ func (l *Lines) layTracks(words *vocabulary) {
 				own.lines = append(own.lines, o)
 			}
 		}
+		if own.plays == "" {
+			for _, o := range append(own.folded().lines, audit.folded().lines...) {
+				l.beyond = append(l.beyond, l.place(own, o))
+			}
+			continue
+		}
 		in := releasesThatWrite(own.lines)
 		for i, f := range l.forms {
 			own.shows = append(own.shows, logs.Rank(f.level) >= w.Log.Least && f.written&in == in)
@@ -75,7 +81,7 @@ func (l *Lines) layTracks(words *vocabulary) {
 		if !w.Log.AuditOnly() {
 			l.tracks = append(l.tracks, own.folded())
 		}
-		if w.Log.Audit > 0 {
+		if w.Log.Audit > 0 && words.audited != nil {
 			l.tracks = append(l.tracks, audit.folded())
 		}
 	}

@@ -24,6 +24,7 @@ type record struct {
 	entry     logs.Entry
 	said                    // as a line of the model; its form is noForm if it is only a symptom
 	symptom   *symptom.Line // nil: it is none
+	ordinal   int           // of the entry in its log; a line that lists several subjects has a record for each
 	named     []Value       // all that it names, without the model's values
 }
 
@@ -56,20 +57,37 @@ func newVocabulary(s *engine.Scenario) (*vocabulary, error) {
 }
 
 // wants reports whether a line is known.
-func (v *vocabulary) wants(e logs.Entry) bool {
-	_, ok := v.read(e)
-	return ok
+func (v *vocabulary) wants(e logs.Entry) bool { return v.read(e) != nil }
+
+// read returns what a line says about each subject that it lists, or nil if it is not known.
+func (v *vocabulary) read(e logs.Entry) []record {
+	texts := []string{e.Text}
+	for i, line := range v.lines {
+		if line.Split != nil && v.symptoms[i].by(e.Class) {
+			if each := line.Split(e.Text); each != nil {
+				texts = each
+				break
+			}
+		}
+	}
+	var all []record
+	for _, text := range texts {
+		if r, ok := v.readText(e, text); ok {
+			all = append(all, r)
+		}
+	}
+	return all
 }
 
-// read returns what a line says, and reports whether it is known.
-func (v *vocabulary) read(e logs.Entry) (record, bool) {
+// readText returns what a line says with a text about one subject, and reports whether that is known.
+func (v *vocabulary) readText(e logs.Entry, text string) (record, bool) {
 	r := record{entry: e, said: said{form: noForm}}
-	if s, ok := v.symptoms.read(e.Class, e.Level, e.Text); ok {
+	if s, ok := v.symptoms.read(e.Class, e.Level, text); ok {
 		r.symptom, r.named = v.lines[s.form], v.symptoms.named(s)
 	}
 	if r.symptom != nil && r.symptom.Means != "" {
 		r.said, _ = v.meaning(r.symptom, r.named)
-	} else if s, ok := v.forms.read(e.Class, e.Level, e.Text); ok {
+	} else if s, ok := v.forms.read(e.Class, e.Level, text); ok {
 		r.said, r.named = s, append(r.named, v.forms.named(s)...)
 	}
 	return r, r.symptom != nil || r.form != noForm

@@ -27,6 +27,9 @@ type Line struct {
 	// Means is set for a line of an audit log. It is the line that the model writes at that moment,
 	// with the values of Forms: "DEBUG OMBucketDeleteRequest: Deleted bucket:{bucket} in volume:{volume}".
 	Means string
+	// Split is set for a line that lists several subjects. It returns for each the text that the line
+	// would have with that one alone, or nil for a text without a list.
+	Split func(text string) []string
 }
 
 // Seen is a line that a cluster has written.

@@ -34,9 +34,15 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	return symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No container had two reconcile commands with different peers."}
 }
 
-// listedPeers returns the datanodes that a line has in brackets, sorted.
+// listedPeers returns the IDs of the datanodes that a line has in brackets, sorted. The host and the
+// address behind an ID may change.
 func listedPeers(s symptom.Seen) []string {
 	_, list, _ := strings.Cut(s.Text, "[")
 	list, _, _ = strings.Cut(list, "]")
-	return slices.Sorted(strings.SplitSeq(list, ", "))
+	peers := strings.Split(list, ", ")
+	for i, peer := range peers {
+		peers[i], _, _ = strings.Cut(peer, "(")
+	}
+	slices.Sort(peers)
+	return peers
 }

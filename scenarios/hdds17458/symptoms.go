@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -34,7 +35,7 @@ func symptoms() symptom.Guide {
 	return symptom.Guide{Subject: "bucket", Diagnose: diagnose, Lines: []symptom.Line{
 		{Name: snapshotCreated, Loggers: "OMSnapshotCreateRequest", Level: "INFO", Forms: []string{"Created snapshot{} '{snapshot}' {} under path '{volume}/{bucket}'"}},
 		{Name: snapshotDeleted, Loggers: "OMSnapshotDeleteRequest", Level: "INFO", Forms: []string{"Deleted snapshot '{snapshot}' {}under path '{volume}/{bucket}'"}},
-		{Name: snapshotPurged, Loggers: "OMSnapshotPurgeRequest", Level: "INFO", Forms: []string{
+		{Name: snapshotPurged, Loggers: "OMSnapshotPurgeRequest", Level: "INFO", Split: splitPurge, Forms: []string{
 			"Successfully executed snapshotPurgeRequest for snapshots: [/{volume}/{bucket}/{snapshot} {}",
 			`Successfully executed snapshotPurgeRequest: {snapshotDBKeys: "/{volume}/{bucket}/{snapshot}"`,
 		}},
@@ -46,6 +47,19 @@ func symptoms() symptom.Guide {
 		{Name: bucketDeleted, Loggers: "OMAudit", Level: "INFO", Forms: audit("DELETE_BUCKET", ofBucket, "SUCCESS"), Means: "DEBUG " + deletion + ": " + deleted},
 		{Name: bucketRefused, Loggers: "OMAudit", Level: "ERROR", Forms: audit("DELETE_BUCKET", ofBucket, "FAILURE | CONTAINS_SNAPSHOT"), Means: "DEBUG " + deletion + ": " + refused, Failure: true},
 	}}
+}
+
+// purgedSnapshot matches one snapshot of a purge, as master lists it and as earlier releases do.
+var purgedSnapshot = regexp.MustCompile(`(?i)/[^\s,\[\]]+ \(snapshotId=[^()]*\)|snapshotDBKeys: \S+`)
+
+// splitPurge returns a text for each snapshot of a purge. One request purges up to ten, of any buckets.
+func splitPurge(text string) []string {
+	found := purgedSnapshot.FindAllStringIndex(text, -1)
+	var each []string
+	for _, at := range found {
+		each = append(each, text[:found[0][0]]+text[at[0]:at[1]]+text[found[len(found)-1][1]:])
+	}
+	return each
 }
 
 // diagnose decides whether the log lines about one bucket show the bug.
@@ -78,8 +92,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 			}
 		}
 	}
-	if len(e.Logs) > 1 {
-		return d
+	if slices.ContainsFunc(e.Lines, func(s symptom.Seen) bool { return s.Component != e.Lines[0].Component }) {
+		return d // a log without a line about the bucket is no second witness
 	}
 	_, _, emptied := scanSnapshotHistory(e)
 	if deleted := lastLine(e.Find(bucketDeleted)); emptied != nil && (deleted != nil || !hasAuditLines(e) && purges != nil) {

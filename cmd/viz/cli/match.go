@@ -4,9 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -23,10 +20,11 @@ The first line is the answer:
   maybe    a line shows the trigger, and none shows how it ended; the output says what would tell
   no-sign  no line shows the trigger, or the lines show a harmless outcome; that is no promise
 
-Give the log files of one or more components, also rotated, packed with gzip, as JSON or as
-tables, or as docker, kubectl, journalctl and grep print them. Add the audit log of each OM. The
-names in front of the lines say which component wrote them, or the name of the file does, as in
-om1.log. In the one file of a mini cluster, the threads do. Else say it with --as.
+Give a folder, a tar or zip archive, or log files, with the audit log of each OM. They may be
+rotated, packed with gzip, JSON or tables, or as docker, kubectl, journalctl, grep and tail print
+them. A node is known by its host, folder, pod or UUID, and its role by its loggers or the name of
+its file. The one file of a mini cluster is split by its threads. Other files are left out. The
+output lists all this, and --as corrects it. Each node is judged, and the run has those that matter.
 
 The model knows some lines of its system: viz anchors lists them. All others are left out. Names,
 terms and indexes of the cluster stand for those of the model. Known lines that the run does not
@@ -49,10 +47,10 @@ type matchOptions struct {
 func (p *program) matchCommand() *cobra.Command {
 	var o matchOptions
 	cmd := &cobra.Command{
-		Use:     "match REPORT FILE…",
+		Use:     "match REPORT FOLDER|FILE…",
 		Short:   "Say whether a cluster's logs show a report's bug",
 		Long:    matchLong,
-		Example: "  viz match hdds-17458 om1.log om2.log om1-audit.log om2-audit.log\n  docker compose logs | viz match hdds-17458 -\n  viz match hdds-16832 --as a=om1.log,b=om2.log --skew 2s",
+		Example: "  viz match hdds-17458 logs/\n  viz match hdds-17458 om1.log om2.log om1-audit.log om2-audit.log\n  docker compose logs | viz match hdds-17458 -\n  viz match hdds-16832 --as om1=first.log,om2=second.log --skew 2s",
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			if len(args) > 0 {
 				return completeFiles(cmd, args, prefix)
@@ -62,7 +60,7 @@ func (p *program) matchCommand() *cobra.Command {
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error { return p.runMatch(cmd, o, args) }),
 	}
 	p.addSetupFlags(cmd, &o.setupOptions)
-	cmd.Flags().StringSliceVar(&o.as, "as", nil, "say which component wrote a log: `COMPONENT=FILE,…`")
+	cmd.Flags().StringSliceVar(&o.as, "as", nil, "say which component wrote a log, or the logs in a folder: `COMPONENT=FILE,…`")
 	cmd.Flags().StringSliceVar(&o.about, "about", nil, "read only lines about a bucket, container, snapshot or key: `NAME,…`")
 	cmd.Flags().DurationVar(&o.skew, "skew", time.Second, "by how much the clocks of two components can differ, a `DURATION`")
 	cmd.Flags().DurationVar(&o.timeout, "timeout", time.Minute, "stop after a `DURATION`")
@@ -106,7 +104,7 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 		return err
 	}
 	m := matchResult{setupCount: len(setups), base: p.base.String()}
-	if m.lines, err = match.Of(s, logs, o.skew.Milliseconds(), o.about...); err != nil {
+	if m.lines, err = logs.Lines(o.skew.Milliseconds(), o.about...); err != nil {
 		return err
 	}
 	if m.found = m.lines.Best(searchCtx, setups, match.DefaultLimits); m.found.Fit != nil {
@@ -118,54 +116,4 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	}
 	verdict := m.found.Verdict()
 	return exitErrorFor(verdict == match.NothingFits, verdict == match.Unknown)
-}
-
-// readLogs reads the log files named by --as, and the given files. The name "-" means standard input.
-func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.Scenario, files []string) ([]match.Written, error) {
-	all, err := match.Collect(s, 0)
-	if err != nil {
-		return nil, err
-	}
-	read := func(component, path string) error {
-		if path == "-" {
-			in := interruptibleReader(ctx, stdin)
-			defer in.Close()
-			return all.AddContext(ctx, "the standard input", component, in)
-		}
-		file, err := openFile(path)
-		if err != nil {
-			return err
-		}
-		defer file.Close()
-		return all.AddContext(ctx, path, component, file)
-	}
-	components := all.Components()
-	for _, word := range o.as {
-		component, path, _ := strings.Cut(word, "=")
-		if path == "" || !slices.Contains(components, component) {
-			return nil, fmt.Errorf("--as needs a component and its file, as in %s=FILE, not %.40q: the components are %s", components[0], word, strings.Join(components, ", "))
-		}
-		if err := read(component, path); err != nil {
-			return nil, err
-		}
-	}
-	for _, path := range files {
-		if err := read("", path); err != nil {
-			return nil, err
-		}
-	}
-	return all.Logs(), nil
-}
-
-// interruptibleReader returns a reader of r that fails when ctx is done, even while a read of r
-// blocks. Its goroutine ends only when that read returns.
-func interruptibleReader(ctx context.Context, r io.Reader) io.ReadCloser {
-	out, in := io.Pipe()
-	stop := context.AfterFunc(ctx, func() { in.CloseWithError(ctx.Err()) })
-	go func() {
-		defer stop()
-		_, err := io.Copy(in, r)
-		in.CloseWithError(err)
-	}()
-	return out
 }

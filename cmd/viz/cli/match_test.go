@@ -18,6 +18,8 @@ const (
 `
 	snapshotCreatedLog = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
 `
+	// Any Raft server can have written this line.
+	electionLog = "2026-03-01 12:00:01,000 INFO a.RaftServer$Division: x: change Leader from null to om2 at term 2 for appendEntries\n"
 )
 
 // writeLogFile writes a log into a folder of the test.
@@ -115,7 +117,9 @@ func TestMatchErrors(t *testing.T) {
 		want string
 	}{
 		{[]string{"hdds-17458"}, "match needs a report and the logs"},
-		{[]string{"hdds-17458", log}, "does not say which component wrote it: give it as --as om1="},
+		{[]string{"hdds-17579", writeLogFile(t, "x.log", electionLog)}, "no name or logger says which component wrote "},
+		{[]string{"hdds-17458", writeLogFile(t, "om1.out", "open files 65536\n")}, "om1.out is no log: no line begins with a date"},
+		{[]string{"hdds-17458", t.TempDir()}, "has no regular file"},
 		{[]string{"hdds-17458", "--as", "scm=" + log}, "the components are om1, om2, om3"},
 		{[]string{"hdds-17458", "--as", "om1=" + log, "--about", "invoices"}, "no line that hdds-17458 knows is about \"invoices\": they are about sales/orders, nightly"},
 		{[]string{"hdds-17458", "--as", "om1=" + log, "--skew", "-1s"}, "--skew must not be negative"},

@@ -23,10 +23,13 @@ type matchJSON struct {
 	States     int                `json:"states" says:"of the model that were looked at"`
 	Bound      *match.Bound       `json:"bound" says:"the limit that cut a search: time, states or places; null for none"`
 	Logs       []match.Counts     `json:"logs"`
+	Nodes      []match.Node       `json:"nodes"`
+	LeftOut    []match.LeftOut    `json:"leftOut"`
 	Notes      []string           `json:"notes" says:"a sentence about what is unusual in the logs, such as clocks of two time zones"`
 	Link       *string            `json:"link" says:"of the schedule; null when there is none"`
 	Schedule   []string           `json:"schedule" says:"codes of a shortest schedule that fits"`
 	Missing    int                `json:"missing" says:"lines that it writes and the logs lack"`
+	Unlogged   []string           `json:"unlogged" says:"nodes that take part in it, and of which there is no log"`
 	Every      bool               `json:"every" says:"whether all schedules that fit as well were found"`
 	Only       bool               `json:"only" says:"whether it is the only one"`
 	Lines      []matchLineJSON    `json:"lines"`
@@ -84,7 +87,8 @@ func (m matchResult) json() any {
 	r := m.found.Result
 	j := matchJSON{
 		Scenario: r.Setup.Scenario().ID, Setup: r.Setup.All(), Name: runjson.NameOf(r.Setup), Verdict: m.found.Verdict(),
-		Setups: m.found.Searched, States: r.States, Logs: m.lines.Counts(), Notes: runjson.Some(m.lines.Notes()),
+		Setups: m.found.Searched, States: r.States, Logs: runjson.Some(m.lines.Counts()), Notes: runjson.Some(m.lines.Notes()),
+		Nodes: runjson.Some(m.lines.Nodes()), LeftOut: runjson.Some(m.lines.LeftOut()), Unlogged: []string{},
 		Schedule: []string{}, Lines: []matchLineJSON{}, Values: []match.Value{}, Properties: []matchVerdictJSON{}, Ahead: []matchDangerJSON{}, Stops: []matchStopJSON{},
 	}
 	d := m.found.Diagnosis
@@ -117,6 +121,7 @@ func (m matchResult) addMatchingRun(j *matchJSON, f match.Fit) {
 		return &link
 	}
 	j.Link, j.Missing, j.Every, j.Only, j.Values = linkTo(f.Schedule), f.Missing, f.Every, f.Only, runjson.Some(f.Values)
+	j.Unlogged = runjson.Some(f.Unlogged)
 	if len(f.Schedule) > 0 {
 		j.Schedule = strings.Split(m.found.Setup.Scenario().Codes(f.Schedule), ".")
 	}

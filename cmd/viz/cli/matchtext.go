@@ -7,6 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/match"
+	"interleave/engine/sentences"
 )
 
 // matchResult is the result of a search for runs that fit a set of logs.
@@ -21,10 +22,11 @@ type matchResult struct {
 // maxUnexplainedLines is how many unexplained log lines the text output lists.
 const maxUnexplainedLines = 10
 
-// text formats the answer, and then the run beside the log lines.
+// text formats the answer, the nodes, and then the run beside the log lines.
 func (m matchResult) text() string {
 	var out textBuilder
 	m.writeAnswer(&out)
+	m.writeNodes(&out)
 	out.writeLine("\n", m.found.Answer(), " · ", m.found.Setup.Scenario().ID, " · setup ", m.found.Setup.Words())
 	if f := m.found.Fit; f != nil {
 		if len(f.Schedule) > 0 {
@@ -34,9 +36,6 @@ func (m matchResult) text() string {
 	}
 	m.writePartialMatches(&out)
 	out.writeLine()
-	for _, c := range m.lines.Counts() {
-		out.writeLine(c.Sentence())
-	}
 	out.writeLine(m.found.Sentence(m.setupCount))
 	if quiet := m.lines.Quiet(); quiet != nil {
 		out.writeLine("\nThese loggers write more lines that the model knows, at DEBUG:\n  ", strings.Join(quiet, "\n  "))
@@ -59,7 +58,18 @@ func (m matchResult) writeAnswer(out *textBuilder) {
 		out.writeLine("What would tell: ", d.Advice)
 	}
 	for _, note := range m.lines.Notes() {
-		out.writeLine("! ", note)
+		out.writeLine("! ", sentences.Escape(note))
+	}
+}
+
+// writeNodes lists the nodes with their files.
+func (m matchResult) writeNodes(out *textBuilder) {
+	nodes := m.lines.Nodes()
+	for i, c := range m.lines.Counts() {
+		if i == 0 {
+			out.writeLine()
+		}
+		out.writeLine(sentences.Escape(c.Sentence() + " · " + nodes[i].Sentence()))
 	}
 }
 

@@ -1,11 +1,14 @@
 package matchview
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"math"
+	"mime"
+	"mime/multipart"
 	"net/http"
 	"slices"
 	"strconv"
@@ -53,7 +56,7 @@ func (h *Handler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	v := View{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "match.css"), Places: h.Places, Scenario: sc, MaxSize: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
-	v.Script = h.Path(h.Assets().Path("matched.js"))
+	v.Script, v.DropScript = h.Path(h.Assets().Path("matched.js")), h.Path(h.Assets().Path("folders.js"))
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
 		status = h.fillResult(w, r, &v)
@@ -89,6 +92,9 @@ func (h *Handler) fillResult(w http.ResponseWriter, r *http.Request, v *View) (s
 		status = http.StatusBadRequest
 	}
 	v.Problem = sentences.Sentence(err.Error())
+	if advice, ok := errors.AsType[*match.AdviceError](err); ok {
+		v.Problem, v.NeedsOwners = sentences.Sentence(advice.Problem)+" Give each file under “One log for each component”.", true
+	}
 	return status
 }
 
@@ -116,7 +122,7 @@ func (h *Handler) matchLogs(r *http.Request, sc *engine.Scenario) (*Result, erro
 	if err != nil {
 		return nil, err
 	}
-	lines, err := match.Of(sc, logs, int64(math.Round(skew*1000)), slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })...)
+	lines, err := logs.Lines(int64(math.Round(skew*1000)), slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })...)
 	if err != nil {
 		return nil, err
 	}
@@ -127,7 +133,7 @@ func (h *Handler) matchLogs(r *http.Request, sc *engine.Scenario) (*Result, erro
 	turn := h.queue.awaitTurn(timeout*4/5, stopSearch)
 	defer turn.leave()
 	lines.Yield = turn.yield
-	found := &Result{Lines: lines, Logs: logs, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups)}
+	found := &Result{Lines: lines, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups)}
 	if found.Found.Fit != nil { // what can follow needs some of the time
 		after, end := context.WithTimeout(ctx, timeout/5)
 		defer end()
@@ -137,22 +143,31 @@ func (h *Handler) matchLogs(r *http.Request, sc *engine.Scenario) (*Result, erro
 }
 
 // readLogs reads the logs of the form. A component's file takes precedence over its pasted text.
-func readLogs(r *http.Request, sc *engine.Scenario) ([]match.Written, error) {
+func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
 	all, err := match.Collect(sc, maxTextBytes)
 	if err != nil {
 		return nil, err
 	}
-	given := false
-	for _, component := range append([]string{""}, all.Components()...) {
-		field := strings.TrimSuffix("-"+component, "-")
-		n, err := httpx.EachFile(r, "file"+field, func(name string, file io.Reader) error { return all.AddContext(r.Context(), name, component, file) })
-		if err != nil {
-			return nil, err
+	given, owned := false, map[upload]bool{}
+	for _, component := range append(all.Components(), "") {
+		field, hasFile := strings.TrimSuffix("-"+component, "-"), false
+		for _, head := range r.MultipartForm.File["file"+field] {
+			if head.Size == 0 { // browsers send an empty file if none was chosen
+				continue
+			}
+			if err := readFile(r.Context(), all, component, head, owned); err != nil {
+				return nil, err
+			}
+			hasFile = true
 		}
 		text := r.FormValue("text" + field)
-		given = given || n > 0 || text != ""
-		if text != "" && n == 0 {
-			if err := all.AddContext(r.Context(), "the text"+strings.TrimSuffix(" of "+component, " of "), component, strings.NewReader(text)); err != nil {
+		given = given || hasFile || text != ""
+		if text != "" && !hasFile {
+			name := "the text"
+			if component != "" {
+				name += " of " + sc.TitleOf(component)
+			}
+			if err := all.AddContext(r.Context(), name, component, strings.NewReader(text)); err != nil {
 				return nil, err
 			}
 		}
@@ -160,5 +175,33 @@ func readLogs(r *http.Request, sc *engine.Scenario) ([]match.Written, error) {
 	if !given {
 		return nil, errors.New("no log was given: paste one, or choose a file")
 	}
-	return all.Logs(), nil
+	return all, nil
+}
+
+// upload identifies a file that is given for a component, and again among all.
+type upload struct{ name, content string }
+
+// readFile adds an uploaded file under its path in the folder that was chosen, unless it is one of
+// those that a component owns. The path is only a name.
+func readFile(ctx context.Context, all *match.Collection, component string, head *multipart.FileHeader, owned map[upload]bool) error {
+	file, err := head.Open()
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	content, err := io.ReadAll(file)
+	if err != nil {
+		return err
+	}
+	key := upload{head.Filename, string(content)}
+	if component == "" && owned[key] {
+		return nil
+	}
+	owned[key] = component != ""
+	_, params, _ := mime.ParseMediaType(head.Header.Get("Content-Disposition")) // Filename lacks the folders
+	name := cmp.Or(params["filename"], head.Filename)
+	if component == "" || strings.Contains(name, "/") {
+		return all.Offer(ctx, name, component, strings.NewReader(key.content))
+	}
+	return all.AddContext(ctx, name, component, strings.NewReader(key.content))
 }

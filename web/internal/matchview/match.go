@@ -17,18 +17,19 @@ import (
 // View is what the page shows.
 type View struct {
 	page.Frame
-	Places   *places.Places
-	Scenario *engine.Scenario
-	Form     url.Values // fields of the form; nil: nothing was given
-	MaxSize  string     // size of all logs together
-	Problem  string     // what is wrong with what was given
-	Result   *Result    // nil: nothing was searched
+	Places      *places.Places
+	Scenario    *engine.Scenario
+	Form        url.Values // fields of the form; nil: nothing was given
+	MaxSize     string     // size of all logs together
+	Problem     string     // what is wrong with what was given
+	NeedsOwners bool       // the problem is that the files do not say who wrote them
+	DropScript  string     // address of the script for dropped folders
+	Result      *Result    // nil: nothing was searched
 }
 
 // Result is what was found.
 type Result struct {
 	Lines  *match.Lines
-	Logs   []match.Written
 	Found  match.Found
 	Ahead  match.Ahead // of a run that fits
 	Setups int         // that there were to search
@@ -41,11 +42,31 @@ func (v View) logText(component string) string {
 	if given != "" || v.Result == nil || v.Form.Get("text") != "" {
 		return given
 	}
-	i := slices.IndexFunc(v.Result.Logs, func(l match.Written) bool { return l.Component == component })
+	logs := v.Result.Lines.Logs()
+	i := slices.IndexFunc(logs, func(l match.Written) bool { return l.Component == component })
 	if i < 0 {
 		return ""
 	}
-	return v.Result.Logs[i].Log.String()
+	return logs[i].Log.String()
+}
+
+// jointText returns the text for the field of all components. Of files it has the known lines of the
+// nodes that have no field of their own.
+func (v View) jointText() string {
+	given := v.Form.Get("text")
+	if given != "" || v.Result == nil {
+		return given
+	}
+	var b strings.Builder
+	writers := match.Writers(v.Scenario)
+	for _, l := range v.Result.Lines.Logs() {
+		if !slices.Contains(writers, l.Component) {
+			for line := range strings.Lines(l.Log.String()) {
+				b.WriteString(l.Component + " | " + line)
+			}
+		}
+	}
+	return b.String()
 }
 
 // hasText reports whether a component has a log of its own in the form.
@@ -59,15 +80,6 @@ const maxAside = 30
 // headline returns the answer as a heading.
 func (r Result) headline() string {
 	return sentences.Capitalize(strings.Replace(r.Found.Headline(), "no-sign:", "no sign:", 1))
-}
-
-// summary says what was searched, and what was left out.
-func (r Result) summary() []string {
-	all := []string{r.Found.Sentence(r.Setups)}
-	for _, c := range r.Lines.Counts() {
-		all = append(all, c.Sentence()+".")
-	}
-	return all
 }
 
 // href returns the address of a step of a run.

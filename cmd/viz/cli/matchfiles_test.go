@@ -1,0 +1,186 @@
+package cli
+
+import (
+	"encoding/json"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine/match"
+)
+
+const logForms = "../../../engine/match/testdata/forms/"
+
+// matched is a part of the JSON of viz match.
+type matched struct {
+	Answer, Verdict string
+	Evidence        []matchQuoteJSON
+	Nodes           []match.Node
+	LeftOut         []match.LeftOut
+	Values          []match.Value
+	Unlogged        []string
+}
+
+// String lists the answer, the nodes of its lines, and each node with its name and the number of its files.
+func (m matched) String() string {
+	text := m.Answer
+	for _, e := range m.Evidence {
+		text += " " + e.Component
+	}
+	text += ";"
+	for _, n := range m.Nodes {
+		text += " " + strings.TrimSuffix(n.Component+"="+n.Name[:min(len(n.Name), 8)], "=") + strings.Repeat("+", len(n.Files)-1)
+	}
+	for _, l := range m.LeftOut {
+		text += " -" + filepath.Base(l.File)
+	}
+	return text
+}
+
+func runMatchJSON(t *testing.T, args ...string) (m matched, stderr string) {
+	t.Helper()
+	r := runViz(append([]string{"match", "--json"}, args...)...)
+	if r.code == exitOK {
+		if err := json.Unmarshal([]byte(r.stdout), &m); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return m, r.stderr
+}
+
+// writeFolder writes files into a new folder.
+func writeFolder(t *testing.T, files map[string]string) string {
+	t.Helper()
+	dir := t.TempDir()
+	for name, text := range files {
+		path := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func readForm(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(logForms + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+func TestMatchForms(t *testing.T) {
+	stray, _ := filepath.Glob(logForms + "stray-file/*")
+	for _, c := range []struct {
+		args []string
+		want string
+	}{
+		{[]string{"hdds-17458", logForms + "host-names"}, "bug om1 om2; om1=alder+ om2=beech+"},
+		{[]string{"hdds-17458", logForms + "host-names", "--as", "om3=" + logForms + "host-names/om-audit-beech.log"}, "bug om1 om3; om1=alder+ om3=beech+"},
+		{[]string{"hdds-16804", logForms + "datanode-name"}, "maybe d1; d1=alder"},
+		{[]string{"hdds-16804", "--as", "datanode5=" + logForms + "datanode-name"}, "maybe d5; d5=alder"},
+		{[]string{"hdds-16804", logForms + "three-datanodes.log"}, "maybe d3; d1 d2 d3"},
+		{[]string{"hdds-13086", logForms + "mini-cluster.txt"}, "no-sign; scm=scm1 d1=a1a1a1a1 d2=b2b2b2b2 d3=c3c3c3c3"},
+		{[]string{"hdds-13086", "--as", "d1=" + logForms + "mini-cluster.txt"}, "no-sign; scm=scm1 d1=a1a1a1a1 d2=b2b2b2b2 d3=c3c3c3c3"},
+		{append([]string{"hdds-17458", logForms + "datanode-name"}, stray...), "bug om1 om2; om1+ om2+ -om1.out -ozone-ops-datanode-alder.log"},
+		{[]string{"hdds-17458", logForms + "joined.txt"}, "bug om1 om2; om1+ om2+"},
+		{[]string{"hdds-17458", logForms + "two-snapshots.log", "--about", "orders"}, "maybe om1; om1"},
+		{[]string{"hdds-16832", "--as", "om2=../../../engine/match/testdata/real/16832-report/om1.log.gz"}, "bug b b; b=omNode-1"},
+	} {
+		if got, stderr := runMatchJSON(t, c.args...); got.String() != c.want || got.Verdict != "fits" {
+			t.Errorf("%v: %s, %s %s, want %s", c.args, got.Verdict, got, stderr, c.want)
+		}
+	}
+}
+
+// TestMatchInventsNoNode checks that a run has a node without a log only where the lines need it, and that this is said.
+func TestMatchInventsNoNode(t *testing.T) {
+	got, _ := runMatchJSON(t, "hdds-16810", logForms+"full-repair")
+	if got.String() != "no-sign; d1 d2 d3" || len(got.Unlogged) > 0 || slices.ContainsFunc(got.Values, func(v match.Value) bool { return v.Model == "d4" }) {
+		t.Errorf("three datanodes give %+v, with %v and %v", got, got.Values, got.Unlogged)
+	}
+	if got, _ := runMatchJSON(t, "hdds-16804", logForms+"datanode-name"); !slices.Equal(got.Unlogged, []string{"SCM"}) {
+		t.Errorf("the run for one datanode also has %v, want the SCM", got.Unlogged)
+	}
+}
+
+// advised matches a flag in an error, as a shell reads it.
+var advised = regexp.MustCompile(` --as (?:'([^']*)'|(\S+))`)
+
+// TestMatchAdvice follows each advice. It must lead to the answer, and no error may come twice.
+func TestMatchAdvice(t *testing.T) {
+	logs := map[string]string{}
+	for _, name := range []string{"om1.log", "om2.log", "om1-audit.log", "om2-audit.log"} {
+		logs[name] = readForm(t, "stray-file/"+name)
+	}
+	threadless := regexp.MustCompile(`\[om\d-[^\]]*\]`)
+	bare := func(name string) string { return threadless.ReplaceAllString(logs[name], "[main]") }
+	datanode := readForm(t, "datanode-name/ozone-ops-datanode-alder.log")
+	for _, c := range []struct {
+		report string
+		files  map[string]string
+		as     string // the component that the first file is said to be of
+		want   string
+	}{
+		{"hdds-17458", map[string]string{"om1.log": logs["om1.log"], "om2.log": logs["om2.log"], "om-audit-alder.log": logs["om1-audit.log"], "om-audit-beech.log": logs["om2-audit.log"]}, "", "bug om1 om2; om1=alder+ om2=beech+"},
+		{"hdds-17458", map[string]string{"alder.log": bare("om1.log"), "beech.log": bare("om2.log"), "om1-audit.log": logs["om1-audit.log"], "om2-audit.log": logs["om2-audit.log"]}, "", "bug om1 om2; om1+ om2+"},
+		{"hdds-17458", map[string]string{"alder.log": bare("om1.log"), "beech.log": bare("om2.log"), "om-audit-x, y.log": logs["om1-audit.log"], "om-audit-z z.log": logs["om2-audit.log"]}, "", "bug om1 om2; om1=x-y+ om2=z-z+"},
+		{"hdds-17458", map[string]string{"om1.log": logs["om1.log"], "om2.log": logs["om2.log"], "joined.txt": "==> om-audit-alder.log <==\n" + logs["om1-audit.log"] + "==> om-audit-beech.log <==\n" + logs["om2-audit.log"]}, "", "bug om1 om2; om1=alder+ om2=beech+"},
+		{"hdds-17579", map[string]string{"om1.log": electionLog, "x.log": electionLog, "y.log": electionLog}, "", "maybe om1; om1 om2 om3"},
+		{"hdds-16832", map[string]string{"x.log": "2026-03-01 12:00:01,000 INFO a.RDBSnapshotProvider: Prepare to download the snapshot from leader OM om2 and reloading state from the snapshot.\n"}, "", "no-sign; a"},
+		{"hdds-16804", map[string]string{"a.log": datanode}, "scm", "maybe d1; d1"},
+	} {
+		dir := writeFolder(t, c.files)
+		var flags, errors []string
+		if c.as != "" {
+			flags = []string{"--as", c.as + "=" + filepath.Join(dir, slices.Min(slices.Collect(maps.Keys(c.files))))}
+		}
+		got, stderr := runMatchJSON(t, append([]string{c.report, dir}, flags...)...)
+		for c.as != "" || stderr != "" && !slices.Contains(errors, stderr) {
+			if errors = append(errors, stderr); c.as != "" {
+				flags, c.as = nil, ""
+			}
+			for _, m := range advised.FindAllStringSubmatch(stderr, -1) {
+				flags = append(flags, "--as", m[1]+m[2])
+			}
+			got, stderr = runMatchJSON(t, append([]string{c.report, dir}, flags...)...)
+		}
+		if len(errors) != 1 || stderr != "" || got.String() != c.want {
+			t.Errorf("%v: %s after the errors %q and %q, want %s after one", slices.Sorted(maps.Keys(c.files)), got, errors, stderr, c.want)
+		}
+	}
+}
+
+// TestMatchAdvisesNoMerge checks a mini cluster whose threads do not name their datanodes.
+func TestMatchAdvisesNoMerge(t *testing.T) {
+	text := regexp.MustCompile(`\[[0-9a-f-]{37}`).ReplaceAllString(readForm(t, "mini-cluster.txt"), "[")
+	file := writeLogFile(t, "output.txt", text)
+	r := runViz("match", "hdds-13086", writeLogFile(t, "output.txt", strings.Replace(text, "Reconcile container event", "Something else", 1)))
+	if r.code != exitUsage || !strings.Contains(r.stderr, "cannot be told apart") || strings.Contains(r.stderr, "--as") {
+		t.Errorf("exit %d, %s%s", r.code, r.stderr, r.stdout)
+	}
+	if r := runViz("match", "hdds-13086", file); !strings.HasPrefix(r.stdout, "no-sign") || !strings.Contains(r.stdout, "6 known lines that name no node") {
+		t.Errorf("with a line of the SCM: exit %d, %s%s", r.code, r.stderr, r.stdout)
+	}
+}
+
+func TestMatchFollowsNoLink(t *testing.T) {
+	outside := writeFolder(t, map[string]string{"om2.log": deleteFailedLog})
+	dir := writeFolder(t, map[string]string{"om1.log": snapshotCreatedLog})
+	for name, target := range map[string]string{"om2.log": filepath.Join(outside, "om2.log"), "more": outside, "loop": "."} {
+		if err := os.Symlink(target, filepath.Join(dir, name)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, stderr := runMatchJSON(t, "hdds-17458", dir); got.String() != "no-sign; om1 -loop -more -om2.log" {
+		t.Errorf("got %s %s", got, stderr)
+	}
+}

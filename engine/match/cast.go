@@ -1,0 +1,130 @@
+package match
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/logs"
+	"interleave/engine/symptom"
+)
+
+// cast returns the component of the model that each node plays. Of more nodes than the model has, it
+// takes those that the answer rests on, and then those with the most lines about the subject.
+func (l *Lines) cast() map[string]string {
+	plays, isCast := map[string]string{}, map[string]bool{}
+	var further []component // chosen nodes that the model does not have
+	for _, node := range l.chosen() {
+		if slices.Contains(l.model, node) || node.role == "" {
+			plays[node.key], isCast[node.key] = node.key, true
+		} else {
+			further = append(further, node)
+		}
+	}
+	for _, node := range further {
+		i := slices.IndexFunc(l.model, func(c component) bool { return c.role == node.role && !isCast[c.key] })
+		plays[node.key], isCast[l.model[i].key] = l.model[i].key, true
+	}
+	for _, role := range l.diagnosis.Roles {
+		was := plays[role.Log]
+		for other, part := range plays {
+			if part == role.Model && was != "" {
+				plays[other] = was
+			}
+		}
+		if was != "" {
+			plays[role.Log] = role.Model
+		}
+	}
+	return plays
+}
+
+// chosen returns the nodes that matter most, of each role as many as the model has.
+func (l *Lines) chosen() []component {
+	weight := map[string]int{}
+	for _, r := range l.records {
+		weight[r.component]++
+	}
+	for key := range weight {
+		if slices.ContainsFunc(l.diagnosis.Lines, func(s symptom.Seen) bool { return s.Component == key }) ||
+			slices.ContainsFunc(l.diagnosis.Roles, func(r symptom.Role) bool { return r.Log == key }) {
+			weight[key] += len(l.records)
+		}
+	}
+	ranked := slices.Clone(l.written)
+	slices.SortStableFunc(ranked, func(a, b Written) int { return cmp.Compare(weight[b.Component], weight[a.Component]) })
+	var all []component
+	taken := map[string]int{}
+	for _, w := range ranked {
+		node, ok := l.model.find(w.Component)
+		switch {
+		case !ok || node.key != w.Component:
+			all = append(all, component{key: w.Component})
+		case taken[node.role] < len(l.model.of(node.role)) && (weight[node.key] > 0 || slices.Contains(l.model, node)):
+			all = append(all, node)
+			taken[node.role]++
+		}
+	}
+	return all
+}
+
+// lacking returns the components of a setup that write a log, and that no node plays.
+func (l *Lines) lacking(u engine.Setup) components {
+	m := u.Machine()
+	panels := m.View(m.Start(), nil).Panels
+	return slices.DeleteFunc(slices.Clone(l.model), func(c component) bool {
+		isPlayed := slices.ContainsFunc(l.written, func(w Written) bool { return l.plays[w.Component] == c.key })
+		return isPlayed || !slices.ContainsFunc(panels, func(p engine.Panel) bool { return p.Key == c.key })
+	})
+}
+
+// invented counts the nodes of a setup that have no log, and that no line names.
+func (l *Lines) invented(u engine.Setup) (n int) {
+	named := map[Value]bool{}
+	spare := map[string]int{} // by role: the nodes that lines name, less those that have a log
+	for _, r := range l.records {
+		for _, v := range r.named {
+			if !named[v] && v.Log != "null" { // the leader that Ratis names before an election
+				named[v] = true
+				spare[v.Kind]++
+			}
+		}
+	}
+	for _, w := range l.written {
+		if c, ok := l.model.find(l.plays[w.Component]); ok {
+			spare[c.role]--
+		}
+	}
+	for _, c := range l.lacking(u) {
+		if spare[c.role]--; spare[c.role] < 0 {
+			n++
+		}
+	}
+	return n
+}
+
+// unlogged returns the titles of the nodes without a log that take a step of a run, or stand for a value of a line.
+func (l *Lines) unlogged(u engine.Setup, f *Fit) (titles []string) {
+	run := engine.Replay(u.Machine(), f.Schedule)
+	for _, c := range l.lacking(u) {
+		takesPart := slices.ContainsFunc(f.Values, func(v Value) bool { return v.Kind == c.role && (v.Model == c.key || v.Model == c.title) })
+		for n := 1; n <= run.Len(); n++ {
+			takesPart = takesPart || run.Event(n).Component == c.key
+		}
+		if takesPart {
+			titles = append(titles, c.title)
+		}
+	}
+	return titles
+}
+
+// roleOfLines returns the role of the first component that writes a line with one of their loggers.
+func (c *Collection) roleOfLines(entries []logs.Entry) string {
+	role := ""
+	eachLine(c.scenario, func(line engine.LogLine) {
+		if one, ok := c.model.find(line.Component); ok && role == "" && line.Class == entries[0].Class {
+			role = one.role
+		}
+	})
+	return cmp.Or(role, c.model[0].role)
+}

@@ -1,0 +1,225 @@
+package match
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/engine/logs"
+)
+
+// cluster is the nodes that some files show.
+type cluster struct {
+	written []Written
+	nodes   []Node // of each log, if they are from a collection
+	leftOut []LeftOut
+	notes   []string
+}
+
+// Node says which files are taken for the log of a component.
+type Node struct {
+	Component string   `json:"component" says:"of the model, or a further one of its role, such as d5"`
+	Role      string   `json:"role" says:"om, scm or datanode"`
+	Name      string   `json:"name,omitempty" says:"its host, pod or ID in the logs; absent when they give it no other name"`
+	Files     []string `json:"files" says:"that have its lines"`
+}
+
+// LeftOut is a file that has nothing to do with the report, or cannot be read.
+type LeftOut struct {
+	File   string `json:"file" says:"its path"`
+	Reason string `json:"reason" says:"why it is left out"`
+}
+
+const noKnownLine = "it has no line that the report knows"
+
+// AdviceError says that the user must tell which node wrote a file.
+type AdviceError struct {
+	Problem string
+	As      []string // an assignment that is possible, as COMPONENT=FILE for each file
+}
+
+// shellWord is an argument that needs no quotes.
+var shellWord = regexp.MustCompile(`^[\w@%+=:./-]+$`)
+
+func (e *AdviceError) Error() string {
+	text := e.Problem + ": say who wrote it, as in"
+	for _, as := range e.As {
+		if strings.ContainsAny(as, `,"`) { // the flag takes a list
+			as = `"` + strings.ReplaceAll(as, `"`, `""`) + `"`
+		}
+		if !shellWord.MatchString(as) {
+			as = "'" + strings.ReplaceAll(as, "'", `'\''`) + "'"
+		}
+		text += " --as " + as
+	}
+	return text
+}
+
+// cluster finds the nodes of the collection. With an error, it has those that are known.
+func (c *Collection) cluster() (cluster, error) {
+	found := cluster{leftOut: slices.Clone(c.leftOut), notes: slices.Clone(c.notes)}
+	sources, err := c.assigned()
+	nodes, ambiguous := c.model.identify(slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return !c.model.has(s.role) }))
+	unowned, used, known := maps.Clone(c.unowned), map[string]bool{}, 0
+	for _, n := range nodes {
+		log, one := n.log(), Node{Component: n.name.key, Role: n.role, Name: n.knownAs()}
+		for _, s := range n.sources {
+			log.Odd.Unowned += unowned[s.file]
+			delete(unowned, s.file)
+			if used[s.file] = true; !slices.Contains(one.Files, s.title()) {
+				one.Files = append(one.Files, s.title())
+			}
+		}
+		found.written, found.nodes, known = append(found.written, Written{n.name.key, log}), append(found.nodes, one), known+n.known()
+	}
+	for _, s := range sources {
+		if reason := noKnownLine; !used[s.file] {
+			if used[s.file] = true; s.role != "" && !c.model.has(s.role) {
+				reason = "the report needs no " + roleTitle(s.role) + " log"
+			}
+			found.leftOut = append(found.leftOut, LeftOut{source{file: s.file}.title(), reason})
+		}
+	}
+	const apart = "its lines do not say which of several nodes wrote them"
+	for _, file := range slices.Sorted(maps.Keys(c.unowned)) {
+		if title := (source{file: file}).title(); known == 0 {
+			err = cmp.Or(err, fmt.Errorf("the nodes in %s cannot be told apart, because %s: give the log of each node in a file of its own", title, apart))
+		} else if unowned[file] > 0 {
+			found.leftOut = append(found.leftOut, LeftOut{title, apart})
+		}
+	}
+	return found, cmp.Or(err, ambiguous)
+}
+
+// assigned returns the sources with the owners of [Collection.Assign]. It is an error if one with
+// known lines has no role then.
+func (c *Collection) assigned() ([]source, error) {
+	sources, unused := slices.Clone(c.sources), maps.Clone(c.owners)
+	var advice AdviceError
+	var titles []string
+	var advised []component
+	for i := range sources {
+		s := &sources[i]
+		if owner, ok := c.owners[s.path()]; ok && (s.role == owner.role || s.role == "") {
+			s.own(owner)
+			delete(unused, s.path())
+		}
+		isOtherServer := s.clues[byID] != "" // such as the Raft server of an SCM
+		if s.role == "" && len(s.log.Entries) > 0 && !isOtherServer {
+			advised, titles = append(advised, c.free(c.roleOfLines(s.log.Entries), advised)), append(titles, s.title())
+			advice.As = append(advice.As, advised[len(advised)-1].title+"="+s.path())
+		}
+	}
+	for _, path := range slices.Sorted(maps.Keys(unused)) {
+		return sources, fmt.Errorf("there is no file %s: give the path of one", path)
+	}
+	if advice.As == nil {
+		return sources, nil
+	}
+	advice.Problem = "no name or logger says which component wrote " + listSome(titles)
+	return sources, &advice
+}
+
+// log joins the sources of a node. A line that two files have, such as a log and its packed copy, counts once.
+func (n *node) log() logs.Log {
+	type line struct {
+		at                 int64
+		level, class, text string
+	}
+	var files []*logs.Log
+	var names []string
+	most := map[line]int{}
+	for i, s := range n.sources {
+		log, times := *s.log, map[line]int{}
+		log.Entries = slices.DeleteFunc(slices.Clone(log.Entries), func(e logs.Entry) bool {
+			l := line{e.At, e.Level, e.Class, e.Text}
+			if times[l]++; times[l] > most[l] {
+				most[l] = times[l]
+				return false
+			}
+			log.Others++
+			return true
+		})
+		if i > 0 && s.path() == n.sources[i-1].path() {
+			files[len(files)-1] = logs.Merge(files[len(files)-1], &log)
+			continue
+		}
+		files, names = append(files, &log), append(names, path.Base(s.file))
+	}
+	all := *logs.Join(files, names)
+	if n.name.isOnly && len(files) > 1 { // several may have led in turn
+		slices.SortStableFunc(all.Entries, func(a, b logs.Entry) int { return cmp.Compare(a.At, b.At) })
+	}
+	return all
+}
+
+// Logs returns the log of each node.
+func (l *Lines) Logs() []Written { return l.written }
+
+// Nodes says which files are whose, in the order of [Lines.Counts]. It is nil for lines from [Of].
+func (l *Lines) Nodes() []Node { return l.nodes }
+
+// LeftOut lists the files that are not read. [Lines.Notes] has sentences about them.
+func (l *Lines) LeftOut() []LeftOut { return l.leftOut }
+
+// Sentence names the files of a node, and its name in the logs.
+func (n Node) Sentence() string {
+	var files []string
+	for _, file := range n.Files {
+		files = append(files, shorten(file))
+	}
+	if n.Name == "" {
+		return "from " + listSome(files)
+	}
+	return "known as " + n.Name + ", from " + listSome(files)
+}
+
+// shorten leaves of a path the file and the folder that tells most.
+func shorten(file string) string {
+	parts := strings.Split(file, "/")
+	if len(parts) < 3 || strings.Contains(file, " in ") {
+		return file
+	}
+	for i, folder := range slices.Backward(parts[:len(parts)-1]) {
+		if components(nil).distinctive(words(folder)) != "" {
+			return strings.Join(parts[i:], "/")
+		}
+	}
+	return file
+}
+
+// leftOutSentences returns a sentence for each reason.
+func leftOutSentences(all []LeftOut) (sentences []string) {
+	var reasons []string
+	files := map[string][]string{}
+	for _, l := range all {
+		if files[l.Reason] == nil {
+			reasons = append(reasons, l.Reason)
+		}
+		files[l.Reason] = append(files[l.Reason], shorten(l.File))
+	}
+	for _, reason := range reasons {
+		if some := files[reason]; len(some) == 1 {
+			sentences = append(sentences, fmt.Sprintf("%s is left out: %s.", some[0], reason))
+		} else {
+			sentences = append(sentences, fmt.Sprintf("%s are left out, each because %s.", listSome(some), reason))
+		}
+	}
+	return sentences
+}
+
+// listSome joins the first few names, and counts the others.
+func listSome(names []string) string {
+	const most = 4
+	if len(names) > most {
+		names = append(slices.Clone(names[:most-1]), fmt.Sprintf("%d more", len(names)-most+1))
+	}
+	if len(names) < 2 {
+		return strings.Join(names, "")
+	}
+	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
+}

@@ -1,0 +1,144 @@
+package match_test
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine/logs"
+	"interleave/engine/match"
+	"interleave/engine/symptom"
+)
+
+// TestNodes checks which files are taken for one node.
+func TestNodes(t *testing.T) {
+	line := func(second int, thread, logger string) string {
+		return fmt.Sprintf("2026-03-01 12:00:%02d,000 [%s] INFO %s: hello\n", second, thread, logger)
+	}
+	om, dn, scm := line(1, "main", "om.OzoneManager"), line(1, "main", "a.HddsDatanodeService"), line(1, "main", "a.StorageContainerManager")
+	const audit = "2026-03-01 12:00:01,000 | INFO  | OMAudit | user=a | op=DELETE_BUCKET {\"volume\":\"v\",\"bucket\":\"b\",\"Transaction\":\"7\"} | ret=SUCCESS |\n"
+	const uuid = "a1a1a1a1-0000-4000-8000-00000000000a-"
+	for _, c := range []struct {
+		report string
+		files  map[string]string
+		want   string // the nodes, each with the number of its files
+	}{
+		{"17458", map[string]string{"ozone-u-om-10.0.0.1.log": om, "ozone-u-om-10.0.0.2.log": om, "om-audit-10.0.0.2.log": audit}, "om1:2 om2:1"},
+		{"17458", map[string]string{"ozone-u-om-n.east.org.log": om, "ozone-u-om-n.west.org.log": om, "om-audit-n.west.org.log": audit}, "om1:2 om2:1"},
+		{"17458", map[string]string{"a/ozone-u-om-localhost.log": line(1, "om1-x", "A"), "b/ozone-u-om-localhost.log": line(1, "om2-x", "A"), "b/om-audit-localhost.log": audit}, "om1:1 om2:2"},
+		{"17458", map[string]string{"om1/ozone.log": om, "om3/ozone.log": om, "om3/om-audit.log": audit}, "om1:1 om3:2"},
+		{"17458", map[string]string{"om1-before.log": om, "om1.log.2026-03-01": om, "om1 (1).log": om, "ozone-u-scm-om1.log": scm}, "om1:3"},
+		{"17458", map[string]string{"first.log": line(1, "om2-x", "A"), "second.log": line(1, "om2-x", "A")}, "om2:2"},
+		{"17458", map[string]string{"alder/ozone-om.log": om, "beech/om-audit.log": audit}, "om1:1 om2:1"},
+		{"17458", map[string]string{"main/alder.log": om, "main/beech.log": om, "om-audit-beech.log": audit}, "om1:2 om2:1"},
+		{"17458", map[string]string{"x.log": line(1, "east-OMStateMachineApplyTransactionThread - 0", "om.OzoneManager") + line(1, "west-OMDoubleBufferFlushThread", "om.OzoneManager")}, "om1:1 om2:1"},
+		{"17458", map[string]string{"x.log": "### om1\n" + om + "### om2\n" + om + "::::::::::::::\nom3.log\n::::::::::::::\n" + om + "---- BEGIN ----\n" + om}, "om1:1 om2:1 om3:1"},
+		{"17458", map[string]string{"ns/om-0/logs.txt": om, "ns/om-1/logs.txt": om, "ns/om-2/logs.txt": om, "ns/om-3/logs.txt": om}, "om1:1 om2:1 om3:1 om4:1"},
+		{"17458", map[string]string{"x.log": "alder: " + om + "beech: " + om + "alder: " + audit}, "om1:1 om2:1"},
+		{"16804", map[string]string{"ozone-u-datanode-rack1-dn1.log": dn, "ozone-u-datanode-rack2-dn1.log": dn}, "d1:1 d2:1"},
+		{"16804", map[string]string{"ozone-u-datanode-old.log": line(1, uuid, "a.StateContext"), "ozone-u-datanode-new.log": line(9, uuid, "a.StateContext")}, "d1:2"},
+		{"16804", map[string]string{"scm1.log": scm, "scm2.log": scm, "recon.log": line(1, "main", "a.ContainerReportHandler"), "om1/ozone.log": dn}, "scm:2 d1:1"},
+	} {
+		lines, err := readFolder(t, reportOf(c.report), c.files)
+		if err != nil {
+			t.Errorf("%v: %v", c.files, err)
+			continue
+		}
+		var got []string
+		for _, n := range lines.Nodes() {
+			got = append(got, fmt.Sprintf("%s:%d", n.Component, len(n.Files)))
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("got %+v, want %s", lines.Nodes(), c.want)
+		}
+	}
+}
+
+// TestCopies checks that a line counts once if two files of a node have it.
+func TestCopies(t *testing.T) {
+	files := realLogs(t, "17458-report/*")
+	lines, err := readFolder(t, reportOf("17458"), map[string]string{"a.zip": zipped(files), "b.tgz": gzipped(tarred(map[string]string{"inner.tar": tarred(files)}))})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := lines.Counts(); match.Diagnosis(lines).Answer != symptom.Bug || len(got) != 2 || got[0].Known != 8 || len(lines.Nodes()[0].Files) != 4 {
+		t.Errorf("%s, %+v", match.Diagnosis(lines).Answer, lines.Nodes())
+	}
+}
+
+// TestArchiveLimits checks that the members of an archive share one limit.
+func TestArchiveLimits(t *testing.T) {
+	large, many := map[string]string{}, map[string]string{}
+	for i := range 5001 {
+		many[fmt.Sprint(i)] = ""
+		large[fmt.Sprint(i%8, ".gz")] = ""
+	}
+	for name := range large {
+		large[name] = gzipped(strings.Repeat("text\n", 60_000))
+	}
+	for _, pack := range []func(map[string]string) string{tarred, zipped} {
+		all, _ := match.Collect(reportOf("17458"), 1<<20)
+		if err := all.Offer(t.Context(), "large", "", strings.NewReader(pack(large))); !errors.Is(err, logs.ErrTooLong) {
+			t.Errorf("2.4 MB in eight members: %v", err)
+		}
+		all, _ = match.Collect(reportOf("17458"), 0)
+		if err := all.Offer(t.Context(), "many", "", strings.NewReader(pack(many))); err == nil || !strings.Contains(err.Error(), "more than 5000 files") {
+			t.Errorf("5,001 members: %v", err)
+		}
+	}
+	if _, err := readFolder(t, reportOf("17458"), many); err == nil || !strings.Contains(err.Error(), "more than 5000 files") {
+		t.Errorf("a folder of 5,001 files: %v", err)
+	}
+}
+
+// TestPurgeOfSeveral checks that each snapshot of a purge counts, in both wordings and behind any prefix.
+func TestPurgeOfSeveral(t *testing.T) {
+	const ours, other = `snapshotDBKeys: "/vol1/photos/snap1"`, `snapshotDBKeys: "/vol1/films/old"`
+	old := realLogs(t, "17458-report/om1.log")["om1.log"]
+	several := strings.Replace(old, ours, other+"\n"+ours+"\n"+`snapshotDBKeys: "/vol2/x/y"`, 1)
+	master := regexp.MustCompile(`Request: \{snapshotDBKeys.*\n.*`).ReplaceAllString(old,
+		"Request for snapshots: [/vol1/films/old (snapshotId='1'), /vol1/photos/snap1 (snapshotId='57c3c3e8-8744-31ef-97ae-79a8972bdfd4')] along with updating snapshots: {}.")
+	var interleaved, byLine, byEntry strings.Builder
+	for line := range strings.Lines(several) {
+		interleaved.WriteString("om1-1  | " + line + "scm1-1  | 2026-12-26 06:04:45,000 INFO a.StorageContainerManager: hello\n")
+		_ = json.NewEncoder(&byLine).Encode(map[string]string{"log": line}) // into memory
+	}
+	starts := append(entryStart.FindAllStringIndex(several, -1), []int{len(several)})
+	for i := 1; i < len(starts); i++ {
+		_ = json.NewEncoder(&byEntry).Encode(map[string]string{"message": several[starts[i-1][0]:starts[i][0]]})
+	}
+	s := reportOf("17458")
+	want := linesOf(t, s, map[string]string{"om1.log": old}).Counts()[0].Known
+	for name, text := range map[string]string{"2.2.0": several, "master": master, "compose": interleaved.String(), "JSON lines": byLine.String(), "JSON entries": byEntry.String()} {
+		lines, err := readFolder(t, s, map[string]string{"x.log": text}, "photos")
+		if err != nil {
+			t.Fatal(name, err)
+		}
+		again, err := readFolder(t, s, map[string]string{"om1.log": lines.Logs()[0].Log.String()}, "photos") // as the page keeps it
+		if err != nil {
+			t.Fatal(name, err)
+		}
+		for _, l := range []*match.Lines{lines, again} {
+			d := match.Diagnosis(l)
+			isPurge := func(s symptom.Seen) bool { return s.Name == "snapshot purged" && s.Values["snapshot"] == "snap1" }
+			if d.Answer != symptom.Maybe || !slices.ContainsFunc(d.Lines, isPurge) || l.Counts()[0].Known != want || l.Choices() == nil {
+				t.Errorf("%s: %+v, %+v", name, d, l.Counts())
+			}
+		}
+	}
+}
+
+// TestPeerMoves checks that a peer with a new address is the same peer.
+func TestPeerMoves(t *testing.T) {
+	const sent = "2026-03-01 12:00:01,000 INFO a.ReconcileContainerEventHandler: Reconcile container event triggered for container #1 with peers [a1(h/10.0.0.1), %s]\n"
+	for peer, want := range map[string]symptom.Answer{"b2(g/10.0.0.9)": symptom.NoSign, "c3(g/10.0.0.2)": symptom.Maybe} {
+		lines := linesOf(t, reportOf("13086"), map[string]string{"scm.log": fmt.Sprintf(sent, "b2(g/10.0.0.2)") + fmt.Sprintf(sent, peer)})
+		if got := match.Diagnosis(lines).Answer; got != want {
+			t.Errorf("%s gives %s, want %s", peer, got, want)
+		}
+	}
+}

@@ -1,0 +1,147 @@
+package match
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+)
+
+// The roles of Ozone's processes. Another system's role is the name of its components without their number.
+const (
+	roleOM       = "om"
+	roleSCM      = "scm"
+	roleDatanode = "datanode"
+	roleRecon    = "recon"
+	roleGateway  = "s3g"
+)
+
+// roleWords are what names of files, hosts and pods call the roles.
+var roleWords = map[string]string{
+	"om": roleOM, "omnode": roleOM, "ozonemanager": roleOM, "scm": roleSCM, "scmnode": roleSCM,
+	"datanode": roleDatanode, "dn": roleDatanode, "d": roleDatanode,
+	"recon": roleRecon, "s3g": roleGateway, "httpfs": "httpfs", "csi": "csi", "kdc": "kdc", "kms": "kms",
+}
+
+// roleTitle names a role in a sentence.
+func roleTitle(role string) string {
+	return cmp.Or(map[string]string{roleOM: "OM", roleSCM: "SCM", roleRecon: "Recon", roleGateway: "S3 Gateway", "httpfs": "HttpFS"}[role], role)
+}
+
+// roleLoggers match loggers that only one role has. All use those of Ratis, and clients have many
+// that begin with OM or SCM. Recon also runs parts of SCM.
+var roleLoggers = []struct {
+	role    string
+	classes *regexp.Regexp
+}{
+	{roleOM, regexp.MustCompile(`(?i)^(?:OzoneManager(?:Starter|StateMachine|RatisServer|DoubleBuffer|RequestHandler)?|OM(?:System)?Audit|` +
+		`OM\w+Request(?:WithFSO)?|Om(?:SnapshotManager|RatisSnapshotProvider)|OMHANodeDetails|KeyManagerImpl|(?:Key|Snapshot|Directory)DeletingService|SnapshotDiffCleanupService)$`)},
+	{roleSCM, regexp.MustCompile(`(?i)^(?:StorageContainerManager(?:Starter)?|SCM(?:Audit|StateMachine|RatisServerImpl|HAManagerImpl|HANodeDetails|NodeManager|SafeModeManager|` +
+		`ClientProtocolServer|BlockProtocolServer)|ReplicationManager|ReconcileContainerEventHandler|QuasiClosedContainerHandler|ContainerReportHandler)$`)},
+	{roleDatanode, regexp.MustCompile(`(?i)^(?:HddsDatanodeService|DatanodeStateMachine|StateContext|ReplicationSupervisor|KeyValue(?:Handler|Container)|ReconcileContainerTask|` +
+		`OzoneContainer|XceiverServer(?:Ratis|Grpc)|ContainerStateMachine|HddsDispatcher|HddsVolume|DNAudit|\w+Container\w*Scanner|ContainerChecksumTreeManager|\w+EndpointTask)$`)},
+	{roleRecon, regexp.MustCompile(`^Recon(?:[A-Z]\w+)$|^OzoneManagerServiceProviderImpl$`)},
+	{roleGateway, regexp.MustCompile(`(?i)^(?:Gateway|S3GAudit|(?:Object|Bucket|Root)Endpoint)$`)},
+}
+
+// roleOfLogger returns the only role that has a logger, or "".
+func roleOfLogger(class string) string {
+	for _, l := range roleLoggers {
+		if l.classes.MatchString(class) {
+			return l.role
+		}
+	}
+	return ""
+}
+
+// numbered is the name of one of several nodes, such as om2.
+type numbered struct {
+	role   string
+	number int
+}
+
+// numberedOf reads a name in small letters that ends with its number.
+func numberedOf(name string) (numbered, bool) {
+	stem := strings.TrimRight(name, "0123456789")
+	n, err := strconv.Atoi(name[len(stem):])
+	stem = strings.TrimRight(stem, "-_")
+	return numbered{cmp.Or(roleWords[stem], stem), n}, err == nil && stem != ""
+}
+
+// String returns the name that a model would give the node.
+func (n numbered) String() string {
+	if n.role == roleDatanode {
+		return "d" + strconv.Itoa(n.number)
+	}
+	return n.role + strconv.Itoa(n.number)
+}
+
+// component is one of a scenario that writes a log.
+type component struct {
+	key, title string
+	numbered
+	isOnly bool // it has no number, and stands for all nodes of its role
+}
+
+// components are those of a scenario that write a log.
+type components []component
+
+func componentsOf(s *engine.Scenario) components {
+	writers := Writers(s)
+	var all components
+	for _, c := range s.Components {
+		if !slices.Contains(writers, c.Key) {
+			continue
+		}
+		n, ok := numberedOf(strings.ToLower(c.Key))
+		if !ok {
+			n, ok = numberedOf(strings.ToLower(c.Title))
+		}
+		if !ok {
+			n = numbered{role: cmp.Or(roleWords[strings.ToLower(c.Key)], strings.ToLower(c.Key))}
+		}
+		all = append(all, component{c.Key, cmp.Or(c.Title, c.Key), n, !ok})
+	}
+	return all
+}
+
+// of returns the components of a role.
+func (all components) of(role string) components {
+	return slices.DeleteFunc(slices.Clone(all), func(c component) bool { return c.role != role })
+}
+
+// has reports whether a component has the role.
+func (all components) has(role string) bool {
+	return slices.ContainsFunc(all, func(c component) bool { return c.role == role })
+}
+
+// find returns the node that has a name: the key or the title of a component, or a role of the
+// model with any number, such as datanode5.
+func (all components) find(name string) (component, bool) {
+	for _, c := range all {
+		if strings.EqualFold(c.key, name) || strings.EqualFold(c.title, name) {
+			return c, true
+		}
+	}
+	n, ok := numberedOf(strings.ToLower(name))
+	if !ok || !all.has(n.role) {
+		return component{}, false
+	}
+	for _, c := range all.of(n.role) {
+		if c.isOnly || c.numbered == n {
+			return c, true
+		}
+	}
+	return component{key: n.String(), title: n.String(), numbered: n}, true
+}
+
+// roleOfWord returns the role that a word names, or "".
+func (all components) roleOfWord(word string) string {
+	if all.has(word) {
+		return word
+	}
+	return roleWords[word]
+}

@@ -1,0 +1,166 @@
+package match
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"interleave/engine/logs"
+)
+
+// source is what one node wrote into one file.
+type source struct {
+	file  string // its path
+	inner string // the heading or the name in front of these lines, or ""
+	role  string // "": it is not known
+	clues clues
+	log   *logs.Log
+}
+
+// path is that of the file, with the name that the lines have in it.
+func (s source) path() string {
+	if s.inner == "" {
+		return s.file
+	}
+	return s.file + "/" + s.inner
+}
+
+// given is a file, with what the user has said about it.
+type given struct {
+	path    string
+	owner   component // its key is "" if there is none
+	isExact bool      // the owner is that of this very file, and not of its folder or archive
+}
+
+// sourcesOf returns what each node wrote into a file, and how many known lines name none of several nodes.
+func (all components) sourcesOf(file given, streams []*stream) (found []source, unowned int) {
+	fronts := map[string]bool{}
+	for _, s := range streams {
+		fronts[s.front] = true
+	}
+	delete(fronts, "")
+	for _, s := range streams {
+		isStray := s.front == "" && s.heading == "" && len(fronts) > 1
+		if s.front == "" && len(fronts) == 1 {
+			s.front = slices.Collect(maps.Keys(fronts))[0]
+		}
+		some, n := all.sourcesIn(file, s)
+		for _, one := range some {
+			if isStray && one.clues[byID] == "" && file.owner.key == "" && !all.cluesIn(file.path, one.role).namesNode() {
+				n += len(one.log.Entries)
+			} else {
+				found = append(found, one)
+			}
+		}
+		unowned += n
+	}
+	own := slices.Clone(found)
+	for i := range found {
+		all.addFileClues(file, &found[i], own)
+	}
+	return found, unowned
+}
+
+// sourcesIn returns the sources of a stream, with the clues that the file has inside.
+func (all components) sourcesIn(file given, s *stream) (found []source, unowned int) {
+	inner := strings.Trim(s.heading+"/"+strings.TrimPrefix(s.front, hostMark), "/")
+	named := slices.Concat(all.rolesIn(inner), all.rolesIn(file.path))
+	if file.isExact {
+		named = slices.Insert(named, 0, file.owner.role)
+	}
+	namesNode := func(role string) bool {
+		return file.owner.role == role && role != "" || all.innerClues(s, role).namesNode() || all.cluesIn(file.path, role).namesNode()
+	}
+	shares, nameless := s.shares(named, namesNode(s.role("", named)))
+	for _, role := range slices.Backward(slices.Sorted(maps.Keys(nameless))) { // lines without a role come last
+		fitting := slices.DeleteFunc(slices.Clone(shares), func(sh share) bool { return sh.role != role && role != "" || !all.has(sh.role) })
+		switch isOnly := all.has(role) && all.of(role)[0].isOnly; {
+		case len(fitting) == 1, len(fitting) > 1 && isOnly:
+			s.adopt(fitting[0].log, nameless[role])
+		case len(fitting) == 0 && role != "" && (isOnly || namesNode(role)):
+			shares = append(shares, share{role: role, log: &logs.Log{Least: s.log.Least, Whole: s.log.Whole}})
+			s.adopt(shares[len(shares)-1].log, nameless[role])
+		case role == "" || all.has(role):
+			unowned += len(nameless[role])
+		}
+	}
+	odd := s.log.Odd
+	if nameless != nil {
+		odd.Back = 0 // each node has its own time
+	}
+	for _, sh := range shares {
+		if nameless != nil && !all.has(sh.role) {
+			continue
+		}
+		c := all.innerClues(s, sh.role)
+		if slices.ContainsFunc(shares, func(other share) bool { return other.role == sh.role && other.id != sh.id }) {
+			c = clues{}
+		}
+		c[byID], sh.log.Odd, odd = sh.id, odd, logs.Odd{}
+		found = append(found, source{file: file.path, inner: inner, role: sh.role, clues: c, log: sh.log})
+	}
+	return found, unowned
+}
+
+// innerClues returns what the heading of a stream and the name in front of its lines say about a node of a role.
+func (all components) innerClues(s *stream, role string) (c clues) {
+	if name, ok := strings.CutPrefix(s.front, hostMark); ok {
+		host, domain := splitHost(strings.ToLower(name))
+		c[byHost], c[byDomain] = all.distinctive(words(host)), domain
+	} else if s.front != "" {
+		c = all.cluesIn(s.front, role)
+	}
+	if s.heading != "" && !c.namesNode() {
+		c = c.or(all.cluesIn(s.heading, role))
+	}
+	return c
+}
+
+// addFileClues gives a source the owner and the names of its file, unless that has several nodes of its role.
+func (all components) addFileClues(file given, s *source, inFile []source) {
+	outer := all.cluesIn(file.path, s.role)
+	isTold := file.owner.key != "" || outer[byNumber] != ""
+	isShared := slices.ContainsFunc(inFile, func(other source) bool {
+		return other.role == s.role && (s.clues.differs(other.clues, byNumber, byPod, byID) || !isTold && other.inner != s.inner)
+	})
+	if s.clues[byFolder] != "" {
+		outer[byFolder] = path.Join(outer[byFolder], outer[byStem], s.clues[byFolder])
+	}
+	if s.clues[byFolder] = outer[byFolder]; isShared {
+		if s.inner == "" {
+			s.clues[byStem] = s.clues[byID] // files that lie beside it are not this node's
+		}
+		return
+	}
+	if outer[byNumber] != "" {
+		s.clues[byNumber], s.clues[byPod] = outer[byNumber], ""
+	}
+	if s.clues.namesNode() || s.clues[byStem] != "" {
+		outer[byStem] = ""
+	}
+	s.clues = s.clues.or(outer)
+	isAlone := !slices.ContainsFunc(inFile, func(other source) bool { return other.role != s.role })
+	if file.owner.key != "" && (s.role == file.owner.role || file.isExact && isAlone && (s.role == "" || len(s.log.Entries) == 0) || s.role == "" && len(s.log.Entries) > 0) {
+		s.own(file.owner)
+	}
+}
+
+// own makes a source that of a component.
+func (s *source) own(c component) {
+	s.role, s.clues[byOwner], s.clues[byNumber], s.clues[byPod] = c.role, c.key, c.numbered.String(), ""
+}
+
+// title names a source in a sentence.
+func (s source) title() string {
+	name := cmp.Or(map[string]string{stdin: "the standard input"}[s.file], s.file)
+	if s.inner == "" {
+		return name
+	}
+	return fmt.Sprintf("%s in %s", s.inner, name)
+}
+
+// stdin is the path of the standard input.
+const stdin = "-"

@@ -19,6 +19,9 @@ func Inside(old, now Value) []Difference {
 	case old.Kind == Sequence && now.Kind == Sequence && starts(old, now):
 		return moved(old.Items[len(now.Items):], nil)
 	case len(old.Items) == 0 || !now.HasKeysOf(old):
+		if all, ok := entries(old, now); ok {
+			return all
+		}
 		return []Difference{{"", old, now}}
 	}
 	var all []Difference
@@ -33,6 +36,35 @@ func Inside(old, now Value) []Difference {
 		}
 	}
 	return all
+}
+
+// entries lists the entries that a map or a record has lost, changed and gained. It reports false
+// unless the values share a key, or one is empty: TLC prints an empty function as <<>>.
+func entries(old, now Value) (all []Difference, ok bool) {
+	isFunction := func(v Value) bool {
+		return v.Kind == Map || v.Kind == Record && v.Notation != Variant || v.Kind == Sequence && len(v.Items) == 0
+	}
+	if !isFunction(old) || !isFunction(now) || len(old.Items)+len(now.Items) == 0 {
+		return nil, false
+	}
+	oldKeys, newKeys := NewIndex(old.Keys), NewIndex(now.Keys)
+	for i, item := range old.Items {
+		if newKeys.Find(old.Keys[i], -1) < 0 {
+			all = append(all, Difference{Path: old.Selector(i), Old: item})
+		}
+	}
+	ok = len(all) < len(old.Items) || len(old.Items) == 0 || len(now.Items) == 0
+	for i, item := range now.Items {
+		at := oldKeys.Find(now.Keys[i], -1)
+		if at < 0 {
+			all = append(all, Difference{Path: now.Selector(i), Now: item})
+			continue
+		}
+		for _, d := range Inside(old.Items[at], item) {
+			all = append(all, Difference{now.Selector(i) + d.Path, d.Old, d.Now})
+		}
+	}
+	return all, ok && all != nil
 }
 
 // Selector returns what a path appends for item i of a sequence, a record or a map: ".votes" or "[n1]".

@@ -31,6 +31,7 @@ type cast struct {
 	parts    map[spot]bool           // the variables that each process has; empty for a log with processes
 	owners   map[string]bool         // the processes that have any
 	indexes  map[string]bool         // the variables whose keys are slots or rounds
+	promoted map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
 	channels map[string]*channel     // by variable
 	forms    func() map[string]*form // by variable; computed when the first state is drawn
 }
@@ -48,8 +49,8 @@ func newCast(t *Trace, chosen string) *cast {
 	case chosen != "":
 		c.lanes = c.trace.placeVariables(lanesOf(c.trace, chosen).names, chosen)
 	default:
-		c.indexes = map[string]bool{}
-		c.lanes = c.trace.placeVariables(c.trace.guessProcesses(c.indexes))
+		c.indexes, c.promoted = map[string]bool{}, map[string]bool{}
+		c.lanes = c.trace.placeVariables(c.trace.guessProcesses(c.indexes, c.promoted))
 	}
 	if len(c.names) > 0 && !t.namesProcesses() {
 		if c.findParts(); !c.ends.isNamed {
@@ -118,8 +119,9 @@ type evidence struct {
 }
 
 // guessProcesses returns the processes, and the variable that shows most clearly which they are.
-// It adds to indexes the variables whose keys only seem to be processes.
-func (t *Trace) guessProcesses(indexes map[string]bool) (names []string, pick string) {
+// It adds to indexes the variables whose keys only seem to be processes, and to promoted the
+// processes of a further kind that have one record each.
+func (t *Trace) guessProcesses(indexes, promoted map[string]bool) (names []string, pick string) {
 	e := evidence{arguments: t.arguments(), firstArguments: map[string]bool{}, ends: t.messageEnds()}
 	for _, s := range t.States {
 		if args := s.Action.named(); len(args) > 0 {
@@ -127,6 +129,8 @@ func (t *Trace) guessProcesses(indexes map[string]bool) (names []string, pick st
 		}
 	}
 	known, candidates := map[string]bool{}, t.candidates(e)
+	var first *candidate
+	var others []*candidate
 	for _, c := range candidates[:min(len(candidates), maxCandidates)] {
 		if c.isIndex(candidates, e) {
 			for _, v := range c.variables {
@@ -136,12 +140,21 @@ func (t *Trace) guessProcesses(indexes map[string]bool) (names []string, pick st
 		}
 		overlaps := slices.ContainsFunc(c.names, func(name string) bool { return known[name] })
 		if pick != "" && (isNumber(c.names[0]) || !c.standsOut && !overlaps) {
+			others = append(others, c)
 			continue
 		}
-		pick = cmp.Or(pick, c.variables[0].Name)
+		first, pick = cmp.Or(first, c), cmp.Or(pick, c.variables[0].Name)
 		for _, name := range c.names {
 			if !known[name] {
 				known[name], names = true, append(names, name)
+			}
+		}
+	}
+	for _, c := range others {
+		isKind := c.hasRecords() && (c.isAmong(e.arguments) || len(e.arguments) == 0 && len(first.variables) == 1 && first.hasRecords())
+		if isKind && !isNumber(c.names[0]) && len(c.names) <= maxGuessedProcesses && !c.isAmong(known) {
+			for _, name := range c.names {
+				known[name], promoted[name], names = true, true, append(names, name)
 			}
 		}
 	}
@@ -150,6 +163,13 @@ func (t *Trace) guessProcesses(indexes map[string]bool) (names []string, pick st
 		names = append(names, silent...)
 	}
 	return names, pick
+}
+
+// hasRecords reports whether a variable has for each key a record of several fields, which is as good as several variables.
+func (c *candidate) hasRecords() bool {
+	return !slices.ContainsFunc(c.variables[0].Value.Items, func(v value.Value) bool {
+		return v.Kind != value.Record || v.Notation == value.Variant || len(v.Items) < 2
+	})
 }
 
 // candidates returns the sets of keys that look like processes, the likeliest first.

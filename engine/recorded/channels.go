@@ -28,7 +28,8 @@ type channel struct {
 	keys     int  // the processes that lead to such a collection: none, the receiver, or sender and receiver
 	reversed bool // the one key is the sender, or the first of two is the receiver
 
-	role role
+	role    role
+	isStore bool // its role follows from where its messages come from, and not from its name
 
 	holders     map[string]bool // of its messages in the whole run; "" for a message without one
 	keepsAll    bool            // no message is ever taken from it
@@ -59,16 +60,24 @@ func unmarked(entries []letter) []letter {
 // id is the same for equal messages, in any channel.
 func (l letter) id() string { return l.from + "\n" + l.to + "\n" + l.body.String() }
 
-// fieldOf returns the first field of a message that has one of the names. It also looks into the
-// content of a variant and into a header.
+// fieldOf returns the first field of a message that has one of the names, where a usual name of an
+// end beats a guessed one. It also looks into the content of a variant and into a header.
 func fieldOf(message value.Value, names []string) (value.Value, bool) {
 	if message.Kind != value.Record {
 		return value.Value{}, false
 	}
+	first := -1
 	for i, field := range message.Keys {
-		if slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(name, field.Text) }) {
+		switch {
+		case !hasName(names, field.Text):
+		case hasName(senderFields, field.Text) || hasName(receiverFields, field.Text):
 			return message.Items[i], true
+		case first < 0:
+			first = i
 		}
+	}
+	if first >= 0 {
+		return message.Items[first], true
 	}
 	for i, field := range message.Keys {
 		if len(message.Keys) == 1 || field.Text == "header" {

@@ -199,7 +199,10 @@ func (r *messageFinder) guessEnds(lines []logLine) (best fieldPair, isDirected b
 }
 
 // guessEnds adds to the usual ends two fields that name processes in all messages of a variable.
+// A field that is a third one beside the sender and a usual receiver says what a message is about,
+// such as a transaction, and is the receiver of no message.
 func (c *cast) guessEnds() {
+	subjects := map[string]bool{}
 	for i, v := range c.trace.States[0].Vars {
 		if !networkName.MatchString(v.Name) && !queueName.MatchString(v.Name) {
 			continue
@@ -209,6 +212,9 @@ func (c *cast) guessEnds() {
 			eachMember(now, 3, func(record value.Value) {
 				_, hasSender := fieldOf(record, c.ends.senders)
 				_, hasReceiver := fieldOf(record, c.ends.receivers)
+				if _, ok := fieldOf(record, receiverFields); ok {
+					c.noteSubjects(record, subjects)
+				}
 				if records, areKnown = records+1, areKnown || hasSender && hasReceiver; !areKnown {
 					for _, pair := range processPairs(record, c.has) {
 						counts[pair]++
@@ -224,6 +230,25 @@ func (c *cast) guessEnds() {
 				c.ends.senders, c.ends.receivers = append(slices.Clip(c.ends.senders), pair.first), append(slices.Clip(c.ends.receivers), pair.second)
 				break
 			}
+		}
+	}
+	c.ends.receivers = slices.DeleteFunc(slices.Clone(c.ends.receivers), func(name string) bool { return subjects[name] && !hasName(c.ends.senders, name) })
+}
+
+// noteSubjects notes the fields of an addressed message that name a process of another kind than
+// its receiver, if a further field is left for its sender.
+func (c *cast) noteSubjects(record value.Value, subjects map[string]bool) {
+	to, _ := fieldOf(record, receiverFields)
+	var others []int
+	for i, key := range record.Keys {
+		if item := record.Items[i]; !item.HasMembers() && c.has(item.Name()) && !hasName(receiverFields, key.Text) {
+			others = append(others, i)
+		}
+	}
+	for _, i := range others {
+		name := record.Items[i].Name()
+		if len(others) > 1 && !to.HasMembers() && !slices.ContainsFunc(c.trace.keys, func(keys []string) bool { return slices.Contains(keys, name) && slices.Contains(keys, to.Name()) }) {
+			subjects[record.Keys[i].Text] = true
 		}
 	}
 }

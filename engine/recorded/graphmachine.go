@@ -21,11 +21,12 @@ type stroll struct {
 	in     *version
 	cast   *cast
 	hidden map[string]bool
+	source *nameSource // of the names of steps, or nil
 }
 
 // machine makes the machine of a version.
-func (a *atlas) machine(in *version, chosen string, hidden map[string]bool) engine.Machine {
-	s := &stroll{atlas: a, in: in, cast: a.casts(chosen), hidden: hidden}
+func (a *atlas) machine(in *version, chosen string, hidden map[string]bool, source *nameSource) engine.Machine {
+	s := &stroll{atlas: a, in: in, cast: a.casts(chosen), hidden: hidden, source: source}
 	start := position{-1}
 	if !a.before {
 		start.At = int32(in.Graph.First[0])
@@ -103,7 +104,8 @@ func (s *stroll) step(p *position, h *happening, record *engine.Recorder) {
 	to, _ := s.after(p, h)
 	p.At = int32(to)
 	if record != nil && from >= 0 {
-		actor, transits := s.cast.interpret(move{h.action, s.changes(from, to), func() []Var { return s.unpacked(from) }})
+		action, _ := s.named(h, to)
+		actor, transits := s.cast.interpret(move{action, s.changes(from, to), func() []Var { return s.unpacked(from) }})
 		s.cast.recordStep(actor, transits, record)
 	}
 }
@@ -115,7 +117,12 @@ func (s *stroll) says(p *position, h *happening) engine.Words {
 		w.Sentence = title
 	}
 	if p.At >= 0 && h.first == "" {
-		e, _ := s.in.Graph.Edge(int(p.At), h.class, h.n)
+		e, ok := s.in.Graph.Edge(int(p.At), h.class, h.n)
+		if ok {
+			if a, isNamed := s.named(h, int(e.To)); isNamed {
+				return engine.Words{Sentence: a.sentence(), Brief: a.Name}
+			}
+		}
 		if label := s.in.Graph.Labels[e.Label]; label != "" && label != h.action.String() && label != h.action.Name {
 			w.Sentence = label
 		}

@@ -168,7 +168,7 @@ func (a *atlas) find(t *Trace, last int) {
 // schedule are the events of a way.
 func (a *atlas) schedule(v *version, way []stride) engine.Schedule {
 	s := &stroll{atlas: a, in: v}
-	events := a.machine(v, "", nil).Events()
+	events := a.machine(v, "", nil, nil).Events()
 	at := position{-1}
 	if !a.before {
 		at.At, way = int32(way[0].to), way[1:]

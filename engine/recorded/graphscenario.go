@@ -38,9 +38,10 @@ func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
 		}
 		s.Switches = []engine.Switch{version}
 	}
-	s.Settings = a.sample.settings(a.casts(""))
+	sources := a.nameSources()
+	s.Settings, s.Mechanic = append(a.sample.settings(a.casts("")), sources.settings()...), sources.note()
 	s.Components = a.casts("").components
-	s.Build = a.builder()
+	s.Build = a.builder(sources)
 	s.Bounds = func(u engine.Setup) string { return states(a.version(u).Graph.Len()) + " in the file" }
 	return s.Ready()
 }
@@ -74,9 +75,9 @@ func (a *atlas) version(u engine.Setup) *version {
 }
 
 // builder returns the function that makes the machine of a setup.
-func (a *atlas) builder() func(engine.Setup) engine.Machine {
+func (a *atlas) builder(sources nameSources) func(engine.Setup) engine.Machine {
 	return cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := a.sample.chosen(u)
-		return a.machine(a.version(u), chosen, hidden)
+		return a.machine(a.version(u), chosen, hidden, sources.chosen(u))
 	})
 }

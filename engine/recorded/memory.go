@@ -18,7 +18,7 @@ var (
 	perByte        = Memory{6, 2}
 	perTextValue   = Memory{190, 110}
 	perJSONValue   = Memory{300, 130} // JSON is decoded first, and then converted
-	perLine        = Memory{500, 500} // or JSON object: either may be a state with an event of its own
+	perLine        = Memory{550, 550} // or JSON object: either may be a state with an event of its own
 	perGraphByte   = Memory{4, 2}
 	perGraphLine   = Memory{2400, 1400}
 	perFilledValue = Memory{200, 110}

@@ -3,6 +3,7 @@ package recorded
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // role is what it means that a message is in a channel.
@@ -13,6 +14,7 @@ const (
 	inBuffer              // its sender has not sent it yet
 	wasLost
 	wasRead
+	wasKept // its receiver had it in another variable before
 )
 
 // Names of variables that hold messages which are not on their way.
@@ -44,7 +46,7 @@ func (ch *channel) hint() string {
 	if ch.role == inNetwork && ch.keepsAll && ch.hasSets {
 		return "sent"
 	}
-	return [...]string{inNetwork: "in flight", inBuffer: "not sent yet", wasLost: "lost", wasRead: "received"}[ch.role]
+	return [...]string{inNetwork: "in flight", inBuffer: "not sent yet", wasLost: "lost", wasRead: "received", wasKept: "received"}[ch.role]
 }
 
 // findRoles finds the channels that are no network: a sender's buffer, whose messages move on to
@@ -72,6 +74,81 @@ func (c *cast) findRoles() {
 			c.survey(ch, i)
 		}
 	}
+	c.findStores()
+}
+
+// arrivals says where the messages that enter a channel come from.
+type arrivals struct {
+	from    map[*channel]bool // the other channels that had them before
+	isFresh bool              // one was in no other channel, or is not at its receiver
+}
+
+// findStores finds the variables in which processes keep what they have taken from the network,
+// whatever their names. Every message that another process has sent comes from the network then.
+func (c *cast) findStores() {
+	all := c.observeArrivals()
+	isStore := func(ch *channel) bool {
+		return ch.role == wasRead || ch.role == inNetwork && all[ch] != nil && !all[ch].isFresh && len(all[ch].from) > 0
+	}
+	roles := map[*channel]role{}
+	for ch, a := range all {
+		if !isStore(ch) {
+			continue
+		}
+		for source := range a.from {
+			if isStore(source) && source.role == inNetwork {
+				roles[ch] = wasKept
+			}
+		}
+		if ch.role == inNetwork && roles[ch] != wasKept {
+			roles[ch] = wasRead
+		}
+	}
+	for ch, r := range roles {
+		ch.role, ch.isStore = r, true
+	}
+}
+
+// observeArrivals returns the arrivals of each channel that gets messages.
+func (c *cast) observeArrivals() map[*channel]*arrivals {
+	all := map[*channel]*arrivals{}
+	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {
+		for _, change := range c.trace.changes(i-1, i) {
+			ch := c.channels[change.name]
+			if ch == nil || ch.role == inBuffer || ch.role == wasLost || all[ch] != nil && all[ch].isFresh && ch.role == inNetwork {
+				continue
+			}
+			if all[ch] == nil {
+				all[ch] = &arrivals{from: map[*channel]bool{}}
+			}
+			came, _ := c.exchanged(ch, change)
+			came = slices.DeleteFunc(came, func(l letter) bool { return l.from == l.to && l.to != "" }) // a vote for itself
+			isRecord := readName.MatchString(change.name) && !unreadName.MatchString(change.name)
+			for _, l := range came {
+				all[ch].isFresh = all[ch].isFresh || !isRecord && !strings.HasPrefix(l.selector, "["+l.to+"]")
+			}
+			if len(came) > 0 && (!all[ch].isFresh || ch.role == wasRead) {
+				c.traceArrivals(ch, all[ch], came, c.trace.vars(i-1))
+			}
+		}
+	}
+	return all
+}
+
+// traceArrivals notes the other channels that had some messages in the state before they came.
+func (c *cast) traceArrivals(ch *channel, a *arrivals, came []letter, before []Var) {
+	isFound := make([]bool, len(came))
+	for _, v := range before {
+		if other := c.channels[v.Name]; other != nil && other != ch && other.role == inNetwork {
+			find := c.findInNetwork([]Var{v})
+			for i, l := range came {
+				if _, ok := find(l); ok {
+					isFound[i], a.from[other] = true, true
+				}
+			}
+		}
+	}
+	a.isFresh = a.isFresh || slices.Contains(isFound, false)
 }
 
 // observeChannels returns the channels from which a sender moves its messages to another one, and

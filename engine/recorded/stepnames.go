@@ -18,11 +18,11 @@ var (
 	genericAction = regexp.MustCompile(`(?i)^(?:\w+::)*(?:step|_?(?:mc_?)?next|action|unknown|transition \d+|)$`)
 	// actionVariable and historyVariable match the names of variables that hold the last action, or all.
 	actionVariable = regexp.MustCompile(`(?i)(?:^|[._])(?:(?:last|prev|previous|cur|curr|current|ghost|dbg|debug)_?(?:act|action|op|operation|event|step|transition|cmd|command)|` +
-		`act|action|op|operation|event|transition|recorder)_?(?:taken|name|type|kind|label)?$`)
+		`act|action|op|operation|event|transition|recorder)_?(?:taken|name|type|kind|label)?$|(?:^|[._])(?:step|rule|move)_?(?:taken|name|type|kind|label)$`)
 	historyVariable = regexp.MustCompile(`(?i)trace|hist|actions|events|steps|ops$`)
 
 	// nameFields are the fields in which a record may have the name of an action, the likeliest first.
-	nameFields = []string{"action", "actionTaken", "lastAction", "last_action", "actionName", "event", "op", "name", "kind", "type", "tag", "pc", "label"}
+	nameFields = []string{"action", "actionTaken", "lastAction", "last_action", "actionName", "action_name", "stepName", "step_name", "event", "op", "name", "kind", "type", "tag", "pc", "label"}
 )
 
 // nameSource is a variable from which the steps of a trace can be named.
@@ -117,7 +117,7 @@ func (c *cast) findNameSources() nameSources {
 		}
 		for _, isHistory := range []bool{true, false} {
 			s := &nameSource{trace: t, variable: i, isHistory: isHistory}
-			if !s.namesMostSteps() {
+			if isHistory && t.sampled || !s.namesMostSteps() { // the states of a sample do not follow each other
 				continue
 			}
 			hasField := at(v.Value, "action").Kind != value.None || at(v.Value, "lastAction").Kind != value.None
@@ -197,4 +197,30 @@ func (r *run) named(from int) Action {
 		}
 	}
 	return a
+}
+
+// nameSources returns none for graphs whose edges have names of their own.
+func (a *atlas) nameSources() nameSources {
+	for _, v := range a.versions {
+		if slices.ContainsFunc(v.Graph.Labels, func(label string) bool { return !genericAction.MatchString(called(label).Name) }) {
+			return nil
+		}
+	}
+	return a.casts("").findNameSources()
+}
+
+// named returns the action of an event that leads to a state, with the name that the setup gives it.
+func (s *stroll) named(h *happening, to int) (_ Action, isNamed bool) {
+	if s.source == nil {
+		return h.action, false
+	}
+	for _, v := range s.unpacked(to) {
+		if v.Name != s.source.name() {
+			continue
+		}
+		if a, ok := actionIn(v.Value, 3); ok {
+			return a, true
+		}
+	}
+	return h.action, false
 }

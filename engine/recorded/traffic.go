@@ -31,7 +31,7 @@ type traffic struct {
 	queued     []letter // that wait in their sender's buffer
 }
 
-func (c *cast) trafficOf(changes []change) traffic {
+func (c *cast) trafficOf(changes []change, before func() []Var) traffic {
 	var t traffic
 	for _, change := range changes {
 		ch := c.channels[change.name]
@@ -46,6 +46,10 @@ func (c *cast) trafficOf(changes []change) traffic {
 		case wasLost:
 			t.lost = append(t.lost, in...)
 		case wasRead:
+			if ch.isStore { // a vote for itself may never have been sent
+				wasSent := c.findInNetwork(before())
+				in = slices.DeleteFunc(in, func(l letter) bool { _, ok := wasSent(l); return !ok })
+			}
 			t.read = append(t.read, in...)
 		}
 	}
@@ -92,7 +96,7 @@ func (c *cast) newlyLost(ch *channel, change change) []letter {
 
 // interpret returns the process that takes a step, or noProcess, and what happens to messages in it.
 func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
-	t := c.trafficOf(m.changes)
+	t := c.trafficOf(m.changes, m.before)
 	m.action.Name = cmp.Or(c.countedFault(m.changes), m.action.Name)
 	wasSent := func(letter) (letter, bool) { return letter{}, false }
 	if len(t.lost)+len(t.read) > 0 || duplicatingName.MatchString(m.action.Name) {
@@ -110,7 +114,7 @@ func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
 		transits = append(transits, slices.Repeat([]engine.Transit{transit}, min(l.copies, maxCopies))...)
 	}
 	noted, receipts := slices.Concat(t.lost, t.read), sync.OnceValue(func() receipts { return c.newReceipts(m, actor) })
-	for _, l := range slices.Concat(subtractLetters(t.went, noted), c.lettersRead(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
+	for _, l := range slices.Concat(subtractLetters(t.went, asSent(noted, wasSent)), c.lettersRead(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
 		id, phase := l.id(), endOf(l, actor, m.action.Name)
 		takers := receipts().takers(l, phase == engine.Received)
 		if len(takers) == 0 {
@@ -140,6 +144,17 @@ func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
 		add(l, phase, id)
 	}
 	return actor, transits
+}
+
+// asSent returns messages with the receiver that they have in the network, which for a broadcast is none.
+func asSent(letters []letter, wasSent func(letter) (letter, bool)) []letter {
+	letters = slices.Clone(letters)
+	for i, l := range letters {
+		if sent, ok := wasSent(l); ok {
+			letters[i].to = sent.to
+		}
+	}
+	return letters
 }
 
 // endOf returns what has become of a message that an action takes from the network.

@@ -71,6 +71,14 @@ func (c *cast) aliases(vars []Var, hidden map[string]bool) []engine.Panel {
 		if !hidden[v.Name] && c.hasAlias(v) {
 			c.addCell(p, v.Name, v.Value)
 		}
+		if len(c.promoted) == 0 || hidden[v.Name] || c.wrappers[v.Name] == nil {
+			continue
+		}
+		for _, field := range c.wrappers.unpack([]Var{v}) {
+			if c.isPromoted(field) {
+				c.addCell(p, field.Name, field.Value)
+			}
+		}
 	}
 	if len(p.Tables[0].Cells) == 0 {
 		return nil

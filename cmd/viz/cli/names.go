@@ -89,6 +89,11 @@ func resolveChoiceKey(s *engine.Scenario, sw engine.Switch, name string) string 
 			return o.Key
 		}
 	}
+	for _, o := range sw.Choices { // an opened file's choice of a variable, by its name alone
+		if strings.HasSuffix(o.Title, " variable "+name) || o.Title == "the keys of "+name {
+			return o.Key
+		}
+	}
 	return name
 }
 

@@ -106,3 +106,17 @@ func TestOpenLargeGraph(t *testing.T) {
 	s.cancel()
 	other.cancel()
 }
+
+// TestStepPrintsOnlyTheNewEntry checks a function that gains a key.
+func TestStepPrintsOnlyTheNewEntry(t *testing.T) {
+	if r := runViz("step", "../../../engine/recorded/testdata/misread/new-key.out"); !strings.Contains(r.stdout, "1  Fill\n     + shared/cache[k3] blue\n") {
+		t.Errorf("%s%s", r.stdout, r.stderr)
+	}
+}
+
+func TestSetTakesTheNameOfAVariable(t *testing.T) {
+	r := runViz("step", "../../../engine/recorded/testdata/misread/step-name.out", "--set", "names=step_name", "--set", "lanes=up")
+	if !strings.Contains(r.stdout, "1  elect\n") {
+		t.Errorf("%s%s", r.stdout, r.stderr)
+	}
+}

@@ -121,10 +121,21 @@ const (
 	seenNext   = "/s/hdds-17458?e=a1.a1.a1.s1.f1.f1"
 )
 
+// searchAhead runs the searches behind steps, so that a class sends each of them only once.
+func searchAhead(t *testing.T, h http.Handler, steps ...string) {
+	t.Helper()
+	for _, step := range steps {
+		if r := get(h, strings.Replace(step, "?", "/ending?", 1)); r.StatusCode != http.StatusFound {
+			t.Fatalf("the searches of %s answer %d", step, r.StatusCode)
+		}
+	}
+}
+
 // opened is a server with a room, under a path, and its presenter.
 func opened(t *testing.T) (presenter *visitor, room string) {
 	t.Helper()
 	h, _, _ := keeping(t, "/class")
+	searchAhead(t, h, shownFirst, seenFirst, shownNext, seenNext)
 	server := httptest.NewServer(h)
 	t.Cleanup(server.Close)
 	presenter = newVisitor(t, server.URL)

@@ -126,6 +126,7 @@ func (r *room) enter(ctx context.Context, visitor int, f *follower) (*live.Conn,
 	r.reading.Go(func() error {
 		defer c.CloseNow()
 		begin := make([]byte, 1024)
+		var counted *shown // a step comes again when its search has ended
 		for {
 			_, message, err := c.Reader(ctx)
 			if err != nil && (f == nil || ctx.Err() != nil) { // a presenter notices when it steps
@@ -136,7 +137,8 @@ func (r *room) enter(ctx context.Context, visitor int, f *follower) (*live.Conn,
 			}
 			n, _ := io.ReadFull(message, begin)
 			rest, err := io.Copy(io.Discard, message)
-			if now := r.now.Load(); err == nil && f != nil && now != nil && bytes.Contains(begin[:n], now.mark) {
+			if now := r.now.Load(); err == nil && f != nil && now != counted && bytes.Contains(begin[:n], now.mark) {
+				counted = now
 				f.delays = append(f.delays, time.Since(now.since))
 				f.bytes += int64(n) + rest
 				if r.lacks.Add(-1) == 0 {

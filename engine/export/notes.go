@@ -72,10 +72,14 @@ type noted struct {
 	Jump  string // how its run leaves that of the note before
 	Frame frame
 
-	trace engine.Trace
-	from  int                  // the last step that its run shares with the note before
-	draw  func(step int) frame // is valid until the next note is yielded
+	trace    engine.Trace
+	forecast *analysis.Forecast   // nil for an opened file
+	from     int                  // the last step that its run shares with the note before
+	draw     func(step int) frame // is valid until the next note is yielded
 }
+
+// headline returns the headline of the step page for a step of the note's run.
+func (n noted) headline(step int) string { return headline(n.trace, n.forecast, step) }
 
 // maxSearchedRuns bounds the searches of one export. The verdicts on further runs rest on a replay alone.
 const maxSearchedRuns = 8
@@ -100,7 +104,7 @@ func (w walkthrough) judged(yield func(int, noted) bool) {
 		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
 			where += " (the model has changed since this note was written)"
 		}
-		n := noted{Stop: stop, Where: where, trace: r.Trace}
+		n := noted{Stop: stop, Where: where, trace: r.Trace, forecast: frames.forecast}
 		own := frames
 		n.draw = func(step int) frame { return own.frame(fmt.Sprintf("note%d-", i), step) }
 		n.Frame = n.draw(at.Step)

@@ -13,6 +13,7 @@ import (
 	"github.com/yuin/goldmark/renderer/html"
 
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/engine/internal/notestest"
 	"interleave/engine/notes"
@@ -98,5 +99,30 @@ func TestNotesKeepTheirCode(t *testing.T) {
 				t.Errorf("%q is missing in\n%s", part, file)
 			}
 		}
+	}
+}
+
+// TestNoteHasTheHeadlineOfItsStep writes a note on a step whose event the patch prevents.
+func TestNoteHasTheHeadlineOfItsStep(t *testing.T) {
+	s := hdds17458.Scenario()
+	d := notes.Draft{Notes: []notes.Note{{Title: "Waits", At: noteSteps[2]}}}
+	at := d.Stops(s)[0].State
+	want := analysis.NewAccount(analysis.Replaying(), at).Forecast.Headline(at.Step)
+	for _, format := range []string{"html", "markdown", "jira"} {
+		if file := writeNotes(t, format, d); !strings.Contains(file, want) || strings.Contains(file, "did not happen") {
+			t.Errorf("%s lacks %q, or says that the event did not happen", format, want)
+		}
+	}
+}
+
+func TestLegendOfNotesHasOnlyWhatTheyUse(t *testing.T) {
+	legendAt := func(step string) string {
+		_, legend, _ := strings.Cut(writeNotes(t, "html", notes.Draft{Notes: []notes.Note{{Title: "Here", At: step}}}), `<ul class="legend"`)
+		legend, _, _ = strings.Cut(legend, "</ul>")
+		return legend
+	}
+	start, harm := legendAt("k=0&p=report"), legendAt(noteSteps[1])
+	if strings.Contains(start, "harm") || !strings.Contains(harm, "harm") || strings.Contains(harm, "corrupt") {
+		t.Errorf("the legend of the start is %s, and that of the harm %s", start, harm)
 	}
 }

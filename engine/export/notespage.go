@@ -35,37 +35,40 @@ func (p notesPage) policy() string {
 func (w walkthrough) html() string {
 	s := w.source.At.Scenario
 	p := notesPage{
-		title: w.title(), legend: stage.Legend(),
+		title: w.title(),
 		style: static.Tokens() + static.Content("stage.css") + offlineStyle, script: static.Content("stage.js") + notesScript,
-	}
-	if s.FromFile() {
-		p.style, p.legend = p.style+static.Content("tree.css"), stage.TreeLegend(false)
 	}
 	if w.source.Base != "" {
 		p.link = w.link
 	}
 	texts, left := texts{&p.ways, map[word]int{}}, maxPageSteps
+	var signs stage.Signs
 	for i, n := range w.judged {
-		way := track{Steps: []mark{}}
+		from := n.State.Step
 		if i > 0 {
-			way = newWay(texts, n, max(n.from, n.State.Step-min(left, maxWaySteps)))
+			from = max(n.from, from-min(left, maxWaySteps))
 		}
-		left -= len(way.Steps)
+		way, waySigns := newWay(texts, n, from)
+		left, signs = left-len(way.Steps), signs|waySigns|n.Frame.signs
 		p.notes, p.ways.Runs = append(p.notes, n), append(p.ways.Runs, way)
+	}
+	if p.legend = signs.Legend(); s.FromFile() {
+		p.style, p.legend = p.style+static.Content("tree.css"), stage.TreeLegend(false)
 	}
 	return renderString(notesDocument(p))
 }
 
-// newWay draws the steps from one up to that of a note, which is left out.
-func newWay(t texts, n noted, from int) track {
-	way := track{Steps: []mark{}}
+// newWay draws the steps from one up to that of a note, which is left out. It also returns the
+// signs that they use.
+func newWay(t texts, n noted, from int) (way track, signs stage.Signs) {
+	way = track{Steps: []mark{}}
 	var pieces []int
 	for step := from; step < n.State.Step; step++ {
 		f := n.draw(step)
 		next := t.all(f.pieces())
-		says := fmt.Sprintf("Step %d: %s", step, happening(n.trace, step))
+		says := fmt.Sprintf("Step %d: %s", step, n.headline(step))
 		way.Steps = append(way.Steps, mark{Says: t.number(word{Text: says}), Stage: splices(pieces, next), Verdict: t.number(word{Text: f.Verdict}), Tone: f.Tone})
-		pieces = next
+		pieces, signs = next, signs|f.signs
 	}
-	return way
+	return way, signs
 }

@@ -222,6 +222,20 @@ func TestNoDraftIsLost(t *testing.T) {
 	want(t, "the draft with the added notes", noteTitles(tb), "Mine, Added, `Second`")
 }
 
+// TestEditorStaysWithItsReport takes an open editor to another report, and into a class.
+func TestEditorStaysWithItsReport(t *testing.T) {
+	t.Parallel()
+	own := at(common(t), "k=3&p=report")
+	_, room := startClass(t, own)
+	tb := newTab(t, scriptOn)
+	openLive(tb, own)
+	openEditor(tb)
+	for _, address := range []string{common(t) + "/s/hdds-13086", room, own} {
+		openLive(tb, address)
+		want(t, "whether the editor is open at "+address, tb.exists("#my-notes:not([hidden])"), address == own)
+	}
+}
+
 // TestBackToTheNote takes over from a note on another run, steps, reloads and returns.
 func TestBackToTheNote(t *testing.T) {
 	t.Parallel()

@@ -21,7 +21,9 @@ let stops = new Map();
 let reviewed = null;
 let asked = "", seenRun = "", problem = "", timer = 0;
 let chosen = -1; // the position of the note that the reader has chosen, or the end for a new one
-let isOpen = recall(openKey, "sessionStorage") === true;
+/** The path of the report on which the editor is open. Who joins a class begins without it. @type {string} */
+let openAt = "at" in root.dataset && !("presents" in root.dataset) ? "" : recall(openKey, "sessionStorage");
+const isOpen = () => openAt === home();
 /** @type {(url: string) => void} */
 let visit;
 let isTyping = false, isPointing = false, shownAt = "";
@@ -183,7 +185,7 @@ const docking = new ResizeObserver(dock);
 function draw() {
   const { notes, undo, shelf } = load(), i = current(notes), focused = /** @type {HTMLElement | null} */ (document.activeElement)?.dataset;
   const canWrite = here() !== undefined;
-  part("my-notes").hidden = !isOpen || !part("share-notes");
+  part("my-notes").hidden = !isOpen() || !part("share-notes");
   root.toggleAttribute("data-writes", !part("my-notes").hidden);
   root.toggleAttribute("data-drafted", notes.length > 0);
   docking.disconnect();
@@ -191,7 +193,7 @@ function draw() {
   part("share-walk").textContent = `Copy the walkthrough (${countOf(notes)})`;
   drawTimeline(notes);
   drawPlaces(notes[i]?.places ?? []);
-  if (!isOpen) return;
+  if (!isOpen()) return;
   dock();
   docking.observe(part("board"));
   for (const name of /** @type {const} */ (["title", "text"])) {
@@ -228,8 +230,8 @@ export function showDraft() {
 
 /** @param {boolean} opens */
 function setOpen(opens) {
-  [isOpen, isPointing] = [opens, false];
-  remember(openKey, opens, "sessionStorage");
+  [openAt, isPointing] = [opens ? home() : "", false];
+  remember(openKey, openAt, "sessionStorage");
 }
 
 function openEditor() {

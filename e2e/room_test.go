@@ -93,12 +93,13 @@ func TestClass(t *testing.T) {
 		presenter.awaits("both are counted", func() bool { return presenter.text("#present-now") == "2 followers" })
 	})
 	c.part("votes", func(t *testing.T) {
+		c.openVote()
 		follower.press("2")
 		phone.click("[data-node=om1] .event-slot > .event")
 		phone.click("[data-node=om2] .event-slot > .event") // in the place of the first
 		presenter.awaits("the votes", func() bool { return presenter.text("#present-now") == "2 of 2 have voted" })
 		want(t, "the votes before they are shown", len(presenter.texts(".votes")), 0)
-		presenter.click("#show-votes")
+		presenter.click("#vote")
 		presenter.awaits("the votes", func() bool {
 			return strings.Join(presenter.texts(".event-slot > .event .votes"), ", ") == "0 of 2, 2 of 2"
 		})
@@ -155,14 +156,13 @@ func TestClass(t *testing.T) {
 		c.all("16")
 	})
 	c.part("the_server_is_started_again", func(t *testing.T) {
+		c.openVote()
 		follower.press("2")
 		presenter.awaits("the vote", func() bool { return presenter.text("#present-now") == "1 of 2 have voted" })
 		stop()
 		for _, tb := range []*tab{presenter, follower, phone} {
 			tb.wait("html[data-lost]")
 		}
-		presenter.press(kb.ArrowLeft) // it waits for the server
-		presenter.press(kb.ArrowRight)
 		presenter.click(`.sections a[href*="/about"]`) // to another page, which cannot be loaded now
 		presenter.awaits("why nothing happens", func() bool {
 			return presenter.text("#status") == "Reconnecting. The server cannot be reached, so try again when this page is connected."
@@ -170,9 +170,10 @@ func TestClass(t *testing.T) {
 		again()
 		c.all("16")
 		presenter.awaits("the vote", func() bool { return presenter.text("#present-now") == "1 of 2 have voted" })
+		presenter.click("#vote")
 		stop()
 		presenter.wait("html[data-lost]")
-		presenter.press(kb.ArrowRight)
+		presenter.press(kb.ArrowRight) // it waits for the server
 		again()
 		c.all("17")
 	})

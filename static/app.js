@@ -16,7 +16,7 @@ import { alone, drop, leaving, load, press, write } from "./history.js";
 import { another } from "./build.js";
 import { bring } from "./scroll.js";
 import { found, guard, holds, outlast, seek } from "./lost.js";
-import { alive, along, gone, heard, inRoom, joined, room, unpack, vote } from "./room.js";
+import { alive, along, gone, heard, inRoom, joined, keepsVote, room, unpack, vote } from "./room.js";
 import { closedParts, showsStale, watchParts } from "./parts.js";
 import { awaitEnding, isPending } from "./ending.js";
 import { drafting, showDraft } from "./draft.js";
@@ -291,11 +291,11 @@ addEventListener("toggle", ({ target: part }) => {
 
 // move is a step along the newest run. While an event is being added in a run
 // whose address the page does not have, there is nothing to count from.
-function move(step, of) {
+function move(name, of) {
   if (!stepping() || view().dataset.chapter) return false;
   const run = newest();
-  if (run.length === null) return true;
-  const to = at(run, step(run));
+  if (run.length === null || keepsVote(document.getElementById(`go-${name}`))) return true;
+  const to = at(run, moves[name](run));
   return to.step === run.step || must(to, "push", of); // at an end of the run nothing is left to do
 }
 
@@ -313,7 +313,7 @@ function pressed(el, url) {
   if ("leaves" in el.dataset && open()) leave({ ...shown, url: shown.run, length: shown.own });
   if (play(el, url, (url, how) => go(to(url), how, of))) return true;
   if (showWay(el, url, shown.run, (url) => go(to(url), "push", alone()))) return true;
-  if (el.dataset.move) return (open() || waits()) && move(moves[el.dataset.move], of);
+  if (el.dataset.move) return (open() || waits()) && move(el.dataset.move, of);
   if (el.dataset.step) return go(at(shown, +el.dataset.step), "push", of);
   if (el.classList.contains("ev") || el.dataset.event) {
     if (want?.adds) return true; // counted once
@@ -326,7 +326,7 @@ function pressed(el, url) {
 
 addEventListener("click", (e) => {
   const a = e.target.closest("#view a[href*='/s/']:not([href$='#watch']), #presets a"), url = a?.getAttribute("href").split("#")[0];
-  if (!a || !stepping() || !/\/s\/[^/?]+(\/walk\/[\w/-]+|\/challenge\/[\w-]+)?(\?.*)?$/.test(url)) return; // no step page on both sides
+  if (!a || !stepping() || !/\/s\/[^/?]+(\/walk\/[\w/-]+|\/challenge\/[\w-]+|\/vote)?(\?.*)?$/.test(url)) return; // no step page on both sides
   if (e.defaultPrevented || e.button || e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return;
   if (pressed(a, url)) e.preventDefault();
 });
@@ -343,7 +343,7 @@ addEventListener("submit", (e) => {
 });
 
 addEventListener("input", (e) => {
-  if (e.target.id === "slider" && newest().length !== null) must(at(newest(), +e.target.value), "replace", 0);
+  if (e.target.id === "slider" && newest().length !== null && !keepsVote()) must(at(newest(), +e.target.value), "replace", 0);
 });
 
 addEventListener("popstate", () => {
@@ -383,7 +383,7 @@ player({
   at: () => ({ ...newest(), waits: !!want }),
   to: (step, first) => newest().length !== null && must(at(newest(), step), first ? "push" : "replace", first ? alone() : 0),
 });
-keyboard((step, held) => move(moves[step], press(held)));
+keyboard((step, held) => move(step, press(held)));
 presenting((url) => url !== shown.url && (go(to(url), "replace") || location.replace(url)));
 watchParts(fill, () => shown.url, (html) => {
   morph(html, true);

@@ -55,7 +55,7 @@ async function searchUntilAnswered(address, signal) {
 
 /** Searches for the next step of the run ahead of time, so that its outlook comes with it. */
 function prepareNext() {
-  const next = view()?.querySelector(".endings") && document.getElementById("go-forward")?.getAttribute("href");
+  const next = view()?.querySelector(".endings>*") && document.getElementById("go-forward")?.getAttribute("href");
   if (!next || next === prepared || awaited) return;
   prepared = next;
   whileBusy(search(next, abortSearch())); // if it fails, that step asks for itself

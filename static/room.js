@@ -1,7 +1,7 @@
 // A page in a class. The presenter's page tells the class where it has gone, and the others
-// follow until their reader looks around. What a follower chooses is a vote. In a challenge
-// everybody plays alone, and the vote says that somebody is done. The address of such a page is
-// that of the class, so a reload leads back to it.
+// follow until their reader looks around. What a follower chooses is a vote, in a chapter or
+// while the teacher has opened one. In a challenge everybody plays alone, and the vote says that
+// somebody is done. The address of such a page is that of the class, so a reload leads back to it.
 import { changed, draw, judge, mark, offered, orders, sum } from "./votes.js";
 import { needsLoading, stayInClass } from "./course.js";
 import { lost, watch } from "./lost.js";
@@ -18,11 +18,18 @@ let away = false; // nobody sees where the presenter has gone: the store that se
 let tally = {}; // who is there, and what they have chosen
 let chosen = null; // the reader's vote
 let was = 0; // the reader's vote on the question whose answer is shown
-let opened = 0; // the revision whose votes on events the presenter shows
 let silence; // ends when the server is heard, which is every 20 seconds
 let page; // what the page can do: at, waits, go, take, tell and connect
 
 const path = (url) => url.split("?")[0];
+
+// While a vote on the next event is open, the path of its step ends with /vote.
+const isVote = (url) => /\/s\/[^/]+\/vote$/.test(path(url));
+const voteOn = (url) => url.replace(/\/s\/[^/?]+/, "$&/vote");
+const revealed = (url) => url.replace(/(\/s\/[^/?]+)\/vote/, "$1");
+
+// isStep reports whether the page shows a step of its own: no chapter, and no challenge.
+const isStep = () => /\/s\/[^/]+(\/vote)?$/.test(path(page.at()));
 
 // playing reports whether the page is at the challenge that the room shows.
 const playing = () => shows.includes("/challenge/") && path(page.at()) === path(shows);
@@ -40,9 +47,9 @@ export function room(can) {
   document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && page.connect());
   addEventListener("click", (e) => {
     const id = e.target.closest?.("#room button")?.id;
-    if (id === "show-votes") opened = opened === revision ? 0 : revision;
-    else if (id === "leave" || id === "return") free = id === "leave";
-    else return;
+    if (id === "vote") return page.waits() || page.go(isVote(page.at()) ? revealed(page.at()) : voteOn(page.at()));
+    if (id !== "leave" && id !== "return") return;
+    free = id === "leave";
     if (id === "return" && page.at() !== shows) page.go(shows);
     else gone();
   });
@@ -137,7 +144,8 @@ export function heard({ room, url }, html) {
     return;
   }
   const to = room.own ? (sent ?? shows) : url, last = mine() || was;
-  was = path(to) === path(shows) && to.includes("?answer=") ? last : 0;
+  const showsResult = isVote(shows) ? to === revealed(shows) : path(to) === path(shows) && to.includes("?answer=");
+  was = showsResult ? last : 0;
   revision = room.revision;
   if (last && to === path(shows) && /\?answer=(rival|only)/.test(shows)) choose(last); // the teacher has taken a detour back
   shows = to;
@@ -148,45 +156,60 @@ export function heard({ room, url }, html) {
   else say("The class has gone on. You look around on your own.");
 }
 
+// keepsVote takes a press while a vote is open, and reports whether it has. The teacher's Back, Next
+// and events lead to the vote on their step. A follower stays where the vote is.
+export function keepsVote(control) {
+  if (!inRoom || !isVote(page.at()) || free) return false;
+  const next = control?.getAttribute("href") ?? "";
+  if (!presents) say("The vote is open. Choose an event.");
+  else if (isVote(next) && !page.waits()) page.go(next);
+  return true;
+}
+
 // vote takes what a follower presses for a vote, and reports whether the press was for the
 // class. A control that followers do not see leads nowhere.
 export function vote(el) {
-  if (!along() || playing()) return false;
+  if (!along() || playing()) return isVote(el.getAttribute("href") ?? "") && keepsVote(el);
   if (el.matches(".your-move:not(.order)")) {
     say("The teacher makes this move. Look around to try it yourself.");
     return true;
   }
   const next = changed(mine(), el);
-  if (!next) return !el.getClientRects().length;
+  if (!next) return keepsVote() || !el.getClientRects().length;
+  if (isStep() && !isVote(shows)) {
+    say("No vote is open. Look around to try it yourself.");
+    return true;
+  }
   choose(next);
   say();
   return true;
 }
 
 // count shows the presenter who is there, and how many have voted. What they have chosen
-// stands beside each answer when the right one is shown, and beside events when asked for.
+// is shown only with the answer, or when the vote is revealed.
 function count() {
   const { followers = 0, votes = [], before = [] } = tally;
   const now = tally.revision === revision && (page.at() === shows || playing()), all = now ? sum(votes) : 0;
-  const events = all > 0 && !playing() && !view().querySelector("#ask, #orders"), button = document.getElementById("show-votes");
+  const isOpen = isVote(page.at()), button = document.getElementById("vote");
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",
     lost() ? "Not connected. The class sees your next step when the server is back."
     : away ? "The class does not see this step yet: the store of this server cannot be reached. It is tried again."
     : playing() ? `Everybody plays alone. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
-    : all ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
+    : all || isOpen ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
     : `${followers} ${followers === 1 ? "follower" : "followers"}`);
-  button.hidden = !events;
+  button.hidden = !isStep();
+  button.disabled = !isOpen && !offered().length;
   document.querySelector("#room .d").hidden = playing();
-  button.textContent = opened === revision ? "Hide the votes" : "Show the votes";
+  write("vote", isOpen ? "Reveal" : "Open a vote");
   write("came-in", `${followers} ${followers === 1 ? "has" : "have"} joined`);
-  draw(now ? votes : [], events && opened === revision, now ? before : []);
+  draw(now ? before : [], isStep());
 }
 
 // say tells a follower where the page is, and marks the vote.
 function say(text) {
-  const can = !free && offered().length + orders().length > 0;
-  if (!free && !playing()) mark(mine());
+  const can = !free && (isStep() ? isVote(shows) : offered().length + orders().length > 0);
+  if (!free && !playing()) mark(mine() || (isStep() ? was : 0));
   write("along", text
     ?? (lost() ? "Not connected. This page goes on by itself when the server is back."
     : free ? "You look around on your own."
@@ -195,7 +218,7 @@ function say(text) {
     : can ? "You follow the class. What you choose is your vote."
     : "You follow the class."));
   root.toggleAttribute("data-free", free || playing()); // who plays has all controls
-  document.getElementById("leave").hidden = free || playing();
+  document.getElementById("leave").hidden = free || playing() || isVote(shows);
   document.getElementById("return").hidden = !free;
 }
 

@@ -78,26 +78,33 @@ function said(choice) {
   return words.childNodes;
 }
 
-// draw shows the presenter how many have chosen what: an order at once, and an event if
-// showsEvents. before are the votes on a question whose answer is shown now.
-export function draw(votes, showsEvents, before) {
+// draw shows the presenter what the class has chosen in the vote that has just ended. It was on
+// events, or else on the answers and the orders of a chapter.
+export function draw(votes, isOnEvents) {
   for (const v of view().querySelectorAll(".votes")) v.remove();
   document.getElementById("tally")?.remove();
-  if (showsEvents) beside(offered(), votes);
-  beside(orders(), split(votes, orderOf));
-  before = split(before, answerOf);
-  if (!sum(before) || !answers().length) return;
-  const all = document.createElement("ul");
+  if (isOnEvents) return beside(offered(), votes);
+  const outcome = document.getElementById("outcome"), all = document.createElement("ul");
+  const byOrder = split(votes, orderOf), played = +outcome?.dataset.order;
+  if (played) all.append(...tallyRows([["This order"], ["The other order"]], [byOrder[played - 1], byOrder[2 - played]]));
+  const rows = tallyRows(answers().map(said), split(votes, answerOf));
+  for (const [i, row] of rows.entries()) row.classList.toggle("right", answers()[i].classList.contains("right"));
+  all.append(...rows);
   all.id = "tally";
-  all.append(...answers().map((choice) => {
+  if (all.children.length) outcome?.after(all);
+}
+
+// tallyRows has each choice in its words, with its votes. Without any vote there are no rows.
+function tallyRows(choices, votes) {
+  if (!sum(votes)) return [];
+  const rows = choices.map((parts) => {
     const li = document.createElement("li"), words = document.createElement("span");
-    li.classList.toggle("right", choice.classList.contains("right"));
-    words.append(...said(choice));
+    words.append(...parts);
     li.append(words);
     return li;
-  }));
-  document.getElementById("outcome").after(all);
-  beside([...all.children], before);
+  });
+  beside(rows, votes);
+  return rows;
 }
 
 export const sum = (votes) => votes.reduce((a, b) => a + b, 0);

@@ -38,6 +38,7 @@ func (s *site) addServerRoutes(r chi.Router) {
 	for _, path := range []string{"/room", "/room/", "/room/{code}", "/room/{code}/"} {
 		r.Get(path, s.classes.WithRoom(s.classes.HandleRoom))
 	}
+	r.Get("/s/{id}/vote", s.steps.VotePage())
 	r.Get("/room/{code}/ws", env.Handle(s.classes.HandleSocket))
 	forms.Post("/room/{code}/offer", s.classes.WithRoom(s.classes.HandleOffer))
 	r.Get("/room/{code}/take", s.classes.WithRoom(s.classes.HandleTakeForm))

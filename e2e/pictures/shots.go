@@ -112,7 +112,8 @@ func takeStills(b *browser) map[string]image.Image {
 		follower.click(choice)
 	}
 	t.until(fmt.Sprintf("%s.textContent.startsWith('%d of')", query("#present-now"), len(votes)))
-	t.wait("#orders .votes")
+	t.click("#move")
+	t.wait("#tally .votes")
 	take("class")
 	return stills
 }

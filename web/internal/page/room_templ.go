@@ -89,7 +89,7 @@ func roomBar(r *Room) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " <p id=\"present-now\" role=\"status\"></p><button id=\"show-votes\" class=\"btn\" type=\"button\" hidden>Show the votes</button><noscript><p>Without a script you cannot step for others here.</p></noscript>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " <p id=\"present-now\" role=\"status\"></p><button id=\"vote\" class=\"btn\" type=\"button\" hidden>Open a vote</button><noscript><p>Without a script you cannot step for others here.</p></noscript>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

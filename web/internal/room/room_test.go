@@ -248,6 +248,22 @@ func TestVotesSurviveAnswer(t *testing.T) {
 	})
 }
 
+// TestVotesOutlastOnlyTheirReveal opens a vote on a step, and ends it in three ways.
+func TestVotesOutlastOnlyTheirReveal(t *testing.T) {
+	const step = "/s/x?k=1"
+	for next, want := range map[string]int{step: 1, "/s/x?k=2": 0, room.VoteOn("/s/x?k=2"): 0} {
+		inClass(t, func(t *testing.T, c *class) {
+			follower := c.join(room.Visitor{Voter: "a", Seen: 1})
+			c.presenter.Step(1, room.VoteOn(step))
+			follower.Vote(2, 1)
+			c.presenter.Step(2, next)
+			if got := c.tally().Room; len(got.Before) != want || len(got.Votes) > 0 {
+				t.Errorf("at %s the teacher hears %+v", next, got)
+			}
+		})
+	}
+}
+
 // TestTabsCountAsOneFollower: three pages of one browser are one follower.
 func TestTabsCountAsOneFollower(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {

@@ -83,7 +83,7 @@ func (s *Seat) Vote(seen, place int) {
 // that was started again does not know.
 func (s *Seat) Recall(seen, place int) {
 	s.room.do(func() {
-		if _, known := s.room.previousVotes[s.name]; !known && place > 0 && showsAnswer(s.room.current.Address) {
+		if _, known := s.room.previousVotes[s.name]; !known && place > 0 && mayFollowVote(s.room.current.Address) {
 			s.choose(s.room.previousVotes, seen, place)
 		}
 	})

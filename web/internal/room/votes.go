@@ -67,11 +67,39 @@ func showsAnswer(address string) bool {
 	return strings.HasPrefix(query, "answer=")
 }
 
-// resetVotes begins the votes on a new address. Those on a question stay while its answer is shown.
+// voteSuffix ends the path of a step while a vote on its next event is open.
+const voteSuffix = "/vote"
+
+// VoteOn returns the address at which a vote on a step is open.
+func VoteOn(step string) string {
+	path, query, _ := strings.Cut(step, "?")
+	return strings.TrimSuffix(path+voteSuffix+"?"+query, "?")
+}
+
+// CutVote returns the step of an address from [VoteOn]. Any other address stays, and isVote is false.
+func CutVote(address string) (step string, isVote bool) {
+	path, query, _ := strings.Cut(address, "?")
+	if path, isVote = strings.CutSuffix(path, voteSuffix); !isVote || strings.Count(path, "/") != 2 {
+		return address, false
+	}
+	return strings.TrimSuffix(path+"?"+query, "?"), true
+}
+
+// mayFollowVote reports whether an address can be what a vote was about: the answer of a chapter, or
+// any step.
+func mayFollowVote(address string) bool {
+	path, _, _ := strings.Cut(address, "?")
+	return showsAnswer(address) || strings.Count(path, "/") == 2
+}
+
+// resetVotes begins the votes on a new address. Those on a question stay while its answer is shown,
+// and those on an event when the vote is revealed.
 func (r *room) resetVotes(before string) {
 	was, _, _ := strings.Cut(before, "?")
 	path, _, _ := strings.Cut(r.current.Address, "?")
-	switch {
+	switch step, wasVote := CutVote(before); {
+	case wasVote && step == r.current.Address:
+		r.previousVotes = r.votes
 	case path != was || !showsAnswer(r.current.Address):
 		r.previousVotes = ballot{}
 	case !showsAnswer(before):

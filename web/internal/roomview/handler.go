@@ -203,6 +203,10 @@ func (h *Handler) awaitSearches(ctx context.Context, remoteAddr, step string) bo
 // Followers are asked what happens next, so they get neither the steps ahead nor the presenter's
 // answer. A challenge starts over for each of them.
 func (h *Handler) addressesByRole(r *http.Request, at string) (presenter, followers string) {
+	if step, isVote := room.CutVote(at); isVote {
+		presenter, followers = h.addressesByRole(r, step)
+		return room.VoteOn(presenter), room.VoteOn(followers)
+	}
 	target, err := h.links.ParseLink(r, at)
 	if err != nil || !target.IsState() {
 		return at, at // which has no page, or says what is wrong with it

@@ -152,6 +152,9 @@ func newEvents(r *Run, enabled []engine.Choice, describe eventDescriber) []Event
 func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Event {
 	to := r.addr.Then(c.Event.Event)
 	e := Event{Choice: c, Number: number, Preview: "[]", Link: r.link(to, "e."+c.Event.Code)}
+	if r.isVote {
+		return e
+	}
 	e.Ahead = r.addr.Step < r.trace.Len() && r.addr.Schedule[r.addr.Step] == c.Event.Event
 	if f := engine.Contain(func() { describe(r, &e, to) }); f != nil {
 		r.onFailure(f.In(r.addr.Scenario.ID))

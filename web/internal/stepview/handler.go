@@ -73,7 +73,11 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) *Page {
 }
 
 func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Address) *Page {
-	run := h.newRun(source, a)
+	return h.pageOfRun(r, h.newRun(source, a))
+}
+
+func (h *Handler) pageOfRun(r *http.Request, run *Run) *Page {
+	a := run.addr
 	link := h.FullURL(r, h.Href(run.Stamped()))
 	p := run.Page(link, h.ShortLinkForm())
 	p.requestNotices = httpx.RequestNotices(r)

@@ -65,7 +65,7 @@ func isMinorVersion(r *Run, sw engine.Switch, o engine.Option) bool {
 // A challenge gets no such switch, which would give away the answer.
 func newVersionControls(r *Run, component string) versionControls {
 	c := versionControls{id: r.formCommandPrefix() + component, name: r.addr.Scenario.TitleOf(component)}
-	if s, ok := newPatchSwitch(r, component); ok && !r.hidesSpoilers {
+	if s, ok := newPatchSwitch(r, component); ok && (!r.hidesSpoilers || r.isVote) {
 		c.patch = &s
 	}
 	if switches := nodeMenuSwitches(r, component); len(switches) > 0 {

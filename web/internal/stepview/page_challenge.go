@@ -97,10 +97,6 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, v.More)
 
 	drawn, o := stageCopyAndOptions(r)
-	o.Hide = func(key string) bool {
-		cell, _ := r.cellAfter(key)
-		return r.isSpoiler(cell)
-	}
 	if !c.Mends() {
 		o.Head, p.Next = nil, newNextEvents(r, fillUndoWarning)
 		addEventButtons(r, p.Next, &drawn, &o)

@@ -10,11 +10,17 @@ func (p *Page) buildModel() {
 	r := p.Run
 	r.isAskable = !r.addr.Compares()
 	r.loadAccount()
-	r.guide = r.account.Guide()
+	if !r.isVote {
+		r.guide = r.account.Guide()
+	}
 	p.position = newPosition(r)
 	p.buildBarAndNarrator()
-	p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
-	p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
+	if r.isVote { // concealOutlook words the rest
+		p.Headline = Headline{Text: modelStepHeadline(r), Endings: &Endings{}}
+	} else {
+		p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
+		p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
+	}
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
 
 	drawn, o := stageCopyAndOptions(r)

@@ -18,7 +18,7 @@ import (
 func (p *Page) buildPair() {
 	a, s := p.Run, p.Run.addr.Scenario
 	b := newRun(a.places, a.replays, a.addr, true, a.onFailure)
-	b.searches, b.source = a.searches, a.source
+	b.searches, b.source, b.hidesSpoilers, b.isVote = a.searches, a.source, a.hidesSpoilers, a.isVote
 	a.caption, b.caption = setupCaptions(a.setup, b.setup)
 	p.Runs = []*Run{a, b}
 	first := runPair{a, b}.firstDifferingNode()

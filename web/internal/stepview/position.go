@@ -18,6 +18,7 @@ type position struct {
 func newPosition(runs ...*Run) position {
 	first := runs[0]
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
+	p.last = max(p.last, p.step) // a vote may be opened within a tail
 	for _, r := range runs {
 		if r.showsTail() {
 			p.last = max(p.last, lastTailStep(r.ahead()))

@@ -57,7 +57,8 @@ type Run struct {
 	guide         *analysis.Guide    // nil unless the page shows one run of a model, outside a challenge
 	caption       string             // its name in a comparison, such as "as shipped"; otherwise ""
 	isAskable     bool               // a reader can put its values into a question
-	hidesSpoilers bool               // in a challenge: hide the tail, and cells that reveal a result
+	hidesSpoilers bool               // in a challenge or a vote: hide the tail, and cells that reveal a result
+	isVote        bool               // also hide what each next event would do
 }
 
 // searchResults looks up the search results of setups. The zero value knows none.

@@ -51,6 +51,12 @@ func stageCopyAndOptions(r *Run) (stage.Stage, stage.Options) {
 			return r.isCellFollowed(cell)
 		}
 	}
+	if r.hidesSpoilers {
+		o.Hide = func(key string) bool {
+			cell, _ := r.cellAfter(key)
+			return r.isSpoiler(cell)
+		}
+	}
 	return *r.Stage(), o
 }
 

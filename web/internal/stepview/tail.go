@@ -33,6 +33,7 @@ func lastTailStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.
 func (r *Run) advanceIntoTail(n int) *Run {
 	later := newRun(r.places, r.replays, r.forecast.StepInto(r.addr, r.addr.Step+n), r.isSecond, r.onFailure)
 	later.searches, later.caption, later.source, later.account, later.forecast = r.searches, r.caption, r.source, r.account, r.forecast
+	later.hidesSpoilers, later.isVote = r.hidesSpoilers, r.isVote
 	if later.addr.Step < r.addr.Step+n {
 		later.beforeStep, later.before = later.addr.Step, later.after // it has ended, so nothing has just changed
 	}

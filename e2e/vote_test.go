@@ -1,0 +1,81 @@
+package e2e_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// hints are the parts of a step page that tell where an event leads.
+var hints = map[string]string{
+	"a label":         ".event-label",
+	"an outlook":      ".ending",
+	"a filled button": ".event.planned",
+	"a preview":       ".event[data-preview]:not([data-preview='[]'])",
+	"Next's event":    "#upcoming",
+	"the hatched way": ".lines .tail",
+	"Why?":            "#why",
+}
+
+// openVote has the teacher open a vote, and waits until the followers see it.
+func (c *class) openVote() {
+	c.presenter.click("#vote")
+	for _, tb := range []*tab{c.presenter, c.follower, c.phone} {
+		awaitText(tb, "#verdict", "The vote is open")
+	}
+}
+
+// TestVoteGivesNothingAway holds a vote one step before the harm, to which the teacher goes while it is open.
+func TestVoteGivesNothingAway(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, at(common(t), "k=14&p=report"))
+	c := &class{t: t, presenter: teacher, follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
+	c.phone.size(390, 844)
+	openLive(c.follower, room)
+	openLive(c.phone, room)
+	wantHints := func(areShown bool) {
+		t.Helper()
+		for _, tb := range []*tab{teacher, c.follower, c.phone} {
+			for name, selector := range hints {
+				if name == "the hatched way" && tb == teacher && areShown {
+					continue // the report's run may end where nothing more happens
+				}
+				want(t, "whether the page has "+name, tb.exists(selector), areShown)
+			}
+		}
+	}
+	const stageTop = `document.querySelector(".stage").getBoundingClientRect().top`
+	top := eval[float64](teacher, stageTop)
+	wantHints(true)
+	c.follower.click("#on-a2")
+	says(t, c.follower, "#along", "No vote is open")
+
+	teacher.press(kb.ArrowLeft)
+	c.openVote()
+	teacher.click("#go-back")
+	teacher.press(kb.ArrowRight)
+	teacher.click("#on-a2") // it is the run's next event
+	c.all("14")
+	c.follower.click("#on-a2")
+	c.follower.press(kb.ArrowLeft + "r") // neither leaves the vote
+	c.phone.click("#on-a2")
+	c.phone.reload()
+	teacher.reload()
+	awaitText(teacher, "#present-now", "2 of 2 have voted")
+	wantHints(false)
+	want(t, "whether a count is shown", teacher.exists(".votes"), false)
+	want(t, "the top of the stage", eval[float64](teacher, stageTop), top)
+	teacher.screenshot("vote-open")
+	c.phone.screenshot("vote-phone")
+
+	teacher.click("#vote")
+	awaitText(teacher, "#on-a2 .votes", "2 of 2")
+	c.everybody("#why")
+	wantHints(true)
+	c.phone.wait("#on-a2.voted")
+	teacher.screenshot("vote-revealed")
+	teacher.press(kb.ArrowRight)
+	c.all("15")
+	want(t, "whether the teacher is still on the report's run", strings.HasSuffix(teacher.attr("html", "data-at"), "k=15&p=report"), true)
+}

@@ -1,0 +1,51 @@
+package stepview
+
+import (
+	"slices"
+
+	"interleave/engine/address"
+	"interleave/engine/fix"
+	"interleave/web/internal/page"
+)
+
+// concealOutlook takes from a page all that tells where the next events lead. The tail, the guide and
+// the effects of each event are left out while it is built: see Run.hidesSpoilers and Run.isVote.
+func (p *Page) concealOutlook() {
+	hadEndings := p.Headline.Endings != nil
+	p.setHeadline(p.Headline.Text, newVerdict(fix.Question, "The vote is open: which event do you choose?"))
+	if p.Headline.walkthrough = ""; hadEndings {
+		p.Headline.Endings = &Endings{} // the empty box keeps the stage in its place
+	}
+	p.narrator, p.Why, p.Query, p.Preview = nil, nil, nil, nil
+	p.Timeline.marks, p.Timeline.runLength = nil, p.Timeline.last // no part is hatched
+	for i := range p.Stage.sides {
+		p.Stage.sides[i].tone, p.Stage.sides[i].status = "", ""
+	}
+	p.Tabs.all = slices.DeleteFunc(p.Tabs.all, func(t tab) bool { return t.id == "why" || t.id == "steps" })
+	p.Tabs.open = p.Tabs.all[len(p.Tabs.all)-1].id
+}
+
+// keepVoteOpen lets Back, Next and the events lead to the vote on their step of the whole run. So a
+// teacher can reach a step without ever showing its ordinary page.
+func (p *Page) keepVoteOpen(whole *Run) {
+	a := whole.addr
+	voteOn := func(to address.Address) page.Link { return page.Link{Href: whole.places.Beside(to, "vote")} }
+	if p.Bar.runName != "" {
+		p.Bar.runName = runName(whole)
+	}
+	p.Timeline.back, p.Timeline.next = stepControl{}, stepControl{}
+	if a.Tail > 0 { // two runs, each in its own tail
+		return
+	}
+	if a.Step > 0 {
+		p.Timeline.back.link = voteOn(a.At(a.Step - 1))
+	}
+	if a.Step < len(a.Schedule) {
+		p.Timeline.next.link = voteOn(a.At(a.Step + 1))
+	}
+	for i, e := range p.Next {
+		if p.Next[i].Link = voteOn(a.Then(e.Event.Event)); e.Second != nil {
+			e.Second.Link = p.Next[i].Link
+		}
+	}
+}

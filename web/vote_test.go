@@ -1,0 +1,34 @@
+package web_test
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+
+	"interleave/scenarios"
+)
+
+// TestVotePageHasNoHint compares the page of a vote with that of its step, along the run of each
+// report. Both must offer the same events under the same numbers, since a vote is a number.
+func TestVotePageHasNoHint(t *testing.T) {
+	const hints = `(data-outlook|data-outcome|data-tail|data-way|id="upcoming"|data-pending|data-ahead|data-plays-to|data-preview="\[[^\]]|id="why"|id="mark-|class="event[^"]* (?:planned|harms|towards|prevents))`
+	const events = `data-event="([^"]+)"[^>]* data-number=`
+	h := reading()
+	for _, s := range scenarios.All() {
+		for _, query := range []string{"?k=0&p=report", "?k=6&p=report", "?k=6&w=patched&p=report", "?a=1&w=patched&p=report"} {
+			step := get(h, "/s/"+s.ID+query) // first, so that the results of its searches are known
+			if step.StatusCode == http.StatusFound {
+				step = get(h, step.Header.Get("Location"))
+			}
+			answer := get(h, "/s/"+s.ID+"/vote"+query)
+			vote := body(t, answer)
+			if told := captures(vote, hints); answer.StatusCode != http.StatusOK || told != nil {
+				t.Errorf("%s%s answers %d, and has %q", s.ID, query, answer.StatusCode, told)
+			}
+			page := body(t, step)
+			if got, want := captures(vote, events), captures(page, events); !slices.Equal(got, want) || captures(page, hints) == nil || query == "?k=0&p=report" && got == nil {
+				t.Errorf("%s%s offers %q; its step offers %q, with the hints %q", s.ID, query, got, want, captures(page, hints))
+			}
+		}
+	}
+}

@@ -10,10 +10,10 @@ import (
 // versions are the versions of a datanode.
 func versions() []engine.Option {
 	return []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "after a clean round the container BCSID rises to the highest adopted block BCSID (since HDDS-15542)"},
+		{Key: "shipped", Title: "without the patch", Note: "after a clean round the container BCSID rises to the highest adopted block BCSID (since HDDS-15542)"},
 		{Key: "release", Title: "releases 2.1 and 2.2", Note: "the container BCSID rises with each block, even if a chunk is missing (run on release 2.2.0)"},
 		{Key: "release-strict", Title: "releases 2.1 and 2.2, as reported", Note: "the container BCSID rises with each fully pulled block, as the report says"},
-		{Key: "cap", Title: "cap at the peer's BCSID", Note: "the proposed patch. The peer sends its container BCSID, and no raise goes above it. A peer without the patch is handled as shipped"},
+		{Key: "cap", Title: "cap at the peer's BCSID", Note: "the proposed patch. The peer sends its container BCSID, and no raise goes above it. With a peer that lacks the patch there is no cap"},
 		{Key: "cap-never", Title: "cap, or never raise", Note: "an idea that the report rejects. If the peer sends no container BCSID, nothing is raised",
 			Rejected: "a complete replica can stay below the full BCSID for good"},
 		{Key: "adopt-any", Title: "cap, adopt if equal", Note: "the patch and the rule of HDDS-16011. If the Merkle trees are equal, a replica adopts its peer's higher BCSID"},
@@ -38,7 +38,7 @@ func switches() []engine.Switch {
 				{Key: "tree-first", Title: "Merkle tree first, then BCSID", Note: "the BCSID may be newer than the tree"},
 			}},
 			engine.Switch{Key: name + "-raise", Component: name, Title: "how a round ends", Absent: absent, Choices: []engine.Option{
-				{Key: "bcsid-first", Title: "raise the BCSID, then write the tree", Note: "as shipped"},
+				{Key: "bcsid-first", Title: "raise the BCSID, then write the tree", Note: "with and without the patch"},
 				{Key: "tree-first", Title: "write the tree, then raise the BCSID", Note: "not in the report"},
 			}})
 	}
@@ -69,7 +69,7 @@ func settings() []engine.Switch {
 			{Key: "round", Title: "a whole round", Note: "nothing happens in between, and a round needs no command"},
 			{Key: "chunk", Title: "a chunk", Note: "a datanode pulls each chunk in a step of its own"},
 		}},
-		kit.OnOff("lockstep", "compare with shipped", "the same run, with every datanode as shipped, next to it"),
+		kit.OnOff("lockstep", "compare with no patch", "the same run, with every datanode without the patch, next to it"),
 		kit.OnOff("scm", "SCM acts", "SCM closes, copies and deletes replicas, by their last reports"),
 		kit.OnOff("spare", "spare datanode", "there is a d4, which has no replica at first"),
 		{Key: "upgrade", Title: "upgrades", Choices: []engine.Option{

@@ -117,6 +117,8 @@ type shownPlace struct {
 	rows  [][]shownItem
 	marks []shownMark
 	signs Signs // of the place as a whole
+
+	hasHintLast bool // the hint follows the value, so that it cannot move it
 }
 
 // shownPlaces returns the places of n to render: all, or on a compact stage the essential ones.
@@ -138,7 +140,7 @@ func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
 
 func (r *renderer) newShownPlace(n scene.Node, p, old scene.Place) shownPlace {
 	rows := min(max(1, p.Rows), maxRows)
-	shown := shownPlace{Place: p}
+	shown := shownPlace{Place: p, hasHintLast: p.Shape == scene.Value && n.Size != scene.Outside}
 	items := r.newShownItems(n, p, old)
 	if p.Shape == scene.Queue {
 		items = fitQueue(items, rows)

@@ -10,9 +10,9 @@ import (
 	"interleave/web/internal/page"
 )
 
-// runName returns the name of r for the top bar: the title of its preset, "The report’s run", or
-// "Your run" if no preset matches. A title describes how the preset ends, so with other versions or
-// settings the name is "Based on “TITLE”".
+// runName returns the name of r for the top bar: "Your run" if no preset matches, a short name
+// for the three presets that most readers meet, and otherwise the preset's title. A title describes
+// how the preset ends, so with other versions or settings the name is "Based on “TITLE”".
 func runName(r *Run) string {
 	preset, ok := matchingPreset(r)
 	if !ok {
@@ -21,6 +21,10 @@ func runName(r *Run) string {
 	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
 	report, _ := r.places.Preset(r.addr.Scenario, engine.ReportPresetName)
 	switch title := sentences.Capitalize(preset.Title); {
+	case preset.Name == "shortest" && fix.Settings(at.Setup, r.setup) == "":
+		return "The shortest run"
+	case preset.Name == "patched" && at.Setup == r.setup:
+		return "The patched run"
 	case at.Setup == r.setup && !preset.IsReport():
 		return title
 	case slices.Equal(at.Schedule, report.Schedule) && fix.Settings(at.Setup, report.Setup) == "":

@@ -3,6 +3,7 @@ package runjson
 import (
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 )
@@ -27,6 +28,8 @@ type Outlook struct {
 	Steps    *int              `json:"steps,omitempty" says:"with possible: the events from the step shown to the harm"`
 	Shortest *bool             `json:"shortest,omitempty" says:"with possible: whether a search has shown that no way is shorter"`
 	Link     string            `json:"link,omitempty" says:"with possible: the run up to that harm"`
+
+	StampedLink string `json:"stampedLink,omitempty" says:"the same link with the revision and the digest, so that its page says if the model has changed"`
 }
 
 // newOutlook returns the outlook of an account, or nil. Its link begins like that of the step.
@@ -38,12 +41,25 @@ func newOutlook(account *analysis.Account, link string) *Outlook {
 	j := &Outlook{Harm: o.Harm}
 	if harm, ok := account.WayToHarm(); ok {
 		j.Steps, j.Shortest, j.Link = new(len(o.Way)), new(o.IsShortest), HarmLink(harm, link)
+		_ = engine.Contain(func() { // if the view of that state fails, its page says so
+			at := cutAtStep(harm)
+			view := engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)
+			j.StampedLink = serverOf(link, harm) + at.Stamped(view.Digest()).String()
+		})
 	}
 	return j
 }
 
 // HarmLink returns the link of a run up to the step of an address, on the server of another link.
 func HarmLink(harm address.Address, link string) string {
-	base := link[:max(0, strings.LastIndex(link, harm.Page()))]
-	return base + address.Of(harm.Scenario, harm.Setup, harm.Schedule[:harm.Step]).String()
+	return serverOf(link, harm) + cutAtStep(harm).String()
+}
+
+// serverOf returns what a link has before the page of an address.
+func serverOf(link string, at address.Address) string {
+	return link[:max(0, strings.LastIndex(link, at.Page()))]
+}
+
+func cutAtStep(at address.Address) address.Address {
+	return address.Of(at.Scenario, at.Setup, at.Schedule[:at.Step])
 }

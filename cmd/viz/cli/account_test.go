@@ -98,6 +98,19 @@ func judgementOf(t *testing.T, text string) (j judgement) {
 	return j
 }
 
+func TestOutlookHasStampedLink(t *testing.T) {
+	var step struct {
+		Outlook struct{ Link, StampedLink string }
+	}
+	var harm struct{ Link string }
+	if err := json.Unmarshal([]byte(mustRun(t, exitOK, "step", "hdds-17458", "a1", "--json")), &step); err != nil {
+		t.Fatal(err)
+	}
+	if err := json.Unmarshal([]byte(mustRun(t, exitBroken, "step", step.Outlook.Link, "--json")), &harm); err != nil || harm.Link != step.Outlook.StampedLink {
+		t.Errorf("the outlook has %+v, and the harm has the link %s: %v", step.Outlook, harm.Link, err)
+	}
+}
+
 func TestOutlookInTerminal(t *testing.T) {
 	const link = "/s/hdds-17458?k=13&p=report"
 	o := judgementOf(t, mustRun(t, exitOK, "step", link, "--json")).Outlook

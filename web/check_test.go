@@ -109,17 +109,25 @@ func TestCheckForms(t *testing.T) {
 	}
 }
 
-// TestDanger checks that /danger gives the outlook, and the label of each event that can happen.
+// TestDanger checks that /danger says of each event that can happen whether harm can follow it.
 func TestDanger(t *testing.T) {
-	var got struct {
-		Here   string
-		Events map[string]struct{ Text, Tone string }
-	}
-	if err := json.Unmarshal([]byte(read(t, "/s/hdds-17458/danger?e=a2.a2.a2.a2.a1.a1.a1.s1.f1.f1.f1.e1.e1")), &got); err != nil {
-		t.Fatal(err)
-	}
-	if e := got.Events; !strings.Contains(got.Here, "2 steps") || len(e) != 3 || e["e1"].Tone != "near" || e["a1"].Tone != "none-left" || e["s2"].Text != "" {
-		t.Errorf("got %+v", got)
+	for query, want := range map[string]map[string]string{
+		"e=a2.a2.a2.a2.a1.a1.a1.s1.f1.f1.f1.e1.e1": {"e1": "near", "a1": "none-left", "s2": "near"},
+		"k=3&p=report":  {"a1": "near", "a2": "near", "s1": "near"},
+		"k=3&p=patched": {"a1": "none-left", "a2": "none-left", "s1": "none-left"},
+	} {
+		var got struct {
+			Here   string
+			Events map[string]struct{ Text, Tone string }
+		}
+		if err := json.Unmarshal([]byte(read(t, "/s/hdds-17458/danger?"+query)), &got); err != nil || got.Here == "" || len(got.Events) != len(want) {
+			t.Errorf("%s: %+v, %v", query, got, err)
+		}
+		for code, tone := range want {
+			if e := got.Events[code]; e.Tone != tone || e.Text == "" {
+				t.Errorf("%s: %s has %+v, want the tone %s", query, code, e, tone)
+			}
+		}
 	}
 }
 

@@ -33,6 +33,7 @@ type Sighting struct {
 	isSetupSafe bool // a stored search has found no harm in the whole setup
 	failure     *engine.Failure
 	labels      map[engine.Event]Label
+	after       map[engine.Event]Prospect
 }
 
 // outlookQueryAt returns the query for a search that tells whether harm can follow step. hasWay
@@ -86,6 +87,12 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 		return seen
 	}
 	seen.labels = s.labelNextEvents(f, l.from, found.SafeAfter)
+	seen.after = map[engine.Event]Prospect{}
+	for prospect, events := range map[Prospect][]int{HarmPossible: found.HarmAfter, HarmImpossible: found.SafeAfter} {
+		for _, e := range events {
+			seen.after[s.events[e].Event] = prospect
+		}
+	}
 	return seen
 }
 

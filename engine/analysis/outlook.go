@@ -41,7 +41,20 @@ type Outlook struct {
 	// Labels has the next events that affect whether harm follows. It may be nil.
 	Labels map[engine.Event]Label
 
-	isOtherProblem bool // the harm has nothing to do with the report's bug
+	after          map[engine.Event]Prospect // of the next events, as far as the search has seen
+	isOtherProblem bool                      // the harm has nothing to do with the report's bug
+}
+
+// After says whether harm can follow an event that is possible after the step, as far as the search
+// behind the outlook has seen. It does not look beyond a harm that is done.
+func (o *Outlook) After(e engine.Event) Prospect {
+	switch label := o.Labels[e]; {
+	case o.Harm == HarmImpossible:
+		return HarmImpossible
+	case label == DoesHarm || label == DecidesHarm || label == BeginsWay:
+		return HarmPossible
+	}
+	return cmp.Or(o.after[e], HarmUnknown)
 }
 
 // Label says what an event decides. The zero value says nothing.
@@ -81,7 +94,7 @@ func (a *Account) findOutlook() *Outlook {
 		if a.ensureDecidedSteps().Forecast.At(step) != Decided {
 			return &Outlook{Harm: HarmDone}
 		}
-		return a.Forecast.harmPossibleOutlook(step, a.Forecast.tailPathToHarm(step), nil) // the data is right again, but not for long
+		return a.Forecast.harmPossibleOutlook(step, a.Forecast.tailPathToHarm(step), &Sighting{}) // the data is right again, but not for long
 	}
 	f := a.Forecast
 	own := f.ownPathToHarm(step)
@@ -93,9 +106,9 @@ func (a *Account) findOutlook() *Outlook {
 		// Prefer the run's own path to a shorter way of getting stuck, which is shown without a
 		// step count and often only adds a fault.
 		own.isShortest = seen.way.isShortest && len(own.events) == len(seen.way.events)
-		return f.harmPossibleOutlook(step, own, seen.labels)
+		return f.harmPossibleOutlook(step, own, seen)
 	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
-		return f.harmPossibleOutlook(step, a.replayWay(seen.way), seen.labels)
+		return f.harmPossibleOutlook(step, a.replayWay(seen.way), seen)
 	case seen.isSafe:
 		return a.safeOutlook(seen)
 	case seen.failure != nil:
@@ -198,9 +211,9 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 }
 
 // harmPossibleOutlook returns the [HarmPossible] outlook of step, from which path leads to harm.
-// labels says what the next events do about that harm, and may be nil.
-func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engine.Event]Label) *Outlook {
-	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: path.events, IsShortest: path.isShortest, Labels: labels}
+// seen says what the next events do about that harm.
+func (f *Forecast) harmPossibleOutlook(step int, path harmPath, seen *Sighting) *Outlook {
+	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: path.events, IsShortest: path.isShortest, Labels: seen.labels, after: seen.after}
 	var rule engine.Verdict
 	if path.rule >= 0 {
 		rule = f.Trace.Steps[step].Verdicts[path.rule]
@@ -214,7 +227,7 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, labels map[engin
 	}
 	o.Text = sentences.Capitalize(o.Text)
 	if len(path.events) > 0 {
-		o.Labels = labelFirstEvent(labels, path.events)
+		o.Labels = labelFirstEvent(seen.labels, path.events)
 	}
 	return o
 }

@@ -130,8 +130,15 @@ func checkOutlook(t *testing.T, a *analysis.Account, counts map[any]int) {
 		counts["stuck"]++
 	}
 	for e, to := range g.edges[0] {
+		event, want := g.machine.Events()[e].Event, analysis.HarmImpossible
+		if to < 0 || g.canHarm[to] {
+			want = analysis.HarmPossible
+		}
+		if got := o.After(event); got != want {
+			t.Errorf("after %s and %s harm is %s, want %s", a.At, event, got, want)
+		}
 		if o.Harm == analysis.HarmPossible {
-			checkLabel(t, a, g.machine.Events()[e].Event, to >= 0 && !g.canHarm[to], counts)
+			checkLabel(t, a, event, want == analysis.HarmImpossible, counts)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"encoding/json"
 	"net/http"
 
@@ -16,16 +17,22 @@ type dangerJSON struct {
 	Events map[string]eventDangerJSON `json:"events"` // by code, of those that can happen
 }
 
-// eventDangerJSON is the label of an event.
+// eventDangerJSON says whether harm can follow an event.
 type eventDangerJSON struct {
 	Text string `json:"text"`
-	Tone string `json:"tone"` // "near", "none-left" or empty
+	Tone string `json:"tone"` // "near": it can; "none-left": it cannot; empty: unknown
 }
 
-var dangerTones = map[analysis.Label]string{
-	analysis.DoesHarm: "near", analysis.DecidesHarm: "near", analysis.BeginsWay: "near",
-	analysis.PreventsHarm: "none-left", analysis.EndsWell: "none-left",
-}
+// Programs read these words, so they do not follow those of the page.
+var (
+	dangerAfter = map[analysis.Prospect]eventDangerJSON{
+		analysis.HarmPossible:   {"harm can still follow", "near"},
+		analysis.HarmImpossible: {"rules the harm out", "none-left"},
+	}
+	dangerLabels = map[analysis.Label]string{
+		analysis.DoesHarm: "does the harm", analysis.DecidesHarm: "left alone, harm follows", analysis.BeginsWay: "leads towards the harm",
+	}
+)
 
 // HandleDanger responds with one line of JSON that says whether harm can still happen after the
 // requested step, and what each possible event decides, such as "does the harm". For an opened file
@@ -55,15 +62,20 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 
 func newDangerJSON(r *Run) dangerJSON {
 	d := dangerJSON{Events: map[string]eventDangerJSON{}}
-	if o := r.outlook(); o != nil && o.Text != "" {
+	o := cmp.Or(r.outlook(), &analysis.Outlook{})
+	if o.Text != "" {
 		if d.Here = sentences.Sentence(o.Text); o.Failure != nil {
 			d.Note = o.Failure.Error() + "."
 		}
 	}
 	can, _ := r.trace.Next(r.addr.Step)
 	for _, c := range can {
-		label := r.eventHarmLabel(c.Event.Event)
-		d.Events[c.Event.Code] = eventDangerJSON{label.String(), dangerTones[label]}
+		danger := dangerAfter[o.After(c.Event.Event)]
+		danger.Text = cmp.Or(dangerLabels[o.Labels[c.Event.Event]], danger.Text)
+		if o.Harm == analysis.HarmImpossible {
+			danger.Text = "no harm can follow"
+		}
+		d.Events[c.Event.Code] = danger
 	}
 	return d
 }

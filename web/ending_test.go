@@ -199,7 +199,7 @@ func TestChallengeKeepsEndings(t *testing.T) {
 	for _, s := range listed() {
 		for _, c := range s.Challenges {
 			page := read(t, "/s/"+s.ID+"/challenge/"+c.Name)
-			if told := captures(page, `(data-outcome|data-tail|id="mark-|id="why"|data-outlook|data-plays-to|class="defect")`); told != nil {
+			if told := captures(page, `(data-outcome|data-tail|id="mark-|id="why"|data-outlook|data-plays-to|harm is certain)`); told != nil {
 				t.Errorf("%s, %s has %q", s.ID, c.Name, told)
 			}
 		}

@@ -51,11 +51,12 @@ func NewAccount(source Source, at address.Address) *Account {
 }
 
 // getOrCreate returns the cached account for the given address, or creates one without starting a
-// search. All addresses passed to one cache must be of the same run: schedules are compared only by
+// search. An opened file has only one run, which may be very long, so its schedules are compared by
 // length.
 func (c *accountCache) getOrCreate(at address.Address) *Account {
 	for _, a := range c.accounts {
-		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail {
+		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail &&
+			(a.Forecast == nil || slices.Equal(a.At.Schedule, at.Schedule)) {
 			return a
 		}
 	}

@@ -159,6 +159,8 @@ func (a *Account) describePatch(e Explanation) (cure, remaining string) {
 		return "", cmp.Or(e.Patch, sayPatchNotAbout)
 	case f.breaks(e.Rule) && e.Of == a && shipped != nil && !shipped.Forecast.breaks(e.Rule):
 		return e.Patch, sayPatchedOnly
+	case f.breaks(e.Rule) && f.Why(e.Rule).Cause != e.Cause:
+		return e.Patch, sayPatchedOtherwise
 	case f.breaks(e.Rule):
 		return e.Patch, sayPatchedToo
 	}

@@ -20,7 +20,8 @@ type Guide struct {
 	// the step shown. It is nil if Next follows the run and its tail.
 	Way *Account
 
-	of *Account
+	of        *Account
+	announced *Account // like Way, but from any step
 }
 
 // Box is the answer of a [Guide] for one choice of versions.
@@ -55,7 +56,10 @@ func (a *Account) Guide() *Guide {
 		}
 	}
 	if !g.GivesEndings && !isOpen {
-		g.Way = resultOrZero(a.announcedWay)
+		g.announced = resultOrZero(a.announcedWay)
+	}
+	if a.shownStep() == a.Forecast.Own {
+		g.Way = g.announced
 	}
 	return g
 }
@@ -125,27 +129,29 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 	return e
 }
 
-// announcedWay returns the account of the run followed by its way to harm, or nil unless there is
-// one and the step shown is the run's last.
+// announcedWay returns the account of the run up to the step shown, followed by the way to harm
+// from there, or nil if none is known.
 func (a *Account) announcedWay() *Account {
-	step := a.shownStep()
-	if o := a.Outlook(); step == a.Forecast.Own && len(o.Way) > 0 {
-		return a.getOrCreate(a.At.Onto(slices.Concat(a.At.Schedule, o.Way), step)).ensureDecidedSteps()
+	step, way := a.shownStep(), a.Outlook().Way
+	if len(way) == 0 {
+		return nil
 	}
-	return nil
+	return a.getOrCreate(a.At.Onto(slices.Concat(a.Forecast.Schedule[:step], way), step)).ensureDecidedSteps()
 }
 
-// Explain is like [Account.Explain], and agrees with the boxes. If Next follows a way to harm, it
-// explains the defect that is there now, or else the harm at the end of that way, and not the tail.
-// It offers no cure without the harm that the box of the patch announces.
+// Explain is like [Account.Explain], and agrees with the boxes. If that of the run's own versions
+// announces harm, it explains the defect that is there now, or else that harm, and not the tail. It
+// offers no cure without the harm that the box of the patch announces.
 func (g *Guide) Explain(rule string) (e Explanation) {
-	switch a, f := g.of, g.of.Forecast; {
-	case rule != "" || g.Way == nil || f.Own == 0:
+	switch a, f, step := g.of, g.of.Forecast, g.of.shownStep(); {
+	case rule != "" || g.announced == nil || f.Own == 0:
 		e = a.Explain(rule)
-	case f.At(f.Own) == Dormant:
-		e = a.Explain(f.brokenCauseRule(f.Own))
+	case f.At(step) == Dormant:
+		e = a.Explain(f.brokenCauseRule(step))
 	default:
-		e = g.Way.explainRun("", f.Own)
+		if e = g.announced.explainRun("", step); g.Way == nil {
+			e.Patched = nil // its step would not be one of the timeline
+		}
 	}
 	last, o := len(e.Lines)-1, g.Boxes[len(g.Boxes)-1].Outlook
 	if len(g.Boxes) == 2 && o != nil && o.Harm == HarmPossible && !o.isOtherProblem && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {

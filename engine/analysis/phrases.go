@@ -52,17 +52,18 @@ const (
 
 // "Why?": the cause, the harm and the patch.
 const (
-	sayRuleBreaks    = "The rule “%s” breaks."
-	sayAt            = "At "
-	sayLeftAloneAt   = "Left alone, at "
-	sayInOneOrderAt  = "In one order, at "
-	sayHarmless      = "This alone harms nobody."
-	sayWouldHelp     = "An event from outside would help: %s."
-	sayPatchKeeps    = "With the patch, this run keeps the rule “%s”."
-	sayPatchedToo    = "With the patch this happens too."
-	sayPatchedOnly   = "In this run it happens only with the patch."
-	sayPatchedOther  = "But with the patch, %s."
-	sayPatchNotAbout = "This is another problem, which the patch is not about."
+	sayRuleBreaks       = "The rule “%s” breaks."
+	sayAt               = "At "
+	sayLeftAloneAt      = "Left alone, at "
+	sayInOneOrderAt     = "In one order, at "
+	sayHarmless         = "This alone harms nobody."
+	sayWouldHelp        = "An event from outside would help: %s."
+	sayPatchKeeps       = "With the patch, this run keeps the rule “%s”."
+	sayPatchedToo       = "With the patch this happens too."
+	sayPatchedOtherwise = "But with the patch it happens in another way."
+	sayPatchedOnly      = "In this run it happens only with the patch."
+	sayPatchedOther     = "But with the patch, %s."
+	sayPatchNotAbout    = "This is another problem, which the patch is not about."
 )
 
 // The flags of the timeline: when?

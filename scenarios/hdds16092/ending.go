@@ -23,10 +23,10 @@ func ending(u engine.Setup) engine.Ending {
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
 			repeats(engine.RuleEnding{Name: "no-termination", Label: "OM terminates", Risk: "an OM can terminate",
-				Effect: kit.Text("The key already has a higher updateID. The OM terminates in the same way after each restart.")},
+				Effect: kit.Text("The OM terminates, because the key of a repeated entry already has a higher updateID. It does so after each restart.")},
 				" applies a flushed entry again, and terminates", " will apply a flushed entry again, and terminate"),
 			repeats(engine.RuleEnding{Name: "blocks-kept", Label: "blocks lost", Risk: "a live key can lose its blocks",
-				Effect: kit.Text("If this OM leads, it has those blocks deleted.")},
+				Effect: kit.Text("If this OM leads, it has the blocks of a live key deleted.")},
 				" lists the blocks of a live key for deletion", " will list the blocks of a live key for deletion"),
 			repeats(engine.RuleEnding{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge"},
 				" applies entries again, and ends with other data", " will end with other data than a peer"),

@@ -29,7 +29,7 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: kit.Text("Two of three OMs are up, but clients cannot write."), Patch: n.patch},
 			{Name: "catch-up", Label: "stays behind", Risk: "an OM can get stuck",
 				Cause: n.whyStuck, Broken: n.staysBehind, Threat: n.willStayBehind, Held: n.heldBehind,
-				Effect: kit.TextIf(isRingOfThree, "That OM no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.patch},
+				Effect: kit.TextIf(isRingOfThree, "An OM that stays behind no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.patch},
 			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.lacksPeer,
 				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
 				Held: kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
@@ -175,7 +175,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 	}
 	return map[string]string{
 		"limit-waiting": "After a checkpoint install, whether it worked or not, an OM rejects entries until the next notification. A new leader that still has those entries sends none.",
-		"limit-already": "The leader has purged the entry before the next one, so it notifies the OM. That has the checkpoint already, and the leader asks again.",
+		"limit-already": "The leader has purged the last entry that an OM has, so it tells that OM to install a checkpoint. The OM has it already, and the leader asks again.",
 	}[n.limit(at)]
 }
 

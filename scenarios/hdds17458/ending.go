@@ -144,7 +144,9 @@ func (n narrator) findDivergedOMs(s *state) (keeper, deleter string) {
 }
 
 func (n narrator) divergenceText(at engine.Moment) string {
-	if keeper, deleter := n.findDivergedOMs(stateAt(at, at.Step)); keeper != "" {
+	end := at
+	end.Step = at.Trace.Len()
+	if keeper, deleter := n.findDivergedOMs(stateAt(at, at.Step)); keeper != "" && !n.isRestored(end) {
 		return keeper + " keeps a bucket that " + deleter + " has deleted"
 	}
 	return "the OMs give different responses to one entry"

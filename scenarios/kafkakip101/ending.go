@@ -18,6 +18,7 @@ func ending(u engine.Setup) engine.Ending {
 				Broken: aboutLoss("%s leads without the acknowledged %v"), Threat: willLose,
 				Effect: aboutLoss("%s leads without %v. The producer has its acknowledgement, and does not send it again.")},
 			{Name: "agreement", Label: "logs diverge", Risk: "the logs can diverge", Cause: n.why, Patch: n.patch,
+				Threat: kit.Text("two brokers will have different records at one offset"),
 				Effect: kit.Text("What a consumer reads at that offset depends on which broker leads.")},
 			{Name: "converges", Label: "logs stay apart", Risk: "the logs can stay apart", Cause: n.why, Patch: n.patch,
 				Threat: kit.Text("the logs will differ for good")},

@@ -76,10 +76,10 @@ func (nr *narrator) newAnswerLine(e analysis.Explanation, point analysis.Point) 
 	return line
 }
 
-// stepLink returns the link to step n of account's run. account must be that of the page's run, or
-// of the same events with the shipped or the patched versions.
+// stepLink returns the link to step n of account's run. account must be that of the page's run, of
+// the same events with the shipped or the patched versions, or of a way to harm.
 func (nr *narrator) stepLink(account *analysis.Account, n int) page.Link {
-	if nr.run.way() != nil { // a command would count along the tail
+	if nr.givesOutlooks() { // account may be that of a way to harm, which no command names
 		return page.Link{Href: nr.run.places.Href(account.Forecast.StepInto(account.At, n))}
 	}
 	command := fmt.Sprint("k.", n)
@@ -91,12 +91,15 @@ func (nr *narrator) stepLink(account *analysis.Account, n int) page.Link {
 	return nr.run.link(account.Forecast.StepInto(account.At, n), command)
 }
 
+// givesOutlooks reports whether the boxes give outlooks, so that harm is at most possible.
+func (nr *narrator) givesOutlooks() bool { return nr.run.guide != nil && !nr.run.guide.GivesEndings }
+
 // violationAddress returns the address of e's harmful step, or else of the step that decides the
 // harm. ok is false if there is no such step, if the reader has not chosen its way, or if the run is
 // too long to shorten or explain.
 func (nr *narrator) violationAddress(e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
-	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || nr.run.hasLongAddress() || e.Of == nr.run.way() {
+	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || nr.run.hasLongAddress() || e.HarmStep >= 0 && nr.givesOutlooks() {
 		return at, false
 	}
 	return e.Of.Forecast.StepInto(e.Of.At, n), true

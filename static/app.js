@@ -48,7 +48,7 @@ const stepping = () => "step" in view().dataset;
 const to = (url) => ({ url, step: null, length: null });
 function read(url = here()) {
   const d = view().dataset;
-  return { url, run: d.run ?? url, step: +d.step, own: +d.length, length: +d.length + +(d.tail ?? 0), way: d.way && { url: d.way, own: +d.wayLength } };
+  return { url, run: d.run ?? url, step: +d.step, own: +d.length, length: +d.length + +(d.tail ?? 0), way: d.harmWay && { url: d.harmWay, own: +d.harmSteps } };
 }
 
 const newest = () => want ?? shown;

@@ -20,7 +20,7 @@ type Explanation struct {
 	Lines []Point
 	// Version names the versions of Of, such as "as shipped", if they are not those of the run shown.
 	Version string
-	// Patched is the same run with the patch, or nil if the patch does not keep the rule by acting in it.
+	// Patched is the same run with the patch, or nil if the patch makes no difference to the rule.
 	Patched *Account
 
 	tellsRemainingHarm bool // the last line says what goes wrong with the patch
@@ -85,7 +85,7 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
 		cure, remaining := patched.describePatch(e)
 		e.Lines, e.tellsRemainingHarm = append(e.Lines, Point{OfPatch, "", -1, strings.TrimSpace(cure + " " + remaining)}), remaining != ""
-		if patched.Forecast.Marks.Acts >= 0 && !patched.Forecast.breaks(e.Rule) {
+		if patched.Forecast.Marks.Acts >= 0 && (!patched.Forecast.breaks(e.Rule) || remaining == sayPatchedOnly) {
 			e.Patched = patched
 		}
 	}

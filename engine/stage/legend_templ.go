@@ -195,7 +195,7 @@ func (s Signs) Legend() templ.Component {
 			}
 		}
 		if s&signTail != 0 {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, "<li><span class=\"tail-key\"></span>steps that follow if the system is left alone</li>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, "<li><span class=\"tail-key\"></span>steps after the run's own: the tail, or a way to the harm</li>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -145,7 +145,7 @@ func (p *Page) scriptAttributes() templ.Attributes {
 		a["data-tail"] = fmt.Sprint(tail)
 	}
 	if way := p.Run.way(); way != nil {
-		a["data-way"], a["data-way-length"] = p.Run.wayURL(way.Forecast.Own), fmt.Sprint(way.Forecast.Own)
+		a["data-harm-way"], a["data-harm-steps"] = p.Run.wayURL(way.Forecast.Own), fmt.Sprint(way.Forecast.Own)
 	}
 	if p.StepURL != "" {
 		a["data-run"] = p.StepURL

@@ -250,8 +250,6 @@ func (d omDrawing) values() []scene.Place {
 		status.Hint = "in notifyLeaderReady"
 	case d.isReadyTooEarly():
 		status.Hint = "too early"
-	case d.status(d.s, d.x) == om.LeaderNotReady && o.Handed >= d.log.StartIndex() && !o.CaughtUp(d.log):
-		status.Hint = "has a backlog"
 	}
 	index := scene.ValuePlace("Last applied index", scene.Item{
 		Text: fmt.Sprintf("%d, term %d", o.Applied, d.log.At(o.Applied).Term), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),

@@ -1,8 +1,13 @@
 package e2e_test
 
 import (
+	"context"
+	"os"
+	"path/filepath"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
@@ -52,4 +57,30 @@ func TestMatched(t *testing.T) {
 			t.Errorf("a step that the log does not tell of has %q", lines)
 		}
 	})
+}
+
+// TestDroppedFolder checks that the files of a dropped folder keep their paths, which tell their nodes apart.
+func TestDroppedFolder(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	for _, host := range []string{"alder", "beech"} {
+		if err := os.Mkdir(filepath.Join(dir, host), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(filepath.Join(dir, host, "ozone-om.log"), []byte(refused), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	tb := newTab(t, scriptOn)
+	tb.open(common(t) + "/s/hdds-17458/match")
+	data := &input.DragData{Items: []*input.DragDataItem{}, Files: []string{dir}, DragOperationsMask: 1}
+	for _, kind := range []input.DispatchDragEventType{"dragEnter", "dragOver", "drop"} {
+		tb.step("drop the folder", func(ctx context.Context) error {
+			_, err := chromedp.Call(ctx, input.DispatchDragEvent, input.DispatchDragEventParams{Type: kind, X: 300, Y: 150, Data: data})
+			return err
+		})
+	}
+	tb.awaits("two files in the field", func() bool { return eval[int](tb, `document.querySelector("[name=file]").files.length`) == 2 })
+	tb.click(".import form .primary")
+	says(t, tb, ".matched", "om1: 3 known lines", "from alder/ozone-om.log", "from beech/ozone-om.log")
 }

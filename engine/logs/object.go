@@ -15,6 +15,7 @@ var (
 	weights = []string{"level", "loglevel", "severity"}
 	loggers = []string{"logger", "loggername", "loglogger", "class"}
 	threads = []string{"thread", "threadname"}
+	hosts   = []string{"host", "hostname"}
 	texts   = []string{"message", "msg", "text", "log"}
 )
 
@@ -39,7 +40,9 @@ func object(line string) (header, bool) {
 		first, _, _ := strings.Cut(text, "\n")
 		if h, _ := headerOf(plain(first)); h.lacks == "" && entry == nil {
 			entry = &h
-		} else if !strings.Contains(text, " ") {
+		} else if slices.Contains(hosts, name) {
+			front += " host=" + text
+		} else if !strings.Contains(text, " ") && !slices.Contains(threads, name) {
 			front += " " + text // such as the name of a container
 		}
 	}
@@ -48,6 +51,11 @@ func object(line string) (header, bool) {
 	}
 	if entry == nil {
 		return header{}, false
+	}
+	for _, name := range threads {
+		if thread, ok := found[name].(string); ok && entry.thread == "" {
+			entry.thread = thread
+		}
 	}
 	entry.front = front + " " + entry.front
 	return *entry, true
@@ -96,6 +104,5 @@ func parts(fields map[string]any) *header {
 	if h.lacks != "" {
 		return nil
 	}
-	h.thread = first(threads)
 	return &h
 }

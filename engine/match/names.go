@@ -53,7 +53,7 @@ func isDigits(word string) bool { return strings.Trim(word, "0123456789") == "" 
 
 // commonWords are in the names of files and folders of any node.
 var commonWords = strings.Fields(`log logs out txt json audit audits sys ozone hadoop hdds var opt tmp docker pod pods container containers
-	server service role output stdout stderr console current previous prev old archive archived rotated backup bak copy`)
+	server service manager role output stdout stderr console current previous prev old archive archived rotated backup bak copy`)
 
 var (
 	// fileEnding is what packing and rotation add to a name: .log.3.gz, -2026-03-01-1.log.gz, .log-20260301
@@ -139,24 +139,38 @@ func (all components) cluesIn(file, role string) clues {
 	stem := stemOf(path.Base(file))
 	found, rest := all.numberIn(words(stem), role)
 	if m := ownName.FindStringSubmatch(stem); m != nil {
-		host, domain := splitHost(m[1])
-		found, _ = all.numberIn(words(strings.TrimSuffix(stem, "."+domain)), role)
-		if _, rest = all.numberIn(words(host), role); found[byPod] == "" || !isDigits(host) {
-			found[byHost], found[byDomain] = all.distinctive(rest), domain
+		host := all.hostClues(m[1], role)
+		found, _ = all.numberIn(words(strings.TrimSuffix(stem, "."+host[byDomain])), role)
+		if found[byPod] == "" || !isDigits(host[byHost]) {
+			found = found.or(host)
 		}
-	} else if found == (clues{}) && !isDigits(stem) { // Kubernetes numbers the files of a container
+	} else if found == (clues{}) {
 		found[byStem] = all.distinctive(rest)
 	}
 	var folders []string
 	for folder := range strings.SplitSeq(path.Dir(file), "/") {
 		if some := words(stemOf(folder)); all.distinctive(some) != "" {
-			folders = append(folders, strings.Join(some, "-"))
+			folders = append(folders, strings.Join(slices.DeleteFunc(some, func(w string) bool { return slices.Contains(commonWords, w) }), "-"))
 		}
 	}
-	if found[byFolder] = strings.Join(folders, "/"); folders != nil && cmp.Or(found[byNumber], found[byPod], found[byStem]) == "" {
-		inFolder, _ := all.numberIn(words(folders[len(folders)-1]), role)
-		found = found.or(inFolder)
+	// Kubernetes numbers the files of a container: 0.log
+	if found[byFolder] = strings.Join(folders, "/"); folders != nil && cmp.Or(found[byNumber], found[byPod]) == "" && isDigits(found[byStem]) {
+		if inFolder, _ := all.numberIn(words(folders[len(folders)-1]), role); inFolder != (clues{}) {
+			found[byNumber], found[byPod], found[byStem] = inFolder[byNumber], inFolder[byPod], ""
+		}
 	}
+	return found
+}
+
+// hostClues returns what the name of a host says about a node of a role. A host that is only named
+// after its node, such as om2, is no further clue.
+func (all components) hostClues(name, role string) clues {
+	host, domain := splitHost(strings.ToLower(name))
+	found, rest := all.numberIn(words(host), role)
+	if found == (clues{}) {
+		return clues{byHost: strings.Join(words(host), "-"), byDomain: domain}
+	}
+	found[byHost], found[byDomain] = all.distinctive(rest), domain
 	return found
 }
 
@@ -171,8 +185,8 @@ func splitHost(name string) (host, domain string) {
 // What tools put in front of a line.
 var (
 	grepFront = regexp.MustCompile(`(?i)^([^\s:"{]+\.(?:log|out|txt)(?:\.[\w.-]*?)?)(?::(?:\d+:)?|-(?:\d+-)?)$`)
-	// hostFront is that of docker compose, pdsh, kubectl --prefix, or syslog and journalctl.
-	hostFront = regexp.MustCompile(`^([a-zA-Z][\w.-]*)(?: +\||:) (?:\S+Z )?$|^\[pod/([^/]+)/|\d\d:\d\d:\d\d\S* ([a-zA-Z][\w.-]*) [\w./@-]+(?:\[\d+\])?: $`)
+	// hostFront is that of docker compose, pdsh, kubectl --prefix, syslog and journalctl, or a field of JSON.
+	hostFront = regexp.MustCompile(`^([a-zA-Z][\w.-]*)(?: +\||:) (?:\S+Z )?$|^\[pod/([^/]+)/|\d\d:\d\d:\d\d\S* ([a-zA-Z][\w.-]*) [\w./@-]+(?:\[\d+\])?: $| host=([a-zA-Z][\w.-]*)`)
 	// noName is a Java class, or the ID of a process.
 	noName = regexp.MustCompile(`\borg\.\S+|\b[a-z]+\.[A-Z]\w+|\[\d+\]`)
 )
@@ -200,7 +214,7 @@ func (all components) nameIn(text string) string {
 	some := words(noName.ReplaceAllString(text, " "))
 	host := ""
 	if m := hostFront.FindStringSubmatch(text); m != nil {
-		host = hostMark + m[1] + m[2] + m[3]
+		host = hostMark + m[1] + m[2] + m[3] + m[4]
 	}
 	pod, only := "", ""
 	for i, w := range some {
@@ -230,7 +244,7 @@ func idIn(word string) string {
 		return ""
 	}
 	m := nodeID.FindStringSubmatch(word)
-	if m == nil {
+	if m == nil || strings.HasPrefix(word[len(m[0])-1:], "->") { // the receiver of a request logs its name too
 		return ""
 	}
 	return m[1] + m[2] + m[3]

@@ -36,6 +36,7 @@ func (all components) identify(sources []source) ([]*node, error) {
 	nodes = pairAudits(nodes, sharePlace)
 	nodes = pairAudits(nodes, func(a, b *node) bool { return a.clues[byFolder] == b.clues[byFolder] })
 	nodes = slices.DeleteFunc(nodes, func(n *node) bool { return n.isAudit() && n.known() == 0 && n.clues[byNumber] == "" })
+	nodes = pairAudits(nodes, nearestIn(nodes))
 	all.name(nodes)
 	return nodes, ambiguousAudits(nodes)
 }
@@ -144,11 +145,27 @@ func (n *node) known() (sum int) {
 // place returns the host of a node, or what else may be its host: the stem of its file, or its folder.
 func (n *node) place() string {
 	host, _ := splitHost(path.Base("/" + n.clues[byFolder]))
-	return cmp.Or(n.clues[byHost], n.clues[byStem], strings.Trim(host, "/"))
+	return components(nil).distinctive(words(cmp.Or(n.clues[byHost], n.clues[byStem], host)))
 }
 
 func sharePlace(a, b *node) bool {
-	return a.place() != "" && a.place() == b.place() || a.clues[byHost] != "" && strings.HasPrefix(b.place(), a.clues[byHost]+"-")
+	return a.place() != "" && a.place() == b.place() || a.clues[byHost] != "" && strings.HasPrefix(b.place(), a.place()+"-")
+}
+
+// nearestIn returns a function that reports whether, of several nodes, one has its files nearest to an audit log.
+func nearestIn(nodes []*node) func(audit, owner *node) bool {
+	nodes = slices.DeleteFunc(slices.Clone(nodes), (*node).isAudit)
+	depth := func(a, b *node) (n int) {
+		x, y := strings.Split(a.clues[byFolder], "/"), strings.Split(b.clues[byFolder], "/")
+		for n < min(len(x), len(y)) && x[n] == y[n] {
+			n++
+		}
+		return n
+	}
+	return func(audit, owner *node) bool {
+		others := slices.DeleteFunc(slices.Clone(nodes), func(n *node) bool { return n == owner || n.role != owner.role })
+		return len(others) > 0 && !slices.ContainsFunc(others, func(n *node) bool { return depth(audit, n) >= depth(audit, owner) })
+	}
 }
 
 // mayOwn reports whether a node without an audit log can have written one that has no node yet.

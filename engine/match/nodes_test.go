@@ -39,6 +39,12 @@ func TestNodes(t *testing.T) {
 		{"17458", map[string]string{"x.log": "### om1\n" + om + "### om2\n" + om + "::::::::::::::\nom3.log\n::::::::::::::\n" + om + "---- BEGIN ----\n" + om}, "om1:1 om2:1 om3:1"},
 		{"17458", map[string]string{"ns/om-0/logs.txt": om, "ns/om-1/logs.txt": om, "ns/om-2/logs.txt": om, "ns/om-3/logs.txt": om}, "om1:1 om2:1 om3:1 om4:1"},
 		{"17458", map[string]string{"x.log": "alder: " + om + "beech: " + om + "alder: " + audit}, "om1:1 om2:1"},
+		{"17458", map[string]string{"alder-logs/ozone-om.log": om, "beech-logs/ozone-om.log": om, "beech-audit/om-audit.log": audit}, "om1:2 om2:1"},
+		{"17458", map[string]string{"alder/data/ozone-om.log": om, "beech/data/ozone-om.log": om, "beech/security/om-audit.log": audit}, "om1:2 om2:1"},
+		{"17458", map[string]string{"ozone-om.log": line(1, "om2-x", "A") + "2026-03-01 12:00:01,000 [grpc] INFO A: om1->om2#7 failed\n"}, "om2:1"},
+		{"17458", map[string]string{"x.json": `{"host":"alder","ts":1772366401,"level":"INFO","logger":"OzoneManager","thread":"om2-x","msg":"hello"}` + "\n" +
+			`{"host":"beech","log":"` + om[:len(om)-1] + `"}` + "\n" + `{"host":"alder","log":"` + strings.ReplaceAll(audit[:len(audit)-1], `"`, `\"`) + `"}`}, "om1:1 om2:1"},
+		{"16804", map[string]string{"1.log": dn, "2.log": dn, "ozone-u-datanode-om-1.log": dn, "ozone-u-datanode-scm-1.log": dn}, "d1:1 d2:1 d3:1 d4:1"},
 		{"16804", map[string]string{"ozone-u-datanode-rack1-dn1.log": dn, "ozone-u-datanode-rack2-dn1.log": dn}, "d1:1 d2:1"},
 		{"16804", map[string]string{"ozone-u-datanode-old.log": line(1, uuid, "a.StateContext"), "ozone-u-datanode-new.log": line(9, uuid, "a.StateContext")}, "d1:2"},
 		{"16804", map[string]string{"scm1.log": scm, "scm2.log": scm, "recon.log": line(1, "main", "a.ContainerReportHandler"), "om1/ozone.log": dn}, "scm:2 d1:1"},

@@ -108,8 +108,7 @@ func (all components) sourcesIn(file given, s *stream) (found []source, unowned 
 // innerClues returns what the heading of a stream and the name in front of its lines say about a node of a role.
 func (all components) innerClues(s *stream, role string) (c clues) {
 	if name, ok := strings.CutPrefix(s.front, hostMark); ok {
-		host, domain := splitHost(strings.ToLower(name))
-		c[byHost], c[byDomain] = all.distinctive(words(host)), domain
+		c = all.hostClues(name, role)
 	} else if s.front != "" {
 		c = all.cluesIn(s.front, role)
 	}

@@ -103,11 +103,12 @@ func (l *Lines) invented(u engine.Setup) (n int) {
 	return n
 }
 
-// unlogged returns the titles of the nodes without a log that take a step of a run, or stand for a value of a line.
+// unlogged returns the titles of the nodes of a run that have no log. Every cluster has an SCM, so
+// that counts only if it takes a step.
 func (l *Lines) unlogged(u engine.Setup, f *Fit) (titles []string) {
 	run := engine.Replay(u.Machine(), f.Schedule)
 	for _, c := range l.lacking(u) {
-		takesPart := slices.ContainsFunc(f.Values, func(v Value) bool { return v.Kind == c.role && (v.Model == c.key || v.Model == c.title) })
+		takesPart := !c.isOnly
 		for n := 1; n <= run.Len(); n++ {
 			takesPart = takesPart || run.Event(n).Component == c.key
 		}

@@ -16,7 +16,7 @@ type Fit struct {
 	SetAside []Placed // lines of the logs that the schedule does not explain, the gravest first
 	Fewest   bool     // no schedule of this setup fits better
 	Values   []Value  // what the cluster has in place of the model's values
-	Unlogged []string // titles of the nodes that take part in the run, and of which there is no log
+	Unlogged []string // titles of the nodes of the run of which there is no log
 	// Every says that all schedules that fit as well were found: Only and
 	// Properties rest on it.
 	Every      bool

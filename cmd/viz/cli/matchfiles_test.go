@@ -110,6 +110,9 @@ func TestMatchInventsNoNode(t *testing.T) {
 	if got, _ := runMatchJSON(t, "hdds-16804", logForms+"datanode-name"); !slices.Equal(got.Unlogged, []string{"SCM"}) {
 		t.Errorf("the run for one datanode also has %v, want the SCM", got.Unlogged)
 	}
+	if got, _ := runMatchJSON(t, "hdds-17458", logForms+"two-snapshots.log"); !slices.Equal(got.Unlogged, []string{"om2"}) {
+		t.Errorf("the run for one OM also has %v, want om2", got.Unlogged)
+	}
 }
 
 // advised matches a flag in an error, as a shell reads it.

@@ -29,7 +29,7 @@ type matchJSON struct {
 	Link       *string            `json:"link" says:"of the schedule; null when there is none"`
 	Schedule   []string           `json:"schedule" says:"codes of a shortest schedule that fits"`
 	Missing    int                `json:"missing" says:"lines that it writes and the logs lack"`
-	Unlogged   []string           `json:"unlogged" says:"nodes that take part in it, and of which there is no log"`
+	Unlogged   []string           `json:"unlogged" says:"its nodes of which there is no log"`
 	Every      bool               `json:"every" says:"whether all schedules that fit as well were found"`
 	Only       bool               `json:"only" says:"whether it is the only one"`
 	Lines      []matchLineJSON    `json:"lines"`

@@ -31,6 +31,9 @@ func TestStaticLinks(t *testing.T) {
 			t.Errorf("the entry of a report lacks %s", part)
 		}
 	}
+	if share := shareMenu(string(files.Pages["/s/hdds-17458/about"])); !strings.Contains(share, "|https://example.org/bugs/s/hdds-17458?k=15&p=report]") {
+		t.Errorf("the written Report has no answer for Jira with the site's links: %s", share)
+	}
 	written := maps.Clone(files.Pages)
 	written["an entry"], written["404.html"] = []byte(entry), files.Entry
 	link := regexp.MustCompile(`(?:href|src|action)="/bugs(/[^"?#]*)`)
@@ -72,6 +75,9 @@ func TestShareOffersPublicSite(t *testing.T) {
 		public, own := strings.Index(page, `value="https://example.org/bugs`+route), strings.Index(page, `value="http://localhost:8080/own`+route)
 		if public < 0 || own < public {
 			t.Errorf("%s does not offer the public link, and then its own", target)
+		}
+		if route == target && !strings.Contains(page, "](https://example.org/bugs/s/hdds-17458?") {
+			t.Errorf("the answer on %s has no links of the public site", target)
 		}
 	}
 }

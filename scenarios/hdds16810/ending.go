@@ -26,7 +26,7 @@ func ending(u engine.Setup) engine.Ending {
 				Cause: n.whyStalls, Broken: n.stalls, Threat: n.willStall, Effect: n.stallEffect, Patch: n.patchOfStall},
 			{Name: "closable", Label: "stays open", Risk: "a replica can get stuck"},
 			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
-			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher than without the patch",
+			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher here",
 				Broken: kit.Text("a replica is not where the same run leaves it without the patch"), Threat: kit.Text("a replica will not be where it is without the patch")},
 		},
 		IsRestored: n.isRestored, UsedUp: n.usedUp, Spent: n.spent, RightlyDiffers: n.rightlyDiffers,

@@ -221,11 +221,20 @@ final class Ring {
       boolean isMet = condition.call();
       for (String name : isMet ? Set.<String>of() : oms.keySet()) {
         if (Probe.field(ratis(name), "role", "leaderState", "senders") instanceof Iterable<?> appenders) {
-          appenders.forEach(appender -> ((LogAppender) appender).triggerHeartbeat());
+          appenders.forEach(appender -> askForHeartbeat((LogAppender) appender));
         }
       }
       return isMet;
     });
+  }
+
+  /**
+   * Ratis signals the appender only for the first trigger. That signal is lost if the appender has computed its
+   * wait and not begun it. It would then sleep until its next timer, which never runs out here.
+   */
+  private static void askForHeartbeat(LogAppender appender) {
+    appender.triggerHeartbeat();
+    appender.notifyLogAppender();
   }
 
   /** Sends one RPC without retry or failover. Its result is the status, the name of an exception, or what ok makes of it. */

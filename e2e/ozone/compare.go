@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/sentences"
 )
 
 // happens is the key of a difference in whether an event can happen.
@@ -40,14 +39,18 @@ type knownDifference struct {
 
 // result is the outcome of a comparison.
 type result struct {
-	events, refused, values int
-	known                   map[string]int // the number of runs with a known difference, by its reason
-	other                   []difference   // the first ones of each run
+	values  int             // counts each cell again after each step
+	changes int             // those of them that the step has changed
+	changed map[string]bool // their cells
+	known   map[string]int  // the number of runs with a known difference, by its reason
+	other   []difference    // the first ones of each run
+	parted  map[string]bool // the runs whose rest was not compared
+	empty   []string        // the runs in which no value was compared
 }
 
 // compare replays a recording on the machines that build returns for its setups.
 func (r *report) compare(rec recording, build func(engine.Setup) (engine.Machine, error)) (result, error) {
-	total := result{known: map[string]int{}}
+	total := result{changed: map[string]bool{}, known: map[string]int{}, parted: map[string]bool{}}
 	for _, seen := range rec.runs {
 		u, err := r.scenario.Setup(seen.setup)
 		if err != nil {
@@ -64,10 +67,11 @@ func (r *report) compare(rec recording, build func(engine.Setup) (engine.Machine
 
 // compareRun adds a run to a result. It stops where Ozone and the model part.
 func (r *report) compareRun(seen run, model *walker, total *result) {
-	met := map[string]bool{}
+	met, valuesBefore, before := map[string]bool{}, total.values, model.driverCells()
 	for i := range seen.steps {
 		haveParted := false
-		differences := r.compareStep(run{seen.name, seen.setup, seen.steps[:i+1]}, model, total)
+		var differences []difference
+		differences, before = r.compareStep(run{seen.name, seen.setup, seen.steps[:i+1]}, model, before, total)
 		for _, d := range differences {
 			k := slices.IndexFunc(r.known, func(k knownDifference) bool { return k.matches(d) })
 			if k < 0 {
@@ -78,28 +82,27 @@ func (r *report) compareRun(seen run, model *walker, total *result) {
 			haveParted = haveParted || k < 0 || r.known[k].passes == nil || !r.known[k].passes(d)
 		}
 		if haveParted {
+			total.parted[seen.name] = true
 			break
 		}
+	}
+	if total.values == valuesBefore && !total.parted[seen.name] {
+		total.empty = append(total.empty, seen.name)
 	}
 	for reason := range met {
 		total.known[reason]++
 	}
 }
 
-// compareStep takes the last step of a run in the model, and returns the differences after it.
-func (r *report) compareStep(seen run, model *walker, total *result) []difference {
+// compareStep takes the last step of a run in the model. It gets the model's cells from before that
+// step, and returns the differences and the cells after it.
+func (r *report) compareStep(seen run, model *walker, before cells, total *result) ([]difference, cells) {
 	s := seen.steps[len(seen.steps)-1]
 	happened := model.follow(s.codes)
-	d := difference{run: seen, setup: model.setup, action: model.event(s.codes[0]).Action, cells: model.cells()}
+	d := difference{run: seen, setup: model.setup, action: model.event(s.codes[0]).Action, cells: model.driverCells()}
 	if happened == s.isRefused {
 		d.key, d.ozone, d.model = happens, fmt.Sprint(!s.isRefused), fmt.Sprint(happened)
-		return []difference{d}
-	}
-	if total.events++; s.isRefused {
-		total.refused++
-	}
-	if r.respell != nil {
-		r.respell(d.cells)
+		return []difference{d}, d.cells
 	}
 	var all []difference
 	for _, key := range slices.Sorted(maps.Keys(s.cells)) {
@@ -108,12 +111,15 @@ func (r *report) compareStep(seen run, model *walker, total *result) []differenc
 		}
 		if total.values++; d.ozone != d.model {
 			all = append(all, d)
+		} else if d.model != before[key] && before[key] != unknown {
+			total.changes, total.changed[key] = total.changes+1, true
 		}
 	}
-	return all
+	return all, d.cells
 }
 
-// unexplained returns an error that lists the differences which are not known, or nil.
+// unexplained returns an error that lists the differences which are not known, and the runs without
+// a value, or nil.
 func (res result) unexplained() error {
 	const most = 40
 	var all []error
@@ -123,33 +129,28 @@ func (res result) unexplained() error {
 	if len(res.other) > most {
 		all = append(all, fmt.Errorf("and %d more differences", len(res.other)-most))
 	}
+	if res.empty != nil {
+		all = append(all, fmt.Errorf("no value was compared in these runs: %s", strings.Join(res.empty, ", ")))
+	}
 	return errors.Join(all...)
 }
 
-// unseen returns an error that lists the known differences which a result does not have, or nil.
-func (r *report) unseen(res result) error {
+// unread returns an error that lists the cells of mustRead of which a result has no change, or nil.
+func (r *report) unread(res result) error {
+	missing := slices.DeleteFunc(slices.Clone(r.mustRead), func(key string) bool { return res.changed[key] })
+	if len(missing) > 0 {
+		return fmt.Errorf("no run shows a change of these cells: %s", strings.Join(missing, ", "))
+	}
+	return nil
+}
+
+// unseen returns an error that lists the known differences which no run has met, or nil.
+func (r *report) unseen(met map[string]int) error {
 	var all []error
 	for _, k := range r.known {
-		if res.known[k.reason] == 0 {
+		if met[k.reason] == 0 {
 			all = append(all, fmt.Errorf("no run has this known difference any more: %s", k.reason))
 		}
 	}
 	return errors.Join(all...)
-}
-
-// summary returns the paragraphs of the report's page, one on a line.
-func (r *report) summary(rec recording, res result) string {
-	outcome := "No value differs."
-	if len(r.known) > 0 {
-		outcome = "They agree, except for " + sentences.Count(len(r.known), "known difference", "known differences") + "."
-	}
-	lines := []string{
-		fmt.Sprintf("Ozone %s and this model went through the same %s, and %s were compared. %s",
-			rec.version, sentences.Count(len(rec.runs), "run", "runs"), sentences.Count(res.values, "value", "values"), outcome),
-		"Real: " + r.real, "Mocked: " + r.mocked, "Not run: " + r.notRun,
-	}
-	for _, k := range r.known {
-		lines = append(lines, fmt.Sprintf("Differs in %s: %s", sentences.Count(res.known[k.reason], "run", "runs"), k.reason))
-	}
-	return strings.Join(lines, "\n") + "\n"
 }

@@ -11,21 +11,20 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"interleave/engine"
 )
-
-// errNotStarted marks a failure before the first event of a run has ended.
-var errNotStarted = errors.New("the cluster did not start")
 
 // driver is a JVM that runs a part of Ozone. Main.java describes what it reads and prints.
 type driver struct {
 	process *exec.Cmd
 	in      io.Writer
 	out     *json.Decoder
-	folder  string // for its data and its standard error
-	version string // of Ozone
+	folder  string   // for its data and its standard error
+	version string   // of Ozone: a release, or a commit of master
+	idle    []string // the hooks that have not fired
 }
 
 type request struct {
@@ -36,10 +35,11 @@ type request struct {
 type answer struct {
 	Happened bool
 	Cells    cells
+	Idle     []string
 	Error    string
 }
 
-func startDriver(ctx context.Context, id, logs string) (*driver, error) {
+func startDriver(ctx context.Context, id string, o options) (*driver, error) {
 	target, err := filepath.Abs(filepath.Join(module, "target"))
 	if err != nil {
 		return nil, err
@@ -54,18 +54,25 @@ func startDriver(ctx context.Context, id, logs string) (*driver, error) {
 		return nil, errors.New("the class path lacks Ozone or Byte Buddy's agent")
 	}
 	d := &driver{version: string(version[1])}
+	if o.commit != "" {
+		d.version = "master " + o.commit
+	} else if o.jars != nil {
+		d.version += " behind the given jars"
+	}
+	classPath := slices.Concat([]string{filepath.Join(target, "classes")}, o.jars, []string{strings.TrimSpace(string(jars))})
 	if d.folder, err = os.MkdirTemp("", "ozone-"); err != nil {
 		return nil, err
 	}
 	args := []string{
 		"-Xmx3g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-javaagent:" + string(agent), "-Djava.io.tmpdir=" + d.folder,
-		"-Dlog4j2.level=OFF", "-Djava.net.preferIPv4Stack=true",
+		"-Dlog4j2.level=OFF", "-Djava.net.preferIPv4Stack=true", fmt.Sprint("-DownPatch=", o.hasOwnPatch),
 		"-Dorg.apache.ratis.thirdparty.io.netty.transport.noNative=true", // Native sockets would pass the hook that binds to loopback.
 		"--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.nio=ALL-UNNAMED", "--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
-		"-cp", filepath.Join(target, "classes") + ":" + strings.TrimSpace(string(jars)), "interleave.ozone.Main", id, d.folder,
+		"-cp", strings.Join(classPath, ":"), "interleave.ozone.Main", id, d.folder,
 	}
-	if logs != "" {
-		if logs, err = filepath.Abs(logs); err != nil {
+	if o.logs != "" {
+		logs, err := filepath.Abs(o.logs)
+		if err != nil {
 			return nil, err
 		}
 		args = append(args, filepath.Join(logs, id))
@@ -120,32 +127,30 @@ func (d *driver) ask(q request) (a answer, err error) {
 
 // play lets Ozone go through a run, and returns what it did, as far as it came. The driver gets the
 // setup and the events, and nothing of what the model makes of them.
-func (d *driver) play(r *report, planned run) (run, error) {
+func (d *driver) play(s *suite, planned run) (run, error) {
 	seen := run{name: planned.name, setup: planned.setup}
-	setup, err := r.scenario.Setup(planned.setup)
+	setup, err := s.scenario.Setup(planned.setup)
 	if err != nil {
 		return seen, err
 	}
-	choices := map[string]string{"run": planned.name}
+	choices := map[string]string{"run": filepath.Join(s.variant(), planned.name)} // the folder of its logs
 	for _, a := range setup.All() {
 		choices[a.Key] = a.Choice
 	}
-	if r.inputs != nil {
-		maps.Copy(choices, r.inputs(setup))
+	if s.inputs != nil {
+		maps.Copy(choices, s.inputs(setup))
 	}
 	if _, err := d.ask(request{Setup: choices}); err != nil {
-		return seen, fmt.Errorf("%w: %w", errNotStarted, err)
+		return seen, err
 	}
-	model := newWalker(r, setup)
-	for i, s := range planned.steps {
-		model.follow(s.codes)
-		if s, err = d.take(model, s); err != nil && i == 0 && r.startsInFirstStep {
-			err = fmt.Errorf("%w: %w", errNotStarted, err)
-		}
-		if err == nil && (i == 0 || i == len(planned.steps)-1 || r.startsInFirstStep) {
+	model := newWalker(s.report, setup)
+	for i, next := range planned.steps {
+		model.follow(next.codes)
+		next, err = d.take(model, next)
+		if err == nil && (i == 0 || i == len(planned.steps)-1 || s.startsServers) {
 			err = checkLoopback(d.process.Process.Pid)
 		}
-		if seen.steps = append(seen.steps, s); err != nil {
+		if seen.steps = append(seen.steps, next); err != nil {
 			return seen, err
 		}
 	}
@@ -163,7 +168,7 @@ func (d *driver) take(model *walker, s step) (step, error) {
 		return s, err
 	}
 	look, err := d.ask(request{})
-	s.isRefused, s.cells = !outcome.Happened, look.Cells
+	s.isRefused, s.cells, d.idle = !outcome.Happened, look.Cells, look.Idle
 	return s, err
 }
 

@@ -11,21 +11,44 @@ import (
 )
 
 func hdds16804Report() *report {
-	return &report{
-		scenario: hdds16804.Scenario(), runs: commandRuns, mayTry: mayTryCommand, respell: respellCommand,
-		real:   "the datanode's command queue, its three handlers and their tasks, and ReplicationSupervisor. The bug showed for all three kinds of task.",
-		mocked: "SCM, the clock, the thread pool and the work of a task. No two tasks were made in the same millisecond, where Ozone keeps no order.",
-		notRun: "the patch, older code, and the pools of volumes, which this release lacks.",
+	r := &report{
+		scenario: hdds16804.Scenario(), mayTry: mayTryCommand, respell: respellCommand,
+		fixes: []string{"requeue", "term-in-key"}, live: []string{"report", "patched", "report-ec-fixed", "report-replication-fixed"},
+		mustRead: []string{"d1/commands", "d1/term", "d1/running", "d1/dropping"},
+		real:     "the datanode's command queue, its three handlers and their tasks, and ReplicationSupervisor. The bug showed for all three kinds of task.",
+		hooks:    "The patch kept the command for all three kinds, and its known limit showed. With the term in task equality, two reconciliations ran at once.",
+		mocked:   "SCM, the clock, the thread pool and the work of a task. No two tasks were made in the same millisecond, where Ozone keeps no order.",
+		notRun:   "older code, and the pools of volumes, which this release lacks. One thread ran at a time, so the runs say nothing about races inside the patch.",
 	}
+	return r.with(&suite{runs: commandRuns}, &suite{runs: patchedCommandRuns, isPatched: true})
 }
 
-func commandRuns(r *report, dice *rand.Rand) []run {
-	all := r.presets("")
+func commandRuns(s *suite, dice *rand.Rand) []run {
+	all := s.presets()
 	for i := range 50 {
 		words := draw(dice, "datanodes=1|1|1|2 containers=1|2|2|3 threads=1|1|2|3 terms=2|3 sends=5|22|22 kinds=reconcile|ec|replication|targets|peers|mixed "+
 			"net=direct|queue dn-term=set|set|none time=off|on stale-leader=off|off|on")
-		all = append(all, r.random(fmt.Sprint("random-", i+1), words, 45, dice, map[string]float64{
+		all = append(all, s.random(fmt.Sprint("random-", i+1), words, 45, dice, map[string]float64{
 			"send": 5, "send-old": 1, "failover": 1, "heartbeat": 1, "dispatch": 6, "pick": 2, "finish": 2, "cleanup": 2, "deliver": 6, "init-term": 2, "tick": 3,
+		}))
+	}
+	return all
+}
+
+// patchedCommandRuns lets tasks wait longer than commandRuns does, so that more of them get a duplicate.
+func patchedCommandRuns(s *suite, dice *rand.Rand) []run {
+	all := append(s.presets(),
+		s.fixed("report", ".p1.f1-11-r-2"), s.fixed("report-ec", ".p1.f1-11-e-2"), s.fixed("report-replication", ".p1.f1-11-p2-2"),
+		s.fixed("drop-window", ".p1.f1-1-r-2"),
+		s.given("mixed", "datanodes=2 containers=1 sends=22 d1=requeue", "s1-1-r.s2-1-r.dp1.dp2.fo2.s1-1-r.s2-1-r.dp1.dp2.p1.p2.cl1-1-r-1.cl2-1-r-1.p1.p2"))
+	for i := range 50 {
+		words := draw(dice, "d1=requeue|requeue|requeue|requeue|term-in-key datanodes=1|1|1|2 containers=1|2|2|3 threads=1|1|2|3 terms=2|3|3 sends=22 "+
+			"kinds=reconcile|ec|replication|targets|peers|mixed net=direct|direct|queue dn-term=set|set|none time=off|on stale-leader=off|off|on")
+		if strings.Contains(words, "datanodes=2") {
+			words += " " + draw(dice, "d2=requeue|shipped")
+		}
+		all = append(all, s.random(fmt.Sprint("random-", i+1), words, 50, dice, map[string]float64{
+			"send": 5, "send-old": 1, "failover": 0.8, "heartbeat": 1, "dispatch": 8, "pick": 1, "finish": 1.5, "cleanup": 2, "deliver": 8, "init-term": 2, "tick": 2,
 		}))
 	}
 	return all

@@ -11,13 +11,21 @@ import (
 )
 
 func hdds16832Report() *report {
-	return &report{
-		scenario: hdds16832.Scenario(), runs: installRuns, startsInFirstStep: true,
+	r := &report{
+		scenario: hdds16832.Scenario(), startsServers: true,
+		fixes: []string{"add-always", "null-check"}, live: []string{"report", "patched"},
 		undriven: map[string]string{
-			"report-scale": "at that scale every OM takes snapshots by itself",
-			"rebootstrap":  "om1 lags without a partition; the run rebootstrap-cut has one",
+			"report-scale":  "at that scale every OM takes snapshots by itself",
+			"rebootstrap":   "om1 lags without a partition; the run rebootstrap-cut has one",
+			"limit-waiting": "om3 lags without a partition; the run limit-waiting-cut has one",
+			"limit-already": "it needs Ratis master",
 		},
-		free: []string{"replicate", "commit", "learn", "conf", "apply", "install-failed"},
+		standIns: []standIn{
+			{"rebootstrap", "rebootstrap-cut", "om1 lags because of a partition"},
+			{"limit-waiting", "limit-waiting-cut", "om3 lags because of a partition"},
+		},
+		mustRead: []string{"a/peers", "a/provider", "a/behind", "a/installing", "a/needs-checkpoint", "b/writes"},
+		free:     []string{"replicate", "commit", "learn", "conf", "apply", "install-failed"},
 		isAlsoFree: func(w *walker, e engine.EventInfo) bool { // OMs that are configured together start together, and elect om1.
 			return w.setup.Is("peers", "config") && (e.Action == "start" && e.Component != "a" || e.Code == "el1" && w.cells()["a/term"] < "2")
 		},
@@ -31,23 +39,48 @@ func hdds16832Report() *report {
 		}},
 		real: "three OMs with Ratis 3.2.1, their bootstraps and their checkpoint downloads. The bug showed as in the report. " +
 			"So did the write that hangs if the leader changes during an install.",
+		hooks: "With the patch om1 caught up. It stayed behind with a null check, and if only om2 and om3 had the patch. " +
+			"With the patch, too, a write hung after the leader had changed during an install.",
 		mocked: "SCM. A partition is an exception in Ratis' calls, and each log segment has one entry.",
-		notRun: "the patch, and Ratis master.",
+		notRun: "the two fixes that are not in the report, and Ratis master.",
 	}
+	return r.with(&suite{runs: installRuns}, &suite{runs: patchedInstallRuns, isPatched: true})
 }
 
-func installRuns(r *report, dice *rand.Rand) []run {
-	const ring = "st1.bs2.bs3."
-	behind := func(leader, lagging string, writes int) string {
-		return "ct" + lagging + strings.Repeat(".w"+leader, writes) + ".sn" + leader + ".hl" + lagging
-	}
-	all := append(r.presets(""),
-		r.given("rebootstrap-cut", "cut=on decommission=on", ring+"dc2.bs2.el2."+behind("2", "1", 3)+".n2-1.in1.rl1"),
-		r.given("limit-waiting-cut", "cut=on crash=on", ring+behind("1", "3", 3)+".n1-3.in3.el2.cx1.w2"))
-	for i := range 5 {
+// ring has the events in which om1 starts, and the two others are bootstrapped.
+const ring = "st1.bs2.bs3."
+
+// behind returns the events in which an OM misses writes that the leader then purges.
+func behind(leader, lagging string, writes int) string {
+	return "ct" + lagging + strings.Repeat(".w"+leader, writes) + ".sn" + leader + ".hl" + lagging
+}
+
+// waitingCut plans a write after the leader has changed during an install, and another OM has crashed.
+func waitingCut(s *suite, words string) run {
+	return s.given("limit-waiting-cut", words+" cut=on crash=on", ring+behind("1", "3", 3)+".n1-3.in3.el2.cx1.w2")
+}
+
+func installRuns(s *suite, dice *rand.Rand) []run {
+	all := append(s.presets(),
+		s.given("rebootstrap-cut", "cut=on decommission=on", ring+"dc2.bs2.el2."+behind("2", "1", 3)+".n2-1.in1.rl1"),
+		waitingCut(s, ""))
+	return append(all, randomInstalls(s, dice, 3, "")...)
+}
+
+func patchedInstallRuns(s *suite, dice *rand.Rand) []run {
+	all := append(s.presets(), waitingCut(s, "patched"),
+		s.given("pending-write"+fixedSuffix, "patched cut=on crash=on", ring+"el2."+behind("2", "1", 5)+".n2-1.in1.cx3.w2.rl1"),
+		s.varied("mixed", "patched", "b=shipped c=shipped", ""))
+	return append(all, randomInstalls(s, dice, 3, "a=add-always|add-always|null-check b=add-always|shipped c=add-always|shipped")...)
+}
+
+// randomInstalls plans n runs in which some OM falls behind some leader, and draws the versions for each.
+func randomInstalls(s *suite, dice *rand.Rand, n int, versions string) []run {
+	var all []run
+	for i := range n {
 		oms := dice.Perm(3)
 		leader, lagging := strconv.Itoa(oms[0]+1), strconv.Itoa(oms[1]+1)
-		w := newWalker(r, r.setup("cut=on crash=on"))
+		w := newWalker(s.report, s.setup("cut=on crash=on "+draw(dice, versions)))
 		for code := range strings.SplitSeq(ring+"el"+leader+"."+behind(leader, lagging, 2+dice.IntN(3)), ".") {
 			w.addIfPossible(code)
 		}
@@ -85,7 +118,7 @@ func respellInstall(c cells) {
 			}
 		}
 		c[om+"writes"] = strconv.Itoa(writes)
-		c[om+"installing"] = fmt.Sprint(c[om+"install"] == "in-progress")
+		c[om+"installing"] = fmt.Sprint(c[om+"install"] == "in-progress" || c[om+"install"] == "SNAPSHOT_UNAVAILABLE") // Ratis keeps its mark
 		c[om+"behind"] = fmt.Sprint(number(om+"last") < number(leader+"last"))
 		c[om+"needs-checkpoint"] = fmt.Sprint(number(om+"last") < number(leader+"purged"))
 		c[om+"has-purged"] = fmt.Sprint(number(om+"purged") > 0)

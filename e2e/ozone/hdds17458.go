@@ -9,31 +9,58 @@ import (
 	"interleave/scenarios/hdds17458"
 )
 
-// oneOM has the events of om1 in the setup of the report.
-var oneOM = []string{"a1", "s1", "f1", "e1"}
+// The events of om1 in the setup of the report, without and with the patch.
+var (
+	oneOM        = []string{"a1", "s1", "f1", "e1"}
+	onePatchedOM = []string{"a1", "s1", "f1", "e1", "i1", "r1"}
+)
 
 func hdds17458Report() *report {
-	return &report{
-		scenario: hdds17458.Scenario(), runs: flushRuns,
-		undriven: map[string]string{"visible-again": "the OMs have no leader", "install": "the OMs have no Ratis server"},
-		mayTry:   func(_ *walker, c engine.Choice) bool { return c.Event.Component == "om1" },
-		inputs:   flushInputs, respell: respellFlush,
-		real:   "each OM's state machine, double buffer, table caches, snapshot manager and RocksDB. The bug showed as in the report.",
-		mocked: "the rest of the OM, and Ratis. The log is given.",
-		notRun: "the patch and the other fixes, leader changes and checkpoint installs.",
+	r := &report{
+		scenario: hdds17458.Scenario(), live: []string{"report", "patched"},
+		fixes: []string{"wait", "skip-marker", "cache-over-db", "cache-over-db-ids"}, harmfulSetups: []string{"patched-om1"},
+		undriven: map[string]string{
+			"visible-again": "the OMs have no leader", "install": "the OMs have no Ratis server", "no-split": "Ozone always splits a batch at CreateSnapshot",
+		},
+		mayTry: func(_ *walker, c engine.Choice) bool { return c.Event.Component == "om1" },
+		inputs: flushInputs, respell: respellFlush,
+		mustRead: []string{"om1/answer/4", "om2/answer/4", "om1/bucket/b", "om2/snapshot-info-cache/s1", "om2/snapshot-info/s1", "om2/flushed"},
+		real:     "each OM's state machine, double buffer, table caches, snapshot manager and RocksDB. The bug showed as in the report.",
+		hooks: "With the patch the OMs agreed, but not if only om1 had it. A reader of the snapshot held DeleteBucket up, and so did a pause with entries to flush. " +
+			"The fix that the report rejects terminated the OM. With the IDs from RocksDB it did not.",
+		mocked: "the rest of the OM, and Ratis. The log is given. While DeleteBucket waits, the driver hands over no later entry.",
+		notRun: "the wait for only one flush, leader changes and checkpoint installs.",
 	}
+	return r.with(&suite{runs: flushRuns}, &suite{runs: patchedFlushRuns, isPatched: true})
 }
 
-func flushRuns(r *report, dice *rand.Rand) []run {
-	all := append(r.presets(""), r.cover("cover", "", oneOM)...)
+func flushRuns(s *suite, dice *rand.Rand) []run {
+	all := append(s.presets(), s.cover("cover", "", oneOM)...)
 	all = append(all,
-		r.given("purge-rewrites-next", "log=two", "a1.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.f1.e1"),
-		r.given("flush-in-pause", "pause=on", "a1.s1.p1.f1.a1.s1.u1.p1.s1.u1.s1.f1"),
-		r.given("reader", "reader=on", "or1.a1.s1.f1.or1.a1.a1.s1.f1.f1.a1.cr1.f1.or1"))
+		s.given("purge-rewrites-next", "log=two", "a1.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.f1.e1"),
+		s.given("flush-in-pause", "pause=on", "a1.s1.p1.f1.a1.s1.u1.p1.s1.u1.s1.f1"),
+		s.given("reader", "reader=on", "or1.a1.s1.f1.or1.a1.a1.s1.f1.f1.a1.cr1.f1.or1"))
 	for i := range 32 {
 		words := draw(dice, "log=purged|live|deleted|plain|two|other-bucket|new-bucket|loop entry5=none|retry|create-bucket|delete-volume|other-bucket")
-		all = append(all, r.random(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
+		all = append(all, s.random(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
 			"apply": 3, "swap": 2, "flush": 3, "evict": 2, "pause": 0.4, "unpause": 1, "open-reader": 2, "close-reader": 0.5, "crash": 0.1, "restart": 1,
+		}))
+	}
+	return all
+}
+
+func patchedFlushRuns(s *suite, dice *rand.Rand) []run {
+	all := append(s.presets(),
+		s.fixed("report", ".i2.r2"), s.fixed("catch-up", ".s2.f2.f2.f2.i2.r2"), s.fixed("reverse", ".i1.r1"),
+		s.varied("patched-om1", "report", "om1=wait", ""), s.varied("patched-om2", "patched", "om1=shipped", ""),
+		s.given("idle-in-pause", "wait-paused", "a1.a1.a1.s1.f1.f1.f1.p1.a1.i1.r1"),
+		s.given("naive-restart", "cache-over-db crash=on", "a1.a1.a1.a1.s1.f1.rs1.a1.a1.a1.a1.s1.f1.rs1.a1.s1.f1.a1.a1.a1.s1.f1.f1.f1"))
+	all = append(all, s.cover("cover", "patched", onePatchedOM)...)
+	for i := range 24 {
+		words := draw(dice, "om1=wait|wait|wait|wait|cache-over-db|cache-over-db-ids|skip-marker log=purged|purged|purged|two|other-bucket|new-bucket|loop|loop "+
+			"entry5=none|retry|create-bucket|delete-volume|other-bucket")
+		all = append(all, s.random(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
+			"apply": 6, "swap": 2, "flush": 3, "evict": 1, "pause": 0.3, "unpause": 1, "open-reader": 2, "close-reader": 0.5, "crash": 0.1, "restart": 1, "idle": 2, "resume": 2,
 		}))
 	}
 	return all

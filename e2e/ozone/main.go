@@ -1,48 +1,57 @@
-// Command ozone runs the models beside the released jars of Apache Ozone. It needs a JDK, Maven and Linux,
+// Command ozone runs the models beside the jars of Apache Ozone. It needs a JDK, Maven and Linux,
 // and is started from the top of the repository:
 //
 //	go run ./e2e/ozone record [REPORT...]   records what Ozone does, into testdata
-//	go run ./e2e/ozone live [REPORT...]     replays one run of each report, and compares it with its model
+//	go run ./e2e/ozone live [REPORT...]     replays a few runs of each report, and compares them with its model
 //
 // The tests of this package replay the recordings on the models, and need no Java.
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"time"
 )
 
 // module is the folder of the drivers and the recordings.
 const module = "e2e/ozone"
 
+// recordedSeed decides the random runs of the recordings.
+const recordedSeed = 3
+
 // options are the flags of the command.
 type options struct {
-	seed    uint64
-	runs    *regexp.Regexp // nil: all for record, and "report" for live
-	logs    string
-	isBuilt bool
+	seed        uint64
+	runs        *regexp.Regexp // nil: all for record, and those of report.live for live
+	logs        string
+	isBuilt     bool
+	jars        []string // absolute paths, which come before the release's jars
+	commit      string   // of which those were built
+	hasOwnPatch bool
 }
 
 func main() {
 	var o options
-	flag.Uint64Var(&o.seed, "seed", 1, "the `number` that decides the random runs")
+	flag.Uint64Var(&o.seed, "seed", recordedSeed, "the `number` that decides the random runs")
 	flag.StringVar(&o.logs, "logs", "", "write Ozone's logs below this `folder`")
 	flag.BoolVar(&o.isBuilt, "built", false, "do not call Maven first")
 	flag.Func("run", "take only the runs whose names match this `regexp`", func(text string) (err error) {
 		o.runs, err = regexp.Compile(text)
 		return err
 	})
+	flag.Func("jars", "put this class `path` before the jars of the release; an entry may be a pattern such as 'lib/*.jar'", func(text string) (err error) {
+		o.jars, err = findJars(text)
+		return err
+	})
+	flag.StringVar(&o.commit, "commit", "", "for record with -jars: the `hash` of the commit of master that they were built from")
+	flag.BoolVar(&o.hasOwnPatch, "own-patch", false, "for live with -jars: they have a patch, so set no hook for it, and take all runs in which every component is patched")
 	flag.Usage = func() {
 		fmt.Fprintln(os.Stderr, "usage: go run ./e2e/ozone [flags] record|live [REPORT...]")
 		flag.PrintDefaults()
@@ -51,6 +60,10 @@ func main() {
 	do, ok := map[string]func(context.Context, *report, options) error{"record": record, "live": live}[flag.Arg(0)]
 	if !ok {
 		flag.Usage()
+		os.Exit(2)
+	}
+	if err := o.check(flag.Arg(0), flag.Args()[1:]); err != nil {
+		fmt.Fprintln(os.Stderr, "ozone:", err)
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
@@ -62,14 +75,54 @@ func main() {
 	}
 }
 
-// forReports builds the drivers, and calls do for the reports with the given IDs, or for all.
-func forReports(ctx context.Context, ids []string, o options, do func(context.Context, *report, options) error) error {
+// findJars returns the files and folders of a class path. Java would ignore an entry that names none.
+func findJars(path string) ([]string, error) {
+	var all []string
+	for _, entry := range filepath.SplitList(path) {
+		pattern, err := filepath.Abs(entry)
+		if err != nil {
+			return nil, err
+		}
+		found, _ := filepath.Glob(pattern) // A malformed pattern finds nothing.
+		if entry == "" || len(found) == 0 {
+			return nil, fmt.Errorf("no file matches %q", entry)
+		}
+		all = append(all, found...)
+	}
+	if all == nil {
+		return nil, errors.New("the class path is empty")
+	}
+	return all, nil
+}
+
+// check returns an error if the options do not fit a command and its reports.
+func (o options) check(command string, ids []string) error {
 	all := reports()
+	recordsJars := command == "record" && o.jars != nil
 	for _, id := range ids {
-		if !slices.ContainsFunc(all, func(r *report) bool { return r.scenario.ID == id }) {
+		i := slices.IndexFunc(all, func(r *report) bool { return r.scenario.ID == id })
+		if i < 0 {
 			return fmt.Errorf("no driver for %q: name a report such as %s", id, all[0].scenario.ID)
 		}
+		if recordsJars && !all[i].suitesFor(true)[0].needsMaster {
+			return fmt.Errorf("%s is recorded only on the release: use live to compare it with other jars", id)
+		}
 	}
+	switch {
+	case o.jars != nil && len(ids) == 0:
+		return errors.New("with -jars, name the reports whose code they have")
+	case o.hasOwnPatch && (command != "live" || o.jars == nil):
+		return errors.New("-own-patch goes only with -jars and live")
+	case o.commit != "" && !recordsJars:
+		return errors.New("-commit goes only with -jars and record")
+	case recordsJars && !regexp.MustCompile(`^[0-9a-f]{7,40}$`).MatchString(o.commit):
+		return fmt.Errorf("a recording names its commit, and %q is none: give -commit 7 to 40 hex digits", o.commit)
+	}
+	return nil
+}
+
+// forReports builds the drivers, and calls do for the reports with the given IDs, or for all.
+func forReports(ctx context.Context, ids []string, o options, do func(context.Context, *report, options) error) error {
 	if _, err := os.Stat(filepath.Join(module, "pom.xml")); err != nil {
 		return errors.New("start this command from the top of the repository")
 	}
@@ -81,7 +134,7 @@ func forReports(ctx context.Context, ids []string, o options, do func(context.Co
 		}
 	}
 	var failures []error
-	for _, r := range all {
+	for _, r := range reports() {
 		if len(ids) == 0 || slices.Contains(ids, r.scenario.ID) {
 			if err := do(ctx, r, o); err != nil {
 				failures = append(failures, fmt.Errorf("%s: %w", r.scenario.ID, err))
@@ -89,87 +142,4 @@ func forReports(ctx context.Context, ids []string, o options, do func(context.Co
 		}
 	}
 	return errors.Join(failures...)
-}
-
-// record writes what Ozone does in the runs of a report, and the summary for its page. It keeps the
-// recording even if it differs from the model, so that the difference can be settled without Java.
-// A run that is not chosen, or fails, keeps its earlier recording.
-func record(ctx context.Context, r *report, o options) error {
-	file := filepath.Join(module, r.dataFile())
-	text, err := os.ReadFile(file)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	earlier, err := parseRecording(string(text))
-	if err != nil {
-		return err
-	}
-	plan := r.plan(o.seed)
-	seen, failure := observe(ctx, r, matching(plan, cmp.Or(o.runs, regexp.MustCompile(""))), o)
-	if len(seen.runs) == 0 {
-		return failure
-	}
-	rec := recording{version: seen.version}
-	if earlier.version == seen.version {
-		seen.runs = append(seen.runs, earlier.runs...)
-	}
-	for _, planned := range plan {
-		if i := slices.IndexFunc(seen.runs, func(n run) bool { return n.name == planned.name }); i >= 0 {
-			rec.runs = append(rec.runs, seen.runs[i])
-		}
-	}
-	res, err := r.compare(rec, asRecorded)
-	return errors.Join(failure, err, os.WriteFile(file, []byte(rec.String()), 0o644),
-		os.WriteFile(r.summaryFile(), []byte(r.summary(rec, res)), 0o644), res.unexplained(), r.unseen(res))
-}
-
-// live replays runs on Ozone, and fails if they differ from the model in an unknown way.
-func live(ctx context.Context, r *report, o options) error {
-	rec, err := observe(ctx, r, matching(r.plan(o.seed), cmp.Or(o.runs, regexp.MustCompile("^report$"))), o)
-	if err != nil {
-		return err
-	}
-	res, err := r.compare(rec, asRecorded)
-	fmt.Printf("%s: %d values compared with Ozone %s\n", r.scenario.ID, res.values, rec.version)
-	return errors.Join(err, res.unexplained())
-}
-
-func matching(runs []run, name *regexp.Regexp) []run {
-	return slices.DeleteFunc(slices.Clone(runs), func(n run) bool { return !name.MatchString(n.name) })
-}
-
-// observe lets Ozone go through runs, and returns those that came to their end. After a failure it
-// starts a new JVM. Only a run whose cluster did not start is tried once more.
-func observe(ctx context.Context, r *report, runs []run, o options) (rec recording, err error) {
-	const mostFailures = 3
-	if len(runs) == 0 {
-		return rec, errors.New("no run has such a name")
-	}
-	var d *driver
-	defer func() { d.close() }()
-	var failures []error
-	for isRetry := false; len(runs) > 0 && len(failures) < mostFailures; {
-		began := time.Now()
-		if d == nil {
-			if d, err = startDriver(ctx, r.scenario.ID, o.logs); err != nil {
-				return rec, err
-			}
-		}
-		seen, err := d.play(r, runs[0])
-		outcome := fmt.Sprintf("%d steps", len(seen.steps))
-		if err == nil {
-			rec.version, rec.runs = d.version, append(rec.runs, seen)
-		} else {
-			d.close()
-			d, outcome = nil, err.Error()
-		}
-		fmt.Fprintf(os.Stderr, "%s %s, %.1f s: %s\n", r.scenario.ID, seen.name, time.Since(began).Seconds(), outcome)
-		if isRetry = errors.Is(err, errNotStarted) && !isRetry; isRetry {
-			continue
-		}
-		if runs = runs[1:]; err != nil {
-			failures = append(failures, fmt.Errorf("run %s failed at the end of: %s %s", seen.name, seen.setup, seen.codes()))
-		}
-	}
-	return rec, errors.Join(failures...)
 }

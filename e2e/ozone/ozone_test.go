@@ -2,38 +2,45 @@ package main
 
 import (
 	"flag"
+	"maps"
 	"net"
 	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
-	"interleave/engine/compare"
 )
 
 var update = flag.Bool("update", false, "write the summaries of the reports again")
 
-// eachRecording runs a subtest for each report, with what Ozone did.
-func eachRecording(t *testing.T, test func(*testing.T, *report, recording)) {
+// eachReport runs a subtest for each report.
+func eachReport(t *testing.T, test func(*testing.T, *report)) {
 	for _, r := range reports() {
-		t.Run(r.scenario.ID, func(t *testing.T) {
-			text, err := os.ReadFile(r.dataFile())
-			if err != nil {
-				t.Fatal(err)
-			}
-			rec, err := parseRecording(string(text))
-			if err != nil || rec.String() != string(text) {
-				t.Fatalf("%s is not as the command writes it: %v", r.dataFile(), err)
-			}
-			test(t, r, rec)
-		})
+		t.Run(r.scenario.ID, func(t *testing.T) { test(t, r) })
 	}
+}
+
+// eachRecording runs a subtest for each suite, with what Ozone did.
+func eachRecording(t *testing.T, test func(*testing.T, *suite, recording)) {
+	for _, r := range reports() {
+		for _, s := range r.suites {
+			t.Run(s.name(), func(t *testing.T) { test(t, s, mustLoad(t, s)) })
+		}
+	}
+}
+
+func mustLoad(t *testing.T, s *suite) recording {
+	t.Helper()
+	rec, err := s.load(".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return rec
 }
 
 func mustCompare(t *testing.T, r *report, rec recording, build func(engine.Setup) (engine.Machine, error)) result {
@@ -47,15 +54,12 @@ func mustCompare(t *testing.T, r *report, rec recording, build func(engine.Setup
 
 // TestModelsAgree fails for a difference that is not known, and for a known one that is gone.
 func TestModelsAgree(t *testing.T) {
-	eachRecording(t, func(t *testing.T, r *report, rec recording) {
-		res := mustCompare(t, r, rec, asRecorded)
-		for _, err := range []error{res.unexplained(), r.unseen(res)} {
-			if err != nil {
-				t.Error(err)
-			}
+	eachReport(t, func(t *testing.T, r *report) {
+		summary, err := r.review(".")
+		if err != nil {
+			t.Error(err)
 		}
-		t.Logf("%d runs, %d events of which %d refused, %d values", len(rec.runs), res.events, res.refused, res.values)
-		if summary := r.summary(rec, res); *update {
+		if *update {
 			if err := os.WriteFile(filepath.Join("..", "..", r.summaryFile()), []byte(summary), 0o644); err != nil {
 				t.Fatal(err)
 			}
@@ -65,99 +69,82 @@ func TestModelsAgree(t *testing.T) {
 	})
 }
 
-// TestRecordingsAreComplete checks the release, and that each run which needs no dice is recorded as it is planned today.
+// TestRecordingsAreComplete checks the build, and that each run which needs no dice is recorded as it is planned today.
 func TestRecordingsAreComplete(t *testing.T) {
 	pom, err := os.ReadFile("pom.xml")
 	if err != nil {
 		t.Fatal(err)
 	}
-	size := 0
-	eachRecording(t, func(t *testing.T, r *report, rec recording) {
-		size += len(rec.String())
-		if !strings.Contains(string(pom), "<ozone.version>"+rec.version+"<") {
-			t.Errorf("the data is of Ozone %s, and pom.xml names another release", rec.version)
+	eachRecording(t, func(t *testing.T, s *suite, rec recording) {
+		const mostBytes = 300_000
+		if text, _ := os.ReadFile(s.dataFile()); rec.String() != string(text) || len(text) > mostBytes {
+			t.Errorf("%s is not as the command writes it, or has more than %d bytes", s.dataFile(), mostBytes)
 		}
-		planned := func(s, other step) bool { return slices.Equal(s.codes, other.codes) }
-		for _, want := range r.plan(1) {
-			i := slices.IndexFunc(rec.runs, func(seen run) bool { return seen.name == want.name })
-			if i < 0 || !strings.HasPrefix(want.name, "random-") && (rec.runs[i].setup != want.setup || !slices.EqualFunc(rec.runs[i].steps, want.steps, planned)) {
-				t.Errorf("the run %s is not recorded as it is planned: go run ./e2e/ozone record %s", want.name, r.scenario.ID)
+		if s.needsMaster != strings.HasPrefix(rec.version, "master ") || !s.needsMaster && !strings.Contains(string(pom), "<ozone.version>"+rec.version+"<") {
+			t.Errorf("the data is of Ozone %s, and the suite or pom.xml names another build", rec.version)
+		}
+		planned := func(a, b step) bool { return slices.Equal(a.codes, b.codes) }
+		for _, want := range s.plan(recordedSeed) {
+			seen, ok := rec.find(want.name)
+			if !ok || !strings.HasPrefix(want.name, "random-") && (seen.setup != want.setup || !slices.EqualFunc(seen.steps, want.steps, planned)) {
+				t.Errorf("the run %s is not recorded as it is planned: go run ./e2e/ozone record %s", want.name, s.scenario.ID)
 			}
-		}
-		for preset := range r.undriven {
-			if _, _, err := r.scenario.Preset(preset); err != nil {
-				t.Error(err)
+			if !s.hasCode(s.setup(want.setup)) {
+				t.Errorf("the run %s has code that does not belong to this suite: %s", want.name, want.setup)
 			}
 		}
 	})
-	if size > 1_000_000 {
-		t.Errorf("the recordings have %d bytes, and may have a million", size)
-	}
+}
+
+// TestNamesExist checks the presets and runs that a report refers to, and that live takes a patched run.
+func TestNamesExist(t *testing.T) {
+	eachReport(t, func(t *testing.T, r *report) {
+		presets, runs := slices.Collect(maps.Keys(r.undriven)), slices.Concat(r.live, r.harmfulSetups)
+		for _, other := range r.standIns {
+			presets, runs = append(presets, other.preset), append(runs, other.run)
+		}
+		for _, name := range presets {
+			if _, _, err := r.scenario.Preset(name); err != nil {
+				t.Error(err)
+			}
+		}
+		for _, s := range r.suites {
+			rec := mustLoad(t, s)
+			runs = slices.DeleteFunc(runs, func(name string) bool { _, ok := rec.find(name); return ok })
+			if !slices.ContainsFunc(rec.runs, func(n run) bool { return options{}.isLive(s, n) }) {
+				t.Errorf("live takes no run of %s", s.name())
+			}
+		}
+		if len(runs) > 0 {
+			t.Errorf("no recording has the runs %q", runs)
+		}
+	})
 }
 
 func TestEveryTransitionOfOneOM(t *testing.T) {
 	r := hdds17458Report()
-	text, err := os.ReadFile(r.dataFile())
-	if err != nil {
-		t.Fatal(err)
-	}
-	rec, _ := parseRecording(string(text))
-	states, taken := map[engine.State]bool{}, map[attempt]bool{}
-	for _, seen := range rec.runs {
-		w := newWalker(r, r.scenario.Default())
-		for _, s := range seen.steps {
-			if seen.setup != w.setup.Words() || !slices.Contains(oneOM, s.codes[0]) {
-				break
-			}
-			if a := (attempt{w.state, s.codes[0]}); w.do(a.code) {
-				taken[a] = true
-			}
-			states[w.state] = true
-		}
-	}
-	if len(states) != 74 || len(taken) != 128 {
-		t.Errorf("Ozone went through %d states and %d transitions, want 74 and 128", len(states), len(taken))
-	}
-}
-
-// TestOtherRulesDisagree checks that the data tells a model from its patch, and from one with a broken rule.
-func TestOtherRulesDisagree(t *testing.T) {
-	broken := map[string][]engine.Mutation{
-		"hdds-17458": {{Kind: engine.Dropped, Action: "evict", What: "oms[].Snapshot.Cache[].Row"}, {Kind: engine.Unguarded, Action: "swap", What: "the flush thread of om{0} is paused"}},
-		"hdds-17579": {{Kind: engine.Dropped, Action: "read", What: "client.read.locked"}, {Kind: engine.Dropped, Action: "flush", What: "oms[].Pipeline.Applied"}},
-		"hdds-16832": {{Kind: engine.Dropped, Action: "restart", What: "oms[].members.Provider"}},
-		"hdds-16804": {{Kind: engine.Doubled, Action: "failover"}},
-		"hdds-16810": {{Kind: engine.Dropped, Action: "repair", What: "nodes[].replica.BCSID"}},
-	}
-	eachRecording(t, func(t *testing.T, r *report, rec recording) {
-		rec.runs = rec.runs[:min(len(rec.runs), 48)]
-		patch := compare.Counterpart(r.scenario.Default()).Setup
-		patched := func(u engine.Setup) (engine.Machine, error) {
-			for _, a := range patch.Against(r.scenario.Default()) {
-				if with, err := u.With(a); err == nil { // A setup may lack the component.
-					u = with
+	for i, want := range []struct {
+		setup               string
+		codes               []string
+		states, transitions int
+	}{{"shipped", oneOM, 74, 128}, {"patched", onePatchedOM, 86, 153}} {
+		s := r.suites[i]
+		states, taken := map[engine.State]bool{}, map[attempt]bool{}
+		for _, seen := range mustLoad(t, s).runs {
+			w := newWalker(r, s.setup(want.setup))
+			for _, next := range seen.steps {
+				if seen.setup != w.setup.Words() || !slices.Contains(want.codes, next.codes[0]) {
+					break
 				}
-			}
-			return u.Machine(), nil
-		}
-		if len(mustCompare(t, r, rec, patched).other) == 0 {
-			t.Errorf("the data fits the model with %s", patch.Words())
-		}
-		for _, mutation := range broken[r.scenario.ID] {
-			mutant := func(u engine.Setup) (engine.Machine, error) {
-				return engine.Mutate(u.Machine(), mutation, new(atomic.Bool)), nil
-			}
-			if len(mustCompare(t, r, rec, mutant).other) == 0 {
-				t.Errorf("the data fits the model with %q", mutation)
+				if a := (attempt{w.state, next.codes[0]}); w.do(a.code) {
+					taken[a] = true
+				}
+				states[w.state] = true
 			}
 		}
-	})
-}
-
-func TestKnownDifferenceThatIsGone(t *testing.T) {
-	r := hdds17579Report()
-	if err := r.unseen(mustCompare(t, r, recording{}, asRecorded)); err == nil {
-		t.Error("a recording without runs has every known difference")
+		if len(states) != want.states || len(taken) != want.transitions {
+			t.Errorf("%s went through %d states and %d transitions, want %d and %d", s.name(), len(states), len(taken), want.states, want.transitions)
+		}
 	}
 }
 

@@ -10,9 +10,9 @@ import (
 // cells are values by the key of their cell.
 type cells map[string]string
 
-// recording is what a release of Ozone did in some runs.
+// recording is what a build of Ozone did in some runs.
 type recording struct {
-	version string
+	version string // "2.2.0", or "master 78d5650c"
 	runs    []run
 }
 
@@ -29,15 +29,26 @@ type step struct {
 	cells     cells // all that Ozone holds afterwards
 }
 
+// find returns the run with a name.
+func (rec recording) find(name string) (run, bool) {
+	if i := slices.IndexFunc(rec.runs, func(n run) bool { return n.name == name }); i >= 0 {
+		return rec.runs[i], true
+	}
+	return run{}, false
+}
+
 // codes returns the events that were not refused, as links have them.
-func (r run) codes() string {
+func (r run) codes() string { return strings.Join(r.events(), ".") }
+
+// events returns the codes of the events that were not refused.
+func (r run) events() []string {
 	var all []string
 	for _, s := range r.steps {
 		if !s.isRefused {
 			all = append(all, s.codes...)
 		}
 	}
-	return strings.Join(all, ".")
+	return all
 }
 
 const recordingHead = `# What Ozone did. Written by: go run ./e2e/ozone record

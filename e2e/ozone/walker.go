@@ -63,6 +63,15 @@ func (w *walker) cells() cells {
 	return all
 }
 
+// driverCells returns the cells as the driver spells them.
+func (w *walker) driverCells() cells {
+	all := w.cells()
+	if w.report.respell != nil {
+		w.report.respell(all)
+	}
+	return all
+}
+
 // add plans a step: an event, and after it all that Ozone takes by itself, as early as the model allows.
 func (w *walker) add(code string) {
 	s := step{codes: []string{code}}
@@ -80,39 +89,58 @@ func (w *walker) add(code string) {
 func (w *walker) run(name string) run { return run{name, w.setup.Words(), w.steps} }
 
 // given plans a run of events, without those that Ozone takes by itself.
-func (r *report) given(name, words, events string) run {
-	w := newWalker(r, r.setup(words))
+func (s *suite) given(name, words, events string) run {
+	w := newWalker(s.report, s.setup(words))
 	for code := range strings.SplitSeq(events, ".") {
-		if !r.isFree(w, w.event(code)) {
+		if !s.isFree(w, w.event(code)) {
 			w.add(code)
 		}
 	}
 	return w.run(name)
 }
 
-// presets plans the presets of the report, under more choices. It leaves out those with an event or a
-// setup that the driver lacks, and those of r.undriven.
-func (r *report) presets(more string) []run {
+// presets plans the presets whose code the suite has, without those that are undriven.
+func (s *suite) presets() []run {
 	var all []run
-	for _, p := range r.scenario.Presets {
-		u, schedule, _ := r.scenario.Preset(p.Name)
-		if r.whyUndriven(p.Name, u) == "" {
-			all = append(all, r.given(p.Name, u.Words()+" "+more, r.scenario.Codes(schedule)))
+	for _, p := range s.scenario.Presets {
+		if u, schedule, _ := s.scenario.Preset(p.Name); s.hasCode(u) && s.undriven[p.Name] == "" {
+			all = append(all, s.given(p.Name, u.Words(), s.scenario.Codes(schedule)))
 		}
 	}
 	return all
 }
 
+// varied plans the events of a preset under more choices, and then more events, such as ".s1.f1".
+// It panics if there is no such preset.
+func (s *suite) varied(name, preset, words, events string) run {
+	u, schedule, err := s.scenario.Preset(preset)
+	if err != nil {
+		panic(err)
+	}
+	return s.given(name, u.Words()+" "+words, s.scenario.Codes(schedule)+events)
+}
+
+// fixed plans a preset of the bug with the patch in each component, and then the events that the
+// patch needs to come to an end.
+func (s *suite) fixed(preset, events string) run {
+	u, _, _ := s.scenario.Preset(preset)
+	var words []string
+	for _, a := range s.versions(u) {
+		words = append(words, a.Key+"="+s.patch())
+	}
+	return s.varied(preset+fixedSuffix, preset, strings.Join(words, " "), events)
+}
+
 // random plans a run of at most n steps. It draws an action by its weight, and then one of its events.
 // An action without a weight is left out. Some steps try an event that the model refuses.
-func (r *report) random(name, words string, n int, dice *rand.Rand, weights map[string]float64) run {
+func (s *suite) random(name, words string, n int, dice *rand.Rand, weights map[string]float64) run {
 	const refusedShare = 0.15
-	w := newWalker(r, r.setup(words))
+	w := newWalker(s.report, s.setup(words))
 	for range n {
 		wantsRefused := dice.Float64() < refusedShare
 		events := map[string][]string{}
 		for _, c := range w.machine.Choices(w.state) {
-			if weights[c.Event.Action] > 0 && (c.Reason != "") == wantsRefused && r.mayTry(w, c) {
+			if weights[c.Event.Action] > 0 && (c.Reason != "") == wantsRefused && s.mayTry(w, c) {
 				events[c.Event.Action] = append(events[c.Event.Action], c.Event.Code)
 			}
 		}
@@ -163,13 +191,13 @@ func attempts(m engine.Machine, codes []string) map[attempt]engine.State {
 }
 
 // cover plans runs that try each of some events in each state that they lead to.
-func (r *report) cover(name, words string, codes []string) []run {
-	u := r.setup(words)
+func (s *suite) cover(name, words string, codes []string) []run {
+	u := s.setup(words)
 	next := attempts(u.Machine(), codes)
 	left := maps.Clone(next)
 	var all []run
 	for len(left) > 0 {
-		w := newWalker(r, u)
+		w := newWalker(s.report, u)
 		for path := nearest(w.state, codes, next, left); path != nil; path = nearest(w.state, codes, next, left) {
 			for _, code := range path {
 				delete(left, attempt{w.state, code})

@@ -46,10 +46,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A datanode with its containers on disk, its handler, dispatcher and scanner. A call to a peer goes straight to
- * that one's dispatcher. Its task stops before a call ("d2:info", "d2:b0", "d2:b0c1"), at "put" and at "tree".
+ * that one's dispatcher. Its task stops before a call ("d2:info", "d2:b0", "d2:b0c1"), at "put", "raise" and "tree".
  */
 final class Datanode {
   static final int CHUNK = 4096;
+  private static final String RAISE = "org.apache.hadoop.ozone.container.keyvalue.impl.BlockManagerImpl.updateContainerBcsId";
 
   final String name;
   final DatanodeDetails details;
@@ -110,6 +111,14 @@ final class Datanode {
     String container = "org.apache.hadoop.ozone.container.";
     Hooks.before(container + "checksum.ContainerChecksumTreeManager.updateTree", call -> Worker.stopAt("tree"));
     Hooks.before(container + "keyvalue.KeyValueHandler.putBlockForClosedContainer", call -> Worker.stopAt("put"));
+    if (raisesOnceARound()) {
+      Hooks.before(RAISE, call -> Worker.stopAt("raise"));
+    }
+  }
+
+  /** Reports whether the jars have HDDS-15542, with which a raise of the BCSID is a step of its own. */
+  static boolean raisesOnceARound() {
+    return Hooks.exists(RAISE);
   }
 
   /** Returns the identity of a datanode such as "d2". Nothing connects to its address. */

@@ -70,8 +70,17 @@ final class FlushRun implements Run {
       return event[0].equals("restart") && oms.put(name, new Om(name, dir)) == null;
     }
     om.enter();
+    if (om.isTerminated()) { // Its process would be gone.
+      if (event[0].equals("restart")) {
+        om.kill();
+        oms.put(name, new Om(name, dir));
+      }
+      return event[0].equals("restart");
+    }
     return switch (event[0]) {
       case "apply" -> om.applyNext(log);
+      case "resume" -> om.resume();
+      case "idle" -> om.idle();
       case "swap" -> om.swap();
       case "flush" -> om.flush();
       case "evict" -> om.evict();

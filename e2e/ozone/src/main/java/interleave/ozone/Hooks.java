@@ -5,21 +5,26 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.net.InetAddress;
 import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.asm.AsmVisitorWrapper;
+import net.bytebuddy.description.method.MethodDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.scaffold.TypeValidation;
 import net.bytebuddy.implementation.Implementation;
 import net.bytebuddy.implementation.bytecode.assign.Assigner;
+import net.bytebuddy.matcher.ElementMatcher;
 import net.bytebuddy.matcher.ElementMatchers;
 import net.bytebuddy.pool.TypePool;
 
-/** Runs code of a driver at the entry and the exit of Ozone's methods. Hooks must be set before their class is loaded. */
+/** Runs code of a driver at the entry and the exit of Ozone's methods. Hooks are set first, and then attached. */
 public final class Hooks {
   /** One call of a method with a hook. */
   public static final class Call {
@@ -46,46 +51,73 @@ public final class Hooks {
   private static final Map<String, Consumer<Call>> BEFORE = new ConcurrentHashMap<>();
   private static final Map<String, Consumer<Call>> AFTER = new ConcurrentHashMap<>();
   private static final Map<String, AsmVisitorWrapper> CHANGES = new ConcurrentHashMap<>();
+  private static final Set<String> IDLE = ConcurrentHashMap.newKeySet();
   private static final Advice AROUND = Advice.to(Around.class);
-
-  static {
-    String net = "sun.nio.ch.Net";
-    CHANGES.put(net, Advice.to(Loopback.class).on(ElementMatchers.named("bind").and(ElementMatchers.takesArguments(4))));
-    Instrumentation jvm = ByteBuddyAgent.getInstrumentation();
-    jvm.addTransformer(new ClassFileTransformer() {
-      @Override
-      public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
-        String type = String.valueOf(name).replace('/', '.');
-        return CHANGES.containsKey(type) ? change(type, bytes) : null;
-      }
-    }, true);
-    try {
-      jvm.retransformClasses(Class.forName(net));
-    } catch (ClassNotFoundException | UnmodifiableClassException e) {
-      throw new IllegalStateException(e);
-    }
-  }
 
   private Hooks() { }
 
   /** Sets the hook at the entry of the methods with a name, given as "package.Class.method". */
   static void before(String method, Consumer<Call> hook) {
-    instrument(method);
-    BEFORE.put(method, hook);
+    set(BEFORE, "before ", method, hook);
   }
 
   /** Sets the hook at their exit. */
   static void after(String method, Consumer<Call> hook) {
-    instrument(method);
-    AFTER.put(method, hook);
+    set(AFTER, "after ", method, hook);
   }
 
-  private static void instrument(String method) {
-    int dot = method.lastIndexOf('.');
-    if (!BEFORE.containsKey(method) && !AFTER.containsKey(method)) {
-      CHANGES.merge(method.substring(0, dot), AROUND.on(ElementMatchers.named(method.substring(dot + 1))),
-          (a, b) -> new AsmVisitorWrapper.Compound(a, b));
+  private static void set(Map<String, Consumer<Call>> hooks, String place, String method, Consumer<Call> hook) {
+    if (!exists(method) || hooks.containsKey(method)) {
+      throw new IllegalArgumentException(method + " is not in these jars, or has such a hook already");
     }
+    if (!BEFORE.containsKey(method) && !AFTER.containsKey(method)) {
+      CHANGES.merge(typeOf(method), AROUND.on(named(method)), (a, b) -> new AsmVisitorWrapper.Compound(a, b));
+    }
+    String name = place + method;
+    IDLE.add(name);
+    hooks.put(method, call -> {
+      IDLE.remove(name);
+      hook.accept(call);
+    });
+  }
+
+  /** Reports whether the jars have a method. */
+  static boolean exists(String method) {
+    TypePool.Resolution type = TypePool.Default.ofSystemLoader().describe(typeOf(method));
+    return type.isResolved() && !type.resolve().getDeclaredMethods().filter(named(method)).isEmpty();
+  }
+
+  private static String typeOf(String method) {
+    return method.substring(0, method.lastIndexOf('.'));
+  }
+
+  private static ElementMatcher<MethodDescription> named(String method) {
+    return ElementMatchers.named(method.substring(method.lastIndexOf('.') + 1));
+  }
+
+  /**
+   * Puts the hooks into their classes, which it loads for that. It cannot wait until they are needed: the JVM
+   * does not transform a class that is first loaded within another transformation, such as one of Mockito.
+   */
+  static void attach() throws ClassNotFoundException, UnmodifiableClassException {
+    CHANGES.put("sun.nio.ch.Net", Advice.to(Loopback.class).on(ElementMatchers.named("bind").and(ElementMatchers.takesArguments(4))));
+    List<Class<?>> types = new ArrayList<>();
+    for (String type : CHANGES.keySet()) {
+      types.add(Class.forName(type, false, ClassLoader.getSystemClassLoader()));
+    }
+    Instrumentation jvm = ByteBuddyAgent.getInstrumentation();
+    jvm.addTransformer(new ClassFileTransformer() {
+      @Override
+      public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
+        return old != null && types.contains(old) ? change(old.getName(), bytes) : null;
+      }
+    }, true);
+    jvm.retransformClasses(types.toArray(Class<?>[]::new));
+  }
+
+  /** Returns the hooks that have not fired yet. */
+  static List<String> idle() {
+    return IDLE.stream().sorted().toList();
   }
 
   private static byte[] change(String type, byte[] bytes) {

@@ -21,6 +21,8 @@ import org.apache.ratis.util.CodeInjectionForTesting;
  * freely. Indexes are read as relations, because Ozone needs more entries than the model for a change of members.
  */
 final class InstallRun implements Run {
+  /** The notification that a thread of Ratis handles. */
+  private static final ThreadLocal<Call> HANDLED = ThreadLocal.withInitial(() -> new Call(null));
   private static volatile InstallRun current;
 
   private final Ring ring;
@@ -34,7 +36,7 @@ final class InstallRun implements Run {
   private static final class Member {
     final Gate notification = new Gate(Gate.Mode.HOLD);
     final Gate install = new Gate(Gate.Mode.HOLD);
-    final AtomicInteger nullPointers = new AtomicInteger();
+    final AtomicInteger failedInstalls = new AtomicInteger();
     volatile boolean isCut;
   }
 
@@ -51,9 +53,10 @@ final class InstallRun implements Run {
     Ring.setHooks();
     String install = "org.apache.hadoop.ozone.om.OzoneManager.installSnapshotFromLeader";
     Hooks.before(install, call -> current.members.get(((OzoneManager) call.self).getOMNodeId()).install.arrive(call));
-    Hooks.after(install, call -> current.members.get(((OzoneManager) call.self).getOMNodeId()).nullPointers
-        .addAndGet(call.thrown instanceof NullPointerException ? 1 : 0));
+    Hooks.after(install, call -> current.members.get(((OzoneManager) call.self).getOMNodeId()).failedInstalls
+        .addAndGet(call.thrown instanceof NullPointerException || call.thrown == null && call.result == null ? 1 : 0));
     Hooks.after("org.apache.ratis.server.impl.StateMachineUpdater.takeSnapshot", call -> current.snapshots.incrementAndGet());
+    Hooks.after("org.apache.ratis.server.impl.SnapshotInstallationHandler.installSnapshot", call -> HANDLED.get().hasReturned = true);
     for (String rpc : List.of("appendEntries", "requestVote", "installSnapshot")) {
       CodeInjectionForTesting.put("RaftServerImpl." + rpc, (to, from, rest) -> {
         current.receive(rpc, current.members.get(to.toString()), current.members.get(from.toString()));
@@ -67,6 +70,7 @@ final class InstallRun implements Run {
   private void receive(String rpc, Member to, Member from) {
     Call call = new Call(from);
     if (rpc.equals("installSnapshot") && !to.isCut && !from.isCut) {
+      HANDLED.set(call);
       to.notification.arrive(call);
     }
     if (call.isSkipped || to.isCut || from.isCut) {
@@ -93,7 +97,7 @@ final class InstallRun implements Run {
         member.isCut = false;
         ring.start(om, OzoneManager.StartupOption.REGUALR, false);
       }
-      case "notify", "reload" -> happened = member.notification.pass();
+      case "notify", "reload" -> happened = deliverNotification(member);
       case "install" -> {
         happened = member.install.pass();
         Probe.drain(Probe.field(ring.machine(om), "installSnapshotExecutor"));
@@ -102,6 +106,19 @@ final class InstallRun implements Run {
     }
     settle();
     return happened;
+  }
+
+  /**
+   * Lets an OM handle a notification to its end, and reports whether there is one. In the middle of a reload it has
+   * the new log and still counts as installing, which {@link #settle} would take for a state that lasts.
+   */
+  private static boolean deliverNotification(Member member) throws Exception {
+    Call call = member.notification.first();
+    if (call != null) {
+      member.notification.release(call, false);
+      Probe.await("the notification is handled", () -> call.hasReturned);
+    }
+    return call != null;
   }
 
   private void start() throws Exception {
@@ -119,6 +136,7 @@ final class InstallRun implements Run {
     ring.addMember(om);
     ring.start(om, OzoneManager.StartupOption.BOOTSTRAP, false);
     settle();
+    members.get(om).failedInstalls.set(0); // An OM that is still starting turns that install down.
     members.get(om).notification.set(Gate.Mode.HOLD);
     members.get(om).install.set(Gate.Mode.HOLD);
   }
@@ -204,7 +222,7 @@ final class InstallRun implements Run {
       cells.put(at + "peers", peers(om));
       cells.put(at + "provider", om.getOmSnapshotProvider() == null ? "none" : peers(om.getOmSnapshotProvider()));
       cells.put(at + "raft-peers", Run.list(om.getOmRatisServer().getPeerIds().stream().map(InstallRun::letter).sorted(), " "));
-      cells.put(at + "attempts", members.get(name).nullPointers.get());
+      cells.put(at + "attempts", members.get(name).failedInstalls.get());
       cells.put(at + "installing", isInstalling(name));
       cells.put(at + "behind", ring.last(name) < ring.last(leader));
       cells.put(at + "needs-checkpoint", isNotified(name, leader));
@@ -220,7 +238,8 @@ final class InstallRun implements Run {
     return Run.list(((Map<?, ?>) Probe.field(owner, "peerNodesMap")).keySet().stream().map(InstallRun::letter).sorted(), " ");
   }
 
-  private static String letter(Object om) {
+  /** Returns the model's name of the OM with whose name the text of an object begins: "a" for "om1". */
+  static String letter(Object om) {
     return Character.toString(om.toString().charAt(2) - '1' + 'a');
   }
 

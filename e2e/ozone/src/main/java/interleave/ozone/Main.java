@@ -19,9 +19,10 @@ import org.apache.ratis.util.ExitUtils;
  * <pre>
  * {"setup": {"log": "purged"}}  ends the last run and begins one; the answer is {}
  * {"event": ["apply", "om1"]}   the answer is {"happened": true}, or false
- * {}                            the answer is {"cells": {"om1/flushed": "0"}}
+ * {}                            the answer is {"cells": {"om1/flushed": "0"}, "idle": [the hooks that never fired]}
  * </pre>
  *
+ * With -DownPatch=true the jars bring a patch, and the hooks of {@link Patches} are not set.
  * No request has an expected value. After a failure the answer is {"error": "..."}, and the process ends.
  */
 public final class Main {
@@ -36,7 +37,12 @@ public final class Main {
       Logs.start(args.length > 2 ? Path.of(args[2]) : null);
       DefaultMetricsSystem.setMiniClusterMode(true);
       ExitUtils.disableSystemExit();
-      serve(prepare(args[0]), Path.of(args[1]), out);
+      Run.Factory factory = prepare(args[0]);
+      if (!Boolean.getBoolean("ownPatch")) {
+        Patches.setHooks(args[0]);
+      }
+      Hooks.attach();
+      serve(factory, Path.of(args[1]), out);
     } catch (Throwable e) {
       e.printStackTrace();
       out.println(JSON.toJson(Map.of("error", e.toString())));
@@ -68,6 +74,7 @@ public final class Main {
         Map<String, String> setup = new TreeMap<>();
         request.getAsJsonObject("setup").entrySet().forEach(e -> setup.put(e.getKey(), e.getValue().getAsString()));
         Logs.beginRun(setup.get("run"));
+        Patches.beginRun(setup);
         run = factory.begin(setup, data);
       } else if (request.has("event")) {
         answer.put("happened", run.take(JSON.fromJson(request.get("event"), String[].class)));
@@ -76,6 +83,7 @@ public final class Main {
         run.read(cells);
         cells.replaceAll((key, value) -> String.valueOf(value));
         answer.put("cells", cells);
+        answer.put("idle", Hooks.idle());
       }
       out.println(JSON.toJson(answer));
     }

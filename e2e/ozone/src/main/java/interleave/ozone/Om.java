@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -73,6 +74,8 @@ final class Om {
   private final Gate swapGate = new Gate(Gate.Mode.HOLD);
   private final Gate batchGate = new Gate(Gate.Mode.HOLD);
   private final Gate evictGate = new Gate(Gate.Mode.HOLD);
+  private final Gate resumeGate = new Gate(Gate.Mode.HOLD);
+  private final Semaphore idleNotifications = new Semaphore(0);
   private final List<Object> batches = new CopyOnWriteArrayList<>();
   private final Deque<Cleanup> cleanups = new ConcurrentLinkedDeque<>();
   private final Map<Long, String> answers = new TreeMap<>();
@@ -82,6 +85,9 @@ final class Om {
   private final OzoneManagerDoubleBuffer buffer;
   private final Thread flusher;
   private volatile boolean isDelayed;
+  /** The apply thread while it is in the wait of the patch. */
+  private volatile Thread waiter;
+  private Future<Message> reply;
   private AutoCloseable reader;
   private long handed;
 
@@ -135,7 +141,11 @@ final class Om {
     Hooks.before(buffer + "flushCurrentBuffer", call -> CURRENT.get().swapGate.arrive(call));
     Hooks.after(buffer + "splitReadyBufferAtCreateSnapshot", call -> CURRENT.get().batches.addAll((List<?>) call.result));
     Hooks.before(buffer + "flushBatch", call -> CURRENT.get().batchGate.arrive(call));
-    Hooks.after(buffer + "flushBatch", call -> CURRENT.get().batches.remove(call.args[0]));
+    Hooks.after(buffer + "flushBatch", call -> {
+      if (call.thrown == null) {
+        CURRENT.get().batches.remove(call.args[0]);
+      }
+    });
     Hooks.after(buffer + "addToBatch", call -> {
       if (CURRENT.get().isDelayed) { // A batch that has waited for a reader stops again before its commit.
         CURRENT.get().isDelayed = false;
@@ -152,6 +162,59 @@ final class Om {
     Hooks.before(cache + "PartialTableCache.cleanup", call -> CURRENT.get().cleanups.getLast().lists().add(call.args[0]));
     Hooks.before(cache + "PartialTableCache.evictCache", call -> CURRENT.get().evictGate.arrive(call));
     Hooks.before(cache + "FullTableCache.cleanupTask", call -> call.answer(null)); // The model leaves this timer out.
+    // An idle flush thread notifies under the lock of its buffer. That counts only in an event.
+    Hooks.before("org.apache.hadoop.ozone.om.ratis.OzoneManagerDoubleBuffer$FlushNotifier.notifyFlush", call -> {
+      Om om = CURRENT.get();
+      if ((om.buffer == null || Thread.holdsLock(om.buffer)) && !om.idleNotifications.tryAcquire()) {
+        call.answer(0);
+      }
+    });
+  }
+
+  /** Is the wait of the patch. The apply thread stops again after it, until an event resumes it. */
+  static void awaitFlush() {
+    Om om = CURRENT.get();
+    om.waiter = Thread.currentThread();
+    try {
+      om.machine.awaitDoubleBufferFlush();
+      om.resumeGate.arrive(new Call(null));
+    } catch (InterruptedException crashed) {
+      Thread.currentThread().interrupt();
+    }
+    om.waiter = null;
+  }
+
+  /** Returns the number of notifications that Ozone's FlushNotifier still owes. */
+  private int owed() {
+    Object notifier = Probe.field(buffer, "flushNotifier");
+    synchronized (notifier) {
+      return ((Map<?, ?>) Probe.field(notifier, "flushFutures")).keySet().stream()
+          .mapToInt(due -> (Integer) due - (Integer) Probe.field(notifier, "flushCount")).max().orElse(0);
+    }
+  }
+
+  boolean resume() throws Exception {
+    if (!resumeGate.pass()) {
+      return false;
+    }
+    Probe.await("the entry is applied", reply::isDone);
+    return noteAnswer() != null;
+  }
+
+  /** Lets a round of an idle flush thread count, if an entry waits for one. Ozone's own timer begins it. */
+  boolean idle() throws Exception {
+    if (owed() == 0 || Stream.of(flusher.getStackTrace()).noneMatch(frame -> frame.getMethodName().equals("canFlush"))) {
+      return false;
+    }
+    synchronized (buffer) {
+      idleNotifications.release(2);
+    }
+    Probe.await("an idle round", () -> idleNotifications.availablePermits() == 0);
+    return settle();
+  }
+
+  boolean isTerminated() {
+    return !flusher.isAlive();
   }
 
   /** Makes the calling thread, and those that it starts, work for this OM. */
@@ -161,20 +224,24 @@ final class Om {
   }
 
   boolean applyNext(List<OMRequest> log) throws Exception {
-    return handed - BASE < log.size() && apply(log.get((int) (handed - BASE)), handed + 1) != null;
+    return waiter == null && handed - BASE < log.size() && apply(log.get((int) (handed - BASE)), handed + 1) != null;
   }
 
   /** Hands an entry to the state machine as Ratis does, and returns the status of the response. */
   String apply(OMRequest request, long index) throws Exception {
     LogEntryProto entry = LogEntryProto.newBuilder().setTerm(1).setIndex(index).setStateMachineLogEntry(
         StateMachineLogEntryProto.newBuilder().setLogData(OMRatisHelper.convertRequestToByteString(request))).build();
-    Future<Message> reply = machine.applyTransaction(
+    reply = machine.applyTransaction(
         TransactionContext.newBuilder().setStateMachine(machine).setServerRole(RaftPeerRole.FOLLOWER).setLogEntry(entry).build());
-    Probe.await("entry " + index + " is applied", reply::isDone);
+    Probe.await("entry " + index + " is applied", () -> reply.isDone() || owed() > 0);
     handed = index;
-    answers.put(index - BASE, OMResponse.parseFrom(reply.get().getContent().toByteArray()).getStatus().name());
+    return noteAnswer();
+  }
+
+  private String noteAnswer() throws Exception {
+    answers.put(handed - BASE, reply.isDone() ? OMResponse.parseFrom(reply.get().getContent().toByteArray()).getStatus().name() : "WAITING");
     settle();
-    return answers.get(index - BASE);
+    return answers.get(handed - BASE);
   }
 
   boolean swap() throws Exception {
@@ -243,6 +310,7 @@ final class Om {
     closeReader();
     batchGate.set(Gate.Mode.SKIP);
     evictGate.set(Gate.Mode.SKIP);
+    Optional.ofNullable(waiter).ifPresent(Thread::interrupt);
     machine.stop();
     for (Object table : db.listTables().values()) {
       ((ExecutorService) Probe.field(table, "cache", "executorService")).shutdownNow();
@@ -257,6 +325,7 @@ final class Om {
     Probe.await("the flush thread stops", () -> swapGate.holds() || batchGate.holds() || !flusher.isAlive() || waitsForReader()
         || Probe.waitsIn(flusher, ".canFlush") && ((Queue<?>) Probe.field(buffer, "currentBuffer")).isEmpty()
         || isPaused() && waitsForUnpause());
+    Probe.await("the apply thread stops", () -> waiter == null || owed() > 0 || resumeGate.holds());
     return true;
   }
 
@@ -275,6 +344,7 @@ final class Om {
 
   Map<String, Object> read(String snapshotBucket) throws Exception {
     Map<String, Object> cells = new TreeMap<>();
+    enter();
     cells.put("state", flusher.isAlive() ? "UP" : "TERMINATED");
     answers.forEach((i, status) -> cells.put("answer/" + i, status));
     Function<SnapshotInfo, String> status = s -> s.getSnapshotStatus().name().replace("SNAPSHOT_", "");
@@ -304,7 +374,11 @@ final class Om {
     String prefix = db.getBucketKey(FlushRun.VOLUME, FlushRun.NAMES.get("b")) + "/";
     cells.put("check/cache", Probe.call(delete, "bucketContainsSnapshotInCache", db, prefix));
     cells.put("check/db", Probe.call(delete, "bucketContainsSnapshotInTable", db, prefix));
-    cells.put("check/answer", Probe.call(delete, "bucketContainsSnapshot", db, prefix));
+    if (Patches.version().equals("wait")) { // The whole check would make the driver wait.
+      cells.put("wait", waiter == null ? "-" : owed());
+    } else {
+      cells.put("check/answer", Probe.call(delete, "bucketContainsSnapshot", db, prefix));
+    }
     return cells;
   }
 

@@ -287,7 +287,7 @@ final class ReadRun implements Run {
     if (!answers.values().stream().allMatch(Future::isDone) && !gates.read.holds()) {
       awaitAnswers(countBlocked(), () -> gates.queuedReads.size() == answers.size()
           ? gates.queuedReads.stream().noneMatch(call -> ((Future<?>) call.result).isDone())
-          : !ring.oms.get(ring.leader()).isLeaderReady() && Pipeline.of(ring.leader()).readIndexes.size() == answers.size());
+          : !ring.ratis(ring.leader()).getInfo().isLeaderReady() && Pipeline.of(ring.leader()).readIndexes.size() == answers.size());
     }
     for (OzoneManager om : ring.oms.values()) {
       Probe.drain(Probe.field(om.getMetadataManager().getKeyTable(BucketLayout.OBJECT_STORE), "cache", "executorService"));

@@ -125,6 +125,8 @@ final class ReconcileRun implements Run {
       case "repair" -> n.repair(e[2], e[3]);
       case "read-chunk" -> n.readChunk(e[2], e[3]);
       case "put-block" -> n.putBlock(e[2], e[3]);
+      case "raise" -> n.pass("raise");
+      case "upgrade" -> Patches.upgrade(n.name, setup.get("upgrade"));
       case "write-tree" -> n.pass("tree");
       case "round" -> round(n, e[2]);
       case "fail-rpc" -> fail(n, e[2], e[3]);

@@ -1,0 +1,135 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"interleave/engine/sentences"
+)
+
+// record writes what Ozone does in the runs of a report, and the summary for its page. It keeps a
+// recording even if it differs from the model, so that the difference can be settled without Java.
+// It leaves the recordings of other jars as they are.
+func record(ctx context.Context, r *report, o options) error {
+	suites := r.suitesFor(o.jars != nil)
+	for _, s := range r.suites {
+		if !slices.Contains(suites, s) {
+			fmt.Fprintf(os.Stderr, "%s is kept, because it needs other jars\n", s.dataFile())
+		}
+	}
+	isChosen := func(_ *suite, n run) bool { return o.runs == nil || o.runs.MatchString(n.name) }
+	seen, failure := observe(ctx, suites, isChosen, o)
+	if ctx.Err() != nil || len(seen) == 0 {
+		return failure
+	}
+	for s, rec := range seen {
+		earlier, err := s.load(module)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return errors.Join(failure, err)
+		}
+		rec = merge(s.plan(o.seed), rec, earlier, func(n run) bool { return isChosen(s, n) })
+		if err := os.WriteFile(filepath.Join(module, s.dataFile()), []byte(rec.String()), 0o644); err != nil {
+			return errors.Join(failure, err)
+		}
+	}
+	summary, err := r.review(module)
+	return errors.Join(failure, err, os.WriteFile(r.summaryFile(), []byte(summary), 0o644))
+}
+
+// merge returns the recording of a plan. A run that was not chosen keeps its earlier recording, if
+// that is of the same build. A chosen one that has failed loses it, so that the tests fail too.
+func merge(plan []run, seen, earlier recording, isChosen func(run) bool) recording {
+	rec := recording{version: seen.version}
+	for _, planned := range plan {
+		n, ok := seen.find(planned.name)
+		if !isChosen(planned) && earlier.version == seen.version {
+			n, ok = earlier.find(planned.name)
+		}
+		if ok {
+			rec.runs = append(rec.runs, n)
+		}
+	}
+	return rec
+}
+
+// live replays runs on Ozone, and fails if they differ from the model in an unknown way.
+func live(ctx context.Context, r *report, o options) error {
+	suites := r.suitesFor(o.jars != nil)
+	seen, failure := observe(ctx, suites, o.isLive, o)
+	failures := []error{failure}
+	for _, s := range suites {
+		rec := seen[s]
+		if len(rec.runs) == 0 {
+			continue
+		}
+		res, err := r.compare(rec, asRecorded)
+		fmt.Printf("%s: %s beside Ozone %s, with %s; %s\n", s.name(), sentences.Count(len(rec.runs), "run", "runs"), rec.version,
+			sentences.Count(res.changes, "changed value", "changed values"), sentences.Count(len(res.other), "unknown difference", "unknown differences"))
+		if failures = append(failures, err, res.unexplained()); o.runs == nil {
+			failures = append(failures, r.unread(res))
+		}
+	}
+	return errors.Join(failures...)
+}
+
+// isLive reports whether the command live takes a run.
+func (o options) isLive(s *suite, n run) bool {
+	switch {
+	case o.hasOwnPatch && !s.isAllPatched(n):
+		return false
+	case o.runs != nil:
+		return o.runs.MatchString(n.name)
+	}
+	return o.hasOwnPatch || slices.Contains(s.live, n.name)
+}
+
+// observe lets Ozone go through the chosen runs of some suites, and returns those that came to their
+// end. No run is tried twice. Unless -run has narrowed the choice, each hook must have fired.
+func observe(ctx context.Context, suites []*suite, isChosen func(*suite, run) bool, o options) (map[*suite]recording, error) {
+	const mostFailures = 3
+	var d *driver
+	defer func() { d.close() }()
+	var failures []error
+	all := map[*suite]recording{}
+	for _, s := range suites {
+		for _, planned := range s.plan(o.seed) {
+			if !isChosen(s, planned) || len(failures) == mostFailures {
+				continue
+			}
+			began := time.Now()
+			var err error
+			if d == nil {
+				if d, err = startDriver(ctx, s.scenario.ID, o); err != nil {
+					return all, err
+				}
+			}
+			seen, err := d.play(s, planned)
+			outcome := sentences.Count(len(seen.steps), "step", "steps")
+			if err == nil {
+				all[s] = recording{d.version, append(all[s].runs, seen)}
+			} else {
+				all[s] = recording{d.version, all[s].runs} // also if it has no other run
+				d.close()                                  // The next run gets a new JVM.
+				d, outcome = nil, err.Error()
+				failures = append(failures, fmt.Errorf("run %s of %s failed at the end of: %s %s", seen.name, s.name(), seen.setup, seen.codes()))
+			}
+			fmt.Fprintf(os.Stderr, "%s %s, %.1f s: %s\n", s.name(), seen.name, time.Since(began).Seconds(), outcome)
+		}
+	}
+	switch {
+	case failures != nil:
+		return all, errors.Join(failures...)
+	case d == nil:
+		return nil, errors.New("no run has such a name")
+	case o.runs == nil && len(d.idle) > 0:
+		return nil, fmt.Errorf("these hooks never fired, so the runs prove nothing: %s", strings.Join(d.idle, ", "))
+	}
+	return all, nil
+}

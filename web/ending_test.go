@@ -174,6 +174,16 @@ func TestNextKeepsToTheWay(t *testing.T) {
 	}
 }
 
+// TestTimelineHasNoSecondForecast has a run whose tail does harm, but later than the announced way.
+func TestTimelineHasNoSecondForecast(t *testing.T) {
+	const own = "/s/hdds-17458?e=a2.a2.a2.a2"
+	for at, want := range map[string][]string{own + "&k=2": nil, own: {"15"}} {
+		if got := captures(read(t, at), `data-step="(\d+)" id="mark-harm"`); !slices.Equal(got, want) {
+			t.Errorf("%s flags harm at step %s, want %s", at, got, want)
+		}
+	}
+}
+
 // TestLeaveItAlone checks that the tail stays within reach, and keeps its address, where Next leaves it.
 func TestLeaveItAlone(t *testing.T) {
 	const own = "/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"

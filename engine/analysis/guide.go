@@ -155,7 +155,7 @@ func (g *Guide) Explain(rule string) (e Explanation) {
 	}
 	last, o := len(e.Lines)-1, g.Boxes[len(g.Boxes)-1].Outlook
 	if len(g.Boxes) == 2 && o != nil && o.Harm == HarmPossible && !o.isOtherProblem && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {
-		e.Lines[last].Text += " " + fmt.Sprintf(sayPatchedOther, g.of.Forecast.describeRisk(o.Rule))
+		e.Lines[last].Text += " " + fmt.Sprintf(sayPatchedRisk, g.of.Forecast.describeRisk(o.Rule))
 	}
 	return e
 }

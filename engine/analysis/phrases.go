@@ -63,6 +63,7 @@ const (
 	sayPatchedOtherwise = "But with the patch it happens in another way."
 	sayPatchedOnly      = "In this run it happens only with the patch."
 	sayPatchedOther     = "But with the patch, %s."
+	sayPatchedRisk      = "But in another order, even with the patch, %s."
 	sayPatchNotAbout    = "This is another problem, which the patch is not about."
 )
 

@@ -24,7 +24,7 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: kit.Text("The member's revision is higher than its WAL implies.")},
 			{Name: "all-committed", Label: "key missing", Risk: "a member can miss a key", Threat: kit.Text("a member will never get a key")},
 			{Name: "atomic", IsCause: true, Cause: n.why, Held: n.held, Patch: n.patch,
-				Effect: kit.Text("The next commit puts that right, unless the member crashes first.")},
+				Effect: kit.Text("The next commit makes the index fit the data again, unless the member crashes first.")},
 		},
 		IsRestored: n.isRestored, Spent: n.spent, Well: n.well, Acts: n.acts, Instead: n.instead,
 	}

@@ -209,7 +209,7 @@ func (n narrator) lossEffect(at engine.Moment) string {
 	case e.work.FromManager():
 		return "The repair is delayed until SCM's pending operation times out, after 12 minutes by default."
 	}
-	return "SCM does not repeat a reconcile command by itself."
+	return "The reconcile command is lost, and SCM does not repeat it by itself."
 }
 
 func (n narrator) patch(at engine.Moment) string {

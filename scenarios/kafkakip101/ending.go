@@ -23,7 +23,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "converges", Label: "logs stay apart", Risk: "the logs can stay apart", Cause: n.why, Patch: n.patch,
 				Threat: kit.Text("the logs will differ for good")},
 			{Name: "in-sync", IsCause: true, Cause: n.why, Patch: n.patch, Held: held,
-				Effect: kit.TextIf(leaderHasAll, "Its next fetches put that right, unless it is elected first.")},
+				Effect: kit.TextIf(leaderHasAll, "The follower fetches the record again, unless it is elected first.")},
 		},
 		Well: well, Acts: acts, Instead: instead, Spent: n.spent(u),
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAll(at) },

@@ -193,13 +193,10 @@ func runStatusLabel(r *Run) (fix.Tone, string) {
 		}
 		return "", ""
 	}
-	f, n := r.forecast, r.addr.Step
-	words := map[analysis.Outcome]string{
-		analysis.Harm: strings.TrimSuffix("harm: "+f.HarmLabel(), ": harm"), analysis.Decided: "harm is certain", analysis.Healed: flagLabel(f, analysis.FlagHealed),
-		analysis.Dormant: "a defect lies dormant", analysis.Unfit: "does not fit these settings",
-	}[f.At(n)]
+	f, n, words := r.forecast, r.addr.Step, ""
 	switch {
-	case words != "":
+	case f.At(n) != analysis.Well:
+		words = outcomeLabel(r)
 	case n == f.Marks.Acts:
 		words = "here " + flagLabel(f, analysis.FlagActs)
 	case f.Marks.Agree >= 0 && n >= f.Marks.Agree:
@@ -207,7 +204,7 @@ func runStatusLabel(r *Run) (fix.Tone, string) {
 	case f.Sign(n) == analysis.Good:
 		words = "ends without harm"
 	}
-	return stepTone(f, n), words
+	return signTones[f.Sign(n)], words
 }
 
 // singleRunLooks are the values of address.Look.Run that show only the first or the second run.

@@ -20,7 +20,7 @@ func newPosition(runs ...*Run) position {
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
 	p.last = max(p.last, p.step) // a vote may be opened within a tail
 	for _, r := range runs {
-		if r.showsTail() {
+		if r.showsTail() && !r.leavesTail() {
 			p.last = max(p.last, lastTailStep(r.ahead()))
 		}
 	}

@@ -67,3 +67,10 @@ func (r *Run) wayURL(n int) string {
 	way := r.way()
 	return r.places.Href(way.Forecast.StepInto(r.addr.Onto(way.At.Schedule, r.addr.Step), n))
 }
+
+// leavesTail reports whether the tail of a reader's own run does harm in only one order, and Next
+// will take the announced way in its place once it is at the run's last step. Until then the
+// timeline leaves the tail out, as a second forecast.
+func (r *Run) leavesTail() bool {
+	return r.guide != nil && !r.guide.GivesEndings && r.addr.Preset == "" && r.addr.Step < r.forecast.Own && r.forecast.End == analysis.Open
+}

@@ -30,7 +30,7 @@ func (w *nodeDrawing) duplicates() scene.Place {
 			dropped = append(dropped, droppedCommand{Command: c, flag: scene.Harm.If(w.isHarmed(f))})
 		}
 		if f.stage == lost && w.isSmall() && !keeps {
-			place.Hint = "of an older task"
+			place.Hint = "of the older task"
 		}
 	})
 	place.Items = append(w.droppedItems(false, dropped), place.Items...)
@@ -93,6 +93,9 @@ func (w *nodeDrawing) droppedTasks() scene.Place {
 			task.why = "expired"
 		case lost:
 			task.Term = w.staleTermBefore(c)
+			if w.isSmall() && place.Hint == "" && !w.managed() {
+				place.Hint = "so neither runs"
+			}
 		}
 		dropped = append(dropped, task)
 	})

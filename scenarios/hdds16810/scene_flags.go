@@ -140,7 +140,7 @@ func (b *blame) traceCap(i int8) {
 	}
 	if step, ok := b.since(i, func(r *datanode.Replica) bool { return r.Blocks[last] == bcsid }); ok {
 		if round, ok := b.roundAt(i, step); ok && round.isCapped && round.served.BCSID == n.replica.BCSID {
-			b.replicas[i].origin = "capped at the container BCSID of " + dn(round.peer)
+			b.replicas[i].origin = "capped by " + dn(round.peer) + ", so it covers no gap"
 		}
 	}
 }

@@ -14,9 +14,9 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
+	"interleave/engine/sentences"
 	"interleave/engine/walk"
 	"interleave/static"
-	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
 

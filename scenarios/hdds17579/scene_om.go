@@ -153,7 +153,7 @@ func (d omDrawing) raftLog() scene.Place {
 		mark("Ratis applied", "Apply queue", o.Handed, "ratis-applied"),
 		mark("OM applied", "Apply", o.Level(d.log, true), "executed", "execution-queue"),
 	}
-	log.Marks[2].Flag = scene.Cause.If(d.isReadyTooEarly())
+	log.Marks[2].Flag = scene.Cause.If(d.isReadyTooEarly() && isStaleRead(d.context))
 	if d.indexed {
 		passed := mark("ReadIndex passed", "ReadIndex", o.Level(d.log, d.code[d.x].NotifiesInOrder), "read-notified")
 		passed.Flag = scene.Cause.If(isStaleRead(d.context) && d.s.client.read.om == d.x && d.log.Transaction(int8(passed.Through)) > o.Executed)

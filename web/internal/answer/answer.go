@@ -63,6 +63,9 @@ type Group struct {
 	Points   []Point
 }
 
+// EvidenceSeparator stands between the kinds of evidence of a group.
+const EvidenceSeparator = " · "
+
 // Point is one statement.
 type Point struct {
 	Topic  Topic
@@ -104,7 +107,7 @@ func (p Point) evidence() string {
 	for _, r := range p.Missed {
 		all = append(all, "did not show on "+r.Build)
 	}
-	return strings.Join(all, " · ")
+	return strings.Join(all, EvidenceSeparator)
 }
 
 // newLine groups the points of a topic, in the order of the first point of each group.

@@ -69,6 +69,12 @@ func TestAnswersAreSupported(t *testing.T) {
 				t.Errorf("%s, %s: %s leads to no run", s.ID, p.Topic, p.Says)
 			}
 		}
+		for _, topic := range []Topic{Reproduced, Fixes} {
+			isReal := slices.ContainsFunc(a.Points(), func(p Point) bool { return p.Topic == topic && len(p.Real) > 0 })
+			if isReal != (s.Compared != "") {
+				t.Errorf("%s, %s: names a real run: %v, but compared.txt has %d bytes", s.ID, topic, isReal, len(s.Compared))
+			}
+		}
 		t.Log(a.Text(Markdown(), Ways{Executable: "viz"}))
 	}
 }

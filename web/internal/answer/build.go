@@ -12,6 +12,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
 	"interleave/engine/verdicts"
+	"interleave/internal/compared"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/places"
 	"interleave/web/internal/results"
@@ -174,8 +175,11 @@ func (j judge) caveat() string {
 	case j.HasPatch:
 		all = append(all, "The patch is our rendering of the report's prose, not the proposed code.")
 	}
-	if j.compared.Summary == "" {
-		all = append(all, "Nothing here was run on real "+systems.Of(j.scenario).Name+".")
+	switch system := systems.Of(j.scenario).Name; {
+	case j.compared.Summary == "":
+		all = append(all, "Nothing here was run on real "+system+".")
+	case slices.ContainsFunc(j.compared.Notes, func(n compared.Note) bool { return n.Label == "Mocked" }):
+		all = append(all, "The runs on real "+system+" mock some parts.")
 	}
 	return strings.Join(append(all, "A search tries every order of events in a small setup."), " ")
 }

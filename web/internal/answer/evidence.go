@@ -60,7 +60,7 @@ func (j judge) point(e replayed) Point {
 	}
 	for _, r := range p.Real {
 		if r.Change != "" {
-			p.Says += " (" + r.Change + ")"
+			p.Says += " (on " + r.Build + ": " + r.Change + ")"
 		}
 	}
 	return p

@@ -74,6 +74,11 @@ func (p *pen) drawPlace(x, y, width int, place scene.Place) {
 	for i, item := range place.Items {
 		p.drawItem(x+i*each, y, each-gap/2, item)
 	}
+	if covered := place.Cover.Through*each - gap/2; covered > 0 {
+		colours := itemColours[scene.Disk]
+		p.fillRect(x, y+itemHeight/2+2, covered, itemHeight/2-2, colours[1])
+		p.drawText(x+gap, y+itemHeight-7, covered-gap, bold, 15, colours[2], place.Cover.Label)
+	}
 	y += itemHeight
 	for _, mark := range place.Marks {
 		colour := dim

@@ -42,20 +42,20 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 	return f
 }
 
-// withFlaggedPlaces makes a compact stage show the harm and its cause, and the same places of the
-// other nodes.
+// withFlaggedPlaces makes a compact stage show the harm and its cause too, and the same places on all
+// replicas, so that their rows line up.
 func withFlaggedPlaces(drawing scene.Scene) scene.Scene {
-	flagged := map[string]bool{}
+	isShown := map[string]bool{}
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {
-			flagged[p.ID()] = flagged[p.ID()] || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause)
+			isShown[p.ID()] = isShown[p.ID()] || p.Essential || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause)
 		}
 	}
 	drawing.Nodes = slices.Clone(drawing.Nodes)
 	for i, n := range drawing.Nodes {
 		drawing.Nodes[i].Places = slices.Clone(n.Places)
 		for j, p := range n.Places {
-			drawing.Nodes[i].Places[j].Essential = p.Essential || flagged[p.ID()] && n.Size != scene.Outside
+			drawing.Nodes[i].Places[j].Essential = p.Essential || isShown[p.ID()] && n.Size != scene.Outside
 		}
 	}
 	return drawing

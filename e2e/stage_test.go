@@ -127,7 +127,7 @@ func TestPatchSwitch(t *testing.T) {
 		tb.wait("#patch-om2[aria-checked=true]")
 		tb.wait("#mark-acts[data-step='15']")
 		want(t, "whether anything is marked", tb.exists(".stage :is(.harm,.cause), .band .broken"), false)
-		says(t, tb, "[data-node=om2] .patch.badged", "waits for 2 flushes", "not CONTAINS_SNAPSHOT")
+		says(t, tb, "[data-node=om2] .patch.badged", "waits for 2 flushes", "unpatched: CONTAINS_SNAPSHOT")
 		tb.click("#mark-agree")
 		says(t, tb, "#verdict", "replicas agree")
 		tb.wait("[data-node=om1] [data-place=rocksdb].agrees")

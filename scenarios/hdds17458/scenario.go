@@ -3,9 +3,8 @@
 //
 // om1 is r1 of the report. It flushes early, and leads at the start. om2 is r2.
 //
-// Begin with model.go for the state, actions.go for the events and properties.go for the rules.
-// What one OM does is in package [interleave/engine/ozone/om]. The other files describe the report
-// and draw it.
+// The rules are in state.go, actions.go and invariants.go. What one OM does is in package
+// [interleave/engine/ozone/om]. The other files describe the report and draw it.
 package hdds17458
 
 import (
@@ -112,15 +111,20 @@ func questions() []engine.Question {
 	}
 }
 
-// eventKinds are the slots for events on a node.
-var eventKinds = []engine.EventKind{
-	{Actions: []string{"apply", "resume"}, Idle: "apply", Widest: "finish 4", OneAtATime: true},
-	{Actions: []string{"swap", "flush", "idle"}, Idle: "flush", Widest: "start flush", OneAtATime: true},
-	{Actions: []string{"evict"}, Idle: "evict", Widest: "evict 1–3"},
-	{Actions: []string{"pause", "unpause"}, Idle: "pause", Widest: "resume flush", OneAtATime: true},
-	{Actions: []string{"open-reader", "close-reader"}, Idle: "reader", Widest: "close reader", OneAtATime: true},
-	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
-	{Actions: []string{"elect"}, Idle: "elect"},
-	{Actions: []string{"install"}, Idle: "install", Widest: "copy to om2"},
-	{Actions: []string{"read"}, Idle: "read", Widest: "read bucket"},
+// buildMachine compiles the model of a setup.
+func buildMachine(setup engine.Setup) engine.Machine {
+	return engine.Compile(newModel(setup).engineModel())
+}
+
+// engineModel returns the model in the form that [engine.Compile] takes.
+func (m *model) engineModel() engine.Model[state] {
+	return engine.Model[state]{
+		Init:       m.initialState(),
+		Actions:    m.withWording(m.actions()),
+		Properties: m.properties(),
+		Panels:     m.panels(),
+		Scene:      m.drawScene,
+		Differs:    m.compareReplicas,
+		Names:      engine.Names{"answer": om.AnswerNames()},
+	}
 }

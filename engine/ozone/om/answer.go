@@ -14,16 +14,15 @@ const (
 	VolumeNotEmpty
 )
 
-// AnswerNames are the answers in Ozone's spelling.
+// AnswerNames returns the answers in Ozone's spelling.
 func AnswerNames() []string {
 	return []string{"-", "OK", "CONTAINS_SNAPSHOT", "BUCKET_NOT_FOUND", "BUCKET_ALREADY_EXISTS", "VOLUME_NOT_FOUND", "VOLUME_NOT_EMPTY"}
 }
 
 func (a Answer) String() string { return AnswerNames()[a] }
 
-// Due is what the log alone implies for its entry i: the request run on plain
-// sets, without caches, buffers or flushes. It is the answer that every OM
-// owes.
+// Due returns the answer that the log alone implies for its entry i, and that every OM must give. It
+// runs the requests on plain sets, without caches, buffers or flushes.
 func (l Log) Due(i int8, buckets ...int8) Answer {
 	var bucket, snapshot [MaxKeys]bool
 	for _, b := range buckets {
@@ -38,51 +37,51 @@ func (l Log) Due(i int8, buckets ...int8) Answer {
 		case SnapshotPurge:
 			snapshot[e.Snapshot] = false
 		case CreateBucket:
-			answer = dueCreate(volume, bucket[e.Bucket])
+			answer = expectedCreateBucket(volume, bucket[e.Bucket])
 			bucket[e.Bucket] = bucket[e.Bucket] || answer == OK
 		case DeleteVolume:
-			answer = dueVolume(volume, bucket[BucketB] || bucket[BucketC])
+			answer = expectedDeleteVolume(volume, bucket[BucketB] || bucket[BucketC])
 			volume = volume && answer != OK
 		case DeleteBucket:
-			answer = l.dueDelete(e.Bucket, bucket, snapshot)
+			answer = l.expectedDeleteBucket(e.Bucket, bucket, snapshot)
 			bucket[e.Bucket] = bucket[e.Bucket] && answer != OK
 		}
 	}
 	return answer
 }
 
-func dueCreate(volume, exists bool) Answer {
+func expectedCreateBucket(volumeExists, bucketExists bool) Answer {
 	switch {
-	case !volume:
+	case !volumeExists:
 		return VolumeNotFound
-	case exists:
+	case bucketExists:
 		return BucketAlreadyExists
 	}
 	return OK
 }
 
-func dueVolume(volume, full bool) Answer {
+func expectedDeleteVolume(volumeExists, hasBuckets bool) Answer {
 	switch {
-	case !volume:
+	case !volumeExists:
 		return VolumeNotFound
-	case full:
+	case hasBuckets:
 		return VolumeNotEmpty
 	}
 	return OK
 }
 
-func (l Log) dueDelete(b int8, bucket, snapshot [MaxKeys]bool) Answer {
+func (l Log) expectedDeleteBucket(b int8, bucket, snapshot [MaxKeys]bool) Answer {
 	if !bucket[b] {
 		return BucketNotFound
 	}
-	if l.unpurged(b, snapshot) {
+	if l.hasSnapshot(b, snapshot) {
 		return ContainsSnapshot
 	}
 	return OK
 }
 
-// unpurged reports whether a bucket has a snapshot among those that exist.
-func (l Log) unpurged(b int8, exists [MaxKeys]bool) bool {
+// hasSnapshot reports whether one of the snapshots that exist belongs to bucket b.
+func (l Log) hasSnapshot(b int8, exists [MaxKeys]bool) bool {
 	for s, of := range l.snapshotsOf(b) {
 		if of && exists[s] {
 			return true
@@ -103,5 +102,5 @@ func (l Log) Protected(i int8) bool {
 			exists[e.Snapshot] = false
 		}
 	}
-	return l.unpurged(l.At(i).Bucket, exists)
+	return l.hasSnapshot(l.At(i).Bucket, exists)
 }

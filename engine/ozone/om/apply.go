@@ -2,10 +2,10 @@ package om
 
 import "interleave/engine"
 
-// BlocksApply: the apply executor is one thread and takes the entries in
-// order. last is the last entry that is in the log.
+// BlocksApply returns why the OM cannot apply its next entry. The apply executor is one thread, and
+// takes the entries in order. last is the last entry that is in the log.
 func (o *OM) BlocksApply(r *Rules, last int8) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	switch {
@@ -23,7 +23,7 @@ func (o *OM) BlocksApply(r *Rules, last int8) engine.Reason {
 // that waits, whose bucket has only delete markers in the snapshotInfo cache.
 func (o *OM) Waits(r *Rules) bool {
 	e := r.Log.At(o.Applied + 1)
-	return e.Op == DeleteBucket && o.Bucket.full(e.Bucket) != None && o.check(r, e.Bucket).waits
+	return e.Op == DeleteBucket && o.Bucket.getFull(e.Bucket) != None && o.bucketContainsSnapshot(r, e.Bucket) == mustAwaitFlush
 }
 
 // Apply runs the next entry (OMBucketDeleteRequest.validateAndUpdateCache)
@@ -32,16 +32,17 @@ func (o *OM) Waits(r *Rules) bool {
 func (o *OM) Apply(r *Rules, rec *engine.Recorder) {
 	i := o.Applied + 1
 	e := r.Log.At(i)
-	if o.Waits(r) {
+	if o.Waits(r) { // the patch of HDDS-17458
 		o.Waiting, o.ToGo = true, r.Version.AwaitFlushes
 		return
 	}
-	o.finish(r, i, o.execute(r, e, i), rec)
+	o.bufferResponse(r, i, o.execute(r, e, i), rec)
 }
 
-// BlocksResume: the wait of an entry ends when its flushes have been.
+// BlocksResume returns why the wait inside an entry cannot end. It ends once the flush thread has sent
+// all notifications.
 func (o *OM) BlocksResume(r *Rules) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	switch {
@@ -60,19 +61,21 @@ func (o *OM) Resume(r *Rules, rec *engine.Recorder) {
 	i := o.Applied + 1
 	e := r.Log.At(i)
 	o.Waiting, o.ToGo = false, 0
-	o.finish(r, i, o.deleteBucket(e, i, o.hasRow(r, e.Bucket)), rec)
+	const ignoresCache = true
+	containsSnapshot := o.hasSnapshotInTable(r.Log.snapshotsOf(e.Bucket), ignoresCache)
+	o.bufferResponse(r, i, o.deleteBucket(e, i, containsSnapshot), rec)
 }
 
-// finish puts the response of entry i into the current buffer.
-func (o *OM) finish(r *Rules, i int8, a Answer, rec *engine.Recorder) {
+// bufferResponse puts the response to entry i into the current buffer.
+func (o *OM) bufferResponse(r *Rules, i int8, a Answer, rec *engine.Recorder) {
 	o.Answers[i] = a
 	o.Applied = i
 	if rec != nil {
-		tellApplied(r, i, a, rec)
+		logApplied(r, i, a, rec)
 	}
 }
 
-// execute runs an entry that does not wait.
+// execute runs entry i, which does not wait, on the table caches, and returns its answer.
 func (o *OM) execute(r *Rules, e Entry, i int8) Answer {
 	switch e.Op {
 	case CreateSnapshot:
@@ -80,62 +83,64 @@ func (o *OM) execute(r *Rules, e Entry, i int8) Answer {
 	case DeleteSnapshot:
 		o.Snapshot.put(e.Snapshot, Deleted, i)
 	case SnapshotPurge:
-		o.purge(e.Snapshot, i)
+		o.purgeSnapshot(e.Snapshot, i)
 	case CreateKey:
-		o.Key.put(0, Present, i)
+		o.Key.put(keyK, Present, i)
 	case CreateBucket:
 		return o.createBucket(e, i)
 	case DeleteVolume:
 		return o.deleteVolume(i)
 	case DeleteBucket:
-		if o.Bucket.full(e.Bucket) == None {
+		if o.Bucket.getFull(e.Bucket) == None {
 			return BucketNotFound
 		}
-		return o.deleteBucket(e, i, o.check(r, e.Bucket).contains)
+		return o.deleteBucket(e, i, o.bucketContainsSnapshot(r, e.Bucket) == snapshotFound)
 	}
 	return OK
 }
 
-// purge marks a snapshot as deleted in the cache. It also rewrites the next snapshot of the chain,
-// which pointed to this one.
-func (o *OM) purge(snapshot, i int8) {
-	o.Snapshot.mark(snapshot, i)
+// purgeSnapshot puts a delete marker for a snapshot into the cache. It also rewrites the next snapshot
+// of the chain, which pointed to this one.
+func (o *OM) purgeSnapshot(snapshot, i int8) {
+	o.Snapshot.putMarker(snapshot, i)
 	for next := snapshot + 1; next < MaxKeys; next++ {
-		if row := o.Snapshot.partial(next); row != None {
+		if row := o.Snapshot.getPartial(next); row != None {
 			o.Snapshot.put(next, row, i)
 			return
 		}
 	}
 }
 
-func (o *OM) deleteBucket(e Entry, i int8, contains bool) Answer {
-	if contains {
+// deleteBucket finishes entry i, a DeleteBucket, after its search for snapshots. On success it lowers
+// the volume's usedNamespace.
+func (o *OM) deleteBucket(e Entry, i int8, containsSnapshot bool) Answer {
+	if containsSnapshot {
 		return ContainsSnapshot
 	}
-	o.Bucket.mark(e.Bucket, i)
-	o.Volume.put(0, o.Volume.full(0)-1, i)
+	o.Bucket.putMarker(e.Bucket, i)
+	o.Volume.put(volumeV, o.Volume.getFull(volumeV)-1, i)
 	return OK
 }
 
 func (o *OM) createBucket(e Entry, i int8) Answer {
 	switch {
-	case o.Volume.full(0) == None:
+	case o.Volume.getFull(volumeV) == None:
 		return VolumeNotFound
-	case o.Bucket.full(e.Bucket) != None:
+	case o.Bucket.getFull(e.Bucket) != None:
 		return BucketAlreadyExists
 	}
 	o.Bucket.put(e.Bucket, Present, i)
-	o.Volume.put(0, o.Volume.full(0)+1, i)
+	o.Volume.put(volumeV, o.Volume.getFull(volumeV)+1, i)
 	return OK
 }
 
 func (o *OM) deleteVolume(i int8) Answer {
 	switch {
-	case o.Volume.full(0) == None:
+	case o.Volume.getFull(volumeV) == None:
 		return VolumeNotFound
-	case o.Bucket.full(BucketB) != None || o.Bucket.full(BucketC) != None:
+	case o.Bucket.getFull(BucketB) != None || o.Bucket.getFull(BucketC) != None:
 		return VolumeNotEmpty
 	}
-	o.Volume.mark(0, i)
+	o.Volume.putMarker(volumeV, i)
 	return OK
 }

@@ -3,7 +3,7 @@
 // markers, the double buffer, RocksDB, eviction, and what a flush can do to
 // the process. A scenario composes it with a log and with other OMs.
 //
-// Two models of an OM stand here. OM has tables with their caches, and a log
+// The package has two models of an OM. OM has tables with their caches, and a log
 // that is fixed. Pipeline has positions in a Ratis log that changes, the three
 // indexes that Ozone calls applied, and with Readiness and ReadOptions what an OM
 // says of its leadership and where it sends a read. Recorded is a Pipeline for

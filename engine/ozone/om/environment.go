@@ -2,15 +2,15 @@ package om
 
 import "interleave/engine"
 
-// BlocksPause: a paused flush thread cannot be paused.
+// BlocksPause refuses a pause unless the flush thread is running.
 func (o *OM) BlocksPause(r *Rules) engine.Reason { return o.blocksFlushThread(r) }
 
 // Pause stops the flush thread, as a test hook of Ozone does.
 func (o *OM) Pause() { o.Paused = true }
 
-// BlocksUnpause: only a paused double buffer can be unpaused.
+// BlocksUnpause refuses to resume a flush thread that is not paused.
 func (o *OM) BlocksUnpause(r *Rules) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	if !o.Paused {
@@ -22,10 +22,10 @@ func (o *OM) BlocksUnpause(r *Rules) engine.Reason {
 // Unpause lets the flush thread go on.
 func (o *OM) Unpause() { o.Paused = false }
 
-// BlocksOpen: a client can open a snapshot while it is active and its
-// checkpoint is there, that is after its flush.
+// BlocksOpen returns why a client cannot open a snapshot. It must be active, and its checkpoint exists
+// only after its flush.
 func (o *OM) BlocksOpen(r *Rules, snapshot int8) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	switch {
@@ -33,7 +33,7 @@ func (o *OM) BlocksOpen(r *Rules, snapshot int8) engine.Reason {
 		return engine.Because("a client reads a snapshot on om{0} already", int(r.Number))
 	case o.Snapshot.DB[snapshot] == None:
 		return engine.Because("om{0} has not flushed the snapshot", int(r.Number))
-	case o.Snapshot.partial(snapshot) != Active:
+	case o.Snapshot.getPartial(snapshot) != Active:
 		return engine.Because("the snapshot is deleted on om{0}", int(r.Number))
 	}
 	return engine.Reason{}
@@ -42,9 +42,9 @@ func (o *OM) BlocksOpen(r *Rules, snapshot int8) engine.Reason {
 // Open has a client hold a snapshot open.
 func (o *OM) Open(snapshot int8) { o.Reader = snapshot + 1 }
 
-// BlocksClose: only an open snapshot can be closed.
+// BlocksClose refuses to close a snapshot that is not open.
 func (o *OM) BlocksClose(r *Rules) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	if o.Reader == 0 {
@@ -53,20 +53,20 @@ func (o *OM) BlocksClose(r *Rules) engine.Reason {
 	return engine.Reason{}
 }
 
-// Close has the client let go.
+// Close lets the client release its snapshot.
 func (o *OM) Close() { o.Reader = 0 }
 
-// BlocksCrash: a process that is down cannot crash.
-func (o *OM) BlocksCrash(r *Rules) engine.Reason { return o.blocksWork(r) }
+// BlocksCrash refuses the crash of a process that is not running.
+func (o *OM) BlocksCrash(r *Rules) engine.Reason { return o.blocksUnlessUp(r) }
 
 // Crash loses what is volatile: caches, buffers, the wait, and the answers of
 // entries that are not flushed, which will be run again.
 func (o *OM) Crash() {
-	o.reset()
+	o.loseMemory()
 	o.Process = Down
 }
 
-// BlocksRestart: only a stopped process can be started.
+// BlocksRestart refuses to start a process that is running.
 func (o *OM) BlocksRestart(r *Rules) engine.Reason {
 	if o.Process == Up {
 		return engine.Because("om{0} is running", int(r.Number))
@@ -76,34 +76,34 @@ func (o *OM) BlocksRestart(r *Rules) engine.Reason {
 
 // Restart starts the process from RocksDB.
 func (o *OM) Restart() {
-	o.reset()
+	o.loseMemory()
 	o.Process = Up
 }
 
-// reset is what is left after the process is gone.
-func (o *OM) reset() {
+// loseMemory drops all that is not in RocksDB, as the end of the process does.
+func (o *OM) loseMemory() {
 	for i := o.Flushed + 1; i < MaxLog; i++ {
 		o.Answers[i] = NoAnswer
 	}
-	o.empty(o.Flushed)
+	o.reloadAt(o.Flushed)
 	o.Paused = false
 }
 
-// empty drops buffers, caches and waits; everything through an index is in
-// RocksDB.
-func (o *OM) empty(through int8) {
+// reloadAt drops buffers, caches and waits, and goes on from a RocksDB that has all entries through
+// the given one.
+func (o *OM) reloadAt(through int8) {
 	o.Applied, o.Swapped, o.Flushed, o.Evicted, o.Ends = through, through, through, through, 0
 	o.Waiting, o.ToGo, o.Reader = false, 0, 0
-	o.load()
+	o.loadCaches()
 }
 
-// BlocksInstall: an OM takes a checkpoint of another one that reaches what it
-// has applied itself; its apply thread must not be held.
+// BlocksInstall returns why o cannot install a checkpoint of the OM from. The checkpoint must have all
+// that o has applied, and o's apply thread must not be waiting.
 func (o *OM) BlocksInstall(r *Rules, from *OM, source *Rules) engine.Reason {
-	if why := from.blocksWork(source); !why.Well() {
+	if why := from.blocksUnlessUp(source); !why.Well() {
 		return why
 	}
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	switch {
@@ -121,5 +121,5 @@ func (o *OM) BlocksInstall(r *Rules, from *OM, source *Rules) engine.Reason {
 // it. The answers that were given stay given.
 func (o *OM) Install(from *OM) {
 	o.Volume.DB, o.Bucket.DB, o.Snapshot.DB, o.Key.DB = from.Volume.DB, from.Bucket.DB, from.Snapshot.DB, from.Key.DB
-	o.empty(from.Flushed)
+	o.reloadAt(from.Flushed)
 }

@@ -2,8 +2,8 @@ package om
 
 import "interleave/engine"
 
-// BlocksSwap: the flush thread takes the current buffer when the ready one is
-// empty (OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer).
+// BlocksSwap returns why the flush thread cannot take the current buffer. It does so only when the
+// ready one is empty (OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer).
 func (o *OM) BlocksSwap(r *Rules) engine.Reason {
 	if why := o.blocksFlushThread(r); !why.Well() {
 		return why
@@ -20,10 +20,10 @@ func (o *OM) BlocksSwap(r *Rules) engine.Reason {
 // Swap makes the current buffer the ready one.
 func (o *OM) Swap() { o.Swapped = o.Applied }
 
-// BlocksFlush: there must be a ready batch. The flush of a SnapshotPurge takes
-// the snapshot's lock, which its readers hold. A pause does not stop a flush that has begun.
+// BlocksFlush returns why the first ready batch cannot be committed. The flush of a SnapshotPurge
+// takes the snapshot's lock, which its readers hold. A pause does not stop a flush that has begun.
 func (o *OM) BlocksFlush(r *Rules) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	if o.Swapped == o.Flushed {
@@ -38,7 +38,7 @@ func (o *OM) BlocksFlush(r *Rules) engine.Reason {
 	return engine.Reason{}
 }
 
-// Head is the first ready batch: entries from..to.
+// Head returns the first and the last entry of the first ready batch.
 func (o *OM) Head(r *Rules) (from, to int8) {
 	from = o.Flushed + 1
 	return from, r.Split.batchEnd(r.Log, from, o.Swapped)
@@ -54,36 +54,36 @@ func (o *OM) Flush(r *Rules, rec *engine.Recorder) {
 		if o.Answers[i] != OK {
 			continue // the response of a failed request writes no row
 		}
-		if missing := o.checkpoint(r, r.Log.At(i)); missing != NoAnswer {
+		if missing := o.lookUpCheckpointIDs(r, r.Log.At(i)); missing != NoAnswer {
 			o.Process = Terminated
 			if rec != nil {
-				tellTerminated(r, i, missing, rec)
+				logTermination(r, i, missing, rec)
 			}
 			return
 		}
-		after.write(r.Log.At(i))
+		after.writeRows(r.Log.At(i))
 	}
 	*o = after
 	o.Flushed = to
 	o.Ends |= 1 << to
 	if rec != nil {
-		tellFlushed(r, from, to, rec)
+		logFlushed(r, from, to, rec)
 	}
 	if o.Flushed == o.Swapped {
-		o.notify(1)
+		o.notifyFlushed(1)
 	}
 }
 
-// checkpoint is the lookup of OmSnapshotManager.createOmSnapshotCheckpoint:
-// the answer that it fails with, or NoAnswer. It sees RocksDB as it is
-// before the batch.
-func (o *OM) checkpoint(r *Rules, e Entry) Answer {
+// lookUpCheckpointIDs looks up the volume and the bucket of a CreateSnapshot, as
+// OmSnapshotManager.createOmSnapshotCheckpoint does. It returns the error, or NoAnswer if there is
+// none. It sees RocksDB as it is before the batch.
+func (o *OM) lookUpCheckpointIDs(r *Rules, e Entry) Answer {
 	if e.Op != CreateSnapshot {
 		return NoAnswer
 	}
-	volume, bucket := o.Volume.full(0), o.Bucket.full(e.Bucket)
+	volume, bucket := o.Volume.getFull(volumeV), o.Bucket.getFull(e.Bucket)
 	if r.Version.IDsFromDB {
-		volume, bucket = o.Volume.DB[0], o.Bucket.DB[e.Bucket]
+		volume, bucket = o.Volume.DB[volumeV], o.Bucket.DB[e.Bucket]
 	}
 	switch {
 	case volume == None:
@@ -94,9 +94,9 @@ func (o *OM) checkpoint(r *Rules, e Entry) Answer {
 	return NoAnswer
 }
 
-// write puts the rows of an entry that succeeded into RocksDB
+// writeRows puts the rows of an entry that succeeded into RocksDB
 // (OMClientResponse.checkAndUpdateDB).
-func (o *OM) write(e Entry) {
+func (o *OM) writeRows(e Entry) {
 	switch e.Op {
 	case CreateSnapshot:
 		o.Snapshot.DB[e.Snapshot] = Active
@@ -106,29 +106,29 @@ func (o *OM) write(e Entry) {
 		o.Snapshot.DB[e.Snapshot] = None
 	case CreateBucket:
 		o.Bucket.DB[e.Bucket] = Present
-		o.Volume.DB[0]++
+		o.Volume.DB[volumeV]++
 	case DeleteBucket:
 		o.Bucket.DB[e.Bucket] = None
-		o.Volume.DB[0]--
+		o.Volume.DB[volumeV]--
 	case DeleteVolume:
-		o.Volume.DB[0] = None
+		o.Volume.DB[volumeV] = None
 	case CreateKey:
-		o.Key.DB[0] = Present
+		o.Key.DB[keyK] = Present
 	}
 }
 
-// notify gives flush notifications to an entry that waits.
-func (o *OM) notify(n int8) {
+// notifyFlushed gives n flush notifications to an entry that waits.
+func (o *OM) notifyFlushed(n int8) {
 	if o.Waiting {
 		o.ToGo = max(0, o.ToGo-n)
 	}
 }
 
-// BlocksIdle: an idle round of the flush thread is an event only while it
-// matters, that is while an entry waits for notifications. A pause does not stop
-// it: the thread notifies in canFlush, and looks for a pause only when it has work.
+// BlocksIdle returns why the flush thread has no idle round. Such a round is an event only while an
+// entry waits for notifications. A pause does not stop it: the thread notifies in canFlush, and looks
+// for a pause only when it has work.
 func (o *OM) BlocksIdle(r *Rules) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	switch {
@@ -142,13 +142,13 @@ func (o *OM) BlocksIdle(r *Rules) engine.Reason {
 	return engine.Reason{}
 }
 
-// Idle is one round of the flush loop, of one second, with nothing to flush:
-// it gives two notifications.
-func (o *OM) Idle() { o.notify(2) }
+// Idle runs one round of the flush loop with nothing to flush. It takes a second, and gives two
+// notifications.
+func (o *OM) Idle() { o.notifyFlushed(2) }
 
-// blocksFlushThread is the reason common to what the flush thread begins.
+// blocksFlushThread returns why the flush thread cannot begin new work.
 func (o *OM) blocksFlushThread(r *Rules) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	if o.Paused {
@@ -157,9 +157,10 @@ func (o *OM) blocksFlushThread(r *Rules) engine.Reason {
 	return engine.Reason{}
 }
 
-// BlocksEvict: a batch is evicted after its flush.
+// BlocksEvict returns why the OM cannot evict a batch from its caches. It does so only after the
+// batch's flush.
 func (o *OM) BlocksEvict(r *Rules) engine.Reason {
-	if why := o.blocksWork(r); !why.Well() {
+	if why := o.blocksUnlessUp(r); !why.Well() {
 		return why
 	}
 	if o.Evicted == o.Flushed {
@@ -184,8 +185,8 @@ func (o *OM) Evict(r *Rules, rec *engine.Recorder) {
 	}
 }
 
-// evictEnd is the last entry of the flushed batch that begins at from.
-func (o *OM) evictEnd(from int8) int8 {
+// flushedBatchEnd returns the last entry of the flushed batch that begins at from.
+func (o *OM) flushedBatchEnd(from int8) int8 {
 	to := from
 	for o.Ends&(1<<to) == 0 {
 		to++
@@ -193,5 +194,5 @@ func (o *OM) evictEnd(from int8) int8 {
 	return to
 }
 
-// Oldest is the flushed batch that eviction takes next: entries from..to.
-func (o *OM) Oldest() (from, to int8) { return o.Evicted + 1, o.evictEnd(o.Evicted + 1) }
+// Oldest returns the first and the last entry of the flushed batch that eviction takes next.
+func (o *OM) Oldest() (from, to int8) { return o.Evicted + 1, o.flushedBatchEnd(o.Evicted + 1) }

@@ -11,9 +11,10 @@ const (
 	IndexNone                   // never
 )
 
-// notify is OzoneManagerStateMachine.notifyTermIndexUpdated: the applied
-// index follows a CONF entry at once when it stands right before it.
-func (p *Pipeline) notify(i int8) {
+// notifyTermIndexUpdated tells the state machine of the CONF entry i
+// (OzoneManagerStateMachine.notifyTermIndexUpdated). The applied index moves to that entry at once if
+// it stands right before it.
+func (p *Pipeline) notifyTermIndexUpdated(i int8) {
 	if i-p.Notified > 1 {
 		p.Skipped = i - 1
 	}
@@ -23,9 +24,9 @@ func (p *Pipeline) notify(i int8) {
 	}
 }
 
-// after is the applied index after the flush of a batch that ends at a
-// transaction.
-func (r IndexRule) after(p *Pipeline, flushed int8) int8 {
+// appliedAfterFlush returns the applied index after the flush of a batch that ends at the transaction
+// flushed.
+func (r IndexRule) appliedAfterFlush(p *Pipeline, flushed int8) int8 {
 	reached := flushed
 	switch r {
 	case Index10546:

@@ -32,6 +32,9 @@ const (
 	BucketC = 1
 )
 
+// The only volume, and the only key of the key table.
+const volumeV, keyK = 0, 0
+
 // Buckets and Snapshots are the names of the tables' keys.
 var (
 	Buckets   = [MaxKeys]string{"b", "c"}
@@ -45,7 +48,7 @@ type Entry struct {
 	Snapshot int8
 }
 
-// String is the entry as the log shows it: "SnapshotPurge s1".
+// String returns the entry as the log shows it, such as "SnapshotPurge s1".
 func (e Entry) String() string {
 	switch e.Op {
 	case CreateSnapshot, DeleteSnapshot, SnapshotPurge:
@@ -61,10 +64,10 @@ func (e Entry) String() string {
 // Log is a replicated log. Entry i is at position i-1.
 type Log []Entry
 
-// At is the entry with an index, counted from 1.
+// At returns entry i, counted from 1.
 func (l Log) At(i int8) Entry { return l[i-1] }
 
-// Path is where a bucket or a snapshot of it lives, as Ozone's log lines print it.
+// Path returns the path of the entry's bucket, as Ozone's log lines print it.
 func (e Entry) Path() string { return fmt.Sprintf("v/%s", Buckets[e.Bucket]) }
 
 // Split says which requests are alone in a batch of the double buffer
@@ -78,8 +81,8 @@ const (
 	SplitNone                // what is ready is one batch
 )
 
-// alone reports whether an entry must be in a batch of its own.
-func (s Split) alone(e Entry) bool {
+// needsOwnBatch reports whether an entry must be in a batch of its own.
+func (s Split) needsOwnBatch(e Entry) bool {
 	switch s {
 	case SplitBoth:
 		return e.Op == CreateSnapshot || e.Op == SnapshotPurge
@@ -89,13 +92,13 @@ func (s Split) alone(e Entry) bool {
 	return false
 }
 
-// batchEnd is the last index of the first batch of the entries from..last.
+// batchEnd returns the last entry of the first batch into which the entries from..last are split.
 func (s Split) batchEnd(log Log, from, last int8) int8 {
-	if s.alone(log.At(from)) {
+	if s.needsOwnBatch(log.At(from)) {
 		return from
 	}
 	end := from
-	for end < last && !s.alone(log.At(end+1)) {
+	for end < last && !s.needsOwnBatch(log.At(end+1)) {
 		end++
 	}
 	return end

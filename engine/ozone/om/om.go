@@ -47,31 +47,31 @@ type OM struct {
 	Answers [MaxLog]Answer // what it answered to entry i
 }
 
-// New is an OM at the start: an empty log, volume v with its buckets, caches
-// loaded.
+// New returns an OM that has applied nothing yet, and has volume v with the given buckets.
 func New(buckets ...int8) OM {
 	var o OM
 	for _, b := range buckets {
 		o.Bucket.DB[b] = Present
 	}
-	o.Volume.DB[0] = volumeRow(int8(len(buckets)))
-	o.load()
+	o.Volume.DB[volumeV] = volumeRow(int8(len(buckets)))
+	o.loadCaches()
 	return o
 }
 
-// Name is the OM's name: "om1".
+// Name returns the OM's name, such as "om1".
 func (r *Rules) Name() string { return "om" + strconv.Itoa(int(r.Number)) }
 
-// load makes the caches as a start does: FULL ones from RocksDB, others empty.
-func (o *OM) load() {
-	o.Volume.load()
-	o.Bucket.load()
-	o.Snapshot.clear()
-	o.Key.clear()
+// loadCaches sets the caches up as a start does: it fills the FULL ones from RocksDB, and empties the
+// others.
+func (o *OM) loadCaches() {
+	o.Volume.fillCache()
+	o.Bucket.fillCache()
+	o.Snapshot.clearCache()
+	o.Key.clearCache()
 }
 
-// blocksWork is the reason common to everything an OM does by itself.
-func (o *OM) blocksWork(r *Rules) engine.Reason {
+// blocksUnlessUp refuses every event of an OM whose process is not running.
+func (o *OM) blocksUnlessUp(r *Rules) engine.Reason {
 	switch o.Process {
 	case Down:
 		return engine.Because("om{0} is down", int(r.Number))
@@ -88,7 +88,7 @@ func (o *OM) Settled() bool {
 }
 
 // HasBucket looks a bucket up as a request does.
-func (o *OM) HasBucket(bucket int8) bool { return o.Bucket.full(bucket) != None }
+func (o *OM) HasBucket(bucket int8) bool { return o.Bucket.getFull(bucket) != None }
 
-// UsedNamespace is the volume's counter in RocksDB; -1 when there is no volume.
-func (o *OM) UsedNamespace() int { return int(usedNamespace(o.Volume.DB[0])) }
+// UsedNamespace returns the volume's counter in RocksDB, or -1 if there is no volume.
+func (o *OM) UsedNamespace() int { return int(usedNamespace(o.Volume.DB[volumeV])) }

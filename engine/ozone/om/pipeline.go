@@ -26,24 +26,23 @@ type Pipeline struct {
 	Calling bool // the updater is inside OzoneManagerStateMachine.notifyLeaderReady, for entry Handed+1
 }
 
-// Flow is what stays the same in a pipeline.
+// Flow holds what stays the same while a [Pipeline] runs.
 type Flow struct {
 	Number  int8 // 1 is om1
 	Permits int  // ozone.om.unflushed.transaction.max.count; 0: without limit
 	Index   IndexRule
 }
 
-// Queue is what the apply executor has yet to run: the transactions in
-// (Executed, Handed].
+// Queue returns how many transactions the apply executor has yet to run: those in (Executed, Handed].
 func (p *Pipeline) Queue(n *raft.Node) int { return n.Between(p.Executed, p.Handed) }
 
-// Free is how many permits for transactions that are not flushed are left.
+// Free returns how many permits for unflushed transactions are left.
 func (p *Pipeline) Free(f *Flow, n *raft.Node) int {
 	return f.Permits - n.Between(p.Flushed, p.Handed)
 }
 
-// blocksNext is the reason common to what the updater hands out.
-func (p *Pipeline) blocksNext(f *Flow, n *raft.Node) engine.Reason {
+// blocksUpdater returns why Ratis' updater cannot hand out any entry.
+func (p *Pipeline) blocksUpdater(f *Flow, n *raft.Node) engine.Reason {
 	switch {
 	case p.Calling:
 		return engine.Because("om{0} is still starting as the leader", int(f.Number))
@@ -53,11 +52,10 @@ func (p *Pipeline) blocksNext(f *Flow, n *raft.Node) engine.Reason {
 	return engine.Reason{}
 }
 
-// BlocksHand: the updater hands out the next committed entry, a transaction,
-// when there is a permit for it
-// (OzoneManagerDoubleBuffer.acquireUnFlushedTransactions).
+// BlocksHand returns why the updater cannot hand out a transaction. It must be the next committed
+// entry, and needs a permit (OzoneManagerDoubleBuffer.acquireUnFlushedTransactions).
 func (p *Pipeline) BlocksHand(f *Flow, n *raft.Node) engine.Reason {
-	if why := p.blocksNext(f, n); !why.Well() {
+	if why := p.blocksUpdater(f, n); !why.Well() {
 		return why
 	}
 	switch {
@@ -72,9 +70,10 @@ func (p *Pipeline) BlocksHand(f *Flow, n *raft.Node) engine.Reason {
 // Hand queues the entry on the apply executor. Ratis counts it as applied.
 func (p *Pipeline) Hand() { p.Handed++ }
 
-// BlocksConf: the next committed entry is a CONF entry.
+// BlocksConf returns why the updater cannot hand out a CONF entry. It must be the next committed
+// entry.
 func (p *Pipeline) BlocksConf(f *Flow, n *raft.Node) engine.Reason {
-	if why := p.blocksNext(f, n); !why.Well() {
+	if why := p.blocksUpdater(f, n); !why.Well() {
 		return why
 	}
 	if !n.At(p.Handed + 1).Conf() {
@@ -87,11 +86,11 @@ func (p *Pipeline) BlocksConf(f *Flow, n *raft.Node) engine.Reason {
 // the updater goes on. The entry does not pass through the executor.
 func (p *Pipeline) Conf() {
 	p.Handed++
-	p.notify(p.Handed)
+	p.notifyTermIndexUpdated(p.Handed)
 }
 
-// BlocksExecute: the apply executor is one thread and takes the transactions in
-// order.
+// BlocksExecute returns why the apply executor cannot run a transaction. It is one thread, and takes
+// them in order.
 func (p *Pipeline) BlocksExecute(f *Flow, n *raft.Node) engine.Reason {
 	if p.Queue(n) == 0 {
 		return engine.Because("the apply queue of om{0} is empty", int(f.Number))
@@ -99,8 +98,7 @@ func (p *Pipeline) BlocksExecute(f *Flow, n *raft.Node) engine.Reason {
 	return engine.Reason{}
 }
 
-// Next is the transaction that the executor runs next; 0 when its queue is
-// empty.
+// Next returns the transaction that the executor runs next, or 0 if its queue is empty.
 func (p *Pipeline) Next(n *raft.Node) int8 {
 	for i := p.Executed + 1; i <= p.Handed; i++ {
 		if !n.At(i).Conf() {
@@ -114,8 +112,8 @@ func (p *Pipeline) Next(n *raft.Node) int8 {
 // to the current buffer.
 func (p *Pipeline) Execute(n *raft.Node) { p.Executed = p.Next(n) }
 
-// BlocksSwap: the flush thread takes the current buffer when the ready one is
-// empty.
+// BlocksSwap returns why the flush thread cannot take the current buffer. It does so only when the
+// ready one is empty.
 func (p *Pipeline) BlocksSwap() engine.Reason {
 	switch {
 	case p.Swapped > p.Flushed:
@@ -129,7 +127,7 @@ func (p *Pipeline) BlocksSwap() engine.Reason {
 // Swap makes the current buffer the ready one.
 func (p *Pipeline) Swap() { p.Swapped = p.Executed }
 
-// BlocksFlush: there must be something in the ready buffer.
+// BlocksFlush refuses a flush while the ready buffer is empty.
 func (p *Pipeline) BlocksFlush() engine.Reason {
 	if p.Swapped == p.Flushed {
 		return engine.Because("no flush has started")
@@ -140,17 +138,17 @@ func (p *Pipeline) BlocksFlush() engine.Reason {
 // Flush commits the ready buffer, one batch, to RocksDB, gives its permits back
 // and moves the applied index. Recorded has an event for either half.
 func (p *Pipeline) Flush(f *Flow) {
-	p.commit()
-	p.advance(f)
+	p.commitBatch()
+	p.advanceApplied(f)
 }
 
-func (p *Pipeline) commit() { p.Flushed = p.Swapped }
+func (p *Pipeline) commitBatch() { p.Flushed = p.Swapped }
 
-func (p *Pipeline) advance(f *Flow) { p.Applied = f.Index.after(p, p.Flushed) }
+func (p *Pipeline) advanceApplied(f *Flow) { p.Applied = f.Index.appliedAfterFlush(p, p.Flushed) }
 
-// Level is the highest index that the ReadIndex wait takes for applied: a CONF
-// entry as soon as it is handed out, a transaction when it is executed. With
-// inOrder a CONF entry counts only when all before it is executed.
+// Level returns the highest index that the ReadIndex wait takes for applied: a CONF entry as soon as
+// it is handed out, a transaction when it is executed. With inOrder a CONF entry counts only when all
+// before it is executed.
 func (p *Pipeline) Level(n *raft.Node, inOrder bool) int8 {
 	switch {
 	case !inOrder:
@@ -163,9 +161,9 @@ func (p *Pipeline) Level(n *raft.Node, inOrder bool) int8 {
 
 // Stop loses what is not in RocksDB. The log of before is applied again from
 // there, CONF entries too.
-func (p *Pipeline) Stop() { *p = startAfter(p.Flushed) }
+func (p *Pipeline) Stop() { *p = pipelineAfter(p.Flushed) }
 
-// startAfter is a pipeline that goes on after an entry.
-func startAfter(at int8) Pipeline {
+// pipelineAfter returns an idle pipeline that has flushed all entries through at.
+func pipelineAfter(at int8) Pipeline {
 	return Pipeline{Handed: at, Executed: at, Swapped: at, Flushed: at, Applied: at}
 }

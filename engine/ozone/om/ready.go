@@ -16,29 +16,29 @@ func (s Status) String() string {
 	return [...]string{"NOT_LEADER", "LEADER_AND_NOT_READY", "LEADER_AND_READY"}[s]
 }
 
-// Readiness is what code decides when an OM is ready and how it reads, as the
-// mechanisms in which versions differ. The zero value is the code as shipped.
+// Readiness lists the mechanisms in which versions differ when they decide whether an OM is ready, and
+// how it reads. The zero value is the code as shipped.
 type Readiness struct {
-	// NeedsTerm: READY also needs the term of the applied index to be the current
+	// NeedsTerm makes READY also need the term of the applied index to be the current
 	// one (the patch).
 	NeedsTerm bool
-	// NeedsIndex: READY is the applied index at or past the startup entry, as
+	// NeedsIndex makes READY mean an applied index at or past the startup entry, as
 	// with Ratis 2.
 	NeedsIndex bool
-	// RejectsFollowerRead: LINEARIZABLE_ALLOW_FOLLOWER is rejected on a leader that
+	// RejectsFollowerRead rejects LINEARIZABLE_ALLOW_FOLLOWER on a leader that
 	// is not ready.
 	RejectsFollowerRead bool
-	// LeaseIsForFollowers: a leader does not answer by local lease.
+	// LeaseIsForFollowers keeps a leader from answering by local lease.
 	LeaseIsForFollowers bool
-	// ServiceWaits: the two deleting services make their own test.
+	// ServiceWaits gives the two deleting services a test of their own.
 	ServiceWaits bool
-	// StartupWaits: Ratis completes the startup future when every transaction
+	// StartupWaits makes Ratis complete the startup future only when every transaction
 	// before the startup entry is executed.
 	StartupWaits bool
-	// NotifiesInOrder: a CONF entry releases a ReadIndex wait only when every
+	// NotifiesInOrder lets a CONF entry release a ReadIndex wait only when every
 	// transaction before it is executed.
 	NotifiesInOrder bool
-	// CallbackWaits: notifyLeaderReady holds the updater until the apply queue is
+	// CallbackWaits makes notifyLeaderReady hold the updater until the apply queue is
 	// empty.
 	CallbackWaits bool
 }
@@ -59,7 +59,7 @@ func (p *Pipeline) CaughtUp(n *raft.Node) bool {
 	return p.Executed >= n.Transaction(n.StartIndex())
 }
 
-// Status is OzoneManagerRatisServer.getLeaderStatus.
+// Status returns what the OM says of its leadership (OzoneManagerRatisServer.getLeaderStatus).
 func (p *Pipeline) Status(v *Readiness, n *raft.Node) Status {
 	if n.Role != raft.Leader {
 		return NotLeader
@@ -68,7 +68,7 @@ func (p *Pipeline) Status(v *Readiness, n *raft.Node) Status {
 	switch {
 	case v.NeedsIndex:
 		ready = p.Applied >= n.StartIndex()
-	case v.NeedsTerm:
+	case v.NeedsTerm: // the patch of HDDS-17579
 		ready = ready && n.At(p.Applied).Term == n.Term
 	}
 	if ready {

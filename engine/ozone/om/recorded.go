@@ -2,10 +2,10 @@ package om
 
 import "interleave/engine"
 
-// Recorded is a Pipeline whose database says itself how far it goes. Two write
-// that: the commit of a batch, in the batch, and a Ratis snapshot, with the applied
-// index, which moves a moment after the commit. So what Pipeline has as one event,
-// Flush, is Commit and Advance here, and a snapshot is Take and Write.
+// Recorded is a [Pipeline] whose RocksDB has a transaction index. That index has two writers. The
+// commit of a batch writes it within the batch. A Ratis snapshot writes the applied index, which moves
+// a moment after the commit. So a flush is two events here, Commit and Advance, and so is a snapshot:
+// Take and Write.
 type Recorded struct {
 	Pipeline
 	Index int8 // transactionInfoTable: "all through this entry is in here"
@@ -16,7 +16,7 @@ type Recorded struct {
 	Taken  int8 // index of the last Ratis snapshot, as Ratis knows it
 }
 
-// Kept is what a snapshot has read that leaves the index as it is.
+// Kept is the value of Read for a snapshot that will leave the transaction index as it is.
 const Kept int8 = -1
 
 // SnapshotRule says how a Ratis snapshot writes the index
@@ -25,20 +25,20 @@ type SnapshotRule int8
 
 // The rules.
 const (
-	SnapshotOverwrites SnapshotRule = iota // whatever stands there
-	SnapshotCompares                       // only over a lower one, for which it looks when it begins
-	SnapshotOrdered                        // only over a lower one, for which it looks when it writes: no commit comes between
+	SnapshotOverwrites SnapshotRule = iota // writes over any index: the bug of HDDS-16092
+	SnapshotCompares                       // writes only over a lower one, but compares when it begins
+	SnapshotOrdered                        // compares and writes under one lock: the fix
 )
 
-// gap reports whether the last batch is committed and the applied index has not
-// moved yet.
-func (r *Recorded) gap() bool { return r.Applied < r.Flushed }
+// appliedIndexLags reports whether the last batch is committed, and the applied index has not followed
+// yet. That is the window of HDDS-16092.
+func (r *Recorded) appliedIndexLags() bool { return r.Applied < r.Flushed }
 
-// BlocksCommit: the flush thread takes one batch after the other, and is done with
-// one when the applied index has moved.
+// BlocksCommit returns why the flush thread cannot commit a batch. It takes one batch after the other,
+// and is done with one when the applied index has moved.
 func (r *Recorded) BlocksCommit(f *Flow) engine.Reason {
 	switch {
-	case r.gap():
+	case r.appliedIndexLags():
 		return engine.Because("om{0} must first advance its applied index to {1}", int(f.Number), int(r.Flushed))
 	case r.Executed == r.Flushed:
 		return engine.Because("om{0} has nothing to flush", int(f.Number))
@@ -46,20 +46,20 @@ func (r *Recorded) BlocksCommit(f *Flow) engine.Reason {
 	return engine.Reason{}
 }
 
-// Commit writes what is in the double buffer to RocksDB, one batch that ends with
-// its index. The swap is a part of it: what is executed between the two waits for
-// the next batch, as what is executed after both.
+// Commit writes the double buffer to RocksDB as one batch, which includes the transaction index. The
+// swap is part of this event, since an entry that is executed between swap and commit waits for the
+// next batch anyway.
 func (r *Recorded) Commit() {
 	r.Swap()
-	r.commit()
+	r.commitBatch()
 	r.Index, r.Rows = r.Flushed, max(r.Rows, r.Flushed)
 }
 
-// BlocksAdvance: the applied index is behind the lock of the state machine, which a
-// snapshot holds from its read to its write.
+// BlocksAdvance returns why the applied index cannot move. That takes the lock of the state machine,
+// which a snapshot holds from its read to its write.
 func (r *Recorded) BlocksAdvance(f *Flow) engine.Reason {
 	switch {
-	case !r.gap():
+	case !r.appliedIndexLags():
 		return engine.Because("the applied index of om{0} is up to date", int(f.Number))
 	case r.Taking:
 		return engine.Because("om{0} must first finish its Ratis snapshot", int(f.Number))
@@ -68,7 +68,7 @@ func (r *Recorded) BlocksAdvance(f *Flow) engine.Reason {
 }
 
 // Advance moves the applied index (OzoneManagerStateMachine.updateLastAppliedTermIndex).
-func (r *Recorded) Advance(f *Flow) { r.advance(f) }
+func (r *Recorded) Advance(f *Flow) { r.advanceApplied(f) }
 
 // Behind reports whether a snapshot has to wait: a CONF entry is known, and transactions
 // before it are not flushed yet.
@@ -79,8 +79,9 @@ func (r *Recorded) Behind() bool { return r.Applied < r.Skipped }
 // has to wait. With the older rules the applied index can stay before that entry.
 func (r *Recorded) SnapshotIndex() int8 { return max(r.Applied, r.Notified) }
 
-// BlocksTake: one thread hands out entries and takes snapshots, each of them when the
-// applied index has moved since the last one (StateMachineUpdater.shouldTakeSnapshot).
+// BlocksTake returns why a Ratis snapshot cannot begin. One thread hands out entries and takes
+// snapshots. It takes one only if the applied index has moved since the last
+// (StateMachineUpdater.shouldTakeSnapshot).
 func (r *Recorded) BlocksTake(f *Flow) engine.Reason {
 	switch {
 	case r.Taking:
@@ -97,18 +98,19 @@ func (r *Recorded) BlocksTake(f *Flow) engine.Reason {
 func (r *Recorded) Take(rule SnapshotRule) {
 	r.Taking, r.Read = true, r.SnapshotIndex()
 	if rule == SnapshotCompares {
-		r.compare()
+		r.dropReadUnlessHigher()
 	}
 }
 
-// compare keeps an index that is as high as the one that was read.
-func (r *Recorded) compare() {
+// dropReadUnlessHigher makes the snapshot write nothing, unless what it has read is above the
+// transaction index.
+func (r *Recorded) dropReadUnlessHigher() {
 	if r.Index >= r.Read {
 		r.Read = Kept
 	}
 }
 
-// BlocksWrite: a snapshot must have begun.
+// BlocksWrite refuses to finish a snapshot that has not begun.
 func (r *Recorded) BlocksWrite(f *Flow) engine.Reason {
 	if !r.Taking {
 		return engine.Because("om{0} is not taking a Ratis snapshot", int(f.Number))
@@ -118,8 +120,8 @@ func (r *Recorded) BlocksWrite(f *Flow) engine.Reason {
 
 // Write ends a Ratis snapshot: it writes the index that it has read.
 func (r *Recorded) Write(rule SnapshotRule) {
-	if rule == SnapshotOrdered {
-		r.compare()
+	if rule == SnapshotOrdered { // the fix of HDDS-16092
+		r.dropReadUnlessHigher()
 	}
 	if r.Read != Kept {
 		r.Index = r.Read
@@ -130,6 +132,6 @@ func (r *Recorded) Write(rule SnapshotRule) {
 // Stop loses what is not in RocksDB. The log is applied again from where the
 // database says that it ends (OzoneManagerStateMachine.loadSnapshotInfoFromDB).
 func (r *Recorded) Stop() {
-	r.Pipeline = startAfter(r.Index)
+	r.Pipeline = pipelineAfter(r.Index)
 	r.Taking, r.Read, r.Taken = false, 0, r.Index
 }

@@ -14,7 +14,7 @@ const (
 	Modes = 5
 )
 
-// String is the mode in Ozone's spelling.
+// String returns the mode in Ozone's spelling.
 func (m Mode) String() string {
 	return [...]string{"no hint", "DEFAULT", "LINEARIZABLE_LEADER_ONLY", "LINEARIZABLE_ALLOW_FOLLOWER", "LOCAL_LEASE"}[m]
 }
@@ -41,7 +41,7 @@ type ReadOptions struct {
 	Lease        bool // ozone.om.follower.read.local.lease.enabled, and its limits are kept
 }
 
-// Route is where an OM of a status sends a read
+// Route returns where an OM with the status s sends a read in the mode m
 // (OzoneManagerProtocolServerSideTranslatorPB.submitReadRequestToOM).
 func (o ReadOptions) Route(v *Readiness, m Mode, s Status) Way {
 	lease := o.Lease && (s == NotLeader || !v.LeaseIsForFollowers)
@@ -50,21 +50,21 @@ func (o ReadOptions) Route(v *Readiness, m Mode, s Status) Way {
 		if lease {
 			return Local
 		}
-		return o.noHint(s)
+		return o.routeWithoutHint(s)
 	case LeaderOnly:
-		return o.leaderOnly(s)
+		return o.routeLeaderOnly(s)
 	case AllowFollower:
-		return o.allowFollower(v, s)
+		return o.routeAllowFollower(v, s)
 	case LocalLease:
 		if lease {
 			return Local
 		}
 	}
-	return ready(s, Local)
+	return ifReady(s, Local)
 }
 
-// ready is a way that only a ready leader takes.
-func ready(s Status, w Way) Way {
+// ifReady returns w for a ready leader, and otherwise the rejection that fits the status.
+func ifReady(s Status, w Way) Way {
 	switch s {
 	case LeaderReady:
 		return w
@@ -74,29 +74,29 @@ func ready(s Status, w Way) Way {
 	return RejectNotLeader
 }
 
-func (o ReadOptions) noHint(s Status) Way {
+func (o ReadOptions) routeWithoutHint(s Status) Way {
 	if s == NotLeader && o.Linearizable {
 		return Ratis
 	}
 	if o.Skip {
-		return ready(s, Local)
+		return ifReady(s, Local)
 	}
-	return o.leaderOnly(s)
+	return o.routeLeaderOnly(s)
 }
 
-// leaderOnly: with the read option DEFAULT Ratis queries at once, which is an
-// answer from the same state.
-func (o ReadOptions) leaderOnly(s Status) Way {
+// routeLeaderOnly routes a read that only a ready leader may answer. With the read option DEFAULT
+// Ratis queries at once, which is the same as a local answer.
+func (o ReadOptions) routeLeaderOnly(s Status) Way {
 	if o.Linearizable {
-		return ready(s, Ratis)
+		return ifReady(s, Ratis)
 	}
-	return ready(s, Local)
+	return ifReady(s, Local)
 }
 
-func (o ReadOptions) allowFollower(v *Readiness, s Status) Way {
+func (o ReadOptions) routeAllowFollower(v *Readiness, s Status) Way {
 	switch {
 	case s == LeaderReady && o.Skip, !o.Linearizable:
-		return ready(s, Local)
+		return ifReady(s, Local)
 	case s == LeaderNotReady && v.RejectsFollowerRead:
 		return RejectNotReady
 	}

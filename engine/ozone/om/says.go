@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Says is the entry in plain words: "delete bucket b".
+// Says returns the entry in plain words, such as "delete bucket b".
 func (e Entry) Says() string {
 	snapshot, bucket := Snapshots[e.Snapshot], Buckets[e.Bucket]
 	switch e.Op {
@@ -25,33 +25,33 @@ func (e Entry) Says() string {
 	return "delete bucket " + bucket
 }
 
-// repeats reports whether the log has the same request more than once.
-func (l Log) repeats(e Entry) bool {
+// hasDuplicate reports whether the log has the same request more than once.
+func (l Log) hasDuplicate(e Entry) bool {
 	first := slices.Index(l, e)
 	return slices.Contains(l[first+1:], e)
 }
 
-// asked is the label of the answer to entry i. It has the number of the entry where
-// the log has the same request again.
-func (l Log) asked(i int8) string {
-	if l.repeats(l.At(i)) {
+// responseLabel returns the label of the answer to entry i. It includes the number of the entry if the
+// log has the same request twice.
+func (l Log) responseLabel(i int8) string {
+	if l.hasDuplicate(l.At(i)) {
 		return fmt.Sprintf("response to %s, entry %d", l.At(i).Op, i)
 	}
 	return "response to " + l.At(i).String()
 }
 
-// markerSays is a delete marker in words.
-const markerSays = "delete marker"
+// markerText is a delete marker in words.
+const markerText = "delete marker"
 
-func snapshotSays(c Cached) string {
+func cachedSnapshotText(c Cached) string {
 	if c.Marker() {
-		return markerSays
+		return markerText
 	}
-	return rowSays(c.Row)
+	return snapshotRowText(c.Row)
 }
 
-// rowSays is the row of a snapshot in words.
-func rowSays(r Row) string {
+// snapshotRowText describes the row of a snapshot.
+func snapshotRowText(r Row) string {
 	switch r {
 	case Active:
 		return "exists"
@@ -61,8 +61,8 @@ func rowSays(r Row) string {
 	return "no entry"
 }
 
-// bucketSays is the row of a bucket in words, on an OM that has come through an entry.
-func (l Log) bucketSays(bucket int8, r Row, through int8) string {
+// bucketRowText describes the row of a bucket, on an OM that has come through the given entry.
+func (l Log) bucketRowText(bucket int8, r Row, through int8) string {
 	if r > None {
 		return "exists"
 	}
@@ -77,22 +77,23 @@ func (l Log) bucketSays(bucket int8, r Row, through int8) string {
 	return "deleted"
 }
 
-func keySays(r Row) string {
+func keyRowText(r Row) string {
 	if r > None {
 		return "exists"
 	}
 	return "no entry"
 }
 
-// volumeSays is a count of buckets in words, where there is none to show.
-func volumeSays(value string) string {
+// missingVolumeText returns "no volume" for the value of a volume that does not exist, and otherwise
+// "".
+func missingVolumeText(value string) string {
 	if value[0] >= '0' && value[0] <= '9' {
 		return ""
 	}
 	return "no volume"
 }
 
-func answerSays(value string) string {
+func answerText(value string) string {
 	switch value {
 	case "-":
 		return "none yet"
@@ -102,6 +103,6 @@ func answerSays(value string) string {
 	return ""
 }
 
-func (p Process) says() string {
+func (p Process) describe() string {
 	return [...]string{"running", "down", "terminated"}[p]
 }

@@ -23,7 +23,7 @@ func (o *OM) LogPlace(r *Rules, last int8, brief bool) scene.Place {
 		e := r.Log.At(i)
 		entry := d.LogEntry(i, e.Op.String(), o.entryLook(i, last))
 		if brief {
-			entry.Sub = e.brief()
+			entry.Sub = e.shortName()
 		}
 		entry.Cells = append(entry.Cells, "log/"+entry.Text)
 		entries = append(entries, entry)
@@ -45,8 +45,8 @@ func (o *OM) entryLook(i, last int8) scene.Look {
 	return scene.Plain
 }
 
-// brief returns the request in a few letters: "purge s1".
-func (e Entry) brief() string {
+// shortName returns the request in a few letters: "purge s1".
+func (e Entry) shortName() string {
 	snapshot, bucket := Snapshots[e.Snapshot], Buckets[e.Bucket]
 	return [...]string{
 		CreateSnapshot: "create " + snapshot,
@@ -100,32 +100,32 @@ func (o *OM) TablePlaces(r *Rules) (cache, db scene.Place) {
 	d := Drawing(r.Name())
 	cache, db = d.Cache(), d.DB()
 	add := func(key tableKey, t *Table, position int) {
-		cache.Items = append(cache.Items, key.cached(d, t.Cache[position]))
-		stored := key.stored(d, t.DB[position])
+		cache.Items = append(cache.Items, key.cacheItem(d, t.Cache[position]))
+		stored := key.dbItem(d, t.DB[position])
 		if t.Cache[position].Marker() && stored.Look == scene.Disk {
 			stored.Sub, stored.Cells = "to be deleted", append(stored.Cells, cache.Items[len(cache.Items)-1].Cells...)
 		}
 		db.Items = append(db.Items, stored)
 	}
 	for s, name := range Snapshots {
-		if r.Log.names(CreateSnapshot, int8(s)) {
+		if r.Log.hasSnapshotRequest(CreateSnapshot, int8(s)) {
 			text := "snapshot" // the name is left out where it is not needed, since a phone has no room for it
-			if r.Log.names(CreateSnapshot, 1) {
+			if r.Log.hasSnapshotRequest(CreateSnapshot, 1) {
 				text += " " + name
 			}
-			add(tableKey{text, "snapshot-info", name, snapshotRow}, &o.Snapshot, s)
+			add(tableKey{text, "snapshot-info", name, snapshotRowLabel}, &o.Snapshot, s)
 		}
 	}
 	for b, name := range Buckets {
-		if b == BucketB || r.Log.touches(int8(b)) {
-			add(tableKey{"bucket " + name, "bucket", name, presentRow}, &o.Bucket, b)
+		if b == BucketB || r.Log.mentionsBucket(int8(b)) {
+			add(tableKey{"bucket " + name, "bucket", name, presentRowLabel}, &o.Bucket, b)
 		}
 	}
 	if slices.ContainsFunc(r.Log, func(e Entry) bool { return e.Op == DeleteVolume }) {
-		add(tableKey{"volume v", "volume", "used-namespace", countRow}, &o.Volume, 0)
+		add(tableKey{"volume v", "volume", "used-namespace", volumeRowLabel}, &o.Volume, 0)
 	}
-	if r.Log.names(CreateKey, 0) {
-		add(tableKey{"key k", "key", "k", presentRow}, &o.Key, 0)
+	if r.Log.hasSnapshotRequest(CreateKey, 0) {
+		add(tableKey{"key k", "key", "k", presentRowLabel}, &o.Key, 0)
 	}
 	return d.LoseCache(cache, o.Process == Down), db
 }
@@ -137,20 +137,20 @@ type tableKey struct {
 	describe    func(Row) string
 }
 
-func (k tableKey) cached(d Drawing, c Cached) scene.Item {
+func (k tableKey) cacheItem(d Drawing, c Cached) scene.Item {
 	item := scene.Item{Text: k.text, Cells: d.Cells(k.table + "-cache/" + k.cell)}
 	switch {
 	case c.Live():
 		item.Sub, item.Look = k.describe(c.Row), scene.Memory
 	case c.Marker():
-		item.Sub, item.Term, item.Look = markerSays, "Delete marker", scene.Deleted
+		item.Sub, item.Term, item.Look = markerText, "Delete marker", scene.Deleted
 	default:
 		item.Sub, item.Look = "not cached", scene.Absent
 	}
 	return item
 }
 
-func (k tableKey) stored(d Drawing, row Row) scene.Item {
+func (k tableKey) dbItem(d Drawing, row Row) scene.Item {
 	item := scene.Item{Text: k.text, Sub: "no row", Look: scene.Absent, Cells: d.Cells(k.table + "/" + k.cell)}
 	if row != None {
 		item.Sub, item.Look = k.describe(row), scene.Disk
@@ -158,18 +158,18 @@ func (k tableKey) stored(d Drawing, row Row) scene.Item {
 	return item
 }
 
-func snapshotRow(r Row) string {
+func snapshotRowLabel(r Row) string {
 	if r == Deleted {
 		return "awaits purge"
 	}
 	return "active"
 }
 
-func presentRow(Row) string { return "exists" }
+func presentRowLabel(Row) string { return "exists" }
 
-func countRow(r Row) string { return count(int(usedNamespace(r)), "bucket", "buckets") }
+func volumeRowLabel(r Row) string { return countText(int(usedNamespace(r)), "bucket", "buckets") }
 
-func count(n int, one, many string) string {
+func countText(n int, one, many string) string {
 	if n == 1 {
 		return "1 " + one
 	}
@@ -182,7 +182,7 @@ func (o *OM) ResponsePlace(r *Rules, i int8) scene.Place {
 	item := scene.Item{Text: o.Answers[i].String(), Cells: d.Cells("answer/" + strconv.Itoa(int(i)))}
 	switch {
 	case o.Waiting && i == o.Applied+1:
-		item.Text, item.Look = "waits for "+count(int(o.ToGo), "flush", "flushes"), scene.Held
+		item.Text, item.Look = "waits for "+countText(int(o.ToGo), "flush", "flushes"), scene.Held
 		if o.ToGo == 0 {
 			item.Text = "wait is over"
 		}
@@ -191,7 +191,7 @@ func (o *OM) ResponsePlace(r *Rules, i int8) scene.Place {
 		item.Text, item.Look = "not applied yet", scene.Absent
 	}
 	place := scene.ValuePlace(e.Op.String()+" returns", item)
-	if r.Log.repeats(e) {
+	if r.Log.hasDuplicate(e) {
 		place.Title = fmt.Sprintf("Entry %d returns", i)
 	}
 	if e.Op == DeleteBucket {

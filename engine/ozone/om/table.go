@@ -7,11 +7,11 @@ type Row int8
 // Deleted, a bucket or a key is Present, a volume holds its usedNamespace
 // plus one (see volumeRow).
 const (
-	None    Row = 0
-	Present Row = 1
-	Active  Row = 1
-	Deleted Row = 2
-	marker  Row = -1 // a cached null value: the key is deleted
+	None         Row = 0
+	Present      Row = 1
+	Active       Row = 1
+	Deleted      Row = 2
+	deleteMarker Row = -1 // a cached null value: the key is deleted
 )
 
 // Cached is what a table cache has for one key. The zero value is no entry.
@@ -24,7 +24,7 @@ type Cached struct {
 func (c Cached) Live() bool { return c.Row > None }
 
 // Marker reports whether the cache has a delete marker for the key.
-func (c Cached) Marker() bool { return c.Row == marker }
+func (c Cached) Marker() bool { return c.Row == deleteMarker }
 
 // Table is one table of an OM: its cache and its RocksDB column family.
 type Table struct {
@@ -35,12 +35,12 @@ type Table struct {
 // put writes a value to the cache with an epoch.
 func (t *Table) put(key int8, row Row, epoch int8) { t.Cache[key] = Cached{row, epoch} }
 
-// mark writes a delete marker to the cache.
-func (t *Table) mark(key, epoch int8) { t.Cache[key] = Cached{marker, epoch} }
+// putMarker writes a delete marker to the cache.
+func (t *Table) putMarker(key, epoch int8) { t.Cache[key] = Cached{deleteMarker, epoch} }
 
-// partial looks a key up in a table with a PARTIAL cache: a value is there, a
-// marker is not, and without an entry RocksDB decides (TypedTable.get).
-func (t *Table) partial(key int8) Row {
+// getPartial looks a key up in a table with a PARTIAL cache. A cached value or delete marker decides,
+// and otherwise RocksDB does (TypedTable.get).
+func (t *Table) getPartial(key int8) Row {
 	switch c := t.Cache[key]; {
 	case c.Live():
 		return c.Row
@@ -50,27 +50,27 @@ func (t *Table) partial(key int8) Row {
 	return t.DB[key]
 }
 
-// full looks a key up in a table with a FULL cache, which holds every key:
-// without a value the key is not there, whatever RocksDB has.
-func (t *Table) full(key int8) Row {
+// getFull looks a key up in a table with a FULL cache, which holds every key. Without a cached value
+// the key does not exist, whatever RocksDB has.
+func (t *Table) getFull(key int8) Row {
 	if c := t.Cache[key]; c.Live() {
 		return c.Row
 	}
 	return None
 }
 
-// load fills a FULL cache from RocksDB, as an OM does when it starts.
-func (t *Table) load() {
+// fillCache fills a FULL cache from RocksDB, as an OM does when it starts.
+func (t *Table) fillCache() {
 	for k, row := range t.DB {
 		t.Cache[k] = Cached{Row: row}
 	}
 }
 
-// clear empties a PARTIAL cache.
-func (t *Table) clear() { t.Cache = [MaxKeys]Cached{} }
+// clearCache empties a PARTIAL cache.
+func (t *Table) clearCache() { t.Cache = [MaxKeys]Cached{} }
 
-// evict removes the entries whose epoch is exactly one of from..to. An entry
-// that a later one has overwritten stays (PartialTableCache.evictCache).
+// evict removes the cache entries whose epoch is one of from..to, and returns the epoch of the last
+// one, or 0. An entry that a later one has overwritten stays (PartialTableCache.evictCache).
 func (t *Table) evict(from, to int8) (removed int8) {
 	for k, c := range t.Cache {
 		if c.Epoch >= from && c.Epoch <= to && c.Row != None {
@@ -81,8 +81,8 @@ func (t *Table) evict(from, to int8) (removed int8) {
 	return removed
 }
 
-// volumeRow is the row of a volume with a usedNamespace; usedNamespace is the
-// way back.
+// volumeRow returns the row of a volume with the given usedNamespace.
 func volumeRow(used int8) Row { return Row(used + 1) }
 
+// usedNamespace is the inverse of volumeRow.
 func usedNamespace(r Row) int8 { return int8(r) - 1 }

@@ -1,12 +1,12 @@
 package om
 
-// Version is what code an OM runs, as the mechanisms in which versions differ.
+// Version lists the mechanisms in which the versions of an OM's code differ.
 type Version struct {
-	// CountsMarkers: the check of DeleteBucket takes a delete marker in the
+	// CountsMarkers makes the check of DeleteBucket take a delete marker in the
 	// snapshotInfo cache for a snapshot
 	// (OMBucketDeleteRequest.bucketContainsSnapshotInCache as shipped).
 	CountsMarkers bool
-	// ReadsRawRows: the check takes any RocksDB row of the bucket for a
+	// ReadsRawRows makes the check take any RocksDB row of the bucket for a
 	// snapshot, also one that the cache has a delete marker for
 	// (OMBucketDeleteRequest.bucketContainsSnapshotInTable).
 	ReadsRawRows bool
@@ -14,12 +14,12 @@ type Version struct {
 	// for when the cache has only delete markers of its bucket; 0: it never waits
 	// (the patch: OzoneManager.awaitDoubleBufferFlush, 2).
 	AwaitFlushes int8
-	// IDsFromDB: the flush of CreateSnapshot resolves the volume's and the
+	// IDsFromDB makes the flush of CreateSnapshot resolve the volume's and the
 	// bucket's id from RocksDB and not through the table caches.
 	IDsFromDB bool
 }
 
-// Rules is what stays the same while an OM runs.
+// Rules holds what stays the same while an OM runs.
 type Rules struct {
 	Number  int8 // 1 is om1
 	Log     Log
@@ -27,47 +27,58 @@ type Rules struct {
 	Version Version
 }
 
-// finding is what the check of DeleteBucket finds.
-type finding struct {
-	contains bool // a snapshot of the bucket, as this version sees it
-	waits    bool // only delete markers: the version waits before it looks at RocksDB
-}
+// A snapshotCheck is the result of DeleteBucket's search for a snapshot of its bucket.
+type snapshotCheck int8
 
-// check is OMBucketDeleteRequest.bucketContainsSnapshot of this version, for a bucket.
-func (o *OM) check(r *Rules, bucket int8) finding {
-	live, marked, row := false, false, false
-	for s, of := range r.Log.snapshotsOf(bucket) {
-		if !of {
-			continue
-		}
-		c := o.Snapshot.Cache[s]
-		live = live || c.Live()
-		marked = marked || c.Marker()
-		row = row || o.Snapshot.DB[s] != None && (r.Version.ReadsRawRows || !c.Marker())
-	}
+const (
+	noSnapshot snapshotCheck = iota
+	snapshotFound
+	mustAwaitFlush // the search goes on in Resume
+)
+
+// bucketContainsSnapshot is OMBucketDeleteRequest.bucketContainsSnapshot in the version of r. It has
+// the bug of HDDS-17458, and its patch.
+func (o *OM) bucketContainsSnapshot(r *Rules, bucket int8) snapshotCheck {
+	snapshots := r.Log.snapshotsOf(bucket)
+	hasValue, hasMarker := o.findSnapshotsInCache(snapshots)
 	switch {
-	case live:
-		return finding{contains: true}
-	case marked && r.Version.CountsMarkers:
-		return finding{contains: true}
-	case marked && r.Version.AwaitFlushes > 0:
-		return finding{waits: true}
+	case hasValue:
+		return snapshotFound
+	case hasMarker && r.Version.CountsMarkers: // the bug: the marker stays until this OM evicts it
+		return snapshotFound
+	case hasMarker && r.Version.AwaitFlushes > 0: // the patch
+		return mustAwaitFlush
+	case o.hasSnapshotInTable(snapshots, r.Version.ReadsRawRows): // the bug, too: the row stays until this OM flushes
+		return snapshotFound
 	}
-	return finding{contains: row}
+	return noSnapshot
 }
 
-// hasRow is the raw RocksDB lookup after the wait: any row of the bucket.
-func (o *OM) hasRow(r *Rules, bucket int8) bool {
-	for s, of := range r.Log.snapshotsOf(bucket) {
-		if of && o.Snapshot.DB[s] != None {
+// findSnapshotsInCache reports whether the snapshotInfoTable cache has a value for one of the
+// snapshots, and whether it has a delete marker for one.
+func (o *OM) findSnapshotsInCache(snapshots [MaxKeys]bool) (hasValue, hasMarker bool) {
+	for s, isOfBucket := range snapshots {
+		if isOfBucket {
+			hasValue = hasValue || o.Snapshot.Cache[s].Live()
+			hasMarker = hasMarker || o.Snapshot.Cache[s].Marker()
+		}
+	}
+	return hasValue, hasMarker
+}
+
+// hasSnapshotInTable reports whether RocksDB has a row for one of the snapshots. Unless ignoresCache
+// is set, a delete marker in the cache hides its row.
+func (o *OM) hasSnapshotInTable(snapshots [MaxKeys]bool, ignoresCache bool) bool {
+	for s, isOfBucket := range snapshots {
+		if isOfBucket && o.Snapshot.DB[s] != None && (ignoresCache || !o.Snapshot.Cache[s].Marker()) {
 			return true
 		}
 	}
 	return false
 }
 
-// snapshotsOf says which snapshots a log makes of a bucket, as the key prefix
-// /volume/bucket/ of the snapshotInfo table selects them.
+// snapshotsOf reports for each snapshot whether the log creates it in the bucket. Ozone selects them
+// by the key prefix /volume/bucket/ of the snapshotInfoTable.
 func (l Log) snapshotsOf(bucket int8) (of [MaxKeys]bool) {
 	for _, e := range l {
 		if e.Op == CreateSnapshot && e.Bucket == bucket {

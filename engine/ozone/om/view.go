@@ -17,15 +17,15 @@ func (o *OM) Panel(r *Rules, last int8, role string, watched int8) engine.Panel 
 		Tables: []engine.Table{
 			o.logStrip(r),
 			{Key: "answer", Title: "responses to DeleteBucket", Cells: o.answerCells(r, true)},
-			{Key: "check", Title: "what DeleteBucket would find now", Cells: o.checkCells(r, watched)},
+			{Key: "check", Title: "what DeleteBucket would find now", Cells: o.snapshotCheckCells(r, watched)},
 			{Key: "snapshot-info-cache", Title: "snapshots in the table cache", Cells: o.snapshotCells(r, true)},
 			{Key: "snapshot-info", Title: "snapshots in RocksDB", Cells: o.snapshotCells(r, false)},
 			{Key: "buffer", Title: "double buffer", Cells: o.bufferCells(r)},
-			{Title: "eviction", Cells: []engine.Cell{{Key: "evict-queue", Label: "flushed, not yet evicted", Value: o.evictQueue(), List: true}}},
+			{Title: "eviction", Cells: []engine.Cell{{Key: "evict-queue", Label: "flushed, not yet evicted", Value: o.evictQueueValue(), List: true}}},
 			{Key: "bucket-cache", Title: "buckets in the table cache", Cells: o.bucketCells(r, true)},
 			{Key: "bucket", Title: "buckets in RocksDB", Cells: o.bucketCells(r, false)},
-			{Key: "volume-cache", Title: "volume in the table cache", Cells: []engine.Cell{{Key: "used-namespace", Label: "usedNamespace in the cache", Value: o.volumeCache(), Says: volumeSays(o.volumeCache())}}},
-			{Key: "volume", Title: "volume in RocksDB", Cells: []engine.Cell{{Key: "used-namespace", Label: "usedNamespace in RocksDB", Value: o.volumeDB(), Says: volumeSays(o.volumeDB()), Pinned: true}}},
+			{Key: "volume-cache", Title: "volume in the table cache", Cells: []engine.Cell{{Key: "used-namespace", Label: "usedNamespace in the cache", Value: o.cachedVolumeValue(), Says: missingVolumeText(o.cachedVolumeValue())}}},
+			{Key: "volume", Title: "volume in RocksDB", Cells: []engine.Cell{{Key: "used-namespace", Label: "usedNamespace in RocksDB", Value: o.storedVolumeValue(), Says: missingVolumeText(o.storedVolumeValue()), Pinned: true}}},
 			{Key: "key-cache", Title: "key in the table cache", Cells: o.keyCells(r, true)},
 			{Key: "key", Title: "key in RocksDB", Cells: o.keyCells(r, false)},
 			{Title: "process", Cells: o.processCells(r, last, role)},
@@ -52,8 +52,8 @@ func (o *OM) logStrip(r *Rules) engine.Table {
 	return t
 }
 
-// answerCells are the answers to DeleteBucket, which a reader looks for first,
-// or those to everything else.
+// answerCells returns the cells of the answers to DeleteBucket if deletes is set, and otherwise those
+// of all other answers.
 func (o *OM) answerCells(r *Rules, deletes bool) []engine.Cell {
 	var cells []engine.Cell
 	for i := int8(1); int(i) <= len(r.Log); i++ {
@@ -61,19 +61,19 @@ func (o *OM) answerCells(r *Rules, deletes bool) []engine.Cell {
 		if (e.Op == DeleteBucket) != deletes {
 			continue
 		}
-		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: r.Log.asked(i), Value: o.Answers[i].String(), Pinned: deletes}
+		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: r.Log.responseLabel(i), Value: o.Answers[i].String(), Pinned: deletes}
 		if o.Waiting && i == o.Applied+1 {
 			c.Value = "WAITING"
 		}
-		c.Says = answerSays(c.Value)
+		c.Says = answerText(c.Value)
 		cells = append(cells, c)
 	}
 	return cells
 }
 
-// checkCells show what DeleteBucket would find now: the two lookups, which are
-// facts, and what this version makes of them.
-func (o *OM) checkCells(r *Rules, bucket int8) []engine.Cell {
+// snapshotCheckCells returns the cells for what DeleteBucket would find now: the two lookups, and what
+// this version makes of them.
+func (o *OM) snapshotCheckCells(r *Rules, bucket int8) []engine.Cell {
 	cache, db := "-", "-"
 	for s, of := range r.Log.snapshotsOf(bucket) {
 		switch c := o.Snapshot.Cache[s]; {
@@ -87,23 +87,23 @@ func (o *OM) checkCells(r *Rules, bucket int8) []engine.Cell {
 		}
 	}
 	return []engine.Cell{
-		{Key: "cache", Label: "snapshot found in the cache", Value: cache, Says: map[string]string{"-": "none", "marker": markerSays, "live": "yes"}[cache], Derived: true},
+		{Key: "cache", Label: "snapshot found in the cache", Value: cache, Says: map[string]string{"-": "none", "marker": markerText, "live": "yes"}[cache], Derived: true},
 		{Key: "db", Label: "snapshot found in RocksDB", Value: db, Says: map[string]string{"-": "none", "row": "yes"}[db], Derived: true},
-		{Key: "answer", Label: "response if applied now", Value: o.wouldAnswer(r, bucket), Says: answerSays(o.wouldAnswer(r, bucket)), Derived: true, Ahead: true},
+		{Key: "answer", Label: "response if applied now", Value: o.answerIfAppliedNow(r, bucket), Says: answerText(o.answerIfAppliedNow(r, bucket)), Derived: true, Ahead: true},
 	}
 }
 
-// wouldAnswer is what a DeleteBucket applied now would answer.
-func (o *OM) wouldAnswer(r *Rules, bucket int8) string {
-	found := o.check(r, bucket)
+// answerIfAppliedNow returns the cell value for what a DeleteBucket would answer in this state.
+func (o *OM) answerIfAppliedNow(r *Rules, bucket int8) string {
+	found := o.bucketContainsSnapshot(r, bucket)
 	switch {
 	case o.Process != Up:
 		return "-"
-	case o.Bucket.full(bucket) == None:
+	case o.Bucket.getFull(bucket) == None:
 		return BucketNotFound.String()
-	case found.waits:
+	case found == mustAwaitFlush:
 		return "WAITING"
-	case found.contains:
+	case found == snapshotFound:
 		return ContainsSnapshot.String()
 	}
 	return OK.String()
@@ -112,22 +112,22 @@ func (o *OM) wouldAnswer(r *Rules, bucket int8) string {
 func (o *OM) snapshotCells(r *Rules, cache bool) []engine.Cell {
 	var cells []engine.Cell
 	for s, name := range Snapshots {
-		if !r.Log.names(CreateSnapshot, int8(s)) {
+		if !r.Log.hasSnapshotRequest(CreateSnapshot, int8(s)) {
 			continue
 		}
 		if cache {
 			c := o.Snapshot.Cache[s]
-			cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + " in the cache", Value: cached(c, "active", "deleted"), Says: snapshotSays(c)})
+			cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + " in the cache", Value: cacheCellValue(c, "active", "deleted"), Says: cachedSnapshotText(c)})
 			continue
 		}
 		value := [...]string{engine.Absent, "ACTIVE", "DELETED"}[o.Snapshot.DB[s]]
-		cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + " in RocksDB", Value: value, Says: rowSays(o.Snapshot.DB[s])})
+		cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + " in RocksDB", Value: value, Says: snapshotRowText(o.Snapshot.DB[s])})
 	}
 	return cells
 }
 
-// names reports whether an entry of the log is about a snapshot.
-func (l Log) names(op Op, snapshot int8) bool {
+// hasSnapshotRequest reports whether the log has the request op for a snapshot.
+func (l Log) hasSnapshotRequest(op Op, snapshot int8) bool {
 	for _, e := range l {
 		if e.Op == op && e.Snapshot == snapshot {
 			return true
@@ -136,8 +136,8 @@ func (l Log) names(op Op, snapshot int8) bool {
 	return false
 }
 
-// cached is the canonical value of a cache entry: "-", "active@1", "marker@3".
-func cached(c Cached, values ...string) string {
+// cacheCellValue returns the cell value of a cache entry: "-", "active@1" or "marker@3".
+func cacheCellValue(c Cached, values ...string) string {
 	switch {
 	case c.Live():
 		return fmt.Sprintf("%s@%d", values[c.Row-1], c.Epoch)
@@ -150,12 +150,12 @@ func cached(c Cached, values ...string) string {
 func (o *OM) bucketCells(r *Rules, cache bool) []engine.Cell {
 	var cells []engine.Cell
 	for b, name := range Buckets {
-		if b == BucketC && !r.Log.touches(BucketC) {
+		if b == BucketC && !r.Log.mentionsBucket(BucketC) {
 			continue
 		}
 		if !cache {
 			value := [...]string{engine.Absent, "present"}[o.Bucket.DB[b]]
-			cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in RocksDB", Value: value, Says: r.Log.bucketSays(int8(b), o.Bucket.DB[b], o.Flushed), Pinned: b == BucketB})
+			cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in RocksDB", Value: value, Says: r.Log.bucketRowText(int8(b), o.Bucket.DB[b], o.Flushed), Pinned: b == BucketB})
 			continue
 		}
 		c, value := o.Bucket.Cache[b], engine.Absent
@@ -163,15 +163,15 @@ func (o *OM) bucketCells(r *Rules, cache bool) []engine.Cell {
 		case c.Live():
 			value = "present"
 		case c.Marker():
-			value = cached(c)
+			value = cacheCellValue(c)
 		}
-		cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in the cache", Value: value, Says: r.Log.bucketSays(int8(b), c.Row, o.Applied)})
+		cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in the cache", Value: value, Says: r.Log.bucketRowText(int8(b), c.Row, o.Applied)})
 	}
 	return cells
 }
 
-// touches reports whether an entry of the log is about a bucket.
-func (l Log) touches(bucket int8) bool {
+// mentionsBucket reports whether an entry of the log is about a bucket.
+func (l Log) mentionsBucket(bucket int8) bool {
 	for _, e := range l {
 		if e.Bucket == bucket && e.Op != DeleteVolume {
 			return true
@@ -181,54 +181,54 @@ func (l Log) touches(bucket int8) bool {
 }
 
 func (o *OM) keyCells(r *Rules, cache bool) []engine.Cell {
-	if !r.Log.names(CreateKey, 0) {
+	if !r.Log.hasSnapshotRequest(CreateKey, 0) {
 		return nil
 	}
 	if cache {
-		return []engine.Cell{{Key: "k", Label: "key c/k in the cache", Value: cached(o.Key.Cache[0], "present"), Says: keySays(o.Key.Cache[0].Row)}}
+		return []engine.Cell{{Key: "k", Label: "key c/k in the cache", Value: cacheCellValue(o.Key.Cache[keyK], "present"), Says: keyRowText(o.Key.Cache[keyK].Row)}}
 	}
-	return []engine.Cell{{Key: "k", Label: "key c/k in RocksDB", Value: [...]string{engine.Absent, "present"}[o.Key.DB[0]], Says: keySays(o.Key.DB[0])}}
+	return []engine.Cell{{Key: "k", Label: "key c/k in RocksDB", Value: [...]string{engine.Absent, "present"}[o.Key.DB[keyK]], Says: keyRowText(o.Key.DB[keyK])}}
 }
 
-func (o *OM) volumeCache() string {
-	switch c := o.Volume.Cache[0]; {
+func (o *OM) cachedVolumeValue() string {
+	switch c := o.Volume.Cache[volumeV]; {
 	case c.Live():
 		return strconv.Itoa(int(usedNamespace(c.Row)))
 	case c.Marker():
-		return cached(c)
+		return cacheCellValue(c)
 	}
 	return engine.Absent
 }
 
-func (o *OM) volumeDB() string {
-	if o.Volume.DB[0] == None {
+func (o *OM) storedVolumeValue() string {
+	if o.Volume.DB[volumeV] == None {
 		return engine.Absent
 	}
-	return strconv.Itoa(int(usedNamespace(o.Volume.DB[0])))
+	return strconv.Itoa(int(usedNamespace(o.Volume.DB[volumeV])))
 }
 
 func (o *OM) bufferCells(r *Rules) []engine.Cell {
 	var batches []string
 	for from := o.Flushed + 1; from <= o.Swapped; {
 		to := r.Split.batchEnd(r.Log, from, o.Swapped)
-		batches = append(batches, indexes(from, to))
+		batches = append(batches, joinIndexes(from, to))
 		from = to + 1
 	}
 	return []engine.Cell{
-		{Key: "current", Label: "waits to be flushed", Value: list(indexes(o.Swapped+1, o.Applied)), List: true},
-		{Key: "ready", Label: "is being flushed", Value: list(strings.Join(batches, " / ")), List: true},
-		{Key: "paused", Label: "flush thread is paused", Value: yes(o.Paused)},
+		{Key: "current", Label: "waits to be flushed", Value: listValue(joinIndexes(o.Swapped+1, o.Applied)), List: true},
+		{Key: "ready", Label: "is being flushed", Value: listValue(strings.Join(batches, " / ")), List: true},
+		{Key: "paused", Label: "flush thread is paused", Value: yesOrNo(o.Paused)},
 	}
 }
 
-func (o *OM) evictQueue() string {
+func (o *OM) evictQueueValue() string {
 	var batches []string
 	for from := o.Evicted + 1; from <= o.Flushed; {
-		to := o.evictEnd(from)
-		batches = append(batches, indexes(from, to))
+		to := o.flushedBatchEnd(from)
+		batches = append(batches, joinIndexes(from, to))
 		from = to + 1
 	}
-	return list(strings.Join(batches, " / "))
+	return listValue(strings.Join(batches, " / "))
 }
 
 func (o *OM) processCells(r *Rules, last int8, role string) []engine.Cell {
@@ -245,17 +245,17 @@ func (o *OM) processCells(r *Rules, last int8, role string) []engine.Cell {
 	}
 	return []engine.Cell{
 		{Key: "wait", Label: "flushes to wait for", Value: wait},
-		{Key: "state", Label: "process", Value: o.Process.String(), Says: o.Process.says()},
+		{Key: "state", Label: "process", Value: o.Process.String(), Says: o.Process.describe()},
 		{Key: "role", Label: "role", Value: role, Says: strings.ToLower(role)},
 		{Key: "applied", Label: "applied", Value: strconv.Itoa(int(o.Applied)), Says: engine.Through(int(o.Applied))},
 		{Key: "flushed", Label: "flushed", Value: strconv.Itoa(int(o.Flushed)), Says: engine.Through(int(o.Flushed))},
-		{Key: "execution-queue", Label: "entries still to apply", Value: list(indexes(begun+1, last)), List: true},
+		{Key: "execution-queue", Label: "entries still to apply", Value: listValue(joinIndexes(begun+1, last)), List: true},
 		{Key: "reader", Label: "snapshot that a client reads", Value: reader},
 	}
 }
 
-// indexes lists from..to, joined by spaces.
-func indexes(from, to int8) string {
+// joinIndexes lists from..to, joined by spaces.
+func joinIndexes(from, to int8) string {
 	var all []string
 	for i := from; i <= to; i++ {
 		all = append(all, strconv.Itoa(int(i)))
@@ -263,14 +263,14 @@ func indexes(from, to int8) string {
 	return strings.Join(all, " ")
 }
 
-func list(members string) string {
+func listValue(members string) string {
 	if members == "" {
 		return "empty"
 	}
 	return members
 }
 
-func yes(is bool) string {
+func yesOrNo(is bool) string {
 	if is {
 		return "yes"
 	}

@@ -33,7 +33,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Effect: kit.TextIf(n.isCausedByRefusal, "While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
 		},
 		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
-		Halted: n.halted, IsOtherProblem: n.waitsForLeadersFlush,
+		Halted: n.describeHalt, IsOtherProblem: n.waitsForLeadersFlush,
 		Healed: kit.TextIf(n.omsAgreeAgain, "The OMs answered differently, and have the same data again."),
 	}
 }
@@ -54,7 +54,7 @@ func isTerminated(o *om.OM) bool { return o.Process == om.Terminated }
 
 func (n narrator) isRestored(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
-	return n.compareReplicas(s).Well() && n.checkNoTermination(s).Well() && n.checkNoFalseDelete(s).Well() && !n.onlySomeRecreatedBucket(s)
+	return n.compareReplicas(s).Well() && n.noOMHasTerminated(s).Well() && n.snapshotsProtectBucket(s).Well() && !n.onlySomeRecreatedBucket(s)
 }
 
 func (n narrator) omsAgreeAgain(at engine.Moment) bool {
@@ -62,7 +62,7 @@ func (n narrator) omsAgreeAgain(at engine.Moment) bool {
 }
 
 func (n narrator) noOMTerminated(at engine.Moment) bool {
-	return n.checkNoTermination(stateAt(at, at.Harm)).Well()
+	return n.noOMHasTerminated(stateAt(at, at.Harm)).Well()
 }
 
 // onlySomeRecreatedBucket reports whether a CreateBucket succeeded on some OMs and failed on
@@ -237,8 +237,6 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), "If "+keeper+" becomes the leader, clients see the deleted bucket again.")
 }
 
-func waitsForPausedFlush(o *om.OM) bool { return o.Waiting && o.Paused && o.Applied > o.Swapped }
-
 // describeStall returns why a DeleteBucket is never answered at step at.Harm: a clause on what is
 // wrong, such as "DeleteBucket never enters the log", and a sentence each on its cause and its
 // effect. Each is "" if there is nothing to say.
@@ -251,7 +249,7 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 		}
 		return omArgs[k].Name + " waits for ever for its paused flush thread", paused, omArgs[k].Name + " applies no later entry until its flush thread resumes."
 	}
-	if int(s.last) == len(n.log) {
+	if !n.isPurgeWithheld(s) {
 		return "", "", ""
 	}
 	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot, and " + omArgs[s.leader].Name + " has paused its flush thread."
@@ -328,4 +326,20 @@ func (n narrator) describeBlockedEvent(at engine.Moment) string {
 		}
 	}
 	return ""
+}
+
+// describeHalt says why no OM can go on, or why the purge cannot enter the log. No restart and no
+// election happens by itself.
+func (n narrator) describeHalt(at engine.State) string {
+	s := at.(state)
+	if n.firstOMWhere(&s, func(o *om.OM) bool { return o.Process == om.Up }) == "" {
+		return "no OM is running"
+	}
+	return kit.Only(n.isPurgeWithheld(&s) && s.oms[s.leader].Process == om.Down, "the leader "+omArgs[s.leader].Name+" is down")
+}
+
+// waitsForLeadersFlush reports whether DeleteBucket is stuck before it enters the log, where no
+// version has a say.
+func (n narrator) waitsForLeadersFlush(at engine.Moment) bool {
+	return at.Rule == "progress" && n.isPurgeWithheld(stateAt(at, at.Harm))
 }

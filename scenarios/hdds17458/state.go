@@ -5,17 +5,20 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
+	"interleave/scenarios/kit"
 )
+
+var omArgs = kit.Replicas("om", maxOMs)
 
 // maxOMs is the largest choice of the setting oms.
 const maxOMs = 3
 
 // state is the whole system: the OMs, which apply the same log.
 type state struct {
-	oms    [maxOMs]om.OM
-	last   int8               // the last entry that the leader has submitted
-	leader int8               // which OM leads
-	reads  [maxOMs]readResult // what the client's last read of the bucket found, per OM
+	oms           [maxOMs]om.OM
+	lastSubmitted int8               // the last entry that the leader has submitted
+	leader        int8               // which OM leads
+	reads         [maxOMs]readResult // what the client's last read of the bucket found, per OM
 }
 
 // A readResult is what a client saw of the bucket.
@@ -27,31 +30,26 @@ const (
 	bucketNotFound
 )
 
-var (
-	readResultNames = [...]string{"-", "found", "BUCKET_NOT_FOUND"}
-	readResultTexts = [...]string{"not asked yet", "the bucket exists", "no such bucket"}
-)
-
 // model holds the parts of a setup that do not change in a run.
 type model struct {
 	setup     engine.Setup // decides which events exist and what is drawn
 	omCount   int
 	rules     [maxOMs]om.Rules
 	log       om.Log
-	gate      gate
+	gate      purgeGate
 	buckets   []int8          // the buckets that exist at the start
 	deletes   []int           // the numbers of the DeleteBucket entries
 	expected  []om.Answer     // for each entry, the answer that the log alone implies
 	protected [om.MaxLog]bool // for each entry, whether it is a DeleteBucket that a snapshot must block
 }
 
-// A gate is the leader's condition for submitting SnapshotPurge: it must have flushed the
-// DeleteSnapshot (OmSnapshotManager.areSnapshotChangesFlushedToDB). If open is set, there is no
+// A purgeGate is the leader's condition for submitting SnapshotPurge: it must have flushed the
+// DeleteSnapshot (OmSnapshotManager.areSnapshotChangesFlushedToDB). If isOpen is set, there is no
 // condition.
-type gate struct {
-	open  bool
-	purge int8 // the number of the SnapshotPurge entry
-	after int8 // the entry that the leader must have flushed
+type purgeGate struct {
+	isOpen         bool
+	purge          int8 // the number of the SnapshotPurge entry
+	deleteSnapshot int8 // the number of the DeleteSnapshot entry
 }
 
 func newModel(setup engine.Setup) *model {
@@ -76,41 +74,18 @@ func newModel(setup engine.Setup) *model {
 }
 
 func (m *model) initialState() state {
-	s := state{last: int8(len(m.log))}
+	s := state{lastSubmitted: int8(len(m.log))}
 	for i := range m.omCount {
 		s.oms[i] = om.New(m.buckets...)
 	}
-	if !m.gate.open {
-		s.last = m.gate.purge - 1
+	if !m.gate.isOpen {
+		s.lastSubmitted = m.gate.purge - 1
 	}
 	return s
 }
 
-// submitPurgeIfFlushed puts SnapshotPurge and what follows it into the log once the leader has
-// flushed the DeleteSnapshot.
-func (m *model) submitPurgeIfFlushed(s *state) {
-	if s.last < int8(len(m.log)) && s.oms[s.leader].Flushed >= m.gate.after {
-		s.last = int8(len(m.log))
-	}
-}
-
-// buildMachine compiles the model of a setup.
-func buildMachine(setup engine.Setup) engine.Machine {
-	return engine.Compile(newModel(setup).engineModel())
-}
-
-// engineModel returns the model in the form that [engine.Compile] takes.
-func (m *model) engineModel() engine.Model[state] {
-	return engine.Model[state]{
-		Init:       m.initialState(),
-		Actions:    m.actions(),
-		Properties: m.properties(),
-		Panels:     m.panels(),
-		Scene:      m.drawScene,
-		Differs:    m.compareReplicas,
-		Names:      engine.Names{"answer": om.AnswerNames()},
-	}
-}
+// isPurgeWithheld reports whether the leader has yet to submit SnapshotPurge and what follows it.
+func (m *model) isPurgeWithheld(s *state) bool { return int(s.lastSubmitted) < len(m.log) }
 
 // logForSetup returns the requests that every OM applies, as the settings log and entry5 choose
 // them.
@@ -161,14 +136,14 @@ func initialBuckets(setup engine.Setup) []int8 {
 	return buckets
 }
 
-func newPurgeGate(setup engine.Setup, log om.Log) gate {
-	g := gate{open: true}
+func newPurgeGate(setup engine.Setup, log om.Log) purgeGate {
+	g := purgeGate{isOpen: true}
 	for i := int8(1); int(i) <= len(log); i++ {
 		switch log.At(i).Op {
 		case om.DeleteSnapshot:
-			g.after = i
+			g.deleteSnapshot = i
 		case om.SnapshotPurge:
-			g.purge, g.open = i, setup.Is("guard", "off")
+			g.purge, g.isOpen = i, setup.Is("guard", "off")
 		}
 	}
 	return g
@@ -182,11 +157,11 @@ func batchSplitting(setup engine.Setup) om.Split {
 // switches: "om1" for its version, and "om1-ids" for where its flush looks up a bucket.
 func omVersion(setup engine.Setup, name string) om.Version {
 	v := map[string]om.Version{
-		"shipped":           {CountsMarkers: true, ReadsRawRows: true},
+		"shipped":           {CountsMarkers: true, ReadsRawRows: true}, // the bug
 		"skip-marker":       {ReadsRawRows: true},
 		"cache-over-db":     {},
 		"cache-over-db-ids": {IDsFromDB: true},
-		"wait":              {ReadsRawRows: true, AwaitFlushes: 2},
+		"wait":              {ReadsRawRows: true, AwaitFlushes: 2}, // the patch
 		"wait-one":          {ReadsRawRows: true, AwaitFlushes: 1},
 	}[setup.Get(name)]
 	if setup.Is(name+"-ids", "db") {

@@ -5,8 +5,8 @@ import "interleave/engine"
 // The log lines of the modelled classes, in the words of Ozone's source. Where
 // Ozone prints an id or a path that the model does not have, … stands.
 
-// tellApplied logs what an entry logs when it is applied.
-func tellApplied(r *Rules, i int8, a Answer, rec *engine.Recorder) {
+// logApplied records what Ozone logs when it applies entry i with the answer a.
+func logApplied(r *Rules, i int8, a Answer, rec *engine.Recorder) {
 	e, om := r.Log.At(i), r.Name()
 	switch {
 	case e.Op == CreateSnapshot:
@@ -23,8 +23,8 @@ func tellApplied(r *Rules, i int8, a Answer, rec *engine.Recorder) {
 	}
 }
 
-// tellFlushed logs what the flush of a batch logs.
-func tellFlushed(r *Rules, from, to int8, rec *engine.Recorder) {
+// logFlushed records what Ozone logs when it flushes the entries from..to.
+func logFlushed(r *Rules, from, to int8, rec *engine.Recorder) {
 	for i := from; i <= to; i++ {
 		switch e := r.Log.At(i); e.Op {
 		case CreateSnapshot:
@@ -35,13 +35,13 @@ func tellFlushed(r *Rules, from, to int8, rec *engine.Recorder) {
 	}
 }
 
-// tellTerminated logs the end of the process.
-func tellTerminated(r *Rules, i int8, why Answer, rec *engine.Recorder) {
+// logTermination records the line with which the flush of entry i ends the process.
+func logTermination(r *Rules, i int8, why Answer, rec *engine.Recorder) {
 	rec.Log(r.Name(), engine.Error, "OzoneManagerDoubleBuffer",
 		"Terminating with exit status 1: During flush to DB encountered error in OMDoubleBuffer flush thread … when handling OMRequest: %s: %s", r.Log.At(i).Op, why)
 }
 
-// cacheKey is the table key that the entry with an epoch wrote.
+// cacheKey returns the table key that the entry with the given epoch wrote.
 func (r *Rules) cacheKey(epoch int8) string {
 	e := r.Log.At(epoch)
 	if e.Op == CreateKey {

@@ -1,162 +1,108 @@
 package hdds16810
 
 import (
-	"fmt"
 	"slices"
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
-	"interleave/scenarios/kit"
 )
+
+// This file has the steps of a reconciliation, in their order: start, and then for each peer fetch,
+// repair (actions_repair.go), raise and write-tree, and at last scan. The bug and the patch are in
+// raise. A guard blocksX returns why X cannot happen now; its effect follows it.
+//
+// at has the arguments of an event. The first is the index of the datanode that acts.
 
 type action = engine.Action[state]
 
 // actions returns all actions, in the order of the list of events.
 func (m *model) actions() []action {
-	all := append(m.starts(), m.fetches()...)
-	all = append(all, m.repairs()...)
-	all = append(all, m.ends()...)
-	all = append(all, m.rounds())
-	all = append(all, m.scan())
-	all = append(all, m.scmActions()...)
-	return append(all, m.environment()...)
+	inSteps := m.onlyWithGrain(grainFine, grainFine2, grainChunk)
+	return m.withWords(slices.Concat(
+		m.startActions(inSteps),
+		[]action{
+			{Name: "serve", Key: "sv", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
+				Ozone: "KeyValueHandler.handleGetContainerChecksumInfo", Absent: m.absent(2, m.onlyWithGrain(grainFine2)),
+				Unless: m.blocksServe, Do: m.serve},
+			{Name: "fetch", Key: "f", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
+				Ozone: "DNContainerOperationClient.getContainerChecksumInfo", Absent: m.absent(2, inSteps),
+				Unless: m.blocksFetch, Do: m.fetch},
+		},
+		m.repairActions(),
+		[]action{
+			{Name: "raise", Key: "ra", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
+				Ozone: "KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound", Absent: m.absent(1, inSteps),
+				Unless: m.blocksRaise, Do: m.raise},
+			{Name: "write-tree", Key: "wt", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
+				Ozone: "KeyValueHandler.updateAndGetContainerChecksum", Absent: m.absent(1, inSteps),
+				Unless: m.blocksWriteTree, Do: m.writeTree},
+			{Name: "round", Key: "rn", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
+				Ozone: "KeyValueHandler.reconcileContainerInternal", Absent: m.absent(2, m.onlyWithGrain(grainRound)),
+				Unless: m.blocksRound, Do: m.round},
+			{Name: "scan", Key: "sc", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
+				Ozone: "OnDemandContainerScanner.scanContainerWithoutGap", Absent: m.absent(1, m.whyNoScans()),
+				Unless: m.blocksScan, Do: scan},
+		},
+		m.scmActions(),
+		m.environmentActions(),
+	))
 }
 
-// absent returns why an event does not exist: the datanode is missing, or why is not empty.
-func (m *model) absent(nodes int, why string) func(engine.At) string {
-	return func(at engine.At) string {
-		for _, i := range at[:nodes] {
-			if int(i) >= m.n {
-				return "there is no d4 with spare=off"
-			}
-		}
-		return why
-	}
-}
-
-// block is absent for events about a block, which the layout may lack.
-func (m *model) block(why string, block func(engine.At) int8) func(engine.At) string {
-	nodes := m.absent(2, why)
-	return func(at engine.At) string {
-		if b := block(at); b >= m.layout.Blocks {
-			return fmt.Sprintf("block %d is there only with layout=suite", b)
-		}
-		return nodes(at)
-	}
-}
-
-// in returns why an action does not exist with the grain of this setup.
-func (m *model) in(grains ...grain) string {
-	if slices.Contains(grains, m.grain) {
-		return ""
-	}
-	return "this step is part of another one with grain=" + m.setup.Get("grain")
-}
-
-// needs returns why an action does not exist if its setting is off.
-func (m *model) needs(setting string) string {
-	return kit.NotOff(m.setup, setting)
-}
-
-// starts are one action for each order of peers: the order is a choice, because
-// SCM sends the peers as a set.
-func (m *model) starts() []action {
+// startActions returns one action for each datanode and each order of its peers. SCM sends the
+// peers as a set, so any order can happen.
+func (m *model) startActions(whyAbsent string) []action {
 	var all []action
-	for i := range nodeArgs {
-		for _, o := range orders(int8(i)) {
-			why := m.in(grainFine, grainFine2, grainChunk)
-			if o.peers[2] != 0 && m.n < maxNodes {
-				why = "there is no d4 with spare=off"
-			}
-			absent := m.absent(1, why)
-			for _, p := range o.peers {
-				if int(p) > m.n {
-					absent = m.absent(1, "there is no d4 with spare=off")
-				}
-			}
-			all = append(all, action{
-				Name: "start", Key: "st", Group: engine.GroupTask, Fair: true, Each: [][]engine.Arg{{nodeArgs[i], o.arg}},
-				Label: "{0} starts to reconcile with " + o.words, Brief: "reconcile", Ozone: "ReconcileContainerTask.runTask", Absent: absent,
-				Unless: func(s *state, at engine.At) engine.Reason { return m.blocksStart(s, at[0], &o.peers) },
-				Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.start(at[0], o.peers) },
-			})
+	for i := range int8(maxNodes) {
+		for _, order := range peerOrders(i) {
+			all = append(all, action{Name: "start", Key: "st", Group: engine.GroupTask, Fair: true, Each: [][]engine.Arg{{nodeArgs[i], order.arg}},
+				Ozone: "ReconcileContainerTask.runTask", Absent: m.absentOrder(order, whyAbsent),
+				Unless: func(s *state, _ engine.At) engine.Reason { return blocksStart(s, i, &order.peers) },
+				Do:     func(s *state, _ engine.At, _ *engine.Recorder) { start(s, i, order.peers) }})
 		}
 	}
 	return all
 }
 
-// blocksStart: there is a command, no task runs, and the peers are the other
-// datanodes with a replica.
-func (m *model) blocksStart(s *state, i int8, peers *[datanode.MaxPeers]int8) engine.Reason {
-	n := &s.nodes[i]
-	switch {
-	case n.replica.State == datanode.NoReplica:
+// blocksStart lets an idle datanode run a reconcile command (ReconcileContainerTask.runTask). Its
+// peers must be exactly the other datanodes that have a replica.
+func blocksStart(s *state, i int8, peers *peerNumbers) engine.Reason {
+	switch n := &s.nodes[i]; {
+	case !n.hasReplica():
 		return engine.Because("it has no replica")
-	case n.task.Phase != datanode.ReconcileIdle:
+	case n.isReconciling():
 		return engine.Because("it is still reconciling")
-	case n.commands == 0:
+	case n.commandsLeft == 0:
 		return engine.Because("it has no more reconcile commands in this run")
 	}
-	others := 0
-	for p := range s.nodes {
-		if p != int(i) && s.nodes[p].replica.State != datanode.NoReplica {
-			others++
+	for _, number := range peers {
+		if number != 0 && !s.nodes[number-1].hasReplica() {
+			return engine.Because("d{0} has no replica", int(number))
 		}
 	}
-	for _, p := range peers {
-		switch {
-		case p == 0:
-		case s.nodes[p-1].replica.State == datanode.NoReplica:
-			return engine.Because("d{0} has no replica", int(p))
-		default:
-			others--
+	for other := range int8(maxNodes) {
+		if other != i && s.nodes[other].hasReplica() && !slices.Contains(peers[:], numberOf(other)) {
+			return engine.Because("it must also ask another peer")
 		}
-	}
-	if others > 0 {
-		return engine.Because("it must also ask another peer")
 	}
 	return engine.Reason{}
 }
 
-func (s *state) start(i int8, peers [datanode.MaxPeers]int8) {
+func start(s *state, i int8, peers peerNumbers) {
 	n := &s.nodes[i]
-	n.commands--
+	n.commandsLeft--
 	n.task.Start(&n.replica, peers)
 }
 
-// fetches are the two steps in which a peer answers, or the one.
-func (m *model) fetches() []action {
-	serve := action{Name: "serve", Key: "sv", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
-		Label: "{0} starts to answer {1}", Ozone: "KeyValueHandler.handleGetContainerChecksumInfo",
-		Absent: m.absent(2, m.in(grainFine2)),
-		Unless: func(s *state, at engine.At) engine.Reason { return m.blocksServe(s, at[1], at[0]) },
-		Do: func(s *state, at engine.At, _ *engine.Recorder) {
-			s.nodes[at[1]].task.Serve(m.version(s, at[1]), &s.nodes[at[0]].replica, m.version(s, at[0]))
-		},
-		Says: func(s *state, at engine.At) engine.Words {
-			reads := "its container BCSID"
-			if m.version(s, at[0]).ServesTreeFirst {
-				reads = "its Merkle tree"
-			}
-			return engine.Words{Sentence: fmt.Sprintf("%s starts to answer %s, and reads %s", dn(at[0]), dn(at[1]), reads), Brief: "answer " + dn(at[1])}
-		}}
-	fetch := action{Name: "fetch", Key: "f", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
-		Label: "{0} compares Merkle trees with {1}", Ozone: "DNContainerOperationClient.getContainerChecksumInfo",
-		Absent: m.absent(2, m.in(grainFine, grainFine2, grainChunk)),
-		Unless: func(s *state, at engine.At) engine.Reason { return m.blocksFetch(s, at[0], at[1]) },
-		Do:     func(s *state, at engine.At, r *engine.Recorder) { m.fetch(s, at[0], at[1], r) },
-		Says:   m.saysFetch}
-	return []action{serve, fetch}
-}
-
-// blocksServe: only a version that sends its container BCSID has two reads.
-func (m *model) blocksServe(s *state, i, peer int8) engine.Reason {
-	switch why := s.nodes[i].task.BlocksFetch(peer + 1); {
-	case !why.Well():
-		return engine.Because("d{0} does not ask it now", int(i)+1)
-	case s.nodes[i].task.Phase == datanode.ReconcileServed:
-		return engine.Because("it has started to answer d{0}", int(i)+1)
-	case s.nodes[peer].replica.State == datanode.NoReplica:
+// blocksServe lets a peer begin its answer (KeyValueHandler.handleGetContainerChecksumInfo). Only a
+// patched peer has two things to read, its container BCSID and its Merkle tree.
+func (m *model) blocksServe(s *state, at engine.At) engine.Reason {
+	peer, asker := at[0], at[1]
+	switch task := &s.nodes[asker].task; {
+	case !task.BlocksFetch(numberOf(peer)).Well():
+		return engine.Because("d{0} does not ask it now", int(numberOf(asker)))
+	case task.Phase == datanode.ReconcileServed:
+		return engine.Because("it has started to answer d{0}", int(numberOf(asker)))
+	case !s.nodes[peer].hasReplica():
 		return engine.Because("it has no replica")
 	case !m.version(s, peer).SendsBCSID:
 		return engine.Because("it answers in one step with its version")
@@ -164,69 +110,153 @@ func (m *model) blocksServe(s *state, i, peer int8) engine.Reason {
 	return engine.Reason{}
 }
 
-func (m *model) blocksFetch(s *state, i, peer int8) engine.Reason {
-	t := &s.nodes[i].task
-	if why := t.BlocksFetch(peer + 1); !why.Well() {
+// serve reads the first of the two, and leaves the second to [model.fetch].
+func (m *model) serve(s *state, at engine.At, _ *engine.Recorder) {
+	peer, asker := at[0], at[1]
+	s.nodes[asker].task.Serve(m.version(s, asker), &s.nodes[peer].replica, m.version(s, peer))
+}
+
+// blocksFetch lets a datanode get the answer of the peer whose turn it is
+// (DNContainerOperationClient.getContainerChecksumInfo).
+func (m *model) blocksFetch(s *state, at engine.At) engine.Reason {
+	task, peer := &s.nodes[at[0]].task, at[1]
+	if why := task.BlocksFetch(numberOf(peer)); !why.Well() {
 		return why
 	}
-	if m.grain == grainFine2 && t.Phase != datanode.ReconcileServed && m.version(s, peer).SendsBCSID && s.nodes[peer].replica.State != datanode.NoReplica {
-		return engine.Because("d{0} has not started to answer", int(peer)+1)
+	answersInTwoSteps := m.grain == grainFine2 && m.version(s, peer).SendsBCSID && s.nodes[peer].hasReplica()
+	if answersInTwoSteps && task.Phase != datanode.ReconcileServed {
+		return engine.Because("d{0} has not started to answer", int(numberOf(peer)))
 	}
 	return engine.Reason{}
 }
 
-// fetch gets the peer's answer. A peer without a replica is passed over.
-func (m *model) fetch(s *state, i, peer int8, r *engine.Recorder) {
+// fetch compares the peer's Merkle tree with the datanode's own. If both have the patch, the task
+// also keeps the container BCSID of the peer, which caps the raise.
+func (m *model) fetch(s *state, at engine.At, r *engine.Recorder) {
+	i, peer := at[0], at[1]
 	n, p := &s.nodes[i], &s.nodes[peer]
-	if p.replica.State == datanode.NoReplica {
-		s.unreached(i, peer, r)
+	if !p.hasReplica() {
+		s.skipPeer(i, peer, r)
 		return
 	}
-	if r != nil {
-		answer := "Merkle tree"
-		if m.version(s, peer).SendsBCSID {
-			answer += " and BCSID"
-		}
-		r.Message(dn(peer), dn(i), answer)
-		datanode.Tell(i+1, r).Began(peer + 1)
+	m.logAnswer(s, i, peer, r)
+	if goesOn := n.task.Fetch(m.version(s, i), &n.replica, &p.replica, m.version(s, peer)); !goesOn {
+		logOf(i, r).Wrote(numberOf(peer), false)
 	}
-	if !n.task.Fetch(m.version(s, i), &n.replica, &p.replica, m.version(s, peer)) {
-		datanode.Tell(i+1, r).Wrote(peer+1, false)
-	}
-	s.ended(i, r)
+	s.scheduleScanIfDone(i, r)
 }
 
-// unreached ends a round whose peer does not answer.
-func (s *state) unreached(i, peer int8, r *engine.Recorder) {
-	datanode.Tell(i+1, r).Began(peer + 1)
-	datanode.Tell(i+1, r).Unreached(peer + 1)
+// skipPeer ends a round whose peer does not answer.
+func (s *state) skipPeer(i, peer int8, r *engine.Recorder) {
+	logOf(i, r).Began(numberOf(peer))
+	logOf(i, r).Unreached(numberOf(peer))
 	s.nodes[i].task.SkipPeer()
-	s.ended(i, r)
+	s.scheduleScanIfDone(i, r)
 }
 
-// ended: when the last round is over, the task schedules a scan.
-func (s *state) ended(i int8, r *engine.Recorder) {
-	if n := &s.nodes[i]; n.task.Phase == datanode.ReconcileIdle {
+// blocksRaise lets the container BCSID rise after the repairs of a clean round
+// (KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound). [datanode.Reconciliation.Raises]
+// decides whether and how far, and has the branch of the patch.
+func (m *model) blocksRaise(s *state, at engine.At) engine.Reason {
+	n := &s.nodes[at[0]]
+	return n.task.BlocksRaise(m.version(s, at[0]), &n.replica)
+}
+
+func (m *model) raise(s *state, at engine.At, r *engine.Recorder) {
+	n := &s.nodes[at[0]]
+	n.task.Raise(m.version(s, at[0]), &n.replica)
+	s.scheduleScanIfDone(at[0], r)
+}
+
+// blocksWriteTree lets a datanode persist its Merkle tree at the end of a round
+// (KeyValueHandler.updateAndGetContainerChecksum). Until then, peers see the old tree.
+func (m *model) blocksWriteTree(s *state, at engine.At) engine.Reason {
+	n := &s.nodes[at[0]]
+	return n.task.BlocksWriteTree(m.version(s, at[0]), &n.replica)
+}
+
+func (m *model) writeTree(s *state, at engine.At, r *engine.Recorder) {
+	n := &s.nodes[at[0]]
+	logOf(at[0], r).Wrote(n.task.Peer(), n.replica.Tree != n.task.Tree)
+	n.task.WriteTree(m.version(s, at[0]), &n.replica)
+	s.scheduleScanIfDone(at[0], r)
+}
+
+// scheduleScanIfDone schedules the on-demand scan once a task has had a round with each peer.
+func (s *state) scheduleScanIfDone(i int8, r *engine.Recorder) {
+	if n := &s.nodes[i]; !n.isReconciling() {
 		n.scanDue = true
-		datanode.Tell(i+1, r).Completed()
+		logOf(i, r).Completed()
 	}
 }
 
-// saysFetch says what the comparison of the two Merkle trees finds.
-func (m *model) saysFetch(s *state, at engine.At) engine.Words {
-	try := *s
-	m.fetch(&try, at[0], at[1], nil)
-	t, peer := &try.nodes[at[0]].task, &s.nodes[at[1]].replica
-	result := "nothing to pull"
-	switch {
-	case peer.State == datanode.NoReplica:
-		return engine.Words{Sentence: fmt.Sprintf("%s finds no replica on %s", dn(at[0]), dn(at[1])), Brief: "ask " + dn(at[1])}
-	case t.Phase != datanode.ReconcileRepairs && s.nodes[at[0]].task.Dropped(peer) > 0:
-		result = "what it lacks is corrupt there"
-	case t.Phase == datanode.ReconcileRepairs && t.Equal:
-		result = "equal, but a higher BCSID there"
-	case t.Phase == datanode.ReconcileRepairs:
-		result = numbered("block", slices.Compact(slices.Sorted(slices.Values(worklistBlocks(t))))) + " to repair"
+// blocksScan lets the scanner run after a task, or with scanner=on at any time
+// (OnDemandContainerScanner.scanContainerWithoutGap).
+func (m *model) blocksScan(s *state, at engine.At) engine.Reason {
+	n := &s.nodes[at[0]]
+	if why := n.replica.BlocksScan(); !why.Well() {
+		return why
 	}
-	return engine.Words{Sentence: fmt.Sprintf("%s compares Merkle trees with %s: %s", dn(at[0]), dn(at[1]), result), Brief: "ask " + dn(at[1])}
+	if !n.scanDue && !m.scansAnyTime {
+		return engine.Because("it scans only after a reconciliation")
+	}
+	return engine.Reason{}
+}
+
+// scan finds damaged chunks, but not a chunk that the replica never got.
+func scan(s *state, at engine.At, r *engine.Recorder) {
+	n := &s.nodes[at[0]]
+	n.scanDue = false
+	n.replica.Scan(nodeName(at[0]), r)
+}
+
+// blocksRound lets any two replicas reconcile at any time, without a command
+// (KeyValueHandler.reconcileContainerInternal). With grain=round, that replaces the steps above.
+func (m *model) blocksRound(s *state, at engine.At) engine.Reason {
+	switch i, peer := at[0], at[1]; {
+	case !s.nodes[i].hasReplica():
+		return engine.Because("it has no replica")
+	case !s.nodes[peer].hasReplica():
+		return engine.Because("d{0} has no replica", int(numberOf(peer)))
+	}
+	return engine.Reason{}
+}
+
+func (m *model) round(s *state, at engine.At, r *engine.Recorder) { m.runRound(s, at, noRPC, r) }
+
+// runRound does all steps of a round, and the scan. The call failing fails once, and runRound
+// reports whether the round came to make it.
+func (m *model) runRound(s *state, at engine.At, failing rpc, r *engine.Recorder) (hasFailed bool) {
+	i, peer := at[0], at[1]
+	n, p, v := &s.nodes[i], &s.nodes[peer], m.version(s, i)
+	n.task.Start(&n.replica, peerNumbers{numberOf(peer)})
+	m.fetch(s, at, r)
+	for n.isReconciling() {
+		switch {
+		case n.task.Pending():
+			failsNow := noRPC
+			if !hasFailed && n.nextRepairMakes(failing, &p.replica) {
+				hasFailed, failsNow = true, failing
+			}
+			n.task.RepairBlock(v, &n.replica, &p.replica, failsNow.withinBlock(), logOf(i, r))
+		case n.task.BlocksRaise(v, &n.replica).Well():
+			n.task.Raise(v, &n.replica)
+		default:
+			logOf(i, r).Wrote(n.task.Peer(), n.replica.Tree != n.task.Tree)
+			n.task.WriteTree(v, &n.replica)
+		}
+	}
+	scan(s, at, r)
+	return hasFailed
+}
+
+// nextRepairMakes reports whether the repair of the next block makes a call to the peer.
+func (n *node) nextRepairMakes(call rpc, peer *datanode.Replica) bool {
+	switch {
+	case call == noRPC || n.task.Head() != call.block():
+		return false
+	case call.isGetBlock():
+		return !n.task.Repair.Active
+	}
+	return n.task.Reads(&n.replica, peer, call.chunk())
 }

@@ -6,6 +6,7 @@ package hdds16810
 
 import (
 	"embed"
+	"fmt"
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
@@ -95,7 +96,7 @@ func scope(u engine.Setup) string {
 	return "one initial state of the replicas, " + commands + ", " + failures
 }
 
-// questions are offered on the page about the report.
+// questions returns the questions that the page about the report offers.
 func questions() []engine.Question {
 	return []engine.Question{
 		{Words: "Can d2 report BCSID 4 and lack a chunk?", Ask: "d2/container/bcsid=4 d2/container/held≠4"},
@@ -116,4 +117,33 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"upgrade"}, Idle: "upgrade"},
 	{Actions: []string{"fail-rpc"}, Idle: "fail call", Widest: "fail call to d2"},
 	{Actions: []string{"damage"}, Idle: "damage", Widest: "damage chunk 2"},
+}
+
+// machine returns the state machine of a setup.
+func machine(u engine.Setup) engine.Machine {
+	m := newModel(u)
+	if m.unpatchedTwin != nil {
+		return m.lockstepMachine()
+	}
+	return engine.Compile(engine.Model[state]{
+		Init:       m.init,
+		Actions:    m.actions(),
+		Properties: m.properties(),
+		Panels:     m.panels(),
+		Names:      reasonNames(),
+		Scene:      m.scene,
+		Differs:    m.firstDifference,
+	})
+}
+
+// bounds returns the size of a setup in words.
+func bounds(u engine.Setup) string {
+	nodes := map[string]string{"off": "three", "on": "four"}[u.Get("spare")]
+	blocks := map[string]string{"standard": "two blocks of two chunks", "suite": "three blocks of two chunks"}[u.Get("layout")]
+	commands := "any number of rounds"
+	if !u.Is("grain", "round") {
+		commands = map[string]string{"1": "one command", "2": "two commands", "3": "three commands", "4": "four commands"}[u.Get("commands")] + " for each"
+	}
+	failures := map[string]string{"0": "no failed call", "1": "one failed call", "2": "two failed calls"}[u.Get("failures")]
+	return fmt.Sprintf("%s datanodes, %s, %s, %s", nodes, blocks, commands, failures)
 }

@@ -9,7 +9,7 @@ import (
 // b is the start of schedule B.
 const b = "d1-start=4 d3-start=1 failures=1"
 
-// setups are the rows of the patch matrix, in order.
+// setups returns the rows of the patch matrix, in order.
 func setups() []engine.NamedSetup {
 	all := []engine.NamedSetup{
 		{Name: "shipped", Set: ""},
@@ -25,10 +25,10 @@ func setups() []engine.NamedSetup {
 	}
 	mixed := []string{"d1", "d2", "d3", "d1-d2", "d1-d3", "d2-d3"}
 	for _, m := range mixed {
-		add("cap-"+m, each(m, "cap"))
+		add("cap-"+m, setVersions(m, "cap"))
 	}
 	for _, m := range mixed {
-		add("cap-"+m+"-b", each(m, "cap")+" "+b)
+		add("cap-"+m+"-b", setVersions(m, "cap")+" "+b)
 	}
 	add("never-d2", "d2=cap-never")
 	add("never-d3", "d3=cap-never")
@@ -65,7 +65,7 @@ func setups() []engine.NamedSetup {
 	return all
 }
 
-// each gives some datanodes, "d1-d3", a version.
-func each(nodes, version string) string {
+// setVersions returns the words of a setup that give some datanodes a version.
+func setVersions(nodes, version string) string {
 	return strings.ReplaceAll(nodes, "-", "="+version+" ") + "=" + version
 }

@@ -7,8 +7,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// versions are the versions of a datanode.
-func versions() []engine.Option {
+// versionOptions returns the versions that a datanode can run.
+func versionOptions() []engine.Option {
 	return []engine.Option{
 		{Key: "shipped", Title: "without the patch", Note: "after a clean round the container BCSID rises to the highest adopted block BCSID (since HDDS-15542)"},
 		{Key: "release", Title: "releases 2.1 and 2.2", Note: "the container BCSID rises with each block, even if a chunk is missing (run on release 2.2.0)"},
@@ -32,7 +32,7 @@ func switches() []engine.Switch {
 			return ""
 		}
 		all = append(all,
-			engine.Switch{Key: name, Component: name, Title: "version", Version: true, Choices: versions(), Absent: absent},
+			engine.Switch{Key: name, Component: name, Title: "version", Version: true, Choices: versionOptions(), Absent: absent},
 			engine.Switch{Key: name + "-serve", Component: name, Title: "how it answers", Absent: absent, Choices: []engine.Option{
 				{Key: "bcsid-first", Title: "BCSID first, then Merkle tree", Note: "as in the patch"},
 				{Key: "tree-first", Title: "Merkle tree first, then BCSID", Note: "the BCSID may be newer than the tree"},
@@ -58,9 +58,9 @@ func settings() []engine.Switch {
 			{Key: "standard", Title: "2 blocks of 2 chunks", Note: "a commit for each chunk, 1 to 4"},
 			{Key: "suite", Title: "3 blocks, closed", Note: "a commit for each block, 0 to 2, as in Ozone's tests"},
 		}},
-		{Key: "d1-start", Title: "d1 at the start", Choices: append(damaged(), prefixes("4", "0", "1", "2", "3", "b1-only")...)},
-		{Key: "d2-start", Title: "d2 at the start", Choices: prefixes("0", "1", "2", "3", "4", "b1-only")},
-		{Key: "d3-start", Title: "d3 at the start", Choices: prefixes("0", "1", "2", "3", "4", "b1-only")},
+		{Key: "d1-start", Title: "d1 at the start", Choices: append(damagedOptions(), prefixOptions("4", "0", "1", "2", "3", "b1-only")...)},
+		{Key: "d2-start", Title: "d2 at the start", Choices: prefixOptions("0", "1", "2", "3", "4", "b1-only")},
+		{Key: "d3-start", Title: "d3 at the start", Choices: prefixOptions("0", "1", "2", "3", "4", "b1-only")},
 		numbers("commands", "reconcile commands for each datanode", "how often a datanode can start to reconcile with its peers", "1", "2", "3", "4"),
 		numbers("failures", "calls that may fail", "how many calls to a peer can fail in a run", "0", "1", "2"),
 		{Key: "grain", Title: "one event is", Choices: []engine.Option{
@@ -83,8 +83,8 @@ func settings() []engine.Switch {
 	}
 }
 
-// damaged are complete replicas that their scanner has marked UNHEALTHY.
-func damaged() []engine.Option {
+// damagedOptions returns the choices of a complete replica that its scanner has marked UNHEALTHY.
+func damagedOptions() []engine.Option {
 	return []engine.Option{
 		{Key: "corrupt-b0c1", Title: "chunk 2 is corrupt", Note: "it applied every commit, and is UNHEALTHY"},
 		{Key: "corrupt-b0c0", Title: "chunk 1 is corrupt", Note: "it applied every commit, and is UNHEALTHY"},
@@ -95,7 +95,8 @@ func damaged() []engine.Option {
 	}
 }
 
-func prefixes(keys ...string) []engine.Option {
+// prefixOptions returns the choices of an undamaged replica, by their keys.
+func prefixOptions(keys ...string) []engine.Option {
 	words := map[string][2]string{
 		"0": {"empty", "it has no commit"}, "1": {"1 commit", "it has the first commit"},
 		"2": {"2 commits", "it has the first two"}, "3": {"3 commits", "it has the first three"},

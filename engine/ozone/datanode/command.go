@@ -26,7 +26,7 @@ func Said() []string {
 	return []string{"the reconciliation", "the reconciliation with d4", "the reconstruction", "the replication to d2", "the replication to d3"}
 }
 
-// Kindred are the works of the kinds, as keys have them: "replication-d2".
+// Kindred returns the name of each kind's work as cell keys have it, such as "replication-d2".
 func Kindred() []string {
 	var all []string
 	for k := range Kind(Kinds) {
@@ -68,22 +68,22 @@ type Mark int8
 
 // The marks.
 const (
-	// Remembered: the command is no task. It is the last one that equalled a task
+	// Remembered marks a command that is no task. It is the last one that equalled a task
 	// in flight, and its place in the queue is that of the time it was made.
 	Remembered Mark = 1 << iota
-	// Expired: the task is dropped because its deadline has passed.
+	// Expired marks a task that is dropped because its deadline has passed.
 	Expired
-	// Joined: a command of the same term with a later deadline was merged into
-	// the task.
+	// Joined marks a task as whose duplicate a command of the same term with a later
+	// deadline was dropped.
 	Joined
-	// Deposed: the task was started although its term was over.
+	// Deposed marks a task that was started although its term was over.
 	Deposed
 )
 
 // Has reports whether a mark is set.
 func (c *Command) Has(m Mark) bool { return c.Marks&m != 0 }
 
-// String is the command as lists show it: "c11 reconcile t2".
+// String returns the command as lists show it: "c11 reconcile t2".
 func (c *Command) String() string { return fmt.Sprintf("c%d %s t%d", c.Container, c.Kind, c.Term) }
 
 // Task returns the work that the command asks for, such as "reconcile c11".
@@ -97,11 +97,11 @@ func (c *Command) Said() string {
 	return fmt.Sprintf("%s (term %d)", c.Task(), c.Term)
 }
 
-// passed reports whether a deadline is over. In the minute of the deadline it is.
-func (c *Command) passed(now int16) bool { return c.Deadline > 0 && now >= c.Deadline }
+// isOverdue reports whether the deadline has passed, which it has in its own minute.
+func (c *Command) isOverdue(now int16) bool { return c.Deadline > 0 && now >= c.Deadline }
 
-// before sorts tasks in places without an order, so that equal sets are equal states.
-func (c *Command) before(o *Command) bool {
+// sortsBefore orders the tasks of places that are sets, so that equal sets are equal states.
+func (c *Command) sortsBefore(o *Command) bool {
 	switch {
 	case c.Container != o.Container:
 		return c.Container < o.Container
@@ -111,8 +111,9 @@ func (c *Command) before(o *Command) bool {
 	return c.Term < o.Term
 }
 
-// equal is equality of tasks in a version: what their equals methods compare.
-func (v Version) equal(a, b *Command) bool {
+// tasksEqual reports whether the equals method of a version takes two tasks for equal. As shipped it
+// ignores the term.
+func (v Version) tasksEqual(a, b *Command) bool {
 	same := a.Kind == b.Kind || !v.PeersInKey && a.Kind.Work() == b.Kind.Work()
 	return same && a.Container == b.Container && (a.Term == b.Term || !v.TermInKey)
 }

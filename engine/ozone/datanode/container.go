@@ -18,37 +18,37 @@ type Layout struct {
 	PerCommit int8 // chunks that one commit wrote
 }
 
-// StandardLayout is the report's reproduction: two blocks of two chunks, a
-// commit for each chunk, 1 to 4.
+// StandardLayout returns the layout of the reproduction of HDDS-16810: two blocks of two chunks, with
+// the commits 1 to 4.
 func StandardLayout() Layout { return Layout{Blocks: 2, First: 1, PerCommit: 1} }
 
-// SuiteLayout is that of TestContainerReconciliationWithMockDatanodes: three
-// blocks, each committed once, at 0, 1 and 2.
+// SuiteLayout returns the layout of TestContainerReconciliationWithMockDatanodes: three blocks, each
+// committed once, at 0, 1 and 2.
 func SuiteLayout() Layout { return Layout{Blocks: 3, First: 0, PerCommit: ChunksPerBlock} }
 
-// Chunks is the number of chunks in all blocks.
+// Chunks returns the number of chunks in all blocks.
 func (l Layout) Chunks() int8 { return l.Blocks * ChunksPerBlock }
 
-// Commit is the number of the commit that wrote a chunk.
+// Commit returns the number of the commit that wrote a chunk.
 func (l Layout) Commit(chunk int8) int8 { return l.First + chunk/l.PerCommit }
 
-// Last is the number of the last commit.
+// Last returns the number of the last commit.
 func (l Layout) Last() int8 { return l.Commit(l.Chunks() - 1) }
 
-// Commits is the number of commits.
+// Commits returns the number of commits.
 func (l Layout) Commits() int8 { return l.Last() - l.First + 1 }
 
-// Committed is the BCSID of a whole block: that of its last commit.
+// Committed returns the BCSID of a complete block, which is that of its last commit.
 func (l Layout) Committed(block int8) int8 {
 	return l.Commit(block*ChunksPerBlock + ChunksPerBlock - 1)
 }
 
-// Through is how many chunks the commits through one wrote.
+// Through returns how many chunks were written by a commit and those before it.
 func (l Layout) Through(commit int8) int8 {
 	return max(0, min(l.Chunks(), (commit-l.First+1)*l.PerCommit))
 }
 
-// ChunkName is a chunk's name: "b0c1".
+// ChunkName returns the name of a chunk, such as "b0c1".
 func ChunkName(chunk int8) string {
 	return fmt.Sprintf("b%dc%d", chunk/ChunksPerBlock, chunk%ChunksPerBlock)
 }
@@ -57,7 +57,7 @@ func ChunkName(chunk int8) string {
 // 1, so in the [StandardLayout] it is the number of the chunk's commit.
 func ChunkNumber(chunk int8) int { return int(chunk) + 1 }
 
-// BlockName is a block's name: "b0".
+// BlockName returns the name of a block, such as "b0".
 func BlockName(block int8) string { return fmt.Sprintf("b%d", block) }
 
 // Chunk is what a replica has of a chunk.
@@ -80,15 +80,15 @@ func (c Chunk) String() string { return chunkNames[c] }
 // Listed reports whether the metadata of the block has the chunk.
 func (c Chunk) Listed() bool { return c != ChunkAbsent }
 
-// set is a set of chunks or blocks, a bit each.
-type set uint8
+// indexSet is a set of chunks or of blocks, with one bit for each.
+type indexSet uint8
 
-func (s set) has(i int8) bool { return s&(1<<i) != 0 }
-func (s *set) add(i int8)     { *s |= 1 << i }
-func (s *set) drop(i int8)    { *s &^= 1 << i }
+func (s indexSet) has(i int8) bool { return s&(1<<i) != 0 }
+func (s *indexSet) add(i int8)     { *s |= 1 << i }
+func (s *indexSet) remove(i int8)  { *s &^= 1 << i }
 
-// first is the lowest member, or -1.
-func (s set) first() int8 {
+// lowest returns the lowest member, or -1.
+func (s indexSet) lowest() int8 {
 	for i := range int8(MaxChunks) {
 		if s.has(i) {
 			return i
@@ -97,8 +97,8 @@ func (s set) first() int8 {
 	return -1
 }
 
-// of is the part of a set of chunks that lies in a block.
-func (s set) of(block int8) set {
-	const whole = set(1<<ChunksPerBlock - 1)
+// inBlock returns those of a set of chunks that lie in a block.
+func (s indexSet) inBlock(block int8) indexSet {
+	const whole = indexSet(1<<ChunksPerBlock - 1)
 	return s & (whole << (block * ChunksPerBlock))
 }

@@ -3,9 +3,9 @@ package datanode
 import "interleave/engine"
 
 // Send puts a command into a heartbeat response.
-func (d *Datanode) Send(c Command) { d.add(OnTheWay, c) }
+func (d *Datanode) Send(c Command) { d.appendTo(OnTheWay, c) }
 
-// BlocksDeliver: a heartbeat response must be on its way.
+// BlocksDeliver allows a delivery if a command is on its way.
 func (d *Datanode) BlocksDeliver() engine.Reason {
 	if d.lengths[OnTheWay] == 0 {
 		return engine.Because("no command is on its way to it")
@@ -14,7 +14,7 @@ func (d *Datanode) BlocksDeliver() engine.Reason {
 }
 
 // Deliver brings the oldest command to the state context.
-func (d *Datanode) Deliver() { d.AddCommand(d.take(OnTheWay, 0)) }
+func (d *Datanode) Deliver() { d.AddCommand(d.removeAt(OnTheWay, 0)) }
 
 // AddCommand raises the term to that of the command, if it is known at all, and
 // queues the command (StateContext.addCommand). So the term is the new leader's
@@ -23,11 +23,10 @@ func (d *Datanode) AddCommand(c Command) {
 	if d.Term > 0 {
 		d.Term = max(d.Term, c.Term)
 	}
-	d.add(Commands, c)
+	d.appendTo(Commands, c)
 }
 
-// BlocksHeartbeat: a response raises a term that is known, and smaller than the
-// leader's.
+// BlocksHeartbeat allows a heartbeat response that raises a known term to that of the leader.
 func (d *Datanode) BlocksHeartbeat(leader int8) engine.Reason {
 	switch {
 	case d.Term == 0:
@@ -43,7 +42,7 @@ func (d *Datanode) BlocksHeartbeat(leader int8) engine.Reason {
 // StateContext.updateTermOfLeaderSCM, since HDDS-7621).
 func (d *Datanode) Heartbeat(leader int8) { d.Term = leader }
 
-// BlocksInitTerm: the term is taken once, from the first commands there are.
+// BlocksInitTerm allows a datanode that knows no term to take one from its queued commands.
 func (d *Datanode) BlocksInitTerm() engine.Reason {
 	switch {
 	case d.Term > 0:
@@ -74,7 +73,7 @@ const (
 	Covered              // dropped: an equal task is running
 )
 
-// BlocksDispatch: the command thread needs a command and the leader's term.
+// BlocksDispatch allows the command thread to go on if it has a command and knows the leader's term.
 func (d *Datanode) BlocksDispatch() engine.Reason {
 	switch {
 	case d.lengths[Commands] == 0:
@@ -85,14 +84,14 @@ func (d *Datanode) BlocksDispatch() engine.Reason {
 	return engine.Reason{}
 }
 
-// Next is the command that is dispatched next, what becomes of it, and the
-// equal task that decides that.
+// Next returns the command that is dispatched next, what becomes of it, and the equal task that
+// decides that.
 func (d *Datanode) Next(r *Rules) (c Command, fate Fate, task Command) {
 	c = d.In(Commands)[0]
 	if c.Term < d.Term {
 		return c, Outdated, Command{}
 	}
-	place, i := d.equalTask(r, &c)
+	place, i := d.findEqualTask(r, &c)
 	switch {
 	case i < 0:
 		return c, Queued, Command{}
@@ -109,12 +108,12 @@ func (d *Datanode) Next(r *Rules) (c Command, fate Fate, task Command) {
 // supervisor (StateContext.getNextCommand, ReplicationSupervisor.addTask).
 func (d *Datanode) Dispatch(r *Rules, rec *engine.Recorder) (Command, Fate) {
 	c, fate, _ := d.Next(r)
-	d.take(Commands, 0)
+	d.removeAt(Commands, 0)
 	switch fate {
 	case Queued:
-		d.add(Waiting, c)
+		d.appendTo(Waiting, c)
 	case Merged, TooSoon, Covered:
-		d.merge(r, c)
+		d.dropDuplicate(r, c)
 	}
 	if rec != nil {
 		d.tellDispatched(r, &c, fate, rec)
@@ -122,13 +121,13 @@ func (d *Datanode) Dispatch(r *Rules, rec *engine.Recorder) (Command, Fate) {
 	return c, fate
 }
 
-// equalTask finds the task in flight that a command equals; i is -1 if there is
-// none.
-func (d *Datanode) equalTask(r *Rules, c *Command) (p Place, i int) {
+// findEqualTask returns the place and index of the task in flight that a command equals. The index is
+// -1 if there is none.
+func (d *Datanode) findEqualTask(r *Rules, c *Command) (p Place, i int) {
 	for _, p := range [...]Place{Running, Dropping, Waiting} {
 		in := d.In(p)
 		for i := range in {
-			if !in[i].Has(Remembered) && r.Version.equal(&in[i], c) {
+			if !in[i].Has(Remembered) && r.Version.tasksEqual(&in[i], c) {
 				return p, i
 			}
 		}
@@ -136,36 +135,37 @@ func (d *Datanode) equalTask(r *Rules, c *Command) (p Place, i int) {
 	return Waiting, -1
 }
 
-// merge drops a command that equals a task in flight
-// (ReplicationSupervisor.addToQueue), and that is all. A version that keeps
-// equal commands keeps the last one. If it may become a task it has its
-// place in the queue, by the time it was made.
-func (d *Datanode) merge(r *Rules, c Command) {
-	p, i := d.equalTask(r, &c)
-	task := &d.commands[d.begin(p)+i]
+// dropDuplicate drops a command that equals a task in flight (ReplicationSupervisor.addToQueue).
+func (d *Datanode) dropDuplicate(r *Rules, c Command) {
+	p, i := d.findEqualTask(r, &c)
+	task := &d.commands[d.startOf(p)+i]
 	if p != Running && task.Term == c.Term && c.Deadline > task.Deadline {
-		task.Marks |= Joined
+		task.Marks |= Joined // only for the invariants
 	}
-	if !r.Version.KeepsEqual {
-		return
+	if r.Version.KeepsEqual { // the patch of HDDS-16804
+		d.keepDuplicate(r, c, p != Running && c.Term > task.Term)
 	}
-	again := p != Running && c.Term > task.Term
-	d.forget(r, &c)
-	if again {
+}
+
+// keepDuplicate remembers a duplicate in place of an earlier one. If it may replace its task, it
+// takes its position in the queue now, but no thread takes it until [Datanode.Cleanup] releases it.
+func (d *Datanode) keepDuplicate(r *Rules, c Command, mayReplaceTask bool) {
+	d.forgetDuplicate(r, &c)
+	if mayReplaceTask {
 		c.Marks |= Remembered
-		d.add(Waiting, c)
+		d.appendTo(Waiting, c)
 		return
 	}
 	c.Deadline = 0 // it is not looked at again
-	d.insert(Kept, c)
+	d.insertSorted(Kept, c)
 }
 
-// forget removes the command that is remembered for the tasks equal to one.
-func (d *Datanode) forget(r *Rules, c *Command) {
+// forgetDuplicate removes the command that the patch has kept for the tasks that equal c.
+func (d *Datanode) forgetDuplicate(r *Rules, c *Command) {
 	for _, p := range [...]Place{Waiting, Kept} {
 		for i := 0; i < int(d.lengths[p]); i++ {
-			if k := &d.In(p)[i]; (p == Kept || k.Has(Remembered)) && r.Version.equal(k, c) {
-				d.take(p, i)
+			if k := &d.In(p)[i]; (p == Kept || k.Has(Remembered)) && r.Version.tasksEqual(k, c) {
+				d.removeAt(p, i)
 				i--
 			}
 		}

@@ -26,14 +26,14 @@ const (
 	// Dropping are the tasks that got a thread and are not run, in the order in
 	// which that happened. They are in flight until they are removed.
 	Dropping
-	places int = iota
+	placeCount int = iota
 )
 
 // Datanode is the state of one datanode. One array has all commands, sorted by place. That keeps
 // the state small.
 type Datanode struct {
 	Term     int8 // of the SCM leader, as far as it is known here; 0: not at all
-	lengths  [places]int8
+	lengths  [placeCount]int8
 	_        int8
 	commands [Most]Command
 }
@@ -41,14 +41,14 @@ type Datanode struct {
 // New returns an idle datanode that knows the term of the SCM leader. 0: it does not know it.
 func New(term int8) Datanode { return Datanode{Term: term} }
 
-// In are the commands in a place. They are not to be changed.
+// In returns the commands in a place. The caller must not change them.
 func (d *Datanode) In(p Place) []Command {
-	from := d.begin(p)
+	from := d.startOf(p)
 	return d.commands[from : from+int(d.lengths[p])]
 }
 
-// begin is where a place begins in the array.
-func (d *Datanode) begin(p Place) int {
+// startOf returns the index in the array at which a place begins.
+func (d *Datanode) startOf(p Place) int {
 	from := 0
 	for _, n := range d.lengths[:p] {
 		from += int(n)
@@ -56,29 +56,29 @@ func (d *Datanode) begin(p Place) int {
 	return from
 }
 
-// put makes a command the i-th of a place.
-func (d *Datanode) put(p Place, i int, c Command) {
-	at := d.begin(p) + i
+// insertAt makes a command the i-th of a place.
+func (d *Datanode) insertAt(p Place, i int, c Command) {
+	at := d.startOf(p) + i
 	copy(d.commands[at+1:], d.commands[at:])
 	d.commands[at] = c
 	d.lengths[p]++
 }
 
-// add makes a command the last of a place.
-func (d *Datanode) add(p Place, c Command) { d.put(p, int(d.lengths[p]), c) }
+// appendTo makes a command the last of a place.
+func (d *Datanode) appendTo(p Place, c Command) { d.insertAt(p, int(d.lengths[p]), c) }
 
-// insert puts a command where it belongs in a place that is a set.
-func (d *Datanode) insert(p Place, c Command) {
+// insertSorted adds a command to a place that is a set.
+func (d *Datanode) insertSorted(p Place, c Command) {
 	i := 0
-	for in := d.In(p); i < len(in) && in[i].before(&c); {
+	for in := d.In(p); i < len(in) && in[i].sortsBefore(&c); {
 		i++
 	}
-	d.put(p, i, c)
+	d.insertAt(p, i, c)
 }
 
-// take removes the i-th command of a place.
-func (d *Datanode) take(p Place, i int) Command {
-	at := d.begin(p) + i
+// removeAt removes the i-th command of a place.
+func (d *Datanode) removeAt(p Place, i int) Command {
+	at := d.startOf(p) + i
 	c := d.commands[at]
 	copy(d.commands[at:], d.commands[at+1:])
 	d.commands[Most-1] = Command{}
@@ -86,8 +86,8 @@ func (d *Datanode) take(p Place, i int) Command {
 	return c
 }
 
-// find is the position of a task in a place, or -1.
-func (d *Datanode) find(p Place, container int8, kind Kind, term int8) int {
+// indexOfTask returns the index of a task in a place, or -1.
+func (d *Datanode) indexOfTask(p Place, container int8, kind Kind, term int8) int {
 	return slices.IndexFunc(d.In(p), func(c Command) bool {
 		return c.Container == container && c.Kind == kind && c.Term == term && !c.Has(Remembered)
 	})
@@ -95,10 +95,10 @@ func (d *Datanode) find(p Place, container int8, kind Kind, term int8) int {
 
 // Idle reports whether no command is on its way, queued or being worked on.
 func (d *Datanode) Idle() bool {
-	return d.lengths == [places]int8{}
+	return d.lengths == [placeCount]int8{}
 }
 
-// InFlight is the number of tasks that are queued, running or being dropped.
+// InFlight returns the number of tasks that are queued, running or being dropped.
 func (d *Datanode) InFlight() int {
 	n := int(d.lengths[Running] + d.lengths[Dropping])
 	for i := range d.In(Waiting) {
@@ -109,13 +109,13 @@ func (d *Datanode) InFlight() int {
 	return n
 }
 
-// busy is the number of threads of a pool that have a task.
-func (d *Datanode) busy(r *Rules, p Pool) int8 {
+// busyThreads returns how many threads of a pool have a task.
+func (d *Datanode) busyThreads(r *Rules, p Pool) int8 {
 	var n int8
 	for _, place := range [...]Place{Running, Dropping} {
 		in := d.In(place)
 		for i := range in {
-			if r.pool(&in[i]) == p {
+			if r.poolOf(&in[i]) == p {
 				n++
 			}
 		}
@@ -123,8 +123,7 @@ func (d *Datanode) busy(r *Rules, p Pool) int8 {
 	return n
 }
 
-// NextDeadline is the first deadline after a minute that a command here has,
-// or 0.
+// NextDeadline returns the first deadline of a command after a minute, or 0.
 func (d *Datanode) NextDeadline(now int16) int16 {
 	var next int16
 	for _, c := range d.commands {

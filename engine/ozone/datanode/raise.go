@@ -2,18 +2,14 @@ package datanode
 
 import "interleave/engine"
 
-// Raises is the rule for the container BCSID after a peer round, with the
-// values so far (KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound).
-// It gives the value to raise to, or why nothing is raised.
-//
-// As shipped the peer's own container BCSID is never read: a round in which
-// every repaired block became as complete as the peer's counts as inheriting
-// the peer's claim. A peer that is incomplete itself makes no such claim.
+// Raises returns the value to which the container BCSID rises after the round with a peer, or why
+// it stays (KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound). A round must be clean: each
+// repaired block is as complete as the peer's, and no chunk was dropped as unhealthy.
 func (t *Reconciliation) Raises(v *ReconcileVersion, own *Replica) (value int8, why engine.Reason) {
 	switch {
 	case t.Phase < ReconcileRepairs:
 		return 0, engine.Because("no round")
-	case t.Equal:
+	case t.Equal: // only with the rule of HDDS-16011
 		return t.PeerBCSID, engine.Reason{}
 	case v.RaisesPerBlock:
 		return 0, engine.Because("this version raises with each block")
@@ -23,17 +19,22 @@ func (t *Reconciliation) Raises(v *ReconcileVersion, own *Replica) (value int8, 
 		return 0, engine.Because("{0|chunk was|chunks were} dropped as unhealthy at d{1}", int(t.Filtered), int(t.Peer()))
 	case t.Adopted <= own.BCSID:
 		return 0, engine.Because("no block BCSID above {0} was taken over", int(own.BCSID))
-	case !t.PeerKnown && v.NeedsBCSID:
-		return 0, engine.Because("d{0} sends no container BCSID", int(t.Peer()))
-	case !t.PeerKnown || t.PeerBCSID >= t.Adopted:
-		return t.Adopted, engine.Reason{}
-	case t.PeerBCSID <= own.BCSID:
-		return 0, engine.Because("d{0} itself claims no more than {1}", int(t.Peer()), int(t.PeerBCSID))
 	}
-	return t.PeerBCSID, engine.Reason{} // the cap: min(adopted, the peer's)
+	if t.PeerKnown { // The patch: never rise above the container BCSID that the peer has sent.
+		if t.PeerBCSID <= own.BCSID {
+			return 0, engine.Because("d{0} itself claims no more than {1}", int(t.Peer()), int(t.PeerBCSID))
+		}
+		return min(t.Adopted, t.PeerBCSID), engine.Reason{}
+	}
+	if v.NeedsBCSID { // a variant of the patch that the report rejects
+		return 0, engine.Because("d{0} sends no container BCSID", int(t.Peer()))
+	}
+	// Without the patch, a block BCSID of the peer is taken for its container BCSID. That is the bug
+	// of HDDS-16810: a partly repaired peer has complete blocks above its container BCSID.
+	return t.Adopted, engine.Reason{}
 }
 
-// BlocksRaise: a raise comes once a round, after its repairs, and only if the BCSID grows.
+// BlocksRaise allows one raise in a round, after its repairs, and only if the BCSID grows.
 func (t *Reconciliation) BlocksRaise(v *ReconcileVersion, own *Replica) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:

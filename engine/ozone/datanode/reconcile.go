@@ -26,30 +26,30 @@ type Reconciliation struct {
 	Tree  Tree           // read once at the start and carried: pulled chunks are added here
 
 	// Of the round with the first peer.
-	Whole     set  // blocks that only the peer lists
-	Pull      set  // chunks to pull that are missing here
-	Skip      set  // of Pull: flagged as unhealthy at the peer
-	Fix       set  // chunks to pull that are corrupt here
-	Filtered  int8 // chunks dropped because the peer flags them
-	Covered   bool // every repair so far left its block as complete as the peer's
-	Adopted   int8 // highest block BCSID that was taken over
-	Equal     bool // the trees are equal and the version may adopt the peer's BCSID
-	PeerKnown bool // the peer sent its container BCSID and the version reads it
-	PeerBCSID int8
-	Repair    repair // with the granularity of chunks: the block under repair
+	Whole     indexSet    // blocks that only the peer lists
+	Pull      indexSet    // chunks to pull that are missing here
+	Skip      indexSet    // of Pull: flagged as unhealthy at the peer
+	Fix       indexSet    // chunks to pull that are corrupt here
+	Filtered  int8        // chunks dropped because the peer flags them
+	Covered   bool        // every repair so far left its block as complete as the peer's
+	Adopted   int8        // highest block BCSID that was adopted from the peer
+	Equal     bool        // the trees are equal and the version may adopt the peer's BCSID
+	PeerKnown bool        // the peer sent its container BCSID and the version reads it
+	PeerBCSID int8        // valid if PeerKnown
+	Repair    blockRepair // the block under repair, if each chunk is a step of its own
 }
 
-// repair is a block under repair: KeyValueHandler.reconcileChunksPerBlock,
-// from GetBlock to PutBlock.
-type repair struct {
+// blockRepair is the progress of KeyValueHandler.reconcileChunksPerBlock in one block, from GetBlock
+// to PutBlock.
+type blockRepair struct {
 	Active bool
 	Block  int8
-	Left   set  // chunks still to read
-	Oracle set  // chunks that the peer's GetBlock listed
-	BCSID  int8 // of the block at the peer
-	Failed bool // GetBlock or a read has failed
-	Hole   bool // the chunk before the next one is not here
-	Passed bool // an unhealthy chunk was skipped
+	Left   indexSet // chunks still to read
+	Oracle indexSet // chunks that the peer's GetBlock listed
+	BCSID  int8     // of the block at the peer
+	Failed bool     // GetBlock or a read has failed
+	Hole   bool     // the chunk before the next one is not here
+	Passed bool     // an unhealthy chunk was skipped
 }
 
 // Start begins a task: the tree file is read once.
@@ -57,10 +57,11 @@ func (t *Reconciliation) Start(own *Replica, peers [MaxPeers]int8) {
 	*t = Reconciliation{Phase: ReconcileNext, Peers: peers, Tree: own.Tree}
 }
 
-// Peer is the number of the peer whose turn it is; 0 without a task.
+// Peer returns the number of the peer whose turn it is, or 0 without a task.
 func (t *Reconciliation) Peer() int8 { return t.Peers[0] }
 
-// BlocksFetch: the peers have their turns one after another.
+// BlocksFetch allows a fetch only from the peer whose turn it is, after the round with the one
+// before.
 func (t *Reconciliation) BlocksFetch(peer int8) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:
@@ -73,27 +74,28 @@ func (t *Reconciliation) BlocksFetch(peer int8) engine.Reason {
 	return engine.Reason{}
 }
 
-// Serve is the first of the two reads with which a peer answers. What it read
-// is kept in the task until the second.
+// Serve does the first of the two reads with which a patched peer answers. The task keeps what was
+// read until [Reconciliation.Fetch] does the second.
 func (t *Reconciliation) Serve(v *ReconcileVersion, peer *Replica, sender *ReconcileVersion) {
 	t.Phase = ReconcileServed
 	if sender.ServesTreeFirst {
-		t.compare(peer.Tree)
+		t.noteDiff(peer.Tree)
 		return
 	}
-	t.hear(v, peer)
+	t.notePeerBCSID(v, peer)
 }
 
 // Fetch gets the peer's answer, or what of it Serve has not read, and compares
 // the trees. It reports whether the round goes on: with nothing to pull and
 // nothing to adopt it is over.
 func (t *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *ReconcileVersion) (goesOn bool) {
-	served := t.Phase == ReconcileServed
-	if !served || !sender.ServesTreeFirst {
-		t.compare(peer.Tree)
+	hasTree := t.Phase == ReconcileServed && sender.ServesTreeFirst
+	hasBCSID := t.Phase == ReconcileServed && !sender.ServesTreeFirst
+	if !hasTree {
+		t.noteDiff(peer.Tree)
 	}
-	if sender.SendsBCSID && (!served || sender.ServesTreeFirst) {
-		t.hear(v, peer)
+	if sender.SendsBCSID && !hasBCSID { // the new field of the patch
+		t.notePeerBCSID(v, peer)
 	}
 	t.Phase, t.Covered = ReconcileRepairs, true
 	t.Equal = t.Equal && v.AdoptsEqual && t.PeerKnown && t.PeerBCSID > own.BCSID &&
@@ -105,17 +107,18 @@ func (t *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *
 	return false
 }
 
-// Dropped is how many chunks a peer's tree would make the round drop as
-// unhealthy.
-func (t *Reconciliation) Dropped(peer *Replica) int8 { return t.Tree.differs(peer.Tree).filtered }
+// Dropped returns how many chunks a round with a peer would drop as unhealthy.
+func (t *Reconciliation) Dropped(peer *Replica) int8 { return t.Tree.diff(peer.Tree).filtered }
 
-func (t *Reconciliation) compare(tree Tree) {
-	d := t.Tree.differs(tree)
-	t.Whole, t.Pull, t.Skip, t.Fix, t.Filtered, t.Equal = d.whole, d.pull, d.skip, d.fix, d.filtered, d.equal
+// noteDiff makes the difference to a peer's tree the worklist of the round.
+func (t *Reconciliation) noteDiff(tree Tree) {
+	d := t.Tree.diff(tree)
+	t.Whole, t.Pull, t.Skip, t.Fix, t.Filtered, t.Equal = d.missingBlocks, d.missingChunks, d.unhealthyAtPeer, d.corruptChunks, d.filtered, d.isEqual
 }
 
-// hear takes the peer's container BCSID, if this version reads the field.
-func (t *Reconciliation) hear(v *ReconcileVersion, peer *Replica) {
+// notePeerBCSID keeps the container BCSID that a peer has sent, if this version has the patch and so
+// reads the field.
+func (t *Reconciliation) notePeerBCSID(v *ReconcileVersion, peer *Replica) {
 	if v.SendsBCSID {
 		t.PeerKnown, t.PeerBCSID = true, peer.BCSID
 	}
@@ -127,23 +130,23 @@ func (t *Reconciliation) SkipPeer() { t.endRound() }
 // Pending reports whether a block is left to repair.
 func (t *Reconciliation) Pending() bool { return t.Whole|t.Pull|t.Fix != 0 || t.Repair.Active }
 
-// Head is the block whose repair comes next, or -1: first blocks that are
-// missing, then missing chunks, then corrupt ones. A block can come twice.
+// Head returns the block whose repair comes next, or -1. Missing blocks come first, then missing
+// chunks, then corrupt ones, so a block can come twice.
 func (t *Reconciliation) Head() int8 {
 	switch {
 	case t.Repair.Active:
 		return t.Repair.Block
 	case t.Whole != 0:
-		return t.Whole.first()
+		return t.Whole.lowest()
 	case t.Pull != 0:
-		return t.Pull.first() / ChunksPerBlock
+		return t.Pull.lowest() / ChunksPerBlock
 	case t.Fix != 0:
-		return t.Fix.first() / ChunksPerBlock
+		return t.Fix.lowest() / ChunksPerBlock
 	}
 	return -1
 }
 
-// BlocksRepair: the worklist is done in its order, with the peer of the round.
+// BlocksRepair allows the repair of the first block of the worklist, from the peer of the round.
 func (t *Reconciliation) BlocksRepair(peer, block int8) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:
@@ -160,8 +163,8 @@ func (t *Reconciliation) BlocksRepair(peer, block int8) engine.Reason {
 	return engine.Reason{}
 }
 
-// BlocksWriteTree: the tree is written once a round, after the repairs and,
-// unless the version writes it first, after the raise.
+// BlocksWriteTree allows one write of the tree in a round, after the repairs and, unless the version
+// writes it first, after the raise.
 func (t *Reconciliation) BlocksWriteTree(v *ReconcileVersion, own *Replica) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:

@@ -8,107 +8,107 @@ import (
 
 // Teller writes the log lines of a reconciliation, in the words of Ozone's
 // source, and its messages. All methods of a nil Teller do nothing: searches
-// have none. Where Ozone prints what the model does not have, … stands.
+// have none, and each method returns before it builds any text.
+// Where Ozone prints what the model does not have, … stands.
 type Teller struct {
 	Name string // of the datanode
 	Rec  *engine.Recorder
 }
 
-// Tell is what the reconciliations of a datanode log with, 1 being d1; nil while a
-// search runs.
+// Tell returns the log of the datanode with a number, 1 for d1. It returns nil during a search.
 func Tell(datanode int8, rec *engine.Recorder) *Teller {
 	if rec == nil {
 		return nil
 	}
-	return &Teller{name(datanode), rec}
+	return &Teller{nodeName(datanode), rec}
 }
 
 func (w *Teller) log(level engine.Level, format string, args ...any) {
 	w.Rec.Log(w.Name, level, "KeyValueHandler", format, args...)
 }
 
-func name(datanode int8) string { return "d" + string('0'+rune(datanode)) }
+func nodeName(datanode int8) string { return "d" + string('0'+rune(datanode)) }
 
 func (w *Teller) getBlockFailed(what string, block int8) {
-	if w == nil { // before any word is made
+	if w == nil {
 		return
 	}
 	w.log(engine.Error, "Error while reconciling %s for block %d in container 1", what, block)
 }
 
 func (w *Teller) readFailed(chunk, peer int8) {
-	if w == nil { // before any word is made
+	if w == nil {
 		return
 	}
-	w.log(engine.Error, "Failed to ingest chunk at offset %d for block %d in container 1 from peer %s", chunk%ChunksPerBlock, chunk/ChunksPerBlock, name(peer))
+	w.log(engine.Error, "Failed to ingest chunk at offset %d for block %d in container 1 from peer %s", chunk%ChunksPerBlock, chunk/ChunksPerBlock, nodeName(peer))
 }
 
-func (w *Teller) hole(chunk int8) {
-	if w == nil { // before any word is made
+func (w *Teller) stoppedAtHole(chunk int8) {
+	if w == nil {
 		return
 	}
 	w.log(engine.Warn, "Exiting reconciliation for block %d in container 1 at length …. The previous chunk required for offset %d is not present locally.", chunk/ChunksPerBlock, chunk%ChunksPerBlock)
 }
 
-func (w *Teller) skipped(chunk, peer int8) {
-	if w == nil { // before any word is made
+func (w *Teller) skippedChunk(chunk, peer int8) {
+	if w == nil {
 		return
 	}
-	w.log(engine.Warn, "Skipping chunk at offset %d in block %d of container 1 from peer %s since peer reported it as unhealthy.", chunk%ChunksPerBlock, chunk/ChunksPerBlock, name(peer))
+	w.log(engine.Warn, "Skipping chunk at offset %d in block %d of container 1 from peer %s since peer reported it as unhealthy.", chunk%ChunksPerBlock, chunk/ChunksPerBlock, nodeName(peer))
 }
 
-func (w *Teller) pulled(chunk, peer int8) {
+func (w *Teller) pulledChunk(chunk, peer int8) {
 	if w != nil {
-		w.Rec.Message(name(peer), w.Name, "chunk "+strconv.Itoa(ChunkNumber(chunk)))
+		w.Rec.Message(nodeName(peer), w.Name, "chunk "+strconv.Itoa(ChunkNumber(chunk)))
 	}
 }
 
-// repaired logs the end of a block's repair. kept says that the block lacks a
+// repairEnded logs the end of a block's repair. kept says that the block lacks a
 // chunk that the peer's lists, and so keeps its BCSID. A call for the block that
 // failed has its own line.
-func (w *Teller) repaired(p repair, peer int8, kept bool) {
-	if w == nil { // before any word is made
+func (w *Teller) repairEnded(p blockRepair, peer int8, kept bool) {
+	if w == nil {
 		return
 	}
 	switch {
 	case p.Failed && p.Oracle == 0:
 		return
 	case p.Failed, p.Hole && kept:
-		w.log(engine.Warn, "Partially reconciled block %d in container 1 with peer %s. …/… chunks were obtained successfully", p.Block, name(peer))
+		w.log(engine.Warn, "Partially reconciled block %d in container 1 with peer %s. …/… chunks were obtained successfully", p.Block, nodeName(peer))
 		return
 	case kept:
-		w.log(engine.Warn, "Repaired all … diff chunks for block %d in container 1 from peer %s, but the local block does not cover the peer's committed chunk list. BCSID stays at the local value.", p.Block, name(peer))
+		w.log(engine.Warn, "Repaired all … diff chunks for block %d in container 1 from peer %s, but the local block does not cover the peer's committed chunk list. BCSID stays at the local value.", p.Block, nodeName(peer))
 	}
-	w.log(engine.Debug, "Reconciled all … chunks in block %d in container 1 from peer %s", p.Block, name(peer))
+	w.log(engine.Debug, "Reconciled all … chunks in block %d in container 1 from peer %s", p.Block, nodeName(peer))
 }
 
 // Began logs the start of a round. Ozone does that before it calls the peer.
 func (w *Teller) Began(peer int8) {
-	if w == nil { // before any word is made
+	if w == nil {
 		return
 	}
-	w.log(engine.Info, "Beginning reconciliation for container 1 with peer %s. Current data checksum is …", name(peer))
+	w.log(engine.Info, "Beginning reconciliation for container 1 with peer %s. Current data checksum is …", nodeName(peer))
 }
 
 // Unreached logs that a peer is passed over.
 func (w *Teller) Unreached(peer int8) {
-	if w == nil { // before any word is made
+	if w == nil {
 		return
 	}
-	w.log(engine.Error, "Failed to reconcile with peer %s for container #1. Skipping to next peer.", name(peer))
+	w.log(engine.Error, "Failed to reconcile with peer %s for container #1. Skipping to next peer.", nodeName(peer))
 }
 
 // Wrote logs the end of a round, also of one with nothing to pull. If the tree changed, counts
 // of what was repaired follow.
 func (w *Teller) Wrote(peer int8, changed bool) {
-	if w == nil { // before any word is made
+	if w == nil {
 		return
 	}
 	if changed {
-		w.log(engine.Warn, "Container 1 reconciled with peer %s. Data checksum updated from … to …. …", name(peer))
+		w.log(engine.Warn, "Container 1 reconciled with peer %s. Data checksum updated from … to …. …", nodeName(peer))
 		return
 	}
-	w.log(engine.Info, "Container 1 reconciled with peer %s. Data checksum … was not updated. Time taken: … ms", name(peer))
+	w.log(engine.Info, "Container 1 reconciled with peer %s. Data checksum … was not updated. Time taken: … ms", nodeName(peer))
 }
 
 // Completed notes the end of a task. Ozone logs whether the checksum is another

@@ -21,7 +21,7 @@ var replicaStates = [...]string{"-", "QUASI_CLOSED", "UNHEALTHY", "CLOSED"}
 
 func (s ReplicaState) String() string { return replicaStates[s] }
 
-// ReplicaStates are the names of the states, for reasons.
+// ReplicaStates returns the names of the states, for the placeholders of reasons.
 func ReplicaStates() []string { return replicaStates[:] }
 
 // Replica is a datanode's copy of the container. The zero Replica is none.
@@ -34,8 +34,7 @@ type Replica struct {
 	Tree   Tree             // as persisted, which peers are shown; it may lag behind the blocks
 }
 
-// Prefix is the replica that applied the first n commits and was then closed:
-// its tree is made from the metadata.
+// Prefix returns a replica that has applied the first n commits. Its tree is made from the metadata.
 func Prefix(l Layout, n int8, state ReplicaState, origin int8) Replica {
 	r := Replica{State: state, Origin: origin}
 	for i := range min(n*l.PerCommit, l.Chunks()) {
@@ -43,19 +42,19 @@ func Prefix(l Layout, n int8, state ReplicaState, origin int8) Replica {
 		r.Blocks[i/ChunksPerBlock] = l.Commit(i)
 		r.BCSID = l.Commit(i)
 	}
-	r.Tree = r.described()
+	r.Tree = r.treeFromMetadata()
 	return r
 }
 
-// OneBlock is a replica that has one whole block and claims nothing, as after
-// a pull in which the others failed.
+// OneBlock returns a replica with one complete block and container BCSID 0, as after a round in which
+// the other blocks failed.
 func OneBlock(l Layout, block int8, state ReplicaState, origin int8) Replica {
 	r := Replica{State: state, Origin: origin}
 	for i := range int8(ChunksPerBlock) {
 		r.Chunks[block*ChunksPerBlock+i] = ChunkGood
 	}
 	r.Blocks[block] = l.Committed(block)
-	r.Tree = r.described()
+	r.Tree = r.treeFromMetadata()
 	return r
 }
 
@@ -70,8 +69,8 @@ func (r *Replica) Damage(chunk int8, to Chunk) {
 	}
 }
 
-// endsBefore reports whether the file of a block ends before the offset of a chunk.
-func (r *Replica) endsBefore(chunk int8) bool {
+// fileEndsBefore reports whether the file of a block ends before the offset of a chunk.
+func (r *Replica) fileEndsBefore(chunk int8) bool {
 	return chunk%ChunksPerBlock > 0 && (r.Chunks[chunk-1] == ChunkMissing || r.Chunks[chunk-1] == ChunkGone)
 }
 
@@ -84,9 +83,9 @@ func (r *Replica) LoseFile(block int8) {
 	}
 }
 
-// write puts a pulled chunk on disk and into the metadata. A file that was gone
+// writeChunk puts a pulled chunk on disk and into the metadata. A file that was gone
 // is there again, without the chunks that were in it.
-func (r *Replica) write(chunk int8) {
+func (r *Replica) writeChunk(chunk int8) {
 	first := chunk / ChunksPerBlock * ChunksPerBlock
 	for i := first; i < first+ChunksPerBlock; i++ {
 		if r.Chunks[i] == ChunkGone {
@@ -96,9 +95,9 @@ func (r *Replica) write(chunk int8) {
 	r.Chunks[chunk] = ChunkGood
 }
 
-// listed are the chunks of a block that the metadata has.
-func (r *Replica) listed(block int8) set {
-	var s set
+// listedChunks returns the chunks of a block that the metadata has.
+func (r *Replica) listedChunks(block int8) indexSet {
+	var s indexSet
 	for i := block * ChunksPerBlock; i < (block+1)*ChunksPerBlock; i++ {
 		if r.Chunks[i].Listed() {
 			s.add(i)
@@ -108,10 +107,10 @@ func (r *Replica) listed(block int8) set {
 }
 
 // HasBlock reports whether the metadata has the block.
-func (r *Replica) HasBlock(block int8) bool { return r.listed(block) != 0 }
+func (r *Replica) HasBlock(block int8) bool { return r.listedChunks(block) != 0 }
 
-// Held is the highest commit through which the metadata has every chunk; the
-// number before the first commit when there is none.
+// Held returns the highest commit through which the metadata has every chunk. If there is none, that
+// is the number before the first commit.
 func (r *Replica) Held(l Layout) int8 {
 	held := l.First - 1
 	for i := range l.Chunks() {
@@ -128,8 +127,8 @@ func (r *Replica) Held(l Layout) int8 {
 // Whole reports whether every chunk is listed.
 func (r *Replica) Whole(l Layout) bool { return r.Held(l) == l.Last() }
 
-// Claimed is how many chunks the container BCSID claims. An empty replica has
-// BCSID 0 too, so 0 claims nothing, also where there is a commit 0.
+// Claimed returns how many chunks the container BCSID covers. An empty replica has BCSID 0 too, so 0
+// covers nothing, even if there is a commit 0.
 func (r *Replica) Claimed(l Layout) int8 {
 	if r.BCSID == 0 {
 		return 0
@@ -137,8 +136,8 @@ func (r *Replica) Claimed(l Layout) int8 {
 	return l.Through(r.BCSID)
 }
 
-// NotHeld is the first chunk that is claimed and that the metadata does not
-// have; with good, that is not good on disk; or -1.
+// NotHeld returns the first chunk that the container BCSID covers and the metadata lacks, or -1. If
+// good is set, a damaged chunk counts as lacking.
 func (r *Replica) NotHeld(l Layout, good bool) int8 {
 	for i := range r.Claimed(l) {
 		if !r.Chunks[i].Listed() || good && r.Chunks[i] != ChunkGood {
@@ -148,7 +147,7 @@ func (r *Replica) NotHeld(l Layout, good bool) int8 {
 	return -1
 }
 
-// BlocksScan: there must be a replica to scan.
+// BlocksScan allows a scan if there is a replica.
 func (r *Replica) BlocksScan() engine.Reason {
 	if r.State == NoReplica {
 		return engine.Because("it has no replica")
@@ -160,7 +159,7 @@ func (r *Replica) BlocksScan() engine.Reason {
 // looks only at what the replica's own metadata lists, so a chunk that the
 // replica never had is no error. Any error makes it UNHEALTHY.
 func (r *Replica) Scan(name string, rec *engine.Recorder) {
-	r.Tree = r.scanned()
+	r.Tree = r.treeFromDisk()
 	errors, first := 0, ChunkAbsent
 	for _, c := range r.Chunks {
 		if c == ChunkAbsent || c == ChunkGood {
@@ -202,8 +201,8 @@ var readAnswers = [...]string{"OK", "UNKNOWN_BCSID", "BCSID_MISMATCH", "NO_SUCH_
 
 func (a ReadAnswer) String() string { return readAnswers[a] }
 
-// Read is what a read of a block at its committed BCSID would get: first the
-// container's check, then the block's.
+// Read returns the answer to a read of a block at its committed BCSID. The container BCSID is checked
+// before that of the block.
 func (r *Replica) Read(l Layout, block int8) ReadAnswer {
 	switch at := l.Committed(block); {
 	case r.BCSID < at:

@@ -15,7 +15,7 @@ type CommandDrawing struct {
 	datanode *Datanode
 	rules    *Rules
 	label    CommandLabel
-	items    [places][]scene.Item
+	items    [placeCount][]scene.Item
 	byTerm   bool
 	seen     map[string]int // how many items have each ID, before it is numbered
 }
@@ -49,7 +49,7 @@ func (d *Datanode) draw(r *Rules, label CommandLabel, flag func(Place, Command) 
 	return w
 }
 
-var placeLooks = [places]scene.Look{Waiting: scene.Held, Running: scene.Memory, Dropping: scene.Deleted}
+var placeLooks = [placeCount]scene.Look{Waiting: scene.Held, Running: scene.Memory, Dropping: scene.Deleted}
 
 // Item draws one more command, such as one that was dropped, with an ID of its own.
 func (w *CommandDrawing) Item(c Command, look scene.Look) scene.Item {
@@ -68,35 +68,35 @@ func (w *CommandDrawing) Items(p Place) []scene.Item { return w.items[p] }
 
 // CommandQueue draws the commands that have arrived from SCM and are no task yet.
 func (w *CommandDrawing) CommandQueue() scene.Place {
-	return w.queue(Commands, "commands", scene.Place{Title: "Command queue", Hint: "from SCM", Term: "Command"})
+	return w.queuePlace(Commands, "commands", scene.Place{Title: "Command queue", Hint: "from SCM", Term: "Command"})
 }
 
 // SupervisorQueue draws the tasks that wait for a thread.
 func (w *CommandDrawing) SupervisorQueue() scene.Place {
-	return w.queue(Waiting, "queue", scene.Place{Title: "Supervisor queue", Hint: "tasks that wait for a thread", Term: "Replication supervisor"})
+	return w.queuePlace(Waiting, "queue", scene.Place{Title: "Supervisor queue", Hint: "tasks that wait for a thread", Term: "Replication supervisor"})
 }
 
 // RunningTasks draws the tasks whose work is being done.
 func (w *CommandDrawing) RunningTasks() scene.Place {
-	return w.queue(Running, "running", scene.Place{Title: "Running", Hint: w.datanode.threadUse(w.rules)})
+	return w.queuePlace(Running, "running", scene.Place{Title: "Running", Hint: w.datanode.threadUse(w.rules)})
 }
 
-func (w *CommandDrawing) queue(p Place, cell string, place scene.Place) scene.Place {
+func (w *CommandDrawing) queuePlace(p Place, cell string, place scene.Place) scene.Place {
 	place.Shape, place.Items, place.Cells = scene.Queue, w.items[p], []string{w.rules.Name() + "/" + cell}
 	return place
 }
 
 // threadUse says how many threads are busy.
 func (d *Datanode) threadUse(r *Rules) string {
-	use := fmt.Sprintf("%d of %d threads busy", d.busy(r, Global), r.Threads)
+	use := fmt.Sprintf("%d of %d threads busy", d.busyThreads(r, Global), r.Threads)
 	if r.Threads == 1 {
 		use = "the only thread is free"
-		if d.busy(r, Global) > 0 {
+		if d.busyThreads(r, Global) > 0 {
 			use = "the only thread is busy"
 		}
 	}
 	if r.VolumeThreads > 0 {
-		use += fmt.Sprintf(", %d of %d for replication", d.busy(r, Volume), r.VolumeThreads)
+		use += fmt.Sprintf(", %d of %d for replication", d.busyThreads(r, Volume), r.VolumeThreads)
 	}
 	return use
 }

@@ -12,38 +12,38 @@ const (
 	TermOver         // the leader has a newer term
 )
 
-// Head is the position in Waiting of the task that a pool runs next, or -1:
-// tasks of one priority run in the order in which they were made.
-func (d *Datanode) head(r *Rules, p Pool) int {
+// nextTaskIndex returns the index in Waiting of the task that a pool runs next, or -1. Tasks of one
+// priority run in the order in which they were made.
+func (d *Datanode) nextTaskIndex(r *Rules, p Pool) int {
 	in := d.In(Waiting)
 	for i := range in {
-		if !in[i].Has(Remembered) && r.pool(&in[i]) == p {
+		if !in[i].Has(Remembered) && r.poolOf(&in[i]) == p {
 			return i
 		}
 	}
 	return -1
 }
 
-// BlocksPick: a pool needs a task and a free thread.
+// BlocksPick allows a pool to take a task if one waits and a thread is free.
 func (d *Datanode) BlocksPick(r *Rules, p Pool) engine.Reason {
-	threads := r.threads(p)
+	threads := r.threadCount(p)
 	switch {
-	case d.head(r, p) < 0 && p == Volume:
+	case d.nextTaskIndex(r, p) < 0 && p == Volume:
 		return engine.Because("no replication task waits for a thread")
-	case d.head(r, p) < 0:
+	case d.nextTaskIndex(r, p) < 0:
 		return engine.Because("no task waits for a thread")
-	case d.busy(r, p) >= threads:
+	case d.busyThreads(r, p) >= threads:
 		return engine.Because("all its threads are busy: {0}", int(threads))
 	}
 	return engine.Reason{}
 }
 
-// Picked is the task that a pool runs next and what is decided about it. The
-// deadline is looked at before the term.
+// Picked returns the task that a pool takes next, and whether it starts. The deadline is checked
+// before the term.
 func (d *Datanode) Picked(r *Rules, p Pool, now int16) (Command, Verdict) {
-	c := d.In(Waiting)[d.head(r, p)]
+	c := d.In(Waiting)[d.nextTaskIndex(r, p)]
 	switch {
-	case c.passed(now):
+	case c.isOverdue(now):
 		return c, TooLate
 	case r.Version.ChecksTerm && c.Term < d.Term:
 		return c, TermOver
@@ -58,15 +58,15 @@ func (d *Datanode) Pick(r *Rules, p Pool, now int16, rec *engine.Recorder) (Comm
 	if rec != nil {
 		d.tellPicked(r, &c, verdict, now, rec)
 	}
-	task := d.take(Waiting, d.head(r, p))
+	task := d.removeAt(Waiting, d.nextTaskIndex(r, p))
 	task.Deadline = 0 // it is not looked at again
 	if verdict == Starts {
-		d.forget(r, &task)
+		d.forgetDuplicate(r, &task)
 		task.Marks = 0
 		if task.Term < d.Term {
 			task.Marks = Deposed
 		}
-		d.insert(Running, task)
+		d.insertSorted(Running, task)
 		return c, verdict
 	}
 	if verdict == TooLate {
@@ -74,43 +74,48 @@ func (d *Datanode) Pick(r *Rules, p Pool, now int16, rec *engine.Recorder) (Comm
 	} else {
 		task.Marks = 0
 	}
-	d.add(Dropping, task)
+	d.appendTo(Dropping, task)
 	return c, verdict
 }
 
-// BlocksCleanup: the task must be one that is being dropped.
+// BlocksCleanup allows the removal of a task that is being dropped.
 func (d *Datanode) BlocksCleanup(container int8, kind Kind, term int8) engine.Reason {
-	if d.find(Dropping, container, kind, term) < 0 {
+	if d.indexOfTask(Dropping, container, kind, term) < 0 {
 		return engine.Because("it is not dropping this task")
 	}
 	return engine.Reason{}
 }
 
-// Cleanup removes a dropped task from the set in flight, last of all. A version
-// that keeps equal commands queues the one that is newer than the task; nothing
-// can come between the two.
+// Cleanup removes a dropped task from the set in flight, and returns it. With the patch of
+// HDDS-16804, a kept duplicate of a newer term becomes a task in the same step.
 func (d *Datanode) Cleanup(r *Rules, container int8, kind Kind, term int8, rec *engine.Recorder) Command {
-	task := d.take(Dropping, d.find(Dropping, container, kind, term))
-	again := false
-	in := d.In(Waiting)
-	for i := range in {
-		if in[i].Has(Remembered) && r.Version.equal(&in[i], &task) {
-			in[i].Marks &^= Remembered
-			again = true
-		}
-	}
-	if !again {
-		d.forget(r, &task)
+	task := d.removeAt(Dropping, d.indexOfTask(Dropping, container, kind, term))
+	isReplaced := d.queueKeptDuplicate(r, &task)
+	if !isReplaced {
+		d.forgetDuplicate(r, &task)
 	}
 	if rec != nil {
-		tellCleanedUp(r, again, rec)
+		tellCleanedUp(r, isReplaced, rec)
 	}
 	return task
 }
 
-// BlocksFinish: the task must be running.
+// queueKeptDuplicate makes a task of the duplicate that may replace a dropped task, and reports
+// whether there was one. Only keepDuplicate leaves one, so without the patch there is none.
+func (d *Datanode) queueKeptDuplicate(r *Rules, dropped *Command) (found bool) {
+	waiting := d.In(Waiting)
+	for i := range waiting {
+		if waiting[i].Has(Remembered) && r.Version.tasksEqual(&waiting[i], dropped) {
+			waiting[i].Marks &^= Remembered
+			found = true
+		}
+	}
+	return found
+}
+
+// BlocksFinish allows the end of a task that is running.
 func (d *Datanode) BlocksFinish(container int8, kind Kind, term int8) engine.Reason {
-	if d.find(Running, container, kind, term) < 0 {
+	if d.indexOfTask(Running, container, kind, term) < 0 {
 		return engine.Because("it is not running this task")
 	}
 	return engine.Reason{}
@@ -118,8 +123,8 @@ func (d *Datanode) BlocksFinish(container int8, kind Kind, term int8) engine.Rea
 
 // Finish ends the work of a task.
 func (d *Datanode) Finish(r *Rules, container int8, kind Kind, term int8, rec *engine.Recorder) {
-	task := d.take(Running, d.find(Running, container, kind, term))
-	d.forget(r, &task)
+	task := d.removeAt(Running, d.indexOfTask(Running, container, kind, term))
+	d.forgetDuplicate(r, &task)
 	if rec != nil {
 		tellFinished(r, &task, rec)
 	}
@@ -136,8 +141,7 @@ func (d *Datanode) Has(p Place, container int8, work Kind, term int8) bool {
 	return false
 }
 
-// Ahead is the number of commands for a work with a term that the supervisor
-// has not seen yet.
+// Ahead returns how many commands for a work with a term the supervisor has not seen yet.
 func (d *Datanode) Ahead(container int8, work Kind, term int8) int {
 	n := 0
 	for _, p := range [...]Place{OnTheWay, Commands} {

@@ -18,7 +18,7 @@ var commandNames = [...]string{
 	"replicateContainerCommand: …, containerId=%d, …, targetNode=d3, …",
 }
 
-// Text is the command as Ozone prints it.
+// Text returns the command as Ozone prints it.
 func (c *Command) Text() string { return fmt.Sprintf(commandNames[c.Kind], c.Container) }
 
 // loggedTask returns what Ozone prints of the command in the lines of its task.
@@ -29,12 +29,12 @@ func (c *Command) loggedTask() string {
 	return c.Text()
 }
 
-// moment is a minute of the clock, and a bit more for the time that it is now.
-func moment(minute int16, seconds int) string {
+// clockTime formats a minute of the clock and some seconds as a time of day.
+func clockTime(minute int16, seconds int) string {
 	return fmt.Sprintf("%02d:%02d:%02d", minute/60, minute%60, seconds)
 }
 
-func count(r *Rules, counter string, n int, rec *engine.Recorder) {
+func addToCounter(r *Rules, counter string, n int, rec *engine.Recorder) {
 	rec.Count(r.Name()+"/counter/"+counter, n)
 }
 
@@ -46,7 +46,7 @@ func (d *Datanode) tellDispatched(r *Rules, c *Command, fate Fate, rec *engine.R
 		rec.Log(r.Name(), engine.Warn, "StateContext", "Detect and drop a SCMCommand %s from stale leader SCM, stale term %d, latest term %d.",
 			c.Text(), c.Term, d.Term)
 	case Queued:
-		count(r, "queued", 1, rec)
+		addToCounter(r, "queued", 1, rec)
 	case Merged, TooSoon, Covered:
 		rec.Count(r.Name()+"/silent/merged", 1)
 	}
@@ -54,14 +54,14 @@ func (d *Datanode) tellDispatched(r *Rules, c *Command, fate Fate, rec *engine.R
 
 // tellPicked logs what a thread logs before it runs a task or drops it.
 func (d *Datanode) tellPicked(r *Rules, c *Command, verdict Verdict, now int16, rec *engine.Recorder) {
-	count(r, "requests", 1, rec)
+	addToCounter(r, "requests", 1, rec)
 	switch verdict {
 	case Starts:
 		rec.Count(fmt.Sprintf("%s/processed/c%d", r.Name(), c.Container), 1)
 	case TooLate:
-		count(r, "timeout", 1, rec)
+		addToCounter(r, "timeout", 1, rec)
 		rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Ignoring QUEUED %s, queued at … since the deadline has passed (%s < %s)",
-			c.loggedTask(), moment(c.Deadline, 0), moment(now, 1))
+			c.loggedTask(), clockTime(c.Deadline, 0), clockTime(now, 1))
 	case TermOver:
 		rec.Count(r.Name()+"/silent/term", 1)
 		rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Ignoring QUEUED %s, queued at … since SCM leader has new term (%d < %d)",
@@ -69,16 +69,16 @@ func (d *Datanode) tellPicked(r *Rules, c *Command, verdict Verdict, now int16, 
 	}
 }
 
-// tellCleanedUp counts; Ozone logs nothing there.
-func tellCleanedUp(r *Rules, again bool, rec *engine.Recorder) {
-	count(r, "queued", -1, rec)
-	if again {
-		count(r, "queued", 1, rec)
+// tellCleanedUp updates the gauge of queued tasks. Ozone logs nothing here.
+func tellCleanedUp(r *Rules, isReplaced bool, rec *engine.Recorder) {
+	addToCounter(r, "queued", -1, rec)
+	if isReplaced {
+		addToCounter(r, "queued", 1, rec)
 	}
 }
 
 func tellFinished(r *Rules, c *Command, rec *engine.Recorder) {
-	count(r, "queued", -1, rec)
-	count(r, "success", 1, rec)
+	addToCounter(r, "queued", -1, rec)
+	addToCounter(r, "success", 1, rec)
 	rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Successful DONE %s", c.loggedTask())
 }

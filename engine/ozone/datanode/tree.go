@@ -5,32 +5,31 @@ package datanode
 // healthy leaf has the checksum that was written; the checksum of corrupt bytes
 // is like no other, also not like that of another replica's corrupt bytes.
 type Tree struct {
-	Blocks set // listed
-	OK     set // chunks that are listed as healthy
-	Bad    set // chunks that are listed with checksumMatches=false
+	Blocks indexSet // listed
+	OK     indexSet // chunks that are listed as healthy
+	Bad    indexSet // chunks that are listed with checksumMatches=false
 }
 
-// described is the tree that the metadata gives, every chunk taken as healthy
+// treeFromMetadata returns the tree that lists every chunk of the metadata as healthy
 // (KeyValueHandler.updateContainerChecksumFromMetadataIfNeeded).
-func (r *Replica) described() Tree {
+func (r *Replica) treeFromMetadata() Tree {
 	var t Tree
 	for i := range int8(MaxChunks) {
 		if r.Chunks[i].Listed() {
-			t.list(i)
+			t.addHealthyChunk(i)
 		}
 	}
 	return t
 }
 
-// scanned is the tree that a scan finds: corrupt bytes are a leaf of their own,
-// bytes that are not there are left out, and a block whose file is gone is left
-// out as a whole.
-func (r *Replica) scanned() Tree {
+// treeFromDisk returns the tree that a scan finds. It flags corrupt chunks, and leaves out missing
+// chunks and a block whose file is gone.
+func (r *Replica) treeFromDisk() Tree {
 	var t Tree
 	for i := range int8(MaxChunks) {
 		switch r.Chunks[i] {
 		case ChunkGood:
-			t.list(i)
+			t.addHealthyChunk(i)
 		case ChunkCorrupt:
 			t.Blocks.add(i / ChunksPerBlock)
 			t.Bad.add(i)
@@ -41,14 +40,14 @@ func (r *Replica) scanned() Tree {
 	return t
 }
 
-// list adds a healthy chunk.
-func (t *Tree) list(chunk int8) {
+// addHealthyChunk lists a chunk as healthy, and lists its block.
+func (t *Tree) addHealthyChunk(chunk int8) {
 	t.Blocks.add(chunk / ChunksPerBlock)
 	t.OK.add(chunk)
-	t.Bad.drop(chunk)
+	t.Bad.remove(chunk)
 }
 
-// Leaf is what the tree has of a chunk: "ok", "unhealthy" or "absent".
+// Leaf returns what the tree has of a chunk: "ok", "unhealthy" or "absent".
 func (t Tree) Leaf(chunk int8) string {
 	switch {
 	case t.OK.has(chunk):
@@ -59,46 +58,48 @@ func (t Tree) Leaf(chunk int8) string {
 	return "absent"
 }
 
-// difference is what a replica is to pull from a peer, by their two trees
+// treeDiff is what a replica is to pull from a peer, by their two trees
 // (ContainerDiffReport).
-type difference struct {
-	whole    set  // blocks that only the peer lists, with all it lists of them
-	pull     set  // chunks to pull, of those blocks and of others
-	skip     set  // of pull: the peer flags them as unhealthy
-	fix      set  // chunks that are corrupt here and healthy there
-	filtered int8 // chunks that were dropped because the peer flags them too
-	equal    bool
+type treeDiff struct {
+	missingBlocks   indexSet // blocks that only the peer lists, with all it lists of them
+	missingChunks   indexSet // chunks to pull, of those blocks and of others
+	unhealthyAtPeer indexSet // those of missingChunks that the peer flags
+	corruptChunks   indexSet // chunks that are corrupt here and healthy there
+	filtered        int8     // chunks that were dropped because the peer flags them too
+	isEqual         bool
 }
 
-func (t Tree) differs(peer Tree) difference {
-	d := difference{equal: t == peer && t.Bad == 0}
+// diff returns what the owner of t is to pull from a peer. A chunk that neither tree lists is no
+// difference.
+func (t Tree) diff(peer Tree) treeDiff {
+	d := treeDiff{isEqual: t == peer && t.Bad == 0}
 	for b := range int8(MaxBlocks) {
 		switch {
 		case !peer.Blocks.has(b):
 		case t.Blocks.has(b):
-			d.compare(t, peer, b)
+			d.compareBlock(t, peer, b)
 		default:
 			// The chunks of a missing block are not filtered: an unhealthy one is
 			// skipped when its turn comes.
-			d.whole.add(b)
-			d.pull |= (peer.OK | peer.Bad).of(b)
-			d.skip |= peer.Bad.of(b)
+			d.missingBlocks.add(b)
+			d.missingChunks |= (peer.OK | peer.Bad).inBlock(b)
+			d.unhealthyAtPeer |= peer.Bad.inBlock(b)
 		}
 	}
 	return d
 }
 
-// compare is for a block that both list. What is healthy here is left alone.
-func (d *difference) compare(t, peer Tree, block int8) {
+// compareBlock adds the chunks of a block that both trees list. What is healthy here is left alone.
+func (d *treeDiff) compareBlock(t, peer Tree, block int8) {
 	for i := block * ChunksPerBlock; i < (block+1)*ChunksPerBlock; i++ {
 		switch {
 		case t.OK.has(i) || !peer.OK.has(i) && !peer.Bad.has(i):
 		case peer.Bad.has(i):
 			d.filtered++
 		case t.Bad.has(i):
-			d.fix.add(i)
+			d.corruptChunks.add(i)
 		default:
-			d.pull.add(i)
+			d.missingChunks.add(i)
 		}
 	}
 }

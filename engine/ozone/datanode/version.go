@@ -8,15 +8,15 @@ import (
 // Version is what code a datanode runs, as the mechanisms in which versions
 // differ.
 type Version struct {
-	// ChecksTerm: a task that gets a thread is dropped if its term is older than
+	// ChecksTerm means that a task that gets a thread is dropped if its term is older than
 	// the datanode's (TaskRunner.run, since HDDS-7620).
 	ChecksTerm bool
-	// PeersInKey: two reconcile tasks of a container are equal only if they list
+	// PeersInKey means that two reconcile tasks of a container are equal only if they list
 	// the same peers (ReconcileContainerCommand.equals before HDDS-13086).
 	PeersInKey bool
-	// TermInKey: two tasks are equal only if their terms are.
+	// TermInKey means that two tasks are equal only if their terms are.
 	TermInKey bool
-	// KeepsEqual: the supervisor keeps the last command that equalled a task in
+	// KeepsEqual means that the supervisor keeps the last command that equalled a task in
 	// flight. If the task is dropped without running and the command's term is
 	// newer than the task's, the command is queued (the proposed patch).
 	KeepsEqual bool
@@ -32,7 +32,7 @@ type Rules struct {
 	VolumeThreads int8
 }
 
-// Name is the datanode's name: "d1".
+// Name returns the name of the datanode, such as "d1".
 func (r *Rules) Name() string { return "d" + strconv.Itoa(int(r.Number)) }
 
 // Pool is a pool of threads with its queue.
@@ -44,14 +44,14 @@ const (
 	Volume
 )
 
-func (r *Rules) pool(c *Command) Pool {
+func (r *Rules) poolOf(c *Command) Pool {
 	if r.VolumeThreads > 0 && c.Kind.Replicates() {
 		return Volume
 	}
 	return Global
 }
 
-func (r *Rules) threads(p Pool) int8 {
+func (r *Rules) threadCount(p Pool) int8 {
 	if p == Volume {
 		return r.VolumeThreads
 	}

@@ -27,17 +27,17 @@ func (d *Datanode) PlaceCells(now int16) []engine.Cell {
 	}
 	return []engine.Cell{
 		{Key: "term", Label: "newest SCM term that it knows", Value: term, Pinned: true},
-		d.phrases("commands", "command queue", Commands, now),
-		d.phrases("queue", "supervisor queue", Waiting, now),
-		d.phrases("running", "running tasks", Running, -1),
-		d.phrases("dropping", "tasks being dropped", Dropping, -1),
+		d.commandsCell("commands", "command queue", Commands, now),
+		d.commandsCell("queue", "supervisor queue", Waiting, now),
+		d.commandsCell("running", "running tasks", Running, -1),
+		d.commandsCell("dropping", "tasks being dropped", Dropping, -1),
 		{Key: "in-flight", Label: "tasks in flight", Value: strconv.Itoa(d.InFlight()), Derived: true},
 	}
 }
 
-// phrases is a cell with the commands in a place.
-func (d *Datanode) phrases(key, label string, p Place, now int16) engine.Cell {
-	members, said := d.list(p, now)
+// commandsCell returns a cell that lists the commands in a place.
+func (d *Datanode) commandsCell(key, label string, p Place, now int16) engine.Cell {
+	members, said := d.describeCommands(p, now)
 	c := engine.Cell{Key: key, Label: label, Value: engine.Empty, List: true, Phrases: true}
 	if len(members) > 0 {
 		c.Value, c.Says = strings.Join(members, " / "), strings.Join(said, " / ")
@@ -45,9 +45,9 @@ func (d *Datanode) phrases(key, label string, p Place, now int16) engine.Cell {
 	return c
 }
 
-// list names the commands in a place, those that are remembered left out. Where
+// describeCommands names the commands in a place, those that are remembered left out. Where
 // time passes, a deadline follows.
-func (d *Datanode) list(p Place, now int16) (all, said []string) {
+func (d *Datanode) describeCommands(p Place, now int16) (all, said []string) {
 	for _, c := range d.In(p) {
 		if c.Has(Remembered) {
 			continue
@@ -63,7 +63,7 @@ func (d *Datanode) list(p Place, now int16) (all, said []string) {
 
 // OnTheWayCell shows the heartbeat responses that have not arrived.
 func (d *Datanode) OnTheWayCell(r *Rules, now int16) engine.Cell {
-	return d.phrases(r.Name(), "on the way to "+r.Name(), OnTheWay, now)
+	return d.commandsCell(r.Name(), "on the way to "+r.Name(), OnTheWay, now)
 }
 
 // Remembers names the commands that are remembered for the tasks of a
@@ -79,21 +79,22 @@ func (d *Datanode) Remembers(container int8) string {
 	return strings.Join(all, " / ")
 }
 
-// Counters are the supervisor's counters. Dropping a duplicate or a task whose
-// term is over moves none of them but the gauge "queued".
+// Counters returns the supervisor's counters. Dropping a duplicate, or a task of an old term, moves
+// none of them but the gauge "queued".
 func Counters(r *Rules, t engine.Tallies) engine.Table {
-	return tallies(r, t, engine.Table{Key: "counter", Title: "counters"}, "requests", "success", "failed", "timeout", "skipped", "queued")
+	return withTallyCells(r, t, engine.Table{Key: "counter", Title: "counters"}, "requests", "success", "failed", "timeout", "skipped", "queued")
 }
 
-// Silent are the drops that no counter of Ozone has: as a duplicate, which logs
-// nothing, and for the term, which logs one line.
+// Silent returns the drops that no counter of Ozone has: of a duplicate, which logs nothing, and for
+// the term, which logs one line.
 func Silent(r *Rules, t engine.Tallies) engine.Table {
-	table := tallies(r, t, engine.Table{Key: "silent", Title: "dropped, in no counter"}, "merged", "term")
+	table := withTallyCells(r, t, engine.Table{Key: "silent", Title: "dropped, in no counter"}, "merged", "term")
 	table.Cells[0].Label, table.Cells[1].Label = "dropped as duplicates", "dropped for an old term"
 	return table
 }
 
-func tallies(r *Rules, t engine.Tallies, table engine.Table, names ...string) engine.Table {
+// withTallyCells returns the table with a cell for each of the named tallies.
+func withTallyCells(r *Rules, t engine.Tallies, table engine.Table, names ...string) engine.Table {
 	table.Shape, table.Cells = engine.Strip, make([]engine.Cell, 0, len(names))
 	from := r.Name() + "/" + table.Key + "/"
 	for _, name := range names {

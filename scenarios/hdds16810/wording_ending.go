@@ -23,20 +23,20 @@ func ending(u engine.Setup) engine.Ending {
 			n.claimRule("no-read-of-hole", "hole read", "a read can miss a chunk"),
 			// The other two rules may be missed only for lack of a command, so this one comes first.
 			{Name: "bcsid-converges", Label: "stays behind", Risk: "a replica can get stuck",
-				Cause: n.whyStalls, Broken: n.stalls, Threat: n.willStall, Effect: n.stallEffect, Patch: n.patchOfStall},
+				Cause: n.stallCause, Broken: n.stallHeadline, Threat: n.stallThreat, Effect: n.stallEffect, Patch: n.stallPatch},
 			{Name: "closable", Label: "stays open", Risk: "a replica can get stuck"},
 			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
 			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher here",
 				Broken: kit.Text("a replica is not where the same run leaves it without the patch"), Threat: kit.Text("a replica will not be where it is without the patch")},
 		},
-		IsRestored: n.isRestored, UsedUp: n.usedUp, Spent: n.spent, RightlyDiffers: n.rightlyDiffers,
-		Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit, IsOtherProblem: n.isOtherProblem,
+		IsRestored: n.isRestored, UsedUp: n.missingCommands, Spent: n.spentBudgets, RightlyDiffers: n.harmlessDifference,
+		Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect, Instead: n.skippedRaiseHeadline, Limit: n.knownLimit, IsOtherProblem: n.isOtherProblem,
 	}
 }
 
 // ownState returns this setup's part of a state, also with lockstep=on.
 func ownState(s engine.State) *state {
-	if p, ok := s.(pair); ok {
+	if p, ok := s.(statePair); ok {
 		return &p.here
 	}
 	own := s.(state)
@@ -45,7 +45,7 @@ func ownState(s engine.State) *state {
 
 func stateAt(at engine.Moment, step int) *state { return ownState(at.Trace.Steps[max(step, 0)].State) }
 
-// isRestored wants more than the rules do. They excuse a replica once it is marked UNHEALTHY, but
+// isRestored demands more than the rules do. They excuse a replica once it is marked UNHEALTHY, but
 // that repairs nothing.
 func (n narrator) isRestored(at engine.Moment) bool {
 	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.Verdict.Defect) && !n.hasNewDamage(stateAt(at, at.Step))
@@ -56,11 +56,11 @@ func (n narrator) isRestored(at engine.Moment) bool {
 func (n narrator) hasNewDamage(s *state) bool {
 	isDamaged := func(c datanode.Chunk) bool { return c.Listed() && c != datanode.ChunkGood }
 	for c := range n.layout.Chunks() {
-		if !n.goodSomewhere(&n.init, c) {
+		if !n.isIntactSomewhere(&n.init, c) {
 			continue
 		}
-		for i := range n.n {
-			if !n.goodSomewhere(s, c) || isDamaged(s.nodes[i].replica.Chunks[c]) && !isDamaged(n.init.nodes[i].replica.Chunks[c]) {
+		for i := range n.nodeCount {
+			if !n.isIntactSomewhere(s, c) || isDamaged(s.nodes[i].replica.Chunks[c]) && !isDamaged(n.init.nodes[i].replica.Chunks[c]) {
 				return true
 			}
 		}
@@ -68,9 +68,9 @@ func (n narrator) hasNewDamage(s *state) bool {
 	return false
 }
 
-// laggards returns the replicas that have every chunk, but not the full BCSID.
-func (n narrator) laggards(s *state) (all []int8) {
-	for i := range int8(n.n) {
+// strandedReplicas returns the replicas that have every chunk, but not the full BCSID.
+func (n narrator) strandedReplicas(s *state) (all []int8) {
+	for i := range int8(n.nodeCount) {
 		if n.isStranded(s, i) {
 			all = append(all, i)
 		}
@@ -80,11 +80,11 @@ func (n narrator) laggards(s *state) (all []int8) {
 
 // reconcileAll returns the state after each datanode has reconciled with each other one, again and again.
 func (n narrator) reconcileAll(s state) *state {
-	for range n.n {
-		for i := range int8(n.n) {
-			for peer := range int8(n.n) {
+	for range n.nodeCount {
+		for i := range int8(n.nodeCount) {
+			for peer := range int8(n.nodeCount) {
 				if at := (engine.At{i, peer}); i != peer && n.blocksRound(&s, at).Well() {
-					n.round(&s, at, datanode.NoCall, nil)
+					n.round(&s, at, nil)
 				}
 			}
 		}
@@ -92,20 +92,20 @@ func (n narrator) reconcileAll(s state) *state {
 	return &s
 }
 
-// usedUp blames the number of commands if more of them would help, and no complete replica is stuck.
-func (n narrator) usedUp(at engine.State) string {
+// missingCommands blames the number of commands if more of them would help, and no complete replica is stuck.
+func (n narrator) missingCommands(at engine.State) string {
 	s := ownState(at)
 	if n.grain == grainRound {
 		return ""
 	}
 	later := n.reconcileAll(*s)
-	if slices.ContainsFunc(n.laggards(s), func(i int8) bool { return slices.Contains(n.laggards(later), i) }) {
+	if slices.ContainsFunc(n.strandedReplicas(s), func(i int8) bool { return slices.Contains(n.strandedReplicas(later), i) }) {
 		return ""
 	}
 	var helped []string
-	for i := range int8(n.n) {
+	for i := range int8(n.nodeCount) {
 		if now, then := &s.nodes[i].replica, &later.nodes[i].replica; now.Chunks != then.Chunks || now.BCSID != then.BCSID {
-			helped = append(helped, dn(i))
+			helped = append(helped, nodeName(i))
 		}
 	}
 	if helped == nil {
@@ -115,27 +115,31 @@ func (n narrator) usedUp(at engine.State) string {
 }
 
 // isOnHold reports whether SCM keeps the container open although no chunk is missing.
-func (n narrator) isOnHold(s *state) bool { return n.dataApart(s).Well() && !n.onHold(s).Well() }
+func (n narrator) isOnHold(s *state) bool {
+	return n.dataConverges(s).Well() && !n.containerCanClose(s).Well()
+}
 
-func (n narrator) stalls(at engine.Moment) string {
+// stallHeadline names the replicas that stay behind.
+func (n narrator) stallHeadline(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	switch stuck := n.laggards(s); {
+	switch stuck := n.strandedReplicas(s); {
 	case n.isOnHold(s):
 		return "BCSIDs stay too low, and SCM never closes the container"
 	case len(stuck) == 1:
-		return fmt.Sprintf("%s has every chunk, but stays at BCSID %d", dn(stuck[0]), s.nodes[stuck[0]].replica.BCSID)
+		return fmt.Sprintf("%s has every chunk, but stays at BCSID %d", nodeName(stuck[0]), s.nodes[stuck[0]].replica.BCSID)
 	case len(stuck) > 1:
 		var names []string
 		for _, i := range stuck {
-			names = append(names, dn(i))
+			names = append(names, nodeName(i))
 		}
 		return fmt.Sprintf("%s have every chunk, but stay below BCSID %d", joinAnd(names), n.layout.Last())
 	}
 	return ""
 }
 
-func (n narrator) willStall(at engine.Moment) string {
-	return kit.Only(n.laggards(stateAt(at, at.Harm)) != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
+// stallThreat announces that a replica will stay behind.
+func (n narrator) stallThreat(at engine.Moment) string {
+	return kit.Only(n.strandedReplicas(stateAt(at, at.Harm)) != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
 }
 
 // lastBlockRound returns the round in which a replica has pulled the last block.
@@ -158,9 +162,10 @@ func (n narrator) neverRaises(at engine.Moment, node int8) bool {
 	return ok && !r.isSent && r.version.NeedsBCSID
 }
 
-func (n narrator) whyStalls(at engine.Moment) string {
+// stallCause explains why each stranded replica has not reached the full BCSID.
+func (n narrator) stallCause(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
-	stuck := n.laggards(s)
+	stuck := n.strandedReplicas(s)
 	if stuck == nil || slices.ContainsFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }) {
 		return ""
 	}
@@ -168,46 +173,48 @@ func (n narrator) whyStalls(at engine.Moment) string {
 	for _, i := range stuck {
 		switch r, _ := n.lastBlockRound(at, i); {
 		case slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last():
-			cause += fmt.Sprintf(" %s starts with the last block, so no order of its peers helps it.", dn(i))
+			cause += fmt.Sprintf(" %s starts with the last block, so no order of its peers helps it.", nodeName(i))
 		case n.isCapped(at, i):
-			cause += fmt.Sprintf(" %s pulled the last block from %s, and was capped at that peer's lower BCSID.", dn(i), dn(r.peer))
+			cause += fmt.Sprintf(" %s pulled the last block from %s, and was capped at that peer's lower BCSID.", nodeName(i), nodeName(r.peer))
 		case n.neverRaises(at, i):
-			cause += fmt.Sprintf(" %s pulled the last block from %s, which sent no BCSID. This version then raises nothing.", dn(i), dn(r.peer))
+			cause += fmt.Sprintf(" %s pulled the last block from %s, which sent no BCSID. This version then raises nothing.", nodeName(i), nodeName(r.peer))
 		}
 	}
 	return cause
 }
 
-func (n narrator) patchOfStall(at engine.Moment) string {
-	if slices.ContainsFunc(n.laggards(stateAt(at, at.Harm)), func(i int8) bool { return n.neverRaises(at, i) }) {
+// stallPatch says what the patch has to do with a replica that stays behind.
+func (n narrator) stallPatch(at engine.Moment) string {
+	if slices.ContainsFunc(n.strandedReplicas(stateAt(at, at.Harm)), func(i int8) bool { return n.neverRaises(at, i) }) {
 		return "If a peer sends no BCSID, the patch does not cap the raise."
 	}
-	return kit.Only(n.whyStalls(at) != "", "The patch only ever lowers a BCSID. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")
+	return kit.Only(n.stallCause(at) != "", "The patch only ever lowers a BCSID. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")
 }
 
 func (n narrator) stallEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	hasFull := slices.ContainsFunc(s.nodes[:n.n], func(d node) bool {
+	hasFull := slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool {
 		return d.replica.BCSID == n.layout.Last() && d.replica.State != datanode.Unhealthy
 	})
 	switch {
 	case n.isOnHold(s):
 		return "Only an UNHEALTHY replica has the highest BCSID, so the container stays QUASI_CLOSED."
-	case n.laggards(s) == nil:
+	case n.strandedReplicas(s) == nil:
 		return ""
-	case hasFull && !n.suite:
+	case hasFull && !n.isSuiteLayout:
 		return "Such a replica rejects reads above its BCSID, and is deleted as stale once the container closes."
 	}
 	return "Such a replica rejects reads above its BCSID."
 }
 
-func (n narrator) limit(at engine.Moment) string {
+// knownLimit returns the preset of the known limit that a harm belongs to, or "".
+func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	if at.Rule == "bcsid-converges" || at.Rule == "closable" {
 		if n.isOnHold(s) {
 			return "limit"
 		}
-		return kit.Only(slices.ContainsFunc(n.laggards(s), func(i int8) bool { return n.isCapped(at, i) }), "limit-order")
+		return kit.Only(slices.ContainsFunc(n.strandedReplicas(s), func(i int8) bool { return n.isCapped(at, i) }), "limit-order")
 	}
 	switch kind := n.claimOf(at).kind; {
 	case kind == byOlderTree:
@@ -224,7 +231,7 @@ func (n narrator) limit(at engine.Moment) string {
 func (n narrator) isOtherProblem(at engine.Moment) bool {
 	if at.Rule == "bcsid-converges" {
 		neverRaises := func(i int8) bool { return n.neverRaises(at, i) }
-		return n.limit(at) == "" && n.whyStalls(at) != "" && !slices.ContainsFunc(n.laggards(stateAt(at, at.Harm)), neverRaises)
+		return n.knownLimit(at) == "" && n.stallCause(at) != "" && !slices.ContainsFunc(n.strandedReplicas(stateAt(at, at.Harm)), neverRaises)
 	}
 	kind := n.claimOf(at).kind
 	return kind == byDamage || kind == byCommitZero
@@ -233,37 +240,40 @@ func (n narrator) isOtherProblem(at engine.Moment) bool {
 // lostChunk returns the first chunk that is damaged on some replica and intact on none, or -1.
 func (n narrator) lostChunk(s *state) int8 {
 	for c := range n.layout.Chunks() {
-		if !n.goodSomewhere(s, c) && slices.ContainsFunc(s.nodes[:n.n], func(d node) bool { return d.replica.Chunks[c].Listed() }) {
+		if !n.isIntactSomewhere(s, c) && slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return d.replica.Chunks[c].Listed() }) {
 			return c
 		}
 	}
 	return -1
 }
 
-func (n narrator) rightlyDiffers(at engine.Moment) string {
+// harmlessDifference explains why the replicas may differ, if a chunk is intact nowhere.
+func (n narrator) harmlessDifference(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	if c := n.lostChunk(s); c >= 0 && n.bcsidApart(s).Well() {
+	if c := n.lostChunk(s); c >= 0 && n.bcsidConverges(s).Well() {
 		return fmt.Sprintf("No replica has chunk %d intact, and no healthy one claims it. So the replicas rightly differ.", datanode.ChunkNumber(c))
 	}
 	return ""
 }
 
-func (n narrator) well(at engine.Moment) string {
+// goodEnding says what has gone right in a run without harm.
+func (n narrator) goodEnding(at engine.Moment) string {
 	switch s := stateAt(at, at.Step); {
 	case n.lostChunk(s) >= 0:
 		return "no healthy replica's BCSID covers the chunk that is lost"
-	case !slices.ContainsFunc(s.nodes[:n.n], func(d node) bool { return !n.isIntact(&d.replica) || d.replica.BCSID < n.layout.Last() }):
+	case !slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return !n.isIntact(&d.replica) || d.replica.BCSID < n.layout.Last() }):
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
 	}
 	return "no BCSID covers a chunk that its replica lacks"
 }
 
-func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
+// patchEffect says how a step has changed a container BCSID otherwise than without the patch.
+func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	before, s, other := stateAt(at, at.Step-1), stateAt(at, at.Step), ownState(shipped.Steps[at.Step].State)
-	for i := range int8(n.n) {
+	for i := range int8(n.nodeCount) {
 		was, here, there := before.nodes[i].replica.BCSID, s.nodes[i].replica.BCSID, other.nodes[i].replica.BCSID
 		// This step ends a round in which a raise is still due as shipped.
-		if kit.Happens(at.Trace, at.Step, "write-tree") && at.Trace.Event(at.Step).Component == dn(i) && s.nodes[i].task.Phase != datanode.ReconcileWritten {
+		if kit.Happens(at.Trace, at.Step, "write-tree") && at.Trace.Event(at.Step).Component == nodeName(i) && s.nodes[i].task.Phase != datanode.ReconcileWritten {
 			if due, why := other.nodes[i].task.Raises(&datanode.ReconcileVersion{}, &other.nodes[i].replica); why.Well() {
 				there = due
 			}
@@ -271,33 +281,61 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 		switch {
 		case here == there:
 		case here == was:
-			return fmt.Sprintf("%s keeps BCSID %d, where it would have raised it to %d", dn(i), here, there)
+			return fmt.Sprintf("%s keeps BCSID %d, where it would have raised it to %d", nodeName(i), here, there)
 		case here < there:
-			return fmt.Sprintf("%s raises its BCSID only to %d, where it would have claimed %d", dn(i), here, there)
+			return fmt.Sprintf("%s raises its BCSID only to %d, where it would have claimed %d", nodeName(i), here, there)
 		case there == was:
-			return fmt.Sprintf("%s raises its BCSID to %d, where it would have stayed at %d", dn(i), here, there)
+			return fmt.Sprintf("%s raises its BCSID to %d, where it would have stayed at %d", nodeName(i), here, there)
 		default:
-			return fmt.Sprintf("%s raises its BCSID to %d, where it would have raised it to %d", dn(i), here, there)
+			return fmt.Sprintf("%s raises its BCSID to %d, where it would have raised it to %d", nodeName(i), here, there)
 		}
 	}
 	return ""
 }
 
-func (n narrator) instead(at engine.Moment) string {
+// skippedRaiseHeadline says what happens in place of a raise that this version does not make.
+func (n narrator) skippedRaiseHeadline(at engine.Moment) string {
 	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
-	for i := range int8(n.n) {
-		if event.Action != "raise" || event.Absent != "" || event.Component != dn(i) {
+	for i := range int8(n.nodeCount) {
+		if event.Action != "raise" || event.Absent != "" || event.Component != nodeName(i) {
 			continue
 		}
 		node := &s.nodes[i]
 		if at.Step == at.Acts { // the line under the headline has the result
-			return dn(i) + " ends its round"
+			return nodeName(i) + " ends its round"
 		}
-		headline := fmt.Sprintf("%s keeps BCSID %d", dn(i), node.replica.BCSID)
-		if _, why := node.task.Raises(n.version(s, i), &node.replica); !node.task.Pending() && obstacle(why) != "" {
-			headline += ": " + obstacle(why)
+		headline := fmt.Sprintf("%s keeps BCSID %d", nodeName(i), node.replica.BCSID)
+		if _, why := node.task.Raises(n.version(s, i), &node.replica); !node.task.Pending() && raiseObstacle(why) != "" {
+			headline += ": " + raiseObstacle(why)
 		}
 		return headline
 	}
 	return ""
+}
+
+// spentBudgets names the commands if a datanode could start to reconcile again, and the failed calls if
+// one more could fail.
+func (m *model) spentBudgets(at engine.State) string {
+	s := ownState(at)
+	lacksCommand := func(d node) bool {
+		return d.commandsLeft == 0 && d.replica.State != datanode.NoReplica && d.task.Phase == datanode.ReconcileIdle
+	}
+	return kit.Budgets(
+		kit.Only(m.grain != grainRound && slices.ContainsFunc(s.nodes[:m.nodeCount], lacksCommand), "commands"),
+		kit.Only(m.init.failuresLeft > 0 && s.failuresLeft == 0 && m.couldFail(*s), "failed calls"))
+}
+
+// couldFail reports whether a call could fail if the run had a failure left.
+func (m *model) couldFail(s state) bool {
+	s.failuresLeft = 1
+	for i := range int8(m.nodeCount) {
+		for peer := range int8(m.nodeCount) {
+			for _, call := range rpcArgs {
+				if i != peer && m.blocksFailRPC(&s, engine.At{i, peer, call.N}).Well() {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }

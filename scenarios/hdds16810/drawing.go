@@ -13,21 +13,21 @@ import (
 
 // scene draws SCM above the datanodes, and the client where a version lets it read a hole.
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
-	b := m.blame(s, c)
+	b := m.blameReplicas(s, c)
 	nodes := []scene.Node{m.scmNode(s, c)}
 	if m.raisesPerBlock() {
 		nodes = append(nodes, m.clientNode(s, c))
 	}
-	for i := range int8(m.n) {
+	for i := range int8(m.nodeCount) {
 		nodes = append(nodes, m.datanodeNode(s, i, b.replicas[i]))
 	}
-	return scene.Scene{Nodes: nodes, Arrows: b.arrows, Outlook: m.outlook(s)}
+	return scene.Scene{Nodes: nodes, Arrows: b.arrows, Outlook: m.outlookSentence(s)}
 }
 
 // pairScene draws this setup, with the container BCSIDs of the shipped code beside its own.
-func (m *model) pairScene(p *pair, c scene.Context) scene.Scene {
+func (m *model) pairScene(p *statePair, c scene.Context) scene.Scene {
 	drawing := m.scene(&p.here, c)
-	datanodes := drawing.Nodes[len(drawing.Nodes)-m.n:]
+	datanodes := drawing.Nodes[len(drawing.Nodes)-m.nodeCount:]
 	for i := range datanodes {
 		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
 		bcsid := &datanodes[i].Places[0]
@@ -40,7 +40,7 @@ func (m *model) pairScene(p *pair, c scene.Context) scene.Scene {
 }
 
 func (m *model) raisesPerBlock() bool {
-	for _, v := range m.versions[:m.n] {
+	for _, v := range m.versions[:m.nodeCount] {
 		if v.RaisesPerBlock {
 			return true
 		}
@@ -61,13 +61,13 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	if m.grain != grainRound {
 		places = append(places, m.peerPlaces(s, i)...)
 	}
-	return scene.Node{Key: dn(i), Role: role, Places: places}
+	return scene.Node{Key: nodeName(i), Role: role, Places: places}
 }
 
-// obtainable reports whether some replica has a chunk intact, and those before it in its block.
-func (m *model) obtainable(s *state, chunk int8) bool {
+// isObtainable reports whether some replica has a chunk intact, and those before it in its block.
+func (m *model) isObtainable(s *state, chunk int8) bool {
 	for c := chunk - chunk%datanode.ChunksPerBlock; c <= chunk; c++ {
-		if !m.goodSomewhere(s, c) {
+		if !m.isIntactSomewhere(s, c) {
 			return false
 		}
 	}
@@ -85,24 +85,24 @@ func shownNumber(n int8, there bool) string {
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, "“I have every commit up to here”"), Term: "BCSID", Shape: scene.BigValue, Ticked: true,
-		Items: []scene.Item{{ID: bcsidID(i), Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{dn(i) + "/container/bcsid"}}}}
+		Items: []scene.Item{{ID: bcsidID(i), Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{nodeName(i) + "/container/bcsid"}}}}
 }
 
-func bcsidID(node int8) string { return dn(node) + "-bcsid" }
+func bcsidID(node int8) string { return nodeName(node) + "-bcsid" }
 
-func blockID(node, block int8) string { return dn(node) + "-" + datanode.BlockName(block) }
+func blockID(node, block int8) string { return nodeName(node) + "-" + datanode.BlockName(block) }
 
-func chunkID(node, chunk int8) string { return dn(node) + "-" + datanode.ChunkName(chunk) }
+func chunkID(node, chunk int8) string { return nodeName(node) + "-" + datanode.ChunkName(chunk) }
 
 func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 	n := &s.nodes[i]
 	r := &n.replica
 	place := scene.Place{Title: "Chunks on disk", Hint: "one for each commit", Term: "Chunk", Essential: true}
-	if m.suite {
+	if m.isSuiteLayout {
 		place.Hint = "commit n wrote block n"
 	}
 	for c := range m.layout.Chunks() {
-		item := scene.Item{Text: strconv.Itoa(datanode.ChunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{dn(i) + "/chunk/" + datanode.ChunkName(c)}}
+		item := scene.Item{Text: strconv.Itoa(datanode.ChunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{nodeName(i) + "/chunk/" + datanode.ChunkName(c)}}
 		switch r.Chunks[c] {
 		case datanode.ChunkGood:
 			item.ID, item.Sub, item.Look = chunkID(i, c), fmt.Sprintf("block %d", c/datanode.ChunksPerBlock), scene.Disk
@@ -117,7 +117,7 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 		place.Items = append(place.Items, item)
 	}
 	place.Marks = []scene.Mark{{Label: "BCSID " + shownNumber(r.BCSID, r.State != datanode.NoReplica), Term: "BCSID",
-		Through: int(r.Claimed(m.layout)), Flag: f.bcsid, Cells: []string{dn(i) + "/container/bcsid"}}}
+		Through: int(r.Claimed(m.layout)), Flag: f.bcsid, Cells: []string{nodeName(i) + "/container/bcsid"}}}
 	return place
 }
 
@@ -125,7 +125,7 @@ func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	place := scene.Place{Title: "Block BCSIDs", Term: "Block"}
 	for b := range m.layout.Blocks {
-		item := scene.Item{ID: blockID(i, b), Text: shownNumber(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{dn(i) + "/block/" + datanode.BlockName(b)}}
+		item := scene.Item{ID: blockID(i, b), Text: shownNumber(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{nodeName(i) + "/block/" + datanode.BlockName(b)}}
 		if !r.HasBlock(b) {
 			item.Look = scene.Absent
 		}
@@ -138,7 +138,7 @@ func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 func (m *model) treePlace(s *state, i int8, f replicaFlags) scene.Place {
 	var listed, cells []string
 	for c := range m.layout.Chunks() {
-		cells = append(cells, dn(i)+"/tree/"+datanode.ChunkName(c))
+		cells = append(cells, nodeName(i)+"/tree/"+datanode.ChunkName(c))
 		switch s.nodes[i].replica.Tree.Leaf(c) {
 		case "ok":
 			listed = append(listed, strconv.Itoa(datanode.ChunkNumber(c)))
@@ -152,7 +152,7 @@ func (m *model) treePlace(s *state, i int8, f replicaFlags) scene.Place {
 }
 
 func scanPlace(s *state, i int8) scene.Place {
-	item := scene.Item{Text: "–", Cells: []string{dn(i) + "/scan"}}
+	item := scene.Item{Text: "–", Cells: []string{nodeName(i) + "/scan"}}
 	if s.nodes[i].scanDue {
 		item.Text, item.Look = "due", scene.Held
 	}
@@ -164,14 +164,14 @@ func scanPlace(s *state, i int8) scene.Place {
 // peerPlaces show the reconciliation: the peers that are left, and the one of this round with the
 // container BCSID that it has sent. Without a task they say whether there has been one.
 func (m *model) peerPlaces(s *state, i int8) []scene.Place {
-	t, task := &s.nodes[i].task, dn(i)+"/task/"
+	t, task := &s.nodes[i].task, nodeName(i)+"/task/"
 	left := scene.Place{Title: "Peers to ask", Term: "Peer", Shape: scene.Queue, Span: 3, Flows: true, Cells: []string{task + "peers", task + "peer"}}
 	current := scene.Place{Title: "Reconciling with", Term: "Reconciliation", Shape: scene.Queue, Span: 3, Cells: []string{task + "peer", task + "peer-bcsid", task + "peers"}}
 	for n, peer := range t.Peers {
 		if peer == 0 {
 			break
 		}
-		item := scene.Item{ID: dn(i) + "-peer-" + dn(peer-1), Text: dn(peer - 1)}
+		item := scene.Item{ID: nodeName(i) + "-peer-" + nodeName(peer-1), Text: nodeName(peer - 1)}
 		if n > 0 || t.Phase == datanode.ReconcileNext {
 			left.Items = append(left.Items, item)
 			continue
@@ -183,23 +183,23 @@ func (m *model) peerPlaces(s *state, i int8) []scene.Place {
 		current.Items = append(current.Items, item)
 	}
 	if n := &s.nodes[i]; t.Phase == datanode.ReconcileIdle && n.replica.State != datanode.NoReplica {
-		if n.commands == m.init.nodes[i].commands {
+		if n.commandsLeft == m.init.nodes[i].commandsLeft {
 			left.Items = []scene.Item{{Text: "not started", Look: scene.Absent}}
 		} else {
 			current.Items = []scene.Item{{Text: "done"}}
 		}
 	}
 	for _, p := range []*scene.Place{&left, &current} {
-		p.Cells = append(p.Cells, dn(i)+"/commands", dn(i)+"/container/bcsid")
+		p.Cells = append(p.Cells, nodeName(i)+"/commands", nodeName(i)+"/container/bcsid")
 	}
 	return []scene.Place{left, current}
 }
 
-// differs compares the chunks of all replicas, and then their container BCSIDs.
-func (m *model) differs(s *state) engine.Reason {
+// firstDifference compares the chunks of all replicas, and then their container BCSIDs.
+func (m *model) firstDifference(s *state) engine.Reason {
 	var bcsids engine.Reason
 	first := -1
-	for i := range m.n {
+	for i := range m.nodeCount {
 		r := &s.nodes[i].replica
 		if r.State == datanode.NoReplica {
 			continue
@@ -220,23 +220,20 @@ func (m *model) differs(s *state) engine.Reason {
 	return bcsids
 }
 
-// chunkStates name the values of [datanode.Chunk].
-var chunkStates = []string{"missing", "intact", "corrupt", "lost", "lost"}
-
-// outlook names the replicas that have a hole and rightly keep their BCSID below it, which is what
+// outlookSentence names the replicas that have a hole and rightly keep their BCSID below it, which is what
 // the patch achieves. Without one, it names a complete replica whose BCSID has stayed behind.
-func (m *model) outlook(s *state) string {
+func (m *model) outlookSentence(s *state) string {
 	var holed []string
 	hole, behind := int8(-1), ""
-	for i := range int8(m.n) {
+	for i := range int8(m.nodeCount) {
 		n := &s.nodes[i]
 		switch gap := m.firstHole(&n.replica); {
-		case n.replica.NotHeld(m.layout, false) >= 0:
+		case m.claimedButNotHeld(&n.replica) != noChunk:
 			return ""
 		case gap >= 0 && (hole < 0 || gap == hole):
-			hole, holed = gap, append(holed, dn(i))
+			hole, holed = gap, append(holed, nodeName(i))
 		case behind == "" && n.task.Phase == datanode.ReconcileIdle && m.isBehind(&n.replica):
-			behind = fmt.Sprintf("%s has every chunk, but its container BCSID is only %d.", dn(i), n.replica.BCSID)
+			behind = fmt.Sprintf("%s has every chunk, but its container BCSID is only %d.", nodeName(i), n.replica.BCSID)
 		}
 	}
 	switch len(holed) {

@@ -13,29 +13,29 @@ type history struct {
 	context scene.Context
 }
 
-func (h history) at(step int) state {
-	if p, ok := h.context.StateAt(step).(pair); ok {
+func (h history) stateAt(step int) state {
+	if p, ok := h.context.StateAt(step).(statePair); ok {
 		return p.here
 	}
 	return h.context.StateAt(step).(state)
 }
 
-// since returns the step from which something has been true of a replica. It returns false if that
+// trueSince returns the step from which something has been true of a replica. It returns false if that
 // was so at the start, or if the run is not known.
-func (h history) since(i int8, is func(*datanode.Replica) bool) (step int, ok bool) {
+func (h history) trueSince(i int8, is func(*datanode.Replica) bool) (step int, ok bool) {
 	if h.context.StateAt == nil {
 		return 0, false
 	}
 	for step = h.context.Step; step > 0; step-- {
-		if before := h.at(step - 1).nodes[i].replica; !is(&before) {
+		if before := h.stateAt(step - 1).nodes[i].replica; !is(&before) {
 			return step, true
 		}
 	}
 	return 0, false
 }
 
-// round is how a replica got data from a peer.
-type round struct {
+// pastRound is how a replica got data from a peer.
+type pastRound struct {
 	peer       int8
 	served     datanode.Replica // of the peer, when it answered
 	isCopy     bool             // SCM had the whole replica copied
@@ -44,18 +44,18 @@ type round struct {
 }
 
 // roundAt returns the round in which a step has changed a replica.
-func (h history) roundAt(i int8, step int) (round, bool) {
-	before, after := h.at(step-1), h.at(step).nodes[i].replica
+func (h history) roundAt(i int8, step int) (pastRound, bool) {
+	before, after := h.stateAt(step-1), h.stateAt(step).nodes[i].replica
 	if before.nodes[i].task.Phase >= datanode.ReconcileRepairs {
 		return h.roundInSteps(i, step-1), true
 	}
-	for peer := range int8(h.n) {
+	for peer := range int8(h.nodeCount) {
 		served := before.nodes[peer].replica
 		switch {
 		case peer == i || served.State == datanode.NoReplica:
 		case before.nodes[i].replica.State == datanode.NoReplica:
 			if served.Origin == after.Origin && served.BCSID == after.BCSID {
-				return round{peer: peer, served: served, isCopy: true}, true
+				return pastRound{peer: peer, served: served, isCopy: true}, true
 			}
 		default:
 			if r, ok := h.wholeRound(before, i, peer, after); ok {
@@ -63,15 +63,15 @@ func (h history) roundAt(i int8, step int) (round, bool) {
 			}
 		}
 	}
-	return round{}, false
+	return pastRound{}, false
 }
 
 // roundInSteps returns the round whose repairs are under way at a step.
-func (h history) roundInSteps(i int8, step int) round {
-	during := h.at(step)
+func (h history) roundInSteps(i int8, step int) pastRound {
+	during := h.stateAt(step)
 	peer := during.nodes[i].task.Peer()
 	isInside := func(n int) bool {
-		t := h.at(n).nodes[i].task
+		t := h.stateAt(n).nodes[i].task
 		return t.Phase >= datanode.ReconcileRepairs && t.Peer() == peer
 	}
 	first, last := step, step
@@ -81,8 +81,8 @@ func (h history) roundInSteps(i int8, step int) round {
 	for last < h.context.Step && isInside(last+1) {
 		last++
 	}
-	t := h.at(last).nodes[i].task
-	r := round{peer: peer - 1, served: h.at(first).nodes[peer-1].replica, heardBCSID: t.PeerKnown}
+	t := h.stateAt(last).nodes[i].task
+	r := pastRound{peer: peer - 1, served: h.stateAt(first).nodes[peer-1].replica, heardBCSID: t.PeerKnown}
 	if t.PeerKnown {
 		r.served.BCSID, r.isCapped = t.PeerBCSID, t.Covered && t.Filtered == 0 && t.PeerBCSID < t.Adopted
 	}
@@ -90,18 +90,18 @@ func (h history) roundInSteps(i int8, step int) round {
 }
 
 // wholeRound returns the round of one event that gives a replica its next state, if a peer has one.
-func (h history) wholeRound(before state, i, peer int8, want datanode.Replica) (round, bool) {
-	for failing := datanode.NoCall; failing < callInfo; failing++ {
+func (h history) wholeRound(before state, i, peer int8, want datanode.Replica) (pastRound, bool) {
+	for failing := noRPC; failing < getChecksumInfo; failing++ {
 		try, uncapped := before, before
-		if h.round(&try, engine.At{i, peer}, failing, nil); try.nodes[i].replica != want {
+		if h.runRound(&try, engine.At{i, peer}, failing, nil); try.nodes[i].replica != want {
 			continue
 		}
 		uncapped.nodes[peer].replica.BCSID = h.layout.Last()
-		h.round(&uncapped, engine.At{i, peer}, failing, nil)
-		return round{
+		h.runRound(&uncapped, engine.At{i, peer}, failing, nil)
+		return pastRound{
 			peer: peer, served: before.nodes[peer].replica, isCapped: uncapped.nodes[i].replica.BCSID > want.BCSID,
 			heardBCSID: h.version(&before, i).SendsBCSID && h.version(&before, peer).SendsBCSID,
 		}, true
 	}
-	return round{}, false
+	return pastRound{}, false
 }

@@ -26,9 +26,10 @@ type blame struct {
 	arrows   []scene.Arrow
 }
 
-func (m *model) blame(s *state, c scene.Context) *blame {
+// blameReplicas returns the harms and causes to mark in a state.
+func (m *model) blameReplicas(s *state, c scene.Context) *blame {
 	b := &blame{history: history{m, c}, now: s}
-	for i := range int8(m.n) {
+	for i := range int8(m.nodeCount) {
 		if s.nodes[i].replica.State == datanode.NoReplica {
 			continue
 		}
@@ -54,23 +55,23 @@ func (b *blame) flagClaim(i int8) {
 			f.bcsid, f.chunks[chunk] = scene.Harm, scene.Harm
 		}
 	}
-	if hole := r.NotHeld(b.layout, false); f.bcsid == scene.Harm && hole >= 0 {
+	if hole := b.claimedButNotHeld(r); f.bcsid == scene.Harm && hole >= 0 {
 		b.traceClaim(i, hole)
 	}
 }
 
 // traceClaim finds out why the container BCSID of a replica has risen over a hole.
 func (b *blame) traceClaim(i, hole int8) {
-	step, ok := b.since(i, func(r *datanode.Replica) bool { return r.Claimed(b.layout) > hole })
+	step, ok := b.trueSince(i, func(r *datanode.Replica) bool { return r.Claimed(b.layout) > hole })
 	if !ok {
 		return
 	}
-	before, raised := b.at(step-1), b.at(step).nodes[i].replica
+	before, raised := b.stateAt(step-1), b.stateAt(step).nodes[i].replica
 	round, ok := b.roundAt(i, step)
 	if !ok {
 		return
 	}
-	peer, f := dn(round.peer), &b.replicas[i]
+	peer, f := nodeName(round.peer), &b.replicas[i]
 	switch {
 	case round.isCopy:
 		f.origin = "copied from " + peer
@@ -91,12 +92,12 @@ func (b *blame) traceClaim(i, hole int8) {
 		b.replicas[round.peer].tree = scene.Cause.If(b.now.nodes[round.peer].replica.Tree.Leaf(hole) == "absent")
 	}
 	if step == b.context.Step {
-		b.arrows = append(b.arrows, scene.Arrow{From: peer, To: dn(i), Text: fmt.Sprintf("BCSID %d without chunk %d", raised.BCSID, datanode.ChunkNumber(hole)), Fails: true})
+		b.arrows = append(b.arrows, scene.Arrow{From: peer, To: nodeName(i), Text: fmt.Sprintf("BCSID %d without chunk %d", raised.BCSID, datanode.ChunkNumber(hole)), Fails: true})
 	}
 }
 
 // blameBCSID marks the container BCSID of the peer of a round, and reports whether it is unchanged.
-func (b *blame) blameBCSID(round round) bool {
+func (b *blame) blameBCSID(round pastRound) bool {
 	r := &b.now.nodes[round.peer].replica
 	if r.State == datanode.NoReplica || r.BCSID != round.served.BCSID {
 		return false
@@ -116,9 +117,9 @@ func (b *blame) blockReaching(i, bcsid int8) int8 {
 
 // blameCopiedBlock marks the block of the peer whose BCSID a replica has made its container BCSID,
 // or else its own copy of that block. It reports whether an arrow leads from there.
-func (b *blame) blameCopiedBlock(i int8, round round, bcsid int8) bool {
+func (b *blame) blameCopiedBlock(i int8, round pastRound, bcsid int8) bool {
 	block := b.blockReaching(i, bcsid)
-	b.replicas[i].origin = fmt.Sprintf("copied from block %d of %s", block, dn(round.peer))
+	b.replicas[i].origin = fmt.Sprintf("copied from block %d of %s", block, nodeName(round.peer))
 	if peer := &b.now.nodes[round.peer].replica; !peer.HasBlock(block) || peer.Blocks[block] != bcsid {
 		b.replicas[i].blocks[block] = scene.Cause
 		return false
@@ -138,9 +139,9 @@ func (b *blame) traceCap(i int8) {
 	if !b.version(b.now, i).SendsBCSID || bcsid <= n.replica.BCSID || n.task.Pending() {
 		return
 	}
-	if step, ok := b.since(i, func(r *datanode.Replica) bool { return r.Blocks[last] == bcsid }); ok {
+	if step, ok := b.trueSince(i, func(r *datanode.Replica) bool { return r.Blocks[last] == bcsid }); ok {
 		if round, ok := b.roundAt(i, step); ok && round.isCapped && round.served.BCSID == n.replica.BCSID {
-			b.replicas[i].origin = "capped by " + dn(round.peer) + ", so it covers no gap"
+			b.replicas[i].origin = "capped by " + nodeName(round.peer) + ", so it covers no gap"
 		}
 	}
 }
@@ -149,7 +150,7 @@ func (b *blame) traceCap(i int8) {
 func (b *blame) flagStuck(i int8) {
 	r, f := &b.now.nodes[i].replica, &b.replicas[i]
 	for chunk := range b.layout.Chunks() {
-		if r.Chunks[chunk] != datanode.ChunkGood && b.obtainable(b.now, chunk) {
+		if r.Chunks[chunk] != datanode.ChunkGood && b.isObtainable(b.now, chunk) {
 			f.chunks[chunk] = scene.Harm
 		}
 	}
@@ -164,14 +165,14 @@ func (b *blame) flagStuck(i int8) {
 func (b *blame) traceLag(i int8) {
 	last, f := b.layout.Blocks-1, &b.replicas[i]
 	f.origin = fmt.Sprintf("block %d did not raise it", last)
-	if step, ok := b.since(i, func(r *datanode.Replica) bool { return r.Blocks[last] == b.layout.Last() }); ok {
+	if step, ok := b.trueSince(i, func(r *datanode.Replica) bool { return r.Blocks[last] == b.layout.Last() }); ok {
 		switch round, ok := b.roundAt(i, step); {
 		case ok && round.isCopy:
-			f.origin = "copied from " + dn(round.peer)
+			f.origin = "copied from " + nodeName(round.peer)
 			b.blameBCSID(round)
 			return
 		case ok && round.isCapped:
-			f.origin = fmt.Sprintf("the patch capped it at %s's %d", dn(round.peer), round.served.BCSID)
+			f.origin = fmt.Sprintf("the patch capped it at %s's %d", nodeName(round.peer), round.served.BCSID)
 			if b.blameBCSID(round) {
 				return
 			}

@@ -32,18 +32,18 @@ const (
 
 // claimRule describes a rule that a false claim breaks.
 func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
-	r := engine.RuleEnding{Name: name, IsAnswer: name == "no-read-of-hole", Label: label, Risk: risk, Cause: n.whyClaims, Held: n.heldAtClaim, Patch: n.patchOfClaim}
+	r := engine.RuleEnding{Name: name, IsAnswer: name == "no-read-of-hole", Label: label, Risk: risk, Cause: n.claimCause, Held: n.heldAtClaim, Patch: n.claimPatch}
 	if name == "bcsid-held" || name == "bcsid-good" { // the other rules say themselves what follows from it
-		r.Broken, r.Threat, r.Effect = n.claims, n.willClaim, n.claimEffect
+		r.Broken, r.Threat, r.Effect = n.claimHeadline, n.claimThreat, n.claimEffect
 	}
 	return r
 }
 
 // blamedChunk returns the replica and the chunk that the rule of a moment points to, or -1.
 func (n narrator) blamedChunk(at engine.Moment) (node, chunk int8) {
-	for i := range int8(n.n) {
+	for i := range int8(n.nodeCount) {
 		for c := range n.layout.Chunks() {
-			if kit.Blames(at, fmt.Sprintf("%s/chunk/b%dc%d", dn(i), c/datanode.ChunksPerBlock, c%datanode.ChunksPerBlock)) {
+			if kit.Blames(at, fmt.Sprintf("%s/chunk/b%dc%d", nodeName(i), c/datanode.ChunksPerBlock, c%datanode.ChunksPerBlock)) {
 				return i, c
 			}
 		}
@@ -111,8 +111,8 @@ func (n narrator) roundAt(at engine.Moment, step int, node int8) (r peerRound, o
 
 // roundPeer returns the peer of an event that is a whole round of a datanode, or -1.
 func (n narrator) roundPeer(event engine.EventInfo, node int8) int8 {
-	for peer := range int8(n.n) {
-		if string(event.Event) == "round:"+dn(node)+":"+dn(peer) {
+	for peer := range int8(n.nodeCount) {
+		if string(event.Event) == "round:"+nodeName(node)+":"+nodeName(peer) {
 			return peer
 		}
 	}
@@ -140,25 +140,27 @@ func (n narrator) raiseKind(r peerRound, chunk int8) claimKind {
 	return byOlderTree
 }
 
-func (n narrator) claims(at engine.Moment) string {
+// claimHeadline names the replica and the chunk of a false claim.
+func (n narrator) claimHeadline(at engine.Moment) string {
 	i, c := n.blamedChunk(at)
 	r := &stateAt(at, at.Harm).nodes[i].replica
 	if r.Chunks[c].Listed() {
-		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", dn(i), datanode.ChunkNumber(c))
+		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", nodeName(i), datanode.ChunkNumber(c))
 	}
-	return fmt.Sprintf("%s claims BCSID %d without chunk %d", dn(i), r.BCSID, datanode.ChunkNumber(c))
+	return fmt.Sprintf("%s claims BCSID %d without chunk %d", nodeName(i), r.BCSID, datanode.ChunkNumber(c))
 }
 
-// willClaim names the replica only if it reconciles with that peer already. Otherwise it may be another one.
-func (n narrator) willClaim(at engine.Moment) string {
+// claimThreat names the replica only if it reconciles with that peer already. Otherwise it may be another one.
+func (n narrator) claimThreat(at engine.Moment) string {
 	c := n.claimOf(at)
 	if c.peer < 0 || stateAt(at, at.Step).nodes[c.node].task.Peer()-1 != c.peer {
 		return "a replica will claim a chunk that it does not have intact"
 	}
-	return fmt.Sprintf("%s will claim BCSID %d without chunk %d", dn(c.node), stateAt(at, at.Harm).nodes[c.node].replica.BCSID, datanode.ChunkNumber(c.chunk))
+	return fmt.Sprintf("%s will claim BCSID %d without chunk %d", nodeName(c.node), stateAt(at, at.Harm).nodes[c.node].replica.BCSID, datanode.ChunkNumber(c.chunk))
 }
 
-func (n narrator) whyClaims(at engine.Moment) string {
+// claimCause explains how a false claim has come about.
+func (n narrator) claimCause(at engine.Moment) string {
 	c := n.claimOf(at)
 	switch c.kind {
 	case unknownClaim:
@@ -174,16 +176,17 @@ func (n narrator) whyClaims(at engine.Moment) string {
 		byPeerClaim: "%s finds no difference for the chunk, because %s lacks it too. The container BCSID of that peer was too high already.",
 		byOmission:  "%s finds no difference for the chunk, because the Merkle tree of %s omits what that has lost. So the round counts as clean.",
 		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the chunk yet. So the round counts as clean.",
-	}[c.kind], dn(c.node), dn(c.peer))
+	}[c.kind], nodeName(c.node), nodeName(c.peer))
 }
 
+// heldAtClaim names the moment at which a datanode turned to the peer that misleads it.
 func (n narrator) heldAtClaim(at engine.Moment) string {
 	c, s := n.claimOf(at), stateAt(at, at.Step)
 	if c.kind != byPeerBlock || stateAt(at, at.Step-1).nodes[c.node].task.Peer()-1 == c.peer {
 		return ""
 	}
 	if p := &s.nodes[c.peer].replica; s.nodes[c.node].task.Peer()-1 == c.peer && slices.Max(p.Blocks[:]) > p.BCSID {
-		return fmt.Sprintf("when %s turned to %s, which had a block at BCSID %d but container BCSID %d", dn(c.node), dn(c.peer), slices.Max(p.Blocks[:]), p.BCSID)
+		return fmt.Sprintf("when %s turned to %s, which had a block at BCSID %d but container BCSID %d", nodeName(c.node), nodeName(c.peer), slices.Max(p.Blocks[:]), p.BCSID)
 	}
 	return ""
 }
@@ -193,14 +196,15 @@ func (n narrator) claimEffect(at engine.Moment) string {
 	r := &stateAt(at, at.Harm).nodes[i].replica
 	if r.Chunks[c].Listed() {
 		end := stateAt(at, at.Trace.Len())
-		return kit.Only(end.nodes[i].replica.State == datanode.Unhealthy && !n.goodSomewhere(end, c),
-			fmt.Sprintf("A scan marks %s UNHEALTHY later, but no replica has chunk %d intact.", dn(i), datanode.ChunkNumber(c)))
+		return kit.Only(end.nodes[i].replica.State == datanode.Unhealthy && !n.isIntactSomewhere(end, c),
+			fmt.Sprintf("A scan marks %s UNHEALTHY later, but no replica has chunk %d intact.", nodeName(i), datanode.ChunkNumber(c)))
 	}
 	return kit.Only(r.State == datanode.QuasiClosed,
-		fmt.Sprintf("SCM goes by the container BCSID. It may close %s and copy it, although it lacks chunk %d.", dn(i), datanode.ChunkNumber(c)))
+		fmt.Sprintf("SCM goes by the container BCSID. It may close %s and copy it, although it lacks chunk %d.", nodeName(i), datanode.ChunkNumber(c)))
 }
 
-func (n narrator) patchOfClaim(at engine.Moment) string {
+// claimPatch says what the patch does about a false claim.
+func (n narrator) claimPatch(at engine.Moment) string {
 	const (
 		caps   = "The peer sends its container BCSID, and no raise goes above it."
 		inVain = caps + " That does not help here, because the peer's BCSID is high enough."
@@ -214,7 +218,8 @@ func (n narrator) patchOfClaim(at engine.Moment) string {
 	}[n.claimOf(at).kind]
 }
 
-func (n narrator) healed(at engine.Moment) string {
+// healedSentence says how a false claim has ended.
+func (n narrator) healedSentence(at engine.Moment) string {
 	i, c := n.blamedChunk(at)
 	if i < 0 || c >= stateAt(at, at.Harm).nodes[i].replica.Claimed(n.layout) {
 		return ""
@@ -228,5 +233,5 @@ func (n narrator) healed(at engine.Moment) string {
 	default:
 		now = "no longer does"
 	}
-	return fmt.Sprintf("%s claimed chunk %d without having it intact, and %s.", dn(i), datanode.ChunkNumber(c), now)
+	return fmt.Sprintf("%s claimed chunk %d without having it intact, and %s.", nodeName(i), datanode.ChunkNumber(c), now)
 }

@@ -11,25 +11,25 @@ import (
 
 // scmNode shows the BCSIDs that SCM knows, and what it would do with the replicas.
 func (m *model) scmNode(s *state, c scene.Context) scene.Node {
-	known := m.scmOf(s)
+	known := m.scmView(s)
 	var names, reported, cells []string
-	for i := range int8(m.n) {
-		k := known.known[i]
-		reported = append(reported, shownNumber(k.bcsid, k.state != datanode.NoReplica))
-		names, cells = append(names, dn(i)), append(cells, "scm/replica/"+dn(i))
+	for i := range int8(m.nodeCount) {
+		k := known.replicas[i]
+		reported = append(reported, shownNumber(k.sequenceID, k.state != datanode.NoReplica))
+		names, cells = append(names, nodeName(i)), append(cells, "scm/replica/"+nodeName(i))
 	}
-	closes, _ := known.forceCloses()
+	closes, _ := known.replicasToForceClose()
 	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, "·"), Cells: cells})
 	closing := scene.ValuePlace("Would close", replicaList(closes, "scm/force-close"))
-	sources := scene.ValuePlace("Copy source", replicaList(known.sources(), "scm/sources"))
+	sources := scene.ValuePlace("Copy source", replicaList(known.copySources(), "scm/sources"))
 	bcsids.Hint, bcsids.Term, closing.Term = strings.Join(names, "·"), "BCSID", "Force close"
-	stuck := c.IsBroken("closable") && m.dataApart(s).Well()
+	stuck := c.IsBroken("closable") && m.dataConverges(s).Well()
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
 	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete") && closing.Items[0].Flag == scene.NoFlag)
 	node := scene.Node{Key: "scm", Size: scene.Outside}
-	if m.scm {
-		node.Role, closing.Title, closing.Cells = "container "+known.container.String(), "Force close", []string{"scm/closing"}
-		if sent := replicaList(known.closing, "scm/closing"); count(known.closing[:]) > 0 {
+	if m.scmActs {
+		node.Role, closing.Title, closing.Cells = "container "+known.containerState.String(), "Force close", []string{"scm/closing"}
+		if sent := replicaList(known.closeSent, "scm/closing"); countTrue(known.closeSent[:]) > 0 {
 			closing.Items[0].Text, closing.Items[0].Look = sent.Text+" sent", scene.Held
 		}
 	}
@@ -41,34 +41,34 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 // holdPlace names the UNHEALTHY replica whose higher BCSID keeps the container QUASI_CLOSED.
 func holdPlace(known *scm, cells []string, flag scene.Flag) scene.Place {
 	item, highest := scene.Item{Text: "none", Cells: cells}, int8(-1)
-	for _, k := range known.known {
+	for _, k := range known.replicas {
 		if k.state != datanode.NoReplica && k.state != datanode.Unhealthy {
-			highest = max(highest, k.bcsid)
+			highest = max(highest, k.sequenceID)
 		}
 	}
-	for i, k := range known.known {
-		if k.state == datanode.Unhealthy && k.bcsid > highest && known.container != datanode.Closed {
-			item.Text, item.Flag, highest = dn(int8(i))+" UNHEALTHY", flag, k.bcsid
+	for i, k := range known.replicas {
+		if k.state == datanode.Unhealthy && k.sequenceID > highest && known.containerState != datanode.Closed {
+			item.Text, item.Flag, highest = nodeName(int8(i))+" UNHEALTHY", flag, k.sequenceID
 		}
 	}
 	return scene.ValuePlace("Close blocked by", item)
 }
 
 // replicaList returns an item that names some datanodes.
-func replicaList(who [maxNodes]bool, cell string) scene.Item {
+func replicaList(who nodeSet, cell string) scene.Item {
 	var names []string
 	for i, is := range who {
 		if is {
-			names = append(names, dn(int8(i)))
+			names = append(names, nodeName(int8(i)))
 		}
 	}
 	return scene.Item{Text: cmp.Or(strings.Join(names, " "), "none"), Cells: []string{cell}}
 }
 
 // anyIncomplete reports whether one of some replicas lacks a chunk that its BCSID covers.
-func (m *model) anyIncomplete(s *state, who [maxNodes]bool) bool {
+func (m *model) anyIncomplete(s *state, who nodeSet) bool {
 	for i, is := range who {
-		if is && s.nodes[i].replica.NotHeld(m.layout, true) >= 0 {
+		if is && m.claimedButNotIntact(&s.nodes[i].replica) != noChunk {
 			return true
 		}
 	}
@@ -81,25 +81,15 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 	for b := range m.layout.Blocks {
 		var serving, cells []string
 		hole := false
-		for i := range int8(m.n) {
-			cells = append(cells, "client/read/"+dn(i)+"/"+datanode.BlockName(b))
+		for i := range int8(m.nodeCount) {
+			cells = append(cells, "client/read/"+nodeName(i)+"/"+datanode.BlockName(b))
 			if r := &s.nodes[i].replica; r.State != datanode.NoReplica && r.Read(m.layout, b) == datanode.ReadOK {
-				serving = append(serving, dn(i))
-				hole = hole || unlistedChunk(r, b) >= 0
+				serving = append(serving, nodeName(i))
+				hole = hole || unlistedChunk(r, b) != noChunk
 			}
 		}
 		item := scene.Item{Text: cmp.Or(strings.Join(serving, " "), "none"), Flag: scene.Harm.If(hole && c.IsBroken("no-read-of-hole")), Cells: cells}
 		node.Places = append(node.Places, scene.ValuePlace(fmt.Sprintf("Reads block %d from", b), item))
 	}
 	return node
-}
-
-// unlistedChunk returns the first chunk of a block that a replica never got, or -1.
-func unlistedChunk(r *datanode.Replica, block int8) int8 {
-	for c := block * datanode.ChunksPerBlock; c < (block+1)*datanode.ChunksPerBlock; c++ {
-		if !r.Chunks[c].Listed() {
-			return c
-		}
-	}
-	return -1
 }

@@ -10,10 +10,10 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// panels are the datanodes side by side, SCM, what a client's reads would get, and the commits.
+// panels returns the cells of the datanodes, of SCM, of a client's reads, and of the commits.
 func (m *model) panels() []engine.PanelView[state] {
 	var all []engine.PanelView[state]
-	for i := range m.n {
+	for i := range m.nodeCount {
 		all = append(all, engine.PanelView[state]{
 			Build: func(s *state, _ engine.Tallies) engine.Panel { return m.nodePanel(s, int8(i)) },
 			Reads: func(part, s *state) { part.nodes[i] = s.nodes[i] },
@@ -29,30 +29,30 @@ func (m *model) panels() []engine.PanelView[state] {
 		engine.PanelView[state]{Build: m.scmPanel, Reads: replicas},
 		engine.PanelView[state]{Build: m.clientPanel, Reads: replicas},
 		engine.PanelView[state]{Build: m.commitPanel, Reads: func(_, _ *state) {}})
-	if m.init.failures > 0 {
-		all = append(all, engine.PanelView[state]{Build: networkPanel, Reads: func(part, s *state) { part.failures = s.failures }})
+	if m.init.failuresLeft > 0 {
+		all = append(all, engine.PanelView[state]{Build: networkPanel, Reads: func(part, s *state) { part.failuresLeft = s.failuresLeft }})
 	}
 	return all
 }
 
-// pairPanels are those of this setup with the BCSIDs as shipped beside them.
-func (m *model) pairPanels() []engine.PanelView[pair] {
-	var all []engine.PanelView[pair]
+// pairPanels returns the panels of this setup, with the BCSIDs of the shipped code beside its own.
+func (m *model) pairPanels() []engine.PanelView[statePair] {
+	var all []engine.PanelView[statePair]
 	for i, panel := range m.panels() {
-		all = append(all, engine.PanelView[pair]{
-			Build: func(p *pair, t engine.Tallies) engine.Panel {
+		all = append(all, engine.PanelView[statePair]{
+			Build: func(p *statePair, t engine.Tallies) engine.Panel {
 				built := panel.Build(&p.here, t)
 				for j := range built.Tables {
-					if table := &built.Tables[j]; i < m.n && table.Key == "container" {
+					if table := &built.Tables[j]; i < m.nodeCount && table.Key == "container" {
 						table.Cells = append(table.Cells, engine.Cell{Key: "bcsid-shipped", Label: "container BCSID, all as shipped",
-							Value: number(p.shipped.nodes[i].replica.BCSID, p.shipped.nodes[i].replica.State != datanode.NoReplica), Pinned: true})
+							Value: numberValue(p.shipped.nodes[i].replica.BCSID, p.shipped.nodes[i].replica.State != datanode.NoReplica), Pinned: true})
 					}
 				}
 				return built
 			},
-			Reads: func(part, p *pair) {
+			Reads: func(part, p *statePair) {
 				panel.Reads(&part.here, &p.here)
-				if i < m.n {
+				if i < m.nodeCount {
 					part.shipped.nodes[i].replica = p.shipped.nodes[i].replica
 				}
 			},
@@ -63,7 +63,7 @@ func (m *model) pairPanels() []engine.PanelView[pair] {
 
 func networkPanel(s *state, _ engine.Tallies) engine.Panel {
 	return engine.Panel{Key: "network", Kind: "network", Title: "network", Tables: []engine.Table{
-		{Title: "network", Cells: []engine.Cell{{Key: "failures", Label: "calls that may still fail", Value: strconv.Itoa(int(s.failures))}}}}}
+		{Title: "network", Cells: []engine.Cell{{Key: "failures", Label: "calls that may still fail", Value: strconv.Itoa(int(s.failuresLeft))}}}}}
 }
 
 func (m *model) commitPanel(*state, engine.Tallies) engine.Panel {
@@ -84,7 +84,7 @@ func (m *model) commitPanel(*state, engine.Tallies) engine.Panel {
 func (m *model) nodePanel(s *state, i int8) engine.Panel {
 	n := &s.nodes[i]
 	r := &n.replica
-	p := engine.Panel{Key: dn(i), Kind: "datanode", Title: dn(i)}
+	p := engine.Panel{Key: nodeName(i), Kind: "datanode", Title: nodeName(i)}
 	if n.upgraded {
 		p.Tags = append(p.Tags, "upgraded")
 	}
@@ -110,7 +110,7 @@ func (m *model) chunkStrip(r *datanode.Replica) engine.Table {
 		t.Cells = append(t.Cells, cell)
 	}
 	if r.State != datanode.NoReplica {
-		t.Brackets = []engine.Bracket{{Label: fmt.Sprintf("BCSID %d", r.BCSID), Through: int(claimed), Broken: r.NotHeld(m.layout, false) >= 0}}
+		t.Brackets = []engine.Bracket{{Label: fmt.Sprintf("BCSID %d", r.BCSID), Through: int(claimed), Broken: m.claimedButNotHeld(r) != noChunk}}
 	}
 	return t
 }
@@ -126,8 +126,8 @@ func (m *model) treeStrip(r *datanode.Replica) engine.Table {
 	return t
 }
 
-// number is a value, or "-" where there is none.
-func number(n int8, there bool) string {
+// numberValue returns a number as the value of a cell, or "-" if there is none.
+func numberValue(n int8, there bool) string {
 	if !there {
 		return "-"
 	}
@@ -139,8 +139,8 @@ func (m *model) containerRows(r *datanode.Replica) engine.Table {
 	held := r.Held(m.layout)
 	return engine.Table{Key: "container", Title: "container", Cells: []engine.Cell{
 		{Key: "state", Label: "state", Value: r.State.String(), Pinned: true},
-		{Key: "bcsid", Label: "container BCSID", Value: number(r.BCSID, there), Pinned: true},
-		{Key: "held", Label: "holds every commit up to", Value: number(held, there && held >= 0), Pinned: true, Derived: true},
+		{Key: "bcsid", Label: "container BCSID", Value: numberValue(r.BCSID, there), Pinned: true},
+		{Key: "held", Label: "holds every commit up to", Value: numberValue(held, there && held >= 0), Pinned: true, Derived: true},
 	}}
 }
 
@@ -156,43 +156,44 @@ func (m *model) blockRows(r *datanode.Replica) engine.Table {
 	return t
 }
 
-// taskRows are the reconciliation that runs, and what the rule for the
-// container BCSID makes of its round.
+// taskRows shows the reconciliation that runs, and whether its round raises the container BCSID.
 func (m *model) taskRows(s *state, i int8) engine.Table {
 	t, v := &s.nodes[i].task, m.version(s, i)
 	round := t.Phase >= datanode.ReconcileRepairs
 	peers, peer := "", "-"
 	for _, p := range t.Peers {
 		if p != 0 {
-			peers += " " + dn(p-1)
+			peers += " " + nodeName(p-1)
 		}
 	}
 	if peers == "" {
 		peers = " empty"
 	}
 	if t.Phase > datanode.ReconcileNext {
-		peer = dn(t.Peer() - 1)
+		peer = nodeName(t.Peer() - 1)
 	}
 	return engine.Table{Key: "task", Title: "reconciliation", Cells: []engine.Cell{
 		{Key: "peers", Label: "peers still to ask", Value: peers[1:], List: true},
 		{Key: "peer", Label: "peer of this round", Value: peer},
-		{Key: "peer-bcsid", Label: "container BCSID of the peer", Value: number(t.PeerBCSID, t.PeerKnown)},
-		{Key: "worklist", Label: "blocks to repair", Value: shownWorklist(t, round), List: round},
-		{Key: "covered", Label: "repaired blocks as complete as the peer's", Value: yes(t.Covered, round)},
-		{Key: "filtered", Label: "chunks left out as unhealthy", Value: number(t.Filtered, round)},
-		{Key: "adopted", Label: "highest adopted block BCSID", Value: number(t.Adopted, round)},
-		{Key: "raise", Label: "raise of the container BCSID", Value: raiseWords(t, v, &s.nodes[i].replica), Says: m.raiseSays(s, i), Derived: true, Ahead: true},
+		{Key: "peer-bcsid", Label: "container BCSID of the peer", Value: numberValue(t.PeerBCSID, t.PeerKnown)},
+		{Key: "worklist", Label: "blocks to repair", Value: worklistValue(t, round), List: round},
+		{Key: "covered", Label: "repaired blocks as complete as the peer's", Value: yesNoValue(t.Covered, round)},
+		{Key: "filtered", Label: "chunks left out as unhealthy", Value: numberValue(t.Filtered, round)},
+		{Key: "adopted", Label: "highest adopted block BCSID", Value: numberValue(t.Adopted, round)},
+		{Key: "raise", Label: "raise of the container BCSID", Value: raiseValue(t, v, &s.nodes[i].replica), Says: m.describeRaise(s, i), Derived: true, Ahead: true},
 	}}
 }
 
-func yes(is, there bool) string {
+// yesNoValue returns a flag as the value of a cell, or "-" if there is none.
+func yesNoValue(is, there bool) string {
 	if !there {
 		return "-"
 	}
 	return kit.YesNo(is)
 }
 
-func shownWorklist(t *datanode.Reconciliation, round bool) string {
+// worklistValue returns the blocks that are left to repair, or "-" outside of a round.
+func worklistValue(t *datanode.Reconciliation, round bool) string {
 	if !round {
 		return "-"
 	}
@@ -208,7 +209,8 @@ func worklist(t *datanode.Reconciliation) string {
 	return kit.List(strings.Join(names, " "))
 }
 
-func raiseWords(t *datanode.Reconciliation, v *datanode.ReconcileVersion, r *datanode.Replica) string {
+// raiseValue returns the decision about the container BCSID as the value of a cell.
+func raiseValue(t *datanode.Reconciliation, v *datanode.ReconcileVersion, r *datanode.Replica) string {
 	switch value, why := t.Raises(v, r); {
 	case t.Phase < datanode.ReconcileRepairs:
 		return "-"
@@ -224,7 +226,57 @@ func raiseWords(t *datanode.Reconciliation, v *datanode.ReconcileVersion, r *dat
 func (m *model) commandRows(n *node) engine.Table {
 	t := engine.Table{Title: "commands", Cells: []engine.Cell{{Key: "scan", Label: "scan", Value: map[bool]string{true: "due", false: "-"}[n.scanDue]}}}
 	if m.grain != grainRound {
-		t.Cells = append(t.Cells, engine.Cell{Key: "commands", Label: "reconcile commands left", Value: strconv.Itoa(int(n.commands))})
+		t.Cells = append(t.Cells, engine.Cell{Key: "commands", Label: "reconcile commands left", Value: strconv.Itoa(int(n.commandsLeft))})
 	}
 	return t
+}
+
+// scmPanel shows what SCM knows, and what it would do.
+func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
+	c := m.scmView(s)
+	replicas := engine.Table{Key: "replica", Title: "replicas, as SCM knows them"}
+	for i := range m.nodeCount {
+		k, cell := c.replicas[i], engine.Cell{Key: nodeName(int8(i)), Label: nodeName(int8(i)) + ", as it reported", Value: "-", Says: "nothing"}
+		if k.state != datanode.NoReplica {
+			cell.Value, cell.Says = fmt.Sprintf("%s %d", k.state, k.sequenceID), fmt.Sprintf("%s, BCSID %d", k.state, k.sequenceID)
+		}
+		cell.Derived = !m.scmActs
+		replicas.Cells = append(replicas.Cells, cell)
+	}
+	forced := engine.Cell{Key: "force-close", Label: "would force close", Value: "held", Derived: true, Pinned: true}
+	if who, why := c.replicasToForceClose(); why.Well() {
+		forced.Value, forced.List = listNodes(who), true
+	} else {
+		forced.Says = "none: " + why.Say(nil)
+	}
+	return engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Tables: []engine.Table{
+		{Key: "container", Title: "container", Cells: []engine.Cell{
+			{Key: "state", Label: "state", Value: c.containerState.String()},
+			{Key: "sequence-id", Label: "sequence ID", Value: strconv.Itoa(int(c.sequenceID))},
+		}},
+		replicas,
+		{Title: "decisions", Cells: []engine.Cell{
+			forced,
+			{Key: "sources", Label: "would copy from", Value: listNodes(c.copySources()), List: true, Derived: true},
+			{Key: "closing", Label: "force close sent to", Value: listNodes(c.closeSent), List: true},
+		}},
+	}}
+}
+
+// clientPanel shows what a read of each block at its committed BCSID would get.
+func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
+	p := engine.Panel{Key: "client", Kind: "client", Title: "client"}
+	for i := range m.nodeCount {
+		t := engine.Table{Key: "read/" + nodeName(int8(i)), Title: "reads from " + nodeName(int8(i))}
+		for b := range m.layout.Blocks {
+			c := engine.Cell{Key: datanode.BlockName(b), Label: fmt.Sprintf("block %d from %s", b, nodeName(int8(i))), Value: "-", Derived: true}
+			if r := &s.nodes[i].replica; r.State != datanode.NoReplica {
+				c.Value = r.Read(m.layout, b).String()
+				c.Says = readSays[c.Value]
+			}
+			t.Cells = append(t.Cells, c)
+		}
+		p.Tables = append(p.Tables, t)
+	}
+	return p
 }

@@ -1,0 +1,43 @@
+package hdds16810
+
+import (
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+)
+
+// The cells that a broken rule highlights. Each constant ends the text of a finding, and uses its
+// numbers.
+const (
+	chunkCell          = " @ d{0}/chunk/b{2}c{3}"
+	bcsidAndChunkCells = " @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}"
+	readAndChunkCells  = " @ client/read/d{0}/b{2} d{0}/chunk/b{2}c{3}"
+	bcsidCell          = " @ d{0}/container/bcsid"
+	bcsidCellsOfSet    = " @ {0:bcsids}"
+	forceCloseCell     = " @ scm/force-close"
+)
+
+// chunkFinding returns a finding whose text may name the datanode {0}, the state of the chunk {1},
+// its block {2}, its position there {3}, its number {4}, and the container BCSID {5}.
+func chunkFinding(text string, node int, r *datanode.Replica, c int8) engine.Reason {
+	return engine.Because(text, node+1, int(r.Chunks[c]), int(c/datanode.ChunksPerBlock), int(c%datanode.ChunksPerBlock), datanode.ChunkNumber(c), int(r.BCSID))
+}
+
+// reasonNames returns the lists from which reasons and findings take words for their numbers.
+func reasonNames() engine.Names {
+	return engine.Names{"state": datanode.ReplicaStates(), "chunk": chunkStates, "nodes": nodeSets, "bcsids": bcsidSets}
+}
+
+// nodeSets has the words for each value of [nodeBits], and bcsidSets the cells of their container BCSIDs.
+var nodeSets, bcsidSets = func() (sets, cells []string) {
+	for set := range nodeBits(1 << maxNodes) {
+		var names []string
+		keys := ""
+		for i := range int8(maxNodes) {
+			if set.has(int(i)) {
+				names, keys = append(names, nodeName(i)), keys+nodeName(i)+"/container/bcsid "
+			}
+		}
+		sets, cells = append(sets, joinAnd(names)), append(cells, keys)
+	}
+	return sets, cells
+}()

@@ -31,7 +31,7 @@ func (m *model) pairScene(p *statePair, c scene.Context) scene.Scene {
 	for i := range datanodes {
 		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
 		bcsid := &datanodes[i].Places[0]
-		bcsid.Hint = "as shipped: " + shownNumber(shipped.BCSID, shipped.State != datanode.NoReplica)
+		bcsid.Hint = "unpatched: " + shownNumber(shipped.BCSID, shipped.State != datanode.NoReplica)
 		if c.IsBroken("patch-only-lowers") && *here != *shipped && here.BCSID >= shipped.BCSID {
 			bcsid.Items[0].Flag = scene.Harm
 		}

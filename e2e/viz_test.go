@@ -104,7 +104,7 @@ func start(t testing.TB, binary func() (string, error), args []string) (base str
 	if err != nil {
 		t.Fatal(err)
 	}
-	return startServer(t, exec.Command(bin, append([]string{"serve", "--addr", "127.0.0.1:0", "--trusted-proxy", "127.0.0.1"}, args...)...))
+	return startServer(t, exec.Command(bin, append([]string{"serve", "--addr", "127.0.0.1:0", "--trusted-proxy", "127.0.0.1", "--files", "on"}, args...)...))
 }
 
 // startServer starts a server and returns the address that it prints. It has a

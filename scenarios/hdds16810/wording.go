@@ -20,7 +20,7 @@ type actionWords struct {
 // withWords gives each action its label, its command and its sentence.
 func (m *model) withWords(actions []action) []action {
 	words := map[string]actionWords{
-		"start":            {label: "{0} starts to reconcile with ", brief: "reconcile"},
+		"start":            {label: "{0} starts to reconcile with "},
 		"serve":            {label: "{0} starts to answer {1}", says: m.saysServe},
 		"fetch":            {label: "{0} compares Merkle trees with {1}", says: m.saysFetch},
 		"repair":           {label: "{0} pulls {2} from {1}", says: m.saysRepair},
@@ -45,10 +45,19 @@ func (m *model) withWords(actions []action) []action {
 		a, w := &actions[i], words[actions[i].Name]
 		a.Label, a.Brief, a.Says = w.label, w.brief, w.says
 		if a.Name == "start" { // its second argument is the order of peers, such as "d2:d1"
-			a.Label += strings.ReplaceAll(a.Each[0][1].Name, ":", ", then ")
+			peers := strings.Split(a.Each[0][1].Name, ":")
+			a.Label, a.Brief = a.Label+strings.Join(peers, ", then "), startCommand(peers)
 		}
 	}
 	return actions
+}
+
+// startCommand returns the button that starts a reconciliation. It tells the orders of peers apart.
+func startCommand(peers []string) string {
+	if len(peers) <= 2 {
+		return "start with " + peers[0]
+	}
+	return "start " + strings.Join(peers, " ")
 }
 
 func (m *model) saysServe(s *state, at engine.At) engine.Words {

@@ -3,6 +3,9 @@
 //
 // The pull request describes that. What the repeated entries do comes from Ozone's
 // source.
+//
+// The rules are in state.go, actions.go, actions_requests.go and invariants.go. The indexes of one
+// OM are in package [interleave/engine/ozone/om]. The other files describe the report and draw it.
 package hdds16092
 
 import (
@@ -17,7 +20,7 @@ import (
 //go:embed *.txt stories
 var files embed.FS
 
-// Scenario is the report as data.
+// Scenario returns the scenario of HDDS-16092.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-16092", Issue: "HDDS-16092", Revision: 2,
@@ -55,11 +58,11 @@ func Scenario() *engine.Scenario {
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
-		Scope:      scope,
-		Build:      machine,
-		Ending:     ending,
+		Scope:      searchScopeText,
+		Build:      buildMachine,
+		Ending:     newEnding,
 		EventKinds: eventKinds,
-		Bounds:     bounds,
+		Bounds:     boundsText,
 		Anchors:    []string{om.Anchors()},
 		Symptoms:   symptoms(),
 		LeavesOut:  leftOut,
@@ -82,12 +85,12 @@ var leftOut = []string{
 	"A second stop of an OM.",
 }
 
-// bounds returns the size of a setup in words.
-func bounds(u engine.Setup) string {
+// boundsText returns the size of a setup in words.
+func boundsText(setup engine.Setup) string {
 	numbers := []string{"no", "one", "two", "three", "four", "five"}
-	_, log := logOf(u)
+	_, log := logForSetup(setup)
 	stops := "one stop of om1"
-	if u.Is("stops", "all") {
+	if setup.Is("stops", "all") {
 		stops = "one stop of each"
 	}
 	return "three OMs, " + numbers[len(log)] + " log entries, " + stops
@@ -102,12 +105,12 @@ const (
 		"The fix is apache/ozone#10953."
 )
 
-// scope returns which cases a search of a setup covers.
-func scope(u engine.Setup) string {
-	return bounds(u) + kit.Only(u.Is("crash", "off"), ", no crash")
+// searchScopeText returns which cases a search of a setup covers.
+func searchScopeText(setup engine.Setup) string {
+	return boundsText(setup) + kit.Only(setup.Is("crash", "off"), ", no crash")
 }
 
-// questions are offered on the page about the report.
+// questions returns the questions that the page about the report offers.
 func questions() []engine.Question {
 	return []engine.Question{
 		{Words: "Can om1 have flushed more than its transaction index says?", Ask: "om1/index=2 om1/rows=3"},
@@ -116,11 +119,16 @@ func questions() []engine.Question {
 	}
 }
 
-// eventKinds are the slots for events on a node.
-var eventKinds = []engine.EventKind{
-	{Actions: []string{"apply"}, Idle: "apply", Widest: "apply 2 again"},
-	{Actions: []string{"commit", "advance"}, Idle: "flush", Widest: "advance to 4", OneAtATime: true},
-	{Actions: []string{"snapshot", "write"}, Idle: "snapshot", Widest: "finish snapshot", OneAtATime: true},
-	{Actions: []string{"stop", "end", "restart"}, Idle: "shut down", Widest: "finish shutdown", OneAtATime: true},
-	{Actions: []string{"crash"}, Idle: "crash"},
+// buildMachine compiles the model of a setup.
+func buildMachine(setup engine.Setup) engine.Machine {
+	m := newModel(setup)
+	return engine.Compile(engine.Model[state]{
+		Init:       m.initialState(),
+		Actions:    m.withWording(m.actions()),
+		Properties: m.properties(),
+		Panels:     m.panels(),
+		Scene:      m.drawScene,
+		Differs:    m.compareReplicas,
+		Names:      engine.Names{"answer": answerTexts[:], "blocks": blockNames[:], "key": keyNames[:]},
+	})
 }

@@ -24,8 +24,8 @@ func versions() []engine.Option {
 func switches() []engine.Switch {
 	var all []engine.Switch
 	for x, arg := range omArgs {
-		all = append(all, engine.Switch{Key: arg.Name, Component: arg.Name, Title: "version", Version: true, Choices: versions(), Absent: func(u engine.Setup) string {
-			if x > 0 && u.Is("stops", "om1") {
+		all = append(all, engine.Switch{Key: arg.Name, Component: arg.Name, Title: "version", Version: true, Choices: versions(), Absent: func(setup engine.Setup) string {
+			if x > 0 && setup.Is("stops", "om1") {
 				return "only om1 stops with stops=om1: set stops=all, or leave " + arg.Name + " at its default"
 			}
 			return ""
@@ -52,8 +52,8 @@ func settings() []engine.Switch {
 		{Key: "index", Title: "after an election", Choices: []engine.Option{
 			{Key: "head", Title: "as today", Note: "HDDS-10798. The applied index passes a new leader's CONF entry once everything before it is flushed"},
 			{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546, in no release. The applied index passes a new leader's CONF entry only with the next flush"},
-		}, Absent: func(u engine.Setup) string {
-			if !u.Is("log", "followed") {
+		}, Absent: func(setup engine.Setup) string {
+			if !setup.Is("log", "followed") {
 				return "an election comes after a write only with log=followed: set that, or leave index at its default"
 			}
 			return ""

@@ -10,17 +10,17 @@ import (
 	"interleave/engine/scene"
 )
 
-// scene draws the three OMs. One that cannot be stopped flushes at once, so it shows only its log,
+// drawScene draws the three OMs. One that cannot be stopped flushes at once, so it shows only its log,
 // its RocksDB and its response.
-func (m *model) scene(s *state, c scene.Context) scene.Scene {
-	drawing := scene.Scene{Outlook: m.outlook(s)}
+func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
+	drawing := scene.Scene{Outlook: m.outlookText(s)}
 	var disputed int8
 	for x := range s.oms {
-		disputed = cmp.Or(disputed, m.strayEntry(&s.oms[x]))
+		disputed = cmp.Or(disputed, m.firstWrongResponse(&s.oms[x]))
 	}
-	for x := range int8(oms) {
+	for x := range int8(omCount) {
 		v := omScene{model: m, o: &s.oms[x], x: x, d: om.Drawing(omArgs[x].Name), c: c, disputed: disputed}
-		drawing.Nodes = append(drawing.Nodes, v.draw())
+		drawing.Nodes = append(drawing.Nodes, v.drawNode())
 	}
 	return drawing
 }
@@ -28,7 +28,7 @@ func (m *model) scene(s *state, c scene.Context) scene.Scene {
 // omScene draws one OM in one state.
 type omScene struct {
 	*model
-	o *member
+	o *replica
 	x int8
 	d om.Drawing
 	c scene.Context
@@ -36,8 +36,8 @@ type omScene struct {
 	disputed int8 // an entry to which some OM has responded wrongly, or 0
 }
 
-func (v omScene) draw() scene.Node {
-	node := scene.Node{Key: string(v.d), Role: v.role()}
+func (v omScene) drawNode() scene.Node {
+	node := scene.Node{Key: string(v.d), Role: v.roleText()}
 	switch v.o.phase {
 	case down:
 		node.Condition = scene.Stopped
@@ -47,38 +47,36 @@ func (v omScene) draw() scene.Node {
 	case terminated:
 		node.Condition = scene.Terminated
 	}
-	if v.whole(v.x) {
-		node.Places = slices.Concat([]scene.Place{v.log()}, v.storage(), v.indexes())
+	if v.canStop(v.x) {
+		node.Places = slices.Concat([]scene.Place{v.logPlace()}, v.storagePlaces(), v.indexPlaces())
 	} else {
-		log, db := v.log(), v.d.DB(v.keys(&v.o.rows, true)...)
+		log, db := v.logPlace(), v.d.DB(v.keyItems(&v.o.db, true)...)
 		log.Essential, db.Span = false, 0
-		node.Size, node.Places = scene.Narrow, append([]scene.Place{log, db}, v.deletedBlocks()...)
+		node.Size, node.Places = scene.Narrow, append([]scene.Place{log, db}, v.deletedTablePlaces()...)
 	}
-	node.Places = append(node.Places, v.response())
+	node.Places = append(node.Places, v.responsePlace())
 	return node
 }
 
-func (o *member) isRunning() bool { return o.phase == up || o.phase == stopping }
-
-func (v omScene) role() string {
+func (v omScene) roleText() string {
 	switch {
 	case v.o.phase == stopping:
 		return "STOPPING"
-	case v.fixed(v.o, v.x):
+	case v.isUpgraded(v.o, v.x):
 		return "RESTARTED WITH THE FIX"
-	case v.o.phase == up && v.o.gone:
+	case v.o.phase == up && v.o.hasStopped:
 		return "RESTARTED"
 	}
 	return ""
 }
 
-// log draws the Raft log. An entry that is flushed beyond the transaction index is the defect.
-func (v omScene) log() scene.Place {
+// logPlace draws the Raft log. An entry that is flushed beyond the transaction index is the defect.
+func (v omScene) logPlace() scene.Place {
 	var entries []scene.Item
-	for i := int8(1); i <= v.last(); i++ {
+	for i := int8(1); i <= v.lastEntry(); i++ {
 		r := v.requests[i-1]
 		entry := v.d.LogEntry(i, opNames[r.op], scene.Plain)
-		if !v.whole(v.x) || v.setup.Is("stops", "all") {
+		if !v.canStop(v.x) || v.setup.Is("stops", "all") {
 			entry.Sub = briefOps[r.op]
 		}
 		switch {
@@ -96,29 +94,29 @@ func (v omScene) log() scene.Place {
 }
 
 // briefOps name the requests where a slot is narrow.
-var briefOps = [...]string{conf: "CONF", createKey: "create", commitKey: "commit", deleteKey: "delete", renameKey: "rename", touchKey: "set times"}
+var briefOps = [...]string{conf: "CONF", createKey: "create", commitKey: "commit", deleteKey: "delete", renameKey: "rename", setTimes: "set times"}
 
 // indexFlag marks a wrong transaction index: as the harm at first, and as the cause of what follows.
 func (v omScene) indexFlag() scene.Flag {
 	switch {
-	case v.c.IsBroken("index-true") && v.node.Transaction(v.o.Index) > v.o.Rows:
+	case v.c.IsBroken("index-true") && v.raftLog.Transaction(v.o.Index) > v.o.Rows:
 		return scene.Harm
-	case !v.c.IsBroken("index-covers") || v.o.Rows <= v.o.Index:
+	case !v.c.IsBroken("index-covers") || !v.o.isIndexTooLow():
 		return scene.NoFlag
-	case v.o.phase == terminated || v.c.IsBroken("agreement") && v.strayEntry(v.o) > 0:
+	case v.o.phase == terminated || v.c.IsBroken("agreement") && v.firstWrongResponse(v.o) > 0:
 		return scene.Cause
 	}
 	return scene.Harm
 }
 
-// storage draws the way of a key from the cache through the double buffer into RocksDB, in one row
+// storagePlaces draws the way of a key from the cache through the double buffer into RocksDB, in one row
 // if there is only one key.
-func (v omScene) storage() []scene.Place {
-	cache := v.d.LoseCache(v.d.Cache(v.keys(&v.o.seen, false)...), !v.o.isRunning())
-	db := v.d.DB(v.keys(&v.o.rows, true)...)
+func (v omScene) storagePlaces() []scene.Place {
+	cache := v.d.LoseCache(v.d.Cache(v.keyItems(&v.o.cache, false)...), !v.o.isRunning())
+	db := v.d.DB(v.keyItems(&v.o.db, true)...)
 	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
 	cache.Essential, buffer.Essential, db.Essential = true, true, true
-	deleted := v.deletedBlocks()
+	deleted := v.deletedTablePlaces()
 	if len(db.Items) == 1 {
 		const third = scene.Columns / 3
 		cache.Span, buffer.Span, db.Span, buffer.Flows = third, third, third, true
@@ -130,10 +128,10 @@ func (v omScene) storage() []scene.Place {
 	return append([]scene.Place{cache, db, buffer}, deleted...)
 }
 
-// indexes draws the way of an index from memory through a Ratis snapshot into RocksDB.
-func (v omScene) indexes() []scene.Place {
+// indexPlaces draws the way of an index from memory through a Ratis snapshot into RocksDB.
+func (v omScene) indexPlaces() []scene.Place {
 	o := v.o
-	applied := scene.Item{ID: v.d.ID("index", "applied"), Text: number(o.Applied), Sub: "in memory", Look: scene.Memory, Cells: v.d.Cells("applied", "state")}
+	applied := scene.Item{ID: v.d.ID("index", "applied"), Text: indexText(o.Applied), Sub: "in memory", Look: scene.Memory, Cells: v.d.Cells("applied", "state")}
 	if !o.isRunning() {
 		applied.Text, applied.Sub, applied.Look = "–", "not running", scene.Absent
 	}
@@ -144,9 +142,9 @@ func (v omScene) indexes() []scene.Place {
 		taken.Sub, taken.Look = "writes nothing", scene.Plain
 	case o.Taking:
 		taken.ID, taken.From = v.d.ID("index", "read"), applied.ID
-		taken.Text, taken.Sub, taken.Look = number(o.Read), "to be written", scene.Held
+		taken.Text, taken.Sub, taken.Look = indexText(o.Read), "to be written", scene.Held
 	}
-	stored := scene.Item{ID: v.d.ID("index", number(o.Index)), From: v.d.ID("index", "read"), Text: number(o.Index), Sub: "in RocksDB",
+	stored := scene.Item{ID: v.d.ID("index", indexText(o.Index)), From: v.d.ID("index", "read"), Text: indexText(o.Index), Sub: "in RocksDB",
 		Look: scene.Disk, Flag: v.indexFlag(), Cells: v.d.Cells("index")}
 	place := func(title string, item scene.Item, flows bool) scene.Place {
 		return scene.Place{Title: title, Term: title, Span: scene.Columns / 3, Flows: flows, Essential: true, Items: []scene.Item{item}}
@@ -156,8 +154,8 @@ func (v omScene) indexes() []scene.Place {
 	return []scene.Place{place("Applied index", applied, true), place("Ratis snapshot", taken, true), index}
 }
 
-// keys draws the keys that the log names, as RocksDB has them or as a lookup finds them.
-func (v omScene) keys(n *names, isDB bool) []scene.Item {
+// keyItems draws the keys that the log names, as RocksDB has them or as a lookup finds them.
+func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 	table, look := "key-cache/", scene.Memory
 	if isDB {
 		table, look = "key/", scene.Disk
@@ -168,13 +166,13 @@ func (v omScene) keys(n *names, isDB bool) []scene.Item {
 			continue
 		}
 		item := scene.Item{Text: "key " + name, Sub: "absent", Look: scene.Absent, Cells: v.d.Cells(table+name, table+name+"-update", table+"open")}
-		switch row := n.keys[k]; {
-		case row.blocks != none:
-			item.Sub, item.Term, item.Look = "updateID "+number(row.update), "UpdateID", look
+		switch row := t.keyTable[k]; {
+		case row.blocks != noBlocks:
+			item.Sub, item.Term, item.Look = "updateID "+indexText(row.updateID), "UpdateID", look
 			if v.setup.Is("log", "replace") || v.setup.Is("log", "publish") {
 				item.Text = name + ": " + blockNames[row.blocks] + " blocks"
 			}
-		case n.open[k]:
+		case t.openKeyTable[k]:
 			item.Sub, item.Look = "open", look
 		}
 		if isDB {
@@ -187,52 +185,63 @@ func (v omScene) keys(n *names, isDB bool) []scene.Item {
 
 // keyFlag marks a row that the log does not imply, or one that is too new for a repeated entry.
 func (v omScene) keyFlag(k int) scene.Flag {
-	row := v.o.rows.keys[k]
-	if v.c.IsBroken("state-agreement") && v.settled(v.o) && row.blocks != v.after.keys[k].blocks {
+	row := v.o.db.keyTable[k]
+	if v.c.IsBroken("state-agreement") && v.hasFlushedLog(v.o) && row.blocks != v.expected.keyTable[k].blocks {
 		return scene.Harm
 	}
-	return scene.Cause.If(v.c.IsBroken("no-termination") && v.o.phase == terminated && row.newer(v.o.Index+1))
+	return scene.Cause.If(v.c.IsBroken("no-termination") && v.o.phase == terminated && row.rejectsUpdateID(v.o.Index+1))
 }
 
-// deletedBlocks draws the deletedTable, or nothing if the log deletes no key.
-func (v omScene) deletedBlocks() []scene.Place {
+// deletedTablePlaces draws the deletedTable, or nothing if the log deletes no key.
+func (v omScene) deletedTablePlaces() []scene.Place {
 	if !slices.ContainsFunc(v.requests, func(r request) bool { return r.op == deleteKey }) {
 		return nil
 	}
-	doomed := v.o.rows.doomed
+	deletedTable := v.o.db.deletedTable
 	item := scene.Item{Text: "none", Look: scene.Absent, Cells: v.d.Cells("deleted")}
-	if doomed != 0 {
-		item.Text, item.Look = map[uint8]string{1 << old: "old blocks", 1 << fresh: "new blocks", 1<<old | 1<<fresh: "old and new"}[doomed], scene.Disk
+	if !deletedTable.isEmpty() {
+		item.Text, item.Look = deletedTableText(deletedTable), scene.Disk
 	}
-	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && doomed&^v.after.doomed != 0)
+	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && !deletedTable.isSubsetOf(v.expected.deletedTable))
 	place := scene.ValuePlace("To be deleted", item)
-	place.Essential = v.whole(v.x)
+	place.Essential = v.canStop(v.x)
 	return []scene.Place{place}
 }
 
-// strayEntry returns the first entry to which the OM has responded otherwise than one pass over
+// deletedTableText names the blocks of a deletedTable that is not empty.
+func deletedTableText(table blockSet) string {
+	switch {
+	case !table.has(newBlocks):
+		return "old blocks"
+	case !table.has(oldBlocks):
+		return "new blocks"
+	}
+	return "old and new"
+}
+
+// firstWrongResponse returns the first entry to which the OM has responded otherwise than one pass over
 // the log does, or 0.
-func (m *model) strayEntry(o *member) int8 {
-	once := m.before
-	for i := int8(1); i <= m.last(); i++ {
-		if due, a := once.run(i, m.requests[i-1]), o.answers[i]; a != noAnswer && a != due {
+func (m *model) firstWrongResponse(o *replica) int8 {
+	once := m.initial
+	for i := int8(1); i <= m.lastEntry(); i++ {
+		if due, a := once.execute(i, m.requests[i-1]), o.answers[i]; a != noAnswer && a != due {
 			return i
 		}
 	}
 	return 0
 }
 
-// response draws the OM's last response. If an OM has responded wrongly, all show that entry.
-func (v omScene) response() scene.Place {
-	stray := v.strayEntry(v.o)
-	shown := cmp.Or(stray, v.disputed, v.last())
+// responsePlace draws the OM's last response. If an OM has responded wrongly, all show that entry.
+func (v omScene) responsePlace() scene.Place {
+	stray := v.firstWrongResponse(v.o)
+	shown := cmp.Or(stray, v.disputed, v.lastEntry())
 	for shown > 0 && v.o.answers[shown] == noAnswer {
 		shown--
 	}
 	item := scene.Item{Text: "none yet", Look: scene.Absent, Cells: v.d.Cells("state")}
 	if shown > 0 {
 		item.Text, item.Look = fmt.Sprintf("entry %d: %s", shown, answerNames[v.o.answers[shown]]), scene.Plain
-		item.Cells = append(item.Cells, v.d.Cells("answer/"+number(shown))...)
+		item.Cells = append(item.Cells, v.d.Cells("answer/"+indexText(shown))...)
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("agreement") && stray > 0)
 	if v.o.phase == terminated {
@@ -243,31 +252,31 @@ func (v omScene) response() scene.Place {
 	return place
 }
 
-// outlook says when an OM is between a flush and the move of its applied index, and that a restart
-// has gone well.
-func (m *model) outlook(s *state) string {
+// outlookText returns a sentence on the first OM that is between a flush and the advance of its
+// applied index, or has restarted well. It returns "" if there is none.
+func (m *model) outlookText(s *state) string {
 	for x := range s.oms {
 		switch o, name := &s.oms[x], omArgs[x].Name; {
 		case o.Applied < o.Flushed:
 			return fmt.Sprintf("%s has transaction index %d in RocksDB, but its applied index in memory is still %d.", name, o.Index, o.Applied)
-		case o.gone && o.phase == up && o.Taken >= o.Rows && m.settled(o):
+		case o.hasStopped && o.phase == up && o.Taken >= o.Rows && m.hasFlushedLog(o):
 			return fmt.Sprintf("%s is up again. Its transaction index %d covers all that it has flushed, so it has no entry to repeat.", name, o.Index)
 		}
 	}
 	return ""
 }
 
-// difference compares each OM with om1: how far it has applied and flushed, and its rows. The
+// compareReplicas compares each OM with om1: how far it has applied and flushed, and its rows. The
 // transaction indexes may differ by a CONF entry, which has no rows.
-func (m *model) difference(s *state) engine.Reason {
+func (m *model) compareReplicas(s *state) engine.Reason {
 	first := &s.oms[0]
-	for x := 1; x < oms; x++ {
+	for x := 1; x < omCount; x++ {
 		switch o := &s.oms[x]; {
 		case o.Handed != first.Handed:
 			return engine.Because("om1 has applied {1|entry|entries}, om{0} has applied {2}", x+1, int(first.Handed), int(o.Handed))
 		case o.Rows != first.Rows:
 			return engine.Because("om1 has flushed through entry {1}, om{0} through entry {2}", x+1, int(first.Rows), int(o.Rows))
-		case o.rows != first.rows:
+		case o.db != first.db:
 			return engine.Because("om1 and om{0} have different rows in RocksDB", x+1)
 		}
 	}

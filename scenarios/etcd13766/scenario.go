@@ -1,5 +1,8 @@
 // Package etcd13766 is a model of etcd's issue 13766: a member commits its consistent index before
 // the write that it stands for, crashes, and then skips that write.
+//
+// The rules are in state.go, actions.go and invariants.go. The other files describe the report and
+// draw it.
 package etcd13766
 
 import (
@@ -49,11 +52,11 @@ func Scenario() *engine.Scenario {
 			kit.OnOff("defrag", "defragmentation", "an administrator may defragment a member"),
 		},
 		Setups: setups, Presets: presets, Questions: questions, Challenges: challenges,
-		Build: machine, Ending: ending,
+		Build: buildMachine, Ending: newEnding,
 		EventKinds: eventKinds,
-		Bounds: func(u engine.Setup) string {
-			return fmt.Sprintf("%s, %s, %s%s", sentences.Count(kit.NumberOf(u, "members"), "member", "members"), sentences.Count(kit.NumberOf(u, "entries"), "entry", "entries"),
-				sentences.Count(kit.NumberOf(u, "crashes"), "crash", "crashes"), kit.Only(u.Is("defrag", "off"), ", no defragmentation"))
+		Bounds: func(setup engine.Setup) string {
+			return fmt.Sprintf("%s, %s, %s%s", sentences.Count(kit.NumberOf(setup, "members"), "member", "members"), sentences.Count(kit.NumberOf(setup, "entries"), "entry", "entries"),
+				sentences.Count(kit.NumberOf(setup, "crashes"), "crash", "crashes"), kit.Only(setup.Is("defrag", "off"), ", no defragmentation"))
 		},
 		LeavesOut: []string{
 			"Raft, clients, snapshots, changes of members, leases and the hash check. Each member has the whole WAL from the start, and each entry puts another key.",
@@ -79,19 +82,6 @@ var setups = []engine.NamedSetup{
 	{Name: "patched-large", Set: "members=3 entries=3 crashes=2 m*=v3-5-3"},
 }
 
-// m1Done is a run in which m1 applies and commits both entries.
-const m1Done = "t1.w1.t1.w1.c1."
-
-var presets = []engine.Preset{
-	{Name: "report", Headline: "no-skip", Events: m1Done + "t2.w2.t2.c2.x2.r2.s2.s2", Title: "m2 commits between the index and the write, crashes, and skips entry 2"},
-	{Name: "control", Headline: "no-skip", Events: m1Done + "t2.w2.c2.t2.x2.r2.s2.t2.w2.c2", Title: "the commit comes one step earlier, so m2 applies entry 2 after its crash"},
-	{Name: "patched", Headline: "no-skip", Setup: "patched", Events: m1Done + "t2.w2.t2.c2.x2.r2.s2.t2.w2.c2", Title: "with the fix the commit stores index 1, so m2 applies entry 2 after its crash"},
-	{Name: "limit", Headline: "no-repeat", Setup: "patched-defrag", Events: m1Done + "t2.w2.d2.x2.r2.t2.w2.t2.w2", FoundIn: "etcd's pull request 14685",
-		Title: "until 3.5.6 a defragmentation commits a write without the index, so a crash repeats that write"},
-	{Name: "defrag-fixed", Headline: "no-repeat", Setup: "v3-5-6-defrag", Events: m1Done + "t2.w2.d2.x2.r2.s2.t2.w2.c2", Title: "in 3.5.6 a defragmentation stores the index, too"},
-	{Name: "index-last", Headline: "no-repeat", Setup: "index-last", Events: "t2.w2.c2.x2.r2.t2.w2", Ours: true, Title: "if the index follows the unlock, a crash repeats a write"},
-}
-
 var questions = []engine.Question{
 	{Words: "Can a member pass an entry without writing it?", Ask: "m2/passed=2 m2/memory-b=absent"},
 	{Words: "With the patch, can it still do that?", Ask: "m2/passed=2 m2/memory-b=absent", Setup: "patched"},
@@ -110,10 +100,17 @@ var challenges = []engine.Challenge{
 		Hints: [3]string{"Look at the disk of m2 after the defragmentation.", "The write is there, but the index is not.", "One version stores the index in a defragmentation."}},
 }
 
-// eventKinds are the slots for events on a node.
-var eventKinds = []engine.EventKind{
-	{Actions: []string{"begin", "skip", "write", "raise"}, Idle: "apply", Widest: "raise to 2", OneAtATime: true},
-	{Actions: []string{"commit"}, Idle: "commit"},
-	{Actions: []string{"defragment"}, Idle: "defragment"},
-	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
+// buildMachine compiles the model of a setup.
+func buildMachine(setup engine.Setup) engine.Machine {
+	m := newModel(setup)
+	differs := m.compareMembers
+	if m.memberCount == 1 {
+		differs = nil
+	}
+	return engine.Compile(engine.Model[state]{
+		Actions:    withWording(m.actions(setup)),
+		Properties: m.properties(),
+		Names:      engine.Names{"key": keys},
+		View:       m.buildView, Scene: m.drawScene, Differs: differs,
+	})
 }

@@ -1,0 +1,123 @@
+package etcd13766
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+	"interleave/scenarios/kit"
+)
+
+// These end the finding of a broken rule, and name the cell that it highlights. Their placeholders
+// are the numbers of that finding.
+const (
+	highlightKeyInMemory = " @ m{0}/memory-{2:key}"
+	highlightKeyOnDisk   = " @ m{0}/disk-{2:key}"
+	highlightRevision    = " @ m{0}/revision"
+	highlightDiskIndex   = " @ m{0}/disk-index"
+)
+
+// visibleBackend returns what a member serves, or will serve after its restart.
+func (r *member) visibleBackend() backend {
+	if r.isDown {
+		return r.disk
+	}
+	return r.memory
+}
+
+func (r *member) activityText() string {
+	if r.isDown {
+		return "down"
+	}
+	return [...]string{"idle", "about to write", "has written"}[r.phase]
+}
+
+func (m *model) buildView(s *state, _ engine.Tallies) engine.View {
+	var v engine.View
+	for i, r := range s.members[:m.memberCount] {
+		cells := []engine.Cell{
+			kit.Cell("revision", "revision", r.visibleBackend().revision()),
+			kit.Cell("loop", "apply loop", r.activityText()),
+			kit.Cell("passed", "entries applied or skipped", r.appliedIndex),
+			kit.Cell("memory-index", "consistent index in memory", r.memory.consistentIndex),
+			kit.Cell("disk-index", "consistent index on disk", r.disk.consistentIndex),
+		}
+		for e, key := range keys[:m.entryCount] {
+			cells = append(cells, kit.Cell("memory-"+key, "key "+key+" in memory", writeCountText(r.memory.writes[e])), kit.Cell("disk-"+key, "key "+key+" on disk", writeCountText(r.disk.writes[e])))
+		}
+		v.Panels = append(v.Panels, kit.Panel(members[i].Name, "member", cells...))
+	}
+	return v
+}
+
+// writeCountText says how often a key was written. Each of at most two crashes may add a write.
+func writeCountText(writes int8) string {
+	return [...]string{engine.Absent, "written", "written twice", "written 3 times"}[writes]
+}
+
+func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
+	var drawing scene.Scene
+	for i := range m.memberCount {
+		drawing.Nodes = append(drawing.Nodes, m.memberNode(members[i].Name, &s.members[i], c))
+	}
+	return drawing
+}
+
+// memberNode draws the WAL, the memory and the disk of a member, with each entry in one column.
+func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
+	cell := func(key string) []string { return []string{name + "/" + key} }
+	index := func(b backend, key string) []scene.Mark {
+		return []scene.Mark{{Label: fmt.Sprint("consistent index ", b.consistentIndex), Term: "Consistent index", Through: int(b.consistentIndex), Cells: cell(key)}}
+	}
+	wal := scene.Place{Title: "WAL", Term: "WAL", Hint: "the same on every member", Cells: cell("loop"),
+		Marks: []scene.Mark{{Label: fmt.Sprint("applied or skipped ", r.appliedIndex), Term: "Apply", Through: int(r.appliedIndex), Cells: cell("passed")}}}
+	memory := scene.Place{Title: "Backend in memory", Term: "Backend", Essential: true, Marks: index(r.memory, "memory-index")}
+	disk := scene.Place{Title: "Backend on disk", Term: "Backend", Essential: true, Marks: index(r.disk, "disk-index")}
+	revision := scene.Item{Text: fmt.Sprint(r.visibleBackend().revision()), Cells: cell("revision")}
+	for e, key := range keys[:m.entryCount] {
+		entry := scene.Item{ID: name + "-wal-" + key, Text: fmt.Sprint(e + 1), Sub: "put " + key, Look: scene.Disk}
+		if e == int(r.appliedIndex) && r.phase != idle {
+			entry.Sub += ": " + r.activityText()
+		}
+		inMemory, onDisk := keyItem(name, "memory", "wal", key, r.memory.writes[e], scene.Memory), keyItem(name, "disk", "memory", key, r.disk.writes[e], scene.Disk)
+		isSkipped, isRepeated := c.IsBroken("no-skip") && r.hasSkipped(e), c.IsBroken("no-repeat") && r.hasRepeated(e)
+		isTorn := c.IsBroken("atomic") && (r.isIndexAhead(e) || r.isIndexBehind(e))
+		inMemory.Flag = scene.Harm.If(isSkipped || isRepeated && !r.isDown)
+		onDisk.Flag = scene.Harm.If(isTorn && !isRepeated)
+		if isTorn {
+			disk.Marks[0].Flag = scene.Cause
+		}
+		if isRepeated {
+			revision.Flag = scene.Harm
+		}
+		wal.Items, memory.Items, disk.Items = append(wal.Items, entry), append(memory.Items, inMemory), append(disk.Items, onDisk)
+	}
+	node := scene.Node{Key: name, Role: "MEMBER", Places: []scene.Place{wal, memory, disk,
+		{Title: "Revision", Term: "Revision", Shape: scene.Value, Essential: true, Items: []scene.Item{revision}}}}
+	if r.isDown {
+		node.Condition = scene.Crashed
+	}
+	return node
+}
+
+// keyItem draws a key in a place, to which it slides from another one.
+func keyItem(name, place, from, key string, writes int8, look scene.Look) scene.Item {
+	item := scene.Item{Text: "key " + key, Sub: writeCountText(writes), Look: scene.Absent, Cells: []string{name + "/" + place + "-" + key}}
+	if writes > 0 {
+		item.ID, item.From, item.Look = name+"-"+place+"-"+key, name+"-"+from+"-"+key, look
+	}
+	return item
+}
+
+// compareMembers returns the first difference between m1 and another member, or the zero Reason.
+func (m *model) compareMembers(s *state) engine.Reason {
+	for i := 1; i < m.memberCount; i++ {
+		switch first, other := s.members[0].visibleBackend(), s.members[i].visibleBackend(); {
+		case first.revision() != other.revision():
+			return engine.Because("m1 is at revision {0}, m{1} at {2}", first.revision(), i+1, other.revision())
+		case first.writes != other.writes:
+			return engine.Because("m1 and m{0} have other keys at the same revision", i+1)
+		}
+	}
+	return engine.Reason{}
+}

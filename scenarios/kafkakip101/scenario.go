@@ -1,5 +1,8 @@
 // Package kafkakip101 is a model of the first scenario of Kafka's KIP-101: a follower truncates its
 // log to its high watermark, becomes the leader, and an acknowledged record is lost.
+//
+// The rules are in state.go, actions.go and invariants.go. The other files describe the report and
+// draw it.
 package kafkakip101
 
 import (
@@ -47,7 +50,7 @@ func Scenario() *engine.Scenario {
 			cluster.Crashes(2, 0, 1, 3), cluster.Losses(0, 1),
 		},
 		Setups: setups, Presets: presets, Questions: questions, Challenges: challenges,
-		Build: machine, Bounds: bounds, Ending: ending,
+		Build: buildMachine, Bounds: boundsText, Ending: newEnding,
 		EventKinds: eventKinds,
 		LeavesOut: []string{
 			"The delays of the controller. All running brokers learn of an election at once, and only the leader's crash causes one. So there is no stale leader, which KIP-320 is about.",
@@ -61,10 +64,13 @@ func Scenario() *engine.Scenario {
 	})
 }
 
-func bounds(u engine.Setup) string {
-	count := func(setting, one, many string) string { return sentences.Count(kit.NumberOf(u, setting), one, many) }
+// boundsText returns the size of a setup, such as "2 brokers, 2 new records, 2 crashes".
+func boundsText(setup engine.Setup) string {
+	count := func(setting, one, many string) string {
+		return sentences.Count(kit.NumberOf(setup, setting), one, many)
+	}
 	return fmt.Sprintf("%s, %s, %s%s", count("brokers", "broker", "brokers"), count("records", "new record", "new records"), count("crashes", "crash", "crashes"),
-		kit.Only(u.Is("losses", "1"), ", 1 lost message"))
+		kit.Only(setup.Is("losses", "1"), ", 1 lost message"))
 }
 
 var setups = []engine.NamedSetup{
@@ -78,28 +84,6 @@ var setups = []engine.NamedSetup{
 	{Name: "shipped-three", Set: "brokers=3 records=3"},
 	{Name: "patched-three", Set: "brokers=3 records=3 b*=kip-101"},
 	{Name: "kip-279-three", Set: "brokers=3 records=3 b*=kip-279"},
-}
-
-// Parts of runs.
-const (
-	m2Acked        = "p1.f2.d1-2.d2-1.f2.d1-2."                      // b2 does not know that yet
-	m2AckedOfThree = "p1.f2.f3.d1-2.d1-3.d2-1.d3-1.f2.f3.d1-2.d1-3." // nor does b3
-	// After two elections b2 leads with m2 and m4. b3 has m3, and its epoch request is answered.
-	twoElections = "p1.f2.d1-2.d2-1.x1.e3.p3.x3.e2.p2.r3.f3.d2-3.d3-2."
-)
-
-var presets = []engine.Preset{
-	{Name: "report", Headline: "durable", Events: m2Acked + "x2.r2.x1.e2", Title: "b2 restarts, truncates the acknowledged m2, and is elected"},
-	{Name: "control", Headline: "durable", Events: m2Acked + "d2-1.x2.r2.x1.e2", Title: "b2 learns the high watermark before its crash, and keeps m2"},
-	{Name: "patched", Headline: "durable", Setup: "patched", Events: m2Acked + "x2.r2.x1.e2", Title: "with KIP-101 b2 keeps m2 at its restart, and has it as the leader"},
-	{Name: "diverge", Headline: "agreement", Events: m2Acked + "x2.r2.x1.e2.p2.r1.f1.d2-1.d1-2", Title: "m3 takes the offset of m2 on b2, and b1 keeps m2 for good"},
-	{Name: "no-restart", Headline: "durable", Setup: "shipped-three", Events: m2AckedOfThree + "x1.e2.x2.e3", Title: "with three brokers b3 truncates m2 for a new leader, and then succeeds it"},
-	{Name: "limit", Headline: "agreement", Setup: "patched-three", Events: twoElections + "f3.d2-3.d3-2", FoundIn: "KIP-279",
-		Title: "before 2.0 a follower keeps a record of an epoch that the leader has not seen, and the logs diverge"},
-	{Name: "kip-279", Headline: "agreement", Setup: "kip-279-three", Events: twoElections + "f3.d2-3.d3-2.f3.d2-3.d3-2", Title: "with KIP-279 b3 truncates m3, and fetches m2 and m4"},
-	{Name: "limit-fallback", Headline: "durable", Setup: "brokers=3 crashes=3 b*=kip-101", FoundIn: "KAFKA-7415",
-		Events: "p1.f2.d1-2.d2-1.f3.d1-3.d3-1.f2.d1-2.f3.d1-3.x1.e2.p2.r1.f1.d2-1.d1-2.f1.d2-1.d1-2.x2.e3.f1.d3-1.d1-3.x3.e1",
-		Title:  "before 2.0.1 a leader that has written nothing has no answer, so a follower falls back to its high watermark and loses a record"},
 }
 
 var questions = []engine.Question{
@@ -121,11 +105,13 @@ var challenges = []engine.Challenge{
 		Hints: [3]string{"Find the step in which m2 leaves a log.", "The leader does nothing wrong.", "Only the broker that restarts needs the patch."}},
 }
 
-// eventKinds are the slots for events on a node.
-var eventKinds = []engine.EventKind{
-	{Actions: []string{"produce"}, Idle: "produce"},
-	{Actions: []string{"request"}, Idle: "request"},
-	{Actions: []string{"receive"}, Idle: "receive", Widest: "receive empty response (b2)"},
-	{Actions: []string{"elect", "shrink"}, Idle: "elect", OneAtATime: true},
-	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
+// buildMachine compiles the model of a setup.
+func buildMachine(setup engine.Setup) engine.Machine {
+	m := newModel(setup)
+	return cluster.Spec[broker, message, shared]{
+		Nodes: brokers, Size: kit.NumberOf(setup, "brokers"), Connections: true, LinkCapacity: 1, Init: initBroker,
+		Steps: withWording(m.steps()), Receive: m.receive, Survives: keepOnCrash, Restart: m.makeFollower,
+		Rules: properties(), Differs: logsAreEqual, Names: names, Functions: functions,
+		Show: showBroker, Outside: []cluster.Outside[broker, message, shared]{{Key: "producer", Show: showProducer}},
+	}.Compile(setup)
 }

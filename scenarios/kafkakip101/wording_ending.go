@@ -7,56 +7,53 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// narrator words how the runs of a setup end.
+// narrator describes how the runs of a setup end. Its methods fill an [engine.Ending].
 type narrator struct{ *model }
 
-func ending(u engine.Setup) engine.Ending {
-	n := narrator{newModel(u)}
+func newEnding(setup engine.Setup) engine.Ending {
+	n := narrator{newModel(setup)}
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
-			{Name: "durable", Label: "record lost", Risk: "a record can be lost", Cause: n.why, Patch: n.patch, Held: held,
-				Broken: aboutLoss("%s leads without the acknowledged %v"), Threat: willLose,
-				Effect: aboutLoss("%s leads without %v. The producer has its acknowledgement, and does not send it again.")},
-			{Name: "agreement", Label: "logs diverge", Risk: "the logs can diverge", Cause: n.why, Patch: n.patch,
+			{Name: "durable", Label: "record lost", Risk: "a record can be lost", Cause: n.causeText, Patch: n.patchText, Held: timingText,
+				Broken: lossText("%s leads without the acknowledged %v"), Threat: lossWarningText,
+				Effect: lossText("%s leads without %v. The producer has its acknowledgement, and does not send it again.")},
+			{Name: "agreement", Label: "logs diverge", Risk: "the logs can diverge", Cause: n.causeText, Patch: n.patchText,
 				Threat: kit.Text("two brokers will have different records at one offset"),
 				Effect: kit.Text("What a consumer reads at that offset depends on which broker leads.")},
-			{Name: "converges", Label: "logs stay apart", Risk: "the logs can stay apart", Cause: n.why, Patch: n.patch,
+			{Name: "converges", Label: "logs stay apart", Risk: "the logs can stay apart", Cause: n.causeText, Patch: n.patchText,
 				Threat: kit.Text("the logs will differ for good")},
-			{Name: "in-sync", IsCause: true, Cause: n.why, Patch: n.patch, Held: held,
-				Effect: kit.TextIf(leaderHasAll, "The follower fetches the record again, unless it is elected first.")},
+			{Name: "in-sync", IsCause: true, Cause: n.causeText, Patch: n.patchText, Held: timingText,
+				Effect: kit.TextIf(leaderHasAllAcked, "The follower fetches the record again, unless it is elected first.")},
 		},
-		Well: well, Acts: acts, Instead: instead, Spent: n.spent(u),
-		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAll(at) },
+		Well: goodEndingText, Acts: describeChangeFromShipped, Instead: describeBlockedEvent, Spent: n.spentBudgets(setup),
+		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAllAcked(at) },
 			"A leader lacked an acknowledged record. A broker that still had it has taken over."),
 	}
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, step) }
 
-func has(s *state, i int8, a ack) bool { return s.Node(i).log.At(a.offset).value == a.value }
-
-func leaderHasAll(at engine.Moment) bool {
+func leaderHasAllAcked(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
-	i, _ := missing(s)
+	i, _ := findMissingRecord(s)
 	return i != s.Shared.leader
 }
 
-// missing returns a broker of the ISR that lacks an acknowledged record, and that record. It prefers
-// the leader, and returns -1 if there is none.
-func missing(s *state) (int8, ack) {
-	for _, i := range append([]int8{s.Shared.leader}, s.Shared.inSync.Members()...) {
-		for _, a := range s.Shared.acked.Members() {
-			if !has(s, i, a) {
-				return i, a
-			}
+// findMissingRecord returns a broker of the ISR that lacks an acknowledged record, and that record. It
+// prefers the leader, and returns -1 if there is none.
+func findMissingRecord(s *state) (int8, ack) {
+	for _, i := range append([]int8{s.Shared.leader}, s.Shared.isr.Members()...) {
+		if a, lacks := firstMissingAck(s, i); lacks {
+			return i, a
 		}
 	}
 	return -1, ack{}
 }
 
-func aboutLoss(format string) func(engine.Moment) string {
+// lossText returns a function that fills the broker and the record of the harm into format.
+func lossText(format string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
-		i, a := missing(stateAt(at, at.Harm))
+		i, a := findMissingRecord(stateAt(at, at.Harm))
 		return fmt.Sprintf(format, brokers[i].Name, a)
 	}
 }
@@ -64,19 +61,20 @@ func aboutLoss(format string) func(engine.Moment) string {
 // isExposed reports whether the broker of the harm is in the ISR without its record at an earlier step.
 func isExposed(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
-	i, a := missing(stateAt(at, at.Harm))
-	return s.Shared.inSync.Has(i) && s.Shared.acked.Has(a) && !has(s, i, a)
+	i, a := findMissingRecord(stateAt(at, at.Harm))
+	return s.Shared.isr.Has(i) && s.Shared.acked.Has(a) && !hasRecord(s, i, a)
 }
 
-func willLose(at engine.Moment) string {
+func lossWarningText(at engine.Moment) string {
 	if !isExposed(at) {
 		return "a broker will lead without an acknowledged record"
 	}
-	return aboutLoss("%s will lead without the acknowledged %v")(at)
+	return lossText("%s will lead without the acknowledged %v")(at)
 }
 
-func held(at engine.Moment) string {
-	return kit.Only(isExposed(at), aboutLoss("while %s was in the ISR without %v")(at))
+// timingText returns a clause on the broker that is in the ISR without its record, or "" before that.
+func timingText(at engine.Moment) string {
+	return kit.Only(isExposed(at), lossText("while %s was in the ISR without %v")(at))
 }
 
 // causeKind says how a log has come to lack a record, or to have a wrong one.
@@ -93,18 +91,18 @@ const (
 
 // lossCause returns why a broker of the ISR lacks an acknowledged record at a step.
 func (n narrator) lossCause(at engine.Moment, step int) causeKind {
-	i, a := missing(stateAt(at, step))
-	lost := kit.Onset(step, func(step int) bool { return !has(stateAt(at, step), i, a) })
+	i, a := findMissingRecord(stateAt(at, step))
+	lost := kit.Onset(step, func(step int) bool { return !hasRecord(stateAt(at, step), i, a) })
 	if lost <= 0 {
 		return unknownCause // it has never had the record
 	}
 	before, after := stateAt(at, lost-1), stateAt(at, lost)
 	switch b := before.Node(i); {
-	case after.Node(i).log.Len() != b.watermark:
+	case after.Node(i).log.Len() != b.highWatermark:
 		return unknownCause
-	case !n.asks[i] && kit.Happens(at.Trace, lost, "restart", "elect"):
+	case !n.versions[i].asksLeader && kit.Happens(at.Trace, lost, "restart", "elect"):
 		return byWatermark
-	case b.mustAsk && has(before, before.Shared.leader, a):
+	case b.isTruncating && hasRecord(before, before.Shared.leader, a):
 		return byFallback
 	}
 	return unknownCause
@@ -119,9 +117,9 @@ func (n narrator) divergenceCause(s *state) causeKind {
 			case kept == leader.log.At(offset):
 			case s.Shared.acked.Has(ack{kept.value, offset}):
 				return byLostRecord
-			case !n.asks[i]:
+			case !n.versions[i].asksLeader:
 				return byUnasked
-			case !n.comparesEpochs[i] && !s.Node(i).mustAsk && !hasEpoch(&leader.log, kept.epoch):
+			case !n.versions[i].comparesEpochs && !s.Node(i).isTruncating && !hasEpoch(&leader.log, kept.epoch):
 				return byUnseenEpoch
 			default:
 				return unknownCause
@@ -132,29 +130,29 @@ func (n narrator) divergenceCause(s *state) causeKind {
 }
 
 func hasEpoch(l *log, epoch int8) bool {
-	known, _ := endOf(l, epoch)
+	known, _ := endOffsetFor(l, epoch)
 	return known == epoch
 }
 
-func (n narrator) cause(at engine.Moment) causeKind {
+func (n narrator) harmCause(at engine.Moment) causeKind {
 	if at.Rule == "durable" || at.Rule == "in-sync" {
 		return n.lossCause(at, at.Harm)
 	}
 	return n.divergenceCause(stateAt(at, at.Harm))
 }
 
-func (n narrator) why(at engine.Moment) string {
+func (n narrator) causeText(at engine.Moment) string {
 	return map[causeKind]string{
 		byWatermark:   "A follower learns the high watermark one response late. When it restarts or gets a new leader, it truncates its log to that old value, and stays in the ISR.",
 		byFallback:    "A leader that has written nothing cannot say where an epoch ends that it has not seen. The follower then truncates to its high watermark, which is behind.",
 		byLostRecord:  "A broker leads without an acknowledged record, and another record has taken its offset. A follower has kept the first one.",
 		byUnasked:     "A follower has kept a record that the leader does not have. Its fetches name only an offset, so nobody notices.",
 		byUnseenEpoch: "The follower asks about an epoch that the leader has not seen. It takes the end of an older epoch for the answer, and keeps a record that the leader does not have.",
-	}[n.cause(at)]
+	}[n.harmCause(at)]
 }
 
-func (n narrator) patch(at engine.Moment) string {
-	cause := n.cause(at)
+func (n narrator) patchText(at engine.Moment) string {
+	cause := n.harmCause(at)
 	if cause == byLostRecord {
 		cause = n.lossCause(at, at.Harm)
 	}
@@ -166,10 +164,10 @@ func (n narrator) patch(at engine.Moment) string {
 	}[cause]
 }
 
-func well(at engine.Moment) string {
+func goodEndingText(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	switch acked := s.Shared.acked.Members(); {
-	case !differs(s).Well():
+	case !logsAreEqual(s).Well():
 		return ""
 	case at.Rule == "durable" && at.Acts > 0 && len(acked) == 2:
 		return fmt.Sprintf("%s leads with %v, and all logs agree", brokers[s.Shared.leader].Name, acked[1])
@@ -177,7 +175,7 @@ func well(at engine.Moment) string {
 	return "all logs agree, and have every acknowledged record"
 }
 
-func acts(at engine.Moment, shipped engine.Trace) string {
+func describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
 	s, before, other := stateAt(at, at.Step), engine.StateAt[state](shipped, max(0, at.Step-1)), engine.StateAt[state](shipped, at.Step)
 	for i := range s.Size() {
 		end := other.Node(i).log.Len()
@@ -188,13 +186,23 @@ func acts(at engine.Moment, shipped engine.Trace) string {
 	return ""
 }
 
-// instead explains an election that a follower's extra round trip has made impossible.
-func instead(at engine.Moment) string {
+// describeBlockedEvent explains an election that a follower's extra round trip has made impossible.
+func describeBlockedEvent(at engine.Moment) string {
 	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
 	for i := range s.Size() {
-		if event.Action == "elect" && event.Component == brokers[i].Name && !s.IsDown(i) && !s.Shared.inSync.Has(i) {
+		if event.Action == "elect" && event.Component == brokers[i].Name && !s.IsDown(i) && !s.Shared.isr.Has(i) {
 			return event.Component + " is not in the ISR, so it cannot be elected"
 		}
 	}
 	return ""
+}
+
+// spentBudgets returns a function that names the faults that are used up, and the records if a leader
+// could take another one.
+func (m *model) spentBudgets(setup engine.Setup) func(engine.State) string {
+	return func(at engine.State) string {
+		s := at.(state)
+		lacksRecord := s.Shared.produced == m.maxRecords && !s.IsDown(s.Shared.leader)
+		return kit.Budgets(append(s.Spent(setup), kit.Only(lacksRecord, "records"))...)
+	}
 }

@@ -1,0 +1,37 @@
+package kafkakip101
+
+import (
+	"fmt"
+
+	"interleave/engine/scene"
+	"interleave/scenarios/kit/cluster"
+)
+
+// These end the finding of a broken rule, and name the cells that it highlights. Their placeholders
+// are the numbers of that finding.
+const (
+	highlightRecord      = " @ b{0}/log/{2}"
+	highlightBothRecords = " @ b{1}/log/{0} b{3}/log/{0}"
+)
+
+// showBroker declares the places and cells of a broker.
+func showBroker(t turn, c *cluster.Card) {
+	role, leads := "FOLLOWER", t.I == t.Shared.leader
+	if leads {
+		role = fmt.Sprint("LEADER · epoch ", t.Shared.epoch)
+	}
+	c.Role(role, leads)
+	c.Slots("log", "Log", t.Me.log, scene.Disk).Hint("from offset 0").Mark("watermark", "high watermark", t.Me.highWatermark).Term("High watermark")
+	c.Value("in-sync", "In the ISR", t.Shared.isr.Has(t.I)).Term("ISR").Span(3).Minor()
+	c.Value("must-ask", "Must ask first", t.Me.isTruncating).Term("Epoch request").Span(3).Minor()
+	if t.Shared.isr.Has(t.I) && t.Me.log.Len() == t.Me.highWatermark && lacksAckedRecord(t.State, t.I) {
+		c.Blame("in-sync", "watermark") // it has truncated there
+	}
+}
+
+func lacksAckedRecord(s *state, i int8) bool {
+	_, lacks := firstMissingAck(s, i)
+	return lacks
+}
+
+func showProducer(s *state, c *cluster.Card) { c.Value("acked", "Acknowledged", s.Shared.acked) }

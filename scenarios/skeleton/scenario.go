@@ -1,5 +1,6 @@
 // Package skeleton is a model of DRAFT-0. It begins as an example: a primary copies a write to a
-// backup, which loses it in a crash. Replace one part at a time.
+// backup, which loses it in a crash. Replace one part at a time. The rules are in state.go,
+// actions.go and invariants.go.
 package skeleton
 
 import (
@@ -41,13 +42,23 @@ func Scenario() *engine.Scenario {
 			{Name: "patched", Set: "n*=flush-first"},
 			{Name: "no-crash", Set: "crashes=0"},
 		},
-		Presets: []engine.Preset{
-			{Name: "report", Headline: "durable", Events: "w1.f1.d2-1.a2.d1-2.a1.x2", Title: "n2 crashes between its acknowledgement and its flush"},
-			{Name: "control", Headline: "durable", Events: "w1.f1.d2-1.a2.d1-2.a1.f2.x2.r2", Title: "n2 flushes before it crashes, and loses nothing"},
-			{Name: "patched", Headline: "durable", Setup: "patched", Events: "w1.f1.d2-1.x2.r2.w1.d2-1.f2.a2.d1-2.a1",
-				Title: "with the patch n2 has promised nothing when it crashes, so the client writes again"},
-		},
-		Build:     machine,
+		Presets:   presets,
+		Build:     buildMachine,
 		LeavesOut: []string{"List here what the model does not have, one sentence each. Readers need it to judge the results."},
 	})
+}
+
+// buildMachine compiles the model of a setup. Package cluster adds the events that receive and lose
+// messages, and those that crash and restart nodes.
+func buildMachine(setup engine.Setup) engine.Machine {
+	return cluster.Spec[replica, message, client]{
+		Nodes:    replicas,
+		Steps:    withWording(newModel(setup).steps()),
+		Receive:  receive,
+		Survives: keepOnCrash,
+		Rules:    properties(),
+		Show:     showReplica,
+		Outside:  []cluster.Outside[replica, message, client]{{Key: "client", Show: showClient}},
+		Differs:  compareReplicas,
+	}.Compile(setup)
 }

@@ -4,5 +4,5 @@ import "embed"
 
 // Template has the files that "viz new" copies.
 //
-//go:embed model.go scenario.go scene.go skeleton_test.go stories
+//go:embed state.go actions.go invariants.go drawing.go wording.go presets.go scenario.go skeleton_test.go stories
 var Template embed.FS

@@ -43,7 +43,7 @@ func TestNew(t *testing.T) {
 	root := copyModuleFiles(t)
 	t.Chdir(filepath.Join(root, "scenarios"))
 	out := mustRun(t, exitOK, "new", "HDDS-7")
-	if !strings.Contains(out, "scenarios/hdds7 has model.go, scenario.go, scene.go, hdds7_test.go, stories/report.txt\n") {
+	if !strings.Contains(out, "scenarios/hdds7 has actions.go, drawing.go, invariants.go, presets.go, scenario.go, hdds7_test.go, state.go, stories/report.txt, wording.go\n") {
 		t.Errorf("it says\n%s", out)
 	}
 	wantUsageErrors(t, map[string]string{

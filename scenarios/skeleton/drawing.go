@@ -6,6 +6,12 @@ import (
 	"interleave/scenarios/kit/cluster"
 )
 
+// These end the reason of a broken rule, and name the cells that are marked as harm.
+const (
+	highlightDisk = " @ n{0}/disk/0"
+	highlightOK   = " @ client/ok"
+)
+
 // showReplica declares what a node shows. Each call makes a cell, such as "n1/must-answer" or
 // "n1/disk/0", and its place on the stage. Make the same calls in every state.
 func showReplica(t turn, c *cluster.Card) {
@@ -20,8 +26,8 @@ func showClient(s *state, c *cluster.Card) {
 	c.Blame("durable", "ok")
 }
 
-// differs says in what the replicas differ. Without a reason, the page says that they agree.
-func differs(s *state) engine.Reason {
+// compareReplicas says in what the replicas differ. Without a reason, the page says that they agree.
+func compareReplicas(s *state) engine.Reason {
 	for i := range s.Size() {
 		if s.Node(i).has(theWrite) && !s.Node(1-i).has(theWrite) {
 			return engine.Because("only n{0} has the write", int(i)+1)

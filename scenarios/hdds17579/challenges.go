@@ -2,7 +2,7 @@ package hdds17579
 
 import "interleave/engine"
 
-// challenges are tasks for the reader.
+// challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
 	const free = "Another OM may become the leader at any time. Nothing else fails."
 	return []engine.Challenge{
@@ -20,7 +20,7 @@ func challenges() []engine.Challenge {
 				"A write that is applied but not flushed is in the table cache.",
 				"Can a read come after the leader is ready, but before it has applied the write?",
 			}},
-		{Name: "fewest", Setup: "stall=on", Events: "st2-2." + held + "rd2-d.rl2-2.a2.a2.rd2-d.s2.f2.rd2-d", Completes: "fresh-answer", Solution: "om2=term-check",
+		{Name: "fewest", Setup: "stall=on", Events: "st2-2." + twoQueued + "rd2-d.rl2-2.a2.a2.rd2-d.s2.f2.rd2-d", Completes: "fresh-answer", Solution: "om2=term-check",
 			Goal: "In this run a client misses a key. Give as few OMs as possible another version, so that it finds both keys in the end.", Allows: "The order of events stays. An event that cannot happen is left out.",
 			Hints: [3]string{
 				"Only one OM reports ready too early.",

@@ -8,124 +8,124 @@ import (
 
 // Parts that several presets share.
 const (
-	ack      = "w1.r1-2.c1.h1.a1."        // one write is acknowledged; om2 has it in its log
-	known    = ack + "l2.h2.a2.s2.f2."    // and om2 has applied and flushed it
-	takeover = "el2.r2-1.c2."             // om2 leads, and its startup entry is committed
-	window   = ack + takeover + "h2.cf2." // om2 is READY, and the write waits in its queue
-	caughtUp = known + takeover + "cf2."  // the same without a backlog
-	both     = "w1.r1-2.r1-3.c1.h1.a1."   // one write, on all logs
-	held     = both + "l2.h2." + both + "l2.h2.el2.r2-1.r2-3.c2.cf2."
-	alone    = "w1.c1.h1.a1." // one write of a single OM
-	restart  = "p1." + alone + alone + "cx1.rs1.el1.c1.cf1.h1.h1.cf1.rd1-d"
-	lagging  = "rd3-l." + both + "rd3-f.ix3.el2.r2-3.c2.l3.h3.cf3.sv3"
-	regain   = "el2.r2-1.c2.el1.r1-2.c1.cf1.cf1.sb1"
+	oneAcked         = "w1.r1-2.c1.h1.a1."             // one write is acknowledged; om2 has it in its log
+	oneFlushed       = oneAcked + "l2.h2.a2.s2.f2."    // and om2 has applied and flushed it
+	takeover         = "el2.r2-1.c2."                  // om2 leads, and its startup entry is committed
+	readyTooEarlyRun = oneAcked + takeover + "h2.cf2." // om2 is READY, and the write waits in its queue
+	readyCaughtUp    = oneFlushed + takeover + "cf2."  // the same without a backlog
+	oneAckedOnAll    = "w1.r1-2.r1-3.c1.h1.a1."        // one write, on all logs
+	twoQueued        = oneAckedOnAll + "l2.h2." + oneAckedOnAll + "l2.h2.el2.r2-1.r2-3.c2.cf2."
+	singleOMWrite    = "w1.c1.h1.a1." // one write of a single OM
+	unflushedRestart = "p1." + singleOMWrite + singleOMWrite + "cx1.rs1.el1.c1.cf1.h1.h1.cf1.rd1-d"
+	laggingFollower  = "rd3-l." + oneAckedOnAll + "rd3-f.ix3.el2.r2-3.c2.l3.h3.cf3.sv3"
+	regainLead       = "el2.r2-1.c2.el1.r1-2.c1.cf1.cf1.sb1"
 )
 
-// presets are runs to look at. All their events happen.
+// presets returns the runs to look at. All their events happen.
 func presets() []engine.Preset {
 	return slices.Concat(defaultReads(), linearizableReads(), writesAndServices(), controls(), withPatch())
 }
 
-// defaultReads miss a write on a leader that is new, or has been started again.
+// defaultReads returns runs that miss a write on a leader that is new or has restarted.
 func defaultReads() []engine.Preset {
 	return []engine.Preset{
-		{Name: "report", Headline: "fresh-default", Setup: "stall=on", Events: "st2-2." + held + "rd2-d.rl2-2.a2.a2.rd2-d",
+		{Name: "report", Headline: "fresh-default", Setup: "stall=on", Events: "st2-2." + twoQueued + "rd2-d.rl2-2.a2.a2.rd2-d",
 			Title: "a new leader misses an acknowledged write until its apply queue is empty"},
-		{Name: "minimal", Headline: "fresh-default", Setup: "before=1", Events: window + "rd2-d",
+		{Name: "minimal", Headline: "fresh-default", Setup: "before=1", Events: readyTooEarlyRun + "rd2-d",
 			Title: "the shortest run, in which a new leader misses one acknowledged write"},
-		{Name: "minimal-no-backlog", Headline: "fresh-default", Setup: "before=1", Events: caughtUp + "rd2-d",
+		{Name: "minimal-no-backlog", Headline: "fresh-default", Setup: "before=1", Events: readyCaughtUp + "rd2-d",
 			Title: "the new leader has emptied its apply queue first, and finds the key"},
-		{Name: "restart", Headline: "fresh-default", Setup: "shipped-restart", Events: restart,
+		{Name: "restart", Headline: "fresh-default", Setup: "shipped-restart", Events: unflushedRestart,
 			Title: "a single OM crashes before a flush, restarts, and misses two acknowledged writes"},
-		{Name: "restart-no-backlog", Headline: "fresh-default", Setup: "shipped-restart", Events: alone + alone + "s1.f1.cx1.rs1.el1.c1.cf1.rd1-d",
+		{Name: "restart-no-backlog", Headline: "fresh-default", Setup: "shipped-restart", Events: singleOMWrite + singleOMWrite + "s1.f1.cx1.rs1.el1.c1.cf1.rd1-d",
 			Title: "the OM has flushed both keys before it crashes, and finds them"},
 		{Name: "restart-scaled", Headline: "fresh-default", Setup: "shipped-restart before=6 permits=10",
-			Events: alone + alone + "s1.f1.p1." + alone + alone + alone + alone + "cx1.rs1.el1.c1.h1.h1.h1.h1.cf1.rd1-d",
+			Events: singleOMWrite + singleOMWrite + "s1.f1.p1." + singleOMWrite + singleOMWrite + singleOMWrite + singleOMWrite + "cx1.rs1.el1.c1.h1.h1.h1.h1.cf1.rd1-d",
 			Title:  "an OM restarts, and is ready while it is four writes behind"},
 		{Name: "restart-scaled-no-backlog", Headline: "fresh-default", Setup: "shipped-restart before=6 permits=10",
-			Events: alone + alone + alone + alone + alone + alone + "s1.f1.cx1.rs1.el1.c1.cf1.rd1-d",
+			Events: singleOMWrite + singleOMWrite + singleOMWrite + singleOMWrite + singleOMWrite + singleOMWrite + "s1.f1.cx1.rs1.el1.c1.cf1.rd1-d",
 			Title:  "the OM has flushed all six keys before it crashes, and finds them"},
 	}
 }
 
-// linearizableReads go through Ratis, whose read index counts as applied.
+// linearizableReads returns runs whose read goes through Ratis.
 func linearizableReads() []engine.Preset {
 	return []engine.Preset{
-		{Name: "linearizable", Headline: "fresh-leader-only", Setup: "shipped-lin", Events: window + "rd2-l.ix2.sv2",
+		{Name: "linearizable", Headline: "fresh-leader-only", Setup: "shipped-lin", Events: readyTooEarlyRun + "rd2-l.ix2.sv2",
 			Title: "a leader-only read goes through Ratis, and still misses the key"},
-		{Name: "linearizable-no-backlog", Headline: "fresh-leader-only", Setup: "shipped-lin", Events: caughtUp + "rd2-l.ix2.sv2",
+		{Name: "linearizable-no-backlog", Headline: "fresh-leader-only", Setup: "shipped-lin", Events: readyCaughtUp + "rd2-l.ix2.sv2",
 			Title: "a leader-only read finds the key, because the apply queue is empty"},
-		{Name: "linearizable-laf", Headline: "fresh-allow-follower", Setup: "shipped-lin", Events: window + "rd2-f.ix2.sv2",
+		{Name: "linearizable-laf", Headline: "fresh-allow-follower", Setup: "shipped-lin", Events: readyTooEarlyRun + "rd2-f.ix2.sv2",
 			Title: "an allow-follower read misses the key on the new leader"},
-		{Name: "linearizable-laf-no-backlog", Headline: "fresh-allow-follower", Setup: "shipped-lin", Events: caughtUp + "rd2-f.ix2.sv2",
+		{Name: "linearizable-laf-no-backlog", Headline: "fresh-allow-follower", Setup: "shipped-lin", Events: readyCaughtUp + "rd2-f.ix2.sv2",
 			Title: "an allow-follower read finds the key, because the apply queue is empty"},
-		{Name: "follower-read", Headline: "fresh-follower", Setup: "shipped-lin stall=on", Events: lagging,
+		{Name: "follower-read", Headline: "fresh-follower", Setup: "shipped-lin stall=on", Events: laggingFollower,
 			Title: "a follower that is behind answers a read, and misses the key"},
-		{Name: "follower-read-no-backlog", Headline: "fresh-follower", Setup: "shipped-lin stall=on", Events: both + "l3.h3.a3.rd3-f.ix3.el2.r2-3.c2.l3.cf3.sv3",
+		{Name: "follower-read-no-backlog", Headline: "fresh-follower", Setup: "shipped-lin stall=on", Events: oneAckedOnAll + "l3.h3.a3.rd3-f.ix3.el2.r2-3.c2.l3.cf3.sv3",
 			Title: "the follower has applied the write, and finds the key"},
 	}
 }
 
-// writesAndServices begin on a state that lacks a write.
+// writesAndServices returns runs in which a write or a service starts on stale state.
 func writesAndServices() []engine.Preset {
 	return []engine.Preset{
-		{Name: "admission", Headline: "write-admission", Setup: "write=bucket before=1", Events: window + "w2",
+		{Name: "admission", Headline: "write-admission", Setup: "write=bucket before=1", Events: readyTooEarlyRun + "w2",
 			Title: "a client creates a bucket, and the new leader returns BUCKET_NOT_FOUND"},
-		{Name: "admission-no-backlog", Headline: "write-admission", Setup: "write=bucket before=1", Events: caughtUp + "w2",
+		{Name: "admission-no-backlog", Headline: "write-admission", Setup: "write=bucket before=1", Events: readyCaughtUp + "w2",
 			Title: "the apply queue is empty, so the new leader knows the bucket"},
-		{Name: "admission-layout", Headline: "write-admission", Setup: "write=layout before=1", Events: window + "w2",
+		{Name: "admission-layout", Headline: "write-admission", Setup: "write=layout before=1", Events: readyTooEarlyRun + "w2",
 			Title: "a bucket was created again, and the new leader builds a key for the old one"},
-		{Name: "admission-layout-no-backlog", Headline: "write-admission", Setup: "write=layout before=1", Events: caughtUp + "w2",
+		{Name: "admission-layout-no-backlog", Headline: "write-admission", Setup: "write=layout before=1", Events: readyCaughtUp + "w2",
 			Title: "the apply queue is empty, so the new leader builds the key for the new bucket"},
-		{Name: "service", Headline: "service-gate", Setup: "shipped-service", Events: window + "ss2.sb2",
+		{Name: "service", Headline: "service-gate", Setup: "shipped-service", Events: readyTooEarlyRun + "ss2.sb2",
 			Title: "a background service that deletes keys starts without the last write"},
-		{Name: "service-no-backlog", Headline: "service-gate", Setup: "shipped-service", Events: caughtUp + "ss2.sb2",
+		{Name: "service-no-backlog", Headline: "service-gate", Setup: "shipped-service", Events: readyCaughtUp + "ss2.sb2",
 			Title: "the apply queue is empty, so the background service sees all writes"},
-		{Name: "surviving-run", Role: engine.RoleLimit, Headline: "service-run", Setup: "term-check-service terms=3", Events: "ss1." + ack + "s1.f1." + regain,
+		{Name: "surviving-run", Role: engine.RoleLimit, Headline: "service-run", Setup: "term-check-service terms=3", Events: "ss1." + oneAcked + "s1.f1." + regainLead,
 			Title: "even with the patch, a service that runs already goes on with stale state"},
-		{Name: "surviving-run-no-backlog", Headline: "service-run", Setup: "term-check-service terms=3", Events: ack + "s1.f1.ss1." + regain,
+		{Name: "surviving-run-no-backlog", Headline: "service-run", Setup: "term-check-service terms=3", Events: oneAcked + "s1.f1.ss1." + regainLead,
 			Title: "the service starts after the write, and sees it"},
 	}
 }
 
-// controls are the same schedules where nothing breaks, or less than one may think.
+// controls returns similar runs in which nothing breaks, or less than one may think.
 func controls() []engine.Preset {
 	return []engine.Preset{
-		{Name: "control", Headline: "fresh-default", Setup: "shipped", Events: both + "l2.h2.a2." + both + "l2.h2.a2.s2.f2.el2.r2-1.r2-3.c2.cf2.rd2-d",
+		{Name: "control", Headline: "fresh-default", Setup: "shipped", Events: oneAckedOnAll + "l2.h2.a2." + oneAckedOnAll + "l2.h2.a2.s2.f2.el2.r2-1.r2-3.c2.cf2.rd2-d",
 			Title: "nothing holds up om2, so the new leader finds both keys"},
-		{Name: "control-drained", Headline: "fresh-default", Setup: "shipped", Events: window + "a2.s2.f2.rd2-d",
+		{Name: "control-drained", Headline: "fresh-default", Setup: "shipped", Events: readyTooEarlyRun + "a2.s2.f2.rd2-d",
 			Title: "the client reads after the apply queue is empty, and the key is there"},
-		{Name: "control-new-write", Headline: "fresh-default", Setup: "shipped-lin after=1 reads=any", Events: window + "w2.r2-1.c2.rd2-d.rd2-l.ix2.h2.a2.a2.sv2",
+		{Name: "control-new-write", Headline: "fresh-default", Setup: "shipped-lin after=1 reads=any", Events: readyTooEarlyRun + "w2.r2-1.c2.rd2-d.rd2-l.ix2.h2.a2.a2.sv2",
 			Title: "a leader-only read waits for a newer write, and finds the key. A default read does not"},
-		{Name: "control-follower-txn", Headline: "fresh-follower", Setup: "shipped-lin after=1", Events: both + "rd3-f.ix3.l3.h3.a3.sv3",
+		{Name: "control-follower-txn", Headline: "fresh-follower", Setup: "shipped-lin after=1", Events: oneAckedOnAll + "rd3-f.ix3.l3.h3.a3.sv3",
 			Title: "a follower waits until it has applied the write, and finds the key"},
-		{Name: "control-unflushed", Headline: "fresh-default", Setup: "shipped", Events: window + "a2.rd2-d",
+		{Name: "control-unflushed", Headline: "fresh-default", Setup: "shipped", Events: readyTooEarlyRun + "a2.rd2-d",
 			Title: "the new leader has applied the write but not flushed it, and finds the key"},
-		{Name: "control-unflushed-patched", Headline: "fresh-default", Setup: "patched", Events: window + "a2.rd2-d.s2.f2.rd2-d", Ours: true,
+		{Name: "control-unflushed-patched", Headline: "fresh-default", Setup: "patched", Events: readyTooEarlyRun + "a2.rd2-d.s2.f2.rd2-d", Ours: true,
 			Title: "with the patch the client must retry until the write is flushed"},
 		{Name: "bound", Headline: "fresh-default", Setup: "shipped-bound", Events: "el1.c1.cf1.h1.h1.a1.a1.s1.f1.h1.h1.a1.s1.f1.h1.cf1.rd1-d",
 			Title: "an OM with a limit of two unflushed writes is ready while it is two writes behind"},
 	}
 }
 
-// withPatch are the report with its patch, and what the patch does not close.
+// withPatch returns the report's runs with the patch, and those that the patch does not fix.
 func withPatch() []engine.Preset {
 	return []engine.Preset{
-		{Name: "patched", Headline: "fresh-default", Setup: "patched stall=on", Events: "st2-2." + held + "rd2-d.rl2-2.a2.a2.s2.f2.rd2-d",
+		{Name: "patched", Headline: "fresh-default", Setup: "patched stall=on", Events: "st2-2." + twoQueued + "rd2-d.rl2-2.a2.a2.s2.f2.rd2-d",
 			Title: "with the patch om2 reports that it is not ready. The client retries, and finds both keys"},
-		{Name: "patched-no-backlog", Headline: "fresh-default", Setup: "patched before=1", Events: caughtUp + "rd2-d",
+		{Name: "patched-no-backlog", Headline: "fresh-default", Setup: "patched before=1", Events: readyCaughtUp + "rd2-d",
 			Title: "with the patch and an empty apply queue, the new leader is ready at once"},
-		{Name: "patched-restart", Headline: "fresh-default", Setup: "term-check-restart", Events: restart + ".a1.a1.s1.f1.rd1-d",
+		{Name: "patched-restart", Headline: "fresh-default", Setup: "term-check-restart", Events: unflushedRestart + ".a1.a1.s1.f1.rd1-d",
 			Title: "with the patch the restarted OM is not ready until it has flushed its writes"},
-		{Name: "patched-linearizable", Headline: "fresh-leader-only", Setup: "term-check-lin stall=on", Events: "st2-2." + window + "rd2-l.rd2-l.rl2-2.a2.s2.f2.rd2-l.ix2.sv2",
+		{Name: "patched-linearizable", Headline: "fresh-leader-only", Setup: "term-check-lin stall=on", Events: "st2-2." + readyTooEarlyRun + "rd2-l.rd2-l.rl2-2.a2.s2.f2.rd2-l.ix2.sv2",
 			Title: "with the patch a leader-only read is retried until the key is there"},
-		{Name: "limit", Headline: "fresh-allow-follower", Setup: "term-check-lin", Events: window + "rd2-f.ix2.sv2",
+		{Name: "limit", Headline: "fresh-allow-follower", Setup: "term-check-lin", Events: readyTooEarlyRun + "rd2-f.ix2.sv2",
 			Title: "an allow-follower read can still miss an acknowledged write on the new leader. This run needs Ratis 3.2.2 or later"},
-		{Name: "limit-lease", Headline: "fresh-local-lease", Setup: "term-check-lease", Events: ack + "el2.rd2-s",
+		{Name: "limit-lease", Headline: "fresh-local-lease", Setup: "term-check-lease", Events: oneAcked + "el2.rd2-s",
 			Title: "a local-lease read can still miss an acknowledged write on the new leader"},
-		{Name: "limit-follower", Headline: "fresh-follower", Setup: "term-check-lin stall=on", Events: lagging,
+		{Name: "limit-follower", Headline: "fresh-follower", Setup: "term-check-lin stall=on", Events: laggingFollower,
 			Title: "a linearizable read from a follower that is behind can still miss an acknowledged write"},
-		{Name: "stuck", Headline: "idle-leader-ready", Setup: "term-check-none", Events: window + "a2.s2.f2.rd2-d",
+		{Name: "stuck", Headline: "idle-leader-ready", Setup: "term-check-none", Events: readyTooEarlyRun + "a2.s2.f2.rd2-d",
 			Title: "with the patch but without HDDS-10546, a leader has flushed everything and is still not ready"},
 		{Name: "limit-single", Headline: "fresh-allow-follower", Setup: "term-check-restart option=linearizable reads=allow-follower", Ours: true,
 			Events: "w1.c1.h1.a1.cx1.rs1.el1.rd1-f.ix1.sv1",
@@ -133,7 +133,7 @@ func withPatch() []engine.Preset {
 		{Name: "limit-terms", Headline: "fresh-leader-only", Setup: "patched before=0 terms=3 option=linearizable reads=leader-only", Ours: true,
 			Events: "el2-3.r2-3.c2.cf2.w2.r2-3.c2.h2.a2.rd1-l.r2-1.r2-1.el1.r1-2.c1.cf1.h1.cf1.ix1.sv1",
 			Title:  "a leader-only read can still miss a write if its OM loses the lead and gets it back meanwhile"},
-		{Name: "limit-no-hint", Headline: "fresh-no-hint", Setup: "patched lease=on reads=no-hint", Ours: true, Events: ack + "el2.rd2-n",
+		{Name: "limit-no-hint", Headline: "fresh-no-hint", Setup: "patched lease=on reads=no-hint", Ours: true, Events: oneAcked + "el2.rd2-n",
 			Title: "with the local lease on, a read without a hint can still miss an acknowledged write on the new leader"},
 	}
 }

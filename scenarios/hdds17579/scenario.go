@@ -6,6 +6,8 @@ package hdds17579
 
 import (
 	"embed"
+	"fmt"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
@@ -56,12 +58,12 @@ func Scenario() *engine.Scenario {
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
-		Scope:      scope,
+		Scope:      describeScope,
 		Safeguards: []engine.Safeguard{{Rule: "becomes-ready"}}, // a leader that is never ready gives no stale answer either
 		Build:      machine,
 		Ending:     ending,
 		EventKinds: eventKinds,
-		Bounds:     bounds,
+		Bounds:     describeBounds,
 		Anchors:    []string{om.Anchors(), raft.Anchors()},
 		Symptoms:   symptoms(),
 		LeavesOut:  leftOut,
@@ -94,8 +96,8 @@ const (
 	releases = "1.4.0 to 2.2.1, as the report lists them. We reproduced it on 2.2.0. The window opened with the move to Ratis 3 (HDDS-9192)."
 )
 
-// scope returns which cases a search of a setup covers.
-func scope(u engine.Setup) string {
+// describeScope returns which cases a search of a setup covers.
+func describeScope(u engine.Setup) string {
 	reads := map[string]string{
 		"none": "no reads", "no-hint": "reads without a hint only", "linearizable": "linearizable reads only", "any": "all kinds of reads",
 	}[u.Get("reads")]
@@ -106,7 +108,7 @@ func scope(u engine.Setup) string {
 		kit.Only(u.Is("service", "off"), ", no background service") + kit.Only(u.Is("crash", "off"), ", no crash")
 }
 
-// questions are offered on the page about the report.
+// questions returns the questions that the page about the report offers.
 func questions() []engine.Question {
 	return []engine.Question{
 		{Words: "Can om2 report ready with two writes of term 1 in its apply queue?", Ask: `om2/status=LEADER_AND_READY om2/execution-queue="2 3"`},
@@ -131,4 +133,45 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"pause", "unpause"}, Idle: "pause", Widest: "resume flush", OneAtATime: true},
 	{Actions: []string{"cut", "heal"}, Idle: "partition", Widest: "reconnect", OneAtATime: true},
 	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
+}
+
+// machine returns the scenario's machine for a setup.
+func machine(u engine.Setup) engine.Machine {
+	m := newModel(u)
+	model := engine.Model[state]{
+		Init:       m.initialState(),
+		Actions:    m.withWording(m.actions()),
+		Properties: m.properties(),
+		Panels:     m.panels(),
+		Filter:     engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
+		Parameters: m.parameters(),
+		Names:      engine.Names{"om": omNames, "mode": modeNames, "way": wayNames, "status": statusWords, "bucket": bucketNames, "answers": answerCellKeys},
+		Scene:      m.draw,
+	}
+	if m.members.Len() > 1 {
+		model.Differs = m.compareApplied
+	}
+	return engine.Compile(model)
+}
+
+// describeBounds returns the bounds of a setup, as a part of a verdict.
+func describeBounds(u engine.Setup) string {
+	parts := []string{"three OMs, om3 a voter"}
+	switch {
+	case u.Is("oms", "1"):
+		parts[0] = "one OM"
+	case u.Is("third", "full"):
+		parts[0] = "three OMs"
+	}
+	parts = append(parts, fmt.Sprintf("%s + %s writes", u.Get("before"), u.Get("after")), u.Get("terms")+" terms")
+	if !u.Is("prefill", "0") {
+		parts = append(parts, u.Get("prefill")+" writes from before")
+	}
+	if !u.Is("reads", "none") {
+		parts = append(parts, "one read at a time")
+	}
+	if !u.Is("service", "off") {
+		parts = append(parts, "one run of a service")
+	}
+	return strings.Join(parts, ", ")
 }

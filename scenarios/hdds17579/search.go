@@ -42,38 +42,38 @@ var factOfAction = map[string]engine.Facts{
 
 // facts returns the facts about all OMs.
 func (m *model) facts(s *state) (all engine.Facts) {
-	if r := &s.client.read; r.phase == routed || r.phase == starting || r.phase == waiting {
+	if r := &s.client.read; r.isOpen() {
 		all = hasRead << (r.om * factsPerOM)
 	}
 	leader := s.leader()
 	for i := range s.oms {
 		o, n := &s.oms[i], &s.ring[i]
-		f := when(o.Calling, isCalling) | when(o.Executed < o.Handed, mayApply) |
-			when(o.Executed != o.Swapped, maySwap) | when(o.Swapped != o.Flushed, mayFlush)
+		f := factsIf(o.Calling, isCalling) | factsIf(o.Executed < o.Handed, mayApply) |
+			factsIf(o.Executed != o.Swapped, maySwap) | factsIf(o.Swapped != o.Flushed, mayFlush)
 		if o.Handed < n.Commit {
-			f |= writeIsNext >> when(n.At(o.Handed+1).Conf(), 1)
+			f |= writeIsNext >> factsIf(n.At(o.Handed+1).Conf(), 1)
 		}
 		if leader >= 0 {
 			l := &s.ring[leader]
-			f |= when(n.Term != l.Term, mayLearn) | when(n.Commit < l.Commit, mayLearn) | when(s.unheard.Has(int8(i)), mayLearn)
+			f |= factsIf(n.Term != l.Term, mayLearn) | factsIf(n.Commit < l.Commit, mayLearn) | factsIf(s.leaderUnknown.Has(int8(i)), mayLearn)
 		}
 		if n.Role == raft.Leader {
-			f |= leads | when(n.Commit != n.Last, mayCommit)
+			f |= leads | factsIf(n.Commit != n.Last, mayCommit)
 			for k := range s.ring {
 				if k != i && s.ring[k].Term <= n.Term {
-					all |= when(raft.Common(n, &s.ring[k]) < n.Last, lacksEntry) << (k*factsPerOM + i)
+					all |= factsIf(raft.Common(n, &s.ring[k]) < n.Last, lacksEntry) << (k*factsPerOM + i)
 				}
 			}
 		} else {
-			f |= when(n.Term < m.terms, mayLead)
+			f |= factsIf(n.Term < m.maxTerms, mayLead)
 		}
 		all |= f << (i * factsPerOM)
 	}
 	return all
 }
 
-// when returns the facts if the condition is true, and otherwise none.
-func when(condition bool, f engine.Facts) engine.Facts {
+// factsIf returns the facts if the condition is true, and otherwise none.
+func factsIf(condition bool, f engine.Facts) engine.Facts {
 	if condition {
 		return f
 	}
@@ -85,12 +85,12 @@ func when(condition bool, f engine.Facts) engine.Facts {
 func (m *model) parameters() model {
 	p := *m
 	p.setup = engine.Setup{}
-	for i := range p.code {
-		v := &p.code[i]
-		v.RejectsFollowerRead = v.RejectsFollowerRead && m.options.Linearizable && m.modes[om.AllowFollower]
-		v.LeaseIsForFollowers = v.LeaseIsForFollowers && m.options.Lease
-		v.ServiceWaits = v.ServiceWaits && m.service.checks
-		v.NotifiesInOrder = v.NotifiesInOrder && m.indexed // otherwise no read waits for an index
+	for i := range p.versions {
+		v := &p.versions[i]
+		v.RejectsFollowerRead = v.RejectsFollowerRead && m.readOptions.Linearizable && m.readModes[om.AllowFollower]
+		v.LeaseIsForFollowers = v.LeaseIsForFollowers && m.readOptions.Lease
+		v.ServiceWaits = v.ServiceWaits && m.service.isDeleting()
+		v.NotifiesInOrder = v.NotifiesInOrder && m.usesReadIndex // otherwise no read waits for an index
 	}
 	return p
 }

@@ -4,11 +4,11 @@ import "interleave/engine"
 
 // Settings of the rows that read through Ratis and by local lease.
 const (
-	lin   = " option=linearizable reads=linearizable third=full before=1 after=0"
-	lease = " lease=on reads=local-lease"
+	linearizableSettings = " option=linearizable reads=linearizable third=full before=1 after=0"
+	leaseSettings        = " lease=on reads=local-lease"
 )
 
-// setups are the rows of the patch matrix, in order.
+// setups returns the rows of the patch matrix, in order.
 func setups() []engine.NamedSetup {
 	all := []engine.NamedSetup{
 		{Name: "shipped", Set: ""},
@@ -24,8 +24,8 @@ func setups() []engine.NamedSetup {
 		}
 	}
 	rows("", "", 1)
-	rows("-lin", lin, 0)
-	rows("-lease", lease, 0)
+	rows("-lin", linearizableSettings, 0)
+	rows("-lease", leaseSettings, 0)
 	for _, v := range []string{"shipped", "term-check", "service-check", "ratis-waits", "callback-waits"} {
 		add(v+"-service", "om*="+v+" service=deleting reads=none")
 	}

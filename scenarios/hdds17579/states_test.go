@@ -57,11 +57,11 @@ func TestLargeTransactionIndex(t *testing.T) {
 	of := func(leader bool) func(*state) bool {
 		return func(s *state) bool {
 			r := &s.client.read
-			if r.phase != waiting || r.leader != leader || s.ring[r.om].At(r.index).Conf() {
+			if r.phase != awaitsReadIndex || r.arrivedAtLeader != leader || s.ring[r.om].At(r.readIndex).Conf() {
 				return false
 			}
-			o, n := s.of(r.om)
-			return r.asked > o.Executed && o.Level(n, false) >= r.index
+			o, n := s.omAndLog(r.om)
+			return r.owedThrough > o.Executed && o.Level(n, false) >= r.readIndex
 		}
 	}
 	const read = "option=linearizable reads=linearizable before=1"
@@ -84,7 +84,7 @@ func TestLargeBound(t *testing.T) {
 		}
 		m, most := newModel(setup), 0
 		every(t, words, func(_ int, s *state) {
-			if o, n := s.of(om1); m.serves(s, om1) {
+			if o, n := s.omAndLog(om1); m.mayStartService(s, om1) {
 				most = max(most, n.Between(o.Executed, n.StartIndex()))
 			}
 		})
@@ -108,7 +108,7 @@ func TestLargeExactlyWhen(t *testing.T) {
 		got, leaders := [2]bool{true, true}, 0
 		every(t, words, func(_ int, s *state) {
 			for x := range int8(2) {
-				o, n := s.of(x)
+				o, n := s.omAndLog(x)
 				if n.Role != raft.Leader {
 					continue
 				}

@@ -5,7 +5,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// versions are the versions of an OM.
+// versions returns the versions that an OM can run.
 func versions() []engine.Option {
 	return []engine.Option{
 		{Key: "shipped", Title: "as shipped", Note: "a new leader is ready when Ratis reaches its startup entry, even if writes of earlier terms are still in the apply queue"},

@@ -23,14 +23,14 @@ func ending(u engine.Setup) engine.Ending {
 	var rules []engine.RuleEnding
 	for _, mode := range append([]string{"follower"}, modeNames...) {
 		rules = append(rules, engine.RuleEnding{Name: "fresh-" + mode, IsAnswer: true, Label: "stale read", Risk: "a read can be stale",
-			Cause: n.whyStale, Broken: n.misses, Held: n.heldAtRead, Patch: n.patchOfRead,
+			Cause: n.whyStale, Broken: n.describeMissedWrites, Held: n.heldAtRead, Patch: n.patchOfRead,
 			Threat: kit.Text("a read will miss an acknowledged write"), Effect: staleEffect})
 	}
 	return engine.Ending{
 		Rules: append(rules, []engine.RuleEnding{
 			// A plain key is written correctly whatever the leader lacks.
-			{Name: "write-admission", IsCause: !n.buckets, Label: "early write", Risk: "a write can see stale state",
-				Cause: cause, Broken: n.admits, Held: n.heldOnLeader, Patch: patch},
+			{Name: "write-admission", IsCause: !n.writesNeedBucket, Label: "early write", Risk: "a write can see stale state",
+				Cause: cause, Broken: n.describeAdmission, Held: n.heldOnLeader, Patch: patch},
 			{Name: "service-gate", Label: "stale service", Risk: "a service can start too early", Cause: cause, Held: n.heldOnLeader,
 				Broken: kit.Text("a background service starts without a write of an earlier term"),
 				Threat: kit.Text("a background service will start without a write of an earlier term"),
@@ -40,30 +40,27 @@ func ending(u engine.Setup) engine.Ending {
 				Threat: kit.Text("a running service will submit a request from stale state"),
 				Cause:  kit.Text("A service reads its state when it starts. It goes on with that view after its OM has lost the lead and got it back."),
 				Patch:  kit.Text("The patch does not stop a service that runs already. That is HDDS-16794.")},
-			{Name: "becomes-ready", Label: "never ready", Risk: "a leader can get stuck", Cause: n.whyNotReady, Broken: n.neverReady,
+			{Name: "becomes-ready", Label: "never ready", Risk: "a leader can get stuck", Cause: n.whyNotReady, Broken: n.describeNeverReady,
 				Threat: kit.Text("the leader will never become ready"),
 				Effect: kit.Text("The leader refuses every write, and every read that asks whether it is ready.")},
 			{Name: "read-answered", Label: "no answer", Risk: "a read can get stuck", Cause: n.whyNotReady,
 				Broken: kit.Text("the client never gets an answer"), Threat: kit.Text("the client will never get an answer")},
-			{Name: "ready-means-applied", IsCause: true, Cause: cause, Broken: n.readyEarly, Held: n.heldOnLeader, Patch: patch,
+			{Name: "ready-means-applied", IsCause: true, Cause: cause, Broken: n.describeEarlyLeader, Held: n.heldOnLeader, Patch: patch,
 				Effect: kit.Text("Nobody is harmed unless a read, a write or a service comes before the leader has caught up.")},
 			{Name: "ready-means-flushed", IsCause: true},
 			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady},
 		}...),
-		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, Spent: n.spent, Halted: n.halted,
-		Well: n.well, Healed: n.healed, Acts: n.acts, Attempt: attempt, Instead: n.instead, Limit: n.limit,
+		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, Spent: n.spentBudgets, Halted: n.whyHalted,
+		Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Attempt: describeAttempt, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
 	}
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// isStale reports whether the client has an answer that lacks an acknowledged write.
-func isStale(s *state) bool { return s.client.read.phase == answered && s.client.read.asked > 0 }
-
 // isFresh reports whether the client has an answer with every acknowledged write.
 func (n narrator) isFresh(s *state) bool {
 	r := &s.client.read
-	return r.phase == answered && r.found >= s.client.last()
+	return r.phase == answered && r.foundThrough >= s.client.acked.last()
 }
 
 // isRestingPlace ends the client's endless reads with an answer of the leader.
@@ -72,14 +69,15 @@ func (n narrator) isRestingPlace(at engine.State) bool {
 	return s.client.read.phase == answered && s.client.read.om == s.leader()
 }
 
+// isRestored reports whether a fresh read has followed the stale one, and no other harm was done.
 func (n narrator) isRestored(at engine.Moment) bool {
 	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
 	r := &harmed.client.read
-	hasOtherHarm := n.buckets && s.client.lacked > 0 || s.service.early || s.service.stale
-	return isStale(harmed) && !hasOtherHarm && s.oms[r.om].Executed >= r.asked && n.isFresh(s)
+	hasOtherHarm := n.writesNeedBucket && s.client.admittedWithout > 0 || s.service.startedTooEarly || s.service.submittedStale
+	return harmed.client.read.isStale() && !hasOtherHarm && s.oms[r.om].Executed >= r.owedThrough && n.isFresh(s)
 }
 
-func (n narrator) healed(at engine.Moment) string {
+func (n narrator) describeHealing(at engine.Moment) string {
 	r := &stateAt(at, at.Harm).client.read
 	return fmt.Sprintf("The read at step %d was stale. %s has caught up since, and a later read was right.", at.Harm, omNames[r.om])
 }
@@ -94,25 +92,28 @@ func countWrites(count int, kind string) string {
 	return "an " + kind + " write"
 }
 
+// heldOnLeader returns a clause about the writes that the leader lacks at a step, or "".
 func (n narrator) heldOnLeader(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	if l := s.leader(); l >= 0 && !n.caughtUp(s, l) {
+	if l := s.leader(); l >= 0 && !s.hasAppliedEarlierTerms(l) {
 		return fmt.Sprintf("while %s had not applied %s", omNames[l], countWrites(s.earlierWritesAfter(l, s.oms[l].Executed), "earlier"))
 	}
 	return ""
 }
 
-// isEarlyLeader reports whether an OM reports ready, although it lacks writes of earlier terms.
-func (n narrator) isEarlyLeader(s *state, x int8) bool {
-	return n.whole.Has(x) && n.status(s, x) == om.LeaderReady && !n.caughtUp(s, x)
+// isReadyBeforeApplied reports whether OM x breaks readyMeansApplied.
+func (n narrator) isReadyBeforeApplied(s *state, x int8) bool {
+	return n.reportsReady(s, x) && !s.hasAppliedEarlierTerms(x)
 }
 
-func (n narrator) hasEarlyLeader(at engine.Moment) bool { return !n.hasty(stateAt(at, at.Harm)).Well() }
+func (n narrator) hasEarlyLeader(at engine.Moment) bool {
+	return !n.readyMeansApplied(stateAt(at, at.Harm)).Well()
+}
 
-func (n narrator) readyEarly(at engine.Moment) string {
+func (n narrator) describeEarlyLeader(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	for x := range int8(oms) {
-		if n.isEarlyLeader(s, x) {
+		if n.isReadyBeforeApplied(s, x) {
 			return fmt.Sprintf("%s reports ready, and has not applied %s", omNames[x], countWrites(s.earlierWritesAfter(x, s.oms[x].Executed), "earlier"))
 		}
 	}
@@ -123,7 +124,7 @@ func (n narrator) readyEarly(at engine.Moment) string {
 func (n narrator) whyNotReady(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	l := s.leader()
-	if l < 0 || !n.isIdleNotReady(s, l) || !n.code[l].NeedsTerm && !n.code[l].NeedsIndex {
+	if l < 0 || !n.isIdleNotReady(s, l) || !n.versions[l].NeedsTerm && !n.versions[l].NeedsIndex {
 		return ""
 	}
 	waits := "In this version " + omNames[l] + " is ready only when its last applied index is in the current term. "
@@ -133,21 +134,22 @@ func (n narrator) whyNotReady(at engine.Moment) string {
 	}[n.flows[l].Index]
 }
 
-func (n narrator) admits(at engine.Moment) string {
+func (n narrator) describeAdmission(at engine.Moment) string {
 	switch c := &stateAt(at, at.Step).client; {
-	case c.refused > 0:
+	case c.bucketNotFound > 0:
 		return "a write gets BUCKET_NOT_FOUND for a bucket that exists"
-	case c.layout:
+	case c.builtForOldLayout:
 		return "a key is built for the layout of a deleted bucket"
 	}
 	return "the new leader took a write before it had caught up"
 }
 
-func (n narrator) neverReady(at engine.Moment) string {
+func (n narrator) describeNeverReady(at engine.Moment) string {
 	return "the leader " + omNames[stateAt(at, at.Step).leader()] + " never becomes ready"
 }
 
-func (n narrator) well(at engine.Moment) string {
+// describeGoodEnd returns the promise that a run has kept, or "" if it broke the rule.
+func (n narrator) describeGoodEnd(at engine.Moment) string {
 	if !kit.Keeps(at.Trace, at.Rule) {
 		return ""
 	}
@@ -160,7 +162,7 @@ func (n narrator) well(at engine.Moment) string {
 		return "no background service acts on stale state"
 	case "becomes-ready", "idle-leader-ready", "read-answered":
 		l := s.leader()
-		return kit.Only(l >= 0 && n.status(s, l) == om.LeaderReady, "the leader becomes ready")
+		return kit.Only(l >= 0 && n.leaderStatus(s, l) == om.LeaderReady, "the leader becomes ready")
 	case "ready-means-applied", "ready-means-flushed":
 		return kit.Only(kit.Keeps(at.Trace, "ready-means-applied"), "no leader is ready before it has caught up")
 	}
@@ -170,27 +172,30 @@ func (n narrator) well(at engine.Moment) string {
 // refusesUntilCaughtUp words a run in which a leader refuses a read, and answers the next one only
 // after it has caught up. It returns "" for any other run.
 func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
-	refusal := kit.FirstStep(at.Trace, func(s *state) bool { return s.client.read.why == notReady && !n.caughtUp(s, s.client.read.om) })
+	refusal := kit.FirstStep(at.Trace, func(s *state) bool {
+		return s.client.read.rejection == notReady && !s.hasAppliedEarlierTerms(s.client.read.om)
+	})
 	if refusal < 0 {
 		return ""
 	}
 	before := stateAt(at, refusal)
 	x := before.client.read.om
 	answer := kit.NextStep(at.Trace, refusal, func(s *state) bool { return s.client.read.phase == answered && s.client.read.om == x })
-	last := before.ring[x].Transaction(before.ring[x].StartIndex())
+	last := lastEarlierWrite(&before.ring[x])
 	after := &stateAt(at, answer).oms[x]
 	if answer < 0 || after.Executed < last {
 		return ""
 	}
 	writes := cmp.Or(map[int]string{1: "the write", 2: "both"}[before.earlierWritesAfter(x, before.oms[x].Executed)], "them all")
-	flushes := (n.code[x].NeedsTerm || n.code[x].NeedsIndex) && after.Flushed >= last
+	flushes := (n.versions[x].NeedsTerm || n.versions[x].NeedsIndex) && after.Flushed >= last
 	return omNames[x] + " refuses the read until it has applied " + kit.Only(flushes, "and flushed ") + writes
 }
 
-func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
+// describePatchEffect returns how a step differs from the same step as shipped, or "".
+func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) string {
 	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
 	for x := range int8(oms) {
-		if n.whole.Has(x) && n.status(s, x) == om.LeaderNotReady && other.oms[x].Status(&om.Readiness{}, &other.ring[x]) == om.LeaderReady {
+		if n.applying.Has(x) && n.leaderStatus(s, x) == om.LeaderNotReady && other.oms[x].Status(&om.Readiness{}, &other.ring[x]) == om.LeaderReady {
 			return omNames[x] + " stays not ready, where it would have reported ready"
 		}
 	}
@@ -199,16 +204,17 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 		return omNames[here.om] + " refuses the read, where it would have taken it"
 	case here.isOpen() && there.phase == answered && here.om == there.om && kit.Happens(shipped, at.Step, "read", "serve"):
 		return "the read waits on " + omNames[here.om] + ", where it would have been answered"
-	case s.service.om == 0 && kit.Happens(shipped, at.Step, "service-start"):
+	case s.service.om == noOM && kit.Happens(shipped, at.Step, "service-start"):
 		return "the background service waits, where it would have started"
 	}
 	return ""
 }
 
-func (n narrator) instead(at engine.Moment) string {
+// describeSkippedEvent returns what happens instead of an event that the version prevents, or "".
+func (n narrator) describeSkippedEvent(at engine.Moment) string {
 	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
 	r := &s.client.read
-	if l := s.leader(); l >= 0 && string(event.Event) == "write:"+omNames[l] && n.status(s, l) == om.LeaderNotReady {
+	if l := s.leader(); l >= 0 && string(event.Event) == "write:"+omNames[l] && n.leaderStatus(s, l) == om.LeaderNotReady {
 		return omNames[l] + " refuses the write, because it is not ready yet"
 	}
 	if event.Absent != "" || event.Action != "index" && event.Action != "serve" {

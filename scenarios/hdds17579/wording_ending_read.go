@@ -2,7 +2,6 @@ package hdds17579
 
 import (
 	"fmt"
-	"math/bits"
 	"strings"
 
 	"interleave/engine"
@@ -10,21 +9,16 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// countAcked returns the number of acknowledged writes after one index, up to another.
-func (c *client) countAcked(after, through int8) int {
-	return bits.OnesCount16(c.acked & (1<<(through+1) - 1) >> (after + 1))
-}
-
-func (n narrator) misses(at engine.Moment) string {
+func (n narrator) describeMissedWrites(at engine.Moment) string {
 	s, kind := stateAt(at, at.Step), "a read"
 	r := &s.client.read
 	switch {
-	case !r.leader:
+	case !r.arrivedAtLeader:
 		kind = "a follower's read"
 	case r.mode != om.DefaultRead && r.mode != om.NoHint:
 		kind = modeArgs[r.mode].Title
 	}
-	return kind + " misses " + countWrites(bits.OnesCount16(n.answeredWrites(s, r, r.found, r.asked)), "acknowledged")
+	return kind + " misses " + countWrites(n.answeredWrites(s, r, r.foundThrough, r.owedThrough).len(), "acknowledged")
 }
 
 func staleEffect(at engine.Moment) string {
@@ -49,17 +43,17 @@ func (n narrator) stalePath(at engine.Moment) readPath {
 	r := &s.client.read
 	if !kit.Happens(at.Trace, at.Harm, "serve") {
 		switch {
-		case n.options.Route(&n.code[r.om], r.mode, om.LeaderNotReady) == om.Local:
+		case n.readOptions.Route(&n.versions[r.om], r.mode, om.LeaderNotReady) == om.Local:
 			return byLease
-		case n.isEarlyLeader(s, r.om):
+		case n.isReadyBeforeApplied(s, r.om):
 			return byEarlyLeader
 		}
 		return otherPath
 	}
-	if stateAt(at, at.Harm-1).client.read.index < r.asked {
+	if stateAt(at, at.Harm-1).client.read.readIndex < r.owedThrough {
 		return byLowIndex
 	}
-	for i := r.found + 1; i <= s.oms[r.om].Handed; i++ {
+	for i := r.foundThrough + 1; i <= s.oms[r.om].Handed; i++ {
 		if s.ring[r.om].At(i).Conf() {
 			return byStartupEntry
 		}
@@ -88,16 +82,16 @@ const (
 	wasReady              // the leader was rightly ready when the read arrived
 )
 
-// gap returns why the patch would take the read that does the harm.
-func (n narrator) gap(at engine.Moment) patchGap {
+// findPatchGap returns why the patch would take the read that does the harm.
+func (n narrator) findPatchGap(at engine.Moment) patchGap {
 	r, patch := &stateAt(at, at.Harm).client.read, versionOf("term-check")
 	arrival := at.Harm
 	for !kit.Happens(at.Trace, arrival, "read") && arrival > 0 {
 		arrival--
 	}
 	s := stateAt(at, arrival)
-	switch way := n.options.Route(&patch, r.mode, om.LeaderNotReady); {
-	case !r.leader:
+	switch way := n.readOptions.Route(&patch, r.mode, om.LeaderNotReady); {
+	case !r.arrivedAtLeader:
 		return onFollower
 	case way == om.Local:
 		return underLease
@@ -117,35 +111,37 @@ func (n narrator) patchOfRead(at engine.Moment) string {
 		underLease:   notReady + "an OM tries its local lease before it asks for that.",
 		throughRatis: notReady + "an allow-follower read goes to Ratis anyway.",
 		wasReady:     "The patch checks the leader's status when the read arrives, and not again when Ratis lets it go on.",
-	}[n.gap(at)]
+	}[n.findPatchGap(at)]
 }
 
-// limit tells the known limits apart by the path of the read, as several break the same rule.
-func (n narrator) limit(at engine.Moment) string {
+// knownLimit returns the preset of the known limit that a run shows, or "". Several limits break the
+// same rule, so the path of the read tells them apart.
+func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	switch {
 	case at.Rule == "service-run":
 		return "surviving-run"
-	case !isStale(s) || !kit.Happens(at.Trace, at.Harm, "read", "serve"):
+	case !s.client.read.isStale() || !kit.Happens(at.Trace, at.Harm, "read", "serve"):
 		return ""
 	case n.stalePath(at) == byLowIndex && n.members.Len() == 1:
 		return "limit-single"
-	case n.gap(at) == underLease && s.client.read.mode == om.NoHint:
+	case n.findPatchGap(at) == underLease && s.client.read.mode == om.NoHint:
 		return "limit-no-hint"
 	}
-	return map[patchGap]string{onFollower: "limit-follower", underLease: "limit-lease", throughRatis: "limit", wasReady: "limit-terms"}[n.gap(at)]
+	return map[patchGap]string{onFollower: "limit-follower", underLease: "limit-lease", throughRatis: "limit", wasReady: "limit-terms"}[n.findPatchGap(at)]
 }
 
+// heldAtRead returns a clause about the writes that the OM of the stale read lacks at a step, or "".
 func (n narrator) heldAtRead(at engine.Moment) string {
 	r, s := &stateAt(at, at.Harm).client.read, stateAt(at, at.Step)
-	if behind := s.client.countAcked(s.oms[r.om].Executed, r.asked); behind > 0 {
+	if behind := s.client.acked.countBetween(s.oms[r.om].Executed, r.owedThrough); behind > 0 {
 		return fmt.Sprintf("while %s had not applied %s", omNames[r.om], countWrites(behind, "acknowledged"))
 	}
 	return ""
 }
 
-// attempt returns the sentence of a stale read without the answer, which follows its colon.
-func attempt(at engine.Moment) string {
+// describeAttempt returns the sentence of a stale read without the answer, which follows its colon.
+func describeAttempt(at engine.Moment) string {
 	sentence, _, _ := strings.Cut(at.Trace.Words(at.Step).Sentence, ": ")
 	return kit.Only(strings.HasPrefix(at.Rule, "fresh-"), sentence)
 }

@@ -20,7 +20,7 @@ type omDrawing struct {
 	x       int8
 	key     string
 	places  om.Drawing
-	om      *member
+	om      *ozoneManager
 	log     *raft.Node
 	context scene.Context
 }
@@ -31,17 +31,17 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	switch {
 	case d.om.down:
 		node.Condition, node.Role = scene.Crashed, ""
-	case s.cut.Has(x):
+	case s.partitioned.Has(x):
 		node.Condition = scene.Partitioned
 	}
-	if !m.whole.Has(x) {
+	if !m.applying.Has(x) {
 		if !d.om.down { // a narrow node has no room for more, and a voter never leads
 			node.Role = fmt.Sprintf("term %d", d.log.Term)
 		}
-		node.Size, node.Places = scene.Narrow, []scene.Place{d.voterLog()}
+		node.Size, node.Places = scene.Narrow, []scene.Place{d.drawVoterLog()}
 		return node
 	}
-	node.Places = slices.Concat([]scene.Place{d.raftLog()}, d.queues(), d.tables(), d.values())
+	node.Places = slices.Concat([]scene.Place{d.drawRaftLog()}, d.drawQueues(), d.drawTables(), d.drawValues())
 	return node
 }
 
@@ -49,20 +49,20 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 func (d omDrawing) isNewLeader() bool { return d.x == om2 || d.members.Len() == 1 }
 
 // mayTakeOver reports whether the OM can lead a later term than the first.
-func (d omDrawing) mayTakeOver() bool { return d.elects(engine.At{d.x}) == "" }
+func (d omDrawing) mayTakeOver() bool { return d.needsElection(engine.At{d.x}) == "" }
 
 // isReadyTooEarly reports whether the OM breaks a rule by saying that it is ready.
 func (d omDrawing) isReadyTooEarly() bool {
-	if d.status(d.s, d.x) != om.LeaderReady {
+	if d.leaderStatus(d.s, d.x) != om.LeaderReady {
 		return false
 	}
 	return d.context.IsBroken("ready-means-applied") && !d.om.CaughtUp(d.log) ||
-		d.context.IsBroken("ready-means-flushed") && d.om.Flushed < d.log.Transaction(d.log.StartIndex())
+		d.context.IsBroken("ready-means-flushed") && d.om.Flushed < lastEarlierWrite(d.log)
 }
 
 // isNeverReady reports whether the OM breaks a rule by not becoming ready.
 func (d omDrawing) isNeverReady() bool {
-	return d.status(d.s, d.x) == om.LeaderNotReady && d.context.IsBroken("idle-leader-ready", "becomes-ready")
+	return d.leaderStatus(d.s, d.x) == om.LeaderNotReady && d.context.IsBroken("idle-leader-ready", "becomes-ready")
 }
 
 // statusFlag makes an early "ready" the cause of what has followed from it, and else the harm itself.
@@ -76,32 +76,32 @@ func (d omDrawing) statusFlag() scene.Flag {
 
 // isMissed reports whether a stale read on the OM has missed the write of entry i.
 func (d omDrawing) isMissed(i int8) bool {
-	w := d.write(d.log, i)
+	w := d.writeAt(d.log, i)
 	return w > 0 && i <= d.missedThrough() && !d.s.client.read.isBlocked(w)
 }
 
-// bucketOf says in which bucket the key of a write is, if the setup can lock one.
-func (d omDrawing) bucketOf(write int8) string {
-	return kit.Only(d.setup.Is("stall", "on"), "in "+bucketNames[bucket(write)])
+// bucketLabel says in which bucket the key of a write is, if the setup can lock one.
+func (d omDrawing) bucketLabel(write int8) string {
+	return kit.Only(d.setup.Is("stall", "on"), "in "+bucketNames[bucketOf(write)])
 }
 
 // missedThrough returns the last entry that a stale read on the OM should have seen, or 0.
 func (d omDrawing) missedThrough() int8 {
 	if r := &d.s.client.read; isStaleRead(d.context) && r.om == d.x {
-		return r.asked
+		return r.owedThrough
 	}
 	return 0
 }
 
-// entries returns the log with the name of each entry.
-func (d omDrawing) entries() scene.Place {
+// namedLog returns the log with the name of each entry.
+func (d omDrawing) namedLog() scene.Place {
 	const roomForWords = 15 // slots on the stage
-	log := d.s.ring.DrawLog(omNames, d.x, d.slots())
-	hasRoom := d.whole.Has(d.x) && int(d.slots())*d.whole.Len() <= roomForWords
-	for i := int8(1); i <= min(d.log.Last, d.slots()); i++ {
-		switch item, w := &log.Items[i-1], d.write(d.log, i); {
+	log := d.s.ring.DrawLog(omNames, d.x, d.logSlots())
+	hasRoom := d.applying.Has(d.x) && int(d.logSlots())*d.applying.Len() <= roomForWords
+	for i := int8(1); i <= min(d.log.Last, d.logSlots()); i++ {
+		switch item, w := &log.Items[i-1], d.writeAt(d.log, i); {
 		case w > 0 && hasRoom:
-			item.Sub = strings.TrimSpace(writeName(w) + " " + d.bucketOf(w))
+			item.Sub = strings.TrimSpace(writeName(w) + " " + d.bucketLabel(w))
 		case w > 0:
 			item.Sub = writeName(w)
 		case hasRoom:
@@ -113,9 +113,9 @@ func (d omDrawing) entries() scene.Place {
 	return log
 }
 
-// voterLog returns the log of an OM that has no commit index in the model. It takes that of the others.
-func (d omDrawing) voterLog() scene.Place {
-	log, committed := d.entries(), int8(0)
+// drawVoterLog returns the log of an OM that has no commit index in the model. It takes that of the others.
+func (d omDrawing) drawVoterLog() scene.Place {
+	log, committed := d.namedLog(), int8(0)
 	for x := range d.s.ring {
 		committed = max(committed, min(d.s.ring[x].Commit, raft.Common(d.log, &d.s.ring[x])))
 	}
@@ -125,17 +125,17 @@ func (d omDrawing) voterLog() scene.Place {
 	return log
 }
 
-func (d omDrawing) raftLog() scene.Place {
-	log, o := d.entries(), d.om
+func (d omDrawing) drawRaftLog() scene.Place {
+	log, o := d.namedLog(), d.om
 	log.Essential = d.isNewLeader()
 	if start := d.log.StartIndex(); start > 0 {
 		log.Hint = fmt.Sprintf("term %d starts at entry %d", d.log.Term, start)
 	}
 	log.Cells = d.places.Cells("start-index")
-	for i := int8(1); i <= d.slots(); i++ {
+	for i := int8(1); i <= d.logSlots(); i++ {
 		item := &log.Items[i-1]
 		item.Cells = append(item.Cells, d.key+"/state/"+item.Text)
-		switch isWrite := d.write(d.log, i) > 0; {
+		switch isWrite := d.writeAt(d.log, i) > 0; {
 		case i > d.log.Last:
 		case i > o.Handed:
 			item.Flag = scene.Cause.If(d.isMissed(i))
@@ -146,7 +146,7 @@ func (d omDrawing) raftLog() scene.Place {
 		}
 	}
 	mark := func(label, term string, through int8, cells ...string) scene.Mark {
-		return scene.Mark{Label: fmt.Sprintf("%s %d", label, through), Term: term, Through: int(min(through, d.slots())), Cells: d.places.Cells(cells...)}
+		return scene.Mark{Label: fmt.Sprintf("%s %d", label, through), Term: term, Through: int(min(through, d.logSlots())), Cells: d.places.Cells(cells...)}
 	}
 	log.Marks = []scene.Mark{
 		d.log.DrawCommit(d.key, o.down, raft.Plain),
@@ -154,32 +154,32 @@ func (d omDrawing) raftLog() scene.Place {
 		mark("OM applied", "Apply", o.Level(d.log, true), "executed", "execution-queue"),
 	}
 	log.Marks[2].Flag = scene.Cause.If(d.isReadyTooEarly() && isStaleRead(d.context))
-	if d.indexed {
-		passed := mark("ReadIndex passed", "ReadIndex", o.Level(d.log, d.code[d.x].NotifiesInOrder), "read-notified")
+	if d.usesReadIndex {
+		passed := mark("ReadIndex passed", "ReadIndex", o.Level(d.log, d.versions[d.x].NotifiesInOrder), "read-notified")
 		passed.Flag = scene.Cause.If(isStaleRead(d.context) && d.s.client.read.om == d.x && d.log.Transaction(int8(passed.Through)) > o.Executed)
 		log.Marks = append(log.Marks, passed)
 	}
 	return log
 }
 
-// queues returns the way of a write from Ratis to RocksDB.
-func (d omDrawing) queues() []scene.Place {
+// drawQueues returns the way of a write from Ratis to RocksDB.
+func (d omDrawing) drawQueues() []scene.Place {
 	o := d.om
-	apply := d.queue("Apply queue", "Apply queue", "execution-queue", o.Executed, o.Handed)
-	buffer := d.queue(om.PlaceBuffer, "Double buffer", "buffer/current", o.Swapped, o.Executed)
-	flushing := d.queue("Flushing", "Flush", "buffer/ready", o.Flushed, o.Swapped)
+	apply := d.drawQueue("Apply queue", "Apply queue", "execution-queue", o.Executed, o.Handed)
+	buffer := d.drawQueue(om.PlaceBuffer, "Double buffer", "buffer/current", o.Swapped, o.Executed)
+	flushing := d.drawQueue("Flushing", "Flush", "buffer/ready", o.Flushed, o.Swapped)
 	apply.Cells = append(apply.Cells, d.places.Cells("stalled")...)
 	buffer.Cells = append(buffer.Cells, d.places.Cells("buffer/paused")...)
 	apply.Flows, buffer.Flows, apply.Main = true, true, !d.isReadyTooEarly()
 
-	isBlocked := len(apply.Items) > 0 && d.holds(d.s, d.x)
+	isBlocked := len(apply.Items) > 0 && d.isApplyBlocked(d.s, d.x)
 	for k := range apply.Items {
 		apply.Items[k].Look = scene.Plain
 		if isBlocked {
 			apply.Hint, apply.Items[k].Look = "blocked", scene.Held
 		}
 	}
-	if o.paused {
+	if o.flushPaused {
 		buffer.Hint = "paused"
 		for k := range buffer.Items {
 			buffer.Items[k].Look = scene.Held
@@ -188,21 +188,21 @@ func (d omDrawing) queues() []scene.Place {
 	return []scene.Place{apply, buffer, flushing}
 }
 
-// queue returns a place with the writes in (after, through] of the log.
-func (d omDrawing) queue(title, term, cell string, after, through int8) scene.Place {
-	capacity := int(d.writes())
+// drawQueue returns a place with the writes in (after, through] of the log.
+func (d omDrawing) drawQueue(title, term, cell string, after, through int8) scene.Place {
+	capacity := int(d.maxWrites())
 	if permits := d.flows[om2].Permits; d.members.Len() > 1 {
 		capacity = min(capacity, max(permits, 3))
 	}
-	perRow := [...]int{1: 8, 2: 3, 3: 2}[d.whole.Len()]
+	perRow := [...]int{1: 8, 2: 3, 3: 2}[d.applying.Len()]
 	place := scene.Place{
 		Title: title, Term: term, Shape: scene.Queue, Span: scene.Columns / 3, Rows: max(1, (capacity+perRow-1)/perRow),
 		Essential: d.isNewLeader() || d.x == om3, Cells: d.places.Cells(cell),
 	}
 	for i := after + 1; i <= through; i++ {
-		if w := d.write(d.log, i); w > 0 {
+		if w := d.writeAt(d.log, i); w > 0 {
 			place.Items = append(place.Items, scene.Item{
-				ID: d.key + "/" + writeName(w), From: d.log.EntryID(d.key, i), Text: writeName(w), Sub: d.bucketOf(w), Look: scene.Memory,
+				ID: d.key + "/" + writeName(w), From: d.log.EntryID(d.key, i), Text: writeName(w), Sub: d.bucketLabel(w), Look: scene.Memory,
 				Flag: scene.Cause.If(i > d.om.Executed && d.isMissed(i)), Cells: d.places.Cells("log/" + strconv.Itoa(int(i))),
 			})
 		}
@@ -210,25 +210,25 @@ func (d omDrawing) queue(title, term, cell string, after, through int8) scene.Pl
 	return place
 }
 
-// tables returns the table cache and RocksDB. A small screen shows what the old leader has flushed.
-func (d omDrawing) tables() []scene.Place {
-	cache := d.places.Cache(d.keys("key-cache", d.om.Flushed, d.om.Executed, scene.Memory)...)
-	db := d.places.DB(d.keys("key", 0, d.om.Flushed, scene.Disk)...)
+// drawTables returns the table cache and RocksDB. A small screen shows what the old leader has flushed.
+func (d omDrawing) drawTables() []scene.Place {
+	cache := d.places.Cache(d.drawKeys("key-cache", d.om.Flushed, d.om.Executed, scene.Memory)...)
+	db := d.places.DB(d.drawKeys("key", 0, d.om.Flushed, scene.Disk)...)
 	db.Ticked = true
-	db.Essential = d.x == om1 && !d.mayTakeOver() && !d.whole.Has(om3)
+	db.Essential = d.x == om1 && !d.mayTakeOver() && !d.applying.Has(om3)
 	return []scene.Place{cache, db}
 }
 
-// keys returns a slot for each key of a table that has the writes in (after, through] of the log.
-func (d omDrawing) keys(cell string, after, through int8, look scene.Look) []scene.Item {
+// drawKeys returns a slot for each key of a table that has the writes in (after, through] of the log.
+func (d omDrawing) drawKeys(cell string, after, through int8, look scene.Look) []scene.Item {
 	var items []scene.Item
-	for w := int8(1); w <= d.writes(); w++ {
+	for w := int8(1); w <= d.maxWrites(); w++ {
 		key := d.key + "/" + cell + "/" + writeName(w)
 		item := scene.Item{Text: writeName(w), Sub: "absent", Look: scene.Absent, Cells: []string{key}}
-		if i := d.place(d.log, w); i > after && i <= through {
+		if i := d.indexOfWrite(d.log, w); i > after && i <= through {
 			item.ID, item.From, item.Sub, item.Look = key, d.key+"/"+writeName(w), "present", look
 		}
-		if int(d.writes())*d.whole.Len() > 7 { // no room for a second line
+		if int(d.maxWrites())*d.applying.Len() > 7 { // no room for a second line
 			item.Sub = ""
 		}
 		items = append(items, item)
@@ -236,14 +236,14 @@ func (d omDrawing) keys(cell string, after, through int8, look scene.Look) []sce
 	return items
 }
 
-// values returns the leader status, the index that the patch looks at, and what the setup adds.
-func (d omDrawing) values() []scene.Place {
+// drawValues returns the leader status, the index that the patch looks at, and what the setup adds.
+func (d omDrawing) drawValues() []scene.Place {
 	o := d.om
 	status := scene.ValuePlace("Leader status", scene.Item{
-		Text: d.status(d.s, d.x).String(), Flag: d.statusFlag(), Cells: d.places.Cells("status"),
+		Text: d.leaderStatus(d.s, d.x).String(), Flag: d.statusFlag(), Cells: d.places.Cells("status"),
 	})
 	status.Term, status.Essential = "Leader status", d.mayTakeOver()
-	if d.status(d.s, d.x) == om.LeaderNotReady {
+	if d.leaderStatus(d.s, d.x) == om.LeaderNotReady {
 		status.Items[0].Look = scene.Held
 	}
 	switch {
@@ -257,30 +257,30 @@ func (d omDrawing) values() []scene.Place {
 	})
 	index.Term = "Applied index"
 	places := []scene.Place{status}
-	if d.service.on {
-		places = append(places, d.serviceValue())
+	if d.service != noService {
+		places = append(places, d.drawService())
 	}
 	if !d.setup.Is("stall", "on") {
 		return append(places, index)
 	}
 	lock := scene.ValuePlace("Bucket lock", scene.Item{Text: "none", Cells: d.places.Cells("stalled")})
-	if o.stalled != 0 {
-		lock.Items[0].Text, lock.Items[0].Look = stalledName(o.stalled), scene.Held
+	if o.lockedBuckets != 0 {
+		lock.Items[0].Text, lock.Items[0].Look = lockedBucketList(o.lockedBuckets), scene.Held
 	}
-	if d.whole.Len() < oms { // there is room for both in one row
+	if d.applying.Len() < oms { // there is room for both in one row
 		index.Span, lock.Span = 4, 2
 	}
 	return append(places, index, lock)
 }
 
-func (d omDrawing) serviceValue() scene.Place {
+func (d omDrawing) drawService() scene.Place {
 	item := scene.Item{Text: "idle", Cells: d.places.Cells("service")}
-	if r := &d.s.service; r.om == d.x+1 {
+	if r := &d.s.service; r.om == someOM(d.x) {
 		verb := "running, sees "
 		if r.done {
 			verb = "done, saw "
 		}
-		item.Text, item.Flag = verb+seen(r.view), scene.Harm.If(d.context.IsBroken("service-gate", "service-run"))
+		item.Text, item.Flag = verb+viewWords(r.sawThrough), scene.Harm.If(d.context.IsBroken("service-gate", "service-run"))
 	}
 	place := scene.ValuePlace("Background service", item)
 	place.Essential = d.mayTakeOver()

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
+	"interleave/engine/ozone/raft"
 	"interleave/engine/scene"
 )
 
@@ -19,7 +20,7 @@ func (m *model) draw(s *state, c scene.Context) scene.Scene {
 			nodes = append(nodes, m.drawOM(s, x, c))
 		}
 	}
-	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
+	return scene.Scene{Nodes: nodes, Outlook: m.sceneCaption(s)}
 }
 
 // isStaleRead reports whether a rule about the freshness of reads is broken.
@@ -40,11 +41,11 @@ func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 	item := scene.Item{Text: "none", Cells: []string{"client/acked"}, Flag: scene.Harm.If(c.IsBroken("write-admission"))}
 	acknowledged, last := "", ""
-	if writes := m.acknowledged(s); writes != nil {
+	if writes := m.acknowledgedWrites(s); writes != nil {
 		acknowledged = writeList(writes) + " OK"
 		item.Text = acknowledged
 	}
-	for w := int8(1); w <= m.writes(); w++ {
+	for w := int8(1); w <= m.maxWrites(); w++ {
 		item.Cells = append(item.Cells, "client/write/"+strconv.Itoa(int(w)))
 		switch result := m.writeResult(s, w); result {
 		case notSent:
@@ -58,10 +59,10 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 	if last != "" {
 		item.Text, place.Hint = last, acknowledged
 	}
-	if m.buckets {
+	if m.writesNeedBucket {
 		item.Cells = append(item.Cells, "client/layout")
 	}
-	if s.client.layout {
+	if s.client.builtForOldLayout {
 		item.Text, place.Hint = "old bucket layout", item.Text
 	}
 	place.Items = []scene.Item{item}
@@ -70,7 +71,7 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 
 func (m *model) drawRead(s *state, c scene.Context) scene.Place {
 	item := scene.Item{Cells: []string{"client/read", "client/acked"}, Flag: scene.Harm.If(isStaleRead(c) || c.IsBroken("read-answered"))}
-	for w := int8(1); w <= m.writes(); w++ {
+	for w := int8(1); w <= m.maxWrites(); w++ {
 		item.Cells = append(item.Cells, "client/answer/"+writeName(w))
 	}
 	if r := &s.client.read; r.isOpen() || r.phase == rejected {
@@ -90,16 +91,16 @@ func (m *model) readResult(s *state) (result, about string) {
 	r := &s.client.read
 	where := "on " + omNames[r.om]
 	switch r.phase {
-	case idle:
+	case noRead:
 		return "none", ""
 	case rejected:
-		return answerSays[faultNames[r.why]], ""
-	case routed:
+		return answerWords[exceptionNames[r.rejection]], ""
+	case inRatis:
 		return "in Ratis", where
-	case starting:
+	case awaitsStartup:
 		return "waits for the leader", where
-	case waiting:
-		return fmt.Sprintf("waits for index %d", r.index), where
+	case awaitsReadIndex:
+		return fmt.Sprintf("waits for index %d", r.readIndex), where
 	}
 	switch found, missed, locked := m.lookupKeys(s, r); {
 	case missed != nil:
@@ -112,20 +113,20 @@ func (m *model) readResult(s *state) (result, about string) {
 	return "no keys yet", where
 }
 
-// outlook says what a leader that is not ready waits for, and whether the last read was fresh.
-func (m *model) outlook(s *state) string {
+// sceneCaption says what a leader that is not ready waits for, and whether the last read was fresh.
+func (m *model) sceneCaption(s *state) string {
 	l := s.leader()
 	if l < 0 {
 		return ""
 	}
-	o, n := s.of(l)
-	if m.status(s, l) == om.LeaderNotReady {
+	o, n := s.omAndLog(l)
+	if m.leaderStatus(s, l) == om.LeaderNotReady {
 		waitsFor := "reached its startup entry"
 		switch {
 		case o.Handed < n.StartIndex() && !o.Calling:
 		case !o.CaughtUp(n):
 			waitsFor = "applied the writes of earlier terms"
-		case o.Flushed < n.Transaction(n.StartIndex()):
+		case o.Flushed < lastEarlierWrite(n):
 			waitsFor = "flushed the writes of earlier terms"
 		default:
 			return ""
@@ -140,12 +141,12 @@ func (m *model) outlook(s *state) string {
 	return ""
 }
 
-// differs compares the writes that the OMs have applied. An OM that only votes applies none, and
+// compareApplied compares the writes that the OMs have applied. An OM that only votes applies none, and
 // does not count.
-func (m *model) differs(s *state) engine.Reason {
+func (m *model) compareApplied(s *state) engine.Reason {
 	ahead, behind := om1, om1
 	for x := range int8(oms) {
-		if !m.whole.Has(x) {
+		if !m.applying.Has(x) {
 			continue
 		}
 		if s.oms[x].Executed > s.oms[ahead].Executed {
@@ -164,3 +165,45 @@ func (m *model) differs(s *state) engine.Reason {
 	}
 	return engine.Because("{0:om} has applied {1|write|writes}, {2:om} only {3}", int(ahead), applied(ahead), int(behind), applied(behind))
 }
+
+// These end the finding of a rule, and name the cells that it highlights. Number 0 of the finding is
+// the OM. Number 1 of a stale read comes from answerCellsIndex.
+const (
+	highlightStatus               = " @ {0:om}/status"
+	highlightStatusAndExecuted    = highlightStatus + " {0:om}/executed"
+	highlightStatusAndFlushed     = highlightStatus + " {0:om}/flushed"
+	highlightStatusAndLastApplied = highlightStatus + " {0:om}/applied"
+	highlightService              = " @ {0:om}/service"
+	highlightSecondWrite          = " @ client/write/2"
+	highlightLayout               = " @ client/layout"
+	highlightRead                 = " @ client/read"
+	highlightMissedAnswers        = " @ {1:answers} {0:om}/executed"
+)
+
+// answerCellsIndex returns where answerCellKeys has the cells of the writes that a read has missed.
+func answerCellsIndex(r *read, missed writeSet) int {
+	first, last := missed.bounds()
+	index := first*raft.MaxLog + last
+	if r.lockedBuckets != 0 {
+		index += raft.MaxLog * raft.MaxLog
+	}
+	return index
+}
+
+// answerCellKeys lists the cells of the answers about several keys, so that a finding needs only one
+// number for them. Those from write i to write k are at i*raft.MaxLog + k. The second half has only
+// the keys that share the bucket of write i.
+var answerCellKeys = func() []string {
+	const half = raft.MaxLog * raft.MaxLog
+	all := make([]string, 2*half)
+	for stride := 1; stride <= 2; stride++ {
+		for i := 1; i < raft.MaxLog; i++ {
+			cells := ""
+			for k := i; k < raft.MaxLog; k += stride {
+				cells += fmt.Sprintf("client/answer/w%d ", k)
+				all[(stride-1)*half+i*raft.MaxLog+k] = cells
+			}
+		}
+	}
+	return all
+}()

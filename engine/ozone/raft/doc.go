@@ -1,7 +1,7 @@
 // Package raft has the rules of a replicated log as far as the scenarios need
 // them: terms and roles, entries one at a time, CONF entries that change the
-// ring, commit by majority, and a log whose beginning is purged. What a member
-// does with a committed entry is the scenario's.
+// ring, commit by majority, and a log whose beginning is purged. The scenario
+// decides what a member does with a committed entry.
 //
 // A Ring is a comparable value. Guards are called BlocksX and stand beside
 // their effect X; their reasons name members by the model's list "om". Calls

@@ -2,8 +2,8 @@ package raft
 
 import "interleave/engine"
 
-// StartIndex is the index of a leader's startup CONF entry, the first of its
-// term (LeaderStateImpl.StartupLogEntry); 0 on a follower.
+// StartIndex returns the index of a leader's startup entry, the first of its term
+// (LeaderStateImpl.StartupLogEntry). It returns 0 on a follower.
 func (n *Node) StartIndex() int8 {
 	if n.Role != Leader {
 		return 0
@@ -16,8 +16,7 @@ func (n *Node) StartIndex() int8 {
 	return 0
 }
 
-// Transaction is the last transaction at or before an index; 0 when there is
-// none.
+// Transaction returns the index of the last transaction at or before an index, or 0.
 func (n *Node) Transaction(index int8) int8 {
 	for i := min(index, n.Last); i > 0; i-- {
 		if !n.Entries[i-1].Conf() {
@@ -27,8 +26,7 @@ func (n *Node) Transaction(index int8) int8 {
 	return 0
 }
 
-// Configuration is the last CONF entry at or before an index; 0 when there is
-// none.
+// Configuration returns the index of the last CONF entry at or before an index, or 0.
 func (n *Node) Configuration(index int8) int8 {
 	for i := min(index, n.Last); i > 0; i-- {
 		if n.Entries[i-1].Conf() {
@@ -38,7 +36,7 @@ func (n *Node) Configuration(index int8) int8 {
 	return 0
 }
 
-// Between is the number of transactions in (after, through].
+// Between returns the number of transactions in (after, through].
 func (n *Node) Between(after, through int8) int {
 	many := 0
 	for i := after + 1; i <= min(through, n.Last); i++ {
@@ -49,8 +47,7 @@ func (n *Node) Between(after, through int8) int {
 	return many
 }
 
-// LeaderOf is the leader of a member's term, or -1 when there is none. The member
-// need not have heard of it yet.
+// LeaderOf returns the leader of a member's term, or -1. The member need not have heard of it yet.
 func (r *Ring) LeaderOf(f int8) int8 {
 	for i := range r {
 		if r[i].Role == Leader && r[i].Term == r[f].Term {
@@ -60,7 +57,7 @@ func (r *Ring) LeaderOf(f int8) int8 {
 	return -1
 }
 
-// Current is the leader of the highest term that any member has taken, or -1 when that term has
+// Current returns the leader of the highest term that any member has taken, or -1 if that term has
 // none. A leader of an older term is deposed, although it may not know that yet.
 func (r *Ring) Current() int8 {
 	term := max(r[0].Term, r[1].Term, r[2].Term)
@@ -85,7 +82,7 @@ func (r *Ring) BlocksStepDown(l int8, reach Peers) engine.Reason {
 }
 
 // StepDown makes a leader a follower, in the highest term of the members that it reaches.
-func (r *Ring) StepDown(l int8, reach Peers) { r[l].follow(r.highestTerm(reach)) }
+func (r *Ring) StepDown(l int8, reach Peers) { r[l].adoptTerm(r.highestTerm(reach)) }
 
 func (r *Ring) highestTerm(among Peers) (term int8) {
 	for i := range r {
@@ -96,9 +93,8 @@ func (r *Ring) highestTerm(among Peers) (term int8) {
 	return term
 }
 
-// BlocksConfirm: before a leader gives its commit index to a read, a majority
-// must answer its heartbeat, and a member of a newer term does not. reach are
-// the members that it reaches.
+// BlocksConfirm returns why leader l cannot give its commit index to a read. A majority must answer
+// its heartbeat, and a member of a newer term does not. reach has the members that it can call.
 func (r *Ring) BlocksConfirm(l int8, reach Peers) engine.Reason {
 	var answer Peers
 	for i := range r {
@@ -106,7 +102,7 @@ func (r *Ring) BlocksConfirm(l int8, reach Peers) engine.Reason {
 			answer = answer.With(int8(i))
 		}
 	}
-	if ring := r[l].Members(); !answer.majority(ring) {
+	if ring := r[l].Members(); !answer.isMajorityOf(ring) {
 		return engine.Because("{0:om} reaches {1} of {2} OMs, which is no majority", int(l), (answer & ring).Len(), ring.Len())
 	}
 	return engine.Reason{}

@@ -36,7 +36,7 @@ func (e Entry) Conf() bool { return e.Ring != 0 }
 type Node struct {
 	Role     Role
 	Term     int8
-	Ring     Peers // it was started with; the last CONF entry takes its place
+	Ring     Peers // the members at its start, until a CONF entry replaces them
 	Commit   int8
 	Snapshot int8 // last entry of its last snapshot
 	Purged   int8 // the log begins after it
@@ -44,7 +44,7 @@ type Node struct {
 	Entries  [MaxLog]Entry // entry i is at i-1
 }
 
-// At is entry i, from 1; the zero Entry, of term 0, where there is none.
+// At returns entry i, counted from 1. Where there is none it returns the zero Entry, whose term is 0.
 func (n *Node) At(i int8) Entry {
 	if i < 1 || i > n.Last {
 		return Entry{}
@@ -52,7 +52,7 @@ func (n *Node) At(i int8) Entry {
 	return n.Entries[i-1]
 }
 
-// Writes is the number of transactions in the log, purged ones included.
+// Writes returns the number of transactions in the log, including purged ones.
 func (n *Node) Writes() int {
 	writes := 0
 	for _, e := range n.Entries[:n.Last] {
@@ -63,26 +63,26 @@ func (n *Node) Writes() int {
 	return writes
 }
 
-// Start is the first index that is, or will be, in the log.
+// Start returns the first index that is not purged.
 func (n *Node) Start() int8 { return n.Purged + 1 }
 
-// append adds an entry of the node's own term.
-func (n *Node) append(ring Peers) {
+// appendEntry adds an entry of the node's own term: a CONF entry with a ring, or a transaction if ring
+// is empty.
+func (n *Node) appendEntry(ring Peers) {
 	n.Entries[n.Last] = Entry{n.Term, ring}
 	n.Last++
 }
 
-// cut drops the entries after one.
-func (n *Node) cut(last int8) {
+// truncate drops the entries after index last.
+func (n *Node) truncate(last int8) {
 	for i := last; i < n.Last; i++ {
 		n.Entries[i] = Entry{}
 	}
 	n.Last = last
 }
 
-// Conf is the ring as the node knows it, committed or not: that of its last
-// CONF entry, and that of the one before. at is the index of the last one, 0
-// when there is none.
+// Conf returns the members of the node's last CONF entry, committed or not, and those of the one
+// before. at is the index of the last one, or 0 if there is none.
 func (n *Node) Conf() (ring, before Peers, at int8) {
 	ring, before = n.Ring, n.Ring
 	for i, e := range n.Entries[:n.Last] {
@@ -93,8 +93,8 @@ func (n *Node) Conf() (ring, before Peers, at int8) {
 	return ring, before, at
 }
 
-// Changed is the index of the last CONF entry with another ring than before it,
-// 0 when there is none. A startup CONF entry has the same.
+// Changed returns the index of the last CONF entry that changes the members, or 0. A startup entry
+// does not change them.
 func (n *Node) Changed() (at int8) {
 	ring := n.Ring
 	for i, e := range n.Entries[:n.Last] {
@@ -105,7 +105,7 @@ func (n *Node) Changed() (at int8) {
 	return at
 }
 
-// Members is the ring as the node knows it.
+// Members returns the members of the node's last CONF entry, committed or not.
 func (n *Node) Members() Peers {
 	for i := n.Last - 1; i >= 0; i-- {
 		if e := n.Entries[i]; e.Conf() {
@@ -120,22 +120,22 @@ func (n *Node) Members() Peers {
 // has two entries for that, a joint and a stable one.
 func (n *Node) Quorum(some Peers) bool {
 	ring, before, at := n.Conf()
-	return some.majority(ring) && (at <= n.Commit || before == 0 || some.majority(before))
+	return some.isMajorityOf(ring) && (at <= n.Commit || before == 0 || some.isMajorityOf(before))
 }
 
-// Common is how many entries two logs share from the first one on.
+// Common returns how many entries two logs share, from the first one on.
 func Common(x, y *Node) int8 {
 	least := min(x.Last, y.Last)
 	for i := least; i > 0; i-- {
 		if x.Entries[i-1] == y.Entries[i-1] {
-			return i // of one index and term: all before are the same too
+			return i // entries with the same index and term have the same predecessors
 		}
 	}
 	return 0
 }
 
-// newer reports whether a log is ahead of another in an election.
-func (n *Node) newer(than *Node) bool {
+// isAheadOf reports whether a log is more up to date than another, as an election compares them.
+func (n *Node) isAheadOf(than *Node) bool {
 	mine, other := n.At(n.Last).Term, than.At(than.Last).Term
 	return mine > other || mine == other && n.Last > than.Last
 }

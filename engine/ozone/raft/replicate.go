@@ -2,14 +2,14 @@ package raft
 
 import "interleave/engine"
 
-// Match is the leader's matchIndex of a member: how far their logs agree. An
-// append and its answer are one event here, so there is nothing to find out.
+// Match returns leader l's matchIndex of follower f, up to which their logs agree. An append and its
+// answer are one event, so the leader always knows it.
 func (r *Ring) Match(l, f int8) int8 { return Common(&r[l], &r[f]) }
 
-// Next is the leader's nextIndex of a member.
+// Next returns leader l's nextIndex of follower f.
 func (r *Ring) Next(l, f int8) int8 { return r.Match(l, f) + 1 }
 
-// blocksAppend is the reason common to what a leader sends on the append path.
+// blocksAppend requires that l is a leader, and f a member of its ring whose term is not higher.
 func (r *Ring) blocksAppend(l, f int8) engine.Reason {
 	switch {
 	case r[l].Role != Leader:
@@ -22,8 +22,8 @@ func (r *Ring) blocksAppend(l, f int8) engine.Reason {
 	return engine.Reason{}
 }
 
-// BlocksReplicate: a leader sends the entry at nextIndex, unless it has purged
-// it, or the entry before is missing.
+// BlocksReplicate returns why leader l cannot send follower f the entry at its nextIndex. There must
+// be one, it must not be purged, and [Ring.Orphan] must be false.
 func (r *Ring) BlocksReplicate(l, f int8, p Previous) engine.Reason {
 	if why := r.blocksAppend(l, f); !why.Well() {
 		return why
@@ -40,18 +40,19 @@ func (r *Ring) BlocksReplicate(l, f int8, p Previous) engine.Reason {
 	return engine.Reason{}
 }
 
-// Replicate sends one entry. The member drops what conflicts with it.
+// Replicate sends follower f its next entry. The follower takes the term, and drops entries that
+// conflict.
 func (r *Ring) Replicate(l, f int8) {
 	next := r.Next(l, f)
 	n := &r[f]
-	n.follow(r[l].Term)
-	n.cut(next - 1)
+	n.adoptTerm(r[l].Term)
+	n.truncate(next - 1)
 	n.Entries[next-1] = r[l].Entries[next-1]
 	n.Last = next
 }
 
-// BlocksCommit: a leader commits through the last entry of its own term that a
-// majority has.
+// BlocksCommit returns why leader l cannot move its commit index. A majority must have an uncommitted
+// entry of the leader's own term.
 func (r *Ring) BlocksCommit(l int8) engine.Reason {
 	n := &r[l]
 	if n.Role != Leader {
@@ -60,18 +61,18 @@ func (r *Ring) BlocksCommit(l int8) engine.Reason {
 	if n.Commit == n.Last {
 		return engine.Because("{0:om} has committed all its entries", int(l))
 	}
-	if r.committable(l) > n.Commit {
+	if r.lastCommittable(l) > n.Commit {
 		return engine.Reason{}
 	}
 	first := n.Commit + 1
-	if own := r.own(l); own > first {
-		return engine.Because("only {1} of {2} OMs have entry {0}, the leader's startup entry", int(own), r.holders(l, own).Len(), n.Members().Len())
+	if own := r.firstUncommittedOfTerm(l); own > first {
+		return engine.Because("only {1} of {2} OMs have entry {0}, the leader's startup entry", int(own), r.membersWith(l, own).Len(), n.Members().Len())
 	}
-	return engine.Because("only {1} of {2} OMs have entry {0}", int(first), r.holders(l, first).Len(), n.Members().Len())
+	return engine.Because("only {1} of {2} OMs have entry {0}", int(first), r.membersWith(l, first).Len(), n.Members().Len())
 }
 
-// holders are the members of the leader's ring whose logs have its entry i.
-func (r *Ring) holders(l, i int8) Peers {
+// membersWith returns the members of the leader's ring whose logs have its entry i.
+func (r *Ring) membersWith(l, i int8) Peers {
 	held := Only(l)
 	for k := range r {
 		if n := int8(k); n != l && r.Match(l, n) >= i {
@@ -81,20 +82,20 @@ func (r *Ring) holders(l, i int8) Peers {
 	return held & r[l].Members()
 }
 
-// committable is the last index that the leader may commit now. Entries of older
-// terms are committed along with one of its own.
-func (r *Ring) committable(l int8) int8 {
+// lastCommittable returns the last index that the leader may commit now. Entries of older terms are
+// committed only along with one of its own.
+func (r *Ring) lastCommittable(l int8) int8 {
 	n := &r[l]
 	for i := n.Last; i > n.Commit; i-- {
-		if n.At(i).Term == n.Term && n.Quorum(r.holders(l, i)) {
+		if n.At(i).Term == n.Term && n.Quorum(r.membersWith(l, i)) {
 			return i
 		}
 	}
 	return n.Commit
 }
 
-// own is the first entry of the leader's own term that is not committed.
-func (r *Ring) own(l int8) int8 {
+// firstUncommittedOfTerm returns the first entry of the leader's own term that is not committed.
+func (r *Ring) firstUncommittedOfTerm(l int8) int8 {
 	n := &r[l]
 	i := n.Commit + 1
 	for i < n.Last && n.At(i).Term != n.Term {
@@ -103,11 +104,11 @@ func (r *Ring) own(l int8) int8 {
 	return i
 }
 
-// Advance moves the leader's commit index.
-func (r *Ring) Advance(l int8) { r[l].Commit = r.committable(l) }
+// Advance moves the leader's commit index to the last entry of its own term that a majority has.
+func (r *Ring) Advance(l int8) { r[l].Commit = r.lastCommittable(l) }
 
-// BlocksLearn: the commit index comes with an append or a heartbeat, and there
-// is none for a member that needs an entry that is purged.
+// BlocksLearn returns why a heartbeat of leader l would tell follower f nothing. A follower that needs
+// a purged entry gets none.
 func (r *Ring) BlocksLearn(l, f int8) engine.Reason {
 	if why := r.blocksAppend(l, f); !why.Well() {
 		return why
@@ -122,8 +123,9 @@ func (r *Ring) BlocksLearn(l, f int8) engine.Reason {
 	return engine.Reason{}
 }
 
-// Learn is a heartbeat.
+// Learn delivers a heartbeat. The follower takes the term, and the commit index as far as its log
+// agrees.
 func (r *Ring) Learn(l, f int8) {
-	r[f].follow(r[l].Term)
+	r[f].adoptTerm(r[l].Term)
 	r[f].Commit = max(r[f].Commit, min(r[l].Commit, r.Match(l, f)))
 }

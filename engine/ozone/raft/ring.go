@@ -2,10 +2,11 @@ package raft
 
 import "interleave/engine"
 
-// Ring is every member, in the ring or not yet.
+// Ring has the state of every node, including those that are not members yet. In its methods l is the
+// number of a leader, and f that of a follower.
 type Ring [MaxMembers]Node
 
-// Leads is the leader of the highest term among some members, or -1.
+// Leads returns the leader with the highest term among some members, or -1. It may be deposed.
 func (r *Ring) Leads(among Peers) int8 {
 	leader := int8(-1)
 	for i := range r {
@@ -17,19 +18,18 @@ func (r *Ring) Leads(among Peers) int8 {
 	return leader
 }
 
-// Newest is the member whose log is ahead of all others: it has every entry that
-// is committed.
+// Newest returns the member whose log is ahead of all others. It has every committed entry.
 func (r *Ring) Newest() int8 {
 	best := int8(0)
 	for i := range r {
-		if r[i].newer(&r[best]) {
+		if r[i].isAheadOf(&r[best]) {
 			best = int8(i)
 		}
 	}
 	return best
 }
 
-// BlocksLead: only a leader adds entries to the log.
+// BlocksLead returns a reason unless l takes itself for the leader.
 func (r *Ring) BlocksLead(l int8) engine.Reason {
 	if r[l].Role != Leader {
 		return engine.Because("{0:om} is not the leader", int(l))
@@ -38,27 +38,27 @@ func (r *Ring) BlocksLead(l int8) engine.Reason {
 }
 
 // Write adds a transaction to the leader's log.
-func (r *Ring) Write(l int8) { r[l].append(0) }
+func (r *Ring) Write(l int8) { r[l].appendEntry(0) }
 
 // Reconfigure adds a CONF entry with a new ring to the leader's log.
-func (r *Ring) Reconfigure(l int8, ring Peers) { r[l].append(ring) }
+func (r *Ring) Reconfigure(l int8, ring Peers) { r[l].appendEntry(ring) }
 
 // Lead makes a member the leader of a term at once, as the only member of its
 // ring, with its startup CONF entry committed.
 func (r *Ring) Lead(l, term int8) {
 	r[l].Term, r[l].Ring = term, Only(l)
-	r[l].rule()
+	r[l].becomeLeader()
 	r[l].Commit = r[l].Last
 }
 
-// rule makes the node the leader: it appends its startup CONF entry.
-func (n *Node) rule() {
+// becomeLeader makes the node the leader of its term, and appends its startup entry.
+func (n *Node) becomeLeader() {
 	n.Role = Leader
-	n.append(n.Members())
+	n.appendEntry(n.Members())
 }
 
-// BlocksElect: a candidate needs the votes of a majority, and nobody votes for
-// a log that is behind its own. reach are the members that it can reach.
+// BlocksElect returns why candidate x cannot win an election. It needs the votes of a majority, and
+// nobody votes for a log that is behind its own. reach has the members that it can call.
 func (r *Ring) BlocksElect(x int8, reach Peers) engine.Reason {
 	n := &r[x]
 	ring := n.Members()
@@ -68,17 +68,17 @@ func (r *Ring) BlocksElect(x int8, reach Peers) engine.Reason {
 	case !ring.Has(x):
 		return engine.Because("{0:om} does not know yet that it is a member", int(x))
 	}
-	if votes := r.votes(x, reach); !n.Quorum(votes) {
+	if votes := r.votersFor(x, reach); !n.Quorum(votes) {
 		return engine.Because("{0:om} gets only {1} of {2} votes", int(x), (votes & ring).Len(), ring.Len())
 	}
 	return engine.Reason{}
 }
 
-// votes are the members that vote for a candidate, itself among them.
-func (r *Ring) votes(x int8, reach Peers) Peers {
+// votersFor returns the members that vote for candidate x, including x.
+func (r *Ring) votersFor(x int8, reach Peers) Peers {
 	votes := Only(x)
 	for i := range r {
-		if n := int8(i); reach.Has(n) && !r[n].newer(&r[x]) {
+		if n := int8(i); reach.Has(n) && !r[n].isAheadOf(&r[x]) {
 			votes = votes.With(n)
 		}
 	}
@@ -91,15 +91,15 @@ func (r *Ring) Elect(x int8, reach Peers) {
 	term := r.highestTerm(reach.With(x)) + 1
 	for i := range r {
 		if reach.Has(int8(i)) {
-			r[i].follow(term)
+			r[i].adoptTerm(term)
 		}
 	}
 	r[x].Term = term
-	r[x].rule()
+	r[x].becomeLeader()
 }
 
-// follow takes a term; a leader of an older one steps down.
-func (n *Node) follow(term int8) {
+// adoptTerm makes the node a follower in a term, if that is higher than its own.
+func (n *Node) adoptTerm(term int8) {
 	if term > n.Term {
 		n.Term, n.Role = term, Follower
 	}

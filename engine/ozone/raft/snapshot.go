@@ -8,26 +8,26 @@ func (r *Ring) Behind(l, f int8) bool {
 	return r[l].Role == Leader && l != f && r[l].Members().Has(f) && r.Match(l, f) < r[l].Purged
 }
 
-// Previous is about the entry before the next one that a member needs, which goes
-// with every append: the leader finds it in its log, or as the last entry of its
-// database, or not at all (LogAppender.getPrevious).
+// Previous says what a leader does about the entry before the one that it sends, which every append
+// must name. It finds that entry in its log, or as the last one of its database, or not at all
+// (LogAppender.getPrevious).
 type Previous struct {
-	Database int8 // last entry of the leader's database
-	// Notifies: a leader that does not find it notifies in place of an append
-	// (LogAppender.shouldInstallSnapshot since RATIS-2487). Without it the entry
-	// is sent all the same, which the Ratis of before could not.
+	Database int8 // the last entry of the leader's database
+	// Notifies means that a leader which does not find the entry notifies instead of appending
+	// (LogAppender.shouldInstallSnapshot, since RATIS-2487). Otherwise the model appends anyway, which
+	// older versions of Ratis could not.
 	Notifies bool
 }
 
-// Orphan reports whether the leader notifies a member since the entry before the
-// next one that it needs is missing.
+// Orphan reports whether leader l notifies follower f only because it has purged the entry before the
+// next one that f needs.
 func (r *Ring) Orphan(l, f int8, p Previous) bool {
 	purged := r[l].Purged
 	return p.Notifies && purged > 0 && purged < r[l].Last && purged != p.Database && purged == r.Match(l, f)
 }
 
-// BlocksNotify: a leader tells a member to install a snapshot when it has purged
-// the next entry that the member needs, or lacks the one before, and only then.
+// BlocksNotify returns why leader l does not tell follower f to install a snapshot. It does so only if
+// it has purged the next entry that f needs, or if [Ring.Orphan] is true.
 func (r *Ring) BlocksNotify(l, f int8, p Previous) engine.Reason {
 	if why := r.blocksAppend(l, f); !why.Well() {
 		return why
@@ -44,10 +44,10 @@ func (r *Ring) Installed(l, f int8) bool {
 	return r[f].Snapshot > 0 && r[f].Snapshot+1 >= r[l].Start()
 }
 
-// Notify is the term that comes with the notification.
-func (r *Ring) Notify(l, f int8) { r[f].follow(r[l].Term) }
+// Notify gives follower f the term that comes with a notification of leader l.
+func (r *Ring) Notify(l, f int8) { r[f].adoptTerm(r[l].Term) }
 
-// Snap notes a snapshot that ends at an index.
+// Snap records that the node has taken a snapshot which ends at an index.
 func (n *Node) Snap(index int8) { n.Snapshot = index }
 
 // Purge drops the log through an index.
@@ -58,16 +58,16 @@ func (n *Node) Purge(through int8) { n.Purged = through }
 func (r *Ring) Reset(f, index int8) {
 	from := r[r.Newest()]
 	n := &r[f]
-	n.cut(0)
+	n.truncate(0)
 	copy(n.Entries[:index], from.Entries[:index])
 	n.Last, n.Commit, n.Snapshot, n.Purged = index, index, index, index
 }
 
-// Stop loses what is not on disk.
+// Stop loses what is not on disk: the role and the commit index.
 func (n *Node) Stop() { n.Role, n.Commit = Follower, 0 }
 
-// Resume is a start: what the database has is committed. A log that does not
-// agree with it begins after it.
+// Resume restarts member x, whose database has the entries up to an index. They count as committed. If
+// its log does not agree with them, it begins after them.
 func (r *Ring) Resume(x, database int8) {
 	if Common(&r[x], &r[r.Newest()]) < database {
 		r.Reset(x, database)

@@ -1,117 +1,190 @@
 package hdds16832
 
 import (
-	"fmt"
 	"slices"
 
 	"interleave/engine"
 	"interleave/scenarios/kit"
 )
 
+// An action has a guard, blocksX, which returns why it cannot happen, and an effect X. An event is an
+// action with its arguments. A Fair one that stays possible happens sooner or later, and the others may
+// never happen. Calls that begin with "record" only describe an event for the page.
+//
+// The bug has its cause in applyConf of this file, and does its harm in installFromLeader.
 type action = engine.Action[state]
-
-var (
-	omNames  = []string{"a", "b", "c"}       // in keys and links
-	omTitles = []string{"om1", "om2", "om3"} // in words
-	omArgs   = []engine.Arg{
-		{Name: "a", Title: "om1", Short: "1", N: omA},
-		{Name: "b", Title: "om2", Short: "2", N: omB},
-		{Name: "c", Title: "om3", Short: "3", N: omC},
-	}
-)
 
 // actions returns all actions, in the order of the list of events.
 func (m *model) actions() []action {
-	return slices.Concat(m.ringActions(), m.logActions(), m.applyActions(), m.installActions(), m.environment())
+	return slices.Concat(m.ringActions(), m.logActions(), m.applyActions(), m.installActions(), m.faultActions())
 }
 
-// one is an action of a single OM.
-func one(a action) action {
-	a.Each = engine.Each(omArgs)
-	return a
+// applyActions returns what an OM does with its committed entries.
+func (m *model) applyActions() []action {
+	return []action{
+		{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Each: eachOM(),
+			Ozone: "OzoneManagerStateMachine.notifyConfigurationChanged", Unless: m.blocksApplyConf, Do: m.applyConf},
+		{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Each: eachOM(),
+			Ozone: "OzoneManagerStateMachine.applyTransaction", Unless: m.blocksApplyWrite, Do: m.applyWrite},
+		{Name: "snapshot", Key: "sn", Group: engine.GroupLog, Fair: true, Each: eachOM(),
+			Ozone: "OzoneManagerStateMachine.takeSnapshot", Unless: m.blocksTakeSnapshot, Do: m.takeSnapshot},
+	}
 }
 
-// needs is the setting that an event exists by.
-func (m *model) needs(setting string) func(engine.At) string {
+// blocksApplyConf requires that the next committed entry is a configuration entry.
+func (m *model) blocksApplyConf(s *state, at engine.At) engine.Reason {
+	if why := s.blocksApplyNext(at[0]); !why.Well() {
+		return why
+	}
+	if next := s.oms[at[0]].applied + 1; !s.ring[at[0]].At(next).Conf() {
+		return engine.Because("entry {0} is a write", int(next))
+	}
+	return engine.Reason{}
+}
+
+// applyConf is OzoneManagerStateMachine.notifyConfigurationChanged. It changes the peers, and not the
+// database. An entry that was applied before a crash changes nothing after it.
+//
+// [ha.Members.Update] calls addOMNodeToPeers for each new member:
+//
+//   - As shipped, an OM without a snapshot provider creates one, which lacks that member.
+//   - The patch is the branch AddsAlways there: the new provider gets the member, too.
+func (m *model) applyConf(s *state, at engine.At, rec *engine.Recorder) {
+	x := at[0]
+	o := &s.oms[x]
+	o.applied++
+	if o.applied > o.lastConfApplied {
+		o.lastConfApplied = o.applied
+		o.members.Update(&m.rules[x], s.ring[x].At(o.applied).Ring, s.config, rec)
+	}
+}
+
+// blocksApplyWrite requires that the next committed entry is a write.
+func (m *model) blocksApplyWrite(s *state, at engine.At) engine.Reason {
+	if why := s.blocksApplyNext(at[0]); !why.Well() {
+		return why
+	}
+	if next := s.oms[at[0]].applied + 1; s.ring[at[0]].At(next).Conf() {
+		return engine.Because("entry {0} is a configuration entry", int(next))
+	}
+	return engine.Reason{}
+}
+
+// applyWrite is OzoneManagerStateMachine.applyTransaction. The model flushes the write at once.
+func (m *model) applyWrite(s *state, at engine.At, _ *engine.Recorder) {
+	o := &s.oms[at[0]]
+	o.applied++
+	o.flushed = o.applied
+}
+
+// blocksApplyNext requires a committed entry that the OM has not applied, and that no downloaded
+// checkpoint waits.
+func (s *state) blocksApplyNext(x int8) engine.Reason {
+	if why := s.blocksUnlessUp(x); !why.Well() {
+		return why
+	}
+	o, n := &s.oms[x], &s.ring[x]
+	switch {
+	case o.install.Index > 0:
+		return engine.Because("it waits to complete the checkpoint install")
+	case o.applied >= n.Commit:
+		return engine.Because("{0:om} has applied all that it knows to be committed", int(x))
+	}
+	return engine.Reason{}
+}
+
+// blocksTakeSnapshot requires that the threshold is reached. In the model only a leader takes snapshots.
+func (m *model) blocksTakeSnapshot(s *state, at engine.At) engine.Reason {
+	x := at[0]
+	if why := s.blocksUnlessUp(x); !why.Well() {
+		return why
+	}
+	n, o := &s.ring[x], &s.oms[x]
+	if why := s.ring.BlocksLead(x); !why.Well() {
+		return why
+	}
+	if why := s.blocksWhileChanging(); !why.Well() {
+		return why
+	}
+	if since := m.logIndex(n, o.applied) - m.logIndex(n, n.Snapshot); since < m.snapshotThreshold {
+		return engine.Because("only {0|entry|entries} since the last Ratis snapshot, and the threshold is {1}", since, m.snapshotThreshold)
+	}
+	return engine.Reason{}
+}
+
+// takeSnapshot is OzoneManagerStateMachine.takeSnapshot, which flushes all that is applied. Ratis then
+// purges the log.
+func (m *model) takeSnapshot(s *state, at engine.At, _ *engine.Recorder) {
+	x := at[0]
+	through := m.purgeIndex(s, x)
+	s.oms[x].flushed = s.oms[x].applied
+	s.ring[x].Snap(s.oms[x].applied)
+	if through > 0 {
+		s.ring[x].Purge(through)
+	}
+}
+
+// purgeIndex returns the entry through which a snapshot would now purge the log, or 0 if the purge gap
+// is not reached. Unless purgesToMinCommit is set, it does not spare what a follower still needs.
+func (m *model) purgeIndex(s *state, x int8) int8 {
+	n := &s.ring[x]
+	through := s.oms[x].applied
+	for i := range s.ring {
+		if m.purgesToMinCommit && n.Members().Has(int8(i)) {
+			through = min(through, s.ring[i].Commit)
+		}
+	}
+	if m.logIndex(n, through)-m.logIndex(n, n.Purged) < m.purgeGap {
+		return 0
+	}
+	return through
+}
+
+// blocksUnlessUp requires that the OM is running.
+func (s *state) blocksUnlessUp(x int8) (why engine.Reason) {
+	if s.oms[x].process != up {
+		why = s.notUpReason(x)
+	}
+	return why
+}
+
+// notUpReason is a function of its own, so that the compiler inlines blocksUnlessUp.
+func (s *state) notUpReason(x int8) engine.Reason {
+	if s.oms[x].process == notStarted {
+		return engine.Because("{0:om} has not started", int(x))
+	}
+	return engine.Because("{0:om} is down", int(x))
+}
+
+// blocksCall requires that both ends of a call are running and connected.
+func (s *state) blocksCall(from, to int8) engine.Reason {
+	if why := s.blocksUnlessUp(from); !why.Well() {
+		return why
+	}
+	if why := s.blocksUnlessUp(to); !why.Well() {
+		return why
+	}
+	switch {
+	case s.partitioned.Has(from):
+		return engine.Because("{0:om} is partitioned", int(from))
+	case s.partitioned.Has(to):
+		return engine.Because("{0:om} is partitioned", int(to))
+	}
+	return engine.Reason{}
+}
+
+// blocksIfLogFull bounds the model: it requires room for one more entry in an OM's log.
+func (m *model) blocksIfLogFull(s *state, l int8) engine.Reason {
+	if s.ring[l].Last >= m.maxEntries {
+		return engine.Because("the log of this run is full: {0} entries", int(m.maxEntries))
+	}
+	return engine.Reason{}
+}
+
+// needsSetting leaves an action out of the setups in which a setting is off.
+func (m *model) needsSetting(setting string) func(engine.At) string {
 	return func(engine.At) string { return kit.NotOff(m.setup, setting) }
 }
 
-func (m *model) ringActions() []action {
-	return []action{
-		one(action{Name: "start", Key: "st", Group: engine.GroupLog, Label: "{0} starts",
-			Ozone: "OzoneManager.start", Unless: m.blocksStart, Do: m.startUp}),
-		one(action{Name: "bootstrap", Key: "bs", Group: engine.GroupLog, Label: "{0} is bootstrapped into the ring",
-			Ozone: "OzoneManager.bootstrap", Unless: m.blocksBootstrap, Do: m.bootstrap}),
-		one(action{Name: "decommission", Key: "dc", Group: engine.GroupLog, Label: "{0} is decommissioned", Absent: m.needs("decommission"),
-			Ozone: "OMAdminProtocolServerSideImpl.decommission → OzoneManagerRatisServer.removeOMFromRatisRing", Unless: m.blocksDecommission, Do: m.decommission}),
-		one(action{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Label: "{0} becomes the leader",
-			Ozone: "OzoneManager.transferLeadership", Unless: m.blocksElect, Do: m.elect,
-			Says: func(s *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: omTitles[at[0]] + " becomes the leader", Brief: "elect"}
-			}}),
-		// Without a partition every OM that is up takes part in each election.
-		one(action{Name: "step-down", Key: "sd", Group: engine.GroupLog, Fair: true, Label: "{0} meets a higher term and steps down", Absent: m.needs("cut"),
-			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksStepDown, Do: m.stepDown, Says: saysStepDown}),
-	}
-}
-
-func (m *model) logActions() []action {
-	return []action{
-		one(action{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Label: "client writes to {0}", Brief: "write to {0}",
-			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksWrite, Do: m.write, Says: saysWrite}),
-		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} sends {1} the next entry",
-			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate, Says: m.saysReplicate},
-		one(action{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Label: "{0} commits what a majority has",
-			Ozone: "LeaderStateImpl.updateCommit", Unless: m.blocksCommit, Do: func(s *state, at engine.At, _ *engine.Recorder) { s.ring.Advance(at[0]) }, Says: m.saysCommit}),
-		one(action{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Label: "{0} gets a heartbeat from the leader",
-			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksLearn, Do: m.learn, Says: m.saysLearn}),
-	}
-}
-
-func (m *model) applyActions() []action {
-	return []action{
-		one(action{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Label: "{0} applies a configuration entry",
-			Ozone: "OzoneManagerStateMachine.notifyConfigurationChanged", Unless: m.blocksConf, Do: m.conf,
-			Says: m.saysApply}),
-		one(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Label: "{0} applies a write",
-			Ozone: "OzoneManagerStateMachine.applyTransaction", Unless: m.blocksApply, Do: m.apply,
-			Says: m.saysApply}),
-		one(action{Name: "snapshot", Key: "sn", Group: engine.GroupLog, Fair: true, Label: "{0} takes a Ratis snapshot",
-			Ozone: "OzoneManagerStateMachine.takeSnapshot", Unless: m.blocksSnapshot, Do: m.snapshot, Says: m.saysSnapshot}),
-	}
-}
-
-func (m *model) installActions() []action {
-	return []action{
-		{Name: "notify", Key: "n", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Label: "{0} notifies {1} to install a checkpoint",
-			Ozone: "SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot", Unless: m.blocksNotify, Do: m.notify,
-			Says: func(_ *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: fmt.Sprintf("%s notifies %s to install a checkpoint", omTitles[at[0]], omTitles[at[1]]), Brief: "notify " + omTitles[at[1]]}
-			}},
-		one(action{Name: "install", Key: "in", Group: engine.GroupApply, Fair: true, Label: "{0} tries to download the checkpoint",
-			Ozone: "OzoneManager.installSnapshotFromLeader", Unless: m.blocksInstall, Do: m.install, Says: m.saysInstall}),
-		one(action{Name: "install-failed", Key: "if", Group: engine.GroupApply, Fair: true, Label: "{0} reports the error and drops the install",
-			Ozone: "SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot", Unless: m.blocksFailed, Do: m.failed,
-			Says: func(_ *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: omTitles[at[0]] + " reports the error and drops the install", Brief: "log the error"}
-			}}),
-		one(action{Name: "reload", Key: "rl", Group: engine.GroupApply, Fair: true, Label: "{0} completes the checkpoint install", Brief: "finish install",
-			Ozone: "ServerState.reloadStateMachine", Unless: m.blocksReload, Do: m.reload}),
-	}
-}
-
-func (m *model) environment() []action {
-	of := func(name, key, brief, label, setting string, unless func(*state, engine.At) engine.Reason, do func(*state, engine.At, *engine.Recorder)) action {
-		return one(action{Name: name, Key: key, Group: engine.GroupEnvironment, Label: label, Brief: brief, Absent: m.needs(setting), Unless: unless, Do: do})
-	}
-	fault := func(a action) action {
-		a.Sign = engine.Fault
-		return a
-	}
-	return []action{
-		fault(of("cut", "ct", "partition", "{0} is partitioned", "cut", m.blocksCut, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.With(at[0]) })),
-		of("heal", "hl", "reconnect", "{0} reconnects", "cut", m.blocksHeal, func(s *state, at engine.At, _ *engine.Recorder) { s.cut = s.cut.Without(at[0]) }),
-		fault(of("crash", "cx", "crash", "{0} crashes", "crash", m.blocksCrash, m.crash)),
-		of("restart", "rs", "restart", "{0} restarts", "crash", m.blocksRestart, m.restart),
-	}
-}
+// eachOM returns the arguments of an action that has one event for each OM.
+func eachOM() [][]engine.Arg { return engine.Each(omArgs) }

@@ -2,7 +2,7 @@ package hdds16832
 
 import "interleave/engine"
 
-// challenges are tasks for the reader.
+// challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
 	return []engine.Challenge{
 		{Name: "missing-peer", Setup: "shipped", Property: "provider-mirrors-peers", Solution: "st1.bs2.r1-2.r1-2.c1.cf1",

@@ -17,7 +17,7 @@ const (
 	report = behind + fails + "." + fails
 )
 
-// presets are runs to look at. All their events happen.
+// presets returns the runs to look at. All their events happen.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "no-unhandled-error", Setup: "cut=on", Events: report,

@@ -59,12 +59,12 @@ func Scenario() *engine.Scenario {
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
-		Scope:      scope,
+		Scope:      describeScope,
 		FixRule:    "catch-up", // a null check alone keeps the rule of the report's run
 		Build:      machine,
 		Ending:     ending,
 		EventKinds: eventKinds,
-		Bounds:     bounds,
+		Bounds:     describeBounds,
 		Anchors:    []string{ha.Anchors(), raft.Anchors()},
 		Symptoms:   symptoms(),
 		LeavesOut:  leftOut,
@@ -91,10 +91,10 @@ var leftOut = []string{
 	"Longer logs. There are 6 entries and 2 terms, 5 entries with crash=on, 4 with peers=config, and 11 entries and 3 terms with cut=on.",
 }
 
-// bounds returns the size of a setup in words.
-func bounds(u engine.Setup) string {
+// describeBounds returns the size of a setup in words.
+func describeBounds(u engine.Setup) string {
 	m := newModel(u)
-	words := fmt.Sprintf("at most %d entries and %d terms", m.entries, m.terms)
+	words := fmt.Sprintf("at most %d entries and %d terms", m.maxEntries, m.maxTerms)
 	if u.Is("crash", "on") && u.Is("cut", "off") {
 		words += ", one OM down at a time"
 	}
@@ -110,8 +110,8 @@ const (
 	releases = "1.2.0 to 2.2.1 have this code (read from the tagged source, and run on 2.2.0). It came with HDDS-4330."
 )
 
-// scope returns which cases a search of a setup covers.
-func scope(u engine.Setup) string {
+// describeScope returns which cases a search of a setup covers.
+func describeScope(u engine.Setup) string {
 	crashes := "no crash"
 	if u.Is("crash", "on") {
 		crashes = "with crashes"
@@ -120,7 +120,7 @@ func scope(u engine.Setup) string {
 	return crashes + kit.Only(u.Is("cut", "off"), ", no partition") + ", " + ratis
 }
 
-// questions are offered on the page about the report.
+// questions returns the questions that the page about the report offers.
 func questions() []engine.Question {
 	return []engine.Question{
 		{Words: "Can the snapshot provider of om1 lack one of its peers?", Ask: `a/peers="b c" a/provider=c`},
@@ -140,4 +140,20 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"cut", "heal"}, Idle: "partition", Widest: "reconnect", OneAtATime: true},
 	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
 	{Actions: []string{"write"}, Idle: "write", Widest: "write w3 to om2"},
+}
+
+// machine returns the scenario's machine for a setup.
+func machine(u engine.Setup) engine.Machine {
+	m := newModel(u)
+	return engine.Compile(engine.Model[state]{
+		Init:       m.initialState(),
+		Actions:    m.withWording(m.actions()),
+		Properties: m.properties(),
+		Panels:     m.panels(),
+		Filter:     engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
+		Parameters: m.parameters(),
+		Names:      reasonNames(),
+		Scene:      m.draw,
+		Differs:    m.compareOMs,
+	})
 }

@@ -52,30 +52,30 @@ var factOfAction = map[string]engine.Facts{
 
 // facts returns the facts about all OMs.
 func (m *model) facts(s *state) (all engine.Facts) {
-	leader, crashes := s.leader(), m.cuts || s.down() < 0
+	leader, crashes := s.leader(), m.allowsPartitions || s.firstDown() < 0
 	for i := range s.oms {
 		x, o, n := int8(i), &s.oms[i], &s.ring[i]
 		var f engine.Facts
 		switch {
 		case o.process == down:
 			f = hasCrashed
-		case o.process == absent && s.config.Has(x):
+		case o.process == notStarted && s.config.Has(x):
 			f = mayStart
-		case o.process == absent:
+		case o.process == notStarted:
 			f = mayJoin
 		default:
-			f = isUp | installFacts[o.install.Status] | when(crashes, mayCrash)
+			f = isUp | installFacts[o.install.Status] | factsIf(crashes, mayCrash)
 			if o.applied < n.Commit {
-				f |= writeIsNext >> when(n.At(o.applied+1).Conf(), 1)
+				f |= writeIsNext >> factsIf(n.At(o.applied+1).Conf(), 1)
 			}
 			if leader >= 0 {
 				l := &s.ring[leader]
-				f |= when(n.Term != l.Term, mayLearn) | when(n.Commit < l.Commit, mayLearn)
+				f |= factsIf(n.Term != l.Term, mayLearn) | factsIf(n.Commit < l.Commit, mayLearn)
 			}
 			if n.Role == raft.Leader {
 				all |= m.leaderFacts(s, i)
 			} else {
-				f |= when(n.Term < m.terms, mayLead)
+				f |= factsIf(n.Term < m.maxTerms, mayLead)
 			}
 		}
 		all |= f << (i * factsPerOM)
@@ -86,14 +86,14 @@ func (m *model) facts(s *state) (all engine.Facts) {
 // leaderFacts returns the facts about a leader that is up, and about what the others lack of its log.
 func (m *model) leaderFacts(s *state, l int) engine.Facts {
 	n := &s.ring[l]
-	mostEntries := int(s.oms[l].applied-n.Snapshot) * max(m.confs, m.writes)
-	all := when(n.Last < m.entries, mayWrite) | when(n.Commit != n.Last, mayCommit) |
-		when(mostEntries >= m.threshold, maySnapshot) | when(n.Purged > 0, hasPurged)
+	mostEntries := int(s.oms[l].applied-n.Snapshot) * max(m.indexesPerConf, m.indexesPerWrite)
+	all := factsIf(n.Last < m.maxEntries, mayWrite) | factsIf(n.Commit != n.Last, mayCommit) |
+		factsIf(mostEntries >= m.snapshotThreshold, maySnapshot) | factsIf(n.Purged > 0, hasPurged)
 	all <<= l * factsPerOM
 	for f := range s.ring {
 		if f != l {
 			shared := raft.Common(n, &s.ring[f])
-			all |= (when(shared < n.Last, lacksEntry) & when(shared >= n.Purged, lacksEntry)) << (f*factsPerOM + l)
+			all |= (factsIf(shared < n.Last, lacksEntry) & factsIf(shared >= n.Purged, lacksEntry)) << (f*factsPerOM + l)
 		}
 	}
 	return all
@@ -101,8 +101,8 @@ func (m *model) leaderFacts(s *state, l int) engine.Facts {
 
 var installFacts = [ha.Installed + 1]engine.Facts{ha.Queued: installQueued, ha.Failed: installFailed, ha.Downloaded: installDownloaded}
 
-// when returns the facts if the condition is true, and otherwise none.
-func when(condition bool, f engine.Facts) engine.Facts {
+// factsIf returns the facts if the condition is true, and otherwise none.
+func factsIf(condition bool, f engine.Facts) engine.Facts {
 	if condition {
 		return f
 	}

@@ -23,12 +23,12 @@ func TestEquivalentVersions(t *testing.T) {
 		}
 		peers := func() raft.Peers { return raft.Peers(take(1 << oms)) }
 		members := ha.Members{Raft: peers(), Nodes: peers(), Provider: peers(), HasProvider: take(2) == 1}
-		rules := ha.Rules{Self: int8(take(oms)), Names: omNames, Version: versionOf(version)}
+		rules := ha.Rules{Self: int8(take(oms)), Names: omKeys, Version: versionOf(version)}
 		ring, config := peers(), peers()
 		o.updated = members
 		o.updated.Update(&rules, ring, config, nil)
 		o.install.Begin(int8(ring) % oms)
-		o.found = o.install.Download(&rules, &members, config.Has(omA), nil)
+		o.found = o.install.Download(&rules, &members, config.Has(om1), nil)
 		return o
 	}
 	const inputs = 1 << (5 * oms) * 2 * oms

@@ -2,26 +2,26 @@ package hdds16832
 
 import "interleave/engine"
 
-// setups are the rows of the patch matrix, in order.
+// setups returns the rows of the patch matrix, in order.
 func setups() []engine.NamedSetup {
 	all := []engine.NamedSetup{
 		{Name: "shipped", Set: ""},
-		{Name: "patched", Set: every("add-always")},
+		{Name: "patched", Set: onAllOMs("add-always")},
 	}
 	add := func(name, set string) { all = append(all, engine.NamedSetup{Name: name, Set: set}) }
 	for _, v := range []string{"add-always", "put-first", "null-check", "catch-all"} {
-		add(v, every(v))
+		add(v, onAllOMs(v))
 	}
 	for _, v := range []string{"shipped", "add-always", "put-first", "null-check", "catch-all"} {
-		add(v+"-crash", every(v)+" crash=on")
+		add(v+"-crash", onAllOMs(v)+" crash=on")
 	}
 	for _, v := range []string{"shipped", "add-always"} {
-		add(v+"-peers", every(v)+" peers=config")
+		add(v+"-peers", onAllOMs(v)+" peers=config")
 	}
 	add("shipped-min-commit", "purge=min-commit")
 	add("shipped-master", "ratis=master")
-	add("add-always-master", every("add-always")+" ratis=master")
-	add("add-always-crash-master", every("add-always")+" crash=on ratis=master")
+	add("add-always-master", onAllOMs("add-always")+" ratis=master")
+	add("add-always-crash-master", onAllOMs("add-always")+" crash=on ratis=master")
 	add("shipped-min-commit-master", "purge=min-commit ratis=master")
 	add("shipped-rebootstrap", "decommission=on")
 	add("patched-a", "a=add-always")
@@ -29,5 +29,5 @@ func setups() []engine.NamedSetup {
 	return all
 }
 
-// every gives all three OMs one version.
-func every(version string) string { return "a=" + version + " b=" + version + " c=" + version }
+// onAllOMs gives all three OMs one version.
+func onAllOMs(version string) string { return "a=" + version + " b=" + version + " c=" + version }

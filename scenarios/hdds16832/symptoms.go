@@ -91,7 +91,7 @@ func findFailure(e symptom.Evidence) (symptom.Diagnosis, bool) {
 		}
 		thrown := throws[i]
 		d := symptom.Diagnosis{
-			Answer: symptom.Bug, Lines: []symptom.Seen{thrown}, Roles: []symptom.Role{{Log: thrown.Component, Model: omNames[0]}},
+			Answer: symptom.Bug, Lines: []symptom.Seen{thrown}, Roles: []symptom.Role{{Log: thrown.Component, Model: omKeys[0]}},
 			Reason: fmt.Sprintf("%s cannot install a checkpoint: its snapshot provider does not know the leader.", thrown.Node),
 		}
 		if len(begun) == 0 {
@@ -100,7 +100,7 @@ func findFailure(e symptom.Evidence) (symptom.Diagnosis, bool) {
 		d.Lines = []symptom.Seen{begun[0], thrown}
 		for _, s := range e.Find(leaderAsks) {
 			if s.Values["om"] == begun[0].Values["om"] && s.Component != thrown.Component {
-				d.Roles = append(d.Roles[:1], symptom.Role{Log: s.Component, Model: omNames[1]})
+				d.Roles = append(d.Roles[:1], symptom.Role{Log: s.Component, Model: omKeys[1]})
 			}
 		}
 		return d, true

@@ -18,10 +18,10 @@ func TestLargeOnlyWaitingStopsCommits(t *testing.T) {
 			if l := s.leader(); l >= 0 && firstOM(func(x int8) bool { return m.waitsInVain(s, l, x) }) >= 0 {
 				return engine.Reason{}
 			}
-			return m.uncommitted(s)
+			return m.twoOfThreeCommit(s)
 		}
 		machine := engine.Compile(engine.Model[state]{
-			Init: m.start(), Actions: m.actions(), Names: names(), Panels: m.panels(), Filter: engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
+			Init: m.initialState(), Actions: m.withWording(m.actions()), Names: reasonNames(), Panels: m.panels(), Filter: engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
 			Properties: []engine.Property[state]{engine.AlwaysEventually("commits", "Two of three OMs commit, unless one waits", hangsOtherwise)},
 		})
 		if a, _ := explore.Search(t.Context(), machine, explore.Options{}).Answer("commits"); a.Verdict != want {

@@ -12,5 +12,8 @@ func (i *Install) BlocksBegin() engine.Reason { return i.BlocksNotified() }
 // Deprecated: no model has such a checkpoint.
 func (i *Install) Refuse(r *Rules, rec *engine.Recorder) {
 	rec.Log(r.Name(), engine.Warn, "OzoneManager", "Cannot proceed with InstallSnapshot as OM is at TermIndex … and checkpoint has lower TermIndex …. Reloading old state of OM.")
-	i.unavailable(r, rec, "")
+	i.endUnavailable()
+	if rec != nil {
+		r.addToTallies(rec, "attempts")
+	}
 }

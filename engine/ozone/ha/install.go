@@ -1,10 +1,6 @@
 package ha
 
-import (
-	"fmt"
-
-	"interleave/engine"
-)
+import "interleave/engine"
 
 // Status is how far an OM is with the installation of a checkpoint.
 type Status int8
@@ -30,15 +26,14 @@ type Install struct {
 	Index  int8 // last entry of the checkpoint, once it is downloaded
 }
 
-// Busy reports whether one is marked as in progress: every append is refused then,
-// so no entry and no commit index reaches the OM
-// (RaftServerImpl.checkInconsistentAppendEntries). An install that has ended is in
-// progress until a notification has asked for its result.
+// Busy reports whether an install is in progress. The OM then refuses every append, so it gets no
+// entry and no commit index (RaftServerImpl.checkInconsistentAppendEntries). An install that has ended
+// stays in progress until a notification asks for its result.
 func (i *Install) Busy(r *Rules) bool {
 	return i.Status == Queued || i.Status == Downloaded || i.Status == Failed || i.Collects(r)
 }
 
-// BlocksNotified: one at a time.
+// BlocksNotified returns why a notification changes nothing: there is only one install at a time.
 func (i *Install) BlocksNotified() engine.Reason {
 	switch i.Status {
 	case Queued:
@@ -54,7 +49,7 @@ func (i *Install) BlocksNotified() engine.Reason {
 // Begin marks an install as in progress and queues it.
 func (i *Install) Begin(from int8) { *i = Install{Status: Queued, From: from} }
 
-// BlocksRun: the install thread runs what is queued.
+// BlocksRun returns a reason unless an install is queued.
 func (i *Install) BlocksRun() engine.Reason {
 	if i.Status != Queued {
 		return engine.Because("no leader has asked it to install a checkpoint")
@@ -62,68 +57,41 @@ func (i *Install) BlocksRun() engine.Reason {
 	return engine.Reason{}
 }
 
-// Download is OmRatisSnapshotProvider.downloadSnapshot: the provider looks
-// the leader up among the peers that it has. serves is whether that leader
-// can send a checkpoint. found reports whether the download succeeds;
-// otherwise the install has ended.
+// Download is OmRatisSnapshotProvider.downloadSnapshot, which looks the leader up in the provider's
+// peers. serves says whether that leader can send a checkpoint. found reports whether the download
+// succeeds. Otherwise the install has ended.
 func (i *Install) Download(r *Rules, m *Members, serves bool, rec *engine.Recorder) (found bool) {
-	from := i.From
+	knowsLeader := m.Provider.Has(i.From)
 	switch {
 	case !m.HasProvider:
-		i.unavailable(r, rec, noProvider)
-	case !m.Provider.Has(from) && (r.Version.ChecksNull || r.Version.CatchesAll):
-		i.unavailable(r, rec, failedDownload)
-	case !m.Provider.Has(from):
-		i.Status = Failed
-	case !serves:
-		i.unavailable(r, rec, failedDownload)
+		r.recordNoProvider(rec)
+		i.endUnavailable()
+	case !knowsLeader && !r.Version.ChecksNull && !r.Version.CatchesAll:
+		i.Status = Failed // a NullPointerException, which nothing catches
+	case !knowsLeader || !serves:
+		r.recordFailedDownload(i.From, rec)
+		i.endUnavailable()
 	default:
-		if rec != nil {
-			rec.Log(r.Name(), engine.Info, "OmRatisSnapshotProvider", "Downloading latest checkpoint from Leader OM %s. Checkpoint: … URL: …", r.id(from))
-		}
+		r.recordDownload(i.From, rec)
 		return true
 	}
 	return false
 }
 
-// The lines of failures that are handled; the second names the leader.
-const (
-	noProvider     = "OM Snapshot Provider is not configured as there are no peer nodes."
-	failedDownload = "Failed to download snapshot from Leader %s."
-)
+// endUnavailable ends the install with a failure that OzoneManager.installSnapshotFromLeader handles.
+func (i *Install) endUnavailable() { *i = Install{Status: Unavailable} }
 
-// unavailable is a failure that OzoneManager.installSnapshotFromLeader handles.
-func (i *Install) unavailable(r *Rules, rec *engine.Recorder, line string) {
-	from := i.From
-	*i = Install{Status: Unavailable}
-	if rec == nil {
-		return
-	}
-	if line == failedDownload {
-		line = fmt.Sprintf(line, r.id(from))
-	}
-	if line != "" {
-		rec.Log(r.Name(), engine.Error, "OzoneManager", "%s", line)
-		count(r, "error-lines", rec)
-	}
-	count(r, "attempts", rec)
-}
-
-// Collects reports whether a notification finds the result of an install that has
-// come to nothing.
+// Collects reports whether the next notification is answered with SNAPSHOT_UNAVAILABLE, the result of
+// the last install.
 func (i *Install) Collects(r *Rules) bool { return i.Status == Unavailable && !r.Hasty }
 
-// Collect is such a notification: the mark goes, and the next one may begin
-// another install.
+// Collect answers such a notification. The one after it may begin another install.
 func (i *Install) Collect(r *Rules, rec *engine.Recorder) {
 	*i = Install{}
-	if rec == nil {
-		return
-	}
-	rec.Log(r.Name(), engine.Info, "SnapshotInstallationHandler", "%s@…: InstallSnapshot notification result: SNAPSHOT_UNAVAILABLE", r.id(r.Self))
+	r.recordUnavailable(rec)
 }
 
-// BlocksClear: only a failed install is cleared.
+// BlocksClear returns a reason unless an install has ended in an exception.
 func (i *Install) BlocksClear() engine.Reason {
 	if i.Status != Failed {
 		return engine.Because("no checkpoint install has failed")
@@ -131,29 +99,18 @@ func (i *Install) BlocksClear() engine.Reason {
 	return engine.Reason{}
 }
 
-// Clear is what the handler of Ratis does with an exception: it logs it and
-// takes the mark away, so the leader may notify again.
+// Clear handles an exception as Ratis does. It logs it and forgets the install, so the leader may
+// notify again.
 func (i *Install) Clear(r *Rules, rec *engine.Recorder) {
 	*i = Install{}
-	if rec == nil {
-		return
-	}
-	rec.Log(r.Name(), engine.Error, "SnapshotInstallationHandler", "%s@…: Failed to notify StateMachine to InstallSnapshot. Exception: java.lang.NullPointerException", r.id(r.Self))
-	count(r, "attempts", rec)
-	count(r, "error-lines", rec)
+	r.recordException(rec)
 }
 
-// count adds one to a tally of the OM.
-func count(r *Rules, tally string, rec *engine.Recorder) {
-	if rec != nil {
-		rec.Count(r.Name()+"/"+tally, 1)
-	}
-}
-
-// Take notes that the database is the checkpoint now.
+// Take records that the checkpoint, which ends at an index, has replaced the database.
 func (i *Install) Take(index int8) { i.Status, i.Index = Downloaded, index }
 
-// BlocksFinish: a later notification completes a download.
+// BlocksFinish returns a reason unless a downloaded checkpoint waits for the notification that
+// completes its install.
 func (i *Install) BlocksFinish() engine.Reason {
 	if i.Status != Downloaded {
 		return engine.Because("it has downloaded no checkpoint")
@@ -164,5 +121,5 @@ func (i *Install) BlocksFinish() engine.Reason {
 // Finish ends an install that succeeded.
 func (i *Install) Finish() { *i = Install{Status: Installed} }
 
-// Lost is what a crash leaves of it.
+// Lost forgets the install, as a crash does.
 func (i *Install) Lost() { *i = Install{} }

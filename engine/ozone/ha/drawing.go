@@ -14,7 +14,7 @@ func (m *Members) DrawPeers(r *Rules, missing func(peer int8) scene.Flag) (peers
 		if peer == r.Self {
 			continue
 		}
-		known := scene.Item{Text: r.id(peer), Look: scene.Absent}
+		known := scene.Item{Text: r.nodeID(peer), Look: scene.Absent}
 		copied := known
 		if m.Nodes.Has(peer) {
 			known.ID, known.Sub, known.Look = name+"/peers/"+key, "known", scene.Memory

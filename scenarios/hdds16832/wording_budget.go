@@ -5,10 +5,10 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// spent names each bound of the setup that keeps an event from happening, which a larger model allows.
-func (m *model) spent(at engine.State) string {
+// spentBudgets names each bound of the setup that keeps an event from happening, which a larger model allows.
+func (m *model) spentBudgets(at engine.State) string {
 	s, larger := at.(state), *m
-	larger.entries, larger.terms, larger.cuts = m.entries+1, m.terms+1, true
+	larger.maxEntries, larger.maxTerms, larger.allowsPartitions = m.maxEntries+1, m.maxTerms+1, true
 	lifts := func(guard func(*model, *state, engine.At) engine.Reason) bool {
 		for x := range int8(oms) {
 			if !guard(m, &s, engine.At{x}).Well() && guard(&larger, &s, engine.At{x}).Well() {
@@ -18,7 +18,7 @@ func (m *model) spent(at engine.State) string {
 		return false
 	}
 	// An election needs a term and an entry.
-	lacksElection, lacksEntry := lifts((*model).blocksElect), lifts((*model).blocksBootstrap) || m.removes && lifts((*model).blocksDecommission)
+	lacksElection, lacksEntry := lifts((*model).blocksElect), lifts((*model).blocksBootstrap) || m.allowsDecommission && lifts((*model).blocksDecommission)
 	return kit.Budgets(
 		kit.Only(lacksElection, "elections"),
 		kit.Only(lacksEntry || m.lacksWrite(&s), "log entries"),
@@ -28,23 +28,23 @@ func (m *model) spent(at engine.State) string {
 // lacksWrite reports whether a leader would take a write, but for the bounds of its log.
 func (m *model) lacksWrite(s *state) bool {
 	for x := range int8(oms) {
-		if s.blocksWriteAtAll(x).Well() && !m.blocksWrite(s, engine.At{x}).Well() {
+		if s.blocksAnyWrite(x).Well() && !m.blocksSubmitWrite(s, engine.At{x}).Well() {
 			return true
 		}
 	}
 	return false
 }
 
-// halted says why the ring cannot commit until a fault is undone or an election is held. Neither
+// whyHalted says why the ring cannot commit until a fault is undone or an election is held. Neither
 // happens by itself.
-func halted(at engine.State) string {
+func whyHalted(at engine.State) string {
 	s := at.(state)
 	switch l := s.leader(); {
-	case s.up() == 0:
-		return kit.Only(s.down() >= 0, "no OM is running")
+	case s.running() == 0:
+		return kit.Only(s.firstDown() >= 0, "no OM is running")
 	case l < 0:
 		return kit.Only(s.ring[s.ring.Newest()].Last > 0, "no OM leads the current term")
-	case !s.ring[l].Quorum(s.reach(l)):
+	case !s.ring[l].Quorum(s.reachableFrom(l)):
 		return "the leader " + omTitles[l] + " reaches no majority"
 	}
 	return ""

@@ -10,7 +10,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// panels are the log, the OMs side by side, and what the client has.
+// panels returns the cells of the log, of each OM and of the client.
 func (m *model) panels() []engine.PanelView[state] {
 	// logs are those of all OMs. They show who leads, for which a process must be up.
 	logs := func(part, s *state) {
@@ -25,16 +25,16 @@ func (m *model) panels() []engine.PanelView[state] {
 			Build: func(s *state, t engine.Tallies) engine.Panel { return m.omPanel(s, x, t) },
 			Reads: func(part, s *state) {
 				logs(part, s)
-				part.oms[x], part.config, part.cut = s.oms[x], s.config, s.cut
+				part.oms[x], part.config, part.partitioned = s.oms[x], s.config, s.partitioned
 			},
 		})
 	}
 	return append(all, engine.PanelView[state]{Build: m.clientPanel, Reads: logs})
 }
 
-// reference is the OM whose log is the one to show: the leader's, or else the
-// newest. A deposed leader's may be longer, but its last entries will be overwritten.
-func (s *state) reference() int8 {
+// omWithShownLog returns the leader, or else the OM with the newest log. The log of a deposed leader
+// may be longer, but its last entries will be overwritten.
+func (s *state) omWithShownLog() int8 {
 	if l := s.leader(); l >= 0 {
 		return l
 	}
@@ -42,14 +42,14 @@ func (s *state) reference() int8 {
 }
 
 func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
-	n := &s.ring[s.reference()]
+	n := &s.ring[s.omWithShownLog()]
 	t := engine.Table{Title: "log", Shape: engine.Strip}
-	for i := int8(1); i <= m.entries; i++ {
+	for i := int8(1); i <= m.maxEntries; i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Slot: engine.SlotAbsent}
 		if i <= n.Last {
-			c.Value, c.Says, c.Slot = entryName(n.At(i)), entrySays(n, i), engine.SlotDone
+			c.Value, c.Says, c.Slot = entryValue(n.At(i)), entryWords(n, i), engine.SlotDone
 			if m.setup.Is("scale", "report") {
-				c.Says = fmt.Sprintf("%s, up to index %d", c.Says, m.index(n, i))
+				c.Says = fmt.Sprintf("%s, up to index %d", c.Says, m.logIndex(n, i))
 			}
 		}
 		t.Cells = append(t.Cells, c)
@@ -59,7 +59,7 @@ func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
 
 // writeProgress returns how many writes the client has sent, and how many of them an OM has applied.
 func (s *state) writeProgress() (acknowledged, sent int) {
-	n := &s.ring[s.reference()]
+	n := &s.ring[s.omWithShownLog()]
 	applied := int8(0)
 	for i := range s.oms {
 		applied = max(applied, s.oms[i].applied)
@@ -71,7 +71,7 @@ func (s *state) writeProgress() (acknowledged, sent int) {
 func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 	acknowledged, sent := s.writeProgress()
 	t := engine.Table{Key: "write", Title: "writes"}
-	for k := 1; k <= m.mostWrites(); k++ {
+	for k := 1; k <= m.maxWrites(); k++ {
 		c := engine.Cell{Key: strconv.Itoa(k), Label: fmt.Sprintf("write w%d", k), Value: "-", Says: "not sent"}
 		switch {
 		case k <= acknowledged:
@@ -84,13 +84,13 @@ func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 	return engine.Panel{Key: "client", Kind: "client", Title: "client", Tables: []engine.Table{t}}
 }
 
-// setName lists the members of a set by their keys.
-func setName(p raft.Peers) string { return members(p, omNames) }
+// peersValue lists a set of OMs by their keys: "a b".
+func peersValue(p raft.Peers) string { return joinPeers(p, omKeys) }
 
-// setSays lists them in words.
-func setSays(p raft.Peers) string { return members(p, omTitles) }
+// peersWords lists a set of OMs by their titles: "om1 om2".
+func peersWords(p raft.Peers) string { return joinPeers(p, omTitles) }
 
-func members(p raft.Peers, names []string) string {
+func joinPeers(p raft.Peers, names []string) string {
 	var all []string
 	for i, name := range names {
 		if p.Has(int8(i)) {

@@ -17,7 +17,7 @@ func (m *model) draw(s *state, c scene.Context) scene.Scene {
 	for x := range int8(oms) {
 		nodes = append(nodes, m.drawOM(s, x, c))
 	}
-	return scene.Scene{Nodes: nodes, Arrows: failedDownloads(s, c), Outlook: m.outlook(s)}
+	return scene.Scene{Nodes: nodes, Arrows: failedDownloads(s, c), Outlook: m.sceneCaption(s)}
 }
 
 // failedDownloads returns an arrow for each download that has just failed. It is no message: an OM
@@ -37,7 +37,7 @@ func failedDownloads(s *state, c scene.Context) []scene.Arrow {
 		if !o.members.Provider.Has(tried.From) {
 			text += ": no address for " + omTitles[tried.From]
 		}
-		arrows = append(arrows, scene.Arrow{From: omNames[x], To: omNames[tried.From], Text: text, Fails: true})
+		arrows = append(arrows, scene.Arrow{From: omKeys[x], To: omKeys[tried.From], Text: text, Fails: true})
 	}
 	return arrows
 }
@@ -45,7 +45,7 @@ func failedDownloads(s *state, c scene.Context) []scene.Arrow {
 func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 	acknowledged, sent := s.writeProgress()
 	var cells []string
-	for k := 1; k <= m.mostWrites(); k++ {
+	for k := 1; k <= m.maxWrites(); k++ {
 		cells = append(cells, "client/write/"+strconv.Itoa(k))
 	}
 	waiting := scene.Item{Text: writeRange(acknowledged+1, sent), Cells: cells}
@@ -76,13 +76,13 @@ func writeRange(first, last int) string {
 }
 
 func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
-	o, key := &s.oms[x], omNames[x]
+	o, key := &s.oms[x], omKeys[x]
 	node := s.ring[x].DrawNode(key)
 	node.Condition = s.condition(x)
 	if o.process != up {
 		node.Role, node.Leads = "", false
 	}
-	blame := m.blame(s, x, c)
+	blame := m.flagsOf(s, x, c)
 	peers, provider := o.members.DrawPeers(&m.rules[x], func(peer int8) scene.Flag {
 		if blame.strandedByProvider && peer == s.leader() {
 			return scene.Cause
@@ -95,7 +95,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	errors := scene.ValuePlace("ERROR lines", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
 
 	// Only the OM that started alone can lack a peer, so a small screen leaves out those of the others.
-	peers.Essential, provider.Essential, install.Essential = x == omA, x == omA, x == omA
+	peers.Essential, provider.Essential, install.Essential = x == om1, x == om1, x == om1
 	provider.Main = blame.strandedByProvider
 	log := m.drawLog(s, x, blame)
 	log.Cover = checkpointCover(s, x, c)
@@ -112,7 +112,7 @@ func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place 
 	if l := s.leader(); l >= 0 {
 		last = s.ring.Match(l, x) // stale entries do not count
 	}
-	count := max(s.ring[x].Between(0, last), s.ring[s.ring.Newest()].Between(0, s.oms[x].database))
+	count := max(s.ring[x].Between(0, last), s.ring[s.ring.Newest()].Between(0, s.oms[x].flushed))
 	item := scene.Item{Text: writeRange(1, count), Flag: flag, Cells: slices.Clone(log.Cells)}
 	for _, entry := range log.Items {
 		item.Cells = append(item.Cells, entry.Cells...)
@@ -126,11 +126,11 @@ func (s *state) condition(x int8) scene.Condition {
 	switch process := s.oms[x].process; {
 	case process == down:
 		return scene.Crashed
-	case process == absent && s.wasMember(x):
+	case process == notStarted && s.wasMember(x):
 		return scene.Stopped
-	case process == absent:
+	case process == notStarted:
 		return scene.NotStarted
-	case s.cut.Has(x):
+	case s.partitioned.Has(x):
 		return scene.Partitioned
 	}
 	return scene.Running
@@ -142,17 +142,17 @@ func (s *state) wasMember(x int8) bool {
 	return !s.config.Has(x) && slices.ContainsFunc(n.Entries[:n.Last], func(e raft.Entry) bool { return e.Ring.Has(x) })
 }
 
-// blame has the flags of one OM.
-type blame struct {
+// omFlags says which parts of one OM are drawn as harm or cause.
+type omFlags struct {
 	writes, commit, install scene.Flag
 	// strandedByProvider is true if the OM cannot catch up because its provider lacks the leader.
 	strandedByProvider bool
 }
 
-// blame ties the broken rules to the parts of an OM.
-func (m *model) blame(s *state, x int8, c scene.Context) blame {
+// flagsOf ties the broken rules to the parts of an OM.
+func (m *model) flagsOf(s *state, x int8, c scene.Context) omFlags {
 	o, l := &s.oms[x], s.leader()
-	b := blame{install: scene.Harm.If(o.install.Status == ha.Failed && c.IsBroken("no-unhandled-error"))}
+	b := omFlags{install: scene.Harm.If(o.install.Status == ha.Failed && c.IsBroken("no-unhandled-error"))}
 	if l < 0 || o.process != up {
 		return b
 	}
@@ -162,7 +162,7 @@ func (m *model) blame(s *state, x int8, c scene.Context) blame {
 		return b
 	}
 	b.strandedByProvider = s.needsCheckpoint(x) && !o.members.Provider.Has(l) && len(c.Broken) > 0
-	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previous(s, l)))
+	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previousEntry(s, l)))
 	b.writes = scene.Harm.If(stuck || b.strandedByProvider)
 	if b.install == scene.NoFlag && !b.strandedByProvider {
 		b.install = scene.Cause.If(stuck || hangs && o.install.Busy(&m.rules[x]))
@@ -170,37 +170,37 @@ func (m *model) blame(s *state, x int8, c scene.Context) blame {
 	return b
 }
 
-func (m *model) drawLog(s *state, x int8, b blame) scene.Place {
-	n, o, key := &s.ring[x], &s.oms[x], omNames[x]
-	log := s.ring.DrawLog(omNames, x, m.entries)
-	log.Essential, log.Hint = x != omC, m.logHint(s, x)
+func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
+	n, o, key := &s.ring[x], &s.oms[x], omKeys[x]
+	log := s.ring.DrawLog(omKeys, x, m.maxEntries)
+	log.Essential, log.Hint = x != om3, m.logHint(s, x)
 	log.Cells = []string{key + "/last", key + "/purged", key + "/log-start", key + "/database"}
-	for _, leader := range omNames {
+	for _, leader := range omKeys {
 		log.Cells = append(log.Cells, leader+"/match/"+key)
 	}
-	for i := int8(1); i <= m.entries; i++ {
+	for i := int8(1); i <= m.maxEntries; i++ {
 		item := &log.Items[i-1]
 		if i > n.Last {
-			if m.writes > 1 { // nobody knows yet which index the entry will end at
+			if m.indexesPerWrite > 1 { // nobody knows yet which index the entry will end at
 				item.Text = ""
 			}
 			continue
 		}
-		item.Text, item.Sub = strconv.Itoa(m.index(n, i)), s.entryLabel(x, i)
+		item.Text, item.Sub = strconv.Itoa(m.logIndex(n, i)), s.entryLabel(x, i)
 		item.Cells = append(item.Cells, "log/"+strconv.Itoa(int(i)))
 		switch {
 		case i <= n.Purged:
-		case i <= o.database:
+		case i <= o.flushed:
 			item.Look = scene.Flushed
 		case i <= o.applied:
 			item.Look = scene.Applied
 		}
 	}
-	commit := n.DrawCommit(key, o.process == down, m.index)
+	commit := n.DrawCommit(key, o.process == down, m.logIndex)
 	commit.Flag = b.commit
 	log.Marks = []scene.Mark{
 		commit,
-		{Label: "applied " + m.held(s, o.applied), Term: "Apply", Through: int(o.applied), Cells: []string{key + "/applied"}},
+		{Label: "applied " + m.appliedIndexValue(s, o.applied), Term: "Apply", Through: int(o.applied), Cells: []string{key + "/applied"}},
 	}
 	return log
 }
@@ -211,7 +211,7 @@ func checkpointCover(s *state, x int8, c scene.Context) scene.Mark {
 	const roomForSource = 5 // slots
 	install := s.oms[x].install
 	for step := c.Step - 1; install.Status != ha.Downloaded; step-- {
-		if step < 0 || c.StateAt == nil || s.oms[x].database == 0 {
+		if step < 0 || c.StateAt == nil || s.oms[x].flushed == 0 {
 			return scene.Mark{}
 		}
 		install = c.StateAt(step).(state).oms[x].install
@@ -253,49 +253,49 @@ func (m *model) logHint(s *state, x int8) string {
 	case s.oms[x].install.Status == ha.Downloaded:
 		return "the checkpoint will replace it"
 	case l >= 0 && s.oms[x].process == up && s.ring.Behind(l, x):
-		return fmt.Sprintf("needs %d, which %s has purged", m.index(n, s.ring.Match(l, x))+1, omTitles[l])
+		return fmt.Sprintf("needs %d, which %s has purged", m.logIndex(n, s.ring.Match(l, x))+1, omTitles[l])
 	case l >= 0 && l != x && s.oms[x].process == up && s.ring.Match(l, x) == s.ring[l].Last && n.Commit < s.ring[l].Commit:
 		return "complete, awaits the commit index"
 	case n.Snapshot > n.Purged:
-		return fmt.Sprintf("Ratis snapshot at %d", m.index(n, n.Snapshot))
+		return fmt.Sprintf("Ratis snapshot at %d", m.logIndex(n, n.Snapshot))
 	case n.Purged > 0:
-		return fmt.Sprintf("purged up to %d", m.index(n, n.Purged))
+		return fmt.Sprintf("purged up to %d", m.logIndex(n, n.Purged))
 	}
 	return ""
 }
 
-// outlook says how far an OM is with catching up by a checkpoint.
-func (m *model) outlook(s *state) string {
+// sceneCaption says how far an OM is with catching up by a checkpoint.
+func (m *model) sceneCaption(s *state) string {
 	l := s.leader()
 	if l < 0 {
 		return ""
 	}
 	for x := range int8(oms) {
 		switch o := &s.oms[x]; {
-		case x == l || o.process != up || !s.linked(l, x):
-		case o.install.Status == ha.Downloaded && m.blocksReload(s, engine.At{x}).Well():
+		case x == l || o.process != up || !s.areConnected(l, x):
+		case o.install.Status == ha.Downloaded && m.blocksCompleteInstall(s, engine.At{x}).Well():
 			return fmt.Sprintf("%s has the checkpoint. The next notification completes the install.", omTitles[x])
 		case o.install.Status == ha.Downloaded:
 			return fmt.Sprintf("%s rejects entries until a notification completes its install, but %s sends none.", omTitles[x], omTitles[l])
-		case s.ring[l].Members().Has(x) && s.ring.Orphan(l, x, m.previous(s, l)):
+		case s.ring[l].Members().Has(x) && s.ring.Orphan(l, x, m.previousEntry(s, l)):
 			return fmt.Sprintf("%s cannot send %s its next entry, because it has purged the one before.", omTitles[l], omTitles[x])
 		case s.needsCheckpoint(x):
 			return fmt.Sprintf("%s needs a checkpoint, because %s has purged entries that it lacks.", omTitles[x], omTitles[l])
 		}
 	}
 	for x := range int8(oms) {
-		if o := &s.oms[x]; x != l && o.install.Status == ha.Installed && o.applied == s.oms[l].applied && !m.differs(s).Well() {
+		if o := &s.oms[x]; x != l && o.install.Status == ha.Installed && o.applied == s.oms[l].applied && !m.compareOMs(s).Well() {
 			return fmt.Sprintf("%s has installed a checkpoint and caught up with %s.", omTitles[x], omTitles[l])
 		}
 	}
 	return ""
 }
 
-// differs compares what the OMs that have started have applied, and then their logs.
-func (m *model) differs(s *state) engine.Reason {
+// compareOMs compares what the OMs that have started have applied, and then their logs.
+func (m *model) compareOMs(s *state) engine.Reason {
 	ahead, behind := int8(-1), int8(-1)
 	for x := range int8(oms) {
-		if s.oms[x].process == absent {
+		if s.oms[x].process == notStarted {
 			continue
 		}
 		if ahead < 0 || s.oms[x].applied > s.oms[ahead].applied {
@@ -310,16 +310,26 @@ func (m *model) differs(s *state) engine.Reason {
 	}
 	newest := s.ring.Newest()
 	n := &s.ring[newest]
-	switch most, least := m.index(n, s.oms[ahead].applied), m.index(n, s.oms[behind].applied); {
+	switch most, least := m.logIndex(n, s.oms[ahead].applied), m.logIndex(n, s.oms[behind].applied); {
 	case least == 0 && most > 0:
 		return engine.Because("{0:om} has applied up to entry {1}, {2:om} nothing", int(ahead), most, int(behind))
 	case least < most:
 		return engine.Because("{0:om} has applied up to entry {1}, {2:om} only up to {3}", int(ahead), most, int(behind), least)
 	}
 	for x := range int8(oms) {
-		if shared := raft.Common(n, &s.ring[x]); s.oms[x].process != absent && shared < n.Last {
-			return engine.Because("{0:om} has entry {1} in its log, {2:om} does not", int(newest), m.index(n, shared)+1, int(x))
+		if shared := raft.Common(n, &s.ring[x]); s.oms[x].process != notStarted && shared < n.Last {
+			return engine.Because("{0:om} has entry {1} in its log, {2:om} does not", int(newest), m.logIndex(n, shared)+1, int(x))
 		}
 	}
 	return engine.Reason{}
 }
+
+// These end the finding of a rule, and name the cells that it highlights, by the numbers of the finding.
+const (
+	highlightProvider           = " @ {0:key}/provider"
+	highlightInstallAndProvider = " @ {0:key}/install {0:key}/provider"
+	highlightAppliedAndInstall  = " @ {0:key}/applied {0:key}/install"
+	highlightEntry              = " @ {1:key}/log/{0}"
+	highlightBothEntries        = highlightEntry + " {2:key}/log/{0}"
+	highlightLeaderCommit       = " @ {2:key}/commit"
+)

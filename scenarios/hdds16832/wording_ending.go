@@ -23,22 +23,22 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "no-lost-entry", Label: "entry lost", Risk: "a committed entry can be lost",
 				Broken: kit.Text("a committed entry is lost"), Threat: kit.Text("a committed entry will be lost")},
 			{Name: "no-unhandled-error", Label: "install fails", Risk: "a checkpoint install can fail",
-				Cause: n.whyStuck, Broken: n.fails, Threat: n.willFail, Held: n.heldBehind, Effect: n.failureEffect, Patch: n.patch},
+				Cause: n.whyStuck, Broken: n.describeFailure, Threat: n.warnOfFailure, Held: n.heldBehind, Effect: n.failureEffect, Patch: n.describePatch},
 			{Name: "one-failure-tolerated", Label: "nothing commits", Risk: "the ring can get stuck",
-				Cause: n.whyStuck, Broken: n.hangs, Threat: kit.Text("the ring will never commit its next entry"),
-				Effect: kit.Text("Two of three OMs are up, but clients cannot write."), Patch: n.patch},
+				Cause: n.whyStuck, Broken: n.describeHang, Threat: kit.Text("the ring will never commit its next entry"),
+				Effect: kit.Text("Two of three OMs are up, but clients cannot write."), Patch: n.describePatch},
 			{Name: "catch-up", Label: "stays behind", Risk: "an OM can get stuck",
-				Cause: n.whyStuck, Broken: n.staysBehind, Threat: n.willStayBehind, Held: n.heldBehind,
-				Effect: kit.TextIf(isRingOfThree, "An OM that stays behind no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.patch},
-			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.lacksPeer,
+				Cause: n.whyStuck, Broken: n.describeLag, Threat: n.warnOfLag, Held: n.heldBehind,
+				Effect: kit.TextIf(isRingOfThree, "An OM that stays behind no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.describePatch},
+			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.describeMissingPeer,
 				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
 				Held: kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
 				Effect: kit.TextIf(isFirstPeerLeftOut, "Nobody is harmed until the missing peer leads, and this OM needs its checkpoint."+
-					kit.Only(n.minCommit, " Even with this purge it needs one if the leader's log begins exactly at its next entry."))},
+					kit.Only(n.purgesToMinCommit, " Even with this purge it needs one if the leader's log begins exactly at its next entry."))},
 		},
-		IsRestored: n.isRestored, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead, Limit: n.limit,
-		Spent: n.spent, Halted: halted,
-		IsOtherProblem: func(at engine.Moment) bool { return n.limit(at) != "" }, // both limits are in Ratis
+		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
+		Spent: n.spentBudgets, Halted: whyHalted,
+		IsOtherProblem: func(at engine.Moment) bool { return n.knownLimit(at) != "" }, // both limits are in Ratis
 	}
 }
 
@@ -61,7 +61,7 @@ func victim(at engine.Moment) int8 {
 	l := s.leader()
 	return firstOM(func(x int8) bool {
 		if at.Rule != "one-failure-tolerated" {
-			return kit.Blames(at, omNames[x]+"/install")
+			return kit.Blames(at, omKeys[x]+"/install")
 		}
 		return x != l && s.oms[x].process == up && s.ring.Match(l, x) < s.ring[l].Last
 	})
@@ -70,13 +70,13 @@ func victim(at engine.Moment) int8 {
 // isFirstPeerLeftOut reports whether the step that breaks a rule creates the snapshot provider of om1
 // without one of its peers.
 func isFirstPeerLeftOut(at engine.Moment) bool {
-	before, after := &stateAt(at, at.Harm-1).oms[omA].members, &stateAt(at, at.Harm).oms[omA].members
+	before, after := &stateAt(at, at.Harm-1).oms[om1].members, &stateAt(at, at.Harm).oms[om1].members
 	return !before.HasProvider && after.HasProvider && after.Nodes&^after.Provider != 0
 }
 
 func isRingOfThree(at engine.Moment) bool {
 	s := stateAt(at, at.Harm)
-	return s.ring[s.leader()].Members() == all
+	return s.ring[s.leader()].Members() == allOMs
 }
 
 // lacksLeader reports whether an OM needs a checkpoint, and cannot download from the OM that it has to ask.
@@ -91,18 +91,19 @@ func lacksLeader(s *state, x int8) bool {
 	return s.needsCheckpoint(x) && o.install.Status != ha.Downloaded && !o.members.Provider.Has(s.leader())
 }
 
+// isRestored reports whether the OM whose install failed has caught up since.
 func (n narrator) isRestored(at engine.Moment) bool {
 	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
 	x := victim(at)
-	return at.Rule == "no-unhandled-error" && n.lost(s).Well() && s.oms[x].process == up && s.oms[x].install.Status != ha.Failed &&
+	return at.Rule == "no-unhandled-error" && n.committedEntriesSurvive(s).Well() && s.oms[x].process == up && s.oms[x].install.Status != ha.Failed &&
 		s.oms[x].applied >= harmed.oms[harmed.oms[x].install.From].applied && !s.oms[x].install.Busy(&n.rules[x])
 }
 
-func (n narrator) healed(at engine.Moment) string {
+func (n narrator) describeHealing(at engine.Moment) string {
 	return omTitles[victim(at)] + " failed to install a checkpoint, and has caught up since."
 }
 
-func (n narrator) fails(at engine.Moment) string {
+func (n narrator) describeFailure(at engine.Moment) string {
 	x, end := victim(at), stateAt(at, at.Trace.Len())
 	succeeds := kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[x].install.Status == ha.Downloaded }) >= 0
 	if !succeeds && end.needsCheckpoint(x) && lacksLeader(end, x) {
@@ -111,16 +112,17 @@ func (n narrator) fails(at engine.Moment) string {
 	return omTitles[x] + " fails to install a checkpoint"
 }
 
-// threatened names the victim if it needs a checkpoint already. Otherwise it may be another OM.
-func threatened(at engine.Moment) string {
+// threatenedName returns the title of the victim if it needs a checkpoint already. Otherwise another
+// OM may become the victim, so it returns "an OM".
+func threatenedName(at engine.Moment) string {
 	if x := victim(at); x >= 0 && stateAt(at, at.Step).needsCheckpoint(x) {
 		return omTitles[x]
 	}
 	return "an OM"
 }
 
-func (n narrator) willFail(at engine.Moment) string {
-	return threatened(at) + " will fail to install a checkpoint"
+func (n narrator) warnOfFailure(at engine.Moment) string {
+	return threatenedName(at) + " will fail to install a checkpoint"
 }
 
 func (n narrator) failureEffect(at engine.Moment) string {
@@ -131,36 +133,37 @@ func (n narrator) failureEffect(at engine.Moment) string {
 	return ""
 }
 
-func (n narrator) staysBehind(at engine.Moment) string {
+func (n narrator) describeLag(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	switch x := victim(at); {
 	case x < 0:
 		return ""
 	case lacksLeader(s, x):
 		return omTitles[x] + " cannot download the checkpoint, and stays behind"
-	case n.limit(at) == "limit-already":
+	case n.knownLimit(at) == "limit-already":
 		return omTitles[x] + " is notified for ever to install a checkpoint that it has"
 	default:
 		return omTitles[x] + " never catches up with the leader"
 	}
 }
 
-func (n narrator) willStayBehind(at engine.Moment) string {
-	return threatened(at) + " will never catch up"
+func (n narrator) warnOfLag(at engine.Moment) string {
+	return threatenedName(at) + " will never catch up"
 }
 
-func (n narrator) hangs(at engine.Moment) string {
-	return "with only " + omTitles[stateAt(at, at.Step).down()] + " down, nothing commits any more"
+func (n narrator) describeHang(at engine.Moment) string {
+	return "with only " + omTitles[stateAt(at, at.Step).firstDown()] + " down, nothing commits any more"
 }
 
-// limit tells the two limits apart by the state of the install, as both leave an OM behind.
-func (n narrator) limit(at engine.Moment) string {
+// knownLimit returns the preset of the known limit that a run shows, or "". Both leave an OM behind,
+// so the state of its install tells them apart.
+func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	x, l := victim(at), s.leader()
 	if x < 0 || lacksLeader(s, x) || at.Rule == "no-unhandled-error" {
 		return ""
 	}
-	switch notifies := s.ring.BlocksNotify(l, x, n.previous(s, l)).Well(); {
+	switch notifies := s.ring.BlocksNotify(l, x, n.previousEntry(s, l)).Well(); {
 	case n.waitsInVain(s, l, x):
 		return "limit-waiting"
 	case n.notifiesForPrevious && notifies && s.oms[x].applied >= s.ring[l].Purged:
@@ -176,16 +179,17 @@ func (n narrator) whyStuck(at engine.Moment) string {
 	return map[string]string{
 		"limit-waiting": "After a checkpoint install, whether it worked or not, an OM rejects entries until the next notification. A new leader that still has those entries sends none.",
 		"limit-already": "The leader has purged the last entry that an OM has, so it tells that OM to install a checkpoint. The OM has it already, and the leader asks again.",
-	}[n.limit(at)]
+	}[n.knownLimit(at)]
 }
 
-func (n narrator) patch(at engine.Moment) string {
+func (n narrator) describePatch(at engine.Moment) string {
 	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
 		return addsAlways + " It must run on " + omTitles[victim(at)] + " before the other OMs are bootstrapped."
 	}
 	return kit.Only(victim(at) >= 0, "The patch only completes the snapshot provider, which is not the cause here.")
 }
 
+// heldBehind returns a clause about the entries that the victim lacks at a step, or "".
 func (n narrator) heldBehind(at engine.Moment) string {
 	x, s := victim(at), stateAt(at, at.Step)
 	if x < 0 || !s.needsCheckpoint(x) {
@@ -194,7 +198,7 @@ func (n narrator) heldBehind(at engine.Moment) string {
 	return fmt.Sprintf("when %s needed entries that the leader %s had purged", omTitles[x], omTitles[s.leader()])
 }
 
-func (n narrator) lacksPeer(at engine.Moment) string {
+func (n narrator) describeMissingPeer(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	for x := range int8(oms) {
 		o := &s.oms[x]
@@ -205,7 +209,8 @@ func (n narrator) lacksPeer(at engine.Moment) string {
 	return ""
 }
 
-func (n narrator) well(at engine.Moment) string {
+// describeGoodEnd returns the promise that a run has kept.
+func (n narrator) describeGoodEnd(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	x := firstOM(func(x int8) bool {
 		return kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[x].install.Status == ha.Installed }) >= 0
@@ -216,7 +221,8 @@ func (n narrator) well(at engine.Moment) string {
 	return "every snapshot provider has all peers of its OM"
 }
 
-func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
+// describePatchEffect returns how a step differs from the same step as shipped, or "".
+func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) string {
 	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
 	for x := range int8(oms) {
 		here, there := &s.oms[x], &other.oms[x]
@@ -230,14 +236,15 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 	return ""
 }
 
-func (n narrator) instead(at engine.Moment) string {
+// describeSkippedEvent returns what happens instead of an event that the version prevents, or "".
+func (n narrator) describeSkippedEvent(at engine.Moment) string {
 	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
 	x := firstOM(func(x int8) bool {
 		switch event.Action {
 		case "notify":
-			return string(event.Event) == "notify:"+event.Component+":"+omNames[x]
+			return string(event.Event) == "notify:"+event.Component+":"+omKeys[x]
 		case "install", "install-failed", "reload":
-			return event.Component == omNames[x]
+			return event.Component == omKeys[x]
 		}
 		return false
 	})

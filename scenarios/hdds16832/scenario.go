@@ -131,7 +131,7 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"start", "bootstrap", "elect", "step-down"}, Idle: "elect", Widest: "bootstrap"},
+	{Actions: []string{"start", "bootstrap", "elect", "step-down"}, Idle: "elect", Widest: "step down"},
 	{Actions: []string{"replicate", "learn"}, Idle: "send", Widest: "get heartbeat"},
 	{Actions: []string{"commit"}, Idle: "commit", Widest: "commit 104"},
 	{Actions: []string{"conf", "apply"}, Idle: "apply", Widest: "apply 104", OneAtATime: true},

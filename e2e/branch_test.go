@@ -17,7 +17,7 @@ func TestBranches(t *testing.T) {
 		settled(tb, s)
 		tb.click("#on-a2")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a2&b=2.a1.s1.f1")
-		says(t, tb, "#tree", "This run: 3 steps", "from step 2: om1 apply 3, om1 start 1–3, om1 flush 1", "3 events", "No rule is broken.")
+		says(t, tb, "#tree", "This run: 3 steps", "from step 2: om1 apply 3, om1 start flush, om1 flush 1", "3 events", "No rule is broken.")
 		tb.unfold("steps")
 		tb.click("#branch-0")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=3&b=2.a2")

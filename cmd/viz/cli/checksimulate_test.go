@@ -116,7 +116,7 @@ func TestSimulateProgress(t *testing.T) {
 
 // TestCheckNamesAUsedUpBudget uses a setup in which the last leader is deposed, and no term is left.
 func TestCheckNamesAUsedUpBudget(t *testing.T) {
-	args := []string{"check", "hdds-17579", "--set", "om1=patched,om2=patched,terms=3,crash=on,before=0,after=0,reads=none"}
+	args := []string{"check", "hdds-16810", "--set", "d1-start=4,d2-start=4,failures=2,commands=1"}
 	if r := runViz(args...); !strings.Contains(r.stdout, "blames no version") {
 		t.Errorf("a search prints: %s%s", r.stdout, r.stderr)
 	}

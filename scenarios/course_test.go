@@ -1,12 +1,14 @@
 package scenarios_test
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/scene"
 	"interleave/engine/walk"
 	"interleave/scenarios"
 )
@@ -28,16 +30,7 @@ var summaryForm = regexp.MustCompile(`^\*\*Harm:\*\* .+\n\n\*\*Cause:\*\* .+\n\n
 // TestLessons checks what each lesson of the course has: a choice of order, a patch that is flipped
 // at a step which it changes, no skipped step, and a summary of four lines.
 func TestLessons(t *testing.T) {
-	for _, l := range walk.Course(scenarios.All()) {
-		s := l.First.Scenario
-		if l.Place == 0 {
-			continue
-		}
-		w, err := walk.Read(s)
-		if err != nil {
-			t.Fatal(err)
-		}
-		main := w.Chapters[:w.Main()]
+	eachLesson(t, func(s *engine.Scenario, main []walk.Chapter) {
 		if !slices.ContainsFunc(main, func(c walk.Chapter) bool { return c.Move.Rival() != nil }) {
 			t.Errorf("%s has no rival", s.ID)
 		}
@@ -52,6 +45,95 @@ func TestLessons(t *testing.T) {
 				t.Errorf("%s flips its patch in %s, where it changes nothing", s.ID, c.Name)
 			}
 		}
+	})
+}
+
+// TestOrdersLookDifferent checks that two orders differ where they stop, in the role of a node or in a
+// place that their texts bring forward.
+func TestOrdersLookDifferent(t *testing.T) {
+	eachLesson(t, func(s *engine.Scenario, main []walk.Chapter) {
+		for _, c := range main {
+			rival := c.Move.Rival()
+			if rival == nil {
+				continue
+			}
+			told, _ := c.Shown.Told()
+			alsoTold, _ := rival.Told()
+			told = append(told, alsoTold...)
+			if one := foreground(c.Shown, told); slices.Equal(one, foreground(rival.Part, told)) {
+				t.Errorf("%s, %s: both orders show %q", s.ID, c.Name, one)
+			}
+		}
+	})
+}
+
+// foreground returns the roles on a part's stage, and the contents of the places that show one of the cells.
+func foreground(p walk.Part, cells []string) (words []string) {
+	drawing, _ := p.Trace().Scene(p.At.Step)
+	for _, n := range drawing.Nodes {
+		words = append(words, n.Role)
+		for _, place := range n.Places {
+			isTold := slices.ContainsFunc(place.AllCells(), func(key string) bool { return slices.Contains(cells, key) })
+			if !isTold || p.IsBlank(n, place) || p.Omits(place) {
+				continue
+			}
+			for _, item := range place.Items {
+				words = append(words, fmt.Sprint(item.Text, item.Sub, item.Look))
+			}
+			for _, mark := range place.Marks {
+				words = append(words, mark.Label)
+			}
+		}
+	}
+	return words
+}
+
+// TestSomethingHappens checks that after the harm each chapter plays a step or waits for the reader,
+// and that the first lesson asks something early.
+func TestSomethingHappens(t *testing.T) {
+	eachLesson(t, func(s *engine.Scenario, main []walk.Chapter) {
+		for i, c := range main[1 : len(main)-1] {
+			if at := c.Shown.At; !c.Waits() && (at.Step == 0 || at.String() == main[i].Shown.At.String()) {
+				t.Errorf("%s: nothing happens in %s", s.ID, c.Name)
+			}
+		}
+		if s.ID == "hdds-17458" && !slices.ContainsFunc(main[:3], walk.Chapter.Asks) {
+			t.Error("the first three chapters of the first lesson ask nothing")
+		}
+	})
+}
+
+// TestAppliedComesInTurns checks that no part of HDDS-17579's lesson draws two new meanings of "applied".
+func TestAppliedComesInTurns(t *testing.T) {
+	w, err := walk.Read(engine.Find(scenarios.All(), "hdds-17579"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var counts []int
+	for _, c := range w.Chapters[:w.Main()] {
+		blank := []bool{
+			c.Shown.IsBlankMark(scene.Mark{Label: "OM applied"}), c.Shown.IsBlankMark(scene.Mark{Label: "Ratis applied"}),
+			c.Shown.IsBlank(scene.Node{}, scene.Place{Title: "Last applied index"}),
+		}
+		counts = append(counts, len(slices.DeleteFunc(blank, func(isBlank bool) bool { return isBlank })))
+	}
+	if got := slices.Compact(counts); !slices.Equal(got, []int{0, 1, 2, 3}) {
+		t.Errorf("the chapters draw %v of them", got)
+	}
+}
+
+// eachLesson calls check with the main part of each lesson of the course.
+func eachLesson(t *testing.T, check func(s *engine.Scenario, main []walk.Chapter)) {
+	t.Helper()
+	for _, l := range walk.Course(scenarios.All()) {
+		if l.Place == 0 {
+			continue
+		}
+		w, err := walk.Read(l.First.Scenario)
+		if err != nil {
+			t.Fatal(err)
+		}
+		check(l.First.Scenario, w.Chapters[:w.Main()])
 	}
 }
 

@@ -18,7 +18,7 @@ var releasedChapters = map[string]string{
 	"hdds-16804": "never-done order new-leader same-order old-order nothing-left counters ask-again patch summary tempting right-drop resent limit",
 	"hdds-16810": "missing-piece copies claims d2-repairs d3-claims scm-believes hole-copied patch summary damaged-disk other-order never-raise limit",
 	"hdds-16832": "nobody-can-write om1-starts om2-joins om3-joins om1-misses-writes download-fails om3-stops om1-restarts patch summary null-check patch-elsewhere waiting-download",
-	"hdds-17458": "is-back same-list not-saved note tidies-up om1-deletes om2-asked came-back patch summary simple-fix half-fix costs for-ever",
+	"hdds-17458": "is-back same-list snapshots not-saved note tidies-up om1-deletes om2-asked came-back patch summary simple-fix half-fix costs for-ever",
 	"hdds-17579": "no-such-key om1-creates om2-queues om2-leads om2-ready client-asks later restart patch summary shortest linearizable service limit",
 }
 
